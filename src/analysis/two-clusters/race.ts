@@ -9,6 +9,7 @@ import {
   startCoalescing,
 } from '../requests/row/coalescing.ts';
 import type { RowValue } from '../requests/row/row-value.ts';
+import { scaleToCluster } from '../requests/slowdown.ts';
 import { followWrite, startWrite, type WriteLifecycle } from '../requests/write/write-lifecycle.ts';
 import { writeOutcome } from '../requests/write/write-outcome.ts';
 import { eventsWithin } from './events-within.ts';
@@ -17,7 +18,7 @@ import type { RacedWrite } from './raced-write.ts';
 
 /** This covers a small volume's failover, and keeps a click responsive in a large one. */
 const MAX_EVENTS = 30_000;
-/** A replica that is up and connected takes less than this. */
+/** A replica that is up and connected takes less than this, at the default speed. */
 const MAX_LAG_US = millis(200);
 /** After a longer wait, only this much of the time before a stop is shown in motion. */
 export const RUN_UP_US = millis(1);
@@ -63,7 +64,7 @@ export function findOnReplica(
 ): AuroraCourse['onReplica'] {
   const committedUs = write?.stages[3]?.timeUs;
   if (!write?.commitLsn || committedUs === undefined || outcomeUs === null) return undefined;
-  for (const { notes, timeUs } of fork.runUntil(outcomeUs + MAX_LAG_US))
+  for (const { notes, timeUs } of fork.runUntil(outcomeUs + scaleToCluster(fork, MAX_LAG_US)))
     for (const note of notes)
       if (note.type === 'read-view' && note.replica === replica && note.to >= write.commitLsn)
         return { atUs: timeUs, lagUs: timeUs - committedUs };

@@ -1,7 +1,9 @@
 /** Rewinds to a statement of the SQL tab in order to step through it, and returns to its result. */
 
 import { positionOf } from '../../analysis/events/step.ts';
+import { maxDeliveryUs } from '../../analysis/requests/slowdown.ts';
 import type { Run } from '../../scenario/run.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { Intervention } from '../../sim/aurora/intervention.ts';
 import { isConsoleSession } from '../../sim/database/statements/connections.ts';
 import { comparePositions, endOfInstant, type Position } from '../../sim/engine/time.ts';
@@ -11,7 +13,7 @@ import { formatRequests, type StepSelection } from '../stepping/step-selection.t
 import { isSteppable } from '../stepping/steppable.ts';
 import type { AppStore } from '../store/app-store.ts';
 import { SQL_SCREEN } from '../store/navigation/screen.ts';
-import { findStatement } from '../tracing/find-statement.ts';
+import { findStatement, statementIn } from '../tracing/find-statement.ts';
 import { answerNow } from './answer-now.ts';
 
 export interface StatementStepsDeps {
@@ -24,6 +26,17 @@ export interface StatementStepsDeps {
 /** Where the user was before stepping. A link does not store this. */
 const departures = new WeakMap<RunPlayer, { run: Run; at: Position }>();
 
+/** In a slow cluster, a statement can be shown as waiting while it is still on its way. */
+function findUpcomingArrival(player: RunPlayer, { act }: Intervention): AuroraEvent | null {
+  const wanted = act.op === 'sql' && act.statements.find(isSteppable);
+  const fork = player.inspect((world) =>
+    world.fork(player.run().interventions.slice(world.applied)),
+  );
+  for (const event of fork.runUntil(fork.position.timeUs + maxDeliveryUs(fork)))
+    if (wanted && statementIn(event) === wanted) return event;
+  return null;
+}
+
 /** Opens the stepper at the arrival of an act's first statement that has steps. */
 export function stepThroughStatement(
   { player, store, stepSelection }: StatementStepsDeps,
@@ -31,7 +44,8 @@ export function stepThroughStatement(
 ): void {
   const { toast } = store.getState();
   if (!player.run().interventions.includes(intervention)) return;
-  const arrival = findStatement(player, intervention, isSteppable);
+  const arrival =
+    findStatement(player, intervention, isSteppable) ?? findUpcomingArrival(player, intervention);
   if (!arrival) {
     toast('This statement has not been sent to the database, so it has no steps.');
     return;

@@ -10,12 +10,7 @@ import { EVENTS_PER_CLOCK_CHECK } from '../clock/sliced-task.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { stepAhead } from '../run/step-ahead.ts';
 import { type ActStep, actSteps } from './act-steps.ts';
-import {
-  blocksFailover,
-  isRepairEvent,
-  MAX_LOOKAHEAD_EVENTS,
-  STUCK_AFTER_US,
-} from './look-ahead.ts';
+import { blocksFailover, isRepairEvent, MAX_LOOKAHEAD_EVENTS, stuckAfterUs } from './look-ahead.ts';
 import type { RequestKind } from './request-kinds.ts';
 
 /** Covers the creation of an instance. A longer wait, as for a lock under load, leaves the course open. */
@@ -97,8 +92,8 @@ export class CourseSearch<Request extends WithSteps> {
       this.#lastActive = event;
     } else if (isRepairEvent(event)) this.#lastActive = event;
     const { timeUs, count } = this.#lastActive;
-    if (event.timeUs <= timeUs + STUCK_AFTER_US && event.count <= count + MAX_LOOKAHEAD_EVENTS)
-      return;
+    const isRecent = event.timeUs <= timeUs + stuckAfterUs(this.#fork);
+    if (isRecent && event.count <= count + MAX_LOOKAHEAD_EVENTS) return;
     const hasActAhead = this.#acts.some(({ before }) => before.timeUs >= event.timeUs);
     if (hasActAhead || this.#waitsLong(this.#request, buildClusterView(this.#fork)))
       this.#lastActive = event;

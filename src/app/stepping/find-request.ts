@@ -1,6 +1,7 @@
 /** Moves the player to the start of the request that the stepper follows next. */
 
 import { startRowRead } from '../../analysis/requests/row/row-read.ts';
+import { maxDeliveryUs, scaleToCluster } from '../../analysis/requests/slowdown.ts';
 import { followWrite, startWrite } from '../../analysis/requests/write/write-lifecycle.ts';
 import { writeOutcome } from '../../analysis/requests/write/write-outcome.ts';
 import { ORDER_IDS, readOrderAct } from '../../lessons/captions/stepper/word-acts.ts';
@@ -9,7 +10,7 @@ import { deepEqual } from '../../scenario/json-values.ts';
 import { MAX_INTERVENTIONS } from '../../scenario/run.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { Act, Intervention } from '../../sim/aurora/intervention.ts';
-import { comparePositions, millis, seconds } from '../../sim/engine/time.ts';
+import { comparePositions, type Micros, millis, seconds } from '../../sim/engine/time.ts';
 import {
   findInstanceView,
   isNodeReachable,
@@ -28,7 +29,10 @@ const MAX_WAIT_FOR_WRITE_US = seconds(2);
 const READ_SEARCH = { us: millis(15), transactions: 6 };
 /** Of 15 replicas that open together, the last waits about three seconds for a read. */
 const MAX_FIRST_READ_US = seconds(5);
-const MAX_DELIVERY_US = millis(50);
+
+/** Scales a time limit to the speed of the cluster at the playhead. */
+export const scaled = (player: RunPlayer, limitUs: Micros): Micros =>
+  player.inspect((world) => scaleToCluster(world, limitUs));
 
 /** Yields the events of a copy of the run, in which `act` replaces all future acts. */
 export function* eventsAhead(
@@ -64,13 +68,19 @@ export async function seekTo(
   test: (event: AuroraEvent) => boolean,
 ): Promise<SearchResult> {
   const from = player.position();
+  const toUs = from.timeUs + spanUs;
   let isFound = false;
-  player.seekUntil(from.timeUs + spanUs, (event) => {
-    isFound = test(event);
-    return isFound;
-  });
-  if (!(await player.settled())) return 'canceled';
-  if (isFound) return 'found';
+  let count: number;
+  // A breakpoint also ends a seek, which says nothing about the event that is sought.
+  do {
+    count = player.count();
+    player.seekUntil(toUs, (event) => {
+      isFound = test(event);
+      return isFound;
+    });
+    if (!(await player.settled())) return 'canceled';
+    if (isFound) return 'found';
+  } while (player.count() > count && player.position().timeUs < toUs);
   player.seek(from);
   return (await player.settled()) ? 'none' : 'canceled';
 }
@@ -95,7 +105,8 @@ const MAX_SKIPPED_WRITES = 10;
 
 /** Moves to the start of the next write. */
 export async function seekToNextWrite(player: RunPlayer): Promise<SearchResult> {
-  const seekToWrite = () => seekTo(player, MAX_WAIT_FOR_WRITE_US, (event) => !!startWrite(event));
+  const spanUs = MAX_WAIT_FOR_WRITE_US + player.inspect(maxDeliveryUs);
+  const seekToWrite = () => seekTo(player, spanUs, (event) => !!startWrite(event));
   let result = await seekToWrite();
   if (result === 'none') return submitWrite(player) ? seekToWrite() : result;
   for (
@@ -151,7 +162,7 @@ function findUpcomingRead(player: RunPlayer, from?: string): AuroraEvent | undef
 /** True if the instance would ask storage for a page as soon as the query arrives. */
 export function missesCache(player: RunPlayer, query: Act): boolean {
   const act = { ...query, session: idleSession(player) };
-  for (const event of eventsAhead(player, MAX_DELIVERY_US, act))
+  for (const event of eventsAhead(player, player.inspect(maxDeliveryUs), act))
     if (startRowRead(event)?.session === act.session)
       return event.notes.some(({ type }) => type === 'page-requested');
   return false;
@@ -221,7 +232,8 @@ export async function sendQuery(
     envelope.type === 'QUERY' && envelope.message.session === session;
   const isAccepted = (event: AuroraEvent): boolean =>
     arrives(event) && event.notes.some(({ type }) => type === 'statement');
+  const spanUs = player.inspect(maxDeliveryUs);
   // A restarted instance refuses the session's old connection, and the client reconnects at once.
-  const result = await seekTo(player, MAX_DELIVERY_US, isAccepted);
-  return result === 'none' ? seekTo(player, MAX_DELIVERY_US, arrives) : result;
+  const result = await seekTo(player, spanUs, isAccepted);
+  return result === 'none' ? seekTo(player, spanUs, arrives) : result;
 }

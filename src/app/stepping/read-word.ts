@@ -18,16 +18,18 @@ import { chooseReplica } from './choose-replica.ts';
 import {
   missesCache,
   type SearchResult,
+  scaled,
   seekTo,
   seekToStorageRead,
   sendQuery,
 } from './find-request.ts';
+import { findEndUs } from './look-ahead.ts';
 import { RequestHistory } from './request-history.ts';
 import { type RequestKind, readKind, WRITE } from './request-kinds.ts';
 import { awaitReplica, writerEndpoint } from './send-read-back.ts';
 import { readableRows } from './word-rows.ts';
 
-/** A write commits within this time, even if its redo has to be sent again. */
+/** The limit for a write whose end the look-ahead has not found, such as one still on its way. */
 const MAX_COMMIT_US = millis(100);
 /** A later eviction is not worth skipping that much of the run. */
 const MAX_EVICTION_US = millis(400);
@@ -57,9 +59,10 @@ export const loneReadKind = (player: RunPlayer): RequestKind<FollowedSelect> => 
 async function awaitCommit(player: RunPlayer, written: WrittenWord): Promise<SearchResult> {
   const write = historyOf(player, written)?.current();
   if (write && writeOutcome(write)) return 'found';
+  const endUs = write && findEndUs(player, WRITE, write);
   return seekTo(
     player,
-    MAX_COMMIT_US,
+    endUs ? endUs - player.position().timeUs : scaled(player, MAX_COMMIT_US),
     ({ envelope }) => envelope.type === 'REPLY' && envelope.message.session === written.session,
   );
 }

@@ -149,7 +149,7 @@ export class RequestFollower<Request extends WithSteps> {
     const awaitedBy = (state: Request) =>
       failed.find(({ id }) => this.#kind.awaitsGroup?.(state, id));
     // A statement that is still running may not have reached the group yet.
-    const stalled = looksAhead && findStall(this.#player.fork(null), this.#kind, request);
+    const stalled = looksAhead && findStall(this.#player, this.#kind, request);
     if (!stalled) return awaitedBy(request);
     const { blockingRecord } = this.#player.view().volume;
     return awaitedBy(stalled) ?? failed.find(({ id }) => id === blockingRecord?.group) ?? failed[0];
@@ -168,7 +168,7 @@ export class RequestFollower<Request extends WithSteps> {
   #findNext(request: Request, awaitsFailover: boolean, knownStuck?: boolean): NextStep {
     if (this.#kind.isFinished(request)) return 'finished';
     if (knownStuck !== undefined) return knownStuck ? 'stuck' : 'distant';
-    const { at, isMilestone } = lookAhead(this.#player.fork(null), this.#kind, request);
+    const { at, isMilestone } = lookAhead(this.#player, this.#kind, request);
     // The fork has no later acts, such as the COMMIT that releases a lock.
     return (awaitsFailover || waitsForLock(request)) && !isMilestone ? 'distant' : (at ?? 'stuck');
   }

@@ -9,9 +9,9 @@ import { millis } from '../../sim/engine/time.ts';
 import { currentWriter, isNodeReachable } from '../../status/components/nodes.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { chooseReplica } from './choose-replica.ts';
-import { type SearchResult, seekTo, sendQuery } from './find-request.ts';
+import { type SearchResult, scaled, seekTo, sendQuery } from './find-request.ts';
 
-/** A healthy replica applies a commit well within this time. */
+/** A healthy replica applies a commit well within this time, at the default speed. */
 const MAX_LAG_US = millis(20);
 
 /** The cluster endpoint still names the old writer for a moment after a recovery. */
@@ -27,7 +27,7 @@ export async function awaitReplica(
   { commitLsn }: WriteLifecycle,
 ): Promise<SearchResult> {
   if (commitLsn === null || readPoint >= commitLsn) return 'found';
-  return seekTo(player, MAX_LAG_US, ({ notes }) =>
+  return seekTo(player, scaled(player, MAX_LAG_US), ({ notes }) =>
     notes.some((note) => note.type === 'read-view' && note.replica === id && note.to >= commitLsn),
   );
 }

@@ -1,7 +1,10 @@
 /** Chooses a moment and a row for the reader's word, and sends its UPDATE. */
 
 import { positionOf } from '../../analysis/events/step.ts';
+import { latestPages } from '../../analysis/requests/row/latest-page.ts';
+import { locateRow } from '../../analysis/requests/row/locate-row.ts';
 import { rowChangeOf } from '../../analysis/requests/row/row-change.ts';
+import { valueInPage } from '../../analysis/requests/row/row-value.ts';
 import {
   followWrite,
   startWrite,
@@ -17,11 +20,11 @@ import { comparePositions, millis, type Position } from '../../sim/engine/time.t
 import { cleanWord } from '../../text/word.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { chooseReplica } from './choose-replica.ts';
-import { eventsAhead, type SearchResult, sendQuery } from './find-request.ts';
+import { eventsAhead, type SearchResult, scaled, sendQuery } from './find-request.ts';
 import { idleSession, pendingKeys } from './sessions.ts';
 import { writableRows } from './word-rows.ts';
 
-/** A write takes less than this, even if it must fetch its page. */
+/** At the default speed, a write takes less than this, even if it must fetch its page. */
 const QUIET_US = millis(3);
 const MAX_WAIT_US = millis(20);
 const MAX_FAILOVER_US = millis(30_000);
@@ -50,7 +53,7 @@ function tryWrite(
   player: RunPlayer,
   row: WordRow,
   word: string,
-  spanUs = QUIET_US,
+  spanUs = scaled(player, QUIET_US),
 ): WriteLifecycle | null {
   const session = idleSession(player);
   let write: WriteLifecycle | null = null;
@@ -64,10 +67,19 @@ function tryWrite(
 
 const keyOf = ({ where }: WordRow) => where[0].value;
 
+function rowExists(player: RunPlayer, row: WordRow): boolean {
+  const [view, [update]] = [player.view(), writeRowAct(row, '').statements];
+  return player.inspect((world) => {
+    const address = update && locateRow(world, view, update);
+    const page = address && latestPages(view, world)(address.page);
+    return !!page && valueInPage(page, address) !== null;
+  });
+}
+
 /**
  * Chooses a row that the word changes, if possible on a page that the replica has not cached. A
  * storage node must then reconstruct the page for the read-back. The rows in `preferred` come first,
- * whether they are cached or not.
+ * whether they are cached or not. The trials only rank the rows: one that exists is never ruled out.
  */
 function chooseRow(
   player: RunPlayer,
@@ -83,21 +95,24 @@ function chooseRow(
     .filter((each) => each.word === word && comparePositions(each.update.at, player.position()) < 0)
     .map(({ id }) => id);
   const usable: WordRow[] = [];
-  for (const row of [...preferred, ...writableRows(player, group, word)]) {
+  const rows = [...preferred, ...writableRows(player, group, word)];
+  for (const row of rows) {
     if (pending.includes(keyOf(row))) continue;
     const write = tryWrite(player, row, word);
     const change = write && rowChangeOf(write);
     if (change && suits(row, change.page)) return row;
-    if (write && !write.reply) usable.push(row);
+    if (!write?.reply) usable.push(row);
   }
   // Without a writer, only a longer trial shows whether the row already has the word. If no writer
   // comes at all, the best guess is a row to which the reader has not written it.
-  return usable
+  const changing = usable
     .sort((a, b) => Number(written.includes(keyOf(a))) - Number(written.includes(keyOf(b))))
     .find((row) => tryWrite(player, row, word, MAX_FAILOVER_US)?.reply?.problem !== null);
+  // The steps then show that the UPDATE waits for a lock, fails or changes nothing.
+  return changing ?? rows.find((row) => rowExists(player, row));
 }
 
-/** Returns the acts that write the word to a row, or null if no row can take it now. */
+/** Returns the acts that write the word to a row, or null if there is no such row. */
 export function chooseWordActs(
   player: RunPlayer,
   word: string,
@@ -111,16 +126,19 @@ export function chooseWordActs(
   return { reservation: { op: 'reserve-row', id }, update: writeRowAct(row, word) };
 }
 
-/** Moves to the arrival of the reader's UPDATE. Returns `none` if no row can take the word. */
+/**
+ * Moves to the arrival of the reader's UPDATE. Returns `no-row` if there is no row to write the word to,
+ * and `none` if the run has reached its limit of actions.
+ */
 export async function sendWord(
   player: RunPlayer,
   word: string,
   group: GroupId | null,
-): Promise<SearchResult> {
+): Promise<SearchResult | 'no-row'> {
   player.seek(findQuietMoment(player));
   if (!(await player.settled())) return 'canceled';
   const acts = chooseWordActs(player, word, group);
-  if (!acts) return 'none';
+  if (!acts) return 'no-row';
   const run = player.run();
   const later = run.interventions.filter(({ at }) => comparePositions(at, player.position()) > 0);
   // A scripted run keeps its faults, but the reader's earlier attempt is replaced.

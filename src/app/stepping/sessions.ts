@@ -12,9 +12,12 @@ const clientsOf = (player: RunPlayer): readonly Client[] =>
 const pendingStatements = ({ current, queue }: Client): readonly Statement[] =>
   (current ? [current, ...queue] : queue).map(({ statement }) => statement);
 
-/** Returns a console session in which a statement would neither queue nor join a transaction. */
+/** Returns a console session in which a statement would neither queue, join a transaction nor be refused. */
 export function idleSession(player: RunPlayer): SessionId {
-  const busy = clientsOf(player).filter(({ current, inTransaction }) => current || inTransaction);
+  const busy = clientsOf(player).filter(
+    ({ current, inTransaction, unresponsive }) =>
+      current || inTransaction || unresponsive.length > 0,
+  );
   let session = FIRST_CONSOLE_SESSION;
   while (busy.some((client) => client.session === session)) session++;
   return session;

@@ -24,10 +24,17 @@ import type { Statement } from '../../sim/database/statements/statement.ts';
 import { Emitter } from '../../sim/engine/emitter.ts';
 import { comparePositions, type Position, seconds } from '../../sim/engine/time.ts';
 import type { ActionLine } from '../../text/caption.ts';
+import { DEFAULT_WORD } from '../../text/word.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { statementIn } from '../tracing/find-statement.ts';
 import { createFollower, type Follower } from './create-follower.ts';
-import { recentWrites, type SearchResult, seekTo, seekToNextWrite } from './find-request.ts';
+import {
+  recentWrites,
+  type SearchResult,
+  scaled,
+  seekTo,
+  seekToNextWrite,
+} from './find-request.ts';
 import { isTypedArrival, precedesActions } from './past-write.ts';
 import { PlayThrough } from './play-through.ts';
 import { seekToRead } from './read-word.ts';
@@ -65,6 +72,8 @@ export class Stepper {
   #pendingCount = 0;
   /** The group that was picked at the latest press. The reader's word goes to one of its rows. */
   #group: GroupId | null = null;
+  /** The word for which the run had no row, and the steps that were shown in its place. */
+  #unsent: { readonly word: string; readonly selection: string | null } | null = null;
   /** The latest moment on screen. The picture stays there during a seek. */
   #shown: { readonly run: Run; readonly follower: Follower; readonly at: Position } | null = null;
   readonly #playThrough: PlayThrough;
@@ -193,6 +202,11 @@ export class Stepper {
     return moment && stepPlace(this.nextAction(), moment);
   }
 
+  /** Returns the reader's word if the steps follow another write, because the run has no row for it. */
+  unsentWord(): string | null {
+    return this.#unsent?.selection === this.#selection.getState() ? this.#unsent.word : null;
+  }
+
   canGoBack(): boolean {
     return this.#requests().length > 1 || this.#follower?.hasEarlierStep() === true;
   }
@@ -277,7 +291,8 @@ export class Stepper {
 
   async #followNextStatement(): Promise<boolean> {
     const next = this.#nextStatement();
-    const result = await seekTo(this.#player, MAX_IDLE_US, (event) => statementIn(event) === next);
+    const spanUs = scaled(this.#player, MAX_IDLE_US);
+    const result = await seekTo(this.#player, spanUs, (event) => statementIn(event) === next);
     // A statement in between, such as CREATE TABLE, can fail and end the script.
     if (result === 'none') this.#leave();
     return result === 'found' && this.#follower ? this.#follow('statement') : true;
@@ -285,9 +300,16 @@ export class Stepper {
 
   /** Writes the reader's word, or follows the run's own next write if it has no table for the word. */
   async #followNextWrite(): Promise<boolean> {
-    const sent = await sendWord(this.#player, this.#word.getState(), this.#group);
-    const takesAny = sent === 'none' && this.#group === null;
-    return this.#followWrite(takesAny ? await seekToNextWrite(this.#player) : sent);
+    const word = this.#word.getState();
+    const sent = await sendWord(this.#player, word, this.#group);
+    this.#unsent = null;
+    if (sent !== 'no-row') return this.#followWrite(sent);
+    if (this.#group !== null) return false;
+    const result = await seekToNextWrite(this.#player);
+    const isFollowed = await this.#followWrite(result);
+    if (result === 'found' && word !== DEFAULT_WORD)
+      this.#unsent = { word, selection: this.#selection.getState() };
+    return isFollowed;
   }
 
   /** Starts at the change of the row, even if the writer must fetch the row's page first. */

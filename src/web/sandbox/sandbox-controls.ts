@@ -59,8 +59,7 @@ export class SandboxControls {
   #showNoSteps(missing: 'write' | 'read' | 'replica', group: GroupId | null = null): void {
     const details = loadedDetails();
     assert(details, 'the steps load with the details');
-    const noRow = details.volumeWords.noRowCaption(this.#handle.player, group, missing === 'write');
-    this.#page.notice.show(noRow ?? details.noStepsCaptions[missing]);
+    this.#page.notice.show(details.noStepsCaption(this.#handle.player, missing, group));
   }
 
   /** Reads the word's row, unless `group` lacks it. */

@@ -4,12 +4,15 @@ import type { World } from '../../../sim/aurora/view/view-actors.ts';
 import type { SessionId } from '../../../sim/database/ids.ts';
 import { FIRST_CONSOLE_SESSION } from '../../../sim/database/statements/connections.ts';
 import type { QueryResult, Statement } from '../../../sim/database/statements/statement.ts';
-import { type Micros, seconds } from '../../../sim/engine/time.ts';
+import { type Micros, millis, seconds } from '../../../sim/engine/time.ts';
 import type { BaselineKernel } from '../../../sim/mysql/view.ts';
 import { formatValue, type RowValue } from '../../requests/row/row-value.ts';
+import { scaleToCluster } from '../../requests/slowdown.ts';
 import type { Side } from '../model.ts';
 
-/** A replica that takes longer than this counts as unable to answer. */
+/** At the default speed, a SELECT that fetches its pages takes less than this. */
+const SELECT_US = millis(20);
+/** A replica that takes this much longer counts as unable to answer. */
 const TIMEOUT_US = seconds(1);
 
 /** Undefined means that the replica could not answer. */
@@ -44,8 +47,9 @@ function awaitValue(
     runUntil(untilUs: Micros): Iterable<{ readonly envelope: { readonly message: Reply } }>;
   },
   session: SessionId,
+  timeoutUs: Micros,
 ): RowValue | undefined {
-  for (const { envelope } of fork.runUntil(fork.position.timeUs + TIMEOUT_US)) {
+  for (const { envelope } of fork.runUntil(fork.position.timeUs + timeoutUs)) {
     const { type, session: to, result } = envelope.message;
     if (type !== 'REPLY' || to !== session) continue;
     if (result?.kind !== 'rows') return undefined;
@@ -66,15 +70,18 @@ export function selectOnReplicas(
   select: Statement,
 ): ReplicaValues {
   const session = unusedSession(run);
+  const timeoutUs = TIMEOUT_US + scaleToCluster(aurora, SELECT_US);
   const act = { op: 'sql', session, statements: [select], text: '' } as const;
   return {
     aurora: awaitValue(
       aurora.fork([{ at: aurora.position, act: { ...act, endpoint: replica } }]),
       session,
+      timeoutUs,
     ),
     mysql: awaitValue(
       mysql.fork([{ at: mysql.position, act: { ...act, onReplica: true } }]),
       session,
+      timeoutUs,
     ),
   };
 }

@@ -8,6 +8,7 @@ import {
   VIEWPORT_SIZES,
 } from '../../../graphics/scene/texts.testkit.ts';
 import { createTerabyteRun } from '../../../scenario/terabyte-run.ts';
+import { BLOCKED_RUNS, SLOW_RUNS } from '../../sandbox/integration/slow-clusters.testkit.ts';
 import { openTwoClusters, type TwoClusters } from './driver.testkit.ts';
 
 const captionId = (view: TwoClusters) => view.read().caption.id.replace('compare.', '');
@@ -96,6 +97,22 @@ it('matches only instances and zones at 1 TB, and still races', async () => {
   expect(view.read().caption.detail).toContain('Choose an instance');
   expect(view.actionOf('mysql:B')?.act).toEqual({ op: 'crash-zone', az: 'B' });
   expect(await raceToEnd(view)).toEqual(expect.arrayContaining(['chain', 'committed', 'page']));
+});
+
+it.each(Object.entries(SLOW_RUNS))('races the reader’s word with %s', async (_, run) => {
+  const view = await openTwoClusters(run);
+  view.app.playing.word.setState('mango');
+  await view.press();
+  expect(view.read().race?.word).toBe('mango');
+  while (view.mainLabel() === 'Next step') await view.press();
+  expect(view.read().race?.write.isConfirmed).toBe(true);
+});
+
+it.each(Object.entries(BLOCKED_RUNS))('starts the race although there is %s', async (_, run) => {
+  const view = await openTwoClusters(run);
+  view.app.playing.word.setState('mango');
+  await view.press();
+  expect(view.read().race?.word).toBe('mango');
 });
 
 it.each(VIEWPORT_SIZES)('shows both results legibly at $widthPx px', async (size) => {

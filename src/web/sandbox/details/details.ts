@@ -8,7 +8,7 @@ import { presentNewReplica } from '../new-replica/captions.ts';
 import { newReplicaPhase } from '../new-replica/pace.ts';
 import { createTrackControl } from '../track/track-control.ts';
 import { VOLUME_WORDS } from '../volume-words/volume-words.ts';
-import { NO_STEPS_CAPTIONS } from './no-steps-captions.ts';
+import { noStepsCaption } from './no-steps-captions.ts';
 import { openedCaption } from './opened-caption.ts';
 import { playingScreen } from './playing-screen.ts';
 import { describeRecordOrigin, recordTargets } from './record-origins.ts';
@@ -24,7 +24,7 @@ export const DETAILS = {
   linePhase,
   newReplicaPhase,
   presentNewReplica,
-  noStepsCaptions: NO_STEPS_CAPTIONS,
+  noStepsCaption,
   openedCaption,
   playingScreen,
   steppingScreen,

@@ -1,7 +1,11 @@
+import { interventionLimitMessage } from '../../../app/run/run-history.ts';
+import type { RunPlayer } from '../../../app/run/run-player.ts';
+import { MAX_INTERVENTIONS } from '../../../scenario/run.ts';
+import type { GroupId } from '../../../sim/aurora/volume/record.ts';
 import type { Caption } from '../captions/caption-parts.ts';
+import { noRowCaption } from '../volume-words/volume-captions.ts';
 
-/** Replies to a click that has found nothing to step through, by what is missing. */
-export const NO_STEPS_CAPTIONS = {
+const NO_STEPS_CAPTIONS = {
   write: {
     id: 'notice.no-write',
     headline: 'There is no write to step through.',
@@ -21,3 +25,22 @@ export const NO_STEPS_CAPTIONS = {
     claim: {},
   },
 } satisfies Record<string, Caption>;
+
+/** A word takes two actions, because it also reserves its row. */
+const ACTIONS_NEEDED = { write: 2, read: 1, replica: 0 };
+
+/** Replies to a click that has found nothing to step through. A picked `group` may be the reason. */
+export function noStepsCaption(
+  player: RunPlayer,
+  missing: keyof typeof NO_STEPS_CAPTIONS,
+  group: GroupId | null,
+): Caption {
+  if (player.run().interventions.length + ACTIONS_NEEDED[missing] <= MAX_INTERVENTIONS)
+    return noRowCaption(player, group, missing === 'write') ?? NO_STEPS_CAPTIONS[missing];
+  return {
+    id: 'notice.run-full',
+    headline: `${missing === 'write' ? 'Your word' : 'The query'} was not sent.`,
+    detail: interventionLimitMessage(),
+    claim: {},
+  };
+}

@@ -31,6 +31,7 @@ import { isInvitedCrash, withCrashPrompt } from '../../../lessons/story/your-wri
 import { comparePositions } from '../../../sim/engine/time.ts';
 import { hostOf } from '../../../status/components/groups.ts';
 import { inTransit } from '../../../text/subject.ts';
+import { quoteWord } from '../../../text/word.ts';
 import { hasFailure, type SandboxScreen, type ScreenContent } from '../sandbox-screen.ts';
 
 const BACK_TO_SQL = 'Back to the SQL';
@@ -135,6 +136,14 @@ function captionAt(
   return answered ? { ...caption, subject: inTransit(caption.subject) } : { ...caption, prompt };
 }
 
+/** The steps say so if they are not about the word that the reader typed. */
+function withUnsentWord(caption: ScreenContent['caption'], stepper: Stepper) {
+  const word = stepper.unsentWord();
+  if (!word) return caption;
+  const notice = `${quoteWord(word)} has no row in shop.orders, so this is another write.`;
+  return { ...caption, detail: `${notice} ${caption.detail}` };
+}
+
 function titleOf(step: AnyMoment): string {
   if (step.isTyped) return `Follow your ${keywordOf(step)}`;
   return writeOf(step) ? 'Follow a write' : 'Follow a read';
@@ -162,7 +171,8 @@ export function steppingScreen(
     canGoBack: stepper.canGoBack(),
   };
   const content = contentOf(step);
-  const own = destroyedWriteCaption(step) ?? captionAt(step, content.caption, isTouch);
+  const usual = destroyedWriteCaption(step) ?? captionAt(step, content.caption, isTouch);
+  const own = withUnsentWord(usual, stepper);
   const caption = action.kind === 'crash' ? withCrashPrompt(own, action.target, isTouch) : own;
   const options = withPagesInView(step, content.options, content.caption);
   return { ...content, options, caption, links: linksFor(stepper, step, action), steps };

@@ -3,12 +3,14 @@ import { createPausedTestApp, type TestApp } from '../../../app/app.testkit.ts';
 import { operateConsole } from '../../../app/replies/sql-console.testkit.ts';
 import { UNDONE_OUTCOME } from '../../../app/replies/sql-runner.ts';
 import { FIRST_SCREEN, SQL_SCREEN } from '../../../app/store/navigation/screen.ts';
+import { HOME_START_POSITION } from '../../../scenario/home-run.ts';
 import { encodeLink } from '../../../scenario/links/link.ts';
 import { DEFAULT_RUN, findPreset } from '../../../scenario/presets.ts';
 import { findRunMismatches } from '../../questions/caption-claims/run-checks.testkit.ts';
 import { loadDetails } from '../details/load-details.ts';
 import { SandboxPresenter } from '../sandbox-presenter.ts';
 import { TrackFeed } from '../track/track-feed.ts';
+import { SLOW_RUNS } from './slow-clusters.testkit.ts';
 
 await loadDetails();
 
@@ -92,6 +94,19 @@ describe('the steps of a typed statement', () => {
     expect(captions[0]?.sql).toBe(statement);
     expect(captions[1]?.headline).toContain(headline);
     expect(captions[1]?.detail).toContain(detail);
+  });
+
+  it.each(Object.entries(SLOW_RUNS))('follows a script to its commits with %s', async (_, run) => {
+    const page = await openWorkbench();
+    await page.settle(page.player.open(run, HOME_START_POSITION));
+    // The workload leaves this row alone.
+    const [update, select] = [UPDATE, SELECT].map((sql) => sql.replace('1000', '2000'));
+    await page.run(`${update}; ${select}`);
+    await page.stepThrough(0);
+    const { ids, captions } = await page.walk();
+    expect(captions.find(({ sql }) => sql)?.sql).toBe(update);
+    expect(ids).toContain('step.committed');
+    expect(captions.at(-1)?.claim.valueRead).toBe('tea');
   });
 
   it('follows one row of many, and counts the rest', async () => {

@@ -3,14 +3,13 @@ import { groupOfWord } from '../../../app/stepping/read-word.ts';
 import { endSteps } from './end-steps.ts';
 import { openedAtStep } from './opened-at-step.ts';
 import { rebuildingCaption, rebuiltCaption } from './repair-captions.ts';
-import { noRowCaption, pickedGroupCandidate, welcomeCaption } from './volume-captions.ts';
+import { pickedGroupCandidate, welcomeCaption } from './volume-captions.ts';
 import { volumeLinks } from './volume-links.ts';
 
 export const VOLUME_WORDS = {
   welcomeCaption,
   endSteps,
   groupOfWord,
-  noRowCaption,
   openedAtStep,
   pickedGroupCandidate,
   rebuildingCaption,

@@ -12,6 +12,7 @@ import type { AppServices } from '../../../../../app/app.ts';
 import { performActWithToast } from '../../../../../app/commands/acts.ts';
 import { switchExperiment } from '../../../../../app/experiments/switch-experiment.ts';
 import { mirroredRunOf } from '../../../../../app/run/mysql-run.ts';
+import { interventionLimitMessage } from '../../../../../app/run/run-history.ts';
 import { sendWord, wordInRun } from '../../../../../app/stepping/send-word.ts';
 import {
   followsOwnStatement,
@@ -47,7 +48,9 @@ function wordToRace({ player, word }: Services['playing']): string {
 }
 
 const reportNoRow = (store: Services['store']) =>
-  store.getState().toast('No row can take your word now.', { tone: 'problem' });
+  store
+    .getState()
+    .toast('Your word was not sent, because shop.orders has no row for it.', { tone: 'problem' });
 
 export async function startBurstRace(services: Services, choice: BurstChoice): Promise<void> {
   if (!(await raceAfterBurst(services, wordToRace(services.playing), choice)))
@@ -62,7 +65,9 @@ async function startRace({ player, playing, store }: Services): Promise<void> {
     player.seek(endOfInstant(justAfter(idleUs)));
     if (!(await player.settled())) return;
   }
-  if ((await sendWord(player, wordToRace(playing), null)) === 'none') reportNoRow(store);
+  const result = await sendWord(player, wordToRace(playing), null);
+  if (result === 'no-row') reportNoRow(store);
+  if (result === 'none') store.getState().toast(interventionLimitMessage(), { tone: 'problem' });
 }
 
 async function goToNextStop({ player }: Services, { stops, mysql }: RaceMoment): Promise<void> {

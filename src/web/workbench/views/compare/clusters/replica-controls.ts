@@ -1,6 +1,7 @@
 /** The actions that come with a replica on each side: skipping their waits, and the two experiments. */
 
 import { range } from 'd3-array';
+import { maxDeliveryUs } from '../../../../../analysis/requests/slowdown.ts';
 import { awaitedStage, hasCopy } from '../../../../../analysis/two-clusters/replica-pair.ts';
 import {
   type Burst,
@@ -26,7 +27,6 @@ import { copyDurationUs } from '../../../../../sim/mysql/replica/copy.ts';
 import { DEFAULT_APPLIERS } from '../../../../../sim/mysql/replica/replica.ts';
 import { buildReplicaView, type ReplicaView } from '../../../../../sim/mysql/replica-view.ts';
 import { blocksWrites } from '../../../../../status/cluster/condition.ts';
-import { MAX_DELIVERY_US } from './replica-reader.ts';
 
 type Services = Pick<AppServices, 'player' | 'playing' | 'store'>;
 
@@ -134,14 +134,15 @@ export async function playBurst(services: Services, { at, perSecond, word }: Bur
     if (!(await arrive(services, shown))) return;
   }
   if (!word) return;
+  const spanUs = player.inspect(maxDeliveryUs);
   const result = await seekTo(
     player,
-    MAX_DELIVERY_US,
+    spanUs,
     ({ envelope }) => envelope.type === 'QUERY' && envelope.message.statement === word.statement,
   );
   if (result === 'canceled') return;
   const { timeUs } = player.position();
-  player.seek(endOfInstant(timeUs + (result === 'none' ? MAX_DELIVERY_US : 0)));
+  player.seek(endOfInstant(timeUs + (result === 'none' ? spanUs : 0)));
 }
 
 /** Returns to the start of a race. Undoing it, where that is possible, keeps it out of the branches. */

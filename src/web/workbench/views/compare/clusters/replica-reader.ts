@@ -1,5 +1,6 @@
 /** Reads the two replicas at the playhead, and keeps the results of their SELECTs. */
 
+import { maxDeliveryUs } from '../../../../../analysis/requests/slowdown.ts';
 import type { WriteLifecycle } from '../../../../../analysis/requests/write/write-lifecycle.ts';
 import type { MysqlModel } from '../../../../../analysis/two-clusters/model.ts';
 import type { NamedRow } from '../../../../../analysis/two-clusters/mysql-row.ts';
@@ -28,11 +29,8 @@ import { pairedReplicaOf, toComparedAct } from '../../../../../scenario/comparis
 import type { MysqlTimeline } from '../../../../../scenario/comparison/mirrored.ts';
 import { interventionsUpTo, type Run } from '../../../../../scenario/run.ts';
 import type { Statement } from '../../../../../sim/database/statements/statement.ts';
-import { type Micros, millis } from '../../../../../sim/engine/time.ts';
+import type { Micros } from '../../../../../sim/engine/time.ts';
 import { isReplicaActor } from '../../../../../sim/mysql/topology.ts';
-
-/** The word's UPDATE takes less than this to reach the writer, where its race begins. */
-export const MAX_DELIVERY_US = millis(20);
 
 interface Moment {
   readonly timeline: MysqlTimeline;
@@ -113,7 +111,8 @@ export class ReplicaReader {
     if (!burst) return null;
     const endUs = burst.at.timeUs + BURST_US;
     if (race) return burst.word && race.fromUs === endUs ? burst : null;
-    return burst.isLatest && player.shownUs() < endUs + (burst.word ? MAX_DELIVERY_US : 0)
+    return burst.isLatest &&
+      player.shownUs() < endUs + (burst.word ? player.inspect(maxDeliveryUs) : 0)
       ? burst
       : null;
   }

@@ -55,7 +55,7 @@ const subjects = [
   'requests',
   'recovery',
   'health',
-  'commits',
+  'writes',
   'fleet',
   'metrics',
   'compare',
@@ -182,7 +182,7 @@ const layers: Readonly<Record<string, Layer>> = {
   // The words for each condition of the cluster, and for its remedy.
   'analysis/wording': {
     imports: ['status/components', 'd3-array'],
-    types: ['status/cluster', 'sim/aurora'],
+    types: ['status/cluster', 'sim/aurora', 'analysis/writes'],
   },
   // Code that executes runs may not load the SQL parser, so a saved run never depends on the
   // parser's version.
@@ -207,17 +207,17 @@ const layers: Readonly<Record<string, Layer>> = {
     types: ['sim/database', 'analysis/cluster-model'],
   },
   'analysis/events': subjectLayer(),
-  'analysis/requests': subjectLayer('analysis/events'),
+  'analysis/writes': subjectLayer('analysis/events'),
+  'analysis/requests': subjectLayer('analysis/events', 'analysis/writes'),
   'analysis/recovery': subjectLayer(),
   'analysis/health': {
     ...subjectLayer('analysis/requests'),
     files: ['scenario/json-values.ts'],
   },
-  'analysis/commits': subjectLayer('analysis/recovery'),
   'analysis/fleet': subjectLayer(),
-  'analysis/metrics': subjectLayer('analysis/commits'),
+  'analysis/metrics': subjectLayer('analysis/writes'),
   'analysis/compare': {
-    ...subjectLayer('analysis/commits'),
+    ...subjectLayer('analysis/writes'),
     types: ['sim/mysql'],
     // These two files measure MySQL's messages, and load none of its state machines.
     files: ['sim/mysql/blocks.ts', 'sim/mysql/disk-traffic.ts'],

@@ -1,4 +1,5 @@
 /** Checks what the account says about reads, with up to 15 replicas, against a capture of the wire. */
+
 import { range, sum } from 'd3-array';
 import { expect, it } from 'vitest';
 import { addInstanceAct } from '../../scenario/acts/click-action.ts';
@@ -9,6 +10,7 @@ import { AZS } from '../../sim/aurora/volume/topology.ts';
 import { endOfInstant, millis } from '../../sim/engine/time.ts';
 import { spellCount } from '../../text/format.ts';
 import { SeededRng } from '../../verify/fuzz/seeded-rng.ts';
+import { WriteIndex } from '../writes/write-index.ts';
 import type { AccountEntry } from './account.ts';
 import { presetWith, type TimedActs } from './clients/record-clients.testkit.ts';
 import { WireOracle } from './clients/wire-oracle.testkit.ts';
@@ -49,13 +51,15 @@ function randomRun(seed: number): Run {
 
 function record(run: Run) {
   const [world, oracle] = [createWorld(run), new WireOracle()];
+  const index = new WriteIndex();
   const recording = RunRecording.start(run, createWorld(run));
   const end = endOfInstant(millis(END_MS));
   while (world.hasEventBy(end)) {
     const event = world.step();
     if (!event) continue;
     oracle.read(event);
-    recording.read(event, world);
+    index.read(event);
+    recording.read(event, world, index);
   }
   recording.markReached(end);
   return { oracle, account: recording.accountAt(end) };

@@ -4,6 +4,7 @@ import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { World } from '../../sim/aurora/view/view-actors.ts';
 import { assert } from '../../sim/engine/assert.ts';
 import { comparePositions, type Position, START_POSITION } from '../../sim/engine/time.ts';
+import { WriteIndex } from '../writes/write-index.ts';
 import type { Account } from './account.ts';
 import { ClientRecorder } from './clients/client-recorder.ts';
 import { ClusterRecorder } from './cluster/cluster-recorder.ts';
@@ -26,6 +27,7 @@ interface Checkpoint extends Readonly<Recorded> {
   readonly keyframe: ReturnType<World['save']>;
   /** A keyframe can be restored only in a fork of the world that saved it. */
   readonly savedBy: World;
+  readonly writes: WriteIndex;
 }
 
 const copyOf = (recorded: Recorded): Recorded => ({
@@ -49,7 +51,8 @@ export class RunRecording {
   readonly run: Run;
   readonly #head: Recorded;
   #checkpoints: readonly Checkpoint[];
-  #world: World | null = null;
+  /** Simulates the events that the player has not passed on. */
+  #own: { readonly world: World; readonly writes: WriteIndex } | null = null;
   /** No event lies between the last one that was read and this position. */
   #reached = START_POSITION;
   /** The recorders from before an edit. They cover the shared past until `#head` has caught up. */
@@ -71,7 +74,7 @@ export class RunRecording {
     };
     const head = { ...recorders, count: 0, position: START_POSITION, applied: 0 };
     const recording = new RunRecording(run, head, []);
-    recording.#saveCheckpoint(world);
+    recording.#saveCheckpoint(world, new WriteIndex());
     return recording;
   }
 
@@ -92,18 +95,18 @@ export class RunRecording {
   }
 
   /** Takes the event that a simulation of this run has just run, if it is the next one to record. */
-  read(event: AuroraEvent, world: World): void {
+  read(event: AuroraEvent, world: World, writes: WriteIndex): void {
     const head = this.#head;
     if (event.count !== head.count + 1) return;
-    head.clients.read(event, world);
-    head.cluster.read(event, world);
+    head.clients.read(event, world, writes);
+    head.cluster.read(event, world, writes);
     head.machines.read(event, world);
     head.lags.read(event, world);
     head.count = event.count;
     head.position = event;
     head.applied = world.applied;
     if (this.#inherited) this.markReached(world.position);
-    if (event.count % CHECKPOINT_SPACING === 0) this.#saveCheckpoint(world);
+    if (event.count % CHECKPOINT_SPACING === 0) this.#saveCheckpoint(world, writes);
   }
 
   /** Declares that every event up to `position` has been read. */
@@ -116,12 +119,13 @@ export class RunRecording {
   /** Records at most `maxEvents` more events. Returns true once the recording covers `to`. */
   advanceTo(to: Position, maxEvents: number): boolean {
     if (comparePositions(to, this.reached) <= 0) return true;
-    const world = this.#ownWorld();
+    const { world, writes } = this.#ownSimulation();
     const maxCount = this.count + maxEvents;
     while (world.hasEventBy(to)) {
       const event = world.count < maxCount && world.step();
       if (!event) return false;
-      this.read(event, world);
+      writes.read(event);
+      this.read(event, world, writes);
     }
     this.markReached(to);
     return true;
@@ -148,24 +152,25 @@ export class RunRecording {
   }
 
   /** Returns a simulation that is between the last checkpoint and the last event read. */
-  #ownWorld(): World {
+  #ownSimulation() {
     const checkpoint = this.#checkpoints.at(-1);
     assert(checkpoint, 'the initial checkpoint is missing');
-    if (this.#world && this.#world.count >= checkpoint.count) return this.#world;
-    this.#world = checkpoint.savedBy.fork([]);
-    this.#world.reschedule(this.run.interventions);
-    this.#world.restore(checkpoint.keyframe);
-    return this.#world;
+    if (this.#own && this.#own.world.count >= checkpoint.count) return this.#own;
+    const world = checkpoint.savedBy.fork([]);
+    world.reschedule(this.run.interventions);
+    world.restore(checkpoint.keyframe);
+    this.#own = { world, writes: checkpoint.writes.copy() };
+    return this.#own;
   }
 
   /** Keeps the last two checkpoints at each power of two of the spacing, so old ones get sparse. */
-  #saveCheckpoint(world: World): void {
+  #saveCheckpoint(world: World, writes: WriteIndex): void {
     const kept = this.#checkpoints.filter(({ count }) => {
       const index = count / CHECKPOINT_SPACING;
       const stride = index & -index;
       return index === 0 || this.count - count < 4 * stride * CHECKPOINT_SPACING;
     });
-    const recorded = { ...copyOf(this.#head), position: world.position };
+    const recorded = { ...copyOf(this.#head), position: world.position, writes: writes.copy() };
     this.#checkpoints = [...kept, { ...recorded, keyframe: world.save(), savedBy: world }];
   }
 }

@@ -4,7 +4,8 @@ import { findInstanceView, isNodeReachable } from '../../status/components/nodes
 import { formatSpan } from '../../text/span.ts';
 import type { RowRead } from '../requests/row/row-read.ts';
 import { groupQuorumStatus } from '../requests/write/group-status.ts';
-import { hasLostWriter, type WriteLifecycle } from '../requests/write/write-lifecycle.ts';
+import type { WriteLifecycle } from '../requests/write/write-lifecycle.ts';
+import { hasLostWriter } from '../writes/write-progress.ts';
 import type { Context } from './context.ts';
 import type { ClientModel, RequestLabel } from './model.ts';
 import { requestLabel, resultWordings } from './values/request.ts';

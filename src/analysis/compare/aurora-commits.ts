@@ -1,7 +1,7 @@
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { TxnId } from '../../sim/database/ids.ts';
 import type { Micros } from '../../sim/engine/time.ts';
-import { type AckedCommit, AckedCommitHistory } from '../commits/acked-commits.ts';
+import { type AckedCommit, AckedCommitHistory } from '../writes/acked-commits.ts';
 import { SubmissionTracker } from './submission-tracker.ts';
 
 /**

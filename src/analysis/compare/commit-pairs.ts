@@ -1,6 +1,6 @@
 import type { TxnId } from '../../sim/database/ids.ts';
 import type { Micros } from '../../sim/engine/time.ts';
-import type { AckedCommit } from '../commits/acked-commits.ts';
+import type { AckedCommit } from '../writes/acked-commits.ts';
 import type { AuroraCommitHistory } from './aurora-commits.ts';
 import type { MysqlCommit, MysqlCommitHistory } from './mysql-commits.ts';
 

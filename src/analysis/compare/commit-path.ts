@@ -1,7 +1,7 @@
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 import type { WriteHop } from '../../sim/mysql/notes.ts';
-import type { AckedCommit } from '../commits/acked-commits.ts';
+import type { AckedCommit } from '../writes/acked-commits.ts';
 import type { MysqlCommit } from './mysql-commits.ts';
 
 const MYSQL_LOGS = { redo: 'redo log', metadata: 'metadata', binlog: 'binlog' } as const;

@@ -1,7 +1,7 @@
 import { quantile } from 'd3-array';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { Micros } from '../../sim/engine/time.ts';
-import type { AckedCommit } from '../commits/acked-commits.ts';
+import type { AckedCommit } from '../writes/acked-commits.ts';
 import type { CommitHistories } from './commit-pairs.ts';
 import { type MysqlCommit, waitWithoutBinlogUs } from './mysql-commits.ts';
 

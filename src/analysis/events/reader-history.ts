@@ -44,10 +44,9 @@ export class ReaderHistory<Reader extends EventReader<Reader>> {
     this.#cursor = null;
   }
 
-  /** Returns a reader that has read the events up to the timeline's position. */
-  current(): Reader {
-    const { count, edgeCount } = this.#timeline;
-    return count === edgeCount ? this.#latest : this.#readerAt(count);
+  /** Returns a reader that has read the events up to number `count`. A later call may advance it. */
+  at(count = this.#timeline.count): Reader {
+    return count >= this.#timeline.edgeCount ? this.#latest : this.#readerAt(count);
   }
 
   #readerAt(count: number): Reader {

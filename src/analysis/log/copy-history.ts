@@ -3,7 +3,7 @@ import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import { type HostId, parseSegmentId, type SegmentId } from '../../sim/aurora/volume/topology.ts';
 import type { Lsn } from '../../sim/database/ids.ts';
 import { type Micros, millis } from '../../sim/engine/time.ts';
-import { LogHistory, type RedoRecordHistory } from '../commits/log-history.ts';
+import { LogHistory, type RedoRecordHistory } from './log-history.ts';
 
 /** A batch that arrives within this time was not missed, even if a peer's gossip overtook it. */
 export const OVERTAKEN_US = millis(50);

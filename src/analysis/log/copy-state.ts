@@ -2,8 +2,8 @@ import { hasLiveRecord, isRecordAnnulled } from '../../sim/aurora/view/record-st
 import type { SegmentView } from '../../sim/aurora/view/view.ts';
 import type { LsnRange } from '../../sim/aurora/volume/record.ts';
 import { isOutOfService, isSegmentEmpty, segmentStatus } from '../../status/components/segments.ts';
-import type { RedoRecordHistory } from '../commits/log-history.ts';
 import { OVERTAKEN_US } from './copy-history.ts';
+import type { RedoRecordHistory } from './log-history.ts';
 import type { CopyState, LogSource, LogStretch } from './model.ts';
 
 export const hasLostDisk = (segment: SegmentView): boolean =>

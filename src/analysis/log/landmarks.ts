@@ -9,10 +9,10 @@ import { knownVdl } from '../../status/components/durable-lsn.ts';
 import { runningReplicas } from '../../status/components/nodes.ts';
 import { quoteWord } from '../../text/word.ts';
 import type { AccountEntry } from '../account/account.ts';
-import type { RedoRecordHistory } from '../commits/log-history.ts';
 import { rowChangeOf } from '../requests/row/row-change.ts';
 import type { WriteLifecycle } from '../requests/write/write-lifecycle.ts';
 import { hasLostDisk } from './copy-state.ts';
+import type { RedoRecordHistory } from './log-history.ts';
 import type { LogAction, LogCopies, LogSource, LogStop, OwnWrite } from './model.ts';
 
 const byIssueTime = bisector(({ issuedUs }: RedoRecordHistory) => issuedUs);
@@ -70,9 +70,9 @@ export function placeStops(source: LogSource): readonly LogStop[] {
 
 /** A lifecycle ends with its reply, so the view decides what a later fault has done to the write. */
 function fateOf(view: ClusterView, write: WriteLifecycle, durableLsn: Lsn): OwnWrite['fate'] {
-  const { groups, commitLsn, isRolledBack, isLost } = write;
+  const { groups, commitLsn, isRolledBack, isDiscarded } = write;
   if (groups.some(({ id, lastLsn }) => isRecordAnnulled(view, lastLsn, id))) return 'annulled';
-  if (isRolledBack || isLost) return 'rolled back';
+  if (isRolledBack || isDiscarded) return 'rolled back';
   if (commitLsn === null) return 'uncommitted';
   return commitLsn <= durableLsn ? 'committed' : 'waits';
 }

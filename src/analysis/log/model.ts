@@ -7,9 +7,9 @@ import type { GroupId, LsnRange } from '../../sim/aurora/volume/record.ts';
 import type { Lsn } from '../../sim/database/ids.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 import type { Account } from '../account/account.ts';
-import type { RedoRecordHistory } from '../commits/log-history.ts';
 import type { WriteLifecycle } from '../requests/write/write-lifecycle.ts';
 import type { CopyHistory } from './copy-history.ts';
+import type { RedoRecordHistory } from './log-history.ts';
 import type { LogTrack } from './tracks.ts';
 
 export interface LogSource {

@@ -4,8 +4,8 @@ import { isRecordAnnulled } from '../../sim/aurora/view/record-state.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { Lsn } from '../../sim/database/ids.ts';
 import type { Mutable } from '../../sim/engine/mutable.ts';
-import type { RedoRecordHistory } from '../commits/log-history.ts';
 import { createStateReader, statusOf } from './copy-state.ts';
+import type { RedoRecordHistory } from './log-history.ts';
 import type { CopyCounts, CopyState, LogSource, LogStretch, StretchScope } from './model.ts';
 import { olderStretches } from './older.ts';
 

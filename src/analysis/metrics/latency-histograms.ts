@@ -1,6 +1,7 @@
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
-import type { Micros, Position } from '../../sim/engine/time.ts';
-import { type CommitLifecycle, CommitLifecycleTracker } from '../commits/commit-tracker.ts';
+import type { Micros } from '../../sim/engine/time.ts';
+import { type CommitTiming, commitsOf } from '../writes/commit-timing.ts';
+import { WriteIndex } from '../writes/write-index.ts';
 import { addToHistogram, type Histogram, mergeHistogram } from './histogram.ts';
 
 /**
@@ -81,22 +82,20 @@ export const simulationEndUs = ({ toUs }: TimeSlices): Micros => toUs + LATE_ACK
 export class LatencyCollector {
   readonly #slices: TimeSlices;
   readonly #histograms: LatencyHistograms;
-  readonly #tracker = new CommitLifecycleTracker();
-  readonly #ackedCommits: CommitLifecycle[] = [];
+  readonly #writes = new WriteIndex(Infinity);
 
   constructor(slices: TimeSlices, latencies: LatencyHistograms) {
     this.#slices = slices;
     this.#histograms = latencies;
   }
 
-  read({ timeUs, n, envelope, notes }: AuroraEvent): void {
-    const at: Position = { timeUs, n };
+  read(event: AuroraEvent): void {
+    const { timeUs, notes } = event;
+    this.#writes.read(event);
     for (const note of notes) {
-      const commit = this.#tracker.read(note, envelope.to, at);
-      if (commit && note.type === 'commit-returned') {
+      if (note.type === 'commit-returned')
         this.#record(this.#histograms.waits, timeUs, note.waitedUs);
-        if (this.#sliceAt(commit.queuedUs) !== null) this.#ackedCommits.push(commit);
-      } else if (note.type === 'read-view') this.#record(this.#histograms.lags, timeUs, note.lagUs);
+      else if (note.type === 'read-view') this.#record(this.#histograms.lags, timeUs, note.lagUs);
     }
   }
 
@@ -105,15 +104,16 @@ export class LatencyCollector {
    * commits queued by the end of the interval that were neither acknowledged nor interrupted.
    */
   finish(): number {
-    for (const { queuedUs, quorumUs, acks } of this.#ackedCommits) {
+    const commits = commitsOf(this.#writes.all);
+    for (const { queuedUs, quorumUs, acks } of commits.filter(({ returned }) => returned)) {
       acks.forEach(({ atUs }, i) => {
         this.#record(this.#histograms.acks[i] ?? [], queuedUs, atUs - queuedUs);
       });
       if (quorumUs !== null) this.#record(this.#histograms.quorums, queuedUs, quorumUs - queuedUs);
     }
-    const isPending = ({ queuedUs, returned, interruptedUs }: CommitLifecycle): boolean =>
+    const isPending = ({ queuedUs, returned, interruptedUs }: CommitTiming): boolean =>
       returned === null && interruptedUs === null && queuedUs <= this.#slices.toUs;
-    return this.#tracker.all.filter(isPending).length;
+    return commits.filter(isPending).length;
   }
 
   #record(series: readonly Histogram[], timeUs: Micros, latencyUs: Micros): void {

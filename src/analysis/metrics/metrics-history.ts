@@ -12,7 +12,7 @@ import {
   type AckedCommit,
   AckedCommitHistory,
   type MessageTraffic,
-} from '../commits/acked-commits.ts';
+} from '../writes/acked-commits.ts';
 import { LsnProgressHistory, type LsnProgressSample } from './lsn-history.ts';
 
 /** The time series from which the metrics charts are drawn. */
@@ -28,6 +28,14 @@ export interface RunMetrics {
   readonly sent: MessageTraffic;
   /** Each time that the writer went down or was fenced. */
   readonly writerFailures: readonly WriterFailure[];
+  readonly nodeReturns: readonly NodeReturn[];
+}
+
+/** The end of a storage node's outage. */
+export interface NodeReturn {
+  readonly host: string;
+  readonly outage: 'down' | 'partitioned';
+  readonly atUs: Micros;
 }
 
 interface WriterFailure {
@@ -43,6 +51,7 @@ export class MetricsHistory implements RunMetrics {
   readonly #commits = new AckedCommitHistory();
   readonly #lsnProgress = new LsnProgressHistory();
   readonly writerFailures: WriterFailure[] = [];
+  readonly nodeReturns: NodeReturn[] = [];
   #fromUs: Micros | null = null;
   #writer: string | null = null;
 
@@ -67,6 +76,9 @@ export class MetricsHistory implements RunMetrics {
     for (const note of notes) {
       this.#lsnProgress.read(note, at);
       this.#followWriter(note, envelope.to, at);
+      if (note.type !== 'node' || (note.state !== 'up' && note.state !== 'connected')) continue;
+      const outage = note.state === 'up' ? 'down' : 'partitioned';
+      this.nodeReturns.push({ host: note.host, outage, atUs: timeUs });
     }
   }
 

@@ -6,12 +6,12 @@ import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import { type SessionId, SYSTEM_TXN, type TxnId } from '../../sim/database/ids.ts';
 import { matchReply } from '../events/reply-matcher.ts';
 import { positionOf, type WithSteps, withStep } from '../events/step.ts';
+import type { WriteProgress } from '../writes/write-progress.ts';
 import { type FollowedSelect, followSelect, isSelectFinished } from './row/followed-select.ts';
 import { followWrite, newWrite, type WriteLifecycle } from './write/write-lifecycle.ts';
-import type { WriteProgress } from './write/write-progress.ts';
 
 /** Returns a transaction's progress just before an event. */
-export type ProgressBefore = (txn: TxnId, event: AuroraEvent) => WriteProgress | null;
+export type ProgressBefore = (txn: TxnId, event: AuroraEvent) => WriteProgress | undefined;
 
 function withLockWait<Request extends WithSteps>(
   request: Request,
@@ -36,18 +36,10 @@ function withEarlierRecords(
       ? note.txn
       : [],
   );
-  return txn === undefined ? write : { ...write, ...progressBefore(txn, event) };
-}
-
-/** A replica can forward the statement. The write then belongs to the writer that logs it. */
-function withLoggingWriter(
-  write: WriteLifecycle,
-  { notes, envelope }: AuroraEvent,
-): WriteLifecycle {
-  const logs = notes.some((note) => note.type === 'mtr-closed' && note.session === write.session);
-  return logs && write.txn === null && write.instance !== envelope.to
-    ? { ...write, instance: envelope.to }
-    : write;
+  const earlier = txn === undefined ? undefined : progressBefore(txn, event);
+  if (!earlier) return write;
+  const { instance, records, logged, groups, replayed } = earlier;
+  return { ...write, txn: earlier.txn, instance, records, logged, groups, replayed };
 }
 
 /** The writer can fetch pages or wait before its first change. That change is then a step of its own. */
@@ -69,16 +61,12 @@ export function followTypedWrite(
   progressBefore: ProgressBefore,
 ): WriteLifecycle {
   const { session } = before;
-  const followed = followWrite(
-    withEarlierRecords(withLoggingWriter(before, event), event, progressBefore),
-    event,
-  );
+  const followed = followWrite(withEarlierRecords(before, event, progressBefore), event);
   const write = withLockWait(withFirstChange(before, followed, event), event, session);
   const reply = write.reply ? null : matchReply(before.lastSent, event);
   if (!reply) return write;
   // `followWrite` waits on for the COMMIT.
-  const { problem, lost } = reply;
-  return withStep({ ...write, reply: { problem, lost } }, 'open', positionOf(event));
+  return withStep({ ...write, reply }, 'open', positionOf(event));
 }
 
 export function startTypedWrite(

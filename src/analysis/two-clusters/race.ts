@@ -1,4 +1,5 @@
 /** The reader's word on both databases. It follows from the run, so a link needs no state for it. */
+
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { World } from '../../sim/aurora/view/view-actors.ts';
 import { type Micros, millis } from '../../sim/engine/time.ts';
@@ -11,7 +12,7 @@ import {
 import type { RowValue } from '../requests/row/row-value.ts';
 import { scaleToCluster } from '../requests/slowdown.ts';
 import { followWrite, startWrite, type WriteLifecycle } from '../requests/write/write-lifecycle.ts';
-import { writeOutcome } from '../requests/write/write-outcome.ts';
+import { finalFate, hasCommitted } from '../requests/write/write-outcome.ts';
 import { eventsWithin } from './events-within.ts';
 import type { MysqlCourse, WordHop } from './mysql-course.ts';
 import type { RacedWrite } from './raced-write.ts';
@@ -84,9 +85,8 @@ export function followWordOnAurora(
   for (const event of eventsWithin(fork, word.update.at.timeUs, MAX_EVENTS)) {
     if (write) write = followWrite(write, event);
     else if (delivers(event, word)) write = startWrite(event);
-    const outcome = write && writeOutcome(write);
-    if (!outcome) continue;
-    const page = outcome === 'committed' && findsPage ? startCoalescing(event, write, null) : null;
+    if (!write || !finalFate(write)) continue;
+    const page = hasCommitted(write) && findsPage ? startCoalescing(event, write, null) : null;
     return { write, outcomeUs: event.timeUs, pageUs: findPageUs(fork, page) };
   }
   return { write, outcomeUs: null, pageUs: null };

@@ -1,4 +1,5 @@
 /** Finds the reader's write that both databases are compared on: a word, or a typed statement. */
+
 import { latestWord } from '../../scenario/acts/written-words.ts';
 import { interventionsUpTo, type Run } from '../../scenario/run.ts';
 import type { Intervention } from '../../sim/aurora/intervention.ts';
@@ -8,7 +9,7 @@ import type { Micros, Position } from '../../sim/engine/time.ts';
 import { rowChangeOf } from '../requests/row/row-change.ts';
 import type { RowValue } from '../requests/row/row-value.ts';
 import type { WriteLifecycle } from '../requests/write/write-lifecycle.ts';
-import { writeOutcome } from '../requests/write/write-outcome.ts';
+import { hasCommitted } from '../requests/write/write-outcome.ts';
 
 export interface RacedWrite {
   /** The row's new value, which is null after a DELETE. */
@@ -36,7 +37,7 @@ export function racedWord(run: Run, at: Position, statement: Statement): RacedWr
 /** A typed write may fail or be rolled back, so it is raced only once Aurora has committed it. */
 export function racedStatement(run: Run, at: Position, write: WriteLifecycle): RacedWrite | null {
   const { statement, session, lastSent } = write;
-  const change = writeOutcome(write) === 'committed' && rowChangeOf(write);
+  const change = hasCommitted(write) && rowChangeOf(write);
   const commit = lastSent.statement;
   if (!change || !commit || racedWord(run, at, statement)) return null;
   const actWith = (wanted: Statement) =>

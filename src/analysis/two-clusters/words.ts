@@ -1,9 +1,11 @@
 /** Words both databases' results. A sentence depends on the moment, and not on how it was reached. */
+
 import { type Micros, seconds } from '../../sim/engine/time.ts';
 import { formatCount, spellNumber } from '../../text/format.ts';
 import type { Note } from '../cluster-model/model.ts';
 import type { WriteLifecycle } from '../requests/write/write-lifecycle.ts';
-import { writeOutcome } from '../requests/write/write-outcome.ts';
+import { finalFate } from '../requests/write/write-outcome.ts';
+import { isKept } from '../writes/write-fate.ts';
 import { type BothCaption, caption, disksInUse, formatWait, nameWrite } from './caption.ts';
 import type { MysqlModel, Side } from './model.ts';
 import {
@@ -141,9 +143,8 @@ function chainCaption({ mysql, nowUs }: BothFacts, race: RaceMoment, aurora: Ans
 function hasAuroraKept({ write, aurora }: RaceMoment, nowUs: Micros): boolean | null {
   // `write` ends at the client's reply, so only the look-ahead includes a recovery.
   const settled = nowUs >= (aurora.outcomeUs ?? Infinity) ? aurora.write : null;
-  const outcome = writeOutcome(settled ?? write);
-  if (write.isConfirmed) return outcome !== 'commit-lost';
-  return outcome && outcome === 'survived';
+  const fate = finalFate(settled ?? write);
+  return fate ? isKept(fate) : write.isConfirmed || null;
 }
 
 /** Says which database has the word after a crash. */

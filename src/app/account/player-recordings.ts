@@ -61,7 +61,7 @@ export class PlayerRecordings {
     if (missed > 0 && missed <= SHORT_GAP_EVENTS) shown.advanceTo(world.position, missed);
     else if (missed > 0 && !isStopped && this.#player.state() === 'seeking')
       shown.advanceTo(world.position, CATCH_UP_RATE);
-    shown.read(event, world);
+    shown.read(event, world, this.#player.writes());
   }
 
   /** Returns `to`, or the earlier position at which a recording ends. */

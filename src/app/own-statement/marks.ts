@@ -19,7 +19,7 @@ export function describeOwnStatement(own: OwnStatement): string {
 export function describeLaterValue({ laterValue, write }: OwnStatement): string | null {
   if (laterValue === undefined) return null;
   const now = laterValue === null ? 'the row is gone' : `the row has ${quoteRowValue(laterValue)}`;
-  return write?.isConfirmed && !write.isLost ? `After a later write, ${now}.` : `Now ${now}.`;
+  return write?.isConfirmed && !write.isDiscarded ? `After a later write, ${now}.` : `Now ${now}.`;
 }
 
 export function markedStatementOf(own: OwnStatement | null): MarkedStatement | null {

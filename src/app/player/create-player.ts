@@ -1,10 +1,10 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { hasTiles } from '../../analysis/cluster-model/tiles/has-tiles.ts';
-import { LostCommitCounter } from '../../analysis/commits/lost-commit-counter.ts';
 import { ReaderHistory } from '../../analysis/events/reader-history.ts';
 import { changesPageOwnership } from '../../analysis/fleet/page-allocation.ts';
 import { RecentLogCollector } from '../../analysis/recovery/recent-log-events.ts';
 import { LifecycleReader } from '../../analysis/requests/lifecycle-reader.ts';
+import { WriteIndex } from '../../analysis/writes/write-index.ts';
 import { createTimeline } from '../../scenario/open.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
@@ -82,7 +82,7 @@ const isLandmark = (event: AuroraEvent): boolean =>
 
 function openAuroraTimeline(run: Run, onNewEvent: (event: AuroraEvent) => void): RunTimeline {
   const timeline = createTimeline(run, isLandmark);
-  const lostCommits = new ReaderHistory(timeline, new LostCommitCounter());
+  const writes = new ReaderHistory(timeline, new WriteIndex());
   // Among tiles, each write has its own nodes, so the picture must not turn away from one too soon.
   const lifecycles = new ReaderHistory(
     timeline,
@@ -90,22 +90,19 @@ function openAuroraTimeline(run: Run, onNewEvent: (event: AuroraEvent) => void):
   );
   const recentLog = new RecentLogCollector();
   timeline.onFork = () => {
-    lostCommits.truncate();
+    writes.truncate();
     lifecycles.truncate();
     recentLog.truncate(timeline.edgeCount);
   };
   timeline.onNewEvent = (event) => {
-    lostCommits.observe(event);
+    writes.observe(event);
     lifecycles.observe(event);
     recentLog.observe(event);
     onNewEvent(event);
   };
   return toRunTimeline(timeline, buildClusterView, {
-    lostCommits: {
-      count: () => lostCommits.current().count(timeline.kernel),
-      rows: () => lostCommits.current().rows(timeline.kernel),
-    },
-    lifecycles: () => lifecycles.current().latest(),
+    writes: (count) => writes.at(count),
+    lifecycles: () => lifecycles.at().latest(),
   });
 }
 

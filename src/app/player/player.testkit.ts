@@ -1,4 +1,5 @@
 import { setup } from 'xstate';
+import { WriteIndex } from '../../analysis/writes/write-index.ts';
 import { describeActWithTime } from '../../scenario/acts/acts.ts';
 import { DEFAULT_RUN } from '../../scenario/presets.ts';
 import type { Run, Scenario } from '../../scenario/run.ts';
@@ -175,7 +176,7 @@ export const toyClusterView = (timeUs: number, events: number): ClusterView => (
 export const openToyTimeline: TimelineFactory = (run) => {
   const timeline = new Timeline(toyModel, run.seed, run.interventions);
   return toRunTimeline(timeline, ({ position, count }) => toyClusterView(position.timeUs, count), {
-    lostCommits: { count: () => 0, rows: () => [] },
+    writes: () => new WriteIndex(),
     lifecycles: () => ({ write: null, page: null, lastAccepted: null }),
   });
 };

@@ -139,8 +139,8 @@ export class TimelinePlayer implements RunPlayer {
   count = (): number => this.#playhead.timeline.count;
   hash = (): string => this.#playhead.timeline.hash();
   fault = (): Error | null => this.#fault;
-  lostCommitCount = (): number => this.#playhead.timeline.lostCommits.count();
-  lostRows = () => this.#playhead.timeline.lostCommits.rows();
+  lostCommitCount = (): number => this.inspect((world) => this.writes().lostCommits.count(world));
+  writes = (count?: number) => this.#playhead.timeline.writes(count);
   lifecycles = () => this.#playhead.timeline.lifecycles();
   eventsNewestFirst = (): Iterable<AuroraEvent> => this.#playhead.eventsNewestFirst();
   isAtActLimit = (): boolean => this.#playhead.timeline.applied >= MAX_INTERVENTIONS;

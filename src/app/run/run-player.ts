@@ -8,12 +8,12 @@
  */
 
 import type { LatestLifecycles } from '../../analysis/requests/lifecycle-reader.ts';
+import type { WriteIndex } from '../../analysis/writes/write-index.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { Act, Intervention } from '../../sim/aurora/intervention.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { World } from '../../sim/aurora/view/view-actors.ts';
-import type { Row } from '../../sim/database/ids.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import type { Micros, Position } from '../../sim/engine/time.ts';
 import type { LoopRange } from './playback-bounds.ts';
@@ -178,8 +178,8 @@ export interface RunPlayer {
   subscribe(listener: () => void): () => void;
   /** The number of acknowledged commits that a recovery has annulled, or that no disk holds. */
   lostCommitCount(): number;
-  /** Rows that those commits wrote, the latest last. */
-  lostRows(): readonly Row[];
+  /** The index of writes at the current position, or after event number `count`. Do not keep it. */
+  writes(count?: number): WriteIndex;
   /** The latest write and page read at the current position, however it was reached. */
   lifecycles(): LatestLifecycles;
   /** Yields the events up to the current position. Those that are no longer cached are simulated again. */

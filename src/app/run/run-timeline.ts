@@ -1,10 +1,10 @@
 import type { LatestLifecycles } from '../../analysis/requests/lifecycle-reader.ts';
+import type { WriteIndex } from '../../analysis/writes/write-index.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { AuroraEvent, AuroraSystem } from '../../sim/aurora/aurora-event.ts';
 import type { Intervention } from '../../sim/aurora/intervention.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { World } from '../../sim/aurora/view/view-actors.ts';
-import type { Row } from '../../sim/database/ids.ts';
 import type { Micros, Position } from '../../sim/engine/time.ts';
 import type { Timeline } from '../../sim/engine/timeline.ts';
 
@@ -24,7 +24,7 @@ export interface RunTimeline extends Omit<Timeline<AuroraSystem>, 'kernel'> {
    * valid only while earlier interventions stay unchanged.
    */
   checkpoint(): () => void;
-  readonly lostCommits: { count(): number; rows(): readonly Row[] };
+  writes(count?: number): WriteIndex;
   lifecycles(): LatestLifecycles;
   view(): ClusterView;
   /** Calls `read` with the current simulation state, for data that `view()` does not expose. */
@@ -42,7 +42,7 @@ export type TimelineFactory = (run: Run) => RunTimeline;
 export function toRunTimeline(
   timeline: Timeline<AuroraSystem>,
   view: (world: World) => ClusterView,
-  histories: Pick<RunTimeline, 'lostCommits' | 'lifecycles'>,
+  histories: Pick<RunTimeline, 'writes' | 'lifecycles'>,
 ): RunTimeline {
   const { kernel } = timeline;
   return Object.assign(timeline, {

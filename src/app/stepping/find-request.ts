@@ -3,7 +3,7 @@
 import { startRowRead } from '../../analysis/requests/row/row-read.ts';
 import { maxDeliveryUs, scaleToCluster } from '../../analysis/requests/slowdown.ts';
 import { followWrite, startWrite } from '../../analysis/requests/write/write-lifecycle.ts';
-import { writeOutcome } from '../../analysis/requests/write/write-outcome.ts';
+import { finalFate } from '../../analysis/requests/write/write-outcome.ts';
 import { ORDER_IDS, readOrderAct } from '../../lessons/captions/stepper/word-acts.ts';
 import { selectAct } from '../../lessons/kit/uncached-rows.ts';
 import { deepEqual } from '../../scenario/json-values.ts';
@@ -96,7 +96,7 @@ function isWorthSkipping(player: RunPlayer): boolean {
     if (!write) break;
     write = followWrite(write, event);
     const second = write.steps[1];
-    if (second) return second.kind === 'asked' || writeOutcome(write) === 'unchanged';
+    if (second) return second.kind === 'asked' || finalFate(write)?.client === 'uncommitted';
   }
   return false;
 }

@@ -5,7 +5,7 @@ import { groupOfStatement } from '../../analysis/requests/row/group-rows.ts';
 import { rowChangeOf } from '../../analysis/requests/row/row-change.ts';
 import { startRowRead } from '../../analysis/requests/row/row-read.ts';
 import type { WriteLifecycle } from '../../analysis/requests/write/write-lifecycle.ts';
-import { writeOutcome } from '../../analysis/requests/write/write-outcome.ts';
+import { finalFate } from '../../analysis/requests/write/write-outcome.ts';
 import { readRowAct } from '../../lessons/captions/stepper/word-acts.ts';
 import { latestWord, type WrittenWord } from '../../scenario/acts/written-words.ts';
 import { deepEqual } from '../../scenario/json-values.ts';
@@ -58,7 +58,7 @@ export const loneReadKind = (player: RunPlayer): RequestKind<FollowedSelect> => 
 /** The reader may have left the steps before the commit. A stuck write leaves the player in place. */
 async function awaitCommit(player: RunPlayer, written: WrittenWord): Promise<SearchResult> {
   const write = historyOf(player, written)?.current();
-  if (write && writeOutcome(write)) return 'found';
+  if (write && finalFate(write)) return 'found';
   const endUs = write && findEndUs(player, WRITE, write);
   return seekTo(
     player,

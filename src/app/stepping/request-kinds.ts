@@ -22,12 +22,12 @@ import {
 } from '../../analysis/requests/typed-statement.ts';
 import {
   followWrite,
-  hasLostWriter,
   mainStep,
   startWrite,
   type WriteLifecycle,
 } from '../../analysis/requests/write/write-lifecycle.ts';
-import { awaitsGossip, writeOutcome } from '../../analysis/requests/write/write-outcome.ts';
+import { awaitsGossip, finalFate } from '../../analysis/requests/write/write-outcome.ts';
+import { hasLostWriter } from '../../analysis/writes/write-progress.ts';
 import { readLine, writeLine } from '../../lessons/captions/stepper/step-line.ts';
 import {
   coalescingLabels,
@@ -41,9 +41,7 @@ import { parseSegmentId } from '../../sim/aurora/volume/topology.ts';
 import type { Statement } from '../../sim/database/statements/statement.ts';
 import { type Micros, seconds } from '../../sim/engine/time.ts';
 import type { ActionLine } from '../../text/caption.ts';
-import { runToCompletion } from '../clock/sliced-task.ts';
 import type { RunPlayer } from '../run/run-player.ts';
-import { TransactionReader } from '../tracing/transaction-reader.ts';
 
 /** How to follow one kind of request through a run's events. */
 export interface RequestKind<Request> {
@@ -91,7 +89,7 @@ export const WRITE: RequestKind<WriteLifecycle> = {
   start: startWrite,
   follow: followWrite,
   labelsOf: writeLabels,
-  isFinished: (write) => writeOutcome(write) !== null && !awaitsGossip(write),
+  isFinished: (write) => finalFate(write) !== null && !awaitsGossip(write),
   groupOf: (write) => groupOfGap(write) ?? groupOfWrite(write),
   statementOf: ({ statement }) => statement,
   awaitsGroup: (write, id) =>
@@ -124,10 +122,10 @@ export const TYPED_SELECT: RequestKind<FollowedSelect> = {
   follow: followTypedSelect,
 };
 
-/** A COMMIT takes its transaction's earlier records from the workbench's tracer. */
+/** A COMMIT takes its transaction's earlier records from the index. */
 export function typedWriteKind(player: RunPlayer): RequestKind<WriteLifecycle> {
   const progressBefore: ProgressBefore = (txn, { count }) =>
-    runToCompletion(new TransactionReader(player, txn).progressAt(count - 1));
+    player.writes(count - 1).own.findLast((write) => write.txn === txn);
   return {
     ...WRITE,
     isTyped: true,

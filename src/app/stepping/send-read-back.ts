@@ -1,7 +1,5 @@
-import {
-  hasLostWriter,
-  type WriteLifecycle,
-} from '../../analysis/requests/write/write-lifecycle.ts';
+import type { WriteLifecycle } from '../../analysis/requests/write/write-lifecycle.ts';
+import { hasLostWriter } from '../../analysis/writes/write-progress.ts';
 import { readBackAct } from '../../lessons/captions/stepper/word-acts.ts';
 import type { ClusterView, InstanceView } from '../../sim/aurora/view/view.ts';
 import { CLUSTER_ENDPOINT } from '../../sim/aurora/volume/topology.ts';

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { ORDER_IDS, orderRow, writeRowAct } from '../../lessons/captions/stepper/word-acts.ts';
 import type { NoteOf } from '../../sim/aurora/notes/notes.ts';
 import { createTestApp } from '../app.testkit.ts';
 import { runToCompletion } from '../clock/sliced-task.ts';
@@ -39,6 +40,22 @@ describe('TransactionReader', () => {
       false,
       false,
     ]);
+  });
+
+  it('lists each statement of a typed transaction, from the arrival of the first', async () => {
+    const { app, api } = await createTestApp();
+    const change = (id: number) => writeRowAct(orderRow(id), 'pear').statements;
+    const statements = [
+      { kind: 'begin' },
+      ...ORDER_IDS.slice(0, 2).flatMap(change),
+      { kind: 'commit' },
+    ] as const;
+    app.player.intervene({ ...writeRowAct(orderRow(2_000), 'pear'), statements });
+    await api.seek(app.player.position().timeUs + 50_000);
+    const write = app.player.writes().own.at(-1)!;
+    const { statements: texts, doneAt, failure } = traceOf(app.player, write.txn!);
+    expect(texts.map((text) => text.split(' ')[0])).toEqual(['UPDATE', 'UPDATE', 'COMMIT']);
+    expect([doneAt.statement?.timeUs, failure]).toEqual([write.attempts.at(0)?.timeUs, null]);
   });
 
   it('returns the same trace after the events have been evicted from the cache', {

@@ -1,4 +1,4 @@
-import type { WriteProgress } from '../../analysis/requests/write/write-progress.ts';
+import { type IndexedWrite, WriteIndex } from '../../analysis/writes/write-index.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import { comparisonOptionsFor } from '../../sim/aurora/settings/instance-settings.ts';
@@ -9,8 +9,7 @@ import type { SlicedTask } from '../clock/sliced-task.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { findEvent } from './find-event.ts';
 import { txnStartComparator } from './find-record.ts';
-import type { TransactionTrace } from './transaction-trace.ts';
-import { createTraceTarget, TransactionTracer } from './transaction-tracer.ts';
+import { type TransactionTrace, traceOf } from './transaction-trace.ts';
 
 /**
  * The result of looking up a transaction at the playhead: its trace (`found`), or the reason there
@@ -30,28 +29,25 @@ export type TransactionLookup =
  * have waited for pages or locks.
  */
 const MAX_LOOKBACK_EVENTS = 5_000;
-/**
- * How many events after the transaction ends to keep waiting for acks from the remaining segments.
- */
+/** How many events to read after the transaction's last milestone, once its outcome is decided. */
 const MAX_STRAGGLER_EVENTS = 20_000;
+/** More writes than this do not begin within those events. */
+const REPLAYED_WRITE_COUNT = 2_000;
 const EVENTS_PER_YIELD = 128;
 
 /**
- * Builds the trace of one transaction up to the playhead, even if its events have been evicted from
- * the cache.
+ * Finds one transaction's record at the playhead. The player's index has those of the user's recent
+ * writes. For any other, this replays the transaction's span of the run into an index of its own.
  */
 export class TransactionReader {
   readonly #player: RunPlayer;
   readonly #txn: TxnId;
   #run: Run | null = null;
   #startEvent: AuroraEvent | 'never' | 'not yet' = 'not yet';
-  /**
-   * The number of the event in which the statement arrived. `#lastReadIndex` is the number of the
-   * last event read.
-   */
-  #firstEventIndex = 0;
-  #lastReadIndex = 0;
-  #tracer: TransactionTracer | null = null;
+  /** The number of the event in which the statement arrived. */
+  #firstCount = 0;
+  #replay: { readonly writes: WriteIndex; count: number; write?: IndexedWrite | undefined } | null =
+    null;
 
   constructor(player: RunPlayer, txn: TxnId) {
     this.#player = player;
@@ -70,55 +66,65 @@ export class TransactionReader {
       bootstrapVolume(config.volume, config, comparisonOptionsFor(config.engine)).nextTxn
     )
       return { kind: 'before-run' };
+    const own = this.#player.writes().own.find(({ txn }) => txn === this.#txn);
+    if (own) return this.#found(own);
     if (run !== this.#run) this.#startEvent = 'not yet';
     this.#run = run;
     if (this.#startEvent === 'not yet') yield* this.#findStart();
     if (typeof this.#startEvent === 'string') return { kind: 'unknown' };
     const { count, timeUs, n } = this.#startEvent;
     if (count > this.#player.count()) return { kind: 'future', at: { timeUs, n } };
-    return { kind: 'found', trace: (yield* this.#readTo(this.#player.count())).result() };
+    const write = yield* this.#replayTo(this.#player.count());
+    return write ? this.#found(write) : { kind: 'unknown' };
   }
 
-  /** Returns the transaction's progress as of an event, or null if its start cannot be found. */
-  *progressAt(count: number): SlicedTask<WriteProgress | null> {
-    yield* this.#findStart();
-    return typeof this.#startEvent === 'string' ? null : (yield* this.#readTo(count)).progress();
+  #found(write: IndexedWrite): TransactionLookup {
+    const view = this.#player.view();
+    const trace = this.#player.inspect((world) => traceOf(this.#txn, write, view, world));
+    return { kind: 'found', trace };
   }
 
   *#findStart(): SlicedTask {
-    this.#tracer = null;
+    this.#replay = null;
     this.#startEvent = yield* findEvent(this.#player, txnStartComparator(this.#txn));
     if (typeof this.#startEvent === 'string') return;
     const { count } = this.#startEvent;
     const session = sessionIn(this.#startEvent, this.#txn);
-    this.#firstEventIndex = count;
+    this.#firstCount = count;
     for (let at = count; at > Math.max(0, count - MAX_LOOKBACK_EVENTS); at--) {
       const event = this.#player.eventAt(at);
       if (event && isStatementOfSession(event, session)) {
-        this.#firstEventIndex = at;
+        this.#firstCount = at;
         return;
       }
       if (at % EVENTS_PER_YIELD === 0) yield;
     }
   }
 
-  *#readTo(currentCount: number): SlicedTask<TransactionTracer> {
-    if (this.#tracer === null || currentCount < this.#lastReadIndex) {
-      this.#tracer = new TransactionTracer(createTraceTarget(this.#player, this.#txn));
-      this.#lastReadIndex = this.#firstEventIndex - 1;
+  *#replayTo(count: number): SlicedTask<IndexedWrite | undefined> {
+    if (!this.#replay || count < this.#replay.count)
+      this.#replay = { writes: new WriteIndex(REPLAYED_WRITE_COUNT), count: this.#firstCount - 1 };
+    const replay = this.#replay;
+    while (replay.count < Math.min(count, lastCountOf(replay.write))) {
+      const event = this.#player.eventAt(++replay.count);
+      if (event) replay.writes.read(event);
+      const isSame = ({ id, txn }: IndexedWrite): boolean =>
+        replay.write ? id === replay.write.id : txn === this.#txn;
+      replay.write = replay.writes.changed.find(isSame) ?? replay.write;
+      if (replay.count % EVENTS_PER_YIELD === 0) yield;
     }
-    const tracer = this.#tracer;
-    while (
-      this.#lastReadIndex < currentCount &&
-      !tracer.isFinished(this.#lastReadIndex - MAX_STRAGGLER_EVENTS)
-    ) {
-      this.#lastReadIndex++;
-      const event = this.#player.eventAt(this.#lastReadIndex);
-      if (event) tracer.onEvent(event);
-      if (this.#lastReadIndex % EVENTS_PER_YIELD === 0) yield;
-    }
-    return tracer;
+    return replay.write;
   }
+}
+
+/** Returns the number of the last event that is worth simulating again for a write. */
+function lastCountOf(write: IndexedWrite | undefined): number {
+  if (
+    !write ||
+    !(write.isConfirmed || write.isRolledBack || write.isRecovered || write.isDiscarded)
+  )
+    return Infinity;
+  return (write.milestones.last?.count ?? 0) + MAX_STRAGGLER_EVENTS;
 }
 
 const sessionIn = (event: AuroraEvent, txn: TxnId): number | null =>

@@ -1,43 +1,27 @@
-/**
- * Traces one transaction along the write path, from its statement through the write quorum and the
- * commit to the replicas and the remaining segments.
- *
- * This file defines the result, `TransactionTrace`. `TransactionReader` locates the transaction in
- * the run with the binary search in `find-event.ts` and the comparators in `find-record.ts`. It
- * then passes the events to a `TransactionTracer`, which records when each stage completes.
- */
-import type { GroupId, LogRecord } from '../../sim/aurora/volume/record.ts';
-import type { HostId, SegmentId } from '../../sim/aurora/volume/topology.ts';
+/** Reads from a write's record when it completed each stage of the write path, for Inspect. */
+import { positionOf } from '../../analysis/events/step.ts';
+import { describeFate } from '../../analysis/wording/fate.ts';
+import { type CommitTiming, timingOf } from '../../analysis/writes/commit-timing.ts';
+import { fateOf, isKept, type WriteFate } from '../../analysis/writes/write-fate.ts';
+import type { IndexedWrite } from '../../analysis/writes/write-index.ts';
+import {
+  advanceWriteProgress,
+  hasLostWriter,
+  holdsInEveryGroup,
+  newWriteProgress,
+  type WriteProgress,
+} from '../../analysis/writes/write-progress.ts';
+import type { ClusterView } from '../../sim/aurora/view/view.ts';
+import type { World } from '../../sim/aurora/view/view-actors.ts';
+import { satisfiesQuorum } from '../../sim/aurora/volume/quorum.ts';
+import type { LogRecord } from '../../sim/aurora/volume/record.ts';
+import { parseSegmentId } from '../../sim/aurora/volume/topology.ts';
 import type { SessionId, TxnId } from '../../sim/database/ids.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import type { Position } from '../../sim/engine/time.ts';
+import { runningReplicas } from '../../status/components/nodes.ts';
 
 export type TraceStageKind = keyof typeof TRACE_STAGE_TITLES;
-
-/**
- * An acknowledgment that a segment has all of the transaction's records for its protection group.
- */
-export interface SegmentAck {
-  readonly segment: SegmentId;
-  readonly host: HostId;
-  readonly at: Position;
-  /** True if this ack completed the write quorum. */
-  readonly completesQuorum: boolean;
-}
-
-/**
- * What kept a transaction from an ordinary commit. `no reply` means that the writer failed, and
- * recovery has yet to decide between `survived` and `lost`. `commit lost` needs an unsafe quorum rule.
- */
-export type TransactionFailure = 'rolled back' | 'no reply' | 'survived' | 'lost' | 'commit lost';
-
-export const FAILURE_LABELS: Readonly<Record<TransactionFailure, string>> = {
-  'rolled back': 'Rolled back: later redo records undo its changes',
-  'no reply': 'The writer failed before it could reply to the client',
-  survived: 'Survived recovery, although it was never reported as committed',
-  lost: 'Lost when the writer failed, and never reported as committed',
-  'commit lost': 'Lost in recovery, although it was reported as committed',
-};
 
 /** The progress of one transaction along the write path. */
 export interface TransactionTrace {
@@ -48,18 +32,12 @@ export interface TransactionTrace {
   readonly statements: readonly string[];
   /** The transaction's redo records, oldest first. */
   readonly records: readonly LogRecord[];
-  /** The segment acks, in the order in which the writer received them. */
-  readonly acks: readonly SegmentAck[];
+  /** Each group's acks of its last record, in the order in which the writer received them. */
+  readonly acks: CommitTiming['acks'];
   /** The position at which each stage completed. An incomplete stage has no entry. */
   readonly doneAt: Readonly<Partial<Record<TraceStageKind, Position>>>;
-  readonly failure: TransactionFailure | null;
-}
-
-/** The transaction to trace, with the cluster information that the events do not contain. */
-export interface TraceTarget {
-  readonly txn: TxnId;
-  readonly replicas: readonly ActorId[];
-  isWriteQuorum(group: GroupId, segments: readonly SegmentId[]): boolean;
+  /** Says what has become of it, unless it has committed or is on its way there. */
+  readonly failure: string | null;
 }
 
 /** The stages of the write path, in order. */
@@ -76,3 +54,78 @@ export const TRACE_STAGE_TITLES = {
 };
 
 export const TRACE_STAGES = Object.keys(TRACE_STAGE_TITLES) as readonly TraceStageKind[];
+
+function stagesDone(
+  write: WriteProgress,
+  view: ClusterView,
+  caughtUp: ReadonlySet<ActorId>,
+): Readonly<Record<TraceStageKind, boolean>> {
+  const isQuorum = ({ id, stored }: WriteProgress['groups'][number]): boolean => {
+    const [quorum, members] = [
+      view.groups[id]?.write,
+      stored.map((each) => parseSegmentId(each).member),
+    ];
+    return !!quorum && satisfiesQuorum(quorum, (member) => members.includes(member));
+  };
+  return {
+    statement: true,
+    records: write.commitLsn !== null,
+    sent: holdsInEveryGroup(write, ({ isSent }) => isSent),
+    stored: holdsInEveryGroup(write, (group) => group.hasQuorum || isQuorum(group)),
+    acknowledged: holdsInEveryGroup(write, ({ hasQuorum }) => hasQuorum),
+    durable: write.isDurable,
+    returned: write.isConfirmed,
+    replicas: write.isConfirmed && runningReplicas(view).every(({ id }) => caughtUp.has(id)),
+    stragglers: holdsInEveryGroup(
+      write,
+      ({ id, stored }) => stored.length >= (view.groups[id]?.copies ?? Infinity),
+    ),
+  };
+}
+
+function findStages(write: IndexedWrite, view: ClusterView): TransactionTrace['doneAt'] {
+  const doneAt: Partial<Record<TraceStageKind, Position>> = {};
+  const caughtUp = new Set<ActorId>();
+  let progress = newWriteProgress(write.instance, write.txn);
+  const milestones = write.milestones.slice(0);
+  // A statement that found no writer has seen a failover that was not its transaction's.
+  const start = milestones.findIndex(({ note }) => ['statement', 'mtr-closed'].includes(note.type));
+  for (const milestone of milestones.slice(start)) {
+    const { note } = milestone;
+    if (note.type === 'read-view') caughtUp.add(note.replica);
+    progress = advanceWriteProgress(progress, note, write.instance);
+    const done = stagesDone(progress, view, caughtUp);
+    for (const kind of TRACE_STAGES) if (done[kind]) doneAt[kind] ??= positionOf(milestone);
+  }
+  return doneAt;
+}
+
+function isOnCourse(write: IndexedWrite, fate: WriteFate): boolean {
+  if (fate.client === 'committed') return isKept(fate);
+  return (
+    fate.client === 'waiting' &&
+    !hasLostWriter(write) &&
+    ['open', 'pending', 'durable'].includes(fate.storage)
+  );
+}
+
+/** `view` and `world` are at the playhead, which can be far beyond the record's last milestone. */
+export function traceOf(
+  txn: TxnId,
+  write: IndexedWrite,
+  view: ClusterView,
+  world: World,
+): TransactionTrace {
+  const fate = fateOf(write, world);
+  return {
+    txn,
+    session: write.session,
+    statements: write.milestones
+      .slice(0)
+      .flatMap(({ note }) => (note.type === 'statement' ? note.text : [])),
+    records: write.logged,
+    acks: write.groups.flatMap(({ id }) => timingOf(write, id)?.acks ?? []),
+    doneAt: findStages(write, view),
+    failure: isOnCourse(write, fate) ? null : `This transaction ${describeFate(fate).predicate}`,
+  };
+}

@@ -3,25 +3,17 @@
  * and the event list looks only near the playhead, so a search of its text would miss them.
  */
 
-import {
-  followWrite,
-  hasLostWriter,
-  mainStep,
-  newWrite,
-  type WriteLifecycle,
-} from '../../analysis/requests/write/write-lifecycle.ts';
-import { advanceWriteProgress } from '../../analysis/requests/write/write-progress.ts';
-import type { Run } from '../../scenario/run.ts';
+import type { IndexedWrite, Milestone } from '../../analysis/writes/write-index.ts';
+import { deepEqual } from '../../scenario/json-values.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import type { Statement } from '../../sim/database/statements/statement.ts';
-import { EVENTS_PER_CLOCK_CHECK, type SlicedTask } from '../clock/sliced-task.ts';
+import type { SlicedTask } from '../clock/sliced-task.ts';
 import type { RunPlayer } from '../run/run-player.ts';
-import { statementIn } from './find-statement.ts';
 
-/** Each write may have to be simulated again, so only the latest are followed. */
+/** The events may have to be simulated again, so only the latest writes are listed. */
 const MAX_WRITES = 8;
-/** How long to wait for the remaining acks once a write has its outcome. */
+/** How long after its commit a write's remaining acks are listed. */
 const STRAGGLER_US = 100_000;
 
 /** An event, with those of its notes that concern the write. */
@@ -39,81 +31,47 @@ function valuesOf(statement: Statement): readonly unknown[] {
   return statement.kind === 'update' ? statement.set.map((set) => 'value' in set && set.value) : [];
 }
 
-/** Collects one write's events, from its act to its outcome. */
-class WriteScan {
-  readonly found: Omit<WordEvent, 'word'>[] = [];
-  readonly #statement: Statement;
-  #count: number;
-  #write: WriteLifecycle | null = null;
-  #endUs: number | null = null;
-  #isFinished = false;
-
-  constructor(statement: Statement, actCount: number) {
-    this.#statement = statement;
-    this.#count = actCount;
-  }
-
-  /** Reads past the playhead, so that a click on one row leaves the later ones listed. */
-  *advance(player: RunPlayer): SlicedTask {
-    while (!this.#isFinished) {
-      const event = player.eventAt(this.#count);
-      if (!event) return;
-      this.#read(event);
-      if (++this.#count % EVENTS_PER_CLOCK_CHECK === 0) yield;
-    }
-  }
-
-  #read(event: AuroraEvent): void {
-    const before = this.#write ?? (statementIn(event) === this.#statement ? newWrite(event) : null);
-    if (!before) return;
-    const write = followWrite(before, event);
-    // The transaction's ID is known only after the event in which it begins.
-    let progress = { ...before, txn: write.txn };
-    const notes = event.notes.filter((note) => {
-      const previous = progress;
-      progress = advanceWriteProgress(previous, note);
-      const isOwn = !before.reply && 'session' in note && note.session === write.session;
-      // The writer's failure no longer concerns a commit that it has confirmed.
-      return isOwn || (progress !== previous && !(previous.isConfirmed && hasLostWriter(progress)));
-    });
-    if (notes.length > 0) this.found.push({ event, notes });
-    if (write.isConfirmed || mainStep(write) === 'outcome')
-      this.#endUs ??= event.timeUs + STRAGGLER_US;
-    this.#isFinished = event.timeUs > (this.#endUs ?? Infinity);
-    this.#write = write;
-  }
+/** The writer's failure no longer concerns a commit that it has confirmed. */
+function listedMilestones(write: IndexedWrite): readonly Milestone[] {
+  const all = write.milestones.slice(0);
+  const confirmed = all.find(({ note }) => note.type === 'commit-returned');
+  if (!confirmed) return all;
+  return all.filter(
+    ({ note, count, timeUs }) =>
+      count <= confirmed.count ||
+      (timeUs <= confirmed.timeUs + STRAGGLER_US && !('instance' in note)),
+  );
 }
 
-export class WordEventReader {
-  readonly #player: RunPlayer;
-  readonly #scans = new Map<string, WriteScan>();
-  #run: Run | null = null;
-
-  constructor(player: RunPlayer) {
-    this.#player = player;
-  }
-
-  /** Returns the events of the writes of a text that starts with `prefix`, which is in lowercase. */
-  *read(prefix: string): SlicedTask<readonly WordEvent[]> {
-    if (prefix === '') return NONE;
-    if (this.#run !== this.#player.run()) this.#scans.clear();
-    this.#run = this.#player.run();
-    const isWord = (value: unknown): value is string =>
-      typeof value === 'string' && value.toLowerCase().startsWith(prefix);
-    const writes = this.#player.landmarks().flatMap(({ envelope, count }) => {
-      const act = envelope.type === 'INTERVENTION' ? envelope.message.intervention.act : null;
-      return (act?.op === 'sql' ? act.statements : []).flatMap((statement, index) => {
-        const word = valuesOf(statement).find(isWord);
-        return word ? { key: `${count}.${index}`, statement, count, word } : [];
-      });
-    });
-    const found: WordEvent[] = [];
-    for (const { key, statement, count, word } of writes.slice(-MAX_WRITES)) {
-      const scan = this.#scans.get(key) ?? new WriteScan(statement, count);
-      this.#scans.set(key, scan);
-      yield* scan.advance(this.#player);
-      found.push(...scan.found.map((each) => ({ ...each, word })));
+/**
+ * Returns the events of the writes of a text that starts with `prefix`, which is in lowercase. It reads
+ * past the playhead, so that a click on one row leaves the later ones listed.
+ */
+export function* findWordEvents(
+  player: RunPlayer,
+  prefix: string,
+): SlicedTask<readonly WordEvent[]> {
+  if (prefix === '') return NONE;
+  const isWord = (value: unknown): value is string =>
+    typeof value === 'string' && value.toLowerCase().startsWith(prefix);
+  const writes = player.writes(Infinity).own.flatMap((write) => {
+    const word = write.attempts
+      .slice(0)
+      .flatMap(({ query }) => valuesOf(query.statement))
+      .find(isWord);
+    return word ? { write, word } : [];
+  });
+  const found: WordEvent[] = [];
+  for (const { write, word } of writes.slice(-MAX_WRITES)) {
+    const milestones = listedMilestones(write);
+    for (const count of new Set(milestones.map((each) => each.count))) {
+      const event = player.eventAt(count);
+      // An event that was simulated again has equal notes, but not the same objects.
+      const own = milestones.flatMap((each) => (each.count === count ? each.note : []));
+      const notes = event?.notes.filter((note) => own.some((each) => deepEqual(each, note)));
+      if (event && notes) found.push({ word, event, notes });
+      yield;
     }
-    return found;
   }
+  return found;
 }

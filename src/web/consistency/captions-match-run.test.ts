@@ -46,7 +46,7 @@ describe('the stepper', () => {
     expect(screen.seen()).toMatchObject({ id: 'failover.stuck', claim: { hasWriter: false } });
     expect(screen.seen().steps?.label).toBe('Restart AZ A');
     await screen.press(4);
-    expect(screen.outcome()).toBe('lost');
+    expect(screen.outcome()).toBe('discarded');
     expect(screen.player.position().timeUs).toBeLessThan(seconds(10));
   });
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { followWrite, startWrite } from '../../analysis/requests/write/write-lifecycle.ts';
-import { writeOutcome } from '../../analysis/requests/write/write-outcome.ts';
+import { finalFate } from '../../analysis/requests/write/write-outcome.ts';
 import { OlderEngineFaultChecker } from '../../app/selectors/engine-fault-checker.ts';
 import { readOrderAct, writeWordAct } from '../../lessons/captions/stepper/word-acts.ts';
 import { createSixCopiesRun } from '../../scenario/six-copies-run.ts';
@@ -60,7 +60,7 @@ describe.each([8, 9] as const)(
       const events = player.events();
       const start = events.findIndex(startWrite);
       const write = events.slice(start + 1).reduce(followWrite, startWrite(events[start]!)!);
-      expect(writeOutcome(write)).toBe('commit-lost');
+      expect(finalFate(write)).toEqual({ client: 'committed', storage: 'discarded' });
       expect(write.recovery?.vdl).toBe(engine === 8 ? write.commitLsn : 1_000);
 
       const view = player.view();

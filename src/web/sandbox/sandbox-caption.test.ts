@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { LostCommitCounter } from '../../analysis/commits/lost-commit-counter.ts';
+import { LostCommitCounter } from '../../analysis/writes/lost-commit-counter.ts';
 import { createWorld } from '../../scenario/open.ts';
 import { createSixCopiesRun } from '../../scenario/six-copies-run.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';

@@ -1,7 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { rowChangeOf } from '../../analysis/requests/row/row-change.ts';
-import { createTraceTarget, TransactionTracer } from '../../app/tracing/transaction-tracer.ts';
+import { describeFate } from '../../analysis/wording/fate.ts';
+import { fateOf } from '../../analysis/writes/write-fate.ts';
+import { runToCompletion } from '../../app/clock/sliced-task.ts';
+import { TransactionReader } from '../../app/tracing/transaction-reader.ts';
 import { createSixCopiesRun, SIX_COPIES_START_POSITION } from '../../scenario/six-copies-run.ts';
 import { endOfInstant, millis, seconds } from '../../sim/engine/time.ts';
 import { QUORUM_OPTIONS, withQuorum } from './quorum/quorum-rules.ts';
@@ -48,7 +51,7 @@ async function stepToOutcome(screen: FirstScreen): Promise<void> {
 }
 
 function expectRowToMatchOutcome(screen: FirstScreen): void {
-  const isKept = { committed: true, survived: true, lost: false, 'commit-lost': false };
+  const isKept = { committed: true, survived: true, discarded: false, lost: false };
   expect(isKept).toHaveProperty([screen.outcome() ?? ''], rowHasNewValue(screen));
 }
 
@@ -61,11 +64,11 @@ async function makeMove(screen: FirstScreen, move: string): Promise<void> {
 
 /** The workbench's tracer must report the same outcome and the same quorum as the stepper. */
 function expectTracerToAgree({ player, write, outcome }: FirstScreen): void {
-  const tracer = new TransactionTracer(createTraceTarget(player, write().txn ?? 0));
-  for (const event of player.events(SIX_COPIES_START_POSITION, player.position()))
-    tracer.onEvent(event);
-  const { failure, doneAt } = tracer.result();
-  expect(failure ?? 'committed').toBe(outcome());
+  const lookup = runToCompletion(new TransactionReader(player, write().txn ?? 0).read());
+  if (lookup.kind !== 'found') throw new Error(`The transaction is ${lookup.kind}.`);
+  const { failure, doneAt } = lookup.trace;
+  const { predicate } = describeFate(fateOf(write()));
+  expect(failure).toBe(outcome() === 'committed' ? null : `This transaction ${predicate}`);
   for (const at of [doneAt.acknowledged, doneAt.durable]) expect(at).toEqual(write().stages[3]);
   if (write().isDurable) expect(doneAt.stored?.timeUs).toBeLessThan(doneAt.durable?.timeUs ?? 0);
 }
@@ -141,7 +144,7 @@ describe('stepping through a write', () => {
     await stepToEnd(screen);
     await screen.click(...NODES, 'W');
     await stepToOutcome(screen);
-    expect(screen.outcome()).toBe('commit-lost');
+    expect(screen.outcome()).toBe('lost');
     expectRowToMatchOutcome(screen);
   });
 
@@ -310,7 +313,7 @@ describe('dropping a message', () => {
 
   it.each([
     [['W'], 'survived'],
-    [['W', 'A2'], 'lost'],
+    [['W', 'A2'], 'discarded'],
   ])('with one copy, killing %j ends as %s', async (victims, outcome) => {
     const screen = await dropRedo('A1', 'B1', 'B2', 'C1', 'C2');
     await screen.press();

@@ -1,5 +1,7 @@
 import { expect } from 'vitest';
-import { writeOutcome } from '../../analysis/requests/write/write-outcome.ts';
+import { finalFate } from '../../analysis/requests/write/write-outcome.ts';
+import { describeFate } from '../../analysis/wording/fate.ts';
+import type { WriteFate } from '../../analysis/writes/write-fate.ts';
 import { createPlayer, type PlayerHandle } from '../../app/player/create-player.ts';
 import { FakeFrames } from '../../app/player/player.testkit.ts';
 import { writeOf } from '../../lessons/captions/stepper/step-moment.ts';
@@ -17,6 +19,13 @@ import { SandboxPresenter } from './sandbox-presenter.ts';
 import type { SandboxScreen } from './sandbox-screen.ts';
 
 await loadDetails();
+
+function nameFate(fate: WriteFate | null) {
+  if (!fate) return null;
+  return fate.storage === 'recovered' && fate.client !== 'committed'
+    ? 'survived'
+    : describeFate(fate).label;
+}
 
 export function idleSixCopiesRun(settings: Partial<Run['scenario']['config']> = {}): Run {
   const { scenario, ...run } = createSixCopiesRun();
@@ -52,7 +61,7 @@ export function openFirstScreen(
     frames,
     presenter,
     write,
-    outcome: () => (stepper.moment()?.isStuck ? 'stuck' : writeOutcome(write())),
+    outcome: () => (stepper.moment()?.isStuck ? 'stuck' : nameFate(finalFate(write()))),
     /** What the user can read on the screen, and the engine's state behind it. The caption must be true. */
     seen() {
       const screen = presenter.screen();

@@ -1,4 +1,5 @@
 /** Records what the clients of a run experience. `experienceOf` reads it as of any earlier moment. */
+
 import type { Application } from '../../../sim/aurora/application/application.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import type { LoadGenerator } from '../../../sim/aurora/client/load-generator.ts';
@@ -20,8 +21,9 @@ import { AppendLog } from '../../../sim/engine/containers/append-log.ts';
 import type { ActorId } from '../../../sim/engine/effect.ts';
 import { type Micros, START_POSITION } from '../../../sim/engine/time.ts';
 import { AvailabilitySampler, affectsAvailability } from '../../health/availability-history.ts';
+import type { WriteIndex } from '../../writes/write-index.ts';
 import { CommitCheck } from './commit-check.ts';
-import { CommitTimer } from './commit-timer.ts';
+import { confirmedCommit } from './confirmed-commit.ts';
 import type { Commit } from './experience.ts';
 import { findHeadGroup, lacksAcks } from './log-head.ts';
 import { RequestLog } from './request-log.ts';
@@ -37,7 +39,6 @@ export class ClientRecorder {
   #application: ApplicationState | undefined;
   #rawWrites: RawWrites = AppendLog.empty();
   #locked = new Set<SessionId>();
-  #commitTimer = new CommitTimer();
   /** When the cluster's availability may last have changed, or null if it was sampled since. */
   #changedUs: Micros | null = null;
   /** Set while writes depend on which group they reach. It has the log's head at the last sample. */
@@ -53,22 +54,21 @@ export class ClientRecorder {
     copy.#application = this.#application;
     copy.#rawWrites = this.#rawWrites;
     copy.#locked = new Set(this.#locked);
-    copy.#commitTimer = this.#commitTimer.copy();
     copy.#changedUs = this.#changedUs;
     copy.#watched = this.#watched;
     return copy;
   }
 
-  /** Takes every event of the run in order, with the world just after it. */
-  read(event: AuroraEvent, world: World): void {
+  /** Takes every event of the run in order, with the world and the index just after it. */
+  read(event: AuroraEvent, world: World, writes: WriteIndex): void {
     if (event.count === 1) this.#start(world);
     if (event.envelope.type === 'INTERVENTION') this.log.waits.startSection();
     this.#sampler.observe(event, world);
     this.#sampleAvailability(event, world);
     for (const note of event.notes) this.#readNote(note, event, world);
-    this.#readDelivery(event, world);
+    this.#readDelivery(event, world, writes);
     if (affectsAvailability(event, world)) this.#changedUs = event.timeUs;
-    if (event.notes.length > 0) this.commitCheck.read(event, world);
+    if (event.notes.length > 0) this.commitCheck.read(event, world, writes.lostCommits);
   }
 
   #start(world: World): void {
@@ -132,14 +132,13 @@ export class ClientRecorder {
     }
   }
 
-  #readDelivery(event: AuroraEvent, world: World): void {
+  #readDelivery(event: AuroraEvent, world: World, writes: WriteIndex): void {
     const { message, to, type } = event.envelope;
-    const commit = this.#commitTimer.read(event);
     if (type === 'REPLY') {
       const { session } = message;
       if (!event.accepted) return;
       if (session !== null) this.#locked.delete(session);
-      this.#follow(to, event, world, commit);
+      this.#follow(to, event, world, confirmedCommit(event, writes));
     } else if (type === 'RAW') this.#follow(LOAD_GENERATOR_ID, event, world);
     else if (type === 'SUBMIT' || to === APPLICATION_ID) this.#follow(to, event, world);
   }

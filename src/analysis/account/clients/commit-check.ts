@@ -7,11 +7,8 @@ import type { GroupId } from '../../../sim/aurora/volume/record.ts';
 import { parseSegmentId } from '../../../sim/aurora/volume/topology.ts';
 import { AppendLog } from '../../../sim/engine/containers/append-log.ts';
 import type { Position } from '../../../sim/engine/time.ts';
-import {
-  intactSegments,
-  LostCommitCounter,
-  recordedMembership,
-} from '../../commits/lost-commit-counter.ts';
+import { intactSegments, recordedMembership } from '../../writes/disks.ts';
+import type { LostCommitCounter } from '../../writes/lost-commit-counter.ts';
 import type { WriteOutcomes } from './experience.ts';
 import { type Series, valueAt, withChange } from './series.ts';
 
@@ -27,7 +24,6 @@ function isRecoverable(world: World, group: GroupId): boolean {
 
 /** Checks, while a run is simulated, that every confirmed commit survives. */
 export class CommitCheck {
-  #counter = new LostCommitCounter();
   /** The groups that lack a confirmed record or cannot be recovered. Usually there are none. */
   #damaged = new Set<GroupId>();
   #lost: Series<number> = AppendLog.empty();
@@ -35,26 +31,25 @@ export class CommitCheck {
 
   copy(): CommitCheck {
     const copy = new CommitCheck();
-    copy.#counter = this.#counter.copy();
     copy.#damaged = new Set(this.#damaged);
     copy.#lost = this.#lost;
     copy.#keepsCommits = this.#keepsCommits;
     return copy;
   }
 
-  read(event: AuroraEvent, world: World): void {
-    this.#counter.read(event);
+  read(event: AuroraEvent, world: World, counter: LostCommitCounter): void {
     let commitCount = 0;
     for (const note of event.notes) {
       if (note.type === 'commit-returned') commitCount++;
       const groups = this.#groupsToCheck(note);
-      if (groups) this.#check(groups, event, world);
+      if (groups) this.#check(groups, event, world, counter);
     }
     if (commitCount === 0) return;
     this.#check(
-      [...this.#damaged, ...this.#counter.exposedGroupsOfLast(commitCount)],
+      [...this.#damaged, ...counter.exposedGroupsOfLast(commitCount)],
       event,
       world,
+      counter,
     );
   }
 
@@ -83,8 +78,7 @@ export class CommitCheck {
     }
   }
 
-  #check(groups: readonly GroupId[], at: Position, world: World): void {
-    const counter = this.#counter;
+  #check(groups: readonly GroupId[], at: Position, world: World, counter: LostCommitCounter): void {
     for (const group of groups) {
       // A group that is being added has no segments yet, and nothing to lose.
       const holdsData = group < world.network.cluster.config.groups || counter.hasCommitIn(group);

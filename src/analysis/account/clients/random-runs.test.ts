@@ -2,21 +2,14 @@ import { expect, it } from 'vitest';
 import { createWorld } from '../../../scenario/open.ts';
 import type { MutationName } from '../../../sim/aurora/settings/mutations.ts';
 import type { Position } from '../../../sim/engine/time.ts';
-import { generateSchedule } from '../../../verify/fuzz/generate-schedule.ts';
 import { fuzzTargetForMutation } from '../../../verify/fuzz/mutation-targets.ts';
-import { findFaultProfile } from '../../../verify/fuzz/profiles/profiles.ts';
 import { SeededRng } from '../../../verify/fuzz/seeded-rng.ts';
+import { WriteIndex } from '../../writes/write-index.ts';
 import { ClientRecorder } from './client-recorder.ts';
 import type { ClientExperience } from './experience.ts';
 import { experienceOf } from './experience-of.ts';
-import { checkAgainstWire, runOfSchedule } from './random-runs.testkit.ts';
+import { checkAgainstWire, fuzzedRun } from './random-runs.testkit.ts';
 import { presetWith, type TimedActs } from './record-clients.testkit.ts';
-
-function fuzzedRun(id: string, seed: number, mutations: readonly MutationName[] = []) {
-  const profile = findFaultProfile(id);
-  if (!profile) throw new Error(`There is no profile ${id}.`);
-  return runOfSchedule(generateSchedule(profile, seed, mutations));
-}
 
 /** Three seconds on the first screen are about 33 ms, which is less than the time between two writes. */
 function clickedRun(seed: number) {
@@ -54,10 +47,11 @@ it.each([1, 2])('never takes back a verdict, or uses a later event (seed %i)', (
   const times = run.interventions.map(({ at }) => at.timeUs);
   const world = createWorld(run);
   const moments: [Position, ClientRecorder, ClientExperience][] = [];
-  let recorder = new ClientRecorder();
+  let [recorder, writes] = [new ClientRecorder(), new WriteIndex()];
   for (let event = world.step(); event && event.timeUs < 1e6; event = world.step()) {
-    recorder = recorder.copy();
-    recorder.read(event, world);
+    [recorder, writes] = [recorder.copy(), writes.copy()];
+    writes.read(event);
+    recorder.read(event, world, writes);
     moments.push([event, recorder, experienceOf(recorder, times, event)]);
   }
   const final = checkAgainstWire(run);
@@ -78,13 +72,16 @@ it.each([
 ])('takes the events of %s from any replay', (_, createRun) => {
   const worlds = [createWorld(createRun()), createWorld(createRun())] as const;
   const [single, mixed] = [new ClientRecorder(), new ClientRecorder()];
+  const [singleWrites, mixedWrites] = [new WriteIndex(), new WriteIndex()];
   const rng = new SeededRng(1);
   for (let count = 0; count < 5_000; count++) {
     const [first, second] = worlds.map((world) => world.step());
     if (!first || !second) break;
-    single.read(first, worlds[0]);
-    if (rng.below(2) === 0) mixed.read(first, worlds[0]);
-    else mixed.read(second, worlds[1]);
+    singleWrites.read(first);
+    single.read(first, worlds[0], singleWrites);
+    const [event, world] = rng.below(2) === 0 ? [first, worlds[0]] : [second, worlds[1]];
+    mixedWrites.read(event);
+    mixed.read(event, world, mixedWrites);
   }
   const { position } = worlds[0];
   expect(experienceOf(mixed, [], position)).toEqual(experienceOf(single, [], position));

@@ -1,5 +1,8 @@
 import { DEFAULT_RUN } from '../../../scenario/presets.ts';
 import type { Run } from '../../../scenario/run.ts';
+import type { MutationName } from '../../../sim/aurora/settings/mutations.ts';
+import { generateSchedule } from '../../../verify/fuzz/generate-schedule.ts';
+import { findFaultProfile } from '../../../verify/fuzz/profiles/profiles.ts';
 import type { FuzzSchedule } from '../../../verify/fuzz/schedule.ts';
 import { recordClients } from './record-clients.testkit.ts';
 import { WireOracle } from './wire-oracle.testkit.ts';
@@ -19,4 +22,10 @@ export function checkAgainstWire(run: Run) {
     ((queues ? 1_000_000 : 50_000) + 2 * config.tailUs) *
     Math.max(1, config.latencyPermille / 1_000);
   return { ...experience, contradictions: oracle.contradictions(experience, lengthUs, limitUs) };
+}
+
+export function fuzzedRun(id: string, seed: number, mutations: readonly MutationName[] = []) {
+  const profile = findFaultProfile(id);
+  if (!profile) throw new Error(`There is no profile ${id}.`);
+  return runOfSchedule(generateSchedule(profile, seed, mutations));
 }

@@ -5,6 +5,7 @@ import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
 import { endOfInstant, millis } from '../../../sim/engine/time.ts';
+import { WriteIndex } from '../../writes/write-index.ts';
 import { ClientRecorder } from './client-recorder.ts';
 import { experienceOf } from './experience-of.ts';
 
@@ -31,12 +32,13 @@ export function recordClients(
   endMs: number,
   onEvent?: (event: AuroraEvent, recorder: ClientRecorder) => void,
 ) {
-  const [world, recorder] = [createWorld(run), new ClientRecorder()];
+  const [world, recorder, writes] = [createWorld(run), new ClientRecorder(), new WriteIndex()];
   const end = endOfInstant(millis(endMs));
   while (world.hasEventBy(end)) {
     const event = world.step();
     if (!event) continue;
-    recorder.read(event, world);
+    writes.read(event);
+    recorder.read(event, world, writes);
     onEvent?.(event, recorder);
   }
   const times = run.interventions.map(({ at }) => at.timeUs);

@@ -2,6 +2,7 @@ import { bisector, group, least } from 'd3-array';
 import { comparePositions, type Position } from '../../../sim/engine/time.ts';
 import type { ClusterState } from './cluster-state.ts';
 import type { SqlResult } from './console-session.ts';
+import type { ActFate } from './fate-recorder.ts';
 import type { Milestone, MilestoneKind } from './milestones.ts';
 
 export interface AppliedAct {
@@ -25,6 +26,8 @@ export class ClusterHistory {
   readonly milestones: readonly Milestone[];
   /** The key is the act's index. */
   readonly sqlResults: ReadonlyMap<number, SqlResult>;
+  /** The latest fate of each act's write, once the act has its result. */
+  readonly fates: ReadonlyMap<number, ActFate>;
   readonly #milestonesByName: ReadonlyMap<string, readonly Milestone[]>;
 
   constructor(
@@ -32,11 +35,13 @@ export class ClusterHistory {
     acts: readonly AppliedAct[],
     milestones: readonly Milestone[],
     sqlResults: readonly SqlResult[],
+    fates: readonly ActFate[],
   ) {
     this.states = states;
     this.acts = acts;
     this.milestones = milestones;
     this.sqlResults = new Map(sqlResults.map((each) => [each.actIndex, each]));
+    this.fates = new Map(fates.map((each) => [each.actIndex, each]));
     this.#milestonesByName = group(milestones, ({ kind, subject }) => `${kind} ${subject}`);
   }
 

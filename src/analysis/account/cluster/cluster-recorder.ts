@@ -9,10 +9,12 @@ import { AppendLog } from '../../../sim/engine/containers/append-log.ts';
 import { comparePositions, type Position } from '../../../sim/engine/time.ts';
 import { findCondition } from '../../../status/cluster/condition.ts';
 import { positionOf } from '../../events/step.ts';
+import type { WriteIndex } from '../../writes/write-index.ts';
 import { isRequest } from '../actions/list-actions.ts';
 import { type AppliedAct, ClusterHistory } from './cluster-history.ts';
 import { type ClusterState, findAwaitedGroup, readClusterState } from './cluster-state.ts';
 import { type ConsoleSession, followSession, type SqlResult, submit } from './console-session.ts';
+import { FateRecorder } from './fate-recorder.ts';
 import { hostOf, type Milestone, milestoneOf } from './milestones.ts';
 import { StateSchedule } from './state-schedule.ts';
 
@@ -29,6 +31,7 @@ export class ClusterRecorder {
   /** The repeating milestones that have been recorded since the latest act. */
   #seen = new Set<string>();
   #schedule = new StateSchedule();
+  #fates = new FateRecorder();
 
   /** Takes the world before its first event. */
   constructor(source: World | ClusterRecorder) {
@@ -41,14 +44,15 @@ export class ClusterRecorder {
     copy.#sessions = new Map(this.#sessions);
     copy.#seen = new Set(this.#seen);
     copy.#schedule = this.#schedule.copy();
+    copy.#fates = this.#fates.copy();
     return copy;
   }
 
-  read(event: AuroraEvent, world: World): void {
+  read(event: AuroraEvent, world: World, writes: WriteIndex): void {
     const { envelope } = event;
     if (envelope.type === 'INTERVENTION')
       this.#readAct(envelope.message.intervention.act, event, world);
-    if (this.#sessions.size > 0) this.#readConsole(event);
+    if (this.#sessions.size > 0) this.#fates.read(event, world, writes, this.#readConsole(event));
     for (const note of event.notes) {
       const milestone = milestoneOf(note, world);
       if (milestone) this.#addMilestone({ ...milestone, at: positionOf(event) });
@@ -81,6 +85,7 @@ export class ClusterRecorder {
       cut(acts),
       cut(milestones),
       cut(sqlResults),
+      cut(this.#fates.changes),
     );
   }
 
@@ -105,7 +110,8 @@ export class ClusterRecorder {
     this.#sessions.set(client, submit(this.#sessions.get(client), act, acts.length));
   }
 
-  #readConsole(event: AuroraEvent): void {
+  /** Returns the index of the act that has its result in this event, if any. */
+  #readConsole(event: AuroraEvent): number | undefined {
     const isLocked = !!findCondition(this.#state, 'row-lock');
     // The workload's own transactions wait for each other all the time, but only briefly.
     const mayBeLocked =
@@ -113,11 +119,12 @@ export class ClusterRecorder {
       [...this.#sessions.values()].some(({ inTransaction }) => inTransaction);
     if (mayBeLocked && !isLocked) this.#schedule.readSoon(event, this.#state);
     const session = this.#sessions.get(event.envelope.to);
-    if (!session) return;
+    if (!session) return undefined;
     const [next, result] = followSession(session, event);
     this.#sessions.set(event.envelope.to, next);
     if (result && (isLocked || next.inTransaction)) this.#schedule.readSoon(event, this.#state);
     if (result) this.#logs.sqlResults = this.#logs.sqlResults.push(result);
+    return result?.actIndex;
   }
 
   #addMilestone(milestone: Milestone): void {

@@ -1,4 +1,5 @@
 /** Says what an action did to the cluster, apart from what writes experienced. */
+
 import { groups, median, sum } from 'd3-array';
 import type { ActOf, CommandOp, DropOp } from '../../../scenario/acts/act-families.ts';
 import { isBurst } from '../../../scenario/comparison/burst.ts';
@@ -9,6 +10,8 @@ import { capitalize, formatCount, formatList, plural, spellNumber } from '../../
 import { formatSpan } from '../../../text/span.ts';
 import { shorten } from '../../../text/word.ts';
 import { isPlainCount } from '../../wording/counts.ts';
+import { describeFate } from '../../wording/fate.ts';
+import { isLost, type WriteFate } from '../../writes/write-fate.ts';
 import type { EntryClause } from '../account.ts';
 import type { Duration } from '../clients/bucket.ts';
 import type { ClusterHistory } from '../cluster/cluster-history.ts';
@@ -26,8 +29,15 @@ export const spanBetween = (from: Position, to: Position): string =>
 const REFUSED = 'Aurora did not carry it out';
 const MAX_PROBLEM_LENGTH = 70;
 
-function describeSqlResult(result: SqlResult | undefined, sent: Position): string {
+function describeSqlResult(
+  result: SqlResult | undefined,
+  sent: Position,
+  fate?: WriteFate,
+): string {
   if (!result) return 'no answer yet';
+  // The reply alone does not say what became of such a write.
+  if (fate && (isLost(fate) || (fate.client === 'unknown' && result.outcome === 'unknown')))
+    return `it ${describeFate(fate).predicate}`;
   const took = spanBetween(sent, result.at);
   return {
     committed: `committed, and answered in ${took}`,
@@ -42,7 +52,7 @@ function describeSqlResult(result: SqlResult | undefined, sent: Position): strin
 /** After a burst, the point of a word is how soon the replicas had it. */
 function describeSql({ acts, actIndex, at }: PastAction, { history, replicas }: Facts): string {
   const result = history.sqlResults.get(actIndex);
-  const answer = describeSqlResult(result, at);
+  const answer = describeSqlResult(result, at, history.fates.get(actIndex));
   if (!result || !acts.some(({ act }) => isBurst(act))) return answer;
   const isOwn = ({ timeUs, value }: Duration): boolean =>
     at.timeUs < timeUs - value && timeUs - value <= result.at.timeUs;

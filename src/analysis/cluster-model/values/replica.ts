@@ -53,7 +53,7 @@ function latestRecord(context: Context, replica: Replica, row: RowAddress): Stre
 /** The followed write remembers its record, however many events have passed. */
 function followedRecord(context: Context, replica: Replica): StreamActivity | null {
   const { write, request } = context;
-  if (!write || !request.change || write.isLost) return null;
+  if (!write || !request.change || write.isDiscarded) return null;
   const { lsn, after: value } = request.change;
   const kind = isQueued(replica, lsn) ? 'queued' : write.replayed[replica.id];
   return kind ? { kind, lsn, value } : null;

@@ -6,8 +6,8 @@ import type { World } from '../../../sim/aurora/view/view-actors.ts';
 import type { Lsn } from '../../../sim/database/ids.ts';
 import type { ActorId } from '../../../sim/engine/effect.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
-import { LostCommitCounter } from '../../commits/lost-commit-counter.ts';
 import { type AvailabilityChange, AvailabilityHistory } from '../../health/availability-history.ts';
+import { LostCommitCounter } from '../../writes/lost-commit-counter.ts';
 import { type CommitLatency, commitDeadlineUs, type RunOutcome, UptimeTracker } from './outcome.ts';
 
 /**

@@ -1,7 +1,7 @@
 /** The series and statistics of the writer's wait for its commits. */
 import { quantileSorted } from 'd3-array';
 import type { Micros } from '../../../sim/engine/time.ts';
-import type { AckedCommit } from '../../commits/acked-commits.ts';
+import type { AckedCommit } from '../../writes/acked-commits.ts';
 import type { RunMetrics } from '../metrics-history.ts';
 import { type Period, type PlotContext, type SlowCommits, splitAtGaps } from './period.ts';
 import { thin } from './thinning.ts';

@@ -1,15 +1,18 @@
 /** Finds the acks that commits did not wait for, and the stalls of storage nodes that they reveal. */
+
 import { groups, max } from 'd3-array';
 import type { Micros } from '../../../sim/engine/time.ts';
-import type { AckedCommit } from '../../commits/acked-commits.ts';
-import type { RecordAck } from '../../commits/log-history.ts';
-import type { RunMetrics } from '../metrics-history.ts';
+import type { AckedCommit } from '../../writes/acked-commits.ts';
+import type { RecordAck } from '../../writes/commit-timing.ts';
+import type { NodeReturn, RunMetrics } from '../metrics-history.ts';
 import { isWithin, type Period } from './period.ts';
 import { thin } from './thinning.ts';
 import { commitsInRange, type TimeRange } from './time-range.ts';
 
 /** An ack that arrived after its commit had already returned to the client. */
-export interface LateAck extends Pick<RecordAck, 'host' | 'atUs' | 'outage'> {
+export interface LateAck extends Pick<RecordAck, 'host' | 'atUs'> {
+  /** Set if the node was out of service at some time between the record's creation and this ack. */
+  readonly outage: NodeReturn['outage'] | undefined;
   readonly queuedUs: Micros;
   readonly latencyUs: Micros;
 }
@@ -36,10 +39,19 @@ const MAX_STALLS = 12;
 
 const latencyOf = ({ latencyUs }: LateAck): Micros => latencyUs;
 
-const lateAcksOf = ({ acks, returned, queuedUs }: AckedCommit): readonly LateAck[] =>
+const lateAcksOf = (
+  { acks, returned, closedUs, queuedUs }: AckedCommit,
+  { nodeReturns }: RunMetrics,
+): readonly LateAck[] =>
   acks
     .filter(({ atUs }) => atUs > returned.timeUs)
-    .map((ack) => ({ ...ack, queuedUs, latencyUs: ack.atUs - queuedUs }));
+    .map(({ host, atUs }) => {
+      const { outage } =
+        nodeReturns.findLast(
+          (each) => each.host === host && closedUs < each.atUs && each.atUs <= atUs,
+        ) ?? {};
+      return { host, atUs, outage, queuedUs, latencyUs: atUs - queuedUs };
+    });
 
 export function lateAckSeries(
   metrics: RunMetrics,
@@ -50,7 +62,7 @@ export function lateAckSeries(
   const commits = commitsInRange(metrics.commits, range).filter(
     ({ queuedUs }) => queuedUs >= range.fromUs,
   );
-  const acks = commits.flatMap(lateAcksOf);
+  const acks = commits.flatMap((commit) => lateAcksOf(commit, metrics));
   const arrived = acks.filter(({ atUs }) => atUs <= period.toUs);
   const slow = arrived.filter(({ latencyUs }) => latencyUs > slowUs);
   return {

@@ -2,7 +2,7 @@
 import { max, sum } from 'd3-array';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
-import type { AckedCommit } from '../../commits/acked-commits.ts';
+import type { AckedCommit } from '../../writes/acked-commits.ts';
 import type { RunMetrics } from '../metrics-history.ts';
 import { countCommitsUpTo, type TimeRange } from './time-range.ts';
 

@@ -1,5 +1,5 @@
 /** The messages and bytes that a commit takes, as a moving average. */
-import type { AckedCommit, MessageTraffic } from '../../commits/acked-commits.ts';
+import type { AckedCommit, MessageTraffic } from '../../writes/acked-commits.ts';
 import type { RunMetrics } from '../metrics-history.ts';
 import { type Gap, isWithin, type Period, splitAtGaps } from './period.ts';
 import { thinParts } from './thinning.ts';

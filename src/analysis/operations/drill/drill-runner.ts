@@ -4,7 +4,7 @@ import type { Run } from '../../../scenario/run.ts';
 import { isReplicaId } from '../../../sim/aurora/volume/topology.ts';
 import type { ActorId } from '../../../sim/engine/effect.ts';
 import { type Micros, millis, seconds } from '../../../sim/engine/time.ts';
-import { LostCommitCounter } from '../../commits/lost-commit-counter.ts';
+import { LostCommitCounter } from '../../writes/lost-commit-counter.ts';
 import type { OperationsRecord } from '../record.ts';
 import { OperationsRecorder } from '../recorder.ts';
 import { outageOf } from '../requests.ts';

@@ -6,7 +6,7 @@ import type { Statement } from '../../../sim/database/statements/statement.ts';
 import { millis } from '../../../sim/engine/time.ts';
 import { RunSource } from '../../cluster-model/run-source.testkit.ts';
 import { WRITE_STAGES } from './write-lifecycle.ts';
-import { writeOutcome } from './write-outcome.ts';
+import { finalFate } from './write-outcome.ts';
 
 const { config } = SIX_COPIES_PRESET;
 const IDLE_SCENARIO = {
@@ -36,7 +36,7 @@ it('follows every INSERT to its commit, even if it first splits a page', () => {
     const commit = notes.find((note) => note.type === 'commit-returned');
     expect(write).toMatchObject({ txn: commit?.txn, commitLsn: commit?.lsn });
     expect(write?.steps.map(({ kind }) => kind)).toEqual(WRITE_STAGES);
-    expect(write && writeOutcome(write)).toBe('committed');
+    expect(write && finalFate(write)).toEqual({ client: 'committed', storage: 'durable' });
   }
   expect(splitCount).toBeGreaterThan(0);
 });

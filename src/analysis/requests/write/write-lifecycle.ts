@@ -1,24 +1,29 @@
 /**
- * Follows one write from the client's statement to its outcome, and divides that into the steps
- * that a user can step through. The steps change course if the writer fails, and grow if the user
- * drops one of the write's messages.
+ * Divides one write's record into the steps that a user can step through. The steps change course if
+ * the writer fails, and grow if the user drops one of the write's messages.
  */
+
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
-import { type SessionId, SYSTEM_TXN } from '../../../sim/database/ids.ts';
+import type { SessionId } from '../../../sim/database/ids.ts';
 import type { Statement } from '../../../sim/database/statements/statement.ts';
 import type { ActorId } from '../../../sim/engine/effect.ts';
-import type { Micros, Position } from '../../../sim/engine/time.ts';
-import { type LastSent, lastSentOf, matchReply, withLastSent } from '../../events/reply-matcher.ts';
+import type { Position } from '../../../sim/engine/time.ts';
 import { positionOf, type Step, withStep } from '../../events/step.ts';
-import { advanceLosses, LOSS_STEPS, type LossStepKind, type WriteLosses } from './write-losses.ts';
 import {
-  advanceWriteProgress,
   failedInstanceIn,
+  hasLostWriter,
   holdsInEveryGroup,
-  newWriteProgress,
   type WriteProgress,
-} from './write-progress.ts';
+} from '../../writes/write-progress.ts';
+import {
+  newWriteRecord,
+  WRITE_STATEMENT_KINDS,
+  type WriteRecord,
+  withClientEvent,
+  withNote,
+} from '../../writes/write-record.ts';
+import { advanceLosses, LOSS_STEPS, type LossStepKind, type WriteLosses } from './write-losses.ts';
 
 /** The stages of a write, in order. The names are public, because embed messages report them. */
 export const WRITE_STAGES = ['asked', 'sent', 'stored', 'durable', 'answered'] as const;
@@ -38,27 +43,17 @@ export type WriteStepKind =
   | 'recovery'
   | 'outcome';
 
-export interface WriteLifecycle extends WriteProgress {
+export interface WriteLifecycle extends WriteRecord {
   readonly session: SessionId;
-  readonly text: string;
   readonly statement: Statement;
-  /** When the client sent the statement. */
-  readonly sinceUs: Micros;
   /** The first storage node that persisted the commit record. */
   readonly storedBy: string | null;
   /** The position at which the write reached each of the `WRITE_STAGES` so far. */
   readonly stages: readonly Position[];
   readonly steps: readonly Step<WriteStepKind>[];
-  readonly lastSent: LastSent;
   /** Null unless the user has dropped one of the write's messages. */
   readonly losses: WriteLosses | null;
-  /** False until a writer starts to run the statement. */
-  readonly isAccepted: boolean;
-  /** The client's final reply, or null while it waits. */
-  readonly reply: { readonly problem: string | null; readonly lost: boolean } | null;
 }
-
-export const WRITE_STATEMENT_KINDS: readonly Statement['kind'][] = ['insert', 'update', 'delete'];
 
 const isWriteQuery = ({ envelope }: AuroraEvent): boolean =>
   envelope.type === 'QUERY' && WRITE_STATEMENT_KINDS.includes(envelope.message.statement.kind);
@@ -74,22 +69,15 @@ export const startsAcceptedWrite = (event: AuroraEvent): boolean =>
 export function newWrite(event: AuroraEvent): WriteLifecycle | null {
   const { envelope } = event;
   if (envelope.type !== 'QUERY') return null;
-  const { session, text, statement } = envelope.message;
   const isAccepted = startsStatement(event);
   const at = positionOf(event);
   return {
-    ...newWriteProgress(envelope.to, null),
-    session,
-    text,
-    statement,
-    sinceUs: envelope.sentUs,
+    ...newWriteRecord(envelope.message, envelope.to, envelope.sentUs),
     storedBy: null,
     losses: null,
     stages: [at],
     steps: [{ kind: isAccepted ? 'asked' : 'refused', at }],
-    lastSent: lastSentOf(envelope.message, envelope.to),
     isAccepted,
-    reply: null,
   };
 }
 
@@ -102,10 +90,6 @@ export function startWrite(event: AuroraEvent): WriteLifecycle | null {
 /** The instance that the write's outcome depends on: its writer, or the one that took over. */
 export const responsibleInstance = ({ recovery, instance }: WriteProgress): ActorId =>
   recovery?.instance ?? instance;
-
-/** True if the write's writer has failed or is being replaced. */
-export const hasLostWriter = ({ isInterrupted, recovery }: WriteProgress): boolean =>
-  isInterrupted || recovery !== null;
 
 export const isLossStep = (kind: string | undefined): kind is LossStepKind =>
   LOSS_STEPS.some((each) => each === kind);
@@ -140,21 +124,10 @@ function failoverStepFor(write: WriteLifecycle, note: AuroraNote): WriteStepKind
   return note.type === 'volume-opened' ? 'outcome' : null;
 }
 
-/** Links the statement to its transaction, and to the writer that starts it. */
-function identify(write: WriteLifecycle, note: AuroraNote, at: Position): WriteLifecycle {
-  if (write.txn !== null || write.reply || !('session' in note) || note.session !== write.session)
-    return write;
-  if (note.type === 'statement' && !write.isAccepted) {
-    const accepted = { ...write, ...newWriteProgress(note.instance, null), isAccepted: true };
-    return withStep(accepted, 'asked', at);
-  }
-  // A statement may first split or allocate pages, which is not part of its transaction.
-  const isOwn = note.type === 'mtr-closed' && note.txn !== SYSTEM_TXN;
-  return isOwn ? { ...write, txn: note.txn } : write;
-}
-
-function applyNote(before: WriteLifecycle, note: AuroraNote, at: Position): WriteLifecycle {
-  let write = advanceWriteProgress(identify(before, note, at), note);
+function applyNote(before: WriteLifecycle, note: AuroraNote, event: AuroraEvent): WriteLifecycle {
+  const at = positionOf(event);
+  let write = withNote(before, note, event.envelope.to);
+  if (write.isAccepted && !before.isAccepted) write = withStep(write, 'asked', at);
   if (write !== before && note.type === 'persisted' && note.last >= (write.commitLsn ?? Infinity))
     write = { ...write, storedBy: write.storedBy ?? note.host };
   const loss = advanceLosses(before, write, note);
@@ -165,19 +138,14 @@ function applyNote(before: WriteLifecycle, note: AuroraNote, at: Position): Writ
   return write === before ? write : withReachedStages(write, at);
 }
 
-function applyReply(write: WriteLifecycle, event: AuroraEvent): WriteLifecycle {
-  if (write.reply) return write;
-  const reply = matchReply(write.lastSent, event);
-  if (!reply) return withLastSent(write, event);
-  const { problem, lost } = reply;
-  // A transaction may have several statements.
-  const isOpen =
-    problem === null && write.txn !== null && !write.isConfirmed && !write.isRolledBack;
-  if (isOpen) return withLastSent(write, event);
-  const [replied, at] = [{ ...write, reply: { problem, lost } }, positionOf(event)];
+function applyReply(before: WriteLifecycle, event: AuroraEvent): WriteLifecycle {
+  const write = withClientEvent(before, event);
+  if (before.reply || !write.reply) return write;
   // After a lost connection, only recovery can decide the outcome.
-  if (write.isAccepted && lost && (hasLostWriter(write) || write.txn !== null)) return replied;
-  return write.isConfirmed ? withReachedStages(replied, at) : withStep(replied, 'outcome', at);
+  if (write.isAccepted && write.reply.lost && (hasLostWriter(write) || write.txn !== null))
+    return write;
+  const at = positionOf(event);
+  return write.isConfirmed ? withReachedStages(write, at) : withStep(write, 'outcome', at);
 }
 
 /**
@@ -193,7 +161,7 @@ function withLateChange(write: WriteLifecycle, at: Position): WriteLifecycle {
 /** Applies an event to one write. Returns the same object if the event does not concern it. */
 export function followWrite(write: WriteLifecycle, event: AuroraEvent): WriteLifecycle {
   let next = applyReply(write, event);
-  for (const note of event.notes) next = applyNote(next, note, positionOf(event));
+  for (const note of event.notes) next = applyNote(next, note, event);
   const isFirstChange = write.records.length === 0 && next.records.length > 0;
   return isFirstChange ? withLateChange(next, positionOf(event)) : next;
 }

@@ -4,7 +4,7 @@
  */
 import type { AuroraNote, NoteOf } from '../../../sim/aurora/notes/notes.ts';
 import { parseSegmentId, type SegmentId } from '../../../sim/aurora/volume/topology.ts';
-import type { WriteProgress } from './write-progress.ts';
+import type { WriteProgress } from '../../writes/write-progress.ts';
 
 /** `stalled` means that every ack which was not lost has arrived, and they are too few. */
 export const LOSS_STEPS = ['stalled', 'resent', 'gap', 'filled'] as const;

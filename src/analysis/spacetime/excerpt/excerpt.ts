@@ -8,7 +8,7 @@
 import type { GroupId } from '../../../sim/aurora/volume/record.ts';
 import type { ActorId } from '../../../sim/engine/effect.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
-import type { CommitLifecycle } from '../../commits/commit-tracker.ts';
+import type { CommitTiming } from '../../writes/commit-timing.ts';
 import type { MessageRecord } from '../messages/message-history.ts';
 
 /** A few words about a moment or a period on one actor's lane. */
@@ -45,7 +45,7 @@ export interface Excerpt {
   readonly instances: readonly string[];
   readonly history: MessageRecord;
   /** The way of the write's last record in the group. Null if it logged none there. */
-  readonly commit: CommitLifecycle | null;
+  readonly commit: CommitTiming | null;
   /** The most important come first. */
   readonly notes: readonly LaneNote[];
   /** Says what has become of the reader's latest word, in alternatives. Empty without a word. */

@@ -11,8 +11,7 @@ import { formatSpan } from '../../../text/span.ts';
 import { quoteWord } from '../../../text/word.ts';
 import type { Stretch } from '../../account/clients/experience.ts';
 import type { MachineSpan } from '../../account/machines/machine.ts';
-import type { WriteLifecycle } from '../../requests/write/write-lifecycle.ts';
-import { hasSurvivedRecovery } from '../../requests/write/write-progress.ts';
+import type { WriteRecord } from '../../writes/write-record.ts';
 import { ownerOf } from '../messages/write-origins.ts';
 import { type CopyTally, holdsRecord } from './copy-tally.ts';
 import type { LaneNote, ShownCopy } from './excerpt.ts';
@@ -37,7 +36,7 @@ export const stopNotes = (scope: Scope, startUs: Micros): readonly LaneNote[] =>
     tone: 'bad',
   }));
 
-function outcomeOf({ reply, isConfirmed, commitLsn, groups }: WriteLifecycle): string {
+function outcomeOf({ reply, isConfirmed, commitLsn, groups }: WriteRecord): string {
   if (!reply)
     return commitLsn === null && groups.length > 0 ? 'is not committed' : 'is still waiting';
   if (reply.problem === null) return isConfirmed ? 'committed' : 'changed nothing';
@@ -180,7 +179,7 @@ export function copyNotes(
     const what = own.some(({ byBlocks }) => byBlocks) ? 'pages' : formatCount(count, 'record');
     // An SCL also passes the LSNs that a recovery has annulled.
     const isFetched = (lsn: Lsn): boolean =>
-      !traces.some((each) => each.lsn === lsn && each.write?.isLost) &&
+      !traces.some((each) => each.lsn === lsn && each.write?.isDiscarded) &&
       own.some(({ sclFrom, last }) => sclFrom < lsn && lsn <= last);
     const texts = textsOf('fetched', what, ` from ${peer}`, namedAmong(isFetched)?.value);
     return [...notes, { kind: 'fetched', actor, atUs: own[0].atUs, texts, tone: 'good' }];
@@ -218,14 +217,14 @@ export const stateNotes = ({ account }: Scope, startUs: Micros): readonly LaneNo
 /** Says what has become of the reader's word, in alternatives. */
 export function describeWord(
   word: string,
-  write: WriteLifecycle,
+  write: WriteRecord,
   world: World,
   { groups, hosts }: ClusterView,
 ): readonly string[] {
   const name = `Your ${quoteWord(word)}`;
   const record = write.logged.find(({ delta }) => delta.kind === 'put-row');
-  if (record && write.isLost) return [`${name} was discarded by the recovery.`];
-  const hasSurvived = hasSurvivedRecovery(write);
+  if (record && write.isDiscarded) return [`${name} was discarded by the recovery.`];
+  const hasSurvived = write.isRecovered;
   const fate = `${name} ${hasSurvived ? 'survived the recovery' : outcomeOf(write)}`;
   if (!record) return [`${fate}.`];
   const count = (groups[record.group]?.segments ?? []).filter(

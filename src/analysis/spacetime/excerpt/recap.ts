@@ -45,9 +45,10 @@ export function recapRun(
   const write = writes.find(({ statement }) => sqlOf(entry)?.statements.includes(statement));
   if (write) {
     // These lifecycles end with the reply, which can precede the recovery.
-    const isLost =
-      write.isLost || write.groups.some(({ id, lastLsn }) => isRecordAnnulled(view, lastLsn, id));
-    return { stopTexts, wordTexts: describeWord(word, { ...write, isLost }, world, view) };
+    const isDiscarded =
+      write.isDiscarded ||
+      write.groups.some(({ id, lastLsn }) => isRecordAnnulled(view, lastLsn, id));
+    return { stopTexts, wordTexts: describeWord(word, { ...write, isDiscarded }, world, view) };
   }
   const isWaiting = !entry.answer || entry.answer.at.timeUs > view.timeUs;
   return { stopTexts, wordTexts: isWaiting ? [`Your ${quoteWord(word)} is still waiting.`] : [] };

@@ -20,8 +20,9 @@ import type { TxnId } from '../../../sim/database/ids.ts';
 import type { ActorId } from '../../../sim/engine/effect.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import { isDownOrDestroyed, isUp, type WithNodeState } from '../../../status/components/nodes.ts';
-import { type CommitLifecycle, CommitLifecycleTracker } from '../../commits/commit-tracker.ts';
 import { SpanTracker } from '../../events/spans.ts';
+import { type CommitTiming, commitsOf } from '../../writes/commit-timing.ts';
+import { WriteIndex } from '../../writes/write-index.ts';
 import { type CausalCone, causalConeOfEvent, causalConeOfMessage } from './causal-cone.ts';
 import { networkDistance } from './distance.ts';
 import { describeNoteAsLocalEvent } from './local-events.ts';
@@ -33,6 +34,7 @@ type MutableMessage = { -readonly [K in keyof SentMessage]: SentMessage[K] };
 
 /** Limits on the number of entries retained. The oldest are evicted first. */
 const MAX_MESSAGES = 3_000;
+const MAX_WRITES = 500;
 const MAX_EVENTS = 6_000;
 const MAX_ACTIVE_PERIODS = 2_000;
 /** A list is trimmed in bulk once it exceeds its limit by this factor. */
@@ -75,7 +77,7 @@ export class MessageHistory {
   /** The longest transit time of any message so far. */
   #maxTransitUs = 0;
   readonly #inFlight = new Map<number, MutableMessage>();
-  readonly #commits = new CommitLifecycleTracker();
+  readonly #writes = new WriteIndex(MAX_WRITES);
   readonly #delays = new MedianDelayTracker();
   /**
    * Caches causal cones, because the diagram requests them on every frame and past events do not
@@ -101,8 +103,8 @@ export class MessageHistory {
   get inFlight(): ReadonlyMap<number, SentMessage> {
     return this.#inFlight;
   }
-  get commits(): readonly CommitLifecycle[] {
-    return this.#commits.all;
+  get commits(): readonly CommitTiming[] {
+    return commitsOf(this.#writes.all);
   }
   get outages(): readonly NodeOutage[] {
     return this.#outages.all;
@@ -142,7 +144,7 @@ export class MessageHistory {
     return all.slice(first).filter(({ sentUs, dueUs }) => sentUs <= toUs && dueUs >= fromUs);
   }
 
-  originOf({ lsn }: CommitLifecycle): WriteOrigin | undefined {
+  originOf({ lsn }: CommitTiming): WriteOrigin | undefined {
     return this.#origins.originOf(lsn);
   }
 
@@ -164,15 +166,14 @@ export class MessageHistory {
     return cone;
   }
 
-  read({ count, timeUs, n, envelope, accepted, notes, sent }: AuroraEvent): void {
+  read(event: AuroraEvent): void {
+    const { count, timeUs, envelope, accepted, notes, sent } = event;
+    this.#writes.read(event);
     this.#count = count;
     this.isComplete ??= count === 1;
     this.#onTransitEnded(envelope, accepted, count);
     let i = 0;
-    for (const note of notes) {
-      this.#onNote(note, envelope.to, timeUs, `${count}.${i++}`, count);
-      this.#commits.read(note, envelope.to, { timeUs, n });
-    }
+    for (const note of notes) this.#onNote(note, envelope.to, timeUs, `${count}.${i++}`, count);
     for (const each of sent) this.#onSent(each, count);
     if (this.#events.length > TRIM_FACTOR * MAX_EVENTS)
       this.#events = this.#events.slice(-MAX_EVENTS);

@@ -1,7 +1,5 @@
-import {
-  WRITE_STATEMENT_KINDS,
-  type WriteLifecycle,
-} from '../../../analysis/requests/write/write-lifecycle.ts';
+import type { WriteLifecycle } from '../../../analysis/requests/write/write-lifecycle.ts';
+import { WRITE_STATEMENT_KINDS } from '../../../analysis/writes/write-record.ts';
 import type { WriteMoment } from '../../../lessons/captions/stepper/step-moment.ts';
 import type { Run } from '../../../scenario/run.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';

@@ -1,6 +1,6 @@
 /** Says how the copies differ, and where the log's durable part ends. */
 import { groups as groupBy, min, sum } from 'd3-array';
-import type { RedoRecordHistory } from '../../../analysis/commits/log-history.ts';
+import type { RedoRecordHistory } from '../../../analysis/log/log-history.ts';
 import type { CopyRun, LogCopies } from '../../../analysis/log/model.ts';
 import { describeBlockingRecord, describeHeldVdl } from '../../../analysis/wording/lsns.ts';
 import { describeMergedReplies } from '../../../analysis/wording/recovery-lsns.ts';

@@ -1,4 +1,4 @@
-import type { RedoRecordHistory } from '../../../analysis/commits/log-history.ts';
+import type { RedoRecordHistory } from '../../../analysis/log/log-history.ts';
 import type {
   CopyRun,
   LogCopies,

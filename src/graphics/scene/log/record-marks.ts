@@ -1,6 +1,6 @@
 /** Chooses the cluster picture's mark for each cell, and draws the badge that only this view has. */
 import type { RecordMark } from '../../../analysis/cluster-model/model.ts';
-import type { RedoRecordHistory } from '../../../analysis/commits/log-history.ts';
+import type { RedoRecordHistory } from '../../../analysis/log/log-history.ts';
 import { recordState } from '../../../sim/aurora/view/record-state.ts';
 import type { SegmentView } from '../../../sim/aurora/view/view.ts';
 import type { Pen } from '../drawing/pen.ts';

@@ -1,4 +1,4 @@
-import type { RedoRecordHistory } from '../../../analysis/commits/log-history.ts';
+import type { RedoRecordHistory } from '../../../analysis/log/log-history.ts';
 import type { LogCopies } from '../../../analysis/log/model.ts';
 import { recordState } from '../../../sim/aurora/view/record-state.ts';
 import type { ClusterView, SegmentView } from '../../../sim/aurora/view/view.ts';

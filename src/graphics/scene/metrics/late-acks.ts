@@ -1,7 +1,7 @@
 import { max } from 'd3-array';
-import type { AckedCommit } from '../../../analysis/commits/acked-commits.ts';
 import type { ChartSeries } from '../../../analysis/metrics/charts/chart-series.ts';
 import type { LateAck } from '../../../analysis/metrics/charts/late-acks.ts';
+import type { AckedCommit } from '../../../analysis/writes/acked-commits.ts';
 import { formatCount, formatNumber, plural, spellNumber } from '../../../text/format.ts';
 import { axisFromZero, formatLatency, formatThreeDigits, usToMs } from './axis-format.ts';
 import { waitingPoints } from './latency.ts';

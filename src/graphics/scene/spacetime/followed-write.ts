@@ -1,8 +1,8 @@
 import { bisector } from 'd3-array';
-import type { CommitLifecycle } from '../../../analysis/commits/commit-tracker.ts';
 import type { ShownCopy } from '../../../analysis/spacetime/excerpt/excerpt.ts';
 import type { ActorLocalEvent, SentMessage } from '../../../analysis/spacetime/messages/message.ts';
 import type { MessageRecord } from '../../../analysis/spacetime/messages/message-history.ts';
+import type { CommitTiming } from '../../../analysis/writes/commit-timing.ts';
 import { quoteWord } from '../../../text/word.ts';
 import type { Micros } from '../drawing/view-types.ts';
 import type {
@@ -17,18 +17,18 @@ import type {
  * the user's own commit, the newest that is visible from its start until it is durable, and the newest.
  */
 export function chooseCommitToFollow(
-  commits: readonly CommitLifecycle[],
+  commits: readonly CommitTiming[],
   { group, selected, cursor, marked }: SpacetimeDisplayOptions,
   selectedMark: ActorLocalEvent | SentMessage | null,
   { fromUs, toUs }: { readonly fromUs: Micros; readonly toUs: Micros },
-): CommitLifecycle | null {
+): CommitTiming | null {
   const visible = commits.filter(
     (commit) =>
       commit.closedUs <= toUs &&
       (commit.durableUs ?? commit.interruptedUs ?? toUs) >= fromUs &&
       (group === 'all' || commit.group === group),
   );
-  const isFullyVisible = ({ closedUs, durableUs }: CommitLifecycle): boolean =>
+  const isFullyVisible = ({ closedUs, durableUs }: CommitTiming): boolean =>
     closedUs >= fromUs && durableUs !== null && durableUs <= toUs;
   const own = visible.find(({ txn }) => txn === marked?.txn);
   if (selectedMark === null)
@@ -38,7 +38,7 @@ export function chooseCommitToFollow(
       ? selectedMark.lsn
       : null;
   const id = Number(selected?.id);
-  const isSelected = ({ lsn, txn }: CommitLifecycle): boolean =>
+  const isSelected = ({ lsn, txn }: CommitTiming): boolean =>
     lsn === cursorLsn ||
     (selected?.kind === 'record' && lsn === id) ||
     (selected?.kind === 'transaction' && txn === id);
@@ -52,7 +52,7 @@ const sendTimeBisector = bisector((message: SentMessage) => message.sentUs);
  * and reply.
  */
 export function traceFollowedWrite(
-  commit: CommitLifecycle,
+  commit: CommitTiming,
   history: MessageRecord,
   copies: readonly ShownCopy[],
 ): FollowedWrite {
@@ -94,8 +94,8 @@ const carriesRecord = ({ kind, first, last }: SentMessage, lsn: number): boolean
   kind === 'redo' && (first ?? 0) <= lsn && lsn <= (last ?? 0);
 
 function quorumRoleOf(
-  { quorumUs, acks }: CommitLifecycle,
-  receivedAck: CommitLifecycle['acks'][number] | undefined,
+  { quorumUs, acks }: CommitTiming,
+  receivedAck: CommitTiming['acks'][number] | undefined,
 ): SegmentRoundTrip['role'] {
   if (quorumUs === null) return receivedAck ? 'counted' : 'open';
   if (!receivedAck || receivedAck.atUs > quorumUs) return 'late';

@@ -1,8 +1,8 @@
 /** Chooses the automatic zoom level, which keeps the write in the caption in view. */
 
-import type { CommitLifecycle } from '../../../analysis/commits/commit-tracker.ts';
 import type { Excerpt } from '../../../analysis/spacetime/excerpt/excerpt.ts';
 import type { MessageRecord } from '../../../analysis/spacetime/messages/message-history.ts';
+import type { CommitTiming } from '../../../analysis/writes/commit-timing.ts';
 import type { Micros } from '../drawing/view-types.ts';
 import { buildTimeAxis, type TimeAxis } from './axis/time-axis.ts';
 import { chooseCommitToFollow } from './followed-write.ts';
@@ -86,10 +86,10 @@ export function frameTimeAxis(
 
 /** Drops a durable write that starts before `fromUs`, unless the user has zoomed or scrolled to it. */
 export function unlessScrolledOut(
-  commit: CommitLifecycle | null,
+  commit: CommitTiming | null,
   { pxPerMs, endUs }: SpacetimeDisplayOptions,
   fromUs: Micros,
-): CommitLifecycle | null {
+): CommitTiming | null {
   if (commit === null || pxPerMs !== null || endUs !== null) return commit;
   return commit.durableUs !== null && commit.closedUs < fromUs ? null : commit;
 }

@@ -1,9 +1,9 @@
-import type { CommitLifecycle } from '../../../analysis/commits/commit-tracker.ts';
 import type { Excerpt } from '../../../analysis/spacetime/excerpt/excerpt.ts';
 import type { Recap } from '../../../analysis/spacetime/excerpt/recap.ts';
 import type { CausalCone } from '../../../analysis/spacetime/messages/causal-cone.ts';
 import type { ActorLocalEvent, SentMessage } from '../../../analysis/spacetime/messages/message.ts';
 import type { MessageRecord } from '../../../analysis/spacetime/messages/message-history.ts';
+import type { CommitTiming } from '../../../analysis/writes/commit-timing.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import type { LabelDensity } from '../drawing/labels.ts';
 import type { EntityRef, PictureSize } from '../drawing/picture.ts';
@@ -16,7 +16,7 @@ export interface MarkedStatement {
   readonly label: string;
   readonly client: string;
   readonly sentUs: Micros;
-  readonly txn: CommitLifecycle['txn'] | null;
+  readonly txn: CommitTiming['txn'] | null;
 }
 
 export interface SpacetimeDisplayOptions {
@@ -66,7 +66,7 @@ export interface SegmentRoundTrip {
 
 /** The commit that the diagram highlights, with its messages. */
 export interface FollowedWrite {
-  readonly commit: CommitLifecycle;
+  readonly commit: CommitTiming;
   readonly value: string | null;
   /** Says whose write it is, such as `the app’s “mug”`. */
   readonly name: string;

@@ -1,6 +1,6 @@
 /** A step's caption is true only at its own moment, so a moment between two steps has another. */
 
-import { hasLostWriter } from '../../../analysis/requests/write/write-lifecycle.ts';
+import { hasLostWriter } from '../../../analysis/writes/write-progress.ts';
 import { captionOfLine } from '../../../text/action-line.ts';
 import type { Caption, Clause } from '../../../text/caption.ts';
 import { spellCount } from '../../../text/format.ts';

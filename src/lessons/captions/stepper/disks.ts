@@ -1,9 +1,9 @@
 /** Finds the disks that have a write now. Its progress also lists those that have since been destroyed. */
-import { recoverableLsn } from '../../../analysis/commits/lost-commit-counter.ts';
-import type { GroupProgress } from '../../../analysis/requests/write/write-progress.ts';
+import { describeFate } from '../../../analysis/wording/fate.ts';
+import { fateOf, findDestroyedGroup } from '../../../analysis/writes/write-fate.ts';
+import type { GroupProgress } from '../../../analysis/writes/write-progress.ts';
 import { segmentsStoring } from '../../../sim/aurora/view/record-state.ts';
 import type { SegmentView } from '../../../sim/aurora/view/view.ts';
-import { segmentsAwaitingRecord } from '../../../sim/aurora/view/view-storage.ts';
 import { capitalize, spellCount } from '../../../text/format.ts';
 import { partsOf } from '../../../text/subject.ts';
 import type { StepCaption } from '../library/step.ts';
@@ -30,37 +30,30 @@ export function describeDisksLeft(moment: AnyMoment): string {
   return `This write is now on ${count > 0 ? `only ${spellCount(count, 'disk')}` : 'no disk'}.`;
 }
 
-/** True if no disk has the group's records, and none is about to store them. */
-const isGone = ({ view, diagnosis, inspect }: AnyMoment, { id, lastLsn }: GroupProgress): boolean =>
-  inspect((world) => {
-    if (recoverableLsn(world, id) >= lastLsn) return false;
-    const awaiting = segmentsAwaitingRecord(world, world.pending, id, lastLsn);
-    return !view.groups[id]?.segments.some(
-      (each) => awaiting.has(each.id) && !diagnosis.groups[id]?.missing.includes(each.host),
-    );
-  });
-
 /** Returns the group whose destroyed disks took a durable write with them. That ends its steps. */
 export function findLostGroup(
   moment: AnyMoment,
   write = writeOf(moment),
 ): GroupProgress | undefined {
-  const wasSafe = (write?.isDurable || write?.recovery?.keepsWrite) && !write.isLost;
-  return wasSafe ? damagedGroups(moment, write).find((each) => isGone(moment, each)) : undefined;
+  if (!write || damagedGroups(moment, write).length === 0) return undefined;
+  return moment.inspect((world) =>
+    fateOf(write, world).storage === 'destroyed' ? findDestroyedGroup(write, world) : undefined,
+  );
 }
 
 export function destroyedWriteCaption(moment: AnyMoment): StepCaption | null {
   const [write, lost] = [writeOf(moment), findLostGroup(moment)];
   if (!write || !lost) return null;
+  const { label, predicate } = describeFate(moment.inspect((world) => fateOf(write, world)));
   return {
     id: 'step.destroyed',
-    headline: `${capitalize(nameChange(write))} was ${write.isConfirmed ? 'committed' : 'durable'}, but it is lost.`,
+    headline: `${capitalize(nameChange(write))} ${predicate}.`,
     detail: afterActResult(moment, 'No disk has all of its redo records now.'),
     claim: { isCommitted: write.isConfirmed },
     subject: {
       parts: partsOf('machine', moment.diagnosis.groups[lost.id]?.destroyed ?? []),
       label: 'destroyed disks',
-      phrase: 'lost',
+      phrase: label,
     },
   };
 }

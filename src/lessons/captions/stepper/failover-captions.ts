@@ -7,8 +7,8 @@ import {
   responsibleInstance,
   type WriteLifecycle,
 } from '../../../analysis/requests/write/write-lifecycle.ts';
-import { writeOutcome } from '../../../analysis/requests/write/write-outcome.ts';
 import { describeMergedReplies } from '../../../analysis/wording/recovery-lsns.ts';
+import { fateOf, isKept } from '../../../analysis/writes/write-fate.ts';
 import { type Act, isDropAct } from '../../../sim/aurora/intervention.ts';
 import { findCondition } from '../../../status/cluster/condition.ts';
 import { findInstanceView, isNodeReachable } from '../../../status/components/nodes.ts';
@@ -149,12 +149,12 @@ function recoveryCaption(moment: WriteMoment): StepCaption {
 }
 
 function outcomeCaption({ request: write }: WriteMoment): StepCaption {
-  const outcome = writeOutcome(write);
+  const fate = fateOf(write);
   const caption = WRITE_OUTCOME.caption({
     word: wordOf(write),
     unchanged: describeUnchanged(write),
-    isKept: outcome === 'committed' || outcome === 'survived',
-    isConfirmed: outcome === 'committed' || outcome === 'commit-lost',
+    isKept: isKept(fate),
+    isConfirmed: fate.client === 'committed',
   });
   return wasSent(write)
     ? caption

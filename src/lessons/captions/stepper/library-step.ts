@@ -1,8 +1,7 @@
 /** Selects the library's step for the milestone that a request has reached. */
-import {
-  hasLostWriter,
-  type WriteLifecycle,
-} from '../../../analysis/requests/write/write-lifecycle.ts';
+
+import type { WriteLifecycle } from '../../../analysis/requests/write/write-lifecycle.ts';
+import { hasLostWriter } from '../../../analysis/writes/write-progress.ts';
 import { LOG_END, REOPENED, TAKEOVER, WRITER_DOWN } from '../library/failover.ts';
 import {
   COALESCED,

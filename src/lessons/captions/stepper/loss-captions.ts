@@ -1,7 +1,7 @@
 /** The captions of a write after the user has dropped one of its messages. */
 
-import { hasLostWriter } from '../../../analysis/requests/write/write-lifecycle.ts';
 import type { LossStepKind } from '../../../analysis/requests/write/write-losses.ts';
+import { hasLostWriter } from '../../../analysis/writes/write-progress.ts';
 import type { Act, DropAct } from '../../../sim/aurora/intervention.ts';
 import { minQuorumSize } from '../../../sim/aurora/volume/quorum.ts';
 import { hostOf } from '../../../status/components/groups.ts';

@@ -1,4 +1,5 @@
 /** Judges a write by the value that its read-back returned. */
+
 import { type RowChange, rowChangeOf } from '../../../analysis/requests/row/row-change.ts';
 import {
   formatValue,
@@ -6,7 +7,7 @@ import {
   valueInRecord,
 } from '../../../analysis/requests/row/row-value.ts';
 import type { WriteLifecycle } from '../../../analysis/requests/write/write-lifecycle.ts';
-import { writeOutcome } from '../../../analysis/requests/write/write-outcome.ts';
+import { fateOf, isKept } from '../../../analysis/writes/write-fate.ts';
 import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import { findInstanceView } from '../../../status/components/nodes.ts';
@@ -50,9 +51,9 @@ function judge(
   change: RowChange,
   value: RowValue,
 ): ReadVerdict {
-  const isKept = ['committed', 'survived'].includes(writeOutcome(write) ?? '');
-  if (isKept && value === change.after) return { kind: 'kept', value };
-  if (!isKept && value === change.before) return { kind: 'lost', value };
+  const wasKept = isKept(fateOf(write));
+  if (wasKept && value === change.after) return { kind: 'kept', value };
+  if (!wasKept && value === change.before) return { kind: 'lost', value };
   const writesValue = (note: AuroraNote): boolean =>
     note.type === 'mtr-closed' &&
     note.records.some(

@@ -1,6 +1,6 @@
-import { hasLostWriter } from '../../../analysis/requests/write/write-lifecycle.ts';
 import { awaitsGossip } from '../../../analysis/requests/write/write-outcome.ts';
 import { remedyButton } from '../../../analysis/wording/remedy.ts';
+import { hasLostWriter } from '../../../analysis/writes/write-progress.ts';
 import { clickActionFor } from '../../../scenario/acts/click-action.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import type { SegmentView } from '../../../sim/aurora/view/view.ts';

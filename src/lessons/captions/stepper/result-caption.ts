@@ -1,5 +1,5 @@
 import { valueInReply } from '../../../analysis/requests/row/row-read.ts';
-import { hasLostWriter } from '../../../analysis/requests/write/write-lifecycle.ts';
+import { hasLostWriter } from '../../../analysis/writes/write-progress.ts';
 import { hostOf } from '../../../status/components/groups.ts';
 import type { Clause } from '../../../text/caption.ts';
 import { formatCount, spellCount } from '../../../text/format.ts';

@@ -1,10 +1,8 @@
 /** Selects the line that stands from a step until the request's next one. */
-import {
-  hasLostWriter,
-  mainStep,
-  responsibleInstance,
-} from '../../../analysis/requests/write/write-lifecycle.ts';
+
+import { mainStep, responsibleInstance } from '../../../analysis/requests/write/write-lifecycle.ts';
 import { awaitsGossip } from '../../../analysis/requests/write/write-outcome.ts';
+import { hasLostWriter } from '../../../analysis/writes/write-progress.ts';
 import { hostOf } from '../../../status/components/groups.ts';
 import type { ActionLine } from '../../../text/caption.ts';
 import {

@@ -6,7 +6,6 @@ import {
   type SelectStepKind,
 } from '../../../analysis/requests/row/followed-select.ts';
 import {
-  hasLostWriter,
   isLossStep,
   mainStep,
   WRITE_STAGES,
@@ -14,6 +13,7 @@ import {
   type WriteStepKind,
 } from '../../../analysis/requests/write/write-lifecycle.ts';
 import { awaitsGossip } from '../../../analysis/requests/write/write-outcome.ts';
+import { hasLostWriter } from '../../../analysis/writes/write-progress.ts';
 import { findLostGroup } from './disks.ts';
 import { actionAtEnd } from './end-action.ts';
 import { isMinor, READ_STEPS, WRITE_STEPS } from './library-step.ts';

@@ -2,11 +2,8 @@
 
 import { rowChangeOf } from '../../../analysis/requests/row/row-change.ts';
 import { waitsForLock } from '../../../analysis/requests/typed-statement.ts';
-import {
-  hasLostWriter,
-  mainStep,
-  type WriteLifecycle,
-} from '../../../analysis/requests/write/write-lifecycle.ts';
+import { mainStep, type WriteLifecycle } from '../../../analysis/requests/write/write-lifecycle.ts';
+import { hasLostWriter } from '../../../analysis/writes/write-progress.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { minQuorumSize } from '../../../sim/aurora/volume/quorum.ts';
 import { printStatement } from '../../../sim/database/statements/print-statement.ts';

@@ -1,9 +1,10 @@
 /** Words the result of a later read of the row to which the reader wrote a word. */
+
 import { valueInReply } from '../../../analysis/requests/row/row-read.ts';
 import type { WriteLifecycle } from '../../../analysis/requests/write/write-lifecycle.ts';
-import { writeOutcome } from '../../../analysis/requests/write/write-outcome.ts';
+import { describeFate } from '../../../analysis/wording/fate.ts';
+import { fateOf } from '../../../analysis/writes/write-fate.ts';
 import { wordOfStatement } from '../../../scenario/acts/written-words.ts';
-import { isRecordAnnulled } from '../../../sim/aurora/view/record-state.ts';
 import { quoteRowValue } from '../../../text/word.ts';
 import type { StepCaption } from '../library/step.ts';
 import { findLostGroup } from './disks.ts';
@@ -11,13 +12,9 @@ import { wasLagging } from './read-verdict.ts';
 import type { ReadMoment } from './step-moment.ts';
 
 function explainAbsence(moment: ReadMoment, write: WriteLifecycle): string {
-  const outcome = writeOutcome(write);
-  const isAnnulled = write.logged.some(({ lsn, group }) =>
-    isRecordAnnulled(moment.view, lsn, group),
-  );
-  if (isAnnulled || outcome === 'lost' || outcome === 'commit-lost')
-    return 'Your write was lost, because recovery did not find its commit.';
-  if (outcome !== 'survived' && !write.isConfirmed)
+  const fate = moment.inspect((world) => fateOf(write, world));
+  if (fate.storage === 'discarded') return `Your write ${describeFate(fate).predicate}.`;
+  if (!write.isRecovered && !write.isConfirmed)
     return 'The writer had not confirmed your write when this read began.';
   return wasLagging(moment, write)
     ? 'The replica had not applied your write yet. That is replica lag.'

@@ -1,4 +1,4 @@
-import type { GroupProgress } from '../../../analysis/requests/write/write-progress.ts';
+import type { GroupProgress } from '../../../analysis/writes/write-progress.ts';
 import type { SegmentView } from '../../../sim/aurora/view/view.ts';
 import { satisfiesQuorum } from '../../../sim/aurora/volume/quorum.ts';
 import { isSegmentDataIntact } from '../../../status/cluster/reachability.ts';

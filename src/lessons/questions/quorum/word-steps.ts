@@ -1,8 +1,9 @@
 /** The reader writes the word with only a write quorum left, and reads it back with less than a read quorum. */
+
 import type { Note } from '../../../analysis/cluster-model/model.ts';
 import { rowChangeOf } from '../../../analysis/requests/row/row-change.ts';
 import { groupQuorumStatus } from '../../../analysis/requests/write/group-status.ts';
-import { writeOutcome } from '../../../analysis/requests/write/write-outcome.ts';
+import { hasCommitted } from '../../../analysis/requests/write/write-outcome.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { isNodeReachable, isNodeRestarting } from '../../../status/components/nodes.ts';
 import { formatList } from '../../../text/format.ts';
@@ -50,7 +51,7 @@ export const readWordAction = (moment: QuestionMoment, readQuorum: number): Ques
 
 function committedWrite(moment: QuestionMoment) {
   const write = findWordWrite(moment);
-  return write && writeOutcome(write) === 'committed' ? write : null;
+  return write && hasCommitted(write) ? write : null;
 }
 
 /** True if the latest act is the reader's statement of this kind. */

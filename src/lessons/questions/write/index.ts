@@ -8,8 +8,12 @@
  */
 
 import { groupQuorumStatus } from '../../../analysis/requests/write/group-status.ts';
-import { hasLostWriter } from '../../../analysis/requests/write/write-lifecycle.ts';
-import { awaitsGossip, writeOutcome } from '../../../analysis/requests/write/write-outcome.ts';
+import {
+  awaitsGossip,
+  finalFate,
+  hasCommitted,
+} from '../../../analysis/requests/write/write-outcome.ts';
+import { hasLostWriter } from '../../../analysis/writes/write-progress.ts';
 import { millis, seconds } from '../../../sim/engine/time.ts';
 import { currentWriter, isNodeReachable } from '../../../status/components/nodes.ts';
 import { quoteWord } from '../../../text/word.ts';
@@ -150,16 +154,13 @@ function afterCommit(moment: QuestionMoment): Partial<QuestionCaption> {
 
 function stepCaption(step: WriteMoment, moment: QuestionMoment): QuestionCaption | null {
   const { request: write, act, isStuck, view } = step;
-  const outcome = awaitsGossip(write) ? null : writeOutcome(write);
+  const isOver = !awaitsGossip(write) && finalFate(write) !== null;
   const isOnCourse =
-    write.isAccepted &&
-    !hasLostWriter(write) &&
-    !write.losses &&
-    (outcome ?? 'committed') === 'committed';
+    write.isAccepted && !hasLostWriter(write) && !write.losses && (!isOver || hasCommitted(write));
   const text =
     (isOnCourse && !act && !isStuck && writeStageCaption(write, moment)) || writeStepCaption(step);
-  if (outcome === 'committed') return { ...text, ...afterCommit(moment) };
-  if (outcome) {
+  if (isOver && hasCommitted(write)) return { ...text, ...afterCommit(moment) };
+  if (isOver) {
     const writer = currentWriter(view);
     return writer && isNodeReachable(writer)
       ? { ...text, action: updateAction(moment, writer.id) }

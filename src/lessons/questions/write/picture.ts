@@ -1,4 +1,4 @@
-import { hasLostWriter } from '../../../analysis/requests/write/write-lifecycle.ts';
+import { hasLostWriter } from '../../../analysis/writes/write-progress.ts';
 import { createTrafficRenderer } from '../../../graphics/scene/lesson-diagrams/write-traffic.ts';
 import { gossipArrows } from '../../captions/stepper/loss-picture.ts';
 import type { WriteMoment } from '../../captions/stepper/step-moment.ts';

@@ -1,11 +1,12 @@
 /** What becomes of the user's row on one storage node after the commit (SIGMOD'17 §3.2). */
+
 import { pageImage, rowLine, rowText } from '../../../analysis/cluster-model/inside/page-image.ts';
 import {
   followWrite,
   startWrite,
   type WriteLifecycle,
 } from '../../../analysis/requests/write/write-lifecycle.ts';
-import { writeOutcome } from '../../../analysis/requests/write/write-outcome.ts';
+import { hasCommitted } from '../../../analysis/requests/write/write-outcome.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
 import { segmentPageView } from '../../../sim/aurora/view/view-segment-contents.ts';
@@ -52,7 +53,7 @@ export const writesPage = (note: AuroraNote, { page, lsn }: Pick<LogRecord, 'pag
   (note.type === 'collected' && note.floor >= lsn);
 
 const isCommitted = (write: WriteLifecycle | null): boolean =>
-  write !== null && writeOutcome(write) === 'committed';
+  write !== null && hasCommitted(write);
 
 function findCommittedWrite(events: readonly AuroraEvent[]): WriteLifecycle | null {
   let write: WriteLifecycle | null = null;

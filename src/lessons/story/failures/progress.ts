@@ -6,7 +6,7 @@ import {
   advanceWriteLifecycle,
   type WriteLifecycle,
 } from '../../../analysis/requests/write/write-lifecycle.ts';
-import { writeOutcome } from '../../../analysis/requests/write/write-outcome.ts';
+import { hasCommitted } from '../../../analysis/requests/write/write-outcome.ts';
 import { wordOfAct } from '../../../scenario/acts/written-words.ts';
 import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
 import {
@@ -84,7 +84,7 @@ export const progressOf = memoize((moment: QuestionMoment) => {
     write,
     word: words.at(-1) ?? wordAt(moment),
     nextWord: (words.length > 0 && laterWord) || wordAt(moment),
-    isCommitted: write !== null && writeOutcome(write) === 'committed',
+    isCommitted: write !== null && hasCommitted(write),
     isPending,
     /** True once a stopped write has committed, or Aurora has begun a repair before that. */
     isPastOutage,

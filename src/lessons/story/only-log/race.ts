@@ -1,4 +1,3 @@
-import { AckedCommitHistory } from '../../../analysis/commits/acked-commits.ts';
 import type { CommitPath, MysqlCommitPath } from '../../../analysis/compare/commit-path.ts';
 import {
   auroraCommitPath,
@@ -6,6 +5,7 @@ import {
   mysqlCommitPath,
 } from '../../../analysis/compare/commit-path.ts';
 import { MysqlCommitHistory } from '../../../analysis/compare/mysql-commits.ts';
+import { AckedCommitHistory } from '../../../analysis/writes/acked-commits.ts';
 import type { Race } from '../../../graphics/scene/compare/race.ts';
 import { createMysqlTimeline } from '../../../scenario/comparison/mirrored.ts';
 import { createTimeline } from '../../../scenario/open.ts';

@@ -1,6 +1,6 @@
 /** The reader writes the word while the replica is slow, and reads it there before and after it catches up. */
 
-import { writeOutcome } from '../../../analysis/requests/write/write-outcome.ts';
+import { hasCommitted } from '../../../analysis/requests/write/write-outcome.ts';
 import { PUBLISHED_REPLICA_LAG_TEXT } from '../../../scenario/published.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { isConsoleSession } from '../../../sim/database/statements/connections.ts';
@@ -143,7 +143,7 @@ function writtenCaption(
       isAnswered: true,
     };
   const write = findWordWrite(moment);
-  if (!write || (write.reply && writeOutcome(write) !== 'committed')) return null;
+  if (!write || (write.reply && !hasCommitted(write))) return null;
   const isBehind = readPoint < (write.commitLsn ?? Infinity);
   const catchUp = speed.id === 'reader.lagging' && speed.action;
   const action = waitOrRead(speed, isBehind, read);

@@ -1,6 +1,6 @@
 /** Between the commit and the read, the first part invites the reader to crash the writer. */
-import { hasLostWriter } from '../../../analysis/requests/write/write-lifecycle.ts';
-import { awaitsGossip, writeOutcome } from '../../../analysis/requests/write/write-outcome.ts';
+import { awaitsGossip, hasCommitted } from '../../../analysis/requests/write/write-outcome.ts';
+import { hasLostWriter } from '../../../analysis/writes/write-progress.ts';
 import type { Intervention } from '../../../sim/aurora/intervention.ts';
 import { comparePositions } from '../../../sim/engine/time.ts';
 import type { Caption } from '../../../text/caption.ts';
@@ -12,7 +12,7 @@ import { readBackAct } from '../../captions/stepper/word-acts.ts';
 export function writerToCrash(moment: AnyMoment): string | null {
   if (!isWriteMoment(moment) || actionAtEnd(moment) !== 'read') return null;
   const write = moment.request;
-  const isDone = writeOutcome(write) === 'committed' && !awaitsGossip(write);
+  const isDone = hasCommitted(write) && !awaitsGossip(write);
   return isDone && !hasLostWriter(write) ? write.instance : null;
 }
 

@@ -2,6 +2,7 @@
 
 import type { Account } from '../../../analysis/account/account.ts';
 import { RunRecording } from '../../../analysis/account/run-recording.ts';
+import { WriteIndex } from '../../../analysis/writes/write-index.ts';
 import type { QuestionMoment } from '../../../lessons/kit/question.ts';
 import { HOME_PRESET } from '../../../scenario/home-run.ts';
 import { createWorld } from '../../../scenario/open.ts';
@@ -77,6 +78,7 @@ export async function* play({ config, seed, steps }: Script) {
   const screen = openFirstScreen(run, endOfInstant(millis(10)));
   const { player } = screen;
   const [world, ledger, waits] = [createWorld(run), new Ledger(), new WaitLog()];
+  const index = new WriteIndex();
   let recording = RunRecording.start(run, world);
   let history = '';
   for (const [acts, waitMs] of steps(() => player.view())) {
@@ -89,7 +91,8 @@ export async function* play({ config, seed, steps }: Script) {
     for (const event of world.runUntil(untilUs)) {
       ledger.read(event, world);
       waits.read(event, world);
-      recording.read(event, world);
+      index.read(event);
+      recording.read(event, world, index);
     }
     world.advanceClock(untilUs);
     ledger.countCopies(world);

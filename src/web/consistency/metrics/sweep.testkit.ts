@@ -2,6 +2,7 @@
 
 import { range } from 'd3-array';
 import { RunRecording } from '../../../analysis/account/run-recording.ts';
+import { WriteIndex } from '../../../analysis/writes/write-index.ts';
 import { HOME_PRESET } from '../../../scenario/home-run.ts';
 import { createWorld } from '../../../scenario/open.ts';
 import type { Run } from '../../../scenario/run.ts';
@@ -42,6 +43,7 @@ const randomTimes = (rng: SeededRng, fromUs: Micros, toUs: Micros): readonly Mic
 export function sweep(script: Script) {
   let run = runOf(script);
   const [world, rng] = [createWorld(run), new SeededRng(script.seed)];
+  const index = new WriteIndex();
   let recording = RunRecording.start(run, world);
   const limitUs = Math.round(millis(50) * Math.max(1, script.config.latencyPermille / 1_000));
   const logs = { writes: new WriteLog(limitUs), lags: new LagLog(), destroyed: new Set<string>() };
@@ -54,7 +56,9 @@ export function sweep(script: Script) {
   const playTo = (untilUs: Micros): void => {
     let hasChanged = false;
     for (const event of world.runUntil(untilUs)) {
-      for (const reader of [logs.writes, logs.lags, recording]) reader.read(event, world);
+      for (const reader of [logs.writes, logs.lags]) reader.read(event, world);
+      index.read(event);
+      recording.read(event, world, index);
       logJudge.read(event);
       hasChanged ||= changesMachines(event);
       if (!hasChanged || world.hasEventBy(endOfInstant(event.timeUs))) continue;

@@ -2,6 +2,7 @@
 
 import { RunRecording } from '../../../analysis/account/run-recording.ts';
 import type { RunSource } from '../../../analysis/spacetime/excerpt/scope.ts';
+import { WriteIndex } from '../../../analysis/writes/write-index.ts';
 import { writeWordAct } from '../../../lessons/captions/stepper/word-acts.ts';
 import { wordOfAct } from '../../../scenario/acts/written-words.ts';
 import { createWorld } from '../../../scenario/open.ts';
@@ -25,12 +26,14 @@ const WORD_ACTS: readonly Act[] = [RESERVE, { ...writeWordAct(2000, WORD), sessi
 export function playScript(script: Script, wordStep: number | null) {
   let run = runOf(script);
   const world = createWorld(run);
+  const index = new WriteIndex();
   let recording = RunRecording.start(run, world);
   const events: AuroraEvent[] = [];
   const keyframes = [world.save()];
   const playTo = (untilUs: Micros): void => {
     for (const event of world.runUntil(untilUs)) {
-      recording.read(event, world);
+      index.read(event);
+      recording.read(event, world, index);
       events.push(event);
       if (event.count % 1_000 === 0) keyframes.push(world.save());
     }

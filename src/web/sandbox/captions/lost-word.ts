@@ -11,7 +11,9 @@ export function lostWordAside(
   { interventions, diagnosis }: CaptionContext,
 ): Aside | null {
   if (!diagnosis.conditions.some(isDataLoss)) return null;
-  const rows = player.lostRows().filter(({ deleted }) => !deleted);
+  const rows = player
+    .inspect((world) => player.writes().lostCommits.rows(world))
+    .filter(({ deleted }) => !deleted);
   const own = writtenWords(interventions).findLast(({ id, word }) =>
     rows.some(({ key, values }) => key === id && values.includes(word)),
   );

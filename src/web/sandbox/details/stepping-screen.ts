@@ -1,7 +1,7 @@
 import type { ClusterOptions, Opened } from '../../../analysis/cluster-model/options.ts';
 import { hasTiles, openGroup } from '../../../analysis/cluster-model/tiles/has-tiles.ts';
-import { hasLostWriter } from '../../../analysis/requests/write/write-lifecycle.ts';
-import { writeOutcome } from '../../../analysis/requests/write/write-outcome.ts';
+import { hasCommitted } from '../../../analysis/requests/write/write-outcome.ts';
+import { hasLostWriter } from '../../../analysis/writes/write-progress.ts';
 import type { LazyStepper } from '../../../app/stepping/lazy-stepper.ts';
 import { type StepAction, stepPlace } from '../../../app/stepping/step-place.ts';
 import type { Stepper } from '../../../app/stepping/stepper.ts';
@@ -70,7 +70,7 @@ function linksFor(stepper: Stepper, step: AnyMoment, action: StepAction): Sandbo
 const awaitsVerdict = (step: WriteMoment): boolean =>
   !step.act &&
   hasLostWriter(step.request) &&
-  writeOutcome(step.request) === 'committed' &&
+  hasCommitted(step.request) &&
   actionAtEnd(step) === 'read';
 
 /** The word's record stays in view, because later writes would leave it only in the dead nodes' logs. */

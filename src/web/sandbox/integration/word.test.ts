@@ -1,10 +1,11 @@
 /** Follows the reader's word from its UPDATE to its read-back, and into a page on disk. */
+
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { rowChangeOf } from '../../../analysis/requests/row/row-change.ts';
 import { valueInReply } from '../../../analysis/requests/row/row-read.ts';
 import { valueInRecord } from '../../../analysis/requests/row/row-value.ts';
-import { writeOutcome } from '../../../analysis/requests/write/write-outcome.ts';
+import { finalFate } from '../../../analysis/requests/write/write-outcome.ts';
 import { createTestApp } from '../../../app/app.testkit.ts';
 import { glossaryTermsUsedIn } from '../../../lessons/glossary/auto-terms.ts';
 import { createHomeRun, HOME_START_POSITION } from '../../../scenario/home-run.ts';
@@ -380,7 +381,7 @@ it.each(SEQUENCES)(
     for (const name of moves) await makeMove(screen, name);
     expect(reopen(screen).seen()).toEqual(screen.seen());
     await readBack(screen, checkedPress);
-    expect(valueRead(screen) === 'hello').toBe(!writeOutcome(screen.write())?.includes('lost'));
+    expect(valueRead(screen) === 'hello').toBe(finalFate(screen.write())?.storage !== 'discarded');
     await finish(screen);
     expect(screen.stepper.moment()?.isStuck, textOf(screen)).toBe(false);
   },

@@ -1,7 +1,7 @@
 import type { Account } from '../../../analysis/account/account.ts';
 import { type Commit, wholeWaitUs } from '../../../analysis/account/clients/experience.ts';
-import type { AckedCommit } from '../../../analysis/commits/acked-commits.ts';
 import { MetricsHistory } from '../../../analysis/metrics/metrics-history.ts';
+import type { AckedCommit } from '../../../analysis/writes/acked-commits.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import { IncrementalRunReader } from '../../../app/selectors/run-reader.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';

@@ -1,8 +1,8 @@
 import { sort } from 'd3-array';
-import { useMemo, useState } from 'react';
+import { useMemo } from 'react';
 import { createFilterPredicate, searchTextOf } from '../../../app/feeds/filter-match.ts';
 import type { EventListRow } from '../../../app/store/app-store.ts';
-import { WordEventReader } from '../../../app/tracing/word-events.ts';
+import { findWordEvents } from '../../../app/tracing/word-events.ts';
 import { quoteWord } from '../../../text/word.ts';
 import { useAppState, usePage, useRunSummary } from '../../kit/hooks/page.ts';
 import { useTimeSlicedTask } from '../../kit/hooks/use-sliced-task.ts';
@@ -21,8 +21,7 @@ export function useEventRows(): readonly EventListRow[] {
   const { player, store } = usePage();
   const nearby = useRunSummary(({ eventRows }) => eventRows);
   const filter = useAppState((state) => state.filter);
-  const [reader] = useState(() => new WordEventReader(player));
-  const found = useTimeSlicedTask({ read: () => reader.read(searchTextOf(filter)) });
+  const found = useTimeSlicedTask({ read: () => findWordEvents(player, searchTextOf(filter)) });
   return useMemo(() => {
     if (!found?.length) return nearby;
     const { summary, selection, followedTxn } = store.getState();

@@ -1,8 +1,6 @@
 import { Check } from 'lucide-react';
 import type { ReactNode } from 'react';
 import {
-  FAILURE_LABELS,
-  type SegmentAck,
   TRACE_STAGE_TITLES,
   type TraceStageKind,
   type TransactionTrace,
@@ -68,7 +66,7 @@ function TimelineStages({ trace }: { readonly trace: TransactionTrace }) {
         {session === null ? null : <p>to {clientOfSession(session)}</p>}
       </TimelineStage>
       <TimelineStage kind="replicas" trace={trace} />
-      {failure ? <StepListItem title={FAILURE_LABELS[failure]} failed /> : null}
+      {failure ? <StepListItem title={failure} failed /> : null}
     </StepList>
   );
 }
@@ -99,7 +97,7 @@ function TimelineStage({ kind, trace: { doneAt, failure }, children }: TimelineS
 
 interface GroupAcksProps {
   readonly group: GroupId;
-  readonly acks: readonly SegmentAck[];
+  readonly acks: TransactionTrace['acks'];
   readonly startUs: number | null;
 }
 

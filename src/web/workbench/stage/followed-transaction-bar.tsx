@@ -1,6 +1,5 @@
 import { X } from 'lucide-react';
 import {
-  FAILURE_LABELS,
   TRACE_STAGE_TITLES,
   TRACE_STAGES,
   type TraceStageKind,
@@ -62,7 +61,7 @@ export function FollowedTransactionBar({ txn }: { readonly txn: TxnId }) {
           />
         ))}
       </ol>
-      {failure ? <p className={styles['outcome']}>{FAILURE_LABELS[failure]}</p> : null}
+      {failure ? <p className={styles['outcome']}>{failure}</p> : null}
       <IconButton
         label="Stop following"
         icon={X}

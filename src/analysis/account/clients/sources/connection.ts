@@ -1,4 +1,5 @@
 /** Logs the requests of a connection of the built-in workload or of the SQL console. */
+
 import type { Client, PendingStatement } from '../../../../sim/aurora/client/client-connection.ts';
 import { NO_WRITER_MESSAGE } from '../../../../sim/aurora/client/client-reconnect.ts';
 import type { QueryReply } from '../../../../sim/aurora/messages/messages.ts';
@@ -6,7 +7,7 @@ import { CLUSTER_ENDPOINT, LOAD_GENERATOR_ID } from '../../../../sim/aurora/volu
 import { isDdlStatement } from '../../../../sim/database/statements/definition.ts';
 import type { Statement } from '../../../../sim/database/statements/statement.ts';
 import type { Micros } from '../../../../sim/engine/time.ts';
-import { WRITE_STATEMENT_KINDS } from '../../../requests/write/write-lifecycle.ts';
+import { WRITE_STATEMENT_KINDS } from '../../../writes/write-record.ts';
 import { LOCK_WAIT } from '../outage-tracker.ts';
 import type { RequestLog } from '../request-log.ts';
 import { begunBy, type SourceContext } from './source.ts';

@@ -1,6 +1,7 @@
 import { latestPages } from '../../../../analysis/requests/row/latest-page.ts';
-import { hasLostWriter, isLossStep } from '../../../../analysis/requests/write/write-lifecycle.ts';
-import { awaitsGossip, writeOutcome } from '../../../../analysis/requests/write/write-outcome.ts';
+import { isLossStep } from '../../../../analysis/requests/write/write-lifecycle.ts';
+import { awaitsGossip, finalFate } from '../../../../analysis/requests/write/write-outcome.ts';
+import { hasLostWriter } from '../../../../analysis/writes/write-progress.ts';
 import { withShownKeys } from '../../../../sim/aurora/narration/shown-keys.ts';
 import { CATALOG_PAGE } from '../../../../sim/database/pages/layout.ts';
 import { catalogBodyOf } from '../../../../sim/database/pages/page.ts';
@@ -16,8 +17,8 @@ import { stageCaption } from './stage-captions.ts';
 /** Returns the caption for the followed write's current step. */
 export function writeStepCaption(moment: WriteMoment): StepCaption {
   const { request: write } = moment;
-  const outcome = writeOutcome(write);
-  if (outcome === 'unchanged')
+  const fate = finalFate(write);
+  if (fate?.client === 'uncommitted')
     return {
       id: 'step.unchanged',
       headline: afterActResult(moment, 'This statement changed no row.'),
@@ -25,7 +26,7 @@ export function writeStepCaption(moment: WriteMoment): StepCaption {
       claim: { batchesSent: 0 },
       subject: { parts: ['client'], label: 'reply: 0 rows', phrase: 'This statement' },
     };
-  if (outcome === 'failed')
+  if (fate && !(write.isAccepted && write.recovery?.isComplete) && fate.client !== 'committed')
     return {
       id: 'step.failed',
       headline: afterActResult(moment, 'This write failed, and changed nothing.'),

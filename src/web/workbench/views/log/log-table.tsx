@@ -1,4 +1,4 @@
-import type { RedoRecordHistory } from '../../../../analysis/commits/log-history.ts';
+import type { RedoRecordHistory } from '../../../../analysis/log/log-history.ts';
 import type { LogCopies } from '../../../../analysis/log/model.ts';
 import { describeLog } from '../../../../graphics/scene/log/log-caption.ts';
 import {

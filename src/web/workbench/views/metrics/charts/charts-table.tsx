@@ -1,9 +1,9 @@
-import type { AckedCommit } from '../../../../../analysis/commits/acked-commits.ts';
-import type { RecordAck } from '../../../../../analysis/commits/log-history.ts';
 import { replicasIn } from '../../../../../analysis/metrics/charts/lsn-progress.ts';
 import { commitsInRange, sampleAt } from '../../../../../analysis/metrics/charts/time-range.ts';
 import { averageTraffic } from '../../../../../analysis/metrics/charts/traffic.ts';
 import type { LsnProgressSample } from '../../../../../analysis/metrics/lsn-history.ts';
+import type { AckedCommit } from '../../../../../analysis/writes/acked-commits.ts';
+import type { RecordAck } from '../../../../../analysis/writes/commit-timing.ts';
 import {
   formatByteSize,
   formatThreeDigits,

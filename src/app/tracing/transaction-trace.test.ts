@@ -1,10 +1,13 @@
 import { describe, expect, it } from 'vitest';
+import { WriteIndex } from '../../analysis/writes/write-index.ts';
+import { createWorld } from '../../scenario/open.ts';
+import { createSixCopiesRun } from '../../scenario/six-copies-run.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
+import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
 import type { LogRecord } from '../../sim/aurora/volume/record.ts';
 import { type Slot, segmentId } from '../../sim/aurora/volume/topology.ts';
-import type { TraceTarget, TransactionTrace } from './transaction-trace.ts';
-import { TransactionTracer } from './transaction-tracer.ts';
+import { type TransactionTrace, traceOf } from './transaction-trace.ts';
 
 const HOSTS: Readonly<Record<Slot, string>> = {
   a: 'A1',
@@ -14,13 +17,12 @@ const HOSTS: Readonly<Record<Slot, string>> = {
   e: 'C1',
   f: 'C2',
 };
-const target: TraceTarget = {
-  txn: 17,
-  replicas: ['R1'],
-  isWriteQuorum: (_, segments) => segments.length >= 4,
-};
+const world = createWorld(createSixCopiesRun());
+Array.from(world.runUntil(1_000));
+const view = buildClusterView(world);
 
-const record = (lsn: number, group = 0): LogRecord => ({ lsn, group }) as LogRecord;
+const record = (lsn: number, group = 0): LogRecord =>
+  ({ lsn, group, delta: { kind: 'end' } }) as LogRecord;
 const begun: AuroraNote = { type: 'transaction-begun', txn: 17, session: 3 };
 const mtrClosed = (txn: number, ...records: LogRecord[]): AuroraNote => ({
   type: 'mtr-closed',
@@ -79,25 +81,20 @@ const readView = (to: number): AuroraNote => ({
 
 /** Traces the notes, as one event per microsecond with one note each. */
 function traceNotes(...notes: readonly AuroraNote[]): TransactionTrace {
-  const tracer = new TransactionTracer(target);
+  const writes = new WriteIndex(1);
   notes.forEach((note, i) => {
-    tracer.onEvent({ timeUs: i + 1, n: 1, notes: [note] } as unknown as AuroraEvent);
+    const envelope = { to: 'W', message: { type: 'TIMER' } };
+    const event = { timeUs: i + 1, n: 1, count: i + 1, envelope, notes: [note] };
+    writes.read(event as unknown as AuroraEvent);
   });
-  return tracer.result();
+  const write = writes.all.find(({ txn }) => txn === 17);
+  if (!write) throw new Error('The transaction has no record.');
+  return traceOf(17, write, view, world);
 }
 
 const WRITE = [begun, mtrClosed(17, record(1_040), record(1_041), record(1_042)), queued] as const;
 
-describe('TransactionTracer', () => {
-  it('starts with the statement that began the transaction', () => {
-    const text = 'INSERT INTO orders VALUES (7)';
-    const other: AuroraNote = { type: 'statement', instance: 'W', session: 4, text: 'SELECT 1' };
-    const own: AuroraNote = { type: 'statement', instance: 'W', session: 3, text };
-    const trace = traceNotes(own, other, begun);
-    expect(trace.statements).toEqual([text]);
-    expect(trace.doneAt).toEqual({ statement: { timeUs: 3, n: 1 } });
-  });
-
+describe('traceOf', () => {
   it('counts acks and completes the stage on the fourth', () => {
     const three = traceNotes(
       ...WRITE,
@@ -175,13 +172,10 @@ describe('TransactionTracer', () => {
     expect(all.doneAt.sent).toBeDefined();
   });
 
-  it('ignores other transactions', () => {
-    const trace = traceNotes(
-      mtrClosed(18, record(1_040)),
-      sent(1_040, 1_040),
-      persisted('a', 1_040),
-    );
-    expect([trace.records, trace.doneAt]).toEqual([[], {}]);
+  it('ignores the records and copies of other transactions', () => {
+    const other = [mtrClosed(18, record(1_030)), sent(1_030, 1_030), acked('a', 1, 1_030)];
+    const trace = traceNotes(...WRITE, ...other);
+    expect([trace.records.length, trace.acks, trace.doneAt.sent]).toEqual([3, [], undefined]);
   });
 
   it('reports how a transaction ended without an acknowledged commit', () => {
@@ -194,11 +188,11 @@ describe('TransactionTracer', () => {
       upTo: 9_999,
       tails: [above],
     });
-    expect(traceNotes(begun, mtrClosed(17, record(1_040)), rolledBack).failure).toBe('rolled back');
-    expect(traceNotes(...WRITE, down).failure).toBe('no reply');
-    expect(traceNotes(...WRITE, down, truncated(1_041)).failure).toBe('lost');
-    // The commit record survives recovery, but the client never receives an acknowledgment.
-    expect(traceNotes(...WRITE, down, truncated(1_042)).failure).toBe('no reply');
-    expect(traceNotes(...WRITE, vdl(1_042), returned, down, truncated(1_042)).failure).toBeNull();
+    const failureAfter = (...notes: readonly AuroraNote[]) => traceNotes(...notes).failure;
+    expect(failureAfter(begun, mtrClosed(17, record(1_040)), rolledBack)).toMatch(/rolled back/);
+    expect(failureAfter(...WRITE, down)).toMatch(/waits for a recovery/);
+    expect(failureAfter(...WRITE, down, truncated(1_041))).toMatch(/discarded/);
+    // The recovery has the commit record, but has yet to reopen the volume.
+    expect(failureAfter(...WRITE, down, truncated(1_042))).toMatch(/waits for a recovery/);
   });
 });

@@ -1,15 +1,14 @@
 /**
- * The facts about one transaction's way to durability, computed from the run's notes. The stepper,
- * the write question and the workbench's tracer all read them. Quorums come from the writer's own
- * notes, so no quorum rule is assumed here.
+ * The facts about one transaction's way to durability, computed from the run's notes. Quorums come
+ * from the writer's own notes, so no quorum rule is assumed here.
  */
 
-import type { AuroraNote, NoteOf } from '../../../sim/aurora/notes/notes.ts';
-import { isKeptByRecovery } from '../../../sim/aurora/view/record-state.ts';
-import type { GroupId, LogRecord } from '../../../sim/aurora/volume/record.ts';
-import { parseSegmentId, type SegmentId } from '../../../sim/aurora/volume/topology.ts';
-import type { Lsn, TxnId } from '../../../sim/database/ids.ts';
-import type { ActorId } from '../../../sim/engine/effect.ts';
+import type { AuroraNote, NoteOf } from '../../sim/aurora/notes/notes.ts';
+import { isKeptByRecovery } from '../../sim/aurora/view/record-state.ts';
+import type { GroupId, LogRecord } from '../../sim/aurora/volume/record.ts';
+import { parseSegmentId, type SegmentId } from '../../sim/aurora/volume/topology.ts';
+import type { Lsn, TxnId } from '../../sim/database/ids.ts';
+import type { ActorId } from '../../sim/engine/effect.ts';
 
 /** The progress of a transaction's records in one protection group. */
 export interface GroupProgress {
@@ -60,8 +59,12 @@ export interface WriteProgress {
   /** True once the transaction's writer has crashed or been fenced. */
   readonly isInterrupted: boolean;
   readonly recovery: RecoveryProgress | null;
+  /** True once a recovery has found the log's end. SCLs and the VDL then pass even annulled LSNs. */
+  readonly isSuperseded: boolean;
+  /** True once a recovery has reopened the volume with the commit record in the log. */
+  readonly isRecovered: boolean;
   /** True once a recovery has truncated the log without keeping a commit record. */
-  readonly isLost: boolean;
+  readonly isDiscarded: boolean;
 }
 
 export const newWriteProgress = (instance: ActorId, txn: TxnId | null): WriteProgress => ({
@@ -77,7 +80,9 @@ export const newWriteProgress = (instance: ActorId, txn: TxnId | null): WritePro
   isRolledBack: false,
   isInterrupted: false,
   recovery: null,
-  isLost: false,
+  isSuperseded: false,
+  isRecovered: false,
+  isDiscarded: false,
 });
 
 type Change = Partial<WriteProgress> | null;
@@ -123,7 +128,7 @@ function onStored(write: WriteProgress, note: NoteOf<'persisted' | 'gossip-fille
   });
 }
 
-function storageChange(write: WriteProgress, note: AuroraNote): Change {
+function quorumChange(write: WriteProgress, note: AuroraNote): Change {
   switch (note.type) {
     case 'batch-sent':
       return updateGroup(
@@ -131,9 +136,6 @@ function storageChange(write: WriteProgress, note: AuroraNote): Change {
         note.group,
         ({ isSent, lastLsn }) => !isSent && note.last >= lastLsn && { isSent: true },
       );
-    case 'persisted':
-    case 'gossip-filled':
-      return onStored(write, note);
     case 'acked':
       return updateGroup(
         write,
@@ -167,7 +169,8 @@ function onReplayed(
   return { replayed: { ...write.replayed, [replica]: result } };
 }
 
-function transactionChange(write: WriteProgress, note: AuroraNote): Change {
+/** Takes the notes of the transaction's own writer. */
+function writerChange(write: WriteProgress, note: AuroraNote): Change {
   switch (note.type) {
     case 'mtr-closed':
       return note.txn === write.txn ? onRecordsLogged(write, note) : null;
@@ -175,13 +178,10 @@ function transactionChange(write: WriteProgress, note: AuroraNote): Change {
       return note.txn === write.txn ? { commitLsn: note.lsn } : null;
     case 'commit-returned':
       return note.txn === write.txn ? { isConfirmed: true } : null;
-    case 'replica-applied':
-    case 'replica-skipped':
-      return onReplayed(write, note);
     case 'rolled-back':
       return note.txn === write.txn ? { isRolledBack: true } : null;
     default:
-      return null;
+      return write.isSuperseded ? null : quorumChange(write, note);
   }
 }
 
@@ -191,12 +191,12 @@ export const failedInstanceIn = (note: AuroraNote): ActorId | null =>
     ? note.instance
     : null;
 
-const isKept = (
+export const isKeptBy = (
+  recovery: Pick<NoteOf<'recovery-points'>, 'tails'>,
   write: WriteProgress,
-  note: NoteOf<'recovery-points' | 'range-recorded'>,
 ): boolean =>
-  !write.isLost &&
-  holdsInEveryGroup(write, ({ id, lastLsn }) => isKeptByRecovery(note, lastLsn, id));
+  !write.isDiscarded &&
+  holdsInEveryGroup(write, ({ id, lastLsn }) => isKeptByRecovery(recovery, lastLsn, id));
 
 function recoveryChange(write: WriteProgress, note: AuroraNote): Change {
   const { recovery } = write;
@@ -204,8 +204,12 @@ function recoveryChange(write: WriteProgress, note: AuroraNote): Change {
   if (note.type === 'recovery-answered' && !recovery.replied.includes(note.segment))
     return { recovery: { ...recovery, replied: [...recovery.replied, note.segment] } };
   if (note.type === 'recovery-points')
-    return { recovery: { ...recovery, vdl: note.vdl, keepsWrite: isKept(write, note) } };
-  return note.type === 'volume-opened' ? { recovery: { ...recovery, isComplete: true } } : null;
+    return {
+      recovery: { ...recovery, vdl: note.vdl, keepsWrite: isKeptBy(note, write) },
+      isSuperseded: true,
+    };
+  if (note.type !== 'volume-opened') return null;
+  return { recovery: { ...recovery, isComplete: true }, isRecovered: recovery.keepsWrite };
 }
 
 function failureChange(write: WriteProgress, note: AuroraNote): Change {
@@ -220,18 +224,28 @@ function failureChange(write: WriteProgress, note: AuroraNote): Change {
         isComplete: false,
       },
     };
-  if (note.type === 'range-recorded') return isKept(write, note) ? null : { isLost: true };
+  if (note.type === 'range-recorded')
+    return isKeptBy(note, write) ? null : { isDiscarded: true, isSuperseded: true };
   return recoveryChange(write, note);
 }
 
-/** Applies one note. Returns the same object if the note does not concern the transaction. */
-export function advanceWriteProgress<W extends WriteProgress>(write: W, note: AuroraNote): W {
-  // After a recovery, SCLs and the VDL pass the transaction's LSNs even if its records are gone.
-  const isSuperseded = write.isLost || (write.recovery?.vdl ?? null) !== null;
-  const change =
-    transactionChange(write, note) ??
-    failureChange(write, note) ??
-    (isSuperseded ? null : storageChange(write, note));
+function changeFor(write: WriteProgress, note: AuroraNote, actor: ActorId): Change {
+  if (note.type === 'persisted' || note.type === 'gossip-filled')
+    return write.isSuperseded ? null : onStored(write, note);
+  if (note.type === 'replica-applied' || note.type === 'replica-skipped')
+    return onReplayed(write, note);
+  // Another writer, or the same one after a restart, can use the same transaction ID.
+  const isOwnWriter = actor === write.instance && !write.isInterrupted;
+  return (isOwnWriter && writerChange(write, note)) || failureChange(write, note);
+}
+
+/** Applies a note of `actor`. Returns the same object if it does not concern the transaction. */
+export function advanceWriteProgress<W extends WriteProgress>(
+  write: W,
+  note: AuroraNote,
+  actor: ActorId,
+): W {
+  const change = changeFor(write, note, actor);
   return change ? { ...write, ...change } : write;
 }
 
@@ -241,6 +255,6 @@ export const holdsInEveryGroup = (
   test: (group: GroupProgress) => boolean,
 ): boolean => commitLsn !== null && groups.every(test);
 
-/** True once a recovery has reopened the volume with the transaction's commit record in the log. */
-export const hasSurvivedRecovery = ({ recovery }: WriteProgress): boolean =>
-  recovery?.isComplete === true && recovery.keepsWrite;
+/** True if the write's writer has failed or is being replaced. */
+export const hasLostWriter = ({ isInterrupted, recovery }: WriteProgress): boolean =>
+  isInterrupted || recovery !== null;

@@ -1,15 +1,12 @@
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
-import { currentMembership } from '../../sim/aurora/control/repair-state.ts';
 import type { AuroraNote, NoteOf } from '../../sim/aurora/notes/notes.ts';
-import type { Segment } from '../../sim/aurora/storage/segment.ts';
 import { isKeptByRecovery } from '../../sim/aurora/view/record-state.ts';
-import { getControlPlane, getSegment, type World } from '../../sim/aurora/view/view-actors.ts';
-import { type Membership, membersOf } from '../../sim/aurora/volume/membership.ts';
+import type { World } from '../../sim/aurora/view/view-actors.ts';
 import type { GroupId, LogRecord } from '../../sim/aurora/volume/record.ts';
-import { combinedCompleteLsn } from '../../sim/aurora/volume/recovery-points.ts';
 import type { Lsn, Row } from '../../sim/database/ids.ts';
 import { AppendLog } from '../../sim/engine/containers/append-log.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
+import { recoverableLsn } from './disks.ts';
 
 /** A transaction's last record in each protection group that it wrote to, and its last row there. */
 type LastRecords = readonly (Pick<LogRecord, 'group' | 'lsn'> & {
@@ -20,22 +17,6 @@ type Truncation = NoteOf<'range-recorded'>;
 
 const annuls = (range: Truncation, commit: LastRecords): boolean =>
   commit.some(({ lsn, group }) => !isKeptByRecovery(range, lsn, group));
-
-export const recordedMembership = (world: World, group: GroupId): Membership =>
-  currentMembership(getControlPlane(world).context.repair, group);
-
-/** Returns the members whose disks have the group's data, whether or not their nodes are running. */
-export const intactSegments = (world: World, group: GroupId): readonly Segment[] =>
-  membersOf(recordedMembership(world, group))
-    .map((id) => getSegment(world, id))
-    .filter(({ state, context }) => state !== 'absent' && context.hydration === null)
-    .map(({ context }) => context);
-
-/** A record above a gap that no disk can fill is of no use, because recovery stops at the gap. */
-export const recoverableLsn = (world: World, group: GroupId): Lsn =>
-  combinedCompleteLsn(
-    intactSegments(world, group).map(({ scl, aboveGap }) => ({ scl, records: aboveGap })),
-  );
 
 /** Counts the acknowledged commits that a recovery annulled, or that none could find any more. */
 export class LostCommitCounter {

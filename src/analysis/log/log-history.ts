@@ -1,42 +1,23 @@
-/**
- * Histories reconstruct what happened in a run from its simulation events, for display in the
- * views. They only read events and never affect the simulation. This file tracks each redo record
- * from its creation until it is durable (SIGMOD'17 §4.1). `write-lifecycle.ts` and
- * `page-read-lifecycle.ts` follow one write or page read through its stages. The subfolders do the
- * same for commits, messages, metrics and the storage fleet.
- */
+/** Tracks each redo record from its creation until it is durable (SIGMOD'17 §4.1), and then into its page. */
+
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { AuroraNote, NoteOf } from '../../sim/aurora/notes/notes.ts';
 import { isKeptByRecovery } from '../../sim/aurora/view/record-state.ts';
 import type { GroupId, LogRecord } from '../../sim/aurora/volume/record.ts';
-import { type HostId, parseSegmentId, type SegmentId } from '../../sim/aurora/volume/topology.ts';
+import { parseSegmentId, type SegmentId } from '../../sim/aurora/volume/topology.ts';
 import type { Lsn, PageNo, TxnId } from '../../sim/database/ids.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import type { Mutable } from '../../sim/engine/mutable.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 import type { MergedReplies } from '../../status/components/durable-lsn.ts';
 import { compareWithReplies } from '../recovery/merged-replies.ts';
+import type { RecordAck } from '../writes/commit-timing.ts';
 
 /**
  * How a record reached a segment: from the writer, from a peer by gossip, or already applied in
  * base pages copied from a peer.
  */
 export type RecordDeliveryPath = 'write' | 'gossip' | 'base page';
-
-/** A segment's acknowledgment of a redo record, as received by the writer. */
-export interface RecordAck {
-  readonly segment: SegmentId;
-  /** The segment's letter within its group. */
-  readonly member: string;
-  readonly host: HostId;
-  readonly atUs: Micros;
-  /** True if this ack completed the write quorum. */
-  readonly completesQuorum: boolean;
-  /** Set if the node was out of service at some time between the record's creation and this ack. */
-  readonly outage?: NodeOutage;
-}
-
-type NodeOutage = 'down' | 'partitioned';
 
 /** A redo record and its progress so far. */
 export interface RedoRecordHistory {
@@ -100,8 +81,6 @@ export class LogHistory {
   #batch: readonly LogRecord[] | null = null;
   /** The replies to each instance's latest recovery. */
   readonly #replies = new Map<ActorId, NoteOf<'recovery-answered'>[]>();
-  /** Each node's latest outage that has ended. */
-  readonly #outages = new Map<HostId, { readonly kind: NodeOutage; readonly endUs: Micros }>();
 
   /** The retained records, oldest first. */
   get entries(): readonly RedoRecordHistory[] {
@@ -148,9 +127,6 @@ export class LogHistory {
       case 'range-recorded':
         this.#onRangeRecorded(note);
         break;
-      case 'node':
-        this.#onNodeChanged(note, atUs);
-        break;
       default:
         this.#onRecoveryNote(note);
     }
@@ -161,11 +137,6 @@ export class LogHistory {
       entry.annulled = !isKeptByRecovery(note, entry.lsn, entry.group);
       entry.hasAllAcks = true;
     }
-  }
-
-  #onNodeChanged({ host, state }: NoteOf<'node'>, endUs: Micros): void {
-    if (state === 'up') this.#outages.set(host, { kind: 'down', endUs });
-    if (state === 'connected') this.#outages.set(host, { kind: 'partitioned', endUs });
   }
 
   #onRecoveryNote(note: AuroraNote): void {
@@ -220,16 +191,13 @@ export class LogHistory {
   #onAcked({ segment, host, scl, members }: NoteOf<'acked'>, atUs: Micros): void {
     const { group, member } = parseSegmentId(segment);
     const ack = { segment, member, host, atUs, completesQuorum: false };
-    const outage = this.#outages.get(host);
     for (let i = this.#lowerBound(scl + 1) - 1; i >= 0; i--) {
       const entry = this.#entries[i];
       if (entry === undefined || entry.group !== group || entry.annulled) continue;
       // An SCL covers all earlier records, so this segment has already acknowledged every entry
       // before this one.
       if (entry.hasAllAcks || entry.acks.some((each) => each.segment === segment)) return;
-      entry.acks.push(
-        outage && outage.endUs > entry.issuedUs ? { ...ack, outage: outage.kind } : ack,
-      );
+      entry.acks.push(ack);
       entry.hasAllAcks = entry.acks.length >= members && entry.durableUs !== null;
     }
   }

@@ -2,7 +2,8 @@ import type { AuroraEnvelope, AuroraEvent } from '../../sim/aurora/aurora-event.
 import type { LogRecord } from '../../sim/aurora/volume/record.ts';
 import { recordBytes } from '../../sim/aurora/volume/record-bytes.ts';
 import type { Micros, Position } from '../../sim/engine/time.ts';
-import { type CommitLifecycle, CommitLifecycleTracker } from './commit-tracker.ts';
+import { type CommitTiming, timingOf } from './commit-timing.ts';
+import { type IndexedWrite, WriteIndex } from './write-index.ts';
 
 /** Cumulative message counts since the first event that was read. */
 export interface MessageTraffic {
@@ -20,10 +21,9 @@ export interface MessageTraffic {
 }
 
 /**
- * A commit that has been acknowledged to its client. Segment acks that arrive later are still
- * appended to `acks`.
+ * A commit that has been acknowledged to its client. `acks` includes those that arrived later.
  */
-export interface AckedCommit extends CommitLifecycle {
+export interface AckedCommit extends CommitTiming {
   readonly returned: Position;
   readonly waitedUs: Micros;
   /** The cumulative traffic at the time the commit was acknowledged. */
@@ -43,7 +43,7 @@ const MAX_COMMITS = 1_000;
  * traffic at that time.
  */
 export class AckedCommitHistory {
-  readonly #tracker = new CommitLifecycleTracker();
+  readonly #writes = new WriteIndex(2 * MAX_COMMITS);
   #all: AckedCommit[] = [];
   #fromUs: Micros = 0;
   #stored = 0;
@@ -61,22 +61,34 @@ export class AckedCommitHistory {
     return this.#sent;
   }
 
-  read({ timeUs, n, envelope, notes, sent }: AuroraEvent): void {
-    const at: Position = { timeUs, n };
+  read(event: AuroraEvent): void {
+    const { notes, sent, envelope } = event;
+    this.#writes.read(event);
     if (sent.length > 0) this.#sent = addTraffic(this.#sent, sent);
     for (const note of notes) {
       if (note.type === 'persisted' || note.type === 'gossip-filled') this.#stored++;
-      const commit = this.#tracker.read(note, envelope.to, at);
-      if (commit && note.type === 'commit-returned')
-        this.#onCommitReturned(commit, at, note.waitedUs);
+      if (note.type === 'commit-returned')
+        this.#add(this.#writes.findTxn(envelope.to, note.txn), note.waitedUs);
     }
+    if (envelope.type === 'ACK') for (const write of this.#writes.changed) this.#updateAcks(write);
   }
 
-  #onCommitReturned(commit: CommitLifecycle, returned: Position, waitedUs: Micros): void {
-    this.#all.push({ ...commit, returned, waitedUs, sent: this.#sent, stored: this.#stored });
+  #add(write: IndexedWrite | undefined, waitedUs: Micros): void {
+    const timing = write && timingOf(write);
+    if (!timing?.returned) return;
+    const { returned } = timing;
+    this.#all.push({ ...timing, returned, waitedUs, sent: this.#sent, stored: this.#stored });
     if (this.#all.length <= 2 * MAX_COMMITS) return;
     this.#all = this.#all.slice(-MAX_COMMITS);
     this.#fromUs = this.#all[0]?.queuedUs ?? 0;
+  }
+
+  #updateAcks(write: IndexedWrite): void {
+    const k = write.isConfirmed
+      ? this.#all.findLastIndex(({ lsn }) => lsn === write.commitLsn)
+      : -1;
+    const [commit, timing] = [this.#all[k], k < 0 ? null : timingOf(write)];
+    if (commit && timing) this.#all[k] = { ...commit, acks: timing.acks };
   }
 }
 

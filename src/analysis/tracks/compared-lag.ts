@@ -31,8 +31,8 @@ interface LagSources {
 }
 
 export interface ComparedLag {
-  /** The longest comes first, and includes the definition. */
-  readonly titles: readonly string[];
+  /** One of these follows the title. The longest comes first, and includes the definition. */
+  readonly subtitles: readonly string[];
   readonly definition: string;
   /** The counterpart of MySQL's replica is featured. R1 shows the lag from before it was added. */
   readonly aurora: readonly ReplicaLine[];
@@ -95,7 +95,7 @@ export function buildComparedLag(
   const breaks = [...gaps, ...outagesOf(mysql)];
   const trace = traceLag(mysqlLagOf(mysql), breaks, mysql.untilUs, pixelOf);
   return {
-    titles: [FULL_TITLE, 'Replica lag, simulated', 'Lag'],
+    subtitles: [`simulated: ${DEFINITION}`, 'simulated'],
     definition: `Lag is ${DEFINITION}.`,
     aurora: account.replicas
       .filter(({ id }) => id === FIRST_REPLICA || id === pairedId)

@@ -15,7 +15,7 @@ import {
   durationScale,
   TrackLabels,
 } from './track-pen.ts';
-import { markWidenedTimes } from './widened-times.ts';
+import { drawWidenedRequests } from './widened-requests.ts';
 
 const USUAL_MIN_US = 700;
 const LOWEST_US = 100;
@@ -42,7 +42,7 @@ function drawCommits(pen: Pen, columns: readonly Column[], layout: TracksLayout,
     .filter(({ count }) => count > 1)
     .flatMap((each) => [x(each), y(each.medianUs), x(each), y(each.maxUs) - 1]);
   pen.lines('maxima', 'mark', spreads, { stroke: pen.colors.ack, width: 1, cap: 'butt' }, 0.5);
-  // The axis widens the first write after an action, whose wait would otherwise look like a gap.
+  // Where the axis is stretched, a wait would otherwise look like a gap.
   const waits = columns.flatMap((each) => {
     const [fromX, height] = [layout.xOf(each.timeUs - each.maxUs), y(each.maxUs)];
     return x(each) - fromX >= WIDENED_PX ? [fromX, height, x(each), height] : [];
@@ -151,7 +151,7 @@ export function drawCommitTrack(pen: Pen, tracks: Tracks, layout: TracksLayout):
   drawCommits(pen, tracks.commits.committed, layout, scale);
   drawHeldWrites(pen, labels, tracks.commits.held, layout, scale);
   drawUncommitted(pen, labels, tracks, layout, scale);
-  markWidenedTimes(pen, labels, tracks, layout);
+  drawWidenedRequests(pen, labels, layout, scale);
   const y = bottom(layout.commit) - 5;
   for (const outage of tracks.outages) {
     const texts = outage.kind === 'stopped' ? ['writes stopped', 'stopped'] : ['cannot commit'];

@@ -1,4 +1,5 @@
 /** Draws both systems' replica lag as one track. Its lines change with the run, its labels with the playhead. */
+import { sum } from 'd3-array';
 import type { ComparedLag, LagReadout } from '../../../analysis/tracks/compared-lag.ts';
 import type { Rect } from '../drawing/display-list.ts';
 import { bottom, rect, right } from '../drawing/geometry.ts';
@@ -16,6 +17,8 @@ interface LagFocus {
 }
 
 const ROW_PX = 14;
+/** The room that the whole title needs. */
+const TITLE_PX = 80;
 /** A label stands this far above its value, and this far from the playhead. */
 const CLEARANCE_PX = 6;
 
@@ -86,16 +89,22 @@ export function renderComparedLag(
     const { front: pen } = createSceneLayers(viewport);
     const area = { ...track, w: viewport.widthPx - track.x };
     const labels = new TrackLabels(pen, area);
-    if (viewport.widthPx < NARROW_VIEWPORT_PX) drawReadoutRow(pen, labels, readouts, track);
+    const isNarrow = viewport.widthPx < NARROW_VIEWPORT_PX;
+    const readoutsPx = sum(readouts, ({ text }) => labels.widthOf(text) + CLEARANCE_PX);
+    const isTight = isNarrow && readoutsPx > track.w - TITLE_PX;
+    const titleEndX = labels.putTitle(isTight ? 'Lag' : 'Replica lag');
+    if (isNarrow) drawReadoutRow(pen, labels, readouts, track);
     else drawReadouts(pen, labels, readouts, layout.xOf(timeUs), area, y);
     const baseline = track.y + ROW_PX - 2;
     // Beside the track, the definition hides none of the highest lags.
     const asideX = right(area) - labels.widthOf(lag.definition) - 2 * CLEARANCE_PX;
     const asides = [baseline, bottom(area) - 3].map((y) => [asideX, y] as const);
     const isAside = asideX > right(track) && labels.put(lag.definition, colors.muted, asides);
-    lag.titles
+    lag.subtitles
       .slice(Number(isAside))
-      .some((title) => labels.put(title, colors.muted, [[track.x + 6, baseline]], colors.band));
+      .some((text) =>
+        labels.put(text, colors.muted, [[titleEndX + CLEARANCE_PX, baseline]], colors.band),
+      );
     for (const gap of lag.gaps.filter(({ isOpen }) => !isOpen)) {
       const texts = [`MySQL: ${gap.label}`];
       const baselines = [baseline + ROW_PX, baseline];

@@ -6,6 +6,7 @@ import { bottom, rect, right } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { TRACK_IDS, type TracksLayout } from './layout.ts';
 import { TrackLabels } from './track-pen.ts';
+import { tintWidenedRequests } from './widened-requests.ts';
 
 /** One of the strip's marks. Its ends are fractions of the axis. */
 export interface AxisMark {
@@ -30,6 +31,7 @@ const tracksOf = (layout: TracksLayout) => [...TRACK_IDS, 'lanes' as const].map(
 export function drawBands(pen: Pen, { outages }: Tracks, layout: TracksLayout): void {
   for (const [k, track] of tracksOf(layout).entries()) {
     pen.rect(`track ${k}`, 'band', track, 0, { fill: pen.colors.band });
+    if (track !== layout.lanes) tintWidenedRequests(pen, `track ${k}`, layout, track);
     for (const [i, outage] of outages.entries()) {
       const alpha = outage.kind === 'stopped' ? 1 : 0.5;
       pen.rect(

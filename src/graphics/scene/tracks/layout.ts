@@ -1,4 +1,5 @@
 /** Stacks the tracks over the time axis, which the host supplies with its place in the picture. */
+import type { FirstRequest } from '../../../analysis/tracks/first-requests.ts';
 import type { Period } from '../../../analysis/tracks/tracks.ts';
 import type { Rect } from '../drawing/display-list.ts';
 import { rect } from '../drawing/geometry.ts';
@@ -15,6 +16,11 @@ export interface TimeAxis {
   };
 }
 
+export interface TracksAxis extends TimeAxis {
+  /** The requests that it draws wider than their time. */
+  readonly widened: readonly FirstRequest[];
+}
+
 export const TRACK_IDS = ['commit', 'copies', 'lag'] as const;
 export type TrackId = (typeof TRACK_IDS)[number];
 
@@ -27,9 +33,12 @@ export interface AxisLayout {
   boxOf(period: Period, track: Pick<Rect, 'y' | 'h'>): Rect;
 }
 
-export interface TracksLayout extends AxisLayout, Readonly<Record<TrackId | 'lanes', Rect>> {
+export interface TracksLayout
+  extends AxisLayout,
+    Pick<TracksAxis, 'widened'>,
+    Readonly<Record<TrackId | 'lanes', Rect>> {
   readonly laneHeightPx: number;
-  /** The readouts stand here, beside the tracks. If it is null, each stands above its track. */
+  /** The readouts stand here, beside the tracks. If it is null, each follows its track's title. */
   readonly readouts: { readonly x: number; readonly w: number } | null;
 }
 
@@ -51,28 +60,26 @@ export const minTracksHeightPx = (laneCount: number): number =>
 
 export function layOutTracks(
   { widthPx, heightPx }: PictureSize,
-  axis: TimeAxis,
+  axis: TracksAxis,
   laneCount: number,
   untilUs: number,
 ): TracksLayout {
-  const { leftPx } = axis;
+  const { leftPx, widened } = axis;
   const readoutsX = leftPx + axis.widthPx + 20;
   const readoutsPx = widthPx - readoutsX - GAP_PX;
   const readouts = readoutsPx >= MIN_READOUT_PX ? { x: readoutsX, w: readoutsPx } : null;
-  const gapPx = readouts ? GAP_PX : HEADING_PX;
-  const top = readouts ? MARKS_PX - gapPx + 2 : MARKS_PX;
-  const freePx = heightPx - top - 3 * gapPx - GAP_PX - NOTE_PX - MIN_TRACKS_PX;
+  const freePx = heightPx - MARKS_PX - 3 * HEADING_PX - GAP_PX - NOTE_PX - MIN_TRACKS_PX;
   const sharedLanePx = Math.floor((0.45 * freePx) / Math.max(1, laneCount));
   const laneHeightPx = Math.max(LANE_PX.min, Math.min(LANE_PX.max, sharedLanePx));
   const sparePx = Math.max(0, freePx - laneCount * laneHeightPx);
-  let y = top;
+  let y = MARKS_PX;
   const [commit, copies, lag] = TRACK_IDS.map((id) => {
     const h = Math.floor(MIN_TRACK_PX[id] + SHARES[id] * sparePx);
-    y += gapPx + h;
+    y += HEADING_PX + h;
     return rect(leftPx, y - h, axis.widthPx, h);
   }) as [Rect, Rect, Rect];
   return {
-    ...{ commit, copies, lag, laneHeightPx, readouts },
+    ...{ commit, copies, lag, laneHeightPx, readouts, widened },
     lanes: rect(leftPx, y + GAP_PX, axis.widthPx, laneCount * laneHeightPx + NOTE_PX),
     ...layOutAxis(axis, untilUs),
   };

@@ -59,6 +59,17 @@ export class TrackLabels {
     return false;
   }
 
+  /** Draws the track's title beside the top of its value axis, and returns where it ends. */
+  putTitle(text: string): number {
+    const { x, y } = this.#track;
+    const { band, text: fill } = this.#pen.colors;
+    const box = rect(x, y + 2, this.#pen.measure(text, canvasFonts.name.font) + 6, LABEL_PX);
+    this.#taken.push(box);
+    this.#pen.rect('title backing', 'label', box, 2, { fill: band }, 0.85);
+    this.#pen.text('title', text, x + 4, y + LABEL_PX - 1, { face: 'name', fill });
+    return right(box);
+  }
+
   /** Centers the first of `texts` that fits in a box, on the first free one of `baselines`. */
   putWithin(
     texts: readonly string[],

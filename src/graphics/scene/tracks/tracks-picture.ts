@@ -18,13 +18,13 @@ import {
   TIMES_PX,
 } from './crossings.ts';
 import { drawLagTrack } from './lag-track.ts';
-import { layOutTracks, type TimeAxis } from './layout.ts';
+import { layOutTracks, type TracksAxis } from './layout.ts';
 import { drawLanes } from './machine-lanes.ts';
 import { drawReadouts } from './readouts.ts';
 
 export interface TracksInput {
   readonly tracks: Tracks;
-  readonly axis: TimeAxis;
+  readonly axis: TracksAxis;
   readonly marks: readonly AxisMark[];
 }
 

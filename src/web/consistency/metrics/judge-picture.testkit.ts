@@ -12,22 +12,26 @@ import { canvasFonts } from '../../../graphics/scene/theme/fonts.ts';
 import { minTracksHeightPx } from '../../../graphics/scene/tracks/layout.ts';
 import { renderTracks } from '../../../graphics/scene/tracks/tracks-picture.ts';
 import { timeAxis } from '../../sandbox/strip/axis.ts';
-import { placeMarks } from '../../sandbox/strip/layout.ts';
+import { placeMarks, xOf } from '../../sandbox/strip/layout.ts';
+import { layOutRow, listLanes } from '../../sandbox/strip/strip-rows.ts';
 import { entryLabel } from '../../sandbox/strip/strip-text.ts';
-import { check, type Verdict } from './verdict.testkit.ts';
+import { requestsOf } from '../../sandbox/strip/widen-writes.ts';
+import { check, type Evidence, type Verdict } from './verdict.testkit.ts';
 
 const LAPTOP = { widthPx: 1_166, heightPx: 560, axis: { leftPx: 56, widthPx: 840 } };
 const PHONE = { widthPx: 393, heightPx: 330, axis: { leftPx: 56, widthPx: 325 } };
 
+const measure = (text: string) => estimateTextWidth(text, canvasFonts.caption.font);
+
 export function tracksOn(account: Account, { widthPx } = LAPTOP.axis) {
-  const scale = timeAxis([account], account.untilUs, widthPx);
+  const { axis: scale, spans } = timeAxis([account], account.untilUs, widthPx);
   const pixelOf = (us: number): number => Math.round(scale(us) * widthPx);
-  return { scale, pixelOf, tracks: buildTracks(account, account.untilUs, pixelOf) };
+  const widened = requestsOf(spans);
+  return { scale, widened, pixelOf, tracks: buildTracks(account, account.untilUs, pixelOf) };
 }
 
 function draw(account: Account, { axis, widthPx, heightPx }: typeof LAPTOP) {
-  const { scale, tracks } = tracksOn(account, axis);
-  const measure = (text: string) => estimateTextWidth(text, canvasFonts.caption.font);
+  const { scale, widened, tracks } = tracksOn(account, axis);
   const space = { axis: scale, widthPx: axis.widthPx, isNarrow: false, measure };
   const marks = placeMarks(space, account.entries).map(({ left, right, text, entries }) => ({
     left: left / axis.widthPx,
@@ -39,7 +43,10 @@ function draw(account: Account, { axis, widthPx, heightPx }: typeof LAPTOP) {
   }));
   // The view scrolls if its lanes need more room.
   const size = { widthPx, heightPx: Math.max(heightPx, minTracksHeightPx(tracks.lanes.length)) };
-  const render = renderTracks({ tracks, axis: { ...axis, scale }, marks }, testViewport(size));
+  const render = renderTracks(
+    { tracks, axis: { ...axis, scale, widened }, marks },
+    testViewport(size),
+  );
   return render({ moment: readMoment(account, account.untilUs), hasLine: true, selected: null });
 }
 
@@ -64,4 +71,52 @@ export function* judgePictures(account: Account): Iterable<Verdict> {
     const overlapping = findIllegibleTexts(scene).filter((texts) => texts.includes(' | '));
     yield checkNone('picture labels', overlapping);
   }
+}
+
+/** Each widened request must be a real one, and the strip and the tracks must fill its span. */
+export function* judgeWidened({ account, writes }: Evidence): Iterable<Verdict> {
+  const { widthPx } = LAPTOP.axis;
+  const space = {
+    ...timeAxis([account], account.untilUs, widthPx),
+    widthPx,
+    isNarrow: false,
+    measure,
+  };
+  const rows = listLanes([account], null, space.spans).map((lane) =>
+    layOutRow(space, lane, account.untilUs),
+  );
+  const items = sceneItems(draw(account, LAPTOP).scene);
+  const requests = requestsOf(space.spans);
+  for (const request of requests) {
+    const { fromUs, toUs, isOpen, isRead, waitUs, names } = request;
+    const name = `${names[0]} from ${fromUs} to ${toUs}`;
+    if (isOpen)
+      yield check(
+        'widened wait',
+        toUs === account.untilUs && [...writes.openTimes(), ...writes.statementTimes()].length > 0,
+        name,
+      );
+    else if (isRead)
+      yield check('widened read', [...writes.answerTimes.values()].includes(toUs), name);
+    else {
+      const isReal = writes.ended.some(
+        ({ outcome, beganUs, endUs }) =>
+          outcome === 'committed' && endUs === toUs && endUs - beganUs === waitUs,
+      );
+      yield check('widened write', isReal, name);
+    }
+    const x = (xOf(space, fromUs) + xOf(space, toUs)) / 2;
+    const isEmpty = rows.some((row) => {
+      const kinds = row.flatMap(({ kind, left, right }) => (left <= x && x <= right ? kind : []));
+      return kinds.length > 0 && kinds.every((kind) => kind === 'normal');
+    });
+    yield check('widened rows', !isEmpty || xOf(space, fromUs) === xOf(space, toUs), name);
+  }
+  const commits = requests.filter(({ isOpen, isRead, isHeld }) => !isOpen && !isRead && !isHeld);
+  const ends = items.filter(({ id }) => /widened \d+ end$/.test(id));
+  yield check(
+    'widened dots',
+    ends.length === commits.length,
+    `${ends.length} for ${commits.length} commits`,
+  );
 }

@@ -3,7 +3,7 @@
  * some of which fail, an application that retries, and typed SQL with locks. At random moments and at each change of a
  * machine, they are compared with the readouts, the lanes and Inspect, both soon after and at the
  * run's end. The sweep also checks the whole run's figures, the marks, the entries' spans, Log's
- * marks, and that no labels overlap.
+ * marks, the widened requests, and that no labels overlap.
  */
 import { range } from 'd3-array';
 import { expect, it } from 'vitest';
@@ -78,6 +78,7 @@ const EXPECTED = [
   ...['wait', 'max lag', 'lag', 'segments'].map((fact) => `inspect ${fact}`),
   ...['order', 'outage', 'answer', 'restart'].map((rule) => `span ${rule}`),
   ...['numbers', 'ids', 'labels'].map((rule) => `picture ${rule}`),
+  ...['write', 'read', 'wait', 'rows', 'dots'].map((rule) => `widened ${rule}`),
 ];
 const MIN_PER_KIND = 3;
 /** Many times the events that the player caches. */

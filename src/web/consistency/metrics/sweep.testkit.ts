@@ -13,7 +13,7 @@ import { SeededRng } from '../../../verify/fuzz/seeded-rng.ts';
 import type { Script } from '../claims/runs.testkit.ts';
 import { LogJudge } from '../log/judge-log.testkit.ts';
 import { judgeMoment } from './judge-moment.testkit.ts';
-import { judgePictures, tracksOn } from './judge-picture.testkit.ts';
+import { judgePictures, judgeWidened, tracksOn } from './judge-picture.testkit.ts';
 import { judgeFigures, judgeMarks, judgeNamed, judgeSpans } from './judge-run.testkit.ts';
 import { LagLog } from './lag-log.testkit.ts';
 import { type Snapshot, takeSnapshot } from './snapshot.testkit.ts';
@@ -106,6 +106,7 @@ export function sweep(script: Script) {
     add(judgeNamed(evidence, tracks, acts.at(-1)), untilUs);
     add(judgeSpans(evidence, run.interventions), untilUs);
     add(judgePictures(evidence.account), untilUs);
+    add(judgeWidened(evidence), untilUs);
   }
   // By now, thinning has merged more of the past, and its waits have ended.
   judgeMoments(evidenceAt(world.position.timeUs), 0);

@@ -10,7 +10,7 @@ import type { MysqlAccount } from '../../../analysis/account/mysql/mysql-account
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import { type Axis, axisThrough, knotsOf } from './knots.ts';
-import { chooseFirstWrites, widenWrites } from './widen-writes.ts';
+import { chooseSpans, type WidenedSpan, widenWrites } from './widen-writes.ts';
 
 /** Actions that are closer than this count as simultaneous. */
 const MIN_GAP_US = 2_000;
@@ -111,36 +111,47 @@ function magnify(axis: Axis, fromUs: Micros, edgeUs: Micros, share: number): Axi
   return axisThrough(knots.map((us) => [us, move(axis(us))]));
 }
 
+export interface StripAxis {
+  readonly axis: Axis;
+  readonly spans: readonly WidenedSpan[];
+  /** Maps time as if the spans had gained no room, but the rest had still lost it. */
+  unwidened(us: Micros): number;
+}
+
 /** The first milliseconds of an outage take many seconds to watch, so they get room for a label. */
 export function timeAxis(
   accounts: readonly Account[],
   edgeUs: Micros,
   widthPx: number,
   mysql?: MysqlAccount | null,
-): Axis {
+): StripAxis {
   // Beside MySQL, the strip draws no reads.
   const all = mysql
     ? [...accounts, { entries: [], writes: mysql.writes }].map((each) => ({ ...each, reads: [] }))
     : accounts;
-  const { fromUs: sentUs = 0, toUs: timeUs } = mysql?.catchUp ?? {};
-  const first = [
-    ...chooseFirstWrites(accounts[0], widthPx),
-    ...(timeUs ? [{ sentUs, timeUs, share: CATCH_UP_SHARE }] : []),
+  const spans = [
+    ...chooseSpans(accounts[0], widthPx, mysql),
+    ...(mysql?.catchUp ? [{ ...mysql.catchUp, share: CATCH_UP_SHARE }] : []),
   ];
-  const restPx = widthPx * (1 - sum(first, ({ share }) => share));
-  const axis = widenWrites(compressedAxis(all, edgeUs, restPx), first);
+  const rest = 1 - sum(spans, ({ share }) => share);
+  const compressed = compressedAxis(all, edgeUs, rest * widthPx);
+  const axis = widenWrites(compressed, spans);
   const open = all
     .flatMap(({ writes, reads }) => [...piecesOf(writes), ...reads])
     .filter((piece) => piece.isOpen && isRed(piece));
   const share = Math.min(OPEN_OUTAGE_SHARE, OPEN_OUTAGE_PX / widthPx);
-  return magnify(axis, max(open, ({ fromUs }) => fromUs) ?? edgeUs, edgeUs, share);
+  return {
+    axis: magnify(axis, max(open, ({ fromUs }) => fromUs) ?? edgeUs, edgeUs, share),
+    spans,
+    unwidened: (us) => rest * compressed(us),
+  };
 }
 
 /** Spaces events evenly, so that a drag can follow a write of 2 ms between long idle times. */
 export function eventAxis(
   player: Pick<RunPlayer, 'cachedRange' | 'eventAt'>,
   edgeUs: Micros,
-): Axis {
+): StripAxis {
   const { from, to } = player.cachedRange();
   const length = growTo(to + 1, 1, 2);
   const countByTime = new Map([[0, 0]]);
@@ -152,5 +163,6 @@ export function eventAxis(
   countByTime.set(Math.max(1, edgeUs), to + 1);
   // Later events are expected at the same average rate.
   countByTime.set(Math.ceil((Math.max(1, edgeUs) * length) / (to + 1)), length);
-  return axisThrough([...countByTime].map(([us, count]) => [us, count / length]));
+  const axis = axisThrough([...countByTime].map(([us, count]) => [us, count / length]));
+  return { axis, spans: [], unwidened: axis };
 }

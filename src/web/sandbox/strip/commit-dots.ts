@@ -12,8 +12,34 @@ type Track = Pick<StripSpace, 'axis' | 'widthPx'>;
 const RADIUS_PX = 3.5;
 /** Dots that are closer than this are drawn as one bar. */
 const MIN_DISTANCE_PX = 8;
+/** Widening would turn an ordinary gap of up to this size into a hole. */
+const MAGNIFIED_DISTANCE_PX = 24;
 /** A mouse, or the handle, is at a dot within this distance. */
 export const DOT_REACH_PX = 6;
+
+/** Dots that only the widening parts stay joined, as long as the lane shows no trouble between them. */
+function lastInPace(
+  space: StripSpace,
+  commits: AppendLog<Success>,
+  lane: readonly Box[],
+  index: number,
+): number {
+  const { unwidened = space.axis, widthPx, spans = [] } = space;
+  const [us, next] = [commits.at(index)?.timeUs ?? 0, commits.at(index + 1)];
+  const x = xOf(space, us);
+  const box = lane.find(({ left, right }) => left <= x && x < right);
+  if (!next || (box?.kind !== 'normal' && box?.kind !== 'slower')) return index;
+  // A widened write fills the gap before its dot with its own bar.
+  const isMagnified = spans.some(
+    ({ fromUs, toUs }) =>
+      us < toUs && fromUs < next.timeUs && fromUs !== next.sentUs && toUs < Infinity,
+  );
+  const end = unwidened(us) + (isMagnified ? MAGNIFIED_DISTANCE_PX : MIN_DISTANCE_PX) / widthPx;
+  const isApart = ({ timeUs }: Success): boolean =>
+    unwidened(timeUs) > end || xOf(space, timeUs) > box.right;
+  if (isApart(next)) return index;
+  return isMagnified ? index + 1 : commits.firstIndex(isApart) - 1;
+}
 
 /** The work depends on the strip's width, and hardly on the number of commits. */
 export function layOutDots(
@@ -34,7 +60,11 @@ export function layOutDots(
   for (let first = 0, last = 0; first < commits.length; first = ++last) {
     const x = xAt(first);
     const border = borders.find((each) => each >= x) ?? Infinity;
-    const reach = () => lastUpTo(Math.min(border, xAt(last) + MIN_DISTANCE_PX));
+    const reach = () =>
+      Math.min(
+        lastUpTo(border),
+        Math.max(lastUpTo(xAt(last) + MIN_DISTANCE_PX), lastInPace(space, commits, lane, last)),
+      );
     for (let next = reach(); next > last; next = reach()) last = next;
     const slowdown = slowdowns.find(({ left, right }) => left <= x && x <= right);
     if (slowdown && !hasRoomBelow(slowdown)) continue;

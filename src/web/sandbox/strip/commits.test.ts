@@ -26,7 +26,7 @@ const OUTAGE: Script = [
 
 function stripOf(run: Run, ms: number, widthPx = 900) {
   const account = computeAccount(run, endOfInstant(millis(ms)));
-  const plain = timeAxis([account], millis(ms), widthPx);
+  const plain = timeAxis([account], millis(ms), widthPx).axis;
   const axis = borrowIdleTime(plain, account, widthPx);
   const commits = [...account.commits];
   const firstAfter = (fromMs: number) => commits.find(({ sentUs }) => sentUs >= millis(fromMs))!;

@@ -39,8 +39,16 @@ function layOut(
   widthPx = 700,
 ) {
   const untilUs = millis(edgeMs);
-  const axis = timeAxis(
-    [{ entries, writes, commits: AppendLog.empty(), reads: [] as readonly Stretch[] } as Account],
+  const { axis } = timeAxis(
+    [
+      {
+        entries,
+        writes,
+        commits: AppendLog.empty(),
+        reads: [] as readonly Stretch[],
+        waits: { oldestUs: null },
+      } as Account,
+    ],
     untilUs,
     widthPx,
   );
@@ -139,7 +147,10 @@ describe('the axis', () => {
       expect(count).toBeGreaterThanOrEqual(90);
       return { timeUs: count ** 2 } as AuroraEvent;
     };
-    const scale = eventAxis({ cachedRange: () => ({ from: 90, to: 500 }), eventAt }, 500 ** 2);
+    const { axis: scale } = eventAxis(
+      { cachedRange: () => ({ from: 90, to: 500 }), eventAt },
+      500 ** 2,
+    );
     expect([96, 192, 384].map((count) => scale(count ** 2))).toEqual([0.1875, 0.375, 0.75]);
     expect(scale.invert(1)).toBeGreaterThan(500 ** 2);
   });

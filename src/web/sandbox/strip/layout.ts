@@ -4,11 +4,10 @@ import type { AccountEntry } from '../../../analysis/account/account.ts';
 import type { Stretch } from '../../../analysis/account/clients/experience.ts';
 import { isRed, type Piece, piecesOf } from '../../../analysis/account/clients/pieces.ts';
 import type { Micros, Position } from '../../../sim/engine/time.ts';
-import type { Axis } from './knots.ts';
+import type { StripAxis } from './axis.ts';
 import { entryLabel, inOneLine, isLeftOut, type Requests, stretchLabels } from './strip-text.ts';
 
-export interface StripSpace {
-  readonly axis: Axis;
+export interface StripSpace extends Pick<StripAxis, 'axis'>, Partial<Omit<StripAxis, 'axis'>> {
   readonly widthPx: number;
   /** A narrow strip has no labels beside its marks. */
   readonly isNarrow: boolean;
@@ -26,6 +25,12 @@ export interface Box {
     | 'outage-label'
     | 'slower-label'
     | 'failed'
+    | 'widened'
+    | 'write'
+    | 'held-write'
+    | 'open-write'
+    | 'read'
+    | 'open-read'
     | 'commit'
     | 'slow-commit';
   readonly left: number;
@@ -56,10 +61,13 @@ export function textBoxOf(space: StripSpace, box: Box, paddingPx = 0): Box {
   return { ...box, left: box.left + marginPx, right: box.right - marginPx };
 }
 
-const firstThatFits = (space: StripSpace, texts: readonly string[], widthPx: number): string =>
-  texts.find((text) => widthOf(space, text) <= widthPx) ?? '';
+export const firstThatFits = (
+  space: StripSpace,
+  texts: readonly string[],
+  widthPx: number,
+): string => texts.find((text) => widthOf(space, text) <= widthPx) ?? '';
 
-const overlap = (a: Box, b: Box): boolean => a.left < b.right && b.left < a.right;
+export const overlap = (a: Box, b: Box): boolean => a.left < b.right && b.left < a.right;
 
 const isFree = (space: StripSpace, box: Box, taken: readonly Box[]): boolean =>
   box.left >= 0 && box.right <= space.widthPx && !taken.some((other) => overlap(box, other));

@@ -29,7 +29,7 @@ import { focusMainButton } from '../../frame/bar.ts';
 import type { PlaybackBar } from '../../frame/playback-bar.ts';
 import { holdsSpokenValue, TIME_REFRESH_MS } from '../../frame/playback-controls.ts';
 import type { SandboxPage } from '../sandbox-page.ts';
-import { eventAxis, timeAxis } from './axis.ts';
+import { eventAxis, type StripAxis, timeAxis } from './axis.ts';
 import { commitAt, commitNear, DOT_REACH_PX } from './commit-dots.ts';
 import type { Axis } from './knots.ts';
 import { type Mark, placeMarks, type StripSpace } from './layout.ts';
@@ -39,8 +39,8 @@ import { sharedAxisOf } from './shared-axis.ts';
 import { StepButton } from './step-button.ts';
 import styles from './strip.module.css';
 import { listLanes, percent, StripRows, withUnstatedCaveats } from './strip-rows.ts';
-import { describeCommit, describeEntries, describeTime } from './strip-text.ts';
-import { borrowIdleTime } from './widen-writes.ts';
+import { describeBar, describeCommit, describeEntries, describeTime } from './strip-text.ts';
+import { borrowIdleTime, requestsOf } from './widen-writes.ts';
 
 /** The layout's pixels are those of this font size, and grow with the user's text size. */
 const FONT_PX = 12;
@@ -70,7 +70,7 @@ class Strip {
     this.#tooltip,
   );
   readonly #renderLoop: readonly (() => void)[];
-  #axis: Axis = timeAxis([], 0, 0);
+  #stripAxis: StripAxis = timeAxis([], 0, 0);
   #widthPx = 0;
   #axisWidthPx = 0;
   #drawnInputs: readonly unknown[] = [];
@@ -145,6 +145,10 @@ class Strip {
     document.fonts.addEventListener('loadingdone', resize);
   }
 
+  get #axis(): Axis {
+    return this.#stripAxis.axis;
+  }
+
   get #isDragging(): boolean {
     return this.#shared.getState().isDragging;
   }
@@ -193,11 +197,14 @@ class Strip {
     // The account trails playback by a moment, which must not show as a flickering gap.
     const untilUs = account && isBehind ? account.untilUs : edgeUs;
     const space = this.#space();
+    const { axis, spans } = this.#stripAxis;
     const marks = placeMarks(space, account?.entries ?? []);
-    const lanes = withUnstatedCaveats(listLanes(accounts, mysql), stated);
+    const lanes = withUnstatedCaveats(listLanes(accounts, mysql, spans), stated);
     if (this.#widthPx > 0) this.#rows.draw(space, lanes, marks, untilUs, this.#hasNames());
-    const { axis, widthPx } = space;
-    this.#shared.setState({ drawing: { axis, widthPx, account, isBehind, untilUs, marks } });
+    const [{ widthPx }, widened] = [space, requestsOf(spans)];
+    this.#shared.setState({
+      drawing: { axis, widened, widthPx, account, isBehind, untilUs, marks },
+    });
   }
 
   /** Leaves out the caption's other sentences, whose changes need no new drawing. */
@@ -215,7 +222,7 @@ class Strip {
 
   #space(): StripSpace {
     const isNarrow = this.#widthPx < NARROW_PX;
-    return { axis: this.#axis, widthPx: this.#axisWidthPx, isNarrow, measure: this.#measure };
+    return { ...this.#stripAxis, widthPx: this.#axisWidthPx, isNarrow, measure: this.#measure };
   }
 
   #layOutAxis(accounts: readonly Account[], edgeUs: Micros): void {
@@ -225,12 +232,14 @@ class Strip {
     const namesPx = this.#hasNames() || lanes.length > 1 ? Math.ceil(Math.max(0, ...names)) : 0;
     strip.style.setProperty('--names-width', `${namesPx / FONT_PX}em`);
     this.#axisWidthPx = (this.#widthPx || HIDDEN_WIDTH_PX) - namesPx;
-    const axis = tools?.spacesEventsEvenly
+    const plain = tools?.spacesEventsEvenly
       ? eventAxis(this.#player, edgeUs)
       : timeAxis(accounts, edgeUs, this.#axisWidthPx, this.#mysql);
     // With the tools, the user chooses between time and events.
-    this.#axis =
-      accounts[0] && !tools ? borrowIdleTime(axis, accounts[0], this.#axisWidthPx) : axis;
+    this.#stripAxis =
+      accounts[0] && !tools
+        ? { ...plain, axis: borrowIdleTime(plain.axis, accounts[0], this.#axisWidthPx) }
+        : plain;
   }
 
   #renderValue(): void {
@@ -246,7 +255,9 @@ class Strip {
     if (holdsSpokenValue(slider, this.#player)) return;
     slider.value = String(Math.round(SLIDER_STEPS * this.#axis(us)));
     const { commit } = this.stepButton;
-    const offer = commit && `at ${describeCommit(commit)}. Enter steps through it`;
+    const offer = commit
+      ? `at ${describeCommit(commit)}. Enter steps through it`
+      : this.#describeBar(us);
     const facts = [tools?.narrate(), ...describeTime(account, us, this.#mysql), offer];
     slider.ariaValueText = [`${formatSpokenClockTime(us)} simulated`, ...facts]
       .filter(Boolean)
@@ -288,6 +299,10 @@ class Strip {
     this.#tooltip.style.translate = percent(-fraction);
   }
 
+  #describeBar(us: Micros): string {
+    return describeBar(requestsOf(this.#stripAxis.spans), us);
+  }
+
   #describe(event: PointerEvent, us: Micros): readonly string[] {
     const [mark, dot] = [this.#markAt(event), this.#dotAt(event)];
     if (mark) return describeEntries(mark.entries);
@@ -301,7 +316,7 @@ class Strip {
     return [
       formatClockTime(us),
       ...facts,
-      dot ? describeCommit(dot) : '',
+      dot ? describeCommit(dot) : this.#describeBar(us),
       this.#bar.tools?.narrate(us) ?? '',
     ];
   }

@@ -1,6 +1,7 @@
 /** The strip owns the page's time axis and its playhead, and hands them to the views that draw on it. */
 import { createStore } from 'zustand/vanilla';
 import type { Account } from '../../../analysis/account/account.ts';
+import type { FirstRequest } from '../../../analysis/tracks/first-requests.ts';
 import { memoize } from '../../../sim/engine/memoize.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import type { SandboxPage } from '../sandbox-page.ts';
@@ -10,6 +11,7 @@ import type { Mark } from './layout.ts';
 /** What the strip last drew. */
 export interface AxisDrawing {
   readonly axis: Axis;
+  readonly widened: readonly FirstRequest[];
   readonly account: Account | null;
   /** True while the account ends early, because the rest is still to be computed. */
   readonly isBehind: boolean;

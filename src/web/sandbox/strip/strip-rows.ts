@@ -3,6 +3,7 @@ import type { Stretch, Success } from '../../../analysis/account/clients/experie
 import type { MysqlAccount } from '../../../analysis/account/mysql/mysql-account.ts';
 import { findUnstated } from '../../../analysis/account/stated-caveats.ts';
 import { listFailures } from '../../../analysis/account/words/read-routes.ts';
+import type { FirstRequest } from '../../../analysis/tracks/first-requests.ts';
 import { createElement, setText, setTickingText } from '../../../graphics/host/dom.ts';
 import type { AppendLog } from '../../../sim/engine/containers/append-log.ts';
 import type { Micros, Position } from '../../../sim/engine/time.ts';
@@ -16,8 +17,10 @@ import {
   type Mark,
   type StripSpace,
 } from './layout.ts';
+import { layOutBars, layOutTints } from './request-bars.ts';
 import styles from './strip.module.css';
 import type { Requests } from './strip-text.ts';
+import { requestsOf, type WidenedSpan } from './widen-writes.ts';
 
 /** Half of the handle's grip, and a margin. */
 const GRIP_PX = 16;
@@ -32,6 +35,8 @@ interface Lane {
   readonly successes: AppendLog<Success> | null;
   /** The reads that failed outside a stop. */
   readonly failures?: readonly Position[];
+  /** The widened requests that it draws as bars. */
+  readonly bars?: readonly FirstRequest[];
   readonly isTall: boolean;
   /** Set if the lane ends before the others. */
   readonly untilUs?: Micros;
@@ -66,6 +71,7 @@ function readsLaneOf(account: Account, name: string): Lane | null {
 export function listLanes(
   accounts: readonly Account[],
   mysql: MysqlAccount | null,
+  spans: readonly WidenedSpan[] = [],
 ): readonly Lane[] {
   const chosen = accounts[0]?.entries.find(({ action }) => action?.status === 'chosen')?.action;
   const ownName = mysql ? 'Aurora' : 'Writes';
@@ -77,7 +83,12 @@ export function listLanes(
     const name = chosen ? `${k === 0 ? 'Without' : 'With'} ${chosen.number}` : ownName;
     const reads = showsReads ? readsLaneOf(account, readsName) : null;
     const lane: Lane = { name, requests: 'writes', stretches, successes, isTall: !reads && !mysql };
-    return reads ? [lane, reads] : [lane];
+    const bars = k === 0 ? requestsOf(spans) : [];
+    if (!reads) return [{ ...lane, bars }];
+    return [lane, reads].map((each) => ({
+      ...each,
+      bars: bars.filter(({ isRead }) => isRead === (each === reads)),
+    }));
   });
   if (!mysql) return lanes;
   const { writes, commits, untilUs } = mysql;
@@ -87,6 +98,7 @@ export function listLanes(
     requests: 'writes',
     stretches: writes,
     successes: commits,
+    bars: spans.flatMap(({ counterpart }) => counterpart ?? []),
     isTall: false,
   };
   return [...lanes, isBehind ? { ...lane, untilUs } : lane];
@@ -103,14 +115,32 @@ export const withUnstatedCaveats = (lanes: readonly Lane[], stated: string): rea
     ),
   }));
 
-/** Returns the line below the lanes. A narrow strip has space for only one of its two parts. */
+/** Returns the line below the lanes. A narrow strip shortens it, and keeps the footnote longest. */
 export function noteOf(space: StripSpace, lanes: readonly Lane[]): string {
   const caveats = lanes
     .flatMap(({ requests, stretches }) => (requests === 'writes' ? stretches : []))
     .flatMap(({ caveat }) => (caveat ? caveat.split(', ') : []));
   const footnote = caveats.length > 0 ? `* ${[...new Set(caveats)].join(', ')}` : '';
-  const both = `${isToScale(space.axis) ? '' : 'not to scale'}    ${footnote}`.trim();
-  return footnote && space.measure(both) > space.widthPx ? footnote : both;
+  const after = (scale: string): string =>
+    `${isToScale(space.axis) ? '' : scale}    ${footnote}`.trim();
+  const [long, short] = [after('not to scale: single writes are magnified'), after('not to scale')];
+  const hasWrite = lanes.some(({ bars }) => bars?.some(({ isRead }) => !isRead));
+  // Only a note within half of the width can make way for the handle.
+  if (hasWrite && space.measure(long) + GRIP_PX <= space.widthPx / 2) return long;
+  return footnote && space.measure(short) > space.widthPx ? footnote : short;
+}
+
+/** Returns a lane's boxes, each after those that it covers. */
+export function layOutRow(space: StripSpace, lane: Lane, untilUs: Micros): readonly Box[] {
+  const { stretches, successes, failures = [], bars = [], isTall } = lane;
+  const boxes = layOutLane(space, stretches, { untilUs, ...lane, hasDots: !!successes });
+  return [
+    ...boxes,
+    ...layOutTints(space, space.spans ?? [], boxes),
+    ...(successes ? layOutDots(space, successes, boxes, isTall) : []),
+    ...layOutBars(space, bars, boxes),
+    ...layOutFailures(space, failures),
+  ];
 }
 
 /** Keeps `count` children in `parent`. They are reused, so that unchanged text keeps its translation. */
@@ -157,14 +187,8 @@ export class StripRows {
       if (!name || !row) continue;
       setText(name, hasNames || lanes.length > 1 ? lane.name : '');
       for (const each of [name, row]) each.toggleAttribute('data-tall', lane.isTall);
-      const boxes = layOutLane(space, lane.stretches, {
-        untilUs,
-        ...lane,
-        hasDots: !!lane.successes,
-      });
-      const dots = lane.successes ? layOutDots(space, lane.successes, boxes, lane.isTall) : [];
       row.dataset['requests'] = lane.requests;
-      this.#drawRow(row, [...boxes, ...dots, ...layOutFailures(space, lane.failures ?? [])], space);
+      this.#drawRow(row, layOutRow(space, lane, untilUs), space);
     }
     const note = noteOf(space, lanes);
     setText(this.#note, note);

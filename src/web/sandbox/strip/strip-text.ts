@@ -8,6 +8,7 @@ import { type Piece, piecesOf } from '../../../analysis/account/clients/pieces.t
 import type { MysqlAccount } from '../../../analysis/account/mysql/mysql-account.ts';
 import { listFailures } from '../../../analysis/account/words/read-routes.ts';
 import { formatSilence, nameSilentReplicas } from '../../../analysis/account/words/read-stops.ts';
+import type { FirstRequest } from '../../../analysis/tracks/first-requests.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import { formatCount } from '../../../text/format.ts';
@@ -45,6 +46,15 @@ function describeStretch(stretch: Piece, requests: Requests): string | undefined
 
 export const describeCommit = (commit: Commit): string =>
   `a write, committed in ${formatSpan(wholeWaitUs(commit))}`;
+
+/** Describes the bar at a time, if there is one. */
+export function describeBar(requests: readonly FirstRequest[], us: Micros): string {
+  const request = requests.find(({ fromUs, toUs }) => fromUs <= us && us <= toUs);
+  if (!request) return '';
+  const { names, isOpen, isRead, waitUs } = request;
+  const ending = `${isRead ? 'answered' : 'committed'} in ${formatSpan(waitUs)}`;
+  return `${names[0]}, ${isOpen ? 'under way' : ending}`;
+}
 
 function detourLabels(detours: readonly Detour[]): readonly string[] {
   const silence = `${nameSilentReplicas(detours)} silent for ${formatSilence(detours)}`;

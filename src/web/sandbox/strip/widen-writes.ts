@@ -2,7 +2,12 @@
 import { sort, sum } from 'd3-array';
 import { scaleLinear } from 'd3-scale';
 import type { Account, AccountEntry } from '../../../analysis/account/account.ts';
-import type { Commit } from '../../../analysis/account/clients/experience.ts';
+import type { MysqlAccount } from '../../../analysis/account/mysql/mysql-account.ts';
+import {
+  counterpartOf,
+  type FirstRequest,
+  firstRequestOf,
+} from '../../../analysis/tracks/first-requests.ts';
 import { burstLengthUs, isBurst } from '../../../scenario/comparison/burst.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import { type Axis, axisThrough, endOf, knotsOf } from './knots.ts';
@@ -18,67 +23,78 @@ const MIN_BORROWED_PX = 8;
 const BURST_SHARE = 0.3;
 /** That room covers this many times the burst's own length. */
 const BURST_SPANS = 2.5;
+/** A request in progress is expected to take at least this long, so its bar grows into its room. */
+const EXPECTED_US = 3_000;
 
-interface FirstWrite {
-  readonly sentUs: Micros;
-  /** Missing until it commits. Its room is kept free meanwhile, so that no mark moves then. */
-  readonly timeUs?: Micros;
+interface Span {
+  readonly fromUs: Micros;
+  readonly toUs: Micros;
+  /** Missing for a span of many writes, such as a burst. */
+  readonly request?: FirstRequest;
+  /** The same write on MySQL. The span covers both, so that their bars are in proportion. */
+  readonly counterpart?: FirstRequest | undefined;
 }
 
-interface WidenedWrite extends FirstWrite {
+export interface WidenedSpan extends Span {
   /** The share of the strip that it gains. */
   readonly share: number;
 }
 
+export const requestsOf = (spans: readonly WidenedSpan[]): readonly FirstRequest[] =>
+  spans.flatMap(({ request }) => request ?? []);
+
 /** A burst is widened like one long write. */
-function burstOf({ action }: AccountEntry): FirstWrite | undefined {
+function burstOf({ action }: AccountEntry): Span | undefined {
   const { act, at } = action?.interventions[0] ?? {};
   if (!act || !at || !isBurst(act)) return undefined;
-  const lengthUs = Math.round(BURST_SPANS * burstLengthUs(act));
-  return { sentUs: at.timeUs, timeUs: at.timeUs + lengthUs };
+  return { fromUs: at.timeUs, toUs: at.timeUs + Math.round(BURST_SPANS * burstLengthUs(act)) };
 }
 
-/** A write that an outage holds up is passed over, because the outage has room of its own. */
-function firstWriteFrom(account: Account, fromUs: Micros): Commit | undefined {
-  const { commits, writes } = account;
-  let index = commits.firstIndex(({ timeUs }) => timeUs > fromUs);
-  while ((commits.at(index)?.sentUs ?? fromUs) < fromUs) index++;
-  const commit = commits.at(index);
-  const isHeld =
-    commit &&
-    writes.some(
-      ({ kind, toUs }) => kind === 'stopped' && commit.sentUs < toUs && toUs <= commit.timeUs,
-    );
-  return isHeld ? firstWriteFrom(account, commit.timeUs) : commit;
+function requestSpanOf(
+  account: Account,
+  entry: AccountEntry,
+  mysql?: MysqlAccount | null,
+): Span | undefined {
+  const request = firstRequestOf(account, entry);
+  if (!request) return undefined;
+  const { fromUs, toUs, isOpen } = request;
+  const counterpart = mysql ? counterpartOf(request, mysql, account.waits.limitUs) : undefined;
+  const endUs = Math.max(toUs, isOpen ? fromUs + EXPECTED_US : 0, counterpart?.toUs ?? 0);
+  return { fromUs, toUs: endUs, request, counterpart };
 }
 
-/** Chooses the first write after each action. If room runs out, the latest actions keep theirs. */
-export function chooseFirstWrites(
+/** Chooses the first request after each action. If room runs out, the latest actions keep theirs. */
+export function chooseSpans(
   account: Account | undefined,
   widthPx: number,
-): readonly WidenedWrite[] {
+  mysql?: MysqlAccount | null,
+): readonly WidenedSpan[] {
   if (!account) return [];
   const actions = account.entries.filter(({ action, isAhead }) => action && !isAhead);
-  const awaited = { sentUs: actions.at(-1)?.at.timeUs ?? 0 };
+  // The room of a write that is yet to come is kept free, so that no mark moves when it does.
+  const awaited: Span = { fromUs: actions.at(-1)?.at.timeUs ?? 0, toUs: Infinity };
   const roomPx = 2 * MAX_WRITE_SHARE * widthPx;
-  const writes = new Set<FirstWrite>();
+  const spans = new Map<string, Span>();
   const latestBurst = actions.findLast(burstOf);
-  for (const entry of actions.toReversed())
-    if (entry !== latestBurst && (writes.size + 1) * MIN_WRITE_PX <= roomPx)
-      writes.add(burstOf(entry) ?? firstWriteFrom(account, entry.at.timeUs) ?? awaited);
-  const share = Math.min(WRITE_PX, roomPx / Math.max(2, writes.size)) / widthPx;
+  for (const entry of actions.toReversed()) {
+    if (entry === latestBurst || (spans.size + 1) * MIN_WRITE_PX > roomPx) continue;
+    const span = burstOf(entry) ?? requestSpanOf(account, entry, mysql) ?? awaited;
+    const key = `${span.fromUs} ${span.toUs}`;
+    if (!spans.get(key)?.request?.isOwn) spans.set(key, span);
+  }
+  const share = Math.min(WRITE_PX, roomPx / Math.max(2, spans.size)) / widthPx;
   const burst = latestBurst && burstOf(latestBurst);
   return [
-    ...[...writes].map((each) => ({ ...each, share })),
+    ...[...spans.values()].map((each) => ({ ...each, share })),
     ...(burst ? [{ ...burst, share: BURST_SHARE }] : []),
   ];
 }
 
 /** Widens the writes at the expense of the whole axis. */
-export function widenWrites(axis: Axis, writes: readonly WidenedWrite[]): Axis {
+export function widenWrites(axis: Axis, writes: readonly WidenedSpan[]): Axis {
   const widened = writes
-    .map(({ sentUs, timeUs = Infinity, share }) => ({
-      span: [sentUs, Math.min(timeUs, endOf(axis))] as const,
+    .map(({ fromUs, toUs, share }) => ({
+      span: [fromUs, Math.min(toUs, endOf(axis))] as const,
       share,
     }))
     .filter(({ span: [fromUs, toUs] }) => fromUs < toUs);

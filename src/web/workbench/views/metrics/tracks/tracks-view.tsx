@@ -76,7 +76,7 @@ function TracksCanvas({
   const frame = useRef<HTMLDivElement>(null);
   const place = useAxisPlace(frame);
   const { axis, tracks, drawOn } = useMemo(() => {
-    const axis = { ...place, scale: drawing.axis };
+    const axis = { ...place, scale: drawing.axis, widened: drawing.widened };
     const pixelOf = (us: number): number => Math.round(drawing.axis(us) * place.widthPx);
     const tracks = buildTracks(account, drawing.untilUs, pixelOf);
     const input = { tracks, axis, marks: marksOf(drawing) };

@@ -23,7 +23,7 @@ test('the crash follows the mouse, a touch and the keys, and Back returns to it'
   const pressedUs = await readTime();
   const readText = () => slider.getAttribute('aria-valuetext');
   // The text gains its ending once the trials in the background have found it.
-  await expect.poll(readText).toContain('lost');
+  await expect.poll(readText).toContain('discarded');
   const pressedText = await readText();
   await page.mouse.move(x + 40, 200);
   await expect.poll(readText).not.toBe(pressedText);

@@ -54,3 +54,10 @@ export function describeFate(fate: WriteFate): FateWords {
   const [label, predicate, tone] = wordsOf(fate);
   return { label, predicate, tone };
 }
+
+/** Words a write after a recovery, for a lesson whose evidence is the row that it reads back. */
+export const describeRecovered = (isKept: boolean, isConfirmed: boolean): FateWords =>
+  describeFate({
+    client: isConfirmed ? 'committed' : 'unknown',
+    storage: isKept ? 'recovered' : 'discarded',
+  });

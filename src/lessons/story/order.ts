@@ -29,7 +29,7 @@ export const STORY: readonly QuestionRow[] = [
   {
     name: 'sooner',
     question: 'What if it crashes sooner?',
-    answer: 'An unconfirmed write may be kept or lost. A confirmed write is always kept.',
+    answer: 'An unconfirmed write may be kept or discarded. A confirmed write is always kept.',
     icon: 'writer',
   },
   {

@@ -1,3 +1,4 @@
+import { describeRecovered } from '../../../analysis/wording/fate.ts';
 import { capitalize } from '../../../text/format.ts';
 import { type Step, WRITE_PICTURE } from './step.ts';
 import { nameWord, type Written } from './write.ts';
@@ -6,7 +7,7 @@ interface Outcome extends Written {
   readonly isKept: boolean;
   /** True if the client received its commit. */
   readonly isConfirmed: boolean;
-  /** What losing the write means for the data. */
+  /** What it means for the data that the write is gone. */
   readonly unchanged?: string;
 }
 
@@ -17,11 +18,12 @@ export const WRITE_OUTCOME: Step<Outcome, 'outcome'> = {
   stop: 'outcome',
   picture: WRITE_PICTURE,
   caption: ({ word, isKept, isConfirmed, unchanged = ROW_UNCHANGED }) => {
+    const { label, predicate } = describeRecovered(isKept, isConfirmed);
     const subject = {
       // If no node has the records, the label must not point at other writes in the logs.
       parts: ['records', 'client', 'logs'],
-      label: `${isConfirmed ? 'confirmed' : 'unconfirmed'} write: ${isKept ? 'kept' : 'lost'}`,
-      phrase: isKept ? 'survived' : 'lost',
+      label: `${isConfirmed ? 'confirmed' : 'unconfirmed'} write: ${isKept ? 'kept' : label}`,
+      phrase: isKept ? 'survived' : label,
     } as const;
     const found = `Recovery found ${nameWord(word)} in the logs of a read quorum.`;
     if (isKept)
@@ -35,14 +37,14 @@ export const WRITE_OUTCOME: Step<Outcome, 'outcome'> = {
           }
         : {
             id: 'failover.write-survived',
-            headline: 'The write survived, although it was never confirmed.',
+            headline: `The write ${predicate}.`,
             detail: `${found} Setting the same value again is harmless, but an INSERT could write twice.`,
             claim: { isAnnulled: false },
             subject,
           };
     return {
       id: isConfirmed ? 'failover.commit-lost' : 'failover.write-lost',
-      headline: `The write is lost, ${isConfirmed ? 'although it was committed' : 'but it was never confirmed'}.`,
+      headline: `The write ${predicate}.`,
       detail: isConfirmed
         ? 'Recovery’s read quorum did not include a node of the write quorum.'
         : `Recovery found no complete log up to its commit record. ${capitalize(unchanged)}.`,

@@ -3,6 +3,8 @@ import {
   segmentsWithPage,
 } from '../../../analysis/requests/row/coalescing.ts';
 import { valueInPage } from '../../../analysis/requests/row/row-value.ts';
+import { describeRecovered } from '../../../analysis/wording/fate.ts';
+import { fateOf } from '../../../analysis/writes/write-fate.ts';
 import { recordState } from '../../../sim/aurora/view/record-state.ts';
 import { segmentPageView } from '../../../sim/aurora/view/view-segment-contents.ts';
 import { hostOf } from '../../../status/components/groups.ts';
@@ -69,14 +71,17 @@ function stageCaption(moment: CoalescingMoment): StepCaption {
   const { steps, segment, change } = request;
   const [previous, last] = [steps.at(-2), steps.at(-1)];
   const hold = describeHold(moment);
-  if (last?.kind === 'annulled')
+  if (last?.kind === 'annulled') {
+    const isConfirmed = fateOf(request.write).client === 'committed';
+    const { label, predicate } = describeRecovered(false, isConfirmed);
     return {
       id: 'coalescing.annulled',
-      headline: `${capitalize(nameChange(request.write))} is lost: recovery did not find it.`,
-      detail: WRITE_OUTCOME.caption({ word: null, isKept: false, isConfirmed: true }).detail,
+      headline: `${capitalize(nameChange(request.write))} ${predicate}.`,
+      detail: WRITE_OUTCOME.caption({ word: null, isKept: false, isConfirmed }).detail,
       claim: { isAnnulled: true },
-      subject: { parts: ['logs'], label: 'logs after recovery', phrase: 'lost' },
+      subject: { parts: ['logs'], label: 'logs after recovery', phrase: label },
     };
+  }
   if (last?.kind === 'timeout')
     return {
       id: 'coalescing.timeout',

@@ -1,4 +1,5 @@
 import { valueInReply } from '../../../analysis/requests/row/row-read.ts';
+import { describeRecovered } from '../../../analysis/wording/fate.ts';
 import { hasLostWriter } from '../../../analysis/writes/write-progress.ts';
 import { hostOf } from '../../../status/components/groups.ts';
 import type { Clause } from '../../../text/caption.ts';
@@ -99,7 +100,7 @@ export function resultCaption(moment: ReadMoment): StepCaption {
       };
     case 'lost':
       return {
-        ...read(`${subject} was lost`),
+        ...read(`${subject} was ${describeRecovered(false, wasConfirmed).label}`),
         id: wasConfirmed ? 'result.commit-lost' : 'result.write-lost',
         detail: wasConfirmed
           ? `The writer confirmed ${nameChange(write)}, but recovery did not find it.`

@@ -13,7 +13,10 @@ import {
   type WriteStepKind,
 } from '../../../analysis/requests/write/write-lifecycle.ts';
 import { awaitsGossip } from '../../../analysis/requests/write/write-outcome.ts';
+import { describeFate } from '../../../analysis/wording/fate.ts';
+import { fateOf } from '../../../analysis/writes/write-fate.ts';
 import { hasLostWriter } from '../../../analysis/writes/write-progress.ts';
+import { capitalize } from '../../../text/format.ts';
 import { findLostGroup } from './disks.ts';
 import { actionAtEnd } from './end-action.ts';
 import { isMinor, READ_STEPS, WRITE_STEPS } from './library-step.ts';
@@ -24,6 +27,7 @@ import {
   leavesTransactionOpen,
   type ReadMoment,
   type WriteMoment,
+  writeOf,
 } from './step-moment.ts';
 import { isReadersWrite, readBackAct } from './word-acts.ts';
 
@@ -94,7 +98,7 @@ export const coalescingLabels = ({ steps: [, first, second] }: Coalescing) => ({
   // Garbage collection does both at once for a page with few records.
   discarded: first?.at.timeUs === second?.at.timeUs ? ON_DISK_LABEL : 'Discarded',
   timeout: 'Timeout',
-  annulled: 'Lost',
+  annulled: 'Annulled',
 });
 
 /** Returns the part of `course` after `kind`, or all of it if it does not contain `kind`. */
@@ -190,11 +194,13 @@ function labelsAfterWrite({ request: write, isTyped }: WriteMoment): readonly st
  */
 export function stepList(moment: AnyMoment): readonly StepListItem[] {
   const items = plannedSteps(moment);
-  if (!findLostGroup(moment)) return items;
+  const write = writeOf(moment);
+  if (!write || !findLostGroup(moment)) return items;
+  const { label } = describeFate(moment.inspect((world) => fateOf(write, world)));
   const taken = items.filter(({ state }) => state === 'reached' || state === 'failure');
   return [
     ...taken.map((item) => ({ ...item, isCurrent: false })),
-    { label: 'Lost', state: 'failure', isCurrent: true },
+    { label: capitalize(label), state: 'failure', isCurrent: true },
   ];
 }
 

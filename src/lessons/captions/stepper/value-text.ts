@@ -6,7 +6,7 @@ import { nameWord } from '../library/write.ts';
 
 export const wordOf = (write: WriteLifecycle): RowValue => rowChangeOf(write)?.after ?? null;
 
-/** Says what it means that the write is lost. */
+/** Says what it means that the write is gone. */
 export const describeUnchanged = ({ statement }: WriteLifecycle): string =>
   statement.kind === 'update' ? ROW_UNCHANGED : 'the data stays as it was';
 

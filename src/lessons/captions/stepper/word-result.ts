@@ -25,10 +25,11 @@ function explainAbsence(moment: ReadMoment, write: WriteLifecycle): string {
 export function withLostWord(moment: ReadMoment, stuck: StepCaption): StepCaption {
   const { wordWrite } = moment.request;
   if (!wordWrite || !findLostGroup(moment, wordWrite)) return stuck;
+  const { label } = describeFate(moment.inspect((world) => fateOf(wordWrite, world)));
   return {
     ...stuck,
     id: 'read.word-lost',
-    headline: `This read is stuck: ${quoteRowValue(wordOfStatement(wordWrite.statement))} is lost.`,
+    headline: `This read is stuck: ${quoteRowValue(wordOfStatement(wordWrite.statement))} is ${label}.`,
     detail: 'Every disk that had your word is destroyed, so no restart can bring it back.',
   };
 }

@@ -82,7 +82,7 @@ const uncommitted: StageCaption = ({ holders }, quorum) => ({
   },
   claim: { isCommitted: false, segmentsWithWrite: holders.length },
   headline: `With ${spellCount(holders.length, 'node')}, the write does not commit.`,
-  detail: `It needs ${spellNumber(quorum)}, so the client is still waiting. If this write is lost, no commit is lost.`,
+  detail: `It needs ${spellNumber(quorum)}, so the client is still waiting. If recovery discards this write, no commit is lost.`,
   action: retryAction(quorum),
   otherActions: [otherQuorumAction(quorum)],
 });

@@ -17,6 +17,7 @@ import { lastCommit, type RecoveryProgress } from './recovery-progress.ts';
 /** Links store the indexes of the endings that the reader has seen, so the order must not change. */
 const ENDINGS = ['lost', 'survived', 'committed'] as const;
 type Ending = (typeof ENDINGS)[number];
+const ENDING_LABELS = ['discarded', 'survived', 'committed'];
 
 const REMAINING_TEXTS = [
   'You have seen all three endings.',
@@ -68,7 +69,7 @@ export function endingCaption(
   );
   const options = CRASH_MOMENTS.map(
     (crash, i): QuestionOption => ({
-      label: seen.includes(i) ? `Seen: ${ENDINGS[i]}` : crash.label,
+      label: seen.includes(i) ? `Seen: ${ENDING_LABELS[i]}` : crash.label,
       isDone: seen.includes(i),
       opensRun: { ...replayAt(moment.run, crash), sliderSteps: seen },
     }),

@@ -6,7 +6,7 @@ import { awaitsReadBack } from './endings.ts';
 
 const CHOICES = {
   survives: 'It survives',
-  lost: 'It is lost',
+  lost: 'It is discarded',
   torn: 'Half of it is applied',
   depends: 'It depends',
 };

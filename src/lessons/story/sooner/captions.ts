@@ -1,4 +1,5 @@
 /** The words for each ending. The headline comes from a trial, and the reason from the moment on screen. */
+import { describeRecovered } from '../../../analysis/wording/fate.ts';
 import { isDownOrDestroyed } from '../../../status/components/nodes.ts';
 import { formatList, spellCount } from '../../../text/format.ts';
 import { partsOf, type Subject } from '../../../text/subject.ts';
@@ -59,8 +60,8 @@ function endingHeadline(word: string, { value, isConfirmed, obstacle }: Trial) {
     return { id: 'sooner.closed', headline: 'Now the database cannot reopen by itself.' };
   if (value === null) return { id: 'sooner.undecided', headline: 'The row cannot be read yet.' };
   if (value !== word) {
-    const clause = isConfirmed ? 'although it was confirmed' : 'but was never confirmed';
-    return { id: 'sooner.lost', step: 'Early', headline: `${quoted} is lost, ${clause}.` };
+    const { predicate } = describeRecovered(false, isConfirmed);
+    return { id: 'sooner.lost', step: 'Early', headline: `${quoted} ${predicate}.` };
   }
   return isConfirmed
     ? { id: 'sooner.confirmed', step: 'Late', headline: `Once confirmed, ${quoted} survives.` }
@@ -182,7 +183,7 @@ export const crashCaption = (
 /** Describes the result of the reader's own SELECT. */
 export function readCaption(word: string, value: string, isConfirmed: boolean): CaptionText {
   const quoted = quoteWord(value);
-  const fate = value === word ? 'kept' : 'lost';
+  const fate = value === word ? 'kept' : describeRecovered(false, isConfirmed).label;
   const joint = isConfirmed === (value === word) ? 'and' : 'but';
   return {
     id: 'sooner.read',

@@ -1,6 +1,7 @@
 /** The cluster at the instant of the crash, above the strip of endings. */
 
 import { ADVANCED_MARKS } from '../../../analysis/cluster-model/options.ts';
+import { describeRecovered } from '../../../analysis/wording/fate.ts';
 import {
   type CrashStrip,
   type Stretch,
@@ -42,7 +43,7 @@ function describeStretch({ fromUs, value, isConfirmed, obstacle }: Trial, word: 
       titles: obstacle ? ['cannot be read', 'closed'] : ['no result yet', 'unknown'],
       details,
     };
-  const fate = value === word ? 'kept' : 'lost';
+  const fate = value === word ? 'kept' : describeRecovered(false, isConfirmed).label;
   const quoted = quoteWord(value);
   const keptTone = isConfirmed ? 'ack' : 'plain';
   return {

@@ -68,7 +68,7 @@ it('plays each remaining ending with one press, and keeps count in the link', as
   await reader.choose(1);
   await reader.readToEnd();
   expect(reader.step.claim?.valueRead).toBe('book');
-  expect(optionLabels(reader)).toEqual(['Seen: lost', FOUR, COMMIT]);
+  expect(optionLabels(reader)).toEqual(['Seen: discarded', FOUR, COMMIT]);
   await reader.takeOption(COMMIT);
   expect(reader.step.id).toBe(COMMITTED);
   await reader.back();
@@ -76,20 +76,20 @@ it('plays each remaining ending with one press, and keeps count in the link', as
   await reader.takeOption(COMMIT);
   const friend = await reader.reload();
   expect(friend.step).toMatchObject({ id: COMMITTED, claim: { valueRead: 'hello' } });
-  expect(optionLabels(friend)).toEqual(['Seen: lost', FOUR, 'Seen: committed']);
+  expect(optionLabels(friend)).toEqual(['Seen: discarded', FOUR, 'Seen: committed']);
   await friend.takeOption(FOUR);
   expect(friend.step).toMatchObject({ id: SURVIVED, claim: { valueRead: 'hello' } });
-  await friend.takeOption('Seen: lost');
+  await friend.takeOption('Seen: discarded');
   expect(friend.step.id).toBe(LOST);
   expect(nodesWithAnnulledRecords(friend)).toEqual(['A1', 'A2']);
   expect([...reader.vanished, ...friend.vanished]).toEqual([]);
 });
 
 it.each([
-  [0, 'possible', 'This time: “It is lost”. With other timing, you would be right.'],
-  [1, 'right', 'You were right: “It is lost”.'],
-  [2, 'wrong', 'You predicted “Half of it is applied”. Result: “It is lost”.'],
-])('judges choice %i as %s when the write is lost', async (choice, kind, text) => {
+  [0, 'possible', 'This time: “It is discarded”. With other timing, you would be right.'],
+  [1, 'right', 'You were right: “It is discarded”.'],
+  [2, 'wrong', 'You predicted “Half of it is applied”. Result: “It is discarded”.'],
+])('judges choice %i as %s when the write is discarded', async (choice, kind, text) => {
   const reader = await Reader.open('writer');
   await reader.choose(choice);
   expect(await reader.verdict()).toEqual({ kind, text });
@@ -107,7 +107,7 @@ it('keeps a write with two copies if the reader spares its nodes', async () => {
   expect(optionLabels(reader)).toEqual([TWO, 'Seen: survived', COMMIT]);
 });
 
-describe('a released link, made after predicting “It is lost”', () => {
+describe('a released link, made after predicting “It is discarded”', () => {
   it.each([
     ['beforeKills', 'writer.reached'],
     ['cut', 'writer.kept'],

@@ -87,7 +87,7 @@ it('loses the write in flight if the nodes that reply never received it', async 
   await reader.act('restore', 'B1', 'B2', 'C1', 'C2');
   await reader.readToEnd();
   expect(reader.lastVerdict?.text).toBe(
-    'You were right: “It is lost”. This run includes your own kills.',
+    'You were right: “It is discarded”. This run includes your own kills.',
   );
 });
 

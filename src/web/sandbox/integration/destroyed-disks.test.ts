@@ -53,11 +53,15 @@ it.each([
     expect(text.includes('lost') && disks > 0, text).toBe(false);
   }
   const { headline, steps, prompt } = seen();
-  expect(headline).toMatch(presses < 4 ? /stuck|stall|can still commit/ : /but it is lost/);
+  expect(headline).toMatch(
+    presses < 4 ? /stuck|stall|can still commit/ : /(lost|destroyed) with its disks/,
+  );
   if (presses < 4) return;
-  expect([steps?.label, steps?.items.at(-1)?.label, prompt]).toEqual(['Resume', 'Lost', undefined]);
+  // Only a write that its client knows to be committed is called lost.
+  const end = presses > 4 ? 'Lost' : 'Destroyed';
+  expect([steps?.label, steps?.items.at(-1)?.label, prompt]).toEqual(['Resume', end, undefined]);
   await presenter.controls.undo();
-  expect(seen().headline).not.toContain('lost');
+  expect(seen().headline).not.toContain('with its disks');
 });
 
 it('expects no ack from a destroyed node that restarts', async () => {

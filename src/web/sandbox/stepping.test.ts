@@ -62,8 +62,8 @@ async function makeMove(screen: FirstScreen, move: string): Promise<void> {
   else if (screen.seen().steps?.action === 'step') await checkedPress(screen);
 }
 
-/** The workbench's tracer must report the same outcome and the same quorum as the stepper. */
-function expectTracerToAgree({ player, write, outcome }: FirstScreen): void {
+/** Inspect must report the same outcome and the same quorum as the stepper. */
+function expectInspectToAgree({ player, write, outcome }: FirstScreen): void {
   const lookup = runToCompletion(new TransactionReader(player, write().txn ?? 0).read());
   if (lookup.kind !== 'found') throw new Error(`The transaction is ${lookup.kind}.`);
   const { failure, doneAt } = lookup.trace;
@@ -213,7 +213,7 @@ describe('stepping through a write', () => {
           await screen.click(...ids.split(' '));
           await stepToOutcome(screen);
           expectRowToMatchOutcome(screen);
-          expectTracerToAgree(screen);
+          expectInspectToAgree(screen);
         }
       },
     );

@@ -12,11 +12,9 @@ import { withLine } from './volume/line.ts';
 import { deriveOpenedGroup } from './volume/opened-group.ts';
 import { openedGroup } from './volume/shown-group.ts';
 import { deriveTiles } from './volume/tiles.ts';
+import { deriveWord } from './word/word.ts';
 
-export function deriveClusterModel(
-  source: ClusterSource,
-  options: ClusterOptions = {},
-): ClusterModel {
+function deriveMachines(source: ClusterSource, options: ClusterOptions): ClusterModel {
   const isTiled = source.inspect(({ network }) => hasTiles(network.cluster.config));
   const group = isTiled ? openedGroup(source, options) : source.group;
   if (!group) return withLine(deriveTiles(source, options), source, options);
@@ -27,4 +25,13 @@ export function deriveClusterModel(
   const { opened } = options;
   const interior = deriveInterior(shown, options, model.log);
   return opened && interior ? { ...model, opened: { id: opened.id, interior } } : model;
+}
+
+export function deriveClusterModel(
+  source: ClusterSource,
+  options: ClusterOptions = {},
+): ClusterModel {
+  const model = deriveMachines(source, options);
+  const word = deriveWord(source, options, model);
+  return word ? { ...model, word } : model;
 }

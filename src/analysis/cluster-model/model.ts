@@ -24,6 +24,7 @@ import type {
   RowModel,
   ValueRecord,
 } from './value-model.ts';
+import type { WordModel } from './word/word-model.ts';
 
 /** Alternative wordings of one label, longest first. */
 export type Wordings = readonly string[];
@@ -45,6 +46,8 @@ export interface ClusterModel {
   readonly log: LogModel;
   /** The followed row. Null keeps the space for its values, so that the layout does not shift. */
   readonly row?: RowModel | null;
+  /** The reader's latest word, which has a row of its own. */
+  readonly word?: WordModel | undefined;
   /** The instance that has the volume open or is recovering it. The wires to storage start there. */
   readonly writerId: string | null;
   /** The instance that always gets a card, even if its zone's `instances` do not all fit. */

@@ -11,6 +11,7 @@ import type { RowChange } from '../requests/row/row-change.ts';
 import type { RowRead } from '../requests/row/row-read.ts';
 import type { RowAddress } from '../requests/row/row-value.ts';
 import type { WriteLifecycle } from '../requests/write/write-lifecycle.ts';
+import type { WriteIndex } from '../writes/write-index.ts';
 import type { ClusterModel, DatabasePage, LogMarker, Note, RowSelection } from './model.ts';
 
 /** One moment of a run. */
@@ -23,6 +24,8 @@ export interface ClusterSource {
   readonly page: PageReadLifecycle | null;
   /** The SELECT that the user follows. Without one, the recent events supply the latest. */
   readonly select?: RowRead | null;
+  /** The index of writes at this moment. Without it, the picture does not mark the reader's word. */
+  writes?(): WriteIndex;
   eventsNewestFirst(): Iterable<AuroraEvent>;
   /** Calls `read` with the simulation's state. The view leaves out pages' contents. */
   inspect<T>(read: (world: World) => T): T;

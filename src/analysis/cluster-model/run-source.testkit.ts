@@ -9,6 +9,7 @@ import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
 import { lastWrittenGroupId } from '../../status/components/groups.ts';
 import { advancePageReadLifecycle } from '../requests/read/page-read-lifecycle.ts';
 import { advanceWriteLifecycle } from '../requests/write/write-lifecycle.ts';
+import { WriteIndex } from '../writes/write-index.ts';
 import type { ClusterSource } from './options.ts';
 
 const MAX_EVENTS = 200_000;
@@ -17,6 +18,7 @@ export class RunSource {
   readonly #world;
   readonly #interventions;
   readonly #events: AuroraEvent[] = [];
+  readonly #writes = new WriteIndex();
   #lifecycles: Pick<ClusterSource, 'write' | 'page'> = { write: null, page: null };
 
   constructor(run: Run) {
@@ -40,6 +42,7 @@ export class RunSource {
     if (!event) return null;
     const { write, page } = this.#lifecycles;
     this.#events.push(event);
+    this.#writes.read(event);
     this.#lifecycles = {
       write: advanceWriteLifecycle(write, event),
       page: advancePageReadLifecycle(page, event),
@@ -91,6 +94,7 @@ export class RunSource {
       view,
       group,
       ...this.#lifecycles,
+      writes: () => this.#writes,
       eventsNewestFirst: () => events,
       inspect: (read) => read(this.#world),
     };

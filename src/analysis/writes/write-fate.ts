@@ -113,5 +113,10 @@ export const rowRecordOf = ({ logged }: WriteRecord): LogRecord | undefined =>
 export function segmentsHolding(write: WriteRecord, view: ClusterView): readonly SegmentView[] {
   const record = rowRecordOf(write);
   const group = record && view.groups[record.group];
-  return group ? segmentsStoring(view, group, record.lsn) : [];
+  if (!group) return [];
+  // A record that has left the log survives only in an intact page, and a tail segment has no pages.
+  return segmentsStoring(view, group, record.lsn).filter(
+    ({ floor, kind, damage }) =>
+      record.lsn > floor || (kind === 'full' && !damage.some(({ page }) => page === record.page)),
+  );
 }

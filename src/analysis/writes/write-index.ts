@@ -123,6 +123,11 @@ export class WriteIndex {
     return this.all.filter(isOwnWrite);
   }
 
+  /** The reader's latest word, once it has reached an instance. */
+  get word(): IndexedWrite | undefined {
+    return this.#word && this.find(this.#word);
+  }
+
   get changed(): readonly IndexedWrite[] {
     return [...this.#changed].map(({ write }) => write);
   }

@@ -114,6 +114,7 @@ export class FrameReader {
       view,
       group,
       ...this.#player.lifecycles(),
+      writes: () => this.#player.writes(),
       eventsNewestFirst: () => this.#player.eventsNewestFirst(),
       inspect: (read) => this.#player.inspect(read),
     };

@@ -149,9 +149,11 @@ export class SandboxPresenter {
     const { scenario, interventions } = player.run();
     const mayLoad = scenario !== this.#unloadedScenario;
     const needsDetails = this.opened.value || stepper.isActive() || (mayLoad && this.#hasTiles());
-    // A new replica needs them only once it is open, so the picture does not wait.
-    const addsReplica = mayLoad && interventions.some(({ act }) => act.op === 'add-instance');
-    if (needsDetails || addsReplica) void this.loader.load();
+    // The picture does not wait for a new replica's captions, or for the marks of a word.
+    const needsThemSoon =
+      mayLoad &&
+      interventions.some(({ act: { op } }) => op === 'add-instance' || op === 'reserve-row');
+    if (needsDetails || needsThemSoon) void this.loader.load();
     return !needsDetails;
   }
 
@@ -250,7 +252,8 @@ export class SandboxPresenter {
     let derived: SandboxScreen['model'] | undefined;
     const model = () => {
       const choices = { lsnsPerColumn, opened, subject, pickedGroup: this.pickedGroup() };
-      derived ??= derive(content.moment, { ...content.options, ...choices, joinsRepairSets: true });
+      const source = { ...content.moment, writes: () => this.#handle.player.writes() };
+      derived ??= derive(source, { ...content.options, ...choices, joinsRepairSets: true });
       return derived;
     };
     // The tools draw their own pictures.

@@ -9,7 +9,7 @@ import type { Micros } from '../../../sim/engine/time.ts';
 
 type Fill = NoteOf<'gossip-filled'> & { readonly atUs: Micros };
 
-export function holdsRecord(world: World, segment: string, lsn: Lsn): boolean {
+function holdsRecord(world: World, segment: string, lsn: Lsn): boolean {
   const { scl, aboveGap } = getSegment(world, segment as SegmentId).context;
   return lsn <= scl || aboveGap.some((record) => record.lsn === lsn);
 }

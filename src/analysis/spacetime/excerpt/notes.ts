@@ -11,9 +11,11 @@ import { formatSpan } from '../../../text/span.ts';
 import { quoteWord } from '../../../text/word.ts';
 import type { Stretch } from '../../account/clients/experience.ts';
 import type { MachineSpan } from '../../account/machines/machine.ts';
+import { describeFate } from '../../wording/fate.ts';
+import { fateOf, rowRecordOf, segmentsHolding, UNSENT_FATE } from '../../writes/write-fate.ts';
 import type { WriteRecord } from '../../writes/write-record.ts';
 import { ownerOf } from '../messages/write-origins.ts';
-import { type CopyTally, holdsRecord } from './copy-tally.ts';
+import type { CopyTally } from './copy-tally.ts';
 import type { LaneNote, ShownCopy } from './excerpt.ts';
 import type { ReadAttempt, ReplicaRead } from './replica-read.ts';
 import { type Scope, sqlOf, stopsSince } from './scope.ts';
@@ -36,27 +38,27 @@ export const stopNotes = (scope: Scope, startUs: Micros): readonly LaneNote[] =>
     tone: 'bad',
   }));
 
-function outcomeOf({ reply, isConfirmed, commitLsn, groups }: WriteRecord): string {
-  if (!reply)
-    return commitLsn === null && groups.length > 0 ? 'is not committed' : 'is still waiting';
-  if (reply.problem === null) return isConfirmed ? 'committed' : 'changed nothing';
-  return reply.lost ? 'lost its connection' : 'failed';
-}
-
-/** Returns the notes at both ends of a write, and the same as a sentence. */
-export function describeWrite({ found: { write, endUs }, value }: WriteTrace, word = value) {
+/** Returns notes on what a write's client sent and received, and a sentence with the write's fate. */
+export function describeWrite(trace: WriteTrace, world: World, word = trace.value) {
+  const { write, endUs } = trace.found;
   const actor = clientOfSession(write.session);
   const keyword = write.statement.kind.toUpperCase();
   const name = word === null ? keyword : quoteWord(word);
   const request = `${ownerOf(write.session)} ${keyword}${word === null ? '' : ` ${name}`}`;
-  const outcome = outcomeOf(write);
-  const timed = `${outcome} after ${formatSpan(endUs - write.sinceUs)}`;
-  const tone = outcome === 'committed' ? 'good' : write.reply?.problem ? 'bad' : 'plain';
+  const fate = fateOf(trace.write ?? write, world);
+  const { client } = fateOf(write);
+  // The client receives only a reply, whatever storage holds.
+  const { predicate: reply, tone } = describeFate({ client, storage: 'unlogged' });
+  const outcome = client === 'unknown' ? 'lost its connection' : reply;
+  const after = ` after ${formatSpan(endUs - write.sinceUs)}`;
+  const timed = outcome + after;
+  const { predicate } = describeFate(fate);
+  const isTimed = predicate === outcome || fate.storage === 'open' || fate.storage === 'pending';
   const notes: readonly LaneNote[] = [
     { kind: 'request', actor, atUs: write.sinceUs, texts: [request, name], tone: 'plain' },
     { kind: 'outcome', actor, atUs: endUs, texts: [`${name} ${timed}`, timed, outcome], tone },
   ];
-  return { notes, sentence: `${capitalize(request)} ${timed}.` };
+  return { notes, sentence: `${capitalize(request)} ${predicate}${isTimed ? after : ''}.` };
 }
 
 function describeFetch({ pages }: ReadAttempt, copies: readonly ShownCopy[]): string | undefined {
@@ -217,21 +219,15 @@ export const stateNotes = ({ account }: Scope, startUs: Micros): readonly LaneNo
 /** Says what has become of the reader's word, in alternatives. */
 export function describeWord(
   word: string,
-  write: WriteRecord,
+  write: WriteRecord | undefined,
   world: World,
-  { groups, hosts }: ClusterView,
+  view: ClusterView,
 ): readonly string[] {
-  const name = `Your ${quoteWord(word)}`;
-  const record = write.logged.find(({ delta }) => delta.kind === 'put-row');
-  if (record && write.isDiscarded) return [`${name} was discarded by the recovery.`];
-  const hasSurvived = write.isRecovered;
-  const fate = `${name} ${hasSurvived ? 'survived the recovery' : outcomeOf(write)}`;
-  if (!record) return [`${fate}.`];
-  const count = (groups[record.group]?.segments ?? []).filter(
-    ({ id, host }) =>
-      hosts.find((each) => each.id === host)?.state !== 'lost' &&
-      holdsRecord(world, id, record.lsn),
-  ).length;
-  if (count === 0) return [`${fate}, but is on no disk.`, `${name} is on no disk.`];
-  return [`${fate}, and is on ${formatCount(count, 'disk')}.`, `${fate}.`];
+  const fate = write ? fateOf(write, world) : UNSENT_FATE;
+  const text = `Your ${quoteWord(word)} ${describeFate(fate).predicate}`;
+  const isGone = fate.storage === 'discarded' || fate.storage === 'destroyed';
+  if (!write || !rowRecordOf(write) || isGone) return [`${text}.`];
+  const { length } = segmentsHolding(write, view);
+  const disks = length === 0 ? 'no disk' : formatCount(length, 'disk');
+  return [`${text}${text.includes(', but') ? '. It' : ', and'} is on ${disks}.`, `${text}.`];
 }

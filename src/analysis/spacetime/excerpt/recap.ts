@@ -1,13 +1,11 @@
 /** Says what the latest messages no longer show: the reader's word, and the latest outage. */
-import { isRecordAnnulled } from '../../../sim/aurora/view/record-state.ts';
+import type { WrittenWord } from '../../../scenario/acts/written-words.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import type { World } from '../../../sim/aurora/view/view-actors.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
-import { quoteWord } from '../../../text/word.ts';
 import type { Account } from '../../account/account.ts';
-import type { WriteLifecycle } from '../../requests/write/write-lifecycle.ts';
+import type { WriteIndex } from '../../writes/write-index.ts';
 import { describeStop, describeWord } from './notes.ts';
-import { sqlOf, wordEntryBefore } from './scope.ts';
 
 /** Each list holds alternatives, the longest first, and is empty if there is nothing to say. */
 interface RecapTexts {
@@ -31,25 +29,14 @@ function describeLatestStop({ writes }: Account, nowUs: Micros): readonly string
   return [...withCause, ...texts].map((text) => `Earlier, ${text}.`);
 }
 
-/** The account may reach beyond the view's time. `writes` are the reader's recent ones. */
-export function recapRun(
+/** The account may reach beyond the view's time. `latest` is the reader's latest word by then. */
+export const recapRun = (
   account: Account,
-  writes: readonly WriteLifecycle[],
+  latest: WrittenWord | undefined,
+  writes: WriteIndex,
   world: World,
   view: ClusterView,
-): RecapTexts {
-  const stopTexts = describeLatestStop(account, view.timeUs);
-  const entry = wordEntryBefore(account, view.timeUs);
-  const word = entry?.action?.word;
-  if (!word) return { stopTexts, wordTexts: [] };
-  const write = writes.find(({ statement }) => sqlOf(entry)?.statements.includes(statement));
-  if (write) {
-    // These lifecycles end with the reply, which can precede the recovery.
-    const isDiscarded =
-      write.isDiscarded ||
-      write.groups.some(({ id, lastLsn }) => isRecordAnnulled(view, lastLsn, id));
-    return { stopTexts, wordTexts: describeWord(word, { ...write, isDiscarded }, world, view) };
-  }
-  const isWaiting = !entry.answer || entry.answer.at.timeUs > view.timeUs;
-  return { stopTexts, wordTexts: isWaiting ? [`Your ${quoteWord(word)} is still waiting.`] : [] };
-}
+): RecapTexts => ({
+  stopTexts: describeLatestStop(account, view.timeUs),
+  wordTexts: latest ? describeWord(latest.word, writes.find(latest.statement), world, view) : [],
+});

@@ -5,6 +5,7 @@ import type { GroupId } from '../../../sim/aurora/volume/record.ts';
 import { type Micros, millis } from '../../../sim/engine/time.ts';
 import { MAX_FEW_INSTANCES } from '../../../status/components/nodes.ts';
 import { capitalize } from '../../../text/format.ts';
+import type { IndexedWrite } from '../../writes/write-index.ts';
 import { causalConeOfEvent, causalConeOfMessage } from '../messages/causal-cone.ts';
 import type { SentMessage } from '../messages/message.ts';
 import type { ActivePeriod, MessageRecord } from '../messages/message-history.ts';
@@ -139,7 +140,7 @@ function* recordSpan(scope: Scope, { found, word, read, group, earlierCopies }: 
     if (event.timeUs >= fromUs) picker.read(event);
     return false;
   });
-  return { world, fromUs, trace, wordTrace, traces, tally, picker };
+  return { world, fromUs, trace, traces, tally, picker };
 }
 
 /** Lists the instances that an entry names, and then those with which the picture has messages. */
@@ -175,15 +176,19 @@ function captionOf(scope: Scope, request: string | undefined, stop: string | und
   return { headline: `${entry.title}.`, detail: sentences.join(' ') };
 }
 
-/** The scope's account must end where the scope does. Without a chosen group, the entry decides. */
-export function* recordExcerpt(scope: Scope, chosenGroup: GroupId | null): Replay<Excerpt> {
+/**
+ * The scope's account must end where the scope does, and `own` are the user's writes at that time.
+ * Without a chosen group, the entry decides.
+ */
+export function* recordExcerpt(
+  scope: Scope,
+  own: readonly IndexedWrite[],
+  chosenGroup: GroupId | null,
+): Replay<Excerpt> {
   const { entry, toUs } = scope;
   const subject = yield* findSubject(scope, chosenGroup);
   const { group, earlierCopies, read } = subject;
-  const { world, fromUs, trace, wordTrace, traces, tally, picker } = yield* recordSpan(
-    scope,
-    subject,
-  );
+  const { world, fromUs, trace, traces, tally, picker } = yield* recordSpan(scope, subject);
   const view = buildClusterView(world);
   const members = [...earlierCopies, ...(view.groups[group]?.segments ?? [])];
   const copies = shownCopies(scope, view, members);
@@ -198,7 +203,7 @@ export function* recordExcerpt(scope: Scope, chosenGroup: GroupId | null): Repla
     copies.some(({ id, host }) => actor === id || actor === host);
   const request = read
     ? describeRead(read, copies)
-    : trace && describeWrite(trace, entry.action?.word);
+    : trace && describeWrite(trace, world, entry.action?.word);
   const stops = stopNotes(scope, fromUs);
   const ofCopies = copyNotes(tally, copies, traces, fromUs);
   // A node can be busy with its copy of another group.
@@ -213,8 +218,9 @@ export function* recordExcerpt(scope: Scope, chosenGroup: GroupId | null): Repla
   ];
   const wordText = latestWordEntry(scope)?.action?.word;
   const { headline, detail } = captionOf(scope, request?.sentence, stops[0]?.texts[0]);
-  const wordTexts =
-    wordText && wordTrace?.write ? describeWord(wordText, wordTrace.write, world, view) : [];
+  const statements = sqlOf(latestWordEntry(scope))?.statements;
+  const word = own.findLast(({ statement }) => statement && statements?.includes(statement));
+  const wordTexts = wordText ? describeWord(wordText, word, world, view) : [];
   return {
     title: `${entry.action ? `${entry.action.number}. ` : ''}${entry.title}`,
     description: [

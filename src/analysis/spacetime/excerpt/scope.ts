@@ -53,11 +53,12 @@ export function sqlOf(entry: AccountEntry | undefined): SqlAct | undefined {
   return act?.op === 'sql' ? act : undefined;
 }
 
-export const wordEntryBefore = ({ entries }: Account, us: Micros): AccountEntry | undefined =>
-  entries.findLast((each) => each.action?.word && hasExcerpt(each) && each.at.timeUs < us);
-
 export const latestWordEntry = ({ account, entry, toUs }: Scope): AccountEntry | undefined =>
-  entry.action?.word ? entry : wordEntryBefore(account, toUs);
+  entry.action?.word
+    ? entry
+    : account.entries.findLast(
+        (each) => each.action?.word && hasExcerpt(each) && each.at.timeUs < toUs,
+      );
 
 export const stopsSince = ({ account, toUs }: Scope, fromUs: Micros): readonly Stretch[] =>
   account.writes.filter(

@@ -50,7 +50,7 @@ function describeWrite(write: FollowedWrite): string {
   const { name } = write;
   const count = quorumAckCount(write.commit);
   const [subject, counted] = [capitalize(name), formatAckCount(count)];
-  if (interruptedUs !== null) return `The writer stopped before ${name} was durable.`;
+  if (interruptedUs !== null) return `The writer stopped before it could confirm ${name}.`;
   if (quorumUs === null && durableUs === null)
     return `${subject} is waiting for a write quorum: ${counted} so far.`;
   if (durableUs === null)
@@ -58,7 +58,7 @@ function describeWrite(write: FollowedWrite): string {
   if (durableUs !== quorumUs)
     return `${subject} had ${counted}, then waited for earlier writes to be durable.`;
   if (!acks.some(({ completesQuorum }) => completesQuorum))
-    return `${subject} is durable with ${counted}.`;
+    return `${subject} became durable with ${counted}.`;
   return `The ${spellOrdinal(count)} ack completed the write quorum for ${name}.${describeRemainingAcks(write, count)}`;
 }
 

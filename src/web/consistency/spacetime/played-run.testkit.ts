@@ -2,7 +2,7 @@
 
 import { RunRecording } from '../../../analysis/account/run-recording.ts';
 import type { RunSource } from '../../../analysis/spacetime/excerpt/scope.ts';
-import { WriteIndex } from '../../../analysis/writes/write-index.ts';
+import { isOwnWrite, WriteIndex } from '../../../analysis/writes/write-index.ts';
 import { writeWordAct } from '../../../lessons/captions/stepper/word-acts.ts';
 import { wordOfAct } from '../../../scenario/acts/written-words.ts';
 import { createWorld } from '../../../scenario/open.ts';
@@ -29,11 +29,13 @@ export function playScript(script: Script, wordStep: number | null) {
   const index = new WriteIndex();
   let recording = RunRecording.start(run, world);
   const events: AuroraEvent[] = [];
+  const owns = [{ us: 0, own: index.own }];
   const keyframes = [world.save()];
   const playTo = (untilUs: Micros): void => {
     for (const event of world.runUntil(untilUs)) {
       index.read(event);
       recording.read(event, world, index);
+      if (index.changed.some(isOwnWrite)) owns.push({ us: event.timeUs, own: index.own });
       events.push(event);
       if (event.count % 1_000 === 0) keyframes.push(world.save());
     }
@@ -72,7 +74,8 @@ export function playScript(script: Script, wordStep: number | null) {
     return fork;
   };
   const accountAt = (us: Micros) => recording.accountAt(endOfInstant(us));
-  return { source, events, endUs, worldAt, accountAt };
+  const ownWritesAt = (us: Micros) => owns.findLast((each) => each.us <= us)!.own;
+  return { source, events, endUs, worldAt, accountAt, ownWritesAt };
 }
 
 export type PlayedRun = ReturnType<typeof playScript>;

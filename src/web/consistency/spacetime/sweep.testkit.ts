@@ -18,14 +18,16 @@ function finish<T>(work: Replay<T>): T {
 }
 
 /** Yields what a click on each entry shows. */
-function* clickEntries({ source, endUs, accountAt, worldAt }: PlayedRun) {
+function* clickEntries({ source, endUs, accountAt, worldAt, ownWritesAt }: PlayedRun) {
   const whole = accountAt(endUs);
   for (const listed of whole.entries) {
     const toUs = finish(findExcerptEnd({ source, account: whole, entry: listed }));
     const account = accountAt(toUs);
     const entry = account.entries.find(({ key }) => key === listed.key);
     if (!entry) throw new Error(`“${listed.title}” is not listed at the end of its span.`);
-    const excerpt = finish(recordExcerpt({ source, account, entry, toUs }, null));
+    const excerpt = finish(
+      recordExcerpt({ source, account, entry, toUs }, ownWritesAt(toUs), null),
+    );
     const world = worldAt(toUs);
     const view = buildClusterView(world);
     const options = spacetimeOptions({ excerpt, nowUs: toUs, group: excerpt.group });

@@ -53,7 +53,8 @@ function* resultNotes(
     texts: [own && value !== null ? `${own} ${word}` : (own ?? write.name)],
     color: 'text',
   };
-  if (reply) yield { actor: reply.to, us: reply.dueUs, texts: ['committed'], color: 'ackText' };
+  if (reply && !isMissed(reply))
+    yield { actor: reply.to, us: reply.dueUs, texts: ['committed'], color: 'ackText' };
   for (const { redo } of roundTrips)
     if (redo && isMissed(redo))
       yield { actor: redo.to, us: redo.dueUs, texts: [`missed ${word}`], color: 'failText' };

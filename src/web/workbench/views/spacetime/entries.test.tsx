@@ -119,7 +119,7 @@ it('at 1 TB, shows a write that the dead node missed, and finds a recovery that 
   await expand('Figures and controls');
   await click('button', 'Recovery');
   await waitForTitle('Aurora failed over to R1');
-  expect(texts().join()).toContain('Your “mango” survived the recovery');
+  expect(texts().join()).toContain('Your “mango” committed, and is on');
   await showEntry('Killed B6');
   expect(texts()).toContain('B6');
   expect(texts().join()).toContain('missed 3 records');
@@ -159,7 +159,25 @@ it('recaps a word that a recovery discarded after its client had lost the connec
     2_000,
   );
   await waitForTitle('lemon');
-  expect(texts()).toContain('Your “lemon” was discarded by the recovery.');
+  expect(texts()).toContain('Your “lemon” was never confirmed, and the recovery discarded it.');
+});
+
+it('gives the fate of a word whose writer is killed just before the commit returns', async () => {
+  await open(createHomeRun(), WORD, 700);
+  const { milestones } = currentPage().player.writes().own[0]!;
+  const { timeUs } = milestones.slice(0).find(({ note }) => note.type === 'commit-returned')!;
+  await seek(timeUs - 1);
+  await intervene({ op: 'crash', target: 'W' });
+  await runFramesUntil(() => texts().join().includes('Your “mango” waits for a recovery'));
+  await advanceMs(50);
+  await intervene({ op: 'restore', target: 'W' });
+  await advanceMs(1_000);
+  expect(texts().join()).toContain(
+    'Your “mango” survived the recovery, but its client was not told.',
+  );
+  await showEntry('Wrote “mango”');
+  expect(texts().join()).toContain('lost its connection');
+  expect(captionRegion()).not.toHaveTextContent('lost its connection');
 });
 
 it.each([0, 1])('heads each entry with its own outcome, with kills %i ms apart', async (gapMs) => {

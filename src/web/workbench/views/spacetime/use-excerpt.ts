@@ -75,12 +75,12 @@ async function loadExcerpt(
 ): Promise<Excerpt | null> {
   while (player.state() === 'seeking') await player.settled();
   if (!isWanted()) return null;
-  const toUs = player.position().timeUs;
+  const [toUs, { own }] = [player.position().timeUs, player.writes()];
   // The account ends here, so that a link shows the same however far its sender had played.
   const account = await feed.reach(player.position());
   const entry = account?.entries.find((each) => each.key === key);
   if (!account || !entry || !hasExcerpt(entry)) return null;
-  const work = recordExcerpt({ source: player, account, entry, toUs }, group);
+  const work = recordExcerpt({ source: player, account, entry, toUs }, own, group);
   return feed.runTask(asTask(work, toUs, isWanted));
 }
 

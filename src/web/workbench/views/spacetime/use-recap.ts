@@ -2,12 +2,13 @@ import { useState, useSyncExternalStore } from 'react';
 import { type Recap, recapRun } from '../../../../analysis/spacetime/excerpt/recap.ts';
 import { touchedReplicas } from '../../../../analysis/tracks/featured-instances.ts';
 import { createMemo } from '../../../../graphics/scene/drawing/memo.ts';
+import { latestWord } from '../../../../scenario/acts/written-words.ts';
 import { usePage } from '../../../kit/hooks/page.ts';
 import { useAccountFeed } from './use-excerpt.ts';
 
 /** Returns a function that gives the recap at the playhead. Frames between two events share one. */
 export function useRecap(): () => Recap | undefined {
-  const { player, ownStatement } = usePage();
+  const { player } = usePage();
   const { subscribe, getState } = useAccountFeed().state;
   const [memo] = useState(createMemo<Recap>);
   // Playback redraws the picture anyway.
@@ -16,8 +17,8 @@ export function useRecap(): () => Recap | undefined {
     const [{ account }, view] = [getState(), player.view()];
     if (!account) return undefined;
     return memo([account, view], () => {
-      const writes = ownStatement.writes();
-      const texts = player.inspect((world) => recapRun(account, writes, world, view));
+      const [word, writes] = [latestWord(player.run(), player.position()), player.writes()];
+      const texts = player.inspect((world) => recapRun(account, word, writes, world, view));
       return { ...texts, instances: touchedReplicas(account, view.timeUs) };
     });
   };

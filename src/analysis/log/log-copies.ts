@@ -3,13 +3,7 @@ import type { GroupView } from '../../sim/aurora/view/view.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import type { Lsn } from '../../sim/database/ids.ts';
 import { createStateReader } from './copy-state.ts';
-import {
-  findDurableLsn,
-  findUnloggedWord,
-  placeActions,
-  placeOwnWrites,
-  placeStops,
-} from './landmarks.ts';
+import { findDurableLsn, placeActions, placeStops } from './landmarks.ts';
 import type { CopyRun, CopyState, LogCopies, LogSource, LogStretch } from './model.ts';
 import { buildStretches } from './stretches.ts';
 import { buildLogTracks } from './tracks.ts';
@@ -82,11 +76,18 @@ export interface LogChoices {
 export function deriveLogCopies(source: LogSource, choices: LogChoices): LogCopies {
   const [{ view }, { entries }, { selected }] = [source, source.history, choices];
   const durableLsn = findDurableLsn(source);
-  const allOwn = placeOwnWrites(source, durableLsn);
+  const { ownWrites: allOwn, unloggedWord, account } = source;
   const record = selected === null ? undefined : entries.find(({ lsn }) => lsn === selected);
   const group = choices.group ?? (record ?? allOwn[0])?.group ?? findAffectedGroup(source)?.id ?? 0;
   const groups = view.groups.filter(({ id }) => group === 'all' || id === group);
-  const ownWrites = allOwn.filter((own) => group === 'all' || own.group === group);
+  const isShown = (own: { readonly group: GroupId }) => group === 'all' || own.group === group;
+  const limitUs = account?.waits.limitUs ?? Infinity;
+  const ownWrites = allOwn
+    .filter(isShown)
+    .map((own) => (own.waitUs < limitUs ? { ...own, waitUs: 0 } : own));
+  const ownBlocks = allOwn
+    .flatMap(({ block, rollback }) => (rollback ? [block, rollback] : block))
+    .filter(isShown);
   const [actions, stops] = [placeActions(source), placeStops(source)];
   const cuts = sort([
     ...actions.map(({ afterLsn }) => afterLsn),
@@ -95,14 +96,13 @@ export function deriveLogCopies(source: LogSource, choices: LogChoices): LogCopi
     ...(view.volume.blockingRecord ? [view.volume.vcl] : []),
     ...(record ? [record.lsn - 1, record.lsn] : []),
   ]);
-  const shown = { group, groups, tracks: buildLogTracks(view, groups), ownWrites, durableLsn };
-  const stretches = buildStretches(source, { ...shown, cuts }, choices.maxStretches);
+  const shown = { group, groups, tracks: buildLogTracks(view, groups), durableLsn };
+  const stretches = buildStretches(source, { ...shown, ownBlocks, cuts }, choices.maxStretches);
   return {
-    ...{ ...shown, view, entries, stretches, actions, stops },
+    ...{ ...shown, view, entries, stretches, actions, stops, ownWrites, unloggedWord },
     runs: shown.tracks.map((_, row) => buildRuns(stretches, row)),
     isWorkedExample: isWorkedExample(source),
-    unloggedWord: findUnloggedWord(source),
-    keepsCommits: source.account?.outcomes.keepsCommits ?? false,
+    keepsCommits: account?.outcomes.keepsCommits ?? false,
     stateOf: createStateReader(source),
   };
 }

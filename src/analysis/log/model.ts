@@ -3,22 +3,22 @@
  * copy, with the reader's writes, the actions and the outages placed among them by LSN.
  */
 import type { ClusterView, GroupView, SegmentView } from '../../sim/aurora/view/view.ts';
-import type { GroupId, LsnRange } from '../../sim/aurora/volume/record.ts';
+import type { GroupId, LogRecord, LsnRange } from '../../sim/aurora/volume/record.ts';
 import type { Lsn } from '../../sim/database/ids.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 import type { Account } from '../account/account.ts';
-import type { WriteLifecycle } from '../requests/write/write-lifecycle.ts';
+import type { RowValue } from '../requests/row/row-value.ts';
+import type { WriteFate } from '../writes/write-fate.ts';
+import type { GroupProgress } from '../writes/write-progress.ts';
 import type { CopyHistory } from './copy-history.ts';
 import type { RedoRecordHistory } from './log-history.ts';
 import type { LogTrack } from './tracks.ts';
 
-export interface LogSource {
+export interface LogSource extends OwnWrites {
   readonly view: ClusterView;
   readonly history: CopyHistory;
   /** It may reach beyond the view's time. */
   readonly account: Account | null;
-  /** The reader's own writes, latest first. */
-  readonly writes: readonly WriteLifecycle[];
   /** The LSN at which the initial data ends. */
   readonly firstLsn: Lsn;
 }
@@ -32,17 +32,35 @@ export type CopyState = 'stored' | 'fetched' | 'arriving' | 'missed' | 'lost' | 
 /** The number of one row's records in each state. */
 export type CopyCounts = Partial<Record<CopyState, number>>;
 
-/** One of the reader's writes. Its LSNs are those of its row's record and its neighbors in the write. */
-export interface OwnWrite extends LsnRange {
+/** Records of one of the reader's writes that are neighbors in the log. */
+export interface OwnBlock extends LsnRange, Pick<OwnWrite, 'name' | 'group'> {
+  readonly records: readonly LogRecord[];
+  /** The value that each record of the write gives to a row, if it changes one. */
+  readonly values: ReadonlyMap<Lsn, RowValue>;
+  readonly progress: GroupProgress | undefined;
+}
+
+/** One of the reader's writes. Its group and its copies are those of its first row's record. */
+export interface OwnWrite {
   readonly group: GroupId;
   readonly rowLsn: Lsn;
-  /** The quoted value, or "write" if it has none. */
+  /** The quoted value, or "write" if it has none or several. */
   readonly name: string;
-  readonly fate: 'committed' | 'waits' | 'uncommitted' | 'rolled back' | 'annulled' | 'lost';
+  /** True for the reader's latest word. */
+  readonly isWord: boolean;
+  readonly fate: WriteFate;
   readonly copyCount: number;
-  /** How long it took to commit, or 0 unless that is far beyond a healthy wait. */
+  /** How long its client waited. In `LogCopies`, it is 0 unless that is far beyond a healthy wait. */
   readonly waitUs: Micros;
-  readonly lifecycle: WriteLifecycle;
+  readonly block: OwnBlock;
+  readonly rollback: OwnBlock | undefined;
+}
+
+export interface OwnWrites {
+  /** The latest comes first. */
+  readonly ownWrites: readonly OwnWrite[];
+  /** The reader's latest word, if no writer has logged it. */
+  readonly unloggedWord: Pick<OwnWrite, 'name' | 'fate'> | null;
 }
 
 export interface LogStretch extends LsnRange {
@@ -54,7 +72,9 @@ export interface LogStretch extends LsnRange {
   readonly status: 'durable' | 'pending' | 'annulled';
   /** The longest wait to become durable, so far. It is 0 unless that is far beyond a healthy wait. */
   readonly waitUs: Micros;
-  readonly own: OwnWrite | undefined;
+  readonly own: OwnBlock | undefined;
+  /** What the records of `own` in this stretch write. */
+  readonly label?: string;
 }
 
 /** Neighboring cells of one row that share a mark. `from` and `to` are inclusive indices of stretches. */
@@ -86,7 +106,7 @@ export interface LogStop {
   readonly caveat: string | undefined;
 }
 
-export interface LogCopies {
+export interface LogCopies extends OwnWrites {
   readonly view: ClusterView;
   readonly group: GroupId | 'all';
   readonly groups: readonly GroupView[];
@@ -98,9 +118,6 @@ export interface LogCopies {
   readonly stretches: readonly LogStretch[];
   /** The runs of each track. */
   readonly runs: readonly (readonly CopyRun[])[];
-  readonly ownWrites: readonly OwnWrite[];
-  /** The reader's latest word, if no writer has logged it. */
-  readonly unloggedWord: { readonly name: string; readonly isWaiting: boolean } | null;
   /** True only if the account shows that every confirmed commit survives. */
   readonly keepsCommits: boolean;
   readonly actions: readonly LogAction[];
@@ -112,7 +129,8 @@ export interface LogCopies {
 }
 
 export interface StretchScope
-  extends Pick<LogCopies, 'group' | 'groups' | 'tracks' | 'ownWrites' | 'durableLsn'> {
+  extends Pick<LogCopies, 'group' | 'groups' | 'tracks' | 'durableLsn'> {
+  readonly ownBlocks: readonly OwnBlock[];
   /** The LSNs after which a stretch ends even if the next record is alike, in ascending order. */
   readonly cuts: readonly Lsn[];
 }

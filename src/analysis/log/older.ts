@@ -13,7 +13,7 @@ import type {
   CopyState,
   LogSource,
   LogStretch,
-  OwnWrite,
+  OwnBlock,
   StretchScope,
 } from './model.ts';
 
@@ -54,31 +54,33 @@ function olderTails({ history }: LogSource, groups: readonly GroupView[]) {
   );
 }
 
-/** The reader's write has its own record of how it reached each segment, up to its reply. */
-function ownState({ lifecycle, group }: OwnWrite, { id }: SegmentView): CopyState | undefined {
-  const progress = lifecycle.groups.find((each) => each.id === group);
+/** The index says how the write's last record in the group reached each segment. */
+function ownState({ progress }: OwnBlock, { id }: SegmentView): CopyState | undefined {
   if (!progress?.stored.includes(id)) return undefined;
   return progress.gossiped.includes(id) ? 'fetched' : 'stored';
 }
 
+const knownState = (own: OwnBlock, segment: SegmentView) =>
+  own.last === own.progress?.lastLsn ? ownState(own, segment) : undefined;
+
 export function olderStretches(source: LogSource, scope: StretchScope): readonly LogStretch[] {
   const { view, history, firstLsn } = source;
   if (history.isComplete !== false) return [];
-  const { groups, tracks, ownWrites, durableLsn } = scope;
+  const { groups, tracks, ownBlocks, durableLsn } = scope;
   const tails = olderTails(source, groups);
   const oldest = min(history.entries, ({ lsn }) => lsn) ?? Infinity;
-  const end = Math.min(oldest - 1, Math.max(...tails.values(), ...ownWrites.map((w) => w.last)));
+  const end = Math.min(oldest - 1, Math.max(...tails.values(), ...ownBlocks.map((w) => w.last)));
   const absences = absencesOf(source, scope);
   const segments = groups.length === 1 ? groups.flatMap((group) => group.segments) : [];
   const cuts = [
     ...[firstLsn, end, durableLsn, ...scope.cuts, ...segments.map(({ scl }) => scl)],
     ...[...view.volume.ranges, ...absences].flatMap(({ above, upTo }) => [above, upTo]),
-    ...[...ownWrites, ...segments.flatMap(({ ahead }) => ahead)].flatMap(({ first, last }) => [
+    ...[...ownBlocks, ...segments.flatMap(({ ahead }) => ahead)].flatMap(({ first, last }) => [
       first - 1,
       last,
     ]),
   ].filter((lsn) => firstLsn <= lsn && lsn <= end);
-  const wasAway = (segment: SegmentView, lsn: Lsn, own: OwnWrite | undefined) => {
+  const wasAway = (segment: SegmentView, lsn: Lsn, own: OwnBlock | undefined) => {
     // Among several groups, only these LSNs are known to be records of this one.
     const isRecord = view.groups.length === 1 || own || lsn === tails.get(segment.group);
     return (
@@ -89,15 +91,15 @@ export function olderStretches(source: LogSource, scope: StretchScope): readonly
   const stateOf = (
     segment: SegmentView,
     lsn: Lsn,
-    own: OwnWrite | undefined,
+    own: OwnBlock | undefined,
   ): CopyState | undefined => {
     if (own && isRecordAnnulled(view, lsn, own.group)) return ownState(own, segment) && 'annulled';
     if (hasLostDisk(segment)) return 'lost';
     if (!hasLiveRecord(segment, lsn)) return 'missed';
-    return (own && ownState(own, segment)) ?? (wasAway(segment, lsn, own) ? 'fetched' : 'stored');
+    return (own && knownState(own, segment)) ?? (wasAway(segment, lsn, own) ? 'fetched' : 'stored');
   };
   return pairs(sort(new Set(cuts))).flatMap(([above, last]) => {
-    const own = ownWrites.find((each) => each.first <= last && last <= each.last);
+    const own = ownBlocks.find((each) => each.first <= last && last <= each.last);
     const isAnnulled = isRecordAnnulled(view, last, own?.group);
     const written = own ? [[own.group, last] as const] : [...tails].filter(([, at]) => at > above);
     if (written.length === 0 || (isAnnulled && !own)) return [];

@@ -11,6 +11,6 @@ export function copiesOf(
 ) {
   const history = new CopyHistory();
   for (const event of events) history.read(event);
-  const source = { view, history, account: null, writes: [], firstLsn: 0 };
+  const source = { view, history, account: null, ownWrites: [], unloggedWord: null, firstLsn: 0 };
   return deriveLogCopies(source, { group, selected: null, maxStretches: 12 });
 }

@@ -8,6 +8,7 @@ import { createStateReader, statusOf } from './copy-state.ts';
 import type { RedoRecordHistory } from './log-history.ts';
 import type { CopyCounts, CopyState, LogSource, LogStretch, StretchScope } from './model.ts';
 import { olderStretches } from './older.ts';
+import { labelRecords } from './own-writes.ts';
 
 const hasCut = (cuts: readonly Lsn[], last: Lsn, next: Lsn): boolean =>
   (cuts[bisectLeft(cuts, last)] ?? Infinity) < next;
@@ -22,7 +23,7 @@ type States = (CopyState | null)[];
 
 /** This runs in every frame for thousands of records, so it adds to the open stretch in place. */
 function recordStretches(source: LogSource, scope: StretchScope): readonly LogStretch[] {
-  const { group, tracks, ownWrites, durableLsn, cuts } = scope;
+  const { group, tracks, ownBlocks, durableLsn, cuts } = scope;
   const stateOf = createStateReader(source);
   const drafts: { stretch: Mutable<LogStretch>; states: States; counts: number[] }[] = [];
   // A replaced writer can issue records after its successor's.
@@ -33,7 +34,7 @@ function recordStretches(source: LogSource, scope: StretchScope): readonly LogSt
     const { lsn } = entry;
     const isAnnulled = isRecordAnnulled(source.view, lsn, entry.group);
     const status = statusOf(lsn, isAnnulled, durableLsn);
-    const own = ownWrites.find(({ first, last }) => first <= lsn && lsn <= last);
+    const own = ownBlocks.find(({ first, last }) => first <= lsn && lsn <= last);
     const waitUs = longWaitUs(source, entry, status === 'pending');
     const states = tracks.map(({ segmentOf }) => {
       const segment = segmentOf(entry.group);
@@ -130,5 +131,7 @@ function limitStretches(all: readonly LogStretch[], cuts: readonly Lsn[], maxCou
 
 export function buildStretches(source: LogSource, scope: StretchScope, maxCount: number) {
   const all = [...olderStretches(source, scope), ...recordStretches(source, scope)];
-  return limitStretches(withSkippedLsns(source.view, all), scope.cuts, maxCount);
+  return limitStretches(withSkippedLsns(source.view, all), scope.cuts, maxCount).map((each) =>
+    each.own ? { ...each, label: labelRecords(each.own, each) } : each,
+  );
 }

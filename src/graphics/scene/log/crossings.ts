@@ -1,6 +1,7 @@
 /** Draws what crosses all rows: the reader's writes, outages, annulled LSNs and the consistency points. */
 import type { Tone } from '../../../analysis/cluster-model/model.ts';
 import type { OwnWrite } from '../../../analysis/log/model.ts';
+import { describeFate } from '../../../analysis/wording/fate.ts';
 import { knownVdl } from '../../../status/components/durable-lsn.ts';
 import { runningReplicas } from '../../../status/components/nodes.ts';
 import { baselineAt, DASH, font, textColor } from '../cluster/marks.ts';
@@ -10,7 +11,7 @@ import type { Pen } from '../drawing/pen.ts';
 import type { HitTarget } from '../drawing/picture.ts';
 import { TAG_LINE_PX } from './log-frame.ts';
 import { type LogLayout, lsnX, visibleLsnX } from './log-layout.ts';
-import { describeUnloggedWord, ownWriteWordings, stopWordings } from './log-text.ts';
+import { ownWriteWordings, stopWordings, unloggedWordings } from './log-text.ts';
 
 /** A label below the rows, which points at `x`. Its wordings go from long to short. */
 interface Tag {
@@ -26,13 +27,17 @@ function boxBetween(layout: LogLayout, afterLsn: number, lastLsn: number): Rect 
   return rect(x, layout.top, lsnX(layout, lastLsn) - x, layout.bottom - layout.top);
 }
 
-const toneOf = ({ fate }: OwnWrite): Tone =>
-  fate === 'committed' ? 'ack' : fate === 'waits' || fate === 'uncommitted' ? 'redo' : 'fail';
+const FATE_TONES = { good: 'ack', plain: 'redo', bad: 'fail' } as const;
 
-const drawOwnWrites = (pen: Pen, layout: LogLayout): readonly Tag[] =>
+const toneOf = ({ fate }: Pick<OwnWrite, 'fate'>): Tone => FATE_TONES[describeFate(fate).tone];
+
+const drawOwnWrites = (pen: Pen, layout: LogLayout, isWord: boolean): readonly Tag[] =>
   layout.ownWrites.flatMap((own) => {
-    const [id, box] = [`own-${own.rowLsn}`, boxBetween(layout, own.first - 1, own.last)];
-    if (box.w === 0) return [];
+    const [id, box] = [
+      `own-${own.rowLsn}`,
+      boxBetween(layout, own.block.first - 1, own.block.last),
+    ];
+    if (box.w === 0 || own.isWord !== isWord) return [];
     const tone = toneOf(own);
     pen.rect(id, 'frame', box, 6, { stroke: textColor(pen.colors, tone), width: 1.5 });
     return { id, x: center(box).x, wordings: ownWriteWordings(own, layout), tone };
@@ -168,11 +173,12 @@ function drawTags(pen: Pen, tags: readonly Tag[], layout: LogLayout): readonly H
 
 export function drawCrossings(pen: Pen, layout: LogLayout): readonly HitTarget[] {
   const [stops, annulled] = [drawStops(pen, layout), drawAnnulled(pen, layout)];
-  const unlogged = describeUnloggedWord(layout).map(
-    (text): Tag => ({ id: 'unlogged', x: layout.right, wordings: [text], tone: 'redo' }),
-  );
-  const kinds = [
-    [...unlogged, ...drawOwnWrites(pen, layout)],
+  const { unloggedWord: word, right: x } = layout;
+  const kinds: readonly (readonly Tag[])[] = [
+    word
+      ? [{ id: 'unlogged', x, wordings: unloggedWordings(layout), tone: toneOf(word) }]
+      : drawOwnWrites(pen, layout, true),
+    drawOwnWrites(pen, layout, false),
     stops,
     drawPoints(pen, layout),
     annulled,

@@ -46,7 +46,7 @@ function drawRun(pen: Pen, run: CopyRun, stretch: LogStretch, box: Rect): void {
   const base = isPartial ? blockOf({ ...run, state: 'stored' }, stretch) : block;
   drawBlock(pen, name, base, box);
   if (isPartial) drawBlock(pen, `${name}-part`, block, { ...box, y: box.y + box.h - 3, h: 4 });
-  const word = block === 'missed' || block === 'arriving' ? undefined : stretch.own?.name;
+  const word = block === 'missed' || block === 'arriving' ? undefined : stretch.label;
   // In a narrow block, the quotation marks go before any letter does.
   const wordings = word ? [word, word.replace(/^“|”$/g, '')] : wordingsOf(run, stretch);
   drawLabel(pen, name, wordings, box, blockStyle(pen.colors, base)[1], !!word);

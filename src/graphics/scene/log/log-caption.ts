@@ -10,11 +10,11 @@ import { findRecoveringInstance } from '../../../status/components/nodes.ts';
 import { capitalize, formatList, plural, spellCount } from '../../../text/format.ts';
 import type { Lsn } from '../drawing/view-types.ts';
 import {
-  describeUnloggedWord,
   formatRunCount,
   ownWriteWordings,
   stopFootnotes,
   stopWordings,
+  unloggedWordings,
 } from './log-text.ts';
 
 const MAX_NAMED_COPIES = 3;
@@ -120,7 +120,7 @@ export function describeLog(copies: LogCopies): string {
     ...copies.ownWrites.map((own) => ownWriteWordings(own, copies)),
     ...copies.stops.map(stopWordings),
   ];
-  const texts = [...describeUnloggedWord(copies), ...tags.map(([text = '']) => text)];
+  const texts = [...unloggedWordings(copies).slice(0, 1), ...tags.map(([text = '']) => text)];
   const sentences = texts.map((text) => `${capitalize(text)}.`);
   return [
     describeDifferences(copies),

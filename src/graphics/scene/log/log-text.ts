@@ -6,6 +6,7 @@ import type {
   LogStretch,
   OwnWrite,
 } from '../../../analysis/log/model.ts';
+import { describeFate } from '../../../analysis/wording/fate.ts';
 import { recordState } from '../../../sim/aurora/view/record-state.ts';
 import type { LsnRange } from '../../../sim/aurora/volume/record.ts';
 import { formatCount, formatNumber } from '../../../text/format.ts';
@@ -30,16 +31,22 @@ function distinctName({ name, rowLsn }: OwnWrite, { ownWrites, unloggedWord }: L
   return same.length > 2 ? `${name} at LSN ${rowLsn}` : `earlier ${name}`;
 }
 
+/** Returns the wordings of a write's fate, from long to short. */
+function fateWordings(name: string, fate: OwnWrite['fate'], wait = '', held = '') {
+  const { label, predicate } = describeFate(fate);
+  const short = `your ${name}: ${label}`;
+  const counted = short + wait + (held && `, ${held}`);
+  const long = predicate === label ? counted : `your ${name} ${predicate}${held && ` (${held})`}`;
+  return [long, wait ? short + wait : counted, short, `${name} ${label}`];
+}
+
 export function ownWriteWordings(own: OwnWrite, copies: LogCopies): readonly string[] {
-  const name = distinctName(own, copies);
   const { fate, copyCount, group, waitUs } = own;
-  const short = `your ${name}: ${fate}`;
-  const shortest = `${name} ${fate}`;
-  if (fate === 'annulled') return [`${short} by recovery, so it is gone`, short, shortest];
-  if (fate === 'rolled back') return [short, shortest];
-  const wait = waitUs && fate === 'committed' ? ` after ${formatSpan(waitUs)}` : '';
-  const held = `, on ${copyCount} of ${copies.view.groups[group]?.segments.length} copies`;
-  return [short + wait + held, short + (wait || held), short, shortest];
+  const { tone } = describeFate(fate);
+  const wait = waitUs && tone === 'good' ? ` after ${formatSpan(waitUs)}` : '';
+  const held = `on ${copyCount} of ${copies.view.groups[group]?.segments.length} copies`;
+  const isGone = tone === 'bad' || fate.storage === 'rolled-back';
+  return fateWordings(distinctName(own, copies), fate, wait, isGone ? '' : held);
 }
 
 export function stopWordings({ lengthUs, lastLsn, cause, caveat }: LogStop): readonly string[] {
@@ -52,11 +59,19 @@ export const stopFootnotes = ({ stops }: LogCopies): readonly string[] => [
   ...new Set(stops.flatMap(({ caveat }) => (caveat ? `* ${caveat}` : []))),
 ];
 
-export const describeUnloggedWord = ({ unloggedWord: word }: LogCopies): readonly string[] =>
-  word ? [`your ${word.name}: ${word.isWaiting ? 'waits, not logged yet' : 'never logged'}`] : [];
+export const unloggedWordings = ({ unloggedWord: word }: LogCopies): readonly string[] =>
+  word ? fateWordings(word.name, word.fate) : [];
+
+function describeOwner({ own, label }: LogStretch): string {
+  if (!own) return '';
+  const isRollback = own.records[0]?.kind === 'clr';
+  const owner = isRollback ? 'rollback' : own.name;
+  return ` of your ${owner}${label === owner ? '' : ` (${label})`}`;
+}
 
 /** Says what a stretch is, whichever copies have it. */
-export function describeStretch({ kind, count, status, waitUs, own }: LogStretch): string {
+export function describeStretch(stretch: LogStretch): string {
+  const { kind, count, status, waitUs } = stretch;
   if (kind === 'skipped') return 'annulled by recovery, in case the old writer used them';
   const noun = kind === 'older' ? 'older record' : 'record';
   const records = count === null ? `${noun}s` : formatCount(count, noun);
@@ -66,7 +81,7 @@ export function describeStretch({ kind, count, status, waitUs, own }: LogStretch
     annulled: 'annulled by recovery',
   };
   const wait = waitUs > 0 ? ` after a wait of up to ${formatSpan(waitUs)}` : '';
-  return `${records}${own ? ` of your ${own.name}` : ''}, ${state[status]}${wait}`;
+  return `${records}${describeOwner(stretch)}, ${state[status]}${wait}`;
 }
 
 export function describeCell({ cells, kind }: LogStretch, row: number): string {

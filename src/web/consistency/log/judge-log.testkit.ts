@@ -5,11 +5,8 @@ import type { Account } from '../../../analysis/account/account.ts';
 import { CopyHistory } from '../../../analysis/log/copy-history.ts';
 import { deriveLogCopies } from '../../../analysis/log/log-copies.ts';
 import type { CopyRun, CopyState, LogCopies, LogStretch } from '../../../analysis/log/model.ts';
-import {
-  followTypedScript,
-  startTypedScript,
-  type TypedScript,
-} from '../../../analysis/requests/row/typed-script.ts';
+import { readOwnWrites } from '../../../analysis/log/own-writes.ts';
+import type { WriteIndex } from '../../../analysis/writes/write-index.ts';
 import { maxStretchesIn } from '../../../graphics/scene/log/fit-stretches.ts';
 import { renderLogPicture } from '../../../graphics/scene/log/log-picture.ts';
 import {
@@ -33,7 +30,8 @@ export const LOG_CHECKS = [
     'wait',
     'action',
     'stop',
-    'own committed',
+    'own durable',
+    'own value',
     'own copies',
     'labels',
     'drawn count',
@@ -105,6 +103,12 @@ function* judgeStretch(evidence: Evidence, stretch: LogStretch): Iterable<Verdic
     yield check('log skipped', isInRange, `${first}–${last}`);
     return;
   }
+  const [, value] = /^“(.*?)…?”$/.exec(stretch.label ?? '') ?? [];
+  if (value !== undefined) {
+    const rows = records.flatMap(({ delta }) => (delta.kind === 'put-row' ? delta.row : []));
+    const isWritten = rows.every((row) => !row.deleted && row.values.join().includes(value));
+    yield check('log own value', rows.length > 0 && isWritten, `${value} at ${first}–${last}`);
+  }
   if (count !== null) yield checkText('log count', count, records.length);
   const statusOf = ({ lsn, isAnnulled, durableUs }: LedgerRecord) => {
     if (isAnnulled) return 'annulled';
@@ -145,11 +149,8 @@ function* judgeLandmarks({ log, account, ledger, records, world }: Evidence): It
       (r) => r.txn === txn && r.epoch === epoch && r.kind === 'commit',
     );
     const isKept = !!commit && !commit.isAnnulled && commit.lsn <= log.durableLsn;
-    yield check(
-      `log own ${fate}`,
-      isKept === (fate === 'committed' || fate === 'lost'),
-      `${rowLsn}`,
-    );
+    const isSaidKept = ['durable', 'recovered', 'destroyed'].includes(fate.storage);
+    yield check(`log own ${fate.storage}`, isKept === isSaidKept, `${rowLsn}`);
     const holders = log.tracks.filter(({ segment }) => isOnDisk(world, segment!.id, rowLsn));
     if (!isAnnulled) yield checkText('log own copies', copyCount, holders.length);
   }
@@ -197,42 +198,29 @@ function* judgeLog(evidence: Evidence): Iterable<Verdict> {
   yield* judgeLandmarks(evidence);
 }
 
-/** The sweep's statements have no text, and only one with a text counts as the reader's. */
-function asTyped(event: AuroraEvent): AuroraEvent {
-  const { envelope } = event;
-  if (envelope.type !== 'INTERVENTION') return event;
-  const { at, act } = envelope.message.intervention;
-  if (act.op !== 'sql') return event;
-  const message = { ...envelope.message, intervention: { at, act: { ...act, text: 'typed' } } };
-  return { ...event, envelope: { ...envelope, message } };
-}
-
 export class LogJudge {
   readonly #ledger = new RecordLedger();
   readonly #whole = new CopyHistory();
   #late = new CopyHistory();
-  #scripts: readonly TypedScript[] = [];
   #pictureCount = 0;
 
   read(event: AuroraEvent): void {
     for (const reader of [this.#ledger, this.#whole, this.#late]) reader.read(event);
-    const started = startTypedScript(asTyped(event));
-    this.#scripts = this.#scripts.map((script) => followTypedScript(script, event));
-    if (started) this.#scripts = [started, ...this.#scripts];
   }
 
   /** The late history begins at the previous call, as if the events before it had left the cache. */
-  *judge(world: World, account: Account): Iterable<Verdict> {
+  *judge(world: World, account: Account, index: WriteIndex): Iterable<Verdict> {
     const [view, ledger, { firstLsn }] = [
       buildClusterView(world),
       this.#ledger,
       world.network.cluster,
     ];
-    const writes = this.#scripts.flatMap(({ write }) => write ?? []);
+    // The index is only Log's input here. The evidence comes from the ledger.
+    const own = readOwnWrites(index, view, world, undefined);
     for (const history of [this.#whole, this.#late].filter((each) => each.isComplete !== null)) {
       const size = VIEWPORT_SIZES[this.#pictureCount++ % VIEWPORT_SIZES.length]!;
       const choices = { group: null, selected: null, maxStretches: maxStretchesIn(size.widthPx) };
-      const log = deriveLogCopies({ view, history, account, writes, firstLsn }, choices);
+      const log = deriveLogCopies({ view, history, account, firstLsn, ...own }, choices);
       const records = [...ledger.records.values()].filter(({ group }) => group === log.group);
       yield* judgeLog({ world, account, ledger, records, log });
       yield* judgePicture(log, size);

@@ -25,7 +25,7 @@ it('follows a word through an outage, a catch-up and the loss of every disk', as
   await click('tab', 'Log');
   for (const target of ['A1', 'B2', 'C1']) await intervene({ op: 'crash', target });
   await writeWord();
-  expect(pictureText()).toContain('your “mango”: waits, on 3 of 6 copies');
+  expect(pictureText()).toContain('your “mango”: not durable, on 3 of 6 copies');
   expect(pictureText()).toContain('1–4');
   await intervene({ op: 'restore', target: 'A1' });
   await advanceMs(500);
@@ -33,7 +33,7 @@ it('follows a word through an outage, a catch-up and the loss of every disk', as
   expect(captionRegion()).toHaveTextContent(/B2 and C1 lack \d+ records\. A1 fetched \d+ records/);
   for (const target of ['A1', 'A2', 'B1', 'C2']) await intervene({ op: 'lose', target });
   await advanceMs(1);
-  expect(pictureText()).toContain('your “mango”: lost');
+  expect(pictureText()).toContain('your “mango” committed, but was lost with its disks');
 });
 
 it('shows a group of the dead node at 1 TB, until the reader writes a word', async () => {
@@ -63,5 +63,5 @@ it('says that a word waits while no writer can log it', async () => {
   await intervene({ op: 'reserve-row', id: 2000 });
   await writeWord();
   await click('tab', 'Log');
-  expect(pictureText()).toContain('your “mango”: waits, not logged yet');
+  expect(pictureText()).toContain('your “mango” is still waiting');
 });

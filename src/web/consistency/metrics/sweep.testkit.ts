@@ -100,7 +100,7 @@ export function sweep(script: Script) {
     const evidence = evidenceAt(untilUs);
     judgeMoments(evidence, fromUs);
     const { tracks, pixelOf } = tracksOn(evidence.account);
-    add(logJudge.judge(world, evidence.account), untilUs);
+    add(logJudge.judge(world, evidence.account, index), untilUs);
     add(judgeFigures(evidence), untilUs);
     add(judgeMarks(evidence, tracks, pixelOf), untilUs);
     add(judgeNamed(evidence, tracks, acts.at(-1)), untilUs);

@@ -2,9 +2,11 @@ import { useSyncExternalStore } from 'react';
 import { CopyHistory } from '../../../../analysis/log/copy-history.ts';
 import { deriveLogCopies } from '../../../../analysis/log/log-copies.ts';
 import type { LogCopies, LogSource } from '../../../../analysis/log/model.ts';
+import { readOwnWrites } from '../../../../analysis/log/own-writes.ts';
 import { accountFeedOf } from '../../../../app/account/account-feed.ts';
 import { IncrementalRunReader } from '../../../../app/selectors/run-reader.ts';
 import type { EntityRef } from '../../../../app/store/app-store.ts';
+import { latestWord } from '../../../../scenario/acts/written-words.ts';
 import { useAppState, usePage } from '../../../kit/hooks/page.ts';
 import { useViewHistory, type ViewHistory } from '../frame/view-history.tsx';
 
@@ -18,18 +20,20 @@ export const recordLsnOf = (selection: EntityRef | null): number | null =>
   selection?.kind === 'record' ? Number(selection.id) : null;
 
 export function useLogSource(): () => LogSource {
-  const { player, playing, ownStatement } = usePage();
+  const { player, playing } = usePage();
   const getHistory = useViewHistory(LOG_HISTORY);
   const { state } = accountFeedOf(playing);
   // Playback redraws the picture anyway.
   useSyncExternalStore(state.subscribe, () => player.isPlaying() || state.getState().account);
-  return () => ({
-    view: player.view(),
-    history: getHistory(),
-    account: state.getState().account,
-    writes: ownStatement.writes(),
-    firstLsn: player.inspect(({ network }) => network.cluster.firstLsn),
-  });
+  return () => {
+    const [view, history, index] = [player.view(), getHistory(), player.writes()];
+    const word = latestWord(player.run(), player.position());
+    return player.inspect((world) => ({
+      ...readOwnWrites(index, view, world, word),
+      ...{ view, history, account: state.getState().account },
+      firstLsn: world.network.cluster.firstLsn,
+    }));
+  };
 }
 
 /** Returns a function that derives the log at the playhead. `keptGroup` replaces the automatic choice. */

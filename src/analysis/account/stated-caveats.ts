@@ -1,24 +1,48 @@
-/** Recognizes a caveat in any of its wordings, so that a screen can state it once. */
+/**
+ * Lets a screen state each caveat once. A picture chooses its wording by the room that it has, and a
+ * view shortens a caption, so only the shown text says which caveats the reader has seen.
+ */
 
-/** Each pattern matches every wording of one caveat. Compare's covers both systems' failovers. */
-const CAVEAT_PATTERNS = [
-  /DNS delays|failover times are our settings/,
-  /our timeout|timeouts that we chose|failover times are our settings/,
-  /under 60/,
-  /AWS takes minutes/,
-  /repair starts by itself|wait before a repair/i,
-  /wait before a replacement/,
-  /Gbit\/s link|we chose how long a copy/i,
+import {
+  LINK_SPEED,
+  OUR_FAILOVER_TIMES,
+  OUR_TIMEOUTS,
+  REAL_LAUNCH,
+  REPAIR_START,
+} from '../../text/caveat-wordings.ts';
+import { OMITTED_FAILOVER_STEPS, PUBLISHED_FAILOVER } from '../../text/failover-time.ts';
+import { capitalize } from '../../text/format.ts';
+
+export const OUR_TIMEOUT = 'our timeout';
+export const REPAIR_WAIT = 'wait before a repair';
+export const REPLACEMENT_WAIT = 'wait before a replacement';
+export const OUR_COPY_TIME = 'we chose how long a copy takes';
+
+/** The wordings of each caveat, from which its sentences are built. Compare's covers both systems. */
+const CAVEATS: readonly (readonly string[])[] = [
+  [OMITTED_FAILOVER_STEPS, OUR_FAILOVER_TIMES],
+  [OUR_TIMEOUT, OUR_TIMEOUTS, OUR_FAILOVER_TIMES],
+  [PUBLISHED_FAILOVER.typical],
+  [REAL_LAUNCH],
+  [REPAIR_START, REPAIR_WAIT],
+  [REPLACEMENT_WAIT],
+  [LINK_SPEED, OUR_COPY_TIME],
 ];
 
-export const hasCaveat = (text: string): boolean =>
-  CAVEAT_PATTERNS.some((pattern) => pattern.test(text));
+const caveatsIn = (text: string) =>
+  CAVEATS.filter((wordings) =>
+    wordings.some((each) => text.includes(each) || text.includes(capitalize(each))),
+  );
+
+export const hasCaveat = (text: string): boolean => caveatsIn(text).length > 0;
 
 /** True if `shown` says all that `caveat` does. */
-export const isStatedIn = (shown: string, caveat: string): boolean =>
-  shown.includes(caveat) ||
-  (hasCaveat(caveat) &&
-    CAVEAT_PATTERNS.every((pattern) => !pattern.test(caveat) || pattern.test(shown)));
+export function isStatedIn(shown: string, caveat: string): boolean {
+  const [needed, stated] = [caveatsIn(caveat), caveatsIn(shown)];
+  return (
+    shown.includes(caveat) || (needed.length > 0 && needed.every((each) => stated.includes(each)))
+  );
+}
 
 export const splitSentences = (text: string): readonly string[] =>
   text.split(/(?<=\.) /).filter(Boolean);

@@ -1,6 +1,7 @@
 /** Words both databases' results. A sentence depends on the moment, and not on how it was reached. */
 
 import { type Micros, seconds } from '../../sim/engine/time.ts';
+import { OUR_TIMEOUTS } from '../../text/caveat-wordings.ts';
 import { formatCount, spellNumber } from '../../text/format.ts';
 import type { Note } from '../cluster-model/model.ts';
 import type { WriteLifecycle } from '../requests/write/write-lifecycle.ts';
@@ -222,7 +223,7 @@ function raceCaption(facts: BothFacts, race: RaceMoment): BothCaption {
       'committed',
       `MySQL committed in ${formatWait(mysql)}, and Aurora in ${formatWait(aurora)}.`,
       isHeldUp
-        ? `That includes an outage, with timeouts that we chose. ${describeShortChain(facts.mysql) ?? ''}`.trim()
+        ? `That includes an outage, with ${OUR_TIMEOUTS}. ${describeShortChain(facts.mysql) ?? ''}`.trim()
         : `MySQL spent ${formatWait(binlogUs)} on its binlog, a second log for replication. This Aurora runs without one.`,
     )
   );

@@ -1,5 +1,6 @@
 import { greatest, rollups } from 'd3-array';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
+import { LINK_SPEED } from '../../text/caveat-wordings.ts';
 import { formatSpan } from '../../text/span.ts';
 
 const MINUTE_US = 60e6;
@@ -22,5 +23,5 @@ export function describeLinkNeed(
     totalUs < 2 * MINUTE_US
       ? formatSpan(totalUs)
       : `about ${Math.round(totalUs / MINUTE_US)} minutes`;
-  return `a real ${copyMbps / 1_000}\u00a0Gbit/s link to ${node} would need ${total} (${count} copies × ${formatSpan(copyUs)}), which is why copies are scattered`;
+  return `a real ${copyMbps / 1_000}\u00a0${LINK_SPEED} to ${node} would need ${total} (${count} copies × ${formatSpan(copyUs)}), which is why copies are scattered`;
 }

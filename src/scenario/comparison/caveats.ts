@@ -1,4 +1,5 @@
 import { type EngineVersion, engineHasRule } from '../../sim/aurora/settings/engine-version.ts';
+import { OUR_FAILOVER_TIMES } from '../../text/caveat-wordings.ts';
 import { PUBLISHED_FAILOVER } from '../../text/failover-time.ts';
 import { formatNumber } from '../../text/format.ts';
 import { PUBLISHED_IO_RESULTS } from './compare.ts';
@@ -10,8 +11,7 @@ export const KEY_DIFFERENCE_TEXT =
 /** Follows the name of mirrored MySQL, because today's RDS differs. */
 export const MYSQL_DESIGN_LABEL = 'as in the 2017 paper';
 
-const FAILOVER_SETTINGS_TEXT =
-  'Both failover times are our settings, so they do not compare the systems.';
+const FAILOVER_SETTINGS_TEXT = `Both ${OUR_FAILOVER_TIMES}, so they do not compare the systems.`;
 
 /** From the RDS User Guide. */
 const RDS_FAILOVER = '60–120\u00a0s';
@@ -22,7 +22,7 @@ export const FAILOVER_TIMES_CAVEAT = `${FAILOVER_SETTINGS_TEXT} ${PUBLISHED_FAIL
 
 /** The same caveat as two lines of a picture, each with a shorter wording. */
 export const FAILOVER_CAVEAT_LINES = [
-  [FAILOVER_SETTINGS_TEXT, 'Both failover times are our settings.'],
+  [FAILOVER_SETTINGS_TEXT, `Both ${OUR_FAILOVER_TIMES}.`],
   [PUBLISHED_FAILOVERS, `AWS: Aurora ${PUBLISHED_FAILOVER.typical}, MySQL ${RDS_FAILOVER}.`],
 ];
 

@@ -1,4 +1,5 @@
 /** What the Compare view adds to a run's account: MySQL's writes, and a phrase for each entry. */
+
 import { pairs } from 'd3-array';
 import { burstLengthUs, isBurst } from '../../../scenario/comparison/burst.ts';
 import { FAILOVER_TIMES_CAVEAT } from '../../../scenario/comparison/caveats.ts';
@@ -23,6 +24,7 @@ import type { Stretch, Success } from '../clients/experience.ts';
 import { spansOf, stretchesOf } from '../clients/experience-of.ts';
 import { RECOVERED_FACTOR } from '../clients/pace.ts';
 import { countUntil, valueAt } from '../clients/series.ts';
+import { OUR_TIMEOUT, REPLACEMENT_WAIT } from '../stated-caveats.ts';
 import {
   isCrash,
   MYSQL_NOMINAL_WAIT_US,
@@ -145,11 +147,11 @@ const withoutQueueing = (
   });
 
 /** The strip's footnotes, and the list's sentences for them. */
-const TIMEOUT_LABEL = 'including our timeout';
-const REPLACEMENT_LABEL = 'including our wait before a replacement';
+const TIMEOUT_LABEL = `including ${OUR_TIMEOUT}`;
+const REPLACEMENT_LABEL = `including our ${REPLACEMENT_WAIT}`;
 const CAVEATS: Readonly<Record<string, string>> = {
-  [TIMEOUT_LABEL]: 'MySQL’s outage includes our timeout.',
-  [REPLACEMENT_LABEL]: 'MySQL’s wait before a replacement is our setting.',
+  [TIMEOUT_LABEL]: `MySQL’s outage includes ${OUR_TIMEOUT}.`,
+  [REPLACEMENT_LABEL]: `MySQL’s ${REPLACEMENT_WAIT} is our setting.`,
 };
 
 /** Returns the machine whose replacement ended an outage. After it, MySQL only has to recover. */

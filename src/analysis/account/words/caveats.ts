@@ -1,6 +1,8 @@
 /** Says what in an outage's length comes from the simulator's choices, and not from Aurora. */
+
 import { endOfInstant, seconds } from '../../../sim/engine/time.ts';
 import { findCondition } from '../../../status/cluster/condition.ts';
+import { REAL_LAUNCH, REPAIR_START } from '../../../text/caveat-wordings.ts';
 import {
   OMITTED_FAILOVER_STEPS,
   OMITTED_FAILOVER_TEXT,
@@ -10,17 +12,18 @@ import { formatSpan } from '../../../text/span.ts';
 import type { EntryClause } from '../account.ts';
 import type { ClusterState } from '../cluster/cluster-state.ts';
 import { causeKey, type OutagePart } from '../cluster/outage-parts.ts';
+import { REPAIR_WAIT } from '../stated-caveats.ts';
 import { asCaveat, type Facts, isBefore, lengthOf } from './facts.ts';
 
 export const FAILOVER_CAVEAT = asCaveat(OMITTED_FAILOVER_TEXT.slice(0, -1));
 export const REAL_FAILOVER = asCaveat(PUBLISHED_FAILOVER_TEXT.slice(0, -1));
 
-export const LAUNCH_CAVEAT = asCaveat('a replica’s quick start is our setting; AWS takes minutes');
+export const LAUNCH_CAVEAT = asCaveat(`a replica’s quick start is our setting; ${REAL_LAUNCH}`);
 
 /** A failure between two checks is detected only by the one after them. */
 export const detectionCaveat = ({ config }: Facts): EntryClause =>
   asCaveat(
-    `a repair starts by itself after ${formatSpan(config.detection.segmentUs)} or more, which is our setting, not AWS’s`,
+    `a ${REPAIR_START} after ${formatSpan(config.detection.segmentUs)} or more, which is our setting, not AWS’s`,
   );
 
 /** A segment is repaired in this time (SIGMOD'17 §2.2), so a shorter outage would happen anyway. */
@@ -79,6 +82,6 @@ export const describeCaveat = (parts: readonly OutagePart[], facts: Facts): stri
     .map((each) =>
       each === FAILOVER_CAVEAT
         ? `not counting ${OMITTED_FAILOVER_STEPS}`
-        : 'including our wait before a repair',
+        : `including our ${REPAIR_WAIT}`,
     )
     .join(', ');

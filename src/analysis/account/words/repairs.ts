@@ -17,6 +17,7 @@ import type { ClusterHistory } from '../cluster/cluster-history.ts';
 import { hasQuorum } from '../cluster/cluster-state.ts';
 import type { Milestone } from '../cluster/milestones.ts';
 import { findRepairObstacle } from '../cluster/progress.ts';
+import { OUR_COPY_TIME } from '../stated-caveats.ts';
 import { spanBetween } from './action-effects.ts';
 import { detectionCaveat } from './caveats.ts';
 import {
@@ -199,10 +200,7 @@ function describeBatch(batch: Batch, facts: Facts) {
   const isSpread = hasManyNodes(facts.history) && batch.flatMap(sparesOf).length > MAX_NAMES;
   // The time of many copies would otherwise pass for a measured speedup.
   const copyCaveat =
-    isSpread &&
-    asCaveat(
-      describeLinkNeed(batch.flatMap(sparesOf), facts.config) ?? 'we chose how long a copy takes',
-    );
+    isSpread && asCaveat(describeLinkNeed(batch.flatMap(sparesOf), facts.config) ?? OUR_COPY_TIME);
   return {
     ...shared,
     at: whenShown(last, facts),

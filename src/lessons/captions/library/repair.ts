@@ -1,4 +1,5 @@
 /** Aurora replaces a storage node that stays down (SIGMOD'17 §2.2, SIGMOD'18 §4.1). */
+import { REPAIR_START } from '../../../text/caveat-wordings.ts';
 import { capitalize, formatList, plural, spellCount } from '../../../text/format.ts';
 import { partsOf } from '../../../text/subject.ts';
 import { type Step, UNEXPLAINED } from './step.ts';
@@ -36,7 +37,7 @@ export const SUSPECTING: Step<
   caption: ({ nodes, intervalUs, checksNodes }) => ({
     id: 'repair.waiting',
     headline: `Aurora waits to be sure that ${nameAll(nodes)} ${plural(nodes.length, 'is', 'are')} gone.`,
-    detail: `Most failures are brief. Repair starts by itself, after ${checksNodes ? `at least ${intervalUs / 1e6} s of silence` : `checks that are ${intervalUs / 1e6} s apart`}, which is our choice and not AWS’s figure.`,
+    detail: `Most failures are brief. ${capitalize(REPAIR_START)}, after ${checksNodes ? `at least ${intervalUs / 1e6} s of silence` : `checks that are ${intervalUs / 1e6} s apart`}, which is our choice and not AWS’s figure.`,
     claim: { isControlPlaneUp: true },
     subject: { parts: partsOf('machine', nodes), label: 'still no reply' },
   }),

@@ -26,6 +26,7 @@ import { zoneOfHost } from '../../../sim/aurora/volume/topology.ts';
 import { seconds } from '../../../sim/engine/time.ts';
 import { blocksWrites } from '../../../status/cluster/condition.ts';
 import { claimStates, hasManyNodes } from '../../../status/components/nodes.ts';
+import { REAL_LAUNCH } from '../../../text/caveat-wordings.ts';
 import { partsOf } from '../../../text/subject.ts';
 import type { Caption } from '../captions/caption-parts.ts';
 import type { Offer } from '../captions/choose-caption.ts';
@@ -105,7 +106,7 @@ function creatingCaption(
   const instances = newInstances(view, waitContext);
   const ids = instances.map(({ id }) => id);
   const caveat = launchUs
-    ? `We set that to ${launchUs / seconds(1)} s; AWS takes minutes.`
+    ? `We set that to ${launchUs / seconds(1)} s; ${REAL_LAUNCH}.`
     : undefined;
   return {
     id: 'wait.creating',

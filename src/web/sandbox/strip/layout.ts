@@ -52,7 +52,7 @@ const MIN_OUTAGE_PX = 3;
 export const xOf = ({ axis, widthPx }: Pick<StripSpace, 'axis' | 'widthPx'>, us: Micros): number =>
   Math.round(axis(us) * widthPx);
 
-const widthOf = ({ measure }: StripSpace, text: string): number =>
+export const widthOf = ({ measure }: StripSpace, text: string): number =>
   Math.ceil(Math.max(...text.split('\n').map(measure))) + GAP_PX;
 
 /** Returns the part of a box that its centered text takes. */

@@ -107,6 +107,7 @@ describe('a widened request', () => {
     expect(late!.bars[0]!.map(({ kind }) => kind)).toEqual(['open-write']);
     expect(widthOf(late!.bars[0]![0]!)).toBeGreaterThan(widthOf(early!.bars[0]![0]!) + 10);
     expect(done!.bars[0]![0]!.left).toBe(late!.bars[0]![0]!.left);
+    expect(early!.rows[0]!.at(-1)).toMatchObject({ kind: 'label', text: '← “pear”' });
     expect(describeBar(late!.widened, millis(216))).toBe('“pear”, under way');
   });
 

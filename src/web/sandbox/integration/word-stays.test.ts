@@ -65,7 +65,7 @@ it('is the latest word before the moment shown', async () => {
 
 it.each([
   [['A1', 'B1', 'C1'], 0, /not confirmed/],
-  [['W'], 9_000, /was lost/],
+  [['W'], 9_000, /the recovery discarded it/],
 ])('says why the row lacks it after %j died', async (machines, afterMs, reason) => {
   const screen = await write(1);
   await screen.click(...machines);

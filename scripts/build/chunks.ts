@@ -56,6 +56,7 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     ...['app/stepping/request-follower.ts', 'app/stepping/request-kinds.ts'],
     'lessons/captions/stepper/word-acts.ts',
     ...['web/frame/touch/picture-slider.ts', 'graphics/host/tile-grid.ts'],
+    'graphics/host/scene-tween.ts',
     'lessons/kit/uncached-rows.ts',
     'lessons/course/story-place.ts',
     'app/selectors/uncached-row.ts',

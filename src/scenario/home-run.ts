@@ -23,6 +23,9 @@ export const HOME_PRESET: Scenario = {
   },
 };
 
+/** The first screen recognizes a run of the 1 TB preset by these, without loading the preset. */
+export const TERABYTE = { id: 'terabyte', groups: 100 } as const;
+
 /**
  * With this seed, the first write's acks arrive well apart, and the replica reads the row's page from
  * storage right after it. `home-run.test.ts` checks this.

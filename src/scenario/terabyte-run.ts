@@ -1,5 +1,6 @@
 import { itemsDatabase, withPrebuiltPages } from '../sim/database/volume.ts';
 import { millis, type Position, seconds } from '../sim/engine/time.ts';
+import { TERABYTE } from './home-run.ts';
 import PAGES from './prebuilt/terabyte-pages.json' with { type: 'json' };
 import type { Run, Scenario } from './run.ts';
 import { SIX_COPIES_PRESET } from './six-copies.ts';
@@ -15,12 +16,12 @@ const TABLES = [
 
 export const TERABYTE_PRESET: Scenario = {
   ...SIX_COPIES_PRESET,
-  id: 'terabyte',
+  id: TERABYTE.id,
   title: 'A terabyte on 48 nodes',
   says: 'Three databases share 100 protection groups of 10 GB, and each write goes to its group’s six nodes. We chose the 48 nodes, the 30 s before a silent node is replaced, and the replica’s 150 ms eviction.',
   config: {
     ...config,
-    groups: 100,
+    groups: TERABYTE.groups,
     maxGroups: 128,
     pagesPerGroup: 16,
     hostsPerZone: 16,

@@ -1,4 +1,4 @@
-import { paceSkipsIdleTime } from '../player/guided-pace.ts';
+import { paceSkipsIdleTime } from '../player/pace-mode.ts';
 import type { LoopRange } from '../run/playback-bounds.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import type { AppStore } from '../store/app-store.ts';

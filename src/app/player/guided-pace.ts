@@ -3,19 +3,9 @@ import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 import { classifyWriter } from '../../status/cluster/classify.ts';
 import { needsManualRecovery } from '../../status/cluster/storage-conditions.ts';
-import type { RunPlayer } from '../run/run-player.ts';
-
-/** `guided` skips idle time between key events, `constant` does not, and `auto` does in slow motion. */
-export type PaceMode = 'auto' | 'guided' | 'constant';
 
 /** At higher rates, a light load leaves no long pauses, and the user wants to see time pass. */
 export const MAX_SLOW_MOTION_RATE_US = 25_000;
-
-/** True if the pace setting asks for idle time to be skipped at the player's rate. */
-export const paceSkipsIdleTime = (pace: PaceMode, player: RunPlayer): boolean =>
-  pace === 'auto'
-    ? player.rateUs() <= MAX_SLOW_MOTION_RATE_US && !player.isRateExact()
-    : pace === 'guided';
 
 /**
  * Guided pace plays an idle period for this long, then skips to `LEAD_IN_MS` before the next key

@@ -7,7 +7,7 @@ import {
   restoreQuestionName,
   restoreStepName,
 } from '../../lessons/released/restore.ts';
-import type { PaceMode } from '../player/guided-pace.ts';
+import type { PaceMode } from '../player/pace-mode.ts';
 import { SETTINGS_STORAGE_KEY } from './raw-settings.ts';
 
 /** The subset of `localStorage` that the settings use. */

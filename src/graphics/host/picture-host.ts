@@ -30,7 +30,7 @@ import styles from './picture.module.css';
 import { watchPixelRatio } from './pixel-ratio.ts';
 import { isPrinting } from './printing.ts';
 import { createRenderErrorAlert } from './render-error.ts';
-import { SceneTransition } from './scene-transition.ts';
+import { SceneTransition, type SceneTween } from './scene-transition.ts';
 import { markTouchUse } from './touch-use.ts';
 
 /** About 300 dots per inch. */
@@ -46,6 +46,8 @@ interface PictureHostHandlers<S extends HitTarget> extends HitTargetHandlers<S> 
   onInvalidate(): void;
   /** Pictures change through a transition only if this is given, and returns false. */
   reducedMotion?(): boolean;
+  /** Animates a machine that opens or closes. The sandbox loads it with the opened machines. */
+  tween?(): SceneTween | undefined;
   /** True while time advances. Messages in flight get their buttons only while it does not. */
   isMoving?(): boolean;
 }
@@ -75,6 +77,7 @@ export class PictureHost<S extends HitTarget> {
   #isStale = true;
   readonly #transition = new SceneTransition(() => this.#guard(() => this.#paintCanvas()));
   readonly #allowsMotion: () => boolean;
+  readonly #tween: () => SceneTween | undefined;
   readonly #updateTooltip: () => void;
   #containerHeightPx = 0;
   #errorAlert: HTMLElement | null = null;
@@ -88,6 +91,7 @@ export class PictureHost<S extends HitTarget> {
 
   constructor(container: HTMLElement, handlers: PictureHostHandlers<S>) {
     this.#allowsMotion = () => handlers.reducedMotion?.() === false;
+    this.#tween = () => handlers.tween?.();
     this.#isMoving = () => handlers.isMoving?.() ?? false;
     this.buttons = new HitTargetButtons(container, handlers);
     container.append(this.drawing, this.buttons.root, this.#announcer);
@@ -202,7 +206,7 @@ export class PictureHost<S extends HitTarget> {
       setText(this.#announcer, openedDescription?.() ?? '');
     const hasOpenedOrClosed = findCloseTarget(before)?.id !== findCloseTarget(now)?.id;
     if (hasOpenedOrClosed && (!this.#isStale || this.#transition.isRunning))
-      this.animateFrom(this.shownScene());
+      this.animateFrom(this.shownScene(), this.#tween());
     // The buttons are already in their new places, where the canvas still shows other nodes.
     if (this.#transition.isRunning && hasGrid(before) !== hasGrid(now))
       this.buttons.setMoving(true);
@@ -237,9 +241,9 @@ export class PictureHost<S extends HitTarget> {
     this.#picture && this.#transition.sceneToward(this.#picture.scene);
 
   /** Reaches the next picture through a transition from `scene`, unless motion is reduced. */
-  animateFrom(scene: Scene | null): void {
-    if (!scene || !this.#allowsMotion()) return;
-    this.#transition.start(scene);
+  animateFrom(scene: Scene | null, tween: SceneTween | undefined): void {
+    if (!scene || !tween || !this.#allowsMotion()) return;
+    this.#transition.start(scene, tween);
     this.#isStale = true;
   }
 

@@ -9,6 +9,7 @@ import styles from './embed.module.css';
 import { openFleetInApp } from './embed-chrome.ts';
 import type { EmbedDisplayMode } from './embed-params.ts';
 import { emitEmbedEvent } from './parent-messaging.ts';
+import { mountTimelineMarks } from './timeline-marks.ts';
 
 /** Reports the reader's selections to the parent page. Returns a function that reports one directly. */
 export function reportSelections(): (entity: EntityRef) => void {
@@ -48,6 +49,7 @@ export function createEmbedStage(
   });
   stage.root.classList.add(styles['embedded'] ?? '');
   stage.root.dataset['show'] = show;
+  mountTimelineMarks(stage);
   return stage;
 }
 

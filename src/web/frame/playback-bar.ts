@@ -1,5 +1,5 @@
 import type { RunPlayer } from '../../app/run/run-player.ts';
-import { createElement, createSvg } from '../../graphics/host/dom.ts';
+import { createElement } from '../../graphics/host/dom.ts';
 import { type Bar, barButtonClass } from './bar.ts';
 import { eventTimeline } from './event-timeline.ts';
 import styles from './playback-bar.module.css';
@@ -24,12 +24,10 @@ export class PlaybackBar {
   /** Updates the slider and the clock. The sandbox's strip replaces this when it takes them over. */
   renderTime: () => void;
   tools: StripTools | null = null;
-  readonly #timeline: Timeline;
+  readonly timeline: Timeline;
   readonly #renderPlayButton: () => void;
   readonly #playButton: HTMLElement;
   readonly #clock = createElement('span', styles['clock'], this.digits);
-  readonly #marks = createSvg('0 0 1000 24', '', '');
-  #marksKey = '';
 
   constructor(bar: Bar, player: RunPlayer) {
     const playButton = Object.assign(createElement('button', barButtonClass('round')), {
@@ -37,13 +35,10 @@ export class PlaybackBar {
     });
     // Unlike an `<output>`, a timer is not read aloud whenever it changes.
     Object.assign(this.digits, { role: 'timer', translate: false });
-    this.#timeline = eventTimeline(player);
-    this.#renderPlayButton = bindPlayButton(playButton, player, this.#timeline);
-    this.renderTime = bindTimeSlider(this.slider, player, this.#timeline, this.digits);
-    this.#marks.children[0]?.setAttribute('class', styles['fault'] ?? '');
-    this.#marks.children[1]?.setAttribute('class', styles['committed'] ?? '');
-    this.#marks.setAttribute('preserveAspectRatio', 'none');
-    const time = createElement('div', styles['time'], this.#marks, this.slider);
+    this.timeline = eventTimeline(player);
+    this.#renderPlayButton = bindPlayButton(playButton, player, this.timeline);
+    this.renderTime = bindTimeSlider(this.slider, player, this.timeline, this.digits);
+    const time = createElement('div', styles['time'], this.slider);
     this.strip.append(createElement('div', styles['timeline'], time, this.#clock));
     this.strip.ariaLabel = 'Live run';
     Object.assign(this.strip.dataset, { frame: 'below', playback: '' });
@@ -55,7 +50,6 @@ export class PlaybackBar {
   /** Takes the size of the sandbox's strip, so that nothing moves when that has loaded. */
   reserveStrip(): void {
     this.strip.classList.add(styles['sandbox'] ?? '');
-    this.#marks.remove();
     this.#clock.append(createElement('small', undefined, 'simulated'));
   }
 
@@ -72,21 +66,5 @@ export class PlaybackBar {
   render(): void {
     this.#renderPlayButton();
     this.renderTime();
-  }
-
-  /**
-   * Draws tick marks for faults above the timeline and for commits below it. Both lists hold event
-   * numbers.
-   */
-  renderMarks(acts: readonly number[], commits: readonly number[]): void {
-    const length = this.#timeline.read().max;
-    const key = `${length}|${acts}|${commits}`;
-    if (this.#marksKey === key) return;
-    this.#marksKey = key;
-    const scale = 1_000 / length;
-    const ticks = (counts: readonly number[], from: number, length: number): string =>
-      counts.map((count) => `M${(count * scale).toFixed(1)} ${from}v${length}`).join('');
-    this.#marks.children[0]?.setAttribute('d', ticks(acts, 0, 8));
-    this.#marks.children[1]?.setAttribute('d', ticks(commits, 17, 6));
   }
 }

@@ -1,5 +1,6 @@
 import { useContext, useEffect, useLayoutEffect } from 'react';
 import { FIRST_SCREEN } from '../../app/store/navigation/screen.ts';
+import { tweenScene } from '../../graphics/host/scene-tween.ts';
 import type { Scene } from '../../graphics/scene/drawing/display-list.ts';
 import { adjacentLesson } from '../../lessons/course/order.ts';
 import { usePage } from '../kit/hooks/page.ts';
@@ -45,7 +46,7 @@ export function useSmallPlayer(): void {
     page.choices.picked.saveWith(store.getState().setFocusGroup);
     page.setDisplayOptions(displayOptionsOf(store.getState()));
     page.show(true);
-    page.host.animateFrom(outgoingScene());
+    page.host.animateFrom(outgoingScene(), tweenScene);
     const unsubscribe = store.subscribe((state, before) => {
       // By the time this screen unmounts, the sandbox has drawn the next question's run.
       if (before.lesson !== state.lesson && state.lesson === adjacentLesson(FIRST_SCREEN.lesson, 1))

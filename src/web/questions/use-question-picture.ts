@@ -1,6 +1,7 @@
 import { type RefObject, useLayoutEffect, useMemo, useRef } from 'react';
 import type { AppServices } from '../../app/app.ts';
 import type { PictureHost } from '../../graphics/host/picture-host.ts';
+import { tweenScene } from '../../graphics/host/scene-tween.ts';
 import type { ClusterTarget } from '../../graphics/scene/cluster/display.ts';
 import { withSubjectLabel } from '../../graphics/scene/lesson-diagrams/figure-subject.ts';
 import {
@@ -64,7 +65,8 @@ function createPainter(app: AppServices, host: PictureHost<ClusterTarget>, stage
     host.show(({ theme }) => {
       const picture = draw(moment, viewport, { ...time, theme, subject, draggedValue });
       const { boxes, hitTargets } = picture;
-      if (lastBoxes && hasLayoutMoved(lastBoxes, boxes)) host.animateFrom(host.shownScene());
+      if (lastBoxes && hasLayoutMoved(lastBoxes, boxes))
+        host.animateFrom(host.shownScene(), tweenScene);
       lastBoxes = boxes;
       sliderControl.show(picture.slider);
       return hitTargets.every(isUsable)
@@ -78,7 +80,7 @@ function createPainter(app: AppServices, host: PictureHost<ClusterTarget>, stage
     start(viewport: QuestionViewport): () => void {
       // A resize is not animated.
       lastBoxes = null;
-      host.animateFrom(outgoingScene());
+      host.animateFrom(outgoingScene(), tweenScene);
       return watchQuestion(app, (question) => paint(question, viewport));
     },
     destroy(): void {

@@ -44,7 +44,6 @@ import { QuorumSelect } from './quorum/quorum-select.ts';
 import styles from './sandbox.module.css';
 import { SandboxPresenter } from './sandbox-presenter.ts';
 import { offersQuorum, type SandboxScreen } from './sandbox-screen.ts';
-import { TimelineMarks } from './timeline-marks.ts';
 import type { createTrackControl } from './track/track-control.ts';
 import { SizeSwitch } from './volume/size-switch.ts';
 
@@ -81,7 +80,6 @@ export class SandboxPage {
   readonly bar: SandboxBar;
   readonly #quorumSelect: QuorumSelect;
   readonly presenter: SandboxPresenter;
-  readonly #marks: TimelineMarks;
   #track: ReturnType<typeof createTrackControl> | undefined;
   #showGroupControls: ShowGroupControls | undefined;
   #tools: PageTools | null = null;
@@ -108,7 +106,6 @@ export class SandboxPage {
           async () => (await import('./account/mount-account.ts')).mountAccount(this),
           () => this.#applyLayout(),
         );
-    this.#marks = new TimelineMarks(player);
     this.#quorumSelect = new QuorumSelect(player, (run) => void presenter.controls.replaceRun(run));
     this.bar = new SandboxBar(playerHandle, {
       exit: () => this.stopStepping(),
@@ -144,6 +141,7 @@ export class SandboxPage {
       activate: (target) => this.choices.activate(target),
       openMenu: (subject) => this.choices.openMenu(subject),
       reducedMotion: () => playerHandle.reducedMotion(),
+      tween: () => loadedDetails()?.tweenScene,
       isMoving: () => player.state() !== 'paused' || !!this.#track?.isDragged(),
     });
     this.#picture = createScreenPicture(this.host.viewport.measure);
@@ -242,9 +240,6 @@ export class SandboxPage {
     const tools = screen.steps ? null : this.#tools;
     if (tools) this.#pictureCell.remove();
     else if (!this.#pictureCell.parentNode) this.#shell.stage.prepend(this.#pictureCell);
-    // Only an embed keeps the plain slider, which the list of steps hides.
-    if (!screen.steps && !this.accountLoader && this.#marks.refresh())
-      this.bar.playback.renderMarks(this.#marks.faults, this.#marks.commits);
     this.bar.render(screen, this.#tools !== null, tools?.main?.label);
     if (this.#shell.header.setPlace) {
       // A saved run has no other parts to lead to.

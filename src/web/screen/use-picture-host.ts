@@ -1,5 +1,6 @@
 import { type RefObject, useEffectEvent, useLayoutEffect, useState } from 'react';
 import { PictureHost } from '../../graphics/host/picture-host.ts';
+import { tweenScene } from '../../graphics/host/scene-tween.ts';
 import { addTileGrid } from '../../graphics/host/tile-grid.ts';
 import type { HitTarget, Viewport } from '../../graphics/scene/drawing/picture.ts';
 import { usePage } from '../kit/hooks/page.ts';
@@ -24,6 +25,7 @@ export function usePictureHost<Target extends HitTarget>(
       activate,
       openMenu,
       reducedMotion,
+      tween: () => tweenScene,
       isMoving: () => player.state() !== 'paused',
     });
     addTileGrid(host.buttons);

@@ -1,4 +1,3 @@
-import type { Point } from './display-list.ts';
 import type { Pen } from './pen.ts';
 
 /** Icon outlines in a 24 × 24 box, stroked in the same style as the UI's icons. */
@@ -45,9 +44,4 @@ export function drawIcon(
     stroke,
     width: size < 14 ? 1.5 : 1.75,
   });
-}
-
-/** Draws the power icon that kills or restarts a node or instance. */
-export function drawPowerButton(pen: Pen, { x, y }: Point, sizePx: number, isOff: boolean): void {
-  drawIcon(pen, 'power', x, y, sizePx, isOff ? pen.colors.failText : pen.colors.faint);
 }

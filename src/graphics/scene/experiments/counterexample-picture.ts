@@ -7,7 +7,7 @@ import type {
 import type { Point } from '../drawing/display-list.ts';
 import { clamp, rect } from '../drawing/geometry.ts';
 import { hexagonPath } from '../drawing/hexagon.ts';
-import { drawPowerButton } from '../drawing/icons.ts';
+import { drawIcon } from '../drawing/icons.ts';
 import { createSceneLayers } from '../drawing/layers.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { HitTarget, Picture, Viewport } from '../drawing/picture.ts';
@@ -150,7 +150,7 @@ function drawAct(
         width: 1.75,
         dash: [4, 3],
       });
-      drawPowerButton(pen, { x, y }, r, true);
+      drawIcon(pen, 'power', x, y, r, pen.colors.failText);
     } else {
       const box = rect(x - r * 0.6, y - r * 0.6, r * 1.2, r * 1.2);
       pen.rect('act', 'mark', box, 3, { fill: redo, stroke: redoStroke, width: 1.25 });

@@ -1,6 +1,7 @@
 /** The captions of a cluster with a writer and all of its copies: the welcome, and what has healed. */
 import { pointAt } from '../../../lessons/captions/cluster/caption-parts.ts';
 import { withReaders } from '../../../lessons/captions/cluster/readers.ts';
+import { isCrashOrIsolation } from '../../../scenario/acts/takes-offline.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { canQuorumsBeDisjoint, type GroupCopies } from '../../../status/cluster/group-copies.ts';
 import {
@@ -10,7 +11,6 @@ import {
 } from '../../../status/components/nodes.ts';
 import { FAILOVER_TIME_CAVEAT } from '../../../text/failover-time.ts';
 import { spellCount, spellNumber } from '../../../text/format.ts';
-import { isCrashOrIsolation } from '../timeline-marks.ts';
 import type { Caption, CaptionContext } from './caption-parts.ts';
 import { clickVerb } from './prompts.ts';
 

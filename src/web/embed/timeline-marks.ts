@@ -1,27 +1,15 @@
 import type { RunPlayer } from '../../app/run/run-player.ts';
-import type {
-  ActTable,
-  CommandOp,
-  MessageFaultOp,
-  SlowdownOp,
-} from '../../scenario/acts/act-families.ts';
+import { createSvg } from '../../graphics/host/dom.ts';
+import { isCrashOrIsolation } from '../../scenario/acts/takes-offline.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
-import type { Act } from '../../sim/aurora/intervention.ts';
-
-const TAKES_OFFLINE: ActTable<
-  boolean,
-  CommandOp | SlowdownOp | MessageFaultOp | 'lose' | 'partition' | 'control' | 'corrupt'
-> = { crash: true, 'crash-zone': true, isolate: true, 'isolate-zone': true };
-
-/** True if an act crashes or isolates a node, an instance or a zone. */
-export const isCrashOrIsolation = (act: Act): boolean =>
-  TAKES_OFFLINE[act.op] === true && (!('on' in act) || act.on);
+import styles from '../frame/playback-bar.module.css';
+import type { SandboxPage } from '../sandbox/sandbox-page.ts';
 
 const isFaultEvent = ({ envelope }: AuroraEvent): boolean =>
   envelope.type === 'INTERVENTION' && isCrashOrIsolation(envelope.message.intervention.act);
 
 /** Tracks the numbers of the events that get a tick mark on the timeline: faults and commits. */
-export class TimelineMarks {
+class TimelineMarks {
   readonly #player: RunPlayer;
   #run: unknown = null;
   #scannedTo = 0;
@@ -57,4 +45,31 @@ export class TimelineMarks {
     if (commits.length > 0) this.commits = [...this.commits, ...commits];
     return true;
   }
+}
+
+const WIDTH = 1_000;
+
+/** An embed keeps the plain slider, with a tick mark above it for each fault and below it for each commit. */
+export function mountTimelineMarks({ bar, playerHandle, rendered }: SandboxPage): void {
+  const { slider, timeline } = bar.playback;
+  const marks = new TimelineMarks(playerHandle.player);
+  const svg = createSvg(`0 0 ${WIDTH} 24`, '', '');
+  const [faults, commits] = svg.children;
+  faults?.setAttribute('class', styles['fault'] ?? '');
+  commits?.setAttribute('class', styles['committed'] ?? '');
+  svg.setAttribute('preserveAspectRatio', 'none');
+  slider.before(svg);
+  let drawnKey = '';
+  rendered.subscribe((screen) => {
+    // The list of steps hides the slider.
+    if (screen?.steps || !marks.refresh()) return;
+    const { max } = timeline.read();
+    const key = `${max}|${marks.faults}|${marks.commits}`;
+    if (key === drawnKey) return;
+    drawnKey = key;
+    const ticks = (counts: readonly number[], y: number, height: number): string =>
+      counts.map((count) => `M${(count * (WIDTH / max)).toFixed(1)} ${y}v${height}`).join('');
+    faults?.setAttribute('d', ticks(marks.faults, 0, 8));
+    commits?.setAttribute('d', ticks(marks.commits, 17, 6));
+  });
 }

@@ -1,6 +1,7 @@
 import { hasTiles } from '../../analysis/cluster-model/tiles/has-tiles.ts';
 import type { AppServices } from '../../app/app.ts';
 import { NEW_BRANCH_NOTICE, performActWithToast } from '../../app/commands/acts.ts';
+import type { AppState } from '../../app/store/app-store.ts';
 import { showNamedView } from '../../app/store/covered-view.ts';
 import { isSandboxScreen } from '../../app/store/navigation/screen.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
@@ -101,6 +102,27 @@ export function createPageServices(
   };
 }
 
+/** False if the state has nothing for React to show on top of the first screen, or in its place. */
+const needsReact = ({ screen, course, toasts, linkTitle, describedScenario }: AppState): boolean =>
+  screen.kind !== 'first' ||
+  course !== null ||
+  toasts.length > 0 ||
+  linkTitle !== '' ||
+  describedScenario !== null;
+
+/** Loading React would slow a link's seek, so it waits for the end of that, or for the user's input. */
+async function whenReactIsNeeded({ player, store }: ShellServices): Promise<void> {
+  if (needsReact(store.getState())) return;
+  const listeners = new AbortController();
+  await new Promise<unknown>((resolve) => {
+    void player.settled().then(resolve);
+    listeners.signal.onabort = store.subscribe((state) => needsReact(state) && resolve(state));
+    for (const type of ['pointerdown', 'click', 'keydown', 'wheel'])
+      addEventListener(type, resolve, { signal: listeners.signal, capture: true, passive: true });
+  });
+  listeners.abort();
+}
+
 /** Replaces the poster with the open screen. The first screen does not wait for React. */
 export async function showPage(
   root: HTMLElement,
@@ -127,6 +149,7 @@ export async function showPage(
     sandbox.show(true);
   }
   if (sandbox) mountSeekProgress(player);
+  if (sandbox && !shown) await whenReactIsNeeded(page);
   const [{ mountApp }] = await holdingSeek(
     Promise.all([
       import('./mount.tsx'),

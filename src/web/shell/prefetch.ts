@@ -4,13 +4,6 @@ import { prefetchQuestion } from '../../lessons/course/load.ts';
 import { VIEW_MODULES } from '../workbench/views/view-modules.ts';
 import { loadScreen, moduleOf } from './screen-modules.ts';
 
-/** The account follows the picture, so it downloads while the app simulates the link's run. */
-async function prefetchAccount(module: ReturnType<typeof moduleOf>): Promise<void> {
-  if (module !== 'first' && module !== 'workbench') return;
-  await Promise.all([import('./start.ts'), module === 'workbench' && loadScreen(module)]);
-  await import('../sandbox/account/mount-account.ts');
-}
-
 /**
  * Requests the code for a URL's screen and lesson in parallel, before the app asks for it piece by
  * piece. The app's own requests report any failure.
@@ -18,7 +11,6 @@ async function prefetchAccount(module: ReturnType<typeof moduleOf>): Promise<voi
 export function prefetchRoute(url: string): void {
   const { screen, hasRun, isZoomed, showsCourse } = previewLink(url);
   const module = moduleOf(screen, screen.kind === 'drill' ? hasRun : isZoomed);
-  if (hasRun) void Promise.allSettled([prefetchAccount(module)]);
   // The first screen is drawn without React, whose download would delay it.
   if (module === 'first' && !showsCourse) return;
   void Promise.allSettled([

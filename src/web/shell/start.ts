@@ -17,6 +17,7 @@ import { screenNamed } from '../../app/store/navigation/screen.ts';
 import type { UserSettings } from '../../app/store/storage.ts';
 import { browserUrl } from '../../app/url/browser-url.ts';
 import { frontEndOf } from '../../app/url/fragment.ts';
+import { previewLink } from '../../app/url/screen-keys.ts';
 import { createHomeRun, HOME_START_POSITION } from '../../scenario/home-run.ts';
 import type { HeaderActions } from '../frame/header.ts';
 import { showLoadFailure } from '../frame/load-failure.ts';
@@ -40,6 +41,21 @@ function createInitialPlayer(href: string): PlayerHandle {
   return handle;
 }
 
+/**
+ * The account follows the picture, so it downloads after the picture's code, while the app opens the
+ * link's run. The sandbox's own request reports any failure.
+ */
+function prefetchAccount(url: string): void {
+  const { screen, hasRun, isZoomed } = previewLink(url);
+  if (!hasRun) return;
+  const module = moduleOf(screen, isZoomed);
+  const load = () => import('../sandbox/account/mount-account.ts');
+  void Promise.allSettled([
+    module === 'first' && load(),
+    module === 'workbench' && loadScreen(module).then(load),
+  ]);
+}
+
 /** The operations that the app offers to the code that loaded it. */
 export interface AppHandle extends HeaderActions, Pick<AppServices, 'store'> {
   openFiles(files: readonly File[]): Promise<void>;
@@ -47,6 +63,8 @@ export interface AppHandle extends HeaderActions, Pick<AppServices, 'store'> {
 
 /** Starts the app. If the first screen is already showing, its run continues. */
 export function startApp(root: HTMLElement, sandbox?: SandboxApp): AppHandle {
+  // Opening a link's run is a long task, so the request must go out before it.
+  if (!sandbox) prefetchAccount(location.href);
   const { page, started } = startServices(sandbox);
   started.then(() => showPage(root, page, sandbox?.stage)).catch(showLoadFailure);
   return { ...page.headerActions, openFiles: page.openFiles, store: page.store };

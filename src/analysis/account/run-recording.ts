@@ -4,6 +4,7 @@ import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { World } from '../../sim/aurora/view/view-actors.ts';
 import { assert } from '../../sim/engine/assert.ts';
 import { comparePositions, type Position, START_POSITION } from '../../sim/engine/time.ts';
+import { isRoutineEvent } from '../events/routine-event.ts';
 import { WriteIndex } from '../writes/write-index.ts';
 import type { Account } from './account.ts';
 import { ClientRecorder } from './clients/client-recorder.ts';
@@ -98,10 +99,17 @@ export class RunRecording {
   read(event: AuroraEvent, world: World, writes: WriteIndex): void {
     const head = this.#head;
     if (event.count !== head.count + 1) return;
-    head.clients.read(event, world, writes);
-    head.cluster.read(event, world, writes);
-    head.machines.read(event, world);
-    head.lags.read(event, world);
+    if (isRoutineEvent(event)) {
+      // A sample that an earlier event has put off may be due now.
+      head.clients.sampleIfDue(event, world);
+      head.cluster.sampleIfDue(event, world);
+      head.machines.sampleIfDue(event, world);
+    } else {
+      head.clients.read(event, world, writes);
+      head.cluster.read(event, world, writes);
+      head.machines.read(event, world);
+      head.lags.read(event, world);
+    }
     head.count = event.count;
     head.position = event;
     head.applied = world.applied;

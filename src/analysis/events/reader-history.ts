@@ -1,10 +1,11 @@
 import type { AuroraEvent, AuroraSystem } from '../../sim/aurora/aurora-event.ts';
 import type { Timeline } from '../../sim/engine/timeline.ts';
+import { isRoutineEvent } from './routine-event.ts';
 
 /** This is the size of a page of the timeline's event cache, so a look-up recomputes at most one. */
 const CHECKPOINT_SPACING = 1_024;
 
-/** Accumulates facts from a run's events, which it takes in order. */
+/** Accumulates facts from a run's events, which it takes in order and without the routine ones. */
 interface EventReader<Reader> {
   read(event: AuroraEvent): void;
   copy(): Reader;
@@ -32,7 +33,7 @@ export class ReaderHistory<Reader extends EventReader<Reader>> {
 
   /** Takes each event when it is first simulated. */
   observe(event: AuroraEvent): void {
-    this.#latest.read(event);
+    if (!isRoutineEvent(event)) this.#latest.read(event);
     if (event.count % CHECKPOINT_SPACING === 0) this.#checkpoints.push(this.#latest.copy());
   }
 
@@ -59,7 +60,7 @@ export class ReaderHistory<Reader extends EventReader<Reader>> {
     this.#cursor = { count, reader };
     for (let next = read + 1; next <= count; next++) {
       const event = this.#timeline.eventAt(next);
-      if (event) reader.read(event);
+      if (event && !isRoutineEvent(event)) reader.read(event);
     }
     return reader;
   }

@@ -59,16 +59,20 @@ export class ClientRecorder {
     return copy;
   }
 
-  /** Takes every event of the run in order, with the world and the index just after it. */
+  /** Takes the run's events in order, with the world and the index just after it. */
   read(event: AuroraEvent, world: World, writes: WriteIndex): void {
-    if (event.count === 1) this.#start(world);
-    if (event.envelope.type === 'INTERVENTION') this.log.waits.startSection();
     this.#sampler.observe(event, world);
-    this.#sampleAvailability(event, world);
+    this.sampleIfDue(event, world);
+    if (event.envelope.type === 'INTERVENTION') this.log.waits.startSection();
     for (const note of event.notes) this.#readNote(note, event, world);
     this.#readDelivery(event, world, writes);
     if (affectsAvailability(event, world)) this.#changedUs = event.timeUs;
     if (event.notes.length > 0) this.commitCheck.read(event, world, writes.lostCommits);
+  }
+
+  sampleIfDue(event: AuroraEvent, world: World): void {
+    if (event.count === 1) this.#start(world);
+    this.#sampleAvailability(event, world);
   }
 
   #start(world: World): void {

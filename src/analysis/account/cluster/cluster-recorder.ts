@@ -64,6 +64,11 @@ export class ClusterRecorder {
       awaited?.id !== findAwaitedGroup(world, this.#state)?.id
     )
       this.#schedule.readNow();
+    this.#schedule.observe(event, this.#state);
+    this.sampleIfDue(event, world);
+  }
+
+  sampleIfDue(event: AuroraEvent, world: World): void {
     // A zone fails in many events of one microsecond, and only their result matters.
     if (!this.#schedule.advance(event, this.#state) || world.hasMessageDue()) return;
     const state = readClusterState(world, this.#state);

@@ -55,16 +55,20 @@ export class StateSchedule {
     this.#dueCount = Math.min(this.#dueCount, count + extraGroups * EVENTS_PER_GROUP_READ);
   }
 
-  /** Takes every event with the latest state, and returns true if a new state is due. */
-  advance(event: AuroraEvent, state: ClusterState): boolean {
-    const { envelope, notes, timeUs, count } = event;
+  /** Takes an event that may have changed the latest state. */
+  observe(event: AuroraEvent, state: ClusterState): void {
+    const { envelope, notes, count } = event;
     for (const note of notes) this.#watch(note, event, state);
-    const isNewMembership = envelope.type === 'MEMBERSHIP' && envelope.to === state.writer;
-    if (isNewMembership && this.#healsWorstGroups(envelope.message.membership, state))
+    if (envelope.type !== 'MEMBERSHIP' || envelope.to !== state.writer) return;
+    if (this.#healsWorstGroups(envelope.message.membership, state))
       this.#dueCount = Math.min(this.#dueCount, count);
-    if (isNewMembership || timeUs >= Math.min(this.#overdueUs, this.#pollUs))
-      this.readSoon(event, state);
-    return count >= this.#dueCount;
+    this.readSoon(event, state);
+  }
+
+  /** Takes every event, and returns true if a new state is due. */
+  advance(event: AuroraEvent, state: ClusterState): boolean {
+    if (event.timeUs >= Math.min(this.#overdueUs, this.#pollUs)) this.readSoon(event, state);
+    return event.count >= this.#dueCount;
   }
 
   markRead(state: ClusterState): void {

@@ -100,12 +100,17 @@ export class MachineRecorder {
 
   read(event: AuroraEvent, world: World): void {
     const { envelope, notes } = event;
-    // A node drops its one message without a note of its status.
-    const dropCount = world.network.dropNext.length;
-    if (envelope.type === 'INTERVENTION' || dropCount !== this.#dropCount) this.#isAllStale = true;
-    this.#dropCount = dropCount;
+    if (envelope.type === 'INTERVENTION') this.#isAllStale = true;
     for (const note of notes) this.#readNote(note, world);
     if (this.#mayHaveChanged(envelope.to, world)) this.#stale.add(envelope.to);
+    this.sampleIfDue(event, world);
+  }
+
+  sampleIfDue(event: AuroraEvent, world: World): void {
+    // A node drops its one message without a note of its status.
+    const dropCount = world.network.dropNext.length;
+    if (dropCount !== this.#dropCount) this.#isAllStale = true;
+    this.#dropCount = dropCount;
     // A zone fails in many events of one microsecond, and only their result matters.
     if ((this.#isAllStale || this.#stale.size > 0) && !world.hasMessageDue())
       this.#readStale(event, world);

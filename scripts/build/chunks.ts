@@ -34,6 +34,7 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     ...['sim/aurora/narration/format.ts', 'app/run/start-over.ts'],
     // The account and the stepper share these, and neither must load the other.
     ...['graphics/host/drag.ts', 'text/action-line.ts'],
+    ...['analysis/writes/write-fate.ts', 'analysis/wording/fate.ts'],
     // The sandbox's menus share this with the workbench, and must not load it.
     'web/frame/touch/safe-area.ts',
     '../node_modules/zustand/esm/vanilla/shallow.mjs',

@@ -4,7 +4,7 @@ import type { ComparedTransaction } from '../compare/comparison-moment.ts';
 import { nameWrite } from './caption.ts';
 import type { BarSpan, WriteBars } from './model.ts';
 import type { WordHop } from './mysql-course.ts';
-import type { RaceMoment } from './words.ts';
+import type { RaceMoment } from './race-results.ts';
 
 type Interval = Pick<BarSpan, 'fromUs' | 'toUs'>;
 

@@ -38,7 +38,12 @@ interface ReplicaCourse {
 export interface MysqlCourse {
   readonly hops: readonly WordHop[];
   /** The client's final answer. A write without a confirmation may still survive. */
-  readonly reply: { readonly atUs: Micros; readonly isCommitted: boolean } | null;
+  readonly reply: {
+    readonly atUs: Micros;
+    readonly isCommitted: boolean;
+    /** True if the client lost its connection, or timed out, after it had sent the statement. */
+    readonly isCutOff: boolean;
+  } | null;
   /**
    * When the word's page is on every disk in use, or a recovery has settled the word's fate. A
    * race to the replica ends there instead, and that of any other typed statement at its commit.
@@ -126,6 +131,8 @@ class WordFollower implements MysqlCourse {
       this.reply = {
         atUs: timeUs,
         isCommitted: envelope.type === 'REPLY' && !envelope.message.problem,
+        isCutOff:
+          envelope.type !== 'REPLY' || (envelope.message.elsewhere && !envelope.message.refused),
       };
   }
 

@@ -2,7 +2,8 @@
 import { MYSQL_HEALING } from '../../scenario/comparison/counterpart.ts';
 import { type Micros, seconds } from '../../sim/engine/time.ts';
 import { formatCount, formatList } from '../../text/format.ts';
-import { type BothCaption, caption, disksInUse } from './caption.ts';
+import { type BothCaption, caption, detailOf, disksInUse, withDetail } from './caption.ts';
+import { type BothClause, clause, joinClauses } from './claim.ts';
 import type { MysqlMachine, MysqlModel, MysqlZone } from './model.ts';
 
 export interface OutageFacts {
@@ -36,114 +37,158 @@ function pairOf({ zones, primaryAz }: MysqlModel): readonly [MysqlZone, MysqlZon
 const nameDisks = (disks: readonly MysqlMachine[]): string =>
   `${disks.length > 1 ? 'disks' : 'disk'} ${formatList(disks.map(({ names }) => names.at(-1) ?? ''))}`;
 
+const idsOf = (...machines: readonly MysqlMachine[]) => machines.map(({ id }) => id);
+
 /** Says what RDS does about the dead disks, or else what it has done. */
-function describeDiskRepair(disks: readonly MysqlMachine[]): string | null {
+function describeDiskRepair(disks: readonly MysqlMachine[]): BothClause | null {
   const [awaited, replaced] = [
     disks.filter(isAwaited),
     disks.filter((each) => each.repair === 'done'),
   ];
   if (awaited.length === 0)
-    return replaced.length > 0 ? `RDS has replaced ${nameDisks(replaced)}.` : null;
-  return awaited.every(({ repair }) => repair === 'under way')
-    ? `RDS is replacing ${nameDisks(awaited)}.`
-    : `RDS replaces ${nameDisks(awaited)} after ${DISK_TIME}.`;
+    return replaced.length > 0
+      ? clause(`RDS has replaced ${nameDisks(replaced)}.`, { replaced: idsOf(...replaced) })
+      : null;
+  return clause(
+    awaited.every(({ repair }) => repair === 'under way')
+      ? `RDS is replacing ${nameDisks(awaited)}.`
+      : `RDS replaces ${nameDisks(awaited)} after ${DISK_TIME}.`,
+    { awaitReplacement: idsOf(...awaited) },
+  );
 }
 
 /** The picture shows that the primary is down, so the standby's reason comes first. */
-function whyNoTakeover(mysql: MysqlModel): string {
-  const [, { server }] = pairOf(mysql);
+function whyNoTakeover(mysql: MysqlModel): BothClause {
+  const [primary, { server }] = pairOf(mysql);
   const { standby } = mysql.recovery;
-  if (isDown(server)) return 'Both of MySQL’s instances are down.';
-  if (standby === 'current') return 'MySQL’s primary is down, and its standby waits for it.';
+  if (isDown(server))
+    return clause('Both of MySQL’s instances are down.', { down: idsOf(primary.server, server) });
+  const claim = { down: idsOf(primary.server) };
+  if (standby === 'current')
+    return clause('MySQL’s primary is down, and its standby waits for it.', claim);
   const reason = standby === 'missed commits' ? 'has missed commits' : 'has not resynced';
-  return `MySQL’s standby ${reason}, so it cannot take over.`;
+  return clause(`MySQL’s standby ${reason}, so it cannot take over.`, claim);
 }
 
-function whyMysqlStopped(mysql: MysqlModel, willTakeOver: boolean): string {
+function whyMysqlStopped(mysql: MysqlModel, willTakeOver: boolean): BothClause {
   const [primary, standby] = pairOf(mysql);
   if (isDown(primary.server))
     return willTakeOver && !isDown(standby.server)
-      ? 'MySQL’s primary is down.'
+      ? clause('MySQL’s primary is down.', { down: idsOf(primary.server) })
       : whyNoTakeover(mysql);
   if (standby.isDown && !standby.isStale)
-    return 'MySQL waits for its standby’s zone, which is down.';
+    return clause('MySQL waits for its standby’s zone, which is down.', {
+      down: idsOf(standby.server, ...standby.disks),
+    });
   const disk = disksInUse(mysql).find(isDown);
-  if (disk) return `MySQL waits for every disk, and ${disk.names.at(-1)} is down.`;
-  if (mysql.isOpen)
-    return `MySQL’s writes must pass through its standby, which is ${isDown(standby.server) ? 'down' : 'restarting'}.`;
-  return 'MySQL opens only once a primary has started, and has replayed its log.';
+  if (disk)
+    return clause(`MySQL waits for every disk, and ${disk.names.at(-1)} is down.`, {
+      down: idsOf(disk),
+    });
+  if (!mysql.isOpen)
+    return clause('MySQL opens only once a primary has started, and has replayed its log.');
+  const isStandbyDown = isDown(standby.server);
+  return clause(
+    `MySQL’s writes must pass through its standby, which is ${isStandbyDown ? 'down' : 'restarting'}.`,
+    { primaryAz: primary.az, down: isStandbyDown ? idsOf(standby.server) : [] },
+  );
 }
 
 /** Says how the outage ends, unless a short timeout or a recovery ends it. */
-function describeOutlook({ mysql, willTakeOver, willResume }: OutageFacts): string | null {
+function describeOutlook({ mysql, willTakeOver, willResume }: OutageFacts): BothClause | null {
   const [primary, standby] = pairOf(mysql);
   const host = [primary, standby].find(({ server }) => isAwaited(server));
   if (host && mysql.recovery.hasCurrentCopy)
-    return `RDS replaces the ${host === primary ? 'primary' : 'standby'}’s host after ${HOST_TIME}.`;
-  if (willTakeOver) return 'Its standby takes over after a timeout.';
+    return clause(
+      `RDS replaces the ${host === primary ? 'primary' : 'standby'}’s host after ${HOST_TIME}.`,
+      { awaitReplacement: idsOf(host.server) },
+    );
+  if (willTakeOver)
+    return clause('Its standby takes over after a timeout.', { outlook: 'takeover' });
   if (primary.disks.some(isAwaited)) return describeDiskRepair(primary.disks);
   // An idle primary never times out on its standby, but would with the next write.
   if (willResume || (mysql.isOpen && !primary.disks.some(isDown))) return null;
-  return mysql.recovery.hasCurrentCopy
-    ? 'MySQL cannot recover by itself.'
-    : 'MySQL cannot recover: no disk that is up has every commit.';
+  return clause(
+    mysql.recovery.hasCurrentCopy
+      ? 'MySQL cannot recover by itself.'
+      : 'MySQL cannot recover: no disk that is up has every commit.',
+    { outlook: 'none' },
+  );
 }
+
+export const describeUneven = ({ unevenOutage }: OutageFacts): BothClause | null =>
+  unevenOutage ? clause(unevenOutage, { isUneven: true }) : null;
 
 export function stoppedCaption(facts: OutageFacts): BothCaption {
   const { mysql, isAuroraStopped, auroraCause, unevenOutage, willTakeOver } = facts;
-  const why = [
-    unevenOutage,
-    isAuroraStopped && auroraCause && `On Aurora, ${auroraCause}.`,
+  const why = joinClauses(
+    describeUneven(facts),
+    isAuroraStopped && !!auroraCause && clause(`On Aurora, ${auroraCause}.`),
     mysql.isStopped && whyMysqlStopped(mysql, willTakeOver),
     mysql.isStopped && describeOutlook(facts),
-  ]
-    .filter(Boolean)
-    .join(' ');
-  if (isAuroraStopped && mysql.isStopped)
-    return caption('both-stopped', 'Writes have stopped on both systems.', why);
-  const [stopped, other] = mysql.isStopped ? ['MySQL', 'Aurora'] : ['Aurora', 'MySQL'];
-  return caption(
-    `${stopped.toLowerCase()}-stopped`,
-    `Writes have stopped on ${stopped}${unevenOutage ? '' : `, but continue on ${other}`}.`,
-    why,
   );
+  const isStopped = { aurora: isAuroraStopped, mysql: mysql.isStopped };
+  if (isAuroraStopped && mysql.isStopped)
+    return caption(
+      'both-stopped',
+      clause('Writes have stopped on both systems.', { isStopped }),
+      why,
+    );
+  const [side, stopped, other] = mysql.isStopped
+    ? ['mysql', 'MySQL', 'Aurora']
+    : ['aurora', 'Aurora', 'MySQL'];
+  const headline = unevenOutage
+    ? clause(`Writes have stopped on ${stopped}.`, { isStopped: { [side]: true } })
+    : clause(`Writes have stopped on ${stopped}, but continue on ${other}.`, { isStopped });
+  return caption(`${side}-stopped`, headline, why);
 }
 
 /** Adds what RDS does about the read replica's disks to a caption about the replicas. */
 export function withReplicaRepair(usual: BothCaption, { replica }: MysqlModel): BothCaption {
   const repair = replica?.disks.some(isAwaited) && describeDiskRepair(replica.disks);
-  return repair ? { ...usual, detail: `${repair} ${usual.detail}` } : usual;
+  return withDetail(usual, joinClauses(repair, detailOf(usual)));
+}
+
+function describeRecovery({ mysql, hasTakenOver }: OutageFacts, replayed: number): BothClause {
+  const [{ server }] = pairOf(mysql);
+  const isNew = server.repair === 'done';
+  return clause(
+    `${hasTakenOver ? 'MySQL’s standby took over' : 'MySQL restarted'}${isNew ? ' on a new host' : ''}, and replayed ${formatCount(replayed, 'redo record')}.`,
+    { hasTakenOver, replayed, ...(isNew && { replaced: idsOf(server) }) },
+  );
 }
 
 /** Returns null if MySQL is as it was before any fault. */
 export function aftermathCaption(facts: OutageFacts): BothCaption | null {
-  const { mysql, hasTakenOver, hasOtherAnswer } = facts;
-  const [primary, standby] = pairOf(mysql);
+  const { mysql, hasOtherAnswer } = facts;
+  const [{ az }, standby] = pairOf(mysql);
   const repair = describeDiskRepair(mysql.zones.flatMap(({ disks }) => disks));
-  const host = primary.server.repair === 'done' ? ' on a new host' : '';
   if (mysql.replayed !== null)
     return caption(
       'recovered',
-      `${hasTakenOver ? 'MySQL’s standby took over' : 'MySQL restarted'}${host}, and replayed ${formatCount(mysql.replayed, 'redo record')}.`,
+      describeRecovery(facts, mysql.replayed),
       repair
-        ? `${repair} Aurora’s writer replays no redo: storage applies it.`
+        ? joinClauses(repair, clause('Aurora’s writer replays no redo: storage applies it.'))
         : 'Under load it has more to replay. Aurora’s writer has none: storage applies the redo.',
       !hasOtherAnswer,
     );
   if (standby.isStale)
     return caption(
       'alone',
-      'MySQL goes on without its standby.',
+      clause('MySQL goes on without its standby.', { usesStandby: false, primaryAz: az }),
       repair
-        ? `A commit is now durable only in zone ${primary.az}. ${repair}`
-        : `A shorter chain makes it faster than before. But a commit is now durable only in zone ${primary.az}.`,
+        ? joinClauses(clause(`A commit is now durable only in zone ${az}.`), repair)
+        : `A shorter chain makes it faster than before. But a commit is now durable only in zone ${az}.`,
       !hasOtherAnswer,
     );
   if (repair && !hasOtherAnswer)
     return caption(
       'replaced',
       repair,
-      `We set that to ${DISK_TIME}, the least that Aurora needs on the first screen. The chain has four disks again.`,
+      clause(
+        `We set that to ${DISK_TIME}, the least that Aurora needs on the first screen. The chain has four disks again.`,
+        { usesStandby: true },
+      ),
     );
   return null;
 }

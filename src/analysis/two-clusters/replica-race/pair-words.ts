@@ -2,11 +2,13 @@
 import { BURST_US } from '../../../scenario/comparison/burst.ts';
 import { seconds } from '../../../sim/engine/time.ts';
 import { copyDurationUs } from '../../../sim/mysql/replica/copy.ts';
+import { actorsInZone, ZONES } from '../../../sim/mysql/topology.ts';
 import { formatCount, formatNumber } from '../../../text/format.ts';
 import { formatSpan } from '../../../text/span.ts';
 import { quoteRowValue } from '../../../text/word.ts';
 import type { Note } from '../../cluster-model/model.ts';
 import { type BothCaption, caption, nameWrite } from '../caption.ts';
+import { type BothClause, clause } from '../claim.ts';
 import type { ReplicaAnswer, Side } from '../model.ts';
 import { hasCopy, type MysqlStage, mysqlStage, type ReplicaPair } from '../replica-pair.ts';
 import type { Burst } from './bursts.ts';
@@ -101,7 +103,14 @@ function describeStage(pair: ReplicaPair, stage: MysqlStage): readonly [string, 
 export function pairCaption(facts: ReplicaFacts): BothCaption {
   const stage = mysqlStage(facts.mysql);
   const id = `replica-${stage.replace(' ', '-')}`;
-  return caption(id, ...describeStage(facts, stage), facts.isSubject);
+  const [headline, detail] = describeStage(facts, stage);
+  const countsQueue = stage === 'catching up' || stage === 'blocked';
+  const claim = {
+    auroraReplica: { id: facts.id, state: facts.aurora },
+    mysqlReplica: stage,
+    ...(countsQueue && { waitingWrites: facts.mysql.waiting.length }),
+  };
+  return caption(id, clause(headline, claim), detail, facts.isSubject);
 }
 
 export const isAboutReplicas = ({ id }: BothCaption): boolean => id.startsWith('compare.replica-');
@@ -111,19 +120,26 @@ export function burstCaption({ mysql }: ReplicaPair, { perSecond, word }: Burst)
   const next = word ? `, and then ${nameWrite(word.word)}` : '';
   return caption(
     'replica-burst',
-    `Both databases get ${formatCount(perSecond, 'write')} per second for ${formatSpan(BURST_US)}${next}.`,
-    `MySQL’s replica repeats each write on its own disk. ${count > 0 ? describeQueue(count) : 'No write is waiting.'}`,
+    clause(
+      `Both databases get ${formatCount(perSecond, 'write')} per second for ${formatSpan(BURST_US)}${next}.`,
+      { burstPerSecond: perSecond },
+    ),
+    clause(
+      `MySQL’s replica repeats each write on its own disk. ${count > 0 ? describeQueue(count) : 'No write is waiting.'}`,
+      { waitingWrites: count },
+    ),
   );
 }
 
 /** Returns a sentence about MySQL's replica, for the caption of an outage of its primary. */
-export function describeWithoutSource({ mysql }: ReplicaPair): string {
-  if (mysql.source) return '';
+export function describeWithoutSource({ mysql }: ReplicaPair): BothClause | null {
+  if (mysql.source) return null;
+  const claim = { mysqlReplica: mysqlStage(mysql) };
   if (mysql.state === 'copying')
-    return 'MySQL’s replica cannot go on with its copy until a primary opens.';
+    return clause('MySQL’s replica cannot go on with its copy until a primary opens.', claim);
   return mysql.state === 'open'
-    ? 'MySQL’s replica stays open for reads, but gets no new writes.'
-    : '';
+    ? clause('MySQL’s replica stays open for reads, but gets no new writes.', claim)
+    : null;
 }
 
 /** Returns null unless zones A and B are down, and MySQL's replica answers. */
@@ -134,8 +150,14 @@ export function aloneCaption({ id, aurora, answers, isAlone }: ReplicaFacts): Bo
   if (answers.aurora.value !== undefined)
     return caption(
       'replica-alone',
-      'Zones A and B are down, and both replicas still answer.',
-      `Neither system can write. ${own}. ${id} depends on storage that has lost two of its three zones.`,
+      clause('Zones A and B are down, and both replicas still answer.', {
+        down: ZONES.flatMap(actorsInZone),
+        answers,
+      }),
+      clause(
+        `Neither system can write. ${own}. ${id} depends on storage that has lost two of its three zones.`,
+        { isStopped: { aurora: true, mysql: true } },
+      ),
     );
   const why =
     aurora === 'promoted'
@@ -143,8 +165,10 @@ export function aloneCaption({ id, aurora, answers, isAlone }: ReplicaFacts): Bo
       : `${id} gave no result.`;
   return caption(
     'replica-wins',
-    `MySQL’s replica still answers ${quoteRowValue(value)}. Aurora’s cannot answer.`,
-    `${why} ${own}.`,
+    clause(`MySQL’s replica still answers ${quoteRowValue(value)}. Aurora’s cannot answer.`, {
+      answers,
+    }),
+    clause(`${why} ${own}.`, { auroraReplica: { id, state: aurora } }),
   );
 }
 

@@ -9,7 +9,9 @@ import {
 } from '../../../text/format.ts';
 import { formatSpan } from '../../../text/span.ts';
 import { quoteRowValue } from '../../../text/word.ts';
+import type { RowValue } from '../../requests/row/row-value.ts';
 import { type BothCaption, caption, nameWrite } from '../caption.ts';
+import { type BothClause, clause } from '../claim.ts';
 import type { ReplicaAnswer, Side } from '../model.ts';
 import type { WordRace } from '../race.ts';
 import type { ReplicaFacts } from './facts.ts';
@@ -22,18 +24,25 @@ function describeAnswer({ value, isStale }: ReplicaAnswer): string {
 }
 
 /** The rate at which a queue forms belongs to the simulated machine, so it never stands without its cause. */
-function describeCause({ burst, pace, mysql }: ReplicaFacts, race: WordRace): string {
+function describeCause({ burst, pace, mysql }: ReplicaFacts, race: WordRace): BothClause {
   const appliers = burst?.appliers ?? mysql.appliers;
   const subject = spellCount(appliers, 'applier');
   if (!burst || !pace) {
     const kept = burst
       ? `No queue built up: ${subject} kept up with ${formatCount(burst.perSecond, 'write')} per second. `
       : '';
-    return `${kept}This write took ${formatSpan(race.mysql.replica?.applied?.tookUs ?? 0)} on our simulated disk. ${NO_DISK}`;
+    const applyUs = race.mysql.replica?.applied?.tookUs ?? 0;
+    return clause(
+      `${kept}This write took ${formatSpan(applyUs)} on our simulated disk. ${NO_DISK}`,
+      { applyUs, ...(burst && { burstPerSecond: burst.perSecond }) },
+    );
   }
   const rate = formatNumber(Number(pace.perSecond.toPrecision(2)));
   const kept = pace.perSecond > burst.perSecond ? `${capitalize(subject)} kept up. ` : '';
-  return `${kept}Our simulated disk, not MySQL, sets the limit: ${formatSpan(pace.commitUs)} per commit, ${spellNumber(appliers)} at a time, makes about ${rate} writes per second. ${NO_DISK}`;
+  return clause(
+    `${kept}Our simulated disk, not MySQL, sets the limit: ${formatSpan(pace.commitUs)} per commit, ${spellNumber(appliers)} at a time, makes about ${rate} writes per second. ${NO_DISK}`,
+    { pace: { ...pace, appliers }, burstPerSecond: burst.perSecond },
+  );
 }
 
 /** Returns the number of writes that MySQL's replica has received and must apply before the word. */
@@ -42,24 +51,29 @@ function countAhead({ mysql }: ReplicaFacts, race: WordRace): number {
   return [...mysql.applying, ...mysql.waiting].filter(({ lsn }) => lsn < own).length;
 }
 
-function staleCaption(id: string, word: string, answer: ReplicaAnswer): BothCaption {
+function staleCaption(id: string, word: RowValue, answer: ReplicaAnswer): BothCaption {
   const lacksWord = answer.isStale || answer.value === undefined;
   return caption(
     'replica-aurora-committed',
-    `Aurora has committed ${word}, ${lacksWord ? 'but' : 'and'} its replica ${describeAnswer(answer)}.`,
+    clause(
+      `Aurora has committed ${nameWrite(word)}, ${lacksWord ? 'but' : 'and'} its replica ${describeAnswer(answer)}.`,
+      { word, isConfirmed: { aurora: true }, answers: { aurora: answer } },
+    ),
     lacksWord
       ? `Aurora’s replicas lag too. The writer does not wait for ${id}, which has yet to learn of the commit.`
       : `The commit reached ${id} before this SELECT did. The writer does not wait for that, so the answer could have been stale.`,
   );
 }
 
-function sentCaption(word: string, ahead: number): BothCaption {
+function sentCaption(word: RowValue, ahead: number): BothCaption {
   const queue =
     ahead > 0 ? ` MySQL’s replica has ${formatCount(ahead, 'earlier write')} left to apply.` : '';
   return caption(
     'replica-sent',
-    `Both databases get ${word}.`,
-    `At each step, a SELECT on each replica shows whether it has arrived.${queue}`,
+    clause(`Both databases get ${nameWrite(word)}.`, { word }),
+    clause(`At each step, a SELECT on each replica shows whether it has arrived.${queue}`, {
+      writesAhead: ahead,
+    }),
   );
 }
 
@@ -70,8 +84,13 @@ function queuedCaption({ aurora, mysql }: Record<Side, ReplicaAnswer>, ahead: nu
       : 'shows it only once it is on its own disk';
   return caption(
     'replica-mysql-committed',
-    `Aurora’s replica ${describeAnswer(aurora)}. MySQL’s ${describeAnswer(mysql)}.`,
-    `MySQL has committed too. Its replica gets the write in the binlog, a log of changed rows, and ${queue}.`,
+    clause(`Aurora’s replica ${describeAnswer(aurora)}. MySQL’s ${describeAnswer(mysql)}.`, {
+      answers: { aurora, mysql },
+    }),
+    clause(
+      `MySQL has committed too. Its replica gets the write in the binlog, a log of changed rows, and ${queue}.`,
+      { isConfirmed: { mysql: true }, writesAhead: ahead },
+    ),
   );
 }
 
@@ -84,22 +103,31 @@ export function replicaRaceCaption(
 ): BothCaption | null {
   const { id, answers } = facts;
   if (!answers) return null;
-  const word = nameWrite(race.word);
-  const [auroraLag, mysqlLag] = [race.aurora.onReplica, race.mysql.replica?.applied].map((each) =>
-    each && each.atUs <= nowUs ? formatSpan(each.lagUs) : null,
+  const { word } = race;
+  const [aurora, mysql] = [race.aurora.onReplica, race.mysql.replica?.applied].map((each) =>
+    each && each.atUs <= nowUs ? each.lagUs : undefined,
   );
-  if (mysqlLag && hasCommitted.mysql)
+  if (mysql !== undefined && hasCommitted.mysql)
     return caption(
       'replica-result',
-      `MySQL’s replica had ${word} ${mysqlLag} after the commit${auroraLag ? `, and Aurora’s after ${auroraLag}` : ''}.`,
+      clause(
+        `MySQL’s replica had ${nameWrite(word)} ${formatSpan(mysql)} after the commit${aurora === undefined ? '' : `, and Aurora’s after ${formatSpan(aurora)}`}.`,
+        { word, lagUs: { aurora, mysql } },
+      ),
       describeCause(facts, race),
     );
   if (hasCommitted.mysql) return queuedCaption(answers, countAhead(facts, race));
   if (!hasCommitted.aurora) return sentCaption(word, countAhead(facts, race));
-  if (!auroraLag) return staleCaption(id, word, answers.aurora);
+  if (aurora === undefined) return staleCaption(id, word, answers.aurora);
   return caption(
     'replica-aurora-has',
-    `Aurora’s replica ${describeAnswer(answers.aurora)}, ${auroraLag} after the commit.`,
-    `${id} has no queue, because it writes no disk. It only updates the pages in its cache. MySQL has yet to commit.`,
+    clause(
+      `Aurora’s replica ${describeAnswer(answers.aurora)}, ${formatSpan(aurora)} after the commit.`,
+      { answers: { aurora: answers.aurora }, lagUs: { aurora } },
+    ),
+    clause(
+      `${id} has no queue, because it writes no disk. It only updates the pages in its cache. MySQL has yet to commit.`,
+      { isConfirmed: { mysql: false } },
+    ),
   );
 }

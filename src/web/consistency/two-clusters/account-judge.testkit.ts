@@ -1,16 +1,17 @@
 /** Compares the words of Compare's list, headline, lag track and replica with both systems' histories. */
 import { greatest, pairs } from 'd3-array';
 import type { AccountEntry } from '../../../analysis/account/account.ts';
+import type { BothCaption } from '../../../analysis/two-clusters/caption.ts';
 import type { DisplayItem, TextItem } from '../../../graphics/scene/drawing/display-list.ts';
 import { formatSpan } from '../../../text/span.ts';
-import type { Histories } from './history.testkit.ts';
-import type { Fact } from './judge.testkit.ts';
+import { judgeClaim } from './claim-judge.testkit.ts';
+import type { Fact, Histories } from './history.testkit.ts';
 
 export interface Words {
   /** Each action with MySQL's phrase. */
   readonly entries: readonly (readonly [AccountEntry, string])[];
   readonly items: readonly DisplayItem[];
-  readonly headline: string;
+  readonly caption: BothCaption;
   readonly readouts: readonly string[];
 }
 
@@ -147,8 +148,10 @@ function* judgeRoles(
   const role = unevenRoleOf(histories, entry);
   const said = /lost its (.*), (?:not its primary|while)/.exec(text)?.[1] ?? null;
   if (role !== undefined) yield [role ? `lost its ${role}` : 'same role', entry.title, said, role];
-  if (role && entry === words.entries.at(-1)?.[0] && words.headline.includes('have stopped'))
-    yield ['headline', words.headline, words.headline.includes('but continue'), false];
+  const { id, claim } = words.caption;
+  if (!role || entry !== words.entries.at(-1)?.[0] || !claim.isStopped) return;
+  const namesWinner = Object.values(claim.isStopped).includes(false);
+  yield ['headline', id, !!claim.isUneven && !namesWinner, true];
 }
 
 export function* judgeAccount(histories: Histories, words: Words): Generator<Fact> {
@@ -159,6 +162,7 @@ export function* judgeAccount(histories: Histories, words: Words): Generator<Fac
     if (act.op === 'add-instance') yield* judgeCopy(histories, text);
     if (entry.action!.word) yield* judgeWord(histories, entry, text);
   }
+  yield* judgeClaim(histories, words.caption);
   yield* judgeLag(histories, words.readouts);
   yield* judgePicture(histories, words);
 }

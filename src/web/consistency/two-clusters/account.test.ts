@@ -98,12 +98,12 @@ it.each([...range(STORIES.length), BACKLOG_SEED, ...range(first, last + 1)])(
           .filter(({ action, isAhead }) => action && !isAhead)
           .map((entry) => [entry, mysql.phrases.get(entry.key)!.text] as const),
         items: sceneItems(draw().scene),
-        headline: read().caption.headline,
+        caption: read().caption,
         readouts: readComparedLag({ account, mysql, pairedId: 'R2' }, us).map(({ text }) => text),
       };
       // No story slows a machine down, so a burst or a backlog must not pass for that.
       expect([account, mysql].map(({ writes }) => writes.filter(isSlower))).toEqual([[], []]);
-      for (const [kind, of, said, actual] of judgeAccount(historiesAt(us), words)) {
+      for (const [kind, of, said, actual] of judgeAccount(historiesAt(endOfInstant(us)), words)) {
         counts[kind] = (counts[kind] ?? 0) + 1;
         if (said !== actual)
           falsehoods.push(`${kind} (${of}) is ${said}, not ${actual}, at ${us} µs`);

@@ -2,13 +2,20 @@
  * Works out the roles, the outages and the replicas' progress from the messages and notes of two separate
  * simulations. It never reads their state, and shares no code with the account.
  */
-import { createComparedTimeline } from '../../../scenario/comparison/fair-faults.ts';
+import {
+  comparedInterventions,
+  createComparedTimeline,
+} from '../../../scenario/comparison/fair-faults.ts';
 import { createWorld } from '../../../scenario/open.ts';
 import type { Run } from '../../../scenario/run.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import { isConsoleSession } from '../../../sim/database/statements/connections.ts';
-import { endOfInstant } from '../../../sim/engine/time.ts';
+import { endOfInstant, type Position } from '../../../sim/engine/time.ts';
+import type { BaselineIntervention } from '../../../sim/mysql/act.ts';
 import type { BaselineEvent } from '../../../sim/mysql/baseline-event.ts';
+import { MysqlLedger } from './ledger.testkit.ts';
+
+export type Fact = readonly [kind: string, of: string, said: unknown, actual: unknown];
 
 interface Commit {
   readonly lsn: number;
@@ -23,9 +30,20 @@ class History {
   /** The instance that last opened as the writer or the primary, from each of these times on. */
   readonly writers: [us: number, id: string][];
   readonly crashes: [us: number, id: string][] = [];
+  readonly down = new Set<string>();
+  restoredUs = 0;
+  /** Each session's latest reply. */
+  readonly replies = new Map<number | null, [us: number, problem: string | null]>();
 
   constructor(writer: string) {
     this.writers = [[0, writer]];
+  }
+
+  deliver({ envelope: { message, to }, timeUs }: AuroraEvent | BaselineEvent): void {
+    if (message.type === 'REPLY') this.replies.set(message.session, [timeUs, message.problem]);
+    if (['CRASH', 'STEP_DOWN'].includes(message.type)) this.crashes.push([timeUs, to]);
+    if (message.type === 'CRASH') this.down.add(to);
+    if (message.type === 'RESTORE' && this.down.delete(to)) this.restoredUs = timeUs;
   }
 
   commit(us: number, { lsn, session }: { lsn: number; session: number | null }): void {
@@ -55,26 +73,38 @@ class MysqlHistory extends History {
   /** When the machines came up that no act restarted. */
   readonly healed: [us: number, id: string][] = [];
   readonly states: [us: number, state: string][] = [];
-  readonly down = new Set<string>();
+  readonly notes: [us: number, note: BaselineEvent['notes'][number]][] = [];
+  readonly slow = new Set<string>();
+  /** The LSNs of the binlog's entries that have reached the replica since it last crashed. */
+  readonly received = new Set<number>();
   #actUs = -1;
 
-  #deliver(type: string, to: string, timeUs: number): void {
-    if (type === 'CRASH' || type === 'STEP_DOWN') this.crashes.push([timeUs, to]);
-    if (type === 'CRASH') this.down.add(to);
-    if (type === 'RESTORE') this.down.delete(to);
-    if (type === 'RESTORE' && timeUs !== this.#actUs) this.healed.push([timeUs, to]);
+  override deliver(event: BaselineEvent): void {
+    super.deliver(event);
+    const { message, to } = event.envelope;
+    if (message.type === 'RESTORE' && event.timeUs !== this.#actUs)
+      this.healed.push([event.timeUs, to]);
+    if (message.type === 'BINLOG') for (const { lsn } of message.entries) this.received.add(lsn);
+    if (message.type === 'CRASH' && to === 'mysqlC') this.received.clear();
+  }
+
+  #readAct({ act }: BaselineIntervention, timeUs: number): void {
+    this.#actUs = timeUs;
+    if (act.op === 'slow') this.slow[act.on ? 'add' : 'delete'](act.target);
   }
 
   #readNote(note: BaselineEvent['notes'][number], timeUs: number): void {
+    this.notes.push([timeUs, note]);
     if (note.type === 'commit-returned') this.commit(timeUs, note);
     if (note.type === 'recovered') this.writers.push([timeUs, note.instance]);
     if (note.type === 'replica-state') this.states.push([timeUs, note.state]);
     if (note.type === 'replica-applied') this.show(timeUs, 'MySQL', note.lsn - 1, note.lsn);
   }
 
-  read({ envelope: { type, to }, notes, sent, timeUs, accepted }: BaselineEvent): void {
-    if (type === 'INTERVENTION') this.#actUs = timeUs;
-    if (accepted) this.#deliver(type, to, timeUs);
+  read(event: BaselineEvent): void {
+    const { envelope, notes, sent, timeUs, accepted } = event;
+    if (envelope.type === 'INTERVENTION') this.#readAct(envelope.message.intervention, timeUs);
+    if (accepted) this.deliver(event);
     for (const note of notes) this.#readNote(note, timeUs);
     // A commit can reach the binlog one group before its client gets the reply.
     const entries = sent.flatMap(({ message }) =>
@@ -84,23 +114,47 @@ class MysqlHistory extends History {
   }
 }
 
-function readAurora(history: History, { envelope, notes, timeUs, accepted }: AuroraEvent): void {
-  if (accepted && envelope.type === 'CRASH') history.crashes.push([timeUs, envelope.to]);
-  for (const note of notes) {
-    if (note.type === 'commit-returned') history.commit(timeUs, note);
-    if (note.type === 'volume-opened') history.writers.push([timeUs, envelope.to]);
-    if (note.type === 'read-view') history.show(timeUs, note.replica, note.from, note.to);
+class AuroraHistory extends History {
+  /** The instances that have begun a recovery, and the replicas that have opened, since their last crash. */
+  readonly recovering = new Set<string>();
+  readonly serving = new Set<string>();
+  coalescedUs = -1;
+
+  #readNote(note: AuroraEvent['notes'][number], { envelope, timeUs }: AuroraEvent): void {
+    if (note.type === 'commit-returned') this.commit(timeUs, note);
+    if (note.type === 'volume-opened') this.writers.push([timeUs, envelope.to]);
+    if (note.type === 'read-view') this.show(timeUs, note.replica, note.from, note.to);
+    if (note.type === 'coalesced' || note.type === 'collected') this.coalescedUs = timeUs;
+    if (note.type === 'recovery') this.recovering.add(note.instance);
+  }
+
+  read(event: AuroraEvent): void {
+    const { type, to } = event.envelope;
+    if (event.accepted) this.deliver(event);
+    if (type === 'ATTACHED') this.serving.add(to);
+    if (type === 'CRASH') for (const each of [this.recovering, this.serving]) each.delete(to);
+    for (const note of event.notes) this.#readNote(note, event);
   }
 }
 
-/** Returns a function that brings both histories up to a time, which may only move forward. */
-export function followHistories(run: Run) {
-  const [world, { kernel }] = [createWorld(run), createComparedTimeline(run)];
-  const [aurora, mysql] = [new History('W'), new MysqlHistory('mysqlA')];
-  return (us: number) => {
-    while (world.hasEventBy(endOfInstant(us))) readAurora(aurora, world.step()!);
-    while (kernel.hasEventBy(endOfInstant(us))) mysql.read(kernel.step()!);
-    return { aurora, mysql, nowUs: us };
+/**
+ * Returns a function that brings both histories up to a position of a run. The position may only move
+ * forward, and the run may only change after it.
+ */
+export function followHistories(first: Run) {
+  const [world, { kernel }] = [createWorld(first), createComparedTimeline(first)];
+  const [aurora, mysql] = [new AuroraHistory('W'), new MysqlHistory('mysqlA')];
+  const ledger = new MysqlLedger();
+  return (at: Position, run = first) => {
+    world.reschedule(run.interventions);
+    kernel.reschedule(comparedInterventions(run));
+    while (world.hasEventBy(at)) aurora.read(world.step()!);
+    while (kernel.hasEventBy(endOfInstant(at.timeUs))) {
+      const event = kernel.step()!;
+      mysql.read(event);
+      ledger.read(event);
+    }
+    return { aurora, mysql, ledger, world, kernel, run, at, nowUs: at.timeUs };
   };
 }
 

@@ -1,4 +1,4 @@
-/** Compares the shapes of MySQL's half with the ledger of its events. */
+/** Compares the shapes of MySQL's half with the ledger of its events, and judges the caption's claim. */
 import type {
   DisplayItem,
   RectItem,
@@ -8,18 +8,13 @@ import { center } from '../../../graphics/scene/drawing/geometry.ts';
 import { sceneItems } from '../../../graphics/scene/texts.testkit.ts';
 import { sceneColors } from '../../../graphics/scene/theme/scene-colors.ts';
 import { latestWord } from '../../../scenario/acts/written-words.ts';
-import {
-  comparedInterventions,
-  createComparedTimeline,
-} from '../../../scenario/comparison/fair-faults.ts';
 import type { Row } from '../../../sim/database/ids.ts';
 import type { Page } from '../../../sim/database/pages/page.ts';
-import { endOfInstant } from '../../../sim/engine/time.ts';
 import type { VolumeBlock } from '../../../sim/mysql/blocks.ts';
+import { judgeClaim } from './claim-judge.testkit.ts';
 import type { TwoClusters } from './driver.testkit.ts';
-import { MysqlLedger } from './ledger.testkit.ts';
-
-export type Fact = readonly [kind: string, of: string, drawn: unknown, actual: unknown];
+import { type Fact, followHistories } from './history.testkit.ts';
+import type { MysqlLedger } from './ledger.testkit.ts';
 
 interface Moment {
   readonly items: readonly DisplayItem[];
@@ -120,12 +115,11 @@ function labelOf(moment: Moment, block: VolumeBlock) {
 
 /** Returns a function that judges the current frame. The playhead may only move forward. */
 export function createJudge({ player, read, draw }: TwoClusters): () => readonly Fact[] {
-  const { kernel } = createComparedTimeline(player.run());
-  const ledger = new MysqlLedger();
+  const historiesAt = followHistories(player.run());
   return () => {
-    kernel.reschedule(comparedInterventions(player.run()));
-    while (kernel.hasEventBy(endOfInstant(player.position().timeUs))) ledger.read(kernel.step()!);
-    const { model, race } = read();
+    const histories = historiesAt(player.position(), player.run());
+    const { kernel, ledger } = histories;
+    const { model, race, caption } = read();
     const { row } = model.aurora;
     const key = Number(row?.name.split('#')[1]);
     const firstPage = kernel.network.setup.boot.pages.find((page) => itemInPage({ key }, page));
@@ -136,6 +130,7 @@ export function createJudge({ player, read, draw }: TwoClusters): () => readonly
       key,
     };
     const facts = [
+      ...judgeClaim(histories, caption),
       ...judgeMachines(moment),
       ...judgeDisks(moment),
       ...judgeFlights(moment, !!race),

@@ -159,7 +159,10 @@ it('gives no verdict on Aurora’s word while its outcome is unknown', async () 
   const { headline } = captionOf({
     nowUs: race!.fromUs,
     mysql: model.mysql,
-    race: { ...race!, mysql: { hops: [], endUs: null, reply: { atUs: 0, isCommitted: false } } },
+    race: {
+      ...race!,
+      mysql: { hops: [], endUs: null, reply: { atUs: 0, isCommitted: false, isCutOff: true } },
+    },
   } as unknown as Parameters<typeof captionOf>[0]);
   expect(headline).toBe('MySQL does not have “hello”.');
 });
@@ -173,5 +176,6 @@ it('finds an unconfirmed word that Aurora’s recovery kept', async () => {
   const { caption, model } = view.read();
   expect(model.aurora.zones[0]!.nodes[0]!.diskValue?.value).toBe('hello');
   expect(caption.headline).toMatch(/^Aurora has “hello”/);
-  expect(caption.detail).toContain('Neither client');
+  expect(caption.claim.fate?.aurora).toEqual({ client: 'unknown', storage: 'recovered' });
+  expect(caption.detail).toContain('survived the recovery, but its client was not told');
 });

@@ -70,7 +70,7 @@ function recount({ player }: TwoClusters) {
       .map(({ committedUs }) => toUs - committedUs),
   );
   return {
-    lagMs: lagUs! / 1_000,
+    lagUs,
     perSecond:
       (sum(busy, ({ done }) => done.length) * seconds(1)) / sum(busy, ({ spanUs }) => spanUs),
   };
@@ -163,14 +163,14 @@ describe('the race to the replicas', () => {
     const view = await openReplicas();
     await race(view, { perSecond: 1_500, appliers });
     const text = captionText(view);
-    const figure = (pattern: RegExp) => Number(pattern.exec(text)?.[1]?.replace(',', ''));
-    const perSecond = figure(/about ([\d,]+) writes per second/);
-    const commitMs = figure(/([\d.]+) ms per commit/);
+    const { pace, lagUs } = view.read().caption.claim;
+    const { perSecond, commitUs } = pace!;
     const counted = recount(view);
-    expect(Math.abs(figure(/had “hello” ([\d.]+) ms/) - counted.lagMs)).toBeLessThanOrEqual(0.5);
+    expect(lagUs?.mysql).toBe(counted.lagUs);
+    expect(text).toContain(`had “hello” ${Math.round(counted.lagUs! / 1_000)} ms`);
     expect(perSecond / counted.perSecond).toBeCloseTo(1, 1);
     // The caption says that the one figure follows from the other.
-    expect(perSecond / ((appliers * 1_000) / commitMs)).toBeCloseTo(1, 1);
+    expect(perSecond / (seconds(appliers) / commitUs)).toBeCloseTo(1, 1);
     expect(text).toContain('Our simulated disk, not MySQL, sets the limit');
   });
 

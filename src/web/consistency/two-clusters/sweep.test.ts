@@ -1,4 +1,4 @@
-/** Applies random faults to both databases at 10 GB, and checks MySQL's half against its events. */
+/** Applies random faults to both databases at 10 GB, and checks MySQL's half and the caption's claim against their events. */
 import { range } from 'd3-array';
 import { expect, it } from 'vitest';
 import { createHomeRun } from '../../../scenario/home-run.ts';
@@ -24,7 +24,7 @@ const TARGETS = [
 const KINDS = [
   ...['up', 'down', 'connection', 'primary', 'replayed', 'record', 'no record', 'page', 'durable'],
   ...['block was sent', 'block is drawn', 'redo block', 'binlog block', 'page block', 'hop'],
-  ...['commit', 'commit time'],
+  ...['commit', 'commit time', 'isStopped', 'logsWithWord', 'waitedUs'],
 ];
 const counts: Record<string, number> = {};
 

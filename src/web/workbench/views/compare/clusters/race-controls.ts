@@ -2,12 +2,12 @@
 
 import { findIdleUs } from '../../../../../analysis/two-clusters/mysql-course.ts';
 import { justAfter, RUN_UP_US } from '../../../../../analysis/two-clusters/race.ts';
+import type { RaceMoment } from '../../../../../analysis/two-clusters/race-results.ts';
 import { awaitedStage } from '../../../../../analysis/two-clusters/replica-pair.ts';
 import {
   type BurstChoice,
   latestBurst,
 } from '../../../../../analysis/two-clusters/replica-race/bursts.ts';
-import type { RaceMoment } from '../../../../../analysis/two-clusters/words.ts';
 import type { AppServices } from '../../../../../app/app.ts';
 import { performActWithToast } from '../../../../../app/commands/acts.ts';
 import { switchExperiment } from '../../../../../app/experiments/switch-experiment.ts';

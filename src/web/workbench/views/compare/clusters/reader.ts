@@ -14,6 +14,7 @@ import type { Side, TwoClustersModel } from '../../../../../analysis/two-cluster
 import type { Resumption } from '../../../../../analysis/two-clusters/mysql-course.ts';
 import { deriveMysqlModel } from '../../../../../analysis/two-clusters/mysql-model.ts';
 import { isRaceShown } from '../../../../../analysis/two-clusters/race.ts';
+import type { RaceMoment } from '../../../../../analysis/two-clusters/race-results.ts';
 import { racedStatement, racedWord } from '../../../../../analysis/two-clusters/raced-write.ts';
 import { areBothReady } from '../../../../../analysis/two-clusters/replica-pair.ts';
 import type { ReplicaFacts } from '../../../../../analysis/two-clusters/replica-race/facts.ts';
@@ -21,10 +22,10 @@ import { isAboutReplicas } from '../../../../../analysis/two-clusters/replica-ra
 import {
   type BothFacts,
   captionOf,
-  type RaceMoment,
   resultsOf,
 } from '../../../../../analysis/two-clusters/words.ts';
 import { describeCause } from '../../../../../analysis/wording/causes.ts';
+import { fateOf } from '../../../../../analysis/writes/write-fate.ts';
 import { findUnevenOutage } from '../../../../../app/account/uneven-outage.ts';
 import type { AppServices } from '../../../../../app/app.ts';
 import { groupOfOwn } from '../../../../../app/own-statement/reader.ts';
@@ -218,7 +219,12 @@ export class TwoClustersReader {
       own.row,
     );
     const atUs = player.state() === 'seeking' ? player.destination().timeUs : player.shownUs();
-    return race && isRaceShown(race, atUs) ? { ...race, write: own.write } : null;
+    if (!race || !isRaceShown(race, atUs)) return null;
+    const { write } = own;
+    // The steps end at the client's reply, but the index also follows the write through a recovery.
+    const indexed = player.writes().find(write.statement);
+    const fate = player.inspect((world) => fateOf(indexed ?? write, world));
+    return { ...race, write, fate, repliedUs: (indexed?.repliedAt ?? write.stages[4])?.timeUs };
   }
 
   #derive(
@@ -273,6 +279,7 @@ export class TwoClustersReader {
       willResume: !!resumption,
       isBehind,
       ...auroraFacts(diagnosePlayer(player)),
+      hasHadFailure: applied.some(({ act }) => act.op !== 'slow' && isFault(act)),
       isAuroraOnly: !!auroraOnly,
       hasOtherAnswer: hasActSince(applied, Math.max(recoveredUs, mysql.recovery.replacedUs)),
       unevenOutage: findUnevenOutage(player, this.#mirrored, race?.fromUs),

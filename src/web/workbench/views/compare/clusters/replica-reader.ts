@@ -4,6 +4,7 @@ import { maxDeliveryUs } from '../../../../../analysis/requests/slowdown.ts';
 import type { WriteLifecycle } from '../../../../../analysis/requests/write/write-lifecycle.ts';
 import type { MysqlModel } from '../../../../../analysis/two-clusters/model.ts';
 import type { NamedRow } from '../../../../../analysis/two-clusters/mysql-row.ts';
+import type { RaceMoment } from '../../../../../analysis/two-clusters/race-results.ts';
 import type { RacedWrite } from '../../../../../analysis/two-clusters/raced-write.ts';
 import {
   findReplicaPair,
@@ -19,7 +20,7 @@ import {
   selectOf,
   selectOnReplicas,
 } from '../../../../../analysis/two-clusters/replica-race/select.ts';
-import type { RaceMoment } from '../../../../../analysis/two-clusters/words.ts';
+import { isKept } from '../../../../../analysis/writes/write-fate.ts';
 import type { MirroredMysqlRun } from '../../../../../app/run/mysql-run.ts';
 import type { RunPlayer } from '../../../../../app/run/run-player.ts';
 import { readBackAct, readOrderAct } from '../../../../../lessons/captions/stepper/word-acts.ts';
@@ -149,7 +150,7 @@ export class ReplicaReader {
     const reply = race?.mysql.reply;
     const latest = race
       ? {
-          aurora: race.write.isConfirmed ? race.word : undefined,
+          aurora: isKept(race.fate) ? race.word : undefined,
           mysql: reply?.isCommitted && reply.atUs <= nowUs ? race.word : undefined,
         }
       : { aurora: undefined, mysql: committedOnMysql(mysql) };

@@ -269,7 +269,6 @@ const layers: Readonly<Record<string, Layer>> = {
   },
   'graphics/scene': {
     imports: ['analysis/wording', 'status/components', ...pureD3],
-    files: ['sim/aurora/view/record-state.ts'],
     types: [
       'analysis/two-clusters',
       'analysis/cluster-model',

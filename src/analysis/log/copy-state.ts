@@ -2,8 +2,7 @@ import { hasLiveRecord, isRecordAnnulled } from '../../sim/aurora/view/record-st
 import type { SegmentView } from '../../sim/aurora/view/view.ts';
 import type { LsnRange } from '../../sim/aurora/volume/record.ts';
 import { isOutOfService, isSegmentEmpty, segmentStatus } from '../../status/components/segments.ts';
-import { OVERTAKEN_US } from './copy-history.ts';
-import type { RedoRecordHistory } from './log-history.ts';
+import { OVERTAKEN_US, type RedoRecordHistory } from './log-history.ts';
 import type { CopyState, LogSource, LogStretch } from './model.ts';
 
 export const hasLostDisk = (segment: SegmentView): boolean =>
@@ -26,14 +25,14 @@ function arrivingBatches({ view, history }: LogSource, segment: SegmentView) {
 /** Returns a function that says what has become of a record on a segment of its group. */
 export function createStateReader(source: LogSource) {
   const arriving = new Map<SegmentView, readonly LsnRange[] | null>();
-  const absentState = (segment: SegmentView, { lsn, sentUs }: RedoRecordHistory): CopyState => {
+  const absentState = (segment: SegmentView, { lsn, isSent }: RedoRecordHistory): CopyState => {
     if (!arriving.has(segment)) arriving.set(segment, arrivingBatches(source, segment));
     const batches = arriving.get(segment);
-    const isSent = batches?.some(({ first, last }) => first <= lsn && lsn <= last);
-    return batches && (sentUs === null || isSent) ? 'arriving' : 'missed';
+    const isOnItsWay = batches?.some(({ first, last }) => first <= lsn && lsn <= last);
+    return batches && (!isSent || isOnItsWay) ? 'arriving' : 'missed';
   };
   const isOvertaken = (segment: SegmentView, entry: RedoRecordHistory): boolean =>
-    source.history.overtaken.get(entry)?.includes(segment.id) ||
+    entry.overtaken?.includes(segment.id) ||
     (source.view.timeUs - entry.issuedUs < OVERTAKEN_US &&
       absentState(segment, entry) === 'arriving');
   return (
@@ -45,9 +44,7 @@ export function createStateReader(source: LogSource) {
     if (isAnnulled) return stored.has(segment.id) ? 'annulled' : null;
     if (hasLostDisk(segment)) return 'lost';
     if (!hasLiveRecord(segment, lsn)) return absentState(segment, entry);
-    return stored.get(segment.id)?.via === 'write' || isOvertaken(segment, entry)
-      ? 'stored'
-      : 'fetched';
+    return stored.get(segment.id) === 'write' || isOvertaken(segment, entry) ? 'stored' : 'fetched';
   };
 }
 

@@ -2,9 +2,10 @@ import { greatest, sort } from 'd3-array';
 import type { GroupView } from '../../sim/aurora/view/view.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import type { Lsn } from '../../sim/database/ids.ts';
-import { createStateReader } from './copy-state.ts';
 import { findDurableLsn, placeActions, placeStops } from './landmarks.ts';
+import { describeDifferences, describeDurableLsn } from './log-caption.ts';
 import type { CopyRun, CopyState, LogCopies, LogSource, LogStretch } from './model.ts';
+import { createRecordCells } from './record-cells.ts';
 import { buildStretches } from './stretches.ts';
 import { buildLogTracks } from './tracks.ts';
 
@@ -98,11 +99,14 @@ export function deriveLogCopies(source: LogSource, choices: LogChoices): LogCopi
   ]);
   const shown = { group, groups, tracks: buildLogTracks(view, groups), durableLsn };
   const stretches = buildStretches(source, { ...shown, ownBlocks, cuts }, choices.maxStretches);
+  const runs = shown.tracks.map((_, row) => buildRuns(stretches, row));
+  const log = { ...shown, view, entries, stretches, runs, actions, stops, ownWrites, unloggedWord };
+  const [differences, durability] = [describeDifferences(log), describeDurableLsn(log)];
+  const isExample = isWorkedExample(source);
   return {
-    ...{ ...shown, view, entries, stretches, actions, stops, ownWrites, unloggedWord },
-    runs: shown.tracks.map((_, row) => buildRuns(stretches, row)),
-    isWorkedExample: isWorkedExample(source),
+    ...{ ...log, differences, durability, isWorkedExample: isExample },
+    caption: isExample && groups.length > 0 ? durability : differences,
     keepsCommits: account?.outcomes.keepsCommits ?? false,
-    stateOf: createStateReader(source),
+    cells: createRecordCells(source, durableLsn),
   };
 }

@@ -33,10 +33,10 @@ describe('LogHistory', () => {
     const { history, view } = simulateUntil(60);
     const { entries } = history;
     expect(entries.length).toBeGreaterThan(20);
-    for (const { group, lsn, stored, acks } of entries)
+    for (const { group, lsn, stored } of entries)
       for (const segment of view.groups[group]!.segments) {
         if (segment.scl >= lsn) expect(stored.has(segment.id)).toBe(true);
-        expect(acks.some((ack) => ack.segment === segment.id)).toBe(segment.ackedScl >= lsn);
+        expect((history.ackedScls.get(segment.id) ?? 0) >= lsn).toBe(segment.ackedScl >= lsn);
       }
   });
 
@@ -45,20 +45,16 @@ describe('LogHistory', () => {
     const lsns = history.entries.map(({ lsn }) => lsn);
     expect(lsns).toEqual(lsns.toSorted((a, b) => a - b));
     expect(lsns.at(-1)).toBe(view.volume.allocated);
-    for (const { lsn, issuedUs, sentUs, durableUs, volumeDurableUs } of history.entries) {
+    for (const { lsn, group, isSent, hasQuorum, volumeDurableUs } of history.entries) {
       expect(volumeDurableUs !== null).toBe(lsn <= view.volume.vdl);
-      if (sentUs === null || durableUs === null || volumeDurableUs === null) continue;
-      expect([issuedUs, sentUs, durableUs, volumeDurableUs]).toEqual(
-        [issuedUs, sentUs, durableUs, volumeDurableUs].toSorted((a, b) => a - b),
-      );
+      expect(hasQuorum).toBe(lsn <= view.groups[group]!.pgcl);
+      if (hasQuorum) expect(isSent).toBe(true);
     }
   });
 
   it('distinguishes records delivered by gossip from those sent by the writer', () => {
     const { history } = simulateUntil(700, [act(5, { op: 'drop-next', target: '0/e' })]);
-    const deliveryPaths = history.entries.flatMap(({ stored }) =>
-      [...stored.values()].map(({ via }) => via),
-    );
+    const deliveryPaths = history.entries.flatMap(({ stored }) => [...stored.values()]);
     expect(deliveryPaths).toContain('gossip');
     expect(deliveryPaths).toContain('write');
   });

@@ -1,17 +1,17 @@
-/** Tracks each redo record from its creation until it is durable (SIGMOD'17 §4.1), and then into its page. */
+/** Tracks each recent redo record, whoever wrote it, to each of its copies (SIGMOD'17 §4.1). */
 
+import { bisector } from 'd3-array';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { AuroraNote, NoteOf } from '../../sim/aurora/notes/notes.ts';
 import { isKeptByRecovery } from '../../sim/aurora/view/record-state.ts';
 import type { GroupId, LogRecord } from '../../sim/aurora/volume/record.ts';
-import { parseSegmentId, type SegmentId } from '../../sim/aurora/volume/topology.ts';
-import type { Lsn, PageNo, TxnId } from '../../sim/database/ids.ts';
+import { type HostId, parseSegmentId, type SegmentId } from '../../sim/aurora/volume/topology.ts';
+import type { Lsn } from '../../sim/database/ids.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import type { Mutable } from '../../sim/engine/mutable.ts';
-import type { Micros } from '../../sim/engine/time.ts';
+import { type Micros, millis } from '../../sim/engine/time.ts';
 import type { MergedReplies } from '../../status/components/durable-lsn.ts';
 import { compareWithReplies } from '../recovery/merged-replies.ts';
-import type { RecordAck } from '../writes/commit-timing.ts';
 
 /**
  * How a record reached a segment: from the writer, from a peer by gossip, or already applied in
@@ -20,34 +20,17 @@ import type { RecordAck } from '../writes/commit-timing.ts';
 export type RecordDeliveryPath = 'write' | 'gossip' | 'base page';
 
 /** A redo record and its progress so far. */
-export interface RedoRecordHistory {
-  readonly lsn: Lsn;
-  readonly group: GroupId;
-  /** The LSN of the previous record in the same protection group. */
-  readonly prevSegmentLsn: Lsn;
-  readonly mtr: number;
-  readonly txn: TxnId;
-  readonly page: PageNo;
-  readonly kind: LogRecord['kind'];
-  /** True if this is the last record of its mini-transaction (a CPL). */
-  readonly cpl: boolean;
+export interface RedoRecordHistory
+  extends Pick<LogRecord, 'lsn' | 'group' | 'prevSegmentLsn' | 'mtr' | 'txn' | 'page' | 'cpl'> {
   readonly issuedUs: Micros;
-  /** When the record was sent to the segments. Null while it is still waiting to be batched. */
-  readonly sentUs: Micros | null;
-  readonly stored: ReadonlyMap<
-    SegmentId,
-    { readonly atUs: Micros; readonly via: RecordDeliveryPath }
-  >;
-  /** The acks in order of arrival, including those after the quorum. */
-  readonly acks: readonly RecordAck[];
-  /** The segments that have coalesced the record into a page version. */
-  readonly coalesced: ReadonlySet<SegmentId>;
-  /** When the record reached a write quorum in its group, or null if it has not yet. */
-  readonly durableUs: Micros | null;
-  /**
-   * When the VDL reached the record, meaning that all earlier records were durable in every group.
-   * Null until then.
-   */
+  /** False while the record is waiting to be batched. */
+  readonly isSent: boolean;
+  readonly stored: ReadonlyMap<SegmentId, RecordDeliveryPath>;
+  /** The segments that got it from the writer just after they had it from a peer. */
+  readonly overtaken?: readonly SegmentId[];
+  /** True once it has a write quorum in its group. */
+  readonly hasQuorum: boolean;
+  /** When the VDL reached the record, or null until then. */
   readonly volumeDurableUs: Micros | null;
   /** True if a crash recovery annulled the record. */
   readonly annulled: boolean;
@@ -56,29 +39,31 @@ export interface RedoRecordHistory {
 }
 
 interface MutableEntry extends Mutable<RedoRecordHistory> {
-  stored: Map<SegmentId, { readonly atUs: Micros; readonly via: RecordDeliveryPath }>;
-  coalesced: Set<SegmentId>;
-  acks: RecordAck[];
-  /**
-   * True once every member of the group has acked, or a recovery has ended the record's epoch. The
-   * SCL in a later ack covers the record, but is not an answer to it.
-   */
-  hasAllAcks: boolean;
+  stored: Map<SegmentId, RecordDeliveryPath>;
 }
 
 /** The number of records to retain. The oldest are evicted once there are twice as many. */
 const MAX_ENTRIES = 2_000;
 
-/**
- * Tracks the most recent redo records: which segments store each one, since when, and how it
- * reached them.
- */
+/** A batch that arrives within this time was not missed, even if a peer's gossip overtook it. */
+export const OVERTAKEN_US = millis(50);
+
+const byLsn = bisector(({ lsn }: RedoRecordHistory) => lsn);
+
 export class LogHistory {
   #entries: MutableEntry[] = [];
   /** True if it has every record of the run. Null before the first event. */
   isComplete: boolean | null = null;
-  /** The batch that the current event writes to disk. A resent one can skip records within its range. */
-  #batch: readonly LogRecord[] | null = null;
+  /** True while every record has been sent as a raw one, and none for a connection's SQL. */
+  isRaw = true;
+  /** The batches that a node has received, but not written to disk. A crash leaves them here. */
+  readonly queued: { readonly batch: NoteOf<'received'>; readonly atUs: Micros }[] = [];
+  readonly restartedUs = new Map<HostId, Micros>();
+  readonly recoveries: { readonly upTo: Lsn; readonly atUs: Micros }[] = [];
+  /** The highest SCL that any writer has received from each segment. */
+  readonly ackedScls = new Map<SegmentId, Lsn>();
+  /** The number of records that each group's segments have fetched, without the overtaken ones. */
+  readonly fetchedCounts = new Map<GroupId, number>();
   /** The replies to each instance's latest recovery. */
   readonly #replies = new Map<ActorId, NoteOf<'recovery-answered'>[]>();
 
@@ -87,156 +72,110 @@ export class LogHistory {
     return this.#entries;
   }
 
-  read({ count, timeUs, notes, envelope }: AuroraEvent): void {
-    const job = envelope.type === 'DISK_DONE' ? envelope.message.job : null;
-    this.#batch = job?.kind === 'write' ? job.write.records : null;
-    this.isComplete ??= count === 1;
-    for (const note of notes) this.readNote(note, timeUs);
+  read(event: AuroraEvent): void {
+    this.isComplete ??= event.count === 1;
+    for (const note of event.notes) this.#readNote(note, event);
   }
 
-  readNote(note: AuroraNote, atUs: Micros): void {
+  #readNote(note: AuroraNote, event: AuroraEvent): void {
     switch (note.type) {
       case 'mtr-closed':
-        this.#onIssued(note.records, atUs);
+        this.#onIssued(note, event.timeUs);
         break;
       case 'batch-sent':
-        for (const entry of this.#entriesInGroup(note.group, note.first, note.last))
-          entry.sentUs ??= atUs;
+        for (const entry of this.#between(note.first, note.last, note.group)) entry.isSent = true;
+        break;
+      case 'received':
+        this.queued.push({ batch: note, atUs: event.timeUs });
         break;
       case 'persisted':
-        this.#onStored(note, 'write', atUs);
+        this.#onPersisted(note, event);
         break;
       case 'gossip-filled':
-        // A peer's pages also hold the records before those that it has sent.
-        if (note.byBlocks) this.#onStored({ ...note, first: note.sclFrom + 1 }, 'base page', atUs);
-        else this.#onStored(note, 'gossip', atUs);
+        this.#onFetched(note);
         break;
       case 'acked':
-        this.#onAcked(note, atUs);
+        this.ackedScls.set(note.segment, Math.max(note.scl, this.ackedScls.get(note.segment) ?? 0));
         break;
       case 'pgcl':
-        this.#onQuorum(note, atUs);
+        for (const entry of this.#between(note.from + 1, note.to, note.group))
+          entry.hasQuorum = true;
         break;
       case 'vdl':
-        for (const entry of this.#entriesInRange(note.from + 1, note.to))
-          entry.volumeDurableUs ??= atUs;
-        break;
-      case 'coalesced':
-        this.#onCoalesced(note);
+        for (const entry of this.#between(note.from + 1, note.to))
+          entry.volumeDurableUs ??= event.timeUs;
         break;
       case 'range-recorded':
-        this.#onRangeRecorded(note);
+        this.recoveries.push({ upTo: note.upTo, atUs: event.timeUs });
+        for (const entry of this.#between(0, note.upTo))
+          entry.annulled = !isKeptByRecovery(note, entry.lsn, entry.group);
         break;
       default:
-        this.#onRecoveryNote(note);
+        this.#onRestartNote(note, event.timeUs);
     }
   }
 
-  #onRangeRecorded(note: NoteOf<'range-recorded'>): void {
-    for (const entry of this.#entriesInRange(0, note.upTo)) {
-      entry.annulled = !isKeptByRecovery(note, entry.lsn, entry.group);
-      entry.hasAllAcks = true;
-    }
-  }
-
-  #onRecoveryNote(note: AuroraNote): void {
+  #onRestartNote(note: AuroraNote, atUs: Micros): void {
+    if (note.type === 'node' && note.state === 'up') this.restartedUs.set(note.host, atUs);
     if (note.type === 'recovery' && note.phase === 'claiming') this.#replies.set(note.instance, []);
     if (note.type === 'recovery-answered') this.#replies.get(note.instance)?.push(note);
     if (note.type !== 'recovery-points') return;
-    const kept = this.#entriesInRange(0, note.vdl).filter(({ lsn, group }) =>
+    const kept = this.#between(0, note.vdl).filter(({ lsn, group }) =>
       isKeptByRecovery(note, lsn, group),
     );
     const last = kept.at(-1);
     if (last) last.merge = compareWithReplies(kept, this.#replies.get(note.instance) ?? []);
   }
 
-  #onIssued(records: readonly LogRecord[], atUs: Micros): void {
-    for (const { lsn, group, prevSegmentLsn, mtr, txn, page, kind, cpl } of records)
+  #onIssued({ records, session }: NoteOf<'mtr-closed'>, issuedUs: Micros): void {
+    this.isRaw &&= session === null;
+    for (const { lsn, group, prevSegmentLsn, mtr, txn, page, cpl } of records)
       this.#entries.push({
-        lsn,
-        group,
-        prevSegmentLsn,
-        mtr,
-        txn,
-        page,
-        kind,
-        cpl,
-        issuedUs: atUs,
-        sentUs: null,
-        stored: new Map(),
-        acks: [],
-        hasAllAcks: false,
-        coalesced: new Set(),
-        durableUs: null,
-        volumeDurableUs: null,
-        annulled: false,
+        ...{ lsn, group, prevSegmentLsn, mtr, txn, page, cpl, issuedUs, stored: new Map() },
+        ...{ isSent: false, hasQuorum: false, volumeDurableUs: null, annulled: false },
       });
     if (this.#entries.length <= 2 * MAX_ENTRIES) return;
     this.#entries = this.#entries.slice(-MAX_ENTRIES);
     this.isComplete = false;
   }
 
-  #onStored(
-    { segment, first, last }: NoteOf<'persisted'> | NoteOf<'gossip-filled'>,
-    via: RecordDeliveryPath,
-    atUs: Micros,
-  ): void {
-    const entries = this.#entriesInGroup(parseSegmentId(segment).group, first, last);
-    const sparse = this.#batch && this.#batch.length < entries.length ? this.#batch : null;
-    for (const { lsn, stored } of entries)
-      if (!stored.has(segment) && (!sparse || sparse.some((record) => record.lsn === lsn)))
-        stored.set(segment, { atUs, via });
-  }
-
-  #onAcked({ segment, host, scl, members }: NoteOf<'acked'>, atUs: Micros): void {
-    const { group, member } = parseSegmentId(segment);
-    const ack = { segment, member, host, atUs, completesQuorum: false };
-    for (let i = this.#lowerBound(scl + 1) - 1; i >= 0; i--) {
-      const entry = this.#entries[i];
-      if (entry === undefined || entry.group !== group || entry.annulled) continue;
-      // An SCL covers all earlier records, so this segment has already acknowledged every entry
-      // before this one.
-      if (entry.hasAllAcks || entry.acks.some((each) => each.segment === segment)) return;
-      entry.acks.push(ack);
-      entry.hasAllAcks = entry.acks.length >= members && entry.durableUs !== null;
+  #onPersisted(note: NoteOf<'persisted'>, { envelope, timeUs }: AuroraEvent): void {
+    const { segment, first, last, sclFrom } = note;
+    const k = this.queued.findLastIndex(
+      ({ batch }) => batch.segment === segment && batch.first === first && batch.last === last,
+    );
+    if (k >= 0) this.queued.splice(k, 1);
+    const entries = this.#between(first, last, parseSegmentId(segment).group);
+    // A resent batch can skip records within its range.
+    const job = envelope.type === 'DISK_DONE' ? envelope.message.job : null;
+    const batch = job?.kind === 'write' ? job.write.records : entries;
+    const isInBatch = ({ lsn }: MutableEntry): boolean =>
+      batch.length >= entries.length || batch.some((record) => record.lsn === lsn);
+    for (const entry of entries) {
+      const via = entry.stored.get(segment);
+      if (!via && isInBatch(entry)) entry.stored.set(segment, 'write');
+      if (via !== 'gossip' || sclFrom < first || timeUs - entry.issuedUs >= OVERTAKEN_US) continue;
+      entry.overtaken = [...(entry.overtaken ?? []), segment];
+      this.#countFetched(entry.group, -1);
     }
   }
 
-  /** An ack that arrived in the instant in which the PGCL advanced is the one that completed the quorum. */
-  #onQuorum({ group, from, to }: NoteOf<'pgcl'>, atUs: Micros): void {
-    for (const entry of this.#entriesInGroup(group, from + 1, to)) {
-      if (entry.durableUs !== null) continue;
-      entry.durableUs = atUs;
-      const last = entry.acks.at(-1);
-      if (last?.atUs === atUs) entry.acks.splice(-1, 1, { ...last, completesQuorum: true });
-    }
+  #onFetched({ segment, first, last, sclFrom, byBlocks, count }: NoteOf<'gossip-filled'>): void {
+    const { group } = parseSegmentId(segment);
+    this.#countFetched(group, count || 1);
+    // A peer's pages also hold the records before those that it has sent.
+    for (const { stored } of this.#between(byBlocks ? sclFrom + 1 : first, last, group))
+      if (!stored.has(segment)) stored.set(segment, byBlocks ? 'base page' : 'gossip');
   }
 
-  #onCoalesced({ segment, page, from, to }: NoteOf<'coalesced'>): void {
-    for (const entry of this.#entriesInGroup(parseSegmentId(segment).group, from + 1, to))
-      if (entry.page === page) entry.coalesced.add(segment);
-  }
-
-  #entriesInGroup(group: GroupId, first: Lsn, last: Lsn): readonly MutableEntry[] {
-    return this.#entriesInRange(first, last).filter((entry) => entry.group === group);
+  #countFetched(group: GroupId, count: number): void {
+    this.fetchedCounts.set(group, (this.fetchedCounts.get(group) ?? 0) + count);
   }
 
   /** Leaves out annulled records, because later batches and consistency points pass over them. */
-  #entriesInRange(first: Lsn, last: Lsn): readonly MutableEntry[] {
+  #between(first: Lsn, last: Lsn, group?: GroupId): readonly MutableEntry[] {
     return this.#entries
-      .slice(this.#lowerBound(first), this.#lowerBound(last + 1))
-      .filter(({ annulled }) => !annulled);
-  }
-
-  /** Returns the index of the first entry whose LSN is at least `lsn`. */
-  #lowerBound(lsn: Lsn): number {
-    let low = 0;
-    let high = this.#entries.length;
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if ((this.#entries[middle]?.lsn ?? 0) < lsn) low = middle + 1;
-      else high = middle;
-    }
-    return low;
+      .slice(byLsn.left(this.#entries, first), byLsn.right(this.#entries, last))
+      .filter((entry) => !entry.annulled && entry.group === (group ?? entry.group));
   }
 }

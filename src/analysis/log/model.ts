@@ -10,13 +10,13 @@ import type { Account } from '../account/account.ts';
 import type { RowValue } from '../requests/row/row-value.ts';
 import type { WriteFate } from '../writes/write-fate.ts';
 import type { GroupProgress } from '../writes/write-progress.ts';
-import type { CopyHistory } from './copy-history.ts';
-import type { RedoRecordHistory } from './log-history.ts';
+import type { LogCaption } from './log-claim.ts';
+import type { LogHistory, RedoRecordHistory } from './log-history.ts';
 import type { LogTrack } from './tracks.ts';
 
 export interface LogSource extends OwnWrites {
   readonly view: ClusterView;
-  readonly history: CopyHistory;
+  readonly history: LogHistory;
   /** It may reach beyond the view's time. */
   readonly account: Account | null;
   /** The LSN at which the initial data ends. */
@@ -106,6 +106,21 @@ export interface LogStop {
   readonly caveat: string | undefined;
 }
 
+/** The cluster picture's marks for a record, and one for a record that came from a peer. */
+export type LogMark =
+  | ('none' | 'missing' | 'beyond gap' | 'pending' | 'durable' | 'earlier' | 'collected')
+  | ('annulled' | 'truncated' | 'gossiped');
+
+/** What has become of single records. */
+export interface RecordCells {
+  markOf(segment: SegmentView, entry: RedoRecordHistory): LogMark;
+  /** True if the segment has the record, and a writer has received its ack. */
+  isAcked(segment: SegmentView, entry: RedoRecordHistory): boolean;
+  /** Includes the record's source, if that was not the writer. */
+  describe(segment: SegmentView, entry: RedoRecordHistory): string;
+  countCopies(entry: RedoRecordHistory): number;
+}
+
 export interface LogCopies extends OwnWrites {
   readonly view: ClusterView;
   readonly group: GroupId | 'all';
@@ -124,8 +139,11 @@ export interface LogCopies extends OwnWrites {
   readonly stops: readonly LogStop[];
   /** The VDL, or the last known one while there is no writer. */
   readonly durableLsn: Lsn;
-  /** Null for an annulled record that never reached the segment. */
-  stateOf(segment: SegmentView, entry: RedoRecordHistory): CopyState | null;
+  readonly cells: RecordCells;
+  /** How the copies differ, and where the durable log ends. The caption is one of these. */
+  readonly differences: LogCaption;
+  readonly durability: LogCaption;
+  readonly caption: LogCaption;
 }
 
 export interface StretchScope

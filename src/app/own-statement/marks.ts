@@ -16,10 +16,10 @@ export function describeOwnStatement(own: OwnStatement): string {
 }
 
 /** Says what has become of the written row, or returns null if it still has the written value. */
-export function describeLaterValue({ laterValue, write }: OwnStatement): string | null {
+export function describeLaterValue({ laterValue, isOverwritten }: OwnStatement): string | null {
   if (laterValue === undefined) return null;
   const now = laterValue === null ? 'the row is gone' : `the row has ${quoteRowValue(laterValue)}`;
-  return write?.isConfirmed && !write.isDiscarded ? `After a later write, ${now}.` : `Now ${now}.`;
+  return isOverwritten ? `After a later write, ${now}.` : `Now ${now}.`;
 }
 
 export function markedStatementOf(own: OwnStatement | null): MarkedStatement | null {

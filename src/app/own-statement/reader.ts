@@ -20,6 +20,7 @@ import {
   type TypedScript,
 } from '../../analysis/requests/row/typed-script.ts';
 import type { WriteLifecycle } from '../../analysis/requests/write/write-lifecycle.ts';
+import { fateOf, isKept } from '../../analysis/writes/write-fate.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
@@ -33,6 +34,8 @@ export interface OwnStatement extends KeptRequest {
   readonly statement: Statement;
   /** The row's latest value, if that is no longer the one that `change` wrote. */
   readonly laterValue: RowValue | undefined;
+  /** True if storage has kept `change`, so that a later write explains `laterValue`. */
+  readonly isOverwritten: boolean;
   /** Null while the client waits. */
   readonly endedAt: Position | null;
 }
@@ -67,11 +70,6 @@ export class OwnStatementReader {
     const view = this.#player.view();
     if (this.#last?.view !== view) this.#last = { view, own: this.#find(view) };
     return this.#last.own;
-  }
-
-  /** Returns the user's recent writes as of the playhead, latest first. */
-  writes(): readonly WriteLifecycle[] {
-    return [...this.#scripts()].flatMap(({ write }) => write ?? []);
   }
 
   /** Yields the user's scripts as of the playhead, latest first. */
@@ -119,6 +117,12 @@ export class OwnStatementReader {
     return value === change.after ? undefined : value;
   }
 
+  #isKept(change: RowChange | null): boolean {
+    const write =
+      change && this.#player.writes().own.find(({ records }) => records.includes(change.lsn));
+    return !!write && this.#player.inspect((world) => isKept(fateOf(write, world)));
+  }
+
   #readBack(row: RowAddress, view: ClusterView): Pick<OwnStatement, 'write' | 'change'> {
     for (const { write } of this.#scripts()) {
       const change = this.#changeOf(write, view);
@@ -136,13 +140,15 @@ export class OwnStatementReader {
         ? named && this.#readBack(named, view)
         : { write, change: this.#changeOf(write, view) };
       const change = written?.change ?? null;
+      const laterValue = this.#laterValue(change, view);
       return {
         statement,
         row: change ?? named,
         write: written?.write ?? null,
         change,
         select,
-        laterValue: this.#laterValue(change, view),
+        laterValue,
+        isOverwritten: laterValue !== undefined && this.#isKept(change),
         endedAt,
       };
     }

@@ -9,7 +9,7 @@ import {
   recordRun,
 } from '../../analysis/spacetime/messages/recorded-run.testkit.ts';
 import { describeFleet } from './fleet/fleet-text.ts';
-import { describeLog } from './log/log-caption.ts';
+import { describeLog } from './log/log-text.ts';
 import { lateAcksPlot } from './metrics/late-acks.ts';
 import { renderSpacetimeDiagram } from './spacetime/diagram.ts';
 import { spacetimeOptions } from './spacetime/options.testkit.ts';

@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { copiesOf } from '../../analysis/log/source.testkit.ts';
 import { createTestApp } from '../../app/app.testkit.ts';
-import { logCaption } from '../../graphics/scene/log/log-caption.ts';
 import { renderLogPicture } from '../../graphics/scene/log/log-picture.ts';
 import {
   sceneItems,
@@ -73,7 +72,7 @@ describe('a record that holds back the VDL', () => {
       options,
       testViewport(size),
     );
-    expect(logCaption(layout)).toBe(
+    expect(layout.caption.text).toBe(
       'LSN 1004 in group 0 has only three acks, so the VCL stays at 1003. The VDL is 1002, where the last whole mini-transaction ends.',
     );
     expect(sceneTexts(scene)).toEqual(expect.arrayContaining(['VDL 1002', 'VCL 1003', '1004']));

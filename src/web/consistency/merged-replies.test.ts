@@ -6,7 +6,6 @@ import { RunSource } from '../../analysis/cluster-model/run-source.testkit.ts';
 import { copiesOf } from '../../analysis/log/source.testkit.ts';
 import { openTestQuestion } from '../../app/questions/question-controller.testkit.ts';
 import { releasedLink } from '../../app/questions/released/links.testkit.ts';
-import { logCaption } from '../../graphics/scene/log/log-caption.ts';
 import { renderLogPicture } from '../../graphics/scene/log/log-picture.ts';
 import { testViewport } from '../../graphics/scene/texts.testkit.ts';
 import { parseScenarioFile } from '../../scenario/files/file.ts';
@@ -47,7 +46,7 @@ function afterCrashOf(crashed: readonly string[]) {
   );
   const markers = deriveClusterModel(source, {}).log?.markers;
   return {
-    caption: logCaption(log.layout),
+    caption: log.layout.caption.text,
     marker: markers?.find(({ id }) => id === 'vdl')?.wordings[0],
   };
 }

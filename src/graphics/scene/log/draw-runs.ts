@@ -1,5 +1,6 @@
 /** Draws a row of the fitted log: one labeled block for each run of records. */
 import type { CopyRun, LogStretch } from '../../../analysis/log/model.ts';
+import { formatRecordCount } from '../../../analysis/wording/record-count.ts';
 import { formatCount, formatNumber } from '../../../text/format.ts';
 import { baselineAt, fitText, font } from '../cluster/marks.ts';
 import type { Rect } from '../drawing/display-list.ts';
@@ -7,7 +8,6 @@ import { center, clamp, rect, right } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { type Block, blockStyle, drawBlock } from './blocks.ts';
 import { type LogLayout, lsnX } from './log-layout.ts';
-import { formatRunCount } from './log-text.ts';
 
 export function blockOf({ state }: CopyRun, { status, own, kind }: LogStretch): Block {
   if (state !== 'stored') return state === 'lost' ? 'missed' : state;
@@ -26,7 +26,7 @@ function storedWordings({ count, hasMore }: CopyRun, { waitUs, status }: LogStre
 function wordingsOf(run: CopyRun, stretch: LogStretch): readonly string[] {
   const { state, count, isMixed } = run;
   const [records, number] = [
-    formatRunCount(run),
+    formatRecordCount(run),
     `${formatNumber(count)}${run.hasMore ? '+' : ''}`,
   ];
   if (state === 'lost') return ['lost with its disk', 'lost'];

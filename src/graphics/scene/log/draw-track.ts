@@ -1,4 +1,5 @@
 import type { MachineModel, Note } from '../../../analysis/cluster-model/model.ts';
+import type { LogMark } from '../../../analysis/log/model.ts';
 import type { LogTrack } from '../../../analysis/log/tracks.ts';
 import type { ClickAction } from '../../../scenario/acts/click-action.ts';
 import type { HostView } from '../../../sim/aurora/view/view.ts';
@@ -12,8 +13,7 @@ import { drawNodeRow } from '../cluster/node-row.ts';
 import { bottom, clamp } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { type LogLayout, visibleLsnX } from './log-layout.ts';
-import { drawAckBadge, type LogMark } from './record-marks.ts';
-import { recordCellState } from './rows.ts';
+import { drawAckBadge } from './record-marks.ts';
 
 export const restartAction = (host: HostView): ClickAction | null =>
   isDownOrDestroyed(host)
@@ -77,7 +77,7 @@ export function drawTrackRecords(
   marks: readonly LogMark[],
   { xs }: Axis,
 ): void {
-  const { columns, from, view, left, columnPx } = layout;
+  const { columns, from, cells, left, columnPx } = layout;
   const [track, place] = [layout.tracks[row], layout.rows[row]];
   if (!track || !place || !hasDisk(layout, track)) return;
   const { logY: y, record, box } = place;
@@ -87,7 +87,7 @@ export function drawTrackRecords(
     if (!segment) return;
     const { entry } = column;
     drawRecordMark(pen, `record-${entry.lsn}`, mark, { x, y, ...record });
-    if (mark === 'pending' && recordCellState(view, segment, entry) === 'acknowledged')
+    if (mark === 'pending' && cells.isAcked(segment, entry))
       drawAckBadge(pen, `ack-${entry.lsn}`, x, y, Math.max(2.5, record.w * 0.3));
   });
   const sclX = track.segment && marks.length > 0 ? visibleLsnX(layout, track.segment.scl) : null;

@@ -1,5 +1,6 @@
 /** Names the kinds of marks that are in view, below the picture. */
 
+import type { LogMark } from '../../../analysis/log/model.ts';
 import { drawMtrEnd, drawRecordMark, drawSclMark } from '../cluster/marks.ts';
 import { rect } from '../drawing/geometry.ts';
 import { type Block, drawBlock } from './blocks.ts';
@@ -7,7 +8,7 @@ import { blockOf } from './draw-runs.ts';
 import type { LogLayout } from './log-layout.ts';
 import { stopFootnotes } from './log-text.ts';
 import type { KeyEntry } from './mark-legend.ts';
-import { drawAckBadge, type LogMark } from './record-marks.ts';
+import { drawAckBadge } from './record-marks.ts';
 
 const BLOCK_NAMES: readonly (readonly [Block, string, string?])[] = [
   ['older', 'older records: details gone', 'older: no details'],

@@ -13,7 +13,6 @@ import {
   testViewport,
   VIEWPORT_SIZES,
 } from '../texts.testkit.ts';
-import { describeDurableLsn } from './log-caption.ts';
 import type { LogDisplayOptions } from './log-layout.ts';
 import { renderLogPicture } from './log-picture.ts';
 import { describeLogCursor } from './log-text.ts';
@@ -52,7 +51,7 @@ describe('the log view', () => {
   it('names no VDL while there is no writer', () => {
     const picture = logAt(30, {}, RECOVERED);
     expect(itemsMatching(picture, /^marker:vdl/)).toEqual([]);
-    expect(describeDurableLsn(picture.layout)).toMatch(/^Only the writer knew the VDL/);
+    expect(picture.layout.durability.text).toMatch(/^Only the writer knew the VDL/);
   });
 
   it('says so if the VDL is another group’s record', () => {

@@ -16,10 +16,9 @@ import { drawActions } from './draw-actions.ts';
 import { drawRunLabels, drawRuns } from './draw-runs.ts';
 import { drawTrackCard, drawTrackRecords, restartAction } from './draw-track.ts';
 import { buildLogAxis, drawLogHeadings } from './log-axis.ts';
-import { describeLog } from './log-caption.ts';
 import { fittedKey, footnoteKey, recordsKey } from './log-key.ts';
 import { findColumn, type LogDisplayOptions, type LogLayout, planLogLayout } from './log-layout.ts';
-import { describeLogCursor, describeRecord } from './log-text.ts';
+import { describeLog, describeLogCursor, describeRecord } from './log-text.ts';
 import { drawKey } from './mark-legend.ts';
 import { buildRecordMarks } from './record-marks.ts';
 

@@ -1,27 +1,14 @@
 import type { RedoRecordHistory } from '../../../analysis/log/log-history.ts';
-import type {
-  CopyRun,
-  LogCopies,
-  LogStop,
-  LogStretch,
-  OwnWrite,
-} from '../../../analysis/log/model.ts';
+import type { LogCopies, LogStop, LogStretch, OwnWrite } from '../../../analysis/log/model.ts';
 import { describeFate } from '../../../analysis/wording/fate.ts';
-import { recordState } from '../../../sim/aurora/view/record-state.ts';
 import type { LsnRange } from '../../../sim/aurora/volume/record.ts';
-import { formatCount, formatNumber } from '../../../text/format.ts';
+import { capitalize, formatCount, formatNumber } from '../../../text/format.ts';
 import { formatSpan } from '../../../text/span.ts';
 import { formatLsnRangeWithCount } from '../drawing/quantity-text.ts';
 import type { LogLayout } from './log-layout.ts';
-import { describeRecordOnSegment } from './rows.ts';
 
 export const formatLsns = ({ first, last }: LsnRange): string =>
   formatLsnRangeWithCount(first, last, 1);
-
-export function formatRunCount({ count, hasMore }: Pick<CopyRun, 'count' | 'hasMore'>): string {
-  if (count === 0) return 'older records';
-  return `${hasMore ? 'at least ' : ''}${formatCount(count, 'record')}`;
-}
 
 /** Tells apart the writes of one word. */
 function distinctName({ name, rowLsn }: OwnWrite, { ownWrites, unloggedWord }: LogCopies): string {
@@ -62,6 +49,19 @@ export const stopFootnotes = ({ stops }: LogCopies): readonly string[] => [
 export const unloggedWordings = ({ unloggedWord: word }: LogCopies): readonly string[] =>
   word ? fateWordings(word.name, word.fate) : [];
 
+/** Describes the picture for screen readers, exports and the table. */
+export function describeLog(copies: LogCopies): string {
+  const { groups, differences, durability, ownWrites, stops } = copies;
+  if (groups.length === 0) return differences.text;
+  const tags = [
+    unloggedWordings(copies),
+    ...ownWrites.map((own) => ownWriteWordings(own, copies)),
+    ...stops.map(stopWordings),
+  ];
+  const sentences = tags.flatMap(([text]) => (text ? `${capitalize(text)}.` : []));
+  return [differences.text, ...sentences, durability.text, ...stopFootnotes(copies)].join(' ');
+}
+
 function describeOwner({ own, label }: LogStretch): string {
   if (!own) return '';
   const isRollback = own.records[0]?.kind === 'clr';
@@ -93,19 +93,21 @@ export function describeCell({ cells, kind }: LogStretch, row: number): string {
 }
 
 /** Describes a record: how many segments store it, and whether it is durable. */
-export function describeRecord(entry: RedoRecordHistory, { view, durableLsn }: LogCopies): string {
-  const { lsn, group, page, cpl, durableUs, annulled } = entry;
+export function describeRecord(
+  entry: RedoRecordHistory,
+  { view, durableLsn, cells }: LogCopies,
+): string {
+  const { lsn, group, page, cpl, hasQuorum, annulled } = entry;
   const prefix = `Redo record ${lsn}, group ${group}, page ${page}${cpl ? ', end of its mini-transaction' : ''}`;
   if (annulled) return `${prefix}: annulled by crash recovery.`;
   const segments = view.groups[group]?.segments ?? [];
-  const holders = segments.filter((segment) => recordState(view, segment, entry.lsn).isStored);
   const durable =
     lsn <= durableLsn
       ? 'durable'
-      : durableUs !== null
+      : hasQuorum
         ? 'waiting for earlier records to become durable'
         : 'not durable yet';
-  return `${prefix}: stored on ${holders.length} of ${segments.length} copies, ${durable}.`;
+  return `${prefix}: stored on ${cells.countCopies(entry)} of ${segments.length} copies, ${durable}.`;
 }
 
 /** Describes the cell under the keyboard cursor. */
@@ -127,7 +129,6 @@ export function describeLogCursor(layout: LogLayout, row: number, column: number
   const { entry } = current;
   const segment = layout.tracks[row]?.segmentOf(entry.group);
   const segmentText =
-    segment &&
-    `LSN ${entry.lsn} on ${segment.host}: ${describeRecordOnSegment(layout, segment, entry)}. `;
+    segment && `LSN ${entry.lsn} on ${segment.host}: ${layout.cells.describe(segment, entry)}. `;
   return `${segmentText ?? ''}${describeRecord(entry, layout)}`;
 }

@@ -1,10 +1,10 @@
-/** Judges Log's marks in the runs of the Metrics sweep, both with the whole history and opened late. */
+/** Judges Log's marks and claims in the runs of the Metrics sweep, both with the whole history and opened late. */
 
 import { max } from 'd3-array';
 import type { Account } from '../../../analysis/account/account.ts';
-import { CopyHistory } from '../../../analysis/log/copy-history.ts';
 import { deriveLogCopies } from '../../../analysis/log/log-copies.ts';
-import type { CopyRun, CopyState, LogCopies, LogStretch } from '../../../analysis/log/model.ts';
+import { LogHistory } from '../../../analysis/log/log-history.ts';
+import type { CopyRun, LogCopies, LogStretch } from '../../../analysis/log/model.ts';
 import { readOwnWrites } from '../../../analysis/log/own-writes.ts';
 import type { WriteIndex } from '../../../analysis/writes/write-index.ts';
 import { maxStretchesIn } from '../../../graphics/scene/log/fit-stretches.ts';
@@ -18,10 +18,17 @@ import {
 } from '../../../graphics/scene/texts.testkit.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import { buildClusterView } from '../../../sim/aurora/view/cluster-view.ts';
-import { getSegment, getStorageNode, type World } from '../../../sim/aurora/view/view-actors.ts';
+import type { World } from '../../../sim/aurora/view/view-actors.ts';
 import type { SegmentId } from '../../../sim/aurora/volume/topology.ts';
 import { check, checkText, type Verdict } from '../metrics/verdict.testkit.ts';
-import { isOnDisk, type LedgerRecord, RecordLedger } from './record-ledger.testkit.ts';
+import { judgeClaims } from './judge-claim.testkit.ts';
+import {
+  type Evidence,
+  isOnDisk,
+  type LedgerRecord,
+  RecordLedger,
+  trueStates,
+} from './record-ledger.testkit.ts';
 
 export const LOG_CHECKS = [
   ...['stored', 'fetched', 'missed', 'arriving', 'lost', 'annulled'],
@@ -37,31 +44,11 @@ export const LOG_CHECKS = [
     'drawn count',
     'drawn stop',
   ],
+  ...['isNoneMissing', 'differences', 'vdl', 'completeCopies', 'blocking'].map((n) => `claim ${n}`),
 ].map((kind) => `log ${kind}`);
-
-interface Evidence {
-  readonly world: World;
-  readonly account: Account;
-  readonly ledger: RecordLedger;
-  /** Those of the shown group. */
-  readonly records: readonly LedgerRecord[];
-  readonly log: LogCopies;
-}
 
 const between = ({ records }: Evidence, { first }: LogStretch, { last }: LogStretch) =>
   records.filter(({ lsn }) => first <= lsn && lsn <= last);
-
-/** Returns the marks that are true of a record on a segment. A peer may overtake the writer's batch. */
-function trueStates(world: World, id: SegmentId, record: LedgerRecord): readonly CopyState[] {
-  const { state, context } = getSegment(world, id);
-  if (state === 'absent') return ['lost', 'missed', 'arriving'];
-  if (!isOnDisk(world, id, record.lsn))
-    return getStorageNode(world, context.host).state === 'up' ? ['missed', 'arriving'] : ['missed'];
-  const written = record.written.get(id);
-  if (written && !written.wasThere) return ['stored'];
-  const isRace = (written?.atUs ?? world.position.timeUs) - record.issuedUs < 50_000;
-  return isRace ? ['stored', 'fetched'] : ['fetched'];
-}
 
 function judgeRun(evidence: Evidence, id: SegmentId, run: CopyRun): Verdict {
   const { world, log } = evidence;
@@ -110,10 +97,8 @@ function* judgeStretch(evidence: Evidence, stretch: LogStretch): Iterable<Verdic
     yield check('log own value', rows.length > 0 && isWritten, `${value} at ${first}–${last}`);
   }
   if (count !== null) yield checkText('log count', count, records.length);
-  const statusOf = ({ lsn, isAnnulled, durableUs }: LedgerRecord) => {
-    if (isAnnulled) return 'annulled';
-    return durableUs || ledger.ranges.some(({ above }) => lsn <= above) ? 'durable' : 'pending';
-  };
+  const statusOf = (record: LedgerRecord) =>
+    record.isAnnulled ? 'annulled' : ledger.isDurable(record) ? 'durable' : 'pending';
   yield check(
     'log status',
     records.every((each) => statusOf(each) === status),
@@ -196,12 +181,13 @@ function* judgeLog(evidence: Evidence): Iterable<Verdict> {
   for (const [row, { segment }] of log.tracks.entries())
     for (const run of log.runs[row]!) yield judgeRun(evidence, segment!.id, run);
   yield* judgeLandmarks(evidence);
+  yield* judgeClaims(evidence);
 }
 
 export class LogJudge {
   readonly #ledger = new RecordLedger();
-  readonly #whole = new CopyHistory();
-  #late = new CopyHistory();
+  readonly #whole = new LogHistory();
+  #late = new LogHistory();
   #pictureCount = 0;
 
   read(event: AuroraEvent): void {
@@ -225,6 +211,6 @@ export class LogJudge {
       yield* judgeLog({ world, account, ledger, records, log });
       yield* judgePicture(log, size);
     }
-    this.#late = new CopyHistory();
+    this.#late = new LogHistory();
   }
 }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { CopyHistory } from '../../../analysis/log/copy-history.ts';
 import { deriveLogCopies } from '../../../analysis/log/log-copies.ts';
+import { LogHistory } from '../../../analysis/log/log-history.ts';
 import { readOwnWrites } from '../../../analysis/log/own-writes.ts';
 import { WriteIndex } from '../../../analysis/writes/write-index.ts';
 import { renderLogPicture } from '../../../graphics/scene/log/log-picture.ts';
@@ -30,7 +30,7 @@ async function logAfter(untilMs: number, ...steps: readonly Step[]) {
   const config = { ...HOME_PRESET.config, workload: { ...HOME_PRESET.config.workload, on: false } };
   const interventions = await Promise.all(steps.map(interventionOf));
   const run = { scenario: { ...HOME_PRESET, config }, seed: 1, interventions };
-  const [world, index, history] = [createWorld(run), new WriteIndex(), new CopyHistory()];
+  const [world, index, history] = [createWorld(run), new WriteIndex(), new LogHistory()];
   for (const event of world.runUntil(millis(untilMs)))
     for (const reader of [index, history]) reader.read(event);
   const view = buildClusterView(world);

@@ -1,7 +1,6 @@
 import { min } from 'd3-array';
 import { findAffectedGroup } from '../../../../analysis/log/log-copies.ts';
 import type { LogSource } from '../../../../analysis/log/model.ts';
-import { logCaption } from '../../../../graphics/scene/log/log-caption.ts';
 import type { LogLayout } from '../../../../graphics/scene/log/log-layout.ts';
 import { runningReplicas } from '../../../../status/components/nodes.ts';
 import { formatLsn } from '../../../kit/format.ts';
@@ -61,7 +60,7 @@ export function LogViewPanel({
   return (
     <>
       <PublishCaption
-        text={logCaption(layout)}
+        text={layout.caption.text}
         action={fitAction ?? groupAction ?? suggestedAction ?? dropAction}
       />
       <ViewPanel>

@@ -1,12 +1,11 @@
 import type { RedoRecordHistory } from '../../../../analysis/log/log-history.ts';
 import type { LogCopies } from '../../../../analysis/log/model.ts';
-import { describeLog } from '../../../../graphics/scene/log/log-caption.ts';
 import {
   describeCell,
+  describeLog,
   describeStretch,
   formatLsns,
 } from '../../../../graphics/scene/log/log-text.ts';
-import { describeRecordOnSegment } from '../../../../graphics/scene/log/rows.ts';
 import { formatCount } from '../../../../text/format.ts';
 import { useClusterView } from '../../../kit/hooks/page.ts';
 import { describeConsistencyPoints } from '../../inspector/facts/volume-facts.ts';
@@ -18,12 +17,12 @@ import { useLogCopies } from './use-log-copies.ts';
 const MAX_ROWS = 200;
 
 function durabilityText(
-  { annulled, lsn, durableUs }: RedoRecordHistory,
+  { annulled, lsn, hasQuorum }: RedoRecordHistory,
   durableLsn: number,
 ): string {
   if (annulled) return 'annulled';
   if (lsn <= durableLsn) return 'yes';
-  return durableUs === null ? 'no' : 'waiting for earlier records';
+  return hasQuorum ? 'waiting for earlier records' : 'no';
 }
 
 function DifferencesTable({ copies }: { readonly copies: LogCopies }) {
@@ -93,8 +92,8 @@ export function LogTable() {
           `${entry.mtr}${entry.cpl ? ' (last record)' : ''}`,
           entry.txn === 0 ? 'none' : entry.txn,
           durabilityText(entry, copies.durableLsn),
-          entry.sentUs === null ? 'waiting in a batch' : 'sent',
-          ...segments.map((segment) => describeRecordOnSegment(copies, segment, entry)),
+          entry.isSent ? 'sent' : 'waiting in a batch',
+          ...segments.map((segment) => copies.cells.describe(segment, entry)),
         ])}
       />
     </>

@@ -1,6 +1,6 @@
 import { useSyncExternalStore } from 'react';
-import { CopyHistory } from '../../../../analysis/log/copy-history.ts';
 import { deriveLogCopies } from '../../../../analysis/log/log-copies.ts';
+import { LogHistory } from '../../../../analysis/log/log-history.ts';
 import type { LogCopies, LogSource } from '../../../../analysis/log/model.ts';
 import { readOwnWrites } from '../../../../analysis/log/own-writes.ts';
 import { accountFeedOf } from '../../../../app/account/account-feed.ts';
@@ -11,8 +11,8 @@ import { useAppState, usePage } from '../../../kit/hooks/page.ts';
 import { useViewHistory, type ViewHistory } from '../frame/view-history.tsx';
 
 /** The log history up to the current position. */
-export const LOG_HISTORY: ViewHistory<CopyHistory> = {
-  createReader: () => new IncrementalRunReader(() => new CopyHistory()),
+export const LOG_HISTORY: ViewHistory<LogHistory> = {
+  createReader: () => new IncrementalRunReader(() => new LogHistory()),
   read: 'readToPlayhead',
 };
 

@@ -240,7 +240,7 @@ const layers: Readonly<Record<string, Layer>> = {
   },
   'analysis/two-clusters': {
     imports: ['analysis/cluster-model', ...subjects, 'scenario', ...model],
-    files: ['status/cluster/read-outlook.ts'],
+    files: ['status/cluster/read-outlook.ts', 'analysis/wording/fate.ts'],
   },
   'analysis/account': {
     types: ['sim/mysql'],

@@ -29,11 +29,15 @@ function lastInPace(
   const x = xOf(space, us);
   const box = lane.find(({ left, right }) => left <= x && x < right);
   if (!next || (box?.kind !== 'normal' && box?.kind !== 'slower')) return index;
+  const isStretched =
+    xOf(space, next.timeUs) - x > 2 * (unwidened(next.timeUs) - unwidened(us)) * widthPx;
   // A widened write fills the gap before its dot with its own bar.
-  const isMagnified = spans.some(
-    ({ fromUs, toUs }) =>
-      us < toUs && fromUs < next.timeUs && fromUs !== next.sentUs && toUs < Infinity,
-  );
+  const isMagnified =
+    isStretched &&
+    spans.some(
+      ({ fromUs, toUs }) =>
+        us < toUs && fromUs < next.timeUs && fromUs !== next.sentUs && toUs < Infinity,
+    );
   const end = unwidened(us) + (isMagnified ? MAGNIFIED_DISTANCE_PX : MIN_DISTANCE_PX) / widthPx;
   const isApart = ({ timeUs }: Success): boolean =>
     unwidened(timeUs) > end || xOf(space, timeUs) > box.right;

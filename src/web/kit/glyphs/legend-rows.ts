@@ -79,7 +79,7 @@ const LEGEND_NOTES_BY_VIEW: Partial<Readonly<Record<ViewTab, string>>> = {
 };
 
 const TRACKS_NOTE =
-  'A green dot is a commit, as high as its client waited. A red line is a write that was held up, and a ring is one that still waits. Red bands are times in which no write committed. Numbers are actions, and diamonds are Aurora’s own steps.';
+  'A green dot is a commit, as high as its client waited. A green, amber or blue band magnifies one commit, one write under way or one read. A red line is a write that was held up, and a ring is one that still waits. Red bands are times in which no write committed. Numbers are actions, and diamonds are Aurora’s own steps.';
 
 export const legendNoteOf = (view: ViewTab, showsTracks: boolean): string | undefined =>
   view === 'metrics' && showsTracks ? TRACKS_NOTE : LEGEND_NOTES_BY_VIEW[view];

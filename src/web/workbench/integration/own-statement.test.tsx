@@ -119,6 +119,20 @@ describe('a typed statement', () => {
     expect(followed()?.includes('Now the row has “book”')).toBe(end === 'ROLLBACK');
   });
 
+  it('was overwritten if a recovery kept it, although its client was not told', async () => {
+    await renderPage({ run: IDLE_RUN });
+    await intervene(writeWordAct(2000, 'mango'));
+    const write = () => currentPage().player.writes().own[0];
+    while (!write()?.commitLsn || write()!.groups[0]!.stored.length < 4) await advanceMs(0.02);
+    expect(write()?.isConfirmed).toBe(false);
+    await intervene({ op: 'crash', target: 'W' });
+    await intervene({ op: 'restore', target: 'W' });
+    await advanceMs(500);
+    await intervene({ ...writeWordAct(2000, 'lamp'), session: 7, text: '' });
+    await advanceMs(50);
+    expect(followed()).toContain('After a later write, the row has “lamp”.');
+  });
+
   it('says so if a later write changes its row, and when the status is about another write', async () => {
     await renderPage({ run: IDLE_RUN });
     await runSql(UPDATE);

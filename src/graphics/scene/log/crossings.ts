@@ -27,9 +27,11 @@ function boxBetween(layout: LogLayout, afterLsn: number, lastLsn: number): Rect 
   return rect(x, layout.top, lsnX(layout, lastLsn) - x, layout.bottom - layout.top);
 }
 
-const FATE_TONES = { good: 'ack', plain: 'redo', bad: 'fail' } as const;
+const FATE_TONES = { good: 'ack', plain: 'plain', bad: 'fail' } as const;
 
-const toneOf = ({ fate }: Pick<OwnWrite, 'fate'>): Tone => FATE_TONES[describeFate(fate).tone];
+/** A write that waits for its acks has the color of its records. */
+const toneOf = ({ fate }: Pick<OwnWrite, 'fate'>): Tone =>
+  fate.storage === 'pending' ? 'redo' : FATE_TONES[describeFate(fate).tone];
 
 const drawOwnWrites = (pen: Pen, layout: LogLayout, isWord: boolean): readonly Tag[] =>
   layout.ownWrites.flatMap((own) => {

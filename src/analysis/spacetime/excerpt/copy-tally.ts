@@ -20,21 +20,21 @@ export class CopyTally {
   readonly fills: Fill[] = [];
   /** The copies that have begun to catch up, or to be rebuilt. */
   readonly behind = new Set<string>();
-  readonly #group: GroupId;
-  readonly #fromUs: Micros;
+  readonly group: GroupId;
+  readonly fromUs: Micros;
   #hasBegun = false;
 
   /** A record that a copy missed before `fromUs` counts only if the copy still lacks it then. */
   constructor(group: GroupId, fromUs: Micros) {
-    this.#group = group;
-    this.#fromUs = fromUs;
+    this.group = group;
+    this.fromUs = fromUs;
   }
 
   read({ timeUs: atUs, envelope, accepted, notes }: AuroraEvent, world: World): void {
-    if (!this.#hasBegun && atUs >= this.#fromUs) this.#begin(world);
+    if (!this.#hasBegun && atUs >= this.fromUs) this.#begin(world);
     for (const note of notes) this.#onNote(note, atUs);
     const { message, to, lost } = envelope;
-    if (message.type === 'WRITE' && message.group === this.#group && (lost || !accepted))
+    if (message.type === 'WRITE' && message.group === this.group && (lost || !accepted))
       this.#onMissed(to, message.records, atUs, world);
   }
 
@@ -42,7 +42,7 @@ export class CopyTally {
     if (note.type === 'segment-state' && ['hydrating', 'catching up'].includes(note.state))
       this.behind.add(note.segment);
     if (note.type !== 'gossip-filled' || !this.#hasBegun) return;
-    if (parseSegmentId(note.segment).group === this.#group) this.fills.push({ ...note, atUs });
+    if (parseSegmentId(note.segment).group === this.group) this.fills.push({ ...note, atUs });
   }
 
   #onMissed(to: string, records: readonly LogRecord[], atUs: Micros, world: World): void {

@@ -9,6 +9,7 @@ import type { GroupId } from '../../../sim/aurora/volume/record.ts';
 import type { ActorId } from '../../../sim/engine/effect.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import type { CommitTiming } from '../../writes/commit-timing.ts';
+import type { SpacetimeClaim } from '../claim.ts';
 import type { MessageRecord } from '../messages/message-history.ts';
 
 /** A few words about a moment or a period on one actor's lane. */
@@ -20,6 +21,7 @@ export interface LaneNote {
   /** Alternatives, the longest first. */
   readonly texts: readonly string[];
   readonly tone: 'plain' | 'good' | 'bad';
+  readonly claim?: SpacetimeClaim;
 }
 
 /** A storage node with a lane. The ID is that of its copy, or its own if it has none in the group. */
@@ -37,6 +39,8 @@ export interface Excerpt {
   readonly detail: string;
   /** Adds to the caption what only the picture's labels say. */
   readonly description: string;
+  /** What the headline, the detail and `wordTexts` claim. */
+  readonly claim: SpacetimeClaim;
   readonly fromUs: Micros;
   readonly toUs: Micros;
   readonly group: GroupId;

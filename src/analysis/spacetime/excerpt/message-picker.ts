@@ -3,10 +3,10 @@ import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import type { GroupId } from '../../../sim/aurora/volume/record.ts';
 import type { InstancePlacement } from '../../../sim/aurora/volume/topology.ts';
 import type { SessionId } from '../../../sim/database/ids.ts';
-import type { Micros } from '../../../sim/engine/time.ts';
+import { type CommitTiming, timingOf } from '../../writes/commit-timing.ts';
+import type { IndexedWrite } from '../../writes/write-index.ts';
 import type { ActorLocalEvent, LocalEventKind, SentMessage } from '../messages/message.ts';
 import { groupOfActors, MessageHistory } from '../messages/message-history.ts';
-import type { WriteTrace } from './write-trace.ts';
 
 /** The messages of a failover, a recovery, a repair and a replica's start. */
 const PROTOCOL_TYPES: ReadonlySet<string> = new Set([
@@ -21,10 +21,10 @@ const KEPT_EVENTS: ReadonlySet<LocalEventKind> = new Set([
 
 interface Interest {
   readonly group: GroupId;
-  readonly trace: WriteTrace | undefined;
-  /** The client whose statement is shown, and the time of its last reply. */
+  /** The write to show, as an earlier reading of the run has left its record. */
+  readonly found: IndexedWrite | undefined;
+  /** The client whose statement is shown. */
   readonly session: SessionId | undefined;
-  readonly repliedUs: Micros;
   /** The `order` of each message of the workload's read, if one is shown. */
   readonly readOrders: ReadonlySet<number> | undefined;
   /** The machines and copies that the entry started. Their first request shows even if it gets nothing. */
@@ -33,6 +33,9 @@ interface Interest {
 
 export class MessagePicker {
   readonly history: MessageHistory;
+  /** The write to show, as of the last event, and the way of its last record in the group. */
+  write: IndexedWrite | undefined;
+  commit: CommitTiming | null = null;
   readonly #interest: Interest;
   readonly #messages = new Map<string, SentMessage>();
   readonly #events = new Map<string, ActorLocalEvent>();
@@ -44,11 +47,11 @@ export class MessagePicker {
     this.#interest = interest;
   }
 
-  /** The trace must have read the event. */
   read(event: AuroraEvent): void {
     const { history } = this;
     const arrived = history.inFlight.get(event.envelope.order);
     history.read(event);
+    this.#followWrite(event);
     if (arrived) this.#consider(arrived, event.envelope.type);
     if (event.notes.length === 0) return;
     const first = history.events.findLastIndex(({ n }) => n < event.count) + 1;
@@ -67,6 +70,17 @@ export class MessagePicker {
     for (const message of this.history.inFlight.values()) this.#consider(message, '');
     const messages = [...new Set(this.#messages.values())].sort((a, b) => a.order - b.order);
     return { messages, events: [...this.#events.values()] };
+  }
+
+  /** Each index numbers its writes itself, so the write is recognized by its statement's arrival. */
+  #followWrite({ count }: AuroraEvent): void {
+    const { found, group } = this.#interest;
+    const write = this.history.changedWrites.find(({ id, attempts }) =>
+      this.write
+        ? id === this.write.id
+        : attempts.last?.count === count && found?.attempts.slice(0)[0]?.count === count,
+    );
+    if (write) [this.write, this.commit] = [write, timingOf(write, group)];
   }
 
   #isInGroup(...actors: readonly string[]): boolean {
@@ -89,12 +103,12 @@ export class MessagePicker {
   }
 
   #consider(message: SentMessage, type: string): void {
-    const { kind, from, to, lost, ignored } = message;
+    const { kind, from, to, lost, ignored, isMissed } = message;
     if (kind === 'heartbeat' || !this.#isInGroup(from, to)) return;
     // A recovery ignores the answers after its quorum, which is no failure.
     if (kind === 'recovery-answer' && ignored) return;
     const route = `${kind} ${from} ${to}`;
-    const key = `${route} ${lost !== null || ignored}`;
+    const key = `${route} ${isMissed}`;
     if (PROTOCOL_TYPES.has(type)) this.#keepFirst(`${key} ${type}`, message);
     else if (this.#belongsToRequest(message)) {
       this.#keepFirst(key, message);
@@ -118,25 +132,22 @@ export class MessagePicker {
 
   #belongsToRequest(message: SentMessage): boolean {
     const { kind, from, to, first, last, sentUs, dueUs, arrivedN } = message;
-    const { trace, session, repliedUs } = this.#interest;
-    const lsn = trace?.lsn ?? Number.NaN;
+    const { found, group, session } = this.#interest;
+    const lsn = found?.groups.find(({ id }) => id === group)?.lastLsn ?? Number.NaN;
+    const [fromUs, toUs] = [found?.sinceUs ?? 0, found?.repliedAt?.timeUs ?? Infinity];
     const hasRecord = first !== null && last !== null && first <= lsn && lsn <= last;
-    const hasAcked = (copy: string) => trace?.acks.find(({ segment }) => segment === copy);
+    const hasAcked = (copy: string) => this.commit?.acks.find(({ segment }) => segment === copy);
     switch (kind) {
       case 'redo':
         return hasRecord && !hasAcked(to);
       case 'ack':
         return hasAcked(from) ? hasAcked(from)?.atUs === dueUs : hasRecord && arrivedN === null;
       case 'page-request':
-        return from === this.#messages.get('query')?.to && !trace?.write?.records.length;
+        return from === this.#messages.get('query')?.to && !this.write?.records.length;
       case 'page':
         return this.#messages.get(`page-request ${to} ${from} false`)?.page === message.page;
       default:
-        return (
-          message.session === session &&
-          sentUs >= (trace?.found.write.sinceUs ?? 0) &&
-          sentUs < repliedUs
-        );
+        return message.session === session && sentUs >= fromUs && sentUs < toUs;
     }
   }
 }

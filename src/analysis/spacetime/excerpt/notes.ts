@@ -3,7 +3,6 @@
 import { group, min, sum } from 'd3-array';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import type { World } from '../../../sim/aurora/view/view-actors.ts';
-import type { Lsn } from '../../../sim/database/ids.ts';
 import { APPLICATION_ID, clientOfSession } from '../../../sim/database/statements/connections.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import { capitalize, formatCount } from '../../../text/format.ts';
@@ -11,16 +10,23 @@ import { formatSpan } from '../../../text/span.ts';
 import { quoteWord } from '../../../text/word.ts';
 import type { Stretch } from '../../account/clients/experience.ts';
 import type { MachineSpan } from '../../account/machines/machine.ts';
+import { rowChangeOf } from '../../requests/row/row-change.ts';
 import { describeFate } from '../../wording/fate.ts';
-import { fateOf, rowRecordOf, segmentsHolding, UNSENT_FATE } from '../../writes/write-fate.ts';
+import {
+  fateOf,
+  rowRecordOf,
+  segmentsHolding,
+  UNSENT_FATE,
+  type WriteFate,
+} from '../../writes/write-fate.ts';
 import type { WriteRecord } from '../../writes/write-record.ts';
-import { ownerOf } from '../messages/write-origins.ts';
+import type { Claimed, SpacetimeClaim } from '../claim.ts';
+import { ownerOf } from '../messages/followed-write.ts';
 import type { CopyTally } from './copy-tally.ts';
 import type { LaneNote, ShownCopy } from './excerpt.ts';
 import type { ReadAttempt, ReplicaRead } from './replica-read.ts';
 import { type Scope, sqlOf, stopsSince } from './scope.ts';
-import { showsNextWrite } from './subject.ts';
-import type { WriteTrace } from './write-trace.ts';
+import { endUsOf, type FoundWrite, showsNextWrite } from './subject.ts';
 
 export function describeStop({ fromUs, toUs, isOpen, cause, caveat }: Stretch): readonly string[] {
   const length = `${formatSpan(toUs - fromUs)}${isOpen ? ' so far' : ''}`;
@@ -35,30 +41,37 @@ export const stopNotes = (scope: Scope, startUs: Micros): readonly LaneNote[] =>
     atUs: Math.max(startUs, stop.fromUs),
     untilUs: stop.toUs,
     texts: describeStop(stop),
+    claim: { stop },
     tone: 'bad',
   }));
 
 /** Returns notes on what a write's client sent and received, and a sentence with the write's fate. */
-export function describeWrite(trace: WriteTrace, world: World, word = trace.value) {
-  const { write, endUs } = trace.found;
+export function describeWrite(scope: Scope, write: FoundWrite, fate: WriteFate) {
+  const word = scope.entry.action?.word ?? rowChangeOf(write)?.after ?? null;
+  const endUs = endUsOf(write, scope);
+  const waitedUs = endUs - write.sinceUs;
   const actor = clientOfSession(write.session);
   const keyword = write.statement.kind.toUpperCase();
   const name = word === null ? keyword : quoteWord(word);
-  const request = `${ownerOf(write.session)} ${keyword}${word === null ? '' : ` ${name}`}`;
-  const fate = fateOf(trace.write ?? write, world);
-  const { client } = fateOf(write);
+  const request = `${ownerOf(write)} ${keyword}${word === null ? '' : ` ${name}`}`;
   // The client receives only a reply, whatever storage holds.
-  const { predicate: reply, tone } = describeFate({ client, storage: 'unlogged' });
+  const { client, storage } = fateOf(write);
+  const isOpen = client === 'waiting' && storage === 'open';
+  const { predicate: reply, tone } = describeFate({
+    client,
+    storage: isOpen ? 'open' : 'unlogged',
+  });
   const outcome = client === 'unknown' ? 'lost its connection' : reply;
-  const after = ` after ${formatSpan(endUs - write.sinceUs)}`;
+  const after = ` after ${formatSpan(waitedUs)}`;
   const timed = outcome + after;
   const { predicate } = describeFate(fate);
-  const isTimed = predicate === outcome || fate.storage === 'open' || fate.storage === 'pending';
+  const isTimed = predicate === outcome || fate.storage === 'pending';
   const notes: readonly LaneNote[] = [
     { kind: 'request', actor, atUs: write.sinceUs, texts: [request, name], tone: 'plain' },
     { kind: 'outcome', actor, atUs: endUs, texts: [`${name} ${timed}`, timed, outcome], tone },
   ];
-  return { notes, sentence: `${capitalize(request)} ${predicate}${isTimed ? after : ''}.` };
+  const text = `${capitalize(request)} ${predicate}${isTimed ? after : ''}.`;
+  return { notes, text, claim: { write: { fate, waitedUs } } };
 }
 
 function describeFetch({ pages }: ReadAttempt, copies: readonly ShownCopy[]): string | undefined {
@@ -98,21 +111,30 @@ function attemptNotes(attempt: ReadAttempt, sinceUs: Micros, copies: readonly Sh
   });
 }
 
-function readSentence({ attempts, last }: ReplicaRead, copies: readonly ShownCopy[]): string {
+function readSentence({ attempts, last }: ReplicaRead, copies: readonly ShownCopy[]): Claimed {
   const [first] = attempts;
   const outcome = describeAttempt(last, first.sentUs);
-  if (first.end?.hasFailed)
-    return `A read failed at ${first.instance}.${last === first ? '' : ` Its retry ${outcome}.`}`;
-  if (!last.end) return `The workload’s next read ${outcome}.`;
+  const failedAt = first.end?.hasFailed ? first.instance : undefined;
+  const answer =
+    last.end?.hasFailed === false
+      ? { by: last.instance, waitedUs: last.end.atUs - first.sentUs }
+      : undefined;
+  const claim = { read: { failedAt, answer, pages: last.pages.map(({ page }) => page) } };
+  const retry = last === first ? '' : ` Its retry ${outcome}.`;
+  if (failedAt) return { text: `A read failed at ${failedAt}.${retry}`, claim };
+  if (!answer) return { text: `The workload’s next read ${outcome}.`, claim };
   const fetch = describeFetch(last, copies);
-  const answer = `answered the workload’s next read in ${formatSpan(last.end.atUs - last.sentUs)}`;
-  return `${last.instance} ${fetch ? `${fetch}, and ${answer}` : `${answer}, from memory`}.`;
+  const what = `answered the workload’s next read in ${formatSpan(answer.waitedUs)}`;
+  return {
+    text: `${answer.by} ${fetch ? `${fetch}, and ${what}` : `${what}, from memory`}.`,
+    claim,
+  };
 }
 
 /** Returns the notes along a read of the workload, and the same as a sentence. */
 export function describeRead(read: ReplicaRead, copies: readonly ShownCopy[]) {
   const [{ session, sentUs }] = read.attempts;
-  const texts = [`${ownerOf(session)} SELECT`, 'SELECT'];
+  const texts = [`${ownerOf({ session })} SELECT`, 'SELECT'];
   const request: LaneNote = {
     kind: 'request',
     actor: clientOfSession(session),
@@ -127,7 +149,7 @@ export function describeRead(read: ReplicaRead, copies: readonly ShownCopy[]) {
       .map((retry): LaneNote => ({ ...request, atUs: retry.sentUs, texts: ['retry'] })),
     ...read.attempts.flatMap((attempt) => attemptNotes(attempt, sentUs, copies)),
   ];
-  return { notes, sentence: readSentence(read, copies) };
+  return { notes, ...readSentence(read, copies) };
 }
 
 /** Labels both ends of SQL that writes no row, or says why a picture has no write. */
@@ -148,43 +170,50 @@ export function statementNotes(scope: Scope): readonly LaneNote[] {
   ];
 }
 
-/** Says what each copy missed and fetched, and names the first of `traces` that is among it. */
+function describeRecords(verb: string, count: number | 'pages', suffix: string, value?: string) {
+  const text = `${verb} ${count === 'pages' ? count : formatCount(count, 'record')}`;
+  const texts = value
+    ? [`${text}${suffix}, including ${quoteWord(value)}`, `${verb} ${quoteWord(value)}`]
+    : [text + suffix, text];
+  return { texts, claim: { records: { count, value } } };
+}
+
+/** Says what each copy missed and fetched, and names the first of `writes` that is among it. */
 export function copyNotes(
-  { missed, fills }: CopyTally,
+  { missed, fills, group: groupId, fromUs }: CopyTally,
   copies: readonly ShownCopy[],
-  traces: readonly WriteTrace[],
-  startUs: Micros,
+  writes: readonly WriteRecord[],
+  world: World,
 ): readonly LaneNote[] {
-  const namedAmong = (has: (lsn: Lsn) => boolean) =>
-    traces.find(({ lsn, value }) => value && lsn !== undefined && has(lsn));
-  const textsOf = (verb: string, what: string, suffix: string, value?: string | null) => {
-    const text = `${verb} ${what}${suffix}`;
-    return value
-      ? [`${text}, including ${quoteWord(value)}`, `${verb} ${quoteWord(value)}`]
-      : [text, `${verb} ${what}`];
-  };
+  const records = writes.flatMap((write) => {
+    const [progress, value] = [
+      write.groups.find(({ id }) => id === groupId),
+      rowChangeOf(write)?.after,
+    ];
+    return value && progress ? { lsn: progress.lastLsn, value, ...fateOf(write, world) } : [];
+  });
   const fillsByCopy = group(fills, ({ segment }): string => segment);
   return copies.flatMap(({ id: actor }) => {
     const notes: LaneNote[] = [];
     const lsns = missed.get(actor);
     if (lsns?.size) {
-      const named = namedAmong((lsn) => lsns.has(lsn));
-      const texts = textsOf('missed', formatCount(lsns.size, 'record'), '', named?.value);
-      const atUs = Math.max(startUs, lsns.get(named?.lsn ?? -1) ?? min(lsns.values()) ?? 0);
-      notes.push({ kind: 'missed', actor, atUs, texts, tone: 'bad' });
+      const named = records.find(({ lsn }) => lsns.has(lsn));
+      const words = describeRecords('missed', lsns.size, '', named?.value);
+      const atUs = Math.max(fromUs, lsns.get(named?.lsn ?? -1) ?? min(lsns.values()) ?? 0);
+      notes.push({ kind: 'missed', actor, atUs, tone: 'bad', ...words });
     }
     const own = fillsByCopy.get(actor) ?? [];
     if (!own[0]) return notes;
     const peer = copies.find(({ id }) => own.every((each) => each.peer === id))?.host ?? 'peers';
-    const count = sum(own, (each) => each.count);
     // A peer that has collected the records sends the pages that they changed.
-    const what = own.some(({ byBlocks }) => byBlocks) ? 'pages' : formatCount(count, 'record');
+    const count = own.some(({ byBlocks }) => byBlocks) ? 'pages' : sum(own, (each) => each.count);
     // An SCL also passes the LSNs that a recovery has annulled.
-    const isFetched = (lsn: Lsn): boolean =>
-      !traces.some((each) => each.lsn === lsn && each.write?.isDiscarded) &&
-      own.some(({ sclFrom, last }) => sclFrom < lsn && lsn <= last);
-    const texts = textsOf('fetched', what, ` from ${peer}`, namedAmong(isFetched)?.value);
-    return [...notes, { kind: 'fetched', actor, atUs: own[0].atUs, texts, tone: 'good' }];
+    const named = records.find(
+      ({ lsn, storage }) =>
+        storage !== 'discarded' && own.some(({ sclFrom, last }) => sclFrom < lsn && lsn <= last),
+    );
+    const words = describeRecords('fetched', count, ` from ${peer}`, named?.value);
+    return [...notes, { kind: 'fetched', actor, atUs: own[0].atUs, tone: 'good', ...words }];
   });
 }
 
@@ -218,16 +247,21 @@ export const stateNotes = ({ account }: Scope, startUs: Micros): readonly LaneNo
 
 /** Says what has become of the reader's word, in alternatives. */
 export function describeWord(
-  word: string,
+  value: string | undefined,
   write: WriteRecord | undefined,
   world: World,
   view: ClusterView,
-): readonly string[] {
+): { readonly wordTexts: readonly string[]; readonly claim: SpacetimeClaim } {
+  if (!value) return { wordTexts: [], claim: {} };
   const fate = write ? fateOf(write, world) : UNSENT_FATE;
-  const text = `Your ${quoteWord(word)} ${describeFate(fate).predicate}`;
+  const text = `Your ${quoteWord(value)} ${describeFate(fate).predicate}`;
   const isGone = fate.storage === 'discarded' || fate.storage === 'destroyed';
-  if (!write || !rowRecordOf(write) || isGone) return [`${text}.`];
-  const { length } = segmentsHolding(write, view);
-  const disks = length === 0 ? 'no disk' : formatCount(length, 'disk');
-  return [`${text}${text.includes(', but') ? '. It' : ', and'} is on ${disks}.`, `${text}.`];
+  if (!write || !rowRecordOf(write) || isGone)
+    return { wordTexts: [`${text}.`], claim: { word: { value, fate } } };
+  const disks = segmentsHolding(write, view).length;
+  const place = `is on ${disks === 0 ? 'no disk' : formatCount(disks, 'disk')}`;
+  return {
+    wordTexts: [`${text}${text.includes(', but') ? '. It' : ', and'} ${place}.`, `${text}.`],
+    claim: { word: { value, fate, disks } },
+  };
 }

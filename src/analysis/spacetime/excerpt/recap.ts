@@ -4,25 +4,21 @@ import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import type { World } from '../../../sim/aurora/view/view-actors.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import type { Account } from '../../account/account.ts';
+import type { Stretch } from '../../account/clients/experience.ts';
 import type { WriteIndex } from '../../writes/write-index.ts';
+import type { SpacetimeClaim } from '../claim.ts';
 import { describeStop, describeWord } from './notes.ts';
 
 /** Each list holds alternatives, the longest first, and is empty if there is nothing to say. */
-interface RecapTexts {
+export interface Recap {
   readonly stopTexts: readonly string[];
   readonly wordTexts: readonly string[];
-}
-
-export interface Recap extends RecapTexts {
+  readonly claim: SpacetimeClaim;
   /** The replicas that the reader touched last. Among many, only these get lanes. */
   readonly instances: readonly string[];
 }
 
-function describeLatestStop({ writes }: Account, nowUs: Micros): readonly string[] {
-  const stop = writes.findLast(
-    ({ kind, fromUs, evidentUs = fromUs }) => kind === 'stopped' && evidentUs <= nowUs,
-  );
-  if (!stop) return [];
+function recapStop(stop: Stretch, nowUs: Micros): readonly string[] {
   if (stop.isOpen || stop.toUs > nowUs) return ['Writes have stopped.'];
   const texts = describeStop(stop).slice(-2);
   const withCause = stop.cause ? [`${texts[0]} (${stop.cause})`] : [];
@@ -30,13 +26,17 @@ function describeLatestStop({ writes }: Account, nowUs: Micros): readonly string
 }
 
 /** The account may reach beyond the view's time. `latest` is the reader's latest word by then. */
-export const recapRun = (
+export function recapRun(
   account: Account,
   latest: WrittenWord | undefined,
   writes: WriteIndex,
   world: World,
   view: ClusterView,
-): RecapTexts => ({
-  stopTexts: describeLatestStop(account, view.timeUs),
-  wordTexts: latest ? describeWord(latest.word, writes.find(latest.statement), world, view) : [],
-});
+): Omit<Recap, 'instances'> {
+  const stop = account.writes.findLast(
+    ({ kind, fromUs, evidentUs = fromUs }) => kind === 'stopped' && evidentUs <= view.timeUs,
+  );
+  const word = describeWord(latest?.word, latest && writes.find(latest.statement), world, view);
+  if (!stop) return { ...word, stopTexts: [] };
+  return { ...word, stopTexts: recapStop(stop, view.timeUs), claim: { ...word.claim, stop } };
+}

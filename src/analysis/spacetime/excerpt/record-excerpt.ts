@@ -5,11 +5,12 @@ import type { GroupId } from '../../../sim/aurora/volume/record.ts';
 import { type Micros, millis } from '../../../sim/engine/time.ts';
 import { MAX_FEW_INSTANCES } from '../../../status/components/nodes.ts';
 import { capitalize } from '../../../text/format.ts';
+import { fateOf } from '../../writes/write-fate.ts';
 import type { IndexedWrite } from '../../writes/write-index.ts';
-import { causalConeOfEvent, causalConeOfMessage } from '../messages/causal-cone.ts';
+import { causalConeOf } from '../messages/causal-cone.ts';
+import { traceFollowedWrite } from '../messages/followed-write.ts';
 import type { SentMessage } from '../messages/message.ts';
 import type { ActivePeriod, MessageRecord } from '../messages/message-history.ts';
-import { ownerOf } from '../messages/write-origins.ts';
 import { CopyTally } from './copy-tally.ts';
 import type { Excerpt, LaneNote, ShownCopy } from './excerpt.ts';
 import { MessagePicker } from './message-picker.ts';
@@ -33,7 +34,6 @@ import {
   targetsOf,
 } from './scope.ts';
 import { findSubject, type Subject, showsNextWrite } from './subject.ts';
-import { WriteTrace } from './write-trace.ts';
 
 /** A shorter pause, such as a disk write, is drawn to scale. */
 const MIN_GAP_US = millis(1);
@@ -75,7 +75,6 @@ function mergePeriods(spans: readonly (readonly [Micros, Micros])[]): readonly A
 
 function toRecord(
   picker: MessagePicker,
-  trace: WriteTrace | undefined,
   notes: readonly LaneNote[],
   hasLane: (actor: string) => boolean,
 ): MessageRecord {
@@ -90,7 +89,6 @@ function toRecord(
     messages,
     events,
     isComplete: false,
-    commits: [],
     outages: notes.flatMap(({ kind, tone, actor, atUs, untilUs = null }) =>
       kind === 'state' && tone === 'bad' ? { id: actor, fromUs: atUs, toUs: untilUs } : [],
     ),
@@ -99,48 +97,34 @@ function toRecord(
     inFlightBetween: (fromUs, toUs) =>
       messages.filter(({ sentUs, dueUs }) => sentUs <= toUs && dueUs >= fromUs),
     isSlow: (message) => picker.history.isSlow(message),
-    originOf: () =>
-      trace && {
-        session: trace.found.write.session,
-        owner: ownerOf(trace.found.write.session),
-        value: trace.value,
-      },
-    causalConeOf: (mark) =>
-      'action' in mark ? causalConeOfEvent(messages, mark) : causalConeOfMessage(messages, mark),
+    chooseCommit: () => null,
+    follow: (commit, copies) =>
+      picker.write ? traceFollowedWrite(commit, picker.write, { messages, events }, copies) : null,
+    causalConeOf: (mark) => causalConeOf(messages, mark),
   };
 }
 
-/** Simulates the span, and as much before it as the word and the missed records need. */
-function* recordSpan(scope: Scope, { found, word, read, group, earlierCopies }: Subject) {
+/** Simulates the span, and as much before it as the missed records need. */
+function* recordSpan(scope: Scope, { found, read, group, earlierCopies }: Subject) {
   const { source, entry, toUs } = scope;
-  const fromUs = Math.min(
-    entry.span.fromUs,
-    found?.write.sinceUs ?? read?.attempts[0].sentUs ?? toUs,
-  );
-  const [trace, wordTrace] = [found, word].map((each) => each && new WriteTrace(each, group));
-  const traces = [wordTrace ?? [], trace ?? []].flat();
+  const fromUs = Math.min(entry.span.fromUs, found?.sinceUs ?? read?.attempts[0].sentUs ?? toUs);
   const tally = new CopyTally(group, fromUs);
   const starts = entry.starts?.slice(read ? -1 : 0).map(({ machine }) => machine);
   const started = entry.machines ?? starts ?? [];
   const picker = new MessagePicker(source.run().scenario.config, {
     group,
-    trace,
-    session: found?.write.session ?? sqlOf(entry)?.session,
-    repliedUs: found?.write.reply ? found.endUs : toUs + 1,
+    found,
+    session: found?.session ?? sqlOf(entry)?.session,
     readOrders: read?.orders,
     started: started.map((id) => earlierCopies.find(({ host }) => host === id)?.id ?? id),
   });
-  const startUs = Math.min(
-    troubleStartUs(scope, earlierCopies, fromUs),
-    word?.write.sinceUs ?? toUs,
-  );
+  const startUs = troubleStartUs(scope, earlierCopies, fromUs);
   const world = yield* replay(scope, startUs, (event, state) => {
-    for (const each of traces) each.read(event);
     tally.read(event, state);
     if (event.timeUs >= fromUs) picker.read(event);
     return false;
   });
-  return { world, fromUs, trace, traces, tally, picker };
+  return { world, fromUs, tally, picker };
 }
 
 /** Lists the instances that an entry names, and then those with which the picture has messages. */
@@ -186,9 +170,9 @@ export function* recordExcerpt(
   chosenGroup: GroupId | null,
 ): Replay<Excerpt> {
   const { entry, toUs } = scope;
-  const subject = yield* findSubject(scope, chosenGroup);
-  const { group, earlierCopies, read } = subject;
-  const { world, fromUs, trace, traces, tally, picker } = yield* recordSpan(scope, subject);
+  const subject = yield* findSubject(scope, own, chosenGroup);
+  const { group, earlierCopies, read, found, word } = subject;
+  const { world, fromUs, tally, picker } = yield* recordSpan(scope, subject);
   const view = buildClusterView(world);
   const members = [...earlierCopies, ...(view.groups[group]?.segments ?? [])];
   const copies = shownCopies(scope, view, members);
@@ -201,11 +185,13 @@ export function* recordExcerpt(
   const hasLane = (actor: string): boolean =>
     drawn.some(({ id }) => id === actor) ||
     copies.some(({ id, host }) => actor === id || actor === host);
+  // Of the two records of a word, only the player's is followed however long the span is.
+  const write = found === word ? word : (picker.write ?? found);
   const request = read
     ? describeRead(read, copies)
-    : trace && describeWrite(trace, world, entry.action?.word);
+    : found && write && describeWrite(scope, found, fateOf(write, world));
   const stops = stopNotes(scope, fromUs);
-  const ofCopies = copyNotes(tally, copies, traces, fromUs);
+  const ofCopies = copyNotes(tally, copies, [word ?? [], found ?? []].flat(), world);
   // A node can be busy with its copy of another group.
   const isAboutGroup = ({ actor, texts: [state = ''] }: LaneNote): boolean =>
     !['copying', 'catching up'].includes(state) ||
@@ -216,11 +202,9 @@ export function* recordExcerpt(
     ...ofCopies,
     ...stateNotes(scope, fromUs).filter((note) => hasLane(note.actor) && isAboutGroup(note)),
   ];
-  const wordText = latestWordEntry(scope)?.action?.word;
-  const { headline, detail } = captionOf(scope, request?.sentence, stops[0]?.texts[0]);
-  const statements = sqlOf(latestWordEntry(scope))?.statements;
-  const word = own.findLast(({ statement }) => statement && statements?.includes(statement));
-  const wordTexts = wordText ? describeWord(wordText, word, world, view) : [];
+  const { headline, detail } = captionOf(scope, request?.text, stops[0]?.texts[0]);
+  const value = latestWordEntry(scope)?.action?.word;
+  const { wordTexts, claim } = describeWord(value, word, world, view);
   return {
     title: `${entry.action ? `${entry.action.number}. ` : ''}${entry.title}`,
     description: [
@@ -230,8 +214,9 @@ export function* recordExcerpt(
       ...wordTexts.slice(0, 1),
     ].join(' '),
     ...{ headline, detail, fromUs, toUs, group, copies, notes, wordTexts },
-    history: toRecord(picker, trace, notes, hasLane),
+    claim: { ...claim, ...request?.claim, ...(request && stops[0]?.claim) },
+    history: toRecord(picker, notes, hasLane),
     instances,
-    commit: trace?.commit ?? null,
+    commit: picker.commit,
   };
 }

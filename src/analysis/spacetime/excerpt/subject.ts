@@ -7,12 +7,12 @@ import type { GroupView } from '../../../sim/aurora/view/view.ts';
 import type { GroupId } from '../../../sim/aurora/volume/record.ts';
 import { parseSegmentId, type SegmentId } from '../../../sim/aurora/volume/topology.ts';
 import type { SessionId } from '../../../sim/database/ids.ts';
+import type { Statement } from '../../../sim/database/statements/statement.ts';
 import { type Micros, millis, seconds } from '../../../sim/engine/time.ts';
-import {
-  followWrite,
-  startWrite,
-  type WriteLifecycle,
-} from '../../requests/write/write-lifecycle.ts';
+import type { AccountEntry } from '../../account/account.ts';
+import { timingOf } from '../../writes/commit-timing.ts';
+import { rowRecordOf } from '../../writes/write-fate.ts';
+import { type IndexedWrite, WriteIndex } from '../../writes/write-index.ts';
 import { findReplicaRead, type ReplicaRead, replicasOf } from './replica-read.ts';
 import {
   latestWordEntry,
@@ -32,47 +32,36 @@ const MAX_SEARCH_US = seconds(5);
 /** Among 15 replicas, one can go without a read for a long time. */
 const MAX_READ_SEARCH_US = seconds(60);
 
-export interface FoundWrite {
-  /** The number of the event in which its statement arrived. */
-  readonly count: number;
-  write: WriteLifecycle;
-  /** The last of its groups to lack a quorum. */
-  slowestGroup?: GroupId | undefined;
-  endUs: Micros;
-}
+/** A write that was read from its statement on. */
+export type FoundWrite = IndexedWrite & {
+  readonly statement: Statement;
+  readonly session: SessionId;
+};
 
-/** Finds the oldest write that passes the test at its reply, or else at the scope's end. */
+const hasStatement = (write: IndexedWrite): write is FoundWrite => write.statement !== null;
+
+export const endUsOf = ({ repliedAt }: IndexedWrite, { toUs }: Scope): Micros =>
+  repliedAt?.timeUs ?? toUs;
+
+/** Finds the first write that passes the test at its reply, or else the oldest at the scope's end. */
 function* findWrite(
   scope: Scope,
   fromUs: Micros,
-  test: (found: FoundWrite) => boolean,
+  test: (write: FoundWrite) => boolean,
 ): Replay<FoundWrite | undefined> {
-  const open = new Map<SessionId, FoundWrite>();
+  const index = new WriteIndex(1);
+  const find = (writes: readonly IndexedWrite[]) => writes.filter(hasStatement).find(test);
+  let found: FoundWrite | undefined;
   yield* replay(scope, fromUs, (event) => {
-    for (const [session, found] of open) {
-      found.write = followWrite(found.write, event);
-      const { groups, reply } = found.write;
-      found.slowestGroup = groups.find(({ hasQuorum }) => !hasQuorum)?.id ?? found.slowestGroup;
-      if (!reply) continue;
-      found.endUs = event.timeUs;
-      if (test(found)) return true;
-      open.delete(session);
-    }
-    const write = startWrite(event);
-    if (write && !open.has(write.session))
-      open.set(write.session, { count: event.count, write, endUs: scope.toUs });
-    return false;
+    index.read(event);
+    if (event.envelope.type === 'REPLY') found = find(index.changed.filter(({ reply }) => reply));
+    return !!found;
   });
-  const passed = [...open.values()].filter(test);
-  return passed.find(({ write }) => write.reply) ?? passed[0];
+  return found ?? find(index.all.filter(({ reply }) => !reply));
 }
 
-function* findTypedWrite(scope: Scope, entry = latestWordEntry(scope)) {
-  const statements = sqlOf(entry)?.statements;
-  if (!entry || !statements) return undefined;
-  const isOwn = ({ write }: FoundWrite) => statements.includes(write.statement);
-  return yield* findWrite(scope, entry.at.timeUs, isOwn);
-}
+const isWriteOf = (entry: AccountEntry | undefined) => (write: FoundWrite) =>
+  !!sqlOf(entry)?.statements.includes(write.statement);
 
 /** Returns the groups at the start of the entry's span, and those with a copy on one of its targets. */
 function* groupsAtStart(scope: Scope) {
@@ -88,7 +77,7 @@ export const showsNextWrite = (scope: Scope): boolean =>
   !!scope.entry.action && !sqlOf(scope.entry) && !scope.entry.starts?.length && !ownStop(scope);
 
 function findNextWrite(scope: Scope, groups?: readonly GroupId[]) {
-  const isInGroups = ({ write }: FoundWrite) =>
+  const isInGroups = (write: FoundWrite) =>
     !groups || write.groups.some(({ id }) => groups.includes(id));
   return findWrite(scope, scope.entry.at.timeUs, isInGroups);
 }
@@ -125,18 +114,20 @@ export function* findExcerptEnd(of: Omit<Scope, 'toUs'>): Replay<Micros> {
   const scope = { ...of, toUs: Math.min(account.untilUs, next - 1, toUs + MAX_SEARCH_US) };
   const { touched } = yield* groupsAtStart(scope);
   const found = touched.length > 0 ? yield* findNextWrite(scope, touched) : undefined;
-  return Math.max(toUs, found?.endUs ?? 0);
+  return Math.max(toUs, found ? endUsOf(found, scope) : 0);
 }
 
-function* findEntryWrite(scope: Scope, touched: readonly GroupId[]) {
-  if (sqlOf(scope.entry)) return yield* findTypedWrite(scope, scope.entry);
+function* findEntryWrite(scope: Scope, touched: readonly GroupId[], word: FoundWrite | undefined) {
+  const { entry } = scope;
+  if (entry.action?.word) return word;
+  if (sqlOf(entry)) return yield* findWrite(scope, entry.at.timeUs, isWriteOf(entry));
   if (showsNextWrite(scope))
     return (yield* findNextWrite(scope, touched)) ?? (yield* findNextWrite(scope));
-  const stop = scope.entry.action && ownStop(scope);
+  const stop = entry.action && ownStop(scope);
   if (!stop) return undefined;
   const evidentUs = Math.min(scope.toUs, stop.evidentUs ?? stop.toUs);
-  const hasWaited = ({ write, endUs }: FoundWrite): boolean =>
-    endUs >= (write.reply?.problem ? stop.fromUs : evidentUs);
+  const hasWaited = (write: FoundWrite): boolean =>
+    endUsOf(write, scope) >= (write.reply?.problem ? stop.fromUs : evidentUs);
   return yield* findWrite(scope, stop.fromUs - LOOKBACK_US, hasWaited);
 }
 
@@ -157,8 +148,11 @@ function* findBusyGroups(scope: Scope): Replay<ReadonlySet<GroupId>> {
   return groups;
 }
 
-const rowGroupOf = (found: FoundWrite | undefined): GroupId | undefined =>
-  found?.write.logged.find(({ delta }) => delta.kind === 'put-row')?.group;
+const rowGroupOf = (write: FoundWrite | undefined) => write && rowRecordOf(write)?.group;
+
+/** Returns the last of a write's groups to lack a quorum. */
+const slowestGroupOf = (write: FoundWrite): GroupId | undefined =>
+  greatest(write.groups, ({ id }) => timingOf(write, id)?.quorumUs ?? Infinity)?.id;
 
 export interface Subject {
   /** The write that the entry is about, and the reader's latest word. They can be the same. */
@@ -171,13 +165,18 @@ export interface Subject {
   readonly earlierCopies: GroupView['segments'];
 }
 
-export function* findSubject(scope: Scope, chosenGroup: GroupId | null): Replay<Subject> {
+export function* findSubject(
+  scope: Scope,
+  own: readonly IndexedWrite[],
+  chosenGroup: GroupId | null,
+): Replay<Subject> {
   const { groups, touched } = yield* groupsAtStart(scope);
   const read = yield* findReplicaRead(scope);
   const page = read?.last.pages.at(-1);
-  const found = read ? undefined : yield* findEntryWrite(scope, touched);
-  const word = scope.entry.action?.word ? found : yield* findTypedWrite(scope);
-  const written = found?.write.groups.map(({ id }) => id) ?? [];
+  const word = own.filter(hasStatement).findLast(isWriteOf(latestWordEntry(scope)));
+  const found = read ? undefined : yield* findEntryWrite(scope, touched, word);
+  const written = found?.groups.map(({ id }) => id) ?? [];
+  const slowestGroup = found && slowestGroupOf(found);
   const busy =
     page || written.length > 0 || groups.length === 1 ? null : yield* findBusyGroups(scope);
   const hasStop = stopsSince(scope, scope.entry.span.fromUs).length > 0;
@@ -185,7 +184,7 @@ export function* findSubject(scope: Scope, chosenGroup: GroupId | null): Replay<
   const rank = (id: GroupId): string =>
     [
       written.includes(id) || id === (page && parseSegmentId(page.segment).group),
-      hasStop && id === found?.slowestGroup,
+      hasStop && id === slowestGroup,
       touched.includes(id),
       busy?.has(id) ?? false,
       id === (rowGroupOf(found) ?? rowGroupOf(word)),

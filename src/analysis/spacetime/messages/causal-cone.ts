@@ -19,7 +19,7 @@ export interface CausalCone {
  * Returns the causal cone of an event: the actor's earlier events, the messages that it had
  * received, and recursively everything that their senders did before sending them.
  */
-export function causalConeOfEvent(
+function causalConeOfEvent(
   messages: readonly SentMessage[],
   { actor, n, atUs }: Pick<ActorLocalEvent, 'actor' | 'n' | 'atUs'>,
 ): CausalCone {
@@ -43,12 +43,13 @@ export function causalConeOfEvent(
 const arrivalEventNumber = ({ arrivedN }: SentMessage): number =>
   arrivedN ?? Number.POSITIVE_INFINITY;
 
-/** Returns the causal cone of a message's arrival, or of its sending if it has not arrived. */
-export function causalConeOfMessage(
+/** A message's cone is that of its arrival, or of its sending if it has not arrived. */
+export function causalConeOf(
   messages: readonly SentMessage[],
-  message: SentMessage,
-): CausalCone {
-  const { arrivedN, to, from, sentN, sentUs, dueUs, order } = message;
+  mark: ActorLocalEvent | SentMessage,
+) {
+  if ('action' in mark) return causalConeOfEvent(messages, mark);
+  const { arrivedN, to, from, sentN, sentUs, dueUs, order } = mark;
   const cone =
     arrivedN === null
       ? causalConeOfEvent(messages, { actor: from, n: sentN, atUs: sentUs })

@@ -1,7 +1,7 @@
-import type { InstancePlacement } from '../../../sim/aurora/volume/topology.ts';
 import {
   type Az,
   azOfSlot,
+  type InstancePlacement,
   isInstanceId,
   parseSegmentId,
   type SegmentId,

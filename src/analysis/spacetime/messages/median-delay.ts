@@ -21,11 +21,8 @@ export class MedianDelayTracker {
 
   add(message: MessageClass, tookUs: Micros): void {
     const key = classKey(message);
-    let samples = this.#samples.get(key);
-    if (samples === undefined) {
-      samples = [];
-      this.#samples.set(key, samples);
-    }
+    const samples = this.#samples.get(key) ?? [];
+    this.#samples.set(key, samples);
     samples.push(tookUs);
     if (samples.length > 2 * MAX_SAMPLES) samples.splice(0, MAX_SAMPLES);
     // One sample barely moves the median of a large set, so invalidate the cached value only every
@@ -33,11 +30,8 @@ export class MedianDelayTracker {
     if (samples.length < 64 || samples.length % 64 === 0) this.#medians.delete(key);
   }
 
-  /**
-   * Returns the median delay for the message's kind and distance, or null if there are fewer than
-   * `MIN_SAMPLES` samples.
-   */
-  medianUs(message: MessageClass): Micros | null {
+  /** Returns null if the message's class has too few samples. */
+  #medianUs(message: MessageClass): Micros | null {
     const key = classKey(message);
     const cached = this.#medians.get(key);
     if (cached !== undefined) return cached;
@@ -50,7 +44,7 @@ export class MedianDelayTracker {
 
   isSlow(message: MessageClass & Pick<SentMessage, 'sentUs' | 'dueUs' | 'lost'>): boolean {
     if (message.lost !== null) return false;
-    const median = this.medianUs(message);
+    const median = this.#medianUs(message);
     return median !== null && message.dueUs - message.sentUs > SLOW_FACTOR * median;
   }
 }

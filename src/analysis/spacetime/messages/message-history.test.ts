@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { millis } from '../../../sim/engine/time.ts';
-import { causalConeOfEvent, causalConeOfMessage } from './causal-cone.ts';
+import { MessageHistory } from './message-history.ts';
 import { findNextPatternEvent } from './message-patterns.ts';
 import { interventionAt, recordRun } from './recorded-run.testkit.ts';
 
@@ -80,10 +80,30 @@ describe('MessageHistory', () => {
     expect(history.events.map(({ action }) => action)).toContain('open');
   });
 
+  it('rebuilds its commits only after one of them has changed', () => {
+    const { events } = recordRun(60);
+    const history = new MessageHistory();
+    const isRebuilt = events.map((event) => {
+      const { commits } = history;
+      history.read(event);
+      return history.commits !== commits;
+    });
+    const isQuery = events.map(
+      ({ envelope, notes }) =>
+        envelope.type === 'QUERY' && !notes.some(({ type }) => type === 'mtr-closed'),
+    );
+    expect(isQuery).toContain(true);
+    expect(isRebuilt.filter((_, k) => isQuery[k])).not.toContain(true);
+  });
+
   it('keeps the number of messages within its limit', () => {
     const { history } = recordRun(3_000);
     expect(history.messages.length).toBeLessThanOrEqual(3_750);
     expect(history.messages.length).toBeGreaterThanOrEqual(3_000);
+    const txns = history.commits.map(({ txn }) => txn);
+    const confirmed = history.messages.flatMap((each) => (each.kind === 'reply' ? each.txns : []));
+    expect(txns).toEqual(expect.arrayContaining(confirmed));
+    expect(txns.length).toBeLessThan(1_000);
   });
 });
 
@@ -92,7 +112,7 @@ describe('the causal cone', () => {
     const { history } = recordRun(60);
     const [returned] = history.events.filter(({ action }) => action === 'return');
     const commit = history.commits.find(({ lsn }) => lsn === returned!.lsn);
-    const { messages, lastEvent } = causalConeOfEvent(history.messages, returned!);
+    const { messages, lastEvent } = history.causalConeOf(returned!);
     const kinds = history.messages
       .filter(({ order }) => messages.has(order))
       .map(({ kind }) => kind);
@@ -116,7 +136,7 @@ describe('the causal cone', () => {
   it('of a message contains no event later than that message', () => {
     const { history } = recordRun(60);
     for (const message of history.messages.slice(-40)) {
-      const { lastEvent } = causalConeOfMessage(history.messages, message);
+      const { lastEvent } = history.causalConeOf(message);
       const end = message.arrivedN ?? message.sentN;
       for (const n of lastEvent.values()) expect(n).toBeLessThanOrEqual(end);
     }

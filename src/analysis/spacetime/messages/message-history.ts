@@ -2,7 +2,8 @@
  * The data behind the space-time diagram, which draws one lane per actor and an arrow for each
  * message. `MessageHistory` reads simulation events and records `SentMessage` and `ActorLocalEvent`
  * entries (see `message.ts`). `local-events.ts` turns notes into local events, `causal-cone.ts`
- * finds what could have caused an event, `median-delay.ts` flags slow messages, and
+ * finds what could have caused an event, `followed-write.ts` the messages of one write,
+ * `median-delay.ts` flags slow messages, and
  * `message-patterns.ts` searches for patterns such as a quorum write.
  */
 
@@ -22,18 +23,25 @@ import type { Micros } from '../../../sim/engine/time.ts';
 import { isDownOrDestroyed, isUp, type WithNodeState } from '../../../status/components/nodes.ts';
 import { SpanTracker } from '../../events/spans.ts';
 import { type CommitTiming, commitsOf } from '../../writes/commit-timing.ts';
-import { WriteIndex } from '../../writes/write-index.ts';
-import { type CausalCone, causalConeOfEvent, causalConeOfMessage } from './causal-cone.ts';
+import { type IndexedWrite, WriteIndex } from '../../writes/write-index.ts';
+import { type CausalCone, causalConeOf } from './causal-cone.ts';
 import { networkDistance } from './distance.ts';
+import {
+  type CommitFocus,
+  type Copies,
+  chooseCommitToFollow,
+  type FollowedWrite,
+  traceFollowedWrite,
+} from './followed-write.ts';
 import { describeNoteAsLocalEvent } from './local-events.ts';
 import { MedianDelayTracker } from './median-delay.ts';
-import type { ActorLocalEvent, NodeOutage, SentMessage, WriteOrigin } from './message.ts';
-import { WriteOrigins } from './write-origins.ts';
+import type { ActorLocalEvent, NodeOutage, SentMessage } from './message.ts';
 
 type MutableMessage = { -readonly [K in keyof SentMessage]: SentMessage[K] };
 
 /** Limits on the number of entries retained. The oldest are evicted first. */
 const MAX_MESSAGES = 3_000;
+/** An older write stays too, for as long as its messages do. */
 const MAX_WRITES = 500;
 const MAX_EVENTS = 6_000;
 const MAX_ACTIVE_PERIODS = 2_000;
@@ -54,7 +62,7 @@ export interface ActivePeriod {
 }
 
 /** The messages that a diagram draws: the latest of a run, or an excerpt. */
-export type MessageRecord = Omit<MessageHistory, 'read' | 'inFlight'>;
+export type MessageRecord = Omit<MessageHistory, 'read' | 'inFlight' | 'commits' | 'changedWrites'>;
 
 export function groupOfActors(...actors: readonly ActorId[]): GroupId | null {
   const segment = actors.find(isSegment);
@@ -77,14 +85,19 @@ export class MessageHistory {
   /** The longest transit time of any message so far. */
   #maxTransitUs = 0;
   readonly #inFlight = new Map<number, MutableMessage>();
-  readonly #writes = new WriteIndex(MAX_WRITES);
+  readonly #index = new WriteIndex(MAX_WRITES);
+  /** The writes that the last event has changed. */
+  changedWrites: readonly IndexedWrite[] = [];
+  /** The writes with a commit record, by their IDs. */
+  readonly #writes = new Map<number, IndexedWrite>();
+  /** Null after one of those writes has changed. */
+  #commits: readonly CommitTiming[] | null = null;
   readonly #delays = new MedianDelayTracker();
   /**
    * Caches causal cones, because the diagram requests them on every frame and past events do not
    * change.
    */
   readonly #cones = new WeakMap<ActorLocalEvent | SentMessage, CausalCone>();
-  readonly #origins = new WriteOrigins();
   readonly #placement: InstancePlacement;
 
   constructor(placement: InstancePlacement = {}) {
@@ -104,7 +117,8 @@ export class MessageHistory {
     return this.#inFlight;
   }
   get commits(): readonly CommitTiming[] {
-    return commitsOf(this.#writes.all);
+    this.#commits ??= commitsOf([...this.#writes.values()]);
+    return this.#commits;
   }
   get outages(): readonly NodeOutage[] {
     return this.#outages.all;
@@ -144,8 +158,13 @@ export class MessageHistory {
     return all.slice(first).filter(({ sentUs, dueUs }) => sentUs <= toUs && dueUs >= fromUs);
   }
 
-  originOf({ lsn }: CommitTiming): WriteOrigin | undefined {
-    return this.#origins.originOf(lsn);
+  chooseCommit(focus: CommitFocus): CommitTiming | null {
+    return chooseCommitToFollow(this.commits, focus);
+  }
+
+  follow(commit: CommitTiming, copies: Copies): FollowedWrite | null {
+    const write = [...this.#writes.values()].findLast(({ commitLsn }) => commitLsn === commit.lsn);
+    return write ? traceFollowedWrite(commit, write, this, copies) : null;
   }
 
   /** True if the message takes more than three times the median for its kind and distance. */
@@ -153,22 +172,15 @@ export class MessageHistory {
     return this.#delays.isSlow(message);
   }
 
-  /**
-   * Returns the causal cone of a local event or a message: everything that could have affected it.
-   */
   causalConeOf(mark: ActorLocalEvent | SentMessage): CausalCone {
-    const cone =
-      this.#cones.get(mark) ??
-      ('action' in mark
-        ? causalConeOfEvent(this.#messages, mark)
-        : causalConeOfMessage(this.#messages, mark));
+    const cone = this.#cones.get(mark) ?? causalConeOf(this.#messages, mark);
     this.#cones.set(mark, cone);
     return cone;
   }
 
   read(event: AuroraEvent): void {
     const { count, timeUs, envelope, accepted, notes, sent } = event;
-    this.#writes.read(event);
+    this.#readWrites(event);
     this.#count = count;
     this.isComplete ??= count === 1;
     this.#onTransitEnded(envelope, accepted, count);
@@ -180,6 +192,20 @@ export class MessageHistory {
     if (this.#messages.length <= TRIM_FACTOR * MAX_MESSAGES) return;
     this.#messages = this.#messages.slice(-MAX_MESSAGES);
     this.isComplete = false;
+    const firstUs = this.#messages[0]?.sentUs ?? 0;
+    for (const { id, repliedAt, sinceUs } of [...this.#writes.values()].slice(0, -MAX_WRITES))
+      if ((repliedAt?.timeUs ?? sinceUs) < firstUs) this.#writes.delete(id);
+    this.#commits = null;
+  }
+
+  #readWrites(event: AuroraEvent): void {
+    this.#index.read(event);
+    this.changedWrites = this.#index.changed;
+    for (const write of this.changedWrites) {
+      if (write.commitLsn === null) continue;
+      this.#writes.set(write.id, write);
+      this.#commits = null;
+    }
   }
 
   #onSent(envelope: AuroraEnvelope, n: number): void {
@@ -212,6 +238,7 @@ export class MessageHistory {
       reach: lost === null ? 1 : LOST_MESSAGE_TRAVEL_PERMILLE / 1_000,
       arrivedN: null,
       ignored: false,
+      isMissed: lost !== null,
       distance: networkDistance(from, to, this.#placement),
     };
     this.#messages.push(message);
@@ -241,18 +268,14 @@ export class MessageHistory {
       this.#activePeriods = this.#activePeriods.slice(-MAX_ACTIVE_PERIODS);
   }
 
-  /**
-   * Returns the transactions that a reply or an ack refers to, or null for other messages.
-   * `messageContent` does not provide them for these two message types.
-   */
+  /** `messageContent` names the transactions of every message but a reply and an ack. */
   #txnsOf({ message }: AuroraEnvelope): readonly TxnId[] | null {
-    if (message.type === 'REPLY') {
-      const { commit } = message;
-      return commit === null ? [] : [commit.txn];
-    }
+    if (message.type === 'REPLY') return message.commit ? [message.commit.txn] : [];
     if (message.type !== 'ACK') return null;
-    const txns = message.got.flatMap((lsn) => this.#origins.txnOf(lsn) ?? []);
-    return [...new Set(txns)];
+    // A segment acks in the event in which it stores the records.
+    return this.changedWrites.flatMap(({ txn, records }) =>
+      txn !== null && records.some((lsn) => message.got.includes(lsn)) ? txn : [],
+    );
   }
 
   #onTransitEnded(
@@ -269,11 +292,11 @@ export class MessageHistory {
     this.#cones.delete(message);
     message.arrivedN = n;
     message.ignored = !accepted;
+    message.isMissed ||= !accepted;
     this.#delays.add(message, atUs - sentUs);
   }
 
   #onNote(note: AuroraNote, actor: ActorId, atUs: Micros, id: string, n: number): void {
-    if (note.type === 'mtr-closed') this.#origins.read(note);
     if (note.type === 'message-dropped') this.#onDropped(note.order, atUs);
     if (note.type === 'node') this.#trackOutage(note.host, note, atUs);
     if (note.type === 'instance') this.#trackOutage(note.instance, note, atUs);
@@ -288,6 +311,7 @@ export class MessageHistory {
     const message = this.#inFlight.get(order);
     if (message === undefined) return;
     message.lost = DROPPED_BY_USER;
+    message.isMissed = true;
     message.reach = (atUs - message.sentUs) / (message.dueUs - message.sentUs);
     message.dueUs = atUs;
   }

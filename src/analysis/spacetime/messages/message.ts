@@ -3,6 +3,7 @@ import type { Lsn, PageNo, SessionId } from '../../../sim/database/ids.ts';
 import type { ActorId } from '../../../sim/engine/effect.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import type { TimeSpan } from '../../events/spans.ts';
+import type { CommitTiming } from '../../writes/commit-timing.ts';
 
 /**
  * The class of network path between a sender and a receiver, which determines the typical delay.
@@ -25,6 +26,8 @@ export interface SentMessage extends Omit<FlightView, 'id' | 'fromHost' | 'toHos
   readonly arrivedN: number | null;
   /** True if the message arrived but the receiver was in a state that does not accept it. */
   readonly ignored: boolean;
+  /** True if it is lost or ignored. */
+  readonly isMissed: boolean;
   readonly distance: NetworkDistance;
 }
 
@@ -79,12 +82,22 @@ export interface ActorLocalEvent {
   readonly text: string;
 }
 
-/** The session that made a write, and the value that it gave its first row. */
-export interface WriteOrigin {
-  /** Says whose write it is, such as "your". */
-  readonly owner: string;
-  readonly session: SessionId | null;
-  readonly value: string | null;
+/** The redo message that carries a commit record to one segment, and that segment's ack. */
+export interface SegmentRoundTrip {
+  readonly redo: SentMessage | null;
+  readonly ack: SentMessage | null;
+  readonly slot: string;
+  /** The ack's part in the write quorum. It is `open` if still awaited, and `late` if not needed. */
+  readonly role: 'open' | 'counted' | 'completes-quorum' | 'late';
+}
+
+export interface WriteMessages {
+  readonly commit: CommitTiming;
+  /** The number of acks that formed the quorum, or that have arrived so far. */
+  readonly ackCount: number;
+  readonly roundTrips: readonly SegmentRoundTrip[];
+  readonly query: SentMessage | null;
+  readonly reply: SentMessage | null;
 }
 
 /** A period during which a host or an instance was down. */

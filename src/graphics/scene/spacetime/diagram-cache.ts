@@ -1,9 +1,8 @@
-import type { ActorLocalEvent } from '../../../analysis/spacetime/messages/message.ts';
+import type { FollowedWrite } from '../../../analysis/spacetime/messages/followed-write.ts';
 import type { DisplayItem } from '../drawing/display-list.ts';
 import { createMemo } from '../drawing/memo.ts';
 import type { HitTarget } from '../drawing/picture.ts';
 import type { LaneLayout } from './lanes.ts';
-import type { FollowedWrite } from './spacetime-types.ts';
 
 /** The two layers of the followed write, which lie below and above the other messages. */
 export interface WriteLayers {
@@ -17,8 +16,7 @@ export interface WriteLayers {
  */
 export const createDiagramCache = () => ({
   lanes: createMemo<LaneLayout>(),
-  write: createMemo<FollowedWrite>(),
-  returnEvent: createMemo<ActorLocalEvent | undefined>(),
+  write: createMemo<FollowedWrite | null>(),
   writeSprites: createMemo<WriteLayers>(),
   laneNames: createMemo<readonly DisplayItem[]>(),
   hitTargets: createMemo<readonly HitTarget[]>(),

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { commitLatencyBreakdown } from '../../../analysis/spacetime/messages/followed-write.ts';
 import type { ActorLocalEvent, SentMessage } from '../../../analysis/spacetime/messages/message.ts';
 import {
   interventionAt,
@@ -21,7 +22,6 @@ import { messageLineOf } from './message-lines.ts';
 import { describePayload } from './message-text.ts';
 import { spacetimeOptions } from './options.testkit.ts';
 import type { SpacetimeDisplayOptions } from './spacetime-types.ts';
-import { commitLatencyBreakdown } from './write-text.ts';
 
 const [DEFAULT_SIZE] = VIEWPORT_SIZES;
 

@@ -5,8 +5,8 @@
  * outside the causal cone of that commit or of the selection (everything that could have affected
  * it) are dimmed. The diagram shows either the latest messages, or an entry's excerpt.
  *
- * `spacetime-layout.ts` computes a `SpacetimeLayout` from the message history, using `lanes.ts`,
- * `framing.ts` and `followed-write.ts`. The other files draw, hit-test or describe that layout.
+ * `spacetime-layout.ts` computes a `SpacetimeLayout` from the message history, using `lanes.ts`
+ * and `framing.ts`. The other files draw, hit-test or describe that layout.
  */
 import type { MessageRecord } from '../../../analysis/spacetime/messages/message-history.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';

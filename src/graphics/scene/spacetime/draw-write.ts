@@ -1,13 +1,16 @@
-import type { SentMessage } from '../../../analysis/spacetime/messages/message.ts';
+import type { FollowedWrite } from '../../../analysis/spacetime/messages/followed-write.ts';
+import type {
+  SegmentRoundTrip,
+  SentMessage,
+} from '../../../analysis/spacetime/messages/message.ts';
 import type { Rect } from '../drawing/display-list.ts';
 import { clamp, rect } from '../drawing/geometry.ts';
 import { drawLostMessageMark } from '../drawing/glyphs.ts';
 import type { LineStyle, Pen } from '../drawing/pen.ts';
 import { drawQuorumBadge } from '../drawing/quorum-badge.ts';
-import { isMissed } from './followed-write.ts';
 import type { LaneLayout } from './lanes.ts';
 import { type MessageLine, messageLineOf } from './message-lines.ts';
-import type { FollowedWrite, SegmentRoundTrip, SpacetimeLayout } from './spacetime-types.ts';
+import type { SpacetimeLayout } from './spacetime-types.ts';
 
 /**
  * The opacity of one round trip's shaded area. It is low because the four areas of a write quorum
@@ -16,7 +19,7 @@ import type { FollowedWrite, SegmentRoundTrip, SpacetimeLayout } from './spaceti
 const ROUND_TRIP_OPACITY = 0.09;
 
 function lineUnlessLost(layout: SpacetimeLayout, message: SentMessage | null): MessageLine | null {
-  if (!message || isMissed(message)) return null;
+  if (!message || message.isMissed) return null;
   const [from, to] = [layout.lanes.forActor(message.from), layout.lanes.forActor(message.to)];
   return from && to && messageLineOf(layout, { message, from, to });
 }

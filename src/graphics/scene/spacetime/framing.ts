@@ -5,7 +5,6 @@ import type { MessageRecord } from '../../../analysis/spacetime/messages/message
 import type { CommitTiming } from '../../../analysis/writes/commit-timing.ts';
 import type { Micros } from '../drawing/view-types.ts';
 import { buildTimeAxis, type TimeAxis } from './axis/time-axis.ts';
-import { chooseCommitToFollow } from './followed-write.ts';
 import type { SpacetimeDisplayOptions } from './spacetime-types.ts';
 
 /** The time span that fits one write, from the statement to the last ack. */
@@ -70,8 +69,7 @@ export function frameTimeAxis(
   const axis = axisAt(widthPx / DEFAULT_WINDOW_US);
   if (isPlaying) return axis;
   const fromUs = axis.usAt(Math.max(0, axis.lengthPx - widthPx));
-  const commitSince = (us: Micros) =>
-    chooseCommitToFollow(history.commits, options, null, { fromUs: us, toUs });
+  const commitSince = (us: Micros) => history.chooseCommit({ ...options, fromUs: us, toUs });
   // Many replicas, or a slow one, still exchange messages about a write long after its commit.
   const kinds = new Set(history.inFlightBetween(fromUs, toUs).map(({ kind }) => kind));
   const isAftermath = (kinds.has('stream') || kinds.has('feedback')) && !kinds.has('query');

@@ -3,7 +3,6 @@ import { drawGlyph, drawLostMessageMark, glyphColors, MESSAGE_GLYPHS } from '../
 import type { LegendEntry } from '../drawing/legend.ts';
 import { drawQuorumBadge } from '../drawing/quorum-badge.ts';
 import type { SpacetimeDiagram } from './diagram.ts';
-import { isMissed } from './followed-write.ts';
 import { visibleOutages } from './frame.ts';
 import type { SpacetimeLayout } from './spacetime-types.ts';
 
@@ -66,7 +65,7 @@ export const SPACETIME_LEGEND: readonly DiagramEntry[] = [
   },
   {
     name: 'Lost message',
-    isDrawn: ({ messages }) => messages.some(({ message }) => isMissed(message)),
+    isDrawn: ({ messages }) => messages.some(({ message }) => message.isMissed),
     description: 'the cross marks where it was dropped, or the machine that could not take it',
     draw: (pen, { x, y }) => drawLostMessageMark(pen, x, y, 1),
   },

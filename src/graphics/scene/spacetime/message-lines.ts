@@ -5,7 +5,6 @@ import { rect } from '../drawing/geometry.ts';
 import { drawGlyph, drawLostMessageMark, glyphColors, MESSAGE_GLYPHS } from '../drawing/glyphs.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { isRoutineMark, messageOpacity } from './emphasis.ts';
-import { isMissed } from './followed-write.ts';
 import type { SpacetimeLayout, VisibleMessage } from './spacetime-types.ts';
 
 /**
@@ -48,7 +47,7 @@ export function drawMessageLines(pen: Pen, layout: SpacetimeLayout): void {
   const strokes = { cone: [] as number[], plain: [] as number[], aside: [] as number[] };
   const highlighted: VisibleMessage[] = [];
   const others = layout.messages.filter(
-    ({ message }) => !writeMessages.includes(message) || isMissed(message),
+    ({ message }) => !writeMessages.includes(message) || message.isMissed,
   );
   for (const visible of others) {
     const { message } = visible;
@@ -77,7 +76,7 @@ export function drawMessageLines(pen: Pen, layout: SpacetimeLayout): void {
   for (const visible of highlighted)
     pen.withOwner(
       `m${visible.message.order}`,
-      isMissed(visible.message) ? 1 : messageOpacity(layout, visible),
+      visible.message.isMissed ? 1 : messageOpacity(layout, visible),
       () => drawMessage(pen, layout, visible),
     );
 }

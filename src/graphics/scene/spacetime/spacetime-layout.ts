@@ -8,7 +8,6 @@ import type { PictureSize } from '../drawing/picture.ts';
 import type { Micros } from '../drawing/view-types.ts';
 import type { DiagramCache } from './diagram-cache.ts';
 import { findLastMarkForEntity, findMarkById } from './emphasis.ts';
-import { chooseCommitToFollow, traceFollowedWrite } from './followed-write.ts';
 import { frameTimeAxis, unlessScrolledOut } from './framing.ts';
 import { headingHeightPx } from './labels/excerpt-labels.ts';
 import { type LaneLayout, layoutLanes } from './lanes.ts';
@@ -62,18 +61,14 @@ export function planSpacetimeLayout(
   const selectedMark =
     findMarkById(visible, options.cursor?.markId ?? null) ??
     findLastMarkForEntity(visible, options.selected);
-  const nearest = chooseCommitToFollow(history.commits, options, selectedMark, { fromUs, toUs });
+  const nearest = history.chooseCommit({ ...options, selectedMark, fromUs, toUs });
   const commit =
     excerpt?.commit ?? (selectedMark ? nearest : unlessScrolledOut(nearest, options, fromUs));
-  const traceInputs = [commit, view, history, history.count];
-  const returnEvent =
-    commit &&
-    cache.returnEvent(traceInputs, () =>
-      history.events.findLast(({ action, lsn }) => action === 'return' && lsn === commit.lsn),
-    );
+  const inputs = [commit, view, history, history.count];
+  const write = commit && cache.write(inputs, () => history.follow(commit, copiesOf(commit.group)));
   const coneApex =
     findMarkById(visible, options.hoveredMarkId) ??
-    (commit && !options.cursor ? returnEvent : selectedMark);
+    (write && !options.cursor ? write.returnEvent : selectedMark);
   return {
     view,
     history,
@@ -91,9 +86,7 @@ export function planSpacetimeLayout(
     selectedMark,
     messages,
     events,
-    write:
-      commit &&
-      cache.write(traceInputs, () => traceFollowedWrite(commit, history, copiesOf(commit.group))),
+    write,
     cone: coneApex ? history.causalConeOf(coneApex) : null,
     xOf: (us) => leftPx + axis.pxOf(us) - scrollPx,
   };

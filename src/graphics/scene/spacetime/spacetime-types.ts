@@ -1,6 +1,7 @@
 import type { Excerpt } from '../../../analysis/spacetime/excerpt/excerpt.ts';
 import type { Recap } from '../../../analysis/spacetime/excerpt/recap.ts';
 import type { CausalCone } from '../../../analysis/spacetime/messages/causal-cone.ts';
+import type { FollowedWrite } from '../../../analysis/spacetime/messages/followed-write.ts';
 import type { ActorLocalEvent, SentMessage } from '../../../analysis/spacetime/messages/message.ts';
 import type { MessageRecord } from '../../../analysis/spacetime/messages/message-history.ts';
 import type { CommitTiming } from '../../../analysis/writes/commit-timing.ts';
@@ -49,30 +50,6 @@ export interface SpacetimeDisplayOptions {
    * streak is expanded.
    */
   readonly expandedStreak: string | null;
-}
-
-/** The redo message that carries a commit record to one segment, and that segment's ack. */
-export interface SegmentRoundTrip {
-  readonly redo: SentMessage | null;
-  readonly ack: SentMessage | null;
-  readonly slot: string;
-  /**
-   * How the ack contributed to the write quorum: `open` if it is still awaited, `counted` if it
-   * counted toward the quorum, `decides` if it completed the quorum, and `late` if it was not
-   * needed.
-   */
-  readonly role: 'open' | 'counted' | 'completes-quorum' | 'late';
-}
-
-/** The commit that the diagram highlights, with its messages. */
-export interface FollowedWrite {
-  readonly commit: CommitTiming;
-  readonly value: string | null;
-  /** Says whose write it is, such as `the app’s “mug”`. */
-  readonly name: string;
-  readonly roundTrips: readonly SegmentRoundTrip[];
-  readonly query: SentMessage | null;
-  readonly reply: SentMessage | null;
 }
 
 /** The geometry of the diagram, and the messages and events that are visible in it. */

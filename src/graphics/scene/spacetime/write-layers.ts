@@ -3,12 +3,14 @@
  * so it is built once and painted as sprites. The other messages are redrawn on every frame, because
  * without a GPU, scrolling the canvas costs more than painting those few thin lines again.
  */
+
+import type { FollowedWrite } from '../../../analysis/spacetime/messages/followed-write.ts';
 import type { DisplayItem } from '../drawing/display-list.ts';
 import { Pen } from '../drawing/pen.ts';
 import type { Micros } from '../drawing/view-types.ts';
 import type { DiagramCache, WriteLayers } from './diagram-cache.ts';
 import { drawFollowedWrite, drawRoundTripAreas } from './draw-write.ts';
-import type { FollowedWrite, SpacetimeLayout } from './spacetime-types.ts';
+import type { SpacetimeLayout } from './spacetime-types.ts';
 
 type PenStyle = Pick<Pen, 'colors' | 'measure'>;
 

@@ -1,14 +1,15 @@
 /** Judges the picture of an entry about a replica, by the driver's notes and the replica's own. */
 
 import type { AccountEntry } from '../../../analysis/account/account.ts';
+import type { SpacetimeClaim } from '../../../analysis/spacetime/claim.ts';
 import type { SpacetimeDiagram } from '../../../graphics/scene/spacetime/diagram.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import { MAX_FEW_INSTANCES } from '../../../status/components/nodes.ts';
-import { formatSpan } from '../../../text/span.ts';
 import { check, checkText, type Verdict } from '../metrics/verdict.testkit.ts';
 import { notesOf } from './judge.testkit.ts';
 
 type Events = readonly AuroraEvent[];
+type Read = NonNullable<SpacetimeClaim['read']>;
 
 /** The instance that an entry names has a lane of its own, however many there are. */
 export function* judgeLanes({ layout }: SpacetimeDiagram, { title }: AccountEntry) {
@@ -25,19 +26,17 @@ export function* judgeLanes({ layout }: SpacetimeDiagram, { title }: AccountEntr
     yield checkText('shared lane', shared.name, `${view.instances.length - own.length} more`);
 }
 
-function* judgeFailure({ layout }: SpacetimeDiagram, headline: string, events: Events) {
-  const [, failedAt] = /A read failed at (\w+)\./.exec(headline) ?? [];
-  if (!failedAt) return;
+function* judgeFailure({ layout }: SpacetimeDiagram, { failedAt, answer }: Read, events: Events) {
   const queries = layout.messages.filter(({ message }) => message.kind === 'query');
   const [first, last] = [queries[0]?.message, queries.at(-1)?.message];
   const hasFailed = notesOf(events, 'read-failed').some(({ instance }) => instance === failedAt);
-  yield check('failed read', hasFailed && queries[0]?.to.name === failedAt, headline);
-  const [, to, time] = /Its retry was answered by (\w+) after (.+)\.$/.exec(headline) ?? [];
+  yield check('failed read', hasFailed && queries[0]?.to.name === failedAt, `${failedAt}`);
+  const to = answer?.by;
   if (!to || !first || !last) return;
   const isRetried = notesOf(events, 'read-retried').some(
     (each) => each.to === to && each.us <= last.sentUs,
   );
-  yield check('retry', isRetried && queries.at(-1)?.to.id === to, headline);
+  yield check('retry', isRetried && queries.at(-1)?.to.id === to, to);
   const reply = events.find(
     ({ envelope: { message, from }, timeUs }) =>
       message.type === 'REPLY' &&
@@ -45,14 +44,11 @@ function* judgeFailure({ layout }: SpacetimeDiagram, headline: string, events: E
       message.session === last.session &&
       timeUs > last.sentUs,
   );
-  yield checkText('retry time', time, reply && formatSpan(reply.timeUs - first.sentUs));
+  yield checkText('retry time', answer.waitedUs, reply && reply.timeUs - first.sentUs);
 }
 
-function* judgeFirstRead({ layout }: SpacetimeDiagram, headline: string, events: Events) {
-  const [, id, fetched = '', time] =
-    /\. (R\d+|W) (?:fetched (.+), and )?answered the workload’s next read in ([^,]+?)(?:, from memory)?\.$/.exec(
-      headline,
-    ) ?? [];
+function* judgeFirstRead({ layout }: SpacetimeDiagram, read: Read, events: Events) {
+  const id = read.answer?.by;
   if (!id) return;
   const query = events.find(
     ({ envelope: { message, to, from } }) =>
@@ -60,17 +56,15 @@ function* judgeFirstRead({ layout }: SpacetimeDiagram, headline: string, events:
   )?.envelope;
   const reply = layout.messages.find(({ message }) => message.kind === 'reply')?.message;
   const isDrawn = layout.messages.some(({ message }) => message.order === query?.order);
-  yield check('first read', isDrawn && reply?.from === id && !reply.isError, headline);
+  yield check('first read', isDrawn && reply?.from === id && !reply.isError, id);
   if (!query || !reply) return;
-  yield checkText('first read time', time, formatSpan(reply.dueUs - query.sentUs));
+  yield checkText('first read time', read.answer.waitedUs, reply.dueUs - query.sentUs);
   const pages = notesOf(events, 'page-admitted').filter(
     ({ instance, us }) => instance === id && query.sentUs <= us && us <= reply.dueUs,
   );
-  const said =
-    pages.length > 1 ? `${pages.length} pages` : pages.map(({ page }) => `page ${page}`).join();
-  yield checkText('first fetch', fetched.split(' from ')[0], said);
+  yield checkText('first fetch', read.pages.join(), pages.map(({ page }) => page).join());
   const kinds = layout.messages.map(({ message }) => message.kind);
-  if (fetched)
+  if (read.pages.length > 0)
     yield check(
       'fetch drawn',
       kinds.includes('page-request') && kinds.includes('page'),
@@ -80,7 +74,6 @@ function* judgeFirstRead({ layout }: SpacetimeDiagram, headline: string, events:
 
 /** `events` start at the entry, and end with its picture. */
 export function* judgeRead(diagram: SpacetimeDiagram, events: Events): Iterable<Verdict> {
-  const headline = diagram.layout.options.excerpt?.headline ?? '';
-  yield* judgeFailure(diagram, headline, events);
-  yield* judgeFirstRead(diagram, headline, events);
+  const read = diagram.layout.options.excerpt?.claim.read;
+  if (read) yield* (read.failedAt ? judgeFailure : judgeFirstRead)(diagram, read, events);
 }

@@ -1,7 +1,9 @@
 /** Judges a diagram by the engine's events up to its end. It uses none of the excerpt's code. */
 
 import { sum } from 'd3-array';
+import type { SpacetimeClaim } from '../../../analysis/spacetime/claim.ts';
 import type { Excerpt } from '../../../analysis/spacetime/excerpt/excerpt.ts';
+import type { WriteFate } from '../../../analysis/writes/write-fate.ts';
 import type { SpacetimeDiagram } from '../../../graphics/scene/spacetime/diagram.ts';
 import { EVENT_STYLES } from '../../../graphics/scene/spacetime/event-styles.ts';
 import { messageLineOf } from '../../../graphics/scene/spacetime/message-lines.ts';
@@ -10,8 +12,8 @@ import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import type { NoteOf, NoteType } from '../../../sim/aurora/notes/notes.ts';
 import { buildClusterView } from '../../../sim/aurora/view/cluster-view.ts';
 import type { World } from '../../../sim/aurora/view/view-actors.ts';
+import type { LogRecord } from '../../../sim/aurora/volume/record.ts';
 import { isConsoleSession } from '../../../sim/database/statements/connections.ts';
-import { formatSpan } from '../../../text/span.ts';
 import { isOnDisk } from '../log/record-ledger.testkit.ts';
 import { check, checkText, type Verdict } from '../metrics/verdict.testkit.ts';
 import { WORD } from './played-run.testkit.ts';
@@ -27,7 +29,15 @@ export function notesOf<T extends NoteType>(events: Events, type: T) {
 
 const hasFailed = ({ envelope, accepted }: AuroraEvent) => envelope.lost !== null || !accepted;
 
-const wordOf = ({ wordTexts }: Excerpt): string => /“(.+)”/.exec(wordTexts[0] ?? '')?.[1] ?? WORD;
+/** Returns the commits that were confirmed to a client. */
+const confirmations = (events: Events) =>
+  events.flatMap((event) => {
+    const { message } = event.envelope;
+    const commit = message.type === 'REPLY' && !hasFailed(event) && message.commit;
+    return commit ? { ...commit, timeUs: event.timeUs } : [];
+  });
+
+const wordOf = ({ claim }: Excerpt): string => claim.word?.value ?? WORD;
 
 /** Returns the records of the console's transaction that wrote the word. */
 function wordRecords(events: Events, word: string) {
@@ -72,6 +82,52 @@ export function* judgePicture(diagram: SpacetimeDiagram, events: Events): Iterab
   if (excerpt) yield check('fits', layout.fromUs <= excerpt.fromUs, 'the start is cut off');
 }
 
+function* judgeOtherCopies(
+  { acks, gappedAcks, missedCopies, laterAcks }: NonNullable<SpacetimeClaim['quorum']>,
+  { lsn, group, quorumUs }: NonNullable<Excerpt['commit']>,
+  events: Events,
+): Iterable<Verdict> {
+  // A loss is drawn from the moment when the message is sent.
+  const misses = events.flatMap((event) => [
+    ...(hasFailed(event) ? [event.envelope] : []),
+    ...event.sent.filter(({ lost }) => lost !== null),
+  ]);
+  const failed = new Set(
+    misses.flatMap((envelope) => (lsnsIn({ envelope }).includes(lsn) ? envelope.to : [])),
+  );
+  const all = notesOf(events, 'acked').filter(({ segment }) => segment.startsWith(`${group}/`));
+  const acked = new Set(all.flatMap(({ segment, scl }) => (scl >= lsn ? segment : [])));
+  const gapped = events.filter(
+    ({ envelope: { message }, timeUs }) =>
+      message.type === 'ACK' &&
+      timeUs < quorumUs! &&
+      message.scl < lsn &&
+      message.got.some((each) => each >= lsn),
+  );
+  if (missedCopies) yield checkText('missed copies', missedCopies <= failed.size, true);
+  if (gappedAcks) yield check('gapped acks', gappedAcks <= gapped.length, `${gappedAcks}`);
+  if (laterAcks) yield check('later acks', acks + laterAcks <= acked.size, `${laterAcks}`);
+}
+
+/** `last` is the transaction's last record. */
+function* judgeFate(kind: string, fate: WriteFate, last: LogRecord | undefined, events: Events) {
+  const { client, storage } = fate;
+  const lsn = last?.lsn ?? Number.NaN;
+  const isTold = confirmations(events).some((each) => each.lsn === lsn);
+  const isAnnulled = notesOf(events, 'range-recorded').some(
+    ({ above, upTo }) => above < lsn && lsn <= upTo,
+  );
+  const reopened = notesOf(events, 'volume-opened').some(({ vdl }) => vdl >= lsn);
+  const isDurable = isTold || reopened || notesOf(events, 'vdl').some(({ to }) => to >= lsn);
+  yield checkText(`${kind} committed`, client === 'committed', isTold);
+  yield checkText(`${kind} logged`, storage !== 'unlogged', !!last);
+  if (last?.kind !== 'commit') return;
+  yield checkText(`${kind} discarded`, storage === 'discarded', isAnnulled);
+  if (storage === 'recovered') yield check(`${kind} survived`, reopened, storage);
+  const isWaiting = storage === 'pending' || storage === 'undecided';
+  if (!isAnnulled) yield checkText(`${kind} durable`, !isWaiting, isDurable);
+}
+
 export function* judgeWrite(diagram: SpacetimeDiagram, events: Events): Iterable<Verdict> {
   const { write } = diagram.layout;
   if (!write) return;
@@ -90,22 +146,23 @@ export function* judgeWrite(diagram: SpacetimeDiagram, events: Events): Iterable
   const acks = notesOf(ofWriter, 'acked').filter(
     ({ segment, scl, n }) => segment.startsWith(`${group}/`) && scl >= lsn && n <= (quorum?.n ?? n),
   );
+  const count = new Set(acks.map(({ segment }) => segment)).size;
+  const isDurable = notesOf(ofWriter, 'vdl').some(({ to }) => to >= lsn);
+  const { claim } = write.caption;
+  if (claim.write) yield* judgeFate('write', claim.write.fate, own.at(-1)?.records.at(-1), events);
+  if (claim.quorum) {
+    const said = [claim.quorum.acks, claim.quorum.isReached, claim.quorum.isDurable];
+    yield checkText('quorum claim', said.join(), [count, !!quorum, isDurable].join());
+    yield* judgeOtherCopies(claim.quorum, write.commit, during);
+  }
   const text = drawnText(diagram, 'label quorum');
   if (!text) return;
-  const count = new Set(acks.map(({ segment }) => segment)).size;
   yield checkText('acks', Number.parseInt(text, 10), count);
   yield checkText(quorum ? 'quorum' : 'no quorum', text.includes('no quorum'), !quorum);
-  if (text.endsWith('durable'))
-    yield check(
-      'durable',
-      notesOf(ofWriter, 'vdl').some(({ to }) => to >= lsn),
-      text,
-    );
+  if (text.endsWith('durable')) yield check('durable', isDurable, text);
 }
 
-const countIn = (text: string) => Number(/^\w+ ([\d,]+)/.exec(text)?.[1]?.replace(',', '') ?? 0);
-
-const lsnsIn = ({ envelope: { message } }: AuroraEvent): readonly number[] =>
+const lsnsIn = ({ envelope: { message } }: Pick<AuroraEvent, 'envelope'>): readonly number[] =>
   message.type === 'WRITE' || message.type === 'GOSSIP_FILL'
     ? message.records.map(({ lsn }) => lsn)
     : [];
@@ -131,23 +188,24 @@ function missedRecords(own: Events, fromUs: number) {
   };
 }
 
-function* judgeMissed(text: string, own: Events, fromUs: number, wordLsn: number, word: string) {
+type Records = SpacetimeClaim['records'];
+
+function* judgeMissed(said: Records, own: Events, fromUs: number, wordLsn: number, word: string) {
   const { certain, possible } = missedRecords(own, fromUs);
-  const isWithin = certain.size <= countIn(text) && countIn(text) <= possible.size;
-  const bounds = `“${text}”, not ${certain.size} to ${possible.size}`;
+  const count = Number(said?.count ?? 0);
+  const isWithin = certain.size <= count && count <= possible.size;
+  const bounds = `${JSON.stringify(said)}, not ${certain.size} to ${possible.size}`;
   yield check(possible.size > 0 ? 'missed' : 'missed nothing', isWithin, bounds);
-  if (text.includes(word) || certain.has(wordLsn))
-    yield check('missed word', text.includes(word) && possible.has(wordLsn), bounds);
+  if (said?.value === word || certain.has(wordLsn))
+    yield check('missed word', said?.value === word && possible.has(wordLsn), bounds);
 }
 
-function* judgeFetched(text: string, own: Events, fromUs: number, wordLsn: number, word: string) {
+function* judgeFetched(said: Records, own: Events, fromUs: number, wordLsn: number, word: string) {
   const fills = notesOf(own, 'gossip-filled').filter(({ us }) => us >= fromUs);
-  const count = sum(fills, (each) => each.count);
+  const count = fills.some(({ byBlocks }) => byBlocks) ? 'pages' : sum(fills, (each) => each.count);
   const hasWord = fills.some(({ sclFrom, sclTo }) => sclFrom < wordLsn && wordLsn <= sclTo);
-  if (fills.some(({ byBlocks }) => byBlocks))
-    yield check('fetched pages', text.startsWith('fetched pages'), text);
-  else if (text || fills.length > 0) yield checkText('fetched', countIn(text), count);
-  if (text.includes(word)) yield check('fetched word', hasWord, text);
+  if (said || fills.length > 0) yield checkText('fetched', said?.count, count);
+  if (said?.value === word) yield check('fetched word', hasWord, word);
 }
 
 export function* judgeCopies(excerpt: Excerpt, events: Events): Iterable<Verdict> {
@@ -157,36 +215,38 @@ export function* judgeCopies(excerpt: Excerpt, events: Events): Iterable<Verdict
     wordRecords(events, word).findLast((each) => each.group === group)?.lsn ?? Number.NaN;
   for (const { id } of copies) {
     const own = events.filter(({ envelope }) => envelope.to === id);
-    const textOf = (kind: string) =>
-      notes.find((each) => each.kind === kind && each.actor === id)?.texts[0] ?? '';
-    yield* judgeMissed(textOf('missed'), own, fromUs, wordLsn, word);
-    yield* judgeFetched(textOf('fetched'), own, fromUs, wordLsn, word);
+    const claimOf = (kind: string) =>
+      notes.find((each) => each.kind === kind && each.actor === id)?.claim?.records;
+    yield* judgeMissed(claimOf('missed'), own, fromUs, wordLsn, word);
+    yield* judgeFetched(claimOf('fetched'), own, fromUs, wordLsn, word);
   }
 }
 
-export function* judgeClient(excerpt: Excerpt, events: Events): Iterable<Verdict> {
-  const { notes, wordTexts, commit, title } = excerpt;
-  const commits = events.flatMap(({ envelope: { message }, timeUs }) =>
-    message.type === 'REPLY' && message.commit ? { ...message.commit, timeUs } : [],
-  );
-  const [request, outcome] = ['request', 'outcome'].map((kind) =>
-    notes.find((each) => each.kind === kind),
-  );
-  const reply =
-    commit && commits.find(({ txn, timeUs }) => txn === commit.txn && timeUs >= commit.closedUs);
-  const said = outcome?.texts[1];
-  if (request && reply)
+export function* judgeStop({ stop }: SpacetimeClaim, events: Events): Iterable<Verdict> {
+  // Replies that were on their way still arrive.
+  const isInside = (us: number) => !!stop && us > stop.fromUs + 50_000 && us < stop.toUs;
+  if (stop)
     yield checkText(
-      'committed',
-      said,
-      `committed after ${formatSpan(reply.timeUs - request.atUs)}`,
+      'stop',
+      confirmations(events).filter(({ timeUs }) => isInside(timeUs)).length,
+      0,
     );
-  else if (commit) yield check('not committed', !said?.startsWith('committed'), `${said}`);
-  for (const { atUs, untilUs = atUs } of notes.filter(({ kind }) => kind === 'stop')) {
-    // Replies that were on their way still arrive.
-    const inside = commits.filter(({ timeUs }) => timeUs > atUs + 50_000 && timeUs < untilUs);
-    yield checkText('stop', inside.length, 0);
+}
+
+export function* judgeClient(excerpt: Excerpt, events: Events): Iterable<Verdict> {
+  const { notes, claim, commit, title } = excerpt;
+  if (commit) {
+    const logged = notesOf(events, 'mtr-closed');
+    const own = logged.find(({ records }) => records.some(({ lsn }) => lsn === commit.lsn));
+    const last = logged.findLast(({ txn, session }) => txn === own?.txn && session === own.session);
+    const record = last?.records.at(-1);
+    yield* judgeFate('write', claim.write!.fate, record, events);
+    const reply = confirmations(events).find(({ lsn }) => lsn === record?.lsn);
+    const { atUs } = notes.find(({ kind }) => kind === 'request')!;
+    if (reply) yield checkText('committed', claim.write?.waitedUs, reply.timeUs - atUs);
+    else yield check('not committed', claim.write?.fate.client !== 'committed', 'committed');
   }
+  for (const note of notes) yield* judgeStop(note.claim ?? {}, events);
   const records = wordRecords(events, wordOf(excerpt));
   if (title.includes(wordOf(excerpt)) && records.length > 0)
     yield check(
@@ -194,30 +254,12 @@ export function* judgeClient(excerpt: Excerpt, events: Events): Iterable<Verdict
       records.some(({ lsn }) => lsn === commit?.lsn),
       `LSN ${commit?.lsn}`,
     );
-  const [fate] = wordTexts;
-  if (!fate) return;
-  const lsn = records.at(-1)?.lsn ?? Number.NaN;
-  const isAnnulled = notesOf(events, 'range-recorded').some(
-    ({ above, upTo }) => above < lsn && lsn <= upTo,
-  );
-  yield checkText('word discarded', fate.includes('discarded'), isAnnulled);
-  if (fate.includes('survived'))
-    yield check(
-      'word survived',
-      notesOf(events, 'volume-opened').some(({ vdl }) => vdl >= lsn),
-      fate,
-    );
-  else if (!isAnnulled)
-    yield checkText(
-      'word committed',
-      fate.includes('” committed'),
-      commits.some((each) => each.lsn === lsn),
-    );
+  if (claim.word) yield* judgeFate('word', claim.word.fate, records.at(-1), events);
 }
 
 export function* judgeDisks(excerpt: Excerpt, events: Events, world: World): Iterable<Verdict> {
-  const said = /is on (\d+|no) disk/.exec(excerpt.wordTexts[0] ?? '')?.[1];
-  if (!said) return;
+  const said = excerpt.claim.word?.disks;
+  if (said === undefined) return;
   const { group, lsn } = wordRecords(events, wordOf(excerpt)).find(
     ({ delta }) => delta.kind === 'put-row',
   )!;
@@ -228,5 +270,5 @@ export function* judgeDisks(excerpt: Excerpt, events: Events, world: World): Ite
     ({ id, host }) =>
       states.findLast((each) => each.host === host)?.state !== 'lost' && isOnDisk(world, id, lsn),
   );
-  yield checkText('word disks', said, String(holders.length || 'no'));
+  yield checkText('word disks', said, holders.length);
 }

@@ -26,7 +26,8 @@ const EXPECTED = [
   ...['legible', 'lane order', 'message', 'cross', 'no cross', 'fits', 'caption', 'own write'],
   ...['acks', 'quorum', 'no quorum', 'durable', 'committed', 'not committed', 'stop'],
   ...['missed', 'missed nothing', 'missed word', 'fetched', 'word committed', 'word survived'],
-  ...['word disks', 'headline', 'restart mark'],
+  ...['word disks', 'headline', 'restart mark', 'quorum claim', 'missed copies', 'later acks'],
+  ...['write durable', 'write discarded', 'write survived'],
   ...[
     'own lane',
     'shared lane',

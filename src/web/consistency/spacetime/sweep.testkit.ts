@@ -1,15 +1,24 @@
 /** Draws each entry of a run as Space-time does, and has the engine's events judge the marks. */
 
+import { recapRun } from '../../../analysis/spacetime/excerpt/recap.ts';
 import { recordExcerpt } from '../../../analysis/spacetime/excerpt/record-excerpt.ts';
 import type { Replay } from '../../../analysis/spacetime/excerpt/scope.ts';
 import { findExcerptEnd } from '../../../analysis/spacetime/excerpt/subject.ts';
 import { MessageHistory } from '../../../analysis/spacetime/messages/message-history.ts';
+import { WriteIndex } from '../../../analysis/writes/write-index.ts';
 import { renderSpacetimeDiagram } from '../../../graphics/scene/spacetime/diagram.ts';
 import { spacetimeOptions } from '../../../graphics/scene/spacetime/options.testkit.ts';
 import { testViewport, VIEWPORT_SIZES } from '../../../graphics/scene/texts.testkit.ts';
 import { buildClusterView } from '../../../sim/aurora/view/cluster-view.ts';
 import { check, type Verdict } from '../metrics/verdict.testkit.ts';
-import { judgeClient, judgeCopies, judgeDisks, judgePicture, judgeWrite } from './judge.testkit.ts';
+import {
+  judgeClient,
+  judgeCopies,
+  judgeDisks,
+  judgePicture,
+  judgeStop,
+  judgeWrite,
+} from './judge.testkit.ts';
 import { judgeLanes, judgeRead } from './judge-read.testkit.ts';
 import type { PlayedRun } from './played-run.testkit.ts';
 
@@ -34,14 +43,15 @@ function* clickEntries({ source, endUs, accountAt, worldAt, ownWritesAt }: Playe
     const [wide, narrow] = [VIEWPORT_SIZES[0], VIEWPORT_SIZES[2]].map((size) =>
       renderSpacetimeDiagram(view, excerpt.history, options, testViewport(size)),
     );
-    yield { entry, world, excerpt, wide: wide!, narrow: narrow! };
+    const recap = recapRun(whole, undefined, new WriteIndex(), world, view);
+    yield { entry, recap, world, excerpt, wide: wide!, narrow: narrow! };
   }
 }
 
 const MAX_MESSAGES = 120;
 
 export function* sweep(played: PlayedRun): Iterable<Verdict> {
-  for (const { entry, world, excerpt, wide, narrow } of clickEntries(played)) {
+  for (const { entry, recap, world, excerpt, wide, narrow } of clickEntries(played)) {
     const events = played.events.filter(({ timeUs }) => timeUs <= excerpt.toUs);
     const history = new MessageHistory();
     for (const event of events.slice(-1_500)) history.read(event);
@@ -61,6 +71,7 @@ export function* sweep(played: PlayedRun): Iterable<Verdict> {
       ...judgeDisks(excerpt, events, world),
       ...judgeCopies(excerpt, events),
       ...judgeClient(excerpt, events),
+      ...judgeStop(recap.claim, events),
     ])
       yield { kind, falsehood: falsehood && `${falsehood} (in “${excerpt.title}”)` };
   }

@@ -1,21 +1,20 @@
 /** Labels the followed write with its word, its acks and the copies that missed it. */
 import { min } from 'd3-array';
+import type { FollowedWrite } from '../../../../analysis/spacetime/messages/followed-write.ts';
 import { formatCount } from '../../../../text/format.ts';
 import { quoteWord } from '../../../../text/word.ts';
 import type { SceneColors } from '../../theme/scene-colors.ts';
 import { quorumBadgeRadiusPx } from '../draw-write.ts';
-import { isMissed } from '../followed-write.ts';
-import type { FollowedWrite, SpacetimeLayout } from '../spacetime-types.ts';
-import { quorumAckCount } from '../write-text.ts';
+import type { SpacetimeLayout } from '../spacetime-types.ts';
 import type { LaneLabel } from './place-labels.ts';
 
 function quorumLabel(
   colors: SceneColors,
   { lanes, options, xOf }: SpacetimeLayout,
-  { commit }: FollowedWrite,
+  { commit, ackCount }: FollowedWrite,
 ): LaneLabel {
   const { durableUs, quorumUs, interruptedUs, instance } = commit;
-  const acks = formatCount(quorumAckCount(commit), 'ack');
+  const acks = formatCount(ackCount, 'ack');
   const pending =
     quorumUs === null ? `${acks}: no quorum${interruptedUs === null ? ' yet' : ''}` : acks;
   return {
@@ -53,10 +52,10 @@ function* resultNotes(
     texts: [own && value !== null ? `${own} ${word}` : (own ?? write.name)],
     color: 'text',
   };
-  if (reply && !isMissed(reply))
+  if (reply && !reply.isMissed)
     yield { actor: reply.to, us: reply.dueUs, texts: ['committed'], color: 'ackText' };
   for (const { redo } of roundTrips)
-    if (redo && isMissed(redo))
+    if (redo?.isMissed)
       yield { actor: redo.to, us: redo.dueUs, texts: [`missed ${word}`], color: 'failText' };
 }
 
@@ -81,9 +80,7 @@ function* writeNotes(layout: SpacetimeLayout, write: FollowedWrite): Iterable<Wr
   const { excerpt, labels } = layout.options;
   yield* (excerpt ? ackNotes : resultNotes)(layout, write);
   if (labels === 'few') return;
-  const stored = write.roundTrips.flatMap(
-    ({ redo, ack }) => (redo && !isMissed(redo) && ack) || [],
-  );
+  const stored = write.roundTrips.flatMap(({ redo, ack }) => (redo && !redo.isMissed && ack) || []);
   const texts = excerpt ? [`stored ${nameOf(write)}`, 'stored'] : ['stored'];
   for (const { from, sentUs } of excerpt ? stored : stored.slice(-1))
     yield { actor: from, us: sentUs, texts };

@@ -1,5 +1,6 @@
 import { useCallback, useMemo, useState, useSyncExternalStore } from 'react';
 import { hasExcerpt } from '../../../../analysis/spacetime/excerpt/scope.ts';
+import { commitLatencyBreakdown } from '../../../../analysis/spacetime/messages/followed-write.ts';
 import {
   MESSAGE_PATTERNS,
   type MessagePattern,
@@ -7,7 +8,6 @@ import {
 import type { ViewAction } from '../../../../app/store/ui-state.ts';
 import type { SpacetimeDiagram } from '../../../../graphics/scene/spacetime/diagram.ts';
 import {
-  commitLatencyBreakdown,
   spacetimeCaption,
   writeStatusLabel,
 } from '../../../../graphics/scene/spacetime/write-text.ts';

@@ -115,6 +115,7 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
       'graphics/render/svg-painter.ts',
       'graphics/scene/drawing/legend.ts',
       'app/tracing/find-record.ts',
+      'analysis/writes/commit-timing.ts',
     ],
   ],
   workbench: ['web/workbench/workbench-screen.tsx'],

@@ -233,11 +233,11 @@ function updateTile(node: HTMLButtonElement, { gridKeys, menuOf, iconAt }: Clust
 }
 
 function updateButton(node: HTMLButtonElement, target: ClusterTarget, { x, y, w, h }: Rect): void {
-  const { name, action, opens, outlinedShare = 1, iconAt } = target;
+  const { name, detail, action, opens, outlinedShare = 1, iconAt } = target;
   const icon = iconAt ? `--icon-x:${w * iconAt.x}px;--icon-y:${h * iconAt.y}px` : '';
   const css = `left:${x}px;top:${y}px;width:${w}px;height:${h}px;--whole:${target.w}px;--outlined:${h * outlinedShare}px;${icon}`;
   const reason = action?.reason ?? '';
-  const cacheKey = `${name}${reason}${css}${target.checkbox?.isChecked}`;
+  const cacheKey = `${name}${detail}${reason}${css}${target.checkbox?.isChecked}`;
   if (node.dataset['rendered'] === cacheKey) return;
   if (target.gridKeys || node.hasAttribute('data-tile')) updateTile(node, target);
   node.dataset['rendered'] = cacheKey;
@@ -248,7 +248,7 @@ function updateButton(node: HTMLButtonElement, target: ClusterTarget, { x, y, w,
   if (isMagnifier(target)) node.ariaExpanded = String(opens === null);
   if (target.checkbox)
     Object.assign(node, { role: 'checkbox', ariaChecked: String(target.checkbox.isChecked) });
-  node.ariaLabel = name;
+  node.ariaLabel = detail ? `${name}, ${detail}` : name;
   node.ariaDescription = reason;
   node.ariaDisabled = String(reason !== '');
   const labelSpan = node.firstElementChild;

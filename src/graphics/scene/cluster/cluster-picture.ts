@@ -11,6 +11,8 @@ import { type RendererWithMap, withMap } from './map/with-map.ts';
 import { createRenderer } from './painter.ts';
 import { layoutTiles } from './tiles/layout.ts';
 import { drawTiles } from './tiles/tiles.ts';
+import { withWordColumn } from './word/column.ts';
+import { drawWordMarks } from './word/word.ts';
 
 export type ClusterPicture = ReturnType<RendererWithMap>;
 export type ClusterRenderer = RendererWithMap;
@@ -28,5 +30,7 @@ export const createClusterRenderer = (measure: MeasureText): ClusterRenderer =>
       layout: layoutInterior,
       layoutTiles,
       drawTiles,
+      withWordColumn,
+      drawWordMarks,
     }),
   );

@@ -109,9 +109,10 @@ function stillParts(prepared: Prepared, motion: Motion, display: ClusterDisplay)
     parts.push({
       key: 'inside',
       owner: 'inside',
-      data: [model.opened, model.log, model.zones],
+      data: [model.opened, model.log, model.zones, prepared.word?.headerPx],
       draw: interior.draw,
     });
+  parts.push(...(prepared.word?.parts ?? []));
   if (!motion.isMarkerMoving) parts.push(markerPart(model, layout, axis, display));
   return parts;
 }
@@ -140,8 +141,13 @@ function movingParts(
   ];
 }
 
-function explainTile(tiles: Prepared['tiles'], { x, y }: Point, scale: number): Explanation | null {
-  const found = tiles?.explainAt({ x: x / scale, y: y / scale });
+function explainMark(
+  { word, tiles }: Prepared,
+  { x, y }: Point,
+  scale: number,
+): Explanation | null {
+  const at = { x: x / scale, y: y / scale };
+  const found = word?.explainAt(at) ?? tiles?.explainAt(at);
   const magnify = (box: Rect): Rect => magnifyRect(box, scale);
   return found ? { ...found, box: magnify(found.box), related: found.related?.map(magnify) } : null;
 }
@@ -181,7 +187,8 @@ class LayoutPainter {
       model.volume && inside
         ? inside.layoutTiles(this.#shape, area, !!display.hasMenus)
         : layoutCluster(this.#shape, area);
-    const layout = display.hasMenus ? withMenus(bare, this.#shape) : bare;
+    const plain = display.hasMenus ? withMenus(bare, this.#shape) : bare;
+    const layout = inside?.withWordColumn(plain, this.#shape) ?? plain;
     this.#prepared = prepare(model, layout, this.#scale, !viewport.isReadOnly, inside);
   }
 
@@ -220,15 +227,16 @@ class LayoutPainter {
     const [scale, { layout, hasControls }] = [this.#scale, this.#prepared];
     if (model !== this.#prepared.model)
       this.#prepared = prepare(model, layout, scale, hasControls, this.#inside);
+    const prepared = this.#prepared;
     const { flights, isUncovered, hitTargets, scaledBoxes, description, interior, tiles } =
-      this.#prepared;
-    const motion = motionOf(this.#prepared, display);
+      prepared;
+    const motion = motionOf(prepared, display);
     let labels: readonly WireLabel[] = [];
     const hasStreams = this.#streams.update(flights, model.log.lsnsPerColumn > 1, display);
     let placed: readonly PlacedFlight[] = hasStreams
       ? []
       : placeFlights(flights, display).filter(isUncovered);
-    const front = movingParts(this.#prepared, motion, display, (pen) => {
+    const front = movingParts(prepared, motion, display, (pen) => {
       this.#streams.draw(pen, display, isUncovered);
       placed = withValueBoxes(pen, placed, layout, groupNameBox(model, layout));
       drawFlights(pen, placed, layout, display, isUncovered);
@@ -254,7 +262,7 @@ class LayoutPainter {
         front: true,
       },
       subject: shown,
-      explainAt: (at) => explainTile(tiles, at, scale) ?? explainAt(model, layers.actors, at),
+      explainAt: (at) => explainMark(prepared, at, scale) ?? explainAt(model, layers.actors, at),
       layout,
       scale,
       boxesOfGroup: tiles?.boxesOfGroup,

@@ -25,21 +25,33 @@ export interface TileDrawing extends Pick<InteriorDrawing, 'drawMotion'> {
 
 export type LineDrawing = Pick<TileDrawing, 'parts' | 'description'>;
 
-/** The code that draws opened machines and tiles. It is passed in, so that the first screen can load it later. */
+export interface WordDrawing extends Pick<TileDrawing, 'parts' | 'description' | 'explainAt'> {
+  /** The width that the mark takes from an opened node's header. */
+  readonly headerPx: number;
+  /** Returns what a node's accessible name says about the word. */
+  detailOf(id: string): string | undefined;
+}
+
+/**
+ * The code that draws opened machines, tiles and the reader's word. It is passed in, so that the first
+ * screen can load it later.
+ */
 export interface InsideDrawer {
   layoutTiles(shape: ClusterShape, area: Rect, hasMenus: boolean): ClusterLayout;
   drawTiles(model: ClusterModel, layout: ClusterLayout): TileDrawing | null;
   drawLine(model: ClusterModel, layout: ClusterLayout): LineDrawing | null;
+  withWordColumn(layout: ClusterLayout, shape: ClusterShape): ClusterLayout;
+  drawWordMarks(
+    model: ClusterModel,
+    layout: ClusterLayout,
+    axis: Axis,
+    header?: Rect,
+  ): WordDrawing | null;
   crop(model: ClusterModel, openedId: string, area: Rect): ClusterModel;
   layout(model: ClusterModel, frame: InteriorFrame): InteriorDrawing;
 }
 
-function openedInterior(
-  inside: InsideDrawer,
-  model: ClusterModel,
-  layout: ClusterLayout,
-  axis: Axis,
-): InteriorDrawing | null {
+function openedFrame(model: ClusterModel, layout: ClusterLayout, axis: Axis): InteriorFrame | null {
   const id = model.opened?.id ?? '';
   const place = layout.nodes.get(id) ?? layout.instances.get(id);
   if (!place) return null;
@@ -48,15 +60,17 @@ function openedInterior(
     .flatMap(({ nodes, instances }) => [...nodes, ...instances])
     .find((each) => each.id === id);
   const headerX = note ? (machine?.note ? right(note) : note.x) : right(name);
-  return inside.layout(model, {
+  return {
     box,
     body: rect(box.x + 8, bottom(name), box.w - 16, bottom(box) - bottom(name) - 8),
     header: rect(headerX, name.y, Math.max(0, right(box) - 44 - headerX), name.h),
     columnXs: axis.xs.map((x, k) => (columnOpacity(axis, layout, k) < 1 ? null : x)),
     countBox: (model.count && layout.instances.get(id)?.count) ?? null,
     isNarrow: layout.isNarrow,
-  });
+  };
 }
+
+const withoutStart = (box: Rect, px = 0): Rect => ({ ...box, x: box.x + px, w: box.w - px });
 
 /** Computes what depends on the model and the layout, but not on the time. */
 export function prepare(
@@ -67,7 +81,11 @@ export function prepare(
   inside: InsideDrawer | null,
 ) {
   const axis = placeAxis(model.log, layout, 0);
-  const interior = inside && openedInterior(inside, model, layout, axis);
+  const frame = openedFrame(model, layout, axis);
+  const word = inside?.drawWordMarks(model, layout, axis, frame?.header);
+  const interior =
+    frame &&
+    inside?.layout(model, { ...frame, header: withoutStart(frame.header, word?.headerPx) });
   const tiles = inside?.drawTiles(model, layout);
   const line = inside?.drawLine(model, layout);
   const openedId = model.opened?.id ?? '';
@@ -85,15 +103,20 @@ export function prepare(
     interior,
     tiles,
     line,
+    word,
     flights: routeFlights(model, layout),
     // On a phone, the wires to other machines pass behind an opened machine.
     isUncovered: (at: Point): boolean => !cover || !contains(insetRect(cover, 2), at),
-    hitTargets: targets.map((target) => magnifyRect(target, scale)),
+    hitTargets: targets.map((target) => {
+      const detail = word?.detailOf(target.id);
+      return magnifyRect(detail ? { ...target, detail } : target, scale);
+    }),
     scaledBoxes: Object.fromEntries(
       Object.entries(boxes).map(([id, box]) => [id, magnifyRect(box, scale)]),
     ),
     description: [
       describeCluster(model, tiles?.description),
+      word?.description,
       line?.description,
       interior?.description,
     ]

@@ -39,7 +39,7 @@ export function drawService(pen: Pen, { id, wordings, state }: ServiceModel, box
 const STOPWATCH = 'M12 22a8 8 0 1 0 0-16a8 8 0 0 0 0 16M12 14l3-3M9 2h6M12 2v4';
 
 /** The stopwatch takes the control plane's place, or else what the other labels leave free. */
-function elapsedBox(model: ClusterModel, layout: ClusterLayout): Rect | null {
+export function elapsedBox(model: ClusterModel, layout: ClusterLayout): Rect | null {
   const { services, log, elapsed } = model;
   const omitted = model.omitted ?? model.wayBack;
   const [control, store] = [layout.services.get('control'), layout.services.get('S3')];

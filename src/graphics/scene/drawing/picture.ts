@@ -32,6 +32,8 @@ export interface HitTarget extends Rect {
   readonly id: string;
   /** A description of the target or, if it acts as a button, of what clicking it does. */
   readonly name: string;
+  /** Ends the accessible name. The visible label leaves it out. */
+  readonly detail?: string;
   /** The entity that a click selects, or null if the target only shows information. */
   readonly entity: EntityRef | null;
   /**

@@ -1,4 +1,6 @@
+import { wordOfAct } from '../../../scenario/acts/written-words.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
+import type { Act } from '../../../sim/aurora/intervention.ts';
 import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
 import type { LogRecord } from '../../../sim/aurora/volume/record.ts';
 import type { SegmentId } from '../../../sim/aurora/volume/topology.ts';
@@ -21,11 +23,16 @@ export class EventLog {
   readonly queued = new Set<number>();
   readonly pgcls = new Map<number, number>();
   readonly ackedScls = new Map<string, number>();
+  hasRecovered = false;
+  /** The reader's latest word, and how many records there were when it was sent. */
+  word: { readonly text: string; readonly recordCount: number } | null = null;
+  #hasReservedRow = false;
 
   read(event: AuroraEvent): void {
     const { count, envelope, sent, notes, timeUs } = event;
     this.reads.read(event);
     this.count = count;
+    if (envelope.type === 'INTERVENTION') this.#readAct(envelope.message.intervention.act);
     if (envelope.type === 'COPIED') this.copiedUs.set(envelope.to, timeUs);
     for (const { message, from, to } of sent)
       if (message.type === 'COPY') this.copySources.set(from, to as SegmentId);
@@ -33,6 +40,12 @@ export class EventLog {
       this.#readNote(note);
       this.#readDurability(note);
     }
+  }
+
+  #readAct(act: Act): void {
+    const text = this.#hasReservedRow && wordOfAct(act);
+    if (text) this.word = { text, recordCount: this.records.length };
+    this.#hasReservedRow = act.op === 'reserve-row';
   }
 
   #readDurability(note: AuroraNote): void {
@@ -46,6 +59,7 @@ export class EventLog {
       this.ackedScls.set(note.segment, Math.max(note.scl, this.ackedScls.get(note.segment) ?? 0));
     if (type === 'recovery-points') {
       this.undurable = [];
+      this.hasRecovered = true;
       this.queued.clear();
     }
   }

@@ -48,6 +48,18 @@ const withRepair = (script: Script): Script => ({
   steps: (view) => damageAndRepair(new SeededRng(script.seed), view),
 });
 
+/** One group, whose failed nodes are soon replaced. */
+const withReplacements = (seed: number): Script => ({
+  config: ONE_GROUP,
+  seed,
+  *steps(view) {
+    const nodes = new SeededRng(seed).sample(view().groups[0]?.segments ?? [], 2);
+    yield [[], 3_500];
+    yield [nodes.map(({ host }, k) => (k === 0 ? destroy : kill)(host)), 1_500];
+    for (let left = 5; left > 0; left--) yield [[], 3_000];
+  },
+});
+
 /** Several connections have writes in flight at once. */
 const withLoad = ({ config, seed }: Script): Script => ({
   config: {
@@ -111,6 +123,7 @@ export const FAMILIES = {
   tiles: CLAIM_FAMILIES.scattered,
   repair: (seed: number) => withRepair(CLAIM_FAMILIES.scattered(seed)),
   busy: (seed: number) => withLoad(CLAIM_FAMILIES.scattered(seed)),
+  replaced: withReplacements,
   stuck: withStuckGroup,
   terabyte: (seed: number) => withRepair(CLAIM_FAMILIES.terabyte(seed)),
 };

@@ -2,7 +2,7 @@
  * Draws the first screen, live and at and between the stepper's steps, in runs with destroyed disks,
  * repairs, unequal groups, several connections and up to 15 replicas. The scene's shapes are compared with the engine's
  * actors and events: each square's state, each repair's ends and progress, the hexagon, the waiting
- * commits, the volume map, each page's word, and each replica's record, wire, share and lag.
+ * commits, the volume map, each page's word, the marks of the reader's word, and each replica's record, wire, share and lag.
  *
  * The sweep takes from the screen only which row and write to look at. It draws paused frames in the
  * light theme at a laptop's size.
@@ -30,6 +30,10 @@ const SEEDS = [
   ['stuck', 'live', [1]],
   ['terabyte', 'live', [1]],
   ['terabyte', 'stepped', [1]],
+  ['home', 'word', [1, 2]],
+  ['rules', 'word', [4, 5]],
+  ['repair', 'word', [1, 2]],
+  ['replaced', 'word', [1, 2]],
 ] as const;
 
 /** `PICTURE_SEEDS=100..119` adds those seeds to every row above. */
@@ -54,6 +58,8 @@ const EXPECTED = [
   ...['group', 'word', 'acks', 'with quorum', 'without quorum'].map((part) => `card ${part}`),
   ...['read wire', 'read share', 'page fetch', 'failed read', 'retried read'],
   ...['replica lag', 'replica count', 'full cluster'],
+  ...['durable', 'pending', 'down', 'none'].map((state) => `word mark ${state}`),
+  ...['marked word', 'repaired word', 'overwritten word', 'no word mark'],
   ...['line shown', 'line length'],
   ...['columns', 'loss', 'pending', 'durable', 'lit', 'route'].map((part) => `map ${part}`),
   ...['queued', 'applied', 'discarded'].map((state) => `replica record ${state}`),
@@ -72,7 +78,7 @@ it.each(runs)(
     for await (const { moment, timeUs, caption, facts } of sweep(FAMILIES[family](seed), mode)) {
       count(moment);
       for (const { kind, of, drawn, allowed } of facts) {
-        count(kind === 'square' || kind === 'replica record' ? `${kind} ${drawn}` : kind);
+        count(['square', 'replica record', 'word mark'].includes(kind) ? `${kind} ${drawn}` : kind);
         if (!allowed.includes(drawn))
           falsehoods.push(
             `${kind} of ${of} is “${drawn}”, not “${allowed.join('” or “')}” (${moment}, ${caption}, ${timeUs} µs)`,

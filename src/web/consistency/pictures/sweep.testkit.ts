@@ -1,18 +1,25 @@
 /** Plays a script on the first screen, live and in the stepper, and has the engine judge its frames. */
 
 import { openGroup } from '../../../analysis/cluster-model/tiles/has-tiles.ts';
+import {
+  setItem,
+  typedAct,
+  WORD_ID,
+  wordActs,
+} from '../../../analysis/cluster-model/word/word.testkit.ts';
 import { readableRows } from '../../../app/stepping/word-rows.ts';
 import { HOME_PRESET } from '../../../scenario/home-run.ts';
 import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
 import { endOfInstant, millis } from '../../../sim/engine/time.ts';
 import { SeededRng } from '../../../verify/fuzz/seeded-rng.ts';
 import { type FirstScreen, openFirstScreen } from '../../sandbox/stepping.testkit.ts';
-import { destroy, kill, type Script } from '../claims/runs.testkit.ts';
+import { destroy, kill, restart, type Script } from '../claims/runs.testkit.ts';
 import { createCamera } from './camera.testkit.ts';
 import { judgeHexagon } from './hexagon.testkit.ts';
 import { judgeLine } from './line.testkit.ts';
 import { judgeMap } from './map.testkit.ts';
 import { judgeOpenedGroup } from './opened-group.testkit.ts';
+import { judgeReaderWord } from './reader-word.testkit.ts';
 import { judgeReplicas } from './replicas.testkit.ts';
 import { judgeTiles } from './squares.testkit.ts';
 import { judgeWords } from './words.testkit.ts';
@@ -127,7 +134,25 @@ async function* stepInGroup(screen: FirstScreen, rng: SeededRng): Moments {
   yield* step(screen, rng);
 }
 
-const MODES = { live: watch, stepped: step, stalled: stall, opened: stepInGroup };
+/** Writes a word and follows it to the disks. The script then runs, and typed SQL changes the row. */
+async function* keepWord(screen: FirstScreen, rng: SeededRng, script: Script): Moments {
+  const { player } = screen;
+  const missing = rng.pick(player.view().hosts)!.id;
+  for (const word of ['quince', 'medlar']) {
+    for (const act of [kill(missing), ...wordActs(word)]) player.executeAct(act);
+    for (let left = 16; left > 0; left--) {
+      await wait(screen, rng.between(100, 300));
+      yield 'live';
+    }
+    player.executeAct(restart(missing));
+    if (word === 'quince') yield* watch(screen, rng, script);
+  }
+  player.executeAct(typedAct(setItem('plum', WORD_ID)));
+  await wait(screen, millis(50));
+  yield 'live';
+}
+
+const MODES = { live: watch, stepped: step, stalled: stall, opened: stepInGroup, word: keepWord };
 
 /** Yields the facts of each frame. */
 export async function* sweep(script: Script, mode: keyof typeof MODES) {
@@ -143,6 +168,7 @@ export async function* sweep(script: Script, mode: keyof typeof MODES) {
       judgeLine,
       judgeMap,
       judgeOpenedGroup,
+      judgeReaderWord,
       judgeReplicas,
       judgeWords,
     ].flatMap((judge) => [...judge(frame)]);

@@ -14,7 +14,8 @@ export function drawDiskNotice(
   if (box.h < 14) return;
   const face = font(box.h < 56 ? 12 : 14, 650);
   // In a low row, a note such as “destroyed” runs on into the log's space.
-  const x = hasStackedRows || !note ? columns.left + 3 : Math.max(columns.left + 3, note.x + 72);
+  const left = columns.left - (columns.cededPx ?? 0) + 3;
+  const x = hasStackedRows || !note ? left : Math.max(left, note.x + 72);
   const text = fitText(pen, wordings, face, (valuePage?.x ?? right(box) - 30) - x - 2);
   pen.text('state-of-disk', text, x, baselineAt(logY, face), {
     face,

@@ -32,7 +32,7 @@ export const headingsOf = ({
   isOld: zones.every(({ nodes }) => nodes.every(({ diskValue }) => diskValue?.isOld !== false)),
 });
 
-type Headings = ReturnType<typeof headingsOf>;
+export type Headings = ReturnType<typeof headingsOf>;
 
 const titleFont = ({ isNarrow }: ClusterLayout) => font(isNarrow ? 13 : 15, 650);
 const plainFont = ({ isNarrow }: ClusterLayout) => font(isNarrow ? 12 : 14);
@@ -45,7 +45,7 @@ const storageBaseline = (
   bands.y - (isNarrow && hasUpperLine && hasValues && !isPlain && !hasAxis && !hasSpans ? 24 : 8);
 
 function storageTitle(pen: Pen, { hasAxis }: Headings, layout: ClusterLayout): string {
-  const px = layout.columns.left - layout.nodeX;
+  const px = layout.columns.left - (layout.columns.cededPx ?? 0) - layout.nodeX;
   return fitText(
     pen,
     ['Storage nodes', 'Storage'],
@@ -53,6 +53,9 @@ function storageTitle(pen: Pen, { hasAxis }: Headings, layout: ClusterLayout): s
     hasAxis ? px - 40 : Math.max(60, px),
   );
 }
+
+export const storageTitleEnd = (pen: Pen, headings: Headings, layout: ClusterLayout): number =>
+  layout.nodeX + 2 + pen.measure(storageTitle(pen, headings, layout), titleFont(layout).font);
 
 const hasValuePages = ({ page }: Headings, { nodes }: ClusterLayout): boolean =>
   page !== null && [...nodes.values()].some(({ valuePage }) => valuePage);
@@ -96,13 +99,15 @@ export function drawLogHeadings(
     pen.text('lsn', text, columns.left - 10, y, { face: font(12, 600), fill, align: 'right' });
     return;
   }
-  const titlePx = pen.measure(storageTitle(pen, headings, layout), titleFont(layout).font);
-  const start = Math.max(columns.left, nodeX + titlePx + 8);
+  const logX = columns.left + (columns.cededPx ? 32 : 0);
+  const start = Math.max(logX, storageTitleEnd(pen, headings, layout) + 6);
   const narrowEnd = hasValuePages(headings, layout) ? columns.right : nodeX + nodeW;
   const [left, end] = isNarrow ? [start, narrowEnd] : widerSide(start, columns.right, taken);
   const face = plainFont(layout);
   const text = fitText(pen, logWordings(headings, layout), face, end - left);
-  if (headings.hasValues) pen.text('log', text, left, y, { face, fill });
+  // Above the values, the heading need not move when the reader's word gets its column.
+  const x = taken || isNarrow ? left : Math.max(left, end - 36 - pen.measure(text, face.font));
+  if (headings.hasValues) pen.text('log', text, x, y, { face, fill });
   else pen.text('log', text, (left + end) / 2, y, { face, fill, align: 'center' });
 }
 

@@ -31,13 +31,13 @@ export interface ColumnWidths {
 }
 
 /** Layout has no font metrics. Emoji and East Asian characters are twice as wide as others. */
-const textPx = (value: RowValue): number =>
+export const textPx = (value: RowValue): number =>
   sum(graphemes(recordText(value)), (each) => (each < '\u1100' ? 7.5 : 15));
 
 /** Returns the width of a short value in a history. A wide log leaves space for earlier marks. */
-export function shortWordPx({ columns: { pitch, count } }: ClusterLayout): number {
+export function shortWordPx({ columns: { pitch, count, cededPx = 0 } }: ClusterLayout): number {
   const { min, max } = SHORT_WORD_PX;
-  const logPx = pitch * count;
+  const logPx = pitch * count + cededPx;
   const wordCount = clamp(Math.floor(logPx / (min + 8)), 2, MAX_WORDS);
   return Math.floor(
     clamp(Math.max(logPx / (wordCount + 0.7), Math.min(64, logPx / wordCount)), min, max),

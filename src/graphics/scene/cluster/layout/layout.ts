@@ -27,6 +27,12 @@ const pageSubjects = ({ subject, zones }: ClusterModel): readonly string[] =>
     return kind === 'page' ? id : [];
   });
 
+/** A log that must show every record has no width to spare, and an opened group has its squares there. */
+const wordShape = ({ word, log, volume, openedVolume }: ClusterModel): ClusterShape['word'] =>
+  word && !(word.isFollowed || log.isWhole || volume || openedVolume)
+    ? { text: word.text, hasAxis: log.hasAxis }
+    : null;
+
 export const shapeOf = (model: ClusterModel, offersReplica = false): ClusterShape => ({
   zones: model.zones.map(({ az, instances, nodes }) => ({
     az,
@@ -49,6 +55,7 @@ export const shapeOf = (model: ClusterModel, offersReplica = false): ClusterShap
   disk: model.disk === 'all segments' ? 'segments' : model.disk,
   segmentCount: model.disk === 'all segments' ? maxSegmentsPerNode(model) : 0,
   hasSegmentPages: model.databases.length > 0,
+  word: wordShape(model),
   hasSpans: model.log.spans !== null,
   columnCount: model.log.isWhole ? model.log.columns.length : null,
   isLogOnly:

@@ -30,6 +30,8 @@ export interface ClusterShape {
   readonly columnCount: number | null;
   /** True if a node's row has no `disk` and no `magnifier`, and its log takes their space. */
   readonly isLogOnly: boolean;
+  /** The reader's word, if the rows may give it a column. */
+  readonly word?: { readonly text: string; readonly hasAxis: boolean } | null;
 }
 
 export interface ZoneShape {
@@ -119,6 +121,8 @@ export interface LogColumns {
   readonly count: number;
   readonly left: number;
   readonly right: number;
+  /** The width that the logs' oldest end has given to the reader's word. */
+  readonly cededPx?: number;
 }
 
 export interface ClusterLayout extends Frame {
@@ -128,6 +132,7 @@ export interface ClusterLayout extends Frame {
   readonly services: ReadonlyMap<string, Rect>;
   readonly writerId: string | null;
   readonly columns: LogColumns;
+  readonly wordColumn?: Pick<Rect, 'x' | 'w'>;
   /** True if a row has its name above its log. */
   readonly hasStackedRows: boolean;
   /** Set if the storage nodes are tiles. It returns the route from any machine to one of them. */

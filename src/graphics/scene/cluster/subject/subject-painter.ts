@@ -169,7 +169,7 @@ export class SubjectPainter {
     const isInside = label !== '' && actors.some((item) => item.of === 'inside' && isSubject(item));
     // Among tiles, color is the only sign of a copy's state, so nothing turns quiet.
     const isChosen: ItemTest = ({ of, id }) =>
-      of === 'inside' ? !isInside : !!model.volume || /^(selection|elapsed|line)/.test(id);
+      of === 'inside' ? !isInside : !!model.volume || /^(selection|elapsed|line|word)/.test(id);
     // A whole machine gains weight only in its outline.
     const isDetail = createSubjectTest(
       model,

@@ -1,0 +1,52 @@
+/** Draws the mark of a node that holds the reader's word: a pill with the word, or a small badge. */
+import type { WordHolder, WordModel } from '../../../../analysis/cluster-model/word/word-model.ts';
+import { isKept } from '../../../../analysis/writes/write-fate.ts';
+import type { Point, Rect } from '../../drawing/display-list.ts';
+import { center, insetRect, rect } from '../../drawing/geometry.ts';
+import type { Pen } from '../../drawing/pen.ts';
+import type { SceneColors } from '../../theme/scene-colors.ts';
+import { drawWord, pageWordings } from '../values/word.ts';
+
+export type MarkState = 'durable' | 'pending' | 'down';
+
+export const wordState = ({ fate }: WordModel): MarkState => (isKept(fate) ? 'durable' : 'pending');
+
+export const holderState = (word: WordModel, { isDown }: WordHolder): MarkState =>
+  isDown ? 'down' : wordState(word);
+
+/** The states differ without color too: one is outlined, one filled and one dashed. */
+function styleOf(colors: SceneColors, state: MarkState) {
+  const { card, ackStroke, ackText, redo, redoStroke, onRedo, lineStrong, muted } = colors;
+  return {
+    durable: { fill: card, stroke: ackStroke, width: 2, ink: ackText },
+    pending: { fill: redo, stroke: redoStroke, width: 1, ink: onRedo },
+    down: { fill: card, stroke: lineStrong, width: 1.5, dash: [3, 3], ink: muted },
+  }[state];
+}
+
+const MAX_LINE_PX = 17;
+
+export function drawPill(pen: Pen, name: string, word: string, state: MarkState, box: Rect): void {
+  const { ink, ...style } = styleOf(pen.colors, state);
+  pen.rect(name, 'mark', box, box.h / 2, style);
+  const line = insetRect(box, 3, Math.max(0, (box.h - MAX_LINE_PX) / 2));
+  drawWord(pen, name, pageWordings(word), line, ink);
+}
+
+export const badgeBox = ({ x, y }: Point, r: number): Rect => rect(x - r, y - r, 2 * r, 2 * r);
+
+/** An opening quotation mark, in a circle of radius 6. */
+const QUOTE_PATH =
+  'M-.5 2.4H-3.1V0Q-3.1-2.5-.9-2.8V-1.7Q-1.9-1.5-1.9-.2H-.5ZM3.1 2.4H.5V0Q.5-2.5 2.7-2.8V-1.7Q1.7-1.5 1.7-.2H3.1Z';
+
+export function drawBadge(pen: Pen, name: string, state: MarkState, box: Rect): void {
+  const { ink, ...style } = styleOf(pen.colors, state);
+  const { x, y } = center(box);
+  const width = Math.min(style.width, box.w / 8);
+  pen.rect(name, 'mark', box, box.h / 2, {
+    ...style,
+    width,
+    ...(state === 'down' && { dash: [2, 2] }),
+  });
+  pen.path(`${name}-quote`, 'mark', QUOTE_PATH, [x, y, box.w / 13], { fill: ink });
+}

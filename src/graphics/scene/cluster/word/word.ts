@@ -1,0 +1,86 @@
+/** Marks each storage node that holds the reader's word. */
+import type { ClusterModel } from '../../../../analysis/cluster-model/model.ts';
+import type { Rect } from '../../drawing/display-list.ts';
+import { bottom, center, contains, insetRect, right } from '../../drawing/geometry.ts';
+import type { Pen } from '../../drawing/pen.ts';
+import type { Axis } from '../columns/axis.ts';
+import { headingsOf } from '../columns/headings.ts';
+import type { ClusterLayout, NodePlace } from '../layout/types.ts';
+import { part } from '../parts.ts';
+import type { WordDrawing } from '../prepare.ts';
+import { GAP_PX, pillInHeader, pillInRow } from './column.ts';
+import { describeHolder, describeWord, explainHolder } from './describe.ts';
+import { drawWordHeading, drawWordKey, footerOf, rowNamesOf } from './labels.ts';
+import { badgeBox, drawBadge, drawPill, holderState } from './mark.ts';
+
+/** A badge sits on the node's outline, at a corner that has no name, icon or record. */
+function badgeOn({ box, disk }: NodePlace, isTile: boolean): Rect {
+  if (!isTile)
+    return badgeBox({ x: box.x - 1, y: box.y + Math.min(5, box.h / 2) }, box.h < 30 ? 5 : 7);
+  return disk && box.w >= 66
+    ? badgeBox({ x: right(box) - 4, y: bottom(box) - 4 }, 8)
+    : badgeBox({ x: right(box) - 4, y: bottom(box) }, 5);
+}
+
+function drawDivider(pen: Pen, name: string, pill: Rect, heightPx: number): void {
+  const [x, y] = [right(pill) + GAP_PX / 2 + 1, center(pill).y - heightPx / 2];
+  pen.lines(name, 'ruler', [x, y, x, y + heightPx], { stroke: pen.colors.nodeLine, width: 1 });
+}
+
+/** `header` is the free part of an opened machine's header. Returns null if the picture has no marks. */
+export function drawWordMarks(
+  model: ClusterModel,
+  layout: ClusterLayout,
+  axis: Axis,
+  header?: Rect,
+): WordDrawing | null {
+  const { word, opened, volume } = model;
+  if (!word || word.isFollowed) return null;
+  const { text, holders } = word;
+  const isNodeOpen = header && layout.nodes.has(opened?.id ?? '');
+  const inHeader = isNodeOpen ? pillInHeader(text, header) : null;
+  const marks = holders.flatMap((holder) => {
+    const place = layout.nodes.get(holder.node);
+    if (!place) return [];
+    const pill = place.isOpen ? inHeader : pillInRow(place, layout);
+    const box = pill ?? badgeOn(place, !!volume);
+    const dividerPx = pill && !place.isOpen ? place.box.h - (place.box.h < 40 ? 0 : 16) : 0;
+    return { holder, box, dividerPx, isPill: !!pill, state: holderState(word, holder) };
+  });
+  const [headings, footer] = [headingsOf(model), footerOf(model, layout, axis)];
+  const names = rowNamesOf(model, word);
+  const hasBadges = !layout.wordColumn || marks.some(({ isPill }) => !isPill);
+  // The rows of another protection group can all lack the word.
+  const hasKey = marks.length > 0 || holders.length === 0;
+  return {
+    parts: [
+      part('word', [text, marks], (pen) => {
+        for (const { holder, box, dividerPx, isPill, state } of marks) {
+          const name = `on-${holder.node}`;
+          if (isPill) drawPill(pen, name, text, state, box);
+          else drawBadge(pen, name, state, box);
+          if (dividerPx > 0) drawDivider(pen, `divider-${holder.node}`, box, dividerPx);
+        }
+      }),
+      {
+        key: 'word labels',
+        owner: 'word',
+        data: [word, headings.hasAxis, names, footer, hasBadges, hasKey],
+        draw(pen) {
+          if (layout.hasHeadings) drawWordHeading(pen, headings, names, layout);
+          if (hasKey) drawWordKey(pen, word, footer, layout, hasBadges);
+        },
+      },
+    ],
+    headerPx: inHeader ? inHeader.w + 8 : 0,
+    description: describeWord(word),
+    detailOf(id) {
+      const holder = holders.find(({ node }) => node === id);
+      return holder && `which ${describeHolder(word, holder)}`;
+    },
+    explainAt(at) {
+      const mark = marks.find(({ box }) => contains(insetRect(box, -3), at));
+      return mark ? { text: explainHolder(word, mark.holder), box: mark.box } : null;
+    },
+  };
+}

@@ -21,7 +21,7 @@ test.use(FIRST_VISIT);
 
 const caption = (page: Page) => page.locator('#headline');
 const nodeButton = (page: Page, name: string) =>
-  page.getByRole('button', { name: new RegExp(`^(Kill|Restart|Reconnect) ${name}$`) });
+  page.getByRole('button', { name: new RegExp(`^(Kill|Restart|Reconnect) ${name}(,|$)`) });
 
 const FIRST_STEP = 'step.in-memory';
 
@@ -237,7 +237,7 @@ test('K resumes playback after a step, and Undo moves the focus to the caption',
   await nodeButton(page, 'A1').click();
   await page.getByRole('button', { name: 'Undo' }).focus();
   await page.keyboard.press('Enter');
-  await expect(nodeButton(page, 'A1')).toHaveAccessibleName('Kill A1');
+  await expect(nodeButton(page, 'A1')).toHaveAccessibleName(/^Kill A1\b/);
   await expect(caption(page)).toBeFocused();
 });
 

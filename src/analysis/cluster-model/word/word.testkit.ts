@@ -23,9 +23,10 @@ export const setItem = (value: string, id = WORD_ID): Statement => ({
 export const typedAct = (...statements: readonly Statement[]): Act =>
   sqlAct(FIRST_CONSOLE_SESSION, CLUSTER_ENDPOINT, ...statements);
 
+/** A word has a session of its own, so that it cannot join a typed transaction. */
 export const wordActs = (word: string, id = WORD_ID): readonly Act[] => [
   { op: 'reserve-row', id },
-  typedAct(setItem(word, id)),
+  sqlAct(FIRST_CONSOLE_SESSION + 2, CLUSTER_ENDPOINT, setItem(word, id)),
 ];
 
 /** Returns a run that has been playing for a while, just before the workload's next pause. */

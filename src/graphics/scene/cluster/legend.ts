@@ -1,6 +1,7 @@
 import type { RecordMark } from '../../../analysis/cluster-model/model.ts';
 import type { LegendEntry } from '../drawing/legend.ts';
 import { DASH, drawRecordMark, drawSclMark } from './marks.ts';
+import { badgeBox, drawBadge } from './word/mark.ts';
 
 export const recordEntry = (mark: RecordMark, name: string, description: string): LegendEntry => ({
   name,
@@ -22,6 +23,11 @@ export const CLUSTER_LOG_LEGEND: readonly LegendEntry[] = [
   recordEntry('missing', 'Missing record', 'the node should have this record, but does not'),
   recordEntry('beyond gap', 'After a gap', 'stored, but not acknowledged until the gap is filled'),
   recordEntry('annulled', 'Annulled record', 'discarded by crash recovery; hollow once truncated'),
+  {
+    name: 'Your word',
+    description: 'the node holds it; amber until it is durable, and dashed while out of reach',
+    draw: (pen, center) => drawBadge(pen, 'word', 'durable', badgeBox(center, 8)),
+  },
   {
     name: 'Durable LSN (VDL)',
     description: 'everything left of this line is durable',

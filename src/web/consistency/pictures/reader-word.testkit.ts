@@ -4,7 +4,6 @@
  */
 
 import type { Segment } from '../../../sim/aurora/storage/segment.ts';
-import { getSegment } from '../../../sim/aurora/view/view-actors.ts';
 import type { LogRecord } from '../../../sim/aurora/volume/record.ts';
 import type { Row } from '../../../sim/database/ids.ts';
 import { segmentsOf } from '../claims/run-copy.testkit.ts';
@@ -38,32 +37,38 @@ function readMark(frame: Frame, node: string): string {
   return mark.fill === COLORS.redo ? 'pending' : 'durable';
 }
 
+/** Returns the looks that a mark may have on a node that is up. */
+function allowedStates({ world, log }: Frame, record: LogRecord): readonly string[] {
+  // Under a broken rule, or after a recovery, the VDL alone does not say whether the commit counts.
+  if (world.network.cluster.config.mutations.length > 0 || log.hasRecovered)
+    return ['durable', 'pending'];
+  const commit = log.records.find(({ lsn, kind }) => lsn > record.lsn && kind === 'commit');
+  return [commit && !log.undurable.includes(commit) ? 'durable' : 'pending'];
+}
+
+function* judgeNode(frame: Frame, node: string, record: LogRecord): Iterable<Fact> {
+  const { world, log } = frame;
+  const copy = segmentsOf(world, record.group).findLast(
+    ({ context }) => context.host === node && hasWord(context, record),
+  )?.context;
+  const fault = copy ? faultOf(world, copy.id) : 'destroyed';
+  const allowed = fault ? [fault === 'down' ? 'down' : 'none'] : allowedStates(frame, record);
+  const kind = copy?.hydratedUs ? 'repaired word' : 'word mark';
+  yield fact(kind, node, readMark(frame, node), ...allowed);
+  const text = textOf(frame, `word.on-${node}-value`)?.replace(/[“”]/g, '');
+  if (text) yield fact('marked word', node, text, log.word?.text);
+}
+
 export function* judgeReaderWord(frame: Frame): Iterable<Fact> {
   const { world, log, row, follows } = frame;
   const { record, later } = findRecords(frame);
   const nodes = world.network.cluster.hosts.filter((id) => frame.shapes.has(`${id}.plate`));
-  const isFollowed =
-    record && follows && row?.page === record.page && row.key === rowOf(record)?.key;
+  const isFollowed = follows && row && record?.page === row.page && rowOf(record)?.key === row.key;
   const last = later.findLast((each) => !isAnnulled(world, each));
   const isOverwritten = last && !rowOf(last)?.values.includes(log.word?.text ?? '');
-  if (!record || isFollowed || isAnnulled(world, record) || isOverwritten) {
-    const kind = isOverwritten ? 'overwritten word' : 'no word mark';
-    for (const node of nodes) yield fact(kind, node, readMark(frame, node), 'none');
-    return;
-  }
-  const commit = log.records.find(({ lsn, kind }) => lsn > record.lsn && kind === 'commit');
-  const copies = segmentsOf(world, record.group).map(({ context }) => context);
-  // Under a broken rule, or in a recovery, the notes alone do not say whether the commit counts.
-  const isCertain = world.network.cluster.config.mutations.length === 0 && !log.hasRecovered;
-  const isDurable = commit && !log.undurable.includes(commit);
-  const states = isCertain ? [isDurable ? 'durable' : 'pending'] : ['durable', 'pending'];
-  for (const node of nodes) {
-    const copy = copies.findLast((each) => each.host === node && hasWord(each, record));
-    const fault = copy ? faultOf(world, copy.id) : 'destroyed';
-    const allowed = { destroyed: ['none'], down: ['down'], up: states }[fault ?? 'up'];
-    const isNew = copy && getSegment(world, copy.id).context.hydratedUs !== null;
-    yield fact(isNew ? 'repaired word' : 'word mark', node, readMark(frame, node), ...allowed);
-    const text = textOf(frame, `word.on-${node}-value`)?.replace(/[“”]/g, '');
-    if (text) yield fact('marked word', node, text, log.word?.text);
-  }
+  const isMarked = record && !(isFollowed || isOverwritten || isAnnulled(world, record));
+  const kind = isOverwritten ? 'overwritten word' : 'no word mark';
+  for (const node of nodes)
+    if (isMarked) yield* judgeNode(frame, node, record);
+    else yield fact(kind, node, readMark(frame, node), 'none');
 }

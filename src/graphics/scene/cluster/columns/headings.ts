@@ -82,6 +82,10 @@ function widerSide(
   return taken[0] - left >= end - taken[1] ? [left, taken[0] - 8] : [taken[1] + 16, end];
 }
 
+/** The heading of the reader's word can be wider than its column. */
+const logHeadingX = ({ columns, wordColumn }: ClusterLayout): number =>
+  columns.left + (wordColumn ? 32 : 0);
+
 /** Names the logs and the followed write. The LSN axis takes the place of the logs' heading. */
 export function drawLogHeadings(
   pen: Pen,
@@ -99,8 +103,7 @@ export function drawLogHeadings(
     pen.text('lsn', text, columns.left - 10, y, { face: font(12, 600), fill, align: 'right' });
     return;
   }
-  const logX = columns.left + (columns.cededPx ? 32 : 0);
-  const start = Math.max(logX, storageTitleEnd(pen, headings, layout) + 6);
+  const start = Math.max(logHeadingX(layout), storageTitleEnd(pen, headings, layout) + 6);
   const narrowEnd = hasValuePages(headings, layout) ? columns.right : nodeX + nodeW;
   const [left, end] = isNarrow ? [start, narrowEnd] : widerSide(start, columns.right, taken);
   const face = plainFont(layout);

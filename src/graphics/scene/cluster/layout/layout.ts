@@ -28,9 +28,9 @@ const pageSubjects = ({ subject, zones }: ClusterModel): readonly string[] =>
   });
 
 /** A log that must show every record has no width to spare, and an opened group has its squares there. */
-const wordShape = ({ word, log, volume, openedVolume }: ClusterModel): ClusterShape['word'] =>
+const wordShape = ({ word, log, volume, openedVolume }: ClusterModel) =>
   word && !(word.isFollowed || log.isWhole || volume || openedVolume)
-    ? { text: word.text, hasAxis: log.hasAxis }
+    ? { text: word.text, nodes: word.holders.map(({ node }) => node), hasAxis: log.hasAxis }
     : null;
 
 export const shapeOf = (model: ClusterModel, offersReplica = false): ClusterShape => ({

@@ -31,7 +31,11 @@ export interface ClusterShape {
   /** True if a node's row has no `disk` and no `magnifier`, and its log takes their space. */
   readonly isLogOnly: boolean;
   /** The reader's word, if the rows may give it a column. */
-  readonly word?: { readonly text: string; readonly hasAxis: boolean } | null;
+  readonly word?: {
+    readonly text: string;
+    readonly nodes: readonly string[];
+    readonly hasAxis: boolean;
+  } | null;
 }
 
 export interface ZoneShape {

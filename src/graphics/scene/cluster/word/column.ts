@@ -12,7 +12,7 @@ const PILL_PX = { min: 58, usual: 66, max: 124 };
 const PILL_HEIGHT_PX = { min: 14, max: 24 };
 /** A line in this gap keeps the word from reading as the log's oldest record. */
 export const GAP_PX = 14;
-/** A note such as “copying, 45%” ends here, from the left edge of its row. */
+/** A note such as “partitioned” ends here, from the left edge of its row. */
 const NOTE_END_PX = 94;
 /** The label of the LSN axis stands left of the logs, and must not seem to name the column. */
 const AXIS_LABEL_PX = 24;
@@ -45,7 +45,7 @@ export function withWordColumn(layout: ClusterLayout, { word }: ClusterShape): C
   if (w < PILL_PX.min) return layout;
   const cededPx = x + w + afterPx - columns.left;
   const withShorterNote = (place: NodePlace): NodePlace =>
-    place.note && !place.isOpen && right(place.note) > x
+    place.note && !place.isOpen && word.nodes.includes(place.id) && right(place.note) > x
       ? { ...place, note: { ...place.note, w: x - place.note.x } }
       : place;
   return {

@@ -39,14 +39,15 @@ export const badgeBox = ({ x, y }: Point, r: number): Rect => rect(x - r, y - r,
 const QUOTE_PATH =
   'M-.5 2.4H-3.1V0Q-3.1-2.5-.9-2.8V-1.7Q-1.9-1.5-1.9-.2H-.5ZM3.1 2.4H.5V0Q.5-2.5 2.7-2.8V-1.7Q1.7-1.5 1.7-.2H3.1Z';
 
+/** A durable badge is filled, because a green ring is an ack. The amber one has corners instead. */
 export function drawBadge(pen: Pen, name: string, state: MarkState, box: Rect): void {
-  const { ink, ...style } = styleOf(pen.colors, state);
+  const { ack, onAck, card } = pen.colors;
+  const { ink, ...style } = {
+    durable: { fill: ack, stroke: card, width: 1, ink: onAck },
+    pending: styleOf(pen.colors, state),
+    down: { ...styleOf(pen.colors, state), width: 1.25, dash: [2, 2] },
+  }[state];
   const { x, y } = center(box);
-  const width = Math.min(style.width, box.w / 8);
-  pen.rect(name, 'mark', box, box.h / 2, {
-    ...style,
-    width,
-    ...(state === 'down' && { dash: [2, 2] }),
-  });
-  pen.path(`${name}-quote`, 'mark', QUOTE_PATH, [x, y, box.w / 13], { fill: ink });
+  pen.rect(name, 'mark', box, box.h / (state === 'pending' ? 5 : 2), style);
+  pen.path(`${name}-quote`, 'mark', QUOTE_PATH, [x, y, box.w / 12], { fill: ink });
 }

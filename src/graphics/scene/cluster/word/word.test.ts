@@ -87,7 +87,9 @@ describe("the marks of the reader's word", () => {
       killed.find('word.on-A2'),
       draw(modelOf(pending), size).items.find(isMark),
     ];
-    const shapes = marks.map((mark) => mark?.kind === 'rect' && `${mark.width} ${mark.dash}`);
+    const shapes = marks.map(
+      (mark) => mark?.kind === 'rect' && `${mark.width} ${mark.dash} ${mark.r}`,
+    );
     expect(shapes).not.toContain(false);
     expect(new Set(shapes).size).toBe(3);
   });

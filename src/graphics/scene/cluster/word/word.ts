@@ -19,7 +19,7 @@ function badgeOn({ box, disk }: NodePlace, isTile: boolean): Rect {
     return badgeBox({ x: box.x - 1, y: box.y + Math.min(5, box.h / 2) }, box.h < 30 ? 5 : 7);
   return disk && box.w >= 66
     ? badgeBox({ x: right(box) - 4, y: bottom(box) - 4 }, 8)
-    : badgeBox({ x: right(box) - 4, y: bottom(box) }, 5);
+    : badgeBox({ x: right(box) - 4, y: bottom(box) }, 5.5);
 }
 
 function drawDivider(pen: Pen, name: string, pill: Rect, heightPx: number): void {

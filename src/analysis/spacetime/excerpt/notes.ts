@@ -254,14 +254,15 @@ export function describeWord(
 ): { readonly wordTexts: readonly string[]; readonly claim: SpacetimeClaim } {
   if (!value) return { wordTexts: [], claim: {} };
   const fate = write ? fateOf(write, world) : UNSENT_FATE;
-  const text = `Your ${quoteWord(value)} ${describeFate(fate).predicate}`;
-  const isGone = fate.storage === 'discarded' || fate.storage === 'destroyed';
-  if (!write || !rowRecordOf(write) || isGone)
-    return { wordTexts: [`${text}.`], claim: { word: { value, fate } } };
+  const [name, { predicate, label }] = [`Your ${quoteWord(value)}`, describeFate(fate)];
+  const text = `${name} ${predicate}`;
+  const texts = [`${text}.`, `${name}: ${label}.`];
+  if (!write || !rowRecordOf(write) || ['discarded', 'destroyed'].includes(fate.storage))
+    return { wordTexts: texts, claim: { word: { value, fate } } };
   const disks = segmentsHolding(write, view).length;
   const place = `is on ${disks === 0 ? 'no disk' : formatCount(disks, 'disk')}`;
   return {
-    wordTexts: [`${text}${text.includes(', but') ? '. It' : ', and'} ${place}.`, `${text}.`],
+    wordTexts: [`${text}${text.includes(', but') ? '. It' : ', and'} ${place}.`, ...texts],
     claim: { word: { value, fate, disks } },
   };
 }

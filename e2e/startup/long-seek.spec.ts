@@ -175,6 +175,24 @@ for (const [screen, suffix] of [
     expect(page.workers()).toHaveLength(1);
   });
 
+test('a link’s seek does not share its time with React, until the user acts', async ({ page }) => {
+  const urls: string[] = [];
+  page.on('request', (request) => urls.push(request.url()));
+  await page.goto(`${failoverLink(600_000_000)}&simple=1`);
+  // The seek has painted its progress by then.
+  await expect.poll(() => page.evaluate(() => window.redoscope?.time?.())).toBeGreaterThan(1e7);
+  expect(urls.filter((url) => /shell-.*js/.test(url))).toEqual([]);
+  await page.getByRole('button', { name: 'Share' }).click();
+  await expect(page.getByRole('button', { name: 'Copy link' })).toBeVisible();
+});
+
+test('a link’s title shows during its seek', async ({ page }) => {
+  const link = { ...DEFAULT_LINK, at: { timeUs: 600_000_000, n: 0 }, title: 'Ten minutes' };
+  await page.goto(`/${encodeLink(link)}&simple=1`);
+  await expect(page.getByRole('region', { name: 'Link title' })).toContainText('Ten minutes');
+  await expect(progressBar(page)).toBeVisible();
+});
+
 test('a link opens in a background tab, where neither frames nor timers run', async ({ page }) => {
   await page.addInitScript(() => {
     Object.defineProperties(document, {

@@ -25,7 +25,7 @@ import { LAB_BENCHMARKS } from './lab.ts';
 import { LESSON_BENCHMARKS } from './lessons.ts';
 import { ROUTE_BENCHMARKS } from './page-loads.ts';
 import { PRACTICE_BENCHMARKS } from './practice.ts';
-import { ACCOUNT_BENCHMARK, DRIVERS_BENCHMARK } from './processes/processes.ts';
+import { ACCOUNT_BENCHMARK, DRIVERS_BENCHMARK, PASS_BENCHMARKS } from './processes/processes.ts';
 import { REPLICA_BENCHMARKS } from './replicas.ts';
 import { formatHeader, formatRow } from './report.ts';
 import { SANDBOX_BENCHMARKS } from './sandbox.ts';
@@ -71,6 +71,7 @@ const allBenchmarks = [
   ACCOUNT_BENCHMARK,
   ...TERABYTE_BENCHMARKS,
   ...WAIT_BENCHMARKS,
+  ...PASS_BENCHMARKS,
   ...BURST_BENCHMARKS,
   ...LAB_BENCHMARKS,
   ...pageBenchmarks,

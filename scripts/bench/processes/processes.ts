@@ -3,6 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { build } from 'vite';
 import type { Benchmark } from '../benchmark.ts';
+import { LINKED_RUNS } from '../waits/link-runs.ts';
 
 const OUT_DIR = 'node_modules/.cache/redoscope-processes';
 
@@ -39,3 +40,18 @@ export const ACCOUNT_BENCHMARK: Benchmark = {
   soloRounds: 3,
   measure: async () => JSON.parse(await outputOf('scripts/bench/processes/account-process.ts')),
 };
+
+/** Compares the pass that opens a link with the engine's time for the same events. */
+export const PASS_BENCHMARKS: readonly Benchmark[] = Object.entries(LINKED_RUNS).map(
+  ([name, { title }]) => {
+    const measureIn = (mode: string) => async () => {
+      const value = Number(await outputOf('scripts/bench/processes/pass-process.ts', name, mode));
+      return [{ label: `${title}: one pass, against the engine alone`, unit: 'ms', value }];
+    };
+    return {
+      id: `pass/${name}`,
+      measure: measureIn('player'),
+      measureBaseline: measureIn('engine'),
+    };
+  },
+);

@@ -58,7 +58,9 @@ export function readScreen(suggestedAction: string): Screen {
   const uniqueName = (control: HTMLElement): string =>
     nameOf(control) === 'Contents' && !control.matches('[data-questions]')
       ? 'Back to the contents'
-      : nameOf(control).replace('Other things to try', 'Write quorum');
+      : nameOf(control)
+          .replace('Other things to try', 'Write quorum')
+          .replace(/, which holds your word .*/, '');
   const controlName = (control: HTMLElement): string => {
     if (control.matches('[role=dialog][aria-label=Contents] [aria-expanded]'))
       return `Lessons of ${control.closest('li')?.querySelector('a')?.textContent}`;

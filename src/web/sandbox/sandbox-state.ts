@@ -69,7 +69,6 @@ export function deriveSandboxState(
     aftermath,
     repair: repairOutlook(view, settings),
     healingHistory,
-    writes: () => player.writes(),
     eventsNewestFirst: () => player.eventsNewestFirst(),
     inspect: (read) => player.inspect(read),
   };

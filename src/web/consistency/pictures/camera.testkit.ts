@@ -53,6 +53,7 @@ export function createCamera({ player, presenter }: FirstScreen): () => Frame {
       shapes: new Map(items.map((item) => [item.id, item])),
       log,
       openedGroup,
+      drawnGroup: model.openedVolume?.pickedGroup,
       row: tiled ? tiled.request.row : followedRow({ ...moment, group }, options),
       records: (tiled ?? options.keeps ?? moment).write?.logged ?? [],
       follows: options.follows,

@@ -22,6 +22,8 @@ export interface Frame {
   readonly hasReads: boolean;
   /** The group that the user has opened, while it is drawn. */
   readonly openedGroup: number | null;
+  /** The group whose rows stand in place of the tiles, also if a step has opened it. */
+  readonly drawnGroup: number | null | undefined;
 }
 
 /** One thing that a frame shows. It is true if `drawn` is among the `allowed` values. */

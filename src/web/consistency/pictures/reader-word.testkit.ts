@@ -67,8 +67,9 @@ export function* judgeReaderWord(frame: Frame): Iterable<Fact> {
   const last = later.findLast((each) => !isAnnulled(world, each));
   const isOverwritten = last && !rowOf(last)?.values.includes(log.word?.text ?? '');
   const isMarked = record && !(isFollowed || isOverwritten || isAnnulled(world, record));
+  const isElsewhere = frame.drawnGroup != null && frame.drawnGroup !== record?.group;
   const kind = isOverwritten ? 'overwritten word' : 'no word mark';
   for (const node of nodes)
-    if (isMarked) yield* judgeNode(frame, node, record);
+    if (isMarked && !isElsewhere) yield* judgeNode(frame, node, record);
     else yield fact(kind, node, readMark(frame, node), 'none');
 }

@@ -86,6 +86,10 @@ function widerSide(
 const logHeadingX = ({ columns, wordColumn }: ClusterLayout): number =>
   columns.left + (wordColumn ? 32 : 0);
 
+/** In the sandbox, the logs' heading stands above their newer end, so the word's column need not move it. */
+const steadyHeadingEnd = ({ isNarrow, zones, columns }: ClusterLayout): number =>
+  !isNarrow && zones[0]?.menu ? columns.right - 36 : 0;
+
 /** Names the logs and the followed write. The LSN axis takes the place of the logs' heading. */
 export function drawLogHeadings(
   pen: Pen,
@@ -108,8 +112,7 @@ export function drawLogHeadings(
   const [left, end] = isNarrow ? [start, narrowEnd] : widerSide(start, columns.right, taken);
   const face = plainFont(layout);
   const text = fitText(pen, logWordings(headings, layout), face, end - left);
-  // Above the values, the heading need not move when the reader's word gets its column.
-  const x = taken || isNarrow ? left : Math.max(left, end - 36 - pen.measure(text, face.font));
+  const x = taken ? left : Math.max(left, steadyHeadingEnd(layout) - pen.measure(text, face.font));
   if (headings.hasValues) pen.text('log', text, x, y, { face, fill });
   else pen.text('log', text, (left + end) / 2, y, { face, fill, align: 'center' });
 }

@@ -17,7 +17,7 @@ const NOTE_END_PX = 94;
 /** The label of the LSN axis stands left of the logs, and must not seem to name the column. */
 const AXIS_LABEL_PX = 24;
 /** A shorter log could not show two values. */
-const MIN_LOG_PX = 140;
+const MIN_LOG_PX = 124;
 /** What an opened node's header keeps for its own labels. */
 const MIN_HEADER_PX = 110;
 

@@ -61,8 +61,11 @@ export function drawWordHeading(
   if (names && hasUpperLine) drawRowNames(pen, names, x + w / 2, layout);
 }
 
-function keyWordings(word: WordModel, hasPills: boolean): Wordings {
-  const { text, rowName, rowId, fate, isOverwritten, holders } = word;
+/** The mark that the key explains, or null if the picture has none. */
+export type KeySample = 'pill' | 'badge' | null;
+
+function keyWordings(word: WordModel, sample: KeySample): Wordings {
+  const { text, rowName, rowId, group, fate, isOverwritten, holders } = word;
   const quoted = quoteWord(text);
   if (isOverwritten)
     return [
@@ -73,8 +76,9 @@ function keyWordings(word: WordModel, hasPills: boolean): Wordings {
   const { predicate, label } = describeFate(fate);
   if (!isKept(fate) || holders.length === 0)
     return [`Your ${quoted} ${predicate}.`, `${quoted}: ${label}`, `word ${label}`, 'your word'];
+  if (!sample) return [`Your ${quoted} is in group ${group}.`, `your word: group ${group}`];
   const ownRow = `its own row, ${rowName}`;
-  return hasPills
+  return sample === 'pill'
     ? [
         `Your word has ${ownRow}, which the workload leaves alone.`,
         `Your word has ${ownRow}.`,
@@ -129,20 +133,20 @@ function freeSpan(pen: Pen, footer: Footer, layout: ClusterLayout): readonly [nu
   return [Math.max(...starts), Math.min(...ends)];
 }
 
-const SAMPLE_PX = 20;
+const SAMPLE_PX = { badge: 20, pill: 26 };
 
 export function drawWordKey(
   pen: Pen,
   word: WordModel,
   footer: Footer,
   layout: ClusterLayout,
-  hasBadges: boolean,
+  sample: KeySample,
 ): void {
   const { bands, nodeX, isNarrow } = layout;
   const [start, end] = freeSpan(pen, footer, layout);
   const face = font(isNarrow ? 12 : 13);
-  const samplePx = word.holders.length === 0 ? 0 : SAMPLE_PX + (hasBadges ? 0 : 6);
-  const wordings = keyWordings(word, !hasBadges);
+  const samplePx = sample ? SAMPLE_PX[sample] : 0;
+  const wordings = keyWordings(word, sample);
   // The tags of the logs' lines come and go, and the key must not change with them.
   const stable = footer.markers.length > 0 ? wordings.slice(-2) : wordings;
   const text = fitText(pen, stable, face, end - start - samplePx);
@@ -151,8 +155,7 @@ export function drawWordKey(
   const x =
     footer.markers.length > 0 && isNarrow ? start : Math.max(start, Math.min(nodeX, end - w));
   const y = bottom(bands) + 14;
-  const sample = badgeBox({ x: x + 8, y }, 7);
-  if (samplePx > 0 && hasBadges) drawBadge(pen, 'key', wordState(word), sample);
-  else if (samplePx > 0) drawPill(pen, 'key', '', wordState(word), { x, y: y - 5.5, w: 20, h: 11 });
+  if (sample === 'badge') drawBadge(pen, 'key', wordState(word), badgeBox({ x: x + 8, y }, 7));
+  if (sample === 'pill') drawPill(pen, 'key', '', wordState(word), { x, y: y - 5.5, w: 20, h: 11 });
   pen.text('key-text', text, x + samplePx, baselineAt(y, face), { face, fill: pen.colors.muted });
 }

@@ -63,7 +63,7 @@ const isMark = ({ id }: DisplayItem): boolean => /^word\.(on-[A-C]\d+|key)$/.tes
 
 function tiledRun(): RunSource {
   const { scenario, ...run } = createHomeRun();
-  const config = { ...scenario.config, hostsPerZone: 16, groups: 8 };
+  const config = { ...scenario.config, hostsPerZone: 16, groups: 20 };
   return startedRun({ ...run, scenario: { ...scenario, config } });
 }
 
@@ -133,6 +133,20 @@ describe("the marks of the reader's word", () => {
       expect(items.filter(isMark)).toHaveLength(7);
       expect(text('word.key-text')).toContain('holds your “pear”');
     }
+  });
+
+  it('stay off the rows of another group, even on a node that holds the word', () => {
+    const run = written('pear', tiledRun());
+    const { group, holders } = modelOf(run).word!;
+    const other = run
+      .source()
+      .view.groups.find(
+        ({ id, segments }) =>
+          id !== group && segments.some(({ host }) => holders.some(({ node }) => node === host)),
+      )!;
+    const { items, text } = draw(modelOf(run, { ...PLAIN, opened: openGroup(other.id) }));
+    expect(items.filter(isMark)).toEqual([]);
+    expect(text('word.key-text')).toBe(`Your “pear” is in group ${group}.`);
   });
 
   it.each(SIZES)('move no machine, record or page at $widthPx × $heightPx', (size) => {

@@ -10,7 +10,7 @@ import { part } from '../parts.ts';
 import type { WordDrawing } from '../prepare.ts';
 import { GAP_PX, pillInHeader, pillInRow } from './column.ts';
 import { describeHolder, describeWord, explainHolder } from './describe.ts';
-import { drawWordHeading, drawWordKey, footerOf, rowNamesOf } from './labels.ts';
+import { drawWordHeading, drawWordKey, footerOf, type KeySample, rowNamesOf } from './labels.ts';
 import { badgeBox, drawBadge, drawPill, holderState } from './mark.ts';
 
 /** A badge sits on the node's outline, at a corner that has no name, icon or record. */
@@ -27,6 +27,11 @@ function drawDivider(pen: Pen, name: string, pill: Rect, heightPx: number): void
   pen.lines(name, 'ruler', [x, y, x, y + heightPx], { stroke: pen.colors.nodeLine, width: 1 });
 }
 
+function sampleOf(marks: readonly { readonly isPill: boolean }[]): KeySample {
+  if (marks.length === 0) return null;
+  return marks.every(({ isPill }) => isPill) ? 'pill' : 'badge';
+}
+
 /** `header` is the free part of an opened machine's header. Returns null if the picture has no marks. */
 export function drawWordMarks(
   model: ClusterModel,
@@ -39,7 +44,12 @@ export function drawWordMarks(
   const { text, holders } = word;
   const isNodeOpen = header && layout.nodes.has(opened?.id ?? '');
   const inHeader = isNodeOpen ? pillInHeader(text, header) : null;
-  const marks = holders.flatMap((holder) => {
+  // Among the rows of another protection group, a mark would seem to be about that group's copy.
+  const segments = model.zones.flatMap(({ nodes }) => nodes.flatMap((node) => node.segments));
+  const shown = holders.filter(
+    ({ segment }) => volume || segments.some(({ id }) => id === segment),
+  );
+  const marks = shown.flatMap((holder) => {
     const place = layout.nodes.get(holder.node);
     if (!place) return [];
     const pill = place.isOpen ? inHeader : pillInRow(place, layout);
@@ -49,9 +59,7 @@ export function drawWordMarks(
   });
   const [headings, footer] = [headingsOf(model), footerOf(model, layout, axis)];
   const names = rowNamesOf(model, word);
-  const hasBadges = !layout.wordColumn || marks.some(({ isPill }) => !isPill);
-  // The rows of another protection group can all lack the word.
-  const hasKey = marks.length > 0 || holders.length === 0;
+  const sample = sampleOf(marks);
   return {
     parts: [
       part('word', [text, marks], (pen) => {
@@ -65,17 +73,17 @@ export function drawWordMarks(
       {
         key: 'word labels',
         owner: 'word',
-        data: [word, headings.hasAxis, names, footer, hasBadges, hasKey],
+        data: [word, headings.hasAxis, names, footer, sample],
         draw(pen) {
           if (layout.hasHeadings) drawWordHeading(pen, headings, names, layout);
-          if (hasKey) drawWordKey(pen, word, footer, layout, hasBadges);
+          drawWordKey(pen, word, footer, layout, sample);
         },
       },
     ],
     headerPx: inHeader ? inHeader.w + 8 : 0,
     description: describeWord(word),
     detailOf(id) {
-      const holder = holders.find(({ node }) => node === id);
+      const holder = shown.find(({ node }) => node === id);
       return holder && `which ${describeHolder(word, holder)}`;
     },
     explainAt(at) {

@@ -81,7 +81,7 @@ test('a typed word triggers no shortcut, and stays text in a link, an SVG and a 
   const word = `k 1<b>'&\\é`;
   const quoted = `“${word}”`;
   await openPage(page, '#q=1');
-  const field = page.getByLabel('Your word');
+  const field = page.getByRole('textbox', { name: 'Your word' });
   await field.focus();
   await page.keyboard.type(`${word}?more`);
   await expect(field).toHaveValue(word);
@@ -123,7 +123,7 @@ test('a typed word triggers no shortcut, and stays text in a link, an SVG and a 
   await expect(headline).toContainText(quoted);
   await expect(headline).toHaveAttribute('data-caption', 'result.survived');
   await saved.page.getByRole('button', { name: 'Back to live' }).click();
-  await expect(saved.page.getByLabel('Your word')).toHaveValue(word);
+  await expect(saved.page.getByRole('textbox', { name: 'Your word' })).toHaveValue(word);
   expect(saved.pageErrors).toEqual([]);
   await saved.page.context().close();
 });

@@ -11,7 +11,7 @@ test.use({ ...FIRST_VISIT, ...REDUCED_MOTION });
 const ANDROID = 'Mozilla/5.0 (Linux; Android 14; K) Chrome/130.0.0.0 Mobile Safari/537.36';
 const WINDOWS = 'Mozilla/5.0 (Windows NT 10.0; Win64; x64) Chrome/130.0.0.0 Safari/537.36';
 
-const wordField = (page: Page) => page.getByLabel('Your word');
+const wordField = (page: Page) => page.getByRole('textbox', { name: 'Your word' });
 
 const setNavigator = (page: Page, values: Partial<Navigator>) =>
   page.addInitScript((all) => {

@@ -7,7 +7,7 @@ import type { Pen } from '../../drawing/pen.ts';
 import type { SceneColors } from '../../theme/scene-colors.ts';
 import { drawWord, pageWordings } from '../values/word.ts';
 
-export type MarkState = 'durable' | 'pending' | 'down';
+type MarkState = 'durable' | 'pending' | 'down';
 
 export const wordState = ({ fate }: WordModel): MarkState => (isKept(fate) ? 'durable' : 'pending');
 

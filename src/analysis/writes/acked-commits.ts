@@ -67,16 +67,15 @@ export class AckedCommitHistory {
     if (sent.length > 0) this.#sent = addTraffic(this.#sent, sent);
     for (const note of notes) {
       if (note.type === 'persisted' || note.type === 'gossip-filled') this.#stored++;
-      if (note.type === 'commit-returned')
-        this.#add(this.#writes.findTxn(envelope.to, note.txn), note.waitedUs);
+      if (note.type === 'commit-returned') this.#add(this.#writes.findTxn(envelope.to, note.txn));
     }
     if (envelope.type === 'ACK') for (const write of this.#writes.changed) this.#updateAcks(write);
   }
 
-  #add(write: IndexedWrite | undefined, waitedUs: Micros): void {
+  #add(write: IndexedWrite | undefined): void {
     const timing = write && timingOf(write);
-    if (!timing?.returned) return;
-    const { returned } = timing;
+    if (!write || !timing?.returned) return;
+    const [{ returned }, { waitedUs }] = [timing, write];
     this.#all.push({ ...timing, returned, waitedUs, sent: this.#sent, stored: this.#stored });
     if (this.#all.length <= 2 * MAX_COMMITS) return;
     this.#all = this.#all.slice(-MAX_COMMITS);

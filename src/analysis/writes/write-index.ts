@@ -44,7 +44,7 @@ export interface IndexedWrite extends WriteRecord {
   /** The same in every version of the record. Writes are numbered in the order in which they began. */
   readonly id: number;
   readonly attempts: AppendLog<Attempt>;
-  /** The notes that concern the write, oldest first. */
+  /** The notes that concern the write, oldest first. Empty unless the index keeps its detail. */
   readonly milestones: AppendLog<Milestone>;
   /** When the client received `reply`. */
   readonly repliedAt: Position | null;
@@ -202,10 +202,13 @@ export class WriteIndex {
   #begin(record: WriteRecord): Slot {
     const empty = AppendLog.empty<never>();
     const id = this.#nextId++;
-    return this.#add({ ...record, id, attempts: empty, milestones: empty, repliedAt: null });
+    return this.#add(
+      Object.assign(record, { id, attempts: empty, milestones: empty, repliedAt: null }),
+    );
   }
 
   #update(slot: Slot, write: IndexedWrite): void {
+    if (write === slot.write) return;
     slot.write = write;
     this.#changed.add(slot);
   }
@@ -347,7 +350,11 @@ export class WriteIndex {
     if (!slot) return;
     const { envelope, timeUs, n, count } = event;
     const write = withNote(slot.write, note, envelope.to);
-    if (write === slot.write && !isMilestone) return;
-    this.#update(slot, { ...write, milestones: write.milestones.push({ timeUs, n, count, note }) });
+    if (!this.#hasDetail(slot)) this.#update(slot, write);
+    else if (write !== slot.write || isMilestone)
+      this.#update(slot, {
+        ...write,
+        milestones: write.milestones.push({ timeUs, n, count, note }),
+      });
   }
 }

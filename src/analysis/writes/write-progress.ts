@@ -9,6 +9,7 @@ import type { GroupId, LogRecord } from '../../sim/aurora/volume/record.ts';
 import { parseSegmentId, type SegmentId } from '../../sim/aurora/volume/topology.ts';
 import type { Lsn, TxnId } from '../../sim/database/ids.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
+import type { Micros } from '../../sim/engine/time.ts';
 
 /** The progress of a transaction's records in one protection group. */
 export interface GroupProgress {
@@ -55,6 +56,8 @@ export interface WriteProgress {
   readonly isDurable: boolean;
   /** True once the writer has sent the commit's confirmation. */
   readonly isConfirmed: boolean;
+  /** How long that commit had waited in the writer's queue. */
+  readonly waitedUs: Micros;
   readonly isRolledBack: boolean;
   /** True once the transaction's writer has crashed or been fenced. */
   readonly isInterrupted: boolean;
@@ -77,6 +80,7 @@ export const newWriteProgress = (instance: ActorId, txn: TxnId | null): WritePro
   replayed: {},
   isDurable: false,
   isConfirmed: false,
+  waitedUs: 0,
   isRolledBack: false,
   isInterrupted: false,
   recovery: null,
@@ -177,7 +181,7 @@ function writerChange(write: WriteProgress, note: AuroraNote): Change {
     case 'commit-queued':
       return note.txn === write.txn ? { commitLsn: note.lsn } : null;
     case 'commit-returned':
-      return note.txn === write.txn ? { isConfirmed: true } : null;
+      return note.txn === write.txn ? { isConfirmed: true, waitedUs: note.waitedUs } : null;
     case 'rolled-back':
       return note.txn === write.txn ? { isRolledBack: true } : null;
     default:

@@ -26,17 +26,20 @@ export interface WriteRecord extends WriteProgress {
 
 export const WRITE_STATEMENT_KINDS: readonly Statement['kind'][] = ['insert', 'update', 'delete'];
 
-/** Returns the record of a statement that arrives at an instance, before that event's notes. */
-export const newWriteRecord = (query: QueryMessage, instance: ActorId, sinceUs: Micros) => ({
-  ...newWriteProgress(instance, null),
-  session: query.session,
-  statement: query.statement,
-  text: query.text,
-  sinceUs,
-  lastSent: lastSentOf(query, instance),
-  isAccepted: false,
-  reply: null,
-});
+/**
+ * Returns the record of a statement that arrives at an instance, before that event's notes. Extending a
+ * spread object would be several times slower.
+ */
+export const newWriteRecord = (query: QueryMessage, instance: ActorId, sinceUs: Micros) =>
+  Object.assign(newWriteProgress(instance, null), {
+    session: query.session,
+    statement: query.statement,
+    text: query.text,
+    sinceUs,
+    lastSent: lastSentOf(query, instance),
+    isAccepted: false,
+    reply: null,
+  });
 
 /** Links the statement to the writer that starts it, and to its transaction. */
 function identify<W extends WriteRecord>(write: W, note: AuroraNote, actor: ActorId): W {

@@ -12,11 +12,7 @@ export function confirmedCommit(event: AuroraEvent, writes: WriteIndex): Commit 
   const commit = envelope.type === 'REPLY' ? envelope.message.commit : null;
   const write = commit && writes.changed.find(({ commitLsn }) => commitLsn === commit.lsn);
   if (!write) return undefined;
-  const returned = write.milestones
-    .slice(0)
-    .findLast(({ note }) => note.type === 'commit-returned');
-  if (returned?.note.type !== 'commit-returned') return undefined;
-  const value = returned.note.waitedUs;
+  const value = write.waitedUs;
   const attempt = write.attempts
     .slice(0)
     .findLast(

@@ -75,7 +75,8 @@ export class AckedCommitHistory {
   #add(write: IndexedWrite | undefined): void {
     const timing = write && timingOf(write);
     if (!write || !timing?.returned) return;
-    const [{ returned }, { waitedUs }] = [timing, write];
+    const { returned } = timing;
+    const { waitedUs } = write;
     this.#all.push({ ...timing, returned, waitedUs, sent: this.#sent, stored: this.#stored });
     if (this.#all.length <= 2 * MAX_COMMITS) return;
     this.#all = this.#all.slice(-MAX_COMMITS);

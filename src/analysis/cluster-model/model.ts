@@ -23,8 +23,8 @@ import type {
   PageMerge,
   RowModel,
   ValueRecord,
+  WordModel,
 } from './value-model.ts';
-import type { WordModel } from './word/word-model.ts';
 
 /** Alternative wordings of one label, longest first. */
 export type Wordings = readonly string[];

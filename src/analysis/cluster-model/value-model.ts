@@ -1,7 +1,9 @@
 /** The followed row's value in each place. Each is read from that component's own state. */
+import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import type { Lsn, PageNo } from '../../sim/database/ids.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 import type { RowValue } from '../requests/row/row-value.ts';
+import type { WriteFate } from '../writes/write-fate.ts';
 
 export interface RowModel {
   /** A name such as "order #1900". */
@@ -97,4 +99,29 @@ export interface ValueRecord {
     readonly name: string;
     readonly records: readonly { readonly lsn: Lsn; readonly role: string }[];
   } | null;
+}
+
+export interface WordHolder {
+  readonly node: string;
+  readonly segment: string;
+  /** True if the disk has the word, but cannot be reached. */
+  readonly isDown: boolean;
+}
+
+/** Where the reader's latest word is stored. */
+export interface WordModel {
+  readonly text: string;
+  /** A name such as "order #1900", and its key alone. */
+  readonly rowName: string;
+  readonly rowId: string;
+  readonly group: GroupId;
+  readonly fate: WriteFate;
+  /** True if it is durable, and has been neither discarded nor destroyed since. */
+  readonly isKept: boolean;
+  /** True if a later statement has changed or deleted the row. */
+  readonly isOverwritten: boolean;
+  /** Empty once the word is discarded, rolled back, destroyed or overwritten. */
+  readonly holders: readonly WordHolder[];
+  /** True while steps follow the word's own row. The logs and the pages then show it, and no mark does. */
+  readonly isFollowed: boolean;
 }

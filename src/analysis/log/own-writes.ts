@@ -1,4 +1,5 @@
 /** Places the reader's writes in the log, and names what their records write. */
+
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { World } from '../../sim/aurora/view/view-actors.ts';
 import type { LogRecord, LsnRange } from '../../sim/aurora/volume/record.ts';
@@ -9,8 +10,9 @@ import { formatCount } from '../../text/format.ts';
 import { quoteWord } from '../../text/word.ts';
 import { type RowChange, rowChangeOf } from '../requests/row/row-change.ts';
 import type { RowValue } from '../requests/row/row-value.ts';
+import type { IndexedWrite } from '../writes/indexed-write.ts';
 import { fateOf, rowRecordOf, segmentsHolding, UNSENT_FATE } from '../writes/write-fate.ts';
-import type { IndexedWrite, WriteIndex } from '../writes/write-index.ts';
+import type { WriteIndex } from '../writes/write-index.ts';
 import type { OwnBlock, OwnWrite, OwnWrites } from './model.ts';
 
 /** Each write takes a column of its own. The reader's latest word is shown besides these. */

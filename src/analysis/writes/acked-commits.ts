@@ -3,7 +3,8 @@ import type { LogRecord } from '../../sim/aurora/volume/record.ts';
 import { recordBytes } from '../../sim/aurora/volume/record-bytes.ts';
 import type { Micros, Position } from '../../sim/engine/time.ts';
 import { type CommitTiming, timingOf } from './commit-timing.ts';
-import { type IndexedWrite, WriteIndex } from './write-index.ts';
+import type { IndexedWrite } from './indexed-write.ts';
+import { WriteIndex } from './write-index.ts';
 
 /** Cumulative message counts since the first event that was read. */
 export interface MessageTraffic {

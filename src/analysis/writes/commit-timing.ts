@@ -1,11 +1,12 @@
 /** Reads from a write's milestones when its last record in one protection group became durable. */
+
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import { type HostId, parseSegmentId, type SegmentId } from '../../sim/aurora/volume/topology.ts';
 import type { Lsn, TxnId } from '../../sim/database/ids.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import type { Micros, Position } from '../../sim/engine/time.ts';
 import { positionOf } from '../events/step.ts';
-import type { IndexedWrite, Milestone } from './write-index.ts';
+import type { IndexedWrite, Milestone } from './indexed-write.ts';
 import { failedInstanceIn } from './write-progress.ts';
 
 /** A segment's acknowledgment of a redo record, as received by the writer. */

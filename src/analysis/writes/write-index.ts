@@ -9,16 +9,22 @@ import type { AuroraNote, NoteOf } from '../../sim/aurora/notes/notes.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import { parseSegmentId, type SegmentId } from '../../sim/aurora/volume/topology.ts';
 import { type Lsn, type SessionId, SYSTEM_TXN, type TxnId } from '../../sim/database/ids.ts';
-import { clientOfSession, isConsoleSession } from '../../sim/database/statements/connections.ts';
+import { clientOfSession } from '../../sim/database/statements/connections.ts';
 import { isDdlStatement } from '../../sim/database/statements/definition.ts';
 import type { Statement } from '../../sim/database/statements/statement.ts';
 import { AppendLog } from '../../sim/engine/containers/append-log.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
-import type { Micros, Position } from '../../sim/engine/time.ts';
 import { lastSentOf, nothingSent } from '../events/reply-matcher.ts';
 import { positionOf } from '../events/step.ts';
+import {
+  type IndexedWrite,
+  isOpen,
+  isOwnWrite,
+  isUnfinished,
+  keptWrites,
+} from './indexed-write.ts';
 import { LostCommitCounter } from './lost-commit-counter.ts';
-import { hasLostWriter, newWriteProgress } from './write-progress.ts';
+import { newWriteProgress } from './write-progress.ts';
 import {
   newWriteRecord,
   WRITE_STATEMENT_KINDS,
@@ -27,54 +33,15 @@ import {
   withNote,
 } from './write-record.ts';
 
-/** The position and the number of an event. */
-type EventPlace = Position & { readonly count: number };
-
-/** The arrival of one of a write's statements at an instance, or of its retry. */
-export interface Attempt extends EventPlace {
-  readonly query: QueryMessage;
-  readonly sentUs: Micros;
-}
-
-export interface Milestone extends EventPlace {
-  readonly note: AuroraNote;
-}
-
-export interface IndexedWrite extends WriteRecord {
-  /** The same in every version of the record. Writes are numbered in the order in which they began. */
-  readonly id: number;
-  readonly attempts: AppendLog<Attempt>;
-  /** The notes that concern the write, oldest first. Empty unless the index keeps its detail. */
-  readonly milestones: AppendLog<Milestone>;
-  /** When the client received `reply`. */
-  readonly repliedAt: Position | null;
-}
-
 /** Holds the latest version of a record, so that several lists can share it. */
 interface Slot {
   write: IndexedWrite;
 }
 
-/** The user's latest writes are kept however old they are, and so is the reader's latest word. */
-const OWN_WRITE_COUNT = 32;
-/** A client can abandon a write without any reply, so even unfinished ones need a limit. */
-const MAX_WRITES = 20_000;
+/** Records are dropped in bulk, at least this many writes apart. */
+const MIN_TRIM_COUNT = 16;
 /** Stands for all protection groups together. */
 const VOLUME = -1;
-
-export const isOwnWrite = ({ session }: WriteRecord): boolean =>
-  session !== null && isConsoleSession(session);
-
-/** True if the transaction can take further statements. An error in one of them need not end it. */
-const isOpen = (write: WriteRecord): boolean =>
-  write.txn !== null &&
-  write.commitLsn === null &&
-  !(write.isRolledBack || hasLostWriter(write) || write.reply?.lost);
-
-/** Redo without a session has no connection, so the failure of its writer brings no reply. */
-const isUnfinished = (write: WriteRecord): boolean =>
-  isOpen(write) ||
-  (!write.reply && (write.session !== null || !(write.isRolledBack || write.recovery)));
 
 const lastLsnIn = ({ groups, records }: WriteRecord, group: GroupId): Lsn =>
   (group === VOLUME ? records.at(-1) : groups.find(({ id }) => id === group)?.lastLsn) ?? 0;
@@ -147,7 +114,7 @@ export class WriteIndex {
     copy.#nextId = this.#nextId;
     copy.#word = this.#word;
     copy.#isWordNext = this.#isWordNext;
-    copy.#reset(this.#keptWrites());
+    copy.#reset(keptWrites(this.all, this.#recentCount, this.#word));
     return copy;
   }
 
@@ -167,21 +134,10 @@ export class WriteIndex {
     for (const note of event.notes) this.#readNote(note, event);
   }
 
-  #keptWrites(): readonly IndexedWrite[] {
-    const { all } = this;
-    const firstRecent = all.length - this.#recentCount;
-    const firstOwnId = all.filter(isOwnWrite).at(-OWN_WRITE_COUNT)?.id ?? 0;
-    const isKept = (write: IndexedWrite, k: number): boolean =>
-      k >= firstRecent ||
-      (isUnfinished(write) && k >= all.length - MAX_WRITES) ||
-      (isOwnWrite(write) && (write.id >= firstOwnId || write.statement === this.#word));
-    return all.filter(isKept);
-  }
-
   #reset(writes: readonly IndexedWrite[]): void {
     for (const each of [this.#byTxn, this.#byClient, this.#byGroup]) each.clear();
     this.#slots = [];
-    this.#trimLength = Math.max(OWN_WRITE_COUNT, 2 * writes.length);
+    this.#trimLength = 2 * writes.length + MIN_TRIM_COUNT;
     for (const write of writes) {
       const slot = this.#add(write);
       if (write.txn !== null) this.#byTxn.set(`${write.instance} ${write.txn}`, slot);
@@ -219,7 +175,8 @@ export class WriteIndex {
   }
 
   #readQuery(query: QueryMessage, { envelope, timeUs, n, count }: AuroraEvent): void {
-    if (this.#slots.length > this.#trimLength) this.#reset(this.#keptWrites());
+    if (this.#slots.length > this.#trimLength)
+      this.#reset(keptWrites(this.all, this.#recentCount, this.#word));
     const { session, statement } = query;
     let slot = this.#latestOf(session);
     const isRetry = slot?.write.attempts.last?.query.text === query.text && !slot.write.reply;

@@ -1,4 +1,5 @@
-import { type IndexedWrite, WriteIndex } from '../../analysis/writes/write-index.ts';
+import type { IndexedWrite } from '../../analysis/writes/indexed-write.ts';
+import { WriteIndex } from '../../analysis/writes/write-index.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import { comparisonOptionsFor } from '../../sim/aurora/settings/instance-settings.ts';

@@ -1,9 +1,10 @@
 /** Reads from a write's record when it completed each stage of the write path, for Inspect. */
+
 import { positionOf } from '../../analysis/events/step.ts';
 import { describeFate } from '../../analysis/wording/fate.ts';
 import { type CommitTiming, timingOf } from '../../analysis/writes/commit-timing.ts';
+import type { IndexedWrite } from '../../analysis/writes/indexed-write.ts';
 import { fateOf, isKept, type WriteFate } from '../../analysis/writes/write-fate.ts';
-import type { IndexedWrite } from '../../analysis/writes/write-index.ts';
 import {
   advanceWriteProgress,
   hasLostWriter,

@@ -3,7 +3,7 @@
  * and the event list looks only near the playhead, so a search of its text would miss them.
  */
 
-import type { IndexedWrite, Milestone } from '../../analysis/writes/write-index.ts';
+import type { IndexedWrite, Milestone } from '../../analysis/writes/indexed-write.ts';
 import { deepEqual } from '../../scenario/json-values.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';

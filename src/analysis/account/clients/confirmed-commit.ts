@@ -1,5 +1,6 @@
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
-import { isOwnWrite, type WriteIndex } from '../../writes/write-index.ts';
+import { isOwnWrite } from '../../writes/indexed-write.ts';
+import type { WriteIndex } from '../../writes/write-index.ts';
 import { WRITE_STATEMENT_KINDS } from '../../writes/write-record.ts';
 import type { Commit } from './experience.ts';
 

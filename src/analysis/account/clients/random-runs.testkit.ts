@@ -8,7 +8,7 @@ import { recordClients } from './record-clients.testkit.ts';
 import { WireOracle } from './wire-oracle.testkit.ts';
 
 /** The run ends soon after its last act, because a schedule allows minutes for healing. */
-export function runOfSchedule({ config, seed, interventions, endUs }: FuzzSchedule): Run {
+function runOfSchedule({ config, seed, interventions, endUs }: FuzzSchedule): Run {
   const lengthUs = Math.min(endUs, (interventions.at(-1)?.at.timeUs ?? 0) + 2_000_000);
   return { scenario: { ...DEFAULT_RUN.scenario, config, lengthUs }, seed, interventions };
 }

@@ -4,8 +4,9 @@ import type { World } from '../../../sim/aurora/view/view-actors.ts';
 import { AppendLog } from '../../../sim/engine/containers/append-log.ts';
 import type { Position } from '../../../sim/engine/time.ts';
 import { positionOf } from '../../events/step.ts';
+import type { IndexedWrite } from '../../writes/indexed-write.ts';
 import { fateOf, type WriteFate } from '../../writes/write-fate.ts';
-import type { IndexedWrite, WriteIndex } from '../../writes/write-index.ts';
+import type { WriteIndex } from '../../writes/write-index.ts';
 
 /** The fate, from `at` on, of the write with which an act's SQL ended. */
 export interface ActFate extends WriteFate {

@@ -15,8 +15,8 @@ import { fateOf, isKept, segmentsHolding, type WriteFate } from '../../writes/wr
 import { healthOf } from '../machine.ts';
 import type { ClusterModel } from '../model.ts';
 import type { ClusterOptions, ClusterSource } from '../options.ts';
+import type { WordHolder, WordModel } from '../value-model.ts';
 import { rowId, rowName } from '../values/request.ts';
-import type { WordHolder, WordModel } from './word-model.ts';
 
 /** ALTER TABLE can move the word to another column. */
 function hasWord(page: Page | null, { key, table, after }: RowChange): boolean {
@@ -93,6 +93,7 @@ export function deriveWord(
       rowId: rowId(change),
       group: group.id,
       fate,
+      isKept: isKept(fate),
       isOverwritten: isStored && page === null,
       holders: page === null ? [] : segments().map((segment) => holderOf(view, segment)),
       isFollowed: !!follows && row?.name === name && row.page === (page ?? change.page),

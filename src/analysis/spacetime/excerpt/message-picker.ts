@@ -1,10 +1,11 @@
 /** Keeps the messages and local events that explain an entry. Of those that repeat, it keeps the first. */
+
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import type { GroupId } from '../../../sim/aurora/volume/record.ts';
 import type { InstancePlacement } from '../../../sim/aurora/volume/topology.ts';
 import type { SessionId } from '../../../sim/database/ids.ts';
 import { type CommitTiming, timingOf } from '../../writes/commit-timing.ts';
-import type { IndexedWrite } from '../../writes/write-index.ts';
+import type { IndexedWrite } from '../../writes/indexed-write.ts';
 import type { ActorLocalEvent, LocalEventKind, SentMessage } from '../messages/message.ts';
 import { groupOfActors, MessageHistory } from '../messages/message-history.ts';
 

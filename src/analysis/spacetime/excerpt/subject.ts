@@ -11,8 +11,9 @@ import type { Statement } from '../../../sim/database/statements/statement.ts';
 import { type Micros, millis, seconds } from '../../../sim/engine/time.ts';
 import type { AccountEntry } from '../../account/account.ts';
 import { timingOf } from '../../writes/commit-timing.ts';
+import type { IndexedWrite } from '../../writes/indexed-write.ts';
 import { rowRecordOf } from '../../writes/write-fate.ts';
-import { type IndexedWrite, WriteIndex } from '../../writes/write-index.ts';
+import { WriteIndex } from '../../writes/write-index.ts';
 import { findReplicaRead, type ReplicaRead, replicasOf } from './replica-read.ts';
 import {
   latestWordEntry,

@@ -23,7 +23,8 @@ import type { Micros } from '../../../sim/engine/time.ts';
 import { isDownOrDestroyed, isUp, type WithNodeState } from '../../../status/components/nodes.ts';
 import { SpanTracker } from '../../events/spans.ts';
 import { type CommitTiming, commitsOf } from '../../writes/commit-timing.ts';
-import { type IndexedWrite, WriteIndex } from '../../writes/write-index.ts';
+import type { IndexedWrite } from '../../writes/indexed-write.ts';
+import { WriteIndex } from '../../writes/write-index.ts';
 import { type CausalCone, causalConeOf } from './causal-cone.ts';
 import { networkDistance } from './distance.ts';
 import {

@@ -2,7 +2,8 @@
 
 import { RunRecording } from '../../../analysis/account/run-recording.ts';
 import type { RunSource } from '../../../analysis/spacetime/excerpt/scope.ts';
-import { isOwnWrite, WriteIndex } from '../../../analysis/writes/write-index.ts';
+import { isOwnWrite } from '../../../analysis/writes/indexed-write.ts';
+import { WriteIndex } from '../../../analysis/writes/write-index.ts';
 import { writeWordAct } from '../../../lessons/captions/stepper/word-acts.ts';
 import { wordOfAct } from '../../../scenario/acts/written-words.ts';
 import { createWorld } from '../../../scenario/open.ts';

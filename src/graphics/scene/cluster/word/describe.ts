@@ -1,13 +1,12 @@
 /** Describes the marks of the reader's word, for screen readers and for the pointer. */
-import type { WordHolder, WordModel } from '../../../../analysis/cluster-model/word/word-model.ts';
+import type { WordHolder, WordModel } from '../../../../analysis/cluster-model/value-model.ts';
 import { describeFate } from '../../../../analysis/wording/fate.ts';
-import { isKept } from '../../../../analysis/writes/write-fate.ts';
 import { formatList, plural } from '../../../../text/format.ts';
 import { quoteWord } from '../../../../text/word.ts';
 
 /** Completes a sentence whose subject is the node. */
-export function describeHolder({ text, fate }: WordModel, { isDown }: WordHolder): string {
-  const state = isKept(fate) ? '' : ` (${describeFate(fate).label})`;
+export function describeHolder({ text, fate, isKept }: WordModel, { isDown }: WordHolder): string {
+  const state = isKept ? '' : ` (${describeFate(fate).label})`;
   return `holds your word ${quoteWord(text)}${state}${isDown ? ' out of reach' : ''}`;
 }
 

@@ -1,8 +1,7 @@
 /** Says what the marks of the reader's word mean: above their column, and below the nodes. */
 import type { ClusterModel, Wordings } from '../../../../analysis/cluster-model/model.ts';
-import type { WordModel } from '../../../../analysis/cluster-model/word/word-model.ts';
+import type { WordModel } from '../../../../analysis/cluster-model/value-model.ts';
 import { describeFate } from '../../../../analysis/wording/fate.ts';
-import { isKept } from '../../../../analysis/writes/write-fate.ts';
 import { quoteWord } from '../../../../text/word.ts';
 import { bottom, right } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';
@@ -65,7 +64,7 @@ export function drawWordHeading(
 export type KeySample = 'pill' | 'badge' | null;
 
 function keyWordings(word: WordModel, sample: KeySample): Wordings {
-  const { text, rowName, rowId, group, fate, isOverwritten, holders } = word;
+  const { text, rowName, rowId, group, fate, isKept, isOverwritten, holders } = word;
   const quoted = quoteWord(text);
   if (isOverwritten)
     return [
@@ -74,7 +73,7 @@ function keyWordings(word: WordModel, sample: KeySample): Wordings {
       'word gone',
     ];
   const { predicate, label } = describeFate(fate);
-  if (!isKept(fate) || holders.length === 0)
+  if (!isKept || holders.length === 0)
     return [`Your ${quoted} ${predicate}.`, `${quoted}: ${label}`, `word ${label}`, 'your word'];
   if (!sample) return [`Your ${quoted} is in group ${group}.`, `your word: group ${group}`];
   const ownRow = `its own row, ${rowName}`;

@@ -1,6 +1,5 @@
 /** Draws the mark of a node that holds the reader's word: a pill with the word, or a small badge. */
-import type { WordHolder, WordModel } from '../../../../analysis/cluster-model/word/word-model.ts';
-import { isKept } from '../../../../analysis/writes/write-fate.ts';
+import type { WordHolder, WordModel } from '../../../../analysis/cluster-model/value-model.ts';
 import type { Point, Rect } from '../../drawing/display-list.ts';
 import { center, insetRect, rect } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';
@@ -9,7 +8,7 @@ import { drawWord, pageWordings } from '../values/word.ts';
 
 type MarkState = 'durable' | 'pending' | 'down';
 
-export const wordState = ({ fate }: WordModel): MarkState => (isKept(fate) ? 'durable' : 'pending');
+export const wordState = ({ isKept }: WordModel): MarkState => (isKept ? 'durable' : 'pending');
 
 export const holderState = (word: WordModel, { isDown }: WordHolder): MarkState =>
   isDown ? 'down' : wordState(word);

@@ -1,4 +1,5 @@
 /** Reads one row from MySQL's own pages and blocks. */
+
 import type { PageNo } from '../../sim/database/ids.ts';
 import type { Page } from '../../sim/database/pages/page.ts';
 import { peekPage } from '../../sim/database/pages/page-cache.ts';
@@ -9,7 +10,7 @@ import type { VolumeBlock, VolumeContents } from '../../sim/mysql/blocks.ts';
 import type { MysqlInstance } from '../../sim/mysql/server/mysql.ts';
 import { INSTANCE_IDS, REPLICA_IDS, VOLUME_IDS, type Zone } from '../../sim/mysql/topology.ts';
 import type { BaselineKernel } from '../../sim/mysql/view.ts';
-import { findLeafOf } from '../requests/row/locate-row.ts';
+import { findLeafOf } from '../requests/row/row-page.ts';
 import {
   type RowAddress,
   type RowValue,

@@ -6,8 +6,9 @@
 
 import type { KeptRequest } from '../../analysis/cluster-model/options.ts';
 import { groupOfPage, latestPages } from '../../analysis/requests/row/latest-page.ts';
-import { findRowPage, isRowStatement, locateRow } from '../../analysis/requests/row/locate-row.ts';
+import { isRowStatement, locateRow } from '../../analysis/requests/row/locate-row.ts';
 import { type RowChange, rowChangeOf } from '../../analysis/requests/row/row-change.ts';
+import { findRowPage } from '../../analysis/requests/row/row-page.ts';
 import {
   type RowAddress,
   type RowValue,

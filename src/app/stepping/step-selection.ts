@@ -10,7 +10,7 @@ export type StepSelection = StoreApi<string | null>;
 export const createStepSelection = (): StepSelection => createStore<string | null>(() => null);
 
 /** The letter of each kind of request in a link. */
-const LETTERS = {
+export const LETTERS = {
   write: 'w',
   read: 'r',
   'read-back': 'b',
@@ -31,16 +31,6 @@ export interface RequestRef {
 /** True if the user is stepping through a statement that they typed. */
 export const isTypedSelection = (selection: string | null): boolean =>
   parseRequests(selection).at(-1)?.kind === 'statement';
-
-/** Previous step can return through this many requests. The limit keeps links short. */
-const MAX_REQUESTS = 12;
-
-/** Formats the requests followed so far, the current one last, as in `w63b104`. */
-export function formatRequests(requests: readonly RequestRef[]): string | null {
-  const first = requests.slice(0, 1 - MAX_REQUESTS).findLast(({ kind }) => kind === 'write');
-  const kept = [...(first ? [first] : []), ...requests.slice(1 - MAX_REQUESTS)];
-  return kept.map(({ kind, count }) => `${LETTERS[kind]}${count}`).join('') || null;
-}
 
 /** Release 1.2 wrote `o` for a statement that was typed in “Try your own”. */
 export const parseRequests = (selection: string | null): readonly RequestRef[] =>

@@ -35,6 +35,7 @@ import {
   seekTo,
   seekToNextWrite,
 } from './find-request.ts';
+import { formatRequests } from './format-requests.ts';
 import { isTypedArrival, precedesActions } from './past-write.ts';
 import { PlayThrough } from './play-through.ts';
 import { seekToRead } from './read-word.ts';
@@ -45,7 +46,6 @@ import { sendWord, wordInRun } from './send-word.ts';
 import { statementAfter } from './sessions.ts';
 import { type StepAction, type StepPlace, stepPlace } from './step-place.ts';
 import {
-  formatRequests,
   isTypedSelection,
   parseRequests,
   type RequestRef,

@@ -1,4 +1,5 @@
 /** Finds the storage nodes that hold the reader's latest word, in a log or in a page. */
+
 import { materializePage } from '../../../sim/aurora/storage/rebuild-page.ts';
 import type { ClusterView, GroupView, SegmentView } from '../../../sim/aurora/view/view.ts';
 import { getSegment, type World } from '../../../sim/aurora/view/view-actors.ts';
@@ -8,8 +9,8 @@ import type { Page } from '../../../sim/database/pages/page.ts';
 import type { Statement } from '../../../sim/database/statements/statement.ts';
 import { findHostView } from '../../../status/components/nodes.ts';
 import { groupOfPage, latestPages } from '../../requests/row/latest-page.ts';
-import { findLeafOf } from '../../requests/row/locate-row.ts';
 import { type RowChange, rowChangeOf } from '../../requests/row/row-change.ts';
+import { findLeafOf } from '../../requests/row/row-page.ts';
 import { valueInRow } from '../../requests/row/row-value.ts';
 import { fateOf, isKept, segmentsHolding, type WriteFate } from '../../writes/write-fate.ts';
 import { healthOf } from '../machine.ts';

@@ -35,7 +35,10 @@ function namedColumn(statement: RowStatement, { columns }: Table): unknown {
   return statement.columns === 'count' ? null : statement.columns.at(-1);
 }
 
-function tableOf(getPage: ReturnType<typeof latestPages>, statement: Statement): Table | null {
+export function tableOf(
+  getPage: ReturnType<typeof latestPages>,
+  statement: Statement,
+): Table | null {
   const catalog = getPage(CATALOG_PAGE)?.body;
   if (catalog?.kind !== 'catalogue' || !isRowStatement(statement)) return null;
   // The session's database is not known here, so a bare name counts only if one database has it.
@@ -45,24 +48,6 @@ function tableOf(getPage: ReturnType<typeof latestPages>, statement: Statement):
   const table = findTable(catalog, statement.table, only && !other ? only.name : null);
   return table.ok ? table.value : null;
 }
-
-/** Returns the page that now holds a key of the statement's table. */
-export function findLeafOf(
-  getPage: ReturnType<typeof latestPages>,
-  statement: Statement,
-  key: RowAddress['key'],
-): RowAddress['page'] | null {
-  const table = tableOf(getPage, statement);
-  const path = table && descendToLeaf(getPage, table.root, key);
-  return path?.kind === 'path' ? path.leaf.no : null;
-}
-
-export const findRowPage = (
-  world: World,
-  view: ClusterView,
-  statement: Statement,
-  key: RowAddress['key'],
-) => findLeafOf(latestPages(view, world), statement, key);
 
 /** Returns null unless the statement starts at a numeric primary key, and names a plain column. */
 export function locateRow(

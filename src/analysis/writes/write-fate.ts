@@ -1,11 +1,11 @@
 /** The one place that decides what has become of a write. `wording/fate.ts` words the result. */
 
-import { NO_WRITER_MESSAGE } from '../../sim/aurora/client/client-reconnect.ts';
 import { segmentsStoring } from '../../sim/aurora/view/record-state.ts';
 import type { ClusterView, SegmentView } from '../../sim/aurora/view/view.ts';
 import { getControlPlane, type World } from '../../sim/aurora/view/view-actors.ts';
 import { segmentsAwaitingRecord } from '../../sim/aurora/view/view-storage.ts';
 import type { LogRecord } from '../../sim/aurora/volume/record.ts';
+import { mayHaveRun } from '../events/reply-matcher.ts';
 import { intactSegments, recoverableLsn } from './disks.ts';
 import { type GroupProgress, hasLostWriter, isKeptBy } from './write-progress.ts';
 import type { WriteRecord } from './write-record.ts';
@@ -46,9 +46,7 @@ export interface WriteFate {
 
 function clientFate({ reply, txn, isConfirmed, isRolledBack }: WriteRecord): ClientFate {
   if (!reply) return 'waiting';
-  const { problem, lost, refused } = reply;
-  if (problem !== null)
-    return lost && refused === null && problem !== NO_WRITER_MESSAGE ? 'unknown' : 'failed';
+  if (reply.problem !== null) return mayHaveRun(reply) ? 'unknown' : 'failed';
   if (isConfirmed) return 'committed';
   return txn === null || isRolledBack ? 'uncommitted' : 'waiting';
 }

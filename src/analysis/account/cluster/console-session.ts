@@ -5,7 +5,13 @@ import type { SqlAct } from '../../../sim/aurora/intervention.ts';
 import type { QueryReply } from '../../../sim/aurora/messages/messages.ts';
 import type { Statement } from '../../../sim/database/statements/statement.ts';
 import type { Position } from '../../../sim/engine/time.ts';
-import { followSent, type LastSent, matchReply, nothingSent } from '../../events/reply-matcher.ts';
+import {
+  followSent,
+  type LastSent,
+  matchReply,
+  mayHaveRun,
+  nothingSent,
+} from '../../events/reply-matcher.ts';
 import { positionOf } from '../../events/step.ts';
 
 /** How the statements of one act ended. */
@@ -35,8 +41,7 @@ export function submit(
 }
 
 function outcomeOf(reply: QueryReply, mayCommit: boolean, isOpen: boolean): SqlResult['outcome'] {
-  if (reply.problem !== null)
-    return mayCommit && reply.lost && reply.refused === null ? 'unknown' : 'error';
+  if (reply.problem !== null) return mayCommit && mayHaveRun(reply) ? 'unknown' : 'error';
   if (reply.commit) return 'committed';
   if (reply.result?.kind === 'rows') return 'rows';
   return isOpen ? 'open' : 'done';

@@ -1,12 +1,12 @@
 /** Logs the requests of a connection of the built-in workload or of the SQL console. */
 
 import type { Client, PendingStatement } from '../../../../sim/aurora/client/client-connection.ts';
-import { NO_WRITER_MESSAGE } from '../../../../sim/aurora/client/client-reconnect.ts';
 import type { QueryReply } from '../../../../sim/aurora/messages/messages.ts';
 import { CLUSTER_ENDPOINT, LOAD_GENERATOR_ID } from '../../../../sim/aurora/volume/topology.ts';
 import { isDdlStatement } from '../../../../sim/database/statements/definition.ts';
 import type { Statement } from '../../../../sim/database/statements/statement.ts';
 import type { Micros } from '../../../../sim/engine/time.ts';
+import { mayHaveRun } from '../../../events/reply-matcher.ts';
 import { WRITE_STATEMENT_KINDS } from '../../../writes/write-record.ts';
 import { LOCK_WAIT } from '../outage-tracker.ts';
 import type { RequestLog } from '../request-log.ts';
@@ -136,11 +136,8 @@ function logWriteReply(
   } else if (!commit && beganUs !== null && !continues) log.waits.end('answered', event, beganUs);
 }
 
-function mayHaveCommitted(
-  { current, inTransaction }: Client,
-  { problem, refused, lost }: QueryReply,
-): boolean {
-  if (!lost || refused !== null || problem === NO_WRITER_MESSAGE || !current) return false;
+function mayHaveCommitted({ current, inTransaction }: Client, reply: QueryReply): boolean {
+  if (!mayHaveRun(reply) || !current) return false;
   return isWrite(current) && !(inTransaction && changesRows(current.statement));
 }
 

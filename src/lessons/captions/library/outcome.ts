@@ -1,4 +1,4 @@
-import { describeRecovered } from '../../../analysis/wording/fate.ts';
+import { describeRecovered, type FateWords } from '../../../analysis/wording/fate.ts';
 import { capitalize } from '../../../text/format.ts';
 import { type Step, WRITE_PICTURE } from './step.ts';
 import { nameWord, type Written } from './write.ts';
@@ -9,6 +9,8 @@ interface Outcome extends Written {
   readonly isConfirmed: boolean;
   /** What it means for the data that the write is gone. */
   readonly unchanged?: string;
+  /** The words for the write's whole fate. Its client may still be waiting, or nothing was logged. */
+  readonly words?: FateWords;
 }
 
 export const ROW_UNCHANGED = 'the row keeps its old value';
@@ -17,13 +19,13 @@ export const ROW_UNCHANGED = 'the row keeps its old value';
 export const WRITE_OUTCOME: Step<Outcome, 'outcome'> = {
   stop: 'outcome',
   picture: WRITE_PICTURE,
-  caption: ({ word, isKept, isConfirmed, unchanged = ROW_UNCHANGED }) => {
-    const { label, predicate } = describeRecovered(isKept, isConfirmed);
+  caption: ({ word, isKept, isConfirmed, unchanged = ROW_UNCHANGED, words }) => {
+    const { label, predicate } = words ?? describeRecovered(isKept, isConfirmed);
     const subject = {
       // If no node has the records, the label must not point at other writes in the logs.
       parts: ['records', 'client', 'logs'],
       label: `${isConfirmed ? 'confirmed' : 'unconfirmed'} write: ${isKept ? 'kept' : label}`,
-      phrase: isKept ? 'survived' : label,
+      phrase: isKept ? 'survived' : predicate.includes(label) ? label : predicate,
     } as const;
     const found = `Recovery found ${nameWord(word)} in the logs of a read quorum.`;
     if (isKept)

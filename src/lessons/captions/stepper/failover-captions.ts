@@ -7,6 +7,7 @@ import {
   responsibleInstance,
   type WriteLifecycle,
 } from '../../../analysis/requests/write/write-lifecycle.ts';
+import { describeFate } from '../../../analysis/wording/fate.ts';
 import { describeMergedReplies } from '../../../analysis/wording/recovery-lsns.ts';
 import { fateOf, isKept } from '../../../analysis/writes/write-fate.ts';
 import { type Act, isDropAct } from '../../../sim/aurora/intervention.ts';
@@ -155,6 +156,7 @@ function outcomeCaption({ request: write }: WriteMoment): StepCaption {
     unchanged: describeUnchanged(write),
     isKept: isKept(fate),
     isConfirmed: fate.client === 'committed',
+    words: describeFate(fate),
   });
   return wasSent(write)
     ? caption

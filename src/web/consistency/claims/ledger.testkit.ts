@@ -29,7 +29,7 @@ function changeOf(statement: Statement): readonly unknown[] {
   return [where, set].map((each) => (each && 'value' in each ? each.value : undefined));
 }
 
-function isTruncated(world: World, { lsn, group }: LogRecord): boolean {
+export function isTruncated(world: World, { lsn, group }: LogRecord): boolean {
   const { ranges, groupTails } = getControlPlane(world).context;
   return ranges.some(({ upTo }, k) => lsn <= upTo && lsn > (groupTails[k]?.[group] ?? 0));
 }

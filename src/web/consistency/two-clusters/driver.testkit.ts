@@ -11,7 +11,7 @@ import { mainAction, otherActions } from '../../workbench/views/compare/clusters
 import { TwoClustersReader } from '../../workbench/views/compare/clusters/reader.ts';
 
 export async function openTwoClusters(run = createHomeRun()) {
-  const { app, frames } = await createPausedTestApp({ reducedMotion: true });
+  const { app, frames, address } = await createPausedTestApp({ reducedMotion: true });
   const { player } = app;
   player.open(run, HOME_START_POSITION);
   const mirrored = mirroredRunOf(app);
@@ -30,6 +30,7 @@ export async function openTwoClusters(run = createHomeRun()) {
   const actionOf = (id: string) => draw().hitTargets.find((each) => each.id === id)?.action;
   return {
     app,
+    address,
     frames,
     player,
     mirrored,

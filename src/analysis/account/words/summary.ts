@@ -281,7 +281,7 @@ export function summarize(since: Position, facts: Facts, isUnanswered: boolean):
       findCondition(facts.history.stateBefore(NEVER), 'workload-failing')?.problem.slice(0, -1),
       explainLoss(facts),
       describeRule(facts),
-      unknown > 0 && `no client learned the outcome of ${spellCount(unknown, 'write')}`,
+      unknown > 0 && `${spellCount(unknown, 'write')} got no answer`,
       failed > 0 && `${spellCount(failed, 'write')} failed`,
     ),
     claim: { ...claim, ...(keepsCommits && { keepsCommits }) },

@@ -106,13 +106,13 @@ it('the compiler asks for each trait of a new act', () => {
     'analysis/account/words/titles': 1,
     'lessons/captions/stepper/acts': 1,
     'scenario/acts/preconditions': 1,
+    'scenario/acts/takes-offline': 1,
     'scenario/comparison/aurora-only': 1,
     'scenario/comparison/counterpart': 1,
     'sim/aurora/aurora-acts': 1,
     'web/sandbox/answers/answer-act': 2,
     'web/sandbox/clock/consequence-captions': 1,
     'web/sandbox/healing/aftermath': 2,
-    'web/sandbox/timeline-marks': 1,
   };
   const { stdout } = typeCheck(
     diffs,

@@ -69,5 +69,5 @@ test('six tiles of a phone have a badge, and a key explains it', async ({ page }
   await page.goto('/#q=terabyte');
   await writeWord(page, 'pear');
   await expect.poll(() => readMarked(page)).toHaveLength(6);
-  expect((await readDrawn(page)).map(({ id }) => id)).toContain('word.key-text');
+  expect((await readDrawn(page)).map(({ id }) => id)).toContain('word.key.tag-text');
 });

@@ -100,6 +100,14 @@ describe('a widened request', () => {
     expect(labels).toEqual(['write: “pear”']);
   });
 
+  it('keeps the word’s bar clear of a slow write of the workload that overlaps it', () => {
+    const slowed: TimedActs = [215, { op: 'slow', target: 'W', on: true }];
+    const [first] = draw(accountOf([slowed], 600)).widened;
+    const midwayMs = Math.round((first!.fromUs + first!.toUs) / 2_000);
+    const { widened } = draw(accountOf([slowed, [midwayMs, ...WORD]], 600));
+    expect(widened.map(({ names }) => names[0])).toEqual(['“pear”']);
+  });
+
   it('grows without a dot while it is under way, and moves no mark', () => {
     const [early, late, done] = [215.5, 216, 220].map((ms) =>
       draw(accountOf([[215, ...WORD]], ms)),

@@ -63,6 +63,13 @@ function requestSpanOf(
   return { fromUs, toUs: endUs, request, counterpart };
 }
 
+/** On a slow writer, a write of the workload can still be under way when the user's own begins. */
+const hidesOwn = ({ request }: Span, others: Iterable<Span>): boolean =>
+  request?.isOwn === false &&
+  [...others].some(
+    (other) => other.request?.isOwn && other.fromUs < request.toUs && request.fromUs < other.toUs,
+  );
+
 /** Chooses the first request after each action. If room runs out, the latest actions keep theirs. */
 export function chooseSpans(
   account: Account | undefined,
@@ -82,10 +89,11 @@ export function chooseSpans(
     const key = `${span.fromUs} ${span.toUs}`;
     if (!spans.get(key)?.request?.isOwn) spans.set(key, span);
   }
-  const share = Math.min(WRITE_PX, roomPx / Math.max(2, spans.size)) / widthPx;
+  const shown = [...spans.values()].filter((span) => !hidesOwn(span, spans.values()));
+  const share = Math.min(WRITE_PX, roomPx / Math.max(2, shown.length)) / widthPx;
   const burst = latestBurst && burstOf(latestBurst);
   return [
-    ...[...spans.values()].map((each) => ({ ...each, share })),
+    ...shown.map((each) => ({ ...each, share })),
     ...(burst ? [{ ...burst, share: BURST_SHARE }] : []),
   ];
 }

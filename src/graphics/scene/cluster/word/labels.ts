@@ -154,7 +154,14 @@ export function drawWordKey(
   const x =
     footer.markers.length > 0 && isNarrow ? start : Math.max(start, Math.min(nodeX, end - w));
   const y = bottom(bands) + 14;
-  if (sample === 'badge') drawBadge(pen, 'key', wordState(word), badgeBox({ x: x + 8, y }, 7));
-  if (sample === 'pill') drawPill(pen, 'key', '', wordState(word), { x, y: y - 5.5, w: 20, h: 11 });
-  pen.text('key-text', text, x + samplePx, baselineAt(y, face), { face, fill: pen.colors.muted });
+  // A callout hides the whole of a tag that it touches, so the sample never stands without its text.
+  pen.rect('key.tag', 'mark', { x, y: y - 7, w, h: 14 }, 0, {});
+  if (sample === 'badge')
+    drawBadge(pen, 'key.tag-sample', wordState(word), badgeBox({ x: x + 8, y }, 7));
+  if (sample === 'pill')
+    drawPill(pen, 'key.tag-sample', '', wordState(word), { x, y: y - 5.5, w: 20, h: 11 });
+  pen.text('key.tag-text', text, x + samplePx, baselineAt(y, face), {
+    face,
+    fill: pen.colors.muted,
+  });
 }

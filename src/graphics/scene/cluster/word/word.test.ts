@@ -59,7 +59,7 @@ function draw(model: ClusterModel, size: PictureSize = LAPTOP) {
 const modelOf = (run: RunSource, options = PLAIN) => deriveClusterModel(run.source(), options);
 const written = (word = 'pear', run = startedRun()) =>
   run.act(...wordActs(word)).after(millis(400));
-const isMark = ({ id }: DisplayItem): boolean => /^word\.(on-[A-C]\d+|key)$/.test(id);
+const isMark = ({ id }: DisplayItem): boolean => /^word\.(on-[A-C]\d+|key\.tag-sample)$/.test(id);
 
 function tiledRun(): RunSource {
   const { scenario, ...run } = createHomeRun();
@@ -122,7 +122,7 @@ describe("the marks of the reader's word", () => {
       .after(millis(50));
     const { items, text } = draw(modelOf(run));
     expect(items.filter(isMark)).toEqual([]);
-    expect(text('word.key-text')).toContain('Your “pear” is gone');
+    expect(text('word.key.tag-text')).toContain('Your “pear” is gone');
   });
 
   it('have a key on a phone, among tiles and in an opened group', () => {
@@ -131,7 +131,7 @@ describe("the marks of the reader's word", () => {
     const models = [modelOf(written()), modelOf(run), modelOf(run, { ...PLAIN, opened })];
     for (const { items, text } of models.map((model) => draw(model, PHONE))) {
       expect(items.filter(isMark)).toHaveLength(7);
-      expect(text('word.key-text')).toContain('holds your “pear”');
+      expect(text('word.key.tag-text')).toContain('holds your “pear”');
     }
   });
 
@@ -146,7 +146,7 @@ describe("the marks of the reader's word", () => {
       )!;
     const { items, text } = draw(modelOf(run, { ...PLAIN, opened: openGroup(other.id) }));
     expect(items.filter(isMark)).toEqual([]);
-    expect(text('word.key-text')).toBe(`Your “pear” is in group ${group}.`);
+    expect(text('word.key.tag-text')).toBe(`Your “pear” is in group ${group}.`);
   });
 
   it.each(SIZES)('move no machine, record or page at $widthPx × $heightPx', (size) => {

@@ -35,7 +35,7 @@ it('finds a wrong value in memory, on a wire, in a log, on a disk and in an open
 });
 
 it.each([
-  [0, 'was lost', 'survived'],
+  [0, 'was discarded', 'survived'],
   [4, 'survived', 'was lost'],
 ])('after a crash at step %i, accepts only that the write %s', async (step, right, wrong) => {
   const session = await openSession();

@@ -128,7 +128,7 @@ export function* findFalseVerdicts(screen: Screen): Iterable<string> {
   const deniesLoss = /(no commit(ted write)?|nothing) (is|was) lost/i.test(caption);
   if (deniesLoss && auditOf(screen).hasLostCommit) yield caption;
   if (claimsLoss(screen) && !auditOf(screen).hasLostCommit) yield caption;
-  const verdict = /The (?:committed )?(?:write|commit) (survived|is lost|was lost)/.exec(
+  const verdict = /The (?:committed )?(?:write|commit) (survived|.*(?:lost|discarded))/.exec(
     headline,
   )?.[1];
   const id = /follows order #?(\d+)/.exec(description)?.[1];

@@ -99,7 +99,7 @@ describe('the track of a write', () => {
   });
 
   it.each([
-    [0.1, 'lost'],
+    [0.1, 'discarded'],
     [0.6, 'survived'],
     [1, 'committed'],
   ])('leads through the failover after a crash at %s', async (share, outcome) => {

@@ -132,7 +132,7 @@ test('a pick replaces the group that a step has opened, and a summary’s links 
   await button(page, 'Close group 30').click();
 
   for (const node of ['A3', 'A6', 'B7', 'C1', 'C2'])
-    await button(page, `Kill ${node}`).press('Enter');
+    await page.getByRole('button', { name: new RegExp(`^Kill ${node}(,|$)`) }).press('Enter');
   await page.getByRole('button', { name: /^Write to group/ }).click();
   await page.evaluate(() => window.redoscope!.pause());
   await button(page, 'Share').click();

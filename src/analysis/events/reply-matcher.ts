@@ -4,7 +4,6 @@
  * does, so it needs no copy of the client's state.
  */
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
-import { NO_WRITER_MESSAGE } from '../../sim/aurora/client/client-reconnect.ts';
 import type { QueryMessage, QueryReply } from '../../sim/aurora/messages/messages.ts';
 import type { SessionId } from '../../sim/database/ids.ts';
 import { isConsoleSession } from '../../sim/database/statements/connections.ts';
@@ -61,10 +60,6 @@ export function matchReply(last: LastSent, event: AuroraEvent): QueryReply | nul
     sentIn(event, last.session)?.statement === last.statement;
   return isResent || last.seeksWriter || reconnectsIn(event, last.session) ? null : message;
 }
-
-/** True for an error that leaves it open whether the statement ran. */
-export const mayHaveRun = ({ lost, refused, problem }: QueryReply): boolean =>
-  lost && refused === null && problem !== NO_WRITER_MESSAGE;
 
 /** Applies an event after `matchReply` has seen it. Returns the same object if nothing changes. */
 export function followSent(last: LastSent, event: AuroraEvent): LastSent {

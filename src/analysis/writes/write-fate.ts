@@ -1,11 +1,12 @@
 /** The one place that decides what has become of a write. `wording/fate.ts` words the result. */
 
+import { NO_WRITER_MESSAGE } from '../../sim/aurora/client/client-reconnect.ts';
+import type { QueryReply } from '../../sim/aurora/messages/messages.ts';
 import { segmentsStoring } from '../../sim/aurora/view/record-state.ts';
 import type { ClusterView, SegmentView } from '../../sim/aurora/view/view.ts';
 import { getControlPlane, type World } from '../../sim/aurora/view/view-actors.ts';
 import { segmentsAwaitingRecord } from '../../sim/aurora/view/view-storage.ts';
 import type { LogRecord } from '../../sim/aurora/volume/record.ts';
-import { mayHaveRun } from '../events/reply-matcher.ts';
 import { intactSegments, recoverableLsn } from './disks.ts';
 import { type GroupProgress, hasLostWriter, isKeptBy } from './write-progress.ts';
 import type { WriteRecord } from './write-record.ts';
@@ -43,6 +44,10 @@ export interface WriteFate {
   readonly client: ClientFate;
   readonly storage: StorageFate;
 }
+
+/** True for an error that leaves it open whether the statement ran. */
+export const mayHaveRun = ({ lost, refused, problem }: QueryReply): boolean =>
+  lost && refused === null && problem !== NO_WRITER_MESSAGE;
 
 function clientFate({ reply, txn, isConfirmed, isRolledBack }: WriteRecord): ClientFate {
   if (!reply) return 'waiting';

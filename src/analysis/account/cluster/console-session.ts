@@ -1,18 +1,14 @@
 /** Follows the user's SQL on one connection, as an immutable value. */
+
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import { isInTransactionAfter } from '../../../sim/aurora/client/client-connection.ts';
 import type { SqlAct } from '../../../sim/aurora/intervention.ts';
 import type { QueryReply } from '../../../sim/aurora/messages/messages.ts';
 import type { Statement } from '../../../sim/database/statements/statement.ts';
 import type { Position } from '../../../sim/engine/time.ts';
-import {
-  followSent,
-  type LastSent,
-  matchReply,
-  mayHaveRun,
-  nothingSent,
-} from '../../events/reply-matcher.ts';
+import { followSent, type LastSent, matchReply, nothingSent } from '../../events/reply-matcher.ts';
 import { positionOf } from '../../events/step.ts';
+import { mayHaveRun } from '../../writes/write-fate.ts';
 
 /** How the statements of one act ended. */
 export interface SqlResult {

@@ -6,7 +6,7 @@ import { CLUSTER_ENDPOINT, LOAD_GENERATOR_ID } from '../../../../sim/aurora/volu
 import { isDdlStatement } from '../../../../sim/database/statements/definition.ts';
 import type { Statement } from '../../../../sim/database/statements/statement.ts';
 import type { Micros } from '../../../../sim/engine/time.ts';
-import { mayHaveRun } from '../../../events/reply-matcher.ts';
+import { mayHaveRun } from '../../../writes/write-fate.ts';
 import { WRITE_STATEMENT_KINDS } from '../../../writes/write-record.ts';
 import { LOCK_WAIT } from '../outage-tracker.ts';
 import type { RequestLog } from '../request-log.ts';

@@ -61,7 +61,7 @@ function commitReadout(reading: CommitReading): Readout {
       return { value: formatSpan(reading.waitUs), detail, isFault: false };
     }
     default: {
-      const value = reading.kind === 'failed' ? 'failed' : 'outcome unknown';
+      const value = reading.kind === 'failed' ? 'failed' : 'no answer';
       return { value, detail: `after ${formatSpan(reading.waitUs)}`, isFault: true };
     }
   }

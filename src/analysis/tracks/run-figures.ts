@@ -19,7 +19,7 @@ const WAIT_ENDINGS = {
   committed: '',
   answered: '',
   failed: ', then failed',
-  unknown: ', outcome unknown',
+  unknown: ', no answer',
   waiting: ' so far',
 } as const;
 

@@ -89,7 +89,7 @@ function drawUncommitted(
   pen.lines('unknown', 'mark', diamonds, { stroke, width: 1.5, cap: 'butt' });
   for (const [text, [first]] of [
     ['failed', failed],
-    ['outcome unknown', unknown],
+    ['no answer', unknown],
   ] as const) {
     if (!first) continue;
     const [x, y] = at(first);

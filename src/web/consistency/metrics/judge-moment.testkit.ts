@@ -40,7 +40,7 @@ function judgeCommit(evidence: Evidence, { us, openWrites }: Snapshot, { commit 
     .map(({ outcome, beganUs, endUs, txn }) => {
       const time = formatSpan(endUs - beganUs);
       if (outcome === 'committed') return `${time}, transaction ${txn}`;
-      return `${outcome === 'failed' ? 'failed' : 'outcome unknown'}, after ${time}`;
+      return `${outcome === 'failed' ? 'failed' : 'no answer'}, after ${time}`;
     });
   const allowed = texts.length > 0 ? texts : ['–, no commit yet'];
   const kind = `last write ${past.at(-1)?.outcome ?? 'none'}`;

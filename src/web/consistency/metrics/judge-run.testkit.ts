@@ -19,7 +19,7 @@ const ENDINGS = {
   committed: '',
   answered: '',
   failed: ', then failed',
-  unknown: ', outcome unknown',
+  unknown: ', no answer',
 };
 
 const waitOf = ({ beganUs, endUs }: Write): number => endUs - beganUs;

@@ -1,4 +1,4 @@
-/** Tracks each recent redo record, whoever wrote it, to each of its copies (SIGMOD'17 §4.1). */
+/** Tracks each recent redo record, the user's and the workload's, to each of its copies (SIGMOD'17 §4.1). */
 
 import { bisector } from 'd3-array';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';

@@ -56,7 +56,10 @@ function clientFate({ reply, txn, isConfirmed, isRolledBack }: WriteRecord): Cli
   return txn === null || isRolledBack ? 'uncommitted' : 'waiting';
 }
 
-/** A record misses a recovery that ends after it was last followed, or before a replaced writer logs it. */
+/**
+ * Checks the recoveries that the write's record cannot know of: those after its last update, and those
+ * before a replaced writer logged it.
+ */
 function isDiscardedIn(world: World, write: WriteRecord): boolean {
   const { ranges, groupTails } = getControlPlane(world).context;
   return ranges.some(

@@ -14,7 +14,7 @@ export interface ActFate extends WriteFate {
   readonly actIndex: number;
 }
 
-/** After these, storage can hold less of a write that has long been answered. */
+/** These notes can mean that a write has lost its copies, or was annulled, long after its reply. */
 const LOSS_NOTES: readonly NoteType[] = ['segment-state', 'membership', 'range-recorded'];
 
 /** Records how the fates of the user's writes change after their replies. */

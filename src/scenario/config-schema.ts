@@ -4,7 +4,7 @@ import {
   DEFAULT_CLUSTER_TUNING,
   type FailureDetectionConfig,
 } from '../sim/aurora/settings/config.ts';
-import { PROTOCOL_MUTATIONS } from '../sim/aurora/settings/mutation-list.ts';
+import { MUTATION_NAMES } from '../sim/aurora/settings/mutation-names.ts';
 import { MAX_REPLICAS } from '../sim/aurora/volume/topology.ts';
 import { MIN_CACHE_PAGES } from '../sim/database/database.ts';
 import type { CreateTable } from '../sim/database/statements/definition.ts';
@@ -78,7 +78,7 @@ const FIELDS_SINCE_ENGINE_2 = {
   scrubEveryUs: v.optional(micros, defaults.scrubEveryUs),
   replicaBehindUs: v.optional(clampedInteger(1_000, 86_400_000_000), defaults.replicaBehindUs),
   mutations: v.optional(
-    boundedArray(v.picklist(PROTOCOL_MUTATIONS.map(({ id }) => id)), PROTOCOL_MUTATIONS.length),
+    boundedArray(v.picklist(MUTATION_NAMES), MUTATION_NAMES.length),
     defaults.mutations,
   ),
 };

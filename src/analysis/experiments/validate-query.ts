@@ -1,5 +1,5 @@
 import { formatTruncatedList, quoteValue } from '../../scenario/quote.ts';
-import { PROTOCOL_MUTATIONS } from '../../sim/aurora/settings/mutation-list.ts';
+import { MUTATION_NAMES } from '../../sim/aurora/settings/mutation-names.ts';
 import { formatList } from '../../text/format.ts';
 import { parseExperimentQuery } from './experiment-query.ts';
 import { LOSS_KINDS } from './quorum/group-model.ts';
@@ -50,7 +50,7 @@ const VALIDATORS_BY_EXPERIMENT = new Map<string, Readonly<Record<string, Setting
       show: oneOf(['standstills', 'waits']),
     },
   ],
-  ['broken', { rule: oneOf(PROTOCOL_MUTATIONS.map(({ id }) => id)) }],
+  ['broken', { rule: oneOf(MUTATION_NAMES) }],
   [
     'quorum',
     {

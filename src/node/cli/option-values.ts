@@ -7,7 +7,8 @@ import {
   type EngineVersion,
   supportedEngineVersion,
 } from '../../sim/aurora/settings/engine-version.ts';
-import { type MutationName, PROTOCOL_MUTATIONS } from '../../sim/aurora/settings/mutation-list.ts';
+import { PROTOCOL_MUTATIONS } from '../../sim/aurora/settings/mutation-list.ts';
+import type { MutationName } from '../../sim/aurora/settings/mutation-names.ts';
 import type { Result } from '../../sim/engine/result.ts';
 import { endOfInstant, type Micros } from '../../sim/engine/time.ts';
 import type { FuzzTask } from '../../verify/fuzz/batch.ts';

@@ -1,9 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { decodeLink } from '../../../scenario/links/link.ts';
-import {
-  type MutationName,
-  PROTOCOL_MUTATIONS,
-} from '../../../sim/aurora/settings/mutation-list.ts';
+import { PROTOCOL_MUTATIONS } from '../../../sim/aurora/settings/mutation-list.ts';
+import type { MutationName } from '../../../sim/aurora/settings/mutation-names.ts';
 import { runSchedule } from '../../../verify/fuzz/run-schedule.ts';
 import {
   FIND_VIOLATIONS_EXPERIMENT,

@@ -1,3 +1,5 @@
+import { MUTATION_NAMES, type MutationName } from './mutation-names.ts';
+
 /** A protocol rule that can be deliberately broken, to show which invariant detects the failure. */
 export interface ProtocolMutation {
   readonly id: MutationName;
@@ -8,230 +10,194 @@ export interface ProtocolMutation {
   readonly caughtBy: readonly string[];
 }
 
-/** All protocol mutations. Those suggested by the papers' own text come first. */
-export const PROTOCOL_MUTATIONS = [
-  {
-    id: 'commit-at-four-acks',
+const DESCRIPTIONS: Readonly<Record<MutationName, Omit<ProtocolMutation, 'id'>>> = {
+  'commit-at-four-acks': {
     title: 'Commit as soon as the commit record has four acks',
     says: 'A commit is acknowledged once its own record has four acks, even if earlier records are not durable.',
     caughtBy: ['I11', 'I13'],
   },
-  {
-    id: 'vcl-is-least-pgcl',
+  'vcl-is-least-pgcl': {
     title: 'Use the lowest PGCL as the VCL',
     says: 'The VCL never passes the lowest PGCL, so an idle protection group holds it back.',
     caughtBy: ['I7', 'L1'],
   },
-  {
-    id: 'per-record-with-max-scl',
+  'per-record-with-max-scl': {
     title: 'Count acks per record, but recover from the highest SCL',
     says: 'The writer counts acks for each record separately, while recovery trusts the highest SCL that it receives.',
     caughtBy: ['I13'],
   },
-  {
-    id: 'three-writes',
+  'three-writes': {
     title: 'Write quorum 3 of 6',
     says: 'Three acks make a record durable, and recovery reads from three segments.',
     caughtBy: ['I28', 'I12'],
   },
-  {
-    id: '2017-eviction-as-printed',
+  '2017-eviction-as-printed': {
     title: 'Evict pages whose LSN ≥ VDL, as the 2017 paper says',
     says: 'The buffer cache evicts exactly those pages whose last change is not yet durable.',
     caughtBy: ['I18', 'I16', 'I19'],
   },
-  {
-    id: 'replica-beyond-vdl',
+  'replica-beyond-vdl': {
     title: 'Replicas apply records beyond the VDL',
     says: 'A replica applies every record it receives, durable or not.',
     caughtBy: ['I22', 'I23', 'I20'],
   },
-  {
-    id: 'replica-record-by-record',
+  'replica-record-by-record': {
     title: 'Replicas apply one record at a time',
     says: 'Queries on a replica can see half of a mini-transaction.',
     caughtBy: ['I20'],
   },
-  {
-    id: 'no-volume-epoch-check',
+  'no-volume-epoch-check': {
     title: 'Skip the volume epoch check',
     says: 'Segments accept writes from a writer that has been replaced.',
     caughtBy: ['I26', 'I13'],
   },
-  {
-    id: 'epoch-after-recovery-read',
+  'epoch-after-recovery-read': {
     title: 'Raise the epoch only after the recovery read',
     says: 'Segments still accept the old writer’s records after they reply to recovery. The 2018 paper describes the steps in this order.',
     caughtBy: ['I13'],
   },
-  {
-    id: 'no-truncation',
+  'no-truncation': {
     title: 'No truncation range',
     says: 'Recovery truncates nothing, and continues from the last LSN that it saw.',
     caughtBy: ['I4', 'I27', 'I16', 'I1'],
   },
-  {
-    id: 'count-empty-member',
+  'count-empty-member': {
     title: 'Count an empty new segment toward the read quorum',
     says: 'A newly added segment counts toward the read quorum before it has any data.',
     caughtBy: ['I29', 'I12'],
   },
-  {
-    id: 'retire-before-hydrated',
+  'retire-before-hydrated': {
     title: 'Retire the old segment before the new one is complete',
     says: 'The membership change finishes while the new segment is still missing records.',
     caughtBy: ['I12', 'I29'],
   },
-  {
-    id: 'collect-ignores-replicas',
+  'collect-ignores-replicas': {
     title: 'Garbage collection ignores replicas',
     says: 'Redo records and page versions are discarded while a replica may still need them.',
     caughtBy: ['I33'],
   },
-  {
-    id: 'no-completion-before-opening',
+  'no-completion-before-opening': {
     title: 'Open without re-replication',
     says: 'After recovery, queries can see records that only one segment has.',
     caughtBy: ['I15', 'I12'],
   },
-  {
-    id: 'three-of-any-with-tails',
+  'three-of-any-with-tails': {
     title: 'Accept any three full or tail segments as a read quorum',
     says: 'Three tail segments count as a read quorum, although a write may be durable on just the three full segments.',
     caughtBy: ['I12', 'I28'],
   },
-  {
-    id: 'ack-before-persist',
+  'ack-before-persist': {
     title: 'Acknowledge before writing to disk',
     says: 'A segment acknowledges a batch as soon as it arrives, while it is still only in memory.',
     caughtBy: ['I6', 'I12'],
   },
-  {
-    id: 'scl-over-holes',
+  'scl-over-holes': {
     title: 'The SCL skips over gaps',
     says: 'A segment reports its newest record as its SCL, even if earlier records are missing.',
     caughtBy: ['I5', 'I6'],
   },
-  {
-    id: 'answer-behind',
+  'answer-behind': {
     title: 'Serve reads beyond the SCL',
     says: 'A segment serves a page even if it is missing records below the read point.',
     caughtBy: ['I17', 'I16'],
   },
-  {
-    id: 'vdl-is-vcl',
+  'vdl-is-vcl': {
     title: 'Use the VCL as the VDL',
     says: 'The VDL can fall in the middle of a mini-transaction.',
     caughtBy: ['I8', 'I20'],
   },
-  {
-    id: 'no-allocation-limit',
+  'no-allocation-limit': {
     title: 'No LSN allocation limit',
     says: 'The writer keeps allocating LSNs no matter how far it is ahead of the VDL.',
     caughtBy: ['I2', 'I9'],
   },
-  {
-    id: 'every-record-a-point',
+  'every-record-a-point': {
     title: 'Every record is a consistency point',
     says: 'Records are marked as consistency points before their mini-transaction ends.',
     caughtBy: ['I3'],
   },
-  {
-    id: 'page-without-meanwhile',
+  'page-without-meanwhile': {
     title: 'A replica caches a fetched page as is',
     says: 'The replica does not apply the redo records that arrived while it was fetching the page.',
     caughtBy: ['I19', 'I21'],
   },
-  {
-    id: 'no-checksum',
+  'no-checksum': {
     title: 'Skip checksum verification',
     says: 'Storage applies redo to a corrupted page and serves it.',
     caughtBy: ['I35', 'I16'],
   },
-  {
-    id: 'collect-before-backup',
+  'collect-before-backup': {
     title: 'Garbage-collect before the backup',
     says: 'Redo records are discarded once no read needs them, even if they are not yet in S3.',
     caughtBy: ['I34'],
   },
-  {
-    id: 'collect-ignores-reads',
+  'collect-ignores-reads': {
     title: 'Garbage collection ignores read points',
     says: 'Redo records and page versions are discarded once they are backed up, even if a read still needs them.',
     caughtBy: ['I33', 'I9'],
   },
-  {
-    id: 'keep-annulled',
+  'keep-annulled': {
     title: 'Keep truncated records',
     says: 'A segment keeps its records that fall in a truncation range.',
     caughtBy: ['I27', 'I5'],
   },
-  {
-    id: 'purge-ignores-views',
+  'purge-ignores-views': {
     title: 'Purge ignores read views',
     says: 'Old row versions are purged while a read view still needs them.',
     caughtBy: ['I21', 'I33'],
   },
-  {
-    id: 'never-resend',
+  'never-resend': {
     title: 'Never resend a batch',
     says: 'The writer does not resend a batch that failed to reach a write quorum.',
     caughtBy: ['L1', 'L2', 'L5'],
   },
-  {
-    id: 'silent-gossip',
+  'silent-gossip': {
     title: 'No gossip',
     says: 'Segments never ask their peers for missing records.',
     caughtBy: ['L2'],
   },
-  {
-    id: 'shrink-before-complete',
+  'shrink-before-complete': {
     title: 'Switch to 3 of 4 before the four segments are up to date',
     says: 'A failed AZ is excluded from the quorum while some remaining segments are still missing durable records.',
     caughtBy: ['I12', 'I28'],
   },
-  {
-    id: 'tail-drops-first',
+  'tail-drops-first': {
     title: 'A tail segment does not wait for a full segment',
     says: 'A tail segment discards backed-up redo records before any full segment has applied them to its pages.',
     caughtBy: ['I34'],
   },
-  {
-    id: 'erase-before-recorded',
+  'erase-before-recorded': {
     title: 'Erase the old segment immediately',
     says: 'A replaced segment is erased as soon as the membership change is decided, before it is recorded.',
     caughtBy: ['I30', 'I12'],
   },
-  {
-    id: 'replica-invents-session',
+  'replica-invents-session': {
     title: 'A replica accepts any connection',
     says: 'A writer that restarts as a replica still serves its old connections, so COMMIT succeeds although the transaction was lost.',
     caughtBy: ['H1', 'H7'],
   },
-  {
-    id: 'patch-drops-transactions',
+  'patch-drops-transactions': {
     title: 'A patch does not wait for open transactions',
     says: 'The writer restarts between two statements of a transaction. The connection survives, but the transaction is lost.',
     caughtBy: ['H1', 'H7'],
   },
-  {
-    id: 'snapshot-per-select',
+  'snapshot-per-select': {
     title: 'A replica takes a new snapshot for each SELECT',
     says: 'A replica runs REPEATABLE READ transactions as READ COMMITTED.',
     caughtBy: ['H6'],
   },
-  {
-    id: 'forward-runs-twice',
+  'forward-runs-twice': {
     title: 'A retried forwarded statement runs again',
     says: 'The writer does not recognize a retry, so an INSERT that has committed can be reported as a duplicate key.',
     caughtBy: ['H3', 'H4'],
   },
-  {
-    id: 'failover-ignores-tiers',
+  'failover-ignores-tiers': {
     title: 'A failover ignores promotion tiers',
     says: 'In a deployment, the control plane promotes the oldest available replica, whatever its tier and size.',
     caughtBy: ['I39'],
   },
-] as const satisfies readonly (Omit<ProtocolMutation, 'id'> & { readonly id: string })[];
+};
 
-export type MutationName = (typeof PROTOCOL_MUTATIONS)[number]['id'];
+export const getMutation = (id: MutationName): ProtocolMutation => ({ id, ...DESCRIPTIONS[id] });
+
+export const PROTOCOL_MUTATIONS = MUTATION_NAMES.map(getMutation);

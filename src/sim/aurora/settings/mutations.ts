@@ -1,4 +1,4 @@
-import type { MutationName } from './mutation-list.ts';
+import type { MutationName } from './mutation-names.ts';
 
 export type { MutationName };
 

@@ -1,0 +1,45 @@
+/**
+ * The protocol rules that can be broken on purpose. Those suggested by the papers' own text come first.
+ * Opening a link checks only these names, so their descriptions are in `mutation-list.ts`.
+ */
+export const MUTATION_NAMES = [
+  'commit-at-four-acks',
+  'vcl-is-least-pgcl',
+  'per-record-with-max-scl',
+  'three-writes',
+  '2017-eviction-as-printed',
+  'replica-beyond-vdl',
+  'replica-record-by-record',
+  'no-volume-epoch-check',
+  'epoch-after-recovery-read',
+  'no-truncation',
+  'count-empty-member',
+  'retire-before-hydrated',
+  'collect-ignores-replicas',
+  'no-completion-before-opening',
+  'three-of-any-with-tails',
+  'ack-before-persist',
+  'scl-over-holes',
+  'answer-behind',
+  'vdl-is-vcl',
+  'no-allocation-limit',
+  'every-record-a-point',
+  'page-without-meanwhile',
+  'no-checksum',
+  'collect-before-backup',
+  'collect-ignores-reads',
+  'keep-annulled',
+  'purge-ignores-views',
+  'never-resend',
+  'silent-gossip',
+  'shrink-before-complete',
+  'tail-drops-first',
+  'erase-before-recorded',
+  'replica-invents-session',
+  'patch-drops-transactions',
+  'snapshot-per-select',
+  'forward-runs-twice',
+  'failover-ignores-tiers',
+] as const;
+
+export type MutationName = (typeof MUTATION_NAMES)[number];

@@ -55,7 +55,7 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
   inside: [
     ...['graphics/scene/cluster/cluster-picture.ts', 'analysis/cluster-model/cluster-model.ts'],
     ...['app/stepping/request-follower.ts', 'app/stepping/request-kinds.ts'],
-    'lessons/captions/stepper/word-acts.ts',
+    ...['lessons/captions/stepper/word-acts.ts', 'app/tracing/find-statement.ts'],
     ...['web/frame/touch/picture-slider.ts', 'graphics/host/tile-grid.ts'],
     'graphics/host/scene-tween.ts',
     'lessons/kit/uncached-rows.ts',

@@ -23,7 +23,7 @@ import type { StepCaption } from '../library/step.ts';
 import { actResult, actSubject, describeActResult, stuckSubject, withActResult } from './acts.ts';
 import { hasNewerPage } from './newer-write.ts';
 import { resultCaption } from './result-caption.ts';
-import { describeHosts, failedHosts, type ReadMoment } from './step-moment.ts';
+import { describeHosts, failedHosts, instanceOf, type ReadMoment } from './step-moment.ts';
 import { withLostWord } from './word-result.ts';
 
 /**
@@ -106,9 +106,6 @@ function pageCaption(
       return PAGE_RETURNED.caption(request);
   }
 }
-
-export const instanceOf = ({ request: { select, page } }: ReadMoment): string =>
-  select?.instance ?? page?.shown.instance ?? '';
 
 export const readerName = (moment: ReadMoment): string =>
   nameReader(readerOf(moment, instanceOf(moment)));

@@ -20,9 +20,7 @@ import {
   recordingLogEnd,
 } from '../library/lines.ts';
 import { hasNoWriter } from './obstacles.ts';
-import { instanceOf } from './read-captions.ts';
-import type { ReadMoment, WriteMoment } from './step-moment.ts';
-import { keywordOf } from './typed-captions.ts';
+import { instanceOf, keywordOf, type ReadMoment, type WriteMoment } from './step-moment.ts';
 import { readBackAct } from './word-acts.ts';
 
 /** Returns null if nothing moves before the next step. */

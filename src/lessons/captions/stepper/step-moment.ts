@@ -61,6 +61,14 @@ export const writeOf = (moment: AnyMoment): WriteLifecycle | null =>
 export const requestOf = (moment: AnyMoment) =>
   isWriteMoment(moment) ? moment.request : moment.request.select;
 
+/** Returns the statement's keyword, such as "UPDATE". */
+export const keywordOf = (moment: AnyMoment): string =>
+  requestOf(moment)?.statement.kind.toUpperCase() ?? 'statement';
+
+/** Returns the instance that answers the read. */
+export const instanceOf = ({ request: { select, page } }: ReadMoment): string =>
+  select?.instance ?? page?.shown.instance ?? '';
+
 /** True for a typed write inside BEGIN, whose reply does not wait for a commit. */
 export const leavesTransactionOpen = ({ isTyped, request, inspect }: WriteMoment): boolean =>
   isTyped &&

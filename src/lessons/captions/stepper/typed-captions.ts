@@ -18,6 +18,7 @@ import {
   type AnyMoment,
   isReadMoment,
   isWriteMoment,
+  keywordOf,
   leavesTransactionOpen,
   type ReadMoment,
   requestOf,
@@ -27,10 +28,6 @@ import { progressInGroup } from './write-acks.ts';
 
 /** A caption has room for about two lines of SQL. */
 const MAX_SQL_LENGTH = 90;
-
-/** Returns the statement's keyword, such as "UPDATE". */
-export const keywordOf = (moment: AnyMoment): string =>
-  requestOf(moment)?.statement.kind.toUpperCase() ?? 'statement';
 
 function sqlOf(moment: AnyMoment): string {
   const { select } = isWriteMoment(moment) ? { select: null } : moment.request;

@@ -19,11 +19,12 @@ import {
   type AnyMoment,
   isReadMoment,
   isWriteMoment,
+  keywordOf,
   type ReadMoment,
   type WriteMoment,
   writeOf,
 } from '../../../lessons/captions/stepper/step-moment.ts';
-import { keywordOf, typedCaption } from '../../../lessons/captions/stepper/typed-captions.ts';
+import { typedCaption } from '../../../lessons/captions/stepper/typed-captions.ts';
 import { isReadersWrite } from '../../../lessons/captions/stepper/word-acts.ts';
 import { writeStepCaption } from '../../../lessons/captions/stepper/write/write-captions.ts';
 import { storyPlace } from '../../../lessons/course/story-place.ts';

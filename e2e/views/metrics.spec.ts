@@ -158,6 +158,7 @@ test('searching for “price” opens the cost estimate, and an edited price sur
   await page.keyboard.press('Enter');
   const summary = page.getByText(/ is cheaper for this load: \$[\d,]+ versus \$[\d,]+ per month/);
   await expect(summary).toHaveText(/^Aurora Standard/);
+  await expect(page.getByText(/Redoscope assumes the smallest class .* 70% CPU\./)).toBeVisible();
   const writes = page.getByRole('row', { name: /^Write I\/Os/ });
   await page.getByText(/^Prices: published by AWS/).click();
   const price = page.getByLabel('I/Os, Standard');

@@ -24,6 +24,9 @@ const HOURLY_PRICES: Readonly<Record<string, number>> = {
 /** The price per vCPU of db.r6g.large, which stands in for a class that the table lacks. */
 const HOURLY_PRICE_PER_VCPU = 0.13;
 
+/** A class is sized for at most this average CPU use, to leave room for peaks. This is an assumption. */
+const TARGET_CPU_PERCENT = 70;
+
 const LARGEST_SIZE = 'r8g.48xlarge';
 
 /** The classes that a load can get, smallest first. The r6g family ends at 64 vCPUs. */
@@ -51,14 +54,15 @@ const hourlyPrice = (size: string): number =>
   HOURLY_PRICES[size] ?? vcpusOf(size) * HOURLY_PRICE_PER_VCPU;
 
 /**
- * Keeps the classes of a deployment. Otherwise every instance gets the smallest class with
- * `vcpusNeeded`, because any replica may have to take over the writer's load.
+ * Keeps the classes of a deployment. Otherwise every instance gets the smallest class that has
+ * `vcpusNeeded` and headroom, because any replica may have to take over the writer's load.
  */
 export function chooseInstances(
   instances: readonly { readonly size?: string }[],
   vcpusNeeded: number,
 ): BilledInstances {
-  const smallest = SIZES.find((size) => vcpusOf(size) >= vcpusNeeded);
+  const minVcpus = Math.ceil((vcpusNeeded * 100) / TARGET_CPU_PERCENT);
+  const smallest = SIZES.find((size) => vcpusOf(size) >= minVcpus);
   const sizes = instances.map(({ size }) => size ?? smallest ?? LARGEST_SIZE);
   const isDeployed = instances.some(({ size }) => size !== undefined);
   const total = sizes.reduce((sum, size) => sum + hourlyPrice(size), 0);
@@ -67,17 +71,25 @@ export function chooseInstances(
     // Rounding removes the error of the sum, which the price's field would show.
     publishedPrice: Number((total / Math.max(1, sizes.length)).toFixed(6)),
     vcpusNeeded: isDeployed ? null : vcpusNeeded,
-    warning: isDeployed || smallest ? unpricedWarning(sizes) : overloadWarning(vcpusNeeded),
+    warning: isDeployed || smallest ? unpricedWarning(sizes) : overloadWarning(minVcpus),
   };
 }
 
-const overloadWarning = (vcpusNeeded: number): string =>
-  `No instance class can carry this load: it needs ${formatNumber(Math.ceil(vcpusNeeded))} vCPUs, and db.${LARGEST_SIZE} has ${vcpusOf(LARGEST_SIZE)}.`;
+const overloadWarning = (minVcpus: number): string =>
+  `No instance class can carry this load at ${TARGET_CPU_PERCENT}% CPU: it needs ${formatNumber(minVcpus)} vCPUs, and db.${LARGEST_SIZE} has ${vcpusOf(LARGEST_SIZE)}.`;
 
 function unpricedWarning(sizes: readonly string[]): string | null {
   const unpriced = [...new Set(sizes)].filter((size) => !(size in HOURLY_PRICES));
   if (unpriced.length === 0) return null;
   return `Redoscope has no published price for db.${unpriced.join(' or db.')}, and assumes $${HOURLY_PRICE_PER_VCPU} per vCPU-hour, as for db.r6g.large.`;
+}
+
+/** Explains the choice of the instance class. `vcpusNeeded` is null if a deployment sets it. */
+export function describeSizing(vcpusNeeded: number | null): string {
+  if (vcpusNeeded === null) return 'The instance classes are those of the scenario’s deployment.';
+  // Rounding down would show 1.4 vCPUs for a load that is above 70% of two.
+  const vcpus = (Math.ceil(vcpusNeeded * 10) / 10).toFixed(1);
+  return `The busiest instance uses ${vcpus} vCPUs on average. Redoscope assumes the smallest class that keeps it at or below ${TARGET_CPU_PERCENT}% CPU.`;
 }
 
 /** Lists the instances by class: `2 × db.r6g.xlarge, 1 × db.r6g.large`. */

@@ -94,21 +94,23 @@ describe('the bill of a run', () => {
 describe('the choice of a class', () => {
   it.each([
     [0, 'db.r6g.large'],
-    [2, 'db.r6g.large'],
-    [2.01, 'db.r6g.xlarge'],
-    // The paper's peak of 121,000 writes per second was measured on an 8xlarge.
-    [121_000 * 0.000_264, 'db.r6g.8xlarge'],
-    [65, 'db.r8g.24xlarge'],
-    [192, 'db.r8g.48xlarge'],
-  ])('gives %d vCPUs a %s', (vcpus, name) => {
+    [1.4, 'db.r6g.large'],
+    [1.41, 'db.r6g.xlarge'],
+    [3.98, 'db.r6g.2xlarge'],
+    // The paper's peak of 121,000 writes per second saturated an 8xlarge.
+    [121_000 * 0.000_264, 'db.r6g.12xlarge'],
+    [45, 'db.r8g.24xlarge'],
+    [134, 'db.r8g.48xlarge'],
+  ])('leaves headroom, and gives %d vCPUs a %s', (vcpus, name) => {
     expect(chooseInstances([{}], vcpus)).toMatchObject({ classes: [name], warning: null });
   });
 
   it('warns if even the largest is too small', () => {
-    expect(chooseInstances([{}], 200.5)).toMatchObject({
+    expect(chooseInstances([{}], 140.5)).toMatchObject({
       classes: ['db.r8g.48xlarge'],
+      vcpusNeeded: 140.5,
       warning:
-        'No instance class can carry this load: it needs 201 vCPUs, and db.r8g.48xlarge has 192.',
+        'No instance class can carry this load at 70% CPU: it needs 201 vCPUs, and db.r8g.48xlarge has 192.',
     });
   });
 

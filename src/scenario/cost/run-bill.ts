@@ -6,7 +6,7 @@ import { type BilledInstances, chooseInstances } from './instance-classes.ts';
 import { pricesWithOverrides } from './prices.ts';
 import { billedVolumeBytes, type UsageMeter } from './usage.ts';
 
-/** Over a shorter time, a run's first statement would pass for a heavy load. */
+/** Earlier in a run, its first statement would pass for a heavy load. */
 const MIN_SIZING_US = millis(10);
 
 export interface RunBill {
@@ -22,7 +22,8 @@ export function billRun(
   config: ClusterConfig,
   priceOverrides: Readonly<Record<string, number>> = {},
 ): RunBill {
-  const vcpusNeeded = usage.cpu.busiestUs / Math.max(MIN_SIZING_US, untilUs - usage.fromUs);
+  const sizingUs = Math.max(MIN_SIZING_US, untilUs) - usage.fromUs;
+  const vcpusNeeded = usage.cpu.busiestUs / Math.max(1, sizingUs);
   const instances = chooseInstances(view.instances, vcpusNeeded);
   const volumeBytes = billedVolumeBytes(usage, view.groups.length, config);
   const bill = estimateMonthlyBill(

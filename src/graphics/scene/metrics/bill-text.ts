@@ -29,14 +29,6 @@ export function describeCostComparison({ standard, optimized }: MonthlyCost): st
     : `I/O-Optimized is cheaper for this load: ${optimizedText} versus ${standardText} ${period}`;
 }
 
-/** Explains the choice of the instance class. `vcpusNeeded` is null if a deployment sets it. */
-export function describeSizing(vcpusNeeded: number | null): string {
-  if (vcpusNeeded === null) return 'The instance classes are those of the scenario’s deployment.';
-  // Rounding down would show 2.0 vCPUs for a load that two cannot carry.
-  const vcpus = (Math.ceil(vcpusNeeded * 10) / 10).toFixed(1);
-  return `The instance class is sized for the busiest instance, which uses ${vcpus} vCPUs on average.`;
-}
-
 /** The line items of a bill, in display order. */
 export const BILL_LINE_ITEMS: readonly (readonly [BillCategory, name: string, unit: string])[] = [
   ['writes', 'Write I/Os', 'I/Os'],

@@ -3,10 +3,12 @@ import { formatShortDuration } from '../../../../graphics/scene/drawing/quantity
 import {
   BILL_LINE_ITEMS,
   describeCostComparison,
-  describeSizing,
   formatExactDollars,
 } from '../../../../graphics/scene/metrics/bill-text.ts';
-import { formatInstanceClasses } from '../../../../scenario/cost/instance-classes.ts';
+import {
+  describeSizing,
+  formatInstanceClasses,
+} from '../../../../scenario/cost/instance-classes.ts';
 import { formatClockTime } from '../../../../sim/aurora/narration/clock-text.ts';
 import { formatNumber } from '../../../../text/format.ts';
 import { useAppState, usePage } from '../../../kit/hooks/page.ts';

@@ -1,3 +1,4 @@
+import { tickStep } from 'd3-array';
 import { History } from 'lucide-react';
 import { type FormEvent, useId, useState } from 'react';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
@@ -17,6 +18,9 @@ function parseRestoreTimeUs(text: string, latestUs: number): number | null {
 
 const formatMillis = (us: number): string => (us / 1_000).toFixed(3);
 
+/** The slider stops at about this many round times, and at the latest one. The field takes any time. */
+const SLIDER_STOPS = 50;
+
 /** A form for point-in-time restore, up to the latest time that the backup covers. */
 export function RestoreForm({ store }: { readonly store: ObjectStoreView }) {
   const intervene = useApplyAct();
@@ -26,6 +30,8 @@ export function RestoreForm({ store }: { readonly store: ObjectStoreView }) {
   const latestUs = store.restorableToUs;
   const text = input ?? formatMillis(latestUs);
   const toUs = parseRestoreTimeUs(text, latestUs);
+  const stepUs = Math.max(1_000, tickStep(0, latestUs, SLIDER_STOPS));
+  const lastStop = Math.max(1, Math.ceil(latestUs / stepUs));
   const submit = (event: FormEvent): void => {
     event.preventDefault();
     if (toUs !== null) intervene({ op: 'restore-volume', toUs });
@@ -39,11 +45,13 @@ export function RestoreForm({ store }: { readonly store: ObjectStoreView }) {
         aria-valuetext={formatClockTime(toUs ?? latestUs)}
         min={0}
         step={1}
-        max={Math.max(1, Math.floor(latestUs / 1_000))}
-        value={Math.floor((toUs ?? latestUs) / 1_000)}
+        max={lastStop}
+        value={toUs !== null && toUs < latestUs ? Math.floor(toUs / stepUs) : lastStop}
         // A screen reader would speak each later time that the backup reaches.
         onFocus={() => setInput(text)}
-        onChange={({ target }) => setInput(formatMillis(Number(target.value) * 1_000))}
+        onChange={({ target }) =>
+          setInput(formatMillis(Math.min(latestUs, Number(target.value) * stepUs)))
+        }
       />
       <input
         id={id}

@@ -1,3 +1,4 @@
+import { fireEvent } from '@testing-library/react';
 import { beforeEach, expect, it } from 'vitest';
 import {
   advanceMs,
@@ -32,6 +33,25 @@ it('a backup is restored to a separate volume while the original keeps committin
   expect(readCommitCount()).toBeGreaterThan(before);
   expect(readView().restored!.vdl).toBeLessThan(readView().volume.vdl);
   await expectInvariantsHold();
+});
+
+it('the slider of the restore point steps through round times, and reaches both ends', async () => {
+  const slider = get('slider', 'Restore point') as HTMLInputElement;
+  const time = get('textbox', 'Restore point (ms)');
+  const moveTo = (value: number) => fireEvent.change(slider, { target: { value } });
+  const lastStop = Number(slider.max);
+  expect(lastStop).toBeLessThan(100);
+  expect(slider.valueAsNumber).toBe(lastStop);
+  moveTo(0);
+  expect(time).toHaveValue('0.000');
+  moveTo(1);
+  expect(time).toHaveValue('50.000');
+  moveTo(lastStop);
+  expect(time).toHaveValue((readView().store!.restorableToUs / 1_000).toFixed(3));
+  await fill(time, '1234.5');
+  expect(slider).toHaveAttribute('aria-valuetext', expect.stringMatching(/^1\.234\ss$/));
+  moveTo(slider.valueAsNumber + 1);
+  expect(time).toHaveValue('1250.000');
 });
 
 it('a volume can be restored to a chosen point in time', async () => {

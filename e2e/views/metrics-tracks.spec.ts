@@ -12,15 +12,21 @@ const FAILOVER = {
   interventions: [{ at: '1s', op: 'crash', target: 'W' }],
 };
 
-const tracks = (page: Page) => page.getByRole('group', { name: 'Metrics: the whole run' });
-const readout = (page: Page) => page.locator('#view-readout');
+const tracks = (page: Page) => page.getByRole('slider', { name: 'Metrics: the whole run' });
+const readValue = async (page: Page, name: 'min' | 'max' | 'now') =>
+  Number(await tracks(page).getAttribute(`aria-value${name}`));
+const readPixels = (page: Page) =>
+  tracks(page)
+    .locator('canvas')
+    .first()
+    .evaluate((each: HTMLCanvasElement) => each.toDataURL());
 
 async function openTracks(page: Page): Promise<void> {
   await openPage(page);
   await openRun(page, FAILOVER);
   await page.keyboard.press('5');
   await waitForViewReady(page);
-  await expect(tracks(page).getByRole('img')).toHaveAccessibleName(/Longest wait: [67]\.\d\ss\./);
+  await expect(page.getByText(/Longest wait: [67]\.\d\ss\./)).toBeAttached();
 }
 
 /** Returns a point of the tracks above the middle of the strip's outage. */
@@ -45,7 +51,8 @@ test('the pointer reads the tracks above the strip’s outage, and a click or a 
   await expectAccessibleInBothThemes(page);
   const { x, y } = await aboveOutage(page);
   await page.mouse.move(x, y);
-  await expect(readout(page)).toHaveText(
+  await expect(tracks(page)).toHaveAttribute(
+    'aria-valuetext',
     /so far \(1 write waits: no writer\)\. Copies up: 6 of 6\..*W: down; R1: replica/,
   );
   await page.mouse.down();
@@ -60,16 +67,41 @@ test('the pointer reads the tracks above the strip’s outage, and a click or a 
   await expectOnePlayhead(page);
 });
 
+test('the tracks are a slider, on which Page Up goes back', async ({ page }) => {
+  await openTracks(page);
+  await tracks(page).focus();
+  await expect(tracks(page)).toHaveAccessibleDescription(/^Arrow keys move between commits/);
+  await expect(tracks(page)).toHaveAttribute('aria-valuetext', /^At 20\.000\ss\. Commit time/);
+  expect([await readValue(page, 'min'), await readValue(page, 'max')]).toEqual([0, 20_000]);
+  const valueAfter = async (key: string) => {
+    await page.keyboard.press(key);
+    return readValue(page, 'now');
+  };
+  expect(await valueAfter('Home')).toBe(0);
+  expect(await valueAfter('PageDown')).toBe(1_000);
+  expect(await valueAfter('ArrowLeft')).toBeLessThan(1_000);
+  expect(await valueAfter('End')).toBe(20_000);
+  expect(await valueAfter('PageUp')).toBeLessThan(20_000);
+  await expectAccessible(page);
+});
+
+test('the focused tracks hold their value during playback', async ({ page }) => {
+  await openTracks(page);
+  await tracks(page).focus();
+  await page.keyboard.press('Space');
+  await page.waitForFunction(() => window.redoscope!.time() > 20_000_000);
+  const drawn = await readPixels(page);
+  await expect.poll(() => readPixels(page)).not.toBe(drawn);
+  expect(await readValue(page, 'now')).toBe(20_000);
+  await page.keyboard.press('Space');
+  await expect.poll(() => readValue(page, 'now')).toBeGreaterThan(20_000);
+});
+
 test('Left Arrow and Enter select a transaction, which its link marks', async ({ page }) => {
   await openTracks(page);
   await tracks(page).focus();
   await page.keyboard.press('ArrowLeft');
-  const [, txn] = /transaction (\d+)/.exec((await readout(page).textContent())!)!;
-  const pixels = () =>
-    tracks(page)
-      .locator('canvas')
-      .first()
-      .evaluate((each: HTMLCanvasElement) => each.toDataURL());
+  const [, txn] = /transaction (\d+)/.exec((await tracks(page).getAttribute('aria-valuetext'))!)!;
   await page.keyboard.press('Enter');
   await expect(sidePanel(page).getByRole('heading', { name: `Transaction ${txn}` })).toBeVisible();
   const link = await page.evaluate(() => window.redoscope!.url());
@@ -78,10 +110,10 @@ test('Left Arrow and Enter select a transaction, which its link marks', async ({
   await waitForViewReady(page);
   await readState(page);
   await expect(sidePanel(page).getByText('Longest wait')).toBeVisible();
-  const marked = await pixels();
+  const marked = await readPixels(page);
   await page.keyboard.press('Escape');
   await expect(sidePanel(page).getByRole('heading', { name: /^Transaction/ })).toBeHidden();
-  await expect.poll(pixels).not.toBe(marked);
+  await expect.poll(() => readPixels(page)).not.toBe(marked);
 });
 
 test('the table lists the outage, and the chosen chart survives a change of view', async ({
@@ -98,7 +130,7 @@ test('the table lists the outage, and the chosen chart survives a change of view
   await page.getByRole('button', { name: 'All charts' }).click();
   await page.keyboard.press('2');
   await page.keyboard.press('5');
-  await expect(page.getByRole('group', { name: 'Metrics: all charts' })).toBeVisible();
+  await expect(page.getByRole('slider', { name: 'Metrics: all charts' })).toBeVisible();
   await page.getByRole('button', { name: 'Back to the tracks' }).click();
   await expect(tracks(page)).toBeVisible();
 });

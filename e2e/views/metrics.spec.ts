@@ -18,7 +18,7 @@ async function openCharts(page: Page): Promise<void> {
   await page.getByRole('button', { name: 'All charts' }).click();
   await metricButton(page, 'Median latency').click();
 }
-const chart = (page: Page) => page.getByRole('group', { name: /^Metrics: / });
+const chart = (page: Page) => page.getByRole('slider', { name: /^Metrics: / });
 const readout = (page: Page) => page.locator('#view-readout');
 const captionWith = (page: Page, text: RegExp) => captionRegion(page).getByText(text);
 const metricButton = (page: Page, name: string) =>

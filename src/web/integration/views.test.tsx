@@ -96,13 +96,14 @@ describe('Metrics', () => {
   });
 
   it('moves between commits by arrow keys, and seeks to the current one on Enter', async () => {
-    const chart = get('group', /^Metrics: /);
+    const chart = get('slider', /^Metrics: /);
     await focus(chart);
     await press('End');
     const last = readout();
     expect(last).toMatch(/Transaction \d+ committed in .*\(write quorum\)/);
     await press('ArrowLeft');
     expect(readout()).not.toBe(last);
+    expect(chart).toHaveAttribute('aria-valuetext', readout());
     const before = readCommitCount();
     await press('Enter');
     expect(readCommitCount()).toBeLessThan(before);
@@ -115,7 +116,7 @@ describe('Metrics', () => {
     await user.selectOptions(get('combobox', 'Time range'), 'Whole run');
     await click('tab', 'Log');
     await click('tab', 'Metrics');
-    expect(get('group', 'Metrics: Traffic per commit')).toBeVisible();
+    expect(get('slider', 'Metrics: Traffic per commit')).toBeVisible();
     expect(get('combobox', 'Time range')).toHaveValue('all');
     expect(inspector()).toHaveTextContent(/Figures cover 0\.000.ms to/);
     await click('button', 'Back to the tracks');

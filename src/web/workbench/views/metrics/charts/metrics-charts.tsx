@@ -22,6 +22,7 @@ import { useAppState, usePage, useRunSummary } from '../../../../kit/hooks/page.
 import { useApplyAct } from '../../../hooks/use-run-action.ts';
 import { ViewPanel } from '../../frame/panel.tsx';
 import { PublishCaption } from '../../frame/publish-caption.ts';
+import type { TimeReading } from '../../frame/use-picture-role.ts';
 import { ViewCanvas } from '../../frame/view-canvas.tsx';
 import { HistoryLoader } from '../../frame/view-history.tsx';
 import { CostSummary } from '../cost-summary.tsx';
@@ -73,6 +74,7 @@ function LoadedCharts() {
         label={`Metrics: ${expanded === 'all' ? 'all charts' : plot?.name}`}
         hint={`${plot?.legend} ${KEYBOARD_HINT}`}
         readout={readout && describeReadout(readout)}
+        slider={timeReadingOf(plot, readout, context.nowUs)}
         isReady={() => isReady}
         onKey={onKey}
         onHover={(hitTarget) => setReading((hitTarget as ChartHitTarget | null)?.readout ?? null)}
@@ -86,7 +88,9 @@ function LoadedCharts() {
           renderMetricsPicture({ plots, series, bill }, { expanded, readout, selected }, viewport)
         }
         print={(viewport) => renderChartGrid({ plots, series, bill }, viewport)}
-      />
+      >
+        {({ description }) => <p className="visually-hidden">{description}</p>}
+      </ViewCanvas>
       {isBillOpen ? <CostSummary estimate={estimate} /> : null}
       <ChartsPanel
         {...{ plots, series, estimate, open: expanded, setOpen }}
@@ -94,6 +98,20 @@ function LoadedCharts() {
       />
     </>
   );
+}
+
+function timeReadingOf(
+  plot: Plot | undefined,
+  cursor: ChartReadout | null,
+  nowUs: number,
+): TimeReading {
+  const readout = cursor ?? (plot && moveChartCursor(plot, null, 0, nowUs));
+  return {
+    timeUs: readout?.timeUs ?? nowUs,
+    untilUs: nowUs,
+    text: readout ? describeReadout(readout) : 'No points',
+    hasCursor: cursor !== null,
+  };
 }
 
 function EmptyState() {

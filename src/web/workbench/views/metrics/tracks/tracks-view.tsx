@@ -14,6 +14,7 @@ import type { AxisDrawing } from '../../../../sandbox/strip/shared-axis.ts';
 import { entryLabel } from '../../../../sandbox/strip/strip-text.ts';
 import { readableTime } from '../../../hooks/use-account.ts';
 import { useThrottledSummary } from '../../../hooks/use-throttled-summary.ts';
+import { usePictureRole } from '../../frame/use-picture-role.ts';
 import { useViewPicture } from '../../frame/use-view-picture.ts';
 import canvasStyles from '../../frame/view-canvas.module.css';
 import { ViewPlaceholder } from '../../frame/view-placeholder.tsx';
@@ -88,6 +89,12 @@ function TracksCanvas({
   const moment = readMoment(account, cursor?.timeUs ?? playheadUs, cursor?.commit);
   const selected = useSelectedCommit(account);
   const label = 'Metrics: the whole run';
+  const role = usePictureRole(frame, label, {
+    timeUs: moment.timeUs,
+    untilUs: account.untilUs,
+    text: describeMoment(moment),
+    hasCursor: cursor !== null,
+  });
   useViewPicture(frame, {
     label,
     draw: (viewport) => drawOn(viewport)({ moment, hasLine: cursor !== null, selected }),
@@ -104,8 +111,7 @@ function TracksCanvas({
         <div
           ref={frame}
           className={`${canvasStyles['frame']} ${styles['frame']}`}
-          role="group"
-          aria-label={label}
+          {...role}
           aria-describedby="view-readout"
           data-keys="stage"
           tabIndex={0}
@@ -114,11 +120,11 @@ function TracksCanvas({
         <p
           className={cursor || hasUsedKeys ? 'visually-hidden' : canvasStyles['readout']}
           id="view-readout"
-          aria-live={cursor?.isByKey === false ? 'off' : 'polite'}
-          data-hint={cursor === null || undefined}
+          data-hint
         >
-          {cursor ? describeMoment(moment) : KEYBOARD_HINT}
+          {KEYBOARD_HINT}
         </p>
+        <p className="visually-hidden">{tracks.description}</p>
         <Playhead {...place} />
       </div>
     </div>

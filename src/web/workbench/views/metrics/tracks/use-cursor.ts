@@ -32,17 +32,13 @@ const MOVES: Readonly<Record<string, Parameters<typeof moveCursor>[3]>> = {
 /** A click this far beyond an end of the axis still goes to that end. */
 const REACH_PX = 8;
 
-interface Reading extends Cursor {
-  readonly isByKey: boolean;
-}
-
 export function useCursor(
   frame: RefObject<HTMLElement | null>,
   account: Account,
   axis: TimeAxis & { readonly scale: Axis },
 ) {
   const [{ player, store }, shared] = [usePage(), useSharedAxis()];
-  const [cursor, setCursor] = useState<Reading | null>(null);
+  const [cursor, setCursor] = useState<Cursor | null>(null);
   const [hasUsedKeys, setHasUsedKeys] = useState(false);
   const fractionOf = ({ clientX }: { readonly clientX: number }): number =>
     (clientX - (frame.current?.getBoundingClientRect().left ?? 0) - axis.leftPx) / axis.widthPx;
@@ -88,17 +84,15 @@ export function useCursor(
     if (event.key === 'Escape') setCursor(null);
     const [move, nowUs] = [MOVES[event.key], Math.floor(player.shownUs())];
     const next = move && moveCursor(account, cursor, nowUs, move);
-    if (next) setCursor({ ...next, isByKey: true });
+    if (next) setCursor(next);
     else if (event.key === 'Enter')
       goTo(cursor ?? moveCursor(account, null, nowUs, ['commit', -1]));
     else return;
     setHasUsedKeys(true);
     event.preventDefault();
   };
-  const onPointerMove = (event: PointerEvent): void => {
-    const target = event.pointerType === 'touch' ? null : cursorAt(event);
-    setCursor(target && { ...target, isByKey: false });
-  };
+  const onPointerMove = (event: PointerEvent): void =>
+    setCursor(event.pointerType === 'touch' ? null : cursorAt(event));
   const clear = (): void => setCursor(null);
   return {
     cursor,

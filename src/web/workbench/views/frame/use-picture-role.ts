@@ -1,0 +1,37 @@
+import { type HTMLAttributes, type RefObject, useRef } from 'react';
+import type { Micros } from '../../../../sim/engine/time.ts';
+import { holdsSpokenValue } from '../../../frame/playback-controls.ts';
+import { usePage } from '../../../kit/hooks/page.ts';
+
+/** The moment that a picture's cursor reads, or the playhead's if there is no cursor. */
+export interface TimeReading {
+  readonly timeUs: Micros;
+  readonly untilUs: Micros;
+  readonly text: string;
+  readonly hasCursor: boolean;
+}
+
+/**
+ * Returns a picture's ARIA attributes. With a `reading` it is a slider, to which a screen reader passes
+ * the arrow keys. A slider's children are not read, so its description must stand beside it.
+ */
+export function usePictureRole(
+  frame: RefObject<HTMLElement | null>,
+  label: string,
+  reading: TimeReading | undefined,
+): HTMLAttributes<HTMLElement> {
+  const { player } = usePage();
+  const spoken = useRef(reading);
+  if (reading?.hasCursor || !frame.current || !holdsSpokenValue(frame.current, player))
+    spoken.current = reading;
+  if (!spoken.current) return { role: 'group', 'aria-label': label };
+  const { timeUs, untilUs, text } = spoken.current;
+  return {
+    role: 'slider',
+    'aria-label': label,
+    'aria-valuemin': 0,
+    'aria-valuemax': Math.max(timeUs, untilUs) / 1_000,
+    'aria-valuenow': timeUs / 1_000,
+    'aria-valuetext': text,
+  };
+}

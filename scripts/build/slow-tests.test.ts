@@ -24,6 +24,11 @@ describe('the lists of slow tests', () => {
     expect(listSlowTests(folder).filter((path) => !existing.includes(path))).toEqual([]);
   });
 
+  it.each(['src', 'e2e'] as const)('name no file twice in %s', (folder) => {
+    const listed = listSlowTests(folder);
+    expect(listed.filter((path, index) => listed.indexOf(path) < index)).toEqual([]);
+  });
+
   it.each(Object.entries(CORE_TESTS))('leave %s to `npm test`', (_, path) => {
     expect(existsSync(path)).toBe(true);
     expect(listSlowTests('src')).not.toContain(path);

@@ -1,4 +1,4 @@
-/** The runs whose metrics are judged. A family and a seed determine a run. */
+/** The runs in which Metrics, Log and Space-time are judged. A family and a seed determine a run. */
 
 import { range } from 'd3-array';
 import { writeWordAct } from '../../../lessons/captions/stepper/word-acts.ts';
@@ -27,6 +27,12 @@ import {
 } from '../claims/runs.testkit.ts';
 
 const ZONES = ['C', 'A', 'B'] as const;
+
+export const WORD = 'mango';
+/** No script uses this session. */
+const WORD_SESSION = FIRST_CONSOLE_SESSION + 2;
+/** An UPDATE counts as the reader's word only if it follows this act. */
+const RESERVE: Act = { op: 'reserve-row', id: 2000 };
 
 /** Returns a fault, and the act that ends it. Most of them hit a replica. */
 function replicaFault(rng: SeededRng, view: ClusterView): readonly [Act, Act?] {
@@ -147,9 +153,9 @@ function wordScript(seed: number): Script {
     seed,
     *steps() {
       yield [dead.map((id) => kill(id)), 300];
-      yield [[writeWordAct(2000, 'mango')], 300];
+      yield [[RESERVE, writeWordAct(2000, WORD)], 300];
       yield [dead.slice(1).map((id) => restart(id)), 500];
-      yield [[writeWordAct(2000, 'lemon')], rng.between(1, 2)];
+      yield [[RESERVE, writeWordAct(2000, 'lemon')], rng.between(1, 2)];
       yield [[kill('W')], 8_000];
       yield [[], 100];
     },
@@ -187,6 +193,19 @@ export const FAMILIES = {
   word: wordScript,
   crowd: crowdScript,
 };
+
+/** Adds the reader's word after one of the script's first three steps. */
+export const withWord = (script: Script): Script => ({
+  ...script,
+  *steps(view) {
+    let index = 0;
+    for (const step of script.steps(view)) {
+      yield step;
+      if (index++ === script.seed % 3)
+        yield [[RESERVE, { ...writeWordAct(2000, WORD), session: WORD_SESSION }], 5];
+    }
+  },
+});
 
 /** `METRICS_SEEDS=100..119` adds those seeds to every family. */
 export function extraSeeds(): readonly number[] {

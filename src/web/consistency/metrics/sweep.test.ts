@@ -4,34 +4,43 @@
  * machine, they are compared with the readouts, the lanes and Inspect, both soon after and at the
  * run's end. The sweep also checks the whole run's figures, the marks, the entries' spans, Log's
  * marks, the widened requests, and that no labels overlap.
+ *
+ * At the end of a run, Space-time's picture of each entry is compared with the engine's messages.
  */
 import { range } from 'd3-array';
 import { expect, it } from 'vitest';
 import { MAX_BUCKETS } from '../../../analysis/account/clients/thinned-series.ts';
 import { LOG_CHECKS } from '../log/judge-log.testkit.ts';
-import { extraSeeds, FAMILIES } from './runs.testkit.ts';
+import { judgeEntries } from '../spacetime/judge-entries.testkit.ts';
+import { extraSeeds, FAMILIES, withWord } from './runs.testkit.ts';
 import { sweep } from './sweep.testkit.ts';
+import type { Verdict } from './verdict.testkit.ts';
 
 type Family = keyof typeof FAMILIES;
 
-/** Most of these once exposed a false figure, or reach a rare kind of check. */
-const SEEDS: Record<Family, readonly number[]> = {
-  sandbox: [3, 29],
-  scattered: [1],
-  terabyte: [1, 2, 3],
-  unequal: [1],
-  loss: [1],
-  ruin: [1],
-  fuzzer: [...range(5_005, 5_014), 5_028],
-  replicas: [...range(2, 7), 12, 30],
-  application: [1, 2, 17, 35],
-  locks: range(1, 5),
-  busy: [3, 5, 100],
-  word: [1, 2],
-  crowd: [1, 2, 3],
+/**
+ * Most of these once exposed a false figure, or reach a rare kind of check. The `drawn` runs get the
+ * reader's word, and only they are judged in Space-time, which replays a part of the run for each
+ * entry. A seed is in both lists only if the word hides a check: it shifts the faults of 5028, and
+ * makes a crowd's SELECT a read-back, which the account omits.
+ */
+const SEEDS: Record<Family, { drawn: readonly number[]; plain?: readonly number[] }> = {
+  sandbox: { drawn: [3, 29] },
+  scattered: { drawn: [1] },
+  terabyte: { drawn: [1], plain: [2, 3] },
+  unequal: { drawn: [1] },
+  loss: { drawn: [1, 3] },
+  ruin: { drawn: [1] },
+  fuzzer: { drawn: [101, ...range(5_005, 5_009), 5_028], plain: [...range(5_009, 5_014), 5_028] },
+  replicas: { drawn: [2, 3, 12], plain: [4, 5, 6, 30] },
+  application: { drawn: [1, 2], plain: [17, 35] },
+  locks: { drawn: [1, 2], plain: [3, 4] },
+  busy: { drawn: [3], plain: [5, 100] },
+  word: { drawn: [1, 2] },
+  crowd: { drawn: [1, 2, 3], plain: [1, 2, 3] },
 };
 
-const EXPECTED = [
+const METRICS_CHECKS = [
   ...LOG_CHECKS,
   ...[
     'wait so far',
@@ -80,31 +89,67 @@ const EXPECTED = [
   ...['numbers', 'ids', 'labels'].map((rule) => `picture ${rule}`),
   ...['write', 'read', 'wait', 'rows', 'dots'].map((rule) => `widened ${rule}`),
 ];
-const MIN_PER_KIND = 3;
+const MIN_PER_METRICS_CHECK = 3;
+
+const SPACETIME_CHECKS = [
+  ...['legible', 'lane order', 'message', 'cross', 'no cross', 'fits', 'caption', 'own write'],
+  ...['acks', 'quorum', 'no quorum', 'durable', 'committed', 'not committed', 'stop'],
+  ...['missed', 'missed nothing', 'missed word', 'fetched', 'word committed', 'word survived'],
+  ...['word disks', 'headline', 'restart mark', 'quorum claim', 'missed copies', 'later acks'],
+  ...['write durable', 'write discarded', 'write survived', 'own lane', 'shared lane'],
+  ...['nothing unseen', 'failed read', 'retry', 'first read', 'first fetch', 'fetch drawn'],
+];
+/** Each run of these families must reach these checks of Space-time. */
+const FAMILY_CHECKS: Partial<Record<Family, string[]>> = {
+  word: ['word disks'],
+  crowd: ['retry', 'fetch drawn'],
+};
 /** Many times the events that the player caches. */
 const LONG_RUN_EVENTS = 100_000;
 
-const runs = (Object.keys(SEEDS) as Family[]).flatMap((family) =>
-  [...SEEDS[family], ...extraSeeds()].map((seed) => [family, seed] as const),
-);
-const counts: Record<string, number> = {};
-const totals = { runs: runs.length, moments: 0, checks: 0, maxEvents: 0, maxCommits: 0 };
+const runs = (Object.keys(SEEDS) as Family[]).flatMap((family) => {
+  const { drawn, plain = [] } = SEEDS[family];
+  return [
+    ...[...drawn, ...extraSeeds()].map((seed) => [family, seed, true] as const),
+    ...plain.map((seed) => [family, seed, false] as const),
+  ];
+});
+const metricsCounts: Record<string, number> = {};
+const spacetimeCounts: Record<string, number> = {};
+const totals = { runs: runs.length, moments: 0, maxDrawnEvents: 0, maxCommits: 0 };
 
-it.each(runs)('shows only what the engine bears out in %s run %i', (family, seed) => {
-  const { verdicts, momentCount, eventCount, commitCount } = sweep(FAMILIES[family](seed));
+/** Counts the verdicts by kind. The assertion is soft, so that one view's failure hides no other's. */
+function expectTrue(verdicts: readonly Verdict[], counts: Record<string, number>, view: string) {
   for (const { kind } of verdicts) counts[kind] = (counts[kind] ?? 0) + 1;
+  const falsehoods = verdicts.flatMap(({ falsehood }) => falsehood ?? []);
+  expect.soft(falsehoods, view).toEqual([]);
+}
+
+it.each(runs)('shows what the engine did in %s run %i (drawn: %s)', (family, seed, isDrawn) => {
+  const script = FAMILIES[family](seed);
+  const needsWord = isDrawn && family !== 'word';
+  const { played, verdicts, momentCount, commitCount } = sweep(
+    needsWord ? withWord(script) : script,
+  );
   totals.moments += momentCount;
-  totals.checks += verdicts.length;
-  totals.maxEvents = Math.max(totals.maxEvents, eventCount);
   totals.maxCommits = Math.max(totals.maxCommits, commitCount);
-  expect(verdicts.flatMap(({ falsehood }) => falsehood ?? [])).toEqual([]);
+  expectTrue(verdicts, metricsCounts, 'Metrics, Inspect and Log');
+  if (!isDrawn) return;
+  const drawn = [...judgeEntries(played)];
+  totals.maxDrawnEvents = Math.max(totals.maxDrawnEvents, played.events.length);
+  expectTrue(drawn, spacetimeCounts, 'Space-time');
+  expect(drawn.map(({ kind }) => kind)).toEqual(
+    expect.arrayContaining(FAMILY_CHECKS[family] ?? []),
+  );
 });
 
 it('has made every kind of check, also beyond the event cache and after thinning', async ({
   annotate,
 }) => {
-  await annotate(JSON.stringify({ ...totals, ...counts }));
-  expect(EXPECTED.filter((kind) => (counts[kind] ?? 0) < MIN_PER_KIND)).toEqual([]);
-  expect(totals.maxEvents).toBeGreaterThan(LONG_RUN_EVENTS);
+  await annotate(JSON.stringify({ ...totals, metricsCounts, spacetimeCounts }));
+  const isRare = (kind: string) => (metricsCounts[kind] ?? 0) < MIN_PER_METRICS_CHECK;
+  expect(METRICS_CHECKS.filter(isRare)).toEqual([]);
+  expect(SPACETIME_CHECKS.filter((kind) => !spacetimeCounts[kind])).toEqual([]);
+  expect(totals.maxDrawnEvents).toBeGreaterThan(LONG_RUN_EVENTS);
   expect(totals.maxCommits).toBeGreaterThan(MAX_BUCKETS);
 });

@@ -1,10 +1,8 @@
-/** Plays a script, and has the engine judge Metrics and Inspect after each step. */
+/** Plays a script, and has the engine judge Metrics, Inspect and Log after each step. */
 
 import { range } from 'd3-array';
-import { RunRecording } from '../../../analysis/account/run-recording.ts';
-import { WriteIndex } from '../../../analysis/writes/write-index.ts';
+import { withoutBookkeeping } from '../../../analysis/account/actions/list-actions.ts';
 import { HOME_PRESET } from '../../../scenario/home-run.ts';
-import { createWorld } from '../../../scenario/open.ts';
 import type { Run } from '../../../scenario/run.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import { buildClusterView } from '../../../sim/aurora/view/cluster-view.ts';
@@ -16,6 +14,7 @@ import { judgeMoment } from './judge-moment.testkit.ts';
 import { judgePictures, judgeWidened, tracksOn } from './judge-picture.testkit.ts';
 import { judgeFigures, judgeMarks, judgeNamed, judgeSpans } from './judge-run.testkit.ts';
 import { LagLog } from './lag-log.testkit.ts';
+import { startRun } from './played-run.testkit.ts';
 import { type Snapshot, takeSnapshot } from './snapshot.testkit.ts';
 import type { Evidence, Verdict } from './verdict.testkit.ts';
 import { WriteLog } from './write-log.testkit.ts';
@@ -41,10 +40,9 @@ const randomTimes = (rng: SeededRng, fromUs: Micros, toUs: Micros): readonly Mic
     .sort((a, b) => a - b);
 
 export function sweep(script: Script) {
-  let run = runOf(script);
-  const [world, rng] = [createWorld(run), new SeededRng(script.seed)];
-  const index = new WriteIndex();
-  let recording = RunRecording.start(run, world);
+  const played = startRun(runOf(script));
+  const { world, index } = played;
+  const rng = new SeededRng(script.seed);
   const limitUs = Math.round(millis(50) * Math.max(1, script.config.latencyPermille / 1_000));
   const logs = { writes: new WriteLog(limitUs), lags: new LagLog(), destroyed: new Set<string>() };
   const logJudge = new LogJudge();
@@ -55,17 +53,14 @@ export function sweep(script: Script) {
   };
   const playTo = (untilUs: Micros): void => {
     let hasChanged = false;
-    for (const event of world.runUntil(untilUs)) {
+    for (const event of played.playTo(untilUs)) {
       for (const reader of [logs.writes, logs.lags]) reader.read(event, world);
-      index.read(event);
-      recording.read(event, world, index);
       logJudge.read(event);
       hasChanged ||= changesMachines(event);
       if (!hasChanged || world.hasEventBy(endOfInstant(event.timeUs))) continue;
       snapshot();
       hasChanged = false;
     }
-    world.advanceClock(untilUs);
     snapshot();
   };
   const verdicts: Verdict[] = [];
@@ -80,36 +75,33 @@ export function sweep(script: Script) {
       momentCount++;
     }
   };
-  const evidenceAt = (us: Micros): Evidence => {
-    recording.markReached(endOfInstant(us));
-    return { ...logs, account: recording.accountAt(endOfInstant(us)), snapshots };
-  };
+  const evidenceNow = (): Evidence => ({ ...logs, account: played.accountNow(), snapshots });
   playTo(millis(10));
   for (const [acts, waitMs] of script.steps(() => buildClusterView(world))) {
     const fromUs = world.position.timeUs;
     for (const act of acts) {
-      run = { ...run, interventions: [...run.interventions, { at: world.position, act }] };
-      world.reschedule(run.interventions);
-      recording = recording.forkFor(run);
+      played.addAct(act);
       playTo(fromUs);
     }
     const untilUs = fromUs + millis(waitMs);
     for (const us of [...randomTimes(rng, fromUs, untilUs), untilUs]) playTo(us);
     const names = acts.map((act) => (act.op === 'sql' ? act.text : Object.values(act).join(' ')));
     history += `${names.join(', ')} until ${untilUs}; `;
-    const evidence = evidenceAt(untilUs);
+    const evidence = evidenceNow();
     judgeMoments(evidence, fromUs);
     const { tracks, pixelOf } = tracksOn(evidence.account);
     add(logJudge.judge(world, evidence.account, index), untilUs);
     add(judgeFigures(evidence), untilUs);
     add(judgeMarks(evidence, tracks, pixelOf), untilUs);
-    add(judgeNamed(evidence, tracks, acts.at(-1)), untilUs);
-    add(judgeSpans(evidence, run.interventions), untilUs);
+    const { interventions } = played.source.run();
+    const latest = withoutBookkeeping(interventions).findLast(({ act }) => acts.includes(act));
+    add(judgeNamed(evidence, tracks, latest?.act), untilUs);
+    add(judgeSpans(evidence, interventions), untilUs);
     add(judgePictures(evidence.account), untilUs);
     add(judgeWidened(evidence), untilUs);
   }
   // By now, thinning has merged more of the past, and its waits have ended.
-  judgeMoments(evidenceAt(world.position.timeUs), 0);
+  judgeMoments(evidenceNow(), 0);
   const commitCount = logs.writes.ended.filter(({ outcome }) => outcome === 'committed').length;
-  return { verdicts, momentCount, eventCount: world.count, commitCount };
+  return { played, verdicts, momentCount, commitCount };
 }

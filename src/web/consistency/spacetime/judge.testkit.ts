@@ -15,8 +15,8 @@ import type { World } from '../../../sim/aurora/view/view-actors.ts';
 import type { LogRecord } from '../../../sim/aurora/volume/record.ts';
 import { isConsoleSession } from '../../../sim/database/statements/connections.ts';
 import { isOnDisk } from '../log/record-ledger.testkit.ts';
+import { WORD } from '../metrics/runs.testkit.ts';
 import { check, checkText, type Verdict } from '../metrics/verdict.testkit.ts';
-import { WORD } from './played-run.testkit.ts';
 
 type Events = readonly AuroraEvent[];
 

@@ -10,6 +10,7 @@ import { renderSpacetimeDiagram } from '../../../graphics/scene/spacetime/diagra
 import { spacetimeOptions } from '../../../graphics/scene/spacetime/options.testkit.ts';
 import { testViewport, VIEWPORT_SIZES } from '../../../graphics/scene/texts.testkit.ts';
 import { buildClusterView } from '../../../sim/aurora/view/cluster-view.ts';
+import type { PlayedRun } from '../metrics/played-run.testkit.ts';
 import { check, type Verdict } from '../metrics/verdict.testkit.ts';
 import {
   judgeClient,
@@ -20,15 +21,14 @@ import {
   judgeWrite,
 } from './judge.testkit.ts';
 import { judgeLanes, judgeRead } from './judge-read.testkit.ts';
-import type { PlayedRun } from './played-run.testkit.ts';
 
 function finish<T>(work: Replay<T>): T {
   for (let step = work.next(); ; step = work.next()) if (step.done) return step.value;
 }
 
 /** Yields what a click on each entry shows. */
-function* clickEntries({ source, endUs, accountAt, worldAt, ownWritesAt }: PlayedRun) {
-  const whole = accountAt(endUs);
+function* clickEntries({ source, accountNow, accountAt, worldAt, ownWritesAt }: PlayedRun) {
+  const whole = accountNow();
   for (const listed of whole.entries) {
     const toUs = finish(findExcerptEnd({ source, account: whole, entry: listed }));
     const account = accountAt(toUs);
@@ -50,7 +50,7 @@ function* clickEntries({ source, endUs, accountAt, worldAt, ownWritesAt }: Playe
 
 const MAX_MESSAGES = 120;
 
-export function* sweep(played: PlayedRun): Iterable<Verdict> {
+export function* judgeEntries(played: PlayedRun): Iterable<Verdict> {
   for (const { entry, recap, world, excerpt, wide, narrow } of clickEntries(played)) {
     const events = played.events.filter(({ timeUs }) => timeUs <= excerpt.toUs);
     const history = new MessageHistory();

@@ -41,11 +41,12 @@ export async function executeStage(
   const report = existsSync(reportPath) ? readFileSync(reportPath, 'utf8') : '';
   rmSync(folder, { recursive: true });
 
-  const { name, command, isOptional } = stage;
-  if (code === 0) return { name, status: 'passed', seconds, details: [], rerun: command };
+  const { name, command, isOptional, readTimes } = stage;
+  const timed = { name, seconds, fileTimes: report && readTimes ? readTimes(report) : [] };
+  if (code === 0) return { ...timed, status: 'passed', details: [], rerun: command };
   log(stdout + stderr);
   const { names, rerun = command } = describeFailures(stage, { stdout, stderr, report });
   const details =
     names.length > 0 ? names : [`Ended with ${signal ?? `status ${code}`}. See its output above.`];
-  return { name, status: isOptional ? 'unavailable' : 'failed', seconds, details, rerun };
+  return { ...timed, status: isOptional ? 'unavailable' : 'failed', details, rerun };
 }

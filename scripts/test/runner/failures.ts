@@ -21,7 +21,7 @@ const linesOf = (text: string): string[] =>
     .map((line) => line.trim())
     .filter((line) => line !== '');
 
-const withSlashes = (path: string): string => path.replaceAll('\\', '/');
+export const withSlashes = (path: string): string => path.replaceAll('\\', '/');
 
 function toFailures(command: string, tests: readonly FailedTest[]): Failures {
   const names = tests.map(({ target, title }) => `${target} › ${title}`);

@@ -102,11 +102,23 @@ describe('a stage’s process', () => {
       ...exitingWith(0),
       withReport: (path) => ({ args: ['-e', `${script};process.exit(3)`, path] }),
       readFailures: ({ report }) => ({ names: JSON.parse(report) }),
+      readTimes: (report) => JSON.parse(report).map((path: string) => ({ path, seconds: 1 })),
     };
     expect(await executeStage(stage, vi.fn())).toMatchObject({
       status: 'failed',
       details: [detail],
     });
+  });
+
+  it.each([0, 1])('has its files’ times after it exits with status %i', async (code) => {
+    const script = `fs.writeFileSync(process.argv[1], 'a.ts');process.exit(${code})`;
+    const stage: Stage = {
+      ...exitingWith(0),
+      withReport: (path) => ({ args: ['-e', script, path] }),
+      readTimes: (path) => [{ path, seconds: 2 }],
+    };
+    const { fileTimes } = await executeStage(stage, vi.fn());
+    expect(fileTimes).toEqual([{ path: 'a.ts', seconds: 2 }]);
   });
 });
 
@@ -127,6 +139,26 @@ describe('the summary', () => {
       '    Needs “Build”.',
       '    Rerun: again',
       '1 of 3 stages passed in 3 s.',
+    ]);
+  });
+
+  it('begins with the ten slowest files of each test runner', () => {
+    const fileTimes = Array.from({ length: 12 }, (_, k) => ({ path: `${k}.ts`, seconds: k }));
+    const results = [
+      resultOf('Lint', 'passed'),
+      { ...resultOf('Unit', 'passed'), fileTimes },
+      { ...resultOf('Browser', 'failed'), fileTimes: [{ path: 'e2e/a.ts', seconds: 123.46 }] },
+    ];
+    expect(formatSummary(results, 3).split('\n').slice(0, 16)).toEqual([
+      'Slowest files of “Unit”',
+      '   11.0 s  11.ts',
+      '   10.0 s  10.ts',
+      ...[9, 8, 7, 6, 5, 4, 3, 2].map((k) => `    ${k}.0 s  ${k}.ts`),
+      '',
+      'Slowest files of “Browser”',
+      '  123.5 s  e2e/a.ts',
+      '',
+      'Summary',
     ]);
   });
 

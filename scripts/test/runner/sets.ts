@@ -8,6 +8,7 @@ import {
   readSizeFailures,
   readVitestFailures,
 } from './failures.ts';
+import { readPlaywrightTimes, readVitestTimes } from './file-times.ts';
 import type { Stage } from './stage.ts';
 
 const TUNED_NODE = `node ${NODE_V8_FLAGS.join(' ')}`;
@@ -48,7 +49,7 @@ const chromium: Stage = {
 /** Naming any reporter turns off those that Vitest would choose, so they are named too. */
 const VITEST_REPORTERS = [
   '--reporter=default',
-  '--reporter=json',
+  '--reporter=./scripts/test/runner/vitest-reporter.ts',
   ...(process.env['GITHUB_ACTIONS'] ? ['--reporter=github-actions'] : []),
 ];
 
@@ -66,6 +67,7 @@ const vitest = (name: string, options: readonly string[]): Stage => ({
     ],
   }),
   readFailures: readVitestFailures,
+  readTimes: readVitestTimes,
 });
 
 const playwright = (name: string, options: readonly string[]): Stage => ({
@@ -76,6 +78,7 @@ const playwright = (name: string, options: readonly string[]): Stage => ({
     env: { PLAYWRIGHT_JSON_OUTPUT_FILE: path },
   }),
   readFailures: readPlaywrightFailures,
+  readTimes: readPlaywrightTimes,
 });
 
 const fuzzer = (name: string, seeds: string): Stage => ({

@@ -13,6 +13,12 @@ export interface StageOutput {
   readonly report: string;
 }
 
+export interface FileTime {
+  /** The test file's path from the repository root, with forward slashes. */
+  readonly path: string;
+  readonly seconds: number;
+}
+
 export interface Stage {
   readonly name: string;
   /** The shell command that runs this stage alone. */
@@ -30,6 +36,7 @@ export interface Stage {
   /** True if the run may pass although this stage fails and those that need it do not run. */
   readonly isOptional?: boolean;
   readonly readFailures?: (output: StageOutput) => Failures;
+  readonly readTimes?: (report: string) => FileTime[];
 }
 
 export interface StageResult {
@@ -40,4 +47,6 @@ export interface StageResult {
   /** The failures by name, or the reason why the stage did not run. */
   readonly details: readonly string[];
   readonly rerun: string;
+  /** Only a test runner that has written its report has these. */
+  readonly fileTimes?: readonly FileTime[];
 }

@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { CODE_BLOCKS, DOC_PAGES } from './docs.testkit.ts';
 import { parseCommandLine } from './node/cli/arguments.ts';
 import { createProgram } from './node/cli/program.ts';
+import { ENGINE_VERSION, supportedEngineVersion } from './sim/aurora/settings/engine-version.ts';
 
 /** Returns the anchors that GitHub generates for the headings of a Markdown file. */
 const anchorsOf = (path: string): readonly string[] =>
@@ -66,6 +67,22 @@ describe('the CLI reference', () => {
       for (const { flags } of options) expect(section).toContain(`\`${flags}\``);
     },
   );
+});
+
+describe('the engine versions in the docs', () => {
+  const oldest = supportedEngineVersion(0);
+
+  it('each have a row in the table of changes', () => {
+    const [, section = ''] = readFileSync('docs/scenario.md', 'utf8').split('\n## Versions\n');
+    const listed = [...section.matchAll(/^\| (\d+) \|/gm)].map(([, engine]) => Number(engine));
+    expect([...new Set(listed)]).toEqual(
+      Array.from({ length: ENGINE_VERSION - oldest + 1 }, (_, k) => oldest + k),
+    );
+  });
+
+  it('are all offered by the CLI reference', () => {
+    expect(readFileSync('docs/cli.md', 'utf8')).toContain(`from ${oldest} to ${ENGINE_VERSION}.`);
+  });
 });
 
 describe('the code blocks in the docs', () => {

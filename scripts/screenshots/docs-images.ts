@@ -58,13 +58,18 @@ async function answerQuestion(page: Page): Promise<void> {
   }
 }
 
+/** No image is this many steps into its lesson, so a reworded headline fails instead of hanging. */
+const MAX_STEPS = 30;
+
 const stepTo =
   (headline: string) =>
   async (page: Page): Promise<void> => {
-    while (!(await page.locator('#headline').textContent())?.includes(headline)) {
+    for (let count = 0; count < MAX_STEPS; count++) {
+      if ((await page.locator('#headline').textContent())?.includes(headline)) return;
       await page.locator('#main-button').press('Enter');
       await waitUntilPaused(page);
     }
+    throw new Error(`No step had a headline with “${headline}”.`);
   };
 
 async function recoverFromFourCopies(page: Page): Promise<void> {
@@ -142,14 +147,31 @@ async function repairTerabyte(page: Page): Promise<void> {
   await waitUntilPaused(page);
 }
 
-/** Stops at Aurora's commit, while MySQL's write is still on its chain. */
-async function raceBothDatabases(page: Page): Promise<void> {
+async function openCompare(page: Page): Promise<void> {
   await pauseDuringWrite(page);
   await page.getByRole('button', { name: 'Other things to try' }).click();
   await page.getByRole('menuitem', { name: 'Compare with MySQL' }).click();
+}
+
+/** Stops at Aurora's commit, while MySQL's write is still on its chain. */
+async function raceBothDatabases(page: Page): Promise<void> {
+  await openCompare(page);
   await page.getByRole('button', { name: /^Race/ }).click();
   await page.locator('#headline', { hasText: 'Both databases get' }).waitFor();
   await stepTo('Aurora has committed')(page);
+  await page.mouse.move(0, 0);
+}
+
+/** Follows the README's step, and stops while the word waits in the queue of MySQL's replica. */
+async function raceBothReplicas(page: Page): Promise<void> {
+  await openCompare(page);
+  await page.getByRole('button', { name: 'Add a replica to MySQL and to Aurora' }).press('Enter');
+  await page.getByRole('button', { name: 'Skip the wait' }).press('Enter');
+  await page.getByRole('button', { name: 'Skip the copy' }).press('Enter');
+  await page.locator('#headline', { hasText: 'Both replicas are ready' }).waitFor();
+  await page.getByRole('button', { name: '1,500 writes/s' }).press('Enter');
+  await page.locator('#headline', { hasText: 'Both databases get “hello”' }).waitFor();
+  await stepTo('MySQL’s still answers')(page);
   await page.mouse.move(0, 0);
 }
 
@@ -158,6 +180,7 @@ const IMAGES: readonly DocsImage[] = [
   { name: 'received', fragment: '', heightPx: 680, prepare: openSharedScenario },
   { name: 'terabyte', fragment: '#q=terabyte', heightPx: 720, prepare: repairTerabyte },
   { name: 'compare', fragment: '', prepare: raceBothDatabases },
+  { name: 'replicas', fragment: '', heightPx: 885, prepare: raceBothReplicas },
   { name: 'workbench', fragment: '', prepare: updateRowInWorkbench },
   { name: 'page-reconstruction', fragment: '#q=page', prepare: stepTo('reconstructs the page') },
   { name: 'failover', fragment: '#q=writer', prepare: recoverFromFourCopies },

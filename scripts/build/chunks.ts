@@ -101,6 +101,8 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
   ],
   // The editable log, the incidents and Share have the same dialog styles.
   modal: ['web/kit/modal.tsx'],
+  // The incidents share the axes with Metrics and the Lab, which must not load the incidents.
+  axes: ['axes', 'plot-area', 'ticks'].map((name) => `graphics/scene/chart-kit/${name}.ts`),
   incidents: [
     'web/incidents/incident-screen.tsx',
     'lessons/adapters/incident/load-incident.ts',

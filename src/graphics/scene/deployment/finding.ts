@@ -1,11 +1,11 @@
 /** Marks the requests that wrote a row twice, and shows the rows of the first of them. */
 import { rollups } from 'd3-array';
 import { formatList } from '../../../text/format.ts';
+import type { PlotArea } from '../chart-kit/plot-area.ts';
 import type { Rect } from '../drawing/display-list.ts';
 import { bottom, center, rect, right } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { FONTS } from './fonts.ts';
-import { type PlotScale, plotX, plotY } from './plots.ts';
 
 export interface Finding {
   /** The second in which each such request started, in order. */
@@ -47,15 +47,15 @@ function drawRows(pen: Pen, finding: Finding, plot: Rect, fromX: number): void {
   }
 }
 
-export function drawFinding(pen: Pen, finding: Finding, plot: Rect, scale: PlotScale): void {
+export function drawFinding(pen: Pen, finding: Finding, plot: PlotArea): void {
   const counts = rollups(
     finding.startSeconds,
     (each) => each.length,
     (second) => second,
   );
-  const xAt = (second: number): number => Math.round(plotX(plot, scale, second));
+  const xAt = (second: number): number => Math.round(plot.xOf(second));
   for (const [second, count] of counts) {
-    const top = plotY(plot, scale, count);
+    const top = plot.yOf(count);
     const bar = rect(xAt(second), top, xAt(second + 1) - xAt(second), bottom(plot) - top);
     pen.rect(`second-${second}`, 'mark', bar, 0, { fill: pen.colors.fail });
   }

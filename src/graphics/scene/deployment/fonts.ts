@@ -10,5 +10,4 @@ export const FONTS = {
   small: createCanvasFont('ui', 13, 500),
   tiny: createCanvasFont('ui', 12, 500),
   tinyStrong: createCanvasFont('ui', 12, 650),
-  mono: createCanvasFont('mono', 12, 500),
 } as const;

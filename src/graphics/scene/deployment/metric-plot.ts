@@ -1,10 +1,10 @@
 import { formatNumber } from '../../../text/format.ts';
-import { bottom, rect, right } from '../drawing/geometry.ts';
+import { drawGrid, drawInnerYLabels, drawXLabels } from '../chart-kit/axes.ts';
+import { rect } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { PictureSize } from '../drawing/picture.ts';
-import { FONTS } from './fonts.ts';
 import { drawLegend, formatMetricValue } from './legend.ts';
-import { drawPlot, type MetricLine, maxPlotValue } from './plots.ts';
+import { drawPlot, type MetricLine, maxPlotValue, plotAreaOf } from './plots.ts';
 
 /** Draws one CloudWatch metric up to `seconds`, with each source's latest value beside its line. */
 export function drawMetricPlot(
@@ -15,20 +15,16 @@ export function drawMetricPlot(
 ): void {
   const data = { kind: 'metric', lines } as const;
   const scale = { lengthSeconds: seconds, maxValue: maxPlotValue(data) };
-  const box = rect(0, 24, widthPx - 76, heightPx - 46);
-  const tick = { face: FONTS.mono, fill: pen.colors.muted };
-  pen.lines('max-line', 'ruler', [box.x, box.y, right(box), box.y], {
-    stroke: pen.colors.line,
-    width: 1,
-  });
-  pen.text('max', formatMetricValue(scale.maxValue), box.x, box.y - 6, tick);
-  drawPlot(pen, data, box, scale);
-  drawLegend(pen, data, box, scale, seconds);
-  pen.text('start', '0', box.x, bottom(box) + 16, tick);
-  pen.text('end', `${formatNumber(seconds)} s`, right(box), bottom(box) + 16, {
-    ...tick,
-    align: 'right',
-  });
+  const plot = plotAreaOf(rect(0, 24, widthPx - 76, heightPx - 46), scale);
+  const ticks = [[scale.maxValue, formatMetricValue(scale.maxValue)]] as const;
+  drawGrid(pen, plot, ticks);
+  drawInnerYLabels(pen, plot, ticks);
+  drawPlot(pen, data, plot, scale);
+  drawLegend(pen, data, plot, seconds);
+  drawXLabels(pen, plot, plot.xOf, [
+    [0, '0'],
+    [seconds, `${formatNumber(seconds)} s`],
+  ]);
 }
 
 /** Describes a metric for screen readers: each source's first, highest and latest value. */

@@ -1,5 +1,7 @@
+import { drawBaseline } from '../chart-kit/axes.ts';
+import { createPlotArea, type PlotArea } from '../chart-kit/plot-area.ts';
 import type { Rect } from '../drawing/display-list.ts';
-import { bottom, rect } from '../drawing/geometry.ts';
+import { rect } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { mixColors } from '../theme/color.ts';
 import type { SceneColors } from '../theme/scene-colors.ts';
@@ -21,7 +23,7 @@ export type PlotData =
   | { readonly kind: 'requests'; readonly seconds: readonly RequestCounts[] }
   | { readonly kind: 'metric'; readonly lines: readonly MetricLine[] };
 
-/** Maps seconds and values to a rectangle. Plots that share a scale can be compared. */
+/** The ends of a plot's axes. Plots that share a scale can be compared. */
 export interface PlotScale {
   readonly lengthSeconds: number;
   readonly maxValue: number;
@@ -63,11 +65,11 @@ export function lineStyle(colors: SceneColors, source: string) {
   };
 }
 
-export const plotY = (box: Rect, { maxValue }: PlotScale, value: number): number =>
-  bottom(box) - (box.h * value) / (maxValue || 1);
-
-export const plotX = (box: Rect, { lengthSeconds }: PlotScale, seconds: number): number =>
-  box.x + (box.w * Math.min(seconds, lengthSeconds)) / lengthSeconds;
+export function plotAreaOf(box: Rect, { lengthSeconds, maxValue }: PlotScale): PlotArea {
+  const plot = createPlotArea(box, [0, lengthSeconds], [0, maxValue || 1]);
+  plot.xOf.clamp(true);
+  return plot;
+}
 
 /** A horizontal range of pixels in which the counts are constant. */
 interface RequestSpan {
@@ -79,13 +81,12 @@ interface RequestSpan {
 /** Merges equal neighbors, so that a steady load needs only a few shapes. */
 function requestSpans(
   seconds: readonly RequestCounts[],
-  box: Rect,
-  scale: PlotScale,
+  plot: PlotArea,
   untilSeconds: number,
 ): readonly RequestSpan[] {
   const spans: RequestSpan[] = [];
   seconds.slice(0, Math.ceil(untilSeconds)).forEach((counts, second) => {
-    const to = Math.round(plotX(box, scale, Math.min(second + 1, untilSeconds)));
+    const to = Math.round(plot.xOf(Math.min(second + 1, untilSeconds)));
     const last = spans.at(-1);
     const { succeeded, failed, hanging } = last?.counts ?? {};
     if (
@@ -95,7 +96,7 @@ function requestSpans(
       hanging === counts.hanging
     )
       last.to = to;
-    else spans.push({ from: last?.to ?? Math.round(box.x), to, counts });
+    else spans.push({ from: last?.to ?? Math.round(plot.x), to, counts });
   });
   return spans;
 }
@@ -119,24 +120,17 @@ function splitAtLastTile(spans: readonly RequestSpan[]) {
   };
 }
 
-const pixelY = (box: Rect, scale: PlotScale, value: number): number =>
-  Math.round(plotY(box, scale, value));
-
 /** Fills the upper two bands of the stack of requests: failed (hatched) and hanging (dotted). */
-function drawRequestTextures(
-  pen: Pen,
-  spans: readonly RequestSpan[],
-  box: Rect,
-  scale: PlotScale,
-): void {
+function drawRequestTextures(pen: Pen, spans: readonly RequestSpan[], plot: PlotArea): void {
   const { colors } = pen;
+  const y = (value: number): number => Math.round(plot.yOf(value));
   const tint = { fill: mixColors(colors.stage, colors.fail, 0.07) };
   for (const span of spans) {
     const { succeeded, failed } = span.counts;
     if (failed === 0) continue;
-    const top = pixelY(box, scale, succeeded + failed);
+    const top = y(succeeded + failed);
     forEachTile(span, (left, right) => {
-      const area = rect(left, top, right - left, pixelY(box, scale, succeeded) - top);
+      const area = rect(left, top, right - left, y(succeeded) - top);
       pen.rect(`failed-${left}`, 'mark', area, 0, tint);
       pen.hatch(`hatch-${left}`, area, 0, colors.fail, 0.38, 7);
     });
@@ -145,27 +139,22 @@ function drawRequestTextures(
   for (const span of spans) {
     const { succeeded, failed, hanging } = span.counts;
     if (hanging === 0) continue;
-    const top = pixelY(box, scale, succeeded + failed + hanging);
+    const top = y(succeeded + failed + hanging);
     forEachTile(span, (left, right) => {
       const dots: number[] = [];
       for (let x = Math.ceil(left / DOT_PITCH_PX) * DOT_PITCH_PX; x < right; x += DOT_PITCH_PX)
-        dots.push(x, top, x, pixelY(box, scale, succeeded + failed));
+        dots.push(x, top, x, y(succeeded + failed));
       pen.lines(`hanging-${left}`, 'mark', dots, dotted);
     });
   }
 }
 
 /** Draws the upper edge of the failed requests, and the solid band of those that succeeded. */
-function drawRequestOutlines(
-  pen: Pen,
-  spans: readonly RequestSpan[],
-  box: Rect,
-  scale: PlotScale,
-): void {
+function drawRequestOutlines(pen: Pen, spans: readonly RequestSpan[], plot: PlotArea): void {
   const { colors } = pen;
   const endX = spans.at(-1)?.to;
   if (endX === undefined) return;
-  const y = (value: number): number => pixelY(box, scale, value);
+  const y = (value: number): number => Math.round(plot.yOf(value));
   const failedEdges: number[] = [];
   const edge: number[] = [];
   for (const { from, to, counts } of spans) {
@@ -174,7 +163,7 @@ function drawRequestOutlines(
     edge.push(from, y(succeeded), to, y(succeeded));
   }
   pen.lines('failed', 'mark', failedEdges, { stroke: colors.failStroke, width: 1.25 });
-  const outline = [...edge, endX, y(0), Math.round(box.x), y(0)];
+  const outline = [...edge, endX, y(0), Math.round(plot.x), y(0)];
   pen.poly('succeeded', 'mark', outline, { fill: mixColors(colors.stage, colors.ack, 0.2) }, true);
   pen.poly('succeeded-edge', 'mark', edge, { stroke: colors.ackStroke, width: 1.75 });
 }
@@ -182,8 +171,7 @@ function drawRequestOutlines(
 function drawLines(
   pen: Pen,
   lines: readonly MetricLine[],
-  box: Rect,
-  scale: PlotScale,
+  plot: PlotArea,
   untilSeconds: number,
 ): void {
   for (const { source, values } of lines) {
@@ -191,7 +179,7 @@ function drawLines(
     const pieces: number[][] = [[]];
     values.slice(0, Math.floor(untilSeconds)).forEach((value, second) => {
       if (value === null) pieces.push([]);
-      else pieces.at(-1)?.push(plotX(box, scale, second + 1), plotY(box, scale, value));
+      else pieces.at(-1)?.push(plot.xOf(second + 1), plot.yOf(value));
     });
     const style = lineStyle(pen.colors, source);
     pieces.forEach((points, k) => {
@@ -201,36 +189,27 @@ function drawLines(
 }
 
 /** Draws a plot, or one of its layers, from the start of the run up to `untilSeconds`. */
-type DrawPlot = (
-  pen: Pen,
-  data: PlotData,
-  box: Rect,
-  scale: PlotScale,
-  untilSeconds: number,
-) => void;
+type DrawPlot = (pen: Pen, data: PlotData, plot: PlotArea, untilSeconds: number) => void;
 
 /** Draws the baseline and the finished tiles of the textures. */
-export const drawPlotBackground: DrawPlot = (pen, data, box, scale, untilSeconds) => {
-  pen.lines('baseline', 'ruler', [box.x, bottom(box), box.x + box.w, bottom(box)], {
-    stroke: pen.colors.wire,
-    width: 1,
-  });
+export const drawPlotBackground: DrawPlot = (pen, data, plot, untilSeconds) => {
+  drawBaseline(pen, plot, pen.colors.wire);
   if (data.kind !== 'requests') return;
-  const { finished } = splitAtLastTile(requestSpans(data.seconds, box, scale, untilSeconds));
-  drawRequestTextures(pen, finished, box, scale);
+  const { finished } = splitAtLastTile(requestSpans(data.seconds, plot, untilSeconds));
+  drawRequestTextures(pen, finished, plot);
 };
 
 /** Draws the last tile and the shapes that span the plot, all of which change as it grows. */
-export const drawPlotForeground: DrawPlot = (pen, data, box, scale, untilSeconds) => {
+export const drawPlotForeground: DrawPlot = (pen, data, plot, untilSeconds) => {
   if (data.kind === 'requests') {
-    const spans = requestSpans(data.seconds, box, scale, untilSeconds);
-    drawRequestTextures(pen, splitAtLastTile(spans).growing, box, scale);
-    drawRequestOutlines(pen, spans, box, scale);
-  } else drawLines(pen, data.lines, box, scale, untilSeconds);
+    const spans = requestSpans(data.seconds, plot, untilSeconds);
+    drawRequestTextures(pen, splitAtLastTile(spans).growing, plot);
+    drawRequestOutlines(pen, spans, plot);
+  } else drawLines(pen, data.lines, plot, untilSeconds);
 };
 
 /** Draws the plot of a whole run. */
 export function drawPlot(pen: Pen, data: PlotData, box: Rect, scale: PlotScale): void {
-  drawPlotBackground(pen, data, box, scale, scale.lengthSeconds);
-  drawPlotForeground(pen, data, box, scale, scale.lengthSeconds);
+  for (const draw of [drawPlotBackground, drawPlotForeground])
+    draw(pen, data, plotAreaOf(box, scale), scale.lengthSeconds);
 }

@@ -1,4 +1,6 @@
-import type { Rect } from '../drawing/display-list.ts';
+import { drawXLabels } from '../chart-kit/axes.ts';
+import type { PlotArea } from '../chart-kit/plot-area.ts';
+import type { Tick } from '../chart-kit/ticks.ts';
 import { bottom, center, right } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { describeFinding, drawFinding, type Finding } from './finding.ts';
@@ -11,7 +13,7 @@ import {
   drawPlotForeground,
   type PlotData,
   type PlotScale,
-  plotX,
+  plotAreaOf,
 } from './plots.ts';
 
 interface StripMarker {
@@ -67,9 +69,9 @@ function drawLabels(
   pen.text('outcome', label, x, y + 15, { face, fill, maxWidth });
 }
 
-function drawMarkerLines(pen: Pen, markers: readonly StripMarker[], plot: Rect, scale: PlotScale) {
+function drawMarkerLines(pen: Pen, markers: readonly StripMarker[], plot: PlotArea) {
   const points = markers.flatMap(({ seconds }) => {
-    const x = Math.round(plotX(plot, scale, seconds));
+    const x = Math.round(plot.xOf(seconds));
     return [x, plot.y - 4, x, bottom(plot)];
   });
   pen.lines('markers', 'mark', points, { stroke: pen.colors.lineStrong, width: 1 });
@@ -82,13 +84,12 @@ function drawMarkerLines(pen: Pen, markers: readonly StripMarker[], plot: Rect, 
 function drawMarkerLabels(
   pen: Pen,
   markers: readonly StripMarker[],
-  { plot }: StripLayout,
-  scale: PlotScale,
+  plot: PlotArea,
   y: number,
 ): void {
   const { colors } = pen;
   const style = { face: FONTS.small, fill: colors.muted };
-  const xs = markers.map(({ seconds }) => Math.round(plotX(plot, scale, seconds)));
+  const xs = markers.map(({ seconds }) => Math.round(plot.xOf(seconds)));
   let freeX = plot.x - 16;
   for (const [i, { label }] of markers.entries()) {
     const x = xs[i] ?? 0;
@@ -107,34 +108,29 @@ function drawMarkerLabels(
 function drawAxis(pen: Pen, { scale, title, notes }: StripChart, layout: IncidentLayout): void {
   const last = layout.strips.at(-1);
   if (!last) return;
-  const { plot, row } = last;
-  const { colors } = pen;
+  const { row } = last;
+  const plot = plotAreaOf(last.plot, scale);
   const y = bottom(row) + 18;
-  const tick = { face: FONTS.mono, fill: colors.muted };
-  const text = { face: FONTS.tiny, fill: colors.muted, align: 'center' } as const;
-  const end = `${scale.lengthSeconds} s`;
+  const style = { face: FONTS.tiny, fill: pen.colors.muted };
+  const drawTimes = (...ticks: readonly Tick[]): void =>
+    drawXLabels(pen, { ...row, x: plot.x, w: plot.w }, plot.xOf, ticks);
+  const end: Tick = [scale.lengthSeconds, `${scale.lengthSeconds} s`];
   if (layout.hasLabelsAbove) {
-    const { x } = row;
-    const style = { ...text, align: 'left', maxWidth: right(row) - x } as const;
     const [titleWidth = 0] = [title, ...notes].map((line, i) =>
-      pen.text(`line-${i}`, line, x, y + 15 * i, style),
+      pen.text(`line-${i}`, line, row.x, y + 15 * i, { ...style, maxWidth: row.w }),
     );
-    if (x + titleWidth + 44 < right(plot))
-      pen.text('end', end, right(plot), y, { ...tick, align: 'right' });
+    if (row.x + titleWidth + 44 < right(plot)) drawTimes(end);
     return;
   }
-  pen.text('end', end, right(plot), y, { ...tick, align: 'right' });
   const line = [title, ...notes].join(' · ');
+  if (pen.measure(line, style.face.font) < plot.w - 112) {
+    drawTimes([0, '0'], end);
+    pen.text('title', line, center(plot).x, y, { ...style, align: 'center' });
+    return;
+  }
   // A long line also uses the space below the strips' labels.
-  const fits = pen.measure(line, text.face.font) < plot.w - 112;
-  if (fits) pen.text('start', '0', plot.x, y, tick);
-  if (fits) pen.text('title', line, center(plot).x, y, text);
-  else
-    pen.text('title', line, row.x, y, {
-      ...text,
-      align: 'left',
-      maxWidth: right(plot) - row.x - 48,
-    });
+  drawTimes(end);
+  pen.text('title', line, row.x, y, { ...style, maxWidth: right(plot) - row.x - 48 });
 }
 
 /** Draws the parts of the chart that do not depend on the playhead. */
@@ -143,13 +139,14 @@ export function drawEarlierStrips(pen: Pen, chart: StripChart, layout: IncidentL
   strips.forEach((strip, i) => {
     const place = layout.strips[i];
     if (!place || strips.length === 1) return;
+    const plot = plotAreaOf(place.plot, scale);
     pen.withOwner(`strip-${i}`, 1, () => {
       if (i === strips.length - 1)
         pen.rect('current', 'band', place.row, 10, { fill: pen.colors.band });
       else {
-        drawPlot(pen, strip.data, place.plot, scale);
-        drawMarkerLines(pen, strip.markers, place.plot, scale);
-        if (strip.outcome?.finding) drawFinding(pen, strip.outcome.finding, place.plot, scale);
+        drawPlot(pen, strip.data, plot, scale);
+        drawMarkerLines(pen, strip.markers, plot);
+        if (strip.outcome?.finding) drawFinding(pen, strip.outcome.finding, plot);
       }
       drawLabels(pen, strip, place, layout.hasLabelsAbove);
     });
@@ -184,12 +181,12 @@ export function drawCurrentStripBackground(
 ): void {
   const [strip, place] = [strips.at(-1), layout.strips.at(-1)];
   if (!strip || !place) return;
-  const { plot } = place;
+  const plot = plotAreaOf(place.plot, scale);
   if (strip.outcome && seconds < scale.lengthSeconds)
     pen.withOwner('unplayed', UNPLAYED_ALPHA, () => drawPlot(pen, strip.data, plot, scale));
   pen.withOwner('strip', 1, () => {
-    drawPlotBackground(pen, strip.data, plot, scale, Math.min(seconds, scale.lengthSeconds));
-    drawMarkerLabels(pen, visibleMarkers(strip, seconds), place, scale, layout.markerY);
+    drawPlotBackground(pen, strip.data, plot, Math.min(seconds, scale.lengthSeconds));
+    drawMarkerLabels(pen, visibleMarkers(strip, seconds), plot, layout.markerY);
   });
 }
 
@@ -203,15 +200,15 @@ export function drawCurrentStrip(
   const [strip, place] = [strips.at(-1), layout.strips.at(-1)];
   if (!strip || !place) return;
   const { colors } = pen;
-  const { plot } = place;
+  const plot = plotAreaOf(place.plot, scale);
   pen.withOwner('strip', 1, () => {
-    drawPlotForeground(pen, strip.data, plot, scale, Math.min(seconds, scale.lengthSeconds));
-    drawMarkerLines(pen, visibleMarkers(strip, seconds), plot, scale);
-    if (strips.length === 1) drawLegend(pen, strip.data, plot, scale, seconds);
+    drawPlotForeground(pen, strip.data, plot, Math.min(seconds, scale.lengthSeconds));
+    drawMarkerLines(pen, visibleMarkers(strip, seconds), plot);
+    if (strips.length === 1) drawLegend(pen, strip.data, plot, seconds);
   });
   const finding = strip.outcome?.finding;
-  if (finding) pen.withOwner('finding', 1, () => drawFinding(pen, finding, plot, scale));
-  const x = plotX(plot, scale, seconds);
+  if (finding) pen.withOwner('finding', 1, () => drawFinding(pen, finding, plot));
+  const x = plot.xOf(seconds);
   const stroke = { stroke: colors.primary, width: 2.5 };
   pen.lines('playhead', 'mark', [x, plot.y - 4, x, bottom(plot)], stroke);
   pen.circle('playhead-knob', 'mark', x, bottom(plot), 5.5, { ...stroke, fill: colors.surface });

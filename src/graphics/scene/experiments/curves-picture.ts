@@ -5,11 +5,13 @@ import type {
   CurvesReport,
 } from '../../../analysis/experiments/curves/curves-report.ts';
 import { formatNumber } from '../../../text/format.ts';
+import { drawBaseline, drawXLabels, drawYAxis } from '../chart-kit/axes.ts';
+import { createPlotArea, type PlotArea } from '../chart-kit/plot-area.ts';
+import { axisFromZero, type Tick } from '../chart-kit/ticks.ts';
 import { rect } from '../drawing/geometry.ts';
 import { createSceneLayers, NARROW_VIEWPORT_PX } from '../drawing/layers.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { HitTarget, Picture, Viewport } from '../drawing/picture.ts';
-import { axisFromZero } from '../metrics/axis-format.ts';
 import { canvasFonts } from '../theme/fonts.ts';
 import {
   curvePointId,
@@ -32,13 +34,11 @@ const HIT_TARGET_PX = 28;
 const MIN_SEPARATION_PX = 3;
 const MIN_LARGE_HEIGHT_PX = 340;
 
-interface CurveChart {
+interface CurveChart extends PlotArea {
   readonly pen: Pen;
   readonly report: CurvesReport;
   /** True if the chart is large enough for value labels in a large font. */
   readonly isLarge: boolean;
-  x(value: number): number;
-  y(value: number): number;
 }
 
 const allPoints = ({ curves }: CurvesReport) => curves.flatMap(({ points }) => points);
@@ -61,7 +61,8 @@ export function buildCurvesPicture(
     return { scene, hitTargets: [] };
   }
   const isLarge = widthPx >= NARROW_VIEWPORT_PX && heightPx >= MIN_LARGE_HEIGHT_PX;
-  const chart = { ...drawAxes(pen, report, widthPx - MARGIN_PX, heightPx - FOOTER_PX), isLarge };
+  const area = drawAxes(pen, report, widthPx - MARGIN_PX, heightPx - FOOTER_PX);
+  const chart = { ...area, pen, report, isLarge };
   drawLegend(chart);
   const hitTargets = report.curves.flatMap((curve, i) => drawCurve(chart, curve, i));
   const focused = hitTargets.find(({ id }) => id === cursor);
@@ -81,29 +82,33 @@ function yAxisOf(report: CurvesReport) {
   return { domain, ticks: ticks.filter((tick) => /^[125]0*$/.test(`${tick}`)) };
 }
 
-function drawAxes(pen: Pen, report: CurvesReport, right: number, bottom: number) {
+const numberTick = (value: number): Tick => [value, formatNumber(value)];
+
+function drawAxes(pen: Pen, report: CurvesReport, right: number, bottom: number): PlotArea {
   const { domain, ticks } = yAxisOf(report);
   const left = MARGIN_PX + DIGIT_WIDTH_PX * formatNumber(ticks.at(-1) ?? 0).length + 8;
   const steps = [...new Set(allPoints(report).map(({ x }) => x))];
-  const scale = () => (report.scale === 'log' ? scaleLog() : scaleLinear());
-  const x = scale()
-    .domain([Math.min(...steps), Math.max(...steps)])
-    .range([left + INSET_PX, right - INSET_PX]);
-  const y = scale().domain(domain).range([bottom, HEADER_PX]);
+  const isLog = report.scale === 'log';
+  const area = createPlotArea(
+    rect(left, HEADER_PX, right - left, bottom - HEADER_PX),
+    [Math.min(...steps), Math.max(...steps)],
+    domain,
+    isLog ? scaleLog : scaleLinear,
+  );
+  area.xOf.range([left + INSET_PX, right - INSET_PX]);
+  drawYAxis(pen, area, ticks.map(numberTick));
+  if (!isLog) drawBaseline(pen, area);
+  drawXLabels(pen, area, area.xOf, steps.map(numberTick));
   const faint = { face: 'dense', fill: pen.colors.muted } as const;
-  for (const tick of ticks) {
-    const py = Math.round(y(tick)) + 0.5;
-    const line = tick === 0 ? { stroke: pen.colors.text, width: 1.5 } : { stroke: pen.colors.line };
-    pen.lines(`grid ${tick}`, 'ruler', [left, py, right, py], line);
-    pen.text(`y ${tick}`, formatNumber(tick), left - 8, py + 4, { ...faint, align: 'right' });
-  }
-  const centered = { ...faint, align: 'center' } as const;
-  for (const step of steps)
-    pen.text(`x ${step}`, formatNumber(step), x(step), bottom + 18, centered);
-  pen.text('x unit', report.xLabel, (left + right) / 2, bottom + 38, centered);
-  const yLabel = report.scale === 'log' ? `${report.yLabel} (log scale)` : report.yLabel;
-  pen.text('y unit', yLabel, MARGIN_PX, HEADER_PX - 26, faint);
-  return { pen, report, x, y };
+  pen.text('x unit', report.xLabel, (left + right) / 2, bottom + 38, { ...faint, align: 'center' });
+  pen.text(
+    'y unit',
+    report.yLabel + (isLog ? ' (log scale)' : ''),
+    MARGIN_PX,
+    HEADER_PX - 26,
+    faint,
+  );
+  return area;
 }
 
 function drawLegend({ pen, report }: CurveChart): void {
@@ -133,25 +138,20 @@ function drawCurve(
   { name, points }: Curve,
   index: number,
 ): readonly HitTarget[] {
-  const { pen, report, x, y } = chart;
+  const { pen, report, xOf, yOf } = chart;
   const stroke = index === 0 ? pen.colors.ackStroke : pen.colors.redoStroke;
-  const line = points.flatMap((point) => [x(point.x), y(point.simulated)]);
+  const line = points.flatMap((point) => [xOf(point.x), yOf(point.simulated)]);
   pen.poly(name, 'mark', line, { stroke, width: 3 });
   return points.map((point) => {
     const { simulated, least: min, most: max, published } = point;
     const id = curvePointId(report, name, point);
-    const [px, py] = [x(point.x), y(simulated)];
-    pen.lines(`${id} seeds`, 'ruler', [px, y(min), px, y(max)], { stroke, width: 1.5 });
+    const [px, py] = [xOf(point.x), yOf(simulated)];
+    pen.lines(`${id} seeds`, 'ruler', [px, yOf(min), px, yOf(max)], { stroke, width: 1.5 });
     if (published)
-      drawPublishedMarker(pen, `${id} paper`, published.isDerived, px, y(published.value));
+      drawPublishedMarker(pen, `${id} paper`, published.isDerived, px, yOf(published.value));
     drawMarker(pen, id, index, px, py);
     drawValueLabels(chart, id, point);
-    const box = {
-      x: px - HIT_TARGET_PX / 2,
-      y: py - HIT_TARGET_PX / 2,
-      w: HIT_TARGET_PX,
-      h: HIT_TARGET_PX,
-    };
+    const box = rect(px - HIT_TARGET_PX / 2, py - HIT_TARGET_PX / 2, HIT_TARGET_PX, HIT_TARGET_PX);
     return { id, name: describeCurvePoint(report, name, point), entity: null, ...box };
   });
 }
@@ -162,7 +162,7 @@ function drawCurve(
  * that the lower of the two values is labeled below.
  */
 function drawValueLabels(
-  { pen, report, isLarge, x, y }: CurveChart,
+  { pen, report, isLarge, x, xOf, yOf }: CurveChart,
   id: string,
   point: CurvePoint,
 ): void {
@@ -173,18 +173,15 @@ function drawValueLabels(
   const drawValue = (name: string, value: number, isBelow: boolean, fill: string): void => {
     const text = formatCurveValue(value);
     // Keep the first point's label clear of the axis labels.
-    const minX =
-      x(report.curves[0]?.points[0]?.x ?? point.x) -
-      INSET_PX +
-      pen.measure(text, canvasFonts[face].font) / 2;
-    const px = Math.max(minX, x(point.x) - (isBelow ? 0 : offsetPx));
-    pen.text(`${id} ${name}`, text, px, y(value) + (isBelow ? belowPx : -18), {
+    const minX = x + pen.measure(text, canvasFonts[face].font) / 2;
+    const px = Math.max(minX, xOf(point.x) - (isBelow ? 0 : offsetPx));
+    pen.text(`${id} ${name}`, text, px, yOf(value) + (isBelow ? belowPx : -18), {
       face,
       fill,
       align: 'center',
     });
   };
-  const abovePx = (value: number): number => y(simulated) - y(value);
+  const abovePx = (value: number): number => yOf(simulated) - yOf(value);
   const paperPx = published ? abovePx(published.value) : 0;
   if (published && Math.abs(paperPx) > MIN_SEPARATION_PX)
     drawValue('paper text', published.value, paperPx < 0, pen.colors.muted);

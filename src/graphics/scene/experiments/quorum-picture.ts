@@ -1,11 +1,14 @@
 import { scaleLog } from 'd3-scale';
 import type { LossKind } from '../../../analysis/experiments/quorum/group-model.ts';
+import { drawBaseline, drawXLabels } from '../chart-kit/axes.ts';
+import type { Tick } from '../chart-kit/ticks.ts';
 import { font } from '../cluster/marks.ts';
 import type { Point, Rect } from '../drawing/display-list.ts';
 import { bottom, clamp, rect } from '../drawing/geometry.ts';
 import { createSceneLayers } from '../drawing/layers.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { HitTarget, Picture, Viewport } from '../drawing/picture.ts';
+import { canvasFonts } from '../theme/fonts.ts';
 import type { LossRisk } from './quorum-text.ts';
 import { describeRisk, formatShortFrequency, type RuleRiskRow } from './quorum-text.ts';
 import { drawQuorumRuleIcon } from './rule-icon.ts';
@@ -126,25 +129,18 @@ export function drawYearAxis(
   const { text, muted, band } = pen.colors;
   const isNarrow = widthPx < 760;
   pen.rect('ground', 'band', rect(0, 0, widthPx, heightPx), 0, { fill: band });
-  const style = { face: isNarrow ? 'dense' : 'client', align: 'center' } as const;
-  pen.lines('years', 'ruler', [0, y, widthPx, y], { stroke: text, width: 2 });
+  const face = isNarrow ? canvasFonts.dense : canvasFonts.client;
+  const area = rect(0, 0, widthPx, y);
+  drawBaseline(pen, area);
   if (!hasTicks) {
-    pen.text('title', 'expected time until data is lost', widthPx / 2, y + 28, {
-      ...style,
-      fill: muted,
-    });
+    const style = { face, fill: muted, align: 'center' } as const;
+    pen.text('title', 'expected time until data is lost', widthPx / 2, y + 28, style);
     return;
   }
-  for (const [years, wide, narrow] of TICKS) {
-    const x = Math.round(xOf(years));
-    pen.lines(`tick ${wide}`, 'ruler', [x, y, x, y + 10], { stroke: text, width: 1.5 });
-    pen.text(wide, isNarrow ? narrow : wide, x, y + 28, { ...style, fill: text });
-  }
-  for (const [years, name] of hasLandmarks ? LANDMARKS : []) {
-    const x = Math.round(xOf(years));
-    pen.lines(`tick ${name}`, 'ruler', [x, y + 32, x, y + 40], { stroke: muted, width: 1 });
-    pen.text(name, name, x, y + 54, { ...style, face: 'dense', fill: muted });
-  }
+  const ticks = TICKS.map(([years, wide, narrow]): Tick => [years, isNarrow ? narrow : wide]);
+  drawXLabels(pen, area, xOf, ticks, { face, fill: text, markPx: 10 });
+  if (hasLandmarks)
+    drawXLabels(pen, { ...area, y: 31 }, xOf, LANDMARKS, { face: canvasFonts.dense, markPx: 6 });
 }
 
 /**

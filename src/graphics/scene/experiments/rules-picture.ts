@@ -7,16 +7,17 @@
  * and `counterexample-picture.ts` shows what goes wrong when a protocol rule is broken. Each builds
  * a `Picture` from computed results, and the text files beside them format the descriptions.
  */
-import { least, max, range } from 'd3-array';
-import { type ScaleLinear, scaleLinear } from 'd3-scale';
+import { least, max, range, ticks } from 'd3-array';
 import { formatCount } from '../../../text/format.ts';
+import { drawBaseline, drawGrid, drawInnerYLabels } from '../chart-kit/axes.ts';
+import { createPlotArea, type PlotArea } from '../chart-kit/plot-area.ts';
+import type { Tick } from '../chart-kit/ticks.ts';
 import type { Rect } from '../drawing/display-list.ts';
-import { clamp, rect } from '../drawing/geometry.ts';
+import { bottom, clamp, rect } from '../drawing/geometry.ts';
 import { createSceneLayers } from '../drawing/layers.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { HitTarget, Picture, Viewport } from '../drawing/picture.ts';
 import { formatShortDuration } from '../drawing/quantity-text.ts';
-import { canvasFonts } from '../theme/fonts.ts';
 import {
   buildDurationBars,
   type DurationBar,
@@ -86,28 +87,27 @@ export function buildRuleComparisonPicture(
     row,
     ...buildDurationBars(row, options.metric, (w - 2 * edgePx) / MIN_BAR_PITCH_PX),
   }));
-  const longestUs = max(all, ({ bars }) => max(bars, ({ lengthUs }) => lengthUs));
+  const longestUs = max(all, ({ bars }) => max(bars, ({ lengthUs }) => lengthUs)) ?? 0;
   const footerPx = FOOTER_PX[viewport.heightPx < SHORT_VIEWPORT_PX ? 'short' : 'tall'];
   const baseY = viewport.heightPx - footerPx - X_TITLE_PX;
-  const yScale = scaleLinear([0, longestUs || 1_000], [baseY, TOP_PX]);
-  const ticks = longestUs
-    ? yScale.ticks(clamp((baseY - TOP_PX) / TICK_PITCH_PX, 1.5, MAX_TICKS))
-    : [0];
+  const topUs = longestUs || 1_000;
+  const yTicks = ticks(0, longestUs, clamp((baseY - TOP_PX) / TICK_PITCH_PX, 1.5, MAX_TICKS))
+    .slice(1)
+    .map((us): Tick => [us, formatShortDuration(us)]);
   const titles = AXIS_TITLES[options.metric];
   front.text('y title', titles.y, edgePx, 20, { face: 'name', fill: pen.colors.text });
   const hitTargets = all.flatMap(({ row, positionCount, bars }, i) => {
     const column = rect(i * (w + GAP_PX), 0, w, viewport.heightPx);
-    const inside = rect(column.x + edgePx, TOP_PX, w - 2 * edgePx, column.h - TOP_PX);
+    const inside = rect(column.x + edgePx, TOP_PX, w - 2 * edgePx, baseY - TOP_PX);
+    const area = createPlotArea(inside, [0, 1], [0, topUs]);
     ground.rect(row.id, 'band', column, 0, { fill: ground.colors.band });
-    ground.withOwner(row.id, 1, () => drawGridLines(ground, yScale, ticks, inside));
-    if (i === 0) drawTickLabels(front, yScale, ticks, inside.x);
+    if (i === 0) drawInnerYLabels(front, area, yTicks, front.colors.band);
     pen.withOwner(row.id, 1, () => {
+      drawGrid(pen, area, yTicks);
+      drawBaseline(pen, area);
       drawCenteredNote(pen, 'x title', titles.x, inside, baseY + 17);
       if (options.metric === 'standstills')
-        drawRunDots(pen, positionCount, row.stats?.runs ?? options.finishedRuns ?? 0, bars, {
-          ...inside,
-          y: baseY,
-        });
+        drawRunDots(pen, positionCount, row.stats?.runs ?? options.finishedRuns ?? 0, bars, area);
       if (row.stats && bars.length === 0)
         drawCenteredNote(pen, 'empty', EMPTY_NOTES[options.metric], inside, baseY - 22);
       drawFooter(pen, row, options.metric, { ...inside, y: column.h - footerPx, h: footerPx });
@@ -115,13 +115,8 @@ export function buildRuleComparisonPicture(
     return bars.map((bar): DurationBarHitTarget => {
       const id = `${row.id} ${bar.position}`;
       const barWidth = clamp(inside.w / positionCount - 1, 1.5, 12);
-      const tipY = yScale(bar.lengthUs ?? yScale.domain()[1] ?? 0);
-      const box = rect(
-        inside.x + bar.position * inside.w - barWidth / 2,
-        tipY,
-        barWidth,
-        baseY - tipY,
-      );
+      const tipY = area.yOf(bar.lengthUs ?? topUs);
+      const box = rect(area.xOf(bar.position) - barWidth / 2, tipY, barWidth, baseY - tipY);
       pen.withOwner(id, 1, () =>
         drawDurationBar(pen, bar, box, options.metric, options.cursor === id),
       );
@@ -146,8 +141,6 @@ export function buildRuleComparisonPicture(
 const distanceToRect = ({ x, y, w, h }: Rect, px: number, py: number): number =>
   Math.hypot(Math.max(x - px, 0, px - x - w), Math.max(y - py, 0, py - y - h));
 
-type DurationScale = ScaleLinear<number, number>;
-
 function drawCenteredNote(
   pen: Pen,
   id: string,
@@ -165,50 +158,13 @@ function drawRunDots(
   count: number,
   finished: number,
   bars: readonly DurationBar[],
-  { x, y, w }: Rect,
+  area: PlotArea,
 ): void {
   const taken = new Set(bars.map(({ position }) => Math.floor(position * count)));
-  const r = clamp(w / count / 2 - 1, 1, 6);
+  const r = clamp(area.w / count / 2 - 1, 1, 6);
   for (const i of range(count).filter((each) => !taken.has(each))) {
     const style = i < finished ? { fill: pen.colors.ack } : { stroke: pen.colors.lineStrong };
-    pen.circle(`run ${i}`, 'mark', x + ((i + 0.5) * w) / count, y - r - 2, r, style);
-  }
-}
-
-function drawGridLines(
-  pen: Pen,
-  yScale: DurationScale,
-  ticks: readonly number[],
-  { x, w }: Rect,
-): void {
-  const { line, text } = pen.colors;
-  for (const us of ticks) {
-    const y = Math.round(yScale(us)) + 0.5;
-    pen.lines(
-      `${us}`,
-      'ruler',
-      [x, y, x + w, y],
-      us === 0 ? { stroke: text, width: 2 } : { stroke: line, width: 1 },
-    );
-  }
-}
-
-function drawTickLabels(
-  pen: Pen,
-  yScale: DurationScale,
-  ticks: readonly number[],
-  x: number,
-): void {
-  for (const us of ticks.slice(1)) {
-    const label = formatShortDuration(us);
-    const backdrop = rect(
-      x - 2,
-      yScale(us) - 18,
-      pen.measure(label, canvasFonts.figure.font) + 6,
-      17,
-    );
-    pen.rect(`${us} paper`, 'label', backdrop, 2, { fill: pen.colors.band });
-    pen.text(`${us}`, label, x, yScale(us) - 5, { face: 'figure', fill: pen.colors.muted });
+    pen.circle(`run ${i}`, 'mark', area.xOf((i + 0.5) / count), bottom(area) - r - 2, r, style);
   }
 }
 

@@ -1,21 +1,19 @@
 import { least } from 'd3-array';
 import type { Gap } from '../../../analysis/metrics/charts/period.ts';
 import type { TimeRange } from '../../../analysis/metrics/charts/time-range.ts';
-import type { Rect } from '../drawing/display-list.ts';
-import { clamp, overlaps, rect } from '../drawing/geometry.ts';
+import { drawBaseline, drawSeriesLabels, drawXLabels, drawYAxis } from '../chart-kit/axes.ts';
+import { drawMark } from '../chart-kit/marks.ts';
+import { createPlotArea, type PlotArea } from '../chart-kit/plot-area.ts';
+import { labelTicks, type Tick } from '../chart-kit/ticks.ts';
+import type { PaintStyle, Rect } from '../drawing/display-list.ts';
+import { bottom, clamp, overlaps, rect, right } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { canvasFonts } from '../theme/fonts.ts';
-import {
-  createTimeScale,
-  createValueScales,
-  type LinearScale,
-  layoutSeriesLabels,
-  timeTicks,
-  valueTicks,
-} from './axes.ts';
 import { drawGaps } from './gaps.ts';
-import { markSvgPath, plotMarkStyle } from './paths.ts';
-import type { Plot, PlotPanel, PlotPoint } from './plot.ts';
+import { SERIES_STYLES } from './mark-styles.ts';
+import type { Plot, PlotMark, PlotPanel, PlotPoint } from './plot.ts';
+
+type PlacedPanel = PlotPanel & PlotArea;
 
 /** A plot with its position, size and scales. */
 export interface MetricsChartLayout extends Rect {
@@ -26,48 +24,56 @@ export interface MetricsChartLayout extends Rect {
    * below the picture shows the summary.
    */
   readonly size: 'small' | 'titled' | 'large';
-  readonly timeScale: LinearScale;
-  readonly valueScales: readonly LinearScale[];
+  /** Spans all panels, and has the scales of the first. */
+  readonly area: PlotArea;
+  readonly panels: readonly PlacedPanel[];
 }
 
 const PADDING_PX = 16;
 const LINE_HEIGHT_PX = 18;
-/**
- * Added to the y coordinate of text to center it vertically, because text is positioned by its
- * baseline.
- */
-const BASELINE_OFFSET_PX = 4;
+const TICK_SPACING_PX = 140;
+const PANEL_GAP_PX = 18;
+/** The fraction of the height given to the upper panel of a two-panel chart. */
+const UPPER_PANEL_SHARE = 0.6;
 
 export function layoutMetricsChart(
   plot: Plot,
-  range: TimeRange,
+  { fromUs, toUs }: TimeRange,
   box: Rect,
   size: MetricsChartLayout['size'],
 ): MetricsChartLayout {
   const isSmall = size === 'small';
   const panels = isSmall ? plot.panels.slice(0, 1) : plot.panels;
-  const hasLabels = panels.some(
-    ({ guides, marks }) => guides.length > 0 || marks.some(({ label }) => label),
-  );
+  const hasLabels = panels.some(({ marks }) => marks.some(({ label }) => label));
   const lines = 1 + (size === 'titled' ? 1 : 0) + (plot.seedSummary && !isSmall ? 1 : 0);
-  const [left, right] = isSmall
+  const [leftPx, rightPx] = isSmall
     ? [PADDING_PX, PADDING_PX]
     : [PADDING_PX + 46, hasLabels ? 80 : PADDING_PX + 8];
-  const [top, bottom] = [(isSmall ? 16 : 24) + lines * LINE_HEIGHT_PX, isSmall ? 10 : 28];
-  const area = rect(
-    box.x + left,
-    box.y + top,
-    box.w - left - right,
-    Math.max(1, box.h - top - bottom),
-  );
-  return {
-    ...box,
-    plot,
-    size,
-    timeScale: createTimeScale(range, area),
-    valueScales: createValueScales(panels, area),
-  };
+  const topPx = (isSmall ? 16 : 24) + lines * LINE_HEIGHT_PX;
+  const w = Math.max(1, box.w - leftPx - rightPx);
+  const h = Math.max(1, box.h - topPx - (isSmall ? 10 : 28));
+  const place = (y: number, height: number, domain: readonly number[]) =>
+    createPlotArea(rect(box.x + leftPx, box.y + topPx + y, w, height), [fromUs, toUs], domain);
+  const upperPx = panels.length > 1 ? (h - PANEL_GAP_PX) * UPPER_PANEL_SHARE : h;
+  const lowerY = upperPx + PANEL_GAP_PX;
+  const placed = panels.map((panel, i) => ({
+    ...panel,
+    ...(i === 0 ? place(0, upperPx, panel.domain) : place(lowerY, h - lowerY, panel.domain)),
+  }));
+  const area = { ...place(0, upperPx, panels[0]?.domain ?? []), h };
+  return { ...box, plot, size, area, panels: placed };
 }
+
+function timeTicks({ xOf, w }: PlotArea): readonly Tick[] {
+  const times = xOf.ticks(Math.max(2, Math.floor(w / TICK_SPACING_PX)));
+  return (times.at(-1) ?? 0) < 1e6 ? labelTicks(times, 'ms', 1e3) : labelTicks(times, 's', 1e6);
+}
+
+/** Thousands of milliseconds, or a long unit, would not fit beside the axis. */
+const valueTicks = ({ ticks, domain, unit }: PlotPanel): readonly Tick[] =>
+  unit === 'ms' && domain[1] >= 1e3
+    ? labelTicks(ticks, 's', 1e3)
+    : labelTicks(ticks, unit.length <= 2 ? unit : '');
 
 export function drawMetricsChart(
   pen: Pen,
@@ -75,29 +81,15 @@ export function drawMetricsChart(
   nowUs: number,
   gaps: readonly Gap[],
 ): void {
-  const { plot, size, timeScale, valueScales } = chart;
+  const { plot, size, area, panels } = chart;
   pen.rect('ground', 'band', chart, 0, { fill: pen.colors.band });
   drawHeader(pen, chart);
-  const bottom = valueScales.at(-1)?.range()[0] ?? 0;
-  const top = valueScales[0]?.range()[1] ?? 0;
-  drawGaps(pen, gaps, timeScale, rect(chart.x, top, chart.w, bottom - top));
-  for (const { value, text } of size === 'small' ? [] : timeTicks(timeScale)) {
-    const x = clamp(
-      timeScale(value),
-      0,
-      chart.x + chart.w - pen.measure(text, canvasFonts.figure.font) / 2 - 2,
-    );
-    pen.text(`time ${value}`, text, x, bottom + 19, {
-      face: 'figure',
-      fill: pen.colors.muted,
-      align: 'center',
-    });
-  }
-  valueScales.forEach((y, i) => {
-    const panel = plot.panels[i];
-    if (panel) pen.withOwner(`${plot.id} ${i}`, 1, () => drawPanel(pen, panel, chart, y));
-  });
-  drawNowLine(pen, chart, nowUs, bottom);
+  drawGaps(pen, gaps, area);
+  if (size !== 'small')
+    drawXLabels(pen, { ...area, x: chart.x, w: chart.w - 2 }, area.xOf, timeTicks(area));
+  for (const [i, panel] of panels.entries())
+    pen.withOwner(`${plot.id} ${i}`, 1, () => drawPanel(pen, panel, chart));
+  drawNowLine(pen, area, nowUs);
 }
 
 function drawHeader(pen: Pen, { plot, size, x, y, w }: MetricsChartLayout): void {
@@ -150,77 +142,39 @@ function drawHeader(pen: Pen, { plot, size, x, y, w }: MetricsChartLayout): void
   });
 }
 
-function drawPanel(pen: Pen, panel: PlotPanel, chart: MetricsChartLayout, y: LinearScale): void {
-  const { line, lineStrong, muted, text } = pen.colors;
+function drawPanel(pen: Pen, panel: PlacedPanel, chart: MetricsChartLayout): void {
   const isSmall = chart.size === 'small';
-  const [left = 0, right = 0] = chart.timeScale.range();
-  const [bottom = 0] = y.range();
-  const horizontalLine = (py: number) => [left, Math.round(py) + 0.5, right, Math.round(py) + 0.5];
-  for (const { value, text: content } of isSmall ? [] : valueTicks(panel, y)) {
-    pen.lines(`tick ${value}`, 'ruler', horizontalLine(y(value)), { stroke: line, width: 1 });
-    pen.text(`value ${value}`, content, left - 8, y(value) + BASELINE_OFFSET_PX, {
-      face: 'figure',
-      fill: muted,
-      align: 'right',
-    });
-  }
-  for (const { value, label } of isSmall ? panel.guides.slice(0, 1) : panel.guides)
-    pen.lines(label, 'ruler', horizontalLine(y(value)), {
-      stroke: lineStrong,
-      width: 1,
-      dash: [3, 4],
-    });
-  drawMarks(pen, panel, chart, y);
-  pen.lines('axis', 'ruler', horizontalLine(bottom), {
-    stroke: isSmall ? lineStrong : text,
-    width: isSmall ? 1 : 1.5,
-  });
+  if (!isSmall) drawYAxis(pen, panel, valueTicks(panel));
+  // Small charts omit the dots that mark a line's samples, but keep those that represent commits.
+  for (const [i, mark] of panel.marks.entries())
+    if (!isSmall || mark.kind !== 'dots' || mark.series === 'commit')
+      drawMark(pen, `mark ${i}`, panel, mark, markStyle(pen, mark));
+  drawBaseline(pen, panel, isSmall ? pen.colors.lineStrong : undefined);
   if (isSmall) return;
-  for (const { text: content, y: at } of layoutSeriesLabels(panel, y)) {
-    const maxWidth = chart.x + chart.w - right - 8;
-    pen.text(`${content} label`, content, right + 6, at + BASELINE_OFFSET_PX, {
-      face: 'dense',
-      fill: muted,
-      maxWidth,
-    });
-  }
-  drawAnnotations(pen, panel, chart, y);
+  const labels = panel.marks.flatMap(({ label: text, points }) => {
+    const last = points.at(-1);
+    if (!text || !last) return [];
+    const [, from, to = from] = last;
+    return { text, y: panel.yOf((from + to) / 2), fill: pen.colors.muted };
+  });
+  const maxWidth = right(chart) - right(panel) - 8;
+  drawSeriesLabels(pen, panel, labels, { face: canvasFonts.dense, maxWidth });
+  drawAnnotations(pen, panel, chart);
 }
 
-function drawMarks(
-  pen: Pen,
-  { marks }: PlotPanel,
-  { timeScale, size }: MetricsChartLayout,
-  y: LinearScale,
-): void {
-  const [left = 0, right = 0] = timeScale.range();
-  const [bottom = 0, top = 0] = y.range();
-  const clip = rect(left - 4, top - 5, right - left + 8, bottom - top + 6);
-  for (const [i, mark] of marks.entries()) {
-    // Small charts omit the dots that mark a line's samples, but keep the dots that represent
-    // commits.
-    const isHidden = size === 'small' && mark.kind === 'dots' && mark.series !== 'commit';
-    if (isHidden || mark.points.length === 0) continue;
-    const placement = { id: `${pen.owner}.mark ${i}`, of: pen.owner, x: 0, y: 0, scale: 1, clip };
-    const d = markSvgPath(mark, timeScale, y);
-    pen.items.push({
-      kind: 'path',
-      role: 'mark',
-      d,
-      ...placement,
-      ...plotMarkStyle(mark, pen.colors),
-    });
-  }
+/** Dots and stems are drawn smaller when a mark has more points than this. */
+const DENSE_POINT_COUNT = 120;
+
+function markStyle({ colors }: Pen, { kind, series, points }: PlotMark): PaintStyle {
+  const style: PaintStyle = SERIES_STYLES[series](colors);
+  if (kind !== 'dots' && kind !== 'stems') return style;
+  const width = points.length > DENSE_POINT_COUNT ? 1.5 : 3.5;
+  return { stroke: style.stroke ?? colors.ackStroke, width: kind === 'dots' ? width + 1 : width };
 }
 
 const MAX_ANNOTATIONS = 5;
 
-function drawAnnotations(
-  pen: Pen,
-  { annotations = [] }: PlotPanel,
-  { timeScale, x, w }: MetricsChartLayout,
-  y: LinearScale,
-): void {
+function drawAnnotations(pen: Pen, { annotations = [], xOf, yOf }: PlacedPanel, chart: Rect): void {
   const occupied: Rect[] = [];
   // Show repeated annotations only once. The user can recognize the other occurrences by their
   // shape.
@@ -230,8 +184,8 @@ function drawAnnotations(
   for (const { at, text, isFailure } of unique) {
     const widthPx = pen.measure(text, canvasFonts.name.font);
     const box = rect(
-      Math.min(timeScale(at[0]) + 8, x + w - widthPx - 4),
-      y(at[1]) - 20,
+      Math.min(xOf(at[0]) + 8, right(chart) - widthPx - 4),
+      yOf(at[1]) - 20,
       widthPx + 6,
       16,
     );
@@ -251,33 +205,21 @@ function drawAnnotations(
 const NOW_MARGIN_PX = 4;
 
 /** Draws a vertical line at the current time and dims the part of the chart after it. */
-function drawNowLine(
-  pen: Pen,
-  { timeScale, valueScales }: MetricsChartLayout,
-  nowUs: number,
-  bottom: number,
-): void {
-  const [left = 0, right = 0] = timeScale.range();
-  const top = (valueScales[0]?.range()[1] ?? 0) - 5;
-  const now = timeScale(nowUs);
-  const from = Math.max(left, now + NOW_MARGIN_PX);
-  if (from < right)
+function drawNowLine(pen: Pen, area: PlotArea, nowUs: number): void {
+  const { band, selected } = pen.colors;
+  const [now, top, end] = [area.xOf(nowUs), area.y - 5, right(area)];
+  const from = Math.max(area.x, now + NOW_MARGIN_PX);
+  if (from < end)
     pen.rect(
       'later',
       'state',
-      rect(from, top, right - from + 4, bottom - top - 1),
+      rect(from, top, end - from + 4, area.h + 4),
       0,
-      { fill: pen.colors.band },
+      { fill: band },
       0.62,
     );
-  if (now >= left && now <= right)
-    pen.lines(
-      'now',
-      'mark',
-      [now, top, now, bottom],
-      { stroke: pen.colors.selected, width: 1 },
-      0.6,
-    );
+  if (now >= area.x && now <= end)
+    pen.lines('now', 'mark', [now, top, now, bottom(area)], { stroke: selected, width: 1 }, 0.6);
 }
 
 /**
@@ -302,19 +244,15 @@ export const pointIndexAtTime = ({ points }: Plot, timeUs: number): number =>
  * time. Other plots use the nearest point, with horizontal distance weighted more than vertical.
  */
 export function chartReadoutAt(
-  { plot, timeScale, valueScales: [y] }: MetricsChartLayout,
+  { plot, area: { xOf, yOf } }: MetricsChartLayout,
   range: TimeRange,
   px: number,
   py: number,
 ): ChartReadout | null {
-  const timeUs = Math.round(clamp(timeScale.invert(px), range.fromUs, range.dataEndUs));
+  const timeUs = Math.round(clamp(xOf.invert(px), range.fromUs, range.dataEndUs));
   const point = plot.isStepwise
     ? plot.points[pointIndexAtTime(plot, timeUs)]
-    : least(
-        plot.points,
-        (each) =>
-          Math.abs(timeScale(each.timeUs) - px) + Math.abs((y?.(each.value) ?? py) - py) / 8,
-      );
+    : least(plot.points, (at) => Math.abs(xOf(at.timeUs) - px) + Math.abs(yOf(at.value) - py) / 8);
   return point ? { plotId: plot.id, point, timeUs: plot.isStepwise ? timeUs : point.timeUs } : null;
 }
 
@@ -322,12 +260,12 @@ export function chartReadoutAt(
 export function drawPointHighlight(
   pen: Pen,
   name: string,
-  { timeScale, valueScales: [y] }: MetricsChartLayout,
+  { panels: [panel] }: MetricsChartLayout,
   point: PlotPoint,
   stroke: string,
 ): void {
-  if (!y) return;
-  const x = timeScale(Math.max(point.timeUs, timeScale.domain()[0] ?? 0));
-  const [bottom = 0, top = 0] = y.range();
-  pen.circle(name, 'frame', x, clamp(y(point.value), top, bottom), 7, { stroke, width: 2 });
+  if (!panel) return;
+  const x = Math.max(panel.x, panel.xOf(point.timeUs));
+  const y = clamp(panel.yOf(point.value), panel.y, bottom(panel));
+  pen.circle(name, 'frame', x, y, 7, { stroke, width: 2 });
 }

@@ -1,11 +1,10 @@
 import type { Gap } from '../../../analysis/metrics/charts/period.ts';
 import { capitalize } from '../../../text/format.ts';
-import type { Rect } from '../drawing/display-list.ts';
+import type { PlotArea } from '../chart-kit/plot-area.ts';
 import { rect } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { mixColors } from '../theme/color.ts';
 import { canvasFonts } from '../theme/fonts.ts';
-import type { LinearScale } from './axes.ts';
 
 const LABEL_MARGIN_PX = 4;
 
@@ -14,11 +13,11 @@ const nameOf = ({ kind }: Gap): string => (kind === 'outage' ? 'Writes stopped' 
 export const describeGap = (gap: Gap): string => `${nameOf(gap)}: ${gap.cause}`;
 
 /** Shades each gap across a chart's panels. Its label is as long as its width allows. */
-export function drawGaps(pen: Pen, gaps: readonly Gap[], x: LinearScale, area: Rect): void {
+export function drawGaps(pen: Pen, gaps: readonly Gap[], { xOf, y, h }: PlotArea): void {
   const { band, fail, failText, muted } = pen.colors;
   for (const [i, gap] of gaps.entries()) {
     const isOutage = gap.kind === 'outage';
-    const box = rect(x(gap.fromUs), area.y, Math.max(1, x(gap.toUs) - x(gap.fromUs)), area.h);
+    const box = rect(xOf(gap.fromUs), y, Math.max(1, xOf(gap.toUs) - xOf(gap.fromUs)), h);
     const fill = mixColors(band, isOutage ? fail : muted, 0.1);
     pen.rect(`gap ${i}`, 'band', box, 0, { fill });
     const label = [

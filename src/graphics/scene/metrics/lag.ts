@@ -4,7 +4,8 @@ import type {
   ReplicaLagLine,
   ReplicaLagSeries,
 } from '../../../analysis/metrics/charts/replica-lag.ts';
-import { axisFromZero, formatLatency, usToMs } from './axis-format.ts';
+import { axisFromZero } from '../chart-kit/ticks.ts';
+import { formatLatency, usToMs } from './axis-format.ts';
 import { labelLastPart, type Plot, type PlotMark } from './plot.ts';
 import { commitFigure, summaryWithTrouble } from './trouble.ts';
 
@@ -50,7 +51,6 @@ export function replicaLagPlot(series: ChartSeries, lag: ReplicaLagSeries): Plot
       {
         unit: 'ms',
         ...axis,
-        guides: [],
         // A restart has several stages, and the first names its cause.
         annotations: absences
           .filter(

@@ -3,9 +3,11 @@ import type { ChartSeries } from '../../../analysis/metrics/charts/chart-series.
 import type { LateAck } from '../../../analysis/metrics/charts/late-acks.ts';
 import type { AckedCommit } from '../../../analysis/writes/acked-commits.ts';
 import { formatCount, formatNumber, plural, spellNumber } from '../../../text/format.ts';
-import { axisFromZero, formatLatency, formatThreeDigits, usToMs } from './axis-format.ts';
+import type { ValuePoint } from '../chart-kit/marks.ts';
+import { axisFromZero } from '../chart-kit/ticks.ts';
+import { formatLatency, formatThreeDigits, usToMs } from './axis-format.ts';
 import { waitingPoints } from './latency.ts';
-import type { Plot, PlotMark, TimeValuePoint } from './plot.ts';
+import type { Plot, PlotMark } from './plot.ts';
 import { commitFigure, summaryWithTrouble } from './trouble.ts';
 
 /**
@@ -15,9 +17,7 @@ import { commitFigure, summaryWithTrouble } from './trouble.ts';
 export function lateAcksPlot(series: ChartSeries): Plot {
   const { commits, acks, stalls, writerFailures } = series.lateAcks;
   const { stats } = series.latency;
-  const stems = commits.map(
-    ({ queuedUs, waitedUs }): TimeValuePoint => [queuedUs, usToMs(waitedUs)],
-  );
+  const stems = commits.map(({ queuedUs, waitedUs }): ValuePoint => [queuedUs, usToMs(waitedUs)]);
   const ackPoints = acks.map(ackPoint);
   const waiting = waitingPoints(series);
   const highest = max([...stems, ...ackPoints, ...waiting], ([, ms]) => ms) ?? 0;
@@ -42,7 +42,6 @@ export function lateAcksPlot(series: ChartSeries): Plot {
       {
         unit: 'ms',
         ...axisFromZero([highest * 1.08], 0.5, 5),
-        guides: [],
         annotations: [
           ...failures,
           ...stalls.map((first) => ({ at: ackPoint(first), text: stallLabel(first) })),
@@ -74,7 +73,7 @@ function describeCommit({ txn, waitedUs, queuedUs, acks }: AckedCommit): string 
 const stallLabel = ({ host, outage }: LateAck): string =>
   outage ? `${host} was ${outage}` : `${host} stalls`;
 
-const ackPoint = (ack: LateAck): TimeValuePoint => [ack.queuedUs, usToMs(ack.latencyUs)];
+const ackPoint = (ack: LateAck): ValuePoint => [ack.queuedUs, usToMs(ack.latencyUs)];
 
 /**
  * Returns the triangle that shades a stall. All acks arrive when the stall ends, so later writes

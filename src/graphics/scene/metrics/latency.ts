@@ -1,7 +1,9 @@
 import type { ChartSeries } from '../../../analysis/metrics/charts/chart-series.ts';
 import { formatSpan } from '../../../text/span.ts';
-import { axisFromZero, formatLatency, formatThreeDigits, usToMs } from './axis-format.ts';
-import { labelLastPart, type Plot, type PlotMark, type TimeValuePoint } from './plot.ts';
+import type { ValuePoint } from '../chart-kit/marks.ts';
+import { axisFromZero } from '../chart-kit/ticks.ts';
+import { formatLatency, formatThreeDigits, usToMs } from './axis-format.ts';
+import { labelLastPart, type Plot, type PlotMark } from './plot.ts';
 import { stoppedValue, summaryWithTrouble } from './trouble.ts';
 
 const PERCENTILE_LINES = [
@@ -10,14 +12,14 @@ const PERCENTILE_LINES = [
   { key: 'p99Us', label: 'p99', series: 'highest' },
 ] as const;
 
-export const waitingPoints = ({ period }: ChartSeries): readonly TimeValuePoint[] =>
+export const waitingPoints = ({ period }: ChartSeries): readonly ValuePoint[] =>
   period.waitsUs.map((us) => [period.toUs, usToMs(us)]);
 
 /** Plots the latency of each commit, with rolling median, p95 and p99 lines. */
 export function commitLatencyPlot(chartSeries: ChartSeries): Plot {
   const { commits, rolling, windowCommits } = chartSeries.latency;
   const dots = commits.map(
-    ({ returned, waitedUs }): TimeValuePoint => [returned.timeUs, usToMs(waitedUs)],
+    ({ returned, waitedUs }): ValuePoint => [returned.timeUs, usToMs(waitedUs)],
   );
   const waiting = waitingPoints(chartSeries);
   const lines = PERCENTILE_LINES.flatMap(({ key, label, series }) =>
@@ -51,7 +53,6 @@ export function commitLatencyPlot(chartSeries: ChartSeries): Plot {
           0.5,
           4,
         ),
-        guides: [],
         marks: [
           { kind: 'dots', series: 'commit', points: dots },
           { kind: 'rings', series: 'waiting', points: waiting },

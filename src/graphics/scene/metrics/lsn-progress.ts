@@ -6,15 +6,10 @@ import type {
   LsnStep,
 } from '../../../analysis/metrics/charts/lsn-progress.ts';
 import { formatCount, formatNumber } from '../../../text/format.ts';
-import { axisFromZero, niceTickStep } from './axis-format.ts';
+import type { IntervalPoint } from '../chart-kit/marks.ts';
+import { axisFromZero, niceTickStep } from '../chart-kit/ticks.ts';
 import type { PlotSeriesKind } from './mark-styles.ts';
-import {
-  labelLastPart,
-  type Plot,
-  type PlotMark,
-  type PlotPanel,
-  type TimeIntervalPoint,
-} from './plot.ts';
+import { labelLastPart, type Plot, type PlotMark, type PlotPanel } from './plot.ts';
 import { summaryWithTrouble } from './trouble.ts';
 
 /** Plots the latest LSN, the VCL, the VDL and each replica's read point over time. */
@@ -64,7 +59,7 @@ const lineMarks = (series: PlotSeriesKind, label: string | null, line: LsnLine) 
 const areaMarks = (
   series: PlotSeriesKind,
   line: LsnLine,
-  pointOf: (step: LsnStep) => TimeIntervalPoint,
+  pointOf: (step: LsnStep) => IntervalPoint,
 ) =>
   line.map(
     (part): PlotMark => ({ kind: 'area', series, stepped: true, points: part.map(pointOf) }),
@@ -77,7 +72,6 @@ function lsnPanel({ allocated, vcl, vdl, inFlight, readPoints }: LsnProgressSeri
   return {
     unit: '',
     ...lsnAxis(Math.min(lowest, highest - 1), highest),
-    guides: [],
     marks: [
       ...areaMarks('in flight', inFlight, ({ timeUs, sample }) => [
         timeUs,
@@ -105,7 +99,6 @@ function inFlightPanel({ inFlight }: LsnProgressSeries): PlotPanel {
       4,
       2,
     ),
-    guides: [],
     marks: labelLastPart('in flight', areas),
   };
 }

@@ -184,7 +184,7 @@ function renderCharts(
     if (!chart) return null;
     if (chart.size === 'small') return chartHitTarget(chart, null);
     const target = chartHitTarget(chart, chartReadoutAt(chart, range, px, py));
-    const timeUs = chart.timeScale.invert(px);
+    const timeUs = chart.area.xOf.invert(px);
     const gap = gaps.find(({ fromUs, toUs }) => fromUs < timeUs && timeUs < toUs);
     if (!gap) return target;
     // A stepwise chart has a value within a gap. In the others, the nearest point lies outside it.

@@ -6,7 +6,7 @@ import { createAuroraModel } from '../../../sim/aurora/aurora.ts';
 import type { Intervention } from '../../../sim/aurora/intervention.ts';
 import { Kernel } from '../../../sim/engine/kernel/kernel.ts';
 import { millis } from '../../../sim/engine/time.ts';
-import { axisFromZero, formatLatency, formatThreeDigits, formatTimeTicks } from './axis-format.ts';
+import { formatLatency, formatThreeDigits } from './axis-format.ts';
 import type { Plot, PlotMark } from './plot.ts';
 import { buildMetricsPlots } from './plots.ts';
 
@@ -121,12 +121,5 @@ describe('chart numbers', () => {
   it('are formatted with about three digits and one unit', () => {
     expect([0.934, 12.34, 456.7].map(formatThreeDigits)).toEqual(['0.93', '12.3', '457']);
     expect([930, 12_340, 1_280_000].map(formatLatency)).toEqual(['0.93 ms', '12.3 ms', '1.28 s']);
-    expect(formatTimeTicks([320_000, 340_000])).toEqual(['320', '340 ms']);
-    expect(formatTimeTicks([800_000, 1_000_000, 1_200_000])).toEqual(['0.8', '1.0', '1.2 s']);
-  });
-
-  it('are placed on axes with round ticks', () => {
-    expect(axisFromZero([1.21], 0.5, 4)).toEqual({ domain: [0, 1.5], ticks: [0, 0.5, 1, 1.5] });
-    expect(axisFromZero([], 4, 2)).toEqual({ domain: [0, 4], ticks: [0, 2, 4] });
   });
 });

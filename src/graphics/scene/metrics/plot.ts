@@ -1,49 +1,26 @@
 import type { ChartId } from '../../../analysis/metrics/chart-options.ts';
 import type { LsnProgressSample } from '../../../analysis/metrics/lsn-history.ts';
+import type { Mark, ValuePoint } from '../chart-kit/marks.ts';
+import type { Axis } from '../chart-kit/ticks.ts';
 import type { PlotSeriesKind } from './mark-styles.ts';
 
 /** The position in the run that a data point corresponds to. */
 type RunPosition = LsnProgressSample['at'];
 
-/** A time in microseconds and a value in the panel's unit. */
-export type TimeValuePoint = readonly [timeUs: number, value: number];
-/** A time in microseconds and a range of values. */
-export type TimeIntervalPoint = readonly [timeUs: number, from: number, to: number];
-
-interface Series {
+/** A series of times in microseconds and values in its panel's unit. */
+export type PlotMark = Mark & {
   readonly series: PlotSeriesKind;
   /** The text at the right end of the series. */
   readonly label?: string | null;
-  /** True if each value of a line or an area holds until the next point. */
-  readonly stepped?: boolean;
-}
-
-/** A data series and its shape. A stem is a vertical line from the axis with a dot on top. */
-export type PlotMark = Series &
-  (
-    | {
-        readonly kind: 'line' | 'dots' | 'rings' | 'stems';
-        readonly points: readonly TimeValuePoint[];
-      }
-    | { readonly kind: 'area'; readonly points: readonly TimeIntervalPoint[] }
-  );
-
-/** A horizontal line at a fixed value, such as the write quorum size. */
-interface ReferenceLine {
-  readonly value: number;
-  readonly label: string;
-}
+};
 
 /** A value axis and the marks drawn against it. */
-export interface PlotPanel {
+export interface PlotPanel extends Axis {
   readonly unit: string;
-  readonly domain: readonly [from: number, to: number];
-  readonly ticks: readonly number[];
-  readonly guides: readonly ReferenceLine[];
   readonly marks: readonly PlotMark[];
   /** Text labels for individual points, most important first. */
   readonly annotations?: readonly {
-    readonly at: TimeValuePoint;
+    readonly at: ValuePoint;
     readonly text: string;
     readonly isFailure?: boolean;
   }[];

@@ -31,7 +31,7 @@ const plot = (id: Plot['id']): Plot => ({
   legend: 'Key.',
   isStepwise: false,
   points: [],
-  panels: [{ unit: 'ms', domain: [0, 2], ticks: [0, 1, 2], guides: [], marks: [] }],
+  panels: [{ unit: 'ms', domain: [0, 2], ticks: [0, 1, 2], marks: [] }],
 });
 
 const plotWithSeeds = (id: Plot['id']): Plot =>

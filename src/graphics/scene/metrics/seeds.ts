@@ -4,8 +4,10 @@ import type {
   PercentileBand,
 } from '../../../analysis/metrics/latency-summary.ts';
 import { formatCount } from '../../../text/format.ts';
-import { axisFromZero, formatLatency, formatThreeDigits, usToMs } from './axis-format.ts';
-import type { Plot, PlotMark, PlotPanel, TimeIntervalPoint, TimeValuePoint } from './plot.ts';
+import type { IntervalPoint, ValuePoint } from '../chart-kit/marks.ts';
+import { axisFromZero } from '../chart-kit/ticks.ts';
+import { formatLatency, formatThreeDigits, usToMs } from './axis-format.ts';
+import type { Plot, PlotMark, PlotPanel } from './plot.ts';
 
 /** Latency statistics from repeating the run with other seeds. */
 export interface MultiSeedResults {
@@ -66,7 +68,7 @@ function splitAtGaps(bands: readonly PercentileBand[]): readonly (readonly Perce
 const bandArea = (bands: readonly PercentileBand[]): PlotMark => ({
   kind: 'area',
   series: 'seeds',
-  points: bands.flatMap(({ fromUs, toUs, p5Us, p95Us }): readonly TimeIntervalPoint[] => [
+  points: bands.flatMap(({ fromUs, toUs, p5Us, p95Us }): readonly IntervalPoint[] => [
     [fromUs, usToMs(p5Us), usToMs(p95Us)],
     [toUs, usToMs(p5Us), usToMs(p95Us)],
   ]),
@@ -76,7 +78,7 @@ const medianLine = (bands: readonly PercentileBand[], label: string | null): Plo
   kind: 'line',
   series: 'seeds median',
   label,
-  points: bands.flatMap(({ fromUs, toUs, p50Us }): readonly TimeValuePoint[] => [
+  points: bands.flatMap(({ fromUs, toUs, p50Us }): readonly ValuePoint[] => [
     [fromUs, usToMs(p50Us)],
     [toUs, usToMs(p50Us)],
   ]),

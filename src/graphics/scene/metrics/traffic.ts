@@ -1,6 +1,7 @@
 import type { ChartSeries } from '../../../analysis/metrics/charts/chart-series.ts';
 import type { TrafficPerCommit, TrafficSeries } from '../../../analysis/metrics/charts/traffic.ts';
-import { axisFromZero, formatByteSize, formatThreeDigits } from './axis-format.ts';
+import { axisFromZero } from '../chart-kit/ticks.ts';
+import { formatByteSize, formatThreeDigits } from './axis-format.ts';
 import { labelLastPart, type Plot, type PlotMark } from './plot.ts';
 import { commitFigure, summaryWithTrouble } from './trouble.ts';
 
@@ -30,7 +31,6 @@ export function trafficPlot(series: ChartSeries): Plot {
           4,
           3,
         ),
-        guides: [],
         marks: [
           ...areaMarks('redo', 'writes', byMessages, ({ writes }) => [0, writes]),
           ...areaMarks('ack', 'acks', byMessages, ({ writes, acks }) => [writes, writes + acks]),
@@ -43,7 +43,6 @@ export function trafficPlot(series: ChartSeries): Plot {
       {
         unit: 'KB',
         ...axisFromZero(byBytes.flat().map(kilobytes), 0.2, 2),
-        guides: [],
         marks: areaMarks('redo', 'redo', byBytes, (cost) => [0, kilobytes(cost)]),
       },
     ],

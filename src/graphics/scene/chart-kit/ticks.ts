@@ -1,0 +1,39 @@
+import { max, range } from 'd3-array';
+
+export type Tick = readonly [value: number, label: string];
+
+/** The extent of an axis, and the values that get a tick. */
+export interface Axis {
+  readonly domain: readonly [from: number, to: number];
+  readonly ticks: readonly number[];
+}
+
+/**
+ * Returns the smallest round step (1, 2 or 5 times a power of ten) that divides `length` into at
+ * most `maxTicks` intervals.
+ */
+export function niceTickStep(length: number, maxTicks: number): number {
+  const unit = 10 ** Math.floor(Math.log10(Math.max(length, 1e-6) / maxTicks));
+  return unit * ([1, 2, 5].find((each) => length / (each * unit) <= maxTicks) ?? 10);
+}
+
+/**
+ * Returns an axis from zero to a round number that is at least `minTop` and at least the largest
+ * value.
+ */
+export function axisFromZero(values: Iterable<number>, minTop: number, maxTicks: number): Axis {
+  const highest = Math.max(minTop, max(values) ?? 0);
+  const step = niceTickStep(highest, maxTicks);
+  const count = Math.ceil(highest / step - 1e-9);
+  return { domain: [0, count * step], ticks: range(count + 1).map((i) => i * step) };
+}
+
+/** Labels evenly spaced ticks in a unit, which only the last label shows: `20`, `40`, `60 ms`. */
+export function labelTicks(values: readonly number[], unit: string, perUnit = 1): readonly Tick[] {
+  const [first = 0, second = first + perUnit] = values;
+  const digits = Math.max(0, Math.ceil(-Math.log10((second - first) / perUnit) - 1e-9));
+  return values.map((value) => [
+    value,
+    `${(value / perUnit).toFixed(digits)} ${value === values.at(-1) ? unit : ''}`.trimEnd(),
+  ]);
+}

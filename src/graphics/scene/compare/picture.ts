@@ -9,7 +9,7 @@ import { font } from '../cluster/marks.ts';
 import { rect } from '../drawing/geometry.ts';
 import { createSceneLayers } from '../drawing/layers.ts';
 import type { Picture, Viewport } from '../drawing/picture.ts';
-import { formatLatency } from '../metrics/axis-format.ts';
+import { formatLatency } from '../metrics/number-format.ts';
 import { comparisonHeadline } from './headline.ts';
 import {
   arcPoints,

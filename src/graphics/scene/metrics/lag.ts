@@ -5,7 +5,7 @@ import type {
   ReplicaLagSeries,
 } from '../../../analysis/metrics/charts/replica-lag.ts';
 import { axisFromZero } from '../chart-kit/ticks.ts';
-import { formatLatency, usToMs } from './axis-format.ts';
+import { formatLatency, usToMs } from './number-format.ts';
 import { labelLastPart, type Plot, type PlotMark } from './plot.ts';
 import { commitFigure, summaryWithTrouble } from './trouble.ts';
 

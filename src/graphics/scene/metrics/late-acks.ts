@@ -5,8 +5,8 @@ import type { AckedCommit } from '../../../analysis/writes/acked-commits.ts';
 import { formatCount, formatNumber, plural, spellNumber } from '../../../text/format.ts';
 import type { ValuePoint } from '../chart-kit/marks.ts';
 import { axisFromZero } from '../chart-kit/ticks.ts';
-import { formatLatency, formatThreeDigits, usToMs } from './axis-format.ts';
 import { waitingPoints } from './latency.ts';
+import { formatLatency, formatThreeDigits, usToMs } from './number-format.ts';
 import type { Plot, PlotMark } from './plot.ts';
 import { commitFigure, summaryWithTrouble } from './trouble.ts';
 

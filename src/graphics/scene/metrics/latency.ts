@@ -2,7 +2,7 @@ import type { ChartSeries } from '../../../analysis/metrics/charts/chart-series.
 import { formatSpan } from '../../../text/span.ts';
 import type { ValuePoint } from '../chart-kit/marks.ts';
 import { axisFromZero } from '../chart-kit/ticks.ts';
-import { formatLatency, formatThreeDigits, usToMs } from './axis-format.ts';
+import { formatLatency, formatThreeDigits, usToMs } from './number-format.ts';
 import { labelLastPart, type Plot, type PlotMark } from './plot.ts';
 import { stoppedValue, summaryWithTrouble } from './trouble.ts';
 

@@ -13,7 +13,6 @@ import { clamp, contains, rect } from '../drawing/geometry.ts';
 import { createSceneLayers } from '../drawing/layers.ts';
 import type { HitTarget, Picture, Viewport } from '../drawing/picture.ts';
 import { canvasFonts } from '../theme/fonts.ts';
-import { formatLatency } from './axis-format.ts';
 import {
   type ChartReadout,
   chartReadoutAt,
@@ -23,6 +22,7 @@ import {
   type MetricsChartLayout,
 } from './chart.ts';
 import { describeGap } from './gaps.ts';
+import { formatLatency } from './number-format.ts';
 import type { Plot } from './plot.ts';
 
 export interface MetricsChartData {

@@ -6,7 +6,7 @@ import { createAuroraModel } from '../../../sim/aurora/aurora.ts';
 import type { Intervention } from '../../../sim/aurora/intervention.ts';
 import { Kernel } from '../../../sim/engine/kernel/kernel.ts';
 import { millis } from '../../../sim/engine/time.ts';
-import { formatLatency, formatThreeDigits } from './axis-format.ts';
+import { formatLatency, formatThreeDigits } from './number-format.ts';
 import type { Plot, PlotMark } from './plot.ts';
 import { buildMetricsPlots } from './plots.ts';
 

@@ -6,7 +6,7 @@ import type {
 import { formatCount } from '../../../text/format.ts';
 import type { IntervalPoint, ValuePoint } from '../chart-kit/marks.ts';
 import { axisFromZero } from '../chart-kit/ticks.ts';
-import { formatLatency, formatThreeDigits, usToMs } from './axis-format.ts';
+import { formatLatency, formatThreeDigits, usToMs } from './number-format.ts';
 import type { Plot, PlotMark, PlotPanel } from './plot.ts';
 
 /** Latency statistics from repeating the run with other seeds. */

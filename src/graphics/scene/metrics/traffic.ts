@@ -1,7 +1,7 @@
 import type { ChartSeries } from '../../../analysis/metrics/charts/chart-series.ts';
 import type { TrafficPerCommit, TrafficSeries } from '../../../analysis/metrics/charts/traffic.ts';
 import { axisFromZero } from '../chart-kit/ticks.ts';
-import { formatByteSize, formatThreeDigits } from './axis-format.ts';
+import { formatByteSize, formatThreeDigits } from './number-format.ts';
 import { labelLastPart, type Plot, type PlotMark } from './plot.ts';
 import { commitFigure, summaryWithTrouble } from './trouble.ts';
 

@@ -2,7 +2,7 @@
 import type { ChartSeries } from '../../../analysis/metrics/charts/chart-series.ts';
 import { formatCount, spellCount } from '../../../text/format.ts';
 import { formatSpan } from '../../../text/span.ts';
-import { formatLatency } from './axis-format.ts';
+import { formatLatency } from './number-format.ts';
 import type { Plot } from './plot.ts';
 
 /** Returns the sentence that opens every summary, or null if writes have gone on throughout the period. */

@@ -4,7 +4,7 @@ import type { ComparedSystem } from '../../../../graphics/scene/compare/race.ts'
 import {
   formatLatency,
   formatThreeDigits,
-} from '../../../../graphics/scene/metrics/axis-format.ts';
+} from '../../../../graphics/scene/metrics/number-format.ts';
 import {
   FAILOVER_TIMES_CAVEAT,
   ioComparisonCaveats,

@@ -4,12 +4,12 @@ import { averageTraffic } from '../../../../../analysis/metrics/charts/traffic.t
 import type { LsnProgressSample } from '../../../../../analysis/metrics/lsn-history.ts';
 import type { AckedCommit } from '../../../../../analysis/writes/acked-commits.ts';
 import type { RecordAck } from '../../../../../analysis/writes/commit-timing.ts';
+import { describeGap } from '../../../../../graphics/scene/metrics/gaps.ts';
 import {
   formatByteSize,
   formatThreeDigits,
   usToMs,
-} from '../../../../../graphics/scene/metrics/axis-format.ts';
-import { describeGap } from '../../../../../graphics/scene/metrics/gaps.ts';
+} from '../../../../../graphics/scene/metrics/number-format.ts';
 import { SEED_TABLE_HEADERS, seedTableRows } from '../../../../../graphics/scene/metrics/seeds.ts';
 import { formatClockTime } from '../../../../../sim/aurora/narration/clock-text.ts';
 import { formatCount } from '../../../../../text/format.ts';

@@ -33,5 +33,7 @@ export function drawLegend(pen: Pen, data: PlotData, plot: PlotArea, seconds: nu
           .map(([text, fill], i) => ({ text, fill, y: bottom(plot) - 12 - (i * plot.h) / 3 }));
   // A wide plot has space for larger labels, and for a gap after the playhead's knob.
   const [face, gapPx] = plot.w < 600 ? [FONTS.tinyStrong, 0] : [FONTS.smallStrong, 5];
-  drawSeriesLabels(pen, { ...plot, w: plot.w + gapPx }, entries, { face });
+  // The names of the bands also stay above the knob.
+  const h = plot.h - (data.kind === 'requests' ? 7 : 0);
+  drawSeriesLabels(pen, { ...plot, w: plot.w + gapPx, h }, entries, { face });
 }

@@ -1,10 +1,9 @@
 /**
  * Exports a time range of a run as a video, entirely in the browser. `VideoExporter` replays the
  * run on an offscreen player. For each frame, `VideoRenderer` seeks the player and paints the scene
- * from a frame builder (`cluster-frames.ts` or `sandbox-frames.ts`), with captions from
- * `CaptionTrack`. `recording.ts` encodes the canvas with Mediabunny, in a format chosen by
- * `encoding.ts`, while `EncoderWatchdog` detects stalls. Frames depend only on simulated time, so a
- * slow machine produces the same video.
+ * from `frame-builder.ts`, with captions from `CaptionTrack`. `recording.ts` encodes the canvas with
+ * Mediabunny, in a format chosen by `encoding.ts`, while `EncoderWatchdog` detects stalls. Frames
+ * depend only on simulated time, so a slow machine produces the same video.
  */
 
 import { createStore } from 'zustand/vanilla';

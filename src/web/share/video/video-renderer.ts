@@ -4,17 +4,13 @@ import type { DisplayItem } from '../../../graphics/scene/drawing/display-list.t
 import { wrapText } from '../../../graphics/scene/drawing/export-figure.ts';
 import { Pen } from '../../../graphics/scene/drawing/pen.ts';
 import { canvasFonts } from '../../../graphics/scene/theme/fonts.ts';
-import type { Theme } from '../../../graphics/scene/theme/palettes.ts';
 import { sceneColors } from '../../../graphics/scene/theme/scene-colors.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import { comparePositions, endOfInstant, type Micros } from '../../../sim/engine/time.ts';
 import type { ElementSize } from '../../kit/hooks/use-element-size.ts';
-import type { OpenedValue } from '../../sandbox/opened-choice.ts';
 import { type CaptionCue, CaptionTrack } from './captions.ts';
-import { createClusterFrameBuilder, type WorkbenchDisplayOptions } from './cluster-frames.ts';
-import type { VideoFrameBuilder, VideoFrameContent } from './frame-builder.ts';
+import { createFrameBuilder, type FrameSpec } from './frame-builder.ts';
 import type { OffscreenPlayer } from './offscreen-player.ts';
-import { createSandboxFrameBuilder } from './sandbox-frames.ts';
 import { STEP_DURATION_S, stepFrameAt, type VideoStep } from './video-steps.ts';
 
 export const FRAMES_PER_SECOND = 60;
@@ -27,21 +23,14 @@ export interface VideoSize extends ElementSize {
 }
 
 /** The time range, playback rate and appearance of a video. */
-export interface VideoSpec {
+export interface VideoSpec extends FrameSpec {
   readonly fromUs: Micros;
   readonly toUs: Micros;
-  readonly rateUs: Micros;
   /** If this is not empty, the video goes through these steps instead of playing the time range. */
   readonly steps?: readonly VideoStep[];
   readonly size: VideoSize;
-  readonly theme: Theme;
   /** True to draw the captions into the frames. */
   readonly burnInCaptions: boolean;
-  /** True for the sandbox's picture of six segments; false for the full cluster diagram. */
-  readonly isSimpleView: boolean;
-  readonly displayOptions: Omit<WorkbenchDisplayOptions, 'opened'> & {
-    readonly opened: OpenedValue;
-  };
 }
 
 type VideoTiming = Pick<VideoSpec, 'fromUs' | 'toUs' | 'rateUs' | 'steps'>;
@@ -71,7 +60,7 @@ export const videoFrameCount = (spec: VideoTiming): number =>
 export class VideoRenderer {
   readonly #offscreen: OffscreenPlayer;
   readonly #spec: VideoSpec;
-  readonly #buildFrame: VideoFrameBuilder;
+  readonly #buildFrame: ReturnType<typeof createFrameBuilder>;
   readonly #captions = new CaptionTrack();
   readonly #surface: Pick<CanvasSurface, 'measure' | 'paint'>;
 
@@ -83,32 +72,24 @@ export class VideoRenderer {
     this.#offscreen = offscreen;
     this.#spec = spec;
     this.#surface = surface;
-    const { size, theme, rateUs, isSimpleView, displayOptions } = spec;
-    const options = { size, theme, rateUs, measure: surface.measure };
-    const { focusGroup, opened } = displayOptions;
+    const { focusGroup, opened } = spec.displayOptions;
     const { player, presenter } = offscreen;
-    player.setRate(rateUs);
+    player.setRate(spec.rateUs);
     presenter.setOptions({
       group: focusGroup === 'all' ? null : focusGroup,
       showsPlayback: !spec.steps?.length,
     });
     presenter.opened.show(opened);
-    this.#buildFrame = isSimpleView
-      ? createSandboxFrameBuilder(offscreen, options)
-      : createClusterFrameBuilder(player, { ...displayOptions, opened: opened ?? null }, options);
+    this.#buildFrame = createFrameBuilder(offscreen, spec, surface.measure);
   }
 
   /** Paints the given frame on the canvas. Frames must be rendered in order. */
   async renderFrame(frame: number): Promise<void> {
     const { content, caption, shownUs } = await this.#seekToFrame(frame);
     const { width, height } = this.#spec.size;
-    const captionItems = this.#drawCaption(
-      content,
-      this.#spec.burnInCaptions ? caption : '',
-      shownUs,
-    );
-    const { scene, dirty } = content;
-    const front = [...scene.front, ...captionItems];
+    const { scene, dirty, captionY } = content;
+    const sentence = this.#spec.burnInCaptions ? caption : '';
+    const front = [...scene.front, ...this.#drawCaption(captionY, sentence, shownUs)];
     this.#surface.paint({ ...scene, width, height, front }, dirty);
   }
 
@@ -136,11 +117,7 @@ export class VideoRenderer {
   }
 
   /** Returns the display items for the caption and the clock below the picture. */
-  #drawCaption(
-    { captionY }: VideoFrameContent,
-    sentence: string,
-    shownUs: number,
-  ): readonly DisplayItem[] {
+  #drawCaption(captionY: number, sentence: string, shownUs: number): readonly DisplayItem[] {
     const { theme, size: videoSize } = this.#spec;
     const { width, height } = videoSize;
     const pen = new Pen(sceneColors(theme), this.#surface.measure);

@@ -16,9 +16,8 @@ import {
 import type { ClusterTarget } from '../../../graphics/scene/cluster/display.ts';
 import { clusterViewportIn } from '../../../graphics/scene/cluster/viewport.ts';
 import type { Point } from '../../../graphics/scene/drawing/display-list.ts';
-import { describedScene, type Picture } from '../../../graphics/scene/drawing/picture.ts';
+import type { Picture, Viewport } from '../../../graphics/scene/drawing/picture.ts';
 import { areSameInputs, isDeepEqual } from '../../../graphics/scene/drawing/same-items.ts';
-import type { Theme } from '../../../graphics/scene/theme/palettes.ts';
 import { APPLICATION_ID } from '../../../sim/database/statements/connections.ts';
 import { displayOptionsOf } from '../../sandbox/display-options.ts';
 import type { MapControls } from '../../sandbox/map/map-controls.ts';
@@ -29,7 +28,6 @@ import { entityTargets, messageTargetsOf } from './entity-targets.ts';
 import { updateToolbar } from './toolbar.ts';
 
 interface Preferences {
-  readonly reducedMotion: boolean;
   readonly moreContrast: boolean;
   readonly isTouch: boolean;
 }
@@ -72,47 +70,44 @@ function createTargetReader(
   };
 }
 
-/** Paints at once, and then follows the player and the store in the host's current viewport. */
+/**
+ * Paints at once, and then follows the player and the store in the host's current viewport. Returns
+ * a function that stops.
+ */
 export function startPainting(
-  {
-    player,
-    store,
-    rendered,
-  }: Pick<AppServices, 'player' | 'store'> & Pick<SandboxPage, 'rendered'>,
+  { player, store, api, reducedMotion }: AppServices,
+  { rendered }: SandboxPage,
   host: PictureHost<ClusterTarget>,
   reader: FrameReader,
   mapControls: MapControls,
-  { isTouch, ...preferences }: Preferences,
-) {
-  const { theme, measure, ...size } = host.viewport;
+  { isTouch, moreContrast }: Preferences,
+): () => void {
+  const size = host.viewport;
   const viewport = clusterViewportIn(size, 0, size.heightPx - (isTouch ? TOUCH_FOOTER_PX : 0));
   const targetsOf = createTargetReader(player, host, TARGET_PX[isTouch ? 'touch' : 'mouse']);
-  const render = createClusterRenderer(measure);
+  const render = createClusterRenderer(size.measure);
   let choices = choicesOf(store.getState(), rendered.getState());
   let hasNewCaption = false;
   let frameRequest = 0;
 
-  function read(shown: ClusterChoices) {
+  function draw({ theme, isExport }: Viewport): Picture<ClusterTarget> {
     const playback = { isPlaying: player.state() === 'playing', rateUs: player.rateUs() };
-    const content = reader.read(shown, { ...playback, nowMs: performance.now(), hasNewCaption });
+    const shown = isExport ? { ...choices, hover: null } : choices;
+    const frame = reader.read(shown, { ...playback, nowMs: performance.now(), hasNewCaption });
     hasNewCaption = false;
-    const frame = { ...playback, ...preferences, theme, shownUs: player.shownUs() };
-    return { ...content, display: { ...content.display, ...frame } };
-  }
-
-  function draw(): Picture<ClusterTarget> {
-    const frame = read(choices);
-    const display = { ...frame.display, hasMenus: true, offersReplica: true };
-    const picture = render(frame.model, viewport, display);
+    const time = { ...playback, shownUs: player.shownUs(), reducedMotion: reducedMotion() };
+    const display = { ...frame.display, ...time, theme, moreContrast };
+    if (isExport)
+      return render(frame.model, clusterViewportIn({ ...size, isReadOnly: true }), display);
+    const menus = { hasMenus: true, offersReplica: true };
+    const picture = render(frame.model, viewport, { ...display, ...menus });
     mapControls.show(picture.map, host.drawing);
     const hitTargets = targetsOf(picture, frame);
-    // The buttons' names replace the picture's description.
-    const { scene, dirty } = picture;
     const messageTargets = () => messageTargetsOf(picture);
-    const openedDescription = () => picture.openedDescription?.();
     // Only the tiles and the map have marks that no button names.
     const explainAt = (at: Point) => (frame.model.map && picture.explainAt?.(at)) || null;
-    return { scene, dirty, hitTargets, messageTargets, openedDescription, explainAt };
+    // The buttons' names replace the picture's description.
+    return { ...picture, description: '', hitTargets, messageTargets, explainAt };
   }
 
   function paint(): void {
@@ -143,24 +138,16 @@ export function startPainting(
   const stopStore = store.subscribe((now, before) => {
     hasNewCaption ||= now.summary !== before.summary;
     if (now.selection !== before.selection) updateToolbar(host, now.selection);
+    if (now.settings.motion !== before.settings.motion) schedulePaint();
     updateChoices();
   });
-  return {
-    /** Builds a scene of the current state, without its controls and without painting it. */
-    snapshot(theme: Theme) {
-      const { model, display } = read({ ...choices, hover: null });
-      const readOnly = clusterViewportIn({ ...size, isReadOnly: true });
-      return describedScene(createClusterRenderer(measure)(model, readOnly, { ...display, theme }));
-    },
-    displayList() {
-      if (frameRequest !== 0) paint();
-      return host.displayList();
-    },
-    stop(): void {
-      stopCaption();
-      stopPlayer();
-      stopStore();
-      cancelAnimationFrame(frameRequest);
-    },
+  api.setDisplayList(() => {
+    if (frameRequest !== 0) paint();
+    return host.displayList();
+  });
+  return () => {
+    for (const stop of [stopCaption, stopPlayer, stopStore]) stop();
+    cancelAnimationFrame(frameRequest);
+    frameRequest = 0;
   };
 }

@@ -15,7 +15,6 @@ import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { findHostView } from '../../../status/components/nodes.ts';
 import { type PageServices, usePage } from '../../kit/hooks/page.ts';
 import { useMediaQuery } from '../../kit/hooks/use-media.ts';
-import { useReducedMotion } from '../../kit/hooks/use-reduced-motion.ts';
 import { useViewExport } from '../../kit/hooks/use-view-export.ts';
 import { headlineWithCaveat, SandboxPageContext } from '../../questions/sandbox-context.ts';
 import { MapControls } from '../../sandbox/map/map-controls.ts';
@@ -86,41 +85,27 @@ const machineRef = (view: ClusterView, id: string): EntityRef => ({
 function useClusterPicture(element: RefObject<HTMLElement | null>) {
   const page = usePage();
   const sandbox = useContext(SandboxPageContext)();
-  const { rendered } = sandbox;
   const picture = usePictureHost<ClusterTarget>(element, (target) => activate(page, target));
   const [reader] = useState(() => new FrameReader(page.player, page.ownStatement));
-  const [mapControls] = useState(() => {
-    const { setFocusGroup, setOpened } = page.store.getState();
-    return new MapControls({ pick: setFocusGroup, open: setOpened });
-  });
-  const painter = useRef<ReturnType<typeof startPainting>>(null);
-  const reducedMotion = useReducedMotion();
+  const [mapControls] = useState(() => new MapControls(sandbox.choices));
   const moreContrast = useMediaQuery('(prefers-contrast: more)');
   const isTouch = useMediaQuery('(pointer: coarse)');
   useLayoutEffect(() => {
     if (!picture?.viewport.widthPx || !picture.viewport.heightPx) return;
-    const preferences = { reducedMotion, moreContrast, isTouch };
-    painter.current = startPainting(
-      { ...page, rendered },
-      picture.host,
-      reader,
-      mapControls,
-      preferences,
-    );
-    return painter.current.stop;
-  }, [page, rendered, picture, reader, mapControls, reducedMotion, moreContrast, isTouch]);
+    const preferences = { moreContrast, isTouch };
+    return startPainting(page, sandbox, picture.host, reader, mapControls, preferences);
+  }, [page, sandbox, picture, reader, mapControls, moreContrast, isTouch]);
   const host = picture?.host;
   useLayoutEffect(() => {
     if (!host || !element.current) return;
     // The toolbar names the buttons as a whole, and their names describe the picture.
     host.drawing.ariaHidden = 'true';
     Object.assign(host.buttons.root, { role: null, ariaLabel: null });
-    page.api.setDisplayList(() => painter.current?.displayList() ?? []);
     page.api.setReady();
     return connectMachineZoom(page, element.current, host);
   }, [page, host, element]);
   useViewExport(
-    (theme) => painter.current?.snapshot(theme) ?? null,
+    (theme) => host?.snapshot(theme) ?? null,
     undefined,
     () => headlineWithCaveat(sandbox),
   );

@@ -171,6 +171,24 @@ test('beside the tools, a phone shows all of a long caption, and keeps the map',
   await expectUnclipped('No commit was lost');
 });
 
+test('beside the tools, the map picks and opens a group, and the link keeps it', async ({
+  page,
+}) => {
+  await page.goto('/#q=terabyte');
+  await button(page, 'All tools').click();
+  const panelGroup = page.getByRole('combobox', { name: 'Protection group' });
+  await expect(panelGroup).toBeVisible();
+  for (const key of ['End', 'Enter', 'ArrowLeft']) await picker(page).press(key);
+  await expect(panelGroup).toHaveValue('98');
+  await openPage(page, new URL(await page.evaluate(() => window.redoscope!.url())).hash);
+  await page.reload();
+  await expect(button(page, 'Close group 98')).toBeVisible();
+  for (const label of ['Open group 98', 'Open a group']) {
+    await picker(page).press('Escape');
+    await expect(button(page, label)).toBeVisible();
+  }
+});
+
 test('without a pick, the group that is worst off opens', async ({ page }) => {
   await page.goto('/#q=terabyte');
   for (const id of ['A6', 'B8', 'C2']) await button(page, `Kill ${id}`).click();

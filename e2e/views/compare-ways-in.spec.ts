@@ -22,6 +22,7 @@ async function expectBothReplicas(page: Page): Promise<void> {
   );
   await expect(page.getByRole('group', { name: /^Compare/ })).toBeVisible();
   await expect(offer(page)).toHaveCount(0);
+  await expect(page.locator('#main-button')).toBeFocused();
   expect(await readActs(page)).toEqual([ADD_PAIRED_REPLICA]);
 }
 
@@ -32,7 +33,6 @@ test('a replica on the first screen leads there, and Back returns', async ({ pag
   await advanceUs(page, 3_500_000);
   await offer(page).press('Enter');
   await expectBothReplicas(page);
-  await expect(page.locator('body')).not.toBeFocused();
   await page.goBack();
   await expect(button(page, 'All tools')).toBeVisible();
   expect(await readActs(page)).toEqual([ADD_PAIRED_REPLICA]);
@@ -73,6 +73,20 @@ test('Search leads there although zone C is dead, and Undo returns', async ({ pa
   await expectBothReplicas(page);
   await notice.getByRole('button', { name: 'Undo' }).click();
   expect(await readActs(page)).toEqual([kill]);
+});
+
+test('Search leads there from the open tools, whose button keeps its focus', async ({ page }) => {
+  await openPage(page, '#q=home');
+  await button(page, 'All tools').press('Enter');
+  await expect(button(page, 'Fewer tools')).toBeFocused();
+  await page.keyboard.press('ControlOrMeta+k');
+  await page.getByRole('combobox', { name: 'Commands and places' }).fill('standby');
+  await page.getByRole('option', { name: /^See MySQL’s replica/ }).click();
+  await expectBothReplicas(page);
+  await button(page, 'Fewer tools').press('Enter');
+  await button(page, 'All tools').press('Enter');
+  await expect(page.getByRole('group', { name: /^Compare/ })).toBeVisible();
+  await expect(button(page, 'Fewer tools')).toBeFocused();
 });
 
 test('an embedded run does not offer it', async ({ page }) => {

@@ -5,6 +5,7 @@ import type { AppState } from '../../app/store/app-store.ts';
 import { showNamedView } from '../../app/store/covered-view.ts';
 import { isSandboxScreen } from '../../app/store/navigation/screen.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
+import { focusMainButton } from '../frame/bar.ts';
 import type { HeaderActions } from '../frame/header.ts';
 import { mountSeekProgress } from '../frame/seek-progress.ts';
 import { ViewExportRegistry } from '../kit/hooks/view-export.ts';
@@ -25,6 +26,8 @@ interface PageOptions {
 async function compareReplicas(app: AppServices): Promise<void> {
   const code = app.questions.reportFailure(import('../../app/compare/open-replicas.ts'));
   await (await app.store.getState().load(code))?.openReplicaComparison(app);
+  // If the tools were open already, no change of screen moves the focus.
+  if (app.store.getState().tab === 'compare') requestAnimationFrame(focusMainButton);
 }
 
 /** `started` resolves once the link in the URL is open. */

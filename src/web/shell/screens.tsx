@@ -6,6 +6,7 @@ import {
   useState,
   useSyncExternalStore,
 } from 'react';
+import { focusMainButton } from '../frame/bar.ts';
 import { focusRegion } from '../frame/focus-region.ts';
 import { ALL_TOOLS_BUTTON_ID } from '../frame/header.ts';
 import { showLoadFailure } from '../frame/load-failure.ts';
@@ -69,6 +70,7 @@ function focusScreen(module: ScreenModule, before: ScreenModule, focused: Elemen
 
 /** Moves the focus to a new screen, because the control that opened it has been unmounted. */
 function useFocusOnChange(module: ScreenModule | null): void {
+  const { store } = usePage();
   const previous = useRef(module);
   // Read during the render, while the previous screen is still in the document.
   const focused = document.activeElement;
@@ -79,5 +81,13 @@ function useFocusOnChange(module: ScreenModule | null): void {
     const hasProblem = [before, module].includes('linkProblem');
     if (before === null || hasProblem || isFollowingTour(focused)) return;
     focusScreen(module, before, focused);
+    // Compare's caption leads to the main button.
+    const opensCompare = module === 'workbench' && store.getState().tab === 'compare';
+    if (
+      opensCompare &&
+      document.activeElement?.id === ALL_TOOLS_BUTTON_ID &&
+      focused?.id !== ALL_TOOLS_BUTTON_ID
+    )
+      focusMainButton();
   });
 }

@@ -255,6 +255,8 @@ const layers: Readonly<Record<string, Layer>> = {
   'analysis/spacetime': {
     ...subjectLayer(...subjects),
     types: ['analysis/account', 'scenario'],
+    // This reads an account, and loads none of the code that records one.
+    files: ['analysis/account/stop-cause.ts'],
   },
   'analysis/log': subjectLayer('analysis/account', ...subjects),
   'analysis/edited-log': {

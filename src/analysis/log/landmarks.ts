@@ -7,6 +7,7 @@ import type { Micros } from '../../sim/engine/time.ts';
 import { knownVdl } from '../../status/components/durable-lsn.ts';
 import { runningReplicas } from '../../status/components/nodes.ts';
 import type { AccountEntry } from '../account/account.ts';
+import { stopCauseAt } from '../account/stop-cause.ts';
 import type { RedoRecordHistory } from './log-history.ts';
 import type { LogAction, LogSource, LogStop } from './model.ts';
 
@@ -51,14 +52,17 @@ export const placeActions = (source: LogSource): readonly LogAction[] =>
     );
 
 export function placeStops(source: LogSource): readonly LogStop[] {
-  const { timeUs, volume } = source.view;
-  return (source.account?.writes ?? []).flatMap((stop) => {
-    const { kind, fromUs, toUs, cause, caveat } = stop;
+  const { account, view } = source;
+  const { timeUs, volume } = view;
+  if (!account) return [];
+  return account.writes.flatMap((stop) => {
+    const { kind, fromUs, toUs, caveat } = stop;
     if (kind !== 'stopped' || fromUs >= timeUs) return [];
     const [afterLsn, endLsn] = [lsnAt(source, fromUs), lsnAt(source, toUs)];
     // The first write after a recovery ends the outage, but its records did not wait.
     const recovery = volume.ranges.findLast(({ upTo }) => afterLsn < upTo && upTo <= endLsn);
     const lastLsn = stop.isOpen || toUs > timeUs ? Infinity : (recovery?.upTo ?? endLsn);
+    const cause = stopCauseAt(account, stop, timeUs);
     return { afterLsn, lastLsn, lengthUs: Math.min(toUs, timeUs) - fromUs, cause, caveat };
   });
 }

@@ -12,6 +12,7 @@ import {
 } from '../account/clients/experience.ts';
 import { countUntil, valueAt } from '../account/clients/series.ts';
 import { type Period, periodAt } from '../account/machines/machine.ts';
+import { stopCauseAt } from '../account/stop-cause.ts';
 import { type Column, type PixelOf, toColumns } from './columns.ts';
 import { outagesOf } from './periods.ts';
 
@@ -30,10 +31,12 @@ export interface CommitTrack extends Readonly<Record<WriteOutcome, readonly Colu
   readonly held: readonly HeldWrite[];
 }
 
-function causeDuring(account: Account, fromUs: Micros, toUs: Micros): string | undefined {
+/** A write that has ended is labeled with what first held it up, and another with what does now. */
+function causeDuring(account: Account, { fromUs, toUs, isOpen }: Period): string | undefined {
   const overlapUs = (each: Period) => Math.min(toUs, each.toUs) - Math.max(fromUs, each.fromUs);
   const outages = outagesOf(account).filter((each) => each.cause && overlapUs(each) > 0);
-  return greatest(outages, overlapUs)?.cause;
+  const outage = greatest(outages, overlapUs);
+  return outage && stopCauseAt(account, outage, isOpen ? toUs : fromUs);
 }
 
 /** Returns when the oldest write that waits at a time began, if it is held up or writes have stopped. */
@@ -52,8 +55,8 @@ export function buildCommitTrack(account: Account, untilUs: Micros, pixelOf: Pix
     toColumns(waits[outcome], pixelOf),
   );
   const heldWrite = (outcome: HeldWrite['outcome'], fromUs: Micros, toUs: Micros): HeldWrite => {
-    const cause = causeDuring(account, fromUs, toUs);
-    return { outcome, fromUs, toUs, isOpen: outcome === 'waiting', cause };
+    const period = { fromUs, toUs, isOpen: outcome === 'waiting' };
+    return { ...period, outcome, cause: causeDuring(account, period) };
   };
   const columns = { committed, failed, unknown, answered };
   const ended = OUTCOMES.flatMap((outcome) =>
@@ -96,11 +99,12 @@ const lastEnded = (buckets: readonly Bucket[], us: Micros) =>
 export function readCommitTime(account: Account, us: Micros): CommitReading {
   const { commits, waits, waitingCounts } = account;
   const [outage, sinceUs] = [periodAt(outagesOf(account), us), heldSinceUs(account, us)];
+  const cause = outage && stopCauseAt(account, outage, us);
   if (sinceUs !== null) {
     const count = valueAt(waitingCounts, endOfInstant(us)) ?? 1;
-    return { kind: 'waiting', count, waitUs: us - sinceUs, cause: outage?.cause };
+    return { kind: 'waiting', count, waitUs: us - sinceUs, cause };
   }
-  if (outage) return { kind: 'stopped', cause: outage.cause };
+  if (outage) return { kind: 'stopped', cause };
   const commit = commits.at(countUntil(commits, endOfInstant(us)) - 1);
   const failures = (['failed', 'unknown'] as const).flatMap((kind) => {
     const last = lastEnded(waits[kind], us);

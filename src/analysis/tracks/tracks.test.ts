@@ -36,6 +36,21 @@ const laneLabels = (account: Account) =>
     lanesOf(account).map(({ name, spans }) => [name, spans.map(({ label }) => label)]),
   );
 
+describe('while a writer is open, and its clients have yet to reconnect', () => {
+  it('blames a missing writer only until its successor has opened', () => {
+    const account = accountOf([[500, cutOff('W')]], 11_000);
+    expect(read(account, 5_000, 'commit')).toMatch(/: no writer\)$/);
+    expect(read(account, 8_000, 'commit')).toMatch(/: clients reconnecting\)$/);
+    expect(tracksOf(account).commits.held).toMatchObject([{ cause: 'no writer' }]);
+  });
+
+  it('never does so if the first write comes after a planned failover', () => {
+    const account = accountOf([[500, { op: 'promote', target: 'R1' }]], 1_000);
+    expect(read(account, 620, 'commit')).toMatch(/: clients reconnecting\)$/);
+    expect(tracksOf(account).commits.held).toMatchObject([{ cause: 'clients reconnecting' }]);
+  });
+});
+
 describe('after three kills, a restart and a failover', () => {
   const account = accountOf(
     [

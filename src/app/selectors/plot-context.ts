@@ -6,6 +6,7 @@ import {
   OVERDUE_LAG_US,
   type Period,
 } from '../../analysis/account/machines/machine.ts';
+import { stopCauseAt } from '../../analysis/account/stop-cause.ts';
 import type { Gap, Interval, PlotContext } from '../../analysis/metrics/charts/period.ts';
 import type { ReplicaRecord } from '../../analysis/metrics/charts/replica-lag.ts';
 import { isFeatured } from '../../analysis/tracks/featured-instances.ts';
@@ -21,8 +22,8 @@ const intervalOf = ({ fromUs, toUs, isOpen }: Period): Interval => ({
   toUs: isOpen ? Infinity : toUs,
 });
 
-function gapsOf(piece: Piece): readonly Gap[] {
-  const { kind, fromUs, toUs, cause = 'the cluster could not commit', caveat } = piece;
+function gapsOf(piece: Piece, cause = 'the cluster could not commit'): readonly Gap[] {
+  const { kind, fromUs, toUs, caveat } = piece;
   const gap = { ...intervalOf(piece), kind: 'blocked', cause } as const;
   if (kind === 'stopped') return [{ ...gap, kind: 'outage', caveat }];
   if (kind === 'blocked') return [gap];
@@ -41,7 +42,11 @@ export function plotContextOf(
   return {
     nowUs,
     pendingCommits: view?.instances.flatMap(({ waitingCommits }) => waitingCommits) ?? [],
-    gaps: piecesOf(account?.writes ?? []).flatMap(gapsOf),
+    gaps: account
+      ? piecesOf(account.writes).flatMap((piece) =>
+          gapsOf(piece, stopCauseAt(account, piece, nowUs)),
+        )
+      : [],
     countSlowCommits: (period, stallUs) => account && countSlowCommits(account, period, stallUs),
     knownUntilUs: account && !isBehind ? Infinity : (account?.untilUs ?? -1),
   };

@@ -10,6 +10,7 @@ import { formatSpan } from '../../../text/span.ts';
 import { quoteWord } from '../../../text/word.ts';
 import type { Stretch } from '../../account/clients/experience.ts';
 import type { MachineSpan } from '../../account/machines/machine.ts';
+import { stopCauseAt } from '../../account/stop-cause.ts';
 import { rowChangeOf } from '../../requests/row/row-change.ts';
 import { describeFate } from '../../wording/fate.ts';
 import {
@@ -28,7 +29,10 @@ import type { ReadAttempt, ReplicaRead } from './replica-read.ts';
 import { type Scope, sqlOf, stopsSince } from './scope.ts';
 import { endUsOf, type FoundWrite, showsNextWrite } from './subject.ts';
 
-export function describeStop({ fromUs, toUs, isOpen, cause, caveat }: Stretch): readonly string[] {
+export function describeStop(
+  { fromUs, toUs, isOpen, caveat }: Stretch,
+  cause?: string,
+): readonly string[] {
   const length = `${formatSpan(toUs - fromUs)}${isOpen ? ' so far' : ''}`;
   const text = `writes stopped for ${length}${caveat ? `, ${caveat}` : ''}`;
   return [...(cause ? [`${cause}: ${text}`] : []), text, 'writes stopped'];
@@ -40,7 +44,7 @@ export const stopNotes = (scope: Scope, startUs: Micros): readonly LaneNote[] =>
     actor: APPLICATION_ID,
     atUs: Math.max(startUs, stop.fromUs),
     untilUs: stop.toUs,
-    texts: describeStop(stop),
+    texts: describeStop(stop, stopCauseAt(scope.account, stop, scope.toUs)),
     claim: { stop },
     tone: 'bad',
   }));

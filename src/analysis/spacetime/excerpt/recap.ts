@@ -5,6 +5,7 @@ import type { World } from '../../../sim/aurora/view/view-actors.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import type { Account } from '../../account/account.ts';
 import type { Stretch } from '../../account/clients/experience.ts';
+import { stopCauseAt } from '../../account/stop-cause.ts';
 import type { WriteIndex } from '../../writes/write-index.ts';
 import type { SpacetimeClaim } from '../claim.ts';
 import { describeStop, describeWord } from './notes.ts';
@@ -18,10 +19,11 @@ export interface Recap {
   readonly instances: readonly string[];
 }
 
-function recapStop(stop: Stretch, nowUs: Micros): readonly string[] {
+function recapStop(account: Account, stop: Stretch, nowUs: Micros): readonly string[] {
   if (stop.isOpen || stop.toUs > nowUs) return ['Writes have stopped.'];
-  const texts = describeStop(stop).slice(-2);
-  const withCause = stop.cause ? [`${texts[0]} (${stop.cause})`] : [];
+  const texts = describeStop(stop);
+  const cause = stopCauseAt(account, stop, nowUs);
+  const withCause = cause ? [`${texts[0]} (${cause})`] : [];
   return [...withCause, ...texts].map((text) => `Earlier, ${text}.`);
 }
 
@@ -38,5 +40,9 @@ export function recapRun(
   );
   const word = describeWord(latest?.word, latest && writes.find(latest.statement), world, view);
   if (!stop) return { ...word, stopTexts: [] };
-  return { ...word, stopTexts: recapStop(stop, view.timeUs), claim: { ...word.claim, stop } };
+  return {
+    ...word,
+    stopTexts: recapStop(account, stop, view.timeUs),
+    claim: { ...word.claim, stop },
+  };
 }

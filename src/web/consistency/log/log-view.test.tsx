@@ -57,6 +57,17 @@ it('closes the readout of a record that does not exist yet', async () => {
   expect(get('group', /^Log/)).toHaveAccessibleDescription(/^Arrow keys/);
 });
 
+it('stops saying “no writer” once only the clients have yet to reconnect', async () => {
+  await renderPage({ run: 'one-row' });
+  await advanceMs(500);
+  await intervene({ op: 'isolate', target: 'W', on: true });
+  await advanceMs(5_000);
+  await click('tab', 'Log');
+  expect(pictureText()).toContain('so far: no writer');
+  await advanceMs(2_500);
+  expect(pictureText()).toContain('so far: clients reconnecting');
+});
+
 it('says that a word waits while no writer can log it', async () => {
   await renderPage({ run: 'one-row' });
   await intervene({ op: 'crash', target: 'W' });

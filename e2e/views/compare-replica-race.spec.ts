@@ -68,7 +68,7 @@ test.describe('without motion', () => {
     await expectCaption(page, 'Both replicas are ready.');
     await expect(appliers(page, 'four')).toHaveAttribute('aria-pressed', 'true');
     await appliers(page, 'one').press('Enter');
-    await expectCaption(page, 'Both databases get “hello”.');
+    await expectCaption(page, 'Both databases get “hello” for ');
     await burst(page, '1,000').press('Enter');
     await expectCaption(page, /\d+ earlier writes left/);
     await expect(burst(page, '1,000')).toBeFocused();
@@ -95,7 +95,7 @@ test.describe('without motion', () => {
       const { width, height } = (await control.boundingBox())!;
       expect(Math.min(width, height)).toBeGreaterThanOrEqual(44);
       await control.click();
-      await expectCaption(page, 'Both databases get “hello”.');
+      await expectCaption(page, 'Both databases get “hello” for ');
     }
     await expect(burst(page, '600')).toHaveAttribute('aria-pressed', 'true');
     await expect(page.locator('#main-button')).toBeInViewport({ ratio: 1 });
@@ -124,6 +124,6 @@ test.describe('in motion', () => {
     await expectCaption(page, 'Both replicas are ready.');
     await burst(page, '600').click();
     await expectCaption(page, 'Both databases get 600 writes per second');
-    await expectCaption(page, 'Both databases get “hello”.');
+    await expectCaption(page, 'Both databases get “hello” for ');
   });
 });

@@ -235,7 +235,7 @@ test.describe('from the first screen', () => {
     await button(page, 'Other things to try').click();
     await page.getByRole('menuitem', { name: 'Compare with MySQL' }).click();
     await button(page, 'Race “otter” on both').click();
-    await expect(captionRegion(page)).toContainText('Both databases get “otter”.');
+    await expect(captionRegion(page)).toContainText('Both databases get “otter” for order');
     await button(page, 'Next step').press('Enter');
     await expect(captionRegion(page)).toContainText('Aurora has committed. MySQL’s log is on');
   }

@@ -6,6 +6,7 @@ import { quoteWord } from '../../text/word.ts';
 import type { RowValue } from '../requests/row/row-value.ts';
 import { type BothClaim, type BothClause, clause } from './claim.ts';
 import type { MysqlModel } from './model.ts';
+import type { RaceMoment } from './race-results.ts';
 
 export interface BothCaption {
   readonly id: string;
@@ -49,6 +50,10 @@ export const formatWait = (us: Micros): string =>
 /** Names a raced write by the value that it gives its row. */
 export const nameWrite = (word: RowValue): string =>
   word === null ? 'the DELETE' : quoteWord(word);
+
+/** The first headline of every race. */
+export const describeSent = ({ word, chosenRow }: RaceMoment): BothClause =>
+  clause(`Both databases get ${nameWrite(word)}${chosenRow ? ` for ${chosenRow}` : ''}.`, { word });
 
 export const disksInUse = ({ zones }: MysqlModel) =>
   zones.flatMap(({ disks, isStale }) => (isStale ? [] : disks));

@@ -12,6 +12,8 @@ export interface RaceMoment extends WordRace {
   readonly fate: WriteFate;
   /** When its client received the final reply. */
   readonly repliedUs: Micros | undefined;
+  /** Names the row that was chosen for a word. Null for typed SQL, which names its own. */
+  readonly chosenRow: string | null;
 }
 
 export interface RaceResult {

@@ -1,13 +1,14 @@
 /** Finds the reader's write that both databases are compared on: a word, or a typed statement. */
 
-import { latestWord } from '../../scenario/acts/written-words.ts';
+import { latestWord, writtenWords } from '../../scenario/acts/written-words.ts';
 import { interventionsUpTo, type Run } from '../../scenario/run.ts';
 import type { Intervention } from '../../sim/aurora/intervention.ts';
 import type { SessionId } from '../../sim/database/ids.ts';
 import type { Statement } from '../../sim/database/statements/statement.ts';
 import type { Micros, Position } from '../../sim/engine/time.ts';
+import { rowName } from '../cluster-model/values/request.ts';
 import { rowChangeOf } from '../requests/row/row-change.ts';
-import type { RowValue } from '../requests/row/row-value.ts';
+import type { RowAddress, RowValue } from '../requests/row/row-value.ts';
 import type { WriteLifecycle } from '../requests/write/write-lifecycle.ts';
 import { hasCommitted } from '../requests/write/write-outcome.ts';
 
@@ -32,6 +33,15 @@ export function racedWord(run: Run, at: Position, statement: Statement): RacedWr
   const word = latestWord(run, at);
   if (word?.statement !== statement) return null;
   return { ...word, commit: statement, fromUs: word.update.at.timeUs, isTyped: false };
+}
+
+/** A word goes to a row that it changes, which need not be that of the word before it. */
+export function nameChosenRow(run: Run, raced: RacedWrite, row: RowAddress): string | null {
+  if (raced.isTyped) return null;
+  const words = writtenWords(run.interventions);
+  const index = words.findIndex(({ update }) => update === raced.update);
+  const [earlier, name] = [words[index - 1], rowName(raced.statement, row)];
+  return earlier && earlier.id !== words[index]?.id ? `another row, ${name}` : name;
 }
 
 /** A typed write may fail or be rolled back, so it is raced only once Aurora has committed it. */

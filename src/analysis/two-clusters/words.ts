@@ -9,6 +9,7 @@ import { isKept, type WriteFate } from '../writes/write-fate.ts';
 import {
   type BothCaption,
   caption,
+  describeSent,
   detailOf,
   disksInUse,
   formatWait,
@@ -127,7 +128,7 @@ function chainCaption(
   if (isWaiting(aurora) && count === 0)
     return caption(
       'sent',
-      clause(`Both databases get ${nameWrite(word)}.`, { word }),
+      describeSent(race),
       'To commit, each must have the row’s page in memory, change it, and make its log durable.',
     );
   const first =

@@ -10,10 +10,11 @@ import {
 import { formatSpan } from '../../../text/span.ts';
 import { quoteRowValue } from '../../../text/word.ts';
 import type { RowValue } from '../../requests/row/row-value.ts';
-import { type BothCaption, caption, nameWrite } from '../caption.ts';
+import { type BothCaption, caption, describeSent, nameWrite } from '../caption.ts';
 import { type BothClause, clause } from '../claim.ts';
 import type { ReplicaAnswer, Side } from '../model.ts';
 import type { WordRace } from '../race.ts';
+import type { RaceMoment } from '../race-results.ts';
 import type { ReplicaFacts } from './facts.ts';
 
 const NO_DISK = 'Aurora’s replica writes no disk.';
@@ -65,12 +66,12 @@ function staleCaption(id: string, word: RowValue, answer: ReplicaAnswer): BothCa
   );
 }
 
-function sentCaption(word: RowValue, ahead: number): BothCaption {
+function sentCaption(race: RaceMoment, ahead: number): BothCaption {
   const queue =
     ahead > 0 ? ` MySQL’s replica has ${formatCount(ahead, 'earlier write')} left to apply.` : '';
   return caption(
     'replica-sent',
-    clause(`Both databases get ${nameWrite(word)}.`, { word }),
+    describeSent(race),
     clause(`At each step, a SELECT on each replica shows whether it has arrived.${queue}`, {
       writesAhead: ahead,
     }),
@@ -97,7 +98,7 @@ function queuedCaption({ aurora, mysql }: Record<Side, ReplicaAnswer>, ahead: nu
 /** Returns null if the replicas have not been asked. */
 export function replicaRaceCaption(
   facts: ReplicaFacts,
-  race: WordRace,
+  race: RaceMoment,
   hasCommitted: Record<Side, boolean>,
   nowUs: Micros,
 ): BothCaption | null {
@@ -117,7 +118,7 @@ export function replicaRaceCaption(
       describeCause(facts, race),
     );
   if (hasCommitted.mysql) return queuedCaption(answers, countAhead(facts, race));
-  if (!hasCommitted.aurora) return sentCaption(word, countAhead(facts, race));
+  if (!hasCommitted.aurora) return sentCaption(race, countAhead(facts, race));
   if (aurora === undefined) return staleCaption(id, word, answers.aurora);
   return caption(
     'replica-aurora-has',

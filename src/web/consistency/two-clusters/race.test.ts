@@ -7,6 +7,7 @@ import {
   testViewport,
   VIEWPORT_SIZES,
 } from '../../../graphics/scene/texts.testkit.ts';
+import { writtenWords } from '../../../scenario/acts/written-words.ts';
 import { createTerabyteRun } from '../../../scenario/terabyte-run.ts';
 import { BLOCKED_RUNS, SLOW_RUNS } from '../../sandbox/integration/slow-clusters.testkit.ts';
 import { openTwoClusters, type TwoClusters } from './driver.testkit.ts';
@@ -63,6 +64,22 @@ it.each([
   expect(drawnText(view).includes('now in page')).toBe(headline.endsWith('MySQL has it.'));
   expect(view.read().caption.headline).toBe(headline);
   expect(drawnText(view)).toContain('Both failover times are our settings');
+});
+
+it('names the word’s row, and says so if the next race takes another', async () => {
+  const view = await openTwoClusters();
+  const startRace = async () => {
+    await view.press();
+    const { headline } = view.read().caption;
+    await raceToEnd(view);
+    return headline;
+  };
+  const headlines = [await startRace(), await startRace()];
+  const [first, second] = writtenWords(view.player.run().interventions).map(({ id }) => id);
+  expect(headlines).toEqual([
+    `Both databases get “hello” for order #${first}.`,
+    `Both databases get “hello” for another row, order #${second}.`,
+  ]);
 });
 
 it('goes on with two hops in one zone once MySQL has given up on its standby', async () => {

@@ -9,7 +9,9 @@ import { BURST_US } from '../../../scenario/comparison/burst.ts';
 import { createComparedTimeline } from '../../../scenario/comparison/fair-faults.ts';
 import { FIRST_CONSOLE_SESSION } from '../../../sim/database/statements/connections.ts';
 import { seconds } from '../../../sim/engine/time.ts';
+import type { MysqlReplica } from '../../../sim/mysql/replica/replica.ts';
 import { buildReplicaView } from '../../../sim/mysql/replica-view.ts';
+import { REPLICA_IDS } from '../../../sim/mysql/topology.ts';
 import { startBurstRace } from '../../workbench/views/compare/clusters/race-controls.ts';
 import {
   burstChoice,
@@ -129,6 +131,23 @@ describe('a new replica on each side', () => {
     expect(view.read().canRaceToReplicas).toBe(false);
   });
 
+  it('quotes an error that has stopped MySQL’s appliers, and offers no race to them', async () => {
+    const view = await openReplicas();
+    // No known act makes an applier fail, so the error is planted in the replica's state.
+    const problem = 'Table shop.orders does not exist.';
+    const { context } = view.mirrored.timeline!.kernel.actor(REPLICA_IDS.instance)!;
+    Object.assign((context as MysqlReplica).replication, { problem });
+    view.wait(seconds(1));
+    expect(replicaOf(view).waiting.length).toBeGreaterThan(5);
+    expect(view.read().caption).toMatchObject({
+      id: 'compare.replica-failed',
+      detail: problem,
+      claim: { mysqlReplica: 'failed' },
+    });
+    expect(results(view)).toEqual(['replica ready', 'replica failed']);
+    expect(view.mainLabel()).toBe('Race “hello” to its commit');
+  });
+
   it('says that only Aurora’s replica can become the writer', async () => {
     const view = await openReplicas();
     view.player.executeAct({ op: 'promote', target: 'R2' });
@@ -216,6 +235,7 @@ describe('the race to the replicas', () => {
     expect(counts).toEqual(counts.toSorted((a, b) => a - b));
     await view.press();
     expect(captionId(view)).toBe('sent');
+    expect(captionText(view)).toMatch(/^Both databases get “hello” for order #1910\./);
   });
 
   it('ends the race if the replicas are killed during it', async () => {

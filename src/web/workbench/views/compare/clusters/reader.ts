@@ -15,7 +15,11 @@ import type { Resumption } from '../../../../../analysis/two-clusters/mysql-cour
 import { deriveMysqlModel } from '../../../../../analysis/two-clusters/mysql-model.ts';
 import { isRaceShown } from '../../../../../analysis/two-clusters/race.ts';
 import type { RaceMoment } from '../../../../../analysis/two-clusters/race-results.ts';
-import { racedStatement, racedWord } from '../../../../../analysis/two-clusters/raced-write.ts';
+import {
+  nameChosenRow,
+  racedStatement,
+  racedWord,
+} from '../../../../../analysis/two-clusters/raced-write.ts';
 import { areBothReady } from '../../../../../analysis/two-clusters/replica-pair.ts';
 import type { ReplicaFacts } from '../../../../../analysis/two-clusters/replica-race/facts.ts';
 import { isAboutReplicas } from '../../../../../analysis/two-clusters/replica-race/pair-words.ts';
@@ -224,7 +228,8 @@ export class TwoClustersReader {
     // The steps end at the client's reply, but the index also follows the write through a recovery.
     const indexed = player.writes().find(write.statement);
     const fate = player.inspect((world) => fateOf(indexed ?? write, world));
-    return { ...race, write, fate, repliedUs: (indexed?.repliedAt ?? write.stages[4])?.timeUs };
+    const repliedUs = (indexed?.repliedAt ?? write.stages[4])?.timeUs;
+    return { ...race, write, fate, repliedUs, chosenRow: nameChosenRow(run, word, own.row) };
   }
 
   #derive(

@@ -149,6 +149,23 @@ test('switching views stops the seed runs, and an intervention discards their re
   await expect(page.getByText(/\d+ seeds:/)).toHaveCount(0);
 });
 
+test('the open bill leaves a phone’s charts the space of its summary', async ({ page }) => {
+  await openWarmedUpRun(page);
+  await page.keyboard.press('ControlOrMeta+k');
+  await page.getByRole('combobox', { name: 'Commands and places' }).fill('price');
+  await page.keyboard.press('Enter');
+  await expect(page.getByRole('row', { name: /^Total/ })).toBeVisible();
+  const drawn = await page.evaluateHandle(() => {
+    const texts: string[] = [];
+    CanvasRenderingContext2D.prototype.fillText = (text) => void texts.push(text);
+    return texts;
+  });
+  await page.setViewportSize({ width: 393, height: 659 });
+  const readDrawn = () => drawn.evaluate((texts) => texts.join(' '));
+  await expect.poll(readDrawn).toContain('Figures cover');
+  expect(await readDrawn()).not.toContain('is cheaper');
+});
+
 test('searching for “price” opens the cost estimate, and an edited price survives a reload', async ({
   page,
 }) => {

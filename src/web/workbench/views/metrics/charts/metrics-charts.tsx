@@ -58,6 +58,8 @@ function LoadedCharts() {
     finding: describeCostComparison(estimate.bill.total),
     origin: `Prices: ${estimate.priceSource}`,
   };
+  // The open bill says the same, and leaves a phone's charts little height.
+  const shown = isBillOpen ? { plots, series } : { plots, series, bill };
   const hasWrites =
     metrics.commits.length + context.pendingCommits.length > 0 ||
     context.gaps.some(({ kind }) => kind === 'outage');
@@ -84,9 +86,7 @@ function LoadedCharts() {
           else setOpen(clicked.plotId);
           return true;
         }}
-        draw={(viewport) =>
-          renderMetricsPicture({ plots, series, bill }, { expanded, readout, selected }, viewport)
-        }
+        draw={(viewport) => renderMetricsPicture(shown, { expanded, readout, selected }, viewport)}
         print={(viewport) => renderChartGrid({ plots, series, bill }, viewport)}
       >
         {({ description }) => <p className="visually-hidden">{description}</p>}

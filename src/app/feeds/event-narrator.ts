@@ -1,10 +1,8 @@
 import type { Scenario } from '../../scenario/run.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { NarrationLine, NarrationLookups } from '../../sim/aurora/narration/narration-line.ts';
-import { CreatedTables } from '../../sim/aurora/narration/shown-keys.ts';
 import { hostOfSegment } from '../../sim/aurora/volume/topology.ts';
 import { groupOf } from '../../sim/database/pages/layout.ts';
-import type { Table } from '../../sim/database/statements/table.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import type { EventListRow } from '../store/app-store.ts';
 
@@ -48,7 +46,7 @@ export type NarrateEvent = (
   lookups: NarrationLookups,
 ) => readonly NarrationLine[];
 
-type NarratedPlayer = Pick<RunPlayer, 'run' | 'writerAt' | 'landmarks'>;
+type NarratedPlayer = Pick<RunPlayer, 'run' | 'writerAt'>;
 
 /** Converts events to rows for the event list, and caches the rows of each event. */
 export class EventNarrator {
@@ -72,8 +70,7 @@ export class EventNarrator {
     if (cached) return cached;
     const { count, timeUs, n } = event;
     const writer = this.#player.writerAt({ timeUs, n: n - 1 });
-    const tables = () => this.#tablesAt(count);
-    const rows = this.#narrate(event, { ...this.#lookups, writer, tables }).map((line, row) => ({
+    const rows = this.#narrate(event, { ...this.#lookups, writer }).map((line, row) => ({
       ...line,
       key: `${count}.${row}`,
       position: { timeUs, n },
@@ -82,12 +79,6 @@ export class EventNarrator {
     }));
     this.#rowCache.set(event, rows);
     return rows;
-  }
-
-  #tablesAt(count: number): readonly Table[] {
-    const tables = new CreatedTables();
-    for (const event of this.#player.landmarks()) if (event.count <= count) tables.read(event);
-    return tables.list();
   }
 
   /** Returns the event's last row that matches the predicate, or null if none does. */

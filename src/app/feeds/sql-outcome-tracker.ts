@@ -9,7 +9,6 @@ import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import { isInTransactionAfter } from '../../sim/aurora/client/client-connection.ts';
 import type { Act, SqlAct } from '../../sim/aurora/intervention.ts';
 import type { QueryReply } from '../../sim/aurora/messages/messages.ts';
-import { CreatedTables, withShownKeys } from '../../sim/aurora/narration/shown-keys.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import { clientOfSession } from '../../sim/database/statements/connections.ts';
 import type { QueryResult, Statement } from '../../sim/database/statements/statement.ts';
@@ -52,13 +51,11 @@ interface Connection {
 export class SqlOutcomeTracker {
   readonly #connections = new Map<ActorId, Connection>();
   readonly #outcomes = new Map<Act, FinalSqlOutcome>();
-  readonly #tables = new CreatedTables();
 
   read(event: AuroraEvent): void {
     const { envelope, notes, timeUs } = event;
     const { message, from, to, type } = envelope;
     if (type === 'INTERVENTION') this.#onSubmit(message.intervention.act, timeUs);
-    this.#tables.read(event);
     const connection = this.#connections.get(to);
     if (connection) {
       const reply = matchReply(connection.lastSent, event);
@@ -144,7 +141,7 @@ export class SqlOutcomeTracker {
         ? successOutcome(act, replies, replyInfo)
         : {
             kind: 'problem',
-            message: withShownKeys(describeSqlFailure(failure), this.#tables.list()),
+            message: describeSqlFailure(failure),
             canForward: reply.canForward,
             ...(reply.code && { code: reply.code }),
           },

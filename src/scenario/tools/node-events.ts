@@ -1,7 +1,6 @@
 import type { AuroraEnvelope, AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import { narrateEvent } from '../../sim/aurora/narration/narrate.ts';
 import type { NarrationLine, NarrationLookups } from '../../sim/aurora/narration/narration-line.ts';
-import { CreatedTables } from '../../sim/aurora/narration/shown-keys.ts';
 import { findNewWriter } from '../../sim/aurora/narration/writer-change.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import { hostOfSegment, INITIAL_WRITER_ID } from '../../sim/aurora/volume/topology.ts';
@@ -50,16 +49,13 @@ export function* toNodeEvents(
   const nodeOf = (id: ActorId): string => nodeOfActor(config, id);
   const crossesNetwork = ({ from, to }: AuroraEnvelope): boolean =>
     from !== OUTSIDE && nodeOf(from) !== nodeOf(to);
-  const tables = new CreatedTables();
   const lookups: Omit<NarrationLookups, 'writer'> = {
     hostOf: (segment) => hostOfSegment(config, segment),
     groupOf: (page) => groupOf(config, page),
-    tables: tables.list,
   };
   let currentWriter = writer;
   for (const event of events) {
     const { timeUs, envelope, accepted, notes } = event;
-    tables.read(event);
     const received = crossesNetwork(envelope) ? envelope : null;
     const sent = event.sent.filter(crossesNetwork);
     if (timeUs >= fromUs && (received !== null || sent.length > 0 || notes.length > 0)) {

@@ -188,6 +188,7 @@ export type SessionWait =
       readonly reason: 'row-lock';
       readonly lock: string;
       readonly table: string;
+      /** The key as a query would show it. */
       readonly key: Key;
       /** The session that blocked the request when the wait began. */
       readonly holder: SessionId;

@@ -1,11 +1,5 @@
 import type { PageDelta } from '../../../sim/database/pages/delta.ts';
 import { describeDelta } from '../../../sim/database/pages/describe-delta.ts';
-import { rowOfKey, showKey } from '../../../sim/database/statements/stored-types.ts';
-
-function keyHolder(delta: PageDelta): object {
-  if (delta.kind === 'append-undo') return delta.entry;
-  return delta.kind === 'add-child' ? delta.child : delta;
-}
 
 /**
  * Describes a redo record that may not be durable yet. A commit record exists before its transaction
@@ -14,4 +8,4 @@ function keyHolder(delta: PageDelta): object {
 export const describeRecord = (delta: PageDelta): string =>
   delta.kind === 'end' && delta.outcome === 'committed'
     ? `commit record of transaction ${delta.txn}`
-    : describeDelta(delta, (key, values = rowOfKey(keyHolder(delta))) => showKey(key, values));
+    : describeDelta(delta);

@@ -1,5 +1,4 @@
 import type { Lsn, PageNo, TxnId } from '../../database/ids.ts';
-import type { Table } from '../../database/statements/table.ts';
 import type { ActorId } from '../../engine/effect.ts';
 import type { NoteOf, NoteType } from '../notes/notes.ts';
 import type { GroupId, LsnRange } from '../volume/record.ts';
@@ -80,8 +79,6 @@ export interface NarrationLookups {
   readonly groupOf: (page: PageNo) => GroupId;
   /** The instance that was the writer when the event began. */
   readonly writer: ActorId;
-  /** Lists the tables that statements have created. Without it, a message's keys are left as stored. */
-  readonly tables?: () => readonly Table[];
 }
 
 /**

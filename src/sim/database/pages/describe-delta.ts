@@ -1,6 +1,6 @@
 import { formatCount, formatList, plural } from '../../../text/format.ts';
-import { displayKey } from '../collation.ts';
-import type { Key, Row, Value } from '../ids.ts';
+import type { Row, Value } from '../ids.ts';
+import { rowOfKey, showKey } from '../statements/stored-types.ts';
 import { catalogDeltaBytes, describeCatalogDelta } from './catalog-delta.ts';
 import type { PageDelta } from './delta.ts';
 import { pageIndexesInBitmap } from './layout.ts';
@@ -10,39 +10,34 @@ const RECORD_HEADER_BYTES = 50;
 const ROW_HEADER_BYTES = 20;
 const MAX_DESCRIPTION_LENGTH = 60;
 
-type NameKey = (key: Key, values?: readonly Value[]) => Key;
-
-/**
- * Describes a change in at most 60 characters, for example "row 123 written". Events contain the
- * default wording, in which a DECIMAL key has no point.
- */
-export function describeDelta(delta: PageDelta, nameKey: NameKey = displayKey): string {
-  const text = deltaText(delta, nameKey);
+/** Describes a change in at most 60 characters, for example "row 123 written". */
+export function describeDelta(delta: PageDelta): string {
+  const text = deltaText(delta);
   return text.length <= MAX_DESCRIPTION_LENGTH
     ? text
     : `${text.slice(0, MAX_DESCRIPTION_LENGTH - 1)}…`;
 }
 
-function deltaText(delta: PageDelta, nameKey: NameKey): string {
+function deltaText(delta: PageDelta): string {
   switch (delta.kind) {
     case 'put-row':
-      return `row ${nameKey(delta.row.key, delta.row.values)} ${delta.row.deleted ? 'marked as deleted' : 'written'}`;
+      return `row ${showKey(delta.row.key, delta.row.values)} ${delta.row.deleted ? 'marked as deleted' : 'written'}`;
     case 'remove-row':
-      return `row ${nameKey(delta.key)} removed`;
+      return `row ${showKey(delta.key, rowOfKey(delta))} removed`;
     case 'format-leaf':
       return `new leaf page with ${formatCount(delta.rows.length, 'row')}`;
     case 'format-branch':
       return `new branch page with ${formatCount(delta.children.length, 'child', 'children')}`;
     case 'cut-from':
-      return `page split at key ${nameKey(delta.key)}`;
+      return `page split at key ${showKey(delta.key, rowOfKey(delta))}`;
     case 'add-child':
-      return `child page ${delta.child.page} linked at ${delta.child.from === null ? 'the lowest key' : `key ${nameKey(delta.child.from)}`}`;
+      return `child page ${delta.child.page} linked at ${delta.child.from === null ? 'the lowest key' : `key ${showKey(delta.child.from, rowOfKey(delta.child))}`}`;
     case 'format-space':
       return 'new free-space map';
     case 'use-page':
       return `page ${delta.index} of the protection group allocated`;
     case 'append-undo':
-      return `${undoEntryText(delta.entry, nameKey)}${delta.newPage ? ', on a new undo page' : ''}`;
+      return `${undoEntryText(delta.entry)}${delta.newPage ? ', on a new undo page' : ''}`;
     case 'end':
       return `transaction ${delta.txn} ${delta.outcome === 'committed' ? 'committed' : 'rolled back'}`;
     case 'reset-undo':
@@ -58,10 +53,10 @@ function deltaText(delta: PageDelta, nameKey: NameKey): string {
   }
 }
 
-const undoEntryText = ({ key, before }: UndoEntry, nameKey: NameKey): string =>
-  before === null
-    ? `undo record for new row ${nameKey(key)}`
-    : `undo record with the old row ${nameKey(key, before.values)}`;
+const undoEntryText = (entry: UndoEntry): string =>
+  entry.before === null
+    ? `undo record for new row ${showKey(entry.key, rowOfKey(entry))}`
+    : `undo record with the old row ${showKey(entry.key, entry.before.values)}`;
 
 /**
  * Returns the nominal size in bytes of the redo record for `delta`, including a header of about 50

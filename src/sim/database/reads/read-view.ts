@@ -1,7 +1,7 @@
-import { displayKey } from '../collation.ts';
 import type { Lsn, PageNo, Row, TxnId, UndoPointer } from '../ids.ts';
 import { type Page, type UndoEntry, undoBodyOf } from '../pages/page.ts';
 import { undoEntryAt } from '../pages/undo-chain.ts';
+import { showKey } from '../statements/stored-types.ts';
 import { type CommitHistory, commitLsnOf } from './commit-history.ts';
 
 /** Looks up a page in an instance's buffer cache. Returns undefined on a miss. */
@@ -63,13 +63,13 @@ export function visibleVersion(
     const entry: UndoEntry | undefined = undoEntryAt(undoBodyOf(page), pointer.slot);
     if (entry === undefined || entry.key !== row.key) {
       return pageCorruption(
-        `The old version of row ${displayKey(row.key, row.values)} has been purged: run the statement again to read a newer snapshot.`,
+        `The old version of row ${showKey(row.key, row.values)} has been purged: run the statement again to read a newer snapshot.`,
       );
     }
     followed ??= new Set();
     if (followed.has(entry))
       return pageCorruption(
-        `The undo records of row ${displayKey(row.key, row.values)} form a cycle.`,
+        `The undo records of row ${showKey(row.key, row.values)} form a cycle.`,
       );
     followed.add(entry);
     version = entry.before;

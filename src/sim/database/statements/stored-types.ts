@@ -1,8 +1,8 @@
 /**
  * Pages and redo records carry no types: 19.99 in a DECIMAL(6,2) column is stored as 1999. To show
  * such a value as a query would, a reader needs the table that it was written to, which the catalog
- * no longer has after a DROP. The engine therefore remembers it here, beside the immutable data. The
- * simulation never depends on what is remembered, and events, hashes and files do not contain it.
+ * no longer has after a DROP. The engine therefore remembers it here, beside the immutable data. Only
+ * sentences depend on what is remembered, and a run's timing and hash do not depend on sentences.
  */
 import { displayKey } from '../collation.ts';
 import type { Key, Value } from '../ids.ts';

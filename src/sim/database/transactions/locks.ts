@@ -1,5 +1,4 @@
 import { appended, EMPTY } from '../../engine/containers/arrays.ts';
-import { displayKey } from '../collation.ts';
 import {
   cloneDatabase,
   type Database,
@@ -9,6 +8,8 @@ import {
   withSession,
 } from '../database.ts';
 import type { Key, SessionId } from '../ids.ts';
+import { peekPage } from '../pages/page-cache.ts';
+import { descendToLeaf, findRowInLeaf } from '../reads/tree.ts';
 import {
   type Session,
   type SessionWait,
@@ -18,6 +19,7 @@ import {
 } from '../session.ts';
 import { get, put, remove } from '../sorted-map.ts';
 import { isConsoleSession } from '../statements/connections.ts';
+import { showKey } from '../statements/stored-types.ts';
 import type { Table } from '../statements/table.ts';
 
 export const lockName = ({ root }: Pick<Table, 'root'>, key: Key): string => `${root}/${key}`;
@@ -58,6 +60,14 @@ export const blockersOf = (
 ): readonly SessionId[] =>
   wait?.reason === 'row-lock' ? findBlockers(db, wait.lock, id, wait.shared) : [];
 
+/** Returns a locked row's key as a query would. Only the row itself has the spelling of a text key. */
+function shownKey({ cache }: Database, table: Table, key: Key): Key {
+  const path = descendToLeaf((no) => peekPage(cache, no), table.root, key);
+  const row = path.kind === 'path' ? findRowInLeaf(path.leaf, key) : undefined;
+  const shown = showKey(key, row?.values, table);
+  return shown === `${key}` ? key : shown;
+}
+
 /** Returns the wait for the row's lock if the session cannot have it now, and otherwise null. */
 export function findRowLockConflict(
   db: Database,
@@ -69,7 +79,14 @@ export function findRowLockConflict(
   const lock = lockName(table, key);
   const [holder] = findBlockers(db, lock, id, shared);
   if (holder === undefined) return null;
-  return { reason: 'row-lock', lock, table: table.name, key: displayKey(key), holder, shared };
+  return {
+    reason: 'row-lock',
+    lock,
+    table: table.name,
+    key: shownKey(db, table, key),
+    holder,
+    shared,
+  };
 }
 
 /**

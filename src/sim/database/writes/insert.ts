@@ -8,6 +8,7 @@ import type { GetPage } from '../reads/read-view.ts';
 import { descendToLeaf, findRowInLeaf, type TreePath } from '../reads/tree.ts';
 import { type Session, type StatementPhase, sessionWith } from '../session.ts';
 import { padRowToSchema } from '../statements/pad-row.ts';
+import { showKey } from '../statements/stored-types.ts';
 import { primaryKeyOf } from '../statements/table.ts';
 import { waitIfLocked } from '../transactions/deadlock.ts';
 import { waitForCommitOf } from '../transactions/durability-wait.ts';
@@ -141,7 +142,7 @@ function onDuplicateKey(
     return failStatement(
       db,
       session,
-      `Table ${table.name} already has a row with ${name} ${row.values[table.key]}: use a different key, or UPDATE that row.`,
+      `Table ${table.name} already has a row with ${name} ${showKey(row.key, row.values, table)}: use a different key, or UPDATE that row.`,
       'duplicate-key',
     );
   }

@@ -21,10 +21,7 @@ const COLUMNS: ExportedTable['columns'] = [
   { key: 'transactions', heading: 'Transactions (number)' },
 ];
 
-type EventsTableSource = Pick<
-  RunPlayer,
-  'run' | 'count' | 'cachedRange' | 'eventAt' | 'writerAt' | 'landmarks'
->;
+type EventsTableSource = Pick<RunPlayer, 'run' | 'count' | 'cachedRange' | 'eventAt' | 'writerAt'>;
 
 /** Builds a table of the narrated events from the start of the event cache to the playhead. */
 export function buildEventsTable(player: EventsTableSource, link: string): ExportedTable {

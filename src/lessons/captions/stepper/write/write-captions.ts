@@ -1,10 +1,6 @@
-import { latestPages } from '../../../../analysis/requests/row/latest-page.ts';
 import { isLossStep } from '../../../../analysis/requests/write/write-lifecycle.ts';
 import { awaitsGossip, finalFate } from '../../../../analysis/requests/write/write-outcome.ts';
 import { hasLostWriter } from '../../../../analysis/writes/write-progress.ts';
-import { withShownKeys } from '../../../../sim/aurora/narration/shown-keys.ts';
-import { CATALOG_PAGE } from '../../../../sim/database/pages/layout.ts';
-import { catalogBodyOf } from '../../../../sim/database/pages/page.ts';
 import type { StepCaption } from '../../library/step.ts';
 import { afterActResult, withActClaim, withActResult } from '../acts.ts';
 import { failoverCaption } from '../failover-captions.ts';
@@ -30,7 +26,7 @@ export function writeStepCaption(moment: WriteMoment): StepCaption {
     return {
       id: 'step.failed',
       headline: afterActResult(moment, 'This write failed, and changed nothing.'),
-      detail: withShownKeys(write.reply?.problem ?? '', tablesAt(moment)),
+      detail: write.reply?.problem ?? '',
       claim: { isCommitted: false },
       subject: { parts: ['client'], label: 'reply: an error', phrase: 'This write' },
     };
@@ -50,9 +46,4 @@ function progressCaption(moment: WriteMoment): StepCaption {
       !isCutOff(moment),
     );
   return act ? actCaption(moment, act) : stageCaption(moment);
-}
-
-function tablesAt({ view, inspect }: WriteMoment) {
-  const catalog = inspect((world) => latestPages(view, world)(CATALOG_PAGE));
-  return catalog ? catalogBodyOf(catalog).databases.flatMap(({ tables }) => tables) : [];
 }

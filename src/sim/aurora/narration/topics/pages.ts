@@ -9,18 +9,14 @@ import {
   singleLsnRange,
 } from '../narration-line.ts';
 import { PUBLISHED_RULES, type PublishedRule } from '../rules.ts';
-import { withRowKey } from '../shown-keys.ts';
 
 /** Narrators for page reads from storage and for cache eviction. */
 export const PAGE_NARRATORS: NoteNarrators<PageReadNote['type']> = {
   'page-requested': describePageRequest,
   'page-base': describeBasePage,
-  'record-applied': ({ segment, page, lsn, what, left, before, after }, { hostOf }) => ({
+  'record-applied': ({ segment, page, lsn, what, left }, { hostOf }) => ({
     glyph: 'page',
-    sentence: appendTruncated(
-      `${hostOf(segment)} applies LSN ${lsn} to page ${page}: `,
-      withRowKey(what, [...after, ...before]),
-    ),
+    sentence: appendTruncated(`${hostOf(segment)} applies LSN ${lsn} to page ${page}: `, what),
     why:
       left === 0
         ? 'That was the last redo record that the page needed.'

@@ -5,7 +5,6 @@ import type { SqlNote } from '../../notes/notes-sql.ts';
 import { appendTruncated } from '../format.ts';
 import type { NoteNarrators } from '../narration-line.ts';
 import { PUBLISHED_RULES } from '../rules.ts';
-import { withShownKeys } from '../shown-keys.ts';
 
 /**
  * Returns the display name of a session's client. Negative session IDs belong to crash recovery.
@@ -39,22 +38,19 @@ export const SQL_NARRATORS: NoteNarrators<SqlNote['type']> = {
     rule: PUBLISHED_RULES.isolationInEngine,
     refs: { txns: [txn], instances: [reporter] },
   }),
-  'lock-wait': ({ session, txn, holder, what }, { reporter, tables }) => ({
+  'lock-wait': ({ session, txn, holder, what }, { reporter }) => ({
     glyph: 'wait',
     sentence: appendTruncated(
       `${sessionDisplayName(session)} waits for ${txnDisplayName(holder)}: `,
-      withShownKeys(what, tables?.() ?? []),
+      what,
     ),
     why: `Transaction ${txn} needs a row lock that transaction ${holder} holds until it ends.`,
     rule: PUBLISHED_RULES.engineDecides,
     refs: { txns: [txn, holder], instances: [reporter] },
   }),
-  deadlock: ({ victim, txn, sentence }, { reporter, tables }) => ({
+  deadlock: ({ victim, txn, sentence }, { reporter }) => ({
     glyph: 'fail',
-    sentence: appendTruncated(
-      `${sessionDisplayName(victim)} is the deadlock victim: `,
-      withShownKeys(sentence, tables?.() ?? []),
-    ),
+    sentence: appendTruncated(`${sessionDisplayName(victim)} is the deadlock victim: `, sentence),
     why: `The transactions are waiting for each other’s locks. Rolling back transaction ${txn} breaks the cycle.`,
     rule: PUBLISHED_RULES.engineDecides,
     refs: { txns: [txn], instances: [reporter] },
@@ -66,12 +62,9 @@ export const SQL_NARRATORS: NoteNarrators<SqlNote['type']> = {
     rule: PUBLISHED_RULES.isolationInEngine,
     refs: { txns: [txn], instances: [reporter] },
   }),
-  'statement-failed': ({ instance, session, problem }, { nameOf, tables }) => ({
+  'statement-failed': ({ instance, session, problem }, { nameOf }) => ({
     glyph: 'fail',
-    sentence: appendTruncated(
-      `${sessionDisplayName(session)} gets an error: `,
-      withShownKeys(problem, tables?.() ?? []),
-    ),
+    sentence: appendTruncated(`${sessionDisplayName(session)} gets an error: `, problem),
     why: `${nameOf(instance)} reports the error itself. Storage never checks statements.`,
     rule: PUBLISHED_RULES.engineDecides,
   }),

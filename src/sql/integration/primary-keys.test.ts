@@ -49,7 +49,7 @@ describe('a text primary key', () => {
       [7_000, "INSERT INTO pets VALUES ('rex_2', 3); SELECT * FROM pets", 103],
     ]);
     cluster.runTo(9_000);
-    expect(replies).toContainEqual(expect.stringContaining('row rex_2 of pets was still locked'));
+    expect(replies).toContainEqual(expect.stringContaining('row Rex_2 of pets was still locked'));
     expect(replies.at(-1)).toEqual([['rex_2', 3]]);
   });
 
@@ -70,8 +70,8 @@ describe('a text primary key', () => {
     expect(descriptions).toEqual(
       expect.arrayContaining([
         'row Pet.7 written',
-        'row ann removed',
-        'undo record for new row pet.7',
+        'row Ann removed',
+        'undo record for new row Pet.7',
       ]),
     );
     expect(descriptions.filter((text) => /[^ -~]/.test(text))).toEqual([]);
@@ -88,5 +88,62 @@ describe('a text primary key', () => {
     const volume = { databases: [{ name: 'shop', tables: [...(shop?.tables ?? []), pets] }] };
     const queries = ["SELECT name FROM pets WHERE name = 'bob'", 'SELECT name FROM pets'];
     expect(await repliesTo(queries, { volume })).toEqual([found, all]);
+  });
+});
+
+/** Runs a duplicate key, a deadlock, a lock wait timeout, a page split and a read at a replica. */
+async function runWithKeys(type: string, literal: (n: number) => string) {
+  const update = (n: number) => `UPDATE t SET v = v + 1 WHERE k = ${literal(n)}`;
+  const rows = Array.from({ length: 30 }, (_, n) => `(${literal(n + 10)}, 0)`);
+  const { cluster, replies } = await createScriptedCluster(
+    [
+      [1, `CREATE TABLE t (k ${type} PRIMARY KEY, v INT); INSERT INTO t VALUES ${rows.join()}`],
+      [50, `BEGIN; INSERT INTO t VALUES (${literal(50)}, 0); ROLLBACK`],
+      [60, 'SELECT COUNT(*) FROM t', 103, 'R1'],
+      [100, `INSERT INTO t VALUES (${literal(10)}, 0)`],
+      [200, `BEGIN; ${update(10)}`],
+      [300, `BEGIN; ${update(11)}; ${update(10)}`, 102],
+      [400, update(11)],
+      [500, `SET innodb_lock_wait_timeout = 1; ${update(11)}`],
+    ],
+    { engine: 11 },
+  );
+  const sentences: string[] = [];
+  cluster.watch(({ notes }) => {
+    for (const note of notes) {
+      if (note.type === 'lock-wait' || note.type === 'record-applied') sentences.push(note.what);
+      if (note.type === 'mtr-closed')
+        sentences.push(...note.records.map(({ delta }) => describeDelta(delta)));
+    }
+  });
+  cluster.runTo(2_000);
+  return { hash: cluster.kernel.hash(), text: [...replies, ...sentences].join('\n') };
+}
+
+describe.each([
+  ['DECIMAL(6,2)', (n: number) => `${n}.50`, 'e8df20bc9a68a842'],
+  ['VARCHAR(9)', (n: number) => `Zoë${n}`, '350ad0bf9a68a842'],
+])('a %s key', (type, key, releasedHash) => {
+  const literal = (n: number) => `'${key(n)}'`;
+
+  it('is written as a query shows it in errors, lock waits and redo records', async () => {
+    const { text } = await runWithKeys(type, literal);
+    for (const sentence of [
+      `already has a row with k ${key(10)}:`,
+      `session 1 is waiting for row ${key(11)} of t and session 2 is waiting for row ${key(10)} of t`,
+      `row ${key(11)} of t was still locked`,
+      `\nrow ${key(10)} of t\n`,
+      `row ${key(39)} written`,
+      `row ${key(50)} removed`,
+      `page split at key ${key(22)}`,
+      `linked at key ${key(22)}`,
+      `undo record for new row ${key(50)}`,
+      `undo record with the old row ${key(10)}`,
+    ])
+      expect(text).toContain(sentence);
+  });
+
+  it('leaves the hash as it was in 1.6.0, which wrote keys as they are stored', async () => {
+    expect((await runWithKeys(type, literal)).hash).toBe(releasedHash);
   });
 });

@@ -6,7 +6,7 @@ export const DEFAULT_WORD = 'hello';
 /** The limit in characters as a reader counts them, so an emoji sequence is one. */
 export const MAX_WORD_LENGTH = 10;
 /** The word goes into a VARCHAR(40), and one character can take many code units. */
-const MAX_CODE_UNITS = 40;
+export const MAX_CODE_UNITS = 40;
 
 /** Control characters, lone surrogates, noncharacters and overrides of the text's direction. */
 const UNPRINTABLE = /[\p{Cc}\p{Cs}\p{Noncharacter_Code_Point}\p{Bidi_Control}]/gu;
@@ -58,8 +58,16 @@ export const isolateWord = (word: string): string =>
 /** Matches each quoted string in a SQL statement, and captures its contents. */
 export const SQL_STRING = /'((?:[^'\\]|\\.|'')*)'/g;
 
-/** Quotes a value in a sentence. */
-export const quoteWord = (word: string): string => `“${isolateWord(shorten(word))}”`;
+/** Stands for SQL's NULL among values that are shown as text. Its invisible marks set it apart from 'NULL'. */
+export const NULL_VALUE = '\u2066NULL\u2069';
+
+/** Quotes a value in a sentence. NULL is not text, so it gets no quotes. */
+export const quoteWord = (word: string): string =>
+  word === NULL_VALUE ? 'NULL' : `“${isolateWord(shorten(word))}”`;
+
+/** Shows a value where quotes have no room. The text 'NULL' needs them even there. */
+export const bareWord = (word: string): string =>
+  word === NULL_VALUE || word === 'NULL' ? quoteWord(word) : isolateWord(word);
 
 /** Marks a row's numeric key, which would otherwise look like an LSN. */
 export const markRowId = (key: string): string =>

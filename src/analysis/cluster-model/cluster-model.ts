@@ -3,6 +3,9 @@
  * calls `deriveClusterModel`, and differs only in its `ClusterOptions`.
  */
 
+import { isConsoleSession } from '../../sim/database/statements/connections.ts';
+import type { ValueChange } from '../../text/changed-part.ts';
+import { rowChangeOf } from '../requests/row/row-change.ts';
 import { deriveInterior } from './inside/interior.ts';
 import type { ClusterModel } from './model.ts';
 import type { ClusterOptions, ClusterSource } from './options.ts';
@@ -27,11 +30,18 @@ function deriveMachines(source: ClusterSource, options: ClusterOptions): Cluster
   return opened && interior ? { ...model, opened: { id: opened.id, interior } } : model;
 }
 
+/** The workload's values are short, so they are never cut. */
+function ownChange({ write }: ClusterSource, { keeps }: ClusterOptions): ValueChange | null {
+  const change = keeps?.change ?? (write && isConsoleSession(write.session) && rowChangeOf(write));
+  return change ? { before: change.before, after: change.after } : null;
+}
+
 export function deriveClusterModel(
   source: ClusterSource,
   options: ClusterOptions = {},
 ): ClusterModel {
   const model = deriveMachines(source, options);
   const word = deriveWord(source, options, model);
-  return word ? { ...model, word } : model;
+  const change = model.row && ownChange(source, options);
+  return { ...model, ...(word && { word }), ...(change && { change }) };
 }

@@ -10,6 +10,7 @@ import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import type { Lsn, PageNo } from '../../sim/database/ids.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 import type { ComponentStatus } from '../../status/components/component-status.ts';
+import type { ValueChange } from '../../text/changed-part.ts';
 import type { Subject } from '../../text/subject.ts';
 import type { RowValue } from '../requests/row/row-value.ts';
 import type { Interior } from './interior-model.ts';
@@ -46,6 +47,8 @@ export interface ClusterModel {
   readonly log: LogModel;
   /** The followed row. Null keeps the space for its values, so that the layout does not shift. */
   readonly row?: RowModel | null;
+  /** What the reader's latest write changed. A value that is cut keeps that part. */
+  readonly change?: ValueChange;
   /** The reader's latest word, which has a row of its own. */
   readonly word?: WordModel | undefined;
   /** The instance that has the volume open or is recovering it. The wires to storage start there. */

@@ -2,10 +2,12 @@
  * What the Log view shows: the log as stretches of neighboring records that have fared alike on every
  * copy, with the reader's writes, the actions and the outages placed among them by LSN.
  */
+
 import type { ClusterView, GroupView, SegmentView } from '../../sim/aurora/view/view.ts';
 import type { GroupId, LogRecord, LsnRange } from '../../sim/aurora/volume/record.ts';
 import type { Lsn } from '../../sim/database/ids.ts';
 import type { Micros } from '../../sim/engine/time.ts';
+import type { ValueChange } from '../../text/changed-part.ts';
 import type { Account } from '../account/account.ts';
 import type { RowValue } from '../requests/row/row-value.ts';
 import type { WriteFate } from '../writes/write-fate.ts';
@@ -37,6 +39,8 @@ export interface OwnBlock extends LsnRange, Pick<OwnWrite, 'name' | 'group'> {
   readonly records: readonly LogRecord[];
   /** The value that each record of the write gives to a row, if it changes one. */
   readonly values: ReadonlyMap<Lsn, RowValue>;
+  /** The change to the write's first row, which decides where a label is cut. */
+  readonly change?: ValueChange | undefined;
   readonly progress: GroupProgress | undefined;
 }
 

@@ -6,6 +6,7 @@ import type { LogRecord, LsnRange } from '../../sim/aurora/volume/record.ts';
 import type { Lsn } from '../../sim/database/ids.ts';
 import type { Statement } from '../../sim/database/statements/statement.ts';
 import type { Micros } from '../../sim/engine/time.ts';
+import { excerptOf } from '../../text/changed-part.ts';
 import { formatCount } from '../../text/format.ts';
 import { quoteWord } from '../../text/word.ts';
 import { type RowChange, rowChangeOf } from '../requests/row/row-change.ts';
@@ -27,8 +28,11 @@ function writtenValues(logged: readonly LogRecord[]): ReadonlyMap<Lsn, RowValue>
     if (kind === 'undo') undo = [record];
     const change = kind === 'data' && rowChangeOf({ logged: [...undo, record] });
     if (change) changes.push(change);
-    if (change) values.set(lsn, change.after);
-    else if (kind === 'clr' && delta.kind !== 'end') values.set(lsn, changes.pop()?.before ?? null);
+    if (change) values.set(lsn, excerptOf(change.after, change));
+    else if (kind === 'clr' && delta.kind !== 'end') {
+      const undone = changes.pop();
+      values.set(lsn, excerptOf(undone?.before ?? null, undone));
+    }
   }
   return values;
 }
@@ -74,14 +78,14 @@ export function readOwnWrites(
   const place = (write: IndexedWrite): OwnWrite | [] => {
     const [{ logged }, row] = [write, rowRecordOf(write)];
     if (!row) return [];
-    const values = writtenValues(logged);
+    const [values, change] = [writtenValues(logged), rowChangeOf(write) ?? undefined];
     const changes = logged.filter(({ kind, lsn }) => kind === 'data' && values.has(lsn));
     const name = quoteIfAlike(changes.map(({ lsn }) => values.get(lsn) ?? null)) ?? 'write';
     const blockAround = (record: LogRecord): OwnBlock => {
       const [{ group, lsn }, records] = [record, neighborsOf(logged, record)];
       const [first, last] = [records[0]?.lsn ?? lsn, records.at(-1)?.lsn ?? lsn];
       const progress = write.groups.find(({ id }) => id === group);
-      return { name, group, first, last, records, values, progress };
+      return { name, group, first, last, records, values, change, progress };
     };
     const rollback = logged.find(({ kind }) => kind === 'clr');
     return {

@@ -1,5 +1,7 @@
 /** Finds the request that shows an action's result. The time axis widens it, and draws it as a bar. */
+
 import type { Micros, Position } from '../../sim/engine/time.ts';
+import { bareWord, quoteWord } from '../../text/word.ts';
 import type { Account, AccountEntry } from '../account/account.ts';
 import { type Commit, wholeWaitUs } from '../account/clients/experience.ts';
 import { isRed, piecesOf } from '../account/clients/pieces.ts';
@@ -25,7 +27,7 @@ const READ_NAMES = ['one read', 'read'];
 
 function ownNames({ action, keywords = [] }: AccountEntry): readonly string[] {
   const word = action?.word;
-  const own = word ? [`“${word}”`, word] : keywords.length === 1 ? keywords : [];
+  const own = word ? [quoteWord(word), bareWord(word)] : keywords.length === 1 ? keywords : [];
   return [...own, ...WRITE_NAMES];
 }
 

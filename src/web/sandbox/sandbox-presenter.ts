@@ -149,10 +149,9 @@ export class SandboxPresenter {
     const { scenario, interventions } = player.run();
     const mayLoad = scenario !== this.#unloadedScenario;
     const needsDetails = this.opened.value || stepper.isActive() || (mayLoad && this.#hasTiles());
-    // The picture does not wait for a new replica's captions, or for the marks of a word.
+    // The picture does not wait for a new replica's captions, a word's marks or the cutting of values.
     const needsThemSoon =
-      mayLoad &&
-      interventions.some(({ act: { op } }) => op === 'add-instance' || op === 'reserve-row');
+      mayLoad && interventions.some(({ act: { op } }) => op === 'add-instance' || op === 'sql');
     if (needsDetails || needsThemSoon) void this.loader.load();
     return !needsDetails;
   }

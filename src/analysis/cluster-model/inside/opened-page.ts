@@ -7,6 +7,7 @@ import type { LogRecord } from '../../../sim/aurora/volume/record.ts';
 import type { Lsn, PageNo } from '../../../sim/database/ids.ts';
 import { applyDelta, type PageDelta } from '../../../sim/database/pages/delta.ts';
 import type { Page } from '../../../sim/database/pages/page.ts';
+import { bareWord } from '../../../text/word.ts';
 import { belongsToRead, type PageReadLifecycle } from '../../requests/read/page-read-lifecycle.ts';
 import type { OpenedPage, PageRecord, RowInNode } from '../interior-model.ts';
 import type { ClusterSource } from '../options.ts';
@@ -35,7 +36,9 @@ function findCacheHitLsn(read: PageReadLifecycle | null, events: readonly Aurora
 function mergedRecord(row: RowInNode | null, stored: Page): readonly PageRecord[] {
   if (!row?.logged || row.logged.lsn > stored.lsn) return [];
   const { lsn, value } = row.logged;
-  return [{ lsn, ordinal: 0, value, lineId: row.key, text: value ?? '', state: 'merged' }];
+  return [
+    { lsn, ordinal: 0, value, lineId: row.key, text: bareWord(value ?? ''), state: 'merged' },
+  ];
 }
 
 interface Versions {

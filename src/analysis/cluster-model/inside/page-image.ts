@@ -10,7 +10,7 @@ import {
   tableOfValues,
 } from '../../../sim/database/statements/stored-types.ts';
 import { plural } from '../../../text/format.ts';
-import { isolateWord } from '../../../text/word.ts';
+import { bareWord } from '../../../text/word.ts';
 import type { PageImage, PageLine } from '../interior-model.ts';
 
 const KIND_NAMES: Readonly<Record<Page['body']['kind'], string>> = {
@@ -38,7 +38,7 @@ export function rowText({ values, deleted }: Row, format = (value: string) => va
 }
 
 export const rowLine = (row: Row): PageLine =>
-  line(showKey(row.key, row.values), rowText(row, isolateWord));
+  line(showKey(row.key, row.values), rowText(row, bareWord));
 
 function pageLines({ body }: Page): readonly PageLine[] {
   switch (body.kind) {

@@ -5,6 +5,7 @@ import type { DraftRecord } from '../../../sim/database/pages/delta.ts';
 import type { Page } from '../../../sim/database/pages/page.ts';
 import { showValue, tableOfValues } from '../../../sim/database/statements/stored-types.ts';
 import type { Table } from '../../../sim/database/statements/table.ts';
+import { NULL_VALUE } from '../../../text/word.ts';
 
 export interface RowAddress {
   readonly page: PageNo;
@@ -16,11 +17,11 @@ export interface RowAddress {
   readonly table: Table | undefined;
 }
 
-/** A column's value as text, or null if the row does not exist. */
+/** A column's value as text, `NULL_VALUE` for NULL, or null if the row does not exist. */
 export type RowValue = string | null;
 
 /** Formats a value of a query's result. Stored values need `valueInRow`. */
-export const formatValue = (value: Value | undefined): string => String(value ?? 'NULL');
+export const formatValue = (value: Value | undefined): string => String(value ?? NULL_VALUE);
 
 export function valueInRow(
   row: Row | null | undefined,

@@ -11,7 +11,7 @@ import { quoteWord } from '../../../text/word.ts';
 import type { Stretch } from '../../account/clients/experience.ts';
 import type { MachineSpan } from '../../account/machines/machine.ts';
 import { stopCauseAt } from '../../account/stop-cause.ts';
-import { rowChangeOf } from '../../requests/row/row-change.ts';
+import { writtenValueOf } from '../../requests/row/written-value.ts';
 import { describeFate } from '../../wording/fate.ts';
 import {
   fateOf,
@@ -51,7 +51,7 @@ export const stopNotes = (scope: Scope, startUs: Micros): readonly LaneNote[] =>
 
 /** Returns notes on what a write's client sent and received, and a sentence with the write's fate. */
 export function describeWrite(scope: Scope, write: FoundWrite, fate: WriteFate) {
-  const word = scope.entry.action?.word ?? rowChangeOf(write)?.after ?? null;
+  const word = scope.entry.action?.word ?? writtenValueOf(write);
   const endUs = endUsOf(write, scope);
   const waitedUs = endUs - write.sinceUs;
   const actor = clientOfSession(write.session);
@@ -192,7 +192,7 @@ export function copyNotes(
   const records = writes.flatMap((write) => {
     const [progress, value] = [
       write.groups.find(({ id }) => id === groupId),
-      rowChangeOf(write)?.after,
+      writtenValueOf(write),
     ];
     return value && progress ? { lsn: progress.lastLsn, value, ...fateOf(write, world) } : [];
   });

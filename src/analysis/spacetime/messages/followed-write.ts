@@ -5,7 +5,7 @@ import type { TxnId } from '../../../sim/database/ids.ts';
 import { isConsoleSession } from '../../../sim/database/statements/connections.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import { quoteWord } from '../../../text/word.ts';
-import { rowChangeOf } from '../../requests/row/row-change.ts';
+import { writtenValueOf } from '../../requests/row/written-value.ts';
 import type { CommitTiming } from '../../writes/commit-timing.ts';
 import { fateOf } from '../../writes/write-fate.ts';
 import type { WriteRecord } from '../../writes/write-record.ts';
@@ -108,7 +108,7 @@ export function traceFollowedWrite(
   const ackCount =
     acks.findIndex(({ completesQuorum }) => completesQuorum) + 1 ||
     acks.filter(({ atUs }) => atUs <= (quorumUs ?? atUs)).length;
-  const value = rowChangeOf(write)?.after ?? null;
+  const value = writtenValueOf(write);
   const name = `${ownerOf(write)} ${value === null ? 'write' : quoteWord(value)}`;
   const found = { commit, ackCount, roundTrips, query, reply };
   const returnEvent = events.findLast((each) => each.action === 'return' && each.lsn === lsn);

@@ -11,6 +11,7 @@ import { type RendererWithMap, withMap } from './map/with-map.ts';
 import { createRenderer } from './painter.ts';
 import { layoutTiles } from './tiles/layout.ts';
 import { drawTiles } from './tiles/tiles.ts';
+import { createTruncator } from './values/truncate.ts';
 import { withWordColumn } from './word/column.ts';
 import { drawWordMarks } from './word/word.ts';
 
@@ -32,5 +33,6 @@ export const createClusterRenderer = (measure: MeasureText): ClusterRenderer =>
       drawTiles,
       withWordColumn,
       drawWordMarks,
+      truncatorFor: createTruncator(),
     }),
   );

@@ -230,6 +230,7 @@ class LayoutPainter {
     const prepared = this.#prepared;
     const { flights, isUncovered, hitTargets, scaledBoxes, description, interior, tiles } =
       prepared;
+    this.#cache.truncate = this.#inside?.truncatorFor(model.change);
     const motion = motionOf(prepared, display);
     let labels: readonly WireLabel[] = [];
     const hasStreams = this.#streams.update(flights, model.log.lsnsPerColumn > 1, display);

@@ -1,5 +1,5 @@
 import type { DisplayItem, MeasureText } from '../drawing/display-list.ts';
-import { Pen } from '../drawing/pen.ts';
+import { Pen, type Truncate } from '../drawing/pen.ts';
 import { isDeepEqual } from '../drawing/same-items.ts';
 import { type SceneColors, sceneColors } from '../theme/scene-colors.ts';
 import type { ClusterDisplay } from './display.ts';
@@ -20,6 +20,8 @@ export class PartCache {
   readonly #measure: MeasureText;
   readonly #scale: number;
   readonly #dimOpacity: number;
+  /** How every pen cuts its text. */
+  truncate: Truncate | undefined;
 
   constructor(measure: MeasureText, scale: number, { theme, moreContrast }: ClusterDisplay) {
     this.#colors = sceneColors(theme);
@@ -30,12 +32,13 @@ export class PartCache {
 
   draw({ owner, isDim, draw }: Omit<Part, 'key' | 'data'>): readonly DisplayItem[] {
     const pen = new Pen(this.#colors, this.#measure);
+    if (this.truncate) pen.truncate = this.truncate;
     pen.withOwner(owner, isDim ? this.#dimOpacity : 1, () => draw(pen));
     return magnifyItems(pen.items, this.#scale);
   }
 
   cached(part: Part): readonly DisplayItem[] {
-    const [previous, data] = [this.#parts.get(part.key), [part.data, part.isDim]];
+    const [previous, data] = [this.#parts.get(part.key), [part.data, part.isDim, this.truncate]];
     if (previous && isDeepEqual(previous.data, data)) return previous.items;
     const items = this.draw(part);
     const kept = previous && isDeepEqual(previous.items, items) ? previous.items : items;

@@ -1,6 +1,7 @@
 import type { ClusterModel, NodeModel } from '../../../analysis/cluster-model/model.ts';
 import type { Point, Rect } from '../drawing/display-list.ts';
 import { bottom, contains, insetRect, rect, right } from '../drawing/geometry.ts';
+import type { Truncate } from '../drawing/pen.ts';
 import type { Explanation } from '../drawing/picture.ts';
 import { type Axis, columnOpacity, placeAxis } from './columns/axis.ts';
 import { describeCluster } from './description.ts';
@@ -47,6 +48,7 @@ export interface InsideDrawer {
     axis: Axis,
     header?: Rect,
   ): WordDrawing | null;
+  truncatorFor(change: ClusterModel['change']): Truncate;
   crop(model: ClusterModel, openedId: string, area: Rect): ClusterModel;
   layout(model: ClusterModel, frame: InteriorFrame): InteriorDrawing;
 }

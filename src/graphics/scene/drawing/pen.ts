@@ -50,6 +50,8 @@ export function truncateToWidth(
   return '';
 }
 
+export type Truncate = typeof truncateToWidth;
+
 /** A layout with no space left has negative sizes, and a canvas throws on a negative radius. */
 const validRadius = (r: number): number => Math.max(0, r);
 
@@ -63,6 +65,8 @@ export class Pen {
   readonly measure: MeasureText;
   owner = '';
   alpha = 1;
+  /** Cuts text to its `maxWidth`. A picture of a row's values replaces it. */
+  truncate = truncateToWidth;
 
   constructor(style: SceneColors, measure: MeasureText, items: DisplayItem[] = []) {
     this.items = items;
@@ -73,6 +77,7 @@ export class Pen {
   /** Returns a pen that adds to the same items, with some colors replaced. */
   recolored(colors: Partial<SceneColors>): Pen {
     const pen = new Pen({ ...this.colors, ...colors }, this.measure, this.items);
+    pen.truncate = this.truncate;
     pen.owner = this.owner;
     pen.alpha = this.alpha;
     return pen;
@@ -204,9 +209,7 @@ export class Pen {
   text(name: string, text: string, x: number, y: number, style: TextStyle): number {
     const { font, size } = typeof style.face === 'string' ? canvasFonts[style.face] : style.face;
     const visibleText =
-      style.maxWidth === undefined
-        ? text
-        : truncateToWidth(text, font, style.maxWidth, this.measure);
+      style.maxWidth === undefined ? text : this.truncate(text, font, style.maxWidth, this.measure);
     if (!visibleText) return 0;
     const w = this.measure(visibleText, font);
     this.#add(

@@ -5,7 +5,7 @@
 
 import { greatest, range, sum } from 'd3-array';
 import { formatCount } from '../../../text/format.ts';
-import { isolateWord, quoteWord } from '../../../text/word.ts';
+import { bareWord, quoteWord } from '../../../text/word.ts';
 import { baselineAt, DASH, fitText, font, pageOutline } from '../cluster/marks.ts';
 import type { MeasureText, Rect } from '../drawing/display-list.ts';
 import { bottom, center, clamp, rect, right } from '../drawing/geometry.ts';
@@ -105,7 +105,7 @@ function drawPages(pen: Pen, layout: Layout, system: System, data: TrafficData):
     pen.poly(`page-${k}`, 'chip', outline, { stroke: pageStroke, width: 1.5 }, true);
     const text =
       kind === 'row page'
-        ? fitText(pen, [quoteWord(data.word), isolateWord(data.word), 'row'], face, pagePx - 2)
+        ? fitText(pen, [quoteWord(data.word), bareWord(data.word), 'row'], face, pagePx - 2)
         : '';
     pen.text(`word-${k}`, text, at.x, baselineAt(at.y, face), {
       face,

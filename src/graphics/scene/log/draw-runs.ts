@@ -1,8 +1,10 @@
 /** Draws a row of the fitted log: one labeled block for each run of records. */
+
 import type { CopyRun, LogStretch } from '../../../analysis/log/model.ts';
 import { formatRecordCount } from '../../../analysis/wording/record-count.ts';
 import { formatCount, formatNumber } from '../../../text/format.ts';
 import { baselineAt, fitText, font } from '../cluster/marks.ts';
+import { truncateAround } from '../cluster/values/truncate.ts';
 import type { Rect } from '../drawing/display-list.ts';
 import { center, clamp, rect, right } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
@@ -47,8 +49,11 @@ function drawRun(pen: Pen, run: CopyRun, stretch: LogStretch, box: Rect): void {
   drawBlock(pen, name, base, box);
   if (isPartial) drawBlock(pen, `${name}-part`, block, { ...box, y: box.y + box.h - 3, h: 4 });
   const word = block === 'missed' || block === 'arriving' ? undefined : stretch.label;
-  // In a narrow block, the quotation marks go before any letter does.
-  const wordings = word ? [word, word.replace(/^“|”$/g, '')] : wordingsOf(run, stretch);
+  // In a narrow block, the quotation marks go before any letter does, unless the text is 'NULL'.
+  const wordings = word
+    ? [word, word.replace(/^“(?!NULL”)(.*)”$/s, '$1')]
+    : wordingsOf(run, stretch);
+  pen.truncate = truncateAround(stretch.own?.change);
   drawLabel(pen, name, wordings, box, blockStyle(pen.colors, base)[1], !!word);
 }
 

@@ -2,6 +2,7 @@
 
 import { findMergedReplies } from '../../../analysis/recovery/merged-replies.ts';
 import { readRecoveryHistory } from '../../../analysis/recovery/recovery-history.ts';
+import { writtenValueOf } from '../../../analysis/requests/row/written-value.ts';
 import {
   mainStep,
   responsibleInstance,
@@ -38,7 +39,7 @@ import { describeDisksLeft } from './disks.ts';
 import { describeReplies } from './loss-captions.ts';
 import { copiesOf, countUsableCopies, hasNoWriter, isCutOff, isHoldUp } from './obstacles.ts';
 import { describeHosts, failedHosts, type WriteMoment } from './step-moment.ts';
-import { describeUnchanged, nameChange, wordOf } from './value-text.ts';
+import { describeUnchanged, nameChange } from './value-text.ts';
 import { isReadersWrite } from './word-acts.ts';
 import { progressInGroup } from './write-acks.ts';
 
@@ -152,7 +153,7 @@ function recoveryCaption(moment: WriteMoment): StepCaption {
 function outcomeCaption({ request: write }: WriteMoment): StepCaption {
   const fate = fateOf(write);
   const caption = WRITE_OUTCOME.caption({
-    word: wordOf(write),
+    word: writtenValueOf(write),
     unchanged: describeUnchanged(write),
     isKept: isKept(fate),
     isConfirmed: fate.client === 'committed',

@@ -4,6 +4,7 @@
  * no longer has after a DROP. The engine therefore remembers it here, beside the immutable data. Only
  * sentences depend on what is remembered, and a run's timing and hash do not depend on sentences.
  */
+import { NULL_VALUE } from '../../../text/word.ts';
 import { displayKey } from '../collation.ts';
 import type { Key, Value } from '../ids.ts';
 import type { Table } from './table.ts';
@@ -35,7 +36,7 @@ export function rememberRow<const T extends object>(holder: T, values: Values | 
 /** Returns a column's stored value as a query would show it. */
 export function showValue(table: Table | undefined, column: number, value: Value = null): string {
   const type = table?.columns[column]?.type;
-  return `${(type ? toDisplayValue(type, value) : value) ?? 'NULL'}`;
+  return `${(type ? toDisplayValue(type, value) : value) ?? NULL_VALUE}`;
 }
 
 /** Returns a row's key as a query would show it. */

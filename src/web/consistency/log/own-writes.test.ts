@@ -64,6 +64,17 @@ describe('a block of the reader’s records', () => {
     for (const label of labels) expect(texts).toContain(`|${label}|`);
   });
 
+  it('keeps the changed part of a value that it cuts', async () => {
+    const steps = Array.from(
+      { length: 8 },
+      (_, k): Step => [10 + 10 * k, update(1010, `ordered on 2024-03-05 at ${10 + k}:30`)],
+    );
+    const cut = (await logAfter(200, ...steps)).texts
+      .split('|')
+      .filter((text) => text.includes('…'));
+    expect(cut).toEqual(expect.arrayContaining(['…11:30', '…17:30']));
+  });
+
   it('names the value that a deadlock’s victim writes back', async () => {
     const { labels, description } = await logAfter(
       200,

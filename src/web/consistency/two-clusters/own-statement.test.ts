@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { submitSqlDraft } from '../../../app/replies/answer-now.ts';
+import { sceneTexts } from '../../../graphics/scene/texts.testkit.ts';
 import { FIRST_CONSOLE_SESSION } from '../../../sim/database/statements/connections.ts';
 import { openTwoClusters, type TwoClusters } from './driver.testkit.ts';
 
@@ -55,4 +56,15 @@ it('lets the reader return to the workload before MySQL has committed', async ()
   await type(view, UPDATE);
   view.link(/^Follow the workload/)!.run();
   expect(mysqlResult(view)).toBe('writes continue');
+});
+
+it('keeps the changed part of a value that it cuts, on both sides', async () => {
+  const view = await openTwoClusters();
+  for (const time of ['09:00', '17:30']) {
+    await type(view, `UPDATE orders SET item = 'ordered on 2024-03-05 ${time}' WHERE id = 1010;`);
+    await view.press();
+  }
+  const cut = sceneTexts(view.draw().scene).filter((text) => /ordered.*…$|^…\d/.test(text));
+  expect(new Set(cut.filter((text) => text.startsWith('…')))).toContain('…17:30');
+  expect(cut.filter((text) => text.endsWith('…'))).toEqual([]);
 });

@@ -8,6 +8,7 @@ import type {
 } from '../../../analysis/cluster-model/interior-model.ts';
 import type { ClusterModel } from '../../../analysis/cluster-model/model.ts';
 import type { Claim } from '../../../text/caption.ts';
+import { excerptOf } from '../../../text/changed-part.ts';
 import { spellCount } from '../../../text/format.ts';
 import { quoteWord } from '../../../text/word.ts';
 import type { Caption } from '../sandbox-caption.ts';
@@ -19,10 +20,12 @@ function rowDetail({ page, queued, logged, stored, discardedLsn }: RowInNode): s
   if (onDisk && discardedLsn !== null)
     return `Page ${page} on disk has ${quoteWord(onDisk)}, so its redo record has been discarded.`;
   if (!logged?.value) return null;
-  const inLog = `The log has ${quoteWord(logged.value)}`;
+  const change = { before: onDisk ?? null, after: logged.value };
+  const quote = (value: string) => quoteWord(excerptOf(value, change));
+  const inLog = `The log has ${quote(logged.value)}`;
   if (logged.isMerged) return `${inLog}, and so does page ${page} on disk.`;
   const lag =
-    onDisk && onDisk !== logged.value ? `still has ${quoteWord(onDisk)}` : 'lacks that record';
+    onDisk && onDisk !== logged.value ? `still has ${quote(onDisk)}` : 'lacks that record';
   return `${inLog}, but page ${page} on disk ${lag}.`;
 }
 

@@ -7,7 +7,7 @@ import {
   findStatementForRecord,
 } from '../../../analysis/requests/record-origin.ts';
 import { describeRecord } from '../../../analysis/requests/row/describe-record.ts';
-import { rowChangeOf } from '../../../analysis/requests/row/row-change.ts';
+import { writtenValueOf } from '../../../analysis/requests/row/written-value.ts';
 import type { ClusterPicture } from '../../../graphics/scene/cluster/cluster-picture.ts';
 import { placeAxis } from '../../../graphics/scene/cluster/columns/axis.ts';
 import type { ClusterTarget } from '../../../graphics/scene/cluster/display.ts';
@@ -74,7 +74,7 @@ function describeChange(record: LogRecord, previous: LogRecord | undefined): str
   if (delta.kind !== 'put-row' || delta.row.deleted) return describeRecord(delta);
   const { key, values } = delta.row;
   const hasUndo = previous?.delta.kind === 'append-undo' && previous.delta.entry.key === key;
-  const after = hasUndo && rowChangeOf({ logged: [previous, record] })?.after;
+  const after = hasUndo && writtenValueOf({ logged: [previous, record] });
   return typeof after === 'string'
     ? `row ${showKey(key, values)} gets ${quoteWord(after)}`
     : describeRecord(delta);

@@ -1,6 +1,7 @@
 import { describe, expect, it, vi } from 'vitest';
 import { pageImage } from '../../../analysis/cluster-model/inside/page-image.ts';
 import { requestLabel } from '../../../analysis/cluster-model/values/request.ts';
+import { readOwnWrites } from '../../../analysis/log/own-writes.ts';
 import { describeRecord } from '../../../analysis/requests/row/describe-record.ts';
 import { latestPages } from '../../../analysis/requests/row/latest-page.ts';
 import { locateRow } from '../../../analysis/requests/row/locate-row.ts';
@@ -14,6 +15,7 @@ import { narrateEvent } from '../../../sim/aurora/narration/narrate.ts';
 import { FIRST_CONSOLE_SESSION } from '../../../sim/database/statements/connections.ts';
 import { endOfInstant } from '../../../sim/engine/time.ts';
 import { parseSql } from '../../../sql/parse-sql.ts';
+import { NULL_VALUE } from '../../../text/word.ts';
 import { loadDetails } from '../details/load-details.ts';
 import { pictureOf } from '../picture.testkit.ts';
 import { SandboxPresenter } from '../sandbox-presenter.ts';
@@ -52,6 +54,13 @@ async function open(...statements: readonly string[]) {
     runAll,
     getPage,
     write: () => player.lifecycles().write!,
+    logLabel: () =>
+      player.inspect(
+        (world) =>
+          readOwnWrites(player.writes(), player.view(), world, undefined).ownWrites[0]?.name,
+      ),
+    /** Returns the text of the picture that shows the latest statement's result. */
+    drawn: () => pictureOf(presenter.screen()).texts.map(({ text }) => text),
     descriptions: () => records().map(({ delta }) => describeRecord(delta)),
     /** Returns the lines of every page that the run has changed. */
     pageLines: () =>
@@ -114,19 +123,61 @@ describe('a value', () => {
       await page.runAll(`UPDATE t SET v = ${second} WHERE id = 1`);
       const change = rowChangeOf(page.write());
       const label = requestLabel(page.write().statement, change);
-      expect(change).toMatchObject({ before, after });
+      expect(change).toMatchObject({ before: before === 'NULL' ? NULL_VALUE : before, after });
       expect(page.pageLines()).toEqual(expect.arrayContaining([`1: ${after}`, `1: was ${before}`]));
       const { captions, drawn } = await page.stepThrough();
       expect(captions).toContain(`“${after}”`);
       // The picture shortens a long value.
       expect(drawn).toContain(after.length > 9 ? after.slice(0, 9) : `“${after}”`);
-      expect(drawn).toContain(`“${before}”`);
+      expect(drawn).toContain(before === 'NULL' ? '\nNULL\n' : `“${before}”`);
       expect(label.written).toBe(`“${after}”`);
       const quoted = [...`${captions}${drawn}`.matchAll(/“([^”…]*)”/g)].map(([, value]) => value);
       expect([before, after]).toEqual(expect.arrayContaining([...new Set(quoted)]));
       expect(await page.select('SELECT v FROM t')).toBe(after);
     },
   );
+
+  it.each([
+    ["'NULL'", 'NULL', '“NULL”', 'NULL'],
+    ['NULL', "'NULL'", 'NULL', '“NULL”'],
+  ])('has quotes only as text, when %s becomes %s', async (first, second, before, after) => {
+    const page = await open(
+      'CREATE TABLE t (id INT PRIMARY KEY, v VARCHAR(20))',
+      `INSERT INTO t VALUES (1, ${first})`,
+      `UPDATE t SET v = ${second} WHERE id = 1`,
+    );
+    expect(page.pageLines()).toEqual(expect.arrayContaining([`1: ${after}`, `1: was ${before}`]));
+    expect(page.logLabel()).toBe(after);
+    expect(page.drawn()).toEqual(expect.arrayContaining([after, `was ${before}`]));
+    expect((await page.stepThrough()).captions).toContain(`carry ${after} to storage`);
+    await page.runAll('SELECT v FROM t WHERE id = 1');
+    expect((await page.stepThrough()).drawn).toContain(`read ${after}`);
+  });
+
+  it('keeps its changed part, and the old one, where the picture cuts it', async () => {
+    const page = await open(
+      'CREATE TABLE t (id INT PRIMARY KEY, v DATETIME(6))',
+      "INSERT INTO t VALUES (1, '2024-03-05 09:00:00')",
+      "UPDATE t SET v = '2024-03-05 17:30:00' WHERE id = 1",
+    );
+    const drawn = [...page.drawn(), ...(await page.stepThrough()).drawn.split('\n')];
+    const cut = drawn.filter((text) => text.includes('…'));
+    expect(cut).toContainEqual(expect.stringMatching(/^was “…09:00/));
+    expect(cut).toContainEqual(expect.stringMatching(/^…17:30/));
+    expect(cut.filter((text) => !/09:|17:/.test(text))).toEqual([]);
+  });
+
+  it('keeps its changed part where a sentence cuts it', async () => {
+    const start = 'Please leave the parcel with the neighbor at number';
+    const page = await open(
+      'CREATE TABLE t (id INT PRIMARY KEY, v VARCHAR(99))',
+      `INSERT INTO t VALUES (1, '${start} twelve')`,
+      `UPDATE t SET v = '${start} nine' WHERE id = 1`,
+    );
+    expect(page.logLabel()).toBe('“…nine”');
+    expect(page.drawn()).toContain('was “…twelve”');
+    expect((await page.stepThrough()).captions).toContain('carry “…nine” to storage');
+  });
 
   it('has the type and the default of a column that ALTER TABLE added', async () => {
     const page = await open(

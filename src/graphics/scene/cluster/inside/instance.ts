@@ -4,7 +4,7 @@ import type { InstanceInterior } from '../../../../analysis/cluster-model/interi
 import type { LogModel } from '../../../../analysis/cluster-model/model.ts';
 import { isolateWord, SQL_STRING } from '../../../../text/word.ts';
 import { bottom, center, clamp, rect, right } from '../../drawing/geometry.ts';
-import type { Pen } from '../../drawing/pen.ts';
+import { type Pen, truncateToWidth } from '../../drawing/pen.ts';
 import type { FrameDisplay } from '../display.ts';
 import { baselineAt, drawPageIcon, drawRecordMark, font, isDurableIn, redoPen } from '../marks.ts';
 import { drawValueRecord } from '../values/word.ts';
@@ -237,10 +237,12 @@ function drawInstance(
   if (instance.isPageChosen) drawBackButton(pen, labels, frame);
   else if (instance.statement) {
     const face = mono(12);
-    const style = { face, fill: pen.colors.muted, maxWidth: header.w - 12 };
+    const style = { face, fill: pen.colors.muted };
+    const sql = instance.statement.replace(SQL_STRING, (_, text) => `'${isolateWord(text)}'`);
     pen.text(
       'statement',
-      instance.statement.replace(SQL_STRING, (_, text) => `'${isolateWord(text)}'`),
+      // A statement keeps its beginning, although it contains the changed value.
+      truncateToWidth(sql, face.font, header.w - 12, pen.measure),
       header.x + 4,
       baselineAt(center(header).y, face),
       style,

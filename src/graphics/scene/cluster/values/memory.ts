@@ -6,7 +6,7 @@ import type {
   StreamActivity,
 } from '../../../../analysis/cluster-model/value-model.ts';
 import { formatCount } from '../../../../text/format.ts';
-import { quoteRowValue } from '../../../../text/word.ts';
+import { isolateWord, quoteRowValue } from '../../../../text/word.ts';
 import type { Rect } from '../../drawing/display-list.ts';
 import { bottom, center, overlaps, rect } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';
@@ -22,6 +22,8 @@ interface Line extends Note {
   readonly pageShare?: number;
   /** True for the line that only says where the page is. */
   readonly isPlace?: boolean;
+  /** The text to cut if no wording fits. */
+  readonly uncut?: string;
 }
 
 export const isStreamActivity = (activity?: RowActivity | null): activity is StreamActivity =>
@@ -31,15 +33,17 @@ export function activityLines(activity: RowActivity | null): readonly Line[] {
   switch (activity?.kind) {
     case undefined:
       return [];
-    case 'changed':
+    case 'changed': {
+      const { before } = activity;
+      if (before === null) return [{ wordings: ['new row'], tone: 'plain' }];
       return [
         {
-          wordings: [
-            activity.before === null ? 'new row' : `was ${quoteRowValue(activity.before)}`,
-          ],
+          wordings: [`was ${quoteRowValue(before)}`],
           tone: 'plain',
+          uncut: `was “${isolateWord(before)}”`,
         },
       ];
+    }
     case 'sent': {
       const { bytesPerNode: bytes, pageBytes } = activity;
       const pageSize = `${pageBytes / 1_024} KB`;
@@ -88,15 +92,18 @@ function placeWordings({ cached, activity }: MemoryValue): Wordings {
   return activity?.kind === 'requested' ? short : ['page not in memory', ...short];
 }
 
+/** A narrower line would keep nothing of its value. */
+const cutIfWide = (text: string, { w }: Rect): string => (w > 60 ? text : '');
+
 function drawLines(pen: Pen, all: readonly Line[], area: Rect, page: Rect): void {
   const lines = all.slice(Math.max(0, all.length - Math.floor(area.h / LINE_PX)));
   const top = area.y + (area.x > page.x ? (area.h - lines.length * LINE_PX) / 2 : 0);
-  lines.forEach(({ wordings, tone, pageShare = 0, isPlace }, k) => {
+  lines.forEach(({ wordings, tone, pageShare = 0, isPlace, uncut = '' }, k) => {
     const [face, y] = [font(12, tone === 'plain' ? 500 : 600), top + (k + 0.5) * LINE_PX];
     const side = Math.sqrt(page.w * page.h * pageShare);
     // A large write's square would cover the other lines, and a smaller one would not be to scale.
     const indent = side > 0 && side < LINE_PX ? side + 4 : 0;
-    const text = fitText(pen, wordings, face, area.w - indent);
+    const text = fitText(pen, wordings, face, area.w - indent) || cutIfWide(uncut, area);
     if (text && indent)
       pen.rect('bytes', 'mark', rect(area.x, y - side / 2, side, side), 0, {
         fill: pen.colors.redoStroke,
@@ -105,6 +112,7 @@ function drawLines(pen: Pen, all: readonly Line[], area: Rect, page: Rect): void
     pen.text(`activity-${isPlace ? 'place' : k}`, text, area.x + indent, baselineAt(y, face), {
       face,
       fill,
+      maxWidth: area.w,
     });
   });
 }

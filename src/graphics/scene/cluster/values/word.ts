@@ -2,7 +2,7 @@
 import type { RecordMark, Wordings } from '../../../../analysis/cluster-model/model.ts';
 import type { DiskValue, PageValue } from '../../../../analysis/cluster-model/value-model.ts';
 import type { RowValue } from '../../../../analysis/requests/row/row-value.ts';
-import { isolateWord, NO_ROW, quoteWord } from '../../../../text/word.ts';
+import { bareWord, NO_ROW, quoteWord } from '../../../../text/word.ts';
 import type { Rect } from '../../drawing/display-list.ts';
 import { bottom, center, clamp, rect, right } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';
@@ -15,10 +15,10 @@ const WEIGHT = 650;
 const RECORD_LINE_PX = 19;
 
 /** A record without a value deletes the row. */
-export const recordText = (value: RowValue): string => value ?? 'delete';
+export const recordText = (value: RowValue): string => bareWord(value ?? 'delete');
 
 /** Quotes set a value apart from the picture's own words. They go before a letter does. */
-const valueWordings = (value: string): Wordings => [quoteWord(value), isolateWord(value)];
+const valueWordings = (value: string): Wordings => [quoteWord(value), bareWord(value)];
 
 export const pageWordings = (value: RowValue): Wordings =>
   value === null ? [NO_ROW, 'none'] : valueWordings(value);

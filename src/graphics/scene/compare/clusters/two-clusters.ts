@@ -1,4 +1,5 @@
 /** Composes Aurora's cluster picture and mirrored MySQL's into one picture. */
+
 import type { ClusterModel } from '../../../../analysis/cluster-model/model.ts';
 import type { TwoClustersModel } from '../../../../analysis/two-clusters/model.ts';
 import {
@@ -10,6 +11,7 @@ import type { ClusterDisplay } from '../../cluster/display.ts';
 import { magnifyRect } from '../../cluster/layout/magnify.ts';
 import { PartCache } from '../../cluster/part-cache.ts';
 import type { Part } from '../../cluster/parts.ts';
+import { createTruncator } from '../../cluster/values/truncate.ts';
 import type { DisplayItem, Rect, Scene } from '../../drawing/display-list.ts';
 import { bottom, center, clamp } from '../../drawing/geometry.ts';
 import { createMemo } from '../../drawing/memo.ts';
@@ -138,6 +140,7 @@ export class TwoClustersPainter {
   readonly #actors = createMemo<Items>();
   readonly #targets = createMemo<readonly TwoClustersTarget[]>();
   readonly #description = createMemo<string>();
+  readonly #truncatorFor = createTruncator();
   #shown: Scene | undefined;
 
   constructor(viewport: Viewport) {
@@ -188,6 +191,7 @@ export class TwoClustersPainter {
     const { shownUs } = display;
     const stage = this.#stageFor(model, view, display);
     const { sides, cache, mysql, both, hasControls } = stage;
+    cache.truncate = this.#truncatorFor(model.aurora.change);
     const { replica } = model.mysql;
     const pairedId = replica?.server.counterpart ?? null;
     const cluster = this.#withAnswer(model);

@@ -1,6 +1,8 @@
 /** The captions of a write's stages, from its statement to its commit. */
+
 import { segmentsWithPage } from '../../../../analysis/requests/row/coalescing.ts';
 import { rowChangeOf } from '../../../../analysis/requests/row/row-change.ts';
+import { writtenValueOf } from '../../../../analysis/requests/row/written-value.ts';
 import type { WriteLifecycle } from '../../../../analysis/requests/write/write-lifecycle.ts';
 import { isConsoleSession } from '../../../../sim/database/statements/connections.ts';
 import { hostOf } from '../../../../status/components/groups.ts';
@@ -11,7 +13,6 @@ import { COMMITTED, IN_MEMORY, QUORUM, REDO_SENT, STORED } from '../../library/w
 import { failoverCaption } from '../failover-captions.ts';
 import { describeGaps } from '../loss-captions.ts';
 import type { WriteMoment } from '../step-moment.ts';
-import { wordOf } from '../value-text.ts';
 import { progressInGroup } from '../write-acks.ts';
 import { describeRule, spansGroups, withDisksLeft } from './clauses.ts';
 
@@ -23,7 +24,7 @@ function statementKindText({ statement }: WriteLifecycle): string {
 /** Among many nodes, it matters most which of them get the records. */
 function sentCaption(moment: WriteMoment): StepCaption {
   const { request: write, view, group } = moment;
-  const caption = REDO_SENT.caption({ word: wordOf(write) });
+  const caption = REDO_SENT.caption({ word: writtenValueOf(write) });
   if (!hasManyNodes(view) || spansGroups(moment)) return caption;
   const nodes = group.segments.map(({ host }) => host);
   return {
@@ -65,7 +66,8 @@ function quorumCaption(moment: WriteMoment): StepCaption {
 
 function inMemoryCaption(write: WriteLifecycle): StepCaption {
   const { instance: writer, text: sql } = write;
-  if (rowChangeOf(write)) return { ...IN_MEMORY.caption({ word: wordOf(write), writer }), sql };
+  if (rowChangeOf(write))
+    return { ...IN_MEMORY.caption({ word: writtenValueOf(write), writer }), sql };
   return {
     id: 'step.statement',
     headline: `${isConsoleSession(write.session) ? 'You send' : 'A client sends'} ${statementKindText(write)} to the writer.`,
@@ -89,7 +91,7 @@ function isRowStoredLast(moment: WriteMoment): boolean {
 function storedCaption(moment: WriteMoment): StepCaption {
   const { request: write, group } = moment;
   const node = hostOf(group, progressInGroup(moment)?.stored[0] ?? '');
-  const stored = STORED.caption({ word: wordOf(write), node });
+  const stored = STORED.caption({ word: writtenValueOf(write), node });
   const caption = isRowStoredLast(moment)
     ? stored
     : { ...stored, headline: `${node} logs the last records on disk, then acknowledges.` };
@@ -110,7 +112,7 @@ function commitCaption(moment: WriteMoment): StepCaption {
   const isOnlyInLog =
     change && view.groups.every((group) => segmentsWithPage(change, group).length === 0);
   const caption = COMMITTED.caption({
-    word: wordOf(write),
+    word: writtenValueOf(write),
     onlyInLog: isOnlyInLog ? change : null,
   });
   return { ...caption, detail: caption.detail + describeGaps(moment) };

@@ -71,6 +71,12 @@ describe('after a failover', () => {
     for (const each of [median, traffic]) expect(each!.label).toMatch(/not counting the outage/);
   });
 
+  it('only the figures that leave the outage out say so', () => {
+    const [lateAcks, latency] = plots.map(({ caption }) => caption);
+    expect(lateAcks).toMatch(/up to 7\.\d+\ss\. (It|They|\d+ of them) waited through the outage$/);
+    expect(latency).toMatch(/not counting the outage$/);
+  });
+
   it('the promoted replica’s read point ends', () => {
     expect(view.endpoint.writer).toBe('R1');
     const [, line] = series.lsnProgress.readPoints.find(([id]) => id === 'R1')!;
@@ -173,4 +179,18 @@ describe('the lag chart', () => {
     const texts = [plot.summary, plot.keyMetric.label, plot.panels[0]!.annotations![0]!.text];
     for (const text of texts) expect(text).toContain('R1 was down');
   });
+});
+
+it('claims to leave out no outage that commits waited through at the writer', () => {
+  const nodes = ['A1', 'B1', 'C1'];
+  const { plots } = simulate(
+    [
+      ...nodes.map((target) => [1_000, crash(target)] as const),
+      ...nodes.map((target) => [3_000, { op: 'restore', target }] as const),
+    ],
+    6_000,
+  );
+  const captions = plots.map(({ caption }) => caption);
+  expect(captions[0]).toMatch(/waited through the outage$/);
+  for (const caption of captions) expect(caption).not.toMatch(/not counting/);
 });

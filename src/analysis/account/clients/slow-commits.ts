@@ -31,5 +31,9 @@ export function countSlowCommits(
   );
   const slow = all.filter(isSlow);
   const maxWaitUs = max(all, wholeWaitUs) ?? 0;
-  return slow.length > 0 ? { count: slow.length, total: all.length, maxWaitUs } : null;
+  const stops = writes.filter(({ kind }) => kind === 'stopped');
+  const heldCount = slow.filter((commit) =>
+    stops.some((stop) => commit.beganUs < stop.toUs && stop.fromUs < commit.timeUs),
+  ).length;
+  return slow.length > 0 ? { count: slow.length, total: all.length, maxWaitUs, heldCount } : null;
 }

@@ -27,6 +27,8 @@ export interface SlowCommits {
   /** All commits of the period. */
   readonly total: number;
   readonly maxWaitUs: Micros;
+  /** How many of the slow commits waited through an outage. */
+  readonly heldCount: number;
 }
 
 /** What the charts take from the cluster and from the run's account. */

@@ -1,6 +1,7 @@
 import { max } from 'd3-array';
 import type { ChartSeries } from '../../../analysis/metrics/charts/chart-series.ts';
 import type { LateAck } from '../../../analysis/metrics/charts/late-acks.ts';
+import type { SlowCommits } from '../../../analysis/metrics/charts/period.ts';
 import type { AckedCommit } from '../../../analysis/writes/acked-commits.ts';
 import { formatCount, formatNumber, plural, spellNumber } from '../../../text/format.ts';
 import type { ValuePoint } from '../chart-kit/marks.ts';
@@ -16,7 +17,7 @@ import { commitFigure, summaryWithTrouble } from './trouble.ts';
  */
 export function lateAcksPlot(series: ChartSeries): Plot {
   const { commits, acks, stalls, writerFailures } = series.lateAcks;
-  const { stats } = series.latency;
+  const { stats, slowCommits } = series.latency;
   const stems = commits.map(({ queuedUs, waitedUs }): ValuePoint => [queuedUs, usToMs(waitedUs)]);
   const ackPoints = acks.map(ackPoint);
   const waiting = waitingPoints(series);
@@ -29,7 +30,7 @@ export function lateAcksPlot(series: ChartSeries): Plot {
   return {
     id: 'late-acks',
     name: 'Commits and late acks at the writer',
-    ...summaryWithTrouble(series, summarize(series)),
+    ...summaryWithTrouble(series, summarize(series), !!slowCommits?.heldCount),
     keyMetric: commitFigure(series, {
       label: 'Median latency at the writer',
       shortLabel: 'Median',
@@ -88,13 +89,20 @@ const stallArea = (first: LateAck): PlotMark => ({
   ],
 });
 
+function describeSlowCommits({ count, total, maxWaitUs, heldCount }: SlowCommits): string {
+  const slow = `${formatNumber(count)} of ${formatCount(total, 'commit')} ${plural(count, 'was', 'were')} slow for the client, taking up to ${formatLatency(maxWaitUs)}`;
+  if (heldCount === 0) return slow;
+  const held =
+    heldCount < count ? `${formatNumber(heldCount)} of them` : plural(count, 'It', 'They');
+  return `${slow}. ${held} waited through the outage`;
+}
+
 function summarize({ latency, lateAcks }: ChartSeries): string | null {
   const { stats, slowCommits: slow, slowUs } = latency;
   const { maxUs: latestUs, slowHosts: hosts } = lateAcks;
   if (!stats) return null;
   const slowestUs = stats.maxUs;
-  if (slow)
-    return `${formatNumber(slow.count)} of ${formatCount(slow.total, 'commit')} ${plural(slow.count, 'was', 'were')} slow for the client, taking up to ${formatLatency(slow.maxWaitUs)}`;
+  if (slow) return describeSlowCommits(slow);
   if (slowestUs > slowUs) return `Commits took up to ${formatLatency(slowestUs)} at the writer`;
   if (latestUs <= slowestUs)
     return `Commits took ${formatLatency(slowestUs)} or less at the writer, and no ack took longer`;

@@ -26,16 +26,22 @@ export function stoppedValue({ period, latency }: ChartSeries): string | null {
   return period.isKnown ? null : '–';
 }
 
+/** True if a commit waited at the writer for most of the outage, which the writer's figures then count. */
+const isOutageMeasured = ({ period: { stoppage }, latency: { stats } }: ChartSeries): boolean =>
+  !!stoppage && !!stats && stats.maxUs > stoppage.lengthUs / stoppage.count / 2;
+
 /** Puts the period's trouble before a chart's own result, which is left out while commits cannot go on. */
 export function summaryWithTrouble(
   series: ChartSeries,
   result: string | null,
+  namesOutage = false,
 ): Pick<Plot, 'summary' | 'caption'> {
   const own = stoppedValue(series) === null && result;
   const summary = [describeTrouble(series), own].filter(Boolean).join('. ');
+  const caption = `${own}${namesOutage || isOutageMeasured(series) ? '' : ', not counting the outage'}`;
   return {
     summary: summary || 'No commits in this time range',
-    ...(own && series.period.stoppage && { caption: `${own}, not counting the outage` }),
+    ...(own && series.period.stoppage && { caption }),
   };
 }
 

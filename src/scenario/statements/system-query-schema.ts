@@ -1,15 +1,15 @@
 import * as v from 'valibot';
 import {
   type Arity,
-  BINARY_OPERATORS,
+  type BinaryOperator,
   FUNCTION_ARITIES,
   MAX_JOINED_TABLES,
   type OperationName,
   type OtherOperator,
   SECONDS_PER_TIME_UNIT,
-  SYSTEM_TABLE_NAMES,
   type SystemExpr,
   type SystemQuery,
+  type SystemTableName,
   type TimeUnit,
 } from '../../sim/database/statements/system-query.ts';
 import {
@@ -20,6 +20,27 @@ import {
   MAX_COLUMNS,
   optionalTrue,
 } from './value-schema.ts';
+
+export const SYSTEM_TABLE_NAMES: readonly SystemTableName[] = [
+  'replica_host_status',
+  'innodb_trx',
+  'innodb_metrics',
+  'processlist',
+];
+
+export const BINARY_OPERATORS: readonly BinaryOperator[] = [
+  '=',
+  '!=',
+  '<',
+  '<=',
+  '>',
+  '>=',
+  '+',
+  '-',
+  '*',
+  '/',
+  'LIKE',
+];
 
 const OPERATOR_ARITIES: Readonly<Record<OtherOperator, Arity>> = {
   AND: [2, 200],

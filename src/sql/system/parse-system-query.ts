@@ -3,19 +3,19 @@
 import * as v from 'valibot';
 import {
   acceptsArgumentCount,
+  BINARY_OPERATORS,
   MAX_SYSTEM_EXPRESSION_DEPTH,
+  SYSTEM_TABLE_NAMES,
   systemQuerySchema,
 } from '../../scenario/statements/system-query-schema.ts';
 import { MAX_COLUMNS } from '../../scenario/statements/value-schema.ts';
 import type { Statement } from '../../sim/database/statements/statement.ts';
 import {
-  BINARY_OPERATORS,
   FUNCTION_ARITIES,
   type FunctionName,
   MAX_JOINED_TABLES,
   type OperationName,
   SECONDS_PER_TIME_UNIT,
-  SYSTEM_TABLE_NAMES,
   type SystemExpr,
   type SystemOutput,
   type SystemQuery,

@@ -12,7 +12,7 @@ export type SystemTableName =
   | 'innodb_metrics'
   | 'processlist';
 export type TimeUnit = 'SECOND' | 'MINUTE' | 'HOUR' | 'DAY';
-type BinaryOperator = ComparisonOperator | '+' | '-' | '*' | '/' | 'LIKE';
+export type BinaryOperator = ComparisonOperator | '+' | '-' | '*' | '/' | 'LIKE';
 export type FunctionName =
   | 'IF'
   | 'IFNULL'
@@ -38,13 +38,6 @@ export type OtherOperator =
   | 'CASE OF';
 export type OperationName = FunctionName | BinaryOperator | OtherOperator;
 
-export const SYSTEM_TABLE_NAMES: readonly SystemTableName[] = [
-  'replica_host_status',
-  'innodb_trx',
-  'innodb_metrics',
-  'processlist',
-];
-
 /** The maximum number of tables in one FROM clause. */
 export const MAX_JOINED_TABLES = 2;
 
@@ -54,20 +47,6 @@ export const SECONDS_PER_TIME_UNIT: Readonly<Record<TimeUnit, number>> = {
   HOUR: 3_600,
   DAY: 86_400,
 };
-
-export const BINARY_OPERATORS: readonly BinaryOperator[] = [
-  '=',
-  '!=',
-  '<',
-  '<=',
-  '>',
-  '>=',
-  '+',
-  '-',
-  '*',
-  '/',
-  'LIKE',
-];
 
 /** The number of arguments that a function or an operator takes. */
 export type Arity = readonly [min: number, max: number];

@@ -7,12 +7,14 @@ import { ALL_FORMATS, BufferSource, Input } from 'mediabunny';
 import { FURTHER_VIEWS, MAIN_VIEWS } from '../../src/app/store/view-names.ts';
 import type { ViewTab } from '../../src/app/store/views.ts';
 import { open } from '../../src/node/package/redoscope.ts';
-import { HOME_START_POSITION } from '../../src/scenario/home-run.ts';
+import { ADD_PAIRED_REPLICA } from '../../src/scenario/acts/click-action.ts';
+import { createHomeRun, HOME_START_POSITION } from '../../src/scenario/home-run.ts';
 import { encodeLink } from '../../src/scenario/links/link.ts';
 import { DEFAULT_RUN } from '../../src/scenario/presets.ts';
 import { TERABYTE_START_POSITION } from '../../src/scenario/terabyte-run.ts';
+import { seconds } from '../../src/sim/engine/time.ts';
 import { expect } from '../fixtures.ts';
-import type { RunFingerprint } from '../page-api.ts';
+import type { PageState, RunFingerprint } from '../page-api.ts';
 import { namePublicSite, PUBLIC_SITE } from '../share-panel.ts';
 import { type BrowserUser, expectPoll } from './browser-user.ts';
 import { test } from './fixtures.ts';
@@ -98,6 +100,8 @@ test('a typed word is written, survives a crash and is read back', async ({ visi
     // A click during an animation would only finish it.
     await visitor.waitUntilSettled();
     if (caption === 'result.survived') await visitor.expectText('#headline', '“pineapple”');
+    if (caption === 'failover.reopened')
+      await expectPoll(() => visitor.count('[aria-label$="holds your word “pineapple”"]')).toBe(6);
   }
   await visitor.expectText('#main-button', 'Next part');
 });
@@ -212,6 +216,50 @@ test('the workbench renders every view and runs SQL', async ({ visitor, site }) 
   await visitor.tab.click('mouse', () => document.querySelector('#sql')!, null);
   await visitor.tab.type(`select id from orders where id = 1010${ENTER_KEY}`);
   await visitor.expectText('[role=log] td', '1010');
+});
+
+const readShareOf = (visitor: BrowserUser, instance: string): Promise<number> =>
+  visitor.tab.evaluate((name) => {
+    const { instances } = window.redoscope!.state() as PageState;
+    const share = instances.find(({ id }) => id === name)?.readShare;
+    return share ? share.reads / share.total : 0;
+  }, instance);
+
+test('a new replica opens, and answers reads after R1 is killed', async ({ visitor, site }) => {
+  await visitor.open(site.url);
+  await visitor.speedUpPlayback();
+  await visitor.click(/^Add a replica/);
+  await expectPoll(() => readShareOf(visitor, 'R2')).toBeGreaterThan(0);
+  await visitor.click(/^Kill R1/);
+  await expectPoll(() => readShareOf(visitor, 'R2')).toBe(1);
+  expect(await countCanvasColors(visitor)).toBeGreaterThan(50);
+});
+
+test('Compare races a word to both replicas, and a link reopens the race', async ({
+  visitor,
+  site,
+}) => {
+  const run = {
+    ...createHomeRun(),
+    interventions: [{ at: HOME_START_POSITION, act: ADD_PAIRED_REPLICA }],
+  };
+  const at = { timeUs: seconds(24), n: 0 };
+  await visitor.open(
+    site.url + encodeLink({ run, at, play: false, title: '', ui: { view: 'compare' } }),
+  );
+  await visitor.expectText('#caption', 'Both replicas are ready.');
+  await visitor.speedUpPlayback();
+  await visitor.click(/^1,000/);
+  await visitor.expectText('#caption', 'Both databases get “hello”.');
+  for (const text of ['Aurora has committed', 'it writes no disk', 'MySQL’s still answers “rug”']) {
+    await visitor.waitUntilSettled();
+    await visitor.click('Next step');
+    await visitor.expectText('#caption', text);
+  }
+  await visitor.waitUntilSettled();
+  expect(await countCanvasColors(visitor)).toBeGreaterThan(50);
+  await expectToReopen(visitor, await copyLink(visitor));
+  await visitor.expectText('#caption', 'MySQL’s still answers “rug”');
 });
 
 test('Share saves a PNG and a video with all of its frames', async ({ visitor, site }) => {

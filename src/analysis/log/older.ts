@@ -41,17 +41,22 @@ const absencesOf = (source: LogSource, { tracks }: StretchScope) =>
         })),
     );
 
+/**
+ * During a recovery, a group's tail can be a mere upper bound. The disks are the better evidence,
+ * unless the last record has no quorum yet, or a disk has been lost.
+ */
+const lastLsnOf = ({ tail, pgcl, segments }: GroupView): Lsn =>
+  Math.max(
+    tail > pgcl || segments.some(hasLostDisk) ? tail : 0,
+    ...segments.map(({ highest }) => highest),
+  );
+
 /** Returns the LSN of each group's last record before the history. */
 function olderTails({ history }: LogSource, groups: readonly GroupView[]) {
   const firsts = new Map<number, Lsn>();
   for (const { group, prevSegmentLsn } of history.entries)
     if (!firsts.has(group)) firsts.set(group, prevSegmentLsn);
-  return new Map(
-    groups.map(({ id, tail, segments }) => [
-      id,
-      firsts.get(id) ?? Math.max(tail, ...segments.map(({ highest }) => highest)),
-    ]),
-  );
+  return new Map(groups.map((group) => [group.id, firsts.get(group.id) ?? lastLsnOf(group)]));
 }
 
 /** The index says how the write's last record in the group reached each segment. */

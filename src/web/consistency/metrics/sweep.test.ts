@@ -31,7 +31,10 @@ const SEEDS: Record<Family, { drawn: readonly number[]; plain?: readonly number[
   unequal: { drawn: [1] },
   loss: { drawn: [1, 3] },
   ruin: { drawn: [1] },
-  fuzzer: { drawn: [101, ...range(5_005, 5_009), 5_028], plain: [...range(5_009, 5_014), 5_028] },
+  fuzzer: {
+    drawn: [101, ...range(5_005, 5_009), 5_028],
+    plain: [...range(5_009, 5_014), 5_028, 5_097],
+  },
   replicas: { drawn: [2, 3, 12], plain: [4, 5, 6, 30] },
   application: { drawn: [1, 2], plain: [17, 35] },
   locks: { drawn: [1, 2], plain: [3, 4] },

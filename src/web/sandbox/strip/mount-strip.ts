@@ -141,7 +141,8 @@ class Strip {
       this.#drawnInputs = [];
       this.render(true);
     };
-    new ResizeObserver(resize).observe(root);
+    // Drawing can resize the slider, which the tracks observe, so it waits until observers have run.
+    new ResizeObserver(() => requestAnimationFrame(resize)).observe(root);
     document.fonts.addEventListener('loadingdone', resize);
   }
 

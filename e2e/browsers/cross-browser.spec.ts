@@ -100,10 +100,10 @@ test('a typed word is written, survives a crash and is read back', async ({ visi
     // A click during an animation would only finish it.
     await visitor.waitUntilSettled();
     if (caption === 'result.survived') await visitor.expectText('#headline', '“pineapple”');
-    if (caption === 'failover.reopened')
-      await expectPoll(() => visitor.count('[aria-label$="holds your word “pineapple”"]')).toBe(6);
   }
   await visitor.expectText('#main-button', 'Next part');
+  await visitor.click('Back to live');
+  await expectPoll(() => visitor.count('[aria-label$="holds your word “pineapple”"]')).toBe(6);
 });
 
 test('a full word field keeps its text and caret, and a click selects the word', async ({
@@ -250,7 +250,7 @@ test('Compare races a word to both replicas, and a link reopens the race', async
   await visitor.expectText('#caption', 'Both replicas are ready.');
   await visitor.speedUpPlayback();
   await visitor.click(/^1,000/);
-  await visitor.expectText('#caption', 'Both databases get “hello”.');
+  await visitor.expectText('#caption', 'Both databases get “hello” for');
   for (const text of ['Aurora has committed', 'it writes no disk', 'MySQL’s still answers “rug”']) {
     await visitor.waitUntilSettled();
     await visitor.click('Next step');

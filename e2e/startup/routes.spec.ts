@@ -79,6 +79,12 @@ test('under Save-Data, an incident and its Share panel do not load the workbench
   expect(chunks).not.toContain('workbench');
 });
 
+test('a question is drawn without the stepper', async ({ page }) => {
+  await holdRequests(page, '**/assets/details-*.js');
+  await page.goto('./#q=page', { waitUntil: 'commit' });
+  await expect(page.locator('canvas[data-surface]').first()).toBeVisible();
+});
+
 test('an embed loads neither the app nor React', async ({ page }) => {
   const chunks = recordChunks(page);
   await page.goto(`./${runLink({})}&embed=1`);

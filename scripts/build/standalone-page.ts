@@ -56,6 +56,8 @@ async function buildStandalonePage({ config, otherSources }: Template): Promise<
     configFile: false,
     publicDir: false,
     logLevel: 'warn',
+    // A saved page is not compressed, so each repeat of a long class name would count.
+    css: { modules: { generateScopedName: '_[hash:base64:6]' } },
     build: {
       write: false,
       modulePreload: false,

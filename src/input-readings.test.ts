@@ -8,22 +8,23 @@ import { read } from './analysis/edited-log/table/read.testkit.ts';
 import { findAnswers } from './analysis/edited-log/table.ts';
 import { toPlainSql } from './sql/parse-sql.ts';
 import { loadMarkdownFor } from './sql/text/markdown/load-markdown.ts';
-import { messagesOf, quoteStatement, type SqlReading } from './sql/text/sql-reading.ts';
-import { statementsOf, toDraft } from './web/workbench/sql-console/question/ask.ts';
+import { statementsOf } from './sql/text/preview.testkit.ts';
+import { needsPreview } from './sql/text/preview.ts';
+import { messagesOf, type SqlReading } from './sql/text/sql-reading.ts';
 
 const TABLE = readFileSync(new URL('input-readings.txt', import.meta.url), 'utf8');
 const INPUTS = [...TABLE.matchAll(/^==== (\w+)\n(.*?)\n=>/gms)];
 
-const format = (reading: SqlReading): string => statementsOf(reading).join(' ') || 'nothing';
+const format = ({ sql }: SqlReading): string =>
+  statementsOf(sql)
+    .map((each) => `${each};`)
+    .join(' ') || 'nothing';
 
 async function describeSql(text: string): Promise<readonly string[]> {
-  const whole = await toPlainSql(text, () => true);
-  if (whole.doubts.length === 0) return [`runs: ${format(whole)}`, ...messagesOf(whole)];
-  return [
-    `asks about ${whole.doubts.map(({ sql }) => quoteStatement(sql)).join(', ')}`,
-    `with: ${format(whole)}`,
-    `without: ${format(await toPlainSql(text))}`,
-  ];
+  const reading = await toPlainSql(text);
+  const dashes = reading.unclearDashes.map((words) => `asks about “${words.trim()}”`);
+  const way = needsPreview(reading) ? 'previews' : 'runs';
+  return [`${way}: ${format(reading)}`, ...dashes, ...messagesOf(reading)];
 }
 
 const describeLog = (text: string): readonly string[] => [
@@ -48,14 +49,10 @@ it.each(['\r\n', '\r', ' \n'])('reads them alike if their lines end with %j', as
   expect(await tabulate((text) => `${text}\n`.replaceAll('\n', end))).toBe(await tabulate());
 });
 
-it.each([true, false])(
-  'the answer %s runs what the question showed, and asks no more',
-  async (answer) => {
-    for (const [, , text = ''] of INPUTS.filter(([, kind]) => kind === 'SQL')) {
-      const chosen = await toPlainSql(text, () => answer);
-      // A paste goes on as a draft, and a file as its plain SQL.
-      for (const next of [toDraft(chosen), chosen.sql])
-        expect(await describeSql(next)).toEqual([`runs: ${format(chosen)}`]);
-    }
-  },
-);
+it('a preview runs what it shows, and drops nothing more', async () => {
+  for (const [, , text = ''] of INPUTS.filter(([, kind]) => kind === 'SQL')) {
+    const reading = await toPlainSql(text);
+    const again = await toPlainSql(reading.preview());
+    expect([format(again), again.dropped]).toEqual([format(reading), []]);
+  }
+});

@@ -77,16 +77,17 @@ test.describe('on a small phone', () => {
 });
 
 for (const hash of ['#q=own', '#q=own&embed=1'])
-  test(`a ROLLBACK in prose is asked about before anything runs, at ${hash}`, async ({ page }) => {
-    const text = `\`\`\`sql\nBEGIN; ${INSERT};\n\`\`\`\nTo undo it:\nROLLBACK;`;
-    const question = page.getByRole('dialog', { name: 'What should run?' });
+  test(`a change beside prose opens a preview before anything runs, at ${hash}`, async ({
+    page,
+  }) => {
+    const text = `\`\`\`sql\nBEGIN; ${INSERT};\n\`\`\`\nTo undo it: ROLLBACK;`;
+    const script = page.getByRole('dialog').getByRole('textbox', { name: 'Script' });
     await page.goto(`/${hash}`);
     await sqlInput(page).fill(text);
     await page.keyboard.press('Enter');
-    await expect(question.getByRole('region').getByRole('code')).toHaveText([
-      `BEGIN; ${INSERT}; ROLLBACK;`,
-      `BEGIN; ${INSERT};`,
-    ]);
+    await expect(script).toHaveValue(`BEGIN; ${INSERT};\n-- To undo it: ROLLBACK;\n-- ROLLBACK;`);
+    await expect(script).toBeFocused();
+    await expect(script).toHaveAccessibleDescription(/2 statements will run: BEGIN, INSERT\./);
     await expectAccessible(page);
     for (const key of ['Enter', 'Escape']) await page.keyboard.press(key);
     await expect(sqlInput(page)).toBeFocused();
@@ -94,8 +95,9 @@ for (const hash of ['#q=own', '#q=own&embed=1'])
     await expect(sqlResult(page, INSERT)).toBeHidden();
 
     await page.keyboard.press('Enter');
-    await expect(question).toBeVisible();
-    for (const key of ['Tab', 'Enter']) await page.keyboard.press(key);
+    await expect(script).toBeFocused();
+    for (const key of ['Control+End', 'Home', 'Delete', 'Delete', 'Control+Enter'])
+      await page.keyboard.press(key);
     await expect(sqlResult(page, INSERT)).toContainText(/rolled back/i);
     await expect(sqlInput(page)).toBeFocused();
   });
@@ -115,8 +117,9 @@ test.describe('the Markdown reader', () => {
     await page.keyboard.press('Enter');
     await expect(sqlInput(page)).not.toBeEditable();
     release();
+    await page.getByRole('dialog').getByRole('button', { name: 'Run' }).click();
     await expect(sqlResult(page, INSERT)).toContainText('1 row');
-    await expect(sqlResult(page, INSERT)).toContainText('Skipped the code block “npm install”');
+    await expect(sqlResult(page, INSERT)).toContainText('-- npm install');
   });
 
   test('loses no text if it cannot be loaded', async ({ page, pageErrors }) => {

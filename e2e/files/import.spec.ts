@@ -17,7 +17,9 @@ const dropFile = (page: Page, name: string, text: string): Promise<void> =>
 test.describe('on the sandbox', () => {
   test.use(FIRST_VISIT);
 
-  test('a dropped file asks which of the statements in its prose should run', async ({ page }) => {
+  test('a dropped file with prose opens a preview, and imports its edited text', async ({
+    page,
+  }) => {
     await openPage(page);
     const sql = 'CREATE TABLE t (id INT KEY); INSERT INTO t VALUES (7); BEGIN; DELETE FROM t;';
     await dropFile(
@@ -25,10 +27,10 @@ test.describe('on the sandbox', () => {
       'notes.md',
       `\`\`\`\n${sql}\n\`\`\`\nKeep it:\nCOMMIT;\nUndo it:\nROLLBACK;`,
     );
-    await page.getByRole('checkbox', { name: 'COMMIT' }).uncheck();
-    await page.getByRole('button', { name: 'Run with the checked SQL' }).click();
+    const script = page.getByRole('textbox', { name: 'Script' });
+    await script.fill((await script.inputValue()).replace('-- ROLLBACK;', 'ROLLBACK;'));
+    await page.getByRole('button', { name: 'Import' }).click();
     const report = page.getByRole('dialog', { name: 'Import report' });
-    await expect(report).toContainText('Skipped “COMMIT”.');
     await report.getByRole('button', { name: 'Done' }).click();
     await runSql(page, 'SELECT id FROM t');
     await expect(sqlResult(page, 'SELECT id FROM t').getByRole('cell')).toHaveText('7');
@@ -38,7 +40,7 @@ test.describe('on the sandbox', () => {
     { width: 1536, height: 695 },
     { width: 393, height: 659 },
   ])
-    test(`both answers to 2,000 doubts are in view at ${viewport.width} px`, async ({ page }) => {
+    test(`the buttons of a long preview are in view at ${viewport.width} px`, async ({ page }) => {
       await page.setViewportSize(viewport);
       await openPage(page);
       const prose = Array.from(
@@ -46,7 +48,7 @@ test.describe('on the sandbox', () => {
         (_, i) => `Run INSERT INTO t VALUES (${i}); now.`,
       );
       await dropFile(page, 'a.md', ['```', 'CREATE TABLE t (id INT);', '```', ...prose].join('\n'));
-      for (const name of ['Run with the checked SQL', 'Run without any of it'])
+      for (const name of ['Cancel', 'Import'])
         await expect(page.getByRole('button', { name })).toBeInViewport({ ratio: 1 });
     });
 

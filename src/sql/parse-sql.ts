@@ -23,11 +23,11 @@ import { loadMarkdownFor, MARKDOWN_LOAD_ERROR } from './text/markdown/load-markd
 import { isNoOpStatement, NO_OP_STATEMENT_MESSAGE } from './text/no-op-statements.ts';
 import { normalizeLiterals } from './text/normalize-literals.ts';
 import { findOtherDialectHint } from './text/other-dialects.ts';
+import { findPreviewProblem } from './text/preview.ts';
 import { findProseHint } from './text/prose-hint.ts';
 import { MAX_SQL_LENGTH, readSql } from './text/read-sql.ts';
-import type { DashRule } from './text/scan-sql.ts';
 import { type StatementText, splitStatements } from './text/split-sql.ts';
-import { type Accepts, messagesOf, quoteStatement, type SqlReading } from './text/sql-reading.ts';
+import { messagesOf, type SqlReading } from './text/sql-reading.ts';
 import { findMisreadFeature, findUnsupportedFeature } from './text/unsupported-features.ts';
 
 const MAX_STATEMENTS = 20;
@@ -59,7 +59,7 @@ async function loadParser(): Promise<SqlParser> {
  * Parses one or more SQL statements separated by semicolons. Invalid input never causes an
  * exception: it returns an error message that says what is wrong, where, and how to fix it. The
  * parser library's syntax tree is not exposed outside this folder, so a run never depends on the
- * library's version.
+ * library's version. A text that needs a preview is refused, so no caller can run it unseen.
  */
 export async function parseSql(
   text: string,
@@ -73,12 +73,10 @@ export async function parseSql(
   loadedParser ??= await loadParser();
   if (!(await loadMarkdownFor(text))) return err(MARKDOWN_LOAD_ERROR);
   const reading = await toPlainSql(text);
-  const { sql, doubts } = reading;
+  const unconfirmed = findPreviewProblem(reading);
+  if (unconfirmed !== null) return err(unconfirmed);
+  const { sql } = reading;
   const messages = messagesOf(reading);
-  if (doubts[0])
-    return err(
-      `Nothing was run, because ${quoteStatement(doubts[0].sql)} is in doubt. ${doubts[0].reason}`,
-    );
   if (messages.length > 0 && splitStatements(sql).length === 0)
     return err(`Nothing was run. ${messages.join(' ')}`);
   const normalized = normalizeLiterals(sql);
@@ -100,15 +98,11 @@ export async function parseSql(
  * Reads typed text or a file as MySQL does. If a `--` without a space after it then causes a syntax
  * error, the text's author means it as a comment, as in other databases.
  */
-export async function toPlainSql(
-  text: string,
-  accepts?: Accepts,
-): Promise<SqlReading & { readonly dashes: DashRule }> {
+export async function toPlainSql(text: string, instance?: string): Promise<SqlReading> {
   await loadMarkdownFor(text);
-  const read = (dashes: DashRule) => ({ ...readSql(text, dashes, accepts), dashes });
-  const mysql = read('mysql');
+  const mysql = readSql(text, 'mysql', instance);
   if (!mysql.sql.includes('- -')) return mysql;
-  const standard = read('standard');
+  const standard = readSql(text, 'standard', instance);
   const statementsOf = ({ sql }: SqlReading) =>
     splitStatements(sql).map(({ normalized }) => normalized);
   const unaffected = new Set(statementsOf(standard));

@@ -60,7 +60,7 @@ export type DialogName =
   | 'share'
   | 'about'
   | 'import'
-  | 'sql-question'
+  | 'sql-preview'
   | 'raw-link'
   | 'palette'
   | 'chart';

@@ -1,5 +1,6 @@
 /** Recognizes the files that hold tables. It does not depend on the importers, which load later. */
 import { readSql } from '../text/read-sql.ts';
+import { describeSkippedSql } from '../text/sql-reading.ts';
 
 /** A SQL dump, or delimited text with any separator. */
 export type TableFileFormat = 'sql' | 'csv';
@@ -20,9 +21,9 @@ const SAMPLE_LINES = 20;
  * fills a table, or most of its first lines have the same number of separators.
  */
 export function formatFromText(text: string): TableFileFormat | null {
-  const { sql, skipped } = readSql(text, 'standard');
-  // The importer explains why the text's statements do not run.
-  if (TABLE_STATEMENT.test(sql) || skipped.length > 0) return 'sql';
+  const reading = readSql(text, 'standard');
+  // The preview explains why the text's statements do not run.
+  if (TABLE_STATEMENT.test(reading.sql) || describeSkippedSql(reading).length > 0) return 'sql';
   // The lines of a JSON document also have one comma each.
   if (/^\s*[{[<]/.test(text)) return null;
   const lines = text

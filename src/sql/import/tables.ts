@@ -10,6 +10,7 @@ import type { Statement } from '../../sim/database/statements/statement.ts';
 import { err, ok, type Result } from '../../sim/engine/result.ts';
 import { formatNumber } from '../../text/format.ts';
 import { parseSql } from '../parse-sql.ts';
+import type { SqlReading } from '../text/sql-reading.ts';
 import type { ColumnReading, FileReading } from './reading.ts';
 
 /** A table from an imported file, as SQL text. */
@@ -45,8 +46,8 @@ export interface ImportPlan {
   readonly warnings: readonly string[];
   /** How the file was interpreted, if its format leaves room for interpretation. */
   readonly reading?: FileReading;
-  /** Set if nothing can be planned until the user has chosen which of the file's SQL runs. */
-  readonly isInDoubt?: true;
+  /** Present if nothing can be planned until the user has confirmed the preview of this reading. */
+  readonly toPreview?: SqlReading;
 }
 
 /** The maximum number of rows per file. The default volume holds this many, at eight per page. */

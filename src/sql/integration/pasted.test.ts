@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { parseSql } from '../parse-sql.ts';
+import { parseConfirmed } from '../text/preview.testkit.ts';
 
 const CLEAN = "SELECT * FROM orders WHERE item = 'a pen'";
 const TWO = `${CLEAN}; COMMIT`;
@@ -75,7 +76,7 @@ describe('pasted SQL parses the same as typed SQL', () => {
   ])('with %s', async (_, pasted, typed) => {
     const clean = await parseSql(typed);
     expect(clean.ok).toBe(true);
-    expect(await parseSql(pasted)).toEqual(clean);
+    expect(await parseConfirmed(pasted)).toEqual(clean);
   });
 
   it.each(['BEGIN;', 'USE shop;', '-- A post.', '(1)'])(

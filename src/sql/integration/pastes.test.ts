@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { parseSql } from '../parse-sql.ts';
+import { confirmed, previewFor } from '../text/preview.testkit.ts';
 import { createScriptedCluster } from './cluster.testkit.ts';
 
 /**
@@ -29,7 +30,10 @@ async function outcomeOf(text: string): Promise<string> {
 
 it('every pasted sample either runs or is rejected with a specific explanation', async () => {
   const outcomes: string[] = [];
-  for (const text of PASTES) outcomes.push(`${text}\n=> ${await outcomeOf(text)}\n`);
+  for (const text of PASTES) {
+    const way = (await previewFor(text)) === null ? '' : 'after a preview, ';
+    outcomes.push(`${text}\n=> ${way}${await outcomeOf(await confirmed(text))}\n`);
+  }
   expect(outcomes.filter((each) => GENERIC_ERROR.test(each))).toEqual([]);
   await expect(outcomes.join('\n')).toMatchFileSnapshot('pastes.snap.txt');
 });

@@ -16,7 +16,9 @@ export function classifyDraftEnding(text: string): DraftEnding {
   // Such a paste will be refused, so it is not scanned on each key press.
   if (text.length > MAX_SQL_LENGTH) return 'terminated';
   // A WHERE or a semicolon that might be in a comment does not count.
-  const { sql } = readSql(text, 'standard');
+  const { sql, dropped } = readSql(text, 'standard');
+  // A tutorial or a transcript is not typed line by line.
+  if (dropped.length > 0) return 'terminated';
   const mask = maskQuotes(sql);
   const last = mask.slice(mask.lastIndexOf(';') + 1).trim();
   if (last === '') return 'terminated';

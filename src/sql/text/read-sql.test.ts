@@ -4,13 +4,13 @@ import { expect, it } from 'vitest';
 import { decodeFileText } from '../../scenario/files/file-text.ts';
 import { importSqlDump } from '../import/dump/read-dump.ts';
 import { parseSql, toPlainSql } from '../parse-sql.ts';
-import { splitStatements } from './split-sql.ts';
+import { confirmed, parseConfirmed, statementsOf } from './preview.testkit.ts';
 
 const statementsIn = async (text: string) =>
-  splitStatements((await toPlainSql(text)).sql).map(({ normalized }) => normalized);
+  statementsOf((await toPlainSql(await confirmed(text))).sql);
 
 it('finds what was sent in a recorded session of the mysql client', async () => {
-  const session = readFileSync(new URL('mysql-session.txt', import.meta.url), 'utf8');
+  const session = readFileSync(new URL('transcript/mysql-session.txt', import.meta.url), 'utf8');
   expect(await statementsIn(session)).toEqual([
     'use pantry',
     'CREATE TABLE jars (id INT PRIMARY KEY, grams INT, note TEXT)',
@@ -30,6 +30,7 @@ it.each([
   'mysql> BEGIN\nmysql> DELETE\nmysql> FROM t\nQuery OK',
   'mysql> BEGIN;\nDelete from the table\nmysql> DELETE FROM t;',
   'mysql> BEGIN;\n\x1b[1;32mmysql> DELETE FROM t;\x1b[0m',
+  'mysql> BEGIN;\ndb> DELETE FROM t',
   'BEGIN;\nQuery OK, 0 rows affected\nDELETE FROM t;',
   'BEGIN;\nDELETE\n    -> FROM t;',
   "Start a transaction:\nmysql> BEGIN;\nDelete Ann's rows\nmysql> DELETE FROM t;",
@@ -69,7 +70,6 @@ it.each([
 
 it('keeps an unreadable statement without a known prompt, so that it is reported', async () => {
   expect(await statementsIn('mysql> BEGIN;\nCOMIT;')).toEqual(['BEGIN', 'COMIT']);
-  expect(await statementsIn('mysql> BEGIN;\ndb> COMMIT')).toEqual(['BEGIN', 'db> COMMIT']);
 });
 
 it.each([
@@ -134,9 +134,9 @@ it('reads a script alike whether it is typed, pasted or dropped', () =>
       const [statements, plan] = [await parseSql(typed), await importSqlDump(typed)];
       expect(JSON.stringify(statements)).toContain(JSON.stringify(value.replaceAll("''", "'")));
       expect(plan.tables[0]?.changes?.[0]?.sql).toContain(`'${value}' WHERE`);
-      expect(await parseSql(copied)).toEqual(statements);
+      expect(await parseConfirmed(copied)).toEqual(statements);
       const file = decodeFileText(Buffer.from(`\ufeff${copied}`, encoding));
-      expect(await importSqlDump(file.text)).toEqual(plan);
+      expect(await importSqlDump(await confirmed(file.text))).toEqual(plan);
     }),
     { numRuns: 100, seed: 1 },
   ));

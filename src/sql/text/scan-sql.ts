@@ -1,15 +1,19 @@
 /** Reduces text to plain SQL in one pass, because quotes, comments and prompts can hide each other. */
 import { classifyLongDash } from './long-dash.ts';
-import { type Exchange, omitIneffective, type ScannedStatement } from './replies.ts';
+import { dropStatement, type Part, previewOf, sqlOf } from './script-parts.ts';
 import { maskQuotes, QUOTED, replaceWithSpaces } from './split-sql.ts';
-import { type Accepts, type Doubt, quoteStatement, type SqlReading } from './sql-reading.ts';
-import { INVISIBLE, type Transcript } from './transcript.ts';
+import type { SqlReading } from './sql-reading.ts';
+import { dropIneffective, type Exchange, type ScannedStatement } from './transcript/replies.ts';
+import { INVISIBLE, type Transcript } from './transcript/transcript.ts';
 
 /**
  * How to read a `--` without a space after it in the middle of a statement: as two minus signs, like
  * MySQL, or as a comment, like other databases.
  */
 export type DashRule = 'mysql' | 'standard';
+
+/** The user's answer to a long dash that could mean either. */
+export type DashAnswer = 'minus' | 'comment';
 
 /** The MySQL release whose behavior Redoscope follows, 8.0.33, as a comment writes it. */
 const SERVER_VERSION = 80_033;
@@ -32,6 +36,7 @@ const sticky = (...alternatives: readonly string[]) => new RegExp(alternatives.j
 
 const LINE_END = /\r\n|[\n\r\u2028\u2029]/y;
 const TERMINATOR = /[;；]|\\[gG]/y;
+const LONE_TERMINATOR = /^;$/my;
 const CANCELLATION = /(?:\\c|\^C)(?=\s*$)/my;
 /** The mysql client needs no semicolon after its own commands. */
 const CLIENT_COMMAND =
@@ -97,21 +102,34 @@ const TOKENS: readonly (readonly [RegExp, (token: string) => string])[] = [
     (text) => `'${text.slice(1, -1).replaceAll("'", "''")}'`,
   ],
   [/[“”„][^“”"]*[“”"]/y, (text) => `"${text.slice(1, -1)}"`],
-  // The parser library treats every `--` as a comment, so two minus signs need a space.
-  [/-(?=-)/y, () => '- '],
   [sticky(SHORT_DASH), () => '-'],
   [sticky(...Object.keys(SYMBOLS)), (symbol) => SYMBOLS[symbol] ?? symbol],
   [sticky('\\s', INVISIBLE), () => ' '],
   [/./suy, String],
 ];
 
+/** A text field turns a carriage return into a line feed, which would change a string's value. */
+const escapeCarriageReturns = (sql: string): string =>
+  /^['"]/.test(sql)
+    ? sql.replace(/\\?\r|\\./gs, (each) => (each.endsWith('\r') ? '\\r' : each))
+    : sql;
+
+const asCode = (sql: string): Part =>
+  sql.includes('\r') ? { sql, shown: escapeCarriageReturns(sql) } : { sql };
+const asComment = (text: string): Part => ({ sql: replaceWithSpaces(text), shown: text });
+const asDashComment = (text: string): Part => ({
+  sql: replaceWithSpaces(text),
+  shown: `-- ${text.slice(1).trim()}`,
+});
+const asMarkup = (text: string): Part => ({ sql: replaceWithSpaces(text), shown: ' ' });
+const asDropped = (text: string): Part => ({ ...asMarkup(text), dropped: { text } });
+
 class Scanner {
   readonly #text: string;
   readonly #dashes: DashRule;
   readonly #transcript: Transcript | undefined;
-  readonly #accepts: Accepts;
-  readonly #prose: { at: number; text: string }[] = [];
-  readonly #parts: string[] = [];
+  readonly #answer: DashAnswer | undefined;
+  readonly #parts: Part[] = [];
   readonly #punctuatedNames = new Set<string>();
   /** Searching for the end of each unclosed comment would take quadratic time. */
   readonly #lastCommentEnd: number;
@@ -121,33 +139,36 @@ class Scanner {
   #executableStart: number | null = null;
   /** The open statement's first characters, with quoted text masked. */
   #head = '';
-  /** What the user has to clarify in the open statement. */
-  #doubts: Doubt[] = [];
   #mayBeQuoted = false;
   #exchange: Exchange<ScannedStatement> = { statements: [], replies: [] };
   readonly #exchanges = [this.#exchange];
 
-  constructor(text: string, dashes: DashRule, accepts: Accepts, transcript?: Transcript) {
+  constructor(text: string, dashes: DashRule, transcript?: Transcript, answer?: DashAnswer) {
     this.#text = text;
     this.#lastCommentEnd = text.lastIndexOf('*/');
     this.#dashes = dashes;
-    this.#accepts = accepts;
+    this.#answer = answer;
     this.#transcript = transcript;
   }
 
   scan(): SqlReading {
     this.#startLine();
     while (this.#at < this.#text.length) {
-      if (this.#take(LINE_END, () => '\n')) this.#startLine();
+      if (this.#take(LINE_END, () => asCode('\n'))) this.#startLine();
       else if (!(this.#takeNameSymbol() || this.#takeComment() || this.#takeStatementEnd()))
         this.#takeToken();
     }
     this.#endStatement();
-    const [parts, exchanges, prose] = [this.#parts, this.#exchanges, this.#prose];
-    const { isConfirmed, hasPrompt = false } = this.#transcript ?? {};
-    if (isConfirmed) return omitIneffective({ parts, exchanges, prose, hasPrompt }, this.#accepts);
-    const doubts = this.#exchange.statements.flatMap((each) => each.doubts);
-    return { sql: parts.join(''), skipped: [], doubts };
+    const [parts, transcript] = [this.#parts, this.#transcript];
+    if (transcript?.isConfirmed) dropIneffective(parts, this.#exchanges, transcript.hasPrompt);
+    return {
+      sql: sqlOf(parts),
+      preview: () => previewOf(parts),
+      dropped: parts.filter((part) => part.dropped).flatMap(({ dropped }) => dropped ?? []),
+      unclearDashes: parts
+        .filter((part) => part.unclearDash)
+        .flatMap(({ unclearDash }) => unclearDash ?? []),
+    };
   }
 
   #startExchange(): void {
@@ -158,9 +179,23 @@ class Scanner {
   #endStatement(from = this.#statementStart): void {
     if (from === null) return;
     if (this.#exchange.replies.length > 0) this.#startExchange();
-    const [to, doubts] = [this.#parts.length, this.#doubts];
-    this.#exchange.statements.push({ from, to, doubts, mayBeQuoted: this.#mayBeQuoted });
-    [this.#statementStart, this.#doubts] = [null, []];
+    const to = this.#parts.length;
+    this.#exchange.statements.push({ from, to, mayBeQuoted: this.#mayBeQuoted });
+    this.#statementStart = null;
+  }
+
+  /** Ends a statement from a later line. The preview shows the semicolon at the statement's end. */
+  #endEarlierStatement(): void {
+    const isOpen = this.#statementStart !== null;
+    const last = isOpen
+      ? this.#parts.findLastIndex((part) => part.sql.trim() || part.unclearDash)
+      : -1;
+    const part = this.#parts[last];
+    // On the line of an unclear dash, a semicolon would decide what the dash means.
+    const end = part?.unclearDash ? '\n;' : ';';
+    if (part) this.#parts[last] = { ...part, shown: (part.shown ?? part.sql) + end };
+    this.#parts.push({ sql: ';', shown: '' });
+    this.#endStatement();
   }
 
   #peek(pattern: RegExp): RegExpExecArray | null {
@@ -168,7 +203,7 @@ class Scanner {
     return pattern.exec(this.#text);
   }
 
-  #take(pattern: RegExp, convert: (token: string) => string = replaceWithSpaces): boolean {
+  #take(pattern: RegExp, convert: (token: string) => Part = asComment): boolean {
     const token = this.#peek(pattern)?.[0];
     if (token === undefined) return false;
     this.#parts.push(convert(token));
@@ -181,11 +216,13 @@ class Scanner {
     const skip = this.#transcript?.skipAt(this.#at, isInStatement);
     if (!isInStatement) this.#mayBeQuoted = skip?.mayBeQuoted === true;
     if (!skip?.length) return;
+    const isEnd = isInStatement && skip.endsStatement;
+    if (isEnd) this.#endEarlierStatement();
     const blank = replaceWithSpaces(this.#text.slice(this.#at, this.#at + skip.length));
-    this.#parts.push(isInStatement && skip.endsStatement ? `;${blank.slice(1)}` : blank);
+    // The indentation of a continued statement shows where the next one starts.
+    const shown = isInStatement && !isEnd ? ' ' : '';
+    this.#parts.push({ sql: blank.slice(isEnd ? 1 : 0), shown, dropped: skip.dropped });
     this.#at += skip.length;
-    if (skip.endsStatement) this.#endStatement();
-    if (skip.prose) this.#prose.push({ at: this.#parts.length, text: skip.prose });
     if (skip.reply) this.#exchange.replies.push(skip.reply);
     if (!skip.isPrompt) return;
     this.#startExchange();
@@ -201,7 +238,7 @@ class Scanner {
     if (!this.#peek(NAME_SYMBOL)) return this.#takePunctuatedName();
     return (
       (!this.#canCalculate() || this.#peek(ASSIGNED_NAME) !== null) &&
-      this.#take(NAME_SYMBOL, String)
+      this.#take(NAME_SYMBOL, asCode)
     );
   }
 
@@ -212,15 +249,15 @@ class Scanner {
     const name = `${start}${rest}`.toLowerCase();
     if (TABLE_DEFINITION.test(this.#head) && this.#peek(COLUMN_NAME))
       this.#punctuatedNames.add(name);
-    return this.#punctuatedNames.has(name) && this.#take(PUNCTUATED_WORD, String);
+    return this.#punctuatedNames.has(name) && this.#take(PUNCTUATED_WORD, asCode);
   }
 
   #takeComment(): boolean {
     if (this.#at < this.#lastCommentEnd && this.#take(BLOCK_COMMENT)) return true;
     if (this.#take(COMMENT) || this.#takeExecutableMarker()) return true;
     if (this.#takeDash()) return true;
-    if (this.#statementStart === null && this.#take(LEADING_LABEL)) return true;
-    if (this.#take(TRAILING_LABEL)) return true;
+    if (this.#statementStart === null && this.#take(LEADING_LABEL, asDropped)) return true;
+    if (this.#take(TRAILING_LABEL, asDropped)) return true;
     if (!this.#text.startsWith('--', this.#at)) return false;
     // Neither the start of a statement nor a table definition has arithmetic.
     if (this.#statementStart === null || TABLE_DEFINITION.test(this.#head))
@@ -231,21 +268,18 @@ class Scanner {
   /** Takes a typographic dash that may start a comment. */
   #takeDash(): boolean {
     const start = this.#statementStart;
-    if (start === null) return this.#take(LEADING_DASH_LINE);
+    if (start === null) return this.#take(LEADING_DASH_LINE, asDashComment);
     const line = this.#peek(LONG_DASH_LINE)?.[0];
     if (!line) return false;
     const tail = this.#parts.slice(Math.max(start, this.#parts.length - TAIL_TOKENS));
     // The parentheses in a string must not count, but a string must differ from a quoted name.
-    const before = tail.map((token) => (/^['"]/.test(token) ? "''" : token)).join('');
+    const before = tail.map(({ sql }) => (/^['"]/.test(sql) ? "''" : sql)).join('');
     const meaning = classifyLongDash(before, line.slice(1), this.#canCalculate());
-    // An offset would change with the user's other answers.
-    const id = `dash ${before.slice(before.lastIndexOf('\n') + 1)}${line}`;
-    if (meaning === 'unclear') {
-      const reason = `The dash in ${quoteStatement(`${/\S*\s*$/.exec(before)?.[0]}${line}`)} may subtract, or start a comment.`;
-      this.#doubts.push({ id, sql: `-${line.slice(1)}`, reason });
-    }
-    const isMinus = meaning === 'unclear' ? this.#accepts(id) : meaning === 'minus';
-    return isMinus ? this.#take(/./y, () => '-') : this.#take(LONG_DASH_LINE);
+    const answer = meaning === 'unclear' ? this.#answer : meaning;
+    if (answer === 'minus') return this.#take(/./y, () => asCode('-'));
+    if (answer === 'comment') return this.#take(LONG_DASH_LINE, asDashComment);
+    const unclearDash = `${/\S*\s*$/.exec(before)?.[0]}${line}`;
+    return this.#take(LONG_DASH_LINE, (text) => ({ ...asComment(text), unclearDash }));
   }
 
   /**
@@ -255,8 +289,8 @@ class Scanner {
   #takeExecutableMarker(): boolean {
     const start = this.#executableStart;
     if (start !== null) {
-      if (!this.#take(/\*\//y)) return false;
-      this.#parts[start] = replaceWithSpaces(this.#parts[start] ?? '');
+      if (!this.#take(/\*\//y, asMarkup)) return false;
+      this.#parts[start] = asMarkup(this.#parts[start]?.sql ?? '');
       this.#executableStart = null;
       return true;
     }
@@ -264,25 +298,42 @@ class Scanner {
     if (!marker) return false;
     if (Number(marker[1]) > SERVER_VERSION) return this.#take(NESTING_COMMENT);
     this.#executableStart = this.#parts.length;
-    return this.#take(EXECUTABLE_START, String);
+    return this.#take(EXECUTABLE_START, asCode);
   }
 
   #takeStatementEnd(): boolean {
     const start = this.#statementStart;
-    if (start === null && this.#take(CLIENT_COMMAND, (command) => `${command.replace(/\s/, ' ')};`))
+    if (
+      start === null &&
+      this.#take(CLIENT_COMMAND, (text) => asCode(`${text.replace(/\s/, ' ')};`))
+    )
       this.#endStatement(this.#parts.length - 1);
-    else if (this.#transcript?.isConfirmed && this.#take(CANCELLATION)) {
-      for (const part of this.#parts.splice(start ?? -1)) this.#parts.push(replaceWithSpaces(part));
-      [this.#statementStart, this.#doubts] = [null, []];
-    } else if (this.#take(TERMINATOR, ({ length }) => ';'.padEnd(length))) this.#endStatement();
+    else if (this.#transcript?.isConfirmed && this.#take(CANCELLATION, asMarkup)) {
+      if (start !== null)
+        dropStatement(
+          this.#parts,
+          { from: start, to: this.#parts.length },
+          'it was canceled in the transcript',
+        );
+      this.#statementStart = null;
+    } else if (this.#peek(LONE_TERMINATOR)) {
+      this.#endEarlierStatement();
+      this.#at++;
+    } else if (this.#take(TERMINATOR, ({ length }) => asCode(';'.padEnd(length))))
+      this.#endStatement();
     else return false;
     return true;
   }
 
   #takeToken(): void {
-    if (!(this.#transcript?.isConfirmed && this.#take(PROMPTED_QUOTE, removeQuotePrompts)))
-      TOKENS.some(([pattern, convert]) => this.#take(pattern, convert));
-    const token = this.#parts.at(-1) ?? '';
+    const isTaken =
+      (this.#transcript?.isConfirmed &&
+        this.#take(PROMPTED_QUOTE, (text) => asCode(removeQuotePrompts(text)))) ||
+      // The parser library treats every `--` as a comment, so two minus signs need a space.
+      this.#take(/-(?=-)/y, (shown) => ({ sql: '- ', shown }));
+    if (!isTaken)
+      TOKENS.some(([pattern, convert]) => this.#take(pattern, (text) => asCode(convert(text))));
+    const token = this.#parts.at(-1)?.sql ?? '';
     if (!token.trim()) return;
     if (this.#statementStart === null)
       [this.#statementStart, this.#head] = [this.#parts.length - 1, ''];
@@ -298,6 +349,6 @@ const removeQuotePrompts = (quoted: string): string =>
 export const scanSql = (
   text: string,
   dashes: DashRule,
-  accepts: Accepts = () => false,
   transcript?: Transcript,
-): SqlReading => new Scanner(text, dashes, accepts, transcript).scan();
+  answer?: DashAnswer,
+): SqlReading => new Scanner(text, dashes, transcript, answer).scan();

@@ -4,20 +4,20 @@ import { formatFromText } from '../import/file-format.ts';
 import { runAndGetLastOutcome } from '../integration/run-sql.testkit.ts';
 import { parseSql } from '../parse-sql.ts';
 import { loadMarkdownFor } from './markdown/load-markdown.ts';
+import { block, statementsOf } from './preview.testkit.ts';
 import { readSql } from './read-sql.ts';
-import { splitStatements } from './split-sql.ts';
+import { describeSkippedSql } from './sql-reading.ts';
 
 /** Returns the statements that run, and those that the messages name. */
-function read(text: string, doubtCount = 0) {
-  const { sql, skipped, doubts } = readSql(text, 'mysql');
-  expect(doubts).toHaveLength(doubtCount);
+function read(text: string) {
+  const reading = readSql(text, 'mysql');
+  expect(reading.unclearDashes).toEqual([]);
   return {
-    runs: splitStatements(sql).map(({ normalized }) => normalized),
-    names: skipped.map((message) => /“(.*)”/.exec(message)?.[1]),
+    runs: statementsOf(reading.sql),
+    names: describeSkippedSql(reading).map((message) => /“(.*)”/.exec(message)?.[1]),
   };
 }
 
-const block = (sql: string): string => `\`\`\`sql\n${sql}\n\`\`\`\n`;
 const ONE = 'DELETE FROM t WHERE id = 1';
 const ALL = 'DELETE FROM t';
 const BLOCK = block(`${ONE};`);
@@ -26,10 +26,10 @@ const DUPLICATE = "ERROR 1062 (23000): Duplicate entry '1' for key 'PRIMARY'";
 
 beforeAll(() => loadMarkdownFor(BLOCK));
 
-describe('a statement in prose is in doubt, and is named if the user declines it', () => {
+describe('a statement in prose is skipped and named', () => {
   it.each([
     [`${BLOCK}Never run it without a WHERE:\n${ALL};`, ALL],
-    [`${BLOCK}**Niemals:**\n\n    DELETE\n    FROM t; -- weg\nDanke.`, ALL],
+    [`${BLOCK}**Niemals:**\n\n    DELETE\n    FROM t; -- weg\nDanke.`, `${ALL}; -- weg`],
     [`Don't run this:\n${ALL};\n\nRun this:\n${BLOCK}`, ALL],
     [`${BLOCK}COMMIT; makes it permanent.`, 'COMMIT'],
     [`${BLOCK}UPDATE t\nSET a = 0; is worse`, 'UPDATE t SET a = 0'],
@@ -41,11 +41,11 @@ describe('a statement in prose is in doubt, and is named if the user declines it
     [`${TYPED}${ALL}; removes every row`, ALL],
   ])('%j', (text, name) => {
     for (const lineEnd of ['\n', '\r\n', '\r'])
-      expect(read(text.replaceAll('\n', lineEnd), 1)).toEqual({ runs: [ONE], names: [name] });
+      expect(read(text.replaceAll('\n', lineEnd))).toEqual({ runs: [ONE], names: [name] });
   });
 
   it('also in the rows of SQLite, which have no frame', () => {
-    expect(read(`sqlite> SELECT a FROM t;\n${ALL};`, 1)).toEqual({
+    expect(read(`sqlite> SELECT a FROM t;\n${ALL};`)).toEqual({
       runs: ['SELECT a FROM t'],
       names: [ALL],
     });
@@ -63,19 +63,6 @@ it.each([
 ])('SQL that is no part of the prose runs in %j', (text, sql) => {
   expect(read(text)).toEqual({ runs: [ONE, sql], names: [] });
 });
-
-it.each([
-  ['**Warning: do NOT run this, it deletes every row:**\n\n', ALL, true],
-  ['Never do this:\r\n', `SELECT 1; ${ALL}`, true],
-  ['Don’t run this on a large table:\n', 'SELECT a FROM t', false],
-  ['Never run a DELETE without a WHERE. Use this:\n', ONE, false],
-])(
-  'a code block below %j runs unless it is a change that the line warns against',
-  (line, sql, asks) => {
-    const { doubts } = readSql(`${line}${block(`${sql};`)}`, 'mysql');
-    expect(doubts.map((doubt) => doubt.sql)).toEqual(asks ? [`${sql};`] : []);
-  },
-);
 
 describe('a statement that failed in a transcript is skipped and named', () => {
   it.each([
@@ -101,8 +88,8 @@ describe('a statement that failed in a transcript is skipped and named', () => {
   it.each([
     `${ONE};\n${ALL};\n${DUPLICATE}`,
     `${BLOCK}Then:\n${block(`${ALL};`)}It fails:\n${block(DUPLICATE)}`,
-  ])('once the user has confirmed whose error it is in %j', (text) => {
-    expect(read(text, 1)).toEqual({ runs: [ONE], names: [ALL] });
+  ])('also if the error may belong to another in %j', (text) => {
+    expect(read(text)).toEqual({ runs: [ONE], names: [ALL] });
   });
 
   it('even if it has a dash that would be unclear', () => {
@@ -111,12 +98,8 @@ describe('a statement that failed in a transcript is skipped and named', () => {
     ]);
   });
 
-  it('and is the reason if nothing else is left', async () => {
-    const text = `mysql> INSERT INTO t VALUES (1);\n${DUPLICATE}`;
-    const message = 'Skipped “INSERT INTO t VALUES (1)”, because it failed in the transcript.';
-    expect(await parseSql(text)).toEqual({ ok: false, problem: `Nothing was run. ${message}` });
-    expect(formatFromText(text)).toBe('sql');
-    expect((await importSqlDump(text)).warnings).toEqual([message]);
+  it('and makes a text file count as SQL, even if nothing else is left', () => {
+    expect(formatFromText(`mysql> INSERT INTO t VALUES (1);\n${DUPLICATE}`)).toBe('sql');
   });
 });
 
@@ -162,22 +145,22 @@ describe('a long dash', () => {
 });
 
 it.each([
-  [`${BLOCK}${ALL};\nwould remove every row.`, `“${ALL}” is in doubt`],
-  [`${BLOCK}# Never\n${ALL};`, `“${ALL}” is in doubt`],
-  [`First:\nBEGIN;\n${block(`${ALL}; ROLLBACK;`)}`, '“BEGIN” is in doubt'],
-  [`${block(ALL)}Add this:\nWHERE id = 1`, `“${ONE}” is in doubt`],
+  [`${BLOCK}${ALL};\nwould remove every row.`, '“would remove every row.” is not SQL'],
+  [`${BLOCK}# Never\n${ALL};`, '“# Never” is not SQL'],
+  [`First:\nBEGIN;\n${block(`${ALL}; ROLLBACK;`)}`, '“First:” is not SQL'],
+  [`${block(ALL)}Add this:\nWHERE id = 1`, '“Add this:” is not SQL'],
   ['UPDATE t SET a = a — fee\nWHERE id = 1', 'dash in “a — fee”'],
   ['UPDATE t SET a = a — 50 grams\nWHERE id = 1', 'dash in “a — 50 grams”'],
   ['SELECT a — 50 rest\nFROM t', 'dash in “a — 50 rest”'],
   ['DELETE FROM t WHERE id = 3 — 1', 'dash in “3 — 1”'],
   ['UPDATE t SET a = 0 — WHERE id = 1', 'dash in “0 — WHERE id = 1”'],
-  [`mysql> ${ONE}; ${ALL};\n${DUPLICATE}`, 'It may have failed'],
-  [`${ALL};\nSELECT 1;\n${DUPLICATE}`, 'It may have failed'],
+  [`mysql> ${ONE}; ${ALL};\n${DUPLICATE}`, '“ERROR 1062'],
+  [`${ALL};\nSELECT 1;\n${DUPLICATE}`, '“ERROR 1062'],
 ])(
-  '%j is unclear, so neither a paste nor a file runs without an answer',
+  '%j is unclear, so neither a paste nor a file runs without a preview',
   async (text, question) => {
     const message = expect.stringContaining(question);
     expect(await parseSql(text)).toEqual({ ok: false, problem: message });
-    expect(await importSqlDump(text)).toEqual({ tables: [], warnings: [], isInDoubt: true });
+    expect(await importSqlDump(text)).toMatchObject({ tables: [], toPreview: {} });
   },
 );

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { decodeFileText } from '../../../scenario/files/file-text.ts';
 import { DatabaseHarness } from '../../../sim/database/database-harness.testkit.ts';
 import { runSqlTexts } from '../../integration/run-sql.testkit.ts';
+import { confirmed } from '../../text/preview.testkit.ts';
 import { formatFromText } from '../file-format.ts';
 import { importSqlDump } from './read-dump.ts';
 
@@ -84,7 +85,7 @@ it.each([
   ],
 ])('loses no statement of %j', async (text, rows) => {
   expect(formatFromText(text)).toBe('sql');
-  expect(await load(text)).toMatchObject({ rows, warnings: [] });
+  expect(await load(await confirmed(text))).toMatchObject({ rows, warnings: [] });
 });
 
 it('keeps both the text and the bytes of a dump that is not valid UTF-8', async () => {

@@ -11,6 +11,7 @@ import { readCreateTable } from '../../definition/create-table.ts';
 import { TokenReader, UnexpectedTokenError } from '../../definition/token-reader.ts';
 import { toPlainSql } from '../../parse-sql.ts';
 import { describeSyntaxErrorAt } from '../../syntax-error.ts';
+import { needsPreview } from '../../text/preview.ts';
 import {
   findUnclosedQuoteLine,
   maskQuotes,
@@ -213,7 +214,7 @@ function readStatements(text: string): DumpTables {
 /** Plans the import of a SQL file. */
 export async function importSqlDump(text: string): Promise<ImportPlan> {
   const reading = await toPlainSql(text);
-  if (reading.doubts.length > 0) return { tables: [], warnings: [], isInDoubt: true };
+  if (needsPreview(reading)) return { tables: [], warnings: [], toPreview: reading };
   const { all, warnings, firstDatabase } = readStatements(reading.sql);
   const converted = new Map<string, ConvertedTable>();
   for (const table of all) {

@@ -1,6 +1,7 @@
 /** Decides whether a code block holds SQL, as opposed to shell commands, a program or a result. */
+import { unwrapCode } from '../read-code.ts';
 import { scanSql } from '../scan-sql.ts';
-import { Transcript } from '../transcript.ts';
+import { Transcript } from '../transcript/transcript.ts';
 import { startsWithVerb } from '../verb-spelling.ts';
 import type { CodeBlock } from './code-blocks.ts';
 import { withoutComments } from './outside-blocks.ts';
@@ -9,8 +10,6 @@ export interface BlockContent {
   /** `output` is a client's reply, which can show that an earlier statement failed. */
   readonly kind: 'sql' | 'output' | 'result' | 'other';
   readonly code: string;
-  /** The block's language, unless that is a dialect of SQL. */
-  readonly otherLabel: string;
 }
 
 const SQL_LABEL = /sql|mariadb|postgres|^$/i;
@@ -44,21 +43,25 @@ function classify(code: string, label: string): BlockContent['kind'] {
   if (isBareResult(code)) return 'result';
   if (startsLikeSql(code)) return 'sql';
   const transcript = new Transcript(code);
-  const { sql, skipped } = scanSql(code, 'standard', () => true, transcript);
-  if (transcript.isConfirmed) return /[^\s;]/.test(sql) || skipped.length > 0 ? 'sql' : 'output';
+  const { sql, dropped } = scanSql(code, 'standard', transcript);
+  if (transcript.isConfirmed)
+    return /[^\s;]/.test(sql) || dropped.some(({ reason }) => reason) ? 'sql' : 'output';
   const lines: readonly string[] = withoutComments(code).match(/[^\s;].*/g) ?? [];
   if (lines.length === 0) return 'output';
   const isMistyped = (line: string): boolean =>
     /;\s*$/.test(line) || (label !== '' && /^[A-Z]{3,}\b/.test(line));
-  const isSql = lines.some(startsLikeSql) || (SQL_LABEL.test(label) && lines.some(isMistyped));
+  // A program can have a line of SQL in a string.
+  const isSql = SQL_LABEL.test(label)
+    ? lines.some((line) => startsLikeSql(line) || isMistyped(line))
+    : startsLikeSql(lines[0] ?? '');
   return isSql ? 'sql' : 'other';
 }
 
 /** In some chats, the first statement can start on the line of the fence. */
 export function readContent({ info, code: below }: CodeBlock): BlockContent {
   const first = info.replace(/^(?:my)?sql\s+/i, '');
-  const isCode = /;|^\/\*|^\w+>/.test(first) || (/\s/.test(first) && startsLikeSql(first));
+  const isCode = /;|^\/\*|^\w+>/.test(first) || startsLikeSql(first);
   const label = isCode ? '' : (/^[{.\s]*([\w+#-]*)/.exec(info)?.[1] ?? '');
   const code = isCode ? `${first}\n${below}` : below;
-  return { kind: classify(code, label), code, otherLabel: SQL_LABEL.test(label) ? '' : label };
+  return { kind: classify(code, label), code: unwrapCode(code) };
 }

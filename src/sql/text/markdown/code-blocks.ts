@@ -28,9 +28,9 @@ const parser = commonMark.configure({ remove: [...INLINE_SYNTAX, ...LINKS, 'HTML
 /** Matches a fence with any indentation or bullet. A line with two fences is inline code. */
 const LEADING_FENCE =
   /^([ \t]*(?:(?:[-*+]|\d+[.)]) +)?)(`{3,}(?!`|.*```)|~{3,}(?![ ~]*[^\s\w~{])).*/;
-/** Matches a fence on a statement's line, after its semicolon or at the end of the text. */
+/** Matches a fence on a statement's line, after its semicolon or at the end of the text, but not in a comment. */
 const TRAILING_FENCE =
-  /^(?=.*(?:```|~~~)[ \t]*$)((?:(?!```).)*; *|(?:[^`\n]|`[^`\n]+`)+(?=`+\s*$(?!\n)))(`{3,}|~{3,})[ \t]*$/;
+  /^(?!-- )(?=.*(?:```|~~~)[ \t]*$)((?:(?!```).)*; *|(?:[^`\n]|`[^`\n]+`)+(?=`+\s*$(?!\n)))(`{3,}|~{3,})[ \t]*$/;
 /** Matches what an author may mean as a fence, and captures it and the text before it. */
 const LOOSE_FENCE = new RegExp(`${LEADING_FENCE.source}|${TRAILING_FENCE.source}`, 'gm');
 /** A block of Markdown holds other blocks, as when a whole chat message is fenced. */

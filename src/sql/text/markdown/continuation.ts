@@ -29,7 +29,7 @@ export interface Continuation {
   readonly sql: string;
   /** True if it is a plain condition right below the block. */
   readonly isAdjacent: boolean;
-  /** The text without the continuation. */
+  /** The text without the continuation. A line that has more than its clause stays. */
   readonly rest: string;
 }
 
@@ -56,6 +56,8 @@ export function findContinuation(
   return {
     sql,
     isAdjacent: text.trimStart().startsWith(parts[0] ?? '') && COMPARISON.test(sql),
-    rest: lines.toSpliced(start, end - start).join('\n'),
+    rest: lines
+      .filter((line, at) => at < start || at >= end || !sql.includes(line.trim()))
+      .join('\n'),
   };
 }

@@ -1,11 +1,18 @@
 /**
- * Reads the text around Markdown's code blocks. SQL that has no prose around it runs. Prose can quote
- * a statement in order to warn against it, so the user decides on the statements near prose.
+ * Reads the text around Markdown's code blocks. SQL that has no prose around it is kept. Prose can
+ * quote a change in order to warn against it, so a change near prose is dropped.
  */
-import { type Piece, QUERY, STATEMENT_START } from '../prose.ts';
+import { dropProse, QUERY, STATEMENT_START } from '../prose.ts';
+import { readCode } from '../read-code.ts';
 import { scanSql } from '../scan-sql.ts';
 import { maskQuotes, QUOTED } from '../split-sql.ts';
-import { quoteStatement } from '../sql-reading.ts';
+import type { Dropped } from '../sql-reading.ts';
+import { PROMPT } from '../transcript/transcript.ts';
+
+/** `space` is the empty lines and the SQL comments between the other pieces. */
+export type Piece =
+  | { readonly kind: 'code' | 'space'; readonly text: string }
+  | ({ readonly kind: 'dropped' } & Dropped);
 
 /** An empty line can also stand between two clauses, or between the items of a list. */
 const PARAGRAPH_END = String.raw`(?<![,(]|\bvalues)\n\s*\n(?!\s*(?:[()]|(?:where|set|from|values)\s))`;
@@ -14,6 +21,8 @@ const STATEMENT = new RegExp(
   String.raw`${STATEMENT_START}(?:(?:--\s|#).*|${QUOTED}|(?!${PARAGRAPH_END}|$(?<=^[^#—\n-]*[.:] *))[^;])+;?`,
   'imy',
 );
+/** Matches the rest of a paragraph, which after a prompt is a client's transcript. */
+const PARAGRAPH = new RegExp(`(?:(?!${PARAGRAPH_END})[^])+`, 'iy');
 /** At the end of the text, these need no semicolon. With one capital, they would be headings. */
 const LAST_STATEMENT =
   /(?:BEGIN|COMMIT|ROLLBACK|begin|commit|rollback|(?:USE|DESC|DESCRIBE|TRUNCATE|(?:DROP|TRUNCATE) TABLE) \S+)\s*$/y;
@@ -24,7 +33,6 @@ const SPACE_AND_COMMENTS = /(?:[\s;]|--.*|(?<=;[ \t]*)[#—].*|\/\*[\s\S]*?\*\/)
 /** A statement that starts within a line of prose can have its clauses on the next lines. */
 const LINE = /.*(?:\n *(?:where|set|values|from|and|or|order by|limit) .*)*/iy;
 const SENTENCE_END = /[.:!?。：][*_]*\s*$/m;
-const INTRODUCTION = /[:：][*_]*\s*$/;
 
 function matchAt(pattern: RegExp, text: string, at: number): string {
   pattern.lastIndex = at;
@@ -37,14 +45,16 @@ const hasSentence = (code: string): boolean =>
 
 /** Returns the statements that start at `at`, if they fill their lines. Otherwise, those are prose. */
 function piecesAt(text: string, at: number): readonly Piece[] {
+  if (PROMPT.test(matchAt(LINE, text, at)))
+    return [{ kind: 'code', text: matchAt(PARAGRAPH, text, at) }];
   const pieces: Piece[] = [];
   for (let end = at; ; ) {
     const statement = matchAt(STATEMENT, text, end) || matchAt(LAST_STATEMENT, text, end);
     end += statement.length;
     if (statement === '' || hasSentence(statement))
-      return [{ text: text.slice(at, end) + matchAt(LINE, text, end), isProse: true }];
+      return [{ kind: 'dropped', ...dropProse(text.slice(at, end) + matchAt(LINE, text, end)) }];
     const space = matchAt(SPACE_AND_COMMENTS, text, end);
-    pieces.push({ text: statement + space });
+    pieces.push({ kind: 'code', text: statement + space });
     end += space.length;
     if (end === text.length || space.includes('\n') || !statement.endsWith(';')) return pieces;
   }
@@ -53,7 +63,9 @@ function piecesAt(text: string, at: number): readonly Piece[] {
 function splitPieces(text: string): readonly Piece[] {
   const pieces: Piece[] = [];
   for (let at = 0; ; ) {
-    at += matchAt(SPACE_AND_COMMENTS, text, at).length;
+    const space = matchAt(SPACE_AND_COMMENTS, text, at);
+    pieces.push({ kind: 'space', text: space });
+    at += space.length;
     if (at >= text.length) return pieces;
     for (const piece of piecesAt(text, at)) {
       pieces.push(piece);
@@ -62,23 +74,20 @@ function splitPieces(text: string): readonly Piece[] {
   }
 }
 
-export const inDoubt = (code: string, reason: string) => ({
-  sql: withoutComments(code).trim(),
+/** Drops SQL in a form that runs if the user removes its comment markers. */
+export const dropCode = (code: string, reason: string): Piece => ({
+  kind: 'dropped',
+  text: readCode(`${code.trim()}\n;`, 'standard').preview(),
   reason,
 });
 
 /** Reads the text before, between or after the code blocks. */
 export function readOutside(text: string): readonly Piece[] {
   const pieces = splitPieces(text);
-  let prose = pieces.find(({ isProse }) => isProse)?.text;
-  return pieces.map((piece) => {
-    if (piece.isProse) {
-      prose = piece.text;
-      return piece;
-    }
-    const text = `;\n${piece.text}\n`;
-    if (!prose || (QUERY.test(piece.text) && !INTRODUCTION.test(prose))) return { text };
-    const reason = `It is outside the code blocks, next to ${quoteStatement(prose)}.`;
-    return { text, doubt: inDoubt(piece.text, reason) };
-  });
+  if (!pieces.some(({ kind }) => kind === 'dropped')) return pieces;
+  return pieces.map((piece) =>
+    piece.kind !== 'code' || QUERY.test(piece.text) || PROMPT.test(piece.text)
+      ? piece
+      : dropCode(piece.text, 'it is outside the code blocks'),
+  );
 }

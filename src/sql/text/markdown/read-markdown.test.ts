@@ -2,71 +2,57 @@ import { describe, expect, it } from 'vitest';
 import { formatFromText } from '../../import/file-format.ts';
 import { planFileImport } from '../../import/plan-file.ts';
 import { parseSql, toPlainSql } from '../../parse-sql.ts';
-import { splitStatements } from '../split-sql.ts';
+import { block, previewFor, statementsOf } from '../preview.testkit.ts';
+import { needsPreview } from '../preview.ts';
 import { messagesOf } from '../sql-reading.ts';
 
-const block = (code: string, label = 'sql'): string => `\`\`\`${label}\n${code}\n\`\`\`\n`;
-
-async function read(text: string, answer = true) {
-  const reading = await toPlainSql(text, () => answer);
-  const runs = splitStatements(reading.sql).map(({ normalized }) => normalized);
-  return { runs, questions: reading.doubts.length, messages: messagesOf(reading) };
+async function read(text: string) {
+  const reading = await toPlainSql(text);
+  const runs = statementsOf(reading.sql);
+  return { runs, isPreviewed: needsPreview(reading), messages: messagesOf(reading) };
 }
 
-describe('a change with a label', () => {
-  const change = block('DELETE FROM t;');
+it.each(['Wrong:', 'Right:', '## Incorrect', 'Nicht ausführen!', '<b>Example</b>'])(
+  'shows a change beside %j before it runs, whatever the words mean',
+  async (label) => {
+    const change = block('DELETE FROM t;');
+    expect(await previewFor(`${label}\n${change}`)).toBe(`-- ${label}\nDELETE FROM t;`);
+    expect(await previewFor(`${change}${label}`)).toBe(`DELETE FROM t;\n-- ${label}`);
+  },
+);
 
-  it.each([
-    ...['Wrong:', '**Bad**', '## Incorrect', 'Don’t:', "__Don't do this__", '❌', 'Avoid:'],
-    ...['1. The wrong way', 'Example 2 (bad):', 'This is wrong:', '<b>Bad example</b>'],
-    ...['### Wrong\n\nIt changes every row.', 'Unsafe:\nIt has no condition.', 'Anti-pattern #1'],
-  ])('asks below %j', async (label) => {
-    expect(await read(`${label}\n\n${change}`, false)).toMatchObject({ runs: [], questions: 1 });
-  });
-
-  it.each([
-    ...['Right:', 'Fix the wrong price:', 'Don’t forget to clean up:', '## Bad data'],
-    ...['Wrong! Use this instead:', '## Wrong\nIt is slow.\n## Right', 'Avoid locks with this:'],
-    'The value is wrong, so fix it:',
-  ])('runs below %j', async (label) => {
-    expect(await read(`${label}\n\n${change}`)).toMatchObject({ questions: 0 });
-  });
-});
-
-describe('a caution beside a change', () => {
-  const texts = (code: string) => [
-    `${block(code)}> **Warning:** this deletes every row.`,
-    `${block(code)}Do not run it in production.`,
-    `Instead of this:\n${block(code)}`,
-    `Be careful! If you omit the WHERE clause, all rows go:\n${block(code)}`,
-  ];
-
-  it.each(texts('DELETE FROM t;'))('asks if it changes every row: %j', async (text) => {
-    expect(await read(text, false)).toMatchObject({ runs: [], questions: 1 });
-  });
-
-  it.each(texts('DELETE FROM t WHERE id = 1;'))('runs with a condition: %j', async (text) => {
-    expect(await read(text)).toMatchObject({ runs: ['DELETE FROM t WHERE id = 1'], questions: 0 });
-  });
-
-  it('leaves a line that introduces the next block to that block', async () => {
-    const text = `${block('DELETE FROM t;')}Do not run this:\n${block('DROP TABLE t;')}`;
-    expect(await read(text, false)).toMatchObject({ runs: ['DELETE FROM t'], questions: 1 });
-  });
-});
-
-it('takes no sentence that quotes a condition for the rest of a statement', async () => {
-  const text = `${block('DELETE FROM t')}and then add \`WHERE id = 1\` before you run it.`;
-  expect(await read(text)).toMatchObject({ runs: ['DELETE FROM t'], questions: 1 });
+it.each([
+  `${block('DELETE FROM t')}and then add \`WHERE id = 1\` before you run it.`,
+  `${block('DELETE FROM t;')}WHERE id = 1`,
+])('skips a change of every row whose condition it cannot join, in %j', async (text) => {
+  expect(await read(text)).toMatchObject({ runs: [], isPreviewed: true });
 });
 
 it.each([
   ...['WHERE id = 1', '`WHERE id = 1`', '- WHERE id = 1', '1. `WHERE id = 1`.', 'WHERE id = 1.'],
   ...['> WHERE id = 1', 'Add this:\n\n    WHERE id = 1;', '`WHERE id = 1` keeps the others.'],
-])('no answer separates a DELETE from %j below its block', async (below) => {
+])('does not separate a DELETE from %j below its block', async (below) => {
   const text = `${block('DELETE FROM t')}${below}`;
-  expect(await read(text)).toMatchObject({ runs: ['DELETE FROM t WHERE id = 1'], questions: 1 });
-  expect((await read(text, false)).runs).toEqual([]);
+  expect(await read(text)).toMatchObject({
+    runs: ['DELETE FROM t WHERE id = 1'],
+    isPreviewed: true,
+  });
+  for (const line of below.split('\n'))
+    expect(await previewFor(text)).toContain(line.trim().replace(/;$/, ''));
+});
+
+it('keeps a stray AND below a finished statement as a comment', async () => {
+  const change = 'DELETE FROM t WHERE id = 1;';
+  expect(await previewFor(`${block(change)}AND NOT a = 1`)).toBe(`${change}\n-- AND NOT a = 1`);
+});
+
+it('takes a verb on the line of a fence for code, and not for a label', async () => {
+  expect((await read(block('; DELETE FROM t;', 'BEGIN'))).runs).toEqual(['BEGIN', 'DELETE FROM t']);
+});
+
+it('skips a program that has SQL in a string', async () => {
+  const text = `${block('db.run("""\nDELETE FROM t\n""")', 'python')}${block('SELECT 1;')}`;
+  expect(await read(text)).toMatchObject({ runs: ['SELECT 1'], isPreviewed: true });
 });
 
 describe('a notice says that several sessions run in one', () => {
@@ -80,7 +66,7 @@ describe('a notice says that several sessions run in one', () => {
   ])('for %j and %j', async (first, second) => {
     expect(await read(`${first}\nBEGIN;\n${second}\nCOMMIT;`)).toEqual({
       runs: ['BEGIN', 'COMMIT'],
-      questions: 0,
+      isPreviewed: false,
       messages: [expect.stringContaining('Open another session')],
     });
   });
@@ -97,8 +83,8 @@ describe('a notice says that several sessions run in one', () => {
   });
 });
 
-it('reports an error in a lone block at its line', async () => {
-  const problem = expect.stringContaining('line 3, column');
+it('reports an error in a lone block at its line in the preview', async () => {
+  const problem = expect.stringContaining('line 2, column');
   expect(await parseSql(block('SELECT *\nFRUM t;'))).toEqual({ ok: false, problem });
 });
 

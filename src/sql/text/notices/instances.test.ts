@@ -4,7 +4,7 @@ import { readSql } from '../read-sql.ts';
 
 async function noticesOf(text: string, instance?: string) {
   await loadMarkdownFor(text);
-  return readSql(text, 'standard', undefined, instance).notices;
+  return readSql(text, 'standard', instance).notices;
 }
 
 const script = (first: string, second: string): string =>

@@ -20,8 +20,8 @@ const DIALOGS: Readonly<Record<DialogName, ComponentType>> = {
   import: lazyComponent(
     async () => (await import('../sql-console/import-dialog.tsx')).ImportDialog,
   ),
-  'sql-question': lazyComponent(
-    async () => (await import('../sql-console/question/question-dialog.tsx')).SqlQuestionDialog,
+  'sql-preview': lazyComponent(
+    async () => (await import('../sql-console/preview/preview-dialog.tsx')).SqlPreviewDialog,
   ),
   'raw-link': lazyComponent(async () => (await import('./raw-link.tsx')).RawLinkDialog),
 };

@@ -1,4 +1,4 @@
-import { act, waitFor } from '@testing-library/react';
+import { act, screen, waitFor, within } from '@testing-library/react';
 import { expect, it } from 'vitest';
 import { adjacentLesson } from '../../../lessons/course/order.ts';
 import { createHomeRun } from '../../../scenario/home-run.ts';
@@ -49,23 +49,23 @@ it.each([
   },
 );
 
-it('names a statement that it skipped, also in a link, unless the link has run it', async () => {
+it('names a statement that an earlier release skipped in a link, unless the link has run it', async () => {
   const text = `\`\`\`sql\n${UPDATE}\n\`\`\`\nNever run this:\nDELETE FROM shop.orders;`;
   const note = 'Skipped “DELETE FROM shop.orders”';
   const { player, sqlRunner } = (await renderPage({ hash: '#q=own' })).app;
   await pasteAndRun(text);
-  await click('button', 'Run without it');
-  expect(lastResult()).toHaveTextContent(note);
+  await user.click(within(await screen.findByRole('dialog')).getByRole('button', { name: 'Run' }));
+  await waitFor(() => expect(lastResult()).toHaveTextContent('1 row updated.'));
   const link = { run: player.run(), at: player.position(), play: false, title: '' };
   await renderPage({ hash: `${encodeLink({ ...link, ui: { q: 'own' } })}&simple=1` });
-  await waitFor(() => expect(lastResult()).toHaveTextContent(note));
+  expect(lastResult()).toHaveTextContent('-- DELETE FROM shop.orders;');
 
   const openStored = async (sql: string): Promise<void> => {
     const parsed = await sqlRunner.parse(sql);
     const statements = parsed.ok ? parsed.value : [];
     const interventions = link.run.interventions.map(({ at, act }) => ({
       at,
-      act: act.op === 'sql' && act.text.includes(note) ? { ...act, text, statements } : act,
+      act: act.op === 'sql' && act.text.includes('Never run') ? { ...act, text, statements } : act,
     }));
     const run = { ...link.run, interventions };
     await renderPage({ hash: `${encodeLink({ ...link, run, ui: { q: 'own' } })}&simple=1` });

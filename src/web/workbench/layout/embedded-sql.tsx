@@ -23,7 +23,7 @@ export function EmbeddedSql() {
   const slots = useSlots();
   const ref = useFocusWhileHidden(isStepping);
   // An embed has none of the app's other dialogs.
-  const isAsking = useAppState(({ dialog }) => dialog === 'sql-question');
+  const hasPreview = useAppState(({ dialog }) => dialog === 'sql-preview');
   const panel = (
     <aside
       ref={ref}
@@ -42,7 +42,7 @@ export function EmbeddedSql() {
     <>
       <SmallPlayerPicture />
       {slots && createPortal(panel, slots.panel)}
-      {isAsking ? <ActiveDialog /> : null}
+      {hasPreview ? <ActiveDialog /> : null}
     </>
   );
 }

@@ -17,10 +17,12 @@ import { quoteName } from '../../../sql/import/dump/dump-table.ts';
 import { nameFromFile, planFileImport, type TableFile } from '../../../sql/import/plan-file.ts';
 import type { ReadingOptions } from '../../../sql/import/reading.ts';
 import type { ImportPlan } from '../../../sql/import/tables.ts';
-import { messagesOf } from '../../../sql/text/sql-reading.ts';
+import { toPlainSql } from '../../../sql/parse-sql.ts';
+import { findPreviewProblem } from '../../../sql/text/preview.ts';
+import type { SqlReading } from '../../../sql/text/sql-reading.ts';
 import { ImportConnection } from './import-connection.ts';
 import { findDatabaseFor, type LoadedTables, loadTables } from './import-load.ts';
-import { askWhatRuns } from './question/ask.ts';
+import { openPreview } from './preview/open-preview.ts';
 
 type ImportContext = Pick<AppServices, 'player' | 'store' | 'frames'>;
 
@@ -158,11 +160,19 @@ function showReport({ store }: ImportContext, session: SessionId, report: Import
   setImportReport(session, report);
 }
 
-async function askAndImport(page: ImportContext, file: TableFile): Promise<void> {
-  const reading = await askWhatRuns(page.store, file.text);
-  if (!reading) return;
-  const warnings = [...messagesOf(reading), ...file.warnings];
-  await importTables(page, { ...file, text: reading.sql, warnings });
+async function previewAndImport(
+  page: ImportContext,
+  file: TableFile,
+  reading: SqlReading,
+): Promise<void> {
+  const text = await openPreview(page.store, {
+    text: reading.preview(),
+    notices: reading.notices ?? [],
+    fileName: file.name,
+    // The report lists the statements that cannot be imported.
+    check: async (edited) => findPreviewProblem(await toPlainSql(edited)),
+  });
+  if (text !== null) await importTables(page, { ...file, text });
 }
 
 /**
@@ -185,7 +195,7 @@ export async function importTables(
       details: plan.warnings.filter((warning) => warning !== reason),
     });
   if (state.importProgress) return refuse('Another import is still running.');
-  if (plan.isInDoubt) return askAndImport(page, file);
+  if (plan.toPreview) return previewAndImport(page, file, plan.toPreview);
   if (plan.tables.length === 0) return refuse(plan.warnings[0] ?? NO_TABLES_MESSAGE);
   state.setSimpleView(false);
   state.showPanel('sql');

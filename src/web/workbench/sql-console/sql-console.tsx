@@ -1,7 +1,7 @@
 /**
  * The SQL console, which sends statements to the simulated cluster. Each tab is a `SqlSession` in
  * the store, with its own endpoint, draft and history. `sql-editor.tsx` edits and submits the
- * draft. `session-history.tsx` lists the results, with details from `results/` and, for
+ * draft, which `preview/` shows first if more than SQL was pasted. `session-history.tsx` lists the results, with details from `results/` and, for
  * write forwarding, `forwarding.tsx`. `load-menu.tsx` controls generated traffic, and
  * the `import-*` files import SQL dumps and CSV files, starting from `import-tables.ts`.
  */

@@ -8,13 +8,12 @@ import {
   loadMarkdownFor,
   MARKDOWN_LOAD_ERROR,
 } from '../../../sql/text/markdown/load-markdown.ts';
-import type { SqlReading } from '../../../sql/text/sql-reading.ts';
 import { Button } from '../../kit/button.tsx';
 import { usePage } from '../../kit/hooks/page.ts';
 import { hasBrowserModifier } from '../../kit/modifiers.ts';
 import { chosenInstance, EndpointSelect } from './endpoint-choice.tsx';
 import { LoadOptionsMenu } from './load-menu.tsx';
-import { askWhatRuns, isDraftInDoubt, toDraft } from './question/ask.ts';
+import { confirmDraft, isPlainDraft } from './preview/confirm-draft.ts';
 import styles from './sql-console.module.css';
 import { useHistoryRecall } from './use-history-recall.ts';
 import { useReadable } from './use-readable.ts';
@@ -51,17 +50,18 @@ export function SqlEditor({ session }: { readonly session: SqlSession }) {
   const [isWaiting, setWaiting] = useState(false);
 
   const run = (): void => void submitSqlDraft(page, id);
-  const runChosen = (reading: SqlReading | null): void => {
-    if (!reading) return;
-    setDraft(toDraft(reading));
+  const isUnchanged = (): boolean =>
+    page.store.getState().sessions.some((each) => each.id === id && each.draft === draft);
+  const runConfirmed = (text: string | null): void => {
+    if (text === null || !isUnchanged()) return;
+    setDraft(text);
     run();
   };
-  const askOrRun = (): void => {
+  const previewOrRun = (): void => {
     if (draft.trim() === '') setDraft(EXAMPLE);
-    // If the parser cannot be loaded to ask, the runner says so. It runs no text that is in doubt.
-    if (isDraftInDoubt(draft))
-      askWhatRuns(page.store, draft, chosenInstance(session.endpoint)).then(runChosen, run);
-    else run();
+    if (isPlainDraft(draft)) run();
+    // If the parser cannot be loaded, the runner says so. It runs no text that needs a preview.
+    else confirmDraft(page, draft, chosenInstance(session.endpoint)).then(runConfirmed, run);
     recall.reset();
   };
   /** The draft stays in the field meanwhile, so that no later one can overtake or replace it. */
@@ -71,13 +71,12 @@ export function SqlEditor({ session }: { readonly session: SqlSession }) {
     setWaiting(true);
     const isLoaded = await loadMarkdownFor(draft);
     setWaiting(false);
-    const { sessions, toast } = page.store.getState();
-    if (!isLoaded) toast(MARKDOWN_LOAD_ERROR, { tone: 'problem' });
-    else if (sessions.some((each) => each.id === id && each.draft === draft)) action();
+    if (!isLoaded) page.store.getState().toast(MARKDOWN_LOAD_ERROR, { tone: 'problem' });
+    else if (isUnchanged()) action();
   };
   const submit = (event: { preventDefault(): void }): void => {
     event.preventDefault();
-    void whenReadable(askOrRun);
+    void whenReadable(previewOrRun);
   };
   const onEnter = (event: KeyboardEvent): void => {
     const isDoubled = event.timeStamp - lastEnterMs.current < DOUBLE_PRESS_MS;
@@ -88,7 +87,7 @@ export function SqlEditor({ session }: { readonly session: SqlSession }) {
     if (event.repeat || (isDoubled && draft === '')) event.preventDefault();
     else if (!isReadable(draft) || isFinished()) {
       event.preventDefault();
-      void whenReadable(() => isFinished() && askOrRun());
+      void whenReadable(() => isFinished() && previewOrRun());
     }
   };
   const onKeyDown = (event: KeyboardEvent<HTMLTextAreaElement>): void => {

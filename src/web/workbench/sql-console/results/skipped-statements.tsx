@@ -15,10 +15,7 @@ export function SkippedStatements({ entry }: { readonly entry: SqlHistoryEntry }
   const act = useRunSummary(() => sqlRunner.interventionOf(id))?.act;
   const readable = useReadable(text) ? text : '';
   const instance = act?.op === 'sql' ? chosenInstance(act.endpoint) : undefined;
-  const reading = useMemo(
-    () => readSql(readable, 'standard', undefined, instance),
-    [readable, instance],
-  );
+  const reading = useMemo(() => readSql(readable, 'standard', instance), [readable, instance]);
   // A stored run keeps its statements, and an earlier release may have run what is skipped today.
   const [isReadAlike, setReadAlike] = useState(!isExternal);
   useEffect(() => {

@@ -1,7 +1,5 @@
 /** Matches a transcript's replies with its statements, to find those that had no effect. */
-import { isInTransactionAfter, joinPieces } from './prose.ts';
-import { replaceWithSpaces } from './split-sql.ts';
-import { type Accepts, type Doubt, quoteStatement, type SqlReading } from './sql-reading.ts';
+import { dropStatement, type Part, sqlOf } from '../script-parts.ts';
 
 /** The line with which a client reports the outcome of one statement. */
 export interface Reply {
@@ -15,7 +13,6 @@ export interface ScannedStatement {
   readonly to: number;
   /** True if the statement has no prompt, and follows prose or rows that may only quote it. */
   readonly mayBeQuoted: boolean;
-  readonly doubts: readonly Doubt[];
 }
 
 interface SentStatement extends ScannedStatement {
@@ -31,8 +28,7 @@ export interface Exchange<Statement> {
 
 /** A statement that must not run, and the SQL that has the effect that it had in the transcript. */
 interface Omission {
-  /** Absent if the user chose to skip the statement. */
-  readonly message?: string;
+  readonly reason: string;
   readonly replacement: string;
 }
 
@@ -44,16 +40,17 @@ const DEADLOCK = /^ERROR:? 1213\b/;
 const EXECUTION_ERROR = /^ERROR:? (?!1064)\d/;
 /** After this error, the mysql client reconnects and sends the statement again. */
 const CONNECTION_LOST = /^ERROR 20(?:06|13)\b/;
+/** Matches the start of a transaction, which it captures, or its end. */
+const TRANSACTION_BOUNDARY =
+  /^\s*(?:(begin|start|set\b.*\bautocommit)|commit|rollback(?!\s+to))\b/i;
 
-function findOmission(
+const omit = (reason: string, replacement = ''): Omission => ({ reason, replacement });
+
+function findFailure(
   sql: string,
   reply: Reply | undefined,
   isInTransaction: boolean,
 ): Omission | null {
-  const omit = (reason: string, replacement = ''): Omission => ({
-    message: `Skipped ${quoteStatement(sql)}, because ${reason}.`,
-    replacement,
-  });
   if (!reply) return null;
   // PostgreSQL refuses to commit a transaction in which a statement has failed.
   if (reply.line === 'ROLLBACK' && /^\s*(?:commit|end)\b/i.test(sql))
@@ -87,79 +84,47 @@ function findSuspects(
   return { error, statements: new Set(statements.slice(isLikely ? at : 0, at + 1)) };
 }
 
-/** Returns the statements that must not run, and those on which the user has to decide. */
-function findOmissions(exchanges: readonly Exchange<SentStatement>[], accepts: Accepts) {
+/** Returns the statements that had no effect in the transcript, or that may have had none. */
+function findOmissions(exchanges: readonly Exchange<SentStatement>[]) {
   const omissions = new Map<SentStatement, Omission>();
-  const [doubts, dashes]: [Doubt[], Doubt[]] = [[], []];
   let isInTransaction = false;
-  const ask = (sql: string, reason: string, error?: Reply): Omission | null => {
-    const id = `reply ${doubts.length}`;
-    doubts.push({ id, sql: sql.replace(/^[\s;]+/, ''), reason });
-    return accepts(id)
-      ? null
-      : { replacement: findOmission(sql, error, isInTransaction)?.replacement ?? '' };
-  };
   for (const exchange of exchanges) {
     const replies = alignReplies(exchange);
     const suspects = findSuspects(exchange, replies);
     const decide = (statement: SentStatement, reply: Reply | undefined): Omission | null => {
       const { sql, mayBeQuoted } = statement;
-      if (suspects?.statements.has(statement))
-        return ask(
-          sql,
-          `It may have failed with ${quoteStatement(suspects.error.line)}.`,
-          suspects.error,
-        );
+      if (suspects?.statements.has(statement)) {
+        const failure = findFailure(sql, suspects.error, isInTransaction);
+        return omit('it may have failed in the transcript', failure?.replacement);
+      }
       if (!reply && mayBeQuoted && DESTRUCTIVE.test(sql))
-        return ask(sql, 'It has no prompt and no reply.');
-      return findOmission(sql, reply, isInTransaction);
+        return omit('it has no prompt and no reply');
+      return findFailure(sql, reply, isInTransaction);
     };
     for (const [i, statement] of exchange.statements.entries()) {
       const omission = decide(statement, replies[i]);
       if (omission) omissions.set(statement, omission);
-      else dashes.push(...statement.doubts);
-      const sql = omission?.replacement ?? statement.sql;
-      isInTransaction = isInTransactionAfter(sql, isInTransaction);
+      const boundary = TRANSACTION_BOUNDARY.exec(omission?.replacement ?? statement.sql);
+      if (boundary) isInTransaction = boundary[1] !== undefined;
     }
   }
-  return { omissions, doubts: [...doubts, ...dashes] };
+  return omissions;
 }
 
-interface ScannedTranscript {
-  readonly parts: string[];
-  readonly exchanges: readonly Exchange<ScannedStatement>[];
-  /** Each line of prose, with its index in `parts`. */
-  readonly prose: readonly { readonly at: number; readonly text: string }[];
-  readonly hasPrompt: boolean;
-}
-
-/** Leaves out the statements that had no effect in a transcript, and returns the rest. */
-export function omitIneffective(
-  { parts, exchanges, prose, hasPrompt }: ScannedTranscript,
-  accepts: Accepts,
-): SqlReading {
+/** Drops from `parts` the statements that had no effect in a transcript. */
+export function dropIneffective(
+  parts: Part[],
+  exchanges: readonly Exchange<ScannedStatement>[],
+  hasPrompt: boolean,
+): void {
   const sent = exchanges.map(({ statements, replies }) => ({
     replies,
     statements: statements.map((each, i) => ({
       ...each,
-      sql: parts.slice(statements[i - 1]?.to ?? each.from, each.to).join(''),
+      sql: sqlOf(parts.slice(statements[i - 1]?.to ?? each.from, each.to)),
       mayBeQuoted: each.mayBeQuoted && hasPrompt,
     })),
   }));
-  const { omissions, doubts } = findOmissions(sent, accepts);
-  for (const [{ from, to }, { replacement }] of omissions) {
-    for (let i = from; i < to; i++) parts[i] = replaceWithSpaces(parts[i] ?? '');
-    parts[from] = replacement + parts[from];
-  }
-  const codeBefore = (i: number) => ({
-    text: parts.slice(prose[i - 1]?.at, prose[i]?.at).join(''),
-  });
-  const pieces = prose.flatMap(({ text }, i) => [codeBefore(i), { text, isProse: true }]);
-  const rest = joinPieces([...pieces, codeBefore(prose.length)], accepts, 'transcript');
-  const failed = [...omissions.values()].flatMap(({ message }) => message ?? []);
-  return {
-    sql: rest.sql,
-    skipped: [...rest.skipped, ...failed],
-    doubts: [...doubts, ...rest.doubts],
-  };
+  for (const [statement, { reason, replacement }] of findOmissions(sent))
+    dropStatement(parts, statement, reason, replacement);
 }

@@ -1,13 +1,18 @@
 /** Separates what a user typed into a database client from the prompts, banners and replies. */
+
+import { dropProse } from '../prose.ts';
+import type { Dropped } from '../sql-reading.ts';
+import { startsWithVerb } from '../verb-spelling.ts';
 import { LineSearch } from './line-search.ts';
 import type { Reply } from './replies.ts';
-import { startsWithVerb } from './verb-spelling.ts';
 
-const PROMPT =
+export const PROMPT =
   /^\s*(?:(?:[TS]|mysql|[Tt]xn?|(?:[Ss]ession|[Cc]onn(?:ection)?|[Tt]erminal) ?)[1-9A-D]>(?!\s*[\d=])|(?:mysql|sqlite|SQL|(?:MariaDB|MySQL)\s\[[^\]]*\]|MySQL\s[^>]*\sSQL\s)>|\w+=[*!]?[#>](?=\s))/;
 const CONTINUATION_PROMPT = /^\s*(?:(?:[-'"`]|\.\.\.)>|\w+[-(][*!]?[#>](?=\s))/;
 /** Matches mysql's continuation prompt, but not the JSON operators that look like it. */
 const ARROW_PROMPT = /^\s*->(?!>|\s*['"]\$)/;
+/** Users can set their own prompt, so this is a guess that needs a verb after it. */
+const OWN_PROMPT = /^(?!\s*(?:--|#|\/\*))\s*(?:[^\s>'"]+|[^>'"]*[\])\d])>/;
 const EXIT_COMMAND = /^\s*(?:exit|quit|\\q|notee)[\s;]*$/i;
 
 const SUCCESS = /^(?:Query OK\b|Database changed$|Empty set(?:$|,| \(\d)|\d+ rows? in set\b)/;
@@ -74,7 +79,8 @@ interface Skip {
   readonly endsStatement?: boolean;
   /** True if the client asks for a new statement, and so has printed all earlier replies. */
   readonly isPrompt?: boolean;
-  readonly prose?: string;
+  /** Absent if only a prompt or a separator is skipped. */
+  readonly dropped?: Dropped | undefined;
   readonly reply?: Reply | undefined;
   /** True if a statement on this line may be an example in prose, or a value in a result. */
   readonly mayBeQuoted?: boolean;
@@ -89,6 +95,16 @@ function lineAt(text: string, at: number): string {
 /** A mistyped statement counts too, so that it is reported instead of skipped. */
 const resemblesSql = (words: string): boolean =>
   STATEMENT_PART.test(words) || (startsWithVerb(words) && !SENTENCE.test(words));
+
+function findOwnPrompt(line: string): string | undefined {
+  const prompt = OWN_PROMPT.exec(line)?.[0];
+  if (!prompt || ANY_VERB.test(line.trim()) || startsWithVerb(line.trim())) return undefined;
+  return ANY_VERB.test(line.slice(prompt.length).trim()) ? prompt : undefined;
+}
+
+/** True if the line starts with a prompt or with the verb of a statement. */
+export const startsLikeInput = (line: string): boolean =>
+  PROMPT.test(line) || ANY_VERB.test(line) || findOwnPrompt(line) !== undefined;
 
 /** Reads a text on the assumption that it is a transcript. */
 export class Transcript {
@@ -123,15 +139,24 @@ export class Transcript {
     // Some transcripts omit the continuation prompts.
     if (isInStatement && !isReply) return { length: 0 };
     const output = this.#skipOutput(line, words, at);
-    if (output) this.#mayQuote = false;
-    else if (this.#isInput(words, at)) return { length: 0, mayBeQuoted: this.#mayQuote };
-    else if (/\p{L}/u.test(words)) {
-      this.#mayQuote = true;
-      return { length: line.length, endsStatement: true, prose: words };
+    if (output) {
+      this.#mayQuote = false;
+      const dropped = { text: this.#text.slice(at, at + output.length) };
+      return { ...output, endsStatement: true, dropped };
     }
+    const ownPrompt = findOwnPrompt(line);
+    if (ownPrompt) {
+      this.isConfirmed = true;
+      const dropped = { text: ownPrompt, reason: 'it looks like a prompt' };
+      return { length: ownPrompt.length, isPrompt: true, dropped };
+    }
+    if (this.#isInput(words, at)) return { length: 0, mayBeQuoted: this.#mayQuote };
+    if (/\p{L}/u.test(words)) this.#mayQuote = true;
     // A lone semicolon separates two code blocks.
     else if (words === ';') this.#mayQuote = false;
-    return { length: line.length, endsStatement: true, ...output };
+    const dropped =
+      words === '' || words === ';' ? undefined : { ...dropProse(words), text: line.trim() };
+    return { length: line.length, endsStatement: true, dropped };
   }
 
   /** Returns the client's output that starts on this line, or null if there is none. */
@@ -174,8 +199,6 @@ export class Transcript {
     // SQLite prints a row without a frame, so its first value can look like a verb.
     if (/^\w+\|/.test(words) || QUOTING_SENTENCE.test(words)) return false;
     if (TERMINATOR.test(words) && resemblesSql(words)) return true;
-    // A statement after an unknown prompt is kept, so that it is reported.
-    if (ANY_VERB.test(/^(?:\S+|[^>]*[\])\d])>(.*)/.exec(words)?.[1] ?? '')) return true;
     if (!ANY_VERB.test(words) || SENTENCE.test(words)) return false;
     if (!this.isConfirmed || UNMISTAKABLE_STATEMENT.test(words)) return true;
     // With one capital, the word is a heading.

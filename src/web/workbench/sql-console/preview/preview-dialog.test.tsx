@@ -1,0 +1,94 @@
+import { fireEvent, screen, waitFor, within } from '@testing-library/react';
+import { beforeEach, expect, it } from 'vitest';
+import { block } from '../../../../sql/text/preview.testkit.ts';
+import { MAX_SQL_LENGTH } from '../../../../sql/text/read-sql.ts';
+import { renderPage, user } from '../../../testing/render.testkit.tsx';
+import { lastResult, sqlInput } from '../../../testing/sql.testkit.ts';
+import { click, fill, focus } from '../../../testing/workbench.testkit.ts';
+
+const UPDATE = "UPDATE orders SET item = 'tea' WHERE id = 1010;";
+
+beforeEach(async () => {
+  await renderPage({ hash: '#q=own' });
+});
+
+async function submit(text: string): Promise<void> {
+  await focus(sqlInput());
+  await user.paste(text);
+  await click('button', 'Run');
+}
+
+async function openPreview(text: string) {
+  await submit(text);
+  const dialog = within(await screen.findByRole('dialog'));
+  const press = (name: string) => user.click(dialog.getByRole('button', { name }));
+  return { dialog, press, script: dialog.getByRole('textbox') };
+}
+
+const expectResult = (text: string) => waitFor(() => expect(lastResult()).toHaveTextContent(text));
+
+it('runs nothing until it is confirmed, and leaves the text in the field if canceled', async () => {
+  const text = `This would wipe the whole table:\n${block('DELETE FROM orders;')}`;
+  const { dialog, press, script } = await openPreview(text);
+  expect(dialog.getByRole('status')).toHaveTextContent('1 statement will run: DELETE.');
+  expect([...document.querySelectorAll('[data-runs]')].map((line) => line.textContent)).toEqual([
+    'DELETE FROM orders;',
+  ]);
+  // The key that opened the preview may still be down.
+  fireEvent.keyDown(script, { key: 'Enter', ctrlKey: true, repeat: true });
+  await press('Cancel');
+  expect(sqlInput()).toHaveValue(text);
+  expect(screen.queryByRole('article')).toBeNull();
+});
+
+it('runs on Cmd+Enter, and the recalled script then runs at once', async () => {
+  await openPreview(`Change it:\n${block(UPDATE)}`);
+  await user.keyboard('{Meta>}{Enter}{/Meta}');
+  await expectResult('1 row updated.');
+  await focus(sqlInput());
+  await user.keyboard('{ArrowUp}');
+  expect(sqlInput()).toHaveValue(`-- Change it:\n${UPDATE}`);
+  await click('button', 'Run');
+  await expectResult('0 rows updated.');
+});
+
+it('opens Markdown that it cannot read, and stays open until the text can run', async () => {
+  const { dialog, press, script } = await openPreview(block('SELECT * FORM orders;'));
+  expect(dialog.getByRole('alert')).toHaveTextContent('write FROM');
+  await fill(script, `mysql> ${UPDATE}\nQuery OK`);
+  await press('Run');
+  await waitFor(() => expect(dialog.getByRole('alert')).toHaveTextContent('“Query OK” is not SQL'));
+  await fill(script, UPDATE);
+  await press('Run');
+  await expectResult('1 row updated.');
+});
+
+it('leaves the error of typed SQL in the history', async () => {
+  await submit('SELECT * FORM orders;');
+  await expectResult('write FROM');
+});
+
+it('runs a query at once, and names what it skipped', async () => {
+  await submit(block('npm ci', 'sh') + block('SELECT item FROM orders WHERE id = 1010;'));
+  await expectResult('Skipped the code block “npm ci”');
+});
+
+it.each([
+  ['It subtracts', 'id = 1020 - 10'],
+  ['It starts a comment', 'id = 1020 -- 10'],
+])('asks what a long dash means, and takes the answer %j', async (answer, sql) => {
+  const { dialog, press } = await openPreview('SELECT id FROM orders WHERE id = 1020 — 10');
+  await press('Run');
+  await waitFor(() => expect(dialog.getByRole('alert')).toHaveTextContent('may subtract'));
+  await press(answer);
+  await user.keyboard('{Enter}');
+  await expectResult(sql);
+});
+
+it('does not refuse a text whose comments would exceed the limit', async () => {
+  const text = `${block(UPDATE)}${'Ok\n'.repeat(1_300)}`;
+  const { press, script } = await openPreview(text);
+  expect((script as HTMLTextAreaElement).value.length).toBeGreaterThan(MAX_SQL_LENGTH);
+  await press('Run');
+  await expectResult('1 row updated.');
+});

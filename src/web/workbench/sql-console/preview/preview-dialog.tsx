@@ -1,0 +1,139 @@
+import { type KeyboardEvent, type MouseEvent, useId, useMemo, useRef, useState } from 'react';
+import { useStore } from 'zustand';
+import { isRepeatedClick } from '../../../../graphics/host/repeated-click.ts';
+import { describeUnclearDash } from '../../../../sql/text/preview.ts';
+import { type DashAnswer, scanSql } from '../../../../sql/text/scan-sql.ts';
+import { splitStatements } from '../../../../sql/text/split-sql.ts';
+import { formatCount } from '../../../../text/format.ts';
+import { Button } from '../../../kit/button.tsx';
+import { Dialog, DialogClose } from '../../../kit/dialog.tsx';
+import { type OpenPreview, previewStore } from './open-preview.ts';
+import styles from './preview.module.css';
+import { MAX_MARKED_LENGTH, ScriptField } from './script-field.tsx';
+
+/** Shows a pasted text or a dropped file as the script that will run, for the user to edit first. */
+export function SqlPreviewDialog() {
+  const preview = useStore(previewStore);
+  const title = preview?.fileName ? `Preview of ${preview.fileName}` : 'Preview of what will run';
+  return (
+    <Dialog title={title} wide>
+      {preview && <Preview {...preview} />}
+    </Dialog>
+  );
+}
+
+const MAX_LISTED = 6;
+
+function summarize(sql: string): string {
+  const statements = splitStatements(sql);
+  if (statements.length === 0) return 'No statement will run.';
+  const verbs = new Set(
+    statements.map(({ normalized }) => /^\w+/.exec(normalized)?.[0].toUpperCase() ?? '…'),
+  );
+  const listed =
+    [...verbs].slice(0, MAX_LISTED).join(', ') + (verbs.size > MAX_LISTED ? ', …' : '');
+  return `${formatCount(statements.length, 'statement')} will run: ${listed}.`;
+}
+
+function Preview({ notices, fileName, check, confirm, ...initial }: OpenPreview) {
+  const [text, setText] = useState(initial.text);
+  /** A long file is scanned again only when it is submitted, and not on each key press. */
+  const [scanned, setScanned] = useState(text);
+  const [problem, setProblem] = useState(initial.problem);
+  const { sql, unclearDashes } = useMemo(() => scanSql(scanned, 'standard'), [scanned]);
+  const summary = useMemo(() => summarize(sql), [sql]);
+  const submitButton = useRef<HTMLButtonElement>(null);
+  const id = useId();
+
+  const edit = (edited: string): void => {
+    setText(edited);
+    setProblem(null);
+    if (edited.length <= MAX_MARKED_LENGTH) setScanned(edited);
+  };
+  const answer = (meaning: DashAnswer): void => {
+    const answered = scanSql(text, 'standard', undefined, meaning).preview();
+    edit(answered);
+    setScanned(answered);
+    submitButton.current?.focus();
+  };
+  const submit = async (): Promise<void> => {
+    const found = await check(text).catch(
+      (error: unknown) => `The text could not be checked. ${error}`,
+    );
+    if (found === null) return confirm(text);
+    setProblem(found);
+    setScanned(text);
+  };
+  // The key or the click that opened the preview must not also confirm it.
+  const onKeyDown = (event: KeyboardEvent): void => {
+    if (event.key !== 'Enter' || !(event.ctrlKey || event.metaKey || event.repeat)) return;
+    event.preventDefault();
+    if (!event.repeat) void submit();
+  };
+  const onClick = (event: MouseEvent): void => void (isRepeatedClick(event) || submit());
+
+  return (
+    <div className={styles['preview']} onKeyDown={onKeyDown}>
+      <p id={`${id}-help`}>
+        Nothing has run yet. Whatever is left out is now a comment. To run a line, remove its{' '}
+        <code translate="no">--</code>. To skip one, add it.
+      </p>
+      <ScriptField
+        text={text}
+        sql={sql}
+        describedBy={['problem', 'dash', 'summary', 'help']
+          .map((part) => `${id}-${part}`)
+          .join(' ')}
+        onChange={edit}
+      />
+      {notices.map((notice) => (
+        <p key={notice} className={styles['notice']}>
+          {notice}
+        </p>
+      ))}
+      <p id={`${id}-problem`} role="alert" className={styles['problem']}>
+        {problem}
+      </p>
+      <DashQuestion id={`${id}-dash`} dashes={unclearDashes} onAnswer={answer} />
+      <div className={styles['row']}>
+        <p id={`${id}-summary`} role="status" className={styles['summary']}>
+          {text === scanned ? summary : null}
+        </p>
+        <DialogClose asChild>
+          <Button shortcut="Esc">Cancel</Button>
+        </DialogClose>
+        <Button
+          ref={submitButton}
+          kind="primary"
+          shortcut="Ctrl+Enter"
+          aria-keyshortcuts="Control+Enter Meta+Enter"
+          onClick={onClick}
+        >
+          {fileName ? 'Import' : 'Run'}
+        </Button>
+      </div>
+    </div>
+  );
+}
+
+interface DashQuestionProps {
+  readonly id: string;
+  readonly dashes: readonly string[];
+  onAnswer(meaning: DashAnswer): void;
+}
+
+/** Neither reading of a dash is safe to assume, so the text does not run without an answer. */
+function DashQuestion({ id, dashes: [first, ...more], onAnswer }: DashQuestionProps) {
+  if (first === undefined) return null;
+  const others =
+    more.length > 0 ? ` Your answer also applies to ${formatCount(more.length, 'other')}.` : '';
+  return (
+    <div role="group" aria-labelledby={id} className={styles['row']}>
+      <p id={id} className={styles['notice']}>
+        {describeUnclearDash(first) + others}
+      </p>
+      <Button onClick={() => onAnswer('minus')}>It subtracts</Button>
+      <Button onClick={() => onAnswer('comment')}>It starts a comment</Button>
+    </div>
+  );
+}

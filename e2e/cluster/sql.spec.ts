@@ -74,6 +74,18 @@ test.describe('on a small phone', () => {
       for (const part of [row, cost, run, page.getByRole('textbox', { name: 'SQL' })])
         await expect(part).toBeInViewport({ ratio: 0.99 });
     });
+
+  test('a long preview keeps its buttons in view, and opens no keyboard', async ({ page }) => {
+    await page.setViewportSize({ width: 393, height: 659 });
+    await page.goto('/#q=own');
+    await sqlInput(page).fill(`mysql> ${INSERT};\nQuery OK\n${'A line of prose.\n'.repeat(60)}`);
+    await page.getByRole('button', { name: 'Run', exact: true }).tap();
+    const run = page.getByRole('dialog').getByRole('button', { name: 'Run' });
+    await expect(run).toBeInViewport({ ratio: 1 });
+    await expect(page.getByRole('textbox', { name: 'Script' })).not.toBeFocused();
+    await run.tap();
+    await expect(sqlResult(page, INSERT)).toContainText('1 row');
+  });
 });
 
 for (const hash of ['#q=own', '#q=own&embed=1'])

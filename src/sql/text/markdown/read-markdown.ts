@@ -92,13 +92,11 @@ function writePiece(piece: Piece): string {
     return /^[\s>*+-]*$/.test(piece.text) ? '' : `${toComment(piece)}\n`;
   // Between the blocks, even an executable comment is only a comment.
   if (piece.kind === 'space' && piece.text.includes('/*!')) return `${toComment(piece)}\n`;
-  // The other pieces end their own lines.
-  if (piece.kind === 'space')
-    return piece.text
-      .replace(/^ *\n/, '')
-      .replace(/[ \t]*$/, '')
-      .replace(/(?<=.)$/, '\n');
-  return `${piece.text.trimEnd()}\n;\n${/\n\s*\n\s*$/.test(piece.text) ? '\n' : ''}`;
+  const text = piece.text.trimEnd();
+  const hasEmptyLine = linesOf(piece.text.slice(text.length)).length > 2;
+  // A semicolon on a line of its own is safe from a comment, and separates two transcripts.
+  const end = piece.kind === 'code' ? '\n;\n' : '\n';
+  return `${text && text.replace(/^ *\n/, '') + end}${hasEmptyLine ? '\n' : ''}`;
 }
 
 function describeSkipped(blocks: readonly BlockContent[]): readonly string[] {

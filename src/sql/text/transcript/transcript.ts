@@ -12,7 +12,7 @@ const CONTINUATION_PROMPT = /^\s*(?:(?:[-'"`]|\.\.\.)>|\w+[-(][*!]?[#>](?=\s))/;
 /** Matches mysql's continuation prompt, but not the JSON operators that look like it. */
 const ARROW_PROMPT = /^\s*->(?!>|\s*['"]\$)/;
 /** Users can set their own prompt, so this is a guess that needs a verb after it. */
-const OWN_PROMPT = /^(?!\s*(?:--|#|\/\*))\s*(?:[^\s>'"]+|[^>'"]*[\])\d])>/;
+const OWN_PROMPT = /^\s*(?!\s|--|#|\/\*)(?:[^\s>'"]+|[^>'"]*[\])\d])>/;
 const EXIT_COMMAND = /^\s*(?:exit|quit|\\q|notee)[\s;]*$/i;
 
 const SUCCESS = /^(?:Query OK\b|Database changed$|Empty set(?:$|,| \(\d)|\d+ rows? in set\b)/;

@@ -79,7 +79,7 @@ it.each([
 ])('asks what a long dash means, and takes the answer %j', async (answer, sql) => {
   const { dialog, press } = await openPreview('SELECT id FROM orders WHERE id = 1020 — 10');
   await press('Run');
-  await waitFor(() => expect(dialog.getByRole('alert')).toHaveTextContent('may subtract'));
+  await waitFor(() => expect(dialog.getByRole('alert')).toHaveTextContent('Choose first'));
   await press(answer);
   await user.keyboard('{Enter}');
   await expectResult(sql);

@@ -17,7 +17,7 @@ export function SqlPreviewDialog() {
   const title = preview?.fileName ? `Preview of ${preview.fileName}` : 'Preview of what will run';
   return (
     <Dialog title={title} wide>
-      {preview && <Preview {...preview} />}
+      {preview && <Preview key={preview.text} {...preview} />}
     </Dialog>
   );
 }
@@ -57,6 +57,8 @@ function Preview({ notices, fileName, check, confirm, ...initial }: OpenPreview)
     submitButton.current?.focus();
   };
   const submit = async (): Promise<void> => {
+    if (text === scanned && unclearDashes.length > 0)
+      return setProblem('Choose first what the dash means.');
     const found = await check(text).catch(
       (error: unknown) => `The text could not be checked. ${error}`,
     );
@@ -75,8 +77,8 @@ function Preview({ notices, fileName, check, confirm, ...initial }: OpenPreview)
   return (
     <div className={styles['preview']} onKeyDown={onKeyDown}>
       <p id={`${id}-help`}>
-        Nothing has run yet. Whatever is left out is now a comment. To run a line, remove its{' '}
-        <code translate="no">--</code>. To skip one, add it.
+        Nothing has run yet. Lines that start with <code translate="no">--</code> are skipped. You
+        can edit any line.
       </p>
       <ScriptField
         text={text}

@@ -83,6 +83,8 @@ test.describe('on a small phone', () => {
     const run = page.getByRole('dialog').getByRole('button', { name: 'Run' });
     await expect(run).toBeInViewport({ ratio: 1 });
     await expect(page.getByRole('textbox', { name: 'Script' })).not.toBeFocused();
+    // A second tap on the same spot would count as a double tap.
+    await page.getByRole('dialog').getByRole('heading').tap();
     await run.tap();
     await expect(sqlResult(page, INSERT)).toContainText('1 row');
   });

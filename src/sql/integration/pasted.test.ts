@@ -89,9 +89,9 @@ describe('pasted SQL parses the same as typed SQL', () => {
     },
   );
 
-  it('leaves text in straight quotes unchanged', async () => {
+  it.each([`'`, '"'])('leaves text in the straight quotes %s unchanged', async (quote) => {
     const value = '‘a’\u00a0“b” mysql>\n```js\nx\n```\n';
-    expect(await parseSql(`SELECT '${value}'`)).toMatchObject({
+    expect(await parseSql(`SELECT ${quote}${value}${quote}`)).toMatchObject({
       value: [{ columns: [{ value }] }],
     });
   });

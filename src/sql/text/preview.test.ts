@@ -48,7 +48,12 @@ describe('a text opens a preview', () => {
       `This would wipe the whole table:\n${block(ALL)}`,
       `-- This would wipe the whole table:\n${ALL}`,
     ],
-    ['that prose has no word', `❌\n${block(ALL)}`, `-- ❌\n${ALL}`],
+    [
+      'its prose has a statement, as in the manual',
+      `Try it in a transaction:\n${block(`BEGIN; ${ALL}`)}To undo it, run \`ROLLBACK\`.`,
+      `-- Try it in a transaction:\nBEGIN; ${ALL}\n-- To undo it, run \`ROLLBACK\`.\n-- ROLLBACK;`,
+    ],
+    ['its prose has no word', `❌\n${block(ALL)}`, `-- ❌\n${ALL}`],
     ['a change has a reply', `mysql> ${ALL}\n${OK}`, `${ALL}\n-- ${OK}`],
     ['a change has a second block', block('BEGIN') + block(ALL), `BEGIN;\n${ALL}`],
     ['a change has a label', `Copy\n${ALL}`, `-- Copy\n${ALL}`],
@@ -90,6 +95,7 @@ it.each([
   "The users' orders:",
   "Show the users' orders:",
   "Plan B's orders of the '90s:",
+  "Show Ann's 'tea', and what's left;",
   'A 5" disk:',
   'One ` backtick:',
 ])('the quote in %j above a block opens no string', async (prose) => {

@@ -164,10 +164,8 @@ class Scanner {
     return {
       sql: sqlOf(parts),
       preview: () => previewOf(parts),
-      dropped: parts.filter((part) => part.dropped).flatMap(({ dropped }) => dropped ?? []),
-      unclearDashes: parts
-        .filter((part) => part.unclearDash)
-        .flatMap(({ unclearDash }) => unclearDash ?? []),
+      dropped: parts.flatMap(({ dropped }) => dropped ?? []),
+      unclearDashes: parts.flatMap(({ unclearDash }) => unclearDash ?? []),
     };
   }
 
@@ -309,12 +307,8 @@ class Scanner {
     )
       this.#endStatement(this.#parts.length - 1);
     else if (this.#transcript?.isConfirmed && this.#take(CANCELLATION, asMarkup)) {
-      if (start !== null)
-        dropStatement(
-          this.#parts,
-          { from: start, to: this.#parts.length },
-          'it was canceled in the transcript',
-        );
+      const [to, reason] = [this.#parts.length, 'it was canceled in the transcript'];
+      if (start !== null) dropStatement(this.#parts, { from: start, to }, reason);
       this.#statementStart = null;
     } else if (this.#peek(LONE_TERMINATOR)) {
       this.#endEarlierStatement();

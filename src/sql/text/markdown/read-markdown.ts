@@ -1,7 +1,7 @@
 /** Finds the SQL in Markdown text, such as a chat message or a tutorial, and turns the rest into comments. */
 import { readCode } from '../read-code.ts';
 import { scanSql } from '../scan-sql.ts';
-import { hasUnclosedQuote, maskQuotes, QUOTED } from '../split-sql.ts';
+import { hasUnclosedQuote, maskQuotes } from '../split-sql.ts';
 import { type Dropped, linesOf, quoteStatement, toComment } from '../sql-reading.ts';
 import { startsLikeInput } from '../transcript/transcript.ts';
 import { type BlockContent, readContent } from './block-content.ts';
@@ -11,8 +11,6 @@ import { dropCode, type Piece, readOutside, withoutComments } from './outside-bl
 
 /** An apostrophe after a letter opens no string, except after the prefix of a literal. */
 const AFTER_WORD = /'(?<=\p{L}')(?<!\b(?:[nxb]|_binary|_ascii|_[a-z]+\d\w*)')/iu;
-const APOSTROPHE = new RegExp(String.raw`${AFTER_WORD.source}(?=\p{L})`, 'giu');
-const CONTRACTION = /'(?<=\p{L}')(?=(?:[dmst]|ll|re|ve) )/gu;
 /** A prompt or a line number may come first. */
 const CHANGE = /^(?:.*?[>#] *|[\s\d.:]*)(?:update|delete)\b/i;
 
@@ -20,29 +18,30 @@ const hasUnclosedComment = (sql: string): boolean => maskQuotes(sql).includes('/
 
 /** True if the text ends inside a statement's string or a comment, where a fence is not markup. */
 function endsInsideSql(text: string): boolean {
-  // Next to statements, only an unmistakable apostrophe is taken for prose.
-  const apostrophe = /;\s*$/m.test(text) ? CONTRACTION : APOSTROPHE;
-  const { sql } = scanSql(text.replace(apostrophe, '').replaceAll('```', ''), 'mysql');
+  const start = text.replaceAll('```', '');
+  const { sql } = scanSql(start, 'mysql');
   if (hasUnclosedComment(sql)) return true;
   const hasStatement = sql.split(/[;\n]/).some((line) => startsLikeInput(line.trim()));
-  const unpaired = sql.replace(new RegExp(QUOTED, 'g'), ' ');
-  const opening = unpaired.search(/['"`]/);
-  return hasStatement && opening >= 0 && opening !== unpaired.search(AFTER_WORD);
+  if (!hasStatement || !hasUnclosedQuote(sql)) return false;
+  // Closing the string shows where it opens.
+  const closed = scanSql(`${start}'`, 'mysql').sql;
+  const mask = maskQuotes(closed);
+  const opening = mask.search(/(?<!`)`+$/);
+  return hasUnclosedQuote(closed) || !AFTER_WORD.test(`${mask.slice(0, opening)}'`);
 }
 
 /** A block, and what surrounds it. */
 interface PlacedBlock extends BlockContent {
   readonly below: string;
-  readonly isInComment: boolean;
-  readonly isQuoted: boolean;
+  /** Why its author may not mean it to run, if its place gives a reason. */
+  readonly doubt: string | undefined;
 }
 
 const changesEveryRow = (statement: string): boolean =>
   CHANGE.test(statement) && !/\bwhere\b/i.test(statement);
 
-/** Reads a block and the text below it. `hasOwnSql` is true if any block of SQL is not quoted. */
-function readBlock(block: PlacedBlock, hasOwnSql: boolean): readonly Piece[] {
-  const { kind, code, below } = block;
+/** Reads a block and the text below it. */
+function readBlock({ kind, code, below, doubt }: PlacedBlock): readonly Piece[] {
   const outside = readOutside(below);
   if (kind !== 'sql')
     return [{ kind: kind === 'output' ? 'code' : 'dropped', text: code }, ...outside];
@@ -54,27 +53,13 @@ function readBlock(block: PlacedBlock, hasOwnSql: boolean): readonly Piece[] {
     .split(';')
     .map((each) => each.trim());
   const [last, isOpen] = [statements.findLast(Boolean) ?? '', statements.at(-1) !== ''];
+  const toPiece = (text: string, reason = doubt): Piece =>
+    reason ? dropCode(text, reason) : { kind: 'code', text };
   if (next && isOpen && (CHANGE.test(last) || next.isAdjacent))
-    return [
-      placeCode(`${code.trimEnd()}\n${next.sql}\n`, block, hasOwnSql),
-      ...readOutside(next.rest),
-    ];
+    return [toPiece(`${code.trimEnd()}\n${next.sql}\n`), ...readOutside(next.rest)];
   // Without its condition, an UPDATE or DELETE would change more rows than the user means.
   const mayGoOn = changesEveryRow(last) && (next !== null || (isOpen && prose.size > 0));
-  return [
-    mayGoOn ? dropCode(code, 'the text below may continue it') : placeCode(code, block, hasOwnSql),
-    ...outside,
-  ];
-}
-
-function placeCode(
-  text: string,
-  { isInComment, isQuoted }: PlacedBlock,
-  hasOwnSql: boolean,
-): Piece {
-  if (isInComment) return dropCode(text, 'it is inside a comment');
-  // A reply may quote a block in order to correct it.
-  return isQuoted && hasOwnSql ? dropCode(text, 'it is in a quotation') : { kind: 'code', text };
+  return [toPiece(code, mayGoOn ? 'the text below may continue it' : doubt), ...outside];
 }
 
 /** An open quote or comment would swallow the next pieces, and could turn their prose into SQL. */
@@ -122,28 +107,27 @@ export function readMarkdown(markdown: string): MarkdownReading {
   if (!first || endsInsideSql(text.slice(0, first.from))) return { code: markdown };
   const outside = [...blocks, null].map((block, i) => text.slice(blocks[i - 1]?.to, block?.from));
   const gaps = outside.map((gap) => linesOf(gap).join('\n'));
+  const contents = blocks.map(readContent);
+  if (contents.every(({ code }) => code.trim() === '')) return { code: outside.join('') };
+  const [only, second] = contents;
+  if (only?.kind === 'sql' && !second && gaps.join('').trim() === '') return { code: only.code };
+  const isQuoted = (i: number) => gaps[i]?.split('\n').at(-1)?.includes('>');
+  // A reply may quote a block in order to correct it.
+  const isReply = contents.some(({ kind }, i) => kind === 'sql' && !isQuoted(i));
   let isInComment = false;
-  const placed = blocks.map((block, i): PlacedBlock => {
-    const [above = '', below = ''] = [gaps[i], gaps[i + 1]];
-    const marker = above.match(/(?<!`)<!--|-->/g)?.at(-1);
+  const below = contents.flatMap((content, i) => {
+    const marker = gaps[i]?.match(/(?<!`)<!--|-->/g)?.at(-1);
     if (marker) isInComment = marker === '<!--';
-    const isQuoted = above.slice(above.lastIndexOf('\n') + 1).includes('>');
-    return { ...readContent(block), below, isInComment, isQuoted };
+    const quotation = isReply && isQuoted(i) ? 'it is in a quotation' : undefined;
+    const doubt = isInComment ? 'it is inside a comment' : quotation;
+    return readBlock({ ...content, below: gaps[i + 1] ?? '', doubt });
   });
-  if (placed.every(({ code }) => code.trim() === '')) return { code: outside.join('') };
-  const [only] = placed;
-  if (placed.length === 1 && only?.kind === 'sql' && gaps.join('').trim() === '')
-    return { code: only.code };
-  const hasOwnSql = placed.some(({ kind, isQuoted }) => kind === 'sql' && !isQuoted);
-  const pieces = [
-    ...readOutside(gaps[0] ?? ''),
-    ...placed.flatMap((block) => readBlock(block, hasOwnSql)),
-  ].map(dropIfUnclosed);
+  const pieces = [...readOutside(gaps[0] ?? ''), ...below].map(dropIfUnclosed);
   // These fences separate code from other text, so they count as dropped even if that text is SQL.
   const fence = { text: text.slice(first.from, first.from + '```'.length) };
   return {
     code: pieces.map(writePiece).join(''),
     dropped: [...pieces.filter(({ kind }) => kind === 'dropped'), fence],
-    notices: describeSkipped(placed),
+    notices: describeSkipped(contents),
   };
 }

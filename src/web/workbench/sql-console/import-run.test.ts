@@ -1,10 +1,11 @@
 import { range } from 'd3-array';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { createPausedTestApp } from '../../../app/app.testkit.ts';
 import type { AppServices } from '../../../app/app.ts';
 import { parseRunSource } from '../../../app/console/console-runs.ts';
 import { serializeScenarioFile } from '../../../scenario/files/file.ts';
 import { activeReport, dropFile, queryRows } from './import.testkit.ts';
+import { previewStore } from './preview/open-preview.ts';
 
 /** Creates an app whose cluster has no background load, with the given settings. */
 async function createQuietApp(config: object = {}) {
@@ -213,7 +214,7 @@ it.each([
   ['t.txt', 'id\tname\n1\tAnn\n'],
   [
     't.md',
-    "Try it:\n```sql\nCREATE TABLE t (id INT PRIMARY KEY, name TEXT);\nINSERT INTO t VALUES (1, 'Ann');\n```\n",
+    "```sql\nCREATE TABLE t (id INT PRIMARY KEY, name TEXT);\nINSERT INTO t VALUES (1, 'Ann');\n```\n",
   ],
   [
     't.log',
@@ -227,6 +228,20 @@ it.each([
   const { app } = await createQuietApp();
   await dropFile(app, name, text);
   expect(await queryRows(app, 'SELECT * FROM t')).toEqual([[1, 'Ann']]);
+});
+
+it('imports a file with prose only once its preview is confirmed', async () => {
+  const { app } = await createQuietApp();
+  const run = app.player.run();
+  const text =
+    'Try it:\n```sql\nCREATE TABLE t (id INT KEY);\n```\nThen:\nINSERT INTO t VALUES (1);';
+  const dropped = dropFile(app, 't.md', text);
+  const preview = await vi.waitUntil(previewStore.getState, { timeout: 60_000 });
+  expect(app.player.run()).toBe(run);
+  expect(await preview.check(text)).toContain('“Try it:” is not SQL');
+  preview.confirm(preview.text.replace('-- INSERT', 'INSERT'));
+  await dropped;
+  expect(await queryRows(app, 'SELECT * FROM t')).toEqual([[1]]);
 });
 
 it('says what a Markdown file lacks', async () => {

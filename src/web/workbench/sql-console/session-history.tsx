@@ -143,7 +143,7 @@ function Entry({ entry, session, isQueued }: EntryProps) {
       ) : (
         <QueryResponse endpoint={endpoint} result={outcome} />
       )}
-      <SkippedStatements entry={entry} />
+      <SkippedStatements entry={entry} session={session} />
       {isQueued && isWaiting(entry) ? null : <ResultFooter entry={entry} />}
       {involvesForwarding(entry) ? <WriteForwardingDetails entry={entry} /> : null}
     </article>

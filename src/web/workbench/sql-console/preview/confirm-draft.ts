@@ -16,11 +16,15 @@ export function isPlainDraft(text: string): boolean {
   );
 }
 
-/** Resolves to the text to run, or to null if the user cancels its preview. */
+/**
+ * Resolves to the text to run, or to null if the user cancels its preview. With `isRequested`, the
+ * preview also opens for a text that could run at once.
+ */
 export async function confirmDraft(
   { store, sqlRunner }: Pick<AppServices, 'store' | 'sqlRunner'>,
   draft: string,
-  instance?: string,
+  instance: string | undefined,
+  { isRequested = false } = {},
 ): Promise<string | null> {
   const { toPlainSql } = await import('../../../../sql/parse-sql.ts');
   /** The comments make a preview longer than its text, so they give way to the limit. */
@@ -35,7 +39,7 @@ export async function confirmDraft(
     return parsed.ok ? null : parsed.problem;
   };
   const reading = await toPlainSql(draft, instance);
-  if (!needsPreview(reading) && (await check(draft)) === null) return draft;
+  if (!isRequested && !needsPreview(reading) && (await check(draft)) === null) return draft;
   const text = reading.preview();
   const problem = reading.unclearDashes.length > 0 ? null : await check(text);
   const confirmed = await openPreview(store, {

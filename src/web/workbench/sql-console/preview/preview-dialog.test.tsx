@@ -52,6 +52,20 @@ it('runs on Cmd+Enter, and the recalled script then runs at once', async () => {
   await expectResult('0 rows updated.');
 });
 
+it('runs a query at once, and offers the preview for a change that its prose mentions', async () => {
+  await submit(
+    `Now run ${UPDATE} Then look:\n${block('SELECT item FROM orders WHERE id = 1010;')}`,
+  );
+  await expectResult('Skipped “UPDATE orders');
+  await fill(sqlInput(), 'SELECT 1');
+  await click('button', 'Edit in the preview');
+  const script = await screen.findByRole<HTMLTextAreaElement>('textbox', { name: 'Script' });
+  await fill(script, script.value.replace(`\n-- ${UPDATE}`, `\n${UPDATE}`));
+  await user.keyboard('{Control>}{Enter}{/Control}');
+  await expectResult('1 row updated');
+  expect(sqlInput()).toHaveValue('SELECT 1');
+});
+
 it('opens Markdown that it cannot read, and stays open until the text can run', async () => {
   const { dialog, press, script } = await openPreview(block('SELECT * FORM orders;'));
   expect(dialog.getByRole('alert')).toHaveTextContent('write FROM');

@@ -33,7 +33,7 @@ const WHOLE_APP: Template = {
       rolldownOptions: {
         input: 'src/web/standalone-app/main.ts',
         // A saved page does not offer videos.
-        external: ['mediabunny'],
+        external: [/\/share-video\.tsx$/],
         // The script must also run as a classic worker.
         output: { format: 'iife', strict: true },
         transform: { define: { 'import.meta': '{}' } },

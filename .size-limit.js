@@ -20,11 +20,11 @@ export default [
   { name: 'With the account', path: filesOf('mount-account'), limit: '418.5 kB', gzip: true },
   { name: 'The whole page', path: filesOf('workbench'), limit: '766 kB', gzip: true },
   // A saved page is one of these templates and a run. e2e/files/web-page.spec.ts checks the total.
-  { name: 'A saved run', path: 'dist/standalone.html', limit: '1567 kB', brotli: false },
+  { name: 'A saved run', path: 'dist/standalone.html', limit: '1560 kB', brotli: false },
   {
     name: 'A saved lesson or tour',
     path: 'dist/standalone-app.html',
-    limit: '4758 kB',
+    limit: '4732 kB',
     brotli: false,
   },
 ];

@@ -65,8 +65,10 @@ test('a failover’s caveat stands once in every view, and never in an entry', a
     const drawn = await page.evaluate(() =>
       (window.redoscope!.displayList() as readonly { text?: string }[]).map((item) => item.text),
     );
+    // A picture's description for screen readers stands in for the picture.
+    const shown = page.locator(':not(.visually-hidden)').filter({ visible: true });
     const count = async (words: RegExp): Promise<number> =>
-      (await page.getByText(words).filter({ visible: true }).count()) +
+      (await page.getByText(words).and(shown).count()) +
       drawn.filter((text) => text && words.test(text)).length;
     return [await count(/DNS delays|times are our settings/), await count(/under 60/)];
   };

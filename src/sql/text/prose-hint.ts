@@ -9,7 +9,7 @@ const FIRST_LINE = /((?:^|;)\s*)(?![A-Z]{2})(\p{L}[^\n;=*]*)(?=\n|$)/gu;
 const SENTENCE_END = /[\p{L})`][.:!?]\s*$/u;
 const PLAIN_WORDS = /^\p{Lu}[\p{L}’,]*(?: [\p{L}’,]+){2,}\s*$/u;
 
-/** Names a sentence amid SQL. It only explains why a text was refused, and never decides what runs. */
+/** Names a sentence amid SQL. It matters only for a text that cannot run as it is. */
 export function findProseHint(text: string): string | null {
   if (!STATEMENT.test(text)) return null;
   // An apostrophe within a word opens no string.

@@ -1,3 +1,3 @@
 /** The code that `load-markdown.ts` loads, with the parser library. */
 export { findFenceLines } from './code-blocks.ts';
-export { readMarkdown } from './read-markdown.ts';
+export { readMarkdown, readUnfenced } from './read-markdown.ts';

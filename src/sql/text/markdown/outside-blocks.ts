@@ -60,7 +60,8 @@ function piecesAt(text: string, at: number): readonly Piece[] {
   }
 }
 
-function splitPieces(text: string): readonly Piece[] {
+/** Separates the statements that fill their lines from the prose around them. */
+export function splitPieces(text: string): readonly Piece[] {
   const pieces: Piece[] = [];
   for (let at = 0; ; ) {
     const space = matchAt(SPACE_AND_COMMENTS, text, at);

@@ -1,5 +1,5 @@
 /** Finds the SQL in Markdown text, such as a chat message or a tutorial, and turns the rest into comments. */
-import { readCode } from '../read-code.ts';
+import { readCode, unwrapCode } from '../read-code.ts';
 import { scanSql } from '../scan-sql.ts';
 import { hasUnclosedQuote, maskQuotes } from '../split-sql.ts';
 import { type Dropped, linesOf, quoteStatement, toComment } from '../sql-reading.ts';
@@ -7,7 +7,13 @@ import { startsLikeInput } from '../transcript/transcript.ts';
 import { type BlockContent, readContent } from './block-content.ts';
 import { findCodeBlocks } from './code-blocks.ts';
 import { findContinuation } from './continuation.ts';
-import { dropCode, type Piece, readOutside, withoutComments } from './outside-blocks.ts';
+import {
+  dropCode,
+  type Piece,
+  readOutside,
+  splitPieces,
+  withoutComments,
+} from './outside-blocks.ts';
 
 /** An apostrophe after a letter opens no string, except after the prefix of a literal. */
 const AFTER_WORD = /'(?<=\p{L}')(?<!\b(?:[nxb]|_binary|_ascii|_[a-z]+\d\w*)')/iu;
@@ -129,5 +135,14 @@ export function readMarkdown(markdown: string): MarkdownReading {
     code: pieces.map(writePiece).join(''),
     dropped: [...pieces.filter(({ kind }) => kind === 'dropped'), fence],
     notices: describeSkipped(contents),
+  };
+}
+
+/** Reads a text that was copied from a rendered page, whose code blocks have lost their fences. */
+export function readUnfenced(text: string): Required<Omit<MarkdownReading, 'notices'>> {
+  const pieces = splitPieces(linesOf(unwrapCode(text)).join('\n')).map(dropIfUnclosed);
+  return {
+    code: pieces.map(writePiece).join(''),
+    dropped: pieces.filter(({ kind }) => kind === 'dropped'),
   };
 }

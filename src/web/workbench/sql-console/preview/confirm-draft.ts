@@ -2,8 +2,10 @@
 import type { AppServices } from '../../../../app/app.ts';
 import { mayHaveFence } from '../../../../sql/text/markdown/load-markdown.ts';
 import { needsPreview } from '../../../../sql/text/preview.ts';
+import { findProseHint } from '../../../../sql/text/prose-hint.ts';
 import { MAX_SQL_LENGTH, readSql } from '../../../../sql/text/read-sql.ts';
 import { splitStatements } from '../../../../sql/text/split-sql.ts';
+import { describeSkippedSql } from '../../../../sql/text/sql-reading.ts';
 import { openPreview } from './open-preview.ts';
 
 /** True if the text goes straight to the runner, which shows any error in the history. */
@@ -12,7 +14,10 @@ export function isPlainDraft(text: string): boolean {
   const readings = [readSql(text, 'mysql'), readSql(text, 'standard')];
   return (
     !mayHaveFence(text) &&
-    readings.every(({ dropped, unclearDashes }) => dropped.length + unclearDashes.length === 0)
+    readings.every(
+      ({ sql, dropped, unclearDashes }) =>
+        dropped.length + unclearDashes.length === 0 && !findProseHint(sql),
+    )
   );
 }
 
@@ -38,8 +43,16 @@ export async function confirmDraft(
     const parsed = await sqlRunner.parse(await shorten(text));
     return parsed.ok ? null : parsed.problem;
   };
-  const reading = await toPlainSql(draft, instance);
+  let reading = await toPlainSql(draft, instance);
   if (!isRequested && !needsPreview(reading) && (await check(draft)) === null) return draft;
+  if (reading.dropped.length === 0 && findProseHint(reading.sql)) {
+    const { readUnfenced } = await import('../../../../sql/text/markdown/markdown-reader.ts');
+    const { code, dropped } = readUnfenced(draft);
+    reading = { ...(await toPlainSql(code, instance)), dropped };
+    // The history will have the prose as comments, so only the preview can show what it mentions.
+    const runsAtOnce = !needsPreview(reading) && describeSkippedSql(reading).length === 0;
+    if (runsAtOnce && (await check(reading.preview())) === null) return shorten(reading.preview());
+  }
   const text = reading.preview();
   const problem = reading.unclearDashes.length > 0 ? null : await check(text);
   const confirmed = await openPreview(store, {

@@ -276,7 +276,7 @@ class Scanner {
     const answer = meaning === 'unclear' ? this.#answer : meaning;
     if (answer === 'minus') return this.#take(/./y, () => asCode('-'));
     if (answer === 'comment') return this.#take(LONG_DASH_LINE, asDashComment);
-    const unclearDash = `${/\S*\s*$/.exec(before)?.[0]}${line}`;
+    const unclearDash = `${/\S*\s*$/.exec(sqlOf(tail))?.[0]}${line}`;
     return this.#take(LONG_DASH_LINE, (text) => ({ ...asComment(text), unclearDash }));
   }
 

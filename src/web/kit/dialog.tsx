@@ -12,6 +12,8 @@ interface FrameProps {
   readonly overlayClassName: string | undefined;
   /** The ID of an element that takes the focus on close, if it exists, instead of the opener. */
   readonly returnFocusId?: string | undefined;
+  /** True if the dialog holds edits, which a stray click beside it must not discard. */
+  readonly holdsEdits?: boolean | undefined;
   /** Must include exactly one `DialogTitle`. */
   readonly children: ReactNode;
 }
@@ -26,7 +28,8 @@ function findOpener(): Element | null {
 }
 
 /** An unstyled modal dialog. On close, it returns focus to the element that opened it. */
-export function DialogFrame({ className, overlayClassName, returnFocusId, children }: FrameProps) {
+export function DialogFrame(props: FrameProps) {
+  const { className, overlayClassName, returnFocusId, holdsEdits, children } = props;
   const { store } = usePage();
   // Capture the opener before the dialog takes focus.
   const [opener] = useState(findOpener);
@@ -47,6 +50,7 @@ export function DialogFrame({ className, overlayClassName, returnFocusId, childr
           className={className}
           aria-describedby={undefined}
           onCloseAutoFocus={restoreFocus}
+          onInteractOutside={(event) => holdsEdits && event.preventDefault()}
         >
           {children}
         </Radix.Content>
@@ -58,19 +62,19 @@ export function DialogFrame({ className, overlayClassName, returnFocusId, childr
 /** A button that closes the enclosing dialog. */
 export const DialogClose = Radix.Close;
 
-interface DialogProps extends Pick<FrameProps, 'returnFocusId'> {
+interface DialogProps extends Pick<FrameProps, 'returnFocusId' | 'holdsEdits'> {
   readonly title: string;
   readonly wide?: boolean;
   readonly children: ReactNode;
 }
 
 /** A centered modal dialog with a title and a close button. */
-export function Dialog({ title, wide = false, returnFocusId, children }: DialogProps) {
+export function Dialog({ title, wide = false, children, ...frame }: DialogProps) {
   return (
     <DialogFrame
       className={classNames(styles['dialog'], wide && styles['wide'])}
       overlayClassName={styles['overlay']}
-      returnFocusId={returnFocusId}
+      {...frame}
     >
       <div className={styles['head']}>
         <DialogTitle className={styles['title']}>{title}</DialogTitle>

@@ -30,7 +30,9 @@ const expectResult = (text: string) => waitFor(() => expect(lastResult()).toHave
 it('runs nothing until it is confirmed, and leaves the text in the field if canceled', async () => {
   const text = `This would wipe the whole table:\n${block('DELETE FROM orders;')}`;
   const { dialog, press, script } = await openPreview(text);
-  expect(dialog.getByRole('status')).toHaveTextContent('1 statement will run: DELETE.');
+  expect(dialog.getByRole('status')).toHaveTextContent(
+    '1 statement will run: DELETE. A DELETE has no WHERE.',
+  );
   expect([...document.querySelectorAll('[data-runs]')].map((line) => line.textContent)).toEqual([
     'DELETE FROM orders;',
   ]);
@@ -69,12 +71,43 @@ it('runs a query at once, and offers the preview for a change that its prose men
 it('opens Markdown that it cannot read, and stays open until the text can run', async () => {
   const { dialog, press, script } = await openPreview(block('SELECT * FORM orders;'));
   expect(dialog.getByRole('alert')).toHaveTextContent('write FROM');
+  expect(dialog.getByRole('status')).toBeEmptyDOMElement();
   await fill(script, `mysql> ${UPDATE}\nQuery OK`);
   await press('Run');
   await waitFor(() => expect(dialog.getByRole('alert')).toHaveTextContent('“Query OK” is not SQL'));
   await fill(script, UPDATE);
   await press('Run');
   await expectResult('1 row updated.');
+});
+
+it.each([
+  [`You need a WHERE clause:\n\n    ${UPDATE}\n\nThat's it.`, "-- That's it."],
+  [`Here's how to do it:\n\nsql\nCopy code\n${UPDATE}`, '-- Copy code'],
+  [`${UPDATE}\r\nThis updates the row.`, '-- This updates the row.'],
+])('opens prose without fences, as a web page gives it: %j', async (text, comment) => {
+  const { dialog, press, script } = await openPreview(text);
+  expect((script as HTMLTextAreaElement).value.split('\n')).toContain(comment);
+  expect(dialog.getByRole('status')).toHaveTextContent(/^1 statement will run: UPDATE\.$/);
+  await press('Run');
+  await expectResult('1 row updated.');
+});
+
+it('runs a query amid prose without fences at once', async () => {
+  await submit('Look at the order:\nSELECT item FROM orders WHERE id = 1010;');
+  await expectResult('1 row in');
+});
+
+it('keeps the edits after a click beside the preview', async () => {
+  const { script } = await openPreview(`Change it:\n${block(UPDATE)}`);
+  await fill(script, 'SELECT 1');
+  fireEvent.pointerDown(document.body);
+  fireEvent.click(document.body);
+  expect(screen.getByRole('textbox', { name: 'Script' })).toHaveValue('SELECT 1');
+});
+
+it('quotes the words around a long dash as they were written', async () => {
+  const { dialog } = await openPreview("UPDATE orders SET item = 'oops' — WHERE id = 1010;");
+  expect(dialog.getByText(/^The dash in/)).toHaveTextContent("“'oops' — WHERE id = 1010”");
 });
 
 it('leaves the error of typed SQL in the history', async () => {

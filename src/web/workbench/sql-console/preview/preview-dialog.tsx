@@ -3,36 +3,23 @@ import { useStore } from 'zustand';
 import { isRepeatedClick } from '../../../../graphics/host/repeated-click.ts';
 import { describeUnclearDash } from '../../../../sql/text/preview.ts';
 import { type DashAnswer, scanSql } from '../../../../sql/text/scan-sql.ts';
-import { splitStatements } from '../../../../sql/text/split-sql.ts';
 import { formatCount } from '../../../../text/format.ts';
 import { Button } from '../../../kit/button.tsx';
 import { Dialog, DialogClose } from '../../../kit/dialog.tsx';
 import { type OpenPreview, previewStore } from './open-preview.ts';
 import styles from './preview.module.css';
 import { MAX_MARKED_LENGTH, ScriptField } from './script-field.tsx';
+import { summarizeScript } from './summary.ts';
 
 /** Shows a pasted text or a dropped file as the script that will run, for the user to edit first. */
 export function SqlPreviewDialog() {
   const preview = useStore(previewStore);
   const title = preview?.fileName ? `Preview of ${preview.fileName}` : 'Preview of what will run';
   return (
-    <Dialog title={title} wide>
+    <Dialog title={title} wide holdsEdits>
       {preview && <Preview key={preview.text} {...preview} />}
     </Dialog>
   );
-}
-
-const MAX_LISTED = 6;
-
-function summarize(sql: string): string {
-  const statements = splitStatements(sql);
-  if (statements.length === 0) return 'No statement will run.';
-  const verbs = new Set(
-    statements.map(({ normalized }) => /^\w+/.exec(normalized)?.[0].toUpperCase() ?? '…'),
-  );
-  const listed =
-    [...verbs].slice(0, MAX_LISTED).join(', ') + (verbs.size > MAX_LISTED ? ', …' : '');
-  return `${formatCount(statements.length, 'statement')} will run: ${listed}.`;
 }
 
 function Preview({ notices, fileName, check, confirm, ...initial }: OpenPreview) {
@@ -41,7 +28,7 @@ function Preview({ notices, fileName, check, confirm, ...initial }: OpenPreview)
   const [scanned, setScanned] = useState(text);
   const [problem, setProblem] = useState(initial.problem);
   const { sql, unclearDashes } = useMemo(() => scanSql(scanned, 'standard'), [scanned]);
-  const summary = useMemo(() => summarize(sql), [sql]);
+  const summary = useMemo(() => summarizeScript(sql, !!fileName), [sql, fileName]);
   const submitButton = useRef<HTMLButtonElement>(null);
   const id = useId();
 
@@ -99,7 +86,7 @@ function Preview({ notices, fileName, check, confirm, ...initial }: OpenPreview)
       <DashQuestion id={`${id}-dash`} dashes={unclearDashes} onAnswer={answer} />
       <div className={styles['row']}>
         <p id={`${id}-summary`} role="status" className={styles['summary']}>
-          {text === scanned ? summary : null}
+          {text === scanned && !problem && unclearDashes.length === 0 ? summary : null}
         </p>
         <DialogClose asChild>
           <Button shortcut="Esc">Cancel</Button>

@@ -6,6 +6,7 @@
 import { isConsoleSession } from '../../sim/database/statements/connections.ts';
 import type { ValueChange } from '../../text/changed-part.ts';
 import { rowChangeOf } from '../requests/row/row-change.ts';
+import { hasChangedNothing } from '../requests/row/typed-script.ts';
 import { deriveInterior } from './inside/interior.ts';
 import type { ClusterModel } from './model.ts';
 import type { ClusterOptions, ClusterSource } from './options.ts';
@@ -36,11 +37,20 @@ function ownChange({ write }: ClusterSource, { keeps }: ClusterOptions): ValueCh
   return change ? { before: change.before, after: change.after } : null;
 }
 
+/** The acks of an earlier write would seem to belong to a statement that wrote nothing. */
+function hasEarlierAcks({ write, group }: ClusterSource, { keeps }: ClusterOptions): boolean {
+  const isKept = !!write && write.statement === keeps?.write?.statement;
+  return isKept && hasChangedNothing(write) && !!group.meter?.durable;
+}
+
 export function deriveClusterModel(
   source: ClusterSource,
   options: ClusterOptions = {},
 ): ClusterModel {
-  const model = deriveMachines(source, options);
+  const model = deriveMachines(
+    source,
+    hasEarlierAcks(source, options) ? { ...options, countsNodes: true } : options,
+  );
   const word = deriveWord(source, options, model);
   const change = model.row && ownChange(source, options);
   return { ...model, ...(word && { word }), ...(change && { change }) };

@@ -6,6 +6,7 @@ import type { Run } from '../../scenario/run.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { Intervention } from '../../sim/aurora/intervention.ts';
 import { isConsoleSession } from '../../sim/database/statements/connections.ts';
+import type { Statement } from '../../sim/database/statements/statement.ts';
 import { comparePositions, endOfInstant, type Position } from '../../sim/engine/time.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { formatRequests } from '../stepping/format-requests.ts';
@@ -38,15 +39,34 @@ function findUpcomingArrival(player: RunPlayer, { act }: Intervention): AuroraEv
   return null;
 }
 
-/** Opens the stepper at the arrival of an act's first statement that has steps. */
+/** Finds the first statement with steps. A write that logs nothing yields to the first that does. */
+function findArrival(player: RunPlayer, intervention: Intervention): AuroraEvent | null {
+  const { act } = intervention;
+  const first = findStatement(player, intervention, isSteppable);
+  if (!first || act.op !== 'sql' || statementIn(first)?.kind === 'select') return first;
+  let current: Statement | undefined;
+  for (let count = first.count; count <= player.cachedRange().to; count++) {
+    const event = player.eventAt(count);
+    if (event?.envelope.type === 'QUERY' && event.envelope.message.session === act.session)
+      current = statementIn(event);
+    if (!current || !act.statements.includes(current)) break;
+    const logs = event?.notes.some(
+      (note) => note.type === 'mtr-closed' && note.session === act.session,
+    );
+    if (logs && isSteppable(current))
+      return findStatement(player, intervention, (each) => each === current);
+  }
+  return first;
+}
+
+/** Opens the stepper at the arrival of one of an act's statements. */
 export function stepThroughStatement(
   { player, store, stepSelection }: StatementStepsDeps,
   intervention: Intervention,
 ): void {
   const { toast } = store.getState();
   if (!player.run().interventions.includes(intervention)) return;
-  const arrival =
-    findStatement(player, intervention, isSteppable) ?? findUpcomingArrival(player, intervention);
+  const arrival = findArrival(player, intervention) ?? findUpcomingArrival(player, intervention);
   if (!arrival) {
     toast('This statement has not been sent to the database, so it has no steps.');
     return;

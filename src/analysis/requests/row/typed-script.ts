@@ -24,6 +24,8 @@ export interface TypedScript {
   /** The script's latest write, and the latest SELECT after that. */
   readonly write: WriteLifecycle | null;
   readonly select: RowRead | null;
+  /** The write before `write`, which takes its place again if that changes nothing. */
+  readonly previous: WriteLifecycle | null;
   /** The position of the last reply, or null until then. A later COMMIT or ROLLBACK moves it. */
   readonly endedAt: Position | null;
   /** The last event to follow, which is not known until the last reply. */
@@ -41,6 +43,10 @@ export const isTypedScript = (act: Act): act is SqlAct =>
   act.text !== '' &&
   act.statements.some(isRowStatement);
 
+/** True if a write matched no row, failed or was rolled back. A lost connection leaves that open. */
+export const hasChangedNothing = ({ reply, isConfirmed }: WriteLifecycle): boolean =>
+  !!reply && !reply.lost && !isConfirmed;
+
 /** Returns the script that the user submits in this event, if there is one. */
 export function startTypedScript({ envelope }: AuroraEvent): TypedScript | null {
   if (envelope.type !== 'INTERVENTION') return null;
@@ -52,6 +58,7 @@ export function startTypedScript({ envelope }: AuroraEvent): TypedScript | null 
         lastSent: nothingSent(act.session),
         write: null,
         select: null,
+        previous: null,
         endedAt: null,
         lastCount: Infinity,
         isFinished: false,
@@ -72,14 +79,23 @@ function withNextStatement(script: TypedScript, event: AuroraEvent): TypedScript
   if (!isOwn || current === script.current) return null;
   const next = { ...script, current, lastSent: lastSentOf(envelope.message, envelope.to) };
   const write = startWrite(event);
-  if (write) return { ...next, write, select: null };
   const earlier = script.write && followWrite(script.write, event);
+  if (write) return { ...next, write, select: null, previous: earlier };
   return { ...next, write: earlier, select: startRowRead(event) ?? script.select };
 }
 
+function withPrevious(script: TypedScript, event: AuroraEvent): TypedScript {
+  const previous = script.previous && followWrite(script.previous, event);
+  if (!previous || !script.write) return script;
+  if (hasChangedNothing(followWrite(script.write, event)) && !hasChangedNothing(previous))
+    return { ...script, write: script.previous, previous: null };
+  return previous === script.previous ? script : { ...script, previous };
+}
+
 /** Applies an event to one script. Returns the same object if the event does not concern it. */
-export function followTypedScript(script: TypedScript, event: AuroraEvent): TypedScript {
-  if (script.isFinished) return script;
+export function followTypedScript(before: TypedScript, event: AuroraEvent): TypedScript {
+  if (before.isFinished) return before;
+  const script = withPrevious(before, event);
   const next = withNextStatement(script, event);
   if (next) return next;
   const write = script.write && followWrite(script.write, event);

@@ -160,6 +160,15 @@ describe('the steps of a typed statement', () => {
     ]);
   });
 
+  it.each([[[]], [['BEGIN', UPDATE.replace('tea', 'jam')]]])(
+    'starts after the writes that changed nothing, following %j',
+    async (earlier) => {
+      const noMatch = 'DELETE FROM shop.orders WHERE id = 7';
+      const { captions } = await walk(...earlier, `${noMatch}; ${UPDATE}; ${noMatch}`);
+      expect(captions.find(({ sql }) => sql)?.sql).toBe(UPDATE);
+    },
+  );
+
   it('follows a row with a text key and a long value in a new table', async () => {
     const { captions, last } = await walk(
       'CREATE TABLE shop.notes (name VARCHAR(20) PRIMARY KEY, body VARCHAR(200))',

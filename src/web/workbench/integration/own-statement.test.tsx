@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { DisplayItem } from '../../../graphics/scene/drawing/display-list.ts';
-import { sceneTexts } from '../../../graphics/scene/texts.testkit.ts';
+import { readCount, sceneTexts } from '../../../graphics/scene/texts.testkit.ts';
 import { writeWordAct } from '../../../lessons/captions/stepper/word-acts.ts';
 import { clickButtons, mainButton } from '../../testing/lessons.testkit.ts';
 import { currentPage, renderPage, settle, user } from '../../testing/render.testkit.tsx';
@@ -19,6 +19,8 @@ import {
 } from '../../testing/workbench.testkit.ts';
 
 const UPDATE = "UPDATE shop.orders SET item = 'mango' WHERE id = 2000";
+const NO_MATCH = 'DELETE FROM shop.orders WHERE id = 7';
+const DUPLICATE = 'INSERT INTO shop.orders (id) VALUES (2000)';
 
 const IDLE_RUN = { id: 'one-group', config: { workload: { on: false } } };
 
@@ -92,6 +94,29 @@ describe('a typed statement', () => {
     expect(followed()).toContain('your UPDATE of order #2000');
     await runSql('SELECT COUNT(*) FROM shop.orders');
     expect(followed()).toContain('your SELECT on orders');
+  });
+
+  it.each([
+    `${UPDATE}; ${NO_MATCH}; ${NO_MATCH}`,
+    `${UPDATE}; ${UPDATE}`,
+    `${UPDATE}; ${DUPLICATE}`,
+    `BEGIN; ${UPDATE}; ${NO_MATCH}; COMMIT`,
+  ])('is the write that changed a row in %s', async (script) => {
+    await renderPage({ run: IDLE_RUN });
+    await runSql(script);
+    expect(followed()).toContain('your UPDATE of order #2000');
+    expect(pictureTexts().join()).toContain('committed');
+    expect(readCount(pictureItems())).toMatch(/acks, needs 4/);
+  });
+
+  it.each([NO_MATCH, DUPLICATE])('has no acks after %s, until the next write', async (sql) => {
+    await renderPage({ run: IDLE_RUN });
+    await runSql(UPDATE);
+    await runSql(sql);
+    expect(readCount(pictureItems())).toBe('6 nodes up');
+    await intervene({ op: 'write', count: 1 });
+    await advanceMs(50);
+    expect(readCount(pictureItems())).toMatch(/acks, needs 4/);
   });
 
   it('is marked in the Log and Space-time views', async () => {

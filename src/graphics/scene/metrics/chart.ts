@@ -19,7 +19,7 @@ type PlacedPanel = PlotPanel & PlotArea;
 export interface MetricsChartLayout extends Rect {
   readonly plot: Plot;
   /**
-   * A `small` chart shows only its key metric and marks, without axis labels. A `titled` chart adds
+   * A `small` chart shows its name, key metric and marks, without axis labels. A `titled` chart adds
    * axes and has its summary as a title. A `large` chart omits that title, because the caption
    * below the picture shows the summary.
    */
@@ -36,6 +36,9 @@ const PANEL_GAP_PX = 18;
 /** The fraction of the height given to the upper panel of a two-panel chart. */
 const UPPER_PANEL_SHARE = 0.6;
 
+/** True if a small chart is too narrow for its figure beside its name, and has space below it. */
+const hasFigureBelow = ({ w, h }: Rect): boolean => w < 400 && h >= 90;
+
 export function layoutMetricsChart(
   plot: Plot,
   { fromUs, toUs }: TimeRange,
@@ -45,7 +48,8 @@ export function layoutMetricsChart(
   const isSmall = size === 'small';
   const panels = isSmall ? plot.panels.slice(0, 1) : plot.panels;
   const hasLabels = panels.some(({ marks }) => marks.some(({ label }) => label));
-  const lines = 1 + (size === 'titled' ? 1 : 0) + (plot.seedSummary && !isSmall ? 1 : 0);
+  const hasSecondLine = isSmall ? hasFigureBelow(box) : size === 'titled';
+  const lines = 1 + Number(hasSecondLine) + (plot.seedSummary && !isSmall ? 1 : 0);
   const [leftPx, rightPx] = isSmall
     ? [PADDING_PX, PADDING_PX]
     : [PADDING_PX + 46, hasLabels ? 80 : PADDING_PX + 8];
@@ -92,33 +96,25 @@ export function drawMetricsChart(
   drawNowLine(pen, area, nowUs);
 }
 
-function drawHeader(pen: Pen, { plot, size, x, y, w }: MetricsChartLayout): void {
+function drawHeader(pen: Pen, chart: MetricsChartLayout): void {
+  const { plot, size, x, y, w } = chart;
   const { text, muted, gossipText } = pen.colors;
   const maxWidth = w - 2 * PADDING_PX;
   if (size === 'small') {
-    const textStyle = {
-      face: w < 240 ? 'name' : 'clientName',
-      fill: text,
-      align: 'right',
-    } as const;
-    const valueWidth = pen.text(
-      'figure',
-      plot.keyMetric.value,
-      x + w - PADDING_PX,
-      y + 23,
-      textStyle,
-    );
-    const { label, shortLabel = label } = plot.keyMetric;
+    // A narrow picture's footer says where latency is measured.
+    const names = [plot.name, plot.name.replace(' at the writer', '')];
+    const name = pen.pickFittingText(names, 'name', maxWidth);
+    const style = { face: 'name', fill: text, maxWidth } as const;
+    const namePx = pen.text('name', name, x + PADDING_PX, y + 23, style);
+    const { label, shortLabel = label, value } = plot.keyMetric;
+    const isBelow = hasFigureBelow(chart);
+    const figures = [`${label}: ${value}`, `${shortLabel}: ${value}`, ''];
     pen.text(
-      'name',
-      pen.pickFittingText([label, shortLabel], 'name', maxWidth - valueWidth - 6),
-      x + PADDING_PX,
-      y + 23,
-      {
-        face: 'name',
-        fill: muted,
-        maxWidth: maxWidth - valueWidth - 6,
-      },
+      'figure',
+      pen.pickFittingText(figures, 'dense', isBelow ? maxWidth : maxWidth - namePx - PADDING_PX),
+      isBelow ? x + PADDING_PX : x + w - PADDING_PX,
+      y + 23 + (isBelow ? LINE_HEIGHT_PX : 0),
+      { face: 'dense', fill: muted, align: isBelow ? 'left' : 'right' },
     );
     return;
   }

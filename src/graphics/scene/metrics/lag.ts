@@ -41,7 +41,7 @@ export function replicaLagPlot(series: ChartSeries, lag: ReplicaLagSeries): Plot
     ),
     keyMetric: commitFigure(series, {
       label: ['Max replica lag', ...notes.slice(0, 1).map((note) => `(${note})`)].join(' '),
-      shortLabel: notes[0] ?? 'Max lag',
+      shortLabel: notes[0] ? `Max lag (${notes[0]})` : 'Max lag',
       value: maxLag,
     }),
     legend:

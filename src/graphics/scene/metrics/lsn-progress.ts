@@ -38,7 +38,7 @@ export function lsnProgressPlot(series: ChartSeries): Plot {
 function keyMetricOf(series: ChartSeries): Plot['keyMetric'] {
   const { maxInFlight, nowInFlight } = series.lsnProgress;
   const value = maxInFlight === undefined ? '–' : formatNumber(maxInFlight);
-  const figure = { label: 'Max records in flight', shortLabel: 'In flight', value };
+  const figure = { label: 'Max records in flight', shortLabel: 'Max in flight', value };
   if (!series.period.blockage) return figure;
   return { ...figure, value: nowInFlight ? `${formatNumber(nowInFlight)} waiting` : 'stopped' };
 }

@@ -7,7 +7,7 @@ import { Kernel } from '../../../sim/engine/kernel/kernel.ts';
 import { millis } from '../../../sim/engine/time.ts';
 import type { Scene } from '../drawing/display-list.ts';
 import { serializeScene } from '../scene-snapshot.testkit.ts';
-import { findIllegibleTexts, testViewport, VIEWPORT_SIZES } from '../texts.testkit.ts';
+import { findIllegibleTexts, sceneItems, testViewport, VIEWPORT_SIZES } from '../texts.testkit.ts';
 import { describeCostComparison } from './bill-text.ts';
 import {
   type MetricsChartData,
@@ -114,6 +114,21 @@ describe('the display list of the metrics charts', () => {
     );
     expect(lines.join(' ')).toContain(bill.finding);
     expect(lines.filter((text) => text.endsWith('…'))).toEqual([]);
+  });
+
+  it.each([
+    { widthPx: 1_167, heightPx: 256 },
+    { widthPx: 430, heightPx: 320 },
+  ])('titles a small chart by what it draws, and names its figure at $widthPx px', (size) => {
+    const { scene } = renderMetricsPicture(chartData, displayOptions('all'), testViewport(size));
+    const textOf = (id: string) => sceneItems(scene).find((item) => item.id === id);
+    for (const { id, name, keyMetric } of plots) {
+      const { label, shortLabel, value } = keyMetric;
+      const named = [label, shortLabel].map((each) => `${each}: ${value}`);
+      const titles = [name, name.replace(' at the writer', '')];
+      expect(textOf(`${id}.name`)).toMatchObject({ text: expect.toBeOneOf(titles) });
+      expect(textOf(`${id}.figure`)).toMatchObject({ text: expect.toBeOneOf(named) });
+    }
   });
 
   it('hit-tests to a data point in the large chart, and to the whole chart in a small one', () => {

@@ -1,5 +1,7 @@
 import type { Page } from '@playwright/test';
+import { INCIDENT_NAMES } from '../../src/lessons/incidents/names.ts';
 import { HIKARI_DISCARD, MYSQL2_DISCARD } from '../../src/lessons/incidents/samples/discard.ts';
+import { INCIDENT_SUMMARIES } from '../../src/lessons/incidents/summaries.ts';
 import {
   expect,
   expectAccessible,
@@ -137,6 +139,19 @@ test('Search opens a driver’s sample, which expands to its full length', async
   await expect(page.getByRole('dialog').getByRole('code')).toBeInViewport({ ratio: 1 });
   await page.keyboard.press('Escape');
   await expect(page.getByRole('button', { name: 'Expand' })).toBeFocused();
+});
+
+test('on a phone, the fixes do not cover the evidence of any incident', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.setViewportSize({ width: 393, height: 659 });
+  for (const name of INCIDENT_NAMES) {
+    await page.goto(`/#q=${name}`);
+    await expect(page.getByRole('banner')).toContainText(INCIDENT_SUMMARIES[name].title);
+    await expect(page.getByRole('button', { name: 'Try a fix' })).toBeVisible();
+    const evidence = await page.locator('main [aria-haspopup="dialog"]').last().boundingBox();
+    const bar = await page.locator('[data-frame="bar"]').boundingBox();
+    expect(evidence!.y + evidence!.height, name).toBeLessThanOrEqual(bar!.y);
+  }
 });
 
 test('on a phone, the buttons cover neither the error nor the result of a fix', async ({

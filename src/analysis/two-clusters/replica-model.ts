@@ -9,7 +9,7 @@ import type { ReplicaView } from '../../sim/mysql/replica-view.ts';
 import type { MysqlInstance } from '../../sim/mysql/server/mysql.ts';
 import { isReplicaActor, REPLICA_ACTORS, REPLICA_IDS } from '../../sim/mysql/topology.ts';
 import type { BaselineKernel } from '../../sim/mysql/view.ts';
-import { formatCount, formatNumber, plural } from '../../text/format.ts';
+import { formatNumber, plural } from '../../text/format.ts';
 import { formatSpan } from '../../text/span.ts';
 import type { Note, Wordings } from '../cluster-model/model.ts';
 import { isRowStatement } from '../requests/row/locate-row.ts';
@@ -59,12 +59,13 @@ function noteOf({
       wordings: [`stopped: ${problem}`, 'replication has stopped', 'stopped'],
       tone: 'fail',
     };
-  const { length } = waiting;
-  const wait = `${formatCount(length, 'write')} ${plural(length, 'waits', 'wait')}`;
-  const short = [wait, `${formatNumber(length)} ${plural(length, 'waits', 'wait')}`];
+  // A caption counts the earlier writes both in the queue and at the appliers, so this names both.
+  const queued = `${formatNumber(waiting.length)} queued`;
+  const short = [`${queued}, ${applying.length} applying`, queued];
   if (isCatchingUp)
-    return length > 0 ? warn(`catching up: ${wait}`, ...short) : warn('catching up');
-  if (length > 0) return warn(...short.map((each) => `${each} for its disk`), ...short);
+    return waiting.length > 0 ? warn(`catching up: ${queued}`, ...short) : warn('catching up');
+  const wait = `${applying.length} ${plural(applying.length, 'waits', 'wait')} for disk`;
+  if (waiting.length > 0) return warn(`${queued}, ${wait}`, ...short);
   if (!source) return warn('gets no binlog, but answers reads', 'no binlog');
   const wordings =
     applying.length > 0

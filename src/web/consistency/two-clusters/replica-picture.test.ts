@@ -151,7 +151,7 @@ it('draws the queue that the replica really has, and the word in it', async () =
   view.wait(BURST_US);
   await sendWord(view.player, 'hello', null);
   view.wait(millis(60));
-  const { waiting } = buildReplicaView(view.mirrored.timeline!.kernel)!;
+  const { waiting, applying } = buildReplicaView(view.mirrored.timeline!.kernel)!;
   const ahead = waiting.findIndex(({ rows }) =>
     rows.some(({ row }) => row?.values.includes('hello')),
   );
@@ -165,18 +165,19 @@ it('draws the queue that the replica really has, and the word in it', async () =
   };
   for (const size of SIZES) {
     const { scene, description } = drawAt(view, size, 'replicas', race);
-    expect(textOf(scene, 'mysqlC.state')).toMatch(new RegExp(`^${waiting.length} (writes )?wait`));
+    expect(textOf(scene, 'mysqlC.state')).toMatch(new RegExp(`^${waiting.length} queued`));
     expect(textOf(scene, 'mysqlC.word-value')).toContain('hello');
     expect(textOf(scene, 'ebsC.page-value')).not.toContain('hello');
     expect(textOf(scene, 'mysqlC.lag')).toMatch(/^\d{3}\sms/);
     expect(textOf(scene, 'mysqlC.answer')).toContain('book');
     expect(textOf(scene, 'R2.state')).toContain('hello');
     expect(scene.actors.filter(({ id }) => id.startsWith('mysqlC.applier-'))).toHaveLength(1);
-    expect(description).toContain(`“hello” waits behind ${ahead} writes`);
+    expect(description).toContain(`“hello” waits behind ${ahead + applying.length} writes`);
   }
   expectLegible(view, race);
   const { scene: wide } = drawAt(view, SIZES[1]!, 'mysql', race);
-  expect(textOf(wide, 'mysqlC.state')).toMatch(/wait for its disk$/);
+  expect(textOf(wide, 'mysqlC.state')).toMatch(/queued, 1 (waits for disk|applying)$/);
+  expect(view.draw().description).toContain(`${waiting.length} queued, 1 waits for disk`);
   const { scene: low } = drawAt(view, LOW_PHONE, 'mysql', race);
   for (const id of ['mysqlA.page', 'ebsA.record', 'ebsB.page', 'mysqlC.word', 'mirrorC.page'])
     expect(textOf(low, `${id}-value`), id).toMatch(/hello|book/);

@@ -135,7 +135,7 @@ function describeQueue({ appliers, applying, marked }: MysqlReplica['queue']): s
   const place =
     marked.ahead === null
       ? 'is being applied'
-      : `waits behind ${formatCount(marked.ahead, 'write')}`;
+      : `waits behind ${formatCount(marked.ahead + applying, 'write')}`;
   return `${busy} ${quoteRowValue(marked.value)} ${place}.`;
 }
 

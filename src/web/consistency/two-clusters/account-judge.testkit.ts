@@ -133,7 +133,7 @@ function* judgePicture(histories: Histories, { items, entries }: Words): Generat
   const lag = textOf('mysqlC.lag')?.replace(/ (behind|lag)$/, '');
   yield ['drawn lag', 'mysqlC', lag, formatSpan(nowUs - lacked[0].us)];
   // Up to four are being applied, and the commits of the last 2 ms can still be on their way.
-  const count = Number(/(\d+) (?:writes? )?wait/.exec(textOf('mysqlC.state') ?? '')?.[1]);
+  const count = Number(/(\d+) queued/.exec(textOf('mysqlC.state') ?? '')?.[1]);
   const arrived = lacked.filter(({ us }) => us < nowUs - 2_000).length;
   if (count)
     yield ['drawn queue', `${count}`, arrived - 4 <= count && count <= lacked.length, true];

@@ -20,13 +20,15 @@ const cachedUrls = (page: Page): Promise<string> =>
     return requests.map(({ url }) => url).join(' ');
   });
 
-/** Returns the scripts that the page has loaded and the service worker has not cached yet. */
+/** Returns the scripts that the page has requested and the service worker has not cached yet. */
 async function uncachedScripts(page: Page): Promise<readonly string[]> {
-  const loaded = await page.evaluate(() =>
-    performance.getEntriesByType('resource').map(({ name }) => name),
-  );
   const cached = await cachedUrls(page);
-  return loaded.filter((url) => /\/assets\/.*\.js$/.test(url) && !cached.includes(url));
+  // A script has no timing entry until it has arrived, but its preload link is there at once.
+  const requested = await page.evaluate(() => [
+    ...performance.getEntriesByType('resource').map(({ name }) => name),
+    ...[...document.querySelectorAll('link')].map(({ href }) => href),
+  ]);
+  return requested.filter((url) => /\/assets\/.*\.js$/.test(url) && !cached.includes(url));
 }
 
 async function killNode(page: Page): Promise<void> {

@@ -42,6 +42,7 @@ import {
   newFailover,
   sendTakeover,
   TAKEOVER_RETRY_US,
+  targetRestartUs,
   withPhase,
 } from './failover/steps.ts';
 import { sortByFailoverPriority } from './failover-order.ts';
@@ -230,8 +231,8 @@ export function retryTakeover(
 ): RuleResult<ControlPlaneState> {
   const { failover } = control;
   if (failover === null || failover.target === null || failover.claimed) return [control, []];
-  // In a deployment, the target cannot respond until it has restarted.
-  const restartAttempts = (control.deployment?.promotionUs ?? 0) / TAKEOVER_RETRY_US;
+  // The target cannot respond until it has restarted.
+  const restartAttempts = targetRestartUs(control) / TAKEOVER_RETRY_US;
   const canRetry =
     failover.attempts < MAX_TAKEOVER_ATTEMPTS + restartAttempts || atUs < failover.bootDeadlineUs;
   if (canRetry && isZoneAvailableFor(control, failover.target))

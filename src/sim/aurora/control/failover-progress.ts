@@ -26,7 +26,7 @@ import {
   isWriterDemoted,
   prefersLiveInstances,
 } from './failover/candidates.ts';
-import { failoverNote, withoutTried, withReason } from './failover/steps.ts';
+import { failoverNote, targetRestartUs, withoutTried, withReason } from './failover/steps.ts';
 import { watchRecovery } from './recovery-timeout.ts';
 
 type Result = RuleResult<ControlPlaneState>;
@@ -55,10 +55,10 @@ function overrideTarget(
   control: ControlPlaneState,
   { message: { target }, atUs }: Delivery<PromoteRequest>,
 ): Result | null {
-  const { failover, detection, instances, writer, deployment } = control;
+  const { failover, detection, instances, writer } = control;
   if (failover?.phase !== 'recovering' || !failover.target || target === failover.target)
     return null;
-  const limitUs = detection.instanceUs + (deployment?.promotionUs ?? 0);
+  const limitUs = detection.instanceUs + targetRestartUs(control);
   const isOverdue = failover.claimed && atUs - failover.phaseSinceUs >= limitUs;
   if (!isOverdue && !isAwaitingCreation(control)) return null;
   const tried = isOverdue ? [failover.target] : [];

@@ -1,6 +1,6 @@
 /**
  * A cluster as the managed service runs it (`settings/deployment.ts`). Instances have a zone, a
- * promotion tier and a size, and a failover restarts both its target and the old writer.
+ * promotion tier and a size, and a failover restarts the old writer too.
  *
  * This file extends the usual state machines of the control plane and the instances. The control
  * plane chooses a target (`control/tier-election.ts`), restarts the old writer as a reader
@@ -61,14 +61,12 @@ import {
   dropReplicaLink,
   launchWithSize,
   refuseStream,
-  restartForPromotion,
   shutDownWriter,
   terminateInstance,
   withSize,
 } from './instance-restarts.ts';
 import { onCostlyRedoStream, onReplayDone } from './replay-cost.ts';
 
-const PROMOTION = { TAKE_OVER: { target: 'restarting', actions: ruleAction(restartForPromotion) } };
 const LAUNCH = { target: 'restarting', actions: ruleAction(launchWithSize) };
 const REJOIN = {
   target: 'restarting',
@@ -90,9 +88,8 @@ const REPLAY = {
 const INSTANCE_TRANSITIONS: TransitionsByState = {
   open: { ...DEMOTION, REPLICA_REMOVED: { actions: ruleAction(dropReplicaLink) } },
   recovering: DEMOTION,
-  following: { ...PROMOTION, ...REPLAY },
+  following: REPLAY,
   attaching: {
-    ...PROMOTION,
     QUERY: { actions: ruleAction(withQuit(asReplicaRule(holdQuery))) },
     ATTACHED: {
       ...ATTACHING_STATE.on.ATTACHED,

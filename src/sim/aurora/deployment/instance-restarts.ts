@@ -1,18 +1,14 @@
-/** How an instance of a deployment is launched, restarted for promotion, demoted and deleted. */
-import { type Delivery, disarm, type Effect, type RuleResult, send } from '../../engine/effect.ts';
-import { sendHeartbeat } from '../instance/heartbeat.ts';
+/** How an instance of a deployment is launched, demoted and deleted. */
+import { type Delivery, type Effect, type RuleResult, send } from '../../engine/effect.ts';
 import type { Instance } from '../instance/instance.ts';
 import {
-  clearVolatileState,
   crashInstance,
   launchInstance,
-  startBoot,
+  type StopCause,
+  withCause,
 } from '../instance/instance-lifecycle.ts';
-import { withSurvivingCache } from '../instance/surviving-cache.ts';
 import type { ReplicaRemovedMessage } from '../messages/messages-deployment.ts';
 import type { LaunchInstanceMessage, TakeoverRequest } from '../messages/recovery-messages.ts';
-import { note } from '../notes/note.ts';
-import type { NoteOf } from '../notes/notes.ts';
 import { engineHasRule } from '../settings/engine-version.ts';
 import type { InstanceSettings } from '../settings/instance-settings.ts';
 import { capacityOfSize } from '../settings/instance-size.ts';
@@ -36,30 +32,9 @@ export function launchWithSize(
   return launchInstance(size === undefined ? instance : withSize(instance, size), order);
 }
 
-/**
- * Restarts the engine of a failover's target, which drops its connections but keeps its buffer cache
- * (AWS documentation: Survivable page cache). It then asks the control plane for its role, as after
- * any restart, so a target that has been replaced in the meantime becomes a reader again.
- */
-export function restartForPromotion(
-  replica: Instance,
-  _: Delivery<TakeoverRequest>,
-): RuleResult<Instance> {
-  const { detection, deployment } = replica.settings;
-  const [stopped, disconnects] = clearVolatileState(replica);
-  // The restart resets the heartbeat timer, and a late heartbeat could make the target look dead.
-  const heartbeat = detection.on ? sendHeartbeat(replica)[1] : [];
-  const effects = [disarm('*'), ...disconnects, ...heartbeat];
-  const restartUs = deployment?.promotionUs ?? 0;
-  return withCause(
-    'promotion',
-    startBoot(withSurvivingCache(stopped, replica), restartUs, effects),
-  );
-}
-
 /** Stops an instance. As in a crash, it loses its connections and its buffer cache. */
 const stopFor =
-  (cause: Cause) =>
+  (cause: StopCause) =>
   (instance: Instance, order: Delivery): RuleResult<Instance> =>
     withCause(
       cause,
@@ -68,21 +43,6 @@ const stopFor =
 
 export const shutDownWriter = stopFor('demotion');
 export const terminateInstance = stopFor('removal');
-
-type Cause = NonNullable<NoteOf<'instance'>['cause']>;
-
-/** Adds the reason to the note that reports a stop or a restart, so that it is not shown as a crash. */
-const withCause = (
-  cause: Cause,
-  [instance, effects]: RuleResult<Instance>,
-): RuleResult<Instance> => [
-  instance,
-  effects.map((effect) =>
-    effect.kind === 'note' && effect.note.type === 'instance'
-      ? note({ ...(effect.note as NoteOf<'instance'>), cause })
-      : effect,
-  ),
-];
 
 /**
  * Stands in for the connection error that a deleted replica's address returns (protocol choice).

@@ -94,6 +94,7 @@ import {
   requestStreamAttach,
   sendReplicaFeedback,
 } from '../replica/replica-stream.ts';
+import { targetRestarts } from '../settings/promotion.ts';
 import { CONTROL_PLANE_ID } from '../volume/topology.ts';
 import { newWriter, type Writer, type WriterInput } from '../writer/writer.ts';
 import { onAck } from '../writer/writer-acks.ts';
@@ -139,6 +140,7 @@ import {
   refuseQuery,
   registerWithControlPlane,
   restartAfterRefusedClaim,
+  restartForPromotion,
   restartInstance,
 } from './instance-lifecycle.ts';
 import { onMembershipRequest, updateReplicaMembership } from './instance-membership.ts';
@@ -263,6 +265,8 @@ const pointsToOtherWriter = ({ context, event }: GuardArgs): boolean => {
  */
 const isQuiescent = ({ context }: { context: Instance }): boolean =>
   isWriterQuiescent(context as Writer);
+
+const mustRestart = ({ context }: GuardArgs): boolean => targetRestarts(context.settings);
 
 /** The transitions shared by every state in which the instance's process is running. */
 const RUNNING_TRANSITIONS = {
@@ -409,6 +413,12 @@ export const NEW_STREAM_TRANSITION = {
   actions: ruleAction(asReplicaRule(attachToStreamSender)),
 } as const;
 
+/** A failover's target restarts first. Only runs of older engines promote it at once. */
+const PROMOTION_TRANSITIONS = [
+  { guard: mustRestart, target: 'restarting', actions: ruleAction(restartForPromotion) },
+  { target: 'recovering', actions: ruleAction(asReplicaRule(promoteToWriter)) },
+] as const;
+
 /** The state of a replica that is applying the writer's redo stream and serving reads. */
 const FOLLOWING_STATE = {
   on: {
@@ -453,7 +463,7 @@ const FOLLOWING_STATE = {
       target: 'attaching',
       actions: ruleAction(asReplicaRule(attachToEndpointWriter)),
     },
-    TAKE_OVER: { target: 'recovering', actions: ruleAction(asReplicaRule(promoteToWriter)) },
+    TAKE_OVER: PROMOTION_TRANSITIONS,
   },
 } as const;
 
@@ -487,7 +497,7 @@ export const ATTACHING_STATE = {
       guard: pointsToOtherWriter,
       actions: ruleAction(asReplicaRule(attachToEndpointWriter)),
     },
-    TAKE_OVER: { target: 'recovering', actions: ruleAction(asReplicaRule(promoteToWriter)) },
+    TAKE_OVER: PROMOTION_TRANSITIONS,
   },
 } as const;
 

@@ -7,6 +7,7 @@ import type { TakeoverRequest } from '../../messages/recovery-messages.ts';
 import { note } from '../../notes/note.ts';
 import type { FailoverReason, FailoverStep } from '../../notes/notes-recovery.ts';
 import { engineHasRule } from '../../settings/engine-version.ts';
+import { promotionTimeUs } from '../../settings/promotion.ts';
 import type { ControlPlaneState, FailoverState } from '../control-state.ts';
 /** The interval at which an unanswered takeover request is resent (protocol choice). */
 export const TAKEOVER_RETRY_US = 500_000;
@@ -20,6 +21,9 @@ const LAUNCH_TIME_FACTOR = 24;
 
 export const instanceLaunchTimeUs = ({ detection }: Pick<ControlPlaneState, 'detection'>): Micros =>
   LAUNCH_TIME_FACTOR * detection.instanceUs;
+
+export const targetRestartUs = ({ repair, detection, deployment }: ControlPlaneState): Micros =>
+  promotionTimeUs({ engine: repair.settings.engine, detection, ...(deployment && { deployment }) });
 
 export const lastHeartbeatUsOf = (
   { lastHeartbeatUs, instances }: ControlPlaneState,

@@ -18,6 +18,7 @@ export const QUESTION_NAMES = [
   'only-log',
   'failures',
   'sooner',
+  'failover',
 ] as const;
 
 /** `your-write` is the first screen, where the story's first part is stepped. */

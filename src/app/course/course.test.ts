@@ -51,7 +51,7 @@ it.each([
   ['5', 'course'],
   ['1,2,12', 'only-log,failures,sooner'],
   ['puzzles', 'only-log,failures,reader'],
-  ['chapters', 'your-write,only-log,row,failures,reader'],
+  ['chapters', 'your-write,only-log,row,failures,failover,reader'],
 ])('toggles one part of the list “%s”', (list, expected) => {
   expect(toggleRow(list, partOf('sooner')!)).toBe(expected);
 });

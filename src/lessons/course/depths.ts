@@ -105,11 +105,17 @@ export const PART_DEPTHS: readonly PartDepths[] = [
         practice: 'practice-recovery',
       },
       { name: 's11.open', title: 'Rolling back an open transaction' },
-      { name: 's12.endpoint', title: 'Failover: DNS and the old writer' },
       { name: 's18.ask', title: 'When to fence the old writer' },
       { name: 's17.drawn', title: 'Does an ack after a gap count?' },
     ],
     exercises: ['practice-recovery', 's15.three-records'],
+    recaps: [],
+  },
+  {
+    part: 'failover',
+    adds: 'DNS and the old writer',
+    depths: [{ name: 's12.endpoint', title: 'Failover: DNS and the old writer' }],
+    exercises: [],
     recaps: [],
   },
   {

@@ -25,6 +25,7 @@ export const NUMBERED_QUESTIONS: readonly QuestionName[] = [
   'only-log',
   'failures',
   'sooner',
+  'failover',
 ];
 
 export const questionNumber = (name: LessonName): number | null =>

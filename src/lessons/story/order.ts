@@ -33,6 +33,12 @@ export const STORY: readonly QuestionRow[] = [
     icon: 'writer',
   },
   {
+    name: 'failover',
+    question: 'Why is failover faster?',
+    answer: 'MySQL must replay its log before it opens. Aurora’s storage does that page by page.',
+    icon: 'replay',
+  },
+  {
     name: 'reader',
     question: 'How far behind is a replica?',
     answer: 'Milliseconds, and the writer does not wait for them.',

@@ -15,7 +15,7 @@ it('gives every question one row', () => {
 
 it('keeps the meaning of every released number', () => {
   const released =
-    'copies write page reader writer zone repair growth row mysql odds three only-log failures sooner';
+    'copies write page reader writer zone repair growth row mysql odds three only-log failures sooner failover';
   for (const [i, name] of released.split(' ').entries())
     expect(formatRoute(parseRoute(`#q=${i + 1}`)!)).toBe(`#q=${name}`);
 });

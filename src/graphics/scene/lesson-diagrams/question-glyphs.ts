@@ -139,6 +139,13 @@ export const QUESTION_GLYPHS = {
       ['empty', segmentSectorsPath('def'), 'translate(7) rotate(6)'],
     ],
   },
+  replay: {
+    left: -36,
+    parts: [
+      ['redo', gridPath(['   #', '   ###', '   ###', '#  ###'], -32)],
+      ['line', 'M-37 34h30M2 34h35'],
+    ],
+  },
   lose: {
     left: -36,
     parts: [

@@ -107,7 +107,7 @@ const failoverAction = (view: ClusterView): Action =>
     shortTitle: 'Fail over',
     description:
       runningReplicas(view).length > 0
-        ? 'The first replica in the failover order opens the volume in a new epoch, which fences the old writer.'
+        ? 'The first replica in the failover order takes over from the writer, and opens the volume in a new epoch.'
         : 'With no replica to promote, the control plane creates a new instance, which takes longer.',
   });
 

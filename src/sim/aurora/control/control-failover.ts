@@ -11,6 +11,7 @@ import { type Signal, signal } from '../../engine/signal.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { FallenBehindMessage, PromoteRequest } from '../messages/messages.ts';
 import type { HeartbeatMessage } from '../messages/recovery-messages.ts';
+import { engineHasRule } from '../settings/engine-version.ts';
 import {
   isReplicaId,
   nextWriterId,
@@ -29,6 +30,7 @@ import {
 import { cancelDemotion } from './demotion.ts';
 import {
   isAlive,
+  isAwaitingCreation,
   isWriterDemoted,
   prefersLiveInstances,
   startDueUs,
@@ -120,18 +122,36 @@ export function checkHeartbeats(
   return electNextTarget(control, failover, atUs, effects);
 }
 
-/** Starts a manual failover, regardless of the current writer's health. */
+/**
+ * Starts a manual failover, regardless of the current writer's health. Without failure detection, no
+ * agent runs on the instances to shut the writer down, so only the new epoch stops it.
+ */
 export function onPromoteRequest(
   control: ControlPlaneState,
   { message, atUs }: Delivery<PromoteRequest>,
 ): RuleResult<ControlPlaneState> {
   const { target } = message;
-  const { failover, writer } = control;
+  const { failover, writer, detection } = control;
   const isBusy = failover !== null && failover.target !== null && failover.phase === 'recovering';
   const isUnknown = target !== null && !control.instances.includes(target);
   if (isBusy || isUnknown || target === writer) return [control, []];
+  const [next, effects] = startRequestedFailover(control, target, atUs);
+  // The writer serves on while its successor is being created.
+  const stopsWriter =
+    detection.on &&
+    engineHasRule(control.repair.settings.engine, 'a requested failover restarts the writer') &&
+    next.failover?.phase === 'recovering' &&
+    !isAwaitingCreation(next);
+  return [next, stopsWriter ? [...effects, send(writer, signal('SHUT_DOWN'))] : effects];
+}
+
+function startRequestedFailover(
+  control: ControlPlaneState,
+  target: ActorId | null,
+  atUs: Micros,
+): RuleResult<ControlPlaneState> {
   const effects: Effect[] = [disarm('reconnected')];
-  const started = newFailover(writer, 'electing', atUs);
+  const started = newFailover(control.writer, 'electing', atUs);
   if (target === null) return electFailoverTarget(control, started, atUs, effects);
   return prefersLiveInstances(control)
     ? promoteInstance(control, started, target, atUs, effects)

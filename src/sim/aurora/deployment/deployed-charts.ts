@@ -1,6 +1,6 @@
 /**
  * A cluster as the managed service runs it (`settings/deployment.ts`). Instances have a zone, a
- * promotion tier and a size, and a failover restarts the old writer too.
+ * promotion tier and a size, and every failover restarts the old writer.
  *
  * This file extends the usual state machines of the control plane and the instances. The control
  * plane chooses a target (`control/tier-election.ts`), restarts the old writer as a reader

@@ -1,12 +1,8 @@
 /** How an instance of a deployment is launched, demoted and deleted. */
 import { type Delivery, type Effect, type RuleResult, send } from '../../engine/effect.ts';
+import { stopFor } from '../instance/failover-restarts.ts';
 import type { Instance } from '../instance/instance.ts';
-import {
-  crashInstance,
-  launchInstance,
-  type StopCause,
-  withCause,
-} from '../instance/instance-lifecycle.ts';
+import { launchInstance } from '../instance/instance-lifecycle.ts';
 import type { ReplicaRemovedMessage } from '../messages/messages-deployment.ts';
 import type { LaunchInstanceMessage, TakeoverRequest } from '../messages/recovery-messages.ts';
 import { engineHasRule } from '../settings/engine-version.ts';
@@ -31,15 +27,6 @@ export function launchWithSize(
   const { size } = order.message;
   return launchInstance(size === undefined ? instance : withSize(instance, size), order);
 }
-
-/** Stops an instance. As in a crash, it loses its connections and its buffer cache. */
-const stopFor =
-  (cause: StopCause) =>
-  (instance: Instance, order: Delivery): RuleResult<Instance> =>
-    withCause(
-      cause,
-      crashInstance(instance, { ...order, type: 'CRASH', message: { type: 'CRASH' } }),
-    );
 
 export const shutDownWriter = stopFor('demotion');
 export const terminateInstance = stopFor('removal');

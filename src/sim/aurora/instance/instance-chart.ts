@@ -122,6 +122,7 @@ import {
   askSilentSegments,
   reportSuspectSegments,
 } from '../writer/writer-suspects.ts';
+import { restartForDemotion, restartForPromotion } from './failover-restarts.ts';
 import { sendHeartbeat, sendOpenWriterHeartbeat } from './heartbeat.ts';
 import { asReplicaRule, asWriterRule, type Instance } from './instance.ts';
 import {
@@ -140,7 +141,6 @@ import {
   refuseQuery,
   registerWithControlPlane,
   restartAfterRefusedClaim,
-  restartForPromotion,
   restartInstance,
 } from './instance-lifecycle.ts';
 import { onMembershipRequest, updateReplicaMembership } from './instance-membership.ts';
@@ -197,7 +197,7 @@ type InstanceEvent =
   | SignalDelivery<'TELL_POINTS' | 'ASK_AGAIN_TO_GROW' | 'WATCH'>
   | Delivery<AskSilentTimer>
   | SignalDelivery<'RECOVERY_AGAIN' | 'GRACE_OVER' | 'TRUNCATION_DONE' | 'COMPLETED' | 'OPENED'>
-  | SignalDelivery<'HEARTBEAT_DUE' | 'REGISTER_DUE' | 'PATCH'>
+  | SignalDelivery<'HEARTBEAT_DUE' | 'REGISTER_DUE' | 'PATCH' | 'SHUT_DOWN'>
   | SignalDelivery<'FEEDBACK_DUE' | 'STREAM_GAP' | 'ATTACH_AGAIN' | 'RESTORE'>
   | Delivery<CrashMessage>;
 
@@ -284,6 +284,11 @@ const FENCE_TRANSITION = {
   actions: ruleAction(withPatchHandling(fenceWriter)),
 } as const;
 
+const DEMOTION_TRANSITION = {
+  target: 'restarting',
+  actions: ruleAction(withPatchHandling(restartForDemotion)),
+} as const;
+
 /** The state of a writer that has the volume open for writing. */
 const OPEN_STATE = {
   on: {
@@ -318,6 +323,7 @@ const OPEN_STATE = {
     ENDPOINT: [FENCE_TRANSITION, { actions: ruleAction(asWriterRule(onVolumeReadyAcked)) }],
     REFUSED: [FENCE_TRANSITION, { actions: ruleAction(asWriterRule(onWriteRefused)) }],
     STREAM: FENCE_TRANSITION,
+    SHUT_DOWN: DEMOTION_TRANSITION,
     PATCH: [
       {
         guard: isQuiescent,
@@ -341,6 +347,7 @@ const RECOVERING_STATE = {
     REFUSED: [FENCE_TRANSITION, { actions: ruleAction(asWriterRule(onWriteRefused)) }],
     MEMBERSHIP: { actions: ruleAction(asWriterRule(onRecoveryMembershipChange)) },
     ASK_MEMBERSHIP: { actions: ruleAction(asWriterRule(onMembershipRequest)) },
+    SHUT_DOWN: DEMOTION_TRANSITION,
     VOLUME_REFUSED: {
       guard: isForThisBoot,
       target: 'restarting',

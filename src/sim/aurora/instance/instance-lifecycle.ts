@@ -22,16 +22,14 @@ import type {
 } from '../messages/recovery-messages.ts';
 import { replyWithDisconnect, replyWithRefusal } from '../messages/reply.ts';
 import { note } from '../notes/note.ts';
-import type { NoteOf } from '../notes/notes.ts';
 import { newReplica, type Replica, type ReplicaSession } from '../replica/replica.ts';
 import { abortReplicaTransactions } from '../replica/replica-abort.ts';
 import { requestStreamAttach } from '../replica/replica-stream.ts';
 import { newReplicaSession } from '../replica/replica-transactions.ts';
-import { promotionTimeUs } from '../settings/promotion.ts';
 import { CONTROL_PLANE_ID } from '../volume/topology.ts';
 import { notifyReplicasOfStop } from '../writer/forwarded-sessions.ts';
 import type { Writer } from '../writer/writer.ts';
-import { scheduleHeartbeat, sendHeartbeat } from './heartbeat.ts';
+import { scheduleHeartbeat } from './heartbeat.ts';
 import type { Instance } from './instance.ts';
 import { bufferCacheOf, cacheSurvivesRestart, withSurvivingCache } from './surviving-cache.ts';
 
@@ -163,38 +161,6 @@ export function restartAfterRefusedClaim(instance: Instance): RuleResult<Instanc
   const [next, clientEffects] = clearVolatileState(instance);
   return startBoot(next, 0, [disarm('*'), ...clientEffects]);
 }
-
-/**
- * Restarts the engine of a failover's target, which drops its connections but keeps its buffer cache
- * (AWS documentation: Survivable page cache). It then asks the control plane for its role, as after
- * any restart, so a target that has been replaced in the meantime becomes a reader again.
- */
-export function restartForPromotion(replica: Instance): RuleResult<Instance> {
-  const { settings } = replica;
-  const [stopped, disconnects] = clearVolatileState(replica);
-  // The restart resets the heartbeat timer, and a late heartbeat could make the target look dead.
-  const heartbeat = settings.detection.on ? sendHeartbeat(replica)[1] : [];
-  const effects = [disarm('*'), ...disconnects, ...heartbeat];
-  return withCause(
-    'promotion',
-    startBoot(withSurvivingCache(stopped, replica), promotionTimeUs(settings), effects),
-  );
-}
-
-export type StopCause = NonNullable<NoteOf<'instance'>['cause']>;
-
-/** Adds the reason to the note that reports a stop or a restart, so that it is not shown as a crash. */
-export const withCause = (
-  cause: StopCause,
-  [instance, effects]: RuleResult<Instance>,
-): RuleResult<Instance> => [
-  instance,
-  effects.map((effect) =>
-    effect.kind === 'note' && effect.note.type === 'instance'
-      ? note({ ...(effect.note as NoteOf<'instance'>), cause })
-      : effect,
-  ),
-];
 
 export function startBoot(
   instance: Instance,

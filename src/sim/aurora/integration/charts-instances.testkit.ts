@@ -18,9 +18,9 @@ const RUNNING_TRANSITIONS = 'HEARTBEAT_DUE CRASH→down';
 export const INSTANCE_TRANSITIONS: Readonly<Record<string, string>> = {
   open: `${RUNNING_TRANSITIONS} QUERY RUN RAW FLUSH ACK PAGE READ_REFUSED→fenced READ_REFUSED OVERDUE SEND_STREAM
     PROBE FEEDBACK ATTACH FORWARD FORWARD_DUE PURGE RESEND TELL_POINTS GEOMETRY ASK_AGAIN_TO_GROW READY_AGAIN ENDPOINT→fenced ENDPOINT
-    ASK_SILENT WATCH MEMBERSHIP ASK_MEMBERSHIP REFUSED→fenced REFUSED STREAM→fenced PATCH→restarting PATCH`,
+    ASK_SILENT WATCH MEMBERSHIP ASK_MEMBERSHIP REFUSED→fenced REFUSED STREAM→fenced SHUT_DOWN→restarting PATCH→restarting PATCH`,
   recovering: `${RUNNING_TRANSITIONS} QUERY REFUSED→fenced REFUSED MEMBERSHIP ASK_MEMBERSHIP
-    VOLUME_REFUSED→restarting`,
+    SHUT_DOWN→restarting VOLUME_REFUSED→restarting`,
   'recovering.claiming': 'VOLUME_OPENED→polling RECOVERY_AGAIN',
   'recovering.polling': 'RECOVERY_STATE RECOVERY_AGAIN GRACE_OVER→truncating',
   'recovering.truncating': 'RANGE_RECORDED TRUNCATED RECOVERY_AGAIN TRUNCATION_DONE→completing',
@@ -29,8 +29,8 @@ export const INSTANCE_TRANSITIONS: Readonly<Record<string, string>> = {
     'PAGE READ_REFUSED→#instance.fenced READ_REFUSED OVERDUE OPENED→#instance.open',
   fenced: `${RUNNING_TRANSITIONS} QUERY START_OVER→restarting`,
   following: `${RUNNING_TRANSITIONS} STREAM→attaching STREAM REDO_APPLIED QUERY RUN PAGE READ_REFUSED→attaching READ_REFUSED OVERDUE FEEDBACK_DUE
-    FORWARDED FORWARD_DUE MEMBERSHIP ASK_MEMBERSHIP STREAM_GAP→attaching PARTITIONED FALLEN_BEHIND→restarting ENDPOINT→attaching TAKE_OVER→recovering`,
-  attaching: `${RUNNING_TRANSITIONS} ATTACHED→following RESUMED→following PARTITIONED FALLEN_BEHIND→restarting STREAM QUERY MEMBERSHIP ATTACH_AGAIN FORWARDED FORWARD_DUE ENDPOINT TAKE_OVER→recovering`,
+    FORWARDED FORWARD_DUE MEMBERSHIP ASK_MEMBERSHIP STREAM_GAP→attaching PARTITIONED FALLEN_BEHIND→restarting ENDPOINT→attaching TAKE_OVER→restarting TAKE_OVER→recovering`,
+  attaching: `${RUNNING_TRANSITIONS} ATTACHED→following RESUMED→following PARTITIONED FALLEN_BEHIND→restarting STREAM QUERY MEMBERSHIP ATTACH_AGAIN FORWARDED FORWARD_DUE ENDPOINT TAKE_OVER→restarting TAKE_OVER→recovering`,
   down: 'QUERY RESTORE→restarting',
   restarting: `${RUNNING_TRANSITIONS} QUERY REGISTER_DUE ROLE→recovering ROLE→attaching`,
   absent: 'QUERY TAKE_OVER→restarting LAUNCH→restarting',
@@ -208,7 +208,7 @@ const INSTANCE_INJECTIONS: readonly InjectedMessage[] = [
   ['attaching HEARTBEAT_DUE', 'R1', message('HEARTBEAT_DUE')],
   ['attaching CRASH→down', 'R1', message('CRASH')],
   ['attaching ENDPOINT', 'R1', endpoint],
-  ['attaching TAKE_OVER→recovering', 'R1', takeOver],
+  ['attaching TAKE_OVER→restarting', 'R1', takeOver],
   ['following STREAM→attaching', 'R1', stream],
   ['following ENDPOINT→attaching', 'R1', endpoint],
   ['open FORWARD', 'W', message('FORWARD', { session: 101, epoch: 1, wants: 'vdl' })],
@@ -242,6 +242,7 @@ function recoveryInjections(): readonly InjectedMessage[] {
     [
       ['claiming', message('RECOVERY_AGAIN'), ''],
       ['claiming', message('VOLUME_REFUSED', { boot: 2 }), ' VOLUME_REFUSED→restarting'],
+      ['claiming', message('SHUT_DOWN'), ' SHUT_DOWN→restarting'],
       ['polling', refused, ' REFUSED→fenced'],
       ['polling', message('HEARTBEAT_DUE'), ' HEARTBEAT_DUE'],
       ['truncating', message('RECOVERY_AGAIN'), ''],

@@ -1,7 +1,7 @@
 /**
  * A deployment describes a cluster as its operator sees it: where each instance runs, its size and
  * promotion tier, and how long the managed service takes to fail over. A scenario without one uses
- * identical instances, and its failover has no DNS and leaves the old writer running.
+ * identical instances, and its failover has no DNS.
  */
 import type { Micros } from '../../engine/time.ts';
 

@@ -213,6 +213,8 @@ const RULE_INTRODUCED_IN = {
   'a replica without redo restarts': 13,
   /** A failover's target restarts as the writer, also without a deployment. See `promotion.ts`. */
   'a failover target restarts': 13,
+  /** A failover on request restarts the old writer as a replica, also without a deployment. */
+  'a requested failover restarts the writer': 13,
   /** RDS replaces a MySQL standby that stays down in a live zone. */
   'MySQL replaces its standby': 13,
   /** MySQL's replica is copied anew from the primary if it has lost both disks. */

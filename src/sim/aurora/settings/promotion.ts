@@ -5,10 +5,11 @@ import { engineHasRule } from './engine-version.ts';
 type PromotionSettings = Pick<ClusterConfig, 'engine' | 'detection' | 'deployment'>;
 
 /**
- * The restart as a multiple of the failure detection timeout. This gives a deployment's default of
- * 11 s (protocol choice).
+ * The restarts of the target and of the old writer, as multiples of the failure detection timeout.
+ * They give a deployment's defaults of 11 s and 14 s (protocol choice).
  */
-const RESTART_FACTOR = 2.2;
+const PROMOTION_FACTOR = 2.2;
+const DEMOTION_FACTOR = 2.8;
 
 export const targetRestarts = ({ engine, deployment }: PromotionSettings): boolean =>
   deployment !== undefined || engineHasRule(engine, 'a failover target restarts');
@@ -16,4 +17,7 @@ export const targetRestarts = ({ engine, deployment }: PromotionSettings): boole
 /** Returns how long a failover's target takes to restart as the writer, or 0 if it does not restart. */
 export const promotionTimeUs = (settings: PromotionSettings): Micros =>
   settings.deployment?.promotionUs ??
-  (targetRestarts(settings) ? Math.round(RESTART_FACTOR * settings.detection.instanceUs) : 0);
+  (targetRestarts(settings) ? Math.round(PROMOTION_FACTOR * settings.detection.instanceUs) : 0);
+
+export const demotionTimeUs = ({ detection }: PromotionSettings): Micros =>
+  Math.round(DEMOTION_FACTOR * detection.instanceUs);

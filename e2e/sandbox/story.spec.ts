@@ -111,7 +111,7 @@ test('by keyboard, the questions teach all 16 terms and the nine exam answers, a
   }
   const box = await readButtonBox(page);
   await actionButton(page).press('Enter');
-  await expect(headerPlace(page)).toContainText('Part 2 of 6');
+  await expect(headerPlace(page)).toContainText('Part 2 of 7');
   await page.keyboard.press('PageUp');
   await expect(page.locator('#headline')).toHaveAttribute('data-caption', steps.at(-1)!.captionId!);
   await actionButton(page).press('Enter');
@@ -231,7 +231,7 @@ test.describe('on a phone', () => {
     test.slow();
     await openPage(page);
     await actionButton(page).tap({ position: { x: 10, y: 10 } });
-    await expect(headerPlace(page)).toHaveText('Part 1 of 6 Your write');
+    await expect(headerPlace(page)).toHaveText('Part 1 of 7 Your write');
     const box = await readButtonBox(page);
     let tapCount = 0;
     const tap = async (): Promise<void> => {
@@ -263,7 +263,7 @@ test('a shared step names Aurora, and leads to the start', async ({ page }) => {
   await openPage(page, '#q=failures');
   await start.click();
   await page.getByRole('button', { name: 'Step through a write' }).click();
-  await expect(headerPlace(page)).toContainText('Part 1 of 6');
+  await expect(headerPlace(page)).toContainText('Part 1 of 7');
   await expect(start).toBeHidden();
   const link = await page.evaluate(() => window.redoscope!.url());
   await page.goto('about:blank');

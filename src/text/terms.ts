@@ -30,6 +30,8 @@ const SPELLINGS = {
   'control plane': /control plane/,
   'quorum set': /membership changes?/,
   MTR: /mini-transactions?(?: \(MTRs?\))?/,
+  'Multi-AZ': /RDS Multi-AZ/,
+  checkpoint: /checkpoints?/,
   binlog: /binlog/,
 } as const;
 

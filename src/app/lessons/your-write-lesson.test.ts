@@ -17,7 +17,7 @@ it('Forward steps through a write to its page, and then opens the story’s next
   expect(lessons.bar()).toMatchObject({
     index: 0,
     mainLabel: 'Next step',
-    story: { section: 'Part 1 of 6' },
+    story: { section: 'Part 1 of 7' },
   });
   await finish();
   const last = lessons.bar()!;

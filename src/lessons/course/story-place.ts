@@ -5,7 +5,7 @@ import { STORY } from '../story/order.ts';
 import { depthLinkLabel, depthOf } from './outline.ts';
 
 export interface StoryPlace {
-  /** Such as “Part 2 of 6”. */
+  /** Such as “Part 2 of 7”. */
   readonly section: string;
   readonly title: string;
   /** How much of each part lies behind the reader, from 0 to 1. */

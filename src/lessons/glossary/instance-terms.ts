@@ -63,14 +63,14 @@ export const INSTANCE_TERMS = {
     term: 'Failover',
     definition: `When the writer fails, a read replica is promoted on the same storage, so no committed write is lost. On AWS this is ${PUBLISHED_FAILOVER.range}; most runs here are faster because they omit ${OMITTED_FAILOVER_STEPS}.`,
     source: citeUserGuide('High availability', 'Concepts.AuroraHighAvailability'),
-    demoLink: '#q=writer',
+    demoLink: '#q=failover',
   },
   recovery: {
     term: 'Crash recovery',
     definition:
       'A new writer asks every protection group how far the log is complete, and truncates it there, without replaying it. Finding every commit takes 3 of 6 segments, and reopening for writes takes 4.',
     source: citeSigmod2017('4.3'),
-    demoLink: '#ch=s11.ask',
+    demoLink: '#q=failover',
   },
   epoch: {
     term: 'Epoch',
@@ -135,6 +135,20 @@ export const INSTANCE_TERMS = {
       'A failover promotes the read replica with the lowest tier (0 to 15), then the largest. In a scenario without tiers, Redoscope promotes the lowest-numbered replica.',
     source: citeUserGuide('High availability', 'Concepts.AuroraHighAvailability'),
     demoLink: '#ch=s12.crash',
+  },
+  'Multi-AZ': {
+    term: 'RDS Multi-AZ',
+    definition:
+      'Amazon RDS can mirror MySQL’s disks to a standby in a second Availability Zone (AZ). The standby serves no queries, and must replay the redo log before it takes over.',
+    source: citeSigmod2017('3.1'),
+    demoLink: '#q=failover',
+  },
+  checkpoint: {
+    term: 'Checkpoint',
+    definition:
+      'The point in MySQL’s redo log up to which every change is in the pages on disk. Writing pages moves it forward and frees log space, and after a crash MySQL replays everything that follows it.',
+    source: citeSigmod2017('4.3'),
+    demoLink: '#q=failover',
   },
   binlog: {
     term: 'Binary log',

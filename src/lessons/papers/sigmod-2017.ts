@@ -159,7 +159,7 @@ export const SIGMOD_2017_CLAIMS: readonly PaperClaim[] = [
     section: '4.3',
     claim: 'After a crash, the database opens without replaying the redo log.',
     glyph: 'writer',
-    target: { step: 's11.open' },
+    target: { question: 'failover' },
   },
   {
     section: '4.3',

@@ -40,7 +40,7 @@ export const COMPARE_REPLICAS_LABEL = 'See MySQL’s replica';
 /** The element ID of the button that adds or removes the tools. */
 export const ALL_TOOLS_BUTTON_ID = 'all-tools';
 
-/** Where the reader is, such as “Part 2 of 6” and its question. */
+/** Where the reader is, such as “Part 2 of 7” and its question. */
 export interface Place {
   readonly section?: string;
   readonly title: string;

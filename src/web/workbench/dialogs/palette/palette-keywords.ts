@@ -185,16 +185,8 @@ export const CHAPTER_KEYWORDS: Readonly<Record<string, readonly string[]>> = {
     'correlated failure',
   ],
   s10: ['repair', 'self-healing', 'replace a node', 'membership', 'hydration'],
-  s11: ['recovery', 'checkpoint', 'restart', 'crash the writer', 'truncation'],
-  s12: [
-    'failover time',
-    'downtime',
-    'fail over',
-    'promotion',
-    'leader election',
-    'new writer',
-    'high availability',
-  ],
+  s11: ['recovery', 'restart', 'crash the writer', 'truncation'],
+  s12: ['fail over', 'promotion', 'leader election', 'new writer', 'high availability'],
   s13: ['disk full', 'out of space', 'scaling', 'grow the volume', 'capacity'],
   s14: ['comparison', 'mysql', 'mirrored disks', 'ebs'],
   s16: ['eviction', 'buffer cache', 'dirty page'],
@@ -214,7 +206,7 @@ export const QUESTION_KEYWORDS: { readonly [K in QuestionName]?: readonly string
   ],
   page: ['page cache', 'page reconstruction', 'how reads are handled'],
   row: ['several databases', 'multiple databases', 'shards', 'how redo logs are distributed'],
-  zone: ['Multi-AZ'],
+  zone: ['Multi-AZ', 'Multi AZ'],
   growth: [
     ...VOLUME_SIZE_LIMITS.map(({ size }) => size),
     '64TB',
@@ -229,6 +221,10 @@ export const QUESTION_KEYWORDS: { readonly [K in QuestionName]?: readonly string
     ...['write amplification', 'amplified writes', 'Elastic Block Store', 'FRM', 'standby'],
   ],
   odds: ['double fault'],
+  failover: [
+    ...['failover', 'failover time', 'downtime', 'recovery', 'crash recovery', 'recovery time'],
+    ...['checkpoint', 'replay the log', 'redo log size', 'innodb_redo_log_capacity'],
+  ],
 };
 
 /** Additional search terms for glossary entries, keyed by glossary key. */

@@ -48,7 +48,8 @@ it.each([
   ['chapter 5', 'chapter s05'],
   ['fail-over', 'word failover'],
   ['fail over', 'w fail-over'],
-  ['failover time', 'chapter s12'],
+  ['failover time', 'question failover'],
+  ['recovery', 'question failover'],
   ['what is aurora', 'chapter s01'],
   ['split brain', 'chapter s18'],
   ['consistency', 'chapter s08'],
@@ -596,3 +597,11 @@ it('claims no relation to an error that it does not know', () => {
     ).not.toContain('Related to this error');
   expect(resultIds(serverError)).not.toContain('page open');
 });
+
+it.each(['failover', 'crash recovery', 'checkpoint'])(
+  'offers the story’s part on failover right after the term “%s”',
+  (query) => {
+    const [term, part] = orderResults(query, [], entriesFor(query));
+    expect([term?.category, part?.id]).toEqual(['term', 'question failover']);
+  },
+);

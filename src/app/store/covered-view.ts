@@ -1,6 +1,6 @@
 /**
  * Steps are drawn in Cluster. The store and links keep the view that they cover, so every way out
- * of the steps returns to it, also after a reload.
+ * of the steps returns to it, also after a reload. Only a replay in Compare covers nothing.
  */
 import { LARGER_VOLUME_GROUPS } from '../../analysis/fleet/fleet-scales.ts';
 import type { LazyStepper } from '../stepping/lazy-stepper.ts';
@@ -8,16 +8,25 @@ import type { AppStore } from './app-store.ts';
 import { viewName } from './view-names.ts';
 import type { ViewTab } from './views.ts';
 
-type Steps = Pick<LazyStepper, 'hasSteps' | 'leave'>;
+type Steps = Pick<LazyStepper, 'hasSteps' | 'leave' | 'replay'>;
 
-export const shownView = (store: AppStore, stepper: Steps): ViewTab =>
-  stepper.hasSteps() ? 'cluster' : store.getState().tab;
+/** Cluster's picture would leave out MySQL. */
+export const drawsReplay = (view: ViewTab): boolean => view === 'compare';
 
-/** Shows a view. Steps go on in Cluster, and end if they would cover any other. */
+export function shownView(store: AppStore, stepper: Steps): ViewTab {
+  const { tab } = store.getState();
+  return stepper.hasSteps() && !(stepper.replay && drawsReplay(tab)) ? 'cluster' : tab;
+}
+
+/** Shows a view. Steps go on only if they are shown in it already. */
 export function showView(store: AppStore, stepper: Steps, view: ViewTab): void {
-  if (view === 'cluster' && stepper.hasSteps()) store.getState().closeCourse();
-  else store.getState().setTab(view);
-  if (view !== shownView(store, stepper)) stepper.leave(false);
+  const shown = shownView(store, stepper);
+  if (!stepper.hasSteps()) store.getState().setTab(view);
+  else if (view === shown) store.getState().closeCourse();
+  else {
+    store.getState().setTab(view);
+    stepper.leave(false);
+  }
 }
 
 /** Like `showView`, but “Larger volumes” opens at a size that deserves its name. */

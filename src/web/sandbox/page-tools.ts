@@ -9,6 +9,8 @@ import type { SandboxScreen } from './sandbox-screen.ts';
 export interface PageTools {
   /** The view's own main action. */
   readonly main: ViewAction | undefined;
+  /** True if the view stays in the picture's place during a replay. */
+  readonly drawsReplay: boolean;
   captionFor(screen: SandboxScreen): Caption;
   linksFor(links: readonly CaptionLink[]): readonly CaptionLink[];
 }

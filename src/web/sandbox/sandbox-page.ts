@@ -233,11 +233,13 @@ export class SandboxPage {
     this.bar.root.hidden || steps ? null : databaseSizeOf(this.playerHandle.player.run());
 
   #showsView(screen: SandboxScreen | null): boolean {
-    return this.#tools !== null && !screen?.steps;
+    return (
+      !!this.#tools && (!screen?.steps || (this.#tools.drawsReplay && !!screen.steps.playback))
+    );
   }
 
   #renderControls(screen: SandboxScreen): void {
-    const tools = screen.steps ? null : this.#tools;
+    const tools = this.#showsView(screen) ? this.#tools : null;
     if (tools) this.#pictureCell.remove();
     else if (!this.#pictureCell.parentNode) this.#shell.stage.prepend(this.#pictureCell);
     this.bar.render(screen, this.#tools !== null, tools?.main?.label);
@@ -290,14 +292,14 @@ export class SandboxPage {
   }
 
   /** The track comes with the step buttons, which a tour and some embeds leave out. */
-  #updateTrack({ steps }: SandboxScreen): void {
+  #updateTrack(screen: SandboxScreen): void {
     const hasButtons =
       !this.bar.root.hidden && !['picture', 'sentence'].includes(this.root.dataset['show'] ?? '');
     this.#track ??= loadedDetails()?.createTrackControl(this.#pictureCell, this.playerHandle, () =>
       this.paint(),
     );
     const focused = document.activeElement;
-    this.#track?.update(!!steps && hasButtons);
+    this.#track?.update(!!screen.steps && !this.#showsView(screen) && hasButtons);
     if (focused?.isConnected === false) focusMainButton();
   }
 

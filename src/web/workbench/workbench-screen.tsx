@@ -6,6 +6,7 @@ import { useContext, useEffect } from 'react';
 import { createPortal } from 'react-dom';
 import { useStore } from 'zustand';
 import { isSaveDataOn } from '../../app/browser/save-data.ts';
+import { drawsReplay } from '../../app/store/covered-view.ts';
 import { useAppState, useIsEmbedded, usePage } from '../kit/hooks/page.ts';
 import { RegionErrorBoundary } from '../kit/region-boundary.tsx';
 import { keepFocusInRegion } from '../kit/regions.ts';
@@ -35,6 +36,8 @@ function AllTools() {
   const { store } = usePage();
   const { rendered } = useContext(SandboxPageContext)();
   const isStepping = useStore(rendered, (screen) => Boolean(screen?.steps));
+  const isReplay = useStore(rendered, (screen) => Boolean(screen?.steps?.playback));
+  const isCovered = useAppState(({ tab }) => isStepping && !(isReplay && drawsReplay(tab)));
   useArrangement(isStepping);
   useSmallPlayer();
   const slots = useSlots();
@@ -51,8 +54,8 @@ function AllTools() {
     <>
       <CaptionAdditions />
       {slots && [
-        createPortal(<HeaderTools isStepping={isStepping} />, slots.header, 'header'),
-        createPortal(isStepping ? <SmallPlayerPicture /> : <ViewCell />, slots.view, 'view'),
+        createPortal(<HeaderTools isStepping={isCovered} />, slots.header, 'header'),
+        createPortal(isCovered ? <SmallPlayerPicture /> : <ViewCell />, slots.view, 'view'),
         createPortal(isStepping ? null : <ScenarioButton />, slots.scenario, 'scenario'),
         createPortal(<SidePanels isHidden={isStepping} />, slots.panel, 'panel'),
         createPortal(

@@ -5,6 +5,7 @@ import { useStore } from 'zustand';
 import { isStatedIn, splitSentences } from '../../../analysis/account/stated-caveats.ts';
 import { mysqlAccountStoreOf } from '../../../app/account/mysql-account-store.ts';
 import { shownCaveatsOf } from '../../../app/account/shown-caveats.ts';
+import { drawsReplay } from '../../../app/store/covered-view.ts';
 import type { ViewLead } from '../../../app/store/ui-state.ts';
 import type { ViewTab } from '../../../app/store/views.ts';
 import type { Caption } from '../../../text/caption.ts';
@@ -18,14 +19,14 @@ import type { SandboxScreen } from '../../sandbox/sandbox-screen.ts';
 import { useSuggestedAction } from '../hooks/use-suggested-action.ts';
 import { useSteppedEvent } from './use-stepped-event.ts';
 
-/** A notice, such as the reason why an action was refused, is never replaced. */
+/** A notice, such as the reason why an action was refused, is never replaced. Nor is a replay's line between two stops. */
 function leadingCaption(
   { caption, isQuiet }: SandboxScreen,
   { id, detail, isNews }: ViewLead,
   headline = '',
   event = '',
 ): Caption | null {
-  const leads = isNews ? !caption.id.startsWith('notice.') : isQuiet && !event;
+  const leads = isNews ? !/^(notice\.|replay\.moving)/.test(caption.id) : isQuiet && !event;
   return leads ? { id, claim: {}, headline, detail } : null;
 }
 
@@ -50,6 +51,7 @@ export function CaptionAdditions(): null {
   const tab = useAppState((state) => state.tab);
   const view = useAppState((state) => state.viewCaption);
   const offersReplay = useStore(page.rendered, (screen) => screen?.offersReplay);
+  const isReplay = useStore(page.rendered, (screen) => !!screen?.steps?.playback);
   const drawn = useStore(shownCaveatsOf(page.playerHandle.player), ({ picture }) => picture);
   const comparison = useStore(
     mysqlAccountStoreOf(page.playerHandle.player),
@@ -65,13 +67,15 @@ export function CaptionAdditions(): null {
     const action = view || tab === 'lab' ? view?.action : suggested;
     const remedy = needsRemedy && suggested?.label !== action?.label ? suggested : null;
     const lead = view?.lead;
-    const first = [offersReplay && lead?.main, ...(lead?.actions ?? []), action, remedy].flatMap(
-      (each): CaptionLink[] => (each ? [[each.label, each.run]] : []),
+    const offers = [offersReplay && lead?.main, ...(lead?.actions ?? []), action, remedy];
+    const first = offers.flatMap((each): CaptionLink[] =>
+      each && !isReplay ? [[each.label, each.run]] : [],
     );
     // Compare needs no link to itself.
     const omitted = [...first.map(([label]) => label), tab === 'compare' && COMPARE_REPLICAS_LABEL];
     page.setTools({
       main: lead?.main,
+      drawsReplay: drawsReplay(tab),
       captionFor: (screen) =>
         (screen.caption.id.startsWith('without.') ? comparison : null) ??
         (lead && leadingCaption(screen, lead, view.text, event)) ??

@@ -8,6 +8,7 @@ import {
   useRef,
   useState,
 } from 'react';
+import { useStore } from 'zustand';
 import type { ComparedTransaction } from '../../../../../analysis/compare/comparison-moment.ts';
 import { hasCopy } from '../../../../../analysis/two-clusters/replica-pair.ts';
 import { cardLagsOf } from '../../../../../analysis/two-clusters/replica-race/cards.ts';
@@ -83,11 +84,13 @@ function CaptionAndControls({
   const page = usePage();
   const { caption, model, race, replicas } = both;
   useReplicaPacing();
+  const { rendered } = useContext(SandboxPageContext)();
+  const isReplay = useStore(rendered, (screen) => !!screen?.steps);
   // No race can start in an outage, whose caption and entries need the space.
   const hasControls = replicas && hasCopy(replicas.mysql) && !model.mysql.isStopped;
   return (
     <>
-      {hasControls && <BurstControls obstacle={whyNoBurst(both)} />}
+      {hasControls && !isReplay && <BurstControls obstacle={whyNoBurst(both)} />}
       <PublishCaption
         text={caption.headline}
         action={race || model.caveat || model.focus ? null : action}

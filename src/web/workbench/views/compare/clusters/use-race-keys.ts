@@ -26,7 +26,7 @@ export function useRaceKeys(read: () => BothClusters | null): void {
   useEffect(() => {
     const onKeyDown = (event: KeyboardEvent): void => {
       const actionOf = ACTIONS.get(event.key);
-      if (!actionOf || isTaken(event)) return;
+      if (!actionOf || isTaken(event) || page.playing.stepper.replay) return;
       const both = read();
       if (!both?.race && !both?.replicas?.burst) return;
       event.preventDefault();

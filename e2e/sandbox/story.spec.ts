@@ -247,7 +247,7 @@ test.describe('on a phone', () => {
     }
     for (const [index, { question }] of STORY.slice(1).entries()) {
       await tap();
-      await expect(headerPlace(page)).toHaveText(`Part ${index + 2} of 6 ${question}`);
+      await expect(headerPlace(page)).toHaveText(`Part ${index + 2} of 7 ${question}`);
       await answerQuestion(page, tap);
       await expect(page.locator('#playback li').last()).toHaveAttribute('aria-current', 'step');
       await expectAccessible(page);

@@ -1,0 +1,90 @@
+/** What the recordings of Aurora and of MySQL have in common. */
+import { deepEqual } from '../../scenario/json-values.ts';
+import type { AuroraSystem } from '../../sim/aurora/aurora-event.ts';
+import type { Lsn, TxnId } from '../../sim/database/ids.ts';
+import type { SimEvent } from '../../sim/engine/sim-event.ts';
+import type { Micros } from '../../sim/engine/time.ts';
+import type { Timeline } from '../../sim/engine/timeline.ts';
+import type { BaselineSystem } from '../../sim/mysql/baseline-event.ts';
+import type { InstanceState, Sample, SideState } from './model.ts';
+
+/** A frame of the burst covers more time than this, which is enough for some 100 events. */
+const SAMPLE_INTERVAL_US = 500;
+const EVENTS_PER_SLICE = 128;
+
+type System = AuroraSystem | BaselineSystem;
+
+/** The commits that were acknowledged before the crash. */
+export class CommitTally {
+  readonly all: { readonly txn: TxnId; readonly lsn: Lsn }[] = [];
+  burstUs: Micros | null = null;
+  #beforeBurst = 0;
+  #hasCrashed = false;
+
+  get sinceBurst(): number {
+    return this.all.length - this.#beforeBurst;
+  }
+
+  read({ timeUs, envelope, notes }: SimEvent<System>): void {
+    if (this.#hasCrashed) return;
+    this.#hasCrashed = envelope.type === 'CRASH';
+    const act = envelope.type === 'INTERVENTION' ? envelope.message.intervention.act : null;
+    if (act?.op === 'write' && act.perSecond !== undefined) {
+      this.burstUs = timeUs;
+      this.#beforeBurst = this.all.length;
+    }
+    for (const note of notes) if (note.type === 'commit-returned') this.all.push(note);
+  }
+}
+
+interface StateSource<S extends System, State> {
+  onEvent(event: SimEvent<S>): void;
+  statusOf(id: string): InstanceState['status'];
+  state(): State;
+}
+
+/** Simulates a new timeline up to `untilUs`. A change of an instance's status is sampled at once. */
+export function* sampleStates<S extends System, State extends SideState>(
+  timeline: Timeline<S>,
+  untilUs: Micros,
+  source: StateSource<S, State>,
+): Generator<void, readonly [Sample<State>, ...Sample<State>[]], void> {
+  let latest = source.state();
+  const samples: [Sample<State>, ...Sample<State>[]] = [{ timeUs: 0, state: latest }];
+  const nextUs = (): Micros => timeline.nextUs() ?? Infinity;
+  const step = () => (nextUs() <= untilUs ? timeline.stepForward() : null);
+  const hasNewStatus = ({ id, status }: InstanceState, receiver: string): boolean =>
+    id === receiver && source.statusOf(id) !== status;
+  let sampledUs = 0;
+  for (let event = step(); event; event = step()) {
+    source.onEvent(event);
+    const { timeUs, count, envelope } = event;
+    if (count % EVENTS_PER_SLICE === 0) yield;
+    const isDue =
+      nextUs() >= sampledUs + SAMPLE_INTERVAL_US ||
+      hasNewStatus(latest.writer, envelope.to) ||
+      hasNewStatus(latest.target, envelope.to);
+    if (!isDue) continue;
+    sampledUs = timeUs;
+    const state = source.state();
+    if (deepEqual(state, latest)) continue;
+    samples.push({ timeUs, state });
+    latest = state;
+  }
+  return samples;
+}
+
+/** Returns when the writer went down, and when its target began each later phase. */
+export function failoverTimes(samples: readonly Sample<SideState>[]) {
+  const firstUs = (role: 'writer' | 'target', status: InstanceState['status']) =>
+    samples.find(({ state }) => state[role].status === status)?.timeUs;
+  const crashUs = firstUs('writer', 'down');
+  const [restartedUs, openUs] = [firstUs('target', 'recovering'), firstUs('target', 'open')];
+  if (crashUs === undefined || restartedUs === undefined || openUs === undefined) return null;
+  return {
+    crashUs,
+    noticedUs: firstUs('target', 'restarting') ?? restartedUs,
+    restartedUs,
+    openUs,
+  };
+}

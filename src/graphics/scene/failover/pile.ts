@@ -1,0 +1,80 @@
+/** Draws a pile of redo records as bricks, in any box. */
+import type { Pile } from '../../../analysis/failover/model.ts';
+import type { Rect } from '../drawing/display-list.ts';
+import { bottom, rect } from '../drawing/geometry.ts';
+import type { Pen } from '../drawing/pen.ts';
+
+/** The size of a brick with its gap. Piles that share a grid can be compared by eye. */
+export interface BrickGrid {
+  readonly pitchX: number;
+  readonly pitchY: number;
+  readonly recordsPerBrick: number;
+}
+
+const MIN_PITCH_PX = 4;
+const MAX_PITCH_PX = 10;
+const BRICK_ASPECT = 1.4;
+
+export const columnsIn = ({ w }: Rect, { pitchX }: BrickGrid): number =>
+  Math.max(1, Math.floor(w / pitchX));
+
+const rowsIn = ({ h }: Rect, { pitchY }: BrickGrid): number => Math.max(1, Math.floor(h / pitchY));
+
+/** Returns the largest bricks at which `records` fit in `box`. If none do, a brick holds several. */
+export function fitBricks(box: Rect, records: number): BrickGrid {
+  for (let pitchY = MAX_PITCH_PX; ; pitchY--) {
+    const grid = { pitchX: Math.floor(pitchY * BRICK_ASPECT), pitchY, recordsPerBrick: 1 };
+    const recordsPerBrick = Math.ceil(records / (columnsIn(box, grid) * rowsIn(box, grid)));
+    if (recordsPerBrick <= 1) return grid;
+    if (pitchY === MIN_PITCH_PX) return { ...grid, recordsPerBrick };
+  }
+}
+
+/** A last, partial brick is drawn whole, so that only an empty pile looks empty. */
+export const brickCount = (records: number, { recordsPerBrick }: BrickGrid): number =>
+  Math.ceil(records / recordsPerBrick);
+
+/** Returns the part of `box` that `records` fill, in whole rows from its floor. */
+export function pileBounds(box: Rect, grid: BrickGrid, records: number): Rect {
+  const columns = columnsIn(box, grid);
+  const h = Math.ceil(brickCount(records, grid) / columns) * grid.pitchY;
+  return rect(box.x, bottom(box) - h, columns * grid.pitchX, h);
+}
+
+export function brickSize({ pitchX, pitchY }: BrickGrid) {
+  const gapPx = pitchY >= 8 ? 2 : 1;
+  return { w: pitchX - gapPx, h: pitchY - gapPx };
+}
+
+/** Each row is one dashed line, so a pile costs one item however many bricks it has. */
+function drawBricks(
+  pen: Pen,
+  name: string,
+  box: Rect,
+  grid: BrickGrid,
+  [from, to]: readonly [number, number],
+  stroke: string,
+): void {
+  const { pitchX, pitchY } = grid;
+  const columns = columnsIn(box, grid);
+  const { w, h } = brickSize(grid);
+  const points: number[] = [];
+  for (let next = from; next < to; ) {
+    const [row, column] = [Math.floor(next / columns), next % columns];
+    const count = Math.min(columns - column, to - next);
+    const x = Math.round(box.x) + column * pitchX;
+    const y = Math.round(bottom(box)) - row * pitchY - h / 2;
+    points.push(x, y, x + (count - 1) * pitchX + w, y);
+    next += count;
+  }
+  pen.lines(name, 'pip', points, { stroke, width: h, dash: [w, pitchX - w], cap: 'butt' });
+}
+
+/** Fills `box` row by row from its floor. Replayed records stay as pale bricks above the rest. */
+export function drawPile(pen: Pen, box: Rect, grid: BrickGrid, { records, replayed }: Pile): void {
+  const maxBricks = columnsIn(box, grid) * rowsIn(box, grid);
+  const bricks = (count: number): number => Math.min(maxBricks, brickCount(count, grid));
+  const [left, all] = [bricks(records), bricks(records + replayed)];
+  drawBricks(pen, 'bricks', box, grid, [0, left], pen.colors.ack);
+  drawBricks(pen, 'replayed', box, grid, [left, all], pen.colors.ackTint);
+}

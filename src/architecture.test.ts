@@ -75,6 +75,7 @@ const belowRender = [
     'analysis/spacetime',
     'analysis/log',
     'analysis/account',
+    'analysis/failover',
     'analysis/two-clusters',
     'analysis/edited-log',
     'graphics/scene',
@@ -244,16 +245,19 @@ const layers: Readonly<Record<string, Layer>> = {
     imports: ['analysis/cluster-model', ...subjects, 'scenario', ...model],
     files: ['status/cluster/read-outlook.ts', 'analysis/wording/fate.ts'],
   },
+  'analysis/failover': {
+    imports: [...subjects, 'scenario', ...model, 'd3-array'],
+  },
   'analysis/account': {
     types: ['sim/mysql'],
     // This reads MySQL's state, and loads none of its state machines.
     files: ['sim/mysql/view.ts'],
     imports: [
       ...[...subjects, 'scenario', 'status/cluster', 'analysis/wording', 'status/components'],
-      ...[...model, 'd3-array'],
+      ...['analysis/failover', ...model, 'd3-array'],
     ],
   },
-  'analysis/tracks': subjectLayer('analysis/account'),
+  'analysis/tracks': subjectLayer('analysis/account', 'analysis/failover'),
   'analysis/spacetime': {
     ...subjectLayer(...subjects),
     types: ['analysis/account', 'scenario'],

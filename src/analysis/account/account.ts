@@ -4,6 +4,7 @@
  */
 import type { Micros, Position } from '../../sim/engine/time.ts';
 import type { Caption } from '../../text/caption.ts';
+import type { Failover } from '../failover/phases.ts';
 import type { RunAction } from './actions/action.ts';
 import type { ClientExperience } from './clients/experience.ts';
 import type { ClusterHistory } from './cluster/cluster-history.ts';
@@ -69,6 +70,8 @@ export interface Account extends ClientExperience {
   readonly entries: readonly AccountEntry[];
   /** The cluster's diagnosis at the start, and after each change. */
   readonly states: ClusterHistory['states'];
+  /** Each time that an instance had to become the writer, whether or not a write waited for it. */
+  readonly failovers: readonly Failover[];
   /** The instances, and then the storage nodes. */
   readonly machines: readonly MachineHistory[];
   /** Every instance that has been a replica. */

@@ -1,6 +1,7 @@
 import type { Lsn, TxnId } from '../../../sim/database/ids.ts';
 import type { AppendLog } from '../../../sim/engine/containers/append-log.ts';
 import type { Micros, Position } from '../../../sim/engine/time.ts';
+import type { Phase } from '../../failover/phases.ts';
 import type { WriteFate } from '../../writes/write-fate.ts';
 import type { Bucket } from './bucket.ts';
 import type { Series } from './series.ts';
@@ -102,6 +103,8 @@ export interface Stretch {
   readonly onlyFails?: true;
   /** Why writes stopped, in a few words, such as "no writer". */
   readonly cause?: string;
+  /** Of a stop of writes that met a failover. The first phase can begin before any write waits. */
+  readonly phases?: readonly Phase[];
   /** Of a stop of reads: the endpoints to which they were sent. */
   readonly endpoints?: readonly string[];
   /** Of reads: the detours that a stop led to, or on which another stretch's reads succeeded. */

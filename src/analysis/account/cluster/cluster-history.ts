@@ -1,5 +1,6 @@
 import { bisector, group, least } from 'd3-array';
 import { comparePositions, type Position } from '../../../sim/engine/time.ts';
+import type { Failover } from '../../failover/phases.ts';
 import type { ClusterState } from './cluster-state.ts';
 import type { SqlResult } from './console-session.ts';
 import type { ActFate } from './fate-recorder.ts';
@@ -28,6 +29,7 @@ export class ClusterHistory {
   readonly sqlResults: ReadonlyMap<number, SqlResult>;
   /** The latest fate of each act's write, once the act has its result. */
   readonly fates: ReadonlyMap<number, ActFate>;
+  readonly failovers: readonly Failover[];
   readonly #milestonesByName: ReadonlyMap<string, readonly Milestone[]>;
 
   constructor(
@@ -36,7 +38,9 @@ export class ClusterHistory {
     milestones: readonly Milestone[],
     sqlResults: readonly SqlResult[],
     fates: readonly ActFate[],
+    failovers: readonly Failover[],
   ) {
+    this.failovers = failovers;
     this.states = states;
     this.acts = acts;
     this.milestones = milestones;

@@ -9,6 +9,12 @@ import { AppendLog } from '../../../sim/engine/containers/append-log.ts';
 import { comparePositions, type Position } from '../../../sim/engine/time.ts';
 import { findCondition } from '../../../status/cluster/condition.ts';
 import { positionOf } from '../../events/step.ts';
+import {
+  type AuroraPhaseLog,
+  readAuroraPhases,
+  startAuroraPhases,
+} from '../../failover/aurora-phases.ts';
+import { failoversAt } from '../../failover/phases.ts';
 import type { WriteIndex } from '../../writes/write-index.ts';
 import { isRequest } from '../actions/list-actions.ts';
 import { type AppliedAct, ClusterHistory } from './cluster-history.ts';
@@ -32,10 +38,15 @@ export class ClusterRecorder {
   #seen = new Set<string>();
   #schedule = new StateSchedule();
   #fates = new FateRecorder();
+  #phases: AuroraPhaseLog;
 
   /** Takes the world before its first event. */
   constructor(source: World | ClusterRecorder) {
     this.#initial = source instanceof ClusterRecorder ? source.#initial : readClusterState(source);
+    this.#phases =
+      source instanceof ClusterRecorder
+        ? source.#phases
+        : startAuroraPhases(source.network.cluster.config);
   }
 
   copy(): ClusterRecorder {
@@ -50,6 +61,7 @@ export class ClusterRecorder {
 
   read(event: AuroraEvent, world: World, writes: WriteIndex): void {
     const { envelope } = event;
+    this.#phases = readAuroraPhases(this.#phases, event);
     if (envelope.type === 'INTERVENTION')
       this.#readAct(envelope.message.intervention.act, event, world);
     if (this.#sessions.size > 0) this.#fates.read(event, world, writes, this.#readConsole(event));
@@ -91,6 +103,7 @@ export class ClusterRecorder {
       cut(milestones),
       cut(sqlResults),
       cut(this.#fates.changes),
+      failoversAt(this.#phases, until),
     );
   }
 

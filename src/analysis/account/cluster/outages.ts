@@ -7,12 +7,19 @@ import {
   type Position,
 } from '../../../sim/engine/time.ts';
 import { type Condition, findCondition } from '../../../status/cluster/condition.ts';
+import { withPhases } from '../../failover/phases.ts';
 import type { Stretch } from '../clients/experience.ts';
 import { WRITE_LIMIT_US } from '../clients/request-log.ts';
 import { countUntil, type Series } from '../clients/series.ts';
 import type { ClusterHistory } from './cluster-history.ts';
 import { blocksAllWrites, type ClusterState, lacksWriter } from './cluster-state.ts';
-import { divideOutage, findStallCause, holdsWrites, type OutagePart } from './outage-parts.ts';
+import {
+  causeKey,
+  divideOutage,
+  findStallCause,
+  holdsWrites,
+  type OutagePart,
+} from './outage-parts.ts';
 
 export interface Outage extends Stretch {
   /**
@@ -93,6 +100,8 @@ function fromFullStop(
   return [stop, ...earlier, ...parts.slice(index + 1)];
 }
 
+const isWriterPart = ({ cause }: OutagePart): boolean => causeKey(cause) === 'writer';
+
 export function explainOutages(
   writes: readonly Stretch[],
   history: ClusterHistory,
@@ -106,7 +115,11 @@ export function explainOutages(
       (a, b) => a.fromUs - b.fromUs || comparePositions(a.onset, b.onset),
     );
     const parts = fromFullStop(found, stretch, history);
-    return { ...stretch, parts, onset: parts[0]?.onset ?? start };
+    const [first] = parts.filter(isWriterPart);
+    const blockedUs = Math.max(0, ...parts.map((each) => (isWriterPart(each) ? 0 : each.toUs)));
+    const sinceUs = Math.min(stretch.fromUs, first?.onset.timeUs ?? Infinity);
+    const outage = { ...stretch, parts, onset: parts[0]?.onset ?? start };
+    return withPhases(outage, history.failovers, blockedUs, sinceUs);
   });
 }
 

@@ -20,6 +20,7 @@ import type { BaselineAct } from '../../../sim/mysql/act.ts';
 import { isReplicaActor, locateActor } from '../../../sim/mysql/topology.ts';
 import type { Caption } from '../../../text/caption.ts';
 import { formatSpan } from '../../../text/span.ts';
+import { type Failover, failoversAt, withPhases } from '../../failover/phases.ts';
 import type { Account, AccountEntry } from '../account.ts';
 import type { Stretch, Success } from '../clients/experience.ts';
 import { spansOf, stretchesOf } from '../clients/experience-of.ts';
@@ -58,6 +59,7 @@ export interface MysqlPhrase extends Pick<AccountEntry, 'tone'> {
 export interface MysqlAccount {
   readonly untilUs: Micros;
   readonly writes: readonly Stretch[];
+  readonly failovers: readonly Failover[];
   readonly commits: AppendLog<Success>;
   /** Null until one has been added. */
   readonly replica: ReplicaHistory | null;
@@ -116,6 +118,7 @@ export function mysqlAccountOf(
   return {
     untilUs,
     writes,
+    failovers: failoversAt(clients.phases, until),
     commits: series.commits.take(countUntil(series.commits, until)),
     replica: history,
     catchUp: replica && findCatchUp(replica),
@@ -169,6 +172,7 @@ function replacementEnding(series: Facts['series'], { fromUs, toUs, isOpen }: St
 }
 
 function withCaveat(series: Facts['series'], outage: Stretch): Stretch {
+  if (outage.isOpen) return outage;
   if (replacementEnding(series, outage)) return { ...outage, caveat: REPLACEMENT_LABEL };
   return includesAny(outage, series.timeouts.slice(0))
     ? { ...outage, caveat: TIMEOUT_LABEL }
@@ -176,17 +180,21 @@ function withCaveat(series: Facts['series'], outage: Stretch): Stretch {
 }
 
 function writesOf(
-  { series, writes }: MysqlClientRecorder,
+  { series, writes, phases }: MysqlClientRecorder,
   actionTimes: readonly Micros[],
   until: Position,
 ): readonly Stretch[] {
   const spans = spansOf(writes.outagesUntil(until), actionTimes);
+  const failovers = failoversAt(phases, until);
   return stretchesOf(series.commits, spans, MYSQL_NOMINAL_WAIT_US, until).map((stretch) => {
     const { kind, fromUs, toUs, isOpen } = stretch;
-    if (kind === 'stopped') return isOpen ? stretch : withCaveat(series, stretch);
     const blockage = series.blockages.at(
       countUntil(series.blockages, isOpen ? until : { timeUs: toUs, n: 0 }) - 1,
     );
+    if (kind === 'stopped') {
+      const blockedUs = blockage?.value ? toUs : (blockage?.timeUs ?? 0);
+      return withPhases(withCaveat(series, stretch), failovers, blockedUs);
+    }
     return blockage?.value
       ? { ...stretch, blockedFromUs: Math.max(fromUs, blockage.timeUs) }
       : stretch;

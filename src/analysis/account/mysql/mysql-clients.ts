@@ -10,6 +10,7 @@ import type { BaselineEvent } from '../../../sim/mysql/baseline-event.ts';
 import type { QueryReply } from '../../../sim/mysql/messages.ts';
 import type { BaselineNote, BaselineNoteOf } from '../../../sim/mysql/notes.ts';
 import { INSTANCE_IDS } from '../../../sim/mysql/topology.ts';
+import { readMysqlPhases, START_MYSQL_PHASES } from '../../failover/mysql-phases.ts';
 import type { Success } from '../clients/experience.ts';
 import { OutageTracker } from '../clients/outage-tracker.ts';
 import { GRACE_WAITS } from '../clients/request-log.ts';
@@ -49,6 +50,7 @@ export class MysqlClientRecorder {
    */
   writes = new OutageTracker(Infinity);
   replica = new ReplicaRecorder();
+  phases = START_MYSQL_PHASES;
   series = {
     commits: AppendLog.empty<Success>(),
     /** A crash erases the primary's own record of what it has committed. */
@@ -80,6 +82,7 @@ export class MysqlClientRecorder {
     copy.count = this.count;
     copy.writes = this.writes.copy();
     copy.replica = this.replica.copy();
+    copy.phases = this.phases;
     copy.series = { ...this.series };
     copy.#primary = this.#primary;
     copy.#queries = new Map(this.#queries);
@@ -90,6 +93,7 @@ export class MysqlClientRecorder {
   /** Takes every event in order. `state` is needed after an act, and whenever it may have changed. */
   read(event: BaselineEvent, state: MysqlState | undefined): void {
     this.count = event.count;
+    this.phases = readMysqlPhases(this.phases, event);
     if (state) this.#readState(event, state);
     this.replica.read(event, state?.replica);
     for (const note of event.notes) this.#readNote(note, event);

@@ -117,12 +117,18 @@ function merge(actions: readonly EntryWords[], own: readonly EntryWords[]): read
 }
 
 function qualifyWrites(facts: Facts): readonly Stretch[] {
-  const partsByStart = new Map(facts.outages.map(({ fromUs, parts }) => [fromUs, parts]));
+  const outagesByStart = new Map(facts.outages.map((each) => [each.fromUs, each]));
   return facts.writes.map((each) => {
-    const parts = each.kind === 'stopped' && partsByStart.get(each.fromUs);
-    if (!parts) return each;
+    const outage = each.kind === 'stopped' && outagesByStart.get(each.fromUs);
+    if (!outage) return each;
+    const { parts, phases } = outage;
     const [cause, caveat] = [labelCauses(parts), describeCaveat(parts, facts)];
-    return { ...each, ...(cause && { cause }), ...(caveat && { caveat }) };
+    return {
+      ...each,
+      ...(cause && { cause }),
+      ...(caveat && { caveat }),
+      ...(phases && { phases }),
+    };
   });
 }
 
@@ -189,6 +195,7 @@ export function tellRun(
     writes: qualifyWrites(facts).map((each) => withBlockedEnd(each, history, commits, until)),
     reads: qualifyReads(facts),
     states: history.states,
+    failovers: history.failovers,
     isHealing:
       (lacksWriter(end) && hasQuorum(end)) ||
       isRepairing(history) ||

@@ -156,7 +156,15 @@ describe('a widened request', () => {
     const { fromUs: sentUs, waitUs } = draw(account).widened[0]!;
     const commits = AppendLog.of([{ sentUs, timeUs: sentUs + 4 * waitUs, n: 0, value: 0 }]);
     const { untilUs, writes } = account;
-    const mysql = { untilUs, writes, commits, replica: null, catchUp: null, phrases: new Map() };
+    const mysql = {
+      untilUs,
+      writes,
+      commits,
+      failovers: [],
+      replica: null,
+      catchUp: null,
+      phrases: new Map(),
+    };
     const [aurora, other] = draw(account, mysql).bars.map(([bar]) => widthOf(bar!));
     expect(other).toBeGreaterThan(3 * aurora!);
   });

@@ -57,7 +57,15 @@ it('gives both runs of a comparison a row for their reads', () => {
 
 it('shows no reads beside MySQL, whose own reads it lacks', () => {
   const { writes, commits } = failover;
-  const mysql = { untilUs, writes, commits, replica: null, catchUp: null, phrases: new Map() };
+  const mysql = {
+    untilUs,
+    writes,
+    commits,
+    failovers: [],
+    replica: null,
+    catchUp: null,
+    phrases: new Map(),
+  };
   expect(listLanes([failover], mysql).map(({ name }) => name)).toEqual(['Aurora', 'MySQL']);
   expect(describeTime(failover, seconds(3), mysql).join()).not.toContain('reads');
 });

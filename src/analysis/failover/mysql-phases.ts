@@ -1,0 +1,83 @@
+/** Follows the instance on which mirrored MySQL's writes depend: the primary, or its successor. */
+import type { ActorId } from '../../sim/engine/effect.ts';
+import type { BaselineEvent } from '../../sim/mysql/baseline-event.ts';
+import {
+  actorsInZone,
+  INSTANCE_IDS,
+  locateActor,
+  peerInstanceOf,
+} from '../../sim/mysql/topology.ts';
+import { type PhaseKind, type PhaseLog, withPhase } from './phases.ts';
+
+interface Roles {
+  readonly primary: ActorId;
+  readonly state: 'open' | 'down' | 'restarting' | 'recovery';
+  /** True while the other instance is in sync, so that it can take over. */
+  readonly hasStandby: boolean;
+  readonly down: readonly ActorId[];
+}
+
+export type MysqlPhaseLog = PhaseLog<Roles>;
+
+export const START_MYSQL_PHASES: MysqlPhaseLog = {
+  changes: [],
+  roles: { primary: INSTANCE_IDS.A, state: 'open', hasStandby: true, down: [] },
+};
+
+const isPaired = (id: ActorId): boolean => id === INSTANCE_IDS.A || id === INSTANCE_IDS.B;
+
+const withPrimary = (roles: Roles, primary: ActorId, state: Roles['state']): Roles => ({
+  ...roles,
+  primary,
+  state,
+  hasStandby: roles.hasStandby && primary === roles.primary && state === 'restarting',
+});
+
+function readDelivery(roles: Roles, { type, to }: BaselineEvent['envelope']): Roles {
+  const { primary, state, down } = roles;
+  switch (type) {
+    case 'CRASH':
+      return {
+        primary,
+        state: to === primary ? 'down' : state,
+        hasStandby: roles.hasStandby && to !== peerInstanceOf(primary),
+        down: [...down, to],
+      };
+    case 'RESTORE': {
+      const next = { ...roles, down: down.filter((id) => id !== to) };
+      const isSuccessor = state === 'down' && !roles.hasStandby && isPaired(to);
+      return to === primary || isSuccessor ? withPrimary(next, to, 'restarting') : next;
+    }
+    case 'SILENCE':
+    case 'TAKE_OVER':
+      return withPrimary(roles, to, 'restarting');
+    case 'IN_SYNC':
+    case 'PREPARE':
+      return { ...roles, hasStandby: type === 'IN_SYNC' };
+    default:
+      return roles;
+  }
+}
+
+function phaseOf({ primary, state, hasStandby, down }: Roles): PhaseKind | null {
+  if (state === 'down') return hasStandby ? 'noticing' : 'waiting';
+  if (state !== 'open') return state;
+  // A primary that has lost a disk keeps running, and steps down once that is noticed.
+  const lacksDisk = actorsInZone(locateActor(primary).zone ?? 'A').some((id) => down.includes(id));
+  return lacksDisk && hasStandby ? 'noticing' : null;
+}
+
+/** Takes a run's events in order. Most events return the same log. */
+export function readMysqlPhases(log: MysqlPhaseLog, event: BaselineEvent): MysqlPhaseLog {
+  const { envelope, accepted, sent, notes } = event;
+  let roles = accepted ? readDelivery(log.roles, envelope) : log.roles;
+  if (isPaired(envelope.to)) {
+    // Only a recovery reads the log.
+    if (sent.some(({ message }) => message.type === 'READ_VOLUME' && message.what.kind === 'log'))
+      roles = withPrimary(roles, envelope.to, 'recovery');
+    if (notes.some(({ type }) => type === 'recovered'))
+      roles = withPrimary(roles, envelope.to, 'open');
+  }
+  if (roles === log.roles) return log;
+  return withPhase(log, roles, { kind: phaseOf(roles), instance: roles.primary, at: event });
+}

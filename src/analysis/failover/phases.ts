@@ -1,0 +1,144 @@
+/**
+ * Divides the time without a writer into phases, for Aurora and for mirrored MySQL. A `PhaseLog` is
+ * folded from a run's events, and every screen takes its phases and their words from here.
+ */
+import type { ActorId } from '../../sim/engine/effect.ts';
+import { comparePositions, type Micros, type Position } from '../../sim/engine/time.ts';
+import { formatSpan } from '../../text/span.ts';
+import { positionOf } from '../events/step.ts';
+
+export type PhaseKind =
+  /** The writer or its successor has failed, and no other instance has been told to take over. */
+  | 'noticing'
+  /** Nothing can fail over: no instance is available, or no monitor is running. */
+  | 'waiting'
+  /** There is no replica to promote, so an instance is being created. */
+  | 'creating'
+  | 'restarting'
+  /** Aurora finds the end of the log. MySQL replays the log. */
+  | 'recovery'
+  /** The writer is open, and no client has committed yet. Only an outage has this phase. */
+  | 'reconnecting';
+
+export interface Period {
+  readonly fromUs: Micros;
+  /** The present, while it is open. */
+  readonly toUs: Micros;
+  readonly isOpen: boolean;
+}
+
+export interface Phase extends Period {
+  readonly kind: PhaseKind;
+  /** The instance that has failed, or that is on its way to becoming the writer. */
+  readonly instance: ActorId;
+  /** Just after the event that began it. */
+  readonly at: Position;
+  /** In a requested failover, the old writer can keep committing while its successor restarts. */
+  readonly hasWriter?: boolean;
+}
+
+/** Lasts until a writer is open, which can be the same instance as before. */
+export interface Failover extends Period {
+  /** They follow each other without gaps. A kind repeats if a successor fails too. */
+  readonly phases: readonly Phase[];
+}
+
+/** A null kind means that a writer is open. */
+export interface PhaseChange extends Pick<Phase, 'instance' | 'at' | 'hasWriter'> {
+  readonly kind: PhaseKind | null;
+}
+
+/** Immutable. `roles` is what the next event is read against. */
+export interface PhaseLog<Roles = unknown> {
+  readonly changes: readonly PhaseChange[];
+  readonly roles: Roles;
+}
+
+export function withPhase<Roles>(
+  { changes }: PhaseLog<Roles>,
+  roles: Roles,
+  change: PhaseChange,
+): PhaseLog<Roles> {
+  const last = changes.at(-1);
+  const isSame = change.kind
+    ? change.kind === last?.kind &&
+      change.instance === last.instance &&
+      change.hasWriter === last.hasWriter
+    : !last?.kind;
+  return {
+    roles,
+    changes: isSame ? changes : [...changes, { ...change, at: positionOf(change.at) }],
+  };
+}
+
+/** Returns the failovers as they stood at `until`, even if the log has read further. */
+export function failoversAt({ changes }: PhaseLog, until: Position): readonly Failover[] {
+  const past = changes.filter(({ at }) => comparePositions(at, until) <= 0);
+  const failovers: Phase[][] = [];
+  for (const [k, { kind, instance, at, hasWriter = false }] of past.entries()) {
+    if (!kind) continue;
+    if (!past[k - 1]?.kind) failovers.push([]);
+    const [phases = [], next] = [failovers.at(-1), past[k + 1]];
+    const toUs = (next?.at ?? until).timeUs;
+    // A zone fails in many events of one microsecond, and only their result matters.
+    if (next?.kind && toUs === at.timeUs) continue;
+    const last = phases.at(-1);
+    const from = (last?.kind === kind && last.hasWriter === hasWriter && phases.pop()?.at) || at;
+    phases.push({ kind, instance, hasWriter, at: from, fromUs: from.timeUs, toUs, isOpen: !next });
+  }
+  return failovers.flatMap((phases) => {
+    const [first, last] = [phases[0], phases.at(-1)];
+    return first && last
+      ? { fromUs: first.fromUs, toUs: last.toUs, isOpen: last.isOpen, phases }
+      : [];
+  });
+}
+
+/** Returns the phases in which no write could commit. */
+export const blockingPhases = (failovers: readonly Failover[]): readonly Phase[] =>
+  failovers.flatMap(({ phases }) => phases.filter(({ hasWriter }) => !hasWriter));
+
+/**
+ * Adds to a stop of writes the phases that it met from `sinceUs` on, each with its whole length. The
+ * clients' wait after a failover is no part of its recovery. It is a phase of its own, unless another
+ * cause held writes up then, until `blockedUs`.
+ */
+export function withPhases<Stop extends Period>(
+  stop: Stop,
+  failovers: readonly Failover[],
+  blockedUs: Micros,
+  sinceUs = stop.fromUs,
+): Stop & { readonly phases?: readonly Phase[] } {
+  const { toUs, isOpen } = stop;
+  const phases = blockingPhases(failovers).filter(
+    (each) => each.fromUs <= toUs && sinceUs <= each.toUs,
+  );
+  const last = phases.at(-1);
+  if (!last) return stop;
+  const { instance, toUs: fromUs } = last;
+  if (!last.isOpen && blockedUs <= fromUs && (isOpen || fromUs < toUs)) {
+    const at = { timeUs: fromUs, n: 0 };
+    phases.push({ kind: 'reconnecting', instance, at, fromUs, toUs, isOpen });
+  }
+  return { ...stop, phases };
+}
+
+export const PHASE_NAMES: Readonly<Record<PhaseKind, string>> = {
+  noticing: 'noticing',
+  waiting: 'no failover possible',
+  creating: 'creating an instance',
+  restarting: 'restarting',
+  recovery: 'recovery',
+  reconnecting: 'reconnecting',
+};
+
+/** Such as "noticing 6.6 s", or "restarting, 6.7 s so far". */
+export function describePhase({
+  kind,
+  fromUs,
+  toUs,
+  isOpen,
+}: Period & Pick<Phase, 'kind'>): string {
+  const length = formatSpan(toUs - fromUs);
+  return isOpen ? `${PHASE_NAMES[kind]}, ${length} so far` : `${PHASE_NAMES[kind]} ${length}`;
+}

@@ -25,6 +25,7 @@ export type ActFieldSpec =
   | 'optional flag'
   | 'optional rate'
   | 'optional appliers'
+  | 'optional megabytes'
   | 'boolean'
   | 'names'
   | 'groups'

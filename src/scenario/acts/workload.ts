@@ -58,6 +58,7 @@ export const WORKLOAD_ACTS = {
       count: { min: 1, max: 10_000 },
       perSecond: 'optional rate',
       appliers: 'optional appliers',
+      logMb: 'optional megabytes',
     },
     describe: ({ count }) => `${capitalize(spellCount(count, 'write'))} sent`,
     flagText: ({ count }) => countLabel(count, 'write'),

@@ -1,6 +1,14 @@
-/** The burst of writes that Compare sends before the reader's word. */
-import type { Act } from '../../sim/aurora/intervention.ts';
-import { type Micros, millis, seconds } from '../../sim/engine/time.ts';
+/** The bursts of writes that precede the reader's word in Compare, or a crash. */
+import type { Act, Intervention } from '../../sim/aurora/intervention.ts';
+import { INITIAL_WRITER_ID } from '../../sim/aurora/volume/topology.ts';
+import type { ActorId } from '../../sim/engine/effect.ts';
+import {
+  endOfInstant,
+  type Micros,
+  millis,
+  type Position,
+  seconds,
+} from '../../sim/engine/time.ts';
 import type { ActOf } from '../acts/act-families.ts';
 
 /** In writes per second. */
@@ -11,12 +19,32 @@ export const BURST_US: Micros = millis(500);
 
 export type BurstAct = ActOf<'write'> & { readonly perSecond: number };
 
-export const burstAct = (perSecond: number, appliers: number): BurstAct => ({
+const pacedWrites = (perSecond: number): BurstAct => ({
   op: 'write',
   count: Math.round((perSecond * BURST_US) / seconds(1)),
   perSecond,
+});
+
+export const burstAct = (perSecond: number, appliers: number): BurstAct => ({
+  ...pacedWrites(perSecond),
   appliers,
 });
+
+/** The sizes of MySQL's redo log to choose from. The middle one is its default. */
+export const LOG_SIZES_MB = [64, 256, 1_000] as const;
+export const CRASH_BURST_RATE = 1_500;
+/** The crash comes before the burst ends, because MySQL empties its log soon after that. */
+export const CRASH_AFTER_US: Micros = millis(450);
+
+/** Returns the two interventions of "Crash during a burst", which starts at `at`. */
+export const crashDuringBurst = (
+  at: Position,
+  logMb: number,
+  writer: ActorId = INITIAL_WRITER_ID,
+): readonly [burst: Intervention, crash: Intervention] => [
+  { at, act: { ...pacedWrites(CRASH_BURST_RATE), logMb } },
+  { at: endOfInstant(at.timeUs + CRASH_AFTER_US), act: { op: 'crash', target: writer } },
+];
 
 export const isBurst = (act: Act): act is BurstAct =>
   act.op === 'write' && act.perSecond !== undefined;

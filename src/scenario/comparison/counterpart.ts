@@ -7,12 +7,16 @@ import {
   comparisonOptionsFor,
   maxUndoEntriesFor,
 } from '../../sim/aurora/settings/instance-settings.ts';
+import { promotionTimeUs } from '../../sim/aurora/settings/promotion.ts';
 import type { BaselineAct } from '../../sim/mysql/act.ts';
 import {
   BASELINE_DEFAULTS,
   type BaselineConfig,
   type MysqlHealing,
+  redoBytesOf,
   redoLogCapacityFor,
+  replayTimeUs,
+  type TakeoverTimes,
 } from '../../sim/mysql/config.ts';
 import { INSTANCE_IDS, MIRROR_IDS, VOLUME_IDS } from '../../sim/mysql/topology.ts';
 import type { ActOf, CommandOp, MessageFaultOp, PartitionOp } from '../acts/act-families.ts';
@@ -32,6 +36,17 @@ const healingOf = ({ engine }: ClusterConfig): MysqlHealing => ({
   replacesStandby: engineHasRule(engine, 'MySQL replaces its standby'),
   recopiesReplica: engineHasRule(engine, 'MySQL recopies its replica'),
 });
+
+/**
+ * Aurora's control plane checks once per heartbeat. It suspects the writer at the third check after
+ * its last heartbeat, gives up on it at a later check once `instanceUs` has passed, and chooses a
+ * target at the next one (see `checkHeartbeats`). MySQL's standby waits for just as long.
+ */
+function takeoverTimesLike(config: ClusterConfig): TakeoverTimes {
+  const { heartbeatUs, instanceUs } = config.detection;
+  const checks = Math.max(3, Math.floor(instanceUs / heartbeatUs)) + 2;
+  return { heartbeatUs, silenceUs: checks * heartbeatUs, startUs: promotionTimeUs(config) };
+}
 
 /**
  * True if MySQL's redo log is sized in proportion to the data. Runs of raw records have no data to
@@ -54,9 +69,7 @@ export const toLabMysqlConfig = (config: ClusterConfig): BaselineConfig => ({
   cachePages: config.cachePages,
   undoEntries: config.undoEntries,
   undoLimit: maxUndoEntriesFor(config.engine),
-  logCapacity: hasScaledLog(config)
-    ? redoLogCapacityFor(config.pagesPerGroup)
-    : BASELINE_DEFAULTS.logCapacity,
+  logCapacity: hasScaledLog(config) ? redoLogCapacityFor(config) : BASELINE_DEFAULTS.logCapacity,
   tailPpm: config.tailPpm,
   tailUs: config.tailUs,
   workload: config.workload,
@@ -72,6 +85,13 @@ export const toMysqlConfig = (config: ClusterConfig): BaselineConfig => ({
     healing: healingOf(config),
     bootUs: BOOT_US,
   }),
+  ...(engineHasRule(config.engine, 'MySQL waits as long as Aurora') && {
+    takeover: takeoverTimesLike(config),
+  }),
+  ...(engineHasRule(config.engine, 'MySQL replay takes time') && {
+    replayRecordUs: replayTimeUs(redoBytesOf(1, config)),
+  }),
+  flushesGradually: engineHasRule(config.engine, 'MySQL checkpoints gradually'),
   joinsOwnGroup: engineHasRule(config.engine, 'MySQL groups commits'),
   hasTwoPhaseCommit: engineHasRule(config.engine, 'MySQL recovery follows the binlog'),
 });

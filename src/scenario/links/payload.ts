@@ -171,7 +171,13 @@ function toInterventionTuple({ at, act }: Intervention): InterventionTuple {
 }
 
 /** Optional fields that were added to a released act, and that its earlier links therefore lack. */
-const APPENDED_FIELDS: readonly string[] = ['launchUs', 'mysqlReplica', 'perSecond', 'appliers'];
+const APPENDED_FIELDS: readonly string[] = [
+  'launchUs',
+  'mysqlReplica',
+  'perSecond',
+  'appliers',
+  'logMb',
+];
 
 const requiredValueCount = (op: Act['op']): number =>
   Object.keys(actFieldSpecs(op)).filter((field) => !APPENDED_FIELDS.includes(field)).length;

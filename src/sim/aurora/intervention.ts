@@ -55,13 +55,15 @@ export type Act =
   /**
    * Runs `count` write transactions of the built-in workload. With `perSecond`, they are instead
    * updates of 24 orders over 64 connections, at that rate. `appliers` sets how many transactions
-   * MySQL's replica applies at a time from then on.
+   * MySQL's replica applies at a time from then on, and `logMb` the size of MySQL's redo log, in
+   * megabytes. Aurora ignores both.
    */
   | {
       readonly op: 'write';
       readonly count: number;
       readonly perSecond?: number;
       readonly appliers?: number;
+      readonly logMb?: number;
     }
   /**
    * Writes one mini-transaction of raw redo records, one per listed protection group in order,

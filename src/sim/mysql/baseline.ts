@@ -35,6 +35,7 @@ import { loadGeneratorMachine } from './load-generator.ts';
 import type {
   AppliersMessage,
   LaunchReplicaMessage,
+  LogSizeMessage,
   ReadOnceMessage,
   ReserveRowMessage,
   SetWorkloadMessage,
@@ -161,6 +162,7 @@ function initialInstanceState(
     unconfirmed: [],
     resyncRound: 0,
     nextIo: 1,
+    sinceUs: 0,
   };
 }
 
@@ -201,9 +203,7 @@ function applyAct(network: BaselineNetwork, act: BaselineAct): InterventionResul
     }
     case 'write': {
       const burst = { to: LOAD_GENERATOR_ID, message: burstMessage(act) };
-      if (act.appliers === undefined) return { network, messages: [burst], notes: [] };
-      const message: AppliersMessage = { type: 'SET_APPLIERS', appliers: act.appliers };
-      return { network, messages: [{ to: REPLICA_IDS.instance, message }, burst], notes: [] };
+      return { network, messages: [...settingMessages(act), burst], notes: [] };
     }
     case 'add-replica': {
       const { launchUs, bytes } = act;
@@ -223,6 +223,20 @@ function applyAct(network: BaselineNetwork, act: BaselineAct): InterventionResul
       return deliverMessage(network, LOAD_GENERATOR_ID, set);
     }
   }
+}
+
+/** Returns the messages that apply a burst's settings before its first write. */
+function settingMessages({
+  appliers,
+  logMb,
+}: Extract<BaselineAct, { op: 'write' }>): InterventionResult<BaselineSystem>['messages'] {
+  const messages: { to: ActorId; message: AppliersMessage | LogSizeMessage }[] = [];
+  if (appliers !== undefined)
+    messages.push({ to: REPLICA_IDS.instance, message: { type: 'SET_APPLIERS', appliers } });
+  if (logMb !== undefined)
+    for (const to of Object.values(INSTANCE_IDS))
+      messages.push({ to, message: { type: 'SET_LOG_SIZE', logMb } });
+  return messages;
 }
 
 /**

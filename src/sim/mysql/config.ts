@@ -3,7 +3,7 @@ import { PAGE_BYTES } from '../database/pages/page.ts';
 import type { ComparisonOptions } from '../database/statements/table.ts';
 import type { VolumeSpec } from '../database/volume.ts';
 import type { WorkloadConfig } from '../database/workload.ts';
-import type { Micros } from '../engine/time.ts';
+import { type Micros, seconds } from '../engine/time.ts';
 
 /**
  * The configuration of mirrored MySQL: two zones, each with an instance, a block volume and its
@@ -37,11 +37,16 @@ export interface BaselineConfig {
    */
   readonly flushEveryUs: Micros;
   readonly flushBatchPages: number;
+  /** If true, one flush writes the changes of at most half of `logCapacity` (see `mysql-flush.ts`). */
+  readonly flushesGradually: boolean;
+  /** The time to replay one record, or null if it takes only the microseconds of a real record. */
+  readonly replayRecordUs: Micros | null;
   /**
-   * How long the standby waits without a heartbeat or write from the active instance before it
-   * promotes itself. A disk of the active instance may be down for just as long.
+   * How long a disk of the active instance may be down before the standby takes over. Without
+   * `takeover`, the standby also waits this long for a heartbeat or a write, and starts at once.
    */
   readonly failoverTimeoutUs: Micros;
+  readonly takeover: TakeoverTimes | null;
   /**
    * How long the active instance waits for the standby's ack before it continues without the
    * standby.
@@ -73,6 +78,15 @@ export interface BaselineConfig {
   readonly keepsBinlog?: boolean;
 }
 
+/** The waits between the primary's crash and the standby's recovery. */
+export interface TakeoverTimes {
+  readonly heartbeatUs: Micros;
+  /** The time from the last heartbeat until the standby takes over. */
+  readonly silenceUs: Micros;
+  /** The time that its server then needs to start. */
+  readonly startUs: Micros;
+}
+
 /** How long RDS takes to replace a failed machine (see `monitor/healing.ts`). */
 export interface MysqlHealing {
   /** How long a disk must be down before the copy to its replacement starts. */
@@ -93,7 +107,10 @@ export const BASELINE_DEFAULTS = {
   logCapacity: 4_000,
   flushEveryUs: 100_000,
   flushBatchPages: 32,
+  flushesGradually: false,
+  replayRecordUs: null,
   failoverTimeoutUs: 30_000_000,
+  takeover: null,
   standbyTimeoutUs: 5_000_000,
   healing: null,
   bootUs: 0,
@@ -101,11 +118,23 @@ export const BASELINE_DEFAULTS = {
   hasTwoPhaseCommit: false,
 } as const satisfies Partial<BaselineConfig>;
 
+const HEARTBEATS_PER_TIMEOUT = 10;
+
+export const takeoverTimesOf = ({ takeover, failoverTimeoutUs }: BaselineConfig): TakeoverTimes =>
+  takeover ?? {
+    heartbeatUs: Math.ceil(failoverTimeoutUs / HEARTBEATS_PER_TIMEOUT),
+    silenceUs: failoverTimeoutUs,
+    startUs: 0,
+  };
+
 /**
  * The default redo log size in RDS before MySQL 8.4, regardless of data size (Amazon RDS User
  * Guide, "Size limits on redo logs").
  */
-const REDO_LOG_BYTES = 256_000_000;
+export const DEFAULT_LOG_MB = 256;
+export const BYTES_PER_MB = 1_000_000;
+/** The rate at which a recovery replays the redo log (protocol choice). */
+export const REPLAY_BYTES_PER_SECOND = 100 * BYTES_PER_MB;
 /** The real data size that the simulated pages of one protection group represent. */
 export const GROUP_BYTES = 10_000_000_000;
 /**
@@ -114,12 +143,21 @@ export const GROUP_BYTES = 10_000_000_000;
  */
 const MEAN_RECORD_BYTES = 86;
 
+type PageScale = Pick<BaselineConfig, 'pagesPerGroup'>;
+
 /**
- * Returns the redo log capacity in records: the RDS default size, scaled down by the same factor as
- * the simulated data.
+ * Returns the amount of real redo that simulated records stand for, on either database. The log is
+ * scaled by the same factor as the data, so a record is 1.7 MB if a group has 31 pages.
  */
-export const redoLogCapacityFor = (pagesPerGroup: number): number =>
-  Math.round((REDO_LOG_BYTES * pagesPerGroup * PAGE_BYTES) / GROUP_BYTES / MEAN_RECORD_BYTES);
+export const redoBytesOf = (records: number, { pagesPerGroup }: PageScale): number =>
+  (records * MEAN_RECORD_BYTES * GROUP_BYTES) / (pagesPerGroup * PAGE_BYTES);
+
+/** Returns the number of records that fit in a redo log of the given real size. */
+export const redoLogCapacityFor = (scale: PageScale, logMb = DEFAULT_LOG_MB): number =>
+  Math.max(1, Math.round((logMb * BYTES_PER_MB) / redoBytesOf(1, scale)));
+
+export const replayTimeUs = (bytes: number): Micros =>
+  Math.round(seconds(1) * (bytes / REPLAY_BYTES_PER_SECOND));
 
 export const databaseOptions = (config: BaselineConfig): DatabaseOptions => ({
   ...config,

@@ -118,6 +118,11 @@ export interface RestoreDiskMessage {
   readonly isBlank?: true;
 }
 
+export interface LogSizeMessage {
+  readonly type: 'SET_LOG_SIZE';
+  readonly logMb: number;
+}
+
 export interface LaunchReplicaMessage {
   readonly type: 'LAUNCH';
   readonly launchUs: Micros;

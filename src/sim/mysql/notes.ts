@@ -90,6 +90,16 @@ export type BaselineNote =
   // Faults
   | { readonly type: 'replaced'; readonly machine: ActorId }
   | { readonly type: 'zone'; readonly az: Zone | 'C'; readonly state: 'down' | 'restored' }
+  /**
+   * A promoted standby starts its server, or a primary starts to replay its log. Older engines do not
+   * emit this, because their standby starts at once and their replay takes milliseconds.
+   */
+  | {
+      readonly type: 'recovery-phase';
+      readonly instance: ActorId;
+      readonly phase: 'starting' | 'replaying';
+    }
+  /** The instance has opened, `tookUs` after it started to replay `records`. */
   | {
       readonly type: 'recovered';
       readonly instance: ActorId;

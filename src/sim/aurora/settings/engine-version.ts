@@ -221,6 +221,12 @@ const RULE_INTRODUCED_IN = {
   'MySQL recopies its replica': 13,
   /** MySQL's recovery rolls back a transaction whose commit is not in the binlog. */
   'MySQL recovery follows the binlog': 13,
+  /** MySQL's standby needs as long as Aurora to notice a dead primary, and as long to start. */
+  'MySQL waits as long as Aurora': 13,
+  /** MySQL's replay takes as long as the redo that its records stand for. */
+  'MySQL replay takes time': 13,
+  /** One of MySQL's checkpoints frees at most half of its redo log's capacity. */
+  'MySQL checkpoints gradually': 13,
 } as const satisfies Readonly<Record<string, EngineVersion>>;
 
 /** True if the engine version includes the given behavior change. */

@@ -8,6 +8,7 @@ import type {
   DemoteMessage,
   FullReadReply,
   LogReadReply,
+  LogSizeMessage,
   PageReadReply,
   PrepareMessage,
   QueryMessage,
@@ -36,6 +37,7 @@ import {
   stepDown,
   takeOver,
 } from './mysql-handover.ts';
+import { setLogSize } from './mysql-log.ts';
 import { onPageRead } from './mysql-reads.ts';
 import {
   finishRecovery,
@@ -45,6 +47,7 @@ import {
   rejectQuery,
   replayRedoBatch,
   retryRecoveryIo,
+  startReplay,
 } from './mysql-recovery.ts';
 import {
   commitRawRecord,
@@ -104,6 +107,7 @@ type MysqlEvent =
   | Delivery<TakeOverMessage>
   | Delivery<DemoteMessage>
   | Delivery<StillDownTimer>
+  | Delivery<LogSizeMessage>
   | SignalDelivery<
       | 'SEND_SNAPSHOT'
       | 'FLUSH'
@@ -116,6 +120,7 @@ type MysqlEvent =
       | 'STEP_DOWN'
       | 'BOOTED'
       | 'SAY_HELLO'
+      | 'SERVER_STARTED'
       | 'REPLAY'
       | 'OPEN'
       | 'VOLUME_UP'
@@ -228,6 +233,7 @@ const createInstanceMachine = (initial: 'open' | 'standing by') =>
     id: `mysql ${initial}`,
     context: ({ input }) => input,
     initial,
+    on: { SET_LOG_SIZE: { actions: ruleAction(setLogSize) } },
     states: {
       open: {
         on: {
@@ -262,6 +268,7 @@ const createInstanceMachine = (initial: 'open' | 'standing by') =>
       recovering: {
         on: {
           QUERY: { actions: ruleAction(rejectQuery) },
+          SERVER_STARTED: { actions: ruleAction(startReplay) },
           LOG_READ: { actions: ruleAction(onLogRead) },
           PAGE_READ: { actions: ruleAction(onReplayPageRead) },
           REPLAY: { actions: ruleAction(replayRedoBatch) },

@@ -10,7 +10,7 @@ import type { Micros } from '../../engine/time.ts';
 import { noteEffect } from '../notes.ts';
 import { type MysqlInstance, oldestUnflushedLsn } from './mysql.ts';
 import { writeBlock } from './mysql-io.ts';
-import { hasLogSpace, startGroupCommit } from './mysql-log.ts';
+import { hasLogSpace, markDirty, startGroupCommit } from './mysql-log.ts';
 import { wakeSessions } from './mysql-wake.ts';
 
 /** When redo log usage exceeds this share, dirty pages are flushed continuously, as in InnoDB. */
@@ -21,12 +21,16 @@ const URGENT_LOG_USAGE_PERMILLE = 750;
  * it or the log is nearly full, and after `flushEveryUs` otherwise.
  */
 export function scheduleFlush(mysql: Mutable<MysqlInstance>, effects: Effect[]): void {
-  if (mysql.flush !== null || mysql.dirty === null) return;
+  if (isFlushing(mysql) || mysql.dirty === null) return;
   const urgent = isFlushUrgent(mysql);
   if (mysql.isFlushScheduled && !urgent) return;
   mysql.isFlushScheduled = true;
   effects.push(arm('flush', urgent ? 0 : mysql.config.flushEveryUs, signal('FLUSH')));
 }
+
+/** A gradual flush lasts until its checkpoint is written, which then schedules the next one. */
+const isFlushing = ({ flush, versions, checkpoint }: MysqlInstance): boolean =>
+  flush !== null || (versions.at(0)?.firstLsn ?? 0) > checkpoint + 1;
 
 function isFlushUrgent({
   nextLsn,
@@ -47,8 +51,11 @@ function isFlushUrgent({
  */
 export function startFlush(mysql: Mutable<MysqlInstance>, atUs: Micros, effects: Effect[]): void {
   mysql.isFlushScheduled = false;
-  if (mysql.flush !== null) return;
-  const pages = selectPagesToFlush(mysql);
+  if (isFlushing(mysql)) return;
+  const oldestLsn = oldestUnflushedLsn(mysql);
+  const pages = mysql.config.flushesGradually
+    ? takeOldestVersions(mysql)
+    : selectPagesToFlush(mysql);
   if (pages.length === 0) {
     // A page cannot be flushed before its redo is durable, so write the log buffer and retry later.
     startGroupCommit(mysql, atUs, effects);
@@ -59,14 +66,35 @@ export function startFlush(mysql: Mutable<MysqlInstance>, atUs: Micros, effects:
     return;
   }
   const urgent = isFlushUrgent(mysql);
-  const oldestLsn = oldestUnflushedLsn(mysql);
   for (const { no } of pages) mysql.dirty = remove(mysql.dirty, no);
+  for (const { page, firstLsn } of mysql.versions.slice(0)) markDirty(mysql, page.no, firstLsn);
   mysql.flush = { pages, oldestLsn, remainingWrites: null };
   effects.push(noteEffect({ type: 'flush-begun', pages: pages.map(({ no }) => no), urgent }));
   writeBlock(mysql, { kind: 'double-write', pages }, atUs, effects);
 }
 
 const FLUSH_RETRY_US = 2_000;
+
+/**
+ * Takes the pages as they were after the oldest changes, up to half of the log's capacity (protocol
+ * choice). A simulated page stands for thousands of real ones, and one flush writes only the oldest
+ * of those. Writing its latest version would empty a log of any size with a few writes.
+ */
+function takeOldestVersions(mysql: Mutable<MysqlInstance>): readonly Page[] {
+  const { versions, checkpoint, loggedLsn, config } = mysql;
+  const maxLsn = checkpoint + config.logCapacity / 2;
+  const pages = new Map<PageNo, Page>();
+  let count = 0;
+  for (const { page } of versions.slice(0)) {
+    const isBatchFull = pages.size === config.flushBatchPages && !pages.has(page.no);
+    // The oldest version is taken even if it alone is more than half of a tiny log.
+    if (page.lsn > loggedLsn || isBatchFull || (count > 0 && page.lsn > maxLsn)) break;
+    pages.set(page.no, page);
+    count++;
+  }
+  mysql.versions = versions.drop(count);
+  return [...pages.values()];
+}
 
 function selectPagesToFlush({ dirty, db, loggedLsn, config }: MysqlInstance): readonly Page[] {
   const candidates: { readonly page: Page; readonly dirtyLsn: number }[] = [];

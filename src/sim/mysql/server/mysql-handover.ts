@@ -2,6 +2,8 @@
 import type { EndpointMessage } from '../../aurora/messages/recovery-messages.ts';
 import { arm, type Delivery, disarm, type RuleResult, send } from '../../engine/effect.ts';
 import { signal } from '../../engine/signal.ts';
+import type { Micros } from '../../engine/time.ts';
+import { takeoverTimesOf } from '../config.ts';
 import type { DemoteMessage, TakeOverMessage } from '../messages.ts';
 import { reportToMonitor } from '../monitor-reports.ts';
 import {
@@ -17,15 +19,16 @@ import { requestRole, scheduleRoleRequest } from './mysql-standby.ts';
 
 type Result = RuleResult<MysqlInstance>;
 
-function stopServing(mysql: MysqlInstance): Result {
-  const [next, effects] = crashInstance(mysql);
+function stopServing(mysql: MysqlInstance, atUs: Micros): Result {
+  const [next, effects] = crashInstance({ ...mysql, sinceUs: atUs });
   return [next, [...effects, reportToMonitor({ type: 'RELEASE', id: mysql.setup.id })]];
 }
 
 export function onKilled(mysql: MysqlInstance, { atUs }: Delivery): Result {
-  const { healing, failoverTimeoutUs } = mysql.config;
-  const [next, effects] = stopServing(mysql);
-  return [next, healing ? [...effects, watchDeadMachine(atUs, failoverTimeoutUs)] : effects];
+  const { config } = mysql;
+  const [next, effects] = stopServing(mysql, atUs);
+  const watch = watchDeadMachine(atUs, takeoverTimesOf(config).silenceUs);
+  return [next, config.healing ? [...effects, watch] : effects];
 }
 
 export const onHostStillDown = (mysql: MysqlInstance, timer: Delivery<StillDownTimer>): Result => [
@@ -39,16 +42,20 @@ export const boot = (mysql: MysqlInstance): Result => [
 ];
 
 /** Starts recovery as the primary. The monitor refuses the claim if the peer has that role. */
-export function claimPrimaryRole(mysql: MysqlInstance, delivery: Delivery): Result {
+export function claimPrimaryRole(mysql: MysqlInstance, delivery: Delivery, startUs = 0): Result {
   const { setup, term } = mysql;
-  const [next, effects] = startRecovery({ ...mysql, role: 'active' }, delivery);
+  const [next, effects] = startRecovery({ ...mysql, role: 'active' }, delivery, startUs);
   const claim = reportToMonitor({ type: 'CLAIM', id: setup.id, term });
   return [next, [disarm('hello'), ...effects, claim]];
 }
 
-/** Promotes the standby. It takes a new term, and runs crash recovery on its own volume. */
+/** Promotes the standby. It takes a new term, starts its server, and recovers from its own volume. */
 export const promoteStandby = (mysql: MysqlInstance, delivery: Delivery): Result =>
-  claimPrimaryRole({ ...mysql, term: mysql.term + 1, pendingWrites: null }, delivery);
+  claimPrimaryRole(
+    { ...mysql, term: mysql.term + 1, pendingWrites: null },
+    delivery,
+    takeoverTimesOf(mysql.config).startUs,
+  );
 
 export const acceptDemotion = (
   mysql: MysqlInstance,
@@ -68,8 +75,8 @@ export const requestStepDown = (mysql: MysqlInstance): Result => [
 ];
 
 /** Restarts the primary. It later asks for its role, in case the standby has failed meanwhile. */
-export function stepDown(mysql: MysqlInstance): Result {
-  const [next, effects] = stopServing(mysql);
+export function stepDown(mysql: MysqlInstance, { atUs }: Delivery): Result {
+  const [next, effects] = stopServing(mysql, atUs);
   const takeOver: TakeOverMessage = { type: 'TAKE_OVER', term: mysql.term };
   return [next, [...effects, send(mysql.setup.peer, takeOver), scheduleRoleRequest()]];
 }

@@ -1,11 +1,16 @@
+import { applyMtr } from '../../database/apply-mtr.ts';
+import type { Database } from '../../database/database.ts';
 import type { PageNo } from '../../database/ids.ts';
 import type { DraftRecord, RecordWithLsn } from '../../database/pages/delta.ts';
 import { deltaBytes } from '../../database/pages/describe-delta.ts';
+import { peekPage } from '../../database/pages/page-cache.ts';
 import { get, put } from '../../database/sorted-map.ts';
-import type { Effect } from '../../engine/effect.ts';
+import type { Delivery, Effect, RuleResult } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import type { Micros } from '../../engine/time.ts';
 import { type BinlogEntry, entriesOf, type LoggedRecord } from '../binlog/entry.ts';
+import { redoLogCapacityFor } from '../config.ts';
+import type { LogSizeMessage } from '../messages.ts';
 import { noteEffect } from '../notes.ts';
 import { sendResult } from '../reply.ts';
 import { isReplicaActor } from '../topology.ts';
@@ -20,14 +25,16 @@ import { writeBlock } from './mysql-io.ts';
 const BINLOG_TRANSACTION_BYTES = 180;
 
 /**
- * Assigns LSNs to the records of one mini-transaction, appends them to the log buffer, and marks
- * their pages dirty. A commit record, which comes last, is stored with its `entry` of the binlog.
+ * Assigns LSNs to the records of one mini-transaction, appends them to the log buffer, and applies
+ * them to the pages of `db`, which become dirty. A commit record, which comes last, is stored with
+ * its `entry` of the binlog.
  */
-export function appendToLogBuffer(
+export function logAndApply(
   mysql: Mutable<MysqlInstance>,
+  db: Database,
   drafts: readonly DraftRecord[],
   entry?: BinlogEntry,
-): readonly RecordWithLsn[] {
+): void {
   const records: Mutable<LoggedRecord>[] = drafts.map(({ page, kind, txn, delta }, i) => ({
     lsn: mysql.nextLsn + i,
     page,
@@ -40,10 +47,19 @@ export function appendToLogBuffer(
   mysql.nextLsn += records.length;
   mysql.logBuffer = [...mysql.logBuffer, ...records];
   for (const { page, lsn } of records) markDirty(mysql, page, lsn);
-  return records;
+  mysql.db = applyMtr(db, records);
+  if (mysql.config.flushesGradually) keepVersions(mysql, records);
 }
 
-function markDirty(mysql: Mutable<MysqlInstance>, page: PageNo, lsn: number): void {
+function keepVersions(mysql: Mutable<MysqlInstance>, records: readonly RecordWithLsn[]): void {
+  for (const record of records) {
+    const isFirst = records.find(({ page }) => page === record.page) === record;
+    const page = isFirst && peekPage(mysql.db.cache, record.page);
+    if (page) mysql.versions = mysql.versions.push({ firstLsn: record.lsn, page });
+  }
+}
+
+export function markDirty(mysql: Mutable<MysqlInstance>, page: PageNo, lsn: number): void {
   if (get(mysql.dirty, page) === undefined) mysql.dirty = put(mysql.dirty, page, lsn);
 }
 
@@ -55,6 +71,15 @@ export const hasLogSpace = (
   { nextLsn, checkpoint, config }: MysqlInstance,
   records: number,
 ): boolean => nextLsn + records - 1 - checkpoint <= Math.max(records, config.logCapacity);
+
+/** Resizes the redo log while the server runs, as `innodb_redo_log_capacity` does. */
+export function setLogSize(
+  mysql: MysqlInstance,
+  { message }: Delivery<LogSizeMessage>,
+): RuleResult<MysqlInstance> {
+  const logCapacity = redoLogCapacityFor(mysql.config, message.logMb);
+  return [{ ...mysql, config: { ...mysql.config, logCapacity } }, []];
+}
 
 /**
  * Adds a commit to the group that writes its record. If that is the next group, starts it

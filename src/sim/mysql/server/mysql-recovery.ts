@@ -39,7 +39,8 @@ import { heartbeatEffects, resendPendingIo } from './mysql-standby.ts';
 import { restartResync } from './mysql-writes.ts';
 
 /**
- * The number of redo records replayed per batch. The pages that a batch needs are read in parallel.
+ * The number of redo records replayed per batch, unless each takes `replayRecordUs`. The pages that
+ * a batch needs are read in parallel.
  */
 const REPLAY_BATCH_RECORDS = 64;
 
@@ -71,13 +72,24 @@ export const rejectQuery = (
 ): RuleResult<MysqlInstance> => [mysql, [sendRefusal(message.session)]];
 
 /**
- * Starts crash recovery by reading the redo log from the last checkpoint. Unlike Aurora, MySQL
- * serves no queries until the log has been replayed (SIGMOD'17 §4.3).
+ * Starts crash recovery, after `startUs` if the server must start first. Unlike Aurora, MySQL serves
+ * no queries until the log has been replayed (SIGMOD'17 §4.3).
  */
-export function startRecovery(mysql: MysqlInstance, { atUs }: Delivery): RuleResult<MysqlInstance> {
+export function startRecovery(
+  mysql: MysqlInstance,
+  delivery: Delivery,
+  startUs = 0,
+): RuleResult<MysqlInstance> {
+  const [next, effects] =
+    startUs > 0 ? startServer(mysql, delivery.atUs, startUs) : startReplay(mysql, delivery);
+  return [next, [...effects, ...heartbeatEffects(mysql)]];
+}
+
+function withNewRecovery(mysql: MysqlInstance, atUs: Micros, isStarting: boolean): MysqlInstance {
   const next = cloneInstance(mysql);
   next.standby = 'lost';
   next.recovery = {
+    isStarting,
     startedUs: atUs,
     checkpoint: 0,
     records: [],
@@ -86,7 +98,26 @@ export function startRecovery(mysql: MysqlInstance, { atUs }: Delivery): RuleRes
     pages: null,
     pendingPages: [],
   };
-  return [next, [requestLog(mysql), ...heartbeatEffects(mysql)]];
+  return next;
+}
+
+const phaseNote = ({ setup }: MysqlInstance, phase: 'starting' | 'replaying'): Effect =>
+  noteEffect({ type: 'recovery-phase', instance: setup.id, phase });
+
+const startServer = (
+  mysql: MysqlInstance,
+  atUs: Micros,
+  startUs: Micros,
+): RuleResult<MysqlInstance> => [
+  withNewRecovery(mysql, atUs, true),
+  [arm('start', startUs, signal('SERVER_STARTED')), phaseNote(mysql, 'starting')],
+];
+
+/** Reads the redo log from the last checkpoint. */
+export function startReplay(mysql: MysqlInstance, { atUs }: Delivery): RuleResult<MysqlInstance> {
+  // Notes are hashed, so older engines must not emit this one.
+  const notes = mysql.config.replayRecordUs === null ? [] : [phaseNote(mysql, 'replaying')];
+  return [withNewRecovery(mysql, atUs, false), [requestLog(mysql), ...notes]];
 }
 
 const requestLog = (mysql: MysqlInstance): Effect =>
@@ -125,19 +156,28 @@ export function onLogRead(
 function continueReplay(mysql: Mutable<MysqlInstance>, effects: Effect[]): void {
   const { recovery } = mysql;
   if (recovery === null) return;
-  const batch = nextReplayBatch(recovery);
+  const batch = nextReplayBatch(mysql, recovery);
   const needed =
     batch.length > 0 ? batch.map(({ page }) => page) : requiredUndoPages(mysql, recovery);
   const missing = [...new Set(needed)].filter((no) => get(recovery.pages, no) === undefined);
   mysql.recovery = { ...recovery, pendingPages: missing };
   for (const page of missing) effects.push(requestVolumeRead(mysql, { kind: 'page', page }));
   if (missing.length > 0) return;
-  const permille = 1_000 * batch.length;
-  effects.push(arm('replay', { table: 'applyRecord', permille }, signal('REPLAY')));
+  const { replayRecordUs } = mysql.config;
+  const delay =
+    replayRecordUs === null
+      ? { table: 'applyRecord', permille: 1_000 * batch.length }
+      : replayRecordUs * batch.length;
+  effects.push(arm('replay', delay, signal('REPLAY')));
 }
 
-const nextReplayBatch = ({ records, appliedCount }: RecoveryState): readonly RecordWithLsn[] =>
-  records.slice(appliedCount, appliedCount + REPLAY_BATCH_RECORDS);
+function nextReplayBatch(
+  { config }: MysqlInstance,
+  { records, appliedCount }: RecoveryState,
+): readonly RecordWithLsn[] {
+  const size = config.replayRecordUs === null ? REPLAY_BATCH_RECORDS : 1;
+  return records.slice(appliedCount, appliedCount + size);
+}
 
 /**
  * Returns the pages needed after replay to find the interrupted transactions: the catalog page if
@@ -174,7 +214,7 @@ export function replayRedoBatch(
 ): RuleResult<MysqlInstance> {
   const { recovery } = mysql;
   if (recovery === null) return [mysql, []];
-  const batch = nextReplayBatch(recovery);
+  const batch = nextReplayBatch(mysql, recovery);
   const effects: Effect[] = [];
   const next = cloneInstance(mysql);
   if (batch.length === 0) {
@@ -266,6 +306,7 @@ export function finishRecovery(
       : recoverOpenTransactions(start, catalog, undo);
   const next = withInstanceMemory(mysql, createInstanceMemory(reopened.db, lsn));
   next.binlog = mysql.binlog;
+  next.sinceUs = atUs;
   if (mysql.config.keepsBinlog) effects.push(send(REPLICA_IDS.instance, signal('PRIMARY_OPEN')));
   for (const session of reopened.sessions)
     if (hasActiveStatement(reopened.db, session)) effects.push(scheduleSession(session));
@@ -289,7 +330,7 @@ export function finishRecovery(
 export function retryRecoveryIo(mysql: MysqlInstance): RuleResult<MysqlInstance> {
   const { recovery } = mysql;
   const [, writes] = resendPendingIo(mysql);
-  if (recovery === null) return [mysql, writes];
+  if (recovery === null || recovery.isStarting) return [mysql, writes];
   const reads = recovery.pendingPages.map((page) =>
     requestVolumeRead(mysql, { kind: 'page', page }),
   );

@@ -1,5 +1,4 @@
 import { advanceStatement, armLockWaitTimeoutIfEnabled } from '../../database/advance.ts';
-import { applyMtr } from '../../database/apply-mtr.ts';
 import {
   databaseWith,
   hasActiveStatement,
@@ -23,7 +22,7 @@ import { connectionOf, sendError, sendRefusal, sendResult } from '../reply.ts';
 import { cloneInstance, isAwaitingReply, type MysqlInstance } from './mysql.ts';
 import { trackChanges } from './mysql-binlog.ts';
 import { scheduleFlush } from './mysql-flush.ts';
-import { appendToLogBuffer, enqueueCommit, hasLogSpace } from './mysql-log.ts';
+import { enqueueCommit, hasLogSpace, logAndApply } from './mysql-log.ts';
 import { fetchPage } from './mysql-reads.ts';
 import { wakeSessions } from './mysql-wake.ts';
 
@@ -147,7 +146,7 @@ function logMiniTransaction(
     return;
   }
   const entry = trackChanges(mysql, session, drafts, atUs);
-  mysql.db = applyMtr(db, appendToLogBuffer(mysql, drafts, entry));
+  logAndApply(mysql, db, drafts, entry);
   effects.push(scheduleSession(session));
   scheduleFlush(mysql, effects);
   wakeSessions(mysql, effects);
@@ -192,9 +191,9 @@ export function commitRawRecord(
   if (!hasLogSpace(mysql, 1)) return [mysql, []];
   const txn = mysql.nextLsn;
   const draft = { page, kind: 'commit', txn, delta: { kind: 'touch' } } as const;
-  const after = applyMtr(mysql.db, appendToLogBuffer(next, [draft]));
+  logAndApply(next, mysql.db, [draft]);
   // This transaction uses its LSN as its ID, so later transactions must get higher IDs.
-  next.db = databaseWith(after, { nextTxn: Math.max(after.nextTxn, txn + 1) });
+  next.db = databaseWith(next.db, { nextTxn: Math.max(next.db.nextTxn, txn + 1) });
   enqueueCommit(next, { lsn: txn, txn, session: null, sinceUs: atUs, result: null }, atUs, effects);
   scheduleFlush(next, effects);
   return [next, effects];
@@ -228,7 +227,7 @@ export function runPurgeStep(mysql: MysqlInstance): RuleResult<MysqlInstance> {
   }
   schedulePurge(next, effects);
   if (!hasLogSpace(mysql, step.drafts.length)) return [next, effects];
-  next.db = applyMtr(step.db, appendToLogBuffer(next, step.drafts));
+  logAndApply(next, step.db, step.drafts);
   scheduleFlush(next, effects);
   wakeSessions(next, effects);
   return [next, effects];

@@ -10,6 +10,7 @@ import {
 } from '../../engine/effect.ts';
 import { type Signal, signal } from '../../engine/signal.ts';
 import { storedPageCount } from '../blocks.ts';
+import { takeoverTimesOf } from '../config.ts';
 import type {
   FullReadReply,
   PrepareMessage,
@@ -27,8 +28,6 @@ import { sendBlockToVolume, writeBlock } from './mysql-io.ts';
 import { requestVolumeRead } from './mysql-reads.ts';
 import { restartResync, stopWaitingForStandby } from './mysql-writes.ts';
 
-/** The number of heartbeats sent per failover timeout. */
-const HEARTBEATS_PER_TIMEOUT = 10;
 const ROLE_REQUEST_INTERVAL_US = 1_000_000;
 /** The time to copy one page during a standby resync (protocol choice). */
 const COPY_PAGE_US = 500;
@@ -42,7 +41,8 @@ export function onStandbyWriteRequest(
   { message, atUs }: Delivery<StandbyWriteRequest>,
 ): RuleResult<MysqlInstance> {
   const { io, block } = message;
-  const effects = [...armFailoverTimer(mysql)];
+  // Like Aurora's control plane, the standby counts only heartbeats. Older engines count writes too.
+  const effects = mysql.config.takeover ? [] : [...armFailoverTimer(mysql)];
   const next = cloneInstance(mysql);
   writeBlock(next, block, atUs, effects, io);
   return [next, effects];
@@ -80,7 +80,7 @@ export const resetFailoverTimer = (mysql: MysqlInstance): RuleResult<MysqlInstan
 ];
 
 const armFailoverTimer = ({ config }: MysqlInstance): readonly Effect[] => [
-  arm('watch', config.failoverTimeoutUs, signal('SILENCE')),
+  arm('watch', takeoverTimesOf(config).silenceUs, signal('SILENCE')),
 ];
 
 /**
@@ -95,7 +95,7 @@ export const onHeartbeatDue = (mysql: MysqlInstance): RuleResult<MysqlInstance> 
 /** Returns the effects that send a heartbeat and schedule the next one. */
 export const heartbeatEffects = ({ setup, config }: MysqlInstance): readonly Effect[] => [
   send(setup.peer, signal('HEARTBEAT')),
-  arm('heartbeat', Math.ceil(config.failoverTimeoutUs / HEARTBEATS_PER_TIMEOUT), signal('BEAT')),
+  arm('heartbeat', takeoverTimesOf(config).heartbeatUs, signal('BEAT')),
 ];
 
 /**

@@ -84,6 +84,13 @@ interface Flush {
   readonly awaitsBinlog?: true;
 }
 
+/** A page as one mini-transaction left it. */
+export interface PageVersion {
+  /** The LSN of that mini-transaction's first record for the page. */
+  readonly firstLsn: Lsn;
+  readonly page: Page;
+}
+
 /** An outstanding page read and the sessions waiting for it. */
 interface PendingPageRead {
   readonly page: PageNo;
@@ -95,6 +102,9 @@ interface PendingPageRead {
  * §4.3 describes this traditional approach.
  */
 export interface RecoveryState {
+  /** True while the server of a promoted standby starts. It reads the log only after that. */
+  readonly isStarting: boolean;
+  /** When the current phase began: the server's start, or the replay. */
   readonly startedUs: Micros;
   readonly checkpoint: Lsn;
   readonly records: readonly LoggedRecord[];
@@ -134,6 +144,8 @@ export interface MysqlInstance extends InstanceMemory {
   /** Counts the resyncs that either instance has started. */
   readonly resyncRound: number;
   readonly nextIo: number;
+  /** When the instance last opened or stopped. */
+  readonly sinceUs: Micros;
 }
 
 /** The in-memory state of an instance, which is lost in a crash. */
@@ -157,6 +169,8 @@ export interface InstanceMemory {
    * all of these.
    */
   readonly dirty: SortedMap<PageNo, Lsn>;
+  /** The unflushed versions of those pages, oldest first. Kept only if `flushesGradually` is set. */
+  readonly versions: AppendLog<PageVersion>;
   readonly flush: Flush | null;
   /** True if the flush timer is armed. */
   readonly isFlushScheduled: boolean;
@@ -188,6 +202,7 @@ export const createInstanceMemory = (db: Database, lsn: Lsn): InstanceMemory => 
   pendingWrites: null,
   pendingReads: [],
   dirty: null,
+  versions: AppendLog.empty(),
   flush: null,
   isFlushScheduled: false,
   isPurgeScheduled: false,
@@ -215,6 +230,7 @@ export function cloneInstance(mysql: MysqlInstance): Mutable<MysqlInstance> {
     unconfirmed: mysql.unconfirmed,
     resyncRound: mysql.resyncRound,
     nextIo: mysql.nextIo,
+    sinceUs: mysql.sinceUs,
     db: mysql.db,
     nextLsn: mysql.nextLsn,
     logBuffer: mysql.logBuffer,
@@ -225,6 +241,7 @@ export function cloneInstance(mysql: MysqlInstance): Mutable<MysqlInstance> {
     pendingWrites: mysql.pendingWrites,
     pendingReads: mysql.pendingReads,
     dirty: mysql.dirty,
+    versions: mysql.versions,
     flush: mysql.flush,
     isFlushScheduled: mysql.isFlushScheduled,
     isPurgeScheduled: mysql.isPurgeScheduled,

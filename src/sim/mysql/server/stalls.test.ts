@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { begin, select } from '../database/database-harness.testkit.ts';
+import { begin, select } from '../../database/database-harness.testkit.ts';
 import {
   BASELINE_TEST_CONFIG,
   createBaselineTimeline,
@@ -7,7 +7,7 @@ import {
   notesUntil,
   seconds,
   valueAtPermille,
-} from './baseline.testkit.ts';
+} from '../baseline.testkit.ts';
 
 const BUSY = { ...BASELINE_TEST_CONFIG.workload, perSecond: 3_000 };
 

@@ -154,6 +154,8 @@ export interface WriteFacts {
 export interface ReadFacts {
   /** These instances, and no others, answer the workload's reads. */
   readers: Ids;
+  /** Some instance can answer a read. */
+  hasReader: boolean;
   /** The workload sends these instances no reads. */
   withoutReads: Ids;
   cachedPages: { instance: string; pages: Count };

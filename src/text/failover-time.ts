@@ -15,6 +15,9 @@ export const PUBLISHED_FAILOVER_TEXT = `Real failovers are ${PUBLISHED_FAILOVER.
 
 export const OMITTED_FAILOVER_TEXT = `This run omits ${OMITTED_FAILOVER_STEPS}.`;
 
+/** Follows the time of a failover whose target has restarted, in a scenario without a deployment. */
+export const DNS_DELAY_TEXT = 'DNS adds about 10 s.';
+
 /** Follows the time of a failover in a scenario without a deployment. */
 export const FAILOVER_TIME_CAVEAT = `${OMITTED_FAILOVER_TEXT} ${PUBLISHED_FAILOVER_TEXT}`;
 

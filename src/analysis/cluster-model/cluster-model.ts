@@ -12,6 +12,7 @@ import type { ClusterModel } from './model.ts';
 import type { ClusterOptions, ClusterSource } from './options.ts';
 import { deriveOutside } from './outside.ts';
 import { hasTiles } from './tiles/has-tiles.ts';
+import { deriveElapsed } from './values/elapsed.ts';
 import { withLine } from './volume/line.ts';
 import { deriveOpenedGroup } from './volume/opened-group.ts';
 import { openedGroup } from './volume/shown-group.ts';
@@ -53,5 +54,11 @@ export function deriveClusterModel(
   );
   const word = deriveWord(source, options, model);
   const change = model.row && ownChange(source, options);
-  return { ...model, ...(word && { word }), ...(change && { change }) };
+  const elapsed = deriveElapsed(source, options);
+  return {
+    ...model,
+    ...(elapsed && { elapsed }),
+    ...(word && { word }),
+    ...(change && { change }),
+  };
 }

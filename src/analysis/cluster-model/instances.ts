@@ -41,6 +41,7 @@ function roleOf(
     const isSuccessor = isRecovery && attempt() !== null && attempt()?.oldWriter.id !== id;
     return isSuccessor ? 'New writer' : 'Writer';
   }
+  if (instance.promotion) return 'New writer';
   const wasWriter = !id.startsWith('R') || (isRecovery && attempt()?.oldWriter.id === id);
   if (!wasWriter && role === 'replica') return 'Read replica';
   if (isBeingCreatedAsWriter(view, instance)) return 'New writer';
@@ -48,7 +49,12 @@ function roleOf(
   return role === 'replica' && !isDownOrDestroyed(instance) ? 'Read replica' : 'Old writer';
 }
 
-function namesOf({ view }: Context, id: string, role: InstanceModel['role']): Wordings {
+function namesOf(
+  { view }: Context,
+  { id, promotion }: InstanceView,
+  role: InstanceModel['role'],
+): Wordings {
+  if (promotion) return [`${id}, restarting as the writer`, `${id}, restarting`, id];
   if (role === 'Read replica')
     return [
       `${role} ${id}`,
@@ -114,7 +120,7 @@ function shownPages(
   { write, lsnsPerColumn }: Context,
   instance: InstanceView,
 ): InstanceModel['pages'] {
-  if (!isUp(instance)) return [];
+  if (!isUp(instance) && !instance.promotion) return [];
   const isCalm = lsnsPerColumn === 1;
   const awaited = (isCalm ? instance.pendingReads.slice(0, 1) : []).map(
     ({ page }) => ({ page, state: 'awaited' }) as const,
@@ -171,7 +177,8 @@ export function deriveInstance(context: Context, actual: InstanceView): Instance
   return {
     ...deriveMachine(context, instance, instanceNote(context, instance)),
     role,
-    names: namesOf(context, instance.id, role),
+    names: namesOf(context, instance, role),
+    promotion: instance.promotion,
     pages: shownPages(context, instance),
     stream:
       isFed && !context.hides('replica stream')

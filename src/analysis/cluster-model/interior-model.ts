@@ -189,6 +189,8 @@ export interface InstanceInterior {
   readonly kind: 'instance';
   readonly isWriter: boolean;
   readonly isRunning: boolean;
+  /** True while it runs, and while its cache survives a restart of its engine. */
+  readonly hasCache: boolean;
   readonly capacity: number;
   /** In page order. A changed page has redo that is not durable yet, so it cannot be evicted. */
   readonly cache: readonly { readonly page: PageNo; readonly isChanged: boolean }[];

@@ -5,7 +5,7 @@
  */
 
 import type { ClickAction } from '../../scenario/acts/click-action.ts';
-import type { FlightView } from '../../sim/aurora/view/view.ts';
+import type { FlightView, InstanceView } from '../../sim/aurora/view/view.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import type { Lsn, PageNo } from '../../sim/database/ids.ts';
 import type { Lag } from '../../sim/database/reads/replica-lag.ts';
@@ -140,6 +140,8 @@ export interface InstanceModel extends MachineModel {
     readonly page: PageNo;
     readonly state: 'cached' | 'changed' | 'awaited';
   }[];
+  /** Set while it restarts as the writer. */
+  readonly promotion?: InstanceView['promotion'] | undefined;
   /** Shows the followed row's page in place of `pages`. */
   readonly memory?: MemoryValue | null;
   /** The wire on which a replica receives the writer's redo, or null if there is none. */

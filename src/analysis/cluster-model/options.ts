@@ -118,7 +118,7 @@ export type ClusterPart =
   | 'write parts'
   /** The notes on each node's progress toward its ack, such as "writing its log" and "1st ack". */
   | 'ack order'
-  /** The stopwatch of a followed write or a failover. */
+  /** The stopwatch. */
   | 'elapsed time'
   | 'services';
 
@@ -166,7 +166,7 @@ export interface ClusterOptions {
   readonly notes?: Readonly<Record<string, Note>>;
   /** Lights up storage nodes' rows, or gives them a checkbox, by ID. */
   readonly selections?: Readonly<Record<string, RowSelection>>;
-  /** What the stopwatch measures, unless a write is followed or the writer has crashed. */
+  /** What the stopwatch measures, unless a write is followed. */
   readonly stopwatch?: ClusterModel['elapsed'];
   /** Further lines through the logs. */
   readonly markers?: readonly LogMarker[];

@@ -18,7 +18,6 @@ import { showsValues } from './row.ts';
 import { deriveServices } from './services.ts';
 import { withSubject } from './subject.ts';
 import { hasTiles } from './tiles/has-tiles.ts';
-import { deriveElapsed } from './values/elapsed.ts';
 import { deriveMemoryValue } from './values/pages.ts';
 import { deriveRow, deriveValueRecord } from './values/record.ts';
 
@@ -116,7 +115,7 @@ export function deriveWithNodes(
     client: deriveClient(context),
     services: deriveServices(context),
     replicaOffer: deriveReplicaOffer(context, zones),
-    elapsed: deriveElapsed(context),
+    elapsed: hides('elapsed time') ? null : (options.stopwatch ?? null),
     flights: visibleFlights(context),
     hasHeadStart: shows('head start'),
     copies: [...activeCopies(context), ...(options.copies ?? [])].filter(({ from, to }) =>

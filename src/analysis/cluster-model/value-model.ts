@@ -85,7 +85,7 @@ export type RowActivity =
   | { readonly kind: 'sent'; readonly bytesPerNode: number; readonly pageBytes: number }
   | StreamActivity
   | { readonly kind: 'requested' | 'fetched'; readonly host: string }
-  | { readonly kind: 'cache hit' | 'memory lost' };
+  | { readonly kind: 'cache hit' | 'memory lost' | 'kept' };
 
 /** The redo record that carries the row's value. Its column is wide enough to show the value. */
 export interface ValueRecord {

@@ -34,8 +34,6 @@ export interface RecoveryHistory {
   vdlMove: { readonly fromLsn: Lsn; readonly atUs: Micros } | null;
   /** The LSN ranges that segments have stored, including those that they later truncated. */
   readonly stored: NoteOf<'persisted' | 'gossip-filled'>[];
-  /** When each instance last crashed, unless it has opened the volume since. */
-  readonly crashedUs: Map<ActorId, Micros>;
   writer: WriterState;
   /** The latest attempt, unless it started before the history does. */
   attempt: RecoveryAttempt | null;
@@ -46,10 +44,7 @@ function applyRecoveryNote(history: RecoveryHistory, note: AuroraNote): void {
   if (!('instance' in note)) return;
   if (note.type === 'recovery' && note.phase === 'claiming')
     history.attempt = { instance: note.instance, oldWriter, replies: [], points: null };
-  if (note.type === 'volume-opened') {
-    history.writer = { id: note.instance, vdl: note.vdl };
-    history.crashedUs.delete(note.instance);
-  }
+  if (note.type === 'volume-opened') history.writer = { id: note.instance, vdl: note.vdl };
   if (!attempt || attempt.instance !== note.instance) return;
   if (note.type === 'recovery-answered') attempt.replies.push(note);
   if (note.type === 'recovery-points') attempt.points = note;
@@ -68,9 +63,6 @@ function applyNote(history: RecoveryHistory, note: AuroraNote, event: AuroraEven
       if (actor !== writer.id) break;
       history.writer = { ...writer, vdl: note.to };
       history.vdlMove = { fromLsn: note.from, atUs: event.timeUs };
-      break;
-    case 'instance':
-      if (note.state === 'down') history.crashedUs.set(note.instance, event.timeUs);
       break;
     case 'received':
       history.received.push(note);
@@ -92,7 +84,6 @@ export function readRecoveryHistory(eventsNewestFirst: Iterable<AuroraEvent>): R
     received: [],
     vdlMove: null,
     stored: [],
-    crashedUs: new Map(),
     writer,
     attempt: null,
   };

@@ -7,7 +7,12 @@ import { classifyWriter } from '../../status/cluster/classify.ts';
 import { connectedWriter } from '../../status/cluster/group-copies.ts';
 import { needsManualRecovery, quorumConditions } from '../../status/cluster/storage-conditions.ts';
 import { suggestSegmentRestore } from '../../status/cluster/suggested-actions.ts';
-import { currentWriter, findInstanceView, isNodeReachable } from '../../status/components/nodes.ts';
+import {
+  currentWriter,
+  findInstanceView,
+  findRestartingTarget,
+  isNodeReachable,
+} from '../../status/components/nodes.ts';
 import { canGroupServeReads } from '../../status/components/segment-lag.ts';
 import { sessionNumber } from '../store/sql-sessions.ts';
 
@@ -140,6 +145,8 @@ function connectionWait(
       : null;
   // No writer can open the volume without a write quorum.
   if (writer.state !== 'writing' && needsManualRecovery(view)) return lostQuorumWait(view);
+  const target = writer.state !== 'writing' && findRestartingTarget(view);
+  if (target) return outage(`for ${target.id} to restart as the writer.`);
   switch (writer.state) {
     case 'writing':
       return instance === writer.instance

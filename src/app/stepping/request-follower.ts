@@ -216,7 +216,7 @@ export class RequestFollower<Request extends WithSteps> {
     if (act && (act.before.timeUs === now.timeUs || next === 'stuck')) player.seek(act.after);
     else if (next === 'distant')
       player.seekUntil(
-        act?.before.timeUs ?? now.timeUs + (this.#kind.maxWaitUs ?? MAX_FAILOVER_US),
+        act?.before.timeUs ?? now.timeUs + MAX_FAILOVER_US,
         (event) => isMilestone(event) || blocksFailover(event),
       );
     else if (typeof next === 'string') return;

@@ -1,5 +1,4 @@
 import {
-  COALESCING_TIMEOUT_S,
   type Coalescing,
   followCoalescing,
   isCoalescingFinished,
@@ -39,7 +38,6 @@ import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import { parseSegmentId } from '../../sim/aurora/volume/topology.ts';
 import type { Statement } from '../../sim/database/statements/statement.ts';
-import { type Micros, seconds } from '../../sim/engine/time.ts';
 import type { ActionLine } from '../../text/caption.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 
@@ -59,8 +57,6 @@ export interface RequestKind<Request> {
   lineFrom?(moment: StepMoment<Request>): ActionLine | null;
   /** True for a statement that the user typed. */
   readonly isTyped?: true;
-  /** The longest time to the next step, if that is less than a failover can take. */
-  readonly maxWaitUs?: Micros;
   /** Replaces the look-ahead for a kind whose steps are seconds apart. */
   isStuck?(moment: Pick<StepMoment<Request>, 'request' | 'view' | 'group'>): boolean;
 }
@@ -147,8 +143,6 @@ export const coalescingKind = (
   isFinished: isCoalescingFinished,
   groupOf: ({ group }) => group,
   needsWriter: () => false,
-  // The timeout is noticed at the first event after it.
-  maxWaitUs: seconds(COALESCING_TIMEOUT_S + 2),
   // A failed node holds back only the discarding. Its peers still coalesce if more records arrive.
   isStuck: (moment) =>
     (moment.request.segment !== null || !moment.group.writesOk || isPageQuiet()) &&

@@ -78,7 +78,7 @@ export function clickActionFor(view: ClusterView, id: string): ClickAction {
 }
 
 /** AWS takes minutes to create an instance, and nothing in that wait is worth watching. */
-const QUICK_LAUNCH_US = 3_000_000;
+export const QUICK_LAUNCH_US = 3_000_000;
 
 /** Adds a replica on each side of Compare. Only a run's first such act gives MySQL one. */
 export const ADD_PAIRED_REPLICA: Act = {

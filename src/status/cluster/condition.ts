@@ -21,6 +21,8 @@ type Failover =
   | 'promotion'
   /** The writer itself is restarting. */
   | 'restart'
+  /** The promoted replica is restarting as the writer. */
+  | 'target-restart'
   | 'successor-starting'
   /** An instance has returned, and is ready sooner than the one that is being created. */
   | 'successor-changed'

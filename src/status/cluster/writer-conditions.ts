@@ -24,6 +24,11 @@ type NoWriter = Condition<'no-writer'>;
 export const findCandidate = (view: ClusterView): InstanceView | undefined =>
   findInstanceView(view, view.control.failover?.target ?? view.endpoint.writer);
 
+function kindOfStart(view: ClusterView, { id, promotion }: InstanceView): NoWriter['failover'] {
+  if (promotion) return 'target-restart';
+  return id === view.endpoint.writer ? 'restart' : 'successor-starting';
+}
+
 function findFailover(
   view: ClusterView,
   detectsFailures: boolean,
@@ -32,10 +37,8 @@ function findFailover(
   const preferred = findPreferredInstance(view);
   if (preferred) return { failover: 'successor-changed', successor: preferred.id };
   const candidate = findCandidate(view);
-  if (candidate && isNodeRestarting(candidate) && !candidate.isolated) {
-    const isWriter = candidate.id === view.endpoint.writer;
-    return { failover: isWriter ? 'restart' : 'successor-starting', successor: candidate.id };
-  }
+  if (candidate && isNodeRestarting(candidate) && !candidate.isolated)
+    return { failover: kindOfStart(view, candidate), successor: candidate.id };
   const target = findFailoverTarget(view);
   if (!target && findRecreationZone(view)?.unavailable)
     return { failover: 'no-zone', successor: null };

@@ -185,6 +185,10 @@ export const findRecoveringInstance = ({ instances }: ClusterView): InstanceView
       undefined,
     );
 
+/** Returns the failover's target while it restarts as the writer, unless a partition keeps it from that. */
+export const findRestartingTarget = ({ instances }: ClusterView): InstanceView | undefined =>
+  instances.find(({ promotion, isolated }) => promotion && !isolated);
+
 /** Returns the instance that is about to replace a failover's target that is still being created. */
 export const findPreferredInstance = (view: ClusterView): InstanceView | undefined =>
   view.control.failover?.preferred

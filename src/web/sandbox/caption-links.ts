@@ -23,6 +23,8 @@ export function captionLinks(
   links.push(...offered.filter((link) => typeof link !== 'string'));
   const backup = offered.includes('backup') && suggestBackupRestore(moment.view);
   if (backup) links.push([remedyLabel(backup), () => void presenter.controls.act(backup.act)]);
+  if (offered.includes('second replica'))
+    links.push(['Try it with a second replica', () => trySecondReplica(presenter)]);
   if (offered.includes('undo')) links.push(['Undo', () => void presenter.controls.undo()]);
   // The main button leads to the next part instead.
   else if (steps?.asksForWord && leadTo) links.push([steps.label, () => bar.askForWord()]);
@@ -42,6 +44,12 @@ function onwardLinks(
   if (hasJustArrived()) return [[START_LINK_LABEL, () => openLesson('your-write')]];
   const { asksForWord, story } = steps;
   return asksForWord && story?.depthLabel ? [[story.depthLabel, () => leadTo('depth')]] : [];
+}
+
+function trySecondReplica(presenter: SandboxPresenter): void {
+  // The link goes away, and the main button skips to the restart.
+  focusMainButton();
+  void presenter.controls.trySecondReplica();
 }
 
 function readBack(presenter: SandboxPresenter): void {

@@ -6,6 +6,7 @@ import type { RunPlayer } from '../../app/run/run-player.ts';
 import { currentWorkload } from '../../app/run/workload.ts';
 import { states } from '../../lessons/captions/cluster/facts.ts';
 import { latestDropCaption } from '../../lessons/captions/stepper/latest-drop.ts';
+import { isCrashOrIsolation } from '../../scenario/acts/takes-offline.ts';
 import { latestWord } from '../../scenario/acts/written-words.ts';
 import { interventionsUpTo } from '../../scenario/run.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
@@ -21,7 +22,7 @@ import { chooseCaption, type Offer } from './captions/choose-caption.ts';
 import { lostWordAside } from './captions/lost-word.ts';
 import { stateCandidate } from './captions/state-candidate.ts';
 import { consequenceOffers } from './clock/consequence-captions.ts';
-import { skipLinks } from './clock/pace.ts';
+import { failoverSkip, skipLinks } from './clock/pace.ts';
 import { loadedDetails } from './details/load-details.ts';
 import { type Caption, sandboxCaption } from './sandbox-caption.ts';
 import { hasFailure, type ScreenContent } from './sandbox-screen.ts';
@@ -78,7 +79,19 @@ const asksForWord = ({ isHome, isReplay }: LiveOptions): boolean => isHome && !i
 const volumeWordsFor = (player: RunPlayer) =>
   hasTiles(player.run().scenario.config) ? loadedDetails()?.volumeWords : undefined;
 
+/** True from the restart of the only replica until the next act, if a fault of the user's led to it. */
+function lackedSecondReplica({ view: { instances }, aftermath }: SandboxState): boolean {
+  return (
+    !!aftermath?.hasPromoted &&
+    isCrashOrIsolation(aftermath.act) &&
+    instances.length === 2 &&
+    instances.some(({ id, size }) => id === aftermath.writer && !size) &&
+    instances.some(({ readShare }) => readShare)
+  );
+}
+
 const namedLinks = (state: SandboxState, offersUndo: boolean) => [
+  ...(lackedSecondReplica(state) ? (['second replica'] as const) : []),
   ...(needsBackup(state) ? (['backup'] as const) : []),
   ...(offersUndo ? (['undo'] as const) : []),
 ];
@@ -100,6 +113,12 @@ function wordToRead(player: RunPlayer, picked: GroupId | null): string | undefin
 /** After the user has written or read a word, the plain answer would announce the replica anew. */
 const addedReplicaOffer = (act?: Act, caption?: Caption): Offer =>
   act?.op === 'add-instance' && caption && { rank: 'answer', caption, yieldsTo: ['trouble'] };
+
+/** The main button skips a failover's waits, except beside the tools, which have one of their own. */
+function skipOffers(player: RunPlayer, state: SandboxState, hasTools: boolean) {
+  const skipWait = hasTools ? undefined : failoverSkip(player, state);
+  return { skipWait, skips: skipWait ? [] : skipLinks(player, state) };
+}
 
 export function liveScreen(
   player: RunPlayer,
@@ -128,7 +147,7 @@ export function liveScreen(
     hasLoad: currentWorkload(player).on,
     isHeldUp: blocksWrites(state.diagnosis),
   });
-  const skips = skipLinks(player, state);
+  const { skipWait, skips } = skipOffers(player, state, hasTools);
   const drop = latestDropCaption(interventions, state.view);
   const added = loadedDetails()?.presentNewReplica(player, state);
   const caption = chooseCaption([
@@ -159,6 +178,7 @@ export function liveScreen(
       ...namedLinks(state, offersUndo),
     ],
     steps: null,
+    skipWait,
     word: wordToRead(player, pickedGroup),
     ...(added &&
       !state.aftermath?.hasLaterRequest && { readsFrom: added.id, offersReadBack: true }),

@@ -86,6 +86,11 @@ export class SandboxControls {
     if (!(await this.#handle.stepper.readBack())) this.#showNoSteps('read');
   }
 
+  async trySecondReplica(): Promise<void> {
+    if (!loadedDetails() && !(await this.#page.loader.load())) return;
+    await loadedDetails()?.repeatWithSecondReplica(this.#handle.player);
+  }
+
   async back(): Promise<void> {
     const { stepper } = this.#handle;
     return stepper.replay ? this.#page.account?.move(-1) : stepper.back();

@@ -343,9 +343,11 @@ export class SandboxPage {
   /** Takes one step. A step forward starts the replay, the read or the write, as the main button does. */
   step(direction: 1 | -1): void {
     const { controls } = this.presenter;
+    const skipWait = this.rendered.getState()?.skipWait;
     if (direction === -1) void controls.back();
     else if (this.offersReplay()) void this.#watch();
     else if (this.#tools?.main && !this.playerHandle.stepper.hasSteps()) this.#tools.main.run();
+    else if (skipWait) skipWait();
     else if (this.rendered.getState()?.offersReadBack) void controls.showRead(null);
     else void controls.forward();
   }

@@ -23,7 +23,7 @@ export interface StepControls extends StepPlace {
 }
 
 /** The page supplies the label and the action of a link that is only named. */
-type ScreenLink = 'undo' | 'questions' | 'backup' | CaptionLink;
+type ScreenLink = 'undo' | 'questions' | 'backup' | 'second replica' | CaptionLink;
 
 /** Everything that the sandbox shows, as plain data. */
 export interface SandboxScreen {
@@ -41,6 +41,8 @@ export interface SandboxScreen {
   readonly isSummary?: boolean;
   /** True if the main button is “Watch it happen”. */
   readonly offersReplay?: boolean;
+  /** Set if the main button skips a wait of a failover. */
+  readonly skipWait?: (() => void) | undefined;
   /** The reader's word, if the offered read is of its row. */
   readonly word?: string | undefined;
   /** The replica that has just been added, which gets the offered read. */

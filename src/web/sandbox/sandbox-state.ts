@@ -9,12 +9,13 @@ import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import type { Diagnosis } from '../../status/cluster/condition.ts';
 import { blockingGroupId, troubledGroupId } from '../../status/cluster/status-group.ts';
 import { hostOf, lastWrittenGroupId } from '../../status/components/groups.ts';
+import { isActiveWriter } from '../../status/components/nodes.ts';
 import { type RepairOutlook, repairOutlook } from '../../status/components/repair-outlook.ts';
 import { laggingSegments } from '../../status/components/segment-lag.ts';
 import { formatCount } from '../../text/format.ts';
 import { type Aftermath, readAftermath } from './healing/aftermath.ts';
 import { currentPhase, type Phase } from './healing/healing-phase.ts';
-import type { WaitContext } from './healing/long-wait.ts';
+import { isRepairWait, type WaitContext } from './healing/long-wait.ts';
 
 /** The state that the sandbox renders, derived from the run at one position. */
 export interface SandboxState extends ClusterSource, Phase {
@@ -61,7 +62,7 @@ export function deriveSandboxState(
     group,
     write,
     // No caption explains the pages that a recovery reads for itself.
-    page: healing?.kind === 'truncating' || healing?.kind === 'reconnecting' ? null : page,
+    page: healing?.kind === 'recovery' || healing?.kind === 'reconnecting' ? null : page,
     diagnosis: diagnosePlayer(player),
     healing,
     wait,
@@ -91,8 +92,13 @@ export function livePictureOptions(
   // With a few groups or raw records, captions name LSNs.
   const isPlain =
     isForNewcomer && (view.groups.length === 1 || hasTiles(config)) && config.source !== 'records';
-  const stopwatch =
-    aftermath && (healing || wait || aftermath.isDelayed) ? aftermath.stopwatch : null;
+  // The strip times a failover by its phases.
+  const isFailover =
+    aftermath?.hasRecovered || !!view.control.failover || !view.instances.some(isActiveWriter);
+  const isTimed = isFailover
+    ? isRepairWait(wait) || aftermath?.repairs.length
+    : healing || wait || aftermath?.isDelayed;
+  const stopwatch = aftermath && isTimed ? aftermath.stopwatch : null;
   const unexplained = UNEXPLAINED.filter(
     (part) => part !== 'replica stream' && (part !== 'services' || healing?.kind !== 'detecting'),
   );

@@ -74,7 +74,8 @@ export function deriveInstanceInterior(
   const context = source.inspect((world) => getInstance(world, id).context);
   const isWriter = context.role === 'writer';
   const isRunning = instance.state !== 'down' && instance.state !== 'restarting';
-  const cached = isRunning ? instance.cache : [];
+  const hasCache = isRunning || instance.cache.length > 0;
+  const cached = instance.cache;
   const activity = readActivity(isRunning ? events : [], id, isWriter);
   // A replica may never process what it received before it reattached.
   const known = activity.records.filter(
@@ -115,12 +116,13 @@ export function deriveInstanceInterior(
     kind: 'instance',
     isWriter,
     isRunning,
+    hasCache,
     capacity: instance.cacheCapacity,
     cache: cached
       .map(({ page, durable }) => ({ page, isChanged: !durable }))
       .sort((a, b) => a.page - b.page),
-    ...shownPage(isRunning ? cache : null, no, row),
-    isPageChosen: isRunning && opened.page !== undefined,
+    ...shownPage(hasCache ? cache : null, no, row),
+    isPageChosen: hasCache && opened.page !== undefined,
     records,
     statement: isWriter && write && write.txn === txn ? write.text : '',
     evicted: isCached(activity.evicted?.page) ? null : activity.evicted,

@@ -83,6 +83,11 @@ function writeActivity({ write, group, hides, request: { change } }: Context): R
   return { kind: 'sent', bytesPerNode, pageBytes: PAGE_BYTES };
 }
 
+function stoppedActivity({ promotion }: InstanceView, pageCount: number): RowActivity | null {
+  if (pageCount === 0) return { kind: 'memory lost' };
+  return promotion ? { kind: 'kept' } : null;
+}
+
 export function deriveMemoryValue(
   context: Context,
   view: InstanceView,
@@ -96,8 +101,8 @@ export function deriveMemoryValue(
   const image = peekPage(cache, row.page);
   const cached = image ? pageValue(image, row, record) : null;
   const memory = { page: row.page, cached };
-  if (isDownOrDestroyed(view))
-    return { ...memory, activity: cache.size === 0 ? { kind: 'memory lost' } : null };
+  if (isDownOrDestroyed(view) || view.promotion)
+    return { ...memory, activity: stoppedActivity(view, cache.size) };
   const read = readActivity(context, view, cached);
   if (instance.role === 'replica')
     return {

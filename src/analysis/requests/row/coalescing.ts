@@ -9,14 +9,16 @@ import { isKeptByRecovery } from '../../../sim/aurora/view/record-state.ts';
 import type { GroupView, SegmentView } from '../../../sim/aurora/view/view.ts';
 import type { GroupId } from '../../../sim/aurora/volume/record.ts';
 import { parseSegmentId, type SegmentId } from '../../../sim/aurora/volume/topology.ts';
-import type { Position } from '../../../sim/engine/time.ts';
+import { type Micros, type Position, seconds } from '../../../sim/engine/time.ts';
 import { positionOf, type WithSteps, withStep } from '../../events/step.ts';
 import type { WriteLifecycle } from '../write/write-lifecycle.ts';
 import { type RowChange, rowChangeOf } from './row-change.ts';
 import type { RowRead } from './row-read.ts';
 
 /** A healthy cluster needs a backup and a garbage collection, each of which runs about once a second. */
-export const COALESCING_TIMEOUT_S = 10;
+const TIMEOUT_US = seconds(10);
+/** The nodes discard nothing until a writer reports to them, so a failover extends the wait. */
+const FAILOVER_TIMEOUT_US = seconds(30);
 
 export interface Coalescing
   extends WithSteps<'waiting' | 'coalesced' | 'discarded' | 'timeout' | 'annulled'> {
@@ -29,6 +31,7 @@ export interface Coalescing
   readonly segment: SegmentId | null;
   /** True if that segment has gone down, so that the next step may be about another. */
   readonly isAbandoned?: true;
+  readonly deadlineUs: Micros;
 }
 
 /** Returns the segments whose page on disk includes the change. */
@@ -52,7 +55,11 @@ export function startCoalescing(
   const group = write?.logged.find(({ lsn }) => lsn === change?.lsn)?.group;
   if (!write || !change || group === undefined) return null;
   const steps = [{ kind: 'waiting', at: positionOf(event) }] as const;
-  return followCoalescing({ write, select, change, group, segment: null, steps }, event);
+  const deadlineUs = event.timeUs + TIMEOUT_US;
+  return followCoalescing(
+    { write, select, change, group, segment: null, steps, deadlineUs },
+    event,
+  );
 }
 
 function applyNote(before: Coalescing, note: AuroraNote, at: Position): Coalescing {
@@ -72,12 +79,16 @@ function applyNote(before: Coalescing, note: AuroraNote, at: Position): Coalesci
     : next;
 }
 
+const advancesFailover = (note: AuroraNote): boolean =>
+  note.type === 'failover' && (note.step === 'detecting' || note.step === 'promoting');
+
 /** Returns the same object if the event does not concern the row. */
 export function followCoalescing(coalescing: Coalescing, event: AuroraEvent): Coalescing {
   if (isCoalescingFinished(coalescing)) return coalescing;
   const at = positionOf(event);
-  const waitedUs = at.timeUs - (coalescing.steps[0]?.at.timeUs ?? 0);
-  if (waitedUs > COALESCING_TIMEOUT_S * 1_000_000) return withStep(coalescing, 'timeout', at);
+  if (at.timeUs > coalescing.deadlineUs) return withStep(coalescing, 'timeout', at);
+  if (event.notes.some(advancesFailover))
+    return { ...coalescing, deadlineUs: at.timeUs + FAILOVER_TIMEOUT_US };
   // A segment's floor passes over annulled LSNs too, so it would seem to discard the record.
   const recovery = event.notes.find((note) => note.type === 'range-recorded');
   if (recovery && !isKeptByRecovery(recovery, coalescing.change.lsn, coalescing.group))

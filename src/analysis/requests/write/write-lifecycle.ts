@@ -39,6 +39,8 @@ export type WriteStepKind =
   | 'writer-down'
   /** There is no replica to promote, so the control plane creates an instance. */
   | 'launch'
+  /** The promoted replica restarts as the writer. */
+  | 'restart'
   | 'failover'
   | 'recovery'
   | 'outcome';
@@ -114,6 +116,12 @@ function withReachedStages(write: WriteLifecycle, at: Position): WriteLifecycle 
   return withReachedStages(isStep ? withStep(next, kind, at) : next, at);
 }
 
+/** The restart is a step only for a write that waits for it. */
+const restartsTarget = (write: WriteLifecycle, note: AuroraNote): boolean =>
+  note.type === 'instance' &&
+  note.cause === 'promotion' &&
+  (hasLostWriter(write) || !write.isAccepted);
+
 function failoverStepFor(write: WriteLifecycle, note: AuroraNote): WriteStepKind | null {
   if (note.type === 'failover') return note.step === 'launching' ? 'launch' : null;
   if (!('instance' in note) || note.instance !== responsibleInstance(write)) return null;
@@ -133,7 +141,7 @@ function applyNote(before: WriteLifecycle, note: AuroraNote, event: AuroraEvent)
   const loss = advanceLosses(before, write, note);
   if (loss && loss.losses !== write.losses) write = { ...write, losses: loss.losses };
   if (loss?.step) write = withStep(write, loss.step, at);
-  const kind = failoverStepFor(write, note);
+  const kind = restartsTarget(write, note) ? 'restart' : failoverStepFor(write, note);
   if (kind && kind !== mainStep(write)) return withStep(write, kind, at);
   return write === before ? write : withReachedStages(write, at);
 }

@@ -45,8 +45,12 @@ function describeClient({ name, state, request, wordings }: ClientModel): string
   return state === 'waiting' || state === 'failed' ? `${name}: ${wordings[0]}` : '';
 }
 
-function describeInstance({ role, id, status, load }: InstanceModel, az: string): string {
-  const facts = [status, load?.share?.wordings[0], load?.lag?.wordings[0]];
+function describeInstance(
+  { role, id, status, load, promotion, pages }: InstanceModel,
+  az: string,
+): string {
+  const restart = `${status} as the writer${pages.length > 0 ? ', with its cache' : ''}`;
+  const facts = [promotion ? restart : status, load?.share?.wordings[0], load?.lag?.wordings[0]];
   return `${role} ${id} in AZ ${az}: ${facts.filter(Boolean).join(', ')}`;
 }
 

@@ -1,9 +1,9 @@
-import type { InstanceModel, Note } from '../../../analysis/cluster-model/model.ts';
+import type { ClusterModel, InstanceModel, Note } from '../../../analysis/cluster-model/model.ts';
 import type { Rect } from '../drawing/display-list.ts';
-import { bottom, center, overlaps, right } from '../drawing/geometry.ts';
+import { bottom, center, clamp, overlaps, rect, right } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
-import type { InstancePlace } from './layout/types.ts';
-import { drawCard, drawLabels } from './machine.ts';
+import type { ClusterLayout, InstancePlace } from './layout/types.ts';
+import { cardRadius, drawCard, drawLabels } from './machine.ts';
 import { baselineAt, drawPageIcon, fitText, font, PAGE_ASPECT } from './marks.ts';
 import { drawFigures } from './replicas/figures.ts';
 import { activityLines, drawMemory } from './values/memory.ts';
@@ -56,6 +56,30 @@ function figuresLine({ load, note }: Card, place: InstancePlace, hasManyReplicas
   return isRoutine && value?.text && overlaps(value.text, line)
     ? null
     : { ...line, w: Math.min(line.w, right(box) - 7 - line.x) };
+}
+
+/** Draws how far each restart as the writer has come, along the lower edge of its card. */
+export function drawRestartProgress(
+  pen: Pen,
+  { zones }: ClusterModel,
+  layout: ClusterLayout,
+  shownUs: number,
+): void {
+  for (const { id, promotion } of zones.flatMap(({ instances }) => instances)) {
+    const place = promotion && layout.instances.get(id);
+    if (!place) continue;
+    const [{ box }, { sinceUs, untilUs }] = [place, promotion];
+    const [inset, h] = [cardRadius(place), box.h < 56 ? 4 : 6];
+    const track = rect(box.x + inset, bottom(box) - h / 2, box.w - 2 * inset, h);
+    const share = clamp((shownUs - sinceUs) / Math.max(1, untilUs - sinceUs), 0, 1);
+    const { card, text, lineStrong } = pen.colors;
+    pen.withOwner(id, 1, () => {
+      pen.rect('restart', 'mark', track, h / 2, { fill: card, stroke: lineStrong, width: 1 });
+      pen.rect('restarted', 'mark', { ...track, w: Math.max(h, track.w * share) }, h / 2, {
+        fill: text,
+      });
+    });
+  }
 }
 
 /** Draws an instance's card, apart from the writer's count (`count.ts`). */

@@ -17,6 +17,7 @@ import { sceneColors } from '../theme/scene-colors.ts';
 import { pendingScroll, placeAxis } from './columns/axis.ts';
 import { drawQuorumRipple } from './count.ts';
 import type { ClusterDisplay, ClusterTarget, ClusterViewport } from './display.ts';
+import { drawRestartProgress } from './instance-card.ts';
 import { layoutCluster, shapeOf } from './layout/layout.ts';
 import { magnifyRect } from './layout/magnify.ts';
 import { cropToGroup } from './layout/omit.ts';
@@ -130,6 +131,7 @@ function movingParts(
     if (model.count?.sets.length === 1 && writer)
       drawQuorumRipple(pen, model.count, writer, display, groupNameBox(model, layout));
     drawElapsed(pen, model, layout, display.shownUs);
+    drawRestartProgress(pen, model, layout, display.shownUs);
     (interior ?? tiles)?.drawMotion(pen, display);
     drawReplicaRecords(pen, model, layout, display);
     drawPageWork(pen, model, layout, scrolled, display);

@@ -7,6 +7,7 @@ import {
   claimStates,
   currentWriter,
   findInstanceView,
+  findRestartingTarget,
   isComingOnline,
   isNodeReachable,
   isNodeRestarting,
@@ -15,7 +16,7 @@ import {
 } from '../../../status/components/nodes.ts';
 import { capitalize, plural, spellCount } from '../../../text/format.ts';
 import { partsOf } from '../../../text/subject.ts';
-import { TAKEOVER, WRITER_DOWN } from '../library/failover.ts';
+import { TAKEOVER, TARGET_RESTART, WRITER_DOWN } from '../library/failover.ts';
 import { nameAll } from '../library/repair.ts';
 import {
   type ConditionCaption,
@@ -53,6 +54,35 @@ const takeoverCaption = (writer: string, isRestart: boolean): ConditionCaption =
   ...TAKEOVER.caption({ writer, isRestart }),
   id: isRestart ? 'cluster.writer-restarting' : 'cluster.promoting',
 });
+
+/** Returns null unless a failover's target is restarting as the writer. */
+export function targetRestartCaption(cluster: Diagnosed) {
+  const { view, diagnosis } = cluster;
+  const target = findRestartingTarget(view);
+  if (!target) return null;
+  const workload = describeReaders(cluster);
+  const { readers } = workload ?? diagnosis;
+  const caption = TARGET_RESTART.caption({
+    writer: target.id,
+    keepsCache: target.cache.length > 0,
+    readers: readers.length > 0 ? (workload?.name ?? nameAll(readers, 'replica')) : null,
+    isOnlyReplica:
+      view.instances.length < 3 &&
+      !view.instances.some((each) => each !== target && isComingOnline(each)),
+  });
+  const { subject, claim } = caption;
+  const parts = [
+    ...subject.parts,
+    ...partsOf('machine', readers),
+    'client',
+    'messages:read',
+  ] as const;
+  return {
+    ...caption,
+    claim: { ...claim, ...(workload && { readers }) },
+    subject: { ...subject, parts },
+  };
+}
 
 export function recoveryCaption(
   view: ClusterView,
@@ -126,6 +156,8 @@ export function noWriterCaption(cluster: Diagnosed, condition: NoWriter): Condit
   const { view } = cluster;
   const { writer, failover, successor, writes } = condition;
   if (writes !== 'wait') return replacingCaption(view, condition);
+  const restart = failover === 'target-restart' && targetRestartCaption(cluster);
+  if (restart) return restart;
   switch (failover) {
     case 'no-control-plane':
       return controlPlaneCaption('no writer', writer);

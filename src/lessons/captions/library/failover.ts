@@ -28,13 +28,44 @@ interface NewWriter {
   readonly isRestart: boolean;
 }
 
+interface Promotion {
+  readonly writer: string;
+  /** False if it has no cached page, as on an engine whose restart empties the cache. */
+  readonly keepsCache: boolean;
+  /** The instances that answer reads in the meantime, as a sentence names them. Null if none is open. */
+  readonly readers: string | null;
+  readonly isOnlyReplica: boolean;
+}
+
+export const TARGET_RESTART: Step<Promotion, 'restart'> = {
+  stop: 'restart',
+  picture: WRITE_PICTURE,
+  caption: ({ writer, keepsCache, readers, isOnlyReplica }) => {
+    const cache = keepsCache ? ' Its cache is a separate process, and survives.' : '';
+    const none = isOnlyReplica
+      ? 'A second replica would answer reads'
+      : 'No other replica can answer reads';
+    return {
+      id: 'failover.target-restart',
+      headline: `${writer} restarts as the writer: reads ${readers ? 'continue' : 'stop'}.`,
+      detail: `A replica runs read-only until it restarts.${cache} ${readers ? `Reads go to ${readers}` : none}.`,
+      claim: {
+        starting: [writer],
+        hasReader: readers !== null,
+        ...(keepsCache && { cachedPages: { instance: writer, pages: { min: 1 } } }),
+      },
+      subject: { parts: [`machine:${writer}`], label: 'the next writer', phrase: writer },
+    };
+  },
+};
+
 export const TAKEOVER: Step<NewWriter, 'failover'> = {
   stop: 'failover',
   isMinor: true,
   picture: WRITE_PICTURE,
   caption: ({ writer, isRestart }) => ({
     id: isRestart ? 'failover.restarted' : 'failover.promoted',
-    headline: isRestart ? 'The writer is restarting.' : `Failover: ${writer} is being promoted.`,
+    headline: isRestart ? 'The writer is restarting.' : `Failover: ${writer} takes over.`,
     detail: 'To recover, it asks the storage nodes where the log ends.',
     claim: { starting: [writer] },
     subject: {
@@ -47,7 +78,6 @@ export const TAKEOVER: Step<NewWriter, 'failover'> = {
 
 export const LOG_END: Step<{ writer: string }, 'recovery'> = {
   stop: 'recovery',
-  isMinor: true,
   picture: WRITE_PICTURE,
   caption: ({ writer }) => ({
     id: 'failover.log-end',

@@ -41,6 +41,13 @@ export const AWAITING_WRITER: ActionLine = {
   subject: { parts: ['client'] },
 };
 
+export const restartingAsWriter = (writer: string): ActionLine => ({
+  id: 'line.restarting-as-writer',
+  headline: `${writer} is restarting as the writer.`,
+  claim: { starting: [writer], hasWriter: false },
+  subject: { parts: [`machine:${writer}`] },
+});
+
 export const findingLogEnd = (writer: string, isRestart: boolean): ActionLine => ({
   id: 'line.finding-log-end',
   headline: `${nameInstance(writer)} ${isRestart ? 'recovers' : 'takes over'}. Where does the log end?`,

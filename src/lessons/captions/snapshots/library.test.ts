@@ -39,6 +39,12 @@ const ENTRIES = [
   vary(write.QUORUM, { acked: FOUR, copies }, { acked: [...FOUR, 'C1', 'C2'] }),
   vary(write.COMMITTED, { word, onlyInLog: { page, lsn: 1002 } }, { onlyInLog: null }),
   vary(failover.WRITER_DOWN, { writer: 'W' }, { zone: 'A' }),
+  vary(
+    failover.TARGET_RESTART,
+    { writer: 'R1', keepsCache: true, readers: null, isOnlyReplica: true },
+    { readers: 'R2', isOnlyReplica: false },
+    { keepsCache: false, isOnlyReplica: false },
+  ),
   vary(failover.TAKEOVER, PROMOTED, RESTARTED),
   vary(failover.LOG_END, { writer: 'R1' }),
   vary(failover.REOPENED, PROMOTED, RESTARTED),

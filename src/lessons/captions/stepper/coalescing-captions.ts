@@ -1,7 +1,4 @@
-import {
-  COALESCING_TIMEOUT_S,
-  segmentsWithPage,
-} from '../../../analysis/requests/row/coalescing.ts';
+import { segmentsWithPage } from '../../../analysis/requests/row/coalescing.ts';
 import { valueInPage } from '../../../analysis/requests/row/row-value.ts';
 import { describeRecovered } from '../../../analysis/wording/fate.ts';
 import { fateOf } from '../../../analysis/writes/write-fate.ts';
@@ -85,7 +82,7 @@ function stageCaption(moment: CoalescingMoment): StepCaption {
   if (last?.kind === 'timeout')
     return {
       id: 'coalescing.timeout',
-      headline: `After ${spellNumber(COALESCING_TIMEOUT_S)} seconds, the record is still in the logs.`,
+      headline: `After ${spellNumber(Math.floor((last.at.timeUs - (steps[0]?.at.timeUs ?? 0)) / 1e6))} seconds, the record is still in the logs.`,
       detail:
         hold?.text ??
         'A node keeps it until a writer reports that no read and no other node can need it.',

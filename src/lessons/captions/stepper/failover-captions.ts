@@ -15,15 +15,17 @@ import { type Act, isDropAct } from '../../../sim/aurora/intervention.ts';
 import { findCondition } from '../../../status/cluster/condition.ts';
 import { findInstanceView, isNodeReachable } from '../../../status/components/nodes.ts';
 import { findOutageZone } from '../../../status/components/zones.ts';
-import { PUBLISHED_FAILOVER } from '../../../text/failover-time.ts';
+import { DNS_DELAY_TEXT, PUBLISHED_FAILOVER } from '../../../text/failover-time.ts';
 import { capitalize, spellCount, spellNumber } from '../../../text/format.ts';
 import { holdUpCaption } from '../cluster/condition-caption.ts';
+import { targetRestartCaption } from '../cluster/writer-captions.ts';
 import {
   describeRecoveryQuorums,
   LOG_END,
   RECOVERY_BLOCKED,
   REOPENED,
   TAKEOVER,
+  TARGET_RESTART,
   WRITER_DOWN,
 } from '../library/failover.ts';
 import { WRITE_OUTCOME } from '../library/outcome.ts';
@@ -94,6 +96,7 @@ function describeRecords(moment: WriteMoment): string {
 
 function describeSuccessor(moment: WriteMoment): string {
   const { failover, successor } = findCondition(moment.diagnosis, 'no-writer') ?? {};
+  if (failover === 'target-restart') return `${successor} is restarting as the writer.`;
   if (!failover || failover === 'restart') return 'Recovery starts once a writer is ready.';
   if (failover === 'no-control-plane' || failover === 'turned-off')
     return 'No failover will start by itself.';
@@ -176,10 +179,12 @@ export function reopenedCaption({ request: write, view }: WriteMoment): StepCapt
   if (facts.isRestart || !facts.writer.startsWith('R') || failedUs === undefined)
     return { ...caption, detail: `${caption.detail} Is ${nameChange(write)} still there?` };
   const time = `${((view.timeUs - failedUs) / 1e6).toFixed(1)} s`;
-  return {
-    ...caption,
-    detail: `It replayed no log. This simulation took ${time}. AWS says ${PUBLISHED_FAILOVER.range}.`,
-  };
+  // A deployment simulates DNS, and an older engine leaves out the restart as well.
+  const lacksOnlyDns =
+    write.steps.some(({ kind }) => kind === 'restart') &&
+    !findInstanceView(view, facts.writer)?.size;
+  const caveat = lacksOnlyDns ? DNS_DELAY_TEXT : `AWS says ${PUBLISHED_FAILOVER.range}.`;
+  return { ...caption, detail: `It replayed no log. This simulation took ${time}. ${caveat}` };
 }
 
 function unreachableWriterCaption(moment: WriteMoment): StepCaption {
@@ -342,6 +347,8 @@ export function failoverCaption(moment: WriteMoment): StepCaption {
           phrase: 'an instance',
         },
       };
+    case TARGET_RESTART.stop:
+      return targetRestartCaption(moment) ?? writerDownCaption(moment);
     case TAKEOVER.stop:
       return takeoverCaption(moment);
     case LOG_END.stop:

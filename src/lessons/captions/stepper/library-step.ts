@@ -2,7 +2,7 @@
 
 import type { WriteLifecycle } from '../../../analysis/requests/write/write-lifecycle.ts';
 import { hasLostWriter } from '../../../analysis/writes/write-progress.ts';
-import { LOG_END, REOPENED, TAKEOVER, WRITER_DOWN } from '../library/failover.ts';
+import { LOG_END, REOPENED, TAKEOVER, TARGET_RESTART, WRITER_DOWN } from '../library/failover.ts';
 import {
   COALESCED,
   OLD_PAGE,
@@ -18,7 +18,7 @@ import { type AnyMoment, isWriteMoment, writeOf } from './step-moment.ts';
 
 export const WRITE_STEPS: readonly Step[] = [
   ...[IN_MEMORY, REDO_SENT, STORED, QUORUM, COMMITTED],
-  ...[WRITER_DOWN, TAKEOVER, LOG_END, REOPENED],
+  ...[WRITER_DOWN, TARGET_RESTART, TAKEOVER, LOG_END, REOPENED],
 ];
 
 export const READ_STEPS: readonly Step[] = [

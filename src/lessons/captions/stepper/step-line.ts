@@ -4,6 +4,7 @@ import { mainStep, responsibleInstance } from '../../../analysis/requests/write/
 import { awaitsGossip } from '../../../analysis/requests/write/write-outcome.ts';
 import { hasLostWriter } from '../../../analysis/writes/write-progress.ts';
 import { hostOf } from '../../../status/components/groups.ts';
+import { findRestartingTarget } from '../../../status/components/nodes.ts';
 import type { ActionLine } from '../../../text/caption.ts';
 import {
   AWAITING_ACKS,
@@ -18,6 +19,7 @@ import {
   REDO_TRAVELS,
   REPLY_TRAVELS,
   recordingLogEnd,
+  restartingAsWriter,
 } from '../library/lines.ts';
 import { hasNoWriter } from './obstacles.ts';
 import { instanceOf, keywordOf, type ReadMoment, type WriteMoment } from './step-moment.ts';
@@ -28,6 +30,8 @@ export function writeLine(moment: WriteMoment): ActionLine | null {
   const { request: write } = moment;
   const [kind, writer] = [mainStep(write), responsibleInstance(write)];
   const general = awaitingOutcome(writer, keywordOf(moment));
+  const target = findRestartingTarget(moment.view);
+  if (kind === 'restart' && target) return restartingAsWriter(target.id);
   if (!write.isAccepted) return general;
   if (kind === 'failover') return findingLogEnd(writer, writer === write.instance);
   if (kind === 'recovery') return recordingLogEnd(writer);

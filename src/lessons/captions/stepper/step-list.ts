@@ -53,6 +53,7 @@ const WRITE_LABELS: Readonly<Record<WriteStepKind, string>> = {
   filled: 'Gap filled',
   'writer-down': 'Writer down',
   launch: 'New instance',
+  restart: 'Failover',
   failover: 'Failover',
   recovery: 'Recovery',
   outcome: 'Outcome',
@@ -83,6 +84,7 @@ export const isFailureStep = (kind: string): boolean => FAILURE_STEPS.includes(k
 export function writeLabels(write: WriteLifecycle): typeof WRITE_LABELS {
   const labels = { ...WRITE_LABELS };
   if (write.recovery?.instance === write.instance) labels.failover = 'Restart';
+  else if (write.steps.some(({ kind }) => kind === 'restart')) labels.failover = 'Restarted';
   if (write.isConfirmed) labels.outcome = REOPENED_LABEL;
   if (write.isAccepted && write.records.length === 0 && mainStep(write) !== 'locked')
     labels.asked = 'Query';

@@ -13,16 +13,15 @@ import { withSurvivingCache } from './surviving-cache.ts';
  * (AWS documentation: Survivable page cache). It then asks the control plane for its role, as after
  * any restart, so a target that has been replaced in the meantime becomes a reader again.
  */
-export function restartForPromotion(replica: Instance): RuleResult<Instance> {
+export function restartForPromotion(replica: Instance, { atUs }: Delivery): RuleResult<Instance> {
   const { settings } = replica;
   const [stopped, disconnects] = clearVolatileState(replica);
   // The restart resets the heartbeat timer, and a late heartbeat could make the target look dead.
   const heartbeat = settings.detection.on ? sendHeartbeat(replica)[1] : [];
   const effects = [disarm('*'), ...disconnects, ...heartbeat];
-  return withCause(
-    'promotion',
-    startBoot(withSurvivingCache(stopped, replica), promotionTimeUs(settings), effects),
-  );
+  const promotion = { boot: replica.boot + 1, sinceUs: atUs };
+  const next = { ...withSurvivingCache(stopped, replica), promotion };
+  return withCause('promotion', startBoot(next, promotionTimeUs(settings), effects));
 }
 
 /** Restarts a writer that a requested failover replaces. It loses its cache, and returns as a replica. */

@@ -99,6 +99,8 @@ export interface Replica {
   readonly settings: InstanceSettings;
   /** The number of times that the instance has started. */
   readonly boot: number;
+  /** The latest start that a failover ordered, with the time at which it began. */
+  readonly promotion?: { readonly boot: number; readonly sinceUs: Micros };
   /** The writer that this replica follows. `epoch` is that writer's volume epoch. */
   readonly writer: ActorId;
   readonly epoch: number;

@@ -18,6 +18,7 @@ import type { Replica, ReplicaSession } from '../replica/replica.ts';
 import { lagFactsOf } from '../replica/replica-progress.ts';
 import { replicaStatusOf } from '../replica/replica-status.ts';
 import { oldestReplicaReadPoint } from '../replica/replica-stream.ts';
+import { promotionTimeUs } from '../settings/promotion.ts';
 import type { PageRebuild, Segment } from '../storage/segment.ts';
 import { leafRowsOf } from '../storage/segment-read.ts';
 import { zoneOfInstance } from '../volume/topology.ts';
@@ -102,8 +103,19 @@ export function instanceView(world: World, id: ActorId): InstanceView {
     ? writerView(world, context, role, common)
     : {
         ...replicaView(world, context, common),
+        ...(state === 'restarting' && promotionView(world, context)),
         ...worstFaultAffecting(world.network.injectedFaults, [id]),
       };
+}
+
+/** A target that was killed since, or replaced by another, is only restarting. */
+function promotionView(
+  world: World,
+  { id, boot, promotion, settings }: Replica,
+): Pick<InstanceView, 'promotion'> {
+  if (promotion?.boot !== boot || getControlPlane(world).context.failover?.target !== id) return {};
+  const { sinceUs } = promotion;
+  return { promotion: { sinceUs, untilUs: sinceUs + promotionTimeUs(settings) } };
 }
 
 /**

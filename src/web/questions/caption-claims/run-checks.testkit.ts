@@ -222,6 +222,9 @@ function countQueries(m: RunMoment, id: string) {
 
 const READ_CHECKS: Checks<ReadFacts, RunMoment> = {
   readers: (m, ids) => nextReaders(m).join() === ids.join(),
+  hasReader: equals((m) =>
+    m.view.instances.some(({ state, isolated }) => state === 'open' && !isolated),
+  ),
   withoutReads: forEach((m, id) => !m.view.instances.find((each) => each.id === id)?.readShare),
   cachedPages: (m, { instance, pages }) =>
     m.view.instances.some(({ id, cache }) => id === instance && isWithin(cache.length, pages)),

@@ -6,7 +6,6 @@ import {
   whyCannotAddInstance,
   whyCannotRemoveInstance,
 } from '../../../scenario/acts/preconditions.ts';
-import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { findFailoverTarget } from '../../../status/cluster/failover-target.ts';
 import {
   claimStates,
@@ -17,7 +16,7 @@ import {
   nodeStatus,
 } from '../../../status/components/nodes.ts';
 import { isControlPlaneUp } from '../../../status/components/services.ts';
-import { describeFailover } from '../captions/quiet-captions.ts';
+import { SAME_STORAGE_TEXT } from '../captions/quiet-captions.ts';
 import {
   type Answer,
   type Answerers,
@@ -27,11 +26,11 @@ import {
   unchanged,
 } from './answer.ts';
 
-export const promotedAnswer = (view: ClusterView, writer: string): Answer => ({
+export const promotedAnswer = (writer: string): Answer => ({
   id: 'promoted',
   yieldsTo: [`names ${writer}`],
   result: `${writer} is now the writer`,
-  ...describeFailover(view),
+  detail: SAME_STORAGE_TEXT,
   concernsReads: true,
   claim: { writer },
   parts: [`machine:${writer}`],
@@ -39,7 +38,7 @@ export const promotedAnswer = (view: ClusterView, writer: string): Answer => ({
 
 function promoteAnswer({ target }: ActOf<'promote'>, { view, before }: AnswerFacts): Answer {
   const [was, writer] = [currentWriter(before())?.id, view.instances.find(isActiveWriter)?.id];
-  if (writer && writer !== was) return promotedAnswer(view, writer);
+  if (writer && writer !== was) return promotedAnswer(writer);
   const { failover } = view.control;
   if (!failover || target === was)
     return unchanged(
@@ -73,7 +72,7 @@ function addInstanceAnswer({ az }: ActOf<'add-instance'>, { view, before }: Answ
       claim: {},
       parts: [`zone:${az}`],
     };
-  if (isActiveWriter(added)) return promotedAnswer(view, added.id);
+  if (isActiveWriter(added)) return promotedAnswer(added.id);
   return {
     id: 'instance-added',
     result: `${added.id} is ${isNodeReachable(added) ? 'a new read replica' : nodeStatus(added).label} in AZ ${az}`,

@@ -78,7 +78,7 @@ function instanceAnswer(instance: InstanceView, { view, before }: AnswerFacts): 
   const { id } = instance;
   const writer = view.instances.find(isActiveWriter);
   if (writer && writer !== instance && currentWriter(before())?.id === id)
-    return promotedAnswer(view, writer.id);
+    return promotedAnswer(writer.id);
   const isWriter = currentWriter(view) === instance;
   return {
     id: isWriter ? 'writer' : 'replica',

@@ -8,6 +8,7 @@ import { buttonClass } from '../../frame/button-class.ts';
 import type { MenuItem } from '../../frame/menu/menu.ts';
 import { PlaybackBar } from '../../frame/playback-bar.ts';
 import { StepBar } from '../../frame/step-bar.ts';
+import { SKIP_LABEL } from '../clock/pace.ts';
 import type { SandboxScreen, StepControls } from '../sandbox-screen.ts';
 import styles from './sandbox-bar.module.css';
 import { createWordField } from './word-field.ts';
@@ -31,12 +32,12 @@ const REPLAY_LABEL = 'Watch it happen';
 
 type BarScreen = Pick<
   SandboxScreen,
-  'steps' | 'replayEntry' | 'offersReplay' | 'offersReadBack' | 'word' | 'readsFrom'
+  'steps' | 'replayEntry' | 'offersReplay' | 'offersReadBack' | 'word' | 'readsFrom' | 'skipWait'
 >;
 
 /** Returns the labels of the live picture's main button, and of the link beside it. */
 function liveLabels(
-  { offersReplay, offersReadBack, word, readsFrom }: BarScreen,
+  { offersReplay, offersReadBack, word, readsFrom, skipWait }: BarScreen,
   viewLabel?: string,
 ): [string, string] {
   const verb = word ? `Read ${quoteWord(word)}` : 'Read';
@@ -44,6 +45,7 @@ function liveLabels(
   const read = readsFrom ? `${verb} from ${readsFrom}` : anywhere;
   if (offersReplay) return [REPLAY_LABEL, read];
   if (viewLabel) return [viewLabel, read];
+  if (skipWait) return [SKIP_LABEL, offersReadBack ? read : WRITE_LABEL];
   return offersReadBack ? [read, WRITE_LABEL] : [WRITE_LABEL, read];
 }
 

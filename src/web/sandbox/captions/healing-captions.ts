@@ -1,11 +1,11 @@
 /** The captions of the phases in which a cluster heals. */
 
 import { WRITE_EFFECTS } from '../../../analysis/wording/causes.ts';
-import { pointAt, sentence } from '../../../lessons/captions/cluster/caption-parts.ts';
+import { sentence } from '../../../lessons/captions/cluster/caption-parts.ts';
 import { describeWrites } from '../../../lessons/captions/cluster/condition-caption.ts';
 import { AWAITS_QUORUM_TEXT } from '../../../lessons/captions/cluster/quorum-captions.ts';
 import { restartingCaption } from '../../../lessons/captions/cluster/storage-captions.ts';
-import { LOG_END, REOPENED } from '../../../lessons/captions/library/failover.ts';
+import { REOPENED } from '../../../lessons/captions/library/failover.ts';
 import { CATCHING_UP, GAP_FILLED, GOSSIP_SENT } from '../../../lessons/captions/library/gossip.ts';
 import { WRITES_RESUME } from '../../../lessons/captions/library/outage.ts';
 import {
@@ -97,28 +97,12 @@ function storagePhaseCaption(context: CaptionContext): Caption | null {
   return behind.length > 0 ? gapsCaption(context, behind, writeStatusOf(context)) : null;
 }
 
-function failoverPhaseCaption({ view, healing, diagnosis }: CaptionContext): Caption | null {
-  const [gravest] = diagnosis.conditions;
-  if (gravest?.kind === 'recovering' && !gravest.obstacle && healing?.kind === 'truncating')
-    return { ...LOG_END.caption({ writer: gravest.instance }), id: 'cluster.log-end' };
-  const successor =
-    gravest?.kind === 'no-writer' && gravest.failover === 'promotion' && gravest.successor;
-  if (!successor || healing?.kind !== 'detecting') return null;
-  return {
-    id: 'cluster.detecting',
-    headline: 'The writer’s heartbeats have stopped.',
-    detail: `The control plane waits a few seconds to be sure, then promotes ${successor}.`,
-    claim: { notDown: [successor], hasWriter: false },
-    subject: pointAt('no heartbeats', `machine:${view.endpoint.writer}`, `machine:${successor}`),
-  };
-}
-
 /** Returns null if the diagnosis has its own words for the phase, or something graver to report. */
 export function healingCaption(context: CaptionContext): Caption | null {
   const { view, healing, diagnosis } = context;
   if (diagnosis.conditions.some(isDataLoss)) return null;
   const writer = view.instances.find(isActiveWriter)?.id;
-  if (!writer) return failoverPhaseCaption(context);
+  if (!writer) return null;
   if (healing?.kind !== 'reconnecting') return storagePhaseCaption(context);
   const hasOtherTrouble =
     findFailingClients(diagnosis) ||

@@ -9,7 +9,6 @@ import {
   isDownOrDestroyed,
   runningReplicas,
 } from '../../../status/components/nodes.ts';
-import { FAILOVER_TIME_CAVEAT } from '../../../text/failover-time.ts';
 import { spellCount, spellNumber } from '../../../text/format.ts';
 import type { Caption, CaptionContext } from './caption-parts.ts';
 import { clickVerb } from './prompts.ts';
@@ -52,20 +51,15 @@ function introCaption(context: CaptionContext, group: GroupCopies): Caption {
   };
 }
 
-/** Explains a finished failover. Only a deployment, whose instances have sizes, simulates all of its delays. */
-export function describeFailover(view: ClusterView): Pick<Caption, 'detail' | 'caveat'> {
-  const writer = currentWriter(view);
-  return writer?.id.startsWith('R') && !writer.size
-    ? { detail: `No data was copied. ${FAILOVER_TIME_CAVEAT}`, caveat: FAILOVER_TIME_CAVEAT }
-    : { detail: 'A failover copies no data, because the new writer uses the same storage.' };
-}
+export const SAME_STORAGE_TEXT =
+  'A failover copies no data, because the new writer uses the same storage.';
 
 function promotedCaption(view: ClusterView, writer: string): Caption {
   const down = view.instances.find((each) => each.role === 'replica' && isDownOrDestroyed(each));
   return {
     id: 'cluster.promoted',
     headline: `${writer} is now the writer. No commit was lost.`,
-    ...describeFailover(view),
+    detail: SAME_STORAGE_TEXT,
     claim: { writer, keepsCommits: true },
     ...(down && {
       subject: pointAt(

@@ -3,7 +3,8 @@
 import { describeStuckCopy, explainObstacle } from '../../../analysis/wording/repair.ts';
 import { joinSentences, pointAt } from '../../../lessons/captions/cluster/caption-parts.ts';
 import { withFacts } from '../../../lessons/captions/cluster/facts.ts';
-import { LOG_END, TAKEOVER } from '../../../lessons/captions/library/failover.ts';
+import { targetRestartCaption } from '../../../lessons/captions/cluster/writer-captions.ts';
+import { TAKEOVER } from '../../../lessons/captions/library/failover.ts';
 import {
   COPYING,
   describeReplaced,
@@ -122,17 +123,21 @@ function creatingCaption(
 }
 
 /** The usual captions follow a failover only once the old writer has stopped. */
-function plannedFailoverCaption(
-  { view, healing }: SandboxState,
-  { act }: Aftermath,
-): Caption | null {
+function plannedFailoverCaption(state: SandboxState, { act }: Aftermath): Caption | null {
+  const { view, healing, diagnosis } = state;
   const writer = view.control.failover?.target;
   if (act.op !== 'promote' || !writer) return null;
-  if (healing?.kind === 'truncating')
-    return { ...LOG_END.caption({ writer }), id: 'cluster.log-end', facts: ['trouble'] };
-  if (healing?.kind !== 'polling') return null;
+  const restart = diagnosis.writes === 'commit' && targetRestartCaption(state);
+  if (restart && healing?.kind === 'target restarting')
+    return {
+      ...restart,
+      headline: `${writer} restarts as the writer. The old one still commits.`,
+      facts: ['trouble'],
+    };
+  if (healing?.kind !== 'ordered' && healing?.kind !== 'recovery') return null;
   return {
     ...TAKEOVER.caption({ writer, isRestart: false }),
+    ...(healing.kind === 'ordered' && { detail: 'The control plane has sent the order.' }),
     id: 'cluster.promoting',
     facts: ['trouble'],
     claim: { notDown: [writer] },

@@ -11,7 +11,7 @@ import { FRAME_MS, play } from './play.testkit.ts';
 const RESTART = [2, 'B1', 6, 'B1'];
 const SENDS = 'gossip-sent';
 const CATCH_UP = ['restarting', 'catching-up', SENDS, 'gap-filled'];
-const FAILOVER = ['writer-away', 'detecting', 'promoting', 'log-end', 'reopened'];
+const FAILOVER = ['writer-away', 'target-restart', 'promoting', 'reopened'];
 
 describe.each([false, true])('with reduced motion %s, each phase can be read', (reducedMotion) => {
   it.each([
@@ -85,7 +85,7 @@ it.each([
 it('a failover leaves the logs and their last value in place, and adds no marks', async () => {
   const screen = await play([2, 'W', 16]);
   const frames = screen.phases.flatMap(({ shown }) => shown.at(-1) ?? []);
-  expect(frames).toHaveLength(5);
+  expect(frames).toHaveLength(4);
   const logs = [...frames, reopen(screen).presenter.screen()].map((shown) => {
     const { model, items, texts } = pictureOf(shown, PHONE);
     expect(texts.map(({ text }) => text).join()).not.toMatch(/LSN|SCL|VDL|epoch|S3/);

@@ -5,19 +5,30 @@ import { REPAIR_LABEL } from '../../../app/run/repair-settings.ts';
 import type { PacedPhase, RunPlayer } from '../../../app/run/run-player.ts';
 import { SANDBOX_SIM_US_PER_SECOND } from '../../../scenario/six-copies-run.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
+import { lastHeartbeatUsOf } from '../../../sim/aurora/control/failover/steps.ts';
 import { changesClusterStatus } from '../../../sim/aurora/narration/key-events.ts';
 import type { NoteType } from '../../../sim/aurora/notes/notes.ts';
 import { getControlPlane } from '../../../sim/aurora/view/view-actors.ts';
 import { type Micros, seconds } from '../../../sim/engine/time.ts';
 import { findCondition } from '../../../status/cluster/condition.ts';
-import { hasManyNodes } from '../../../status/components/nodes.ts';
+import { findRestartingTarget, hasManyNodes } from '../../../status/components/nodes.ts';
 import { canRepair } from '../../../status/components/repair-outlook.ts';
 import { currentPhase, type Phase } from '../healing/healing-phase.ts';
 import { isRepairWait } from '../healing/long-wait.ts';
 import type { SandboxState } from '../sandbox-state.ts';
 
-/** A phase stays long enough to read its caption. A restart has little to read or to watch. */
-const SECONDS = { usual: 3.5, restart: 2, wait: 5 };
+/** A phase stays long enough to read its caption. */
+const SECONDS = { usual: 3.5, wait: 5 };
+/** A node's restart has little to read or to watch. A failover's four phases take 14 s together. */
+const SECONDS_BY_KEY: Readonly<Record<string, number>> = {
+  'node restarting': 2,
+  // These two share a caption.
+  'writer down': 1.5,
+  detecting: 2,
+  ordered: 2,
+  'target restarting': 6.5,
+  recovery: 4,
+};
 const LONG_LAUNCH_US = seconds(10);
 /** Gossip takes milliseconds. If it is stuck, a long skip would start a repair unasked. */
 const TIMEOUT_US = { usual: seconds(60), gossip: seconds(2) };
@@ -60,6 +71,12 @@ function earliestEndUs(player: RunPlayer, state: SandboxState): Micros {
       const { launches } = player.inspect((world) => getControlPlane(world).context);
       return Math.max(0, ...launches.map(({ readyUs }) => readyUs));
     }
+    case 'detecting': {
+      const control = player.inspect((world) => getControlPlane(world).context);
+      return lastHeartbeatUsOf(control, control.writer) + control.detection.instanceUs;
+    }
+    case 'target restarting':
+      return findRestartingTarget(view)?.promotion?.untilUs ?? 0;
     case 'suspecting':
       return (aftermath?.stopwatch.fromUs ?? 0) + player.run().scenario.config.detection.segmentUs;
     case 'copying':
@@ -78,6 +95,30 @@ function timeoutUs(player: RunPlayer, key: string): Micros {
   return key === 'suspecting' ? 3 * segmentUs + seconds(5) : TIMEOUT_US.usual;
 }
 
+/** Returns a test that is true at the first event after which the phase is none of `keys`. */
+function watchForEnd(
+  state: SandboxState,
+  keys: readonly (string | null)[],
+  endUs: Micros,
+  readView: () => SandboxState['view'],
+): (event: AuroraEvent) => boolean {
+  let history = state.healingHistory;
+  let checkedUs = Math.max(state.view.timeUs, endUs);
+  const minGap = EVENTS_PER_GROUP * Math.max(0, state.view.groups.length - FEW_GROUPS);
+  let [checkedCount, dueUs] = [-Infinity, Infinity];
+  return (event) => {
+    const before = history;
+    history = advanceHealingHistory(before, event);
+    // Building a view for every event would be too slow.
+    const isDue = event.timeUs - checkedUs >= CHECK_EVERY_US;
+    if (history !== before || isDue || mayEndPhase(event)) dueUs = Math.min(dueUs, event.timeUs);
+    const waitedUs = event.timeUs - dueUs;
+    if (waitedUs < (event.count - checkedCount < minGap ? MAX_DELAY_US : 0)) return false;
+    [checkedUs, checkedCount, dueUs] = [Math.max(event.timeUs, endUs), event.count, Infinity];
+    return !keys.includes(keyOf(currentPhase(readView(), history, state.waitContext)));
+  };
+}
+
 /** Returns the phase at the player's position, if anything is under way. */
 export function pacedPhase(player: RunPlayer, state: SandboxState): PacedPhase | null {
   const key = keyOf(state);
@@ -89,30 +130,33 @@ export function pacedPhase(player: RunPlayer, state: SandboxState): PacedPhase |
     (key === 'creating' && endUs - state.view.timeUs > LONG_LAUNCH_US) || isRepairWait(state.wait);
   return {
     key,
-    seconds: key === 'node restarting' ? SECONDS.restart : SECONDS[isLong ? 'wait' : 'usual'],
+    seconds: SECONDS_BY_KEY[key] ?? SECONDS[isLong ? 'wait' : 'usual'],
     earliestEndUs: endUs,
     timeoutUs: timeoutUs(player, key),
     // The user chose how long an injected fault lasts, in order to watch it.
     needsRequest: key === 'simulating',
     ...(key === 'copying' && hasManyNodes(state.view) && { interlude: ONE_WRITE }),
-    watchForEnd: (readView) => {
-      let history = state.healingHistory;
-      let checkedUs = Math.max(state.view.timeUs, endUs);
-      const minGap = EVENTS_PER_GROUP * Math.max(0, state.view.groups.length - FEW_GROUPS);
-      let [checkedCount, dueUs] = [-Infinity, Infinity];
-      return (event) => {
-        const before = history;
-        history = advanceHealingHistory(before, event);
-        // Building a view for every event would be too slow.
-        const isDue = event.timeUs - checkedUs >= CHECK_EVERY_US;
-        if (history !== before || isDue || mayEndPhase(event))
-          dueUs = Math.min(dueUs, event.timeUs);
-        const waitedUs = event.timeUs - dueUs;
-        if (waitedUs < (event.count - checkedCount < minGap ? MAX_DELAY_US : 0)) return false;
-        [checkedUs, checkedCount, dueUs] = [Math.max(event.timeUs, endUs), event.count, Infinity];
-        return keyOf(currentPhase(readView(), history, state.waitContext)) !== key;
-      };
-    },
+    watchForEnd: (readView) => watchForEnd(state, [key], endUs, readView),
+  };
+}
+
+/** The waits of a failover, each with the phases that it consists of. */
+const FAILOVER_WAITS: readonly (readonly string[])[] = [
+  ['writer down', 'detecting'],
+  ['creating writer'],
+  ['ordered', 'target restarting'],
+];
+
+export const SKIP_LABEL = 'Skip the wait';
+
+/** Returns a function that moves to the end of the failover's current wait, if there is one. */
+export function failoverSkip(player: RunPlayer, state: SandboxState): (() => void) | undefined {
+  const keys = FAILOVER_WAITS.find((each) => each.includes(keyOf(state) ?? ''));
+  if (!keys) return undefined;
+  return () => {
+    const endUs = Math.max(state.view.timeUs, earliestEndUs(player, state));
+    const isEnd = watchForEnd(state, keys, endUs, player.view);
+    player.keepPlayingAcross(() => player.seekUntil(endUs + TIMEOUT_US.usual, isEnd));
   };
 }
 
@@ -126,7 +170,7 @@ export function skipLinks(
   if (key) {
     const request = waitContext.request ?? 'wait';
     const isPaced = player.paces({ key, needsRequest: key === 'simulating' });
-    return isPaced ? [] : [['Skip the wait', () => player.requestSkip(request)]];
+    return isPaced ? [] : [[SKIP_LABEL, () => player.requestSkip(request)]];
   }
   if (findCondition(state.diagnosis, 'beyond-repair')) return [];
   // The link also leads to the reason why a node cannot be replaced, unless the caption has it.

@@ -7,6 +7,7 @@ import { linePhase } from '../clock/line-phase.ts';
 import { createGroupControls } from '../map/group-controls.ts';
 import { presentNewReplica } from '../new-replica/captions.ts';
 import { newReplicaPhase } from '../new-replica/pace.ts';
+import { repeatWithSecondReplica } from '../new-replica/second-replica.ts';
 import { createTrackControl } from '../track/track-control.ts';
 import { VOLUME_WORDS } from '../volume-words/volume-words.ts';
 import { noStepsCaption } from './no-steps-captions.ts';
@@ -28,6 +29,7 @@ export const DETAILS = {
   noStepsCaption,
   openedCaption,
   playingScreen,
+  repeatWithSecondReplica,
   steppingScreen,
   tweenScene,
   volumeWords: VOLUME_WORDS,

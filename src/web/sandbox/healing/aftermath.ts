@@ -28,6 +28,8 @@ export interface Aftermath {
   /** The added replicas that have yet to open for the first time, from this act or earlier ones. */
   readonly launching: readonly string[];
   readonly hasRecovered: boolean;
+  /** True once a replica has begun to restart as the writer. */
+  readonly hasPromoted: boolean;
   /** True if the consequence took time, so that the stopwatch stays after it. */
   readonly isDelayed: boolean;
 }
@@ -38,11 +40,11 @@ const IS_DELAYED: ActTable<
   CommandOp | CrashOp | PartitionOp | SlowdownOp | MessageFaultOp | 'control'
 > = { restore: true, 'restore-zone': true, corrupt: true, patch: true, 'restore-volume': true };
 
-function nameMoment(act: Act, writer: string): string {
+function nameMoment(act: Act): string {
   switch (act.op) {
     case 'crash':
     case 'lose':
-      return `${act.target === writer ? 'the writer' : act.target} failed`;
+      return `${act.target} failed`;
     case 'crash-zone':
       return `AZ ${act.az} failed`;
     case 'restore':
@@ -52,12 +54,12 @@ function nameMoment(act: Act, writer: string): string {
     case 'isolate-zone':
     case 'partition':
       return `the partition ${act.on ? 'began' : 'ended'}`;
-    case 'promote':
-      return 'the failover began';
     case 'add-instance':
       return 'the replica was added';
     default:
-      act satisfies ActOf<CommandOp | SlowdownOp | MessageFaultOp | 'control' | 'corrupt'>;
+      act satisfies ActOf<
+        CommandOp | SlowdownOp | MessageFaultOp | 'control' | 'corrupt' | 'promote'
+      >;
       return 'the last action';
   }
 }
@@ -93,10 +95,21 @@ export function readAftermath(player: RunPlayer): Aftermath | null {
     else if (note.type === 'instance' && note.state === 'up') hasStarted = true;
     else if (note.type === 'volume-opened') hasRecovered = true;
   }
+  const hasPromoted = notes.some((note) => note.type === 'instance' && note.cause === 'promotion');
   const writer = player.writerAt(at);
-  const stopwatch = { fromUs: at.timeUs, since: `since ${nameMoment(act, writer)}` };
-  const isDelayed = hasRecovered || hasStarted || repairs.length > 0 || IS_DELAYED[act.op] === true;
+  const stopwatch = { fromUs: at.timeUs, since: `since ${nameMoment(act)}` };
+  const isDelayed = hasStarted || repairs.length > 0 || IS_DELAYED[act.op] === true;
   const hasLaterRequest = latest !== interventions.at(-1);
   const launching = findLaunching(landmarks);
-  return { act, hasLaterRequest, stopwatch, repairs, writer, launching, hasRecovered, isDelayed };
+  return {
+    act,
+    hasLaterRequest,
+    stopwatch,
+    repairs,
+    writer,
+    launching,
+    hasRecovered,
+    hasPromoted,
+    isDelayed,
+  };
 }

@@ -15,6 +15,7 @@ import { isFailoverPending } from '../../../status/cluster/failover-target.ts';
 import {
   findInstanceView,
   findRecoveringInstance,
+  findRestartingTarget,
   isComingOnline,
   isNodeReachable,
   isNodeRestarting,
@@ -35,8 +36,9 @@ type FailoverPhaseKind =
   | 'writer restarting'
   | 'detecting'
   | 'creating writer'
-  | 'polling'
-  | 'truncating'
+  | 'ordered'
+  | 'target restarting'
+  | 'recovery'
   | 'reconnecting';
 
 export type HealingPhase =
@@ -55,16 +57,25 @@ function detectionPhaseKind(view: ClusterView): FailoverPhaseKind | null {
   return findRecreationZone(view)?.unavailable || failover?.isBlocked ? null : 'writer down';
 }
 
-function recoveryPhaseKind(view: ClusterView): FailoverPhaseKind | null {
-  const recovering = findRecoveringInstance(view);
-  if (recovering) return (recovering.recovery?.vdl ?? null) === null ? 'polling' : 'truncating';
-  // In a planned failover, the old writer is still open while the order is on its way.
+/** The control plane's orders to the old writer and to its successor arrive within this time of each other. */
+const ORDER_US = 5_000;
+
+function takeoverPhaseKind(view: ClusterView): FailoverPhaseKind | null {
+  if (findRecoveringInstance(view)) return 'recovery';
+  // In a planned failover, the old writer is still open while the orders are on their way.
   const { failover } = view.control;
   const { state, instance } = classifyWriter(view);
   const isOrdered =
     failover?.phase === 'recovering' && state === 'writing' && instance.id === failover.from;
-  return isOrdered ? 'polling' : null;
+  const sinceUs = findRestartingTarget(view)?.promotion?.sinceUs ?? Infinity;
+  if (view.timeUs >= sinceUs + (isOrdered ? ORDER_US : 0)) return 'target restarting';
+  return isOrdered ? 'ordered' : null;
 }
+
+/** A writer that a requested failover has replaced restarts too, but as a replica. */
+const isWriterRestarting = (view: ClusterView): boolean =>
+  classifyWriter(view).state === 'restarting' &&
+  (view.control.failover?.target ?? view.endpoint.writer) === view.endpoint.writer;
 
 function writerPhaseKind(
   view: ClusterView,
@@ -73,14 +84,14 @@ function writerPhaseKind(
 ): FailoverPhaseKind | null {
   if (keepsOldWriter(view) || !view.groups.every(({ writesOk }) => writesOk)) return null;
   const { state } = classifyWriter(view);
-  if (state === 'restarting') return 'writer restarting';
-  const recovery = recoveryPhaseKind(view);
-  if (state === 'writing' && !recovery)
+  const takeover = takeoverPhaseKind(view);
+  if (isWriterRestarting(view)) return 'writer restarting';
+  if (state === 'writing' && !takeover)
     return reopened && view.clients.some(({ kind }) => kind === 'application')
       ? 'reconnecting'
       : null;
   if (!isControlPlaneUp(view)) return null;
-  return recovery ?? (detectsFailures || view.control.failover ? detectionPhaseKind(view) : null);
+  return takeover ?? (detectsFailures || view.control.failover ? detectionPhaseKind(view) : null);
 }
 
 /** Returns the lagging segments that gossip can reach. It needs a peer that is up to date. */

@@ -91,10 +91,11 @@ export function describeOpenedPage(id: string, page: OpenedPage, hasLsns: boolea
 
 export function describeInstance(id: string, instance: InstanceInterior): string {
   const { cache, capacity, page, absentPage, records, evicted } = instance;
-  if (!instance.isRunning) return `Inside ${id}: its buffer cache is lost.`;
+  if (!instance.hasCache) return `Inside ${id}: its buffer cache is lost.`;
   const list = records.map(({ lsn, name, state }) => `${lsn}, ${name}, ${state}`).join('; ');
   return sentences(
     `Inside ${id}: its buffer cache, in memory only, holds ${cache.length} of ${capacity} pages.`,
+    !instance.isRunning && 'It is a separate process, and survives the engine’s restart.',
     page && `Page ${page.no}: ${describeLines(page)}.`,
     absentPage !== null && `Page ${absentPage} is not cached.`,
     list && `Redo records that it ${instance.isWriter ? 'produced' : 'received'}: ${list}.`,

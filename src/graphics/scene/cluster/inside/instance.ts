@@ -223,10 +223,13 @@ function drawInstance(
   const { memory, headY } = layout;
   const { header } = frame;
   const labels = new Labels(pen, frame);
-  drawTier(pen, 'memory', memory, !instance.isRunning);
-  const names = ['buffer cache: in memory only', 'cache: in memory only', 'in memory', 'memory'];
+  drawTier(pen, 'memory', memory, !instance.hasCache);
+  const names =
+    instance.hasCache && !instance.isRunning
+      ? ['buffer cache: survives the restart', 'keeps its cache', 'kept']
+      : ['buffer cache: in memory only', 'cache: in memory only', 'in memory', 'memory'];
   labelTier(pen, labels, 'memory', { x: memory.x + 15, y: headY }, names, memory);
-  if (!instance.isRunning) {
+  if (!instance.hasCache) {
     const { x, y } = center(memory);
     const style = { fill: pen.colors.failText, align: 'center', within: memory } as const;
     labels.put(['everything here was lost', 'lost'], x, y, style);

@@ -79,6 +79,8 @@ export function activityLines(activity: RowActivity | null): readonly Line[] {
       return [{ wordings: [`read from ${activity.host}`, `from ${activity.host}`], tone: 'page' }];
     case 'cache hit':
       return [{ wordings: ['cache hit'], tone: 'page' }];
+    case 'kept':
+      return [{ wordings: ['keeps its cache', 'keeps cache', 'kept'], tone: 'page' }];
     case 'memory lost':
       return [
         { wordings: ['its memory is gone', 'memory is gone', 'memory lost', 'gone'], tone: 'fail' },

@@ -1144,6 +1144,8 @@ interface InstanceView {
   readonly state: 'open' | 'recovering' | 'attaching' | 'fenced' | 'restarting' | 'down';
   /** True while a newly created instance boots for the first time; its `state` is then `restarting`. */
   readonly isNew?: boolean;
+  /** Present while a failover's target restarts as the writer. Its `state` is then `restarting`. */
+  readonly promotion?: { readonly sinceUs: Micros; readonly untilUs: Micros };
   /** The volume epoch that the instance uses, or that it had claimed when it stopped. */
   readonly epoch: number;
   /**

@@ -35,7 +35,8 @@ export function whyCannotRestart(view: ClusterView, id: string): string | null {
 /** Returns the action that crashes a running node or instance, or restarts one that is down. */
 export function powerClickAction(view: ClusterView, node: NodeOrInstanceView): ClickAction {
   const { id: target } = node;
-  if (isNodeRestarting(node)) {
+  // A failover's target restarts for long enough to be killed meanwhile.
+  if (isNodeRestarting(node) && !('promotion' in node)) {
     const name = currentDisplayName(view, target);
     // A new instance has never run, so its control is the one that will kill it once it has started.
     return 'isNew' in node

@@ -116,14 +116,14 @@ function withReachedStages(write: WriteLifecycle, at: Position): WriteLifecycle 
   return withReachedStages(isStep ? withStep(next, kind, at) : next, at);
 }
 
-/** The restart is a step only for a write that waits for it. */
-const restartsTarget = (write: WriteLifecycle, note: AuroraNote): boolean =>
-  note.type === 'instance' &&
-  note.cause === 'promotion' &&
-  (hasLostWriter(write) || !write.isAccepted);
+/** Returns the step for what the control plane does to get a new writer. */
+function successorStepFor(write: WriteLifecycle, note: AuroraNote): WriteStepKind | null {
+  if (note.type === 'failover') return note.step === 'launching' ? 'launch' : null;
+  const isRestart = note.type === 'instance' && note.cause === 'promotion';
+  return isRestart && (hasLostWriter(write) || !write.isAccepted) ? 'restart' : null;
+}
 
 function failoverStepFor(write: WriteLifecycle, note: AuroraNote): WriteStepKind | null {
-  if (note.type === 'failover') return note.step === 'launching' ? 'launch' : null;
   if (!('instance' in note) || note.instance !== responsibleInstance(write)) return null;
   if (failedInstanceIn(note)) return 'writer-down';
   if (note.type === 'recovery') return note.phase === 'claiming' ? 'failover' : null;
@@ -141,7 +141,7 @@ function applyNote(before: WriteLifecycle, note: AuroraNote, event: AuroraEvent)
   const loss = advanceLosses(before, write, note);
   if (loss && loss.losses !== write.losses) write = { ...write, losses: loss.losses };
   if (loss?.step) write = withStep(write, loss.step, at);
-  const kind = restartsTarget(write, note) ? 'restart' : failoverStepFor(write, note);
+  const kind = successorStepFor(write, note) ?? failoverStepFor(write, note);
   if (kind && kind !== mainStep(write)) return withStep(write, kind, at);
   return write === before ? write : withReachedStages(write, at);
 }

@@ -32,6 +32,8 @@ interface LiveOptions {
   readonly isTouch: boolean;
   readonly isHome: boolean;
   readonly hasTools: boolean;
+  /** False in an embed, a tour and a video. */
+  readonly hasStrip?: boolean;
   /** A replay answers statements too, and has no field for a word. */
   readonly isReplay?: boolean;
   /** True while a machine is open or a record is selected. */
@@ -169,7 +171,11 @@ export function liveScreen(
   const offersUndo = (!!latest || hasFailure(state)) && player.canUndo();
   return {
     moment: state,
-    options: optionsFor(caption, state, livePictureOptions(state, isHome && !isInspecting)),
+    options: optionsFor(
+      caption,
+      state,
+      livePictureOptions(state, isHome && !isInspecting, options.hasStrip),
+    ),
     caption,
     links: [
       ...continueLinks(player),

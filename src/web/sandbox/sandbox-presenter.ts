@@ -284,6 +284,7 @@ export class SandboxPresenter {
       pickedGroup: stepper.replay ? null : this.pickedGroup(),
       isTouch,
       hasTools,
+      hasStrip: !!hasAccount,
       isHome: isHome && !hasTools,
       isReplay: !!stepper.replay,
       isInspecting: isMachineOpen || !!recordSelection.current(),

@@ -79,6 +79,7 @@ export function deriveSandboxState(
 export function livePictureOptions(
   { view, group, healing, wait, aftermath, healingHistory, inspect }: SandboxState,
   isForNewcomer = false,
+  hasStrip = true,
 ): ClusterOptions {
   const isMember = (id: string): boolean => group.segments.some((segment) => segment.id === id);
   const catchUps = healingHistory.catchUps.filter(({ segment }) => isMember(segment));
@@ -95,9 +96,10 @@ export function livePictureOptions(
   // The strip times a failover by its phases.
   const isFailover =
     aftermath?.hasRecovered || !!view.control.failover || !view.instances.some(isActiveWriter);
-  const isTimed = isFailover
-    ? isRepairWait(wait) || aftermath?.repairs.length
-    : healing || wait || aftermath?.isDelayed;
+  const isTimed =
+    isFailover && hasStrip
+      ? isRepairWait(wait) || aftermath?.repairs.length
+      : healing || wait || aftermath?.isDelayed;
   const stopwatch = aftermath && isTimed ? aftermath.stopwatch : null;
   const unexplained = UNEXPLAINED.filter(
     (part) => part !== 'replica stream' && (part !== 'services' || healing?.kind !== 'detecting'),

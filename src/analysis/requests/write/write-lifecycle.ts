@@ -124,7 +124,8 @@ function successorStepFor(write: WriteLifecycle, note: AuroraNote): WriteStepKin
 }
 
 function failoverStepFor(write: WriteLifecycle, note: AuroraNote): WriteStepKind | null {
-  if (!('instance' in note) || note.instance !== responsibleInstance(write)) return null;
+  if (!('instance' in note) || note.instance !== responsibleInstance(write))
+    return successorStepFor(write, note);
   if (failedInstanceIn(note)) return 'writer-down';
   if (note.type === 'recovery') return note.phase === 'claiming' ? 'failover' : null;
   if (!write.isAccepted) return null;
@@ -141,7 +142,7 @@ function applyNote(before: WriteLifecycle, note: AuroraNote, event: AuroraEvent)
   const loss = advanceLosses(before, write, note);
   if (loss && loss.losses !== write.losses) write = { ...write, losses: loss.losses };
   if (loss?.step) write = withStep(write, loss.step, at);
-  const kind = successorStepFor(write, note) ?? failoverStepFor(write, note);
+  const kind = failoverStepFor(write, note);
   if (kind && kind !== mainStep(write)) return withStep(write, kind, at);
   return write === before ? write : withReachedStages(write, at);
 }

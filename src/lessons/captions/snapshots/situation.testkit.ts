@@ -27,6 +27,7 @@ const RUNS: Readonly<Record<string, () => FirstScreen>> = {
   'many rows': () => openFirstScreen(),
   idle: () => openFirstScreen(idleSixCopiesRun()),
   'all cached': () => openFirstScreen(idleSixCopiesRun({ cachePages: 40 })),
+  'engine 12': () => openFirstScreen(idleSixCopiesRun({ engine: 12 })),
   'no replica': () => openFirstScreen(idleSixCopiesRun({ replicas: 0 })),
   'quorum of three': () => openFirstScreen(idleSixCopiesRun({ mutations: ['three-writes'] })),
   'quorum of six': () => openFirstScreen(idleSixCopiesRun({ quorumModel: '6/6' })),

@@ -40,11 +40,11 @@ const IS_DELAYED: ActTable<
   CommandOp | CrashOp | PartitionOp | SlowdownOp | MessageFaultOp | 'control'
 > = { restore: true, 'restore-zone': true, corrupt: true, patch: true, 'restore-volume': true };
 
-function nameMoment(act: Act): string {
+function nameMoment(act: Act, writer: string): string {
   switch (act.op) {
     case 'crash':
     case 'lose':
-      return `${act.target} failed`;
+      return `${act.target === writer ? 'the writer' : act.target} failed`;
     case 'crash-zone':
       return `AZ ${act.az} failed`;
     case 'restore':
@@ -54,12 +54,12 @@ function nameMoment(act: Act): string {
     case 'isolate-zone':
     case 'partition':
       return `the partition ${act.on ? 'began' : 'ended'}`;
+    case 'promote':
+      return 'the failover began';
     case 'add-instance':
       return 'the replica was added';
     default:
-      act satisfies ActOf<
-        CommandOp | SlowdownOp | MessageFaultOp | 'control' | 'corrupt' | 'promote'
-      >;
+      act satisfies ActOf<CommandOp | SlowdownOp | MessageFaultOp | 'control' | 'corrupt'>;
       return 'the last action';
   }
 }
@@ -97,8 +97,8 @@ export function readAftermath(player: RunPlayer): Aftermath | null {
   }
   const hasPromoted = notes.some((note) => note.type === 'instance' && note.cause === 'promotion');
   const writer = player.writerAt(at);
-  const stopwatch = { fromUs: at.timeUs, since: `since ${nameMoment(act)}` };
-  const isDelayed = hasStarted || repairs.length > 0 || IS_DELAYED[act.op] === true;
+  const stopwatch = { fromUs: at.timeUs, since: `since ${nameMoment(act, writer)}` };
+  const isDelayed = hasRecovered || hasStarted || repairs.length > 0 || IS_DELAYED[act.op] === true;
   const hasLaterRequest = latest !== interventions.at(-1);
   const launching = findLaunching(landmarks);
   return {

@@ -52,7 +52,8 @@ export type RunFacts = ClusterFacts &
   ReadFacts &
   DiskFacts &
   RecoveryFacts &
-  VolumeFacts;
+  VolumeFacts &
+  MysqlFacts;
 
 export interface ClusterFacts {
   up: Ids;
@@ -231,6 +232,24 @@ export interface VolumeFacts {
   recipients: Count;
   pageLocation: { page: number; group: number; nodes: number };
   databases: Count;
+}
+
+export interface MysqlFacts {
+  /** The same run on mirrored MySQL, at the same time. */
+  mysql: {
+    isOpen?: boolean;
+    writesPerSecond?: number;
+    logMb?: number;
+    hasCheckpointed?: boolean;
+    hasFilledLog?: boolean;
+    /** It has reopened this long after Aurora, to a tenth of a second. */
+    laterSeconds?: number;
+    keepsCommits?: boolean;
+    /** Each larger log lets more writes commit before the crash, and takes longer to replay. */
+    tradesCommitsForRecovery?: boolean;
+    /** Without the burst, both databases reopen within a tenth of a second. */
+    tiesWhenIdle?: boolean;
+  };
 }
 
 export interface PictureFacts {

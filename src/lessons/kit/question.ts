@@ -113,8 +113,18 @@ export interface QuestionMoves {
   readonly actions: readonly QuestionAction[];
 }
 
-/** A slider or text field shown with a caption. */
+/** A slider, a row of radio buttons or a text field shown with a caption. */
 export type QuestionInput =
+  | {
+      readonly kind: 'choice';
+      readonly label: string;
+      /** Choosing an option stores its slider steps. It adds no step to return to. */
+      readonly options: readonly {
+        readonly label: string;
+        readonly isSelected: boolean;
+        readonly sliderSteps: readonly number[];
+      }[];
+    }
   | {
       readonly kind: 'slider';
       readonly label: string;
@@ -230,6 +240,8 @@ export interface Prediction {
   readonly plannedActs?: readonly Act[];
   /** True if the result is a state of the cluster, which a restart can end. */
   readonly isTemporary?: true;
+  /** Set if `observe` needs no notes, which take long to collect in a busy run. */
+  readonly ignoresNotes?: true;
   /** Returns the action that starts the test. Defaults to the caption's action. */
   test?(moment: QuestionMoment): QuestionAction | undefined;
   /**

@@ -14,6 +14,7 @@ import { CaptionDetails } from './caption-details.tsx';
 import styles from './questions.module.css';
 import { Moves } from './steps/moves.tsx';
 import { Choices, Options, VerdictLine } from './steps/prediction.tsx';
+import { RadioRow } from './steps/radio-row.tsx';
 import { shownStep } from './steps/shown-step.ts';
 import type { QuestionContent } from './use-question-content.ts';
 
@@ -135,6 +136,16 @@ function Actions({ content }: ContentProps) {
       {content.choices ? <Choices choices={content.choices} /> : null}
       <Options options={content.options} mainLabel={mainLabel} />
       <div className={captionStyles['links']}>
+        {content.choiceInputs.map(({ label, options }) => (
+          <RadioRow
+            key={label}
+            label={label}
+            options={options.map(({ sliderSteps, ...option }) => ({
+              ...option,
+              select: () => void questions.choose({ sliderSteps, advances: false }),
+            }))}
+          />
+        ))}
         {content.moves ? <Moves moves={content.moves} /> : null}
         {textField ? <TextField key={textField.example} {...textField} /> : null}
         {actionLabel && hasOwnAction ? (

@@ -45,6 +45,7 @@ function readContent({ player, questions, store }: Services) {
     otherLabels: otherActions.map(({ label }) => label),
     options: options?.map(({ label, isDone }) => ({ label, isDone })),
     actionLabel: action?.label,
+    choiceInputs: inputs.filter((input) => input.kind === 'choice'),
     sliders: inputs.filter((input) => input.kind === 'slider'),
     textField: textField && { label: textField.label, example: textField.example },
   };

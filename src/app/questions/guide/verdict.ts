@@ -102,7 +102,7 @@ export function judge(
 ): Verdict | null {
   const predicted = prediction.choices[choice];
   if (!predicted || !isTestedIn(question, prediction, moment)) return null;
-  const notes = notesSoFar(player);
+  const notes = prediction.ignoresNotes ? [] : notesSoFar(player);
   const observed = prediction.observe(notes, moment);
   const ownActs = describeOwnActs({ ...question.prediction, ...prediction }, moment);
   if (!observed) {

@@ -29,6 +29,7 @@ import {
   forEach,
   isWithin,
 } from './checks.testkit.ts';
+import { MYSQL_CHECKS } from './mysql-checks.testkit.ts';
 import {
   activeWriters,
   areAllCommitsPreserved,
@@ -405,6 +406,7 @@ const RUN_CHECKS = {
   ...DISK_CHECKS,
   ...RECOVERY_CHECKS,
   ...VOLUME_CHECKS,
+  ...MYSQL_CHECKS,
 };
 
 /** Returns the facts of `claim` that the run contradicts. */

@@ -13,7 +13,7 @@ export type RunMoment = Pick<
   QuestionMoment,
   'run' | 'view' | 'group' | 'write' | 'eventsNewestFirst' | 'inspect'
 > &
-  Partial<Pick<QuestionMoment, 'sliderSteps'>>;
+  Partial<Pick<QuestionMoment, 'sliderSteps' | 'position'>>;
 
 export const findNode = ({ view }: RunMoment, id = '') =>
   [...view.hosts, ...view.instances].find((each) => each.id === id);

@@ -2,6 +2,7 @@ import type { QuestionMoves } from '../../../lessons/kit/question.ts';
 import { buttonClass } from '../../frame/button-class.ts';
 import { usePage } from '../../kit/hooks/page.ts';
 import styles from './moves.module.css';
+import { RadioRow } from './radio-row.tsx';
 import { shownStep } from './shown-step.ts';
 
 /** A puzzle's choice of what a click on a machine does, and its moves that need no machine. */
@@ -11,20 +12,15 @@ export function Moves({ moves }: { readonly moves: QuestionMoves }) {
   return (
     <>
       {tools.length > 1 ? (
-        <fieldset className={styles['tools']} aria-label="What a click on a machine does">
-          <span aria-hidden>Action</span>
-          {tools.map((tool, i) => (
-            <label key={tool}>
-              <input
-                type="radio"
-                name="tool"
-                checked={i === selectedIndex}
-                onChange={() => questions.setSlider(slider, i)}
-              />
-              {tool}
-            </label>
-          ))}
-        </fieldset>
+        <RadioRow
+          label="Action"
+          description="What a click on a machine does"
+          options={tools.map((label, i) => ({
+            label,
+            isSelected: i === selectedIndex,
+            select: () => questions.setSlider(slider, i),
+          }))}
+        />
       ) : null}
       {actions.map((action, i) => (
         <button

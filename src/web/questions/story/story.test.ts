@@ -5,7 +5,7 @@ import { wordOfAct } from '../../../scenario/acts/written-words.ts';
 import { walkStory } from './story.testkit.ts';
 
 const WORD = 'zebra';
-const MAX_PRESSES = 36;
+const MAX_PRESSES = 45;
 
 let screens: Awaited<ReturnType<typeof walkStory>>;
 beforeAll(async () => {

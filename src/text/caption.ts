@@ -245,7 +245,7 @@ export interface MysqlFacts {
     /** It has reopened this long after Aurora, to a tenth of a second. */
     laterSeconds?: number;
     keepsCommits?: boolean;
-    /** Each larger log lets more writes commit before the crash, and takes longer to replay. */
+    /** Each larger log takes longer to replay, and the smallest commits least before the crash. */
     tradesCommitsForRecovery?: boolean;
     /** Without the burst, both databases reopen within a tenth of a second. */
     tiesWhenIdle?: boolean;

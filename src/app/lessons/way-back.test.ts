@@ -16,7 +16,8 @@ const CASES: readonly (readonly [number, readonly Act[]])[] = [
   [3, ['R1', 'W'].map(kill)],
 ];
 
-it.each(QUESTION_NAMES)(
+// The part on failover leaves a run with other faults to the sandbox.
+it.each(QUESTION_NAMES.filter((name) => name !== 'failover'))(
   'after any kill, the main button leads to the answer of %s',
   async (name) => {
     const { app, press } = await openLesson(`#q=${name}`);

@@ -170,6 +170,8 @@ export interface QuestionCaption extends CaptionText {
    * button is highlighted.
    */
   readonly isAnswered?: boolean;
+  /** True while the real caption awaits a background task. The main button does nothing until then. */
+  readonly isPending?: true;
   /** True if the cluster will make progress by itself once time advances. */
   readonly isWaiting?: boolean;
 }

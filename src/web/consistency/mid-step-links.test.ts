@@ -4,7 +4,8 @@ import { openLesson } from '../../app/lessons/lesson.testkit.ts';
 import { STORY } from '../../lessons/story/order.ts';
 import { shownStep } from '../questions/steps/shown-step.ts';
 
-const FRAMES_PER_LINK = 25;
+/** Each link into the part on failover simulates its burst again. */
+const framesPerLink = (part: string): number => (part === 'failover' ? 200 : 25);
 const MAX_PRESSES = 3;
 
 /** Returns the captions that a link shows, until the main button has led to `target`. */
@@ -28,7 +29,7 @@ it.each(STORY.map(({ name }) => name).slice(1))(
       const pressed = app.lessons.next();
       await nextTask();
       for (let frame = 0; app.questions.guide.step().isHeld; frame++) {
-        if (frame % FRAMES_PER_LINK === 2) links.push(app.links.currentLink());
+        if (frame % framesPerLink(part) === 2) links.push(app.links.currentLink());
         frames.advance(16);
         await Promise.resolve();
       }

@@ -9,7 +9,7 @@ import { findPictureMismatches } from './caption-claims/picture.testkit.ts';
 import { findRunMismatches } from './caption-claims/run-checks.testkit.ts';
 import { findUnclaimedFigures } from './caption-claims/words.testkit.ts';
 import { fallbackCaption } from './fallback-caption.ts';
-import { LESSON_NAMES } from './steps/reader.testkit.ts';
+import { BREAKABLE_LESSON_NAMES, LESSON_NAMES } from './steps/reader.testkit.ts';
 
 /**
  * The seeds with which each question is run. Set the `SEEDS` environment variable, for example to
@@ -106,6 +106,7 @@ async function openWithSeed(name: LessonName, seed: number): Promise<TestQuestio
 }
 
 const CASES = LESSON_NAMES.flatMap((name) => SEEDS.map((seed) => [name, seed] as const));
+const FAULT_CASES = CASES.filter(([name]) => BREAKABLE_LESSON_NAMES.some((each) => each === name));
 
 it.each(CASES)(
   'each caption matches the run and the picture when following the suggested actions: %s, seed %i',
@@ -135,7 +136,7 @@ function randomAct({ hosts, instances }: ClusterView, randomInt: (sides: number)
   return { op: isDead ? 'restore' : 'crash', target: id };
 }
 
-it.each(CASES)(
+it.each(FAULT_CASES)(
   'each caption matches the run and the picture under random kills and restarts: %s, seed %i',
   async (name, seed) => {
     const question = await openWithSeed(name, seed);
@@ -165,7 +166,7 @@ async function dropDuringAction(question: TestQuestion, count: number): Promise<
   for (const act of droppable().slice(0, count)) await questions.act(act);
 }
 
-it.each(CASES)(
+it.each(FAULT_CASES)(
   'each caption matches the run and the picture after dropped messages: %s, seed %i',
   async (name, seed) => {
     const question = await openWithSeed(name, seed);

@@ -46,7 +46,7 @@ export function Caption({ content }: ContentProps) {
         aria-atomic
         data-caption={content.id}
         data-line={content.isLine || undefined}
-        aria-busy={content.isHeld}
+        aria-busy={content.isBusy}
       >
         <Line text={headline} phrase={phrase} />
       </h2>

@@ -31,10 +31,11 @@ function readContent({ player, questions, store }: Services) {
   const step = shownStep(questions);
   const { action, options, otherActions = [], inputs = [], moves } = step;
   const { id, headline, detail, more, assumptions, choices, verdict } = step;
-  const { isAnswered, isHeld } = step;
+  const { isAnswered } = step;
   const textField = inputs.find((input) => input.kind === 'text');
   return {
-    ...{ id, headline, detail, more, assumptions, choices, verdict, isAnswered, isHeld },
+    ...{ id, headline, detail, more, assumptions, choices, verdict, isAnswered },
+    isBusy: step.isHeld ?? step.isPending,
     moves: moves && { ...moves, actions: moves.actions.map(({ label }) => ({ label })) },
     isLine: step.isLine,
     pendingChoice: step.pendingChoice,

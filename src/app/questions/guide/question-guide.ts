@@ -157,7 +157,7 @@ export class QuestionGuide {
     if (this.#isAtLeadIn()) return this.#moveLeadIn(1);
     if (this.#steps.asked()) return this.choose(null);
     if (action === UNDO_OWN_ACTS) return this.#undoOwnActs();
-    if (action) await this.#take(action);
+    if (action && !runner.caption()?.isPending) await this.#take(action);
   }
 
   #isAtLeadIn = (): boolean => this.#steps.leadInIndex() < this.#steps.leadIns().length;

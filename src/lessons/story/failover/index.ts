@@ -64,7 +64,7 @@ function caption(moment: QuestionMoment): QuestionCaption {
   if (isChoosing(moment)) return sizesCaption(moment);
   if (nowUs < BURST_LEG.toUs && !moment.isSeeking) return underWayCaption(BURST_LEG, moment);
   const leg = results && !moment.isSeeking && legsOf(results).find(({ toUs }) => nowUs < toUs);
-  if (!leg) return { ...PENDING_TEXT, action: { label: 'Continue' } };
+  if (!leg) return { ...PENDING_TEXT, isPending: true, action: { label: 'Continue' } };
   if (!leg.text || nowUs > leg.fromUs) return underWayCaption(leg, moment);
   return { ...leg.text(moment, results), action: playLeg(leg, nowUs) };
 }

@@ -1,5 +1,5 @@
 /** Checks claims about mirrored MySQL against simulations of their own, which the captions never see. */
-import { pairs } from 'd3-array';
+import { minIndex, pairs } from 'd3-array';
 import { isBurst, LOG_SIZES_MB } from '../../../scenario/comparison/burst.ts';
 import { createComparedTimeline } from '../../../scenario/comparison/fair-faults.ts';
 import { createWorld } from '../../../scenario/open.ts';
@@ -74,12 +74,14 @@ const CHECKS: Checks<Required<MysqlFacts['mysql']>, RunMoment> = {
   hasFilledLog: equals((m) => onMysql(m.run).fullUs <= nowUs(m)),
   laterSeconds: ({ run }, claimed) => Math.abs(laterSeconds(run) - claimed) <= 0.05,
   keepsCommits: equals(({ run }) => onMysql(run).keepsCommits),
-  tradesCommitsForRecovery: equals(({ run }) =>
-    pairs(LOG_SIZES_MB.map((mb) => onMysql(withBurst(run, mb)))).every(
-      ([small, large]) =>
-        small.keepsCommits && small.commitCount <= large.commitCount && small.openUs < large.openUs,
-    ),
-  ),
+  tradesCommitsForRecovery: equals(({ run }) => {
+    const servers = LOG_SIZES_MB.map((mb) => onMysql(withBurst(run, mb)));
+    return (
+      servers.every(({ keepsCommits }) => keepsCommits) &&
+      minIndex(servers, ({ commitCount }) => commitCount) === 0 &&
+      pairs(servers).every(([small, large]) => small.openUs < large.openUs)
+    );
+  }),
   tiesWhenIdle: equals(({ run }) => Math.abs(laterSeconds(withBurst(run))) < 0.1),
 };
 

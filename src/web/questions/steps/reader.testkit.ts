@@ -4,6 +4,9 @@ import { shownStep } from './shown-step.ts';
 
 export const LESSON_NAMES: readonly LessonName[] = QUESTION_NAMES;
 
+/** The part on failover has no machine to kill, and leaves a run with other faults to the sandbox. */
+export const BREAKABLE_LESSON_NAMES = LESSON_NAMES.filter((name) => name !== 'failover');
+
 const FRAME_MS = 16;
 const MAX_FRAMES = 2_000;
 const MAX_STEPS = 30;

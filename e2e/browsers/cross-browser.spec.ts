@@ -129,8 +129,8 @@ test('a tap kills a node on a narrow screen', async ({ visitor, site }) => {
 });
 
 test('a question can be completed and leads to the next question', async ({ visitor, site }) => {
-  await visitor.open(`${site.url}#q=write`);
-  await visitor.expectText('#header > p', 'What does a write send?');
+  await visitor.open(`${site.url}#q=quorum`);
+  await visitor.expectText('#header > p', 'The read quorum');
   await visitor.speedUpPlayback();
   const [action, answered] = ['#main-button', '[data-answered=true]'];
   for (let actions = 0; ; actions++) {
@@ -143,7 +143,7 @@ test('a question can be completed and leads to the next question', async ({ visi
     await expectPoll(() => visitor.textOf('#headline')).not.toBe(before);
   }
   await visitor.click('Next lesson');
-  await visitor.expectText('#header > p', 'How redo is batched');
+  await visitor.expectText('#header > p', 'How likely is data loss?');
 });
 
 const readFingerprint = (visitor: BrowserUser): Promise<RunFingerprint> =>

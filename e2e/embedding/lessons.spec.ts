@@ -32,7 +32,7 @@ const killB1 = (page: Page) =>
 test('an embedded question plays without the app’s header, storage or history', async ({
   page,
 }) => {
-  await openHost(page, '<redo-scope src="#q=zone" theme="dark"></redo-scope>');
+  await openHost(page, '<redo-scope src="#q=quorum" theme="dark"></redo-scope>');
   const frame = page.frameLocator('redo-scope iframe');
   const headline = frame.locator('#headline');
   const historyLength = await page.evaluate(() => history.length);
@@ -174,7 +174,7 @@ test('the Embed tab does not call “Try your own” a lesson', async ({ page })
 });
 
 test('a tour’s code fits a slide, and gives a phone more height', async ({ page }) => {
-  const moments = [{ link: '#q=zone', caption: 'Count the nodes that are left.' }];
+  const moments = [{ link: '#q=quorum', caption: 'Count the nodes that are left.' }];
   await page.goto(`/${tourFragment({ title: 'Zones', moments })}`);
   await openShareTab(page, 'Embed');
   await openHost(page, await page.getByLabel('Embed code', { exact: true }).inputValue());

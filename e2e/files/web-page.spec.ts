@@ -259,7 +259,7 @@ async function steppedTour(page: Page): Promise<string> {
 const SAVED_SCREENS = {
   'an opened node': momentLink(3_600, [], { open: 'A1' }),
   'a tour that starts with a stepped write': steppedTour,
-  'a question': '#q=zone',
+  'a question': '#q=quorum',
   'a practice problem': '#q=practice-quorum&seed=7',
   'the list of incidents': '#q=incidents',
 };

@@ -65,7 +65,7 @@ test('the sliders work by keyboard, and the assumptions open with one click', as
 
 test('on a phone in landscape, the caption is beside the picture', async ({ page }) => {
   await page.setViewportSize({ width: 844, height: 390 });
-  for (const name of ['write', 'odds', 'three'] as const) {
+  for (const name of ['page', 'odds', 'three'] as const) {
     await openPage(page, `#q=${name}`);
     await expect(headerPlace(page)).toContainText(questionScreenTitle(name));
     await waitForStep(page);

@@ -119,7 +119,7 @@ test('a double click on a link below the picture does not kill the node that tak
 });
 
 test('with forced colors, finished steps differ from those ahead', async ({ openInNewContext }) => {
-  const page = await openInNewContext('/#q=zone', { ...FIRST_VISIT, forcedColors: 'active' });
+  const page = await openInNewContext('/#q=quorum', { ...FIRST_VISIT, forcedColors: 'active' });
   const steps = page.getByRole('list', { name: 'Steps' }).getByRole('listitem');
   const ahead = await steps.last().evaluate((each) => getComputedStyle(each).backgroundColor);
   await expect(steps.first()).not.toHaveCSS('background-color', ahead);

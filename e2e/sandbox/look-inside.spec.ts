@@ -50,7 +50,7 @@ for (const [screen, fragment] of [
       await expectOpened(page, 'B1');
       await expect(button(page, 'Restart B1')).toBeVisible();
       await page.evaluate(() => {
-        location.hash = '#q=7';
+        location.hash = '#q=quorum';
       });
       await expect(button(page, 'Look inside B1')).toBeVisible();
       await page.goBack();

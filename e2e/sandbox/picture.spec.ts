@@ -118,6 +118,6 @@ test('no button’s label covers the name of a zone', async ({ page }) => {
 
 test('at 200% zoom, a question’s main button is in view', async ({ page }) => {
   await page.setViewportSize({ width: 640, height: 360 });
-  await page.goto('/#q=zone');
+  await page.goto('/#q=quorum');
   await expect(page.locator('#main-button')).toBeInViewport({ ratio: 1 });
 });

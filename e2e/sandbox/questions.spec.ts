@@ -30,27 +30,24 @@ test('a prediction survives a reload, and every step can be taken back, also in 
   page,
 }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  await openPage(page, '#q=zone');
+  await openPage(page, '#q=quorum');
   const press = async (key: string, id: string): Promise<void> => {
     await page.keyboard.press(key);
     await expect(questionCaption(page)).toHaveAttribute('data-caption', id);
   };
-  await page.getByRole('button', { name: 'Both reads and writes' }).click();
-  await expect(questionCaption(page)).toHaveAttribute('data-caption', 'zone.down');
-  await press('ArrowRight', 'zone.plus-one');
-  await press('ArrowRight', 'zone.reads-continue');
+  await page.getByRole('button', { name: 'The first' }).click();
+  await expect(questionCaption(page)).toHaveAttribute('data-caption', 'quorum.committed');
+  await press('ArrowRight', 'quorum.writes-stop');
   await page.reload();
-  await expect(page.getByText('Result: “Reads, but not writes”')).toBeVisible();
+  await expect(page.getByText('Result: “The third”')).toBeVisible();
   await expectAccessibleInBothThemes(page);
   await page.getByRole('button', { name: 'Previous step' }).click();
-  await expect(questionCaption(page)).toHaveAttribute('data-caption', 'zone.plus-one');
-  await press('ArrowLeft', 'zone.down');
+  await expect(questionCaption(page)).toHaveAttribute('data-caption', 'quorum.committed');
   await page.keyboard.press('p');
   await expect(page.locator('[data-projector]')).toBeVisible();
-  await press('PageUp', 'zone.prompt');
-  await press('2', 'zone.down');
-  await press('PageDown', 'zone.plus-one');
-  await press('PageDown', 'zone.reads-continue');
+  await press('PageUp', 'quorum.prompt');
+  await press('2', 'quorum.committed');
+  await press('PageDown', 'quorum.writes-stop');
   await expect(page.getByText('You were right')).toBeVisible();
 });
 

@@ -109,7 +109,7 @@ test('a definition never covers the controls that step or play', async ({ page }
   await page.getByRole('button', { name: 'Step through a write' }).click();
   await page.getByRole('button', { name: 'Next step' }).click();
   await expectControlsUncovered();
-  await page.goto('/#q=write');
+  await page.goto('/#q=page');
   await page.getByRole('button', { name: 'Just show me' }).click();
   await page.getByRole('button', { name: 'Next step' }).click();
   await expectControlsUncovered();

@@ -68,7 +68,7 @@ test('another tour replaces the draft only after the user agrees', async ({ page
   await openPage(page);
   await addMoment(page, 'Mine');
   const file = serializeTourFile(SAMPLE_TOUR);
-  await openFile(page, Buffer.from(file.replace('#q=zone', 'https://example.org')));
+  await openFile(page, Buffer.from(file.replace('#q=quorum', 'https://example.org')));
   await expect(page.getByText(/^Moment 5: This is not a link/).first()).toBeVisible();
   await click(page, 'Share');
   await openFile(page, Buffer.from(file));

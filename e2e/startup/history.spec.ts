@@ -101,7 +101,7 @@ test.describe('on a first visit', () => {
     await expect(headline).toHaveText(/What’s wrong/);
     await page.getByRole('link', { name: /^Redoscope/ }).click();
     await expect(headline).toHaveAttribute('data-caption', 'cluster.healthy');
-    await page.goto('./#q=zone');
+    await page.goto('./#q=quorum');
     await expect(headline).not.toHaveAttribute('data-caption', 'cluster.healthy');
     await page.getByRole('link', { name: /^Redoscope/ }).click();
     await expect(headline).toHaveAttribute('data-caption', 'cluster.healthy');

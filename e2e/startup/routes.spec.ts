@@ -24,7 +24,7 @@ function recordChunks(page: Page): readonly string[] {
 const ROUTES = [
   ['a first-screen link', FIRST_SCREEN_LINK, 'app'],
   ['a question', '#q=page', 'page'],
-  ['a link to a run in a question', `${runLink({ q: 'zone' })}&simple=1`, 'zone'],
+  ['a link to a run in a question', `${runLink({ q: 'three' })}&simple=1`, 'three'],
   ['a chapter', '#ch=s04', 'chapters'],
   ['an edited log', '#q=log', 'log-editor'],
   ['a practice problem', '#q=practice-vdl&seed=7', 'problems'],

@@ -81,7 +81,7 @@ test('the first screen and the questions', async ({ compare }) => {
   await run(press('Deeper: recovery and fencing'));
   const act: Step = settled((page) => page.locator('#main-button').press('Enter'));
   await run(
-    open('#q=write'),
+    open('#q=page'),
     act,
     open('#q=writer'),
     ...Array<Step>(8).fill(act),

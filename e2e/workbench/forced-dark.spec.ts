@@ -20,7 +20,7 @@ async function expectTheme(page: Page, theme: 'light' | 'dark'): Promise<void> {
 
 for (const [name, path] of [
   ['the first screen', ''],
-  ['a chapter', '#ch=s00.kill'],
+  ['a chapter', '#ch=s02.change'],
   ['a saved page', 'standalone.html'],
 ] as const) {
   test(`on ${name}, our dark theme replaces Dark Reader`, async ({ page }) => {

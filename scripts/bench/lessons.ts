@@ -7,8 +7,8 @@ import { frameRateSample, SAMPLE_MS } from './frames.ts';
 
 /** The question `odds` is missing because its picture is still: it has sliders, but no playback. */
 const QUESTION_IDS = [
-  ...['copies', 'write', 'page', 'reader', 'writer', 'zone'],
-  ...['repair', 'growth', 'row', 'mysql', 'three'],
+  ...['copies', 'only-log', 'page', 'reader', 'writer'],
+  ...['failures', 'growth', 'row', 'three'],
 ];
 /**
  * This opens the first screen, which plays until the user acts. The lessons pause after their
@@ -109,7 +109,7 @@ const frameCostBenchmark = (kind: LessonKind, id: string): Benchmark => ({
 });
 
 export const LESSON_BENCHMARKS: readonly Benchmark[] = [
-  ...['reader', 'repair'].map((id) => frameCostBenchmark('Question', id)),
+  ...['reader', 'failures'].map((id) => frameCostBenchmark('Question', id)),
   ...Object.keys(INCIDENTS).map((id) => frameCostBenchmark('Incident', id)),
   ...QUESTION_IDS.map((id) => frameRateBenchmark('Question', id)),
   ...Object.keys(INCIDENTS).map((id) => frameRateBenchmark('Incident', id)),

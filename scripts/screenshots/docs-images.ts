@@ -184,7 +184,7 @@ const IMAGES: readonly DocsImage[] = [
   { name: 'workbench', fragment: '', prepare: updateRowInWorkbench },
   { name: 'page-reconstruction', fragment: '#q=page', prepare: stepTo('reconstructs the page') },
   { name: 'failover', fragment: '#q=writer', prepare: recoverFromFourCopies },
-  { name: 'repair', fragment: '#q=repair', prepare: answerQuestion },
+  { name: 'repair', fragment: '#q=failures', prepare: answerQuestion },
   { name: 'edit-log', fragment: '#q=log', prepare: (page) => page.getByRole('grid').waitFor() },
   { name: 'incident', fragment: '#q=read-only', prepare: fixReadOnlyIncident },
   { name: 'drill', fragment: '#q=drill', heightPx: 825, prepare: drillSampleCluster },

@@ -4,15 +4,11 @@ import { INCIDENT_NAMES, type IncidentName } from './incidents/names.ts';
 /** The lessons whose folder exports a `Question`, and which have a row in the course. */
 export const QUESTION_NAMES = [
   'quorum',
-  'write',
   'page',
   'reader',
   'writer',
-  'zone',
-  'repair',
   'growth',
   'row',
-  'mysql',
   'odds',
   'three',
   'only-log',

@@ -126,8 +126,6 @@ export interface ActFacts {
 /** Facts about the latest write, or the one that the reader follows. */
 export interface WriteFacts {
   batchesSent: Count;
-  /** The redo that each storage node was sent. */
-  bytesSent: Count;
   storedOn: Ids;
   missingOn: Ids;
   segmentsWithWrite: Count;
@@ -142,12 +140,8 @@ export interface WriteFacts {
   isAnnulled: boolean;
   /** These nodes acked the last confirmed commit, and any `anyOf` members include one that still has it. */
   quorumOverlap: { acked: Ids; anyOf: number };
-  /** The VDL has advanced to exactly this LSN. */
-  vdlReached: number;
   /** All the commits of the run so far. */
   commits: Count;
-  /** Whether the page on the node's disk has the reader's row. */
-  rowOnDisk: { node: string; isSaved: boolean };
   /** A message to or from the node has just been dropped. */
   dropped: { kind: string; node: string };
 }
@@ -214,7 +208,6 @@ export interface VolumeFacts {
   /** Both nodes are up. The records may still be on their way. */
   gossipSent: Transfer;
   hasFilledGap: boolean;
-  repairSeconds: number;
   pagesPerGroup: number;
   groups: Count;
   volumeGb: number;
@@ -255,7 +248,6 @@ export interface MysqlFacts {
 export interface PictureFacts {
   /** Each is part of a label, such as a number that the caption quotes. */
   showsText: readonly string[];
-  hidesText: readonly string[];
   /** A machine is drawn open. */
   showsInside: boolean;
   /** The hexagon's count is that of a durable write. */
@@ -268,8 +260,6 @@ export interface PictureFacts {
   showsRecords: Count;
   showsChangedRows: Count;
   showsStoredPage: boolean;
-  /** The value of the reader's row on the stored page. */
-  showsStoredValue: string;
   /** A value on the page that the opened node is reconstructing. */
   showsBuiltValue: string;
   /** The marker on the commit record after a recovery. */
@@ -282,8 +272,6 @@ export interface PictureFacts {
   showsAnnulled: boolean;
   /** The wires that lead to storage nodes. */
   showsWires: Count;
-  showsCopying: Transfer;
-  showsGossip: Transfer;
   showsGroups: Count;
   /** The sequential hops of MySQL's commit. */
   showsHops: Count;

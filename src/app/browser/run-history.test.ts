@@ -12,7 +12,7 @@ describe('leaving a run', () => {
       ({ player, store }) => openScenario(player, store, player.run().scenario.id),
     ],
     ['for another seed', ({ player }) => player.open({ ...player.run(), seed: 99 })],
-    ['for a question', ({ questions }) => questions.open('zone', true)],
+    ['for a question', ({ questions }) => questions.open('quorum', true)],
   ])('%s keeps the run and its acts in a browser history entry', async (_, leave) => {
     const { app, address, frames } = await createPausedTestApp();
     app.player.intervene({ op: 'crash', target: 'B2' });
@@ -29,12 +29,12 @@ describe('leaving a run', () => {
   it('by opening another question updates the URL to that question', async () => {
     const { app, address, frames } = await createPausedTestApp();
     app.store.getState().setSimpleView(true);
-    await app.questions.open('zone', true);
+    await app.questions.open('quorum', true);
     frames.advance(2_000);
-    await app.questions.open('repair', true);
+    await app.questions.open('three', true);
     await app.player.settled();
     frames.advance(20);
-    expect(decodeLink(address.hash)).toMatchObject({ value: { link: { ui: { q: 'repair' } } } });
+    expect(decodeLink(address.hash)).toMatchObject({ value: { link: { ui: { q: 'three' } } } });
   });
 
   it('by opening a chapter lets the user go back to the run', async () => {

@@ -17,7 +17,7 @@ export function lessonCommands({
       group: 'Lessons',
       title: () => (lastStep() ? 'Continue the last chapter' : 'Start the first chapter'),
       keywords: ['story'],
-      run: () => questions.open(formatStepRef(lastStep() ?? { chapter: 's00', step: '' })),
+      run: () => questions.open(formatStepRef(lastStep() ?? { chapter: 's02', step: '' })),
     },
     {
       id: 'chapter-next',

@@ -31,9 +31,9 @@ async function observe({ app }: TestApp) {
 
 it('has every lesson under exactly one part', () => {
   expect(PART_DEPTHS.map(({ part }) => part)).toEqual(STORY.map(({ name }) => name));
-  const placed = PART_DEPTHS.flatMap(({ part, depths, exercises, recaps }) => [
+  const placed = PART_DEPTHS.flatMap(({ part, depths, exercises }) => [
     ...depths.map(({ name }) => name.split('.')[0]),
-    ...[part, ...exercises, ...recaps],
+    ...[part, ...exercises],
   ]);
   const all = [
     ...QUESTIONS.map(({ name }) => name),
@@ -57,7 +57,7 @@ it.each([
 });
 
 describe('closing the course', () => {
-  it.each(['', '#q=copies', '#q=zone', '#ch=s07', '#ch=s15.stop-commits'])(
+  it.each(['', '#q=copies', '#q=quorum', '#ch=s07', '#ch=s15.stop-commits'])(
     'returns to “%s” as the reader left it, also by Back and after a reload',
     async (hash) => {
       const page = await visit(hash);
@@ -125,7 +125,7 @@ it.each([
   expect(await observe(page)).toEqual(before);
 });
 
-it.each(['', '#q=write'])(
+it.each(['', '#q=page'])(
   'opens practice from “%s”, and keeps the problem under the course',
   async (hash) => {
     const { app } = await visit(hash);

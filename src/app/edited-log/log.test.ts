@@ -95,7 +95,7 @@ it('keeps edits through Undo, another screen, Back and a reload', async () => {
   expect(headline()).toBe('The log is durable up to 505.');
   run('redo');
   const state = editor().state();
-  links.open('#q=zone');
+  links.open('#q=quorum');
   await settle(test);
   test.address.back();
   await settle(test);

@@ -134,7 +134,7 @@ describe('the logo', () => {
   it('in a lesson is one Undo from the first screen’s experiment', async () => {
     const page = await visit();
     kill(page, 'A1');
-    await go(page, () => page.app.questions.open('zone'));
+    await go(page, () => page.app.questions.open('quorum'));
     await clickLogo(page);
     await go(page, () => undo(page));
     expect(killed(page)).toEqual(['A1']);
@@ -183,7 +183,8 @@ it('a tour and a presentation start the first screen without the reader’s expe
 it('a return from a lesson keeps the branches', async () => {
   const page = await visit('#q=own');
   branch(page);
-  for (const name of ['zone', 'own'] as const) await go(page, () => page.app.questions.open(name));
+  for (const name of ['quorum', 'own'] as const)
+    await go(page, () => page.app.questions.open(name));
   expect(branched(page)).toEqual([['A1', 'B1']]);
 });
 

@@ -4,8 +4,9 @@ import { stepRangeOf } from '../../lessons/chapters/model/step-range.ts';
 import { formatStepRef } from '../../lessons/chapters/model/step-ref.ts';
 import { idleClusterOpening } from '../../lessons/chapters/setup/openings.ts';
 import { adjacentLesson } from '../../lessons/course/order.ts';
+import { isStepName } from '../../lessons/names.ts';
 import { RELEASED_STEPS } from '../../lessons/released/released-steps.testkit.ts';
-import { currentStepRef } from '../../lessons/released/removed-steps.ts';
+import { restoreStepName } from '../../lessons/released/restore.ts';
 import { DEFAULT_LINK, encodeLink } from '../../scenario/links/link.ts';
 import type { Run } from '../../scenario/run.ts';
 import { openLesson } from './lesson.testkit.ts';
@@ -13,12 +14,12 @@ import { openLesson } from './lesson.testkit.ts';
 const actsOf = ({ interventions }: Run) => interventions.map(({ act }) => act);
 const RESTART = 'Start this step again';
 
-it.each(RELEASED_STEPS)(
+it.each(RELEASED_STEPS.filter((old) => isStepName(restoreStepName(formatStepRef(old))!)))(
   'opens $chapter.$step from its address and as a stored place',
   async (old) => {
     const reader = await openLesson(`#ch=${formatStepRef(old)}`);
     const { store, commands, questions, lessons } = reader.app;
-    const expected = { kind: 'chapter', lesson: formatStepRef(currentStepRef(old)) };
+    const expected = { kind: 'chapter', lesson: restoreStepName(formatStepRef(old)) };
     expect(store.getState().screen).toEqual(expected);
     expect(lessons.progress()).not.toBe('under way');
     await questions.open('your-write');
@@ -119,14 +120,6 @@ it.each(['s04.gossip', 's04.back-up', 's04.scrub'])(
   },
 );
 
-it.each(['A3', 'C1'])('reaches the outcome of s00 after the reader kills %s', async (target) => {
-  const reader = await openLesson('#ch=s00');
-  await reader.press(() => reader.app.questions.guide.act({ op: 'crash', target }));
-  await reader.finish();
-  expect(reader.caption().id).toMatch(/^s00\..*\.outcome$/);
-  expect(actsOf(reader.app.player.run())).toEqual([{ op: 'crash', target }]);
-});
-
 it('does not claim an outcome that the reader’s kill has prevented, and offers a restart', async () => {
   const reader = await openLesson('#ch=s04.gossip');
   const start = reader.app.player.run();
@@ -141,7 +134,6 @@ it('does not claim an outcome that the reader’s kill has prevented, and offers
 it.each([
   ['s02.change', 's02.change'],
   ['s12.warm', 's12.crash'],
-  ['s01.lose-a-zone', 's09.two-each'],
 ])(
   'keeps the run of a link to the former start of %s, and offers the start of %s',
   async (ch, now) => {
@@ -157,7 +149,7 @@ it.each([
 
 it('shows the view that an earlier release’s link names, and keeps it in the link', async () => {
   const { start } = stepRangeOf(CHAPTERS[0]!, 0)!;
-  const ui = { ch: 's00', view: 'metrics', panel: 'story' };
+  const ui = { ch: 's02', view: 'metrics', panel: 'story' };
   const { app } = await openLesson(encodeLink({ ...DEFAULT_LINK, ...start, ui }));
   const linked = await openLesson(app.links.currentLink());
   expect(linked.app.store.getState().screen).toMatchObject({ kind: 'chapter', view: 'metrics' });

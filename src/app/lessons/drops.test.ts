@@ -42,13 +42,13 @@ it('answers a chapter’s prediction after every message in flight is dropped', 
   });
 });
 
-it.each([1, 3, 6])(
+it.each([1, 2])(
   'finishes the question after %d drops, and steps back over them',
   async (count) => {
-    const reader = await openLesson('#q=write');
+    const reader = await openLesson('#q=writer');
     const { lessons, questions } = reader.app;
     for (let k = 0; k < 8 && droppable(reader).length === 0; k++)
-      await reader.press(() => lessons.choose(2) || lessons.next());
+      await reader.press(() => lessons.next());
     await dropRedo(reader, count);
     expect(dropsOf(reader)).toHaveLength(count);
     await reader.finish();

@@ -53,14 +53,6 @@ it('is not asked by a link without its key', async () => {
   expect(lesson.caption().action?.label).toBe('Kill C1');
 });
 
-it('#q=zone asks what a restart does to the waiting write', async () => {
-  const lesson = await openLesson('#q=zone');
-  await lesson.finish(1);
-  expect(verdictOf(lesson)?.text).toBe(
-    'You predicted “It waits for a whole new copy”. Result: “It commits within a second”.',
-  );
-});
-
 const missesOf = ({ app }: OpenLesson) => app.store.getState().settings.misses;
 
 it('stores the reader’s misses until a retry gets them right', async () => {
@@ -75,15 +67,21 @@ it('stores the reader’s misses until a retry gets them right', async () => {
   expect(missesOf(lesson).map(({ isFollowUp }) => isFollowUp)).toEqual([true]);
 });
 
-it('stores neither a link’s choice nor an untested one', async () => {
-  const sender = await openLesson('#q=zone');
+it('does not store a link’s choice', async () => {
+  const sender = await openLesson('#q=quorum');
   await sender.press(() => sender.app.lessons.choose(0));
   const reader = await reload(sender);
   await reader.finish();
   expect(verdictOf(reader)?.kind).toBe('wrong');
-  for (const target of ['A1', 'B1'])
-    await sender.press(() => sender.app.questions.guide.act({ op: 'crash', target }));
-  await sender.finish();
-  expect(verdictOf(sender)?.kind).toBe('untested');
-  expect([reader, sender].flatMap(missesOf)).toEqual([]);
+  expect(missesOf(reader)).toEqual([]);
+});
+
+it('does not store an untested choice', async () => {
+  const lesson = await openLesson('#q=quorum');
+  for (const target of ['A1', 'B1', 'C1'])
+    await lesson.press(() => lesson.app.questions.guide.act({ op: 'crash', target }));
+  await lesson.press(() => lesson.app.lessons.choose(0));
+  await lesson.finish();
+  expect(verdictOf(lesson)?.kind).toBe('untested');
+  expect(missesOf(lesson)).toEqual([]);
 });

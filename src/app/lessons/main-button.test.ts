@@ -45,7 +45,7 @@ it.each([
 it.each(['W', 'B1'])(
   'the bar keeps its step after the reader kills %s, in a link too',
   async (target) => {
-    const lesson = await openLesson('#q=zone');
+    const lesson = await openLesson('#q=quorum');
     const { lessons, questions, links } = lesson.app;
     for (let k = 0; k < MAX_PRESSES && lessons.bar()?.index === 0; k++) await lesson.move(1);
     await lesson.press(() => questions.guide.act({ op: 'crash', target }));
@@ -55,7 +55,7 @@ it.each(['W', 'B1'])(
   },
 );
 
-it.each(['#q=quorum', '#q=zone'])(
+it.each(['#q=quorum', '#q=growth'])(
   '%s shows each verdict on one screen, also going back and in a link',
   async (link) => {
     const { app, press, move } = await openLesson(link);

@@ -1,5 +1,5 @@
 import { describe, expect, it, vi } from 'vitest';
-import { NUMBERED_QUESTIONS } from '../../lessons/released/restore.ts';
+import { QUESTION_NAMES } from '../../lessons/names.ts';
 import { tourFragment } from '../tours/tour.testkit.ts';
 import { openLesson } from './lesson.testkit.ts';
 import { stepLesson } from './tour-steps.ts';
@@ -42,24 +42,24 @@ async function openTour(links: readonly string[], suffix = '&hall', reducedMotio
 
 describe('Forward in a tour', () => {
   it.each([true, false])('runs a question to its verdict (reduced motion: %s)', async (reduced) => {
-    const tour = await openTour(['#q=zone', QUORUM_PROBLEM], '&hall', reduced);
+    const tour = await openTour(['#q=quorum', QUORUM_PROBLEM], '&hall', reduced);
     expect(await tour.reachVerdict()).toMatch(/right|wrong/);
     expect(tour.app.practice.current()?.seed).toBe(7);
   });
 
   it('passes a question that the reader has not answered', async () => {
-    const { app, finishMoment } = await openTour(['#q=zone', QUORUM_PROBLEM]);
+    const { app, finishMoment } = await openTour(['#q=quorum', QUORUM_PROBLEM]);
     expect(await finishMoment(app.lessons.progress)).toBe('asking');
   });
 
   it('leads up to a question that the author added with “Add this moment”', async () => {
-    const author = await openLesson('#q=write');
+    const author = await openLesson('#q=page');
     const tour = await openTour([author.app.links.currentLink(), QUORUM_PROBLEM]);
     expect(await tour.reachVerdict()).toMatch(/right|wrong/);
   });
 
   it('moves straight between the moments that the author chose within a question', async () => {
-    const author = await openLesson('#q=write');
+    const author = await openLesson('#q=page');
     const first = author.app.links.currentLink();
     await author.move(1);
     const { move, index } = await openTour([first, author.app.links.currentLink()]);
@@ -76,8 +76,8 @@ describe('Forward in a tour', () => {
   it('reaches the verdicts of all questions that ask for a prediction', {
     timeout: 120_000,
   }, async () => {
-    const questions = NUMBERED_QUESTIONS.flatMap((name, i) =>
-      name === 'failures' || name === 'sooner' ? [] : `#q=${i + 1}`,
+    const questions = QUESTION_NAMES.flatMap((name) =>
+      name === 'failures' || name === 'sooner' ? [] : `#q=${name === 'quorum' ? 1 : name}`,
     );
     const tour = await openTour([...questions, QUORUM_PROBLEM]);
     for (const link of questions)
@@ -87,7 +87,7 @@ describe('Forward in a tour', () => {
 
 describe('a practice problem in a tour', () => {
   it('takes an answer by number, and then plays all of “Show me”', async () => {
-    const { app, finishMoment } = await openTour(['#q=practice-vdl&seed=7', '#q=zone']);
+    const { app, finishMoment } = await openTour(['#q=practice-vdl&seed=7', '#q=quorum']);
     const last = await finishMoment(app.practice.current, 9);
     expect(last).toMatchObject({
       answer: last?.problem.choices[9],
@@ -106,7 +106,7 @@ describe('a practice problem in a tour', () => {
   });
 
   it.each([
-    ['in homework', '#q=zone', ''],
+    ['in homework', '#q=quorum', ''],
     ['if the next moment shows the same problem', QUORUM_PROBLEM, '&hall'],
   ])('keeps its solution hidden %s', async (_, next, suffix) => {
     const { move, index } = await openTour([QUORUM_PROBLEM, next], suffix);
@@ -115,7 +115,7 @@ describe('a practice problem in a tour', () => {
   });
 
   it('finishes a “Show me” that the reader has started', async () => {
-    const { app, press, finishMoment } = await openTour([QUORUM_PROBLEM, '#q=zone'], '');
+    const { app, press, finishMoment } = await openTour([QUORUM_PROBLEM, '#q=quorum'], '');
     await press(() => app.practice.step(1));
     expect((await finishMoment(app.practice.current))?.step).toBe(3);
   });

@@ -100,7 +100,7 @@ it('Escape closes an opened node, then the stepper, and then nothing', async () 
 });
 
 it('Escape closes a zoom level, and then leaves the lesson for the contents', async () => {
-  const page = await createTestApp({ hash: '#q=zone', reducedMotion: true });
+  const page = await createTestApp({ hash: '#q=quorum', reducedMotion: true });
   const { store, questions } = page.app;
   await questions.zoom.showVolume();
   await pressEscape(page);
@@ -114,7 +114,7 @@ it('the word survives a reload on any screen, and a link carries it before it is
   page.app.playing.word.setState('a&b #é');
   await page.app.questions.open('vdl');
   const { questions, links } = (await page.reload()).app;
-  for (const name of ['lose', 'write'] as const) {
+  for (const name of ['lose', 'quorum'] as const) {
     await questions.open(name);
     expect(questions.shortUrlHash()).toBeUndefined();
     const friend = await createTestApp({ hash: new URL(links.currentLink()).hash });

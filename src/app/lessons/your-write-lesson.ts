@@ -1,5 +1,6 @@
 import { adjacentLesson } from '../../lessons/course/order.ts';
 import { depthOf } from '../../lessons/course/outline.ts';
+import { wordIn } from '../../lessons/story/word-run.ts';
 import {
   HOME_OPENING,
   SANDBOX_OPENING,
@@ -42,7 +43,8 @@ export class YourWriteLesson implements Lesson {
 
   open(route: LessonRoute): ShowRoute | Promise<ShowRoute> {
     if (route.kind === 'lesson') return this.#openStart(route);
-    const { word } = route.ui;
+    // A lesson's link leaves out a word that its run has written.
+    const word = route.ui['word'] ?? (route.offeredLesson && wordIn(route.run));
     return () => {
       if (typeof word === 'string') this.#deps.word.setState(cleanWord(word));
       showRun(route, this.#deps);

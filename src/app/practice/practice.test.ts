@@ -110,7 +110,7 @@ it('returns to the same problem from the workbench, a question and a chapter', a
   player.executeAct({ op: 'crash', target: 'A1' });
   await run('simple');
   await expectProblem();
-  for (const leave of [() => questions.open('zone'), () => questions.open('s05.count')]) {
+  for (const leave of [() => questions.open('quorum'), () => questions.open('s05.count')]) {
     await leave();
     expect(practice.current()).toBeNull();
     await questions.open('practice-vdl');

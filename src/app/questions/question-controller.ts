@@ -39,7 +39,6 @@ import { skipToCaption } from './opening/skip-to-caption.ts';
 import { QuestionActions } from './runner/question-actions.ts';
 import { QuestionMoments } from './runner/question-moments.ts';
 import { QuestionPlayback } from './runner/question-playback.ts';
-import { UserWriteSteps } from './runner/user-write-steps.ts';
 
 interface QuestionControllerDeps {
   readonly loadScreen?: LoadScreen | undefined;
@@ -70,9 +69,8 @@ export class QuestionController {
 
   constructor(deps: QuestionControllerDeps) {
     this.#deps = deps;
-    const writeSteps = new UserWriteSteps(deps.player);
     this.#playback = new QuestionPlayback(deps, () => this.#actions.baseRateUs);
-    const shared = { ...deps, writeSteps, playback: this.#playback, question: () => this.question };
+    const shared = { ...deps, playback: this.#playback, question: () => this.question };
     this.#moments = new QuestionMoments({
       ...shared,
       readerPlace: () => this.guide.readerPlace(),

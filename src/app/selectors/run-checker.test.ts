@@ -78,7 +78,7 @@ it('a question that is playing shows its own verdict, and is fully checked once 
   app.player.seek(at(200));
   advanceFrames(20);
   expect(checker().upTo.timeUs).toBe(millis(200));
-  await app.questions.open('zone');
+  await app.questions.open('quorum');
   await app.questions.guide.choose(null);
   advanceFrames(1);
   const { upTo } = checker();

@@ -46,7 +46,7 @@ describe('settings', () => {
       misses: [
         null,
         { question: 'who?', prompt: '', verdict: '' },
-        { question: 'zone', prompt: 7 },
+        { question: 'quorum', prompt: 7 },
       ],
       panel: { open: 'cellar', size: 1e9 },
     });
@@ -77,7 +77,7 @@ describe('settings', () => {
     const [one, two] = [tab(), tab()];
     one.updateSettings({ theme: 'dark' });
     one.setPanelSize(30);
-    one.markStepDone('s01.a');
+    one.markStepDone('s03.a');
     one.markQuestionSeen('writer');
     two.applyLinkTheme('light');
     two.updateSettings({ labels: 'few' });
@@ -89,7 +89,7 @@ describe('settings', () => {
     expect(settings).toMatchObject({
       theme: 'dark',
       labels: 'few',
-      story: { done: ['s01.a', 's02.b'], last: 's02.c' },
+      story: { done: ['s03.a', 's02.b'], last: 's02.c' },
       seen: ['writer', 'quorum'],
       panel: { open: 'sql', size: 30 },
     });

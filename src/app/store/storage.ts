@@ -1,11 +1,10 @@
 import { LABEL_DENSITIES, type LabelDensity } from '../../graphics/scene/drawing/labels.ts';
 import { PALETTE_NAMES, type PaletteName } from '../../graphics/scene/theme/palettes.ts';
 import type { LessonName } from '../../lessons/names.ts';
-import { restoreFinishedParts } from '../../lessons/released/finished-parts.ts';
 import {
   publishedName,
+  restoreProgress,
   restoreQuestionName,
-  restoreStepName,
 } from '../../lessons/released/restore.ts';
 import type { PaceMode } from '../player/pace-mode.ts';
 import { SETTINGS_STORAGE_KEY } from './raw-settings.ts';
@@ -121,20 +120,9 @@ function parsePanelSettings({ panel, panels }: UnknownRecord): PanelSettings {
   };
 }
 
-const parseNames = <Name>(value: unknown, restore: (name: unknown) => Name | null): Name[] =>
-  Array.isArray(value) ? value.flatMap((name) => restore(name) ?? []) : [];
-
-function parseChapterProgress(value: unknown): ChapterProgress {
-  const { done, last } = toRecord(value);
-  return {
-    done: [...new Set(parseNames(done, restoreStepName))].slice(0, MAX_STORED_STEPS),
-    last: restoreStepName(last),
-  };
-}
-
-function parseSeen({ seen, listsEveryPart }: UnknownRecord): readonly LessonName[] {
-  const names = parseNames(seen, restoreQuestionName);
-  return [...new Set(listsEveryPart ? names : restoreFinishedParts(names))];
+function parseProgress(fields: UnknownRecord): Pick<UserSettings, 'seen' | 'story'> {
+  const { seen, done, last } = restoreProgress(fields, toRecord(fields['story']));
+  return { story: { done: done.slice(0, MAX_STORED_STEPS), last }, seen };
 }
 
 function parseMiss(value: unknown): readonly MissedPrediction[] {
@@ -172,8 +160,7 @@ function sanitizeSettings(value: unknown): UserSettings {
     verbosity: parseChoice(VERBOSITIES, verbosity),
     pace: parseChoice(PACES, pace),
     timeScale: parseChoice(TIME_SCALES, timeScale),
-    story: parseChapterProgress(fields['story']),
-    seen: parseSeen(fields),
+    ...parseProgress(fields),
     misses: Array.isArray(fields['misses']) ? fields['misses'].flatMap(parseMiss) : [],
     prices: parseNumberRecord(fields['prices']),
     panel: parsePanelSettings(fields),

@@ -1,7 +1,13 @@
 import type { SliceCreator } from './slice.ts';
 
 /** The action that a toast's button performs. A toast has at most one. */
-type ToastAction = 'undo' | 'switch back' | 'save';
+/** A command, or a button of the toast's own. */
+type ToastAction = 'undo' | 'switch back' | 'save' | ToastButton;
+
+export interface ToastButton {
+  readonly label: string;
+  run(): unknown;
+}
 
 export interface Toast {
   readonly id: number;

@@ -128,7 +128,7 @@ describe('a student’s link', () => {
 
   it('holds only the problems of a tour that is too long for a link', async () => {
     const slides = Array.from({ length: 40 }, (_, i) => ({
-      link: '#q=zone',
+      link: '#q=quorum',
       caption: createHash('shake128', { outputLength: 360 }).update(`${i}`).digest('base64'),
     }));
     const student = await open({ title: '', moments: [...HOMEWORK.moments, ...slides] });

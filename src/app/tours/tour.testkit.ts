@@ -31,7 +31,7 @@ export const SAMPLE_TOUR: Tour = {
       caption: '<b>Why</b> wait? https://example.org',
     },
     { link: momentLink(3_600, ['A1'], { view: 'log' }), caption: 'One "gap",\n// two lines' },
-    { link: '#q=zone', caption: '' },
+    { link: '#q=quorum', caption: '' },
   ],
 };
 

@@ -34,11 +34,11 @@ const SCREENS: Record<string, (app: AppServices) => unknown> = {
     store.getState().setTab('log');
     store.getState().setAsTable(true);
   },
-  'a question': ({ questions }) => questions.open('zone'),
+  'a question': ({ questions }) => questions.open('quorum'),
   'a zoomed question': ({ questions }) =>
-    questions.open('zone').then(() => questions.zoom.showVolume()),
+    questions.open('quorum').then(() => questions.zoom.showVolume()),
   'a question with an opened node': ({ questions, store }) =>
-    questions.open('zone').then(() => store.getState().setOpened({ id: 'B1' })),
+    questions.open('quorum').then(() => store.getState().setOpened({ id: 'B1' })),
   'the answers': ({ questions }) => questions.open('answers'),
   'the incident list': ({ links }) => links.open('#q=incidents'),
   'an incident': ({ links }) => links.open('#q=stale-read'),
@@ -137,8 +137,8 @@ describe('in a chapter that was opened from its part', () => {
 
   it('a link to another question opens that question', async () => {
     const { page } = await openChapterFromQuestion();
-    page.address.type('#q=repair');
-    expect(await observe(page)).toEqual(await observe(await openAfresh('#q=repair')));
+    page.address.type('#q=three');
+    expect(await observe(page)).toEqual(await observe(await openAfresh('#q=three')));
   });
 
   it('going back from its first step returns to the part and its run', async () => {
@@ -148,7 +148,7 @@ describe('in a chapter that was opened from its part', () => {
   });
 });
 
-it.each(['#q=zone', '#ch=s05'])(
+it.each(['#q=quorum', '#ch=s05'])(
   'abandons %s if the user goes back while it loads',
   async (hash) => {
     const page = await firstVisit();
@@ -165,7 +165,7 @@ it.each(['#q=zone', '#ch=s05'])(
 it('keeps a link’s title across a reload, until another scenario opens', async () => {
   const { app } = await (await openAfresh(encodeLink({ ...DEFAULT_LINK, title: 'Look' }))).reload();
   expect(app.store.getState().linkTitle).toBe('Look');
-  await app.questions.open('zone');
+  await app.questions.open('quorum');
   expect(app.store.getState().linkTitle).toBe('');
 });
 

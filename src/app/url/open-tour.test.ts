@@ -77,9 +77,9 @@ describe('following a tour', () => {
   });
 
   it.each([0, null])('judges the reader’s prediction (%s), not the author’s', async (choice) => {
-    const author = await createTestApp({ hash: '#q=zone', reducedMotion: true });
+    const author = await createTestApp({ hash: '#q=quorum', reducedMotion: true });
     await author.app.questions.guide.choose(1);
-    const test = await openTourOf('#q=zone', author.app.links.currentLink());
+    const test = await openTourOf('#q=quorum', author.app.links.currentLink());
     if (choice !== null) await test.app.questions.guide.choose(choice);
     test.app.links.tours.step(1);
     await wait(test);
@@ -87,7 +87,7 @@ describe('following a tour', () => {
   });
 
   it('does not judge the author’s follow-up as the reader’s', async () => {
-    const author = await openLesson('#q=zone');
+    const author = await openLesson('#q=quorum');
     await author.finish(0);
     const test = await openTourOf(author.app.links.currentLink());
     await wait(test);
@@ -95,7 +95,7 @@ describe('following a tour', () => {
   });
 
   it('carries on with a started question at its follow-up', async () => {
-    const test = await openTourOf('#q=zone', '#q=write');
+    const test = await openTourOf('#q=quorum', '#q=page');
     const { lessons } = test.app;
     lessons.choose(1);
     for (let step = 0; step < 10 && !lessons.isAtFollowUp(); step++) {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { NUMBERED_QUESTIONS } from '../../lessons/released/restore.ts';
+import { LAST_QUESTION_NUMBER } from '../../lessons/released/restore.ts';
 import { DEFAULT_LINK, encodeLink } from '../../scenario/links/link.ts';
 import { formatRoute, parseRoute } from './route.ts';
 
@@ -10,7 +10,7 @@ it.each(['#q=writer', '#q=writer&hall', '#ch=s05.count', '#ch=s05', '#v1.z.broke
   },
 );
 
-it.each(['#v1.z.abc&ch=s05.count', '#ch=<b>', `#q=${NUMBERED_QUESTIONS.length + 1}`])(
+it.each(['#v1.z.abc&ch=s05.count', '#ch=<b>', `#q=${LAST_QUESTION_NUMBER + 1}`])(
   'rejects %s',
   (fragment) => {
     expect(parseRoute(fragment)?.kind).toBe('invalid');
@@ -20,9 +20,9 @@ it.each(['#v1.z.abc&ch=s05.count', '#ch=<b>', `#q=${NUMBERED_QUESTIONS.length + 
 it.each([
   [{}, '', { kind: 'workbench', view: 'cluster' }],
   [{ view: 'log' }, '&simple=1', { kind: 'first' }],
-  [{ q: 'zone' }, '&simple=1', { kind: 'question', lesson: 'zone' }],
+  [{ q: 'three' }, '&simple=1', { kind: 'question', lesson: 'three' }],
   [{ q: 'drill' }, '', { kind: 'drill' }],
-  [{ ch: 's05.count', q: 'zone' }, '&simple=1', { kind: 'chapter', lesson: 's05.count' }],
+  [{ ch: 's05.count', q: 'three' }, '&simple=1', { kind: 'chapter', lesson: 's05.count' }],
   [{ ch: 's05.count', view: 'log' }, '', { kind: 'chapter', view: 'log' }],
 ])('opens the screen of a released link with %j%s', (ui, suffix, screen) => {
   expect(parseRoute(encodeLink({ ...DEFAULT_LINK, ui }) + suffix)).toMatchObject({ screen });

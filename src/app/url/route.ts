@@ -3,12 +3,14 @@
 import {
   isLogScreen,
   isPracticeName,
+  type LessonName,
   PRACTICE_NAMES,
   TERABYTE_FRAGMENT,
 } from '../../lessons/names.ts';
 import {
   isQuestionOneLink,
-  NUMBERED_QUESTIONS,
+  isRunOutdated,
+  LAST_QUESTION_NUMBER,
   QUESTION_ONE_FRAGMENT,
   restoreScreenName,
   restoreStepName,
@@ -47,6 +49,8 @@ import { formatScreen, parseCourse, parseScreen } from './screen-keys.ts';
 export interface RunRoute extends LinkContent {
   readonly kind: 'run';
   readonly screen: RunScreen;
+  /** Today's lesson, if the run opens in the sandbox because its own lesson is gone or has changed. */
+  readonly offeredLesson?: LessonName;
   /** The expanded rows of the course, if it covers the screen. */
   readonly course?: string | null;
   /** The request that the stepper follows, or null if it is closed. */
@@ -102,7 +106,7 @@ function parseQuestionRoute(name: string, fragment: string, text: string): Route
   const question = isHome || isTerabyte ? FIRST_SCREEN.lesson : restoreScreenName(name);
   const valid = name.startsWith('practice')
     ? `one of ${PRACTICE_NAMES.join(', ')}`
-    : `#q=1 through #q=${NUMBERED_QUESTIONS.length}`;
+    : `#q=1 through #q=${LAST_QUESTION_NUMBER}`;
   if (!question) return invalidRoute(`There is no question “${name}”. Use ${valid}.`, text);
   const practice = isPracticeName(question) ? parsePracticeAddress(question, fragment) : null;
   if (practice?.ok === false) return invalidRoute(practice.problem, text);
@@ -124,10 +128,12 @@ export function parseRunRoute(text: string, isSimple: boolean) {
   if (!decoded.ok) return invalidRoute(decoded.problem, text);
   const { link, adjusted, madeWith } = decoded.value;
   const { q, ch, puzzle, list, view, step, ...ui } = link.ui;
+  const screen = parseScreen(link.ui, isSimple);
+  const isOutdated = isLessonScreen(screen) && isRunOutdated(link.ui);
   const route: RunRoute = {
     ...link,
     kind: 'run',
-    screen: parseScreen(link.ui, isSimple),
+    ...(isOutdated ? { screen: FIRST_SCREEN, offeredLesson: screen.lesson } : { screen }),
     course: parseCourse({ q, list }),
     step: typeof step === 'string' ? step : null,
     ui,

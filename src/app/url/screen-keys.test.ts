@@ -6,7 +6,7 @@ import { previewLink } from './screen-keys.ts';
 
 it.each<RunScreen>([
   { kind: 'first', lesson: 'your-write' },
-  { kind: 'question', lesson: 'repair' },
+  { kind: 'question', lesson: 'three' },
   { kind: 'drill', lesson: 'drill' },
   { kind: 'workbench', view: 'fleet' },
   { kind: 'puzzle', view: 'log', lesson: 's15.any' },

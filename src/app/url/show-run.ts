@@ -2,6 +2,7 @@ import { openedGroupId } from '../../analysis/cluster-model/tiles/has-tiles.ts';
 import { findVolumeSize } from '../../analysis/fleet/fleet-scales.ts';
 import { parseZoomLevel } from '../../lessons/adapters/zoom/zoom-level.ts';
 import type { Question } from '../../lessons/kit/question.ts';
+import type { LessonName } from '../../lessons/names.ts';
 import { START_POSITION } from '../../sim/engine/time.ts';
 import { findNodeOrInstance } from '../../status/components/nodes.ts';
 import { showScenarioDescription } from '../browser/scenario-description.ts';
@@ -81,6 +82,12 @@ function showZoomInTools({ screen, ui }: RunRoute, { player, store }: ShowRunDep
   if (zoom.opened) setOpened(zoom.opened);
 }
 
+function offerLesson(name: LessonName, { store, questions }: ShowRunDeps): void {
+  store.getState().toast('This link’s lesson has changed, so its run opens in the sandbox.', {
+    action: { label: 'Open today’s lesson', run: () => questions.open(name, true) },
+  });
+}
+
 /** Switches to a route's run, screen and view settings at once. */
 export function showRun(
   route: RunRoute,
@@ -107,6 +114,7 @@ export function showRun(
     stepSelection.setState(opensRun ? route.step : null);
   });
   if (route.course) state.openCourse(route.course);
+  if (route.offeredLesson) offerLesson(route.offeredLesson, deps);
   state.setLinkTitle(route.title);
   showScenarioDescription(store, run.scenario, at, screen);
   notifyAdjustedSettings(store, isFleetUnknown ? [...adjusted, UNKNOWN_FLEET_SIZE] : adjusted);

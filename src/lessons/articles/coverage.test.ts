@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { CHAPTERS } from '../chapters/chapters.ts';
 import { parseStepRef } from '../chapters/model/step-ref.ts';
+import { isStepName } from '../names.ts';
 import { MISCONCEPTIONS } from './misconceptions.ts';
 
 describe('misconceptions', () => {
@@ -10,15 +11,16 @@ describe('misconceptions', () => {
     );
   });
 
-  it.each(MISCONCEPTIONS.map((each) => [each.id, each] as const))(
-    '%s is shown in an existing step, whose chapter lists it',
-    (id, each) => {
-      const stepRef = parseStepRef(each.shownIn);
-      const chapter = CHAPTERS.find((one) => one.id === stepRef?.chapter);
-      expect(chapter?.steps.map((step) => step.id)).toContain(stepRef?.step);
-      expect(chapter?.corrections).toContain(id);
-    },
-  );
+  it.each(
+    MISCONCEPTIONS.filter(({ shownIn }) => isStepName(shownIn)).map(
+      (each) => [each.id, each] as const,
+    ),
+  )('%s is shown in an existing step, whose chapter lists it', (id, each) => {
+    const stepRef = parseStepRef(each.shownIn);
+    const chapter = CHAPTERS.find((one) => one.id === stepRef?.chapter);
+    expect(chapter?.steps.map((step) => step.id)).toContain(stepRef?.step);
+    expect(chapter?.corrections).toContain(id);
+  });
 
   it.each(MISCONCEPTIONS.map((each) => [each.id, each] as const))(
     '%s cites a dated source and avoids exclamations and filler words',

@@ -1,4 +1,5 @@
 import { PUBLISHED_REPLICA_LAG_TEXT } from '../../scenario/published.ts';
+import type { QuestionName } from '../names.ts';
 import type { MisconceptionVerdict, QualifiedStepId } from './verdict.ts';
 
 /** A common misconception about Aurora, and its correction. */
@@ -11,12 +12,12 @@ export interface Misconception {
   readonly correction: string;
   /** The citation: the paper or web page, with its section and date. */
   readonly source: string;
-  /** The chapter's step that demonstrates the correction. */
-  readonly shownIn: QualifiedStepId;
+  /** The question or the chapter's step that demonstrates the correction. */
+  readonly shownIn: QuestionName | QualifiedStepId;
 }
 
 /**
- * All misconceptions that the chapters correct, in the order in which a reader studying Aurora's
+ * All misconceptions that the lessons correct, in the order in which a reader studying Aurora's
  * write path would encounter them.
  */
 export const MISCONCEPTIONS: readonly Misconception[] = [
@@ -36,7 +37,7 @@ export const MISCONCEPTIONS: readonly Misconception[] = [
     correction:
       'Each protection group has six segments, two in each of three Availability Zones. The data survives losing a whole AZ plus one more node.',
     source: 'SIGMOD 2017, §2.1 and §2.2',
-    shownIn: 's01.group',
+    shownIn: 's09.two-each',
   },
   {
     id: '3',
@@ -143,7 +144,7 @@ export const MISCONCEPTIONS: readonly Misconception[] = [
     correction:
       'The segment is the smallest unit: each one fails, moves and is repaired on its own. A protection group is the set of six segments that store the same 10 GB.',
     source: 'SIGMOD 2017, §2.2',
-    shownIn: 's01.group',
+    shownIn: 's10.suspect',
   },
   {
     id: '15',
@@ -170,7 +171,7 @@ export const MISCONCEPTIONS: readonly Misconception[] = [
     correction:
       'The limit depends on the engine version: 64 TB at first, 128 TiB later, and 256 TiB in recent versions.',
     source: 'SIGMOD 2017, §2.2; Aurora User Guide, June 2023; AWS re:Invent 2025',
-    shownIn: 's13.grow',
+    shownIn: 'growth',
   },
   {
     id: '18',
@@ -188,7 +189,7 @@ export const MISCONCEPTIONS: readonly Misconception[] = [
     correction:
       'That can happen, but only by chance. All of a cluster’s databases share its volume, page by page, and storage sees only page numbers.',
     source: 'Aurora User Guide, June 2023; SIGMOD 2017, §2.2',
-    shownIn: 's13.another',
+    shownIn: 'row',
   },
   {
     id: '20',

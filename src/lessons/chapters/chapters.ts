@@ -7,8 +7,6 @@
  * literal reading of the SIGMOD 2017 and 2018 papers violates an invariant.
  */
 import type { Chapter } from './model/step.ts';
-import { KILL_A_NODE_CHAPTER } from './s00-kill-a-node.ts';
-import { TWO_TIERS_CHAPTER } from './s01-two-tiers.ts';
 import { SQL_TO_REDO_CHAPTER } from './s02-from-sql-to-redo.ts';
 import { RECORD_ROUTING_CHAPTER } from './s03-record-routing.ts';
 import { STORAGE_NODE_CHAPTER } from './s04-inside-a-storage-node.ts';
@@ -20,7 +18,6 @@ import { ZONE_FAILURE_CHAPTER } from './s09-zone-failure.ts';
 import { SEGMENT_REPAIR_CHAPTER } from './s10-segment-repair.ts';
 import { CRASH_RECOVERY_CHAPTER } from './s11-crash-recovery.ts';
 import { FAILOVER_CHAPTER } from './s12-failover.ts';
-import { VOLUME_GROWTH_CHAPTER } from './s13-volume-growth.ts';
 import { MYSQL_COMPARISON_CHAPTER } from './s14-mysql-comparison.ts';
 import { EVICTION_RULE_CHAPTER } from './s16-eviction-rule.ts';
 import { PGCL_DEFINITION_CHAPTER } from './s17-pgcl-definition.ts';
@@ -29,8 +26,6 @@ import { HYDRATE_BEFORE_COUNTING_CHAPTER } from './s19-hydrate-before-counting.t
 
 /** All chapters, in reading order. */
 export const CHAPTERS: readonly Chapter[] = [
-  KILL_A_NODE_CHAPTER,
-  TWO_TIERS_CHAPTER,
   SQL_TO_REDO_CHAPTER,
   RECORD_ROUTING_CHAPTER,
   STORAGE_NODE_CHAPTER,
@@ -42,7 +37,6 @@ export const CHAPTERS: readonly Chapter[] = [
   SEGMENT_REPAIR_CHAPTER,
   CRASH_RECOVERY_CHAPTER,
   FAILOVER_CHAPTER,
-  VOLUME_GROWTH_CHAPTER,
   MYSQL_COMPARISON_CHAPTER,
   EVICTION_RULE_CHAPTER,
   PGCL_DEFINITION_CHAPTER,

@@ -1,11 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { changesPageOwnership } from '../../analysis/fleet/page-allocation.ts';
-import { PageOwnerIndex } from '../../analysis/fleet/page-owners.ts';
 import { createMysqlTimeline } from '../../scenario/comparison/mirrored.ts';
 import { createTimeline } from '../../scenario/open.ts';
-import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
-import { bootstrapVolume } from '../../sim/database/volume.ts';
 import { type Micros, START_POSITION } from '../../sim/engine/time.ts';
 import { isNoteOfType } from '../../sim/mysql/baseline.testkit.ts';
 import type { BaselineNote, BaselineNoteOf, BaselineNoteType } from '../../sim/mysql/notes.ts';
@@ -14,7 +10,6 @@ import { findTermIntroduction } from '../glossary/term-introduction.ts';
 import { type SimulatedStep, simulateChapter } from './model/simulate-chapter.ts';
 import { CONSISTENCY_POINT_STEPS } from './s05-consistency-points.ts';
 import { WRITE_QUORUM_CHAPTER } from './s05-write-quorum.ts';
-import { VOLUME_GROWTH_CHAPTER } from './s13-volume-growth.ts';
 import { MYSQL_COMPARISON_CHAPTER } from './s14-mysql-comparison.ts';
 
 /** Tests the claims in chapter text that step conditions cannot express. */
@@ -44,45 +39,6 @@ describe('the consistency points in the write quorum chapter', () => {
     expect([vdl, ...view.groups.map(({ pgcl }) => pgcl)]).not.toContain(vcl);
     expect(paragraphsOf(step.outcome).join(' ')).toContain(`VCL stays at ${vcl}`);
     expect(paragraphsOf(step.outcome).join(' ')).toContain(`which commits wait for, is ${vdl}`);
-  });
-});
-
-describe('page placement in the volume growth chapter', () => {
-  const simulatedSteps = simulateChapter(VOLUME_GROWTH_CHAPTER);
-
-  /** Returns the databases that have pages in each protection group, before or after adding one. */
-  function databasesAt(moment: 'start' | 'end'): readonly (readonly string[])[] {
-    const { view, [moment]: end } = stepOf(simulatedSteps, 'another');
-    const { config } = end.run.scenario;
-    const timeline = createTimeline(end.run);
-    const ownershipEvents: AuroraEvent[] = [];
-    while (timeline.position.timeUs < end.at.timeUs) {
-      const event = timeline.stepForward();
-      if (event === null) break;
-      if (changesPageOwnership(event)) ownershipEvents.push(event);
-    }
-    const owners = new PageOwnerIndex(
-      bootstrapVolume(config.volume, config),
-      config,
-      ownershipEvents,
-    );
-    return view.groups.map((group) =>
-      owners.groupPages(group.id).databases.map(({ database }) => database),
-    );
-  }
-
-  it('puts pages of both databases in both groups', () => {
-    expect(databasesAt('start')).toEqual([
-      ['shop', 'blog'],
-      ['shop', 'blog'],
-    ]);
-  });
-
-  it("puts the third database's pages in groups shared with other databases", () => {
-    const after = databasesAt('end');
-    const withBank = after.filter((databases) => databases.includes('bank'));
-    expect(withBank.length).toBeGreaterThan(0);
-    for (const databases of withBank) expect(databases.length).toBeGreaterThan(1);
   });
 });
 

@@ -24,7 +24,7 @@ export const SQL_TO_REDO_CHAPTER: Chapter = {
           phrase: 'One INSERT',
         },
         claim: { batchesSent: 0, showsInside: true },
-        more: 'The INSERT changed two [[pages|page]] in the writer’s memory: the page that receives the row, and an undo page. Each change, and then the commit, produced a record. A batch goes to the six segments of one [[protection group|PG]].',
+        more: 'The INSERT changed two [[pages|page]] in the writer’s memory: the page that receives the row, and an undo page. Each change, and then the commit, produced a record. A batch goes to the six [[segments|segment]] of one [[protection group|PG]], on six [[storage nodes|node]]. Each replies with an [[acknowledgment (ack)|acknowledgement]].',
       },
       group: 1,
       picture: { opened: { id: 'W' }, follows: 'write', hide: ['count', 'durable line'] },
@@ -73,7 +73,7 @@ export const SQL_TO_REDO_CHAPTER: Chapter = {
       intro: {
         headline: 'Every record gets the next [[log sequence number (LSN)|LSN]].',
         detail:
-          'Each column of the logs is one LSN. A single writer assigns them all, so the whole volume has one order.',
+          'Each column of the logs is one LSN. A single writer assigns them all, so the whole [[volume]] has one order.',
         subject: { parts: ['logs'], label: 'logs, in LSN order', phrase: 'Each column' },
         more: 'The order does not depend on a record’s page, table, or protection group. In Redoscope an LSN counts records; in MySQL’s InnoDB it counts bytes of log.',
       },

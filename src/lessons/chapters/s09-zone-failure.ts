@@ -16,7 +16,7 @@ export const ZONE_FAILURE_CHAPTER: Chapter = {
     [{ op: 'crash-zone', az: 'C' }, insertOrder(7, 'tea')],
     1.032,
   ),
-  corrections: ['13'],
+  corrections: ['2', '13'],
   steps: [
     {
       id: 'two-each',

@@ -27,7 +27,7 @@ export const SEGMENT_REPAIR_CHAPTER: Chapter = {
     [{ op: 'lose', target: 'B2' }],
     0,
   ),
-  corrections: [],
+  corrections: ['14'],
   steps: [
     {
       id: 'suspect',

@@ -24,8 +24,6 @@ export interface PartDepths {
   readonly depths: readonly [Depth, ...Depth[]];
   /** Puzzles, practice and experiments, which have their own titles. */
   readonly exercises: readonly LessonName[];
-  /** Lessons that only repeat the part or its depths. Links and Search open them, but no menu does. */
-  readonly recaps: readonly LessonName[];
 }
 
 export const PART_DEPTHS: readonly PartDepths[] = [
@@ -43,7 +41,6 @@ export const PART_DEPTHS: readonly PartDepths[] = [
       { name: 's04.receive', title: 'Inside a storage node' },
     ],
     exercises: ['practice-page', 'practice-vdl', 'log'],
-    recaps: ['s01'],
   },
   {
     part: 'only-log',
@@ -55,7 +52,6 @@ export const PART_DEPTHS: readonly PartDepths[] = [
       { name: 's14.zone', title: 'What MySQL’s standby costs' },
     ],
     exercises: ['s15.two-slow-nodes'],
-    recaps: ['write', 'mysql'],
   },
   {
     part: 'row',
@@ -66,7 +62,6 @@ export const PART_DEPTHS: readonly PartDepths[] = [
       { name: 's05.three', title: 'What a commit waits for' },
     ],
     exercises: [],
-    recaps: ['s13'],
   },
   {
     part: 'failures',
@@ -92,7 +87,6 @@ export const PART_DEPTHS: readonly PartDepths[] = [
       's15.without-the-zone',
       's15.without-the-writer',
     ],
-    recaps: ['zone', 'repair', 's00'],
   },
   {
     part: 'sooner',
@@ -109,20 +103,17 @@ export const PART_DEPTHS: readonly PartDepths[] = [
       { name: 's17.drawn', title: 'Does an ack after a gap count?' },
     ],
     exercises: ['practice-recovery', 's15.three-records'],
-    recaps: [],
   },
   {
     part: 'failover',
     adds: 'DNS and the old writer',
     depths: [{ name: 's12.endpoint', title: 'Failover: DNS and the old writer' }],
     exercises: [],
-    recaps: [],
   },
   {
     part: 'reader',
     adds: 'a replica’s own cache',
     depths: [{ name: 's08.private', title: 'What a replica does with redo' }],
     exercises: ['s15.late-replica'],
-    recaps: [],
   },
 ];

@@ -17,8 +17,8 @@ export const findDepth = (name: LessonName): Depth | undefined =>
 
 /** Returns the part that a lesson is, or lies under. */
 export const partOf = (name: LessonName): PartDepths | undefined =>
-  PART_DEPTHS.find(({ part, depths, exercises, recaps }) =>
-    [part, ...depths.map((depth) => depth.name), ...exercises, ...recaps].some((each) =>
+  PART_DEPTHS.find(({ part, depths, exercises }) =>
+    [part, ...depths.map((depth) => depth.name), ...exercises].some((each) =>
       isSameLesson(name, each),
     ),
   );

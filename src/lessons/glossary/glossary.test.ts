@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { OPERATIONS_SPELLINGS } from '../../text/operations-terms.ts';
 import { CAPTION_TERMS } from '../../text/terms.ts';
 import { CHAPTERS } from '../chapters/chapters.ts';
-import { restoreScreenName } from '../released/restore.ts';
+import { isScreenName } from '../names.ts';
 import { GLOSSARY, glossaryAnchor, isTermKey } from './glossary.ts';
 
 const STEPS = CHAPTERS.flatMap(({ id, steps }) => steps.map((step) => `#ch=${id}.${step.id}`));
@@ -23,7 +23,7 @@ describe.each(Object.entries(GLOSSARY))('the entry "%s"', (_, entry) => {
   });
 
   it('links to an existing question or step', () => {
-    const isQuestion = restoreScreenName(entry.demoLink.replace('#q=', '')) !== null;
+    const isQuestion = isScreenName(entry.demoLink.replace('#q=', ''));
     expect(isQuestion || STEPS.includes(entry.demoLink)).toBe(true);
   });
 });

@@ -15,7 +15,7 @@ export const INSTANCE_TERMS = {
     definition:
       'The one database instance in a cluster that can change data. It runs the SQL and sends the resulting redo records to the storage nodes.',
     source: citeSigmod2017('3.2'),
-    demoLink: '#ch=s01.database',
+    demoLink: '#q=your-write',
   },
   replica: {
     term: 'Read replica',
@@ -156,7 +156,7 @@ export const INSTANCE_TERMS = {
     definition:
       'The binary log (binlog) is MySQL’s record of statements or row changes, used for replication and point-in-time restore. Mirrored MySQL writes it at every commit, in addition to the redo log, and its read replica applies it to a separate copy of the database.',
     source: citeSigmod2017('3.1'),
-    demoLink: '#q=mysql',
+    demoLink: '#q=only-log',
   },
   'double-write': {
     term: 'Double-write',

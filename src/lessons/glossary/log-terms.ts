@@ -7,7 +7,7 @@ export const LOG_TERMS = {
     definition:
       'A log entry that describes one change to one page, usually in far fewer bytes than the page itself. Redo records are the only thing that the writer writes to storage.',
     source: citeSigmod2017('3.2'),
-    demoLink: '#q=write',
+    demoLink: '#q=only-log',
   },
   LSN: {
     term: 'Log sequence number',
@@ -15,7 +15,7 @@ export const LOG_TERMS = {
     definition:
       'A log sequence number (LSN) is a redo record’s position in the log. The writer assigns LSNs in increasing order, so every node can apply the records in the same order.',
     source: citeSigmod2017('4.1'),
-    demoLink: '#q=write',
+    demoLink: '#ch=s02.number',
   },
   acknowledgement: {
     term: 'Acknowledgment',
@@ -23,7 +23,7 @@ export const LOG_TERMS = {
     definition:
       'An acknowledgment (ack) is a storage node’s reply that it has written a batch of redo records to disk. A write is durable after acks from 4 of the 6 nodes.',
     source: citeSigmod2018('2.3'),
-    demoLink: '#q=write',
+    demoLink: '#q=quorum',
   },
   'write quorum': {
     term: 'Write quorum',

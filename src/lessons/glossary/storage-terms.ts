@@ -15,7 +15,7 @@ export const STORAGE_TERMS = {
     definition:
       'An Availability Zone (AZ) is a part of an AWS Region with its own power and network, so it fails independently of the others. Aurora keeps two of its six copies in each of three AZs.',
     source: citeSigmod2017('2.1'),
-    demoLink: '#q=zone',
+    demoLink: '#ch=s09.two-each',
   },
   'AZ+1': {
     term: 'Availability Zone plus one',
@@ -30,7 +30,7 @@ export const STORAGE_TERMS = {
     definition:
       'One copy of a 10 GB piece of the volume, stored on one storage node. It is the unit of failure and repair, and six segments form a protection group.',
     source: citeSigmod2017('2.2'),
-    demoLink: '#q=repair',
+    demoLink: '#q=row',
   },
   PG: {
     term: 'Protection group',
@@ -73,7 +73,7 @@ export const STORAGE_TERMS = {
     definition:
       'The six segments of a protection group regularly compare how much of the log they have. A segment that missed redo records copies them from a peer, without involving the writer.',
     source: citeSigmod2017('3.3'),
-    demoLink: '#q=repair',
+    demoLink: '#ch=s06.gossip',
   },
   'garbage collection': {
     term: 'Garbage collection',
@@ -117,7 +117,7 @@ export const STORAGE_TERMS = {
     definition:
       'The mean time to repair (MTTR) is how long a failed copy stays missing, and the mean time to failure (MTTF) is how long a copy lasts. Aurora keeps segments small so that a repair takes about 10 seconds, which leaves little time for more failures.',
     source: citeSigmod2017('2.2'),
-    demoLink: '#q=repair',
+    demoLink: '#q=odds',
   },
   'membership epoch': {
     term: 'Membership epoch',
@@ -131,7 +131,7 @@ export const STORAGE_TERMS = {
     definition:
       'A counter that increases when the volume gains a protection group or changes its quorum sizes. Storage nodes reject requests that carry an older value, so the sender has to fetch the current layout.',
     source: citeSigmod2018('4.1'),
-    demoLink: '#ch=s13.grow',
+    demoLink: '#q=growth',
   },
   backup: {
     term: 'Continuous backup',

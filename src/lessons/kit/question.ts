@@ -1,5 +1,5 @@
 /**
- * The model behind the course's questions, such as "What does a write send?". A
+ * The model behind the course's questions, such as "Where is my row?". A
  * `Question` supplies a run to open, a caption for each moment of that run, and a renderer. A
  * caption can offer a `QuestionAction`, which applies acts and then plays the run until a
  * `PauseCondition` is met.
@@ -28,7 +28,6 @@ import type { World } from '../../sim/aurora/view/view-actors.ts';
 import type { Micros, Position } from '../../sim/engine/time.ts';
 import type { ActionLine, Caption } from '../../text/caption.ts';
 import type { TextPiece } from '../../text/terms.ts';
-import type { WriteMoment } from '../captions/stepper/step-moment.ts';
 import type { StepView } from '../chapters/model/step.ts';
 import type { StepName } from '../chapters/model/step-ref.ts';
 import type { TermKey } from '../glossary/glossary.ts';
@@ -77,8 +76,6 @@ export interface QuestionAction extends LessonAction {
   readonly reveals?: true;
   /** Returns from a zoomed-in or zoomed-out view to the question's own picture. */
   readonly resetsZoom?: true;
-  /** Applies the acts at the current step of the user's write or, without acts, takes the next step. */
-  readonly isWriteStep?: true;
   readonly opensRun?: QuestionOpening;
   /** Opens this run as a new start of the question, with no sliders set and no step to return to. */
   readonly startsOver?: QuestionOpening;
@@ -186,8 +183,6 @@ export interface QuestionMoment {
   /** The most recently written protection group. */
   readonly group: GroupView;
   readonly write: WriteLifecycle | null;
-  /** The current step of the user's own write, in a question that steps through it. */
-  readonly writeStep?: WriteMoment | null;
   /** True until the reader has made the first prediction. The picture must not give the answer away. */
   readonly isPredicting?: boolean;
   /** The number of lead-ins that the reader has passed. Infinity stands for all of them. */
@@ -296,8 +291,6 @@ export interface Question {
   readonly view?: QuestionView;
   /** Finds the glossary terms in a caption, for a question that has more than the usual ones. */
   readonly splitAtTerms?: (text: string, seen: Set<string>) => readonly TextPiece<TermKey>[];
-  /** If set, the question follows the user's write step by step, and a kill does not advance time. */
-  readonly stepsThroughWrite?: true;
   /**
    * Returns the run to open, or null to stay in the current run. Some questions have several
    * openings. If `run` is given, they return the opening that `run` started from. Otherwise, an

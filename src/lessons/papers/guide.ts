@@ -20,7 +20,7 @@ export interface PaperGuideRow extends PaperClaim {
   /** The row's anchor in `papers.html`. */
   readonly id: string;
   readonly paper: PaperYear;
-  /** The URL fragment that opens the row's run in the app, such as `#q=mysql`. */
+  /** The URL fragment that opens the row's run in the app, such as `#q=row`. */
   readonly fragment: string;
 }
 

@@ -10,7 +10,7 @@ export const SIGMOD_2017_CLAIMS: readonly PaperClaim[] = [
     exhibits: ['Figure 1'],
     claim: 'Logging and storage move out of the database engine.',
     glyph: 'tiers',
-    target: { step: 's01.database' },
+    target: { question: 'page' },
   },
   {
     section: '2.1',
@@ -30,7 +30,7 @@ export const SIGMOD_2017_CLAIMS: readonly PaperClaim[] = [
     name: 'az-plus-one',
     claim: 'Data survives losing an Availability Zone (AZ) and one more node.',
     glyph: 'zone',
-    target: { question: 'zone' },
+    target: { step: 's09.two-each' },
   },
   {
     section: '2.1',
@@ -43,7 +43,7 @@ export const SIGMOD_2017_CLAIMS: readonly PaperClaim[] = [
     section: '2.2',
     claim: 'A 10 GB segment is repaired in about 10 seconds.',
     glyph: 'rebuilt',
-    target: { question: 'repair' },
+    target: { step: 's10.suspect' },
   },
   {
     section: '2.2',
@@ -70,14 +70,14 @@ export const SIGMOD_2017_CLAIMS: readonly PaperClaim[] = [
     exhibits: ['Figure 2'],
     claim: 'Mirrored MySQL writes in sequential steps, so latencies add up.',
     glyph: 'mysql',
-    target: { question: 'mysql' },
+    target: { question: 'only-log' },
   },
   {
     section: '3.2',
     exhibits: ['Figure 3'],
     claim: 'The writer sends redo records to storage, never pages.',
     glyph: 'write',
-    target: { question: 'write' },
+    target: { question: 'only-log' },
   },
   {
     section: '3.2',
@@ -219,7 +219,7 @@ export const SIGMOD_2017_CLAIMS: readonly PaperClaim[] = [
     section: '7.1',
     claim: 'Many databases share one instance, and storage is added as they use it.',
     glyph: 'growth',
-    target: { step: 's13.another' },
+    target: { question: 'row' },
   },
   {
     section: '7.3',

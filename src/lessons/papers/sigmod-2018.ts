@@ -154,7 +154,7 @@ export const SIGMOD_2018_CLAIMS: readonly PaperClaim[] = [
     name: 'geometry',
     claim: 'Adding a protection group raises the volume geometry epoch.',
     glyph: 'growth',
-    target: { step: 's13.grow' },
+    target: { question: 'growth' },
   },
   {
     section: '4.1',

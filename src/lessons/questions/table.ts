@@ -9,12 +9,6 @@ export const OPTIONAL_QUESTIONS: readonly QuestionRow[] = [
     icon: 'copies',
   },
   {
-    name: 'write',
-    question: 'What does a write send?',
-    answer: 'Redo records, never pages.',
-    icon: 'write',
-  },
-  {
     name: 'page',
     question: 'Where do pages come from?',
     answer: 'A storage node reconstructs them from its redo log.',
@@ -27,28 +21,10 @@ export const OPTIONAL_QUESTIONS: readonly QuestionRow[] = [
     icon: 'writer',
   },
   {
-    name: 'zone',
-    question: 'What if an Availability Zone fails?',
-    answer: 'Writes continue. Lose one more node (AZ+1) and data survives.',
-    icon: 'zone',
-  },
-  {
-    name: 'repair',
-    question: 'How is a lost segment repaired?',
-    answer: 'A new node copies it from a peer, in seconds.',
-    icon: 'repair',
-  },
-  {
     name: 'growth',
     question: 'How does the volume grow?',
     answer: 'Aurora adds a protection group for every 10 GB.',
     icon: 'growth',
-  },
-  {
-    name: 'mysql',
-    question: 'How does Aurora differ from mirrored MySQL?',
-    answer: 'Its redo takes one parallel round trip instead of six sequential hops.',
-    icon: 'mysql',
   },
   {
     name: 'odds',

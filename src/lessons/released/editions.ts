@@ -5,7 +5,7 @@
 import type { Question } from '../kit/question.ts';
 import type { LessonName } from '../names.ts';
 
-const WITH_EDITION: readonly LessonName[] = ['page', 'quorum', 'reader', 'row', 'write', 'writer'];
+const WITH_EDITION: readonly LessonName[] = ['page', 'quorum', 'reader', 'row', 'writer'];
 
 export async function withEarlierEdition(
   name: LessonName,

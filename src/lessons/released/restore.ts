@@ -1,15 +1,16 @@
 /**
- * Translates the names of earlier releases where links and stored data enter, so that all other code
- * has one name for each screen. Question 1 was the first screen until it got a screen of its own, so
- * `1` and `copies` mean the first screen in an address, and `quorum` in a list of questions.
+ * Translates what earlier releases put in links, tours and stored progress, so that no other code
+ * knows an old name. Question 1 was the first screen until it got a screen of its own, so `1` and
+ * `copies` mean the first screen in an address, and `quorum` in a list of questions.
  */
 
-import { formatStepRef, parseStepRef, type StepName } from '../chapters/model/step-ref.ts';
-import { isScreenName, type LessonName, type QuestionName } from '../names.ts';
-import { currentStepRef } from './removed-steps.ts';
+import { formatStepRef, parseStepRef } from '../chapters/model/step-ref.ts';
+import { isScreenName, isStepName, type LessonName } from '../names.ts';
 
-/** Links name these questions by number, starting at 1, so the order must never change. */
-export const NUMBERED_QUESTIONS: readonly QuestionName[] = [
+type StoredFields = Readonly<Record<string, unknown>>;
+
+/** Links name these questions by number, starting at 1, so a removed one keeps its position. */
+const NUMBERED_QUESTIONS = [
   'quorum',
   'write',
   'page',
@@ -28,8 +29,49 @@ export const NUMBERED_QUESTIONS: readonly QuestionName[] = [
   'failover',
 ];
 
+export const LAST_QUESTION_NUMBER = NUMBERED_QUESTIONS.length;
+
 export const questionNumber = (name: LessonName): number | null =>
-  (NUMBERED_QUESTIONS as readonly LessonName[]).indexOf(name) + 1 || null;
+  NUMBERED_QUESTIONS.indexOf(name) + 1 || null;
+
+/** The questions, chapters and steps that no longer exist, each with the lesson that covers its subject. */
+const SUCCESSORS = new Map<unknown, LessonName>([
+  ['write', 'only-log'],
+  ['mysql', 'only-log'],
+  ['zone', 'failures'],
+  ['repair', 'failures'],
+  ['s00', 'failures'],
+  ['s00.kill', 'failures'],
+  ['s00.go-on', 'failures'],
+  ['s01', 'your-write'],
+  ['s01.database', 'your-write'],
+  ['s01.storage', 'your-write'],
+  ['s01.group', 'your-write'],
+  ['s01.lose-a-zone', 's09.two-each'],
+  ['s01.still-writing', 's09.two-each'],
+  ['s02.send', 's02.change'],
+  ['s03.one-group', 's03.another-group'],
+  ['s03.the-map', 's03.another-group'],
+  ['s07.miss', 's07.change'],
+  ['s08.write', 's08.at-once'],
+  ['s08.slow', 's08.lag'],
+  ['s09.zone', 's09.two-each'],
+  ['s09.read', 's09.one-more'],
+  ['s09.back', 's09.one-more'],
+  ['s10.lose', 's10.suspect'],
+  ['s12.warm', 's12.crash'],
+  ['s13', 'row'],
+  ['s13.mixed', 'row'],
+  ['s13.another', 'row'],
+  ['s13.grow', 'row'],
+  ['s13.fill', 'row'],
+  ['s14.same', 's14.load'],
+  ['s14.slow', 's14.load'],
+]);
+
+/** Returns the names of the removed lessons and steps that lead to this one. */
+export const formerNames = (name: LessonName): readonly string[] =>
+  [...SUCCESSORS].flatMap(([former, successor]) => (successor === name ? `${former}` : []));
 
 /** The address of question 1. It opens the first screen with the run that it was published with. */
 export const QUESTION_ONE_FRAGMENT = '#q=copies';
@@ -39,21 +81,58 @@ export const isQuestionOneLink = (fragment: string): boolean =>
 
 const isQuestionOne = (name: unknown): boolean => name === '1' || name === 'copies';
 
+const withoutNumber = (name: unknown): unknown =>
+  NUMBERED_QUESTIONS.find((_, i) => `${i + 1}` === name) ?? name;
+
 /** Reads a name from stored progress or a link's `list`. Returns null if no release had it. */
-export function restoreQuestionName(name: unknown): LessonName | null {
+export function restoreQuestionName(stored: unknown): LessonName | null {
+  if (isQuestionOne(stored)) return 'quorum';
+  const name = withoutNumber(stored);
   if (isScreenName(name)) return name;
-  if (isQuestionOne(name)) return 'quorum';
-  return NUMBERED_QUESTIONS.find((_, i) => `${i + 1}` === name) ?? null;
+  return parseStepRef(name) ? null : (SUCCESSORS.get(name) ?? null);
 }
 
 /** Reads the value of a link's `q`. Returns null if no release had it. */
 export const restoreScreenName = (name: unknown): LessonName | null =>
   isQuestionOne(name) ? 'your-write' : restoreQuestionName(name);
 
-/** Reads a link's `ch` or a stored step. A removed step leads to its successor. */
-export function restoreStepName(name: unknown): StepName | null {
+/** Reads a link's `ch` or a stored step. A step of a removed chapter leads to a part of the story. */
+export function restoreStepName(name: unknown): LessonName | null {
   const step = parseStepRef(name);
-  return step && formatStepRef(currentStepRef(step));
+  return step && (SUCCESSORS.get(name) ?? formatStepRef(step));
+}
+
+/** True if a link's run was made in a lesson that is gone, so that only the sandbox can describe it. */
+export const isRunOutdated = ({ q, ch }: StoredFields): boolean =>
+  SUCCESSORS.has(parseStepRef(ch)?.chapter ?? withoutNumber(q));
+
+/** The questions that were in the story in release 1.1, each with the part that took its place. */
+const FORMER_PARTS: Partial<Record<LessonName, LessonName>> = {
+  page: 'your-write',
+  quorum: 'failures',
+  writer: 'sooner',
+};
+
+const restoreAll = (names: unknown, restore: typeof restoreStepName): LessonName[] =>
+  Array.isArray(names) ? names.flatMap((name) => restore(name) ?? []) : [];
+
+/**
+ * Reads the finished questions and steps, and the step that was open last. A release that did not set
+ * `listsEveryPart` showed some parts as finished without storing their names.
+ */
+export function restoreProgress(
+  { seen, listsEveryPart }: StoredFields,
+  { done, last }: StoredFields,
+) {
+  const questions = restoreAll(seen, restoreQuestionName);
+  const parts = listsEveryPart ? [] : questions.flatMap((name) => FORMER_PARTS[name] ?? []);
+  const finished = [...new Set([...questions, ...parts, ...restoreAll(done, restoreStepName)])];
+  const lastStep = restoreStepName(last);
+  return {
+    seen: finished.filter((name) => !isStepName(name)),
+    done: finished.filter(isStepName),
+    last: lastStep && isStepName(lastStep) ? lastStep : null,
+  };
 }
 
 /** The inverse of `restoreQuestionName`, for output that must stay as it was released. */

@@ -19,7 +19,7 @@ const tableSpec = (database: string, table: string, rows: number) => ({
 });
 
 /** Three databases that share the protection groups of one volume. */
-export const THREE_DATABASE_VOLUME: VolumeSpec = {
+const THREE_DATABASE_VOLUME: VolumeSpec = {
   databases: [
     { name: 'shop', tables: [tableSpec('shop', 'orders', 24)] },
     { name: 'blog', tables: [tableSpec('blog', 'posts', 16)] },
@@ -31,7 +31,7 @@ export const THREE_DATABASE_VOLUME: VolumeSpec = {
  * Returns an act that inserts `count` rows into a table on the given session, one statement per
  * row.
  */
-export const insertRowsAct = (
+const insertRowsAct = (
   session: number,
   database: string,
   table: string,

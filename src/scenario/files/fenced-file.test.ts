@@ -4,7 +4,7 @@ import { parseTourFile, serializeTourFile } from './tour-file.ts';
 
 const SCENARIO =
   '{\n"format": "redoscope-scenario",\n"version": 1, "preset": "quiet", "about": { "says": "```" }\n}';
-const TOUR = { title: 'Week 9', moments: [{ link: '#q=zone', caption: '' }] };
+const TOUR = { title: 'Week 9', moments: [{ link: '#q=quorum', caption: '' }] };
 
 it.each([
   '```json\nFILE\n```\n',

@@ -39,12 +39,4 @@ describe.each(Object.entries(FAULTS))('when %s', (_, faultOf) => {
       expect(presenter.screen().model.copies).not.toContainEqual(expect.objectContaining(transfer));
     }
   });
-
-  it('a repair’s copy ends', async () => {
-    const { app, press, move, caption } = await openLesson('#q=repair');
-    for (let k = 0; k < 5 && !caption().claim.showsCopying; k++) await move(1);
-    const { from, to } = caption().claim.showsCopying!;
-    await press(() => app.questions.guide.act(faultOf(from, to)));
-    expect(caption().id).not.toBe('repair.copying');
-  });
 });

@@ -125,7 +125,7 @@ describe('the way on', () => {
     ['s02.durable', ['your-write', 'only-log', 'row'], 'failures'],
     ['page', [...PARTS, 'vdl'], 's04.receive'],
     ['answers', [...PARTS, 'page'], 'vdl'],
-    ['zone', [], 'three'],
+    ['lose', [], 'three'],
     ['lose', ['failures'], 'sooner'],
   ])('leads from %s, with %j finished, to %s', (name, finished, expected) => {
     expect(adjacentLesson(name, 1, finished)).toBe(expected);

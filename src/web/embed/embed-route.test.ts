@@ -4,7 +4,7 @@ import { parseEmbedParams } from './embed-params.ts';
 import { parseEmbedLink } from './embed-route.ts';
 import { unsupportedMoments } from './embed-support.ts';
 
-const MOMENT = momentLink(3_000, [], { q: 'zone' });
+const MOMENT = momentLink(3_000, [], { q: 'three' });
 const tourOf = (...links: string[]) => ({
   title: '',
   moments: links.map((link) => ({ link, caption: '' })),
@@ -16,10 +16,14 @@ function open(link: string, heightPx = 720) {
 }
 
 describe('an embed’s link', () => {
-  it.each(['#q=zone', '#ch=s04', '#ch=s15.stop-commits', '#q=read-only', '#q=practice-vdl&seed=7'])(
-    'opens %s as a lesson',
-    (link) =>
-      expect(open(`${link}&theme=dark`)).toEqual({ kind: 'lesson', fragment: link, problems: [] }),
+  it.each([
+    '#q=three',
+    '#ch=s04',
+    '#ch=s15.stop-commits',
+    '#q=read-only',
+    '#q=practice-vdl&seed=7',
+  ])('opens %s as a lesson', (link) =>
+    expect(open(`${link}&theme=dark`)).toEqual({ kind: 'lesson', fragment: link, problems: [] }),
   );
 
   it('opens a moment in a lesson at the time in the link', () =>
@@ -44,7 +48,7 @@ describe('an embed’s link', () => {
   it.each([400, 480, 560])('keeps the sandbox in a frame that is %i px high', (heightPx) => {
     expect(open(MOMENT, heightPx)).toMatchObject({ kind: 'run', problems: [] });
     expect(open(tourFragment(SAMPLE_TOUR), heightPx)).toMatchObject({ kind: 'run', tour: {} });
-    expect(open('#q=zone', heightPx).kind).toBe('lesson');
+    expect(open('#q=three', heightPx).kind).toBe('lesson');
   });
 
   it.each([0, 640, 720, 860])('keeps the lesson in a frame that is %i px high', (heightPx) => {
@@ -58,9 +62,9 @@ describe('an embed’s link', () => {
   });
 
   it.each([
-    ['#q=zone&show=picture', 'lesson', /^show: this parameter applies to a run/],
-    ['#q=zone&t=3ms', 'lesson', /^t: this parameter applies to a run/],
-    ['#q=zone&tehme=dark', 'lesson', /^Unknown embed parameter "tehme"/],
+    ['#q=three&show=picture', 'lesson', /^show: this parameter applies to a run/],
+    ['#q=three&t=3ms', 'lesson', /^t: this parameter applies to a run/],
+    ['#q=three&tehme=dark', 'lesson', /^Unknown embed parameter "tehme"/],
     ['#q=nothing', 'error', /^There is no question “nothing”/],
     ['#q=drill', 'error', /^An embed cannot show the failover drill/],
     ['#q=course', 'error', /^An embed cannot show the list of questions/],

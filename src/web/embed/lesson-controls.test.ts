@@ -31,14 +31,14 @@ async function openAlone(link: string) {
 
 describe('the keys of an embedded lesson', () => {
   it('finish an answered question, and never open another one', async () => {
-    const { app, pressAll, answerAll } = await openAlone('#q=zone');
+    const { app, pressAll, answerAll } = await openAlone('#q=quorum');
     expect(await pressAll(-1)).toBe(0);
     await pressAll(1);
     expect(app.lessons.progress()).toBe('asking');
     await answerAll();
     expect(app.lessons.progress()).toBe('finished');
     expect(await pressAll(-1)).toBeGreaterThan(1);
-    expect(app.store.getState().lesson).toBe('zone');
+    expect(app.store.getState().lesson).toBe('quorum');
   });
 
   it('cross a chapter’s steps, and stop at its ends', async () => {
@@ -58,13 +58,16 @@ describe('the keys of an embedded lesson', () => {
 
 describe('a request from the host page', () => {
   it('skips the prediction of a lesson that was opened from its start', async () => {
-    const { app } = await openLesson('#q=zone');
+    const { app } = await openLesson('#q=quorum');
     prepareForHost(app, 'lesson');
-    expect([app.store.getState().lesson, app.questions.guide.isAtStart()]).toEqual(['zone', false]);
+    expect([app.store.getState().lesson, app.questions.guide.isAtStart()]).toEqual([
+      'quorum',
+      false,
+    ]);
   });
 
   it('moves a linked run to the sandbox', async () => {
-    const { app } = await openLesson('#q=zone');
+    const { app } = await openLesson('#q=quorum');
     const [run, at] = [app.player.run(), app.player.position()];
     prepareForHost(app, 'moment');
     expect(app.store.getState().screen.kind).toBe('first');

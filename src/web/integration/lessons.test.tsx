@@ -37,7 +37,7 @@ it('gives the writer’s crash three endings, and returns the focus to the main 
 });
 
 it('does not show the result of a question’s statement in “Try your own”', async () => {
-  await renderPage({ hash: '#q=write' });
+  await renderPage({ hash: '#q=page' });
   await answerQuestion();
   await click('button', 'Contents', get('banner'));
   await click('link', /^Try your own/, get('dialog', 'Contents'));
@@ -65,7 +65,7 @@ it('answers a query in “Try your own” with its rows and cost, or says what i
 });
 
 it('leads from the workbench to the contents, and back from their header', async () => {
-  await renderPage({ hash: '#q=zone' });
+  await renderPage({ hash: '#q=quorum' });
   await click('button', 'All tools');
   expect(get('button', 'Fewer tools')).toBeVisible();
   await click('button', 'Contents');
@@ -75,7 +75,7 @@ it('leads from the workbench to the contents, and back from their header', async
 });
 
 it('keeps a chapter’s step behind All tools, and offers a restart in another run', async () => {
-  const { api } = await renderPage({ hash: '#ch=s00' });
+  const { api } = await renderPage({ hash: '#ch=s02' });
   const intro = textOf('#headline');
   await clickButtons('All tools', 'Fewer tools');
   expect(headline().textContent).toBe(intro);

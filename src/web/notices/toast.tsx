@@ -1,7 +1,7 @@
 import { X } from 'lucide-react';
 import { type PointerEvent, useEffect, useState } from 'react';
 import type { Toast } from '../../app/store/app-store.ts';
-import { TOAST_DURATION_SECONDS } from '../../app/store/toasts.ts';
+import { TOAST_DURATION_SECONDS, type ToastButton } from '../../app/store/toasts.ts';
 import { Button, IconButton } from '../kit/button.tsx';
 import { useCommand, usePage } from '../kit/hooks/page.ts';
 import styles from './toasts.module.css';
@@ -68,24 +68,32 @@ export function ToastNotice({
           </ul>
         </details>
       )}
-      {action ? <ActionButton action={action} onDone={dismiss} /> : null}
+      {typeof action === 'string' ? (
+        <CommandButton action={action} onDone={dismiss} />
+      ) : (
+        action && <ActionButton {...action} onDone={dismiss} />
+      )}
       <IconButton label="Dismiss" icon={X} onClick={dismiss} />
     </div>
   );
 }
 
-interface ActionButtonProps {
+interface CommandButtonProps {
   readonly action: keyof typeof ACTIONS;
   onDone(): void;
 }
 
-function ActionButton({ action, onDone }: ActionButtonProps) {
+function CommandButton({ action, onDone }: CommandButtonProps) {
   const [id, label] = ACTIONS[action];
   const command = useCommand(id);
+  return <ActionButton label={label} run={() => command.run()} onDone={onDone} />;
+}
+
+function ActionButton({ label, run, onDone }: ToastButton & { onDone(): void }) {
   return (
     <Button
       onClick={() => {
-        void command.run();
+        run();
         onDone();
       }}
     >

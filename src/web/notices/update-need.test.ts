@@ -11,7 +11,7 @@ const NEW_PRESET = linkWith({ sc: 'petabyte' });
 
 it.each([
   ['a newer format', 'certain', '#v9.d.I0YNAA'],
-  ['a newer tour format', 'certain', tourOf('#q=zone').replace('tour=1', 'tour=2')],
+  ['a newer tour format', 'certain', tourOf('#q=quorum').replace('tour=1', 'tour=2')],
   ['an unknown preset', 'possible', `https://example.org/${NEW_PRESET}&t=5ms`],
   ['an unknown setting', 'possible', linkWith({ cfg: { regions: 2 } })],
   ['an unknown value', 'possible', linkWith({ cfg: { placement: 'ring' } })],
@@ -21,7 +21,7 @@ it.each([
   ['an unknown preset in a tour', 'possible', tourOf(NEW_PRESET)],
   ['a truncated run', null, NEW_PRESET.slice(0, 30)],
   ['a truncated tour', null, tourOf(NEW_PRESET).slice(0, 30)],
-  ['a tour’s damaged answers', null, `${tourOf('#q=zone')}&answers=x`],
+  ['a tour’s damaged answers', null, `${tourOf('#q=quorum')}&answers=x`],
   ['a practice problem’s bad answer', null, '#q=practice-vdl&seed=7&answer=x'],
 ])('with %s, the need for an update is %s', (_, need, link) => {
   expect(updateNeedOf(link)).toBe(need);

@@ -53,21 +53,6 @@ const reusedShare = (pictures: readonly QuestionPicture[]): number =>
   pictures.filter((each, i) => each.hitTargets === pictures[i - 1]?.hitTargets).length /
   pictures.length;
 
-it('keeps the bands of a repair until its membership changes', async () => {
-  const test = await openTestQuestion('repair');
-  const play = createCheckedPlayback(test);
-  const playAction = async (): Promise<readonly QuestionPicture[]> => {
-    await test.questions.runAction(test.caption().action ?? { label: '' });
-    return play();
-  };
-  await playAction();
-  const pictures = await playAction();
-  expect(pictures.filter(({ dirty }) => dirty?.ground).length).toBeLessThanOrEqual(2);
-  expect(pictures.length).toBeGreaterThan(10);
-  await playAction();
-  expect(test.caption().isAnswered).toBe(true);
-});
-
 /** Returns the distance from the replica's read point to the durable line. */
 function lagPx({ scene }: QuestionPicture): number {
   const [readX = 0, durableX = 0] = ['read-point', 'vdl'].map((marker) => {

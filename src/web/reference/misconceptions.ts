@@ -3,7 +3,7 @@ import { MISCONCEPTIONS, type Misconception } from '../../lessons/articles/misco
 import { VERDICT_LABELS } from '../../lessons/articles/verdict.ts';
 
 /**
- * Returns the HTML list of common misconceptions. `hrefOf` returns the URL of the step that
+ * Returns the HTML list of common misconceptions. `hrefOf` returns the URL of the lesson that
  * demonstrates each one.
  */
 export function misconceptionListHtml(hrefOf: (misconception: Misconception) => string): string {

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { questionFragment } from '../../app/store/navigation/question-fragment.ts';
 import { escapeXml } from '../../graphics/render/escape-xml.ts';
 import { MISCONCEPTIONS } from '../../lessons/articles/misconceptions.ts';
 import { GLOSSARY, glossaryAnchor, isTermKey } from '../../lessons/glossary/glossary.ts';
@@ -48,7 +49,12 @@ it('shows each row of the guide with a link to its run', () => {
 
 it('shows each misconception and each comparison with its sources', () => {
   for (const { id, claim, correction, source, shownIn } of MISCONCEPTIONS)
-    expectEntry(papers, `read-${id}`, [claim, correction, source, `./#ch=${shownIn}`]);
+    expectEntry(papers, `read-${id}`, [
+      claim,
+      correction,
+      source,
+      `./${questionFragment(shownIn)}`,
+    ]);
   for (const { id, title, text, sources } of RELATED_SYSTEM_COMPARISONS)
     expectEntry(papers, id, [title, text, ...sources.map(({ url }) => url)]);
 });

@@ -3,7 +3,7 @@ import { createPausedTestApp } from '../../app/app.testkit.ts';
 import { defaultLinkStart, describeLink } from './link-description.ts';
 
 it('shares a question from its start until the user steps or kills a node', async () => {
-  const { app } = await createPausedTestApp({ reducedMotion: true, hash: '#q=write' });
+  const { app } = await createPausedTestApp({ reducedMotion: true, hash: '#q=page' });
   const description = () => describeLink(app, defaultLinkStart(app));
   await expect
     .poll(description, { timeout: 20_000 })
@@ -19,7 +19,7 @@ it('shares a question from its start until the user steps or kills a node', asyn
 
 it('shares the moment of a question in which the user has moved', async () => {
   const { app } = await createPausedTestApp({ reducedMotion: true });
-  await app.questions.open('zone');
+  await app.questions.open('quorum');
   expect(defaultLinkStart(app)).toBe('screen');
   app.player.seek({ timeUs: app.player.position().timeUs + 500, n: 0 });
   expect(defaultLinkStart(app)).toBe('paused');

@@ -1,6 +1,7 @@
 import { APPENDIX_TITLES, MISCONCEPTIONS_INTRO } from '../../lessons/course/contents.ts';
 import { glossaryListHtml } from '../reference/glossary-page.ts';
 import { misconceptionListHtml } from '../reference/misconceptions.ts';
+import { lessonUrl } from './contents.ts';
 import { sectionHtml } from './section.ts';
 
 /**
@@ -14,7 +15,7 @@ const guideLinkHtml = (): string =>
 <p>The <a href="./papers.html">guide to the papers</a> lists the sections, figures and tables of the two Aurora papers, each with a link to its run. It also compares Aurora with Raft, Spanner, Socrates, Neon and Aurora DSQL.</p>`;
 
 const misconceptionsHtml = (): string =>
-  `<p>${MISCONCEPTIONS_INTRO}</p>\n${misconceptionListHtml(({ shownIn }) => `#${shownIn.replace('.', '-')}`)}`;
+  `<p>${MISCONCEPTIONS_INTRO}</p>\n${misconceptionListHtml(({ shownIn }) => lessonUrl(shownIn))}`;
 
 /**
  * Returns the HTML of the appendices: the misconceptions, a link to the paper guide, and the

@@ -6,13 +6,12 @@ import type { Chapter, PredictionQuiz } from '../../lessons/chapters/model/step.
 import { formatStepRef } from '../../lessons/chapters/model/step-ref.ts';
 import { brokenRuleWarning } from '../../lessons/chapters/model/step-setup.ts';
 import { paragraphsOf } from '../../lessons/glossary/step-texts.ts';
-import { formerStepNames } from '../../lessons/released/removed-steps.ts';
 import { formatClockTime } from '../../sim/aurora/narration/clock-text.ts';
 import { formatCount } from '../../text/format.ts';
 import { type FigureRenderContext, figureHtml } from './figure.ts';
 import { proseHtml } from './prose-markup.ts';
 import { type RecordedStep, recordChapter } from './recorder.ts';
-import { sectionHtml } from './section.ts';
+import { formerAnchorsHtml, sectionHtml } from './section.ts';
 import { drawStep } from './step-figure.ts';
 
 /** Returns the URL that opens a chapter's step in the app. */
@@ -34,11 +33,8 @@ function stepHtml({ id }: Chapter, recorded: RecordedStep, context: FigureRender
   const anchor = `${id}-${step.id}`;
   const place = formatStepRef({ chapter: id, step: step.id });
   const related = MISCONCEPTIONS.filter(({ shownIn }) => shownIn === place);
-  const formerAnchors = formerStepNames(place).map(
-    (name) => `<span id="${name.replace('.', '-')}"></span>`,
-  );
   return `<article class="step" id="${anchor}" aria-labelledby="${anchor}-title">
-<h3 id="${anchor}-title">${formerAnchors.join('')}${escapeXml(step.title)}</h3>
+<h3 id="${anchor}-title">${formerAnchorsHtml(place)}${escapeXml(step.title)}</h3>
 ${warning ? `<p class="warning">${warning}.</p>` : ''}
 <p>${proseHtml(paragraphsOf(step.intro).join(' '))}</p>
 ${step.prediction ? predictionHtml(step.prediction) : ''}

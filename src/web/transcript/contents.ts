@@ -23,7 +23,7 @@ const sectionItemHtml = ([id, title]: readonly [id: string, title: string]): str
   `<li><a href="#${id}">${escapeXml(title)}</a></li>`;
 
 /** A lesson that the article cannot play opens in the app. */
-function lessonUrl(name: LessonName): string {
+export function lessonUrl(name: LessonName): string {
   if (isStepName(name)) return `#${name.replace('.', '-')}`;
   const row = questionRowOf(name);
   return row ? `#${questionAnchor(row)}` : `./${questionFragment(name)}`;

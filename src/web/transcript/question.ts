@@ -21,7 +21,7 @@ import { estimateTextWidth } from './font-metrics.ts';
 import { captionHtml } from './prose-markup.ts';
 import { readFirstPart } from './read-first-part.ts';
 import { readQuestion } from './read-question.ts';
-import { sectionHtml } from './section.ts';
+import { formerAnchorsHtml, sectionHtml } from './section.ts';
 
 const VIEWPORT = { ...createQuestionViewport(FIGURE_WIDTH_PX, 460), isReadOnly: true };
 
@@ -59,7 +59,7 @@ export async function questionHtml(
   }
   const intro = `<p class="open"><a href="./${questionFragment(name)}" aria-label="Run it yourself: ${title}">Run it yourself</a></p>`;
   passages.push(`<p class="prediction"><b>In short:</b> ${escapeXml(row.answer)}</p>`);
-  return sectionHtml(anchor, row.question, passages.join('\n'), intro);
+  return sectionHtml(anchor, row.question, passages.join('\n'), formerAnchorsHtml(name) + intro);
 }
 
 function paragraphsHtml(

@@ -103,10 +103,10 @@ describe('the transcript', () => {
   });
 
   it('has every chapter, each with a link that opens its first step', () => {
-    for (const { id, title, steps } of CHAPTERS) {
+    for (const { id, steps } of CHAPTERS) {
       expect(ids).toContain(id);
       expect(links).toContain(`./#ch=${id}.${steps[0].id}`);
-      expect(visibleText).toContain(questionScreenTitle(id as StepName) || title);
+      expect(visibleText).toContain(questionScreenTitle(id as StepName));
     }
   });
 
@@ -144,6 +144,11 @@ describe('the transcript', () => {
     const termAnchors = Object.keys(GLOSSARY).filter(isTermKey).map(glossaryAnchor);
     expect(ids).toEqual(expect.arrayContaining([...recap, 'read', 'glossary', ...termAnchors]));
     expect(links).toContain('./papers.html');
+  });
+
+  it('keeps the anchors of the removed questions and chapters', () => {
+    const anchors = ['q-write', 'q-mysql', 'q-zone', 'q-repair', 's00', 's01', 's13'];
+    expect(ids).toEqual(expect.arrayContaining(anchors));
   });
 
   it('names chapters without numbers', () => {

@@ -20,12 +20,7 @@ import { questionHtml } from './question.ts';
 import { SvgFragmentPool } from './svg-fragment-pool.ts';
 import { ThemeVariables } from './theme-variables.ts';
 
-/** The recaps come last. The contents leave them out, but their anchors are public. */
-const LESSONS = [
-  ...PART_DEPTHS.map(({ part }) => part),
-  ...DEPTHS.map(({ name }) => name),
-  ...PART_DEPTHS.flatMap(({ recaps }) => recaps),
-];
+const LESSONS = [...PART_DEPTHS.map(({ part }) => part), ...DEPTHS.map(({ name }) => name)];
 
 /** The generated markup and styles of the transcript page. */
 interface Transcript {
@@ -45,10 +40,7 @@ export async function transcript(): Promise<Transcript> {
     const chapter = CHAPTERS.find(({ id }) => id === parseStepRef(name)?.chapter);
     const title = questionScreenTitle(name);
     if (row) lessons.push(await questionHtml({ ...row, question: title }, { variables, shared }));
-    else if (chapter)
-      lessons.push(
-        chapterHtml({ ...chapter, title: title || chapter.title }, { variables, shared }),
-      );
+    else if (chapter) lessons.push(chapterHtml({ ...chapter, title }, { variables, shared }));
   }
   // The contents follow the story, so that the article starts at the top of the page.
   const text = [

@@ -30,7 +30,7 @@ export const pageKind = ({ body }: Page): string => KIND_NAMES[body.kind];
 const line = (key: string, text: string, id = key): PageLine => ({ id, key, text });
 
 /** Returns a row's values without its key. */
-export function rowText({ values, deleted }: Row, format = (value: string) => value): string {
+function rowText({ values, deleted }: Row, format = (value: string) => value): string {
   if (deleted) return '(deleted)';
   const table = tableOfValues(values);
   const texts = values.map((value, column) => format(showValue(table, column, value)));

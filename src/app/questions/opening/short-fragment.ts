@@ -26,7 +26,7 @@ export function unwrittenWord(
   return question?.wordIn && !isImplied ? chosen : null;
 }
 
-/** Returns a fragment such as `#q=write`, unless that would lose something that the reader has changed. */
+/** Returns a fragment such as `#q=row`, unless that would lose something that the reader has changed. */
 export function shortFragment(
   deps: ShortFragmentDeps,
   question: Question | null,

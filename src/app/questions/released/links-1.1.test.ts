@@ -9,20 +9,33 @@ import {
   replayAt,
 } from '../../../lessons/questions/writer/crash-moments.ts';
 import { openLesson } from '../../lessons/lesson.testkit.ts';
+import { expectSandboxWithOffer } from './links.testkit.ts';
 import SCREENS from './links-1.1.json' with { type: 'json' };
 
-it.each(SCREENS)('link %# to $lesson keeps its run, word, question and verdict', async (screen) => {
-  const { app, finish, caption } = await openLesson(screen.link);
-  const { prediction, verdict, moment } = app.questions.guide.step();
-  expect(app.store.getState().lesson).toBe(screen.lesson);
-  expect(app.player.hash()).toBe(screen.hash);
-  expect(moment.word).toBe('zebra');
-  expect(prediction?.choices).toEqual(screen.choices);
-  expect(verdict?.kind).toBe(screen.verdict);
-  if (screen.result) expect(verdict?.text).toContain(screen.result);
-  await finish();
-  expect(caption().isAnswered).toBe(true);
-});
+it.each(SCREENS.filter(({ lesson }) => lesson === 'write'))(
+  'link %# to a removed lesson keeps its run and word in the sandbox',
+  async ({ link, hash }) => {
+    const lesson = await openLesson(link);
+    expect(lesson.app.playing.word.getState()).toBe('zebra');
+    await expectSandboxWithOffer(lesson, hash, 'only-log');
+  },
+);
+
+it.each(SCREENS.filter(({ lesson }) => lesson !== 'write'))(
+  'link %# to $lesson keeps its run, word, question and verdict',
+  async (screen) => {
+    const { app, finish, caption } = await openLesson(screen.link);
+    const { prediction, verdict, moment } = app.questions.guide.step();
+    expect(app.store.getState().lesson).toBe(screen.lesson);
+    expect(app.player.hash()).toBe(screen.hash);
+    expect(moment.word).toBe('zebra');
+    expect(prediction?.choices).toEqual(screen.choices);
+    expect(verdict?.kind).toBe(screen.verdict);
+    if (screen.result) expect(verdict?.text).toContain(screen.result);
+    await finish();
+    expect(caption().isAnswered).toBe(true);
+  },
+);
 
 it('offers the moments of the writer’s crash on engine 9, and replays them on it', async () => {
   const { app } = await openLesson(SCREENS.find(({ lesson }) => lesson === 'writer')!.link);

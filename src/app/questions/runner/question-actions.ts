@@ -10,14 +10,12 @@ import { lineOfAct, lineOfLabel } from './default-line.ts';
 import type { QuestionMoments } from './question-moments.ts';
 import { countPresetInterventions, isGuided } from './question-openings.ts';
 import type { QuestionPlayback } from './question-playback.ts';
-import type { UserWriteSteps } from './user-write-steps.ts';
 
 interface QuestionActionsDeps {
   readonly player: RunPlayer;
   readonly store: AppStore;
   readonly moments: QuestionMoments;
   readonly playback: QuestionPlayback;
-  readonly writeSteps: UserWriteSteps;
   question(): Question | null;
 }
 
@@ -41,10 +39,9 @@ export class QuestionActions {
 
   /** Runs an action suggested by the question, then plays until its result is visible. */
   async run(action: QuestionAction, isSkipped = false): Promise<void> {
-    const { acts = [], opensRun, until, isWriteStep, continues } = action;
+    const { acts = [], opensRun, until, continues } = action;
     const line = action.line ?? lineOfLabel(action.label);
     const { player, store } = this.#deps;
-    if (isWriteStep) return acts.length > 0 ? this.#deps.writeSteps.apply(acts) : this.#stepWrite();
     if (opensRun)
       // Subscribers must not see the new run with the previous run's slider steps.
       player.batch(() => {
@@ -64,11 +61,6 @@ export class QuestionActions {
     });
   }
 
-  async #stepWrite(): Promise<void> {
-    const line = await this.#deps.writeSteps.forward();
-    if (line && this.#deps.player.state() === 'stepping') this.#deps.playback.lines.emit(line);
-  }
-
   #runNext = async (isSkipped: boolean): Promise<void> => {
     this.#deps.moments.invalidate();
     const action = this.#deps.moments.caption()?.action;
@@ -81,7 +73,6 @@ export class QuestionActions {
    */
   async act(act: Act): Promise<void> {
     const { player, question, moments } = this.#deps;
-    if (moments.writeStep()) return this.#deps.writeSteps.apply([act]);
     // Time does not advance after a drop, because the lost message would soon vanish from the
     // picture.
     const until = isDropAct(act) ? null : question()?.pauseAfter?.(act);

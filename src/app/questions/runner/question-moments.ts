@@ -16,13 +16,11 @@ import type { RunPlayer } from '../../run/run-player.ts';
 import type { CheckerVerdict } from '../../selectors/verdict.ts';
 import type { AppStore } from '../../store/app-store.ts';
 import { BackgroundTask } from './background-task.ts';
-import type { UserWriteSteps } from './user-write-steps.ts';
 
 interface QuestionMomentsDeps {
   readonly player: RunPlayer;
   readonly store: AppStore;
   readonly word: StoreApi<string>;
-  readonly writeSteps: UserWriteSteps;
   readonly frames: FrameScheduler;
   checkerVerdict(): CheckerVerdict;
   refresh(): void;
@@ -42,7 +40,7 @@ const isWaitOnlyAction = (action: QuestionAction): boolean => {
  */
 function captionOf(question: Question, moment: QuestionMoment): QuestionCaption | null {
   const caption = question.caption(moment);
-  const dropped = !moment.writeStep && latestDropCaption(moment.run.interventions, moment.view);
+  const dropped = latestDropCaption(moment.run.interventions, moment.view);
   // A drag repeats the drop at each position, and the question says what comes of it.
   if (!dropped || !caption || question.dragTo) return caption;
   const { leadIn: _, more: __, ...controls } = caption;
@@ -91,13 +89,11 @@ export class QuestionMoments {
   moment(): QuestionMoment {
     const { player } = this.#deps;
     const view = player.view();
-    const writeStep = this.writeStep();
     const isSeeking = player.state() === 'seeking';
     const cached = this.#moment;
     const isCurrent =
       cached?.view === view &&
       cached.run === player.run() &&
-      cached.writeStep === writeStep &&
       cached.isSeeking === isSeeking &&
       (player.isPlaying() || comparePositions(cached.position, player.position()) === 0);
     if (isCurrent) return cached;
@@ -119,9 +115,8 @@ export class QuestionMoments {
       view,
       group,
       get write() {
-        return writeStep?.request ?? latest()?.write ?? null;
+        return latest()?.write ?? null;
       },
-      writeStep,
       ...this.#deps.readerPlace(),
       get page() {
         return latest()?.page ?? null;
@@ -151,9 +146,6 @@ export class QuestionMoments {
     return word.getState();
   }
 
-  writeStep = () =>
-    this.#deps.question()?.stepsThroughWrite ? this.#deps.writeSteps.moment() : null;
-
   /**
    * Returns the question's caption for the current state. During playback, an action that only
    * advances time is omitted.
@@ -161,10 +153,6 @@ export class QuestionMoments {
   caption(): QuestionCaption | null {
     const moment = this.moment();
     const question = this.#deps.question();
-    // A step's text appears when the player arrives at it, and not on the way.
-    const isMoving = ['stepping', 'seeking'].includes(this.#deps.player.state());
-    if (isMoving && moment.writeStep && this.#captionCache?.moment.writeStep)
-      return this.#captionCache.caption;
     // Cache the caption, because the state is unchanged in most frames.
     if (this.#captionCache?.moment !== moment || this.#captionCache.question !== question) {
       this.#captionCache = { moment, question, caption: question && captionOf(question, moment) };

@@ -73,7 +73,7 @@ export type TextPlaceholder =
  * [[words|term]], and values from the run as {name}.
  */
 export interface ChapterStep {
-  /** A lowercase ID, unique within the chapter. Links name it: see `removed-steps.ts`. */
+  /** A lowercase ID, unique within the chapter. Links name it: see `released/restore.ts`. */
   readonly id: string;
   readonly title: string;
   /** The text shown before the action. */

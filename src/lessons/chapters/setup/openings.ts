@@ -4,7 +4,7 @@
  * a write already in progress. `lesson-acts.ts` builds the SQL and fault acts that lessons use.
  */
 import { withActs } from '../../../scenario/acts/lesson-action.ts';
-import { BASE_CONFIG, IDLE_CONFIG } from '../../../scenario/demonstrations/base-config.ts';
+import { IDLE_CONFIG } from '../../../scenario/demonstrations/base-config.ts';
 import { NO_FAILURE_DETECTION } from '../../../scenario/demonstrations/demonstration.ts';
 import type { PositionedRun } from '../../../scenario/preset-run.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
@@ -41,18 +41,6 @@ export const idleClusterOpening = (
   },
   at: START_POSITION,
 });
-
-/** Opens a cluster 20 ms into a steady stream of small writes, some of which are in flight. */
-export function busyClusterOpening(): PositionedRun {
-  const { run } = idleClusterOpening();
-  const scenario = {
-    ...run.scenario,
-    id: 'first-write',
-    title: 'First write',
-    config: BASE_CONFIG,
-  };
-  return { run: { ...run, scenario }, at: { timeUs: millis(20), n: 0 } };
-}
 
 /**
  * Applies `acts` at an opening's position, and returns a new opening `ms` milliseconds into the

@@ -153,6 +153,9 @@ const sizeText = (groupCount: number): CaptionText => ({
       ? `Aurora adds a protection group for every ${GROUP_GB} GB.`
       : `${formatCount(groupCount, 'protection group')} hold up to ${formatNumber(groupCount * GROUP_GB)} GB.`,
   detail: `Each has its own six segments. Existing data does not move, and there is no downtime. The limit is ${CURRENT_VOLUME_LIMIT.size}: ${formatNumber(CURRENT_VOLUME_LIMIT.groups)} groups.`,
+  more: [
+    'Each new group raises the geometry epoch, the version number of the volume’s layout (SIGMOD 2018, §4.1). An instance that sends a request with an older one must fetch the new layout.',
+  ],
   subject: {
     parts: [`figure:group:${groupCount - 1}`],
     label: `newest group: ${GROUP_GB} GB more`,

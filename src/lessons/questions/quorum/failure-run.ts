@@ -24,7 +24,7 @@ import { selectAct } from '../../kit/uncached-rows.ts';
 import { ORDERS_TABLE } from '../../kit/write-acts.ts';
 
 /** Long enough for a read to be retried on other nodes. */
-export const READ_TIMEOUT_US = millis(6);
+const READ_TIMEOUT_US = millis(6);
 const RATE_US = 700;
 
 /** Opens a run with back-to-back writes, so that the effect of a fault is visible immediately. */

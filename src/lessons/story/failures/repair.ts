@@ -136,7 +136,7 @@ function sequel(moment: QuestionMoment): Partial<QuestionCaption> {
   return {
     step: 'Result',
     detail: 'Aurora replaces a node that stays down by itself, but this run has no spare node.',
-    otherActions: [{ label: 'Watch a repair', opensLesson: 'repair' }],
+    otherActions: [{ label: 'Watch a repair', opensLesson: 's10.suspect' }],
     isAnswered: true,
   };
 }

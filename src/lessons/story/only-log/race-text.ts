@@ -1,4 +1,4 @@
-/** The captions of a race, for both questions that show one. */
+/** The captions of a race. */
 
 import { PUBLISHED_IO_RESULTS } from '../../../scenario/comparison/compare.ts';
 import type { ActionLine } from '../../../text/caption.ts';
@@ -13,23 +13,6 @@ const PUBLISHED_SPEEDUP = Math.round(
 /** True if Aurora's write quorum needed the ack of a slow node. */
 const hasAuroraWaited = ({ race, slowDisks }: StartedCommitRace): boolean =>
   race.aurora.steps.some(({ kind, name }) => kind !== 'late' && slowDisks.includes(name));
-
-export function auroraFirstText(started: StartedCommitRace): CaptionText {
-  const isSpared = started.slowDisks.length > 0 && !hasAuroraWaited(started);
-  return {
-    id: 'mysql.aurora-first',
-    headline: `Aurora has committed${isSpared ? ' despite the slow disk' : ''}. MySQL is still waiting.`,
-    detail: isSpared
-      ? 'Aurora can reach its write quorum without that disk. MySQL’s chain passes through every disk, including the slow one.'
-      : 'Neither commits until the write is durable, and each of MySQL’s hops starts only when the previous one ends.',
-    claim: { commits: { min: 1 }, ...(isSpared && { hasSlowNode: true }) },
-    subject: {
-      parts: ['figure:trips'],
-      label: 'Aurora’s four fastest acks',
-      phrase: 'Aurora has committed',
-    },
-  };
-}
 
 export const raceLine = (slowDisks: readonly string[]): ActionLine => ({
   id: 'mysql.racing',

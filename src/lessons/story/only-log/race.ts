@@ -17,7 +17,6 @@ import type { SimEvent } from '../../../sim/engine/sim-event.ts';
 import { type Micros, millis } from '../../../sim/engine/time.ts';
 import type { Timeline } from '../../../sim/engine/timeline.ts';
 import type { WriteHop } from '../../../sim/mysql/notes.ts';
-import { withoutSlowdowns } from '../../kit/observations.ts';
 import type { QuestionMoment } from '../../kit/question.ts';
 
 /**
@@ -116,28 +115,19 @@ function simulateRace(run: Run, fromUs: Micros): CommitRace | null {
 
 /** Caches the race for each act, because computing one runs two simulations. */
 const raceCache = new WeakMap<Act, CommitRace | null>();
-const healthyRaceCache = new WeakMap<Act, CommitRace | null>();
 
 /**
  * Returns the race for the write in the given intervention, or null if either system fails to
  * commit it. Later interventions in `run` are ignored.
  */
-export function commitRaceFor(
-  run: Run,
-  { at, act }: Intervention,
-  cache = raceCache,
-): CommitRace | null {
-  const cached = cache.get(act);
+export function commitRaceFor(run: Run, { at, act }: Intervention): CommitRace | null {
+  const cached = raceCache.get(act);
   if (cached !== undefined) return cached;
   const upTo = run.interventions.findIndex((each) => each.act === act) + 1;
   const race = simulateRace({ ...run, interventions: run.interventions.slice(0, upTo) }, at.timeUs);
-  cache.set(act, race);
+  raceCache.set(act, race);
   return race;
 }
-
-/** Returns the race for the same write after the same acts, but with no slow disk. */
-export const healthyRaceFor = (run: Run, write: Intervention): CommitRace | null =>
-  commitRaceFor(withoutSlowdowns(run), write, healthyRaceCache);
 
 /** Returns the most recent SQL intervention at or before the current time. */
 export const latestSqlIntervention = ({ run, view }: QuestionMoment): Intervention | undefined =>

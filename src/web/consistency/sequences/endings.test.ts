@@ -72,7 +72,6 @@ function casesOf(seed: number): readonly Case[] {
 const ONCE_LOOPED: readonly (readonly [link: string, steps: number, victims: string])[] = [
   ['#q=writer', 0, 'R1 R2'],
   ['#q=page', 1, 'B'],
-  ['#q=repair', 2, 'A3'],
   ['#ch=s11.ask', 0, 'A'],
   ['#ch=s17.text', 0, 'B2'],
 ];

@@ -46,7 +46,6 @@ const SEQUENCES: Readonly<Record<string, readonly Action[]>> = {
     NEXT,
     NEXT,
   ],
-  'a chapter of one step leads on': [open('#ch=s00'), SUGGESTED_ACTION, play(30_000), 'Next'],
   'Back returns to the step before a change of quorum': [START, quorum('3 of 6'), back],
   'a dead writer’s error is not drawn as a commit': [play(300), 'Kill the writer', START],
   'the workbench does not draw an error as a commit': [

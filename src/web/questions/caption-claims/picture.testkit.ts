@@ -57,7 +57,6 @@ const hasItem = ({ items }: RenderedPicture, id: string): boolean =>
 
 const PICTURE_CHECKS: Checks<PictureFacts, RenderedPicture> = {
   showsText: forEach(hasPhrase),
-  hidesText: forEach(({ texts }, part) => !texts.some((text) => text.includes(part))),
   showsInside: equals((d) => countItems(d, /^inside\./) > 0),
   showsDurable: equals(({ items }) => showsAckQuorum(items)),
   showsCount: counts((d) => Number(d.centerLabel)),
@@ -72,8 +71,6 @@ const PICTURE_CHECKS: Checks<PictureFacts, RenderedPicture> = {
   showsRecords: counts((d) => countItems(d, RECORD_ID_PATTERN)),
   showsChangedRows: counts((d) => countItems(d, HIGHLIGHTED_ROW_ID_PATTERN)),
   showsStoredPage: equals((d) => showsLabels(d, 'on disk') && hasItem(d, 'inside.stored')),
-  showsStoredValue: (d, value) =>
-    findText(d.items, /^inside\.stored-[12]000$/)?.endsWith(value) ?? false,
   showsBuiltValue: ({ items }, value) =>
     items.some(
       (item) =>
@@ -94,9 +91,6 @@ const PICTURE_CHECKS: Checks<PictureFacts, RenderedPicture> = {
     ),
   ),
   showsWires: counts((d) => countItems(d, /^wire:\w+-[ABC]\d\.wire$/)),
-  showsCopying: (d, { from, to }) =>
-    hasItem(d, `wire:${from}-${to}.wire`) && hasItem(d, `${to}.copied`),
-  showsGossip: (d, { from, to }) => hasItem(d, `wire:${from}-${to}.wire`) && hasText(d, /gossip$/),
   showsGroups: counts((d) => countItems(d, /^group:\d+\.outline$/)),
   showsHops: counts((d) => countItems(d, /^(?:redo|binlog) [a-z ]+\.line$/)),
 };

@@ -3,7 +3,6 @@
 import { describe, expect, it } from 'vitest';
 import { openTestQuestion } from '../../../app/questions/question-controller.testkit.ts';
 import { releasedLink } from '../../../app/questions/released/links.testkit.ts';
-import { encloses } from '../../../graphics/scene/drawing/geometry.ts';
 import { questionViewportInWindow } from '../../../graphics/scene/lesson-diagrams/window.testkit.ts';
 import { estimateTextWidth } from '../../../graphics/scene/measure.testkit.ts';
 import {
@@ -11,7 +10,6 @@ import {
   findUnlabeledCounts,
   sceneItems,
   sceneTexts,
-  textBounds,
 } from '../../../graphics/scene/texts.testkit.ts';
 import { sceneColors } from '../../../graphics/scene/theme/scene-colors.ts';
 import type { QuestionMoment } from '../../../lessons/kit/question.ts';
@@ -56,19 +54,6 @@ it.each(QUESTION_NAMES.slice(1))('labels the hexagon’s number in %s', async (n
     expect(findUnlabeledCounts(scene)).toEqual([]);
 });
 
-describe('#q=write', () => {
-  it('keeps the page inside the writer while the redo records travel', async () => {
-    const question = await openTestQuestion('write', true, releasedLink('write'));
-    await actUntil(question, ({ writeStep }) => writeStep?.request.stages.length === 2);
-    for (const { scene, boxes } of pictures(question)) {
-      const row = sceneItems(scene).find(
-        (item) => item.kind === 'text' && /\btea$/.test(item.text),
-      );
-      expect(row?.kind === 'text' && encloses(boxes['W']!, textBounds(row))).toBe(true);
-    }
-  });
-});
-
 it('#q=writer fills a sector for each reply, and none for the silent nodes', async () => {
   const question = await openTestQuestion('writer', true);
   await actUntil(question, ({ view }) => view.instances.some(({ recovery }) => recovery?.vdl));
@@ -77,22 +62,6 @@ it('#q=writer fills a sector for each reply, and none for the silent nodes', asy
     const sectors = sceneItems(scene).filter(({ role }) => role === 'sector');
     expect(sectors.filter((item) => 'fill' in item && item.fill === ack)).toHaveLength(4);
   }
-});
-
-it('#q=repair shows the writer committing to both sets during the repair', async () => {
-  const question = await openTestQuestion('repair', true);
-  const before = question.player.view().counters.commits;
-  await actUntil(question, ({ group }) => group.segments.length > 6);
-  const { commits } = question.player.view().counters;
-  expect(commits).toBeGreaterThan(before);
-  for (const { scene, boxes } of pictures(question)) {
-    const items = sceneItems(scene);
-    expect(items.filter(({ role }) => role === 'seal')).toHaveLength(2);
-    expect(items.filter(({ id }) => /^wire:W-[ABC]\d\.wire$/.test(id))).toHaveLength(7);
-    expect(Object.keys(boxes).filter((id) => /^[ABC]3$/.test(id))).toEqual(['A3']);
-    expect(findIllegibleTexts(scene)).toEqual([]);
-  }
-  expect(sceneTexts(pictures(question)[0]!.scene).join()).toMatch(/old.*new/);
 });
 
 describe('a released link to #q=row', () => {

@@ -40,7 +40,6 @@ import {
   countSegmentsWithWrite,
   findNode,
   hasNote,
-  hasUserRowOnDisk,
   hostOfSegment,
   isClientWaiting,
   isNodeAlive,
@@ -146,7 +145,6 @@ const hasValue = (values: readonly unknown[] | undefined, value: string | null):
 
 const WRITE_CHECKS: Checks<WriteFacts, RunMoment> = {
   batchesSent: counts((m) => batchesSentForWrite(m).length),
-  bytesSent: counts((m) => batchesSentForWrite(m).reduce((sum, { bytes }) => sum + bytes, 0)),
   storedOn: forEach(hasWrite),
   missingOn: forEach((m, id) => !hasWrite(m, id)),
   segmentsWithWrite: counts(countSegmentsWithWrite),
@@ -173,9 +171,7 @@ const WRITE_CHECKS: Checks<WriteFacts, RunMoment> = {
       acked.every((id) => hasNote(m, 'acked', ({ host, scl }) => host === id && scl >= lsn))
     );
   },
-  vdlReached: (m, lsn) => hasNote(m, 'vdl', ({ to }) => to === lsn),
   commits: counts((m) => notesOfType(m, 'commit-returned').length),
-  rowOnDisk: (m, { node, isSaved }) => hasUserRowOnDisk(m, node) === isSaved,
   dropped: ({ view }, { kind, node }) =>
     view.flights.some(
       (each) =>
@@ -360,14 +356,6 @@ const VOLUME_CHECKS: Checks<VolumeFacts, RunMoment> = {
         ({ segment, peer }) => hostOfSegment(m, segment) === to && hostOfSegment(m, peer) === from,
       )),
   hasFilledGap: equals((m) => !!lastNoteOfType(m, 'gossip-filled')),
-  repairSeconds: equals((m) => {
-    const segment = lastNoteOfType(m, 'hydrated')?.segment;
-    const timeOf = (type: 'host-chosen' | 'hydrated'): number =>
-      [...m.eventsNewestFirst()].find(({ notes }) =>
-        notes.some((note) => note.type === type && note.segment === segment),
-      )?.timeUs ?? NaN;
-    return Math.round((timeOf('hydrated') - timeOf('host-chosen')) / 1e6);
-  }),
   pagesPerGroup: equals(({ group }) => group.lastPage - group.firstPage + 1),
   groups: counts((m) => m.view.groups.length),
   volumeGb: counts((m) => m.view.groups.length * GROUP_GB),

@@ -17,8 +17,8 @@ export function MissedPredictions() {
   return (
     <section className={styles['misses']} aria-labelledby="misses">
       <h2 id="misses">Where the simulation surprised you</h2>
-      {rows.map(({ name, title, isFollowUp, prompt, verdict }) => (
-        <div key={`${name} ${isFollowUp}`}>
+      {rows.map(({ name, title, prompt, verdict }) => (
+        <div key={`${name} ${prompt}`}>
           <h3>{prompt}</h3>
           <p>{verdict}</p>
           <button

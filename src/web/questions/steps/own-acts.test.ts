@@ -24,9 +24,7 @@ it.each([
 it.each([
   ['quorum', ['A1', 'B1', 'C1'], ['quorum.writes-stop', 'quorum.read-quorum']],
   ['quorum', ['A1', 'B1', 'C1', 'C2'], ['quorum.writes-stop', 'quorum.read-quorum']],
-  ['zone', ['B1', 'B2'], ['zone.beyond-design']],
   ['writer', ['W'], ['writer.reached']],
-  ['repair', ['A2'], ['repair.unresponsive']],
 ] as const)('%s: killing %j before choosing skips no explanation', async (name, nodes, rules) => {
   const reader = await Reader.open(name);
   await reader.act('crash', ...nodes);
@@ -48,25 +46,21 @@ it.for(LESSON_NAMES.filter((name) => name !== 'odds'))(
 );
 
 it('the verdict mentions the reader’s own dropped message', async () => {
-  const reader = await Reader.open('write');
-  await reader.choose(2);
+  const reader = await Reader.open('writer');
   const { player, questions } = reader.app;
   const findDrop = () => player.view().flights.flatMap((flight) => dropActFor(flight) ?? [])[0];
-  for (let k = 0; k < 4 && !findDrop(); k++) await reader.next();
+  const run = player.run();
   await questions.guide.act(findDrop()!);
-  expect(reader.text).toContain('The redo to A1 is lost');
+  expect(reader.text).toMatch(/The \w+ (to|from) [ABC]\d is lost/);
   expect((await reader.reload()).text).toBe(reader.text);
   await reader.back();
-  expect(player.run().interventions.map(({ act }) => act.op)).toEqual(['reserve-row', 'sql']);
-  await reader.choose(0);
+  expect(player.run()).toEqual(run);
   await questions.guide.act(findDrop()!);
-  expect((await reader.verdict())?.text).toContain('This run includes your own dropped messages.');
+  await reader.choose(3);
+  expect((await reader.verdict())?.text).toContain('your own dropped messages');
 });
 
-it.each([
-  ['zone', 'Reads, but not writes'],
-  ['reader', 'They are about as fast as before'],
-] as const)(
+it.each([['reader', 'They are about as fast as before']] as const)(
   '%s: no longer states the result “%s” once a restart has ended it',
   async (name, result) => {
     const reader = await Reader.open(name);
@@ -95,21 +89,11 @@ it.each([
   ['reader', ['A1', 'B1', 'C1']],
   ['reader', ['W']],
   ['reader', ['R1']],
-  ['zone', ['A1', 'A2', 'B1', 'B2']],
-  ['zone', ['A1', 'B1']],
 ] as const)('%s: killing %j leaves the prediction untested', async (name, nodes) => {
   const reader = await Reader.open(name);
   await reader.act('crash', ...nodes);
   await reader.choose(0);
   expect((await reader.verdict())?.kind).toBe('untested');
-});
-
-it('does not say that Aurora does without the slow disk when the reader’s kills make it needed', async () => {
-  const reader = await Reader.open('mysql');
-  await reader.act('crash', 'C1', 'C2');
-  await reader.choose(0);
-  expect((await reader.readToEnd()).join()).not.toContain('without that disk');
-  expect(reader.step.verdict?.kind).toBe('right');
 });
 
 it.each([[['B1']], [['A1', 'C2']]])(

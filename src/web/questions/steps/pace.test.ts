@@ -21,16 +21,16 @@ it('keeps the reader’s place among the explanations of one moment', async () =
   const { text } = reader;
   expect(reader.step.id).toBe('writer.highest-scl');
   expect((await reader.reload()).text).toBe(text);
-  await reader.app.questions.open('zone');
+  await reader.app.questions.open('quorum');
   await reader.app.questions.open('writer');
   expect(reader.text).toBe(text);
 });
 
 it.each([
-  ['next', 'zone.down'],
-  ['back', 'zone.prompt'],
+  ['next', 'quorum.committed'],
+  ['back', 'quorum.prompt'],
 ] as const)('moves exactly one step on “%s” during playback', async (press, id) => {
-  const reader = await Reader.open('zone', false);
+  const reader = await Reader.open('quorum', false);
   await reader.app.questions.guide.choose(0);
   reader.app.frames.advance(200);
   expect(reader.step.action?.label).toBe('Skip ahead');
@@ -38,15 +38,8 @@ it.each([
   expect(reader.step.id).toBe(id);
 });
 
-it('describes the race with a slow disk in its own words', async () => {
-  const reader = await Reader.open('mysql');
-  await reader.readToEnd();
-  await reader.back();
-  expect(reader.step).toMatchObject({ id: 'mysql.aurora-first', claim: { hasSlowNode: true } });
-});
-
 it('undoes the reader’s own kill on the way back', async () => {
-  const reader = await Reader.open('zone');
+  const reader = await Reader.open('quorum');
   await reader.next();
   const before = [reader.text, reader.app.player.run()];
   await reader.act('crash', 'A1');
@@ -57,7 +50,7 @@ it('undoes the reader’s own kill on the way back', async () => {
 it.each([{}, { choice: 9, leadIn: -1, trail: 'x,1.,99999999.1' }])(
   'opens a link at its moment without asking, given the settings %j',
   async (ui) => {
-    const sender = await Reader.open('zone');
+    const sender = await Reader.open('quorum');
     await sender.next();
     const { player } = sender.app;
     const link = encodeLink({
@@ -65,12 +58,12 @@ it.each([{}, { choice: 9, leadIn: -1, trail: 'x,1.,99999999.1' }])(
       at: player.position(),
       play: false,
       title: '',
-      ui: { q: 'zone', ...ui },
+      ui: { q: 'quorum', ...ui },
     });
-    const reader = await Reader.open('zone', true, `${link}&simple=1`);
+    const reader = await Reader.open('quorum', true, `${link}&simple=1`);
     expect(reader.text).toBe(sender.text);
     expect(reader.step.verdict).toBeFalsy();
     await reader.readBack();
-    expect(reader.step.id).toBe('zone.prompt');
+    expect(reader.step.id).toBe('quorum.prompt');
   },
 );

@@ -3,6 +3,7 @@ import { releasedLink } from '../../../app/questions/released/links.testkit.ts';
 import { questionViewportInWindow } from '../../../graphics/scene/lesson-diagrams/window.testkit.ts';
 import { estimateTextWidth } from '../../../graphics/scene/measure.testkit.ts';
 import { sceneTexts } from '../../../graphics/scene/texts.testkit.ts';
+import type { LessonName } from '../../../lessons/names.ts';
 import { LESSON_NAMES, Reader } from './reader.testkit.ts';
 
 function draw({ app: { questions } }: Reader, width: number, height: number) {
@@ -12,9 +13,18 @@ function draw({ app: { questions } }: Reader, width: number, height: number) {
 }
 
 /** The right choice in each released question's undisturbed run. */
-const RIGHT_CHOICES = [1, 2, 0, 2, 3, 1, 2, 0, 2, 1, 2, 0];
+const RIGHT_CHOICES = new Map<LessonName, number>([
+  ['quorum', 1],
+  ['page', 0],
+  ['reader', 2],
+  ['writer', 3],
+  ['growth', 0],
+  ['row', 2],
+  ['odds', 2],
+  ['three', 0],
+]);
 
-it.each(RIGHT_CHOICES.map((choice, i) => [LESSON_NAMES[i]!, choice] as const))(
+it.each([...RIGHT_CHOICES])(
   '%s waits for a choice, and the run confirms choice %i',
   async (name, choice) => {
     const reader = await Reader.open(name, false);
@@ -28,7 +38,7 @@ it.each(RIGHT_CHOICES.map((choice, i) => [LESSON_NAMES[i]!, choice] as const))(
   },
 );
 
-it.for(LESSON_NAMES.slice(RIGHT_CHOICES.length))(
+it.for(LESSON_NAMES.filter((name) => !RIGHT_CHOICES.has(name)))(
   '%s: the run confirms exactly one choice',
   async (name, { skip }) => {
     const { prediction } = (await Reader.open(name)).app.questions.question!;
@@ -44,12 +54,12 @@ it.for(LESSON_NAMES.slice(RIGHT_CHOICES.length))(
 );
 
 it('names the result after a wrong prediction, and gives no verdict after “Just show me”', async () => {
-  const reader = await Reader.open('zone');
-  await reader.choose(0);
+  const reader = await Reader.open('three');
+  await reader.choose(1);
   await reader.readToEnd();
   expect(reader.lastVerdict).toEqual({
     kind: 'wrong',
-    text: 'You predicted “Both reads and writes”. Result: “Reads, but not writes”.',
+    text: 'You predicted “Opens with the row”. Result: “Opens without the row”.',
   });
   await reader.readBack();
   await reader.readToEnd();
@@ -67,16 +77,16 @@ it.each([
     await reader.act('crash', ...nodes);
     expect(reader.app.player.position().timeUs).toBe(timeUs);
     expect((await reader.reload()).step.choices).toHaveLength(3);
-    await reader.choose(RIGHT_CHOICES[LESSON_NAMES.indexOf(name)]!);
+    await reader.choose(RIGHT_CHOICES.get(name)!);
     expect((await reader.verdict())?.text).toContain(`Result: “${result}”`);
   },
 );
 
 it('counts the kills that follow the choice', async () => {
-  const reader = await Reader.open('zone');
+  const reader = await Reader.open('quorum');
   await reader.choose(1);
-  await reader.act('crash', 'A1', 'A2', 'B1', 'B2');
-  expect((await reader.verdict())?.kind).toBe('untested');
+  await reader.act('crash', 'R1');
+  expect((await reader.verdict())?.text).toContain('your own kills');
 });
 
 it('loses the write in flight if the nodes that reply never received it', async () => {
@@ -91,22 +101,20 @@ it('loses the write in flight if the nodes that reply never received it', async 
   );
 });
 
-it.each([
-  ['repair', ['A3']],
-  ['quorum', ['A1', 'B1', 'C1']],
-] as const)('%s: says so if killing %j prevents the test', async (name, nodes) => {
-  const reader = await Reader.open(name);
-  await reader.act('crash', ...nodes);
-  await reader.choose(1);
-  expect((await reader.verdict())?.text).toBe(
-    'With your own kills, this run has not tested your prediction.',
-  );
-});
+it.each([['quorum', ['A1', 'B1', 'C1']]] as const)(
+  '%s: says so if killing %j prevents the test',
+  async (name, nodes) => {
+    const reader = await Reader.open(name);
+    await reader.act('crash', ...nodes);
+    await reader.choose(1);
+    expect((await reader.verdict())?.text).toBe(
+      'With your own kills, this run has not tested your prediction.',
+    );
+  },
+);
 
 it.each([
   ['quorum', /of 4|quorum/],
-  ['zone', /of 4|quorum/],
-  ['write', /redo|durable/],
   ['growth', /room for/],
   ['row', /sent|nothing|acks/],
   ['odds', /pyramids|dinosaurs|Earth/],
@@ -116,24 +124,14 @@ it.each([
   expect([...sceneTexts(scene), description].join()).not.toMatch(giveaway);
 });
 
-it('#q=write goes on to ask where the changed page is, and shows it with the verdict', async () => {
-  const reader = await Reader.open('write');
-  await reader.choose(2);
-  await reader.choose(1);
-  expect((await reader.verdict())?.text).toBe(
-    'You predicted “Only in their memory”. Result: “Nowhere yet”.',
-  );
-  expect(reader.step.id).toBe('write.only-in-log');
-});
-
-it.each([
-  ['mysql', 'Only MySQL takes over twice as long'],
-  ['reader', 'They are about as fast as before'],
-] as const)('%s: the result states its tolerance', async (name, result) => {
-  const reader = await Reader.open(name);
-  await reader.choose(0);
-  expect((await reader.verdict())?.text).toContain(result);
-});
+it.each([['reader', 'They are about as fast as before']] as const)(
+  '%s: the result states its tolerance',
+  async (name, result) => {
+    const reader = await Reader.open(name);
+    await reader.choose(0);
+    expect((await reader.verdict())?.text).toContain(result);
+  },
+);
 
 it('points at the six segments when a released link introduces the protection group', async () => {
   const reader = await Reader.open('quorum', true, releasedLink('quorum'));

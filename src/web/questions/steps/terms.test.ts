@@ -92,7 +92,6 @@ it('introduces at most two terms on a screen, and spells out each abbreviation f
   for (const name of [
     ...PART_DEPTHS.slice(1).map(({ part }) => part),
     ...DEPTHS.map((depth) => depth.name),
-    ...PART_DEPTHS.flatMap(({ recaps }) => recaps),
     // The steps that a depth skips come last, so that no depth builds on them.
     ...CHAPTERS.map(({ id }) => id as LessonName),
   ]) {

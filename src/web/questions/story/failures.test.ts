@@ -122,7 +122,7 @@ it.each(RELEASED.filter(({ lesson }) => lesson === 'failures'))(
     await finish();
     expect(caption()).toMatchObject({
       id: 'cluster.writes-resume',
-      otherActions: [{ opensLesson: 'repair' }],
+      otherActions: [{ opensLesson: 's10.suspect' }],
     });
   },
 );

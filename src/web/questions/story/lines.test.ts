@@ -18,7 +18,7 @@ async function open(name: LessonName, reducedMotion = false) {
   return { ...story, guide: questions.guide, watch };
 }
 
-it.each(['write', 'writer', 's04.gossip'] as const)(
+it.each(['page', 'writer', 's04.gossip'] as const)(
   '%s plays under true lines, none of which flickers',
   async (name) => {
     const { app, watch } = await open(name);
@@ -45,7 +45,7 @@ it('replaces the verdict with the title of the reader’s own act', async () => 
 });
 
 it('replaces a line that a drop may have made false, and plays on', async () => {
-  const { app, guide, frames, caption } = await open('zone');
+  const { app, guide, frames, caption } = await open('quorum');
   const drops = () => app.player.view().flights.flatMap((flight) => dropActFor(flight) ?? []);
   await guide.choose(0);
   while (app.player.isWaiting() && drops().length === 0) frames.advance(FRAME_MS);
@@ -59,7 +59,7 @@ it.each([
   ['with reduced motion', true, { matches: () => false, timeoutUs: 2_000, rateUs: 1_000 }],
   ['for a very brief animation', false, UNTIL_APPLIED],
 ])('shows no line %s', async (_, reducedMotion, until) => {
-  const { app, guide, press, watch } = await open('zone', reducedMotion);
+  const { app, guide, press, watch } = await open('quorum', reducedMotion);
   await press(() => guide.choose(0));
   const endUs = app.player.position().timeUs + until.timeoutUs;
   const lines: unknown[] = [];
@@ -71,7 +71,7 @@ it.each([
 
 it('counts each event once, although it looks ahead', async () => {
   const endAt = async (rateUs: number, reducedMotion: boolean) => {
-    const { app, guide, press } = await open('zone', reducedMotion);
+    const { app, guide, press } = await open('quorum', reducedMotion);
     await press(() => guide.choose(0));
     await press(() => guide.next({ label: 'Wait', until: { ...untilCommits(3, 1e6), rateUs } }));
     return app.player.position();
@@ -81,7 +81,7 @@ it('counts each event once, although it looks ahead', async () => {
 });
 
 it('does not pause early after a drop changes the events that it looked ahead to', async () => {
-  const { app, guide, frames, press } = await open('zone');
+  const { app, guide, frames, press } = await open('quorum');
   const { player } = app;
   const drops = () => player.view().flights.flatMap((flight) => dropActFor(flight) ?? []);
   await press(() => guide.choose(0));

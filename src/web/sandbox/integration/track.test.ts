@@ -1,6 +1,5 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { UserWriteSteps } from '../../../app/questions/runner/user-write-steps.ts';
 import { createHomeRun, HOME_START_POSITION } from '../../../scenario/home-run.ts';
 import { DEFAULT_RUN } from '../../../scenario/presets.ts';
 import { type FirstScreen, openFirstScreen, reopen } from '../stepping.testkit.ts';
@@ -166,19 +165,6 @@ describe('a kill lands at the moment shown', () => {
     screen.frames.advance(5_000);
     expect(screen.player.run().interventions.at(-1)?.at.timeUs).toBe(shownUs);
     expect(screen.seen()).toMatchObject({ id: 'step.can-commit', at: { timeUs: shownUs } });
-  });
-
-  it('in a lesson that steps through a write', async () => {
-    const { player, stepper, frames, drag } = await startWrite(openHome(false));
-    drag(0.5);
-    stepper.stop();
-    const steps = new UserWriteSteps(player);
-    await steps.forward();
-    frames.advance(500);
-    expect(player.state()).toBe('stepping');
-    const shownUs = Math.floor(player.shownUs());
-    await steps.apply([{ op: 'crash', target: 'C1' }]);
-    expect(player.run().interventions.at(-1)?.at.timeUs).toBe(shownUs);
   });
 
   it('while the next step is still being computed', async () => {

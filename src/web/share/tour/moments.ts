@@ -37,7 +37,6 @@ export function describeMoment(link: string): string {
   const time = route.kind === 'run' && formatClockTime(route.at?.timeUs ?? 0);
   const omission = route.kind === 'run' && route.run.leftOut && 'one action left out';
   const isStepping = route.kind === 'run' && route.step !== null;
-  return [screenName(previewLink(link).screen, isStepping), time, omission]
-    .filter(Boolean)
-    .join(' · ');
+  const { screen } = route.kind === 'run' ? route : previewLink(link);
+  return [screenName(screen, isStepping), time, omission].filter(Boolean).join(' · ');
 }

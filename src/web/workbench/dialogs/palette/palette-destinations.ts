@@ -4,18 +4,14 @@ import type { Chapter } from '../../../../lessons/chapters/model/step.ts';
 import { formatStepRef } from '../../../../lessons/chapters/model/step-ref.ts';
 import { APPENDIX_TITLES, PUZZLES_CHAPTER } from '../../../../lessons/course/contents.ts';
 import { PART_DEPTHS } from '../../../../lessons/course/depths.ts';
+import { QUESTIONS } from '../../../../lessons/course/order.ts';
 import { COURSE_TITLE, partOf } from '../../../../lessons/course/outline.ts';
 import { questionRowOf, questionScreenTitle } from '../../../../lessons/course/question-text.ts';
 import { GLOSSARY, type GlossaryEntry, isTermKey } from '../../../../lessons/glossary/glossary.ts';
 import { CODE_SAMPLES } from '../../../../lessons/incidents/code-samples.ts';
 import { INCIDENT_NAMES } from '../../../../lessons/incidents/names.ts';
 import { INCIDENT_SUMMARIES } from '../../../../lessons/incidents/summaries.ts';
-import {
-  type LessonName,
-  PRACTICE_NAMES,
-  PUZZLE_PREFIX,
-  QUESTION_NAMES,
-} from '../../../../lessons/names.ts';
+import { type LessonName, PRACTICE_NAMES, PUZZLE_PREFIX } from '../../../../lessons/names.ts';
 import { PRACTICE_TITLES } from '../../../../lessons/practice/titles.ts';
 import { PUZZLES } from '../../../../lessons/puzzles/puzzles.ts';
 import { questionNumber } from '../../../../lessons/released/restore.ts';
@@ -28,7 +24,6 @@ function categoryOf(name: LessonName): string {
   if (!place) return 'course';
   const part = `part ${PART_DEPTHS.indexOf(place) + 1}`;
   if (place.part === name) return part;
-  if (place.recaps.includes(name)) return `${part} · recap`;
   return `${part} · ${place.exercises.includes(name) ? 'try it' : 'go deeper'}`;
 }
 
@@ -106,7 +101,7 @@ const openScreen =
     void questions.open(name, true);
 
 /** The course's questions. Choosing one opens it from the beginning. */
-export const QUESTION_DESTINATIONS: readonly PaletteEntry[] = QUESTION_NAMES.map((name) => ({
+export const QUESTION_DESTINATIONS: readonly PaletteEntry[] = QUESTIONS.map(({ name }) => ({
   id: `question ${name}`,
   name: questionScreenTitle(name),
   category: categoryOf(name),

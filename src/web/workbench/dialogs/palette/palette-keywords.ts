@@ -141,8 +141,6 @@ export const COMMAND_KEYWORDS: Readonly<Record<string, readonly string[]>> = {
 
 /** Additional search terms for chapters, keyed by chapter ID. */
 export const CHAPTER_KEYWORDS: Readonly<Record<string, readonly string[]>> = {
-  s00: ['first steps', 'introduction', 'kill a machine'],
-  s01: ['two tiers', 'architecture', 'overview', 'what is aurora', 'compute and storage'],
   s02: ['from sql to redo', 'redo log', 'write-ahead log', 'wal', 'log record'],
   s03: ['protection groups', 'placement', 'sharding', 'storage driver'],
   s04: [
@@ -187,7 +185,6 @@ export const CHAPTER_KEYWORDS: Readonly<Record<string, readonly string[]>> = {
   s10: ['repair', 'self-healing', 'replace a node', 'membership', 'hydration'],
   s11: ['recovery', 'restart', 'crash the writer', 'truncation'],
   s12: ['fail over', 'promotion', 'leader election', 'new writer', 'high availability'],
-  s13: ['disk full', 'out of space', 'scaling', 'grow the volume', 'capacity'],
   s14: ['comparison', 'mysql', 'mirrored disks', 'ebs'],
   s16: ['eviction', 'buffer cache', 'dirty page'],
   s17: ['PGCL definition', 'erratum'],
@@ -197,16 +194,20 @@ export const CHAPTER_KEYWORDS: Readonly<Record<string, readonly string[]>> = {
 
 /** Additional search terms for the first screen's questions. */
 export const QUESTION_KEYWORDS: { readonly [K in QuestionName]?: readonly string[] } = {
-  quorum: ['how many copies'],
-  write: [
-    'memory or disk',
-    'how writes are applied',
-    'how writes are handled',
+  'your-write': [
+    ...['first steps', 'introduction', 'overview', 'what is aurora'],
+    ...['two tiers', 'architecture', 'compute and storage'],
+    ...['memory or disk', 'how writes are applied', 'how writes are handled'],
     'how pages are updated',
+  ],
+  quorum: ['how many copies'],
+  'only-log': [
+    ...['RDS Multi-AZ', 'Why is Aurora faster than mirrored MySQL?', 'mirrored MySQL'],
+    ...['write amplification', 'amplified writes', 'Elastic Block Store', 'FRM', 'standby'],
   ],
   page: ['page cache', 'page reconstruction', 'how reads are handled'],
   row: ['several databases', 'multiple databases', 'shards', 'how redo logs are distributed'],
-  zone: ['Multi-AZ', 'Multi AZ'],
+  failures: ['Multi-AZ', 'Multi AZ'],
   growth: [
     ...VOLUME_SIZE_LIMITS.map(({ size }) => size),
     '64TB',
@@ -215,10 +216,7 @@ export const QUESTION_KEYWORDS: { readonly [K in QuestionName]?: readonly string
     '10GB',
     'maximum volume size',
     'storage limit',
-  ],
-  mysql: [
-    ...['RDS Multi-AZ', 'Why is Aurora faster than mirrored MySQL?', 'mirrored MySQL'],
-    ...['write amplification', 'amplified writes', 'Elastic Block Store', 'FRM', 'standby'],
+    ...['disk full', 'out of space', 'scaling', 'grow the volume', 'capacity'],
   ],
   odds: ['double fault'],
   failover: [

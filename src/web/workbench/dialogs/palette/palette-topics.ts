@@ -39,13 +39,13 @@ const TOPICS: readonly (readonly [entryId: string, ...phrases: RegExp[]])[] = [
     /page cache|page (?:is|exists) (?:not )?in memory.*(?:read|quer)|(?:read|quer).*page (?:is|exists) (?:not )?in memory/i,
   ],
   [
-    'question write',
+    'question your-write',
     /\b(?:memory|RAM)\b/i,
     /\b(?:disks?|appl(?:y|ie[sd])|modif|writ|updat|chang|pages)/i,
   ],
-  ['question write', /\bappl(?:y|ie[sd])\b/i, WRITES],
+  ['question your-write', /\bappl(?:y|ie[sd])\b/i, WRITES],
   [
-    'question write',
+    'question your-write',
     /\b(?:pages?|physical data)\b/i,
     /\b(?:flush|modif|updat|writ|chang)/i,
     /\b(?:disk|immediately|directly|asynchronous(?:ly)?|background|later|yet)\b/i,

@@ -8,6 +8,9 @@ export const PUBLISHED_FAILOVER = {
   url: 'https://docs.aws.amazon.com/AmazonRDS/latest/AuroraUserGuide/Concepts.AuroraHighAvailability.html',
 } as const;
 
+/** What a failover's time leaves out if its target has restarted, and there is no deployment. */
+export const OMITTED_DNS = 'DNS (about 10 s)';
+
 /** The steps of a real failover that a scenario without a deployment skips. */
 export const OMITTED_FAILOVER_STEPS = 'restart and DNS delays';
 

@@ -10,7 +10,12 @@ import {
   REAL_LAUNCH,
   REPAIR_START,
 } from '../../text/caveat-wordings.ts';
-import { OMITTED_FAILOVER_STEPS, PUBLISHED_FAILOVER } from '../../text/failover-time.ts';
+import {
+  DNS_DELAY_TEXT,
+  OMITTED_DNS,
+  OMITTED_FAILOVER_STEPS,
+  PUBLISHED_FAILOVER,
+} from '../../text/failover-time.ts';
 import { capitalize } from '../../text/format.ts';
 
 export const OUR_TIMEOUT = 'our timeout';
@@ -22,6 +27,7 @@ export const OUR_COPY_TIME = 'we chose how long a copy takes';
 const CAVEATS: readonly (readonly string[])[] = [
   [OMITTED_FAILOVER_STEPS, OUR_FAILOVER_TIMES],
   [OUR_TIMEOUT, OUR_TIMEOUTS, OUR_FAILOVER_TIMES],
+  [DNS_DELAY_TEXT, OMITTED_DNS],
   [PUBLISHED_FAILOVER.typical],
   [REAL_LAUNCH],
   [REPAIR_START, REPAIR_WAIT],

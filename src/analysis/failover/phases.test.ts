@@ -96,13 +96,14 @@ describe('Aurora’s phases', () => {
   });
 
   it('do not blame a stop on a restart during which the old writer committed', () => {
-    const run = runOf([[100, { op: 'promote', target: 'R1' }]]);
+    const detection = { ...runOf([]).scenario.config.detection, on: false };
+    const run = runOf([[100, { op: 'promote', target: 'R1' }]], { detection });
     const { writes, commits, failovers } = computeAccount(run, endOfInstant(millis(2_500)));
     const [restarting] = failovers[0]?.phases ?? [];
     const isDuring = ({ timeUs }: { timeUs: number }) =>
       timeUs > (restarting?.fromUs ?? 0) + millis(50) && timeUs < (restarting?.toUs ?? 0);
     const stop = writes.find(({ kind }) => kind === 'stopped');
-    expect(restarting?.hasWriter).toBe(commits.slice(0).some(isDuring));
+    expect([restarting?.hasWriter, commits.slice(0).some(isDuring)]).toEqual([true, true]);
     expect(kindsOf(stop?.phases)).toBe('recovery R1, reconnecting R1');
   });
 
@@ -128,8 +129,8 @@ describe('MySQL’s phases', () => {
   }
 
   it('keep the clients’ reconnection apart from the replay', () => {
-    expect(stopsOf([KILL], 33_000)).toEqual([
-      expect.stringMatching(/^noticing mysqlA, .*recovery mysqlB, reconnecting mysqlB$/),
+    expect(stopsOf([KILL], 4_000)).toEqual([
+      'noticing mysqlA, restarting mysqlB, recovery mysqlB, reconnecting mysqlB',
     ]);
   });
 

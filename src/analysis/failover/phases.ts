@@ -2,6 +2,7 @@
  * Divides the time without a writer into phases, for Aurora and for mirrored MySQL. A `PhaseLog` is
  * folded from a run's events, and every screen takes its phases and their words from here.
  */
+import { rollups, sort, sum } from 'd3-array';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import { comparePositions, type Micros, type Position } from '../../sim/engine/time.ts';
 import { formatSpan } from '../../text/span.ts';
@@ -71,6 +72,12 @@ export function withPhase<Roles>(
   };
 }
 
+/** The old writer gets its order to stop within this time of its successor's order to restart. */
+const IN_FLIGHT_US = 10_000;
+
+const continues = (last: Phase, kind: PhaseKind, hasWriter: boolean): boolean =>
+  last.kind === kind && (last.hasWriter === hasWriter || last.toUs - last.fromUs < IN_FLIGHT_US);
+
 /** Returns the failovers as they stood at `until`, even if the log has read further. */
 export function failoversAt({ changes }: PhaseLog, until: Position): readonly Failover[] {
   const past = changes.filter(({ at }) => comparePositions(at, until) <= 0);
@@ -83,7 +90,7 @@ export function failoversAt({ changes }: PhaseLog, until: Position): readonly Fa
     // A zone fails in many events of one microsecond, and only their result matters.
     if (next?.kind && toUs === at.timeUs) continue;
     const last = phases.at(-1);
-    const from = (last?.kind === kind && last.hasWriter === hasWriter && phases.pop()?.at) || at;
+    const from = (last && continues(last, kind, hasWriter) && phases.pop()?.at) || at;
     phases.push({ kind, instance, hasWriter, at: from, fromUs: from.timeUs, toUs, isOpen: !next });
   }
   return failovers.flatMap((phases) => {
@@ -123,9 +130,24 @@ export function withPhases<Stop extends Period>(
   return { ...stop, phases };
 }
 
+/** Returns the phases that a timeline draws, including those that no write met. */
+export function phasesOf(account: {
+  readonly failovers: readonly Failover[];
+  readonly writes: readonly { readonly phases?: readonly Phase[] }[];
+}): readonly Phase[] {
+  const ofStops = account.writes.flatMap(({ phases = [] }) => phases);
+  return sort(
+    [
+      ...blockingPhases(account.failovers),
+      ...ofStops.filter(({ kind }) => kind === 'reconnecting'),
+    ],
+    ({ fromUs }) => fromUs,
+  );
+}
+
 export const PHASE_NAMES: Readonly<Record<PhaseKind, string>> = {
   noticing: 'noticing',
-  waiting: 'no failover possible',
+  waiting: 'failover blocked',
   creating: 'creating an instance',
   restarting: 'restarting',
   recovery: 'recovery',
@@ -141,4 +163,21 @@ export function describePhase({
 }: Period & Pick<Phase, 'kind'>): string {
   const length = formatSpan(toUs - fromUs);
   return isOpen ? `${PHASE_NAMES[kind]}, ${length} so far` : `${PHASE_NAMES[kind]} ${length}`;
+}
+
+/** A failover whose successors keep failing has more phases than a sentence can hold. */
+const MAX_LISTED = 6;
+
+/** Such as "noticing 6.6 s, restarting 11 s, recovery 4.9 ms". */
+export function describePhases(phases: readonly Phase[]): string {
+  const totals = rollups(
+    phases,
+    (same) => sum(same, ({ fromUs, toUs }) => toUs - fromUs),
+    ({ kind }) => kind,
+  );
+  const list =
+    phases.length > MAX_LISTED
+      ? totals.map(([kind, us]) => `${PHASE_NAMES[kind]} ${formatSpan(us)} in all`).join(', ')
+      : phases.map((each) => describePhase({ ...each, isOpen: false })).join(', ');
+  return phases.at(-1)?.isOpen ? `${list} so far` : list;
 }

@@ -62,7 +62,7 @@ export function placeStops(source: LogSource): readonly LogStop[] {
     // The first write after a recovery ends the outage, but its records did not wait.
     const recovery = volume.ranges.findLast(({ upTo }) => afterLsn < upTo && upTo <= endLsn);
     const lastLsn = stop.isOpen || toUs > timeUs ? Infinity : (recovery?.upTo ?? endLsn);
-    const cause = stopCauseAt(account, stop, timeUs);
+    const cause = stopCauseAt(stop, timeUs);
     return { afterLsn, lastLsn, lengthUs: Math.min(toUs, timeUs) - fromUs, cause, caveat };
   });
 }

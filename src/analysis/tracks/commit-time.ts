@@ -36,7 +36,7 @@ function causeDuring(account: Account, { fromUs, toUs, isOpen }: Period): string
   const overlapUs = (each: Period) => Math.min(toUs, each.toUs) - Math.max(fromUs, each.fromUs);
   const outages = outagesOf(account).filter((each) => each.cause && overlapUs(each) > 0);
   const outage = greatest(outages, overlapUs);
-  return outage && stopCauseAt(account, outage, isOpen ? toUs : fromUs);
+  return outage && stopCauseAt(outage, isOpen ? toUs : fromUs);
 }
 
 /** Returns when the oldest write that waits at a time began, if it is held up or writes have stopped. */
@@ -99,7 +99,7 @@ const lastEnded = (buckets: readonly Bucket[], us: Micros) =>
 export function readCommitTime(account: Account, us: Micros): CommitReading {
   const { commits, waits, waitingCounts } = account;
   const [outage, sinceUs] = [periodAt(outagesOf(account), us), heldSinceUs(account, us)];
-  const cause = outage && stopCauseAt(account, outage, us);
+  const cause = outage && stopCauseAt(outage, us);
   if (sinceUs !== null) {
     const count = valueAt(waitingCounts, endOfInstant(us)) ?? 1;
     return { kind: 'waiting', count, waitUs: us - sinceUs, cause };

@@ -1,10 +1,11 @@
 /** The figures that sum up the tracks over the whole run. */
-import { greatest, least, rollups } from 'd3-array';
+import { greatest, least, rollups, sum } from 'd3-array';
 import { memoize } from '../../sim/engine/memoize.ts';
-import { formatNumber } from '../../text/format.ts';
+import { capitalize, formatNumber } from '../../text/format.ts';
 import { formatSpan } from '../../text/span.ts';
 import type { Account } from '../account/account.ts';
 import type { ReplicaLag } from '../account/machines/machine.ts';
+import { describePhases } from '../failover/phases.ts';
 import { describeFate } from '../wording/fate.ts';
 import { findLongestWait, medianCommitUs, readCommitTime } from './commit-time.ts';
 import { copiesStepsOf } from './copies.ts';
@@ -56,14 +57,25 @@ function countFigures(account: Account): readonly RunFigure[] {
   );
 }
 
-/** Says in one sentence how long writes took, with the caveat that a failover's time needs. */
+function readFigures({ reads }: Account): readonly RunFigure[] {
+  // While some reads succeed, a stop concerns only one replica's clients.
+  const stops = reads.filter(
+    ({ kind, count, isAbandoned }) => kind === 'stopped' && count === 0 && !isAbandoned,
+  );
+  const length = formatSpan(sum(stops, ({ fromUs, toUs }) => toUs - fromUs));
+  const last = stops.at(-1);
+  return last ? [{ label: 'No reads for', value: length + (last.isOpen ? ' so far' : '') }] : [];
+}
+
+/** Says how long writes took, with the caveat that a failover's time needs. */
 export function summarizeWaits(account: Account): string {
   const stops = account.writes.filter(({ kind }) => kind === 'stopped');
   const stop = greatest(stops, ({ fromUs, toUs }) => toUs - fromUs);
   if (stop) {
     const length = `${formatSpan(stop.toUs - stop.fromUs)}${stop.isOpen ? ' so far' : ''}`;
     const times = stops.length > 1 ? `${stops.length} times, at most ` : '';
-    return `Writes stopped ${times}for ${length}${stop.caveat ? `, ${stop.caveat}` : ''}.`;
+    const phases = stop.phases ? ` ${capitalize(describePhases(stop.phases))}.` : '';
+    return `Writes stopped ${times}for ${length}${stop.caveat ? `, ${stop.caveat}` : ''}.${phases}`;
   }
   const [medianUs, longest] = [medianCommitUs(account), findLongestWait(account)];
   if (medianUs === null || !longest) return 'No commits yet.';
@@ -89,6 +101,7 @@ export const runFiguresOf = memoize((account: Account): readonly RunFigure[] => 
   const fewest = least(copiesStepsOf(account), ({ count }) => count.left)?.count;
   return [
     ...waitFigures(account),
+    ...readFigures(account),
     ...countFigures(account),
     { label: 'Fewest copies up', value: fewest ? `${fewest.left} of ${fewest.copies}` : '–' },
     ...lagFigures(account),

@@ -8,6 +8,7 @@ import { formatSpan } from '../../text/span.ts';
 import type { Account } from '../account/account.ts';
 import type { Piece } from '../account/clients/pieces.ts';
 import type { Period } from '../account/machines/machine.ts';
+import { describePhase, PHASE_NAMES, phasesOf } from '../failover/phases.ts';
 import type { PixelOf } from './columns.ts';
 import { buildCommitTrack, type CommitTrack } from './commit-time.ts';
 import { type CopiesStep, copiesStepsOf } from './copies.ts';
@@ -25,6 +26,8 @@ export interface Tracks {
   readonly names: Readonly<Record<keyof typeof TRACK_NAMES, string>>;
   /** In a `blocked` one, no write could have committed, but none had tried. */
   readonly outages: readonly Piece[];
+  /** The phases of the failovers. Their longest label comes first. */
+  readonly phases: readonly (Period & { readonly labels: readonly [string, string] })[];
   readonly commits: CommitTrack;
   readonly copies: readonly CopiesStep[];
   /** The number of confirmed commits that are lost at the end of the run. */
@@ -47,6 +50,9 @@ export function buildTracks(account: Account, untilUs: Micros, pixelOf: PixelOf)
     untilUs,
     names: hasGroups ? { ...TRACK_NAMES, copies: 'Copies up, worst group' } : TRACK_NAMES,
     outages: outagesOf(account),
+    phases: phasesOf(account)
+      .filter(({ kind, isOpen }) => kind !== 'reconnecting' || isOpen)
+      .map((each) => ({ ...each, labels: [describePhase(each), PHASE_NAMES[each.kind]] })),
     commits: buildCommitTrack(account, untilUs, pixelOf),
     copies,
     lostCount: account.outcomes.lost,

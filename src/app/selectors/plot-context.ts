@@ -40,9 +40,7 @@ export function plotContextOf(
     nowUs,
     pendingCommits: view?.instances.flatMap(({ waitingCommits }) => waitingCommits) ?? [],
     gaps: account
-      ? piecesOf(account.writes).flatMap((piece) =>
-          gapsOf(piece, stopCauseAt(account, piece, nowUs)),
-        )
+      ? piecesOf(account.writes).flatMap((piece) => gapsOf(piece, stopCauseAt(piece, nowUs)))
       : [],
     countSlowCommits: (period, stallUs) => account && countSlowCommits(account, period, stallUs),
     knownUntilUs: account && !isBehind ? Infinity : (account?.untilUs ?? -1),

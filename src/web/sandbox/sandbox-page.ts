@@ -86,6 +86,7 @@ export class SandboxPage {
   #renderedTools: PageTools | null = null;
   #renderedMs = 0;
   readonly #sizeSwitch: SizeSwitch;
+  readonly openLesson: PageShell['openLesson'];
   readonly #shell: PageShell;
   #viewport: ClusterViewport;
 
@@ -96,6 +97,7 @@ export class SandboxPage {
     this.#container = container;
     this.playerHandle = playerHandle;
     this.#shell = shell;
+    this.openLesson = shell.openLesson;
     const presenter = new SandboxPresenter(playerHandle, () => this.paint());
     this.presenter = presenter;
     this.choices = new PictureChoices(this, shell, () => this.#applyLayout());
@@ -299,7 +301,8 @@ export class SandboxPage {
       this.paint(),
     );
     const focused = document.activeElement;
-    this.#track?.update(!!screen.steps && !this.#showsView(screen) && hasButtons);
+    const isOffered = !!screen.steps && this.bar.playback.strip.hidden === true;
+    this.#track?.update(isOffered && !this.#showsView(screen) && hasButtons);
     if (focused?.isConnected === false) focusMainButton();
   }
 

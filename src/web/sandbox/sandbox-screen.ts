@@ -18,6 +18,8 @@ export interface StepControls extends StepPlace {
   readonly playback?: 'Play' | 'Pause';
   /** True for a statement that the user typed. */
   readonly isTyped: boolean;
+  /** True once the write has lost its writer. The strip then takes the place of the write's track. */
+  readonly followsFailover?: boolean;
   /** Null if the main button is the way out. */
   readonly exitLabel: string | null;
 }

@@ -20,7 +20,7 @@ import type { BaselineAct } from '../../../sim/mysql/act.ts';
 import { isReplicaActor, locateActor } from '../../../sim/mysql/topology.ts';
 import type { Caption } from '../../../text/caption.ts';
 import { formatSpan } from '../../../text/span.ts';
-import { type Failover, failoversAt, withPhases } from '../../failover/phases.ts';
+import { describePhases, type Failover, failoversAt, withPhases } from '../../failover/phases.ts';
 import type { Account, AccountEntry } from '../account.ts';
 import type { Stretch, Success } from '../clients/experience.ts';
 import { spansOf, stretchesOf } from '../clients/experience-of.ts';
@@ -275,7 +275,7 @@ function describeNewHost({ series, untilUs }: Facts, { compared, at }: ComparedA
 }
 
 function withNewHost(facts: Facts, phrase: MysqlPhrase, act: ComparedAct | undefined): MysqlPhrase {
-  const host = act && !phrase.text.endsWith(HOST_REPLACED) && describeNewHost(facts, act);
+  const host = act && !phrase.text.includes(HOST_REPLACED) && describeNewHost(facts, act);
   if (!host) return phrase;
   const caveat = [phrase.caveat, CAVEATS[REPLACEMENT_LABEL]].filter(Boolean).join(' ');
   return { ...phrase, text: `${phrase.text}; ${host}`, caveat };
@@ -326,6 +326,7 @@ function describeOutage(facts: Facts, outage: Stretch, nextUs: Micros): MysqlPhr
   const length = `stopped for ${formatSpan(toUs - fromUs)}${isOpen ? ' so far' : ''}`;
   const caveats = [outage === failover && FAILOVER_TIMES_CAVEAT, caveat && CAVEATS[caveat]];
   const replaced = replacementEnding(series, outage);
+  const phases = outage.phases?.filter(({ kind }) => kind !== 'reconnecting') ?? [];
   const parts = [
     length,
     isShared && 'together with a later fault',
@@ -333,7 +334,9 @@ function describeOutage(facts: Facts, outage: Stretch, nextUs: Micros): MysqlPhr
       (locateActor(replaced).role === 'volume' ? 'until a disk was replaced' : HOST_REPLACED),
   ];
   return {
-    ...stopped(parts.filter(Boolean).join(', ')),
+    ...stopped(
+      parts.filter(Boolean).join(', ') + (phases.length > 0 ? ` (${describePhases(phases)})` : ''),
+    ),
     caveat: caveats.filter(Boolean).join(' '),
   };
 }

@@ -2,6 +2,7 @@
 
 import { groups, median, sum } from 'd3-array';
 import type { ActOf, CommandOp, DropOp } from '../../../scenario/acts/act-families.ts';
+import { isFault } from '../../../scenario/acts/acts.ts';
 import { isBurst } from '../../../scenario/comparison/burst.ts';
 import { isInstanceId } from '../../../sim/aurora/volume/topology.ts';
 import { type Position, START_POSITION } from '../../../sim/engine/time.ts';
@@ -21,7 +22,7 @@ import type { Milestone, MilestoneKind } from '../cluster/milestones.ts';
 import { listAdditions } from '../cluster/progress.ts';
 import { countClause, describeOpenRecovery } from './causes.ts';
 import { type Clause, type Facts, isBefore, NEVER, type PastAction, stating } from './facts.ts';
-import { findShare, nameReplicas } from './read-routes.ts';
+import { findShare, isSuccessorAt, nameReplicas } from './read-routes.ts';
 
 export const spanBetween = (from: Position, to: Position): string =>
   formatSpan(to.timeUs - from.timeUs);
@@ -108,6 +109,8 @@ function describeMachine(action: PastAction, facts: Facts): Clause | null {
   const { act, machine, before, after } = action;
   if (before.spares.includes(machine)) return stating('a spare holds no data', 'spare');
   if ([after.writer, findCondition(before, 'recovering')?.instance].includes(machine)) return null;
+  if (isSuccessorAt(machine, action.from, facts) && isFault(act) && act.op !== 'slow')
+    return 'it was restarting as the writer';
   if (isInstanceId(machine)) return describeReplica(action, facts);
   if (act.op !== 'slow')
     return countClause(after, machine, copiesGained(action) > 0 ? 'up' : 'left');

@@ -39,7 +39,7 @@ import {
   isReady,
   nameCause,
 } from './causes.ts';
-import { FAILOVER_CAVEAT, LAUNCH_CAVEAT } from './caveats.ts';
+import { failoverCaveat, LAUNCH_CAVEAT } from './caveats.ts';
 import {
   because,
   type Clause,
@@ -248,7 +248,7 @@ function quickFailoverLine(action: PastAction, facts: Facts): Line | null {
   );
   if (!end || !isBefore(end.at, to)) return null;
   const subject = describeStuckFailover(action, facts) ? `the failover to ${end.writer}` : 'it';
-  return line('normal', `${subject} took ${spanBetween(at, end.at)}`, FAILOVER_CAVEAT);
+  return line('normal', `${subject} took ${spanBetween(at, end.at)}`, failoverCaveat(facts));
 }
 
 /** The line of an action that began no stop. */
@@ -274,11 +274,15 @@ function laterLine(action: PastAction, facts: Facts, effect: Clause | null): Lin
   const joinsOutage =
     end && after.writes === 'would-block' && outagesArising(facts, at, end.at).length > 0;
   if (end && !joinsOutage) {
-    const isShortened =
-      causeKey(added) === 'writer' && end.writer !== before.writer && !facts.config.deployment;
+    const isFailover = causeKey(added) === 'writer' && end.writer !== before.writer;
     const figure = `${cause}, for ${spanBetween(at, end.at)}`;
     const isOver = !blocksAllWrites(end);
-    return line('normal', figure, isShortened && FAILOVER_CAVEAT, isOver && 'no write was held up');
+    return line(
+      'normal',
+      figure,
+      isFailover && failoverCaveat(facts),
+      isOver && 'no write was held up',
+    );
   }
   return line(
     blocksAllWrites(after) ? 'stopped' : 'normal',

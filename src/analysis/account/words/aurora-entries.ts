@@ -1,10 +1,11 @@
 /** The entries of what Aurora did by itself. A key starts with the entry's kind. */
 import { isInstanceId } from '../../../sim/aurora/volume/topology.ts';
 import { capitalize } from '../../../text/format.ts';
+import { describePhases } from '../../failover/phases.ts';
 import type { Milestone } from '../cluster/milestones.ts';
 import { describeStart } from './action-effects.ts';
 import { describeResumption } from './causes.ts';
-import { REAL_FAILOVER } from './caveats.ts';
+import { realFailover } from './caveats.ts';
 import { formatTimes } from './duration.ts';
 import { consequenceOf, type EntryWords, type Facts, outageAt } from './facts.ts';
 import { findLossStart, withLoss } from './losses.ts';
@@ -35,18 +36,21 @@ function recoveryEntry(milestone: Milestone, previous: string, facts: Facts): To
   const { at, subject } = milestone;
   const outage = outageAt(facts, at);
   const writes = outage && describeResumption(outage, at);
+  const failover = facts.history.failovers.find(({ toUs }) => toUs === at.timeUs);
+  const phases = failover && describePhases(failover.phases);
   if (subject === previous)
     return entryOf('recovery', milestone, {
       title: `${capitalize(nameOf(subject, subject))} recovered`,
       label: 'writer recovered',
-      ...consequenceOf(writes ?? 'it reopened the volume'),
+      ...consequenceOf(phases, writes ?? 'it reopened the volume'),
     });
   return entryOf('failover', milestone, {
     title: `Aurora failed over to ${subject}`,
     label: `failover to ${subject}`,
     ...consequenceOf(
+      phases,
       writes ?? `${subject} became the writer`,
-      !facts.config.deployment && REAL_FAILOVER,
+      realFailover(facts),
       ...describePromotion(subject, previous, at, facts),
     ),
   });

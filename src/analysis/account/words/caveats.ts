@@ -1,9 +1,12 @@
 /** Says what in an outage's length comes from the simulator's choices, and not from Aurora. */
 
+import { targetRestarts } from '../../../sim/aurora/settings/promotion.ts';
 import { endOfInstant, seconds } from '../../../sim/engine/time.ts';
 import { findCondition } from '../../../status/cluster/condition.ts';
 import { REAL_LAUNCH, REPAIR_START } from '../../../text/caveat-wordings.ts';
 import {
+  DNS_DELAY_TEXT,
+  OMITTED_DNS,
   OMITTED_FAILOVER_STEPS,
   OMITTED_FAILOVER_TEXT,
   PUBLISHED_FAILOVER_TEXT,
@@ -15,8 +18,17 @@ import { causeKey, type OutagePart } from '../cluster/outage-parts.ts';
 import { REPAIR_WAIT } from '../stated-caveats.ts';
 import { asCaveat, type Facts, isBefore, lengthOf } from './facts.ts';
 
-export const FAILOVER_CAVEAT = asCaveat(OMITTED_FAILOVER_TEXT.slice(0, -1));
-export const REAL_FAILOVER = asCaveat(PUBLISHED_FAILOVER_TEXT.slice(0, -1));
+const DNS_CAVEAT = asCaveat(DNS_DELAY_TEXT.slice(0, -1));
+const NO_RESTART_CAVEAT = asCaveat(OMITTED_FAILOVER_TEXT.slice(0, -1));
+const REAL_FAILOVER = asCaveat(PUBLISHED_FAILOVER_TEXT.slice(0, -1));
+
+/** Says what a failover's time leaves out. That of a deployment leaves out nothing. */
+export const failoverCaveat = ({ config }: Facts): EntryClause | null =>
+  config.deployment ? null : targetRestarts(config) ? DNS_CAVEAT : NO_RESTART_CAVEAT;
+
+/** Before engine 13, the target did not restart, so a failover was far shorter than a real one. */
+export const realFailover = ({ config }: Facts): EntryClause | null =>
+  targetRestarts(config) ? null : REAL_FAILOVER;
 
 export const LAUNCH_CAVEAT = asCaveat(`a replica’s quick start is our setting; ${REAL_LAUNCH}`);
 
@@ -36,9 +48,6 @@ export function findNewWriter(part: OutagePart, { history }: Facts): string | un
   const writer = history.findState(last.at, (state) => state !== last)?.writer;
   return writer === history.stateBefore(part.onset).writer ? undefined : writer;
 }
-
-const isShortenedFailover = (part: OutagePart, facts: Facts): boolean =>
-  !facts.config.deployment && findNewWriter(part, facts) !== undefined;
 
 function canRepair(state: ClusterState, group: number): boolean {
   const lost = findCondition(state, 'no-quorum');
@@ -73,15 +82,16 @@ function awaitsDetection(part: OutagePart, { history, config }: Facts): boolean 
 /** Returns the sentences that must follow the total length of these parts. */
 export const listCaveats = (parts: readonly OutagePart[], facts: Facts): readonly EntryClause[] => [
   ...(parts.some((part) => awaitsDetection(part, facts)) ? [detectionCaveat(facts)] : []),
-  ...(parts.some((part) => isShortenedFailover(part, facts)) ? [FAILOVER_CAVEAT] : []),
+  ...(parts.some((part) => findNewWriter(part, facts)) ? [failoverCaveat(facts) ?? []].flat() : []),
 ];
+
+const PHRASES = new Map([
+  [DNS_CAVEAT, `not counting ${OMITTED_DNS}`],
+  [NO_RESTART_CAVEAT, `not counting ${OMITTED_FAILOVER_STEPS}`],
+]);
 
 /** Returns the same as a phrase, for a figure that has no line below it. */
 export const describeCaveat = (parts: readonly OutagePart[], facts: Facts): string =>
   listCaveats(parts, facts)
-    .map((each) =>
-      each === FAILOVER_CAVEAT
-        ? `not counting ${OMITTED_FAILOVER_STEPS}`
-        : `including our ${REPAIR_WAIT}`,
-    )
+    .map((each) => PHRASES.get(each) ?? `including our ${REPAIR_WAIT}`)
     .join(', ');

@@ -31,10 +31,11 @@ function describeSequel(part: OutagePart, facts: Facts): string {
     return '. The control plane, which runs failovers, was down too';
   const successor = findNewWriter(part, facts);
   if (successor) return `, and Aurora failed over to ${successor}`;
-  return isOpen ? describeProspect(cause, facts.history.stateBefore(NEVER)) : '';
+  return isOpen ? describeProspect(cause, facts) : '';
 }
 
-function describeProspect(cause: Condition<'no-writer'>, now: ClusterState): string {
+function describeProspect(cause: Condition<'no-writer'>, { history }: Facts): string {
+  const now = history.stateBefore(NEVER);
   const last = findCondition(now, 'no-writer', 'recovering');
   if (!last) return '';
   if (last.kind === 'recovering' && isRecoveryStuck(last, now))
@@ -42,6 +43,8 @@ function describeProspect(cause: Condition<'no-writer'>, now: ClusterState): str
   if (last.kind === 'recovering')
     return last.isRestart ? ', and is recovering' : `, and ${last.instance} is taking over`;
   if (last.failover === 'restart') return cause.state === 'restarting' ? '' : ', and is restarting';
+  const phase = history.failovers.at(-1)?.phases.at(-1);
+  if (phase?.kind === 'restarting') return `, and ${phase.instance} is restarting as the writer`;
   return now.reads === 'no-instance'
     ? ', and no replica was up to take over'
     : ', with no successor yet';

@@ -59,6 +59,18 @@ export function findFinalTargets(
     : last.value;
 }
 
+/** True if the instance was restarting to become the writer, just before `at`. */
+export const isSuccessorAt = (id: string, at: Position, { history }: Facts): boolean =>
+  history.failovers.some(({ phases }) =>
+    phases.some(
+      (each) =>
+        each.kind === 'restarting' &&
+        each.instance === id &&
+        isBefore(each.at, at) &&
+        at.timeUs <= each.toUs,
+    ),
+  );
+
 /** True if the instance is the writer, or is recovering the volume to become the next. */
 const isPromoted = (state: ClusterState, instance: string): boolean =>
   state.writer === instance || findCondition(state, 'recovering')?.instance === instance;

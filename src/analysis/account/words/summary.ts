@@ -5,6 +5,7 @@ import { findCondition, findHoldUp } from '../../../status/cluster/condition.ts'
 import type { Claim } from '../../../text/caption.ts';
 import { spellCount } from '../../../text/format.ts';
 import { formatSpan } from '../../../text/span.ts';
+import { describePhases } from '../../failover/phases.ts';
 import { describeCause, nameGroups } from '../../wording/causes.ts';
 import { explainCount } from '../../wording/counts.ts';
 import type { Summary } from '../account.ts';
@@ -21,7 +22,7 @@ import type { Outage } from '../cluster/outages.ts';
 import { describeStaleReads } from '../machines/stale-reads.ts';
 import { spanBetween } from './action-effects.ts';
 import { describeLockWaits, describeOutlook, explainCause, nameCause } from './causes.ts';
-import { FAILOVER_CAVEAT, listCaveats, REAL_FAILOVER } from './caveats.ts';
+import { failoverCaveat, listCaveats, realFailover } from './caveats.ts';
 import { formatTimes } from './duration.ts';
 import {
   type Clauses,
@@ -67,6 +68,10 @@ interface Gist {
 const explainBlocked = (state: ClusterState): string =>
   causesOf(state).map(explainCause).join('. Also, ');
 
+/** Returns null after several failovers, because the list gives the phases of each. */
+const describeOnlyFailover = ({ history: { failovers } }: Facts): string | null =>
+  failovers[0] && failovers.length === 1 ? describePhases(failovers[0].phases) : null;
+
 /** Continues a headline about outages that have ended. */
 function describeEnding(now: ClusterState, hasResumed: boolean): string {
   if (blocksAllWrites(now)) return ', and now cannot commit';
@@ -98,7 +103,7 @@ function describeOutages(
       ? `writes have been stopped for ${total}`
       : stops + describeEnding(now, isSingle && !last.isAbandoned),
     ...caveats,
-    caveats.includes(FAILOVER_CAVEAT) && REAL_FAILOVER,
+    caveats.some((each) => each === failoverCaveat(facts)) && realFailover(facts),
   ];
 }
 
@@ -113,6 +118,7 @@ function outageGist(last: Outage, now: ClusterState, facts: Facts): Gist {
     causes: [
       ...caveats,
       ...explainOutageCauses(facts),
+      last.phases && describeOnlyFailover(facts),
       isOver && 'the cause is gone, but no write has committed yet',
       !last.isOpen && isBlocked(now) && `at the end, ${explainBlocked(now)}`,
       describeLockWaits(facts.lockWaits),
@@ -142,7 +148,8 @@ function slowerGist(slowest: Stretch, { writes, history }: Facts, margin: string
 }
 
 /** A failover that no write noticed must not pass for one without an outage. */
-function failoverGist(flow: Gist, { history, config }: Facts): Gist | null {
+function failoverGist(flow: Gist, facts: Facts): Gist | null {
+  const { history } = facts;
   const { states } = history;
   const open = states.filter((state) => !lacksWriter(state));
   const index = open.findLastIndex(({ writer }, k) => k > 0 && writer !== open[k - 1]?.writer);
@@ -155,8 +162,9 @@ function failoverGist(flow: Gist, { history, config }: Facts): Gist | null {
     id: 'failover',
     headline: `the failover to ${writer} took ${spanBetween(from, end.at)}`,
     causes: [
-      !config.deployment && FAILOVER_CAVEAT,
-      REAL_FAILOVER,
+      failoverCaveat(facts),
+      realFailover(facts),
+      describeOnlyFailover(facts),
       flow.id !== 'continued' && flow.headline,
     ],
     claim: { writer },

@@ -44,7 +44,7 @@ export const stopNotes = (scope: Scope, startUs: Micros): readonly LaneNote[] =>
     actor: APPLICATION_ID,
     atUs: Math.max(startUs, stop.fromUs),
     untilUs: stop.toUs,
-    texts: describeStop(stop, stopCauseAt(scope.account, stop, scope.toUs)),
+    texts: describeStop(stop, stopCauseAt(stop, scope.toUs)),
     claim: { stop },
     tone: 'bad',
   }));

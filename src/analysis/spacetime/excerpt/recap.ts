@@ -19,10 +19,10 @@ export interface Recap {
   readonly instances: readonly string[];
 }
 
-function recapStop(account: Account, stop: Stretch, nowUs: Micros): readonly string[] {
+function recapStop(stop: Stretch, nowUs: Micros): readonly string[] {
   if (stop.isOpen || stop.toUs > nowUs) return ['Writes have stopped.'];
   const texts = describeStop(stop);
-  const cause = stopCauseAt(account, stop, nowUs);
+  const cause = stopCauseAt(stop, nowUs);
   const withCause = cause ? [`${texts[0]} (${cause})`] : [];
   return [...withCause, ...texts].map((text) => `Earlier, ${text}.`);
 }
@@ -42,7 +42,7 @@ export function recapRun(
   if (!stop) return { ...word, stopTexts: [] };
   return {
     ...word,
-    stopTexts: recapStop(account, stop, view.timeUs),
+    stopTexts: recapStop(stop, view.timeUs),
     claim: { ...word.claim, stop },
   };
 }

@@ -3,8 +3,8 @@ import { comparePositions, endOfInstant, type Position } from '../../../sim/engi
 import type { PlayerHandle } from '../../player/create-player.ts';
 import { accountFeedOf } from '../account-feed.ts';
 
-/** How far to look beyond a last action that is still ahead. The longest covers a failover. */
-const TAILS_US = [1.5e6, 4e6, 8e6, 12e6];
+/** How far to look beyond a last action that is still ahead. The longest covers a failover, and MySQL's replay. */
+const TAILS_US = [1.5e6, 4e6, 8e6, 26e6];
 
 /**
  * Returns where a replay ends, with the account up to there. That is `reached`, unless actions lie

@@ -168,7 +168,8 @@ export class Replay {
   *#moveTo(stop: Stop, next: Stop | Position, animates: boolean): Move {
     const { kind, at } = stop;
     if (kind !== 'action') {
-      if (animates) yield* this.#approach(at.timeUs - APPROACH_US, at);
+      // Nothing happens in the last moments before a phase's stop.
+      if (animates) yield* this.#approach(at.timeUs - (kind === 'phase' ? 0 : APPROACH_US), at);
       return yield* this.#seek(at);
     }
     yield* this.#seek(at);

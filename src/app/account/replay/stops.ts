@@ -1,6 +1,7 @@
 /** Chooses the moments at which a replay stops. */
 import type { Account, AccountEntry } from '../../../analysis/account/account.ts';
 import { listActions } from '../../../analysis/account/actions/list-actions.ts';
+import { blockingPhases, type Phase } from '../../../analysis/failover/phases.ts';
 import type { Run } from '../../../scenario/run.ts';
 import {
   comparePositions,
@@ -20,13 +21,22 @@ export interface Effect {
 }
 
 export interface Stop {
-  readonly kind: 'start' | 'action' | 'aurora' | 'writes stop' | 'writes resume' | 'later';
+  readonly kind:
+    | 'start'
+    | 'action'
+    | 'aurora'
+    | 'phase'
+    | 'writes stop'
+    | 'writes resume'
+    | 'later';
   /** Actions at one position share a stop. A change in the writes has no entry. */
   readonly entries: readonly AccountEntry[];
   /** For an action, this is its own moment, and `findEffect` leads on from it. */
   readonly at: Position;
   /** An outage that closely follows the action, from its start until it is evident. */
   readonly outage?: Effect;
+  /** The phases of a failover that play on the way to this stop. */
+  readonly phases?: readonly Phase[];
 }
 
 const earlier = (a: Position, b: Position): Position => (comparePositions(a, b) < 0 ? a : b);
@@ -54,11 +64,42 @@ function actionStops(entries: readonly AccountEntry[], end: Position): Stop[] {
   return stops;
 }
 
+/** A phase's stop comes this long after its start, when the reads that it stops have stopped. */
+const INTO_PHASE_US = 1_000_000;
+
+/** The first phase has its action's stop, and a creation and a brief recovery have their entries'. */
+const needsStop = ({ kind, fromUs, toUs }: Phase): boolean =>
+  (kind === 'restarting' || kind === 'recovery') && toUs - fromUs > INTO_PHASE_US;
+
+const phaseStop = ({ fromUs }: Phase): Stop => ({
+  kind: 'phase',
+  entries: [],
+  at: endOfInstant(fromUs + INTO_PHASE_US),
+});
+
+/** The clients' brief reconnection gives up its stop to an earlier phase, which keeps the replay short. */
+const showsResumption = ({
+  isOpen,
+  isAbandoned,
+  phases = [],
+}: Account['writes'][number]): boolean =>
+  !isOpen && !isAbandoned && !(phases.some(needsStop) && phases.at(-1)?.kind === 'reconnecting');
+
+function withPhases(stops: readonly Stop[], all: readonly Phase[]): readonly Stop[] {
+  return stops.map((stop, k) => {
+    const sinceUs = stops[k - 1]?.at.timeUs ?? 0;
+    const phases = all.filter(({ fromUs, toUs }) => sinceUs < toUs && fromUs < stop.at.timeUs);
+    return phases.length > 0 ? { ...stop, phases } : stop;
+  });
+}
+
 export const canReplay = (run: Run): boolean =>
   listActions(run).some(({ status }) => status === 'applied');
 
 /** Returns the stops up to `end`, in order. There are none without an action. */
-export function listStops({ entries, writes, isHealing }: Account, end: Position): readonly Stop[] {
+export function listStops(account: Account, end: Position): readonly Stop[] {
+  const { entries, writes, isHealing } = account;
+  const phases = blockingPhases(account.failovers);
   const actions = actionStops(entries, end);
   const first = actions[0]?.entries[0]?.action?.interventions[0];
   if (!first) return [];
@@ -66,18 +107,20 @@ export function listStops({ entries, writes, isHealing }: Account, end: Position
   const others: Stop[] = entries.flatMap((entry) =>
     entry.action ? [] : { kind: 'aurora', entries: [entry], at: endOfInstant(entry.at.timeUs) },
   );
+  others.push(...phases.filter(needsStop).map(phaseStop));
   // Heavy packet loss causes outage after outage, so only the longest get stops.
   const outages = writes
     .filter(({ kind }) => kind === 'stopped')
     .sort((a, b) => b.toUs - b.fromUs - (a.toUs - a.fromUs))
     .slice(0, actions.length + 1);
-  for (const { fromUs, toUs, isOpen, isAbandoned, evidentUs = fromUs } of outages) {
+  for (const outage of outages) {
+    const { fromUs, toUs, evidentUs = fromUs } = outage;
     const index = actions.findLastIndex(({ at }) => at.timeUs <= evidentUs);
     const action = actions[index];
     if (action && !action.outage && evidentUs - action.at.timeUs <= EFFECT_US)
       actions[index] = { ...action, outage: { fromUs, toUs: evidentUs } };
     else others.push({ kind: 'writes stop', entries: [], at: endOfInstant(evidentUs) });
-    if (!isOpen && !isAbandoned)
+    if (showsResumption(outage))
       others.push({ kind: 'writes resume', entries: [], at: endOfInstant(toUs) });
   }
   const isWithin = ({ at }: Stop) => at.timeUs > first.at.timeUs && at.timeUs <= end.timeUs;
@@ -86,7 +129,7 @@ export function listStops({ entries, writes, isHealing }: Account, end: Position
   );
   if (isHealing && stops.every(({ at }) => end.timeUs - at.timeUs > EFFECT_US))
     stops.push({ kind: 'later', entries: [], at: end });
-  return [{ kind: 'start', entries: [], at: start }, ...stops];
+  return [{ kind: 'start', entries: [], at: start }, ...withPhases(stops, phases)];
 }
 
 export const startsOf = ({ entries }: Pick<Stop, 'entries'>) =>

@@ -152,9 +152,33 @@ export function drawCommitTrack(pen: Pen, tracks: Tracks, layout: TracksLayout):
   drawHeldWrites(pen, labels, tracks.commits.held, layout, scale);
   drawUncommitted(pen, labels, tracks, layout, scale);
   drawWidenedRequests(pen, labels, layout, scale);
-  const y = bottom(layout.commit) - 5;
+  drawOutageLabels(pen, labels, tracks, layout);
+}
+
+/** A failover's phases take the place of its outage's label. */
+function drawOutageLabels(pen: Pen, labels: TrackLabels, tracks: Tracks, layout: TracksLayout) {
+  const { commit: track } = layout;
+  const [y, stroke] = [bottom(track) - 5, pen.colors.failText];
+  const phases = tracks.phases.map((each) => ({ ...each, box: layout.boxOf(each, track) }));
+  const borders = phases.flatMap(({ box: { x } }) => [x, y - 12, x, bottom(track)]);
+  pen.lines('phases', 'mark', borders, { stroke, width: 1, cap: 'butt' });
+  const narrow = phases.filter((each) => !labels.putWithin(each.labels, stroke, each.box, [y]));
+  for (const {
+    labels: [text],
+    box,
+  } of narrow.toReversed()) {
+    const before = box.x - labels.widthOf(`${text} →`) - 4;
+    if (
+      !labels.put(`${text} →`, stroke, [
+        [before, y],
+        [before, y - 14],
+      ])
+    )
+      labels.put(`← ${text}`, stroke, [[right(box) + 4, y - 14]]);
+  }
   for (const outage of tracks.outages) {
+    if (phases.some(({ fromUs, toUs }) => fromUs <= outage.toUs && outage.fromUs <= toUs)) continue;
     const texts = outage.kind === 'stopped' ? ['writes stopped', 'stopped'] : ['cannot commit'];
-    labels.putWithin(texts, pen.colors.failText, layout.boxOf(outage, layout.commit), [y, y - 14]);
+    labels.putWithin(texts, stroke, layout.boxOf(outage, track), [y, y - 14]);
   }
 }

@@ -77,6 +77,7 @@ export class AccountSection {
         onChoose();
         apply(choice);
       };
+    const { openLesson } = page;
     this.#page = page;
     this.#list = new EntryList({
       goTo: choose((entry) => {
@@ -84,6 +85,7 @@ export class AccountSection {
         player.pause();
         player.seek(entry.at);
       }),
+      explainFailover: openLesson && (() => choose(openLesson)('failover')),
       toggle: choose((action) =>
         action.status === 'chosen' ? includeAgain(handle) : leaveOut(handle, action),
       ),

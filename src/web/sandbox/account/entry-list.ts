@@ -11,6 +11,8 @@ interface EntryActions {
   goTo(entry: AccountEntry): void;
   /** Leaves the action out, or includes it again. */
   toggle(action: RunAction): void;
+  /** Opens the story's part on failover. A saved page has no story. */
+  readonly explainFailover: (() => void) | undefined;
 }
 
 /** Tab visits this many entries on each side of the current one. The arrow keys reach all. */
@@ -28,6 +30,8 @@ const NO_PHRASE: MysqlPhrase = { text: '', tone: 'normal' };
 const canLeaveOut = ({ action, isAhead }: AccountEntry): boolean =>
   action?.status === 'applied' && !isAhead;
 
+const isFailover = ({ key }: AccountEntry): boolean => key.startsWith('failover-');
+
 interface RowState {
   readonly line: string;
   readonly mysql: MysqlPhrase;
@@ -35,6 +39,8 @@ interface RowState {
   readonly isTabStop: boolean;
   /** True for the one row whose “Without it” does not wait for the mouse or the focus. */
   readonly showsToggle: boolean;
+  /** True for the latest failover. */
+  readonly isExplained: boolean;
 }
 
 function createRow(entry: AccountEntry, actions: EntryActions) {
@@ -46,15 +52,29 @@ function createRow(entry: AccountEntry, actions: EntryActions) {
   const toggle = createButton('link', () => shown.action && actions.toggle(shown.action));
   const consequence = createElement('p', undefined);
   const phrase = createElement('div', styles['mysql']);
-  const root = createElement('li', styles['entry'], goTo, toggle, consequence, phrase);
+  const why = createButton(
+    `link ${styles['why']}`,
+    () => actions.explainFailover?.(),
+    'Why is failover faster?',
+  );
+  const root = createElement('li', styles['entry'], goTo, toggle, consequence, phrase, why);
   guardDoubleClicks(toggle, () => getText(toggle));
   const render = (next: AccountEntry, state: RowState): void => {
-    const { line, mysql, isCurrent, isTabStop, showsToggle } = state;
+    const { line, mysql, isCurrent, isTabStop, showsToggle, isExplained } = state;
     shown = next;
     const { action, tone, isAhead } = next;
     const status = action?.status ?? 'automatic';
     const texts = [action?.number, next.title, line, mysql.text];
-    const key = [...texts, status, tone, isAhead, isCurrent, isTabStop, showsToggle].join('|');
+    const key = [
+      ...texts,
+      status,
+      tone,
+      isAhead,
+      isCurrent,
+      isTabStop,
+      showsToggle,
+      isExplained,
+    ].join('|');
     if (key === renderedKey) return;
     renderedKey = key;
     const label = action ? TOGGLE_LABELS[action.status] : '';
@@ -67,6 +87,7 @@ function createRow(entry: AccountEntry, actions: EntryActions) {
     Object.assign(root.dataset, { status, tone, ahead: String(isAhead) });
     root.toggleAttribute('data-shows-toggle', showsToggle);
     const tabIndex = isTabStop ? 0 : -1;
+    Object.assign(why, { tabIndex, hidden: !isExplained });
     Object.assign(goTo, { tabIndex, ariaCurrent: isCurrent ? 'true' : null });
     const hidden = !label || (isAhead && status === 'applied');
     Object.assign(toggle, { tabIndex, hidden, ariaLabel: `${label}: ${next.title}` });
@@ -95,6 +116,7 @@ export class EntryList {
     const lines = listLines(entries);
     const offered =
       entries.slice(0, current + 1).findLast(canLeaveOut) ?? entries.find(canLeaveOut);
+    const explained = this.#actions.explainFailover && entries.findLast(isFailover);
     this.#rows = new Map(
       entries.map((entry, i) => {
         const row = before.get(entry.key) ?? createRow(entry, this.#actions);
@@ -104,6 +126,7 @@ export class EntryList {
           isCurrent: i === current,
           isTabStop: Math.abs(i - current) <= TAB_STOP_REACH,
           showsToggle: entry === offered,
+          isExplained: entry === explained,
         });
         return [entry.key, row];
       }),

@@ -171,7 +171,9 @@ export class SandboxBar {
     if (this.#wordField.hidden && main !== WRITE_LABEL) this.#wordField.after(this.#writeLink);
     else this.#writeLink.remove();
     this.playback.setHasTools(hasTools);
-    this.playback.setHidden(steps !== null, replayEntry !== undefined);
+    // An embed has no account, and so no phases.
+    const showsPhases = !!steps?.followsFailover && !!this.#actions.openMenu;
+    this.playback.setHidden(steps !== null, replayEntry !== undefined || showsPhases);
     this.#renderSteps(steps);
     // Escape and the browser's Back also switch the bars.
     if (focused?.closest('[hidden]') || focused?.isConnected === false) focusMainButton();

@@ -170,6 +170,7 @@ export function steppingScreen(
     exitLabel: returnsToSql ? null : exitLabel,
     isTyped,
     canGoBack: stepper.canGoBack(),
+    followsFailover: isWriteMoment(step) && hasLostWriter(step.request),
   };
   const content = contentOf(step);
   const usual = destroyedWriteCaption(step) ?? captionAt(step, content.caption, isTouch);

@@ -1,6 +1,7 @@
 /** What the sandbox shows during a replay. The words are the live caption's and the account's. */
 
 import { detailOf, leadOf } from '../../../analysis/account/words/facts.ts';
+import { PHASE_NAMES } from '../../../analysis/failover/phases.ts';
 import type { Replay } from '../../../app/account/replay/replay.ts';
 import { type Stop, startsOf } from '../../../app/account/replay/stops.ts';
 import { states } from '../../../lessons/captions/cluster/facts.ts';
@@ -23,7 +24,15 @@ import type { ScreenContent, StepControls } from '../sandbox-screen.ts';
 const MAX_SEGMENTS = 24;
 const MAX_TITLES = 2;
 
-function titleOf({ kind, entries }: Stop): string {
+const namePhases = ({ phases = [] }: Stop): string =>
+  phases
+    .slice(-2)
+    .map(({ kind }) => PHASE_NAMES[kind])
+    .join(', then ');
+
+function titleOf(stop: Stop): string {
+  const { kind, entries } = stop;
+  if (kind === 'phase') return capitalize(namePhases(stop));
   if (kind === 'start') return 'Before the first action';
   const titles = entries.slice(0, MAX_TITLES).map(({ title }) => title);
   const more = entries.length > MAX_TITLES ? `, and ${entries.length - MAX_TITLES} more` : '';
@@ -57,7 +66,9 @@ function controlsOf({ stops, index, isMoving, isPlaying }: Replay, stop: Stop): 
 /** The live caption changes many times on the way, so a line that stays true replaces it. */
 const movingCaption = (stop: Stop): Caption => ({
   id: 'replay.moving',
-  headline: ['start', 'action'].includes(stop.kind) ? `${titleOf(stop)}.` : 'Time passes…',
+  headline: ['start', 'action'].includes(stop.kind)
+    ? `${titleOf(stop)}.`
+    : `${capitalize(namePhases(stop)) || 'Time passes'}…`,
   detail: '',
   claim: {},
 });

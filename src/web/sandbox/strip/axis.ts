@@ -9,7 +9,8 @@ import { isRed, piecesOf } from '../../../analysis/account/clients/pieces.ts';
 import type { MysqlAccount } from '../../../analysis/account/mysql/mysql-account.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
-import { type Axis, axisThrough, knotsOf } from './knots.ts';
+import { failoverPeriods, MIN_FAILOVER_US, scaleFailovers } from './failover-axis.ts';
+import { type Axis, axisThrough, growTo, knotsOf } from './knots.ts';
 import { chooseSpans, type WidenedSpan, widenWrites } from './widen-writes.ts';
 
 /** Actions that are closer than this count as simultaneous. */
@@ -31,11 +32,11 @@ const GROWTH_FACTOR = 1.2;
 const COMPRESSION_FACTOR = 1.5;
 const EVENT_KNOTS = 200;
 
-/** Multiplies `start` by `factor` until it reaches `value`. */
-const growTo = (value: number, start: number, factor: number): number =>
-  start >= value ? start : growTo(value, start * factor, factor);
-
 const gapsOf = (knots: readonly Micros[]): Micros[] => pairs(knots, (from, to) => to - from);
+
+const actionTimesOf = (entries: Account['entries']): Micros[] => [
+  ...new Set(entries.flatMap(({ action, at }) => (action ? at.timeUs : []))),
+];
 
 /** Draws time to scale, except for spans so long that they would crowd the actions together. */
 function compressedAxis(
@@ -59,7 +60,7 @@ function compressedAxis(
   if (lastUs < MIN_GAP_US)
     return scaleLinear([0, growTo(edgeUs, MIN_AXIS_US, 2)], [0, 1]).clamp(true);
 
-  const actionTimes = knotsOf(entries.flatMap(({ action, at }) => (action ? at.timeUs : [])));
+  const actionTimes = knotsOf(actionTimesOf(entries));
   const gaps = sort(gapsOf(actionTimes).filter((us) => us >= MIN_GAP_US));
   const shortGapUs = Math.min(
     gaps[Math.floor(gaps.length / 4)] ?? Infinity,
@@ -124,12 +125,13 @@ export function timeAxis(
   edgeUs: Micros,
   widthPx: number,
   mysql?: MysqlAccount | null,
+  failoverUs = MIN_FAILOVER_US,
 ): StripAxis {
   // Beside MySQL, the strip draws no reads.
   const all = mysql
     ? [
         ...accounts,
-        ...[mysql, mysql.original ?? []].flat().map(({ writes }) => ({ entries: [], writes })),
+        ...[mysql, mysql.original ?? []].flat().map((each) => ({ ...each, entries: [] })),
       ].map((each) => ({ ...each, reads: [] }))
     : accounts;
   const spans = [
@@ -137,14 +139,25 @@ export function timeAxis(
     ...(mysql?.catchUp ? [{ ...mysql.catchUp, share: CATCH_UP_SHARE }] : []),
   ];
   const rest = 1 - sum(spans, ({ share }) => share);
-  const compressed = compressedAxis(all, edgeUs, rest * widthPx);
+  const failovers = failoverPeriods(all, edgeUs);
+  const compressed = scaleFailovers(
+    compressedAxis(all, edgeUs, rest * widthPx),
+    failovers,
+    actionTimesOf(accounts.flatMap(({ entries }) => entries)),
+    failoverUs,
+  );
   const axis = widenWrites(compressed, spans);
   const open = all
     .flatMap(({ writes, reads }) => [...piecesOf(writes), ...reads])
     .filter((piece) => piece.isOpen && isRed(piece));
   const share = Math.min(OPEN_OUTAGE_SHARE, OPEN_OUTAGE_PX / widthPx);
   return {
-    axis: magnify(axis, max(open, ({ fromUs }) => fromUs) ?? edgeUs, edgeUs, share),
+    axis: magnify(
+      axis,
+      Math.max(max(open, ({ fromUs }) => fromUs) ?? edgeUs, failovers.at(-1)?.toUs ?? 0),
+      edgeUs,
+      share,
+    ),
     spans,
     unwidened: (us) => rest * compressed(us),
   };

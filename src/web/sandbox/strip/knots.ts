@@ -13,6 +13,10 @@ export const axisThrough = (knots: readonly (readonly [us: Micros, fraction: num
 
 export const knotsOf = (times: readonly Micros[]): Micros[] => sort(new Set([0, ...times]));
 
+/** Multiplies `start` by `factor` until it reaches `value`. */
+export const growTo = (value: number, start: number, factor: number): number =>
+  start >= value ? start : growTo(value, start * factor, factor);
+
 export const endOf = (axis: Axis): Micros => axis.domain().at(-1) ?? 0;
 
 export const isToScale = (axis: Axis): boolean =>

@@ -3,6 +3,7 @@ import { sort } from 'd3-array';
 import type { AccountEntry } from '../../../analysis/account/account.ts';
 import type { Stretch } from '../../../analysis/account/clients/experience.ts';
 import { isRed, type Piece, piecesOf } from '../../../analysis/account/clients/pieces.ts';
+import type { Phase, PhaseKind } from '../../../analysis/failover/phases.ts';
 import type { Micros, Position } from '../../../sim/engine/time.ts';
 import type { StripAxis } from './axis.ts';
 import { entryLabel, inOneLine, isLeftOut, type Requests, stretchLabels } from './strip-text.ts';
@@ -20,6 +21,8 @@ export interface Box {
   readonly kind:
     | MarkKind
     | Piece['kind']
+    | PhaseKind
+    | 'phase-name'
     | 'stem'
     | 'label'
     | 'outage-label'
@@ -69,7 +72,7 @@ export const firstThatFits = (
 
 export const overlap = (a: Box, b: Box): boolean => a.left < b.right && b.left < a.right;
 
-const isFree = (space: StripSpace, box: Box, taken: readonly Box[]): boolean =>
+export const isFree = (space: StripSpace, box: Box, taken: readonly Box[]): boolean =>
   box.left >= 0 && box.right <= space.widthPx && !taken.some((other) => overlap(box, other));
 
 function markKind(entry: AccountEntry): MarkKind {
@@ -131,6 +134,8 @@ interface LaneOptions {
   readonly isTall: boolean;
   /** True if a lane of reads has a dot for each answer, as a lane of writes always has. */
   readonly hasDots?: boolean;
+  /** An outage leaves its labels to these. */
+  readonly phases?: readonly Phase[];
   /** Where a stretch that still lasts is drawn to. */
   readonly untilUs: Micros;
 }
@@ -138,14 +143,17 @@ interface LaneOptions {
 const needsLabel = (piece: Piece): boolean =>
   piece.kind === 'stopped' || piece.kind === 'slower' || (piece.isOpen && isRed(piece));
 
-function stretchBox(space: StripSpace, stretch: Piece, { requests, isTall, untilUs }: LaneOptions) {
+const hasPhases = (piece: Piece, { phases = [] }: LaneOptions): boolean =>
+  isRed(piece) && phases.some(({ fromUs, toUs }) => fromUs <= piece.toUs && piece.fromUs <= toUs);
+
+function stretchBox(space: StripSpace, stretch: Piece, options: LaneOptions) {
+  const { requests, isTall, untilUs } = options;
   const { kind, fromUs, toUs, isOpen } = stretch;
   const left = xOf(space, fromUs);
   const minPx = needsLabel(stretch) ? MIN_OUTAGE_PX : 0;
   const right = Math.max(xOf(space, isOpen ? untilUs : toUs), left + minPx);
-  const texts = stretchLabels(stretch, requests).flatMap((label) =>
-    isTall ? [inOneLine(label), label] : inOneLine(label),
-  );
+  const labels = hasPhases(stretch, options) ? [] : stretchLabels(stretch, requests);
+  const texts = labels.flatMap((label) => (isTall ? [inOneLine(label), label] : inOneLine(label)));
   return { kind, left, right, text: firstThatFits(space, texts, right - left - GAP_PX), stretch };
 }
 
@@ -218,7 +226,7 @@ export function layOutLane(
   }
   const labels = placeSideLabels(
     space,
-    boxes.filter(({ stretch }) => needsLabel(stretch)),
+    boxes.filter(({ stretch }) => needsLabel(stretch) && !hasPhases(stretch, options)),
     options.requests,
   );
   const isCovered = (box: Box): boolean => !isFree(space, textBoxOf(space, box), labels);

@@ -31,6 +31,7 @@ import { holdsSpokenValue, TIME_REFRESH_MS } from '../../frame/playback-controls
 import type { SandboxPage } from '../sandbox-page.ts';
 import { eventAxis, type StripAxis, timeAxis } from './axis.ts';
 import { commitAt, commitNear, DOT_REACH_PX } from './commit-dots.ts';
+import { expectedFailoverUs } from './failover-axis.ts';
 import type { Axis } from './knots.ts';
 import { type Mark, placeMarks, type StripSpace } from './layout.ts';
 import { bindLoopHandle } from './loop-handles.ts';
@@ -234,7 +235,13 @@ class Strip {
     this.#axisWidthPx = (this.#widthPx || HIDDEN_WIDTH_PX) - namesPx;
     const plain = tools?.spacesEventsEvenly
       ? eventAxis(this.#player, edgeUs)
-      : timeAxis(accounts, edgeUs, this.#axisWidthPx, this.#mysql);
+      : timeAxis(
+          accounts,
+          edgeUs,
+          this.#axisWidthPx,
+          this.#mysql,
+          expectedFailoverUs(this.#player.run().scenario.config),
+        );
     // With the tools, the user chooses between time and events.
     this.#stripAxis =
       accounts[0] && !tools

@@ -3,11 +3,13 @@ import type { Stretch, Success } from '../../../analysis/account/clients/experie
 import type { MysqlAccount } from '../../../analysis/account/mysql/mysql-account.ts';
 import { findUnstated } from '../../../analysis/account/stated-caveats.ts';
 import { listFailures } from '../../../analysis/account/words/read-routes.ts';
+import { type Phase, phasesOf } from '../../../analysis/failover/phases.ts';
 import type { FirstRequest } from '../../../analysis/tracks/first-requests.ts';
 import { createElement, setText, setTickingText } from '../../../graphics/host/dom.ts';
 import type { AppendLog } from '../../../sim/engine/containers/append-log.ts';
 import type { Micros, Position } from '../../../sim/engine/time.ts';
 import { capitalize } from '../../../text/format.ts';
+import { formatSpan } from '../../../text/span.ts';
 import { layOutDots } from './commit-dots.ts';
 import { isToScale } from './knots.ts';
 import {
@@ -18,6 +20,7 @@ import {
   type Mark,
   type StripSpace,
 } from './layout.ts';
+import { layOutPhaseNames, layOutPhases } from './phase-bars.ts';
 import { layOutBars, layOutTints } from './request-bars.ts';
 import styles from './strip.module.css';
 import type { Requests } from './strip-text.ts';
@@ -32,6 +35,7 @@ interface Lane {
   readonly name: string;
   readonly requests: Requests;
   readonly stretches: readonly Stretch[];
+  readonly phases?: readonly Phase[];
   /** Each is drawn as a dot. */
   readonly successes: AppendLog<Success> | null;
   /** The reads that failed outside a stop. */
@@ -86,7 +90,14 @@ export function listLanes(
     const { writes: stretches, commits: successes } = account;
     const name = nameOf(mysql && 'Aurora', k);
     const reads = showsReads ? readsLaneOf(account, readsName) : null;
-    const lane: Lane = { name, requests: 'writes', stretches, successes, isTall: !reads && !mysql };
+    const lane: Lane = {
+      name,
+      requests: 'writes',
+      stretches,
+      successes,
+      phases: phasesOf(account),
+      isTall: !reads && !mysql,
+    };
     const bars = k === 0 ? requestsOf(spans) : [];
     if (!reads) return [{ ...lane, bars }];
     return [lane, reads].map((each) => ({
@@ -98,10 +109,11 @@ export function listLanes(
   const isBehind = mysql.untilUs < (accounts[0]?.untilUs ?? 0);
   const runs = chosen && mysql.original ? [mysql, mysql.original] : [mysql];
   const mysqlLanes = runs.map(
-    ({ writes, commits, untilUs }, k): Lane => ({
+    ({ writes, failovers, commits, untilUs }, k): Lane => ({
       name: nameOf('MySQL', k),
       requests: 'writes',
       stretches: writes,
+      phases: phasesOf({ failovers, writes }),
       successes: commits,
       bars: k === 0 ? spans.flatMap(({ counterpart }) => counterpart ?? []) : [],
       isTall: false,
@@ -122,27 +134,56 @@ export const withUnstatedCaveats = (lanes: readonly Lane[], stated: string): rea
     ),
   }));
 
-/** Returns the line below the lanes. A narrow strip shortens it, and keeps the footnote longest. */
+/** The phases take the place of an outage's own figure. Returns its wordings, longest first. */
+function describeTotals(lanes: readonly Lane[]): readonly string[] {
+  const writes = lanes.filter(({ requests }) => requests === 'writes');
+  const stops = writes.map(({ stretches }) => stretches.filter(({ phases }) => phases));
+  const figures = writes.flatMap(({ name }, k) => {
+    const stop = stops[k]?.at(-1);
+    if (!stop) return [];
+    const length = formatSpan(stop.toUs - stop.fromUs) + (stop.isOpen ? ' so far' : '');
+    return writes.length > 1 ? `${length} (${name})` : length;
+  });
+  if (figures.length === 0) return [];
+  const verb = stops.some(({ length }) => length > 1) ? 'last stopped' : 'stopped';
+  const total = figures.join(', ');
+  return [`writes ${verb} for ${total}`, `${verb} for ${total}`, total];
+}
+
+/** Returns the line below the lanes. A narrow strip shortens it, and keeps the caveats longest. */
 export function noteOf(space: StripSpace, lanes: readonly Lane[]): string {
-  const caveats = lanes
+  const qualified = lanes
     .flatMap(({ requests, stretches }) => (requests === 'writes' ? stretches : []))
-    .flatMap(({ caveat }) => (caveat ? caveat.split(', ') : []));
-  const footnote = caveats.length > 0 ? `* ${[...new Set(caveats)].join(', ')}` : '';
+    .filter(({ caveat }) => caveat);
+  const caveats = [...new Set(qualified.flatMap(({ caveat = '' }) => caveat.split(', ')))].join(
+    ', ',
+  );
+  const totals = describeTotals(lanes);
+  const isFootnote = qualified.some(({ phases }) => !phases);
+  const facts = (total = ''): string =>
+    isFootnote ? `${total}    * ${caveats}` : [total, caveats].filter(Boolean).join(', ');
   const after = (scale: string): string =>
-    `${isToScale(space.axis) ? '' : scale}    ${footnote}`.trim();
-  const [long, short] = [after('not to scale: single writes are magnified'), after('not to scale')];
+    `${isToScale(space.axis) ? '' : scale}    ${facts(totals[0]).trim()}`.trim();
+  const hasPhases = lanes.some(({ phases }) => phases?.length);
   const hasWrite = lanes.some(({ bars }) => bars?.some(({ isRead }) => !isRead));
+  const long = after(
+    hasPhases ? 'to scale only within a failover' : 'not to scale: single writes are magnified',
+  );
   // Only a note within half of the width can make way for the handle.
-  if (hasWrite && space.measure(long) + GRIP_PX <= space.widthPx / 2) return long;
-  return footnote && space.measure(short) > space.widthPx ? footnote : short;
+  if ((hasPhases || hasWrite) && space.measure(long) + GRIP_PX <= space.widthPx / 2) return long;
+  const notes = [after('not to scale'), ...(totals.length > 0 ? totals : ['']).map(facts)]
+    .map((each) => each.trim())
+    .filter(Boolean);
+  return notes.find((each) => space.measure(each) <= space.widthPx) ?? notes.at(-1) ?? '';
 }
 
 /** Returns a lane's boxes, each after those that it covers. */
 export function layOutRow(space: StripSpace, lane: Lane, untilUs: Micros): readonly Box[] {
-  const { stretches, successes, failures = [], bars = [], isTall } = lane;
+  const { stretches, successes, phases = [], failures = [], bars = [], isTall } = lane;
   const boxes = layOutLane(space, stretches, { untilUs, ...lane, hasDots: !!successes });
   return [
     ...boxes,
+    ...layOutPhases(space, phases, lane.untilUs ?? untilUs, boxes),
     ...layOutTints(space, space.spans ?? [], boxes),
     ...(successes ? layOutDots(space, successes, boxes, isTall) : []),
     ...layOutBars(space, bars, boxes),
@@ -187,7 +228,9 @@ export class StripRows {
     hasNames: boolean,
   ): void {
     this.marks = marks;
-    this.#drawRow(this.#marks, layOutMarks(space, this.marks), space);
+    const boxes = lanes.map((lane) => layOutRow(space, lane, untilUs));
+    const above = layOutMarks(space, marks);
+    this.#drawRow(this.#marks, [...above, ...layOutPhaseNames(space, boxes.flat(), above)], space);
     const [names, rows] = [this.#names, this.#lanes].map((each) => childrenOf(each, lanes.length));
     for (const [k, lane] of lanes.entries()) {
       const [name, row] = [names?.[k], rows?.[k]];
@@ -195,7 +238,7 @@ export class StripRows {
       setText(name, hasNames || lanes.length > 1 ? lane.name : '');
       for (const each of [name, row]) each.toggleAttribute('data-tall', lane.isTall);
       row.dataset['requests'] = lane.requests;
-      this.#drawRow(row, layOutRow(space, lane, untilUs), space);
+      this.#drawRow(row, boxes[k] ?? [], space);
     }
     const note = noteOf(space, lanes);
     setText(this.#note, note);

@@ -8,6 +8,7 @@ import { type Piece, piecesOf } from '../../../analysis/account/clients/pieces.t
 import type { MysqlAccount } from '../../../analysis/account/mysql/mysql-account.ts';
 import { listFailures } from '../../../analysis/account/words/read-routes.ts';
 import { formatSilence, nameSilentReplicas } from '../../../analysis/account/words/read-stops.ts';
+import { describePhases } from '../../../analysis/failover/phases.ts';
 import type { FirstRequest } from '../../../analysis/tracks/first-requests.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
@@ -32,12 +33,17 @@ export function stretchLabels(stretch: Piece, requests: Requests): readonly stri
   return [`slower: ${wait} per commit`, `slower:\n${wait} each`, `${wait}\neach`];
 }
 
+function describeStop({ caveat, phases }: Piece, label: string): string {
+  const length = label.replace('*', '') + (caveat ? `, ${caveat}` : '');
+  return phases ? `${length}: ${describePhases(phases)}` : length;
+}
+
 /** Returns nothing for an idle time. */
 function describeStretch(stretch: Piece, requests: Requests): string | undefined {
   const { count, medianWaitUs } = stretch;
   const [label] = stretchLabels(stretch, requests);
-  if (label && requests === 'writes' && stretch.caveat)
-    return `${label.replace('*', '')}, ${stretch.caveat}`;
+  if (label && requests === 'writes' && stretch.kind === 'stopped')
+    return describeStop(stretch, label);
   if (label || count === 0) return label && inOneLine(label);
   const total = formatCount(count, requests === 'writes' ? 'commit' : 'read');
   if (medianWaitUs === null) return total;
@@ -71,13 +77,13 @@ function outageLabels(
   const hasFootnote = requests === 'writes' && caveat;
   const length = formatSpan(toUs - fromUs) + (hasFootnote ? '*' : '');
   // Reads can fail at one replica while another one answers.
-  const word = requests === 'reads' && count > 0 ? 'some stopped' : 'stopped';
+  const word = requests === 'writes' ? 'stopped' : count > 0 ? 'some stopped' : 'no reads';
   const full = `${word} for ${length}${isOpen ? ' so far' : ''}`;
   return [
     ...(caveat && !hasFootnote ? [`${full}, ${caveat}`] : []),
     full,
     `${word}\n${length}`,
-    length,
+    word === 'no reads' ? word : length,
   ];
 }
 
@@ -113,7 +119,9 @@ export function describeTime(
     const stretch = piecesOf(stretches).findLast(({ fromUs }) => fromUs <= us);
     const text = stretch && describeStretch(stretch, requests);
     const failed = requests === 'reads' && stretch ? countFailures(account, stretch) : 0;
-    const facts = [text, failed > 0 && `${failed} failed`].filter(Boolean).join(', ');
+    const facts = [text?.replace(/^no reads/, 'stopped'), failed > 0 && `${failed} failed`]
+      .filter(Boolean)
+      .join(', ');
     return facts ? [`${owner}${requests}: ${facts}`] : [];
   };
   const lanes = [

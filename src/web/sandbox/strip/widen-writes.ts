@@ -21,6 +21,7 @@ const BORROWED_SHARE = 0.6;
 const MIN_BORROWED_PX = 8;
 /** The latest burst gains this share of the strip, so that a queue can be seen to grow and to drain. */
 const BURST_SHARE = 0.3;
+const CRASHED_BURST_SHARE = 0.05;
 /** That room covers this many times the burst's own length. */
 const BURST_SPANS = 2.5;
 /** A request in progress is expected to take at least this long, so its bar grows into its room. */
@@ -70,6 +71,12 @@ const hidesOwn = ({ request }: Span, others: Iterable<Span>): boolean =>
     (other) => other.request?.isOwn && other.fromUs < request.toUs && request.fromUs < other.toUs,
   );
 
+/** A failover that cuts a burst short must stay to scale, and needs the room more. */
+function widenBurst({ fromUs, toUs }: Span, { failovers }: Account): WidenedSpan {
+  const crash = failovers.find((each) => fromUs < each.fromUs && each.fromUs < toUs);
+  return { fromUs, toUs: crash?.fromUs ?? toUs, share: crash ? CRASHED_BURST_SHARE : BURST_SHARE };
+}
+
 /** Chooses the first request after each action. If room runs out, the latest actions keep theirs. */
 export function chooseSpans(
   account: Account | undefined,
@@ -94,7 +101,7 @@ export function chooseSpans(
   const burst = latestBurst && burstOf(latestBurst);
   return [
     ...shown.map((each) => ({ ...each, share })),
-    ...(burst ? [{ ...burst, share: BURST_SHARE }] : []),
+    ...(burst ? [widenBurst(burst, account)] : []),
   ];
 }
 

@@ -1,0 +1,102 @@
+/** Splits an outage into its phases. What a bar has no room for stands beside it, or above it. */
+import { sort } from 'd3-array';
+import { describePhase, PHASE_NAMES, type Phase } from '../../../analysis/failover/phases.ts';
+import type { Micros } from '../../../sim/engine/time.ts';
+import { formatSpan } from '../../../text/span.ts';
+import {
+  type Box,
+  firstThatFits,
+  isFree,
+  type StripSpace,
+  textBoxOf,
+  widthOf,
+  xOf,
+} from './layout.ts';
+
+/** A recovery of a few milliseconds must show beside the handle. */
+const MIN_PHASE_PX = 6;
+const PADDING_PX = 8;
+
+interface PhaseBox extends Box {
+  readonly phase: Phase;
+}
+
+const figureOf = ({ fromUs, toUs }: Phase): string => formatSpan(toUs - fromUs);
+const briefLabelOf = (phase: Phase): string => describePhase({ ...phase, isOpen: false });
+
+/** The clients' reconnection is usually brief, and then needs no label. */
+const isMinor = ({ kind, isOpen }: Phase): boolean => kind === 'reconnecting' && !isOpen;
+
+function phaseBox(space: StripSpace, phase: Phase, untilUs: Micros): PhaseBox {
+  const { kind, fromUs, toUs, isOpen } = phase;
+  const left = xOf(space, fromUs);
+  const minPx = kind === 'reconnecting' ? 0 : MIN_PHASE_PX;
+  const right = Math.max(xOf(space, isOpen ? untilUs : toUs), left + minPx);
+  const texts = [describePhase(phase), briefLabelOf(phase), isMinor(phase) ? '' : figureOf(phase)];
+  return { kind, left, right, text: firstThatFits(space, texts, right - left), phase };
+}
+
+function sideLabel(space: StripSpace, box: PhaseBox, taken: readonly Box[]): PhaseBox | undefined {
+  const { phase, left, right } = box;
+  return [describePhase(phase), figureOf(phase)]
+    .flatMap((text) => {
+      const px = widthOf(space, `${text} →`) + PADDING_PX;
+      const before = { left: left - px, right: left, text: `${text} →` };
+      const after = { left: right, right: right + px, text: `← ${text}` };
+      // The time after a phase that still runs is empty, and that after a failover has its commits.
+      return phase.isOpen ? [after, before] : [before, after];
+    })
+    .map((place): PhaseBox => ({ ...place, kind: 'outage-label', phase }))
+    .find((place) => isFree(space, place, taken));
+}
+
+/** Returns the bars, each after those that it covers, and then their side labels. */
+export function layOutPhases(
+  space: StripSpace,
+  phases: readonly Phase[],
+  untilUs: Micros,
+  others: readonly Box[],
+): readonly PhaseBox[] {
+  const bars = phases
+    .map((phase) => phaseBox(space, phase, untilUs))
+    .filter(({ left, right }) => left < right);
+  const unlabeled = bars.filter(({ text, phase }) => !text && !isMinor(phase));
+  const taken = [
+    ...[...others, ...bars].flatMap((box) => (box.text ? textBoxOf(space, box) : [])),
+    ...unlabeled,
+  ];
+  const labels: PhaseBox[] = [];
+  for (const bar of unlabeled.toReversed()) {
+    const label = sideLabel(space, bar, [...taken, ...labels]);
+    if (label) labels.push(label);
+  }
+  return [...sort(bars, ({ left, right }) => left - right), ...labels];
+}
+
+/** Names, in the row of the marks, the phases that show only their figures. Lanes share a name. */
+export function layOutPhaseNames(
+  space: StripSpace,
+  rows: readonly (Box | PhaseBox)[],
+  marks: readonly Box[],
+): readonly Box[] {
+  const unnamed = rows.filter(
+    (box): box is PhaseBox =>
+      'phase' in box && !!box.text && !box.text.includes(PHASE_NAMES[box.phase.kind]),
+  );
+  const names: Box[] = [];
+  for (const { phase, left, right } of unnamed) {
+    const text = PHASE_NAMES[phase.kind];
+    const [px, taken] = [widthOf(space, text), [...marks, ...names]];
+    if (
+      names.some((each) => each.text === text && each.left <= right + px && left - px <= each.right)
+    )
+      continue;
+    const center = (left + right - px) / 2;
+    const starts = [center, ...taken.flatMap((each) => [each.right, each.left - px])];
+    const name = sort(starts, (x) => Math.abs(x - center))
+      .map((x): Box => ({ kind: 'phase-name', left: x, right: x + px, text }))
+      .find((box) => box.left < right && left < box.right && isFree(space, box, taken));
+    if (name) names.push(name);
+  }
+  return names;
+}

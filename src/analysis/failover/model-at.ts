@@ -17,7 +17,7 @@ export function failoverModelAt(
     timeUs,
     aurora: aurora && { recording: aurora, state: stateAt(aurora, timeUs) },
     mysql: mysql && { recording: mysql, state: stateAt(mysql, timeUs) },
-    servedPage: page && page.timeUs <= timeUs ? page : null,
+    servedPage: page ?? null,
     trials: trials ?? null,
   };
 }

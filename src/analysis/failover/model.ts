@@ -52,6 +52,8 @@ export interface FailoverResult {
   readonly openUs: Micros;
   /** The commits from the start of the burst until the crash. */
   readonly commits: number;
+  /** The share of that time in which writes waited for space in the log. */
+  readonly stalledShare: number;
   /** The acknowledged commits that the recovery did not keep. */
   readonly lostCommits: number;
   readonly replayedRecords: number;
@@ -123,7 +125,7 @@ export interface FailoverModel {
   readonly timeUs: Micros;
   readonly aurora: Side<AuroraRecording> | null;
   readonly mysql: Side<MysqlRecording> | null;
-  /** The page that the picture follows, once it has been served. */
+  /** The page that the picture follows. It may still be to come. */
   readonly servedPage: ServedPage | null;
   readonly trials: readonly SizeTrial[] | null;
 }

@@ -6,6 +6,7 @@ import { instanceHealthView } from '../../sim/aurora/view/view-instances.ts';
 import { hostOfSegment, INITIAL_WRITER_ID, replicaId } from '../../sim/aurora/volume/topology.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 import type { Timeline } from '../../sim/engine/timeline.ts';
+import { readAuroraPhases, startAuroraPhases } from './aurora-phases.ts';
 import type { AuroraRecording, InstanceState, ServedPage } from './model.ts';
 import { auroraPile } from './pile.ts';
 import { CommitTally, failoverTimes, sampleStates } from './sampler.ts';
@@ -19,12 +20,14 @@ export function* recordAurora(
 ): Generator<void, AuroraRecording, void> {
   const world = timeline.kernel;
   const { hosts, config } = world.network.cluster;
+  let phases = startAuroraPhases(config);
   const commits = new CommitTally();
   const openings: NoteOf<'volume-opened'>[] = [];
   const servedPages: ServedPage[] = [];
 
   function onEvent(event: AuroraEvent): void {
     commits.read(event);
+    phases = readAuroraPhases(phases, event);
     for (const note of event.notes) {
       if (note.type === 'volume-opened') openings.push(note);
       if (note.type !== 'page-answered' || openings.length === 0) continue;
@@ -57,7 +60,7 @@ export function* recordAurora(
     }),
   });
   const [opened] = openings;
-  const times = failoverTimes(samples);
+  const times = failoverTimes(phases, timeline.position);
   const result =
     times && opened
       ? {
@@ -65,6 +68,7 @@ export function* recordAurora(
           commits: commits.sinceBurst,
           lostCommits: commits.all.filter(({ lsn }) => lsn > opened.vdl).length,
           replayedRecords: 0,
+stalledShare: 0,
           openTransactions: opened.undo,
         }
       : null;

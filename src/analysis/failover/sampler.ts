@@ -3,10 +3,11 @@ import { deepEqual } from '../../scenario/json-values.ts';
 import type { AuroraSystem } from '../../sim/aurora/aurora-event.ts';
 import type { Lsn, TxnId } from '../../sim/database/ids.ts';
 import type { SimEvent } from '../../sim/engine/sim-event.ts';
-import type { Micros } from '../../sim/engine/time.ts';
+import type { Micros, Position } from '../../sim/engine/time.ts';
 import type { Timeline } from '../../sim/engine/timeline.ts';
 import type { BaselineSystem } from '../../sim/mysql/baseline-event.ts';
 import type { InstanceState, Sample, SideState } from './model.ts';
+import { failoversAt, type PhaseKind, type PhaseLog } from './phases.ts';
 
 /** A frame of the burst covers more time than this, which is enough for some 100 events. */
 const SAMPLE_INTERVAL_US = 500;
@@ -18,6 +19,8 @@ type System = AuroraSystem | BaselineSystem;
 export class CommitTally {
   readonly all: { readonly txn: TxnId; readonly lsn: Lsn }[] = [];
   burstUs: Micros | null = null;
+  /** The size that the burst gives MySQL's log. */
+  logMb: number | undefined;
   #beforeBurst = 0;
   #hasCrashed = false;
 
@@ -31,6 +34,7 @@ export class CommitTally {
     const act = envelope.type === 'INTERVENTION' ? envelope.message.intervention.act : null;
     if (act?.op === 'write' && act.perSecond !== undefined) {
       this.burstUs = timeUs;
+      this.logMb = act.logMb;
       this.#beforeBurst = this.all.length;
     }
     for (const note of notes) if (note.type === 'commit-returned') this.all.push(note);
@@ -74,17 +78,12 @@ export function* sampleStates<S extends System, State extends SideState>(
   return samples;
 }
 
-/** Returns when the writer went down, and when its target began each later phase. */
-export function failoverTimes(samples: readonly Sample<SideState>[]) {
-  const firstUs = (role: 'writer' | 'target', status: InstanceState['status']) =>
-    samples.find(({ state }) => state[role].status === status)?.timeUs;
-  const crashUs = firstUs('writer', 'down');
-  const [restartedUs, openUs] = [firstUs('target', 'recovering'), firstUs('target', 'open')];
-  if (crashUs === undefined || restartedUs === undefined || openUs === undefined) return null;
-  return {
-    crashUs,
-    noticedUs: firstUs('target', 'restarting') ?? restartedUs,
-    restartedUs,
-    openUs,
-  };
+/** Returns the ends of the first failover's phases, or null if it is not over. */
+export function failoverTimes(log: PhaseLog, until: Position) {
+  const [failover] = failoversAt(log, until);
+  if (!failover || failover.isOpen) return null;
+  const { fromUs: crashUs, toUs: openUs, phases } = failover;
+  const startUs = (kind: PhaseKind) => phases.find((phase) => phase.kind === kind)?.fromUs;
+  const restartedUs = startUs('recovery') ?? openUs;
+  return { crashUs, noticedUs: startUs('restarting') ?? restartedUs, restartedUs, openUs };
 }

@@ -10,11 +10,13 @@ import type { MachinePlace } from './layout/types.ts';
 import { baselineAt, DASH, fitText, font, textColor } from './marks.ts';
 import { drawMenuIcon } from './menus/marks.ts';
 
-export const cardRadius = ({ box, kind }: MachinePlace): number =>
+export const cardRadius = ({ box, kind }: Pick<MachinePlace, 'box' | 'kind'>): number =>
   Math.min(11, box.h / 4, kind === 'node' ? box.w / 10 : Infinity);
 
+type CardState = Pick<MachineModel, 'health' | 'condition'>;
+
 /** Each state has an edge of its own, so that color is not the only difference. */
-function cardStyle(colors: SceneColors, { health, condition }: MachineModel): PaintStyle {
+function cardStyle(colors: SceneColors, { health, condition }: CardState): PaintStyle {
   if (condition === 'starting') return { stroke: colors.lineStrong, width: 2, dash: [2, 4] };
   if (condition === 'slow') return { fill: colors.cardSlow, stroke: colors.warnText, width: 3 };
   if (health === 'up') return {};
@@ -28,8 +30,8 @@ function cardStyle(colors: SceneColors, { health, condition }: MachineModel): Pa
 
 export function drawCard(
   pen: Pen,
-  machine: MachineModel,
-  place: MachinePlace,
+  machine: CardState,
+  place: Pick<MachinePlace, 'box' | 'kind' | 'isOpen'>,
   isHeavy: boolean,
 ): void {
   const { colors } = pen;

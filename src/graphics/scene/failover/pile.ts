@@ -11,8 +11,8 @@ export interface BrickGrid {
   readonly recordsPerBrick: number;
 }
 
-const MIN_PITCH_PX = 4;
-const MAX_PITCH_PX = 10;
+const MIN_PITCH_PX = 5;
+const MAX_PITCH_PX = 12;
 const BRICK_ASPECT = 1.4;
 
 export const columnsIn = ({ w }: Rect, { pitchX }: BrickGrid): number =>
@@ -47,7 +47,7 @@ export function brickSize({ pitchX, pitchY }: BrickGrid) {
 }
 
 /** Each row is one dashed line, so a pile costs one item however many bricks it has. */
-function drawBricks(
+export function drawBricks(
   pen: Pen,
   name: string,
   box: Rect,

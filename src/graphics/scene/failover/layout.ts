@@ -1,0 +1,163 @@
+/** Places two bands with the same columns, Aurora's above MySQL's, and a key and a chart below them. */
+import type { FailoverModel } from '../../../analysis/failover/model.ts';
+import { font } from '../cluster/marks.ts';
+import type { Rect } from '../drawing/display-list.ts';
+import { bottom, clamp, insetRect, rect, right } from '../drawing/geometry.ts';
+import type { QuestionViewport } from '../lesson-diagrams/question-viewport.ts';
+import type { CanvasFont } from '../theme/fonts.ts';
+import { type BrickGrid, fitBricks } from './pile.ts';
+
+export interface Metrics {
+  readonly isNarrow: boolean;
+  /** Scales a length from the design for a laptop. */
+  px(designPx: number): number;
+  face(designPx: number, weight?: number): CanvasFont;
+}
+
+export interface BandLayout {
+  readonly box: Rect;
+  /** The three parts of the header. */
+  readonly title: Rect;
+  readonly heading: Rect;
+  readonly verdict: Rect;
+  readonly writer: Rect;
+  readonly storage: Rect;
+  readonly target: Rect;
+}
+
+export interface NodeLayout {
+  readonly box: Rect;
+  readonly name: Rect;
+  readonly pile: Rect;
+  /** The space between the pile and the page. */
+  readonly arrow: Rect;
+  readonly page: Rect;
+}
+
+export interface DiskLayout {
+  readonly box: Rect;
+  readonly pages: Rect;
+  readonly figure: Rect;
+  readonly log: Rect;
+}
+
+export interface FailoverLayout extends Metrics {
+  readonly aurora: BandLayout;
+  readonly mysql: BandLayout;
+  readonly nodes: readonly NodeLayout[];
+  readonly disk: DiskLayout;
+  readonly grid: BrickGrid;
+  readonly key: Rect;
+  readonly chart: Rect;
+}
+
+const DESIGN = { w: 1_160, h: 620 };
+const MIN_TEXT_PX = 12;
+const NODE_COUNT = 6;
+/** Bricks are sized for a log of this size, so that a smaller log looks smaller. */
+const FULL_SIZE_LOG_BYTES = 1e9;
+
+/** The shares of the writer, a gap, storage, a gap and the target. */
+const WIDE_COLUMNS = [0.135, 0.075, 0.46, 0.14, 0.19];
+const NARROW_COLUMNS = [0.165, 0.045, 0.485, 0.05, 0.255];
+
+function metricsFor({ widthPx, bottomY, narrow }: QuestionViewport): Metrics {
+  const scale = clamp(Math.min(widthPx / DESIGN.w, bottomY / DESIGN.h), 0.66, 1.5);
+  const px = (designPx: number): number => Math.round(designPx * scale);
+  return {
+    isNarrow: narrow,
+    px,
+    face: (designPx, weight) => font(Math.max(MIN_TEXT_PX, px(designPx)), weight),
+  };
+}
+
+function placeBand(box: Rect, { isNarrow, px }: Metrics): BandLayout {
+  const padPx = isNarrow ? 5 : px(12);
+  const inner = insetRect(box, padPx, 0);
+  const headerPx = clamp(Math.round(box.h * 0.16), 18, px(36));
+  const shares = isNarrow ? NARROW_COLUMNS : WIDE_COLUMNS;
+  const edge = (k: number): number =>
+    Math.round(inner.x + inner.w * shares.slice(0, k).reduce((sum, share) => sum + share, 0));
+  const body = (k: number): Rect =>
+    rect(edge(k), box.y + headerPx, edge(k + 1) - edge(k), box.h - headerPx - padPx);
+  const header = (from: number, to: number): Rect =>
+    rect(edge(from) + 2, box.y + 1, edge(to) - edge(from) - 4, headerPx);
+  return {
+    box,
+    title: header(0, 2),
+    heading: header(2, 4),
+    verdict: header(4, 5),
+    writer: body(0),
+    storage: body(2),
+    target: body(4),
+  };
+}
+
+/** The width at the left of a storage card that holds its names. Piles start after it on both sides. */
+const gutterPx = ({ isNarrow, px }: Metrics): number => (isNarrow ? 24 : Math.max(30, px(40)));
+
+function placeNodes(storage: Rect, metrics: Metrics): readonly NodeLayout[] {
+  const { isNarrow, px } = metrics;
+  const gapPx = storage.h < 130 ? 2 : px(4);
+  const pitchPx = (storage.h + gapPx) / NODE_COUNT;
+  return Array.from({ length: NODE_COUNT }, (_, k) => {
+    const y = Math.round(storage.y + k * pitchPx);
+    const box = rect(storage.x, y, storage.w, Math.round(pitchPx - gapPx));
+    const [pileX, pagePx] = [box.x + gutterPx(metrics), isNarrow ? 16 : px(30)];
+    const page = rect(right(box) - pagePx - 2, y, pagePx, box.h);
+    const arrowPx = isNarrow ? 13 : px(34);
+    const arrow = rect(page.x - arrowPx, y, arrowPx, box.h);
+    const nameX = box.x + (isNarrow ? 4 : px(10));
+    return {
+      box,
+      name: rect(nameX, y, pileX - nameX, box.h),
+      pile: rect(pileX, y + 1, arrow.x - pileX, box.h - 2),
+      arrow,
+      page,
+    };
+  });
+}
+
+function placeDisk(storage: Rect, metrics: Metrics): DiskLayout {
+  const { isNarrow, px } = metrics;
+  const padPx = isNarrow ? 5 : px(10);
+  const x = storage.x + (isNarrow ? padPx : gutterPx(metrics));
+  const w = right(storage) - padPx - x;
+  const linePx = clamp(Math.round(storage.h * 0.16), 13, px(30));
+  const pages = rect(x, storage.y + (storage.h < 90 ? 1 : 4), w, linePx);
+  const figure = rect(x, bottom(pages), w, linePx);
+  const logPx = bottom(storage) - padPx + 1 - bottom(figure);
+  return { box: storage, pages, figure, log: rect(x, bottom(figure), w, Math.max(0, logPx)) };
+}
+
+/** The bars of the log's sizes are the subject of their step, so they get more height than a timeline. */
+function chartHeightPx({ trials }: FailoverModel, heightPx: number): number {
+  return Math.round(trials ? Math.max(heightPx * 0.4, 116) : clamp(heightPx * 0.23, 68, 200));
+}
+
+export function layOutFailover(model: FailoverModel, viewport: QuestionViewport): FailoverLayout {
+  const metrics = metricsFor(viewport);
+  const { isNarrow, px } = metrics;
+  const { widthPx, top, bottomY } = viewport;
+  const w = Math.min(widthPx - (isNarrow ? 8 : 24), Math.max(1_400, (bottomY - top) * 2.4));
+  const x = Math.round((widthPx - w) / 2);
+  const [gapPx, keyPx] = [isNarrow ? 4 : px(8), Math.max(16, px(24))];
+  const chartPx = chartHeightPx(model, bottomY - top);
+  const bandPx = clamp(Math.floor((bottomY - top - chartPx - keyPx - gapPx) / 2), 40, px(320));
+  const aurora = placeBand(rect(x, top, w, bandPx), metrics);
+  const mysql = placeBand(rect(x, top + bandPx + gapPx, w, bandPx), metrics);
+  const disk = placeDisk(mysql.storage, metrics);
+  const key = rect(aurora.writer.x, bottom(mysql.box), right(aurora.target) - aurora.writer.x, keyPx);
+  const log = model.mysql?.recording;
+  const records = log ? Math.ceil(Math.max(log.logBytes, FULL_SIZE_LOG_BYTES) / log.recordBytes) : 0;
+  return {
+    ...metrics,
+    aurora,
+    mysql,
+    nodes: placeNodes(aurora.storage, metrics),
+    disk,
+    grid: fitBricks(disk.log, records),
+    key,
+    chart: { ...key, y: bottom(key), h: chartPx - 2 },
+  };
+}

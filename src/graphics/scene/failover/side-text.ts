@@ -1,0 +1,151 @@
+/** The words on each side's band. */
+import type { Note, Tone, Wordings } from '../../../analysis/cluster-model/model.ts';
+import type {
+  AuroraRecording,
+  FailoverResult,
+  InstanceState,
+  MysqlRecording,
+  ServedPage,
+  Side,
+  SideState,
+} from '../../../analysis/failover/model.ts';
+import { formatCount, formatNumber } from '../../../text/format.ts';
+import { formatRedo } from '../../../text/redo-size.ts';
+import { formatSpan } from '../../../text/span.ts';
+
+export interface CardText {
+  readonly names: Wordings;
+  readonly cache: Note;
+  /** The most important comes first. */
+  readonly notes: readonly Note[];
+}
+
+export interface SideText {
+  /** Each is a name, and a remark on it. */
+  readonly title: readonly [Wordings, Wordings];
+  readonly heading: readonly [Wordings, Wordings];
+  /** Takes the heading's place on a phone, where the wires have no labels. */
+  readonly shortHeading: Note;
+  readonly verdict: Note;
+  readonly writer: CardText;
+  readonly target: CardText;
+}
+
+const note = (tone: Tone, ...wordings: Wordings): Note => ({ wordings, tone });
+
+/** Returns the failover's result once its target is open. */
+export const resultSoFar = ({
+  state,
+  recording,
+}: Side<AuroraRecording> | Side<MysqlRecording>): FailoverResult | null =>
+  state.target.status === 'open' ? recording.result : null;
+
+function verdictOf({ writer }: SideState, result: FailoverResult | null): Note {
+  if (!result) return writer.status === 'open' ? note('ack', 'open') : note('fail', 'closed');
+  const span = formatSpan(result.openUs - result.crashUs);
+  return note('ack', `open after ${span}`, `open: ${span}`, span);
+}
+
+function writerText(name: string, { writer, commits }: SideState, status: Note | null): CardText {
+  const counts = [formatCount(commits, 'commit'), formatNumber(commits)];
+  const isDown = writer.status === 'down';
+  const second = isDown ? note('plain', 'before the crash', 'commits') : status;
+  return {
+    names: [name],
+    cache: isDown ? note('fail', 'down: cache lost', 'down') : note('plain', 'cache'),
+    notes: [note(isDown ? 'plain' : 'ack', ...counts), second ?? note('plain', 'taking writes', 'commits')],
+  };
+}
+
+function outcomeNotes({ commits, lostCommits, openTransactions }: FailoverResult): readonly Note[] {
+  const kept =
+    lostCommits > 0
+      ? note('fail', `${formatCount(lostCommits, 'commit')} lost`, `${lostCommits} lost`)
+      : note(
+          'ack',
+          ...(commits > 1 ? [`all ${formatNumber(commits)} commits kept`] : []),
+          'no commit lost',
+          'none lost',
+        );
+  if (openTransactions === 0) return [kept];
+  const transactions = formatCount(openTransactions, 'open transaction');
+  const undo = [`rolls back ${transactions}`, `rolls back ${openTransactions} unfinished`];
+  return [kept, note('plain', ...undo, `rolls back ${openTransactions}`)];
+}
+
+function replicaNotes({ status }: InstanceState, result: FailoverResult | null): readonly Note[] {
+  if (result) return [note('ack', 'replayed nothing', 'no replay'), ...outcomeNotes(result)];
+  if (status === 'standby') return [note('plain', 'running, read-only', 'read-only')];
+  if (status === 'recovering')
+    return [note('fail', 'finds the end of the log', 'finds log’s end', 'recovering')];
+  return [
+    note('fail', 'its engine restarts', 'restarting'),
+    note('plain', 'to leave read-only mode', 'as the writer'),
+    note('page', 'the cache is a separate process', 'cache: its own process'),
+  ];
+}
+
+export const describeServedPage = ({ node, page }: ServedPage): Wordings => [
+  `${node} builds page ${page} on request`,
+  `${node} builds page ${page}`,
+];
+
+export function auroraText(side: Side<AuroraRecording>, served: ServedPage | null): SideText {
+  const { state } = side;
+  const { id, status, cachedPages } = state.target;
+  const result = resultSoFar(side);
+  const isKept = status !== 'standby' && cachedPages > 0;
+  return {
+    title: [['Aurora'], []],
+    heading: [
+      ['Six storage nodes'],
+      ['turn redo into pages by themselves', 'build pages themselves', 'build pages'],
+    ],
+    shortHeading: served
+      ? note('page', ...describeServedPage(served))
+      : note('plain', 'storage builds its own pages', 'storage builds pages'),
+    verdict: verdictOf(state, result),
+    writer: writerText('Writer', state, null),
+    target: {
+      names: result ? [`${id}, the new writer`, `Writer ${id}`, id] : [`Replica ${id}`, id],
+      cache: isKept ? note('page', 'keeps its cache', 'cache kept') : note('plain', 'cache'),
+      notes: replicaNotes(state.target, result),
+    },
+  };
+}
+
+function standbyNotes(side: Side<MysqlRecording>): readonly Note[] {
+  const [{ status }, result] = [side.state.target, resultSoFar(side)];
+  if (result) {
+    const size = formatRedo(result.replayedRecords * side.recording.recordBytes);
+    return [note('fail', `replayed ${size} first`, `replayed ${size}`, `${size} redo`, size), ...outcomeNotes(result)];
+  }
+  if (status === 'standby') return [note('plain', 'MySQL is not running', 'not running')];
+  if (status === 'restarting') return [note('fail', 'MySQL starts', 'starting')];
+  return [
+    note('fail', 'replays the log', 'replaying'),
+    note('plain', 'and cannot open until it is done', 'before it can open', 'before it opens'),
+  ];
+}
+
+export function mysqlText(side: Side<MysqlRecording>): SideText {
+  const { state } = side;
+  const { stalledWrites: count, target } = state;
+  const result = resultSoFar(side);
+  const stall = note('fail', `${formatCount(count, 'write')} waiting`, `${count} waiting`, `${count} wait`);
+  return {
+    title: [['MySQL'], ['RDS Multi-AZ', 'Multi-AZ']],
+    heading: [
+      ['Mirrored disks'],
+      ['only store blocks, and cannot build pages', 'cannot build pages'],
+    ],
+    shortHeading: note('plain', 'Multi-AZ disks cannot build pages', 'Multi-AZ: disks only store', 'disks only store'),
+    verdict: verdictOf(state, result),
+    writer: writerText('Primary', state, count > 0 ? stall : null),
+    target: {
+      names: result ? ['Standby, now primary', 'New primary', 'Standby'] : ['Standby'],
+      cache: note('plain', ...(target.cachedPages > 0 ? ['cache'] : ['empty cache', 'no cache'])),
+      notes: standbyNotes(side),
+    },
+  };
+}

@@ -1,0 +1,133 @@
+/** Charts what each size of MySQL's log gains under load, and what it costs after a crash. */
+import { max } from 'd3-array';
+import { scaleLinear } from 'd3-scale';
+import type { Wordings } from '../../../analysis/cluster-model/model.ts';
+import { PUBLISHED_FAILOVER_SECONDS } from './published.ts';
+import { formatCount, formatNumber } from '../../../text/format.ts';
+import { formatSpan } from '../../../text/span.ts';
+import { DASH } from '../cluster/marks.ts';
+import { after, drawLabel } from '../compare/clusters/label.ts';
+import type { Rect } from '../drawing/display-list.ts';
+import { bottom, insetRect, rect, right } from '../drawing/geometry.ts';
+import type { Pen } from '../drawing/pen.ts';
+import type { FailoverLayout } from './layout.ts';
+import { waitFill } from './outage-chart.ts';
+import type { SizeRow } from './size-rows.ts';
+
+/** Below this share of the burst, a full log is not what limits the commits. */
+const NOTABLE_STALL_SHARE = 0.25;
+
+type Scale = (value: number) => number;
+
+const barIn = (cell: Rect, x: number, toX: number): Rect => ({
+  ...insetRect(cell, 0, Math.max(1, Math.round(cell.h * 0.12))),
+  x,
+  w: Math.max(2, toX - x),
+});
+
+function drawLoadCell(pen: Pen, { face, px }: FailoverLayout, cell: Rect, row: SizeRow, maxCommits: number): void {
+  const { colors } = pen;
+  const { load, outage, isCalculated } = row;
+  if (!load) {
+    const idle = outage ? ['no load', 'idle'] : ['not tried yet', 'not tried'];
+    const wordings = isCalculated ? ['calculated, not simulated', 'calculated'] : idle;
+    drawLabel(pen, 'load', wordings, cell, { face: face(14) });
+    return;
+  }
+  const figurePx = face(14).size * 2.6;
+  const bar = barIn(cell, cell.x, cell.x + ((cell.w - figurePx) * load.commits) / maxCommits);
+  pen.rect('commits', 'mark', bar, 2, { fill: colors.ack });
+  const rest = after(cell, bar.w + px(6));
+  const style = { face: face(14, 700), fill: colors.text };
+  const countPx = drawLabel(pen, 'count', [formatNumber(load.commits)], rest, style);
+  if (load.stalledShare < NOTABLE_STALL_SHARE) return;
+  const reasons = ['slower: writes wait on a full log', 'writes wait: log full', 'log full', 'full'];
+  drawLabel(pen, 'reason', reasons, after(rest, countPx + px(6)), { face: face(13, 600), fill: colors.failText });
+}
+
+function drawOutageCell(pen: Pen, { face, px }: FailoverLayout, cell: Rect, row: SizeRow, xOf: Scale): void {
+  if (!row.outage) return;
+  const { colors } = pen;
+  const { waitsUs, recoveryUs } = row.outage;
+  const waits = barIn(cell, cell.x, xOf(waitsUs) - 1);
+  pen.rect('waits', 'mark', waits, 2, { fill: waitFill(colors, 'noticing') });
+  const waitText = formatSpan(waitsUs);
+  const inside = { face: face(13), align: 'center' } as const;
+  drawLabel(pen, 'waits-label', [`waits ${waitText}`, waitText], { ...cell, w: waits.w }, inside);
+  const bar = barIn(cell, xOf(waitsUs), xOf(waitsUs + recoveryUs));
+  const span = formatSpan(recoveryUs);
+  const style = { face: face(14, 700), fill: colors.failText };
+  if (row.isCalculated) {
+    pen.rect('recovery', 'mark', bar, 2, { fill: waitFill(colors, 'restarting'), stroke: colors.failStroke, width: 1.25, dash: DASH });
+    const wordings = [`+ up to ${span} to replay a full log`, `+ up to ${span}`];
+    drawLabel(pen, 'length', wordings, after({ ...cell, x: bar.x, w: bar.w }, px(8)), { ...style, fill: colors.text });
+    return;
+  }
+  pen.rect('recovery', 'mark', bar, 1, { fill: colors.fail });
+  drawLabel(pen, 'length', [`+ ${span}`], after(cell, right(bar) - cell.x + px(6)), style);
+}
+
+/** AWS's ranges serve as the axis of the outages. */
+function drawPublished(pen: Pen, { face }: FailoverLayout, line: Rect, xOf: Scale): void {
+  const { aurora, multiAz } = PUBLISHED_FAILOVER_SECONDS;
+  const under = `under ${aurora.max} s`;
+  const between = `${multiAz.min}–${multiAz.max} s`;
+  const ranges = [
+    { min: 0, ...aurora, wordings: [`Aurora: typically ${under}`, `Aurora: ${under}`, `Aurora <${aurora.max} s`] },
+    { ...multiAz, wordings: [`RDS Multi-AZ: typically ${between}`, `Multi-AZ: ${between}`, `MySQL ${between}`, between] },
+  ];
+  const y = Math.round(line.y) + 4.5;
+  ranges.forEach(({ min, max: maxSeconds, wordings }, k) => {
+    const [x, toX] = [xOf(min * 1e6) + 1, xOf(maxSeconds * 1e6) - 1];
+    const bracket = [x, y - 3, x, y, toX, y, toX, y - 3];
+    pen.poly(`range-${k}`, 'ruler', bracket, { stroke: pen.colors.muted, width: 1.25 });
+    const style = { face: face(13, 600), align: 'center' } as const;
+    drawLabel(pen, `range-${k}-label`, wordings, rect(x, y + 1, toX - x, bottom(line) - y - 1), style);
+  });
+}
+
+export function drawSizeChart(pen: Pen, layout: FailoverLayout, rows: readonly SizeRow[]): void {
+  const { colors } = pen;
+  const { chart, face, px, isNarrow } = layout;
+  const [namePx, loadPx] = isNarrow ? [0.24, 0.22] : [0.14, 0.28];
+  const column = (from: number, to: number, y: number, h: number): Rect =>
+    rect(Math.round(chart.x + chart.w * from), y, chart.w * (to - from) - (to < 1 ? px(12) : 0), h);
+  const cells = (y: number, h: number) => ({
+    name: column(0, namePx, y, h),
+    load: column(namePx, namePx + loadPx, y, h),
+    outage: column(namePx + loadPx, 1, y, h),
+  });
+  const [headPx, footPx] = [Math.max(16, px(30)), Math.max(19, px(28))];
+  const rowPx = Math.min(px(36), Math.floor((chart.h - headPx - footPx) / rows.length));
+  const head = cells(chart.y, headPx);
+  const heading = (name: string, wordings: Wordings, cell: Rect): number =>
+    drawLabel(pen, name, wordings, cell, { face: face(15, 700), fill: colors.text });
+  heading('load', ['Throughput: commits during the burst', 'Throughput, in commits', 'Throughput'], head.load);
+  heading('outage', ['Outage: equal waits (our setting) + recovery', 'Outage: our waits + recovery', 'Waits + recovery'], head.outage);
+  const longestUs = max(rows, ({ outage }) => outage && outage.waitsUs + outage.recoveryUs) ?? 0;
+  const axisUs = Math.max(longestUs, PUBLISHED_FAILOVER_SECONDS.multiAz.max * 1e6);
+  const xOf = scaleLinear([0, axisUs], [head.outage.x, right(head.outage)]);
+  const maxCommits = max(rows, ({ load }) => load?.commits) || 1;
+  rows.forEach((row, k) => {
+    const { name, load, outage } = cells(chart.y + headPx + k * rowPx, rowPx);
+    pen.withOwner(`row-${k}`, 1, () => {
+      const style = row.isShown ? { face: face(14, 700), fill: colors.text } : { face: face(14) };
+      drawLabel(pen, 'name', row.names, name, style);
+      drawLoadCell(pen, layout, load, row, maxCommits);
+      drawOutageCell(pen, layout, outage, row, xOf);
+    });
+  });
+  const foot = cells(chart.y + headPx + rows.length * rowPx, footPx);
+  const source = rect(chart.x, foot.name.y + 5, right(foot.load) - chart.x, footPx - 5);
+  const sources = ['Real failovers, from AWS’s user guides:', 'AWS’s published times:', 'AWS says:'];
+  drawLabel(pen, 'source', sources, source, { face: face(13), align: 'right' });
+  drawPublished(pen, layout, foot.outage, xOf);
+}
+
+export function describeSizeRow({ names, load, outage, isCalculated }: SizeRow): string {
+  if (!outage) return `${names[0]}: not tried yet.`;
+  const recovery = formatSpan(outage.recoveryUs);
+  if (isCalculated) return `${names[0]}, calculated and not simulated: up to ${recovery} of recovery.`;
+  const commits = load ? `${formatCount(load.commits, 'commit')} during the burst, and ` : '';
+  return `${names[0]}: ${commits}${recovery} of recovery.`;
+}

@@ -1,0 +1,69 @@
+/** The arrows between cards, and the marks that travel along them. */
+import type { Wordings } from '../../../analysis/cluster-model/model.ts';
+import { drawArrowhead } from '../cluster/marks.ts';
+import { drawLabel } from '../compare/clusters/label.ts';
+import type { Point, Rect } from '../drawing/display-list.ts';
+import { pointBetween, rect, right } from '../drawing/geometry.ts';
+import type { Pen } from '../drawing/pen.ts';
+import type { FailoverLayout } from './layout.ts';
+import { brickSize } from './pile.ts';
+
+export type Wire = readonly [from: Point, to: Point];
+
+/** The simulated time in which a mark crosses a wire during the burst. It shows a flow, not a latency. */
+export const BURST_TRIP_US = 50_000;
+
+/** Returns a level wire between the facing edges of two cards. */
+export const wireBetween = (from: Rect, to: Rect, y: number): Wire =>
+  from.x < to.x
+    ? [
+        { x: right(from), y },
+        { x: to.x - 1, y },
+      ]
+    : [
+        { x: from.x, y },
+        { x: right(to) + 1, y },
+      ];
+
+export interface WireStyle {
+  readonly stroke: string;
+  readonly width?: number;
+  /** The labels are left out if the wire is too short for them. */
+  readonly above?: Wordings;
+  readonly below?: Wordings;
+  readonly fill?: string;
+}
+
+export function drawWire(
+  pen: Pen,
+  { face, px }: FailoverLayout,
+  name: string,
+  [from, to]: Wire,
+  { stroke, width = 2, above = [], below = [], fill = pen.colors.muted }: WireStyle,
+): void {
+  const style = { face: face(13, 600), fill, align: 'center' } as const;
+  const [linePx, offsetPx] = [style.face.size + 2, px(7)];
+  const line = (y: number): Rect =>
+    rect(Math.min(from.x, to.x) + 3, y, Math.abs(to.x - from.x) - 6, linePx);
+  pen.withOwner(name, 1, () => {
+    pen.lines('wire', 'edge', [from.x, from.y, to.x, to.y], { stroke, width });
+    drawArrowhead(pen, from, to, stroke, width);
+    drawLabel(pen, 'above', above, line(from.y - offsetPx - linePx), style);
+    drawLabel(pen, 'below', below, line(from.y + offsetPx), style);
+  });
+}
+
+export function drawBrickAt(pen: Pen, name: string, { grid }: FailoverLayout, at: Point, fill: string) {
+  const { w, h } = brickSize(grid);
+  pen.rect(name, 'flight', rect(at.x - w / 2, at.y - h / 2, w, h), 0, { fill });
+}
+
+/** Returns where evenly spaced marks are on a wire, after a number of trips that need not be whole. */
+export function flowPoints([from, to]: Wire, trips: number, spacingPx: number): readonly Point[] {
+  const lengthPx = Math.abs(to.x - from.x);
+  const count = Math.max(1, Math.floor(lengthPx / spacingPx));
+  const margin = Math.min(0.3, 6 / lengthPx);
+  return Array.from({ length: count }, (_, k) =>
+    pointBetween(from, to, margin + (1 - 2 * margin) * ((trips + k / count) % 1)),
+  );
+}

@@ -1,14 +1,19 @@
 import { pairs, sum } from 'd3-array';
-import { BYTES_PER_MB, DEFAULT_LOG_MB, REPLAY_BYTES_PER_SECOND, redoBytesOf } from '../../sim/mysql/config.ts';
-import { buildRecoveryView } from '../../sim/mysql/recovery-view.ts';
-import { readMysqlPhases, START_MYSQL_PHASES } from './mysql-phases.ts';
 import type { MysqlTimeline } from '../../scenario/comparison/mirrored.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 import type { BaselineEvent } from '../../sim/mysql/baseline-event.ts';
+import {
+  BYTES_PER_MB,
+  DEFAULT_LOG_MB,
+  REPLAY_BYTES_PER_SECOND,
+  redoBytesOf,
+} from '../../sim/mysql/config.ts';
 import type { BaselineNoteOf } from '../../sim/mysql/notes.ts';
+import { buildRecoveryView } from '../../sim/mysql/recovery-view.ts';
 import type { MysqlInstance } from '../../sim/mysql/server/mysql.ts';
 import { INSTANCE_IDS, VOLUME_IDS } from '../../sim/mysql/topology.ts';
 import type { FailoverResult, InstanceState, MysqlRecording, MysqlState } from './model.ts';
+import { readMysqlPhases, START_MYSQL_PHASES } from './mysql-phases.ts';
 import { mysqlPile } from './pile.ts';
 import { CommitTally, failoverTimes, sampleStates } from './sampler.ts';
 
@@ -80,7 +85,8 @@ export function* recordMysql(
     const [pile, [recovery]] = [mysqlPile(view), recoveries];
     const primary = memoryOf(INSTANCE_IDS.A);
     // The replayed records stay in view, although the recovery's checkpoint removes them from the log.
-    const replayed = recovery?.replayedRecords ?? memoryOf(INSTANCE_IDS.B)?.recovery?.appliedCount ?? 0;
+    const replayed =
+      recovery?.replayedRecords ?? memoryOf(INSTANCE_IDS.B)?.recovery?.appliedCount ?? 0;
     return {
       writer: instance(INSTANCE_IDS.A),
       target: instance(INSTANCE_IDS.B),

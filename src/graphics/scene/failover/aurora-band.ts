@@ -1,4 +1,9 @@
-import type { AuroraRecording, AuroraState, ServedPage, Side } from '../../../analysis/failover/model.ts';
+import type {
+  AuroraRecording,
+  AuroraState,
+  ServedPage,
+  Side,
+} from '../../../analysis/failover/model.ts';
 import { formatCount } from '../../../text/format.ts';
 import { formatSpan } from '../../../text/span.ts';
 import { drawPageIcon } from '../cluster/marks.ts';
@@ -9,7 +14,14 @@ import { drawBand, drawPlate } from './band.ts';
 import type { FailoverLayout, NodeLayout } from './layout.ts';
 import { brickSize, drawPile, pileBounds } from './pile.ts';
 import { auroraText, resultSoFar } from './side-text.ts';
-import { BURST_TRIP_US, drawBrickAt, drawWire, flowPoints, type Wire, wireBetween } from './wires.ts';
+import {
+  BURST_TRIP_US,
+  drawBrickAt,
+  drawWire,
+  flowPoints,
+  type Wire,
+  wireBetween,
+} from './wires.ts';
 
 type NodeState = AuroraState['nodes'][number];
 
@@ -27,11 +39,21 @@ const buildWire = ({ arrow }: NodeLayout): Wire => [
   { x: right(arrow), y: center(arrow).y },
 ];
 
-function drawNode(pen: Pen, layout: FailoverLayout, place: NodeLayout, { id, pile }: NodeState, isServing: boolean): void {
+function drawNode(
+  pen: Pen,
+  layout: FailoverLayout,
+  place: NodeLayout,
+  { id, pile }: NodeState,
+  isServing: boolean,
+): void {
   const { colors } = pen;
   const { grid, face } = layout;
   const { box, page } = place;
-  drawPlate(isServing ? pen.recolored({ lineStrong: colors.pageStroke, card: colors.chipFocus }) : pen, box, 'node');
+  drawPlate(
+    isServing ? pen.recolored({ lineStrong: colors.pageStroke, card: colors.chipFocus }) : pen,
+    box,
+    'node',
+  );
   drawLabel(pen, 'name', [id], place.name, { face: face(14, 700), fill: colors.text });
   // The rows are centered in the card, and nearly always there is only one.
   const h = Math.min(place.pile.h, pileBounds(place.pile, grid, pile.records).h);
@@ -43,17 +65,29 @@ function drawNode(pen: Pen, layout: FailoverLayout, place: NodeLayout, { id, pil
   const wings = [-wingPx, wingPx].flatMap((dy) => [to.x - wingPx, to.y + dy, to.x, to.y]);
   pen.lines('builds', 'edge', [from.x, from.y, to.x, to.y, ...wings], { stroke, width: 1.5 });
   const pagePx = Math.min(box.h - (box.h > 20 ? 6 : 4), page.w);
-  drawPageIcon(pen, 'page', center(page), pagePx, { stroke: colors.pageStroke, isSolid: isServing });
+  drawPageIcon(pen, 'page', center(page), pagePx, {
+    stroke: colors.pageStroke,
+    isSolid: isServing,
+  });
 }
 
 /** The question goes in the half of the gap that the served page will leave free. */
-function drawRecovery(pen: Pen, layout: FailoverLayout, side: Side<AuroraRecording>, isLow: boolean) {
+function drawRecovery(
+  pen: Pen,
+  layout: FailoverLayout,
+  side: Side<AuroraRecording>,
+  isLow: boolean,
+) {
   const { storage, target } = layout.aurora;
   const { text, muted, ackText, ackStroke } = pen.colors;
   const y = Math.round(storage.y + storage.h * (isLow ? 0.76 : 0.24));
   const halfPx = Math.max(6, layout.px(7));
   const above = ['where does the log end?', 'where is the end?', 'log’s end?'];
-  drawWire(pen, layout, 'ask', wireBetween(target, storage, y - halfPx), { stroke: muted, above, fill: text });
+  drawWire(pen, layout, 'ask', wireBetween(target, storage, y - halfPx), {
+    stroke: muted,
+    above,
+    fill: text,
+  });
   const result = resultSoFar(side);
   if (!result) return;
   const span = formatSpan(result.openUs - result.restartedUs);
@@ -69,7 +103,12 @@ function drawServedPage(pen: Pen, layout: FailoverLayout, place: NodeLayout, ser
   const above = [`page ${page}, built on request`, `page ${page}, on request`, `page ${page}`];
   const hasSpace = appliedRecords > 0 && y + layout.px(24) < target.y + target.h;
   const below = hasSpace ? [`from ${formatCount(appliedRecords, 'record')}`] : [];
-  drawWire(pen, layout, 'served', wireBetween(place.box, target, y), { stroke, fill, above, below });
+  drawWire(pen, layout, 'served', wireBetween(place.box, target, y), {
+    stroke,
+    fill,
+    above,
+    below,
+  });
 }
 
 /** `served` may still be to come. */
@@ -83,8 +122,11 @@ export function drawAurora(
   const { nodes, writer, target } = side.state;
   const servingIndex = nodes.findIndex(({ id }) => id === served?.node);
   const { ackStroke, wire } = pen.colors;
-  const wires = layout.nodes.flatMap((place) => redoWire(layout, place).flatMap(({ x, y }) => [x, y]));
-  const wireStyle = writer.status === 'open' ? { stroke: ackStroke } : { stroke: wire, dash: [3, 4] };
+  const wires = layout.nodes.flatMap((place) =>
+    redoWire(layout, place).flatMap(({ x, y }) => [x, y]),
+  );
+  const wireStyle =
+    writer.status === 'open' ? { stroke: ackStroke } : { stroke: wire, dash: [3, 4] };
   pen.lines('redo', 'edge', wires, { ...wireStyle, width: 1.25 });
   drawBand(pen, layout.aurora, side.state, auroraText(side, isServed ? served : null), layout);
   layout.nodes.forEach((place, k) => {

@@ -66,7 +66,14 @@ function drawInstance(pen: Pen, box: Rect, state: InstanceState, text: CardText,
 }
 
 /** Draws a name and, where it fits, a remark after it. */
-function drawPhrase(pen: Pen, id: string, line: Rect, [name, remark]: readonly [Wordings, Wordings], size: number, { face, px }: Metrics): void {
+function drawPhrase(
+  pen: Pen,
+  id: string,
+  line: Rect,
+  [name, remark]: readonly [Wordings, Wordings],
+  size: number,
+  { face, px }: Metrics,
+): void {
   const namePx = drawLabel(pen, id, name, line, { face: face(size, 700), fill: pen.colors.text });
   drawLabel(pen, `${id}-remark`, remark, after(line, namePx && namePx + px(8)), { face: face(14) });
 }

@@ -8,7 +8,10 @@ export function chartFrame({ chart, px, isNarrow }: FailoverLayout) {
   const title = { ...chart, h: Math.max(16, px(26)) };
   const [gutterPx, axisPx] = [isNarrow ? 50 : Math.max(56, px(76)), Math.max(17, px(22))];
   const y = bottom(title) + px(6);
-  return { title, plot: rect(chart.x + gutterPx, y, chart.w - gutterPx, bottom(chart) - axisPx - y) };
+  return {
+    title,
+    plot: rect(chart.x + gutterPx, y, chart.w - gutterPx, bottom(chart) - axisPx - y),
+  };
 }
 
 export function drawPlayhead(pen: Pen, plot: Rect, x: number): void {

@@ -1,25 +1,44 @@
 /** Describes the picture for screen readers. */
 import { extent } from 'd3-array';
-import type { AuroraRecording, FailoverModel, MysqlRecording, ServedPage, Side } from '../../../analysis/failover/model.ts';
-import { PUBLISHED_FAILOVER_SECONDS } from './published.ts';
+import type {
+  AuroraRecording,
+  FailoverModel,
+  MysqlRecording,
+  ServedPage,
+  Side,
+} from '../../../analysis/failover/model.ts';
 import { formatCount } from '../../../text/format.ts';
 import { formatRedo } from '../../../text/redo-size.ts';
 import { formatSpan } from '../../../text/span.ts';
-import { auroraText, describeServedPage, mysqlText, resultSoFar, type SideText } from './side-text.ts';
+import { PUBLISHED_FAILOVER_SECONDS } from './published.ts';
+import {
+  auroraText,
+  describeServedPage,
+  mysqlText,
+  resultSoFar,
+  type SideText,
+} from './side-text.ts';
 import { describeSizeRow } from './size-chart.ts';
 import { sizeRows } from './size-rows.ts';
 
-function describeInstances(side: Side<AuroraRecording> | Side<MysqlRecording>, text: SideText): string {
+function describeInstances(
+  side: Side<AuroraRecording> | Side<MysqlRecording>,
+  text: SideText,
+): string {
   const [{ writer, commits }, result] = [side.state, resultSoFar(side)];
   const { names, notes, cache } = text.target;
   const status = writer.status === 'down' ? 'is down after' : 'has made';
-  const facts = [...notes, ...(cache.tone === 'page' ? [cache] : [])].map(({ wordings }) => wordings[0]);
+  const facts = [...notes, ...(cache.tone === 'page' ? [cache] : [])].map(
+    ({ wordings }) => wordings[0],
+  );
   return [
     `${text.title[0][0]} is ${text.verdict.wordings[0]}.`,
     result ? `Its recovery took ${formatSpan(result.openUs - result.restartedUs)}.` : [],
     `Its ${text.writer.names[0]?.toLowerCase()} ${status} ${formatCount(commits, 'commit')}.`,
     `${names[0]}: ${facts.join(', ')}.`,
-  ].flat().join(' ');
+  ]
+    .flat()
+    .join(' ');
 }
 
 function describeAurora(side: Side<AuroraRecording>, served: ServedPage | null): string {

@@ -61,7 +61,13 @@ function drawKey(pen: Pen, layout: FailoverLayout, recordBytes: number): void {
     `${unit}, simulated`,
     unit,
   ];
-  drawBrickAt(pen, 'brick', layout, { x: key.x + grid.pitchX / 2, y: center(key).y }, pen.colors.ack);
+  drawBrickAt(
+    pen,
+    'brick',
+    layout,
+    { x: key.x + grid.pitchX / 2, y: center(key).y },
+    pen.colors.ack,
+  );
   drawLabel(pen, 'key', wordings, after(key, grid.pitchX + 5), { face: face(13) });
 }
 
@@ -74,8 +80,17 @@ function drawFlows(pen: Pen, layout: FailoverLayout, model: FailoverModel): void
     drawMysqlFlow(pen, layout, mysql.state, timeUs);
 }
 
-function boxesOf({ aurora, mysql, nodes, chart }: FailoverLayout, model: FailoverModel): Record<string, Rect> {
-  const parts = { 'aurora-piles': aurora.storage, 'mysql-pile': mysql.storage, chart };
+function boxesOf(
+  { aurora, mysql, nodes, chart }: FailoverLayout,
+  model: FailoverModel,
+): Record<string, Rect> {
+  const parts = {
+    'aurora-target': aurora.target,
+    'mysql-target': mysql.target,
+    'aurora-piles': aurora.storage,
+    'mysql-pile': mysql.storage,
+    chart,
+  };
   if (!model.aurora) return parts;
   const { state } = model.aurora;
   return Object.fromEntries([
@@ -87,13 +102,22 @@ function boxesOf({ aurora, mysql, nodes, chart }: FailoverLayout, model: Failove
 
 function plan(model: FailoverModel, viewport: QuestionViewport) {
   const layout = layOutFailover(model, viewport);
-  return { layout, chart: planChart(model, layout), recordBytes: model.mysql?.recording.recordBytes };
+  return {
+    layout,
+    chart: planChart(model, layout),
+    recordBytes: model.mysql?.recording.recordBytes,
+  };
 }
 
 export const createFailoverRenderer = (measure: MeasureText): DiagramRenderer<FailoverModel> =>
   createLayeredRenderer(measure, {
     layout: plan,
-    layoutInputs: (model) => [model.aurora?.recording, model.mysql?.recording, model.trials, hasCrashed(model)],
+    layoutInputs: (model) => [
+      model.aurora?.recording,
+      model.mysql?.recording,
+      model.trials,
+      hasCrashed(model),
+    ],
     groundInputs: (planned) => [planned],
     drawGround(pen, { layout, chart, recordBytes }) {
       pen.withOwner('aurora', 1, () => drawBandGround(pen, layout.aurora));
@@ -102,11 +126,17 @@ export const createFailoverRenderer = (measure: MeasureText): DiagramRenderer<Fa
       drawKey(pen, layout, recordBytes);
       chart.drawGround(pen);
     },
-    actorInputs: (planned, model) => [planned, model.aurora?.state, model.mysql?.state, pageServedBy(model)],
+    actorInputs: (planned, model) => [
+      planned,
+      model.aurora?.state,
+      model.mysql?.state,
+      pageServedBy(model),
+    ],
     drawActors(pen, { layout }, model) {
       const { aurora, mysql, servedPage } = model;
       const isServed = pageServedBy(model) !== null;
-      if (aurora) pen.withOwner('aurora', 1, () => drawAurora(pen, layout, aurora, servedPage, isServed));
+      if (aurora)
+        pen.withOwner('aurora', 1, () => drawAurora(pen, layout, aurora, servedPage, isServed));
       if (mysql) pen.withOwner('mysql', 1, () => drawMysql(pen, layout, mysql));
     },
     drawFront(pen, { layout, chart }, model, { reducedMotion }) {

@@ -147,9 +147,16 @@ export function layOutFailover(model: FailoverModel, viewport: QuestionViewport)
   const aurora = placeBand(rect(x, top, w, bandPx), metrics);
   const mysql = placeBand(rect(x, top + bandPx + gapPx, w, bandPx), metrics);
   const disk = placeDisk(mysql.storage, metrics);
-  const key = rect(aurora.writer.x, bottom(mysql.box), right(aurora.target) - aurora.writer.x, keyPx);
+  const key = rect(
+    aurora.writer.x,
+    bottom(mysql.box),
+    right(aurora.target) - aurora.writer.x,
+    keyPx,
+  );
   const log = model.mysql?.recording;
-  const records = log ? Math.ceil(Math.max(log.logBytes, FULL_SIZE_LOG_BYTES) / log.recordBytes) : 0;
+  const records = log
+    ? Math.ceil(Math.max(log.logBytes, FULL_SIZE_LOG_BYTES) / log.recordBytes)
+    : 0;
   return {
     ...metrics,
     aurora,

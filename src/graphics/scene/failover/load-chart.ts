@@ -39,7 +39,10 @@ export function planLoadChart(model: FailoverModel, layout: FailoverLayout): Loa
   const during = <S>(samples: readonly Sample<S>[]) =>
     samples.filter(({ timeUs }) => fromUs <= timeUs && timeUs <= toUs);
   const capacity = mysql.logBytes / mysql.recordBytes;
-  const maxRecords = Math.max(capacity, max(during(aurora.samples), (s) => largestPile(s.state)) ?? 0);
+  const maxRecords = Math.max(
+    capacity,
+    max(during(aurora.samples), (s) => largestPile(s.state)) ?? 0,
+  );
   const xOf = scaleLinear([fromUs, toUs], [plot.x, right(plot)]).clamp(true);
   const yOf = scaleLinear([0, maxRecords], [bottom(plot), plot.y]);
   const line = <S>(samples: readonly Sample<S>[], recordsOf: (state: S) => number): Point[] =>
@@ -54,7 +57,9 @@ export function planLoadChart(model: FailoverModel, layout: FailoverLayout): Loa
     xOf,
     aurora: line(aurora.samples, largestPile),
     mysql: line(mysql.samples, ({ pile }) => pile.records),
-    checkpointXs: mysql.checkpointsUs.filter((us) => fromUs <= us && us <= toUs).map((us) => xOf(us)),
+    checkpointXs: mysql.checkpointsUs
+      .filter((us) => fromUs <= us && us <= toUs)
+      .map((us) => xOf(us)),
     capacityY: yOf(capacity),
     logBytes: mysql.logBytes,
   };
@@ -65,11 +70,23 @@ export function drawLoadAxes(pen: Pen, layout: FailoverLayout, chart: LoadChart)
   const { face, px } = layout;
   const { title, plot, capacityY, fromUs, lengthUs } = chart;
   const titles = ['Redo that no page has yet, during the burst', 'Redo that no page has yet'];
-  const titlePx = drawLabel(pen, 'title', titles, { ...title, w: title.w * 0.6 }, { face: face(15, 700), fill: colors.text });
+  const titlePx = drawLabel(
+    pen,
+    'title',
+    titles,
+    { ...title, w: title.w * 0.6 },
+    { face: face(15, 700), fill: colors.text },
+  );
   const key = after(title, titlePx + px(28));
-  drawPageIcon(pen, 'checkpoint', { x: key.x, y: center(key).y }, px(14), { stroke: colors.pageStroke, isSolid: true });
+  drawPageIcon(pen, 'checkpoint', { x: key.x, y: center(key).y }, px(14), {
+    stroke: colors.pageStroke,
+    isSolid: true,
+  });
   const wordings = ['a checkpoint: MySQL has written pages', 'MySQL checkpoint', 'checkpoint'];
-  drawLabel(pen, 'checkpoints', wordings, after(key, px(12)), { face: face(13), fill: colors.pageText });
+  drawLabel(pen, 'checkpoints', wordings, after(key, px(12)), {
+    face: face(13),
+    fill: colors.pageText,
+  });
   const lid = [plot.x, capacityY, right(plot), capacityY];
   pen.lines('capacity', 'ruler', lid, { stroke: colors.lineStrong, width: 1, dash: DASH });
   const size = formatRedo(chart.logBytes);
@@ -78,7 +95,9 @@ export function drawLoadAxes(pen: Pen, layout: FailoverLayout, chart: LoadChart)
   drawBaseline(pen, plot, colors.lineStrong);
   const ticks = axisFromZero([], lengthUs, 5).ticks.filter((us) => us <= lengthUs);
   const xOf = (us: number): number => chart.xOf(fromUs + us);
-  drawXLabels(pen, { ...plot, h: plot.h - 4 }, xOf, labelTicks(ticks, 's', 1e6), { face: face(13) });
+  drawXLabels(pen, { ...plot, h: plot.h - 4 }, xOf, labelTicks(ticks, 's', 1e6), {
+    face: face(13),
+  });
 }
 
 export function drawLoad(pen: Pen, layout: FailoverLayout, chart: LoadChart, timeUs: number): void {
@@ -104,7 +123,11 @@ export function drawLoad(pen: Pen, layout: FailoverLayout, chart: LoadChart, tim
   drawPlayhead(pen, plot, nowX);
   const labels = [
     { text: 'MySQL', y: mysql.at(-1)?.y ?? floorY, fill: colors.ackText },
-    { text: layout.isNarrow ? 'Aurora' : 'Aurora, per node', y: aurora.at(-1)?.y ?? floorY, fill: colors.text },
+    {
+      text: layout.isNarrow ? 'Aurora' : 'Aurora, per node',
+      y: aurora.at(-1)?.y ?? floorY,
+      fill: colors.text,
+    },
   ];
   drawSeriesLabels(pen, { ...plot, w: nowX - plot.x }, labels, { face: layout.face(13, 650) });
 }

@@ -52,12 +52,19 @@ function drawPages(pen: Pen, layout: FailoverLayout, { isFlushing }: MysqlState)
   const wordings = isFlushing
     ? ['checkpoint: the primary writes pages', 'checkpoint']
     : ['pages change only when MySQL writes them', 'pages, written by MySQL', 'pages'];
-  const style = { face: layout.face(13, isFlushing ? 650 : 500), fill: isFlushing ? pageText : muted };
+  const style = {
+    face: layout.face(13, isFlushing ? 650 : 500),
+    fill: isFlushing ? pageText : muted,
+  };
   drawLabel(pen, 'pages', wordings, after(pages, count * pitchPx + 3), style);
 }
 
 /** Draws the log's free space, and returns the width of its label if that is on the figure's line. */
-function drawCapacity(pen: Pen, layout: FailoverLayout, { state, recording }: Side<MysqlRecording>): number {
+function drawCapacity(
+  pen: Pen,
+  layout: FailoverLayout,
+  { state, recording }: Side<MysqlRecording>,
+): number {
   const { disk, grid, face } = layout;
   const { colors } = pen;
   const [capacity, isFull] = [state.pile.capacity ?? 0, state.stalledWrites > 0];
@@ -90,7 +97,8 @@ function drawDisk(pen: Pen, layout: FailoverLayout, side: Side<MysqlRecording>):
   const style = { face: face(figure.h < 20 ? 12 : 18, 700), fill: textColor(pen.colors, tone) };
   drawLabel(pen, 'figure', wordings, { ...figure, w: figure.w - takenPx - 6 }, style);
   const name = rect(box.x + px(8), bottom(log) - 16, log.x - box.x - px(8), 16);
-  if (!isNarrow) drawLabel(pen, 'log', ['log'], name, { face: face(14, 700), fill: pen.colors.text });
+  if (!isNarrow)
+    drawLabel(pen, 'log', ['log'], name, { face: face(14, 700), fill: pen.colors.text });
 }
 
 /** Writes that wait for space in the log queue up above their wire. */
@@ -99,7 +107,10 @@ function drawQueue(pen: Pen, layout: FailoverLayout, count: number): void {
   const [from, to] = wiresOf(layout).redo;
   const area = rect(from.x + 3, bottom(disk.figure), to.x - from.x - 4, 0);
   const queue = { ...area, h: from.y - 6 - area.y };
-  const shown = Math.min(count, Math.floor(queue.w / grid.pitchX) * Math.floor(queue.h / grid.pitchY));
+  const shown = Math.min(
+    count,
+    Math.floor(queue.w / grid.pitchX) * Math.floor(queue.h / grid.pitchY),
+  );
   drawBricks(pen, 'queue', queue, grid, [0, shown], pen.colors.redo);
 }
 
@@ -122,7 +133,11 @@ function drawWires(pen: Pen, layout: FailoverLayout, state: MysqlState): void {
   }
   if (target.status !== 'recovering' && target.status !== 'open') return;
   const below = ['every record, in order', 'every record', 'redo'];
-  drawWire(pen, layout, 'replay', wires.replay, { stroke: colors.ackStroke, fill: colors.ackText, below });
+  drawWire(pen, layout, 'replay', wires.replay, {
+    stroke: colors.ackStroke,
+    fill: colors.ackText,
+    below,
+  });
   if (target.status === 'open') drawWire(pen, layout, 'write-back', wires.writeBack, pages);
 }
 
@@ -133,7 +148,12 @@ export function drawMysql(pen: Pen, layout: FailoverLayout, side: Side<MysqlReco
 }
 
 /** Draws redo on its way to the disk during the burst, or to the standby during its replay. */
-export function drawMysqlFlow(pen: Pen, layout: FailoverLayout, state: MysqlState, timeUs: number): void {
+export function drawMysqlFlow(
+  pen: Pen,
+  layout: FailoverLayout,
+  state: MysqlState,
+  timeUs: number,
+): void {
   const { redo, ack } = pen.colors;
   const wires = wiresOf(layout);
   const isReplay = state.target.status === 'recovering';

@@ -41,8 +41,18 @@ export function drawOutageAxes(pen: Pen, layout: FailoverLayout, chart: OutageCh
   const { face, px } = layout;
   const { title, plot, rows, axis, xOf } = chart;
   const titles = ['From the crash until it opens', 'Since the crash'];
-  const titlePx = drawLabel(pen, 'title', titles, { ...title, w: title.w * 0.35 }, { face: face(15, 700), fill: colors.text });
-  const remarks = ['The two waits are our setting, and equal on both sides.', 'The waits are our setting, and equal.', 'equal waits: our setting'];
+  const titlePx = drawLabel(
+    pen,
+    'title',
+    titles,
+    { ...title, w: title.w * 0.35 },
+    { face: face(15, 700), fill: colors.text },
+  );
+  const remarks = [
+    'The two waits are our setting, and equal on both sides.',
+    'The waits are our setting, and equal.',
+    'equal waits: our setting',
+  ];
   drawLabel(pen, 'setting', remarks, after(title, titlePx + px(12)), { face: face(14) });
   for (const { name, track } of rows) {
     const gutter = { ...track, x: title.x, w: plot.x - title.x - 4 };
@@ -70,7 +80,10 @@ function drawRow(
     return bar;
   };
   const label = (name: string, wordings: readonly string[], box: Rect, fill: string): number =>
-    drawLabel(pen, `${name}-label`, wordings, insetRect(box, px(8), 0), { face: face(14, 650), fill });
+    drawLabel(pen, `${name}-label`, wordings, insetRect(box, px(8), 0), {
+      face: face(14, 650),
+      fill,
+    });
   const lengthOf = (fromUs: number, toUs: number) => formatSpan(Math.min(toUs, timeUs) - fromUs);
   const waits = [
     ['noticing', crashUs, noticedUs],
@@ -88,7 +101,9 @@ function drawRow(
   const wordings = [`${recovery} ${length}`, length];
   const rest = after(track, right(bar) - track.x);
   const isInside = bar.w > rest.w && label('recovery', wordings, bar, colors.onFail) > 0;
-  const outside = isOpen ? [`open: ${recovery} took ${length}`, `${length}, open`, length] : wordings;
+  const outside = isOpen
+    ? [`open: ${recovery} took ${length}`, `${length}, open`, length]
+    : wordings;
   if (!isInside || isOpen)
     label('result', isInside ? ['open'] : outside, rest, isOpen ? colors.ackText : colors.failText);
 }

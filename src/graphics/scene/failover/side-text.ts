@@ -53,7 +53,10 @@ function writerText(name: string, { writer, commits }: SideState, status: Note |
   return {
     names: [name],
     cache: isDown ? note('fail', 'down: cache lost', 'down') : note('plain', 'cache'),
-    notes: [note(isDown ? 'plain' : 'ack', ...counts), second ?? note('plain', 'taking writes', 'commits')],
+    notes: [
+      note(isDown ? 'plain' : 'ack', ...counts),
+      second ?? note('plain', 'taking writes', 'commits'),
+    ],
   };
 }
 
@@ -118,7 +121,10 @@ function standbyNotes(side: Side<MysqlRecording>): readonly Note[] {
   const [{ status }, result] = [side.state.target, resultSoFar(side)];
   if (result) {
     const size = formatRedo(result.replayedRecords * side.recording.recordBytes);
-    return [note('fail', `replayed ${size} first`, `replayed ${size}`, `${size} redo`, size), ...outcomeNotes(result)];
+    return [
+      note('fail', `replayed ${size} first`, `replayed ${size}`, `${size} redo`, size),
+      ...outcomeNotes(result),
+    ];
   }
   if (status === 'standby') return [note('plain', 'MySQL is not running', 'not running')];
   if (status === 'restarting') return [note('fail', 'MySQL starts', 'starting')];
@@ -132,14 +138,24 @@ export function mysqlText(side: Side<MysqlRecording>): SideText {
   const { state } = side;
   const { stalledWrites: count, target } = state;
   const result = resultSoFar(side);
-  const stall = note('fail', `${formatCount(count, 'write')} waiting`, `${count} waiting`, `${count} wait`);
+  const stall = note(
+    'fail',
+    `${formatCount(count, 'write')} waiting`,
+    `${count} waiting`,
+    `${count} wait`,
+  );
   return {
     title: [['MySQL'], ['RDS Multi-AZ', 'Multi-AZ']],
     heading: [
       ['Mirrored disks'],
       ['only store blocks, and cannot build pages', 'cannot build pages'],
     ],
-    shortHeading: note('plain', 'Multi-AZ disks cannot build pages', 'Multi-AZ: disks only store', 'disks only store'),
+    shortHeading: note(
+      'plain',
+      'Multi-AZ disks cannot build pages',
+      'Multi-AZ: disks only store',
+      'disks only store',
+    ),
     verdict: verdictOf(state, result),
     writer: writerText('Primary', state, count > 0 ? stall : null),
     target: {

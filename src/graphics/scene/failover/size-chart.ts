@@ -2,7 +2,6 @@
 import { max } from 'd3-array';
 import { scaleLinear } from 'd3-scale';
 import type { Wordings } from '../../../analysis/cluster-model/model.ts';
-import { PUBLISHED_FAILOVER_SECONDS } from './published.ts';
 import { formatCount, formatNumber } from '../../../text/format.ts';
 import { formatSpan } from '../../../text/span.ts';
 import { DASH } from '../cluster/marks.ts';
@@ -12,6 +11,7 @@ import { bottom, insetRect, rect, right } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { FailoverLayout } from './layout.ts';
 import { waitFill } from './outage-chart.ts';
+import { PUBLISHED_FAILOVER_SECONDS } from './published.ts';
 import type { SizeRow } from './size-rows.ts';
 
 /** Below this share of the burst, a full log is not what limits the commits. */
@@ -25,7 +25,13 @@ const barIn = (cell: Rect, x: number, toX: number): Rect => ({
   w: Math.max(2, toX - x),
 });
 
-function drawLoadCell(pen: Pen, { face, px }: FailoverLayout, cell: Rect, row: SizeRow, maxCommits: number): void {
+function drawLoadCell(
+  pen: Pen,
+  { face, px }: FailoverLayout,
+  cell: Rect,
+  row: SizeRow,
+  maxCommits: number,
+): void {
   const { colors } = pen;
   const { load, outage, isCalculated } = row;
   if (!load) {
@@ -41,11 +47,25 @@ function drawLoadCell(pen: Pen, { face, px }: FailoverLayout, cell: Rect, row: S
   const style = { face: face(14, 700), fill: colors.text };
   const countPx = drawLabel(pen, 'count', [formatNumber(load.commits)], rest, style);
   if (load.stalledShare < NOTABLE_STALL_SHARE) return;
-  const reasons = ['slower: writes wait on a full log', 'writes wait: log full', 'log full', 'full'];
-  drawLabel(pen, 'reason', reasons, after(rest, countPx + px(6)), { face: face(13, 600), fill: colors.failText });
+  const reasons = [
+    'slower: writes wait on a full log',
+    'writes wait: log full',
+    'log full',
+    'full',
+  ];
+  drawLabel(pen, 'reason', reasons, after(rest, countPx + px(6)), {
+    face: face(13, 600),
+    fill: colors.failText,
+  });
 }
 
-function drawOutageCell(pen: Pen, { face, px }: FailoverLayout, cell: Rect, row: SizeRow, xOf: Scale): void {
+function drawOutageCell(
+  pen: Pen,
+  { face, px }: FailoverLayout,
+  cell: Rect,
+  row: SizeRow,
+  xOf: Scale,
+): void {
   if (!row.outage) return;
   const { colors } = pen;
   const { waitsUs, recoveryUs } = row.outage;
@@ -58,9 +78,17 @@ function drawOutageCell(pen: Pen, { face, px }: FailoverLayout, cell: Rect, row:
   const span = formatSpan(recoveryUs);
   const style = { face: face(14, 700), fill: colors.failText };
   if (row.isCalculated) {
-    pen.rect('recovery', 'mark', bar, 2, { fill: waitFill(colors, 'restarting'), stroke: colors.failStroke, width: 1.25, dash: DASH });
+    pen.rect('recovery', 'mark', bar, 2, {
+      fill: waitFill(colors, 'restarting'),
+      stroke: colors.failStroke,
+      width: 1.25,
+      dash: DASH,
+    });
     const wordings = [`+ up to ${span} to replay a full log`, `+ up to ${span}`];
-    drawLabel(pen, 'length', wordings, after({ ...cell, x: bar.x, w: bar.w }, px(8)), { ...style, fill: colors.text });
+    drawLabel(pen, 'length', wordings, after({ ...cell, x: bar.x, w: bar.w }, px(8)), {
+      ...style,
+      fill: colors.text,
+    });
     return;
   }
   pen.rect('recovery', 'mark', bar, 1, { fill: colors.fail });
@@ -73,8 +101,20 @@ function drawPublished(pen: Pen, { face }: FailoverLayout, line: Rect, xOf: Scal
   const under = `under ${aurora.max} s`;
   const between = `${multiAz.min}–${multiAz.max} s`;
   const ranges = [
-    { min: 0, ...aurora, wordings: [`Aurora: typically ${under}`, `Aurora: ${under}`, `Aurora <${aurora.max} s`] },
-    { ...multiAz, wordings: [`RDS Multi-AZ: typically ${between}`, `Multi-AZ: ${between}`, `MySQL ${between}`, between] },
+    {
+      min: 0,
+      ...aurora,
+      wordings: [`Aurora: typically ${under}`, `Aurora: ${under}`, `Aurora <${aurora.max} s`],
+    },
+    {
+      ...multiAz,
+      wordings: [
+        `RDS Multi-AZ: typically ${between}`,
+        `Multi-AZ: ${between}`,
+        `MySQL ${between}`,
+        between,
+      ],
+    },
   ];
   const y = Math.round(line.y) + 4.5;
   ranges.forEach(({ min, max: maxSeconds, wordings }, k) => {
@@ -82,7 +122,13 @@ function drawPublished(pen: Pen, { face }: FailoverLayout, line: Rect, xOf: Scal
     const bracket = [x, y - 3, x, y, toX, y, toX, y - 3];
     pen.poly(`range-${k}`, 'ruler', bracket, { stroke: pen.colors.muted, width: 1.25 });
     const style = { face: face(13, 600), align: 'center' } as const;
-    drawLabel(pen, `range-${k}-label`, wordings, rect(x, y + 1, toX - x, bottom(line) - y - 1), style);
+    drawLabel(
+      pen,
+      `range-${k}-label`,
+      wordings,
+      rect(x, y + 1, toX - x, bottom(line) - y - 1),
+      style,
+    );
   });
 }
 
@@ -102,8 +148,20 @@ export function drawSizeChart(pen: Pen, layout: FailoverLayout, rows: readonly S
   const head = cells(chart.y, headPx);
   const heading = (name: string, wordings: Wordings, cell: Rect): number =>
     drawLabel(pen, name, wordings, cell, { face: face(15, 700), fill: colors.text });
-  heading('load', ['Throughput: commits during the burst', 'Throughput, in commits', 'Throughput'], head.load);
-  heading('outage', ['Outage: equal waits (our setting) + recovery', 'Outage: our waits + recovery', 'Waits + recovery'], head.outage);
+  heading(
+    'load',
+    ['Throughput: commits during the burst', 'Throughput, in commits', 'Throughput'],
+    head.load,
+  );
+  heading(
+    'outage',
+    [
+      'Outage: equal waits (our setting) + recovery',
+      'Outage: our waits + recovery',
+      'Waits + recovery',
+    ],
+    head.outage,
+  );
   const longestUs = max(rows, ({ outage }) => outage && outage.waitsUs + outage.recoveryUs) ?? 0;
   const axisUs = Math.max(longestUs, PUBLISHED_FAILOVER_SECONDS.multiAz.max * 1e6);
   const xOf = scaleLinear([0, axisUs], [head.outage.x, right(head.outage)]);
@@ -119,7 +177,11 @@ export function drawSizeChart(pen: Pen, layout: FailoverLayout, rows: readonly S
   });
   const foot = cells(chart.y + headPx + rows.length * rowPx, footPx);
   const source = rect(chart.x, foot.name.y + 5, right(foot.load) - chart.x, footPx - 5);
-  const sources = ['Real failovers, from AWS’s user guides:', 'AWS’s published times:', 'AWS says:'];
+  const sources = [
+    'Real failovers, from AWS’s user guides:',
+    'AWS’s published times:',
+    'AWS says:',
+  ];
   drawLabel(pen, 'source', sources, source, { face: face(13), align: 'right' });
   drawPublished(pen, layout, foot.outage, xOf);
 }
@@ -127,7 +189,8 @@ export function drawSizeChart(pen: Pen, layout: FailoverLayout, rows: readonly S
 export function describeSizeRow({ names, load, outage, isCalculated }: SizeRow): string {
   if (!outage) return `${names[0]}: not tried yet.`;
   const recovery = formatSpan(outage.recoveryUs);
-  if (isCalculated) return `${names[0]}, calculated and not simulated: up to ${recovery} of recovery.`;
+  if (isCalculated)
+    return `${names[0]}, calculated and not simulated: up to ${recovery} of recovery.`;
   const commits = load ? `${formatCount(load.commits, 'commit')} during the burst, and ` : '';
   return `${names[0]}: ${commits}${recovery} of recovery.`;
 }

@@ -27,8 +27,16 @@ const logNames = (bytes: number): Wordings => {
   return [`MySQL, ${size} log`, `MySQL ${size}`, `${size} log`, size];
 };
 
-export function sizeRows({ aurora, mysql }: FailoverModel, trials: readonly SizeTrial[]): readonly SizeRow[] {
-  const row = (names: Wordings, result: FailoverResult | null, isShown: boolean, isIdle = false): SizeRow => ({
+export function sizeRows(
+  { aurora, mysql }: FailoverModel,
+  trials: readonly SizeTrial[],
+): readonly SizeRow[] {
+  const row = (
+    names: Wordings,
+    result: FailoverResult | null,
+    isShown: boolean,
+    isIdle = false,
+  ): SizeRow => ({
     names,
     isShown,
     outage: result && outageOf(result),
@@ -40,7 +48,11 @@ export function sizeRows({ aurora, mysql }: FailoverModel, trials: readonly Size
     ...trials.map(({ logBytes, isIdle, result }) =>
       isIdle
         ? row(['MySQL, idle', 'idle'], result, false, true)
-        : row(logNames(logBytes), result, formatRedo(logBytes) === formatRedo(shown?.logBytes ?? 0)),
+        : row(
+            logNames(logBytes),
+            result,
+            formatRedo(logBytes) === formatRedo(shown?.logBytes ?? 0),
+          ),
     ),
   ];
   if (!shown?.result) return rows;

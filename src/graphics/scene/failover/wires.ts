@@ -53,7 +53,13 @@ export function drawWire(
   });
 }
 
-export function drawBrickAt(pen: Pen, name: string, { grid }: FailoverLayout, at: Point, fill: string) {
+export function drawBrickAt(
+  pen: Pen,
+  name: string,
+  { grid }: FailoverLayout,
+  at: Point,
+  fill: string,
+) {
   const { w, h } = brickSize(grid);
   pen.rect(name, 'flight', rect(at.x - w / 2, at.y - h / 2, w, h), 0, { fill });
 }

@@ -37,8 +37,12 @@ export interface AuroraState extends SideState {
 export interface MysqlState extends SideState {
   /** The log on the standby's disk. */
   readonly pile: Pile;
+  /** The records that take up space in the primary's log, but have not reached that disk. */
+  readonly pendingRecords: number;
   /** The connections that wait for space in the log. */
   readonly stalledWrites: number;
+  /** True if any waited a moment ago. Unlike their count, this does not flicker with each checkpoint. */
+  readonly keepsFilling: boolean;
   /** True while the primary writes pages, which the next checkpoint needs. */
   readonly isFlushing: boolean;
 }
@@ -52,8 +56,8 @@ export interface FailoverResult {
   readonly openUs: Micros;
   /** The commits from the start of the burst until the crash. */
   readonly commits: number;
-  /** The share of that time in which writes waited for space in the log. */
-  readonly stalledShare: number;
+  /** True if any of those writes had to wait for space in the log. */
+  readonly hasStalled: boolean;
   /** The acknowledged commits that the recovery did not keep. */
   readonly lostCommits: number;
   readonly replayedRecords: number;

@@ -68,7 +68,7 @@ export function* recordAurora(
           commits: commits.sinceBurst,
           lostCommits: commits.all.filter(({ lsn }) => lsn > opened.vdl).length,
           replayedRecords: 0,
-          stalledShare: 0,
+          hasStalled: false,
           openTransactions: opened.undo,
         }
       : null;

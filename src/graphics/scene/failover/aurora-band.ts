@@ -1,16 +1,18 @@
 import type {
   AuroraRecording,
   AuroraState,
+  FailoverModel,
   ServedPage,
   Side,
 } from '../../../analysis/failover/model.ts';
 import { formatCount } from '../../../text/format.ts';
-import { formatSpan } from '../../../text/span.ts';
 import { drawPageIcon } from '../cluster/marks.ts';
-import { drawLabel } from '../compare/clusters/label.ts';
-import { center, pointBetween, right } from '../drawing/geometry.ts';
+import { after, drawLabel } from '../compare/clusters/label.ts';
+import { bottom, center, pointBetween, right } from '../drawing/geometry.ts';
+import { drawGlyph } from '../drawing/glyphs.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { drawBand, drawPlate } from './band.ts';
+import { formatOutage } from './chart-frame.ts';
 import type { FailoverLayout, NodeLayout } from './layout.ts';
 import { brickSize, drawPile, pileBounds } from './pile.ts';
 import { auroraText, resultSoFar } from './side-text.ts';
@@ -22,6 +24,10 @@ import {
   type Wire,
   wireBetween,
 } from './wires.ts';
+
+const HEAP_ROWS = 2;
+/** Recovery is a few round trips to storage. */
+const RECOVERY_TRIP_US = 1_500;
 
 type NodeState = AuroraState['nodes'][number];
 
@@ -44,21 +50,33 @@ function drawNode(
   layout: FailoverLayout,
   place: NodeLayout,
   { id, pile }: NodeState,
-  isServing: boolean,
+  served: ServedPage | null,
 ): void {
   const { colors } = pen;
   const { grid, face } = layout;
   const { box, page } = place;
   drawPlate(
-    isServing ? pen.recolored({ lineStrong: colors.pageStroke, card: colors.chipFocus }) : pen,
+    served ? pen.recolored({ lineStrong: colors.pageStroke, card: colors.chipFocus }) : pen,
     box,
     'node',
   );
   drawLabel(pen, 'name', [id], place.name, { face: face(14, 700), fill: colors.text });
-  // The rows are centered in the card, and nearly always there is only one.
-  const h = Math.min(place.pile.h, pileBounds(place.pile, grid, pile.records).h);
-  const floorY = center(box).y + (h - grid.pitchY + brickSize(grid).h) / 2;
-  drawPile(pen, { ...place.pile, y: floorY - h, h }, grid, pile);
+  const rows = Math.min(HEAP_ROWS, Math.max(1, Math.floor(place.pile.h / grid.pitchY)));
+  const floorY = center(box).y + ((rows - 1) * grid.pitchY + brickSize(grid).h) / 2;
+  const heap = pileBounds(place.pile, grid, pile.records, rows);
+  drawPile(pen, { ...heap, y: floorY - heap.h }, grid, pile);
+  if (served) {
+    const source = `page ${served.page} from ${formatCount(served.appliedRecords, 'record')}`;
+    const wordings =
+      served.appliedRecords > 0 ? [`builds ${source}, on demand`, `builds ${source}`] : [];
+    const style = { face: face(13, 600), fill: colors.pageText, align: 'right' } as const;
+    // The label leaves space for the pile, so that it need not change with it.
+    const line = after(
+      { ...place.pile, w: place.pile.w - 4 },
+      Math.max(heap.w, place.pile.w * 0.3),
+    );
+    drawLabel(pen, 'served', wordings, line, style);
+  }
   const [from, to] = buildWire(place);
   const stroke = pile.records > 0 ? colors.ackStroke : colors.wire;
   const wingPx = Math.min(4, box.h / 4);
@@ -67,48 +85,51 @@ function drawNode(
   const pagePx = Math.min(box.h - (box.h > 20 ? 6 : 4), page.w);
   drawPageIcon(pen, 'page', center(page), pagePx, {
     stroke: colors.pageStroke,
-    isSolid: isServing,
+    isSolid: served !== null,
   });
 }
 
-/** The question goes in the half of the gap that the served page will leave free. */
+/** They take the half of the gap that the served page will leave free. */
+function recoveryWires(
+  { aurora: { storage, target }, px }: FailoverLayout,
+  { nodes }: AuroraState,
+  served: ServedPage | null,
+) {
+  const isLow = nodes.slice(0, nodes.length / 2).some(({ id }) => id === served?.node);
+  const y = Math.round(storage.y + storage.h * (isLow ? 0.76 : 0.24));
+  const halfPx = Math.max(6, px(7));
+  const all = { ...storage, w: storage.w + px(7) };
+  return {
+    all,
+    ask: wireBetween(target, all, y - halfPx),
+    answer: wireBetween(all, target, y + halfPx),
+  };
+}
+
 function drawRecovery(
   pen: Pen,
   layout: FailoverLayout,
   side: Side<AuroraRecording>,
-  isLow: boolean,
-) {
-  const { storage, target } = layout.aurora;
+  served: ServedPage | null,
+): void {
   const { text, muted, ackText, ackStroke } = pen.colors;
-  const y = Math.round(storage.y + storage.h * (isLow ? 0.76 : 0.24));
-  const halfPx = Math.max(6, layout.px(7));
+  const { all, ask, answer } = recoveryWires(layout, side.state, served);
+  const [x, tipX] = [right(all), right(layout.aurora.storage) + 2];
+  const bracket = [tipX, all.y + 1, x, all.y + 1, x, bottom(all) - 1, tipX, bottom(all) - 1];
+  pen.poly('all-nodes', 'edge', bracket, { stroke: muted, width: 1.25 });
   const above = ['where does the log end?', 'where is the end?', 'log’s end?'];
-  drawWire(pen, layout, 'ask', wireBetween(target, storage, y - halfPx), {
-    stroke: muted,
-    above,
-    fill: text,
-  });
+  drawWire(pen, layout, 'ask', ask, { stroke: muted, above, fill: text });
   const result = resultSoFar(side);
-  if (!result) return;
-  const span = formatSpan(result.openUs - result.restartedUs);
-  const answer = { stroke: ackStroke, below: [`open in ${span}`, span], fill: ackText };
-  drawWire(pen, layout, 'answer', wireBetween(storage, target, y + halfPx), answer);
+  const span = result && formatOutage(result.openUs - result.restartedUs);
+  const below = span ? [`settled in ${span}`, span] : [];
+  drawWire(pen, layout, 'answer', answer, { stroke: ackStroke, below, fill: ackText });
 }
 
-function drawServedPage(pen: Pen, layout: FailoverLayout, place: NodeLayout, served: ServedPage) {
+function drawServedPage(pen: Pen, layout: FailoverLayout, { box }: NodeLayout): void {
   const { pageStroke: stroke, pageText: fill } = pen.colors;
-  const { page, appliedRecords } = served;
-  const { target } = layout.aurora;
-  const { y } = center(place.box);
-  const above = [`page ${page}, built on request`, `page ${page}, on request`, `page ${page}`];
-  const hasSpace = appliedRecords > 0 && y + layout.px(24) < target.y + target.h;
-  const below = hasSpace ? [`from ${formatCount(appliedRecords, 'record')}`] : [];
-  drawWire(pen, layout, 'served', wireBetween(place.box, target, y), {
-    stroke,
-    fill,
-    above,
-    below,
-  });
+  const wire = wireBetween(box, layout.aurora.target, center(box).y);
+  const above = ['a page that a query needs', 'a requested page', 'a page'];
+  drawWire(pen, layout, 'served', wire, { stroke, fill, above });
 }
 
 /** `served` may still be to come. */
@@ -131,11 +152,27 @@ export function drawAurora(
   drawBand(pen, layout.aurora, side.state, auroraText(side, isServed ? served : null), layout);
   layout.nodes.forEach((place, k) => {
     const [node, isServing] = [nodes[k], isServed && k === servingIndex];
-    if (node) pen.withOwner(node.id, 1, () => drawNode(pen, layout, place, node, isServing));
-    if (served && isServing) drawServedPage(pen, layout, place, served);
+    if (node)
+      pen.withOwner(node.id, 1, () =>
+        drawNode(pen, layout, place, node, isServing ? served : null),
+      );
+    if (isServing) drawServedPage(pen, layout, place);
   });
   if (target.status === 'recovering' || target.status === 'open')
-    drawRecovery(pen, layout, side, servingIndex >= 0 && servingIndex < nodes.length / 2);
+    drawRecovery(pen, layout, side, served);
+}
+
+export function drawRecoveryFlow(
+  pen: Pen,
+  layout: FailoverLayout,
+  state: AuroraState,
+  { servedPage, timeUs }: FailoverModel,
+): void {
+  const { ask, answer } = recoveryWires(layout, state, servedPage);
+  const share = (timeUs / RECOVERY_TRIP_US) % 1;
+  const isAsking = share < 0.5;
+  const { x, y } = pointBetween(...(isAsking ? ask : answer), (2 * share) % 1);
+  drawGlyph(pen, isAsking ? 'recovery' : 'recovery-answer', x, y, { scale: 1.3 });
 }
 
 /** Draws redo on its way to each node, and from each node's pile into its pages. */

@@ -61,7 +61,11 @@ function drawInstance(pen: Pen, box: Rect, state: InstanceState, text: CardText,
   const hasLabel = notesY - cacheY >= linePx + 14;
   const pagePx = Math.min(notesY - cacheY - (hasLabel ? linePx : 0) - 2, px(40));
   if (pagePx < 10) return;
-  drawCache(pen, rect(inner.x, cacheY, inner.w, pagePx), state.cachedPages);
+  drawCache(
+    isDown ? pen.recolored({ card: colors.cardDown }) : pen,
+    rect(inner.x, cacheY, inner.w, pagePx),
+    state.cachedPages,
+  );
   if (hasLabel) draw('cache', text.cache, cacheY + pagePx + 2, 13);
 }
 

@@ -9,7 +9,7 @@ import type {
 } from '../../../analysis/failover/model.ts';
 import { formatCount } from '../../../text/format.ts';
 import { formatRedo } from '../../../text/redo-size.ts';
-import { formatSpan } from '../../../text/span.ts';
+import { formatOutage } from './chart-frame.ts';
 import { PUBLISHED_FAILOVER_SECONDS } from './published.ts';
 import {
   auroraText,
@@ -33,7 +33,7 @@ function describeInstances(
   );
   return [
     `${text.title[0][0]} is ${text.verdict.wordings[0]}.`,
-    result ? `Its recovery took ${formatSpan(result.openUs - result.restartedUs)}.` : [],
+    result ? `Its recovery took ${formatOutage(result.openUs - result.restartedUs)}.` : [],
     `Its ${text.writer.names[0]?.toLowerCase()} ${status} ${formatCount(commits, 'commit')}.`,
     `${names[0]}: ${facts.join(', ')}.`,
   ]
@@ -49,10 +49,10 @@ function describeAurora(side: Side<AuroraRecording>, served: ServedPage | null):
 }
 
 function describeMysql(side: Side<MysqlRecording>): string {
-  const { pile, stalledWrites } = side.state;
+  const { pile, keepsFilling } = side.state;
   const { logBytes, recordBytes } = side.recording;
   const backlog = `${formatCount(pile.records, 'redo record')} (${formatRedo(pile.records * recordBytes)})`;
-  const stall = stalledWrites > 0 ? ' The log is full, so writes wait.' : '';
+  const stall = keepsFilling ? ' The log keeps filling up, so writes wait.' : '';
   return `${describeInstances(side, mysqlText(side))} Its RDS Multi-AZ disks cannot build pages, and its ${formatRedo(logBytes)} log has ${backlog} to replay.${stall}`;
 }
 

@@ -13,7 +13,7 @@ import type { Pen } from '../drawing/pen.ts';
 import type { DiagramRenderer } from '../lesson-diagrams/diagram.ts';
 import { createLayeredRenderer } from '../lesson-diagrams/layered-renderer.ts';
 import type { QuestionViewport } from '../lesson-diagrams/question-viewport.ts';
-import { drawAurora, drawAuroraFlow } from './aurora-band.ts';
+import { drawAurora, drawAuroraFlow, drawRecoveryFlow } from './aurora-band.ts';
 import { drawBandGround } from './band.ts';
 import { describeFailover } from './description.ts';
 import { type FailoverLayout, layOutFailover } from './layout.ts';
@@ -57,7 +57,7 @@ function drawKey(pen: Pen, layout: FailoverLayout, recordBytes: number): void {
   const unit = `${records} (${formatRedo(grid.recordsPerBrick * recordBytes)})`;
   const wordings = [
     `${unit} that no page has yet, on either side. All figures are simulated.`,
-    `${unit} on either side. Simulated.`,
+    `${unit} not yet in a page. Simulated.`,
     `${unit}, simulated`,
     unit,
   ];
@@ -72,8 +72,10 @@ function drawKey(pen: Pen, layout: FailoverLayout, recordBytes: number): void {
 }
 
 function drawFlows(pen: Pen, layout: FailoverLayout, model: FailoverModel): void {
-  const { mysql, timeUs } = model;
-  if (!mysql) return;
+  const { aurora, mysql, timeUs } = model;
+  if (!aurora || !mysql) return;
+  if (aurora.state.target.status === 'recovering')
+    drawRecoveryFlow(pen, layout, aurora.state, model);
   const isBurst = timeUs > (mysql.recording.burstUs ?? Infinity) && !hasCrashed(model);
   if (isBurst) drawAuroraFlow(pen, layout, timeUs);
   if (isBurst || mysql.state.target.status === 'recovering')

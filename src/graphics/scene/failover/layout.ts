@@ -5,7 +5,7 @@ import type { Rect } from '../drawing/display-list.ts';
 import { bottom, clamp, insetRect, rect, right } from '../drawing/geometry.ts';
 import type { QuestionViewport } from '../lesson-diagrams/question-viewport.ts';
 import type { CanvasFont } from '../theme/fonts.ts';
-import { type BrickGrid, fitBricks } from './pile.ts';
+import { type BrickGrid, fitBricks, pileBounds } from './pile.ts';
 
 export interface Metrics {
   readonly isNarrow: boolean;
@@ -38,6 +38,8 @@ export interface DiskLayout {
   readonly box: Rect;
   readonly pages: Rect;
   readonly figure: Rect;
+  /** The space for the largest log, and the part of it that this log takes up. */
+  readonly logSpace: Rect;
   readonly log: Rect;
 }
 
@@ -58,7 +60,7 @@ const NODE_COUNT = 6;
 const FULL_SIZE_LOG_BYTES = 1e9;
 
 /** The shares of the writer, a gap, storage, a gap and the target. */
-const WIDE_COLUMNS = [0.135, 0.075, 0.46, 0.14, 0.19];
+const WIDE_COLUMNS = [0.14, 0.075, 0.44, 0.15, 0.195];
 const NARROW_COLUMNS = [0.165, 0.045, 0.485, 0.05, 0.255];
 
 function metricsFor({ widthPx, bottomY, narrow }: QuestionViewport): Metrics {
@@ -118,16 +120,16 @@ function placeNodes(storage: Rect, metrics: Metrics): readonly NodeLayout[] {
   });
 }
 
-function placeDisk(storage: Rect, metrics: Metrics): DiskLayout {
+function placeDisk(storage: Rect, metrics: Metrics): Omit<DiskLayout, 'log'> {
   const { isNarrow, px } = metrics;
   const padPx = isNarrow ? 5 : px(10);
   const x = storage.x + (isNarrow ? padPx : gutterPx(metrics));
   const w = right(storage) - padPx - x;
-  const linePx = clamp(Math.round(storage.h * 0.16), 13, px(30));
+  const linePx = clamp(Math.round(storage.h * 0.16), 14, px(28));
   const pages = rect(x, storage.y + (storage.h < 90 ? 1 : 4), w, linePx);
   const figure = rect(x, bottom(pages), w, linePx);
   const logPx = bottom(storage) - padPx + 1 - bottom(figure);
-  return { box: storage, pages, figure, log: rect(x, bottom(figure), w, Math.max(0, logPx)) };
+  return { box: storage, pages, figure, logSpace: rect(x, bottom(figure), w, Math.max(0, logPx)) };
 }
 
 /** The bars of the log's sizes are the subject of their step, so they get more height than a timeline. */
@@ -153,17 +155,20 @@ export function layOutFailover(model: FailoverModel, viewport: QuestionViewport)
     right(aurora.target) - aurora.writer.x,
     keyPx,
   );
-  const log = model.mysql?.recording;
-  const records = log
-    ? Math.ceil(Math.max(log.logBytes, FULL_SIZE_LOG_BYTES) / log.recordBytes)
-    : 0;
+  const { logBytes = 0, recordBytes = Infinity } = model.mysql?.recording ?? {};
+  const { logSpace } = disk;
+  const maxBytes = Math.max(logBytes, FULL_SIZE_LOG_BYTES);
+  const grid = fitBricks(logSpace, Math.ceil(maxBytes / recordBytes));
+  // A smaller log keeps the shape of the largest.
+  const rows = Math.ceil((logSpace.h / grid.pitchY) * Math.sqrt(logBytes / maxBytes)) || 1;
+  const log = pileBounds(logSpace, grid, Math.round(logBytes / recordBytes), rows);
   return {
     ...metrics,
     aurora,
     mysql,
     nodes: placeNodes(aurora.storage, metrics),
-    disk,
-    grid: fitBricks(disk.log, records),
+    disk: { ...disk, log },
+    grid,
     key,
     chart: { ...key, y: bottom(key), h: chartPx - 2 },
   };

@@ -1,5 +1,5 @@
 /** Charts both piles during the burst. Each of MySQL's checkpoints cuts a step out of its pile. */
-import { max } from 'd3-array';
+import { max, mean, pairs } from 'd3-array';
 import { scaleLinear } from 'd3-scale';
 import type { AuroraState, FailoverModel, Sample } from '../../../analysis/failover/model.ts';
 import { formatRedo } from '../../../text/redo-size.ts';
@@ -23,11 +23,13 @@ export interface LoadChart {
   readonly aurora: readonly Point[];
   readonly mysql: readonly Point[];
   readonly checkpointXs: readonly number[];
+  /** The stretches of the x axis in which writes wait for the log. */
+  readonly stalls: readonly (readonly [number, number])[];
   readonly capacityY: number;
   readonly logBytes: number;
 }
 
-const largestPile = ({ nodes }: AuroraState): number => max(nodes, ({ pile }) => pile.records) ?? 0;
+const meanPile = ({ nodes }: AuroraState): number => mean(nodes, ({ pile }) => pile.records) ?? 0;
 
 /** Returns null unless both recordings have a burst that ends in a crash. */
 export function planLoadChart(model: FailoverModel, layout: FailoverLayout): LoadChart | null {
@@ -39,12 +41,9 @@ export function planLoadChart(model: FailoverModel, layout: FailoverLayout): Loa
   const during = <S>(samples: readonly Sample<S>[]) =>
     samples.filter(({ timeUs }) => fromUs <= timeUs && timeUs <= toUs);
   const capacity = mysql.logBytes / mysql.recordBytes;
-  const maxRecords = Math.max(
-    capacity,
-    max(during(aurora.samples), (s) => largestPile(s.state)) ?? 0,
-  );
+  const maxRecords = Math.max(capacity, max(during(aurora.samples), (s) => meanPile(s.state)) ?? 0);
   const xOf = scaleLinear([fromUs, toUs], [plot.x, right(plot)]).clamp(true);
-  const yOf = scaleLinear([0, maxRecords], [bottom(plot), plot.y]);
+  const yOf = scaleLinear([0, maxRecords], [bottom(plot), plot.y + layout.px(10)]);
   const line = <S>(samples: readonly Sample<S>[], recordsOf: (state: S) => number): Point[] =>
     during(samples)
       .map(({ timeUs, state }) => ({ x: xOf(timeUs), y: yOf(recordsOf(state)) }))
@@ -55,11 +54,10 @@ export function planLoadChart(model: FailoverModel, layout: FailoverLayout): Loa
     fromUs,
     lengthUs: toUs - fromUs,
     xOf,
-    aurora: line(aurora.samples, largestPile),
+    aurora: line(aurora.samples, meanPile),
     mysql: line(mysql.samples, ({ pile }) => pile.records),
-    checkpointXs: mysql.checkpointsUs
-      .filter((us) => fromUs <= us && us <= toUs)
-      .map((us) => xOf(us)),
+    checkpointXs: mysql.checkpointsUs.map((us) => xOf(us)),
+stalls: pairs(during(mysql.samples)).filter(([{ state }]) => state.stalledWrites > 0).map(([from, to]) => [xOf(from.timeUs), xOf(to.timeUs)]),,
     capacityY: yOf(capacity),
     logBytes: mysql.logBytes,
   };
@@ -68,7 +66,7 @@ export function planLoadChart(model: FailoverModel, layout: FailoverLayout): Loa
 export function drawLoadAxes(pen: Pen, layout: FailoverLayout, chart: LoadChart): void {
   const { colors } = pen;
   const { face, px } = layout;
-  const { title, plot, capacityY, fromUs, lengthUs } = chart;
+  const { title, plot, capacityY, lengthUs } = chart;
   const titles = ['Redo that no page has yet, during the burst', 'Redo that no page has yet'];
   const titlePx = drawLabel(
     pen,
@@ -83,18 +81,20 @@ export function drawLoadAxes(pen: Pen, layout: FailoverLayout, chart: LoadChart)
     isSolid: true,
   });
   const wordings = ['a checkpoint: MySQL has written pages', 'MySQL checkpoint', 'checkpoint'];
-  drawLabel(pen, 'checkpoints', wordings, after(key, px(12)), {
+  const keyPx = drawLabel(pen, 'checkpoints', wordings, after(key, px(12)), {
     face: face(13),
     fill: colors.pageText,
   });
-  const lid = [plot.x, capacityY, right(plot), capacityY];
-  pen.lines('capacity', 'ruler', lid, { stroke: colors.lineStrong, width: 1, dash: DASH });
+  const stallKey = after(key, keyPx + px(32));
+  const stallStyle = { face: face(13, 600), fill: colors.failText };
+  if (chart.stalls.length > 0)
+    drawLabel(pen, 'stalls', ['— the log is full, so writes wait', '— full'], stallKey, stallStyle);
   const size = formatRedo(chart.logBytes);
   const gutter = rect(title.x, capacityY - 7, plot.x - title.x - 6, 16);
   drawLabel(pen, 'size', [`${size} log`, size], gutter, { face: face(13), align: 'right' });
   drawBaseline(pen, plot, colors.lineStrong);
   const ticks = axisFromZero([], lengthUs, 5).ticks.filter((us) => us <= lengthUs);
-  const xOf = (us: number): number => chart.xOf(fromUs + us);
+  const xOf = scaleLinear([0, lengthUs], [plot.x, right(plot)]);
   drawXLabels(pen, { ...plot, h: plot.h - 4 }, xOf, labelTicks(ticks, 's', 1e6), {
     face: face(13),
   });
@@ -114,6 +114,16 @@ export function drawLoad(pen: Pen, layout: FailoverLayout, chart: LoadChart, tim
   pen.poly('mysql-area', 'mark', area, { fill: colors.ackTint }, true);
   pen.poly('mysql', 'mark', flattenPoints(mysql), { stroke: colors.ackStroke, width: 2 });
   pen.poly('aurora', 'mark', flattenPoints(aurora), { stroke: colors.text, width: 1.5 });
+  const y = chart.capacityY;
+  pen.lines('capacity', 'ruler', [plot.x, y, nowX, y], {
+    stroke: colors.lineStrong,
+    width: 1,
+    dash: DASH,
+  });
+  const stalls = chart.stalls
+    .filter(([x]) => x < nowX)
+    .flatMap(([x, toX]) => [x, y, Math.min(toX, nowX), y]);
+  pen.lines('stalls', 'mark', stalls, { stroke: colors.failStroke, width: 3 });
   const style = { stroke: colors.pageStroke, isSolid: true };
   // The pages of a small log's many checkpoints would cover each other.
   const pagePx = Math.min(layout.px(14), plot.w / chart.checkpointXs.length);
@@ -124,7 +134,7 @@ export function drawLoad(pen: Pen, layout: FailoverLayout, chart: LoadChart, tim
   const labels = [
     { text: 'MySQL', y: mysql.at(-1)?.y ?? floorY, fill: colors.ackText },
     {
-      text: layout.isNarrow ? 'Aurora' : 'Aurora, per node',
+      text: layout.isNarrow ? 'Aurora' : 'an Aurora node',
       y: aurora.at(-1)?.y ?? floorY,
       fill: colors.text,
     },

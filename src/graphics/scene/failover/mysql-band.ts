@@ -1,14 +1,14 @@
 import type { Note } from '../../../analysis/cluster-model/model.ts';
 import type { MysqlRecording, MysqlState, Side } from '../../../analysis/failover/model.ts';
 import { formatRedo } from '../../../text/redo-size.ts';
-import { DASH, drawPageIcon, PAGE_ASPECT, textColor } from '../cluster/marks.ts';
+import { drawPageIcon, PAGE_ASPECT, textColor } from '../cluster/marks.ts';
 import { after, drawLabel } from '../compare/clusters/label.ts';
-import type { Rect } from '../drawing/display-list.ts';
-import { bottom, center, rect, right } from '../drawing/geometry.ts';
+import { bottom, center, insetRect, rect } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
+import { mixColors } from '../theme/color.ts';
 import { drawBand, drawPlate } from './band.ts';
 import type { FailoverLayout } from './layout.ts';
-import { brickCount, brickSize, drawBricks, drawPile, pileBounds } from './pile.ts';
+import { brickCount, brickSize, drawBricks, drawPile } from './pile.ts';
 import { mysqlText } from './side-text.ts';
 import { BURST_TRIP_US, drawBrickAt, drawWire, flowPoints, wireBetween } from './wires.ts';
 
@@ -17,7 +17,7 @@ const PAGE_ICONS = 8;
 
 function wiresOf({ mysql: { writer, storage, target }, disk }: FailoverLayout) {
   const pagesY = Math.round(center(disk.pages).y);
-  const logY = Math.round(bottom(disk.log) - disk.log.h * 0.25);
+  const logY = Math.round(bottom(disk.logSpace) - disk.logSpace.h * 0.25);
   return {
     flush: wireBetween(writer, storage, pagesY),
     redo: wireBetween(writer, storage, logY),
@@ -34,14 +34,14 @@ function pileFigure({ state: { pile, target }, recording }: Side<MysqlRecording>
   if (target.status === 'recovering')
     return { wordings: [`${left} left to replay`, `${left} left`], tone: 'fail' };
   return {
-    wordings: [`${left} that no page has yet`, `${left} in no page`, left],
+    wordings: [`${left} that no page has yet`, `${left} not in pages`, left],
     tone: 'ack',
   };
 }
 
 function drawPages(pen: Pen, layout: FailoverLayout, { isFlushing }: MysqlState): void {
   const { pages } = layout.disk;
-  const { pageStroke, pageText, muted } = pen.colors;
+  const { pageStroke, pageText } = pen.colors;
   const h = pages.h - (pages.h > 20 ? 7 : 3);
   const pitchPx = h * PAGE_ASPECT + layout.px(5);
   const count = Math.min(PAGE_ICONS, Math.floor((pages.w * 0.45) / pitchPx));
@@ -49,82 +49,93 @@ function drawPages(pen: Pen, layout: FailoverLayout, { isFlushing }: MysqlState)
     const at = { x: pages.x + k * pitchPx + (h * PAGE_ASPECT) / 2, y: center(pages).y };
     drawPageIcon(pen, `page-${k}`, at, h, { stroke: pageStroke, isSolid: isFlushing });
   }
-  const wordings = isFlushing
-    ? ['checkpoint: the primary writes pages', 'checkpoint']
-    : ['pages change only when MySQL writes them', 'pages, written by MySQL', 'pages'];
-  const style = {
-    face: layout.face(13, isFlushing ? 650 : 500),
-    fill: isFlushing ? pageText : muted,
-  };
+  const wordings = [
+    'pages, written by MySQL at each checkpoint',
+    'pages, from checkpoints',
+    'checkpoint pages',
+    'pages',
+  ];
+  const style = { face: layout.face(13), fill: pageText };
   drawLabel(pen, 'pages', wordings, after(pages, count * pitchPx + 3), style);
 }
 
-/** Draws the log's free space, and returns the width of its label if that is on the figure's line. */
-function drawCapacity(
+/** Draws the log as a bin, with a place for each brick that it can hold. */
+function drawLog(pen: Pen, { disk: { log }, grid }: FailoverLayout, state: MysqlState): void {
+  const { colors } = pen;
+  const { pile, pendingRecords, keepsFilling } = state;
+  const capacity = brickCount(pile.capacity ?? 0, grid);
+  const stored = brickCount(pile.records + pile.replayed, grid);
+  const used = Math.min(capacity, brickCount(pile.records + pile.replayed + pendingRecords, grid));
+  drawBricks(pen, 'free', log, grid, [used, capacity], mixColors(colors.card, colors.line, 0.4));
+  drawBricks(pen, 'pending', log, grid, [stored, used], colors.redo);
+  drawPile(pen, log, grid, pile);
+  const { w, h } = brickSize(grid);
+  const [gapX, gapY] = [grid.pitchX - w, grid.pitchY - h];
+  const bin = insetRect(rect(log.x, log.y + gapY, log.w - gapX, log.h - gapY), -2.5);
+  const edge = keepsFilling
+    ? { stroke: colors.failStroke, width: 2 }
+    : { stroke: colors.wire, width: 1 };
+  pen.rect('bin', 'frame', bin, 3, edge);
+}
+
+/** Names the log beside its bin or, if it is too wide, on the figure's line. Returns the width taken there. */
+function drawLogName(
   pen: Pen,
-  layout: FailoverLayout,
+  { disk, face, px }: FailoverLayout,
   { state, recording }: Side<MysqlRecording>,
 ): number {
-  const { disk, grid, face } = layout;
-  const { colors } = pen;
-  const [capacity, isFull] = [state.pile.capacity ?? 0, state.stalledWrites > 0];
-  const used = brickCount(state.pile.records + state.pile.replayed, grid);
-  drawBricks(pen, 'free', disk.log, grid, [used, brickCount(capacity, grid)], colors.zone);
-  const bounds = pileBounds(disk.log, grid, capacity);
-  const lid = isFull
-    ? { stroke: colors.failStroke, width: 2 }
-    : { stroke: colors.lineStrong, width: 1, dash: DASH };
-  const lidY = Math.round(bounds.y) - 0.5;
-  pen.lines('lid', 'ruler', [bounds.x, lidY, right(bounds) - 2, lidY], lid);
-  const isOnFigureLine = bounds.y - bottom(disk.figure) < disk.figure.h * 0.7;
-  const line: Rect = isOnFigureLine ? disk.figure : { ...disk.figure, y: bounds.y - disk.figure.h };
-  const size = formatRedo(recording.logBytes);
-  const wordings = isFull ? [`the ${size} log is full`, 'log full'] : [`${size} log`];
-  const fill = isFull ? colors.failText : colors.muted;
-  const style = { face: face(13, 600), fill, align: 'right' } as const;
-  const widthPx = drawLabel(pen, 'capacity', wordings, line, style);
-  return isOnFigureLine ? widthPx : 0;
+  const { log, logSpace, figure } = disk;
+  const name = `${formatRedo(recording.logBytes)} log`;
+  const wordings = state.keepsFilling
+    ? [`the ${name} keeps filling up`, `${name}: full`, 'log full']
+    : [name];
+  const style = {
+    face: face(14, 600),
+    fill: state.keepsFilling ? pen.colors.failText : pen.colors.muted,
+  };
+  const beside = after({ ...logSpace, y: center(log).y - 8, h: 18 }, log.w + px(10));
+  if (drawLabel(pen, 'log', wordings, beside, style) > 0) return 0;
+  return drawLabel(pen, 'log', wordings.slice(-1), figure, { ...style, align: 'right' });
 }
 
 function drawDisk(pen: Pen, layout: FailoverLayout, side: Side<MysqlRecording>): void {
-  const { disk, grid, face, px, isNarrow } = layout;
-  const { box, log, figure } = disk;
+  const { box, figure, log, logSpace } = layout.disk;
   drawPlate(pen, box, 'node');
   drawPages(pen, layout, side.state);
-  const takenPx = drawCapacity(pen, layout, side);
-  drawPile(pen, log, grid, side.state.pile);
+  drawLog(pen, layout, side.state);
+  const takenPx = drawLogName(pen, layout, side);
   const { wordings, tone } = pileFigure(side);
-  const style = { face: face(figure.h < 20 ? 12 : 18, 700), fill: textColor(pen.colors, tone) };
-  drawLabel(pen, 'figure', wordings, { ...figure, w: figure.w - takenPx - 6 }, style);
-  const name = rect(box.x + px(8), bottom(log) - 16, log.x - box.x - px(8), 16);
-  if (!isNarrow)
-    drawLabel(pen, 'log', ['log'], name, { face: face(14, 700), fill: pen.colors.text });
+  const style = {
+    face: layout.face(figure.h < 20 ? 12 : 18, 700),
+    fill: textColor(pen.colors, tone),
+  };
+  const y = takenPx > 0 ? figure.y : figure.y + log.y - logSpace.y - 2;
+  drawLabel(pen, 'figure', wordings, { ...figure, y, w: figure.w - takenPx - 6 }, style);
 }
 
-/** Writes that wait for space in the log queue up above their wire. */
+/** Writes that wait for space in the log queue up above their wire, from its end. */
 function drawQueue(pen: Pen, layout: FailoverLayout, count: number): void {
-  const { grid, disk } = layout;
   const [from, to] = wiresOf(layout).redo;
-  const area = rect(from.x + 3, bottom(disk.figure), to.x - from.x - 4, 0);
-  const queue = { ...area, h: from.y - 6 - area.y };
-  const shown = Math.min(
-    count,
-    Math.floor(queue.w / grid.pitchX) * Math.floor(queue.h / grid.pitchY),
-  );
-  drawBricks(pen, 'queue', queue, grid, [0, shown], pen.colors.redo);
+  const pitchPx = layout.px(9);
+  const columns = Math.floor((to.x - from.x - 4) / pitchPx);
+  const rows = Math.floor((from.y - 8 - bottom(layout.disk.figure)) / pitchPx);
+  for (let k = 0; k < Math.min(count, columns * rows); k++) {
+    const x = to.x - 1 - ((k % columns) + 0.5) * pitchPx;
+    const y = from.y - 7 - (Math.floor(k / columns) + 0.5) * pitchPx;
+    pen.circle(`waiting-${k}`, 'pip', x, y, pitchPx * 0.36, { fill: pen.colors.fail });
+  }
 }
 
 function drawWires(pen: Pen, layout: FailoverLayout, state: MysqlState): void {
   const { colors } = pen;
-  const { writer, target, isFlushing, stalledWrites } = state;
+  const { writer, target, isFlushing, stalledWrites, keepsFilling } = state;
   const wires = wiresOf(layout);
   const pages = { stroke: colors.pageStroke, fill: colors.pageText, below: ['pages'] };
   if (writer.status === 'open') {
     drawWire(pen, layout, 'flush', wires.flush, { ...pages, width: isFlushing ? 3 : 1.25 });
-    const redo =
-      stalledWrites > 0
-        ? { stroke: colors.failStroke, fill: colors.failText, below: ['must wait', 'wait'] }
-        : { stroke: colors.ackStroke, fill: colors.ackText, below: ['redo'] };
+    const redo = keepsFilling
+      ? { stroke: colors.failStroke, fill: colors.failText, below: ['writes wait', 'wait'] }
+      : { stroke: colors.ackStroke, fill: colors.ackText, below: ['redo'] };
     drawWire(pen, layout, 'redo', wires.redo, redo);
     drawQueue(pen, layout, stalledWrites);
   } else {
@@ -157,7 +168,7 @@ export function drawMysqlFlow(
   const { redo, ack } = pen.colors;
   const wires = wiresOf(layout);
   const isReplay = state.target.status === 'recovering';
-  if (state.stalledWrites > 0) return;
+  if (state.keepsFilling) return;
   const trips = timeUs / (isReplay ? REPLAY_TRIP_US : BURST_TRIP_US);
   const spacingPx = brickSize(layout.grid).w * 3;
   flowPoints(isReplay ? wires.replay : wires.redo, trips, spacingPx).forEach((at, k) => {

@@ -2,7 +2,6 @@
 import { scaleLinear } from 'd3-scale';
 import type { FailoverModel, FailoverResult } from '../../../analysis/failover/model.ts';
 import { PHASE_NAMES } from '../../../analysis/failover/phases.ts';
-import { formatSpan } from '../../../text/span.ts';
 import { drawXLabels } from '../chart-kit/axes.ts';
 import { axisFromZero, labelTicks } from '../chart-kit/ticks.ts';
 import { after, drawLabel } from '../compare/clusters/label.ts';
@@ -11,7 +10,7 @@ import { insetRect, rect, right } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { mixColors } from '../theme/color.ts';
 import type { SceneColors } from '../theme/scene-colors.ts';
-import { chartFrame, drawPlayhead } from './chart-frame.ts';
+import { chartFrame, drawPlayhead, formatOutage } from './chart-frame.ts';
 import type { FailoverLayout } from './layout.ts';
 
 /** The axis is the same for every log that can be tried, so its length gives no result away. */
@@ -60,7 +59,7 @@ export function drawOutageAxes(pen: Pen, layout: FailoverLayout, chart: OutageCh
     pen.rect(`${name}-track`, 'band', track, 4, { fill: colors.zone });
   }
   const ticks = labelTicks(axis.ticks, 's', 1e6);
-  drawXLabels(pen, { ...plot, h: plot.h - 4 + px(2) }, xOf, ticks, { face: face(13) });
+  drawXLabels(pen, { ...plot, h: plot.h - 3 + px(3) }, xOf, ticks, { face: face(13) });
 }
 
 function drawRow(
@@ -84,7 +83,7 @@ function drawRow(
       face: face(14, 650),
       fill,
     });
-  const lengthOf = (fromUs: number, toUs: number) => formatSpan(Math.min(toUs, timeUs) - fromUs);
+  const lengthOf = (fromUs: number, toUs: number) => formatOutage(Math.min(toUs, timeUs) - fromUs);
   const waits = [
     ['noticing', crashUs, noticedUs],
     ['restarting', noticedUs, restartedUs],
@@ -100,7 +99,8 @@ function drawRow(
   const length = lengthOf(restartedUs, openUs);
   const wordings = [`${recovery} ${length}`, length];
   const rest = after(track, right(bar) - track.x);
-  const isInside = bar.w > rest.w && label('recovery', wordings, bar, colors.onFail) > 0;
+  const isInside =
+    label('recovery', bar.w > rest.w ? wordings : wordings.slice(0, 1), bar, colors.onFail) > 0;
   const outside = isOpen
     ? [`open: ${recovery} took ${length}`, `${length}, open`, length]
     : wordings;
@@ -115,5 +115,10 @@ export function drawOutages(pen: Pen, layout: FailoverLayout, chart: OutageChart
     const { name, result } = row;
     if (result) pen.withOwner(name, 1, () => drawRow(pen, layout, chart, row, result, timeUs));
   }
-  drawPlayhead(pen, chart.plot, chart.xOf(timeUs - crashUs));
+  drawPlayhead(
+    pen,
+    chart.plot,
+    chart.xOf(timeUs - crashUs),
+    chart.rows.map(({ track }) => track),
+  );
 }

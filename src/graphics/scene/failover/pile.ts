@@ -1,8 +1,10 @@
 /** Draws a pile of redo records as bricks, in any box. */
 import type { Pile } from '../../../analysis/failover/model.ts';
 import type { Rect } from '../drawing/display-list.ts';
-import { bottom, rect } from '../drawing/geometry.ts';
+import { bottom, clamp, rect } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
+
+import { mixColors } from '../theme/color.ts';
 
 /** The size of a brick with its gap. Piles that share a grid can be compared by eye. */
 export interface BrickGrid {
@@ -15,7 +17,7 @@ const MIN_PITCH_PX = 5;
 const MAX_PITCH_PX = 12;
 const BRICK_ASPECT = 1.4;
 
-export const columnsIn = ({ w }: Rect, { pitchX }: BrickGrid): number =>
+const columnsIn = ({ w }: Rect, { pitchX }: BrickGrid): number =>
   Math.max(1, Math.floor(w / pitchX));
 
 const rowsIn = ({ h }: Rect, { pitchY }: BrickGrid): number => Math.max(1, Math.floor(h / pitchY));
@@ -34,10 +36,12 @@ export function fitBricks(box: Rect, records: number): BrickGrid {
 export const brickCount = (records: number, { recordsPerBrick }: BrickGrid): number =>
   Math.ceil(records / recordsPerBrick);
 
-/** Returns the part of `box` that `records` fill, in whole rows from its floor. */
-export function pileBounds(box: Rect, grid: BrickGrid, records: number): Rect {
-  const columns = columnsIn(box, grid);
-  const h = Math.ceil(brickCount(records, grid) / columns) * grid.pitchY;
+/** Returns the bottom left part of `box` that holds `records`. It has `maxRows` rows if they suffice. */
+export function pileBounds(box: Rect, grid: BrickGrid, records: number, maxRows: number): Rect {
+  const bricks = brickCount(records, grid);
+  const rows = Math.min(maxRows, rowsIn(box, grid));
+  const columns = clamp(Math.ceil(bricks / rows), 1, columnsIn(box, grid));
+  const h = Math.min(Math.ceil(bricks / columns), rowsIn(box, grid)) * grid.pitchY;
   return rect(box.x, bottom(box) - h, columns * grid.pitchX, h);
 }
 
@@ -58,10 +62,11 @@ export function drawBricks(
   const { pitchX, pitchY } = grid;
   const columns = columnsIn(box, grid);
   const { w, h } = brickSize(grid);
+  const end = Math.min(to, columns * rowsIn(box, grid));
   const points: number[] = [];
-  for (let next = from; next < to; ) {
+  for (let next = from; next < end; ) {
     const [row, column] = [Math.floor(next / columns), next % columns];
-    const count = Math.min(columns - column, to - next);
+    const count = Math.min(columns - column, end - next);
     const x = Math.round(box.x) + column * pitchX;
     const y = Math.round(bottom(box)) - row * pitchY - h / 2;
     points.push(x, y, x + (count - 1) * pitchX + w, y);
@@ -72,9 +77,14 @@ export function drawBricks(
 
 /** Fills `box` row by row from its floor. Replayed records stay as pale bricks above the rest. */
 export function drawPile(pen: Pen, box: Rect, grid: BrickGrid, { records, replayed }: Pile): void {
-  const maxBricks = columnsIn(box, grid) * rowsIn(box, grid);
-  const bricks = (count: number): number => Math.min(maxBricks, brickCount(count, grid));
-  const [left, all] = [bricks(records), bricks(records + replayed)];
+  const [left, all] = [brickCount(records, grid), brickCount(records + replayed, grid)];
   drawBricks(pen, 'bricks', box, grid, [0, left], pen.colors.ack);
-  drawBricks(pen, 'replayed', box, grid, [left, all], pen.colors.ackTint);
+  drawBricks(
+    pen,
+    'replayed',
+    box,
+    grid,
+    [left, all],
+    mixColors(pen.colors.card, pen.colors.ack, 0.3),
+  );
 }

@@ -11,7 +11,7 @@ import type {
 } from '../../../analysis/failover/model.ts';
 import { formatCount, formatNumber } from '../../../text/format.ts';
 import { formatRedo } from '../../../text/redo-size.ts';
-import { formatSpan } from '../../../text/span.ts';
+import { formatOutage } from './chart-frame.ts';
 
 export interface CardText {
   readonly names: Wordings;
@@ -42,7 +42,7 @@ export const resultSoFar = ({
 
 function verdictOf({ writer }: SideState, result: FailoverResult | null): Note {
   if (!result) return writer.status === 'open' ? note('ack', 'open') : note('fail', 'closed');
-  const span = formatSpan(result.openUs - result.crashUs);
+  const span = formatOutage(result.openUs - result.crashUs);
   return note('ack', `open after ${span}`, `open: ${span}`, span);
 }
 
@@ -84,9 +84,10 @@ function replicaNotes({ status }: InstanceState, result: FailoverResult | null):
   return [
     note('fail', 'its engine restarts', 'restarting'),
     note('plain', 'to leave read-only mode', 'as the writer'),
-    note('page', 'the cache is a separate process', 'cache: its own process'),
   ];
 }
+
+const SEPARATE_CACHE = ['cache kept: it is a separate process', 'cache kept: separate process'];
 
 export const describeServedPage = ({ node, page }: ServedPage): Wordings => [
   `${node} builds page ${page} on request`,
@@ -102,7 +103,12 @@ export function auroraText(side: Side<AuroraRecording>, served: ServedPage | nul
     title: [['Aurora'], []],
     heading: [
       ['Six storage nodes'],
-      ['turn redo into pages by themselves', 'build pages themselves', 'build pages'],
+      [
+        'turn redo into pages in the background, or on demand',
+        'build pages in the background, or on demand',
+        'build pages themselves',
+        'build pages',
+      ],
     ],
     shortHeading: served
       ? note('page', ...describeServedPage(served))
@@ -111,7 +117,9 @@ export function auroraText(side: Side<AuroraRecording>, served: ServedPage | nul
     writer: writerText('Writer', state, null),
     target: {
       names: result ? [`${id}, the new writer`, `Writer ${id}`, id] : [`Replica ${id}`, id],
-      cache: isKept ? note('page', 'keeps its cache', 'cache kept') : note('plain', 'cache'),
+      cache: isKept
+        ? note('page', ...(result ? [] : SEPARATE_CACHE), 'cache kept')
+        : note('plain', 'cache'),
       notes: replicaNotes(state.target, result),
     },
   };
@@ -157,7 +165,7 @@ export function mysqlText(side: Side<MysqlRecording>): SideText {
       'disks only store',
     ),
     verdict: verdictOf(state, result),
-    writer: writerText('Primary', state, count > 0 ? stall : null),
+    writer: writerText('Primary', state, state.keepsFilling ? stall : null),
     target: {
       names: result ? ['Standby, now primary', 'New primary', 'Standby'] : ['Standby'],
       cache: note('plain', ...(target.cachedPages > 0 ? ['cache'] : ['empty cache', 'no cache'])),

@@ -3,19 +3,20 @@ import { max } from 'd3-array';
 import { scaleLinear } from 'd3-scale';
 import type { Wordings } from '../../../analysis/cluster-model/model.ts';
 import { formatCount, formatNumber } from '../../../text/format.ts';
-import { formatSpan } from '../../../text/span.ts';
+import { formatRedo } from '../../../text/redo-size.ts';
 import { DASH } from '../cluster/marks.ts';
 import { after, drawLabel } from '../compare/clusters/label.ts';
 import type { Rect } from '../drawing/display-list.ts';
 import { bottom, insetRect, rect, right } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
+import { formatOutage } from './chart-frame.ts';
 import type { FailoverLayout } from './layout.ts';
 import { waitFill } from './outage-chart.ts';
 import { PUBLISHED_FAILOVER_SECONDS } from './published.ts';
 import type { SizeRow } from './size-rows.ts';
 
-/** Below this share of the burst, a full log is not what limits the commits. */
-const NOTABLE_STALL_SHARE = 0.25;
+/** Above this share of the most commits, a full log has cost too little to point out. */
+const SLOWED_SHARE = 0.8;
 
 type Scale = (value: number) => number;
 
@@ -46,12 +47,12 @@ function drawLoadCell(
   const rest = after(cell, bar.w + px(6));
   const style = { face: face(14, 700), fill: colors.text };
   const countPx = drawLabel(pen, 'count', [formatNumber(load.commits)], rest, style);
-  if (load.stalledShare < NOTABLE_STALL_SHARE) return;
+  if (!load.hasStalled || load.commits > SLOWED_SHARE * maxCommits) return;
   const reasons = [
     'slower: writes wait on a full log',
     'writes wait: log full',
     'log full',
-    'full',
+    'slow',
   ];
   drawLabel(pen, 'reason', reasons, after(rest, countPx + px(6)), {
     face: face(13, 600),
@@ -68,14 +69,20 @@ function drawOutageCell(
 ): void {
   if (!row.outage) return;
   const { colors } = pen;
-  const { waitsUs, recoveryUs } = row.outage;
+  const { waitsUs, recoveryUs, replayedBytes } = row.outage;
   const waits = barIn(cell, cell.x, xOf(waitsUs) - 1);
   pen.rect('waits', 'mark', waits, 2, { fill: waitFill(colors, 'noticing') });
-  const waitText = formatSpan(waitsUs);
+  const waitText = formatOutage(waitsUs);
   const inside = { face: face(13), align: 'center' } as const;
-  drawLabel(pen, 'waits-label', [`waits ${waitText}`, waitText], { ...cell, w: waits.w }, inside);
+  drawLabel(
+    pen,
+    'waits-label',
+    [`waits ${waitText}`, waitText, 'waits'],
+    { ...cell, w: waits.w },
+    inside,
+  );
   const bar = barIn(cell, xOf(waitsUs), xOf(waitsUs + recoveryUs));
-  const span = formatSpan(recoveryUs);
+  const span = formatOutage(recoveryUs);
   const style = { face: face(14, 700), fill: colors.failText };
   if (row.isCalculated) {
     pen.rect('recovery', 'mark', bar, 2, {
@@ -92,7 +99,12 @@ function drawOutageCell(
     return;
   }
   pen.rect('recovery', 'mark', bar, 1, { fill: colors.fail });
-  drawLabel(pen, 'length', [`+ ${span}`], after(cell, right(bar) - cell.x + px(6)), style);
+  const rest = after(cell, right(bar) - cell.x + px(6));
+  const spanPx = drawLabel(pen, 'length', [`+ ${span}`], rest, style);
+  const size = formatRedo(replayedBytes);
+  const causes =
+    replayedBytes > 0 ? [`to replay ${size}`, size] : ['with nothing to replay', 'no replay'];
+  drawLabel(pen, 'cause', causes, after(rest, spanPx + px(6)), { face: face(14) });
 }
 
 /** AWS's ranges serve as the axis of the outages. */
@@ -135,7 +147,7 @@ function drawPublished(pen: Pen, { face }: FailoverLayout, line: Rect, xOf: Scal
 export function drawSizeChart(pen: Pen, layout: FailoverLayout, rows: readonly SizeRow[]): void {
   const { colors } = pen;
   const { chart, face, px, isNarrow } = layout;
-  const [namePx, loadPx] = isNarrow ? [0.24, 0.22] : [0.14, 0.28];
+  const [namePx, loadPx] = isNarrow ? [0.2, 0.28] : [0.14, 0.31];
   const column = (from: number, to: number, y: number, h: number): Rect =>
     rect(Math.round(chart.x + chart.w * from), y, chart.w * (to - from) - (to < 1 ? px(12) : 0), h);
   const cells = (y: number, h: number) => ({
@@ -188,7 +200,7 @@ export function drawSizeChart(pen: Pen, layout: FailoverLayout, rows: readonly S
 
 export function describeSizeRow({ names, load, outage, isCalculated }: SizeRow): string {
   if (!outage) return `${names[0]}: not tried yet.`;
-  const recovery = formatSpan(outage.recoveryUs);
+  const recovery = formatOutage(outage.recoveryUs);
   if (isCalculated)
     return `${names[0]}, calculated and not simulated: up to ${recovery} of recovery.`;
   const commits = load ? `${formatCount(load.commits, 'commit')} during the burst, and ` : '';

@@ -11,20 +11,28 @@ export interface SizeRow {
   /** True for the two servers that the bands show. */
   readonly isShown: boolean;
   /** Null if it has not been tried. */
-  readonly outage: { readonly waitsUs: number; readonly recoveryUs: number } | null;
-  /** Null without a burst. `stalledShare` is the part of the burst in which the log was full. */
-  readonly load: { readonly commits: number; readonly stalledShare: number } | null;
+  readonly outage: {
+    readonly waitsUs: number;
+    readonly recoveryUs: number;
+    readonly replayedBytes: number;
+  } | null;
+  /** Null without a burst. */
+  readonly load: Pick<FailoverResult, 'commits' | 'hasStalled'> | null;
   readonly isCalculated?: true;
 }
 
-const outageOf = ({ crashUs, restartedUs, openUs }: FailoverResult) => ({
+const outageOf = (
+  { crashUs, restartedUs, openUs, replayedRecords }: FailoverResult,
+  recordBytes: number,
+) => ({
+  replayedBytes: replayedRecords * recordBytes,
   waitsUs: restartedUs - crashUs,
   recoveryUs: openUs - restartedUs,
 });
 
 const logNames = (bytes: number): Wordings => {
   const size = formatRedo(bytes);
-  return [`MySQL, ${size} log`, `MySQL ${size}`, `${size} log`, size];
+  return [`MySQL, ${size} log`, `${size} log`, size];
 };
 
 export function sizeRows(
@@ -39,7 +47,7 @@ export function sizeRows(
   ): SizeRow => ({
     names,
     isShown,
-    outage: result && outageOf(result),
+    outage: result && outageOf(result, mysql?.recording.recordBytes ?? 0),
     load: isIdle ? null : result,
   });
   const shown = mysql?.recording;
@@ -57,7 +65,7 @@ export function sizeRows(
   ];
   if (!shown?.result) return rows;
   const recoveryUs = (CALCULATED_LOG_BYTES / shown.replayBytesPerSecond) * 1e6;
-  const outage = { ...outageOf(shown.result), recoveryUs };
+  const outage = { ...outageOf(shown.result, 0), recoveryUs, replayedBytes: CALCULATED_LOG_BYTES };
   const names = logNames(CALCULATED_LOG_BYTES);
   return [...rows, { names, isShown: false, outage, load: null, isCalculated: true }];
 }

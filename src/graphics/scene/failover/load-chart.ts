@@ -57,7 +57,9 @@ export function planLoadChart(model: FailoverModel, layout: FailoverLayout): Loa
     aurora: line(aurora.samples, meanPile),
     mysql: line(mysql.samples, ({ pile }) => pile.records),
     checkpointXs: mysql.checkpointsUs.map((us) => xOf(us)),
-stalls: pairs(during(mysql.samples)).filter(([{ state }]) => state.stalledWrites > 0).map(([from, to]) => [xOf(from.timeUs), xOf(to.timeUs)]),,
+    stalls: pairs(during(mysql.samples))
+      .filter(([{ state }]) => state.stalledWrites > 0)
+      .map(([from, to]) => [xOf(from.timeUs), xOf(to.timeUs)]),
     capacityY: yOf(capacity),
     logBytes: mysql.logBytes,
   };

@@ -43,6 +43,9 @@ describe.each([
   ['without a deployment', {}],
   ['with a deployment', { deployment }],
 ])('%s', (_, base: ConfigOverrides) => {
+  /** What each restart of a target adds to the times below. The deployment's restart is short. */
+  const restartS = base.deployment ? 0 : 11;
+
   function run(untilS: number, acts: readonly Intervention[], overrides: ConfigOverrides = {}) {
     const layout = { groups: 1, pagesPerGroup: 31, hostsPerZone: 2, detection };
     const cluster = new TestCluster(idleConfig({ ...layout, ...base, ...overrides }), acts);
@@ -67,30 +70,30 @@ describe.each([
       read(0.1, 101),
       read(0.1, 104, 'W'),
       isolate(1, 'W'),
-      at(12, sqlAct(102, [put(1_000, 'fresh')], 'R1')),
+      at(23, sqlAct(102, [put(1_000, 'fresh')], 'R1')),
     ];
 
     it.each([
-      ['of a new session', [read(20, 103)]],
-      ['while the control plane is down', [at(19, { op: 'control', on: false }), read(20, 103)]],
-      ['after a read from a replica', [read(19, 101, 'R2'), read(20, 101)]],
-      ['of a session that had named the old writer', [read(20, 104)]],
+      ['of a new session', [read(31, 103)]],
+      ['while the control plane is down', [at(30, { op: 'control', on: false }), read(31, 103)]],
+      ['after a read from a replica', [read(30, 101, 'R2'), read(31, 101)]],
+      ['of a session that had named the old writer', [read(31, 104)]],
     ])('%s reaches the new writer', (_, acts) => {
-      expect(run(21, [...failover, ...acts]).reply).toMatch(/^R1: .*fresh/);
+      expect(run(32, [...failover, ...acts]).reply).toMatch(/^R1: .*fresh/);
     });
 
     it('of the workload reaches the new writer', () => {
-      expect(run(21, [...failover, at(20, { op: 'write', count: 1 })]).reply).toMatch(
+      expect(run(32, [...failover, at(31, { op: 'write', count: 1 })]).reply).toMatch(
         /^R1: .*done/,
       );
     });
 
     it('does not replace one that is open', () => {
-      expect(run(21, [...failover, read(20, 101)]).reply).toMatch(/^W: .*rows/);
+      expect(run(32, [...failover, read(31, 101)]).reply).toMatch(/^W: .*rows/);
     });
 
     it('violates H9 in engine 7', () => {
-      expect(run(21, [...failover, read(20, 103)], { engine: 7 })).toMatchObject({
+      expect(run(32, [...failover, read(31, 103)], { engine: 7 })).toMatchObject({
         violated: ['H9'],
         fault: 'stale-endpoint',
       });
@@ -130,7 +133,7 @@ describe.each([
       [
         'a promoted replica restarts',
         1,
-        [isolate(1, 'W'), kill(10, 'R1'), restart(20, 'R1')],
+        [isolate(1, 'W'), kill(10 + restartS, 'R1'), restart(20 + restartS, 'R1')],
         'R1',
       ],
       ['a replica restarts', 1, [kill(0, 'R1'), kill(1, 'W'), restart(20, 'R1')], 'R1'],
@@ -141,16 +144,16 @@ describe.each([
         'R1',
       ],
     ])('%s and is promoted', (_, replicas, acts, id) => {
-      const { writer, cluster } = run(24, acts, { replicas });
+      const { writer, cluster } = run(24 + 2 * restartS, acts, { replicas });
       expect(writer).toBe(id);
       const { replaced = '' } = cluster.notesOf('failover').find(({ reason }) => reason) ?? {};
-      expect(cluster.runTo(140_000).stateOf(replaced)).toBe('following');
-      expect(run(35, acts, { replicas, engine: 7 }).fault).toBe('live-instance-ignored');
+      expect(cluster.runTo(160_000).stateOf(replaced)).toBe('following');
+      expect(run(46, acts, { replicas, engine: 7 }).fault).toBe('live-instance-ignored');
     });
 
     it('a target that had died restarts and is promoted', () => {
       const acts = [isolate(1, 'W'), kill(5, 'R1'), restart(20, 'R1')];
-      expect(run(24, acts, { replicas: 1 })).toMatchObject({
+      expect(run(24 + restartS, acts, { replicas: 1 })).toMatchObject({
         writer: 'R1',
         targets: [
           'promoting R1',
@@ -173,9 +176,9 @@ describe.each([
 
     it.each(['W', null])('a manual promotion of %s works', (target) => {
       const acts = [kill(1, 'W'), promote(2, null), restart(3, 'W'), promote(4, target)];
-      expect(run(6, acts, { replicas: 0, detection: { ...detection, on: false } }).writer).toBe(
-        'W',
-      );
+      expect(
+        run(6 + restartS, acts, { replicas: 0, detection: { ...detection, on: false } }).writer,
+      ).toBe('W');
     });
 
     it('a planned failover to an added instance waits for it', () => {
@@ -191,7 +194,7 @@ describe.each([
       ['a patch', [cut(0, 'W'), at(1, { op: 'patch', target: 'W' })], 2, 'W', 'R1'],
       ['a planned failover', [cut(0, 'R1'), promote(1, 'R1')], 1, 'R1', 'W'],
     ])('after %s is replaced and becomes a replica', (_, acts, replicas, stuck, next) => {
-      const { writer, cluster } = run(20, acts, { replicas });
+      const { writer, cluster } = run(20 + 2 * restartS, acts, { replicas });
       expect([writer, cluster.stateOf(stuck)]).toEqual([next, 'following']);
       expect(run(20, acts, { replicas, engine: 7 })).toMatchObject({
         writer: null,
@@ -201,13 +204,15 @@ describe.each([
 
     it('is replaced by a new one if it is the last, unless it recovers first', () => {
       const acts = [cut(0, 'R1'), isolate(1, 'W')];
-      expect(run(140, acts, { replicas: 1 }).writer).toBe('W2');
+      expect(run(140 + restartS, acts, { replicas: 1 }).writer).toBe('W2');
       expect(run(31, [...acts, cut(30, 'R1', false)], { replicas: 1 }).writer).toBe('R1');
     });
 
     it('can be replaced by the user', () => {
-      const acts = [cut(0, 'R1'), promote(1, 'R1'), promote(8, 'R2')];
-      expect(run(10, acts, { detection: { ...detection, on: false } }).writer).toBe('R2');
+      const acts = [cut(0, 'R1'), promote(1, 'R1'), promote(8 + restartS, 'R2')];
+      expect(run(10 + 2 * restartS, acts, { detection: { ...detection, on: false } }).writer).toBe(
+        'R2',
+      );
     });
 
     it('stays the target while storage itself has no write quorum', () => {
@@ -253,10 +258,10 @@ describe.each([
     const acts = [
       at(0.1, sqlAct(101, [begin, selectOrders(1_000)], 'R2')),
       ...faults,
-      read(10, 101, 'R2'),
+      read(13, 101, 'R2'),
     ];
-    expect(run(11, acts).reply).toContain(cause);
-    expect(run(11, acts, { engine: 7 }).fault).toBe(fault);
+    expect(run(14, acts).reply).toContain(cause);
+    expect(run(14, acts, { engine: 7 }).fault).toBe(fault);
   });
 });
 

@@ -2,6 +2,7 @@ import { expect } from 'vitest';
 import { begin, selectOrders } from '../sim/aurora/integration/faults.testkit.ts';
 import {
   actAt,
+  QUICK_PROMOTION,
   sqlAct,
   TestCluster,
   testConfig,
@@ -89,6 +90,7 @@ export const INSTANCE_FAULT_CASES: readonly FaultCase[] = [
   {
     id: 'F10',
     fault: 'the writer is partitioned from storage but keeps running',
+    overrides: { detection: QUICK_PROMOTION },
     interventions: () => [
       actAt(FAULT_START_MS, partitionAct(['W'], STORAGE_HOSTS)),
       actAt(FAULT_START_MS, partitionAct(STORAGE_HOSTS, ['W'])),
@@ -112,7 +114,7 @@ export const INSTANCE_FAULT_CASES: readonly FaultCase[] = [
     fault: 'one-way partitions leave two instances acting as the writer',
     overrides: {
       connections: 24,
-      detection: { ...testConfig().detection, endpointUs: 100_000 },
+      detection: { ...QUICK_PROMOTION, endpointUs: 100_000 },
     },
     interventions: (seed) => {
       // Storage still receives the writer's messages, but the writer gets replies from no zone, one
@@ -122,7 +124,7 @@ export const INSTANCE_FAULT_CASES: readonly FaultCase[] = [
       );
       return [
         actAt(FAULT_START_MS, partitionAct([...silent, 'R1', 'control'], ['W'])),
-        actAt(FAULT_START_MS + 10, { op: 'promote', target: 'R1' }),
+        actAt(FAULT_START_MS + 2, { op: 'promote', target: 'R1' }),
         actAt(FAULT_END_MS, partitionAct([...silent, 'R1', 'control'], ['W'], false)),
       ];
     },

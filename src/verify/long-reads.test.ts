@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import {
   actAt,
   type ConfigOverrides,
+  QUICK_PROMOTION,
   sqlAct,
   TestCluster,
   testConfig,
@@ -66,7 +67,9 @@ describe.each(['W', 'R1'])('a long read on %s', (endpoint) => {
 
 describe('undo that has overflowed its initial pages', () => {
   it('is recovered and purged by a new writer', () => {
-    const { cluster } = longRead('R1', [actAt(800, { op: 'promote', target: 'R1' })]);
+    const { cluster } = longRead('R1', [actAt(800, { op: 'promote', target: 'R1' })], {
+      detection: QUICK_PROMOTION,
+    });
     expect(cluster.runTo(800).writer.db.undoOverflow).toBeGreaterThan(100);
     expect(cluster.runUntil(() => cluster.notesOf('volume-opened').length > 0, 5)).toBe(true);
     expect(cluster.runUntil(() => cluster.writer.db.undoOverflow === 0, 1)).toBe(true);

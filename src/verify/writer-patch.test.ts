@@ -112,9 +112,9 @@ describe('patching the writer', () => {
         actAt(10, PATCH),
         actAt(20, sqlAct(101, [insert([7, 'bell'])], 'cluster')),
         actAt(ms, act),
-        actAt(1_500, { op: 'restore', target: 'W' }),
+        actAt(2_600, { op: 'restore', target: 'W' }),
       );
-      cluster.runTo(2_500);
+      cluster.runTo(3_600);
       expect(states()).toEqual(['restarting', 'abandoned']);
       // If the writer is isolated, the client gets no reply, so it cannot tell whether a retry is
       // safe.

@@ -125,8 +125,8 @@ describe('fateOf', () => {
     const [unsent, unacked] = [timeOf('commit-queued') + 1, timeOf('vdl') - 1];
     expect(fateAfter(unsent)).toBe('waiting pending');
     expect(fateAfter(unacked + 10, [unacked, crash])).toMatch(/undecided/);
-    expect(fateAfter(seconds(10), [unsent, crash])).toBe('unknown discarded');
-    expect(fateAfter(seconds(10), [unacked, crash])).toBe('unknown recovered');
+    expect(fateAfter(seconds(21), [unsent, crash])).toBe('unknown discarded');
+    expect(fateAfter(seconds(21), [unacked, crash])).toBe('unknown recovered');
   });
 
   it('follows a later recovery that brings back a write which a quorum of three had lost', () => {

@@ -94,18 +94,21 @@ describe.each([
     expect(readers(5)).toEqual(['R1']);
   });
 
-  it('go on through two failovers, and end at the instance that is a replica', () => {
+  it('stop only while the target of each failover restarts, and end at the instance that is a replica', () => {
     const script: Script = [
       [1, kill('W')],
-      [10, restart('W')],
-      [13, kill('R1')],
-      [23, restart('R1')],
+      [21, restart('W')],
+      [24, kill('R1')],
+      [45, restart('R1')],
     ];
-    const { readers } = play(run, script, 26);
-    for (let second = 0; second < 26; second += 2)
-      expect(readers(second, second + 2)).not.toEqual([]);
-    expect(readers(11, 13)).toEqual(['W']);
-    expect(readers(24)).toEqual(['R1']);
+    const { readers } = play(run, script, 48);
+    for (const killedAt of [1, 24]) {
+      for (const second of [0, 2, 4, 19])
+        expect(readers(killedAt + second, killedAt + second + 2)).not.toEqual([]);
+      expect(readers(killedAt + 7.1, killedAt + 17)).toEqual([]);
+    }
+    expect(readers(22, 24)).toEqual(['W']);
+    expect(readers(46)).toEqual(['R1']);
   });
 
   it('still stop with R1 in engine 11', () => {

@@ -46,7 +46,7 @@ describe('the metered CPU time', () => {
 
   it('follows the load to a new writer', () => {
     const promote = { op: 'promote', target: 'R1' } as const;
-    const { usage, cpuUs } = simulate(load(20), 9_000, [
+    const { usage, cpuUs } = simulate(load(20), 20_000, [
       { at: { timeUs: millis(1_000), n: 0 }, act: promote },
     ]);
     expect(usage.cpu.busiestUs).toBeGreaterThan(Math.max(...cpuUs));

@@ -133,7 +133,7 @@ it.each<[string, ScriptStep[]]>([
       detection: { ...testConfig().detection, on: true },
     },
   );
-  cluster.runTo(10_000);
+  cluster.runTo(15_000);
   expect(cluster.stateOf('W')).toBe('following');
   expect(cluster.replica('W').cache.size).toBe(0);
 });

@@ -286,8 +286,8 @@ describe('a session with write forwarding', () => {
   it.each<[string, Step[], number]>([
     ['the replica restarts', restart('R1'), 3_000],
     ['the writer restarts', restart('W'), 3_000],
-    ['another replica is promoted', [[40, { op: 'promote', target: 'R2' }]], 9_000],
-    ['its replica is promoted', [[40, { op: 'promote', target: 'R1' }]], 9_000],
+    ['another replica is promoted', [[40, { op: 'promote', target: 'R2' }]], 20_000],
+    ['its replica is promoted', [[40, { op: 'promote', target: 'R1' }]], 20_000],
     ['it is idle', [], 61_000],
     [
       'the replica restarts while partitioned from the writer',

@@ -48,9 +48,9 @@ describe('a text primary key', () => {
       [1, `${CREATE}; BEGIN; INSERT INTO pets VALUES ('Rex_2', 1)`],
       [100, "SET innodb_lock_wait_timeout = 1; INSERT INTO pets VALUES ('REX_2', 2)", 102],
       [2_000, { op: 'promote', target: null }],
-      [7_000, "INSERT INTO pets VALUES ('rex_2', 3); SELECT * FROM pets", 103],
+      [18_000, "INSERT INTO pets VALUES ('rex_2', 3); SELECT * FROM pets", 103],
     ]);
-    cluster.runTo(9_000);
+    cluster.runTo(20_000);
     expect(replies).toContainEqual(expect.stringContaining('row Rex_2 of pets was still locked'));
     expect(replies.at(-1)).toEqual([['rex_2', 3]]);
   });

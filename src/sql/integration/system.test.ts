@@ -246,9 +246,9 @@ describe('ALTER SYSTEM SIMULATE', () => {
     const { cluster, replies } = await createScriptedCluster([
       [1, simulate('100 PERCENT READ REPLICA FAILURE TO R1', 20)],
       [100, { op: 'promote', target: 'R1' }],
-      [8_000, READ, 102, 'R2'],
+      [13_000, READ, 102, 'R2'],
     ]);
-    expect(viewAt(cluster, 8_100).instances.filter(({ simulated }) => simulated)).toEqual([]);
+    expect(viewAt(cluster, 13_100).instances.filter(({ simulated }) => simulated)).toEqual([]);
     expect(replies.slice(1)).toEqual([[]]);
   });
 

@@ -3,6 +3,7 @@ import {
   actAt,
   type ConfigOverrides,
   idleConfig,
+  QUICK_PROMOTION,
   sqlAct,
   TestCluster,
 } from '../../sim/aurora/integration/test-cluster.testkit.ts';
@@ -57,7 +58,7 @@ describe('a COMMIT after a failover', () => {
 });
 
 describe('a late reply to a statement that the client abandoned', () => {
-  const detection = { ...idleConfig().detection, endpointUs: 20_000 };
+  const detection = { ...QUICK_PROMOTION, endpointUs: 20_000 };
   // Session 101 waits for a row lock on W and abandons the statement after the failover. It then
   // sends W another statement just as the lock is released.
   const steps: readonly ScriptStep[] = [

@@ -28,14 +28,14 @@ const volumeOpeners = (testCluster: TestCluster) =>
   testCluster.notesOf('volume-opened').map(({ instance }) => instance);
 
 describe("losing the writer's AZ plus one more node", () => {
-  it.each(['lose', 'crash'] as const)('recovers in about ten seconds after "%s B1"', (op) => {
+  it.each(['lose', 'crash'] as const)('recovers in about twenty seconds after "%s B1"', (op) => {
     const testCluster = idleCluster([
       actAt(1, CRASH_A),
       actAt(2, { op, target: 'B1' }),
       actAt(3, { op: 'write', count: 4 }),
-    ]).runTo(12_000);
+    ]).runTo(23_000);
     expect(volumeOpeners(testCluster)).toEqual(['R1']);
-    expect(testCluster.runTo(18_000).notesOf('commit-returned')).toHaveLength(4);
+    expect(testCluster.runTo(29_000).notesOf('commit-returned')).toHaveLength(4);
   });
 
   it('waits if there is no spare node, and recovers when the node returns', () => {
@@ -131,7 +131,7 @@ describe('adding an instance', () => {
       actAt(2, { op: 'crash', target: 'W' }),
     ];
     const faults = [actAt(0, { op: 'crash', target: 'R1' }), ...acts];
-    expect(volumeOpeners(idleCluster(faults, { replicas: 4 }).runTo(8_000))).toEqual(['R2']);
+    expect(volumeOpeners(idleCluster(faults, { replicas: 4 }).runTo(19_000))).toEqual(['R2']);
   });
 
   it.each([

@@ -28,7 +28,6 @@ const TRANSITIONS: readonly (readonly [string, string, string, string])[] = [
   ...['following', 'attaching', 'restarting', 'absent'].map(
     (state) => ['R1', state, 'TERMINATE', 'deleted'] as const,
   ),
-  ...['following', 'attaching'].map((state) => ['R1', state, 'TAKE_OVER', 'restarting'] as const),
   ['R1', 'following', 'REPLAY_DONE', 'following'],
   ['R1', 'deleted', 'QUERY', 'deleted'],
   ['R1', 'deleted', 'STREAM', 'deleted'],

@@ -7,7 +7,14 @@ import { getClient } from '../view/view-actors.ts';
 import { INITIAL_EPOCHS } from '../volume/epochs.ts';
 import { hostIds } from '../volume/topology.ts';
 import { begin, selectOrders, update } from './faults.testkit.ts';
-import { actAt, idleConfig, sqlAct, TestCluster, testConfig } from './test-cluster.testkit.ts';
+import {
+  actAt,
+  type ConfigOverrides,
+  idleConfig,
+  sqlAct,
+  TestCluster,
+  testConfig,
+} from './test-cluster.testkit.ts';
 
 const RUNNING_TRANSITIONS = 'HEARTBEAT_DUE CRASH→down';
 
@@ -181,6 +188,8 @@ interface InjectedMessage {
    * forced into the state.
    */
   readonly testCluster?: TestCluster;
+  /** The settings of that newly created actor. */
+  readonly config?: ConfigOverrides;
 }
 
 const NEWER_EPOCHS = { ...INITIAL_EPOCHS, volume: 9 };
@@ -203,7 +212,9 @@ const INSTANCE_INJECTIONS: readonly InjectedMessage[] = [
     message('READ_REFUSED', { ...readRefused, epochs: NEWER_EPOCHS }),
   ],
   ['open REFUSED→fenced', 'W', refused],
+  ['open STREAM→fenced', 'W', stream],
   ['open READY_AGAIN', 'W', message('READY_AGAIN')],
+  ['open SHUT_DOWN→restarting', 'W', message('SHUT_DOWN')],
   ['fenced CRASH→down', 'W', message('CRASH')],
   ['attaching HEARTBEAT_DUE', 'R1', message('HEARTBEAT_DUE')],
   ['attaching CRASH→down', 'R1', message('CRASH')],
@@ -218,6 +229,16 @@ const INSTANCE_INJECTIONS: readonly InjectedMessage[] = [
   ),
   ['absent QUERY', 'R1', query],
 ].map(([row, to, message]) => ({ row: `instance: ${row}`, to, message }) as InjectedMessage);
+
+/** Engine 12 promotes a replica without a restart. */
+const OLD_PROMOTION_INJECTIONS: readonly InjectedMessage[] = ['following', 'attaching'].map(
+  (state) => ({
+    row: `instance: ${state} TAKE_OVER→recovering`,
+    to: 'R1',
+    message: takeOver,
+    config: { engine: 12 },
+  }),
+);
 
 const SEGMENT_INJECTIONS: readonly InjectedMessage[] = [
   message('RECOVERY_READ', { group: 0, above: null, ...staleFields }),
@@ -300,13 +321,17 @@ function actorSnapshotFor({
   row,
   to,
   testCluster,
+  config,
 }: InjectedMessage): readonly [AnyStateMachine, AnyMachineSnapshot] {
   const actor = testCluster?.kernel.actor(to);
   if (actor !== undefined) {
     const { machine, snapshot, context } = actor;
     return [machine, { ...snapshot, context } as AnyMachineSnapshot];
   }
-  const { machine, input } = actorSpecFor(new TestCluster(idleConfig()).kernel.network.cluster, to);
+  const { machine, input } = actorSpecFor(
+    new TestCluster(idleConfig(config)).kernel.network.cluster,
+    to,
+  );
   const value = row.split(' ')[1] ?? '';
   const { context } = born(machine, input);
   return [machine, machine.resolveState({ value, context })];
@@ -325,6 +350,7 @@ export function injectRareInstanceMessages(): readonly string[] {
   const reply = { ...raw, row: 'application: ready REPLY', message: message('REPLY', {}) };
   return [
     ...INSTANCE_INJECTIONS,
+    ...OLD_PROMOTION_INJECTIONS,
     ...SEGMENT_INJECTIONS,
     ...recoveryInjections(),
     ...readTimeoutInjections(),

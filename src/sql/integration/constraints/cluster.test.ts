@@ -63,7 +63,7 @@ it('keeps constraints on replicas and across a failover, which rolls an open del
     [50, 'CREATE UNIQUE INDEX i ON t (u); BEGIN; DELETE FROM t'],
     [300, 'SHOW CREATE TABLE t', 102, 'R1'],
     [400, { op: 'promote', target: null }],
-    [7_000, 'INSERT INTO t VALUES (2, 7)', 103],
+    [18_000, 'INSERT INTO t VALUES (2, 7)', 103],
   ]);
   expect(replies.slice(-2)).toEqual([
     [['t', expect.stringContaining('CONSTRAINT i UNIQUE (`u`)')]],

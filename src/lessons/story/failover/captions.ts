@@ -30,7 +30,7 @@ const LOAD_DETAILS = [
   'The burst stands for a longer load. The simulated database is small, so each of its redo records stands for many real ones, on both sides.',
 ];
 
-/** With fewer than this share of Aurora's commits, MySQL's log is what there is to see. */
+/** With fewer than this share of Aurora's commits, MySQL's full log is the point. */
 const SLOWED_SHARE = 0.8;
 
 export function loadText({ run }: QuestionMoment, { aurora, mysql }: Results): CaptionText {

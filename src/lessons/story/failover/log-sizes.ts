@@ -1,9 +1,11 @@
 /** The last step's choice. Its slider steps list the chosen sizes in megabytes, with the latest last. */
 import { LOG_SIZES_MB } from '../../../scenario/comparison/burst.ts';
+import { BYTES_PER_MB } from '../../../sim/mysql/config.ts';
+import { formatRedo } from '../../../text/redo-size.ts';
 import type { QuestionInput, QuestionMoment } from '../../kit/question.ts';
 import { END_US, LARGE_LOG_MB, SMALL_LOG_MB } from './run.ts';
 
-export const formatLogSize = (mb: number): string => (mb < 1_000 ? `${mb} MB` : `${mb / 1_000} GB`);
+export const formatLogSize = (mb: number): string => formatRedo(mb * BYTES_PER_MB);
 
 export const isChoosing = ({ position }: QuestionMoment): boolean => position.timeUs >= END_US;
 
@@ -14,9 +16,11 @@ const chosenSizesMb = ({ sliderSteps }: QuestionMoment): readonly number[] =>
 export const selectedSizeMb = (moment: QuestionMoment): number =>
   chosenSizesMb(moment).at(-1) ?? SMALL_LOG_MB;
 
-/** The way to the last step has tried the large log and the small one. */
+/** In order, with repeats. The way to the last step has tried the large log and the small one. */
 export const triedSizesMb = (moment: QuestionMoment): readonly number[] => [
-  ...new Set([LARGE_LOG_MB, SMALL_LOG_MB, ...chosenSizesMb(moment)]),
+  LARGE_LOG_MB,
+  SMALL_LOG_MB,
+  ...chosenSizesMb(moment),
 ];
 
 export const sizeInput = (moment: QuestionMoment): QuestionInput => ({

@@ -5,7 +5,7 @@ import { LOG_SIZES_MB } from '../../../scenario/comparison/burst.ts';
 import { memoize } from '../../../sim/engine/memoize.ts';
 import { BYTES_PER_MB, DEFAULT_LOG_MB } from '../../../sim/mysql/config.ts';
 import type { Question, QuestionMoment } from '../../kit/question.ts';
-import { isChoosing, selectedSizeMb, triedSizesMb } from './log-sizes.ts';
+import { isChoosing, triedSizesMb } from './log-sizes.ts';
 import { recordingsAt } from './recordings.ts';
 import { logMbOf } from './run.ts';
 
@@ -20,7 +20,9 @@ const shownAt = memoize((moment: QuestionMoment): FailoverRecordings => {
       result: triedSizesMb(moment).includes(mb) ? (mysql.get(mb)?.result ?? null) : null,
     })),
   ];
-  return { aurora, mysql: mysql.get(selectedSizeMb(moment)) ?? null, trials };
+  // The previous size stays on screen while a new one is being simulated.
+  const shown = triedSizesMb(moment).flatMap((mb) => mysql.get(mb) ?? []);
+  return { aurora, mysql: shown.at(-1) ?? null, trials };
 });
 
 export const createRenderer: Question['createRenderer'] = (measure) => {

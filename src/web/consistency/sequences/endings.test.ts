@@ -5,7 +5,7 @@ import { openLesson } from '../../../app/lessons/lesson.testkit.ts';
 import { CHAPTERS } from '../../../lessons/chapters/chapters.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
-import { LESSON_NAMES } from '../../questions/steps/reader.testkit.ts';
+import { BREAKABLE_LESSON_NAMES } from '../../questions/steps/reader.testkit.ts';
 import { shownStep } from '../../questions/steps/shown-step.ts';
 
 /** Set the `SEEDS` environment variable, for example to 10, to try more. */
@@ -14,7 +14,7 @@ const MAX_STEPS = 40;
 /** A remedy may be needed once for each kill. */
 const MAX_REPEATS = 4;
 
-const QUESTION_LINKS = LESSON_NAMES.map((name) => `#q=${name}`);
+const QUESTION_LINKS = BREAKABLE_LESSON_NAMES.map((name) => `#q=${name}`);
 const STEP_LINKS = CHAPTERS.flatMap(({ id, steps }) => steps.map((step) => `#ch=${id}.${step.id}`));
 
 /** Takes `steps` steps, and then kills the victim of that name, or at that index. */

@@ -5,7 +5,7 @@ import { sceneTexts } from '../../../graphics/scene/texts.testkit.ts';
 import { readWordAct } from '../../../lessons/story/word-requests.ts';
 import { withEngine } from '../../../scenario/run.ts';
 import { dropActFor } from '../../../status/components/droppable.ts';
-import { LESSON_NAMES, Reader } from './reader.testkit.ts';
+import { BREAKABLE_LESSON_NAMES, Reader } from './reader.testkit.ts';
 
 it.each([
   ['restore', 'C2', 'restarts'],
@@ -34,7 +34,7 @@ it.each([
 });
 
 // The picture of the odds has nothing to kill.
-it.for(LESSON_NAMES.filter((name) => name !== 'odds'))(
+it.for(BREAKABLE_LESSON_NAMES.filter((name) => name !== 'odds'))(
   '%s: the verdict mentions the reader’s own kill',
   async (name, { skip }) => {
     const reader = await Reader.open(name);

@@ -74,7 +74,14 @@ it('draws only the labels that are on record', async () => {
   await expect(entries.join('\n')).toMatchFileSnapshot('story.snapshot.txt');
 });
 
-it.each(STORY.map(({ name }) => name))('%s writes the reader’s word, and draws it', (name) => {
+it('reads the reader’s word back after the failover under load', () => {
+  expect(screens.find(({ id }) => id === 'faster.replay')?.claim.valueRead).toBe(WORD);
+});
+
+// The picture of the failover has no rows.
+const PARTS_WITH_ROWS = STORY.flatMap(({ name }) => (name === 'failover' ? [] : name));
+
+it.each(PARTS_WITH_ROWS)('%s writes the reader’s word, and draws it', (name) => {
   const own = screens.filter(({ lesson }) => lesson === name);
   expect(own.at(-1)!.run.interventions.map(({ act }) => wordOfAct(act))).toContain(WORD);
   expect(own.some(({ labels }) => labels.every((text) => text.includes(WORD)))).toBe(true);

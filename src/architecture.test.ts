@@ -242,7 +242,14 @@ const layers: Readonly<Record<string, Layer>> = {
     ],
   },
   'analysis/two-clusters': {
-    imports: ['analysis/cluster-model', ...subjects, 'scenario', ...model],
+    imports: [
+      'analysis/cluster-model',
+      'analysis/failover',
+      ...subjects,
+      'scenario',
+      ...model,
+      'd3-array',
+    ],
     files: ['status/cluster/read-outlook.ts', 'analysis/wording/fate.ts'],
   },
   'analysis/failover': {

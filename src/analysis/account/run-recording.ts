@@ -5,6 +5,7 @@ import type { World } from '../../sim/aurora/view/view-actors.ts';
 import { assert } from '../../sim/engine/assert.ts';
 import { comparePositions, type Position, START_POSITION } from '../../sim/engine/time.ts';
 import { isRoutineEvent } from '../events/routine-event.ts';
+import type { PhaseChange } from '../failover/phases.ts';
 import { WriteIndex } from '../writes/write-index.ts';
 import type { Account } from './account.ts';
 import { ClientRecorder } from './clients/client-recorder.ts';
@@ -93,6 +94,13 @@ export class RunRecording {
   /** The actions between `until` and `playedTo` are past, but have no consequence yet. */
   accountAt(until: Position, playedTo?: Position): Account {
     return tellRun(this.run, this.#inherited ?? this.#head, until, playedTo);
+  }
+
+  /** The changes of phase up to `reached`, which cost far less than an account. */
+  get phaseChanges(): readonly PhaseChange[] {
+    if (!this.#inherited) return this.#head.cluster.phases.changes;
+    const { changes } = this.#inherited.cluster.phases;
+    return changes.filter(({ at }) => comparePositions(at, this.reached) <= 0);
   }
 
   /** Takes the event that a simulation of this run has just run, if it is the next one to record. */

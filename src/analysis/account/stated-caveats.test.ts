@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { FAILOVER_CAVEAT_LINES, FAILOVER_TIMES_CAVEAT } from '../../scenario/comparison/caveats.ts';
+import { FAILOVER_LINES, UNEQUAL_TIMERS_CAVEAT } from '../../scenario/comparison/caveats.ts';
 import { createHomeRun } from '../../scenario/home-run.ts';
 import { endOfInstant, seconds } from '../../sim/engine/time.ts';
 import { FAILOVER_TIME_CAVEAT, PUBLISHED_FAILOVER_TEXT } from '../../text/failover-time.ts';
@@ -22,8 +22,8 @@ it('leaves only the caveats that a screen lacks, once each', () => {
 it.each([0, 1])(
   'takes wording %i of Compare’s caveat for Aurora’s too, but not the reverse',
   (k) => {
-    const both = splitSentences(FAILOVER_TIMES_CAVEAT);
-    const shown = FAILOVER_CAVEAT_LINES.map((wordings) => wordings[k]).join(' ');
+    const both = splitSentences(UNEQUAL_TIMERS_CAVEAT);
+    const shown = FAILOVER_LINES.unequal.map((wordings) => wordings[k]).join(' ');
     expect(findUnstated(shown, [...both, ...FAILOVER, 'including our timeout'])).toEqual([]);
     expect(findUnstated(FAILOVER_TIME_CAVEAT, both)).toEqual(both.slice(0, 1));
   },

@@ -7,6 +7,7 @@ import {
   LINK_SPEED,
   OUR_FAILOVER_TIMES,
   OUR_TIMEOUTS,
+  OUR_WAITS,
   REAL_LAUNCH,
   REPAIR_START,
 } from '../../text/caveat-wordings.ts';
@@ -26,7 +27,7 @@ export const OUR_COPY_TIME = 'we chose how long a copy takes';
 /** The wordings of each caveat, from which its sentences are built. Compare's covers both systems. */
 const CAVEATS: readonly (readonly string[])[] = [
   [OMITTED_FAILOVER_STEPS, OUR_FAILOVER_TIMES],
-  [OUR_TIMEOUT, OUR_TIMEOUTS, OUR_FAILOVER_TIMES],
+  [OUR_TIMEOUT, OUR_TIMEOUTS, OUR_FAILOVER_TIMES, OUR_WAITS],
   [DNS_DELAY_TEXT, OMITTED_DNS],
   [PUBLISHED_FAILOVER.typical],
   [REAL_LAUNCH],

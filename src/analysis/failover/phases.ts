@@ -79,7 +79,10 @@ const continues = (last: Phase, kind: PhaseKind, hasWriter: boolean): boolean =>
   last.kind === kind && (last.hasWriter === hasWriter || last.toUs - last.fromUs < IN_FLIGHT_US);
 
 /** Returns the failovers as they stood at `until`, even if the log has read further. */
-export function failoversAt({ changes }: PhaseLog, until: Position): readonly Failover[] {
+export function failoversAt(
+  { changes }: Pick<PhaseLog, 'changes'>,
+  until: Position,
+): readonly Failover[] {
   const past = changes.filter(({ at }) => comparePositions(at, until) <= 0);
   const failovers: Phase[][] = [];
   for (const [k, { kind, instance, at, hasWriter = false }] of past.entries()) {

@@ -3,6 +3,7 @@
  * compare it with simulations of their own, and share no code with the captions.
  */
 import type { Micros } from '../../sim/engine/time.ts';
+import type { PhaseKind } from '../failover/phases.ts';
 import type { RowValue } from '../requests/row/row-value.ts';
 import type { WriteFate } from '../writes/write-fate.ts';
 import type { Side } from './model.ts';
@@ -32,6 +33,25 @@ interface OutageFacts {
   /** MySQL's latest recovery. */
   hasTakenOver: boolean;
   replayed: number;
+}
+
+/** Facts about the latest failover, or about the burst before it. */
+interface FailoverFacts {
+  phase: BySide<PhaseKind | 'open'>;
+  /** True if a SELECT sent to a replica gets its result. */
+  reads: BySide<boolean>;
+  /** The records that MySQL would replay after a crash now, and that it will have replayed. */
+  backlog: number;
+  toReplay: number;
+  /** The commits that were confirmed between the burst's start and the crash. */
+  commits: BySide<number>;
+  wasLogFull: boolean;
+  openedUs: BySide<Micros>;
+  /** The system that opened later, and the phase in which it lost the most time. */
+  later: Side | 'neither';
+  cause: PhaseKind;
+  /** How long MySQL's recovery took. */
+  recoveryUs: Micros;
 }
 
 /** Facts about the raced write. */
@@ -72,7 +92,7 @@ interface ReplicaFacts {
   pace: { readonly perSecond: number; readonly commitUs: Micros; readonly appliers: number };
 }
 
-export type BothFact = OutageFacts & RaceFacts & ReplicaFacts;
+export type BothFact = OutageFacts & FailoverFacts & RaceFacts & ReplicaFacts;
 
 /** Facts that must all hold while the caption is shown. */
 export type BothClaim = Readonly<Partial<BothFact>>;

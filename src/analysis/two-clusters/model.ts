@@ -11,6 +11,7 @@ import type {
   Wordings,
 } from '../cluster-model/model.ts';
 import type { DiskValue, PageValue } from '../cluster-model/value-model.ts';
+import type { Pile } from '../failover/model.ts';
 import type { RowValue } from '../requests/row/row-value.ts';
 
 export type Side = 'aurora' | 'mysql';
@@ -101,6 +102,15 @@ export interface MysqlRecovery {
   readonly replaced: { readonly id: string; readonly atUs: Micros } | undefined;
 }
 
+/** The redo log on the disk that a recovery replays, or would replay. */
+export interface MysqlBacklog {
+  readonly disk: string;
+  readonly pile: Pile;
+  /** The largest log's capacity. It sets the bricks' size, so that a larger log makes a larger pile. */
+  readonly maxRecords: number;
+  readonly wordings: Wordings;
+}
+
 export interface MysqlModel {
   readonly recovery: MysqlRecovery;
   readonly zones: readonly MysqlZone[];
@@ -118,6 +128,10 @@ export interface MysqlModel {
   readonly hasRow: boolean;
   /** The number of redo records that the primary replayed before it opened, if it had to recover. */
   readonly replayed: number | null;
+  /** The real log that one record stands for, unless the run's engine predates that. */
+  readonly recordBytes: number | null;
+  /** Set from the start of a burst before a crash, or from a crash, until a primary is open. */
+  readonly backlog: MysqlBacklog | null;
 }
 
 export interface BarSpan {

@@ -220,12 +220,15 @@ export function followWordOnMysql(
 }
 
 export interface Resumption {
+  /** When a client next gets a commit. */
   readonly atUs: Micros;
   readonly isTakeover: boolean;
+  /** When each later phase begins, and last when MySQL opens. */
+  readonly changesUs: readonly Micros[];
 }
 
-/** This is long enough to replace a host, and to take over or recover on it. */
-const MAX_OUTAGE_US = MYSQL_HEALING.hostUs + seconds(10);
+/** This is long enough to replace a host, and to start and replay a large log on it. */
+const MAX_OUTAGE_US = MYSQL_HEALING.hostUs + seconds(40);
 
 /** Returns when a stopped MySQL writes again, or null if it does not do so by itself. */
 export function findResumption(
@@ -233,9 +236,11 @@ export function findResumption(
   later: readonly BaselineIntervention[],
 ): Resumption | null {
   const [before, untilUs] = [primaryZone(world), world.position.timeUs + MAX_OUTAGE_US];
+  const changesUs: Micros[] = [];
   const isOver = (fork: BaselineKernel): boolean => {
     const lastCount = fork.count + MAX_EVENTS;
     for (const event of fork.runUntil(untilUs)) {
+      if (event.notes.some(({ type }) => type === 'recovery-phase')) changesUs.push(event.timeUs);
       if (affectsBaselineView(event) && !buildBaselineView(fork).isStopped) return true;
       if (event.count >= lastCount) break;
     }
@@ -250,7 +255,8 @@ export function findResumption(
     if (!isOver(fork)) return null;
   }
   const isTakeover = primaryZone(fork) !== before;
-  return { isTakeover, atUs: findOutageEndUs(fork, fork.position.timeUs) };
+  const openUs = fork.position.timeUs;
+  return { isTakeover, changesUs: [...changesUs, openUs], atUs: findOutageEndUs(fork, openUs) };
 }
 
 const IDLE_US = millis(4);

@@ -16,8 +16,10 @@ import {
 } from '../../sim/mysql/topology.ts';
 import { type BaselineKernel, buildBaselineView } from '../../sim/mysql/view.ts';
 import { formatCount } from '../../text/format.ts';
+import { formatRedo } from '../../text/redo-size.ts';
 import type { Note, Wordings } from '../cluster-model/model.ts';
 import { type RowAddress, valueInPage, valueInRecord } from '../requests/row/row-value.ts';
+import { deriveBacklog, recordBytesOf } from './failover/redo-log.ts';
 import type { MysqlDisk, MysqlFlight, MysqlMachine, MysqlModel, MysqlServer } from './model.ts';
 import type { MysqlCourse } from './mysql-course.ts';
 import { deriveRecovery, repairOf } from './mysql-repairs.ts';
@@ -45,6 +47,7 @@ export interface MysqlSource {
   /** In a race, only the word's blocks are shown, because others would seem to be part of it. */
   readonly course: MysqlCourse | undefined;
   readonly nowUs: Micros;
+  readonly isInCrashBurst: boolean;
   /** The LSN of the latest commit. */
   readonly committedLsn: number;
 }
@@ -149,6 +152,13 @@ function standbyNote({ world, written, primaryAz }: Context, az: Zone): Note {
     : { wordings: ['answers no queries', 'no queries'], tone: 'plain' };
 }
 
+function replayedNote(records: number, recordBytes: number | null): Note {
+  if (recordBytes === null)
+    return warn(`replayed ${formatCount(records, 'record')}`, `replayed ${records}`);
+  const size = formatRedo(records * recordBytes);
+  return warn(`replayed ${size}`, size);
+}
+
 function serverNote(context: Context, az: Zone): Note {
   const { world, pairedId, replayed } = context;
   switch (stateOf(world, az)) {
@@ -161,9 +171,11 @@ function serverNote(context: Context, az: Zone): Note {
             : ['answers all queries', 'all queries'],
           tone: 'plain',
         };
-      return warn(`replayed ${formatCount(replayed, 'record')}`, `replayed ${replayed}`);
+      return replayedNote(replayed, recordBytesOf(world));
     case 'recovering':
-      return warn('replaying its log', 'replaying');
+      return instanceIn(world, az)?.recovery?.isStarting
+        ? warn('starting its server', 'starting')
+        : warn('replaying its log', 'replaying');
     case 'resyncing':
       return warn('resyncing');
     case 'booting':
@@ -313,5 +325,7 @@ export function deriveMysqlModel(source: MysqlSource): MysqlModel {
     client: deriveClient(context),
     hasRow: row !== null,
     replayed: isOpen ? source.replayed : null,
+    recordBytes: recordBytesOf(world),
+    backlog: !isOpen || source.isInCrashBurst ? deriveBacklog(world) : null,
   };
 }

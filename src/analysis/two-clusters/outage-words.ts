@@ -1,9 +1,10 @@
 /** Words an outage of either database, and the state in which it leaves MySQL. */
 import { MYSQL_HEALING } from '../../scenario/comparison/counterpart.ts';
 import { type Micros, seconds } from '../../sim/engine/time.ts';
-import { formatCount, formatList } from '../../text/format.ts';
+import { formatList } from '../../text/format.ts';
 import { type BothCaption, caption, detailOf, disksInUse, withDetail } from './caption.ts';
 import { type BothClause, clause, joinClauses } from './claim.ts';
+import { formatLog } from './failover/redo-log.ts';
 import type { MysqlMachine, MysqlModel, MysqlZone } from './model.ts';
 
 export interface OutageFacts {
@@ -168,7 +169,7 @@ function describeRecovery({ mysql, hasTakenOver }: OutageFacts, replayed: number
   const [{ server }] = pairOf(mysql);
   const isNew = server.repair === 'done';
   return clause(
-    `${hasTakenOver ? 'MySQL’s standby took over' : 'MySQL restarted'}${isNew ? ' on a new host' : ''}, and replayed ${formatCount(replayed, 'redo record')}.`,
+    `${hasTakenOver ? 'MySQL’s standby took over' : 'MySQL restarted'}${isNew ? ' on a new host' : ''}, and replayed ${formatLog(replayed, mysql)}.`,
     { hasTakenOver, replayed, ...(isNew && { replaced: idsOf(server) }) },
   );
 }

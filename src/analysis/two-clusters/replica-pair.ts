@@ -17,7 +17,8 @@ function auroraState(view: ClusterView, id: string): ReplicaPair['aurora'] {
   const instance = view.instances.find((each) => each.id === id);
   if (!instance) return 'starting';
   if (instance.state === 'down') return 'down';
-  if (instance.role !== 'replica' || instance.state === 'recovering') return 'promoted';
+  if (instance.role !== 'replica' || instance.promotion || instance.state === 'recovering')
+    return 'promoted';
   return instance.state === 'open' ? 'open' : 'starting';
 }
 

@@ -2,7 +2,7 @@
 
 import { type Micros, seconds } from '../../sim/engine/time.ts';
 import { OUR_TIMEOUTS } from '../../text/caveat-wordings.ts';
-import { formatCount, spellNumber } from '../../text/format.ts';
+import { spellNumber } from '../../text/format.ts';
 import type { Note } from '../cluster-model/model.ts';
 import { describeFate } from '../wording/fate.ts';
 import { isKept, type WriteFate } from '../writes/write-fate.ts';
@@ -17,6 +17,9 @@ import {
   withDetail,
 } from './caption.ts';
 import { type BothClause, clause, joinClauses } from './claim.ts';
+import type { FailoverFacts } from './failover/facts.ts';
+import { formatLog } from './failover/redo-log.ts';
+import { crashBurstCaption, phaseCaption, phaseNote, resultCaption } from './failover/words.ts';
 import type { MysqlModel, Side } from './model.ts';
 import {
   aftermathCaption,
@@ -57,6 +60,7 @@ export interface BothFacts extends OutageFacts {
   /** True after any fault but a slowdown, which can make a commit take seconds without an outage. */
   readonly hasHadFailure: boolean;
   readonly race: RaceMoment | null;
+  readonly failover: FailoverFacts;
   /** Set once a replica has been added on both sides. */
   readonly replicas?: ReplicaFacts | null;
 }
@@ -78,17 +82,20 @@ function resultNote(isStopped: boolean, isFailing: boolean, result?: RaceResult)
 }
 
 function writeResults(facts: BothFacts): Record<Side, Note> {
-  const { race, mysql, isAuroraStopped, isWorkloadFailing = false, isBehind } = facts;
+  const { race, mysql, isAuroraStopped, isWorkloadFailing = false, isBehind, failover } = facts;
   const answers = race && raceResults(facts, race);
-  const aurora = resultNote(isAuroraStopped, isWorkloadFailing, answers?.aurora);
+  const aurora =
+    phaseNote(failover, 'aurora') ??
+    resultNote(isAuroraStopped, isWorkloadFailing, answers?.aurora);
   return {
     aurora:
-      mysql.replayed !== null && !race && aurora.tone === 'ack'
+      (mysql.replayed !== null || failover.pair) && !race && aurora.tone === 'ack'
         ? { ...aurora, wordings: ['writes continue, nothing to replay', ...aurora.wordings] }
         : aurora,
     mysql: isBehind
       ? { wordings: ['simulating…'], tone: 'plain' }
-      : resultNote(mysql.isStopped, isWorkloadFailing, answers?.mysql),
+      : (phaseNote(failover, 'mysql') ??
+        resultNote(mysql.isStopped, isWorkloadFailing, answers?.mysql)),
   };
 }
 
@@ -194,7 +201,7 @@ function survivalCaption(facts: BothFacts, race: RaceMoment): BothCaption {
       hasRecovered &&
         replayed !== null &&
         ![aurora, mysql].some(hasGoneWrong) &&
-        clause(`MySQL replayed ${formatCount(replayed, 'redo record')}.`, { replayed }),
+        clause(`MySQL replayed ${formatLog(replayed, facts.mysql)}.`, { replayed }),
     ),
   );
 }
@@ -307,13 +314,23 @@ function outageCaption(facts: BothFacts): BothCaption {
 export function captionOf(facts: BothFacts): BothCaption {
   const { mysql, race, replicas } = facts;
   if (facts.isBehind) return caption('behind', clause('Simulating MySQL up to this moment…'), '');
+  const phase = phaseCaption(facts);
+  if (phase) return phase;
   if (mysql.isStopped || facts.isAuroraStopped) return outageCaption(facts);
+  const { burst } = facts.failover;
+  if (burst && facts.nowUs < burst.endUs) return crashBurstCaption(facts, burst);
   if (race)
     return (
       unevenRaceCaption(facts) ?? raceToReplicasCaption(facts, race) ?? raceCaption(facts, race)
     );
   if (replicas?.burst && areBothReady(replicas)) return burstCaption(replicas, replicas.burst);
   if (replicas?.isSubject) return withReplicaRepair(pairCaption(replicas), mysql);
+  return calmCaption(facts);
+}
+
+/** Words the state in which the latest fault has left both systems, while both write. */
+function calmCaption(facts: BothFacts): BothCaption {
+  const { mysql, replicas } = facts;
   if (facts.isAuroraOnly)
     return caption(
       'aurora-only',
@@ -333,6 +350,7 @@ export function captionOf(facts: BothFacts): BothCaption {
     );
   return (
     newStandbyCaption(facts) ??
+    resultCaption(facts) ??
     aftermathCaption(facts) ??
     (replicas ? withReplicaRepair(pairCaption(replicas), mysql) : steadyCaption(mysql))
   );

@@ -7,6 +7,7 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { shallow } from 'zustand/vanilla/shallow';
 import type { Account } from '../../analysis/account/account.ts';
+import type { PhaseChange } from '../../analysis/failover/phases.ts';
 import type { Run } from '../../scenario/run.ts';
 import { memoize } from '../../sim/engine/memoize.ts';
 import { comparePositions, type Position, START_POSITION } from '../../sim/engine/time.ts';
@@ -91,6 +92,11 @@ export class AccountFeed {
       if (!recordings.covers(position)) this.#closeShortGap(recordings);
       return recordings.covers(position) ? recordings.accountsAt(position) : null;
     });
+  }
+
+  /** Returns the changes of phase that have been recorded so far. It simulates nothing. */
+  phaseChanges(): readonly PhaseChange[] {
+    return this.#withRecordings(({ shown }) => shown.phaseChanges) ?? [];
   }
 
   /** Computes up to `position`, even ahead of the player. `state` does not reveal the result. */

@@ -2,7 +2,7 @@ import { median, pairs } from 'd3-array';
 import { expect, it } from 'vitest';
 import { lastRecoveriesAt } from '../../analysis/compare/commit-stats.ts';
 import { ADD_PAIRED_REPLICA } from '../../scenario/acts/click-action.ts';
-import { FAILOVER_TIMES_CAVEAT } from '../../scenario/comparison/caveats.ts';
+import { UNEQUAL_TIMERS_CAVEAT } from '../../scenario/comparison/caveats.ts';
 import { createComparedTimeline } from '../../scenario/comparison/fair-faults.ts';
 import { createHomeRun } from '../../scenario/home-run.ts';
 import type { Run } from '../../scenario/run.ts';
@@ -130,7 +130,7 @@ it('opened long after a failover, it has both recoveries, the caveat and a retri
     'MySQL: no counterpart; still stopped then.',
   ]);
   expect([...mysql().phrases.values()].flatMap(({ caveat }) => caveat || [])).toEqual([
-    `${FAILOVER_TIMES_CAVEAT} ${TIMEOUT}`,
+    `${UNEQUAL_TIMERS_CAVEAT} ${TIMEOUT}`,
   ]);
   const recoveriesAt = (ms: number) =>
     lastRecoveriesAt(player.landmarks(), mirrored.commits, millis(ms));

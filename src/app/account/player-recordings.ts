@@ -54,6 +54,10 @@ export class PlayerRecordings {
     ];
   }
 
+  get shown(): RunRecording {
+    return this.#all[0];
+  }
+
   /** Takes an event that the player has simulated for the first time. */
   read(event: AuroraEvent, world: World, isStopped: boolean): void {
     const shown = this.#all[0];

@@ -148,8 +148,11 @@ export function undoHistory(history: RunHistory): RunHistory | null {
   const { interventions } = run;
   if (!canUndoHistory(history)) return null;
   // A word's reservation goes with its UPDATE.
+  const [burst, crash] = interventions.slice(-2).map(({ act }) => act);
+  // A burst that sets the size of MySQL's log goes with its crash.
+  const lastCount = burst?.op === 'write' && burst.logMb && crash?.op === 'crash' ? 2 : 1;
   const kept =
-    interventions.slice(0, endsWithBurstRace(run) ? -3 : -1).findLastIndex(isUsersAct) + 1;
+    interventions.slice(0, endsWithBurstRace(run) ? -3 : -lastCount).findLastIndex(isUsersAct) + 1;
   const earlier = run.leftOut
     ? withAllActions(run)
     : { ...run, interventions: interventions.slice(0, Math.max(kept, history.lockedActs)) };

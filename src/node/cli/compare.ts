@@ -1,6 +1,6 @@
 import {
   calibrationCaveats,
-  FAILOVER_TIMES_CAVEAT,
+  failoverTimesCaveat,
   ioComparisonCaveats,
   KEY_DIFFERENCE_TEXT,
   unfairMatchRemark,
@@ -42,6 +42,6 @@ export function executeCompareCommand(command: CommandNamed<'compare'>) {
   const unfair = findUnfairMatch(run, untilUs);
   if (unfair) warnings.push(unfairMatchRemark(unfair));
   if (report.aurora.recoveryUs.length + report.mysql.recoveryUs.length > 0)
-    warnings.push(FAILOVER_TIMES_CAVEAT);
+    warnings.push(failoverTimesCaveat(run.scenario.config.engine));
   return ok({ report, remarks: [...remarks, ...warnings] });
 }

@@ -1,5 +1,5 @@
 import { type EngineVersion, engineHasRule } from '../../sim/aurora/settings/engine-version.ts';
-import { OUR_FAILOVER_TIMES } from '../../text/caveat-wordings.ts';
+import { OUR_FAILOVER_TIMES, OUR_WAITS } from '../../text/caveat-wordings.ts';
 import { PUBLISHED_FAILOVER } from '../../text/failover-time.ts';
 import { formatNumber } from '../../text/format.ts';
 import { PUBLISHED_IO_RESULTS } from './compare.ts';
@@ -11,20 +11,33 @@ export const KEY_DIFFERENCE_TEXT =
 /** Follows the name of mirrored MySQL, because today's RDS differs. */
 export const MYSQL_DESIGN_LABEL = 'as in the 2017 paper';
 
-const FAILOVER_SETTINGS_TEXT = `Both ${OUR_FAILOVER_TIMES}, so they do not compare the systems.`;
+const EQUAL_WAITS_TEXT = `Noticing and restarting take equally long on both sides: these ${OUR_WAITS}.`;
+const UNEQUAL_TIMERS_TEXT = `MySQL has a longer timeout here: both ${OUR_FAILOVER_TIMES}.`;
 
 /** From the RDS User Guide. */
 const RDS_FAILOVER = '60–120\u00a0s';
 const PUBLISHED_FAILOVERS = `AWS says ${PUBLISHED_FAILOVER.typical} for Aurora, and ${RDS_FAILOVER} for RDS MySQL.`;
 
-/** Shown wherever both systems' failover times appear. */
-export const FAILOVER_TIMES_CAVEAT = `${FAILOVER_SETTINGS_TEXT} ${PUBLISHED_FAILOVERS}`;
+/** Accompanies the failover times of the Lab, and of runs whose engine predates the equal waits. */
+export const UNEQUAL_TIMERS_CAVEAT = `${UNEQUAL_TIMERS_TEXT} ${PUBLISHED_FAILOVERS}`;
 
-/** The same caveat as two lines of a picture, each with a shorter wording. */
-export const FAILOVER_CAVEAT_LINES = [
-  [FAILOVER_SETTINGS_TEXT, `Both ${OUR_FAILOVER_TIMES}.`],
-  [PUBLISHED_FAILOVERS, `AWS: Aurora ${PUBLISHED_FAILOVER.typical}, MySQL ${RDS_FAILOVER}.`],
+export const hasEqualWaits = (engine: EngineVersion): boolean =>
+  engineHasRule(engine, 'MySQL waits as long as Aurora');
+
+export const failoverTimesCaveat = (engine: EngineVersion): string =>
+  hasEqualWaits(engine) ? `${EQUAL_WAITS_TEXT} ${PUBLISHED_FAILOVERS}` : UNEQUAL_TIMERS_CAVEAT;
+
+const PUBLISHED_LINE = [
+  PUBLISHED_FAILOVERS,
+  `AWS: Aurora ${PUBLISHED_FAILOVER.typical}, MySQL ${RDS_FAILOVER}.`,
 ];
+
+/** The same caveats as lines of a picture, each with a shorter wording. */
+export const FAILOVER_LINES = {
+  equal: [[EQUAL_WAITS_TEXT, `The equal ${OUR_WAITS}.`], PUBLISHED_LINE],
+  unequal: [[UNEQUAL_TIMERS_TEXT, `Both ${OUR_FAILOVER_TIMES}.`], PUBLISHED_LINE],
+  alone: [PUBLISHED_LINE],
+} as const;
 
 /** Accompanies figures that come from an unfair match of a storage node with a disk. */
 export const unfairMatchRemark = (reason: string): string =>

@@ -49,6 +49,10 @@ export class ClusterRecorder {
         : startAuroraPhases(source.network.cluster.config);
   }
 
+  get phases(): AuroraPhaseLog {
+    return this.#phases;
+  }
+
   copy(): ClusterRecorder {
     const copy = new ClusterRecorder(this);
     copy.#logs = { ...this.#logs };

@@ -2,7 +2,7 @@
 
 import { pairs } from 'd3-array';
 import { burstLengthUs, isBurst } from '../../../scenario/comparison/burst.ts';
-import { FAILOVER_TIMES_CAVEAT } from '../../../scenario/comparison/caveats.ts';
+import { hasEqualWaits, UNEQUAL_TIMERS_CAVEAT } from '../../../scenario/comparison/caveats.ts';
 import { comparedActOf } from '../../../scenario/comparison/fair-faults.ts';
 import type { Run } from '../../../scenario/run.ts';
 import type { Intervention } from '../../../sim/aurora/intervention.ts';
@@ -324,7 +324,8 @@ function describeOutage(facts: Facts, outage: Stretch, nextUs: Micros): MysqlPhr
   const last = series.crashes.at(series.crashes.firstIndex(({ timeUs }) => timeUs >= toUs) - 1);
   const isShared = last && last.timeUs >= nextUs && last !== causeOf(facts, outage);
   const length = `stopped for ${formatSpan(toUs - fromUs)}${isOpen ? ' so far' : ''}`;
-  const caveats = [outage === failover && FAILOVER_TIMES_CAVEAT, caveat && CAVEATS[caveat]];
+  const isUnequal = outage === failover && !hasEqualWaits(facts.run.scenario.config.engine);
+  const caveats = [isUnequal && UNEQUAL_TIMERS_CAVEAT, caveat && CAVEATS[caveat]];
   const replaced = replacementEnding(series, outage);
   const phases = outage.phases?.filter(({ kind }) => kind !== 'reconnecting') ?? [];
   const parts = [

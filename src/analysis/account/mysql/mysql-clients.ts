@@ -66,6 +66,8 @@ export class MysqlClientRecorder {
     replacements: AppendLog.empty() as Series<ActorId>,
     /** The sessions whose commits a recovery rolled back. */
     rollbacks: AppendLog.empty() as Series<SessionId>,
+    /** When a write had to wait for space in the redo log. */
+    logStalls: AppendLog.empty<Micros>(),
     /** How each statement of a console session ended. */
     answers: AppendLog.empty() as Series<MysqlAnswer>,
   };
@@ -111,6 +113,7 @@ export class MysqlClientRecorder {
       this.#returned.set(note.session, note);
       this.series.committedLsns = withSample(this.series.committedLsns, event, note.lsn);
     }
+    if (note.type === 'log-full') this.series.logStalls = this.series.logStalls.push(event.timeUs);
     if (note.type === 'replaced')
       this.series.replacements = withSample(this.series.replacements, event, note.machine);
     if (note.type === 'commit-rolled-back')

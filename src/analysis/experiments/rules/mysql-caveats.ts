@@ -1,5 +1,5 @@
 /** Random failures hit every node and disk at the same rate. Only a replay of the user's needs these. */
-import { FAILOVER_TIMES_CAVEAT, unfairMatchRemark } from '../../../scenario/comparison/caveats.ts';
+import { UNEQUAL_TIMERS_CAVEAT, unfairMatchRemark } from '../../../scenario/comparison/caveats.ts';
 import { findUnfairMatch } from '../../../scenario/comparison/fair-faults.ts';
 import type { Intervention } from '../../../sim/aurora/intervention.ts';
 import { INITIAL_WRITER_ID } from '../../../sim/aurora/volume/topology.ts';
@@ -23,6 +23,6 @@ export function listMysqlCaveats(setup: RulesExperimentSetup): readonly string[]
   const unfair = whyNoMysqlVerdict(setup);
   return [
     ...(unfair ? [unfairMatchRemark(unfair)] : []),
-    ...(comparesFailovers(setup) ? [FAILOVER_TIMES_CAVEAT] : []),
+    ...(comparesFailovers(setup) ? [UNEQUAL_TIMERS_CAVEAT] : []),
   ];
 }

@@ -23,7 +23,9 @@ export interface Burst extends BurstChoice {
 }
 
 const choiceOf = ({ act }: Intervention): BurstChoice | null =>
-  isBurst(act) ? { perSecond: act.perSecond, appliers: act.appliers ?? DEFAULT_APPLIERS } : null;
+  isBurst(act) && act.logMb === undefined
+    ? { perSecond: act.perSecond, appliers: act.appliers ?? DEFAULT_APPLIERS }
+    : null;
 
 export function latestBurst(run: Run, before: Position): Burst | null {
   const applied = interventionsUpTo(run, before);

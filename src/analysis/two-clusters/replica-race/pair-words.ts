@@ -23,7 +23,10 @@ const formatMinutes = (us: number): string => `${Math.round(us / seconds(60))}\u
 const describeQueue = (count: number): string =>
   count === 1 ? 'One write waits its turn.' : `${formatNumber(count)} writes wait their turn.`;
 
-const describeStaleness = ({ lacksCommits }: ReplicaFacts, subject: string): BothClause | null =>
+export const describeStaleness = (
+  { lacksCommits }: ReplicaFacts,
+  subject: string,
+): BothClause | null =>
   lacksCommits
     ? clause(`${subject} lacks confirmed commits, so its answers may be old.`, { lacksCommits })
     : null;
@@ -196,7 +199,7 @@ export function aloneCaption(facts: ReplicaFacts): BothCaption | null {
     );
   const why =
     aurora === 'promoted'
-      ? `Aurora is promoting ${id}, but its recovery needs a read quorum, which zone C lacks.`
+      ? `Aurora restarts ${id} as its writer, whose recovery needs a read quorum. Zone C lacks one.`
       : `${id} gave no result.`;
   return caption(
     'replica-wins',

@@ -15,7 +15,7 @@ import type { BaselineNote } from '../../../sim/mysql/notes.ts';
 import type { Fact, Histories } from './history.testkit.ts';
 
 /** This covers the replacement of a host, and the recovery on it. */
-const MAX_OUTAGE_US = seconds(135);
+const MAX_OUTAGE_US = seconds(150);
 const PAIRED_REPLICA = 'R2';
 
 const actsOf = ({ run, at }: Histories) => interventionsUpTo(run, at);
@@ -50,7 +50,7 @@ function hasCauseToStop({ aurora, mysql, nowUs }: Histories, side: Side): boolea
 }
 
 /** Selects the word's row, or else the workload's. Returns undefined if no result comes. */
-function select(histories: Histories, side: Side, onReplica: boolean) {
+function select(histories: Histories, side: Side, onReplica: boolean, replica = PAIRED_REPLICA) {
   const { run, world, kernel, aurora, nowUs } = histories;
   const id = latestWord(run, histories.at)?.id ?? run.scenario.config.workload.hotRowId ?? 0;
   const sessions = run.interventions.map(({ act }) => (act.op === 'sql' ? act.session : 0));
@@ -63,7 +63,7 @@ function select(histories: Histories, side: Side, onReplica: boolean) {
     limit: null,
   } as const;
   const act = { op: 'sql', session, statements: [statement], text: '' } as const;
-  const endpoint = onReplica ? PAIRED_REPLICA : aurora.writers.at(-1)![1];
+  const endpoint = onReplica ? replica : aurora.writers.at(-1)![1];
   const fork =
     side === 'aurora'
       ? world.fork([{ at: world.position, act: { ...act, endpoint } }])
@@ -191,6 +191,60 @@ function usesStandby({ kernel, nowUs }: Histories): boolean {
   return false;
 }
 
+/** Returns the phases of a side's latest failover with their starts, the last being `open` once it is over. */
+function phasesOf(histories: Histories, side: Side): (readonly [us: number, phase: string])[] {
+  const { writers, crashes, steps } = histories[side];
+  const isOpen = histories[side].writerAt(histories.nowUs + 1) !== null;
+  const [sinceUs, writer] = writers.at(isOpen ? -2 : -1) ?? [];
+  const [crashUs] = crashes.find(([us, id]) => id === writer && us >= sinceUs!) ?? [];
+  if (crashUs === undefined) return [[0, 'open']];
+  const end = isOpen ? [[writers.at(-1)![0], 'open'] as const] : [];
+  return [[crashUs, 'noticing'], ...steps.filter(([us]) => us >= crashUs), ...end];
+}
+
+const timeIn = (histories: Histories, side: Side, phase: string): number =>
+  sum(pairs(phasesOf(histories, side)), ([[fromUs, each], [toUs]]) =>
+    each === phase ? toUs - fromUs : 0,
+  );
+
+const openedUs = (histories: Histories, side: Side): number => histories[side].writers.at(-1)![0];
+const gapUs = (histories: Histories): number =>
+  openedUs(histories, 'mysql') - openedUs(histories, 'aurora');
+
+/** The cause must account for most of the difference. */
+function isCauseTrue(histories: Histories, cause: string): boolean {
+  const phase = cause === 'waiting' ? 'noticing' : cause;
+  const lostUs = timeIn(histories, 'mysql', phase) - timeIn(histories, 'aurora', phase);
+  return lostUs / gapUs(histories) > 0.5;
+}
+
+function answersReads(histories: Histories, side: Side): boolean {
+  const replicas = side === 'aurora' ? ['R1', PAIRED_REPLICA] : [PAIRED_REPLICA];
+  return replicas.some((id) => select(histories, side, true, id) !== undefined);
+}
+
+/** Returns how many records MySQL replays if its primary crashes now, or has crashed. */
+function countToReplay({ kernel, ledger, nowUs }: Histories): number | undefined {
+  const crash = { at: kernel.position, act: { op: 'crash', target: ledger.open! } } as const;
+  for (const { notes } of kernel.fork(ledger.open ? [crash] : []).runUntil(nowUs + MAX_OUTAGE_US))
+    for (const note of notes) if (note.type === 'recovered') return note.records;
+  return undefined;
+}
+
+/** Blocks that are on their way to the standby can still change its log, so this goes by its disk until they have arrived. */
+function isBacklogTrue(histories: Histories, records: number): boolean {
+  const { ledger } = histories;
+  const isSettled = !ledger.open && ledger.flights.size === 0;
+  if (isSettled && ledger.disks.get('ebsB')!.queue.length === 0)
+    return countToReplay(histories) === records;
+  const { log, pages } = ledger.disks.get(ledger.open === 'mysqlB' ? 'ebsA' : 'ebsB')!;
+  const lacking = log.filter(({ lsn, page }) => lsn > (pages.get(page)?.lsn ?? 0));
+  return lacking.length <= records && records <= log.length;
+}
+
+const isInBurst = (histories: Histories, us: number): boolean =>
+  us > burstOf(histories)!.at.timeUs && us <= actsOf(histories).at(-1)!.at.timeUs;
+
 const eachSide = <Value>(
   claimed: { readonly [Name in Side]?: Value | undefined },
   test: (side: Side, value: Value) => boolean,
@@ -224,6 +278,22 @@ const CHECKS: { [Name in keyof BothFact]: (said: BothFact[Name], of: Histories) 
   hasTakenOver: (said, { mysql: { writers } }) =>
     said === (writers.at(-1)![1] !== writers.at(-2)?.[1]),
   replayed: (count, { ledger }) => ledger.replayed === count,
+  phase: (said, of) => eachSide(said, (side, phase) => phasesOf(of, side).at(-1)![1] === phase),
+  reads: (said, of) => eachSide(said, (side, answers) => answersReads(of, side) === answers),
+  backlog: (records, of) => isBacklogTrue(of, records),
+  toReplay: (records, of) => countToReplay(of) === records,
+  commits: (said, of) =>
+    eachSide(
+      said,
+      (side, count) => of[side].confirmedUs.filter((us) => isInBurst(of, us)).length === count,
+    ),
+  wasLogFull: (said, of) =>
+    said === notesSince(of, 0, 'log-full').some(({ us }) => isInBurst(of, us)),
+  openedUs: (said, of) => eachSide(said, (side, us) => openedUs(of, side) === us),
+  later: (said, of) =>
+    said === (Math.abs(gapUs(of)) <= seconds(0.2) ? 'neither' : gapUs(of) > 0 ? 'mysql' : 'aurora'),
+  cause: (cause, of) => isCauseTrue(of, cause),
+  recoveryUs: (us, of) => timeIn(of, 'mysql', 'recovery') === us,
   word: (word, of) => wordOf(of).word === word,
   isConfirmed: (said, of) =>
     eachSide(said, (side, isTold) => isTold === (confirmedUs(of, side) !== undefined)),

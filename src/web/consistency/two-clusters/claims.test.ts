@@ -3,7 +3,8 @@ import { range } from 'd3-array';
 import { expect, it } from 'vitest';
 import { describeFate } from '../../../analysis/wording/fate.ts';
 import { fateOf } from '../../../analysis/writes/write-fate.ts';
-import { ADD_PAIRED_REPLICA } from '../../../scenario/acts/click-action.ts';
+import { ADD_PAIRED_REPLICA, addInstanceAct } from '../../../scenario/acts/click-action.ts';
+import { crashDuringBurst } from '../../../scenario/comparison/burst.ts';
 import { createHomeRun } from '../../../scenario/home-run.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { endOfInstant, millis, seconds } from '../../../sim/engine/time.ts';
@@ -51,6 +52,41 @@ it('judges a race, a slow disk and a failover', async () => {
   await view.act({ op: 'slow', target: 'B1', on: false });
   await view.act(kill('W'));
   await view.wait(seconds(35));
+});
+
+it.each([64, 1_000])('judges a crash during a burst, with a log of %i MB', async (logMb) => {
+  const view = await openJudged();
+  view.player.interveneAll(crashDuringBurst(view.player.position(), logMb), view.player.position());
+  await view.wait(millis(200));
+  await view.finishRace();
+  expect(view.read().caption.id).toBe('compare.result-replay');
+});
+
+it.each([
+  ['one replica', [], 'Reads have stopped on both.'],
+  ['two replicas', [addInstanceAct('A')], /R\d still answers reads, but MySQL’s have stopped\./],
+  ['a replica on each side', [ADD_PAIRED_REPLICA], /R\d and MySQL’s replica still answer reads\./],
+])('judges the phases of a failover with %s, and whose reads continue', async (_, acts, reads) => {
+  const view = await openJudged();
+  for (const act of acts) await view.act(act);
+  await view.wait(seconds(acts.length > 0 ? 25 : 1));
+  await view.act(kill('W'));
+  await view.press();
+  expect(view.read().caption.detail).toMatch(reads);
+  await view.finishRace();
+  expect(view.read().caption.id).toBe('compare.result-tie');
+});
+
+it('names the unequal timers of an older engine as the cause', async () => {
+  const run = createHomeRun();
+  const config = { ...run.scenario.config, engine: 12 as const };
+  const view = await openJudged({ ...run, scenario: { ...run.scenario, config } });
+  await view.act(kill('W'));
+  await view.finishRace();
+  const { caption, model, crashStart } = view.read();
+  expect(caption.headline).toMatch(/^MySQL opened 2\d.* later, because .* a longer timeout\.$/);
+  expect(`${caption.detail} ${model.caveat}`).not.toMatch(/MB|equal/);
+  expect(crashStart).toBeNull();
 });
 
 it('judges the replicas from their start to the loss of two zones', async () => {

@@ -1,5 +1,6 @@
 /** Drives the Compare view's two clusters without a browser. */
 
+import { accountFeedOf } from '../../../app/account/account-feed.ts';
 import { createPausedTestApp } from '../../../app/app.testkit.ts';
 import { mirroredRunOf } from '../../../app/run/mysql-run.ts';
 import type { NarrowView } from '../../../graphics/scene/compare/clusters/layout.ts';
@@ -16,6 +17,7 @@ export async function openTwoClusters(run = createHomeRun()) {
   player.open(run, HOME_START_POSITION);
   const mirrored = mirroredRunOf(app);
   mirrored.subscribe(() => undefined);
+  accountFeedOf(app.playing).state.subscribe(() => undefined);
   const reader = new TwoClustersReader(app, mirrored);
   const read = () => reader.read(null)!;
   // One painter draws every frame, so that a stale part would show.

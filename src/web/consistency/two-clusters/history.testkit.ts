@@ -32,6 +32,11 @@ class History {
   readonly crashes: [us: number, id: string][] = [];
   readonly down = new Set<string>();
   restoredUs = 0;
+  /** When an instance began to restart as the writer, or to recover. */
+  readonly steps: [us: number, step: 'creating' | 'restarting' | 'recovery'][] = [];
+  /** When a client was told of each commit. */
+  readonly confirmedUs: number[] = [];
+  readonly #unconfirmed = new Set<number | null>();
   /** Each session's latest reply. */
   readonly replies = new Map<number | null, [us: number, problem: string | null]>();
 
@@ -41,12 +46,15 @@ class History {
 
   deliver({ envelope: { message, to }, timeUs }: AuroraEvent | BaselineEvent): void {
     if (message.type === 'REPLY') this.replies.set(message.session, [timeUs, message.problem]);
+    if (message.type === 'REPLY' && this.#unconfirmed.delete(message.session) && !message.problem)
+      this.confirmedUs.push(timeUs);
     if (['CRASH', 'STEP_DOWN'].includes(message.type)) this.crashes.push([timeUs, to]);
     if (message.type === 'CRASH') this.down.add(to);
     if (message.type === 'RESTORE' && this.down.delete(to)) this.restoredUs = timeUs;
   }
 
   commit(us: number, { lsn, session }: { lsn: number; session: number | null }): void {
+    if (session !== null) this.#unconfirmed.add(session);
     const isWord = session !== null && isConsoleSession(session);
     const known =
       lsn <= (this.commits.at(-1)?.lsn ?? 0) && this.commits.findLast((each) => each.lsn === lsn);
@@ -84,6 +92,8 @@ class MysqlHistory extends History {
     const { message, to } = event.envelope;
     if (message.type === 'RESTORE' && event.timeUs !== this.#actUs)
       this.healed.push([event.timeUs, to]);
+    if (message.type === 'SILENCE' || message.type === 'TAKE_OVER')
+      this.steps.push([event.timeUs, 'restarting']);
     if (message.type === 'BINLOG') for (const { lsn } of message.entries) this.received.add(lsn);
     if (message.type === 'CRASH' && to === 'mysqlC') this.received.clear();
   }
@@ -106,6 +116,10 @@ class MysqlHistory extends History {
     if (envelope.type === 'INTERVENTION') this.#readAct(envelope.message.intervention, timeUs);
     if (accepted) this.deliver(event);
     for (const note of notes) this.#readNote(note, timeUs);
+    const readsLog = sent.some(
+      ({ message }) => message.type === 'READ_VOLUME' && message.what.kind === 'log',
+    );
+    if (readsLog && envelope.to !== 'mysqlC') this.steps.push([timeUs, 'recovery']);
     // A commit can reach the binlog one group before its client gets the reply.
     const entries = sent.flatMap(({ message }) =>
       message.type === 'BINLOG' ? message.entries : [],
@@ -115,7 +129,7 @@ class MysqlHistory extends History {
 }
 
 class AuroraHistory extends History {
-  /** The instances that have begun a recovery, and the replicas that have opened, since their last crash. */
+  /** The instances that are on their way to becoming the writer, and the replicas that have opened, since their last crash. */
   readonly recovering = new Set<string>();
   readonly serving = new Set<string>();
   coalescedUs = -1;
@@ -125,7 +139,21 @@ class AuroraHistory extends History {
     if (note.type === 'volume-opened') this.writers.push([timeUs, envelope.to]);
     if (note.type === 'read-view') this.show(timeUs, note.replica, note.from, note.to);
     if (note.type === 'coalesced' || note.type === 'collected') this.coalescedUs = timeUs;
-    if (note.type === 'recovery') this.recovering.add(note.instance);
+    if (note.type === 'recovery') this.#readRecovery(note, timeUs);
+    if (note.type === 'failover' && note.step === 'launching')
+      this.steps.push([timeUs, 'creating']);
+    if (note.type === 'instance' && note.state === 'restarting') this.#readRestart(note, timeUs);
+  }
+
+  #readRecovery({ instance, phase }: { instance: string; phase: string }, timeUs: number): void {
+    this.recovering.add(instance);
+    if (phase === 'claiming') this.steps.push([timeUs, 'recovery']);
+  }
+
+  #readRestart({ instance, cause }: { instance: string; cause?: string }, timeUs: number): void {
+    if (cause === 'promotion') this.recovering.add(instance);
+    if (cause === 'promotion' || instance === this.writers.at(-1)![1])
+      this.steps.push([timeUs, 'restarting']);
   }
 
   read(event: AuroraEvent): void {

@@ -38,6 +38,11 @@ const lastChange = ({ key }: Moment, records: Extract<VolumeBlock, { kind: 'redo
     )
     .at(-1);
 
+/** The real log that one record stands for in a group of 31 pages. */
+const RECORD_MB = 1.6932;
+const megabytesIn = (moment: Moment, id: string): number =>
+  Number(/([\d.]+)\sMB/.exec(textOf(moment, id) ?? '')?.[1]);
+
 function* judgeMachines(moment: Moment): Generator<Fact> {
   const { disks, down, open, replayed } = moment.ledger;
   for (const id of ['mysqlA', 'mysqlB', ...disks.keys()])
@@ -53,13 +58,29 @@ function* judgeMachines(moment: Moment): Generator<Fact> {
   if (textOf(moment, `${open}.state`) === 'cannot commit')
     yield ['stalled', open, true, down.size > 0];
   else if (replayed !== null)
-    yield ['replayed', open, textOf(moment, `${open}.state`)?.split(' ')[1], `${replayed}`];
+    yield [
+      'replayed',
+      open,
+      Math.abs(megabytesIn(moment, `${open}.state`) - replayed * RECORD_MB) < 1,
+      true,
+    ];
+}
+
+const hasPile = (moment: Moment, id: string): boolean =>
+  !textOf(moment, `${id}.log-label`);
+
+function* judgePiles(moment: Moment): Generator<Fact> {
+  for (const [id, { log }] of moment.ledger.disks) {
+    const size = megabytesIn(moment, `mysql:${id.at(-1)}.disks`);
+    if (hasPile(moment, id)) yield ['pile', id, size < log.length * RECORD_MB + 1, true];
+  }
 }
 
 function* judgeDisks(moment: Moment): Generator<Fact> {
   const { ledger, firstPage } = moment;
   if (!firstPage) return;
   for (const [id, { log, pages }] of ledger.disks) {
+    if (hasPile(moment, id)) continue;
     const change = lastChange(moment, log);
     yield [change ? 'record' : 'no record', id, textOf(moment, `${id}.record-value`), change?.item];
     yield [
@@ -132,6 +153,7 @@ export function createJudge({ player, read, draw }: TwoClusters): () => readonly
     const facts = [
       ...judgeClaim(histories, caption),
       ...judgeMachines(moment),
+      ...judgePiles(moment),
       ...judgeDisks(moment),
       ...judgeFlights(moment, !!race),
     ];

@@ -1,6 +1,6 @@
 /** What MySQL's machines share in every layout: a card's places, a disk's contents, and a hop's wire. */
 import type { Note } from '../../../../analysis/cluster-model/model.ts';
-import type { MysqlDisk } from '../../../../analysis/two-clusters/model.ts';
+import type { MysqlBacklog, MysqlDisk } from '../../../../analysis/two-clusters/model.ts';
 import { formatCount } from '../../../../text/format.ts';
 import type { MachinePlace } from '../../cluster/layout/types.ts';
 import { DASH, drawArrowhead, drawPageIcon, font, textColor } from '../../cluster/marks.ts';
@@ -13,6 +13,7 @@ import {
 import type { Point, Rect } from '../../drawing/display-list.ts';
 import { bottom, center, clamp, rect, right } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';
+import { drawPile, fitBricks } from '../../failover/pile.ts';
 import { drawLabel } from './label.ts';
 
 export interface CardPlace extends MachinePlace {
@@ -128,6 +129,13 @@ export function drawDisk(pen: Pen, disk: MysqlDisk, place: CardPlace, isStale: b
   else drawPageIcon(pen, 'page', center(place.page), Math.min(place.page.h, 30), { stroke });
   if (note && !isSmall)
     drawState(pen, note, rect(box.x + 4, bottom(box) - 11, tagWidthPx(disk), 16));
+}
+
+/** Fills a disk's card with its log, in the place of the followed row. */
+export function drawBacklog(pen: Pen, { pile, maxRecords }: MysqlBacklog, place: CardPlace): void {
+  const { box, name, record } = place;
+  const floor = rect(name.x, record.y, right(record) - name.x, bottom(box) - record.y - 5);
+  drawPile(pen, floor, fitBricks(floor, Math.max(maxRecords, pile.capacity ?? 0)), pile);
 }
 
 export type HopState = 'idle' | 'done' | 'broken';

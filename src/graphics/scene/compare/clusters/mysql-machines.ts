@@ -7,14 +7,14 @@ import type {
 } from '../../../../analysis/two-clusters/model.ts';
 import type { ZonePlace } from '../../cluster/layout/types.ts';
 import { drawCard, drawLabels } from '../../cluster/machine.ts';
-import { drawRecordMark, textColor } from '../../cluster/marks.ts';
+import { drawRecordMark, font, textColor } from '../../cluster/marks.ts';
 import type { Part } from '../../cluster/parts.ts';
 import { drawValuePage } from '../../cluster/values/word.ts';
 import { drawBand, drawZoneLabel } from '../../cluster/zones.ts';
 import type { Rect } from '../../drawing/display-list.ts';
 import { center, rect, right } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';
-import { type CardPlace, drawDisk } from './card.ts';
+import { type CardPlace, drawBacklog, drawDisk } from './card.ts';
 import { after, drawLabel } from './label.ts';
 import type { MysqlLayout } from './layout.ts';
 
@@ -41,6 +41,19 @@ function drawServer(
   }
 }
 
+function drawDisksLabel(pen: Pen, zone: MysqlZone, isPrimary: boolean, line: Rect): void {
+  const { isStale, isResyncing } = zone;
+  const owner = isPrimary ? 'primary' : 'standby';
+  const text = isStale
+    ? ['these disks get no more writes', 'no more writes']
+    : [`the ${owner}’s own disks`, `${owner}’s disks`];
+  const fill = textColor(pen.colors, isStale ? 'warn' : 'plain');
+  drawLabel(pen, 'disks', isResyncing ? ['these disks await a resync', 'resyncing'] : text, line, {
+    align: 'center',
+    fill,
+  });
+}
+
 function zoneParts(
   zone: MysqlZone,
   place: ZonePlace,
@@ -51,6 +64,7 @@ function zoneParts(
   const { az, server, disks, isStale, isResyncing, isDown, action } = zone;
   const machines: readonly (MysqlServer | MysqlDisk)[] = [server, ...disks];
   const isPrimary = az === model.primaryAz;
+  const backlog = model.backlog?.disk === disks[0].id ? model.backlog : null;
   const isServing = isPrimary && model.isOpen;
   const cached = model.hasRow ? 'other rows' : 'pages';
   const contents = isServing ? cached : 'no page';
@@ -61,36 +75,41 @@ function zoneParts(
     const x = model.replica?.copy
       ? (cards.get(disks[1].id)?.box.x ?? 0) - 12
       : (cards.get(disks[0].id)?.box.x ?? 0);
-    const owner = isPrimary ? 'primary' : 'standby';
-    const text = isStale
-      ? ['these disks get no more writes', 'no more writes']
-      : [`the ${owner}’s own disks`, `${owner}’s disks`];
-    const fill = textColor(pen.colors, isStale ? 'warn' : 'plain');
-    drawLabel(
-      pen,
-      'disks',
-      isResyncing ? ['these disks await a resync', 'resyncing'] : text,
-      { ...place.label, x, w: right(place.band) - x - 8 },
-      { align: 'center', fill },
-    );
+    const line = { ...place.label, x, w: right(place.band) - x - 8 };
+    if (backlog)
+      drawLabel(pen, 'disks', backlog.wordings, line, {
+        face: font(13, 700),
+        fill: textColor(pen.colors, 'fail'),
+      });
+    else drawDisksLabel(pen, zone, isPrimary, line);
   };
+  // The reader's word matters more than the few records around it.
+  const piled = backlog && !disks[0].note && model.client.name !== 'You' ? disks[0] : null;
   return [
     {
       key: az,
       owner: `mysql:${az}`,
-      data: [isDown, isStale, isResyncing, isPrimary, !model.replica?.copy],
+      data: [isDown, isStale, isResyncing, isPrimary, !model.replica?.copy, backlog?.wordings],
       draw: drawZone,
     },
     ...machines.map((machine) => ({
       key: machine.id,
       owner: machine.id,
-      data: [machine, isServing, isPrimary, isStale, model.hasRow],
+      data: [
+        machine,
+        isServing,
+        isPrimary,
+        isStale,
+        model.hasRow,
+        machine === piled && backlog?.pile,
+      ],
       draw(pen: Pen): void {
         const card = cards.get(machine.id);
         if (!card) return;
         drawCard(pen, machine, card, isServing && machine === server);
         drawLabels(pen, machine, machine.names, card, hasControls && machine.counterpart !== null);
-        if ('record' in machine) drawDisk(pen, machine, card, isStale);
+        if (backlog && machine === piled) drawBacklog(pen, backlog, card);
+        else if ('record' in machine) drawDisk(pen, machine, card, isStale);
         else drawServer(pen, machine, card, contents, !isPrimary && !isStale);
       },
     })),

@@ -158,6 +158,7 @@ export function describeBoth(model: TwoClustersModel): string {
   return [
     ...SIDES.map((side) => `${SIDE_NAMES[side]}: ${results[side].wordings[0]}.`),
     ...mysql.zones.flatMap(({ server, disks }) => [server, ...disks].map(describeMachine)),
+    mysql.backlog && `MySQL has ${mysql.backlog.wordings[0]}.`,
     ...(mysql.replica ? describeReplica(mysql.replica) : []),
     reader?.role === 'Read replica' &&
       `Aurora’s replica ${reader.id} is ${lag ?? reader.status}. It shares the writer’s storage, so it copies nothing and writes no disk.`,

@@ -6,7 +6,6 @@ import {
   formatThreeDigits,
 } from '../../../../graphics/scene/metrics/number-format.ts';
 import {
-  FAILOVER_TIMES_CAVEAT,
   ioComparisonCaveats,
   OFFERED_LOAD_CAVEAT,
 } from '../../../../scenario/comparison/caveats.ts';
@@ -71,7 +70,7 @@ export function PublishedResults({ getCommits }: { getCommits(): CommitHistories
           than on MySQL.
         </PanelNote>
       ) : null}
-      <PanelNote>Recovery is only the last step of a failover. {FAILOVER_TIMES_CAVEAT}</PanelNote>
+      <PanelNote>Recovery is only the last step of a failover.</PanelNote>
       <PanelNote>{OFFERED_LOAD_CAVEAT}</PanelNote>
       <ButtonGroup name="Other loads">
         {otherLoad ? (

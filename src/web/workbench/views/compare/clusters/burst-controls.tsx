@@ -1,8 +1,14 @@
-import { useContext, useId, useLayoutEffect, useState } from 'react';
+import { type ReactNode, useContext, useId, useLayoutEffect, useState } from 'react';
 import { createPortal } from 'react-dom';
 import type { BurstChoice } from '../../../../../analysis/two-clusters/replica-race/bursts.ts';
-import { APPLIER_CHOICES, BURST_RATES } from '../../../../../scenario/comparison/burst.ts';
+import {
+  APPLIER_CHOICES,
+  BURST_RATES,
+  LOG_SIZES_MB,
+} from '../../../../../scenario/comparison/burst.ts';
+import { BYTES_PER_MB, DEFAULT_LOG_MB } from '../../../../../sim/mysql/config.ts';
 import { formatNumber } from '../../../../../text/format.ts';
+import { formatRedo } from '../../../../../text/redo-size.ts';
 import { usePage } from '../../../../kit/hooks/page.ts';
 import { SandboxPageContext } from '../../../../questions/sandbox-context.ts';
 import styles from './burst-controls.module.css';
@@ -38,6 +44,13 @@ const APPLIERS = APPLIER_CHOICES.map((value) =>
       },
 );
 
+const LOG_SIZES = LOG_SIZES_MB.map((value) => ({
+  value,
+  text: formatRedo(value * BYTES_PER_MB),
+  unit: 'MySQL log',
+  note: value === DEFAULT_LOG_MB ? 'default' : value < DEFAULT_LOG_MB ? 'small' : 'large',
+}));
+
 interface SegmentedProps {
   readonly label: string;
   readonly segments: readonly Segment[];
@@ -71,16 +84,44 @@ function Segmented({ label, segments, value, isDisabled, onChoose }: SegmentedPr
   );
 }
 
-/** The burst and the appliers of a race. They stand above the main button, and follow from the run. */
-export function BurstControls({ obstacle }: { readonly obstacle: string | null }) {
-  const canRace = obstacle === null;
-  const page = usePage();
+/** Stands above the main button. */
+function Controls({ children }: { readonly children: ReactNode }) {
   const { bar, root } = useContext(SandboxPageContext)();
   // The page's grid makes space for the controls.
   useLayoutEffect(() => {
     root.toggleAttribute('data-burst', true);
     return () => root.removeAttribute('data-burst');
   }, [root]);
+  return createPortal(
+    <div className={styles['controls']} data-burst-controls>
+      {children}
+    </div>,
+    bar.root,
+  );
+}
+
+interface LogSizeControlProps {
+  readonly logMb: number;
+  onChoose(logMb: number): void;
+}
+
+/** Each choice repeats “Crash during a burst”. */
+export const LogSizeControl = ({ logMb, onChoose }: LogSizeControlProps) => (
+  <Controls>
+    <Segmented
+      label="Crash again, with this size of MySQL’s log"
+      segments={LOG_SIZES}
+      value={logMb}
+      isDisabled={false}
+      onChoose={onChoose}
+    />
+  </Controls>
+);
+
+/** The burst and the appliers of a race, which follow from the run. */
+export function BurstControls({ obstacle }: { readonly obstacle: string | null }) {
+  const canRace = obstacle === null;
+  const page = usePage();
   // While a race is being replaced, the run has neither the old choice nor the new one.
   const [pending, setPending] = useState<BurstChoice | null>(null);
   const choice = pending ?? burstChoice(page);
@@ -93,8 +134,8 @@ export function BurstControls({ obstacle }: { readonly obstacle: string | null }
     await startBurstRace(page, next);
     setPending((latest) => (latest === next ? null : latest));
   };
-  return createPortal(
-    <div className={styles['controls']} data-burst-controls>
+  return (
+    <Controls>
       <Segmented
         label="Burst before your word"
         segments={RATES}
@@ -109,7 +150,6 @@ export function BurstControls({ obstacle }: { readonly obstacle: string | null }
         isDisabled={!canRace}
         onChoose={(appliers) => void choose({ ...choice, appliers })}
       />
-    </div>,
-    bar.root,
+    </Controls>
   );
 }

@@ -1,6 +1,6 @@
 /** Simulates both databases ahead of the playhead, and keeps each result until an act can change it. */
 import type { RowAddress } from '../../../../../analysis/requests/row/row-value.ts';
-import { eventsWithin, MAX_RACE_US } from '../../../../../analysis/two-clusters/events-within.ts';
+import { MAX_RACE_US } from '../../../../../analysis/two-clusters/events-within.ts';
 import {
   findResumption,
   followWordOnMysql,
@@ -31,18 +31,11 @@ function isUnaffected({ aurora, mysql, stops }: WordRace, before: Run, run: Run)
   return (positionOfDivergence(before, run)?.timeUs ?? Infinity) > Math.max(...stops);
 }
 
-/** Without a writer, a cluster has few events. */
-const MAX_FAILOVER_EVENTS = 10_000;
-
 export class LookAhead {
   readonly #player: RunPlayer;
   #race: { readonly run: Run; readonly word: RacedWrite; readonly race: WordRace } | undefined;
   #outage:
     | { readonly run: Run; readonly fromUs: Micros; readonly end: Resumption | null }
-    | undefined;
-
-  #promotion:
-    | { readonly run: Run; readonly fromUs: Micros; readonly atUs: Micros | null }
     | undefined;
 
   constructor(player: RunPlayer) {
@@ -72,27 +65,6 @@ export class LookAhead {
     const race = createRace(word, { ...aurora, onReplica }, course);
     this.#race = { run, word, race };
     return race;
-  }
-
-  /** Returns when a failover makes an Aurora replica start its recovery, or null if none comes. */
-  promotionUs(replica: string): Micros | null {
-    const [player, last] = [this.#player, this.#promotion];
-    const [run, fromUs] = [player.run(), player.position().timeUs];
-    if (
-      last?.run === run &&
-      fromUs >= last.fromUs &&
-      fromUs < (last.atUs ?? last.fromUs + MAX_RACE_US)
-    )
-      return last.atUs;
-    const fork = player.inspect((world) => world.fork(run.interventions.slice(world.applied)));
-    let atUs: Micros | null = null;
-    for (const { notes, timeUs } of eventsWithin(fork, fromUs, MAX_FAILOVER_EVENTS))
-      if (notes.some((note) => note.type === 'recovery' && note.instance === replica)) {
-        atUs = timeUs;
-        break;
-      }
-    this.#promotion = { run, fromUs, atUs };
-    return atUs;
   }
 
   /** Returns the end of the outage that MySQL is in. */

@@ -1,5 +1,6 @@
 /** The actions beside the two clusters. Each only adds to the run or moves the playhead. */
 
+import { max } from 'd3-array';
 import { findIdleUs } from '../../../../../analysis/two-clusters/mysql-course.ts';
 import { justAfter, RUN_UP_US } from '../../../../../analysis/two-clusters/race.ts';
 import type { RaceMoment } from '../../../../../analysis/two-clusters/race-results.ts';
@@ -10,7 +11,6 @@ import {
 } from '../../../../../analysis/two-clusters/replica-race/bursts.ts';
 import type { AppServices } from '../../../../../app/app.ts';
 import { performActWithToast } from '../../../../../app/commands/acts.ts';
-import { switchExperiment } from '../../../../../app/experiments/switch-experiment.ts';
 import { mirroredRunOf } from '../../../../../app/run/mysql-run.ts';
 import { interventionLimitMessage } from '../../../../../app/run/run-history.ts';
 import { sendWord, wordInRun } from '../../../../../app/stepping/send-word.ts';
@@ -20,7 +20,10 @@ import {
 } from '../../../../../app/store/own-statement-choice.ts';
 import type { ViewAction } from '../../../../../app/store/ui-state.ts';
 import { endOfInstant, millis } from '../../../../../sim/engine/time.ts';
+import { DEFAULT_LOG_MB } from '../../../../../sim/mysql/config.ts';
 import { DEFAULT_WORD, quoteWord } from '../../../../../text/word.ts';
+import { timeLapse } from './bursts.ts';
+import { goToNextPhase, hasNextPhase, pastPhaseStops, startCrashBurst } from './failover-controls.ts';
 import type { BothClusters } from './reader.ts';
 import {
   burstChoice,
@@ -31,14 +34,12 @@ import {
   skipReplicaWait,
 } from './replica-controls.ts';
 
-type Services = Pick<AppServices, 'player' | 'playing' | 'store' | 'ownStatement'>;
+type Services = Pick<AppServices, 'player' | 'playing' | 'store' | 'ownStatement' | 'links'>;
 
 /** Even a slow disk's hops are shown in motion. */
 const MAX_ANIMATED_US = millis(30);
 /** The word is also seen to move up through a replica's queue. */
 const MAX_QUEUED_US = millis(1_500);
-/** By then, the storage nodes that are up have answered a recovery. */
-const QUORUM_POLL_US = millis(20);
 const STEP_MS = 1_600;
 
 /** After a reload, the field is empty, and only the run has the reader's word. */
@@ -92,17 +93,11 @@ const raceAction = (
 });
 
 /** With zones A and B down, the experiment goes on until Aurora's replica stops answering. */
-function aloneAction(
-  services: Services,
-  { replicas, promotionUs }: BothClusters,
-): ViewAction | null {
-  if (!replicas?.isAlone) return null;
-  return promotionUs === null
-    ? { label: 'Restart zones A and B', run: () => restartZonesAAndB(services) }
-    : {
-        label: 'Skip to Aurora’s failover',
-        run: () => services.player.seek(endOfInstant(promotionUs + QUORUM_POLL_US)),
-      };
+function aloneAction(services: Services, both: BothClusters): ViewAction | null {
+  if (!both.replicas?.isAlone) return null;
+  return both.replicas.aurora === 'open' && hasNextPhase(both)
+    ? { label: 'Skip to Aurora’s failover', run: () => goToNextPhase(services, both) }
+    : { label: 'Restart zones A and B', run: () => restartZonesAAndB(services) };
 }
 
 function waitAction(services: Services, { replicas }: BothClusters): ViewAction | null {
@@ -114,24 +109,41 @@ function waitAction(services: Services, { replicas }: BothClusters): ViewAction 
   };
 }
 
-function nextAction(services: Services, { race, replicas }: BothClusters): ViewAction | null {
-  const burst = !race && replicas?.burst;
-  if (burst) return { label: 'Next step', run: () => playBurst(services, burst) };
-  if (!race?.stops.some((us) => us > services.player.shownUs())) return null;
-  return { label: 'Next step', run: () => goToNextStop(services, race) };
+function nextStep(services: Services, both: BothClusters): (() => unknown) | null {
+  const { race, replicas, failover } = both;
+  const nowUs = services.player.shownUs();
+  const raceUs = race?.stops.find((us) => us > nowUs);
+  const [crashUs = -1, burst] = [failover.burst?.endUs, !race && replicas?.burst];
+  if (nowUs < crashUs) return () => timeLapse(services, justAfter(crashUs), true);
+  if (hasNextPhase(both)) return () => goToNextPhase(services, both, raceUs);
+  if (burst) return () => playBurst(services, burst);
+  return race && raceUs !== undefined ? () => goToNextStop(services, race) : null;
+}
+
+function nextAction(services: Services, both: BothClusters): ViewAction | null {
+  const run = nextStep(services, both);
+  return run && { label: 'Next step', run };
+}
+
+function crashAction(services: Services, both: BothClusters): ViewAction | null {
+  if (!both.crashStart || both.failover.burst) return null;
+  return {
+    label: 'Crash during a burst',
+    run: () => startCrashBurst(services, both, DEFAULT_LOG_MB),
+  };
 }
 
 export const mainAction = (services: Services, both: BothClusters): ViewAction =>
   aloneAction(services, both) ??
   nextAction(services, both) ??
   waitAction(services, both) ??
+  (both.isAtResult ? crashAction(services, both) : null) ??
   raceAction(services, both);
 
-export function previousAction(
-  { player }: Pick<Services, 'player'>,
-  { race }: BothClusters,
-): ViewAction | null {
-  const findStop = () => race?.stops.findLast((us) => us < player.shownUs());
+export function previousAction(services: Services, both: BothClusters): ViewAction | null {
+  const { player } = services;
+  const stops = [...(both.race?.stops ?? []), ...pastPhaseStops(services, both)];
+  const findStop = () => max(stops.filter((us) => us < player.shownUs()));
   const stopUs = findStop();
   if (stopUs === undefined) return null;
   return { label: 'Previous step', run: () => player.seek(endOfInstant(findStop() ?? stopUs)) };
@@ -166,7 +178,7 @@ export function otherActions(services: Services, both: BothClusters): readonly V
   const { player, store, ownStatement } = services;
   const actions: ViewAction[] = [];
   const { race, resumption, model } = both;
-  const previous = previousAction({ player }, both);
+  const previous = previousAction(services, both);
   if (resumption)
     actions.push({
       label: resumption.isTakeover ? 'Skip to MySQL’s takeover' : 'Skip until MySQL resumes',
@@ -176,14 +188,10 @@ export function otherActions(services: Services, both: BothClusters): readonly V
   if (previous) actions.push(previous);
   actions.push(...replicaActions(services, both));
 
-  if (model.mysql.replayed !== null && model.caveat)
-    actions.push({
-      label: 'Recovery under load, in the Lab',
-      run() {
-        switchExperiment(store, 'recovery');
-        store.getState().setTab('lab');
-      },
-    });
+  const crash = !both.isAtResult && !both.race && !nextStep(services, both) && crashAction(services, both);
+  if (crash) actions.push(crash);
+  if (both.isAtResult || (model.mysql.replayed !== null && model.caveat))
+    actions.push({ label: 'Why is failover faster?', run: () => services.links.open('#q=failover') });
   else if (
     (!race || race.isTyped) &&
     !resumption &&

@@ -10,6 +10,8 @@ import {
 } from '../../../../../analysis/two-clusters/aurora-half.ts';
 import { commitBars, raceBars } from '../../../../../analysis/two-clusters/bars.ts';
 import type { BothCaption } from '../../../../../analysis/two-clusters/caption.ts';
+import type { FailoverFacts } from '../../../../../analysis/two-clusters/failover/facts.ts';
+import { isResult } from '../../../../../analysis/two-clusters/failover/words.ts';
 import type { Side, TwoClustersModel } from '../../../../../analysis/two-clusters/model.ts';
 import type { Resumption } from '../../../../../analysis/two-clusters/mysql-course.ts';
 import { deriveMysqlModel } from '../../../../../analysis/two-clusters/mysql-model.ts';
@@ -31,6 +33,7 @@ import {
 } from '../../../../../analysis/two-clusters/words.ts';
 import { describeCause } from '../../../../../analysis/wording/causes.ts';
 import { fateOf } from '../../../../../analysis/writes/write-fate.ts';
+import { accountFeedOf } from '../../../../../app/account/account-feed.ts';
 import { findUnevenOutage } from '../../../../../app/account/uneven-outage.ts';
 import type { AppServices } from '../../../../../app/app.ts';
 import { groupOfOwn } from '../../../../../app/own-statement/reader.ts';
@@ -39,19 +42,21 @@ import { diagnosePlayer } from '../../../../../app/selectors/diagnosis.ts';
 import { followsOwnStatement } from '../../../../../app/store/own-statement-choice.ts';
 import { createMemo } from '../../../../../graphics/scene/drawing/memo.ts';
 import { isFault } from '../../../../../scenario/acts/acts.ts';
-import { FAILOVER_CAVEAT_LINES } from '../../../../../scenario/comparison/caveats.ts';
+import { FAILOVER_LINES } from '../../../../../scenario/comparison/caveats.ts';
 import { pairedReplicaOf } from '../../../../../scenario/comparison/fair-faults.ts';
 import type { MysqlTimeline } from '../../../../../scenario/comparison/mirrored.ts';
 import { interventionsUpTo } from '../../../../../scenario/run.ts';
 import type { Intervention } from '../../../../../sim/aurora/intervention.ts';
-import type { Micros } from '../../../../../sim/engine/time.ts';
+import type { Micros, Position } from '../../../../../sim/engine/time.ts';
 import { INSTANCE_IDS } from '../../../../../sim/mysql/topology.ts';
 import {
   type Diagnosis,
   findCondition,
   findHoldUp,
 } from '../../../../../status/cluster/condition.ts';
+import { isNodeReachable, runningReplicas } from '../../../../../status/components/nodes.ts';
 import { deriveSandboxState, livePictureOptions } from '../../../../sandbox/sandbox-state.ts';
+import { readFailover } from './failover-reader.ts';
 import { LookAhead } from './look-ahead.ts';
 import { ReplicaReader, replicaToRace } from './replica-reader.ts';
 
@@ -66,11 +71,14 @@ export interface BothClusters {
   readonly replicas: ReplicaFacts | null;
   /** True if a race could go on to both replicas now. */
   readonly canRaceToReplicas: boolean;
-  /** Set while only zone C is left, if a failover will take Aurora's replica away from its readers. */
-  readonly promotionUs: Micros | null;
+  readonly failover: FailoverFacts;
+  /** True if the caption gives the result of a failover, and the reader has not acted since. */
+  readonly isAtResult: boolean;
+  /** Where “Crash during a burst” would start. With an `index`, it replaces the acts from that one on. */
+  readonly crashStart: { readonly at: Position; readonly index?: number } | null;
 }
 
-type Services = Pick<AppServices, 'player' | 'store' | 'ownStatement' | 'frames'>;
+type Services = Pick<AppServices, 'player' | 'playing' | 'store' | 'ownStatement' | 'frames'>;
 
 /** In fast playback no single write can be followed, so the machines are updated only this often. */
 const FAST_UPDATE_MS = 300;
@@ -91,6 +99,12 @@ function barsOf({ race, mysql, isAuroraStopped }: BothFacts, latest: ComparedTra
   return latest && !mysql.isStopped && !isAuroraStopped ? commitBars(latest) : null;
 }
 
+/** Without a failover on Aurora, MySQL has waited for a timeout of its own, which the list names. */
+function caveatOf({ mysql, failover }: BothFacts) {
+  if (mysql.recordBytes === null) return FAILOVER_LINES.unequal;
+  return FAILOVER_LINES[failover.pair ? 'equal' : 'alone'];
+}
+
 /** Returns what the picture adds to the two clusters, to go with the caption. */
 function marksOf(facts: BothFacts, caption: BothCaption, latest: ComparedTransaction | null) {
   const { mysql, race, replicas } = facts;
@@ -101,7 +115,7 @@ function marksOf(facts: BothFacts, caption: BothCaption, latest: ComparedTransac
     results: resultsOf(facts, !!focus),
     // With a replica on each side, the strip's track of their lag takes the bars' place.
     bars: hasFailover || replicas ? null : barsOf(facts, latest),
-    caveat: hasFailover ? FAILOVER_CAVEAT_LINES : null,
+    caveat: hasFailover ? caveatOf(facts) : null,
     answers: replicas?.answers ?? undefined,
     word: race?.word ?? undefined,
     focus,
@@ -111,11 +125,18 @@ function marksOf(facts: BothFacts, caption: BothCaption, latest: ComparedTransac
 const canRaceToReplicas = ({ replicas, mysql, isAuroraStopped }: BothFacts): boolean =>
   !!replicas && areBothReady(replicas) && !mysql.isStopped && !isAuroraStopped;
 
-/** A race is about Aurora until its commit, and again at its page. */
-function sideOf({ race, nowUs }: BothFacts): Side {
+/** A race is about Aurora until its commit, and again at its page. A failover is while R1 restarts. */
+function sideOf({ race, nowUs, failover }: BothFacts): Side {
+  if (failover.pair && failover.phases.aurora?.kind === 'restarting') return 'aurora';
   const { outcomeUs, pageUs } = race?.aurora ?? {};
   return nowUs <= (outcomeUs ?? -1) || nowUs === pageUs ? 'aurora' : 'mysql';
 }
+
+const isInBurst = ({ replicas, failover }: BothClusters): boolean =>
+  !!(replicas?.burst || failover.burst);
+
+const hasTimeLapse = ({ replicas, failover }: BothClusters): boolean =>
+  !!(replicas || failover.burst || failover.pair);
 
 /** A negative time stands for something that has not happened. */
 const hasActSince = (applied: readonly Intervention[], us: Micros): boolean =>
@@ -146,7 +167,7 @@ export class TwoClustersReader {
     const { timeline } = this.#mirrored;
     if (!timeline) return null;
     const [held, isBehind] = [this.#held, this.#isBehind()];
-    const isJumping = player.state() === 'seeking' && held?.both.replicas?.burst;
+    const isJumping = player.state() === 'seeking' && !!held && isInBurst(held.both);
     if (held && (isBehind || isJumping)) {
       held.behindSinceMs ??= frames.now();
       if (frames.now() - held.behindSinceMs < MAX_HOLD_MS) return held.both;
@@ -159,7 +180,7 @@ export class TwoClustersReader {
             [Math.floor(frames.now() / FAST_UPDATE_MS), player.lastJump(), isBehind],
             read,
           );
-    if (!isBehind) this.#held = both.replicas ? { both } : undefined;
+    if (!isBehind) this.#held = hasTimeLapse(both) ? { both } : undefined;
     return both;
   }
 
@@ -190,10 +211,15 @@ export class TwoClustersReader {
             pairedId,
           );
     });
+    const feed = accountFeedOf(this.#services.playing);
+    const changeCount = feed.phaseChanges().length;
     const inputs = [
       aurora,
       player.run(),
       timeline.count,
+      // The account can lag behind the playhead.
+      changeCount > 0 && feed.state.getState().account,
+      changeCount,
       this.#isBehind(),
       // The replicas are asked again wherever the playhead comes to rest.
       player.state() === 'paused' && player.shownUs(),
@@ -247,6 +273,7 @@ export class TwoClustersReader {
       .filter(({ count }) => count <= timeline.count)
       .reverse();
     const pairedId = pairedReplicaOf(run, at);
+    const failover = readFailover(this.#services.playing);
     const mysql = deriveMysqlModel({
       world: timeline.kernel,
       aurora: player.view(),
@@ -255,6 +282,7 @@ export class TwoClustersReader {
       followed: aurora.followed,
       course: race?.mysql,
       nowUs,
+      isInCrashBurst: !!failover.burst && nowUs < failover.burst.endUs,
       committedLsn: (clients && valueAt(clients.series.committedLsns, timeline.position)) ?? 0,
       replayed: recovery?.records ?? null,
     });
@@ -276,6 +304,7 @@ export class TwoClustersReader {
     const recoveredUs = recovery?.atUs ?? -1;
     const facts = {
       replicas,
+      failover,
       nowUs,
       mysql,
       race,
@@ -307,12 +336,30 @@ export class TwoClustersReader {
       resumption,
       replicas,
       canRaceToReplicas: canRaceToReplicas(facts),
-      promotionUs: this.#promotionUs(facts),
+      failover,
+      isAtResult: isResult(caption) && caption.isNews,
+      crashStart: this.#crashStart(facts, isResult(caption)),
     };
   }
 
-  #promotionUs({ replicas, isBehind }: BothFacts): Micros | null {
-    const isDue = replicas?.isAlone && replicas.aurora === 'open' && !isBehind;
-    return isDue ? this.#lookAhead.promotionUs(replicas.id) : null;
+  /** A fair crash needs an instance on each side that can take over, which a failover uses up. */
+  #crashStart(facts: BothFacts, isAfterFailover: boolean): BothClusters['crashStart'] {
+    const { player } = this.#services;
+    const { mysql, failover, isAuroraStopped, hasOtherAnswer } = facts;
+    const [run, at] = [player.run(), player.position()];
+    if (mysql.recordBytes === null) return null;
+    if (failover.burst) return failover.burst;
+    const primary = mysql.zones.find(({ az }) => az === mysql.primaryAz)?.server;
+    const isReady =
+      !mysql.isStopped &&
+      !isAuroraStopped &&
+      mysql.recovery.standby === 'current' &&
+      primary?.counterpart === player.writerAt(at) &&
+      runningReplicas(player.view()).some(isNodeReachable);
+    if (isReady) return { at };
+    const crashUs = isAfterFailover && !hasOtherAnswer && failover.pair?.mysql.fromUs;
+    const index = interventionsUpTo(run, at).length - 1;
+    const kill = run.interventions[index];
+    return kill && kill.at.timeUs === crashUs ? { at: kill.at, index } : null;
   }
 }

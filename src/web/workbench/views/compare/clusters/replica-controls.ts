@@ -10,7 +10,6 @@ import {
 } from '../../../../../analysis/two-clusters/replica-race/bursts.ts';
 import type { AppServices } from '../../../../../app/app.ts';
 import { mirroredRunOf } from '../../../../../app/run/mysql-run.ts';
-import { interventionLimitMessage, undoHistory } from '../../../../../app/run/run-history.ts';
 import type { PacedPhase } from '../../../../../app/run/run-player.ts';
 import { diagnosePlayer } from '../../../../../app/selectors/diagnosis.ts';
 import { seekTo } from '../../../../../app/stepping/find-request.ts';
@@ -19,14 +18,14 @@ import { idleSession } from '../../../../../app/stepping/sessions.ts';
 import { orderRow, type WordRow } from '../../../../../lessons/captions/stepper/word-acts.ts';
 import { BURST_RATES, BURST_US, burstAct } from '../../../../../scenario/comparison/burst.ts';
 import { pairedReplicaOf } from '../../../../../scenario/comparison/fair-faults.ts';
-import { MAX_INTERVENTIONS, type Run } from '../../../../../scenario/run.ts';
-import type { Act } from '../../../../../sim/aurora/intervention.ts';
+import type { Run } from '../../../../../scenario/run.ts';
 import { DEFAULT_KEYS } from '../../../../../sim/database/volume.ts';
 import { endOfInstant, type Micros, millis } from '../../../../../sim/engine/time.ts';
 import { copyDurationUs } from '../../../../../sim/mysql/replica/copy.ts';
 import { DEFAULT_APPLIERS } from '../../../../../sim/mysql/replica/replica.ts';
 import { buildReplicaView, type ReplicaView } from '../../../../../sim/mysql/replica-view.ts';
 import { blocksWrites } from '../../../../../status/cluster/condition.ts';
+import { addActs, arrive, returnToStart, timeLapse } from './bursts.ts';
 
 type Services = Pick<AppServices, 'player' | 'playing' | 'store'>;
 
@@ -36,9 +35,6 @@ const STRIDE_US = millis(200);
 const MAX_STRIDES = 50;
 const COPY_SECONDS = 8;
 const CATCH_UP_SECONDS = 2;
-/** A burst is shown as a time-lapse, in which every jump is a seek that cannot freeze the page. */
-const BURST_JUMPS = 5;
-const JUMP_MS = 400;
 /** A burst below this rate has too few writes to be worth watching. */
 const MIN_WATCHED_PER_SECOND = 100;
 
@@ -46,15 +42,6 @@ const MIN_WATCHED_PER_SECOND = 100;
 function readReplica({ player, playing }: Services): ReplicaView | null {
   const world = mirroredRunOf(playing).timeline?.kernel;
   return world && pairedReplicaOf(player.run(), player.position()) ? buildReplicaView(world) : null;
-}
-
-/** Waits for both simulations and for `alsoFor`. Returns false if the reader has taken over. */
-async function arrive({ player, playing }: Services, alsoFor?: Promise<void>): Promise<boolean> {
-  const jump = player.lastJump();
-  if (!(await player.settled())) return false;
-  await mirroredRunOf(playing).whenCaughtUp();
-  await alsoFor;
-  return player.lastJump() === jump && !player.isPlaying();
 }
 
 const remainingUs = (mysql: ReplicaView): Micros =>
@@ -119,21 +106,9 @@ export function burstChoice({ player }: Pick<Services, 'player'>): BurstChoice {
 
 /** Goes through the rest of a burst, and on to the arrival of its word. */
 export async function playBurst(services: Services, { at, perSecond, word }: Burst): Promise<void> {
-  const { player, playing } = services;
-  const endUs = at.timeUs + BURST_US;
-  const isWatched = perSecond >= MIN_WATCHED_PER_SECOND && !playing.reducedMotion();
-  while (player.position().timeUs < endUs) {
-    const toUs = isWatched
-      ? Math.min(endUs, player.position().timeUs + BURST_US / BURST_JUMPS)
-      : endUs;
-    const shown =
-      toUs < endUs
-        ? new Promise<void>((resolve) => playing.frames.after(JUMP_MS, resolve))
-        : undefined;
-    player.seek(endOfInstant(toUs));
-    if (!(await arrive(services, shown))) return;
-  }
-  if (!word) return;
+  const { player } = services;
+  const isWatched = perSecond >= MIN_WATCHED_PER_SECOND;
+  if (!(await timeLapse(services, at.timeUs + BURST_US, isWatched)) || !word) return;
   const spanUs = player.inspect(maxDeliveryUs);
   const result = await seekTo(
     player,
@@ -143,35 +118,6 @@ export async function playBurst(services: Services, { at, perSecond, word }: Bur
   if (result === 'canceled') return;
   const { timeUs } = player.position();
   player.seek(endOfInstant(timeUs + (result === 'none' ? spanUs : 0)));
-}
-
-/** Returns to the start of a race. Undoing it, where that is possible, keeps it out of the branches. */
-async function returnToStart({ player }: Services, { at, index }: Burst): Promise<boolean> {
-  player.seek(at);
-  if (!(await player.settled())) return false;
-  const { scenario, leftOut } = player.run();
-  const earlier = undoHistory(player.history())?.run;
-  if (!leftOut && earlier?.scenario === scenario && earlier.interventions.length === index)
-    player.undo();
-  return player.settled();
-}
-
-/** Adds acts as one step of Undo. Returns false, after saying why, if the run has no space for them. */
-function addActs(
-  { player, store }: Services,
-  now: readonly Act[],
-  afterBurst: readonly Act[] = [],
-): boolean {
-  const at = player.position();
-  const later = { timeUs: at.timeUs + BURST_US, n: 0 };
-  const added = [
-    ...now.map((act) => ({ at, act })),
-    ...afterBurst.map((act) => ({ at: later, act })),
-  ];
-  const fits = player.inspect(({ applied }) => applied) + added.length <= MAX_INTERVENTIONS;
-  if (fits) player.interveneAll(added, endOfInstant(at.timeUs));
-  else store.getState().toast(interventionLimitMessage(), { tone: 'problem' });
-  return fits;
 }
 
 /** Returns the rows after the workload's. Both replicas have their page, so the word is seen to arrive in it. */
@@ -189,22 +135,27 @@ export async function raceAfterBurst(
   const { player } = services;
   player.pause();
   const last = latestBurst(player.run(), player.position());
-  if (last?.isLatest && !(await returnToStart(services, last))) return true;
+  if (last?.isLatest && !(await returnToStart(services, last.at, last.index))) return true;
   const acts = chooseWordActs(player, word, null, rowsInEveryCache(player.run()));
   if (!acts) return false;
   const update = { ...acts.update, session: idleSession(player) };
-  if (!addActs(services, [burstAct(perSecond, appliers)], [acts.reservation, update])) return true;
-  if (!(await arrive(services))) return true;
+  const at = player.position();
+  const later = { timeUs: at.timeUs + BURST_US, n: 0 };
+  const added = [
+    { at, act: burstAct(perSecond, appliers) },
+    ...[acts.reservation, update].map((act) => ({ at: later, act })),
+  ];
+  if (!addActs(services, added) || !(await arrive(services))) return true;
   const burst = latestBurst(player.run(), player.position());
   if (burst) await playBurst(services, burst);
   return true;
 }
 
 const switchZonesAAndB = (services: Services, op: 'crash-zone' | 'restore-zone'): boolean =>
-  addActs(services, [
-    { op, az: 'A' },
-    { op, az: 'B' },
-  ]);
+  addActs(
+    services,
+    (['A', 'B'] as const).map((az) => ({ at: services.player.position(), act: { op, az } })),
+  );
 
 export function killZonesAAndB(services: Services): void {
   switchZonesAAndB(services, 'crash-zone');

@@ -12,6 +12,7 @@ import { useStore } from 'zustand';
 import type { ComparedTransaction } from '../../../../../analysis/compare/comparison-moment.ts';
 import { hasCopy } from '../../../../../analysis/two-clusters/replica-pair.ts';
 import { cardLagsOf } from '../../../../../analysis/two-clusters/replica-race/cards.ts';
+import { accountFeedOf } from '../../../../../app/account/account-feed.ts';
 import type { MirroredMysqlRun } from '../../../../../app/run/mysql-run.ts';
 import type { ViewAction } from '../../../../../app/store/ui-state.ts';
 import { NARROW_VIEWS } from '../../../../../graphics/scene/compare/clusters/layout.ts';
@@ -32,7 +33,8 @@ import { usePictureCaveats } from '../../frame/picture-caveats.ts';
 import { PublishCaption } from '../../frame/publish-caption.ts';
 import styles from '../../frame/view-canvas.module.css';
 import { cardLagStoreOf } from '../card-lags.ts';
-import { BurstControls } from './burst-controls.tsx';
+import { BurstControls, LogSizeControl } from './burst-controls.tsx';
+import { failoverPhase, startCrashBurst } from './failover-controls.ts';
 import { mainAction, otherActions } from './race-controls.ts';
 import { type BothClusters, TwoClustersReader } from './reader.ts';
 import { replicaPhase } from './replica-controls.ts';
@@ -57,17 +59,31 @@ const withoutLegend = (picture: Picture<TwoClustersTarget>) => ({
 const viewOf = ({ model, side }: BothClusters) => model.focus ?? side;
 
 const wordsOf = (both: BothClusters | null): string =>
-  `${both?.caption.headline} ${both?.caption.detail} ${both?.model.caveat} ${both?.canRaceToReplicas}`;
+  `${both?.caption.headline} ${both?.caption.detail} ${both?.model.caveat} ${both?.canRaceToReplicas} ${!both?.crashStart}`;
 
-function useReplicaPacing(): void {
+function usePacing(both: BothClusters): void {
   const page = usePage();
   const { presenter } = useContext(SandboxPageContext)();
   useLayoutEffect(() => {
-    presenter.viewPhase = () => replicaPhase(page);
+    presenter.viewPhase = () => failoverPhase(page, both) ?? replicaPhase(page);
     return () => {
       presenter.viewPhase = undefined;
     };
-  }, [page, presenter]);
+  }, [page, presenter, both]);
+}
+
+/** While a crash is being replaced, the run has no burst, and the control must keep the focus. */
+function useLogSize(both: BothClusters) {
+  const page = usePage();
+  const [pending, setPending] = useState<{ readonly logMb: number } | null>(null);
+  const logMb = (pending ?? both.failover.burst)?.logMb;
+  const onChoose = async (chosen: number): Promise<void> => {
+    const choice = { logMb: chosen };
+    setPending(choice);
+    await startCrashBurst(page, both, chosen);
+    setPending((latest) => (latest === choice ? null : latest));
+  };
+  return logMb === undefined ? null : { logMb, onChoose };
 }
 
 function whyNoBurst({ canRaceToReplicas, replicas }: BothClusters): string | null {
@@ -83,17 +99,19 @@ function CaptionAndControls({
 }: Pick<TwoClustersViewProps, 'action'> & { readonly both: BothClusters }) {
   const page = usePage();
   const { caption, model, race, replicas } = both;
-  useReplicaPacing();
+  usePacing(both);
+  const logSize = useLogSize(both);
   const { rendered } = useContext(SandboxPageContext)();
   const isReplay = useStore(rendered, (screen) => !!screen?.steps);
   // No race can start in an outage, whose caption and entries need the space.
   const hasControls = replicas && hasCopy(replicas.mysql) && !model.mysql.isStopped;
   return (
     <>
-      {hasControls && !isReplay && <BurstControls obstacle={whyNoBurst(both)} />}
+      {logSize && !isReplay && <LogSizeControl {...logSize} />}
+      {hasControls && !logSize && !isReplay && <BurstControls obstacle={whyNoBurst(both)} />}
       <PublishCaption
         text={caption.headline}
-        action={race || model.caveat || model.focus ? null : action}
+        action={race || model.caveat || model.focus || logSize ? null : action}
         lead={{
           id: caption.id,
           detail: caption.detail,
@@ -152,7 +170,14 @@ export function TwoClustersView({
     };
     paint();
     api.setDisplayList(() => shown.host.displayList());
-    return mirrored.subscribe(paint);
+    const subscriptions = [
+      mirrored.subscribe(paint),
+      // Playback paints every frame anyway.
+      accountFeedOf(page.playing).state.subscribe(() => player.state() === 'paused' && paint()),
+    ];
+    return () => {
+      for (const unsubscribe of subscriptions) unsubscribe();
+    };
   });
 
   useViewExport(

@@ -3,6 +3,7 @@ import { belongsToControl } from '../../../../../app/browser/key-owner.ts';
 import { canScroll } from '../../../../../graphics/host/can-scroll.ts';
 import { usePage } from '../../../../kit/hooks/page.ts';
 import { hasBrowserModifier } from '../../../../kit/modifiers.ts';
+import { hasNextPhase } from './failover-controls.ts';
 import { mainAction, previousAction } from './race-controls.ts';
 import type { BothClusters } from './reader.ts';
 
@@ -20,7 +21,12 @@ const isTaken = (event: KeyboardEvent): boolean =>
   canScroll(event.key) ||
   (event.target instanceof Element && !!event.target.closest(KEY_OWNERS));
 
-/** Page Down and Page Up step through a race, unless the focused element has used the key. */
+const isStepped = (both: BothClusters): boolean =>
+  !!(both.race || both.replicas?.burst || both.failover.burst) ||
+  both.isAtResult ||
+  hasNextPhase(both);
+
+/** Page Down and Page Up step through a race or a failover, unless the focused element has used the key. */
 export function useRaceKeys(read: () => BothClusters | null): void {
   const page = usePage();
   useEffect(() => {
@@ -28,7 +34,7 @@ export function useRaceKeys(read: () => BothClusters | null): void {
       const actionOf = ACTIONS.get(event.key);
       if (!actionOf || isTaken(event) || page.playing.stepper.replay) return;
       const both = read();
-      if (!both?.race && !both?.replicas?.burst) return;
+      if (!both || !isStepped(both)) return;
       event.preventDefault();
       event.stopPropagation();
       if (!event.repeat) actionOf(page, both)?.run();

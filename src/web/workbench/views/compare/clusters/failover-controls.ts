@@ -1,0 +1,150 @@
+/** The actions of a failover: stepping through its phases, pacing them, and “Crash during a burst”. */
+import type { PhaseKind } from '../../../../../analysis/failover/phases.ts';
+import { MAX_TIE_US } from '../../../../../analysis/two-clusters/failover/facts.ts';
+import { findResumption } from '../../../../../analysis/two-clusters/mysql-course.ts';
+import { justAfter } from '../../../../../analysis/two-clusters/race.ts';
+import type { AppServices } from '../../../../../app/app.ts';
+import { mirroredRunOf } from '../../../../../app/run/mysql-run.ts';
+import type { PacedPhase } from '../../../../../app/run/run-player.ts';
+import { crashDuringBurst } from '../../../../../scenario/comparison/burst.ts';
+import { endOfInstant, type Micros, millis, seconds } from '../../../../../sim/engine/time.ts';
+import { addActs, arrive, returnToStart, timeLapse } from './bursts.ts';
+import { phaseChangesOf } from './failover-reader.ts';
+import type { BothClusters } from './reader.ts';
+
+type Services = Pick<AppServices, 'player' | 'playing' | 'store'>;
+
+/** Changes of phase that follow each other this closely share a stop, which comes this long after the last. */
+const SETTLE_US = millis(100);
+/** This covers the creation of a new writer. */
+const MAX_PHASE_US = seconds(130);
+/** MySQL's replay is shown at about its real speed, within these limits. */
+const MIN_DRAIN_MS = 1_000;
+const DRAIN_MS = 3_000;
+const WAIT_SECONDS = 2;
+/** Time alone ends these. So it does a recovery, if that has its quorum. */
+const WAITS: readonly (PhaseKind | undefined)[] = ['noticing', 'creating', 'restarting'];
+
+function isAuroraDue({ failover: { phases, isAuroraBlocked } }: BothClusters): boolean {
+  const kind = phases.aurora?.kind;
+  return WAITS.includes(kind) || (kind === 'recovery' && !isAuroraBlocked);
+}
+
+/** The times at which MySQL's failover changes its phase, if it is in one that ends by itself. */
+const mysqlChangesUs = ({ failover, resumption }: BothClusters): readonly Micros[] =>
+  (failover.phases.mysql && resumption?.changesUs) || [];
+
+export const hasNextPhase = (both: BothClusters): boolean =>
+  isAuroraDue(both) || mysqlChangesUs(both).length > 0;
+
+/**
+ * Seeks to the next change of phase on either side, or else to `limitUs`. Aurora's is found on the
+ * way, so no event is simulated ahead. Resolves to null if the reader has taken over.
+ */
+async function seekToChange({ player, playing }: Services, both: BothClusters, limitUs: Micros) {
+  const fromUs = player.position().timeUs;
+  const mysqlUs = mysqlChangesUs(both).find((us) => us >= fromUs && us < limitUs);
+  const auroraChange = () => phaseChangesOf(playing).aurora.find(({ at }) => at.timeUs > fromUs);
+  const toUs = Math.min(
+    mysqlUs === undefined ? limitUs : justAfter(mysqlUs),
+    auroraChange()?.at.timeUs ?? Infinity,
+  );
+  player.seekUntil(toUs, ({ notes }) => notes.length > 0 && !!auroraChange());
+  if (!(await player.settled())) return null;
+  const nowUs = player.position().timeUs;
+  player.seek(endOfInstant(nowUs));
+  const aurora = auroraChange();
+  if (aurora?.at.timeUs === nowUs) return aurora.kind === 'recovery' ? 'own stop' : 'change';
+  return nowUs < limitUs ? 'change' : 'limit';
+}
+
+/** Skips a wait, or plays MySQL's replay. It stops at `limitUs` at the latest. */
+export async function goToNextPhase(
+  services: Services,
+  both: BothClusters,
+  limitUs = Infinity,
+): Promise<void> {
+  const { player } = services;
+  if (player.state() === 'stepping') return player.finishStep();
+  const { failover, resumption } = both;
+  const [openUs = Infinity, nowUs] = [mysqlChangesUs(both).at(-1), player.position().timeUs];
+  // The strip ends MySQL's outage only at its next commit.
+  const endUs = Math.min(justAfter(resumption?.atUs ?? openUs), limitUs);
+  const isDraining = failover.phases.mysql?.kind === 'recovery' && !isAuroraDue(both);
+  if (isDraining && openUs < Infinity)
+    return player.stepTo(endOfInstant(endUs), Math.min(DRAIN_MS, MIN_DRAIN_MS + (openUs - nowUs) / 1_000));
+  const advance = (spanUs: Micros) =>
+    seekToChange(services, both, Math.min(player.position().timeUs + spanUs, limitUs));
+  let found = nowUs < limitUs ? await advance(MAX_PHASE_US) : null;
+  while (found === 'change') found = await advance(SETTLE_US);
+  const { timeUs } = player.position();
+  const isAuroraOpen = !phaseChangesOf(services.playing).aurora.findLast(({ at }) => at.timeUs <= timeUs)?.kind;
+  // A replay that is too short to decide anything gets no stop of its own.
+  const isOver = isAuroraOpen && openUs <= timeUs - SETTLE_US + MAX_TIE_US;
+  if (found && isOver && timeUs < endUs) player.seek(endOfInstant(endUs));
+}
+
+/** Returns the stops of the latest failover that lie behind the playhead, while that is the subject. */
+export function pastPhaseStops({ player, playing }: Services, both: BothClusters): Micros[] {
+  const { pair, phases, burst } = both.failover;
+  const fromUs = (pair?.mysql ?? phases.mysql ?? phases.aurora)?.fromUs;
+  if (fromUs === undefined || !(hasNextPhase(both) || both.isAtResult)) return [];
+  const { aurora, mysql } = phaseChangesOf(playing);
+  const changes = [...aurora, ...mysql]
+    .filter(({ at }) => at.timeUs >= fromUs && at.timeUs <= player.shownUs())
+    .sort((a, b) => a.at.timeUs - b.at.timeUs);
+  return changes.flatMap((change, k) => {
+    const { timeUs } = change.at;
+    // The crash of a burst comes at the very end of its microsecond.
+    if (timeUs === fromUs) return burst ? justAfter(timeUs) : timeUs;
+    if (change.kind === 'recovery' && aurora.includes(change)) return timeUs;
+    // The stop after the last change is the one on screen.
+    const next = changes[k + 1] ?? change;
+    const isOpening = next === mysql.find(({ at, kind }) => !kind && at.timeUs > fromUs);
+    return next.at.timeUs - timeUs > (isOpening ? MAX_TIE_US : SETTLE_US) ? timeUs + SETTLE_US : [];
+  });
+}
+
+/** Playback asks after every event, so this reads only the last picture's facts. */
+export function failoverPhase({ player }: Services, both: BothClusters): PacedPhase | null {
+  const [nowUs, { burst }] = [player.shownUs(), both.failover];
+  const isInBurst = !!burst && burst.at.timeUs <= nowUs && nowUs < burst.endUs;
+  const changesUs = mysqlChangesUs(both);
+  const endUs = isInBurst ? burst.endUs : changesUs.find((us) => us > nowUs);
+  if (endUs === undefined) return null;
+  const isLongReplay = endUs === changesUs.at(-1) && endUs - nowUs > MAX_TIE_US;
+  return {
+    key: `Compare until ${endUs}`,
+    seconds: isLongReplay ? DRAIN_MS / 1_000 : WAIT_SECONDS,
+    earliestEndUs: endUs,
+    timeoutUs: seconds(1),
+    needsRequest: false,
+    watchForEnd:
+      () =>
+      ({ timeUs }) =>
+        timeUs >= endUs,
+  };
+}
+
+/**
+ * Starts the experiment at `crashStart`, which replaces the previous crash if that is still the
+ * subject. A new size goes on to its result if the old one had reached that.
+ */
+export async function startCrashBurst(
+  services: Services,
+  { crashStart: start, failover, isAtResult }: BothClusters,
+  logMb: number,
+): Promise<void> {
+  const { player, playing } = services;
+  if (!start) return;
+  player.pause();
+  const isAgain = !!failover.burst && isAtResult;
+  if (start.index !== undefined && !(await returnToStart(services, start.at, start.index))) return;
+  const at = player.position();
+  const acts = crashDuringBurst(at, logMb, player.writerAt(at));
+  if (!addActs(services, acts) || !(await arrive(services))) return;
+  if (!(await timeLapse(services, justAfter(acts[1].at.timeUs), !isAgain)) || !isAgain) return;
+  const { timeline } = mirroredRunOf(playing);
+  const resumption = timeline && findResumption(timeline.kernel, []);
+  if (resumption) player.seek(endOfInstant(justAfter(resumption.atUs)));
+}

@@ -3,11 +3,11 @@ import { compareOnBoth } from '../../analysis/account/mysql/compare-both.ts';
 import { type MysqlAccount, mysqlAccountOf } from '../../analysis/account/mysql/mysql-account.ts';
 import { withAllActions } from '../../scenario/acts/left-out.ts';
 import type { Run } from '../../scenario/run.ts';
-import type { Micros } from '../../sim/engine/time.ts';
+import { endOfInstant, type Micros } from '../../sim/engine/time.ts';
 import type { PlayerHandle } from '../player/create-player.ts';
 import { createOriginalMysqlRun, type MirroredMysqlRun, mirroredRunOf } from '../run/mysql-run.ts';
 import { type AccountState, accountFeedOf } from './account-feed.ts';
-import { mysqlAccountStoreOf } from './mysql-account-store.ts';
+import { mysqlAccountStoreOf, mysqlStopsOf } from './mysql-account-store.ts';
 
 /** While MySQL's simulation catches up with the account, its progress is shown this often. */
 const PROGRESS_INTERVAL_MS = 250;
@@ -28,6 +28,12 @@ function withOriginal(
 
 const reachedUs = ({ clients, timeline }: MirroredMysqlRun): Micros =>
   clients && timeline ? timeline.edge.timeUs : 0;
+
+async function findResumptions(mirrored: MirroredMysqlRun, untilUs: Micros): Promise<Micros[]> {
+  await mirrored.reach(untilUs);
+  const outages = mirrored.clients?.writes.outagesUntil(endOfInstant(untilUs)) ?? [];
+  return outages.flatMap(({ toUs, isOpen }) => (isOpen ? [] : toUs));
+}
 
 /** Keeps MySQL's account in step with Aurora's, until the returned function is called. */
 export function publishMysqlAccount(handle: PlayerHandle): () => void {
@@ -73,7 +79,9 @@ export function publishMysqlAccount(handle: PlayerHandle): () => void {
   };
   const subscriptions = [feed.subscribe(update), mirrored.subscribe(update)];
   update();
+  mysqlStopsOf(player).find = (untilUs) => findResumptions(mirrored, untilUs);
   return () => {
+    mysqlStopsOf(player).find = undefined;
     for (const unsubscribe of subscriptions) unsubscribe();
     stopOriginal?.();
     store.setState(null, true);

@@ -46,6 +46,7 @@ export class MirroredMysqlRun {
   #recording: MysqlRecording | null = null;
   /** Where `#runAhead` stopped. A slice could be over before a replay from a keyframe got there. */
   #ahead: ReturnType<BaselineKernel['save']> | null = null;
+  #wanted: { readonly run: Run; readonly timeUs: Micros } | null = null;
   #readCount = 0;
   #version = 0;
   #view: BaselineView | null = null;
@@ -114,10 +115,24 @@ export class MirroredMysqlRun {
   };
 
   /** Resolves once this simulation has reached the player's time, which a hidden page postpones. */
-  async whenCaughtUp(): Promise<void> {
+  whenCaughtUp = (): Promise<void> =>
+    this.#until(() => this.#isCaughtUp && this.#deps.frames.isVisible());
+
+  /** Simulates up to a time that the paused player has yet to reach. It gives up if the run changes. */
+  async reach(timeUs: Micros): Promise<void> {
+    const run = this.#deps.player.run();
+    this.#wanted = { run, timeUs };
+    const reached = this.#until(
+      () => this.#run !== run || (this.#timeline?.edge.timeUs ?? 0) >= timeUs,
+    );
+    this.#catchUp();
+    await reached;
+  }
+
+  async #until(isDone: () => boolean): Promise<void> {
     let wake = (): void => undefined;
     const unsubscribe = this.subscribe(() => wake());
-    while (!this.#isCaughtUp || !this.#deps.frames.isVisible())
+    while (!isDone())
       await new Promise<void>((resolve) => {
         wake = resolve;
       });
@@ -158,7 +173,8 @@ export class MirroredMysqlRun {
 
   /** Simulates as far as Aurora has been played, so that both rows of the strip end together. */
   #runAhead(timeline: MysqlTimeline, deadlineMs: number): boolean {
-    const { timeUs } = this.#deps.player.edge();
+    const wantedUs = this.#wanted?.run === this.#run ? this.#wanted.timeUs : 0;
+    const timeUs = Math.max(this.#deps.player.edge().timeUs, wantedUs);
     if (timeline.edge.timeUs >= timeUs && !this.#ahead) return true;
     const { kernel } = timeline;
     const [present, to] = [kernel.save(), endOfInstant(timeUs)];

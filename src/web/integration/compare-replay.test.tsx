@@ -26,12 +26,19 @@ async function watchDiskFailure(linkUs: number): Promise<void> {
 
 it('keeps MySQL in the picture, the caption and the list', async () => {
   await watchDiskFailure(seconds(2));
-  await runFramesUntil(() => /stopped on MySQL/.test(headline()), 100);
+  await click('button', 'Next step');
+  await runFramesUntil(() => /stopped on MySQL/.test(headline()), 250);
   expect(showsCompare()).toBe(true);
   expect(get('tab', 'Compare').ariaSelected).toBe('true');
   expect(get('region', 'What happened').textContent).toMatch(/MySQL: stopped for/);
   await click('button', 'Leave the replay');
   expect([showsCompare(), currentPage().player.position().timeUs]).toEqual([true, seconds(2)]);
+});
+
+it('stops where MySQL resumes, even if the link opens before that', async () => {
+  await watchDiskFailure(seconds(0.3));
+  const { items } = currentPage().sandboxPage().rendered.getState()!.steps!;
+  expect(items.map(({ label }) => label)).toContain('MySQL resumes');
 });
 
 it('ends if another view is chosen', async () => {

@@ -28,6 +28,7 @@ export interface Stop {
     | 'phase'
     | 'writes stop'
     | 'writes resume'
+    | 'MySQL resumes'
     | 'later';
   /** Actions at one position share a stop. A change in the writes has no entry. */
   readonly entries: readonly AccountEntry[];
@@ -96,8 +97,8 @@ function withPhases(stops: readonly Stop[], all: readonly Phase[]): readonly Sto
 export const canReplay = (run: Run): boolean =>
   listActions(run).some(({ status }) => status === 'applied');
 
-/** Returns the stops up to `end`, in order. There are none without an action. */
-export function listStops(account: Account, end: Position): readonly Stop[] {
+/** Returns the stops up to `end`, in order. There are none without an action. Compare adds `mysqlUs`. */
+export function listStops(account: Account, end: Position, mysqlUs: readonly Micros[] = []): readonly Stop[] {
   const { entries, writes, isHealing } = account;
   const phases = blockingPhases(account.failovers);
   const actions = actionStops(entries, end);
@@ -108,6 +109,7 @@ export function listStops(account: Account, end: Position): readonly Stop[] {
     entry.action ? [] : { kind: 'aurora', entries: [entry], at: endOfInstant(entry.at.timeUs) },
   );
   others.push(...phases.filter(needsStop).map(phaseStop));
+  for (const us of mysqlUs) others.push({ kind: 'MySQL resumes', entries: [], at: endOfInstant(us) });
   // Heavy packet loss causes outage after outage, so only the longest get stops.
   const outages = writes
     .filter(({ kind }) => kind === 'stopped')

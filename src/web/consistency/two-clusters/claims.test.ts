@@ -130,7 +130,7 @@ it('judges a new standby, and a replica that is copied anew', async () => {
 it('judges a kill that hit different roles', async () => {
   const view = await openJudged();
   await view.act({ op: 'promote', target: 'R1' });
-  await view.wait(seconds(1));
+  await view.wait(seconds(15));
   await view.act(kill('R1'));
   await view.wait(millis(100));
 });

@@ -151,6 +151,7 @@ class AuroraHistory extends History {
   }
 
   #readRestart({ instance, cause }: { instance: string; cause?: string }, timeUs: number): void {
+    if (cause === 'demotion') this.crashes.push([timeUs, instance]);
     if (cause === 'promotion') this.recovering.add(instance);
     if (cause === 'promotion' || instance === this.writers.at(-1)![1])
       this.steps.push([timeUs, 'restarting']);

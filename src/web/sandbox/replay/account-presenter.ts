@@ -2,6 +2,7 @@
 
 import type { Account } from '../../../analysis/account/account.ts';
 import { accountFeedOf } from '../../../app/account/account-feed.ts';
+import { mysqlStopsOf } from '../../../app/account/mysql-account-store.ts';
 import { Replay } from '../../../app/account/replay/replay.ts';
 import { findReplayEnd } from '../../../app/account/replay/replay-end.ts';
 import { canReplay, listStops } from '../../../app/account/replay/stops.ts';
@@ -158,8 +159,9 @@ export class AccountPresenter implements AccountScreens {
     const openedAt = isAsOpened ? player.destination() : null;
     if (player.isPlaying()) player.pause();
     const found = await findReplayEnd(this.#handle, openedAt ?? player.edge());
+    const mysqlUs = found && (await mysqlStopsOf(player).find?.(found.end.timeUs));
     if (!found || jump !== player.lastJump() || player.isPlaying()) return;
-    const stops = listStops(found.account, found.end);
+    const stops = listStops(found.account, found.end, mysqlUs ?? []);
     if (stops.length === 0) return;
     stepper.stop();
     const replay = new Replay(this.#handle, stops, found.end, {

@@ -219,7 +219,7 @@ function isCauseTrue(histories: Histories, cause: string): boolean {
 }
 
 function answersReads(histories: Histories, side: Side): boolean {
-  const replicas = side === 'aurora' ? ['R1', PAIRED_REPLICA] : [PAIRED_REPLICA];
+  const replicas = side === 'aurora' ? ['R1', PAIRED_REPLICA, 'R3'] : [PAIRED_REPLICA];
   return replicas.some((id) => select(histories, side, true, id) !== undefined);
 }
 

@@ -26,7 +26,7 @@ export function deriveBacklog(world: BaselineKernel): MysqlBacklog | null {
   const recordBytes = recordBytesOf(world);
   if (recordBytes === null) return null;
   const view = buildRecoveryView(world);
-  const pile = mysqlPile(world, view.disk === 'ebsA' ? 'A' : 'B');
+  const pile = mysqlPile(view);
   const size = formatRedo(pile.records * recordBytes);
   const left = view.phase === 'replaying' ? ' left' : '';
   return {

@@ -98,7 +98,11 @@ export const canReplay = (run: Run): boolean =>
   listActions(run).some(({ status }) => status === 'applied');
 
 /** Returns the stops up to `end`, in order. There are none without an action. Compare adds `mysqlUs`. */
-export function listStops(account: Account, end: Position, mysqlUs: readonly Micros[] = []): readonly Stop[] {
+export function listStops(
+  account: Account,
+  end: Position,
+  mysqlUs: readonly Micros[] = [],
+): readonly Stop[] {
   const { entries, writes, isHealing } = account;
   const phases = blockingPhases(account.failovers);
   const actions = actionStops(entries, end);
@@ -109,7 +113,8 @@ export function listStops(account: Account, end: Position, mysqlUs: readonly Mic
     entry.action ? [] : { kind: 'aurora', entries: [entry], at: endOfInstant(entry.at.timeUs) },
   );
   others.push(...phases.filter(needsStop).map(phaseStop));
-  for (const us of mysqlUs) others.push({ kind: 'MySQL resumes', entries: [], at: endOfInstant(us) });
+  for (const us of mysqlUs)
+    others.push({ kind: 'MySQL resumes', entries: [], at: endOfInstant(us) });
   // Heavy packet loss causes outage after outage, so only the longest get stops.
   const outages = writes
     .filter(({ kind }) => kind === 'stopped')

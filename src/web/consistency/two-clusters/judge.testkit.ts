@@ -66,8 +66,7 @@ function* judgeMachines(moment: Moment): Generator<Fact> {
     ];
 }
 
-const hasPile = (moment: Moment, id: string): boolean =>
-  !textOf(moment, `${id}.log-label`);
+const hasPile = (moment: Moment, id: string): boolean => !textOf(moment, `${id}.log-label`);
 
 function* judgePiles(moment: Moment): Generator<Fact> {
   for (const [id, { log }] of moment.ledger.disks) {
@@ -79,8 +78,7 @@ function* judgePiles(moment: Moment): Generator<Fact> {
 function* judgeDisks(moment: Moment): Generator<Fact> {
   const { ledger, firstPage } = moment;
   if (!firstPage) return;
-  for (const [id, { log, pages }] of ledger.disks) {
-    if (hasPile(moment, id)) continue;
+  for (const [id, { log, pages }] of [...ledger.disks].filter(([id]) => !hasPile(moment, id))) {
     const change = lastChange(moment, log);
     yield [change ? 'record' : 'no record', id, textOf(moment, `${id}.record-value`), change?.item];
     yield [

@@ -158,18 +158,22 @@ export class AccountPresenter implements AccountScreens {
     const isAsOpened = this.#choice.isOn() || wasOpenedBeforeActs(player);
     const openedAt = isAsOpened ? player.destination() : null;
     if (player.isPlaying()) player.pause();
-    const found = await findReplayEnd(this.#handle, openedAt ?? player.edge());
-    const mysqlUs = found && (await mysqlStopsOf(player).find?.(found.end.timeUs));
-    if (!found || jump !== player.lastJump() || player.isPlaying()) return;
-    const stops = listStops(found.account, found.end, mysqlUs ?? []);
-    if (stops.length === 0) return;
+    const found = await this.#findStops(openedAt ?? player.edge());
+    if (!found?.stops.length || jump !== player.lastJump() || player.isPlaying()) return;
     stepper.stop();
-    const replay = new Replay(this.#handle, stops, found.end, {
+    const replay = new Replay(this.#handle, found.stops, found.end, {
       onChange: this.#onChange,
       stopMs: () => LOOK_MS + readingMs(this.#stopText),
       onEnd: () => stepper.leave(false),
     });
     await this.#start(replay, openedAt ?? found.end);
+  }
+
+  async #findStops(reached: Position) {
+    const found = await findReplayEnd(this.#handle, reached);
+    if (!found) return null;
+    const mysqlUs = await mysqlStopsOf(this.#handle.player).find?.(found.end.timeUs);
+    return { end: found.end, stops: listStops(found.account, found.end, mysqlUs) };
   }
 
   #start(replay: Replay, returnTo: Position): Promise<void> {

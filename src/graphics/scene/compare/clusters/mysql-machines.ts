@@ -85,6 +85,11 @@ function zoneParts(
   };
   // The reader's word matters more than the few records around it.
   const piled = backlog && !disks[0].note && model.client.name !== 'You' ? disks[0] : null;
+  const drawContents = (pen: Pen, machine: MysqlServer | MysqlDisk, card: CardPlace): void => {
+    if (backlog && machine === piled) drawBacklog(pen, backlog, card);
+    else if ('record' in machine) drawDisk(pen, machine, card, isStale);
+    else drawServer(pen, machine, card, contents, !isPrimary && !isStale);
+  };
   return [
     {
       key: az,
@@ -108,9 +113,7 @@ function zoneParts(
         if (!card) return;
         drawCard(pen, machine, card, isServing && machine === server);
         drawLabels(pen, machine, machine.names, card, hasControls && machine.counterpart !== null);
-        if (backlog && machine === piled) drawBacklog(pen, backlog, card);
-        else if ('record' in machine) drawDisk(pen, machine, card, isStale);
-        else drawServer(pen, machine, card, contents, !isPrimary && !isStale);
+        drawContents(pen, machine, card);
       },
     })),
   ];

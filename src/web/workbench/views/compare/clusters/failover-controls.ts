@@ -1,4 +1,5 @@
 /** The actions of a failover: stepping through its phases, pacing them, and “Crash during a burst”. */
+import { pairs } from 'd3-array';
 import type { PhaseKind } from '../../../../../analysis/failover/phases.ts';
 import { MAX_TIE_US } from '../../../../../analysis/two-clusters/failover/facts.ts';
 import { findResumption } from '../../../../../analysis/two-clusters/mysql-course.ts';
@@ -72,13 +73,18 @@ export async function goToNextPhase(
   const endUs = Math.min(justAfter(resumption?.atUs ?? openUs), limitUs);
   const isDraining = failover.phases.mysql?.kind === 'recovery' && !isAuroraDue(both);
   if (isDraining && openUs < Infinity)
-    return player.stepTo(endOfInstant(endUs), Math.min(DRAIN_MS, MIN_DRAIN_MS + (openUs - nowUs) / 1_000));
+    return player.stepTo(
+      endOfInstant(endUs),
+      Math.min(DRAIN_MS, MIN_DRAIN_MS + (openUs - nowUs) / 1_000),
+    );
   const advance = (spanUs: Micros) =>
     seekToChange(services, both, Math.min(player.position().timeUs + spanUs, limitUs));
   let found = nowUs < limitUs ? await advance(MAX_PHASE_US) : null;
   while (found === 'change') found = await advance(SETTLE_US);
   const { timeUs } = player.position();
-  const isAuroraOpen = !phaseChangesOf(services.playing).aurora.findLast(({ at }) => at.timeUs <= timeUs)?.kind;
+  const isAuroraOpen = !phaseChangesOf(services.playing).aurora.findLast(
+    ({ at }) => at.timeUs <= timeUs,
+  )?.kind;
   // A replay that is too short to decide anything gets no stop of its own.
   const isOver = isAuroraOpen && openUs <= timeUs - SETTLE_US + MAX_TIE_US;
   if (found && isOver && timeUs < endUs) player.seek(endOfInstant(endUs));
@@ -93,16 +99,16 @@ export function pastPhaseStops({ player, playing }: Services, both: BothClusters
   const changes = [...aurora, ...mysql]
     .filter(({ at }) => at.timeUs >= fromUs && at.timeUs <= player.shownUs())
     .sort((a, b) => a.at.timeUs - b.at.timeUs);
-  return changes.flatMap((change, k) => {
-    const { timeUs } = change.at;
-    // The crash of a burst comes at the very end of its microsecond.
-    if (timeUs === fromUs) return burst ? justAfter(timeUs) : timeUs;
-    if (change.kind === 'recovery' && aurora.includes(change)) return timeUs;
-    // The stop after the last change is the one on screen.
-    const next = changes[k + 1] ?? change;
-    const isOpening = next === mysql.find(({ at, kind }) => !kind && at.timeUs > fromUs);
-    return next.at.timeUs - timeUs > (isOpening ? MAX_TIE_US : SETTLE_US) ? timeUs + SETTLE_US : [];
-  });
+  const opening = mysql.find(({ at, kind }) => !kind && at.timeUs > fromUs);
+  // The stop after the last change is the one on screen.
+  const settled = pairs(changes).flatMap(([{ at }, next]) =>
+    at.timeUs > fromUs && next.at.timeUs - at.timeUs > (next === opening ? MAX_TIE_US : SETTLE_US)
+      ? at.timeUs + SETTLE_US
+      : [],
+  );
+  const recoveries = changes.filter((each) => each.kind === 'recovery' && aurora.includes(each));
+  // The crash of a burst comes at the very end of its microsecond.
+  return [burst ? justAfter(fromUs) : fromUs, ...settled, ...recoveries.map(({ at }) => at.timeUs)];
 }
 
 /** Playback asks after every event, so this reads only the last picture's facts. */

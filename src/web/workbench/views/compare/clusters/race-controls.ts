@@ -23,7 +23,12 @@ import { endOfInstant, millis } from '../../../../../sim/engine/time.ts';
 import { DEFAULT_LOG_MB } from '../../../../../sim/mysql/config.ts';
 import { DEFAULT_WORD, quoteWord } from '../../../../../text/word.ts';
 import { timeLapse } from './bursts.ts';
-import { goToNextPhase, hasNextPhase, pastPhaseStops, startCrashBurst } from './failover-controls.ts';
+import {
+  goToNextPhase,
+  hasNextPhase,
+  pastPhaseStops,
+  startCrashBurst,
+} from './failover-controls.ts';
 import type { BothClusters } from './reader.ts';
 import {
   burstChoice,
@@ -188,10 +193,14 @@ export function otherActions(services: Services, both: BothClusters): readonly V
   if (previous) actions.push(previous);
   actions.push(...replicaActions(services, both));
 
-  const crash = !both.isAtResult && !both.race && !nextStep(services, both) && crashAction(services, both);
+  const crash =
+    !both.isAtResult && !both.race && !nextStep(services, both) && crashAction(services, both);
   if (crash) actions.push(crash);
   if (both.isAtResult || (model.mysql.replayed !== null && model.caveat))
-    actions.push({ label: 'Why is failover faster?', run: () => services.links.open('#q=failover') });
+    actions.push({
+      label: 'Why is failover faster?',
+      run: () => services.links.open('#q=failover'),
+    });
   else if (
     (!race || race.isTyped) &&
     !resumption &&

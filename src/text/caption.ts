@@ -235,8 +235,8 @@ export interface MysqlFacts {
     logMb?: number;
     hasCheckpointed?: boolean;
     hasFilledLog?: boolean;
-    /** It has reopened this long after Aurora, to a tenth of a second. */
-    laterSeconds?: number;
+    /** To a tenth of a second. */
+    replaySeconds?: number;
     keepsCommits?: boolean;
     /** Each larger log takes longer to replay, and the smallest commits least before the crash. */
     tradesCommitsForRecovery?: boolean;

@@ -107,7 +107,7 @@ export const PART_DEPTHS: readonly PartDepths[] = [
   {
     part: 'failover',
     adds: 'DNS and the old writer',
-    depths: [{ name: 's12.endpoint', title: 'Failover: DNS and the old writer' }],
+    depths: [{ name: 's12.endpoint', title: 'DNS and the old writer' }],
     exercises: [],
   },
   {

@@ -35,7 +35,7 @@ export const STORY: readonly QuestionRow[] = [
   {
     name: 'failover',
     question: 'Why is failover faster?',
-    answer: 'MySQL must replay its log before it opens. Aurora’s storage does that page by page.',
+    answer: 'MySQL must replay its log before it opens. Aurora’s storage builds pages on demand.',
     icon: 'replay',
   },
   {

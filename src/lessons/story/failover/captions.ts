@@ -12,8 +12,7 @@ export const PROMPT: CaptionText = {
   id: 'faster.prompt',
   claim: {},
   headline: 'Both writers crash under load. Which database reopens first?',
-  detail:
-    'Aurora promotes a replica. MySQL on RDS Multi-AZ starts a standby. Both take equally long to notice the crash and to restart.',
+  detail: 'Aurora promotes a replica. RDS Multi-AZ starts MySQL’s standby. Their timers are equal.',
   subject: { parts: ['figure:aurora-target', 'figure:mysql-target'], phrase: 'Which database' },
 };
 
@@ -99,16 +98,16 @@ export function replayText(moment: QuestionMoment, { aurora }: Results): Caption
   };
 }
 
-export function openedText(_: QuestionMoment, { aurora, mysql }: Results): CaptionText {
-  const laterSeconds = Number(((mysql.openUs - aurora.openUs) / 1e6).toFixed(1));
+export function openedText(_: QuestionMoment, { mysql }: Results): CaptionText {
+  const replaySeconds = Number(((mysql.openUs - mysql.restartedUs) / 1e6).toFixed(1));
   return {
     id: 'faster.opened',
     step: 'Result',
-    claim: { keepsCommits: true, mysql: { isOpen: true, laterSeconds, keepsCommits: true } },
-    headline: `MySQL opens ${laterSeconds}\u00a0s later. Neither has lost a commit.`,
+    claim: { keepsCommits: true, mysql: { isOpen: true, replaySeconds, keepsCommits: true } },
+    headline: `MySQL’s replay took ${replaySeconds}\u00a0s. Neither has lost a commit.`,
     detail:
       'Both roll back unfinished transactions after they open. Promoting an ordinary MySQL replica needs no such replay, but can lose commits.',
-    subject: { parts: ['figure:chart'], phrase: 'later' },
+    subject: { parts: ['figure:chart'], phrase: 'MySQL’s replay' },
     more: [
       'An ordinary replica gets the binlog asynchronously, so it may lack the last commits when the primary fails. The standby’s disks have every commit, because each one waits for them.',
       'Clients must also find the new writer, which these times leave out.',
@@ -122,7 +121,7 @@ export const SIZES_TEXT: CaptionText = {
   claim: { writer: 'R1', mysql: { tradesCommitsForRecovery: true, tiesWhenIdle: true } },
   headline: 'MySQL’s recovery grows with its log. Aurora’s does not.',
   detail:
-    'A small log replays sooner and loses nothing, but it slows commits. So busy servers use large logs. An idle MySQL ties.',
+    'A small log slows commits but loses none. Busy servers use large logs. An idle MySQL ties.',
   subject: { parts: ['figure:chart'], phrase: 'grows with its log' },
   more: [
     'Each size repeats the same writes and the same crash. Writes wait whenever the log is full, so fewer of them commit before the crash.',

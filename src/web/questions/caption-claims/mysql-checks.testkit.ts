@@ -38,6 +38,7 @@ const onMysql = oncePerRun((run) => {
   return {
     crashUs,
     openUs: firstUs(({ type }) => type === 'recovered'),
+    replayUs: notes.find((note) => note.type === 'recovered')?.tookUs ?? NaN,
     fullUs: firstUs(({ type }) => type === 'log-full'),
     checkpointUs: firstUs((note) => note.type === 'block-stored' && note.block === 'checkpoint'),
     commitCount: commits.length,
@@ -72,7 +73,7 @@ const CHECKS: Checks<Required<MysqlFacts['mysql']>, RunMoment> = {
   logMb: equals((m) => burstOf(m)?.logMb ?? 0),
   hasCheckpointed: equals((m) => onMysql(m.run).checkpointUs <= nowUs(m)),
   hasFilledLog: equals((m) => onMysql(m.run).fullUs <= nowUs(m)),
-  laterSeconds: ({ run }, claimed) => Math.abs(laterSeconds(run) - claimed) <= 0.05,
+  replaySeconds: ({ run }, claimed) => Math.abs(onMysql(run).replayUs / 1e6 - claimed) <= 0.05,
   keepsCommits: equals(({ run }) => onMysql(run).keepsCommits),
   tradesCommitsForRecovery: equals(({ run }) => {
     const servers = LOG_SIZES_MB.map((mb) => onMysql(withBurst(run, mb)));

@@ -45,13 +45,13 @@ it('changes the log’s size without touching Aurora’s run, and a link keeps t
   const reader = await openAtEnd();
   const { player } = reader.app;
   const [run, view] = [player.run(), player.view()];
-  expect(selectedSize(reader)).toBe('64 MB');
-  await chooseSize(reader, '256 MB');
-  await chooseSize(reader, '1 GB');
+  expect(selectedSize(reader)).toBe('64\u00a0MB');
+  await chooseSize(reader, '256\u00a0MB');
+  await chooseSize(reader, '1\u00a0GB');
   expect(player.run()).toBe(run);
   expect(player.view()).toBe(view);
   const reloaded = await reader.reload();
-  expect([reloaded.step.id, selectedSize(reloaded)]).toEqual(['faster.sizes', '1 GB']);
+  expect([reloaded.step.id, selectedSize(reloaded)]).toEqual(['faster.sizes', '1\u00a0GB']);
   expect(reloaded.app.questions.moment().sliderSteps).toEqual([256, 1_000]);
   await reloaded.back();
   expect([reloaded.step.id, falseClaims(reloaded)]).toEqual(['faster.opened', []]);
@@ -59,7 +59,7 @@ it('changes the log’s size without touching Aurora’s run, and a link keeps t
 
 it('plays the burst again with the small log, whose writes wait', async () => {
   const reader = await openAtEnd();
-  await reader.takeOption('Watch it with 64 MB');
+  await reader.takeOption('Watch it with 64\u00a0MB');
   for (const id of ['faster.log-full', ...STOPS.slice(2)]) {
     expect([reader.step.id, falseClaims(reader)]).toEqual([id, []]);
     if (!reader.step.isAnswered) await reader.next();

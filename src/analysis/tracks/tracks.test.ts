@@ -38,14 +38,14 @@ const laneLabels = (account: Account) =>
 
 describe('while a writer is open, and its clients have yet to reconnect', () => {
   it('blames a missing writer only until its successor has opened', () => {
-    const account = accountOf([[500, cutOff('W')]], 11_000);
-    expect(read(account, 5_000, 'commit')).toMatch(/: no writer\)$/);
-    expect(read(account, 8_000, 'commit')).toMatch(/: clients reconnecting\)$/);
+    const account = accountOf([[500, cutOff('W')]], 21_000);
+    expect(read(account, 17_000, 'commit')).toMatch(/: no writer\)$/);
+    expect(read(account, 19_000, 'commit')).toMatch(/: clients reconnecting\)$/);
     expect(tracksOf(account).commits.held).toMatchObject([{ cause: 'no writer' }]);
   });
 
   it('never does so if the first write comes after a planned failover', () => {
-    const account = accountOf([[500, { op: 'promote', target: 'R1' }]], 1_000);
+    const account = accountOf([[500, { op: 'promote', target: 'R1' }]], 1_000, { engine: 12 });
     expect(read(account, 620, 'commit')).toMatch(/: clients reconnecting\)$/);
     expect(tracksOf(account).commits.held).toMatchObject([{ cause: 'clients reconnecting' }]);
   });
@@ -59,7 +59,7 @@ describe('after three kills, a restart and a failover', () => {
       [1_500, restart('A1')],
       [2_500, kill('W')],
     ],
-    20_000,
+    22_000,
   );
   const outages = account.writes.filter(({ kind }) => kind === 'stopped');
 
@@ -70,9 +70,19 @@ describe('after three kills, a restart and a failover', () => {
     );
     expect(held.map(({ cause }) => cause)).toEqual(['no write quorum', 'no writer']);
     expect(figures(account)).toMatchObject({
-      'Longest wait': '6.6 s',
+      'Longest wait': '18 s',
+      'No reads for': '11 s',
       'Fewest copies up': '3 of 6',
     });
+  });
+
+  it('has the failover’s phases, in the list’s words', () => {
+    const { phases, description } = tracksOf(account);
+    const words = phases.map(({ labels }) => labels[0]).join(', ');
+    expect(plain(words)).toMatch(/^noticing 6\.5 s, restarting 11 s, recovery [\d.]+ ms$/);
+    const entry = account.entries.find(({ key }) => key.startsWith('failover'));
+    for (const text of [entry?.consequence, description])
+      expect(text?.toLowerCase()).toContain(words);
   });
 
   it('reads no earlier value during an outage', () => {
@@ -80,7 +90,8 @@ describe('after three kills, a restart and a failover', () => {
     expect(read(account, 1_400, 'copies')).toBe('3 of 6 (writes need 4)');
     expect(read(account, 1_400, 'lag')).toBe('– (no commits)');
     expect(read(account, 5_000, 'lag')).toBe('– (no writer)');
-    expect(read(account, 15_000, 'lag')).toBe('no replica');
+    expect(read(account, 15_000, 'lag')).toBe('R1 restarting');
+    expect(read(account, 21_000, 'lag')).toBe('no replica');
   });
 
   it('draws no lag through an outage, or after the promotion', () => {
@@ -89,13 +100,13 @@ describe('after three kills, a restart and a failover', () => {
     for (const { fromUs, toUs } of outages)
       expect(pieces.filter(([from, to]) => from! < toUs && to! > fromUs)).toEqual([]);
     expect(pieces).toHaveLength(2);
-    expect(gaps.map(({ label }) => label)).toEqual(['no commits', 'no writer', 'no replica']);
+    expect(gaps.map(({ label }) => label)).toEqual(['no commits', 'no writer', 'R1 restarting', 'no replica']);
   });
 
   it('has a lane for each machine that something happened to', () => {
     expect(laneLabels(account)).toEqual({
       W: ['writer', 'down'],
-      R1: ['replica', 'recovering', 'writer'],
+      R1: ['replica', 'restarting', 'recovering', 'writer'],
       A1: ['up', 'down', 'restarting', 'catching up', 'up'],
       B2: ['up', 'down'],
       C1: ['up', 'down'],
@@ -110,7 +121,10 @@ describe('after three kills, a restart and a failover', () => {
         .spans.find((each) => each.label === label)!;
     expect(spanOf('Killed C1')).toEqual({ fromUs: 600_000, toUs: outages[0]!.toUs, isOpen: false });
     expect(spanOf('Restarted A1').toUs).toBe(endOf('A1', 'catching up').toUs);
-    expect(endOf('R1', 'recovering')).toMatchObject(spanOf('Aurora failed over to R1'));
+    expect(spanOf('Aurora failed over to R1')).toMatchObject({
+      fromUs: endOf('R1', 'restarting').fromUs,
+      toUs: endOf('R1', 'recovering').toUs,
+    });
   });
 
   it('moves a cursor by commits and by changes', () => {
@@ -120,7 +134,7 @@ describe('after three kills, a restart and a failover', () => {
     expect(moveCursor(account, earlier, 2_000_000, ['commit', 1])).toEqual(latest);
     expect(findCommit(account, latest.commit!.txn)).toBe(latest.commit);
     expect(moveCursor(account, latest, 2_000_000, ['change', 1]).timeUs).toBe(2_500_000);
-    expect(moveCursor(account, latest, 2_000_000, ['end', 1]).timeUs).toBe(20_000_000);
+    expect(moveCursor(account, latest, 2_000_000, ['end', 1]).timeUs).toBe(22_000_000);
   });
 });
 

@@ -52,7 +52,7 @@ const crossing = (plot: Plot, timeUs: number) =>
 const figuresOf = (plots: readonly Plot[]) => plots.map(({ keyMetric }) => keyMetric.value);
 
 describe('after a failover', () => {
-  const { series, outage, plots, view } = simulate([[1_000, crash('W')]], 12_000);
+  const { series, outage, plots, view } = simulate([[1_000, crash('W')]], 23_000);
   const { fromUs, toUs } = outage!;
 
   it('the account’s outage is a gap with its cause, and no line runs through it', () => {
@@ -73,7 +73,7 @@ describe('after a failover', () => {
 
   it('only the figures that leave the outage out say so', () => {
     const [lateAcks, latency] = plots.map(({ caption }) => caption);
-    expect(lateAcks).toMatch(/up to 7\.\d+\ss\. (It|They|\d+ of them) waited through the outage$/);
+    expect(lateAcks).toMatch(/up to 18(\.\d+)?\ss\. (It|They|\d+ of them) waited through the outage$/);
     expect(latency).toMatch(/not counting the outage$/);
   });
 
@@ -129,9 +129,9 @@ it('reports a slowdown that most commits share', () => {
 });
 
 it('names the period, and an outage before it, once earlier data is gone', () => {
-  const { series } = simulate([[1_000, crash('W')]], 12_000, { firstMs: 10_000 });
+  const { series } = simulate([[1_000, crash('W')]], 23_000, { firstMs: 21_000 });
   expect(series.periodText).toMatch(
-    /^Figures cover (10\.\d+.s) to 12\.0+.s\. Writes stopped before that\. Data before \1 is no longer kept\.$/,
+    /^Figures cover (21\.\d+.s) to 23\.0+.s\. Writes stopped before that\. Data before \1 is no longer kept\.$/,
   );
 });
 

@@ -17,7 +17,7 @@ import {
   isBlocked,
   lacksWriter,
 } from '../cluster/cluster-state.ts';
-import { causesOf, holdsWrites } from '../cluster/outage-parts.ts';
+import { causeKey, causesOf, holdsWrites } from '../cluster/outage-parts.ts';
 import type { Outage } from '../cluster/outages.ts';
 import { describeStaleReads } from '../machines/stale-reads.ts';
 import { spanBetween } from './action-effects.ts';
@@ -118,7 +118,8 @@ function outageGist(last: Outage, now: ClusterState, facts: Facts): Gist {
     causes: [
       ...caveats,
       ...explainOutageCauses(facts),
-      last.phases && describeOnlyFailover(facts),
+      // Several causes already fill a phone's caption.
+      last.parts.every(({ cause }) => causeKey(cause) === 'writer') && describeOnlyFailover(facts),
       isOver && 'the cause is gone, but no write has committed yet',
       !last.isOpen && isBlocked(now) && `at the end, ${explainBlocked(now)}`,
       describeLockWaits(facts.lockWaits),

@@ -86,6 +86,6 @@ it.each(SEEDS)('counts none while the quorum needs no slow node (seed %i)', (see
 });
 
 it('gives a commit that a failover held up its whole wait', () => {
-  const { summary } = simulate(SEEDS[0]!, [[1_000, { op: 'crash', target: 'W' }]], 9_000);
-  expect(summary).toMatch(/commits w\w+ slow for the client, taking up to 7\.\d+\ss/);
+  const { summary } = simulate(SEEDS[0]!, [[1_000, { op: 'crash', target: 'W' }]], 20_000);
+  expect(summary).toMatch(/commits w\w+ slow for the client, taking up to 18(\.\d+)?\ss/);
 });

@@ -64,7 +64,7 @@ it('stops saying “no writer” once only the clients have yet to reconnect', a
   await advanceMs(5_000);
   await click('tab', 'Log');
   expect(pictureText()).toContain('so far: no writer');
-  await advanceMs(2_500);
+  await advanceMs(13_500);
   expect(pictureText()).toContain('so far: clients reconnecting');
 });
 

@@ -89,7 +89,7 @@ describe('a block of the reader’s records', () => {
 
   it('does not cover the undo that follows a crash', async () => {
     const { labels, description } = await logAfter(
-      9_000,
+      20_000,
       [10, BEGIN + update(1010, 'draft')],
       [50, KILL],
     );
@@ -107,7 +107,7 @@ describe('the reader’s word', () => {
   it('is not called committed if the writer fails just before it confirms', async () => {
     const [write] = (await logAfter(100, ...WORD)).writes;
     const durable = write!.milestones.slice(0).find(({ note }) => note.type === 'vdl')!;
-    const { texts } = await logAfter(9_000, ...WORD, [(durable.timeUs - 1) / 1_000, KILL]);
+    const { texts } = await logAfter(20_000, ...WORD, [(durable.timeUs - 1) / 1_000, KILL]);
     expect(texts).toContain('your “pear” survived the recovery, but its client was not told');
   });
 

@@ -46,6 +46,7 @@ function layOut(
         writes,
         commits: AppendLog.empty(),
         reads: [] as readonly Stretch[],
+        failovers: [] as Account['failovers'],
         waits: { oldestUs: null },
       } as Account,
     ],

@@ -5,10 +5,9 @@ import { computeAccount } from '../../../analysis/account/compute-account.ts';
 import { kill, without } from '../../../analysis/account/without/without.testkit.ts';
 import type { Run } from '../../../scenario/run.ts';
 import { endOfInstant, seconds } from '../../../sim/engine/time.ts';
-import { FAILOVER_TIME_CAVEAT } from '../../../text/failover-time.ts';
 import { layOutDots } from './commit-dots.ts';
 import { layOutFailures, layOutLane, type StripSpace } from './layout.ts';
-import { listLanes, noteOf, withUnstatedCaveats } from './strip-rows.ts';
+import { listLanes } from './strip-rows.ts';
 import { describeTime } from './strip-text.ts';
 
 const untilUs = seconds(8);
@@ -68,16 +67,4 @@ it('shows no reads beside MySQL, whose own reads it lacks', () => {
   };
   expect(listLanes([failover], mysql).map(({ name }) => name)).toEqual(['Aurora', 'MySQL']);
   expect(describeTime(failover, seconds(3), mysql).join()).not.toContain('reads');
-});
-
-it('states an outage’s caveat only if nothing else on the screen does', () => {
-  const drawn = (stated: string): string => {
-    const lanes = withUnstatedCaveats(listLanes([failover], null), stated);
-    return [...boxesOf(lanes[0]!).map(({ text }) => text), noteOf(space, lanes)].join(' ').trim();
-  };
-  expect(drawn('')).toMatch(/^stopped for \d\.\d\ss\* +\* not counting restart and DNS delays$/);
-  expect(drawn(FAILOVER_TIME_CAVEAT)).toMatch(/^stopped for \d\.\d\ss$/);
-  expect(describeTime(failover, seconds(3))[1]).toMatch(
-    /\ss, not counting restart and DNS delays$/,
-  );
 });

@@ -121,7 +121,7 @@ function drawRecovery(
   drawWire(pen, layout, 'ask', ask, { stroke: muted, above, fill: text });
   const result = resultSoFar(side);
   const span = result && formatOutage(result.openUs - result.restartedUs);
-  const below = span ? [`settled in ${span}`, span] : [];
+  const below = span ? [`found in ${span}`, span] : [];
   drawWire(pen, layout, 'answer', answer, { stroke: ackStroke, below, fill: ackText });
 }
 

@@ -37,11 +37,22 @@ function drawCache(pen: Pen, area: Rect, cachedPages: number): void {
 }
 
 /** A low card leaves out its last notes first, then the cache's label, and then the cache. */
-function drawInstance(pen: Pen, box: Rect, state: InstanceState, text: CardText, metrics: Metrics) {
+function drawInstance(
+  pen: Pen,
+  box: Rect,
+  state: InstanceState,
+  text: CardText,
+  leadSize: number,
+  metrics: Metrics,
+) {
   const { isNarrow, px, face } = metrics;
   const { colors } = pen;
   const isDown = state.status === 'down';
-  const inner = insetRect(box, isNarrow ? 5 : px(12), box.h < 130 ? 3 : px(8));
+  const inner = insetRect(
+    box,
+    isNarrow ? clamp(box.w - 53, 3, 5) : px(12),
+    box.h < 130 ? 3 : px(8),
+  );
   const linePx = face(14).size + (box.h < 130 ? 2 : px(6));
   const line = (y: number): Rect => rect(inner.x, y, inner.w, linePx);
   const draw = (name: string, { wordings, tone }: Note, y: number, size: number): void => {
@@ -55,7 +66,7 @@ function drawInstance(pen: Pen, box: Rect, state: InstanceState, text: CardText,
   const noteCount = clamp(lineCount - (lineCount > 4 ? 3 : 2), Math.min(2, lineCount), 3);
   const notesY = bottom(inner) - noteCount * linePx;
   text.notes.slice(0, noteCount).forEach((note, k) => {
-    draw(`note-${k}`, note, notesY + k * linePx, k === 0 ? 15 : 13);
+    draw(`note-${k}`, note, notesY + k * linePx, k === 0 ? leadSize : 13);
   });
   const cacheY = inner.y + linePx + px(6);
   const hasLabel = notesY - cacheY >= linePx + 14;
@@ -94,7 +105,7 @@ export function drawBand(
   metrics: Metrics,
 ): void {
   const { title, heading, verdict } = text;
-  drawPhrase(pen, 'title', band.title, title, 21, metrics);
+  drawPhrase(pen, 'title', band.title, metrics.isNarrow ? [title[0], []] : title, 21, metrics);
   if (!metrics.isNarrow) drawPhrase(pen, 'heading', band.heading, heading, 15, metrics);
   else {
     const { wordings, tone } = text.shortHeading;
@@ -106,6 +117,10 @@ export function drawBand(
     fill: textColor(pen.colors, verdict.tone),
     align: 'right',
   });
-  pen.withOwner(writer.id, 1, () => drawInstance(pen, band.writer, writer, text.writer, metrics));
-  pen.withOwner(target.id, 1, () => drawInstance(pen, band.target, target, text.target, metrics));
+  pen.withOwner(writer.id, 1, () =>
+    drawInstance(pen, band.writer, writer, text.writer, 18, metrics),
+  );
+  pen.withOwner(target.id, 1, () =>
+    drawInstance(pen, band.target, target, text.target, 15, metrics),
+  );
 }

@@ -4,11 +4,7 @@
  * below shows the piles until the crash, the outages after it, or the log sizes that were tried.
  */
 import type { FailoverModel, ServedPage } from '../../../analysis/failover/model.ts';
-import { formatCount } from '../../../text/format.ts';
-import { formatRedo } from '../../../text/redo-size.ts';
-import { after, drawLabel } from '../compare/clusters/label.ts';
 import type { MeasureText, Rect } from '../drawing/display-list.ts';
-import { center } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { DiagramRenderer } from '../lesson-diagrams/diagram.ts';
 import { createLayeredRenderer } from '../lesson-diagrams/layered-renderer.ts';
@@ -16,13 +12,13 @@ import type { QuestionViewport } from '../lesson-diagrams/question-viewport.ts';
 import { drawAurora, drawAuroraFlow, drawRecoveryFlow } from './aurora-band.ts';
 import { drawBandGround } from './band.ts';
 import { describeFailover } from './description.ts';
+import { drawKey } from './key.ts';
 import { type FailoverLayout, layOutFailover } from './layout.ts';
 import { drawLoad, drawLoadAxes, planLoadChart } from './load-chart.ts';
 import { drawMysql, drawMysqlFlow } from './mysql-band.ts';
 import { drawOutageAxes, drawOutages, planOutageChart } from './outage-chart.ts';
 import { drawSizeChart } from './size-chart.ts';
 import { sizeRows } from './size-rows.ts';
-import { drawBrickAt } from './wires.ts';
 
 const hasCrashed = ({ mysql, timeUs }: FailoverModel): boolean =>
   timeUs > (mysql?.recording.result?.crashUs ?? 0);
@@ -49,26 +45,6 @@ function planChart(model: FailoverModel, layout: FailoverLayout): Chart {
     drawGround: (pen) => drawOutageAxes(pen, layout, outages),
     drawFront: (pen, timeUs) => drawOutages(pen, layout, outages, timeUs),
   };
-}
-
-function drawKey(pen: Pen, layout: FailoverLayout, recordBytes: number): void {
-  const { key, grid, face } = layout;
-  const records = formatCount(grid.recordsPerBrick, 'redo record');
-  const unit = `${records} (${formatRedo(grid.recordsPerBrick * recordBytes)})`;
-  const wordings = [
-    `${unit} that no page has yet, on either side. All figures are simulated.`,
-    `${unit} not yet in a page. Simulated.`,
-    `${unit}, simulated`,
-    unit,
-  ];
-  drawBrickAt(
-    pen,
-    'brick',
-    layout,
-    { x: key.x + grid.pitchX / 2, y: center(key).y },
-    pen.colors.ack,
-  );
-  drawLabel(pen, 'key', wordings, after(key, grid.pitchX + 5), { face: face(13) });
 }
 
 function drawFlows(pen: Pen, layout: FailoverLayout, model: FailoverModel): void {
@@ -122,8 +98,8 @@ export const createFailoverRenderer = (measure: MeasureText): DiagramRenderer<Fa
     ],
     groundInputs: (planned) => [planned],
     drawGround(pen, { layout, chart, recordBytes }) {
-      pen.withOwner('aurora', 1, () => drawBandGround(pen, layout.aurora));
-      pen.withOwner('mysql', 1, () => drawBandGround(pen, layout.mysql));
+      for (const side of layout.hasBands ? (['aurora', 'mysql'] as const) : [])
+        pen.withOwner(side, 1, () => drawBandGround(pen, layout[side]));
       if (!recordBytes) return;
       drawKey(pen, layout, recordBytes);
       chart.drawGround(pen);
@@ -135,6 +111,7 @@ export const createFailoverRenderer = (measure: MeasureText): DiagramRenderer<Fa
       pageServedBy(model),
     ],
     drawActors(pen, { layout }, model) {
+      if (!layout.hasBands) return;
       const { aurora, mysql, servedPage } = model;
       const isServed = pageServedBy(model) !== null;
       if (aurora)
@@ -142,7 +119,7 @@ export const createFailoverRenderer = (measure: MeasureText): DiagramRenderer<Fa
       if (mysql) pen.withOwner('mysql', 1, () => drawMysql(pen, layout, mysql));
     },
     drawFront(pen, { layout, chart }, model, { reducedMotion }) {
-      if (!reducedMotion) drawFlows(pen, layout, model);
+      if (layout.hasBands && !reducedMotion) drawFlows(pen, layout, model);
       chart.drawFront?.(pen, model.timeUs);
     },
     boxes: ({ layout }, model) => boxesOf(layout, model),

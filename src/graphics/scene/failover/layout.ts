@@ -41,6 +41,8 @@ export interface DiskLayout {
   /** The space for the largest log, and the part of it that this log takes up. */
   readonly logSpace: Rect;
   readonly log: Rect;
+  /** In records. A run starts with the default log, whose size its burst then changes. */
+  readonly capacity: number;
 }
 
 export interface FailoverLayout extends Metrics {
@@ -49,19 +51,22 @@ export interface FailoverLayout extends Metrics {
   readonly nodes: readonly NodeLayout[];
   readonly disk: DiskLayout;
   readonly grid: BrickGrid;
+  /** False if the chart of sizes needs all the height. */
+  readonly hasBands: boolean;
   readonly key: Rect;
   readonly chart: Rect;
 }
 
 const DESIGN = { w: 1_160, h: 620 };
 const MIN_TEXT_PX = 12;
+const MIN_BAND_ABOVE_SIZES_PX = 100;
 const NODE_COUNT = 6;
 /** Bricks are sized for a log of this size, so that a smaller log looks smaller. */
 const FULL_SIZE_LOG_BYTES = 1e9;
 
 /** The shares of the writer, a gap, storage, a gap and the target. */
 const WIDE_COLUMNS = [0.14, 0.075, 0.44, 0.15, 0.195];
-const NARROW_COLUMNS = [0.165, 0.045, 0.485, 0.05, 0.255];
+const NARROW_COLUMNS = [0.172, 0.045, 0.478, 0.05, 0.255];
 
 function metricsFor({ widthPx, bottomY, narrow }: QuestionViewport): Metrics {
   const scale = clamp(Math.min(widthPx / DESIGN.w, bottomY / DESIGN.h), 0.66, 1.5);
@@ -120,7 +125,7 @@ function placeNodes(storage: Rect, metrics: Metrics): readonly NodeLayout[] {
   });
 }
 
-function placeDisk(storage: Rect, metrics: Metrics): Omit<DiskLayout, 'log'> {
+function placeDisk(storage: Rect, metrics: Metrics): Omit<DiskLayout, 'log' | 'capacity'> {
   const { isNarrow, px } = metrics;
   const padPx = isNarrow ? 5 : px(10);
   const x = storage.x + (isNarrow ? padPx : gutterPx(metrics));
@@ -134,7 +139,7 @@ function placeDisk(storage: Rect, metrics: Metrics): Omit<DiskLayout, 'log'> {
 
 /** The bars of the log's sizes are the subject of their step, so they get more height than a timeline. */
 function chartHeightPx({ trials }: FailoverModel, heightPx: number): number {
-  return Math.round(trials ? Math.max(heightPx * 0.4, 116) : clamp(heightPx * 0.23, 68, 200));
+  return Math.round(trials ? heightPx * 0.4 : clamp(heightPx * 0.23, 68, 200));
 }
 
 export function layOutFailover(model: FailoverModel, viewport: QuestionViewport): FailoverLayout {
@@ -156,20 +161,24 @@ export function layOutFailover(model: FailoverModel, viewport: QuestionViewport)
     keyPx,
   );
   const { logBytes = 0, recordBytes = Infinity } = model.mysql?.recording ?? {};
+  const hasBands = !model.trials || bandPx >= MIN_BAND_ABOVE_SIZES_PX;
   const { logSpace } = disk;
   const maxBytes = Math.max(logBytes, FULL_SIZE_LOG_BYTES);
   const grid = fitBricks(logSpace, Math.ceil(maxBytes / recordBytes));
   // A smaller log keeps the shape of the largest.
   const rows = Math.ceil((logSpace.h / grid.pitchY) * Math.sqrt(logBytes / maxBytes)) || 1;
-  const log = pileBounds(logSpace, grid, Math.round(logBytes / recordBytes), rows);
+  const capacity = Math.round(logBytes / recordBytes);
   return {
     ...metrics,
     aurora,
     mysql,
     nodes: placeNodes(aurora.storage, metrics),
-    disk: { ...disk, log },
+    disk: { ...disk, capacity, log: pileBounds(logSpace, grid, capacity, rows) },
     grid,
-    key,
-    chart: { ...key, y: bottom(key), h: chartPx - 2 },
+    hasBands,
+    key: hasBands ? key : { ...key, y: bottomY - keyPx },
+    chart: hasBands
+      ? { ...key, y: bottom(key), h: chartPx - 2 }
+      : { ...key, y: top, h: bottomY - top - keyPx },
   };
 }

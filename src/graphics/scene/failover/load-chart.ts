@@ -1,5 +1,5 @@
 /** Charts both piles during the burst. Each of MySQL's checkpoints cuts a step out of its pile. */
-import { max, mean, pairs } from 'd3-array';
+import { max, mean, pairs, rollups } from 'd3-array';
 import { scaleLinear } from 'd3-scale';
 import type { AuroraState, FailoverModel, Sample } from '../../../analysis/failover/model.ts';
 import { formatRedo } from '../../../text/redo-size.ts';
@@ -44,18 +44,25 @@ export function planLoadChart(model: FailoverModel, layout: FailoverLayout): Loa
   const maxRecords = Math.max(capacity, max(during(aurora.samples), (s) => meanPile(s.state)) ?? 0);
   const xOf = scaleLinear([fromUs, toUs], [plot.x, right(plot)]).clamp(true);
   const yOf = scaleLinear([0, maxRecords], [bottom(plot), plot.y + layout.px(10)]);
-  const line = <S>(samples: readonly Sample<S>[], recordsOf: (state: S) => number): Point[] =>
-    during(samples)
-      .map(({ timeUs, state }) => ({ x: xOf(timeUs), y: yOf(recordsOf(state)) }))
-      .filter(({ x }, k, all) => Math.floor(x) !== Math.floor(all[k + 1]?.x ?? -1));
+  /** Averages the samples in steps of `stepPx`. */
+  const line = <S>(
+    samples: readonly Sample<S>[],
+    recordsOf: (state: S) => number,
+    stepPx: number,
+  ): Point[] =>
+    rollups(
+      during(samples),
+      (step) => yOf(mean(step, ({ state }) => recordsOf(state)) ?? 0),
+      ({ timeUs }) => Math.ceil(xOf(timeUs) / stepPx) * stepPx,
+    ).map(([x, y]) => ({ x, y }));
   return {
     title,
     plot,
     fromUs,
     lengthUs: toUs - fromUs,
     xOf,
-    aurora: line(aurora.samples, meanPile),
-    mysql: line(mysql.samples, ({ pile }) => pile.records),
+    aurora: line(aurora.samples, meanPile, 8),
+    mysql: line(mysql.samples, ({ pile, pendingRecords }) => pile.records + pendingRecords, 1),
     checkpointXs: mysql.checkpointsUs.map((us) => xOf(us)),
     stalls: pairs(during(mysql.samples))
       .filter(([{ state }]) => state.stalledWrites > 0)
@@ -115,7 +122,7 @@ export function drawLoad(pen: Pen, layout: FailoverLayout, chart: LoadChart, tim
   const area = [mysql[0]?.x ?? nowX, floorY, ...flattenPoints(mysql), nowX, floorY];
   pen.poly('mysql-area', 'mark', area, { fill: colors.ackTint }, true);
   pen.poly('mysql', 'mark', flattenPoints(mysql), { stroke: colors.ackStroke, width: 2 });
-  pen.poly('aurora', 'mark', flattenPoints(aurora), { stroke: colors.text, width: 1.5 });
+  pen.poly('aurora', 'mark', flattenPoints(aurora), { stroke: colors.text, width: 1.25 });
   const y = chart.capacityY;
   pen.lines('capacity', 'ruler', [plot.x, y, nowX, y], {
     stroke: colors.lineStrong,
@@ -128,7 +135,7 @@ export function drawLoad(pen: Pen, layout: FailoverLayout, chart: LoadChart, tim
   pen.lines('stalls', 'mark', stalls, { stroke: colors.failStroke, width: 3 });
   const style = { stroke: colors.pageStroke, isSolid: true };
   // The pages of a small log's many checkpoints would cover each other.
-  const pagePx = Math.min(layout.px(14), plot.w / chart.checkpointXs.length);
+  const pagePx = Math.min(layout.px(14), (0.7 * plot.w) / chart.checkpointXs.length);
   chart.checkpointXs.forEach((x, k) => {
     if (x <= nowX) drawPageIcon(pen, `checkpoint-${k}`, { x, y: plot.y }, pagePx, style);
   });
@@ -141,5 +148,7 @@ export function drawLoad(pen: Pen, layout: FailoverLayout, chart: LoadChart, tim
       fill: colors.text,
     },
   ];
-  drawSeriesLabels(pen, { ...plot, w: nowX - plot.x }, labels, { face: layout.face(13, 650) });
+  drawSeriesLabels(pen, { ...plot, w: nowX - plot.x + 2, h: plot.h - 3 }, labels, {
+    face: layout.face(13, 650),
+  });
 }

@@ -1,7 +1,7 @@
 import type { Note } from '../../../analysis/cluster-model/model.ts';
 import type { MysqlRecording, MysqlState, Side } from '../../../analysis/failover/model.ts';
 import { formatRedo } from '../../../text/redo-size.ts';
-import { drawPageIcon, PAGE_ASPECT, textColor } from '../cluster/marks.ts';
+import { drawPageIcon, fitText, PAGE_ASPECT, textColor } from '../cluster/marks.ts';
 import { after, drawLabel } from '../compare/clusters/label.ts';
 import { bottom, center, insetRect, rect } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
@@ -13,7 +13,7 @@ import { mysqlText } from './side-text.ts';
 import { BURST_TRIP_US, drawBrickAt, drawWire, flowPoints, wireBetween } from './wires.ts';
 
 const REPLAY_TRIP_US = 900_000;
-const PAGE_ICONS = 8;
+const PAGE_ICONS = 6;
 
 function wiresOf({ mysql: { writer, storage, target }, disk }: FailoverLayout) {
   const pagesY = Math.round(center(disk.pages).y);
@@ -26,15 +26,16 @@ function wiresOf({ mysql: { writer, storage, target }, disk }: FailoverLayout) {
   };
 }
 
-function pileFigure({ state: { pile, target }, recording }: Side<MysqlRecording>): Note {
-  const size = (records: number): string => formatRedo(records * recording.recordBytes);
-  const left = size(pile.records);
+/** The wordings follow the size. */
+function pileFigure({ pile, target }: MysqlState): Note & { readonly records: number } {
+  const { records, replayed } = pile;
   if (target.status === 'open')
-    return { wordings: [`${size(pile.replayed)} replayed`], tone: 'plain' };
+    return { records: replayed, wordings: [' replayed'], tone: 'plain' };
   if (target.status === 'recovering')
-    return { wordings: [`${left} left to replay`, `${left} left`], tone: 'fail' };
+    return { records, wordings: [' left to replay', ' left', ''], tone: 'fail' };
   return {
-    wordings: [`${left} that no page has yet`, `${left} not in pages`, left],
+    records,
+    wordings: [' that no page has yet', ' not in pages', ' of redo', ''],
     tone: 'ack',
   };
 }
@@ -52,7 +53,6 @@ function drawPages(pen: Pen, layout: FailoverLayout, { isFlushing }: MysqlState)
   const wordings = [
     'pages, written by MySQL at each checkpoint',
     'pages, from checkpoints',
-    'checkpoint pages',
     'pages',
   ];
   const style = { face: layout.face(13), fill: pageText };
@@ -60,10 +60,11 @@ function drawPages(pen: Pen, layout: FailoverLayout, { isFlushing }: MysqlState)
 }
 
 /** Draws the log as a bin, with a place for each brick that it can hold. */
-function drawLog(pen: Pen, { disk: { log }, grid }: FailoverLayout, state: MysqlState): void {
+function drawLog(pen: Pen, { disk, grid }: FailoverLayout, state: MysqlState): void {
+  const { log } = disk;
   const { colors } = pen;
   const { pile, pendingRecords, keepsFilling } = state;
-  const capacity = brickCount(pile.capacity ?? 0, grid);
+  const capacity = brickCount(disk.capacity, grid);
   const stored = brickCount(pile.records + pile.replayed, grid);
   const used = Math.min(capacity, brickCount(pile.records + pile.replayed + pendingRecords, grid));
   drawBricks(pen, 'free', log, grid, [used, capacity], mixColors(colors.card, colors.line, 0.4));
@@ -104,13 +105,17 @@ function drawDisk(pen: Pen, layout: FailoverLayout, side: Side<MysqlRecording>):
   drawPages(pen, layout, side.state);
   drawLog(pen, layout, side.state);
   const takenPx = drawLogName(pen, layout, side);
-  const { wordings, tone } = pileFigure(side);
+  const { records, wordings, tone } = pileFigure(side.state);
   const style = {
     face: layout.face(figure.h < 20 ? 12 : 18, 700),
     fill: textColor(pen.colors, tone),
   };
   const y = takenPx > 0 ? figure.y : figure.y + log.y - logSpace.y - 2;
-  drawLabel(pen, 'figure', wordings, { ...figure, y, w: figure.w - takenPx - 6 }, style);
+  // The wording must not change with the width of the digits.
+  const widestPx = pen.measure(formatRedo(888e6), style.face.font);
+  const wording = fitText(pen, wordings, style.face, figure.w - takenPx - widestPx - 6);
+  const text = formatRedo(records * side.recording.recordBytes) + wording;
+  drawLabel(pen, 'figure', [text], { ...figure, y, w: figure.w - takenPx }, style);
 }
 
 /** Writes that wait for space in the log queue up above their wire, from its end. */

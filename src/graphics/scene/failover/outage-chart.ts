@@ -119,6 +119,6 @@ export function drawOutages(pen: Pen, layout: FailoverLayout, chart: OutageChart
     pen,
     chart.plot,
     chart.xOf(timeUs - crashUs),
-    chart.rows.map(({ track }) => track),
+    chart.rows.filter(({ result }) => result && timeUs > result.openUs).map(({ track }) => track),
   );
 }

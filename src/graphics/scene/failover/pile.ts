@@ -5,6 +5,7 @@ import { bottom, clamp, rect } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 
 import { mixColors } from '../theme/color.ts';
+import type { SceneColors } from '../theme/scene-colors.ts';
 
 /** The size of a brick with its gap. Piles that share a grid can be compared by eye. */
 export interface BrickGrid {
@@ -75,16 +76,11 @@ export function drawBricks(
   pen.lines(name, 'pip', points, { stroke, width: h, dash: [w, pitchX - w], cap: 'butt' });
 }
 
+export const replayedFill = ({ card, ack }: SceneColors): string => mixColors(card, ack, 0.3);
+
 /** Fills `box` row by row from its floor. Replayed records stay as pale bricks above the rest. */
 export function drawPile(pen: Pen, box: Rect, grid: BrickGrid, { records, replayed }: Pile): void {
   const [left, all] = [brickCount(records, grid), brickCount(records + replayed, grid)];
   drawBricks(pen, 'bricks', box, grid, [0, left], pen.colors.ack);
-  drawBricks(
-    pen,
-    'replayed',
-    box,
-    grid,
-    [left, all],
-    mixColors(pen.colors.card, pen.colors.ack, 0.3),
-  );
+  drawBricks(pen, 'replayed', box, grid, [left, all], replayedFill(pen.colors));
 }

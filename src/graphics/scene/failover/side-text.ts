@@ -9,7 +9,7 @@ import type {
   Side,
   SideState,
 } from '../../../analysis/failover/model.ts';
-import { formatCount, formatNumber } from '../../../text/format.ts';
+import { formatCount, formatNumber, plural } from '../../../text/format.ts';
 import { formatRedo } from '../../../text/redo-size.ts';
 import { formatOutage } from './chart-frame.ts';
 
@@ -46,16 +46,16 @@ function verdictOf({ writer }: SideState, result: FailoverResult | null): Note {
   return note('ack', `open after ${span}`, `open: ${span}`, span);
 }
 
-function writerText(name: string, { writer, commits }: SideState, status: Note | null): CardText {
-  const counts = [formatCount(commits, 'commit'), formatNumber(commits)];
+function writerText(name: string, { writer, commits }: SideState, stall: Note | null): CardText {
   const isDown = writer.status === 'down';
-  const second = isDown ? note('plain', 'before the crash', 'commits') : status;
+  const unit = plural(commits, 'commit');
   return {
     names: [name],
     cache: isDown ? note('fail', 'down: cache lost', 'down') : note('plain', 'cache'),
     notes: [
-      note(isDown ? 'plain' : 'ack', ...counts),
-      second ?? note('plain', 'taking writes', 'commits'),
+      note('ack', formatNumber(commits)),
+      note('plain', `${unit} ${isDown ? 'until then' : 'so far'}`, unit),
+      ...(stall ? [stall] : []),
     ],
   };
 }

@@ -116,7 +116,12 @@ function drawPublished(pen: Pen, { face }: FailoverLayout, line: Rect, xOf: Scal
     {
       min: 0,
       ...aurora,
-      wordings: [`Aurora: typically ${under}`, `Aurora: ${under}`, `Aurora <${aurora.max} s`],
+      wordings: [
+        `Aurora: typically ${under}`,
+        `Aurora: ${under}`,
+        `Aurora <${aurora.max} s`,
+        under,
+      ],
     },
     {
       ...multiAz,
@@ -124,6 +129,7 @@ function drawPublished(pen: Pen, { face }: FailoverLayout, line: Rect, xOf: Scal
         `RDS Multi-AZ: typically ${between}`,
         `Multi-AZ: ${between}`,
         `MySQL ${between}`,
+        `RDS ${between}`,
         between,
       ],
     },
@@ -147,22 +153,25 @@ function drawPublished(pen: Pen, { face }: FailoverLayout, line: Rect, xOf: Scal
 export function drawSizeChart(pen: Pen, layout: FailoverLayout, rows: readonly SizeRow[]): void {
   const { colors } = pen;
   const { chart, face, px, isNarrow } = layout;
-  const [namePx, loadPx] = isNarrow ? [0.2, 0.28] : [0.14, 0.31];
+  const [namePx, loadPx] = isNarrow ? [0.26, 0.245] : [0.14, 0.31];
   const column = (from: number, to: number, y: number, h: number): Rect =>
     rect(Math.round(chart.x + chart.w * from), y, chart.w * (to - from) - (to < 1 ? px(12) : 0), h);
   const cells = (y: number, h: number) => ({
-    name: column(0, namePx, y, h),
+    name: rect(chart.x, y, chart.w * namePx - 2, h),
     load: column(namePx, namePx + loadPx, y, h),
     outage: column(namePx + loadPx, 1, y, h),
   });
   const [headPx, footPx] = [Math.max(16, px(30)), Math.max(19, px(28))];
-  const rowPx = Math.min(px(36), Math.floor((chart.h - headPx - footPx) / rows.length));
+  const rowPx = Math.min(
+    Math.max(32, px(36)),
+    Math.floor((chart.h - headPx - footPx) / rows.length),
+  );
   const head = cells(chart.y, headPx);
   const heading = (name: string, wordings: Wordings, cell: Rect): number =>
     drawLabel(pen, name, wordings, cell, { face: face(15, 700), fill: colors.text });
   heading(
     'load',
-    ['Throughput: commits during the burst', 'Throughput, in commits', 'Throughput'],
+    ['Throughput: commits during the burst', 'Throughput, in commits', 'Throughput', 'Speed'],
     head.load,
   );
   heading(
@@ -178,11 +187,14 @@ export function drawSizeChart(pen: Pen, layout: FailoverLayout, rows: readonly S
   const axisUs = Math.max(longestUs, PUBLISHED_FAILOVER_SECONDS.multiAz.max * 1e6);
   const xOf = scaleLinear([0, axisUs], [head.outage.x, right(head.outage)]);
   const maxCommits = max(rows, ({ load }) => load?.commits) || 1;
+  // All rows are worded alike.
+  const fits = (name = ''): boolean => pen.measure(name, face(14, 700).font) <= head.name.w;
+  const wording = [0, 1].find((k) => rows.every(({ names }) => fits(names[k]))) ?? 2;
   rows.forEach((row, k) => {
     const { name, load, outage } = cells(chart.y + headPx + k * rowPx, rowPx);
     pen.withOwner(`row-${k}`, 1, () => {
       const style = row.isShown ? { face: face(14, 700), fill: colors.text } : { face: face(14) };
-      drawLabel(pen, 'name', row.names, name, style);
+      drawLabel(pen, 'name', row.names.slice(Math.min(wording, row.names.length - 1)), name, style);
       drawLoadCell(pen, layout, load, row, maxCommits);
       drawOutageCell(pen, layout, outage, row, xOf);
     });

@@ -32,7 +32,7 @@ const outageOf = (
 
 const logNames = (bytes: number): Wordings => {
   const size = formatRedo(bytes);
-  return [`MySQL, ${size} log`, `${size} log`, size];
+  return [`MySQL, ${size} log`, `MySQL ${size}`, size];
 };
 
 export function sizeRows(
@@ -55,7 +55,7 @@ export function sizeRows(
     row(['Aurora'], aurora?.recording.result ?? null, true),
     ...trials.map(({ logBytes, isIdle, result }) =>
       isIdle
-        ? row(['MySQL, idle', 'idle'], result, false, true)
+        ? row(['MySQL, idle', 'MySQL idle', 'idle'], result, false, true)
         : row(
             logNames(logBytes),
             result,

@@ -1,4 +1,5 @@
 import type { AuroraEvent, AuroraSystem } from '../../sim/aurora/aurora-event.ts';
+import { initialSegmentsOnHost } from '../../sim/aurora/cluster/cluster.ts';
 import { bufferCacheOf } from '../../sim/aurora/instance/surviving-cache.ts';
 import type { NoteOf } from '../../sim/aurora/notes/notes.ts';
 import { getInstance } from '../../sim/aurora/view/view-actors.ts';
@@ -13,13 +14,15 @@ import { CommitTally, failoverTimes, sampleStates } from './sampler.ts';
 
 const TARGET_ID = replicaId(0);
 
-/** Simulates a new timeline, in which the first replica takes over from the writer. */
+/** Simulates a new timeline of one protection group, in which the first replica takes over. */
 export function* recordAurora(
   timeline: Timeline<AuroraSystem>,
   untilUs: Micros,
 ): Generator<void, AuroraRecording, void> {
   const world = timeline.kernel;
-  const { hosts, config } = world.network.cluster;
+  const { cluster } = world.network;
+  const { config } = cluster;
+  const hosts = cluster.hosts.filter((id) => initialSegmentsOnHost(cluster, id).length > 0);
   let phases = startAuroraPhases(config);
   const commits = new CommitTally();
   const openings: NoteOf<'volume-opened'>[] = [];

@@ -38,7 +38,8 @@ describe('a pile', () => {
           ({ page, lsn }) => lsn > (pages[page - firstPage]?.versions.at(-1)?.lsn ?? 0),
         );
       }).length;
-    const { hosts } = world.network.cluster;
+    const hosts = aurora.samples[0].state.nodes.map(({ id }) => id);
+    expect(hosts).toHaveLength(6);
     for (const timeUs of [millis(25), millis(45), CRASH_US, seconds(10)]) {
       timeline.seek(endOfInstant(timeUs));
       expect(hosts.map((id) => auroraPile(world, id).records)).toEqual(hosts.map(countOn));
@@ -51,7 +52,8 @@ describe('a pile', () => {
   it('on MySQL’s disk is the same, lies still through both waits, and is what is replayed', () => {
     const timeline = createComparedTimeline(run);
     timeline.seek(endOfInstant(seconds(1)));
-    const { store } = timeline.kernel.actor(VOLUME_IDS.B)?.context as BlockVolume;
+    const disk = timeline.kernel.actor(VOLUME_IDS.B)?.context;
+    const { store } = disk as BlockVolume;
     const { length } = store.log
       .slice(0)
       .filter(({ page, lsn }) => lsn <= store.keptLsn && lsn > (get(store.pages, page)?.lsn ?? 0));

@@ -125,11 +125,17 @@ function drawRecovery(
   drawWire(pen, layout, 'answer', answer, { stroke: ackStroke, below, fill: ackText });
 }
 
-function drawServedPage(pen: Pen, layout: FailoverLayout, { box }: NodeLayout): void {
+function drawServedPage(
+  pen: Pen,
+  layout: FailoverLayout,
+  { box }: NodeLayout,
+  index: number,
+): void {
   const { pageStroke: stroke, pageText: fill } = pen.colors;
   const wire = wireBetween(box, layout.aurora.target, center(box).y);
-  const above = ['a page that a query needs', 'a requested page', 'a page'];
-  drawWire(pen, layout, 'served', wire, { stroke, fill, above });
+  // The label keeps away from the band's edges, and from the recovery's wires.
+  const side = [0, 3, 4].includes(index) ? 'below' : 'above';
+  drawWire(pen, layout, 'served', wire, { stroke, fill, [side]: ['a requested page', 'a page'] });
 }
 
 /** `served` may still be to come. */
@@ -156,7 +162,7 @@ export function drawAurora(
       pen.withOwner(node.id, 1, () =>
         drawNode(pen, layout, place, node, isServing ? served : null),
       );
-    if (isServing) drawServedPage(pen, layout, place);
+    if (isServing) drawServedPage(pen, layout, place, k);
   });
   if (target.status === 'recovering' || target.status === 'open')
     drawRecovery(pen, layout, side, served);

@@ -25,8 +25,12 @@ const recorded = auroraRecordingOf(shortCrash(1_000));
 const [large, small] = [mysqlRecordingOf(shortCrash(1_000)), mysqlRecordingOf(shortCrash(64))];
 if (!recorded.result || !large.result || !small.result) throw new Error('A failover is missing.');
 const { restartedUs, openUs } = large.result;
-const served = { timeUs: recorded.result.openUs + 500, node: 'B1', page: 25, appliedRecords: 2 };
-const aurora = { ...recorded, servedPages: [served] };
+const served = { timeUs: recorded.result.openUs + 500, page: 25, appliedRecords: 2 };
+const servedByEachNode = recorded.samples[0].state.nodes.map(({ id: node }) => ({
+  ...recorded,
+  servedPages: [{ ...served, node }],
+}));
+const aurora = servedByEachNode[2] ?? recorded;
 const REPLAY_US = (restartedUs + openUs) / 2;
 const trials = [
   { logBytes: 256e6, isIdle: true, result: { ...small.result, replayedRecords: 0 } },
@@ -83,7 +87,10 @@ function countBricks(item: ReturnType<typeof find>): number {
 describe.each(VIEWPORTS)('at $widthPx × $heightPx', (viewport) => {
   it('has no text that overlaps or is too small, and nothing outside the canvas', () => {
     const canvas = rect(0, 0, viewport.widthPx, viewport.heightPx);
-    for (const [moment, model] of Object.entries(MOMENTS)) {
+    const reads = servedByEachNode.map(
+      (each) => ['read', modelAt(END_US, { aurora: each })] as const,
+    );
+    for (const [moment, model] of [...Object.entries(MOMENTS), ...reads]) {
       const { scene } = draw(model, viewport);
       const misfits = sceneItems(scene).filter(
         (item) =>
@@ -154,7 +161,7 @@ it('says why each side waits, on a phone too', () => {
     expect(textOf(MOMENTS.restarting, viewport)).toMatch(/cache kept.*Multi-AZ/);
     expect(textOf(MOMENTS.replay, viewport)).toMatch(/builds page 25.*MB left/);
     for (const model of [MOMENTS.replay, MOMENTS.sizes])
-      expect(textOf(model, viewport).match(/our (setting|waits)/g)).toHaveLength(1);
+      expect(textOf(model, viewport).match(/our (setting|waits)/gi)).toHaveLength(1);
   }
 });
 

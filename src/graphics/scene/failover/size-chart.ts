@@ -179,6 +179,7 @@ export function drawSizeChart(pen: Pen, layout: FailoverLayout, rows: readonly S
     [
       'Outage: equal waits (our setting) + recovery',
       'Outage: our waits + recovery',
+      'Our waits + recovery',
       'Waits + recovery',
     ],
     head.outage,

@@ -284,7 +284,10 @@ const layers: Readonly<Record<string, Layer>> = {
   },
   'graphics/scene': {
     imports: ['analysis/wording', 'status/components', ...pureD3],
+    // This names the phases of a failover, and loads nothing that simulates one.
+    files: ['analysis/failover/phases.ts'],
     types: [
+      'analysis/failover',
       'analysis/two-clusters',
       'analysis/cluster-model',
       'analysis/experiments',

@@ -1,4 +1,5 @@
 /** Chooses the faults that Compare offers, the statements between them, and the moment of each. */
+import { CRASH_BURST_RATE, LOG_SIZES_MB } from '../../../scenario/comparison/burst.ts';
 import { FIRST_CONSOLE_SESSION } from '../../../sim/database/statements/connections.ts';
 import { type Micros, millis, seconds } from '../../../sim/engine/time.ts';
 import type { BaselineAct } from '../../../sim/mysql/act.ts';
@@ -19,11 +20,11 @@ const REPLICA_SESSION = FIRST_CONSOLE_SESSION + SESSION_COUNT;
 
 /** The steps of failovers, recoveries and resyncs, which last too briefly for a random gap to hit. */
 const MILESTONES = new Set(
-  'HELLO ROLE LOG_READ OPEN PREPARE READY SYNC COPIED SYNCED IN_SYNC GIVE_UP SILENCE STEP_DOWN TAKE_OVER BOOTED RESTORE STARTED SEND_BINLOG BINLOG COPY_ANEW'.split(
+  'HELLO ROLE LOG_READ OPEN PREPARE READY SYNC COPIED SYNCED IN_SYNC GIVE_UP SILENCE SERVER_STARTED REPLAY STEP_DOWN TAKE_OVER BOOTED RESTORE STARTED SEND_BINLOG BINLOG COPY_ANEW'.split(
     ' ',
   ),
 );
-const TIMEOUTS = new Set(['SILENCE', 'GIVE_UP', 'TIMEOUT', 'STILL_DOWN']);
+const TIMEOUTS = new Set(['SILENCE', 'GIVE_UP', 'TIMEOUT', 'STILL_DOWN', 'SERVER_STARTED']);
 
 const shortGapUs = (rng: SeededRng): Micros => rng.below(rng.pick([20, 500, 3_000, 30_000]));
 
@@ -83,6 +84,13 @@ function loadReplica(run: ObservedRun, rng: SeededRng): void {
   }
 }
 
+/** Resizes the log, and stops in the middle of a burst, so that the next fault finds a backlog. */
+function fillLog(run: ObservedRun, rng: SeededRng): void {
+  const [count, logMb] = [rng.between(5, 120), rng.pick([1, 8, ...LOG_SIZES_MB])];
+  run.act({ op: 'write', count, perSecond: CRASH_BURST_RATE, logMb });
+  run.wait(rng.below(Math.ceil(seconds(count) / CRASH_BURST_RATE)));
+}
+
 /** Stops shortly before a timeout fires. On Compare's slow clock, a click can do the same. */
 function approachTimeout(run: ObservedRun, rng: SeededRng): void {
   const timer = rng.pick(run.world.pending.filter(({ type }) => TIMEOUTS.has(type)));
@@ -103,8 +111,11 @@ function pause(run: ObservedRun, rng: SeededRng): void {
 }
 
 export function disturb(run: ObservedRun, rng: SeededRng, addsReplica: boolean): void {
+  // No run of an older engine resizes the log.
+  const { flushesGradually } = run.world.network.setup.config;
   for (let count = rng.between(2, 20); count > 0; count--) {
     if (addsReplica && !run.hasReplica && rng.chancePermille(500)) addReplica(run, rng);
+    if (flushesGradually && rng.chancePermille(150)) fillLog(run, rng);
     if (rng.chancePermille(600)) {
       (run.hasReplica ? loadReplica : sendStatements)(run, rng);
       run.wait(shortGapUs(rng));

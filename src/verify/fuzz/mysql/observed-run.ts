@@ -18,6 +18,7 @@ export type MysqlRule =
   | 'one primary'
   | 'no lost commit'
   | 'no commit without binlog'
+  | 'replay takes its time'
   | 'liveness'
   | 'healing'
   | 'replica has a prefix'
@@ -77,6 +78,7 @@ export class ObservedRun {
       this.#binlog.read(event);
       this.#readCommits(event);
       this.#readClient(event);
+      this.#checkReplay(event);
       if (!this.world.hasMessageDue()) this.#checkPrimaries();
       if (isDone?.(event)) untilUs = event.timeUs;
     }
@@ -88,6 +90,13 @@ export class ObservedRun {
     const states = Object.values(INSTANCE_IDS).map(this.stateOf);
     if (states.every((state) => state === 'open' || state === 'recovering'))
       this.report('one primary', `the instances are ${states.join(' and ')}`);
+  }
+
+  #checkReplay({ notes }: BaselineEvent): void {
+    const recordUs = this.world.network.setup.config.replayRecordUs ?? 0;
+    for (const note of notes)
+      if (note.type === 'recovered' && note.tookUs < note.records * recordUs)
+        this.report('replay takes its time', `${note.records} records took ${note.tookUs} µs`);
   }
 
   #readCommits({ envelope: { message }, notes }: BaselineEvent): void {

@@ -57,9 +57,9 @@ const hasScaledLog = ({ engine, source }: ClusterConfig): boolean =>
 
 /**
  * Returns a mirrored MySQL configuration with the same database, cache, workload and disks as an
- * Aurora cluster. The Lab's experiments are defined without the rules of engine 12 and later.
+ * Aurora cluster, but without the rules of engine 12 and later.
  */
-export const toLabMysqlConfig = (config: ClusterConfig): BaselineConfig => ({
+const toPlainMysqlConfig = (config: ClusterConfig): BaselineConfig => ({
   ...BASELINE_DEFAULTS,
   source: config.source,
   // MySQL's volume cannot grow, so it starts at the Aurora volume's maximum size.
@@ -80,7 +80,7 @@ export const toLabMysqlConfig = (config: ClusterConfig): BaselineConfig => ({
 });
 
 export const toMysqlConfig = (config: ClusterConfig): BaselineConfig => ({
-  ...toLabMysqlConfig(config),
+  ...toPlainMysqlConfig(config),
   ...(engineHasRule(config.engine, 'MySQL heals') && {
     healing: healingOf(config),
     bootUs: BOOT_US,
@@ -95,6 +95,12 @@ export const toMysqlConfig = (config: ClusterConfig): BaselineConfig => ({
   joinsOwnGroup: engineHasRule(config.engine, 'MySQL groups commits'),
   hasTwoPhaseCommit: engineHasRule(config.engine, 'MySQL recovery follows the binlog'),
 });
+
+/** The Lab ran engine 12 without its rules for MySQL, and keeps those results. */
+export const toLabMysqlConfig = (config: ClusterConfig): BaselineConfig =>
+  engineHasRule(config.engine, 'MySQL waits as long as Aurora')
+    ? toMysqlConfig(config)
+    : toPlainMysqlConfig(config);
 
 /**
  * Maps an Aurora instance or storage node to the corresponding MySQL instance or volume, or to null

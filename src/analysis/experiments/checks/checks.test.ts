@@ -13,10 +13,10 @@ it('the cross-check calculations import only each other', () => {
 });
 
 it('a hop delay has the expected median, p99 and mean', () => {
-  const cdf = delayCdf(HOP_DELAYS.blockVolume);
-  expect(cdf(600)).toBeCloseTo(0.5, 3);
-  expect(cdf(2_500)).toBeCloseTo(0.99, 3);
-  expect(expectedMaxDelayUs(1, cdf) / HOP_DELAYS.blockVolume.meanUs).toBeCloseTo(1, 2);
+  const cdf = delayCdf(HOP_DELAYS.pageRead);
+  expect(cdf(150)).toBeCloseTo(0.5, 3);
+  expect(cdf(1_000)).toBeCloseTo(0.99, 3);
+  expect(expectedMaxDelayUs(1, cdf) / HOP_DELAYS.pageRead.meanUs).toBeCloseTo(1, 2);
 });
 
 it('four volumes that are each 90% available have a combined availability of 0.9^4', () => {

@@ -43,8 +43,6 @@ export const HOP_DELAYS = {
   clientRtt: repeatDelay(2, fitLogNormal(250, 800)),
   persist: fitLogNormal(80, 600),
   pageRead: fitLogNormal(150, 1_000),
-  applyRecord: fitLogNormal(5, 20),
-  blockVolume: fitLogNormal(600, 2_500),
 } as const;
 
 export function delayCdf({ meanUs, variance }: LogNormalDelay): DelayCdf {

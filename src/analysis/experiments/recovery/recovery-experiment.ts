@@ -4,7 +4,8 @@
  * apply redo continuously. This file defines the sweep and its report. `recovery-run.ts` simulates
  * one crash on each system, and `checks/recovery-time.ts` calculates the expected times.
  */
-import { OMITTED_FAILOVER_STEPS, PUBLISHED_FAILOVER_TEXT } from '../../../text/failover-time.ts';
+import { BYTES_PER_MB, REPLAY_BYTES_PER_SECOND } from '../../../sim/mysql/config.ts';
+import { PUBLISHED_FAILOVER_TEXT } from '../../../text/failover-time.ts';
 import { formatNumber } from '../../../text/format.ts';
 import { estimateAuroraRecoveryUs, estimateMysqlRecoveryUs } from '../checks/recovery-time.ts';
 import {
@@ -21,6 +22,7 @@ import {
   type CrashSetup,
   measureAuroraRecovery,
   measureMysqlRecovery,
+  RECORD_MB,
   type RecoveryMeasurement,
   WRITES_PER_SECOND,
 } from './recovery-run.ts';
@@ -58,7 +60,7 @@ const buildCurve = (system: System, params: RecoveryParams, points: RecoveryPoin
     const calculatedUs =
       system === 'aurora'
         ? estimateAuroraRecoveryUs(groups, hostsPerZone)
-        : estimateMysqlRecoveryUs(groups, transactions);
+        : estimateMysqlRecoveryUs(transactions);
     return {
       x,
       ...summarizeSeeds(runs.map((run) => run[system].tookUs / 1_000)),
@@ -71,16 +73,20 @@ const buildCurve = (system: System, params: RecoveryParams, points: RecoveryPoin
 
 function describeRange(curve: Curve): string {
   const [first, last] = curveEndpoints(curve);
-  return `from ${formatThreeSignificantDigits(first.simulated)} to ${formatThreeSignificantDigits(last.simulated)} ms`;
+  const [unit, unitMs] = first.simulated < 1_000 ? ['ms', 1] : ['s', 1_000];
+  const [from, to] = [first, last].map(({ simulated }) =>
+    formatThreeSignificantDigits(simulated / unitMs),
+  );
+  return `from ${from} to ${to} ${unit}`;
 }
 
 const BASIS_TEXT = {
   log: `The writer crashes at ${WRITES_PER_SECOND} writes per second, on a volume of ${GROUP_COUNTS[0]} protection groups. MySQL’s checkpoints are disabled, so it replays the whole redo log.`,
   volume: `The writer crashes after ${TRANSACTION_COUNTS[0]} writes. In this model, recovery reads undo pages from every protection group: Aurora from many storage nodes, MySQL from one volume.`,
 };
-const CAVEATS_TEXT = `The time per hop and per replayed record is an estimate, so compare the shapes of the curves, not the milliseconds. Failure detection, ${OMITTED_FAILOVER_STEPS} are not included. The published recovery time is generally under 10 s (SIGMOD’17 §4.3). ${PUBLISHED_FAILOVER_TEXT}`;
+const CAVEATS_TEXT = `A record stands for ${formatNumber(RECORD_MB, { maximumSignificantDigits: 2 })} MB of redo, which MySQL replays at ${REPLAY_BYTES_PER_SECOND / BYTES_PER_MB} MB per second. That rate and the time per hop are estimates, so compare the shapes of the curves, not the times. Failure detection, the restart and DNS are not included. Aurora’s published recovery time is generally under 10 s (SIGMOD’17 §4.3). ${PUBLISHED_FAILOVER_TEXT}`;
 const CALCULATION_TEXT =
-  'The calculation adds up single hops: for Aurora, six round trips that each wait for the slowest response; for MySQL, every redo record and page. It ignores that Aurora retries a slow read on a second segment, which helps when there are few storage nodes.';
+  'The calculation adds up single hops for Aurora: six round trips that each wait for the slowest response. It ignores that Aurora retries a slow read on a second segment, which helps when there are few storage nodes. For MySQL, it divides the log’s size by the replay rate.';
 /** The tolerance is wide because the mean of only a few seeds is noisy. */
 const TOLERANCE_PERCENT = 30;
 
@@ -99,7 +105,8 @@ function buildReport(params: RecoveryParams, points: RecoveryPoints): CurvesRepo
     yUnit: 'ms until open',
     xLabel: params.over === 'log' ? 'writes in the redo log' : 'protection groups',
     yLabel: 'ms to recover',
-    scale: 'linear',
+    // Beside MySQL's seconds, a linear axis would hide that Aurora's time grows with the volume.
+    scale: params.over === 'log' ? 'linear' : 'log',
     curves: [aurora, mysql],
   };
 }

@@ -1,4 +1,4 @@
-import { toLabMysqlConfig } from '../../../scenario/comparison/counterpart.ts';
+import { toMysqlConfig } from '../../../scenario/comparison/counterpart.ts';
 import { mysqlInterventions } from '../../../scenario/comparison/mirrored.ts';
 import { LIGHT_WORKLOAD } from '../../../scenario/demonstrations/base-config.ts';
 import { createWorld } from '../../../scenario/open.ts';
@@ -16,6 +16,7 @@ import {
 import { Kernel } from '../../../sim/engine/kernel/kernel.ts';
 import { type Micros, millis, seconds } from '../../../sim/engine/time.ts';
 import { createBaselineModel } from '../../../sim/mysql/baseline.ts';
+import { BYTES_PER_MB, redoBytesOf } from '../../../sim/mysql/config.ts';
 import type { BaselineKernel } from '../../../sim/mysql/view.ts';
 
 /**
@@ -23,9 +24,11 @@ import type { BaselineKernel } from '../../../sim/mysql/view.ts';
  * up.
  */
 export const WRITES_PER_SECOND = 400;
+/** The real redo that one simulated record stands for. */
+export const RECORD_MB = redoBytesOf(1, DEFAULT_RUN.scenario.config) / BYTES_PER_MB;
 const DOWNTIME_US = millis(10);
 /** A recovery that takes longer than this is treated as an error. */
-const RECOVERY_TIMEOUT_US = seconds(10);
+const RECOVERY_TIMEOUT_US = seconds(1_000);
 
 /**
  * The parameters of a run in which the writer crashes under load and restarts with an empty cache.
@@ -123,11 +126,15 @@ export function measureMysqlRecovery(crash: CrashSetup): RecoveryMeasurement {
   const run = createCrashRun(crash);
   const untilUs = crashTimeUs(crash) + RECOVERY_TIMEOUT_US;
   const model = createBaselineModel({
-    ...toLabMysqlConfig(run.scenario.config),
+    ...toMysqlConfig(run.scenario.config),
     logCapacity: 100 * crash.transactions,
     flushEveryUs: untilUs,
   });
-  const world: BaselineKernel = new Kernel(model, run.seed, mysqlInterventions(run));
+  // The replay takes minutes, and refusing the workload for that long would not change it.
+  const workload = { ...run.scenario.config.workload, on: false };
+  const stop = interventionAt(crashTimeUs(crash) + DOWNTIME_US, { op: 'workload', workload });
+  const interventions = mysqlInterventions({ ...run, interventions: [...run.interventions, stop] });
+  const world: BaselineKernel = new Kernel(model, run.seed, interventions);
   for (let event = world.step(); event && event.timeUs < untilUs; event = world.step()) {
     const opened = event.notes.find((note) => note.type === 'recovered');
     if (opened) return { tookUs: opened.tookUs, records: opened.records, pages: opened.pages };

@@ -18,7 +18,7 @@ it('recovery time grows with the log only for MySQL, and matches the calculation
     'calculated least most published simulated why x',
   );
   expect(Math.abs(aurora.times - 1)).toBeLessThan(0.2);
-  expect(mysql.times).toBeGreaterThan(4);
+  expect(mysql.times / 40).toBeCloseTo(1, 0);
   expect(check).toMatchObject({ verdict: 'agrees' });
 }, 60_000);
 

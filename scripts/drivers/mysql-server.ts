@@ -7,7 +7,7 @@ import { createRequire } from 'node:module';
 import { type AddressInfo, createServer } from 'node:net';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import type { Workspace } from './workspace.ts';
+import type { Command, Workspace } from './workspace.ts';
 
 interface TextQuery {
   readonly sql: string;
@@ -18,6 +18,7 @@ interface TextQuery {
 export interface Session {
   readonly threadId: number;
   query(sql: string | TextQuery): Promise<[rows: unknown[][]]>;
+  on(event: 'error', listener: (error: Error) => void): void;
   destroy(): void;
 }
 
@@ -25,6 +26,10 @@ export interface MysqlServer {
   readonly port: number;
   /** Opens an administrator's session, which bypasses the proxy. */
   connect(database?: string): Promise<Session>;
+  /** Ends the server with SIGKILL, which leaves it no time to write anything. */
+  kill(): Promise<void>;
+  /** Starts it again on the same data. Resolves to its process ID once it accepts connections. */
+  restart(): Promise<number | undefined>;
 }
 
 export async function selectNumber(session: Session, sql: string): Promise<number> {
@@ -52,6 +57,17 @@ export function requireMysqlVersion(npmScript: string): string {
   process.exit(1);
 }
 
+async function launch(workspace: Workspace, command: Command) {
+  const running = workspace.start(command);
+  await new Promise<void>((resolve, reject) => {
+    createInterface(running.child.stderr).on('line', (line) => {
+      if (line.includes('ready for connections')) resolve();
+    });
+    void running.ended.then((log) => reject(new Error(`mysqld did not start:\n${log}`)));
+  });
+  return running;
+}
+
 /** Starts a server in the workspace's subfolder `name`, with `flags` added to its command line. */
 export async function startMysql(
   workspace: Workspace,
@@ -69,10 +85,10 @@ export async function startMysql(
     path('init.sql'),
     `SET sql_log_bin = 0;
     ALTER USER root@localhost IDENTIFIED BY '${password}';
-    CREATE USER app;
+    CREATE USER IF NOT EXISTS app;
     GRANT SELECT, INSERT, UPDATE ON \`shop%\`.* TO app;`,
   );
-  const { child, ended } = workspace.start([
+  const command: Command = [
     ...mysqld,
     `--port=${port}`,
     `--socket=${socketPath}`,
@@ -83,13 +99,8 @@ export async function startMysql(
     // The proxy must be able to read the statements.
     '--tls-version=',
     ...flags,
-  ]);
-  await new Promise<void>((resolve, reject) => {
-    createInterface(child.stderr).on('line', (line) => {
-      if (line.includes('ready for connections')) resolve();
-    });
-    void ended.then((log) => reject(new Error(`mysqld did not start:\n${log}`)));
-  });
+  ];
+  let running = await launch(workspace, command);
   const mysql = createRequire(join(workspace.folder, 'package.json'))('mysql2/promise');
   const options = {
     socketPath,
@@ -100,5 +111,16 @@ export async function startMysql(
     // Like the mysql client, count the rows that a statement changes, not those that it finds.
     flags: ['-FOUND_ROWS'],
   };
-  return { port, connect: (database) => mysql.createConnection({ ...options, database }) };
+  return {
+    port,
+    connect: (database) => mysql.createConnection({ ...options, database }),
+    async kill() {
+      running.child.kill('SIGKILL');
+      await running.ended;
+    },
+    async restart() {
+      running = await launch(workspace, command);
+      return running.child.pid;
+    },
+  };
 }

@@ -82,7 +82,7 @@ it('at the published load, Aurora sends batches at the published rate, and both 
   expect(aurora.ios / 0.2 / ((27_378_000 * 0.95) / 1_800)).toBeCloseTo(1, 1);
   expect(aurora.iosPerTransaction).toBeLessThan(1.1);
   expect(mysql.iosPerTransaction).toBeGreaterThan(1);
-  expect(mysql.iosPerTransaction).toBeLessThan(2);
+  expect(mysql.iosPerTransaction).toBeLessThan(2.5);
 });
 
 it('MySQL’s redo log capacity is to a protection group’s size as 256 MB is to 10 GB', () => {

@@ -22,10 +22,11 @@ import { activeInstanceMachine, standbyInstanceMachine } from './server/mysql-ch
  * added without coverage.
  */
 const INSTANCE = {
+  '': 'SET_LOG_SIZE',
   open: `QUERY RUN RAW WRITTEN STAGED PAGE_READ FLUSH PURGE GIVE_UP BEAT HELLO READY ALL_READ SYNCED
     VOLUME_UP SEND_SNAPSHOT SEND_BINLOG STEP_DOWN→starting CRASH→down`,
   recovering: `QUERY LOG_READ PAGE_READ REPLAY WRITTEN OPEN→open BEAT HELLO VOLUME_UP CRASH→down
-    STEP_DOWN→starting DEMOTE→starting`,
+    SERVER_STARTED STEP_DOWN→starting DEMOTE→starting`,
   'standing by': `QUERY STAGE WRITTEN HEARTBEAT HELLO VOLUME_UP SILENCE→recovering PREPARE→resyncing
     STORAGE_FAILED TAKE_OVER→recovering CRASH→down`,
   resyncing: `QUERY PREPARE STAGE WRITTEN SYNC COPIED HELLO VOLUME_UP IN_SYNC→standing_by CRASH→down
@@ -105,6 +106,7 @@ function pathsOf(value: StateValue): readonly string[] {
 const nodeAt = (machine: AnyStateMachine, path: string): Node | undefined =>
   path
     .split('.')
+    .filter(Boolean)
     .reduce<Node | undefined>((node, name) => node?.states?.[name], machine.config as Node);
 
 /**
@@ -112,7 +114,9 @@ const nodeAt = (machine: AnyStateMachine, path: string): Node | undefined =>
  * the event.
  */
 function rowTaken(machine: AnyStateMachine, type: string, before: StateValue, after: StateValue) {
-  const path = pathsOf(before).findLast((each) => type in (nodeAt(machine, each)?.on ?? {}));
+  const path = ['', ...pathsOf(before)].findLast(
+    (each) => type in (nodeAt(machine, each)?.on ?? {}),
+  );
   if (path === undefined) return null;
   const moved = pathsOf(before).at(-1) !== pathsOf(after).at(-1);
   const branches = [nodeAt(machine, path)?.on?.[type]].flat().map(targetOf);
@@ -322,6 +326,14 @@ const RUNS: readonly (readonly [
     seconds(1),
   ],
   [{ source: 'records', cachePages: 16 }, [], seconds(1)],
+  [
+    { takeover: { heartbeatUs: 10_000, silenceUs: 70_000, startUs: 110_000 } },
+    [
+      [10_000, { op: 'write', count: 3, logMb: 64 }],
+      [50_000, crash('mysqlA')],
+    ],
+    300_000,
+  ],
   // A statement times out because a volume never acknowledges its write.
   [
     { ...SHORT_TIMEOUTS, standbyTimeoutUs: seconds(60) },

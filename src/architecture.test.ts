@@ -115,6 +115,7 @@ const questionRenderers = [
     (file) => `lesson-diagrams/${file}`,
   ),
   'compare/race-renderer.ts',
+  'failover/failover-renderer.ts',
   'group-map/group-map.ts',
   'experiments/odds-renderer.ts',
 ].map((file) => `graphics/scene/${file}`);
@@ -131,6 +132,7 @@ const questionLayer = (...below: readonly string[]): Layer => ({
     'analysis/operations',
     'analysis/cluster-model',
     'analysis/experiments',
+    'analysis/failover',
     ...subjects,
     'scenario',
     'status/cluster',

@@ -11,10 +11,10 @@ import { after, drawLabel } from '../compare/clusters/label.ts';
 import { bottom, center, pointBetween, right } from '../drawing/geometry.ts';
 import { drawGlyph } from '../drawing/glyphs.ts';
 import type { Pen } from '../drawing/pen.ts';
+import { brickSize, drawPile, pileBounds } from '../drawing/pile.ts';
 import { drawBand, drawPlate } from './band.ts';
 import { formatOutage } from './chart-frame.ts';
 import type { FailoverLayout, NodeLayout } from './layout.ts';
-import { brickSize, drawPile, pileBounds } from './pile.ts';
 import { auroraText, resultSoFar } from './side-text.ts';
 import {
   BURST_TRIP_US,

@@ -12,6 +12,7 @@ import {
 import type { Scene } from '../drawing/display-list.ts';
 import { encloses, rect } from '../drawing/geometry.ts';
 import { Pen } from '../drawing/pen.ts';
+import { drawPile, fitBricks } from '../drawing/pile.ts';
 import { createQuestionViewport } from '../lesson-diagrams/question-viewport.ts';
 import { questionViewportInWindow } from '../lesson-diagrams/window.testkit.ts';
 import { estimateTextWidth } from '../measure.testkit.ts';
@@ -19,7 +20,6 @@ import { findIllegibleTexts, sceneItems, sceneTexts } from '../texts.testkit.ts'
 import { sceneColors } from '../theme/scene-colors.ts';
 import { createFailoverRenderer } from './failover-renderer.ts';
 import { layOutFailover } from './layout.ts';
-import { drawPile, fitBricks } from './pile.ts';
 
 const recorded = auroraRecordingOf(shortCrash(1_000));
 const [large, small] = [mysqlRecordingOf(shortCrash(1_000)), mysqlRecordingOf(shortCrash(64))];

@@ -4,8 +4,8 @@ import { formatRedo } from '../../../text/redo-size.ts';
 import { after, drawLabel } from '../compare/clusters/label.ts';
 import { center } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
+import { replayedFill } from '../drawing/pile.ts';
 import type { FailoverLayout } from './layout.ts';
-import { replayedFill } from './pile.ts';
 import { drawBrickAt } from './wires.ts';
 
 /** Says what a brick stands for and, as far as there is space, what its colors mean. */

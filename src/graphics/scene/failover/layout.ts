@@ -3,9 +3,9 @@ import type { FailoverModel } from '../../../analysis/failover/model.ts';
 import { font } from '../cluster/marks.ts';
 import type { Rect } from '../drawing/display-list.ts';
 import { bottom, clamp, insetRect, rect, right } from '../drawing/geometry.ts';
+import { type BrickGrid, fitBricks, pileBounds } from '../drawing/pile.ts';
 import type { QuestionViewport } from '../lesson-diagrams/question-viewport.ts';
 import type { CanvasFont } from '../theme/fonts.ts';
-import { type BrickGrid, fitBricks, pileBounds } from './pile.ts';
 
 export interface Metrics {
   readonly isNarrow: boolean;

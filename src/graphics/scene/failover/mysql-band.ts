@@ -5,10 +5,10 @@ import { drawPageIcon, fitText, PAGE_ASPECT, textColor } from '../cluster/marks.
 import { after, drawLabel } from '../compare/clusters/label.ts';
 import { bottom, center, insetRect, rect } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
+import { brickCount, brickSize, drawBricks, drawPile } from '../drawing/pile.ts';
 import { mixColors } from '../theme/color.ts';
 import { drawBand, drawPlate } from './band.ts';
 import type { FailoverLayout } from './layout.ts';
-import { brickCount, brickSize, drawBricks, drawPile } from './pile.ts';
 import { mysqlText } from './side-text.ts';
 import { BURST_TRIP_US, drawBrickAt, drawWire, flowPoints, wireBetween } from './wires.ts';
 

@@ -5,8 +5,8 @@ import { drawLabel } from '../compare/clusters/label.ts';
 import type { Point, Rect } from '../drawing/display-list.ts';
 import { pointBetween, rect, right } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
+import { brickSize } from '../drawing/pile.ts';
 import type { FailoverLayout } from './layout.ts';
-import { brickSize } from './pile.ts';
 
 export type Wire = readonly [from: Point, to: Point];
 

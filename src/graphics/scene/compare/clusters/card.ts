@@ -13,7 +13,7 @@ import {
 import type { Point, Rect } from '../../drawing/display-list.ts';
 import { bottom, center, clamp, rect, right } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';
-import { drawPile, fitBricks } from '../../failover/pile.ts';
+import { drawPile, fitBricks } from '../../drawing/pile.ts';
 import { drawLabel } from './label.ts';
 
 export interface CardPlace extends MachinePlace {

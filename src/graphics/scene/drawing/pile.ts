@@ -1,11 +1,10 @@
 /** Draws a pile of redo records as bricks, in any box. */
 import type { Pile } from '../../../analysis/failover/model.ts';
-import type { Rect } from '../drawing/display-list.ts';
-import { bottom, clamp, rect } from '../drawing/geometry.ts';
-import type { Pen } from '../drawing/pen.ts';
-
 import { mixColors } from '../theme/color.ts';
 import type { SceneColors } from '../theme/scene-colors.ts';
+import type { Rect } from './display-list.ts';
+import { bottom, clamp, rect } from './geometry.ts';
+import type { Pen } from './pen.ts';
 
 /** The size of a brick with its gap. Piles that share a grid can be compared by eye. */
 export interface BrickGrid {

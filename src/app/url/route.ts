@@ -129,7 +129,7 @@ export function parseRunRoute(text: string, isSimple: boolean) {
   const { link, adjusted, madeWith } = decoded.value;
   const { q, ch, puzzle, list, view, step, ...ui } = link.ui;
   const screen = parseScreen(link.ui, isSimple);
-  const isOutdated = isLessonScreen(screen) && isRunOutdated(link.ui);
+  const isOutdated = isLessonScreen(screen) && isRunOutdated(link.ui, link.run);
   const route: RunRoute = {
     ...link,
     kind: 'run',

@@ -151,8 +151,8 @@ export const MISCONCEPTIONS: readonly Misconception[] = [
     claim: 'Failover is fast because the replica already has all the data loaded.',
     verdict: 'corrected',
     correction:
-      'A replica caches only the pages that it has used recently. Failover takes less than 60 seconds, often less than 30, because the volume is shared and no data has to be copied.',
-    source: 'Aurora User Guide, June 2023; SIGMOD 2018, §3.2',
+      'A replica caches only the pages that it has used recently. Failover takes less than 60 seconds, often less than 30, because the volume is shared: no data has to be copied, and no log replayed.',
+    source: 'Aurora User Guide, June 2023; SIGMOD 2017, §4.3; SIGMOD 2018, §3.2',
     shownIn: 's12.endpoint',
   },
   {

@@ -4,7 +4,7 @@ import {
   sqlAct,
   userSessionId,
 } from '../../scenario/demonstrations/demonstration.ts';
-import { FAILOVER_TIME_CAVEAT, PUBLISHED_FAILOVER } from '../../text/failover-time.ts';
+import { DNS_DELAY_TEXT, PUBLISHED_FAILOVER } from '../../text/failover-time.ts';
 import { TAKEOVER, WRITER_DOWN } from '../captions/library/failover.ts';
 import type { Chapter } from './model/step.ts';
 import { epochNotes } from './setup/epoch-notes.ts';
@@ -36,30 +36,35 @@ export const FAILOVER_CHAPTER: Chapter = {
         more: 'Here the [[writer]] sends one heartbeat per second. Promoting a replica is called [[failover]]. AWS picks the one with the best [[promotion tier|tier]]; Redoscope picks the lowest-numbered one.',
       },
       picture: { show: ['services'], hide: ['logs', 'durable line'] },
-      action: { label: 'Wait for the timeout' },
-      until: { noted: { type: 'failover', step: 'promoting' } },
+      action: { label: 'Wait for the failover' },
+      until: { noted: { type: 'recovery', instance: 'R1' } },
       outcome: {
-        headline: 'R1’s promotion began {took} after the first missed heartbeat.',
+        headline: 'R1 was chosen after {noticing}, and restarted for {restart}.',
         detail:
-          'Most of that is the failure detection timeout. A shorter one would trigger a failover on every brief glitch.',
+          'A replica runs read-only until it restarts. R2 could answer reads meanwhile; with only one replica, they would stop.',
         subject: {
           parts: ['machine:R1', 'service:control'],
-          label: 'promoted after a timeout',
-          phrase: 'R1’s promotion',
+          label: 'restarted as the writer',
+          phrase: 'R1 was chosen',
         },
-        more: FAILOVER_TIME_CAVEAT,
+        more: 'The first time counts from the first missed heartbeat, and most of it is the failure detection timeout. A shorter one would trigger a failover on every brief glitch. AWS documents the restart, but both times are Redoscope’s choices.',
       },
       placeholders: {
-        took: {
+        noticing: {
           from: { type: 'failover', step: 'detecting' },
           to: { type: 'failover', step: 'promoting' },
+        },
+        restart: {
+          from: { type: 'instance', instance: 'R1', state: 'restarting' },
+          to: { type: 'recovery', instance: 'R1' },
         },
       },
       claims: [
         { noted: { type: 'failover', step: 'detecting' } },
         { noted: { type: 'failover', step: 'electing' } },
         { noted: { type: 'failover', step: 'promoting', to: 'R1' } },
-        { since: { type: 'failover', step: 'detecting' }, elapsedUs: 4_000_000 },
+        { noted: { type: 'instance', instance: 'R1', state: 'restarting' } },
+        { not: { noted: { type: 'instance', instance: 'R2', state: 'restarting' } } },
       ],
       presenterNotes:
         'The heartbeat, the timeouts, and the phases are Redoscope’s choices. AWS has published only the total times, and that an agent on each instance monitors its health (SIGMOD 2017, §5).',
@@ -69,10 +74,9 @@ export const FAILOVER_CHAPTER: Chapter = {
       title: 'Recovery',
       intro: {
         ...TAKEOVER.caption({ writer: 'R1', isRestart: false }),
-        // The order to take over is still on its way to R1.
         claim: { hasWriter: false, notDown: ['R1'] },
         detail:
-          'It runs [[crash recovery|recovery]], as a restarted writer would. Its [[buffer cache]] holds only the pages that its clients have read so far.',
+          'It runs [[crash recovery|recovery]], as any restarted writer does. Its [[buffer cache]] holds only the pages that its clients have read so far.',
         more: 'R1 raises the [[epoch]], queries a [[read quorum]] (3 of 6 segments) in every protection group, and computes the [[volume durable LSN (VDL)|VDL]]. Then it truncates the log above the VDL and opens the volume.',
       },
       picture: { opened: { id: 'R1' } },
@@ -106,14 +110,13 @@ export const FAILOVER_CHAPTER: Chapter = {
       },
       outcome: {
         headline: 'Nothing was copied, and R1 kept its cached pages.',
-        detail:
-          'It became the writer after {took}. It read only a few pages that list the open transactions.',
+        detail: 'Recovery took {took}. It read only a few pages that list the open transactions.',
         subject: {
           parts: ['inside:cache'],
           label: 'R1’s cache: still warm',
           phrase: 'its cached pages',
         },
-        more: 'The cache is safe to keep: a replica never applies records above the VDL, so no cached page can contain a truncated change (SIGMOD 2017, §4.2.4).',
+        more: 'The cache is a separate process, so it survives the restart. It is safe to keep: a replica never applies records above the VDL, so no cached page can contain a truncated change (SIGMOD 2017, §4.2.4).',
       },
       placeholders: {
         took: { of: { type: 'volume-opened' }, field: 'tookUs', as: 'duration' },
@@ -154,7 +157,7 @@ export const FAILOVER_CHAPTER: Chapter = {
           label: 'the new writer',
           phrase: 'committed on R1',
         },
-        more: 'Those times are from the Aurora User Guide (June 2023). This run was faster, because R1 did not restart and its clients did not wait for DNS.',
+        more: `Those times are from the Aurora User Guide (June 2023). This run’s clients did not wait for the name to change. ${DNS_DELAY_TEXT}`,
       },
       claims: [
         { check: 'instance', id: 'R1', is: 'writer' },
@@ -164,7 +167,7 @@ export const FAILOVER_CHAPTER: Chapter = {
         { not: { noted: { type: 'copied' } } },
       ],
       presenterNotes:
-        'List the phases on the board: detection, choosing a replica, recovery, and reconnection.',
+        'List the phases on the board: detection, choosing a replica, its restart, recovery, and reconnection.',
     },
     {
       id: 'zombie',
@@ -192,7 +195,7 @@ export const FAILOVER_CHAPTER: Chapter = {
           { op: 'partition', from: ['W'], to: ['control'], on: true },
           { op: 'partition', from: ['control', 'R1', 'R2'], to: ['W'], on: true },
         ],
-        7_100,
+        18_100,
       ),
       action: {
         label: 'Write on the old writer',

@@ -4,17 +4,20 @@ import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { Chapter } from './model/step.ts';
 import { epochNotes } from './setup/epoch-notes.ts';
 import { insertOrder } from './setup/lesson-acts.ts';
-import { openingAfterActs, openingWithTimedActs, SINGLE_GROUP_CONFIG } from './setup/openings.ts';
+import { openingWithTimedActs, SINGLE_GROUP_CONFIG } from './setup/openings.ts';
 
 /**
- * An opening with one protection group and one replica. The replica is slowed down so that the
- * reader can act between the steps of its recovery.
+ * Opens `atMs` into a run with one protection group, whose only replica is promoted at 5 ms and then
+ * restarts for 11 s. It is slowed down so that the reader can act between the steps of its recovery.
  */
-const slowReplicaOpening = (mutations: readonly MutationName[]) =>
+const slowPromotionOpening = (mutations: readonly MutationName[], atMs: number) =>
   openingWithTimedActs(
     { ...SINGLE_GROUP_CONFIG, replicas: 1, mutations },
-    [[1, { op: 'slow', target: 'R1', on: true }]],
-    5,
+    [
+      [1, { op: 'slow', target: 'R1', on: true }],
+      [5, { op: 'promote', target: 'R1' }],
+    ],
+    atMs,
   );
 
 const epochsPicture = (view: ClusterView): ClusterOptions => ({
@@ -28,26 +31,22 @@ export const FENCE_BEFORE_RECOVERY_CHAPTER: Chapter = {
   title: 'When to fence the old writer',
   minutes: 3,
   question: 'Should recovery fence the old writer before or after it queries the segments?',
-  opening: openingAfterActs(
-    slowReplicaOpening(['epoch-after-recovery-read']),
-    [{ op: 'promote', target: 'R1' }],
-    22,
-  ),
+  opening: slowPromotionOpening(['epoch-after-recovery-read'], 11_035),
   corrections: [],
   steps: [
     {
       id: 'ask',
       title: 'Query first, fence later',
       intro: {
-        headline: 'R1 is being promoted while the old writer still runs.',
+        headline: 'R1 is taking over while the old writer still runs.',
         detail:
           'In this run, R1 asks the [[segments|segment]] where the log ends first. It raises the [[epoch]], which locks out the old writer, last.',
         subject: {
           parts: ['machine:R1', 'machine:W'],
           label: 'the next writer',
-          phrase: 'R1 is being promoted',
+          phrase: 'R1 is taking over',
         },
-        more: 'Redoscope normally raises the epoch first. The 2018 paper (§2.4) describes another order: ask the segments how far the log is complete, truncate the rest, and only then raise the epoch. [[Replica|replica]] R1 is slowed down, so that you can act between those steps.',
+        more: 'R1 has just restarted as the writer. Redoscope normally raises the epoch first. The 2018 paper (§2.4) describes another order: ask the segments how far the log is complete, truncate the rest, and only then raise the epoch. [[Replica|replica]] R1 is slowed down, so that you can act between those steps.',
       },
       picture: epochsPicture,
       action: { label: 'Query the segments' },
@@ -176,11 +175,8 @@ export const FENCE_BEFORE_RECOVERY_CHAPTER: Chapter = {
       },
       group: 0,
       picture: epochsPicture,
-      opening: slowReplicaOpening([]),
-      action: {
-        label: 'Promote R1',
-        acts: [{ op: 'promote', target: 'R1' }],
-      },
+      opening: slowPromotionOpening([], 11_019),
+      action: { label: 'Query the segments' },
       until: { noted: { type: 'recovery', phase: 'truncating' } },
       outcome: {
         headline: 'This time, the query itself fenced the old writer.',

@@ -1,4 +1,4 @@
-import { OMITTED_FAILOVER_STEPS, PUBLISHED_FAILOVER } from '../../text/failover-time.ts';
+import { PUBLISHED_FAILOVER } from '../../text/failover-time.ts';
 import { citeSigmod2017, citeSigmod2018, citeUserGuide, type GlossaryEntry } from './entry.ts';
 
 /** Glossary entries for database instances, failover and the comparison with MySQL. */
@@ -61,7 +61,7 @@ export const INSTANCE_TERMS = {
   },
   failover: {
     term: 'Failover',
-    definition: `When the writer fails, a read replica is promoted on the same storage, so no committed write is lost. On AWS this is ${PUBLISHED_FAILOVER.range}; most runs here are faster because they omit ${OMITTED_FAILOVER_STEPS}.`,
+    definition: `When the writer fails, a read replica restarts as the writer on the same storage, so no committed write is lost. On AWS this is ${PUBLISHED_FAILOVER.range}, including the wait for DNS that most runs here omit.`,
     source: citeUserGuide('High availability', 'Concepts.AuroraHighAvailability'),
     demoLink: '#q=failover',
   },

@@ -52,13 +52,13 @@ export function untilReplies(count: number, timeoutUs: Micros): PauseCondition {
 }
 
 /**
- * Pauses when a failover begins. Detecting a failed writer takes several simulated seconds, so this
- * condition sets a much faster playback rate.
+ * Pauses when a new writer starts its recovery. Noticing the failure and restarting the target take
+ * 18 simulated seconds, which play in about two.
  */
 export const UNTIL_NEW_WRITER: PauseCondition = {
   matches: (event) => findNewWriter(event) !== null,
-  timeoutUs: seconds(30),
-  rateUs: seconds(3.2),
+  timeoutUs: seconds(60),
+  rateUs: seconds(8),
 };
 
 /**

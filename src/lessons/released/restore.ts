@@ -4,6 +4,7 @@
  * `copies` mean the first screen in an address, and `quorum` in a list of questions.
  */
 
+import type { Run } from '../../scenario/run.ts';
 import { formatStepRef, parseStepRef } from '../chapters/model/step-ref.ts';
 import { isScreenName, isStepName, type LessonName } from '../names.ts';
 
@@ -102,9 +103,17 @@ export function restoreStepName(name: unknown): LessonName | null {
   return step && (SUCCESSORS.get(name) ?? formatStepRef(step));
 }
 
-/** True if a link's run was made in a lesson that is gone, so that only the sandbox can describe it. */
-export const isRunOutdated = ({ q, ch }: StoredFields): boolean =>
-  SUCCESSORS.has(parseStepRef(ch)?.chapter ?? withoutNumber(q));
+/** The chapters whose script no longer fits the runs of earlier engines, each with the first that it fits. */
+const FIRST_ENGINES = new Map<unknown, number>([
+  ['s12', 13],
+  ['s18', 13],
+]);
+
+/** True if a link's lesson is gone or now has another run, so that only the sandbox can describe `run`. */
+export function isRunOutdated({ q, ch }: StoredFields, run: Run): boolean {
+  const lesson = parseStepRef(ch)?.chapter ?? withoutNumber(q);
+  return SUCCESSORS.has(lesson) || run.scenario.config.engine < (FIRST_ENGINES.get(lesson) ?? 0);
+}
 
 /** The questions that were in the story in release 1.1, each with the part that took its place. */
 const FORMER_PARTS: Partial<Record<LessonName, LessonName>> = {

@@ -2,10 +2,11 @@ import { millis, seconds } from '../../../sim/engine/time.ts';
 import { isNodeReachable } from '../../../status/components/nodes.ts';
 import { spellCount, spellNumber } from '../../../text/format.ts';
 import { DEFAULT_WORD } from '../../../text/word.ts';
-import { isReadQuorumEvent, untilNote } from '../../kit/pause-conditions.ts';
+import { isReadQuorumEvent, UNTIL_NEW_WRITER, untilNote } from '../../kit/pause-conditions.ts';
 import type { PauseCondition, QuestionAction, QuestionMoment } from '../../kit/question.ts';
 import {
   crashActs,
+  NEW_WRITER,
   NODES,
   nodesExcept,
   openingWithQuorum,
@@ -26,7 +27,7 @@ export const UNTIL_WRITTEN: PauseCondition = { matches: () => false, timeoutUs: 
  * Plays until recovery sets the VDL. The timeout allows for a node's restart and recovery's next
  * retry.
  */
-export const UNTIL_DECIDED: PauseCondition = {
+const UNTIL_DECIDED: PauseCondition = {
   ...untilNote('recovery-points', seconds(2)),
   rateUs: millis(150),
 };
@@ -38,6 +39,23 @@ const UNTIL_POLLED: PauseCondition = {
   rateUs: millis(1.8),
   next: UNTIL_DECIDED,
 };
+
+export const awaitDecision = (replies: number): QuestionAction => ({
+  label: 'Continue',
+  line: {
+    id: 'lose.asking',
+    headline: `${NEW_WRITER} takes over. Who has the write?`,
+    claim: { hasWriter: false },
+    subject: { parts: ['messages:recovery', 'nodes'] },
+  },
+  until: replies < READ_QUORUM ? UNTIL_POLLED : UNTIL_DECIDED,
+});
+
+/** Skips the replica's restart. It is an action of its own, because one frame would span all the replies. */
+export const AWAIT_NEW_WRITER = {
+  until: { ...UNTIL_NEW_WRITER, rateUs: seconds(60) },
+  continues: true,
+} as const;
 
 /**
  * Plays until the SELECT returns, and then a little longer, so that the restarted nodes catch up.
@@ -71,7 +89,7 @@ export function crashAction(
   return {
     label: checked.length > 0 ? 'Crash the writer' : PICK_LABEL,
     acts: crashActs(checked.length > 0 ? checked : best),
-    until: UNTIL_POLLED,
+    ...AWAIT_NEW_WRITER,
   };
 }
 

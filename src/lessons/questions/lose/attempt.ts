@@ -16,7 +16,11 @@ import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
 import { isKeptByRecovery } from '../../../sim/aurora/view/record-state.ts';
 import { memoize } from '../../../sim/engine/memoize.ts';
-import { isDownOrDestroyed, isNodeReachable } from '../../../status/components/nodes.ts';
+import {
+  findRestartingTarget,
+  isDownOrDestroyed,
+  isNodeReachable,
+} from '../../../status/components/nodes.ts';
 import type { QuestionMoment } from '../../kit/question.ts';
 import { insertedWord, READ_QUORUM, READ_SESSION } from './attempt-run.ts';
 
@@ -90,6 +94,7 @@ export type Stage =
   | 'writing'
   | 'uncommitted'
   | 'choosing repliers'
+  | 'restarting'
   | 'recovering'
   | 'undecided'
   | 'decided'
@@ -114,6 +119,7 @@ function writeStage({ write, isCommitted }: Attempt, { view }: QuestionMoment): 
 }
 
 function recoveryStage({ repliers }: Attempt, { view }: QuestionMoment): Stage {
+  if (findRestartingTarget(view)) return 'restarting';
   const runningCount = view.hosts.filter((host) => !isDownOrDestroyed(host)).length;
   const isStuck = repliers.length === runningCount && runningCount < READ_QUORUM;
   return isStuck ? 'undecided' : 'recovering';

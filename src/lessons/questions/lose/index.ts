@@ -16,21 +16,24 @@ import type {
   QuestionMoment,
 } from '../../kit/question.ts';
 import {
+  AWAIT_NEW_WRITER,
   crashAction,
   otherQuorumAction,
   readAction,
   restartAction,
   retryAction,
   sendAction,
-  UNTIL_DECIDED,
+  awaitDecision,
   UNTIL_READ,
   UNTIL_WRITTEN,
 } from './actions.ts';
 import { type AttemptStatus, attemptStatus, type Stage } from './attempt.ts';
 import {
   insertedWord,
+  NEW_WRITER,
   NODES,
   openingWithQuorum,
+  READ_QUORUM,
   SELECT_TEXT,
   type WriteQuorum,
   writeQuorumOf,
@@ -197,20 +200,26 @@ const CAPTIONS: Readonly<Record<Stage, StageCaption>> = {
   ),
   uncommitted,
   'choosing repliers': chooseRepliers,
-  recovering: underWay(
-    {
-      id: 'lose.recovering',
-      claim: { hasWriter: false },
-      headline: 'A new writer asks the nodes what they have.',
-      detail: 'Finding every commit takes three replies.',
-      subject: {
-        parts: ['messages:recovery', 'nodes'],
-        label: 'recovery’s requests',
-        phrase: 'asks the nodes',
-      },
-    },
-    UNTIL_DECIDED,
-  ),
+  restarting: () => ({
+    id: 'lose.restarting',
+    claim: { hasWriter: false, starting: [NEW_WRITER] },
+    headline: `${NEW_WRITER} restarts as the writer.`,
+    detail: 'Then it will ask the nodes what they have.',
+    subject: { parts: [`machine:${NEW_WRITER}`], label: 'the next writer', phrase: NEW_WRITER },
+    action: { label: 'Continue', ...AWAIT_NEW_WRITER },
+  }),
+  recovering: ({ repliers }) => ({
+        id: 'lose.recovering',
+        claim: { hasWriter: false },
+        headline: 'A new writer asks the nodes what they have.',
+        detail: 'Finding every commit takes three replies.',
+        subject: {
+          parts: ['messages:recovery', 'nodes'],
+          label: 'recovery’s requests',
+          phrase: 'asks the nodes',
+        },
+ action: awaitDecision(repliers.length),
+}),
   undecided,
   decided,
   reading: underWay(

@@ -14,6 +14,7 @@ import { isFailoverPending } from '../../../status/cluster/failover-target.ts';
 import {
   currentWriter,
   findRecoveringInstance,
+  findRestartingTarget,
   isDownOrDestroyed,
 } from '../../../status/components/nodes.ts';
 import { FAILOVER_DELAY_TEXT } from '../../../text/failover-time.ts';
@@ -36,6 +37,7 @@ import type {
   QuestionOpening,
 } from '../../kit/question.ts';
 import { sixCopiesRun } from '../../kit/six-copies-run.ts';
+import { clusterStatusCaption } from '../../kit/status-caption.ts';
 import { consoleInsertOrdersAct } from '../../kit/write-acts.ts';
 import {
   isNetworkPartitioned,
@@ -247,11 +249,14 @@ function runCaption(moment: QuestionMoment): QuestionCaption | null {
   if (!writer) return null;
   if (isDownOrDestroyed(writer)) {
     if (!isFailoverPending(view)) return null;
+    const action = { label: 'Continue', until: untilReadQuorum };
+    const restart = findRestartingTarget(view) && clusterStatusCaption(moment);
+    if (restart) return { ...restart, action };
     return {
       ...WRITER_DOWN.caption({ writer: writer.id }),
       id: 'three.writer-down',
       detail: FAILOVER_DELAY_TEXT,
-      action: { label: 'Continue', until: untilReadQuorum },
+      action,
     };
   }
   if (writer.id !== 'W') return afterFailoverCaption(writer.id, moment);

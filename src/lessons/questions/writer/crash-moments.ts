@@ -2,6 +2,7 @@
 import { deepEqual } from '../../../scenario/json-values.ts';
 import { type Run, withEngine } from '../../../scenario/run.ts';
 import type { Act, Intervention } from '../../../sim/aurora/intervention.ts';
+import { promotionTimeUs } from '../../../sim/aurora/settings/promotion.ts';
 import { endOfInstant, type Micros, millis } from '../../../sim/engine/time.ts';
 import { writeWordAct } from '../../captions/stepper/word-acts.ts';
 import { UNTIL_APPLIED, untilNote } from '../../kit/pause-conditions.ts';
@@ -28,7 +29,7 @@ const RATE_US = 500;
 /** Just before the writer sends the write. The network decides a message's fate when it is sent. */
 const BEFORE_SEND_US = 4_570;
 /** By this time, the promoted replica has opened the volume in each of the three replays. */
-const READ_BACK_US = 7_060_000;
+const readBackUs = ({ scenario }: Run): Micros => 7_060_000 + promotionTimeUs(scenario.config);
 
 /** When the first storage node has the write on disk, and when each of the `CRASH_MOMENTS` is. */
 const timesOf = (run: Run) =>
@@ -151,7 +152,7 @@ const replayRun = (run: Run, crash: CrashMoment): Run =>
     run,
     crash,
     [...PLANNED_CRASHES, ...unblockGossip(initialRun(run))],
-    isWordRun(run) ? [actAt(READ_BACK_US, readWordAct('R1'))] : [],
+    isWordRun(run) ? [actAt(readBackUs(run), readWordAct('R1'))] : [],
   );
 
 /** Plays through to the ending, for a reader who has already stepped through one failover. */

@@ -8,18 +8,21 @@
  * recovery from the run's events.
  */
 
+import { targetRestarts } from '../../../sim/aurora/settings/promotion.ts';
 import type { InstanceView } from '../../../sim/aurora/view/view.ts';
 import { seconds } from '../../../sim/engine/time.ts';
 import { isFailoverPending } from '../../../status/cluster/failover-target.ts';
 import {
   currentWriter,
   findRecoveringInstance,
+  findRestartingTarget,
   isDownOrDestroyed,
   isNodeReachable,
   isNodeRestarting,
   runningReplicas,
 } from '../../../status/components/nodes.ts';
 import {
+  DNS_DELAY_TEXT,
   FAILOVER_DELAY_TEXT,
   OMITTED_FAILOVER_STEPS,
   PUBLISHED_FAILOVER,
@@ -31,6 +34,7 @@ import { quoteWord } from '../../../text/word.ts';
 import { REOPENED, WRITER_DOWN } from '../../captions/library/failover.ts';
 import { createQuestionRenderer } from '../../kit/cluster-renderer.ts';
 import type { CaptionText, Question, QuestionCaption, QuestionMoment } from '../../kit/question.ts';
+import { clusterStatusCaption } from '../../kit/status-caption.ts';
 import { readWordAct, untilResult } from '../../story/word-requests.ts';
 import { isWordRun, wordAt, wordIn } from '../../story/word-run.ts';
 import {
@@ -99,16 +103,20 @@ const lostCommitsCaption = (count: number): QuestionCaption => ({
   subject: { parts: ['logs'], label: 'committed, but not recovered', phrase: 'lost' },
 });
 
+function describePause(writer: string, moment: QuestionMoment): string {
+  const durationUs = failoverDurationUs(moment, writer);
+  if (durationUs === null) return PUBLISHED_FAILOVER_TEXT;
+  const pause = `Writes paused for ${formatCount(Math.round(durationUs / seconds(1)), 'second')}`;
+  return targetRestarts(moment.run.scenario.config)
+    ? `${pause}, mostly to notice the crash and restart ${writer}. ${DNS_DELAY_TEXT}`
+    : `${pause}, omitting ${OMITTED_FAILOVER_STEPS}. ${PUBLISHED_FAILOVER_TEXT}`;
+}
+
 /** Explains how a promoted replica has opened the volume. */
 function promotedTexts(
   { id, epoch }: InstanceView,
   moment: QuestionMoment,
 ): readonly [opened: CaptionText, promoted: CaptionText] {
-  const durationUs = failoverDurationUs(moment, id);
-  const pauseText =
-    durationUs === null
-      ? ''
-      : `Writes paused for ${formatCount(Math.round(durationUs / seconds(1)), 'second')}, omitting ${OMITTED_FAILOVER_STEPS}. `;
   return [
     {
       id: 'writer.opened',
@@ -130,9 +138,9 @@ function promotedTexts(
       headline: `Only now does the new writer, ${id}, accept writes.`,
       step: 'Failover',
       claim: { writer: id, keepsCommits: true, showsRecoveredVdl: true },
-      detail: `${pauseText}${PUBLISHED_FAILOVER_TEXT}`,
+      detail: describePause(id, moment),
       more: [
-        `This run times only failure detection and recovery, which replays no log. On AWS, the promoted replica also restarts, and clients wait for DNS to change. The incidents and the failover drill simulate both. A real failover is ${PUBLISHED_FAILOVER.range} (${PUBLISHED_FAILOVER.title}).`,
+        `Recovery replays no log. The incidents and the failover drill also simulate the clients’ wait for DNS. A real failover is ${PUBLISHED_FAILOVER.range} (${PUBLISHED_FAILOVER.title}).`,
       ],
     },
   ];
@@ -175,8 +183,10 @@ function writerDownCaption(progress: RecoveryProgress, moment: QuestionMoment): 
     detail: FAILOVER_DELAY_TEXT,
   };
   const hosts = nodesWithLastWrite(moment, progress.lastLsn);
-  if (hosts.length === 0)
-    return { ...text, action: { label: 'Next step', until: UNTIL_READ_QUORUM } };
+  const wait = { label: 'Next step', until: UNTIL_READ_QUORUM };
+  if (findRestartingTarget(moment.view))
+    return { ...(clusterStatusCaption(moment) ?? text), step: 'Crash', action: wait };
+  if (hosts.length === 0) return { ...text, action: wait };
   const targets = hosts.slice(0, 2);
   const isQuorum = hosts.length >= progress.writeQuorum;
   const written = isWordRun(moment.run) ? quoteWord(wordAt(moment)) : 'its last write';

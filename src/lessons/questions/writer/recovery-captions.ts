@@ -9,7 +9,7 @@ import { millis, seconds } from '../../../sim/engine/time.ts';
 import { capitalize, formatList, spellCount, spellNumber } from '../../../text/format.ts';
 import { partsOf } from '../../../text/subject.ts';
 import { describeRecoveryQuorums } from '../../captions/library/failover.ts';
-import { isReadQuorumEvent, untilNote } from '../../kit/pause-conditions.ts';
+import { isReadQuorumEvent, UNTIL_NEW_WRITER, untilNote } from '../../kit/pause-conditions.ts';
 import type { CaptionText, PauseCondition, QuestionCaption } from '../../kit/question.ts';
 import type { RecoveryProgress } from './recovery-progress.ts';
 import { unblockGossip } from './uneven-logs.ts';
@@ -18,10 +18,8 @@ import { unblockGossip } from './uneven-logs.ts';
 const RATE_US = millis(30);
 
 export const UNTIL_READ_QUORUM: PauseCondition = {
+  ...UNTIL_NEW_WRITER,
   matches: isReadQuorumEvent,
-  timeoutUs: seconds(30),
-  // Detecting the crash takes seconds, which are not skipped as idle while a segment is behind.
-  rateUs: seconds(3),
 };
 
 export const UNTIL_VOLUME_OPENS: PauseCondition = {

@@ -11,7 +11,7 @@ import { quoteWord } from '../../../text/word.ts';
 import { writeWordAct } from '../../captions/stepper/word-acts.ts';
 import { isRestartAct } from '../../kit/observations.ts';
 import { RESTART_TIMING } from '../../kit/outcome.ts';
-import { untilNote, untilNotes } from '../../kit/pause-conditions.ts';
+import { UNTIL_NEW_WRITER, untilNote, untilNotes } from '../../kit/pause-conditions.ts';
 import type { QuestionAction, QuestionMoment } from '../../kit/question.ts';
 import { readWordAct, untilResult } from '../word-requests.ts';
 import { ORDER_ID } from '../word-run.ts';
@@ -73,7 +73,7 @@ export const awaitRestart = (): QuestionAction => ({
 
 export const AWAIT_RECOVERY: QuestionAction = {
   label: 'Continue',
-  until: { ...untilNote('volume-opened', seconds(20)), rateUs: seconds(2) },
+  until: { ...untilNote('volume-opened', UNTIL_NEW_WRITER.timeoutUs), rateUs: seconds(2) },
 };
 
 const restartAction = (moment: QuestionMoment, restart: Act): QuestionAction => ({

@@ -17,8 +17,8 @@ import { readWordAct } from '../word-requests.ts';
 import { actAt } from '../word-run.ts';
 import { type Baseline, runWithFaults } from './crash-run.ts';
 
-/** A failover takes about 7 simulated seconds. After each such wait, a trial asks whether more would help. */
-const CHECK_EVERY_US = seconds(12);
+/** A failover takes about 18 simulated seconds. After each such wait, a trial asks whether more would help. */
+const CHECK_EVERY_US = seconds(24);
 /** Long enough to create a new instance twice over. A trial that gets this far has no verdict. */
 export const MAX_TRIAL_US = seconds(300);
 /** Longer than the write, so that a crash just before the next event can use the same SELECT. */

@@ -1,8 +1,9 @@
-/** The links in `links-1.7.json` were made in that release with the word “zebra”. */
+/** Release 1.7 made these links, with the word “zebra”. */
 import { expect, it } from 'vitest';
 import { openLesson } from '../../lessons/lesson.testkit.ts';
 import { createSettingsStorage } from '../../store/storage.ts';
 import { tourFragment } from '../../tours/tour.testkit.ts';
+import KEPT from './links-1.7-kept.json' with { type: 'json' };
 import { expectSandboxWithOffer } from './links.testkit.ts';
 import SCREENS from './links-1.7.json' with { type: 'json' };
 
@@ -34,6 +35,14 @@ it.each(SCREENS.filter(({ id }) => id.startsWith('write.')))(
     expect((await openLesson(link)).app.playing.word.getState()).toBe('zebra');
   },
 );
+
+it.each(KEPT)('a link to $id keeps its lesson, and leads on to its end', async (screen) => {
+  const { app, caption, finish } = await openLesson(screen.link);
+  expect([caption().id, app.player.position().timeUs]).toEqual([screen.id, screen.timeUs]);
+  expect([app.player.hash(), app.store.getState().toasts]).toEqual([screen.hash, []]);
+  await finish();
+  expect(caption().isAnswered).toBe(true);
+});
 
 it('keeps a tour’s captions and its homework', async () => {
   const [{ link, hash }] = SCREENS as [(typeof SCREENS)[number]];

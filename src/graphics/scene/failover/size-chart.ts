@@ -46,7 +46,7 @@ function drawLoadCell(
   pen.rect('commits', 'mark', bar, 2, { fill: colors.ack });
   const rest = after(cell, bar.w + px(6));
   const style = { face: face(14, 700), fill: colors.text };
-  const countPx = drawLabel(pen, 'commits', [formatNumber(load.commits)], rest, style);
+  const countPx = drawLabel(pen, 'total', [formatNumber(load.commits)], rest, style);
   if (!load.hasStalled || load.commits > SLOWED_SHARE * maxCommits) return;
   const reasons = [
     'slower: writes wait on a full log',

@@ -18,9 +18,11 @@ import { END_US, LARGE_LOG_MB, logMbOf, withLogSize, withoutBurst } from './run.
 /** The size of MySQL's log in megabytes, or a server that crashes without a burst. */
 type Server = number | 'idle';
 
-export interface Recordings {
+interface Recordings {
   /** Aurora ignores the size of MySQL's log, so one recording serves for all sizes. */
   aurora: AuroraRecording | null;
+  /** It is the longest task, so it must not start over when a moment needs other servers. */
+  readonly auroraTask: ReturnType<typeof recordAurora>;
   readonly mysql: Map<Server, MysqlRecording>;
 }
 
@@ -29,12 +31,13 @@ const latestRecordings = createMemo<Recordings>();
 const recordingsOf = memoize((run: Run) =>
   latestRecordings([JSON.stringify(withLogSize(run, LARGE_LOG_MB))], () => ({
     aurora: null,
+    auroraTask: recordAurora(createTimeline(run), END_US),
     mysql: new Map(),
   })),
 );
 
 function* record(recordings: Recordings, run: Run, servers: readonly Server[]) {
-  recordings.aurora ??= yield* recordAurora(createTimeline(run), END_US);
+  recordings.aurora ??= yield* recordings.auroraTask;
   for (const server of servers) {
     if (recordings.mysql.has(server)) continue;
     const variant = server === 'idle' ? withoutBurst(run) : withLogSize(run, server);

@@ -183,6 +183,23 @@ test('an AZ and the writer can be killed by clicking their labels', async ({ pag
   await expectEventually(caption(page)).toHaveAttribute('data-caption', /promoted|zone-down/);
 });
 
+test('the main button skips a failover’s waits, and a second replica keeps the reads going', async ({
+  page,
+}) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto('/');
+  const main = page.locator('#main-button');
+  await page.getByRole('button', { name: 'Kill the writer' }).click();
+  await page.getByRole('button', { name: 'Skip the wait' }).click();
+  await expect(caption(page)).toContainText('reads stop');
+  await expect(page.getByRole('img', { name: /restarting as the writer/ })).toBeVisible();
+  await page.getByRole('button', { name: 'Try a second replica' }).press('Enter');
+  await expect(caption(page)).toHaveAttribute('data-caption', 'cluster.writer-away');
+  await expect(main).toBeFocused();
+  await main.press('Enter');
+  await expect(caption(page)).toContainText('reads continue');
+});
+
 const WRITE_STAGES = [FIRST_STEP, 'step.sent', 'step.stored', 'step.quorum', 'step.committed'];
 const PAGE_READ_STAGES = ['read.request', 'read.old-version', 'read.reconstructed'];
 

@@ -43,6 +43,7 @@ test('drops messages by click and by keyboard, with a reload and Undo', async ({
 test('follows a write through a failover, a reload and Ctrl+Z', async ({ page }) => {
   const outcome = 'failover.write-survived';
   await press(page, 'Kill the writer', 'failover.writer-down');
+  await press(page, 'Next step', 'failover.target-restart');
   await press(page, 'Next step', 'failover.promoted');
   await press(page, 'Next step', 'failover.log-end');
   await press(page, 'Next step', outcome);

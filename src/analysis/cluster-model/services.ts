@@ -2,6 +2,7 @@ import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { FailoverPhase } from '../../sim/aurora/volume/control-views.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 import { countIssuedLsns } from '../../status/components/issued-lsns.ts';
+import { findRestartingTarget } from '../../status/components/nodes.ts';
 import { isControlPlaneUp } from '../../status/components/services.ts';
 import type { Context } from './context.ts';
 import type { ServiceModel, Wordings } from './model.ts';
@@ -28,6 +29,8 @@ function controlActivity(view: ClusterView): Wordings | null {
     ({ id, role, state }) => id === failover?.target && role === 'writer' && state === 'open',
   );
   if (failover?.phase === 'recovering' && isOpen) return ['redirecting clients', 'redirecting'];
+  const target = findRestartingTarget(view);
+  if (target) return [`waiting for ${target.id} to restart`, 'failover'];
   if (failover) return [FAILOVER_LABELS[failover.phase], 'failover'];
   if (growing) return [`adding group ${growing.group}`, 'growing'];
   const [repaired, ...others] = groups.filter(({ places }) =>

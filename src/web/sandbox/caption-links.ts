@@ -24,7 +24,7 @@ export function captionLinks(
   const backup = offered.includes('backup') && suggestBackupRestore(moment.view);
   if (backup) links.push([remedyLabel(backup), () => void presenter.controls.act(backup.act)]);
   if (offered.includes('second replica'))
-    links.push(['Try it with a second replica', () => trySecondReplica(presenter)]);
+    links.push(['Try a second replica', () => trySecondReplica(presenter)]);
   if (offered.includes('undo')) links.push(['Undo', () => void presenter.controls.undo()]);
   // The main button leads to the next part instead.
   else if (steps?.asksForWord && leadTo) links.push([steps.label, () => bar.askForWord()]);

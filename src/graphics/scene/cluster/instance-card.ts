@@ -1,4 +1,9 @@
-import type { ClusterModel, InstanceModel, Note } from '../../../analysis/cluster-model/model.ts';
+import type {
+  ClusterModel,
+  InstanceModel,
+  Note,
+  Wordings,
+} from '../../../analysis/cluster-model/model.ts';
 import type { Rect } from '../drawing/display-list.ts';
 import { bottom, center, clamp, overlaps, rect, right } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
@@ -6,13 +11,14 @@ import type { ClusterLayout, InstancePlace } from './layout/types.ts';
 import { cardRadius, drawCard, drawLabels } from './machine.ts';
 import { baselineAt, drawPageIcon, fitText, font, PAGE_ASPECT } from './marks.ts';
 import { drawFigures } from './replicas/figures.ts';
-import { activityLines, drawMemory } from './values/memory.ts';
+import { activityLines, drawMemory, KEPT } from './values/memory.ts';
 
 function drawCachedPages(
   pen: Pen,
   pages: InstanceModel['pages'],
   area: Rect,
   hasLabelBelow: boolean,
+  label: Wordings,
 ): void {
   const { colors } = pen;
   const [face, { y }] = [font(12), center(area)];
@@ -31,19 +37,26 @@ function drawCachedPages(
   const [x, labelY] = hasLabelBelow
     ? [area.x, bottom(area) + 11]
     : [area.x + shown.length * pitch + 4, y + area.h / 7];
-  const text = fitText(pen, ['pages in memory', 'in memory'], face, right(area) - x);
+  const text = fitText(pen, label, face, right(area) - x);
   pen.text('memory', text, x, baselineAt(labelY, face), { face, fill: colors.muted });
 }
 
 type Card = Omit<InstanceModel, 'stream' | 'reads'>;
 
-function drawPages(pen: Pen, { memory, pages }: Card, place: InstancePlace, hasNote: boolean) {
-  if (memory) drawMemory(pen, memory, place, hasNote);
-  else if (place.pages) drawCachedPages(pen, pages, place.pages, !!place.count && !place.value);
+function drawPages(pen: Pen, card: Card, place: InstancePlace, hasNote: boolean) {
+  const { memory, pages, promotion } = card;
+  const label = promotion ? KEPT : ['pages in memory', 'in memory'];
+  // The outline of an absent page would suggest that a restart has emptied the cache.
+  if (memory && (memory.cached || memory.activity?.kind !== 'kept'))
+    drawMemory(pen, memory, place, hasNote);
+  else if (place.pages)
+    drawCachedPages(pen, pages, place.pages, !!place.count && !place.value, label);
 }
 
 /** A card that has no space for labels says in its note where a read finds its page. */
-function noteOf({ note, memory, load }: Card, { value, count }: InstancePlace): Note | null {
+function noteOf({ note, memory, load, promotion }: Card, place: InstancePlace): Note | null {
+  const { value, count } = place;
+  if (promotion && progressLine(place)) return null;
   if (note || !load || !memory || count || value?.text) return note;
   return activityLines(memory.activity).find(({ tone }) => tone === 'page') ?? null;
 }
@@ -58,7 +71,18 @@ function figuresLine({ load, note }: Card, place: InstancePlace, hasManyReplicas
     : { ...line, w: Math.min(line.w, right(box) - 7 - line.x) };
 }
 
-/** Draws how far each restart as the writer has come, along the lower edge of its card. */
+/** The name of a wide card says that it restarts, so the progress takes the place of that note. */
+const progressLine = ({ note }: InstancePlace): Rect | null =>
+  note && note.w >= 180 ? note : null;
+
+function progressTrack(place: InstancePlace): Rect {
+  const [{ box }, line, inset] = [place, progressLine(place), cardRadius(place)];
+  return line
+    ? rect(line.x, center(line).y - 4, Math.min(line.w, right(box) - 14 - line.x), 8)
+    : rect(box.x + inset, bottom(box) - 1, box.w - 2 * inset, 5);
+}
+
+/** Draws how far each restart as the writer has come. */
 export function drawRestartProgress(
   pen: Pen,
   { zones }: ClusterModel,
@@ -68,9 +92,8 @@ export function drawRestartProgress(
   for (const { id, promotion } of zones.flatMap(({ instances }) => instances)) {
     const place = promotion && layout.instances.get(id);
     if (!place) continue;
-    const [{ box }, { sinceUs, untilUs }] = [place, promotion];
-    const [inset, h] = [cardRadius(place), box.h < 56 ? 4 : 6];
-    const track = rect(box.x + inset, bottom(box) - h / 2, box.w - 2 * inset, h);
+    const [track, { sinceUs, untilUs }] = [progressTrack(place), promotion];
+    const { h } = track;
     const share = clamp((shownUs - sinceUs) / Math.max(1, untilUs - sinceUs), 0, 1);
     const { card, text, lineStrong } = pen.colors;
     pen.withOwner(id, 1, () => {

@@ -71,12 +71,8 @@ export function targetRestartCaption(cluster: Diagnosed) {
       !view.instances.some((each) => each !== target && isComingOnline(each)),
   });
   const { subject, claim } = caption;
-  const parts = [
-    ...subject.parts,
-    ...partsOf('machine', readers),
-    'client',
-    'messages:read',
-  ] as const;
+  const reads = [...partsOf('machine', readers), 'client', 'messages:read'] as const;
+  const parts = readers.length > 0 ? [...subject.parts, ...reads] : subject.parts;
   return {
     ...caption,
     claim: { ...claim, ...(workload && { readers }) },

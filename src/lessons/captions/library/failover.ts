@@ -54,7 +54,11 @@ export const TARGET_RESTART: Step<Promotion, 'restart'> = {
         hasReader: readers !== null,
         ...(keepsCache && { cachedPages: { instance: writer, pages: { min: 1 } } }),
       },
-      subject: { parts: [`machine:${writer}`], label: 'the next writer', phrase: writer },
+      subject: {
+        parts: [`machine:${writer}`],
+        label: keepsCache ? 'next writer, same cache' : 'the next writer',
+        phrase: writer,
+      },
     };
   },
 };

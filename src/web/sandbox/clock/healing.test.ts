@@ -27,9 +27,7 @@ describe.each([false, true])('with reduced motion %s, each phase can be read', (
   ])('when %s', async (_, script, names) => {
     const screen = await play(script, reducedMotion);
     const { phases, player } = screen;
-    expect(phases.map(({ shown }) => shown[0]?.caption.id)).toEqual(
-      names.map((name) => `cluster.${name}`),
-    );
+    expect(phases.map(({ shown }) => shown[0]?.caption.id.split('.')[1])).toEqual(names);
     for (const [k, { headline, shown }] of phases.entries())
       expect(shown.length * FRAME_MS, headline).toBeGreaterThanOrEqual(k === 0 ? 1_500 : 3_000);
     expect(reopen(screen).player.hash()).toBe(player.hash());

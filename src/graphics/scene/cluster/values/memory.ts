@@ -29,6 +29,8 @@ interface Line extends Note {
 export const isStreamActivity = (activity?: RowActivity | null): activity is StreamActivity =>
   !!activity && 'lsn' in activity;
 
+export const KEPT: Wordings = ['keeps its cache', 'keeps cache', 'kept'];
+
 export function activityLines(activity: RowActivity | null): readonly Line[] {
   switch (activity?.kind) {
     case undefined:
@@ -80,7 +82,7 @@ export function activityLines(activity: RowActivity | null): readonly Line[] {
     case 'cache hit':
       return [{ wordings: ['cache hit'], tone: 'page' }];
     case 'kept':
-      return [{ wordings: ['keeps its cache', 'keeps cache', 'kept'], tone: 'page' }];
+      return [{ wordings: KEPT, tone: 'page' }];
     case 'memory lost':
       return [
         { wordings: ['its memory is gone', 'memory is gone', 'memory lost', 'gone'], tone: 'fail' },

@@ -7,10 +7,11 @@ import type { Workspace } from '../workspace.ts';
 
 export const LOAD_SECONDS = 20;
 const CONNECTIONS = 16;
-const ROWS = 65_536;
+const ROWS = 32_768;
 /** Wide updates of scattered rows fill the log and dirty many pages, even on a small machine. */
 const ROWS_PER_COMMIT = 10;
-const ROW_BYTES = 1_000;
+const ROW_BYTES = 5_000;
+const RANDOM_NOTE = `REPEAT(RANDOM_BYTES(50), ${ROW_BYTES / 50})`;
 
 export interface CrashResult {
   readonly commitsPerSecond: number;
@@ -33,7 +34,7 @@ export async function startLoadedServer(workspace: Workspace): Promise<MysqlServ
     SET cte_max_recursion_depth = ${ROWS};
     INSERT INTO shop.items
       WITH RECURSIVE ids (id) AS (SELECT 0 UNION ALL SELECT id + 1 FROM ids WHERE id + 1 < ${ROWS})
-      SELECT id, 0, RANDOM_BYTES(${ROW_BYTES}) FROM ids`);
+      SELECT id, 0, ${RANDOM_NOTE} FROM ids`);
   admin.destroy();
   return server;
 }
@@ -44,7 +45,7 @@ function updateOf(connection: number): string {
   const ids = range(ROWS_PER_COMMIT).map(
     (part) => (part * stride + Math.floor(Math.random() * stride)) * CONNECTIONS + connection,
   );
-  return `UPDATE shop.items SET n = n + 1, note = RANDOM_BYTES(${ROW_BYTES}) WHERE id IN (${ids})`;
+  return `UPDATE shop.items SET n = n + 1, note = ${RANDOM_NOTE} WHERE id IN (${ids})`;
 }
 
 const countCommits = async (session: Session): Promise<number> =>

@@ -66,7 +66,7 @@ it('rejects an invalid setting, but joins existing results that ignored it', asy
 
 it.each([
   ['B6', 'of=4/6,mysql&fails=by-hand', ['one node of 48']],
-  ['W', 'of=4/6,mysql&fails=by-hand', ['our settings']],
+  ['W', 'of=4/6,mysql&fails=by-hand', ['waits are our setting']],
   ['B6', 'of=4/6,mysql', []],
   ['B6', 'fails=by-hand', []],
 ])('with %s killed at 1 TB, %s remarks on %j', (target, settings, remarks) => {

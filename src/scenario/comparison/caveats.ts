@@ -18,7 +18,7 @@ const UNEQUAL_TIMERS_TEXT = `MySQL has a longer timeout here: both ${OUR_FAILOVE
 const RDS_FAILOVER = '60–120\u00a0s';
 const PUBLISHED_FAILOVERS = `AWS says ${PUBLISHED_FAILOVER.typical} for Aurora, and ${RDS_FAILOVER} for RDS MySQL.`;
 
-/** Accompanies the failover times of the Lab, and of runs whose engine predates the equal waits. */
+/** Accompanies the failover times of runs whose engine predates the equal waits. */
 export const UNEQUAL_TIMERS_CAVEAT = `${UNEQUAL_TIMERS_TEXT} ${PUBLISHED_FAILOVERS}`;
 
 export const hasEqualWaits = (engine: EngineVersion): boolean =>

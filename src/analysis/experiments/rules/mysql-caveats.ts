@@ -1,5 +1,5 @@
 /** Random failures hit every node and disk at the same rate. Only a replay of the user's needs these. */
-import { UNEQUAL_TIMERS_CAVEAT, unfairMatchRemark } from '../../../scenario/comparison/caveats.ts';
+import { failoverTimesCaveat, unfairMatchRemark } from '../../../scenario/comparison/caveats.ts';
 import { findUnfairMatch } from '../../../scenario/comparison/fair-faults.ts';
 import type { Intervention } from '../../../sim/aurora/intervention.ts';
 import { INITIAL_WRITER_ID } from '../../../sim/aurora/volume/topology.ts';
@@ -15,14 +15,16 @@ const killsWriter = ({ act }: Intervention): boolean =>
 export const whyNoMysqlVerdict = (setup: RulesExperimentSetup): string | undefined =>
   replaysOnMysql(setup) ? findUnfairMatch(setup.run) : undefined;
 
-export const comparesFailovers = (setup: RulesExperimentSetup): boolean =>
-  replaysOnMysql(setup) && setup.run.interventions.some(killsWriter);
+/** Returns the caveat of the failover times, if the replayed run has any. */
+export const findFailoverCaveat = (setup: RulesExperimentSetup): string | undefined =>
+  replaysOnMysql(setup) && setup.run.interventions.some(killsWriter)
+    ? failoverTimesCaveat(setup.run.scenario.config.engine)
+    : undefined;
 
 /** Returns the sentences that must accompany MySQL's figures. */
 export function listMysqlCaveats(setup: RulesExperimentSetup): readonly string[] {
   const unfair = whyNoMysqlVerdict(setup);
-  return [
-    ...(unfair ? [unfairMatchRemark(unfair)] : []),
-    ...(comparesFailovers(setup) ? [UNEQUAL_TIMERS_CAVEAT] : []),
-  ];
+  return [unfair && unfairMatchRemark(unfair), findFailoverCaveat(setup)].flatMap(
+    (each) => each || [],
+  );
 }

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { homeRunWith } from '../../../scenario/comparison/burst.testkit.ts';
 import { decodeLink } from '../../../scenario/links/link.ts';
 import { DEFAULT_RUN } from '../../../scenario/presets.ts';
 import type { Run } from '../../../scenario/run.ts';
@@ -205,4 +206,13 @@ describe('the rules experiment', () => {
       value: { link: { run: { seed }, at: { timeUs: queuedUs } }, adjusted: [] },
     });
   });
+});
+
+it('gives a killed writer the same outage on an idle MySQL as on Aurora', () => {
+  const run = homeRunWith([{ at: { timeUs: 1_300_000, n: 0 }, act: { op: 'crash', target: 'W' } }]);
+  const [aurora = 0, mysql = 0] = [measureAuroraOutcome, measureMysqlOutcome].map(
+    (measure) => 20 - measure(run, 20_000_000).writableUs / 1_000_000,
+  );
+  expect(aurora).toBeCloseTo(17.7, 1);
+  expect(mysql).toBeCloseTo(aurora, 0);
 });

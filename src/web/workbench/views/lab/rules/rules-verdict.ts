@@ -1,12 +1,11 @@
 import {
-  comparesFailovers,
+  findFailoverCaveat,
   listMysqlCaveats,
   whyNoMysqlVerdict,
 } from '../../../../../analysis/experiments/rules/mysql-caveats.ts';
 import { judgeReplay } from '../../../../../analysis/experiments/rules/replay-verdict.ts';
 import { availabilityDiffersSignificantly } from '../../../../../analysis/experiments/rules/rule-statistics.ts';
 import { summarizeRuleComparison } from '../../../../../graphics/scene/experiments/rules-text.ts';
-import { UNEQUAL_TIMERS_CAVEAT } from '../../../../../scenario/comparison/caveats.ts';
 import type { RulesExperimentState } from './use-rules-experiment.ts';
 
 /** After an unfair match of faults, MySQL's figures remain only in the table and its export. */
@@ -16,7 +15,7 @@ export function judgeRules({ rows, columns, state: { setup } }: RulesExperimentS
   const judged = rows.filter(isJudged);
   const replay = setup?.asked.byHand ? judgeReplay(judged) : null;
   const summary = summarizeRuleComparison(judged, availabilityDiffersSignificantly, replay?.text);
-  const caveat = setup && comparesFailovers(setup) ? UNEQUAL_TIMERS_CAVEAT : '';
+  const caveat = (setup && findFailoverCaveat(setup)) ?? '';
   const remark = unfair ? `MySQL gets no verdict: ${unfair}.` : caveat;
   return {
     answer: rows.length > 0 ? `${summary} ${remark}`.trim() : null,

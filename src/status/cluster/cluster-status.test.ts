@@ -31,7 +31,7 @@ describe('the cluster status', () => {
       isWaiting: true,
       action: { label: 'Restart B1' },
     });
-    cluster.advance(millis(9_000));
+    cluster.advance(millis(20_000));
     expect(cluster.status()).toMatchObject({
       id: 'cluster.recovery-blocked',
       claim: { liveSegments: 3 },

@@ -58,17 +58,17 @@ it('describes a writer that is recreated in its own zone', () => {
 it('describes a live instance that replaces one being created', () => {
   const acts = [
     kill(1_000, 'W'),
-    kill(10_000, 'R1'),
-    actAt(20_000, { op: 'restore', target: 'R1' }),
+    kill(21_000, 'R1'),
+    actAt(31_000, { op: 'restore', target: 'R1' }),
   ];
-  expect(textsAt([20_050, 21_000, 30_000], 1, acts)).toMatchInlineSnapshot(`
+  expect(textsAt([31_050, 32_000, 52_000], 1, acts)).toMatchInlineSnapshot(`
     [
-      "20050: cluster.target-changed R1 W3",
-      "20050: cluster.target-changed R1 W3",
-      "21000: cluster.target-changed R1 W3",
-      "21000: cluster.target-changed R1 W3",
-      "30000: cluster.promoted R1",
-      "30000: cluster.replica-away",
+      "31050: cluster.target-changed R1 W3",
+      "31050: cluster.target-changed R1 W3",
+      "32000: cluster.target-changed R1 W3",
+      "32000: cluster.target-changed R1 W3",
+      "52000: cluster.promoted R1",
+      "52000: cluster.replica-away",
     ]
   `);
 });
@@ -79,16 +79,16 @@ it('describes a recovery that gives way to the next candidate', () => {
     kill(1_000, 'W'),
   ];
   expect([
-    ...textsAt([10_000, 20_000], 2, acts),
-    ...textsAt([20_000], 1, acts),
+    ...textsAt([21_000, 42_000], 2, acts),
+    ...textsAt([31_000], 1, acts),
   ]).toMatchInlineSnapshot(`
     [
-      "10000: cluster.recovery-cut-off R1",
-      "10000: cluster.recovery-cut-off R1",
-      "20000: cluster.promoted R2",
-      "20000: cluster.replica-away",
-      "20000: cluster.recovery-cut-off R1 W2",
-      "20000: cluster.recovery-cut-off R1 W2",
+      "21000: cluster.recovery-cut-off R1",
+      "21000: cluster.recovery-cut-off R1",
+      "42000: cluster.promoted R2",
+      "42000: cluster.replica-away",
+      "31000: cluster.recovery-cut-off R1 W2",
+      "31000: cluster.recovery-cut-off R1 W2",
     ]
   `);
 });

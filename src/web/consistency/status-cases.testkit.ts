@@ -175,6 +175,8 @@ const WRITER_SETUPS: readonly StatusSetup[] = [
     label: 'fenced',
     acts: [[5, { op: 'promote', target: 'R1' }]],
     until: instanceMatches('W', ({ state }) => state === 'fenced'),
+    // With detection, a requested failover stops the old writer instead.
+    changes: { detection: { ...FAST_DETECTION.detection, on: false } },
   },
 ];
 
@@ -194,6 +196,7 @@ const REPLICA_SETUPS: readonly StatusSetup[] = [
     label: 'being promoted',
     acts: [[5, { op: 'promote', target: 'R1' }]],
     until: instanceMatches('R1', ({ state }) => state === 'recovering'),
+    changes: FAST_DETECTION,
   },
 ];
 

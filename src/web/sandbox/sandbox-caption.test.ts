@@ -141,7 +141,7 @@ describe('the sandbox caption', () => {
       id: 'cluster.writer-away',
       claim: { zoneDown: 'A', notDown: ['R1'] },
     });
-    run.runTo(9_000);
+    run.runTo(20_000);
     expect(run.caption().claim).toMatchObject({ zoneDown: 'A', writer: 'R1' });
   });
 
@@ -189,13 +189,15 @@ describe('the sandbox caption', () => {
       id: 'cluster.writer-away',
       claim: { down: ['W'], hasCurrentSegment: true },
     });
+    run.runTo(12_000);
+    expect(run.caption().id).toBe('failover.target-restart');
     // Sample every millisecond, because crash recovery takes only two.
     const caption = [...Array(200).keys()].map((k) => {
-      run.runTo(7_000 + k);
+      run.runTo(18_000 + k);
       return run.caption().id;
     });
     expect(caption).toContain('cluster.promoting');
-    expect(run.runTo(9_000)).toBeGreaterThan(0);
+    expect(run.runTo(20_000)).toBeGreaterThan(0);
     expect(run.caption()).toMatchObject({ id: 'cluster.promoted', claim: { writer: 'R1' } });
   });
 
@@ -237,7 +239,7 @@ describe('the sandbox caption', () => {
   it('reports a lost commit with a write quorum of 3 of 6', () => {
     const run = startSwappedRun(100);
     expect(run.runTo(11)).toBeGreaterThan(0);
-    run.runTo(9_000);
+    run.runTo(20_000);
     expect(run.caption().id).toBe('cluster.commit-lost');
   });
 

@@ -86,6 +86,7 @@ describe('stepping through a write', () => {
     await screen.click('W');
     expect(screen.seen().id).toBe('failover.writer-down');
     expect(await stepToEnd(screen)).toEqual([
+      'failover.target-restart',
       'failover.promoted',
       'failover.log-end',
       'failover.write-survived',
@@ -94,6 +95,7 @@ describe('stepping through a write', () => {
       'In memory',
       'Redo sent',
       'Writer down',
+      'Restart',
       'Failover',
       'Recovery',
       'Outcome',
@@ -376,7 +378,7 @@ it('does not say that recovery continues on a partitioned instance', async () =>
   const screen = openFirstScreen(idleSixCopiesRun());
   await screen.press(2);
   await screen.click('W');
-  await screen.press();
+  await screen.press(2);
   await screen.presenter.controls.act({ op: 'isolate', target: 'R1', on: true });
   expect(screen.seen().id).toBe('failover.partitioned');
 });

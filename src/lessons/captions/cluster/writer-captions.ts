@@ -56,7 +56,7 @@ const takeoverCaption = (writer: string, isRestart: boolean): ConditionCaption =
 });
 
 /** Returns null unless a failover's target is restarting as the writer. */
-export function targetRestartCaption(cluster: Diagnosed) {
+export function targetRestartCaption(cluster: Diagnosed, maySuggest = true) {
   const { view, diagnosis } = cluster;
   const target = findRestartingTarget(view);
   if (!target) return null;
@@ -66,7 +66,8 @@ export function targetRestartCaption(cluster: Diagnosed) {
     writer: target.id,
     keepsCache: target.cache.length > 0,
     readers: readers.length > 0 ? (workload?.name ?? nameAll(readers, 'replica')) : null,
-    isOnlyReplica:
+    suggestsReplica:
+      maySuggest &&
       view.instances.length < 3 &&
       !view.instances.some((each) => each !== target && isComingOnline(each)),
   });

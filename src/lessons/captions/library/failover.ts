@@ -34,21 +34,19 @@ interface Promotion {
   readonly keepsCache: boolean;
   /** The instances that answer reads in the meantime, as a sentence names them. Null if none is open. */
   readonly readers: string | null;
-  readonly isOnlyReplica: boolean;
+  readonly suggestsReplica: boolean;
 }
 
 export const TARGET_RESTART: Step<Promotion, 'restart'> = {
   stop: 'restart',
   picture: WRITE_PICTURE,
-  caption: ({ writer, keepsCache, readers, isOnlyReplica }) => {
+  caption: ({ writer, keepsCache, readers, suggestsReplica }) => {
     const cache = keepsCache ? ' Its cache is a separate process, and survives.' : '';
-    const none = isOnlyReplica
-      ? 'A second replica would answer reads'
-      : 'No other replica can answer reads';
+    const advice = suggestsReplica ? ' A second replica would answer reads.' : '';
     return {
       id: 'failover.target-restart',
       headline: `${writer} restarts as the writer: reads ${readers ? 'continue' : 'stop'}.`,
-      detail: `A replica runs read-only until it restarts.${cache} ${readers ? `Reads go to ${readers}` : none}.`,
+      detail: `A replica runs read-only until it restarts.${cache}${readers ? ` Reads go to ${readers}.` : advice}`,
       claim: {
         starting: [writer],
         hasReader: readers !== null,

@@ -41,9 +41,9 @@ const ENTRIES = [
   vary(failover.WRITER_DOWN, { writer: 'W' }, { zone: 'A' }),
   vary(
     failover.TARGET_RESTART,
-    { writer: 'R1', keepsCache: true, readers: null, isOnlyReplica: true },
-    { readers: 'R2', isOnlyReplica: false },
-    { keepsCache: false, isOnlyReplica: false },
+    { writer: 'R1', keepsCache: true, readers: null, suggestsReplica: true },
+    { readers: 'R2', suggestsReplica: false },
+    { keepsCache: false, suggestsReplica: false },
   ),
   vary(failover.TAKEOVER, PROMOTED, RESTARTED),
   vary(failover.LOG_END, { writer: 'R1' }),

@@ -143,9 +143,13 @@ function recoveryCaption(moment: WriteMoment): StepCaption {
   const { request: write, view } = moment;
   const caption = LOG_END.caption(newWriterOf(write));
   const merged = findMergedReplies(view, readRecoveryHistory(moment.eventsNewestFirst()));
+  // The story passes here with a confirmed write, and has yet to introduce the read quorum.
+  const usual = write.isConfirmed
+    ? 'It has asked the storage nodes, and keeps the longest gap-free log in their replies.'
+    : caption.detail;
   return {
     ...caption,
-    detail: merged ? describeMergedReplies(merged) : (describeReplies(moment) ?? caption.detail),
+    detail: merged ? describeMergedReplies(merged) : (describeReplies(moment) ?? usual),
     claim: {
       recoveredVdl: write.recovery?.vdl ?? undefined,
       recoveryKeepsWrite: write.recovery?.keepsWrite ?? false,
@@ -348,7 +352,7 @@ export function failoverCaption(moment: WriteMoment): StepCaption {
         },
       };
     case TARGET_RESTART.stop:
-      return targetRestartCaption(moment) ?? writerDownCaption(moment);
+      return targetRestartCaption(moment, false) ?? writerDownCaption(moment);
     case TAKEOVER.stop:
       return takeoverCaption(moment);
     case LOG_END.stop:

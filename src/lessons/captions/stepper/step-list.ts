@@ -16,6 +16,7 @@ import { awaitsGossip } from '../../../analysis/requests/write/write-outcome.ts'
 import { describeFate } from '../../../analysis/wording/fate.ts';
 import { fateOf } from '../../../analysis/writes/write-fate.ts';
 import { hasLostWriter } from '../../../analysis/writes/write-progress.ts';
+import { targetRestarts } from '../../../sim/aurora/settings/promotion.ts';
 import { capitalize } from '../../../text/format.ts';
 import { findLostGroup } from './disks.ts';
 import { actionAtEnd } from './end-action.ts';
@@ -53,7 +54,7 @@ const WRITE_LABELS: Readonly<Record<WriteStepKind, string>> = {
   filled: 'Gap filled',
   'writer-down': 'Writer down',
   launch: 'New instance',
-  restart: 'Failover',
+  restart: 'Restart',
   failover: 'Failover',
   recovery: 'Recovery',
   outcome: 'Outcome',
@@ -84,7 +85,6 @@ export const isFailureStep = (kind: string): boolean => FAILURE_STEPS.includes(k
 export function writeLabels(write: WriteLifecycle): typeof WRITE_LABELS {
   const labels = { ...WRITE_LABELS };
   if (write.recovery?.instance === write.instance) labels.failover = 'Restart';
-  else if (write.steps.some(({ kind }) => kind === 'restart')) labels.failover = 'Restarted';
   if (write.isConfirmed) labels.outcome = REOPENED_LABEL;
   if (write.isAccepted && write.records.length === 0 && mainStep(write) !== 'locked')
     labels.asked = 'Query';
@@ -131,12 +131,18 @@ function toItems<K extends string>(
     }));
 }
 
-function writeStepsAhead(write: WriteLifecycle, staysOpen: boolean): readonly WriteStepKind[] {
+/** A replica restarts before it takes over, except on older engines. */
+const restartStep = ({ inspect }: AnyMoment): readonly 'restart'[] =>
+  inspect(({ network }) => targetRestarts(network.cluster.config)) ? ['restart'] : [];
+
+function writeStepsAhead(moment: WriteMoment): readonly WriteStepKind[] {
+  const { request: write } = moment;
   const last = mainStep(write);
   if (awaitsGossip(write) && write.steps.at(-1)?.kind !== 'filled') return ['filled'];
   if (last === 'outcome' || last === 'open') return [];
   if (!write.isAccepted) return WRITE_STAGES;
-  if (staysOpen && !hasLostWriter(write)) return ['open'];
+  if (leavesTransactionOpen(moment) && !hasLostWriter(write)) return ['open'];
+  if (last === 'writer-down') return [...restartStep(moment), ...FAILOVER_STEPS];
   return after(hasLostWriter(write) ? FAILOVER_STEPS : WRITE_STAGES, last);
 }
 
@@ -153,14 +159,13 @@ function expectsReadBack(write: WriteLifecycle): boolean {
 function writeItems(
   write: WriteLifecycle,
   isStuck: boolean,
-  staysOpen = false,
+  ahead: readonly WriteStepKind[] = [],
 ): readonly StepListItem[] {
   // Only the latest step about a dropped message is listed.
   const lastLoss = write.steps.findLast(({ kind }) => isLossStep(kind));
   const taken = write.steps
     .filter((step) => step === lastLoss || !isLossStep(step.kind))
     .map(({ kind }) => kind);
-  const ahead = writeStepsAhead(write, staysOpen);
   const pending = taken.at(-1) === 'recovery' ? 'recovery' : ahead[0];
   const stuckAt = isStuck ? pending : undefined;
   const labels = writeLabels(write);
@@ -183,10 +188,12 @@ function readItems({ request, isStuck }: ReadMoment): readonly StepListItem[] {
 const itemsOf = (labels: readonly string[], state: StepListItem['state']): StepListItem[] =>
   labels.map((label) => ({ label, state, isCurrent: false }));
 
-function labelsAfterWrite({ request: write, isTyped }: WriteMoment): readonly string[] {
+function labelsAfterWrite(moment: WriteMoment): readonly string[] {
+  const { request: write, isTyped } = moment;
   if (isTyped || !expectsReadBack(write)) return [];
   const hasCrashed = write.isAccepted && hasLostWriter(write);
-  const crash = hasCrashed ? [] : [WRITE_LABELS['writer-down'], REOPENED_LABEL];
+  const failover = ['writer-down', ...restartStep(moment), 'recovery'] as const;
+  const crash = hasCrashed ? [] : [...failover.map((kind) => WRITE_LABELS[kind]), REOPENED_LABEL];
   return [...crash, ...READ_BACK_LABELS, ON_DISK_LABEL];
 }
 
@@ -209,7 +216,7 @@ export function stepList(moment: AnyMoment): readonly StepListItem[] {
 function plannedSteps(moment: AnyMoment): readonly StepListItem[] {
   if (isWriteMoment(moment))
     return [
-      ...writeItems(moment.request, moment.isStuck, leavesTransactionOpen(moment)),
+      ...writeItems(moment.request, moment.isStuck, writeStepsAhead(moment)),
       ...itemsOf(labelsAfterWrite(moment), 'ahead'),
     ];
   const { write } = moment.request;

@@ -86,8 +86,8 @@ it.each<[string, (Act | number)[], RegExp, object?]>([
   ['every machine', kill('A1 A2 B1 B2 C1 C2 W R1'), /^All instances and all copies are down/],
   [
     'a planned failover',
-    [...kill('A1'), { op: 'promote', target: 'R1' }, 5_000],
-    /^R1 is now the writer\..*under 60 s/,
+    [...kill('A1'), { op: 'promote', target: 'R1' }, 12_000],
+    /^R1 is now the writer\..*copies no data/,
   ],
   [
     'commits below a gap',

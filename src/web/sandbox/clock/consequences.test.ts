@@ -59,7 +59,7 @@ it.each([4, 6])('offers no repair once %i disks are destroyed', async (count) =>
   expect(presenter.screen().links).toEqual(['backup', 'undo']);
 });
 
-it.each([5, 9])(
+it.each([3, 9])(
   'skips the wait of SQL that must find the new writer, sent %i s after the kill',
   async (delay) => {
     const begin = statementAct({ kind: 'begin' }, CLUSTER_ENDPOINT);
@@ -121,13 +121,18 @@ it.each([
   ['a program', 500, true, false],
   ['the constant pace', 500, false, true],
 ])('keeps a rate that %s chose, until the user skips', async (_, rateUs, isExact, isConstant) => {
-  const { player, wait, follow, seen, setHooks } = await play(['W']);
+  const { player, wait, follow, seen, setHooks, presenter } = await play(['W']);
   setHooks({ skipsIdleTime: () => false, ...(isConstant && { keepsRate: () => true }) });
   player.setRate(rateUs, isExact);
   wait(1);
   const fromUs = player.shownUs();
   wait(5);
   expect(player.shownUs() - fromUs).toBeCloseTo(5 * rateUs);
+  for (const id of ['failover.target-restart', 'cluster.promoting']) {
+    presenter.screen().skipWait?.();
+    await player.settled();
+    expect([seen().id, player.isPlaying()]).toEqual([id, true]);
+  }
   follow(SKIP);
   wait(20);
   expect([seen().id, player.rateUs()]).toEqual(['cluster.promoted', rateUs]);

@@ -25,7 +25,7 @@ const SECONDS_BY_KEY: Readonly<Record<string, number>> = {
   // These two share a caption.
   'writer down': 1.5,
   detecting: 2,
-  ordered: 2,
+  ordered: 3,
   'target restarting': 6.5,
   recovery: 4,
 };

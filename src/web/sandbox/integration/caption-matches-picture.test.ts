@@ -131,14 +131,13 @@ const CHECKS: Readonly<Record<string, Check>> = {
   'cluster.replica-back': ({ text }) => expect(text('R1.state')).toMatch(/^$|behind|needs page/),
   'cluster.writer-away': ({ writer }, { partitioned }) =>
     expect(writer).toBe(partitioned ? 'Writer partitioned' : 'Writer down'),
-  'cluster.detecting': ({ writer }) => expect(writer).toBe('Writer down'),
+  'failover.target-restart': ({ text }) => expect(text('R1.name')).toMatch(/^R1, restarting/),
   'cluster.replica-away': ({ text }, { down }) =>
     expect(text('R1.state')).toBe(down ? 'down' : 'restarting'),
   'cluster.writer-restarting': ({ writer }) =>
     expect(writer).toMatch(/^(Writer|New writer) (restarting|recovering)$/),
   'cluster.recovery-blocked': stopped,
   'cluster.promoting': isRecovering,
-  'cluster.log-end': isRecovering,
   'cluster.promoted': ({ writer }) => expect(writer).toBe('Writer R1'),
   'cluster.commit-lost': ({ writer }) => expect(writer).toMatch(/^Writer R1/),
   'cluster.application-failing': hasQuorum,
@@ -198,13 +197,13 @@ function scriptsFor(seed: number): readonly (readonly [Script, Partial<ClusterCo
     [[...first.map(kill), kill('W'), pause]],
     [[kill('W'), pause, restart('W'), pause]],
     [[...inTurn([kill('R1'), restart('R1')]), [105, 1]]],
-    [[kill('W'), [60, 40], [300, 1]], quickFailover],
+    [[kill('W'), [105, 70], [300, 1]], quickFailover],
     [[{ op: 'partition', from: first, to: ['W'], on: true }, pause]],
     [[{ op: 'partition', from: ['W'], to: first, on: true }, pause]],
     [[[8, 1]], { application: WRITING_TO_REPLICA }],
     [[...stale.map(partition), [8, 1], ...current.map(kill), ...stale.map(reconnect), pause]],
     [
-      [pause, ...inTurn(first.map(kill)), [6, 1], ...swap, [90, 2], kill('W'), [120, 4]],
+      [pause, ...inTurn(first.map(kill)), [6, 1], ...swap, [90, 2], kill('W'), [180, 4]],
       { ...quickFailover, mutations: ['three-writes'] },
     ],
   ];

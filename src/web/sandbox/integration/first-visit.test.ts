@@ -54,7 +54,7 @@ it('reads the first write back', async () => {
   const screen = visit();
   await screen.press(5);
   expect(screen.seen().steps?.label).toBe('Crash the writer');
-  await screen.press(3);
+  await screen.press(5);
   expect(screen.seen().id).toBe('read.reconstructed');
 });
 

@@ -32,7 +32,7 @@ async function writeWord(screen: FirstScreen): Promise<void> {
 async function swapNodes(screen: FirstScreen): Promise<void> {
   await wait(screen, 200);
   await screen.click(...OTHERS, ...FIRST, 'W');
-  await wait(screen, 8_000);
+  await wait(screen, 19_000);
 }
 
 it('names the reader’s word if a lost commit wrote it, although later commits are lost too', async () => {

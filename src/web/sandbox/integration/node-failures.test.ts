@@ -71,7 +71,7 @@ describe.each([2, 3, 4, 5])('with %d nodes down', (count) => {
     const player = runWithHostsDown(HOSTS.slice(0, count));
     expect(claimOf(player).readQuorum).toBe(count > 2 ? 3 : undefined);
     player.intervene({ op: 'crash', target: 'W' });
-    player.seek({ timeUs: seconds(9), n: 0 });
+    player.seek({ timeUs: seconds(20), n: 0 });
     const failoverTarget = findInstanceView(player.view(), 'R1');
     expect(failoverTarget?.state).toBe(count > 2 ? 'recovering' : 'open');
     if (count > 2) {

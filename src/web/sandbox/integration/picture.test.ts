@@ -63,7 +63,7 @@ const WRITERS: readonly (readonly [label: string, id: string, player: () => RunP
   ['Writer', 'W', () => runAt(millis(3.5))],
   ['Writer down', 'W', () => runAt(millis(5), [{ op: 'crash', target: 'W' }])],
   ['Writer partitioned', 'W', () => runAt(millis(5), [{ op: 'isolate', target: 'W', on: true }])],
-  ['Writer R1', 'R1', () => runAt(seconds(9), [{ op: 'crash', target: 'W' }])],
+  ['Writer R1', 'R1', () => runAt(seconds(20), [{ op: 'crash', target: 'W' }])],
 ];
 
 describe.each(WRITERS)('the label “%s”', (label, id, player) => {

@@ -78,7 +78,7 @@ const at = (ms: number, ...acts: Act[]): Script => acts.map((act) => [ms, act]);
 const small = (script: Script, ms: number) => linkTo(scriptedRun(script, createHomeRun()), ms);
 const large = (script: Script, ms: number) => linkTo(scriptedRun(script, createTerabyteRun()), ms);
 
-const FAILOVER = small(at(300, kill('W')), 20_000);
+const FAILOVER = small(at(300, kill('W')), 31_000);
 
 it.each([
   ['a repair at 1 TB', large(at(300, { op: 'lose', target: 'A11' }), 55_000)],
@@ -114,17 +114,17 @@ it('continues a stopped opening to the link’s own summary', async () => {
   await runUntil(() => player.count() > 6_000);
   player.pause();
   const [label, proceed] = presenter.screen().links[0] as CaptionLink;
-  expect(label).toMatch(/^Continue to 20\ss$/);
+  expect(label).toMatch(/^Continue to 31\ss$/);
   proceed();
   await untilCaption(/^summary/);
-  expect([player.position().timeUs, presenter.screen().links]).toEqual([20_000_000, []]);
+  expect([player.position().timeUs, presenter.screen().links]).toEqual([31_000_000, ['second replica']]);
   expect(await finalRatio()).toBeLessThanOrEqual(MAX_RATIO);
 });
 
 it('opens a link whose account never arrives', async () => {
   const { player, runUntil } = await open(FAILOVER, Infinity);
   await runUntil(() => player.state() === 'paused');
-  expect(player.position().timeUs).toBe(20_000_000);
+  expect(player.position().timeUs).toBe(31_000_000);
 });
 
 it('simulates again only what a very late account has missed', async () => {

@@ -13,14 +13,14 @@ it('writes the word, crashes the writer and reads the word back', async () => {
   await screen.press();
   expect(screen.seen().sql).toMatch(/^UPDATE .*'hello'/);
   const lines: string[] = [];
-  for (let k = 0; k < 10; k++) {
+  for (let k = 0; k < 12; k++) {
     if (k > 0) await checkedPress(screen);
     const { id, headline, detail, subject, steps } = screen.seen();
     expect(headline.length).toBeLessThanOrEqual(60);
     expect(detail.length).toBeLessThanOrEqual(100);
     expect([steps?.items.findIndex(({ isCurrent }) => isCurrent), steps?.items.length]).toEqual([
       k,
-      10,
+      12,
     ]);
     lines.push(`${id} | ${subject?.parts[0]} | ${subject?.label}`);
   }
@@ -33,6 +33,8 @@ it('writes the word, crashes the writer and reads the word back', async () => {
       "step.quorum | count | write quorum",
       "step.committed | pages | pages on disk: still old",
       "failover.writer-down | machine:W | failed writer",
+      "failover.target-restart | machine:R1 | next writer, same cache",
+      "failover.log-end | count | replies from storage",
       "failover.reopened | machine:R1 | promoted replica",
       "read.reconstructed | inside:built page | old page + redo = current page",
       "result.survived | client | your result",
@@ -41,10 +43,10 @@ it('writes the word, crashes the writer and reads the word back', async () => {
   `);
 });
 
-it('gives AWS’s failover time beside the simulated one', async () => {
+it('says what the simulated failover’s time leaves out', async () => {
   const screen = openHome();
-  await screen.press(7);
-  expect(screen.seen().detail).toMatch(/simulation took 6\.8 s\. AWS .* 60 s, .* 30 s/);
+  await screen.press(9);
+  expect(screen.seen().detail).toMatch(/simulation took 17\.8 s\. DNS adds about 10 s/);
 });
 
 it('crashes the writer by a click too, and reads without the crash after a step back', async () => {
@@ -65,11 +67,10 @@ it('announces each minor step, at which a link still opens', async () => {
   screen.stepper.subscribe(
     () => screen.stepper.isPlayingThrough() && ids.push(reopen(screen).seen().id),
   );
-  await screen.press(10);
+  await screen.press(12);
   expect(ids).toMatchInlineSnapshot(`
     [
       "failover.promoted",
-      "failover.log-end",
       "read.request",
       "read.old-version",
       "read.returned",
@@ -82,7 +83,7 @@ it.each(['waits', 'presses again'])(
   'reaches the same steps if the reader %s during animations',
   async (reader) => {
     const [screen, still] = [openHome(false), openHome()];
-    for (let k = 0; k < 10; k++) {
+    for (let k = 0; k < 12; k++) {
       await Promise.all([screen.press(), still.press()]);
       while (screen.player.state() === 'stepping') {
         expect(screen.seen().id).toMatch(/^line\./);

@@ -97,7 +97,7 @@ it.each<[string, Script, string]>([
   ['R3 gets no redo', [...TWO_MORE, partitionAct(['W'], ['R3'])], 'R2'],
   ['the only replica reaches no node', [partitionAct(['R1'], NODES)], 'W'],
   ['R1 is dead, and R2 is starting', [kill('R1'), ADD_R2, seconds(1)], 'W'],
-  ['R1 has become the writer', [...TWO_MORE, kill('W'), seconds(8)], 'R3'],
+  ['R1 has become the writer', [...TWO_MORE, kill('W'), seconds(19)], 'R3'],
 ])('reads the word back when %s', async (_, script, reader) => {
   const screen = OPEN['10 GB']();
   await writePear(screen);
@@ -168,9 +168,9 @@ it.each<[Script, string]>([
   [[...TWO_MORE, kill('R1'), restart('R1'), seconds(1)], 'R1, R2, and R3 answer the reads.'],
   [[cut('R1'), seconds(1), cut('R1', false), seconds(2)], 'R1 answers the reads.'],
   [[{ op: 'crash-zone', az: 'B' }], 'The writer answers the reads.'],
-  [[kill('W'), seconds(8)], 'The writer answers the reads.'],
-  [[...TWO_MORE, kill('W'), seconds(8)], 'R2 and R3 answer the reads.'],
-  [[...TWO_MORE, kill('W'), seconds(8), kill('R2')], 'R2 is down. R3 answers its reads.'],
+  [[kill('W'), seconds(19)], 'The writer answers the reads.'],
+  [[...TWO_MORE, kill('W'), seconds(19)], 'R2 and R3 answer the reads.'],
+  [[...TWO_MORE, kill('W'), seconds(19), kill('R2')], 'R2 is down. R3 answers its reads.'],
   [[{ op: 'slow', target: 'R1', on: true }], 'commits do not wait for it. Its lag rises'],
 ])('says who answers the reads after %j', async (script, text) => {
   const screen = await run(OPEN['10 GB'](), [...script, 10]);

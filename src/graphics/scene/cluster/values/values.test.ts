@@ -262,8 +262,8 @@ it('times a write in milliseconds, and a failover from the crash', () => {
   expect(elapsed(PLAIN)).toMatch(/^\d\.\d ms since the UPDATE \(simulated\)$/);
   expect(elapsed({})).toBe('');
   run.after(1_000).kill('W').after(1_500_000);
-  for (const options of [PLAIN, {}])
-    expect(elapsed(options)).toBe('1.5 s since the writer failed (simulated)');
+  expect(elapsed(PLAIN)).toBe('1.5 s since the writer failed (simulated)');
+  expect(elapsed({})).toBe('');
   expect(drawAt(LAPTOP, run.until('volume-opened'), PLAIN).texts(/./).join()).not.toMatch(
     /recover|failover/,
   );

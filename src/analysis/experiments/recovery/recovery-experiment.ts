@@ -105,8 +105,7 @@ function buildReport(params: RecoveryParams, points: RecoveryPoints): CurvesRepo
     yUnit: 'ms until open',
     xLabel: params.over === 'log' ? 'writes in the redo log' : 'protection groups',
     yLabel: 'ms to recover',
-    // Beside MySQL's seconds, a linear axis would hide that Aurora's time grows with the volume.
-    scale: params.over === 'log' ? 'linear' : 'log',
+    scale: 'linear',
     curves: [aurora, mysql],
   };
 }

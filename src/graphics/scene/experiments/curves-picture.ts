@@ -79,11 +79,7 @@ function yAxisOf(report: CurvesReport) {
   if (report.scale === 'linear') return axisFromZero(values, 1, 5);
   const domain = [Math.min(...values) / 1.4, Math.max(...values) * 1.2];
   const ticks = scaleLog().domain(domain).ticks();
-  const isWide = Math.max(...values) > 100 * Math.min(...values);
-  return {
-    domain,
-    ticks: ticks.filter((tick) => (isWide ? /^10*$/ : /^[125]0*$/).test(`${tick}`)),
-  };
+  return { domain, ticks: ticks.filter((tick) => /^[125]0*$/.test(`${tick}`)) };
 }
 
 const numberTick = (value: number): Tick => [value, formatNumber(value)];

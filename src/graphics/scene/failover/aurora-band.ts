@@ -6,9 +6,10 @@ import type {
   Side,
 } from '../../../analysis/failover/model.ts';
 import { formatCount } from '../../../text/format.ts';
+import { formatRedo } from '../../../text/redo-size.ts';
 import { drawPageIcon } from '../cluster/marks.ts';
 import { after, drawLabel } from '../compare/clusters/label.ts';
-import { bottom, center, pointBetween, right } from '../drawing/geometry.ts';
+import { bottom, center, pointBetween, rect, right } from '../drawing/geometry.ts';
 import { drawGlyph } from '../drawing/glyphs.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { brickSize, drawPile, pileBounds } from '../drawing/pile.ts';
@@ -65,18 +66,15 @@ function drawNode(
   const floorY = center(box).y + ((rows - 1) * grid.pitchY + brickSize(grid).h) / 2;
   const heap = pileBounds(place.pile, grid, pile.records, rows);
   drawPile(pen, { ...heap, y: floorY - heap.h }, grid, pile);
-  if (served) {
+  const line = after({ ...place.pile, w: place.pile.w - 4 }, heap.w + 4);
+  const style = { face: face(13, 600), align: 'right' } as const;
+  const size = pile.records * layout.recordBytes;
+  if (served?.appliedRecords) {
     const source = `page ${served.page} from ${formatCount(served.appliedRecords, 'record')}`;
-    const wordings =
-      served.appliedRecords > 0 ? [`builds ${source}, on demand`, `builds ${source}`] : [];
-    const style = { face: face(13, 600), fill: colors.pageText, align: 'right' } as const;
-    // The label leaves space for the pile, so that it need not change with it.
-    const line = after(
-      { ...place.pile, w: place.pile.w - 4 },
-      Math.max(heap.w, place.pile.w * 0.3),
-    );
-    drawLabel(pen, 'served', wordings, line, style);
-  }
+    const wordings = [`builds ${source}, on demand`, `builds ${source}`];
+    drawLabel(pen, 'served', wordings, line, { ...style, fill: colors.pageText });
+  } else if (size > 0)
+    drawLabel(pen, 'size', [formatRedo(size)], line, { ...style, fill: colors.ackText });
   const [from, to] = buildWire(place);
   const stroke = pile.records > 0 ? colors.ackStroke : colors.wire;
   const wingPx = Math.min(4, box.h / 4);
@@ -155,6 +153,10 @@ export function drawAurora(
   const wireStyle =
     writer.status === 'open' ? { stroke: ackStroke } : { stroke: wire, dash: [3, 4] };
   pen.lines('redo', 'edge', wires, { ...wireStyle, width: 1.25 });
+  const { writer: card, storage } = layout.aurora;
+  const corner = rect(right(card) + 8, bottom(card) - 18, (storage.x - right(card)) / 2, 18);
+  const labelStyle = { face: layout.face(13, 600), fill: pen.colors.ackText };
+  if (writer.status === 'open') drawLabel(pen, 'redo-label', ['redo'], corner, labelStyle);
   drawBand(pen, layout.aurora, side.state, auroraText(side, isServed ? served : null), layout);
   layout.nodes.forEach((place, k) => {
     const [node, isServing] = [nodes[k], isServed && k === servingIndex];

@@ -12,7 +12,7 @@ export const formatOutage = (us: number): string =>
 /** Divides the chart's space into a title, and a plot with labels to its left and an axis below. */
 export function chartFrame({ chart, px, isNarrow }: FailoverLayout) {
   const title = { ...chart, h: Math.max(16, px(26)) };
-  const [gutterPx, axisPx] = [isNarrow ? 50 : Math.max(56, px(76)), Math.max(17, px(22))];
+  const [gutterPx, axisPx] = [isNarrow ? 54 : Math.max(56, px(76)), Math.max(17, px(22))];
   const y = bottom(title) + px(6);
   return {
     title,

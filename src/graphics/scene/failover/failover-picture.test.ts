@@ -145,7 +145,7 @@ it('draws the bars of the sizes to scale, and only the tried ones', () => {
   );
   expect(widthOf('row-3.recovery')).toBeNaN();
   expect(textOf(MOMENTS.sizes)).toMatch(
-    /10 GB log\|calculated, not simulated.*up to 100 s.*60–120 s/,
+    /10 GB log\|[^|]*calculated, not simulated.*up to 100 s.*60–120 s/,
   );
 });
 
@@ -157,7 +157,8 @@ it('shows nothing of the recordings before its time', () => {
 
 it('says why each side waits, on a phone too', () => {
   for (const viewport of [LAPTOP, PHONE]) {
-    expect(textOf(MOMENTS['full log'], viewport)).toMatch(/\d+ (writes )?wait/);
+    expect(textOf(MOMENTS['full log'], viewport)).toMatch(/keeps filling up|often full/);
+    expect(find(draw(MOMENTS['full log'], viewport).scene, 'mysql.waiting-0')).toBeDefined();
     expect(textOf(MOMENTS.restarting, viewport)).toMatch(/cache kept.*Multi-AZ/);
     expect(textOf(MOMENTS.replay, viewport)).toMatch(/builds page 25.*MB left/);
     for (const model of [MOMENTS.replay, MOMENTS.sizes])

@@ -23,8 +23,9 @@ import { sizeRows } from './size-rows.ts';
 const hasCrashed = ({ mysql, timeUs }: FailoverModel): boolean =>
   timeUs > (mysql?.recording.result?.crashUs ?? 0);
 
-const pageServedBy = ({ servedPage, timeUs }: FailoverModel): ServedPage | null =>
-  servedPage && servedPage.timeUs <= timeUs ? servedPage : null;
+/** The page would distract from the bars of the sizes. */
+const pageServedBy = ({ servedPage, timeUs, trials }: FailoverModel): ServedPage | null =>
+  servedPage && servedPage.timeUs <= timeUs && !trials ? servedPage : null;
 
 interface Chart {
   drawGround(pen: Pen): void;
@@ -80,11 +81,7 @@ function boxesOf(
 
 function plan(model: FailoverModel, viewport: QuestionViewport) {
   const layout = layOutFailover(model, viewport);
-  return {
-    layout,
-    chart: planChart(model, layout),
-    recordBytes: model.mysql?.recording.recordBytes,
-  };
+  return { layout, chart: planChart(model, layout) };
 }
 
 export const createFailoverRenderer = (measure: MeasureText): DiagramRenderer<FailoverModel> =>
@@ -97,11 +94,11 @@ export const createFailoverRenderer = (measure: MeasureText): DiagramRenderer<Fa
       hasCrashed(model),
     ],
     groundInputs: (planned) => [planned],
-    drawGround(pen, { layout, chart, recordBytes }) {
+    drawGround(pen, { layout, chart }) {
       for (const side of layout.hasBands ? (['aurora', 'mysql'] as const) : [])
         pen.withOwner(side, 1, () => drawBandGround(pen, layout[side]));
-      if (!recordBytes) return;
-      drawKey(pen, layout, recordBytes);
+      if (layout.recordBytes === 0) return;
+      drawKey(pen, layout);
       chart.drawGround(pen);
     },
     actorInputs: (planned, model) => [

@@ -9,8 +9,8 @@ import type { FailoverLayout } from './layout.ts';
 import { drawBrickAt } from './wires.ts';
 
 /** Says what a brick stands for and, as far as there is space, what its colors mean. */
-export function drawKey(pen: Pen, layout: FailoverLayout, recordBytes: number): void {
-  const { key, grid, face, px } = layout;
+export function drawKey(pen: Pen, layout: FailoverLayout): void {
+  const { key, grid, face, px, recordBytes } = layout;
   const { colors } = pen;
   const records = formatCount(grid.recordsPerBrick, 'redo record');
   const unit = `${records} (${formatRedo(grid.recordsPerBrick * recordBytes)})`;

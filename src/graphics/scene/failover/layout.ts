@@ -51,6 +51,8 @@ export interface FailoverLayout extends Metrics {
   readonly nodes: readonly NodeLayout[];
   readonly disk: DiskLayout;
   readonly grid: BrickGrid;
+  /** The real redo that a record stands for on both sides, or 0 until MySQL has been simulated. */
+  readonly recordBytes: number;
   /** False if the chart of sizes needs all the height. */
   readonly hasBands: boolean;
   readonly key: Rect;
@@ -81,7 +83,7 @@ function metricsFor({ widthPx, bottomY, narrow }: QuestionViewport): Metrics {
 function placeBand(box: Rect, { isNarrow, px }: Metrics): BandLayout {
   const padPx = isNarrow ? 5 : px(12);
   const inner = insetRect(box, padPx, 0);
-  const headerPx = clamp(Math.round(box.h * 0.16), 18, px(36));
+  const headerPx = clamp(Math.round(box.h * 0.19), 18, px(36));
   const shares = isNarrow ? NARROW_COLUMNS : WIDE_COLUMNS;
   const edge = (k: number): number =>
     Math.round(inner.x + inner.w * shares.slice(0, k).reduce((sum, share) => sum + share, 0));
@@ -127,7 +129,7 @@ function placeNodes(storage: Rect, metrics: Metrics): readonly NodeLayout[] {
 
 function placeDisk(storage: Rect, metrics: Metrics): Omit<DiskLayout, 'log' | 'capacity'> {
   const { isNarrow, px } = metrics;
-  const padPx = isNarrow ? 5 : px(10);
+  const padPx = isNarrow ? 7 : px(10);
   const x = storage.x + (isNarrow ? padPx : gutterPx(metrics));
   const w = right(storage) - padPx - x;
   const linePx = clamp(Math.round(storage.h * 0.16), 14, px(28));
@@ -160,14 +162,14 @@ export function layOutFailover(model: FailoverModel, viewport: QuestionViewport)
     right(aurora.target) - aurora.writer.x,
     keyPx,
   );
-  const { logBytes = 0, recordBytes = Infinity } = model.mysql?.recording ?? {};
+  const { logBytes = 0, recordBytes = 0 } = model.mysql?.recording ?? {};
   const hasBands = !model.trials || bandPx >= MIN_BAND_ABOVE_SIZES_PX;
   const { logSpace } = disk;
   const maxBytes = Math.max(logBytes, FULL_SIZE_LOG_BYTES);
-  const grid = fitBricks(logSpace, Math.ceil(maxBytes / recordBytes));
+  const grid = fitBricks(logSpace, recordBytes && Math.ceil(maxBytes / recordBytes));
   // A smaller log keeps the shape of the largest.
   const rows = Math.ceil((logSpace.h / grid.pitchY) * Math.sqrt(logBytes / maxBytes)) || 1;
-  const capacity = Math.round(logBytes / recordBytes);
+  const capacity = recordBytes && Math.round(logBytes / recordBytes);
   return {
     ...metrics,
     aurora,
@@ -175,6 +177,7 @@ export function layOutFailover(model: FailoverModel, viewport: QuestionViewport)
     nodes: placeNodes(aurora.storage, metrics),
     disk: { ...disk, capacity, log: pileBounds(logSpace, grid, capacity, rows) },
     grid,
+    recordBytes,
     hasBands,
     key: hasBands ? key : { ...key, y: bottomY - keyPx },
     chart: hasBands

@@ -88,7 +88,7 @@ function drawLogName(
   const { log, logSpace, figure } = disk;
   const name = `${formatRedo(recording.logBytes)} log`;
   const wordings = state.keepsFilling
-    ? [`the ${name} keeps filling up`, `${name}: full`, 'log full']
+    ? [`the ${name} keeps filling up`, `${name}: often full`, 'log often full', 'often full']
     : [name];
   const style = {
     face: face(14, 600),

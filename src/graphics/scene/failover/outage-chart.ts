@@ -103,7 +103,7 @@ function drawRow(
     label('recovery', bar.w > rest.w ? wordings : wordings.slice(0, 1), bar, colors.onFail) > 0;
   const outside = isOpen
     ? [`open: ${recovery} took ${length}`, `${length}, open`, length]
-    : wordings;
+    : [`${recovery}, ${length} so far`, `${length} so far`, length];
   if (!isInside || isOpen)
     label('result', isInside ? ['open'] : outside, rest, isOpen ? colors.ackText : colors.failText);
 }

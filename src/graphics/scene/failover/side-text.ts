@@ -54,7 +54,7 @@ function writerText(name: string, { writer, commits }: SideState, stall: Note | 
     cache: isDown ? note('fail', 'down: cache lost', 'down') : note('plain', 'cache'),
     notes: [
       note('ack', formatNumber(commits)),
-      note('plain', `${unit} ${isDown ? 'until then' : 'so far'}`, unit),
+      note('plain', ...(isDown ? [] : [`${unit} so far`]), unit),
       ...(stall ? [stall] : []),
     ],
   };
@@ -104,7 +104,7 @@ export function auroraText(side: Side<AuroraRecording>, served: ServedPage | nul
     heading: [
       ['Six storage nodes'],
       [
-        'turn redo into pages in the background, or on demand',
+        'each turns its copy into pages, in the background or on demand',
         'build pages in the background, or on demand',
         'build pages themselves',
         'build pages',
@@ -130,7 +130,7 @@ function standbyNotes(side: Side<MysqlRecording>): readonly Note[] {
   if (result) {
     const size = formatRedo(result.replayedRecords * side.recording.recordBytes);
     return [
-      note('fail', `replayed ${size} first`, `replayed ${size}`, `${size} redo`, size),
+      note('fail', `replayed ${size} first`, `replayed ${size}`, 'replayed first', 'replayed'),
       ...outcomeNotes(result),
     ];
   }
@@ -144,25 +144,20 @@ function standbyNotes(side: Side<MysqlRecording>): readonly Note[] {
 
 export function mysqlText(side: Side<MysqlRecording>): SideText {
   const { state } = side;
-  const { stalledWrites: count, target } = state;
+  const { target } = state;
   const result = resultSoFar(side);
-  const stall = note(
-    'fail',
-    `${formatCount(count, 'write')} waiting`,
-    `${count} waiting`,
-    `${count} wait`,
-  );
+  const stall = note('fail', 'writes keep waiting', 'writes wait', 'stalls');
   return {
     title: [['MySQL'], ['RDS Multi-AZ', 'Multi-AZ']],
     heading: [
-      ['Mirrored disks'],
-      ['only store blocks, and cannot build pages', 'cannot build pages'],
+      ['Four mirrored disks'],
+      ['each stores a copy of this, and cannot build pages', 'cannot build pages'],
     ],
     shortHeading: note(
       'plain',
       'Multi-AZ disks cannot build pages',
-      'Multi-AZ: disks only store',
-      'disks only store',
+      'Multi-AZ disks build no pages',
+      'disks build no pages',
     ),
     verdict: verdictOf(state, result),
     writer: writerText('Primary', state, state.keepsFilling ? stall : null),

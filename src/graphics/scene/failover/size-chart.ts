@@ -37,7 +37,13 @@ function drawLoadCell(
   const { load, outage, isCalculated } = row;
   if (!load) {
     const idle = outage ? ['no load', 'idle'] : ['not tried yet', 'not tried'];
-    const wordings = isCalculated ? ['calculated, not simulated', 'calculated'] : idle;
+    const wordings = isCalculated
+      ? [
+          'for a busier server: calculated, not simulated',
+          'calculated, not simulated',
+          'calculated',
+        ]
+      : idle;
     drawLabel(pen, 'load', wordings, cell, { face: face(14) });
     return;
   }
@@ -163,7 +169,7 @@ export function drawSizeChart(pen: Pen, layout: FailoverLayout, rows: readonly S
   });
   const [headPx, footPx] = [Math.max(16, px(30)), Math.max(19, px(28))];
   const rowPx = Math.min(
-    Math.max(32, px(36)),
+    Math.max(40, px(36)),
     Math.floor((chart.h - headPx - footPx) / rows.length),
   );
   const head = cells(chart.y, headPx);

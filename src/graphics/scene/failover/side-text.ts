@@ -157,7 +157,7 @@ export function mysqlText(side: Side<MysqlRecording>): SideText {
       'plain',
       'Multi-AZ disks cannot build pages',
       'Multi-AZ disks build no pages',
-      'disks build no pages',
+      'Multi-AZ disks',
     ),
     verdict: verdictOf(state, result),
     writer: writerText('Primary', state, state.keepsFilling ? stall : null),

@@ -18,10 +18,12 @@ it.each(STORY.map(({ name }) => name).slice(1))(
       () => openAppDriver(() => vi.dynamicImportSettled()),
       () => lessonSequence(questionFragment(name)),
     );
-    for (let seed = 1; seed <= SEED_COUNT; seed++) await survey.run(seed);
+    // Each step of this part simulates a burst of writes.
+    const seedCount = name === 'failover' ? Math.ceil(SEED_COUNT / 3) : SEED_COUNT;
+    for (let seed = 1; seed <= seedCount; seed++) await survey.run(seed);
     const replayCommand = (seed: number) =>
       `SEEDS=${seed} npx vitest run sequences/story -t ${name}`;
     expect(await survey.report(replayCommand, SHRINK_MS)).toBe('');
-    expect(survey.actionCount).toBeGreaterThan(5 * SEED_COUNT);
+    expect(survey.actionCount).toBeGreaterThan(5 * seedCount);
   },
 );

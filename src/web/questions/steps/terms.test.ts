@@ -106,6 +106,8 @@ it('labels the story’s pictures only with terms that a caption has introduced'
   const [opening = ''] = await readFirstScreen();
   // The picture defines these three itself, because each is the name of a box in it.
   const known = new Set([...glossaryTermsUsedIn(opening), 'instance', 'AZ', 'replica']);
+  // A chart's legend defines this one.
+  known.add('checkpoint');
   const early = (await walkStory()).flatMap((screen) => {
     for (const term of glossaryTermsUsedIn(textOf(screen))) known.add(term);
     const drawn = glossaryTermsUsedIn(screen.labels.join(' '));

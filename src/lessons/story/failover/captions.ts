@@ -63,7 +63,7 @@ export const waitText = (): CaptionText => ({
     cachedPages: { instance: 'R1', pages: { min: 1 } },
     mysql: { isOpen: false },
   },
-  headline: 'MySQL’s pile lies still: its disks cannot apply redo.',
+  headline: 'MySQL’s pile waits: its disks cannot apply redo.',
   detail:
     'Aurora’s nodes can, so their piles stayed small. R1 must restart to become a writer. Its cache, a separate process, survives.',
   subject: { parts: ['figure:mysql-pile', 'figure:aurora-piles'], phrase: 'MySQL’s pile' },

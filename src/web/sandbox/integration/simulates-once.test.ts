@@ -117,7 +117,10 @@ it('continues a stopped opening to the link’s own summary', async () => {
   expect(label).toMatch(/^Continue to 31\ss$/);
   proceed();
   await untilCaption(/^summary/);
-  expect([player.position().timeUs, presenter.screen().links]).toEqual([31_000_000, ['second replica']]);
+  expect([player.position().timeUs, presenter.screen().links]).toEqual([
+    31_000_000,
+    ['second replica'],
+  ]);
   expect(await finalRatio()).toBeLessThanOrEqual(MAX_RATIO);
 });
 

@@ -265,8 +265,6 @@ export interface PictureFacts {
   /** The marker on the commit record after a recovery. */
   showsRowOutcome: 'lost' | 'found';
   showsCacheHit: boolean;
-  /** A line marks the replica's actual read point. */
-  showsReadPoint: boolean;
   /** A line marks the VDL that recovery actually computed. */
   showsRecoveredVdl: boolean;
   showsAnnulled: boolean;

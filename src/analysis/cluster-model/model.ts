@@ -86,8 +86,6 @@ export interface ClusterModel {
   }[];
   /** What the column to the right of the logs shows. */
   readonly disk: 'pages' | 'segments' | 'all segments' | 'nothing';
-  /** The databases whose pages the segments show. Empty if they show none. */
-  readonly databases: readonly string[];
   /** Set if the storage nodes are tiles. They then have no logs and no pages. */
   readonly volume?: VolumeModel;
   /** Set above tiles and above an opened group. */
@@ -255,16 +253,6 @@ export interface SegmentModel {
   readonly isTail: boolean;
   /** Set if the segment has a problem that its node does not have. */
   readonly problem: ComponentStatus | null;
-  readonly pages: readonly DatabasePage[];
-}
-
-/** A page of one of a database's tables. */
-export interface DatabasePage {
-  readonly page: PageNo;
-  /** An index into `ClusterModel.databases`. */
-  readonly database: number;
-  /** True if a write that the lesson is about has changed it. */
-  readonly isChanged: boolean;
 }
 
 export interface LogModel {

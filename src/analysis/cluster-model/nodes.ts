@@ -23,14 +23,6 @@ export interface RowInputs {
   readonly valueRecord: ValueRecord | null;
 }
 
-function pagesOf({ view, options }: Context, { group, kind }: SegmentView): SegmentModel['pages'] {
-  const range = view.groups[group];
-  if (!options.databases || !range || kind === 'tail') return [];
-  return options.databases.pages.filter(
-    ({ page }) => page >= range.firstPage && page <= range.lastPage,
-  );
-}
-
 function segmentModel(context: Context, segment: SegmentView): SegmentModel {
   const { view, group, hides } = context;
   const status = segmentStatus(view, segment);
@@ -42,7 +34,6 @@ function segmentModel(context: Context, segment: SegmentView): SegmentModel {
     isFollowed: segment.group === group.id && !hides('followed group'),
     isTail: segment.kind === 'tail',
     problem: isRoutine ? null : status,
-    pages: pagesOf(context, segment),
   };
 }
 

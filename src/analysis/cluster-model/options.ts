@@ -12,7 +12,7 @@ import type { RowRead } from '../requests/row/row-read.ts';
 import type { RowAddress } from '../requests/row/row-value.ts';
 import type { WriteLifecycle } from '../requests/write/write-lifecycle.ts';
 import type { WriteIndex } from '../writes/write-index.ts';
-import type { ClusterModel, DatabasePage, LogMarker, Note, RowSelection } from './model.ts';
+import type { ClusterModel, LogMarker, Note, RowSelection } from './model.ts';
 
 /** One moment of a run. */
 export interface ClusterSource {
@@ -174,11 +174,6 @@ export interface ClusterOptions {
   readonly copies?: ClusterModel['copies'];
   /** Keeps these segments' gaps in view, and marks the records that gossip has filled in. */
   readonly catchUps?: readonly CatchUp[];
-  /** Draws these pages in their segments, marked by database. It needs `all segments`. */
-  readonly databases?: {
-    readonly names: readonly string[];
-    readonly pages: readonly DatabasePage[];
-  };
   /** Among tiles, the protection group whose copies are marked. */
   readonly pickedGroup?: GroupId | null;
   /** A machine that keeps its own row or card when there are too many. */

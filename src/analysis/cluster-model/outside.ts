@@ -122,7 +122,6 @@ export function deriveWithNodes(
       areNodesConnected(view, from, to),
     ),
     disk: SEGMENT_DETAILS.find(shows) ?? (hides('pages') ? 'nothing' : 'pages'),
-    databases: options.databases?.names ?? [],
     opened: null,
   };
   return withSubject(model, options);

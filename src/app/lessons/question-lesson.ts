@@ -1,6 +1,7 @@
 import type { StoreApi } from 'zustand/vanilla';
 import type { Question, QuestionAction } from '../../lessons/kit/question.ts';
 import { type LessonName, PUZZLE_PREFIX } from '../../lessons/names.ts';
+import { isRunOutdated } from '../../lessons/released/restore.ts';
 import type { LinkUiSettings } from '../../scenario/links/payload.ts';
 import { formatPosition, parsePosition } from '../../scenario/position.ts';
 import type { Run } from '../../scenario/run.ts';
@@ -130,7 +131,13 @@ export class QuestionLesson implements Lesson {
     void questions.runAction({ label: 'Check', looksAhead: () => lookahead.start(moment) });
   }
 
-  owns = (run: Run): boolean => this.#deps.questions.question?.owns?.(run) !== false;
+  /** A file or the console API can replace the run with any other, such as that of an old link. */
+  owns(run: Run): boolean {
+    const { questions, store } = this.#deps;
+    if (!questions.question) return true;
+    const isOutdated = isRunOutdated({ q: store.getState().lesson }, run);
+    return !isOutdated && questions.question.owns?.(run) !== false;
+  }
 
   next(): boolean {
     const { guide } = this.#deps.questions;

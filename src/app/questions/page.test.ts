@@ -5,7 +5,6 @@ import { getPageQuestionState } from '../../lessons/questions/page/page-state.ts
 import { segmentPageView } from '../../sim/aurora/view/view-segment-contents.ts';
 import { millis } from '../../sim/engine/time.ts';
 import { openTestQuestion } from './question-controller.testkit.ts';
-import { releasedLink } from './released/links.testkit.ts';
 
 const hostOf = ({ group }: QuestionMoment, segment: string): string | undefined =>
   group.segments.find(({ id }) => id === segment)?.host;
@@ -35,19 +34,6 @@ it('reconstructs a page from one segment’s log when a replica reads a row on i
   expect(answers[0]).toMatchObject({ segment: '0/c', hit: true, applied: 0 });
 });
 
-it('offers the other changed pages of a released link’s run', async () => {
-  const { caption, runToResult } = await openTestQuestion('page', false, releasedLink('page'));
-  for (let k = 0; k < 3; k++) await runToResult();
-  expect(caption().id).toBe('page.cache-hit');
-  let pages = 0;
-  for (; caption().action && pages < 20; pages++) {
-    expect(await runToResult()).toBeLessThan(5_000);
-    expect(caption().isAnswered).toBe(true);
-  }
-  expect(pages).toBeGreaterThanOrEqual(3);
-  expect(caption().action).toBeUndefined();
-});
-
 it('continues after the preferred storage node and the replica fail', async () => {
   const { caption, runToResult, playUntilPaused, questions } = await openTestQuestion('page');
   const { headline } = caption();
@@ -68,11 +54,7 @@ it('continues after the preferred storage node and the replica fail', async () =
 });
 
 it.each([1, 2, 3, 4, 5, 6])('shows accurate captions with seed %i', async (seed) => {
-  const { caption, playUntilPaused, player, questions } = await openTestQuestion(
-    'page',
-    false,
-    releasedLink('page'),
-  );
+  const { caption, playUntilPaused, player, questions } = await openTestQuestion('page');
   player.open({ ...player.run(), seed }, { timeUs: 50_000, n: 0 });
   await player.settled();
   questions.resume({ kind: 'question', lesson: 'page' }, questions.question);

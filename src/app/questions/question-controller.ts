@@ -106,8 +106,7 @@ export class QuestionController {
   }
 
   get unzoomedQuestion(): Question | null {
-    const question = this.#unzoomedQuestion;
-    return question?.editionFor?.(this.#deps.player.run()) ?? question;
+    return this.#unzoomedQuestion;
   }
 
   #setQuestion(question: Question | null): void {

@@ -4,7 +4,6 @@ import { findWordWrite, readWordAct } from '../../lessons/story/word-requests.ts
 import type { NoteOf } from '../../sim/aurora/notes/notes.ts';
 import { findInstanceView } from '../../status/components/nodes.ts';
 import { openTestQuestion } from './question-controller.testkit.ts';
-import { releasedLink } from './released/links.testkit.ts';
 
 type TestQuestion = Awaited<ReturnType<typeof openTestQuestion>>;
 
@@ -26,9 +25,6 @@ function replicaLagUs(question: TestQuestion): number {
   return oldest ? player.view().timeUs - oldest.timeUs : 0;
 }
 
-const medianWaitUs = (all: readonly { readonly waitedUs: number }[]): number =>
-  all.map(({ waitedUs }) => waitedUs).toSorted((a, b) => a - b)[Math.floor(all.length / 2)] ?? 0;
-
 describe('the replica lag question', () => {
   it('pauses within five seconds, before showing its answer', async () => {
     const { openingDurationMs, caption } = await openTestQuestion('reader');
@@ -36,35 +32,6 @@ describe('the replica lag question', () => {
     expect(caption().id).toBe('reader.ready');
     expect(caption().isAnswered).toBeFalsy();
   });
-
-  it.each([114, 1, 2, 3])(
-    'shows that writes do not wait for a slow replica under heavy load (seed %i)',
-    async (seed) => {
-      const question = await openTestQuestion('reader', false, releasedLink('reader'));
-      const { player, caption, runAction } = question;
-      player.open({ ...player.run(), seed }, player.position());
-      expect(replicaLagUs(question)).toBeLessThan(1_500);
-      const slowedUs = player.position().timeUs;
-
-      expect(await runAction()).toBeLessThan(5_000);
-      expect(caption()).toMatchObject({
-        id: 'reader.lagging',
-        isAnswered: true,
-      });
-      expect(replicaLagUs(question)).toBeGreaterThan(1_500);
-      const commits = commitsOf(question);
-      const before = medianWaitUs(commits.filter(({ timeUs }) => timeUs <= slowedUs));
-      const since = medianWaitUs(commits.filter(({ timeUs }) => timeUs > slowedUs));
-      expect(since).toBeLessThan(1.3 * before);
-      expect(caption().detail).toContain(`${(since / 1_000).toFixed(1)} ms`);
-
-      expect(await runAction()).toBeLessThan(5_000);
-      // A message sent while the replica was slow may still be in flight.
-      if (caption().id === 'reader.catching-up') await runAction();
-      expect(caption().id).toBe('reader.caught-up');
-      expect(replicaLagUs(question)).toBeLessThan(1_500);
-    },
-  );
 
   it('lags, and is still behind the reader’s commit when the stale row reaches the client', async () => {
     const question = await openTestQuestion('reader');

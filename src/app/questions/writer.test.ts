@@ -4,7 +4,6 @@ import { estimateTextWidth } from '../../graphics/scene/measure.testkit.ts';
 import { updateRowAction } from '../../lessons/kit/write-acts.ts';
 import { currentWriter } from '../../status/components/nodes.ts';
 import { openTestQuestion } from './question-controller.testkit.ts';
-import { releasedLink } from './released/links.testkit.ts';
 
 /** Opens the question, and kills the writer in the picture. Four segments still get the write. */
 async function openWithWriterDown(reducedMotion = false) {
@@ -30,7 +29,7 @@ it('loses no commit when the writer crashes, and continues on the promoted repli
   expect(await runToResult()).toBeLessThan(5_000);
   expect(currentWriter(player.view())?.id).toBe('R1');
   expect(caption()).toMatchObject({ id: 'writer.promoted', leadIn: [{ claim: { epoch: 2 } }] });
-  expect(caption().detail).toMatch(/7 seconds.*60 s/);
+  expect(caption().detail).toMatch(/18 seconds.*restart R1.*DNS/);
   await runToResult();
   expect(caption()).toMatchObject({
     id: 'writer.survived',
@@ -109,14 +108,4 @@ it('marks what each rule of recovery is about', async () => {
     ['new VCL: 1009', '4th highest: 1006'],
     ['commit record, kept by the new VDL: 1009'],
   ]);
-});
-
-it('explains an older link’s run, whose logs are level, without blaming the fourth highest', async () => {
-  const { player, reload } = await openTestQuestion('writer', true, releasedLink('writer'));
-  player.open({ ...player.run(), interventions: [] }, player.position());
-  await player.settled();
-  const { caption, runToResult } = await reload();
-  await runToResult();
-  expect(caption().leadIn?.[0]?.claim).toMatchObject({ recoveredVcl: 1009, showsCount: 6 });
-  expect(caption().leadIn?.[0]?.detail).not.toContain('fourth');
 });

@@ -41,7 +41,7 @@ it('zooms out to the volume, in to a page, and back to the question', async () =
 });
 
 it.each(PRESETS.map(({ id }) => id))('shows every zoom level of "%s"', async (id) => {
-  const { questions, player, store } = await openTestQuestion('writer');
+  const { questions, player, store } = await openTestQuestion('three');
   const scenario = PRESETS.find((preset) => preset.id === id);
   if (!scenario) throw new Error(id);
   player.open({ scenario, seed: 1, interventions: [] }, { timeUs: 3_000, n: 0 });
@@ -61,7 +61,7 @@ it.each(PRESETS.map(({ id }) => id))('shows every zoom level of "%s"', async (id
 });
 
 it('among many nodes, a group’s level shows that group’s rows', async () => {
-  const { questions, player } = await openTestQuestion('writer');
+  const { questions, player } = await openTestQuestion('three');
   const preset = PRESETS.find(({ id }) => id === 'first-write')!;
   const scenario = {
     ...preset,

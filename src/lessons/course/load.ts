@@ -1,7 +1,6 @@
 import type { Run } from '../../scenario/run.ts';
 import type { Question } from '../kit/question.ts';
 import { isIncidentName, isStepName, type LessonName, lessonKindOf } from '../names.ts';
-import { withEarlierEdition } from '../released/editions.ts';
 import { STORY } from '../story/order.ts';
 
 /**
@@ -13,10 +12,7 @@ async function importQuestion(name: LessonName): Promise<Question | null> {
   const folder: Promise<{ readonly question: Question }> = STORY.some((row) => row.name === name)
     ? import(`../story/${name}/index.ts`)
     : import(`../questions/${name}/index.ts`);
-  return withEarlierEdition(
-    name,
-    folder.then(({ question }) => question),
-  );
+  return (await folder).question;
 }
 
 const importIncidents = () => import('../adapters/incident/load-incident.ts');

@@ -297,8 +297,6 @@ export interface Question {
    * opening that has already written the reader's word uses `word`.
    */
   opening(run?: Run, word?: string): QuestionOpening | null;
-  /** Returns an earlier edition of the question if `run` comes from a link to that edition. */
-  editionFor?(run: Run): Question | undefined;
   /** Replaces the usual playback after a click in the picture, if defined. With null, time stands still. */
   pauseAfter?(act: Act): PauseCondition | null | undefined;
   /** Returns the line for a click that no action covers. `moment` precedes the act. The default is its title. */

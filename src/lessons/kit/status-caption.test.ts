@@ -7,7 +7,7 @@ import { clusterCaption } from './status-caption.ts';
 const SITUATIONS = [
   'idle > play-ms 1 > click A1 B1 C1 C1',
   'idle > click R1 R1',
-  'idle > click W > play-ms 7000 1000 > click W > play-ms 3000',
+  'idle > click W > play-ms 7000 11000 1000 > click W > play-ms 3000',
   'idle > click R1 W > play-ms 8000 > click R1',
   'idle > click A1 B1 C1 W W > play-ms 1500',
   'idle > click A1 B1 C W W > play-ms 1500',

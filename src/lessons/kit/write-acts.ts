@@ -3,7 +3,6 @@ import type { Act } from '../../sim/aurora/intervention.ts';
 import { FIRST_CONSOLE_SESSION } from '../../sim/database/statements/connections.ts';
 import { printStatement } from '../../sim/database/statements/print-statement.ts';
 import type { Statement } from '../../sim/database/statements/statement.ts';
-import type { TableName } from '../../sim/database/statements/table.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import { millis } from '../../sim/engine/time.ts';
 import { untilCommits } from './pause-conditions.ts';
@@ -41,25 +40,13 @@ export function updateRowAction(
   return { acts: [act], until: untilCommits(1, millis(20)) };
 }
 
-const insertStatement = (
-  firstId: number,
-  items: readonly string[],
-  table: TableName = ORDERS_TABLE,
-): Statement => ({
+const insertStatement = (firstId: number, items: readonly string[]): Statement => ({
   kind: 'insert',
-  table,
+  table: ORDERS_TABLE,
   columns: null,
   rows: items.map((item, i) => [firstId + i, item]),
   onDuplicate: [],
 });
-
-/** Returns an act that inserts one row into a table with the columns of `orders`. */
-export const consoleInsertRowAct = (
-  endpoint: ActorId,
-  table: TableName,
-  id: number,
-  item: string,
-): Act => consoleSqlAct(endpoint, insertStatement(id, [item], table));
 
 /**
  * Returns an act that inserts one `orders` row per item, with consecutive ids starting at

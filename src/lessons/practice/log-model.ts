@@ -117,5 +117,5 @@ export const logModel = (figure: LogFigure): ClusterModel => ({
     markers: figure.markers,
   },
   ...{ writerId: null, pinnedId: null, count: null, client: null, opened: null },
-  ...{ services: [], flights: [], copies: [], databases: [], disk: 'nothing' },
+  ...{ services: [], flights: [], copies: [], disk: 'nothing' },
 });

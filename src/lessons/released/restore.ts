@@ -109,9 +109,13 @@ const FIRST_ENGINES = new Map<unknown, number>([
   ['s18', 13],
 ]);
 
+/** Up to release 1.0, the runs of these questions did not start by reserving the reader's row. */
+const WITH_READERS_ROW: readonly unknown[] = ['page', 'quorum', 'reader', 'row', 'writer'];
+
 /** True if a link's lesson is gone or now has another run, so that only the sandbox can describe `run`. */
 export function isRunOutdated({ q, ch }: StoredFields, run: Run): boolean {
-  const lesson = parseStepRef(ch)?.chapter ?? withoutNumber(q);
+  const lesson = parseStepRef(ch)?.chapter ?? (isQuestionOne(q) ? null : withoutNumber(q));
+  if (WITH_READERS_ROW.includes(lesson)) return run.interventions[0]?.act.op !== 'reserve-row';
   return SUCCESSORS.has(lesson) || run.scenario.config.engine < (FIRST_ENGINES.get(lesson) ?? 0);
 }
 

@@ -25,9 +25,6 @@ export function createWordRun(
   return sixCopiesRun({ workload: { on: false }, ...change }, seed, [reserve, ...interventions]);
 }
 
-export const isWordRun = ({ interventions }: Run): boolean =>
-  interventions[0]?.act.op === 'reserve-row';
-
 /** True if the act is a statement of this kind on the reader's row. */
 export function isOrderAct(act: Act, kind: 'update' | 'select'): boolean {
   const statement = act.op === 'sql' ? act.statements[0] : undefined;

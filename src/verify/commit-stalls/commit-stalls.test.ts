@@ -28,8 +28,6 @@ for (const { name } of QUESTIONS) {
   const run = question?.opening()?.run;
   if (!run) continue;
   configs.set(`question ${name}`, run.scenario.config);
-  const released = question?.editionFor?.({ ...run, interventions: [] })?.opening();
-  if (released) configs.set(`released question ${name}`, released.run.scenario.config);
 }
 
 function configOf(id: string): ClusterConfig {

@@ -5,9 +5,9 @@ import { deriveClusterModel } from '../../analysis/cluster-model/cluster-model.t
 import { RunSource } from '../../analysis/cluster-model/run-source.testkit.ts';
 import { copiesOf } from '../../analysis/log/source.testkit.ts';
 import { openTestQuestion } from '../../app/questions/question-controller.testkit.ts';
-import { releasedLink } from '../../app/questions/released/links.testkit.ts';
 import { renderLogPicture } from '../../graphics/scene/log/log-picture.ts';
 import { testViewport } from '../../graphics/scene/texts.testkit.ts';
+import { writeWordAct } from '../../lessons/captions/stepper/word-acts.ts';
 import { parseScenarioFile } from '../../scenario/files/file.ts';
 import { seconds } from '../../sim/engine/time.ts';
 import { idleSixCopiesRun, openFirstScreen } from '../sandbox/stepping.testkit.ts';
@@ -99,11 +99,7 @@ describe('merging the replies', () => {
   });
 
   it('is named by #q=writer when the reader’s kills make it keep more', async () => {
-    const { questions, caption, playUntilPaused, runAction } = await openTestQuestion(
-      'writer',
-      false,
-      releasedLink('writer'),
-    );
+    const { questions, caption, playUntilPaused, runAction } = await openTestQuestion('writer');
     const click = async (op: 'crash' | 'restore', ...targets: string[]) => {
       for (const target of targets) await questions.act({ op, target });
       playUntilPaused();
@@ -111,6 +107,8 @@ describe('merging the replies', () => {
     // B2 and C2 miss the first write, which commits here. A1 and A2 then miss the second.
     await click('crash', 'R2');
     await click('crash', 'A1', 'A2');
+    await questions.act(writeWordAct(1_000, 'pot', 'W'));
+    playUntilPaused();
     await click('crash', 'W', 'B1', 'C1');
     await click('restore', 'A1');
     await click('restore', 'A2');

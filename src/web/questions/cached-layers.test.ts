@@ -1,14 +1,10 @@
 import { expect, it } from 'vitest';
 import { IncidentControls } from '../../app/questions/incident-controls.ts';
 import { openTestQuestion } from '../../app/questions/question-controller.testkit.ts';
-import { releasedLink } from '../../app/questions/released/links.testkit.ts';
 import { changedItems, coveringRegions } from '../../graphics/render/damage.ts';
 import { questionViewportInWindow } from '../../graphics/scene/lesson-diagrams/window.testkit.ts';
 import { estimateTextWidth } from '../../graphics/scene/measure.testkit.ts';
-import { sceneItems } from '../../graphics/scene/texts.testkit.ts';
 import type { QuestionPicture } from '../../lessons/kit/question.ts';
-import { replicaLagHistory } from '../../lessons/story/reader/lag-history.ts';
-import { hasLayoutMoved } from './scene-handover.ts';
 
 const VIEWPORT = questionViewportInWindow(1_440, 900);
 
@@ -52,31 +48,6 @@ function createCheckedPlayback({ player, questions, frames }: TestQuestion) {
 const reusedShare = (pictures: readonly QuestionPicture[]): number =>
   pictures.filter((each, i) => each.hitTargets === pictures[i - 1]?.hitTargets).length /
   pictures.length;
-
-/** Returns the distance from the replica's read point to the durable line. */
-function lagPx({ scene }: QuestionPicture): number {
-  const [readX = 0, durableX = 0] = ['read-point', 'vdl'].map((marker) => {
-    const line = sceneItems(scene).find(({ id }) => id === `marker:${marker}.line`);
-    return line && 'points' in line ? line.points[0] : undefined;
-  });
-  return durableX - readX;
-}
-
-it('moves a lagging replica’s read point without redrawing the bands or starting a transition', async () => {
-  const test = await openTestQuestion('reader', false, releasedLink('reader'));
-  await test.questions.runAction(test.caption().action ?? { label: '' });
-  const pictures = createCheckedPlayback(test)();
-  const [first, last] = [pictures[0], pictures.at(-1)];
-  if (!first || !last) throw new Error('the question did not play');
-  expect(lagPx(last)).toBeGreaterThan(lagPx(first) + 60);
-  expect(hasLayoutMoved(first.boxes, last.boxes)).toBe(false);
-  expect(last.scene.ground).toBe(first.scene.ground);
-  // The history is cached by run, so a copy of the run is read from scratch.
-  const moment = test.questions.moment();
-  expect(replicaLagHistory(moment)).toEqual(
-    replicaLagHistory({ ...moment, run: { ...moment.run } }),
-  );
-});
 
 it('repaints little more than the end of an incident’s strip in most frames', async () => {
   const test = await openTestQuestion('hang');

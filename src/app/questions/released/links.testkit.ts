@@ -1,11 +1,6 @@
 import { expect } from 'vitest';
 import { ENGINE_VERSION } from '../../../sim/aurora/settings/engine-version.ts';
 import type { openLesson } from '../../lessons/lesson.testkit.ts';
-import SCREENS from './links.json' with { type: 'json' };
-
-/** Returns release 1.0's link to the start of a question of its story. */
-export const releasedLink = (name: string): string =>
-  SCREENS.find(({ id }) => id.startsWith(`${name}.`))!.link;
 
 /** Checks that a link's run is open in the sandbox, and takes its offer of today's lesson. */
 export async function expectSandboxWithOffer(

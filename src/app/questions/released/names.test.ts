@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { QUESTIONS } from '../../../lessons/course/order.ts';
 import { QUESTION_NAMES } from '../../../lessons/names.ts';
+import { createWordRun } from '../../../lessons/story/word-run.ts';
 import { createHomeRun } from '../../../scenario/home-run.ts';
 import { DEFAULT_LINK, encodeLink } from '../../../scenario/links/link.ts';
 import { createSixCopiesRun } from '../../../scenario/six-copies-run.ts';
@@ -27,7 +28,8 @@ it.each([
   ['q', '3', 'page'],
   ['ch', 's09.zone', 's09.two-each'],
 ])('reads %s=%s as %s, with or without a run', (key, name, lesson) => {
-  const withRun = `${encodeLink({ ...DEFAULT_LINK, ui: { [key]: name } })}&simple=1`;
+  const run = createWordRun({});
+  const withRun = `${encodeLink({ ...DEFAULT_LINK, run, ui: { [key]: name } })}&simple=1`;
   for (const link of [`#${key}=${name}`, withRun])
     expect(parseRoute(link)).toMatchObject({ screen: { lesson } });
 });

@@ -24,8 +24,7 @@ export const isGuided = (question: Question | null): boolean =>
  */
 export function countPresetInterventions(run: Run, question: Question | null): number {
   const { interventions } = run;
-  const edition = question?.editionFor?.(run) ?? question;
-  const preset = edition?.opening(run)?.run.interventions ?? [];
+  const preset = question?.opening(run)?.run.interventions ?? [];
   const firstDifference = preset.findIndex((each, i) => !deepEqual(each, interventions[i]));
   return firstDifference < 0 ? preset.length : firstDifference;
 }

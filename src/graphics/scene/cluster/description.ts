@@ -71,24 +71,9 @@ function describeLogOf({ id, marks, scl, wire }: NodeModel, { columns }: LogMode
   return facts.length > 0 ? `${id}: ${facts.join(', ')}` : '';
 }
 
-/** Describes each protection group's pages once, because all of its segments hold the same pages. */
-function describeDatabases(nodes: readonly NodeModel[], databases: readonly string[]): string[] {
-  const segments = nodes.flatMap((node) => node.segments).filter(({ pages }) => pages.length > 0);
-  const groups = [...new Map(segments.map(({ group, pages }) => [group, pages]))];
-  return groups
-    .sort(([a], [b]) => a - b)
-    .map(([group, pages]) => {
-      const list = pages.map(
-        ({ page, database, isChanged }) =>
-          `page ${page} of ${databases[database]}${isChanged ? ' (changed)' : ''}`,
-      );
-      return `Each copy of group ${group} holds ${formatList(list)}`;
-    });
-}
-
 /** `storage` replaces the list of storage nodes. */
 export function describeCluster(model: ClusterModel, storage?: string): string {
-  const { zones, log, count, client, services, databases, replicaOffer } = model;
+  const { zones, log, count, client, services, replicaOffer } = model;
   const nodes = zones.flatMap((zone) => zone.nodes);
   const sentences = [
     storage ?? `Storage nodes: ${nodes.map(({ id, status }) => `${id} ${status}`).join(', ')}`,
@@ -117,7 +102,6 @@ export function describeCluster(model: ClusterModel, storage?: string): string {
           ...nodes.map((node) => describeLogOf(node, log)),
         ]
       : []),
-    ...describeDatabases(nodes, databases),
     count && describeCount(count),
   ];
   return `${describeSubject(model.subject)} ${sentences.filter(Boolean).join('. ')}.`.trim();

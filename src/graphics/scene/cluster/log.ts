@@ -299,7 +299,7 @@ function columnFrame(endX: number, { spans }: LogModel, { bands, columns }: Clus
   return rect(endX - (columns.pitch + w) / 2, top, w, bottom(bands) + 2 - top);
 }
 
-/** On a phone, the pages of segments can leave the logs too little space to be drawn. */
+/** On a phone, a node's segments can leave the logs too little space to be drawn. */
 export const hasLogSpace = ({ columns }: ClusterLayout): boolean =>
   columns.right - columns.left > 16;
 

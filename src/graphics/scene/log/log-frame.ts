@@ -56,7 +56,6 @@ export function layoutLogFrame(
       hasValues: false,
       segmentCount: 0,
       disk: 'nothing',
-      hasSegmentPages: false,
       hasSpans: true,
       columnCount: null,
       isLogOnly: true,

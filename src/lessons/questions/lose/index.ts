@@ -33,7 +33,6 @@ import {
   NEW_WRITER,
   NODES,
   openingWithQuorum,
-  READ_QUORUM,
   SELECT_TEXT,
   type WriteQuorum,
   writeQuorumOf,

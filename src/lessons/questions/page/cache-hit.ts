@@ -13,7 +13,6 @@ import type {
   PauseCondition,
   QuestionAction,
   QuestionCaption,
-  QuestionMoment,
 } from '../../kit/question.ts';
 import { untilResult } from '../../story/word-requests.ts';
 import type { UserRead } from './page-state.ts';
@@ -34,27 +33,11 @@ export const restartActs = (target: string): readonly Act[] => [
 export const hasLostPage = ({ cache }: InstanceView, { page, stages }: UserRead): boolean =>
   stages.length === PAGE_READ_STAGES.length && !cache.some((each) => each.page === page);
 
-/**
- * A replica asks whichever node has been faster so far. After this many more writes, which leave the
- * page alone, the released run has it ask the same node again.
- */
-const LAST_WRITES = 3;
-
-/** Empties the replica's cache. The workload stops, so that the page stays as it is meanwhile. */
-export function emptyCacheAction({ run }: QuestionMoment, { id }: InstanceView): QuestionAction {
-  const { workload } = run.scenario.config;
-  const stop: readonly Act[] = workload.on
-    ? [
-        { op: 'workload', workload: { ...workload, on: false } },
-        { op: 'write', count: LAST_WRITES },
-      ]
-    : [];
-  return {
-    label: `Kill and restart ${id}`,
-    acts: [...stop, ...restartActs(id)],
-    until: untilRestarted(id),
-  };
-}
+export const emptyCacheAction = ({ id }: InstanceView): QuestionAction => ({
+  label: `Kill and restart ${id}`,
+  acts: restartActs(id),
+  until: untilRestarted(id),
+});
 
 export const repeatQueryAction = (query: Act): QuestionAction => ({
   label: 'Read the row again',

@@ -40,7 +40,7 @@ import type {
   QuestionMoment,
 } from '../../kit/question.ts';
 import { eventsSince, untilResult, valueRead } from '../../story/word-requests.ts';
-import { isWordRun, ORDER_ID, wordIn } from '../../story/word-run.ts';
+import { ORDER_ID, wordIn } from '../../story/word-run.ts';
 import {
   cacheHitCaption,
   emptyCacheAction,
@@ -371,7 +371,7 @@ function servedCaption(
   if (read.isUndelivered) return { ...text, action: repeatQueryAction(state.repeatableQuery) };
   return hasLostPage(replica, read)
     ? repeatQueryCaption(state.repeatableQuery, read, host)
-    : { ...text, action: emptyCacheAction(moment, replica) };
+    : { ...text, action: emptyCacheAction(replica) };
 }
 
 /**
@@ -440,7 +440,7 @@ function choosePicture(moment: QuestionMoment): ClusterChoice {
     return { ...followed, notes: { [requesterId]: lacksPage, [id]: cached } };
   }
   return {
-    opened: { id, page, ...(isWordRun(moment.run) && { row: String(ORDER_ID) }) },
+    opened: { id, page, row: String(ORDER_ID) },
     ...followed,
     notes: lastRead ? {} : { [requesterId]: lacksPage },
   };

@@ -2,7 +2,7 @@ import { writeWordAct } from '../../captions/stepper/word-acts.ts';
 import type { Question } from '../../kit/question.ts';
 import { actAt, createWordRun, ORDER_ID, wordFor } from '../../story/word-run.ts';
 
-export const START = { at: { timeUs: 45_000, n: 0 }, rateUs: 300 };
+const START = { at: { timeUs: 45_000, n: 0 }, rateUs: 300 };
 
 /** Three rows have changed on a page that the replica has not cached. The last is the reader's. */
 export const opening: Question['opening'] = (run, word) => {

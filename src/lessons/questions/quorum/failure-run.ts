@@ -1,4 +1,4 @@
-/** The run and the actions with which `quorum` and `zone` test what survives failed nodes. */
+/** The actions and captions with which the question tests what survives failed nodes. */
 
 import {
   type GroupQuorumStatus,
@@ -7,32 +7,22 @@ import {
 import { millis, seconds } from '../../../sim/engine/time.ts';
 import { isNodeReachable } from '../../../status/components/nodes.ts';
 import { capitalize, spellCount } from '../../../text/format.ts';
-import { type ClusterChoice, createQuestionRenderer } from '../../kit/cluster-renderer.ts';
+import type { ClusterChoice } from '../../kit/cluster-renderer.ts';
 import { isSelectAct, pastInterventions } from '../../kit/observations.ts';
 import { statefulMatcher, untilCommits } from '../../kit/pause-conditions.ts';
 import type {
   CaptionText,
   PauseCondition,
-  Question,
   QuestionAction,
   QuestionCaption,
   QuestionMoment,
-  QuestionOpening,
 } from '../../kit/question.ts';
-import { sixCopiesRun } from '../../kit/six-copies-run.ts';
 import { selectAct } from '../../kit/uncached-rows.ts';
 import { ORDERS_TABLE } from '../../kit/write-acts.ts';
 
 /** Long enough for a read to be retried on other nodes. */
 const READ_TIMEOUT_US = millis(6);
-const RATE_US = 700;
-
-/** Opens a run with back-to-back writes, so that the effect of a fault is visible immediately. */
-export const opening = (): QuestionOpening => ({
-  run: sixCopiesRun({ workload: { perSecond: 700 } }),
-  at: { timeUs: 2_530, n: 0 },
-  rateUs: RATE_US,
-});
+export const RATE_US = 700;
 
 /** Pauses when a newly sent write is one ack short of its quorum. */
 export function untilOneAckShort(): PauseCondition {
@@ -130,6 +120,3 @@ export function chooseFailurePicture(moment: QuestionMoment): ClusterChoice {
     notes: host ? { [host]: { wordings: ['sent a page', 'page'], tone: 'page' } } : {},
   };
 }
-
-export const createRenderer: Question['createRenderer'] = (measure) =>
-  createQuestionRenderer(measure, chooseFailurePicture);

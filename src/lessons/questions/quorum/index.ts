@@ -29,7 +29,7 @@ import type {
   QuestionMoment,
 } from '../../kit/question.ts';
 import { sentUs, valueRead } from '../../story/word-requests.ts';
-import { isWordRun, wordAt, wordIn } from '../../story/word-run.ts';
+import { wordAt, wordIn } from '../../story/word-run.ts';
 import {
   belowReadQuorumText,
   outageOf,
@@ -86,7 +86,7 @@ function writingCaption(moment: QuestionMoment, status: GroupQuorumStatus): Ques
     status.reachable > status.writeQuorum
       ? untilWriteStage('answered', null, millis(10))
       : untilOneAckShort();
-  const isUnwritten = isWordRun(moment.run) && sentUs(moment, 'update') === undefined;
+  const isUnwritten = sentUs(moment, 'update') === undefined;
   const action = isUnwritten
     ? writeWordAction(moment, status.writeQuorum)
     : killAction(moment, until);

@@ -20,16 +20,19 @@ import {
   untilResult,
 } from '../../story/word-requests.ts';
 import { createWordRun, ORDER_ID, wordAt } from '../../story/word-run.ts';
-import { chooseFailurePicture, opening } from './failure-run.ts';
+import { chooseFailurePicture, RATE_US } from './failure-run.ts';
 
-const RATE_US = 700;
 const FAILS_NEXT: Note = { wordings: ['fails next', 'next'], tone: 'fail' };
 
-/** With this seed, no other write is under way when the word commits. */
-export function wordOpening(): QuestionOpening {
-  const { run, ...start } = opening();
-  return { ...start, run: createWordRun(run.scenario.config, [], 6) };
-}
+/**
+ * Other clients write back to back, so that the effect of a fault is visible immediately. With this
+ * seed, none of their writes is under way when the word commits.
+ */
+export const wordOpening = (): QuestionOpening => ({
+  run: createWordRun({ workload: { perSecond: 700 } }, [], 6),
+  at: { timeUs: 2_530, n: 0 },
+  rateUs: RATE_US,
+});
 
 function killAndSend(victims: readonly string[], verb: string, statement: Act): QuestionAction {
   return {

@@ -12,12 +12,10 @@ import type {
   QuestionMoment,
   QuestionOpening,
 } from '../../kit/question.ts';
-import { sixCopiesRun } from '../../kit/six-copies-run.ts';
 import { readWordAct, untilResult } from '../../story/word-requests.ts';
 import {
   actAt,
   createWordRun,
-  isWordRun,
   ORDER_ID,
   WHOLE_CACHE_PAGES,
   wordFor,
@@ -32,15 +30,10 @@ const BEFORE_SEND_US = 4_570;
 const readBackUs = ({ scenario }: Run): Micros => 7_060_000 + promotionTimeUs(scenario.config);
 
 /** When the first storage node has the write on disk, and when each of the `CRASH_MOMENTS` is. */
-const timesOf = (run: Run) =>
-  isWordRun(run)
-    ? { oneCopy: 4_878, twoCopies: 4_944, fourCopies: 5_210, committed: 6_720 }
-    : { oneCopy: 4_784, twoCopies: 4_850, fourCopies: 5_110, committed: 6_100 };
+const TIMES_US = { oneCopy: 4_878, twoCopies: 4_944, fourCopies: 5_210, committed: 6_720 };
 
 const interventionsFrom = (timeUs: Micros, acts: readonly Act[]): readonly Intervention[] =>
   acts.map((act, i) => actAt(timeUs + i, act));
-
-export const SETUP = interventionsFrom(4_190, SETUP_ACTS);
 
 /** It has two replicas: one to be promoted, and one that keeps serving reads. */
 const wordRun = (word: string): Run =>
@@ -48,24 +41,16 @@ const wordRun = (word: string): Run =>
     // Two earlier commits give recovery something that it must keep.
     actAt(100, writeWordAct(1_000, 'tea', 'W')),
     actAt(2_100, writeWordAct(1_100, 'jam', 'W')),
-    ...SETUP,
+    ...interventionsFrom(4_190, SETUP_ACTS),
     actAt(4_400, writeWordAct(ORDER_ID, word, 'W')),
   ]);
 
 /** Returns the run before the reader's first act. A released link keeps its engine. */
-function initialRun(run: Run): Run {
-  const initial = isWordRun(run)
-    ? wordRun(wordFor(run))
-    : sixCopiesRun({ replicas: 2 }, 114, SETUP);
-  return withEngine(initial, run.scenario.config.engine);
-}
-
-export const opening = (run?: Run, word?: string): QuestionOpening =>
-  openingOf(wordRun(wordFor(run, word)));
+const initialRun = (run: Run): Run => withEngine(wordRun(wordFor(run)), run.scenario.config.engine);
 
 /** Pauses with redo records in flight, so that recovery has to decide what becomes of them. */
-export const openingOf = (run: Run): QuestionOpening => ({
-  run,
+export const opening = (run?: Run, word?: string): QuestionOpening => ({
+  run: wordRun(wordFor(run, word)),
   at: { timeUs: 4_200, n: 0 },
   rateUs: RATE_US,
   until: untilNote('persisted', millis(4)),
@@ -73,7 +58,7 @@ export const openingOf = (run: Run): QuestionOpening => ({
 
 interface CrashMoment {
   readonly label: string;
-  readonly time: keyof ReturnType<typeof timesOf>;
+  readonly time: keyof typeof TIMES_US;
   /**
    * The additional nodes whose batch is dropped. A batch in flight would otherwise still arrive
    * after the writer has crashed.
@@ -114,7 +99,7 @@ export const pauseAfterKill = (act: Act): PauseCondition | undefined =>
  * once the reader has acted.
  */
 export const canChooseMoment = ({ run, view }: QuestionMoment): boolean =>
-  view.timeUs < timesOf(run).committed && deepEqual(run, initialRun(run));
+  view.timeUs < TIMES_US.committed && deepEqual(run, initialRun(run));
 
 function runWith(
   run: Run,
@@ -126,7 +111,7 @@ function runWith(
   const interventions = [
     ...initial.interventions,
     ...interventionsFrom(BEFORE_SEND_US, dropNextBatches(lostFor)),
-    ...interventionsFrom(timesOf(run)[time], acts),
+    ...interventionsFrom(TIMES_US[time], acts),
     ...later,
   ];
   return { ...initial, interventions };
@@ -134,10 +119,10 @@ function runWith(
 
 const playPastCrash = (crash: CrashMoment, run: Run, next: PauseCondition): QuestionOpening => ({
   run,
-  at: endOfInstant(timesOf(run).oneCopy),
+  at: endOfInstant(TIMES_US.oneCopy),
   rateUs: RATE_US,
   until: {
-    matches: ({ timeUs }) => timeUs >= timesOf(run)[crash.time],
+    matches: ({ timeUs }) => timeUs >= TIMES_US[crash.time],
     timeoutUs: millis(4),
     next,
   },
@@ -152,14 +137,11 @@ const replayRun = (run: Run, crash: CrashMoment): Run =>
     run,
     crash,
     [...PLANNED_CRASHES, ...unblockGossip(initialRun(run))],
-    isWordRun(run) ? [actAt(readBackUs(run), readWordAct('R1'))] : [],
+    [actAt(readBackUs(run), readWordAct('R1'))],
   );
 
 /** Plays through to the ending, for a reader who has already stepped through one failover. */
 export function replayAt(run: Run, crash: CrashMoment): QuestionOpening {
-  const next = { ...UNTIL_VOLUME_OPENS, ...(isWordRun(run) && { next: untilResult(millis(10)) }) };
+  const next = { ...UNTIL_VOLUME_OPENS, next: untilResult(millis(10)) };
   return playPastCrash(crash, replayRun(run, crash), { ...UNTIL_READ_QUORUM, next });
 }
-
-export const isReplay = (run: Run): boolean =>
-  CRASH_MOMENTS.some((crash) => deepEqual(run, replayRun(run, crash)));

@@ -10,7 +10,7 @@ import type {
   QuestionOption,
 } from '../../kit/question.ts';
 import { valueRead } from '../../story/word-requests.ts';
-import { isWordRun, wordAt } from '../../story/word-run.ts';
+import { wordAt } from '../../story/word-run.ts';
 import { CRASH_MOMENTS, replayAt } from './crash-moments.ts';
 import { lastCommit, type RecoveryProgress } from './recovery-progress.ts';
 
@@ -52,8 +52,7 @@ function endingText(
 }
 
 /** True until the reader has read the row back, which is the evidence for the ending. */
-export const awaitsReadBack = (moment: QuestionMoment): boolean =>
-  isWordRun(moment.run) && valueRead(moment) === undefined;
+export const awaitsReadBack = (moment: QuestionMoment): boolean => valueRead(moment) === undefined;
 
 /** Returns the caption for a recovered volume, or null if no write came before the crash. */
 export function endingCaption(

@@ -36,12 +36,11 @@ import { createQuestionRenderer } from '../../kit/cluster-renderer.ts';
 import type { CaptionText, Question, QuestionCaption, QuestionMoment } from '../../kit/question.ts';
 import { clusterStatusCaption } from '../../kit/status-caption.ts';
 import { readWordAct, untilResult } from '../../story/word-requests.ts';
-import { isWordRun, wordAt, wordIn } from '../../story/word-run.ts';
+import { wordAt, wordIn } from '../../story/word-run.ts';
 import {
   CRASH_MOMENTS,
   canChooseMoment,
   crashAt,
-  isReplay,
   KILL_WRITER,
   opening,
   pauseAfterKill,
@@ -171,8 +170,7 @@ function openedCaption(
     };
     return { ...(isPromoted ? { ...promoted, leadIn: [opened] } : recovered), action };
   }
-  if (isWordRun(moment.run) || isReplay(moment.run)) return ending;
-  return { ...ending, leadIn: isPromoted ? [opened, promoted] : [recovered] };
+  return ending;
 }
 
 function writerDownCaption(progress: RecoveryProgress, moment: QuestionMoment): QuestionCaption {
@@ -189,9 +187,8 @@ function writerDownCaption(progress: RecoveryProgress, moment: QuestionMoment): 
   if (hosts.length === 0) return { ...text, action: wait };
   const targets = hosts.slice(0, 2);
   const isQuorum = hosts.length >= progress.writeQuorum;
-  const written = isWordRun(moment.run) ? quoteWord(wordAt(moment)) : 'its last write';
+  const written = quoteWord(wordAt(moment));
   return {
-    leadIn: isWordRun(moment.run) ? [] : [text],
     more: [FAILOVER_DELAY_TEXT],
     id: 'writer.reached',
     step: 'Crash',

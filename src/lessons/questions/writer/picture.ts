@@ -5,7 +5,6 @@ import { findRecoveringInstance } from '../../../status/components/nodes.ts';
 import type { ClusterChoice } from '../../kit/cluster-renderer.ts';
 import type { QuestionMoment } from '../../kit/question.ts';
 import { findWordRead } from '../../story/word-requests.ts';
-import { isWordRun } from '../../story/word-run.ts';
 import { awaitsReadBack } from './endings.ts';
 import {
   lastCommit,
@@ -108,7 +107,7 @@ export function chooseFailoverPicture(moment: QuestionMoment): ClusterChoice {
       ...chooseRule(moment, progress),
       ...chooseEnding(moment, progress),
     };
-    return isWordRun(moment.run) ? withExplainedDetails(moment, progress, choice) : choice;
+    return withExplainedDetails(moment, progress, choice);
   }
   if (moment.view.volume.ranges.length > 0) return { hide, show: ['axis', 'epochs'] };
   return { hide, ...withoutWarnings(moment) };

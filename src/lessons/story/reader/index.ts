@@ -29,7 +29,7 @@ import type {
   QuestionMoment,
   QuestionOpening,
 } from '../../kit/question.ts';
-import { createWordRun, isOrderAct, isWordRun, WHOLE_CACHE_PAGES, wordIn } from '../word-run.ts';
+import { createWordRun, isOrderAct, WHOLE_CACHE_PAGES, wordIn } from '../word-run.ts';
 import {
   type CommitSample,
   HIGH_LAG_US,
@@ -147,7 +147,6 @@ function slowReplicaCaption(
       ? `Commits still take ${formatMedianLatency(since)}. ${staleText}`
       : staleText,
     action: restoreSpeedAction(replica.id),
-    isAnswered: true,
   };
 }
 
@@ -188,16 +187,14 @@ function runningReplicaCaption(
       headline: `${id} is catching up.`,
       detail: 'The redo records sent while it was slow have yet to arrive.',
       action: catchUpAction(id),
-      isAnswered: true,
     };
   }
   return {
     id: 'reader.caught-up',
     subject: { parts: [`machine:${id}`], label: `replica: ${lag} behind`, phrase: 'caught up' },
-    claim: { up: [id], showsText: [lag], showsReadPoint: !isWordRun(moment.run) },
+    claim: { up: [id], showsText: [lag] },
     headline: `${id} has caught up: replica lag is ${lag}.`,
     detail: `AWS measured ${PUBLISHED_REPLICA_LAG_TEXT} on real clusters under load (SIGMOD 2017, Table 4).`,
-    isAnswered: true,
   };
 }
 
@@ -210,13 +207,9 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
   const { replica } = history;
   if (isNodeReachable(replica) || wasRefused(moment)) {
     const lag = runningReplicaCaption(moment, history);
-    return isWordRun(moment.run)
-      ? withWordSteps(moment, history, lag, slowDownAction(replica.id))
-      : lag;
+    return withWordSteps(moment, history, lag, slowDownAction(replica.id));
   }
   if (isUp(replica)) return null;
-  // A run with the word has its answer only once the replica has returned it.
-  const isAnswered = !isWordRun(moment.run);
   const until = {
     ...untilReplicaAdvances(replica.id, () => true, 3),
     timeoutUs: millis(300),
@@ -239,7 +232,6 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
         acts: [{ op: 'restore', target: replica.id }],
         until,
       },
-      isAnswered,
     };
   }
   return {
@@ -253,7 +245,6 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
     headline: `${replica.id} is ${nodeStatus(replica).label}.`,
     detail: 'No data has to be copied, because it shares the writer’s storage.',
     action: { label: 'Continue', line: restartLine(replica.id), until },
-    isAnswered,
   };
 }
 

@@ -14,7 +14,7 @@ import { latestRead, wasRefused } from './word-steps.ts';
 
 const NO_NOTE: Note = { wordings: [], tone: 'plain' };
 
-export function lagNote(moment: QuestionMoment): Note {
+function lagNote(moment: QuestionMoment): Note {
   const history = replicaLagHistory(moment);
   if (history?.replica.id !== 'R1') return NO_NOTE;
   const lagUs = replicaLagUs(history, moment.view.timeUs);

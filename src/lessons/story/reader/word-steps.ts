@@ -161,12 +161,11 @@ export function withWordSteps(
   speed: QuestionCaption,
   slowDown: QuestionAction,
 ): QuestionCaption | null {
-  const unanswered = { ...speed, isAnswered: false };
   const { id } = history.replica;
   const writing = { line: writeLine(id, wordAt(moment)), until: UNTIL_WRITTEN };
   if (isReadUnderWay(moment))
     return {
-      ...unanswered,
+      ...speed,
       action: { label: 'Continue', line: readLine(id), until: UNTIL_READ },
     };
   const writtenUs = sentUs(moment, 'update');
@@ -174,11 +173,10 @@ export function withWordSteps(
     const isUnderWay =
       !findWordWrite(moment)?.reply && moment.view.timeUs < writtenUs + UNTIL_WRITTEN.timeoutUs;
     return isUnderWay && sentUs(moment, 'select') === undefined
-      ? { ...unanswered, action: { label: 'Continue', ...writing } }
-      : writtenCaption(moment, history, unanswered);
+      ? { ...speed, action: { label: 'Continue', ...writing } }
+      : writtenCaption(moment, history, speed);
   }
-  if (speed.id !== 'reader.lagging')
-    return { ...unanswered, action: { ...slowDown, continues: true } };
+  if (speed.id !== 'reader.lagging') return { ...speed, action: { ...slowDown, continues: true } };
   const acts = [writeWordAct(ORDER_ID, wordAt(moment), 'W')];
-  return { ...unanswered, action: { label: 'Update your row', acts, ...writing } };
+  return { ...speed, action: { label: 'Update your row', acts, ...writing } };
 }

@@ -7,7 +7,7 @@ import { writtenRows } from './row-location.ts';
 import { BLOG, SHOP } from './run.ts';
 
 /** Returns the first row's redo record and protection group, once a commit has returned. */
-export function firstCommittedRow(notes: readonly TimedNote[], moment: QuestionMoment) {
+function firstCommittedRow(notes: readonly TimedNote[], moment: QuestionMoment) {
   const [commit] = notesOfType(notes, 'commit-returned');
   const record = notesOfType(notes, 'mtr-closed')
     .flatMap(({ records }) => records)
@@ -22,7 +22,7 @@ const OTHER_NODES_GET = {
   nothing: 'Nothing',
 };
 
-export const otherNodes: Omit<Prediction, 'prompt'> = {
+const otherNodes: Omit<Prediction, 'prompt'> = {
   choices: Object.values(OTHER_NODES_GET),
   explanations: [
     'The writer has a map of which nodes hold each page, so it need not broadcast.',

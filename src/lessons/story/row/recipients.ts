@@ -18,7 +18,7 @@ export const hostsOf = ({ segments }: GroupView): readonly string[] =>
   segments.map(({ host }) => host);
 
 /** Returns the storage nodes that are down and still have a segment in a group. */
-export const downMembers = ({ hosts, groups }: ClusterView): readonly string[] =>
+const downMembers = ({ hosts, groups }: ClusterView): readonly string[] =>
   hosts
     .filter(isDownOrDestroyed)
     .map(({ id }) => id)
@@ -39,7 +39,7 @@ export function justKilled(moment: QuestionMoment): readonly string[] {
 }
 
 /** Returns the nodes that are in none of the protection groups that the latest write has changed. */
-export function nodesSentNothing({ view, write }: QuestionMoment): readonly string[] {
+function nodesSentNothing({ view, write }: QuestionMoment): readonly string[] {
   const written = view.groups.filter(({ id }) => write?.groups.some((each) => each.id === id));
   const recipients = written.flatMap(hostsOf);
   if (recipients.length === 0) return [];

@@ -84,15 +84,15 @@ function retryAfterCrash(statement: Statement) {
   const config = { volume: { databases: [{ name: 'shop', tables }] } };
   const first = actAt(UPDATE_US, statementAct(statement, 'W'));
   const play = (...later: Intervention[]) => [
-    ...createWorld(createWordRun(config, [first, ...later])).runUntil(seconds(10)),
+    ...createWorld(createWordRun(config, [first, ...later])).runUntil(seconds(21)),
   ];
   const sent = play().find(({ notes }) => notes.some(({ type }) => type === 'batch-sent'))!;
   const where = [{ column: 'item', is: '=', value: 'mango' }] as const;
   const select: Statement = { kind: 'select', table: ORDERS, where, columns: 'all', limit: null };
   return play(
     actAt(sent.timeUs + 1, CRASH_WRITER),
-    actAt(seconds(8), statementAct(statement, 'R1')),
-    actAt(seconds(9), statementAct(select, 'R1')),
+    actAt(seconds(19), statementAct(statement, 'R1')),
+    actAt(seconds(20), statementAct(select, 'R1')),
   ).flatMap(({ envelope }) => (envelope.type === 'REPLY' && envelope.message.result) || []);
 }
 

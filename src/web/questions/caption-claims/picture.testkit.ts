@@ -32,6 +32,9 @@ const countItems = ({ items }: RenderedPicture, id: RegExp): number =>
   items.filter((item) => id.test(item.id)).length;
 const findText = (items: readonly DisplayItem[], id: RegExp): string | undefined =>
   items.flatMap((item) => (item.kind === 'text' && id.test(item.id) ? item.text : []))[0];
+const hasText = ({ texts }: RenderedPicture, pattern: RegExp): boolean =>
+  texts.some((text) => pattern.test(text));
+
 const showsLabels = ({ texts }: RenderedPicture, ...labels: readonly string[]): boolean =>
   labels.every((label) => texts.includes(label));
 const recomputedVdlOf = ({ items }: RenderedPicture): string | undefined =>
@@ -40,13 +43,6 @@ const showsRecomputedVdl = (picture: RenderedPicture): boolean =>
   recomputedVdlOf(picture) === String(lastNoteOfType(picture.moment, 'recovery-points')?.vdl);
 const RECORD_ID_PATTERN = /^inside\.lsn-\d+$/;
 const HIGHLIGHTED_ROW_ID_PATTERN = /^inside\.built-.+-tint$/;
-const showsReadPoint = ({ items, moment }: RenderedPicture): boolean =>
-  findText(items, /^marker:read-point/)?.endsWith(
-    `: ${moment.view.instances.find(({ role }) => role === 'replica')?.readPoint}`,
-  ) ?? false;
-const hasText = ({ texts }: RenderedPicture, pattern: RegExp): boolean =>
-  texts.some((text) => pattern.test(text));
-
 /** True if the labels contain `part`, other than inside a longer word or number. */
 function hasPhrase({ texts }: RenderedPicture, part: string): boolean {
   const escaped = part.replace(/[$()*+.?[\\\]^{|}]/g, '\\$&');
@@ -80,7 +76,6 @@ const PICTURE_CHECKS: Checks<PictureFacts, RenderedPicture> = {
   showsCacheHit: equals(
     (d) => hasText(d, /cache hit$/) && countItems(d, /^inside\.(?:ribbon|base)/) === 0,
   ),
-  showsReadPoint: equals(showsReadPoint),
   showsRecoveredVdl: equals(showsRecomputedVdl),
   showsAnnulled: equals(({ items }) =>
     items.some(

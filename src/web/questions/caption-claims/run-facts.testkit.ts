@@ -6,8 +6,6 @@
 import type { QuestionMoment } from '../../../lessons/kit/question.ts';
 import type { AuroraNote, NoteOf } from '../../../sim/aurora/notes/notes.ts';
 import type { SegmentView } from '../../../sim/aurora/view/view.ts';
-import { segmentPageView } from '../../../sim/aurora/view/view-segment-contents.ts';
-import { FIRST_CONSOLE_SESSION } from '../../../sim/database/statements/connections.ts';
 
 export type RunMoment = Pick<
   QuestionMoment,
@@ -102,19 +100,6 @@ export const areAllCommitsPreserved = (moment: RunMoment): boolean =>
 
 export const hostOfSegment = ({ view }: RunMoment, segment: string) =>
   view.groups.flatMap(({ segments }) => segments).find(({ id }) => id === segment)?.host;
-
-/** True if the page on storage node `id`'s disk includes the user's latest change to a row. */
-export function hasUserRowOnDisk(moment: RunMoment, id = ''): boolean {
-  const record = notesNewestFirst(moment)
-    .flatMap((note) =>
-      note.type === 'mtr-closed' && note.session === FIRST_CONSOLE_SESSION ? note.records : [],
-    )
-    .find(({ delta }) => delta.kind === 'put-row');
-  const segment = moment.group.segments.find(({ host }) => host === id);
-  if (!record || !segment) throw new Error(`${id} has no row of the user's`);
-  const { stored } = moment.inspect((world) => segmentPageView(world, segment.id, record.page));
-  return stored.lsn >= record.lsn;
-}
 
 /** Returns the number of segments that can exchange messages with instance `id`. */
 export const countSegmentsReachableFrom = (moment: RunMoment, id: string): number =>

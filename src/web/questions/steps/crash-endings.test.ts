@@ -1,11 +1,10 @@
-import { describe, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { deriveClusterModel } from '../../../analysis/cluster-model/cluster-model.ts';
 import { questionViewportInWindow } from '../../../graphics/scene/lesson-diagrams/window.testkit.ts';
 import { estimateTextWidth } from '../../../graphics/scene/measure.testkit.ts';
 import { findPictureMismatches } from '../caption-claims/picture.testkit.ts';
 import { findRunMismatches } from '../caption-claims/run-checks.testkit.ts';
 import { Reader } from './reader.testkit.ts';
-import RELEASED_LINKS from './writer-links.json' with { type: 'json' };
 
 const [TWO, FOUR, COMMIT] = [
   'Crash at two copies',
@@ -105,24 +104,4 @@ it('keeps a write with two copies if the reader spares its nodes', async () => {
   expect(reader.ids).not.toContain('writer.cut');
   expect(reader.step.id).toBe(SURVIVED);
   expect(optionLabels(reader)).toEqual([TWO, 'Seen: survived', COMMIT]);
-});
-
-describe('a released link, made after predicting “It is discarded”', () => {
-  it.each([
-    ['beforeKills', 'writer.reached'],
-    ['cut', 'writer.kept'],
-    ['commitRecord', 'writer.kept'],
-    ['promoted', 'writer.promoted'],
-    ['nextWrite', 'writer.next-write'],
-  ] as const)('opens at %s, and leads to the end and back', async (step, id) => {
-    const reader = await Reader.open('writer', true, RELEASED_LINKS[step]);
-    expect(reader.step.id).toBe(id);
-    await reader.readToEnd();
-    expect(reader.lastVerdict).toEqual({
-      kind: 'possible',
-      text: 'This time: “It survives”. With other timing, you would be right.',
-    });
-    await reader.readBack();
-    expect(reader.step.id).toBe('writer.prompt');
-  });
 });

@@ -1,5 +1,4 @@
 import { expect, it } from 'vitest';
-import { releasedLink } from '../../../app/questions/released/links.testkit.ts';
 import { questionViewportInWindow } from '../../../graphics/scene/lesson-diagrams/window.testkit.ts';
 import { estimateTextWidth } from '../../../graphics/scene/measure.testkit.ts';
 import { sceneTexts } from '../../../graphics/scene/texts.testkit.ts';
@@ -66,13 +65,10 @@ it('names the result after a wrong prediction, and gives no verdict after “Jus
   expect(reader.step.verdict).toBeUndefined();
 });
 
-it.each([
-  ['row', ['B1'], 'Five', releasedLink('row')],
-  ['three', ['C2'], 'Opens with the row', ''],
-] as const)(
+it.each([['three', ['C2'], 'Opens with the row']] as const)(
   '%s: killing %j before choosing changes the result',
-  async (name, nodes, result, link) => {
-    const reader = await Reader.open(name, true, link);
+  async (name, nodes, result) => {
+    const reader = await Reader.open(name);
     const { timeUs } = reader.app.player.position();
     await reader.act('crash', ...nodes);
     expect(reader.app.player.position().timeUs).toBe(timeUs);
@@ -132,12 +128,3 @@ it.each([['reader', 'They are about as fast as before']] as const)(
     expect((await reader.verdict())?.text).toContain(result);
   },
 );
-
-it('points at the six segments when a released link introduces the protection group', async () => {
-  const reader = await Reader.open('quorum', true, releasedLink('quorum'));
-  await reader.next();
-  const subject = reader.app.questions.guide.step().caption?.subject;
-  const hosts = reader.app.questions.moment().group.segments.map(({ host }) => host);
-  expect(hosts).toHaveLength(6);
-  expect(subject?.parts).toEqual(['nodes']);
-});

@@ -94,7 +94,7 @@ it.each([{}, ONLY_RUN])('agrees with a recipient who is in the Lab, for %j', asy
   });
 });
 
-it.each([{ view: 'lab' }, { q: 'quorum' }, { list: 'course' }])(
+it.each([{ view: 'lab' }, { q: 'three' }, { list: 'course' }])(
   'has no summary for %o',
   async (ui) => {
     const { app } = await open(OUTAGE);

@@ -5,21 +5,18 @@ import { right } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';
 import type { ClusterLayout } from '../layout/types.ts';
 import { fitText, font } from '../marks.ts';
-import { drawDatabaseKey } from '../segments/database-pages.ts';
 import { MIN_OLD_PAGE_PX } from '../values/word.ts';
 import type { Axis } from './axis.ts';
 import { drawWriteLabel } from './write-label.ts';
 
 export const headingsOf = ({
   disk,
-  databases,
   log,
   zones,
   client,
   row,
-}: Pick<ClusterModel, 'disk' | 'databases' | 'log' | 'zones' | 'client' | 'row'>) => ({
+}: Pick<ClusterModel, 'disk' | 'log' | 'zones' | 'client' | 'row'>) => ({
   disk,
-  databases,
   hasAxis: log.hasAxis,
   hasSpans: log.spans !== null,
   lsnsPerColumn: log.lsnsPerColumn,
@@ -99,7 +96,7 @@ export function drawLogHeadings(
   layout: ClusterLayout,
 ): void {
   const { nodeX, nodeW, columns, isNarrow } = layout;
-  if (!headings.hasLogs || (isNarrow && headings.databases.length > 0)) return;
+  if (!headings.hasLogs) return;
   const taken = drawWriteLabel(pen, log, axis, layout);
   const [y, fill] = [storageBaseline(headings, layout), pen.colors.muted];
   if (headings.hasAxis) {
@@ -137,7 +134,7 @@ function drawDiskHeading(pen: Pen, headings: Headings, layout: ClusterLayout): v
   const { bands, columns, isNarrow } = layout;
   const style = { face: plainFont(layout), fill: pen.colors.muted };
   const x = columns.right + (isNarrow && !headings.hasAxis ? 4 : 11);
-  const spacePx = right(bands) - x - (headings.databases.length > 0 ? 190 : 0);
+  const spacePx = right(bands) - x;
   pen.text(
     'disk',
     fitText(pen, diskWordings(headings, layout), style.face, spacePx),
@@ -161,5 +158,4 @@ export function drawHeadings(pen: Pen, headings: Headings, layout: ClusterLayout
     strong,
   );
   if (headings.disk !== 'nothing') drawDiskHeading(pen, headings, layout);
-  drawDatabaseKey(pen, headings.databases, layout);
 }

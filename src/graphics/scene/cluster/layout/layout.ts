@@ -54,7 +54,6 @@ export const shapeOf = (model: ClusterModel, offersReplica = false): ClusterShap
   hasRestoredVolume: model.services.some(({ id }) => id === 'restored'),
   disk: model.disk === 'all segments' ? 'segments' : model.disk,
   segmentCount: model.disk === 'all segments' ? maxSegmentsPerNode(model) : 0,
-  hasSegmentPages: model.databases.length > 0,
   word: wordShape(model),
   hasSpans: model.log.spans !== null,
   columnCount: model.log.isWhole ? model.log.columns.length : null,

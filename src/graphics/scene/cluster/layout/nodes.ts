@@ -14,8 +14,6 @@ const MAX_COLUMNS = 11;
 export const WHOLE_LOG_EXTRA_COLUMNS = 2;
 /** The width of a page that shows a value. */
 const VALUE_PAGE_PX = { narrow: 56, wide: 92 };
-/** The width of a segment that shows its name and four pages. */
-export const PAGED_SEGMENT_PX = 132;
 /** On a phone, a one-line row has its name in this width, and its magnifier in the other. */
 const [NARROW_NAME_PX, NARROW_MAGNIFIER_PX] = [52, 24];
 
@@ -63,10 +61,9 @@ export function layoutRows(
   });
 }
 
-/** Returns the width that a phone's one-line row gives to its segments. Their pages displace the log. */
-function narrowSegmentsPx({ segmentCount, hasSegmentPages }: ClusterShape, nodeW: number): number {
+/** Returns the width that a phone's one-line row gives to its segments. */
+function narrowSegmentsPx({ segmentCount }: ClusterShape, nodeW: number): number {
   const freePx = nodeW - NARROW_NAME_PX - NARROW_MAGNIFIER_PX;
-  if (hasSegmentPages) return Math.min(freePx, segmentCount * PAGED_SEGMENT_PX);
   return segmentCount * 18 < freePx / 2 ? segmentCount * 18 : 0;
 }
 
@@ -91,8 +88,7 @@ function diskWidthPx({ disk, hasValues }: ClusterShape, nodeW: number): number {
 }
 
 /** Two segments have space to spell out “group”. */
-function segmentPx({ segmentCount, hasSegmentPages }: ClusterShape, isNarrow: boolean): number {
-  if (hasSegmentPages) return PAGED_SEGMENT_PX;
+function segmentPx({ segmentCount }: ClusterShape, isNarrow: boolean): number {
   return segmentCount > 2 || isNarrow ? 42 : 62;
 }
 

@@ -23,8 +23,6 @@ export interface ClusterShape {
   readonly disk: 'pages' | 'segments' | 'nothing';
   /** The number of segments that each row must have space for, or 0 to show as many as fit. */
   readonly segmentCount: number;
-  /** True if the segments show their pages, and so are wider. */
-  readonly hasSegmentPages: boolean;
   readonly hasSpans: boolean;
   /** The number of columns that must all be shown, or null to show as many as fit. */
   readonly columnCount: number | null;

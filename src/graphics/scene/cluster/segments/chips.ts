@@ -4,9 +4,7 @@ import type { Rect } from '../../drawing/display-list.ts';
 import { center, clamp, rect } from '../../drawing/geometry.ts';
 import { drawIcon } from '../../drawing/icons.ts';
 import type { Pen } from '../../drawing/pen.ts';
-import { PAGED_SEGMENT_PX } from '../layout/nodes.ts';
 import { baselineAt, fitText, font, textColor } from '../marks.ts';
-import { drawSegmentPages } from './database-pages.ts';
 
 const CHIP_PX = 46;
 /** “PG” can be read as “page”, so a name of this width says “group”. */
@@ -14,7 +12,6 @@ const SPELLED_NAME_PX = 50;
 /** A chip of this width still holds one digit. */
 const MIN_CHIP_PX = 13;
 const MIN_PREFIXED_CHIP_PX = 32;
-const MIN_PAGED_CHIP_PX = 88;
 
 /** Returns a chip for each segment that fits. The followed one always does. */
 export function segmentChips(
@@ -23,13 +20,8 @@ export function segmentChips(
   mode: ClusterModel['disk'],
 ) {
   const sharePx = Math.floor((disk.w + 2) / segments.length);
-  const [minPx, maxPx] = segments.some(({ pages }) => pages.length > 0)
-    ? [MIN_PAGED_CHIP_PX, PAGED_SEGMENT_PX]
-    : [MIN_CHIP_PX, SPELLED_NAME_PX + 10];
-  const pitch =
-    mode === 'all segments'
-      ? clamp(sharePx, minPx, maxPx)
-      : clamp(sharePx, CHIP_PX, SPELLED_NAME_PX + 10);
+  const minPx = mode === 'all segments' ? MIN_CHIP_PX : CHIP_PX;
+  const pitch = clamp(sharePx, minPx, SPELLED_NAME_PX + 10);
   const fitting = Math.max(1, Math.floor((disk.w + 2) / pitch));
   const count = segments.length > fitting ? Math.max(1, fitting - 1) : fitting;
   const skipped = Math.max(0, segments.findIndex(({ isFollowed }) => isFollowed) + 1 - count);
@@ -43,15 +35,14 @@ export function segmentChips(
 /** A tail segment has no pages, so its chip is only an outline. */
 function drawSegment(
   pen: Pen,
-  { id, group, isFollowed, isTail, problem, pages }: SegmentModel,
+  { id, group, isFollowed, isTail, problem }: SegmentModel,
   box: Rect,
 ): void {
   const { colors } = pen;
   const [face, tint, ink] = isFollowed
     ? [font(12, 700), colors.selected, colors.text]
     : [font(12), colors.record, colors.muted];
-  const name = pages.length > 0 ? { ...box, w: Math.min(SPELLED_NAME_PX, box.w * 0.42) } : box;
-  const { x, y } = center(name);
+  const { x, y } = center(box);
   const fill = problem ? textColor(colors, problem.tone === 'fail' ? 'fail' : 'warn') : ink;
   if (isTail) pen.rect(`segment-${id}`, 'chip', box, 5, { stroke: colors.ghost, dash: [2, 3] });
   else pen.rect(`segment-${id}`, 'chip', box, 5, { fill: tint }, 0.24);
@@ -59,15 +50,14 @@ function drawSegment(
   if (problem?.icon) drawIcon(pen, problem.icon, box.x + 9, y, 12, fill);
   // Only the chip's width decides which prefix is shown. Measuring the text would label equal chips
   // differently, because digits differ in width.
-  const prefix = name.w - iconPx < SPELLED_NAME_PX ? 'PG' : 'group';
-  const prefixed = name.w < MIN_PREFIXED_CHIP_PX ? [] : [`${prefix} ${group}`];
-  const text = fitText(pen, [...prefixed, `${group}`], face, name.w - iconPx - 2);
+  const prefix = box.w - iconPx < SPELLED_NAME_PX ? 'PG' : 'group';
+  const prefixed = box.w < MIN_PREFIXED_CHIP_PX ? [] : [`${prefix} ${group}`];
+  const text = fitText(pen, [...prefixed, `${group}`], face, box.w - iconPx - 2);
   pen.text(`segment-${id}-name`, text, x + iconPx / 2, baselineAt(y, face), {
     face,
     fill,
     align: 'center',
   });
-  drawSegmentPages(pen, id, pages, { ...box, x: box.x + name.w, w: box.w - name.w - 2 });
 }
 
 export function drawSegments(

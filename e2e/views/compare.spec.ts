@@ -240,7 +240,7 @@ test.describe('from the first screen', () => {
     await expect(captionRegion(page)).toContainText('Aurora has committed. MySQL’s log is on');
   }
 
-  test('a race survives a reload, and a kill leads to MySQL’s takeover and the Lab', async ({
+  test('a race survives a reload, and a kill leads to MySQL’s takeover and the story', async ({
     page,
   }) => {
     await openFromMenu(page);
@@ -250,13 +250,37 @@ test.describe('from the first screen', () => {
     await expect(button(page, 'Restart the writer')).toBeVisible();
     await button(page, 'Skip to MySQL’s takeover').click();
     await expectEventually(picture(page).getByRole('img')).toHaveAccessibleName(
-      /new primary: replayed \d+ record.*Both failover times are our settings/,
+      /new primary: replayed [\d.]+\sMB.*these waits are our setting/,
     );
     await expect(captionRegion(page)).toContainText('Aurora has “otter”. MySQL does not have it.');
     await page.evaluate(() => window.redoscope!.seek(32_000_000));
-    await expect(button(page, 'Race “otter” on both')).toBeVisible();
-    await button(page, 'Recovery under load, in the Lab').click();
-    await expect(page.getByRole('group', { name: /recovery/i }).first()).toBeVisible();
+    await expect(captionRegion(page)).toContainText('They tie');
+    await expect(button(page, 'Crash during a burst')).toBeVisible();
+    await captionRegion(page).getByRole('button', { name: 'Why is failover faster?' }).click();
+    await expect(page).toHaveURL(/q=failover/);
+  });
+
+  test('a phone crashes both during a burst, steps by key, and tries another size', async ({
+    page,
+  }) => {
+    await page.setViewportSize(PHONE);
+    await openPage(page);
+    await button(page, 'Other things to try').click();
+    await page.getByRole('menuitem', { name: 'Compare with MySQL' }).click();
+    await button(page, 'Crash during a burst').click();
+    const headline = captionRegion(page).getByRole('heading');
+    for (const text of [/neither system has noticed/, /both restart/, /asks where/, /Aurora is open/]) {
+      await expectEventually(headline).toHaveText(text);
+      await page.locator('#main-button').press('PageDown');
+    }
+    await expectEventually(headline).toHaveText(/^MySQL opened .* replay \d+\sMB of log/);
+    const small = page.getByRole('button', { name: /^64\sMB/ });
+    await expect(small).toBeInViewport({ ratio: 1 });
+    await small.press('Enter');
+    await expectEventually(captionRegion(page)).toContainText(/MySQL opened.*waited for space/);
+    await expect(small).toBeFocused();
+    await expect(small).toHaveAttribute('aria-pressed', 'true');
+    await expectAccessible(page);
   });
 
   test('a race folds the figures, and the page keys step it unless the picture has the focus', async ({

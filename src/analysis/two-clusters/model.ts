@@ -106,7 +106,7 @@ export interface MysqlRecovery {
 export interface MysqlBacklog {
   readonly disk: string;
   readonly pile: Pile;
-  /** The largest log's capacity. It sets the bricks' size, so that a larger log makes a larger pile. */
+  /** The largest pile to expect. It sets the scale, so that a larger log makes a larger pile. */
   readonly maxRecords: number;
   readonly wordings: Wordings;
 }

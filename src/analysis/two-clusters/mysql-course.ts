@@ -222,6 +222,7 @@ export function followWordOnMysql(
 export interface Resumption {
   /** When a client next gets a commit. */
   readonly atUs: Micros;
+  /** True if the primary will be another instance than the present one. */
   readonly isTakeover: boolean;
   /** When each later phase begins, and last when MySQL opens. */
   readonly changesUs: readonly Micros[];

@@ -19,7 +19,7 @@ import { formatCount } from '../../text/format.ts';
 import { formatRedo } from '../../text/redo-size.ts';
 import type { Note, Wordings } from '../cluster-model/model.ts';
 import { type RowAddress, valueInPage, valueInRecord } from '../requests/row/row-value.ts';
-import { deriveBacklog, recordBytesOf } from './failover/redo-log.ts';
+import { deriveBacklog, recordBytesOf } from './mysql-log.ts';
 import type { MysqlDisk, MysqlFlight, MysqlMachine, MysqlModel, MysqlServer } from './model.ts';
 import type { MysqlCourse } from './mysql-course.ts';
 import { deriveRecovery, repairOf } from './mysql-repairs.ts';
@@ -174,7 +174,7 @@ function serverNote(context: Context, az: Zone): Note {
       return replayedNote(replayed, recordBytesOf(world));
     case 'recovering':
       return instanceIn(world, az)?.recovery?.isStarting
-        ? warn('starting its server', 'starting')
+        ? warn('restarting')
         : warn('replaying its log', 'replaying');
     case 'resyncing':
       return warn('resyncing');

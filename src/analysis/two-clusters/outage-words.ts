@@ -4,7 +4,7 @@ import { type Micros, seconds } from '../../sim/engine/time.ts';
 import { formatList } from '../../text/format.ts';
 import { type BothCaption, caption, detailOf, disksInUse, withDetail } from './caption.ts';
 import { type BothClause, clause, joinClauses } from './claim.ts';
-import { formatLog } from './failover/redo-log.ts';
+import { formatLog } from './mysql-log.ts';
 import type { MysqlMachine, MysqlModel, MysqlZone } from './model.ts';
 
 export interface OutageFacts {

@@ -2,7 +2,6 @@ import { median, pairs } from 'd3-array';
 import { expect, it } from 'vitest';
 import { lastRecoveriesAt } from '../../analysis/compare/commit-stats.ts';
 import { ADD_PAIRED_REPLICA } from '../../scenario/acts/click-action.ts';
-import { UNEQUAL_TIMERS_CAVEAT } from '../../scenario/comparison/caveats.ts';
 import { createComparedTimeline } from '../../scenario/comparison/fair-faults.ts';
 import { createHomeRun } from '../../scenario/home-run.ts';
 import type { Run } from '../../scenario/run.ts';
@@ -40,9 +39,12 @@ const INSERT: Act = {
 };
 
 /** Seeks to each of the times, and then opens Compare. */
-function openCompare(interventions: Run['interventions'], ...timesMs: readonly number[]) {
+const openCompare = (interventions: Run['interventions'], ...timesMs: readonly number[]) =>
+  openRun({ ...createHomeRun(), interventions }, timesMs);
+
+function openRun(run: Run, timesMs: readonly number[]) {
   const frames = new FakeFrames();
-  const handle = createPlayer(frames, { ...createHomeRun(), interventions });
+  const handle = createPlayer(frames, run);
   const { player } = handle;
   const feed = accountFeedOf(handle).state;
   feed.subscribe(() => {});
@@ -100,7 +102,7 @@ it('measures a slow MySQL as slower, and never as stopped', () => {
 it.each([
   ['a disk that restarts', [crash(300, 'A2'), restore(700, 'A2')], 1_000, ''],
   ['the standby', [crash(300, 'R1')], 6_000, TIMEOUT],
-  ['a disk of the primary', [crash(300, 'A1')], 31_500, TIMEOUT],
+  ['a disk of the primary', [crash(300, 'A1')], 43_000, TIMEOUT],
 ])('an outage for %s is the gap between MySQL’s commits', (_, acts, untilMs, caveat) => {
   const { player, mysql, phrases } = openCompare(acts, untilMs);
   const times = commitsOnWire(player.run(), untilMs).map(({ atUs }) => atUs);
@@ -111,7 +113,8 @@ it.each([
   expect([...mysql().phrases.values()][0]?.caveat).toContain(caveat);
   expect(fromUs).toBeGreaterThanOrEqual(lastUs);
   expect(fromUs).toBeLessThan(millis(400));
-  expect(phrases()).toEqual([
+  // A failover's phases follow in parentheses.
+  expect(phrases().map((text) => text?.replace(/ \(.*\)/, ''))).toEqual([
     `MySQL: stopped for ${formatSpan(nextUs - fromUs)}.`,
     ...acts
       .slice(1)
@@ -122,19 +125,17 @@ it.each([
 it('opened long after a failover, it has both recoveries, the caveat and a retried statement', () => {
   const { player, mysql, phrases, mirrored } = openCompare(
     [crash(300, 'W'), actAt(9_000, INSERT), crash(10_000, 'C1')],
-    40_000,
+    25_000,
   );
-  const { atUs } = commitsOnWire(player.run(), 40_000).find(({ to }) => to === 'you1')!;
+  const { atUs } = commitsOnWire(player.run(), 25_000).find(({ to }) => to === 'you1')!;
   expect(phrases().slice(1)).toEqual([
     `MySQL: committed in ${formatSpan(atUs - millis(9_000))}.`,
     'MySQL: no counterpart; still stopped then.',
   ]);
-  expect([...mysql().phrases.values()].flatMap(({ caveat }) => caveat || [])).toEqual([
-    `${UNEQUAL_TIMERS_CAVEAT} ${TIMEOUT}`,
-  ]);
+  expect([...mysql().phrases.values()].flatMap(({ caveat }) => caveat || [])).toEqual([TIMEOUT]);
   const recoveriesAt = (ms: number) =>
     lastRecoveriesAt(player.landmarks(), mirrored.commits, millis(ms));
-  expect(recoveriesAt(40_000)).toEqual({ aurora: expect.any(Number), mysql: expect.any(Number) });
+  expect(recoveriesAt(25_000)).toEqual({ aurora: expect.any(Number), mysql: expect.any(Number) });
   expect(recoveriesAt(1_000)).toEqual({ aurora: null, mysql: null });
 });
 
@@ -205,22 +206,29 @@ const STANDBY = ['lost its standby, not its primary', 'Aurora lost its writer, b
 const PRIMARY = ['lost its primary, while Aurora', 'MySQL lost its primary, but Aurora kept'];
 
 it.each([
-  ['a second failover', [crash(100, 'W'), restore(8_000, 'W'), crash(9_000, 'R1')], STANDBY],
-  ['a planned failover', [promote(100), crash(1_000, 'R1')], STANDBY],
-  ['a planned failover, by zone', [promote(100), killZone(1_000, 'B')], STANDBY],
-  ['a planned failover, of the old writer', [promote(100), crash(1_000, 'W')], PRIMARY],
-  ['a planned failover, of its zone', [promote(100), killZone(1_000, 'A')], PRIMARY],
+  ['a planned failover', [promote(100), crash(15_000, 'R1')], STANDBY],
+  ['a planned failover, by zone', [promote(100), killZone(15_000, 'B')], STANDBY],
+  ['a planned failover, of the old writer', [promote(100), crash(15_000, 'W')], PRIMARY],
+  ['a planned failover, of its zone', [promote(100), killZone(15_000, 'A')], PRIMARY],
 ])('says what MySQL lost after %s', (_, acts, [phrase = '', reason = '']) => {
   const { player, phrases, mirrored } = openCompare(acts, acts.at(-1)!.at.timeUs / 1_000 + 200);
   expect(phrases().at(-1)).toMatch(new RegExp(`^MySQL: ${phrase}.*; stopped for`));
   expect(findUnevenOutage(player, mirrored)).toContain(reason);
 });
 
+it('says what MySQL lost after a second failover, on an engine that made it wait longer', () => {
+  const { scenario, ...run } = createHomeRun();
+  const interventions = [crash(100, 'W'), restore(8_000, 'W'), crash(9_000, 'R1')];
+  const config = { ...scenario.config, engine: 12 as const };
+  const { phrases } = openRun({ ...run, scenario: { ...scenario, config }, interventions }, [9_200]);
+  expect(phrases().at(-1)).toMatch(/^MySQL: lost its standby, not its primary.*; stopped for/);
+});
+
 it.each<[string, Run['interventions'], string | null]>([
   ['the writer', [crash(100, 'W')], null],
   ['the standby', [crash(100, 'R1')], null],
   ['a disk, after a fault that only Aurora got', [crash(100, 'C1'), crash(200, 'B1')], null],
-  ['a disk, after a planned failover', [promote(100), crash(1_000, 'B1')], null],
+  ['a disk, after a planned failover', [promote(100), crash(15_000, 'B1')], null],
   ['the new writer, after both failovers', [crash(100, 'W'), crash(32_000, 'R1')], null],
   ['a partition', [actAt(100, { op: 'isolate', target: 'W', on: true })], 'partitioned'],
   [

@@ -11,6 +11,8 @@ import type { PageShell } from './page-shell.ts';
 import type { SandboxPresenter } from './sandbox-presenter.ts';
 import type { SandboxScreen } from './sandbox-screen.ts';
 
+export const SECOND_REPLICA_LABEL = 'Try a second replica';
+
 export function captionLinks(
   { links: offered, steps, replayEntry, moment, caption }: SandboxScreen,
   { presenter, bar }: { readonly presenter: SandboxPresenter; readonly bar: SandboxBar },
@@ -24,7 +26,7 @@ export function captionLinks(
   const backup = offered.includes('backup') && suggestBackupRestore(moment.view);
   if (backup) links.push([remedyLabel(backup), () => void presenter.controls.act(backup.act)]);
   if (offered.includes('second replica'))
-    links.push(['Try a second replica', () => trySecondReplica(presenter)]);
+    links.push([SECOND_REPLICA_LABEL, () => trySecondReplica(presenter)]);
   if (offered.includes('undo')) links.push(['Undo', () => void presenter.controls.undo()]);
   // The main button leads to the next part instead.
   else if (steps?.asksForWord && leadTo) links.push([steps.label, () => bar.askForWord()]);

@@ -244,7 +244,7 @@ export class SandboxPage {
     const tools = this.#showsView(screen) ? this.#tools : null;
     if (tools) this.#pictureCell.remove();
     else if (!this.#pictureCell.parentNode) this.#shell.stage.prepend(this.#pictureCell);
-    this.bar.render(screen, this.#tools !== null, tools?.main?.label);
+    this.bar.render(screen, this.#tools !== null, screen.steps ? undefined : tools?.main?.label);
     if (this.#shell.header.setPlace) {
       // A saved run has no other parts to lead to.
       const place = (this.#shell.openLesson && screen.steps?.story) ?? placeOf(screen);

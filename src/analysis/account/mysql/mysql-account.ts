@@ -48,7 +48,8 @@ const BURST_TAIL_US = millis(50);
 /** The largest burst takes this many times the usual wait, at most. */
 const BURST_FACTOR = 4;
 
-const MAX_RECOVERY_US = seconds(2);
+/** From a replacement until the next commit. A standby on a new host must start its server, and replay. */
+const MAX_RECOVERY_US = { disk: seconds(2), host: seconds(20) };
 
 export interface MysqlPhrase extends Pick<AccountEntry, 'tone'> {
   readonly text: string;
@@ -167,7 +168,8 @@ function replacementEnding(series: Facts['series'], { fromUs, toUs, isOpen }: St
   const last = series.replacements
     .slice(0)
     .findLast(({ timeUs, value }) => timeUs <= toUs && !isReplicaActor(value));
-  const isLate = last && last.timeUs > Math.max(fromUs, toUs - MAX_RECOVERY_US);
+  const maxUs = MAX_RECOVERY_US[last && MYSQL_INSTANCES.includes(last.value) ? 'host' : 'disk'];
+  const isLate = last && last.timeUs > Math.max(fromUs, toUs - maxUs);
   return isLate && !isOpen ? last.value : undefined;
 }
 

@@ -21,7 +21,7 @@ import {
   MAX_TIE_US,
   timeIn,
 } from './facts.ts';
-import { formatLog } from './redo-log.ts';
+import { formatLog } from '../mysql-log.ts';
 
 interface Facts extends OutageFacts {
   readonly failover: FailoverFacts;
@@ -88,8 +88,13 @@ function describeAurora(phase: Phase | undefined): string {
 function describeMysql(phase: Phase | undefined): string {
   if (!phase) return 'MySQL is open.';
   if (phase.kind === 'noticing') return 'MySQL has yet to notice the failure.';
-  return phase.kind === 'recovery' ? 'MySQL is replaying its log.' : 'MySQL is starting.';
+  return phase.kind === 'recovery' ? 'MySQL is replaying its log.' : 'MySQL is restarting.';
 }
+
+const describePhases = ({ aurora, mysql }: FailoverFacts['phases']): string =>
+  aurora?.kind === 'restarting' && mysql?.kind === 'restarting'
+    ? `${aurora.instance} and MySQL both restart before they can write.`
+    : `${describeAurora(aurora)} ${describeMysql(mysql)}`;
 
 function describePhaseDetail(facts: Facts): BothClause {
   const { mysql, failover } = facts;
@@ -134,7 +139,7 @@ export function phaseCaption(facts: Facts): BothCaption | null {
     );
   return caption(
     `failover-${a ?? 'open'}-${m ?? 'open'}`,
-    clause(`${describeAurora(phases.aurora)} ${describeMysql(phases.mysql)}`, claim),
+    clause(describePhases(phases), claim),
     describePhaseDetail(facts),
   );
 }

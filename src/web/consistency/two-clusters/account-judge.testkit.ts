@@ -45,7 +45,9 @@ function* judgeOutage({ mysql }: Histories, { at, title }: AccountEntry, text: s
   // The outage begins with the first write that waits, and its length is rounded.
   const isClose = Math.abs(toUs - fromUs - saidUs) < 4e5 + 0.05 * saidUs;
   yield ['outage', `${title}: ${text}`, isClose, true] satisfies Fact;
-  const [, id] = mysql.healed.findLast(([us]) => us <= toUs && us > toUs - 1e6) ?? [];
+  // A standby on a new host must still start its server.
+  const maxUs = (id: string) => (id.startsWith('mysql') ? 13e6 : 1e6);
+  const [, id] = mysql.healed.findLast(([us, id]) => us <= toUs && us > toUs - maxUs(id)) ?? [];
   const healed = id && (id.startsWith('mysql') ? 'host' : 'disk');
   const said = /until a (\w+) was replaced/.exec(text)?.[1];
   yield [healed ? `replaced ${healed}` : 'not replaced', title, said, healed] satisfies Fact;

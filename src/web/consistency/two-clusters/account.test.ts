@@ -42,12 +42,12 @@ const race = (perSecond: number, appliers: number): readonly Step[] => [
 const COPY: readonly Step[] = [ADD_PAIRED_REPLICA, 1_000, 4_000, 9_000, 9_100, 100, 1_500];
 
 const STORIES: readonly ((choose: Choose) => readonly Step[])[] = [
-  (choose) => [promote('R1'), 900, choose(kill('R1'), zone('crash-zone', 'B')), 300, 5_200, 2_000],
-  (choose) => [promote('R1'), 900, choose(kill('W'), zone('crash-zone', 'A')), 300, 31_000],
+  (choose) => [promote('R1'), 15_000, choose(kill('R1'), zone('crash-zone', 'B')), 300, 5_200, 2_000],
+  (choose) => [promote('R1'), 15_000, choose(kill('W'), zone('crash-zone', 'A')), 300, 19_000],
   (choose) => [...COPY, ...race(choose(1_000, 1_500), 1), kill('R2'), 900, restart('R2'), 50, 900],
-  (choose) => [...COPY, promote('R2'), 900, choose(kill('R2'), zone('crash-zone', 'C')), 300],
+  (choose) => [...COPY, promote('R2'), 15_000, choose(kill('R2'), zone('crash-zone', 'C')), 300],
   (choose) => [kill(choose('A1', 'A2')), kill(choose('B1', 'B2')), 20_000, 22_000],
-  (choose) => [kill('R1'), choose(100, 6_000), kill('W'), 60_000, 62_000],
+  (choose) => [kill('R1'), choose(100, 6_000), kill('W'), 60_000, 74_000],
   (choose) => {
     const target = choose('R2', 'C1', 'C2', 'W', 'A1');
     const copy = [ADD_PAIRED_REPLICA, 6_000, kill(target), 2_000, restart(target), 3_000, 17_000];
@@ -133,14 +133,14 @@ it('labels the lag of Aurora’s counterpart, once that is promoted and R1 is do
 it('gives no verdict on a race that waited for a kill of different roles', async () => {
   const acts = [
     [300, promote('R1')],
-    [1_000, kill('R1')],
-    [1_100, { op: 'reserve-row', id: 2000 }],
-    [1_100, writeWordAct(2000, 'pear')],
+    [15_000, kill('R1')],
+    [15_100, { op: 'reserve-row', id: 2000 }],
+    [15_100, writeWordAct(2000, 'pear')],
   ] as const;
   const interventions = acts.map(([ms, act]) => ({ at: { timeUs: millis(ms), n: 0 }, act }));
   const { player, read } = await openTwoClusters({ ...createHomeRun(), interventions });
-  player.seek(endOfInstant(millis(9_000)));
-  player.seek(endOfInstant(millis(2_000)));
+  player.seek(endOfInstant(millis(34_000)));
+  player.seek(endOfInstant(millis(16_000)));
   const captions = read().race!.stops.map((us) => {
     player.seek(endOfInstant(us));
     return read().caption;

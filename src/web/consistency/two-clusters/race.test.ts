@@ -53,8 +53,7 @@ it.each([
   const view = await openTwoClusters();
   for (let k = 0; k < stop; k++) await view.press();
   view.click('mysqlA');
-  expect(captionId(view)).toBe('both-stopped');
-  expect(view.read().caption.detail).toContain('standby takes over after a timeout');
+  expect(captionId(view)).toBe('both-noticing');
   const skipUs = view.read().resumption!.atUs;
   await raceToEnd(view);
   expect(view.mirrored.clients!.writes.outagesUntil(view.player.position())).toMatchObject([
@@ -63,7 +62,7 @@ it.each([
   expect(view.read().caption.detail).toContain('standby took over');
   expect(drawnText(view).includes('now in page')).toBe(headline.endsWith('MySQL has it.'));
   expect(view.read().caption.headline).toBe(headline);
-  expect(drawnText(view)).toContain('Both failover times are our settings');
+  expect(drawnText(view)).toContain('these waits are our setting');
 });
 
 it('names the word’s row, and says so if the next race takes another', async () => {
@@ -176,6 +175,7 @@ it('gives no verdict on Aurora’s word while its outcome is unknown', async () 
   const { headline } = captionOf({
     nowUs: race!.fromUs,
     mysql: model.mysql,
+    failover: view.read().failover,
     race: {
       ...race!,
       mysql: { hops: [], endUs: null, reply: { atUs: 0, isCommitted: false, isCutOff: true } },

@@ -14,6 +14,7 @@ import { COMPARE_REPLICAS_LABEL } from '../../frame/header.ts';
 import { useAppState } from '../../kit/hooks/page.ts';
 import { SandboxPageContext } from '../../questions/sandbox-context.ts';
 import type { CaptionLink } from '../../sandbox/caption-box.ts';
+import { SECOND_REPLICA_LABEL } from '../../sandbox/caption-links.ts';
 import { captionInView } from '../../sandbox/page-tools.ts';
 import type { SandboxScreen } from '../../sandbox/sandbox-screen.ts';
 import { useSuggestedAction } from '../hooks/use-suggested-action.ts';
@@ -71,8 +72,9 @@ export function CaptionAdditions(): null {
     const first = offers.flatMap((each): CaptionLink[] =>
       each && !isReplay ? [[each.label, each.run]] : [],
     );
-    // Compare needs no link to itself.
-    const omitted = [...first.map(([label]) => label), tab === 'compare' && COMPARE_REPLICAS_LABEL];
+    // Compare needs no link to itself, and adds a replica on both sides.
+    const ownLinks = tab === 'compare' ? [COMPARE_REPLICAS_LABEL, SECOND_REPLICA_LABEL] : [];
+    const omitted = [...first.map(([label]) => label), ...ownLinks];
     page.setTools({
       main: lead?.main,
       drawsReplay: drawsReplay(tab),

@@ -17,6 +17,8 @@ type Services = Pick<AppServices, 'player' | 'playing' | 'store'>;
 
 /** Changes of phase that follow each other this closely share a stop, which comes this long after the last. */
 const SETTLE_US = millis(100);
+/** A restart's stop comes later, when it has visibly begun, and the reads that it stops have stopped. */
+const INTO_RESTART_US = seconds(1);
 /** This covers the creation of a new writer. */
 const MAX_PHASE_US = seconds(130);
 /** MySQL's replay is shown at about its real speed, within these limits. */
@@ -34,6 +36,12 @@ function isAuroraDue({ failover: { phases, isAuroraBlocked } }: BothClusters): b
 /** The times at which MySQL's failover changes its phase, if it is in one that ends by itself. */
 const mysqlChangesUs = ({ failover, resumption }: BothClusters): readonly Micros[] =>
   (failover.phases.mysql && resumption?.changesUs) || [];
+
+const auroraPhaseAt = ({ playing }: Services, timeUs: Micros) =>
+  phaseChangesOf(playing).aurora.findLast(({ at }) => at.timeUs <= timeUs)?.kind;
+
+const settleUs = (services: Services, timeUs: Micros): Micros =>
+  auroraPhaseAt(services, timeUs) === 'restarting' ? INTO_RESTART_US : SETTLE_US;
 
 export const hasNextPhase = (both: BothClusters): boolean =>
   isAuroraDue(both) || mysqlChangesUs(both).length > 0;
@@ -80,18 +88,16 @@ export async function goToNextPhase(
   const advance = (spanUs: Micros) =>
     seekToChange(services, both, Math.min(player.position().timeUs + spanUs, limitUs));
   let found = nowUs < limitUs ? await advance(MAX_PHASE_US) : null;
-  while (found === 'change') found = await advance(SETTLE_US);
+  while (found === 'change') found = await advance(settleUs(services, player.position().timeUs));
   const { timeUs } = player.position();
-  const isAuroraOpen = !phaseChangesOf(services.playing).aurora.findLast(
-    ({ at }) => at.timeUs <= timeUs,
-  )?.kind;
   // A replay that is too short to decide anything gets no stop of its own.
-  const isOver = isAuroraOpen && openUs <= timeUs - SETTLE_US + MAX_TIE_US;
+  const isOver = !auroraPhaseAt(services, timeUs) && openUs <= timeUs - SETTLE_US + MAX_TIE_US;
   if (found && isOver && timeUs < endUs) player.seek(endOfInstant(endUs));
 }
 
 /** Returns the stops of the latest failover that lie behind the playhead, while that is the subject. */
-export function pastPhaseStops({ player, playing }: Services, both: BothClusters): Micros[] {
+export function pastPhaseStops(services: Services, both: BothClusters): Micros[] {
+  const { player, playing } = services;
   const { pair, phases, burst } = both.failover;
   const fromUs = (pair?.mysql ?? phases.mysql ?? phases.aurora)?.fromUs;
   if (fromUs === undefined || !(hasNextPhase(both) || both.isAtResult)) return [];
@@ -101,11 +107,11 @@ export function pastPhaseStops({ player, playing }: Services, both: BothClusters
     .sort((a, b) => a.at.timeUs - b.at.timeUs);
   const opening = mysql.find(({ at, kind }) => !kind && at.timeUs > fromUs);
   // The stop after the last change is the one on screen.
-  const settled = pairs(changes).flatMap(([{ at }, next]) =>
-    at.timeUs > fromUs && next.at.timeUs - at.timeUs > (next === opening ? MAX_TIE_US : SETTLE_US)
-      ? at.timeUs + SETTLE_US
-      : [],
-  );
+  const settled = pairs(changes).flatMap(([{ at }, next]) => {
+    const stopUs = at.timeUs + settleUs(services, at.timeUs);
+    const isMerged = next.at.timeUs <= (next === opening ? at.timeUs + MAX_TIE_US : stopUs);
+    return at.timeUs === fromUs || isMerged ? [] : stopUs;
+  });
   const recoveries = changes.filter((each) => each.kind === 'recovery' && aurora.includes(each));
   // The crash of a burst comes at the very end of its microsecond.
   return [burst ? justAfter(fromUs) : fromUs, ...settled, ...recoveries.map(({ at }) => at.timeUs)];

@@ -6,6 +6,7 @@ import {
   followWordOnMysql,
   type Resumption,
 } from '../../../../../analysis/two-clusters/mysql-course.ts';
+import { primaryZone } from '../../../../../analysis/two-clusters/mysql-row.ts';
 import {
   createRace,
   findOnReplica,
@@ -35,7 +36,7 @@ export class LookAhead {
   readonly #player: RunPlayer;
   #race: { readonly run: Run; readonly word: RacedWrite; readonly race: WordRace } | undefined;
   #outage:
-    | { readonly run: Run; readonly fromUs: Micros; readonly end: Resumption | null }
+    | { readonly run: Run; readonly primaryAz: string; readonly fromUs: Micros; readonly end: Resumption | null }
     | undefined;
 
   constructor(player: RunPlayer) {
@@ -69,15 +70,16 @@ export class LookAhead {
 
   /** Returns the end of the outage that MySQL is in. */
   resumption({ kernel, applied, position: { timeUs } }: MysqlTimeline): Resumption | null {
-    const [run, last] = [this.#player.run(), this.#outage];
+    const [run, last, primaryAz] = [this.#player.run(), this.#outage, primaryZone(kernel)];
     if (
       last?.run === run &&
+      last.primaryAz === primaryAz &&
       timeUs >= last.fromUs &&
       timeUs < (last.end?.atUs ?? last.fromUs + MAX_RACE_US)
     )
       return last.end;
     const end = findResumption(kernel, comparedInterventions(run).slice(applied));
-    this.#outage = { run, fromUs: timeUs, end };
+    this.#outage = { run, primaryAz, fromUs: timeUs, end };
     return end;
   }
 }

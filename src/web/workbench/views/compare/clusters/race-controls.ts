@@ -184,7 +184,8 @@ export function otherActions(services: Services, both: BothClusters): readonly V
   const actions: ViewAction[] = [];
   const { race, resumption, model } = both;
   const previous = previousAction(services, both);
-  if (resumption)
+  // “Next step” skips the waits of a failover that both systems go through.
+  if (resumption && (race || !both.failover.pair?.mysql.isOpen))
     actions.push({
       label: resumption.isTakeover ? 'Skip to MySQL’s takeover' : 'Skip until MySQL resumes',
       run: () => player.seek(endOfInstant(justAfter(resumption.atUs))),

@@ -1,12 +1,15 @@
 /** Reads the log that MySQL must replay before it opens. */
-import { LOG_SIZES_MB } from '../../../scenario/comparison/burst.ts';
-import { redoBytesOf, redoLogCapacityFor } from '../../../sim/mysql/config.ts';
-import { buildRecoveryView } from '../../../sim/mysql/recovery-view.ts';
-import type { BaselineKernel } from '../../../sim/mysql/view.ts';
-import { formatCount } from '../../../text/format.ts';
-import { formatRedo } from '../../../text/redo-size.ts';
-import { mysqlPile } from '../../failover/pile.ts';
-import type { MysqlBacklog, MysqlModel } from '../model.ts';
+import { LOG_SIZES_MB } from '../../scenario/comparison/burst.ts';
+import { redoBytesOf, redoLogCapacityFor } from '../../sim/mysql/config.ts';
+import { buildRecoveryView } from '../../sim/mysql/recovery-view.ts';
+import type { BaselineKernel } from '../../sim/mysql/view.ts';
+import { formatCount } from '../../text/format.ts';
+import { formatRedo } from '../../text/redo-size.ts';
+import { mysqlPile } from '../failover/pile.ts';
+import type { MysqlBacklog, MysqlModel } from './model.ts';
+
+/** A burst fills at most about this share of the largest log. */
+const MAX_FILL = 0.7;
 
 /** Returns null on an older engine, whose records take no time to replay, and stand for no size. */
 export function recordBytesOf({ network }: BaselineKernel): number | null {
@@ -32,7 +35,7 @@ export function deriveBacklog(world: BaselineKernel): MysqlBacklog | null {
   return {
     disk: view.disk,
     pile,
-    maxRecords: redoLogCapacityFor(world.network.setup.config, Math.max(...LOG_SIZES_MB)),
+    maxRecords: MAX_FILL * redoLogCapacityFor(world.network.setup.config, Math.max(...LOG_SIZES_MB)),
     wordings: [`${size} of log${left} to replay`, `${size}${left} to replay`, size],
   };
 }

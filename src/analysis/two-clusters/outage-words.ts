@@ -165,7 +165,7 @@ export function withReplicaRepair(usual: BothCaption, { replica }: MysqlModel): 
   return withDetail(usual, joinClauses(repair, detailOf(usual)));
 }
 
-function describeRecovery({ mysql, hasTakenOver }: OutageFacts, replayed: number): BothClause {
+export function describeRecovery({ mysql, hasTakenOver }: OutageFacts, replayed: number): BothClause {
   const [{ server }] = pairOf(mysql);
   const isNew = server.repair === 'done';
   return clause(

@@ -8,10 +8,10 @@ import { type Failover, PHASE_NAMES, type Phase, type PhaseKind } from '../../fa
 import { type BothCaption, caption } from '../caption.ts';
 import { type BothClause, clause, joinClauses } from '../claim.ts';
 import type { MysqlModel, Side } from '../model.ts';
-import type { OutageFacts } from '../outage-words.ts';
+import { describeRecovery, type OutageFacts } from '../outage-words.ts';
 import { mysqlStage } from '../replica-pair.ts';
 import type { ReplicaFacts } from '../replica-race/facts.ts';
-import { describeStaleness } from '../replica-race/pair-words.ts';
+import { describeStaleness, describeWithoutSource } from '../replica-race/pair-words.ts';
 import type { CrashBurst } from './crash-burst.ts';
 import {
   type Difference,
@@ -65,6 +65,7 @@ function describeCommits({ commits, wasLogFull }: FailoverFacts): BothClause | n
 function describeReads({ failover: { readers }, replicas }: Facts): BothClause | null {
   // Without a disk, MySQL's replica answers some reads and not others.
   if (replicas && mysqlStage(replicas.mysql) === 'blocked') return null;
+  if (replicas?.mysql.state === 'copying') return describeWithoutSource(replicas);
   const reads = { aurora: readers.length > 0, mysql: replicas?.mysql.state === 'open' };
   const names = [...readers, ...(reads.mysql ? ['MySQL’s replica'] : [])];
   if (names.length === 0) return clause('Reads have stopped on both.', { reads });
@@ -208,7 +209,7 @@ export function resultCaption(facts: Facts): BothCaption | null {
       `${later === 'mysql' ? 'MySQL' : 'Aurora'} opened ${formatSpan(byUs)} later, because ${why}.`,
       { openedUs, later, cause, replayed },
     ),
-    isReplay ? joinClauses(clause(NO_REPLAY), commits) : joinClauses(replay, clause(NO_REPLAY)),
+    isReplay ? joinClauses(clause(NO_REPLAY), commits) : joinClauses(describeRecovery(facts, replayed), clause(NO_REPLAY)),
     !hasOtherAnswer,
   );
 }

@@ -51,7 +51,7 @@ it.each([
     view.link(/^Restart MySQL’s primary/)!.run();
     view.player.pause();
     view.wait(seconds(1));
-    expect(captionOf(view)).toMatch(/^MySQL restarted, and replayed/);
+    expect(captionOf(view)).toMatch(/no instance that could take over\. MySQL restarted, and replayed/);
   },
 );
 
@@ -60,7 +60,7 @@ it('skips to the primary’s new host', async () => {
   expect(textsOf(view)).toMatch(/being replaced|replacing/);
   view.link(/^Skip until MySQL resumes/)!.run();
   await view.player.settled();
-  expect(captionOf(view)).toMatch(/^MySQL restarted on a new host/);
+  expect(captionOf(view)).toMatch(/MySQL restarted on a new host/);
 });
 
 it('follows a disk’s replacement, and then needs Aurora’s node back to kill it again', async () => {

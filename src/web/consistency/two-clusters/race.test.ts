@@ -15,6 +15,9 @@ import { openTwoClusters, type TwoClusters } from './driver.testkit.ts';
 const captionId = (view: TwoClusters) => view.read().caption.id.replace('compare.', '');
 const drawnText = (view: TwoClusters) => sceneTexts(view.draw().scene).join('\n');
 
+/** During a failover, the main button steps, and a link starts the race. */
+const startRace = (view: TwoClusters) => (view.link(/^Race/)?.run ?? view.press)();
+
 async function raceToEnd(view: TwoClusters): Promise<readonly string[]> {
   const ids: string[] = [];
   do {
@@ -67,13 +70,13 @@ it.each([
 
 it('names the word’s row, and says so if the next race takes another', async () => {
   const view = await openTwoClusters();
-  const startRace = async () => {
+  const runRace = async () => {
     await view.press();
     const { headline } = view.read().caption;
     await raceToEnd(view);
     return headline;
   };
-  const headlines = [await startRace(), await startRace()];
+  const headlines = [await runRace(), await runRace()];
   const [first, second] = writtenWords(view.player.run().interventions).map(({ id }) => id);
   expect(headlines).toEqual([
     `Both databases get “hello” for order #${first}.`,
@@ -118,7 +121,7 @@ it('matches only instances and zones at 1 TB, and still races', async () => {
 it.each(Object.entries(SLOW_RUNS))('races the reader’s word with %s', async (_, run) => {
   const view = await openTwoClusters(run);
   view.app.playing.word.setState('mango');
-  await view.press();
+  await startRace(view);
   expect(view.read().race?.word).toBe('mango');
   while (view.mainLabel() === 'Next step') await view.press();
   expect(view.read().race?.write.isConfirmed).toBe(true);
@@ -127,7 +130,7 @@ it.each(Object.entries(SLOW_RUNS))('races the reader’s word with %s', async (_
 it.each(Object.entries(BLOCKED_RUNS))('starts the race although there is %s', async (_, run) => {
   const view = await openTwoClusters(run);
   view.app.playing.word.setState('mango');
-  await view.press();
+  await startRace(view);
   expect(view.read().race?.word).toBe('mango');
 });
 

@@ -151,7 +151,7 @@ describe('a new replica on each side', () => {
   it('says that only Aurora’s replica can become the writer', async () => {
     const view = await openReplicas();
     view.player.executeAct({ op: 'promote', target: 'R2' });
-    view.wait(seconds(10));
+    view.wait(seconds(15));
     expect(results(view)).toEqual(['replica promoted', 'replica ready']);
     expect(captionText(view)).toMatch(/^R2 is now Aurora’s writer/);
     expect(view.read().canRaceToReplicas).toBe(false);

@@ -192,6 +192,9 @@ export function otherActions(services: Services, both: BothClusters): readonly V
     });
   actions.push(...restartOffer({ player, store }, both));
   if (previous) actions.push(previous);
+  // A word can be sent into an outage, although the main button steps through that.
+  if (!race && !both.failover.burst && !both.replicas?.isAlone && hasNextPhase(both))
+    actions.push(raceAction(services, both));
   actions.push(...replicaActions(services, both));
 
   const crash =

@@ -123,10 +123,10 @@ it('labels the lag of Aurora’s counterpart, once that is promoted and R1 is do
   const { app, frames, player } = await openTwoClusters({ ...createHomeRun(), interventions });
   const feed = accountFeedOf(app.playing).state;
   publishMysqlAccount(app.playing);
-  player.seek(endOfInstant(millis(900)));
+  player.seek(endOfInstant(millis(12_000)));
   frames.advance(1_000);
   const [account, mysql] = [feed.getState().account!, mysqlAccountStoreOf(player).getState()!];
-  const readouts = readComparedLag({ account, mysql, pairedId: 'R2' }, millis(900));
+  const readouts = readComparedLag({ account, mysql, pairedId: 'R2' }, millis(12_000));
   expect(readouts.at(-1)?.text).toBe('Aurora’s R2: promoted');
 });
 

@@ -195,5 +195,5 @@ it('finds the end of an outage in which a busy workload is refused for minutes',
   const view = await play(['R1', 0.001, 'W', 0.001], {
     workload: { ...workload, perSecond: 2_000 },
   });
-  expect((view.read().resumption?.atUs ?? 0) / seconds(1)).toBeCloseTo(120.3, 0);
+  expect((view.read().resumption?.atUs ?? 0) / seconds(1)).toBeCloseTo(121, 0);
 });

@@ -13,7 +13,7 @@ import {
 import type { Point, Rect } from '../../drawing/display-list.ts';
 import { bottom, center, clamp, rect, right } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';
-import { columnsIn, drawPile, fitBricks } from '../../drawing/pile.ts';
+import { drawPile, fitBricks } from '../../drawing/pile.ts';
 import { drawLabel } from './label.ts';
 
 export interface CardPlace extends MachinePlace {
@@ -136,7 +136,7 @@ export function drawBacklog(pen: Pen, { pile, maxRecords }: MysqlBacklog, place:
   const { box, name, record } = place;
   const floor = rect(name.x, record.y, right(record) - name.x, bottom(box) - record.y - 5);
   const grid = fitBricks(floor, maxRecords);
-  const slots = columnsIn(floor, grid) * Math.floor(floor.h / grid.pitchY);
+  const slots = Math.floor(floor.w / grid.pitchX) * Math.floor(floor.h / grid.pitchY);
   // Whole records per brick would leave much of this small box unused.
   const recordsPerBrick = Math.max(maxRecords, pile.records + pile.replayed) / Math.max(1, slots);
   drawPile(pen, floor, { ...grid, recordsPerBrick }, pile);

@@ -91,8 +91,9 @@ export async function goToNextPhase(
   while (found === 'change') found = await advance(settleUs(services, player.position().timeUs));
   const { timeUs } = player.position();
   // A replay that is too short to decide anything gets no stop of its own.
-  const isOver = !auroraPhaseAt(services, timeUs) && openUs <= timeUs - SETTLE_US + MAX_TIE_US;
-  if (found && isOver && timeUs < endUs) player.seek(endOfInstant(endUs));
+  const isOver = openUs <= timeUs - SETTLE_US + MAX_TIE_US;
+  const isLast = !auroraPhaseAt(services, timeUs) && !auroraPhaseAt(services, endUs);
+  if (found && isOver && isLast) player.seek(endOfInstant(endUs));
 }
 
 /** Returns the stops of the latest failover that lie behind the playhead, while that is the subject. */

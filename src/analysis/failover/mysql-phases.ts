@@ -45,8 +45,8 @@ function readDelivery(roles: Roles, { type, to }: BaselineEvent['envelope']): Ro
       };
     case 'RESTORE': {
       const next = { ...roles, down: down.filter((id) => id !== to) };
-      const isSuccessor = state === 'down' && !roles.hasStandby && isPaired(to);
-      return to === primary || isSuccessor ? withPrimary(next, to, 'restarting') : next;
+      // A standby that returns may have missed commits, so only a takeover makes it the successor.
+      return to === primary ? withPrimary(next, to, 'restarting') : next;
     }
     case 'SILENCE':
     case 'TAKE_OVER':

@@ -256,7 +256,7 @@ test.describe('from the first screen', () => {
     await page.evaluate(() => window.redoscope!.seek(32_000_000));
     await expect(captionRegion(page)).toContainText('They tie');
     await expect(button(page, 'Crash during a burst')).toBeVisible();
-    await captionRegion(page).getByRole('button', { name: 'Why is failover faster?' }).click();
+    await button(page, 'Learn why').click();
     await expect(page).toHaveURL(/q=failover/);
   });
 
@@ -269,7 +269,12 @@ test.describe('from the first screen', () => {
     await page.getByRole('menuitem', { name: 'Compare with MySQL' }).click();
     await button(page, 'Crash during a burst').click();
     const headline = captionRegion(page).getByRole('heading');
-    for (const text of [/neither system has noticed/, /both restart/, /asks where/, /Aurora is open/]) {
+    for (const text of [
+      /neither system has noticed/,
+      /both restart/,
+      /asks where/,
+      /Aurora is open/,
+    ]) {
       await expectEventually(headline).toHaveText(text);
       await page.locator('#main-button').press('PageDown');
     }
@@ -277,7 +282,7 @@ test.describe('from the first screen', () => {
     const small = page.getByRole('button', { name: /^64\sMB/ });
     await expect(small).toBeInViewport({ ratio: 1 });
     await small.press('Enter');
-    await expectEventually(captionRegion(page)).toContainText(/MySQL opened.*waited for space/);
+    await expectEventually(captionRegion(page)).toContainText(/MySQL opened.*waited for log space/);
     await expect(small).toBeFocused();
     await expect(small).toHaveAttribute('aria-pressed', 'true');
     await expectAccessible(page);

@@ -144,8 +144,15 @@ describe('MySQL’s phases', () => {
   });
 
   it('do not take a standby that has missed commits for the successor', () => {
-    const zoneB = (ms: number, op: 'crash-zone' | 'restore-zone'): TimedActs => [ms, { op, az: 'B' }];
-    const script = [zoneB(100, 'crash-zone'), [6_000, kill('W')] as const, zoneB(6_100, 'restore-zone')];
+    const zoneB = (ms: number, op: 'crash-zone' | 'restore-zone'): TimedActs => [
+      ms,
+      { op, az: 'B' },
+    ];
+    const script = [
+      zoneB(100, 'crash-zone'),
+      [6_000, kill('W')] as const,
+      zoneB(6_100, 'restore-zone'),
+    ];
     expect(stopsOf(script, 7_000).at(-1)).toBe('waiting mysqlA');
   });
 });

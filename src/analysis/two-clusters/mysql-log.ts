@@ -35,7 +35,8 @@ export function deriveBacklog(world: BaselineKernel): MysqlBacklog | null {
   return {
     disk: view.disk,
     pile,
-    maxRecords: MAX_FILL * redoLogCapacityFor(world.network.setup.config, Math.max(...LOG_SIZES_MB)),
+    maxRecords:
+      MAX_FILL * redoLogCapacityFor(world.network.setup.config, Math.max(...LOG_SIZES_MB)),
     wordings: [`${size} of log${left} to replay`, `${size}${left} to replay`, size],
   };
 }

@@ -19,9 +19,9 @@ import { formatCount } from '../../text/format.ts';
 import { formatRedo } from '../../text/redo-size.ts';
 import type { Note, Wordings } from '../cluster-model/model.ts';
 import { type RowAddress, valueInPage, valueInRecord } from '../requests/row/row-value.ts';
-import { deriveBacklog, recordBytesOf } from './mysql-log.ts';
 import type { MysqlDisk, MysqlFlight, MysqlMachine, MysqlModel, MysqlServer } from './model.ts';
 import type { MysqlCourse } from './mysql-course.ts';
+import { deriveBacklog, recordBytesOf } from './mysql-log.ts';
 import { deriveRecovery, repairOf } from './mysql-repairs.ts';
 import {
   contentsOf,

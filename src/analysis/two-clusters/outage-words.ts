@@ -4,8 +4,8 @@ import { type Micros, seconds } from '../../sim/engine/time.ts';
 import { formatList } from '../../text/format.ts';
 import { type BothCaption, caption, detailOf, disksInUse, withDetail } from './caption.ts';
 import { type BothClause, clause, joinClauses } from './claim.ts';
-import { formatLog } from './mysql-log.ts';
 import type { MysqlMachine, MysqlModel, MysqlZone } from './model.ts';
+import { formatLog } from './mysql-log.ts';
 
 export interface OutageFacts {
   readonly mysql: MysqlModel;
@@ -165,7 +165,10 @@ export function withReplicaRepair(usual: BothCaption, { replica }: MysqlModel): 
   return withDetail(usual, joinClauses(repair, detailOf(usual)));
 }
 
-export function describeRecovery({ mysql, hasTakenOver }: OutageFacts, replayed: number): BothClause {
+export function describeRecovery(
+  { mysql, hasTakenOver }: OutageFacts,
+  replayed: number,
+): BothClause {
   const [{ server }] = pairOf(mysql);
   const isNew = server.repair === 'done';
   return clause(

@@ -18,9 +18,9 @@ import {
 } from './caption.ts';
 import { type BothClause, clause, joinClauses } from './claim.ts';
 import type { FailoverFacts } from './failover/facts.ts';
-import { formatLog } from './mysql-log.ts';
 import { crashBurstCaption, phaseCaption, phaseNote, resultCaption } from './failover/words.ts';
 import type { MysqlModel, Side } from './model.ts';
+import { formatLog } from './mysql-log.ts';
 import {
   aftermathCaption,
   describeUneven,

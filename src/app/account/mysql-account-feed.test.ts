@@ -220,7 +220,10 @@ it('says what MySQL lost after a second failover, on an engine that made it wait
   const { scenario, ...run } = createHomeRun();
   const interventions = [crash(100, 'W'), restore(8_000, 'W'), crash(9_000, 'R1')];
   const config = { ...scenario.config, engine: 12 as const };
-  const { phrases } = openRun({ ...run, scenario: { ...scenario, config }, interventions }, [9_200]);
+  const { phrases } = openRun(
+    { ...run, scenario: { ...scenario, config }, interventions },
+    [9_200],
+  );
   expect(phrases().at(-1)).toMatch(/^MySQL: lost its standby, not its primary.*; stopped for/);
 });
 

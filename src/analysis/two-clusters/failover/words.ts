@@ -8,6 +8,7 @@ import { type Failover, PHASE_NAMES, type Phase, type PhaseKind } from '../../fa
 import { type BothCaption, caption } from '../caption.ts';
 import { type BothClause, clause, joinClauses } from '../claim.ts';
 import type { MysqlModel, Side } from '../model.ts';
+import { formatLog } from '../mysql-log.ts';
 import { describeRecovery, type OutageFacts } from '../outage-words.ts';
 import { mysqlStage } from '../replica-pair.ts';
 import type { ReplicaFacts } from '../replica-race/facts.ts';
@@ -21,7 +22,6 @@ import {
   MAX_TIE_US,
   timeIn,
 } from './facts.ts';
-import { formatLog } from '../mysql-log.ts';
 
 interface Facts extends OutageFacts {
   readonly failover: FailoverFacts;
@@ -58,7 +58,7 @@ function describeCommits({ commits, wasLogFull }: FailoverFacts): BothClause | n
   const { aurora, mysql } = commits;
   const counts = `Before the crash, Aurora committed ${formatCount(aurora, 'write')}, and MySQL ${formatNumber(mysql)}`;
   return wasLogFull && mysql < MIN_EVEN_SHARE * aurora
-    ? clause(`${counts}: its writes waited for space in its log.`, { commits, wasLogFull })
+    ? clause(`${counts}, as its writes waited for log space.`, { commits, wasLogFull })
     : clause(`${counts}.`, { commits });
 }
 
@@ -209,7 +209,9 @@ export function resultCaption(facts: Facts): BothCaption | null {
       `${later === 'mysql' ? 'MySQL' : 'Aurora'} opened ${formatSpan(byUs)} later, because ${why}.`,
       { openedUs, later, cause, replayed },
     ),
-    isReplay ? joinClauses(clause(NO_REPLAY), commits) : joinClauses(describeRecovery(facts, replayed), clause(NO_REPLAY)),
+    isReplay
+      ? joinClauses(clause(commits ? 'Aurora replayed nothing.' : NO_REPLAY), commits)
+      : joinClauses(describeRecovery(facts, replayed), clause(NO_REPLAY)),
     !hasOtherAnswer,
   );
 }

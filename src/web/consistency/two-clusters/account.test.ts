@@ -42,7 +42,14 @@ const race = (perSecond: number, appliers: number): readonly Step[] => [
 const COPY: readonly Step[] = [ADD_PAIRED_REPLICA, 1_000, 4_000, 9_000, 9_100, 100, 1_500];
 
 const STORIES: readonly ((choose: Choose) => readonly Step[])[] = [
-  (choose) => [promote('R1'), 15_000, choose(kill('R1'), zone('crash-zone', 'B')), 300, 5_200, 2_000],
+  (choose) => [
+    promote('R1'),
+    15_000,
+    choose(kill('R1'), zone('crash-zone', 'B')),
+    300,
+    5_200,
+    2_000,
+  ],
   (choose) => [promote('R1'), 15_000, choose(kill('W'), zone('crash-zone', 'A')), 300, 19_000],
   (choose) => [...COPY, ...race(choose(1_000, 1_500), 1), kill('R2'), 900, restart('R2'), 50, 900],
   (choose) => [...COPY, promote('R2'), 15_000, choose(kill('R2'), zone('crash-zone', 'C')), 300],

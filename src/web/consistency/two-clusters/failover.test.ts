@@ -57,7 +57,7 @@ it('stops at each phase after a burst, forward and back, while the pile drains',
     'failover-open-recovery',
     'result-replay',
   ]);
-  expect(view.link(/^Why is failover faster/)).toBeDefined();
+  expect(view.link(/^Learn why/)).toBeDefined();
   const piles = [];
   for (const id of stops.slice(0, -1).reverse()) {
     view.link(/^Previous step/)!.run();
@@ -75,7 +75,7 @@ it('another size replaces the crash, goes on to its result, and is one step of U
   await startCrashBurst(app, view.read(), 64);
   await stepToEnd(view);
   const small = view.read().caption;
-  expect(small.detail).toMatch(/its writes waited for space in its log/);
+  expect(small.detail).toMatch(/its writes waited for log space/);
   await startCrashBurst(app, view.read(), 1_000);
   const large = view.read().caption;
   expect([opsOf(view), idOf(view), player.branches()]).toEqual([

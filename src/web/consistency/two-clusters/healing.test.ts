@@ -51,7 +51,9 @@ it.each([
     view.link(/^Restart MySQL’s primary/)!.run();
     view.player.pause();
     view.wait(seconds(1));
-    expect(captionOf(view)).toMatch(/no instance that could take over\. MySQL restarted, and replayed/);
+    expect(captionOf(view)).toMatch(
+      /no instance that could take over\. MySQL restarted, and replayed/,
+    );
   },
 );
 

@@ -36,7 +36,12 @@ export class LookAhead {
   readonly #player: RunPlayer;
   #race: { readonly run: Run; readonly word: RacedWrite; readonly race: WordRace } | undefined;
   #outage:
-    | { readonly run: Run; readonly primaryAz: string; readonly fromUs: Micros; readonly end: Resumption | null }
+    | {
+        readonly run: Run;
+        readonly primaryAz: string;
+        readonly fromUs: Micros;
+        readonly end: Resumption | null;
+      }
     | undefined;
 
   constructor(player: RunPlayer) {

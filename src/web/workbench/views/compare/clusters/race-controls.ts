@@ -202,7 +202,7 @@ export function otherActions(services: Services, both: BothClusters): readonly V
   if (crash) actions.push(crash);
   if (both.isAtResult || (model.mysql.replayed !== null && model.caveat))
     actions.push({
-      label: 'Why is failover faster?',
+      label: 'Learn why',
       run: () => services.links.open('#q=failover'),
     });
   else if (

@@ -57,11 +57,11 @@ for (const viewport of [LAPTOP, PHONE])
 test('a failover’s caveat stands once in every view, and never in an entry', async ({ page }) => {
   const interventions = [{ at: HOME_START_POSITION, act: { op: 'crash', target: 'W' } } as const];
   const run = { ...createHomeRun(), interventions };
-  const link = { run, at: { timeUs: 8e6, n: 0 }, play: false, title: '', ui: { view: 'cluster' } };
+  const link = { run, at: { timeUs: 19e6, n: 0 }, play: false, title: '', ui: { view: 'cluster' } };
   await page.goto(`./${encodeLink(link)}`);
   const list = page.getByRole('region', { name: 'What happened' });
-  await expect(list).toContainText(/writes stopped for [\d.]+\ss\. Reads continued\./);
-  const countCaveats = async (): Promise<readonly number[]> => {
+  await expect(list).toContainText(/writes stopped for [\d.]+\ss\. Reads stopped for 11\ss\./);
+  const countCaveats = async (): Promise<number> => {
     const drawn = await page.evaluate(() =>
       (window.redoscope!.displayList() as readonly { text?: string }[]).map((item) => item.text),
     );
@@ -70,16 +70,16 @@ test('a failover’s caveat stands once in every view, and never in an entry', a
     const count = async (words: RegExp): Promise<number> =>
       (await page.getByText(words).and(shown).count()) +
       drawn.filter((text) => text && words.test(text)).length;
-    return [await count(/DNS delays|times are our settings/), await count(/under 60/)];
+    return count(/DNS/);
   };
   const visitViews = async (): Promise<void> => {
     for (const key of ['2', '3', '5', '6', '1']) {
       await page.keyboard.press(key);
       await waitForViewReady(page);
-      // Log and Space-time draw the first caveat themselves, and publish no display list.
-      const expected = [key === '2' || key === '3' ? 0 : 1, 1];
+      // Log and Space-time draw the caveat themselves, and publish no display list.
+      const expected = key === '2' || key === '3' ? 0 : 1;
       await expect.poll(countCaveats, { message: `view ${key}` }).toEqual(expected);
-      await expect(list.getByRole('list').first()).not.toContainText(/DNS|under 60/);
+      await expect(list.getByRole('list').first()).not.toContainText(/DNS/);
     }
   };
   await visitViews();
@@ -89,5 +89,27 @@ test('a failover’s caveat stands once in every view, and never in an entry', a
   await expect(list).toContainText('Killed A1');
   await visitViews();
   await page.getByRole('tab', { name: 'Events' }).click();
-  await expect(page.getByText('* not counting restart and DNS delays')).toBeVisible();
+  await expect(page.getByText('not counting DNS (about 10 s)')).toBeVisible();
+});
+
+test('a failover’s entry leads to the story by keyboard, and Back returns to its phases', async ({
+  page,
+}) => {
+  await page.goto('./');
+  await page.evaluate(() => window.redoscope!.intervene({ op: 'crash', target: 'W' }));
+  await advanceUs(page, 19e6);
+  const strip = page.getByRole('region', { name: 'Live run' });
+  const phases = [/^noticing [\d.]+\ss$/, /^restarting 11\ss$/, /recovery [\d.]+\sms/, /^no reads/];
+  for (const text of phases) await expect(strip.getByText(text)).toBeVisible();
+  await expectAccessibleInBothThemes(page);
+
+  const entry = page.getByRole('listitem').filter({ hasText: 'Aurora failed over to R1' });
+  await entry.getByRole('button').first().focus();
+  await page.keyboard.press('Tab');
+  await expect(entry.getByRole('button', { name: 'Why is failover faster?' })).toBeFocused();
+  await page.keyboard.press('Enter');
+  await expect(page).toHaveURL(/#q=failover/);
+  await expect(entry).toBeHidden();
+  await page.goBack();
+  await expect(entry).toContainText(/restarting 11\ss/);
 });

@@ -33,8 +33,8 @@ it('gives one length for a stop that begins after a requested failover has ended
   const { lines, summary, stops } = read(run, 3_000);
   expect(stops.map(({ fromUs, toUs }) => plain(formatSpan(toUs - fromUs)))).toEqual(['103 ms']);
   expect(summary).toMatch(/^Writes stopped for 103 ms.*Reads now go to W\.$/);
-  expect(lines[1]).toBe(
-    'Writes resumed after a stop of 103 ms. Reads moved to W, once it had restarted as a replica.',
+  expect(lines[1]).toMatch(
+    /^Recovery [\d.]+ ms\. Writes resumed after a stop of 103 ms\. Reads moved to W, once it had restarted as a replica\.$/,
   );
   expect(read(run, 2_000).lines[1]).toMatch(/Reads stayed at R1\.$/);
 });
@@ -42,7 +42,7 @@ it('gives one length for a stop that begins after a requested failover has ended
 it('does not deny the writer that an added replica became', () => {
   const run = oneRow([100, kill('R1')], [200, kill('W')], [300, addInstanceAct('C')]);
   expect(read(run, 400).lines[2]).toBe('R2 is still starting. Still no writer.');
-  expect(read(run, 8_000).lines[2]).toMatch(/^R2 opened as the writer after .* copied no data\.$/);
+  expect(read(run, 19_000).lines[2]).toMatch(/^R2 opened as the writer after .* copied no data\.$/);
 });
 
 it.each<[string, TimedActs[], string]>([
@@ -64,7 +64,7 @@ it.each<[string, TimedActs[], string]>([
   ],
 ])('says that a replica that was %s cannot finish its recovery', (_, script, name) => {
   const outage: TimedActs = [200, ...['A1', 'A2', 'B1', 'B2', 'W'].map(kill)];
-  const { lines, summary } = read(oneRow(...[...script, outage].sort(([a], [b]) => a - b)), 9_000);
+  const { lines, summary } = read(oneRow(...[...script, outage].sort(([a], [b]) => a - b)), 20_000);
   expect(lines.at(-1)).toMatch(`${name} was promoted, but cannot finish its recovery.`);
   expect(summary).toMatch(/R\d was promoted, but cannot finish its recovery\./);
 });
@@ -76,11 +76,11 @@ it('names the starting replicas that took the reads from the writer', () => {
 });
 
 it('does not blame a stop on a kill while clients reconnect after a failover', () => {
-  const { entries, stops } = read(oneRow([250, kill('W')]), 8_000);
+  const { entries, stops } = read(oneRow([250, kill('W')]), 19_000);
   const killMs = entries[1]!.at.timeUs / 1_000 + 2;
   expect(stops[0]?.toUs).toBeGreaterThan(millis(killMs));
   const run = oneRow([250, kill('W')], [killMs, kill('B1')]);
-  for (const ms of [killMs + 1, 8_000])
+  for (const ms of [killMs + 1, 19_000])
     expect(read(run, ms).lines[2]).toBe(
       'Five nodes left. Writes could commit as soon as clients reconnected.',
     );

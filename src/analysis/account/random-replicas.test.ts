@@ -1,6 +1,6 @@
 /** Checks what the account says about reads, with up to 15 replicas, against a capture of the wire. */
 
-import { range, sum } from 'd3-array';
+import { cross, range, sum } from 'd3-array';
 import { expect, it } from 'vitest';
 import { addInstanceAct } from '../../scenario/acts/click-action.ts';
 import { createWorld } from '../../scenario/open.ts';
@@ -51,7 +51,7 @@ function randomRun(seed: number): Run {
 }
 
 /** Requests failovers, adds replicas and kills machines, often before the previous step has ended. */
-function randomFailovers(seed: number): Run {
+function randomFailovers(seed: number, engine: number): Run {
   const rng = new SeededRng(seed);
   let ms = 200;
   const script = range(6).map((): TimedActs => {
@@ -74,6 +74,7 @@ function randomFailovers(seed: number): Run {
   const config = {
     workload: { ...workload, perSecond: 40, readPermille: 700 },
     detection: { ...detection, heartbeatUs: millis(100), instanceUs: millis(500) },
+    engine,
   };
   return { ...presetWith('one-row', script, config), seed };
 }
@@ -156,8 +157,9 @@ function findContradictions(entry: AccountEntry, account: Account, oracle: WireO
 }
 
 it('contradicts neither itself nor the wire around failovers', () => {
-  const said = range(1, 21).flatMap((seed) => {
-    const { oracle, account } = record(randomFailovers(seed));
+  // Only on engine 12 does a requested failover leave the old writer running.
+  const said = cross(range(1, 21), [12, 13]).flatMap(([seed, engine]) => {
+    const { oracle, account } = record(randomFailovers(seed, engine));
     for (const entry of account.entries) {
       expectTrueEntry(entry, oracle);
       expect.soft(findContradictions(entry, account, oracle), `seed ${seed}`).toEqual([]);

@@ -161,6 +161,36 @@ describe('an added replica', () => {
   });
 });
 
+describe('a failover’s restart', () => {
+  const KILL: TimedActs = [3_500, kill('W')];
+
+  it('stops the reads of one replica for as long as no client gets an answer', () => {
+    const { lines, summary, stops, readRoutes, failovers } = read(home(KILL), 22_000);
+    const restarting = failovers[0]?.phases.find(({ kind }) => kind === 'restarting');
+    const answers = readRoutes?.answered.slice(0).map(({ timeUs }) => timeUs) ?? [];
+    const next = answers.findIndex((us) => us > (restarting?.fromUs ?? 0));
+    expect(stops).toMatchObject([{ toUs: answers[next], count: 0 }]);
+    expect(stops[0]?.fromUs).toBeGreaterThan(answers[next - 1] ?? Infinity);
+    expect(answers[next]).toBeGreaterThan(restarting?.toUs ?? Infinity);
+    for (const text of [lines[0], summary]) expect(text).toContain('Reads stopped for 11 s.');
+  });
+
+  it('stops no reads if there is a second replica', () => {
+    const { lines, summary, stops } = read(home([100, ...add(1)], KILL), 22_000);
+    expect(stops).toEqual([]);
+    expect(lines[1]).toContain('Reads moved to R2.');
+    expect(summary).toContain('Reads continued.');
+  });
+
+  it('is named while it lasts, and by the line of a kill that ends it', () => {
+    const run = home(KILL, [12_000, kill('R1')]);
+    expect(read(run, 11_900).summary).toMatch(
+      /R1 is restarting as the writer\. Reads stopped\. Noticing [\d.]+ s, restarting [\d.]+ s so far\./,
+    );
+    expect(read(run, 12_100).lines[1]).toMatch(/^It was restarting as the writer\./);
+  });
+});
+
 describe('two failovers', () => {
   const script: TimedActs[] = [
     [1_000, kill('W')],
@@ -168,8 +198,9 @@ describe('two failovers', () => {
     [13_000, kill('R1')],
   ];
 
-  it('leave the reads at W', () => {
-    const { lines, stops, summary } = read(home(...script), 22_000);
+  it('leave the reads at W on engine 12, whose target does not restart', () => {
+    const run = { ...presetWith('one-row', script, { engine: 12 }), seed: createHomeRun().seed };
+    const { lines, stops, summary } = read(run, 22_000);
     expect(stops).toEqual([]);
     expect(lines.map((line) => line.split('. ').at(-1))).toEqual([
       'Reads continued.',

@@ -37,7 +37,7 @@ it.each([
   (_, targets) => {
     const detection = { ...createHomeRun().scenario.config.detection, segmentUs: seconds(2) };
     const run = presetWith('one-row', [[250, ...targets.map(kill)]], { detection });
-    const { entries, summary, writes } = computeAccount(run, endOfInstant(seconds(13)));
+    const { entries, summary, writes } = computeAccount(run, endOfInstant(seconds(19)));
     const caveats = [...caveatsOfEntries(entries), ...writes.flatMap(({ caveat }) => caveat ?? [])];
     expect(caveats.length).toBeGreaterThan(1);
     expect(findUnstated(summary?.detail ?? '', caveats)).toEqual([]);

@@ -102,7 +102,10 @@ it.each([
 });
 
 it('says that the old writer still writes while its successor cannot reach storage', async () => {
-  const screen = openFirstScreen(createHomeRun(), endOfInstant(millis(250)));
+  // From engine 13 on, a requested failover stops the old writer.
+  const { scenario, ...home } = createHomeRun();
+  const config = { ...scenario.config, engine: 12 };
+  const screen = openFirstScreen({ ...home, scenario: { ...scenario, config } }, endOfInstant(millis(250)));
   const { player } = screen;
   const to = player.view().hosts.map(({ id }) => id);
   player.executeAct({ op: 'partition', from: ['R1'], to, on: true });

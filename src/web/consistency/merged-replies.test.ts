@@ -37,7 +37,7 @@ function afterCrashOf(crashed: readonly string[]) {
   };
   const parsed = parseScenarioFile(JSON.stringify(file));
   if (!parsed.ok) throw new Error(parsed.problem);
-  const source = new RunSource(parsed.value.run).to(seconds(9)).source();
+  const source = new RunSource(parsed.value.run).to(seconds(20)).source();
   const options = { selected: null, hovered: null, columnPx: null, scrollColumns: 0, cursor: null };
   const log = renderLogPicture(
     copiesOf(source.view, [...source.eventsNewestFirst()].reverse(), 0),
@@ -77,7 +77,8 @@ describe('merging the replies', () => {
     [['B1', 'C2'], 'Recovery keeps the longest gap-free log among them'],
   ])('is named by the stepper only if it keeps more, after %j fail', async (crashed, rule) => {
     // Without a workload or page reads, the next message to a node is the reader's write.
-    const screen = openFirstScreen(idleSixCopiesRun({ cachePages: 40 }));
+    // On a later engine, gossip would fill the gaps while the target restarts.
+    const screen = openFirstScreen(idleSixCopiesRun({ cachePages: 40, engine: 12 }));
     const dropBatches = (...nodes: string[]) => {
       for (const target of nodes) screen.player.executeAct({ op: 'drop-next', target });
     };

@@ -101,7 +101,7 @@ describe('an outage', () => {
       [10, ...each('crash', 'W'), ...each('restore', 'A1')],
     );
     expect(run.outages).toMatchObject([{ isAbandoned: true, isOpen: false }]);
-    expect(run.outages[0]?.toUs).toBeLessThan(8e6);
+    expect(run.outages[0]?.toUs).toBeLessThan(19e6);
     expect(run.outcomes).toMatchObject({ committed: 0, failed: 0, unknown: 1, waiting: 0 });
   });
 

@@ -87,19 +87,22 @@ it.each([
   expect(experienceOf(mixed, [], position)).toEqual(experienceOf(single, [], position));
 });
 
+/** Its failovers leave the old writer running, and end within these short runs. */
+const FENCING_ENGINE = 12;
+
 it('finds commits that an unfenced writer confirmed beyond the annulled range', () => {
-  const { outcomes } = checkAgainstWire(fuzzedRun('two-writers', 8, ['epoch-after-recovery-read']));
+  const { outcomes } = checkAgainstWire(fuzzedRun('two-writers', 8, ['epoch-after-recovery-read'], FENCING_ENGINE));
   expect(outcomes.lost).toBeGreaterThan(0);
 });
 
-it.each([
+it.each<[MutationName, number, number, number?]>([
   ['three-writes', 19, 2],
   ['commit-at-four-acks', 6, 1],
-  ['no-volume-epoch-check', 1, 2],
+  ['no-volume-epoch-check', 1, 2, FENCING_ENGINE],
   ['ack-before-persist', 2, 3],
-] as const)('finds the commits that %s loses', (mutation, seed, lost) => {
+])('finds the commits that %s loses', (mutation, seed, lost, engine) => {
   const outcomesWith = (...mutations: MutationName[]) =>
-    checkAgainstWire(fuzzedRun(fuzzTargetForMutation(mutation).faults, seed, mutations)).outcomes;
+    checkAgainstWire(fuzzedRun(fuzzTargetForMutation(mutation).faults, seed, mutations, engine)).outcomes;
   expect(outcomesWith(mutation)).toMatchObject({ lost, keepsCommits: false });
   expect(outcomesWith()).toMatchObject({ lost: 0, keepsCommits: true });
 });

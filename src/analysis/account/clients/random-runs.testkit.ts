@@ -24,8 +24,9 @@ export function checkAgainstWire(run: Run) {
   return { ...experience, contradictions: oracle.contradictions(experience, lengthUs, limitUs) };
 }
 
-export function fuzzedRun(id: string, seed: number, mutations: readonly MutationName[] = []) {
+export function fuzzedRun(id: string, seed: number, mutations: readonly MutationName[] = [], engine?: number) {
   const profile = findFaultProfile(id);
   if (!profile) throw new Error(`There is no profile ${id}.`);
-  return runOfSchedule(generateSchedule(profile, seed, mutations));
+  const schedule = generateSchedule(profile, seed, mutations);
+  return runOfSchedule({ ...schedule, config: { ...schedule.config, ...(engine && { engine }) } });
 }

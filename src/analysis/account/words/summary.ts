@@ -68,9 +68,14 @@ interface Gist {
 const explainBlocked = (state: ClusterState): string =>
   causesOf(state).map(explainCause).join('. Also, ');
 
-/** Returns null after several failovers, because the list gives the phases of each. */
-const describeOnlyFailover = ({ history: { failovers } }: Facts): string | null =>
-  failovers[0] && failovers.length === 1 ? describePhases(failovers[0].phases) : null;
+/** Several failovers or causes already fill a phone's caption, and the list has the phases of each. */
+function describeOnlyFailover({ history, outages }: Facts): string | null {
+  const [failover, other] = history.failovers;
+  const isOnlyCause = outages.every(({ parts }) =>
+    parts.every(({ cause }) => causeKey(cause) === 'writer'),
+  );
+  return failover && !other && isOnlyCause ? describePhases(failover.phases) : null;
+}
 
 /** Continues a headline about outages that have ended. */
 function describeEnding(now: ClusterState, hasResumed: boolean): string {
@@ -118,8 +123,6 @@ function outageGist(last: Outage, now: ClusterState, facts: Facts): Gist {
     causes: [
       ...caveats,
       ...explainOutageCauses(facts),
-      // Several causes already fill a phone's caption.
-      last.parts.every(({ cause }) => causeKey(cause) === 'writer') && describeOnlyFailover(facts),
       isOver && 'the cause is gone, but no write has committed yet',
       !last.isOpen && isBlocked(now) && `at the end, ${explainBlocked(now)}`,
       describeLockWaits(facts.lockWaits),
@@ -165,7 +168,6 @@ function failoverGist(flow: Gist, facts: Facts): Gist | null {
     causes: [
       failoverCaveat(facts),
       realFailover(facts),
-      describeOnlyFailover(facts),
       flow.id !== 'continued' && flow.headline,
     ],
     claim: { writer },
@@ -289,6 +291,7 @@ export function summarize(since: Position, facts: Facts, isUnanswered: boolean):
         ? [explainReadStops(facts), describeDetour(facts.readStops), ...causes]
         : [...causes, reads ?? describeContinuity(facts.outages, facts)]),
       stuck && describeCause(stuck),
+      ['stopped', 'resumed', 'blocked', 'failover'].includes(id) && describeOnlyFailover(facts),
       describeStaleReads(facts),
       ...summarizeRoutes(facts),
       findCondition(facts.history.stateBefore(NEVER), 'workload-failing')?.problem.slice(0, -1),

@@ -50,7 +50,7 @@ const threeKills = home(
   [600, restart('A1')],
   [630, restart('B1')],
 );
-const failover = home([250, kill('W')], [8_000, restart('W')], [9_000, kill('R1')]);
+const failover = home([250, kill('W')], [19_000, restart('W')], [20_000, kill('R1')]);
 const [FIRSTS, SECONDS] = [
   ['A1', 'B1', 'C1'],
   ['A2', 'B2', 'C2'],
@@ -91,14 +91,14 @@ describe('the words of an account', () => {
     ],
     ['clicks that are closer than writes', threeKills, 1_000],
     ['a lost quorum before any write waits', threeKills, 310],
-    ['roles after a failover', failover, 9_500],
+    ['roles after a failover', failover, 20_500],
     [
       'roles without that failover',
       withMarkedActs(
         failover,
         failover.interventions.map((each, k) => ({ ...each, ...reasons[k] })),
       ),
-      9_500,
+      20_500,
     ],
     [
       'two outages with different causes',
@@ -146,7 +146,7 @@ describe('the words of an account', () => {
         [10, sql(updateOrderStatement(1900, 'pear'))],
         [10.4, kill('W')],
       ]),
-      8_000,
+      19_000,
     ],
     ['a row lock', home([250, sql(BEGIN, updateOrderStatement(1900, 'fig'))]), 1_000],
     [
@@ -194,7 +194,7 @@ describe('the words of an account', () => {
         [250, ...FIRSTS.map(kill)],
         [550, ...['W', ...SECONDS].map(kill), ...FIRSTS.map(restart)],
       ),
-      7_500,
+      18_500,
       /commits were lost.*quorum is 3 of 6.*failover to R1\].*commits were lost/s,
     ],
     [

@@ -6,6 +6,7 @@ import type { Act } from '../../../sim/aurora/intervention.ts';
 import type { Statement } from '../../../sim/database/statements/statement.ts';
 import { endOfInstant, millis, seconds } from '../../../sim/engine/time.ts';
 import {
+  DNS_DELAY_TEXT,
   FAILOVER_TIME_CAVEAT,
   OMITTED_FAILOVER_TEXT,
   PUBLISHED_FAILOVER,
@@ -93,14 +94,27 @@ describe('a figure keeps its caveat', () => {
     ],
     ['a killed writer', home([250, kill('W')]), 7_500, 'resumed'],
     ['a killed writer without clients', presetWith('quiet', [[10, kill('W')]]), 7_500, 'failover'],
-  ])('in %s', (_, run, endMs, gist) => {
-    const { id, caveat, column, detail, lines, caveats } = read(run, endMs);
+  ])('in %s, on engine 12', (_, run, endMs, gist) => {
+    const scenario = { ...run.scenario, config: { ...run.scenario.config, engine: 12 } };
+    const { id, caveat, column, detail, lines, caveats } = read({ ...run, scenario }, endMs);
     expect(id).toBe(`summary.${gist}`);
     expect([caveat, detail.indexOf(caveat)]).toEqual([FAILOVER_TIME_CAVEAT, 0]);
     expect(lines[0]).toContain(OMITTED_FAILOVER_TEXT);
     expect(column.match(/DNS|under 60/g)).toEqual(['DNS', 'under 60']);
     for (const text of [detail, lines[1]]) expect(text).toContain(PUBLISHED_FAILOVER.range);
     expect(caveats).toEqual(gist === 'resumed' ? ['not counting restart and DNS delays'] : []);
+  });
+
+  it.each<[string, Run, string]>([
+    ['a planned failover', home([250, PROMOTE]), 'resumed'],
+    ['a killed writer', home([250, kill('W')]), 'resumed'],
+    ['a killed writer without clients', presetWith('quiet', [[10, kill('W')]]), 'failover'],
+  ])('which is only DNS in %s, whose successor restarts', (_, run, gist) => {
+    const { id, caveat, column, detail, caveats } = read(run, 18_500);
+    expect([id, caveat]).toEqual([`summary.${gist}`, DNS_DELAY_TEXT]);
+    expect(detail).toMatch(/estarting 11 s, recovery [\d.]+ ms\./);
+    expect(column.match(/DNS|under 60/g)).toEqual(['DNS']);
+    expect(caveats).toEqual(gist === 'resumed' ? ['not counting DNS (about 10 s)'] : []);
   });
 
   it('in a repair that waited for failure detection', () => {
@@ -127,13 +141,13 @@ describe('a figure keeps its caveat', () => {
 it('gives each cause its own part of an outage', () => {
   const { detail, lines } = read(
     home([250, ...THREE], [400, kill('W')], [600, restart('C1')]),
-    7_500,
+    18_500,
   );
-  expect(detail).toMatch(/writer was down for 6\.9 s.*For 348 ms, storage had no write quorum/);
+  expect(detail).toMatch(/writer was down for 18 s.*For 348 ms, storage had no write quorum/);
   expect(lines[2]).toMatch(
-    /writes stopped\. They waited 348 ms on this cause\. Reads continued\.$/,
+    /writes stopped\. They waited 348 ms on this cause\./,
   );
-  expect(lines[3]).toContain('6.9 s of the outage');
+  expect(lines[3]).toContain('18 s of the outage');
 });
 
 it('names both causes of a zone that takes the writer and the quorum', () => {
@@ -148,7 +162,7 @@ it('blames a replacement that the quorum needs before it is complete', () => {
 });
 
 it('gives two outages their two causes', () => {
-  const { detail, lines } = read(home([250, kill('W')], [7_500, kill('R1')]), 8_000);
+  const { detail, lines } = read(home([250, kill('W')], [18_500, kill('R1')]), 19_000);
   expect(detail).toMatch(/no replica was up.*Earlier, .*failed over to R1/);
   expect(lines.map((line) => line.includes('No replica'))).toEqual([false, false, true]);
 });

@@ -111,7 +111,7 @@ it('draws the reads that moved to the writer as one piece, across later actions'
   };
   const lane = layOutLane(space, reads, { requests: 'reads', isTall: false, untilUs });
   expect(lane.map(({ kind }) => kind)).toEqual(['normal', 'stopped', 'moved', 'outage-label']);
-  expect(textOf(lane)).toBe('||moved to the writer (R1 silent for 8.0 s)|stopped 66 ms →');
+  expect(textOf(lane)).toBe('||moved to the writer (R1 silent for 8.0 s)|no reads 66 ms →');
 });
 
 it('tells failing writes from an idle time and from a lock wait', () => {

@@ -27,27 +27,50 @@ const briefLabelOf = (phase: Phase): string => describePhase({ ...phase, isOpen:
 /** The clients' reconnection is usually brief, and then needs no label. */
 const isMinor = ({ kind, isOpen }: Phase): boolean => kind === 'reconnecting' && !isOpen;
 
+const lacksLabel = ({ text, phase }: PhaseBox): boolean => !text && !isMinor(phase);
+
 function phaseBox(space: StripSpace, phase: Phase, untilUs: Micros): PhaseBox {
   const { kind, fromUs, toUs, isOpen } = phase;
-  const left = xOf(space, fromUs);
-  const minPx = kind === 'reconnecting' ? 0 : MIN_PHASE_PX;
-  const right = Math.max(xOf(space, isOpen ? untilUs : toUs), left + minPx);
+  const [start, end] = [xOf(space, fromUs), xOf(space, isOpen ? untilUs : toUs)];
+  const px = Math.max(end - start, kind === 'reconnecting' ? 0 : MIN_PHASE_PX);
+  // A brief recovery grows backward, because the first commits follow it.
+  const left = kind === 'recovery' ? Math.max(0, end - px) : start;
   const texts = [describePhase(phase), briefLabelOf(phase), isMinor(phase) ? '' : figureOf(phase)];
-  return { kind, left, right, text: firstThatFits(space, texts, right - left), phase };
+  return { kind, left, right: left + px, text: firstThatFits(space, texts, px), phase };
 }
 
-function sideLabel(space: StripSpace, box: PhaseBox, taken: readonly Box[]): PhaseBox | undefined {
-  const { phase, left, right } = box;
+/** Returns the places before and after a bar. */
+function labelPlaces(space: StripSpace, { phase, left, right }: PhaseBox, text: string) {
+  const px = widthOf(space, `${text} →`) + PADDING_PX;
+  const label = { kind: 'outage-label', phase } as const;
+  return [
+    { ...label, left: left - px, right: left, text: `${text} →` },
+    { ...label, left: right, right: right + px, text: `← ${text}` },
+  ] as const;
+}
+
+function sideLabel(space: StripSpace, bar: PhaseBox, taken: readonly Box[]): PhaseBox | undefined {
+  const { phase } = bar;
   return [describePhase(phase), figureOf(phase)]
     .flatMap((text) => {
-      const px = widthOf(space, `${text} →`) + PADDING_PX;
-      const before = { left: left - px, right: left, text: `${text} →` };
-      const after = { left: right, right: right + px, text: `← ${text}` };
+      const places = labelPlaces(space, bar, text);
       // The time after a phase that still runs is empty, and that after a failover has its commits.
-      return phase.isOpen ? [after, before] : [before, after];
+      return phase.isOpen ? places.toReversed() : places;
     })
-    .map((place): PhaseBox => ({ ...place, kind: 'outage-label', phase }))
     .find((place) => isFree(space, place, taken));
+}
+
+/** Moves a bar's text aside, if that lets the bar also hold the label of the brief phase after it. */
+function makeRoom(space: StripSpace, bar: PhaseBox, next: PhaseBox | undefined): PhaseBox[] {
+  if (!bar.text || !next || !lacksLabel(next)) return [bar];
+  const [{ left: right }] = labelPlaces(space, next, describePhase(next.phase));
+  const isInTheWay = textBoxOf(space, bar).right > right;
+  return isInTheWay && right <= bar.right && right - bar.left >= widthOf(space, bar.text)
+    ? [
+        { ...bar, text: '' },
+        { ...bar, right },
+      ]
+    : [bar];
 }
 
 /** Returns the bars, each after those that it covers, and then their side labels. */
@@ -57,10 +80,11 @@ export function layOutPhases(
   untilUs: Micros,
   others: readonly Box[],
 ): readonly PhaseBox[] {
-  const bars = phases
+  const whole = phases
     .map((phase) => phaseBox(space, phase, untilUs))
     .filter(({ left, right }) => left < right);
-  const unlabeled = bars.filter(({ text, phase }) => !text && !isMinor(phase));
+  const bars = whole.flatMap((bar, k) => makeRoom(space, bar, whole[k + 1]));
+  const unlabeled = whole.filter(lacksLabel);
   const taken = [
     ...[...others, ...bars].flatMap((box) => (box.text ? textBoxOf(space, box) : [])),
     ...unlabeled,

@@ -160,17 +160,17 @@ test('a summary’s caveat stands once on the page, and follows its figure into 
   const interventions = [{ at: HOME_START_POSITION, act: { op: 'crash', target: 'W' } } as const];
   const [run, at] = [
     { ...createHomeRun(), interventions },
-    { timeUs: 9e6, n: 0 },
+    { timeUs: 19e6, n: 0 },
   ];
   await page.goto(`./${encodeLink({ run, at, play: false, title: '', ui: {} })}&simple=1`);
   await waitUntilSettled(page);
   await expect(page.locator('#headline')).toHaveText(/^Writes stopped for [\d.]+\ss, then resumed/);
   await expect(
-    page.getByText(/omits restart and DNS delays/).filter({ visible: true }),
+    page.getByText(/DNS adds about 10/).filter({ visible: true }),
   ).toHaveCount(1);
   await openTab(page, 'Picture');
   const svg = await readSvg(page, (await downloadFile(page, 'SVG')).toString('utf8'));
-  expect(svg.text).toMatch(/Writes stopped for.*omits restart and DNS delays/);
+  expect(svg.text).toMatch(/Writes stopped for.*DNS adds about 10/);
 });
 
 test('a picture exports at 2x and 3x, in the light theme, and with a transparent background', async ({

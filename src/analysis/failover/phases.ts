@@ -164,6 +164,7 @@ export function describePhase({
   toUs,
   isOpen,
 }: Period & Pick<Phase, 'kind'>): string {
+  if (fromUs === toUs) return PHASE_NAMES[kind];
   const length = formatSpan(toUs - fromUs);
   return isOpen ? `${PHASE_NAMES[kind]}, ${length} so far` : `${PHASE_NAMES[kind]} ${length}`;
 }

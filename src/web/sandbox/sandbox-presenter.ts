@@ -248,11 +248,16 @@ export class SandboxPresenter {
     const opened = this.#openedOn(content);
     const derive = loadedDetails()?.deriveClusterModel ?? deriveOutside;
     const subject = subjectOf(content, opened !== null, this.#isAnimating());
+    // The strip's phases take the stopwatch's place.
+    const hasPhases = this.#options.hasAccount && content.steps?.followsFailover;
+    const options: ScreenContent['options'] = hasPhases
+      ? { ...content.options, hide: [...(content.options.hide ?? []), 'elapsed time'] }
+      : content.options;
     let derived: SandboxScreen['model'] | undefined;
     const model = () => {
       const choices = { lsnsPerColumn, opened, subject, pickedGroup: this.pickedGroup() };
       const source = { ...content.moment, writes: () => this.#handle.player.writes() };
-      derived ??= derive(source, { ...content.options, ...choices, joinsRepairSets: true });
+      derived ??= derive(source, { ...options, ...choices, joinsRepairSets: true });
       return derived;
     };
     // The tools draw their own pictures.

@@ -40,10 +40,25 @@ it('follows a write in flight to its commit, or to its last ack', async () => {
 });
 
 it('follows a restart until the node is up, and plays on to a failover under way', async () => {
-  const [restart, last] = (await stopsOf(CLICKS, 7_001.667)).slice(5);
+  const [restart, , last] = (await stopsOf(CLICKS, 18_002)).slice(5);
   expect(restart?.headline).toBe('A1 is up.');
-  expect(last?.timeUs).toBe(7_001_667);
+  expect(last?.timeUs).toBe(18_002_000);
   expect(last?.detail).toMatch(/^To recover, it asks.* A1 is back\.$/);
+});
+
+it('stops in a failover’s restart, names the phases on the way, and adds no stop', async () => {
+  const { watch, next, screen } = await open([[300, kill('W')]], 19_000, false);
+  const [titles, headlines] = [[] as string[], [...(await watch())]];
+  for (; screen().steps; headlines.push(...(await next()))) titles.push(screen().steps?.title ?? '');
+  expect(titles).toEqual([
+    'Before the first action',
+    'Killed the writer',
+    'Noticing, then restarting',
+    'Aurora failed over to R1',
+  ]);
+  expect(headlines).toEqual(
+    expect.arrayContaining(['Noticing, then restarting…', 'Restarting, then recovery…']),
+  );
 });
 
 it('answers a restart that the next action cuts short', async () => {

@@ -145,6 +145,7 @@ export function timeAxis(
     failovers,
     actionTimesOf(accounts.flatMap(({ entries }) => entries)),
     failoverUs,
+    widthPx,
   );
   const axis = widenWrites(compressed, spans);
   const open = all

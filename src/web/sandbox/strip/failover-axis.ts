@@ -5,13 +5,13 @@ import { type Period, phasesOf } from '../../../analysis/failover/phases.ts';
 import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
 import { promotionTimeUs } from '../../../sim/aurora/settings/promotion.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
-import { type Axis, axisThrough, endOf, growTo, knotsOf } from './knots.ts';
+import { type Axis, axisThrough, endOf, growTo, knotsOf, NARROW_PX } from './knots.ts';
 
-/** A failover is as wide as this many gaps between actions. */
-const FAILOVER_GAPS = 4;
-const MAX_SHARE = 0.7;
+/** A failover is as wide as this many gaps between actions. Its labels need more of a narrow strip. */
+const FAILOVER_GAPS = { wide: 4, narrow: 7 };
+const MAX_SHARE = 0.76;
 /** The time after the last failover has this share, unless it has actions of its own. */
-const TAIL_SHARE = 0.12;
+const TAIL_SHARE = 0.1;
 const GROWTH_FACTOR = 1.5;
 /** The checks that a failover takes after its timeout, and one for the clients to reconnect. */
 const EXTRA_HEARTBEATS = 3;
@@ -45,6 +45,7 @@ export function scaleFailovers(
   periods: readonly Period[],
   actionTimes: readonly Micros[],
   expectedUs: Micros,
+  widthPx: number,
 ): Axis {
   const last = periods.at(-1);
   if (!last) return axis;
@@ -66,7 +67,7 @@ export function scaleFailovers(
     const kind = isFailover ? 'failover' : hasTail && from >= tailUs ? 'tail' : 'other';
     return { kind, width: isFailover ? 1 : axis(to) - axis(from) || Number.EPSILON } as const;
   });
-  const gaps = FAILOVER_GAPS * spans.length;
+  const gaps = FAILOVER_GAPS[widthPx < NARROW_PX ? 'narrow' : 'wide'] * spans.length;
   const failover = Math.min(MAX_SHARE, gaps / (gaps + actions.length + 2));
   const tail = hasTail ? TAIL_SHARE : 0;
   const shares = { failover, tail, other: 1 - failover - tail };

@@ -2,6 +2,8 @@ import { sort } from 'd3-array';
 import { type ScaleLinear, scaleLinear } from 'd3-scale';
 import type { Micros } from '../../../sim/engine/time.ts';
 
+export const NARROW_PX = 420;
+
 /** Maps simulated time to a fraction of the strip's width. It is linear between two knots. */
 export type Axis = ScaleLinear<number, number>;
 

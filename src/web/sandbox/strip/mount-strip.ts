@@ -32,7 +32,7 @@ import type { SandboxPage } from '../sandbox-page.ts';
 import { eventAxis, type StripAxis, timeAxis } from './axis.ts';
 import { commitAt, commitNear, DOT_REACH_PX } from './commit-dots.ts';
 import { expectedFailoverUs } from './failover-axis.ts';
-import type { Axis } from './knots.ts';
+import { type Axis, NARROW_PX } from './knots.ts';
 import { type Mark, placeMarks, type StripSpace } from './layout.ts';
 import { bindLoopHandle } from './loop-handles.ts';
 import { bindKeys, bindScrubbing, SLIDER_STEPS } from './scrubbing.ts';
@@ -46,7 +46,6 @@ import { borrowIdleTime, requestsOf } from './widen-writes.ts';
 /** The layout's pixels are those of this font size, and grow with the user's text size. */
 const FONT_PX = 12;
 const FONT = `600 ${FONT_PX}px ${fontFamilies.ui}`;
-const NARROW_PX = 420;
 const NAME_GAP_PX = 8;
 const MARKS_HEIGHT_PX = 20;
 const FINGER_REACH_PX = 16;

@@ -12,6 +12,7 @@ import { type Box, layOutMarks, placeMarks } from './layout.ts';
 import { layOutPhaseNames } from './phase-bars.ts';
 import { layOutRow, listLanes, noteOf, withUnstatedCaveats } from './strip-rows.ts';
 import { describeTime } from './strip-text.ts';
+import { borrowIdleTime } from './widen-writes.ts';
 
 const run = presetWith('one-row', [[400, kill('W')]]);
 const recording = RunRecording.start(run, createWorld(run));
@@ -23,11 +24,13 @@ const textsOf = (boxes: readonly Box[] = []) => boxes.flatMap(({ text }) => plai
 function draw(ms: number, widthPx = 1_000, stated = '') {
   const account = accountAt(ms);
   const expectedUs = expectedFailoverUs(run.scenario.config);
+  const stripAxis = timeAxis([account], account.untilUs, widthPx, null, expectedUs);
   const space = {
-    ...timeAxis([account], account.untilUs, widthPx, null, expectedUs),
+    ...stripAxis,
+    axis: borrowIdleTime(stripAxis.axis, account, widthPx),
     widthPx,
     isNarrow: widthPx < 400,
-    measure: (text: string) => 6 * text.length,
+    measure: (text: string) => 5.7 * text.length,
   };
   const lanes = withUnstatedCaveats(listLanes([account], null, space.spans), stated);
   const [writes = [], reads] = lanes.map((lane) => layOutRow(space, lane, account.untilUs));
@@ -43,6 +46,7 @@ describe('a failover on the strip', () => {
     const px = (kind: Box['kind']) => bar(kind).right - bar(kind).left;
     expect(px('restarting') / px('noticing')).toBeCloseTo(11 / 6.6, 1);
     expect(px('recovery')).toBe(6);
+    expect(px('reconnecting')).toBeLessThan(8);
     expect(textsOf(writes)).toEqual(
       expect.arrayContaining(['restarting 11 s', 'noticing 6.6 s', 'recovery 4.9 ms →']),
     );

@@ -150,8 +150,8 @@ function describeTotals(lanes: readonly Lane[]): readonly string[] {
   return [`writes ${verb} for ${total}`, `${verb} for ${total}`, total];
 }
 
-/** Returns the line below the lanes. A narrow strip shortens it, and keeps the caveats longest. */
-export function noteOf(space: StripSpace, lanes: readonly Lane[]): string {
+/** Returns the line below the lanes. Too little room shortens it, and keeps the caveats longest. */
+export function noteOf(space: StripSpace, lanes: readonly Lane[], roomPx = space.widthPx): string {
   const qualified = lanes
     .flatMap(({ requests, stretches }) => (requests === 'writes' ? stretches : []))
     .filter(({ caveat }) => caveat);
@@ -171,10 +171,10 @@ export function noteOf(space: StripSpace, lanes: readonly Lane[]): string {
   );
   // Only a note within half of the width can make way for the handle.
   if ((hasPhases || hasWrite) && space.measure(long) + GRIP_PX <= space.widthPx / 2) return long;
-  const notes = [after('not to scale'), ...(totals.length > 0 ? totals : ['']).map(facts)]
+  const notes = [after('not to scale'), ...[...totals, ''].map(facts)]
     .map((each) => each.trim())
     .filter(Boolean);
-  return notes.find((each) => space.measure(each) <= space.widthPx) ?? notes.at(-1) ?? '';
+  return notes.find((each) => space.measure(each) <= roomPx) ?? notes.at(-1) ?? '';
 }
 
 /** Returns a lane's boxes, each after those that it covers. */
@@ -213,7 +213,7 @@ export class StripRows {
     this.#note,
   );
   readonly #drawn = new WeakMap<HTMLElement, string>();
-  #notePx = 0;
+  #noted: { readonly space: StripSpace; readonly lanes: readonly Lane[] } | undefined;
   marks: readonly Mark[] = [];
 
   constructor() {
@@ -240,14 +240,17 @@ export class StripRows {
       row.dataset['requests'] = lane.requests;
       this.#drawRow(row, boxes[k] ?? [], space);
     }
-    const note = noteOf(space, lanes);
-    setText(this.#note, note);
-    this.#notePx = Math.min(space.measure(note) + GRIP_PX, space.widthPx / 2);
+    this.#noted = { space, lanes };
   }
 
-  /** Moves the note to the other end while the handle's grip is near it. */
+  /** Fits the note beside the handle's grip, at the other end if the grip is near. */
   makeWayFor(handlePx: number): void {
-    this.#note.toggleAttribute('data-displaced', handlePx < this.#notePx);
+    if (!this.#noted) return;
+    const { space, lanes } = this.#noted;
+    const note = noteOf(space, lanes, Math.max(handlePx, space.widthPx - handlePx) - GRIP_PX);
+    const notePx = Math.min(space.measure(note) + GRIP_PX, space.widthPx / 2);
+    setTickingText(this.#note, note);
+    this.#note.toggleAttribute('data-displaced', handlePx < notePx);
   }
 
   /** True at the height of the reads, or of the run that this one is compared with. */

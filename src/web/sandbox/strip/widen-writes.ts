@@ -123,7 +123,7 @@ export function widenWrites(axis: Axis, writes: readonly WidenedSpan[]): Axis {
 }
 
 /** Widens each write at the expense of the idle time before it, which moves no dot and no mark. */
-export function borrowIdleTime(axis: Axis, { commits }: Account, widthPx: number): Axis {
+export function borrowIdleTime(axis: Axis, { commits, failovers }: Account, widthPx: number): Axis {
   const knots = axis.domain();
   const places = new Map(knots.map((us) => [us, axis(us)]));
   // A run can have far more commits than the strip has pixels.
@@ -137,6 +137,8 @@ export function borrowIdleTime(axis: Axis, { commits }: Account, widthPx: number
       commits.at(index - 1)?.timeUs ?? 0,
       knots.findLast((knot) => knot < timeUs) ?? 0,
     );
+    // A failover is no idle time, and stays to scale.
+    if (failovers.some(({ fromUs, toUs }) => idleUs < toUs && fromUs < timeUs)) continue;
     const width = Math.min(WRITE_PX / widthPx, BORROWED_SHARE * (axis(timeUs) - axis(idleUs)));
     if (width <= Math.max(MIN_BORROWED_PX / widthPx, axis(timeUs) - axis(sentUs))) continue;
     places

@@ -165,9 +165,7 @@ test('a summary’s caveat stands once on the page, and follows its figure into 
   await page.goto(`./${encodeLink({ run, at, play: false, title: '', ui: {} })}&simple=1`);
   await waitUntilSettled(page);
   await expect(page.locator('#headline')).toHaveText(/^Writes stopped for [\d.]+\ss, then resumed/);
-  await expect(
-    page.getByText(/DNS adds about 10/).filter({ visible: true }),
-  ).toHaveCount(1);
+  await expect(page.getByText(/DNS adds about 10/).filter({ visible: true })).toHaveCount(1);
   await openTab(page, 'Picture');
   const svg = await readSvg(page, (await downloadFile(page, 'SVG')).toString('utf8'));
   expect(svg.text).toMatch(/Writes stopped for.*DNS adds about 10/);

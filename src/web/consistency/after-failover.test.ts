@@ -105,7 +105,10 @@ it('says that the old writer still writes while its successor cannot reach stora
   // From engine 13 on, a requested failover stops the old writer.
   const { scenario, ...home } = createHomeRun();
   const config = { ...scenario.config, engine: 12 };
-  const screen = openFirstScreen({ ...home, scenario: { ...scenario, config } }, endOfInstant(millis(250)));
+  const screen = openFirstScreen(
+    { ...home, scenario: { ...scenario, config } },
+    endOfInstant(millis(250)),
+  );
   const { player } = screen;
   const to = player.view().hosts.map(({ id }) => id);
   player.executeAct({ op: 'partition', from: ['R1'], to, on: true });

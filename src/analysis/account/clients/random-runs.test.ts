@@ -91,7 +91,9 @@ it.each([
 const FENCING_ENGINE = 12;
 
 it('finds commits that an unfenced writer confirmed beyond the annulled range', () => {
-  const { outcomes } = checkAgainstWire(fuzzedRun('two-writers', 8, ['epoch-after-recovery-read'], FENCING_ENGINE));
+  const { outcomes } = checkAgainstWire(
+    fuzzedRun('two-writers', 8, ['epoch-after-recovery-read'], FENCING_ENGINE),
+  );
   expect(outcomes.lost).toBeGreaterThan(0);
 });
 
@@ -102,7 +104,8 @@ it.each<[MutationName, number, number, number?]>([
   ['ack-before-persist', 2, 3],
 ])('finds the commits that %s loses', (mutation, seed, lost, engine) => {
   const outcomesWith = (...mutations: MutationName[]) =>
-    checkAgainstWire(fuzzedRun(fuzzTargetForMutation(mutation).faults, seed, mutations, engine)).outcomes;
+    checkAgainstWire(fuzzedRun(fuzzTargetForMutation(mutation).faults, seed, mutations, engine))
+      .outcomes;
   expect(outcomesWith(mutation)).toMatchObject({ lost, keepsCommits: false });
   expect(outcomesWith()).toMatchObject({ lost: 0, keepsCommits: true });
 });

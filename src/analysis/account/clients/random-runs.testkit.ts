@@ -24,7 +24,12 @@ export function checkAgainstWire(run: Run) {
   return { ...experience, contradictions: oracle.contradictions(experience, lengthUs, limitUs) };
 }
 
-export function fuzzedRun(id: string, seed: number, mutations: readonly MutationName[] = [], engine?: number) {
+export function fuzzedRun(
+  id: string,
+  seed: number,
+  mutations: readonly MutationName[] = [],
+  engine?: number,
+) {
   const profile = findFaultProfile(id);
   if (!profile) throw new Error(`There is no profile ${id}.`);
   const schedule = generateSchedule(profile, seed, mutations);

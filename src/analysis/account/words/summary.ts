@@ -165,11 +165,7 @@ function failoverGist(flow: Gist, facts: Facts): Gist | null {
   return {
     id: 'failover',
     headline: `the failover to ${writer} took ${spanBetween(from, end.at)}`,
-    causes: [
-      failoverCaveat(facts),
-      realFailover(facts),
-      flow.id !== 'continued' && flow.headline,
-    ],
+    causes: [failoverCaveat(facts), realFailover(facts), flow.id !== 'continued' && flow.headline],
     claim: { writer },
   };
 }

@@ -144,9 +144,7 @@ it('gives each cause its own part of an outage', () => {
     18_500,
   );
   expect(detail).toMatch(/writer was down for 18 s.*For 348 ms, storage had no write quorum/);
-  expect(lines[2]).toMatch(
-    /writes stopped\. They waited 348 ms on this cause\./,
-  );
+  expect(lines[2]).toMatch(/writes stopped\. They waited 348 ms on this cause\./);
   expect(lines[3]).toContain('18 s of the outage');
 });
 

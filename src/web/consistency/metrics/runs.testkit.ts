@@ -156,7 +156,7 @@ function wordScript(seed: number): Script {
       yield [[RESERVE, writeWordAct(2000, WORD)], 300];
       yield [dead.slice(1).map((id) => restart(id)), 500];
       yield [[RESERVE, writeWordAct(2000, 'lemon')], rng.between(1, 2)];
-      yield [[kill('W')], 8_000];
+      yield [[kill('W')], 19_000];
       yield [[], 100];
     },
   };
@@ -169,7 +169,7 @@ const unansweredScript = (seed: number): Script => ({
   *steps() {
     yield [[insertRow(1)], 100];
     yield [[insertRow(2)], 1];
-    yield [[kill('W')], 8_000];
+    yield [[kill('W')], 19_000];
     yield [[kill('A1')], 2_000];
     yield [[restart('A1')], 2_000];
   },

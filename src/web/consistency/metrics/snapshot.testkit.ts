@@ -71,7 +71,8 @@ function instanceLabels(world: World, id: string): readonly string[] {
   const { state, context } = getInstance(world, id);
   const { isolated, slow, dropNext } = world.network;
   if (state === 'absent') return ['starting', 'down'];
-  if (state === 'restarting') return ['starting', 'restarting'];
+  if (state === 'restarting')
+    return ['starting', 'restarting', ...trueOnes({ partitioned: isolated.includes(id) })];
   if (state === 'down' || state === 'fenced') return [state];
   const { role, epoch } = context;
   if (role === 'writer' && state === 'open' && epoch !== getControlPlane(world).context.volumeEpoch)

@@ -49,7 +49,8 @@ it('follows a restart until the node is up, and plays on to a failover under way
 it('stops in a failover’s restart, names the phases on the way, and adds no stop', async () => {
   const { watch, next, screen } = await open([[300, kill('W')]], 19_000, false);
   const [titles, headlines] = [[] as string[], [...(await watch())]];
-  for (; screen().steps; headlines.push(...(await next()))) titles.push(screen().steps?.title ?? '');
+  for (; screen().steps; headlines.push(...(await next())))
+    titles.push(screen().steps?.title ?? '');
   expect(titles).toEqual([
     'Before the first action',
     'Killed the writer',

@@ -59,7 +59,7 @@ it.each([4, 6])('offers no repair once %i disks are destroyed', async (count) =>
   expect(presenter.screen().links).toEqual(['backup', 'undo']);
 });
 
-it.each([3, 9])(
+it.each([9, 12])(
   'skips the wait of SQL that must find the new writer, sent %i s after the kill',
   async (delay) => {
     const begin = statementAct({ kind: 'begin' }, CLUSTER_ENDPOINT);

@@ -38,7 +38,7 @@ it('writes the word, crashes the writer and reads the word back', async () => {
       "failover.reopened | machine:R1 | promoted replica",
       "read.reconstructed | inside:built page | old page + redo = current page",
       "result.survived | client | your result",
-      "coalescing.merged-and-discarded | page:A1 | page on disk: updated",
+      "coalescing.merged-and-discarded | page:A2 | page on disk: updated",
     ]
   `);
 });

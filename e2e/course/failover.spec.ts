@@ -47,7 +47,10 @@ test('by keyboard, the reader predicts, crashes both and tries each log, which a
   await expect.poll(() => countUntried(page)).toBe(0);
   await expectAccessible(page);
 
-  const [link, text] = [await page.evaluate(() => window.redoscope!.url()), await pictureText(page)];
+  const [link, text] = [
+    await page.evaluate(() => window.redoscope!.url()),
+    await pictureText(page),
+  ];
   await page.goto('about:blank');
   await page.goto(link);
   await expect(size(page, '1 GB')).toBeChecked();

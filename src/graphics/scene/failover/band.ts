@@ -5,7 +5,7 @@ import { drawCard } from '../cluster/machine.ts';
 import { drawPageIcon, PAGE_ASPECT, textColor } from '../cluster/marks.ts';
 import { after, drawLabel } from '../compare/clusters/label.ts';
 import type { Rect } from '../drawing/display-list.ts';
-import { bottom, clamp, insetRect, rect } from '../drawing/geometry.ts';
+import { bottom, center, clamp, insetRect, rect, right } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { BandLayout, Metrics } from './layout.ts';
 import type { CardText, SideText } from './side-text.ts';
@@ -93,6 +93,27 @@ function drawPhrase(
   drawLabel(pen, `${id}-remark`, remark, after(line, namePx && namePx + px(8)), { face: face(14) });
 }
 
+/** Fills the gap between storage and the target, which has no wires yet. */
+function drawOutlook(
+  pen: Pen,
+  { storage, target }: BandLayout,
+  lines: readonly Note[],
+  { face, px }: Metrics,
+): void {
+  const [x, linePx] = [right(storage) + px(10), face(16).size + px(4)];
+  const top = center(storage).y - (lines.length * linePx) / 2;
+  lines.forEach(({ wordings, tone }, k) => {
+    const style = { face: k === 0 ? face(16, 700) : face(14), fill: textColor(pen.colors, tone) };
+    drawLabel(
+      pen,
+      `outlook-${k}`,
+      wordings,
+      rect(x, top + k * linePx, target.x - x - 4, linePx),
+      style,
+    );
+  });
+}
+
 export function drawBandGround(pen: Pen, { box }: BandLayout): void {
   pen.rect('band', 'band', box, Math.min(12, box.h / 10), { fill: pen.colors.zone });
 }
@@ -117,6 +138,7 @@ export function drawBand(
     fill: textColor(pen.colors, verdict.tone),
     align: 'right',
   });
+  if (!metrics.isNarrow) drawOutlook(pen, band, text.outlook, metrics);
   pen.withOwner(writer.id, 1, () =>
     drawInstance(pen, band.writer, writer, text.writer, 18, metrics),
   );

@@ -45,7 +45,7 @@ function describeAurora(side: Side<AuroraRecording>, served: ServedPage | null):
   const [min = 0, max = 0] = extent(side.state.nodes, ({ pile }) => pile.records);
   const piles = `${min === max ? '' : `${min} to `}${formatCount(max, 'redo record')}`;
   const page = served ? ` ${describeServedPage(served)[0]}.` : '';
-  return `${describeInstances(side, auroraText(side, served))} Its storage nodes build pages themselves, and each has ${piles} that no page has yet.${page}`;
+  return `${describeInstances(side, auroraText(side, served))} Its storage nodes build pages themselves, and each has ${piles} that no page has yet. They need no replay, because a node applies them when their page is read.${page}`;
 }
 
 function describeMysql(side: Side<MysqlRecording>): string {

@@ -160,6 +160,7 @@ it('says why each side waits, on a phone too', () => {
     expect(textOf(MOMENTS['full log'], viewport)).toMatch(/keeps filling up|often full/);
     expect(find(draw(MOMENTS['full log'], viewport).scene, 'mysql.waiting-0')).toBeDefined();
     expect(textOf(MOMENTS.restarting, viewport)).toMatch(/cache kept.*Multi-AZ/);
+    expect(textOf(MOMENTS.noticing, viewport)).toMatch(/no replay.*MB to replay/);
     expect(textOf(MOMENTS.replay, viewport)).toMatch(/builds page 25.*MB left/);
     for (const model of [MOMENTS.replay, MOMENTS.sizes])
       expect(textOf(model, viewport).match(/our (setting|waits)/gi)).toHaveLength(1);

@@ -9,7 +9,7 @@ import { brickCount, brickSize, drawBricks, drawPile } from '../drawing/pile.ts'
 import { mixColors } from '../theme/color.ts';
 import { drawBand, drawPlate } from './band.ts';
 import type { FailoverLayout } from './layout.ts';
-import { mysqlText } from './side-text.ts';
+import { isWaiting, mysqlText } from './side-text.ts';
 import { BURST_TRIP_US, drawBrickAt, drawWire, flowPoints, wireBetween } from './wires.ts';
 
 const REPLAY_TRIP_US = 900_000;
@@ -27,10 +27,12 @@ function wiresOf({ mysql: { writer, storage, target }, disk }: FailoverLayout) {
 }
 
 /** The wordings follow the size. */
-function pileFigure({ pile, target }: MysqlState): Note & { readonly records: number } {
+function pileFigure(state: MysqlState): Note & { readonly records: number } {
+  const { pile, target } = state;
   const { records, replayed } = pile;
   if (target.status === 'open')
     return { records: replayed, wordings: [' replayed'], tone: 'plain' };
+  if (isWaiting(state)) return { records, wordings: [' to replay', ''], tone: 'fail' };
   if (target.status === 'recovering')
     return { records, wordings: [' left to replay', ' left', ''], tone: 'fail' };
   return {

@@ -27,6 +27,8 @@ export interface SideText {
   /** Takes the heading's place on a phone, where the wires have no labels. */
   readonly shortHeading: Note;
   readonly verdict: Note;
+  /** What the pile means for the outage, in lines. It is empty except during the two waits. */
+  readonly outlook: readonly Note[];
   readonly writer: CardText;
   readonly target: CardText;
 }
@@ -39,6 +41,9 @@ export const resultSoFar = ({
   recording,
 }: Side<AuroraRecording> | Side<MysqlRecording>): FailoverResult | null =>
   state.target.status === 'open' ? recording.result : null;
+
+export const isWaiting = ({ writer, target }: SideState): boolean =>
+  writer.status === 'down' && (target.status === 'standby' || target.status === 'restarting');
 
 function verdictOf({ writer }: SideState, result: FailoverResult | null): Note {
   if (!result) return writer.status === 'open' ? note('ack', 'open') : note('fail', 'closed');
@@ -94,6 +99,11 @@ export const describeServedPage = ({ node, page }: ServedPage): Wordings => [
   `${node} builds page ${page}`,
 ];
 
+const storageHeading = (state: SideState): Note =>
+  isWaiting(state)
+    ? note('ack', 'no replay: applied when read', 'no replay needed')
+    : note('plain', 'storage builds its own pages', 'storage builds pages');
+
 export function auroraText(side: Side<AuroraRecording>, served: ServedPage | null): SideText {
   const { state } = side;
   const { id, status, cachedPages } = state.target;
@@ -110,9 +120,14 @@ export function auroraText(side: Side<AuroraRecording>, served: ServedPage | nul
         'build pages',
       ],
     ],
-    shortHeading: served
-      ? note('page', ...describeServedPage(served))
-      : note('plain', 'storage builds its own pages', 'storage builds pages'),
+    shortHeading: served ? note('page', ...describeServedPage(served)) : storageHeading(state),
+    outlook: isWaiting(state)
+      ? [
+          note('ack', 'no replay needed', 'no replay'),
+          note('plain', 'nodes apply these', 'applied'),
+          note('plain', 'when a page is read', 'when read'),
+        ]
+      : [],
     verdict: verdictOf(state, result),
     writer: writerText('Writer', state, null),
     target: {
@@ -160,6 +175,13 @@ export function mysqlText(side: Side<MysqlRecording>): SideText {
       'Multi-AZ disks',
     ),
     verdict: verdictOf(state, result),
+    outlook: isWaiting(state)
+      ? [
+          note('fail', 'must be replayed', 'replay it'),
+          note('plain', 'in full, before the', 'all before'),
+          note('plain', 'standby can open', 'opening'),
+        ]
+      : [],
     writer: writerText('Primary', state, state.keepsFilling ? stall : null),
     target: {
       names: result ? ['Standby, now primary', 'New primary', 'Standby'] : ['Standby'],

@@ -7,7 +7,7 @@ import { formatRedo } from '../../../text/redo-size.ts';
 import { DASH } from '../cluster/marks.ts';
 import { after, drawLabel } from '../compare/clusters/label.ts';
 import type { Rect } from '../drawing/display-list.ts';
-import { bottom, insetRect, rect, right } from '../drawing/geometry.ts';
+import { insetRect, rect, right } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { formatOutage } from './chart-frame.ts';
 import type { FailoverLayout } from './layout.ts';
@@ -113,7 +113,7 @@ function drawOutageCell(
   drawLabel(pen, 'cause', causes, after(rest, spanPx + px(6)), { face: face(14) });
 }
 
-/** AWS's ranges serve as the axis of the outages. */
+/** AWS's ranges are for the whole outage, and use the same scale. */
 function drawPublished(pen: Pen, { face }: FailoverLayout, line: Rect, xOf: Scale): void {
   const { aurora, multiAz } = PUBLISHED_FAILOVER_SECONDS;
   const under = `under ${aurora.max} s`;
@@ -140,19 +140,11 @@ function drawPublished(pen: Pen, { face }: FailoverLayout, line: Rect, xOf: Scal
       ],
     },
   ];
-  const y = Math.round(line.y) + 4.5;
   ranges.forEach(({ min, max: maxSeconds, wordings }, k) => {
-    const [x, toX] = [xOf(min * 1e6) + 1, xOf(maxSeconds * 1e6) - 1];
-    const bracket = [x, y - 3, x, y, toX, y, toX, y - 3];
-    pen.poly(`range-${k}`, 'ruler', bracket, { stroke: pen.colors.muted, width: 1.25 });
-    const style = { face: face(13, 600), align: 'center' } as const;
-    drawLabel(
-      pen,
-      `range-${k}-label`,
-      wordings,
-      rect(x, y + 1, toX - x, bottom(line) - y - 1),
-      style,
-    );
+    const bar = barIn(line, xOf(min * 1e6), xOf(maxSeconds * 1e6) - 2);
+    pen.rect(`range-${k}`, 'mark', bar, 2, { fill: pen.colors.zone });
+    const style = { face: face(13, 600), fill: pen.colors.text, align: 'center' } as const;
+    drawLabel(pen, `range-${k}-label`, wordings, { ...line, x: bar.x, w: bar.w }, style);
   });
 }
 
@@ -167,7 +159,7 @@ export function drawSizeChart(pen: Pen, layout: FailoverLayout, rows: readonly S
     load: column(namePx, namePx + loadPx, y, h),
     outage: column(namePx + loadPx, 1, y, h),
   });
-  const [headPx, footPx] = [Math.max(16, px(30)), Math.max(19, px(28))];
+  const [headPx, footPx] = [Math.max(16, px(30)), Math.max(23, px(38))];
   const rowPx = Math.min(
     Math.max(40, px(36)),
     Math.floor((chart.h - headPx - footPx) / rows.length),
@@ -206,14 +198,24 @@ export function drawSizeChart(pen: Pen, layout: FailoverLayout, rows: readonly S
       drawOutageCell(pen, layout, outage, row, xOf);
     });
   });
-  const foot = cells(chart.y + headPx + rows.length * rowPx, footPx);
-  const source = rect(chart.x, foot.name.y + 5, right(foot.load) - chart.x, footPx - 5);
+  const ruleY = chart.y + headPx + rows.length * rowPx + px(5);
+  pen.lines('rule', 'ruler', [chart.x, ruleY - 0.5, right(chart), ruleY - 0.5], {
+    stroke: colors.line,
+    width: 1,
+  });
+  const foot = cells(ruleY + px(3), footPx - px(8));
   const sources = [
-    'Real failovers, from AWS’s user guides:',
-    'AWS’s published times:',
-    'AWS says:',
+    'For comparison: real failovers, from AWS’s user guides',
+    'AWS’s published times',
+    'AWS says',
   ];
-  drawLabel(pen, 'source', sources, source, { face: face(13), align: 'right' });
+  drawLabel(
+    pen,
+    'source',
+    sources,
+    { ...foot.name, w: right(foot.load) - chart.x },
+    { face: face(14) },
+  );
   drawPublished(pen, layout, foot.outage, xOf);
 }
 

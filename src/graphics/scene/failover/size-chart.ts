@@ -142,7 +142,7 @@ function drawPublished(pen: Pen, { face }: FailoverLayout, line: Rect, xOf: Scal
   ];
   ranges.forEach(({ min, max: maxSeconds, wordings }, k) => {
     const bar = barIn(line, xOf(min * 1e6), xOf(maxSeconds * 1e6) - 2);
-    pen.rect(`range-${k}`, 'mark', bar, 2, { fill: pen.colors.zone });
+    pen.rect(`range-${k}`, 'mark', bar, 2, { fill: pen.colors.raised });
     const style = { face: face(13, 600), fill: pen.colors.text, align: 'center' } as const;
     drawLabel(pen, `range-${k}-label`, wordings, { ...line, x: bar.x, w: bar.w }, style);
   });

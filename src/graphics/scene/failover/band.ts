@@ -104,12 +104,15 @@ function drawOutlook(
   const top = center(storage).y - (lines.length * linePx) / 2;
   const faceOf = (k: number) => (k === 0 ? face(16, 700) : face(14));
   // The lines form a sentence, so all are long or all are short.
-  const isShort = lines.some(({ wordings: [long = ''] }, k) => pen.measure(long, faceOf(k).font) > target.x - x - 4);
+  const isShort = lines.some(
+    ({ wordings: [long = ''] }, k) => pen.measure(long, faceOf(k).font) > target.x - x - 4,
+  );
   lines.forEach(({ wordings, tone }, k) => {
     const style = { face: faceOf(k), fill: textColor(pen.colors, tone) };
     drawLabel(
       pen,
-      `outlook-${k}`, wordings.slice(Number(isShort)),,
+      `outlook-${k}`,
+      wordings.slice(Number(isShort)),
       rect(x, top + k * linePx, target.x - x - 4, linePx),
       style,
     );

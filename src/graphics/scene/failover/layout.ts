@@ -34,7 +34,7 @@ export interface NodeLayout {
   readonly page: Rect;
 }
 
-export interface DiskLayout {
+interface DiskLayout {
   readonly box: Rect;
   readonly pages: Rect;
   readonly figure: Rect;

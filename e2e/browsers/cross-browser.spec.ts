@@ -92,8 +92,8 @@ test('a typed word is written, survives a crash and is read back', async ({ visi
   await visitor.speedUpPlayback();
   for (const caption of [
     ...['step.in-memory', 'step.sent', 'step.stored', 'step.quorum', 'step.committed'],
-    ...['failover.writer-down', 'failover.reopened', 'read.reconstructed', 'result.survived'],
-    'coalescing.merged-and-discarded',
+    ...['failover.writer-down', 'failover.target-restart', 'failover.log-end', 'failover.reopened'],
+    ...['read.reconstructed', 'result.survived', 'coalescing.merged-and-discarded'],
   ]) {
     await visitor.click('#main-button');
     await visitor.expectCaption(caption);

@@ -115,7 +115,7 @@ test('a typed word triggers no shortcut, and stays text in a link, an SVG and a 
   await expect(headline).toHaveAttribute('data-caption', 'step.in-memory');
   await expect(headline).toContainText(quoted);
   const steps = (count: number) => Array<string>(count).fill('Next step');
-  for (const name of [...steps(4), 'Crash the writer', ...steps(1), 'Read it back', ...steps(1)]) {
+  for (const name of [...steps(4), 'Crash the writer', ...steps(3), 'Read it back', ...steps(1)]) {
     const before = (await headline.textContent())!;
     await saved.page.getByRole('button', { name }).click();
     await expect(headline).not.toHaveText(before);

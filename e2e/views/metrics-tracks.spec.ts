@@ -26,12 +26,12 @@ async function openTracks(page: Page): Promise<void> {
   await openRun(page, FAILOVER);
   await page.keyboard.press('5');
   await waitForViewReady(page);
-  await expect(page.getByText(/Longest wait: [67]\.\d\ss\./)).toBeAttached();
+  await expect(page.getByText(/Longest wait: 1[78]\ss\./)).toBeAttached();
 }
 
-/** Returns a point of the tracks above the middle of the strip's outage. */
+/** Returns a point of the tracks above the middle of the outage's first phase. */
 async function aboveOutage(page: Page) {
-  const outage = (await page.locator('[data-kind="stopped"]').boundingBox())!;
+  const outage = (await page.locator('[data-kind="noticing"]').boundingBox())!;
   const { y, height } = (await tracks(page).boundingBox())!;
   return { x: outage.x + outage.width / 2, y: y + height / 3 };
 }

@@ -9,9 +9,9 @@ import { type Axis, axisThrough, endOf, growTo, knotsOf, NARROW_PX } from './kno
 
 /** A failover is as wide as this many gaps between actions. Its labels need more of a narrow strip. */
 const FAILOVER_GAPS = { wide: 4, narrow: 7 };
-const MAX_SHARE = 0.76;
+const MAX_SHARE = 0.77;
 /** The time after the last failover has this share, unless it has actions of its own. */
-const TAIL_SHARE = 0.1;
+const TAIL_SHARE = 0.125;
 const GROWTH_FACTOR = 1.5;
 /** The checks that a failover takes after its timeout, and one for the clients to reconnect. */
 const EXTRA_HEARTBEATS = 3;

@@ -49,28 +49,29 @@ function labelPlaces(space: StripSpace, { phase, left, right }: PhaseBox, text: 
   ] as const;
 }
 
+/** The time after a phase that still runs is empty, but that after a failover has its commits. */
 function sideLabel(space: StripSpace, bar: PhaseBox, taken: readonly Box[]): PhaseBox | undefined {
-  const { phase } = bar;
-  return [describePhase(phase), figureOf(phase)]
-    .flatMap((text) => {
-      const places = labelPlaces(space, bar, text);
-      // The time after a phase that still runs is empty, and that after a failover has its commits.
-      return phase.isOpen ? places.toReversed() : places;
-    })
-    .find((place) => isFree(space, place, taken));
+  const [[longBefore, longAfter], [before, after]] = [
+    labelPlaces(space, bar, describePhase(bar.phase)),
+    labelPlaces(space, bar, figureOf(bar.phase)),
+  ];
+  const places = bar.phase.isOpen
+    ? [longAfter, longBefore, after, before]
+    : [longBefore, before, longAfter, after];
+  return places.find((place) => isFree(space, place, taken));
 }
 
 /** Moves a bar's text aside, if that lets the bar also hold the label of the brief phase after it. */
 function makeRoom(space: StripSpace, bar: PhaseBox, next: PhaseBox | undefined): PhaseBox[] {
   if (!bar.text || !next || !lacksLabel(next)) return [bar];
-  const [{ left: right }] = labelPlaces(space, next, describePhase(next.phase));
-  const isInTheWay = textBoxOf(space, bar).right > right;
-  return isInTheWay && right <= bar.right && right - bar.left >= widthOf(space, bar.text)
-    ? [
-        { ...bar, text: '' },
-        { ...bar, right },
-      ]
-    : [bar];
+  const right = [describePhase(next.phase), figureOf(next.phase)]
+    .map((text) => labelPlaces(space, next, text)[0].left)
+    .find((x) => x - bar.left >= widthOf(space, bar.text));
+  if (right === undefined || right >= textBoxOf(space, bar).right) return [bar];
+  return [
+    { ...bar, text: '' },
+    { ...bar, right },
+  ];
 }
 
 /** Returns the bars, each after those that it covers, and then their side labels. */

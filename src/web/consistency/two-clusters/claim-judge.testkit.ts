@@ -238,7 +238,10 @@ function isBacklogTrue(histories: Histories, records: number): boolean {
   if (isSettled && ledger.disks.get('ebsB')!.queue.length === 0)
     return countToReplay(histories) === records;
   const { log, pages } = ledger.disks.get(ledger.open === 'mysqlB' ? 'ebsA' : 'ebsB')!;
-  const lacking = log.filter(({ lsn, page }) => lsn > (pages.get(page)?.lsn ?? 0));
+  // A recovery drops the last records if their binlog is missing, but never a confirmed commit's.
+  const lacking = log.filter(
+    ({ lsn, page }) => lsn <= ledger.committedLsn && lsn > (pages.get(page)?.lsn ?? 0),
+  );
   return lacking.length <= records && records <= log.length;
 }
 

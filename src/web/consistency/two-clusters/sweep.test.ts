@@ -44,7 +44,8 @@ it.each([...range(6), ...range(first, last + 1)])(
       () => view.click(target),
       ...play(600),
       () => view.link(/^Skip/)?.run(),
-      ...repeat(8, view.press),
+      // The burst would rewind the run, which the judge cannot follow.
+      ...repeat(8, () => (view.read().isAtResult ? view.link(/^Race/)?.run() : view.press())),
       () => view.click(below(3) > 0 ? target : TARGETS[below(TARGETS.length)]!),
       ...play(2_000),
       ...play(100_000),

@@ -179,43 +179,45 @@ function replicaActions(services: Services, both: BothClusters): readonly ViewAc
   return [{ label: 'Kill zones A and B', run: () => killZonesAAndB(services) }];
 }
 
-export function otherActions(services: Services, both: BothClusters): readonly ViewAction[] {
-  const { player, store, ownStatement } = services;
-  const actions: ViewAction[] = [];
-  const { race, resumption, model } = both;
-  const previous = previousAction(services, both);
+function outageActions(services: Services, both: BothClusters): readonly (ViewAction | null)[] {
+  const { race, resumption, failover, replicas, caption } = both;
   // “Next step” skips the waits of a failover that both systems go through.
-  if (resumption && (race || !both.failover.pair?.mysql.isOpen))
-    actions.push({
+  const skip = resumption &&
+    (race || !caption.claim.phase) && {
       label: resumption.isTakeover ? 'Skip to MySQL’s takeover' : 'Skip until MySQL resumes',
-      run: () => player.seek(endOfInstant(justAfter(resumption.atUs))),
-    });
-  actions.push(...restartOffer({ player, store }, both));
-  if (previous) actions.push(previous);
-  // A word can be sent into an outage, although the main button steps through that.
-  if (!race && !both.failover.burst && !both.replicas?.isAlone && hasNextPhase(both))
-    actions.push(raceAction(services, both));
-  actions.push(...replicaActions(services, both));
+      run: () => services.player.seek(endOfInstant(justAfter(resumption.atUs))),
+    };
+  // The race stays on offer while the main button steps through a failover, or offers the burst.
+  const hasOtherMain = hasNextPhase(both) || (both.isAtResult && !!both.crashStart);
+  const offersRace = hasOtherMain && !race && !failover.burst && !replicas?.isAlone;
+  return [
+    skip || null,
+    ...restartOffer(services, both),
+    offersRace ? raceAction(services, both) : null,
+  ];
+}
 
-  const crash =
-    !both.isAtResult && !both.race && !nextStep(services, both) && crashAction(services, both);
-  if (crash) actions.push(crash);
-  if (both.isAtResult || (model.mysql.replayed !== null && model.caveat))
-    actions.push({
-      label: 'Learn why',
-      run: () => services.links.open('#q=failover'),
-    });
-  else if (
-    (!race || race.isTyped) &&
-    !resumption &&
-    !both.replicas?.burst &&
-    !both.replicas?.isAlone &&
-    followsOwnStatement(store.getState()) &&
-    ownStatement.current()
-  )
-    actions.push({
-      label: 'Follow the workload',
-      run: () => store.getState().leaveStatement(lastTypedAct(player.run().interventions)),
-    });
-  return actions;
+/** Leads to the story after a failover, and otherwise from the reader's statement back to the workload. */
+function onwardAction(services: Services, both: BothClusters): ViewAction | null {
+  const { player, store, ownStatement, links } = services;
+  const { race, resumption, replicas } = both;
+  if (both.isAtResult)
+    return { label: 'Learn why', run: () => links.open('#q=failover') };
+  const isBusy = (race && !race.isTyped) || resumption || replicas?.burst || replicas?.isAlone;
+  if (isBusy || !followsOwnStatement(store.getState()) || !ownStatement.current()) return null;
+  return {
+    label: 'Follow the workload',
+    run: () => store.getState().leaveStatement(lastTypedAct(player.run().interventions)),
+  };
+}
+
+export function otherActions(services: Services, both: BothClusters): readonly ViewAction[] {
+  const offersCrash = !both.isAtResult && !both.race && !nextStep(services, both);
+  return [
+    ...outageActions(services, both),
+    previousAction(services, both),
+    ...replicaActions(services, both),
+    offersCrash ? crashAction(services, both) : null,
+    onwardAction(services, both),
+  ].filter((each) => each !== null);
 }

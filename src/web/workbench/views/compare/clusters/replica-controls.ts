@@ -33,6 +33,8 @@ type Services = Pick<AppServices, 'player' | 'playing' | 'store'>;
 const STRIDE_US = millis(200);
 /** A replica that cannot keep up with the load never ends its wait. */
 const MAX_STRIDES = 50;
+/** These cover a failover that has only just begun. */
+const MAX_RESTART_STRIDES = 125;
 const COPY_SECONDS = 8;
 const CATCH_UP_SECONDS = 2;
 /** A burst below this rate has too few writes to be worth watching. */
@@ -165,7 +167,7 @@ export function killZonesAAndB(services: Services): void {
 export async function restartZonesAAndB(services: Services): Promise<void> {
   const { player, playing } = services;
   if (!switchZonesAAndB(services, 'restore-zone')) return;
-  for (let left = MAX_STRIDES; left > 0 && (await arrive(services)); left--) {
+  for (let left = MAX_RESTART_STRIDES; left > 0 && (await arrive(services)); left--) {
     const isMysqlStopped = mirroredRunOf(playing).view()?.isStopped;
     if (!isMysqlStopped && !blocksWrites(diagnosePlayer(player))) return;
     player.seek(endOfInstant(Math.floor(player.shownUs()) + STRIDE_US));

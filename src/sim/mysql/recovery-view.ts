@@ -11,7 +11,7 @@ import { locateActor, peerInstanceOf, VOLUME_IDS } from './topology.ts';
 import type { BaselineKernel } from './view.ts';
 
 /** A failover goes through these in order. A primary that restarts in place skips `starting`. */
-export type RecoveryPhase = 'waiting' | 'starting' | 'replaying' | 'open';
+type RecoveryPhase = 'waiting' | 'starting' | 'replaying' | 'open';
 
 /** MySQL's redo log, and its way from a crash back to an open primary, at one moment. */
 export interface RecoveryView {

@@ -85,7 +85,7 @@ interface Flush {
 }
 
 /** A page as one mini-transaction left it. */
-export interface PageVersion {
+interface PageVersion {
   /** The LSN of that mini-transaction's first record for the page. */
   readonly firstLsn: Lsn;
   readonly page: Page;

@@ -1,5 +1,4 @@
 /** Chooses the faults that Compare offers, the statements between them, and the moment of each. */
-import { CRASH_BURST_RATE, LOG_SIZES_MB } from '../../../scenario/comparison/burst.ts';
 import { FIRST_CONSOLE_SESSION } from '../../../sim/database/statements/connections.ts';
 import { type Micros, millis, seconds } from '../../../sim/engine/time.ts';
 import type { BaselineAct } from '../../../sim/mysql/act.ts';
@@ -16,6 +15,7 @@ import type { ObservedRun } from './observed-run.ts';
 
 const INSTANCES = Object.values(INSTANCE_IDS);
 const SESSION_COUNT = 4;
+const BURST_RATE = 1_500;
 const REPLICA_SESSION = FIRST_CONSOLE_SESSION + SESSION_COUNT;
 
 /** The steps of failovers, recoveries and resyncs, which last too briefly for a random gap to hit. */
@@ -86,9 +86,9 @@ function loadReplica(run: ObservedRun, rng: SeededRng): void {
 
 /** Resizes the log, and stops in the middle of a burst, so that the next fault finds a backlog. */
 function fillLog(run: ObservedRun, rng: SeededRng): void {
-  const [count, logMb] = [rng.between(5, 120), rng.pick([1, 8, ...LOG_SIZES_MB])];
-  run.act({ op: 'write', count, perSecond: CRASH_BURST_RATE, logMb });
-  run.wait(rng.below(Math.ceil(seconds(count) / CRASH_BURST_RATE)));
+  const [count, logMb] = [rng.between(5, 120), rng.pick([1, 8, 64, 256, 1_000])];
+  run.act({ op: 'write', count, perSecond: BURST_RATE, logMb });
+  run.wait(rng.below(Math.ceil(seconds(count) / BURST_RATE)));
 }
 
 /** Stops shortly before a timeout fires. On Compare's slow clock, a click can do the same. */

@@ -156,7 +156,7 @@ it('shows nothing of the recordings before its time', () => {
 });
 
 it('says why each side waits, on a phone too', () => {
-  expect(textOf(MOMENTS.noticing)).toMatch(/no replay.*must be replayed.*MB to replay/);
+  expect(textOf(MOMENTS.noticing)).toMatch(/no replay.*must (be )?replay.*MB to replay/);
   for (const viewport of [LAPTOP, PHONE]) {
     expect(textOf(MOMENTS['full log'], viewport)).toMatch(/keeps filling up|often full/);
     expect(find(draw(MOMENTS['full log'], viewport).scene, 'mysql.waiting-0')).toBeDefined();

@@ -177,7 +177,7 @@ export function mysqlText(side: Side<MysqlRecording>): SideText {
     verdict: verdictOf(state, result),
     outlook: isWaiting(state)
       ? [
-          note('fail', 'must be replayed', 'replay it'),
+          note('fail', 'must be replayed', 'must replay'),
           note('plain', 'in full, before the', 'all before'),
           note('plain', 'standby can open', 'opening'),
         ]

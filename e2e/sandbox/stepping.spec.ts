@@ -124,7 +124,7 @@ test('writes a typed word before it reads from a new replica', async ({ page }) 
   await expect(headline(page)).toContainText('“zebra”');
 });
 
-test('drags a write, kills the writer there, and drags on to the outcome', async ({ page }) => {
+test('drags a write, kills the writer there, and follows the failover on the strip', async ({ page }) => {
   const slider = page.getByRole('slider', { name: 'Simulated time since the UPDATE' });
   const { x, y, width } = (await slider.boundingBox())!;
   const dragTo = async (share: number, captionId: string) => {
@@ -139,17 +139,14 @@ test('drags a write, kills the writer there, and drags on to the outcome', async
   expect(text).toContain('between On disk and Quorum');
   await page.reload();
   await expect(slider).toHaveAttribute('aria-valuetext', text!);
-  await press(page, 'Kill the writer', 'failover.writer-down');
-  // The failover's steps are found in the background.
-  await expect(async () => {
-    await slider.press('End');
-    expect(await slider.getAttribute('aria-valuetext')).toContain('Outcome');
-  }).toPass();
   await slider.press('Home');
   await expect(headline(page)).toHaveAttribute('data-caption', 'step.in-memory');
   await slider.press('PageUp');
   await expect(headline(page)).toHaveAttribute('data-caption', 'step.sent');
-  await dragTo(1, 'failover.write-survived');
+  await dragTo(0.62, 'between.awaiting-acks');
+  await press(page, 'Kill the writer', 'failover.writer-down');
+  await press(page, 'Next step', 'failover.target-restart');
+  await expect(page.getByRole('region', { name: 'Live run' })).toContainText('noticing');
   await page.keyboard.press('Escape');
   await expect(slider).toBeHidden();
   await expect(page.locator('#main-button')).toBeFocused();

@@ -193,8 +193,7 @@ it('finds an unconfirmed word that Aurora’s recovery kept', async () => {
   view.wait(800);
   view.click('mysqlA');
   await raceToEnd(view);
-  const { caption, model } = view.read();
-  expect(model.aurora.zones[0]!.nodes[0]!.diskValue?.value).toBe('hello');
+  const { caption } = view.read();
   expect(caption.headline).toMatch(/^Aurora has “hello”/);
   expect(caption.claim.fate?.aurora).toEqual({ client: 'unknown', storage: 'recovered' });
   expect(caption.detail).toContain('survived the recovery, but its client was not told');

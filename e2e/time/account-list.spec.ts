@@ -8,7 +8,7 @@ import {
   test,
 } from '../fixtures.ts';
 import { cell } from '../frame-layout.ts';
-import { advanceUs } from '../page-api.ts';
+import { advanceUs, openPage } from '../page-api.ts';
 import { LAPTOP, PHONE } from '../viewport-sizes.ts';
 import { waitForViewReady } from '../workbench-page.ts';
 
@@ -95,7 +95,7 @@ test('a failover’s caveat stands once in every view, and never in an entry', a
 test('a failover’s entry leads to the story by keyboard, and Back returns to its phases', async ({
   page,
 }) => {
-  await page.goto('./');
+  await openPage(page, '');
   await page.evaluate(() => window.redoscope!.intervene({ op: 'crash', target: 'W' }));
   await advanceUs(page, 19e6);
   const strip = page.getByRole('region', { name: 'Live run' });

@@ -51,7 +51,7 @@ function randomRun(seed: number): Run {
 }
 
 /** Requests failovers, adds replicas and kills machines, often before the previous step has ended. */
-function randomFailovers(seed: number, engine: number): Run {
+function randomFailovers(seed: number, engine: 12 | 13): Run {
   const rng = new SeededRng(seed);
   let ms = 200;
   const script = range(6).map((): TimedActs => {
@@ -158,7 +158,7 @@ function findContradictions(entry: AccountEntry, account: Account, oracle: WireO
 
 it('contradicts neither itself nor the wire around failovers', () => {
   // Only on engine 12 does a requested failover leave the old writer running.
-  const said = cross(range(1, 21), [12, 13]).flatMap(([seed, engine]) => {
+  const said = cross(range(1, 21), [12, 13] as const).flatMap(([seed, engine]) => {
     const { oracle, account } = record(randomFailovers(seed, engine));
     for (const entry of account.entries) {
       expectTrueEntry(entry, oracle);

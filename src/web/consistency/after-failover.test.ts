@@ -104,7 +104,7 @@ it.each([
 it('says that the old writer still writes while its successor cannot reach storage', async () => {
   // From engine 13 on, a requested failover stops the old writer.
   const { scenario, ...home } = createHomeRun();
-  const config = { ...scenario.config, engine: 12 };
+  const config = { ...scenario.config, engine: 12 as const };
   const screen = openFirstScreen(
     { ...home, scenario: { ...scenario, config } },
     endOfInstant(millis(250)),

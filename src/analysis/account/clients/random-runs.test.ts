@@ -97,7 +97,7 @@ it('finds commits that an unfenced writer confirmed beyond the annulled range', 
   expect(outcomes.lost).toBeGreaterThan(0);
 });
 
-it.each<[MutationName, number, number, number?]>([
+it.each<[MutationName, number, number, 12?]>([
   ['three-writes', 19, 2],
   ['commit-at-four-acks', 6, 1],
   ['no-volume-epoch-check', 1, 2, FENCING_ENGINE],

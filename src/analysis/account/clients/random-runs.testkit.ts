@@ -28,7 +28,7 @@ export function fuzzedRun(
   id: string,
   seed: number,
   mutations: readonly MutationName[] = [],
-  engine?: number,
+  engine?: 12,
 ) {
   const profile = findFaultProfile(id);
   if (!profile) throw new Error(`There is no profile ${id}.`);

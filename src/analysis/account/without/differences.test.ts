@@ -113,7 +113,7 @@ test('still finds the reads that a replica’s death stopped before writes did',
 });
 
 test('keeps the caveat of a failover’s length', () => {
-  expect(compare(scriptedRun([[100, kill('W')]], 'one-row'), 0, 8_000).detail).toContain(
+  expect(compare(scriptedRun([[100, kill('W')]], 'one-row'), 0, 19_000).detail).toContain(
     'not counting',
   );
 });
@@ -127,9 +127,9 @@ test('says that a kill of the new writer now kills a replica', () => {
   const run = scriptedRun(
     [
       [100, { op: 'promote', target: 'R1' }],
-      [8_000, kill('R1')],
+      [19_000, kill('R1')],
     ],
     'one-row',
   );
-  expect(compare(run, 0, 8_500).detail).toMatch(/Action 2 is now .*replica R1/);
+  expect(compare(run, 0, 19_500).detail).toMatch(/Action 2 is now .*replica R1/);
 });

@@ -95,7 +95,7 @@ describe('a figure keeps its caveat', () => {
     ['a killed writer', home([250, kill('W')]), 7_500, 'resumed'],
     ['a killed writer without clients', presetWith('quiet', [[10, kill('W')]]), 7_500, 'failover'],
   ])('in %s, on engine 12', (_, run, endMs, gist) => {
-    const scenario = { ...run.scenario, config: { ...run.scenario.config, engine: 12 } };
+    const scenario = { ...run.scenario, config: { ...run.scenario.config, engine: 12 as const } };
     const { id, caveat, column, detail, lines, caveats } = read({ ...run, scenario }, endMs);
     expect(id).toBe(`summary.${gist}`);
     expect([caveat, detail.indexOf(caveat)]).toEqual([FAILOVER_TIME_CAVEAT, 0]);

@@ -75,7 +75,7 @@ it('leads from the workbench to the contents, and back from their header', async
 });
 
 it('keeps a chapter’s step behind All tools, and offers a restart in another run', async () => {
-  const { api } = await renderPage({ hash: '#ch=s02' });
+  const { api } = await renderPage({ hash: '#ch=s11' });
   const intro = textOf('#headline');
   await clickButtons('All tools', 'Fewer tools');
   expect(headline().textContent).toBe(intro);

@@ -9,7 +9,7 @@ import { createWordRun, WHOLE_CACHE_PAGES } from '../word-run.ts';
 export const SHOP = { database: 'shop', table: 'orders' } as const;
 export const BLOG = { database: 'blog', table: 'tags' } as const;
 export const DATABASES: readonly string[] = [SHOP.database, BLOG.database];
-export type WordTable = typeof SHOP | typeof BLOG;
+type WordTable = typeof SHOP | typeof BLOG;
 
 const tables = DEFAULT_VOLUME.databases.flatMap((database) => database.tables);
 

@@ -108,7 +108,7 @@ test('a failover’s entry leads to the story by keyboard, and Back returns to i
   await page.keyboard.press('Tab');
   await expect(entry.getByRole('button', { name: 'Why is failover faster?' })).toBeFocused();
   await page.keyboard.press('Enter');
-  await expect(page).toHaveURL(/#q=failover/);
+  await expect(page.getByText(/^Part .* · Why is failover faster/)).toBeAttached();
   await expect(entry).toBeHidden();
   await page.goBack();
   await expect(entry).toContainText(/restarting 11\ss/);

@@ -17,7 +17,7 @@ interface Roles {
   readonly down: readonly ActorId[];
 }
 
-export type MysqlPhaseLog = PhaseLog<Roles>;
+type MysqlPhaseLog = PhaseLog<Roles>;
 
 export const START_MYSQL_PHASES: MysqlPhaseLog = {
   changes: [],

@@ -185,7 +185,9 @@ const CHECKS: Readonly<Record<string, (screen: Screen) => Iterable<string>>> = {
   *'an accessible name contradicts the engine'(screen) {
     if (!isTextCurrent(screen)) return;
     for (const node of nodesOf(screen.view)) {
-      const [verb, status] = isRunning(node) ? ['Restart', 'down'] : ['Kill', 'healthy'];
+      // A failover's target can be killed while it restarts.
+      const verb = isRunning(node) || 'promotion' in node ? 'Restart' : 'Kill';
+      const status = isRunning(node) ? 'down' : 'healthy';
       const fact = `${node.id} is ${node.state}`;
       if (screen.controls.includes(`${verb} ${node.id}`)) yield `“${verb} ${node.id}”, but ${fact}`;
       if (screen.description.includes(`${node.id} ${status}`))

@@ -112,7 +112,10 @@ it('a target that was killed has lost its cache, and is only starting', async ()
 
 it('engine 12 has no restart, and offers no second replica', async () => {
   const { scenario, ...run } = createHomeRun();
-  const old = { ...run, scenario: { ...scenario, config: { ...scenario.config, engine: 12 } } };
+  const old: Run = {
+    ...run,
+    scenario: { ...scenario, config: { ...scenario.config, engine: 12 } },
+  };
   const { caption, shown } = await openAtRestart(KILL, old);
   expect(caption().id).toBe('cluster.promoting');
   expect(shown().links).toEqual(['undo']);

@@ -1,5 +1,4 @@
 import { PUBLISHED_REPLICA_LAG_TEXT } from '../../scenario/published.ts';
-import type { QuestionName } from '../names.ts';
 import type { MisconceptionVerdict, QualifiedStepId } from './verdict.ts';
 
 /** A common misconception about Aurora, and its correction. */
@@ -13,7 +12,7 @@ export interface Misconception {
   /** The citation: the paper or web page, with its section and date. */
   readonly source: string;
   /** The question or the chapter's step that demonstrates the correction. */
-  readonly shownIn: QuestionName | QualifiedStepId;
+  readonly shownIn: 'growth' | 'row' | QualifiedStepId;
 }
 
 /**

@@ -1,10 +1,9 @@
 import type { PositionedRun } from '../../scenario/preset-run.ts';
 import type { QualifiedStepId } from '../articles/verdict.ts';
-import type { QuestionName } from '../names.ts';
 
 /** The screen that a guide row opens: a question, a chapter's step, a lab experiment, or a scenario. */
 export type GuideLinkTarget =
-  | { readonly question: QuestionName }
+  | { readonly question: string }
   | { readonly step: QualifiedStepId }
   /** An experiment with its settings, as in `throughput?load=reads`. */
   | { readonly lab: string }

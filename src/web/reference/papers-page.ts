@@ -1,6 +1,6 @@
-import { questionFragment } from '../../app/store/navigation/question-fragment.ts';
 import { escapeXml } from '../../graphics/render/escape-xml.ts';
 import { APPENDIX_TITLES, MISCONCEPTIONS_INTRO } from '../../lessons/course/contents.ts';
+import { isStepName } from '../../lessons/names.ts';
 import {
   RELATED_SYSTEM_COMPARISONS,
   type RelatedSystemComparison,
@@ -62,7 +62,7 @@ ${paperHtml(2018)}
 <section id="misconceptions" aria-labelledby="misconceptions-title">
 <h2 id="misconceptions-title">${APPENDIX_TITLES.read}</h2>
 <p class="subtitle">${MISCONCEPTIONS_INTRO}</p>
-${misconceptionListHtml(({ shownIn }) => `./${questionFragment(shownIn)}`)}
+${misconceptionListHtml(({ shownIn }) => `./#${isStepName(shownIn) ? 'ch' : 'q'}=${shownIn}`)}
 </section>
 <section id="other-systems" aria-labelledby="other-systems-title">
 <h2 id="other-systems-title">${COMPARISONS_TITLE}</h2>

@@ -176,7 +176,7 @@ const WRITER_SETUPS: readonly StatusSetup[] = [
     acts: [[5, { op: 'promote', target: 'R1' }]],
     until: instanceMatches('W', ({ state }) => state === 'fenced'),
     // With detection, a requested failover stops the old writer instead.
-    changes: { detection: { ...idleConfig().detection, on: false } },
+    changes: { detection: { ...idleConfig(FAST_DETECTION).detection, on: false } },
   },
 ];
 

@@ -201,8 +201,7 @@ function outageActions(services: Services, both: BothClusters): readonly (ViewAc
 function onwardAction(services: Services, both: BothClusters): ViewAction | null {
   const { player, store, ownStatement, links } = services;
   const { race, resumption, replicas } = both;
-  if (both.isAtResult)
-    return { label: 'Learn why', run: () => links.open('#q=failover') };
+  if (both.isAtResult) return { label: 'Learn why', run: () => links.open('#q=failover') };
   const isBusy = (race && !race.isTyped) || resumption || replicas?.burst || replicas?.isAlone;
   if (isBusy || !followsOwnStatement(store.getState()) || !ownStatement.current()) return null;
   return {

@@ -9,6 +9,7 @@
 import { type KeyboardEvent, useLayoutEffect, useState } from 'react';
 import { commitPairsUpTo } from '../../../../analysis/compare/commit-pairs.ts';
 import type { ComparisonMoment } from '../../../../analysis/compare/comparison-moment.ts';
+import { latestCrashBurst } from '../../../../analysis/two-clusters/failover/crash-burst.ts';
 import { hasNoWriteToFollow } from '../../../../app/compare/followed-write.ts';
 import { activePanel } from '../../../../app/store/active-panel.ts';
 import {
@@ -131,9 +132,13 @@ function ComparedCommit() {
 
 function useShownTransaction(getMoment: () => ComparisonMoment, showsArcs: boolean) {
   const { player } = usePage();
-  // The picture with replicas shows no transaction, and finding one would simulate a burst again.
-  const read = () =>
-    showsArcs || !pairedReplicaOf(player.run(), player.position()) ? getMoment() : null;
+  // The clusters show no transaction with replicas or a crash, and finding one would simulate a burst again.
+  const read = () => {
+    const [run, at] = [player.run(), player.position()];
+    return showsArcs || !(pairedReplicaOf(run, at) || latestCrashBurst(run, at))
+      ? getMoment()
+      : null;
+  };
   // The arcs have no animation, so they are redrawn only when this value triggers a re-render.
   // During playback, a transaction stays on screen for many updates.
   useRunSummary(({ state, shownUs, count }) =>

@@ -175,6 +175,18 @@ const unansweredScript = (seed: number): Script => ({
   },
 });
 
+/** A write reaches only A2, which the next writer cannot reach, so its recovery annuls the write. */
+const annulledScript = (seed: number): Script => ({
+  ...unansweredScript(seed),
+  *steps() {
+    yield [[insertRow(1)], 100];
+    yield [[partitionAct(['W', 'A2'], ['A1', 'B1', 'B2', 'C1', 'C2'])], 1];
+    yield [[insertRow(2)], 60];
+    yield [[partitionAct(['R1'], ['A2']), kill('W')], 18_000];
+    for (let left = 3; left > 0; left--) yield [[], 50];
+  },
+});
+
 /** The reader adds up to 14 replicas, and then kills, restarts, reads from and troubles some. */
 function crowdScript(seed: number): Script {
   const rng = new SeededRng(seed);
@@ -205,6 +217,7 @@ export const FAMILIES = {
   busy: busyScript,
   word: wordScript,
   unanswered: unansweredScript,
+  annulled: annulledScript,
   crowd: crowdScript,
 };
 

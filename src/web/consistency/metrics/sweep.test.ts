@@ -41,6 +41,7 @@ const SEEDS: Record<Family, { drawn: readonly number[]; plain?: readonly number[
   busy: { drawn: [3], plain: [5, 100] },
   word: { drawn: [1, 2] },
   unanswered: { drawn: [], plain: [1] },
+  annulled: { drawn: [], plain: [2] },
   crowd: { drawn: [1, 2, 3], plain: [1, 2, 3] },
 };
 

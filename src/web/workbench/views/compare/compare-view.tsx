@@ -9,7 +9,6 @@
 import { type KeyboardEvent, useLayoutEffect, useState } from 'react';
 import { commitPairsUpTo } from '../../../../analysis/compare/commit-pairs.ts';
 import type { ComparisonMoment } from '../../../../analysis/compare/comparison-moment.ts';
-import { latestCrashBurst } from '../../../../analysis/two-clusters/failover/crash-burst.ts';
 import { hasNoWriteToFollow } from '../../../../app/compare/followed-write.ts';
 import { activePanel } from '../../../../app/store/active-panel.ts';
 import {
@@ -134,10 +133,10 @@ function useShownTransaction(getMoment: () => ComparisonMoment, showsArcs: boole
   const { player } = usePage();
   // The clusters show no transaction with replicas or a crash, and finding one would simulate a burst again.
   const read = () => {
-    const [run, at] = [player.run(), player.position()];
-    return showsArcs || !(pairedReplicaOf(run, at) || latestCrashBurst(run, at))
-      ? getMoment()
-      : null;
+    const run = player.run();
+    const hasCrashBurst = run.interventions.some(({ act }) => act.op === 'write' && act.logMb);
+    const isHidden = hasCrashBurst || pairedReplicaOf(run, player.position());
+    return showsArcs || !isHidden ? getMoment() : null;
   };
   // The arcs have no animation, so they are redrawn only when this value triggers a re-render.
   // During playback, a transaction stays on screen for many updates.

@@ -124,7 +124,9 @@ test('writes a typed word before it reads from a new replica', async ({ page }) 
   await expect(headline(page)).toContainText('“zebra”');
 });
 
-test('drags a write, kills the writer there, and follows the failover on the strip', async ({ page }) => {
+test('drags a write, kills the writer there, and follows the failover on the strip', async ({
+  page,
+}) => {
   const slider = page.getByRole('slider', { name: 'Simulated time since the UPDATE' });
   const { x, y, width } = (await slider.boundingBox())!;
   const dragTo = async (share: number, captionId: string) => {

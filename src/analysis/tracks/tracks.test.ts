@@ -100,7 +100,12 @@ describe('after three kills, a restart and a failover', () => {
     for (const { fromUs, toUs } of outages)
       expect(pieces.filter(([from, to]) => from! < toUs && to! > fromUs)).toEqual([]);
     expect(pieces).toHaveLength(2);
-    expect(gaps.map(({ label }) => label)).toEqual(['no commits', 'no writer', 'R1 restarting', 'no replica']);
+    expect(gaps.map(({ label }) => label)).toEqual([
+      'no commits',
+      'no writer',
+      'R1 restarting',
+      'no replica',
+    ]);
   });
 
   it('has a lane for each machine that something happened to', () => {

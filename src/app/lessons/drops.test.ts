@@ -42,19 +42,16 @@ it('answers a chapter’s prediction after every message in flight is dropped', 
   });
 });
 
-it.each([1, 2])(
-  'finishes the question after %d drops, and steps back over them',
-  async (count) => {
-    const reader = await openLesson('#q=writer');
-    const { lessons, questions } = reader.app;
-    for (let k = 0; k < 8 && droppable(reader).length === 0; k++)
-      await reader.press(() => lessons.next());
-    await dropRedo(reader, count);
-    expect(dropsOf(reader)).toHaveLength(count);
-    await reader.finish();
-    expect(reader.caption().isAnswered).toBe(true);
-    expect(questions.guide.step().verdict?.kind).not.toBe('wrong');
-    for (let k = 0; k < 30 && dropsOf(reader).length > 0; k++) await reader.move(-1);
-    expect(dropsOf(reader)).toEqual([]);
-  },
-);
+it.each([1, 2])('finishes the question after %d drops, and steps back over them', async (count) => {
+  const reader = await openLesson('#q=writer');
+  const { lessons, questions } = reader.app;
+  for (let k = 0; k < 8 && droppable(reader).length === 0; k++)
+    await reader.press(() => lessons.next());
+  await dropRedo(reader, count);
+  expect(dropsOf(reader)).toHaveLength(count);
+  await reader.finish();
+  expect(reader.caption().isAnswered).toBe(true);
+  expect(questions.guide.step().verdict?.kind).not.toBe('wrong');
+  for (let k = 0; k < 30 && dropsOf(reader).length > 0; k++) await reader.move(-1);
+  expect(dropsOf(reader)).toEqual([]);
+});

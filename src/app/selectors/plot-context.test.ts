@@ -73,7 +73,9 @@ describe('after a failover', () => {
 
   it('only the figures that leave the outage out say so', () => {
     const [lateAcks, latency] = plots.map(({ caption }) => caption);
-    expect(lateAcks).toMatch(/up to 18(\.\d+)?\ss\. (It|They|\d+ of them) waited through the outage$/);
+    expect(lateAcks).toMatch(
+      /up to 18(\.\d+)?\ss\. (It|They|\d+ of them) waited through the outage$/,
+    );
     expect(latency).toMatch(/not counting the outage$/);
   });
 

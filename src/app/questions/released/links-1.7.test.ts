@@ -3,9 +3,9 @@ import { expect, it } from 'vitest';
 import { openLesson } from '../../lessons/lesson.testkit.ts';
 import { createSettingsStorage } from '../../store/storage.ts';
 import { tourFragment } from '../../tours/tour.testkit.ts';
-import KEPT from './links-1.7-kept.json' with { type: 'json' };
 import { expectSandboxWithOffer } from './links.testkit.ts';
 import SCREENS from './links-1.7.json' with { type: 'json' };
+import KEPT from './links-1.7-kept.json' with { type: 'json' };
 
 it.each([
   ['#q=write', 'only-log'],

@@ -62,7 +62,11 @@ function noteOf({ note, memory, load, promotion }: Card, place: InstancePlace): 
 }
 
 /** Where the page's labels need the same line, they say more than that the only replica gets all reads. */
-function figuresLine({ load, note, promotion }: Card, place: InstancePlace, hasManyReplicas: boolean) {
+function figuresLine(
+  { load, note, promotion }: Card,
+  place: InstancePlace,
+  hasManyReplicas: boolean,
+) {
   const { note: line, value, count, box } = place;
   if (!line || promotion || !(load?.share || load?.lag)) return null;
   const isRoutine = !count && !hasManyReplicas && !note;

@@ -17,13 +17,13 @@ import type {
 } from '../../kit/question.ts';
 import {
   AWAIT_NEW_WRITER,
+  awaitDecision,
   crashAction,
   otherQuorumAction,
   readAction,
   restartAction,
   retryAction,
   sendAction,
-  awaitDecision,
   UNTIL_READ,
   UNTIL_WRITTEN,
 } from './actions.ts';
@@ -208,17 +208,17 @@ const CAPTIONS: Readonly<Record<Stage, StageCaption>> = {
     action: { label: 'Continue', ...AWAIT_NEW_WRITER },
   }),
   recovering: ({ repliers }) => ({
-        id: 'lose.recovering',
-        claim: { hasWriter: false },
-        headline: 'A new writer asks the nodes what they have.',
-        detail: 'Finding every commit takes three replies.',
-        subject: {
-          parts: ['messages:recovery', 'nodes'],
-          label: 'recovery’s requests',
-          phrase: 'asks the nodes',
-        },
- action: awaitDecision(repliers.length),
-}),
+    id: 'lose.recovering',
+    claim: { hasWriter: false },
+    headline: 'A new writer asks the nodes what they have.',
+    detail: 'Finding every commit takes three replies.',
+    subject: {
+      parts: ['messages:recovery', 'nodes'],
+      label: 'recovery’s requests',
+      phrase: 'asks the nodes',
+    },
+    action: awaitDecision(repliers.length),
+  }),
   undecided,
   decided,
   reading: underWay(

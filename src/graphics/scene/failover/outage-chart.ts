@@ -62,6 +62,11 @@ export function drawOutageAxes(pen: Pen, layout: FailoverLayout, chart: OutageCh
   drawXLabels(pen, { ...plot, h: plot.h - 3 + px(3) }, xOf, ticks, { face: face(13) });
 }
 
+const waitWordings = (name: string, length: string, isOpen: boolean): readonly string[] => [
+  isOpen ? `${name}, ${length} so far` : `${name} ${length}`,
+  name,
+];
+
 function drawRow(
   pen: Pen,
   { face, px }: FailoverLayout,
@@ -89,7 +94,7 @@ function drawRow(
     ['restarting', noticedUs, restartedUs],
   ] as const;
   for (const [kind, fromUs, toUs] of waits.filter(([, from, to]) => from < Math.min(to, timeUs))) {
-    const wordings = [`${PHASE_NAMES[kind]} ${lengthOf(fromUs, toUs)}`, PHASE_NAMES[kind]];
+    const wordings = waitWordings(PHASE_NAMES[kind], lengthOf(fromUs, toUs), timeUs < toUs);
     label(kind, wordings, drawBar(kind, fromUs, toUs, waitFill(colors, kind)), colors.text);
   }
   if (timeUs < restartedUs) return;

@@ -97,7 +97,9 @@ function drawOutageCell(
       width: 1.25,
       dash: DASH,
     });
-    const wordings = [`+ up to ${span} to replay a full log`, `+ up to ${span}`];
+    const full = `+ up to ${span} to replay a full log`;
+    const rate = formatRedo((replayedBytes / recoveryUs) * 1e6);
+    const wordings = [`${full}, at an assumed ${rate}/s`, full, `+ up to ${span}`];
     drawLabel(pen, 'length', wordings, after({ ...cell, x: bar.x, w: bar.w }, px(8)), {
       ...style,
       fill: colors.text,

@@ -39,6 +39,14 @@ it('gives one length for a stop that begins after a requested failover has ended
   expect(read(run, 2_000).lines[1]).toMatch(/Reads stayed at R1\.$/);
 });
 
+it('does not say that reads continued once the only replica restarts, even before a read fails', () => {
+  const run = oneRow([400, kill('W')]);
+  expect(read(run, 6_900).lines[0]).toMatch(/Reads continued/);
+  const { lines, summary } = read(run, 7_001);
+  expect(summary).toContain('R1 is restarting');
+  expect(`${lines[0]} ${summary}`).not.toMatch(/Reads continued/);
+});
+
 it('does not deny the writer that an added replica became', () => {
   const run = oneRow([100, kill('R1')], [200, kill('W')], [300, addInstanceAct('C')]);
   expect(read(run, 400).lines[2]).toBe('R2 is still starting. Still no writer.');

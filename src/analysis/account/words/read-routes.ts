@@ -263,6 +263,9 @@ export function describeContinuity(outages: readonly Stretch[], facts: Facts): s
   const { readRoutes, readStops } = facts;
   if (!readRoutes || outages.some(({ fromUs, toUs }) => overlaps(readStops, fromUs, toUs)))
     return null;
+  // The next read may be yet to fail.
+  const isStopping = facts.history.stateBefore(NEVER).reads === 'no-instance';
+  if (isStopping && outages.some(({ isOpen }) => isOpen)) return null;
   const hasAnswer = outages.some(
     ({ fromUs, toUs }) =>
       (firstReadAfter(readRoutes, endOfInstant(fromUs))?.timeUs ?? Infinity) <= toUs,

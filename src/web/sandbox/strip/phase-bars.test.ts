@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Account } from '../../../analysis/account/account.ts';
 import { presetWith } from '../../../analysis/account/clients/record-clients.testkit.ts';
+import type { MysqlAccount } from '../../../analysis/account/mysql/mysql-account.ts';
 import { RunRecording } from '../../../analysis/account/run-recording.ts';
 import { kill } from '../../../analysis/account/without/without.testkit.ts';
 import { createWorld } from '../../../scenario/open.ts';
@@ -12,7 +13,7 @@ import { type Box, layOutMarks, placeMarks } from './layout.ts';
 import { layOutPhaseNames } from './phase-bars.ts';
 import { layOutRow, listLanes, noteOf, withUnstatedCaveats } from './strip-rows.ts';
 import { describeTime } from './strip-text.ts';
-import { borrowIdleTime } from './widen-writes.ts';
+import { borrowIdleTime, chooseSpans, requestsOf } from './widen-writes.ts';
 
 const run = presetWith('one-row', [[400, kill('W')]]);
 const recording = RunRecording.start(run, createWorld(run));
@@ -50,6 +51,17 @@ describe('a failover on the strip', () => {
     expect(textsOf(writes)).toEqual(
       expect.arrayContaining(['restarting 11 s', 'noticing 6.6 s', 'recovery 4.9 ms →']),
     );
+  });
+
+  it('does not widen Aurora’s first write while MySQL still replays', () => {
+    const account = accountAt(19_000);
+    const besideMysql = (toUs: number) => {
+      const failovers = [{ fromUs: millis(400), toUs, isOpen: false, phases: [] }];
+      const mysql = { ...account, failovers } as unknown as MysqlAccount;
+      return requestsOf(chooseSpans(account, 1_000, mysql));
+    };
+    expect(besideMysql(millis(18_000))).toHaveLength(1);
+    expect(besideMysql(millis(19_000))).toEqual([]);
   });
 
   it('says how long the running phase has lasted, above the reads that it stops', () => {

@@ -59,6 +59,11 @@ function requestSpanOf(
   const request = firstRequestOf(account, entry);
   if (!request) return undefined;
   const { fromUs, toUs, isOpen } = request;
+  // MySQL's replay must stay to scale, although Aurora already commits beside it.
+  const isBesideFailover = mysql?.failovers.some(
+    (each) => each.fromUs < toUs && (each.isOpen || fromUs < each.toUs),
+  );
+  if (isBesideFailover && !request.isOwn) return undefined;
   const counterpart = mysql ? counterpartOf(request, mysql, account.waits.limitUs) : undefined;
   const endUs = Math.max(toUs, isOpen ? fromUs + EXPECTED_US : 0, counterpart?.toUs ?? 0);
   return { fromUs, toUs: endUs, request, counterpart };

@@ -329,7 +329,7 @@ function describeOutage(facts: Facts, outage: Stretch, nextUs: Micros): MysqlPhr
   const isUnequal = outage === failover && !hasEqualWaits(facts.run.scenario.config.engine);
   const caveats = [isUnequal && UNEQUAL_TIMERS_CAVEAT, caveat && CAVEATS[caveat]];
   const replaced = replacementEnding(series, outage);
-  const phases = outage.phases?.filter(({ kind }) => kind !== 'reconnecting') ?? [];
+  const { phases = [] } = outage;
   const parts = [
     length,
     isShared && 'together with a later fault',

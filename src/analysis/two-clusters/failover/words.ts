@@ -33,6 +33,9 @@ const MIN_EVEN_SHARE = 0.9;
 
 const NO_REPLAY = 'Aurora replays nothing, because its storage applies the redo.';
 
+/** A crash just after a checkpoint finds little redo even in a large log. */
+const SINCE_CHECKPOINT = 'That varies with its last checkpoint. Aurora replayed none.';
+
 function describeBacklog(mysql: MysqlModel, words: (log: string) => string): BothClause | null {
   const backlog = mysql.backlog?.pile.records;
   return backlog === undefined ? null : clause(words(formatLog(backlog, mysql)), { backlog });
@@ -210,7 +213,7 @@ export function resultCaption(facts: Facts): BothCaption | null {
       { openedUs, later, cause, replayed },
     ),
     isReplay
-      ? joinClauses(clause(commits ? 'Aurora replayed nothing.' : NO_REPLAY), commits)
+      ? joinClauses(clause(commits ? SINCE_CHECKPOINT : NO_REPLAY), commits)
       : joinClauses(describeRecovery(facts, replayed), clause(NO_REPLAY)),
     !hasOtherAnswer,
   );

@@ -4,6 +4,7 @@
  * below shows the piles until the crash, the outages after it, or the log sizes that were tried.
  */
 import type { FailoverModel, ServedPage } from '../../../analysis/failover/model.ts';
+import { drawLabel } from '../compare/clusters/label.ts';
 import type { MeasureText, Rect } from '../drawing/display-list.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { DiagramRenderer } from '../lesson-diagrams/diagram.ts';
@@ -46,6 +47,10 @@ function planChart(model: FailoverModel, layout: FailoverLayout): Chart {
     drawGround: (pen) => drawOutageAxes(pen, layout, outages),
     drawFront: (pen, timeUs) => drawOutages(pen, layout, outages, timeUs),
   };
+}
+
+function drawPending(pen: Pen, { key, face }: FailoverLayout): void {
+  drawLabel(pen, 'pending', ['Simulating both databases…'], key, { face: face(14) });
 }
 
 function drawFlows(pen: Pen, layout: FailoverLayout, model: FailoverModel): void {
@@ -97,7 +102,7 @@ export const createFailoverRenderer = (measure: MeasureText): DiagramRenderer<Fa
     drawGround(pen, { layout, chart }) {
       for (const side of layout.hasBands ? (['aurora', 'mysql'] as const) : [])
         pen.withOwner(side, 1, () => drawBandGround(pen, layout[side]));
-      if (layout.recordBytes === 0) return;
+      if (layout.recordBytes === 0) return drawPending(pen, layout);
       drawKey(pen, layout);
       chart.drawGround(pen);
     },

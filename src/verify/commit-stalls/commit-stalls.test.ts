@@ -7,6 +7,7 @@
 import { describe, expect, it } from 'vitest';
 import { loadQuestion } from '../../lessons/course/load.ts';
 import { QUESTIONS } from '../../lessons/course/order.ts';
+import { sixCopiesRun } from '../../lessons/kit/six-copies-run.ts';
 import { BASE_CONFIG } from '../../scenario/demonstrations/base-config.ts';
 import { PRESETS } from '../../scenario/presets.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
@@ -29,6 +30,15 @@ for (const { name } of QUESTIONS) {
   if (!run) continue;
   configs.set(`question ${name}`, run.scenario.config);
 }
+
+configs.set(
+  'busy with a small cache',
+  sixCopiesRun({
+    connections: 12,
+    cachePages: 16,
+    workload: { perSecond: 3_000, readPermille: 300, skewPermille: 0 },
+  }).scenario.config,
+);
 
 function configOf(id: string): ClusterConfig {
   const config = configs.get(id);
@@ -109,8 +119,8 @@ describe('commits do not stall after a single fault', () => {
 describe.each([
   ['one-group', 'crash zone C', 2_500],
   ['one-group', 'long read on W', 500],
-  ['released question reader', 'no fault', 250],
-  ['released question reader', 'isolate R1', 250],
+  ['busy with a small cache', 'no fault', 250],
+  ['busy with a small cache', 'isolate R1', 250],
   ['tiny-cache', 'isolate R1', 500],
 ])('%s with %s', (id, name, ms) => {
   it.each([

@@ -167,10 +167,11 @@ describe('the transcript', () => {
     expect(ids).toEqual(expect.arrayContaining(anchors));
   });
 
-  it('links to each misconception from exactly one step', () => {
+  it('links to each misconception that a chapter corrects from exactly one step', () => {
     const linkedIds = captureAll(/class="misconception"[^>]*>[^<]*<a href="#read-(\d+)"/g);
     const inOrder = linkedIds.toSorted((a, b) => Number(a) - Number(b));
-    expect(inOrder).toEqual(MISCONCEPTIONS.map(({ id }) => id));
+    const inChapters = MISCONCEPTIONS.filter(({ shownIn }) => shownIn.includes('.'));
+    expect(inOrder).toEqual(inChapters.map(({ id }) => id));
   });
 
   it('contains no unresolved placeholders, term markup, or invalid values', () => {

@@ -14,6 +14,9 @@ import { flattenPoints } from '../drawing/route.ts';
 import { chartFrame, drawPlayhead } from './chart-frame.ts';
 import type { FailoverLayout } from './layout.ts';
 
+/** A narrower plot leaves no room at its right for the longer label. */
+const MIN_WIDE_PLOT_PX = 700;
+
 export interface LoadChart {
   readonly title: Rect;
   readonly plot: Rect;
@@ -143,7 +146,7 @@ export function drawLoad(pen: Pen, layout: FailoverLayout, chart: LoadChart, tim
   const labels = [
     { text: 'MySQL', y: mysql.at(-1)?.y ?? floorY, fill: colors.ackText },
     {
-      text: layout.isNarrow ? 'Aurora' : 'an Aurora node',
+      text: plot.w < MIN_WIDE_PLOT_PX ? 'Aurora' : 'an Aurora node',
       y: aurora.at(-1)?.y ?? floorY,
       fill: colors.text,
     },

@@ -99,7 +99,7 @@ describe('the writer label', () => {
   it('refers to the instance that was the writer at the time, in both events and action descriptions', async () => {
     const { app, api } = await createPausedTestApp();
     await api.open('failover');
-    await api.seek(2_000_000);
+    await api.seek(3_100_000);
     const sentences = () => app.store.getState().summary.eventRows.map(({ sentence }) => sentence);
     expect(app.player.view().endpoint.writer).toBe('R1');
     expect(sentences().some((sentence) => sentence.startsWith('Writer R1 '))).toBe(true);

@@ -46,7 +46,7 @@ export const FENCE_BEFORE_RECOVERY_CHAPTER: Chapter = {
           label: 'the next writer',
           phrase: 'R1 is taking over',
         },
-        more: 'R1 has just restarted as the writer. Redoscope normally raises the epoch first. The 2018 paper (§2.4) describes another order: ask the segments how far the log is complete, truncate the rest, and only then raise the epoch. [[Replica|replica]] R1 is slowed down, so that you can act between those steps.',
+        more: 'R1 has restarted as the writer. Redoscope normally raises the epoch first. The 2018 paper (§2.4) describes another order: ask the segments how far the log is complete, truncate the rest, and only then raise the epoch. [[Replica|replica]] R1 is slowed down, so that you can act between those steps.',
       },
       picture: epochsPicture,
       action: { label: 'Query the segments' },

@@ -32,8 +32,8 @@ describe('the stepper', () => {
       'This write is on three disks. A new writer will need more storage nodes.',
     ],
     ['. W A1 B1', `${RECOVERY_QUORUMS} Recovery will have four.`],
-    ['. W A1 B1 C1 . . .', `reopen for writes. ${RECOVERY_QUORUMS} A1, B1, and C1 are down.`],
-    ['. W A1 A2 B1 C1 . .', `find every commit. ${RECOVERY_QUORUMS} Four nodes are down.`],
+    ['. W A1 B1 C1 . . . .', `reopen for writes. ${RECOVERY_QUORUMS} A1, B1, and C1 are down.`],
+    ['. W A1 A2 B1 C1 . . .', `find every commit. ${RECOVERY_QUORUMS} Four nodes are down.`],
     ['. W . . . R1 . . .', 'Recovery finds where the log ends.'],
   ])('after “%s”, says “%s”', async (script, text) => {
     const { headline, detail } = (await afterClicks(script)).seen();
@@ -47,11 +47,11 @@ describe('the stepper', () => {
     expect(screen.seen().steps?.label).toBe('Restart AZ A');
     await screen.press(4);
     expect(screen.outcome()).toBe('discarded');
-    expect(screen.player.position().timeUs).toBeLessThan(seconds(10));
+    expect(screen.player.position().timeUs).toBeLessThan(seconds(21));
   });
 
   it('keeps the epoch of a new writer that is killed while it claims the volume', async () => {
-    const screen = await afterClicks('. W .');
+    const screen = await afterClicks('. W . .');
     expect(findInstanceView(screen.player.view(), 'R1')?.recovery?.epoch).toBe(2);
     await screen.click('R1');
     expect(findInstanceView(screen.player.view(), 'R1')?.epoch).toBe(2);

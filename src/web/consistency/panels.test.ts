@@ -50,8 +50,8 @@ it.each(['Kill Writer', 'Kill Availability Zone A'])(
     await session.press(kill);
     const { driver } = session;
     const vdls = new Set<string>();
-    const coarse = Array.from({ length: 18 }, (_, k) => (k + 1) * 500_000);
-    const fine = Array.from({ length: 40 }, (_, k) => 7_000_000 + k * 200);
+    const coarse = Array.from({ length: 18 }, (_, k) => (k + 1) * 1_250_000);
+    const fine = Array.from({ length: 50 }, (_, k) => 18_000_000 + k * 200);
     for (const timeUs of [...coarse, ...fine].sort((a, b) => a - b)) {
       await driver.seek(timeUs);
       const screen = await driver.read();

@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { createWorld } from '../../../scenario/open.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
+import { promotionTimeUs } from '../../../sim/aurora/settings/promotion.ts';
 import { endOfInstant, millis } from '../../../sim/engine/time.ts';
 import { UNTIL_WRITTEN } from './actions.ts';
 import { readAttempt } from './attempt.ts';
@@ -24,7 +25,8 @@ const subsetsOfSize = (size: number) => SUBSETS.filter(({ length }) => length ==
 /** Runs an attempt to recovery's decision or, with `reads`, to the result of the SELECT. */
 function run(quorum: WriteQuorum, holders: string[], repliers: string[], reads = false) {
   const { run, at } = openingWithQuorum(quorum);
-  const [crashUs, decidedUs] = [at.timeUs + UNTIL_WRITTEN.timeoutUs, at.timeUs + millis(60)];
+  const crashUs = at.timeUs + UNTIL_WRITTEN.timeoutUs;
+  const decidedUs = at.timeUs + promotionTimeUs(run.scenario.config) + millis(60);
   const timed = (timeUs: number, acts: readonly Act[]) =>
     acts.map((act) => ({ at: endOfInstant(timeUs), act }));
   const interventions = [
@@ -35,7 +37,7 @@ function run(quorum: WriteQuorum, holders: string[], repliers: string[], reads =
   ];
   const world = createWorld({ ...run, interventions });
   const events: AuroraEvent[] = [];
-  while (world.hasEventBy(endOfInstant(reads ? millis(600) : decidedUs)))
+  while (world.hasEventBy(endOfInstant(decidedUs + (reads ? millis(540) : 0))))
     events.push(world.step()!);
   return readAttempt(events.filter(({ timeUs }) => timeUs >= at.timeUs));
 }

@@ -203,7 +203,7 @@ it('does not call a lost quorum harmless while the writer is still down', () => 
 const promote = (ms: number) => actAt(ms, { op: 'promote', target: null });
 const killZone = (ms: number, az: 'A' | 'B') => actAt(ms, { op: 'crash-zone', az });
 const STANDBY = ['lost its standby, not its primary', 'Aurora lost its writer, but MySQL only its'];
-const PRIMARY = ['lost its primary, while Aurora', 'MySQL lost its primary, but Aurora kept'];
+const PRIMARY = ['lost its primary, while Aurora', 'MySQL lost its primary to a kill that missed'];
 
 it.each([
   ['a planned failover', [promote(100), crash(15_000, 'R1')], STANDBY],

@@ -61,7 +61,7 @@ export function findRoleMismatch(
 export function describeMismatch({ role, effect }: RoleMismatch): string {
   if (effect === 'already down') return `had already lost that instance, its ${role}`;
   if (role !== 'primary') return `${effect} its ${role}, not its primary`;
-  return `${effect} its primary, while Aurora’s writer was spared`;
+  return `${effect} its primary, while Aurora’s writer was not hit`;
 }
 
 export const ROLES_CAVEAT = 'Where an action hit different roles, the times do not compare.';

@@ -40,7 +40,8 @@ const isLasting = (act: Act): boolean =>
   isFault(act) && !act.op.startsWith('drop-') && act.op !== 'corrupt';
 
 function describeRoles({ role, effect }: RoleMismatch): string {
-  if (role === 'primary') return 'MySQL lost its primary, but Aurora kept its writer';
+  // Aurora may have lost its writer to an earlier kill.
+  if (role === 'primary') return 'MySQL lost its primary to a kill that missed Aurora’s writer';
   return `Aurora lost its writer, but MySQL ${effect === 'lost' ? `only its ${role}` : 'no running instance'}`;
 }
 

@@ -1,5 +1,6 @@
 import type { StateValue } from 'xstate';
 import { startMachine } from '../../engine/charts/driver.ts';
+import { Vector } from '../../engine/containers/vector.ts';
 import type { ActorId } from '../../engine/effect.ts';
 import type { Kernel } from '../../engine/kernel/kernel.ts';
 import { memoize } from '../../engine/memoize.ts';
@@ -16,6 +17,7 @@ import { newRecoveringWriter } from '../instance/recovery-claim.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { Segment } from '../storage/segment.ts';
 import type { StorageNode } from '../storage/storage-node.ts';
+import { newGroupPoints } from '../volume/points.ts';
 import {
   CONTROL_PLANE_ID,
   INITIAL_WRITER_ID,
@@ -114,7 +116,20 @@ export function getCurrentWriter(world: World): ActorState<Writer> {
   return newest ?? placeholderWriter(world);
 }
 
-const writerIfPromoted = memoize((replica: Replica) => newRecoveringWriter(replica, replica.cache));
+/** Each group ends at its own last record, which is usually below the VDL, as `informed` knows it. */
+const writerIfPromoted = memoize((replica: Replica) =>
+  memoize((informed: Replica): Writer => {
+    const writer = newRecoveringWriter(replica, replica.cache);
+    const groups = [...writer.groups].map((group) => {
+      const tail = informed.groups.at(group.id)?.tail ?? replica.vdl;
+      return { ...group, points: newGroupPoints(tail, group.members.length) };
+    });
+    return { ...writer, groups: Vector.of(groups) };
+  }),
+);
+
+const newestOf = (replicas: readonly ActorState<Replica>[]): ActorState<Replica> =>
+  replicas.reduce((a, b) => (b.context.vdl > a.context.vdl ? b : a));
 
 /**
  * Returns a placeholder for periods in which there is no writer. It is the state that the most
@@ -122,8 +137,12 @@ const writerIfPromoted = memoize((replica: Replica) => newRecoveringWriter(repli
  */
 function placeholderWriter(world: World): ActorState<Writer> {
   const replicas = instanceIds(world).map((id) => getReplica(world, id));
-  const newest = replicas.reduce((a, b) => (b.context.vdl > a.context.vdl ? b : a));
-  return { context: writerIfPromoted(newest.context), chart: newest.chart, state: newest.state };
+  const { context, chart, state } = newestOf(replicas);
+  // A former writer learns the groups' tails only when it attaches to the next one.
+  const following = replicas.filter((each) => each.state === 'following');
+  const target = replicas.find((each) => each.context.promotion);
+  const informed = (following.length > 0 ? newestOf(following) : target)?.context ?? context;
+  return { context: writerIfPromoted(context)(informed), chart, state };
 }
 
 const isWriter = (found: ActorState<Instance>): found is ActorState<Writer> =>

@@ -2,6 +2,8 @@
 
 import { sum } from 'd3-array';
 import { clickActionFor } from '../../../scenario/acts/click-action.ts';
+import { createWorld } from '../../../scenario/open.ts';
+import type { Run } from '../../../scenario/run.ts';
 import { buildClusterView } from '../../../sim/aurora/view/cluster-view.ts';
 import {
   clientIds,
@@ -32,6 +34,7 @@ import { countCopies, groupIds, RunCopy, trueCounts } from './run-copy.testkit.t
 import { kill } from './runs.testkit.ts';
 
 export interface Moment {
+  readonly run: Run;
   readonly world: World;
   readonly ledger: Ledger;
   readonly advise: Adviser;
@@ -44,7 +47,24 @@ export type Refutation = string | false;
 const NOTICEABLE_US = millis(10);
 const STUCK_US = millis(100);
 
-function refuteCanCommit({ world, ledger }: Moment): Refutation {
+/**
+ * A requested failover changes nothing until its orders arrive, but they overtake any probe. While
+ * the writer's is in flight, this returns the same moment of a run without the request.
+ */
+function withoutOrdersInFlight({ run, world }: Moment): World {
+  const order = world.pending.find(({ message, lost }) => message.type === 'SHUT_DOWN' && !lost);
+  const interventions = run.interventions.filter(
+    ({ act, at }) => act.op !== 'promote' || at.timeUs !== order?.sentUs,
+  );
+  if (interventions.length === run.interventions.length) return world;
+  const copy = new RunCopy(createWorld(run));
+  copy.world.reschedule(interventions);
+  copy.run(world.position.timeUs);
+  return copy.world;
+}
+
+function refuteCanCommit(moment: Moment): Refutation {
+  const [world, { ledger }] = [withoutOrdersInFlight(moment), moment];
   if (!canWrite(world)) return 'a write to every group does not commit';
   if (!canInsert(world)) return 'an INSERT does not commit';
   const isStuck =
@@ -180,8 +200,8 @@ const REFUTERS: Record<ClaimKind, (moment: Moment, claim: Claim) => Refutation> 
   stop: refuteStop,
   wait: refuteWait,
   copies: refuteCopies,
-  'reads-work': ({ world }) =>
-    !someScan(world, ({ rows, isCutOff }) => !!rows || isCutOff) &&
+  'reads-work': (moment) =>
+    !someScan(withoutOrdersInFlight(moment), ({ rows, isCutOff }) => !!rows || isCutOff) &&
     'no instance can read the table',
   'reads-fail': ({ world }) =>
     someScan(world, ({ rows, usedStorageUnaided }) => !!rows && usedStorageUnaided) &&

@@ -15,7 +15,7 @@ const isIn =
 const COUNTS = ['no', 'one', 'two', 'three', 'four', 'five', 'six'];
 
 const PHRASES: readonly Phrase[] = [
-  [/(?<!or be |connection |no commit was )\blost\b(?! its (?:connection|writer))/i, isLoss],
+  [/(?<!or be |connection |no commit was )\blost\b(?! its (?:connection|writer|primary))/i, isLoss],
   [
     /(?<!not |not yet |no |Neither database has )\bcommitted\b|confirmed write: (?<!unconfirmed write: )|The commit survived/,
     isTold,

@@ -33,7 +33,9 @@ const sentencesOf = ({ headline, detail }: { headline: string; detail: string })
 
 function accountAtPlayhead({ app, player }: Page) {
   const { account } = accountFeedOf(app.playing).accountAt(player.position())!;
-  return { account, entry: account.entries.findLast(({ action }) => action?.word === WORD)! };
+  // After a seek back, the account also lists the actions to come, which may write the word again.
+  const past = account.entries.filter(({ isAhead }) => !isAhead);
+  return { account, past, entry: past.findLast(({ action }) => action?.word === WORD)! };
 }
 
 const listedAccount = ({ app }: Page) => accountFeedOf(app.playing).state.getState().account!;
@@ -97,8 +99,8 @@ export const VIEWS = {
   },
   excerpt(page) {
     const { player } = page;
-    const { account } = accountAtPlayhead(page);
-    const [entry, toUs] = [account.entries.at(-1)!, player.position().timeUs];
+    const { account, past } = accountAtPlayhead(page);
+    const [entry, toUs] = [past.at(-1)!, player.position().timeUs];
     // An excerpt is only ever shown at the end of an instant.
     if (player.inspect((world) => world.hasEventBy(endOfInstant(toUs)))) return [];
     const scope = { source: player, account, entry, toUs };

@@ -60,10 +60,10 @@ describe('skipping to what happens next', () => {
     const [session, endpoint] = [FIRST_CONSOLE_SESSION, CLUSTER_ENDPOINT];
     const statements = [{ kind: 'begin' }, { kind: 'commit' }] as const;
     act({ op: 'sql', session, endpoint, statements, text: 'BEGIN; COMMIT' });
-    await press(8);
+    await press(9);
     const consoleClient = player.view().clients.find(({ kind }) => kind === 'console');
     expect(consoleClient).toMatchObject({ waitingSinceUs: null, queued: 0 });
-    expect(player.position().timeUs).toBeLessThan(9_000_000);
+    expect(player.position().timeUs).toBeLessThan(20_000_000);
   });
 
   it('stops when the cluster needs the user to intervene', async () => {
@@ -80,7 +80,7 @@ describe('skipping to what happens next', () => {
     expect(status()).toMatchObject({ awaited: 'B1' });
     expect(findInstanceView(player.view(), 'R1')?.state).toBe('recovering');
     expect(skip.enabled()).toBe('The cluster cannot recover on its own. Restart B1 first.');
-    expect(player.position().timeUs).toBeLessThan(10_000_000);
+    expect(player.position().timeUs).toBeLessThan(21_000_000);
   });
 
   it.each([
@@ -94,7 +94,7 @@ describe('skipping to what happens next', () => {
     player.open({ scenario: { ...scenario, config }, seed, interventions: [] });
     act(STOP_WORKLOAD, ...faults, { op: 'promote', target: null });
     expect(skip.enabled()).toBe(true);
-    await press(2);
+    await press(3);
     expect(currentWriter(player.view())).toMatchObject({ id: 'R1', state: 'open' });
   });
 

@@ -36,7 +36,7 @@ describe('a tour’s link', () => {
         link: '#v1.d.g6opzqzQTc4vyAS2OOBKDIGNMogjTE1MDOEOQUoiUMcAW2sQF0D8agpsdNYCAA&t=8.828ms.1&simple=1',
         caption: 'Count the acks.',
       },
-      { link: '#q=three', caption: 'למה?' },
+      { link: '#q=zone', caption: 'למה?' },
     ];
     expect(
       parse(

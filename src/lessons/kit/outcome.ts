@@ -2,6 +2,7 @@ import type { Act } from '../../sim/aurora/intervention.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { millis } from '../../sim/engine/time.ts';
+import { classifyWriter } from '../../status/cluster/classify.ts';
 import { findFailoverTarget, isFailoverPending } from '../../status/cluster/failover-target.ts';
 import {
   currentWriter,
@@ -62,7 +63,11 @@ export function pauseConditionForAct(view: ClusterView, act: Act, rateUs: number
 }
 
 /** Returns a condition that plays through the failover or restart that the cluster is waiting for. */
-export const untilStatusChanges = (view: ClusterView): PauseCondition =>
-  isFailoverPending(view) && !findRecoveringInstance(view)
-    ? UNTIL_FAILOVER_DONE
+export function untilStatusChanges(view: ClusterView): PauseCondition {
+  const { state } = classifyWriter(view);
+  if (isFailoverPending(view) && !findRecoveringInstance(view)) return UNTIL_FAILOVER_DONE;
+  // While the writer starts, a segment that catches up changes nothing in the status.
+  return state === 'restarting' || state === 'recovering'
+    ? { ...untilNote('volume-opened', RESTART_TIMING.timeoutUs), ...RESTART_TIMING }
     : untilRestarted(1);
+}

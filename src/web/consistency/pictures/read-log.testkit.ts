@@ -1,11 +1,13 @@
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
-import { LOAD_GENERATOR_ID } from '../../../sim/aurora/volume/topology.ts';
+import { INITIAL_WRITER_ID, LOAD_GENERATOR_ID } from '../../../sim/aurora/volume/topology.ts';
 
 /** What the run's events show of the workload's reads, and of the replicas' lags. */
 export class ReadLog {
   /** Null until the driver's list first changes. */
   targets: readonly string[] | null = null;
+  /** The instance behind the cluster endpoint. It gets the reads while the list is empty. */
+  writer: string = INITIAL_WRITER_ID;
   /** The endpoint of each read since then. */
   sent: string[] = [];
   readonly failedUs = new Map<string, number>();
@@ -32,6 +34,7 @@ export class ReadLog {
 
   #readNote(note: AuroraNote, timeUs: number): void {
     if (note.type === 'read-targets') [this.targets, this.sent] = [note.replicas, []];
+    if (note.type === 'endpoint') this.writer = note.writer;
     if (note.type === 'read-failed') this.failedUs.set(note.instance, timeUs);
     if (note.type === 'read-retried') this.retriedUs.set(note.to, timeUs);
     if (note.type === 'vdl') this.#advances.push({ lsn: note.to, timeUs });

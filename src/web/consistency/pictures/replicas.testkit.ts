@@ -82,7 +82,9 @@ function* judgeWire(frame: Frame, id: string): Iterable<Fact> {
   // A step, and an opened machine, leave the workload's reads out.
   if (frame.follows || !frame.shapes.has(`${id}.plate`) || !frame.hasReads) return;
   if (isRecent(frame, frame.log.reads.failedUs.get(id))) return;
-  const isTarget = targetsOf(frame).includes(id);
+  // The endpoint names a demoted writer until its successor has opened the volume.
+  const targets = targetsOf(frame);
+  const isTarget = targets.length > 0 ? targets.includes(id) : frame.log.reads.writer === id;
   const drawn = wire && (wire.dash ? 'broken' : wire.stroke === COLORS.pageStroke);
   yield fact('read wire', id, drawn ?? false, isTarget && (isReachable(frame, id) || 'broken'));
 }

@@ -97,7 +97,7 @@ const SEQUENCES: Readonly<Record<string, readonly Action[]>> = {
   'a step ends where the failover gets blocked': [
     START,
     'Kill the writer',
-    ...Array<Action>(3).fill(NEXT),
+    ...Array<Action>(4).fill(NEXT),
     'Kill Availability Zone B',
     NEXT,
     SUGGESTED_ACTION,

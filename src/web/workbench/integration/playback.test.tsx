@@ -33,7 +33,7 @@ const SLOW_FAILOVER = {
       heartbeatUs: 1_000_000,
       segmentUs: 1_000_000,
       endpointUs: 5_000_000,
-      instanceUs: 23_000_000,
+      instanceUs: 7_000_000,
     },
   },
 };

@@ -69,7 +69,7 @@ describe('failover', () => {
     // The endpoint still points to the failed writer until the control plane detects the failure.
     await advanceMs(1_000);
     expect(readView().endpoint).toMatchObject({ writer: 'W', moving: true });
-    await advanceMs(5_000);
+    await advanceMs(16_000);
     for (let i = 0; i < 50 && readView().endpoint.moving; i++) await advanceMs(100);
     expect(clusterButton(/^Writer R1, healthy/)).toBeVisible();
     expect(clusterButton(/^Replica W, down/)).toBeVisible();
@@ -86,13 +86,13 @@ describe('failover', () => {
     await expectInvariantsHold();
   });
 
-  it('by manual promotion fences the old writer, which rejoins as a replica', async () => {
+  it('by manual promotion restarts the old writer, which rejoins as a replica', async () => {
     await renderWarmedUpRun();
     await chooseMenuItem(/^Replica R1, healthy/, 'Fail over to it');
-    await advanceMs(50);
-    expect(clusterButton(/^Replica W, fenced/)).toBeVisible();
+    await advanceMs(11_050);
+    expect(clusterButton(/^Replica W, restarting/)).toBeVisible();
     expect(readView().endpoint.writer).toBe('R1');
-    await advanceMs(2_000);
+    await advanceMs(3_500);
     expect(clusterButton(/^Replica W, healthy/)).toBeVisible();
     expect(readView().instances.filter(({ role }) => role === 'writer')).toMatchObject([
       { id: 'R1' },
@@ -128,7 +128,7 @@ describe('failover', () => {
     await renderWarmedUpRun({ ui: <SidePanels />, run: 'quiet' });
     await runSql("BEGIN; INSERT INTO orders VALUES (7,'tea')");
     await intervene({ op: 'promote', target: null });
-    await advanceMs(3_000);
+    await advanceMs(15_000);
     expect(await runSql('COMMIT')).toHaveTextContent('the open transaction was rolled back');
     expect(await runSql('SELECT * FROM orders WHERE id = 7')).toHaveTextContent('0 rows');
     await expectInvariantsHold();

@@ -43,6 +43,11 @@ interface RowState {
   readonly isExplained: boolean;
 }
 
+function renderWhy(button: HTMLElement, isShown: boolean, tabIndex: number): void {
+  Object.assign(button, { tabIndex, hidden: !isShown });
+  setText(button, isShown ? 'Why is failover faster?' : '');
+}
+
 function createRow(entry: AccountEntry, actions: EntryActions) {
   let shown = entry;
   let renderedKey = '';
@@ -52,11 +57,7 @@ function createRow(entry: AccountEntry, actions: EntryActions) {
   const toggle = createButton('link', () => shown.action && actions.toggle(shown.action));
   const consequence = createElement('p', undefined);
   const phrase = createElement('div', styles['mysql']);
-  const why = createButton(
-    `link ${styles['why']}`,
-    () => actions.explainFailover?.(),
-    'Why is failover faster?',
-  );
+  const why = createButton(`link ${styles['why']}`, () => actions.explainFailover?.());
   const root = createElement('li', styles['entry'], goTo, toggle, consequence, phrase, why);
   guardDoubleClicks(toggle, () => getText(toggle));
   const render = (next: AccountEntry, state: RowState): void => {
@@ -87,7 +88,7 @@ function createRow(entry: AccountEntry, actions: EntryActions) {
     Object.assign(root.dataset, { status, tone, ahead: String(isAhead) });
     root.toggleAttribute('data-shows-toggle', showsToggle);
     const tabIndex = isTabStop ? 0 : -1;
-    Object.assign(why, { tabIndex, hidden: !isExplained });
+    renderWhy(why, isExplained, tabIndex);
     Object.assign(goTo, { tabIndex, ariaCurrent: isCurrent ? 'true' : null });
     const hidden = !label || (isAhead && status === 'applied');
     Object.assign(toggle, { tabIndex, hidden, ariaLabel: `${label}: ${next.title}` });

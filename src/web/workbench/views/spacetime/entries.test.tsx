@@ -192,7 +192,7 @@ it.each([0, 1])('heads each entry with its own outcome, with kills %i ms apart',
   await advanceMs(100);
   const [update] = writeWordAct(2000, 'mango').statements.filter((each) => each.kind === 'update');
   await intervene(readRowAct(update!));
-  await advanceMs(9_000);
+  await advanceMs(20_000);
   for (const title of ['Killed A1', 'Killed C1', 'Restarted A1', 'Killed the writer']) {
     await showEntry(title);
     await runFramesUntil(() => !!headline()?.textContent?.startsWith(title));

@@ -20,12 +20,10 @@ export function shownView(store: AppStore, stepper: Steps): ViewTab {
 
 /** Shows a view. Steps go on only if they are shown in it already. */
 export function showView(store: AppStore, stepper: Steps, view: ViewTab): void {
-  const shown = shownView(store, stepper);
-  if (!stepper.hasSteps()) store.getState().setTab(view);
-  else if (view === shown) store.getState().closeCourse();
+  if (stepper.hasSteps() && view === shownView(store, stepper)) store.getState().closeCourse();
   else {
     store.getState().setTab(view);
-    stepper.leave(false);
+    if (stepper.hasSteps()) stepper.leave(false);
   }
 }
 

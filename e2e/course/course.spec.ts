@@ -29,7 +29,7 @@ test('the course works by keyboard, and Close restores the question and the focu
   await expect(opener).toBeHidden();
   for (const key of ['Tab', 'Enter', 'ArrowDown']) await page.keyboard.press(key);
   await expect(courseLink(page, 'Where recovery cuts the log')).toBeFocused();
-  await expect(courseLink(page, /^Failover/)).toHaveAttribute('href', '#ch=s12.endpoint');
+  await expect(courseLink(page, /^Rolling back/)).toHaveAttribute('href', '#ch=s11.open');
   await expectAccessibleInBothThemes(page);
   await page.keyboard.press('ControlOrMeta+k');
   await page.getByRole('dialog').getByRole('combobox').press('Escape');

@@ -333,7 +333,7 @@ test('reports the stages that a press plays through', async ({ page, baseURL, ho
     return all;
   });
   await expect(captionOf(frame)).toHaveAttribute('data-caption', HEALTHY_CAPTION);
-  for (let press = 0; press < 9; press++) {
+  for (let press = 0; press < 11; press++) {
     const before = (await captionOf(frame).textContent())!;
     await frame.locator('#main-button').click();
     await expectEventually(captionOf(frame)).not.toHaveText(before);

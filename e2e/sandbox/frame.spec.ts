@@ -77,7 +77,7 @@ for (const { width, height, fontPx, notchPx, minShare } of WINDOWS)
       expect([sizes[0]!.width, sizes[0]!.height].map(Math.round)).toEqual([widthPx, heightPx]);
     }
     for (const [name, section] of Object.entries({
-      zone: 'Go deeper',
+      three: 'Go deeper',
       'practice-vdl': 'Find the VDL',
       log: 'Your own log',
       'read-only': 'Incidents',
@@ -139,7 +139,7 @@ test('with forced colors, a write stepped to its commit marks the steps so far',
     .getByRole('listitem')
     .evaluateAll((steps) => steps.map((step) => getComputedStyle(step).backgroundColor));
   const isMarked = colors.map((color) => color !== colors.at(-1));
-  expect(isMarked).toEqual([...Array(5).fill(true), ...Array(5).fill(false)]);
+  expect(isMarked).toEqual([...Array(5).fill(true), ...Array(7).fill(false)]);
 });
 
 test('an embed on a phone gives half of its published height to the picture', async ({ page }) => {

@@ -8,6 +8,8 @@ import { waitUntilSettled } from '../page-api.ts';
  * explanation.
  */
 const QUESTION_BUDGET = { controls: 16, wordsAround: 70, wordsInPicture: 100 } as const;
+/** The part on failover draws two databases, and a chart below them. */
+const FAILOVER_WORDS_IN_PICTURE = 200;
 
 export const questionCaption = (page: Page) => page.locator('#headline');
 /** The bar's main button, which takes each step and then leads to the next lesson. */
@@ -49,7 +51,11 @@ export async function expectWithinQuestionBudget(page: Page, step?: string): Pro
   const { around, inPicture } = await countWords(page);
   expect.soft(await countControls(page), step).toBeLessThanOrEqual(QUESTION_BUDGET.controls);
   expect.soft(around, step).toBeLessThanOrEqual(QUESTION_BUDGET.wordsAround);
-  expect.soft(inPicture, step).toBeLessThanOrEqual(QUESTION_BUDGET.wordsInPicture);
+  const isFailover = (await questionCaption(page).getAttribute('data-caption'))?.startsWith(
+    'faster.',
+  );
+  const maxWords = isFailover ? FAILOVER_WORDS_IN_PICTURE : QUESTION_BUDGET.wordsInPicture;
+  expect.soft(inPicture, step).toBeLessThanOrEqual(maxWords);
 }
 
 /** The maximum number of steps needed to answer a question. */

@@ -51,12 +51,12 @@ const KEY_TERMS: readonly CaptionTerm[] = [
  */
 const EXAM_ANSWERS = {
   'failures before writes stop': 'quorum.writes-stop',
-  'failures before reads and recovery stop': 'zone.plus-one',
-  'what a write sends': 'write.traffic',
+  'failures before reads and recovery stop': 'failures.overlap',
+  'what a write sends': 'only-log.traffic',
   'how a page is reconstructed': 'page.reconstructed',
   'what a replica does': 'reader.prompt',
   'what a writer crash costs': 'writer.promoted',
-  'how a group is repaired': 'repair.copied',
+  'how a group is repaired': 'repair.done',
   'how a volume grows': 'growth.size',
   'why it beats mirrored MySQL': 'mysql.result',
 };

@@ -127,7 +127,7 @@ test('a moment without a caption uses its headline', async ({ page }) => {
   const { x, width } = (await headline.boundingBox())!;
   expect(x + width).toBeLessThanOrEqual((await bar(page).boundingBox())!.width);
   const headlines = [(await headline.textContent())!];
-  for (const id of [/^(cluster|act)\.(?!writes-stop)/, /^zone\./]) {
+  for (const id of [/^(cluster|act)\.(?!writes-stop)/, /^quorum\./]) {
     await click(page, 'Next moment');
     await expect(headline).toHaveAttribute('data-caption', id);
     headlines.push((await headline.textContent())!);

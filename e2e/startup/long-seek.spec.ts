@@ -160,7 +160,7 @@ for (const [screen, suffix] of [
   }) => {
     await page.addInitScript(holdTimers, 'never');
     const account = new Promise<Route>((resolve) => void page.route(/mount-account.*js/, resolve));
-    await page.goto(failoverLink(10_000_000) + suffix, { waitUntil: 'commit' });
+    await page.goto(failoverLink(21_000_000) + suffix, { waitUntil: 'commit' });
     // The announcement comes after a second, in which the seek could have gone far.
     await expect(announcement(page)).toBeAttached();
     const countEvents = async () => (await readStateWhilePlaying(page)).counters.events;

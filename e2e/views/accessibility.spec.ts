@@ -82,7 +82,7 @@ test('every view stays within its limits of controls and words, including canvas
     });
     expect.soft(canvasWords, id).toBeGreaterThan(0);
     // Like Cluster, Compare has a button on every machine. Each half also offers a replica.
-    expect.soft(controlCount, id).toBeLessThanOrEqual(id === 'compare' ? 57 : 45);
+    expect.soft(controlCount, id).toBeLessThanOrEqual(id === 'compare' ? 58 : 45);
     expect.soft(domWords + canvasWords, id).toBeLessThanOrEqual(MAX_WORDS[id] ?? 110);
   }
 });

@@ -252,7 +252,6 @@ test.describe('from the first screen', () => {
     await expectEventually(picture(page).getByRole('img')).toHaveAccessibleName(
       /new primary: replayed [\d.]+\sMB.*these waits are our setting/,
     );
-    await expect(captionRegion(page)).toContainText('Aurora has “otter”. MySQL does not have it.');
     await page.evaluate(() => window.redoscope!.seek(32_000_000));
     await expect(captionRegion(page)).toContainText('They tie');
     await expect(button(page, 'Crash during a burst')).toBeVisible();

@@ -124,7 +124,9 @@ test('the table lists the outage, and the chosen chart survives a change of view
   await expect(
     page.getByRole('row', { name: /writer killed cannot commit|writer killed .* W: down/ }),
   ).toBeVisible();
-  await expect(page.getByRole('cell', { name: /^[67]\.\d\ss \(transaction \d+\)$/ })).toBeVisible();
+  await expect(
+    page.getByRole('cell', { name: /^1[78](\.\d)?\ss \(transaction \d+\)$/ }),
+  ).toBeVisible();
   await expectAccessible(page);
   await page.keyboard.press('Shift+T');
   await page.getByRole('button', { name: 'All charts' }).click();

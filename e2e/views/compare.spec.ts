@@ -256,7 +256,7 @@ test.describe('from the first screen', () => {
     await expect(captionRegion(page)).toContainText('They tie');
     await expect(button(page, 'Crash during a burst')).toBeVisible();
     await button(page, 'Learn why').click();
-    await expect(page).toHaveURL(/q=failover/);
+    await expect(page.getByText(/^Part .* · Why is failover faster/)).toBeAttached();
   });
 
   test('a phone crashes both during a burst, steps by key, and tries another size', async ({

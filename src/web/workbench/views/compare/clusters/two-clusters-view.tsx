@@ -170,12 +170,16 @@ export function TwoClustersView({
     };
     paint();
     api.setDisplayList(() => shown.host.displayList());
+    let isMounted = true;
+    // Playback paints every frame anyway. MySQL must follow an act first, or its half would be stale.
+    const paintIfPaused = () =>
+      isMounted && player.state() === 'paused' && mirrored.isCaughtUp && paint();
     const subscriptions = [
       mirrored.subscribe(paint),
-      // Playback paints every frame anyway.
-      accountFeedOf(page.playing).state.subscribe(() => player.state() === 'paused' && paint()),
+      accountFeedOf(page.playing).state.subscribe(() => queueMicrotask(paintIfPaused)),
     ];
     return () => {
+      isMounted = false;
       for (const unsubscribe of subscriptions) unsubscribe();
     };
   });

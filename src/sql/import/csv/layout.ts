@@ -6,7 +6,8 @@ import { isMissing } from './cell-kind.ts';
 import { chooseTableStart, commonWidth, repeatsHeader } from './header.ts';
 import { type CsvRecord, filledCells, isFilled, textAt, usedWidth } from './records.ts';
 import { formatSome, type Report } from './report.ts';
-import { dropSummaryRows } from './summary-rows.ts';
+import { findSummaryRows } from './summary-rows.ts';
+import { dropSuspects, type Suspects } from './suspect-rows.ts';
 
 export interface Layout {
   readonly header: CsvRecord | null;
@@ -30,29 +31,43 @@ function isComment(record: CsvRecord, width: number): boolean {
 }
 
 /**
- * Returns the rows that were commented out, such as `#XX,Exton`. They could also be data, which is
- * likelier if the file has no other comments or if most rows start with `#`.
+ * Suspects the rows that look commented out, such as `#XX,Exton`. They are likelier data if the file
+ * has no other comments or if most rows start with `#`.
  */
-function chooseCommentedRows(rows: readonly CsvRecord[], hasComments: boolean, report: Report) {
+function findCommentedRows(rows: readonly CsvRecord[], hasComments: boolean): Suspects {
   const marked = rows.filter(
     ({ cells: [first] }) =>
       first?.text.startsWith('#') && first.form !== 'quoted' && !isMissing(first.text),
   );
-  if (marked.length === 0 || marked.length === rows.length) return [];
-  const readings = [
-    { value: 'keep', label: 'Read as data', outcome: 'Such lines were read as data.', result: [] },
-    {
-      value: 'skip',
-      label: 'Skip as comments',
-      outcome: 'Such lines were skipped as comments.',
-      result: marked,
-    },
-  ];
-  return report.choose(
-    'comments',
-    `Line ${marked[0]?.line} starts with “#”.`,
-    hasComments && 2 * marked.length <= rows.length ? readings.toReversed() : readings,
-  );
+  return {
+    id: 'commented-rows',
+    description: 'comments',
+    rows: marked.length === rows.length ? [] : marked,
+    isLikelyData: !hasComments || 2 * marked.length > rows.length,
+  };
+}
+
+/** Suspects the titles, comments, repeated headers and summaries among the lines of a table. */
+function findSuspects(
+  lines: readonly CsvRecord[],
+  header: CsvRecord | null,
+  titles: readonly CsvRecord[],
+  comments: ReadonlySet<CsvRecord>,
+): readonly Suspects[] {
+  const groups: Suspects[] = [];
+  let rest = lines;
+  const add = (suspects: Suspects): void => {
+    const rows = new Set(suspects.rows);
+    groups.push(suspects);
+    rest = rest.filter((each) => !rows.has(each));
+  };
+  const addCertain = (id: string, matches: (record: CsvRecord) => boolean): void =>
+    add({ id, description: id, rows: rest.filter(matches), isCertain: true });
+  addCertain('titles', (each) => titles.includes(each));
+  addCertain('comments', (each) => comments.has(each));
+  addCertain('repeated headers', (each) => header !== null && repeatsHeader(each, header));
+  add(findCommentedRows(rest, comments.size > 0));
+  return [...groups, ...findSummaryRows(rest, header !== null)];
 }
 
 /** Removes the records that match and reports their lines. */
@@ -118,23 +133,14 @@ export function findLayout(
   const { index, hasHeader } = chooseTableStart(records, report);
   const header = (hasHeader && records[index]) || null;
   report.addFact('Header', header ? `Line ${header.line}` : 'None');
-  report.addLines('Title lines skipped', records.slice(0, index));
-  const body = skip(
-    records.slice(header ? index + 1 : index),
-    (each) => header !== null && repeatsHeader(each, header),
-    'Repeated headers skipped',
-    report,
+  // Without a header, nothing marks where the table starts, so a title could be its first row.
+  const firstLine = header ? header.line + 1 : (records[0]?.line ?? 0);
+  const isAbove = (each: CsvRecord) => each !== header && each.line < firstLine;
+  const lines = skip(content, isAbove, 'Lines above the table skipped', report).filter(
+    (each) => each !== header,
   );
-  for (const row of chooseCommentedRows(body, comments.size > 0, report)) comments.add(row);
-  report.addLines(
-    'Comments skipped',
-    content.filter((each) => comments.has(each)),
-  );
-  const rows = dropSummaryRows(
-    body.filter((each) => !comments.has(each)),
-    hasHeader,
-    report,
-  );
+  const suspects = findSuspects(lines, header, records.slice(0, index), comments);
+  const rows = dropSuspects(lines, header, suspects, report);
   const problem = checkWidths(header, rows, report);
   if (problem !== null) return err(problem);
   if (rows.length === 0) report.addFact('Rows', 'None: the file has only a header');

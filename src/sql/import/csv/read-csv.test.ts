@@ -130,20 +130,20 @@ describe('column types', () => {
 
 describe('layout', () => {
   it.each([
-    ['Sales,,⏎id,name,qty⏎1,a,9⏎2,b,8', 'Title lines skipped: Line 1'],
-    ['Account:,12⏎,,⏎id,name,qty⏎1,a,9⏎2,b,8', 'Title lines skipped: Line 1'],
-    ['# a, "b" c⏎id,name,qty⏎1,a,9⏎#2⏎2,b,8', 'Comments skipped: Lines 1 and 4'],
-    ['id,name,qty⏎1,a,9⏎2,b,8⏎# Closed⏎#3,c⏎#4,d,7', 'Comments skipped: Lines 4, 5, and 6'],
+    ['Sales,,⏎id,name,qty⏎1,a,9⏎2,b,8', 'Lines above the table skipped: Line 1'],
+    ['Account:,12⏎,,⏎id,name,qty⏎1,a,9⏎2,b,8', 'Lines above the table skipped: Line 1'],
+    ['# a, "b" c⏎id,name,qty⏎1,a,9⏎#2⏎2,b,8', 'Skipped as comments: Line 4'],
+    ['id,name,qty⏎1,a,9⏎2,b,8⏎# Closed⏎#3,c⏎#4,d,7', 'Skipped as comments: Lines 5 and 6'],
     ['id,name,qty⏎1,a,9⏎ ⏎,,⏎2,b,8', 'Empty lines skipped: Lines 3 and 4'],
     [',id,name,,qty,⏎,1,a,,9,⏎,2,b,,8,', 'Empty columns skipped: Columns 1, 4, and 6'],
-    ['id,name,qty⏎1,a,9⏎id,name,qty⏎2,b,8', 'Repeated headers skipped: Line 3'],
+    ['id,name,qty⏎1,a,9⏎id,name,qty⏎2,b,8', 'Skipped as repeated headers: Line 3'],
     ['|id|name|qty|⏎|---|---|---|⏎|1|a|9|⏎|2|b|8|', 'Divider lines skipped: Line 2'],
     ['id,name,qty⏎1,a,9,⏎2,b,8', 'Extra empty cells (ignored): Line 2'],
-    ['a,b,c⏎d,e,f⏎⏎id,name,qty⏎1,a,9⏎2,b,8', 'Title lines skipped: Lines 1 and 2'],
-    ['Item,Item,Stock⏎id,name,qty⏎1,a,9⏎2,b,8', 'Title lines skipped: Line 1'],
+    ['a,b,c⏎d,e,f⏎⏎id,name,qty⏎1,a,9⏎2,b,8', 'Lines above the table skipped: Lines 1 and 2'],
+    ['Item,Item,Stock⏎id,name,qty⏎1,a,9⏎2,b,8', 'Lines above the table skipped: Line 1'],
     ['id,name,qty⏎,,kg⏎1,a,9⏎2,b,8', 'Skipped as units or a second header: Line 2'],
     ['id,name,qty⏎1,a,9⏎Subtotal,,9⏎2,b,8', 'Skipped as subtotals: Line 3'],
-    ['id,name,qty⏎1,a,9⏎2,b,8⏎,,17', 'Skipped as a total or a footer: Line 4'],
+    ['id,name,qty⏎1,a,9⏎2,b,8⏎Average,,8.5⏎Max,,9', 'Skipped as statistics: Lines 4 and 5'],
     [
       'id,name,qty⏎1,a,9⏎2,b,8⏎Total,,17⏎Source: us',
       'Skipped as a total or a footer: Lines 4 and 5',
@@ -219,8 +219,7 @@ describe('ambiguous files', () => {
     ['1,Ann⏎2,Bob', "(1, 'Ann') (2, 'Bob')", "(2, 'Bob')"],
     ['Ann,Rome⏎Bob,Oslo', "(1, 'Bob', 'Oslo')", "(1, 'Ann', 'Rome') (2, 'Bob', 'Oslo')"],
     ['tag,n⏎a,1⏎#b,2', "(1, 'a', 1) (2, '#b', 2)", "(1, 'a', 1)"],
-    ['# Tags⏎tag,n⏎a,1⏎#b,2', "(1, 'a', 1)", "(1, 'a', 1) (2, '#b', 2)"],
-    ['item,n⏎a,1⏎Total,1', "(1, 'a', 1)", "(1, 'a', 1) (2, 'Total', 1)"],
+    ['id,n⏎1,1⏎Total,1', '(1, 1)', "(1, '1', 1) (2, 'Total', 1)"],
     ['"id,v"⏎"1,a"⏎"2,b"', "(1, 'a') (2, 'b')", "(1, '1,a') (2, '2,b')"],
     ['Preis⏎9,50⏎10,25', "(1, '9.50') (2, '10.25')", '(9, 50) (10, 25)'],
   ])('takes the likelier reading of %j and offers the other', (text, likelier, other) => {
@@ -309,22 +308,36 @@ it.each([
   expect(typeof outcome === 'string' ? outcome : outcome?.flat()).toEqual(values);
 });
 
-describe('rows of statistics', () => {
-  const GRADES = 'name,score⏎Ann,90⏎Bob,81⏎Cy,80⏎';
-
-  it.each(['Average,83.67', 'Total,251⏎Class average:,84', 'Mean,83.7⏎Median,81⏎Max,90'])(
-    'skips %j below the data',
-    (footer) => {
-      const { table, choiceIds } = read(GRADES + footer);
-      expect([table.rows.length, choiceIds]).toEqual([3, ['statistics']]);
-    },
-  );
-
+describe('a row that fits its columns', () => {
   it.each([
-    ['Average,12', ['statistics']],
-    ['Max,90', []],
-  ])('keeps %j, which is not the mean of the data', (last, choices) => {
-    const { table, choiceIds } = read(GRADES + last);
-    expect([table.rows.length, choiceIds]).toEqual([4, choices]);
+    ['brand,price⏎Shell,1.85⏎Aral,1.82⏎Total,1.79', 3, 2],
+    ['item,n⏎a,1⏎b,2⏎Total,3', 3, 2],
+    ['item,n,note⏎a,1⏎b,2,x⏎Total,3', 3, 2],
+    ['code,n⏎1,1⏎2,2⏎B7,4⏎Total,7', 4, 3],
+    ['id,name,qty⏎1,a,9⏎2,b,8⏎,,17', 3, 2],
+    ['film,n⏎Up,1⏎It,2⏎Total Recall,3', 3, 2],
+    ['item,n⏎a,1⏎Subtotal,1⏎b,2', 3, 2],
+    ['name,score⏎Ann,90⏎Bob,80⏎Mean,85⏎Max,90', 4, 2],
+    ['name,score⏎Ann,90⏎Bob,80⏎⏎Mary Ann,', 3, 2],
+    ['a,b⏎-,-⏎1,2⏎3,4', 3, 2],
+    ['# Tags⏎tag,n⏎a,1⏎#b,2', 2, 1],
+    ['name,n⏎a,1⏎# of users,⏎b,2', 3, 2],
+    ['name,city⏎Ann,Rome⏎name,city⏎Bob,Oslo', 3, 2],
+  ])('is imported from %j, and the user may skip it', (text, all, fewer) => {
+    const { table, choices } = read(text);
+    const { id, alternatives } = choices.at(-1)!;
+    const skipped = read(text, { [id]: alternatives[0]!.value }).table;
+    expect([table.rows.length, skipped.rows.length]).toEqual([all, fewer]);
+  });
+
+  it('is no title in a file without a header', () => {
+    expect(read('Ann,,⏎Bob,1,2⏎Cy,3,4', { header: 'none' }).table.rows).toHaveLength(3);
+    expect(read('Sales,,⏎1,1,2⏎2,3,4', { header: 'none' }).table.rows).toHaveLength(2);
+  });
+
+  it('stays although the note below it is skipped', () => {
+    expect(read('brand,price⏎Shell,2⏎Total,1⏎⏎Source: us').rows).toBe(
+      "(1, 'Shell', 2) (2, 'Total', 1)",
+    );
   });
 });

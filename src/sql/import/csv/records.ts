@@ -120,6 +120,8 @@ export const isFilled = ({ text }: Cell): boolean => text.trim() !== '';
 
 export const filledCells = ({ cells }: CsvRecord): readonly Cell[] => cells.filter(isFilled);
 
+export const labelOf = (row: CsvRecord): string => filledCells(row)[0]?.text.trim() ?? '';
+
 /** Returns the trimmed text of a cell, or an empty string if the record is too short. */
 export const textAt = ({ cells }: CsvRecord, column: number): string =>
   cells[column]?.text.trim() ?? '';

@@ -1,11 +1,10 @@
-/** Finds rows inside a table that are not data: units, totals, statistics and footers. */
-import { mean, sum } from 'd3-array';
-import { plural } from '../../../text/format.ts';
+/** Finds rows inside a table that may not be data: units, totals, statistics and footers. */
+import { sum } from 'd3-array';
 import { cellKind, columnKind, isTyped, isTypedKind } from './cell-kind.ts';
 import { compareWithColumns } from './header.ts';
 import { DECIMAL_MARKS, parseNumber } from './numbers.ts';
-import { type CsvRecord, filledCells, textAt } from './records.ts';
-import { formatLines, quoteText, type Report } from './report.ts';
+import { type CsvRecord, filledCells, labelOf, textAt } from './records.ts';
+import type { Suspects } from './suspect-rows.ts';
 
 const TOTAL_WORD =
   '(?:(?:grand |sub[- ]?)?total(?:s|e|es)?|totaal|sum|suma|somme|(?:zwischen|gesamt)?summe|gesamt(?:ergebnis)?|итого|合計|合计|总计)';
@@ -22,8 +21,6 @@ const ROW_COUNT = /^\(?\d+ rows?\b/;
 const MAX_FOOTER_ROWS = 10;
 const SAMPLE_ROWS = 20;
 const SAMPLE_COLUMNS = 40;
-
-const labelOf = (row: CsvRecord): string => filledCells(row)[0]?.text.trim() ?? '';
 
 const hasTotalLabel = (row: CsvRecord): boolean =>
   TOTAL_LABEL.test(labelOf(row)) &&
@@ -67,28 +64,14 @@ function findFooter(rows: readonly CsvRecord[]): readonly CsvRecord[] {
   return rows.slice(end);
 }
 
-/** True if a cell of the row is the mean of the cells above it, rounded to the cell's digits. */
-function isMeanOf(row: CsvRecord, above: readonly CsvRecord[]): boolean {
-  return row.cells.slice(0, SAMPLE_COLUMNS).some((_, column) =>
-    DECIMAL_MARKS.some((mark) => {
-      const textIn = (each: CsvRecord) => parseNumber(textAt(each, column), mark)?.text;
-      const text = textIn(row);
-      const exact = mean(above, (each) => Number(textIn(each)));
-      const lastDigit = Number(`1e-${text?.split('.')[1]?.length ?? 0}`);
-      return Math.abs(Number(text) - Number(exact)) <= lastDigit / 2 + 1e-9;
-    }),
-  );
-}
-
 /** Suspects the last rows if they are labeled as statistics, as in a gradebook. */
-function findStatistics(rows: readonly CsvRecord[]): Pick<Suspects, 'rows' | 'isLikelyData'> {
+function findStatistics(rows: readonly CsvRecord[]): readonly CsvRecord[] {
   const isStatistic = (row: CsvRecord) =>
     [MEAN_LABEL, STATISTIC_LABEL, TOTAL_LABEL].some((label) => label.test(labelOf(row)));
   const end = rows.findLastIndex((row) => !isStatistic(row)) + 1;
-  const [above, last] = [rows.slice(0, end), rows.slice(end)];
-  const meanRow = last.find((row) => MEAN_LABEL.test(labelOf(row)));
-  if (meanRow === undefined || end === 0 || last.length > MAX_FOOTER_ROWS) return { rows: [] };
-  return { rows: last, isLikelyData: !isMeanOf(meanRow, above) };
+  const last = rows.slice(end);
+  const hasMean = last.some((row) => MEAN_LABEL.test(labelOf(row)));
+  return hasMean && end > 0 && last.length <= MAX_FOOTER_ROWS ? last : [];
 }
 
 /** Suspects the first row if it has no number or date where the other rows have them. */
@@ -104,49 +87,18 @@ function findUnits(rows: readonly CsvRecord[]): Pick<Suspects, 'rows' | 'isLikel
   };
 }
 
-interface Suspects {
-  readonly id: string;
-  readonly description: string;
-  readonly rows: readonly CsvRecord[];
-  readonly isLikelyData?: boolean;
-}
-
-/** Offers to skip or keep the suspect rows, and returns the rows that remain. */
-function chooseRows(all: readonly CsvRecord[], suspects: Suspects, report: Report) {
-  const { id, description, rows, isLikelyData } = suspects;
-  if (rows[0] === undefined) return all;
-  const lines = formatLines(rows);
-  const subject = plural(rows.length, 'It was', 'They were');
-  const object = lines.toLowerCase();
-  const candidates = [
-    { value: 'skip', label: `Skip ${object}`, outcome: `${subject} skipped.`, result: true },
-    { value: 'keep', label: `Import ${object}`, outcome: `${subject} imported.`, result: false },
-  ];
-  const ambiguity = `${lines} (${quoteText(labelOf(rows[0]))}) could be ${description} rather than data.`;
-  if (!report.choose(id, ambiguity, isLikelyData ? candidates.reverse() : candidates)) return all;
-  report.addLines(`Skipped as ${description}`, rows);
-  const skipped = new Set(rows);
-  return all.filter((row) => !skipped.has(row));
-}
-
-/** Returns the rows without those that are likely not data. The user can reverse each guess. */
-export function dropSummaryRows(
-  rows: readonly CsvRecord[],
-  hasHeader: boolean,
-  report: Report,
-): readonly CsvRecord[] {
+export function findSummaryRows(rows: readonly CsvRecord[], hasHeader: boolean): Suspects[] {
   const units = findUnits(hasHeader ? rows : []);
   const footer = findFooter(rows);
   const body = rows.slice(0, rows.length - footer.length);
   const statistics = findStatistics(body);
-  const totals = body.slice(0, body.length - statistics.rows.length).filter(hasTotalLabel);
+  const totals = body.slice(0, body.length - statistics.length).filter(hasTotalLabel);
   // In statistical tables, "Total" is often a category like any other.
   const isLikelyData = !totals.every((row) => SUBTOTAL_LABEL.test(labelOf(row)));
-  const groups: readonly Suspects[] = [
+  return [
     { id: 'units', description: 'units or a second header', ...units },
     { id: 'subtotals', description: 'subtotals', rows: totals, isLikelyData },
-    { id: 'statistics', description: 'statistics', ...statistics },
+    { id: 'statistics', description: 'statistics', rows: statistics },
     { id: 'footer', description: 'a total or a footer', rows: footer },
   ];
-  return groups.reduce((rest, suspects) => chooseRows(rest, suspects, report), rows);
 }

@@ -32,12 +32,10 @@ export interface RequestRef {
 export const isTypedSelection = (selection: string | null): boolean =>
   parseRequests(selection).at(-1)?.kind === 'statement';
 
-/** Release 1.2 wrote `o` for a statement that was typed in “Try your own”. */
 export const parseRequests = (selection: string | null): readonly RequestRef[] =>
-  [...(selection ?? '').replaceAll('o', LETTERS.statement).matchAll(/([a-z])([1-9]\d*)/g)].flatMap(
-    ([, letter, count]) =>
-      KINDS.filter((kind) => LETTERS[kind] === letter).map((kind) => ({
-        kind,
-        count: Number(count),
-      })),
+  [...(selection ?? '').matchAll(/([a-z])([1-9]\d*)/g)].flatMap(([, letter, count]) =>
+    KINDS.filter((kind) => LETTERS[kind] === letter).map((kind) => ({
+      kind,
+      count: Number(count),
+    })),
   );

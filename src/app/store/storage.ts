@@ -2,10 +2,10 @@ import { LABEL_DENSITIES, type LabelDensity } from '../../graphics/scene/drawing
 import { PALETTE_NAMES, type PaletteName } from '../../graphics/scene/theme/palettes.ts';
 import type { LessonName } from '../../lessons/names.ts';
 import {
-  publishedName,
-  restoreProgress,
-  restoreQuestionName,
-} from '../../lessons/released/restore.ts';
+  CURRENT_SETTINGS_MARK,
+  restoreSettings,
+  toRecord,
+} from '../../lessons/released/settings.ts';
 import type { PaceMode } from '../player/pace-mode.ts';
 import { SETTINGS_STORAGE_KEY } from './raw-settings.ts';
 
@@ -30,7 +30,6 @@ interface PanelSettings {
 export const THEMES = ['system', 'light', 'dark'] as const;
 const MOTIONS = ['system', 'full', 'reduced'] as const;
 const VERBOSITIES = ['milestones', 'off', 'every step'] as const;
-/** Up to 1.2, saving any setting also stored the default pace, `steady`. That is read as `auto`. */
 const PACES: readonly [PaceMode, ...PaceMode[]] = ['auto', 'guided', 'constant'];
 const TIME_SCALES = ['time', 'beats'] as const;
 export const DEFAULT_PANEL_PERCENT = 24.5;
@@ -84,11 +83,6 @@ interface ChapterProgress {
 /** Bounds the stored list. The chapters have fewer steps than this. */
 const MAX_STORED_STEPS = 400;
 
-type UnknownRecord = Readonly<Record<string, unknown>>;
-
-const toRecord = (value: unknown): UnknownRecord =>
-  typeof value === 'object' && value !== null ? { ...value } : {};
-
 const parseChoice = <const T extends string>(options: readonly [T, ...T[]], value: unknown): T =>
   options.find((option) => option === value) ?? options[0];
 
@@ -97,38 +91,19 @@ const parsePanelPercent = (size: unknown): number => {
   return typeof size === 'number' && size >= min && size <= max ? size : DEFAULT_PANEL_PERCENT;
 };
 
-/**
- * Parses `panel`, or else migrates the legacy `panels` field, which describes a collapsible column
- * on each side.
- */
-function parsePanelSettings({ panel, panels }: UnknownRecord): PanelSettings {
-  if (panel !== undefined) {
-    const { open, size, isChosen } = toRecord(panel);
-    const openPanel = open === null ? null : PANEL_NAMES.find((name) => name === open);
-    return {
-      open: openPanel === undefined ? 'inspect' : openPanel,
-      size: parsePanelPercent(size),
-      ...(isChosen === true && openPanel !== undefined && { isChosen }),
-    };
-  }
-  const { console, inspector } = toRecord(panels);
-  const isCollapsed = (side: unknown): boolean => toRecord(side)['collapsed'] === true;
-  const left = isCollapsed(console) ? null : 'sql';
+function parsePanelSettings(panel: unknown): PanelSettings {
+  const { open, size, isChosen } = toRecord(panel);
+  const openPanel = open === null ? null : PANEL_NAMES.find((name) => name === open);
   return {
-    open: isCollapsed(inspector) ? left : 'inspect',
-    size: parsePanelPercent(toRecord(inspector)['size']),
+    open: openPanel === undefined ? 'inspect' : openPanel,
+    size: parsePanelPercent(size),
+    ...(isChosen === true && openPanel !== undefined && { isChosen }),
   };
 }
 
-function parseProgress(fields: UnknownRecord): Pick<UserSettings, 'seen' | 'story'> {
-  const { seen, done, last } = restoreProgress(fields, toRecord(fields['story']));
-  return { story: { done: done.slice(0, MAX_STORED_STEPS), last }, seen };
-}
-
-function parseMiss(value: unknown): readonly MissedPrediction[] {
-  const { question: name, isFollowUp, prompt, verdict } = toRecord(value);
-  const question = restoreQuestionName(name);
-  return question && typeof prompt === 'string' && typeof verdict === 'string'
+function parseMiss(question: LessonName, fields: unknown): readonly MissedPrediction[] {
+  const { isFollowUp, prompt, verdict } = toRecord(fields);
+  return typeof prompt === 'string' && typeof verdict === 'string'
     ? [{ question, isFollowUp: isFollowUp === true, prompt, verdict }]
     : [];
 }
@@ -148,9 +123,8 @@ const parseNumberRecord = (value: unknown): Readonly<Record<string, number>> =>
 function sanitizeSettings(value: unknown): UserSettings {
   const fields = toRecord(value);
   const { theme, palette, labels, motion, singleKeys, verbosity, pace, timeScale } = fields;
+  const { seen, done, last, misses, panel } = restoreSettings(fields);
   return {
-    // If this field is missing, the settings were saved before the sandbox existed, so keep
-    // opening the workbench for that user.
     simple: fields['simple'] === true,
     theme: parseChoice(THEMES, theme),
     palette: parseChoice(PALETTE_NAMES, palette),
@@ -160,10 +134,11 @@ function sanitizeSettings(value: unknown): UserSettings {
     verbosity: parseChoice(VERBOSITIES, verbosity),
     pace: parseChoice(PACES, pace),
     timeScale: parseChoice(TIME_SCALES, timeScale),
-    ...parseProgress(fields),
-    misses: Array.isArray(fields['misses']) ? fields['misses'].flatMap(parseMiss) : [],
+    story: { done: done.slice(0, MAX_STORED_STEPS), last },
+    seen,
+    misses: misses.flatMap((miss) => parseMiss(miss.question, miss.fields)),
     prices: parseNumberRecord(fields['prices']),
-    panel: parsePanelSettings(fields),
+    panel: parsePanelSettings(panel),
   };
 }
 
@@ -192,14 +167,8 @@ function parseSettings(text: string | null): UserSettings {
   }
 }
 
-/** A tab that still runs an earlier release reads the same storage, so it keeps the released names. */
 const formatSettings = (settings: UserSettings): string =>
-  JSON.stringify({
-    ...settings,
-    seen: settings.seen.map(publishedName),
-    misses: settings.misses.map((miss) => ({ ...miss, question: publishedName(miss.question) })),
-    listsEveryPart: true,
-  });
+  JSON.stringify({ ...settings, ...CURRENT_SETTINGS_MARK });
 
 /**
  * Creates the settings storage on top of `localStorage`. It takes a getter because even accessing

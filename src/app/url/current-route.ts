@@ -5,7 +5,7 @@ import type { Route, RunRoute } from './route.ts';
 
 /** Selects what a link includes in addition to the run. */
 export interface LinkIncludeFlags {
-  /** The view, the selection, the focused protection group and the Fleet view's settings. */
+  /** The view, the selection and the focused protection group. */
   readonly view: boolean;
   /** The playback rate. */
   readonly rate: boolean;

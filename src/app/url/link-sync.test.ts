@@ -90,7 +90,7 @@ describe('views', () => {
     frames.advance(2_000);
     app.store.getState().setTab('log');
     await app.links.settled();
-    app.store.getState().setTab('fleet');
+    app.store.getState().setTab('metrics');
     await app.links.settled();
     expect(address.fragments).toHaveLength(3);
     app.player.seek({ timeUs: 9_000, n: 0 });
@@ -135,54 +135,6 @@ describe('a link', () => {
     ]);
     expect(store.getState().selection).toEqual({ kind: 'segment', id: '0/c' });
     expect(store.getState().focusGroup).toBe('all');
-  });
-
-  it('restores the size of the Fleet view, or the default if it has none', async () => {
-    const { app } = await createTestApp();
-    app.store.getState().setTab('fleet');
-    app.store.getState().setFleetScale(26_215);
-    const link = app.links.currentLink();
-    const other = await createTestApp({ hash: link.slice(link.indexOf('#')) });
-    expect(other.app.store.getState()).toMatchObject({
-      tab: 'fleet',
-      fleetScale: 26_215,
-    });
-    expect(other.app.links.currentLink()).toBe(link);
-    app.store.getState().setFleetScale('live');
-    const minimal = app.links.currentLink();
-    expect(other.app.links.open(minimal)).toBe(true);
-    expect(other.app.store.getState().fleetScale).toBe('live');
-  });
-
-  it('opens the size and the layout that the Fleet view no longer offers', async () => {
-    const hash = encodeLink({ ...DEFAULT_LINK, ui: { view: 'fleet', fleet: 64, form: 'matrix' } });
-    const { app } = await createTestApp({ hash });
-    expect(app.store.getState()).toMatchObject({ tab: 'fleet', fleetScale: 64, toasts: [] });
-  });
-
-  it.each([
-    [{ fleet: 1e9 }, /unknown fleet size/],
-    [{ fleet: '64' }, /unknown fleet size/],
-    [{ fleet: null }, /unknown fleet size/],
-  ])('falls back to the live fleet and reports the problem for %j', async (ui, message) => {
-    const hash = encodeLink({ ...DEFAULT_LINK, ui });
-    const { app } = await createTestApp({ hash });
-    expect(app.store.getState().fleetScale).toBe('live');
-    expect(app.store.getState().toasts.map(({ text }) => text)).toEqual([
-      expect.stringMatching(message),
-    ]);
-  });
-
-  it('in the address bar is updated when the fleet size changes', async () => {
-    const { app, address, frames } = await createTestApp();
-    app.player.pause();
-    frames.advance(2_000);
-    const before = address.hash;
-    app.store.getState().setFleetScale(1_024);
-    frames.advance(2_000);
-    expect(address.hash).not.toBe(before);
-    const other = await createTestApp({ hash: address.hash });
-    expect(other.app.store.getState().fleetScale).toBe(1_024);
   });
 
   it('names the stepped write, unless it starts from the beginning or playing', async () => {

@@ -1,11 +1,6 @@
 /** Converts the view settings of a screen, such as its selection and panel, to and from a link. */
 
 import { replaySettings } from '../../analysis/experiments/replay-settings.ts';
-import {
-  CHART_IDS,
-  RANGE_LENGTHS_US,
-  type TimeRangeLength,
-} from '../../analysis/metrics/chart-options.ts';
 import { isFault } from '../../scenario/acts/acts.ts';
 import type { LinkUiSettings } from '../../scenario/links/payload.ts';
 import type { Run } from '../../scenario/run.ts';
@@ -36,31 +31,25 @@ function parseViewZoom(text: unknown): ViewZoom {
   return { scale, x, y, entry: parts[3] };
 }
 
-const formatRange = (range: TimeRangeLength): string =>
-  typeof range === 'number' ? `${range / 1000}ms` : range;
-
 /** Converts the view state to link parameters, omitting default values. */
 export function linkUiFromState(state: AppState): LinkUiSettings {
-  const { screen, selection, focusGroup, focusPinned, fleetScale, isSimpleView } = state;
+  const { screen, selection, focusGroup, focusPinned, isSimpleView } = state;
   const cam = formatViewZoom(state.viewZoom);
   return {
     ...(selection && { sel: formatSelection(selection) }),
     ...(state.opened !== undefined && { open: formatOpened(state.opened) }),
     ...(focusPinned && canFocus(screen, focusGroup) && { pg: focusGroup }),
-    ...(fleetScale !== 'live' && { fleet: fleetScale }),
     ...(cam !== '' && { cam }),
     ...(!isSimpleView && workbenchUi(state)),
   };
 }
 
 function workbenchUi(state: AppState): LinkUiSettings {
-  const { tab, labQuery, asTable, followedTxn, selection, metricsChart, metricsRange } = state;
+  const { tab, labQuery, asTable, followedTxn, selection } = state;
   const implied = impliedPanel(selection !== null);
   const panel = implied ? activePanel(state) : state.panel;
   return {
     ...(tab === 'lab' && labQuery !== '' && { lab: labQuery }),
-    ...(metricsChart !== 'tracks' && { chart: metricsChart }),
-    ...(metricsRange !== 'auto' && { range: formatRange(metricsRange) }),
     ...(panel !== implied && { panel: panel ?? 'none' }),
     ...(asTable && { table: true }),
     ...(followedTxn !== null && { txn: followedTxn }),
@@ -79,11 +68,8 @@ const isIndexBelow = (value: unknown, limit: number): value is number =>
   typeof value === 'number' && Number.isInteger(value) && value >= 0 && value < limit;
 
 /** Parses a question's slider positions. An empty entry becomes -1, the default. */
-export function sliderStepsFromLink({ set, hints }: LinkUiSettings): readonly number[] {
-  if (typeof set === 'string') return set.split(',').map((step) => Number(step || -1));
-  // Earlier releases stored a puzzle's hints under their own key.
-  return typeof hints === 'number' ? [hints] : [];
-}
+export const sliderStepsFromLink = ({ set }: LinkUiSettings): readonly number[] =>
+  typeof set === 'string' ? set.split(',').map((step) => Number(step || -1)) : [];
 
 /** Applies a link's view settings, playback rate and theme to its screen, which must be open. */
 export function applyLinkUi(
@@ -122,13 +108,9 @@ function impliedLabQuery(run: Run): string {
 }
 
 function applyWorkbenchUi({ screen, run, ui }: RunRoute, state: AppState): void {
-  const { lab, table, txn, workload, chart, range } = ui;
+  const { lab, table, txn, workload } = ui;
   state.showPanel(panelOf(screen, ui));
   state.setLabQuery(String(lab ?? (state.tab === 'lab' ? impliedLabQuery(run) : '')));
-  state.setMetricsChart(['all' as const, ...CHART_IDS].find((id) => id === chart) ?? 'tracks');
-  state.setMetricsRange(
-    ['all' as const, ...RANGE_LENGTHS_US].find((each) => formatRange(each) === range) ?? 'auto',
-  );
   const isWorkbench = !isLessonScreen(screen);
   state.setAsTable(isWorkbench && table === true);
   state.followTxn(isWorkbench && isIndexBelow(txn, Number.MAX_SAFE_INTEGER) ? txn : null);

@@ -180,7 +180,7 @@ it('opens the run of a link whose puzzle is unknown', async () => {
 it('stays below 100 history updates in 30 seconds of switching views', async () => {
   const { app, address, frames } = await createTestApp({ reducedMotion: true });
   for (let i = 0; i < 300; i++) {
-    app.store.getState().setTab(i % 2 ? 'log' : 'fleet');
+    app.store.getState().setTab(i % 2 ? 'log' : 'metrics');
     await app.links.settled();
     frames.advance(100);
   }

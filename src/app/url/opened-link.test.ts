@@ -52,7 +52,7 @@ it.each(['Z9', 'B1:x', 'B1:1:9', '', 7, true])('ignores the key open=%o', async 
   expect(openedIn(await createPausedTestApp({ hash }))).toBeUndefined();
 });
 
-it.each(['log', 'spacetime', 'fleet'] as const)(
+it.each(['log', 'spacetime'] as const)(
   'keeps the zoom and the selected record of the %s view',
   async (view) => {
     const test = await createPausedTestApp();
@@ -86,38 +86,4 @@ it('leaves the key out of a link that has too many keys for it', () => {
   const full = Object.fromEntries(Array.from({ length: MAX_UI_SETTINGS }, (_, k) => [`k${k}`, k]));
   const decoded = decodeLink(formatRoute({ ...route, ui: { ...full, open: 'B1', cam: '2' } }));
   expect(decoded.ok && decoded.value.link.ui).toEqual(full);
-});
-
-function choiceIn({ app }: TestApp) {
-  const { metricsChart, metricsRange } = app.store.getState();
-  return [metricsChart, metricsRange];
-}
-
-function linkKeysOf({ app }: TestApp) {
-  const decoded = decodeLink(app.links.currentLink());
-  if (!decoded.ok) throw new Error(decoded.problem);
-  const { chart, range } = decoded.value.link.ui;
-  return [chart, range];
-}
-
-it.each([
-  ['tracks', 'auto', [undefined, undefined]],
-  ['all', 'all', ['all', 'all']],
-  ['late-acks', 500_000, ['late-acks', '500ms']],
-] as const)('keeps the chart %s and the range %s', async (chart, range, keys) => {
-  const test = await createPausedTestApp();
-  const { setTab, setMetricsChart, setMetricsRange } = test.app.store.getState();
-  setTab('metrics');
-  setMetricsChart(chart);
-  setMetricsRange(range);
-  setTab('log');
-  expect(linkKeysOf(test)).toEqual(keys);
-  const { hash } = new URL(test.app.links.currentLink());
-  expect(choiceIn(await createPausedTestApp({ hash }))).toEqual([chart, range]);
-  expect(choiceIn(await test.reload())).toEqual([chart, range]);
-});
-
-it.each(['x', '7ms', 500, true])('ignores the keys chart and range with %o', async (value) => {
-  const hash = encodeLink({ ...DEFAULT_LINK, ui: { chart: value, range: value } });
-  expect(choiceIn(await createPausedTestApp({ hash }))).toEqual(['tracks', 'auto']);
 });

@@ -7,6 +7,7 @@ import {
   PRACTICE_NAMES,
   TERABYTE_FRAGMENT,
 } from '../../lessons/names.ts';
+import { restoreLinkKeys } from '../../lessons/released/link-keys.ts';
 import {
   isQuestionOneLink,
   isRunOutdated,
@@ -51,6 +52,8 @@ export interface RunRoute extends LinkContent {
   readonly screen: RunScreen;
   /** Today's lesson, if the run opens in the sandbox because its own lesson is gone or has changed. */
   readonly offeredLesson?: LessonName;
+  /** Names a choice in the link that no screen has any more. */
+  readonly notice?: string;
   /** The expanded rows of the course, if it covers the screen. */
   readonly course?: string | null;
   /** The request that the stepper follows, or null if it is closed. */
@@ -127,13 +130,15 @@ export function parseRunRoute(text: string, isSimple: boolean) {
   const decoded = decodeLink(text);
   if (!decoded.ok) return invalidRoute(decoded.problem, text);
   const { link, adjusted, madeWith } = decoded.value;
-  const { q, ch, puzzle, list, view, step, ...ui } = link.ui;
-  const screen = parseScreen(link.ui, isSimple);
+  const { ui: keys, notice } = restoreLinkKeys(link.ui);
+  const { q, ch, puzzle, list, view, step, ...ui } = keys;
+  const screen = parseScreen(keys, isSimple);
   const isOutdated = isLessonScreen(screen) && isRunOutdated(link.ui, link.run);
   const route: RunRoute = {
     ...link,
     kind: 'run',
     ...(isOutdated ? { screen: FIRST_SCREEN, offeredLesson: screen.lesson } : { screen }),
+    ...(notice && { notice }),
     course: parseCourse({ q, list }),
     step: typeof step === 'string' ? step : null,
     ui,
@@ -151,7 +156,7 @@ const invalidRoute = (message: string, raw: string): Extract<Route, { kind: 'inv
 /** Every release rejects a link with too many keys, so the optional ones are left out if they do not fit. */
 function withinKeyLimit(ui: LinkUiSettings): LinkUiSettings {
   const kept = { ...ui };
-  for (const key of ['cam', 'range', 'chart', 'open', 'judged', 'word', 'followUp'])
+  for (const key of ['cam', 'open', 'judged', 'word', 'followUp'])
     if (Object.keys(kept).length > MAX_UI_SETTINGS) delete kept[key];
   return kept;
 }

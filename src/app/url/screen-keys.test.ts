@@ -8,7 +8,7 @@ it.each<RunScreen>([
   { kind: 'first', lesson: 'your-write' },
   { kind: 'question', lesson: 'three' },
   { kind: 'drill', lesson: 'drill' },
-  { kind: 'workbench', view: 'fleet' },
+  { kind: 'workbench', view: 'metrics' },
   { kind: 'puzzle', view: 'log', lesson: 's15.any' },
 ])('predicts the screen of a link to %j, also after a mail program escaped it', (screen) => {
   const fragment = formatRoute({ ...DEFAULT_LINK, kind: 'run', screen, step: null });

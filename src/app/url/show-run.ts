@@ -1,5 +1,4 @@
 import { openedGroupId } from '../../analysis/cluster-model/tiles/has-tiles.ts';
-import { findVolumeSize } from '../../analysis/fleet/fleet-scales.ts';
 import { parseZoomLevel } from '../../lessons/adapters/zoom/zoom-level.ts';
 import type { Question } from '../../lessons/kit/question.ts';
 import type { LessonName } from '../../lessons/names.ts';
@@ -15,9 +14,6 @@ import type { AppStore } from '../store/app-store.ts';
 import { isSqlScreen } from '../store/navigation/screen.ts';
 import { applyLinkUi } from './link-ui.ts';
 import type { Route, RunRoute } from './route.ts';
-
-const UNKNOWN_FLEET_SIZE =
-  'The link has an unknown fleet size, so the Fleet view shows this run’s volume.';
 
 export interface ShowRunDeps {
   readonly player: RunPlayer;
@@ -95,10 +91,8 @@ export function showRun(
   { question = null, sliderSteps, guide, afterSeek }: LinkedLesson = {},
 ): void {
   const { player, store, questions, stepSelection } = deps;
-  const { run, at, screen, ui, adjusted = [], engineWarning } = route;
+  const { run, at, screen, adjusted = [], engineWarning } = route;
   const state = store.getState();
-  const fleetSize = findVolumeSize(ui['fleet']);
-  const isFleetUnknown = ui['fleet'] !== undefined && !fleetSize;
   const opensRun = !route.isRunOpen?.();
   player.batch(() => {
     stepSelection.setState(null);
@@ -110,14 +104,14 @@ export function showRun(
     questions.resume(screen, question, sliderSteps, guide);
     applyLinkUi(route, deps);
     deps.recordSelection.restore(route);
-    state.setFleetScale(fleetSize?.groups ?? 'live');
     stepSelection.setState(opensRun ? route.step : null);
   });
   if (route.course) state.openCourse(route.course);
   if (route.offeredLesson) offerLesson(route.offeredLesson, deps);
+  else if (route.notice) state.toast(route.notice);
   state.setLinkTitle(route.title);
   showScenarioDescription(store, run.scenario, at, screen);
-  notifyAdjustedSettings(store, isFleetUnknown ? [...adjusted, UNKNOWN_FLEET_SIZE] : adjusted);
+  notifyAdjustedSettings(store, adjusted);
   if (engineWarning) state.toast(engineWarning, { tone: 'problem' });
   const finish = (hasArrived: boolean): void => {
     if (opensRun && player.run().scenario !== run.scenario) return;

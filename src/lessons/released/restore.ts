@@ -8,7 +8,7 @@ import type { Run } from '../../scenario/run.ts';
 import { formatStepRef, parseStepRef } from '../chapters/model/step-ref.ts';
 import { isScreenName, isStepName, type LessonName } from '../names.ts';
 
-type StoredFields = Readonly<Record<string, unknown>>;
+export type StoredFields = Readonly<Record<string, unknown>>;
 
 /** Links name these questions by number, starting at 1, so a removed one keeps its position. */
 const NUMBERED_QUESTIONS = [
@@ -70,9 +70,18 @@ const SUCCESSORS = new Map<unknown, LessonName>([
   ['s14.slow', 's14.load'],
 ]);
 
-/** Returns the names of the removed lessons and steps that lead to this one. */
-export const formerNames = (name: LessonName): readonly string[] =>
-  [...SUCCESSORS].flatMap(([former, successor]) => (successor === name ? `${former}` : []));
+/** Anchors in the transcript whose sections were renamed or removed, by the section that has them now. */
+const FORMER_ANCHORS: Readonly<Record<string, readonly string[]>> = {
+  quorum: ['q-copies'],
+  papers: ['recap', 'recap-title', 'recap-writes', 'recap-storage', 'recap-passages'],
+};
+
+/** Returns the transcript's earlier anchors that lead to a lesson, a step or an appendix. */
+export const formerAnchors = (section: string): readonly string[] =>
+  [...SUCCESSORS]
+    .flatMap(([former, successor]) => (successor === section ? `${former}` : []))
+    .map((former) => (isStepName(former) ? former.replace('.', '-') : `q-${former}`))
+    .concat(FORMER_ANCHORS[section] ?? []);
 
 /** The address of question 1. It opens the first screen with the run that it was published with. */
 export const QUESTION_ONE_FRAGMENT = '#q=copies';
@@ -118,35 +127,3 @@ export function isRunOutdated({ q, ch }: StoredFields, run: Run): boolean {
   if (WITH_READERS_ROW.includes(lesson)) return run.interventions[0]?.act.op !== 'reserve-row';
   return SUCCESSORS.has(lesson) || run.scenario.config.engine < (FIRST_ENGINES.get(lesson) ?? 0);
 }
-
-/** The questions that were in the story in release 1.1, each with the part that took its place. */
-const FORMER_PARTS: Partial<Record<LessonName, LessonName>> = {
-  page: 'your-write',
-  quorum: 'failures',
-  writer: 'sooner',
-};
-
-const restoreAll = (names: unknown, restore: typeof restoreStepName): LessonName[] =>
-  Array.isArray(names) ? names.flatMap((name) => restore(name) ?? []) : [];
-
-/**
- * Reads the finished questions and steps, and the step that was open last. A release that did not set
- * `listsEveryPart` showed some parts as finished without storing their names.
- */
-export function restoreProgress(
-  { seen, listsEveryPart }: StoredFields,
-  { done, last }: StoredFields,
-) {
-  const questions = restoreAll(seen, restoreQuestionName);
-  const parts = listsEveryPart ? [] : questions.flatMap((name) => FORMER_PARTS[name] ?? []);
-  const finished = [...new Set([...questions, ...parts, ...restoreAll(done, restoreStepName)])];
-  const lastStep = restoreStepName(last);
-  return {
-    seen: finished.filter((name) => !isStepName(name)),
-    done: finished.filter(isStepName),
-    last: lastStep && isStepName(lastStep) ? lastStep : null,
-  };
-}
-
-/** The inverse of `restoreQuestionName`, for output that must stay as it was released. */
-export const publishedName = (name: LessonName): string => (name === 'quorum' ? 'copies' : name);

@@ -2,16 +2,10 @@ import { APPENDIX_TITLES, MISCONCEPTIONS_INTRO } from '../../lessons/course/cont
 import { glossaryListHtml } from '../reference/glossary-page.ts';
 import { misconceptionListHtml } from '../reference/misconceptions.ts';
 import { lessonUrl } from './contents.ts';
-import { sectionHtml } from './section.ts';
-
-/**
- * The anchors of the recap section in earlier releases. They are kept so that old URLs scroll to
- * the paragraph that links to the paper guide.
- */
-const LEGACY_ANCHORS = ['recap', 'recap-title', 'recap-writes', 'recap-storage', 'recap-passages'];
+import { formerAnchorsHtml, sectionHtml } from './section.ts';
 
 const guideLinkHtml = (): string =>
-  `${LEGACY_ANCHORS.map((id) => `<span id="${id}"></span>`).join('')}
+  `${formerAnchorsHtml('papers')}
 <p>The <a href="./papers.html">guide to the papers</a> lists the sections, figures and tables of the two Aurora papers, each with a link to its run. It also compares Aurora with Raft, Spanner, Socrates, Neon and Aurora DSQL.</p>`;
 
 const misconceptionsHtml = (): string =>

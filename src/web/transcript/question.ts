@@ -9,7 +9,6 @@ import type { ColorScheme } from '../../graphics/scene/theme/tokens.ts';
 import type { QuestionCaption } from '../../lessons/kit/question.ts';
 import type { QuestionRow } from '../../lessons/kit/question-row.ts';
 import type { LessonName } from '../../lessons/names.ts';
-import { publishedName } from '../../lessons/released/restore.ts';
 import { deepEqual } from '../../scenario/json-values.ts';
 import {
   FIGURE_WIDTH_PX,
@@ -31,7 +30,7 @@ interface Passage {
   draw(theme: ColorScheme): FigurePicture;
 }
 
-export const questionAnchor = ({ name }: QuestionRow): string => `q-${publishedName(name)}`;
+export const questionAnchor = ({ name }: QuestionRow): string => `q-${name}`;
 
 /** Plays a question, and returns its captions and pictures as a section of the article. */
 export async function questionHtml(

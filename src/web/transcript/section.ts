@@ -1,11 +1,9 @@
 import { escapeXml } from '../../graphics/render/escape-xml.ts';
-import { isStepName, type LessonName } from '../../lessons/names.ts';
-import { formerNames } from '../../lessons/released/restore.ts';
+import { formerAnchors } from '../../lessons/released/restore.ts';
 
-/** Returns the anchors of the removed lessons that this one covers, because their URLs are public. */
-export const formerAnchorsHtml = (name: LessonName): string =>
-  formerNames(name)
-    .map((former) => (isStepName(former) ? former.replace('.', '-') : `q-${former}`))
+/** Returns the anchors of the removed sections that this one covers, because their URLs are public. */
+export const formerAnchorsHtml = (section: string): string =>
+  formerAnchors(section)
     .map((anchor) => `<span id="${anchor}"></span>`)
     .join('');
 

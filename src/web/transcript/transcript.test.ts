@@ -12,7 +12,6 @@ import { proseToPlainText } from '../../lessons/glossary/prose.ts';
 import { stepTexts } from '../../lessons/glossary/step-texts.ts';
 import { PUZZLES } from '../../lessons/puzzles/puzzles.ts';
 import { RELEASED_STEPS } from '../../lessons/released/released-steps.testkit.ts';
-import { publishedName } from '../../lessons/released/restore.ts';
 import { STORY } from '../../lessons/story/order.ts';
 import { walkStory } from '../questions/story/story.testkit.ts';
 import { chapterHtml } from './chapter.ts';
@@ -94,7 +93,7 @@ describe('the transcript', () => {
       ...STORY.map(({ name }) => name),
       ...['contents', 'page', 's04'],
     ]);
-    for (const { name } of QUESTIONS) expect(ids).toContain(`q-${publishedName(name)}`);
+    for (const { name } of QUESTIONS) expect(ids).toContain(`q-${name}`);
   });
 
   it('has every caption of the story', async () => {
@@ -140,7 +139,7 @@ describe('the transcript', () => {
   });
 
   it('keeps the anchors of the glossary, the misconceptions and the former recap', () => {
-    const recap = ['recap', 'recap-writes', 'recap-storage', 'recap-passages'];
+    const recap = ['q-copies', 'recap', 'recap-writes', 'recap-storage', 'recap-passages'];
     const termAnchors = Object.keys(GLOSSARY).filter(isTermKey).map(glossaryAnchor);
     expect(ids).toEqual(expect.arrayContaining([...recap, 'read', 'glossary', ...termAnchors]));
     expect(links).toContain('./papers.html');

@@ -45,7 +45,7 @@ it.each([
   expect(formatRoute(parseRoute(hash)!)).toBe(hash);
 });
 
-it('translates stored progress once, and stores the names that earlier releases read', () => {
+it('translates stored progress once', () => {
   const misses = [{ question: 'copies', isFollowUp: false, prompt: 'Which?', verdict: 'No.' }];
   const story = { done: ['s09.read', 's09.back', 's15.stop-commits'], last: 's07.miss' };
   let stored = JSON.stringify({ simple: true, seen: ['copies', 'page'], misses, story });
@@ -61,5 +61,5 @@ it('translates stored progress once, and stores the names that earlier releases 
     misses: [{ question: 'quorum' }],
     story: { done: ['s09.one-more', 's15.stop-commits'], last: 's07.change' },
   });
-  expect(JSON.parse(stored)).toMatchObject({ seen: expect.arrayContaining(['copies']), misses });
+  expect(stored).not.toContain('copies');
 });

@@ -1,0 +1,53 @@
+/** Translates the view settings in an earlier release's link. `restore.ts` translates its lesson. */
+
+import type { LinkUiSettings } from '../../scenario/links/payload.ts';
+
+/** Keys to set, or to remove with `undefined`. `notice` names a choice that no screen has any more. */
+interface Translation {
+  readonly keys: Readonly<Record<string, LinkUiSettings[string] | undefined>>;
+  readonly notice?: string | false;
+}
+
+/** The charts of “All charts” whose subject Metrics' tracks show. */
+const CHARTS_WITH_TRACKS: readonly unknown[] = ['all', 'latency', 'lag'];
+
+const TRANSLATIONS: readonly ((ui: LinkUiSettings) => Translation | false)[] = [
+  // Fleet (“Larger volumes”), up to 1.7. Its camera does not fit Cluster, and it ignored `open`.
+  ({ view, fleet }) =>
+    view === 'fleet' && {
+      keys: { view: undefined, cam: undefined, open: undefined },
+      notice:
+        fleet !== undefined &&
+        '“Larger volumes” has been removed, so this link shows its run at the simulated size.',
+    },
+  // “All charts”, up to 1.7. The tracks always cover the whole run.
+  ({ view, chart, range = 'all' }) =>
+    view === 'metrics' &&
+    chart !== undefined && {
+      keys: {},
+      notice:
+        (!CHARTS_WITH_TRACKS.includes(chart) || range !== 'all') &&
+        '“All charts” has been removed, so this link shows the whole run as tracks.',
+    },
+  // Both screens kept their choices while another view was open.
+  () => ({ keys: { fleet: undefined, chart: undefined, range: undefined } }),
+  // A puzzle's hints had their own key.
+  ({ hints, set }) =>
+    typeof hints === 'number' && { keys: { hints: undefined, set: set ?? `${hints}` } },
+  // Release 1.2 wrote `o` for a statement that was typed in “Try your own”.
+  ({ step }) => typeof step === 'string' && { keys: { step: step.replace(/o(?=\d)/g, 's') } },
+];
+
+/** Returns a link's settings in today's form. Those of today's links are unchanged. */
+export function restoreLinkKeys(stored: LinkUiSettings) {
+  const translations = TRANSLATIONS.flatMap((translate) => translate(stored) || []);
+  const merged: Translation['keys'] = Object.assign(
+    { ...stored },
+    ...translations.map(({ keys }) => keys),
+  );
+  const entries = Object.entries(merged).filter(([, value]) => value !== undefined);
+  return {
+    ui: Object.fromEntries(entries) as LinkUiSettings,
+    notice: translations.find(({ notice }) => notice)?.notice || undefined,
+  };
+}

@@ -83,7 +83,7 @@ export class TourPlayer {
     moment: RunMoment | 'lesson' | 'own',
     showScreen: (isRunOpen: boolean) => void,
   ): void {
-    const { player, stepSelection, reducedMotion } = this.#host;
+    const { player, reducedMotion } = this.#host;
     const before = this.state.getState();
     const mayPlay = before?.tour === tour && index > before.index && !reducedMotion();
     const paused = typeof moment === 'object' && !moment.play ? moment : null;
@@ -100,8 +100,7 @@ export class TourPlayer {
       const at = paused?.at;
       const plays = mayPlay && at && continueRun(player, paused.run, at);
       showScreen(Boolean(plays));
-      if (plays)
-        this.#stopPlayback = playTo(this.#host, at, () => stepSelection.setState(paused.step));
+      if (plays) this.#stopPlayback = playTo(this.#host, at, paused.step);
       if (moment !== 'own')
         this.#target = { run: player.run(), screen: this.#host.screen(), timeUs: at?.timeUs };
     });

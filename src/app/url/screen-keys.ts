@@ -5,6 +5,7 @@ import { restoreScreenName, restoreStepName } from '../../lessons/released/resto
 import { findLinkCandidates } from '../../scenario/links/extract-links.ts';
 import { decodePayload } from '../../scenario/links/link-body.ts';
 import type { LinkUiSettings } from '../../scenario/links/payload.ts';
+import { TALK_BODY } from '../../scenario/tours/talk.ts';
 import { parseTourFragment, unpackTour } from '../../scenario/tours/tour-link.ts';
 import {
   FIRST_SCREEN,
@@ -13,7 +14,7 @@ import {
   SQL_SCREEN,
 } from '../store/navigation/screen.ts';
 import { isViewTab } from '../store/views.ts';
-import { frontEndOf } from './fragment.ts';
+import { frontEndOf, HOME_FRAGMENT } from './fragment.ts';
 
 export function parseScreen(
   keys: Partial<Record<'q' | 'ch' | 'puzzle' | 'view', unknown>>,
@@ -67,6 +68,8 @@ function screenFragmentOf(url: string): string {
   const [fragment = ''] = findLinkCandidates(url);
   const place = parseTourFragment(fragment);
   if (!place) return fragment;
+  // The talk has not loaded yet, and most of its moments are on the first screen.
+  if (place.body === TALK_BODY) return place.own ?? HOME_FRAGMENT;
   const tour = unpackTour(place.body);
   return place.own ?? (tour.ok ? tour.value.moments[place.index]?.link : undefined) ?? '';
 }

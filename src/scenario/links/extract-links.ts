@@ -158,6 +158,7 @@ function canonicalFragment(text: string): string {
     /^\S*/.exec(decodeQuotedPrintable(text.slice(start.index + start[0].length))) ?? [];
   const [, chapter] = /^ch=(\d\d?)\b/i.exec(rest) ?? [];
   if (chapter !== undefined) return `#ch=s${chapter.padStart(2, '0')}`;
+  if (/^q=talk(?![\w-])/i.test(rest)) return ['#q=talk', ...tourParams(rest)].join('&');
   const [step] =
     /^(?:ch=s\d\d(?:\.[a-z\d]+(?:-[a-z\d]+)*)?|q=[a-z\d]+(?:-[a-z]+)?)/i.exec(rest) ?? [];
   if (step !== undefined) return `#${step}${practiceParams(rest)}${logParams(rest)}`.toLowerCase();
@@ -177,12 +178,13 @@ function canonicalFragment(text: string): string {
   ].join('&');
 }
 
-function canonicalTourFragment(body: string, rest: string): string {
-  const parameters = [
-    ...rest.matchAll(/[&?](m=+\d+|own=+[\w-]+|answers=+(?:[a-z]\.)?[\w-]*)/g),
-  ].map(([, each = '']) => each.replace(/=+/, '='));
-  return [`#tour=${body.slice('tour'.length).replaceAll('=', '')}`, ...parameters].join('&');
-}
+const tourParams = (rest: string): readonly string[] =>
+  [...rest.matchAll(/[&?](m=+\d+|own=+[\w-]+|answers=+(?:[a-z]\.)?[\w-]*)/g)].map(([, each = '']) =>
+    each.replace(/=+/, '='),
+  );
+
+const canonicalTourFragment = (body: string, rest: string): string =>
+  [`#tour=${body.slice('tour'.length).replaceAll('=', '')}`, ...tourParams(rest)].join('&');
 
 /**
  * Returns the possible readings of a link in forwarded text, in canonical form and with the most

@@ -13,6 +13,7 @@ import {
   packLinkText,
   unpackLinkText,
 } from '../packing/pack.ts';
+import { TALK_BODY, TALK_FRAGMENT } from './talk.ts';
 import { findLimitProblem, TOUR_FORMAT, type Tour, type TourMoment } from './tour.ts';
 
 /** In the link of a run, `PAYLOAD_MARK` stands for the payload. */
@@ -78,7 +79,7 @@ export function unpackTour(body: string): Result<Tour> {
 }
 
 export interface TourFragment {
-  /** The packed tour. */
+  /** The packed tour, or `TALK_BODY`. */
   readonly body: string;
   /** The current moment, counted from zero. */
   readonly index: number;
@@ -89,12 +90,13 @@ export interface TourFragment {
 }
 
 export const formatTourFragment = ({ body, index, own, answers }: TourFragment): string =>
-  `#tour=${body}${answers ? `&answers=${answers}` : ''}&m=${index + 1}${own ? `&own=${toBase64Url(strToU8(own))}` : ''}`;
+  `${body === TALK_BODY ? TALK_FRAGMENT : `#tour=${body}`}${answers ? `&answers=${answers}` : ''}&m=${index + 1}${own ? `&own=${toBase64Url(strToU8(own))}` : ''}`;
 
 /** Splits a canonical fragment. Returns null if it is not a tour's. */
 export function parseTourFragment(fragment: string): TourFragment | null {
   const parameters = new URLSearchParams(fragment.slice(1));
-  const [body, own] = [parameters.get('tour'), parameters.get('own')];
+  const body = parameters.get('q') === TALK_BODY ? TALK_BODY : parameters.get('tour');
+  const own = parameters.get('own');
   if (body === null) return null;
   const index = Number(parameters.get('m') ?? 1) - 1;
   const answers = parameters.get('answers');

@@ -1,0 +1,88 @@
+/** Operates the app as a lecturer would who makes a tour, and checks what each caption claims. */
+import { expect } from 'vitest';
+import { openLesson } from '../../../app/lessons/lesson.testkit.ts';
+import { fragmentOf } from '../../../app/url/fragment.ts';
+import { questionViewportInWindow } from '../../../graphics/scene/lesson-diagrams/window.testkit.ts';
+import { estimateTextWidth } from '../../../graphics/scene/measure.testkit.ts';
+import type { TourMoment } from '../../../scenario/tours/tour.ts';
+import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
+import { endOfInstant, type Micros, seconds } from '../../../sim/engine/time.ts';
+import type { Claim } from '../../../text/caption.ts';
+import { findPictureMismatches } from '../../questions/caption-claims/picture.testkit.ts';
+import { findRunMismatches } from '../../questions/caption-claims/run-checks.testkit.ts';
+import { findSubjectProblems } from '../../questions/caption-claims/subject.testkit.ts';
+import { findUnclaimedFigures } from '../../questions/caption-claims/words.testkit.ts';
+import { pictureOf } from '../../sandbox/picture.testkit.ts';
+import { SandboxPresenter } from '../../sandbox/sandbox-presenter.ts';
+
+const MAX_PRESSES = 12;
+const MAX_WAIT_US = seconds(120);
+
+export async function openAuthor(link: string) {
+  const { app, press, caption: lessonCaption } = await openLesson(link);
+  const { player, questions, lessons, links } = app;
+  const presenter = new SandboxPresenter(app.playing);
+  const moments: TourMoment[] = [];
+  const shownCaption = () => (questions.question ? lessonCaption() : presenter.screen().caption);
+
+  function onScreen() {
+    if (!questions.question) {
+      const screen = presenter.screen();
+      const moment = { ...questions.moment(), ...screen.moment };
+      return { moment, picture: pictureOf(screen), subject: screen.subject };
+    }
+    const { moment } = questions.guide.step();
+    const picture = questions.question.createRenderer(estimateTextWidth)(
+      moment,
+      questionViewportInWindow(1_536, 695),
+      { theme: 'light', shownUs: player.shownUs(), rateUs: player.rateUs(), reducedMotion: true },
+    );
+    return { moment, picture, subject: lessonCaption().subject };
+  }
+
+  return {
+    player,
+    moments,
+    controls: presenter.controls,
+    press,
+    stop: app.playing.stepper.stop,
+    shownCaption,
+    /** Presses the main button until the screen has the caption with this ID. */
+    async stepTo(id: string): Promise<void> {
+      for (let presses = 0; shownCaption().id !== id; presses++) {
+        if (presses === MAX_PRESSES) throw new Error(`no step has the caption ${id}`);
+        await press(() => (questions.question ? lessons.next() : presenter.controls.forward()));
+      }
+    },
+    /** Moves to the next event with such a note, and returns its time. */
+    async seekToNote(type: AuroraNote['type']): Promise<Micros> {
+      const limitUs = player.position().timeUs + MAX_WAIT_US;
+      let isFound = false;
+      await press(() =>
+        player.seekUntil(limitUs, ({ notes }) => {
+          isFound = notes.some((note) => note.type === type);
+          return isFound;
+        }),
+      );
+      if (!isFound) throw new Error(`the run has no further note of type ${type}`);
+      return player.position().timeUs;
+    },
+    seekTo: (timeUs: Micros) => press(() => player.seek(endOfInstant(Math.round(timeUs)))),
+    /** Adds what is on screen to the tour. The run and the picture must bear out `claim`. */
+    add(caption: string, claim: Claim): void {
+      const { moment, picture, subject } = onScreen();
+      const text = { id: 'talk', headline: caption, detail: '', claim };
+      if (process.env['TALK_LOG']) console.log(player.position().timeUs, player.rateUs(), shownCaption().id, shownCaption().headline, shownCaption().detail, JSON.stringify(subject));
+      const problems = [
+        ...findRunMismatches(claim, moment),
+        ...findPictureMismatches(text, true, picture, moment),
+        ...findUnclaimedFigures(text),
+        ...findSubjectProblems({ ...shownCaption(), subject }, picture),
+      ];
+      expect.soft(problems, caption).toEqual([]);
+      moments.push({ link: fragmentOf(links.currentLink({ title: '' })), caption });
+    },
+  };
+}
+
+export type Author = Awaited<ReturnType<typeof openAuthor>>;

@@ -8,6 +8,7 @@ import { describeCluster } from '../../src/analysis/operations/drill/import/impo
 import { VIEW_TABS } from '../../src/app/store/views.ts';
 import { test as base, expect } from '../fixtures.ts';
 import { advanceUs, openPage, openRun, seek, waitUntilSettled } from '../page-api.ts';
+import { actionButton, questionCaption } from '../sandbox/question-page.ts';
 import {
   openPanel,
   selectAndPressKey,
@@ -69,6 +70,19 @@ const settled =
   };
 
 const open = (fragment: string): Step => settled((page) => openPage(page, fragment));
+/**
+ * A lesson loads and simulates while the player is paused, so the page can settle before it shows
+ * the next caption. A press at that time would count on one page, and not on another.
+ */
+const toNextCaption = (step: Step): Step =>
+  settled(async (page) => {
+    const read = async () => (await questionCaption(page).allTextContents()).join().toUpperCase();
+    const before = await read();
+    await step(page);
+    await expect.poll(read).not.toBe(before);
+    await expect(questionCaption(page)).not.toHaveAttribute('aria-busy', 'true');
+  });
+const openLesson = (name: string): Step => toNextCaption(open(`#q=${name}`));
 const advance = (us: number): Step => settled((page) => advanceUs(page, us));
 const pressKey = (key: string): Step => settled((page) => page.keyboard.press(key));
 const press = (name: string | RegExp, role: 'button' | 'link' | 'tab' = 'button'): Step =>
@@ -79,13 +93,13 @@ test('the first screen and the questions', async ({ compare }) => {
   await run(open(''), advance(3_000), press('Kill B2'), advance(3_000));
   await run(press('Step through a write'), pressKey('Enter'), press('Contents'));
   await run(press('Deeper: recovery and fencing'));
-  const act: Step = settled((page) => page.locator('#main-button').press('Enter'));
+  const act = toNextCaption((page) => actionButton(page).press('Enter'));
   await run(
-    open('#q=page'),
+    openLesson('page'),
     act,
-    open('#q=writer'),
+    openLesson('writer'),
     ...Array<Step>(8).fill(act),
-    open('#q=odds'),
+    openLesson('odds'),
     act,
     act,
   );

@@ -121,11 +121,20 @@ test.describe('in motion', () => {
     page,
   }) => {
     await openCompare(page);
+    // These captions pass by themselves, sooner than a busy machine can poll for them.
+    const shown = await captionRegion(page).evaluateHandle((region) => {
+      const texts = new Set<string>();
+      const changes = { characterData: true, childList: true, subtree: true };
+      new MutationObserver(() => texts.add(region.textContent)).observe(region, changes);
+      return texts;
+    });
     await addReplicas(page);
-    await expectCaption(page, 'MySQL’s is still copying the database.');
     await expectCaption(page, 'Both replicas are ready.');
     await burst(page, '600').click();
-    await expectCaption(page, 'Both databases get 600 writes per second');
-    await expectCaption(page, 'Both databases get “hello” for ');
+    await expectEventually
+      .poll(() => shown.evaluate((texts) => [...texts].join('\n')))
+      .toMatch(
+        /is still copying the database.*replicas are ready.*get 600 writes per second.*get “hello” for /s,
+      );
   });
 });

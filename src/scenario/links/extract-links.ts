@@ -162,6 +162,11 @@ function canonicalFragment(text: string): string {
   const [step] =
     /^(?:ch=s\d\d(?:\.[a-z\d]+(?:-[a-z\d]+)*)?|q=[a-z\d]+(?:-[a-z]+)?)/i.exec(rest) ?? [];
   if (step !== undefined) return `#${step}${practiceParams(rest)}${logParams(rest)}`.toLowerCase();
+  return canonicalPackedFragment(rest);
+}
+
+/** Returns the canonical form of a link that holds a run or a tour. */
+function canonicalPackedFragment(rest: string): string {
   // Trailing punctuation is dropped, but other stray characters indicate corruption. They are kept,
   // so that decoding reports the link as damaged.
   const [body = ''] = /^(?:(?!:~:)[\w!$%*+./:=@^~-])*[\w-]/.exec(rest) ?? [];

@@ -2,6 +2,7 @@ import { findLinkCandidates, unescapeAndJoinLines } from '../../scenario/links/e
 import { findTimeLimitProblem, parsePosition } from '../../scenario/position.ts';
 import { quoteValue } from '../../scenario/quote.ts';
 import { SIX_COPIES_START_POSITION } from '../../scenario/six-copies-run.ts';
+import { parseTourFragment } from '../../scenario/tours/tour-link.ts';
 import { type Position, START_POSITION } from '../../sim/engine/time.ts';
 import { formatList } from '../../text/format.ts';
 
@@ -107,7 +108,8 @@ const parseTimeParam = (text = ''): Position | null => {
 };
 
 /** True if a fragment opens a lesson from its start, as opposed to holding a run or a tour. */
-export const isLessonLink = (fragment: string): boolean => /^#(?:q|ch)=/.test(fragment);
+export const isLessonLink = (fragment: string): boolean =>
+  /^#(?:q|ch)=/.test(fragment) && !parseTourFragment(fragment);
 
 /** Removes the parameters that belong to `link`, such as a practice problem's seed. */
 function withoutLinkParams(parameters: string, link: string): string {
@@ -124,7 +126,7 @@ export function parseEmbedParams(fragment: string): EmbedParams {
   const [, run = '', parameters = ''] =
     /#((?!\w+=)[^&]*)?(.*)/s.exec(unescapeAndJoinLines(fragment)) ?? [];
   const [link = ''] = findLinkCandidates(fragment);
-  const isTour = link.startsWith('#tour=');
+  const isTour = parseTourFragment(link) !== null;
   if (!isTour && !isLessonLink(link)) return parseRunParams(run, parameters);
   const params = { ...parseRunParams('', withoutLinkParams(parameters, link)), run: link };
   // A tour has its own controls, and the reader starts each of its moments.

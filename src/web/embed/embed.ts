@@ -17,7 +17,9 @@ import { isWorthSkippingAhead } from '../../app/player/guided-pace.ts';
 import { MAX_PACED_RATE } from '../../app/player/playback.ts';
 import { browserUrl } from '../../app/url/browser-url.ts';
 import { formatRoute, type RunRoute } from '../../app/url/route.ts';
+import { awaitsTalk } from '../../app/url/tour-route.ts';
 import { describeActWithTime } from '../../scenario/acts/acts.ts';
+import { loadTalk } from '../../scenario/tours/talk.ts';
 import { LAST_ENGINE_WITH_REPORTED_FAULTS } from '../../sim/aurora/settings/engine-version.ts';
 import { mountSeekProgress } from '../frame/seek-progress.ts';
 import { installTermPopover } from '../frame/terms/term-popover.ts';
@@ -148,6 +150,7 @@ export async function mountEmbed(
   const params = parseEmbedParams(location.hash);
   watchHashChanges(params);
   forwardKeysToParent();
+  if (awaitsTalk(params.run)) await loadTalk();
   const parsed = parseEmbedLink(params, innerHeight);
   const fail = (problem: string): void => {
     root.replaceChildren();

@@ -5,6 +5,7 @@ import { fragmentOf } from '../../../app/url/fragment.ts';
 import { questionViewportInWindow } from '../../../graphics/scene/lesson-diagrams/window.testkit.ts';
 import { estimateTextWidth } from '../../../graphics/scene/measure.testkit.ts';
 import type { TourMoment } from '../../../scenario/tours/tour.ts';
+import type { Act } from '../../../sim/aurora/intervention.ts';
 import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
 import { endOfInstant, type Micros, seconds } from '../../../sim/engine/time.ts';
 import type { Claim } from '../../../text/caption.ts';
@@ -40,12 +41,24 @@ export async function openAuthor(link: string) {
     return { moment, picture, subject: lessonCaption().subject };
   }
 
+  /** Moves to the next event with such a note, and returns its time. */
+  async function seekToNote(type: AuroraNote['type']): Promise<Micros> {
+    const limitUs = player.position().timeUs + MAX_WAIT_US;
+    let isFound = false;
+    await press(() =>
+      player.seekUntil(limitUs, ({ notes }) => {
+        isFound = notes.some((note) => note.type === type);
+        return isFound;
+      }),
+    );
+    if (!isFound) throw new Error(`the run has no further note of type ${type}`);
+    return player.position().timeUs;
+  }
+
   return {
-    player,
     moments,
     controls: presenter.controls,
     press,
-    stop: app.playing.stepper.stop,
     shownCaption,
     /** Presses the main button until the screen has the caption with this ID. */
     async stepTo(id: string): Promise<void> {
@@ -54,25 +67,21 @@ export async function openAuthor(link: string) {
         await press(() => (questions.question ? lessons.next() : presenter.controls.forward()));
       }
     },
-    /** Moves to the next event with such a note, and returns its time. */
-    async seekToNote(type: AuroraNote['type']): Promise<Micros> {
-      const limitUs = player.position().timeUs + MAX_WAIT_US;
-      let isFound = false;
-      await press(() =>
-        player.seekUntil(limitUs, ({ notes }) => {
-          isFound = notes.some((note) => note.type === type);
-          return isFound;
-        }),
-      );
-      if (!isFound) throw new Error(`the run has no further note of type ${type}`);
-      return player.position().timeUs;
+    seekToNote,
+    async seekHalfwayTo(type: AuroraNote['type']): Promise<void> {
+      const fromUs = player.position().timeUs;
+      const toUs = await seekToNote(type);
+      await press(() => player.seek(endOfInstant(Math.round((fromUs + toUs) / 2))));
     },
-    seekTo: (timeUs: Micros) => press(() => player.seek(endOfInstant(Math.round(timeUs)))),
+    /** Leaves the steps, if they are open, and applies the act to the live cluster. */
+    async act(act: Act): Promise<void> {
+      app.playing.stepper.stop();
+      await press(() => presenter.controls.act(act));
+    },
     /** Adds what is on screen to the tour. The run and the picture must bear out `claim`. */
     add(caption: string, claim: Claim): void {
       const { moment, picture, subject } = onScreen();
       const text = { id: 'talk', headline: caption, detail: '', claim };
-      if (process.env['TALK_LOG']) console.log(player.position().timeUs, player.rateUs(), shownCaption().id, shownCaption().headline, shownCaption().detail, JSON.stringify(subject));
       const problems = [
         ...findRunMismatches(claim, moment),
         ...findPictureMismatches(text, true, picture, moment),

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { findInternalNames } from './subject.testkit.ts';
-import { describeSubject, type PartId } from './subject.ts';
+import { describeSubject, inTransit, type PartId } from './subject.ts';
 
 it.each<[PartId[], string]>([
   [['messages:redo', 'messages:ack'], ' (redo records in flight)'],
@@ -22,3 +22,9 @@ it.each(['Highlighted (messages redo): here.', 'Line at undefined.', 'See page:A
   'finds the internal name in “%s”',
   (description) => expect(findInternalNames(description)).toHaveLength(1),
 );
+
+it('keeps the writes pale on the way to a step about gossip', () => {
+  expect(inTransit({ parts: ['machine:W'] })?.parts).toContain('messages:redo');
+  const parts = ['log:C1', 'messages:gossip'] as const;
+  expect(inTransit({ parts, label: 'here' })).toEqual({ parts, label: '' });
+});

@@ -30,7 +30,10 @@ export type MachinePartKind =
   /** The wire that leads to it from the writer. */
   | 'wire';
 
-/** `stream` is redo for a replica, and `read` is a request for a page or its reply. */
+/**
+ * `stream` is redo for a replica, and `read` is a request for a page or its reply. `gossip` is all that
+ * storage nodes send each other, including a repair's copies.
+ */
 export type MessagePartKind = 'redo' | 'ack' | 'stream' | 'read' | 'gossip' | 'recovery';
 
 export type PartId =
@@ -72,6 +75,10 @@ export function splitPart(part: PartId): readonly [kind: string, id: string] {
 export const isAbout = (subject: Subject | undefined, id: string): boolean =>
   subject?.parts.some((part) => splitPart(part)[1] === id) ?? false;
 
+/** True if the subject is gossip or a repair. Those go on beside the clients' requests, which then recede. */
+export const isBetweenNodes = (subject: Subject | undefined): boolean =>
+  !!subject?.parts.includes('messages:gossip') && !subject.parts.includes('messages:redo');
+
 const MOVING_PARTS: readonly PartId[] = [
   'logs',
   'count',
@@ -82,10 +89,13 @@ const MOVING_PARTS: readonly PartId[] = [
 
 /**
  * Returns the subject to draw on the way to the next step. Its label would no longer be true, and
- * what moves has its full color.
+ * what moves has its full color, unless it is unrelated.
  */
 export const inTransit = (subject: Subject | undefined): Subject | undefined =>
-  subject && { parts: [...subject.parts, ...MOVING_PARTS], label: '' };
+  subject && {
+    parts: isBetweenNodes(subject) ? subject.parts : [...subject.parts, ...MOVING_PARTS],
+    label: '',
+  };
 
 const PART_NAMES: Readonly<Partial<Record<PartId, string>>> = {
   nodes: 'the storage nodes',

@@ -68,7 +68,11 @@ const hasSettled = (caption: Caption, state: SandboxState, isShown: boolean): bo
   !caption.subject ||
   // The SQL tab has a reply, and the player may stay paused at it.
   states(caption, 'sql-reply', 'open-transaction') ||
-  (!state.healing && !state.wait && !states(caption, 'first-reads') && isShown);
+  (!state.healing &&
+    !state.wait &&
+    caption.id !== 'repair.copying' &&
+    !states(caption, 'first-reads') &&
+    isShown);
 
 /** While the player is paused, a request for the backup has yet to arrive. */
 const needsBackup = ({ diagnosis, aftermath }: SandboxState): boolean =>

@@ -14,6 +14,7 @@ import type { Context } from '../context.ts';
 import { healthOf } from '../machine.ts';
 import { databasesInGroup } from '../tiles/databases.ts';
 import type { CopyModel, CopyState, RepairModel, VolumeModel } from '../tiles/volume-model.ts';
+import { marksRequest } from './drawn-request.ts';
 import { newGroupOf } from './new-group.ts';
 import { waitingWrites } from './waiting-writes.ts';
 
@@ -59,7 +60,7 @@ function repairsOf({ view, inspect }: Context): readonly RepairModel[] {
 /** Returns the LSN that each group's copies show: the drawn write's last, or else a waiting write's. */
 function writtenLsns(context: Context): ReadonlyMap<GroupId, Lsn> {
   const { write, lsnsPerColumn, options } = context;
-  if (lsnsPerColumn > 1 || options.follows === 'read') return new Map();
+  if (lsnsPerColumn > 1 || options.follows === 'read' || !marksRequest(options)) return new Map();
   const writes = [...waitingWrites(context).toReversed(), ...(write ? [write] : [])];
   return new Map(writes.flatMap(({ logged }) => logged.map(({ group, lsn }) => [group, lsn])));
 }
@@ -122,7 +123,7 @@ export function deriveVolume(context: Context): VolumeModel {
   return {
     copies,
     groupCount: view.groups.length,
-    writtenGroup: lsnsPerColumn > 1 ? null : written.id,
+    writtenGroup: lsnsPerColumn > 1 || !marksRequest(options) ? null : written.id,
     pickedGroup,
     groupsWithoutQuorum: countGroupCopies(view).flatMap(({ id, shortfall }) =>
       shortfall > 0 ? id : [],

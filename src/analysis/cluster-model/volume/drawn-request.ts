@@ -1,4 +1,5 @@
 /** Chooses the one request that the wires, the count and the pages show among tiles. */
+import { isBetweenNodes } from '../../../text/subject.ts';
 import { groupOfPage } from '../../requests/row/latest-page.ts';
 import { rowChangeOf } from '../../requests/row/row-change.ts';
 import { type Context, createContext, workloadOf } from '../context.ts';
@@ -14,6 +15,10 @@ export function isBusy({ inspect }: ClusterSource): boolean {
   const { on, perSecond } = inspect(workloadOf);
   return on && perSecond >= BUSY_PER_SECOND;
 }
+
+/** The tiles and the map never turn pale, so a request that is unrelated to the subject leaves no marks on them. */
+export const marksRequest = ({ subject, follows }: ClusterOptions): boolean =>
+  !!follows || !isBetweenNodes(subject);
 
 /** Turns to the group of a SELECT that came after the write. The writer has no acks to count there. */
 function readContext(source: ClusterSource, options: ClusterOptions): Context | null {

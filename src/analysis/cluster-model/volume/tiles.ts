@@ -12,7 +12,7 @@ import type { ClusterOptions, ClusterSource } from '../options.ts';
 import { deriveWithNodes } from '../outside.ts';
 import type { VolumeModel } from '../tiles/volume-model.ts';
 import { deriveVolume } from './copies.ts';
-import { createTileContext, isBusy } from './drawn-request.ts';
+import { createTileContext, isBusy, marksRequest } from './drawn-request.ts';
 import { deriveMap } from './map.ts';
 import { isOfGroup } from './opened-group.ts';
 
@@ -109,6 +109,9 @@ export function deriveTiles(source: ClusterSource, chosen: ClusterOptions): Clus
     client: model.client && withDatabase(model.client, context),
     copies: [],
     volume,
-    map: deriveMap(context, model),
+    map: {
+      ...deriveMap(context, model),
+      ...(!marksRequest(options) && { cells: [], route: null }),
+    },
   };
 }

@@ -13,6 +13,12 @@ const MAX_NAMES = 3;
 export const nameAll = (ids: readonly string[], noun = 'node'): string =>
   ids.length > MAX_NAMES ? spellCount(ids.length, noun) : formatList(ids);
 
+/** The subject of a repair, or of the wait for it. */
+export const repairSubject = (nodes: readonly string[], label = '') => ({
+  parts: [...partsOf('machine', nodes), 'messages:gossip'] as const,
+  label,
+});
+
 export function nodesOfRepairs(repairs: Repairs) {
   const distinct = (side: 'from' | 'to') => [...new Set(repairs.map((each) => each[side]))].sort();
   return { old: distinct('from'), spares: distinct('to') };
@@ -39,7 +45,7 @@ export const SUSPECTING: Step<
     headline: `Aurora waits to be sure that ${nameAll(nodes)} ${plural(nodes.length, 'is', 'are')} gone.`,
     detail: `Most failures are brief. ${capitalize(REPAIR_START)}, after ${checksNodes ? `at least ${intervalUs / 1e6} s of silence` : `checks that are ${intervalUs / 1e6} s apart`}, which is our choice and not AWS’s figure.`,
     claim: { isControlPlaneUp: true },
-    subject: { parts: partsOf('machine', nodes), label: 'still no reply' },
+    subject: repairSubject(nodes, 'still no reply'),
   }),
 };
 
@@ -53,7 +59,7 @@ export const COPYING: Step<{ repairs: Repairs; isSingle: boolean }, 'copying'> =
       headline: isSingle ? `${describeReplacing(repairs)}.` : 'Spare nodes take over.',
       detail: `${isSingle ? 'This' : 'Each'} spare node copies the data from a healthy one.`,
       claim: { up: spares },
-      subject: { parts: partsOf('machine', spares), label: 'a spare gets a new copy' },
+      subject: repairSubject(spares, 'a spare gets a new copy'),
     };
   },
 };
@@ -66,9 +72,6 @@ export const REPLACED: Step<{ repairs: Repairs; left: number; writesOk: boolean 
     headline: `${capitalize(describeReplaced(repairs))}.`,
     detail: `That makes ${spellCount(left, 'live copy', 'live copies')}, ${writesOk ? 'enough' : 'too few'} to write.`,
     claim: { liveSegments: left },
-    subject: {
-      parts: partsOf('machine', nodesOfRepairs(repairs).spares),
-      label: 'a complete new copy',
-    },
+    subject: repairSubject(nodesOfRepairs(repairs).spares, 'a complete new copy'),
   }),
 };

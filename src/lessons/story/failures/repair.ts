@@ -15,6 +15,7 @@ import {
   nameAll,
   nodesOfRepairs,
   REPLACED,
+  repairSubject,
   SUSPECTING,
 } from '../../captions/library/repair.ts';
 import { KILL_ORDER } from '../../kit/failure-periods.ts';
@@ -52,7 +53,7 @@ const waitAction = (nodes: readonly string[]): QuestionAction => ({
     id: 'failures.suspecting',
     headline: `${describeStaying(nodes)}. Aurora waits to be sure.`,
     claim: { unreachable: nodes },
-    subject: { parts: partsOf('machine', nodes) },
+    subject: repairSubject(nodes),
   },
   until: untilRepairs('start', nodes.length, seconds(0.75)),
 });

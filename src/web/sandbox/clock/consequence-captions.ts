@@ -28,7 +28,7 @@ import { seconds } from '../../../sim/engine/time.ts';
 import { blocksWrites } from '../../../status/cluster/condition.ts';
 import { claimStates, hasManyNodes } from '../../../status/components/nodes.ts';
 import { REAL_LAUNCH } from '../../../text/caveat-wordings.ts';
-import { partsOf } from '../../../text/subject.ts';
+import { isAbout, partsOf } from '../../../text/subject.ts';
 import type { Caption } from '../captions/caption-parts.ts';
 import type { Offer } from '../captions/choose-caption.ts';
 import type { Aftermath } from '../healing/aftermath.ts';
@@ -49,10 +49,12 @@ function asRepairCaption({ view, group }: SandboxState, step: StepCaption): Capt
   const caption = withFacts(step, 'repair');
   if (hasManyNodes(view)) return caption;
   const { subject } = caption;
-  const parts = subject.parts.filter((part) =>
-    group.segments.some(({ host }) => part === `machine:${host}`),
+  const hosts = group.segments.map(({ host }) => host);
+  const parts = subject.parts.filter(
+    (part) => part === 'messages:gossip' || hosts.some((host) => part === `machine:${host}`),
   );
-  return { ...caption, subject: parts.length > 0 ? { ...subject, parts } : pointAt('', 'nodes') };
+  const isDrawn = hosts.some((host) => isAbout(subject, host));
+  return { ...caption, subject: isDrawn ? { ...subject, parts } : pointAt('', 'nodes') };
 }
 
 function suspectingCaption(state: SandboxState): Caption {
@@ -63,7 +65,8 @@ function suspectingCaption(state: SandboxState): Caption {
   return asRepairCaption(state, SUSPECTING.caption({ nodes, intervalUs, checksNodes }));
 }
 
-function copyingCaption(state: SandboxState): Caption {
+function copyingCaption(state: SandboxState, volume?: VolumeWords): Caption {
+  if (volume) return volume.rebuildingCaption(state);
   const { copying, waiting } = state.repair;
   // Several repairs start and end at different times, and the headline must hold still.
   const all = nodesOfRepairs([...copying, ...(state.aftermath?.repairs ?? [])]);
@@ -150,7 +153,7 @@ function waitCaption(state: SandboxState, volume?: VolumeWords): Caption | null 
     case SUSPECTING.stop:
       return suspectingCaption(state);
     case COPYING.stop:
-      return volume?.rebuildingCaption(state) ?? copyingCaption(state);
+      return copyingCaption(state, volume);
     case 'creating':
       return aftermath?.act.op === 'add-instance' ? creatingCaption(state, aftermath.act) : null;
     case 'demoting':
@@ -241,6 +244,10 @@ function describeMeanwhile(
 function ownCaption(state: SandboxState, aftermath: Aftermath, extras: Extras): Caption | null {
   const { healing, wait, waitContext } = state;
   if (healing) return plannedFailoverCaption(state, aftermath);
+  // A link, a replay or a tour reaches a repair without a request for it.
+  const isCopying = aftermath.hasBegunRepair && state.repair.copying.length > 0;
+  if (isCopying && !wait && !blocksWrites(state.diagnosis))
+    return copyingCaption(state, extras.volume);
   if (aftermath.hasLaterRequest && !waitContext.request) return null;
   if (wait) return waitCaption(state, extras.volume);
   return repairCaption(state, aftermath, extras) ?? extras.newReplica ?? null;

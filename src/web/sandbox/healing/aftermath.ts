@@ -14,7 +14,7 @@ import { interventionsUpTo } from '../../../scenario/run.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { hostOfSegment, type SegmentId } from '../../../sim/aurora/volume/topology.ts';
-import { comparePositions } from '../../../sim/engine/time.ts';
+import { comparePositions, START_POSITION } from '../../../sim/engine/time.ts';
 
 export interface Aftermath {
   readonly act: Act;
@@ -23,6 +23,8 @@ export interface Aftermath {
   readonly stopwatch: NonNullable<ClusterModel['elapsed']>;
   /** The segments that have been replaced since the act, by their old and new storage nodes. */
   readonly repairs: readonly { readonly from: string; readonly to: string }[];
+  /** True if a repair has begun since the user last did anything. */
+  readonly hasBegunRepair: boolean;
   /** The instance that was the writer at the act. */
   readonly writer: string;
   /** The added replicas that have yet to open for the first time, from this act or earlier ones. */
@@ -74,6 +76,13 @@ function findLaunching(landmarks: readonly AuroraEvent[]): readonly string[] {
   return [...ids];
 }
 
+const hasBegunRepairSince = (landmarks: readonly AuroraEvent[], at = START_POSITION): boolean =>
+  landmarks.some(
+    (event) =>
+      comparePositions(event, at) > 0 &&
+      event.notes.some((note) => note.type === 'membership' && note.step === 'added'),
+  );
+
 /** Returns null until the first act that is not a client's request. */
 export function readAftermath(player: RunPlayer): Aftermath | null {
   const run = player.run();
@@ -106,6 +115,7 @@ export function readAftermath(player: RunPlayer): Aftermath | null {
     hasLaterRequest,
     stopwatch,
     repairs,
+    hasBegunRepair: hasBegunRepairSince(landmarks, interventions.at(-1)?.at),
     writer,
     launching,
     hasRecovered,

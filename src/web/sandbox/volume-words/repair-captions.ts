@@ -7,16 +7,18 @@ import { describeObstacle } from '../../../analysis/wording/repair.ts';
 import {
   headlineOf,
   joinSentences,
-  pointAt,
   sentence,
 } from '../../../lessons/captions/cluster/caption-parts.ts';
-import { nameAll, nodesOfRepairs } from '../../../lessons/captions/library/repair.ts';
+import {
+  nameAll,
+  nodesOfRepairs,
+  repairSubject,
+} from '../../../lessons/captions/library/repair.ts';
 import type { StepCaption } from '../../../lessons/captions/library/step.ts';
 import { findHoldUp } from '../../../status/cluster/condition.ts';
 import { worstCount } from '../../../status/cluster/group-copies.ts';
 import { groupRepairs } from '../../../status/components/repair-outlook.ts';
 import { formatList, plural, spellCount, spellNumber } from '../../../text/format.ts';
-import { partsOf } from '../../../text/subject.ts';
 import type { Caption } from '../captions/caption-parts.ts';
 import type { SandboxState } from '../sandbox-state.ts';
 
@@ -80,7 +82,7 @@ export function rebuildingCaption(state: SandboxState): Caption {
     ),
     caveat: pileUp,
     claim: { up: spares },
-    subject: pointAt('being replaced', ...partsOf('machine', old)),
+    subject: repairSubject(old, 'being replaced'),
   };
 }
 
@@ -104,6 +106,6 @@ export function rebuiltCaption(state: SandboxState): StepCaption & Caption {
     ),
     caveat,
     claim: { holders: spares },
-    subject: pointAt('replaced', ...partsOf('machine', old)),
+    subject: repairSubject(old, 'replaced'),
   };
 }

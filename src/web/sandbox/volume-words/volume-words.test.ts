@@ -129,7 +129,7 @@ test('the first screen says that a repair needs no click, and it does start', as
   await click('B6');
   expect(text()).toContain('Repair is automatic');
   await wait(seconds(10));
-  expect(text()).toMatch(/Aurora is rebuilding the copies of B6\.$/);
+  expect(text()).toMatch(/^Aurora is rebuilding B6’s copies\./);
 });
 
 test('a lost quorum is not blamed for a stop that no write to its groups began', async () => {

@@ -17,9 +17,11 @@ export interface Selector {
 
 export const nameOf = ({ id, of = '' }: DisplayItem): string => id.slice(of.length + 1);
 
-/** The hexagons and their sectors, and the lanes of a log, have owners of their own. */
+/** The hexagons and their sectors, the lanes of a log, and each route's stream have owners of their own. */
 export const ownerOf = ({ of = '' }: DisplayItem): string =>
-  of.startsWith('seat') || of === 'wave' ? 'group' : of.replace(/\.lane-\d+$/, '');
+  of.startsWith('seat') || of === 'wave'
+    ? 'group'
+    : of.replace(/\.lane-\d+$|^(stream:.*?):.*/, '$1');
 
 const FLIGHT_KINDS: Readonly<Record<MessagePartKind, readonly FlightView['kind'][]>> = {
   redo: ['redo'],
@@ -159,10 +161,13 @@ export function selectorsOf(model: ClusterModel, part: PartId): readonly Selecto
       return [{ owner: id }];
     case 'marker':
       return [{ owner: part, anchor: /^(line|frame)/ }];
-    case 'messages':
-      return model.flights
-        .filter((flight) => FLIGHT_KINDS[id as MessagePartKind].includes(flight.kind))
-        .flatMap(flightSelectors);
+    case 'messages': {
+      const kinds = FLIGHT_KINDS[id as MessagePartKind];
+      return [
+        ...model.flights.filter((flight) => kinds.includes(flight.kind)).flatMap(flightSelectors),
+        ...kinds.map((each) => along(`stream:${each}`)),
+      ];
+    }
     case 'message':
       return model.flights.filter((flight) => String(flight.id) === id).flatMap(flightSelectors);
     case 'inside':

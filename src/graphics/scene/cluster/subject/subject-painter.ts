@@ -167,9 +167,11 @@ export class SubjectPainter {
     if (isMissing && !isPlaying) return { actors, overlay: [], shown, restyle: (items) => items };
     // An opened machine stays in full color unless the subject is one of its parts.
     const isInside = label !== '' && actors.some((item) => item.of === 'inside' && isSubject(item));
-    // Among tiles, color is the only sign of a copy's state, so nothing turns quiet.
-    const isChosen: ItemTest = ({ of, id }) =>
-      of === 'inside' ? !isInside : !!model.volume || /^(selection|elapsed|line|word)/.test(id);
+    // Color is the only sign of a copy's state, so the tiles, their key and their repairs keep theirs.
+    const isOfTiles = (of: string): boolean =>
+      !!model.volume && (model.volume.copies.has(of) || /^(headings|repair)/.test(of));
+    const isChosen: ItemTest = ({ of = '', id }) =>
+      of === 'inside' ? !isInside : isOfTiles(of) || /^(selection|elapsed|line|word)/.test(id);
     // A whole machine gains weight only in its outline.
     const isDetail = createSubjectTest(
       model,

@@ -36,6 +36,7 @@ test('an operator gets from the first screen to a setting for error 1290, and ba
 }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('/');
+  await press(page, 'button', 'Contents');
   await press(page, 'link', 'Incidents');
   await expect(questionCaption(page)).toHaveText('What’s wrong with your cluster?');
   await expectAccessible(page);

@@ -26,7 +26,7 @@ test('in presentation mode, Page Down kills nodes and then starts the story, and
   await expect(page.locator('[data-presenting]')).toHaveCount(0);
 });
 
-test('a prediction survives a reload, and every step can be taken back, also in a lecture hall', async ({
+test('a prediction survives a reload, and every step can be taken back, also while presenting', async ({
   page,
 }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -44,7 +44,7 @@ test('a prediction survives a reload, and every step can be taken back, also in 
   await page.getByRole('button', { name: 'Previous step' }).click();
   await expect(questionCaption(page)).toHaveAttribute('data-caption', 'quorum.committed');
   await page.keyboard.press('p');
-  await expect(page.locator('[data-projector]')).toBeVisible();
+  await expect(page.locator('[data-presenting]')).toBeVisible();
   await press('PageUp', 'quorum.prompt');
   await press('2', 'quorum.committed');
   await press('PageDown', 'quorum.writes-stop');

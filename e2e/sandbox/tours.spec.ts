@@ -84,7 +84,7 @@ test('another tour replaces the draft only after the user agrees', async ({ page
 });
 
 for (const [layout, suffix, viewport] of [
-  ['in a lecture hall', '&hall', { width: 1_280, height: 720 }],
+  ['while presenting', '&present', { width: 1_280, height: 720 }],
   ['on a phone', '', PHONE],
 ] as const)
   test(`a reader kills a node and follows a tour across screens ${layout}`, async ({ page }) => {
@@ -152,7 +152,7 @@ test('a lecturer presents with a remote, and the longest caption hides no contro
   await click(page, 'Moment 2');
   await expect(button(page, 'Shorten the DNS cache')).toBeInViewport({ ratio: 1 });
   await click(page, 'Leave tour', 'Exit presentation');
-  await expect(page).not.toHaveURL(/hall/);
+  await expect(page).not.toHaveURL(/present/);
   await expect(button(page, 'Forward')).toBeHidden();
 });
 

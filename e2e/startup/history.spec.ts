@@ -97,6 +97,7 @@ test.describe('on a first visit', () => {
     await expect(page.getByRole('button', { name: 'Restart A1' })).toBeVisible();
     await page.goForward();
     await page.getByRole('link', { name: 'Redoscope', exact: true }).click();
+    await page.getByRole('button', { name: 'Contents' }).click();
     await page.getByRole('link', { name: 'Incidents' }).click();
     await expect(headline).toHaveText(/What’s wrong/);
     await page.getByRole('link', { name: /^Redoscope/ }).click();

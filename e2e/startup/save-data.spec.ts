@@ -99,6 +99,7 @@ test('under Save-Data, a glossary term and the link to the incidents work', asyn
   await expect(page.locator('[data-term]').first()).toHaveAttribute('aria-expanded', 'true');
   await page.goto('about:blank');
   await page.goto('./');
+  await page.getByRole('button', { name: 'Contents' }).click();
   await page.getByRole('link', { name: 'Incidents' }).click();
   await expect(page.getByText(/1290/).first()).toBeVisible();
 });

@@ -1,5 +1,5 @@
 import { formatStepRef, parseStepRef } from '../../lessons/chapters/model/step-ref.ts';
-import { isCourseScreen } from '../store/navigation/screen.ts';
+import { canPresent } from '../store/navigation/screen.ts';
 import type { CommandContext, CommandSpec } from './command.ts';
 
 /** Returns the commands that open a chapter, step through it and present a lesson. */
@@ -39,16 +39,13 @@ export function lessonCommands({
     {
       id: 'presenting',
       group: 'Lessons',
-      title: () =>
-        store.getState().presenting
-          ? 'Exit presentation mode'
-          : 'Presentation mode: large text, and keys for a remote',
+      title: () => (store.getState().presenting ? 'Exit presentation' : 'Present'),
       keys: ['P'],
       isPressed: () => store.getState().presenting,
       run: () => {
         const { presenting, screen, setPresenting, setSimpleView } = store.getState();
         setPresenting(!presenting);
-        if (!presenting && !isCourseScreen(screen)) setSimpleView(true);
+        if (!presenting && !canPresent(screen)) setSimpleView(true);
       },
     },
   ];

@@ -173,7 +173,7 @@ it('a tour and a presentation start the first screen without the reader’s expe
   const page = await visit();
   const { links, player } = page.app;
   const tour = { title: 'Talk', moments: [{ link: HOME_FRAGMENT, caption: '' }] };
-  for (const open of [() => links.openTour(tour), () => links.open(`${HOME_FRAGMENT}&hall`)]) {
+  for (const open of [() => links.openTour(tour), () => links.open(`${HOME_FRAGMENT}&present`)]) {
     kill(page, 'A1');
     await go(page, open);
     expect([killed(page), player.canUndo()]).toEqual([[], false]);

@@ -78,7 +78,7 @@ export class LogLesson implements Lesson {
       editor.open(state.value);
       void questions.start(name, null, true);
       select(null);
-      if (isLong ? route.ui['hall'] : route.isPresenting) setPresenting(true);
+      if (isLong ? route.ui['present'] : route.isPresenting) setPresenting(true);
       if (!isLong) return;
       setLinkTitle(route.title);
       if (route.course) openCourse(route.course);

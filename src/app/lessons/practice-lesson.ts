@@ -39,7 +39,7 @@ export class PracticeLesson implements Lesson {
       const { select, setPresenting, setLinkTitle, openCourse } = store.getState();
       practice.open(attempt.value);
       select(null);
-      if (isLong ? route.ui['hall'] : route.isPresenting) setPresenting(true);
+      if (isLong ? route.ui['present'] : route.isPresenting) setPresenting(true);
       if (!isLong) return;
       setLinkTitle(route.title);
       if (route.course) openCourse(route.course);

@@ -8,7 +8,7 @@ const QUORUM_PROBLEM = '#q=practice-quorum&seed=7';
 const MAX_PRESSES = 400;
 
 /** Opens a tour, and operates it as a remote does. */
-async function openTour(links: readonly string[], suffix = '&hall', reducedMotion = true) {
+async function openTour(links: readonly string[], suffix = '&present', reducedMotion = true) {
   const tour = { title: '', moments: links.map((link) => ({ link, caption: '' })) };
   const { app, press, verdicts } = await openLesson(tourFragment(tour) + suffix, reducedMotion);
   const { tours } = app.links;
@@ -42,7 +42,7 @@ async function openTour(links: readonly string[], suffix = '&hall', reducedMotio
 
 describe('Forward in a tour', () => {
   it.each([true, false])('runs a question to its verdict (reduced motion: %s)', async (reduced) => {
-    const tour = await openTour(['#q=quorum', QUORUM_PROBLEM], '&hall', reduced);
+    const tour = await openTour(['#q=quorum', QUORUM_PROBLEM], '&present', reduced);
     expect(await tour.reachVerdict()).toMatch(/right|wrong/);
     expect(tour.app.practice.current()?.seed).toBe(7);
   });
@@ -107,7 +107,7 @@ describe('a practice problem in a tour', () => {
 
   it.each([
     ['in homework', '#q=quorum', ''],
-    ['if the next moment shows the same problem', QUORUM_PROBLEM, '&hall'],
+    ['if the next moment shows the same problem', QUORUM_PROBLEM, '&present'],
   ])('keeps its solution hidden %s', async (_, next, suffix) => {
     const { move, index } = await openTour([QUORUM_PROBLEM, next], suffix);
     await move(1);

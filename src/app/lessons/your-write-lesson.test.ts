@@ -123,7 +123,7 @@ it('the word survives a reload on any screen, and a link carries it before it is
 });
 
 it('a presentation goes on from its kills to the first part, with every node up', async () => {
-  const { app, move } = await openLesson('#q=home&hall');
+  const { app, move } = await openLesson('#q=home&present');
   const healthy = [];
   for (const direction of [1, 1, -1, 1, 1, 1] as const) {
     await move(direction);

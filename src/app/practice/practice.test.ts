@@ -56,9 +56,9 @@ describe('a practice address', () => {
     expect(store.getState().linkProblem?.message).toContain(message);
   });
 
-  it('gets a seed if it has none, and keeps the hall layout', async () => {
-    const { address } = await open('#q=practice-vdl&amp;hall');
-    expect(address.hash).toMatch(/^#q=practice-vdl&seed=\d*1&hall$/);
+  it('gets a seed if it has none, and keeps presenting', async () => {
+    const { address } = await open('#q=practice-vdl&amp;present');
+    expect(address.hash).toMatch(/^#q=practice-vdl&seed=\d*1&present$/);
     expect(address.index).toBe(0);
   });
 });

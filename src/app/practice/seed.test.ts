@@ -34,7 +34,7 @@ describe('a seed in a link', () => {
     ['R%26D%231', 'r&d#1'],
     ['%3Cb%3Ex', '<b>x'],
   ])('reads %j as %j', (typed, seed) => {
-    for (const base of ['', PAGE_URL]) expect(seedIn(`${base}${LINK}${typed}&hall`)).toBe(seed);
+    for (const base of ['', PAGE_URL]) expect(seedIn(`${base}${LINK}${typed}&present`)).toBe(seed);
     expect(seedIn(`${LINK}${typed}`)).toBe(seed);
   });
 
@@ -43,7 +43,7 @@ describe('a seed in a link', () => {
     expect(seedIn(`Try ${PAGE_URL}${LINK}7 before Friday`)).toBe(7);
   });
 
-  it.each(['1234 5678', 'r&d #1 = 50%25?x', '<b>"a"|[b]\\n', '李 雷', '👍🏽', 'a:~:b&hall'])(
+  it.each(['1234 5678', 'r&d #1 = 50%25?x', '<b>"a"|[b]\\n', '李 雷', '👍🏽', 'a:~:b&present'])(
     'survives forwarding as %j',
     (seed) => {
       expect(parseSeed(seed)).toEqual({ ok: true, value: seed });

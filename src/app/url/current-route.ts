@@ -72,5 +72,5 @@ export function addressBarRoute(deps: RouteDeps): Route {
   const isPlaying = player.isPlaying() && !player.isWaiting();
   const route = currentRoute(deps, { start: isPlaying ? 'playing' : 'paused' });
   if (route.kind === 'lesson') return { ...route, isPresenting: presenting };
-  return presenting ? { ...route, ui: { ...route.ui, hall: true } } : route;
+  return presenting ? { ...route, ui: { ...route.ui, present: true } } : route;
 }

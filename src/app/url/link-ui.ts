@@ -77,7 +77,7 @@ export function applyLinkUi(
   { player, store }: { readonly player: RunPlayer; readonly store: AppStore },
 ): void {
   const { screen, ui } = route;
-  const { sel, open, cam, pg, rate, theme, hall } = ui;
+  const { sel, open, cam, pg, rate, theme, present } = ui;
   const state = store.getState();
   state.select(parseSelection(sel));
   state.setViewZoom(parseViewZoom(cam));
@@ -87,7 +87,7 @@ export function applyLinkUi(
   state.setOpened(parseOpened(open));
   applyWorkbenchUi(route, state);
   if (typeof rate === 'number' && rate >= 1 && rate <= 1e9) player.setRate(rate);
-  if (hall === true) state.setPresenting(true);
+  if (present === true) state.setPresenting(true);
   state.applyLinkTheme(theme);
 }
 

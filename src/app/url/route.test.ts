@@ -3,12 +3,23 @@ import { LAST_QUESTION_NUMBER } from '../../lessons/released/restore.ts';
 import { DEFAULT_LINK, encodeLink } from '../../scenario/links/link.ts';
 import { formatRoute, parseRoute } from './route.ts';
 
-it.each(['#q=writer', '#q=writer&hall', '#ch=s05.count', '#ch=s05', '#v1.z.broken'])(
+it.each(['#q=writer', '#q=writer&present', '#ch=s05.count', '#ch=s05', '#v1.z.broken'])(
   'formats %s as it was parsed',
   (fragment) => {
     expect(formatRoute(parseRoute(`https://a.example/${fragment}`)!)).toBe(fragment);
   },
 );
+
+it.each([
+  ['#q=writer&hall', '#q=writer&present'],
+  ['#ch=s05&HALL', '#ch=s05&present'],
+  ...[{ q: 'three' }, { view: 'compare' }].map((ui) => [
+    encodeLink({ ...DEFAULT_LINK, ui: { ...ui, hall: true } }),
+    encodeLink({ ...DEFAULT_LINK, ui: { ...ui, present: true } }),
+  ]),
+])('presents the released link %s', (released, current) => {
+  expect(parseRoute(released)).toEqual(parseRoute(current));
+});
 
 it.each(['#v1.z.abc&ch=s05.count', '#ch=<b>', `#q=${LAST_QUESTION_NUMBER + 1}`])(
   'rejects %s',

@@ -8,6 +8,7 @@ import {
   TERABYTE_FRAGMENT,
 } from '../../lessons/names.ts';
 import { restoreLinkKeys } from '../../lessons/released/link-keys.ts';
+import { hasPresentFlag } from '../../lessons/released/present-flag.ts';
 import {
   isQuestionOneLink,
   isRunOutdated,
@@ -98,10 +99,10 @@ export function parseRoute(text: string): Route | null {
   const step = restoreStepName(name);
   if (!step) return parseRunRoute(text, frontEndOf(fragment) === 'simple');
   const screen = lessonScreen(step);
-  return { kind: 'lesson', screen, isPresenting: asksForHall(text) };
+  return { kind: 'lesson', screen, isPresenting: asksToPresent(text) };
 }
 
-const asksForHall = (text: string): boolean => /[&?]hall\b/i.test(unescapeAndJoinLines(text));
+const asksToPresent = (text: string): boolean => hasPresentFlag(unescapeAndJoinLines(text));
 
 function parseQuestionRoute(name: string, fragment: string, text: string): Route {
   const isHome = `#q=${name}` === HOME_FRAGMENT;
@@ -116,7 +117,7 @@ function parseQuestionRoute(name: string, fragment: string, text: string): Route
   return {
     kind: 'lesson',
     screen: lessonScreen(question),
-    isPresenting: asksForHall(text),
+    isPresenting: asksToPresent(text),
     ...(isHome && { isHome }),
     ...(isTerabyte && { isTerabyte }),
     ...(isQuestionOneLink(`#q=${name}`) && { hasFixedRun: true }),
@@ -171,7 +172,7 @@ const formatLessonRoute = (route: Extract<Route, { kind: 'lesson' }>): string =>
   startFragment(route) +
   (route.practice ? encodeURI(formatPracticeAddress(route.practice)) : '') +
   (route.log ?? '') +
-  (route.isPresenting ? '&hall' : '');
+  (route.isPresenting ? '&present' : '');
 
 /** Returns a route's URL fragment, including the "#". */
 export function formatRoute(route: Route): string {

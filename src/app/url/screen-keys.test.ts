@@ -18,7 +18,7 @@ it.each<RunScreen>([
 
 it.each([
   ['#q=3', { kind: 'question', lesson: 'page' }],
-  ['#q=read-only&hall', { kind: 'incident', lesson: 'read-only' }],
+  ['#q=read-only&present', { kind: 'incident', lesson: 'read-only' }],
   ['#ch=s05', { kind: 'chapter' }],
 ])('predicts the screen of %s', (url, screen) => {
   expect(previewLink(url)).toMatchObject({ screen, hasRun: false });

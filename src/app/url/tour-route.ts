@@ -1,4 +1,5 @@
 /** A tour's route wraps the route of its current moment, so a tour can show any screen. */
+import { hasPresentFlag } from '../../lessons/released/present-flag.ts';
 import { parseTourFile, serializeTourFile } from '../../scenario/files/tour-file.ts';
 import { findLinkCandidates } from '../../scenario/links/extract-links.ts';
 import { LINK_TRUNCATED_MESSAGE, MOMENT_TRUNCATED_MESSAGE } from '../../scenario/packing/pack.ts';
@@ -96,7 +97,7 @@ function toRoute(fragment: TourFragment, text: string, tab: UrlAdapter): ParsedT
   const read = readTour(body, tab);
   const tour = read.ok ? validateTour(read.value) : read;
   if (!tour.ok) return invalid(tour.problem, text);
-  const isPresenting = /[&?;]hall\b/i.test(text);
+  const isPresenting = hasPresentFlag(text);
   const submission = answers === undefined ? undefined : unpackAnswerSheet(answers);
   if (submission === null) return invalid(DAMAGED_ANSWERS_MESSAGE, text);
   const place = { tour: tour.value, body, index, ...(submission && { submission }) };
@@ -129,7 +130,7 @@ export function formatPageRoute(route: PageRoute): string {
   if (route.kind !== 'tour') return formatRoute(route);
   const own = route.own && formatRoute(route.own);
   const answers = route.submission && packAnswerSheet(route.submission);
-  return formatTourFragment({ ...route, own, answers }) + (route.isPresenting ? '&hall' : '');
+  return formatTourFragment({ ...route, own, answers }) + (route.isPresenting ? '&present' : '');
 }
 
 /** Returns the route of a moment as its author left it. */

@@ -9,7 +9,6 @@ export const ICON_PATHS = {
   tools:
     'M5 4h14a2 2 0 0 1 2 2v12a2 2 0 0 1-2 2H5a2 2 0 0 1-2-2V6a2 2 0 0 1 2-2M9 4v16M15 4v16M15 12h6',
   list: 'M4 6h16M4 12h16M4 18h10',
-  incidents: 'M3 12h4l3-8 4 16 3-8h4',
   play: 'M8 5v14l11-7z',
   pause: 'M7 6h3.5v12H7zM13.5 6H17v12h-3.5z',
   replay: 'M4 12a8 8 0 1 0 2.6-5.9L4 8.5M4 4v4.5h4.5',

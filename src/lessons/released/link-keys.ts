@@ -31,6 +31,8 @@ const TRANSLATIONS: readonly ((ui: LinkUiSettings) => Translation | false)[] = [
     },
   // Both screens kept their choices while another view was open.
   () => ({ keys: { fleet: undefined, chart: undefined, range: undefined } }),
+  // Present was “Lecture hall”, up to 1.7.
+  ({ hall }) => hall !== undefined && { keys: { hall: undefined, present: hall } },
   // A puzzle's hints had their own key.
   ({ hints, set }) =>
     typeof hints === 'number' && { keys: { hints: undefined, set: set ?? `${hints}` } },

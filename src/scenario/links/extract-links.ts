@@ -33,7 +33,7 @@ export const widenDelimiters = (seed: string): string =>
 
 /** Escapes inside a seed stand for its own characters, and must not end it. */
 const unescapeSeed = (seed: string): string =>
-  seed.replace(/^.*?(?=%26(?:answer|step|task|hall|embed)\b|$)/is, (own) =>
+  seed.replace(/^.*?(?=%26(?:answer|step|task|present|hall|embed)\b|$)/is, (own) =>
     own
       .replace(URL_ESCAPES, (escapes) => widenDelimiters(tryDecodeUri(escapes)))
       .replace(/\p{Zs}/gu, '+'),

@@ -3,6 +3,7 @@
  * returns to that screen with its run, its undo history and any text that the reader had typed.
  */
 
+import { Activity } from 'lucide-react';
 import { useEffect, useRef } from 'react';
 import { courseLink } from '../../app/course/course-rows.ts';
 import { FURTHER_VIEWS } from '../../app/store/view-names.ts';
@@ -53,6 +54,7 @@ export function CourseScreen() {
             <CourseRow key={row.part} row={row} />
           ))}
         </ol>
+        <FeaturedLinks />
         <FurtherLinks />
       </div>
     </div>
@@ -87,6 +89,19 @@ function Progress() {
   );
 }
 
+/** What stands beside the story, as opposed to a depth of one of its parts. */
+function FeaturedLinks() {
+  const page = usePage();
+  return (
+    <div className={styles['featured']}>
+      <LessonLink lesson={courseLink(page, 'incidents')}>
+        <Activity aria-hidden="true" />
+        <b>Incidents</b> See how applications fail.
+      </LessonLink>
+    </div>
+  );
+}
+
 function FurtherLinks() {
   const page = usePage();
   const isMisconceptionsLink = useAppState((state) => state.course === 'read');
@@ -102,7 +117,6 @@ function FurtherLinks() {
           {title}
         </button>
       ))}
-      <a href="#q=home&hall">Lecture hall</a>
       <a href="transcript.html">Read it as an article</a>
       {isMisconceptionsLink ? (
         <a href="papers.html#misconceptions" data-requested>

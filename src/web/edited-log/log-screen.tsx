@@ -45,7 +45,7 @@ function Editor({ editor }: { readonly editor: LogEditor }) {
       place={lessonPlace(isLesson ? 'vdl' : 'log')}
       data-scrolls
       className={classNames(problemStyles['page'], styles['page'])}
-      data-projector={isPresenting || undefined}
+      data-presenting={isPresenting || undefined}
     >
       <ScreenMain data-log>
         <ScreenCaption scrollKey={`${state.step}`} className={problemStyles['caption']}>

@@ -1,3 +1,4 @@
+import { PRESENT_FLAGS } from '../../lessons/released/present-flag.ts';
 import { findLinkCandidates, unescapeAndJoinLines } from '../../scenario/links/extract-links.ts';
 import { findTimeLimitProblem, parsePosition } from '../../scenario/position.ts';
 import { quoteValue } from '../../scenario/quote.ts';
@@ -113,7 +114,7 @@ export const isLessonLink = (fragment: string): boolean =>
 
 /** Removes the parameters that belong to `link`, such as a practice problem's seed. */
 function withoutLinkParams(parameters: string, link: string): string {
-  const own = new URLSearchParams(`${link.slice(1)}&hall`);
+  const own = new URLSearchParams([link.slice(1), ...PRESENT_FLAGS].join('&'));
   const isOwn = (each: string): boolean => own.has(each.replace(/=.*/s, '').toLowerCase());
   return parameters
     .split('&')

@@ -58,7 +58,8 @@ describe('an embed’s link', () => {
 
   it('opens a tour that contains a lesson on the lesson player', () => {
     const fragment = tourFragment(SAMPLE_TOUR, 2);
-    expect(open(`${fragment}&hall`)).toEqual({ kind: 'tour', fragment, problems: [] });
+    for (const flag of ['present', 'hall'])
+      expect(open(`${fragment}&${flag}`)).toEqual({ kind: 'tour', fragment, problems: [] });
   });
 
   it.each([

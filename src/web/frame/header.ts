@@ -1,6 +1,5 @@
 import type { DatabaseSize } from '../../app/run/database-size.ts';
 import type { EntityRef } from '../../app/store/app-store.ts';
-import { questionFragment } from '../../app/store/navigation/question-fragment.ts';
 import { HOME_FRAGMENT } from '../../app/url/fragment.ts';
 import {
   createButton,
@@ -128,14 +127,9 @@ export function createHeader(actions: HeaderActions, close?: () => void): Header
     : item('Contents', 'list', actions.openQuestions);
   questions.toggleAttribute('data-questions');
   guardDoubleClicks(questions, () => close !== undefined);
-  const incidents = asItem(
-    createLink(questionFragment('incidents'), actions),
-    'Incidents',
-    'incidents',
-  );
   const share = Object.assign(item('Share', 'share', actions.share), { ariaHasPopup: 'dialog' });
   const tools = item('All tools', 'tools', actions.openTools);
-  header.root.append(questions, incidents, share, tools);
+  header.root.append(questions, share, tools);
   if (close) return header;
   questions.ariaHasPopup = 'dialog';
   tools.id = ALL_TOOLS_BUTTON_ID;

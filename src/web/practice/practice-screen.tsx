@@ -35,7 +35,7 @@ export function PracticeScreen() {
       place={{ section: 'Try it', title: PRACTICE_TITLES[attempt.name] }}
       data-scrolls
       className={styles['page']}
-      data-projector={isPresenting || undefined}
+      data-presenting={isPresenting || undefined}
     >
       <ScreenMain data-practice={attempt.name}>
         <Caption attempt={attempt}>

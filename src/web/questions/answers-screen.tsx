@@ -60,7 +60,7 @@ export function AnswersScreen() {
   return (
     <ScreenFrame
       className={`${questionStyles['page']} ${styles['answers']}`}
-      data-projector={isPresenting || undefined}
+      data-presenting={isPresenting || undefined}
       data-own-print
       data-narrow={isNarrow || undefined}
       place={lessonPlace('answers')}

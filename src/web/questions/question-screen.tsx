@@ -47,7 +47,7 @@ export function QuestionScreen({ view }: { readonly view?: ReactNode }) {
       }
       className={styles['page']}
       data-tall-caption={hasTallCaption(name) || undefined}
-      data-projector={isPresenting || undefined}
+      data-presenting={isPresenting || undefined}
     >
       <ScreenMain>
         <PictureCell className={styles['picture']}>

@@ -132,7 +132,7 @@ export class SandboxPage {
     cell.dataset['frame'] = 'picture';
     stage.append(cell, this.captionBox.root);
     this.root = createElement('div', `${pageStyles['page']} ${gridStyles['grid']}`);
-    this.root.toggleAttribute('data-framed');
+    Object.assign(this.root.dataset, { framed: '', sandbox: '' });
     this.root.append(...Object.values(regions), this.bar.playback.strip);
     this.#sizeSwitch = new SizeSwitch(shell, () => presenter.loader.load());
     // Stepping swaps the bar's controls, and the picture grows into the place of the strip's links.
@@ -200,8 +200,8 @@ export class SandboxPage {
 
   #computeViewport(): ClusterViewport {
     // The picture fits its area, so it is not magnified again by the style sheet's scaling.
-    const isHall = this.root.hasAttribute('data-presenting');
-    return clusterViewportIn({ ...this.host.viewport, isHall });
+    const isPresenting = this.root.hasAttribute('data-presenting');
+    return clusterViewportIn({ ...this.host.viewport, isPresenting });
   }
 
   /** Fits the picture to its cell, and repaints. */

@@ -1,17 +1,17 @@
 import { Presentation } from 'lucide-react';
-import { isCourseScreen } from '../../app/store/navigation/screen.ts';
+import { canPresent } from '../../app/store/navigation/screen.ts';
 import { toTour } from '../../app/tours/tour-draft.ts';
 import { Button } from '../kit/button.tsx';
 import { useAppState, usePage } from '../kit/hooks/page.ts';
 import styles from './share.module.css';
 import type { SharedTour } from './tour/share-subject.tsx';
 
-/** Starts presentation mode for the shared tour, or else for the lesson on screen. */
+/** Presents the shared tour, or else the screen. */
 export function PresentButton({ shared }: { readonly shared: SharedTour | undefined }) {
   const { links, store, tourDraft } = usePage();
-  const showsLesson = useAppState((state) => isCourseScreen(state.screen));
+  const isPresentable = useAppState((state) => canPresent(state.screen));
   const open = links.tours.state.getState()?.tour;
-  if (!shared && !showsLesson && !open) return null;
+  if (!shared && !isPresentable && !open) return null;
   const present = (): void => {
     const { openDialog, setPresenting, toast } = store.getState();
     // A tour that is already open continues from its current moment.

@@ -1,8 +1,9 @@
 import type { AppServices } from '../../app/app.ts';
 import { belongsToControl } from '../../app/browser/key-owner.ts';
-import { isCourseScreen } from '../../app/store/navigation/screen.ts';
+import { canPresent } from '../../app/store/navigation/screen.ts';
 import { canScroll } from '../../graphics/host/can-scroll.ts';
 import { hasBrowserModifier } from '../kit/modifiers.ts';
+import { REMOTE_KEYS } from '../tours/tour-keys.ts';
 
 type Services = Pick<
   AppServices,
@@ -10,11 +11,6 @@ type Services = Pick<
 >;
 type Handler = (() => unknown) | undefined;
 
-/** The keys that presentation remotes send, and those that are convenient on a keyboard. */
-const HALL_DIRECTIONS: Readonly<Record<string, 1 | -1>> = {
-  ...{ ' ': 1, Enter: 1, ArrowRight: 1, ArrowDown: 1, PageDown: 1 },
-  ...{ ArrowLeft: -1, ArrowUp: -1, PageUp: -1, Backspace: -1 },
-};
 const DIALOGS = 'dialog, [role=dialog], [role=menu], [data-own-keys]';
 /** Enter and Space also press the presenter's buttons, such as “Exit presentation”. */
 const ownersOf = (key: string): string =>
@@ -32,8 +28,8 @@ function digitHandler(key: string, { lessons, questions, practice }: Services): 
   return () => lessons.choose((Number(key) || 10) - 1);
 }
 
-function hallHandler(key: string, { store, lessons }: Services): Handler {
-  const direction = HALL_DIRECTIONS[key];
+function remoteHandler(key: string, { store, lessons }: Services): Handler {
+  const direction = REMOTE_KEYS[key];
   if (direction) return () => lessons.move(direction);
   const { zoomable, setPresenting } = store.getState();
   return key === 'Escape' ? () => zoomable?.close?.() || setPresenting(false) : undefined;
@@ -43,7 +39,7 @@ function findHandler(key: string, isOwned: boolean, app: Services): Handler {
   const { presenting } = app.store.getState();
   const hasRemote = presenting || app.links.tours.state.getState() !== null;
   if (/^\d$/.test(key)) return hasRemote && !isOwned ? digitHandler(key, app) : undefined;
-  if (presenting) return hallHandler(key, app);
+  if (presenting) return remoteHandler(key, app);
   return key.startsWith('Page') ? pageKeyHandler(key, app) : arrowHandler(key, isOwned, app);
 }
 
@@ -73,7 +69,7 @@ function arrowHandler(
 
 function hasSteps(key: string, { store, playing }: Services): boolean {
   const { isSimpleView, screen, presenting } = store.getState();
-  if (presenting && isCourseScreen(screen)) return true;
+  if (presenting && canPresent(screen)) return true;
   if (!key.startsWith('Page')) return isSimpleView;
   return playing.stepper.hasSteps() || isSimpleView;
 }

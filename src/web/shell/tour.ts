@@ -1,5 +1,5 @@
 import { lessonTakesForward, stepLesson } from '../../app/lessons/tour-steps.ts';
-import { isCourseScreen } from '../../app/store/navigation/screen.ts';
+import { canPresent } from '../../app/store/navigation/screen.ts';
 import { setText } from '../../graphics/host/dom.ts';
 import { focusRegion } from '../frame/focus-region.ts';
 import { createHomeworkRow } from '../tours/homework-row.ts';
@@ -14,7 +14,7 @@ export function followTours(page: ShellServices): void {
   const { store, links, tourDraft } = page;
   listenForTourKeys(
     links.tours,
-    () => (page.createEmbedHeader ? 'embed' : store.getState().presenting ? 'hall' : 'page'),
+    () => (page.createEmbedHeader ? 'embed' : store.getState().presenting ? 'presenting' : 'page'),
     (direction) => stepLesson(page, direction),
   );
   addEventListener('storage', tourDraft.reload);
@@ -40,11 +40,11 @@ function followPresentation(page: ShellServices): void {
   );
   const render = (): void => {
     const { presenting, screen } = store.getState();
-    const isShown = presenting && isCourseScreen(screen) && !links.tours.state.getState();
+    const isShown = presenting && canPresent(screen) && !links.tours.state.getState();
     if (isShown === bar.isConnected) return;
     if (isShown) document.body.append(bar);
     else bar.remove();
-    document.documentElement.toggleAttribute('data-hall', isShown);
+    document.documentElement.toggleAttribute('data-has-presenter-bar', isShown);
   };
   for (const source of [store, links.tours.state]) source.subscribe(render);
   render();

@@ -5,8 +5,12 @@ type Directions = Readonly<Record<string, 1 | -1>>;
 
 const PAGE_KEYS: Directions = { PageDown: 1, PageUp: -1 };
 const ARROW_KEYS: Directions = { ArrowRight: 1, ArrowLeft: -1 };
-/** The other keys that presentation remotes send. */
-const HALL_KEYS: Directions = { ' ': 1, Enter: 1, ArrowDown: 1, ArrowUp: -1, Backspace: -1 };
+/** The keys of Present: those that remotes send, and those that are convenient on a keyboard. */
+export const REMOTE_KEYS: Directions = {
+  ...PAGE_KEYS,
+  ...ARROW_KEYS,
+  ...{ ' ': 1, Enter: 1, ArrowDown: 1, ArrowUp: -1, Backspace: -1 },
+};
 
 /** The course is a dialog that can be a moment of a tour. */
 const USES_ALL_KEYS = 'dialog, [role=dialog]:not(#course), [role=menu]';
@@ -24,14 +28,14 @@ const COMPOSITE_WIDGETS = '#stage *, #panel *, #course *, [role=tab], [role=sepa
  */
 export function listenForTourKeys(
   tours: TourPlayer,
-  layout: () => 'page' | 'hall' | 'embed',
+  layout: () => 'page' | 'presenting' | 'embed',
   stepLesson: (direction: 1 | -1) => boolean = () => false,
 ): void {
   let isTabbing = false;
   const directionOf = (key: string, target: Element): 1 | -1 | undefined => {
     if (target.closest(USES_ALL_KEYS)) return undefined;
     if (key in PAGE_KEYS || target.closest(FIELDS)) return PAGE_KEYS[key];
-    if (layout() === 'hall') return ARROW_KEYS[key] ?? HALL_KEYS[key];
+    if (layout() === 'presenting') return REMOTE_KEYS[key];
     return isTabbing && target.matches(COMPOSITE_WIDGETS) ? undefined : ARROW_KEYS[key];
   };
   const activatesButton = (key: string, target: Element): boolean =>

@@ -17,6 +17,7 @@ import { PictureCell } from '../screen/screen-frame.tsx';
 import { CaptionAdditions } from './caption/caption-additions.ts';
 import { ViolationIndicator } from './caption/violation-indicator.tsx';
 import { HeaderTools, ScenarioButton } from './header/header-tools.tsx';
+import { useRemote } from './hooks/use-remote.ts';
 import { EmbeddedSql } from './layout/embedded-sql.tsx';
 import { SidePanels } from './layout/panels.tsx';
 import styles from './layout/tools.module.css';
@@ -28,17 +29,20 @@ import { prefetchView, preloadViewsWhenIdle } from './views/view.tsx';
 
 export function WorkbenchScreen() {
   const isPresenting = useAppState((state) => displayOptionsOf(state).isPresenting);
+  const isCluster = useAppState((state) => state.tab === 'cluster');
   if (useIsEmbedded()) return <EmbeddedSql />;
-  return isPresenting ? <FirstScreen /> : <AllTools />;
+  return isPresenting && isCluster ? <FirstScreen /> : <AllTools isPresenting={isPresenting} />;
 }
 
-function AllTools() {
+/** A presented view has none of the tools around it. */
+function AllTools({ isPresenting }: { readonly isPresenting: boolean }) {
   const { store } = usePage();
   const { rendered } = useContext(SandboxPageContext)();
   const isStepping = useStore(rendered, (screen) => Boolean(screen?.steps));
   const isReplay = useStore(rendered, (screen) => Boolean(screen?.steps?.playback));
   const isCovered = useAppState(({ tab }) => isStepping && !(isReplay && drawsReplay(tab)));
-  useArrangement(isStepping);
+  useArrangement(isStepping, isPresenting && !isCovered);
+  useRemote(isPresenting);
   useSmallPlayer();
   const slots = useSlots();
   useEffect(
@@ -53,19 +57,20 @@ function AllTools() {
   return (
     <>
       <CaptionAdditions />
-      {slots && [
-        createPortal(<HeaderTools isStepping={isCovered} />, slots.header, 'header'),
-        createPortal(isCovered ? <SmallPlayerPicture /> : <ViewCell />, slots.view, 'view'),
-        createPortal(isStepping ? null : <ScenarioButton />, slots.scenario, 'scenario'),
-        createPortal(<SidePanels isHidden={isStepping} />, slots.panel, 'panel'),
-        createPortal(
-          <RegionErrorBoundary name="Playback">
-            <TimeTools />
-          </RegionErrorBoundary>,
-          slots.strip,
-          'strip',
-        ),
-      ]}
+      {slots && createPortal(isCovered ? <SmallPlayerPicture /> : <ViewCell />, slots.view)}
+      {slots &&
+        !isPresenting && [
+          createPortal(<HeaderTools isStepping={isCovered} />, slots.header, 'header'),
+          createPortal(isStepping ? null : <ScenarioButton />, slots.scenario, 'scenario'),
+          createPortal(<SidePanels isHidden={isStepping} />, slots.panel, 'panel'),
+          createPortal(
+            <RegionErrorBoundary name="Playback">
+              <TimeTools />
+            </RegionErrorBoundary>,
+            slots.strip,
+            'strip',
+          ),
+        ]}
     </>
   );
 }

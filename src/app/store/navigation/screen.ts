@@ -52,7 +52,10 @@ export const plainScreenFor = (screen: Screen): RunScreen =>
 export const isSandboxScreen = ({ kind }: Screen): boolean =>
   kind === 'first' || kind === 'workbench';
 
-/** True for a lesson, and for “Try your own”, which follows the last one and can be presented too. */
+/** True for a lesson, and for “Try your own”, which follows the last one. */
 export const isCourseScreen = (screen: Screen): boolean =>
   isLessonScreen(screen) ||
   (screen.kind === 'workbench' && screen.view === 'cluster' && isSqlScreen(screen));
+
+export const canPresent = (screen: Screen): boolean =>
+  isCourseScreen(screen) || (screen.kind === 'workbench' && screen.view === 'compare');

@@ -143,11 +143,11 @@ it('describes every set of a compound read quorum', () => {
   expect(describeCluster(model)).toMatch(/Recovery has \d of 3 any and \d of 1 full replies/);
 });
 
-it('enlarges everything in a lecture hall', () => {
+it('enlarges everything while presenting', () => {
   const size = { widthPx: 1_280, heightPx: 530 };
-  const smallestText = (isHall: boolean): number =>
+  const smallestText = (isPresenting: boolean): number =>
     Math.min(
-      ...sceneItems(draw(afterWrites(2), clusterViewportIn({ ...size, isHall })).scene).map(
+      ...sceneItems(draw(afterWrites(2), clusterViewportIn({ ...size, isPresenting })).scene).map(
         (item) => (item.kind === 'text' ? item.size : Infinity),
       ),
     );

@@ -12,8 +12,8 @@ export interface ClusterViewport extends PictureSize {
   readonly coveredPx?: number;
   /** The magnification, if `area` is only a part of the picture. */
   readonly scale?: number;
-  /** True in a lecture hall, where the count, the labels and the wires are enlarged. */
-  readonly isHall?: boolean;
+  /** True while presenting, when the count, the labels and the wires are enlarged. */
+  readonly isPresenting?: boolean;
   /** True if nothing can be killed or opened, as in a video. Those icons are then left out. */
   readonly isReadOnly?: boolean;
 }

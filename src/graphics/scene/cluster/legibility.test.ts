@@ -24,7 +24,7 @@ const WORKBENCH: ClusterOptions = {
 const SCREENS = [
   ...PAGE_SIZES.map((size) => ({ size, options: {} })),
   ...VIEWPORT_SIZES.map((size) => ({ size, options: WORKBENCH })),
-  { size: { widthPx: 1_280, heightPx: 530, isHall: true }, options: {} },
+  { size: { widthPx: 1_280, heightPx: 530, isPresenting: true }, options: {} },
 ];
 
 function findProblems({ scene, boxes, hitTargets }: ClusterPicture): readonly string[] {

@@ -42,8 +42,8 @@ import { withValueBoxes } from './values/message.ts';
 import { drawWireLabels, freeWireLabels, placeWireLabels, type WireLabel } from './wires.ts';
 import { drawBand, groupNameBox } from './zones.ts';
 
-/** A larger area magnifies the picture. A lecture hall does so from a smaller size. */
-const DESIGN_SIZES = { usual: { w: 1_040, h: 600 }, hall: { w: 780, h: 400 } };
+/** A larger area magnifies the picture. A presented one is magnified from a smaller size. */
+const DESIGN_SIZES = { usual: { w: 1_040, h: 600 }, presented: { w: 780, h: 400 } };
 const MAX_SCALE = 2.5;
 
 const styleKey = ({ theme, moreContrast, hasMenus, offersReplica }: ClusterDisplay): string =>
@@ -52,8 +52,8 @@ const styleKey = ({ theme, moreContrast, hasMenus, offersReplica }: ClusterDispl
 const shapeFor = (model: ClusterModel, { hasMenus, offersReplica }: ClusterDisplay) =>
   shapeOf(model, hasMenus && offersReplica);
 
-export function scaleFor({ area, isHall, scale }: ClusterViewport): number {
-  const { w, h } = DESIGN_SIZES[isHall ? 'hall' : 'usual'];
+export function scaleFor({ area, isPresenting, scale }: ClusterViewport): number {
+  const { w, h } = DESIGN_SIZES[isPresenting ? 'presented' : 'usual'];
   // Steps of an eighth keep the number of distinct fonts small.
   return scale ?? clamp(Math.floor(Math.min(area.w / w, area.h / h) * 8) / 8, 1, MAX_SCALE);
 }

@@ -7,7 +7,7 @@ const MIN_LIMITED_WIDTH_PX = 1_400;
 
 /** Returns the viewport for a picture that fills the canvas from `top` to `bottom`, within margins. */
 export function clusterViewportIn(
-  { widthPx, heightPx, isHall = false, isReadOnly = false }: Omit<ClusterViewport, 'area'>,
+  { widthPx, heightPx, isPresenting = false, isReadOnly = false }: Omit<ClusterViewport, 'area'>,
   top = 0,
   bottom = heightPx,
 ): ClusterViewport {
@@ -17,7 +17,7 @@ export function clusterViewportIn(
   return {
     widthPx,
     heightPx,
-    isHall,
+    isPresenting,
     isReadOnly,
     area: rect(Math.round((widthPx - w) / 2), top, w, h),
   };

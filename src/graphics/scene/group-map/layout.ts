@@ -117,12 +117,14 @@ function layoutColumns(
 
 export function layoutGroupMap(
   data: GroupMapData,
-  { widthPx, top, bottomY, isHall }: QuestionViewport,
+  { widthPx, top, bottomY, isPresenting }: QuestionViewport,
 ) {
   const heightPx = bottomY - top;
   const isWide = widthPx >= MIN_WIDE_PX;
   // Most lengths are multiples of the type size.
-  const em = Math.round(clamp(Math.min(widthPx / 72, heightPx / 38) * (isHall ? 1.2 : 1), 12, 26));
+  const em = Math.round(
+    clamp(Math.min(widthPx / 72, heightPx / 38) * (isPresenting ? 1.2 : 1), 12, 26),
+  );
   const area = insetRect(rect(0, top, widthPx, heightPx), isWide ? em : 6, em / 3);
   const stripPx = clamp(heightPx * 0.165, 46, 140);
   // The line between the volume and the zones holds the subject's label.

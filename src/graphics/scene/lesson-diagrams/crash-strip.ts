@@ -41,19 +41,19 @@ export interface CrashStrip {
 const SIZES = {
   compact: { gap: 0, handle: 22, stem: 5, band: 36, title: 13, text: 12 },
   usual: { gap: 6, handle: 30, stem: 8, band: 52, title: 16, text: 14 },
-  hall: { gap: 8, handle: 38, stem: 10, band: 68, title: 23, text: 19 },
+  large: { gap: 8, handle: 38, stem: 10, band: 68, title: 23, text: 19 },
 };
 const MIN_USUAL = { widthPx: 700, heightPx: 460 };
-const MIN_HALL_HEIGHT_PX = 780;
+const MIN_LARGE_HEIGHT_PX = 780;
 const MARGIN_PX = 4;
 const GAP_PX = 2;
 
 /** The handle rides above the stretches, so that it never covers their words. */
 function layOut(viewport: QuestionViewport) {
-  const { widthPx, top, bottomY, isHall } = viewport;
+  const { widthPx, top, bottomY, isPresenting } = viewport;
   const heightPx = bottomY - top;
   const isCompact = widthPx < MIN_USUAL.widthPx || heightPx < MIN_USUAL.heightPx;
-  const large = isHall || heightPx >= MIN_HALL_HEIGHT_PX ? SIZES.hall : SIZES.usual;
+  const large = isPresenting || heightPx >= MIN_LARGE_HEIGHT_PX ? SIZES.large : SIZES.usual;
   const size = isCompact ? SIZES.compact : large;
   const { area } = clusterViewportIn(viewport, top, bottomY);
   const h = size.handle + size.stem + size.band;

@@ -19,7 +19,7 @@ function labelFigure(
   pen: Pen,
   { scene, boxes }: DiagramPicture,
   subject: Subject,
-  { widthPx, top, bottomY, scale, isHall }: QuestionViewport,
+  { widthPx, top, bottomY, scale, isPresenting }: QuestionViewport,
 ) {
   const parts = new Map(
     subject.parts.map((part) => [part, [boxes[part] ?? boxes[splitPart(part)[1]] ?? []].flat()]),
@@ -35,7 +35,7 @@ function labelFigure(
     anchors: anchorsOf(parts),
     obstacles,
     area: rect(2, top, widthPx - 4, bottomY - top),
-    fontPx: calloutFontPx(widthPx, Math.max(isHall ? 1.4 : 1, scale)),
+    fontPx: calloutFontPx(widthPx, Math.max(isPresenting ? 1.4 : 1, scale)),
   };
   const callout = placeCallout(request, pen.measure);
   if (callout) drawCallout(pen, callout);

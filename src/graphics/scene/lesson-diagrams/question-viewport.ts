@@ -4,7 +4,7 @@ export interface QuestionViewport {
   readonly heightPx: number;
   /** True on a phone in portrait orientation, for which pictures have a separate design. */
   readonly narrow: boolean;
-  readonly isHall: boolean;
+  readonly isPresenting: boolean;
   /** The canvas's size, relative to that for which the pictures are designed. */
   readonly scale: number;
   /** The top of the area available to the picture. */
@@ -26,11 +26,11 @@ const MIN_HEIGHT_PX = 120;
 export function createQuestionViewport(
   widthPx: number,
   heightPx: number,
-  isHall = false,
+  isPresenting = false,
 ): QuestionViewport {
   const narrow = widthPx < NARROW_WIDTH_PX;
   const design = narrow ? PHONE_DESIGN : WIDE_DESIGN;
   const bottomY = Math.max(MIN_HEIGHT_PX, heightPx);
   const scale = Math.min(widthPx / design.w, bottomY / design.h, MAX_SCALE);
-  return { widthPx, heightPx, narrow, isHall, scale, top: 0, bottomY };
+  return { widthPx, heightPx, narrow, isPresenting, scale, top: 0, bottomY };
 }

@@ -30,7 +30,7 @@ const SIZES = {
   low: { h: 24, grip: 20, gripW: 34, text: 12, clockW: 112 },
   compact: { h: 35, grip: 20, gripW: 34, text: 12, clockW: 62 },
   usual: { h: 46, grip: 24, gripW: 68, text: 13, clockW: 200 },
-  hall: { h: 58, grip: 30, gripW: 84, text: 16, clockW: 246 },
+  large: { h: 58, grip: 30, gripW: 84, text: 16, clockW: 246 },
 };
 /** The height that the cluster's picture keeps below its zones, for a stopwatch or a note. */
 const FOOT_PX = 24;
@@ -38,10 +38,10 @@ const LABEL_GAP_PX = 6;
 /** The handle rests on a step or an act that lies within this share of its own width. */
 const SNAP_SHARE = 1 / 6;
 
-function sizeFor({ area: { w, h }, isHall }: ClusterViewport) {
+function sizeFor({ area: { w, h }, isPresenting }: ClusterViewport) {
   if (h < 300) return SIZES.low;
   if (w < 740 || h < 460) return SIZES.compact;
-  return isHall || h >= 780 ? SIZES.hall : SIZES.usual;
+  return isPresenting || h >= 780 ? SIZES.large : SIZES.usual;
 }
 
 /** A small picture gives the row below its zones to the track, unless a note, a link or an LSN may need it. */

@@ -5,7 +5,7 @@
 
 import type { AppServices } from '../../../app/app.ts';
 import { openScenario } from '../../../app/browser/open-scenario.ts';
-import { courseRow } from '../../../app/course/course-rows.ts';
+import { courseLink, courseRow } from '../../../app/course/course-rows.ts';
 import { FrameReader, NO_CHOICES } from '../../../app/frames/frame-reader.ts';
 import { FakeFrames } from '../../../app/player/player.testkit.ts';
 import { IncidentControls } from '../../../app/questions/incident-controls.ts';
@@ -138,6 +138,7 @@ export class AppScreens {
     const { openCourse, closeCourse, resetProgress } = this.#app.store.getState();
     controls.set('Close', closeCourse);
     controls.set('Reset progress', resetProgress);
+    controls.set('Incidents', courseLink(this.#app, 'incidents').open);
     for (const row of PART_DEPTHS) {
       const { part, depths, exercises } = courseRow(this.#app, row);
       const shown = isRowExpanded(list, row) ? [...depths, ...exercises] : [];
@@ -198,7 +199,6 @@ export class AppScreens {
     const screen = this.#sandboxScreen();
     const { caption, steps } = screen;
     this.#offerStepper(screen);
-    controls.set('Incidents', () => this.#follow('#q=incidents'));
     this.#offerPlayback();
     this.#offerQuestionList();
     this.#offerDemonstrations();
@@ -267,7 +267,7 @@ export class AppScreens {
     while (recording && !recording.outcome && recording.untilUs < untilUs) recording.advance(128);
     this.#app.questions.refresh();
     if (attempts?.added.length) this.controls.set('Undo', () => incident.undo());
-    this.controls.set('Incidents', () => this.#follow('#q=incidents'));
+    this.controls.set('All incidents', () => this.#follow('#q=incidents'));
     this.#offerPlayback();
     return { kind: 'incident', ...this.#questionContent(question, (act) => incident.act(act)) };
   }

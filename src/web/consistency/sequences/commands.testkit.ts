@@ -305,7 +305,7 @@ const NAVIGATION_COMMANDS = [
   ...DEPARTURES,
   press(12, 'Fewer tools'),
   press(20, new RegExp(`^(${VIEW_TABS.map(({ title }) => title).join('|')})$`)),
-  press(2, 'Incidents'),
+  press(2, /^(Incidents|All incidents)$/),
   command(5, ({ screen }) => screen.kind !== 'course', fc.boolean(), visitCourse),
   press(10, /^(Close|Reset progress)$/),
   press(6, /^Escape$|\?$/),

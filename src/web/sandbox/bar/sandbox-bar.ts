@@ -170,7 +170,6 @@ export class SandboxBar {
     for (const each of [this.#otherLink, this.#menuButton]) each.hidden = hasOtherControls;
     if (this.#wordField.hidden && main !== WRITE_LABEL) this.#wordField.after(this.#writeLink);
     else this.#writeLink.remove();
-    this.playback.setHasTools(hasTools);
     // An embed has no account, and so no phases.
     const showsPhases = !!steps?.followsFailover && !!this.#actions.openMenu;
     this.playback.setHidden(steps !== null, replayEntry !== undefined || showsPhases);

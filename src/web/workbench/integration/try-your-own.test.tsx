@@ -113,7 +113,7 @@ it('offers the endpoints in its menu', async () => {
 });
 
 it('is presented without its tools, which return afterward', async () => {
-  await renderPage({ hash: '#q=own&hall' });
+  await renderPage({ hash: '#q=own&present' });
   expect(document.querySelector('[data-presenting] #headline')).toBeInTheDocument();
   expect(getAll('textbox', 'SQL')).toEqual([]);
   await click('button', 'Exit presentation');
@@ -121,7 +121,7 @@ it('is presented without its tools, which return afterward', async () => {
 });
 
 it('ends a presentation, and lets the remote return to the last question', async () => {
-  const { store } = (await renderPage({ hash: '#q=own&hall' })).app;
+  const { store } = (await renderPage({ hash: '#q=own&present' })).app;
   const { screen } = store.getState();
   await press('PageDown');
   expect(store.getState().screen).toBe(screen);

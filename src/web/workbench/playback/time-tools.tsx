@@ -1,6 +1,6 @@
 /** The tools add the clock's menu, Step, Skip and the speed to the strip below the picture. */
 import { ChevronDown } from 'lucide-react';
-import { useContext, useEffect, useRef } from 'react';
+import { useContext, useEffect, useLayoutEffect, useRef } from 'react';
 import { setTickingText } from '../../../graphics/host/dom.ts';
 import { formatShortDuration } from '../../../graphics/scene/drawing/quantity-text.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
@@ -30,6 +30,10 @@ function useStripTools(): void {
   const { store } = usePage();
   const { playback } = useContext(SandboxPageContext)().bar;
   const spacesEventsEvenly = useAppState(({ settings }) => settings.timeScale === 'beats');
+  useLayoutEffect(() => {
+    playback.setHasTools(true);
+    return () => playback.setHasTools(false);
+  }, [playback]);
   useEffect(() => {
     const narrate = (us?: number): string => {
       const { summary } = store.getState();

@@ -31,6 +31,7 @@ function drawHeading(
   side: Side,
   { results, auroraMethod, mysql }: TwoClustersModel,
   box: Rect,
+  hasMethod: boolean,
 ): void {
   const { colors } = pen;
   const line = { ...box, y: box.y + 1, h: 24 };
@@ -50,6 +51,7 @@ function drawHeading(
       y: rest.y + 2,
       w: rest.w - resultPx - 8,
     });
+  if (!hasMethod) return;
   drawLabel(
     pen,
     'method',
@@ -119,14 +121,14 @@ function drawSwitch(
 
 export const headingParts = (
   model: TwoClustersModel,
-  { heads, replicasHead, isNarrow }: SidesLayout,
+  { heads, replicasHead, isNarrow, hasSmallPrint }: SidesLayout,
   shown: NarrowView,
 ): readonly Part[] => [
   ...SIDES.map((side) =>
     part(`side:${side}`, [model.results[side], model.auroraMethod], (pen) =>
       isNarrow
         ? drawSwitch(pen, side, model, heads[side], side === shown)
-        : drawHeading(pen, side, model, heads[side]),
+        : drawHeading(pen, side, model, heads[side], hasSmallPrint),
     ),
   ),
   part('side:replicas', null, (pen) => {

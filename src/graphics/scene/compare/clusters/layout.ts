@@ -14,17 +14,25 @@ export const SIDE_NAMES = { aurora: 'Aurora', mysql: 'MySQL' } as const;
 export const NARROW_VIEWS = [...SIDES, 'replicas'] as const;
 export type NarrowView = (typeof NARROW_VIEWS)[number];
 
-const DESIGN_SIZE = { w: 1_150, h: 560 };
+/** A larger area magnifies the picture. A presented one has no small print, and is magnified sooner. */
+const DESIGN_SIZES = { usual: { w: 1_150, h: 560 }, presented: { w: 1_100, h: 390 } };
 const MIN_TWO_SIDED_PX = 800;
 const HEAD_PX = 46;
+const TITLE_PX = 28;
 /** A lower half has no line for the key. */
 const MIN_KEYED_PX = 320;
 const REPLICAS_SWITCH_PX = 72;
+
+export interface SidesSize extends PictureSize {
+  readonly isPresenting?: boolean;
+}
 
 export interface SidesLayout {
   readonly scale: number;
   /** True if only one side is shown, and the headings switch between the sides. */
   readonly isNarrow: boolean;
+  /** False without the headings' second lines, MySQL's key and a caveat's second line. */
+  readonly hasSmallPrint: boolean;
   readonly heads: Readonly<Record<Side, Rect>>;
   /** The part of the switch that shows both replicas, between the two headings. */
   readonly replicasHead: Rect | null;
@@ -37,19 +45,20 @@ export interface SidesLayout {
 export const isNarrowPicture = ({ widthPx }: PictureSize): boolean => widthPx < MIN_TWO_SIDED_PX;
 
 /** With replicas, the lag track replaces the bars, and a caveat takes the key's line if there is one. */
-function footHeight(h: number, isNarrow: boolean, hasReplica: boolean, hasCaveat: boolean) {
+function footHeight(h: number, hasKey: boolean, hasReplica: boolean, hasCaveat: boolean) {
   if (!hasReplica) return h < 270 ? 0 : h < 480 ? 40 : 62;
-  if (!hasCaveat || (!isNarrow && h - HEAD_PX >= MIN_KEYED_PX)) return 0;
+  if (!hasCaveat || hasKey) return 0;
   return h < 340 ? 14 : 28;
 }
 
 export function layoutSides(
-  { widthPx, heightPx }: PictureSize,
+  { widthPx, heightPx, isPresenting }: SidesSize,
   hasReplica: boolean,
   hasCaveat: boolean,
 ): SidesLayout {
+  const design = DESIGN_SIZES[isPresenting ? 'presented' : 'usual'];
   const scale = clamp(
-    Math.floor(Math.min(widthPx / DESIGN_SIZE.w, heightPx / DESIGN_SIZE.h) * 8) / 8,
+    Math.floor(Math.min(widthPx / design.w, heightPx / design.h) * 8) / 8,
     1,
     2.5,
   );
@@ -57,16 +66,19 @@ export function layoutSides(
   const isNarrow = isNarrowPicture({ widthPx, heightPx });
   const [margin, gap] = isNarrow ? [4, hasReplica ? REPLICAS_SWITCH_PX : 0] : [8, 20];
   const halfPx = Math.floor((w - 2 * margin - gap) / 2);
-  const footPx = footHeight(h, isNarrow, hasReplica, hasCaveat);
+  const headPx = isPresenting && !isNarrow ? TITLE_PX : HEAD_PX;
+  const hasKey = !isNarrow && h - headPx >= MIN_KEYED_PX;
+  const footPx = footHeight(h, hasKey, hasReplica, hasCaveat);
   const heads = {
-    aurora: rect(margin, 0, halfPx, HEAD_PX),
-    mysql: rect(margin + halfPx + gap, 0, halfPx, HEAD_PX),
+    aurora: rect(margin, 0, halfPx, headPx),
+    mysql: rect(margin + halfPx + gap, 0, halfPx, headPx),
   };
-  const whole = rect(margin, HEAD_PX, w - 2 * margin, Math.max(0, h - HEAD_PX - footPx));
+  const whole = rect(margin, headPx, w - 2 * margin, Math.max(0, h - headPx - footPx));
   const bodyOf = (side: Side) => (isNarrow ? whole : { ...whole, x: heads[side].x, w: halfPx });
   return {
     scale,
     isNarrow,
+    hasSmallPrint: !isPresenting,
     heads,
     replicasHead: isNarrow && hasReplica ? rect(margin + halfPx, 0, gap, HEAD_PX) : null,
     bodies: { aurora: bodyOf('aurora'), mysql: bodyOf('mysql') },

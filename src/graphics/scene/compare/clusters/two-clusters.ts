@@ -29,6 +29,8 @@ import {
   type MysqlLayout,
   type NarrowView,
   SIDES,
+  type SidesLayout,
+  type SidesSize,
 } from './layout.ts';
 import { chainParts, drawMysqlFlights } from './mysql-chain.ts';
 import { mysqlMachineParts } from './mysql-machines.ts';
@@ -55,6 +57,7 @@ const NO_ITEMS: Items = [];
 
 function footPart(
   { caveat }: TwoClustersModel,
+  { hasSmallPrint }: SidesLayout,
   foot: Rect,
   bars: BarsLayout | null,
   nowUs: number,
@@ -70,7 +73,7 @@ function footPart(
   });
   const linePx = clamp(foot.h / 2, 12, 18);
   // The first line is the caveat itself, and the second only adds to it.
-  const lines = caveat?.slice(0, foot.h < 20 ? 1 : 2) ?? [];
+  const lines = caveat?.slice(0, foot.h < 20 || !hasSmallPrint ? 1 : 2) ?? [];
   // In the key's low line, the last descenders must stay inside the canvas.
   const topPx = Math.min(
     center(foot).y - (lines.length * linePx) / 2,
@@ -92,7 +95,7 @@ function footPart(
 
 /** Where everything is, and the parts that have been drawn there. */
 function createStage(
-  viewport: Viewport,
+  viewport: Viewport & SidesSize,
   { mysql, aurora, caveat }: TwoClustersModel,
   view: NarrowView,
   display: ClusterDisplay,
@@ -120,7 +123,8 @@ type Stage = ReturnType<typeof createStage>;
 
 function mysqlParts(model: TwoClustersModel, layout: MysqlLayout, stage: Stage): readonly Part[] {
   const { mysql, auroraOnly, caveat } = model;
-  const hasKey = !caveat || stage.sides.foot !== null;
+  const { foot, hasSmallPrint } = stage.sides;
+  const hasKey = hasSmallPrint && (!caveat || foot !== null);
   return [
     zoneCPart(model, layout, stage.hasControls),
     ...mysqlMachineParts(mysql, layout, hasKey, stage.hasControls),
@@ -131,7 +135,7 @@ function mysqlParts(model: TwoClustersModel, layout: MysqlLayout, stage: Stage):
 
 /** Draws the frames of one viewport, and reuses what has not changed since the previous one. */
 export class TwoClustersPainter {
-  readonly #viewport: Viewport;
+  readonly #viewport: Viewport & SidesSize;
   readonly #renderAurora: ClusterRenderer;
   readonly #stage = createMemo<Stage>();
   readonly #answered = createMemo<ClusterModel>();
@@ -143,7 +147,7 @@ export class TwoClustersPainter {
   readonly #truncatorFor = createTruncator();
   #shown: Scene | undefined;
 
-  constructor(viewport: Viewport) {
+  constructor(viewport: Viewport & SidesSize) {
     this.#viewport = viewport;
     this.#renderAurora = createClusterRenderer(viewport.measure);
   }
@@ -216,7 +220,7 @@ export class TwoClustersPainter {
         ...(replica && replicaLayout
           ? replicaParts(replica, model, replicaLayout, hasControls)
           : []),
-        ...(foot ? [footPart(model, foot, bars, shownUs)] : []),
+        ...(foot ? [footPart(model, sides, foot, bars, shownUs)] : []),
       ]),
     );
     const moving = cache.draw({

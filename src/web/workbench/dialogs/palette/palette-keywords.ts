@@ -106,7 +106,7 @@ export const COMMAND_KEYWORDS: Readonly<Record<string, readonly string[]>> = {
   'zoom-in': ['zoom', 'zoom in', 'magnify', 'look closer'],
   'zoom-out': ['zoom out'],
   filter: ['events', 'search events', 'find events'],
-  presenting: ['presentation', 'presenter', 'show slides', 'large type'],
+  presenting: ['presentation mode', 'presenter', 'show slides', 'large type', 'lecture', 'remote'],
   'colours-okabe-ito': ['colour blind', 'color blind', 'colorblind', 'colourblind'],
   legend: ['symbols', 'what the marks mean'],
   follow: ['trace a write', 'track a transaction'],

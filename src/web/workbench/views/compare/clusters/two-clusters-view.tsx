@@ -35,7 +35,7 @@ import styles from '../../frame/view-canvas.module.css';
 import { cardLagStoreOf } from '../card-lags.ts';
 import { BurstControls, LogSizeControl } from './burst-controls.tsx';
 import { failoverPhase, startCrashBurst } from './failover-controls.ts';
-import { mainAction, otherActions } from './race-controls.ts';
+import { mainAction, otherActions, previousAction } from './race-controls.ts';
 import { type BothClusters, TwoClustersReader } from './reader.ts';
 import { replicaPhase } from './replica-controls.ts';
 import { useRaceKeys } from './use-race-keys.ts';
@@ -60,6 +60,14 @@ const viewOf = ({ model, side }: BothClusters) => model.focus ?? side;
 
 const wordsOf = (both: BothClusters | null): string =>
   `${both?.caption.headline} ${both?.caption.detail} ${both?.model.caveat} ${both?.canRaceToReplicas} ${!both?.crashStart}`;
+
+function usePainter(viewport: Viewport | undefined) {
+  const isPresenting = useAppState((state) => state.presenting);
+  return useMemo(
+    () => viewport && new TwoClustersPainter({ ...viewport, isPresenting }),
+    [viewport, isPresenting],
+  );
+}
 
 function usePacing(both: BothClusters): void {
   const page = usePage();
@@ -118,6 +126,7 @@ function CaptionAndControls({
           isNews: caption.isNews,
           main: mainAction(page, both),
           actions: otherActions(page, both),
+          back: () => previousAction(page, both)?.run(),
         }}
       />
     </>
@@ -144,7 +153,7 @@ export function TwoClustersView({
     if (target.action?.act) page.act(target.action.act);
     else if (target.shows) store.getState().setViewZoom({ x: NARROW_VIEWS.indexOf(target.shows) });
   });
-  const painter = useMemo(() => shown && new TwoClustersPainter(shown.viewport), [shown]);
+  const painter = usePainter(shown?.viewport);
   const displayIn = ({ theme }: Pick<Viewport, 'theme'>) => ({
     theme,
     shownUs: player.shownUs(),

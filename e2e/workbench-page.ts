@@ -37,11 +37,9 @@ export async function openPanel(
   if ((await tab.getAttribute('aria-selected')) !== 'true') await tab.click();
 }
 
-/** Opens a view by its title. Fleet and the Lab have no tab, so this presses their keys. */
+/** Opens a view by its title. */
 export async function chooseView(page: Page, name: string): Promise<void> {
-  const key = { Fleet: '4', Lab: '7' }[name];
-  if (key) await page.locator('#header').press(key);
-  else await page.getByRole('tab', { name, exact: true }).click();
+  await page.getByRole('tab', { name, exact: true }).click();
 }
 
 /** Locates the column's open panel. Both Inspect and “What happened” hold a view's controls. */

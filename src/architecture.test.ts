@@ -50,16 +50,9 @@ const questionLayers = ['kit', 'story', 'questions', 'released', 'adapters'].map
   (folder) => `lessons/${folder}`,
 );
 /** The folders that each read a run's events for one subject. */
-const subjects = [
-  'events',
-  'requests',
-  'recovery',
-  'health',
-  'writes',
-  'fleet',
-  'metrics',
-  'compare',
-].map((folder) => `analysis/${folder}`);
+const subjects = ['events', 'requests', 'recovery', 'health', 'writes', 'metrics', 'compare'].map(
+  (folder) => `analysis/${folder}`,
+);
 const belowRender = [
   ...[
     'lessons/names.ts',
@@ -217,7 +210,6 @@ const layers: Readonly<Record<string, Layer>> = {
     ...subjectLayer('analysis/requests'),
     files: ['scenario/json-values.ts'],
   },
-  'analysis/fleet': subjectLayer(),
   'analysis/metrics': subjectLayer('analysis/writes'),
   'analysis/compare': {
     ...subjectLayer('analysis/writes'),

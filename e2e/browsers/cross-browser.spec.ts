@@ -4,8 +4,8 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { pathToFileURL } from 'node:url';
 import { ALL_FORMATS, BufferSource, Input } from 'mediabunny';
-import { FURTHER_VIEWS, MAIN_VIEWS } from '../../src/app/store/view-names.ts';
 import type { ViewTab } from '../../src/app/store/views.ts';
+import { VIEW_TABS } from '../../src/app/store/views.ts';
 import { open } from '../../src/node/package/redoscope.ts';
 import { ADD_PAIRED_REPLICA } from '../../src/scenario/acts/click-action.ts';
 import { createHomeRun, HOME_START_POSITION } from '../../src/scenario/home-run.ts';
@@ -199,13 +199,9 @@ test('a shared kill has a QR code, and opens with its summary', async ({ visitor
 
 test('the workbench renders every view and runs SQL', async ({ visitor, site }) => {
   await visitor.open(site.url + workbenchLink('lab'));
-  for (const { id, title } of [...MAIN_VIEWS, ...FURTHER_VIEWS].toReversed()) {
-    if (id === 'fleet') await visitor.tab.type('4');
-    else if (id !== 'lab') await visitor.click(title);
-    await visitor.expectText(
-      '#header :is([aria-selected=true], [data-further][aria-current])',
-      title,
-    );
+  for (const { id, title } of VIEW_TABS.toReversed()) {
+    if (id !== 'lab') await visitor.click(title);
+    await visitor.expectText('#header [aria-selected=true]', title);
     await expectPoll(() => visitor.count('main [aria-busy=true]')).toBe(0);
     await expectPoll(() => countCanvasColors(visitor)).toBeGreaterThan(50);
     if (id === 'compare') await visitor.expectText('#main-button', 'Race “hello” on both');

@@ -6,7 +6,6 @@ import {
   advanceMs,
   chooseView,
   clusterButton,
-  expandSection,
   openPanel,
   openWarmedUpRun,
   readTableColumn,
@@ -37,7 +36,7 @@ const fact = (page: Page, label: string) =>
 
 /**
  * Misconceptions from popular articles, by ID in `src/lessons/articles/misconceptions.ts`, each
- * with a check that the UI shows the correct behavior. IDs 11 and 21 are omitted because they are
+ * with a check that the UI shows the correct behavior. IDs 11, 17 and 21 are omitted because they are
  * corrected only by text in the story.
  */
 const MISCONCEPTION_CHECKS: readonly (readonly [
@@ -76,13 +75,10 @@ const MISCONCEPTION_CHECKS: readonly (readonly [
     '4',
     'protection groups share a fleet of nodes',
     async (page) => {
-      await openView(page, 'Fleet');
-      await page.keyboard.press('Escape');
-      await expandSection(page, 'What if');
-      await expect(
-        page.getByRole('button', { name: /^Losing A1 takes away 2 copies/ }),
-      ).toBeVisible();
-      await openView(page, 'Cluster');
+      for (const group of [0, 2])
+        await expect(
+          clusterButton(page, new RegExp(`^Copy of group ${group} slot . on A1`)),
+        ).toHaveCount(1);
     },
   ],
   [
@@ -179,18 +175,6 @@ const MISCONCEPTION_CHECKS: readonly (readonly [
     },
   ],
   [
-    '17',
-    'volume limits are shown with their sources',
-    async (page) => {
-      await openView(page, 'Fleet');
-      await openPanel(page, 'Inspect');
-      await page.keyboard.press('Escape');
-      await expandSection(page, 'More');
-      await expect(page.getByText(/published size limit is 256 TiB/)).toBeVisible();
-      await openView(page, 'Cluster');
-    },
-  ],
-  [
     '20',
     'redo bytes are shown per commit',
     async (page) => {
@@ -216,13 +200,6 @@ const MISCONCEPTION_CHECKS: readonly (readonly [
       const owners = inspector(page).getByRole('table', { name: /^Pages by owner/ });
       await expect(owners.getByRole('row', { name: /^shop table orders \d+/ })).toBeVisible();
       await expect(owners.getByRole('row', { name: /^crm table people \d+/ })).toBeVisible();
-      await openView(page, 'Fleet');
-      await page.keyboard.press('Shift+T');
-      const pages = await readTableColumn(page, 'Pages by database');
-      for (const listed of pages.slice(0, 4))
-        expect(listed).toMatch(/^\d+ shop, \d+ crm, \d+ system, \d+ free$/);
-      await page.keyboard.press('Shift+T');
-      await openView(page, 'Cluster');
     },
   ],
   [

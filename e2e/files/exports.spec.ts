@@ -211,7 +211,7 @@ test('all views export to one ZIP file, and the current view is restored afterwa
 }) => {
   test.slow();
   await openWarmedUpRun(page);
-  await chooseView(page, 'Fleet');
+  await chooseView(page, 'Metrics');
   await waitUntilSettled(page);
   const url = await readCurrentLink(page);
   await expect(page).toHaveURL(url);
@@ -237,7 +237,7 @@ test('all views export to one ZIP file, and the current view is restored afterwa
   const [first] = Object.values(unzipSync(await downloadFile(page, 'PNG')));
   expect(readPng(Buffer.from(first!)).width).toBeGreaterThan(600);
   await page.keyboard.press('Escape');
-  await expect(page.getByRole('button', { name: 'View: Larger volumes' })).toBeVisible();
+  await expect(viewTab(page, 'Metrics')).toHaveAttribute('aria-selected', 'true');
   await expect(page).toHaveURL(url);
   expect(await page.evaluate(() => history.length)).toBe(entries);
 });

@@ -33,7 +33,7 @@ async function openViews(page: Page): Promise<void> {
   await openPage(page);
   await seek(page, 20_000);
   expect((await readState(page)).counters.commits).toBeGreaterThan(3);
-  for (const name of ['Log', 'Space-time', 'Fleet', 'Metrics', 'Cluster']) {
+  for (const name of ['Log', 'Space-time', 'Metrics', 'Cluster']) {
     await chooseView(page, name);
     await expect(page.getByRole('tabpanel').first()).toBeVisible();
     await expect(page.getByText('could not be shown')).toHaveCount(0);

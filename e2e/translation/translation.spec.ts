@@ -196,12 +196,8 @@ test('the workbench: panels, views, dialogs and a chapter', async ({ compare }) 
     },
   );
   await run(settled((page) => seek(page, 20_000)));
-  for (const { id, title } of VIEW_TABS.filter(({ id }) => id !== 'lab'))
-    await run(
-      id === 'fleet' ? pressKey('4') : press(title, 'tab'),
-      waitForViewReady,
-      advance(2_000),
-    );
+  for (const { title } of VIEW_TABS.filter(({ id }) => id !== 'lab'))
+    await run(press(title, 'tab'), waitForViewReady, advance(2_000));
   await run(
     press('Cluster', 'tab'),
     (page) => selectBySearch(page, 'Keyboard shortcuts'),

@@ -13,7 +13,7 @@ test('only Compare adds MySQL to the strip and the list, and “Without it” co
   page,
 }) => {
   await openWarmedUpRun(page);
-  await page.keyboard.press('6');
+  await page.keyboard.press('5');
   await waitForViewReady(page);
   await expandSection(page, 'Faults');
   await page.getByRole('button', { name: 'Kill AZ B' }).click();

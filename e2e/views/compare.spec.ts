@@ -22,7 +22,7 @@ import {
 } from '../workbench-page.ts';
 
 async function openCompareView(page: Page): Promise<void> {
-  await page.keyboard.press('6');
+  await page.keyboard.press('5');
   await expect(picture(page)).toBeVisible();
   await waitForViewReady(page);
 }

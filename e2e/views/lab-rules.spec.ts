@@ -101,7 +101,7 @@ test('a bar in the chart opens its run by keyboard, and the results remain on re
   await page.getByRole('button', { name: /^Scenario: / }).click();
   await expect(page.getByRole('textbox', { name: 'Seed' })).toHaveValue(String(seed));
   await page.keyboard.press('Escape');
-  await page.keyboard.press('7');
+  await page.keyboard.press('6');
   await expectEventually(page.getByText(/^Simulated: 30 runs of 300 ms/)).toBeVisible();
 });
 

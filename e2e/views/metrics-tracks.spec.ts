@@ -24,7 +24,7 @@ const readPixels = (page: Page) =>
 async function openTracks(page: Page): Promise<void> {
   await openPage(page);
   await openRun(page, FAILOVER);
-  await page.keyboard.press('5');
+  await page.keyboard.press('4');
   await waitForViewReady(page);
   await expect(page.getByText(/Longest wait: 1[78]\ss\./)).toBeAttached();
 }
@@ -131,7 +131,7 @@ test('the table lists the outage, and the chosen chart survives a change of view
   await page.keyboard.press('Shift+T');
   await page.getByRole('button', { name: 'All charts' }).click();
   await page.keyboard.press('2');
-  await page.keyboard.press('5');
+  await page.keyboard.press('4');
   await expect(page.getByRole('slider', { name: 'Metrics: all charts' })).toBeVisible();
   await page.getByRole('button', { name: 'Back to the tracks' }).click();
   await expect(tracks(page)).toBeVisible();

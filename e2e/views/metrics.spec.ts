@@ -10,7 +10,7 @@ import { openRun, readState, seek } from '../page-api.ts';
 import { captionRegion, openWarmedUpRun, waitForViewReady } from '../workbench-page.ts';
 
 async function openMetricsView(page: Page): Promise<void> {
-  await page.keyboard.press('5');
+  await page.keyboard.press('4');
   await waitForViewReady(page);
 }
 async function openCharts(page: Page): Promise<void> {

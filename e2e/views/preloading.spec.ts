@@ -19,7 +19,7 @@ test('the workbench loads the code of every view while it is idle', async ({ pag
   await openWarmedUpRun(page);
   await expect
     .poll(() => views, { timeout: 30_000 })
-    .toEqual(['log', 'spacetime', 'fleet', 'metrics', 'compare', 'lab']);
+    .toEqual(['log', 'spacetime', 'metrics', 'compare', 'lab']);
 });
 
 test('with Save-Data, the workbench loads only the views that the user opens', async ({ page }) => {
@@ -30,6 +30,6 @@ test('with Save-Data, the workbench loads only the views that the user opens', a
   await openWarmedUpRun(page);
   await waitForIdleModules(page);
   await page.keyboard.press('4');
-  await expect(page.getByRole('group', { name: /^Fleet/ })).toBeVisible();
-  expect(views).toEqual(['fleet']);
+  await expect(page.getByRole('slider', { name: /^Metrics/ })).toBeVisible();
+  expect(views).toEqual(['metrics']);
 });

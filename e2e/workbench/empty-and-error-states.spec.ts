@@ -64,7 +64,7 @@ test('a dialog that fails to load shows a notice, and other dialogs still open',
   pageErrors.length = 0;
 });
 
-for (const name of ['Log', 'Space-time', 'Fleet'] as const) {
+for (const name of ['Log', 'Space-time'] as const) {
   test(`${name} is redrawn after a lost canvas context and after being hidden`, async ({
     page,
   }) => {

@@ -229,18 +229,12 @@ test('tabs have enough padding for a focus ring, and table cells are spaced apar
   expect(tabs.filter(({ before }) => before < 5)).toEqual([]);
 });
 
-test('the five tabs fit, and stay in place when the menu names its view', async ({ page }) => {
+test('the six tabs fit', async ({ page }) => {
   await openWarmedUpRun(page);
   const tabs = page.getByRole('tablist', { name: 'Views' });
   for (const width of [1000, 1280]) {
     await page.setViewportSize({ width, height: 700 });
-    await chooseView(page, 'Cluster');
-    const before = await tabs.boundingBox();
-    for (const [view, name] of Object.entries({ Fleet: 'Larger volumes', Lab: 'The Lab' })) {
-      await chooseView(page, view);
-      await expect(page.getByRole('button', { name: `View: ${name}` })).toBeVisible();
-      expect(await tabs.boundingBox()).toEqual(before);
-    }
+    await expect(tabs.getByRole('tab')).toHaveCount(6);
     expect(await tabs.evaluate((list) => list.scrollWidth - list.clientWidth)).toBe(0);
   }
 });

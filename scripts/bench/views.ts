@@ -7,12 +7,7 @@ import { burstAct } from '../../src/scenario/comparison/burst.ts';
 import type { Position } from '../../src/sim/engine/time.ts';
 import { type BenchPage, readCdpMetric, withApp } from './bench-page.ts';
 import type { Benchmark, Sample } from './benchmark.ts';
-import {
-  frameRateSample,
-  measureFrameRate,
-  sampleFrameCost,
-  sampleThrottledFrameRate,
-} from './frames.ts';
+import { sampleFrameCost, sampleThrottledFrameRate } from './frames.ts';
 import { sampleInteraction } from './interactions.ts';
 
 /** Defines a benchmark that starts in the workbench, paused 300 ms into `first-write`. */
@@ -64,27 +59,6 @@ async function sampleFirstOpenings({ page }: BenchPage): Promise<readonly Sample
   }
   const value = mean(timesMs) ?? Number.NaN;
   return [{ label: 'First opening of a view: mean time to its picture', unit: 'ms', value }];
-}
-
-/** Measures the frame rate while dragging the zoomed-in Fleet view at 128 TiB (13,108 groups). */
-async function sampleLargestFleet({ page }: BenchPage): Promise<readonly Sample[]> {
-  await pressViewKey(page, 'fleet');
-  const sizes = page.getByLabel(/^(Volume size|Size of the volume)$/);
-  await sizes.selectOption(await sizes.locator('option').last().getAttribute('value'));
-  await page.waitForTimeout(500);
-  const box = await page.getByRole('group', { name: /^Fleet: one hexagon/ }).boundingBox();
-  if (!box) throw new Error('The Fleet view is not visible.');
-  const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
-  await page.mouse.move(x, y);
-  await page.keyboard.down('Control');
-  for (let i = 0; i < 4; i++) await page.mouse.wheel(0, -120);
-  await page.keyboard.up('Control');
-  await page.mouse.down();
-  let isMeasuring = true;
-  const frameRate = measureFrameRate(page).finally(() => (isMeasuring = false));
-  for (let i = 0; isMeasuring; i++)
-    await page.mouse.move(x + 90 * Math.sin(i / 9), y + 60 * Math.cos(i / 7));
-  return [frameRateSample('Fleet of 13,108 groups, dragged', await frameRate)];
 }
 
 /** Kills or restarts B2. A node that is restarting accepts neither, so time advances first. */
@@ -201,7 +175,6 @@ export const VIEW_BENCHMARKS: readonly Benchmark[] = [
   viewBenchmark('two-clusters', sampleTwoClusters),
   viewBenchmark('two-replicas', sampleTwoReplicas),
   viewBenchmark('long-metrics', sampleLongMetrics),
-  viewBenchmark('largest-fleet', sampleLargestFleet),
   viewBenchmark('change', ({ page }) => {
     const pressNextKey = (i: number) => page.keyboard.press(String(1 + (i % VIEW_TABS.length)));
     return sampleInteraction(page, 'Change of view', pressNextKey);

@@ -70,7 +70,6 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     ...['app/url/tour-route.ts', 'app/tours/tour-player.ts', 'web/tours'],
     'app/console/console-api.ts',
     ...['app/run/current-engine.ts', 'app/store/parse-opened.ts'],
-    'analysis/fleet/fleet-scales.ts',
     'app/selectors/background-checker.ts',
     'scenario/files/reach.ts',
     'web/frame/terms/term-popover.ts',
@@ -98,7 +97,7 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     'lessons/kit',
     'graphics/scene/lesson-diagrams',
     'scenario/cost/usage.ts',
-    'analysis/fleet/page-owners.ts',
+    'analysis/cluster-model/pages/page-owners.ts',
   ],
   // The editable log, the incidents and Share have the same dialog styles.
   modal: ['web/kit/modal.tsx'],

@@ -1,8 +1,7 @@
 import type { TxnId } from '../../sim/database/ids.ts';
 import type { AppState, EntityRef } from '../store/app-store.ts';
-import { showNamedView, shownView, showView } from '../store/covered-view.ts';
+import { shownView, showView } from '../store/covered-view.ts';
 import { isClusterDiagramVisible } from '../store/ui-state.ts';
-import { FURTHER_VIEWS } from '../store/view-names.ts';
 import { VIEW_TABS } from '../store/views.ts';
 import type { CommandContext, CommandSpec } from './command.ts';
 import { panelCommands } from './panels.ts';
@@ -21,18 +20,12 @@ export function inspectCommands(context: CommandContext): readonly CommandSpec[]
       (view, i): CommandSpec => ({
         id: `view-${view.id}`,
         group: 'Inspect',
-        title: () => FURTHER_VIEWS.find(({ id }) => id === view.id)?.title ?? `${view.title} view`,
+        title: () => `${view.title} view`,
         keys: [`${i + 1}`],
         isPressed: () => shownView(store, stepper) === view.id,
         run: () => showView(store, stepper, view.id),
       }),
     ),
-    {
-      id: 'view-larger-volumes',
-      group: 'Inspect',
-      title: () => 'Extrapolate this run to a larger volume',
-      run: () => showNamedView(store, stepper, 'fleet'),
-    },
     {
       id: 'as-table',
       group: 'Inspect',

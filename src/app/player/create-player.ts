@@ -1,7 +1,7 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
+import { changesPageOwnership } from '../../analysis/cluster-model/pages/page-allocation.ts';
 import { hasTiles } from '../../analysis/cluster-model/tiles/has-tiles.ts';
 import { ReaderHistory } from '../../analysis/events/reader-history.ts';
-import { changesPageOwnership } from '../../analysis/fleet/page-allocation.ts';
 import { RecentLogCollector } from '../../analysis/recovery/recent-log-events.ts';
 import { LifecycleReader } from '../../analysis/requests/lifecycle-reader.ts';
 import { WriteIndex } from '../../analysis/writes/write-index.ts';

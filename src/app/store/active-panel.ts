@@ -3,7 +3,7 @@ import type { PanelName } from './storage.ts';
 
 /** True if the view is of little use without its controls. */
 export const needsViewControls = ({ tab, metricsChart }: AppState): boolean =>
-  tab === 'fleet' || tab === 'lab' || (tab === 'metrics' && metricsChart !== 'tracks');
+  tab === 'lab' || (tab === 'metrics' && metricsChart !== 'tracks');
 
 /** Returns the open side panel, or null: this visit's choice, the saved one, or else the view's default. */
 export function activePanel(state: AppState): PanelName | null {

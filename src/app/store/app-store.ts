@@ -55,4 +55,4 @@ export type {
 export type { AnnouncementVerbosity } from './storage.ts';
 export type { EngineFault, EventListRow, PlayerSummary, StatusSummary } from './summary.ts';
 export type { Toast } from './toasts.ts';
-export type { DialogName, FleetScale } from './ui-state.ts';
+export type { DialogName } from './ui-state.ts';

@@ -2,11 +2,9 @@
  * Steps are drawn in Cluster. The store and links keep the view that they cover, so every way out
  * of the steps returns to it, also after a reload. Only a replay in Compare covers nothing.
  */
-import { LARGER_VOLUME_GROUPS } from '../../analysis/fleet/fleet-scales.ts';
 import type { LazyStepper } from '../stepping/lazy-stepper.ts';
 import type { AppStore } from './app-store.ts';
-import { viewName } from './view-names.ts';
-import type { ViewTab } from './views.ts';
+import { type ViewTab, viewName } from './views.ts';
 
 type Steps = Pick<LazyStepper, 'hasSteps' | 'leave' | 'replay'>;
 
@@ -27,15 +25,9 @@ export function showView(store: AppStore, stepper: Steps, view: ViewTab): void {
   }
 }
 
-/** Like `showView`, but “Larger volumes” opens at a size that deserves its name. */
-export function showNamedView(store: AppStore, stepper: Steps, view: ViewTab): void {
-  showView(store, stepper, view);
-  const { fleetScale, setFleetScale } = store.getState();
-  if (view === 'fleet' && fleetScale === 'live') setFleetScale(LARGER_VOLUME_GROUPS);
-}
-
 /** Names the covered view within a sentence. Undefined for Cluster. */
 export function coveredViewName(store: AppStore): string | undefined {
   const { tab } = store.getState();
-  return tab === 'cluster' ? undefined : viewName(tab)?.replace(/^The/, 'the');
+  if (tab === 'lab') return 'the Lab';
+  return tab === 'cluster' ? undefined : viewName(tab);
 }

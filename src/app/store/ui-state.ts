@@ -70,12 +70,6 @@ export type DialogName =
 /** The tabs of the Share dialog, one per export format. */
 export type ShareTab = 'link' | 'image' | 'data' | 'video' | 'embed' | 'page' | 'tour' | 'answers';
 
-/**
- * The volume that the Fleet view shows: the run's own (`live`), or a modeled one with this many
- * protection groups.
- */
-export type FleetScale = 'live' | number;
-
 /** What the Metrics view shows: its tracks, the grid of all charts, or one enlarged chart. */
 export type MetricsChart = 'tracks' | 'all' | ChartId;
 
@@ -114,7 +108,6 @@ export interface UiSlice {
   readonly followedTxn: TxnId | null;
   /** The user's last statement at the time of their return to the workload. */
   readonly leftStatement: Act | null;
-  readonly fleetScale: FleetScale;
   readonly metricsChart: MetricsChart;
   /** The time range of the charts. The tracks always cover the whole run. */
   readonly metricsRange: TimeRangeLength;
@@ -168,7 +161,6 @@ export interface UiSlice {
   autoFocusGroup(group: GroupId): void;
   followTxn(txn: TxnId | null): void;
   leaveStatement(act: Act | null): void;
-  setFleetScale(scale: FleetScale): void;
   setMetricsChart(chart: MetricsChart): void;
   setMetricsRange(range: TimeRangeLength): void;
   setViewZoom(change: Partial<ViewZoom>): void;
@@ -205,7 +197,6 @@ export const uiSlice: SliceCreator<UiSlice> = (set, get) => ({
   focusPinned: false,
   followedTxn: null,
   leftStatement: null,
-  fleetScale: 'live',
   metricsChart: 'tracks',
   metricsRange: 'auto',
   viewZoom: DEFAULT_VIEW_ZOOM,
@@ -254,7 +245,6 @@ export const uiSlice: SliceCreator<UiSlice> = (set, get) => ({
   leaveStatement: (leftStatement) => {
     if (leftStatement !== get().leftStatement) set({ leftStatement });
   },
-  setFleetScale: (fleetScale) => set({ fleetScale }),
   setMetricsChart: (metricsChart) => set({ metricsChart }),
   setMetricsRange: (metricsRange) => set({ metricsRange }),
   setViewZoom: (change) => {

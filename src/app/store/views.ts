@@ -1,4 +1,4 @@
-/** The workbench's views, in the order of their keys and exported pictures. The header has tabs for five. */
+/** The workbench's views, in the order of their tabs, keys and exported pictures. */
 export const VIEW_TABS = [
   {
     id: 'cluster',
@@ -15,11 +15,6 @@ export const VIEW_TABS = [
     id: 'spacetime',
     title: 'Space-time',
     description: 'Time runs to the right. Slanted lines are messages.',
-  },
-  {
-    id: 'fleet',
-    title: 'Fleet',
-    description: 'Each hexagon is 10 GB, copied to six nodes.',
   },
   {
     id: 'metrics',
@@ -41,3 +36,6 @@ export const VIEW_TABS = [
 export type ViewTab = (typeof VIEW_TABS)[number]['id'];
 
 export const isViewTab = (id: unknown): id is ViewTab => VIEW_TABS.some((view) => view.id === id);
+
+export const viewName = (view: ViewTab): string | undefined =>
+  VIEW_TABS.find(({ id }) => id === view)?.title;

@@ -137,6 +137,18 @@ describe('a link', () => {
     expect(store.getState().focusGroup).toBe('all');
   });
 
+  it('in the address bar is updated when a view setting changes', async () => {
+    const { app, address, frames } = await createTestApp();
+    app.player.pause();
+    frames.advance(2_000);
+    const before = address.hash;
+    app.store.getState().setAsTable(true);
+    frames.advance(2_000);
+    expect(address.hash).not.toBe(before);
+    const other = await createTestApp({ hash: address.hash });
+    expect(other.app.store.getState().asTable).toBe(true);
+  });
+
   it('names the stepped write, unless it starts from the beginning or playing', async () => {
     const { app } = await createTestApp({ isSimpleView: true, reducedMotion: true });
     const { stepSelection } = app.playing;

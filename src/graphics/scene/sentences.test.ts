@@ -1,6 +1,5 @@
 import { max, range } from 'd3-array';
 import { describe, expect, it } from 'vitest';
-import { fleetFromView } from '../../analysis/fleet/fleet.ts';
 import { copiesOf } from '../../analysis/log/source.testkit.ts';
 import { seriesAt } from '../../analysis/metrics/charts/series.testkit.ts';
 import { MetricsHistory } from '../../analysis/metrics/metrics-history.ts';
@@ -8,7 +7,6 @@ import {
   interventionAt,
   recordRun,
 } from '../../analysis/spacetime/messages/recorded-run.testkit.ts';
-import { describeFleet } from './fleet/fleet-text.ts';
 import { describeLog } from './log/log-text.ts';
 import { lateAcksPlot } from './metrics/late-acks.ts';
 import { renderSpacetimeDiagram } from './spacetime/diagram.ts';
@@ -104,20 +102,6 @@ describe('the caption of each view matches the run, for 60 seeds', () => {
     for (const { says, now } of durable)
       if (says.includes('arrived later'))
         expect(says.toLowerCase()).toContain(`${NUMBERS[now - 4]} more arrived`);
-  });
-
-  it('Fleet: names the groups that cannot write, and never reports healthy after a crash', () => {
-    const captions = RUNS.map(({ view }, i) => {
-      const caption = describeFleet(fleetFromView(view));
-      const blocked = view.groups.filter(({ writesOk }) => !writesOk).map(({ id }) => id);
-      const [, subject = ''] = /^(.*) ha(?:s|ve) no write quorum/.exec(caption) ?? [];
-      expect(subject.match(/\d+/g)?.map(Number) ?? []).toEqual(blocked);
-      const faults = FAULT_SCENARIOS[(i + 1) % FAULT_SCENARIOS.length]!;
-      if (faults.some(({ act }) => act.op.startsWith('crash')))
-        expect(caption).not.toContain('all its copies');
-      return caption;
-    });
-    expect(new Set(captions).size).toBeGreaterThan(3);
   });
 
   it('Metrics: reports the maximum commit latency', () => {

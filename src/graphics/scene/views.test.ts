@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { fleetFromView } from '../../analysis/fleet/fleet.ts';
 import { copiesOf } from '../../analysis/log/source.testkit.ts';
 import { MessageHistory } from '../../analysis/spacetime/messages/message-history.ts';
 import { DEFAULT_RUN } from '../../scenario/presets.ts';
@@ -10,9 +9,7 @@ import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
 import { Kernel } from '../../sim/engine/kernel/kernel.ts';
 import { millis } from '../../sim/engine/time.ts';
 import type { Scene } from './drawing/display-list.ts';
-import { buildFleetPicture } from './fleet/fleet-picture.ts';
 import { renderLogPicture } from './log/log-picture.ts';
-import { estimateTextWidth } from './measure.testkit.ts';
 import { serializeScene } from './scene-snapshot.testkit.ts';
 import { renderSpacetimeDiagram } from './spacetime/diagram.ts';
 import { spacetimeOptions } from './spacetime/options.testkit.ts';
@@ -55,16 +52,6 @@ const SCENES: Readonly<Record<string, (size: Size) => Scene>> = {
   'space-time': (size) => {
     const options = spacetimeOptions({ group: baseOptions.group, nowUs: millis(14) });
     return renderSpacetimeDiagram(view, messages, options, testViewport(size)).scene;
-  },
-  fleet: (size) => {
-    const camera = { k: 1, x: 0, y: 0 };
-    const options = { theme: 'dark', camera, cursor: null, selected: null } as const;
-    return buildFleetPicture(
-      fleetFromView(view),
-      { ...options, hosts: new Set() },
-      size,
-      estimateTextWidth,
-    ).scene;
   },
 };
 

@@ -5,6 +5,7 @@ import { idleClusterOpening, openingAfterActs } from './setup/openings.ts';
 
 const GROUPS = [0, 1, 2, 3];
 const COMMIT_RETURNED = { type: 'commit-returned' } as const;
+const ALL_SEGMENTS = { show: ['all nodes', 'all segments'] } as const;
 
 export const ZONE_FAILURE_CHAPTER: Chapter = {
   id: 's09',
@@ -24,14 +25,20 @@ export const ZONE_FAILURE_CHAPTER: Chapter = {
       intro: {
         headline: 'AZ C is down, and this volume has four protection groups.',
         detail:
-          'Each hexagon is one [[protection group (PG)|PG]], and its six sectors name the nodes with its [[segments|segment]]. Did some groups lose more than others?',
+          'Each node holds [[segments|segment]] of two [[protection groups|PG]], named in its row. Did some groups lose more than others?',
+        subject: { parts: ['zone:C'], label: 'four nodes down', phrase: 'AZ C is down' },
       },
-      view: 'fleet',
+      picture: ALL_SEGMENTS,
       action: { label: 'Compare the groups' },
       outcome: {
         headline: 'Every group lost two segments and keeps four.',
         detail:
           'Each group has two segments in every [[Availability Zone (AZ)|AZ]]. Four are a [[write quorum]], so writes continue.',
+        subject: {
+          parts: ['zone:C'],
+          label: 'two segments of each group',
+          phrase: 'lost two segments',
+        },
         more: 'So each AZ has two full copies of the data. It is the individual [[storage node|node]] that holds only part of a large volume (SIGMOD 2017, §2.1; Aurora User Guide, June 2023).',
       },
       claims: [
@@ -51,8 +58,9 @@ export const ZONE_FAILURE_CHAPTER: Chapter = {
         headline: 'Next, node B2 will fail as well.',
         detail:
           'Losing an AZ plus one more node is called [[AZ+1]]. A client will then update a row in PG 0.',
+        subject: { parts: ['machine:B2'], label: 'the next node to fail', phrase: 'node B2' },
       },
-      view: 'fleet',
+      picture: ALL_SEGMENTS,
       group: 0,
       prediction: {
         question: 'Without B2, which protection groups lose their write quorum?',
@@ -90,6 +98,11 @@ export const ZONE_FAILURE_CHAPTER: Chapter = {
         headline: 'PG 0 and PG 2 have lost their write quorum.',
         detail:
           'With three segments, PG 0 cannot commit the update. Later commits would wait behind it, even in PG 1 and PG 3.',
+        subject: {
+          parts: ['count', 'machine:B2'],
+          label: 'one ack short',
+          phrase: 'With three segments',
+        },
         more: 'The client gets no error: the record at LSN {lsn} is neither lost nor rejected. Nothing committed is lost either. Three segments are a [[read quorum]]: they overlap any four that stored a write, so lost segments can be rebuilt from them. The design has two goals: losing an AZ must not stop writes, and AZ+1 must not lose data (SIGMOD 2017, §2.1).',
       },
       placeholders: { lsn: { of: { type: 'acked', copies: 3 }, field: 'lsn', as: 'name' } },

@@ -10,7 +10,7 @@ export type GuideLinkTarget =
   | {
       /** The id of a preset, or a run that only the guide uses. */
       readonly scenario: string | PositionedRun;
-      readonly view?: 'log' | 'spacetime' | 'fleet' | 'metrics' | 'compare';
+      readonly view?: 'log' | 'spacetime' | 'metrics' | 'compare';
       /**
        * Playback speed in simulated milliseconds per second. Set it if the run would take minutes
        * at the default speed.

@@ -1,6 +1,5 @@
 import { RunSource } from '../../analysis/cluster-model/run-source.testkit.ts';
 import { deriveWorkbenchModel } from '../../analysis/cluster-model/workbench-model.ts';
-import { fleetFromView } from '../../analysis/fleet/fleet.ts';
 import { statusAnnouncement } from '../../app/feeds/announcer.ts';
 import { downComponentNames } from '../../app/selectors/cluster-text.ts';
 import { findSegment } from '../../app/selectors/segments.ts';
@@ -8,7 +7,6 @@ import type { EntityKind, EntityRef } from '../../app/store/app-store.ts';
 import { createClusterRenderer } from '../../graphics/scene/cluster/cluster-picture.ts';
 import { clusterViewportIn } from '../../graphics/scene/cluster/viewport.ts';
 import type { DisplayItem, Scene } from '../../graphics/scene/drawing/display-list.ts';
-import { describeGroup, describeSegmentState } from '../../graphics/scene/fleet/fleet-text.ts';
 import { estimateTextWidth } from '../../graphics/scene/measure.testkit.ts';
 import { LIGHT_WORKLOAD } from '../../scenario/demonstrations/base-config.ts';
 import { createWorld } from '../../scenario/open.ts';
@@ -21,11 +19,6 @@ import { downNodeNames } from '../share/link-description.ts';
 import { entityDetails } from '../workbench/inspector/facts/entity-details.ts';
 import { entityAccessibleName } from '../workbench/stage/accessible-names.ts';
 import { clusterTableRows } from '../workbench/views/cluster-rows.ts';
-import {
-  describeLossTarget,
-  hostLossTarget,
-  zoneLossTarget,
-} from '../workbench/views/fleet/loss-targets.ts';
 
 /** No case loses messages, so they can share a network. */
 const NETWORK = createWorld(createSixCopiesRun()).network;
@@ -182,35 +175,6 @@ export const STATUS_DISPLAYS: readonly StatusDisplay[] = [
     omits: 'minor',
     usesLabel: true,
     textFor: ({ id, view }) => String(clusterTableRows(view).find(([name]) => name === id)?.[2]),
-  },
-  {
-    name: 'Fleet: list of nodes',
-    kinds: ['node', 'zone'],
-    omits: 'minor',
-    usesLabel: true,
-    textFor: ({ kind, id, view }) => {
-      const fleet = fleetFromView(view);
-      return describeLossTarget(
-        fleet,
-        kind === 'zone' ? zoneLossTarget(fleet, id as 'A') : hostLossTarget({ id }),
-      ).split(' with')[0]!;
-    },
-  },
-  {
-    name: 'Fleet: segment state',
-    kinds: ['segment'],
-    omits: 'minor',
-    usesLabel: true,
-    textFor: ({ view }) => {
-      const fleet = fleetFromView(view);
-      return describeSegmentState(fleet, 0, fleet.segmentAt(0, 0)!);
-    },
-  },
-  {
-    name: 'Fleet: group',
-    kinds: ['group'],
-    omits: 'minor',
-    textFor: ({ id, view }) => describeGroup(fleetFromView(view), Number(id)),
   },
   {
     name: 'screen reader announcement: group',

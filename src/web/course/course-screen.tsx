@@ -6,7 +6,6 @@
 import { Activity } from 'lucide-react';
 import { useEffect, useRef } from 'react';
 import { courseLink } from '../../app/course/course-rows.ts';
-import { FURTHER_VIEWS } from '../../app/store/view-names.ts';
 import { NARROW_WIDTH_PX } from '../../graphics/scene/lesson-diagrams/question-viewport.ts';
 import { PART_DEPTHS } from '../../lessons/course/depths.ts';
 import { COURSE_TITLE } from '../../lessons/course/outline.ts';
@@ -112,11 +111,9 @@ function FurtherLinks() {
       <button type="button" onClick={() => page.headerActions.leadTo('replicas')}>
         {COMPARE_REPLICAS_LABEL}
       </button>
-      {FURTHER_VIEWS.map(({ id, title }) => (
-        <button key={id} type="button" onClick={() => page.headerActions.openTools(id)}>
-          {title}
-        </button>
-      ))}
+      <button type="button" onClick={() => page.headerActions.openTools('lab')}>
+        The Lab
+      </button>
       <a href="transcript.html">Read it as an article</a>
       {isMisconceptionsLink ? (
         <a href="papers.html#misconceptions" data-requested>

@@ -1,17 +1,6 @@
-import { LARGER_VOLUME_GROUPS } from '../../analysis/fleet/fleet-scales.ts';
-import type { RunPlayer } from '../../app/run/run-player.ts';
-import { formatRoute } from '../../app/url/route.ts';
 import { createButton, createElement, createIcon } from '../../graphics/host/dom.ts';
 import { buttonClass } from '../frame/button-class.ts';
 import styles from './embed.module.css';
-
-/** Opens the current moment, at a larger size, in the Fleet view of the app at `appUrl`, in a new tab. */
-export function openFleetInApp(appUrl: string, player: RunPlayer): void {
-  const ui = { fleet: LARGER_VOLUME_GROUPS };
-  const link = { run: player.run(), at: player.position(), play: false, title: '', ui };
-  const screen = { kind: 'workbench', view: 'fleet' } as const;
-  open(appUrl + formatRoute({ ...link, kind: 'run', screen, step: null }), '_blank', 'noopener');
-}
 
 /**
  * Creates the "Open in Redoscope" link. `getLink` is called again on each focus or click, so that

@@ -1,12 +1,10 @@
 import type { PlayerHandle } from '../../app/player/create-player.ts';
 import type { EntityRef } from '../../app/store/app-store.ts';
 import { parseOpened } from '../../app/store/parse-opened.ts';
-import { browserUrl } from '../../app/url/browser-url.ts';
 import type { RunRoute } from '../../app/url/route.ts';
 import { createElement } from '../../graphics/host/dom.ts';
 import { SandboxPage } from '../sandbox/sandbox-page.ts';
 import styles from './embed.module.css';
-import { openFleetInApp } from './embed-chrome.ts';
 import type { EmbedDisplayMode } from './embed-params.ts';
 import { emitEmbedEvent } from './parent-messaging.ts';
 import { mountTimelineMarks } from './timeline-marks.ts';
@@ -45,7 +43,6 @@ export function createEmbedStage(
     isEmbedded: true,
     openQuestions: null,
     openMenu: select,
-    openFleet: () => openFleetInApp(browserUrl.base(), playerHandle.player),
   });
   stage.root.classList.add(styles['embedded'] ?? '');
   stage.root.dataset['show'] = show;

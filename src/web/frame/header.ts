@@ -20,7 +20,7 @@ export interface HeaderActions {
   /** Opens the Share panel. */
   share(): void;
   /** Adds the tools, at the given view if there is one. Without a view, it removes tools that are shown. */
-  openTools(view?: 'fleet' | 'lab' | 'compare'): void;
+  openTools(view?: 'lab' | 'compare'): void;
   openLink(fragment: string): void;
   /** Switches the sandbox to the cluster of that size. */
   openSize(size: DatabaseSize): void;

@@ -31,7 +31,7 @@ it('moves between views with Back and Forward, and keeps the position', async ()
   const selectedView = () => within(get('tablist', 'Views')).getByRole('tab', { selected: true });
   await seek(5_000);
   await click('tab', 'Log');
-  await openView('Fleet');
+  await openView('Metrics');
   const position = api.position();
   for (const [move, view] of [
     [tab.back, 'Log'],

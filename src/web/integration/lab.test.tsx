@@ -30,7 +30,7 @@ it('opens with random failures after a crash, but replays the crash for a link w
   await renderPage();
   const act = { op: 'crash', target: 'W' } as const;
   await intervene(act);
-  await press('7');
+  await press('6');
   expect(get('combobox', 'Failures')).toHaveValue('random');
   const run = { ...DEFAULT_RUN, interventions: [{ at: { timeUs: 1_000, n: 0 }, act }] };
   await renderPage({

@@ -24,27 +24,22 @@ const selected = (list: 'Views' | 'Panels') =>
   within(get('tablist', list)).queryByRole('tab', { selected: true })?.textContent;
 const hasSteps = () => currentPage().playing.stepper.hasSteps();
 
-it('has five tabs beside “What happened”, and two more views beside Inspect', async () => {
+it('opens “What happened” beside each view, but Inspect beside the Lab', async () => {
   await renderPage({ run: 'one-row' });
   const titles = textsOf(getAll('tab', undefined, get('tablist', 'Views')));
-  expect(titles).toEqual(['Cluster', 'Log', 'Space-time', 'Metrics', 'Compare']);
-  await click('button', 'More views');
-  await click('menuitemradio', 'Larger volumes');
-  expect(get('tabpanel', 'Larger volumes')).toBeVisible();
-  expect(get('combobox', 'Volume size')).toHaveValue('13108');
+  expect(titles).toEqual(['Cluster', 'Log', 'Space-time', 'Metrics', 'Compare', 'Lab']);
   await selectBySearch('The Lab');
-  expect(get('tabpanel', 'The Lab')).toBeVisible();
-  expect([selected('Views'), selected('Panels')]).toEqual([undefined, 'Inspect']);
-  for (const title of titles) {
-    await click('tab', title);
+  expect([selected('Views'), selected('Panels')]).toEqual(['Lab', 'Inspect']);
+  for (const title of titles.slice(0, -1)) {
+    await click('tab', title, get('tablist', 'Views'));
     expect(selected('Panels'), title).toBe('What happened');
   }
 });
 
-it.each(['Larger volumes', 'The Lab'])('opens “%s” from Contents', async (name) => {
+it('opens the Lab from Contents', async () => {
   await renderPage({ hash: '#q=course' });
-  await click('button', name);
-  expect(get('tabpanel', name)).toBeVisible();
+  await click('button', 'The Lab');
+  expect(get('tabpanel', 'Lab')).toBeVisible();
 });
 
 it('folds a view’s controls below a list of actions, and opens Inspect for the charts', async () => {
@@ -80,9 +75,9 @@ it('prefers a saved panel, but not the default that earlier releases stored', as
   await renderPage({ tab: next });
   expect(selected('Panels')).toBe('Inspect');
   await openPanel('What happened');
-  await openView('Fleet');
+  await openView('Lab');
   expect(selected('Panels')).toBe('What happened');
-  expect(get('combobox', 'Volume size')).toBeVisible();
+  expect(get('tablist', 'Experiments')).toBeVisible();
 });
 
 describe('steps that start in Log', () => {
@@ -152,11 +147,4 @@ describe('zooming out on the first screen', () => {
     await click('button', 'Back to the cluster');
     expect(app.questions.zoom.name).toBeNull();
   });
-});
-
-it('lists the key of “Larger volumes” under that name', async () => {
-  await renderPage();
-  await press('?');
-  expect(get('dialog')).toHaveTextContent(/Larger volumes\s*4/);
-  expect(get('dialog')).not.toHaveTextContent('Fleet view');
 });

@@ -11,7 +11,6 @@ import {
   getAll,
   intervene,
   openChart,
-  openView,
   press,
   readCommitCount,
   readView,
@@ -45,15 +44,6 @@ describe('on the first screen’s run', () => {
     expect(segments.filter(({ scl }) => scl < pgcl).map(({ host }) => host)).toEqual(['C1']);
   });
 
-  it('Fleet offers more than one protection group', async () => {
-    await openView('Fleet');
-    await click('button', 'Open the 1 TB database');
-    expect(pageText()).toContain('Every group has all its copies.');
-    expect(pageText()).not.toContain('calculated from');
-    await user.selectOptions(get('combobox', 'Volume size'), '13108');
-    expect(pageText()).toContain('128 TiB, calculated from the 1 TB run. Every group');
-  });
-
   it('a selected node stays folded above the controls of a view', async () => {
     await selectBySearch('A1');
     await click('tab', 'Space-time');
@@ -81,11 +71,6 @@ describe('at 1 TB, with B6 killed', () => {
     await intervene({ op: 'isolate', target: 'W', on: true });
     await advanceMs(10);
     expect(captionRegion()).toHaveTextContent('this outage does not compare them');
-  });
-
-  it('Fleet keeps the cluster’s caption', async () => {
-    await openView('Fleet');
-    expect(captionRegion().textContent.match(/13 of 100/g)).toHaveLength(1);
   });
 });
 

@@ -26,8 +26,6 @@ export interface PageShell {
   openMenu(subject: EntityRef): void;
   /** Only the app has this, and with it a visible menu on each machine and zone. */
   readonly inspect?: (subject: EntityRef) => void;
-  /** Extrapolates the run to a larger volume in the Fleet view. Null if there is no app to open. */
-  readonly openFleet: (() => void) | null;
   /** An embed keeps the behavior that it was published with, so it shows no account of its run. */
   readonly isEmbedded?: boolean;
 }
@@ -43,5 +41,4 @@ export const createPageShell = (actions: HeaderActions): PageShell => ({
   openSize: actions.openSize,
   openMenu: actions.openMenu,
   inspect: actions.inspect,
-  openFleet: () => actions.openTools('fleet'),
 });

@@ -9,7 +9,6 @@
  */
 
 import { createStore } from 'zustand/vanilla';
-import { hasTiles } from '../../analysis/cluster-model/tiles/has-tiles.ts';
 import { isSamePeriod } from '../../app/clock/refresh-period.ts';
 import type { PlayerHandle } from '../../app/player/create-player.ts';
 import { databaseSizeOf } from '../../app/run/database-size.ts';
@@ -31,7 +30,7 @@ import pageStyles from '../frame/page.module.css';
 import { createAccountLoader } from './account-loader.ts';
 import { openMoreMenu } from './bar/more-menu.ts';
 import { SandboxBar } from './bar/sandbox-bar.ts';
-import { CaptionBox, type CaptionLink } from './caption-box.ts';
+import { CaptionBox } from './caption-box.ts';
 import { captionLinks } from './caption-links.ts';
 import { loadedDetails } from './details/load-details.ts';
 import type { ShowGroupControls } from './map/group-controls.ts';
@@ -254,7 +253,7 @@ export class SandboxPage {
     this.#renderQuorum(screen);
     this.#sizeSwitch.render(this.#switchableSize(screen));
     this.captionBox.setAnnouncesDetail(screen.steps !== null);
-    const links = [...captionLinks(screen, this, this.#shell), ...this.#fleetLinks(screen)];
+    const links = captionLinks(screen, this, this.#shell);
     this.captionBox.render(
       tools?.captionFor(screen) ?? screen.caption,
       isOpening(this.playerHandle.player) ? [] : (tools?.linksFor(links) ?? links),
@@ -263,14 +262,6 @@ export class SandboxPage {
     this.#renderedTools = this.#tools;
     this.#renderedMs = performance.now();
     this.rendered.setState(screen, true);
-  }
-
-  /** A whole volume leads on to the Fleet view's calculated sizes, while nothing else is going on. */
-  #fleetLinks({ isQuiet, steps }: SandboxScreen): readonly CaptionLink[] {
-    const { openFleet } = this.#shell;
-    const { config } = this.playerHandle.player.run().scenario;
-    const isOffered = openFleet && hasTiles(config) && isQuiet && !steps && !this.#tools;
-    return isOffered ? [['Larger volumes', openFleet]] : [];
   }
 
   /** Paints the current state. Called for every frame in which something changes. */

@@ -2,7 +2,7 @@ import { hasTiles } from '../../analysis/cluster-model/tiles/has-tiles.ts';
 import type { AppServices } from '../../app/app.ts';
 import { NEW_BRANCH_NOTICE, performActWithToast } from '../../app/commands/acts.ts';
 import type { AppState } from '../../app/store/app-store.ts';
-import { showNamedView } from '../../app/store/covered-view.ts';
+import { showView } from '../../app/store/covered-view.ts';
 import { isSandboxScreen } from '../../app/store/navigation/screen.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { focusMainButton } from '../frame/bar.ts';
@@ -62,7 +62,7 @@ export function createPageServices(
         if (isSimpleView || (course === null && !view))
           commands.find(({ id }) => id === 'simple')?.run();
         else store.getState().closeCourse();
-        if (view) showNamedView(store, app.playing.stepper, view);
+        if (view) showView(store, app.playing.stepper, view);
       }),
     leadTo: (target) =>
       void started.then(() =>

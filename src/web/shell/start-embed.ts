@@ -11,7 +11,7 @@ import { questionFragment } from '../../app/store/navigation/question-fragment.t
 import { screenNamed } from '../../app/store/navigation/screen.ts';
 import { browserUrl } from '../../app/url/browser-url.ts';
 import { createEmbedCommands } from '../embed/commands.ts';
-import { createEmbedHeader, NEEDS_APP_TEXT, openFleetInApp } from '../embed/embed-chrome.ts';
+import { createEmbedHeader, NEEDS_APP_TEXT } from '../embed/embed-chrome.ts';
 import { EmbedNotifier } from '../embed/embed-notifier.ts';
 import { type EmbeddedLesson, isSizedForRun } from '../embed/embed-route.ts';
 import { createEmbedStage, reportSelections } from '../embed/embed-stage.ts';
@@ -76,8 +76,7 @@ function createEmbedPage(
     headerActions: {
       ...page.headerActions,
       share: () => openTab(appLink()),
-      openTools: (view) =>
-        view === 'fleet' ? openFleetInApp(browserUrl.base(), app.player) : openTab(appLink()),
+      openTools: () => openTab(appLink()),
       openQuestions: () => openLink(questionFragment('course')),
       openLink,
       openMenu: select,

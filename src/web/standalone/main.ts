@@ -21,7 +21,7 @@ import type { LinkUiSettings } from '../../scenario/links/payload.ts';
 import { createSixCopiesRun, SIX_COPIES_START_POSITION } from '../../scenario/six-copies-run.ts';
 import { LAST_ENGINE_WITH_REPORTED_FAULTS } from '../../sim/aurora/settings/engine-version.ts';
 import { START_POSITION } from '../../sim/engine/time.ts';
-import { createOpenInAppLink, openFleetInApp } from '../embed/embed-chrome.ts';
+import { createOpenInAppLink } from '../embed/embed-chrome.ts';
 import { mountOlderEngineNotice } from '../embed/older-engine.ts';
 import { guardAgainstStrayClicks } from '../frame/double-click.ts';
 import { createBareHeader } from '../frame/header.ts';
@@ -74,7 +74,6 @@ function mountStage(playing: PlayerHandle, saved: ParsedScenarioFile | null): Sa
     stage: createElement('main', undefined),
     openQuestions: null,
     openMenu: () => {},
-    openFleet: hasApp ? () => openFleetInApp(appUrl, player) : null,
   };
   const stage = new SandboxPage(document.body, playing, chrome);
   const currentLink = (): string => buildCurrentLink(playing, appUrl, stage.choices.linkUi);

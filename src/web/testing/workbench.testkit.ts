@@ -121,7 +121,7 @@ export async function openPanel(
   if (tab.ariaSelected !== 'true') await user.click(tab);
 }
 
-/** Opens a view by its title. Fleet and the Lab have no tab, so this presses the view's key. */
+/** Opens a view with its key. */
 export async function openView(name: string): Promise<void> {
   await focus(document.getElementById('header')!);
   await press(String(1 + VIEW_TABS.findIndex(({ title }) => title === name)));

@@ -1,22 +1,19 @@
 import { deriveClusterModel } from '../../analysis/cluster-model/cluster-model.ts';
-import { fleetFromView } from '../../analysis/fleet/fleet.ts';
 import { computeChartSeries } from '../../analysis/metrics/charts/chart-series.ts';
 import { computeTimeRange } from '../../analysis/metrics/charts/time-range.ts';
 import { plotContextOf } from '../../app/selectors/plot-context.ts';
 import { createClusterRenderer } from '../../graphics/scene/cluster/cluster-picture.ts';
 import { clusterViewportIn } from '../../graphics/scene/cluster/viewport.ts';
 import type { Viewport } from '../../graphics/scene/drawing/picture.ts';
-import { buildFleetPicture } from '../../graphics/scene/fleet/fleet-picture.ts';
 import { commitLatencyPlot } from '../../graphics/scene/metrics/latency.ts';
 import { renderChartGrid } from '../../graphics/scene/metrics/metrics-picture.ts';
 import type { ColorScheme } from '../../graphics/scene/theme/tokens.ts';
 import { playedStepPicture, stepPicture } from '../../lessons/adapters/chapter/step-picture.ts';
-import { troubledGroupId } from '../../status/cluster/status-group.ts';
 import { FIGURE_WIDTH_PX, type FigurePicture } from './figure.ts';
 import { estimateTextWidth } from './font-metrics.ts';
 import type { RecordedStep } from './recorder.ts';
 
-const HEIGHT_PX = { cluster: 400, opened: 600, fleet: 300, metrics: 230 };
+const HEIGHT_PX = { cluster: 400, opened: 600, metrics: 230 };
 
 /** Draws the end of a chapter's step. A comparison with MySQL shows Aurora's cluster. */
 export function drawStep(recorded: RecordedStep, theme: ColorScheme): FigurePicture {
@@ -27,24 +24,11 @@ export function drawStep(recorded: RecordedStep, theme: ColorScheme): FigurePict
     theme,
     measure: estimateTextWidth,
   });
-  if (step.view === 'fleet') return buildFleetFigure(recorded, viewport('fleet'));
   if (step.view === 'metrics') return buildMetricsFigure(recorded, viewport('metrics'));
   return buildClusterFigure(
     recorded,
     viewport(stepPicture(step, view).opened ? 'opened' : 'cluster'),
   );
-}
-
-function buildFleetFigure(recorded: RecordedStep, viewport: Viewport): FigurePicture {
-  const options = {
-    group: focusGroupOf(recorded),
-    selected: null,
-    cursor: null,
-    camera: { k: 1, x: 0, y: 0 },
-    hosts: new Set<string>(),
-    theme: viewport.theme,
-  } as const;
-  return buildFleetPicture(fleetFromView(recorded.view), options, viewport, viewport.measure);
 }
 
 function buildClusterFigure(
@@ -76,11 +60,4 @@ function buildMetricsFigure({ view, recorder }: RecordedStep, viewport: Viewport
   const chartData = { plots: [commitLatencyPlot(series)], series };
   const description = chartData.plots.map(({ summary }) => `${summary}.`).join(' ');
   return { ...renderChartGrid(chartData, viewport), description };
-}
-
-/** Returns the protection group that the step highlights, the one in trouble, or the last written. */
-function focusGroupOf({ step, view }: RecordedStep): number {
-  if (step.group !== undefined) return step.group;
-  const newest = Math.max(...view.groups.map(({ tail }) => tail));
-  return troubledGroupId(view) ?? view.groups.find(({ tail }) => tail === newest)?.id ?? 0;
 }

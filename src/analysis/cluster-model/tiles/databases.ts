@@ -5,8 +5,8 @@ import type { GroupId } from '../../../sim/aurora/volume/record.ts';
 import type { PageNo } from '../../../sim/database/ids.ts';
 import { CATALOG_PAGE, groupOf } from '../../../sim/database/pages/layout.ts';
 import { catalogBodyOf } from '../../../sim/database/pages/page.ts';
-import { findPageOwners, type TablePageOwner } from '../../fleet/page-owners.ts';
 import { latestPages } from '../../requests/row/latest-page.ts';
+import { findPageOwners, type TablePageOwner } from '../pages/page-owners.ts';
 import type { DatabaseLane } from './map-model.ts';
 
 interface Moment {

@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest';
 import { renderSceneSvg } from '../../render/svg-painter.ts';
 import { CLUSTER_LOG_LEGEND } from '../cluster/legend.ts';
 import { boundsOf } from '../cluster/subject/bounds.ts';
-import { FLEET_LEGEND } from '../fleet/legend.ts';
 import { LOG_LEGEND } from '../log/legend.ts';
 import { estimateTextWidth } from '../measure.testkit.ts';
 import { SPACETIME_LEGEND } from '../spacetime/legend.ts';
@@ -14,7 +13,6 @@ describe.each([
   ['the cluster', CLUSTER_LOG_LEGEND],
   ['the log', LOG_LEGEND],
   ['the space-time diagram', SPACETIME_LEGEND],
-  ['the fleet', FLEET_LEGEND],
 ])('the legend of %s', (_, entries) => {
   it('draws a distinct symbol for each entry', () => {
     for (const theme of ['dark', 'light'] as const) {

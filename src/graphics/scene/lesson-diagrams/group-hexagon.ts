@@ -1,5 +1,5 @@
 /**
- * Draws a protection group as a hexagon of six sectors, for the Fleet view, the Lab and the
+ * Draws a protection group as a hexagon of six sectors, for the Lab and the
  * questions. AZ A is on the left, B at the bottom, and C on the right.
  */
 import { groups } from 'd3-array';

@@ -1,4 +1,4 @@
-import { findPageOwners } from '../../../analysis/fleet/page-owners.ts';
+import { findPageOwners } from '../../../analysis/cluster-model/pages/page-owners.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { findInstanceView, isNodeReachable } from '../../../status/components/nodes.ts';
 import type { ActionLine } from '../../../text/caption.ts';

@@ -1,7 +1,7 @@
 /** Chooses what the map of the protection groups shows, and when the cluster picture takes its place. */
 import { deriveClusterModel } from '../../../analysis/cluster-model/cluster-model.ts';
 import { ADVANCED_MARKS } from '../../../analysis/cluster-model/options.ts';
-import { findPageOwners } from '../../../analysis/fleet/page-owners.ts';
+import { findPageOwners } from '../../../analysis/cluster-model/pages/page-owners.ts';
 import type { GroupMapData } from '../../../graphics/scene/group-map/data.ts';
 import { createGroupMapRenderer } from '../../../graphics/scene/group-map/group-map.ts';
 import { findBlockedGroup } from '../../kit/blocked-group.ts';

@@ -2,8 +2,6 @@
 import { expect, it } from 'vitest';
 import { presetWith } from '../../../analysis/account/clients/record-clients.testkit.ts';
 import { computeAccount } from '../../../analysis/account/compute-account.ts';
-import { extrapolateFleet } from '../../../analysis/fleet/extrapolate-fleet.ts';
-import { fleetFromView } from '../../../analysis/fleet/fleet.ts';
 import { statusAnnouncement } from '../../../app/feeds/announcer.ts';
 import { createHomeRun } from '../../../scenario/home-run.ts';
 import { createWorld } from '../../../scenario/open.ts';
@@ -47,14 +45,9 @@ it('counts copies in the caption and the picture', () => {
   expect(description).toContain('A1 empty');
 });
 
-it('calls the nodes empty in the table, in Fleet and to a screen reader', () => {
+it('calls the nodes empty in the table and to a screen reader', () => {
   const empty = clusterTableRows(view).filter(([, , status]) => status === 'empty');
   expect(empty.map(([id]) => id)).toEqual(EMPTIED);
-  for (const fleet of [fleetFromView(view), extrapolateFleet(view, run.scenario.config, 4)]) {
-    const hosts = fleet.hosts.filter(({ downReason }) => downReason === 'empty');
-    expect(hosts.map(({ id }) => id)).toEqual(EMPTIED);
-    expect(fleet.segmentAt(0, 0)?.status.label).toBe('empty');
-  }
   const { workload } = run.scenario.config;
   expect(statusAnnouncement(view, { shownUs: 0, state: 'paused', workload })).toContain(
     'Nothing is down. Up, but empty: A1, B1, and C1.',

@@ -1,7 +1,6 @@
 import type { ViewTab } from '../../../app/store/views.ts';
 import { CLUSTER_LOG_LEGEND } from '../../../graphics/scene/cluster/legend.ts';
 import type { LegendEntry } from '../../../graphics/scene/drawing/legend.ts';
-import { FLEET_LEGEND } from '../../../graphics/scene/fleet/legend.ts';
 import { LOG_LEGEND } from '../../../graphics/scene/log/legend.ts';
 import { SPACETIME_LEGEND } from '../../../graphics/scene/spacetime/legend.ts';
 import { GLYPH_PX, GLYPH_STROKE_PX, GLYPHS, type Glyph } from './glyphs.ts';
@@ -61,7 +60,6 @@ export const LEGEND_ENTRIES_BY_VIEW: Partial<Readonly<Record<ViewTab, readonly L
   cluster: [...MESSAGE_LEGEND, ...CLUSTER_LOG_LEGEND],
   log: LOG_LEGEND,
   spacetime: SPACETIME_LEGEND,
-  fleet: FLEET_LEGEND,
 };
 
 /** For each view, a note that explains the parts that have no legend symbol. */
@@ -70,8 +68,6 @@ const LEGEND_NOTES_BY_VIEW: Partial<Readonly<Record<ViewTab, string>>> = {
   log: 'These symbols appear when you zoom in to single records. Zoomed out, a dark green block is your own durable write, and the key below the picture names the other blocks.',
   spacetime:
     'Highlighted messages could have affected the write, or the item under the pointer. A break across the lanes marks skipped idle time and shows its length.',
-  fleet:
-    'Each hexagon is a protection group (PG), and shows how many of its copies are available. A red one cannot accept writes. A large volume shades the groups that lack a copy, and shows its worst group enlarged in the middle. Zoom in on small hexagons to see their pages. Hover over a group to list its databases.',
   compare:
     'Both databases get the same writes. Where a commit is drawn as arcs, each one above the axis is a round trip to a copy, and each one below it is a hop. The commit waited for the solid arcs, but not for the dashed ones.',
   metrics:

@@ -1,6 +1,6 @@
 import type { AppServices } from '../../../app/app.ts';
 import type { RunScreen } from '../../../app/store/navigation/screen.ts';
-import { viewName } from '../../../app/store/view-names.ts';
+import { viewName } from '../../../app/store/views.ts';
 import type { CapturedMoment } from '../../../app/tours/tour-draft.ts';
 import { fragmentOf } from '../../../app/url/fragment.ts';
 import { previewLink } from '../../../app/url/screen-keys.ts';

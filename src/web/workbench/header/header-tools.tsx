@@ -3,8 +3,7 @@
  * a small window, the tabs and the picker collapse into `views-menu.tsx`.
  */
 import { ChevronDown, Search } from 'lucide-react';
-import { FURTHER_VIEWS, MAIN_VIEWS, viewName } from '../../../app/store/view-names.ts';
-import type { ViewTab } from '../../../app/store/views.ts';
+import { VIEW_TABS, type ViewTab, viewName } from '../../../app/store/views.ts';
 import { IconButton } from '../../kit/button.tsx';
 import { useAppState, useCommand, usePage, useRunSummary } from '../../kit/hooks/page.ts';
 import { useMediaQuery } from '../../kit/hooks/use-media.ts';
@@ -59,51 +58,26 @@ export function ScenarioButton() {
 
 function ViewTabs({ view, isStepping }: { readonly view: ViewTab; readonly isStepping: boolean }) {
   const chooseView = useChooseView();
-  const hasTab = MAIN_VIEWS.some(({ id }) => id === view);
   return (
     <div className={styles['views']}>
       <TabList
         label="Views"
         group="views"
-        tabs={MAIN_VIEWS}
-        selected={hasTab ? view : null}
+        tabs={VIEW_TABS}
+        selected={view}
         hasPanel={!isStepping}
         onSelect={chooseView}
         onReselect={() => chooseView(view)}
       />
-      <ViewsMenu
-        views={FURTHER_VIEWS}
-        selected={view}
-        trigger={
-          <button
-            type="button"
-            className={styles['picker']}
-            data-further
-            aria-current={!hasTab || undefined}
-            aria-label={hasTab ? 'More views' : `View: ${viewName(view)}`}
-          >
-            {hasTab ? <span>More</span> : <ViewLabel view={view} />}
-            <ChevronDown aria-hidden="true" />
-          </button>
-        }
-      />
     </div>
   );
 }
-
-/** Without a tab, this gives the view its accessible name. */
-const ViewLabel = ({ view }: { readonly view: ViewTab }) => (
-  <span data-name={view} id={tabPanelProps('views', view)['aria-labelledby']}>
-    {viewName(view)}
-  </span>
-);
 
 /** Opens a menu of views. Replaces the view tabs on narrow screens. */
 function ViewButton({ view }: { readonly view: ViewTab }) {
   return (
     <div className={styles['views']}>
       <ViewsMenu
-        views={[...MAIN_VIEWS, ...FURTHER_VIEWS]}
         selected={view}
         trigger={
           <button
@@ -112,7 +86,8 @@ function ViewButton({ view }: { readonly view: ViewTab }) {
             data-view
             aria-label={`View: ${viewName(view)}`}
           >
-            <ViewLabel view={view} />
+            {/* In place of a tab, this gives the view its accessible name. */}
+            <span id={tabPanelProps('views', view)['aria-labelledby']}>{viewName(view)}</span>
             <ChevronDown aria-hidden="true" />
           </button>
         }

@@ -1,4 +1,4 @@
-import { showNamedView } from '../../../app/store/covered-view.ts';
+import { showView } from '../../../app/store/covered-view.ts';
 import type { ViewTab } from '../../../app/store/views.ts';
 import { usePage } from '../../kit/hooks/page.ts';
 
@@ -8,7 +8,7 @@ export function useChooseView(): (view: ViewTab) => void {
   const { stepper } = playing;
   return (view) => {
     const { tab, setTab } = store.getState();
-    if (view !== 'cluster') showNamedView(store, stepper, view);
+    if (view !== 'cluster') showView(store, stepper, view);
     else if (view === tab && stepper.hasSteps()) stepper.leave(false);
     else setTab(view);
   };

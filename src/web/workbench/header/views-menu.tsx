@@ -9,15 +9,12 @@ import { useLayoutMode } from '../hooks/use-layout-mode.ts';
 import { useChooseView } from './use-choose-view.ts';
 
 interface ViewsMenuProps {
-  readonly views: readonly { readonly id: ViewTab; readonly title: string }[];
   readonly selected: ViewTab;
   readonly trigger: ReactElement;
 }
 
-const keyOf = (view: ViewTab): string => String(1 + VIEW_TABS.findIndex(({ id }) => id === view));
-
 /** The menu of views. On a phone it also leads to the other database size and to the scenario list. */
-export function ViewsMenu({ views, selected, trigger }: ViewsMenuProps) {
+export function ViewsMenu({ selected, trigger }: ViewsMenuProps) {
   const { player, store, sizes } = usePage();
   useRunSummary((summary) => summary.scenarioId);
   const size = databaseSizeOf(player.run());
@@ -31,8 +28,8 @@ export function ViewsMenu({ views, selected, trigger }: ViewsMenuProps) {
         value={selected}
         onValueChange={(view) => isViewTab(view) && chooseView(view)}
       >
-        {views.map(({ id, title }) => (
-          <MenuRadioItem key={id} value={id} keys={keyOf(id)}>
+        {VIEW_TABS.map(({ id, title }, i) => (
+          <MenuRadioItem key={id} value={id} keys={String(i + 1)}>
             {title}
           </MenuRadioItem>
         ))}

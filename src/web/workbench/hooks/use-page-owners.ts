@@ -1,5 +1,8 @@
 import { useState } from 'react';
-import type { GroupPages, PageOwnerIndex } from '../../../analysis/fleet/page-owners.ts';
+import type {
+  GroupPages,
+  PageOwnerIndex,
+} from '../../../analysis/cluster-model/pages/page-owners.ts';
 import { PageOwnersReader } from '../../../app/selectors/page-owners-reader.ts';
 import { usePage } from '../../kit/hooks/page.ts';
 

@@ -27,13 +27,6 @@ const CONTROL_PATHS: readonly (readonly [
     ],
   ],
   [
-    [['button', 'More views']],
-    [
-      ['menuitemradio', 'Larger volumes'],
-      ['menuitemradio', 'The Lab'],
-    ],
-  ],
-  [
     [['button', /^Scenario: /]],
     [
       ['option', 'Disk latency spikes'],

@@ -2,7 +2,6 @@
 export const VIEW_MODULES = {
   log: () => import('./log/log-view.tsx'),
   spacetime: () => import('./spacetime/spacetime-view.tsx'),
-  fleet: () => import('./fleet/fleet-view.tsx'),
   metrics: () => import('./metrics/metrics-view.tsx'),
   compare: () => import('./compare/compare-view.tsx'),
   lab: () => import('./lab/lab-view.tsx'),

@@ -1,5 +1,5 @@
 /**
- * The views of a run other than the cluster diagram: log, fleet, spacetime, metrics, compare and
+ * The views of a run other than the cluster diagram: log, spacetime, metrics, compare and
  * lab. Each has its own folder and loads on demand. Every view has a picture and an equivalent
  * data table. The `frame` folder holds the parts that the views share, such as the canvas and the
  * side panel.
@@ -29,7 +29,6 @@ const lazyView = (load: () => Promise<ViewModule>) =>
 const LAZY_VIEWS = {
   log: lazyView(VIEW_MODULES.log),
   spacetime: lazyView(VIEW_MODULES.spacetime),
-  fleet: lazyView(VIEW_MODULES.fleet),
   metrics: lazyView(VIEW_MODULES.metrics),
   compare: lazyView(VIEW_MODULES.compare),
   lab: lazyView(VIEW_MODULES.lab),

@@ -89,7 +89,7 @@ it.each([
   ['space time', 'do view-spacetime'],
   ['timeline', 'do view-spacetime'],
   ['messages over time', 'do view-spacetime'],
-  ['fleet', 'do view-fleet'],
+  ['fleet', 'do terabyte'],
   ['chart', 'do view-metrics'],
   ['latency', 'do view-metrics'],
   ['compare', 'do view-compare'],

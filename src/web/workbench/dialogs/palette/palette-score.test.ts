@@ -32,7 +32,7 @@ it('ignores hyphens, plurals and question words', () => {
     'What is a failover?',
     'how does the fail-over work',
   ]) {
-    expect(bestMatch(query, ['Fleet view', 'Failover', 'What is it?'])).toBe('Failover');
+    expect(bestMatch(query, ['Full view', 'Failover', 'What is it?'])).toBe('Failover');
   }
   for (const query of ['space-time', 'spacetime', 'space time', 'time']) {
     expect(bestMatch(query, ['Settings', 'Space-time view'])).toBe('Space-time view');

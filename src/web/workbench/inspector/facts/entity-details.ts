@@ -5,7 +5,7 @@
  * this folder. `volume-facts.ts` covers the volume as a whole. `FactList` and `KeyFigures` render
  * the results.
  */
-import type { GroupPages } from '../../../../analysis/fleet/page-owners.ts';
+import type { GroupPages } from '../../../../analysis/cluster-model/pages/page-owners.ts';
 import type { AccountAt } from '../../../../analysis/tracks/moment.ts';
 import type { EntityRef } from '../../../../app/store/app-store.ts';
 import type { ClusterView } from '../../../../sim/aurora/view/view.ts';

@@ -2,7 +2,7 @@ import type { GroupView } from '../../../../sim/aurora/view/view.ts';
 import { useAppState, useClusterValue, usePage } from '../../../kit/hooks/page.ts';
 import { SettingRow } from './panel.tsx';
 
-/** The maximum number of groups listed. Others can be reached through search or the fleet view. */
+/** The maximum number of groups listed. Others can be reached through search or the volume map. */
 const MAX_LISTED_GROUPS = 128;
 
 function describeDamage({ writesOk, healthy, copies }: GroupView): string {

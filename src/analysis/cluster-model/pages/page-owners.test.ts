@@ -1,23 +1,23 @@
 import { describe, expect, it } from 'vitest';
-import { IDLE_CONFIG } from '../../scenario/demonstrations/base-config.ts';
-import { createAuroraModel } from '../../sim/aurora/aurora.ts';
-import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
-import type { Intervention } from '../../sim/aurora/intervention.ts';
-import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
-import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
-import type { PageNo } from '../../sim/database/ids.ts';
-import { applyDelta } from '../../sim/database/pages/delta.ts';
+import { IDLE_CONFIG } from '../../../scenario/demonstrations/base-config.ts';
+import { createAuroraModel } from '../../../sim/aurora/aurora.ts';
+import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
+import type { Intervention } from '../../../sim/aurora/intervention.ts';
+import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
+import { buildClusterView } from '../../../sim/aurora/view/cluster-view.ts';
+import type { PageNo } from '../../../sim/database/ids.ts';
+import { applyDelta } from '../../../sim/database/pages/delta.ts';
 import {
   CATALOG_PAGE,
   initialSpaceBitmap,
   spaceMapPageOf,
-} from '../../sim/database/pages/layout.ts';
-import { catalogBodyOf, type Page } from '../../sim/database/pages/page.ts';
-import { bootstrapVolume } from '../../sim/database/volume.ts';
-import { Kernel } from '../../sim/engine/kernel/kernel.ts';
-import { millis } from '../../sim/engine/time.ts';
-import { Timeline } from '../../sim/engine/timeline.ts';
-import { parseSql } from '../../sql/parse-sql.ts';
+} from '../../../sim/database/pages/layout.ts';
+import { catalogBodyOf, type Page } from '../../../sim/database/pages/page.ts';
+import { bootstrapVolume } from '../../../sim/database/volume.ts';
+import { Kernel } from '../../../sim/engine/kernel/kernel.ts';
+import { millis } from '../../../sim/engine/time.ts';
+import { Timeline } from '../../../sim/engine/timeline.ts';
+import { parseSql } from '../../../sql/parse-sql.ts';
 import { changesPageOwnership } from './page-allocation.ts';
 import { PageOwnerIndex } from './page-owners.ts';
 

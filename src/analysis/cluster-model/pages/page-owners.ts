@@ -1,14 +1,14 @@
-import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
-import { isInRanges } from '../../sim/aurora/volume/epochs.ts';
-import type { LogRecord } from '../../sim/aurora/volume/record.ts';
-import type { PageNo } from '../../sim/database/ids.ts';
+import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
+import { isInRanges } from '../../../sim/aurora/volume/epochs.ts';
+import type { LogRecord } from '../../../sim/aurora/volume/record.ts';
+import type { PageNo } from '../../../sim/database/ids.ts';
 import {
   CATALOG_PAGE,
   pageIndexesInBitmap,
   UNDO_PAGES_PER_GROUP,
-} from '../../sim/database/pages/layout.ts';
-import { catalogBodyOf, type Page } from '../../sim/database/pages/page.ts';
-import type { InitialVolume } from '../../sim/database/volume.ts';
+} from '../../../sim/database/pages/layout.ts';
+import { catalogBodyOf, type Page } from '../../../sim/database/pages/page.ts';
+import type { InitialVolume } from '../../../sim/database/volume.ts';
 import { isPageAllocationDelta, type PageAllocationDelta } from './page-allocation.ts';
 
 /** The table that owns a page. */

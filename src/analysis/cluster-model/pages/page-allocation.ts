@@ -1,5 +1,5 @@
-import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
-import type { PageDelta } from '../../sim/database/pages/delta.ts';
+import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
+import type { PageDelta } from '../../../sim/database/pages/delta.ts';
 
 const ALLOCATION_DELTA_KINDS = [
   'add-table',

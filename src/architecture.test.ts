@@ -50,7 +50,7 @@ const questionLayers = ['kit', 'story', 'questions', 'released', 'adapters'].map
   (folder) => `lessons/${folder}`,
 );
 /** The folders that each read a run's events for one subject. */
-const subjects = ['events', 'requests', 'recovery', 'health', 'writes', 'metrics', 'compare'].map(
+const subjects = ['events', 'requests', 'recovery', 'health', 'writes', 'compare'].map(
   (folder) => `analysis/${folder}`,
 );
 const belowRender = [
@@ -210,7 +210,6 @@ const layers: Readonly<Record<string, Layer>> = {
     ...subjectLayer('analysis/requests'),
     files: ['scenario/json-values.ts'],
   },
-  'analysis/metrics': subjectLayer('analysis/writes'),
   'analysis/compare': {
     ...subjectLayer('analysis/writes'),
     types: ['sim/mysql'],

@@ -37,10 +37,6 @@ async function openViews(page: Page): Promise<void> {
     await chooseView(page, name);
     await expect(page.getByRole('tabpanel').first()).toBeVisible();
     await expect(page.getByText('could not be shown')).toHaveCount(0);
-    if (name !== 'Metrics') continue;
-    await page.getByRole('button', { name: 'All charts' }).click();
-    await page.getByRole('button', { name: 'Run 1,000 seeds' }).click();
-    await expect(page.getByText(/^\d+ of 1,000 seeds, about/)).toBeVisible();
   }
 }
 

@@ -129,11 +129,6 @@ test('the table lists the outage, and the chosen chart survives a change of view
   ).toBeVisible();
   await expectAccessible(page);
   await page.keyboard.press('Shift+T');
-  await page.getByRole('button', { name: 'All charts' }).click();
-  await page.keyboard.press('2');
-  await page.keyboard.press('4');
-  await expect(page.getByRole('slider', { name: 'Metrics: all charts' })).toBeVisible();
-  await page.getByRole('button', { name: 'Back to the tracks' }).click();
   await expect(tracks(page)).toBeVisible();
 });
 

@@ -6,12 +6,10 @@ import { QUORUM_EXPERIMENT } from './quorum/quorum-experiment.ts';
 import { RECOVERY_EXPERIMENT } from './recovery/recovery-experiment.ts';
 import { AVAILABILITY_ESTIMATE_EXPERIMENT } from './rules/rules-check.ts';
 import { QUORUM_RULES_EXPERIMENT } from './rules/rules-experiment.ts';
-import { MULTI_SEED_EXPERIMENT } from './seeds/seed-runs.ts';
 import { THROUGHPUT_EXPERIMENT } from './throughput/throughput-experiment.ts';
 
 /** Every experiment that a worker thread can run. */
 const EXPERIMENTS: readonly Pick<Experiment<never, unknown, unknown>, 'id' | 'runBatch'>[] = [
-  MULTI_SEED_EXPERIMENT,
   QUORUM_RULES_EXPERIMENT,
   AVAILABILITY_ESTIMATE_EXPERIMENT,
   FIND_VIOLATIONS_EXPERIMENT,

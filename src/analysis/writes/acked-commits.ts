@@ -46,7 +46,7 @@ const MAX_COMMITS = 1_000;
 export class AckedCommitHistory {
   readonly #writes = new WriteIndex(2 * MAX_COMMITS);
   #all: AckedCommit[] = [];
-  #fromUs: Micros = 0;
+  #fromUs: Micros | null = null;
   #stored = 0;
   #sent: MessageTraffic = { writes: 0, acks: 0, streams: 0, other: 0, bytes: 0 };
 
@@ -54,16 +54,20 @@ export class AckedCommitHistory {
   get all(): readonly AckedCommit[] {
     return this.#all;
   }
-  /** The time from which the history is complete. Zero until a commit has been evicted. */
+  /**
+   * The time from which the history is complete. It is later than 0 if reading started mid-run, or
+   * a commit has been evicted.
+   */
   get fromUs(): Micros {
-    return this.#fromUs;
+    return this.#fromUs ?? 0;
   }
   get sent(): MessageTraffic {
     return this.#sent;
   }
 
   read(event: AuroraEvent): void {
-    const { notes, sent, envelope } = event;
+    const { count, timeUs, notes, sent, envelope } = event;
+    this.#fromUs ??= count > 1 ? timeUs : 0;
     this.#writes.read(event);
     if (sent.length > 0) this.#sent = addTraffic(this.#sent, sent);
     for (const note of notes) {

@@ -47,10 +47,9 @@ export function inspectCommands(context: CommandContext): readonly CommandSpec[]
       group: 'Inspect',
       title: () => 'Show estimated cost',
       run: () => {
-        const { metricsChart, setMetricsChart, setBillOpen } = store.getState();
         showView(store, stepper, 'metrics');
-        if (metricsChart === 'tracks') setMetricsChart('all');
-        setBillOpen(true);
+        store.getState().setAsTable(false);
+        store.getState().setBillOpen(true);
       },
     },
     ...zoomCommands(context),

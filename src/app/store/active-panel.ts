@@ -2,8 +2,7 @@ import type { AppState } from './app-store.ts';
 import type { PanelName } from './storage.ts';
 
 /** True if the view is of little use without its controls. */
-export const needsViewControls = ({ tab, metricsChart }: AppState): boolean =>
-  tab === 'lab' || (tab === 'metrics' && metricsChart !== 'tracks');
+export const needsViewControls = ({ tab }: AppState): boolean => tab === 'lab';
 
 /** Returns the open side panel, or null: this visit's choice, the saved one, or else the view's default. */
 export function activePanel(state: AppState): PanelName | null {

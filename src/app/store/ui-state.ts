@@ -1,6 +1,5 @@
 import type { Opened } from '../../analysis/cluster-model/options.ts';
 import { openedGroupId, openGroup } from '../../analysis/cluster-model/tiles/has-tiles.ts';
-import type { ChartId, TimeRangeLength } from '../../analysis/metrics/chart-options.ts';
 import type { EntityRef } from '../../graphics/scene/drawing/picture.ts';
 import { deepEqual } from '../../scenario/json-values.ts';
 import type { Scenario } from '../../scenario/run.ts';
@@ -70,9 +69,6 @@ export type DialogName =
 /** The tabs of the Share dialog, one per export format. */
 export type ShareTab = 'link' | 'image' | 'data' | 'video' | 'embed' | 'page' | 'tour' | 'answers';
 
-/** What the Metrics view shows: its tracks, the grid of all charts, or one enlarged chart. */
-export type MetricsChart = 'tracks' | 'all' | ChartId;
-
 /**
  * How far the user has zoomed and scrolled a view, in that view's own units. Null leaves a value to
  * the view.
@@ -108,9 +104,6 @@ export interface UiSlice {
   readonly followedTxn: TxnId | null;
   /** The user's last statement at the time of their return to the workload. */
   readonly leftStatement: Act | null;
-  readonly metricsChart: MetricsChart;
-  /** The time range of the charts. The tracks always cover the whole run. */
-  readonly metricsRange: TimeRangeLength;
   /** Another screen or view resets it. */
   readonly viewZoom: ViewZoom;
   /**
@@ -122,7 +115,7 @@ export interface UiSlice {
   readonly asTable: boolean;
   /** True if the view's legend is open. */
   readonly legend: boolean;
-  /** True if the full cost breakdown is shown below the charts. */
+  /** True if the full cost breakdown is shown below the tracks. */
   readonly billOpen: boolean;
   /** The zoom controls of the active view, or null if it cannot be zoomed. */
   readonly zoomable: Zoomable | null;
@@ -161,8 +154,6 @@ export interface UiSlice {
   autoFocusGroup(group: GroupId): void;
   followTxn(txn: TxnId | null): void;
   leaveStatement(act: Act | null): void;
-  setMetricsChart(chart: MetricsChart): void;
-  setMetricsRange(range: TimeRangeLength): void;
   setViewZoom(change: Partial<ViewZoom>): void;
   setLabQuery(query: string): void;
   setAsTable(on: boolean): void;
@@ -197,8 +188,6 @@ export const uiSlice: SliceCreator<UiSlice> = (set, get) => ({
   focusPinned: false,
   followedTxn: null,
   leftStatement: null,
-  metricsChart: 'tracks',
-  metricsRange: 'auto',
   viewZoom: DEFAULT_VIEW_ZOOM,
   labQuery: '',
   asTable: false,
@@ -245,8 +234,6 @@ export const uiSlice: SliceCreator<UiSlice> = (set, get) => ({
   leaveStatement: (leftStatement) => {
     if (leftStatement !== get().leftStatement) set({ leftStatement });
   },
-  setMetricsChart: (metricsChart) => set({ metricsChart }),
-  setMetricsRange: (metricsRange) => set({ metricsRange }),
   setViewZoom: (change) => {
     const viewZoom = { ...get().viewZoom, ...change };
     if (!deepEqual(viewZoom, get().viewZoom)) set({ viewZoom });

@@ -1,14 +1,11 @@
-import { max, range } from 'd3-array';
+import { range } from 'd3-array';
 import { describe, expect, it } from 'vitest';
 import { copiesOf } from '../../analysis/log/source.testkit.ts';
-import { seriesAt } from '../../analysis/metrics/charts/series.testkit.ts';
-import { MetricsHistory } from '../../analysis/metrics/metrics-history.ts';
 import {
   interventionAt,
   recordRun,
 } from '../../analysis/spacetime/messages/recorded-run.testkit.ts';
 import { describeLog } from './log/log-text.ts';
-import { lateAcksPlot } from './metrics/late-acks.ts';
 import { renderSpacetimeDiagram } from './spacetime/diagram.ts';
 import { spacetimeOptions } from './spacetime/options.testkit.ts';
 import { testViewport } from './texts.testkit.ts';
@@ -102,23 +99,5 @@ describe('the caption of each view matches the run, for 60 seeds', () => {
     for (const { says, now } of durable)
       if (says.includes('arrived later'))
         expect(says.toLowerCase()).toContain(`${NUMBERS[now - 4]} more arrived`);
-  });
-
-  it('Metrics: reports the maximum commit latency', () => {
-    const checked = RUNS.filter(({ events, history, view: { timeUs } }) => {
-      const metrics = new MetricsHistory();
-      for (const event of events) metrics.read(event);
-      const { summary } = lateAcksPlot(seriesAt(metrics, timeUs));
-      const [, figure, unit] =
-        /(?:Commits took(?: up to)?|commits only) ([\d.]+) (ms|µs)/.exec(summary) ?? [];
-      if (!figure) return false;
-      const longestUs = max(
-        history.commits,
-        ({ closedUs, durableUs }) => (durableUs ?? 0) - closedUs,
-      );
-      expect((Number(figure) * (unit === 'ms' ? 1_000 : 1)) / longestUs!).toBeCloseTo(1, 1);
-      return true;
-    });
-    expect(checked).toHaveLength(RUNS.length);
   });
 });

@@ -10,7 +10,7 @@ import { CHAPTERS } from './chapters.ts';
 const UI_REFERENCES: readonly (readonly [pattern: RegExp, view: string | null])[] = [
   [/\blog view|above the columns/i, 'log'],
   [/space-time view|slanted line/i, 'spacetime'],
-  [/\bcharts?\b/i, 'metrics'],
+  [/\bcharts?\b/i, null],
   [/inspect tab|inspector|\bpanel|event list|timeline|legend|under the stage|\bmeter\b/i, null],
 ];
 

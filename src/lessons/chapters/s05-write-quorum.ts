@@ -82,16 +82,17 @@ export const WRITE_QUORUM_CHAPTER: Chapter = {
       title: 'Under load',
       intro: {
         headline: 'One commit is a small sample. Time 200 of them.',
-        detail:
-          'Each green bar in the chart is the latency of one commit. The application will now write 400 times per second.',
+        detail: 'The application will now write 400 times per second.',
+        subject: { parts: ['client'], label: 'about to write', phrase: 'The application' },
       },
-      view: 'metrics',
+      group: 0,
       action: { label: 'Start the workload', acts: [steadyLoadAct(400)] },
       until: { noted: COMMIT_RETURNED, times: 200 },
       outcome: {
         headline: 'Half of the commits finished within {median}: the [[median|p50]].',
         detail:
-          'And 99% finished within {most}: the [[99th percentile (p99)|p99]]. The dots above a bar are acks that arrived after the commit.',
+          'And 99% finished within {most}: the [[99th percentile (p99)|p99]]. Each commit waited for its fourth ack, and not for the last two.',
+        subject: { parts: ['count'], label: 'the latest commit’s acks', phrase: 'its fourth ack' },
       },
       placeholders: {
         median: { of: COMMIT_RETURNED, rank: 0.5, field: 'waitedUs' },
@@ -110,9 +111,10 @@ export const WRITE_QUORUM_CHAPTER: Chapter = {
         headline: 'Now make one storage node ten times slower.',
         detail:
           'Node C1 holds segments of two of the four protection groups. Does the median change? Does p99?',
+        subject: { parts: ['machine:C1'], label: 'about to slow down', phrase: 'Node C1' },
         more: 'Both its disk and its network slow down.',
       },
-      view: 'metrics',
+      group: 0,
       action: {
         label: 'Slow down node C1',
         acts: [{ op: 'slow', target: 'C1', on: true }],
@@ -123,7 +125,12 @@ export const WRITE_QUORUM_CHAPTER: Chapter = {
       outcome: {
         headline: 'Almost no change: median {median}, p99 {most}.',
         detail:
-          'The high dots are C1’s late acks, but no commit waits for them. The four fastest acks form the [[write quorum]].',
+          'C1’s acks arrive late, but no commit waits for them. The four fastest acks form the [[write quorum]].',
+        subject: {
+          parts: ['machine:C1', 'count'],
+          label: 'no commit waits for it',
+          phrase: 'C1’s acks',
+        },
         more: 'A common misconception is that commits are fast because all nodes have the same data at the same time. They are fast because any four acks are enough (SIGMOD 2018, §2.3; SIGMOD 2017, §3.2).',
       },
       placeholders: {

@@ -225,9 +225,11 @@ export const GAPS_AND_GOSSIP_CHAPTER: Chapter = {
       intro: {
         headline: 'Now lose 2% of all messages to and from storage.',
         detail:
-          'The application will write 400 times per second. Each green bar in the chart is the latency of one commit. Will they grow?',
+          'The application will write 400 times per second. Watch gaps open in the logs. Will commits wait for them?',
+        subject: { parts: ['logs'], label: 'no gaps yet', phrase: 'the logs' },
       },
-      view: 'metrics',
+      group: 1,
+      picture: LOGS_PICTURE,
       action: {
         label: 'Start losing messages',
         acts: [{ op: 'loss', ppm: 20_000 }, steadyLoadAct(400)],
@@ -236,7 +238,8 @@ export const GAPS_AND_GOSSIP_CHAPTER: Chapter = {
       outcome: {
         headline: '{commits} commits returned, and the median took only {median}.',
         detail:
-          'Gaps are routine: the segments found {gaps}, and gossip delivered records {filled} times. A shaded area is one segment waiting for its missing records.',
+          'Gaps are routine: the segments found {gaps}, and gossip delivered records {filled} times.',
+        subject: { parts: ['logs'], label: 'gossip fills each gap', phrase: 'Gaps are routine' },
         more: 'A record is durable once four of the six segments have it with no gap before it.',
       },
       placeholders: {

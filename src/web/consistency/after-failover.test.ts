@@ -2,11 +2,8 @@
 
 import { expect, it } from 'vitest';
 import { RunSource } from '../../analysis/cluster-model/run-source.testkit.ts';
-import { seriesAt } from '../../analysis/metrics/charts/series.testkit.ts';
-import { MetricsHistory } from '../../analysis/metrics/metrics-history.ts';
 import { describeAnnulledLsns } from '../../analysis/wording/recovery-lsns.ts';
 import { statusAnnouncement } from '../../app/feeds/announcer.ts';
-import { lateAcksPlot } from '../../graphics/scene/metrics/late-acks.ts';
 import { describeClusterStatus } from '../../lessons/captions/cluster/cluster-status.ts';
 import { createHomeRun } from '../../scenario/home-run.ts';
 import { createSixCopiesRun } from '../../scenario/six-copies-run.ts';
@@ -42,14 +39,6 @@ function vdlTexts(run: RunSource) {
   };
 }
 
-function lateAcksOf(run: RunSource) {
-  const { view, eventsNewestFirst } = run.source();
-  const history = new MetricsHistory();
-  for (const event of [...eventsNewestFirst()].reverse()) history.read(event);
-  const { panels, summary } = lateAcksPlot(seriesAt(history, view.timeUs));
-  return { labels: panels[0]?.annotations?.map(({ text }) => text), summary };
-}
-
 it('shows one VDL after a recovery, and explains the LSNs that it skips', () => {
   const run = failedOver();
   expect(vdlTexts(run)).toEqual({
@@ -78,27 +67,6 @@ it('says that it is the workload that has not reconnected, while the user’s se
   expect(status()?.detail).not.toContain('Your');
   run.act(UPDATE).until('commit-returned');
   expect(status()?.detail).toContain('Your session already uses R1.');
-});
-
-it('labels the crash in Metrics, and blames no storage node for it', () => {
-  const run = failedOver().act(UPDATE).until('commit-returned').after(5_000);
-  expect(lateAcksOf(run)).toEqual({
-    labels: ['writer W fails'],
-    summary: expect.stringMatching(/^Acks took up to [\d.]+ ms/),
-  });
-});
-
-it.each([
-  ['C1 was down', { op: 'crash', target: 'C1' }, { op: 'restore', target: 'C1' }],
-  [
-    'C1 was partitioned',
-    { op: 'isolate', target: 'C1', on: true },
-    { op: 'isolate', target: 'C1', on: false },
-  ],
-] as const)('labels late acks with their cause: %s', (label, fault, remedy) => {
-  const run = committed().after(5_000).act(fault).after(20_000);
-  run.act({ op: 'workload', workload: { ...workload, on: false } }, remedy).after(3_000_000);
-  expect(lateAcksOf(run.act(UPDATE).after(50_000)).labels).toEqual([label]);
 });
 
 it('says that the old writer still writes while its successor cannot reach storage', async () => {

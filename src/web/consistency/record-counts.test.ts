@@ -2,7 +2,6 @@
 import { describe, expect, it } from 'vitest';
 import { deriveOutside } from '../../analysis/cluster-model/outside.ts';
 import { RunSource } from '../../analysis/cluster-model/run-source.testkit.ts';
-import { LsnProgressHistory } from '../../analysis/metrics/lsn-history.ts';
 import { createHomeRun } from '../../scenario/home-run.ts';
 import { countRecordsNotBackedUp } from '../../status/cluster/repair.ts';
 import { serviceDetails } from '../workbench/inspector/facts/service-details.ts';
@@ -57,13 +56,4 @@ it('a dead node has missed only the records that were written, across a failover
   expect(JSON.stringify(deriveOutside(source, { lsnsPerColumn: 5 }))).toContain(
     `missed ${count} records`,
   );
-});
-
-it('annulled LSNs are not in flight, even if the new writer crashes as it opens', () => {
-  const run = homeAt(400_000).kill('W').until('volume-opened').kill('R1');
-  run.act({ op: 'restore', target: 'W' }).until('volume-opened');
-  const history = new LsnProgressHistory();
-  for (const event of eventsOf(run)) for (const note of event.notes) history.read(note, event);
-  const known = history.samples.filter(({ vdl }) => vdl > 0);
-  expect(Math.max(...known.map(({ allocated, vdl }) => allocated - vdl))).toBeLessThan(10);
 });

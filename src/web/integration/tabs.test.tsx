@@ -42,7 +42,7 @@ it('opens the Lab from Contents', async () => {
   expect(get('tabpanel', 'Lab')).toBeVisible();
 });
 
-it('folds a view’s controls below a list of actions, and opens Inspect for the charts', async () => {
+it('folds a view’s controls below a list of actions', async () => {
   await renderPage({ run: 'one-row' });
   await intervene({ op: 'crash', target: 'B2' });
   await seek(200_000);
@@ -50,9 +50,7 @@ it('folds a view’s controls below a list of actions, and opens Inspect for the
   expect(getAll('heading', /^Whole run/)).toEqual([]);
   await expand('Figures and controls');
   expect(get('region', 'What happened')).toHaveTextContent('B2');
-  await click('button', 'All charts', get('complementary'));
-  await reopenLink();
-  expect(selected('Panels')).toBe('Inspect');
+  expect(get('heading', /^Whole run/)).toBeVisible();
 });
 
 it('shows Inspect for as long as something is selected', async () => {

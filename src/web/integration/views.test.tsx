@@ -1,7 +1,7 @@
 import { waitFor } from '@testing-library/react';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { expand, pageText } from '../testing/lessons.testkit.ts';
-import { currentPage, renderPage, user } from '../testing/render.testkit.tsx';
+import { currentPage, renderPage } from '../testing/render.testkit.tsx';
 import {
   advanceMs,
   captionRegion,
@@ -10,7 +10,6 @@ import {
   get,
   getAll,
   intervene,
-  openChart,
   press,
   readCommitCount,
   readView,
@@ -28,8 +27,8 @@ describe('on the first screen’s run', () => {
     await seek(200_000);
   });
 
-  it('Metrics offers the commits that fill its charts', async () => {
-    await openChart('late-acks');
+  it('Metrics offers the commits that fill its tracks', async () => {
+    await click('tab', 'Metrics');
     expect(readCommitCount()).toBeLessThan(10);
     await click('button', /^Skip .* for more commits/);
     expect(readCommitCount()).toBeGreaterThan(20);
@@ -74,52 +73,17 @@ describe('at 1 TB, with B6 killed', () => {
   });
 });
 
-describe('Metrics', () => {
-  beforeEach(async () => {
-    await renderWarmedUpRun();
-    await openChart('late-acks');
-  });
-
-  it('moves between commits by arrow keys, and seeks to the current one on Enter', async () => {
-    const chart = get('slider', /^Metrics: /);
-    await focus(chart);
-    await press('End');
-    const last = readout();
-    expect(last).toMatch(/Transaction \d+ committed in .*\(write quorum\)/);
-    await press('ArrowLeft');
-    expect(readout()).not.toBe(last);
-    expect(chart).toHaveAttribute('aria-valuetext', readout());
-    const before = readCommitCount();
-    await press('Enter');
-    expect(readCommitCount()).toBeLessThan(before);
-    expect(chart).toHaveFocus();
-    expect(get('heading', /^Transaction/, inspector())).toBeVisible();
-  });
-
-  it('keeps its chart and range through a change of view, and leads back to the tracks', async () => {
-    await click('button', /^Messages per commit/);
-    await user.selectOptions(get('combobox', 'Time range'), 'Whole run');
-    await click('tab', 'Log');
-    await click('tab', 'Metrics');
-    expect(get('slider', 'Metrics: Traffic per commit')).toBeVisible();
-    expect(get('combobox', 'Time range')).toHaveValue('all');
-    expect(inspector()).toHaveTextContent(/Figures cover 0\.000.ms to/);
-    await click('button', 'Back to the tracks');
-    expect(currentPage().store.getState().metricsChart).toBe('tracks');
-  });
-
-  it('lists an outage among the commits of its table', async () => {
-    await intervene({ op: 'crash', target: 'W' });
-    await advanceMs(500);
-    await press('Shift+T');
-    expect(getAll('row')[1]).toHaveTextContent(/^Gap from .*Writes stopped: no writer$/);
-  });
-
-  it('shows an error if no worker can be created to run seeds', async () => {
-    await click('button', 'Run 1,000 seeds');
-    expect(pageText()).toContain('This could not be computed');
-    expect(get('button', 'Run 1,000 seeds')).toBeVisible();
-  });
+it('Search opens the bill below the tracks, even from the table, and it follows the playhead', async () => {
+  await renderWarmedUpRun();
+  await click('tab', 'Metrics');
+  expect(getAll('row', /^Write I\/Os/)).toEqual([]);
+  await press('Shift+T');
+  await selectBySearch('Show estimated cost');
+  expect(get('slider', /^Metrics: /)).toBeVisible();
+  const countWrites = () => Number(get('row', /^Write I\/Os/).children[1]!.textContent);
+  const before = countWrites();
+  await advanceMs(1_000);
+  expect(countWrites()).toBeGreaterThan(before);
 });
 
 describe('Space-time', () => {

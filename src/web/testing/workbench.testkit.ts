@@ -2,7 +2,6 @@
 import { File } from 'node:buffer';
 import { act, type ByRoleMatcher, fireEvent, screen, within } from '@testing-library/react';
 import { expect, vi } from 'vitest';
-import type { MetricsChart } from '../../app/store/ui-state.ts';
 import { VIEW_TABS } from '../../app/store/views.ts';
 import type { Position } from '../../sim/engine/time.ts';
 import {
@@ -125,11 +124,6 @@ export async function openPanel(
 export async function openView(name: string): Promise<void> {
   await focus(document.getElementById('header')!);
   await press(String(1 + VIEW_TABS.findIndex(({ title }) => title === name)));
-}
-
-export async function openChart(chart: MetricsChart): Promise<void> {
-  act(() => currentPage().store.getState().setMetricsChart(chart));
-  await click('tab', 'Metrics');
 }
 
 /** Opens Search and types before it has rendered, which saves rendering its full list. */

@@ -1,8 +1,6 @@
 import type { ClusterSource } from '../../analysis/cluster-model/options.ts';
-import { MetricsHistory } from '../../analysis/metrics/metrics-history.ts';
 import { advancePageReadLifecycle } from '../../analysis/requests/read/page-read-lifecycle.ts';
 import { advanceWriteLifecycle } from '../../analysis/requests/write/write-lifecycle.ts';
-import type { EventConsumer } from '../../app/selectors/run-reader.ts';
 import { needsChecker } from '../../lessons/chapters/conditions/condition.ts';
 import {
   type InvariantObserver,
@@ -19,25 +17,20 @@ import { createCheckerObserver } from './checker-observer.ts';
 const KEPT_EVENTS = 3_000;
 
 /**
- * Observes a chapter's step from the start of its run and records the history that the step's view
- * needs: recent events or metrics.
+ * Observes a chapter's step from the start of its run and records the recent events that its
+ * picture needs.
  */
 class StepRecorder {
-  readonly metrics: MetricsHistory;
   readonly #checker: InvariantObserver | null;
-  readonly #reader: EventConsumer | null;
   readonly #world: World;
   readonly #events: AuroraEvent[] = [];
 
   constructor(world: World, step: ChapterStep) {
     this.#world = world;
-    this.metrics = new MetricsHistory();
-    this.#reader = step.view === 'metrics' ? this.metrics : null;
     this.#checker = stepNeedsChecker(step) ? createCheckerObserver(world) : null;
   }
 
   see(event: AuroraEvent, world: World): void {
-    this.#reader?.read(event);
     this.#checker?.see(event, world);
     if (this.#events.push(event) > 2 * KEPT_EVENTS) this.#events.splice(0, KEPT_EVENTS);
   }

@@ -1,4 +1,4 @@
-import { bucketIndex, histogramEntries } from '../../metrics/histogram.ts';
+import { bucketIndex, histogramEntries } from './histogram.ts';
 import {
   mergeSamples,
   type QuorumRuleResult,

@@ -1,7 +1,7 @@
 import { sum } from 'd3-array';
 import type { Micros } from '../../../sim/engine/time.ts';
-import { histogramEntries, histogramValueCount } from '../../metrics/histogram.ts';
 import { STUDENT_T_95 } from '../samples.ts';
+import { histogramEntries, histogramValueCount } from './histogram.ts';
 import { mergeSamples, type QuorumRuleResult, type RuleSample } from './rules-experiment.ts';
 
 /** An estimate with its 95% confidence interval. */

@@ -10,15 +10,10 @@ import { runWithStallLink } from '../../../scenario/links/stall-link.ts';
 import type { Run } from '../../../scenario/run.ts';
 import type { Intervention } from '../../../sim/aurora/intervention.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
-import {
-  addToHistogram,
-  bucketIndex,
-  type Histogram,
-  mergeHistogram,
-} from '../../metrics/histogram.ts';
 import type { Experiment } from '../experiment.ts';
 import { SAMPLE_COUNT } from '../samples.ts';
 import { measureAuroraOutcome } from './aurora-outcome.ts';
+import { addToHistogram, bucketIndex, type Histogram, mergeHistogram } from './histogram.ts';
 import { measureMysqlOutcome } from './mysql-outcome.ts';
 import type { RunOutcome } from './outcome.ts';
 import type { QuorumRuleId } from './quorum-rule.ts';

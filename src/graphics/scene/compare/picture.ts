@@ -5,11 +5,11 @@
 
 import type { CommitStep } from '../../../analysis/compare/commit-path.ts';
 import type { ComparisonMoment } from '../../../analysis/compare/comparison-moment.ts';
+import { formatLatency } from '../chart-kit/number-format.ts';
 import { font } from '../cluster/marks.ts';
 import { rect } from '../drawing/geometry.ts';
 import { createSceneLayers } from '../drawing/layers.ts';
 import type { Picture, Viewport } from '../drawing/picture.ts';
-import { formatLatency } from '../metrics/number-format.ts';
 import { comparisonHeadline } from './headline.ts';
 import {
   arcPoints,

@@ -16,7 +16,7 @@ import type { Subject } from '../../../text/subject.ts';
 import type { NotePattern, StepCondition } from '../conditions/condition.ts';
 
 /** The workbench views that a step can display in place of the cluster picture. */
-export type StepView = 'metrics' | 'compare';
+export type StepView = 'compare';
 
 /**
  * A multiple-choice question with one correct choice. The feedback for a wrong choice explains why

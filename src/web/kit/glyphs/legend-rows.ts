@@ -63,7 +63,7 @@ export const LEGEND_ENTRIES_BY_VIEW: Partial<Readonly<Record<ViewTab, readonly L
 };
 
 /** For each view, a note that explains the parts that have no legend symbol. */
-const LEGEND_NOTES_BY_VIEW: Partial<Readonly<Record<ViewTab, string>>> = {
+export const LEGEND_NOTES_BY_VIEW: Partial<Readonly<Record<ViewTab, string>>> = {
   cluster: CLUSTER_LEGEND_NOTE,
   log: 'These symbols appear when you zoom in to single records. Zoomed out, a dark green block is your own durable write, and the key below the picture names the other blocks.',
   spacetime:
@@ -71,11 +71,5 @@ const LEGEND_NOTES_BY_VIEW: Partial<Readonly<Record<ViewTab, string>>> = {
   compare:
     'Both databases get the same writes. Where a commit is drawn as arcs, each one above the axis is a round trip to a copy, and each one below it is a hop. The commit waited for the solid arcs, but not for the dashed ones.',
   metrics:
-    'Green dots are commits, plotted by latency. Amber dots are acks that no commit waited for. A diagonal row of amber dots means that a stalled copy’s acks all arrived at once. A ring is a commit that is still waiting. Lines and areas are labeled at their ends.',
+    'A green dot is a commit, as high as its client waited. A green, amber or blue band magnifies one commit, one write under way or one read. A red line is a write that was held up, and a ring is one that still waits. Red bands are times in which no write committed. Numbers are actions, and diamonds are Aurora’s own steps.',
 };
-
-const TRACKS_NOTE =
-  'A green dot is a commit, as high as its client waited. A green, amber or blue band magnifies one commit, one write under way or one read. A red line is a write that was held up, and a ring is one that still waits. Red bands are times in which no write committed. Numbers are actions, and diamonds are Aurora’s own steps.';
-
-export const legendNoteOf = (view: ViewTab, showsTracks: boolean): string | undefined =>
-  view === 'metrics' && showsTracks ? TRACKS_NOTE : LEGEND_NOTES_BY_VIEW[view];

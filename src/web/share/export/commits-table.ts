@@ -1,7 +1,6 @@
 import type { Account } from '../../../analysis/account/account.ts';
 import { type Commit, wholeWaitUs } from '../../../analysis/account/clients/experience.ts';
-import { MetricsHistory } from '../../../analysis/metrics/metrics-history.ts';
-import type { AckedCommit } from '../../../analysis/writes/acked-commits.ts';
+import { type AckedCommit, AckedCommitHistory } from '../../../analysis/writes/acked-commits.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import { IncrementalRunReader } from '../../../app/selectors/run-reader.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
@@ -41,8 +40,8 @@ export function buildCommitsTable(
   account: Account | null,
 ): ExportedTable {
   const { scenario, seed } = player.run();
-  const reader = new IncrementalRunReader(() => new MetricsHistory());
-  const { commits, fromUs } = reader.readToPlayhead(player);
+  const reader = new IncrementalRunReader(() => new AckedCommitHistory());
+  const { all: commits, fromUs } = reader.readToPlayhead(player);
   const until = formatClockTime(player.position().timeUs);
   const answered = new Map(account?.commits.slice(0).map((commit) => [commit.txn, commit]));
   const recent = commits.map((commit) => [

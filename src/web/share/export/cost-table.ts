@@ -1,9 +1,6 @@
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import { createCostEstimator } from '../../../app/selectors/cost-estimate.ts';
-import {
-  BILL_LINE_ITEMS,
-  describeCostComparison,
-} from '../../../graphics/scene/metrics/bill-text.ts';
+import { BILL_LINE_ITEMS, describeCostComparison } from '../../../scenario/cost/bill-text.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import type { ExportedTable } from './table-formats.ts';
 

@@ -18,8 +18,8 @@ import {
 import type { Theme } from '../../../graphics/scene/theme/palettes.ts';
 import {
   LEGEND_ENTRIES_BY_VIEW,
+  LEGEND_NOTES_BY_VIEW,
   LESSON_LEGEND,
-  legendNoteOf,
 } from '../../kit/glyphs/legend-rows.ts';
 import type { PageServices } from '../../kit/hooks/page.ts';
 import { currentExportCaption } from './export-caption.ts';
@@ -41,13 +41,9 @@ export interface ExportedPicture {
   png(scale: number): Promise<Blob>;
 }
 
-function viewLegend(
-  view: ViewTab,
-  showsTracks: boolean,
-  names?: readonly string[],
-): readonly LegendRow[] {
+function viewLegend(view: ViewTab, names?: readonly string[]): readonly LegendRow[] {
   if (names?.length === 0) return [];
-  const [all = [], note] = [LEGEND_ENTRIES_BY_VIEW[view], legendNoteOf(view, showsTracks)];
+  const [all = [], note] = [LEGEND_ENTRIES_BY_VIEW[view], LEGEND_NOTES_BY_VIEW[view]];
   const entries = all.filter(({ name }) => names?.includes(name) ?? true);
   return note ? [...entries, { name: '', description: note }] : entries;
 }
@@ -70,9 +66,7 @@ export function captureCurrentPicture(
     facts,
     factsText = `${facts.join(', ')}.`,
   } = currentExportCaption(page);
-  const legend = page.viewExports.overrides
-    ? LESSON_LEGEND
-    : viewLegend(tab, page.store.getState().metricsChart === 'tracks', scene.legendNames);
+  const legend = page.viewExports.overrides ? LESSON_LEGEND : viewLegend(tab, scene.legendNames);
   const figure = buildExportFigure(
     scene,
     { title, caption, facts, link, legend },

@@ -1,4 +1,7 @@
+import { median } from 'd3-array';
 import { expect, it } from 'vitest';
+import { AckedCommitHistory } from '../../../analysis/writes/acked-commits.ts';
+import { IncrementalRunReader } from '../../../app/selectors/run-reader.ts';
 import { renderPage } from '../../testing/render.testkit.tsx';
 import {
   advanceMs,
@@ -8,7 +11,6 @@ import {
   getAll,
   inspect,
   intervene,
-  openChart,
   press,
   readCommitCount,
   readView,
@@ -18,30 +20,24 @@ import {
 } from '../../testing/workbench.testkit.ts';
 import { SidePanels } from '../layout/panels.tsx';
 
-function readTableColumn(header: string): readonly string[] {
-  const table = get('main').querySelector('table')!;
-  const index = textsOf([...table.querySelectorAll('thead th')]).indexOf(header);
-  return [...table.querySelectorAll('tbody tr')].map((row) => row.children[index]!.textContent);
-}
-
-async function measureMedianLatency(slowNode?: string): Promise<number> {
-  await renderPage({ run: { id: 'one-group', config: { workload: { perSecond: 100 } } } });
+async function recordCommits(slowNode?: string) {
+  const run = { id: 'one-group', config: { workload: { perSecond: 100 } } };
+  const { app } = await renderPage({ run });
   if (slowNode) await intervene({ op: 'slow', target: slowNode, on: true });
   await seek(1_500_000);
-  await openChart('all');
-  await press('Shift+T');
-  const latencies = readTableColumn('Latency at the writer').map(Number);
-  return latencies.toSorted((a, b) => a - b)[Math.floor(latencies.length / 2)]!;
+  const { all } = new IncrementalRunReader(() => new AckedCommitHistory()).readToPlayhead(
+    app.player,
+  );
+  return { commits: all, medianUs: median(all, ({ waitedUs }) => waitedUs)! };
 }
 
 it('a segment that is ten times slower acknowledges last and does not change the median commit latency', async () => {
-  const before = await measureMedianLatency();
-  const after = await measureMedianLatency('C1');
-  expect(Math.abs(after - before) / before).toBeLessThan(0.15);
-  const sixth = readTableColumn('Ack 6').filter((cell) => cell !== '–');
+  const before = await recordCommits();
+  const after = await recordCommits('C1');
+  expect(Math.abs(after.medianUs - before.medianUs) / before.medianUs).toBeLessThan(0.15);
+  const sixth = after.commits.flatMap(({ acks }) => acks[5]?.host ?? []);
   expect(sixth.length).toBeGreaterThan(20);
-  // C1 hosts the segment in slot e.
-  expect(sixth.filter((cell) => cell.endsWith('e')).length / sixth.length).toBeGreaterThan(0.9);
+  expect(sixth.filter((host) => host === 'C1').length / sixth.length).toBeGreaterThan(0.9);
 });
 
 it('a cache miss reads the page from storage, which reconstructs it from redo records', async () => {

@@ -7,7 +7,7 @@ import {
   type LegendEntry,
 } from '../../../graphics/scene/drawing/legend.ts';
 import { IconButton } from '../../kit/button.tsx';
-import { LEGEND_ENTRIES_BY_VIEW, legendNoteOf } from '../../kit/glyphs/legend-rows.ts';
+import { LEGEND_ENTRIES_BY_VIEW, LEGEND_NOTES_BY_VIEW } from '../../kit/glyphs/legend-rows.ts';
 import { useAppState, usePage } from '../../kit/hooks/page.ts';
 import { useTheme } from '../../kit/hooks/use-theme.ts';
 import styles from './legend.module.css';
@@ -17,7 +17,7 @@ export function Legend() {
   const { store } = usePage();
   const view = useAppState((state) => state.tab);
   const entries = LEGEND_ENTRIES_BY_VIEW[view];
-  const note = useAppState(({ metricsChart }) => legendNoteOf(view, metricsChart === 'tracks'));
+  const note = LEGEND_NOTES_BY_VIEW[view];
   return (
     <section className={styles['legend']} aria-label="Legend">
       <span className={styles['close']}>

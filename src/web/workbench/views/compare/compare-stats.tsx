@@ -5,8 +5,11 @@ import {
   latencyChangesAt,
   type MedianLatencyChange,
 } from '../../../../analysis/compare/commit-stats.ts';
+import {
+  formatByteSize,
+  formatLatency,
+} from '../../../../graphics/scene/chart-kit/number-format.ts';
 import type { ComparedSystem, Race } from '../../../../graphics/scene/compare/race.ts';
-import { formatByteSize, formatLatency } from '../../../../graphics/scene/metrics/number-format.ts';
 import { describeActWithTime, isFault } from '../../../../scenario/acts/acts.ts';
 import { MYSQL_DESIGN_LABEL } from '../../../../scenario/comparison/caveats.ts';
 import { whyInterventionIsAuroraOnly } from '../../../../scenario/comparison/fair-faults.ts';

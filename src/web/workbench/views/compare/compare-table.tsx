@@ -1,5 +1,5 @@
 import { commitPairAt, commitPairsUpTo } from '../../../../analysis/compare/commit-pairs.ts';
-import { formatLatency } from '../../../../graphics/scene/metrics/number-format.ts';
+import { formatLatency } from '../../../../graphics/scene/chart-kit/number-format.ts';
 import { formatClockTime } from '../../../../sim/aurora/narration/clock-text.ts';
 import { formatCount } from '../../../../text/format.ts';
 import { useAppState, useClusterView, useRunSummary } from '../../../kit/hooks/page.ts';

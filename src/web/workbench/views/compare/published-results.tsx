@@ -1,10 +1,10 @@
 import type { CommitHistories } from '../../../../analysis/compare/commit-pairs.ts';
 import { commitStatsAt, lastRecoveriesAt } from '../../../../analysis/compare/commit-stats.ts';
-import type { ComparedSystem } from '../../../../graphics/scene/compare/race.ts';
 import {
   formatLatency,
   formatThreeDigits,
-} from '../../../../graphics/scene/metrics/number-format.ts';
+} from '../../../../graphics/scene/chart-kit/number-format.ts';
+import type { ComparedSystem } from '../../../../graphics/scene/compare/race.ts';
 import {
   ioComparisonCaveats,
   OFFERED_LOAD_CAVEAT,

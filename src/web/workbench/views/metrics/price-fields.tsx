@@ -11,7 +11,7 @@ import { Button } from '../../../kit/button.tsx';
 import { useAppState, usePage } from '../../../kit/hooks/page.ts';
 import { useDraftInput } from '../../hooks/use-draft-input.ts';
 import { parseNumberSetting } from '../../scenario-settings/setting-definitions.ts';
-import styles from './cost-summary.module.css';
+import styles from './bill.module.css';
 
 /**
  * An editable field for each price, with a link to its source. Overrides are saved in this browser.

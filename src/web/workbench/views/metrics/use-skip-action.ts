@@ -1,14 +1,16 @@
 import { timeForWritesUs } from '../../../../analysis/experiments/write-rate.ts';
-import { AUTO_RANGE_COMMITS } from '../../../../analysis/metrics/charts/time-range.ts';
 import type { ViewAction } from '../../../../app/store/ui-state.ts';
 import { formatShortDuration } from '../../../../graphics/scene/drawing/quantity-text.ts';
 import { usePage, useRunSummary } from '../../../kit/hooks/page.ts';
 
+/** About as many commits as it takes to see their usual time. */
+const ENOUGH_COMMITS = 32;
+
 /** In slow motion, the view would take minutes to fill. Returns null once it has enough commits. */
 export function useSkipToMoreCommits(): ViewAction | null {
   const { player } = usePage();
-  const hasFew = useRunSummary(() => player.view().counters.commits < AUTO_RANGE_COMMITS / 2);
-  const skipUs = hasFew ? timeForWritesUs(player.run(), AUTO_RANGE_COMMITS) : null;
+  const hasFew = useRunSummary(() => player.view().counters.commits < ENOUGH_COMMITS / 2);
+  const skipUs = hasFew ? timeForWritesUs(player.run(), ENOUGH_COMMITS) : null;
   if (skipUs === null) return null;
   return {
     label: `Skip ${formatShortDuration(skipUs)} for more commits`,

@@ -4,25 +4,14 @@ import type { Account } from '../../../../../analysis/account/account.ts';
 import { outagesOf } from '../../../../../analysis/tracks/periods.ts';
 import { runFiguresOf, summarizeWaits } from '../../../../../analysis/tracks/run-figures.ts';
 import { formatSpan } from '../../../../../text/span.ts';
-import { Button } from '../../../../kit/button.tsx';
-import { useAppState } from '../../../../kit/hooks/page.ts';
 import { SandboxPageContext } from '../../../../questions/sandbox-context.ts';
 import { useApplyAct } from '../../../hooks/use-run-action.ts';
 import { useSuggestedAction } from '../../../hooks/use-suggested-action.ts';
 import { FactDefinitionList } from '../../../inspector/facts/fact-list.tsx';
-import { ButtonGroup, PanelNote, PanelTitle, ViewPanel } from '../../frame/panel.tsx';
+import { PanelNote, PanelTitle, ViewPanel } from '../../frame/panel.tsx';
 import { PublishCaption } from '../../frame/publish-caption.ts';
 import { useSkipToMoreCommits } from '../use-skip-action.ts';
 import styles from './tracks.module.css';
-
-export function AllChartsButton() {
-  const setChart = useAppState((state) => state.setMetricsChart);
-  return (
-    <ButtonGroup name="Charts">
-      <Button onClick={() => setChart('all')}>All charts</Button>
-    </ButtonGroup>
-  );
-}
 
 /** The answer to an action, or a link's summary, already says what happened, and keeps the caption. */
 function TracksCaption({ account }: { readonly account: Account }) {
@@ -34,14 +23,8 @@ function TracksCaption({ account }: { readonly account: Account }) {
     useApplyAct(),
   ];
   const write = { label: 'Write one row', run: () => intervene({ op: 'write', count: 1 }) };
-  const setChart = useAppState((state) => state.setMetricsChart);
-  // The panel has this button too, but another panel may be open in its place.
-  const charts = useAppState(({ viewPanel }) => !viewPanel) && {
-    label: 'All charts',
-    run: () => setChart('all'),
-  };
   const isStopped = outagesOf(account).some(({ isOpen }) => isOpen);
-  const next = account.waitingCounts.length === 0 ? (skip ?? write) : charts || (suggested ?? skip);
+  const next = account.waitingCounts.length === 0 ? (skip ?? write) : (suggested ?? skip);
   const action = isStopped ? suggested : next;
   return <PublishCaption text={isQuiet ? summarizeWaits(account) : undefined} action={action} />;
 }
@@ -59,7 +42,6 @@ export function TracksPanel({ account }: { readonly account: Account | null }) {
           facts={account ? runFiguresOf(account) : []}
           className={styles['figures']}
         />
-        <AllChartsButton />
         <PanelNote>Times are the client’s, from a write’s first attempt to its answer.</PanelNote>
       </ViewPanel>
     </>

@@ -16,7 +16,6 @@ import { entryLabel } from '../../../../sandbox/strip/strip-text.ts';
 import { DataTable } from '../../frame/data-table.tsx';
 import { ViewPlaceholder } from '../../frame/view-placeholder.tsx';
 import styles from './tracks.module.css';
-import { AllChartsButton } from './tracks-panel.tsx';
 import { useAxisDrawing } from './use-axis.ts';
 
 const MAX_COMMITS = 200;
@@ -58,9 +57,6 @@ export function TracksTable() {
           formatSpan(wholeWaitUs(commit)),
         ])}
       />
-      <div className={styles['choice']}>
-        <AllChartsButton />
-      </div>
     </div>
   );
 }

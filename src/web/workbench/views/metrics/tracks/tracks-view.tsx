@@ -18,6 +18,7 @@ import { usePictureRole } from '../../frame/use-picture-role.ts';
 import { useViewPicture } from '../../frame/use-view-picture.ts';
 import canvasStyles from '../../frame/view-canvas.module.css';
 import { ViewPlaceholder } from '../../frame/view-placeholder.tsx';
+import { Bill } from '../bill.tsx';
 import { Playhead } from './playhead.tsx';
 import styles from './tracks.module.css';
 import { TracksPanel } from './tracks-panel.tsx';
@@ -40,6 +41,7 @@ export function TracksView() {
       ) : (
         <ViewPlaceholder />
       )}
+      <Bill />
       <TracksPanel account={account ?? null} />
     </>
   );

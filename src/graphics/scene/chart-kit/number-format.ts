@@ -1,7 +1,5 @@
 import { formatKilobytes } from '../drawing/quantity-text.ts';
 
-export const usToMs = (us: number): number => us / 1_000;
-
 /** Formats a number with about three significant digits. */
 export function formatThreeDigits(value: number): string {
   const size = Math.abs(value);

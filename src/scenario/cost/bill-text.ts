@@ -1,5 +1,5 @@
-import type { BillCategory, MonthlyCost } from '../../../scenario/cost/bill.ts';
-import { formatNumber } from '../../../text/format.ts';
+import { formatNumber } from '../../text/format.ts';
+import type { BillCategory, MonthlyCost } from './bill.ts';
 
 const USD_FORMAT = { style: 'currency', currency: 'USD' } as const;
 
@@ -10,7 +10,7 @@ export const formatExactDollars = (amount: number): string => formatNumber(amoun
  * Formats dollars for use in a sentence, with cents only for amounts under $100: `$0`, `$0.42`,
  * `$1,042`.
  */
-export const formatRoundedDollars = (amount: number): string =>
+const formatRoundedDollars = (amount: number): string =>
   amount > 0 && amount < 99.995
     ? formatExactDollars(amount)
     : formatNumber(amount, { ...USD_FORMAT, maximumFractionDigits: 0 });

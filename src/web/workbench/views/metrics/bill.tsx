@@ -1,10 +1,11 @@
-import type { CostEstimate } from '../../../../app/selectors/cost-estimate.ts';
+import { useState } from 'react';
+import { type CostEstimate, createCostEstimator } from '../../../../app/selectors/cost-estimate.ts';
 import { formatShortDuration } from '../../../../graphics/scene/drawing/quantity-text.ts';
 import {
   BILL_LINE_ITEMS,
   describeCostComparison,
   formatExactDollars,
-} from '../../../../graphics/scene/metrics/bill-text.ts';
+} from '../../../../scenario/cost/bill-text.ts';
 import {
   describeSizing,
   formatInstanceClasses,
@@ -12,15 +13,15 @@ import {
 import { formatClockTime } from '../../../../sim/aurora/narration/clock-text.ts';
 import { formatNumber } from '../../../../text/format.ts';
 import { useAppState, usePage } from '../../../kit/hooks/page.ts';
-import styles from './cost-summary.module.css';
+import { useThrottledSummary } from '../../hooks/use-throttled-summary.ts';
+import styles from './bill.module.css';
 import { PriceFields } from './price-fields.tsx';
 
-/**
- * Shows which storage configuration is cheaper for this run's workload. Expands to the full cost
- * breakdown and the prices.
- */
-export function CostSummary({ estimate }: { readonly estimate: CostEstimate }) {
-  const { bill, instances } = estimate;
+/** Faster updates would be unreadable. */
+const REFRESH_MS = 500;
+
+/** Expands to the monthly cost of this run's workload. It reads the run's events only while it is open. */
+export function Bill() {
   const { store } = usePage();
   const open = useAppState((state) => state.billOpen);
   return (
@@ -29,17 +30,28 @@ export function CostSummary({ estimate }: { readonly estimate: CostEstimate }) {
       open={open}
       onToggle={({ currentTarget }) => store.getState().setBillOpen(currentTarget.open)}
     >
-      <summary>
-        {describeCostComparison(bill.total)}, on {formatInstanceClasses(instances)}
-        {instances.warning ? `. ${instances.warning}` : ''}
-      </summary>
-      {open ? (
-        <>
-          <CostTable {...estimate} />
-          <PriceFields instances={instances} />
-        </>
-      ) : null}
+      <summary>Cost per month</summary>
+      {open ? <Estimate /> : null}
     </details>
+  );
+}
+
+function Estimate() {
+  const { player } = usePage();
+  const priceOverrides = useAppState((state) => state.settings.prices);
+  const [estimateCost] = useState(createCostEstimator);
+  useThrottledSummary(REFRESH_MS);
+  const estimate = estimateCost(player, priceOverrides);
+  const { bill, instances } = estimate;
+  return (
+    <>
+      <p>
+        {describeCostComparison(bill.total)}, on {formatInstanceClasses(instances)}.{' '}
+        {instances.warning}
+      </p>
+      <CostTable {...estimate} />
+      <PriceFields instances={instances} />
+    </>
   );
 }
 

@@ -182,7 +182,7 @@ const layers: Readonly<Record<string, Layer>> = {
   },
   // Code that executes runs may not load the SQL parser, so a saved run never depends on the
   // parser's version.
-  scenario: { imports: ['status/components', ...model, 'valibot', 'fflate'] },
+  scenario: { imports: ['status/components', ...model, 'valibot', 'fflate', '@exodus/bytes'] },
   sql: {
     imports: ['scenario', 'sim/database', 'sim/engine', 'valibot', 'd3-array', '@lezer/markdown'],
     lazy: [parser],
@@ -431,6 +431,7 @@ const layers: Readonly<Record<string, Layer>> = {
       'd3-array',
       'node:',
       '@commander-js/extra-typings',
+      '@exodus/bytes',
     ],
     files: ['../package.json'],
   },

@@ -61,6 +61,7 @@ export type DialogName =
   | 'share'
   | 'about'
   | 'import'
+  | 'encoding'
   | 'sql-preview'
   | 'raw-link'
   | 'palette'

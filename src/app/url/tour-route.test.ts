@@ -113,7 +113,8 @@ describe('a tour’s file', () => {
     Buffer.from(`\ufeff${text}`, 'utf16le'),
     Buffer.from(`// Week 9\n${text.replaceAll('"\n', '",\n')}`),
   ])('opens however an editor saved it (%#)', (bytes) => {
-    expect(parseTourFile(decodeFileText(bytes).text)).toEqual({ ok: true, value: SAMPLE_TOUR });
+    const text = decodeFileText(bytes);
+    expect(text.ok && parseTourFile(text.value)).toEqual({ ok: true, value: SAMPLE_TOUR });
   });
 
   it.each([

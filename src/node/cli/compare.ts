@@ -21,7 +21,7 @@ const APPLICATION_WARNING =
  * measurements of the real systems, and any warnings to print. The report's keys are public.
  */
 export function executeCompareCommand(command: CommandNamed<'compare'>) {
-  const input = loadScenarioInput(command.input, command.seed);
+  const input = loadScenarioInput(command);
   if (!input.ok) return input;
   const { run, remarks } = input.value;
   const untilUs = command.untilUs ?? run.scenario.lengthUs;

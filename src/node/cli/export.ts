@@ -21,8 +21,8 @@ export interface ExportOutput {
  * Simulates a run and exports the events in a time range in the format of an external trace viewer.
  */
 export function executeExportCommand(command: CommandNamed<'export'>): Result<ExportOutput> {
-  const { input, tool, seed, out } = command;
-  const loaded = loadScenarioInput(input, seed);
+  const { tool, out } = command;
+  const loaded = loadScenarioInput(command);
   if (!loaded.ok) return loaded;
   const { run } = loaded.value;
   const fromUs = command.fromUs ?? 0;

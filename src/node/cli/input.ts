@@ -1,10 +1,8 @@
 import { closeSync, existsSync, openSync, readSync } from 'node:fs';
-import {
-  maxBytesToRead,
-  parseScenarioFile,
-  type SavedViewState,
-} from '../../scenario/files/file.ts';
-import { decodeFileText, MAX_FILE_BYTES } from '../../scenario/files/file-text.ts';
+import { parseScenarioFile, type SavedViewState } from '../../scenario/files/file.ts';
+import { MAX_FILE_BYTES } from '../../scenario/files/file-size.ts';
+import type { DecodedFile } from '../../scenario/files/file-text.ts';
+import { decodeRunFile, maxBytesAfter } from '../../scenario/files/run-file-text.ts';
 import { findPublicBaseUrl } from '../../scenario/files/run-page.ts';
 import { unescapeAndJoinLines } from '../../scenario/links/extract-links.ts';
 import { decodeLink, findLinkInText } from '../../scenario/links/link.ts';
@@ -23,29 +21,42 @@ export interface ScenarioInput extends SavedViewState {
   readonly remarks: readonly string[];
 }
 
+interface ScenarioArguments {
+  readonly input: string;
+  readonly seed?: number | null;
+  readonly encoding?: string | undefined;
+}
+
+/** Adds the option that helps to the message about a file in another encoding. */
+export const withEncodingHint = (decoded: DecodedFile): Result<string> =>
+  !decoded.ok && decoded.cause === 'encoding'
+    ? err(`${decoded.problem} Name its encoding, as in --encoding windows-1252.`)
+    : decoded;
+
 /**
  * Loads a run from a command-line argument, which may be a preset name, a link, or the path of a
  * scenario file. A `seed` replaces the run's own.
  */
-export function loadScenarioInput(
-  source: string,
-  seed: number | null = null,
-): Result<ScenarioInput> {
-  const input = loadFromSource(source);
+export function loadScenarioInput({
+  input: source,
+  seed = null,
+  encoding,
+}: ScenarioArguments): Result<ScenarioInput> {
+  const input = loadFromSource(source, encoding);
   if (!input.ok || seed === null) return input;
   return ok({ ...input.value, run: { ...endComparison(input.value.run), seed } });
 }
 
-function loadFromSource(source: string): Result<ScenarioInput> {
+function loadFromSource(source: string, encoding?: string): Result<ScenarioInput> {
   const opening = findPresetRun(source);
   if (opening !== undefined) {
     return ok({ ...opening, rateUs: null, page: null, lab: '', remarks: [] });
   }
-  if (existsSync(source)) return loadFromFile(source);
+  if (existsSync(source)) return loadFromFile(source, encoding);
   if (source.includes('#') || findLinkInText(source) !== '') return loadFromLink(source);
   if (/^https?:/.test(source))
     return err(`The link ${source} does not describe a run: the part after "#" is missing.`);
-  return loadFromFile(source);
+  return loadFromFile(source, encoding);
 }
 
 function loadFromLink(source: string): Result<ScenarioInput> {
@@ -62,28 +73,31 @@ function loadFromLink(source: string): Result<ScenarioInput> {
   return ok({ run, at, rateUs, page, lab, remarks: collectLoadWarnings(adjusted, madeWith) });
 }
 
-function loadFromFile(path: string): Result<ScenarioInput> {
+function loadFromFile(path: string, encoding?: string): Result<ScenarioInput> {
   if (!existsSync(path)) {
     const presets = formatTruncatedList(PRESETS.map(({ id }) => id));
     return err(`No file or preset is named "${path}". Presets: ${presets}.`);
   }
-  const file = readScenarioText(path);
+  const file = readScenarioText(path, encoding);
   if (file === null)
     return err(`${path} cannot be read: it is a directory, or permission was denied.`);
-  const parsed = parseScenarioFile(file.text);
+  const parsed = file.ok ? parseScenarioFile(file.value) : file;
   if (!parsed.ok) return err(`${path}: ${parsed.problem}`);
   const { adjusted, madeWith, ...input } = parsed.value;
-  return ok({ ...input, remarks: collectLoadWarnings([...file.adjusted, ...adjusted], madeWith) });
+  return ok({ ...input, remarks: collectLoadWarnings(adjusted, madeWith) });
 }
 
 /** Stops at a limit, because the path could be an endless pipe. Returns null if the file cannot be read. */
-function readScenarioText(path: string): ReturnType<typeof decodeFileText> | null {
+function readScenarioText(path: string, encoding?: string): Result<string> | null {
   try {
     const file = openSync(path, 'r');
     const start = readBytes(file, MAX_FILE_BYTES);
-    const rest = readBytes(file, maxBytesToRead(decodeFileText(start).text) - start.length);
+    const maxBytes = maxBytesAfter(start, encoding);
+    const bytes = Buffer.concat([start, readBytes(file, maxBytes - start.length)]);
     closeSync(file);
-    return decodeFileText(Buffer.concat([start, rest]));
+    return withEncodingHint(
+      decodeRunFile(bytes, { encoding, isPartial: bytes.length === maxBytes }),
+    );
   } catch {
     return null;
   }

@@ -183,7 +183,7 @@ export function createLabJob(command: LabCommand, olderEngine?: EngineVersion): 
  * existing results. Invalid settings are then tolerated, because the runs that produced those
  * results ignored them.
  */
-function resolveLabCommand({ input: source, ask }: LabCommand, isJoining = false) {
+function resolveLabCommand({ ask, ...source }: LabCommand, isJoining = false) {
   const input = loadScenarioInput(source);
   if (!input.ok) return input;
   const { run, lab, remarks } = input.value;

@@ -1,4 +1,5 @@
 /** Parsers for option values. Each throws a `UsageError` if the value is invalid. */
+import { findEncodingProblem } from '../../scenario/files/file-text.ts';
 import { findTimeLimitProblem, parsePosition } from '../../scenario/position.ts';
 import type { SequenceDiagramScope } from '../../scenario/sequence/sequence.ts';
 import { TRACE_VIEWERS, type TraceViewer } from '../../scenario/tools/tools.ts';
@@ -28,6 +29,11 @@ export function throwUsageError(message: string): never {
 
 export const valueOrThrow = <T>(result: Result<T>, prefix = ''): T =>
   result.ok ? result.value : throwUsageError(prefix + result.problem);
+
+export function parseEncoding(name: string): string {
+  const problem = findEncodingProblem(name);
+  return problem === null ? name : throwUsageError(problem);
+}
 
 const integerParser =
   (flag: string, max: number, min = 0) =>

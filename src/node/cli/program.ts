@@ -31,6 +31,11 @@ function defineCommand<Args extends unknown[], Options extends OptionValues, con
 }
 
 const SCENARIO_ARGUMENT = ['<scenario>', 'a file, a link, or a preset name'] as const;
+const ENCODING_OPTION = [
+  '--encoding <name>',
+  'encoding of a file without a byte order mark, like windows-1252 (default: utf-8)',
+  values.parseEncoding,
+] as const;
 const SEED_OPTION = [
   '--seed <number>',
   "random seed (default: the scenario's)",
@@ -93,7 +98,8 @@ export const CLI_COMMANDS = [
         "simulator version (default: the scenario's)",
         values.parseEngineVersion,
       )
-      .option(...INCLUDE_LINK_OPTION),
+      .option(...INCLUDE_LINK_OPTION)
+      .option(...ENCODING_OPTION),
     'first-write --until 20ms',
     ({ until: untilUs = null, seed = null, trace = null, engineOnly = false, ...given }, input) => {
       return { name: 'run', input, untilUs, seed, trace, engineOnly, ...given };
@@ -107,9 +113,16 @@ export const CLI_COMMANDS = [
         'the JSON output of "aws rds describe-db-clusters" and "describe-db-instances", or - for standard input',
       )
       .option('--cluster <id>', 'the cluster to drill, if the files describe several')
-      .option('--table', 'print a table instead of JSON'),
+      .option('--table', 'print a table instead of JSON')
+      .option(...ENCODING_OPTION),
     'clusters.json instances.json --table',
-    ({ cluster = null, table = false }, files) => ({ name: 'drill', files, cluster, table }),
+    ({ cluster = null, table = false, ...given }, files) => ({
+      name: 'drill',
+      files,
+      cluster,
+      table,
+      ...given,
+    }),
   ),
   defineCommand(
     new Command('compare')
@@ -117,7 +130,8 @@ export const CLI_COMMANDS = [
       .argument(...SCENARIO_ARGUMENT)
       .option(...UNTIL_OPTION)
       .option(...SEED_OPTION)
-      .option(...INCLUDE_LINK_OPTION),
+      .option(...INCLUDE_LINK_OPTION)
+      .option(...ENCODING_OPTION),
     'first-write --until 100ms',
     ({ until = null, seed = null, ...given }, input) => ({
       name: 'compare',
@@ -139,11 +153,19 @@ export const CLI_COMMANDS = [
       )
       .option('--to <time>', 'end of the range; required with --from', values.timeParser('--to'))
       .option(...SEED_OPTION)
-      .option(...INCLUDE_LINK_OPTION),
+      .option(...INCLUDE_LINK_OPTION)
+      .option(...ENCODING_OPTION),
     'first-write --txn 9',
-    ({ seed = null, includeLink, ...options }, input) => {
+    ({ seed = null, includeLink, encoding, ...options }, input) => {
       const subject = values.parseSequenceScope(options);
-      return { name: 'sequence', input, seed, subject, ...(includeLink && { includeLink }) };
+      return {
+        name: 'sequence',
+        input,
+        seed,
+        subject,
+        ...(encoding && { encoding }),
+        ...(includeLink && { includeLink }),
+      };
     },
   ),
   defineCommand(
@@ -159,7 +181,8 @@ export const CLI_COMMANDS = [
       )
       .option(...SEED_OPTION)
       .option(...OUT_OPTION)
-      .option(...INCLUDE_LINK_OPTION),
+      .option(...INCLUDE_LINK_OPTION)
+      .option(...ENCODING_OPTION),
     'first-write --as shiviz --to 20ms',
     ({ as, seed = null, from = null, to = null, out = null, ...given }, input) => {
       return {
@@ -184,9 +207,17 @@ export const CLI_COMMANDS = [
         values.positionParser('--at'),
       )
       .option(...OUT_OPTION)
-      .option(...SEED_OPTION),
+      .option(...SEED_OPTION)
+      .option(...ENCODING_OPTION),
     'failover --at 205ms --out failover.html',
-    ({ seed = null, at = null, out = null }, input) => ({ name: 'html', input, seed, at, out }),
+    ({ seed = null, at = null, out = null, ...given }, input) => ({
+      name: 'html',
+      input,
+      seed,
+      at,
+      out,
+      ...given,
+    }),
   ),
   defineCommand(
     new Command('lab')
@@ -199,11 +230,20 @@ export const CLI_COMMANDS = [
       .option(...SHARD_OPTION)
       .option(...RESULTS_OPTION)
       .option(...WORKERS_OPTION)
-      .option(...INCLUDE_LINK_OPTION),
+      .option(...INCLUDE_LINK_OPTION)
+      .option(...ENCODING_OPTION),
     'first-write --ask "rules?of=4/6,2/3&runs=20&ms=50"',
-    ({ ask = null, workers = null, includeLink, ...options }, input) => {
+    ({ ask = null, workers = null, includeLink, encoding, ...options }, input) => {
       const share = values.parseShardAssignment(options);
-      return { name: 'lab', input, ask, workers, share, ...(includeLink && { includeLink }) };
+      return {
+        name: 'lab',
+        input,
+        ask,
+        workers,
+        share,
+        ...(encoding && { encoding }),
+        ...(includeLink && { includeLink }),
+      };
     },
   ),
   defineCommand(

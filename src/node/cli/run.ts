@@ -61,7 +61,7 @@ export interface RunCommandOutput {
 
 /** Simulates a run from the start and returns its report. */
 export function executeRunCommand(command: CommandNamed<'run'>): Result<RunCommandOutput> {
-  const input = loadScenarioInput(command.input, command.seed);
+  const input = loadScenarioInput(command);
   if (!input.ok) return input;
   const { run: inputRun } = input.value;
   const run = command.engine === undefined ? inputRun : withEngine(inputRun, command.engine);

@@ -28,8 +28,8 @@ const MAX_EVENTS = 300_000;
  * range.
  */
 export function executeSequenceCommand(command: CommandNamed<'sequence'>) {
-  const { input, seed, subject } = command;
-  const loaded = loadScenarioInput(input, seed);
+  const { subject } = command;
+  const loaded = loadScenarioInput(command);
   if (!loaded.ok) return loaded;
   const { run, remarks } = loaded.value;
   const { events, at } = collectDiagramEvents(run, subject);

@@ -75,7 +75,7 @@ describe('command-line parsing', () => {
     ['sequence quiet --from 1 --to 2ms', /^--from: "1" is not a valid time/],
     [
       'sequence quiet --txn 9 --until 2ms',
-      /not accept --until\. It accepts --txn, --from, --to, --seed, and --include-link/,
+      /not accept --until\. It accepts --txn, --from, --to, --seed, --include-link, and --encoding/,
     ],
     ['open busy', /^open takes only options, but got "busy"/],
     ['open --seed 1', /^open does not accept --seed\. It accepts --port/],
@@ -89,7 +89,10 @@ describe('command-line parsing', () => {
     ['html', /^Missing scenario/],
     ['html quiet --at noon', /^--at: "noon" is not a valid time/],
     ['html quiet --out=', /needs the name of a file/],
-    ['html quiet --until 2ms', /not accept --until\. It accepts --at, --out, and --seed/],
+    [
+      'html quiet --until 2ms',
+      /not accept --until\. It accepts --at, --out, --seed, and --encoding/,
+    ],
     ['run', /^Missing scenario/],
     ['run quiet busy', /but got "quiet" and "busy"/],
     ['run quiet --until soon', /^--until: "soon" is not a valid time/],
@@ -145,7 +148,7 @@ describe('command-line parsing', () => {
       out: 'run.html',
     });
     expect(parseLine('compare busy --engine-only')).toMatch(
-      /not accept --engine-only\. It accepts --until, --seed, and --include-link/,
+      /not accept --engine-only\. It accepts --until, --seed, --include-link, and --encoding/,
     );
     expect(parseLine('list')).toEqual({ name: 'list' });
     expect(parseLine('open')).toEqual({ name: 'open', port: null });
@@ -263,7 +266,7 @@ it.each([
   ],
   [null, 'http://localhost:4173/#v1.j.eyJzYyI6InF1aWV0Iiwic2VlZCI6MSwiZXYiOjN9'],
 ])('extracts the public base URL %s from %s', (page, link) => {
-  expect(loadScenarioInput(link)).toMatchObject({ ok: true, value: { page } });
+  expect(loadScenarioInput({ input: link })).toMatchObject({ ok: true, value: { page } });
 });
 
 describe('the compare command', () => {

@@ -18,6 +18,8 @@ export default defineConfig({
     // import `node:module` in a shared chunk, and the library would not load in a browser.
     esmExternalRequirePlugin({ external: [/^node:/] }),
   ],
+  // The browser build of this one uses the platform's decoder, which is faulty in Node 20.
+  resolve: { alias: { '@exodus/bytes/encoding-browser.js': '@exodus/bytes/encoding.js' } },
   // Use the browser builds of dependencies. They also run in Node, whereas Node builds would not
   // run in a browser.
   ssr: { noExternal: true, resolve: { conditions: ['module', 'browser', 'default'] } },

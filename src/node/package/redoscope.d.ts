@@ -1953,11 +1953,16 @@ interface Evidence {
   readonly instances?: readonly ActorId[];
 }
 
+export interface OpenOptions {
+  /** The encoding of bytes that have no byte order mark, such as "windows-1252". The default is UTF-8. */
+  readonly encoding?: string;
+}
+
 /**
  * Opens a run. `source` can be a preset name, a link, a scenario file (as text, bytes or parsed
  * JSON), or the result of `run()`. The run opens at the position that the source specifies, or else
  * at its start. Throws a `TypeError` that describes the problem if the source is invalid.
  */
-export declare function open(source: string | Uint8Array | object): Redoscope;
+export declare function open(source: string | Uint8Array | object, options?: OpenOptions): Redoscope;
 
 export {};

@@ -17,7 +17,8 @@ describe('open', () => {
       open(first.run()),
       open(text),
       open(`\ufeff${text.replaceAll('\n', '\r\n')}`),
-      open(Buffer.from(text, 'utf16le')),
+      open(Buffer.from(`\ufeff${text}`, 'utf16le')),
+      open(Buffer.from(text, 'utf16le'), { encoding: 'utf-16le' }),
       open(JSON.parse(text)),
       open(JSON.stringify({ seen: `https://example.org/${first.url()}` })),
       open(embedScenarioInHtml(readFileSync('src/web/standalone/standalone.html', 'utf8'), text)),
@@ -34,6 +35,18 @@ describe('open', () => {
     expect(open('quiet').position()).toEqual({ timeUs: 0, n: 0 });
   });
 
+  it('decodes bytes in the given encoding', () => {
+    const file = {
+      format: 'redoscope-scenario',
+      version: 1,
+      preset: 'quiet',
+      about: { title: '\x80' },
+    };
+    const bytes = Buffer.from(JSON.stringify(file), 'latin1');
+    expect(open(bytes, { encoding: 'windows-1252' }).run().scenario.title).toBe('€');
+    expect(() => open(bytes, { encoding: 'utf-32' })).toThrow(/not a supported encoding/);
+  });
+
   it('reports adjusted values in remarks', () => {
     const file = serializeScenarioFile({ ...DEFAULT_RUN, seed: 1 }).replace(
       '"seed": 1',
@@ -47,6 +60,8 @@ describe('open', () => {
     ['#v9.d.abc', /newer version/],
     ['{}', /not a scenario file/],
     [{ id: 'quiet', config: { replicas: 'many' } }, /replicas/],
+    [new Uint8Array([0x80]), /not UTF-8.*encoding: 'windows-1252'/],
+    [new Uint8Array([0]), /not text/],
     [new Uint8Array([7]), /not a link or a preset/],
   ])('rejects %j with a TypeError', (source, message) => {
     expect(() => open(source)).toThrow(TypeError);

@@ -23,7 +23,8 @@ import { queryEvents } from '../../app/console/query-events.ts';
 import { EventNarrator } from '../../app/feeds/event-narrator.ts';
 import { interventionLimitMessage } from '../../app/run/run-history.ts';
 import type { Grain } from '../../app/run/run-player.ts';
-import { decodeFileText } from '../../scenario/files/file-text.ts';
+import { findEncodingProblem } from '../../scenario/files/file-text.ts';
+import { decodeRunFile } from '../../scenario/files/run-file-text.ts';
 import { isRecord } from '../../scenario/json-values.ts';
 import { encodeLink } from '../../scenario/links/link.ts';
 import { withStallLink } from '../../scenario/links/stall-link.ts';
@@ -110,13 +111,18 @@ export interface Redoscope {
   url(): string;
 }
 
+export interface OpenOptions {
+  /** The encoding of bytes that have no byte order mark, such as "windows-1252". The default is UTF-8. */
+  readonly encoding?: string;
+}
+
 /**
  * Opens a run. `source` can be a preset name, a link, a scenario file (as text, bytes or parsed
  * JSON), or the result of `run()`. The run opens at the position that the source specifies, or else
  * at its start. Throws a `TypeError` that describes the problem if the source is invalid.
  */
-export function open(source: string | Uint8Array | object): Redoscope {
-  const { run, at, ...loaded } = loadRunSource(source);
+export function open(source: string | Uint8Array | object, options?: OpenOptions): Redoscope {
+  const { run, at, ...loaded } = loadRunSource(source, options?.encoding);
   const remarks = [...loaded.remarks];
   const player = createHeadlessPlayer(run);
   /**
@@ -181,11 +187,16 @@ export function open(source: string | Uint8Array | object): Redoscope {
   return redoscope;
 }
 
-function loadRunSource(source: string | Uint8Array | object): ParsedRunSource {
+function loadRunSource(source: string | Uint8Array | object, encoding = 'utf-8'): ParsedRunSource {
   if (!(source instanceof Uint8Array)) return unwrapOrThrow(parseRunSource(source));
-  const { text, adjusted } = decodeFileText(source);
-  const file = unwrapOrThrow(parseRunSource(text));
-  return { ...file, remarks: [...adjusted, ...file.remarks] };
+  const problem = findEncodingProblem(encoding);
+  if (problem !== null) throw new TypeError(problem);
+  const text = decodeRunFile(source, { encoding });
+  if (!text.ok && text.cause === 'encoding')
+    throw new TypeError(
+      `${text.problem} Name its encoding, as in open(bytes, { encoding: 'windows-1252' }).`,
+    );
+  return unwrapOrThrow(parseRunSource(unwrapOrThrow(text)));
 }
 
 export type { Act, ClusterView, EventRow, Grain, Intervention, Position, Run, Violation };

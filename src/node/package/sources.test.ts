@@ -22,7 +22,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 function loadWithCli(text: string) {
   const path = join(folder, 'run.txt');
   writeFileSync(path, text);
-  return loadScenarioInput(path);
+  return loadScenarioInput({ input: path });
 }
 
 describe('the module and the command line', () => {

@@ -1,106 +1,98 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import type { Result } from '../../sim/engine/result.ts';
+import { encodeLink } from '../links/link.ts';
+import { DEFAULT_RUN } from '../presets.ts';
 import { arbitraryRun } from '../run.testkit.ts';
-import { parseScenarioFile, serializeScenarioFile } from './file.ts';
-import { decodeFileText } from './file-text.ts';
+import { NO_LINK_IN_FILE_MESSAGE, parseScenarioFile, serializeScenarioFile } from './file.ts';
+import { decodeFileText, findEncodingProblem } from './file-text.ts';
+import { decodeRunFile } from './run-file-text.ts';
 
-const utf8 = (text: string): Buffer => Buffer.from(text, 'utf8');
+function unwrap<T>(result: Result<T>): T {
+  if (!result.ok) throw new Error(result.problem);
+  return result.value;
+}
+
+const latin1 = (text: string): Buffer => Buffer.from(text, 'latin1');
 const utf16le = (text: string): Buffer => Buffer.from(text, 'utf16le');
-const utf16be = (text: string): Buffer => utf16le(text).swap16();
-const utf32 = (text: string, isLittleEndian: boolean): Buffer => {
-  const bytes = Buffer.alloc([...text].length * 4);
-  [...text].forEach((char, i) => {
-    const code = char.codePointAt(0) ?? 0;
-    if (isLittleEndian) bytes.writeUInt32LE(code, i * 4);
-    else bytes.writeUInt32BE(code, i * 4);
+
+describe.each<[string, (text: string) => Buffer]>([
+  ['UTF-8', (text) => Buffer.from(text)],
+  ['UTF-8 with a byte order mark', (text) => Buffer.from(`\ufeff${text}`)],
+  ['UTF-16LE with a byte order mark', (text) => utf16le(`\ufeff${text}`)],
+  ['UTF-16BE with a byte order mark', (text) => utf16le(`\ufeff${text}`).swap16()],
+])('%s', (_, encode) => {
+  it.each(['名前,年齢\n太郎,九\n', 'Имя\nЁж', '😀,\ufffd\n', ''])('keeps %j', (text) => {
+    expect(unwrap(decodeFileText(encode(text)))).toBe(text);
   });
-  return bytes;
-};
-const BYTE_ORDER_MARK = '\ufeff';
 
-const ENCODINGS: Readonly<Record<string, (text: string) => Buffer>> = {
-  'UTF-8': utf8,
-  'UTF-8 with a byte-order mark': (text) => utf8(BYTE_ORDER_MARK + text),
-  'UTF-16, little-endian': utf16le,
-  'UTF-16, little-endian with a byte-order mark': (text) => utf16le(BYTE_ORDER_MARK + text),
-  'UTF-16, big-endian': utf16be,
-  'UTF-16, big-endian with a byte-order mark': (text) => utf16be(BYTE_ORDER_MARK + text),
-};
-
-describe('a scenario file is decoded from', () => {
-  it.each(Object.keys(ENCODINGS))('%s', (name) => {
+  it('holds a scenario file', () => {
     fc.assert(
       fc.property(arbitraryRun, fc.constantFrom('\n', '\r\n', '\r'), (run, lineEnd) => {
-        const bytes = ENCODINGS[name]!(serializeScenarioFile(run).replaceAll('\n', lineEnd));
-        expect(parseScenarioFile(decodeFileText(bytes).text)).toMatchObject({
-          ok: true,
-          value: { run },
-        });
+        const bytes = encode(serializeScenarioFile(run).replaceAll('\n', lineEnd));
+        expect(unwrap(parseScenarioFile(unwrap(decodeRunFile(bytes))))).toMatchObject({ run });
       }),
       { numRuns: 25 },
     );
   });
+});
 
-  it('Windows-1252, including curly quotes and accented letters', () => {
-    const bytes = Buffer.from('7b2274223a22446fe9c020932096a0802094227d', 'hex');
-    expect(decodeFileText(bytes)).toEqual({
-      text: '{"t":"DoéÀ “ –\u00a0€ ”"}',
-      adjusted: [expect.stringMatching(/not UTF-8/)],
-    });
+it.each([
+  ['windows-1252', '\x93Zo\xeb\x94 \x80', '“Zoë” €'],
+  ['windows-1251', '\xa8\xe6', 'Ёж'],
+  ['shift_jis', '\x95\x5c', '表'],
+])('reads %s only if it is chosen', (encoding, raw, text) => {
+  const bytes = latin1(`name\r\n${raw}`);
+  expect(decodeFileText(bytes)).toEqual({
+    ok: false,
+    cause: 'encoding',
+    problem: 'The file is not UTF-8: line 2 has bytes that are invalid in it.',
   });
+  expect(unwrap(decodeFileText(bytes, { encoding }))).toBe(`name\r\n${text}`);
+});
 
-  it.each([true, false])('UTF-32 (little-endian: %s)', (isLittleEndian) => {
-    expect(decodeFileText(utf32(`${BYTE_ORDER_MARK}{"t":"é"}`, isLittleEndian)).text).toBe(
-      '{"t":"é"}',
-    );
+it('trusts a byte order mark over a choice, so it offers none for a damaged file', () => {
+  const options = { encoding: 'windows-1252' };
+  expect(unwrap(decodeFileText(Buffer.from('\ufeffZoë'), options))).toBe('Zoë');
+  expect(decodeFileText(latin1('\xef\xbb\xbfZo\xeb!'), options)).toEqual({
+    ok: false,
+    problem: expect.stringContaining('marked as UTF-8, but line 1'),
   });
 });
 
-describe('text stays intact', () => {
-  const latin1 = (text: string): Buffer => Buffer.from(text, 'latin1');
-  const decode = (...parts: readonly Buffer[]) => decodeFileText(Buffer.concat(parts));
+it('lets only the start of a file end inside a character', () => {
+  const bytes = Buffer.from('a€').subarray(0, 3);
+  expect(unwrap(decodeFileText(bytes, { isPartial: true }))).toBe('a');
+  expect(decodeFileText(bytes).ok).toBe(false);
+});
 
-  it.each(['名前,年齢\n太郎,九\n', 'Имя\nЁж', 'Éa,b', '😀,1\n', '1\n2\n', ''])(
-    'in every Unicode encoding of %j',
-    (text) => {
-      const encoders = [
-        ...Object.values(ENCODINGS),
-        ...[true, false].map((isLittleEndian) => (each: string) => utf32(each, isLittleEndian)),
-      ];
-      for (const encode of encoders) expect(decode(encode(text))).toEqual({ text, adjusted: [] });
-    },
-  );
-
-  it('in UTF-8 that contains a NUL', () => {
-    expect(decode(utf8('id,name\n1,Zoë\0\n')).text).toBe('id,name\n1,Zoë\0\n');
-  });
-
-  it('in UTF-8 with a stray byte', () => {
-    expect(decode(utf8('Zoë,'), latin1('caf\xe9'))).toEqual({
-      text: 'Zoë,café',
-      adjusted: [expect.stringContaining('Some bytes')],
+it.each([
+  ['line 2 has a NUL', Buffer.from('id\nZoë\0')],
+  ['line 1 has a NUL', utf16le('id,name')],
+  ['line 1 has a NUL', latin1('\xff\xfe\0\0a\0\0\0')],
+  ['workbook (.xlsx', latin1('PK\x03\x04\x14\0')],
+  ['workbook (.xls)', latin1('\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1')],
+  ['Terraform plan', latin1('PK\x03\x04\x14\0\0\0tfplan')],
+  ['PDF', latin1('%PDF-1.7\n%\xe2\xe3\xcf\xd3')],
+])('refuses what is not text: %s', (problem, bytes) => {
+  for (const decode of [decodeFileText, decodeRunFile])
+    expect(decode(bytes)).toEqual({
+      ok: false,
+      cause: 'binary',
+      problem: expect.stringContaining(problem),
     });
-  });
+});
 
-  it('in Windows-1252 that forms a UTF-8 sequence by accident', () => {
-    const text = '«\xa0été\xa0» à Noël';
-    expect(decode(latin1(text)).text).toBe(text);
-  });
+it('finds the link in an exported picture', () => {
+  const link = encodeLink({ run: DEFAULT_RUN, at: null, play: false, title: '', ui: {} });
+  const open = (text: string) =>
+    parseScenarioFile(unwrap(decodeRunFile(latin1(`\x89PNG\r\n\x1a\n\0\0${text} \xff`))));
+  expect(open(link)).toMatchObject({ value: { run: DEFAULT_RUN } });
+  expect(open('')).toEqual({ ok: false, problem: NO_LINK_IN_FILE_MESSAGE });
+});
 
-  it('next to a binary literal, whose bytes are kept too', () => {
-    expect(decode(utf8("('Zoë',"), latin1("_binary '\xff\xd8\\0\\'\xc3\xab')"))).toEqual({
-      text: "('Zoë',X'ffd80027c3ab')",
-      adjusted: [],
-    });
-  });
-
-  it.each([
-    ['utf8', 'Zo\xc3\xab \xff\xfe\xfd', 'Zoë ÿþý'],
-    ['latin1', 'Zo\xeb', 'Zoë'],
-    ['cp1251', '\xa8\xe6', 'Ёж'],
-    ['cp932', '\x95\x5c', '表'],
-  ])('in a dump with SET NAMES %s', (name, bytes, text) => {
-    const header = `-- dump\n/*!40101 SET NAMES ${name} */;\n`;
-    expect(decode(latin1(header + bytes)).text).toBe(header + text);
-  });
+it('accepts the names of the Encoding Standard', () => {
+  expect(['CP1252', 'utf-16'].map(findEncodingProblem)).toEqual([null, null]);
+  for (const name of ['utf-32', 'iso-2022-kr', ''])
+    expect(findEncodingProblem(name)).toContain('not a supported encoding');
 });

@@ -3,8 +3,8 @@
  * from that preset, and its interventions (see docs/scenario.md).
  *
  * A run can also be read from a standalone HTML page (`run-page.ts`), from the header of a trace
- * (`trace.ts`), or from any text that contains a link. `file-text.ts` and `lenient-json.ts`
- * tolerate the encodings and comments that come from editing by hand.
+ * (`trace.ts`), or from any text that contains a link. `run-file-text.ts` decodes a file's bytes,
+ * and `lenient-json.ts` tolerates the comments that come from editing by hand.
  */
 
 import * as v from 'valibot';
@@ -36,7 +36,7 @@ import {
 import type { Run } from '../run.ts';
 import { type RawIntervention, validateRun } from '../validate-run.ts';
 import { validateWithSchema } from '../validation.ts';
-import { MAX_FILE_BYTES } from './file-text.ts';
+import { MAX_FILE_BYTES } from './file-size.ts';
 import { parseJsonFile } from './lenient-json.ts';
 import { parseTraceHeader } from './parse-trace-header.ts';
 import { embedScenarioInHtml, extractScenarioFromHtml, extractScreenFromHtml } from './run-page.ts';
@@ -161,6 +161,10 @@ export function parseScenarioFile(input: string): Result<ParsedScenarioFile> {
 /** True if the text is meant to be a scenario file. A link in its comments is then not its run. */
 export const namesScenarioFormat = (text: string): boolean =>
   text.includes(`"${SCENARIO_FILE_FORMAT}"`);
+
+/** True if a binary file, given as one character per byte, is an export or holds a link. */
+export const isExportedFile = (raw: string): boolean =>
+  !namesScenarioFormat(raw) && (EXPORTED_FILE.test(raw) || /#v\d+\.[a-z]\.|#tour=/.test(raw));
 
 /** Returns how many bytes to read of a file that begins with `text`. Reaching it means that the file is too large. */
 export const maxBytesToRead = (text: string): number =>

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { planFileImport } from './plan-file.ts';
 
-const plan = (text: string) => planFileImport({ name: 'a.sql', format: 'sql', text, warnings: [] });
+const plan = (text: string) => planFileImport({ name: 'a.sql', format: 'sql', text });
 const sqlite = (body: string) => `PRAGMA foreign_keys=OFF;\nBEGIN TRANSACTION;\n${body}\nCOMMIT;\n`;
 const postgres = (body: string) =>
   `--\n-- PostgreSQL database dump\n--\n\nSET client_encoding = 'UTF8';\n${body}\n`;

@@ -11,8 +11,6 @@ export interface TableFile {
   readonly name: string;
   readonly format: TableFileFormat;
   readonly text: string;
-  /** Warnings from decoding the file's bytes. */
-  readonly warnings: readonly string[];
 }
 
 /** Returns the name for a database or table that the file itself does not name. */
@@ -37,9 +35,7 @@ export async function planFileImport(
   options: ReadingOptions = {},
 ): Promise<ImportPlan> {
   if (!(await loadMarkdownFor(file.text))) return { tables: [], warnings: [MARKDOWN_LOAD_ERROR] };
-  const plan =
-    file.format === 'sql'
-      ? explainOtherDialect(file.text, await importSqlDump(file.text))
-      : await planCsvImport(file, options);
-  return { ...plan, warnings: [...plan.warnings, ...file.warnings] };
+  return file.format === 'sql'
+    ? explainOtherDialect(file.text, await importSqlDump(file.text))
+    : await planCsvImport(file, options);
 }

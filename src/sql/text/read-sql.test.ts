@@ -136,7 +136,7 @@ it('reads a script alike whether it is typed, pasted or dropped', () =>
       expect(plan.tables[0]?.changes?.[0]?.sql).toContain(`'${value}' WHERE`);
       expect(await parseConfirmed(copied)).toEqual(statements);
       const file = decodeFileText(Buffer.from(`\ufeff${copied}`, encoding));
-      expect(await importSqlDump(await confirmed(file.text))).toEqual(plan);
+      expect(await importSqlDump(await confirmed(file.ok ? file.value : ''))).toEqual(plan);
     }),
     { numRuns: 100, seed: 1 },
   ));

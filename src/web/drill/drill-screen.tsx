@@ -38,14 +38,14 @@ function findReport({ player, questions, store }: AppServices): Report | null {
 
 /** Takes the files and text that are dropped or pasted anywhere. Returns true during a drag. */
 function useDropAndPaste(hasReport: boolean): boolean {
-  const { questions } = usePage();
+  const page = usePage();
   const [isDragging, setDragging] = useState(false);
   useLayoutEffect(() => {
     const take = (event: Event, data: DataTransfer | null): void => {
       event.preventDefault();
       event.stopPropagation();
       const inputs = data?.files.length ? [...data.files] : [data?.getData('text') ?? ''];
-      void (hasReport ? sendToDrill(questions, inputs) : receiveInputs(inputs));
+      void (hasReport ? sendToDrill(page, inputs) : receiveInputs(page.store, inputs));
     };
     const onDrag = (event: DragEvent): void => {
       // On the report, dragged text is more likely one of its own links or names.
@@ -65,7 +65,7 @@ function useDropAndPaste(hasReport: boolean): boolean {
       addEventListener(type, onDrag, options);
     addEventListener('paste', onPaste, options);
     return () => abort.abort();
-  }, [questions, hasReport]);
+  }, [page, hasReport]);
   return isDragging;
 }
 

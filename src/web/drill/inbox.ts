@@ -17,10 +17,13 @@ import {
   type OutputKind,
   type ReceivedOutputs,
 } from '../../analysis/operations/drill/import/received-outputs.ts';
-import type { QuestionController } from '../../app/questions/question-controller.ts';
-import { MAX_FILE_BYTES } from '../../scenario/files/file-text.ts';
+import type { AppServices } from '../../app/app.ts';
+import type { AppStore } from '../../app/store/app-store.ts';
+import { MAX_FILE_BYTES } from '../../scenario/files/file-size.ts';
+import { decodeFileText } from '../../scenario/files/file-text.ts';
 import { deepEqual } from '../../scenario/json-values.ts';
 import { err, type Result } from '../../sim/engine/result.ts';
+import { decodeOrAsk } from '../kit/encoding/ask-encoding.ts';
 
 /** A file or pasted text that may hold the AWS CLI's output. */
 type DrillInput = File | string;
@@ -54,12 +57,15 @@ export const inbox = createStore<Inbox>(() => ({
 /** Each file is parsed in one task, and no account needs more pages than this. */
 const MAX_FILES = 32;
 
-async function readInput(input: DrillInput): Promise<Result<Inventory>> {
+async function readInput(store: AppStore, input: DrillInput): Promise<Result<Inventory>> {
   if (typeof input === 'string') return readAwsOutput(input);
   if (input.size >= MAX_FILE_BYTES) return err(TOO_LARGE_MESSAGE);
   const buffer = await input.arrayBuffer().catch(() => null);
   if (buffer === null) return err('The file could not be read. If it is a folder, open it first.');
-  return readAwsOutput(new Uint8Array(buffer));
+  const bytes = new Uint8Array(buffer);
+  const text = await decodeOrAsk(store, input, (encoding) => decodeFileText(bytes, { encoding }));
+  if (text === null) return err('The file was not read, because no encoding was chosen.');
+  return text.ok ? readAwsOutput(text.value) : text;
 }
 
 function update(received: ReceivedOutputs, problems: readonly Problem[] = []): void {
@@ -75,14 +81,14 @@ function update(received: ReceivedOutputs, problems: readonly Problem[] = []): v
 }
 
 /** Reads files or pasted text. An input that is refused leaves the earlier ones in place. */
-export async function receiveInputs(inputs: readonly DrillInput[]): Promise<void> {
+export async function receiveInputs(store: AppStore, inputs: readonly DrillInput[]): Promise<void> {
   const problems: Problem[] =
     inputs.length > MAX_FILES
       ? [createProblem(`Only the first ${MAX_FILES} files were read.`)]
       : [];
   const inventories: Inventory[] = [];
   for (const input of inputs.slice(0, MAX_FILES)) {
-    const result = await readInput(input);
+    const result = await readInput(store, input);
     if (result.ok) inventories.push(result.value);
     else problems.push(createProblem(result.problem, typeof input === 'string' ? '' : input.name));
   }
@@ -103,9 +109,9 @@ export function startOver(): void {
 
 /** Opens the drill's import form with inputs. The Back button returns to the current screen. */
 export async function sendToDrill(
-  questions: QuestionController,
+  { questions, store }: Pick<AppServices, 'questions' | 'store'>,
   inputs: readonly DrillInput[],
 ): Promise<void> {
   await questions.open('drill', true);
-  await receiveInputs(inputs);
+  await receiveInputs(store, inputs);
 }

@@ -7,7 +7,9 @@ import {
   DESCRIBE_INSTANCES,
 } from '../../analysis/operations/drill/describe-commands.ts';
 import type { OutputKind } from '../../analysis/operations/drill/import/received-outputs.ts';
+import type { AppStore } from '../../app/store/app-store.ts';
 import { spellCount } from '../../text/format.ts';
+import { usePage } from '../kit/hooks/page.ts';
 import { Icon } from '../screen/icon.tsx';
 import { useFocusFallback } from '../screen/use-focus-fallback.ts';
 import styles from './drill.module.css';
@@ -79,24 +81,28 @@ export function describeReceived(kind: OutputKind, { received, chosen }: Inbox) 
 }
 
 /** The screen handles `paste`, but some phone keyboards insert the clipboard without that event. */
-function takeText({
-  currentTarget: field,
-  nativeEvent,
-}: SyntheticEvent<HTMLTextAreaElement>): void {
+function takeText(
+  store: AppStore,
+  { currentTarget: field, nativeEvent }: SyntheticEvent<HTMLTextAreaElement>,
+): void {
   // Clearing the field would cancel an input method's composition, so wait until that ends.
   if (nativeEvent instanceof InputEvent && nativeEvent.isComposing) return;
-  if (field.value.trim().length > 1) void receiveInputs([field.value]);
+  if (field.value.trim().length > 1) void receiveInputs(store, [field.value]);
   field.value = '';
 }
 
-function takeFiles({ currentTarget: picker }: SyntheticEvent<HTMLInputElement>): void {
-  void receiveInputs([...(picker.files ?? [])]);
+function takeFiles(
+  store: AppStore,
+  { currentTarget: picker }: SyntheticEvent<HTMLInputElement>,
+): void {
+  void receiveInputs(store, [...(picker.files ?? [])]);
   picker.value = '';
 }
 
 /** One of the two commands, and a box that shows whether its output has arrived. It accepts either. */
 export function OutputBox({ kind }: { readonly kind: OutputKind }) {
   const { command, ordinal, purpose } = STEPS[kind];
+  const { store } = usePage();
   const state = useStore(inbox);
   const field = useRef<HTMLTextAreaElement>(null);
   const picker = useRef<HTMLInputElement>(null);
@@ -117,8 +123,8 @@ export function OutputBox({ kind }: { readonly kind: OutputKind }) {
           spellCheck={false}
           translate="no"
           inputMode="none"
-          onInput={takeText}
-          onCompositionEnd={takeText}
+          onInput={(event) => takeText(store, event)}
+          onCompositionEnd={(event) => takeText(store, event)}
         />
         <div ref={content}>
           {found && state.chosen ? (
@@ -138,7 +144,13 @@ export function OutputBox({ kind }: { readonly kind: OutputKind }) {
             {hasOutput && <TextButton onClick={() => clearOutput(kind)}>Clear</TextButton>}
           </p>
         </div>
-        <input ref={picker} type="file" multiple hidden onChange={takeFiles} />
+        <input
+          ref={picker}
+          type="file"
+          multiple
+          hidden
+          onChange={(event) => takeFiles(store, event)}
+        />
       </div>
     </li>
   );

@@ -6,6 +6,7 @@ import { formatTable, MAX_TABLE_BYTES, TOO_LARGE } from '../../analysis/edited-l
 import type { LogEditor } from '../../app/edited-log/log-editor.ts';
 import { decodeFileText } from '../../scenario/files/file-text.ts';
 import { deepEqual } from '../../scenario/json-values.ts';
+import { decodeOrAsk } from '../kit/encoding/ask-encoding.ts';
 import { usePage } from '../kit/hooks/page.ts';
 import { type Draft, showDraft, tableStore, takeTable } from './table-store.ts';
 
@@ -69,18 +70,23 @@ function useKeptText(): (log: EditedLog) => Partial<Draft> {
 }
 
 export function useTableInput(editor: LogEditor, isOn: boolean): TableInput {
+  const { store } = usePage();
   const state = useStore(tableStore);
   const keptTextOver = useKeptText();
   const take = (text: string): void => takeTable(editor, text);
   const refuse = (problem: string): void => showDraft(editor, { problem });
+  const takeFile = async (file: File): Promise<void> => {
+    const buffer = await file.arrayBuffer().catch(() => null);
+    if (buffer === null) return refuse(`“${file.name}” could not be read.`);
+    const bytes = new Uint8Array(buffer);
+    const text = await decodeOrAsk(store, file, (encoding) => decodeFileText(bytes, { encoding }));
+    if (text?.ok) take(text.value);
+    else if (text) refuse(text.problem);
+  };
   useDropAndPaste(isOn, (input) => {
     if (typeof input === 'string') take(input);
     else if (input.size > MAX_TABLE_BYTES) refuse(TOO_LARGE);
-    else
-      input.arrayBuffer().then(
-        (bytes) => take(decodeFileText(new Uint8Array(bytes)).text),
-        () => refuse(`“${input.name}” could not be read.`),
-      );
+    else void takeFile(input);
   });
   return {
     // A link or the browser's Back can replace the log under an open dialog.

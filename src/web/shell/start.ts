@@ -145,11 +145,11 @@ function openPastedLog({ clipboardData, target }: ClipboardEvent, app: AppServic
 }
 
 /** Sends pasted AWS CLI output to the failover drill, so that no text field stores its identifiers. */
-function redirectAwsOutput(event: ClipboardEvent, { questions }: AppServices): void {
+function redirectAwsOutput(event: ClipboardEvent, app: AppServices): void {
   const text = event.clipboardData?.getData('text') ?? '';
   if (!/"DB(Clusters|Instances)": ?\[/.test(text)) return;
   event.preventDefault();
-  void import('../drill/inbox.ts').then(({ sendToDrill }) => sendToDrill(questions, [text]));
+  void import('../drill/inbox.ts').then(({ sendToDrill }) => sendToDrill(app, [text]));
 }
 
 /**

@@ -33,7 +33,10 @@ describe('redoscope drill', () => {
   it('exits with 1 for a finding, and keeps identifiers out of the links', () => {
     const withCanaries = (text: string) =>
       text.replaceAll('orders', 'canary').replaceAll('eu-west', 'canary-region');
-    const file = writeInput('utf-16.json', Buffer.from(withCanaries(instances), 'utf16le'));
+    const file = writeInput(
+      'utf-16.json',
+      Buffer.from(`\ufeff${withCanaries(instances)}`, 'utf16le'),
+    );
     const { status, stdout } = drill(withCanaries(clusters), file, '-');
     const report: DrillReport = JSON.parse(stdout);
     expect(status).toBe(1);

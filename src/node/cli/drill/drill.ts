@@ -5,10 +5,15 @@ import {
   importClusters,
 } from '../../../analysis/operations/drill/import/import-clusters.ts';
 import type { Inventory } from '../../../analysis/operations/drill/import/inventory.ts';
-import { readAwsOutput } from '../../../analysis/operations/drill/import/read-output.ts';
-import { MAX_FILE_BYTES } from '../../../scenario/files/file-text.ts';
+import {
+  readAwsOutput,
+  TOO_LARGE_MESSAGE,
+} from '../../../analysis/operations/drill/import/read-output.ts';
+import { MAX_FILE_BYTES } from '../../../scenario/files/file-size.ts';
+import { decodeFileText } from '../../../scenario/files/file-text.ts';
 import { formatTruncatedList } from '../../../scenario/quote.ts';
 import { err, ok, type Result } from '../../../sim/engine/result.ts';
+import { withEncodingHint } from '../input.ts';
 import type { CommandNamed } from '../program.ts';
 import { createDrillReport, type DrillReport } from './report.ts';
 import { printable } from './table.ts';
@@ -35,9 +40,12 @@ const READ_FAILURES: Readonly<Record<string, string>> = {
   EACCES: 'Permission to read the file was denied.',
 };
 
-async function readInventory(path: string): Promise<Result<Inventory>> {
+async function readInventory(path: string, encoding?: string): Promise<Result<Inventory>> {
   try {
-    return readAwsOutput(await readBytes(path));
+    const bytes = await readBytes(path);
+    if (bytes.length >= MAX_FILE_BYTES) return err(TOO_LARGE_MESSAGE);
+    const text = withEncodingHint(decodeFileText(bytes, { encoding }));
+    return text.ok ? readAwsOutput(text.value) : text;
   } catch (error) {
     const problem = READ_FAILURES[(error as NodeJS.ErrnoException).code ?? ''];
     if (problem === undefined) throw error;
@@ -76,7 +84,7 @@ function chooseCluster(
 export async function executeDrillCommand(command: DrillCommand): Promise<Result<DrillReport>> {
   const inventories: Inventory[] = [];
   for (const path of new Set(command.files)) {
-    const inventory = await readInventory(path);
+    const inventory = await readInventory(path, command.encoding);
     const name = path === STANDARD_INPUT ? 'Standard input' : path;
     if (!inventory.ok) return err(`${name}: ${inventory.problem}`);
     inventories.push(inventory.value);

@@ -10,8 +10,8 @@ import { findDistFolder } from './dist-folder.ts';
 
 /** Embeds a run in the standalone HTML player, in the same way as the web app's HTML export. */
 export function executeHtmlCommand(command: CommandNamed<'html'>): Result<ExportOutput> {
-  const { input, seed, at, out } = command;
-  const loaded = loadScenarioInput(input, seed);
+  const { at, out } = command;
+  const loaded = loadScenarioInput(command);
   if (!loaded.ok) return loaded;
   const { run, remarks, ...viewState } = loaded.value;
   const template = readStandaloneTemplate();

@@ -1,4 +1,5 @@
 import { createReadStream } from 'node:fs';
+import { getBOMEncoding } from '@exodus/bytes/encoding-browser.js';
 import { ENGINE_VERSION } from '../../../sim/aurora/settings/engine-version.ts';
 import { err, ok, type Result } from '../../../sim/engine/result.ts';
 import { formatShard, type JobRange, type Shard } from './shard.ts';
@@ -89,7 +90,7 @@ export async function readResultsFile(path: string): Promise<Result<ResultsFileC
   try {
     for await (const chunk of createReadStream(path)) {
       const bytes = chunk as Uint8Array;
-      decoder ??= new TextDecoder(bytes[0] === 0xff && bytes[1] === 0xfe ? 'utf-16le' : 'utf-8');
+      decoder ??= new TextDecoder(getBOMEncoding(bytes) ?? 'utf-8');
       // Only the new text is searched for line breaks, or a long line would take quadratic time.
       const texts = decoder.decode(bytes, { stream: true }).split('\n');
       texts[0] = rest + texts[0];
@@ -104,5 +105,5 @@ export async function readResultsFile(path: string): Promise<Result<ResultsFileC
     return err(`${path} cannot be read: ${(error as Error).message}.`);
   }
   onLine(rest);
-  return ok({ headers, lines, isUtf16: decoder?.encoding === 'utf-16le' });
+  return ok({ headers, lines, isUtf16: decoder !== null && decoder.encoding !== 'utf-8' });
 }

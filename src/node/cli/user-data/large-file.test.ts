@@ -11,7 +11,7 @@ it('reads a saved run that is larger than any file to import', () => {
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const path = join(folder, 'large.json');
   writeFileSync(path, serializeScenarioFile(LARGE_RUN));
-  expect(loadScenarioInput(path)).toMatchObject({
+  expect(loadScenarioInput({ input: path })).toMatchObject({
     value: { run: { interventions: LARGE_RUN.interventions } },
   });
 });

@@ -23,7 +23,7 @@ export interface TypedColumn {
 /** Markers that mean NULL even among text. `NA` and `-` do not: NA is Namibia's country code. */
 const NULL_IN_TEXT = /^(?:NULL|null|\\N|#N\/A)$/;
 /** Characters that the user cannot see, but that make a comparison fail. */
-const INVISIBLE = /^\s|\s$|[\0\u00a0\u200b\ufeff]/;
+const INVISIBLE = /^\s|\s$|[\u00a0\u200b\ufeff]/;
 const MAX_VARCHAR_LENGTH = 255;
 
 export function toSourceColumn(name: string, cells: readonly Cell[]): SourceColumn {

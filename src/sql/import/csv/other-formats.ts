@@ -1,10 +1,5 @@
 /** The first characters of files that are often renamed to `.csv`, and what to tell the user. */
 const SIGNATURES: readonly (readonly [start: string | RegExp, message: string])[] = [
-  [
-    'PK\x03\x04',
-    'This is a workbook (.xlsx or .ods) or a ZIP archive, not a CSV file. Open it and save it as CSV.',
-  ],
-  ['ÐÏ\x11à', 'This is an Excel workbook (.xls), not a CSV file. Open it and save it as CSV.'],
   ['%PDF-', 'This is a PDF document, not a CSV file.'],
   ['{\\rtf', 'This is a rich text (RTF) document, not a CSV file. Save it as plain text.'],
   [/^\s*<(?:!doctype|html|table|\?xml)\b/i, 'This is an HTML or XML document, not a CSV file.'],
@@ -12,10 +7,10 @@ const SIGNATURES: readonly (readonly [start: string | RegExp, message: string])[
 ];
 
 const SAMPLE_LENGTH = 4_096;
-/** About one in ten random characters is unprintable, whether decoded as bytes or as UTF-16. */
+/** About one in ten random bytes is unprintable. */
 const MAX_UNPRINTABLE_SHARE = 0.04;
-/** Control and private-use characters, except those that text files use for layout and padding. */
-const UNPRINTABLE = /(?![\s\0])[\p{Cc}\p{Co}]/gu;
+/** Control and private-use characters, except those that text files use for layout. */
+const UNPRINTABLE = /(?!\s)[\p{Cc}\p{Co}]/gu;
 
 /** Returns a message if the text is clearly not CSV, and otherwise null. */
 export function detectOtherFormat(text: string): string | null {

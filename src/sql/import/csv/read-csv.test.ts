@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { decodeFileText } from '../../../scenario/files/file-text.ts';
 import { runAndGetLastOutcome } from '../../integration/run-sql.testkit.ts';
 import type { ReadingOptions } from '../reading.ts';
 import { readCsv } from './read-csv.ts';
@@ -256,8 +255,6 @@ describe('ambiguous files', () => {
 });
 
 describe('refusals', () => {
-  const decode = (bytes: readonly number[]) => decodeFileText(Uint8Array.from(bytes)).text;
-
   it.each([
     ['', 'The file is empty.'],
     ['\ufeff \r\n,,\n\x1a', 'The file is empty.'],
@@ -269,10 +266,11 @@ describe('refusals', () => {
     ['sep=,\nid,name\n\n1,Lee, Ann\n2,Bob', 'Line 4 has 3 cells, but the header on line 2 has 2.'],
     ['name,city\nAnn,Rome\nBob,a,b,c', 'Line 3 has 4 cells'],
     ['id,v\n1,a\n\ncode,price,n\nx,1.5,1', 'Line 4 has 3 cells'],
-    ['PK\x03\x04\x14\0', 'This is a workbook'],
-    [decode([0xd0, 0xcf, 0x11, 0xe0, 0xa1, 0xb1, 0x1a, 0xe1]), 'This is an Excel workbook'],
     ['<!DOCTYPE html><p>Sign in, please', 'This is an HTML or XML document'],
-    [decode(Array.from({ length: 500 }, (_, i) => (i * 37 + 11) % 256)), 'This is a binary file'],
+    [
+      String.fromCharCode(...Array.from({ length: 500 }, (_, i) => 1 + ((i * 37) % 255))),
+      'This is a binary file',
+    ],
   ])('refuses file %# and names the cause', (text, problem) => {
     expect(readCsv('t', text, {})).toEqual({
       ok: false,

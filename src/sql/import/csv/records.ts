@@ -40,10 +40,7 @@ function skipPadding(cursor: Cursor, from: number): number {
 function readPlainCell(cursor: Cursor): Cell {
   const start = cursor.at;
   while (!isCellEnd(cursor, cursor.at)) cursor.at++;
-  // Fixed-width exports pad their values with NUL characters.
-  let end = cursor.at;
-  while (end > start && cursor.text[end - 1] === '\0') end--;
-  const text = cursor.text.slice(start, end).trim();
+  const text = cursor.text.slice(start, cursor.at).trim();
   return { text, line: cursor.line, form: text.length < cursor.at - start ? 'padded' : 'plain' };
 }
 

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { decodeFileText } from '../../../scenario/files/file-text.ts';
 import { DatabaseHarness } from '../../../sim/database/database-harness.testkit.ts';
 import { runSqlTexts } from '../../integration/run-sql.testkit.ts';
 import { confirmed } from '../../text/preview.testkit.ts';
 import { formatFromText } from '../file-format.ts';
+import { decodeDump } from './decode-dump.ts';
 import { importSqlDump } from './read-dump.ts';
 
 /** Runs the plan for the file's last table, and returns the plan with that table's rows. */
@@ -96,7 +96,8 @@ it('keeps both the text and the bytes of a dump that is not valid UTF-8', async 
     Buffer.from([0xff, 0xd8]),
     Buffer.from("');"),
   ]);
-  expect((await load(decodeFileText(bytes).text)).rows).toEqual([['Zoë', '0xFFD8']]);
+  const text = decodeDump(bytes);
+  expect((await load(text.ok ? text.value : '')).rows).toEqual([['Zoë', '0xFFD8']]);
 });
 
 it('reads what mysqldump puts in executable comments, and quoted names', async () => {

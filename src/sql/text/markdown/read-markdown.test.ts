@@ -89,7 +89,7 @@ it('reports an error in a lone block at its line in the preview', async () => {
 });
 
 describe('a CSV file', () => {
-  const plan = (text: string) => planFileImport({ name: 'a', format: 'csv', text, warnings: [] });
+  const plan = (text: string) => planFileImport({ name: 'a', format: 'csv', text });
   const ROWS = 'id,note\n1,tea\n2,rug';
 
   it.each([block(ROWS, 'csv'), block(ROWS, 'csv {1}'), `~~~\r\n${ROWS}\r\n~~~`])(

@@ -20,6 +20,9 @@ const DIALOGS: Readonly<Record<DialogName, ComponentType>> = {
   import: lazyComponent(
     async () => (await import('../sql-console/import-dialog.tsx')).ImportDialog,
   ),
+  encoding: lazyComponent(
+    async () => (await import('../../kit/encoding/encoding-dialog.tsx')).EncodingDialog,
+  ),
   'sql-preview': lazyComponent(
     async () => (await import('../sql-console/preview/preview-dialog.tsx')).SqlPreviewDialog,
   ),

@@ -6,21 +6,24 @@ import { FIRST_SCREEN } from '../../../app/store/navigation/screen.ts';
 import { browserUrl } from '../../../app/url/browser-url.ts';
 import { notifyAdjustedSettings } from '../../../app/url/show-run.ts';
 import {
-  maxBytesToRead,
   NO_LINK_IN_FILE_MESSAGE,
   type ParsedScenarioFile,
   parseScenarioFile,
   SCENARIO_FILE_FORMAT,
 } from '../../../scenario/files/file.ts';
-import { decodeFileText, MAX_FILE_BYTES } from '../../../scenario/files/file-text.ts';
+import { MAX_FILE_BYTES } from '../../../scenario/files/file-size.ts';
+import { decodeFileText } from '../../../scenario/files/file-text.ts';
+import { decodeRunFile, maxBytesAfter } from '../../../scenario/files/run-file-text.ts';
 import { namesTourFormat, parseTourFile } from '../../../scenario/files/tour-file.ts';
 import { findLinkInText, newerEngineWarning } from '../../../scenario/links/link.ts';
+import { decodeDump } from '../../../sql/import/dump/decode-dump.ts';
 import {
   formatFromFileName,
   formatFromText,
   type TableFileFormat,
 } from '../../../sql/import/file-format.ts';
 import { loadMarkdownFor, MARKDOWN_LOAD_ERROR } from '../../../sql/text/markdown/load-markdown.ts';
+import { decodeOrAsk } from '../../kit/encoding/ask-encoding.ts';
 import { LINK_COLUMN_HEADER } from '../../share/export/table-formats.ts';
 import { readSavedPage } from '../../share/outputs/saved-screen.ts';
 
@@ -39,6 +42,26 @@ const isForDrill = (name: string, text: string): boolean =>
   AWS_OUTPUT_PATTERN.test(text) ||
   (nameOtherFormat(text) !== null && guessTableFormat(name, text) === null);
 
+function decoderFor(name: string): typeof decodeFileText {
+  if (/\.(?:sql|txt)$/i.test(name)) return decodeDump;
+  return formatFromFileName(name) ? decodeFileText : decodeRunFile;
+}
+
+/** Returns the file's text, up to its size limit. Returns null after a refusal or a cancellation. */
+async function readText({ store }: FileOpenContext, file: File): Promise<string | null> {
+  const read = async (maxBytes: number) =>
+    new Uint8Array(await file.slice(0, maxBytes).arrayBuffer());
+  const start = await read(MAX_FILE_BYTES);
+  const bytes = file.size > MAX_FILE_BYTES ? await read(maxBytesAfter(start)) : start;
+  const text = await decodeOrAsk(store, file, (encoding) =>
+    decoderFor(file.name)(bytes, { encoding, isPartial: bytes.length < file.size }),
+  );
+  if (text?.ok) return text.value;
+  if (text)
+    store.getState().toast(`${file.name} was not opened. ${text.problem}`, { tone: 'problem' });
+  return null;
+}
+
 /**
  * Opens a scenario file, a tour, an exported run or a log, or imports tables from SQL or delimited text. The
  * AWS CLI's output goes to the failover drill, which is the only reader of several files. Shows an
@@ -48,11 +71,8 @@ export async function openUserFiles(page: FileOpenContext, files: readonly File[
   const [file] = files;
   if (!file) return;
   const { toast } = page.store.getState();
-  const read = async (maxBytes: number) =>
-    decodeFileText(new Uint8Array(await file.slice(0, maxBytes).arrayBuffer()));
-  const start = await read(MAX_FILE_BYTES);
-  const { text, adjusted } =
-    file.size > MAX_FILE_BYTES ? await read(maxBytesToRead(start.text)) : start;
+  const text = await readText(page, file);
+  if (text === null) return;
   const reportIgnoredFiles = (): void => {
     if (files.length > 1)
       toast(`Only the first of ${files.length} files was read. Drop the others one at a time.`, {
@@ -64,40 +84,38 @@ export async function openUserFiles(page: FileOpenContext, files: readonly File[
   const namedFormat = formatFromFileName(file.name);
   if (namedFormat && !text.includes(LINK_COLUMN_HEADER)) {
     reportIgnoredFiles();
-    return importTableFile(page, file, namedFormat, { text, adjusted });
+    return importTableFile(page, file, namedFormat, text);
   }
   if (openSavedScreen(page, file.name, text)) return reportIgnoredFiles();
   const parsed = parseScenarioFile(text);
   if (parsed.ok) {
     reportIgnoredFiles();
-    return openWithWarning(parsed.value.run, () =>
-      openRun(page, file.name, parsed.value, adjusted),
-    );
+    return openWithWarning(parsed.value.run, () => openRun(page, file.name, parsed.value));
   }
   if (namesTourFormat(text) || findLinkInText(text).startsWith('#tour=')) {
     reportIgnoredFiles();
-    return openTour(page, file, { text, adjusted });
+    return openTour(page, file, text);
   }
   if (parsed.problem === NO_LINK_IN_FILE_MESSAGE)
     return void toast(parsed.problem, { tone: 'problem' });
   if (!(await loadMarkdownFor(text))) return void toast(MARKDOWN_LOAD_ERROR, { tone: 'problem' });
   if (isForDrill(file.name, text))
-    return (await import('../../drill/inbox.ts')).sendToDrill(page.questions, files);
+    return (await import('../../drill/inbox.ts')).sendToDrill(page, files);
   reportIgnoredFiles();
-  await openOtherText(page, file, { text, adjusted }, parsed.problem);
+  await openOtherText(page, file, text, parsed.problem);
 }
 
 /** Opens a text that is no run as tables or as a log. `problem` says why it is no run. */
 async function openOtherText(
   page: FileOpenContext,
   file: File,
-  decoded: ReturnType<typeof decodeFileText>,
+  text: string,
   problem: string,
 ): Promise<void> {
-  const format = guessTableFormat(file.name, decoded.text);
-  if (format) return importTableFile(page, file, format, decoded);
-  if (await openLog(page, decoded.text, false)) return;
-  const message = isTutorial(file.name, decoded.text) ? NO_TABLES_IN_MARKDOWN : problem;
+  const format = guessTableFormat(file.name, text);
+  if (format) return importTableFile(page, file, format, text);
+  if (await openLog(page, text, false)) return;
+  const message = isTutorial(file.name, text) ? NO_TABLES_IN_MARKDOWN : problem;
   page.store.getState().toast(message, { tone: 'problem' });
 }
 
@@ -125,11 +143,7 @@ function openSavedScreen({ links, store }: FileOpenContext, name: string, text: 
   return true;
 }
 
-function openTour(
-  { links, store }: FileOpenContext,
-  file: File,
-  { text, adjusted }: ReturnType<typeof decodeFileText>,
-): void {
+function openTour({ links, store }: FileOpenContext, file: File, text: string): void {
   const { toast, openDialog } = store.getState();
   openDialog(null);
   if (file.size >= MAX_FILE_BYTES)
@@ -137,8 +151,7 @@ function openTour(
   else if (namesTourFormat(text)) {
     const tour = parseTourFile(text);
     const opened = tour.ok ? links.openTour(tour.value) : tour;
-    if (opened.ok) notifyAdjustedSettings(store, adjusted);
-    else toast(opened.problem, { tone: 'problem' });
+    if (!opened.ok) toast(opened.problem, { tone: 'problem' });
   } else links.open(text);
 }
 
@@ -146,7 +159,6 @@ function openRun(
   page: FileOpenContext,
   fileName: string,
   { run, lab, at, rateUs, madeWith, adjusted }: ParsedScenarioFile,
-  decodingWarnings: readonly string[],
 ): void {
   const { player, store } = page;
   const { toast, linkProblem, setSimpleView } = store.getState();
@@ -164,7 +176,7 @@ function openRun(
     store.getState().setTab('lab');
   }
   toast(`Opened ${fileName}`);
-  notifyAdjustedSettings(store, [...decodingWarnings, ...adjusted]);
+  notifyAdjustedSettings(store, adjusted);
   const notice = newerEngineWarning(madeWith);
   if (notice !== null) toast(notice, { tone: 'problem' });
 }
@@ -181,7 +193,7 @@ async function importTableFile(
   page: FileOpenContext,
   file: File,
   format: TableFileFormat,
-  decoded: ReturnType<typeof decodeFileText>,
+  text: string,
 ): Promise<void> {
   if (file.size >= MAX_FILE_BYTES) {
     page.store
@@ -189,12 +201,7 @@ async function importTableFile(
       .toast('This file is too large to import (the limit is 4 MB).', { tone: 'problem' });
     return;
   }
-  if (format === 'csv' && (await openLog(page, decoded.text, true))) return;
+  if (format === 'csv' && (await openLog(page, text, true))) return;
   const { importTables } = await import('../sql-console/import-tables.ts');
-  await importTables(page, {
-    name: file.name,
-    format,
-    text: decoded.text,
-    warnings: decoded.adjusted,
-  });
+  await importTables(page, { name: file.name, format, text });
 }

@@ -46,7 +46,6 @@ describe('importing both outputs', () => {
     ['identifiers in capitals', clusters.replaceAll('orders', 'Orders'), instances],
     ['repeated outputs', clusters, instances, clusters + instances],
     ['UTF-16 with CRLF', utf16(clusters), utf16(instances).swap16()],
-    ['UTF-16 appended to UTF-8', Buffer.concat([Buffer.from(clusters), utf16(instances)])],
     ['byte-order marks', Buffer.from(`\ufeff${clusters}\ufeff${instances}`)],
     ['a bare object and an array', cluster, instanceList],
     ['nested arrays', [[cluster]], instanceList.map((each) => [each])],
@@ -222,7 +221,7 @@ describe('refusals', () => {
     ['Serverless v1', ...describeCluster([], { EngineMode: 'serverless' })],
     ['at most 16', ...describeCluster(Array(17).fill('a 1 r6g.large'))],
     ['several writers', clusters.replaceAll('"IsClusterWriter": false', '"IsClusterWriter": true')],
-    ['larger than 4 MB', new Uint8Array(4 * 1024 * 1024 + 1)],
+    ['larger than 4 MB', ' '.repeat(4 * 1024 * 1024 + 1)],
     ['not JSON', '['.repeat(100_000)],
     ['keys that AWS uses', `${'['.repeat(1_000)}${']'.repeat(1_000)}`],
   ])('names the cause "%s" and a command, without quoting the input', (cause, ...inputs) => {

@@ -1,4 +1,5 @@
-import { err, type Result } from '../../../../sim/engine/result.ts';
+import { decodeFileText } from '../../../../scenario/files/file-text.ts';
+import { err, ok, type Result } from '../../../../sim/engine/result.ts';
 import type { ImportedCluster } from '../cluster.ts';
 import { listFindings } from '../findings.ts';
 import { listUndecided } from '../undecided.ts';
@@ -9,8 +10,11 @@ import { readAwsOutput } from './read-output.ts';
 export function tryImport(...inputs: readonly unknown[]): Result<ClusterImport> {
   const inventories = [];
   for (const input of inputs) {
-    const isRaw = typeof input === 'string' || input instanceof Uint8Array;
-    const inventory = readAwsOutput(isRaw ? input : JSON.stringify(input, null, 4));
+    const text =
+      input instanceof Uint8Array
+        ? decodeFileText(input)
+        : ok(typeof input === 'string' ? input : JSON.stringify(input, null, 4));
+    const inventory = text.ok ? readAwsOutput(text.value) : text;
     if (!inventory.ok) return err(inventory.problem);
     inventories.push(inventory.value);
   }

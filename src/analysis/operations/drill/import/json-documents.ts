@@ -58,13 +58,9 @@ function unwrapEncodedText(text: string): string {
 const MAX_INVALID_FRAGMENTS = 1_000;
 
 export function scanJsonDocuments(input: string): ScannedText {
-  // NULs remain if UTF-16 was appended to a UTF-8 file. Chat and email indent with no-break spaces.
+  // Chat and email indent with no-break spaces.
   const text = unwrapEncodedText(
-    input
-      .replaceAll('\0', '')
-      .replaceAll('\u00a0', ' ')
-      .replace(QUOTE_MARKS, '')
-      .replace(TERMINAL_NOISE, ''),
+    input.replaceAll('\u00a0', ' ').replace(QUOTE_MARKS, '').replace(TERMINAL_NOISE, ''),
   );
   // A bracket in a prompt, as in "[user@host ~]$" or "DBClusters[0]", does not match.
   const opening = /\{\s*"|\[\s*["[{]/g;

@@ -1,4 +1,4 @@
-import { decodeFileText, MAX_FILE_BYTES } from '../../../../scenario/files/file-text.ts';
+import { MAX_FILE_BYTES } from '../../../../scenario/files/file-size.ts';
 import { err, ok, type Result } from '../../../../sim/engine/result.ts';
 import { DESCRIBE_CLUSTERS, DESCRIBE_INSTANCES, RUN_BOTH_COMMANDS } from '../describe-commands.ts';
 import { extractInventory, hasRenamedKeys, type Inventory, isEmptyInventory } from './inventory.ts';
@@ -26,10 +26,6 @@ const WRONG_FORMATS: readonly (readonly [pattern: RegExp, cause: string])[] = [
   [/^(DBCLUSTERS|DBINSTANCES|DBCLUSTERMEMBERS)\s/m, 'This is text output, not JSON.'],
   [/^DB\w{7,8}Identifier +:/m, 'This is a PowerShell list, not JSON.'],
   [/^[ \t]*resource "aws_/m, 'This is Terraform text, not the output of "terraform show -json".'],
-  [
-    /^PK.{0,40}tfplan/s,
-    'This is a binary Terraform plan. Convert it with "terraform show -json FILE".',
-  ],
   [/“DB(Cluster|Instance)/, 'An editor has replaced the quotes in this JSON with curly ones.'],
 ];
 
@@ -79,9 +75,8 @@ function diagnoseMissingDatabases(text: string, hasJson: boolean): string {
  * Reads one file or paste, which may hold the output of either command or of both. An error message
  * names the cause and the right command, and never quotes the input.
  */
-export function readAwsOutput(input: Uint8Array | string): Result<Inventory> {
-  if (input.length >= MAX_FILE_BYTES) return err(TOO_LARGE_MESSAGE);
-  const text = typeof input === 'string' ? input : decodeFileText(input).text;
+export function readAwsOutput(text: string): Result<Inventory> {
+  if (text.length >= MAX_FILE_BYTES) return err(TOO_LARGE_MESSAGE);
   const scanned = scanJsonDocuments(text);
   const { documents, remainder, defect } = scanned;
   const format = findOtherFormat(text, scanned);

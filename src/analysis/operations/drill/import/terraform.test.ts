@@ -199,7 +199,7 @@ describe('an existing cluster', () => {
   it.each([
     plan([], {}, { format_version: '1.2', prior_state: state(shop, writer) }),
     { '@module': 'terraform.ui' },
-    'PK\x03\x04tfplan',
+    Buffer.from('PK\x03\x04\x14\0tfplan'),
   ])('is not found in a destroy plan, a log or a binary plan (%#)', (input) => {
     expect(tryImport(input)).toMatchObject({
       problem: expect.stringContaining('terraform show -json'),

@@ -12,7 +12,7 @@ test('an embed reports a failing application', async ({ page }) => {
   await expect(page.getByText('The application is getting error 1290.').first()).toBeVisible();
 });
 
-test('the warning about a bug in an older engine is accessible, and an embed offers a replay', async ({
+test('the warning about an older engine is accessible, and an embed offers a replay', async ({
   page,
 }) => {
   const preset = findPreset('quiet')!;
@@ -23,7 +23,7 @@ test('the warning about a bug in an older engine is accessible, and an embed off
   for (const parameter of ['', '&simple=1', '&embed=1']) {
     await page.goto('about:blank');
     await page.goto(link + parameter);
-    await expect(notice).toContainText('an instance starts in an Availability Zone that is down');
+    await expect(notice).toContainText('keeps its bugs');
     await expectAccessible(page);
   }
   await notice.getByRole('button', { name: 'Replay with the current engine' }).click();

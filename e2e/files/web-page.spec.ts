@@ -174,7 +174,7 @@ test('a run saved as a web page plays from disk and can be reopened in the app',
   expect(position.timeUs).toBe(AT_US);
 });
 
-test('a saved page warns about a known bug in an older engine version and offers to replay with the current engine', async ({
+test('a saved page warns about an older engine version and offers to replay with the current engine', async ({
   browser,
 }) => {
   const preset = findPreset('quiet')!;
@@ -187,7 +187,7 @@ test('a saved page warns about a known bug in an older engine version and offers
   runHtmlCommand(encodeLink({ ...DEFAULT_LINK, run, at: { timeUs: 10_000_000, n: 0 } }), path);
   const { page, pageErrors } = await openOffline(browser, path);
   const notice = page.getByRole('alert').filter({ hasText: 'made with an older version' });
-  await expect(notice).toContainText('an instance starts in an Availability Zone that is down');
+  await expect(notice).toContainText('keeps its bugs');
   await notice.getByRole('button', { name: /^Replay with/ }).click();
   await expect(notice).toHaveCount(0);
   expect(pageErrors).toEqual([]);

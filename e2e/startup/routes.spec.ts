@@ -89,7 +89,7 @@ test('an embed loads neither the app nor React', async ({ page }) => {
   const chunks = recordChunks(page);
   await page.goto(`./${runLink({})}&embed=1`);
   await expect(page.getByRole('button', { name: 'Restart B2' })).toBeVisible();
-  await expect.poll(() => chunks).toContain('older-engine');
+  await expect.poll(() => chunks).toContain('link-notices');
   expect(chunks.filter((name) => ['app', 'shell', 'mount-account'].includes(name))).toEqual([]);
 });
 

@@ -19,7 +19,6 @@ import { seconds } from '../sim/engine/time.ts';
 import { InvariantChecker } from './checker.ts';
 import { scheduleForSeed } from './fuzz/batch.ts';
 import { runSchedule } from './fuzz/run-schedule.ts';
-import { OlderEngineFaultDetector } from './older-engine-faults.ts';
 
 const { detection } = DEFAULT_CLUSTER_TUNING;
 const at = (s: number, act: Act) => actAt(s * 1_000, act);
@@ -50,11 +49,9 @@ describe.each([
     const layout = { groups: 1, pagesPerGroup: 31, hostsPerZone: 2, detection };
     const cluster = new TestCluster(idleConfig({ ...layout, ...base, ...overrides }), acts);
     const checker = new InvariantChecker(cluster.kernel);
-    const detector = new OlderEngineFaultDetector();
     let reply = '';
     cluster.watch((event) => {
       checker.observe(event, cluster.kernel);
-      detector.observe(event, cluster.kernel);
       const { type, from, message } = event.envelope;
       if (type === 'REPLY') reply = `${from}: ${message.problem ?? JSON.stringify(message.result)}`;
     });
@@ -62,7 +59,7 @@ describe.each([
     const violated = checker.violations.map(({ invariant }) => invariant);
     if (overrides.engine === undefined) expect(checker.violations).toEqual([]);
     const writer = endpoint.moving ? null : endpoint.writer;
-    return { cluster, reply, writer, violated, fault: detector.fault, targets: targetsOf(cluster) };
+    return { cluster, reply, writer, violated, targets: targetsOf(cluster) };
   }
 
   describe('a new connection', () => {
@@ -95,7 +92,6 @@ describe.each([
     it('violates H9 in engine 7', () => {
       expect(run(32, [...failover, read(31, 103)], { engine: 7 })).toMatchObject({
         violated: ['H9'],
-        fault: 'stale-endpoint',
       });
     });
   });
@@ -109,9 +105,6 @@ describe.each([
     const { cluster, writer } = run(150, acts, { replicas: 1 });
     expect(writer).toBe('W3');
     expect(instanceOf(cluster.runTo(152_000), 'W3')).toMatchObject({ az: 'B', state: 'down' });
-    expect(run(30, acts, { replicas: 1, engine: 7 }).fault).toBe(
-      base.deployment ? null : 'wrong-zone',
-    );
   });
 
   it('an added replica can inject a fault into itself', () => {
@@ -148,7 +141,6 @@ describe.each([
       expect(writer).toBe(id);
       const { replaced = '' } = cluster.notesOf('failover').find(({ reason }) => reason) ?? {};
       expect(cluster.runTo(160_000).stateOf(replaced)).toBe('following');
-      expect(run(46, acts, { replicas, engine: 7 }).fault).toBe('live-instance-ignored');
     });
 
     it('a target that had died restarts and is promoted', () => {
@@ -198,7 +190,6 @@ describe.each([
       expect([writer, cluster.stateOf(stuck)]).toEqual([next, 'following']);
       expect(run(20, acts, { replicas, engine: 7 })).toMatchObject({
         writer: null,
-        fault: 'no-next-candidate',
       });
     });
 
@@ -235,14 +226,11 @@ describe.each([
     expect(endingsOf(run(15, acts, { replicas, application }).cluster, 10)).toEqual([
       `succeeded on ${server}`,
     ]);
-    expect(run(15, acts, { replicas, application, engine: 7 }).fault).toBe(
-      server === 'W' ? 'no-reader-fallback' : null,
-    );
   });
 
   it.each([
-    ['The cluster failed over', [promote(1, 'R1')], 'false-restart'],
-    ['The writer restarted', [at(1, { op: 'patch', target: 'W' })], 'false-restart'],
+    ['The cluster failed over', [promote(1, 'R1')]],
+    ['The writer restarted', [at(1, { op: 'patch', target: 'W' })]],
     [
       'The replica lost contact',
       [
@@ -251,17 +239,15 @@ describe.each([
         isolate(6, 'R2', false),
         at(7, { op: 'write', count: 4 }),
       ],
-      'false-restart',
     ],
-    ['The replica restarted', [kill(1, 'R2'), restart(2, 'R2')], null],
-  ])('a lost snapshot is explained with "%s"', (cause, faults, fault) => {
+    ['The replica restarted', [kill(1, 'R2'), restart(2, 'R2')]],
+  ])('a lost snapshot is explained with "%s"', (cause, faults) => {
     const acts = [
       at(0.1, sqlAct(101, [begin, selectOrders(1_000)], 'R2')),
       ...faults,
       read(13, 101, 'R2'),
     ];
     expect(run(14, acts).reply).toContain(cause);
-    expect(run(14, acts, { engine: 7 }).fault).toBe(fault);
   });
 });
 

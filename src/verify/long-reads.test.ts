@@ -9,13 +9,22 @@ import {
 } from '../sim/aurora/integration/test-cluster.testkit.ts';
 import type { Intervention } from '../sim/aurora/intervention.ts';
 import type { QueryReply } from '../sim/aurora/messages/messages.ts';
-import { waitsForUndoSpace } from '../sim/aurora/view/undo-wait.ts';
+import { getInstance, type World } from '../sim/aurora/view/view-actors.ts';
 import { begin, commit, select } from '../sim/database/database-harness.testkit.ts';
+import { get } from '../sim/database/sorted-map.ts';
 import { millis } from '../sim/engine/time.ts';
 import { attachChecker } from './attach-checker.testkit.ts';
 
 const SESSION = 101;
 const ONE_GROUP = { groups: 1, pagesPerGroup: 31, hostsPerZone: 3, replicas: 1 } as const;
+
+/** Engines 2 to 6 emit no note for this wait, so only the writer's state shows it. */
+function waitsForUndoSpace(world: World): boolean {
+  const { context } = getInstance(world, 'W');
+  if (context.role !== 'writer') return false;
+  const { waiting, sessions } = context.db;
+  return waiting.some((id) => get(sessions, id)?.waiting?.wait.reason === 'undo-full');
+}
 
 /**
  * Creates a cluster, with invariant checking, in which a session opens a read view at 10 ms.
@@ -33,7 +42,7 @@ function longRead(
   const undoWaitsUs: number[] = [];
   cluster.watch((event) => {
     const { message } = event.envelope;
-    if (waitsForUndoSpace(event, cluster.kernel)) undoWaitsUs.push(event.timeUs);
+    if (waitsForUndoSpace(cluster.kernel)) undoWaitsUs.push(event.timeUs);
     if (message.type === 'REPLY' && message.session === SESSION && message.result?.kind === 'rows')
       results.push(message.result);
   });

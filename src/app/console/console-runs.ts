@@ -43,14 +43,20 @@ export function parseRunSource(input: unknown): Result<ParsedRunSource> {
   }
   const raw = toRawRun('scenario' in source ? source : { scenario: source });
   const run = raw.ok ? validateRun(raw.value) : raw;
-  return run.ok ? ok({ run: run.value.value, at: null, remarks: run.value.adjustments }) : run;
+  if (!run.ok) return run;
+  const { value, adjustments } = run.value;
+  return ok({
+    run: value,
+    at: null,
+    remarks: collectLoadWarnings(value, adjustments, ENGINE_VERSION),
+  });
 }
 
 function parseRunFile(text: string): Result<ParsedRunSource> {
   const file = parseScenarioFile(text);
   if (!file.ok) return file;
   const { run, at, adjusted, madeWith } = file.value;
-  return ok({ run, at, remarks: collectLoadWarnings(adjusted, madeWith) });
+  return ok({ run, at, remarks: collectLoadWarnings(run, adjusted, madeWith) });
 }
 
 /**
@@ -85,7 +91,11 @@ function parseRunText(text: string): Result<ParsedRunSource> {
   const link = decodeLink(text);
   if (!link.ok) return link;
   const { run, at } = link.value.link;
-  return ok({ run, at, remarks: collectLoadWarnings(link.value.adjusted, link.value.madeWith) });
+  return ok({
+    run,
+    at,
+    remarks: collectLoadWarnings(run, link.value.adjusted, link.value.madeWith),
+  });
 }
 
 /** Converts the result of `run()`, or a subset of its fields, to a `RawRun` for validation. */

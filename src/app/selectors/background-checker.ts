@@ -2,7 +2,7 @@ import type { Run } from '../../scenario/run.ts';
 import { START_POSITION } from '../../sim/engine/time.ts';
 import type { FrameScheduler } from '../clock/frame-scheduler.ts';
 import type { RunPlayer } from '../run/run-player.ts';
-import type { OlderEngineFaultChecker } from './engine-fault-checker.ts';
+import type { RunInvariantChecker } from './run-checker.ts';
 import { type CheckerVerdict, EMPTY_VERDICT } from './verdict.ts';
 
 /** The checker's compute budget per slice during playback. `IDLE_BUDGET_MS` applies otherwise. */
@@ -13,7 +13,7 @@ const SLICE_INTERVAL_MS = 12;
 /** The delay after a user action, so that checking does not slow down a series of steps. */
 const INTERACTION_DELAY_MS = 100;
 
-export type RunChecker = Pick<OlderEngineFaultChecker, 'checkUpTo' | 'verdict'>;
+export type RunChecker = Pick<RunInvariantChecker, 'checkUpTo' | 'verdict'>;
 type CheckerFactory = (run: Run) => RunChecker;
 
 interface CheckerDeps {
@@ -22,7 +22,7 @@ interface CheckerDeps {
   /** Called when the verdict changes in a way that the UI displays. */
   onChange(): void;
   /** True if checking should wait until playback has stopped. */
-  waitsForPause?(): boolean;
+  waitsForPause(): boolean;
 }
 
 /**
@@ -83,7 +83,7 @@ export class BackgroundChecker {
   /** The user is waiting for a seek, whose end starts the next slice. */
   #mustWait(): boolean {
     const state = this.#deps.player.state();
-    return state === 'seeking' || (state === 'playing' && !!this.#deps.waitsForPause?.());
+    return state === 'seeking' || (state === 'playing' && this.#deps.waitsForPause());
   }
 
   /** During playback, the edge moves in every frame, so a worker's reply would never have reached it. */
@@ -117,11 +117,10 @@ export class BackgroundChecker {
     if (!isCaughtUp && !playing) this.#schedule();
     const before = this.#verdict;
     this.#verdict = this.#checker.verdict;
-    const { invariantCount, violations, olderEngineNotice, stopped } = this.#verdict;
+    const { invariantCount, violations, stopped } = this.#verdict;
     if (
       invariantCount !== before.invariantCount ||
       violations.length !== before.violations.length ||
-      olderEngineNotice !== before.olderEngineNotice ||
       stopped !== before.stopped
     )
       this.#deps.onChange();

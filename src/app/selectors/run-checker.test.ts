@@ -3,10 +3,8 @@ import { DEFAULT_RUN } from '../../scenario/presets.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { millis, type Position } from '../../sim/engine/time.ts';
-import { InvariantChecker } from '../../verify/checker.ts';
 import { INVARIANTS } from '../../verify/invariants/catalog.ts';
 import { createPausedTestApp } from '../app.testkit.ts';
-import { OlderEngineFaultChecker } from './engine-fault-checker.ts';
 import { RunInvariantChecker } from './run-checker.ts';
 import { noViolationsText } from './verdict-text.ts';
 
@@ -36,11 +34,7 @@ describe('RunInvariantChecker', () => {
   });
 
   it('stops at the event limit, says so, and checks again after the run is shortened', () => {
-    const checker = new OlderEngineFaultChecker(
-      DEFAULT_RUN,
-      (kernel) => new InvariantChecker(kernel),
-      200,
-    );
+    const checker = new RunInvariantChecker(DEFAULT_RUN, 200);
     expect(checker.checkUpTo(DEFAULT_RUN, at(50), never)).toBe(true);
     expect(checker.verdict.upTo.timeUs).toBeLessThan(millis(20));
     expect(noViolationsText(checker.verdict)).toMatch(

@@ -7,11 +7,6 @@ export interface CheckerVerdict {
   readonly invariantCount: number;
   /** The first violation of each invariant, in the order they were found. */
   readonly violations: readonly Violation[];
-  /**
-   * A message for the user if the run was recorded with an older engine version and has hit one of
-   * its known bugs; otherwise null.
-   */
-  readonly olderEngineNotice: string | null;
   /** The position up to which the run has been checked. It may lag behind the playhead. */
   readonly upTo: Position;
   /** True if the run is too long to be checked beyond `upTo`. */
@@ -21,7 +16,6 @@ export interface CheckerVerdict {
 export const EMPTY_VERDICT: CheckerVerdict = {
   invariantCount: 0,
   violations: [],
-  olderEngineNotice: null,
   upTo: START_POSITION,
   stopped: false,
 };

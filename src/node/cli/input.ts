@@ -70,7 +70,7 @@ function loadFromLink(source: string): Result<ScenarioInput> {
   const [address = ''] =
     /https?:\/\/(?:(?!https?:)[^#])*(?=#)/.exec(unescapeAndJoinLines(source)) ?? [];
   const page = findPublicBaseUrl(address);
-  return ok({ run, at, rateUs, page, lab, remarks: collectLoadWarnings(adjusted, madeWith) });
+  return ok({ run, at, rateUs, page, lab, remarks: collectLoadWarnings(run, adjusted, madeWith) });
 }
 
 function loadFromFile(path: string, encoding?: string): Result<ScenarioInput> {
@@ -84,7 +84,7 @@ function loadFromFile(path: string, encoding?: string): Result<ScenarioInput> {
   const parsed = file.ok ? parseScenarioFile(file.value) : file;
   if (!parsed.ok) return err(`${path}: ${parsed.problem}`);
   const { adjusted, madeWith, ...input } = parsed.value;
-  return ok({ ...input, remarks: collectLoadWarnings(adjusted, madeWith) });
+  return ok({ ...input, remarks: collectLoadWarnings(input.run, adjusted, madeWith) });
 }
 
 /** Stops at a limit, because the path could be an endless pipe. Returns null if the file cannot be read. */

@@ -1,17 +1,16 @@
 import type { MonthlyCost } from '../../scenario/cost/bill.ts';
 import { billRun } from '../../scenario/cost/run-bill.ts';
 import { UsageMeter } from '../../scenario/cost/usage.ts';
+import { OLDER_ENGINE_REMARK } from '../../scenario/links/load-warnings.ts';
 import { createStallReport } from '../../scenario/links/stall-link.ts';
 import { createWorld } from '../../scenario/open.ts';
 import { type Run, withEngine } from '../../scenario/run.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
-import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
 import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
 import { ok, type Result } from '../../sim/engine/result.ts';
 import { StallError } from '../../sim/engine/stall.ts';
 import { InvariantChecker } from '../../verify/checker.ts';
 import type { Violation } from '../../verify/invariants/invariant.ts';
-import { OlderEngineFaultDetector, olderEngineNotice } from '../../verify/older-engine-faults.ts';
 import { stallToViolation } from '../../verify/stall-violation.ts';
 import { loadScenarioInput } from './input.ts';
 import { createProgressReporter } from './long-running/progress.ts';
@@ -68,17 +67,11 @@ export function executeRunCommand(command: CommandNamed<'run'>): Result<RunComma
   const untilUs = command.untilUs ?? run.scenario.lengthUs;
   const trace = command.trace === null ? ok(null) : openTraceFile(command.trace, run);
   if (!trace.ok) return trace;
-  const { report, stall, fault, billWarning } = simulateRun(
-    run,
-    untilUs,
-    trace.value,
-    command.engineOnly,
-  );
-  const engineHint = `Add --engine ${ENGINE_VERSION} to replay it with the current engine.`;
+  const { report, stall, billWarning } = simulateRun(run, untilUs, trace.value, command.engineOnly);
   const remarks = [
-    ...input.value.remarks,
+    // The user who names an engine needs no notice about the run's own.
+    ...input.value.remarks.filter((each) => !command.engine || each !== OLDER_ENGINE_REMARK),
     ...(trace.value ? describeRunFile('trace', run) : []),
-    ...(fault ? [`${olderEngineNotice(fault)} ${engineHint}`] : []),
     ...(billWarning ? [billWarning] : []),
   ];
   if (stall === null) return ok({ report, remarks });
@@ -95,7 +88,6 @@ function simulateRun(
   const startMs = performance.now();
   const world = createWorld(run);
   const checker = engineOnly ? null : new InvariantChecker(world);
-  const faults = new OlderEngineFaultDetector();
   const usage = new UsageMeter();
   const reportProgress = createProgressReporter(() => untilUs);
   let messages = 0;
@@ -110,7 +102,6 @@ function simulateRun(
       usage.read(event);
       trace?.add(event);
       checker?.observe(event, world);
-      faults.observe(event, world);
       reportProgress(event);
     }
   } catch (error) {
@@ -148,7 +139,7 @@ function simulateRun(
     wallMs: Math.round(wallMs * 10) / 10,
     eventsPerSecond: Math.round((world.count * 1_000) / Math.max(wallMs, 1)),
   };
-  return { report, stall, fault: faults.fault, billWarning: instances.warning };
+  return { report, stall, billWarning: instances.warning };
 }
 
 const countCommits = (notes: readonly AuroraNote[]): number =>

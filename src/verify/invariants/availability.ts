@@ -68,14 +68,14 @@ function canRunInstance({ world, outages, cluster }: Ledger): boolean {
 
 const hostOf = ({ network }: World, id: SegmentId) => hostOfSegment(network.cluster.config, id);
 
-export const isSegmentAlive = (world: World, id: SegmentId): boolean =>
+const isSegmentAlive = (world: World, id: SegmentId): boolean =>
   isInService(world, hostOf(world, id)) && getSegment(world, id).state !== 'absent';
 
 /**
  * True if the protection group has a read quorum and enough spare storage nodes to rebuild a write
  * quorum.
  */
-export function canRegainWriteQuorum(world: World, membership: Membership): boolean {
+function canRegainWriteQuorum(world: World, membership: Membership): boolean {
   const isAlive = (id: SegmentId): boolean => isSegmentAlive(world, id);
   if (!satisfiesQuorum(readQuorumOf(membership), isAlive)) return false;
   const usedHosts = membersOf(membership).map((id) => hostOf(world, id));

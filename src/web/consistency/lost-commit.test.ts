@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { followWrite, startWrite } from '../../analysis/requests/write/write-lifecycle.ts';
 import { finalFate } from '../../analysis/requests/write/write-outcome.ts';
-import { OlderEngineFaultChecker } from '../../app/selectors/engine-fault-checker.ts';
+import { RunInvariantChecker } from '../../app/selectors/run-checker.ts';
 import { readOrderAct, writeWordAct } from '../../lessons/captions/stepper/word-acts.ts';
 import { createSixCopiesRun } from '../../scenario/six-copies-run.ts';
 import { actAt } from '../../sim/aurora/integration/test-cluster.testkit.ts';
@@ -9,7 +9,6 @@ import type { Intervention } from '../../sim/aurora/intervention.ts';
 import type { EngineVersion } from '../../sim/aurora/settings/engine-version.ts';
 import { isRecordDurable, segmentsStoring } from '../../sim/aurora/view/record-state.ts';
 import { endOfInstant, millis } from '../../sim/engine/time.ts';
-import { InvariantChecker } from '../../verify/checker.ts';
 import { openFirstScreen } from '../sandbox/stepping.testkit.ts';
 
 const [STALE, HOLDERS] = [
@@ -67,13 +66,9 @@ describe.each([8, 9] as const)(
       expect(isRecordDurable(view, write.commitLsn!)).toBe(false);
       expect(segmentsStoring(view, view.groups[0]!, write.commitLsn!)).toEqual([]);
 
-      const checker = new OlderEngineFaultChecker(
-        player.run(),
-        (world) => new InvariantChecker(world),
-      );
+      const checker = new RunInvariantChecker(player.run());
       checker.checkUpTo(player.run(), player.position(), () => false);
       expect(checker.verdict.violations.map(({ invariant }) => invariant)).toContain('I13');
-      expect(checker.verdict.olderEngineNotice !== null).toBe(engine === 8);
     });
 
     // Engine 8 starts the annulled range above the commit, so the next recovery finds it again.

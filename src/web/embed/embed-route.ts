@@ -92,11 +92,17 @@ function parseRunLink(params: EmbedParams, heightPx: number): ParsedEmbedLink {
   const { run, from, runOptions, problems } = params;
   const route = parseRunRoute(run, true);
   if (route.kind === 'invalid') return err(route.problem.message);
-  const link = { ...route, at: from };
+  const { offeredLesson, ...link } = { ...route, at: from };
   const all = [...problems, ...(link.adjusted ?? [])].concat(link.engineWarning ?? []);
   // A host that sets one of the sandbox's options expects that player, whatever the link names.
-  if (runOptions.length > 0 || isSizedForRun(heightPx) || !isEmbeddableLesson(link))
+  if (runOptions.length > 0 || isSizedForRun(heightPx))
     return ok({ kind: 'run', link, problems: all });
+  if (!isEmbeddableLesson(link))
+    return ok({
+      kind: 'run',
+      link: { ...link, ...(offeredLesson && { offeredLesson }) },
+      problems: all,
+    });
   return ok({
     kind: 'moment',
     fragment: formatRoute(link),

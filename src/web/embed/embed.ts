@@ -20,7 +20,7 @@ import { formatRoute, type RunRoute } from '../../app/url/route.ts';
 import { awaitsTalk } from '../../app/url/tour-route.ts';
 import { describeActWithTime } from '../../scenario/acts/acts.ts';
 import { loadTalk } from '../../scenario/tours/talk.ts';
-import { LAST_ENGINE_WITH_REPORTED_FAULTS } from '../../sim/aurora/settings/engine-version.ts';
+import { LAST_ENGINE_WITH_FAILOVER_BUGS } from '../../sim/aurora/settings/engine-version.ts';
 import { mountSeekProgress } from '../frame/seek-progress.ts';
 import { installTermPopover } from '../frame/terms/term-popover.ts';
 import { loadDetails } from '../sandbox/details/load-details.ts';
@@ -101,10 +101,11 @@ function mountStage(
   // A click can change the caption without changing the player's position.
   new MutationObserver(() => notifier.scheduleFlush()).observe(headline, { childList: true });
   listenForEmbedRequests(createEmbedCommands(player, notifier));
-  if (player.run().scenario.config.engine <= LAST_ENGINE_WITH_REPORTED_FAULTS)
-    void import('./older-engine.ts').then(({ mountOlderEngineNotice }) =>
-      mountOlderEngineNotice(playerHandle, header),
-    );
+  if (link.offeredLesson || player.run().scenario.config.engine <= LAST_ENGINE_WITH_FAILOVER_BUGS)
+    void import('./link-notices.ts').then(({ mountEngineNotice, offerLesson }) => {
+      if (link.offeredLesson) offerLesson(link.offeredLesson, header);
+      mountEngineNotice(player, header);
+    });
 }
 
 /**

@@ -4,6 +4,7 @@ import {
   REPLAY_WITH_CURRENT_ENGINE_LABEL,
   replayWithCurrentEngine,
 } from '../../app/run/current-engine.ts';
+import { needsEngineNotice, OLDER_ENGINE_NOTICE } from '../../scenario/links/engine-notice.ts';
 import { Button, IconButton } from '../kit/button.tsx';
 import { classNames } from '../kit/class-names.ts';
 import { useAppState, useCommand, usePage, useRunSummary } from '../kit/hooks/page.ts';
@@ -19,7 +20,7 @@ export function Toasts() {
   const reload = useCommand('reload');
   const toasts = useAppState((state) => state.toasts);
   const hasUpdate = useAppState((state) => state.updateAvailable);
-  const olderEngine = useRunSummary((summary) => summary.checker.olderEngineNotice);
+  const isOlderEngine = useRunSummary(() => needsEngineNotice(player.run()));
   const simple = useAppState((state) => state.isSimpleView);
   const replay = (): void => {
     replayWithCurrentEngine(player);
@@ -32,9 +33,9 @@ export function Toasts() {
       role="region"
       aria-label="Notices"
     >
-      {olderEngine ? (
+      {isOlderEngine ? (
         <LastingNotice className={styles['long']} data-tone="problem" role="alert">
-          <span>{olderEngine}</span>
+          <span>{OLDER_ENGINE_NOTICE}</span>
           <Button onClick={replay}>{REPLAY_WITH_CURRENT_ENGINE_LABEL}</Button>
         </LastingNotice>
       ) : null}

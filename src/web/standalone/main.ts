@@ -19,10 +19,9 @@ import { describeActWithTime } from '../../scenario/acts/acts.ts';
 import { type ParsedScenarioFile, parseScenarioFile } from '../../scenario/files/file.ts';
 import type { LinkUiSettings } from '../../scenario/links/payload.ts';
 import { createSixCopiesRun, SIX_COPIES_START_POSITION } from '../../scenario/six-copies-run.ts';
-import { LAST_ENGINE_WITH_REPORTED_FAULTS } from '../../sim/aurora/settings/engine-version.ts';
 import { START_POSITION } from '../../sim/engine/time.ts';
 import { createOpenInAppLink } from '../embed/embed-chrome.ts';
-import { mountOlderEngineNotice } from '../embed/older-engine.ts';
+import { mountEngineNotice } from '../embed/link-notices.ts';
 import { guardAgainstStrayClicks } from '../frame/double-click.ts';
 import { createBareHeader } from '../frame/header.ts';
 import { mountSeekProgress } from '../frame/seek-progress.ts';
@@ -83,8 +82,7 @@ function mountStage(playing: PlayerHandle, saved: ParsedScenarioFile | null): Sa
   installTermPopover(player, { appUrl: isSandboxedFrame() ? null : appUrl, opensNewTab: true });
   // An open definition takes Escape first.
   listenForStepKeys(stage);
-  if (player.run().scenario.config.engine <= LAST_ENGINE_WITH_REPORTED_FAULTS)
-    mountOlderEngineNotice(playing, header.root);
+  mountEngineNotice(player, header.root);
   return stage;
 }
 

@@ -9,8 +9,8 @@ export const ENGINE_VERSION: EngineVersion = 13;
 
 export const FIRST_ENGINE_WITH_DEPLOYMENTS: EngineVersion = 7;
 
-/** Runs up to this version are checked for the faults in `verify/older-engine-faults.ts`. */
-export const LAST_ENGINE_WITH_REPORTED_FAULTS: EngineVersion = 8;
+/** Up to this version, a failover or a recovery could hang, or lose a commit. */
+export const LAST_ENGINE_WITH_FAILOVER_BUGS: EngineVersion = 8;
 
 /**
  * Returns the engine version that replays a run saved with `savedVersion`. Versions older than the

@@ -1,5 +1,6 @@
 import { Link, X } from 'lucide-react';
 import type { EntityRef } from '../../../app/store/app-store.ts';
+import { OLDER_ENGINE_NOTICE } from '../../../scenario/links/engine-notice.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import { ENGINE_VERSION } from '../../../sim/aurora/settings/engine-version.ts';
 import { PROTOCOL_MUTATIONS } from '../../../sim/aurora/settings/mutation-list.ts';
@@ -105,7 +106,7 @@ function ViolationCause({ violations }: { readonly violations: readonly Violatio
       <p className={styles['cause']}>
         {engine === ENGINE_VERSION
           ? 'No protocol rule was deliberately broken in this run, so this is a bug in Redoscope. Please report it with the link.'
-          : 'This run uses an older engine version, including its bugs. You can replay it with the current engine in Scenario settings.'}
+          : `${OLDER_ENGINE_NOTICE} You can replay it with the current engine in Scenario settings.`}
       </p>
     );
   const isExpected = activeMutations.some(({ caughtBy }) =>

@@ -67,7 +67,7 @@ it.each([
   ['the workbench', ''],
   ['the first screen', '&simple=1'],
 ])(
-  '%s warns about a known bug in an older engine and offers to replay with the current one',
+  '%s warns about an older engine and offers to replay with the current one',
   async (_, parameters) => {
     const preset = findPreset('quiet')!;
     const scenario = { ...preset, config: { ...preset.config, replicas: 0, engine: 6 as const } };
@@ -83,7 +83,7 @@ it.each([
     await renderPage({ hash: link + parameters });
     const notice = () => alertWith('made with an older version');
     await runFramesUntil(notice, 100);
-    expect(notice()).toHaveTextContent('an instance starts in an Availability Zone that is down');
+    expect(notice()).toHaveTextContent('keeps its bugs');
     await click('button', 'Replay with the current engine', notice()!);
     await passTime(1_000);
     expect(notice()).toBeNull();

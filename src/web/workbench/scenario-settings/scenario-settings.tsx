@@ -8,6 +8,7 @@
 import { type ReactNode, type SyntheticEvent, useRef, useState } from 'react';
 import { openWithWarning } from '../../../app/browser/large-run-warning.ts';
 import { REPLAY_WITH_CURRENT_ENGINE_LABEL } from '../../../app/run/current-engine.ts';
+import { OLDER_ENGINE_NOTICE } from '../../../scenario/links/engine-notice.ts';
 import { presetConfig, reconfigureRun } from '../../../scenario/reconfigure.ts';
 import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
 import { ENGINE_VERSION } from '../../../sim/aurora/settings/engine-version.ts';
@@ -91,10 +92,7 @@ export function ScenarioSettingsDialog() {
         ) : null}
         {draft.config.engine === ENGINE_VERSION ? null : (
           <div className={styles['notice']}>
-            <p>
-              This run was created with an earlier version of Redoscope and still behaves as it did
-              then.
-            </p>
+            <p>{OLDER_ENGINE_NOTICE}</p>
             <Button onClick={() => restartWith({ ...draft.config, engine: ENGINE_VERSION })}>
               {REPLAY_WITH_CURRENT_ENGINE_LABEL}
             </Button>

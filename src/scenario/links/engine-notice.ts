@@ -1,0 +1,16 @@
+import type { Act } from '../../sim/aurora/intervention.ts';
+import { LAST_ENGINE_WITH_FAILOVER_BUGS } from '../../sim/aurora/settings/engine-version.ts';
+import { isInstanceId } from '../../sim/aurora/volume/topology.ts';
+import { isFault } from '../acts/acts.ts';
+import type { Run } from '../run.ts';
+
+export const OLDER_ENGINE_NOTICE =
+  'This run was made with an older version of the simulator, and keeps its bugs.';
+
+const mayCauseFailover = (act: Act): boolean =>
+  act.op === 'promote' || (isFault(act) && (!('target' in act) || isInstanceId(`${act.target}`)));
+
+/** True if the notice appears unasked. Every other older run has it in the scenario's settings. */
+export const needsEngineNotice = ({ scenario, interventions }: Run): boolean =>
+  scenario.config.engine <= LAST_ENGINE_WITH_FAILOVER_BUGS &&
+  interventions.some(({ act }) => mayCauseFailover(act));

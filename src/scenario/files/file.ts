@@ -26,7 +26,7 @@ import {
   MAX_UI_VALUE_LENGTH,
   scenarioMetadata,
 } from '../links/payload.ts';
-import { FILE_FORMAT, upgradeToCurrentVersion } from '../links/versions.ts';
+import { checkFormatVersion, FORMAT_VERSION } from '../links/versions.ts';
 import {
   findTimeLimitProblem,
   formatPosition,
@@ -116,7 +116,7 @@ export function serializeScenarioFile(
   const base = basePresetOf(scenario);
   const file: v.InferInput<typeof fileSchema> = {
     format: SCENARIO_FILE_FORMAT,
-    version: FILE_FORMAT.version,
+    version: FORMAT_VERSION,
     engine: scenario.config.engine,
     preset: base.id,
     ...optionalField('about', deepDiff(scenarioMetadata(base), scenarioMetadata(scenario))),
@@ -203,7 +203,7 @@ function decodeFirstLink(text: string): Result<DecodedLink> | null {
 function parseScenarioJson(text: string): Result<ParsedScenarioFile> {
   if (new TextEncoder().encode(text).length >= maxBytesToRead(text))
     return err('This file is too large to be a scenario.');
-  const current = parseAndUpgrade(text);
+  const current = parseFileJson(text);
   if (!current.ok) return current;
   const shape = validateWithSchema(fileSchema, current.value, 'The file');
   if (!shape.ok) return shape;
@@ -249,8 +249,8 @@ export function buildStandalonePage(
   return opened.ok ? ok(page) : opened;
 }
 
-/** Parses a scenario file's JSON and upgrades it to the current format version. */
-function parseAndUpgrade(text: string): Result<unknown> {
+/** Parses a scenario file's JSON and checks its format version. */
+function parseFileJson(text: string): Result<unknown> {
   const parsed = parseJsonFile(text, SCENARIO_FILE_FORMAT);
   if (!parsed.ok && text.includes(SCENARIO_FILE_FORMAT))
     return err(
@@ -262,5 +262,6 @@ function parseAndUpgrade(text: string): Result<unknown> {
       `This is not a scenario file: it must be JSON with "format": "${SCENARIO_FILE_FORMAT}".`,
     );
   }
-  return upgradeToCurrentVersion(FILE_FORMAT, Number(data['version']), data);
+  const version = checkFormatVersion('file', Number(data['version']));
+  return version.ok ? ok(data) : version;
 }

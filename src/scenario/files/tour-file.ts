@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { err, ok, type Result } from '../../sim/engine/result.ts';
-import { upgradeToCurrentVersion } from '../links/versions.ts';
-import { TOUR_FORMAT, type Tour } from '../tours/tour.ts';
+import { checkFormatVersion, FORMAT_VERSION } from '../links/versions.ts';
+import type { Tour } from '../tours/tour.ts';
 import { validateWithSchema } from '../validation.ts';
 import { parseJsonFile } from './lenient-json.ts';
 
@@ -20,7 +20,7 @@ export const namesTourFormat = (text: string): boolean =>
   new RegExp(String.raw`format[^\w\\]{1,99}${TOUR_FILE_FORMAT}`).test(text);
 
 export function serializeTourFile({ title, moments }: Tour): string {
-  const file = { format: TOUR_FILE_FORMAT, version: TOUR_FORMAT.version, title, moments };
+  const file = { format: TOUR_FILE_FORMAT, version: FORMAT_VERSION, title, moments };
   return `${JSON.stringify(file, null, 2)}\n`;
 }
 
@@ -31,9 +31,8 @@ export function parseTourFile(text: string): Result<Tour> {
     return err(
       `This tour file has invalid JSON at ${json.problem}. Check the commas and quotes there.`,
     );
-  const version = Number(Object(json.value).version);
-  const current = upgradeToCurrentVersion(TOUR_FORMAT, version, json.value);
-  const file = current.ok ? validateWithSchema(fileSchema, current.value, 'The tour') : current;
+  const version = checkFormatVersion('tour', Number(Object(json.value).version));
+  const file = version.ok ? validateWithSchema(fileSchema, json.value, 'The tour') : version;
   if (!file.ok) return file;
   const moments = [];
   for (const [index, each] of file.value.value.moments.entries()) {

@@ -1,21 +1,16 @@
 import { err, ok, type Result } from '../../sim/engine/result.ts';
 import { LINK_DAMAGED_MESSAGE, LINK_TRUNCATED_MESSAGE, unpackLinkText } from '../packing/pack.ts';
-import { LINK_FORMAT, upgradeToCurrentVersion } from './versions.ts';
+import { checkFormatVersion } from './versions.ts';
 
-/**
- * Unpacks a link body such as "v1.d.abc" and upgrades its payload to the current format version.
- * The payload is not validated.
- */
+/** Unpacks a link body such as "v1.d.abc". The payload is not validated. */
 export function decodePayload(body: string): Result<unknown> {
   const [, version, codec = '', characters = ''] =
     /^v(\d{1,6})\.([a-z])\.([\w-]*)$/.exec(body) ?? [];
   if (version === undefined) return err(diagnoseMalformedLink(body));
-  const current = upgradeToCurrentVersion(LINK_FORMAT, Number(version), null);
+  const current = checkFormatVersion('link', Number(version));
   if (!current.ok) return current;
   const text = unpackLinkText(codec, characters);
-  if (!text.ok) return text;
-  const value = parsePayloadJson(text.value);
-  return value.ok ? upgradeToCurrentVersion(LINK_FORMAT, Number(version), value.value) : value;
+  return text.ok ? parsePayloadJson(text.value) : text;
 }
 
 /**
@@ -24,8 +19,7 @@ export function decodePayload(body: string): Result<unknown> {
  */
 function diagnoseMalformedLink(body: string): string {
   const version = /^v(\d{1,6})\b/.exec(body)?.[1];
-  const versionCheck =
-    version === undefined ? null : upgradeToCurrentVersion(LINK_FORMAT, Number(version), null);
+  const versionCheck = version === undefined ? null : checkFormatVersion('link', Number(version));
   if (versionCheck !== null && !versionCheck.ok) return versionCheck.problem;
   return /^v(\d{1,6}(\.[a-z]?)?)?$/.test(body) ? LINK_TRUNCATED_MESSAGE : LINK_DAMAGED_MESSAGE;
 }

@@ -4,8 +4,8 @@
  * interventions. The fragment holds a format version, a codec ID, the packed payload and optional
  * playback parameters.
  *
- * `payload.ts` defines the JSON payload, `../packing` compresses it, `versions.ts` upgrades older
- * formats, and `extract-links.ts` recovers links that were escaped or wrapped in transit.
+ * `payload.ts` defines the JSON payload, `../packing` compresses it, and `extract-links.ts`
+ * recovers links that were escaped or wrapped in transit.
  */
 
 import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
@@ -28,7 +28,7 @@ import { endComparison, type Run } from '../run.ts';
 import { findLinkCandidates, MAX_LINK_TEXT_LENGTH } from './extract-links.ts';
 import { decodePayload } from './link-body.ts';
 import { basePresetOf, type LinkContent, parseLinkPayload, toLinkPayload } from './payload.ts';
-import { LINK_FORMAT } from './versions.ts';
+import { FORMAT_VERSION } from './versions.ts';
 
 export interface DecodedLink {
   readonly link: LinkContent;
@@ -78,7 +78,7 @@ export function encodeLink(link: LinkContent): string {
     packed = packLinkText(JSON.stringify(toLinkPayload(included)));
   }
   return [
-    `#v${LINK_FORMAT.version}.${packed}`,
+    `#v${FORMAT_VERSION}.${packed}`,
     ...(link.at === null ? [] : [`t=${formatPosition(link.at)}`]),
     ...(link.play ? ['play=1'] : []),
     ...(included === link ? [] : [PARTIAL_RUN_PARAM]),

@@ -5,7 +5,7 @@
  */
 import { strFromU8, strToU8 } from 'fflate';
 import { err, ok, type Result } from '../../sim/engine/result.ts';
-import { upgradeToCurrentVersion } from '../links/versions.ts';
+import { checkFormatVersion, FORMAT_VERSION } from '../links/versions.ts';
 import { fromBase64Url, toBase64Url } from '../packing/base64url.ts';
 import {
   LINK_DAMAGED_MESSAGE,
@@ -14,7 +14,7 @@ import {
   unpackLinkText,
 } from '../packing/pack.ts';
 import { TALK_BODY, TALK_FRAGMENT } from './talk.ts';
-import { findLimitProblem, TOUR_FORMAT, type Tour, type TourMoment } from './tour.ts';
+import { findLimitProblem, type Tour, type TourMoment } from './tour.ts';
 
 /** In the link of a run, `PAYLOAD_MARK` stands for the payload. */
 type PackedMoment = readonly [caption: string, link: string, payload?: unknown];
@@ -41,7 +41,7 @@ function packMoment({ link, caption }: TourMoment): PackedMoment {
 export function packTour({ title, moments }: Tour): string | null {
   const json = JSON.stringify([title, ...moments.map(packMoment)]);
   const packed = packLinkText(checksum(json) + json);
-  return packed && `${TOUR_FORMAT.version}.${packed}`;
+  return packed && `${FORMAT_VERSION}.${packed}`;
 }
 
 const isPackedMoment = (value: unknown): value is PackedMoment =>
@@ -68,7 +68,7 @@ function parsePackedJson(json: string): Result<Tour> {
 /** Reverses `packTour`. The moments' links are not validated. */
 export function unpackTour(body: string): Result<Tour> {
   if (/^\d*(\.[a-z]?\.?)?$/.test(body)) return err(LINK_TRUNCATED_MESSAGE);
-  const version = upgradeToCurrentVersion(TOUR_FORMAT, Number.parseInt(body, 10), null);
+  const version = checkFormatVersion('tour', Number.parseInt(body, 10));
   if (!version.ok) return version;
   const [, codec = '', characters = ''] = /^\d+\.([a-z])\.([\w-]+)$/.exec(body) ?? [];
   const text = unpackLinkText(codec, characters);

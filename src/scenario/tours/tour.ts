@@ -2,7 +2,6 @@
  * A tour is a title and a list of links with captions. `tour-link.ts` packs one into a single link,
  * and `../files/tour-file.ts` reads and writes it as JSON. docs/teaching.md describes both.
  */
-import { defineFormat } from '../links/versions.ts';
 
 export interface TourMoment {
   /** A URL fragment of this app, including the "#". */
@@ -15,8 +14,6 @@ export interface Tour {
   readonly title: string;
   readonly moments: readonly TourMoment[];
 }
-
-export const TOUR_FORMAT = defineFormat({ label: 'tour', version: 1, upgrades: [] });
 
 export const MAX_MOMENTS = 50;
 export const MAX_CAPTION_CHARACTERS = 500;

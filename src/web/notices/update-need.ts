@@ -2,14 +2,13 @@ import { validateTour } from '../../app/url/tour-route.ts';
 import { restoreScreenName } from '../../lessons/released/restore.ts';
 import { findLinkCandidates } from '../../scenario/links/extract-links.ts';
 import { decodePayload } from '../../scenario/links/link-body.ts';
-import { LINK_FORMAT } from '../../scenario/links/versions.ts';
-import { TOUR_FORMAT } from '../../scenario/tours/tour.ts';
+import { FORMAT_VERSION } from '../../scenario/links/versions.ts';
 import { unpackTour } from '../../scenario/tours/tour-link.ts';
 
 type UpdateNeed = 'certain' | 'possible' | null;
 
 function updateNeedOfTour(body: string): UpdateNeed {
-  if (Number.parseInt(body, 10) > TOUR_FORMAT.version) return 'certain';
+  if (Number.parseInt(body, 10) > FORMAT_VERSION) return 'certain';
   const tour = unpackTour(body);
   return tour.ok && !validateTour(tour.value).ok ? 'possible' : null;
 }
@@ -19,7 +18,7 @@ function updateNeedOfFragment(fragment: string): UpdateNeed {
   if (key === 'ch') return 'possible';
   if (key === 'q') return restoreScreenName(body) ? null : 'possible';
   if (key === 'tour') return updateNeedOfTour(body);
-  if (Number(/^v(\d{1,6})\b/.exec(body)?.[1]) > LINK_FORMAT.version) return 'certain';
+  if (Number(/^v(\d{1,6})\b/.exec(body)?.[1]) > FORMAT_VERSION) return 'certain';
   return decodePayload(body).ok ? 'possible' : null;
 }
 

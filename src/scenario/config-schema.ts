@@ -83,7 +83,7 @@ const FIELDS_SINCE_ENGINE_2 = {
   ),
 };
 
-export const FIELDS_SINCE_ENGINE_5 = {
+const FIELDS_SINCE_ENGINE_5 = {
   repairRoundUs: v.optional(clampedInteger(2_000, 10_000_000), defaults.repairRoundUs),
   vcpus: v.optional(clampedInteger(1, 128), defaults.vcpus),
   undoEntries: v.optional(clampedInteger(defaults.undoEntries, 1_024), defaults.undoEntries),

@@ -1,4 +1,3 @@
-import { FIELDS_SINCE_ENGINE_5 } from '../../scenario/config-schema.ts';
 import {
   namesScenarioFormat,
   parseScenarioFile,
@@ -15,7 +14,6 @@ import { interventionsUpTo, type Run } from '../../scenario/run.ts';
 import { type RawRun, validateRun } from '../../scenario/validate-run.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { RUN_LIMITS } from '../../sim/aurora/run-limits.ts';
-import { clusterSettingsOf } from '../../sim/aurora/settings/config.ts';
 import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
 import { err, ok, type Result } from '../../sim/engine/result.ts';
 import { endOfInstant, type Position } from '../../sim/engine/time.ts';
@@ -121,19 +119,11 @@ function toRawRun(source: { readonly [key: string]: unknown }): Result<RawRun> {
   });
 }
 
-/**
- * Separates the engine version from the rest of a configuration. A complete configuration without a
- * version is treated as engine version 2, because `run()` in that release did not return the
- * version.
- */
 function splitEngineVersion(config: unknown): Pick<RawRun, 'engineVersion' | 'changes'> {
-  if (!isRecord(config)) return { engineVersion: ENGINE_VERSION, changes: config ?? {} };
+  if (!isRecord(config) || typeof config['engine'] !== 'number')
+    return { engineVersion: ENGINE_VERSION, changes: config ?? {} };
   const { engine, ...changes } = config;
-  if (typeof engine === 'number') return { engineVersion: engine, changes };
-  const isComplete = Object.keys(clusterSettingsOf(DEFAULT_RUN.scenario.config)).every(
-    (name) => name in config || name in FIELDS_SINCE_ENGINE_5,
-  );
-  return { engineVersion: isComplete ? 2 : ENGINE_VERSION, changes: config };
+  return { engineVersion: engine, changes };
 }
 
 function toRawInterventions(input: readonly unknown[]): Result<RawRun['interventions']> {

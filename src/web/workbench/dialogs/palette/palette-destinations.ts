@@ -38,8 +38,6 @@ const chapterDestination = (chapter: Chapter): PaletteEntry => {
     description: question,
     keywords: [
       title,
-      // Earlier releases showed this number, so a reader's notes may still use it.
-      `chapter ${Number(id.slice(1))}`,
       ...(CHAPTER_KEYWORDS[id] ?? []),
       ...steps.map((step) => step.title),
     ],

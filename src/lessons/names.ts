@@ -95,5 +95,8 @@ export const isScreenName = (name: unknown): name is LessonName =>
   isOperationsScreen(name) ||
   isPracticeName(name);
 
+/** Opens the first screen with a run that never changes. */
+export const FIXED_RUN_FRAGMENT = '#q=copies';
+
 /** Opens the first screen with its 1 TB database. */
 export const TERABYTE_FRAGMENT = '#q=terabyte';

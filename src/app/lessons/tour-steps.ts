@@ -4,7 +4,7 @@
  * not hold the tour up.
  */
 
-import { isQuestionOneLink } from '../../lessons/released/restore.ts';
+import { questionAfterMoment } from '../../lessons/released/restore.ts';
 import { deepEqual } from '../../scenario/json-values.ts';
 import type { TourPlayer, TourState } from '../tours/tour-player.ts';
 import { previewLink } from '../url/screen-keys.ts';
@@ -19,11 +19,8 @@ interface TourStepDeps extends Pick<LessonDeps, 'store' | 'questions' | 'practic
 const linkAt = ({ tour, index }: TourState, offset = 0): string =>
   tour.moments[index + offset]?.link ?? '';
 
-/**
- * `#q=1` and `#q=copies` open the first screen, which asks nothing, so Forward leads to `quorum`.
- */
-const isBeforeFirstQuestion = (state: TourState, { store }: TourStepDeps): boolean =>
-  isQuestionOneLink(linkAt(state)) && store.getState().screen.kind === 'first';
+const questionAhead = (state: TourState, { store }: TourStepDeps) =>
+  store.getState().screen.kind === 'first' ? questionAfterMoment(linkAt(state)) : null;
 
 /**
  * True if Forward opens the solution of a practice problem. It does so only in presentation mode,
@@ -43,7 +40,7 @@ export function lessonTakesForward(deps: TourStepDeps): boolean {
   const { links, lessons, store, questions, practice } = deps;
   const state = links.tours.state.getState();
   if (!state || store.getState().course !== null) return false;
-  if (lessons.isOnSmallPlayer()) return isBeforeFirstQuestion(state, deps);
+  if (lessons.isOnSmallPlayer()) return questionAhead(state, deps) !== null;
   if (practice.current()?.step === 0) return startsSolution(state, deps);
   if (lessons.log.editor()?.state().step) return takesStepOfLog(state, deps);
   const progress = lessons.isAtFollowUp() ? 'under way' : lessons.progress();
@@ -69,7 +66,8 @@ export function stepLesson(deps: TourStepDeps, direction: 1 | -1): boolean {
   if (!state) return false;
   if (direction === -1) return stepBack(state, deps);
   if (!lessonTakesForward(deps)) return false;
-  if (!deps.lessons.isOnSmallPlayer()) return deps.lessons.next();
-  void deps.questions.open('quorum', true);
+  const question = deps.lessons.isOnSmallPlayer() && questionAhead(state, deps);
+  if (!question) return deps.lessons.next();
+  void deps.questions.open(question, true);
   return true;
 }

@@ -1,5 +1,4 @@
 import { describe, expect, it, vi } from 'vitest';
-import { LAST_QUESTION_NUMBER } from '../../lessons/released/restore.ts';
 import { DEFAULT_LINK, decodeLink, encodeLink } from '../../scenario/links/link.ts';
 import { createPausedTestApp, createTestApp } from '../app.testkit.ts';
 
@@ -347,7 +346,7 @@ describe('a URL that names a question', () => {
     expect(app.store.getState()).toMatchObject({ isSimpleView: true, linkProblem: null });
   });
 
-  it.each(['#q=nowhere', `#q=${LAST_QUESTION_NUMBER + 1}`, '#q=0', '#q=null'])(
+  it.each(['#q=nowhere', '#q=17', '#q=0', '#q=null'])(
     '%s is reported as unknown and stays in the address bar',
     async (hash) => {
       const { app, address, frames } = await createTestApp({ hash });

@@ -1,5 +1,4 @@
 import { expect, it } from 'vitest';
-import { LAST_QUESTION_NUMBER } from '../../lessons/released/restore.ts';
 import { DEFAULT_LINK, encodeLink } from '../../scenario/links/link.ts';
 import { formatRoute, parseRoute } from './route.ts';
 
@@ -21,7 +20,7 @@ it.each([
   expect(parseRoute(released)).toEqual(parseRoute(current));
 });
 
-it.each(['#v1.z.abc&ch=s05.count', '#ch=<b>', `#q=${LAST_QUESTION_NUMBER + 1}`])(
+it.each(['#v1.z.abc&ch=s05.count', '#ch=<b>', '#q=17'])(
   'rejects %s',
   (fragment) => {
     expect(parseRoute(fragment)?.kind).toBe('invalid');

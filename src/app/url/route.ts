@@ -1,6 +1,7 @@
 /** A route is the typed form of a URL fragment. docs/scenario.md describes the text form. */
 
 import {
+  FIXED_RUN_FRAGMENT,
   isLogScreen,
   isPracticeName,
   type LessonName,
@@ -10,10 +11,8 @@ import {
 import { restoreLinkKeys } from '../../lessons/released/link-keys.ts';
 import { hasPresentFlag } from '../../lessons/released/present-flag.ts';
 import {
-  isQuestionOneLink,
+  isQuestionOne,
   isRunOutdated,
-  LAST_QUESTION_NUMBER,
-  QUESTION_ONE_FRAGMENT,
   restoreScreenName,
   restoreStepName,
 } from '../../lessons/released/restore.ts';
@@ -81,7 +80,7 @@ export type Route =
       readonly isInTour?: true;
       /** Set for `TERABYTE_FRAGMENT`. */
       readonly isTerabyte?: true;
-      /** Set if the first screen opens with the run of its earliest address, which never changes. */
+      /** Set for `FIXED_RUN_FRAGMENT`. */
       readonly hasFixedRun?: true;
       /** The problem on a practice screen. */
       readonly practice?: PracticeAddress;
@@ -110,7 +109,7 @@ function parseQuestionRoute(name: string, fragment: string, text: string): Route
   const question = isHome || isTerabyte ? FIRST_SCREEN.lesson : restoreScreenName(name);
   const valid = name.startsWith('practice')
     ? `one of ${PRACTICE_NAMES.join(', ')}`
-    : `#q=1 through #q=${LAST_QUESTION_NUMBER}`;
+    : '#q=course for a list';
   if (!question) return invalidRoute(`There is no question “${name}”. Use ${valid}.`, text);
   const practice = isPracticeName(question) ? parsePracticeAddress(question, fragment) : null;
   if (practice?.ok === false) return invalidRoute(practice.problem, text);
@@ -120,7 +119,7 @@ function parseQuestionRoute(name: string, fragment: string, text: string): Route
     isPresenting: asksToPresent(text),
     ...(isHome && { isHome }),
     ...(isTerabyte && { isTerabyte }),
-    ...(isQuestionOneLink(`#q=${name}`) && { hasFixedRun: true }),
+    ...(isQuestionOne(name) && { hasFixedRun: true }),
     ...(practice && { practice: practice.value }),
     ...(isLogScreen(question) && { log: fragment.replace(/^[^&]*/, '') }),
   };
@@ -131,7 +130,7 @@ export function parseRunRoute(text: string, isSimple: boolean) {
   const decoded = decodeLink(text);
   if (!decoded.ok) return invalidRoute(decoded.problem, text);
   const { link, adjusted, madeWith } = decoded.value;
-  const { ui: keys, notice } = restoreLinkKeys(link.ui);
+  const { ui: keys, notice } = restoreLinkKeys(link.ui, link.run);
   const { q, ch, puzzle, list, view, step, ...ui } = keys;
   const screen = parseScreen(keys, isSimple);
   const isOutdated = isLessonScreen(screen) && isRunOutdated(link.ui, link.run);
@@ -163,7 +162,7 @@ function withinKeyLimit(ui: LinkUiSettings): LinkUiSettings {
 }
 
 function startFragment(route: Extract<Route, { kind: 'lesson' }>): string {
-  if (route.hasFixedRun) return QUESTION_ONE_FRAGMENT;
+  if (route.hasFixedRun) return FIXED_RUN_FRAGMENT;
   if (route.isTerabyte) return TERABYTE_FRAGMENT;
   return route.isHome ? HOME_FRAGMENT : questionFragment(route.screen.lesson);
 }

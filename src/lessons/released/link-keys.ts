@@ -1,6 +1,8 @@
 /** Translates the view settings in an earlier release's link. `restore.ts` translates its lesson. */
 
 import type { LinkUiSettings } from '../../scenario/links/payload.ts';
+import type { Run } from '../../scenario/run.ts';
+import { SANDBOX_SIM_US_PER_SECOND } from '../../scenario/six-copies-run.ts';
 
 /** Keys to set, or to remove with `undefined`. `notice` names a choice that no screen has any more. */
 interface Translation {
@@ -11,7 +13,7 @@ interface Translation {
 /** The charts of “All charts” whose subject Metrics' tracks show. */
 const CHARTS_WITH_TRACKS: readonly unknown[] = ['all', 'latency', 'lag'];
 
-const TRANSLATIONS: readonly ((ui: LinkUiSettings) => Translation | false)[] = [
+const TRANSLATIONS: readonly ((ui: LinkUiSettings, run: Run) => Translation | false)[] = [
   // Fleet (“Larger volumes”), up to 1.7. Its camera does not fit Cluster, and it ignored `open`.
   ({ view, fleet }) =>
     view === 'fleet' && {
@@ -36,13 +38,16 @@ const TRANSLATIONS: readonly ((ui: LinkUiSettings) => Translation | false)[] = [
   // A puzzle's hints had their own key.
   ({ hints, set }) =>
     typeof hints === 'number' && { keys: { hints: undefined, set: set ?? `${hints}` } },
+  // During a restart, release 1.0 stored its fast-forward rate, which the user did not choose.
+  ({ rate }, { scenario }) =>
+    rate === 25_000 && scenario.config.engine <= 8 && { keys: { rate: SANDBOX_SIM_US_PER_SECOND } },
   // Release 1.2 wrote `o` for a statement that was typed in “Try your own”.
   ({ step }) => typeof step === 'string' && { keys: { step: step.replace(/o(?=\d)/g, 's') } },
 ];
 
 /** Returns a link's settings in today's form. Those of today's links are unchanged. */
-export function restoreLinkKeys(stored: LinkUiSettings) {
-  const translations = TRANSLATIONS.flatMap((translate) => translate(stored) || []);
+export function restoreLinkKeys(stored: LinkUiSettings, run: Run) {
+  const translations = TRANSLATIONS.flatMap((translate) => translate(stored, run) || []);
   const merged: Translation['keys'] = Object.assign(
     { ...stored },
     ...translations.map(({ keys }) => keys),

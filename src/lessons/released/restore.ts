@@ -30,11 +30,6 @@ const NUMBERED_QUESTIONS = [
   'failover',
 ];
 
-export const LAST_QUESTION_NUMBER = NUMBERED_QUESTIONS.length;
-
-export const questionNumber = (name: LessonName): number | null =>
-  NUMBERED_QUESTIONS.indexOf(name) + 1 || null;
-
 /** The questions, chapters and steps that no longer exist, each with the lesson that covers its subject. */
 const SUCCESSORS = new Map<unknown, LessonName>([
   ['write', 'only-log'],
@@ -83,13 +78,12 @@ export const formerAnchors = (section: string): readonly string[] =>
     .map((former) => (isStepName(former) ? former.replace('.', '-') : `q-${former}`))
     .concat(FORMER_ANCHORS[section] ?? []);
 
-/** The address of question 1. It opens the first screen with the run that it was published with. */
-export const QUESTION_ONE_FRAGMENT = '#q=copies';
+/** True if `#q=` opens the first screen with the run that question 1 was published with. */
+export const isQuestionOne = (name: unknown): boolean => name === '1' || name === 'copies';
 
-export const isQuestionOneLink = (fragment: string): boolean =>
-  fragment === '#q=1' || fragment === QUESTION_ONE_FRAGMENT;
-
-const isQuestionOne = (name: unknown): boolean => name === '1' || name === 'copies';
+/** In a tour, question 1 asks what it asked when it was the first screen, after one more Forward. */
+export const questionAfterMoment = (link: string): LessonName | null =>
+  isQuestionOne(link.replace('#q=', '')) ? 'quorum' : null;
 
 const withoutNumber = (name: unknown): unknown =>
   NUMBERED_QUESTIONS.find((_, i) => `${i + 1}` === name) ?? name;

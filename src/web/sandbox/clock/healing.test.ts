@@ -107,13 +107,6 @@ it('a link from any phase has the usual rate, and shows the same caption', async
   }
 });
 
-it('an old link with the fast-forward rate returns to the usual rate', async () => {
-  const { player, wait } = await play(RESTART);
-  player.setRate(25_000);
-  wait(1);
-  expect(player.rateUs()).toBe(SANDBOX_SIM_US_PER_SECOND);
-});
-
 it('nothing is skipped while a failover needs the user, or once the page is hidden', async () => {
   const blocked = await play(['A1', 'B1', 'C1', 'W', 10]);
   expect(blocked.player.shownUs()).toBeLessThan(HOME_START_POSITION.timeUs + 10_000);

@@ -3,7 +3,6 @@
 import { advanceHealingHistory } from '../../../analysis/health/healing-history.ts';
 import { REPAIR_LABEL } from '../../../app/run/repair-settings.ts';
 import type { PacedPhase, RunPlayer } from '../../../app/run/run-player.ts';
-import { SANDBOX_SIM_US_PER_SECOND } from '../../../scenario/six-copies-run.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import { lastHeartbeatUsOf } from '../../../sim/aurora/control/failover/steps.ts';
 import { changesClusterStatus } from '../../../sim/aurora/narration/key-events.ts';
@@ -32,9 +31,6 @@ const SECONDS_BY_KEY: Readonly<Record<string, number>> = {
 const LONG_LAUNCH_US = seconds(10);
 /** Gossip takes milliseconds. If it is stuck, a long skip would start a repair unasked. */
 const TIMEOUT_US = { usual: seconds(60), gossip: seconds(2) };
-
-/** Links that version 1.0 made during a restart have this rate, which the user did not choose. */
-const OLD_FAST_FORWARD_RATE_US = 25_000;
 
 /** A time-lapse hides writes, so a repair among many nodes stops halfway to show that they go on. */
 const ONE_WRITE: NonNullable<PacedPhase['interlude']> = {
@@ -123,8 +119,6 @@ function watchForEnd(
 export function pacedPhase(player: RunPlayer, state: SandboxState): PacedPhase | null {
   const key = keyOf(state);
   if (!key) return null;
-  if (player.rateUs() === OLD_FAST_FORWARD_RATE_US && !player.isRateChosen())
-    player.setRate(SANDBOX_SIM_US_PER_SECOND);
   const endUs = earliestEndUs(player, state);
   const isLong =
     (key === 'creating' && endUs - state.view.timeUs > LONG_LAUNCH_US) || isRepairWait(state.wait);

@@ -5,8 +5,8 @@ import type { CapturedMoment } from '../../../app/tours/tour-draft.ts';
 import { fragmentOf } from '../../../app/url/fragment.ts';
 import { previewLink } from '../../../app/url/screen-keys.ts';
 import { parseMomentLink } from '../../../app/url/tour-route.ts';
+import { questionScreenTitle } from '../../../lessons/course/question-text.ts';
 import { storyPlace } from '../../../lessons/course/story-place.ts';
-import { questionNumber } from '../../../lessons/released/restore.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import { statusGroupId } from '../../../status/cluster/status-group.ts';
 import { isOutOfService, segmentStatus } from '../../../status/components/segments.ts';
@@ -28,7 +28,7 @@ function screenName(screen: RunScreen, isStepping: boolean): string | undefined 
   if (lesson === 'lose') return 'Lose a write';
   if (kind === 'log') return lesson === 'vdl' ? 'The VDL' : 'Your own log';
   if (kind !== 'question') return capitalize(kind);
-  return storyPlace(lesson)?.section ?? `Question ${questionNumber(lesson) ?? `“${lesson}”`}`;
+  return storyPlace(lesson)?.section ?? questionScreenTitle(lesson);
 }
 
 /** Names a moment's screen and its simulated time, as in "Log · 6.512 ms". */

@@ -14,7 +14,6 @@ import { INCIDENT_SUMMARIES } from '../../../../lessons/incidents/summaries.ts';
 import { type LessonName, PRACTICE_NAMES, PUZZLE_PREFIX } from '../../../../lessons/names.ts';
 import { PRACTICE_TITLES } from '../../../../lessons/practice/titles.ts';
 import { PUZZLES } from '../../../../lessons/puzzles/puzzles.ts';
-import { questionNumber } from '../../../../lessons/released/restore.ts';
 import type { PaletteEntry } from './palette-entries.ts';
 import { CHAPTER_KEYWORDS, GLOSSARY_KEYWORDS, QUESTION_KEYWORDS } from './palette-keywords.ts';
 
@@ -36,11 +35,7 @@ const chapterDestination = (chapter: Chapter): PaletteEntry => {
     name: questionScreenTitle(name) || title,
     category: categoryOf(name),
     description: question,
-    keywords: [
-      title,
-      ...(CHAPTER_KEYWORDS[id] ?? []),
-      ...steps.map((step) => step.title),
-    ],
+    keywords: [title, ...(CHAPTER_KEYWORDS[id] ?? []), ...steps.map((step) => step.title)],
     onSelect: ({ questions }) => void questions.open(name, true),
   };
 };
@@ -105,7 +100,7 @@ export const QUESTION_DESTINATIONS: readonly PaletteEntry[] = QUESTIONS.map(({ n
   category: categoryOf(name),
   keywords: [
     questionRowOf(name)?.question ?? name,
-    `question ${questionNumber(name) ?? name}`,
+    `question ${name}`,
     ...(QUESTION_KEYWORDS[name] ?? []),
   ],
   onSelect: openScreen(name),

@@ -44,8 +44,6 @@ it.each([
   ['Four of six', 'chapter s05'],
   ['3 of 6', 'chapter s05'],
   ['how many copies', 'question quorum'],
-  ['question 3', 'question page'],
-  ['chapter 5', 'chapter s05'],
   ['fail-over', 'word failover'],
   ['fail over', 'w fail-over'],
   ['failover time', 'question failover'],

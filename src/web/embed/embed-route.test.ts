@@ -56,6 +56,15 @@ describe('an embed’s link', () => {
     expect(open(tourFragment(SAMPLE_TOUR), heightPx).kind).toBe('tour');
   });
 
+  it('offers today’s lesson only where the link’s own would have played', () => {
+    const removed = momentLink(3_000, [], { q: 'zone' });
+    expect(open(removed)).toMatchObject({ kind: 'run', link: { offeredLesson: 'failures' } });
+    for (const embed of [open(removed, 480), open(`${removed}&show=picture`)]) {
+      expect(embed).toMatchObject({ kind: 'run', problems: [] });
+      expect(embed).not.toHaveProperty('link.offeredLesson');
+    }
+  });
+
   it('opens a tour that contains a lesson on the lesson player', () => {
     const fragment = tourFragment(SAMPLE_TOUR, 2);
     for (const flag of ['present', 'hall'])

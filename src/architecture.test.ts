@@ -182,7 +182,9 @@ const layers: Readonly<Record<string, Layer>> = {
   },
   // Code that executes runs may not load the SQL parser, so a saved run never depends on the
   // parser's version.
-  scenario: { imports: ['status/components', ...model, 'valibot', 'fflate', '@exodus/bytes'] },
+  scenario: {
+    imports: ['status/components', ...model, 'valibot', 'fflate', 'pbf', '@exodus/bytes'],
+  },
   sql: {
     imports: ['scenario', 'sim/database', 'sim/engine', 'valibot', 'd3-array', '@lezer/markdown'],
     lazy: [parser],

@@ -1,3 +1,4 @@
+import type { PbfWriter } from 'pbf';
 import type { InstancePlacement } from '../../sim/aurora/volume/topology.ts';
 import { compareNodeNames, isClient, zoneOfNode } from '../sequence/participants.ts';
 import {
@@ -7,7 +8,6 @@ import {
   TRACE_FIELD,
   TRACK_DESCRIPTOR_FIELD,
 } from './perfetto-schema.ts';
-import type { ProtobufWriter } from './protobuf.ts';
 
 interface Track {
   readonly uuid: number;
@@ -44,33 +44,41 @@ export class TrackRegistry {
   }
 
   /** Writes the descriptors of all tracks and their groups. `description` identifies the run. */
-  write(out: ProtobufWriter, description: string, placement: InstancePlacement): void {
+  write(out: PbfWriter, description: string, placement: InstancePlacement): void {
     const tracks = [...this.#tracks.values()].toSorted((a, b) => compareNodeNames(a.node, b.node));
     const groups = [...new Set(tracks.map(({ node }) => trackGroupName(node, placement)))];
     const uuidOf = (group: string): number => this.#tracks.size + 1 + groups.indexOf(group);
     for (const group of groups)
       writeTrackDescriptor(out, () => {
-        out.uint(TRACK_DESCRIPTOR_FIELD.uuid, uuidOf(group));
-        out.text(TRACK_DESCRIPTOR_FIELD.name, group);
-        out.text(TRACK_DESCRIPTOR_FIELD.description, description);
-        out.uint(TRACK_DESCRIPTOR_FIELD.childOrdering, CHILD_ORDERING_EXPLICIT);
+        out.writeVarintField(TRACK_DESCRIPTOR_FIELD.uuid, uuidOf(group));
+        out.writeStringField(TRACK_DESCRIPTOR_FIELD.name, group);
+        out.writeStringField(TRACK_DESCRIPTOR_FIELD.description, description);
+        out.writeVarintField(TRACK_DESCRIPTOR_FIELD.childOrdering, CHILD_ORDERING_EXPLICIT);
       });
     for (const [rank, { uuid, node, name, unit }] of tracks.entries())
       writeTrackDescriptor(out, () => {
-        out.uint(TRACK_DESCRIPTOR_FIELD.uuid, uuid);
-        out.text(TRACK_DESCRIPTOR_FIELD.name, name);
-        out.uint(TRACK_DESCRIPTOR_FIELD.parent, uuidOf(trackGroupName(node, placement)));
-        out.uint(TRACK_DESCRIPTOR_FIELD.rank, rank);
+        out.writeVarintField(TRACK_DESCRIPTOR_FIELD.uuid, uuid);
+        out.writeStringField(TRACK_DESCRIPTOR_FIELD.name, name);
+        out.writeVarintField(
+          TRACK_DESCRIPTOR_FIELD.parent,
+          uuidOf(trackGroupName(node, placement)),
+        );
+        out.writeVarintField(TRACK_DESCRIPTOR_FIELD.rank, rank);
         if (unit !== null)
-          out.message(TRACK_DESCRIPTOR_FIELD.counter, () =>
-            out.text(COUNTER_DESCRIPTOR_FIELD.unitName, unit),
-          );
+          out.writeMessage(TRACK_DESCRIPTOR_FIELD.counter, writeCounterDescriptor, unit);
       });
   }
 }
 
-const writeTrackDescriptor = (out: ProtobufWriter, write: () => void): void =>
-  out.message(TRACE_FIELD.packet, () => out.message(PACKET_FIELD.trackDescriptor, write));
+const writeCounterDescriptor = (unit: string, out: PbfWriter): void =>
+  out.writeStringField(COUNTER_DESCRIPTOR_FIELD.unitName, unit);
+
+const writeTrackDescriptor = (out: PbfWriter, write: () => void): void =>
+  out.writeMessage(
+    TRACE_FIELD.packet,
+    () => out.writeMessage(PACKET_FIELD.trackDescriptor, write, null),
+    null,
+  );
 
 function trackGroupName(node: string, placement: InstancePlacement): string {
   const zone = zoneOfNode(node, placement);

@@ -1,6 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { DemonstrationRunner } from '../demonstrations/demonstration.testkit.ts';
+import { parseScenarioFile } from '../files/file.ts';
+import { decodeRunFile } from '../files/run-file-text.ts';
+import { encodeLink } from '../links/link.ts';
 import { SAMPLE_LINK } from '../sequence/diagrams.testkit.ts';
 import {
   destinationHost,
@@ -9,12 +12,10 @@ import {
   terabyteRepair,
 } from './faulty-run.testkit.ts';
 import { buildPerfettoTrace } from './perfetto.ts';
-import { ProtobufWriter } from './protobuf.ts';
 import {
   type DecodedPerfettoTrace,
   type DecodedTrackEvent,
   decodePerfettoTrace,
-  decodeProtobufFields,
 } from './trace.testkit.ts';
 
 const traceOf = (runner: DemonstrationRunner): DecodedPerfettoTrace =>
@@ -40,6 +41,16 @@ function slicesOf({
 }
 
 describe('a Perfetto trace', () => {
+  it('reopens its run', () => {
+    const runner = new DemonstrationRunner('first-write').runToMs(2.1);
+    const { run } = runner;
+    const link = encodeLink({ run, at: { timeUs: 2_100, n: 0 }, play: false, title: '', ui: {} });
+    const file = decodeRunFile(buildPerfettoTrace(nodeEventsOf(runner), run, link));
+    expect(file.ok && parseScenarioFile(file.value)).toMatchObject({
+      value: { run, at: { timeUs: 2_100 } },
+    });
+  });
+
   it('has a track for each node, grouped by Availability Zone', () => {
     const { tracks } = traceOf(new DemonstrationRunner('first-write').runToMs(2.1));
     const groups = tracks.filter(({ parent }) => parent === 0);
@@ -116,27 +127,5 @@ describe('a Perfetto trace', () => {
     const instants = traceOf(runner).events.filter(({ type }) => type === 'instant');
     const positions = instants.map(({ track, atNs }) => `${track} ${atNs}`);
     expect(new Set(positions).size).toBe(positions.length);
-  });
-});
-
-describe('the protobuf writer', () => {
-  it('round-trips safe integers, strings and nested messages', () => {
-    const integers = fc.maxSafeNat();
-    const strings = fc.string({ unit: fc.constantFrom('a', 'µ', '–', '🙂') });
-    const property = fc.property(integers, integers, strings, (a, b, text) => {
-      const out = new ProtobufWriter();
-      out.uint(1, a);
-      out.message(60, () => {
-        out.fixed64(47, b);
-        out.message(2, () => out.text(23, text));
-      });
-      const [first, outer] = decodeProtobufFields(out.bytes);
-      expect(first).toEqual({ fieldNumber: 1, value: BigInt(a) });
-      const [fixed, inner] = decodeProtobufFields(outer?.value as Uint8Array);
-      expect([outer?.fieldNumber, fixed]).toEqual([60, { fieldNumber: 47, value: BigInt(b) }]);
-      const [written] = decodeProtobufFields(inner?.value as Uint8Array);
-      expect(new TextDecoder().decode(written?.value as Uint8Array)).toBe(text);
-    });
-    fc.assert(property);
   });
 });

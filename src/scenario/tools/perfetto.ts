@@ -1,3 +1,4 @@
+import { PbfWriter } from 'pbf';
 import type { Run } from '../run.ts';
 import type { NodeEvent } from './node-events.ts';
 import {
@@ -9,7 +10,6 @@ import {
 } from './perfetto-schema.ts';
 import { type TrackSlice, toLagSamples, toTrackSlices } from './perfetto-slices.ts';
 import { TrackRegistry } from './perfetto-tracks.ts';
-import { ProtobufWriter } from './protobuf.ts';
 
 /** An event on a Perfetto track, before serialization. */
 interface TrackEvent {
@@ -36,14 +36,14 @@ export function buildPerfettoTrace(
   // At equal timestamps, sort end events first so that the lane is free for the next slice.
   const isEnd = ({ type }: TrackEvent): number => Number(type === TRACK_EVENT_TYPE.end);
   entries.sort((a, b) => a.atNs - b.atNs || isEnd(b) - isEnd(a));
-  const out = new ProtobufWriter();
+  const out = new PbfWriter();
   tracks.write(
     out,
     `Redoscope: ${scenario.title}, seed ${seed}, all times simulated.${link === null ? '' : ` ${link}`}`,
     scenario.config,
   );
-  for (const entry of entries) writeTrackEvent(out, entry);
-  return out.bytes;
+  for (const entry of entries) out.writeMessage(TRACE_FIELD.packet, writePacket, entry);
+  return out.finish().slice();
 }
 
 /**
@@ -84,27 +84,27 @@ const counterEvents = (
 /** An arbitrary ID. Perfetto requires only that all packets from one producer share it. */
 const PACKET_SEQUENCE_ID = 1;
 
-const writeTrackEvent = (
-  out: ProtobufWriter,
-  { atNs, type, track, slice, value }: TrackEvent,
-): void =>
-  out.message(TRACE_FIELD.packet, () => {
-    out.uint(PACKET_FIELD.timestamp, atNs);
-    out.uint(PACKET_FIELD.sequence, PACKET_SEQUENCE_ID);
-    out.message(PACKET_FIELD.trackEvent, () => {
-      out.uint(TRACK_EVENT_FIELD.type, type);
-      out.uint(TRACK_EVENT_FIELD.track, track);
-      if (value !== undefined) out.uint(TRACK_EVENT_FIELD.value, value);
-      if (slice !== undefined) writeSliceDetails(out, slice);
-    });
-  });
+function writePacket(event: TrackEvent, out: PbfWriter): void {
+  out.writeVarintField(PACKET_FIELD.timestamp, event.atNs);
+  out.writeVarintField(PACKET_FIELD.sequence, PACKET_SEQUENCE_ID);
+  out.writeMessage(PACKET_FIELD.trackEvent, writeTrackEvent, event);
+}
 
-function writeSliceDetails(out: ProtobufWriter, { line, receivedId, sentIds }: TrackSlice): void {
-  out.text(TRACK_EVENT_FIELD.name, line.sentence);
-  out.message(TRACK_EVENT_FIELD.annotation, () => {
-    out.text(DEBUG_ANNOTATION_FIELD.name, 'why');
-    out.text(DEBUG_ANNOTATION_FIELD.text, line.why);
-  });
-  for (const message of sentIds) out.fixed64(TRACK_EVENT_FIELD.flow, message);
-  if (receivedId !== null) out.fixed64(TRACK_EVENT_FIELD.terminatingFlow, receivedId);
+function writeTrackEvent({ type, track, slice, value }: TrackEvent, out: PbfWriter): void {
+  out.writeVarintField(TRACK_EVENT_FIELD.type, type);
+  out.writeVarintField(TRACK_EVENT_FIELD.track, track);
+  if (value !== undefined) out.writeVarintField(TRACK_EVENT_FIELD.value, value);
+  if (slice !== undefined) writeSliceDetails(slice, out);
+}
+
+function writeReason(why: string, out: PbfWriter): void {
+  out.writeStringField(DEBUG_ANNOTATION_FIELD.name, 'why');
+  out.writeStringField(DEBUG_ANNOTATION_FIELD.text, why);
+}
+
+function writeSliceDetails({ line, receivedId, sentIds }: TrackSlice, out: PbfWriter): void {
+  out.writeStringField(TRACK_EVENT_FIELD.name, line.sentence);
+  out.writeMessage(TRACK_EVENT_FIELD.annotation, writeReason, line.why);
+  for (const message of sentIds) out.writeFixed64Field(TRACK_EVENT_FIELD.flow, message);
+  if (receivedId !== null) out.writeFixed64Field(TRACK_EVENT_FIELD.terminatingFlow, receivedId);
 }

@@ -10,7 +10,7 @@ interface ProtobufField {
 }
 
 /** Decodes a message's fields in order. Throws if the bytes are not a valid message. */
-export function decodeProtobufFields(bytes: Uint8Array): readonly ProtobufField[] {
+function decodeProtobufFields(bytes: Uint8Array): readonly ProtobufField[] {
   const fields: ProtobufField[] = [];
   let offset = 0;
   const varint = (): bigint => {

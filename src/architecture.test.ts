@@ -419,7 +419,16 @@ const layers: Readonly<Record<string, Layer>> = {
     imports: ['web/reference', 'web/sandbox', 'app', 'graphics/render', ...belowRender],
   },
   'node/package': {
-    imports: ['app', 'scenario', 'verify', 'sim/aurora', 'sim/engine', 'node:', 'vite'],
+    imports: [
+      'app',
+      'scenario',
+      'verify',
+      'sim/aurora',
+      'sim/database',
+      'sim/engine',
+      'node:',
+      'vite',
+    ],
   },
   'node/cli': {
     imports: [

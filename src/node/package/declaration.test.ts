@@ -1,14 +1,10 @@
 import { expect, it } from 'vitest';
-import { PROTOCOL_MUTATIONS } from '../../sim/aurora/settings/mutation-list.ts';
-import { INTEGER_MAX_VALUES } from '../../sim/database/statements/column-type.ts';
-import { generateDeclarationFile } from './declaration.testkit.ts';
+import { generatePackageDeclaration } from './declaration.ts';
 
-const oneOf = (names: readonly string[]): string => names.map((name) => `'${name}'`).join(' | ');
-
-it('the public types match the checked-in declaration file', async () => {
-  const declaration = generateDeclarationFile('src/node/package/redoscope.ts', {
-    MutationName: oneOf(PROTOCOL_MUTATIONS.map(({ id }) => id)),
-    IntegerKind: oneOf(Object.keys(INTEGER_MAX_VALUES)),
-  });
-  await expect(declaration).toMatchFileSnapshot('redoscope.d.ts');
+// e2e/package/package.spec.ts compiles the manual's examples against the packed file.
+it('declares the public types without importing any file', () => {
+  const declaration = generatePackageDeclaration();
+  expect(declaration).toContain('export declare function open(');
+  expect(declaration).toContain('export type Act =');
+  expect(declaration).not.toMatch(/^import |\bimport\(/m);
 });

@@ -1,10 +1,10 @@
-import { readFileSync } from 'node:fs';
 import { defineConfig, esmExternalRequirePlugin, type Plugin } from 'vite';
+import { generatePackageDeclaration } from './declaration.ts';
 
 const emitDeclarationPlugin: Plugin = {
   name: 'declaration',
   generateBundle() {
-    const source = readFileSync('src/node/package/redoscope.d.ts');
+    const source = generatePackageDeclaration();
     this.emitFile({ type: 'asset', fileName: 'redoscope.d.ts', source });
   },
 };

@@ -3,8 +3,8 @@
  * and returns a `Redoscope` handle that can seek, apply faults and inspect the cluster. Documented
  * in docs/package.md.
  *
- * `headless.ts` drives the web app's player without a UI. `declaration.test.ts` generates
- * `redoscope.d.ts` from the exports of this file.
+ * `headless.ts` drives the web app's player without a UI. Packing generates `redoscope.d.ts`
+ * from the exports of this file, with `declaration.ts`.
  */
 
 import {

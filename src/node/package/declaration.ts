@@ -5,6 +5,8 @@
 import { readFileSync } from 'node:fs';
 import { posix } from 'node:path';
 import { parseSync } from 'vite';
+import { PROTOCOL_MUTATIONS } from '../../sim/aurora/settings/mutation-list.ts';
+import { INTEGER_MAX_VALUES } from '../../sim/database/statements/column-type.ts';
 
 interface AstNode {
   readonly type: string;
@@ -152,7 +154,7 @@ class DeclarationCollector {
  * Returns the declaration file for the exports of `entry`. Types derived from values with `typeof`
  * cannot be copied, so `computed` must give the expanded text of each.
  */
-export function generateDeclarationFile(
+function generateDeclarationFile(
   entry: string,
   computed: Readonly<Record<string, string>>,
 ): string {
@@ -164,3 +166,12 @@ export function generateDeclarationFile(
   );
   return `${texts.join('\n\n')}\n\nexport {};\n`;
 }
+
+const oneOf = (names: readonly string[]): string => names.map((name) => `'${name}'`).join(' | ');
+
+/** Returns the text of the package's `redoscope.d.ts`. */
+export const generatePackageDeclaration = (): string =>
+  generateDeclarationFile('src/node/package/redoscope.ts', {
+    MutationName: oneOf(PROTOCOL_MUTATIONS.map(({ id }) => id)),
+    IntegerKind: oneOf(Object.keys(INTEGER_MAX_VALUES)),
+  });

@@ -10,7 +10,7 @@ import type { IndexedWrite, Milestone } from './indexed-write.ts';
 import { failedInstanceIn } from './write-progress.ts';
 
 /** A segment's acknowledgment of a redo record, as received by the writer. */
-export interface RecordAck {
+interface RecordAck {
   readonly segment: SegmentId;
   /** The segment's letter within its group. */
   readonly member: string;

@@ -1,7 +1,6 @@
 import type { DirtyLayers, DisplayItem, Rect, Scene } from '../scene/drawing/display-list.ts';
 import { overlaps } from '../scene/drawing/geometry.ts';
 import { isDeepEqual } from '../scene/drawing/same-items.ts';
-import type { CameraTransform } from './camera.ts';
 import { type CanvasContext, paintItems } from './canvas-painter.ts';
 import { changedItems, coveringRegions, itemBounds } from './damage.ts';
 import { createSpriteCache } from './sprites.ts';
@@ -57,8 +56,8 @@ export class LayerCompositor {
   /** The `front` layer on the screen. */
   #paintedFront: readonly DisplayItem[] = [];
   #isBackgroundCached = false;
-  /** Maps scene coordinates to canvas pixels. */
-  transform: CameraTransform = { k: 1, x: 0, y: 0 };
+  /** Canvas pixels per unit of the scene. */
+  pixelRatio = 1;
 
   constructor(screen: CanvasBuffer) {
     this.#screen = screen;
@@ -96,14 +95,14 @@ export class LayerCompositor {
    * through a fractional edge.
    */
   #toPixels({ x, y, w, h }: Rect): Rect {
-    const { k, x: left, y: top } = this.transform;
+    const k = this.pixelRatio;
     const { round } = Math;
-    return { x: round(left + x * k), y: round(top + y * k), w: round(w * k), h: round(h * k) };
+    return { x: round(x * k), y: round(y * k), w: round(w * k), h: round(h * k) };
   }
 
   /**
    * Paints all layers directly to the screen. Caching them would be wasted work, because a
-   * moving camera invalidates them on every frame.
+   * scrolling picture invalidates them on every frame.
    */
   #paintUncached(scene: Scene, isFullRepaint: boolean): void {
     this.#cachedActors = null;
@@ -133,8 +132,7 @@ export class LayerCompositor {
   }
 
   #paintItems({ context }: CanvasBuffer, items: readonly DisplayItem[]): void {
-    const { k, x, y } = this.transform;
-    context.setTransform(k, 0, 0, k, x, y);
+    context.setTransform(this.pixelRatio, 0, 0, this.pixelRatio, 0, 0);
     paintItems(context, items, this.#sprites);
   }
 

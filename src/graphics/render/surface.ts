@@ -4,7 +4,7 @@
  *
  * `CanvasSurface` is the on-screen entry point. Its `LayerCompositor` caches the static layers and
  * repaints only what changed, using `canvas-painter.ts`. `svg-painter.ts` and `png.ts` export the
- * same display lists as files, and `camera.ts` adds pan and zoom.
+ * same display lists as files.
  */
 import type { DirtyLayers, Scene } from '../scene/drawing/display-list.ts';
 import {
@@ -85,7 +85,7 @@ export function createCanvasSurface(container: HTMLElement): CanvasSurface {
       const pixelRatio = Math.min(maxPixelRatio(), (window.devicePixelRatio || 1) * cssScale);
       const width = Math.max(1, Math.round(widthPx * pixelRatio));
       const height = Math.max(1, Math.round(heightPx * pixelRatio));
-      layers.transform = { k: pixelRatio, x: 0, y: 0 };
+      layers.pixelRatio = pixelRatio;
       resizeCanvasBuffer(screen, width, height);
     },
     fontsChanged() {

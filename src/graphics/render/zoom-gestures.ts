@@ -1,7 +1,6 @@
 /**
  * The zoom and pan gestures of every picture, recognized by d3-zoom: Ctrl+wheel, a pinch and a drag.
- * A picture that scales as a whole uses them through `camera.ts`. A picture that keeps its own
- * scale and scroll position uses `listenForZoomSteps`.
+ * Each picture keeps its own scale and scroll position.
  */
 import { pointers, select } from 'd3-selection';
 import { type D3ZoomEvent, type ZoomBehavior, zoom, zoomIdentity } from 'd3-zoom';
@@ -36,8 +35,7 @@ export function isZoomGesture(event: Event, canDrag: boolean): boolean {
   return event.type !== 'dblclick' && canDrag && button === 0 && !ctrlKey;
 }
 
-/** Adds the gestures to an element, until `detachZoom` is called. */
-export function attachZoom(
+function attachZoom(
   element: HTMLElement,
   canDrag: (event: Event) => boolean,
 ): ZoomBehavior<HTMLElement, unknown> {
@@ -53,10 +51,6 @@ export function attachZoom(
     });
   select(element).call(behavior);
   return behavior;
-}
-
-export function detachZoom(element: HTMLElement): void {
-  select(element).on('.zoom .swipe', null);
 }
 
 /**
@@ -97,7 +91,7 @@ export function listenForZoomSteps(
   // A double tap is two clicks.
   select(element).on('dblclick.zoom', null);
   ignoreVerticalSwipes(element);
-  return () => detachZoom(element);
+  return () => void select(element).on('.zoom .swipe', null);
 }
 
 /**

@@ -83,7 +83,7 @@ export const WRITE_QUORUM_CHAPTER: Chapter = {
       intro: {
         headline: 'One commit is a small sample. Time 200 of them.',
         detail: 'The application will now write 400 times per second.',
-        subject: { parts: ['client'], label: 'about to write', phrase: 'The application' },
+        subject: { parts: ['client'], label: 'sends the writes', phrase: 'The application' },
       },
       group: 0,
       action: { label: 'Start the workload', acts: [steadyLoadAct(400)] },

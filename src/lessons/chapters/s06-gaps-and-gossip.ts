@@ -1,4 +1,5 @@
 import { NO_FAILURE_DETECTION } from '../../scenario/demonstrations/demonstration.ts';
+import { SLOTS } from '../../sim/aurora/volume/topology.ts';
 import { GAP_FILLED } from '../captions/library/gossip.ts';
 import type { Chapter } from './model/step.ts';
 import { dropNextMessageTo, insertOrder, steadyLoadAct } from './setup/lesson-acts.ts';
@@ -225,7 +226,7 @@ export const GAPS_AND_GOSSIP_CHAPTER: Chapter = {
       intro: {
         headline: 'Now lose 2% of all messages to and from storage.',
         detail:
-          'The application will write 400 times per second. Watch gaps open in the logs. Will commits wait for them?',
+          'The application will write 400 times per second. Each lost record leaves a gap in one of the logs. Will commits slow down?',
         subject: { parts: ['logs'], label: 'no gaps yet', phrase: 'the logs' },
       },
       group: 1,
@@ -238,8 +239,8 @@ export const GAPS_AND_GOSSIP_CHAPTER: Chapter = {
       outcome: {
         headline: '{commits} commits returned, and the median took only {median}.',
         detail:
-          'Gaps are routine: the segments found {gaps}, and gossip delivered records {filled} times.',
-        subject: { parts: ['logs'], label: 'gossip fills each gap', phrase: 'Gaps are routine' },
+          'Gaps are routine: the segments found {gaps}, and gossip delivered records {filled} times. These six logs have none left.',
+        subject: { parts: ['logs'], label: 'complete again', phrase: 'These six logs' },
         more: 'A record is durable once four of the six segments have it with no gap before it.',
       },
       placeholders: {
@@ -251,6 +252,7 @@ export const GAPS_AND_GOSSIP_CHAPTER: Chapter = {
       claims: [
         { noted: GAP_FOUND, times: 5 },
         { noted: GOSSIP_FILLED, times: 5 },
+        ...SLOTS.map((slot) => ({ check: 'gap', segment: `1/${slot}`, open: false }) as const),
         { quantile: 0.5, of: COMMIT_RETURNED, field: 'waitedUs', atMostUs: 2_000 },
       ],
       presenterNotes: 'In the workbench, try 10% loss, where commits do have to wait for gossip.',

@@ -5,7 +5,10 @@ import { idleClusterOpening, openingAfterActs } from './setup/openings.ts';
 
 const GROUPS = [0, 1, 2, 3];
 const COMMIT_RETURNED = { type: 'commit-returned' } as const;
-const ALL_SEGMENTS = { show: ['all nodes', 'all segments'] } as const;
+const ALL_SEGMENTS = {
+  show: ['all nodes', 'all segments'],
+  hide: ['lsns', 'durable line', 'write parts', 'values'],
+} as const;
 
 export const ZONE_FAILURE_CHAPTER: Chapter = {
   id: 's09',

@@ -3,7 +3,7 @@ import { type ComponentStatus, defineStatusTable } from './component-status.ts';
 import { findHostView, isUp } from './nodes.ts';
 
 /** The statuses of a segment, in priority order. The first one that applies is shown. */
-export const SEGMENT_STATUSES = defineStatusTable({
+const SEGMENT_STATUSES = defineStatusTable({
   replaced: ['ban', 'healthy', 'replaced'],
   down: ['cross', 'fail', 'down'],
   empty: ['ban', 'fail', 'empty'],

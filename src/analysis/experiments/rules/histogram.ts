@@ -53,25 +53,3 @@ export const histogramEntries = (
   [...histogram]
     .toSorted(([a], [b]) => a - b)
     .map(([bucket, count]) => [bucketMidpoint(bucket), count]);
-
-/**
- * Returns the quantile at each of `levels` (0 to 1), with a relative error of at most 1/60. Returns
- * null if the histogram is empty.
- */
-export function histogramQuantiles(
-  histogram: Histogram,
-  levels: readonly number[],
-): readonly number[] | null {
-  const total = histogramValueCount(histogram);
-  if (total === 0) return null;
-  const values = histogramEntries(histogram);
-  return levels.map((level) => {
-    let below = 0;
-    const rank = level * total;
-    const found = values.find(([, count]) => {
-      below += count;
-      return below >= rank;
-    });
-    return (found ?? values.at(-1) ?? [0])[0];
-  });
-}

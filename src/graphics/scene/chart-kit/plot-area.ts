@@ -1,6 +1,6 @@
 /**
- * The kit that the charts of Metrics, the Lab and the incidents share. A chart creates a `PlotArea`,
- * chooses its ticks (`ticks.ts`), and draws its axes (`axes.ts`) and its series (`marks.ts`).
+ * The kit that the charts of the Lab, the incidents and a failover share. A chart creates a `PlotArea`,
+ * chooses its ticks (`ticks.ts`), and draws its axes (`axes.ts`).
  */
 import { type ScaleContinuousNumeric, scaleLinear } from 'd3-scale';
 import type { Rect } from '../drawing/display-list.ts';

@@ -12,7 +12,7 @@ export interface Axis {
  * Returns the smallest round step (1, 2 or 5 times a power of ten) that divides `length` into at
  * most `maxTicks` intervals.
  */
-export function niceTickStep(length: number, maxTicks: number): number {
+function niceTickStep(length: number, maxTicks: number): number {
   const unit = 10 ** Math.floor(Math.log10(Math.max(length, 1e-6) / maxTicks));
   return unit * ([1, 2, 5].find((each) => length / (each * unit) <= maxTicks) ?? 10);
 }

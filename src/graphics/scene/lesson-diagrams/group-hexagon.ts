@@ -75,7 +75,7 @@ export function drawHexagonPath(
 }
 
 /** Draws sectors that have the same appearance. */
-export function drawSectors(pen: Pen, hexagon: Hexagon, sectors: readonly SegmentSector[]): void {
+function drawSectors(pen: Pen, hexagon: Hexagon, sectors: readonly SegmentSector[]): void {
   const { colors } = pen;
   const { appearance = 'empty', owner } = sectors[0] ?? {};
   const { text, ...style } = sectorStyles(colors)[appearance];

@@ -1,7 +1,6 @@
 import type { WriteMilestone } from '../../../app/selectors/milestone-position.ts';
 import type { EntityRef } from '../../../app/store/app-store.ts';
 import type { Action, ActionProvider } from '../../../scenario/acts/act-definition.ts';
-import { ACTION_PROVIDERS } from '../../../scenario/acts/acts.ts';
 import { clickActionFor } from '../../../scenario/acts/click-action.ts';
 import {
   togglePartitionAction,
@@ -60,16 +59,6 @@ const ISOLATION_ACTIONS = {
   isolate: togglePartitionAction,
   'isolate-zone': toggleZonePartitionAction,
 } as const;
-
-/**
- * Returns the action `actionId` for entity `id`, or null if the action is unknown or does not
- * apply.
- */
-export function findMenuAction(view: ClusterView, actionId: string, id: string): MenuAction | null {
-  const provider = ACTION_PROVIDERS.find((each) => each.id === actionId);
-  const action = provider?.action(view, id);
-  return provider && action ? toMenuAction(provider, action) : null;
-}
 
 /**
  * Returns the action for the power button of a node, instance or AZ. It does the same as a click on

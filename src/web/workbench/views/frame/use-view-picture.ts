@@ -1,18 +1,15 @@
 import { type RefObject, useLayoutEffect, useRef, useState } from 'react';
 import type { PictureHost } from '../../../../graphics/host/picture-host.ts';
-import type { Camera, CameraTransform } from '../../../../graphics/render/camera.ts';
 import {
   describedScene,
   type HitTarget,
   hitTargetAt,
   type Picture,
-  type PictureSize,
   type Viewport,
 } from '../../../../graphics/scene/drawing/picture.ts';
 import { usePage } from '../../../kit/hooks/page.ts';
 import { useViewExport } from '../../../kit/hooks/use-view-export.ts';
 import { usePictureHost } from '../../../screen/use-picture-host.ts';
-import { IDENTITY_TRANSFORM, useCamera } from '../../hooks/use-camera.ts';
 import { useApplyAct } from '../../hooks/use-run-action.ts';
 import { findDirtyLayers } from './dirty-layers.ts';
 
@@ -20,8 +17,8 @@ import { findDirtyLayers } from './dirty-layers.ts';
 export interface ViewDrawingProps<P extends Picture> {
   /** The picture's accessible name. */
   readonly label: string;
-  /** Draws the current state, applying the camera transform if the view can be zoomed. */
-  draw(viewport: Viewport, transform: CameraTransform): P;
+  /** Draws the current state. */
+  draw(viewport: Viewport): P;
   /** Draws the picture for export, if that shows more than the on-screen version. */
   print?(viewport: Viewport): Picture;
   /**
@@ -31,12 +28,6 @@ export interface ViewDrawingProps<P extends Picture> {
   isReady?(): boolean;
   /** Returns a value that changes whenever the picture must be redrawn without a React render. */
   revision?(): unknown;
-  /**
-   * Returns the maximum zoom factor for the viewport. If omitted, camera zoom and pan are disabled.
-   */
-  maxZoom?(viewport: PictureSize): number;
-  /** A ref that receives the camera once it has been created. */
-  readonly camera?: RefObject<Camera | null>;
   /**
    * Called when a hit target is clicked. Return true to prevent the default behavior of selecting
    * its entity.
@@ -48,7 +39,6 @@ export interface ViewDrawingProps<P extends Picture> {
 export interface HostedPicture<P extends Picture> {
   host: PictureHost<HitTarget> | null;
   picture: P | null;
-  transform: CameraTransform;
   /** Called after the picture is redrawn for a reason other than the run advancing. */
   onRedraw(): void;
 }
@@ -68,7 +58,6 @@ export function useViewPicture<P extends Picture>(
   const [hosted] = useState<HostedPicture<P>>({
     host: null,
     picture: null,
-    transform: IDENTITY_TRANSFORM,
     onRedraw() {},
   });
   const shown = usePictureHost(frame, (hitTarget) => {
@@ -94,23 +83,11 @@ export function useViewPicture<P extends Picture>(
       revision = nextRevision;
     });
   });
-  const frameRequest = useRef(0);
-  useCamera(frame, {
-    viewport: size,
-    maxZoom: (size && drawing.maxZoom?.(size)) ?? null,
-    cameraRef: drawing.camera,
-    // Redraw with the new transform, at most once per animation frame.
-    onTransform(transform) {
-      hosted.transform = transform;
-      cancelAnimationFrame(frameRequest.current);
-      frameRequest.current = requestAnimationFrame(() => paint(hosted, latest.current));
-    },
-  });
   useViewExport(
     (theme) => {
       if (!hosted.host || !hosted.picture) return null;
       const { draw, print = draw } = latest.current;
-      return describedScene(print({ ...hosted.host.viewport, theme }, hosted.transform));
+      return describedScene(print({ ...hosted.host.viewport, theme }));
     },
     () => latest.current.isReady?.() ?? true,
   );
@@ -122,7 +99,7 @@ function paint<P extends Picture>(
   { draw, label }: ViewDrawingProps<P>,
 ): void {
   hosted.host?.show((viewport) => {
-    const picture = draw(viewport, hosted.transform);
+    const picture = draw(viewport);
     const dirty = hosted.picture && findDirtyLayers(hosted.picture.scene, picture.scene);
     hosted.picture = picture;
     // Only targets with an action get a DOM button. The other marks are too numerous, and are

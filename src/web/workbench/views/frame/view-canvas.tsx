@@ -26,7 +26,6 @@ import { usePage, useRunSummary } from '../../../kit/hooks/page.ts';
 import { hasBrowserModifier } from '../../../kit/modifiers.ts';
 import { useHorizontalPanZoom, usePointerDownOutside } from './gestures.ts';
 import { caveatsDrawnIn, usePictureCaveats } from './picture-caveats.ts';
-import { type TimeReading, usePictureRole } from './use-picture-role.ts';
 import { type HostedPicture, useViewPicture, type ViewDrawingProps } from './use-view-picture.ts';
 import styles from './view-canvas.module.css';
 
@@ -35,8 +34,6 @@ interface ViewCanvasProps<P extends Picture> extends ViewDrawingProps<P> {
   readonly hint: string;
   /** A description of the element under the keyboard cursor, or null if there is none. */
   readonly readout: string | null;
-  /** Makes the picture a slider, if its keys move only through time. */
-  readonly slider?: TimeReading;
   /** Handles a key press on the picture. Returns true if the key was handled. */
   onKey(event: KeyboardEvent, picture: P): boolean;
   /** Called when the hovered target changes, with null if nothing is hovered. */
@@ -100,17 +97,15 @@ export function ViewCanvas<P extends Picture>(props: ViewCanvasProps<P>) {
     if (props.onKey(event, hosted.picture)) event.preventDefault();
   };
   const readout = hovered?.name ?? props.readout;
-  const { slider } = props;
-  const role = usePictureRole(frame, props.label, slider);
   return (
     <div className={styles['picture']}>
       <div
         ref={frame}
         className={styles['frame']}
         data-pans={onPanZoom !== undefined}
-        {...role}
-        // A slider's value already says what the readout does.
-        aria-describedby={slider && readout !== null ? undefined : 'view-readout'}
+        role="group"
+        aria-label={props.label}
+        aria-describedby="view-readout"
         data-keys="stage"
         tabIndex={0}
         onKeyDown={onKey}
@@ -128,7 +123,7 @@ export function ViewCanvas<P extends Picture>(props: ViewCanvasProps<P>) {
       <p
         className={styles['readout']}
         id="view-readout"
-        aria-live={hovered || slider ? 'off' : 'polite'}
+        aria-live={hovered ? 'off' : 'polite'}
         data-low={(hovered && hosted.picture && hidesTarget(hovered, hosted.picture)) || undefined}
         data-hint={readout === null || undefined}
       >

@@ -1,4 +1,4 @@
-import { useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { type CostEstimate, createCostEstimator } from '../../../../app/selectors/cost-estimate.ts';
 import { formatShortDuration } from '../../../../graphics/scene/drawing/quantity-text.ts';
 import {
@@ -24,8 +24,14 @@ const REFRESH_MS = 500;
 export function Bill() {
   const { store } = usePage();
   const open = useAppState((state) => state.billOpen);
+  const element = useRef<HTMLDetailsElement>(null);
+  // In a low window, the tracks leave no space below them.
+  useEffect(() => {
+    if (open) element.current?.scrollIntoView({ block: 'nearest' });
+  }, [open]);
   return (
     <details
+      ref={element}
       className={styles['bill']}
       open={open}
       onToggle={({ currentTarget }) => store.getState().setBillOpen(currentTarget.open)}

@@ -14,7 +14,6 @@ import type { AxisDrawing } from '../../../../sandbox/strip/shared-axis.ts';
 import { entryLabel } from '../../../../sandbox/strip/strip-text.ts';
 import { readableTime } from '../../../hooks/use-account.ts';
 import { useThrottledSummary } from '../../../hooks/use-throttled-summary.ts';
-import { usePictureRole } from '../../frame/use-picture-role.ts';
 import { useViewPicture } from '../../frame/use-view-picture.ts';
 import canvasStyles from '../../frame/view-canvas.module.css';
 import { ViewPlaceholder } from '../../frame/view-placeholder.tsx';
@@ -24,6 +23,7 @@ import styles from './tracks.module.css';
 import { TracksPanel } from './tracks-panel.tsx';
 import { useAxisDrawing, useAxisPlace } from './use-axis.ts';
 import { useCursor } from './use-cursor.ts';
+import { useSliderRole } from './use-slider-role.ts';
 
 const KEYBOARD_HINT =
   'Arrow keys move between commits, and Page Up and Page Down between changes. Enter jumps to that time.';
@@ -41,7 +41,6 @@ export function TracksView() {
       ) : (
         <ViewPlaceholder />
       )}
-      <Bill />
       <TracksPanel account={account ?? null} />
     </>
   );
@@ -91,7 +90,7 @@ function TracksCanvas({
   const moment = readMoment(account, cursor?.timeUs ?? playheadUs, cursor?.commit);
   const selected = useSelectedCommit(account);
   const label = 'Metrics: the whole run';
-  const role = usePictureRole(frame, label, {
+  const role = useSliderRole(frame, label, {
     timeUs: moment.timeUs,
     untilUs: account.untilUs,
     text: describeMoment(moment),
@@ -129,6 +128,7 @@ function TracksCanvas({
         <p className="visually-hidden">{tracks.description}</p>
         <Playhead {...place} />
       </div>
+      <Bill />
     </div>
   );
 }

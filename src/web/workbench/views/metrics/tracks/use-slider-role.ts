@@ -1,10 +1,10 @@
 import { type HTMLAttributes, type RefObject, useRef } from 'react';
-import type { Micros } from '../../../../sim/engine/time.ts';
-import { holdsSpokenValue } from '../../../frame/playback-controls.ts';
-import { usePage } from '../../../kit/hooks/page.ts';
+import type { Micros } from '../../../../../sim/engine/time.ts';
+import { holdsSpokenValue } from '../../../../frame/playback-controls.ts';
+import { usePage } from '../../../../kit/hooks/page.ts';
 
 /** The moment that a picture's cursor reads, or the playhead's if there is no cursor. */
-export interface TimeReading {
+interface TimeReading {
   readonly timeUs: Micros;
   readonly untilUs: Micros;
   readonly text: string;
@@ -12,19 +12,18 @@ export interface TimeReading {
 }
 
 /**
- * Returns a picture's ARIA attributes. With a `reading` it is a slider, to which a screen reader passes
- * the arrow keys. A slider's children are not read, so its description must stand beside it.
+ * Returns the ARIA attributes that make a picture a slider, to which a screen reader passes the
+ * arrow keys. A slider's children are not read, so its description must stand beside it.
  */
-export function usePictureRole(
+export function useSliderRole(
   frame: RefObject<HTMLElement | null>,
   label: string,
-  reading: TimeReading | undefined,
+  reading: TimeReading,
 ): HTMLAttributes<HTMLElement> {
   const { player } = usePage();
   const spoken = useRef(reading);
-  if (reading?.hasCursor || !frame.current || !holdsSpokenValue(frame.current, player))
+  if (reading.hasCursor || !frame.current || !holdsSpokenValue(frame.current, player))
     spoken.current = reading;
-  if (!spoken.current) return { role: 'group', 'aria-label': label };
   const { timeUs, untilUs, text } = spoken.current;
   return {
     role: 'slider',

@@ -179,7 +179,7 @@ const MISCONCEPTION_CHECKS: readonly (readonly [
     async (page) => {
       await openView(page, 'Compare');
       await page.keyboard.press('Shift+T');
-      await expect(page.getByRole('main')).toContainText(/\d\sK?B/);
+      await expect(page.getByRole('row', { name: /^Sent per commit [\d.]+\sK?B/ })).toBeVisible();
       await page.keyboard.press('Shift+T');
       await openView(page, 'Cluster');
     },

@@ -246,14 +246,11 @@ test('exporting all views skips empty views and reports them', async ({ page }) 
   test.slow();
   await openWarmedUpRun(page);
   await openRun(page, 'quiet');
-  // The tracks always have the copies to show, but the charts need a commit.
-  await viewTab(page, 'Metrics').click();
-  await page.getByRole('button', { name: 'All charts' }).click();
   await openTab(page, 'Picture');
   await choose(page, 'Export', `all ${VIEW_TABS.length} views`);
   const names = Object.keys(unzipSync(await downloadFile(page, 'SVG')));
-  expect(names).not.toContain('5-metrics.svg');
-  await expect(page.getByText(/Empty views were skipped: .*Metrics/).first()).toBeVisible();
+  expect(names).not.toContain('5-compare.svg');
+  await expect(page.getByText(/Empty views were skipped: .*Compare/).first()).toBeVisible();
 });
 
 test('a shared link opens paused in another browser, with the same time, view and state', async ({

@@ -33,10 +33,13 @@ async function openViews(page: Page): Promise<void> {
   await openPage(page);
   await seek(page, 20_000);
   expect((await readState(page)).counters.commits).toBeGreaterThan(3);
-  for (const name of ['Log', 'Space-time', 'Metrics', 'Cluster']) {
+  for (const name of ['Log', 'Space-time', 'Metrics', 'Lab', 'Cluster']) {
     await chooseView(page, name);
     await expect(page.getByRole('tabpanel').first()).toBeVisible();
     await expect(page.getByText('could not be shown')).toHaveCount(0);
+    // The Lab's experiments run in workers.
+    if (name === 'Lab')
+      await expect(page.getByText(/^([1-9]\d* of \d+ runs|Simulated: [1-9])/)).toBeVisible();
   }
 }
 

@@ -6,6 +6,7 @@ import type { ActorId } from '../../sim/engine/effect.ts';
 import { endOfInstant } from '../../sim/engine/time.ts';
 import { findNodeOrInstance } from '../../status/components/nodes.ts';
 import { isPausedOrWaiting, playUntilReply } from '../replies/play-until-reply.ts';
+import { expectsReply } from '../replies/reply-tracker.ts';
 import { afterSeek } from '../run/after-seek.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { findSegment } from '../selectors/segments.ts';
@@ -69,13 +70,15 @@ export function performActWithToast(player: RunPlayer, store: AppStore, act: Act
 function applyWithToast(player: RunPlayer, store: AppStore, act: Act): void {
   const { toast } = store.getState();
   const [branchBefore, run] = [player.branches()[0], player.run()];
-  const wasPaused = isPausedOrWaiting(player);
+  const [wasPaused, wasAsOpened] = [isPausedOrWaiting(player), player.isAsOpened()];
   let message = '';
   player.batch(() => {
     message = player.intervene(act);
     if (player.run() === run) return;
     if (wasPaused) playUntilReply(player, store, act);
     flushImmediateEvents(player);
+    if (wasAsOpened && !expectsReply(act) && captionAnswers(store.getState(), act))
+      player.autoplay();
   });
   if (player.run() === run) {
     toast(message, { tone: 'problem' });

@@ -93,6 +93,8 @@ export class TimelinePlayer implements RunPlayer {
   #hasStepped = false;
   #isSlicing = true;
   #lastJump: Jump = {};
+  /** The jump that opened the run, until the reader plays or pauses. */
+  #opening: Jump | null = null;
 
   constructor(deps: PlayerDeps, run: Run) {
     this.#deps = deps;
@@ -205,7 +207,7 @@ export class TimelinePlayer implements RunPlayer {
       // This throws if the run cannot be built, which leaves the previous run in place.
       this.#playhead.openRun(run);
       this.#history = createRunHistory(run, lockedActs);
-      this.#lastJump = { openedAt: at };
+      this.#lastJump = this.#opening = { openedAt: at };
       this.#playback.onRunOpened(run, at, endUs);
       this.#startTask(this.#playhead.seek(at));
     });
@@ -232,7 +234,18 @@ export class TimelinePlayer implements RunPlayer {
     openRun();
     // If the player is still at the end of a scripted run, `openRun` did not switch runs, so do not
     // start playback.
-    if (!keepPlaying || this.#fault !== null || this.isAtScriptEnd()) return;
+    if (keepPlaying && !this.isAtScriptEnd()) this.#playAfterTask();
+  }
+
+  isAsOpened = (): boolean => this.#opening === this.#lastJump;
+
+  autoplay(): void {
+    if (!this.#deps.reducedMotion()) this.#playAfterTask();
+  }
+
+  #playAfterTask(): void {
+    if (this.#fault !== null) return;
+    this.#opening = null;
     this.#runGuarded(() => {
       if (this.#tasks.busy) this.#tasks.playWhenDone();
       else this.#chart.send({ type: 'PLAY' });
@@ -308,6 +321,7 @@ export class TimelinePlayer implements RunPlayer {
   lastJump = (): Jump => this.#lastJump;
 
   play(): void {
+    this.#opening = null;
     this.#hasStepped = false;
     this.#suspendedAtUs = null;
     this.#runGuarded(() => {
@@ -346,6 +360,7 @@ export class TimelinePlayer implements RunPlayer {
 
   pause(): void {
     this.#pauses.emit('pause');
+    this.#opening = null;
     this.#suspendedAtUs = null;
     this.#pause();
   }

@@ -187,6 +187,11 @@ export interface RunPlayer {
   /** True if the run has as many acts as a link can hold, so that a new one is refused. */
   isAtActLimit(): boolean;
 
+  /** True until the reader plays, pauses, moves or changes a run that has been opened. */
+  isAsOpened(): boolean;
+  /** Plays once any seek has arrived, unless motion is reduced. */
+  autoplay(): void;
+
   /** Paces free playback by phases, and slows it between them, until it is called with null. */
   paceBy(source: PhaseSource | null, slowMotion?: SlowMotionSource): void;
   /** False if the phase would play at the plain rate, for example because its skip was stopped. */

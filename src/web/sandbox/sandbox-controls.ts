@@ -28,6 +28,7 @@ interface PageState {
   readonly notice: NoticeState;
   readonly loader: DetailsLoader;
   readonly account: AccountScreens | null;
+  isInTour(): boolean;
   pickedGroup(): GroupId | null;
   screen(): SandboxScreen;
 }
@@ -97,10 +98,16 @@ export class SandboxControls {
   }
 
   async act(act: Act): Promise<void> {
-    const { stepper } = this.#handle;
+    const { player, stepper } = this.#handle;
     if (stepper.isActive()) return this.#actWhileStepping(act);
     if (isDropAct(act)) return this.#dropAndFollow(act);
-    this.#execute(act);
+    // A pause that the reader did not choose would hide what comes of the act.
+    const plays =
+      player.isAsOpened() ||
+      stepper.replay ||
+      this.#page.isInTour() ||
+      this.#page.screen().isSummary;
+    if (this.#execute(act) && plays) player.autoplay();
   }
 
   /** Returns false, after saying why, if the player refuses the act. */

@@ -213,6 +213,7 @@ export class SandboxPage {
       hasAccount,
       group: this.choices.picked.value,
       isHome,
+      isInTour: !!this.bar.root.hidden,
       isTouch,
       hasTools: !!this.#tools,
     });

@@ -54,6 +54,8 @@ export interface PresenterOptions {
   readonly hasTools?: boolean;
   /** False in an embed, a tour and a video, which never sum up their run. */
   readonly hasAccount?: boolean;
+  /** True while a tour's controls replace the page's own. */
+  readonly isInTour?: boolean;
   readonly isTouch: boolean;
   /** True in a video, which shows playback although it seeks a paused player to each frame. */
   readonly showsPlayback?: boolean;
@@ -155,6 +157,8 @@ export class SandboxPresenter {
     if (needsDetails || needsThemSoon) void this.loader.load();
     return !needsDetails;
   }
+
+  isInTour = (): boolean => !!this.#options.isInTour;
 
   #hasTiles = (): boolean => hasTiles(this.#handle.player.run().scenario.config);
 

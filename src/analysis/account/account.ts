@@ -4,7 +4,7 @@
  */
 import type { Micros, Position } from '../../sim/engine/time.ts';
 import type { Caption } from '../../text/caption.ts';
-import type { Failover } from '../failover/phases.ts';
+import type { Failover, Phase } from '../failover/phases.ts';
 import type { RunAction } from './actions/action.ts';
 import type { ClientExperience } from './clients/experience.ts';
 import type { ClusterHistory } from './cluster/cluster-history.ts';
@@ -72,6 +72,8 @@ export interface Account extends ClientExperience {
   readonly states: ClusterHistory['states'];
   /** Each time that an instance had to become the writer, whether or not a write waited for it. */
   readonly failovers: readonly Failover[];
+  /** The wait and the copying of each repair, if there is any. Overlapping repairs count as one. */
+  readonly repairPhases?: readonly Phase[];
   /** The instances, and then the storage nodes. */
   readonly machines: readonly MachineHistory[];
   /** Every instance that has been a replica. */

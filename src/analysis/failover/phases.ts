@@ -1,6 +1,7 @@
 /**
  * Divides the time without a writer into phases, for Aurora and for mirrored MySQL. A `PhaseLog` is
- * folded from a run's events, and every screen takes its phases and their words from here.
+ * folded from a run's events, and every screen takes its phases and their words from here. A repair
+ * has phases too, which share those words.
  */
 import { rollups, sort, sum } from 'd3-array';
 import type { ActorId } from '../../sim/engine/effect.ts';
@@ -19,7 +20,12 @@ export type PhaseKind =
   /** Aurora finds the end of the log. MySQL replays the log. */
   | 'recovery'
   /** The writer is open, and no client has committed yet. Only an outage has this phase. */
-  | 'reconnecting';
+  | 'reconnecting'
+  /** A storage node has failed, and the copying of its segments has yet to begin. */
+  | 'suspecting'
+  | 'copying'
+  /** The copies have begun, and none of them can finish. */
+  | 'stuck';
 
 export interface Period {
   readonly fromUs: Micros;
@@ -30,7 +36,7 @@ export interface Period {
 
 export interface Phase extends Period {
   readonly kind: PhaseKind;
-  /** The instance that has failed, or that is on its way to becoming the writer. */
+  /** The machine that has failed, or that is on its way to becoming the writer. */
   readonly instance: ActorId;
   /** Just after the event that began it. */
   readonly at: Position;
@@ -155,7 +161,13 @@ export const PHASE_NAMES: Readonly<Record<PhaseKind, string>> = {
   restarting: 'restarting',
   recovery: 'recovery',
   reconnecting: 'reconnecting',
+  suspecting: 'waiting',
+  copying: 'copying',
+  stuck: 'blocked',
 };
+
+export const isOfRepair = ({ kind }: Phase): boolean =>
+  ['suspecting', 'copying', 'stuck'].includes(kind);
 
 /** Such as "noticing 6.6 s", or "restarting, 6.7 s so far". */
 export function describePhase({

@@ -5,6 +5,7 @@ import type { ClusterState } from './cluster-state.ts';
 import type { SqlResult } from './console-session.ts';
 import type { ActFate } from './fate-recorder.ts';
 import type { Milestone, MilestoneKind } from './milestones.ts';
+import { type Batch, listBatches } from './repairs.ts';
 
 export interface AppliedAct {
   /** The position just after the act's own event. */
@@ -30,6 +31,7 @@ export class ClusterHistory {
   /** The latest fate of each act's write, once the act has its result. */
   readonly fates: ReadonlyMap<number, ActFate>;
   readonly failovers: readonly Failover[];
+  readonly repairs: readonly Batch[];
   readonly #milestonesByName: ReadonlyMap<string, readonly Milestone[]>;
 
   constructor(
@@ -44,6 +46,7 @@ export class ClusterHistory {
     this.states = states;
     this.acts = acts;
     this.milestones = milestones;
+    this.repairs = listBatches(milestones);
     this.sqlResults = new Map(sqlResults.map((each) => [each.actIndex, each]));
     this.fates = new Map(fates.map((each) => [each.actIndex, each]));
     this.#milestonesByName = group(milestones, ({ kind, subject }) => `${kind} ${subject}`);

@@ -4,7 +4,7 @@ import { CONTROL_PLANE_ID, isInstanceId } from '../../../sim/aurora/volume/topol
 import type { Position } from '../../../sim/engine/time.ts';
 
 export type MilestoneKind =
-  | ('down' | 'restarting' | 'up' | 'gossip' | 'drop')
+  | ('down' | 'restarting' | 'up' | 'isolated' | 'connected' | 'gossip' | 'drop')
   | ('launching' | 'opened' | 'fell-behind' | 'adopted')
   | ('detected' | 'copy-begun' | 'repair-begun' | 'repaired' | 'repair-undone' | 'no-spare')
   | (
@@ -33,7 +33,8 @@ type Step = Omit<Milestone, 'at'> | null;
 
 function nodeStep({ state, host }: NoteOf<'node'>): Step {
   const kind = state === 'lost' ? 'down' : state;
-  return kind === 'up' || kind === 'down' || kind === 'restarting' ? { kind, subject: host } : null;
+  const isMinor = kind === 'slow' || kind === 'normal speed' || kind === 'patching';
+  return isMinor ? null : { kind, subject: host };
 }
 
 function repairStep({ subject, instead, step }: NoteOf<'membership'>, world: World): Step {

@@ -83,5 +83,5 @@ test('folds repairs that overlap, and says when they began', () => {
   expect(repairs).toMatchObject([
     { title: 'Aurora replaced A1, B1, and C1 with A3, B3, and C3', repeats: 3 },
   ]);
-  expect(repairs[0]?.consequence).toMatch(/^It began \d+\ss after .* resumed after 68\ss\.$/);
+  expect(repairs[0]?.consequence).toMatch(/^Waiting \d+\ss, copying .* resumed after 68\ss\.$/);
 });

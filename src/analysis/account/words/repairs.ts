@@ -1,24 +1,28 @@
 /** Words Aurora's repairs. Those that overlap, or follow at once, share an entry. */
 
-import { greatest, max, sort, sum } from 'd3-array';
-import {
-  comparePositions,
-  type Micros,
-  millis,
-  START_POSITION,
-  seconds,
-} from '../../../sim/engine/time.ts';
-import { formatList, spellCount } from '../../../text/format.ts';
+import { greatest, sort, sum } from 'd3-array';
+import { millis } from '../../../sim/engine/time.ts';
+import { formatList, plural, spellCount } from '../../../text/format.ts';
 import { formatSpan } from '../../../text/span.ts';
+import { describePhases } from '../../failover/phases.ts';
 import { spellCopies } from '../../wording/causes.ts';
 import { describeLinkNeed } from '../../wording/link-need.ts';
 import { describeStuckCopy } from '../../wording/repair.ts';
 import type { ClusterHistory } from '../cluster/cluster-history.ts';
 import { hasQuorum } from '../cluster/cluster-state.ts';
 import type { Milestone } from '../cluster/milestones.ts';
-import { findRepairObstacle } from '../cluster/progress.ts';
+import { findRepairObstacle, isRepairing } from '../cluster/progress.ts';
+import {
+  type Batch,
+  describeRepairTime,
+  endOf,
+  FOLLOW_US,
+  isUndone,
+  phasesOfBatch,
+  type Repair,
+  sparesOf,
+} from '../cluster/repairs.ts';
 import { OUR_COPY_TIME } from '../stated-caveats.ts';
-import { spanBetween } from './action-effects.ts';
 import { detectionCaveat } from './caveats.ts';
 import {
   asCaveat,
@@ -30,78 +34,7 @@ import {
   outageAt,
 } from './facts.ts';
 
-/** Another repair, or the end of an outage, that follows a repair this soon is mentioned with it. */
-const FOLLOW_US = seconds(1);
 const MAX_NAMES = 3;
-
-/** The replacement of one storage node's segments. */
-interface Repair {
-  readonly first: Milestone;
-  /** Undefined if the node was running. */
-  readonly failure: Milestone | undefined;
-  readonly finished: Milestone[];
-  pending: number;
-}
-
-type Batch = [Repair, ...Repair[]];
-
-/** A spare copies at once, even if it must wait for its turn to join the group. */
-function fromStartOfCopy(milestone: Milestone, history: ClusterHistory): Milestone {
-  const { kind, segment } = milestone;
-  const copy =
-    kind === 'repair-begun' && segment && history.next('copy-begun', segment, START_POSITION);
-  return copy ? { ...milestone, at: copy.at } : milestone;
-}
-
-function listRepairs(history: ClusterHistory): readonly Repair[] {
-  const milestones = history.milestones
-    .map((each) => fromStartOfCopy(each, history))
-    .sort((a, b) => comparePositions(a.at, b.at));
-  const repairs = new Set<Repair>();
-  const latest = new Map<string, Repair>();
-  const failures = new Map<string, Milestone>();
-  for (const milestone of milestones) {
-    const { kind, subject } = milestone;
-    const failure = failures.get(subject);
-    const repair = latest.get(subject) ?? { first: milestone, failure, finished: [], pending: 0 };
-    switch (kind) {
-      case 'up':
-        failures.delete(subject);
-        break;
-      case 'down':
-        failures.set(subject, failure ?? milestone);
-        if (repair.pending === 0) latest.delete(subject);
-        break;
-      case 'repair-begun':
-        repair.pending++;
-        repairs.add(repair);
-        latest.set(subject, repair);
-        break;
-      case 'repaired':
-      case 'repair-undone':
-        repair.pending--;
-        repair.finished.push(milestone);
-        break;
-      default:
-    }
-  }
-  return [...repairs];
-}
-
-const sparesOf = ({ finished }: Repair) => finished.flatMap(({ replacement }) => replacement ?? []);
-const isUndone = (repair: Repair): boolean => repair.pending <= 0 && sparesOf(repair).length === 0;
-const endOf = ({ pending, finished }: Repair): Micros =>
-  pending > 0 ? Infinity : (finished.at(-1)?.at.timeUs ?? 0);
-
-function batchRepairs(repairs: readonly Repair[]): readonly Batch[] {
-  const batches: Batch[] = [];
-  for (const repair of repairs) {
-    const batch = batches.findLast(([first]) => isUndone(first) === isUndone(repair));
-    if (batch && repair.first.at.timeUs <= (max(batch, endOf) ?? 0) + FOLLOW_US) batch.push(repair);
-    else batches.push([repair]);
-  }
-  return batches;
-}
 
 function listNodes(nodes: readonly string[]): string {
   const all = sort(new Set(nodes));
@@ -176,12 +109,13 @@ function titleOfFinished(batch: Batch, nodes: string, isSpread: boolean): string
 }
 
 function describeBatch(batch: Batch, facts: Facts) {
-  const [{ first, failure }] = batch;
+  const [{ first }] = batch;
   const nodes = listNodes(batch.map((each) => each.first.subject));
   const spares = listNodes(batch.flatMap(sparesOf));
   const last = greatest(batch, endOf)?.finished.at(-1);
-  const delay =
-    failure && `it began ${spanBetween(failure.at, first.at)} after ${first.subject} failed`;
+  const phases = phasesOfBatch(batch, facts.untilUs, facts.history.states);
+  // A figure that still grows would be wrong at the entry's own moment.
+  const figures = describePhases(phases.filter(({ isOpen }) => !isOpen));
   const caveat = wasDetected(batch[0], facts) && detectionCaveat(facts);
   const machines = [
     ...new Set([...batch.flatMap(sparesOf), ...batch.map((each) => each.first.subject)]),
@@ -193,10 +127,8 @@ function describeBatch(batch: Batch, facts: Facts) {
       at: first.at,
       title: `Aurora began to replace ${nodes}`,
       label: `replacing ${nodes}`,
-      ...consequenceOf(delay, caveat, ...describeProgress(batch, nodes, facts)),
+      ...consequenceOf(figures, caveat, ...describeProgress(batch, nodes, facts)),
     };
-  const span = spanBetween(first.at, last.at);
-  const figures = delay ? `${delay}, and took ${span}` : `copied from peers in ${span}`;
   const isSpread = hasManyNodes(facts.history) && batch.flatMap(sparesOf).length > MAX_NAMES;
   // The time of many copies would otherwise pass for a measured speedup.
   const copyCaveat =
@@ -211,4 +143,27 @@ function describeBatch(batch: Batch, facts: Facts) {
 }
 
 export const describeRepairs = (facts: Facts) =>
-  batchRepairs(listRepairs(facts.history)).map((batch) => describeBatch(batch, facts));
+  facts.history.repairs.map((batch) => describeBatch(batch, facts));
+
+/** Returns a headline's clause about the repairs, and the phases of an only one with their caveat. */
+export function summarizeRepairs(facts: Facts) {
+  const { history, untilUs } = facts;
+  const batches = history.repairs.filter(([first]) => !isUndone(first));
+  const [batch, other] = batches;
+  if (!batch) return null;
+  const repairs = batches.flat();
+  const nodes = new Set(repairs.map(({ first }) => first.subject));
+  const [names, done] = [listNodes([...nodes]), repairs.flatMap(sparesOf).length];
+  const left = sum(repairs, ({ pending }) => pending);
+  const noun = plural(done + left, 'copy', 'copies');
+  const own = `${names}’s ${left === 0 && done > 1 ? spellCopies(done) : noun}`;
+  const verb = isRepairing(history) ? 'is rebuilding' : 'began to rebuild';
+  const figures: Clauses = [
+    describeRepairTime(phasesOfBatch(batch, untilUs, history.states)),
+    wasDetected(batch[0], facts) && detectionCaveat(facts),
+  ];
+  return {
+    headline: `Aurora ${left > 0 ? verb : 'rebuilt'} ${nodes.size > 1 ? `the copies of ${names}` : own}`,
+    figures: other ? [] : figures,
+  };
+}

@@ -42,6 +42,7 @@ import {
   describeReadStops,
   explainReadStops,
 } from './read-stops.ts';
+import { summarizeRepairs } from './repairs.ts';
 
 /** Fewer writes than this are counted, because they show little. */
 const MIN_STEADY_WRITES = 5;
@@ -264,6 +265,14 @@ const withUnanswered = (gist: Gist): Gist =>
     ? { ...gist, id: 'unanswered', headline: 'the SQL is waiting for its reply' }
     : gist;
 
+/** A repair leads unless clients have suffered. Their trouble then fills the detail, and the list has its phases. */
+function withRepair(id: Gist['id'], headline: string, facts: Facts) {
+  const repair = summarizeRepairs(facts);
+  return repair && isFlowing({ id })
+    ? { lead: [repair.headline, headline], figures: repair.figures }
+    : { lead: [headline, repair?.headline], figures: [] };
+}
+
 /**
  * `since` is the position of the first action. `isUnanswered` is true if the latest action is SQL
  * that has no reply yet.
@@ -275,17 +284,20 @@ export function summarize(since: Position, facts: Facts, isUnanswered: boolean):
   const reads = describeReadStops(facts.readStops, facts);
   const stuck = findCondition(facts.history.stateBefore(NEVER), 'failover-stuck');
   const leadsWithReads = isFlowing({ id }) && reads !== null;
-  const leads = [
+  const { lead, figures } = withRepair(
+    id,
     leadsWithReads ? `${headline}, but ${reads}` : headline,
-    describeCommits(facts.outcomes),
-  ];
+    facts,
+  );
+  const commits = describeCommits(facts.outcomes);
   return {
     id: `summary.${id}`,
-    headline: sentences(...(keepsCommits ? leads : leads.reverse())),
+    headline: keepsCommits ? sentences(...lead, commits) : sentences(commits, ...lead),
     ...detailOf(
       ...(leadsWithReads
         ? [explainReadStops(facts), describeDetour(facts.readStops), ...causes]
         : [...causes, reads ?? describeContinuity(facts.outages, facts)]),
+      ...figures,
       stuck && describeCause(stuck),
       ['stopped', 'resumed', 'blocked', 'failover'].includes(id) && describeOnlyFailover(facts),
       describeStaleReads(facts),

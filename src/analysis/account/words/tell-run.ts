@@ -15,6 +15,7 @@ import type { ClusterRecorder } from '../cluster/cluster-recorder.ts';
 import { hasQuorum, lacksWriter } from '../cluster/cluster-state.ts';
 import { explainOutages, findLockWaits, withBlockedEnd } from '../cluster/outages.ts';
 import { isRepairing, listStarts } from '../cluster/progress.ts';
+import { phasesOfBatch } from '../cluster/repairs.ts';
 import type { LagRecorder } from '../machines/lag-recorder.ts';
 import type { MachineRecorder } from '../machines/machine-recorder.ts';
 import { describeAction } from './action-line.ts';
@@ -196,6 +197,9 @@ export function tellRun(
     reads: qualifyReads(facts),
     states: history.states,
     failovers: history.failovers,
+    repairPhases: history.repairs.flatMap((batch) =>
+      phasesOfBatch(batch, until.timeUs, history.states),
+    ),
     isHealing:
       (lacksWriter(end) && hasQuorum(end)) ||
       isRepairing(history) ||

@@ -1,7 +1,7 @@
 /** Chooses the moments at which a replay stops. */
 import type { Account, AccountEntry } from '../../../analysis/account/account.ts';
 import { listActions } from '../../../analysis/account/actions/list-actions.ts';
-import { blockingPhases, type Phase } from '../../../analysis/failover/phases.ts';
+import { blockingPhases, isOfRepair, type Phase } from '../../../analysis/failover/phases.ts';
 import type { Run } from '../../../scenario/run.ts';
 import {
   comparePositions,
@@ -36,7 +36,7 @@ export interface Stop {
   readonly at: Position;
   /** An outage that closely follows the action, from its start until it is evident. */
   readonly outage?: Effect;
-  /** The phases of a failover that play on the way to this stop. */
+  /** The phases of a failover, or else of a repair, that play on the way to this stop. */
   readonly phases?: readonly Phase[];
 }
 
@@ -68,14 +68,16 @@ function actionStops(entries: readonly AccountEntry[], end: Position): Stop[] {
 /** A phase's stop comes this long after its start, when the reads that it stops have stopped. */
 const INTO_PHASE_US = 1_000_000;
 
-/** The first phase has its action's stop, and a creation and a brief recovery have their entries'. */
-const needsStop = ({ kind, fromUs, toUs }: Phase): boolean =>
-  (kind === 'restarting' || kind === 'recovery') && toUs - fromUs > INTO_PHASE_US;
+/** The first phase has its action's stop, and a creation, a brief recovery and an unfinished copy have their entries'. */
+const needsStop = ({ kind, fromUs, toUs, isOpen }: Phase): boolean =>
+  (kind === 'restarting' || kind === 'recovery' || (kind === 'copying' && !isOpen)) &&
+  toUs - fromUs > INTO_PHASE_US;
 
-const phaseStop = ({ fromUs }: Phase): Stop => ({
+/** Copies stop halfway, where they are clear of both their nodes. */
+const phaseStop = ({ kind, fromUs, toUs }: Phase): Stop => ({
   kind: 'phase',
   entries: [],
-  at: endOfInstant(fromUs + INTO_PHASE_US),
+  at: endOfInstant(kind === 'copying' ? Math.round((fromUs + toUs) / 2) : fromUs + INTO_PHASE_US),
 });
 
 /** The clients' brief reconnection gives up its stop to an earlier phase, which keeps the replay short. */
@@ -89,7 +91,11 @@ const showsResumption = ({
 function withPhases(stops: readonly Stop[], all: readonly Phase[]): readonly Stop[] {
   return stops.map((stop, k) => {
     const sinceUs = stops[k - 1]?.at.timeUs ?? 0;
-    const phases = all.filter(({ fromUs, toUs }) => sinceUs < toUs && fromUs < stop.at.timeUs);
+    const met = all.filter(({ fromUs, toUs }) => sinceUs < toUs && fromUs < stop.at.timeUs);
+    const ofFailovers = met.filter((each) => !isOfRepair(each));
+    // A repair goes on beside everything else, so it names only a long way.
+    const isLong = stop.at.timeUs - sinceUs > INTO_PHASE_US / 2;
+    const phases = ofFailovers.length === 0 && isLong ? met : ofFailovers;
     return phases.length > 0 ? { ...stop, phases } : stop;
   });
 }
@@ -103,8 +109,8 @@ export function listStops(
   end: Position,
   mysqlUs: readonly Micros[] = [],
 ): readonly Stop[] {
-  const { entries, writes, isHealing } = account;
-  const phases = blockingPhases(account.failovers);
+  const { entries, writes, isHealing, repairPhases = [] } = account;
+  const phases = [...blockingPhases(account.failovers), ...repairPhases];
   const actions = actionStops(entries, end);
   const first = actions[0]?.entries[0]?.action?.interventions[0];
   if (!first) return [];

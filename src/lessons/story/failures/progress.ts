@@ -1,5 +1,7 @@
 /** How far the reader has come in “How many nodes can fail?”, whichever nodes they chose to kill. */
 
+import { milestoneOf } from '../../../analysis/account/cluster/milestones.ts';
+import { listBatches, phasesOfBatch } from '../../../analysis/account/cluster/repairs.ts';
 import { BLOCKED_COMMIT_US, readHealingHistory } from '../../../analysis/health/healing-history.ts';
 import { groupQuorumStatus } from '../../../analysis/requests/write/group-status.ts';
 import {
@@ -102,6 +104,18 @@ export const progressOf = memoize((moment: QuestionMoment) => {
     hasJustRead: acts.slice(-1).some(isSelectAct),
     catchUps: readHealingHistory(view, moment.eventsNewestFirst()).catchUps,
   };
+});
+
+/** Returns the phases of the latest repair, as the sandbox's account would have them. */
+export const repairPhasesOf = memoize((moment: QuestionMoment) => {
+  const milestones = eventsSince(moment, 0).flatMap((at) =>
+    at.notes.flatMap((note) => {
+      const step = moment.inspect((world) => milestoneOf(note, world));
+      return step ? { ...step, at } : [];
+    }),
+  );
+  const batch = listBatches(milestones).at(-1);
+  return batch ? phasesOfBatch(batch, moment.position.timeUs) : [];
 });
 
 /** Returns the write whose value a read gets while a later one waits. */

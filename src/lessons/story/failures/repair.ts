@@ -1,14 +1,18 @@
 /** The part's end: writes have resumed, and Aurora replaces the nodes that stay down. */
 
+import { describeRepairTime } from '../../../analysis/account/cluster/repairs.ts';
 import { explainObstacle } from '../../../analysis/wording/repair.ts';
+import { HOME_PRESET } from '../../../scenario/home-run.ts';
 import { isSegment } from '../../../sim/aurora/cluster/cluster.ts';
 import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
 import { seconds } from '../../../sim/engine/time.ts';
 import { isNodeReachable } from '../../../status/components/nodes.ts';
 import { canRepair, repairOutlook } from '../../../status/components/repair-outlook.ts';
-import { capitalize, plural, spellCount } from '../../../text/format.ts';
+import { capitalize, plural } from '../../../text/format.ts';
+import { formatSpan } from '../../../text/span.ts';
 import { partsOf } from '../../../text/subject.ts';
 import { quoteWord } from '../../../text/word.ts';
+import { joinSentences, sentence } from '../../captions/cluster/caption-parts.ts';
 import { WRITES_RESUME } from '../../captions/library/outage.ts';
 import {
   COPYING,
@@ -27,7 +31,7 @@ import type {
   QuestionMoment,
 } from '../../kit/question.ts';
 import { killAction, writeAction } from './actions.ts';
-import { progressOf } from './progress.ts';
+import { progressOf, repairPhasesOf } from './progress.ts';
 
 const outlookOf = ({ view, run }: QuestionMoment, hasWrites = false) =>
   repairOutlook(view, { detectsFailures: run.scenario.config.detection.on, hasWrites });
@@ -69,7 +73,7 @@ function underWay(moment: QuestionMoment): QuestionCaption {
   const { old, spares } = nodesOfRepairs(repairs);
   const line = {
     id: 'failures.copying',
-    headline: `Aurora copies the data to spare ${plural(spares.length, 'node', 'nodes')} ${nameAll(spares)}.`,
+    headline: `Aurora is copying the data to spare ${plural(spares.length, 'node', 'nodes')} ${nameAll(spares)}.`,
     claim: text.claim,
     subject: { parts: text.subject.parts },
   };
@@ -92,6 +96,14 @@ function unreplaced(moment: QuestionMoment): Partial<QuestionCaption> | null {
   };
 }
 
+/** The first screen waits far longer, so the total alone would seem to contradict it. */
+function describeTime(moment: QuestionMoment): string {
+  const phases = repairPhasesOf(moment);
+  if (phases.length === 0) return '';
+  const usualUs = HOME_PRESET.config.detection.segmentUs;
+  return `${sentence(describeRepairTime(phases))} Both are our settings, and the sandbox waits at least ${formatSpan(usualUs)}.`;
+}
+
 function replaced(moment: QuestionMoment): QuestionCaption {
   const { repairs, reachable: left, writesOk } = progressOf(moment);
   const { old, spares } = nodesOfRepairs(repairs);
@@ -102,7 +114,10 @@ function replaced(moment: QuestionMoment): QuestionCaption {
     step: 'Result',
     claim: { ...claim, members: spares, spares: old },
     headline: `Aurora has replaced ${nameAll(old)} by itself.`,
-    detail: `${phrase} copied the data from a peer, which makes ${spellCount(left, 'live copy', 'live copies')}. A repair needs three surviving copies, and no operator.`,
+    detail: joinSentences(
+      `${phrase} copied the data from a peer, which needs three surviving copies.`,
+      describeTime(moment),
+    ),
     subject: {
       ...subject,
       parts: [...subject.parts, ...partsOf('machine', old)],

@@ -33,13 +33,15 @@ export const keepsLiveCaption = (live: ScreenContent, isOpened: boolean): boolea
 
 export const summaryScreen = (live: ScreenContent, caption = PENDING_CAPTION): ScreenContent => ({
   ...live,
-  caption,
+  // Copies that are under way stay the picture's subject.
+  caption:
+    live.caption.id === 'repair.copying' ? { ...caption, subject: live.caption.subject } : caption,
   // The time since a restart would be mistaken for the length of the outage.
   options: { ...live.options, hide: [...(live.options.hide ?? []), 'elapsed time'] },
   links: caption === PENDING_CAPTION ? [] : live.links.filter((link) => link !== 'undo'),
   isSummary: true,
   offersReplay: true,
   offersReadBack: false,
-  isSettled: true,
+  isSettled: false,
   isQuiet: false,
 });

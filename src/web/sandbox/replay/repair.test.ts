@@ -13,9 +13,9 @@ import type { SandboxScreen } from '../sandbox-screen.ts';
 import { linkTo, receive, scriptedRun } from './replay.testkit.ts';
 
 /** A shorter wait keeps the tests quick. */
-function killB2({ scenario, ...run }: Run): Run {
+function killB2({ scenario, ...run }: Run, engine = scenario.config.engine): Run {
   const detection = { ...scenario.config.detection, segmentUs: seconds(2) };
-  const config = { ...scenario.config, detection };
+  const config = { ...scenario.config, detection, engine };
   const quicker = { ...run, scenario: { ...scenario, config } };
   return scriptedRun([[250, { op: 'crash', target: 'B2' }]], quicker);
 }
@@ -61,3 +61,28 @@ it('leaves the headline to an action that follows the start of a repair', async 
   await presenter.controls.act({ op: 'crash', target: 'C1' });
   expect(screen().caption.headline).toMatch(/^Four nodes left/);
 });
+
+it.each([12, 13] as const)(
+  'stops in the copying of engine %i, and names it on the way',
+  async (engine) => {
+    const { watch, next, screen, falseClaims } = await receive(
+      linkTo(killB2(createHomeRun(), engine), 14_000),
+      false,
+    );
+    const { headline, detail } = screen().caption;
+    expect(headline).toBe('Aurora rebuilt B2’s copy. Writes continued. No commit was lost.');
+    const [figures = ''] = /waiting \d\.\d\ss, copying 8\.\d\ss/.exec(detail) ?? ['no figures'];
+    const [stops, lines] = [[] as SandboxScreen[], [...(await watch())]];
+    for (; screen().steps; lines.push(...(await next()))) {
+      expect(falseClaims()).toEqual([]);
+      stops.push(screen());
+    }
+    const [copying, done] = stops.slice(2);
+    expect(copying?.caption.headline).toBe('B3 is taking over from B2.');
+    expect(done?.caption.detail.toLowerCase()).toContain(figures);
+    expect(lines.filter((line) => line.endsWith('…'))).toEqual([
+      'The repair: waiting, then copying…',
+      'The repair: copying…',
+    ]);
+  },
+);

@@ -1,10 +1,11 @@
 /** What the sandbox shows during a replay. The words are the live caption's and the account's. */
 
 import { detailOf, leadOf } from '../../../analysis/account/words/facts.ts';
-import { PHASE_NAMES } from '../../../analysis/failover/phases.ts';
+import { isOfRepair, PHASE_NAMES } from '../../../analysis/failover/phases.ts';
 import type { Replay } from '../../../app/account/replay/replay.ts';
 import { type Stop, startsOf } from '../../../app/account/replay/stops.ts';
 import { states } from '../../../lessons/captions/cluster/facts.ts';
+import { repairSubject } from '../../../lessons/captions/library/repair.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { isInstanceId } from '../../../sim/aurora/volume/topology.ts';
 import {
@@ -16,7 +17,7 @@ import {
 } from '../../../status/components/nodes.ts';
 import { capitalize } from '../../../text/format.ts';
 import { formatNodesWithVerb } from '../../../text/node-names.ts';
-import { isAbout, partsOf } from '../../../text/subject.ts';
+import { isAbout, isBetweenNodes, partsOf } from '../../../text/subject.ts';
 import type { Caption } from '../sandbox-caption.ts';
 import type { ScreenContent, StepControls } from '../sandbox-screen.ts';
 
@@ -25,14 +26,13 @@ const MAX_SEGMENTS = 24;
 const MAX_TITLES = 2;
 
 const namePhases = ({ phases = [] }: Stop): string =>
-  phases
-    .slice(-2)
-    .map(({ kind }) => PHASE_NAMES[kind])
-    .join(', then ');
+  (phases.some(isOfRepair) ? 'the repair: ' : '') +
+  [...new Set(phases.slice(-2).map(({ kind }) => PHASE_NAMES[kind]))].join(', then ');
 
 function titleOf(stop: Stop): string {
   const { kind, entries } = stop;
-  if (kind === 'phase') return capitalize(namePhases(stop));
+  if (kind === 'phase' || (kind === 'later' && stop.phases?.some(isOfRepair)))
+    return capitalize(namePhases(stop));
   if (kind === 'start') return 'Before the first action';
   const titles = entries.slice(0, MAX_TITLES).map(({ title }) => title);
   const more = entries.length > MAX_TITLES ? `, and ${entries.length - MAX_TITLES} more` : '';
@@ -63,17 +63,25 @@ function controlsOf({ stops, index, isMoving, isPlaying }: Replay, stop: Stop): 
   };
 }
 
+/** While a repair copies, the live caption knows its spares. */
+function movingSubject({ phases = [] }: Stop, { subject }: Caption): Caption['subject'] {
+  const nodes = phases.filter(isOfRepair).map(({ instance }) => instance);
+  if (nodes.length === 0) return undefined;
+  return subject && isBetweenNodes(subject) ? { ...subject, label: '' } : repairSubject(nodes);
+}
+
 /** The live caption changes many times on the way, so a line that stays true replaces it. */
-const movingCaption = (stop: Stop): Caption => ({
+const movingCaption = (stop: Stop, live: Caption): Caption => ({
   id: 'replay.moving',
   headline: ['start', 'action'].includes(stop.kind)
     ? `${titleOf(stop)}.`
     : `${capitalize(namePhases(stop)) || 'Time passes'}…`,
   detail: '',
   claim: {},
+  subject: movingSubject(stop, live),
 });
 
-/** The live caption answers actions and follows a failover, but a repair is only an aside in it. */
+/** The live caption answers actions and follows a failover, but it has no figures for a repair. */
 function isLiveAbout({ kind, entries }: Stop, live: Caption): boolean {
   if (kind === 'aurora') return states(live, 'reopened');
   const isStatement = entries.at(-1)?.action?.interventions[0]?.act.op === 'sql';
@@ -111,13 +119,15 @@ function stopCaption({ caption, moment: { view } }: ScreenContent, stop: Stop): 
   const outcome = detailOf(...leadOf(entry));
   const isHeldUp = entry.action && caption.subject && !states(caption, 'sql-reply');
   const named = (entry.machines ?? []).filter((id) => findNodeOrInstance(view, id));
+  const subject = entry.key.startsWith('repair')
+    ? repairSubject(named, entry.label)
+    : { parts: partsOf('machine', named), label: entry.label };
   return {
     id: 'replay.entry',
     headline: `${titleOf(stop)}.`,
     ...(isHeldUp ? { detail: caption.headline } : outcome),
     claim: caption.claim,
-    subject:
-      named.length > 0 ? { parts: partsOf('machine', named), label: entry.label } : caption.subject,
+    subject: named.length > 0 ? subject : caption.subject,
   };
 }
 
@@ -128,7 +138,10 @@ export function replayScreen(live: ScreenContent, replay: Replay): ScreenContent
   const passed = stops.slice(0, isMoving && stop.kind !== 'action' ? index : index + 1);
   return {
     ...live,
-    caption: isMoving || replay.isPassingStart() ? movingCaption(stop) : stopCaption(live, stop),
+    caption:
+      isMoving || replay.isPassingStart()
+        ? movingCaption(stop, live.caption)
+        : stopCaption(live, stop),
     links: [],
     steps: controlsOf(replay, stop),
     replayEntry: passed.flatMap(({ entries }) => entries).at(-1)?.key ?? '',

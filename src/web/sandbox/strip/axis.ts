@@ -9,7 +9,12 @@ import { isRed, piecesOf } from '../../../analysis/account/clients/pieces.ts';
 import type { MysqlAccount } from '../../../analysis/account/mysql/mysql-account.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
-import { failoverPeriods, MIN_FAILOVER_US, scaleFailovers } from './failover-axis.ts';
+import {
+  drawnRepairPhases,
+  failoverPeriods,
+  MIN_FAILOVER_US,
+  scaleFailovers,
+} from './failover-axis.ts';
 import { type Axis, axisThrough, growTo, knotsOf } from './knots.ts';
 import { chooseSpans, type WidenedSpan, widenWrites } from './widen-writes.ts';
 
@@ -139,11 +144,12 @@ export function timeAxis(
     ...(mysql?.catchUp ? [{ ...mysql.catchUp, share: CATCH_UP_SHARE }] : []),
   ];
   const rest = 1 - sum(spans, ({ share }) => share);
-  const failovers = failoverPeriods(all, edgeUs);
+  const actionTimes = actionTimesOf(accounts.flatMap(({ entries }) => entries));
+  const failovers = failoverPeriods(all, edgeUs, drawnRepairPhases(accounts, mysql), actionTimes);
   const compressed = scaleFailovers(
     compressedAxis(all, edgeUs, rest * widthPx),
     failovers,
-    actionTimesOf(accounts.flatMap(({ entries }) => entries)),
+    actionTimes,
     failoverUs,
     widthPx,
   );

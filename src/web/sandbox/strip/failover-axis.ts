@@ -1,7 +1,7 @@
-/** Gives each failover a fixed part of the strip, in which time is to scale. */
+/** Gives each failover and each repair a fixed part of the strip, in which time is to scale. */
 import { cumsum, pairs, sort, sum } from 'd3-array';
 import type { Account } from '../../../analysis/account/account.ts';
-import { type Period, phasesOf } from '../../../analysis/failover/phases.ts';
+import { type Period, type Phase, phasesOf } from '../../../analysis/failover/phases.ts';
 import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
 import { promotionTimeUs } from '../../../sim/aurora/settings/promotion.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
@@ -27,10 +27,30 @@ export function expectedFailoverUs(config: ClusterConfig): Micros {
     : MIN_FAILOVER_US;
 }
 
-/** Returns the times in which any of the systems was failing over. */
-export function failoverPeriods(systems: readonly System[], edgeUs: Micros): readonly Period[] {
+/** A comparison needs its rows for the other run or system. */
+export const drawnRepairPhases = (
+  [account, original]: readonly Account[],
+  mysql: unknown,
+): readonly Phase[] => (original || mysql ? [] : (account?.repairPhases ?? []));
+
+/**
+ * Returns the times in which any of the systems was failing over, or repairing. A wait for a repair
+ * counts only from its last action or failover, because those need room of their own.
+ */
+export function failoverPeriods(
+  systems: readonly System[],
+  edgeUs: Micros,
+  repairPhases: readonly Phase[] = [],
+  actionTimes: readonly Micros[] = [],
+): readonly Period[] {
   const periods: Period[] = [];
-  for (const phase of sort(systems.flatMap(phasesOf), ({ fromUs }) => fromUs)) {
+  const failovers = systems.flatMap(phasesOf);
+  const busyTimes = [...actionTimes, ...failovers.map(({ toUs }) => toUs + 1)];
+  const repairs = repairPhases.map((phase) => ({
+    ...phase,
+    fromUs: Math.max(phase.fromUs, ...busyTimes.filter((us) => us < phase.toUs)),
+  }));
+  for (const phase of sort([...failovers, ...repairs], ({ fromUs }) => fromUs)) {
     const last = (periods.at(-1)?.toUs ?? -1) >= phase.fromUs ? periods.pop() : undefined;
     const isOpen = phase.isOpen || !!last?.isOpen;
     const toUs = Math.max(phase.toUs, last?.toUs ?? 0, isOpen ? edgeUs : 0);

@@ -23,7 +23,7 @@ const failover = accountOf(killing('W'));
 
 type Lane = ReturnType<typeof listLanes>[number];
 const boxesOf = (lane: Lane) =>
-  layOutLane(space, lane.stretches, { ...lane, untilUs, hasDots: true });
+  layOutLane(space, lane.stretches, { ...lane, requests: 'reads', untilUs, hasDots: true });
 
 it('marks a failed read, without an outage', () => {
   const account = accountOf(killing('R1'));

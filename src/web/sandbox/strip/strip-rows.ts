@@ -11,6 +11,7 @@ import type { Micros, Position } from '../../../sim/engine/time.ts';
 import { capitalize } from '../../../text/format.ts';
 import { formatSpan } from '../../../text/span.ts';
 import { layOutDots } from './commit-dots.ts';
+import { drawnRepairPhases } from './failover-axis.ts';
 import { isToScale } from './knots.ts';
 import {
   type Box,
@@ -33,7 +34,8 @@ export const percent = (fraction: number): string => `${(100 * fraction).toFixed
 
 interface Lane {
   readonly name: string;
-  readonly requests: Requests;
+  /** A repair has a lane of its own, because writes go on meanwhile. */
+  readonly requests: Requests | 'repair';
   readonly stretches: readonly Stretch[];
   readonly phases?: readonly Phase[];
   /** Each is drawn as a dot. */
@@ -86,6 +88,20 @@ export function listLanes(
   // MySQL's reads are not recorded, and a lane for only one side would be no comparison.
   const showsReads = !mysql && accounts.some(({ reads }) => reads.length > 0);
   const readsName = chosen ? 'its reads' : 'Reads';
+  const phases = drawnRepairPhases(accounts, mysql);
+  const repair: Lane[] =
+    phases.length > 0
+      ? [
+          {
+            name: 'Repair',
+            requests: 'repair',
+            stretches: [],
+            phases,
+            successes: null,
+            isTall: false,
+          },
+        ]
+      : [];
   const lanes = accounts.flatMap((account, k): Lane[] => {
     const { writes: stretches, commits: successes } = account;
     const name = nameOf(mysql && 'Aurora', k);
@@ -96,7 +112,7 @@ export function listLanes(
       stretches,
       successes,
       phases: phasesOf(account),
-      isTall: !reads && !mysql,
+      isTall: !reads && !mysql && repair.length === 0,
     };
     const bars = k === 0 ? requestsOf(spans) : [];
     if (!reads) return [{ ...lane, bars }];
@@ -105,7 +121,7 @@ export function listLanes(
       bars: bars.filter(({ isRead }) => isRead === (each === reads)),
     }));
   });
-  if (!mysql) return lanes;
+  if (!mysql) return [...lanes, ...repair];
   const isBehind = mysql.untilUs < (accounts[0]?.untilUs ?? 0);
   const runs = chosen && mysql.original ? [mysql, mysql.original] : [mysql];
   const mysqlLanes = runs.map(
@@ -164,7 +180,7 @@ export function noteOf(space: StripSpace, lanes: readonly Lane[], roomPx = space
     isFootnote ? `${total}    * ${caveats}` : [total, caveats].filter(Boolean).join(', ');
   const after = (scale: string): string =>
     `${isToScale(space.axis) ? '' : scale}    ${facts(totals[0]).trim()}`.trim();
-  const hasPhases = lanes.some(({ phases }) => phases?.length);
+  const hasPhases = lanes.some(({ requests, phases }) => requests === 'writes' && phases?.length);
   const hasWrite = lanes.some(({ bars }) => bars?.some(({ isRead }) => !isRead));
   const long = after(
     hasPhases ? 'to scale only within a failover' : 'not to scale: single writes are magnified',
@@ -179,8 +195,9 @@ export function noteOf(space: StripSpace, lanes: readonly Lane[], roomPx = space
 
 /** Returns a lane's boxes, each after those that it covers. */
 export function layOutRow(space: StripSpace, lane: Lane, untilUs: Micros): readonly Box[] {
-  const { stretches, successes, phases = [], failures = [], bars = [], isTall } = lane;
-  const boxes = layOutLane(space, stretches, { untilUs, ...lane, hasDots: !!successes });
+  const { requests, stretches, successes, phases = [], failures = [], bars = [], isTall } = lane;
+  if (requests === 'repair') return layOutPhases(space, phases, untilUs, []);
+  const boxes = layOutLane(space, stretches, { untilUs, ...lane, requests, hasDots: !!successes });
   return [
     ...boxes,
     ...layOutPhases(space, phases, lane.untilUs ?? untilUs, boxes),

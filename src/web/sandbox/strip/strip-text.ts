@@ -8,7 +8,7 @@ import { type Piece, piecesOf } from '../../../analysis/account/clients/pieces.t
 import type { MysqlAccount } from '../../../analysis/account/mysql/mysql-account.ts';
 import { listFailures } from '../../../analysis/account/words/read-routes.ts';
 import { formatSilence, nameSilentReplicas } from '../../../analysis/account/words/read-stops.ts';
-import { describePhases } from '../../../analysis/failover/phases.ts';
+import { describePhase, describePhases } from '../../../analysis/failover/phases.ts';
 import type { FirstRequest } from '../../../analysis/tracks/first-requests.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
@@ -128,6 +128,9 @@ export function describeTime(
     ...describeLane(account.writes, 'writes'),
     ...(mysql ? [] : describeLane(account.reads, 'reads')),
     ...(mysql && us <= mysql.untilUs ? describeLane(mysql.writes, 'writes', 'MySQL’s ') : []),
+    ...(account.repairPhases ?? [])
+      .filter(({ fromUs, toUs, isOpen }) => fromUs <= us && (isOpen || us < toUs))
+      .map((phase) => `repair: ${describePhase(phase)}`),
   ];
   return entry ? [`after “${entry.title}”`, ...lanes] : lanes;
 }

@@ -109,7 +109,7 @@ const questionRenderers = [
   ),
   'compare/race-renderer.ts',
   'failover/failover-renderer.ts',
-  'group-map/group-map.ts',
+  'lesson-diagrams/growth-strip.ts',
   'experiments/odds-renderer.ts',
 ].map((file) => `graphics/scene/${file}`);
 

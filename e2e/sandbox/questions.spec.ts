@@ -51,16 +51,16 @@ test('a prediction survives a reload, and every step can be taken back, also whi
   await expect(page.getByText('You were right')).toBeVisible();
 });
 
-test('a page can be chosen by pointer or keyboard, and a reload keeps it', async ({ page }) => {
+test('the volume grows in part 3, and a reload keeps the result', async ({ page }) => {
   await openPage(page, '#q=row');
-  await page.locator('[aria-label="Choose page 13"]').click();
-  await page.getByRole('button', { name: 'Nothing' }).click();
-  await expect(questionCaption(page)).toHaveAttribute('data-caption', 'row.recipients');
-  await page.getByRole('button', { name: 'in protection group 3' }).press('Enter');
-  await page.keyboard.press('Enter');
-  await expect(questionCaption(page)).toContainText('Page 31');
+  for (const id of ['row.groups', 'row.prompt', 'row.recipients', 'row.databases']) {
+    await expect(questionCaption(page)).toHaveAttribute('data-caption', id);
+    await page.keyboard.press('PageDown');
+  }
+  await expect(questionCaption(page)).toContainText('108 groups, and no write waited');
   await page.reload();
-  await expect(questionCaption(page)).toContainText('Page 31');
+  await expect(questionCaption(page)).toContainText('108 groups, and no write waited');
+  await expect(page.getByRole('img')).toHaveAccessibleName(/While the volume grew: \d+ commits/);
   await expectAccessibleInBothThemes(page);
 });
 

@@ -57,7 +57,7 @@ const EXAM_ANSWERS = {
   'what a replica does': 'reader.prompt',
   'what a writer crash costs': 'writer.promoted',
   'how a group is repaired': 'repair.done',
-  'how a volume grows': 'growth.size',
+  'how a volume grows': 'volume.grown',
   'why it beats mirrored MySQL': 'mysql.result',
 };
 

@@ -8,7 +8,7 @@ import { frameRateSample, SAMPLE_MS } from './frames.ts';
 /** The question `odds` is missing because its picture is still: it has sliders, but no playback. */
 const QUESTION_IDS = [
   ...['copies', 'only-log', 'page', 'reader', 'writer'],
-  ...['failures', 'growth', 'row', 'three'],
+  ...['failures', 'row', 'three'],
 ];
 /**
  * This opens the first screen, which plays until the user acts. The lessons pause after their

@@ -60,6 +60,7 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     ...['web/frame/touch/picture-slider.ts', 'graphics/host/tile-grid.ts'],
     'graphics/host/scene-tween.ts',
     'lessons/kit/uncached-rows.ts',
+    'lessons/kit/growth-captions.ts',
     'lessons/course/story-place.ts',
     'app/selectors/uncached-row.ts',
   ],

@@ -7,7 +7,6 @@ export const QUESTION_NAMES = [
   'page',
   'reader',
   'writer',
-  'growth',
   'row',
   'odds',
   'three',

@@ -208,11 +208,10 @@ export interface VolumeFacts {
   /** Both nodes are up. The records may still be on their way. */
   gossipSent: Transfer;
   hasFilledGap: boolean;
-  pagesPerGroup: number;
   groups: Count;
-  volumeGb: number;
   volumeLimit: { tib: number; groups: number };
-  isGrowing: boolean;
+  /** Writes committed in this span, each at the same time as in the same run without its `grow` acts. */
+  growthDelaysNoWrite: { fromUs: number; toUs: number };
   groupHealth: { group: number; segments: Count };
   /** How many more segments the group needs for a write quorum. */
   groupShortfall: { group: number; segments: Count };
@@ -223,7 +222,6 @@ export interface VolumeFacts {
   writtenGroups: Count;
   /** The storage nodes of the groups that the latest write changed. */
   recipients: Count;
-  pageLocation: { page: number; group: number; nodes: number };
   databases: Count;
 }
 
@@ -268,9 +266,6 @@ export interface PictureFacts {
   /** A line marks the VDL that recovery actually computed. */
   showsRecoveredVdl: boolean;
   showsAnnulled: boolean;
-  /** The wires that lead to storage nodes. */
-  showsWires: Count;
-  showsGroups: Count;
   /** The sequential hops of MySQL's commit. */
   showsHops: Count;
 }

@@ -49,6 +49,8 @@ export type PartId =
   | 'count'
   | `zone:${string}`
   | `segment:${string}`
+  /** Among tiles, a protection group by which the volume grows. */
+  | `new-group:${number}`
   | `service:${string}`
   /** A line through the logs, by the ID of its `LogMarker`. */
   | `marker:${string}`

@@ -13,6 +13,7 @@ import type { RowAddress } from '../requests/row/row-value.ts';
 import type { WriteLifecycle } from '../requests/write/write-lifecycle.ts';
 import type { WriteIndex } from '../writes/write-index.ts';
 import type { ClusterModel, LogMarker, Note, RowSelection } from './model.ts';
+import type { MapNote } from './tiles/map-model.ts';
 
 /** One moment of a run. */
 export interface ClusterSource {
@@ -90,6 +91,8 @@ export type ClusterPart =
   | 'client'
   /** The icons and buttons that kill, restart and open. */
   | 'controls'
+  /** The volume map's buttons and hints for picking a group. */
+  | 'group picker'
   | 'instances'
   | 'count'
   | 'durable line'
@@ -176,6 +179,8 @@ export interface ClusterOptions {
   readonly catchUps?: readonly CatchUp[];
   /** Among tiles, the protection group whose copies are marked. */
   readonly pickedGroup?: GroupId | null;
+  /** Takes the place of the drawn request's label on the volume map. */
+  readonly mapNote?: MapNote;
   /** A machine that keeps its own row or card when there are too many. */
   readonly pinned?: string | null;
   /** The number of LSNs that one column stands for. See `createLogScale`. */

@@ -124,13 +124,13 @@ it('keeps progress for the visit when the storage is full', () => {
 });
 
 it('starts a question afresh after a reset', async () => {
-  const { app } = await createTestApp({ hash: '#q=growth', reducedMotion: true });
+  const { app } = await createTestApp({ hash: '#q=three', reducedMotion: true });
   const opening = app.player.run();
   app.player.executeAct({ op: 'crash', target: 'B1' });
-  app.store.getState().markQuestionSeen('growth');
+  app.store.getState().markQuestionSeen('three');
   app.store.getState().openCourse();
   app.store.getState().resetProgress();
   expect(nextPart(app.store.getState())).toBe('your-write');
-  await courseLink(app, 'growth').open();
+  await courseLink(app, 'three').open();
   expect(app.player.run()).toEqual(opening);
 });

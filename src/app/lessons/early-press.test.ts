@@ -4,7 +4,7 @@ import type { AppServices } from '../app.ts';
 import { performActWithToast } from '../commands/acts.ts';
 import { openLesson } from './lesson.testkit.ts';
 
-it.each(['s04.scrub', 's09.two-each', 'growth', 'page', 'reader'] as const)(
+it.each(['s04.scrub', 's09.two-each', 'row', 'page', 'reader'] as const)(
   'takes the same step in %s if the press comes while a slow computer is still opening it',
   async (name) => {
     const [patient, hasty] = [await openLesson('#q=own'), await openLesson('#q=own')];

@@ -55,7 +55,7 @@ it.each(['W', 'B1'])(
   },
 );
 
-it.each(['#q=quorum', '#q=growth'])(
+it.each(['#q=quorum', '#q=three'])(
   '%s shows each verdict on one screen, also going back and in a link',
   async (link) => {
     const { app, press, move } = await openLesson(link);

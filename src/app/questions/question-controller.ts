@@ -184,14 +184,10 @@ export class QuestionController {
     this.refresh();
   }
 
-  /** Applies a choice that the reader has made in the picture. */
-  async choose(choice: {
-    readonly sliderSteps: readonly number[];
-    readonly advances: boolean;
-  }): Promise<void> {
-    this.#deps.store.getState().setSliderSteps(choice.sliderSteps);
+  /** Applies an option of the caption's row of choices. */
+  choose(sliderSteps: readonly number[]): void {
+    this.#deps.store.getState().setSliderSteps(sliderSteps);
     this.refresh();
-    if (choice.advances) await this.guide.next(this.guide.mainAction());
   }
 
   /** Recomputes the caption and the picture after a change that did not come from the player. */

@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
 import { questionViewportInWindow } from '../../graphics/scene/lesson-diagrams/window.testkit.ts';
 import { estimateTextWidth } from '../../graphics/scene/measure.testkit.ts';
-import { updateRowAction } from '../../lessons/kit/write-acts.ts';
+import { writeWordAct } from '../../lessons/captions/stepper/word-acts.ts';
+import { untilCommits } from '../../lessons/kit/pause-conditions.ts';
 import { currentWriter } from '../../status/components/nodes.ts';
 import { openTestQuestion } from './question-controller.testkit.ts';
 
@@ -37,7 +38,11 @@ it('loses no commit when the writer crashes, and continues on the promoted repli
     isAnswered: true,
   });
   expect(questions.moment().lostCommitCount).toBe(0);
-  await questions.runAction({ label: '', ...updateRowAction('R1', player.run()) });
+  await questions.runAction({
+    label: '',
+    acts: [writeWordAct(1_000, 'tea', 'R1')],
+    until: untilCommits(1, 20_000),
+  });
   playUntilPaused();
   expect(caption().id).toBe('writer.next-write');
 });

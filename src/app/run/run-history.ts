@@ -1,4 +1,5 @@
 import { differsOnlyInLeftOut, withAllActions } from '../../scenario/acts/left-out.ts';
+import { trailingGrowth } from '../../scenario/acts/spaced-growth.ts';
 import { endComparison, MAX_INTERVENTIONS, type Run } from '../../scenario/run.ts';
 import type { Intervention } from '../../sim/aurora/intervention.ts';
 import { comparePositions, endOfInstant, type Position } from '../../sim/engine/time.ts';
@@ -150,7 +151,10 @@ export function undoHistory(history: RunHistory): RunHistory | null {
   // A word's reservation goes with its UPDATE.
   const [burst, crash] = interventions.slice(-2).map(({ act }) => act);
   // A burst that sets the size of MySQL's log goes with its crash.
-  const lastCount = burst?.op === 'write' && burst.logMb && crash?.op === 'crash' ? 2 : 1;
+  const lastCount =
+    burst?.op === 'write' && burst.logMb && crash?.op === 'crash'
+      ? 2
+      : trailingGrowth(interventions).length || 1;
   const kept =
     interventions.slice(0, endsWithBurstRace(run) ? -3 : -lastCount).findLastIndex(isUsersAct) + 1;
   const earlier = run.leftOut

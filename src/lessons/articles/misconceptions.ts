@@ -12,7 +12,7 @@ export interface Misconception {
   /** The citation: the paper or web page, with its section and date. */
   readonly source: string;
   /** The question or the chapter's step that demonstrates the correction. */
-  readonly shownIn: 'growth' | 'row' | QualifiedStepId;
+  readonly shownIn: 'row' | QualifiedStepId;
 }
 
 /**
@@ -170,7 +170,7 @@ export const MISCONCEPTIONS: readonly Misconception[] = [
     correction:
       'The limit depends on the engine version: 64 TB at first, 128 TiB later, and 256 TiB in recent versions.',
     source: 'SIGMOD 2017, §2.2; Aurora User Guide, June 2023; AWS re:Invent 2025',
-    shownIn: 'growth',
+    shownIn: 'row',
   },
   {
     id: '18',

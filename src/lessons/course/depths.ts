@@ -55,9 +55,8 @@ export const PART_DEPTHS: readonly PartDepths[] = [
   },
   {
     part: 'row',
-    adds: 'growth and commit order',
+    adds: 'commit order',
     depths: [
-      { name: 'growth', title: 'How the volume grows' },
       { name: 's03.two-groups', title: 'Writing to two groups' },
       { name: 's05.three', title: 'What a commit waits for' },
     ],

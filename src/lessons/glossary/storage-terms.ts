@@ -38,14 +38,14 @@ export const STORAGE_TERMS = {
     definition:
       'A protection group (PG) is the set of six segments that hold the same 10 GB of the volume, two in each of three Availability Zones. Each group has its own write quorum (4 of 6) and read quorum (3 of 6).',
     source: citeSigmod2017('2.2'),
-    demoLink: '#q=growth',
+    demoLink: '#q=row',
   },
   volume: {
     term: 'Volume',
     definition:
       'All of a cluster’s storage, shared by the writer and its read replicas. It grows by one 10 GB protection group at a time.',
     source: citeSigmod2017('2.2'),
-    demoLink: '#q=growth',
+    demoLink: '#q=row',
   },
   page: {
     term: 'Page',
@@ -131,7 +131,7 @@ export const STORAGE_TERMS = {
     definition:
       'A counter that increases when the volume gains a protection group or changes its quorum sizes. Storage nodes reject requests that carry an older value, so the sender has to fetch the current layout.',
     source: citeSigmod2018('4.1'),
-    demoLink: '#q=growth',
+    demoLink: '#q=row',
   },
   backup: {
     term: 'Continuous backup',

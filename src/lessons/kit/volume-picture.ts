@@ -1,24 +1,12 @@
 import { reconstructLatestPage } from '../../analysis/requests/row/latest-page.ts';
 import type { MeasureText } from '../../graphics/scene/drawing/display-list.ts';
 import type { GroupAppearance } from '../../graphics/scene/lesson-diagrams/volume-picture.ts';
-import {
-  createHoneycombRenderer,
-  type VolumeData,
-} from '../../graphics/scene/lesson-diagrams/volume-picture.ts';
+import { createHoneycombRenderer } from '../../graphics/scene/lesson-diagrams/volume-picture.ts';
 import { clickActionFor } from '../../scenario/acts/click-action.ts';
-import {
-  VOLUME_SIZE_LIMITS,
-  type VolumeSizeLimit,
-} from '../../sim/aurora/settings/volume-limits.ts';
+import { CURRENT_VOLUME_LIMIT } from '../../sim/aurora/settings/volume-limits.ts';
 import { countFreePages } from '../../sim/database/pages/layout.ts';
 import { rendererFor } from './diagram-renderer.ts';
 import type { QuestionMoment, QuestionRenderer } from './question.ts';
-
-const latestLimit = VOLUME_SIZE_LIMITS.at(-1);
-if (!latestLimit) throw new Error('there is no published volume limit');
-
-/** The latest published volume size limit. */
-export const CURRENT_VOLUME_LIMIT: VolumeSizeLimit = latestLimit;
 
 /**
  * Returns the appearance of each protection group. A group is full if the space map on its first
@@ -36,21 +24,12 @@ const groupAppearances = (moment: QuestionMoment): readonly GroupAppearance[] =>
     });
   });
 
-/**
- * Creates a renderer for the whole volume. Unless `choose` says otherwise, the most recently written
- * protection group is in the middle, and no pages are drawn.
- */
-export const createVolumeRenderer = (
-  measure: MeasureText,
-  choose: (moment: QuestionMoment) => Partial<VolumeData> = () => ({}),
-): QuestionRenderer =>
+/** Creates a renderer for the whole volume, with the most recently written group in the middle. */
+export const createVolumeRenderer = (measure: MeasureText): QuestionRenderer =>
   rendererFor(createHoneycombRenderer(measure), (moment) => ({
     view: moment.view,
     actionFor: (id) => clickActionFor(moment.view, id),
     focus: moment.group,
-    pages: null,
     appearances: groupAppearances(moment),
-    // The empty places would show how the volume grows.
-    maxGroups: moment.isPredicting ? null : CURRENT_VOLUME_LIMIT.groups,
-    ...choose(moment),
+    maxGroups: CURRENT_VOLUME_LIMIT.groups,
   }));

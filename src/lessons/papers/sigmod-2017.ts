@@ -50,7 +50,7 @@ export const SIGMOD_2017_CLAIMS: readonly PaperClaim[] = [
     name: 'growth',
     claim: 'The volume grows one protection group at a time.',
     glyph: 'growth',
-    target: { question: 'growth' },
+    target: { question: 'row' },
   },
   {
     section: '2.3',

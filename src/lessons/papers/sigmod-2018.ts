@@ -154,7 +154,7 @@ export const SIGMOD_2018_CLAIMS: readonly PaperClaim[] = [
     name: 'geometry',
     claim: 'Adding a protection group raises the volume geometry epoch.',
     glyph: 'growth',
-    target: { question: 'growth' },
+    target: { question: 'row' },
   },
   {
     section: '4.1',

@@ -21,12 +21,6 @@ export const OPTIONAL_QUESTIONS: readonly QuestionRow[] = [
     icon: 'writer',
   },
   {
-    name: 'growth',
-    question: 'How does the volume grow?',
-    answer: 'Aurora adds a protection group for every 10 GB.',
-    icon: 'growth',
-  },
-  {
     name: 'odds',
     question: 'How likely is data loss?',
     answer: 'Less than once in 10 billion years, if failures are independent.',

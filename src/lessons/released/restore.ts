@@ -4,6 +4,7 @@
  * `copies` mean the first screen in an address, and `quorum` in a list of questions.
  */
 
+import { TERABYTE } from '../../scenario/home-run.ts';
 import type { Run } from '../../scenario/run.ts';
 import { formatStepRef, parseStepRef } from '../chapters/model/step-ref.ts';
 import { isScreenName, isStepName, type LessonName } from '../names.ts';
@@ -36,6 +37,7 @@ const SUCCESSORS = new Map<unknown, LessonName>([
   ['mysql', 'only-log'],
   ['zone', 'failures'],
   ['repair', 'failures'],
+  ['growth', 'row'],
   ['s00', 'failures'],
   ['s00.kill', 'failures'],
   ['s00.go-on', 'failures'],
@@ -113,11 +115,13 @@ const FIRST_ENGINES = new Map<unknown, number>([
 ]);
 
 /** Up to release 1.0, the runs of these questions did not start by reserving the reader's row. */
-const WITH_READERS_ROW: readonly unknown[] = ['page', 'quorum', 'reader', 'row', 'writer'];
+const WITH_READERS_ROW: readonly unknown[] = ['page', 'quorum', 'reader', 'writer'];
 
 /** True if a link's lesson is gone or now has another run, so that only the sandbox can describe `run`. */
 export function isRunOutdated({ q, ch }: StoredFields, run: Run): boolean {
   const lesson = parseStepRef(ch)?.chapter ?? (isQuestionOne(q) ? null : withoutNumber(q));
+  // Up to release 1.7, this part had a cluster of its own.
+  if (lesson === 'row') return run.scenario.config.groups !== TERABYTE.groups;
   if (WITH_READERS_ROW.includes(lesson)) return run.interventions[0]?.act.op !== 'reserve-row';
   return SUCCESSORS.has(lesson) || run.scenario.config.engine < (FIRST_ENGINES.get(lesson) ?? 0);
 }

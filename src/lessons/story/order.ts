@@ -17,7 +17,7 @@ export const STORY: readonly QuestionRow[] = [
   {
     name: 'row',
     question: 'Where is my row?',
-    answer: 'On one page, in one protection group, on six storage nodes.',
+    answer: 'In one 10 GB protection group, on six nodes. The volume grows by adding groups.',
     icon: 'row',
   },
   {

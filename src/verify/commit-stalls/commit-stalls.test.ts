@@ -11,6 +11,8 @@ import { sixCopiesRun } from '../../lessons/kit/six-copies-run.ts';
 import { BASE_CONFIG } from '../../scenario/demonstrations/base-config.ts';
 import { PRESETS } from '../../scenario/presets.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
+import { CURRENT_VOLUME_LIMIT } from '../../sim/aurora/settings/volume-limits.ts';
+import { DEFAULT_VOLUME } from '../../sim/database/volume.ts';
 import { type Micros, millis, seconds } from '../../sim/engine/time.ts';
 import { runFuzzBatch } from '../fuzz/batch.ts';
 import { measureLongestStall } from './measure-stall.ts';
@@ -37,6 +39,20 @@ configs.set(
     connections: 12,
     cachePages: 16,
     workload: { perSecond: 3_000, readPermille: 300, skewPermille: 0 },
+  }).scenario.config,
+);
+
+configs.set(
+  'full volume',
+  sixCopiesRun({
+    pagesPerGroup: 8,
+    maxGroups: CURRENT_VOLUME_LIMIT.groups,
+    volume: {
+      databases: DEFAULT_VOLUME.databases.map(({ name, tables }) => ({
+        name,
+        tables: tables.map(({ create, rows }) => ({ create, rows: rows.slice(0, 12) })),
+      })),
+    },
   }).scenario.config,
 );
 
@@ -133,7 +149,7 @@ describe.each([
 });
 
 it.each(['crash A1', 'crash zone C'])('the volume grows within the bound after %s', (name) => {
-  const config = configOf('question growth');
+  const config = configOf('full volume');
   expect(stallViolations(config, faultsNamed(config, name), millis(600))).toEqual([]);
   const oldConfig = { ...config, engine: 6 } as const;
   expect(stallViolations(oldConfig, faultsNamed(oldConfig, name), millis(600))).toHaveLength(1);

@@ -34,7 +34,7 @@ export function LoseLink({ from }: { readonly from: LessonName }) {
 /** Leads from the story's protection groups to a volume that has a hundred of them. */
 function TerabyteLink() {
   const { sizes } = usePage();
-  return <LinkButton onClick={() => void sizes.open('1 TB')}>See a 1 TB database</LinkButton>;
+  return <LinkButton onClick={() => void sizes.open('1 TB')}>Break this cluster</LinkButton>;
 }
 
 /** Leads from the story's race to the same two databases in the reader's own experiment. */

@@ -142,7 +142,7 @@ function Actions({ content }: ContentProps) {
             label={label}
             options={options.map(({ sliderSteps, ...option }) => ({
               ...option,
-              select: () => void questions.choose({ sliderSteps, advances: false }),
+              select: () => questions.choose(sliderSteps),
             }))}
           />
         ))}

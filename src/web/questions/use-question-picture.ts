@@ -24,7 +24,6 @@ const isUsable = ({ lsn }: ClusterTarget): boolean => lsn === undefined;
 function activate({ questions, store }: PageServices, target: ClusterTarget): void {
   const { action, opens } = target;
   if (action?.act) void questions.guide.act(action.act);
-  else if (target.chooses) void questions.choose(target.chooses);
   else if (target.checkbox) {
     // The target's own state is a frame old, which would lose a fast second click.
     const { slider } = target.checkbox;

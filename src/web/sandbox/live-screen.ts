@@ -71,7 +71,7 @@ const hasSettled = (caption: Caption, state: SandboxState, isShown: boolean): bo
   (!state.healing &&
     !state.wait &&
     caption.id !== 'repair.copying' &&
-    !states(caption, 'first-reads') &&
+    !states(caption, 'first-reads', 'growing') &&
     isShown);
 
 /** While the player is paused, a request for the backup has yet to arrive. */
@@ -161,6 +161,7 @@ export function liveScreen(
     addedReplicaOffer(latest?.act, added?.caption),
     ...(latest ? answerOffers(standing, latest, context, !isShown && !state.healing) : []),
     volume?.pickedGroupCandidate(context, pickedGroup, isShown),
+    volume?.growthOffer(player),
     ...consequenceOffers(state, {
       volume,
       prompt: standing.prompt,
@@ -183,7 +184,7 @@ export function liveScreen(
     caption,
     links: [
       ...continueLinks(player),
-      ...(volume?.volumeLinks(player, state, caption) ?? []),
+      ...(volume?.volumeLinks(player, state) ?? []),
       ...skips,
       ...namedLinks(state, offersUndo),
     ],

@@ -131,7 +131,10 @@ export class SandboxPresenter {
       // The tools derive the state once per refresh, not for every frame.
       if (this.#options.hasTools && this.#state.wasJustSteady()) return null;
       const [state, details] = [this.#readState(), loadedDetails()];
-      const usual = pacedPhase(player, state) ?? details?.linePhase(player);
+      const usual =
+        pacedPhase(player, state) ??
+        details?.linePhase(player) ??
+        details?.volumeWords.growthPhase(player);
       if (usual || this.#options.hasTools) return usual ?? null;
       return details?.newReplicaPhase(player, state) ?? failedReadPhase(state);
     };

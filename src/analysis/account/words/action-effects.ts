@@ -188,7 +188,7 @@ export function describeStart(machine: string, at: Position, history: ClusterHis
 
 /** Words the progress of a request that the cluster finishes later. */
 function describeTask(
-  { act, machine, at, to }: PastAction,
+  { act, acts, machine, at, to }: PastAction,
   history: ClusterHistory,
 ): string | null {
   const progress = (
@@ -212,7 +212,9 @@ function describeTask(
     case 'patch':
       return progress('patched', isInstanceId(machine) ? machine : '', 'done', 'not finished');
     case 'grow':
-      return progress('grown', '', 'ready', 'not ready');
+      return acts.length > 1
+        ? progress('grown', '', 'the last was ready', 'the last is not ready')
+        : progress('grown', '', 'ready', 'not ready');
     case 'restore-volume':
       return progress('restored', '', 'a new volume was ready', 'the new volume is not ready');
     case 'extended-loss':

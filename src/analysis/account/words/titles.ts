@@ -190,6 +190,8 @@ function phrasesOf(
   if (writes > 0) return [phraseOf({ op: 'write', count: writes }, toNoun(''), writer)];
   if (acts.length > 1 && acts.every(({ op }) => op === 'add-instance'))
     return [['add', spellCount(acts.length, 'replica')]];
+  if (acts.length > 1 && acts.every(({ op }) => op === 'grow'))
+    return [['add', spellCount(acts.length, 'protection group')]];
   const name = namesOf(machines, writer);
   return (machines.length > 1 ? acts.slice(0, 1) : acts).map((act) => phraseOf(act, name, writer));
 }

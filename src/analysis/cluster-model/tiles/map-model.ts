@@ -3,6 +3,9 @@ import type { GroupId } from '../../../sim/aurora/volume/record.ts';
 import type { PageNo } from '../../../sim/database/ids.ts';
 import type { GroupCopies } from '../../../status/cluster/group-copies.ts';
 
+/** One press adds this many groups. The map keeps space for them, so that its columns stand still. */
+export const GROUPS_PER_PRESS = 8;
+
 export interface DatabaseLane {
   readonly name: string;
   /** The groups in which the database has pages. */
@@ -26,17 +29,33 @@ export interface MapRoute {
   readonly otherGroupCount: number;
 }
 
+/** A lesson's own label at a column, and further cells to light. */
+export interface MapNote {
+  readonly group: GroupId;
+  /** From the longest to the shortest. */
+  readonly wordings: readonly string[];
+  readonly cells?: readonly LitCell[];
+}
+
 export interface VolumeMapModel {
   readonly groups: readonly GroupCopies[];
   readonly lanes: readonly DatabaseLane[];
   readonly cells: readonly LitCell[];
   readonly route: MapRoute | null;
+  readonly note: MapNote | undefined;
   /** The group to open if none is picked: the step's, the worst off, or the drawn request's. */
   readonly defaultGroup: GroupId;
   readonly pickedGroup: GroupId | null;
   readonly isOpen: boolean;
-  /** The group by which the volume has last grown. It is not among `groups` until it has its copies. */
-  readonly newGroup: GroupId | null;
+  readonly isPickable: boolean;
+  /** The number of columns that the map has space for. */
+  readonly placeCount: number;
+  /** The groups by which the volume has just grown. */
+  readonly newGroups: readonly GroupId[];
+  /** True while another group is getting its copies. It is not among `groups` yet. */
+  readonly isAdding: boolean;
+  /** True if the picture is about `newGroups`, instead of a request. */
+  readonly showsGrowth: boolean;
   /** The groups without a write quorum. */
   readonly stopped: readonly GroupId[];
   /** The groups that have lost copies, and that one more kill could leave without a write quorum. */

@@ -52,6 +52,8 @@ export interface VolumeModel {
   readonly groupCount: number;
   /** The group of the drawn write, or null under load, when writes go to many at once. */
   readonly writtenGroup: GroupId | null;
+  /** The group whose nodes are outlined in place of the write's, while the volume grows. */
+  readonly landedGroup: GroupId | null;
   readonly pickedGroup: GroupId | null;
   readonly groupsWithoutQuorum: readonly GroupId[];
   readonly repairs: readonly RepairModel[];

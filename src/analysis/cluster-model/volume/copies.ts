@@ -15,7 +15,7 @@ import { healthOf } from '../machine.ts';
 import { databasesInGroup } from '../tiles/databases.ts';
 import type { CopyModel, CopyState, RepairModel, VolumeModel } from '../tiles/volume-model.ts';
 import { marksRequest } from './drawn-request.ts';
-import { newGroupOf } from './new-group.ts';
+import { landedGroupOf, newGroupsOf } from './new-group.ts';
 import { waitingWrites } from './waiting-writes.ts';
 
 /** At 1 TB, the marks of one repair have gone before a node that is killed afterward is replaced. */
@@ -85,12 +85,12 @@ function createStateFinder(context: Context, repairs: readonly RepairModel[]) {
   );
   const lsns = writtenLsns(context);
   const counts = countGroupCopies(view);
-  const newGroup = newGroupOf(context);
+  const newGroups = newGroupsOf(context);
   function restingState(segment: SegmentView): CopyState {
     if (counts[segment.group]?.shortfall) return 'no quorum';
     if (isSegmentBehind(segment)) return 'behind';
     if (isJustRebuilt(context, segment)) return 'rebuilt';
-    return segment.group === newGroup ? 'new' : 'idle';
+    return newGroups.includes(segment.group) ? 'new' : 'idle';
   }
   return (segment: SegmentView): CopyState => {
     const fault = faultOf(segment, faults.get(segment.host));
@@ -103,8 +103,11 @@ function createStateFinder(context: Context, repairs: readonly RepairModel[]) {
   };
 }
 
+const hasNoWrittenGroup = ({ lsnsPerColumn, options, hides }: Context): boolean =>
+  lsnsPerColumn > 1 || !marksRequest(options) || hides('followed group');
+
 export function deriveVolume(context: Context): VolumeModel {
-  const { view, group: written, options, lsnsPerColumn } = context;
+  const { view, group: written, options } = context;
   const repairs = repairsOf(context);
   const stateOf = createStateFinder(context, repairs);
   const pickedGroup = view.groups[options.pickedGroup ?? -1]?.id ?? null;
@@ -123,7 +126,8 @@ export function deriveVolume(context: Context): VolumeModel {
   return {
     copies,
     groupCount: view.groups.length,
-    writtenGroup: lsnsPerColumn > 1 || !marksRequest(options) ? null : written.id,
+    writtenGroup: hasNoWrittenGroup(context) ? null : written.id,
+    landedGroup: landedGroupOf(context),
     pickedGroup,
     groupsWithoutQuorum: countGroupCopies(view).flatMap(({ id, shortfall }) =>
       shortfall > 0 ? id : [],

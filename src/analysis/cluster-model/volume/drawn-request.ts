@@ -5,6 +5,7 @@ import { rowChangeOf } from '../../requests/row/row-change.ts';
 import { type Context, createContext, workloadOf } from '../context.ts';
 import type { ClusterOptions, ClusterSource } from '../options.ts';
 import { locate, readAfterWrite, showsValues } from '../row.ts';
+import { isAboutGrowth } from './new-group.ts';
 import { writtenGroup } from './shown-group.ts';
 import { waitingWrites } from './waiting-writes.ts';
 
@@ -48,6 +49,7 @@ export function createTileContext(source: ClusterSource, options: ClusterOptions
     return { ...createContext({ ...written, write: null }, options), request };
   }
   // Under load, the next write would cut a read short.
-  const read = blocking || isBusy(source) ? null : readContext(written, options);
+  const read =
+    blocking || isBusy(source) || isAboutGrowth(options) ? null : readContext(written, options);
   return read ?? createContext(written, options);
 }

@@ -10,8 +10,13 @@ import type { Context } from '../context.ts';
 import type { ClusterModel } from '../model.ts';
 import { locateDatabases } from '../tiles/databases.ts';
 import { openedGroupId } from '../tiles/has-tiles.ts';
-import type { LitCell, MapRoute, VolumeMapModel } from '../tiles/map-model.ts';
-import { newGroupOf } from './new-group.ts';
+import {
+  GROUPS_PER_PRESS,
+  type LitCell,
+  type MapRoute,
+  type VolumeMapModel,
+} from '../tiles/map-model.ts';
+import { isAboutGrowth, newGroupsOf } from './new-group.ts';
 
 /** Lights the cells of `drawn`, and of every record that the writer is waiting for. */
 function writtenCells(context: Context, drawn: readonly LogRecord[]): readonly LitCell[] {
@@ -46,6 +51,11 @@ function deriveRoute(context: Context, { row }: ClusterModel): MapRoute | null {
   };
 }
 
+function countPlaces({ view, placement }: Context): number {
+  const added = view.groups.length + Number(!!view.control.growing) - placement.groups;
+  return placement.groups + GROUPS_PER_PRESS * Math.max(1, Math.ceil(added / GROUPS_PER_PRESS));
+}
+
 /** An opened group leaves other groups' writes to the map, which gets the latest as `write`. */
 export function deriveMap(
   context: Context,
@@ -71,12 +81,18 @@ export function deriveMap(
     cells: [
       ...writtenCells(context, options.follows === 'read' ? [] : (write?.logged ?? [])),
       ...read,
+      ...(options.mapNote?.cells ?? []),
     ],
     route,
+    note: options.mapNote,
     defaultGroup: worst,
     pickedGroup: isOpen ? wired.id : (groups[options.pickedGroup ?? -1]?.id ?? null),
     isOpen,
-    newGroup: newGroupOf(context),
+    isPickable: !context.hides('group picker'),
+    placeCount: countPlaces(context),
+    newGroups: newGroupsOf(context),
+    isAdding: !!view.control.growing,
+    showsGrowth: isAboutGrowth(options),
     stopped,
     endangered,
     criticalNodes,

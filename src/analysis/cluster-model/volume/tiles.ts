@@ -14,6 +14,7 @@ import type { VolumeModel } from '../tiles/volume-model.ts';
 import { deriveVolume } from './copies.ts';
 import { createTileContext, isBusy, marksRequest } from './drawn-request.ts';
 import { deriveMap } from './map.ts';
+import { isAboutGrowth } from './new-group.ts';
 import { isOfGroup } from './opened-group.ts';
 
 /** Hundreds of segments send these all the time, and a repair is drawn as its traveling copy. */
@@ -68,6 +69,16 @@ function withoutTileLabel(options: ClusterOptions, { view }: ClusterSource): Clu
     : { ...options, subject: { ...subject, label: '' } };
 }
 
+/** A growth plays too fast to follow a write, whose wires would also cross the new group's lines. */
+const forGrowth = (options: ClusterOptions): ClusterOptions =>
+  isAboutGrowth(options)
+    ? {
+        ...options,
+        lsnsPerColumn: 1,
+        hide: [...(options.hide ?? []), 'wires', 'messages', 'followed group'],
+      }
+    : options;
+
 /** Says which database the client's statement is for, since the volume's groups mix them. */
 function withDatabase(client: ClientModel, { request, write }: Context): ClientModel {
   const statement = (request.read ?? write)?.statement;
@@ -82,7 +93,7 @@ function withDatabase(client: ClientModel, { request, write }: Context): ClientM
 }
 
 export function deriveTiles(source: ClusterSource, chosen: ClusterOptions): ClusterModel {
-  const options = withoutTileLabel(chosen, source);
+  const options = withoutTileLabel(forGrowth(chosen), source);
   const context = createTileContext(source, options);
   const volume = deriveVolume(context);
   const model = deriveWithNodes(context, [], (hosts, { count }) =>

@@ -39,9 +39,9 @@ export class QuestionZoom {
 
   /** Zooms out to the volume, unless the screen shows it already. The tools have no zoom levels. */
   async showVolume(): Promise<void> {
-    const { lesson, screen } = this.#deps.store.getState();
+    const { screen } = this.#deps.store.getState();
     const hasMap = screen.kind === 'first' && hasTiles(this.#deps.player.run().scenario.config);
-    const isOwn = (lesson === 'growth' || hasMap) && this.name === null;
+    const isOwn = hasMap && this.name === null;
     if (!isOwn && screen.kind !== 'workbench') await this.#show({ kind: 'volume' });
   }
 

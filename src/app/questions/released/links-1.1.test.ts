@@ -12,16 +12,18 @@ import { openLesson } from '../../lessons/lesson.testkit.ts';
 import { expectSandboxWithOffer } from './links.testkit.ts';
 import SCREENS from './links-1.1.json' with { type: 'json' };
 
-it.each(SCREENS.filter(({ lesson }) => lesson === 'write'))(
-  'link %# to a removed lesson keeps its run and word in the sandbox',
-  async ({ link, hash }) => {
+const isOutdated = ({ lesson }: { lesson: string }) => lesson === 'write' || lesson === 'row';
+
+it.each(SCREENS.filter(isOutdated))(
+  'link %# to a removed or changed lesson keeps its run and word in the sandbox',
+  async ({ link, hash, lesson: name }) => {
     const lesson = await openLesson(link);
     expect(lesson.app.playing.word.getState()).toBe('zebra');
-    await expectSandboxWithOffer(lesson, hash, 'only-log');
+    await expectSandboxWithOffer(lesson, hash, name === 'write' ? 'only-log' : name);
   },
 );
 
-it.each(SCREENS.filter(({ lesson }) => lesson !== 'write'))(
+it.each(SCREENS.filter((each) => !isOutdated(each)))(
   'link %# to $lesson keeps its run, word, question and verdict',
   async (screen) => {
     const { app, finish, caption } = await openLesson(screen.link);

@@ -1,3 +1,4 @@
+import { spaceOut } from '../../../analysis/cluster-model/volume/growth.ts';
 import { pauseConditionForAct } from '../../../lessons/kit/outcome.ts';
 import type { Question, QuestionAction, QuestionOpening } from '../../../lessons/kit/question.ts';
 import { deepEqual } from '../../../scenario/json-values.ts';
@@ -53,7 +54,8 @@ export class QuestionActions {
       });
     const stopCondition = until ?? opensRun?.until;
     if (!stopCondition) return this.#applyAndPlay(acts, line);
-    for (const act of acts) player.intervene(act);
+    if (action.isSpaced) player.interveneAll(spaceOut(acts, player.position()), player.position());
+    else for (const act of acts) player.intervene(act);
     await this.#deps.playback.playUntil(stopCondition, {
       line: this.#ifGuided(line),
       isSkipped,

@@ -66,8 +66,6 @@ export interface ClusterTarget extends HitTarget {
   readonly ignoresTouch?: boolean;
   /** Makes the button a checkbox, whose state is a lesson's slider. */
   readonly checkbox?: { readonly slider: number; readonly isChecked: boolean };
-  /** Sets a lesson's sliders. With `advances`, the lesson also takes its next step. */
-  readonly chooses?: { readonly sliderSteps: readonly number[]; readonly advances: boolean };
   /** The redo record that wrote a row of an opened page. */
   readonly lsn?: Lsn;
 }

@@ -17,7 +17,6 @@ import {
   sectorStyles,
   segmentSectorRect,
 } from './group-hexagon.ts';
-import { drawGroupPages, drawPageKey, PAGE_KEY_HEIGHT_PX, type PageUse } from './group-pages.ts';
 import { CELL_FILL_RATIO, drawHoneycombPattern, layoutHoneycomb, SQRT_3 } from './honeycomb.ts';
 import { createLayeredRenderer } from './layered-renderer.ts';
 import { type KillableCluster, powerHitTargets } from './power-hit-targets.ts';
@@ -30,23 +29,17 @@ export interface VolumeData extends KillableCluster {
   /** The protection group in the middle. The others surround it. */
   readonly focus: GroupView;
   readonly appearances: readonly GroupAppearance[];
-  /** The pages of each group, or null to show only its size. */
-  readonly pages: readonly (readonly PageUse[])[] | null;
-  /** The number of groups that the volume can grow to, or null to leave out the empty places. */
-  readonly maxGroups: number | null;
+  /** The number of groups that the volume can grow to. */
+  readonly maxGroups: number;
 }
 
 /** Smaller hexagons are drawn without sectors. */
 const MIN_SECTORS_RADIUS_PX = 11;
-const PAGE_KEY = (['table', 'internal', 'free'] as const).map(
-  (use) => [use, `${use} page`] as const,
-);
 
 /** Every group holds 10 GB, so all have the same size. */
-function layoutVolume({ view, focus, pages, maxGroups }: VolumeData, viewport: QuestionViewport) {
+function layoutVolume({ view, focus }: VolumeData, viewport: QuestionViewport) {
   const { widthPx, top, bottomY } = viewport;
-  const y = top + (pages ? PAGE_KEY_HEIGHT_PX : 0);
-  const area = rect(0, y, Math.max(1, widthPx), bottomY - y);
+  const area = rect(0, top, Math.max(1, widthPx), bottomY - top);
   const order = [focus, ...view.groups.filter((group) => group !== focus)];
   // The first three groups fit side by side, with space for a label above them.
   const maxR = Math.max(1, Math.min(area.w / (3.05 * SQRT_3), area.h / 2.7));
@@ -56,7 +49,7 @@ function layoutVolume({ view, focus, pages, maxGroups }: VolumeData, viewport: Q
   const hexagonAt = (i: number) => ({ ...(cells[i] ?? middle), r: middle.r * CELL_FILL_RATIO });
   const groups = order.map((group, i) => ({ group, id: `group:${group.id}`, ...hexagonAt(i) }));
   const [focused, next] = [hexagonAt(0), hexagonAt(order.length)];
-  return { area, groups, middle, focused, next, hasCapacity: maxGroups !== null };
+  return { area, groups, middle, focused, next };
 }
 
 type VolumeLayout = ReturnType<typeof layoutVolume>;
@@ -80,25 +73,19 @@ function drawGroup(pen: Pen, hexagon: VolumeLayout['groups'][number], data: Volu
     };
   });
   drawGroupHexagon(pen, hexagon, sectors, group.writesOk);
-  if (r < MIN_DETAILED_RADIUS_PX) return;
-  const pages = data.pages?.[group.id];
-  if (pages) drawGroupPages(pen, hexagon, pages, [`PG ${group.id}`, '10 GB']);
-  else drawHexagonLabel(pen, hexagon, '10', 'GB');
+  if (r >= MIN_DETAILED_RADIUS_PX) drawHexagonLabel(pen, hexagon, '10', 'GB');
 }
 
-function drawVolume(pen: Pen, { area, groups, next }: VolumeLayout, data: VolumeData): void {
+function drawVolume(pen: Pen, { groups, next }: VolumeLayout, data: VolumeData): void {
   for (const each of groups) pen.withOwner(each.id, 1, () => drawGroup(pen, each, data));
   const pending = { stroke: pen.colors.muted, width: 1.75, dash: [1, 4] };
   if (data.view.control.growing) drawHexagonPath(pen, 'coming', next, null, pending);
-  if (data.pages && next.r >= MIN_DETAILED_RADIUS_PX)
-    drawPageKey(pen, area.w, area.y - PAGE_KEY_HEIGHT_PX / 2, PAGE_KEY);
 }
 
-/** Returns the bounds of the groups, of the next one's place, and of the focused group's segments. */
-const volumeBoxes = ({ groups, focused, next }: VolumeLayout, { focus }: VolumeData) =>
+/** Returns the bounds of the groups, and of the focused group's segments. */
+const volumeBoxes = ({ groups, focused }: VolumeLayout, { focus }: VolumeData) =>
   Object.fromEntries<Rect>([
     ['groups', unionOf(groups.map(hexagonRect))],
-    ['next', hexagonRect(next)],
     ...groups.map((each) => [each.id, hexagonRect(each)] as const),
     ...focus.segments
       .slice(0, 6)
@@ -119,30 +106,17 @@ const volumeHitTargets = (layout: VolumeLayout, data: VolumeData): readonly HitT
     : powerHitTargets(data, volumeBoxes(layout, data))),
 ];
 
-/** Says how full the first and the last group are. Those between them would only repeat it. */
-const describePages = (pages: NonNullable<VolumeData['pages']>): readonly string[] =>
-  pages.flatMap((uses, group) => {
-    if (group > 0 && group < pages.length - 1) return [];
-    const usedCount = uses.filter((use) => use !== 'free').length;
-    const change = uses.includes('changed') ? ', and the update changed one' : '';
-    return ` PG ${group} uses ${usedCount} of its ${uses.length} pages${change}.`;
-  });
-
-function describeVolume({ view: { groups }, maxGroups, pages }: VolumeData): string {
-  const rest =
-    maxGroups === null ? '' : `, with room for ${formatNumber(maxGroups - groups.length)} more`;
-  return `A volume of ${formatCount(groups.length, 'protection group')}${rest}.${describePages(pages ?? []).join('')}`;
-}
+const describeVolume = ({ view: { groups }, maxGroups }: VolumeData): string =>
+  `A volume of ${formatCount(groups.length, 'protection group')}, with room for ${formatNumber(maxGroups - groups.length)} more.`;
 
 /** Creates a renderer for the whole volume as a honeycomb of protection groups. */
 export const createHoneycombRenderer = (measure: MeasureText): DiagramRenderer<VolumeData> =>
   createLayeredRenderer(measure, {
     layout: layoutVolume,
-    drawGround(pen, { area, middle, hasCapacity }) {
-      if (hasCapacity)
-        drawHoneycombPattern(pen, area, middle, {
-          fill: pen.colors.band,
-        });
+    drawGround(pen, { area, middle }) {
+      drawHoneycombPattern(pen, area, middle, {
+        fill: pen.colors.band,
+      });
     },
     drawActors: drawVolume,
     boxes: volumeBoxes,

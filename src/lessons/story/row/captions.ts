@@ -1,14 +1,12 @@
-import { findPageOwners } from '../../../analysis/cluster-model/pages/page-owners.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { findInstanceView, isNodeReachable } from '../../../status/components/nodes.ts';
 import type { ActionLine } from '../../../text/caption.ts';
-import { capitalize, formatList, plural, spellCount, spellNumber } from '../../../text/format.ts';
+import { capitalize, formatCount, plural, spellNumber } from '../../../text/format.ts';
 import { partsOf } from '../../../text/subject.ts';
 import { quoteWord } from '../../../text/word.ts';
 import type { CaptionText, QuestionMoment } from '../../kit/question.ts';
-import { type ChosenPage, findChosenPage } from './chosen-page.ts';
+import { grownText, latestGrowth } from './growth.ts';
 import {
-  groupList,
   groupName,
   groupsOn,
   hostsOf,
@@ -18,18 +16,18 @@ import {
   recipientsText,
   secondRowText,
 } from './recipients.ts';
-import { locateLastWrittenRow, readPages, type WrittenRow } from './row-location.ts';
-import { BLOG, type RowUpdate } from './run.ts';
+import { locateLastWrittenRow, type WrittenRow } from './row-location.ts';
+import { type RowUpdate, STOCK } from './run.ts';
 
 const parts = ['nodes'] as const;
 
 export const updateLine = ({ table, word }: RowUpdate): ActionLine => ({
   id: 'row.updating',
   headline:
-    table === BLOG
+    table === STOCK
       ? 'Same cluster, second database. Where does its write go?'
       : `Which storage nodes get ${quoteWord(word)}?`,
-  claim: { canWrite: true, databases: 2 },
+  claim: { canWrite: true, databases: { min: 2 } },
   subject: { parts },
 });
 
@@ -48,33 +46,23 @@ export function killLine(act: Act, { view }: QuestionMoment): ActionLine | undef
 const databasesText = (own: WrittenRow, row: WrittenRow): CaptionText => ({
   id: 'row.databases',
   step: 'Databases',
-  claim: { databases: 2, writtenGroup: own.group.id, showsText: [own.database, row.database] },
-  headline: 'Two databases in one cluster share its groups.',
-  detail: `The ${row.database}’s ${pageName(row)} is beside your ${own.database}’s ${pageName(own)}. Another cluster would have its own volume and groups.`,
-  subject: { parts, label: 'pages of both databases', phrase: 'share its groups' },
+  claim: {
+    databases: { min: 2 },
+    writtenGroup: own.group.id,
+    showsText: [own.database, row.database],
+  },
+  headline: 'A cluster’s databases share its groups.',
+  detail: `This ${row.database} row is in ${groupName(row.group)} too, so the same six nodes get its redo. Another cluster would have its own volume.`,
+  subject: { parts, phrase: 'share its groups' },
 });
-
-function chosenText(moment: QuestionMoment, { page, group }: ChosenPage): CaptionText {
-  const hosts = hostsOf(group);
-  const owner = readPages(moment, findPageOwners).get(page);
-  const nodes = spellCount(hosts.length, 'node');
-  return {
-    id: 'row.chosen',
-    claim: {
-      pageLocation: { page, group: group.id, nodes: hosts.length },
-      showsWires: hosts.length,
-    },
-    headline: `Page ${page} is in ${groupName(group)}, on these ${nodes}.`,
-    detail: `${owner ? `It is part of ${owner.database}.${owner.table}` : 'No table uses it'}. Its changes go only to ${formatList(hosts)}.`,
-    subject: { parts, label: `the copies of page ${page}`, phrase: `these ${nodes}` },
-  };
-}
 
 function outageText({ view }: QuestionMoment, down: readonly string[]): CaptionText {
   const damaged = groupsOn(view, down);
   const names = capitalize(nodeList(down));
   const affected =
-    damaged.length < view.groups.length ? `Only ${groupList(damaged)}` : 'All groups';
+    damaged.length < view.groups.length
+      ? `Only ${formatCount(damaged.length, 'group')}`
+      : 'All groups';
   return {
     id: 'row.outage',
     claim: { down, damagedGroups: damaged.map(({ id }) => id), canWrite: true },
@@ -82,7 +70,6 @@ function outageText({ view }: QuestionMoment, down: readonly string[]): CaptionT
     detail: `${affected} had copies there. Each group still has a write quorum.`,
     subject: {
       parts: partsOf('machine', down),
-      label: 'unavailable copies',
       phrase: names,
     },
   };
@@ -93,7 +80,7 @@ const instanceDownText = (id: string): CaptionText => ({
   claim: { down: [id], canWrite: true },
   headline: `${id === 'W' ? 'The old writer' : id} is down, and no page has moved.`,
   detail: 'Instances only cache pages. The protection groups stay on their storage nodes.',
-  subject: { parts: [`machine:${id}`], label: 'held only a cache', phrase: 'is down' },
+  subject: { parts: [`machine:${id}`], phrase: 'is down' },
 });
 
 function writtenText(moment: QuestionMoment, first: WrittenRow | undefined): CaptionText {
@@ -105,14 +92,13 @@ function writtenText(moment: QuestionMoment, first: WrittenRow | undefined): Cap
       headline: 'The writer is ready for your next UPDATE.',
       detail: 'Which storage nodes will get its redo records?',
     };
-  if (row.database === BLOG.database) return databasesText(first, row);
+  if (row.database === STOCK.database) return databasesText(first, row);
   const count = spellNumber(row.group.segments.length);
   if (row.key !== first.key)
     return {
       ...secondRowText(moment, first, row),
       subject: {
         parts,
-        label: `the nodes of ${groupName(row.group)}`,
         phrase: 'This row’s redo',
       },
     };
@@ -126,26 +112,37 @@ function writtenText(moment: QuestionMoment, first: WrittenRow | undefined): Cap
     detail:
       down.length > 0
         ? `Only they hold its ${pageName(row)}. ${capitalize(nodeList(down))} cannot receive it, but the others make a write quorum.`
-        : `Only they hold its ${pageName(row)}. Choose any other page to see its nodes.`,
+        : `Only they hold ${groupName(row.group)}, which has its ${pageName(row)}. The other ${moment.view.hosts.length - row.group.segments.length} are sent nothing.`,
     subject: {
       parts,
-      label: `the nodes with your ${pageName(row)}`,
       phrase: `${count} of the ${moment.view.hosts.length}`,
     },
   };
 }
 
-/** Describes what the reader did last: choose a page, kill a node, or write. `first` is their own row. */
-export function latestText(moment: QuestionMoment, first: WrittenRow | undefined): CaptionText {
-  const written = writtenText(moment, first);
-  const step = written.step ? { step: written.step } : {};
-  const chosen = findChosenPage(moment);
-  if (chosen) return { ...chosenText(moment, chosen), ...step };
+function killedText(moment: QuestionMoment): CaptionText | null {
   const down = justKilled(moment);
   const [id] = down;
-  if (id === undefined) return written;
-  return {
-    ...(findInstanceView(moment.view, id) ? instanceDownText(id) : outageText(moment, down)),
-    ...step,
-  };
+  if (id === undefined) return null;
+  return findInstanceView(moment.view, id) ? instanceDownText(id) : outageText(moment, down);
+}
+
+/** Describes what the reader did last: kill a node, or write. `first` is their own row. */
+export function latestText(moment: QuestionMoment, first: WrittenRow | undefined): CaptionText {
+  const written = writtenText(moment, first);
+  const killed = killedText(moment);
+  return killed ? { ...killed, ...(written.step && { step: written.step }) } : written;
+}
+
+export function afterGrowthText(moment: QuestionMoment): CaptionText {
+  const [growth, groups] = [latestGrowth(moment), moment.view.groups.length];
+  if (growth) return grownText(moment, growth);
+  return (
+    killedText(moment) ?? {
+      id: 'row.larger',
+      claim: { groups },
+      headline: `The volume now has ${groups} protection groups.`,
+      detail: 'No existing data has moved.',
+    }
+  );
 }

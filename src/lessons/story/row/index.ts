@@ -1,7 +1,8 @@
 /**
- * Shows where a row is stored (SIGMOD'17 §2.2 and §4.2.1). The volume splits into protection groups,
- * the reader's row goes to six of twelve storage nodes, and a second database of the same cluster shares them.
+ * Shows where a row is stored (SIGMOD'17 §2.2 and §4.2.1), on the 1 TB picture. The reader's row goes
+ * to the six nodes of its protection group, a second database shares that group, and the volume grows.
  */
+import { workloadOf } from '../../../analysis/cluster-model/context.ts';
 import { currentWriter } from '../../../status/components/nodes.ts';
 import type {
   Question,
@@ -11,18 +12,25 @@ import type {
 } from '../../kit/question.ts';
 import { canWrite, isQueryPending } from '../../kit/write-readiness.ts';
 import { ORDER_ID, wordAt, wordIn } from '../word-run.ts';
-import { killLine, latestText, updateLine } from './captions.ts';
-import { createRenderer } from './map.ts';
+import { afterGrowthText, killLine, latestText, updateLine } from './captions.ts';
+import { growAction, growingCaption } from './growth.ts';
+import { createRenderer } from './picture.ts';
 import { followUp, prediction } from './prediction.ts';
 import { untilCommitted } from './recipients.ts';
-import { writtenRows } from './row-location.ts';
-import { BLOG_TAG, OTHER_ORDER, opening, type RowUpdate, SHOP, updateAct } from './run.ts';
+import { isSameRow, writtenRows } from './row-location.ts';
+import { OTHER_ORDER, opening, PART, type RowUpdate, SHOP, updateAct } from './run.ts';
 
 function caption(moment: QuestionMoment): QuestionCaption | null {
   const { view } = moment;
   const writer = currentWriter(view);
   if (!writer || !canWrite(view)) return null;
-  if (isQueryPending(view))
+  const growing = growingCaption(moment);
+  if (growing) return growing;
+  if (view.groups.length > moment.run.scenario.config.groups) {
+    const again = growAction(moment);
+    return { ...afterGrowthText(moment), otherActions: again ? [again] : [], isAnswered: true };
+  }
+  if (isQueryPending(view) && !moment.inspect(workloadOf).on)
     return {
       id: 'row.writing',
       claim: { isClientWaiting: true },
@@ -33,7 +41,8 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
     };
   const rows = writtenRows(moment);
   const text = latestText(moment, rows[0]);
-  const isWritten = ({ key }: RowUpdate): boolean => rows.some((row) => row.key === key);
+  const isWritten = ({ table, key }: RowUpdate): boolean =>
+    rows.some((row) => isSameRow(row, { ...table, key }));
   const update = (label: string, row: RowUpdate): QuestionAction => ({
     label,
     line: updateLine(row),
@@ -42,16 +51,18 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
   });
   const own = { table: SHOP, key: ORDER_ID, word: wordAt(moment) };
   if (!isWritten(own)) return { ...text, action: update('Update your row', own) };
-  if (isWritten(BLOG_TAG)) return { ...text, isAnswered: true };
+  const grow = isWritten(PART) && growAction(moment);
+  if (grow) return { ...text, action: grow };
   return {
     ...text,
-    action: update('Use a second database', BLOG_TAG),
+    action: update('Use a second database', PART),
     otherActions: isWritten(OTHER_ORDER) ? [] : [update('Update another row', OTHER_ORDER)],
   };
 }
 
 export const question: Question = {
-  steps: ['Groups', 'Nodes', 'Your row', 'Databases'],
+  steps: ['Groups', 'Nodes', 'Your row', 'Databases', 'Growth'],
+  hasFixedZoom: true,
   prediction,
   followUp,
   opening,

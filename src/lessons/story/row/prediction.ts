@@ -4,7 +4,7 @@ import type { FollowUp, Prediction, QuestionMoment, TimedNote } from '../../kit/
 import { canWrite, isQueryPending } from '../../kit/write-readiness.ts';
 import { hostsOf, sharesNodes } from './recipients.ts';
 import { writtenRows } from './row-location.ts';
-import { BLOG, SHOP } from './run.ts';
+import { SHOP, STOCK } from './run.ts';
 
 /** Returns the first row's redo record and protection group, once a commit has returned. */
 function firstCommittedRow(notes: readonly TimedNote[], moment: QuestionMoment) {
@@ -49,17 +49,17 @@ export const prediction: Prediction = {
   leadIn: [
     {
       id: 'row.groups',
-      claim: { groups: 4, copies: 6 },
+      claim: { groups: 100, copies: 6 },
       step: 'Groups',
-      headline: 'A cluster’s volume is split into protection groups.',
+      headline: 'At 1 TB, the volume is 100 protection groups of 10 GB.',
       detail:
-        'This fresh run will write your word to a larger cluster. Choose any page to see its nodes.',
+        'Until now, the volume had one. Here, each column at the top is a group, and one holds your row.',
       subject: {
-        parts: ['figure:piece'],
+        parts: ['nodes'],
         phrase: 'protection groups',
       },
       more: [
-        'A real protection group holds 10 GB. These hold ten pages each, so that a small table spans several.',
+        'In this simulation, 16 pages stand for a group’s 10 GB, so that small tables span the volume. The 48 storage nodes are our choice.',
         'Each of a group’s six copies is called a segment.',
       ],
     },
@@ -69,10 +69,9 @@ export const prediction: Prediction = {
     claim: {},
     step: 'Nodes',
     headline: 'Each group is on six nodes. What are the others sent?',
-    detail: 'You now update your row, in a fleet of 12 nodes.',
+    detail: 'You now update your row. Its group’s six copies are marked, among 48 nodes.',
     subject: {
       parts: ['nodes'],
-      label: 'one group’s six copies',
       phrase: 'six nodes',
     },
   },
@@ -89,11 +88,11 @@ export const followUp: FollowUp = {
   prompt: {
     id: 'row.follow-up',
     step: 'Databases',
-    claim: { databases: 2 },
+    claim: { databases: { min: 2 } },
     headline: 'Where does a second database keep its rows?',
-    detail: `Your order is in the database ${SHOP.database}. This cluster also has one called ${BLOG.database}.`,
+    detail: `Your order is in the database ${SHOP.database}. This cluster also has one called ${STOCK.database}.`,
     subject: {
-      parts: ['figure:piece'],
+      parts: ['nodes'],
       phrase: 'a second database',
     },
   },
@@ -102,10 +101,10 @@ export const followUp: FollowUp = {
     canWrite(moment.view) && !isQueryPending(moment.view) && writtenRows(moment).length === 2,
   observe(_notes, moment) {
     const rows = writtenRows(moment);
-    const blog = rows.find(({ database }) => database === BLOG.database);
-    if (!blog || isQueryPending(moment.view)) return null;
-    const others = rows.filter((row) => row !== blog).map(({ group }) => group);
-    if (others.some(({ id }) => id === blog.group.id)) return PLACES.shared;
-    return others.some((group) => sharesNodes(group, blog.group)) ? PLACES.segments : PLACES.nodes;
+    const other = rows.find(({ database }) => database === STOCK.database);
+    if (!other || isQueryPending(moment.view)) return null;
+    const groups = rows.filter((row) => row !== other).map(({ group }) => group);
+    if (groups.some(({ id }) => id === other.group.id)) return PLACES.shared;
+    return groups.some((group) => sharesNodes(group, other.group)) ? PLACES.segments : PLACES.nodes;
   },
 };

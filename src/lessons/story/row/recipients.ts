@@ -11,7 +11,7 @@ import type { WrittenRow } from './row-location.ts';
 /** Plays on after the client's reply, so that the last acks can arrive. */
 export const untilCommitted = (): PauseCondition => ({
   ...untilReplies(1, millis(20)),
-  lingerUs: 500,
+  lingerUs: 1_000,
 });
 
 export const hostsOf = ({ segments }: GroupView): readonly string[] =>
@@ -52,8 +52,6 @@ const MAX_NAMED_NODES = 3;
 /** A non-breaking space keeps each name and its number on one line. */
 export const groupName = ({ id }: { readonly id: number }): string => `group\u00a0${id}`;
 export const pageName = ({ leaf }: WrittenRow): string => `page\u00a0${leaf.no}`;
-export const groupList = (groups: readonly GroupView[]): string =>
-  formatList(groups.map(groupName));
 
 export const nodeList = (ids: readonly string[]): string =>
   ids.length > MAX_NAMED_NODES ? spellCount(ids.length, 'node') : formatList(ids);

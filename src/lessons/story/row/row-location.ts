@@ -18,9 +18,12 @@ interface KeyLocation {
   readonly group: GroupView;
 }
 
-interface RowWrite {
+interface RowKey {
   readonly database: string;
   readonly key: number;
+}
+
+interface RowWrite extends RowKey {
   readonly word: string;
   readonly timeUs: Micros;
 }
@@ -31,7 +34,7 @@ export interface WrittenRow extends RowWrite, KeyLocation {
 }
 
 /** Calls `read` with a function that returns the latest version of a page. */
-export const readPages = <T>(moment: QuestionMoment, read: (getPage: GetPage) => T): T =>
+const readPages = <T>(moment: QuestionMoment, read: (getPage: GetPage) => T): T =>
   moment.inspect((world) => read(latestPages(moment.view, world)));
 
 /** Searches the first table of a database, whether or not it has a row with this key. */
@@ -58,7 +61,7 @@ function keyAndValue(statement: Extract<Statement, { kind: 'insert' | 'update' }
 }
 
 /** Returns the user's inserts and updates so far, oldest first. */
-export const pastRowWrites = (moment: QuestionMoment): readonly RowWrite[] =>
+const pastRowWrites = (moment: QuestionMoment): readonly RowWrite[] =>
   pastInterventions(moment).flatMap(({ at: { timeUs }, act }) => {
     const statement = act.op === 'sql' ? act.statements[0] : undefined;
     if (statement?.kind !== 'insert' && statement?.kind !== 'update') return [];
@@ -85,10 +88,13 @@ export function locateLastWrittenRow(moment: QuestionMoment): WrittenRow | null 
   return write ? locateWrite(moment, write) : null;
 }
 
+export const isSameRow = (a: RowKey, b: RowKey): boolean =>
+  a.database === b.database && a.key === b.key;
+
 /** Returns the written rows, oldest first. A write that was lost with its writer has none. */
 export function writtenRows(moment: QuestionMoment): readonly WrittenRow[] {
   const writes = pastRowWrites(moment);
   return writes
-    .filter((write) => write === writes.findLast(({ key }) => key === write.key))
+    .filter((write) => write === writes.findLast((each) => isSameRow(each, write)))
     .flatMap((write) => locateWrite(moment, write) ?? []);
 }

@@ -8,6 +8,12 @@ export interface VolumeSizeLimit {
   readonly source: string;
 }
 
+export const CURRENT_VOLUME_LIMIT: VolumeSizeLimit = {
+  size: '256 TiB',
+  groups: 26_215,
+  source: 'AWS FAQ (2025)',
+};
+
 /**
  * The published limits, oldest first. AWS has only partly published which Aurora version has which
  * limit.
@@ -15,7 +21,7 @@ export interface VolumeSizeLimit {
 export const VOLUME_SIZE_LIMITS: readonly VolumeSizeLimit[] = [
   { size: '64 TB', groups: 6_400, source: "SIGMOD'17 §2.2 (2017)" },
   { size: '128 TiB', groups: 13_108, source: 'Aurora MySQL 1.23 and 2.09 (2020)' },
-  { size: '256 TiB', groups: 26_215, source: 'AWS FAQ (2025)' },
+  CURRENT_VOLUME_LIMIT,
 ];
 
 /** Formats the published limits as text, each with its source. */

@@ -85,8 +85,6 @@ const PICTURE_CHECKS: Checks<PictureFacts, RenderedPicture> = {
         item.stroke === sceneColors('light').failStroke,
     ),
   ),
-  showsWires: counts((d) => countItems(d, /^wire:\w+-[ABC]\d\.wire$/)),
-  showsGroups: counts((d) => countItems(d, /^group:\d+\.outline$/)),
   showsHops: counts((d) => countItems(d, /^(?:redo|binlog) [a-z ]+\.line$/)),
 };
 

@@ -4,12 +4,7 @@ import { expect, it } from 'vitest';
 import { openTestQuestion } from '../../../app/questions/question-controller.testkit.ts';
 import { questionViewportInWindow } from '../../../graphics/scene/lesson-diagrams/window.testkit.ts';
 import { estimateTextWidth } from '../../../graphics/scene/measure.testkit.ts';
-import {
-  findIllegibleTexts,
-  findUnlabeledCounts,
-  sceneItems,
-  sceneTexts,
-} from '../../../graphics/scene/texts.testkit.ts';
+import { findUnlabeledCounts, sceneItems } from '../../../graphics/scene/texts.testkit.ts';
 import { sceneColors } from '../../../graphics/scene/theme/scene-colors.ts';
 import type { QuestionMoment } from '../../../lessons/kit/question.ts';
 import { QUESTION_NAMES } from '../../../lessons/names.ts';
@@ -60,23 +55,5 @@ it('#q=writer fills a sector for each reply, and none for the silent nodes', asy
   for (const { scene } of pictures(question)) {
     const sectors = sceneItems(scene).filter(({ role }) => role === 'sector');
     expect(sectors.filter((item) => 'fill' in item && item.fill === ack)).toHaveLength(4);
-  }
-});
-
-it('#q=growth draws the second group as large as the first, and the pages of each', async () => {
-  const question = await openTestQuestion('growth', true);
-  await actUntil(question, ({ view }) => view.groups.length > 1);
-  for (const { boxes, scene } of pictures(question)) {
-    expect(boxes['group:1']!.h).toBe(boxes['group:0']!.h);
-    expect(findIllegibleTexts(scene)).toEqual([]);
-  }
-  const [large, laptop, , , phone] = pictures(question);
-  for (const picture of [large, laptop, phone]) {
-    const count = (id: RegExp) =>
-      sceneItems(picture!.scene).filter((item) => id.test(item.id)).length;
-    expect(sceneTexts(picture!.scene).filter((text) => text === '10 GB')).toHaveLength(2);
-    expect(count(/-page-\d$/)).toBe(16);
-    expect(count(/free-page-\d$/)).toBe(3);
-    expect(count(/^group:1\.free-page-\d$/)).toBe(3);
   }
 });

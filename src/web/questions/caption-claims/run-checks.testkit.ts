@@ -2,6 +2,8 @@
 
 import { annualLossRatesFor } from '../../../lessons/questions/odds/risks.ts';
 import { playToEnding } from '../../../lessons/story/sooner/ending.testkit.ts';
+import { createWorld } from '../../../scenario/open.ts';
+import type { Run } from '../../../scenario/run.ts';
 import { segmentPageView } from '../../../sim/aurora/view/view-segment-contents.ts';
 import type { SegmentId } from '../../../sim/aurora/volume/topology.ts';
 import type { Row } from '../../../sim/database/ids.ts';
@@ -339,6 +341,14 @@ function writtenGroups(m: RunMoment) {
   return m.view.groups.filter(({ id }) => records.some(({ group }) => group === id));
 }
 
+function commitTimes(run: Run, { fromUs, toUs }: VolumeFacts['growthDelaysNoWrite']): number[] {
+  const [world, times] = [createWorld(run), [] as number[]];
+  for (let event = world.step(); event && event.timeUs <= toUs; event = world.step())
+    if (event.timeUs >= fromUs && event.notes.some(({ type }) => type === 'commit-returned'))
+      times.push(event.timeUs);
+  return times;
+}
+
 const GROUP_GB = 10;
 
 const VOLUME_CHECKS: Checks<VolumeFacts, RunMoment> = {
@@ -356,12 +366,15 @@ const VOLUME_CHECKS: Checks<VolumeFacts, RunMoment> = {
         ({ segment, peer }) => hostOfSegment(m, segment) === to && hostOfSegment(m, peer) === from,
       )),
   hasFilledGap: equals((m) => !!lastNoteOfType(m, 'gossip-filled')),
-  pagesPerGroup: equals(({ group }) => group.lastPage - group.firstPage + 1),
   groups: counts((m) => m.view.groups.length),
-  volumeGb: counts((m) => m.view.groups.length * GROUP_GB),
-  volumeLimit: (m, { tib, groups }) =>
-    groups === Math.ceil((tib * 1_024) / GROUP_GB) && groups === m.run.scenario.config.maxGroups,
-  isGrowing: equals((m) => m.view.control.growing !== null),
+  volumeLimit: (_, { tib, groups }) => groups === Math.ceil((tib * 1_024) / GROUP_GB),
+  growthDelaysNoWrite({ run }, span) {
+    const without = run.interventions.filter(({ act }) => act.op !== 'grow');
+    const [grown, plain] = [run, { ...run, interventions: without }].map((each) =>
+      commitTimes(each, span),
+    );
+    return !!grown?.length && grown.join() === plain?.join();
+  },
   groupHealth: (m, { group, segments }) => isWithin(m.view.groups[group]?.healthy ?? NaN, segments),
   groupShortfall: (m, { group, segments }) =>
     isWithin(quorumSizes(m).write - (m.view.groups[group]?.healthy ?? NaN), segments),
@@ -375,14 +388,6 @@ const VOLUME_CHECKS: Checks<VolumeFacts, RunMoment> = {
     (m) =>
       new Set(writtenGroups(m).flatMap(({ segments }) => segments.map(({ host }) => host))).size,
   ),
-  pageLocation: (m, { page, group, nodes }) =>
-    m.view.groups.some(
-      ({ id, firstPage, lastPage, segments, pgcl }) =>
-        id === group &&
-        firstPage <= page &&
-        page <= lastPage &&
-        segments.filter(({ scl, host }) => scl >= pgcl && isNodeAlive(m, host)).length <= nodes,
-    ),
   databases: counts((m) => m.run.scenario.config.volume.databases.length),
 };
 

@@ -129,9 +129,9 @@ it('sooner: says that the main button undoes the reader’s kills', async () => 
 it('row: names the dead nodes among those that a write goes to', async () => {
   const reader = await Reader.open('row');
   await reader.next();
-  await reader.act('crash', 'B1');
+  await reader.act('crash', 'B3');
   for (let k = 0; k < 4 && reader.step.id !== 'row.recipients'; k++) await reader.next();
-  expect(reader.step.detail).toContain('B1 cannot receive it');
+  expect(reader.step.detail).toContain('B3 cannot receive it');
 });
 
 it('reader: draws a read that engine 9 refuses as refused, and lets the reader ask again', async () => {

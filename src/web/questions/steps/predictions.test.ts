@@ -17,7 +17,6 @@ const RIGHT_CHOICES = new Map<LessonName, number>([
   ['page', 0],
   ['reader', 2],
   ['writer', 3],
-  ['growth', 0],
   ['row', 2],
   ['odds', 2],
   ['three', 0],
@@ -111,7 +110,6 @@ it.each([['quorum', ['A1', 'B1', 'C1']]] as const)(
 
 it.each([
   ['quorum', /of 4|quorum/],
-  ['growth', /room for/],
   ['row', /sent|nothing|acks/],
   ['odds', /pyramids|dinosaurs|Earth/],
   ['three', /copies|read “|row:? (lost|found)|annulled/],

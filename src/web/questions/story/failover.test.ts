@@ -14,9 +14,9 @@ function sizeOptions({ step }: Reader) {
 
 const selectedSize = (reader: Reader) => sizeOptions(reader).find((each) => each.isSelected)?.label;
 
-function chooseSize(reader: Reader, size: string): Promise<void> {
+function chooseSize(reader: Reader, size: string): void {
   const { sliderSteps } = sizeOptions(reader).find(({ label }) => label === size)!;
-  return reader.app.questions.choose({ sliderSteps, advances: false });
+  reader.app.questions.choose(sliderSteps);
 }
 
 async function openAtEnd(): Promise<Reader> {
@@ -46,8 +46,8 @@ it('changes the log’s size without touching Aurora’s run, and a link keeps t
   const { player } = reader.app;
   const [run, view] = [player.run(), player.view()];
   expect(selectedSize(reader)).toBe('64\u00a0MB');
-  await chooseSize(reader, '256\u00a0MB');
-  await chooseSize(reader, '1\u00a0GB');
+  chooseSize(reader, '256\u00a0MB');
+  chooseSize(reader, '1\u00a0GB');
   expect(player.run()).toBe(run);
   expect(player.view()).toBe(view);
   const reloaded = await reader.reload();

@@ -1,8 +1,7 @@
-/** The parts of the story in which the reader chooses a disk or a page in the picture. */
+/** The part of the story in which the reader chooses a disk in the picture. */
 import { describe, expect, it } from 'vitest';
 import { createQuestionViewport } from '../../../graphics/scene/lesson-diagrams/question-viewport.ts';
 import { estimateTextWidth } from '../../../graphics/scene/measure.testkit.ts';
-import { sceneItems } from '../../../graphics/scene/texts.testkit.ts';
 import { findPictureMismatches } from '../caption-claims/picture.testkit.ts';
 import { findRunMismatches } from '../caption-claims/run-checks.testkit.ts';
 import { Reader } from '../steps/reader.testkit.ts';
@@ -30,8 +29,7 @@ const targetOf = (reader: Reader, id: string) =>
 /** Clicks a button of the picture, and checks the resulting caption against the run and the picture. */
 async function click(reader: Reader, id: string): Promise<void> {
   const { questions } = reader.app;
-  const { chooses, action } = targetOf(reader, id);
-  await (chooses ? questions.choose(chooses) : questions.guide.act(action!.act!));
+  await questions.guide.act(targetOf(reader, id).action!.act!);
   const [text, moment] = [questions.guide.step().caption!, questions.moment()];
   expect(findRunMismatches(text.claim, moment)).toEqual([]);
   for (const viewport of [LAPTOP, SMALL_PHONE])
@@ -82,53 +80,5 @@ describe('slowing a disk', () => {
     await reader.app.questions.guide.next(reader.step.action);
     for (let frame = 0; frame < 150; frame++) reader.app.frames.advance(16);
     expect(targetOf(reader, 'aurora disk A1').action?.reason).toBeTruthy();
-  });
-});
-
-describe('choosing a page', () => {
-  const wiredNodes = (reader: Reader) =>
-    sceneItems(draw(reader).scene).flatMap(({ id }) => /^wire:W-(\w+)\./.exec(id)?.[1] ?? []);
-
-  it('advances the story, and gives way to the next write', async () => {
-    const reader = await Reader.open('row');
-    await click(reader, 'page:13');
-    expect(reader.step.id).toBe('row.prompt');
-    expect(wiredNodes(reader)).toEqual([]);
-    expect(draw(await reader.reload()).description).toContain('Page 13 is in group 1');
-    await reader.next();
-    expect(reader.step.id).toBe('row.recipients');
-  });
-
-  it('reaches every page from the buttons of the groups, and leads to its nodes', async () => {
-    const reader = await Reader.open('row');
-    await reader.choose(2);
-    for (const { id, firstPage, lastPage, segments } of reader.app.player.view().groups)
-      for (let page = firstPage; page <= lastPage; page++) {
-        await click(reader, `group:${id}`);
-        expect(reader.step.claim?.pageLocation?.page).toBe(page);
-        expect(wiredNodes(reader)).toEqual(segments.map(({ host }) => host));
-      }
-    expect((await reader.reload()).text).toBe(reader.text);
-  });
-
-  it('gives way to a kill, after which the main button still reaches the answer', async () => {
-    const reader = await Reader.open('row');
-    await reader.choose(2);
-    await click(reader, 'page:3');
-    await click(reader, 'B3');
-    expect(reader.step.claim?.damagedGroups).toEqual([1, 3]);
-    expect(wiredNodes(reader)).toContain('B3');
-    await click(reader, 'R1');
-    expect(reader.app.caption().subject?.parts).toEqual(['machine:R1']);
-    await reader.next();
-    expect(reader.step).toMatchObject({ id: 'row.databases', isAnswered: true });
-  });
-
-  it.each([-2, 1.5, 40, Number.NaN])('ignores page %d in a link', async (page) => {
-    const reader = await Reader.open('row');
-    await reader.choose(2);
-    await click(reader, 'page:3');
-    reader.app.questions.setSlider(0, page);
-    expect(reader.step.id).toBe('row.recipients');
   });
 });

@@ -171,8 +171,8 @@ test('the volume can grow while a group is picked', async () => {
   presenter.setOptions({ group: 41 });
   follow(screen(), 'Grow the volume');
   player.pause();
-  await wait(millis(100));
-  expect(`${seen().headline} ${seen().detail}`).toContain('number 100');
+  await wait(millis(805));
+  expect(seen().headline).toContain('grew to 108 groups');
 });
 
 test('an injected fault is labeled only on the copies that it affects', async () => {

@@ -110,7 +110,7 @@ export function pickedGroupCandidate(
   return {
     rank: 'picked group',
     caption: groupCaption(state, group),
-    yieldsTo: isShown ? ['trouble'] : ['trouble', 'answer'],
+    yieldsTo: isShown ? ['trouble', 'growing'] : ['trouble', 'growing', 'answer'],
     mentionsNext: state.diagnosis.conditions.length > 0,
   };
 }

@@ -1,18 +1,17 @@
-/** The actions that a caption offers among many nodes. Both are ordinary acts, so links replay them. */
+/** The actions that a caption offers among many nodes. They are ordinary acts, so links replay them. */
 
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import { wordInRun } from '../../../app/stepping/send-word.ts';
 import { idleSession } from '../../../app/stepping/sessions.ts';
 import { writableRows } from '../../../app/stepping/word-rows.ts';
-import { states } from '../../../lessons/captions/cluster/facts.ts';
 import { type WordRow, writeRowAct } from '../../../lessons/captions/stepper/word-acts.ts';
 import { writtenWords } from '../../../scenario/acts/written-words.ts';
 import type { GroupId } from '../../../sim/aurora/volume/record.ts';
 import { findCondition } from '../../../status/cluster/condition.ts';
 import { DEFAULT_WORD } from '../../../text/word.ts';
 import type { CaptionLink } from '../caption-box.ts';
-import type { Caption } from '../captions/caption-parts.ts';
 import type { SandboxState } from '../sandbox-state.ts';
+import { growLinks } from './growing-volume.ts';
 
 /** Offers a write to a group without a quorum, which the load seldom reaches. */
 function writeLinks(player: RunPlayer, { diagnosis }: SandboxState): readonly CaptionLink[] {
@@ -36,27 +35,5 @@ function writeLinks(player: RunPlayer, { diagnosis }: SandboxState): readonly Ca
   return [[`Write to group ${group}`, write]];
 }
 
-function growLinks(
-  player: RunPlayer,
-  { view, diagnosis }: SandboxState,
-  caption: Caption,
-): readonly CaptionLink[] {
-  const canGrow =
-    diagnosis.conditions.length === 0 &&
-    !states(caption, 'growing') &&
-    view.groups.length < player.run().scenario.config.maxGroups;
-  const grow = (): void => {
-    player.executeAct({ op: 'grow' });
-    player.play();
-  };
-  return canGrow ? [['Grow the volume', grow]] : [];
-}
-
-export const volumeLinks = (
-  player: RunPlayer,
-  state: SandboxState,
-  caption: Caption,
-): readonly CaptionLink[] =>
-  state.healing || state.wait
-    ? []
-    : [...writeLinks(player, state), ...growLinks(player, state, caption)];
+export const volumeLinks = (player: RunPlayer, state: SandboxState): readonly CaptionLink[] =>
+  state.healing || state.wait ? [] : [...writeLinks(player, state), ...growLinks(player, state)];

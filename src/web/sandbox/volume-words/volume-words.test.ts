@@ -1,6 +1,13 @@
 import { expect, test } from 'vitest';
 import { computeAccount } from '../../../analysis/account/compute-account.ts';
+import {
+  growActs,
+  hasNoWriteWaited,
+  readGrowth,
+  spaceOut,
+} from '../../../analysis/cluster-model/volume/growth.ts';
 import { createTerabyteRun, TERABYTE_START_POSITION } from '../../../scenario/terabyte-run.ts';
+import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
 import { millis, seconds } from '../../../sim/engine/time.ts';
 import { openSandbox } from '../answers/sandbox.testkit.ts';
 import { FRAME_MS, play } from '../clock/play.testkit.ts';
@@ -8,14 +15,17 @@ import { liveScreen } from '../live-screen.ts';
 import { deriveSandboxState } from '../sandbox-state.ts';
 
 /** Failures are detected sooner than in the preset, so that a repair takes less to simulate. */
-function createRun() {
+function createRun(change: Partial<ClusterConfig> = {}) {
   const { scenario, ...run } = createTerabyteRun();
   const detection = { ...scenario.config.detection, segmentUs: seconds(2) };
-  return { ...run, scenario: { ...scenario, config: { ...scenario.config, detection } } };
+  return {
+    ...run,
+    scenario: { ...scenario, config: { ...scenario.config, detection, ...change } },
+  };
 }
 
-function openVolume() {
-  const sandbox = openSandbox(createRun(), TERABYTE_START_POSITION);
+function openVolume(change?: Partial<ClusterConfig>) {
+  const sandbox = openSandbox(createRun(change), TERABYTE_START_POSITION);
   const { player, presenter } = sandbox;
   const links = () => presenter.screen().links.filter((link) => typeof link !== 'string');
   return {
@@ -164,8 +174,8 @@ test('an action between a lost quorum and the write that meets it finds writes r
 });
 
 test('growth names the new group’s nodes, and a picked group names its own', async () => {
-  const { text, wait, click, follow, nodesOf, player } = openVolume();
-  follow('Grow the volume');
+  const { text, wait, click, act, nodesOf, player } = openVolume();
+  await act({ op: 'grow' });
   await wait(millis(100));
   expect(text()).toMatch(/number 100: writes continue/);
   for (const node of nodesOf(100)) expect(text()).toContain(node);
@@ -176,6 +186,73 @@ test('growth names the new group’s nodes, and a picked group names its own', a
   const { headline, detail } = liveScreen(player, state, { ...options, pickedGroup: 20 }).caption;
   expect(headline).toBe('Group 20 has five of its six copies up.');
   for (const name of [...nodesOf(20), 'shop']) expect(detail).toContain(name);
+});
+
+test('one press grows the volume by eight groups, as one action that one Undo takes back', async () => {
+  const { text, wait, follow, account, player, presenter } = openVolume();
+  follow('Grow the volume');
+  await wait(millis(350));
+  expect(text()).toMatch(/Each new group.*ahead of the data/);
+  await wait(millis(455));
+  expect(text()).toMatch(/grew to 108 groups, and no write waited.*256 TiB/);
+  expect(account().entries.map(({ title }) => title)).toEqual(['Added eight protection groups']);
+  follow('Grow the volume');
+  await wait(millis(805));
+  expect(text()).toContain('116 groups');
+  // A link has no undo stack.
+  const linked = openSandbox(player.run(), player.position());
+  await linked.player.settled();
+  for (const each of [linked, { player, presenter }]) {
+    await each.presenter.controls.undo();
+    expect(each.player.run().interventions).toHaveLength(8);
+  }
+});
+
+test('the last press stops at the run’s limit', async () => {
+  const { text, wait, follow, presenter } = openVolume({ maxGroups: 103 });
+  follow('Grow the volume');
+  await wait(millis(305));
+  expect(text()).toMatch(/grew to 103 groups.*stops there/);
+  expect(presenter.screen().links.map(([label]) => label)).not.toContain('Grow the volume');
+});
+
+test('a growth does not say that no write waited if one did', async () => {
+  const { text, wait, act, player } = openVolume();
+  for (const { id, az } of player.view().hosts)
+    if (az !== 'C') await act({ op: 'slow', target: id, on: true });
+  player.interveneAll(
+    spaceOut(growActs(player.run(), player.view()), player.position()),
+    player.position(),
+  );
+  await wait(millis(805));
+  expect(text()).not.toContain('no write waited');
+  const growth = readGrowth(player.run().interventions, player.position(), (a, b) =>
+    player.events(a, b),
+  );
+  expect(hasNoWriteWaited(growth!)).toBe(false);
+});
+
+test('a kill ends a growth, and Undo resumes it', async () => {
+  const { text, wait, follow, click, player, presenter } = openVolume();
+  follow('Grow the volume');
+  await wait(millis(250));
+  await click('B6');
+  await wait(millis(600));
+  expect(text()).toMatch(/of 103 groups have five copies left/);
+  await presenter.controls.undo();
+  await wait(millis(555));
+  expect(player.view().groups).toHaveLength(108);
+});
+
+test('playback gives each new group a second, and then holds the result', async () => {
+  const { phases } = await play([{ link: 'Grow the volume' }, 13], false, createRun());
+  expect(phases.map(({ shown }) => shown[0]?.caption.id)).toEqual([
+    'volume.growing',
+    'volume.grown',
+  ]);
+  const landed = phases[0]!.shown.flatMap(({ model }) => model.volume?.landedGroup ?? []);
+  expect([...new Set(landed)]).toEqual([100, 101, 102, 103, 104, 105, 106, 107]);
+  expect(phases[1]!.shown.at(-1)!.model.map?.newGroups).toHaveLength(8);
 });
 
 test('playback shows a node’s repair under one headline, with a write on its way', async () => {

@@ -7,7 +7,8 @@ import type { ClusterPicture } from '../painter.ts';
 import { columnOf, type DrawnMap, groupAt } from './layout.ts';
 import { describeColumn, describeNode } from './words.ts';
 
-function clickHint({ pickedGroup, isOpen }: DrawnMap['model'], group: number): string {
+function clickHint({ pickedGroup, isOpen, isPickable }: DrawnMap['model'], group: number): string {
+  if (!isPickable) return '';
   if (group === pickedGroup) return isOpen ? '' : ' Click again to open it.';
   return ` Click to ${isOpen ? 'open' : 'pick'} it.`;
 }

@@ -59,8 +59,13 @@ export function drawTitle(
   drawKey(pen, key, x, y);
 }
 
-export function drawLaneNames(pen: Pen, { lanes, route }: VolumeMapModel, layout: MapLayout): void {
+export function drawLaneNames(
+  pen: Pen,
+  { lanes, route, note }: VolumeMapModel,
+  layout: MapLayout,
+): void {
   const { box, lanes: area, namedLaneCount } = layout;
+  const strong = [route, ...(note?.cells ?? [])].map((each) => each?.database);
   const names = lanes.slice(0, namedLaneCount).map(({ name }) => name);
   if (namedLaneCount === 0) names.push('groups');
   else if (lanes.length > namedLaneCount)
@@ -68,16 +73,23 @@ export function drawLaneNames(pen: Pen, { lanes, route }: VolumeMapModel, layout
   for (const [k, name] of names.entries())
     pen.text(`lane-${k}`, name, area.x - 6, area.y + k * LANE_PX + 10, {
       face: font(12),
-      fill: name === route?.database ? pen.colors.text : pen.colors.muted,
+      fill: strong.includes(name) ? pen.colors.text : pen.colors.muted,
       align: 'right',
       maxWidth: area.x - box.x - 2,
     });
 }
 
+interface MapLabel {
+  readonly group: GroupId;
+  readonly wordings: Wordings;
+  /** Set if lines start at the column, which the label must then keep clear of. */
+  readonly isBeside: boolean;
+}
+
 /** Outlines a column, and hangs a label from it, or from the count of its lost copies. */
 export function drawRoute(
   pen: Pen,
-  { group, wordings }: { readonly group: GroupId; readonly wordings: Wordings },
+  { group, wordings, isBeside }: MapLabel,
   isDamaged: boolean,
   layout: MapLayout,
 ): void {
@@ -88,7 +100,11 @@ export function drawRoute(
   const face = font(isNarrow ? 12 : 13, 600);
   const text = fitText(pen, wordings, face, routeLine.w);
   const [widthPx, { x }] = [pen.measure(text, face.font), center(column)];
-  const startX = clamp(x - widthPx / 2, routeLine.x, right(routeLine) - widthPx);
+  const startX = clamp(
+    x - (isBeside ? widthPx + 8 : widthPx / 2),
+    routeLine.x,
+    right(routeLine) - widthPx,
+  );
   const [startY, endY] = [isDamaged ? bottom(foot) : foot.y + 1, bottom(foot) + (isNarrow ? 2 : 5)];
   pen.lines('route-line', 'mark', [x, startY, x, endY], { stroke, width: 1.75, cap: 'butt' });
   pen.text('route', text, startX, endY + face.size - 1, { face, fill: stroke });

@@ -13,8 +13,6 @@ const MAX_LANES = 6;
 const PITCH_PX = { min: 2.4, max: 40 };
 /** The height that the cluster keeps below a map with all its lanes, and below one with a single lane. */
 const CLUSTER_PX = { narrow: 300, wide: 380, min: 240 };
-/** Spare places at the end let the volume grow without moving its columns each time. */
-const GROWTH_STEP = 4;
 
 export interface MapLayout {
   readonly isNarrow: boolean;
@@ -39,8 +37,7 @@ export interface DrawnMap {
   readonly scale: number;
 }
 
-function fitColumns(groupCount: number, widthPx: number) {
-  const places = (Math.floor(groupCount / GROWTH_STEP) + 1) * GROWTH_STEP;
+function fitColumns(places: number, widthPx: number) {
   const needed = (places * PITCH_PX.min) / widthPx;
   const groupsPerColumn = [1, 2, 5, 10].find((each) => each >= needed) ?? Math.ceil(needed);
   const count = Math.ceil(places / groupsPerColumn);
@@ -53,7 +50,7 @@ function fitColumns(groupCount: number, widthPx: number) {
 /** Returns null if the cluster needs the whole area. On a phone, a line of commits displaces the route. */
 export function layoutMap(
   area: Rect,
-  groupCount: number,
+  placeCount: number,
   databaseCount: number,
   hasLine = false,
 ): MapLayout | null {
@@ -63,7 +60,7 @@ export function layoutMap(
   const fitting = Math.min(Math.floor(sparePx / LANE_PX), MAX_LANES);
   const isLow = fitting < clamp(databaseCount, 1, 3);
   const namedLaneCount = isLow ? 0 : Math.min(databaseCount, fitting);
-  const { w, ...columns } = fitColumns(groupCount, area.w - namesPx);
+  const { w, ...columns } = fitColumns(placeCount, area.w - namesPx);
   const line = isNarrow ? area : { ...area, x: area.x + namesPx, w: area.w - namesPx };
   const title = { ...line, h: TITLE_PX };
   const lanes = rect(area.x + namesPx, bottom(title), w, Math.max(1, namedLaneCount) * LANE_PX);

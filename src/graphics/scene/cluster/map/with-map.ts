@@ -17,9 +17,13 @@ export type RendererWithMap = (
 
 type Items = readonly DisplayItem[];
 
-function divide(viewport: ClusterViewport, { groups, lanes }: VolumeMapModel, hasLine: boolean) {
+function divide(
+  viewport: ClusterViewport,
+  { placeCount, lanes }: VolumeMapModel,
+  hasLine: boolean,
+) {
   const [{ area }, scale] = [viewport, scaleFor(viewport)];
-  const layout = layoutMap(magnifyRect(area, 1 / scale), groups.length, lanes.length, hasLine);
+  const layout = layoutMap(magnifyRect(area, 1 / scale), placeCount, lanes.length, hasLine);
   if (!layout) return null;
   const mapPx = Math.round(layout.box.h * scale);
   const below = { ...viewport, scale, area: { ...area, y: area.y + mapPx, h: area.h - mapPx } };
@@ -36,17 +40,18 @@ export function withMap(measure: MeasureText, renderCluster: ClusterRenderer): R
     const [{ map }, hasLine] = [model, !!model.client?.line];
     const space =
       map &&
-      spaceMemo([viewport, map.groups.length, map.lanes.length, hasLine], () =>
+      spaceMemo([viewport, map.placeCount, map.lanes.length, hasLine], () =>
         divide(viewport, map, hasLine),
       );
     if (!space) return renderCluster(model, viewport, display);
     const { layout, scale, below } = space;
     const cache = cacheMemo([space, display.theme], () => new PartCache(measure, scale, display));
-    const { drawn, items, description } = mapMemo([map, cache], () => {
-      const { parts, description } = listMapParts(map, layout, !viewport.isReadOnly);
+    const cluster = renderCluster(model, below, display);
+    const { drawn, items, description } = mapMemo([map, cache, cluster.layout], () => {
+      const hasButtons = map.isPickable && !viewport.isReadOnly;
+      const { parts, description } = listMapParts(map, layout, hasButtons, cluster.boxesOfGroup);
       return { drawn: { model: map, layout, scale }, items: cache.actors(parts), description };
     });
-    const cluster = renderCluster(model, below, display);
     const { scene, dirty } = cluster;
     const actors = actorsMemo([scene.actors, items], () => scene.actors.concat(items));
     const hasChanged = actors !== shownActors;

@@ -73,6 +73,20 @@ export function routeWordings({ route, groups }: VolumeMapModel): Wordings {
   ];
 }
 
+export function growthWordings(
+  { groups, lanes, newGroups }: VolumeMapModel,
+  landed: GroupId,
+): Wordings {
+  const added = `+${10 * newGroups.length} GB: ${formatCount(newGroups.length, 'new group')}`;
+  const nodes = groups[landed]?.nodes ?? [];
+  const isEmpty = lanes.every((lane) => newGroups.every((id) => !lane.groups.includes(id)));
+  return [
+    `${added}${isEmpty ? ', still empty' : ''}. The latest has its copies on ${formatList(nodes)}`,
+    `${added}, each on ${spellCount(nodes.length, 'node')}`,
+    added,
+  ];
+}
+
 export function describeColumn({ groups, lanes }: VolumeMapModel, id: GroupId): string {
   const { nodes = [], missing = [], shortfall = 0 } = groups[id] ?? {};
   const places = nodes.map((node) => (missing.includes(node) ? `${node} (down)` : node));

@@ -40,7 +40,7 @@ const STATE_WORDINGS: readonly (readonly [CopyState, Wordings])[] = [
   ['corrupted', ['corrupted']],
   ['down', ['out of reach']],
   ['rebuilt', ['just rebuilt', 'rebuilt']],
-  ['new', ['the newest group', 'new group']],
+  ['new', ['a new group’s copy', 'new']],
 ];
 
 /** These change with every write, so the key keeps all three if it can, and then stands still. */

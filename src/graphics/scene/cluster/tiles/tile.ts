@@ -14,7 +14,7 @@ import { drawPicked, drawSquare, fitsNumber, isOfWrite, type SquareAt } from './
 export interface Tile {
   readonly machine: MachineModel;
   readonly copies: readonly CopyModel[];
-  /** True if it has a copy of the drawn write's group. */
+  /** True if it has a copy of the drawn write's group, or of the one that has just been added. */
   readonly isWritten: boolean;
 }
 

@@ -89,7 +89,7 @@ export function drawTiles(model: ClusterModel, layout: ClusterLayout): TileDrawi
   if (openedVolume) return drawRowSquares(openedVolume, zones, layout);
   const [first] = layout.nodes.values();
   if (!volume || !first?.disk) return null;
-  const { repairs, writtenGroup } = volume;
+  const { repairs, writtenGroup, landedGroup } = volume;
   const nodes = zones.flatMap((zone) => zone.nodes);
   const copiesOf = (node: string) => volume.copies.get(node) ?? [];
   const squaresFor = createSquareFitter(
@@ -111,7 +111,10 @@ export function drawTiles(model: ClusterModel, layout: ClusterLayout): TileDrawi
     const tile = {
       machine: { id, status, health, condition, note, action, isDim: false },
       copies: copiesOf(id),
-      isWritten: writtenGroup !== null && segments.length > 0,
+      isWritten:
+        writtenGroup === null
+          ? copiesOf(id).some(({ group }) => group === landedGroup)
+          : segments.length > 0,
     };
     const squareAt = squaresFor(tile.copies.length);
     const data = [tile, boxOf(id, tile.copies.length)];

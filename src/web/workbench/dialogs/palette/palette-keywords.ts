@@ -208,9 +208,10 @@ export const QUESTION_KEYWORDS: { readonly [K in QuestionName]?: readonly string
     ...['write amplification', 'amplified writes', 'Elastic Block Store', 'FRM', 'standby'],
   ],
   page: ['page cache', 'page reconstruction', 'how reads are handled'],
-  row: ['several databases', 'multiple databases', 'shards', 'how redo logs are distributed'],
   failures: ['Multi-AZ', 'Multi AZ'],
-  growth: [
+  row: [
+    ...['several databases', 'multiple databases', 'shards', 'how redo logs are distributed'],
+    'How does the volume grow?',
     ...VOLUME_SIZE_LIMITS.map(({ size }) => size),
     '64TB',
     '128 TB',

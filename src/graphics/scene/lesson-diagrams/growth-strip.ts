@@ -1,0 +1,85 @@
+/** Draws the writes that ran while the volume grew. Each is a bar as long as its wait, so a quick one is a dot. */
+import { max } from 'd3-array';
+import { scaleLinear } from 'd3-scale';
+import type { Growth } from '../../../analysis/cluster-model/volume/growth.ts';
+import { formatCount, formatUsAsMs } from '../../../text/format.ts';
+import { fitText, font } from '../cluster/marks.ts';
+import type { MeasureText } from '../drawing/display-list.ts';
+import { rect } from '../drawing/geometry.ts';
+import { createMemo } from '../drawing/memo.ts';
+import { Pen } from '../drawing/pen.ts';
+import { sceneColors } from '../theme/scene-colors.ts';
+import type { DiagramRenderer } from './diagram.ts';
+import type { QuestionViewport } from './question-viewport.ts';
+
+const DOT_PX = 8;
+/** A lower picture gives up the strip's height only while it shows the strip. */
+const ROOMY_HEIGHT_PX = 500;
+
+const heightOf = ({ bottomY }: QuestionViewport): number => (bottomY < ROOMY_HEIGHT_PX ? 32 : 44);
+
+function summaryWordings({ writes }: Growth): readonly string[] {
+  const commits = writes.filter(({ isCommitted }) => isCommitted);
+  const slowestUs = max(commits, ({ sentUs, untilUs }) => untilUs - sentUs);
+  if (slowestUs === undefined) return [];
+  const [count, wait] = [formatCount(commits.length, 'commit'), formatUsAsMs(slowestUs)];
+  const brief = `${count}, max ${wait}`;
+  return [
+    `${count}, the slowest in ${wait} (simulated)`,
+    `${brief} (simulated)`,
+    brief,
+    `max ${wait}`,
+  ];
+}
+
+function drawStrip(pen: Pen, growth: Growth, viewport: QuestionViewport): void {
+  const { fromUs, endUs, untilUs, addedUs, writes } = growth;
+  const { muted, text, raised, ackTint, ack, warnText } = pen.colors;
+  const { widthPx, bottomY, narrow } = viewport;
+  const face = font(narrow ? 12 : 13, 600);
+  const [left, right] = narrow ? [48, widthPx - 76] : [96, widthPx - Math.min(320, 0.3 * widthPx)];
+  const h = heightOf(viewport) - 20;
+  const [y, x] = [bottomY - h - 1, scaleLinear([fromUs, endUs], [left + DOT_PX, right - DOT_PX])];
+  const baseline = y + h / 2 + 4;
+  pen.text('name', 'Writes', left - 6, baseline, { face, fill: muted, align: 'right' });
+  pen.rect('lane', 'slot', rect(left, y, right - left, h), 3, { fill: raised });
+  pen.rect('past', 'slot', rect(left, y, x(untilUs) + DOT_PX - left, h), 3, { fill: ackTint });
+  for (const [k, us] of addedUs.entries()) {
+    pen.lines(`added-${k}`, 'mark', [x(us), y - 14, x(us), y + h], { stroke: text, width: 1 });
+    const label = fitText(pen, ['+10 GB', '+1'], face, (right - left) / growth.requestedCount - 6);
+    pen.text(`added-${k}-name`, label, x(us) + 4, y - 4, { face, fill: text });
+  }
+  for (const [k, write] of writes.entries()) {
+    const [start, end] = [x(write.sentUs) - DOT_PX / 2, x(write.untilUs) + DOT_PX / 2];
+    const box = rect(start, y + (h - DOT_PX) / 2, end - start, DOT_PX);
+    pen.rect(`write-${k}`, 'mark', box, DOT_PX / 2, { fill: write.hasWaited ? warnText : ack });
+  }
+  const summary = fitText(pen, summaryWordings(growth), face, widthPx - right - 8);
+  pen.text('summary', summary, right + 6, baseline, { face, fill: text });
+}
+
+/** Draws the strip below `render`'s picture, whenever `growthOf` returns a growth. */
+export function withGrowthStrip<Data>(
+  render: DiagramRenderer<Data>,
+  measure: MeasureText,
+  growthOf: (data: Data) => Growth | null,
+): DiagramRenderer<Data> {
+  const [growthMemo, aboveMemo] = [createMemo<Growth | null>(), createMemo<QuestionViewport>()];
+  return (data, viewport, display) => {
+    const growth = growthMemo([data], () => growthOf(data));
+    const isReserved = !!growth || viewport.bottomY >= ROOMY_HEIGHT_PX;
+    const above = aboveMemo([viewport, isReserved], () =>
+      isReserved ? { ...viewport, bottomY: viewport.bottomY - heightOf(viewport) } : viewport,
+    );
+    const picture = render(data, above, display);
+    if (!growth) return picture;
+    const pen = new Pen(sceneColors(display.theme), measure);
+    pen.withOwner('strip', 1, () => drawStrip(pen, growth, viewport));
+    const [summary = 'no commit yet'] = summaryWordings(growth);
+    return {
+      ...picture,
+      scene: { ...picture.scene, front: [...picture.scene.front, ...pen.items] },
+      description: `${picture.description} While the volume grew: ${summary}.`,
+    };
+  };
+}

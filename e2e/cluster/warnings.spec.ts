@@ -19,13 +19,14 @@ test('the warning about an older engine is accessible, and an embed offers a rep
   const scenario = { ...preset, config: { ...preset.config, replicas: 0, engine: 6 as const } };
   const crash = { at: { timeUs: 1_000, n: 0 }, act: { op: 'crash-zone', az: 'A' } } as const;
   const link = linkTo({ scenario, seed: 1, interventions: [crash] }, 10_000_000);
-  const notice = page.getByRole('alert').filter({ hasText: 'made with an older version' });
+  const notice = page.getByText('made with an older version');
   for (const parameter of ['', '&simple=1', '&embed=1']) {
     await page.goto('about:blank');
     await page.goto(link + parameter);
-    await expect(notice).toContainText('keeps its bugs');
+    if (parameter === '&embed=1') await page.getByText('Older engine', { exact: true }).click();
+    await expect(notice).toBeVisible();
     await expectAccessible(page);
   }
-  await notice.getByRole('button', { name: 'Replay with the current engine' }).click();
+  await page.getByRole('button', { name: 'Replay with the current engine' }).click();
   await expect(notice).toHaveCount(0);
 });

@@ -186,9 +186,10 @@ test('a saved page warns about an older engine version and offers to replay with
   const path = test.info().outputPath('run.html');
   runHtmlCommand(encodeLink({ ...DEFAULT_LINK, run, at: { timeUs: 10_000_000, n: 0 } }), path);
   const { page, pageErrors } = await openOffline(browser, path);
-  const notice = page.getByRole('alert').filter({ hasText: 'made with an older version' });
-  await expect(notice).toContainText('keeps its bugs');
-  await notice.getByRole('button', { name: /^Replay with/ }).click();
+  const notice = page.getByText('made with an older version');
+  await page.getByText('Older engine', { exact: true }).click();
+  await expect(notice).toBeVisible();
+  await page.getByRole('button', { name: /^Replay with/ }).click();
   await expect(notice).toHaveCount(0);
   expect(pageErrors).toEqual([]);
   await page.context().close();

@@ -6,8 +6,11 @@ import styles from './embed.module.css';
  * Creates the "Open in Redoscope" link. `getLink` is called again on each focus or click, so that
  * the URL reflects the current position.
  */
-export function createOpenInAppLink(getLink: () => string): HTMLElement {
-  const label = createElement('span', undefined, 'Open in Redoscope');
+export function createOpenInAppLink(
+  getLink: () => string,
+  text = 'Open in Redoscope',
+): HTMLElement {
+  const label = createElement('span', undefined, text);
   const anchor = createElement('a', styles['appLink'], label, createIcon('external'));
   const refreshHref = (): void => {
     anchor.href = getLink();

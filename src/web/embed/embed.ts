@@ -102,10 +102,9 @@ function mountStage(
   new MutationObserver(() => notifier.scheduleFlush()).observe(headline, { childList: true });
   listenForEmbedRequests(createEmbedCommands(player, notifier));
   if (link.offeredLesson || player.run().scenario.config.engine <= LAST_ENGINE_WITH_FAILOVER_BUGS)
-    void import('./link-notices.ts').then(({ mountEngineNotice, offerLesson }) => {
-      if (link.offeredLesson) offerLesson(link.offeredLesson, header);
-      mountEngineNotice(player, header);
-    });
+    void import('./link-notices.ts').then(({ mountLinkNotices }) =>
+      mountLinkNotices(player, header, link.offeredLesson),
+    );
 }
 
 /**

@@ -11,35 +11,41 @@ import type { LessonName } from '../../lessons/names.ts';
 import { needsEngineNotice, OLDER_ENGINE_NOTICE } from '../../scenario/links/engine-notice.ts';
 import { buttonClass } from '../frame/button-class.ts';
 import styles from './embed.module.css';
+import { createOpenInAppLink } from './embed-chrome.ts';
 
-function createNotice(text: string, label: string, act: () => void): HTMLElement {
-  const className = buttonClass('line', styles['action']);
-  const notice: HTMLElement = createElement(
-    'div',
-    styles['problems'],
-    createElement('p', undefined, text),
-    createButton(className, act, label),
-    ' ',
-    createButton(className, () => Object.assign(notice, { hidden: true }), 'Dismiss'),
+/** The notice starts closed, so that it covers nothing of a published run. */
+function mountEngineNotice(player: RunPlayer, row: HTMLElement): void {
+  const replay = createButton(
+    buttonClass('line', styles['action']),
+    () => replayWithCurrentEngine(player),
+    REPLAY_WITH_CURRENT_ENGINE_LABEL,
   );
-  return Object.assign(notice, { role: 'alert' });
-}
-
-/** Keeps the notice in the header for as long as the player's run needs it. */
-export function mountEngineNotice(player: RunPlayer, header: HTMLElement): void {
-  const replay = (): void => replayWithCurrentEngine(player);
-  const notice = createNotice(OLDER_ENGINE_NOTICE, REPLAY_WITH_CURRENT_ENGINE_LABEL, replay);
+  const text = createElement('p', undefined, OLDER_ENGINE_NOTICE);
+  const notice = createElement(
+    'details',
+    undefined,
+    createElement('summary', styles['appLink'], 'Older engine'),
+    createElement('div', styles['problems'], text, replay),
+  );
   const update = (): void => {
     if (!needsEngineNotice(player.run())) notice.remove();
-    else if (!notice.parentNode) header.append(notice);
+    else if (!notice.parentNode) row.append(notice);
   };
   player.subscribe(update);
   update();
 }
 
-/** The host chose this run, so the lesson opens in a new tab. */
-export function offerLesson(lesson: LessonName, header: HTMLElement): void {
-  const url = browserUrl.base() + questionFragment(lesson);
-  const text = 'This lesson has changed, so only its run is shown.';
-  header.append(createNotice(text, 'Open today’s lesson', () => open(url, '_blank', 'noopener')));
+/** `lesson` is today's lesson, if the link's own is gone or has changed. */
+export function mountLinkNotices(
+  player: RunPlayer,
+  header: HTMLElement,
+  lesson?: LessonName,
+): void {
+  const row = createElement('div', styles['notices']);
+  if (lesson)
+    row.append(
+      createOpenInAppLink(() => browserUrl.base() + questionFragment(lesson), 'Today’s lesson'),
+    );
+  header.append(row);
+  mountEngineNotice(player, row);
 }

@@ -21,7 +21,7 @@ import type { LinkUiSettings } from '../../scenario/links/payload.ts';
 import { createSixCopiesRun, SIX_COPIES_START_POSITION } from '../../scenario/six-copies-run.ts';
 import { START_POSITION } from '../../sim/engine/time.ts';
 import { createOpenInAppLink } from '../embed/embed-chrome.ts';
-import { mountEngineNotice } from '../embed/link-notices.ts';
+import { mountLinkNotices } from '../embed/link-notices.ts';
 import { guardAgainstStrayClicks } from '../frame/double-click.ts';
 import { createBareHeader } from '../frame/header.ts';
 import { mountSeekProgress } from '../frame/seek-progress.ts';
@@ -82,7 +82,7 @@ function mountStage(playing: PlayerHandle, saved: ParsedScenarioFile | null): Sa
   installTermPopover(player, { appUrl: isSandboxedFrame() ? null : appUrl, opensNewTab: true });
   // An open definition takes Escape first.
   listenForStepKeys(stage);
-  mountEngineNotice(player, header.root);
+  mountLinkNotices(player, header.root);
   return stage;
 }
 

@@ -3,7 +3,7 @@ import type { Page } from '@playwright/test';
 import { messageBounds } from '../src/graphics/scene/cluster/messages/drop-targets.ts';
 import { boundsOf } from '../src/graphics/scene/cluster/subject/bounds.ts';
 import type { DisplayItem, Point, Rect } from '../src/graphics/scene/drawing/display-list.ts';
-import { center, contains, insetRect } from '../src/graphics/scene/drawing/geometry.ts';
+import { contains, insetRect } from '../src/graphics/scene/drawing/geometry.ts';
 import { expect } from './fixtures.ts';
 
 export const POINTERS = {
@@ -37,9 +37,13 @@ function killableIn(drawn: readonly Drawn[]): readonly Drawn[] {
     .filter(({ id }) => has(`${id}.icon-power`));
 }
 
-/** Runs in the page. Returns the middles of the magnifiers that this kind of pointer gets to see. */
-const readMagnifiers = (isTouch: boolean): readonly Point[] =>
-  [...document.querySelectorAll('[data-tone=open] svg')].flatMap((icon) => {
+/** Runs in the page. Returns the middles of the magnifiers and machines' menus that this kind of pointer gets to see. */
+const readIcons = (isTouch: boolean): readonly Point[] =>
+  [
+    ...document.querySelectorAll(
+      ':is([data-tone=open], [data-menu-of]:not([data-menu-kind=zone], [data-tile])) svg',
+    ),
+  ].flatMap((icon) => {
     if (isTouch && !icon.checkVisibility({ visibilityProperty: true })) return [];
     const { x, y, width, height } = (isTouch ? icon : icon.parentElement!).getBoundingClientRect();
     return { x: x + width / 2, y: y + height / 2 };
@@ -63,8 +67,7 @@ function gridIn({ x, y, w, h }: Rect): readonly Point[] {
 /** Returns points all over each killable machine, except on the things that take their own clicks. */
 export async function readKillPoints(page: Page, isTouch: boolean) {
   const drawn = await readDrawn(page);
-  const menus = drawn.filter(({ id }) => /^\w+\.icon-menu$/.test(id)).map(center);
-  const icons = [...menus, ...(await page.evaluate(readMagnifiers, isTouch))];
+  const icons = await page.evaluate(readIcons, isTouch);
   const exceptions = [
     ...(await page.evaluate(readInsideButtons)),
     ...icons.map((at) => insetRect({ ...at, w: 0, h: 0 }, -21, -25)),

@@ -29,6 +29,51 @@ test('a menu works by keyboard while React has not loaded', async ({ page }) => 
   await expect(button(page, 'Actions for A1')).toBeFocused();
 });
 
+const shownMenus = (page: Page) => page.locator('[data-menu-of]:has(svg:visible)');
+
+for (const view of ['', 'Cluster', 'Compare'])
+  test(`a menu appears with the mouse or the focus, and stays while it is open, in ${view || 'the sandbox'}`, async ({
+    page,
+  }) => {
+    await page.goto('/');
+    if (view) {
+      await button(page, 'All tools').click();
+      await page.getByRole('tab', { name: view }).click();
+      await expect(page.getByRole('tabpanel', { name: view })).toHaveAttribute(
+        'aria-busy',
+        'false',
+      );
+    }
+    const shown = shownMenus(page);
+    const machine = (id: string) => page.locator(`#stage [data-target=${id}]`);
+    await machine('B1').waitFor();
+    await expect(shown).toHaveCount(0);
+    for (const id of ['W', 'A', 'B1']) {
+      await machine(id).hover();
+      await expect(shown).toHaveAttribute('data-menu-of', id);
+    }
+    await shown.click();
+    await page.getByRole('menuitem').last().hover();
+    await expect(shown).toHaveAttribute('data-menu-of', 'B1');
+    await page.mouse.move(0, 0);
+    await page.keyboard.press('Escape');
+    await machine('A2').press('Shift');
+    await expect(shown).toHaveAttribute('data-menu-of', 'A2');
+    await machine('A2').blur();
+    await expect(shown).toHaveCount(0);
+  });
+
+test.describe('with both a mouse and a touch screen', () => {
+  test.use({ hasTouch: true });
+
+  test('every menu is shown, before and after the mouse moves', async ({ page }) => {
+    await page.goto('/');
+    await expect(shownMenus(page)).toHaveCount(11);
+    await button(page, 'Kill A1').hover();
+    await expect(shownMenus(page)).toHaveCount(11);
+  });
+});
+
 test('neither dismissing a menu nor a double click in it kills the node underneath', async ({
   page,
 }) => {

@@ -35,7 +35,7 @@ test('the first screen labels its picture and stays within 14 controls and 147 w
   ).toBeVisible();
   await expect(page.locator('[data-term]')).toHaveCount(1);
   await page.evaluate(() => window.redoscope!.ready);
-  expect(await countControls(page)).toBeLessThanOrEqual(14);
+  expect(await countControls(page)).toBeLessThanOrEqual(13);
   const wordsAround = await countVisibleWords(page);
   expect(wordsAround).toBeGreaterThan(0);
   expect(wordsAround).toBeLessThanOrEqual(70);

@@ -187,3 +187,34 @@ test('an embedded tour links to the app for a moment that it cannot show', async
   await expect(button(page, 'Restart B1')).toBeVisible();
   expect(await page.evaluate(() => localStorage.length)).toBe(0);
 });
+
+test('Present enlarges Compare without its tools, and a remote steps through a race', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1_536, height: 695 });
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await openPage(page);
+  await click(page, 'All tools');
+  await page.getByRole('tab', { name: 'Compare' }).click();
+  const picture = page.getByRole('group', { name: /^Compare: Aurora/ });
+  const before = (await picture.boundingBox())!.width;
+  await click(page, 'Share', 'Present');
+  await expect(page.getByRole('tab')).toHaveCount(0);
+  await expect
+    .poll(async () => (await picture.boundingBox())!.width)
+    .toBeGreaterThan(before * 1.25);
+  await expect(page.getByText('simulated', { exact: true })).toBeInViewport({ ratio: 1 });
+  await expectAccessible(page);
+
+  const headline = page.locator('#headline');
+  await page.keyboard.press('PageDown');
+  await expect(headline).toContainText('“hello”');
+  const first = await headline.textContent();
+  await page.keyboard.press('ArrowRight');
+  await expect(headline).not.toHaveText(first!);
+  await page.keyboard.press('PageUp');
+  await expect(headline).toHaveText(first!);
+  await expect(button(page, 'Exit presentation')).toBeInViewport({ ratio: 1 });
+  await page.keyboard.press('Escape');
+  await expect(page.getByRole('tab', { name: 'Compare', selected: true })).toBeVisible();
+});

@@ -1,9 +1,9 @@
-import { DOTS_PATH, LENS_PATH } from '../scene/drawing/icons.ts';
+import { LENS_PATH } from '../scene/drawing/icons.ts';
 
 /** Outline icons on a 24 × 24 grid, matching the workbench's icons. */
 export const ICON_PATHS = {
   magnifier: `${LENS_PATH}M11 8v6`,
-  dots: DOTS_PATH,
+  dots: [3, 11, 19].map((x) => `M${x} 12a1 1 0 1 0 2 0a1 1 0 1 0-2 0`).join(''),
   share:
     'M18 8a3 3 0 1 0 0-6a3 3 0 0 0 0 6M6 15a3 3 0 1 0 0-6a3 3 0 0 0 0 6M18 22a3 3 0 1 0 0-6a3 3 0 0 0 0 6M8.6 13.5l6.8 4M15.4 6.5l-6.8 4',
   tools:

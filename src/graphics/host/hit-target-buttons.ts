@@ -1,5 +1,10 @@
 import type { ClusterTarget } from '../scene/cluster/display.ts';
-import { elementBox, machineAt, navigationBox } from '../scene/cluster/menus/machine-buttons.ts';
+import {
+  elementBox,
+  machineAt,
+  menuIdUnder,
+  navigationBox,
+} from '../scene/cluster/menus/machine-buttons.ts';
 import type { Point, Rect } from '../scene/drawing/display-list.ts';
 import type { EntityRef, HitTarget } from '../scene/drawing/picture.ts';
 import { isDeepEqual } from '../scene/drawing/same-items.ts';
@@ -15,6 +20,7 @@ import {
 import { isMagnifier } from './opening-targets.ts';
 import styles from './picture.module.css';
 import { isRepeatedClick, watchDoubleTaps } from './repeated-click.ts';
+import { hasTouchScreen } from './touch-use.ts';
 
 export interface HitTargetHandlers<S extends HitTarget> {
   /** Called when an enabled target is clicked. */
@@ -46,6 +52,8 @@ export class HitTargetButtons<S extends HitTarget> {
    * Deferred buttons are created only then.
    */
   #hasInteracted = false;
+  /** A finger always sees the menus, and their buttons hold their icons. */
+  readonly #showsMenus = hasTouchScreen();
 
   constructor(container: HTMLElement, handlers: HitTargetHandlers<S>) {
     this.#handlers = handlers;
@@ -64,6 +72,8 @@ export class HitTargetButtons<S extends HitTarget> {
     });
     root.addEventListener('keydown', (event) => this.#moveFocus(event));
     root.addEventListener('focusout', () => this.#showDisabledReason());
+    root.addEventListener('pointerover', (event) => this.#markMenu('data-hovered', event));
+    root.addEventListener('focusin', (event) => this.#markMenu('data-focused', event));
     const onFirstInteraction = (): void => this.#addDeferredButtons();
     container.addEventListener('pointermove', onFirstInteraction, { once: true });
     // Listen for focus on `root`, not on the container. A pointer press on the diagram focuses the
@@ -74,6 +84,13 @@ export class HitTargetButtons<S extends HitTarget> {
   #addDeferredButtons(): void {
     this.#hasInteracted = true;
     this.#render();
+  }
+
+  /** Marks the menu of the machine that last had the mouse or the focus, for the style sheet. */
+  #markMenu(mark: string, event: Event): void {
+    const target = this.targetOf(event.target);
+    const menuId = target && menuIdUnder(target, this.#targets);
+    for (const [id, node] of this.#buttons) node.toggleAttribute(mark, id === menuId);
   }
 
   targetOf(target: EventTarget | null): S | undefined {
@@ -154,7 +171,9 @@ export class HitTargetButtons<S extends HitTarget> {
   #render(): void {
     if (this.#rejectedId)
       this.#showDisabledReason(this.#targets.find(({ id }) => id === this.#rejectedId));
-    const visible = this.#targets.filter(({ isDeferred }) => this.#hasInteracted || !isDeferred);
+    const needsAll =
+      this.#hasInteracted || (this.#showsMenus && this.#targets.some(({ menuOf }) => menuOf));
+    const visible = this.#targets.filter(({ isDeferred }) => needsAll || !isDeferred);
     // Unlike assigning `hidden`, this does not invalidate styles if nothing changes.
     this.root.toggleAttribute('hidden', visible.length === 0);
     const added = this.#updateButtons(visible);
@@ -207,6 +226,7 @@ export class HitTargetButtons<S extends HitTarget> {
     if (isPointerOnly) Object.assign(node, { tabIndex: -1, ariaHidden: 'true' });
     if (entity) Object.assign(node.dataset, { target: entity.id, kind: entity.kind });
     if (menuOf) {
+      node.append(createIcon('dots'));
       Object.assign(node, { ariaHasPopup: 'menu', ariaExpanded: 'false' });
       Object.assign(node.dataset, { menuOf: menuOf.id, menuKind: menuOf.kind });
     }
@@ -228,12 +248,13 @@ function toneOf(target: ClusterTarget): string {
   return isMagnifier(target) ? 'open' : 'info';
 }
 
-/** A tile's button holds its icon. The button stays when its node becomes a row, which draws its own. */
+/** A tile's button holds its power icon. The button stays when its node becomes a row, which draws its own. */
 function updateTile(node: HTMLButtonElement, { gridKeys, menuOf, iconAt }: ClusterTarget): void {
   node.toggleAttribute('data-tile', !!gridKeys);
-  node.querySelector('svg')?.remove();
   if (!gridKeys) node.tabIndex = 0;
-  else if (menuOf || iconAt) node.append(createIcon(menuOf ? 'dots' : 'power'));
+  if (menuOf) return;
+  node.querySelector('svg')?.remove();
+  if (gridKeys && iconAt) node.append(createIcon('power'));
 }
 
 function updateButton(node: HTMLButtonElement, target: ClusterTarget, { x, y, w, h }: Rect): void {

@@ -8,6 +8,10 @@ export function isSideways(from: PointerEvent, to: PointerEvent): boolean {
   return dx > Math.max(TOUCH_SLOP_PX, Math.abs(to.clientY - from.clientY));
 }
 
+/** True on a phone or a tablet, and on a laptop with a touch screen. `picture.module.css` asks the same. */
+export const hasTouchScreen = (): boolean =>
+  matchMedia('(hover: none), (any-pointer: coarse)').matches;
+
 export const isExtraFinger = ({ pointerType, isPrimary }: PointerEvent): boolean =>
   pointerType === 'touch' && !isPrimary;
 

@@ -60,7 +60,7 @@ export interface ClusterTarget extends HitTarget {
   readonly opens?: { readonly id: string; readonly page?: number } | null;
   /** The share of its height that the hover outline takes, if the rest lies over other labels. */
   readonly outlinedShare?: number;
-  /** The center of a magnifier's or a tile's icon, as shares of the button's size. The default is its middle. */
+  /** The center of the icon that the button holds, as shares of the button's size. The default is its middle. */
   readonly iconAt?: Point;
   /** True if a finger goes through to the machine underneath. A mouse and the keyboard reach it. */
   readonly ignoresTouch?: boolean;

@@ -8,7 +8,6 @@ import type { Pen } from '../drawing/pen.ts';
 import type { SceneColors } from '../theme/scene-colors.ts';
 import type { MachinePlace } from './layout/types.ts';
 import { baselineAt, DASH, fitText, font, textColor } from './marks.ts';
-import { drawMenuIcon } from './menus/marks.ts';
 
 export const cardRadius = ({ box, kind }: Pick<MachinePlace, 'box' | 'kind'>): number =>
   Math.min(11, box.h / 4, kind === 'node' ? box.w / 10 : Infinity);
@@ -86,13 +85,6 @@ function drawNote(
   );
 }
 
-/** A closed machine's magnifier is not on the canvas, because its button shows it only when wanted. */
-function drawButtonIcons(pen: Pen, place: MachinePlace, sizePx: number, color: string): void {
-  const { magnifier: at, menu, isOpen } = place;
-  if (at && isOpen) drawIcon(pen, ['close', LENS_PATH], at.x, at.y, 18, pen.colors.text);
-  if (menu) drawMenuIcon(pen, menu, sizePx, color);
-}
-
 /** Returns the width of the note. */
 export function drawLabels(
   pen: Pen,
@@ -103,7 +95,7 @@ export function drawLabels(
 ): number {
   const { colors } = pen;
   const { note, action } = machine;
-  const { box, name, power } = place;
+  const { box, name, power, magnifier, isOpen } = place;
   if (box.h < 11) return 0;
   const [fill, iconColor] = looksFailed(machine)
     ? [colors.failText, colors.failText]
@@ -117,6 +109,8 @@ export function drawLabels(
   if (power && note?.icon && notePx === 0)
     drawIcon(pen, note.icon, power.x, power.y, sizePx, textColor(colors, note.tone));
   else if (power && isLive) drawIcon(pen, 'power', power.x, power.y, sizePx, iconColor);
-  if (isLive) drawButtonIcons(pen, place, sizePx, iconColor);
+  // The menu and a closed machine's magnifier are not on the canvas: their buttons show them when wanted.
+  if (isLive && isOpen && magnifier)
+    drawIcon(pen, ['close', LENS_PATH], magnifier.x, magnifier.y, 18, colors.text);
   return notePx;
 }

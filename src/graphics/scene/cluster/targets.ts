@@ -15,7 +15,7 @@ import type { ClusterTarget } from './display.ts';
 import { wireColumnPx } from './layout/routes.ts';
 import type { ClusterLayout, InstancePlace, MachinePlace, ZonePlace } from './layout/types.ts';
 import { zonePowerPoint } from './layout/zone-label.ts';
-import { iconBox, MIN_TARGET_PX, magnifierBeside, TOUCH_PX } from './menus/boxes.ts';
+import { iconBox, MIN_TARGET_PX, magnifierBeside, TOUCH_PX, withIconAt } from './menus/boxes.ts';
 import { extensionPx } from './pages/reconstruction.ts';
 import { segmentChips } from './segments/chips.ts';
 import { wayBackBox } from './services.ts';
@@ -69,7 +69,7 @@ function zoneTargets(zone: ZoneModel, place: ZonePlace): readonly ClusterTarget[
   const box = rect(x, kill.y, x < right(kill) ? MIN_TARGET_PX : 32, kill.h);
   return [
     { ...kill, w: Math.min(kill.w, x - kill.x) },
-    { ...menuTarget({ kind: 'zone', id: az }, name, box), isDeferred: true },
+    { ...menuTarget({ kind: 'zone', id: az }, name, withIconAt(box, menu)), isDeferred: true },
   ];
 }
 
@@ -90,7 +90,8 @@ function openedBoxes({ box, name, power, magnifier, menu }: MachinePlace) {
   return {
     kill: rect(box.x, box.y, endX - box.x, Math.max(name.h, Math.min(TOUCH_PX, box.h / 5))),
     lens: lensX === null ? null : rect(lensX, box.y, TOUCH_PX, Math.min(box.h, TOUCH_PX)),
-    menu: menu && rect(endX, box.y, MIN_TARGET_PX, Math.max(name.h, MIN_TARGET_PX)),
+    menu:
+      menu && withIconAt(rect(endX, box.y, MIN_TARGET_PX, Math.max(name.h, MIN_TARGET_PX)), menu),
   };
 }
 
@@ -106,13 +107,15 @@ function closedBoxes(place: MachinePlace | InstancePlace) {
   if (place.menu) {
     const menu = iconBox(place, place.menu);
     const lens = magnifierBeside(place, menu);
-    return { kill, lens: lens && { ...lens, ignoresTouch: true }, menu };
+    return {
+      kill,
+      lens: lens && { ...lens, ignoresTouch: true },
+      menu: withIconAt(menu, place.menu),
+    };
   }
   const magnifier = place.magnifier ?? spareMagnifier(place);
   if (!magnifier) return { kill, lens: null, menu: null };
-  const lens = iconBox(place, magnifier);
-  const iconAt = { x: (magnifier.x - lens.x) / lens.w, y: (magnifier.y - lens.y) / lens.h };
-  return { kill, lens: { ...lens, iconAt }, menu: null };
+  return { kill, lens: withIconAt(iconBox(place, magnifier), magnifier), menu: null };
 }
 
 export function machineTargets(

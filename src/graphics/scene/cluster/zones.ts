@@ -7,7 +7,6 @@ import type { Pen } from '../drawing/pen.ts';
 import type { ClusterLayout, ZonePlace } from './layout/types.ts';
 import { LONG_LABEL_PX, lastIconX, zonePowerPoint } from './layout/zone-label.ts';
 import { baselineAt, DASH, fitText, font } from './marks.ts';
-import { drawMenuIcon } from './menus/marks.ts';
 
 export function drawBand(pen: Pen, { band }: ZonePlace, isDown: boolean): void {
   const { colors } = pen;
@@ -20,12 +19,11 @@ const GROUP_NAME_PX = 144;
 
 const labelFace = ({ w }: Rect) => font(w >= LONG_LABEL_PX ? 14 : 13);
 
-function drawZoneControls(pen: Pen, place: ZonePlace, hasFailed: boolean): void {
+function drawZonePower(pen: Pen, place: ZonePlace, hasFailed: boolean): void {
   const { menu } = place;
   const { x, y } = zonePowerPoint(place);
   const color = hasFailed ? pen.colors.failText : pen.colors.faint;
   if (menu?.x !== x) drawIcon(pen, 'power', x, y, 14, color);
-  if (menu) drawMenuIcon(pen, menu, 15, color);
 }
 
 export function drawZoneLabel(
@@ -45,7 +43,7 @@ export function drawZoneLabel(
     label.w >= LONG_LABEL_PX ? 'Availability Zone' : label.w < 56 && hasIcon ? '' : 'AZ';
   const prefixW = prefix ? pen.text('word', prefix, x, y, { face, fill }) + 4 : 0;
   pen.text('name', az, x + prefixW, y, { face: font(face.size, 700), fill });
-  if (hasIcon) drawZoneControls(pen, place, failure !== null);
+  if (hasIcon) drawZonePower(pen, place, failure !== null);
   if (!failure) return;
   const spacePx = label.w >= LONG_LABEL_PX ? 80 : right(label) - power.x - 12;
   const style = { face: font(12, 600), fill };

@@ -23,8 +23,6 @@ export const DISK_PATH = 'M4 6a8 3 0 1 0 16 0a8 3 0 1 0-16 0v12a8 3 0 0 0 16 0V6
 /** A magnifier with a minus sign. */
 export const LENS_PATH = 'M11 18a7 7 0 1 0 0-14a7 7 0 0 0 0 14M16 16l5 5M8 11h6';
 
-export const DOTS_PATH = [3, 11, 19].map((x) => `M${x} 12a1 1 0 1 0 2 0a1 1 0 1 0-2 0`).join('');
-
 export type IconName = keyof typeof ICON_PATHS;
 /** An icon that is not in `ICON_PATHS`, given as its name and SVG path data. */
 export type CustomIcon = readonly [name: string, d: string];

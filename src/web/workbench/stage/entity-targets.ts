@@ -6,7 +6,7 @@
 import type { ClusterModel } from '../../../analysis/cluster-model/model.ts';
 import type { ClusterPicture } from '../../../graphics/scene/cluster/cluster-picture.ts';
 import type { ClusterTarget } from '../../../graphics/scene/cluster/display.ts';
-import { MIN_TARGET_PX } from '../../../graphics/scene/cluster/menus/boxes.ts';
+import { MIN_TARGET_PX, withIconAt } from '../../../graphics/scene/cluster/menus/boxes.ts';
 import {
   dropTargets,
   messageBounds,
@@ -81,6 +81,11 @@ function enlarge(target: ClusterTarget, minPx: number): ClusterTarget {
   return { ...target, y: bottom(target) - h, w: Math.max(target.w, minPx), h };
 }
 
+function keepIcon({ x, y, w, h, iconAt }: ClusterTarget, enlarged: ClusterTarget): ClusterTarget {
+  if (!iconAt) return enlarged;
+  return { ...enlarged, ...withIconAt(enlarged, { x: x + w * iconAt.x, y: y + h * iconAt.y }) };
+}
+
 /** The chip for the instances that do not fit selects each in turn, which gives that one a card. */
 function overflowTargets(context: TargetContext): readonly ClusterTarget[] {
   const { model, picture } = context;
@@ -101,7 +106,7 @@ export function entityTargets(context: TargetContext): readonly ClusterTarget[] 
   const machines = picture.hitTargets.flatMap(({ isDeferred, ...target }) => {
     const row = target.menuOf?.kind === 'node' && picture.boxes[target.menuOf.id];
     const segments = row && target.menuOf ? segmentTargets(context, target.menuOf.id, row) : [];
-    return [...segments, withStatus(context, enlarge(target, minPx))];
+    return [...segments, withStatus(context, keepIcon(target, enlarge(target, minPx)))];
   });
   const services = model.services.flatMap(({ id }) => {
     const box = picture.boxes[id];

@@ -23,6 +23,12 @@ function spanAround(y: number, heightPx: number, box: Rect) {
   return { y: clamp(y - h / 2, box.y, bottom(box) - h), h };
 }
 
+/** Returns a button that holds an icon at `at`. */
+export const withIconAt = (box: Rect, at: Point) => ({
+  ...box,
+  iconAt: { x: (at.x - box.x) / box.w, y: (at.y - box.y) / box.h },
+});
+
 const coversMiddle = (button: Rect, box: Rect): boolean =>
   contains(insetRect(button, -1), center(box));
 

@@ -9,6 +9,13 @@ const isMachine = ({ action, entity }: HitTarget): boolean =>
 export const machineAt = <S extends HitTarget>(targets: readonly S[], at: Point): S | undefined =>
   targets.findLast((each) => isMachine(each) && contains(each, at));
 
+/** Returns the ID of the menu of the machine or zone that a button lies on. */
+export function menuIdUnder(target: HitTarget, targets: readonly HitTarget[]): string {
+  const at = center(target);
+  const owner = targets.findLast((each) => each.action && !each.drawn && contains(each, at));
+  return `menu:${(target.menuOf ?? owner)?.id.replace('body:', '')}`;
+}
+
 /**
  * Returns the bounds of a target's element. Voice control and screen readers click an element's
  * middle, so a machine's ends before any button that covers its middle. The style sheet extends it

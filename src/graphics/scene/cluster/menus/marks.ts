@@ -1,13 +1,8 @@
 import type { ReplicaOffer } from '../../../../analysis/cluster-model/model.ts';
-import type { Point, Rect } from '../../drawing/display-list.ts';
+import type { Rect } from '../../drawing/display-list.ts';
 import { center } from '../../drawing/geometry.ts';
-import { DOTS_PATH, drawIcon } from '../../drawing/icons.ts';
 import type { Pen } from '../../drawing/pen.ts';
 import { baselineAt, DASH, font } from '../marks.ts';
-
-export function drawMenuIcon(pen: Pen, { x, y }: Point, sizePx: number, color: string): void {
-  drawIcon(pen, ['menu', DOTS_PATH], x, y, sizePx, color);
-}
 
 /** The count stands under the offer or, in a low button, after it. */
 export function drawReplicaSlot(pen: Pen, { count, action }: ReplicaOffer, box: Rect): void {

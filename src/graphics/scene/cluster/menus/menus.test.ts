@@ -5,10 +5,10 @@ import { RunSource } from '../../../../analysis/cluster-model/run-source.testkit
 import { center } from '../../drawing/geometry.ts';
 import { hitTargetAt, type PictureSize } from '../../drawing/picture.ts';
 import { estimateTextWidth } from '../../measure.testkit.ts';
-import { findIllegibleTexts } from '../../texts.testkit.ts';
+import { findIllegibleTexts, sceneItems } from '../../texts.testkit.ts';
 import { createClusterRenderer } from '../cluster-picture.ts';
 import { clusterViewportIn } from '../viewport.ts';
-import { elementBox } from './machine-buttons.ts';
+import { elementBox, menuIdUnder } from './machine-buttons.ts';
 
 const LAPTOP = { widthPx: 1_030, heightPx: 530 };
 const SIZES = [
@@ -65,6 +65,17 @@ it.each([true, false])(
     const openers = draw(LAPTOP, {}, hasMenus).hitTargets.filter(({ opens }) => opens);
     expect(openers.map(({ opens }) => opens?.id).join(' ')).toBe('W A1 A2 R1 B1 B2 C1 C2');
     expect(openers.filter(({ ignoresTouch }) => ignoresTouch)).toEqual(hasMenus ? openers : []);
+  },
+);
+
+it.each<ClusterOptions>([{}, { opened: { id: 'C1' } }])(
+  'each of a machine’s buttons reveals its menu, which the canvas does not draw, with %j',
+  (options) => {
+    const { hitTargets, scene } = draw(LAPTOP, options);
+    const own = hitTargets.filter(({ id }) => /^(\w+:)?C1$/.test(id));
+    expect(own.length).toBeGreaterThan(2);
+    expect(new Set(own.map((each) => menuIdUnder(each, hitTargets)))).toEqual(new Set(['menu:C1']));
+    expect(sceneItems(scene).filter(({ id }) => id.includes('menu'))).toEqual([]);
   },
 );
 

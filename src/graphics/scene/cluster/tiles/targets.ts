@@ -1,10 +1,10 @@
 /** The tiles' buttons, which take the keys of the ARIA grid pattern. */
 import type { MachineModel } from '../../../../analysis/cluster-model/model.ts';
-import { rect, right } from '../../drawing/geometry.ts';
+import { center, rect, right } from '../../drawing/geometry.ts';
 import type { GridKeys } from '../../drawing/picture.ts';
 import type { ClusterTarget } from '../display.ts';
 import type { MachinePlace } from '../layout/types.ts';
-import { MIN_TARGET_PX } from '../menus/boxes.ts';
+import { MIN_TARGET_PX, withIconAt } from '../menus/boxes.ts';
 import { machineTargets } from '../targets.ts';
 
 const STEPS: Readonly<Record<string, number>> = {
@@ -31,13 +31,10 @@ export function tileTargets(machine: MachineModel, place: MachinePlace): readonl
   const { box, power } = place;
   const corner = rect(right(box) - MIN_TARGET_PX, box.y, MIN_TARGET_PX, MIN_TARGET_PX);
   // A fault's icon takes the place of the power icon.
-  const icon = power &&
-    !machine.note?.icon && {
-      iconAt: { x: (power.x - box.x) / box.w, y: (power.y - box.y) / box.h },
-    };
+  const icon = power && !machine.note?.icon && withIconAt(box, power);
   return machineTargets(machine, place).map((target) => ({
     ...target,
-    ...(target.menuOf ? corner : icon),
+    ...(target.menuOf ? withIconAt(corner, center(corner)) : icon),
     gridKeys,
   }));
 }

@@ -7,7 +7,7 @@ import type { RunPlayer } from '../run/run-player.ts';
 import { parseRequests, type StepSelection } from '../stepping/step-selection.ts';
 
 /** The approach to a moment plays for this long at the author's speed. */
-const APPROACH_SECONDS = 2;
+export const APPROACH_SECONDS = 2;
 /** Everything before the approach is fast-forwarded to fit in this time. */
 const FAST_FORWARD_SECONDS = 2;
 /** If the simulation cannot keep up, a seek finishes the rest, because it is faster than playback. */

@@ -41,6 +41,8 @@ interface TourHost
 export class TourPlayer {
   /** Null while no tour is open. */
   readonly state = createStore<TourState | null>(() => null);
+  /** True while the tour's caption and controls stand in for the screen's own. */
+  readonly replacesControls = createStore(() => false);
   readonly #host: TourHost;
   /** Runs ahead of the shown moment while a screen loads, so that no key press is lost. */
   #requestedIndex = 0;

@@ -133,6 +133,14 @@ export function formatPageRoute(route: PageRoute): string {
   return formatTourFragment({ ...route, own, answers }) + (route.isPresenting ? '&present' : '');
 }
 
+/** A moment within a lesson has this setting if the tour's caption replaces the lesson's own. */
+export const PICTURE_ONLY = { show: 'picture' } as const;
+
+export function isPictureOnly(place: TourPlace): boolean {
+  const route = momentRouteOf(place);
+  return route.kind === 'run' && route.ui['show'] === PICTURE_ONLY.show;
+}
+
 /** Returns the route of a moment as its author left it. */
 export const momentRouteOf = ({ tour, index }: TourPlace): Route =>
   parseMomentLink(tour.moments[index]?.link ?? '');

@@ -11,6 +11,7 @@ import { PART_DEPTHS } from '../../lessons/course/depths.ts';
 import { COURSE_TITLE } from '../../lessons/course/outline.ts';
 import { countFinishedParts } from '../../lessons/course/story-place.ts';
 import { STORY } from '../../lessons/story/order.ts';
+import { TALK_FRAGMENT } from '../../scenario/tours/talk.ts';
 import { spellNumber } from '../../text/format.ts';
 import { COMPARE_REPLICAS_LABEL } from '../frame/header.ts';
 import pageStyles from '../frame/page.module.css';
@@ -91,8 +92,17 @@ function Progress() {
 /** What stands beside the story, as opposed to a depth of one of its parts. */
 function FeaturedLinks() {
   const page = usePage();
+  const talk = {
+    title: 'The talk',
+    fragment: TALK_FRAGMENT,
+    open: () => void page.links.open(TALK_FRAGMENT),
+  };
   return (
     <div className={styles['featured']}>
+      <LessonLink lesson={talk}>
+        <QuestionGlyph name="row" />
+        <b>{talk.title}</b> Give it with a clicker.
+      </LessonLink>
       <LessonLink lesson={courseLink(page, 'incidents')}>
         <Activity aria-hidden="true" />
         <b>Incidents</b> See how applications fail.

@@ -5,6 +5,7 @@
  */
 
 import { type ReactNode, useEffect, useRef } from 'react';
+import { useStore } from 'zustand';
 import type { PictureHost } from '../../graphics/host/picture-host.ts';
 import type { ClusterTarget } from '../../graphics/scene/cluster/display.ts';
 import { questionScreenTitle } from '../../lessons/course/question-text.ts';
@@ -27,7 +28,8 @@ const hasTallCaption = (name: LessonName): boolean =>
 
 /** `view` takes the place of the question's picture. */
 export function QuestionScreen({ view }: { readonly view?: ReactNode }) {
-  const { questions, store } = usePage();
+  const { questions, store, links } = usePage();
+  const isStatusOnly = useStore(links.tours.replacesControls);
   // A puzzle cannot be solved without the hints and buttons that presentation mode hides.
   const isPresenting = useAppState((state) => state.presenting && state.screen.kind !== 'puzzle');
   const container = useRef<HTMLDivElement>(null);
@@ -48,6 +50,7 @@ export function QuestionScreen({ view }: { readonly view?: ReactNode }) {
       className={styles['page']}
       data-tall-caption={hasTallCaption(name) || undefined}
       data-presenting={isPresenting || undefined}
+      data-status-only={isStatusOnly || undefined}
     >
       <ScreenMain>
         <PictureCell className={styles['picture']}>
@@ -66,7 +69,7 @@ export function QuestionScreen({ view }: { readonly view?: ReactNode }) {
         </PictureCell>
         <Caption content={content} />
       </ScreenMain>
-      <LessonBar />
+      {isStatusOnly ? null : <LessonBar />}
     </PictureFrame>
   );
 }

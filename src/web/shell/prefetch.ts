@@ -1,6 +1,7 @@
 import { isLessonScreen } from '../../app/store/navigation/screen.ts';
 import { previewLink } from '../../app/url/screen-keys.ts';
 import { prefetchQuestion } from '../../lessons/course/load.ts';
+import { loadTalk, TALK_FRAGMENT } from '../../scenario/tours/talk.ts';
 import { VIEW_MODULES } from '../workbench/views/view-modules.ts';
 import { loadScreen, moduleOf } from './screen-modules.ts';
 
@@ -9,6 +10,7 @@ import { loadScreen, moduleOf } from './screen-modules.ts';
  * piece. The app's own requests report any failure.
  */
 export function prefetchRoute(url: string): void {
+  if (url.includes(TALK_FRAGMENT)) void Promise.allSettled([loadTalk()]);
   const { screen, hasRun, isZoomed, showsCourse } = previewLink(url);
   const module = moduleOf(screen, screen.kind === 'drill' ? hasRun : isZoomed);
   // The first screen is drawn without React, whose download would delay it.

@@ -1,5 +1,6 @@
 import { lessonTakesForward, stepLesson } from '../../app/lessons/tour-steps.ts';
 import { canPresent } from '../../app/store/navigation/screen.ts';
+import { isPictureOnly } from '../../app/url/tour-route.ts';
 import { setText } from '../../graphics/host/dom.ts';
 import { focusRegion } from '../frame/focus-region.ts';
 import { createHomeworkRow } from '../tours/homework-row.ts';
@@ -72,9 +73,17 @@ function mountTourBar(page: ShellServices): void {
     if (isOwnTour()) leave();
     store.getState().openShareDialog('tour');
   });
+  let isAtPicture = false;
+  const checkPicture = (): void => {
+    const state = tours.state.getState();
+    isAtPicture = !!state && state.phase !== 'exploring' && isPictureOnly(state);
+  };
+  checkPicture();
+  tours.state.subscribe(checkPicture);
   const showsSmallPlayer = (): boolean => {
     const { screen, course } = store.getState();
     if (course !== null) return false;
+    if (screen.kind === 'question') return isAtPicture;
     return screen.kind === 'first' && !questions.question;
   };
   const close = createTourLink('Leave tour', leave);
@@ -93,7 +102,10 @@ function mountTourBar(page: ShellServices): void {
     showsAnswer,
     hasLessonStep,
     stepLesson: (direction) => isPresenting() && stepLesson(page, direction),
-    setControlsHidden: (isHidden) => sandboxPage().setControlsHidden(isHidden),
+    setControlsHidden: (isHidden) => {
+      sandboxPage().setControlsHidden(isHidden);
+      tours.replacesControls.setState(isHidden);
+    },
   });
   const inputs = () => [showsSmallPlayer(), isPresenting(), hasLessonStep(), showsAnswer()].join();
   let rendered = '';

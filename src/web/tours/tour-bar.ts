@@ -12,6 +12,7 @@ import {
   setText,
 } from '../../graphics/host/dom.ts';
 import { watchPrinting } from '../../graphics/host/printing.ts';
+import { TALK_BODY } from '../../scenario/tours/talk.ts';
 import { formatClockTime } from '../../sim/aurora/narration/clock-text.ts';
 import { buttonClass } from '../frame/button-class.ts';
 import { eventTimeline } from '../frame/event-timeline.ts';
@@ -34,7 +35,7 @@ interface TourBarHost {
   readonly tours: TourPlayer;
   readonly player: RunPlayer;
   readonly links: readonly HTMLElement[];
-  /** True if the sandbox is on screen. The bar then stands in for its controls. */
+  /** True if the sandbox, or only a lesson's picture, is on screen. The bar then stands in for its controls. */
   showsSmallPlayer(): boolean;
   setControlsHidden(isHidden: boolean): void;
   /** The headline on screen, which stands in for a missing caption. */
@@ -161,10 +162,14 @@ export class TourBar {
     else setText(this.#next, label, [label, createIcon('next')]);
   }
 
-  #renderMoment({ tour: { title, moments }, index }: TourState): void {
+  #renderMoment({ tour: { title, moments }, index, body }: TourState): void {
     this.#wantsControls = false;
     const caption = moments[index]?.caption.trim() ?? '';
     const count = `Moment ${index + 1} of ${moments.length}`;
+    // The talk's words are the app's own, so they are not quoted.
+    const isQuoted = body !== TALK_BODY;
+    this.root.toggleAttribute('data-quoted', isQuoted);
+    this.#author.hidden = !isQuoted;
     setText(this.#title, title);
     setText(this.#author, `The tour’s author ${caption ? 'writes:' : 'chose this moment.'}`);
     setText(this.#caption, caption);
@@ -175,7 +180,8 @@ export class TourBar {
     this.#caption.style.setProperty('--caption-scale', `${Math.min(1, scale)}`);
     this.#caption.scrollTop = 0;
     setText(this.#count, count);
-    setText(this.#announcement, caption ? `${count}. The author writes: ${caption}` : count);
+    const words = isQuoted ? `The author writes: ${caption}` : caption;
+    setText(this.#announcement, caption ? `${count}. ${words}` : count);
     this.#previous.ariaDisabled = `${index === 0}`;
     this.#renderMarks(index, moments.length);
   }

@@ -1,12 +1,16 @@
 /** Operates the app as a lecturer would who makes a tour, and checks what each caption claims. */
 import { expect } from 'vitest';
+import { hasTiles } from '../../../analysis/cluster-model/tiles/has-tiles.ts';
 import { openLesson } from '../../../app/lessons/lesson.testkit.ts';
-import { fragmentOf } from '../../../app/url/fragment.ts';
+import { APPROACH_SECONDS } from '../../../app/tours/play-to.ts';
+import { formatRoute } from '../../../app/url/route.ts';
+import { PICTURE_ONLY } from '../../../app/url/tour-route.ts';
 import { questionViewportInWindow } from '../../../graphics/scene/lesson-diagrams/window.testkit.ts';
 import { estimateTextWidth } from '../../../graphics/scene/measure.testkit.ts';
 import type { TourMoment } from '../../../scenario/tours/tour.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
+import { assert } from '../../../sim/engine/assert.ts';
 import { endOfInstant, type Micros, seconds } from '../../../sim/engine/time.ts';
 import type { Claim } from '../../../text/caption.ts';
 import { findPictureMismatches } from '../../questions/caption-claims/picture.testkit.ts';
@@ -57,6 +61,7 @@ export async function openAuthor(link: string) {
 
   return {
     moments,
+    view: player.view,
     controls: presenter.controls,
     press,
     shownCaption,
@@ -68,28 +73,49 @@ export async function openAuthor(link: string) {
       }
     },
     seekToNote,
-    async seekHalfwayTo(type: AuroraNote['type']): Promise<void> {
+    /** Returns how far it has moved. */
+    async seekHalfwayTo(type: AuroraNote['type']): Promise<Micros> {
       const fromUs = player.position().timeUs;
-      const toUs = await seekToNote(type);
-      await press(() => player.seek(endOfInstant(Math.round((fromUs + toUs) / 2))));
+      const halfUs = Math.round(((await seekToNote(type)) - fromUs) / 2);
+      await press(() => player.seek(endOfInstant(fromUs + halfUs)));
+      return halfUs;
+    },
+    /** Moves from note to note until the screen has the caption with this ID. Returns how far that is. */
+    async seekToCaption(id: string, type: AuroraNote['type']): Promise<Micros> {
+      const fromUs = player.position().timeUs;
+      while (shownCaption().id !== id) await seekToNote(type);
+      return player.position().timeUs - fromUs;
     },
     /** Leaves the steps, if they are open, and applies the act to the live cluster. */
     async act(act: Act): Promise<void> {
       app.playing.stepper.stop();
       await press(() => presenter.controls.act(act));
     },
-    /** Adds what is on screen to the tour. The run and the picture must bear out `claim`. */
-    add(caption: string, claim: Claim): void {
+    /**
+     * Adds what is on screen to the tour. The run and the picture must bear out `claim`. The last
+     * `playsUs` on the way to the moment are watched, and whatever comes before is fast-forwarded.
+     */
+    add(caption: string, claim: Claim, playsUs?: Micros): void {
       const { moment, picture, subject } = onScreen();
       const text = { id: 'talk', headline: caption, detail: '', claim };
       const problems = [
         ...findRunMismatches(claim, moment),
         ...findPictureMismatches(text, true, picture, moment),
         ...findUnclaimedFigures(text),
-        ...findSubjectProblems({ ...shownCaption(), subject }, picture),
+        // Among tiles, no subject gets a label.
+        ...(hasTiles(player.run().scenario.config)
+          ? []
+          : findSubjectProblems({ ...shownCaption(), subject }, picture)),
       ];
       expect.soft(problems, caption).toEqual([]);
-      moments.push({ link: fragmentOf(links.currentLink({ title: '' })), caption });
+      const route = links.currentRoute({ title: '' });
+      assert(route.kind === 'run', 'every moment of the talk is in a run');
+      const ui = {
+        ...route.ui,
+        ...(questions.question && PICTURE_ONLY),
+        ...(playsUs && { rate: Math.round(playsUs / APPROACH_SECONDS) }),
+      };
+      moments.push({ link: formatRoute({ ...route, ui }), caption });
     },
   };
 }

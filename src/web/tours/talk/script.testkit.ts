@@ -11,18 +11,19 @@ import { type Author, openAuthor } from './author.testkit.ts';
 const WORD = quoteWord(DEFAULT_WORD);
 
 async function write({ stepTo, add }: Author): Promise<void> {
-  await stepTo('step.in-memory');
-  add(`Write: ${WORD} changes a page in the writer’s memory. Storage does not have it yet.`, {
-    writtenValue: DEFAULT_WORD,
-    segmentsWithWrite: 0,
+  add('A writer and a replica share their storage. It keeps six copies, two in each zone.', {
+    writer: 'W',
+    replica: 'R1',
+    liveSegments: 6,
   });
   await stepTo('step.sent');
-  add('Only the change goes out, as redo records to six nodes. The page is never sent.', {
+  add(`Write: ${WORD} goes to all six, as small redo records. The page is never sent.`, {
+    writtenValue: DEFAULT_WORD,
     batchesSent: { min: 1 },
-    copies: 6,
+    showsWires: 6,
   });
   await stepTo('step.quorum');
-  add('Four acks of six make it durable. The commit does not wait for the rest.', {
+  add('Four acks make it durable. The commit does not wait for the other two.', {
     acks: 4,
     isDurable: true,
     showsCount: 4,
@@ -32,66 +33,114 @@ async function write({ stepTo, add }: Author): Promise<void> {
 async function read({ stepTo, add, press, controls, shownCaption }: Author): Promise<void> {
   await stepTo('step.committed');
   await press(() => controls.readBack());
-  await stepTo('read.request');
-  add('Read: the replica lacks the page, so it asks one storage node.', shownCaption().claim);
   await stepTo('read.reconstructed');
-  add(`The node applies the redo to an old page. Now the row says ${WORD}.`, {
+  add('Read: the replica asks one node, which builds the page from an old one and the redo.', {
     ...shownCaption().claim,
     showsBuiltValue: DEFAULT_WORD,
   });
   await stepTo('result.kept');
+  add(`The client reads ${WORD}. One reply was enough: a read needs no quorum.`, {
+    ...shownCaption().claim,
+    valueRead: DEFAULT_WORD,
+  });
 }
 
 async function failOver(author: Author): Promise<void> {
   const { add, act, press, controls, seekToNote, seekHalfwayTo, stepTo } = author;
   await act({ op: 'crash', target: 'W' });
   await seekHalfwayTo('failover');
-  add('Fail over: the writer crashes, and writes stop. Storage still has every commit.', {
+  add(`Fail over: the writer crashes, and writes stop. Storage still has ${WORD}.`, {
     down: ['W'],
     hasWriter: false,
     keepsCommits: true,
+    segmentsWithWrite: 6,
   });
   await seekToNote('recovery-points');
-  add('R1 restarts as the writer, and asks storage where the log ends. It replays nothing.', {
+  add('The replica restarts as the writer. It asks where the log ends, and replays nothing.', {
     recovering: 'R1',
+    recoveryKeepsWrite: true,
   });
   await seekToNote('volume-opened');
   await press(() => controls.showRead());
   await stepTo('result.word');
-  add(`R1 is the writer now, on the same storage. ${WORD} is still there.`, {
+  add(`The new writer is open, on the same storage. ${WORD} has survived.`, {
     writer: 'R1',
     valueRead: DEFAULT_WORD,
     keepsCommits: true,
   });
 }
 
-async function heal({ add, act, seekToNote, seekHalfwayTo }: Author): Promise<void> {
-  await act({ op: 'lose', target: 'C1' });
+/** Destroys a node's disk as a write starts, and stops when that write has committed. */
+async function destroyDisk({ act, seekToNote }: Author, target: string): Promise<void> {
+  await seekToNote('mtr-closed');
+  await act({ op: 'lose', target });
   await seekToNote('commit-returned');
+}
+
+async function heal(author: Author): Promise<void> {
+  const { add, act, view, seekToNote, seekToCaption } = author;
+  // A writer that stays down would draw the eye from the disk.
+  await act({ op: 'restore', target: 'W' });
+  while (view().instances.some(({ state }) => state !== 'open')) await seekToNote('replied');
+  await destroyDisk(author, 'C1');
   add('Heal: a disk is destroyed. Five copies are left, so writes go on.', {
     destroyed: ['C1'],
     liveSegments: 5,
-    canWrite: true,
+    isCommitted: true,
   });
   await seekToNote('membership');
-  await seekHalfwayTo('hydrated');
-  add('A spare node copies the data from the others.', { repairs: 1, canWrite: true });
-  await seekToNote('membership-adopted');
-  add('Six copies again.', {});
+  const copyingUs = await seekToCaption('repair.done', 'membership-adopted');
+  const spare = view().groups[0]?.segments.at(-1)?.host ?? '';
+  add(
+    `Aurora copies the data to a spare node, ${spare}. Six copies have ${WORD} again.`,
+    { members: [spare], liveSegments: 6, repairs: 0, hasCompleteQuorum: true },
+    copyingUs,
+  );
 }
 
 async function compareFailovers({ stepTo, add, shownCaption }: Author): Promise<void> {
   await stepTo('faster.load');
-  add('Beside MySQL: both writers are about to crash under load.', shownCaption().claim);
+  add(
+    'Why is failover faster than MySQL’s? Under load, MySQL’s redo piles up. Aurora’s nodes keep applying theirs.',
+    shownCaption().claim,
+  );
   await stepTo('faster.replay');
-  add('Aurora is open. MySQL must first replay its log.', shownCaption().claim);
+  add(
+    'Both crash, and wait equally long. Then Aurora opens, while MySQL must first replay its pile.',
+    shownCaption().claim,
+  );
 }
 
-async function repairTerabyte({ add, act, seekToNote, seekHalfwayTo }: Author): Promise<void> {
-  await act({ op: 'lose', target: 'B5' });
+async function repairTerabyte(author: Author): Promise<void> {
+  const { add, view, seekToNote, seekHalfwayTo, seekToCaption } = author;
+  const node = 'B5';
+  const damaged = view().groups.flatMap(({ id, segments }) =>
+    segments.some(({ host }) => host === node) ? id : [],
+  );
+  const [count, groups] = [damaged.length, view().groups.length];
+  await destroyDisk(author, node);
+  add(
+    `At 1 TB, there are ${groups} groups of six copies. One disk held a copy of ${count} of them.`,
+    {
+      groups,
+      volumeGb: 1_000,
+      destroyed: [node],
+      damagedGroups: damaged,
+    },
+  );
   await seekToNote('membership');
-  await seekHalfwayTo('hydrated');
-  add('Many nodes copy at once.', { canWrite: true });
+  const halfUs = await seekHalfwayTo('hydrated');
+  add(
+    `Each group repairs itself, so all ${count} copies are made at once. Writes go on.`,
+    { damagedGroups: damaged, canWrite: true, isStalled: false },
+    halfUs,
+  );
+  const restUs = await seekToCaption('repair.done', 'membership-adopted');
+  add(
+    'Every group has six copies again, and no commit was lost.',
+    { damagedGroups: [], keepsCommits: true },
+    restUs,
+  );
 }
 
 export async function writeTalk(): Promise<Tour> {

@@ -5,6 +5,7 @@ import { startOver } from '../../../../app/run/start-over.ts';
 import { sessionNumber } from '../../../../app/store/sql-sessions.ts';
 import { listRunUserData } from '../../../../app/user-data/route-user-data.ts';
 import { describeUserData } from '../../../../scenario/files/user-data.ts';
+import { TALK_FRAGMENT } from '../../../../scenario/tours/talk.ts';
 import { CLUSTER_ENDPOINT } from '../../../../sim/aurora/volume/topology.ts';
 import { isUp } from '../../../../status/components/nodes.ts';
 import { COMPARE_REPLICAS_LABEL } from '../../../frame/header.ts';
@@ -53,6 +54,14 @@ export const pageCommandEntries = (): readonly PaletteEntry[] => [
       ...['replica_parallel_workers', 'Seconds_Behind_Source', 'Seconds_Behind_Master'],
     ],
     onSelect: ({ headerActions }) => headerActions.leadTo('replicas'),
+  },
+  {
+    id: 'page talk',
+    name: 'Give the talk',
+    category: 'command',
+    description: 'A ready-made tour of how Aurora works, for a room and a clicker.',
+    keywords: ['talk', 'clicker', 'ready-made tour', 'give a talk', 'conference', 'meetup'],
+    onSelect: ({ links }) => void links.open(TALK_FRAGMENT),
   },
   ...EXPERIMENTS.map(({ experiment, name, keywords }) => ({
     id: `page lab ${experiment}`,

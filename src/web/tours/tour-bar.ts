@@ -24,7 +24,7 @@ import styles from './tour-bar.module.css';
 const SHORT_CAPTION_LENGTH = 110;
 const MIN_CAPTION_SCALE = 0.55;
 /** With more moments than this, their marks would be too close to tell apart. */
-const MAX_MARKS = 12;
+const MAX_MARKS = 16;
 const LIVE_HEADING = '#headline[aria-live], [aria-live] > #headline';
 
 /** Creates a quiet button for `TourBarHost.links`. */

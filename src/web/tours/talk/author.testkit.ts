@@ -11,7 +11,7 @@ import type { TourMoment } from '../../../scenario/tours/tour.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
 import { assert } from '../../../sim/engine/assert.ts';
-import { endOfInstant, type Micros, seconds } from '../../../sim/engine/time.ts';
+import { endOfInstant, type Micros, type Position, seconds } from '../../../sim/engine/time.ts';
 import type { Claim } from '../../../text/caption.ts';
 import { findPictureMismatches } from '../../questions/caption-claims/picture.testkit.ts';
 import { findRunMismatches } from '../../questions/caption-claims/run-checks.testkit.ts';
@@ -45,6 +45,8 @@ export async function openAuthor(link: string) {
     return { moment, picture, subject: lessonCaption().subject };
   }
 
+  const seek = (to: Position) => press(() => player.seek(to));
+
   /** Moves to the next event with such a note, and returns its time. */
   async function seekToNote(type: AuroraNote['type']): Promise<Micros> {
     const limitUs = player.position().timeUs + MAX_WAIT_US;
@@ -72,12 +74,13 @@ export async function openAuthor(link: string) {
         await press(() => (questions.question ? lessons.next() : presenter.controls.forward()));
       }
     },
+    seek,
     seekToNote,
     /** Returns how far it has moved. */
     async seekHalfwayTo(type: AuroraNote['type']): Promise<Micros> {
       const fromUs = player.position().timeUs;
       const halfUs = Math.round(((await seekToNote(type)) - fromUs) / 2);
-      await press(() => player.seek(endOfInstant(fromUs + halfUs)));
+      await seek(endOfInstant(fromUs + halfUs));
       return halfUs;
     },
     /** Moves from note to note until the screen has the caption with this ID. Returns how far that is. */

@@ -2,20 +2,26 @@
  * The talk's script. It finds each moment in the current engine's runs, and takes the names and the
  * figures in its captions from there.
  */
+import { expect } from 'vitest';
 import { HOME_FRAGMENT } from '../../../app/url/fragment.ts';
 import { TERABYTE_FRAGMENT } from '../../../lessons/names.ts';
+import { HOME_START_POSITION } from '../../../scenario/home-run.ts';
 import type { Tour } from '../../../scenario/tours/tour.ts';
+import { type Micros, START_POSITION } from '../../../sim/engine/time.ts';
 import { DEFAULT_WORD, quoteWord } from '../../../text/word.ts';
 import { type Author, openAuthor } from './author.testkit.ts';
 
 const WORD = quoteWord(DEFAULT_WORD);
 
-async function write({ stepTo, add }: Author): Promise<void> {
+async function write({ stepTo, add, seek }: Author): Promise<void> {
+  // Before the first write, nothing draws the eye from the machines.
+  await seek(START_POSITION);
   add('A writer and a replica share their storage. It keeps six copies, two in each zone.', {
     writer: 'W',
     replica: 'R1',
     liveSegments: 6,
   });
+  await seek(HOME_START_POSITION);
   await stepTo('step.sent');
   add(`Write: ${WORD} goes to all six, as small redo records. The page is never sent.`, {
     writtenValue: DEFAULT_WORD,
@@ -77,8 +83,13 @@ async function destroyDisk({ act, seekToNote }: Author, target: string): Promise
   await seekToNote('commit-returned');
 }
 
-async function heal(author: Author): Promise<void> {
-  const { add, act, view, seekToNote, seekToCaption } = author;
+/** Returns the nodes that are receiving a copy. */
+const sparesOf = ({ view }: Author): readonly string[] =>
+  view().groups.flatMap(({ places }) => places.flatMap((each) => each.replacement?.host ?? []));
+
+/** Returns how long the copying took. */
+async function heal(author: Author): Promise<Micros> {
+  const { add, act, view, seekToNote, seekToCaption, shownCaption } = author;
   // A writer that stays down would draw the eye from the disk.
   await act({ op: 'restore', target: 'W' });
   while (view().instances.some(({ state }) => state !== 'open')) await seekToNote('replied');
@@ -88,30 +99,32 @@ async function heal(author: Author): Promise<void> {
     liveSegments: 5,
     isCommitted: true,
   });
-  await seekToNote('membership');
+  while (sparesOf(author).length === 0) await seekToNote('membership');
+  const spares = sparesOf(author);
   const copyingUs = await seekToCaption('repair.done', 'membership-adopted');
-  const spare = view().groups[0]?.segments.at(-1)?.host ?? '';
+  expect(shownCaption().headline).toContain(`${spares} has replaced C1`);
   add(
-    `Aurora copies the data to a spare node, ${spare}. Six copies have ${WORD} again.`,
-    { members: [spare], liveSegments: 6, repairs: 0, hasCompleteQuorum: true },
+    `Aurora copies the data to a spare node, ${spares}. Six copies have ${WORD} again.`,
+    { members: spares, liveSegments: 6, repairs: 0, keepsCommits: true },
     copyingUs,
   );
+  return copyingUs;
 }
 
 async function compareFailovers({ stepTo, add, shownCaption }: Author): Promise<void> {
   await stepTo('faster.load');
   add(
-    'Why is failover faster than MySQL’s? Under load, MySQL’s redo piles up. Aurora’s nodes keep applying theirs.',
+    'Beside MySQL, under load: its redo piles up, while Aurora’s nodes keep applying theirs.',
     shownCaption().claim,
   );
   await stepTo('faster.replay');
   add(
-    'Both crash, and wait equally long. Then Aurora opens, while MySQL must first replay its pile.',
+    'Both writers crash. After equal waits, Aurora opens, but MySQL must first replay its pile.',
     shownCaption().claim,
   );
 }
 
-async function repairTerabyte(author: Author): Promise<void> {
+async function repairTerabyte(author: Author, oneCopyUs: Micros): Promise<void> {
   const { add, view, seekToNote, seekHalfwayTo, seekToCaption } = author;
   const node = 'B5';
   const damaged = view().groups.flatMap(({ id, segments }) =>
@@ -120,39 +133,35 @@ async function repairTerabyte(author: Author): Promise<void> {
   const [count, groups] = [damaged.length, view().groups.length];
   await destroyDisk(author, node);
   add(
-    `At 1 TB, there are ${groups} groups of six copies. One disk held a copy of ${count} of them.`,
-    {
-      groups,
-      volumeGb: 1_000,
-      destroyed: [node],
-      damagedGroups: damaged,
-    },
+    `At 1\u00a0TB, storage is ${groups} groups of six copies. One destroyed disk costs ${count} groups a copy.`,
+    { groups, volumeGb: 1_000, destroyed: [node], damagedGroups: damaged },
   );
   await seekToNote('membership');
   const halfUs = await seekHalfwayTo('hydrated');
+  const spares = sparesOf(author);
+  expect(new Set(spares).size).toBe(count);
   add(
-    `Each group repairs itself, so all ${count} copies are made at once. Writes go on.`,
-    { damagedGroups: damaged, canWrite: true, isStalled: false },
+    `Each group copies from its own nodes, so all ${count} are repaired at once. Writes go on.`,
+    { up: spares, canWrite: true, isStalled: false },
     halfUs,
   );
   const restUs = await seekToCaption('repair.done', 'membership-adopted');
+  expect((halfUs + restUs) / oneCopyUs).toBeCloseTo(1, 1);
   add(
-    'Every group has six copies again, and no commit was lost.',
-    { damagedGroups: [], keepsCommits: true },
+    `All ${count} copies are back, as quickly as one was at 10\u00a0GB. No commit was lost.`,
+    { holders: spares, damagedGroups: [], keepsCommits: true },
     restUs,
   );
 }
 
 export async function writeTalk(): Promise<Tour> {
-  const moments = [];
-  for (const [link, parts] of [
-    [HOME_FRAGMENT, [write, read, failOver, heal]],
-    ['#q=failover', [compareFailovers]],
-    [TERABYTE_FRAGMENT, [repairTerabyte]],
-  ] as const) {
-    const author = await openAuthor(link);
-    for (const part of parts) await part(author);
-    moments.push(...author.moments);
-  }
-  return { title: 'How Aurora works', moments };
+  const small = await openAuthor(HOME_FRAGMENT);
+  for (const part of [write, read, failOver]) await part(small);
+  const oneCopyUs = await heal(small);
+  const both = await openAuthor('#q=failover');
+  await compareFailovers(both);
+  const large = await openAuthor(TERABYTE_FRAGMENT);
+  await repairTerabyte(large, oneCopyUs);
+  const moments = [small, both, large].flatMap((each) => each.moments);
+  return { title: 'How Amazon Aurora works', moments };
 }

@@ -38,6 +38,9 @@ export function listenForTourKeys(
     if (layout() === 'presenting') return REMOTE_KEYS[key];
     return isTabbing && target.matches(COMPOSITE_WIDGETS) ? undefined : ARROW_KEYS[key];
   };
+  /** While the screen is only a picture, a remote works even if one of its tiles has the focus. */
+  const precedesControls = (key: string): boolean =>
+    tours.replacesControls.getState() && (key in PAGE_KEYS || layout() === 'presenting');
   const activatesButton = (key: string, target: Element): boolean =>
     isTabbing && [' ', 'Enter'].includes(key) && target.matches('button, a');
   const move = (direction: 1 | -1, event: KeyboardEvent): void => {
@@ -54,7 +57,7 @@ export function listenForTourKeys(
     const isActive = tours.state.getState() !== null || layout() === 'embed';
     if (!isActive || altKey || ctrlKey || metaKey || shiftKey) return;
     const direction = target instanceof Element && directionOf(key, target);
-    if (!direction || belongsToControl(event)) return;
+    if (!direction || (belongsToControl(event) && !precedesControls(key))) return;
     if (activatesButton(key, target)) event.stopImmediatePropagation();
     else move(direction, event);
   };

@@ -83,9 +83,13 @@ async function destroyDisk({ act, seekToNote }: Author, target: string): Promise
   await seekToNote('commit-returned');
 }
 
-/** Returns the nodes that are receiving a copy. */
-const sparesOf = ({ view }: Author): readonly string[] =>
-  view().groups.flatMap(({ places }) => places.flatMap((each) => each.replacement?.host ?? []));
+/** Moves to the middle of a repair's copying. Returns how long that has taken, and the nodes that receive a copy. */
+async function seekIntoCopying({ view, seekToNote, seekHalfwayTo }: Author) {
+  await seekToNote('membership');
+  const halfUs = await seekHalfwayTo('hydrated');
+  const places = view().groups.flatMap((group) => group.places);
+  return { halfUs, spares: places.flatMap(({ replacement }) => replacement?.host ?? []) };
+}
 
 /** Returns how long the copying took. */
 async function heal(author: Author): Promise<Micros> {
@@ -99,9 +103,8 @@ async function heal(author: Author): Promise<Micros> {
     liveSegments: 5,
     isCommitted: true,
   });
-  while (sparesOf(author).length === 0) await seekToNote('membership');
-  const spares = sparesOf(author);
-  const copyingUs = await seekToCaption('repair.done', 'membership-adopted');
+  const { halfUs, spares } = await seekIntoCopying(author);
+  const copyingUs = halfUs + (await seekToCaption('repair.done', 'membership-adopted'));
   expect(shownCaption().headline).toContain(`${spares} has replaced C1`);
   add(
     `Aurora copies the data to a spare node, ${spares}. Six copies have ${WORD} again.`,
@@ -125,7 +128,7 @@ async function compareFailovers({ stepTo, add, shownCaption }: Author): Promise<
 }
 
 async function repairTerabyte(author: Author, oneCopyUs: Micros): Promise<void> {
-  const { add, view, seekToNote, seekHalfwayTo, seekToCaption } = author;
+  const { add, view, seekToCaption } = author;
   const node = 'B5';
   const damaged = view().groups.flatMap(({ id, segments }) =>
     segments.some(({ host }) => host === node) ? id : [],
@@ -136,9 +139,7 @@ async function repairTerabyte(author: Author, oneCopyUs: Micros): Promise<void> 
     `At 1\u00a0TB, storage is ${groups} groups of six copies. One destroyed disk costs ${count} groups a copy.`,
     { groups, volumeGb: 1_000, destroyed: [node], damagedGroups: damaged },
   );
-  await seekToNote('membership');
-  const halfUs = await seekHalfwayTo('hydrated');
-  const spares = sparesOf(author);
+  const { halfUs, spares } = await seekIntoCopying(author);
   expect(new Set(spares).size).toBe(count);
   add(
     `Each group copies from its own nodes, so all ${count} are repaired at once. Writes go on.`,

@@ -1,0 +1,32 @@
+import { expect, expectAccessible, FIRST_VISIT, REDUCED_MOTION, test } from '../fixtures.ts';
+import { openPage } from '../page-api.ts';
+import { shareDialog } from '../share-panel.ts';
+
+test.use({ ...FIRST_VISIT, ...REDUCED_MOTION });
+
+test('a lecturer gives the talk by clicker, and edits a copy', async ({ page }) => {
+  await openPage(page, '#q=course');
+  await page.getByRole('link', { name: 'The talk' }).press('Enter');
+  await expect(page).toHaveURL(/#q=talk&m=1$/);
+  const headline = page.locator('#headline');
+  const moves = [
+    ['PageDown', 2, 3, 'step.quorum'],
+    ['ArrowRight', 5, 8, 'result.word'],
+    ['PageDown', 4, 12, 'faster.replay'],
+    ['ArrowRight', 9, 15, 'repair.done'],
+    ['PageUp', 4, 11, 'faster.load'],
+    ['ArrowLeft', 7, 4, 'read.reconstructed'],
+  ] as const;
+  for (const [key, presses, moment, caption] of moves) {
+    for (let count = 0; count < presses; count++) await page.keyboard.press(key);
+    await expect(headline).toHaveAttribute('data-caption', caption);
+    await expect(page).toHaveURL(new RegExp(`#q=talk&m=${moment}$`));
+    if (moment === 12) await expectAccessible(page);
+  }
+  await page.getByRole('button', { name: 'Share', exact: true }).click();
+  await expect(page.getByLabel('Link', { exact: true })).toHaveValue(/#q=talk&m=1$/);
+  for (const name of ['Close', 'Edit a copy', 'Copy and edit'])
+    await page.getByRole('button', { name, exact: true }).click();
+  await shareDialog(page).getByLabel('Caption of moment 15').fill('Questions?');
+  await expect(page.getByLabel('Link', { exact: true })).toHaveValue(/#tour=/);
+});

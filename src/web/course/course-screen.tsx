@@ -3,7 +3,7 @@
  * returns to that screen with its run, its undo history and any text that the reader had typed.
  */
 
-import { Activity } from 'lucide-react';
+import { Activity, Presentation } from 'lucide-react';
 import { useEffect, useRef } from 'react';
 import { courseLink } from '../../app/course/course-rows.ts';
 import { NARROW_WIDTH_PX } from '../../graphics/scene/lesson-diagrams/question-viewport.ts';
@@ -100,7 +100,7 @@ function FeaturedLinks() {
   return (
     <div className={styles['featured']}>
       <LessonLink lesson={talk}>
-        <QuestionGlyph name="row" />
+        <Presentation aria-hidden="true" />
         <b>{talk.title}</b> Give it with a clicker.
       </LessonLink>
       <LessonLink lesson={courseLink(page, 'incidents')}>

@@ -12,6 +12,7 @@ import { DEFAULT_WORD, quoteWord } from '../../../text/word.ts';
 import { type Author, openAuthor } from './author.testkit.ts';
 
 const WORD = quoteWord(DEFAULT_WORD);
+const GROUP_GB = 10;
 
 async function write({ stepTo, add, seek }: Author): Promise<void> {
   // Before the first write, nothing draws the eye from the machines.
@@ -26,7 +27,7 @@ async function write({ stepTo, add, seek }: Author): Promise<void> {
   add(`Write: ${WORD} goes to all six, as small redo records. The page is never sent.`, {
     writtenValue: DEFAULT_WORD,
     batchesSent: { min: 1 },
-    showsWires: 6,
+    copies: 6,
   });
   await stepTo('step.quorum');
   add('Four acks make it durable. The commit does not wait for the other two.', {
@@ -134,10 +135,11 @@ async function repairTerabyte(author: Author, oneCopyUs: Micros): Promise<void> 
     segments.some(({ host }) => host === node) ? id : [],
   );
   const [count, groups] = [damaged.length, view().groups.length];
+  expect(groups * GROUP_GB).toBe(1_000);
   await destroyDisk(author, node);
   add(
     `At 1\u00a0TB, storage is ${groups} groups of six copies. One destroyed disk costs ${count} groups a copy.`,
-    { groups, volumeGb: 1_000, destroyed: [node], damagedGroups: damaged },
+    { groups, destroyed: [node], damagedGroups: damaged },
   );
   const { halfUs, spares } = await seekIntoCopying(author);
   expect(new Set(spares).size).toBe(count);

@@ -13,10 +13,10 @@ import type { DiagramRenderer } from './diagram.ts';
 import type { QuestionViewport } from './question-viewport.ts';
 
 const DOT_PX = 8;
-/** A lower picture gives up the strip's height only while it shows the strip. */
-const ROOMY_HEIGHT_PX = 500;
+/** The cluster leaves this much free below its zones, unless it draws its services there. */
+const FREE_PX = 24;
 
-const heightOf = ({ bottomY }: QuestionViewport): number => (bottomY < ROOMY_HEIGHT_PX ? 32 : 44);
+const heightOf = ({ bottomY }: QuestionViewport): number => (bottomY < 500 ? 32 : 44);
 
 function summaryWordings({ writes }: Growth): readonly string[] {
   const commits = writes.filter(({ isCommitted }) => isCommitted);
@@ -67,10 +67,11 @@ export function withGrowthStrip<Data>(
   const [growthMemo, aboveMemo] = [createMemo<Growth | null>(), createMemo<QuestionViewport>()];
   return (data, viewport, display) => {
     const growth = growthMemo([data], () => growthOf(data));
-    const isReserved = !!growth || viewport.bottomY >= ROOMY_HEIGHT_PX;
-    const above = aboveMemo([viewport, isReserved], () =>
-      isReserved ? { ...viewport, bottomY: viewport.bottomY - heightOf(viewport) } : viewport,
-    );
+    // The space stays reserved, so that no machine moves when the strip appears.
+    const above = aboveMemo([viewport], () => ({
+      ...viewport,
+      bottomY: viewport.bottomY - heightOf(viewport) + FREE_PX,
+    }));
     const picture = render(data, above, display);
     if (!growth) return picture;
     const pen = new Pen(sceneColors(display.theme), measure);

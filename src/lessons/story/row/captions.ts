@@ -19,7 +19,7 @@ import {
 import { locateLastWrittenRow, type WrittenRow } from './row-location.ts';
 import { type RowUpdate, STOCK } from './run.ts';
 
-const parts = ['nodes'] as const;
+const parts = ['nodes', 'wires', 'messages:redo', 'messages:ack', 'count', 'page:W'] as const;
 
 export const updateLine = ({ table, word }: RowUpdate): ActionLine => ({
   id: 'row.updating',

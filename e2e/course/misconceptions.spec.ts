@@ -74,6 +74,7 @@ const MISCONCEPTION_CHECKS: readonly (readonly [
     '4',
     'protection groups share a fleet of nodes',
     async (page) => {
+      await page.keyboard.press('Escape');
       for (const group of [0, 2])
         await expect(
           clusterButton(page, new RegExp(`^Copy of group ${group} slot . on A1`)),

@@ -4,11 +4,13 @@ import type { Account } from '../../../../../analysis/account/account.ts';
 import { outagesOf } from '../../../../../analysis/tracks/periods.ts';
 import { runFiguresOf, summarizeWaits } from '../../../../../analysis/tracks/run-figures.ts';
 import { formatSpan } from '../../../../../text/span.ts';
+import { Button } from '../../../../kit/button.tsx';
+import { useCommand } from '../../../../kit/hooks/page.ts';
 import { SandboxPageContext } from '../../../../questions/sandbox-context.ts';
 import { useApplyAct } from '../../../hooks/use-run-action.ts';
 import { useSuggestedAction } from '../../../hooks/use-suggested-action.ts';
 import { FactDefinitionList } from '../../../inspector/facts/fact-list.tsx';
-import { PanelNote, PanelTitle, ViewPanel } from '../../frame/panel.tsx';
+import { ButtonGroup, PanelNote, PanelTitle, ViewPanel } from '../../frame/panel.tsx';
 import { PublishCaption } from '../../frame/publish-caption.ts';
 import { useSkipToMoreCommits } from '../use-skip-action.ts';
 import styles from './tracks.module.css';
@@ -31,6 +33,7 @@ function TracksCaption({ account }: { readonly account: Account }) {
 
 /** The figures of the whole run. */
 export function TracksPanel({ account }: { readonly account: Account | null }) {
+  const bill = useCommand('bill');
   return (
     <>
       {account ? <TracksCaption account={account} /> : null}
@@ -42,6 +45,9 @@ export function TracksPanel({ account }: { readonly account: Account | null }) {
           facts={account ? runFiguresOf(account) : []}
           className={styles['figures']}
         />
+        <ButtonGroup name="Cost">
+          <Button onClick={() => void bill.run()}>{bill.title()}</Button>
+        </ButtonGroup>
         <PanelNote>Times are the client’s, from a write’s first attempt to its answer.</PanelNote>
       </ViewPanel>
     </>

@@ -25,7 +25,7 @@ const nodeButton = (page: Page, name: string) =>
 
 const FIRST_STEP = 'step.in-memory';
 
-test('the first screen labels its picture and stays within 14 controls and 147 words', async ({
+test('the first screen labels its picture and stays within 13 controls and 147 words', async ({
   page,
 }) => {
   await page.goto('/');

@@ -89,7 +89,11 @@ test('a table can be pasted, dropped or typed, and a bad one changes nothing', a
 test('one click says what the marks below a doubtful title mean', async ({ page }) => {
   await openPage(page, '#q=log');
   await expect(page.locator('#points')).toBeVisible();
-  await send(page, 'paste', 'Unsent records\n501 . . . . . x\n502 x x x x . .');
+  await send(
+    page,
+    'paste',
+    'Unsent records\nLSN A1 A2 B1 B2 C1 C2\n501 . . . . . x\n502 x x x x . .',
+  );
   await button(page, 'x = missing').click();
   await expect(page.locator('#points')).toHaveText('VCL 501 · VDL 501');
 });

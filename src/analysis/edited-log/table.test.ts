@@ -3,7 +3,8 @@ import { err, ok } from '../../sim/engine/result.ts';
 import { loadMarkdownFor } from '../../sql/text/markdown/load-markdown.ts';
 import { randomCases } from './random-log.testkit.ts';
 import { read, summaryOf } from './table/read.testkit.ts';
-import { formatTable, MAX_TABLE_BYTES, parseTable } from './table.ts';
+import { LAYOUT_HINT } from './table/record-rows.ts';
+import { findAnswers, formatTable, MAX_TABLE_BYTES, parseTable } from './table.ts';
 
 const TABLE = `LSN  group  A1 A2 B1 B2 C1 C2  end
 501  0      x  x  x  x  x  x
@@ -17,6 +18,7 @@ const ROWS = TABLE.trim()
   .map((line) => [...line.split(/ +/), ''].slice(0, 9));
 const HEADER = 'LSN A1 A2 B1 B2 C1 C2';
 
+const headerWith = (separator: string): string => HEADER.replaceAll(' ', separator);
 const join = (rows: readonly (readonly string[])[], separator: string): string =>
   rows.map((row) => row.join(separator)).join('\n');
 const withMarks = (yes: string, no: string) =>
@@ -48,7 +50,7 @@ describe('parseTable', () => {
       const [yes = '', no = ''] = marks.split(' ');
       const rows = withMarks(yes, no);
       expect(read(join(rows, separator))).toBe(RECORDS);
-      expect(read(join(rows.slice(1), separator))).toBe(RECORDS);
+      expect(read(join(rows.slice(1), separator))).toMatch(/^Line 1: This row has no header/);
     });
   });
 
@@ -68,13 +70,6 @@ describe('parseTable', () => {
     ['a legend', `x = held, . = missing\n${TABLE}`],
     ['a row of zones', `,,AZ A,,AZ B,,AZ C,,\n${join(ROWS, ',')}`],
     ['comments', `# Week 5\n${TABLE.replace('yes', 'yes # T1, then T2')}// 505 1 x x x x x x`],
-    [
-      'a header in a comment',
-      `# ${join(
-        ROWS.map((row) => [row[1] ?? '', ...row.toSpliced(1, 1)]),
-        ' ',
-      )}`,
-    ],
     ['a repeated header', TABLE.replace('503', `${TABLE.split('\n')[0]}\n503`)],
     ['Markdown', markdown.toSpliced(1, 0, `|${':-:|'.repeat(9)}`).join('\n')],
     ['Markdown in bold', markdown.join('\n').replace(/\w+/g, '**$&**')],
@@ -86,7 +81,6 @@ describe('parseTable', () => {
     ['bars between zones', TABLE.replace(/^(.{11})(.{6})(.{6})/gm, '$1|$2|$3|')],
     ['tabs without trailing cells', join(withMarks('x', ''), '\t').replace(/\t+$/gm, '')],
     ['tabs that align', TABLE.replace(/ {2,}/g, '\t')],
-    ['tabs that align, without a header', NO_HEADER.replace(/^(\d+) +(\d) +/gm, '$1\t$2\t')],
     [
       'an empty first column',
       join(
@@ -142,10 +136,8 @@ describe('parseTable', () => {
     ],
     ['the names in Figure 3', withHeader('LSN PG A1 B1 C1 D1 E1 F1 end')],
     ['no name for the LSN', TABLE.replace('LSN', '   ')],
-    ['labels', NO_HEADER.replace(/^(\d+) +/gm, 'LSN $1: PG')],
     ['spaced labels', TABLE.replace(/^(\d+) +/gm, 'lsn $1 PG ')],
-    ['the word end', NO_HEADER.replaceAll('yes', 'END')],
-    ['cells without spaces', RECORDS.replaceAll(' / ', '\n')],
+    ['the word end', TABLE.replaceAll('yes', 'END')],
   ])('reads a table with %s', (name, text) => {
     expect(read(text)).toBe(RECORDS);
     const hasOtherText = /title|row of zones|comments|first column|Excel|row numbers|notes/.test(
@@ -155,39 +147,37 @@ describe('parseTable', () => {
   });
 
   it.each([
-    ['0 x x x x . .\n999999999999999 x x . . . .', '0 0 xxxx.. end / 999999999999999 0 xx.... end'],
-    ['1,007 x x x x . .', '1007 0 xxxx.. end'],
-    ['"1,007",x,x,x,x,,', '1007 0 xxxx.. end'],
-    ['1 007;x;x;x;x;;', '1007 0 xxxx.. end'],
-    ['1,007\tx\tx\tx\tx\t\t', '1007 0 xxxx.. end'],
-    ['1 1 1 1 1 0 0\n2 0 1 1 1 0 0', '1 0 xxxx.. end / 2 0 .xxx.. end'],
+    [
+      `${HEADER}\n0 x x x x . .\n999999999999999 x x . . . .`,
+      '0 0 xxxx.. end / 999999999999999 0 xx.... end',
+    ],
+    [`${HEADER}\n1,007 x x x x . .`, '1007 0 xxxx.. end'],
+    [`${headerWith(',')}\n"1,007",x,x,x,x,,`, '1007 0 xxxx.. end'],
+    [`${headerWith(';')}\n1 007;x;x;x;x;;`, '1007 0 xxxx.. end'],
+    [`${headerWith('\t')}\n1,007\tx\tx\tx\tx\t\t`, '1007 0 xxxx.. end'],
+    [`${HEADER}\n1 1 1 1 1 0 0\n2 0 1 1 1 0 0`, '1 0 xxxx.. end / 2 0 .xxx.. end'],
     ['1 2 3 4 5 6\n1 1 1 1 1 0 0', '1 0 xxxx.. end'],
-    ['1 1 1 1 1 0 0\n2 0 1 1 1 0 0 yes', '1 0 xxxx.. / 2 0 .xxx.. end'],
-    ['1 1 x x x x . .\n2 2 x x x . . .', '1 1 xxxx.. end / 2 2 xxx... end'],
-    ['1 2 1 1 1 1 0 0', '1 2 xxxx.. end'],
-    ['1: x, x, x, x, -, -', '1 0 xxxx.. end'],
-    ['1 | x x | x x | . .', '1 0 xxxx.. end'],
-    ['1 x 1 yes ✓ . 0', '1 0 xxxx.. end'],
-    ['1 × × × × . .', '1 0 xxxx.. end'],
+    [`${HEADER}\n1: x, x, x, x, -, -`, '1 0 xxxx.. end'],
+    [`${HEADER}\n1 | x x | x x | . .`, '1 0 xxxx.. end'],
+    [`${HEADER}\n1 x 1 yes ✓ . 0`, '1 0 xxxx.. end'],
+    [`${HEADER}\n1 × × × × . .`, '1 0 xxxx.. end'],
     [`${HEADER} end\n1 ✓ ✓ ✓ ✓ ✗ ✗ ✗\n2 ✓ ✓ ✓ ✓ ✗ ✗ ✓`, '1 0 xxxx.. / 2 0 xxxx.. end'],
     [`${HEADER} copies\n1 x . x . x . 3`, '1 0 x.x.x. end'],
     ['LSN copies\n1 6\n2 0', '1 0 xxxxxx end / 2 0 ...... end'],
     ['lsn,pg,copies,end\n1,1,4/6,\n2,2,3 of 6,x', '1 1 xxxx.. / 2 2 xxx... end'],
-    ['LSN 1 4\nLSN 2 5 end', '1 0 xxxx.. / 2 0 xxxxx. end'],
-    ['1 | x | x | x | x | |', '1 0 xxxx.. end'],
-    ['501 6\n502 3 end', '501 0 xxxxxx / 502 0 xxx... end'],
-    ['501 1 6\n502 2 3 copies', '501 1 xxxxxx end / 502 2 xxx... end'],
+    [`${headerWith('|')}\n1 | x | x | x | x | |`, '1 0 xxxx.. end'],
+    ['LSN group copies\n501 1 6\n502 2 3 copies', '501 1 xxxxxx end / 502 2 xxx... end'],
   ])('reads %j', (text, records) => {
     expect(read(text)).toBe(records);
   });
 
   it.each([
     ['LSN copies\n1 4', /placed on the first nodes.*SCLs.*counting copies.*recovery/],
-    ['1 × × × × . .', /“×” is held, and “\.” is missing\./],
-    ['1 x ✓ x x . .', /“x” and “✓” are held/],
+    [`${HEADER}\n1 × × × × . .`, /“×” is held, and “\.” is missing\./],
+    [`${HEADER}\n1 x ✓ x x . .`, /“x” and “✓” are held/],
     [`${HEADER} end\n1 x x x x . .`, /No record ends a mini-transaction\.$/],
-    ['My log\n1 x x x x . .', /Skipped line 1 \(“My log”\)/],
-    ['2 x x x x . .\n1 x x x x . .', /Sorted by LSN/],
+    [`My log\n${HEADER}\n1 x x x x . .`, /Skipped line 1 \(“My log”\)/],
+    [`${HEADER}\n2 x x x x . .\n1 x x x x . .`, /Sorted by LSN/],
   ])('says how it read %j', (text, notice) => {
     expect(summaryOf(text)).toMatch(notice);
   });
@@ -195,39 +185,39 @@ describe('parseTable', () => {
   it.each([
     [TABLE.replace('503', '502'), 'Line 4: LSN 502 is already on line 3.'],
     [`\n# a\n${TABLE.replace('503', '5O3')}`, 'Line 6: “5O3” is not an LSN.'],
-    [NO_HEADER.replace('501', 'S01'), 'Line 1: “S01” is not an LSN.'],
+    [TABLE.replace('501', 'S01'), 'Line 2: “S01” is not an LSN.'],
     [TABLE.replace('501', '#REF!'), 'Line 2: “#REF!” is not an LSN.'],
     [TABLE.replace('503', '#503'), 'Line 4: “#503” is not an LSN.'],
-    ['-1 x x x x x x', 'Line 1: “-1” is not an LSN.'],
-    ['1.007 x x x x x x', 'Line 1: “1.007” is not an LSN.'],
-    ['1,007,x,x,x,x,x,x', 'Line 1: The cell for A1 is “007”.'],
-    ['1000000000000000 x x x x x x', 'Line 1: An LSN can have at most 15 digits.'],
+    [`${HEADER}\n-1 x x x x x x`, 'Line 2: “-1” is not an LSN.'],
+    [`${HEADER}\n1.007 x x x x x x`, 'Line 2: “1.007” is not an LSN.'],
+    [`${headerWith(',')},end\n1,007,x,x,x,x,x,x`, 'Line 2: The cell for A1 is “007”.'],
+    [`${HEADER}\n1000000000000000 x x x x x x`, 'Line 2: An LSN can have at most 15 digits.'],
     [TABLE.replace('503  1', '503   '), 'Line 4: The group is missing.'],
     [TABLE.replace('.', '?'), 'Line 3: The cell for A1 is “?”.'],
     [TABLE.replace('yes', 'T1'), 'Line 3: The cell for end is “T1”.'],
     [TABLE.replace('.  .\n', '.\n'), 'Line 4: This row has 7 values.'],
     [TABLE.replace('504', 'What is the VDL?\n504'), 'Line 5: A record needs an LSN.'],
-    ['501 oops\n502 x x x x x x', 'Line 1: This row has 2 values.'],
-    ['501 x x x x x x\n502 x x x x x', 'Line 2: This row has 6 values.'],
-    ['501,x,x,x,x,x', 'Line 1: This row has 6 values.'],
-    ['501 x x x x x yes', 'Line 1: This row has only five cells before “yes”.'],
-    ['501 x x x x x x x x', 'Line 1: This row has more values than the table has columns'],
+    [`${HEADER}\n501 oops\n502 x x x x x x`, 'Line 2: This row has 2 values.'],
+    [`${HEADER}\n501 x x x x x x\n502 x x x x x`, 'Line 3: This row has 6 values.'],
+    [`${headerWith(',')}\n501,x,x,x,.,x`, 'Line 2: This row has 6 values.'],
+    [
+      `${headerWith(',')},end\n501,x,x,x,x,x,yes`,
+      'Line 2: This row has only five cells before “yes”.',
+    ],
     [`${HEADER}\n501 x x x x x x x`, 'Line 2: This row has more values than the table has columns'],
     [`${HEADER}\n501 x x   x x x`, 'Line 2: This row has 6 values.'],
-    ['501 x x x x x x x\n502 x   x x x x x', 'Line 2: It is unclear which cell is blank.'],
-    ['501 1 1 1 1 1 0 1', 'Line 1: It is unclear whether the second column is the group.'],
-    ['501,1,1,1,1,1,1,', 'Line 1: It is unclear whether the second column is the group.'],
-    ['501\t\tx\tx\tx\tx\tx\tx', 'Line 1: It is unclear whether the second column is the group.'],
     [
-      '501 0 x x x x x x\n502 x x x x x x yes',
-      'Line 1: It is unclear whether the second column is the group.',
+      `${HEADER} end\n501 x x x x x x x\n502 x   x x x x x`,
+      'Line 3: It is unclear which cell is blank.',
     ],
     ['id;end;u;v;w;p;q;r\n501;x;x;x;x;.;.;x', 'Line 1: The column “id” is not known.'],
-    ['501 4 1', 'Line 1: It is unclear whether the second column is the group.'],
-    ['1,✓,✓,✓,✓,✓,\n2,✓,✓,✓,✓,x,x', 'Line 2: Beside “✓” and a blank, “x” could mean yes or no.'],
-    ['1 x x x x ✗ ✗', 'Line 1: Beside “✗”, “x” could mean yes or no.'],
-    ['1,✗,✗,,,,', 'Line 1: Beside a blank, “✗” could mean yes or no.'],
-    ['1 ○ ○ ○ ○ × ×', 'Line 1: Beside “○”, “×” could mean yes or no.'],
+    [
+      `${headerWith(',')}\n1,✓,✓,✓,✓,✓,\n2,✓,✓,✓,✓,x,x`,
+      'Line 3: Beside “✓” and a blank, “x” could mean yes or no.',
+    ],
+    [`${HEADER}\n1 x x x x ✗ ✗`, 'Line 2: Beside “✗”, “x” could mean yes or no.'],
+    [`${headerWith(',')}\n1,✗,✗,,,,`, 'Line 2: Beside a blank, “✗” could mean yes or no.'],
+    [`${HEADER}\n1 ○ ○ ○ ○ × ×`, 'Line 2: Beside “○”, “×” could mean yes or no.'],
     [withHeader('LSN group A1 A2 B1 B2 C1 end'), 'Line 1: The header lacks C2.'],
     [
       withHeader('LSN group A1 A2 B1 B2 C1 C2 MTR'),
@@ -239,25 +229,45 @@ describe('parseTable', () => {
       'Line 2: The number of copies is 4, but the cells show 3.',
     ],
     ['LSN copies\n1 7', 'Line 2: The number of copies is “7”.'],
-    ['501,"x,x,x,x,x,x', 'Line 1: A quote (") does not enclose a whole cell.'],
+    [`${headerWith(',')}\n501,"x,x,x,x,x,x`, 'Line 2: A quote (") does not enclose a whole cell.'],
     ['LSN 501 502\nA1 x x\nA2 x .\nB1 x .', 'Line 2: A protection group has six nodes'],
     ['PK\u0003\u0004\0\0', 'Line 1: This is not plain text.'],
     ['', 'The table has no records.'],
     [HEADER, 'The table has no records.'],
-    ['1 0 6\n2 1 6\n3 2 6\n4 3 6', 'Line 4: A log can have at most 3 protection groups'],
+    [
+      'LSN group copies\n1 0 6\n2 1 6\n3 2 6\n4 3 6',
+      'Line 5: A log can have at most 3 protection groups',
+    ],
   ])('refuses %j', (text, problem) => {
     expect(read(text).slice(0, problem.length)).toBe(problem);
   });
 
+  it.each([
+    [NO_HEADER, 'Line 1: This row has no header.'],
+    [`# ${TABLE}`, 'Line 2: This row has no header.'],
+    ['Week 5\n501 xxxx..', 'Line 2: This row has no header.'],
+    ['501 6\n502 3', 'Line 1: This row has no header.'],
+    ['SCL(A1) = 306\nSCL(A2) = 304', 'Line 1: This line fits no layout.'],
+    ['SCLs: A2=304, A1=306, B1=305, B2=302, C1=306, C2=303', 'Line 1: This line fits no layout.'],
+  ])('does not guess the layout of %j, and names those that work', (text, problem) => {
+    expect(read(text)).toBe(`${problem} ${LAYOUT_HINT}`);
+  });
+
+  it('offers the usual header if it fits the rows', () => {
+    const row = '501 x x x x . .';
+    expect(findAnswers(row)).toEqual([[HEADER, `${HEADER}\n${row}`]]);
+    expect(findAnswers(NO_HEADER)).toEqual([]);
+  });
+
   it('takes 32 records and no more', () => {
     const rows = (length: number) =>
-      Array.from({ length }, (_, i) => `${i} x x x x . .`).join('\n');
+      [HEADER, ...Array.from({ length }, (_, i) => `${i} x x x x . .`)].join('\n');
     expect(parseTable(rows(32)).ok).toBe(true);
     expect(read(rows(33))).toBe(
-      'Line 33: A log can have at most 32 records, and this table has 33.',
+      'Line 34: A log can have at most 32 records, and this table has 33.',
     );
     expect(read(rows(5000))).toBe(
-      'A log can have at most 32 records, and this text has 5,000 lines.',
+      'A log can have at most 32 records, and this text has 5,001 lines.',
     );
   });
 

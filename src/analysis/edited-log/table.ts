@@ -11,12 +11,13 @@ import { formatNumber } from '../../text/format.ts';
 import { type EditedLog, MAX_RECORDS, NODES } from './edited-log.ts';
 import { extractCpls } from './table/ends.ts';
 import { DEFAULT_GROUP_NUMBER, EMPTY_GROUPS, extractHeadings } from './table/groups.ts';
+import { isHeader } from './table/header.ts';
 import { extractLegend } from './table/legend.ts';
 import { isComment, LINE_END, type Line, splitLines } from './table/lines.ts';
 import { readNodeLists } from './table/lists/node-lists.ts';
 import { readNodeRows } from './table/node-rows.ts';
 import { type Answers, TableError } from './table/problem.ts';
-import { readRecordRows } from './table/record-rows.ts';
+import { LAYOUT_HINT, readRecordRows } from './table/record-rows.ts';
 import { readLog, SORTED } from './table/records.ts';
 import {
   describeSkipped,
@@ -101,8 +102,13 @@ function parseLines(all: readonly Line[], isSwapped: boolean): Result<ParsedTabl
   const tables = readTables(lines, headings, cpls);
   const [first] = tables;
   const records = tables.flatMap((table) => table.records);
-  if (!first || records.length === 0)
-    return err('The table has no records. Write one per line, such as “501 x x x x . .”.');
+  if (!first || records.length === 0) {
+    const unread = lines.find(
+      (line) => !isComment(line) && !isHeader(line) && /\d/.test(line.text),
+    );
+    if (unread) throw new TableError(unread.number, `This line fits no layout. ${LAYOUT_HINT}`);
+    return err(`The table has no records. ${LAYOUT_HINT}`);
+  }
   const rows = tables.flatMap((table) => table.lines);
   const used = new Set([
     ...[...rows, ...tables.flatMap(({ titles = [] }) => titles)].map(({ number }) => number),

@@ -27,7 +27,7 @@ const TWO_GROUPS = logOf(`LSN group A1 A2 B1 B2 C1 C2 end
 506 0 x x x x x x yes
 507 1 x x x x x x yes`);
 /** Every record has four copies, but only two segments have no gap. */
-const SCATTERED = logOf('1 x x x x . .\n2 x x . . x x');
+const SCATTERED = logOf('LSN A1 A2 B1 B2 C1 C2\n1 x x x x . .\n2 x x . . x x');
 
 const silence = (...nodes: (typeof NODES)[number][]) => nodes.map((node) => ({ group: 0, node }));
 const contentOf = (log = DEFAULT_EXAMPLE.log, changes: Partial<LogState> = {}) =>
@@ -80,7 +80,7 @@ describe('the caption', () => {
   });
 
   it('invents no LSN before the first record', () => {
-    const content = contentOf(logOf('0 x x x . . .'));
+    const content = contentOf(logOf('LSN A1 A2 B1 B2 C1 C2\n0 x x x . . .'));
     expect(content.caption.headline).toBe('None of these records is durable.');
     expect(JSON.stringify([content.caption, listPoints(content)])).not.toMatch(/-1|null/);
   });
@@ -125,7 +125,7 @@ describe('hidden answers', () => {
 
   it('accept any recovery that can lose no commit', () => {
     // Four segments have 1, and at most three can have 2.
-    const log = logOf('1 x x x x x x\n2 x . . . x x\n3 . . . . x x');
+    const log = logOf('LSN A1 A2 B1 B2 C1 C2\n1 x x x x x x\n2 x . . . x x\n3 . . . . x x');
     expect(kindsOf(log, { silent: silence('C1', 'C2') })).toEqual([
       'wrong',
       'sound',

@@ -106,7 +106,7 @@ it('recovers from a bad link with the default scenario, not the previous run', a
 
 const BAD_FILES: readonly (readonly [name: string, text: string, message: RegExp])[] = [
   ['cut.json', '{"format": "redoscope-scen', /This is not a scenario file/],
-  ['picture.json', '\u0000PNG', /This is not a scenario file/],
+  ['picture.json', '\u0000PNG', /The file is not text/],
   ['other.json', '{"format": "excalidraw", "version": 2}', /This is not a scenario file/],
   [
     'new.json',

@@ -1,7 +1,7 @@
 /** Recognizes the header of a table that has a row for each record, and decides what each column holds. */
 import { formatList } from '../../../text/format.ts';
 import { NODES } from '../edited-log.ts';
-import { findSeparator, type Line, splitCells, splitWords, uncomment, type Word } from './lines.ts';
+import { findSeparator, type Line, splitCells, splitWords, type Word } from './lines.ts';
 import {
   type Column,
   FIELD_PHRASES,
@@ -68,11 +68,10 @@ export function isCompleteHeader(line: Line): boolean {
 }
 
 export function readHeader(line: Line): Header {
-  const plain = uncomment(line);
-  const separator = findSeparator(plain);
-  const cells = separator && splitCells(plain, separator);
+  const separator = findSeparator(line);
+  const cells = separator && splitCells(line, separator);
   if (cells && !cells.some(hasSeveralNames)) return toHeader(line, cells, null);
-  const words = splitWords(plain.text, PHRASES);
+  const words = splitWords(line.text, PHRASES);
   const names = words.map(({ text }) => text);
   const columns = nameColumns(names);
   if (columns.includes('lsn') || columns[0] === 'unnamed') return toHeader(line, names, words);

@@ -117,7 +117,6 @@ it.each([
   ['an empty corner in CSV', csv(BY_NODE).replace('LSN', '')],
   ['an empty corner before a tab', BY_NODE.replace(/ +/g, '\t').replace('LSN', '')],
   ['a corner that names both', BY_NODE.replace('LSN', 'Node \\ LSN')],
-  ['labeled LSNs', BY_NODE.replace(/.*/, 'Node LSN 701 LSN 702 LSN 703')],
   ['colons', BY_NODE.replace(/^\w+/gm, '$&:')],
   ['a bar after the names', BY_NODE.replace(/^\w+/gm, '$& |')],
   ['zones after the names', BY_NODE.replace(/^([ABC])\d/gm, 'Node $& (AZ $1):')],
@@ -144,7 +143,7 @@ it.each([
 });
 
 it.each([
-  ['1,4\n2,3 of 6', '1 0 xxxx.. end / 2 0 xxx... end'],
+  ['LSN,copies\n1,4\n2,3 of 6', '1 0 xxxx.. end / 2 0 xxx... end'],
   ['end LSN copies\nCPL 7   4\n    8   3', '7 0 xxxx.. end / 8 0 xxx...'],
   ['LSN      A B C D E F note\nrecord 7 x         x lost', '7 0 x....x end'],
   [withColumn('MTR', 'M1', 'M2', 'M2'), RECORDS.replace('x. end', 'x.')],
@@ -181,6 +180,7 @@ it.each([
   [`${BY_RECORD}704 oops`, 'Line 5:'],
   [BY_RECORD.replace('C2', 'safe'), 'The column “safe” is not known.'],
   [BY_NODE.replace(/.*/, ''), 'Line 2: A table with a row for each node needs a line above it'],
+  [BY_NODE.replace(/.*/, 'Node LSN 701 LSN 702 LSN 703'), 'such as “LSN 501 502 503”'],
   [BY_NODE.replace('702', '7O2'), 'Line 1: “7O2” is not an LSN.'],
   [BY_NODE.replace('.', '?'), 'Line 2: The cell for A1 is “?”.'],
   [BY_NODE.replace(/B1.*/, 'B1 x x'), 'Line 4: This row has 2 cells for 3 LSNs.'],

@@ -62,16 +62,11 @@ export function splitLines(text: string): readonly Line[] {
 
 const COMMENT_START = /^\s*"?(#+|\/\/|-- )/;
 
-/** A spreadsheet's error value, such as `#REF!`, or `#501`. Skipping it could lose a record. */
-const HASH_VALUE = /^\s*"?#(\d|N\/A|[A-Z/0]+[!?]|#+[\t,;])/;
+/** A spreadsheet's cell, such as `#REF!`, `#501` or `#`. Skipping it could lose a record or the header. */
+const HASH_VALUE = /^\s*"?#(\d|N\/A|[A-Z/0]+[!?]|#*[\t,;])/;
 
 export const isComment = ({ text }: Line): boolean =>
   COMMENT_START.test(text) && !HASH_VALUE.test(text);
-
-export const uncomment = ({ number, text }: Line): Line => ({
-  number,
-  text: text.replace(COMMENT_START, toSpaces),
-});
 
 /** A comment after a row starts with a space, so that a note such as `#3` in a cell stays there. */
 const REMARK = /(?<=[^\s|,;] +)(#(?<!node #)(?!REF!|N\/A|VALUE!)|\/\/|<-|←).*/i;

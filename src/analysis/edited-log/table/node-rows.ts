@@ -41,8 +41,6 @@ interface LabeledRow {
 }
 
 const PHRASES = /(?:pg|group) (?=\d\d?\b)|\d of (?=6)/;
-/** In `LSN 501 LSN 502`, the word belongs to each number. In `LSN 501 502`, it is the corner. */
-const LABELED_LSNS = /lsn (?=\d+\s+lsn)|(?<=\d\s+)lsn /;
 const NAMES_NODES = new RegExp(`^${NODE_WORD}s?\\b`, 'i');
 
 const isLsn = (text: string): boolean => parseLsn(text) !== undefined;
@@ -69,7 +67,7 @@ function toHeader(line: Line): LsnHeader | null {
   const plain = withoutTrailingComment(line);
   const separator = findSeparator(plain) ?? (plain.text.includes('\t') ? '\t' : null);
   const divided = separator && splitHeader(cellsOf(plain, separator));
-  const words = splitWords(plain.text, new RegExp(`${PHRASES.source}|${LABELED_LSNS.source}`));
+  const words = splitWords(plain.text, PHRASES);
   const spaced = splitHeader(words.map(({ text }) => text));
   // The cell in `Node | 501 502` is two LSNs, although it could be read as 501,502.
   if (divided?.corner.length && (divided.lsns.length > 1 || spaced?.lsns.length === 1) && separator)

@@ -13,10 +13,9 @@ import {
   isComment,
   type Line,
   splitWords,
-  uncomment,
   withoutTrailingComment,
 } from './lines.ts';
-import { fieldNamed, namesAllNodes, splitLabel } from './names.ts';
+import { fieldNamed } from './names.ts';
 import { TableError } from './problem.ts';
 import { CELL_PHRASES, readGrid } from './rows.ts';
 import { isMark, isMarkLike, isValue, parseLsn } from './values.ts';
@@ -63,42 +62,45 @@ function findFirstHeader(lines: readonly Line[]): Line | undefined {
   const last = above.findLast((line) => !isComment(line) && !startsLikeRecord(line));
   return (
     above.findLast((line) => !isComment(line) && isHeader(line)) ??
-    // A header may be written as a comment, and ignoring it could swap the columns.
-    above.findLast((line) => isComment(line) && isCompleteHeader(uncomment(line))) ??
     (last && isUnknownHeader(last) ? last : undefined)
   );
 }
 
-function toRecords(header: Header | null, lines: readonly Line[]): readonly WrittenRecord[] {
+function toRecords(header: Header, lines: readonly Line[]): readonly WrittenRecord[] {
   const { columns, rows } = readGrid(header, lines.map(withoutTrailingComment));
-  const hasEnd = header !== null || rows.some(({ cells }) => cells[columns.indexOf('end')]);
   return rows.map(({ line, cells }, row) => {
-    const fields = columns.flatMap((column, index) =>
-      column === 'end' && !hasEnd ? [] : [[column, { line, text: cells[index] ?? '' }]],
-    );
+    const fields = columns.map((column, index) => [column, { line, text: cells[index] ?? '' }]);
     return { ...Object.fromEntries(fields), heading: lines[row]?.heading };
   });
 }
 
+const HEADER = `LSN ${NODES.join(' ')}`;
+
+export const LAYOUT_HINT = `Start with a header such as “${HEADER}” or “LSN 501 502 503”, or give each node a line such as “A1: 501-503” or “A1 SCL 502”.`;
+
+const missingHeader = ({ number, text }: Line): TableError =>
+  /^\W*(pg|group) ?\d+:/i.test(text)
+    ? new TableError(number, 'To give a group’s SCLs, start the line like “PG 1 SCLs:”.')
+    : new TableError(number, `This row has no header. ${LAYOUT_HINT}`, {
+        lines: [HEADER],
+        at: number,
+      });
+
 function readTable(headerLine: Line | undefined, lines: readonly Line[]): readonly WrittenTable[] {
   const header = headerLine ? readHeader(headerLine) : null;
   const areRows = lines.map((line) => isRow(header, line));
-  if (!areRows.includes(true)) return [];
+  const first = lines[areRows.indexOf(true)];
+  if (!first) return [];
+  if (!header) throw missingHeader(first);
   // Text between two rows is read as a row, because it may be a damaged one.
   const rows = lines.slice(areRows.indexOf(true), areRows.lastIndexOf(true) + 1);
-  const labels = rows.slice(0, NODES.length).map(({ text }) => splitLabel(text).label);
-  if (rows[0] && namesAllNodes(labels) && !rows.some(startsLikeRecord) && !header)
-    throw new TableError(
-      rows[0].number,
-      'A table with a row for each node needs a line above it with one LSN for each cell, such as “LSN 501 502 503”.',
-    );
   return [
     {
       layout: 'a row per record',
       records: toRecords(header, rows),
-      nodeNames: header?.nodeNames ?? [],
-      lines: headerLine ? [headerLine, ...rows] : rows,
-      skippedColumns: header?.skipped ?? [],
+      nodeNames: header.nodeNames,
+      lines: [header.line, ...rows],
+      skippedColumns: header.skipped,
     },
   ];
 }
@@ -111,7 +113,7 @@ export function showsRecordRows(line: Line): boolean {
   return !isList && isCompleteHeader(line);
 }
 
-/** Returns a table for each header, or one table if there is no header. */
+/** Returns a table for each header. Throws for rows that have none, whose columns could be in any order. */
 export function readRecordRows(lines: readonly Line[]): readonly WrittenTable[] {
   const first = findFirstHeader(lines);
   const below = lines.filter((line) => !isComment(line) && line.number > (first?.number ?? 0));

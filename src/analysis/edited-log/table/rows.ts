@@ -2,7 +2,6 @@
 import { formatCount } from '../../../text/format.ts';
 import { NODES } from '../edited-log.ts';
 import type { Header } from './header.ts';
-import { inferColumns } from './headerless.ts';
 import {
   alignUnder,
   findSeparator,
@@ -27,11 +26,10 @@ interface Grid {
 }
 
 export const CELL_PHRASES = /(?:lsn|record|pg|group):? (?=\d)|\d of (?=6)|\d (?=cop(?:y|ies))/;
-const PACKED_CELLS = /^[x.01✓✔✗✘-]{6}$/i;
 
 const isNode = (column: Column | undefined): boolean => NODES.some((node) => node === column);
 
-export function readGrid(header: Header | null, lines: readonly Line[]): Grid {
+export function readGrid(header: Header, lines: readonly Line[]): Grid {
   const separator = findTableSeparator(header, lines);
   const grid = separator
     ? splitAtSeparator(header, lines, separator)
@@ -41,9 +39,7 @@ export function readGrid(header: Header | null, lines: readonly Line[]): Grid {
   );
   const minLength = grid.columns.findLastIndex(isNode) + 1;
   // Spreadsheets and editors trim empty cells from a row. Elsewhere, a short row is a mistake.
-  const mayEndEarly = header
-    ? separator === '\t' || !hasExplicitNo
-    : separator === '\t' && grid.rows.some(({ cells }) => cells.length >= minLength);
+  const mayEndEarly = separator === '\t' || !hasExplicitNo;
   for (const row of grid.rows) {
     if (!mayEndEarly && row.cells.length < minLength) throw tooFewCells(grid.columns, row);
     checkRowEnd(grid, row);
@@ -52,12 +48,12 @@ export function readGrid(header: Header | null, lines: readonly Line[]): Grid {
 }
 
 /** Returns null unless one separator divides all cells, as it does not in `501 | x x | x x`. */
-function findTableSeparator(header: Header | null, lines: readonly Line[]): Separator | null {
-  const candidates = header && !header.words ? [header.line, ...lines] : lines;
+function findTableSeparator(header: Header, lines: readonly Line[]): Separator | null {
+  const candidates = header.words ? lines : [header.line, ...lines];
   const separator = candidates.map(findSeparator).find(Boolean);
   if (!separator) return null;
   const isUndivided = (cell: string, index: number): boolean =>
-    !isSkipped(header?.columns[index]) && hasSeveralValues(cell);
+    !isSkipped(header.columns[index]) && hasSeveralValues(cell);
   return lines.some((line) => splitCells(line, separator).some(isUndivided)) ? null : separator;
 }
 
@@ -66,45 +62,31 @@ const hasSeveralValues = (text: string): boolean =>
     .slice(1)
     .some((word) => isMark(word.text));
 
-function splitAtSeparator(
-  header: Header | null,
-  lines: readonly Line[],
-  separator: Separator,
-): Grid {
+function splitAtSeparator(header: Header, lines: readonly Line[], separator: Separator): Grid {
   const rows = lines.map((line) => ({ line: line.number, cells: splitCells(line, separator) }));
-  return header ? { columns: header.columns, rows } : withInferredColumns(rows);
-}
-
-function withInferredColumns(written: readonly Row[]): Grid {
-  const unpack = (cell: string, index: number) =>
-    index > 0 && PACKED_CELLS.test(cell) ? [...cell] : cell;
-  const rows = written.map(({ line, cells }) => ({ line, cells: cells.flatMap(unpack) }));
-  const cells = rows.map((row) => row.cells);
-  return { columns: inferColumns(cells, rows[0]?.line ?? 1), rows };
+  return { columns: header.columns, rows };
 }
 
 /**
  * Spaces cannot show a blank cell, so a row with fewer words than columns is read by position if it
  * lines up with the header. Otherwise it is read in order, and may omit only the last columns.
  */
-function splitAtSpaces(header: Header | null, lines: readonly Line[]): Grid {
+function splitAtSpaces(header: Header, lines: readonly Line[]): Grid {
   const split = lines.map((line) => {
     const words = splitWords(line.text, CELL_PHRASES);
-    const canAlign = header?.words && !`${header.line.text}${line.text}`.includes('\t');
+    const canAlign = header.words && !`${header.line.text}${line.text}`.includes('\t');
     const aligned = canAlign ? alignUnder(header.words, words) : null;
     const cells = aligned ?? words.map(({ text }) => text);
     return { line: line.number, cells, words, isAligned: aligned !== null };
   });
-  const grid = header ? { columns: header.columns, rows: split } : withInferredColumns(split);
-  const { columns } = grid;
+  const { columns } = header;
   const minLength =
     columns.findLastIndex((column) => column !== 'end' && column !== 'mtr' && !isSkipped(column)) +
     1;
   const fullest = split.reduce((best, row) => (row.words.length > best.words.length ? row : best));
   const hasBlanks = split.some(({ cells }) => cells.some((cell, i) => !cell && isNode(columns[i])));
-  for (const [index, { words, isAligned }] of split.entries()) {
-    const row = grid.rows[index];
-    if (!row || isAligned || row.cells.length >= columns.length) continue;
+  for (const { words, isAligned, ...row } of split) {
+    if (isAligned || row.cells.length >= columns.length) continue;
     if (row.cells.length < minLength) throw tooFewCells(columns, row);
     if (hasBlanks || alignUnder(fullest.words, words)?.includes(''))
       throw new TableError(
@@ -112,7 +94,7 @@ function splitAtSpaces(header: Header | null, lines: readonly Line[]): Grid {
         'It is unclear which cell is blank. Write a dot for each node that lacks the record.',
       );
   }
-  return grid;
+  return { columns, rows: split };
 }
 
 function tooFewCells(columns: readonly Column[], { line, cells }: Row): TableError {

@@ -55,10 +55,7 @@ export function readLsn({ line, text }: Cell): number {
   const lsn = parseLsn(text);
   if (lsn === undefined) {
     const found = text === '' ? 'The LSN is missing' : `${quote(text)} is not an LSN`;
-    const fix = /^(pg|group) ?\d*:?$/i.test(text)
-      ? 'To give a group’s SCLs, start the line like “PG 1 SCLs:”.'
-      : 'Write a whole number, such as 1007.';
-    throw new TableError(line, `${found}. ${fix}`);
+    throw new TableError(line, `${found}. Write a whole number, such as 1007.`);
   }
   if (lsn >= 10 ** MAX_LSN_DIGITS)
     throw new TableError(line, `An LSN can have at most ${MAX_LSN_DIGITS} digits.`);

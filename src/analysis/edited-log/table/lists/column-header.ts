@@ -24,12 +24,11 @@ const NODE_COLUMN = new RegExp(
   'i',
 );
 const PLAIN_COLUMN = /^((redo |log )?(lsns?|records?|log|batch)\W*\d*|\d+(st|nd|rd|th))?$/i;
-const HELD_COLUMN = /^(\w+ )?(beyond|after|above)( a| the)? (gap|scl)$|^(complete|contiguous)$/i;
 
 function toColumn(name: string): Column {
   if (NODE_COLUMN.test(name)) return { name, role: 'node' };
   const group = GROUP.exec(name)?.[1];
-  const kind = HELD_COLUMN.test(name) ? 'held' : kindNamed(name);
+  const kind = kindNamed(name);
   const isPlain = name !== '' && PLAIN_COLUMN.test(name.replace(GROUP, '').trim());
   if (kind || isPlain) return { name, role: 'list', kind, group };
   const field = fieldNamed(name);

@@ -9,26 +9,19 @@ import { isEmptyList, type List, startsList } from './list.ts';
 
 const GROUP = new RegExp(`\\b${GROUP_NAME}`, 'gi');
 const KEYWORD = new RegExp(
-  `\\(?\\b(?:(?:is |has |has an? )?(?<kind>${MISSING_WORDS}|${SCL_WORDS})(?: is| of| in| for)?|(?:beyond a gap, )?(?<held>has|holds|received|stores)|${GROUP_NAME})\\b\\)? *[:=]?`,
+  `\\(?\\b(?:(?:is |has |has an? )?(?<kind>${MISSING_WORDS}|${SCL_WORDS})(?: is| of| in| for)?|(?<held>has|holds|received|stores)|${GROUP_NAME})\\b\\)? *[:=]?`,
   'gi',
 );
 
-/** Moves the node's name to the front of “SCL(A1) = 502”, “SCL of A1 is 502” and “PG 1 A1: 502”. */
-const withLabelFirst = (text: string): string =>
-  text
-    .replace(/^\W*SCL(?: of | for |[ _(]+)((?:node )?\w+)\)?(?= *(?:[:=]|is) *\w+\W*$)/i, '$1 SCL')
-    .replace(/^\W*((?:pg|group) ?\d\d?)[ ,]+(\p{L}+\d+)\b:?/iu, '$2: $1 ');
-
 /** An SCL after a node's LSNs is a comment, but on its own it is all that the line says. */
 function splitRow(line: Line): { readonly label: string; readonly rest: string } {
-  const ordered = { ...line, text: withLabelFirst(line.text) };
-  const plain = splitLabel(withoutTrailingComment(ordered).text);
+  const plain = splitLabel(withoutTrailingComment(line).text);
   if (/\d/.test(plain.rest.replace(GROUP, ''))) return plain;
   // In “A1 - SCL 502”, the dash takes the place of a colon.
   const isDashed = !line.text.includes(':') && plain.rest.trim() === '-';
   const isEmpty = /\b(none|nothing|empty)\b|^\s*[-∅]\s*$/i.test(plain.rest) && !isDashed;
   if (isEmpty && !/SCL/i.test(plain.rest)) return plain;
-  return splitLabel(withoutRemark(ordered).text.replace(/\((SCL[^)]*)\)/i, ' $1 '));
+  return splitLabel(withoutRemark(line).text.replace(/\((SCL[^)]*)\)/i, ' $1 '));
 }
 
 /** Each keyword, such as “lacks” or “PG 1”, applies to the LSNs after it. */

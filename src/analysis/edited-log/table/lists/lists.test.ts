@@ -201,21 +201,13 @@ describe('SCLs', () => {
   });
 
   it.each([
-    ...['$1: SCL=$2', '$1 (SCL $2)', '$1,SCL,$2', '- Node $1 has SCL $2.', 'SCL($1) = $2'].map(
-      eachScl,
-    ),
-    ...['SCL of $1 is $2', '$1 is complete up to $2', '| $1 | SCL $2 |', '$1\tscl: $2'].map(
-      eachScl,
-    ),
+    ...['$1: SCL=$2', '$1 (SCL $2)', '$1,SCL,$2', '- Node $1 has SCL $2.'].map(eachScl),
+    ...['$1 is complete up to $2', '| $1 | SCL $2 |', '$1\tscl: $2'].map(eachScl),
     ...['SCLs:', '# SCL', 'Segment complete LSN (SCL)', 'The nodes report these SCLs.'].map(
       (title) => `${title}\n${SCLS}`,
     ),
     'SCLs: 306, 304, 305, 302, 306, 303',
     'SCL = [306,304,305,302,306,303]',
-    'SCLs: A2=304, A1=306, B1=305, B2=302, C1=306, C2=303',
-    ...['SCL($1)=$2,', 'SCL_$1 = $2;', '$1 SCL $2,', '$1: SCL=$2'].map((form) =>
-      eachScl(form).replaceAll('\n', ' '),
-    ),
     `Node SCL\n${SCLS}VCL 304`,
   ])('reads %j', (text) => {
     expect(read(text)).toBe(SCL_RECORDS);
@@ -225,7 +217,6 @@ describe('SCLs', () => {
     `SCLs\nNode PG1 PG2\n${eachGroup('$1 $2 $3')}`,
     `Node PG 1 SCL PG 2 SCL\n${eachGroup('$1 $2 $3')}`,
     eachGroup('$1, PG 1 SCL $2, PG 2 SCL $3'),
-    eachGroup('PG 1 $1: SCL $2\nPG 2 $1: SCL $3'),
     `PG 1 SCLs:\n${eachGroup('$1 $2')}\nSCLs of PG 2\n${eachGroup('$1 $3')}`,
     `PG 1\nNode SCL\n${eachGroup('$1 $2')}\nPG 2\nNode SCL\n${eachGroup('$1 $3')}`,
     'PG 1 SCLs: 105 105 103 103 103 101\nPG 2 SCLs: 106 104 104 104 102 102',
@@ -285,7 +276,7 @@ describe.each(Object.entries(FORMATS))('columns with %s', (_, format) => {
       RECORDS,
     ],
     [
-      'Node|SCL|Beyond a gap\nA1|304|\nA2|303|\nB1|301|303, 304\nB2|304|\nC1|303|305\nC2|304|\nLSNs:|301-305',
+      'Node|SCL|Has\nA1|304|\nA2|303|\nB1|301|303, 304\nB2|304|\nC1|303|305\nC2|304|\nLSNs:|301-305',
       RECORDS,
     ],
     [`Node|SCL\n${eachScl('$1|$2')}`, SCL_RECORDS],
@@ -345,6 +336,10 @@ it.each([
   [`${ALL}Question 2: misisng records\n${MISSING}`, 'Line 2: “Question 2: misisng'],
   [`${ALL}B1 is missing 302\nB2 is missing 305\nC1 lacks 304`, 'this table has 3 nodes'],
   ['PG1: 105 105 103 103 103 101\nPG2: 106 104 104 104 102 102', 'like “PG 1 SCLs:”'],
+  [eachScl('SCL of $1 is $2'), 'Line 1: This line fits no layout.'],
+  [eachScl('$1 SCL $2,').replaceAll('\n', ' '), 'Line 1: This line fits no layout.'],
+  [eachGroup('PG 1 $1: SCL $2\nPG 2 $1: SCL $3'), 'Line 1: This row has no header.'],
+  [`Node|SCL|Beyond a gap\n${eachScl('$1|$2|309')}`, 'The column “Beyond a gap” is not known.'],
   [`${HELD}B1 SCL 304`, 'Line 7: The SCL of B1 is 304, but it lacks 302.'],
   [`${HELD}A1 SCL 303`, 'Line 7: The SCL of A1 is 303, but it also holds the next record, 304.'],
 ])('names the doubt or the mistake in %j', (text, problem) => {

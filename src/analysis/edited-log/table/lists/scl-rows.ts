@@ -12,7 +12,6 @@ import type { ColumnLists } from './columns.ts';
 import type { List } from './list.ts';
 
 const LABEL = new RegExp(`^(?:[^\\p{L}\\d]|${SCL_WORDS}|${GROUP_NAME}|(?:of|in|for)\\b)+`, 'iu');
-const NAMED_VALUE = new RegExp(`((?:${NODE_WORD} )?\\w+) *[=:] *(\\w+)`, 'gi');
 const CORNER = new RegExp(`^(${NODE_WORD}s?|${SCL_WORDS}|protection group)\\W*$`, 'i');
 
 function nodeNamesIn({ text }: Line): readonly string[] | null {
@@ -24,25 +23,18 @@ function nodeNamesIn({ text }: Line): readonly string[] | null {
     : null;
 }
 
-const LABELED_SCL = /(?:SCL[(_](\w+)\)?|\b(?!PG)(\p{L}+\d):? SCL) *[=: ] *(?=\d|none)/giu;
-
-/** Turns “SCL(A1) = 306, …” and “A1 SCL 306, …” into “SCLs: A1=306, …”. */
-const withOneLabel = (text: string): string =>
-  (text.match(LABELED_SCL)?.length ?? 0) > 1 ? `SCLs: ${text.replace(LABELED_SCL, '$1$2=')}` : text;
-
 function toRow(line: Line, isTitled: boolean) {
-  const text = withOneLabel(withoutRemark(line).text);
+  const text = withoutRemark(line).text;
   const [label = '', number] = [LABEL.exec(text)?.[0], new RegExp(GROUP_NAME, 'i').exec(text)?.[1]];
   if (!mentionsScls(label) && !(isTitled && number)) return null;
   const rest = text.slice(label.length).replace(/[.)\]}]+\s*$/, '');
-  const pairs = [...rest.matchAll(NAMED_VALUE)];
   const words = splitWords(rest.replace(/,(?=\d{3},)|(?<=\d{3}),|\band\b|"/g, ' '), /$^/);
-  const values = pairs.length > 0 ? pairs.map(([, , lsn = '']) => lsn) : words.map((w) => w.text);
+  const values = words.map((w) => w.text);
   const lsns = values.filter((value) => parseLsn(value) !== undefined);
   const isRow = lsns.length > 1 && lsns.length * 2 >= values.length && !lsns.every(isMark);
   if (!isRow || /lsns?|records?|\d-\d/i.test(rest)) return null;
   const group = number ? { line: line.number, text: number } : line.heading;
-  return { line, group, values, names: pairs.map(([, name = '']) => name) };
+  return { line, group, values };
 }
 
 /** Returns null if there are no such lines, or if they only add to a table of records. */
@@ -53,14 +45,14 @@ export function findSclRows(lines: readonly Line[], titles: readonly Line[]): Co
   const isOtherRecord = (line: Line) => isRecord(line) && !/^\W*(pg|group).*:/i.test(line.text);
   if (rows.length === 0 || others.some(isOtherRecord)) return null;
   const headers = others.filter(nodeNamesIn);
-  const lists = rows.flatMap(({ line: { number }, group, values, names }): readonly List[] => {
+  const lists = rows.flatMap(({ line: { number }, group, values }): readonly List[] => {
     if (values.length !== NODES.length)
       throw new TableError(
         number,
         `This line has ${formatCount(values.length, 'SCL')}. Write one for each of the six nodes.`,
       );
     const header = headers.findLast((line) => line.number < number);
-    const labels = names.length > 0 ? names : ((header && nodeNamesIn(header)) ?? NODES);
+    const labels = (header && nodeNamesIn(header)) ?? NODES;
     return values.map((text, i) => ({
       line: number,
       label: `${labels[i]}`,

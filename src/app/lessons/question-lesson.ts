@@ -1,7 +1,7 @@
 import type { StoreApi } from 'zustand/vanilla';
 import type { Question, QuestionAction } from '../../lessons/kit/question.ts';
 import { type LessonName, PUZZLE_PREFIX } from '../../lessons/names.ts';
-import { isRunOutdated } from '../../lessons/released/restore.ts';
+import { isRunOutdated } from '../../lessons/released/outdated-runs.ts';
 import type { LinkUiSettings } from '../../scenario/links/payload.ts';
 import { formatPosition, parsePosition } from '../../scenario/position.ts';
 import type { Run } from '../../scenario/run.ts';

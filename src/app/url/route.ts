@@ -9,10 +9,10 @@ import {
   TERABYTE_FRAGMENT,
 } from '../../lessons/names.ts';
 import { restoreLinkKeys } from '../../lessons/released/link-keys.ts';
+import { isRunOutdated } from '../../lessons/released/outdated-runs.ts';
 import { hasPresentFlag } from '../../lessons/released/present-flag.ts';
 import {
   isQuestionOne,
-  isRunOutdated,
   restoreScreenName,
   restoreStepName,
 } from '../../lessons/released/restore.ts';

@@ -1,11 +1,11 @@
 /**
- * Translates what earlier releases put in links, tours and stored progress, so that no other code
- * knows an old name. Question 1 was the first screen until it got a screen of its own, so `1` and
- * `copies` mean the first screen in an address, and `quorum` in a list of questions.
+ * This folder turns what earlier releases stored into today's form, so that no other code knows an old
+ * name. This file has the names of lessons. The entry script reads it, so it needs no simulator code.
+ *
+ * Question 1 was the first screen until it got a screen of its own, so `1` and `copies` mean the first
+ * screen in an address, and `quorum` in a list of questions.
  */
 
-import { TERABYTE } from '../../scenario/home-run.ts';
-import type { Run } from '../../scenario/run.ts';
 import { formatStepRef, parseStepRef } from '../chapters/model/step-ref.ts';
 import { isScreenName, isStepName, type LessonName } from '../names.ts';
 
@@ -108,20 +108,8 @@ export function restoreStepName(name: unknown): LessonName | null {
   return step && (SUCCESSORS.get(name) ?? formatStepRef(step));
 }
 
-/** The chapters whose script no longer fits the runs of earlier engines, each with the first that it fits. */
-const FIRST_ENGINES = new Map<unknown, number>([
-  ['s12', 13],
-  ['s18', 13],
-]);
+/** Returns the question or chapter that a link names, as its release called it. */
+export const linkedLesson = ({ q, ch }: StoredFields): unknown =>
+  parseStepRef(ch)?.chapter ?? (isQuestionOne(q) ? null : withoutNumber(q));
 
-/** Up to release 1.0, the runs of these questions did not start by reserving the reader's row. */
-const WITH_READERS_ROW: readonly unknown[] = ['page', 'quorum', 'reader', 'writer'];
-
-/** True if a link's lesson is gone or now has another run, so that only the sandbox can describe `run`. */
-export function isRunOutdated({ q, ch }: StoredFields, run: Run): boolean {
-  const lesson = parseStepRef(ch)?.chapter ?? (isQuestionOne(q) ? null : withoutNumber(q));
-  // Up to release 1.7, this part had a cluster of its own.
-  if (lesson === 'row') return run.scenario.config.groups !== TERABYTE.groups;
-  if (WITH_READERS_ROW.includes(lesson)) return run.interventions[0]?.act.op !== 'reserve-row';
-  return SUCCESSORS.has(lesson) || run.scenario.config.engine < (FIRST_ENGINES.get(lesson) ?? 0);
-}
+export const isRemoved = (name: unknown): boolean => SUCCESSORS.has(name);

@@ -40,7 +40,7 @@ it('loses no commit when the writer crashes, and continues on the promoted repli
   expect(questions.moment().lostCommitCount).toBe(0);
   await questions.runAction({
     label: '',
-    acts: [writeWordAct(1_000, 'tea', 'R1')],
+    acts: [writeWordAct(1_000, 'tea 2', 'R1')],
     until: untilCommits(1, 20_000),
   });
   playUntilPaused();

@@ -319,7 +319,11 @@ const layers: Readonly<Record<string, Layer>> = {
   },
   'lessons/names.ts': { imports: ['lessons/incidents'], types: ['lessons'] },
   'lessons/kit': questionLayer(),
-  'lessons/story': questionLayer('lessons/kit'),
+  'lessons/story': {
+    ...questionLayer('lessons/kit'),
+    // These time a repair as an account does, and load none of the code that records one.
+    files: ['analysis/account/cluster/milestones.ts', 'analysis/account/cluster/repairs.ts'],
+  },
   'lessons/questions': questionLayer('lessons/kit', 'lessons/story'),
   'lessons/released': questionLayer('lessons/kit', 'lessons/story', 'lessons/questions'),
   'lessons/adapters': questionLayer('lessons/kit'),

@@ -70,14 +70,14 @@ export function performActWithToast(player: RunPlayer, store: AppStore, act: Act
 function applyWithToast(player: RunPlayer, store: AppStore, act: Act): void {
   const { toast } = store.getState();
   const [branchBefore, run] = [player.branches()[0], player.run()];
-  const [wasPaused, wasAsOpened] = [isPausedOrWaiting(player), player.isAsOpened()];
+  const [wasPaused, wasAsArrived] = [isPausedOrWaiting(player), player.isAsArrived()];
   let message = '';
   player.batch(() => {
     message = player.intervene(act);
     if (player.run() === run) return;
     if (wasPaused) playUntilReply(player, store, act);
     flushImmediateEvents(player);
-    if (wasAsOpened && !expectsReply(act) && captionAnswers(store.getState(), act))
+    if (wasAsArrived && !expectsReply(act) && captionAnswers(store.getState(), act))
       player.autoplay();
   });
   if (player.run() === run) {

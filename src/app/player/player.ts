@@ -93,8 +93,8 @@ export class TimelinePlayer implements RunPlayer {
   #hasStepped = false;
   #isSlicing = true;
   #lastJump: Jump = {};
-  /** The jump that opened the run, until the reader plays or pauses. */
-  #opening: Jump | null = null;
+  /** The jump with which the reader arrived, until the reader plays or pauses. */
+  #arrival: Jump | null = null;
 
   constructor(deps: PlayerDeps, run: Run) {
     this.#deps = deps;
@@ -207,7 +207,7 @@ export class TimelinePlayer implements RunPlayer {
       // This throws if the run cannot be built, which leaves the previous run in place.
       this.#playhead.openRun(run);
       this.#history = createRunHistory(run, lockedActs);
-      this.#lastJump = this.#opening = { openedAt: at };
+      this.#lastJump = { openedAt: at };
       this.#playback.onRunOpened(run, at, endUs);
       this.#startTask(this.#playhead.seek(at));
     });
@@ -237,7 +237,11 @@ export class TimelinePlayer implements RunPlayer {
     if (keepPlaying && !this.isAtScriptEnd()) this.#playAfterTask();
   }
 
-  isAsOpened = (): boolean => this.#opening === this.#lastJump;
+  markArrival(): void {
+    this.#arrival = this.#lastJump;
+  }
+
+  isAsArrived = (): boolean => this.#arrival === this.#lastJump;
 
   autoplay(): void {
     if (!this.#deps.reducedMotion()) this.#playAfterTask();
@@ -245,7 +249,7 @@ export class TimelinePlayer implements RunPlayer {
 
   #playAfterTask(): void {
     if (this.#fault !== null) return;
-    this.#opening = null;
+    this.#arrival = null;
     this.#runGuarded(() => {
       if (this.#tasks.busy) this.#tasks.playWhenDone();
       else this.#chart.send({ type: 'PLAY' });
@@ -321,7 +325,7 @@ export class TimelinePlayer implements RunPlayer {
   lastJump = (): Jump => this.#lastJump;
 
   play(): void {
-    this.#opening = null;
+    this.#arrival = null;
     this.#hasStepped = false;
     this.#suspendedAtUs = null;
     this.#runGuarded(() => {
@@ -360,7 +364,7 @@ export class TimelinePlayer implements RunPlayer {
 
   pause(): void {
     this.#pauses.emit('pause');
-    this.#opening = null;
+    this.#arrival = null;
     this.#suspendedAtUs = null;
     this.#pause();
   }

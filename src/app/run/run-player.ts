@@ -187,8 +187,10 @@ export interface RunPlayer {
   /** True if the run has as many acts as a link can hold, so that a new one is refused. */
   isAtActLimit(): boolean;
 
-  /** True until the reader plays, pauses, moves or changes a run that has been opened. */
-  isAsOpened(): boolean;
+  /** Says that a link or a saved page has just opened the run, so the reader did not choose its pause. */
+  markArrival(): void;
+  /** True from then until the reader plays, pauses, moves or changes the run. */
+  isAsArrived(): boolean;
   /** Plays once any seek has arrived, unless motion is reduced. */
   autoplay(): void;
 

@@ -100,6 +100,7 @@ export function showRun(
     if (opensRun && route.history) player.restoreHistory(route.history, true);
     // A tour's moment has its author's words. A run that was sought, and not opened, has no summary.
     if (opensRun && route.isRunOpen) player.seek(player.destination());
+    if (opensRun) player.markArrival();
     state.select(null);
     questions.resume(screen, question, sliderSteps, guide);
     applyLinkUi(route, deps);

@@ -59,6 +59,7 @@ function startPlayback(
   const { player } = playerHandle;
   player.setRate(rateOf(link));
   player.open(run, at ?? undefined, params.until?.timeUs);
+  player.markArrival();
   playerHandle.stepSelection.setState(params.plays ? null : step);
   if (params.plays && !reducedMotion())
     onceVisible(document.body, async () => {

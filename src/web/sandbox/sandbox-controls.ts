@@ -103,7 +103,7 @@ export class SandboxControls {
     if (isDropAct(act)) return this.#dropAndFollow(act);
     // A pause that the reader did not choose would hide what comes of the act.
     const plays =
-      player.isAsOpened() ||
+      player.isAsArrived() ||
       stepper.replay ||
       this.#page.isInTour() ||
       this.#page.screen().isSummary;

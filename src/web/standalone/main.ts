@@ -64,6 +64,7 @@ function mountStage(playing: PlayerHandle, saved: ParsedScenarioFile | null): Sa
     document.title = `${run.scenario.title}: Redoscope`;
     if (rateUs !== null) player.setRate(rateUs);
     player.open(run, at ?? START_POSITION);
+    player.markArrival();
     playing.stepSelection.setState(saved.step ?? null);
   } else if (!prefersReducedMotion()) player.play();
   const header = createBareHeader();

@@ -255,6 +255,6 @@ it('credits a restart, and not the repair that it overtook', () => {
   expect(lines.slice(-3)).toEqual([
     expect.stringMatching(/Writes resumed \d+ ms later/),
     expect.stringContaining('members were changing'),
-    expect.stringMatching(/took 8\.0 s(?!.*resumed)/),
+    expect.stringMatching(/copying 8\.0 s(?!.*resumed)/),
   ]);
 });

@@ -110,6 +110,7 @@ export function deriveTiles(source: ClusterSource, chosen: ClusterOptions): Clus
   const isCrowded = isBusy(source) && !options.follows && context.lsnsPerColumn === 1;
   const isOfOtherWrite = (flight: FlightView): boolean =>
     isCrowded && (flight.kind === 'redo' || flight.kind === 'ack') && !isOfGroup(context, flight);
+  const map = deriveMap(context, model);
   return {
     ...model,
     zones: model.zones.map((zone) => ({ ...zone, instances: zone.instances.map(withActiveReads) })),
@@ -120,9 +121,11 @@ export function deriveTiles(source: ClusterSource, chosen: ClusterOptions): Clus
     client: model.client && withDatabase(model.client, context),
     copies: [],
     volume,
-    map: {
-      ...deriveMap(context, model),
-      ...(!marksRequest(options) && { cells: [], route: null }),
-    },
+    map,
+    ...(!marksRequest(options) && {
+      map: { ...map, cells: [], route: null },
+      // A message with its value is large enough to hide a traveling copy.
+      row: model.row && { ...model.row, carried: {} },
+    }),
   };
 }

@@ -2,14 +2,12 @@
 
 import { describeRepairTime } from '../../../analysis/account/cluster/repairs.ts';
 import { explainObstacle } from '../../../analysis/wording/repair.ts';
-import { HOME_PRESET } from '../../../scenario/home-run.ts';
 import { isSegment } from '../../../sim/aurora/cluster/cluster.ts';
 import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
 import { seconds } from '../../../sim/engine/time.ts';
 import { isNodeReachable } from '../../../status/components/nodes.ts';
 import { canRepair, repairOutlook } from '../../../status/components/repair-outlook.ts';
 import { capitalize, plural } from '../../../text/format.ts';
-import { formatSpan } from '../../../text/span.ts';
 import { partsOf } from '../../../text/subject.ts';
 import { quoteWord } from '../../../text/word.ts';
 import { joinSentences, sentence } from '../../captions/cluster/caption-parts.ts';
@@ -100,8 +98,7 @@ function unreplaced(moment: QuestionMoment): Partial<QuestionCaption> | null {
 function describeTime(moment: QuestionMoment): string {
   const phases = repairPhasesOf(moment);
   if (phases.length === 0) return '';
-  const usualUs = HOME_PRESET.config.detection.segmentUs;
-  return `${sentence(describeRepairTime(phases))} Both are our settings, and the sandbox waits at least ${formatSpan(usualUs)}.`;
+  return `${sentence(describeRepairTime(phases))} We chose both, and the sandbox waits longer.`;
 }
 
 function replaced(moment: QuestionMoment): QuestionCaption {
@@ -115,7 +112,7 @@ function replaced(moment: QuestionMoment): QuestionCaption {
     claim: { ...claim, members: spares, spares: old },
     headline: `Aurora has replaced ${nameAll(old)} by itself.`,
     detail: joinSentences(
-      `${phrase} copied the data from a peer, which needs three surviving copies.`,
+      `${phrase} copied a peer’s data, which needs three surviving copies.`,
       describeTime(moment),
     ),
     subject: {

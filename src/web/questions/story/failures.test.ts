@@ -96,7 +96,7 @@ it('draws a spare only once Aurora uses it, which takes no act', async () => {
   expect([run, mismatches]).toEqual([before, []]);
   expect(claim).toMatchObject({ members: ['B3'], liveSegments: 6 });
   expect(shownStep(questions).detail).toMatch(
-    /took 10\ss: waiting \d\.\d\ss, copying 8\.0\ss\. .* the sandbox waits at least 30\ss\.$/,
+    /took 10\ss: waiting \d\.\d\ss, copying 8\.0\ss\. .* the sandbox waits longer\.$/,
   );
   for (const text of labels)
     for (const part of ['replaced by B3', 'copied', 'simulated']) expect(text).toContain(part);

@@ -55,6 +55,7 @@ it('plays after an action from Search', async () => {
 it.each<[string, Step, Act]>([
   ['has paused', ({ player }) => [player.play(), player.pause()], KILL],
   ['has moved the playhead', ({ player }) => player.seek(endOfInstant(30_000)), KILL],
+  ['has opened a preset', ({ player }) => player.open(scriptedRun([])), KILL],
   ['is refused', () => {}, { op: 'crash', target: 'B2' }],
 ])('stays paused for a reader who %s', async (_, step, act) => {
   expect(await playsAfter(step, act)).toBe(false);

@@ -277,13 +277,14 @@ describe('a replay that is left alone', () => {
     });
   });
 
-  it('does not go on after a kill at a stop', async () => {
+  it('gives way to free playback after a kill at a stop', async () => {
     const page = await openAnimating();
     await wait(page, 3_000);
     await page.presenter.controls.act(kill('A1'));
-    const at = page.player.position();
+    const jump = page.player.lastJump();
     await page.settle(page.frames.advance(12_000, 1_000));
-    expect([page.player.position(), page.screen().steps]).toEqual([at, null]);
+    expect(page.player.lastJump()).toBe(jump);
+    expect([page.player.isPlaying(), page.screen().steps]).toEqual([true, null]);
   });
 });
 

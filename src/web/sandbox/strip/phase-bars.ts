@@ -1,6 +1,11 @@
 /** Splits an outage into its phases. What a bar has no room for stands beside it, or above it. */
 import { sort } from 'd3-array';
-import { describePhase, PHASE_NAMES, type Phase } from '../../../analysis/failover/phases.ts';
+import {
+  describePhase,
+  isOfRepair,
+  PHASE_NAMES,
+  type Phase,
+} from '../../../analysis/failover/phases.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import { formatSpan } from '../../../text/span.ts';
 import {
@@ -116,10 +121,12 @@ export function layOutPhaseNames(
       names.some((each) => each.text === text && each.left <= right + px && left - px <= each.right)
     )
       continue;
+    // Red would call a repair an outage.
+    const kind = isOfRepair(phase) ? 'label' : 'phase-name';
     const center = (left + right - px) / 2;
     const starts = [center, ...taken.flatMap((each) => [each.right, each.left - px])];
     const name = sort(starts, (x) => Math.abs(x - center))
-      .map((x): Box => ({ kind: 'phase-name', left: x, right: x + px, text }))
+      .map((x): Box => ({ kind, left: x, right: x + px, text }))
       .find((box) => box.left < right && left < box.right && isFree(space, box, taken));
     if (name) names.push(name);
   }

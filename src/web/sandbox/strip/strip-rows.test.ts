@@ -3,11 +3,13 @@ import { expect, it } from 'vitest';
 import { presetWith } from '../../../analysis/account/clients/record-clients.testkit.ts';
 import { computeAccount } from '../../../analysis/account/compute-account.ts';
 import { kill, without } from '../../../analysis/account/without/without.testkit.ts';
+import { createHomeRun } from '../../../scenario/home-run.ts';
 import type { Run } from '../../../scenario/run.ts';
 import { endOfInstant, seconds } from '../../../sim/engine/time.ts';
+import { timeAxis } from './axis.ts';
 import { layOutDots } from './commit-dots.ts';
 import { layOutFailures, layOutLane, type StripSpace } from './layout.ts';
-import { listLanes } from './strip-rows.ts';
+import { layOutRow, listLanes } from './strip-rows.ts';
 import { describeTime } from './strip-text.ts';
 
 const untilUs = seconds(8);
@@ -67,4 +69,28 @@ it('shows no reads beside MySQL, whose own reads it lacks', () => {
   };
   expect(listLanes([failover], mysql).map(({ name }) => name)).toEqual(['Aurora', 'MySQL']);
   expect(describeTime(failover, seconds(3), mysql).join()).not.toContain('reads');
+});
+
+it('gives a repair a row of its own, with room for the names of its phases', () => {
+  const run = presetWith(
+    'quiet',
+    [
+      [250, kill('A1')],
+      [2_250, { op: 'replace', target: 'A1', reason: 'suspected' }],
+    ],
+    { hostsPerZone: 3, detection: { ...createHomeRun().scenario.config.detection, on: false } },
+  );
+  const account = accountOf(run);
+  const lanes = listLanes([account], null);
+  expect(lanes.map(({ name }) => name)).toEqual(['Writes', 'Repair']);
+  const { axis } = timeAxis([account], untilUs, space.widthPx);
+  expect(
+    layOutRow({ ...space, axis }, lanes[1]!, untilUs)
+      .map(({ text }) => text)
+      .sort(),
+  ).toEqual([
+    expect.stringMatching(/^copying 8\.\d\ss$/),
+    expect.stringMatching(/^waiting 2\.0\ss$/),
+  ]);
+  expect(listLanes([account, account], null)).toHaveLength(2);
 });

@@ -84,6 +84,14 @@ function offerLesson(name: LessonName, { store, questions }: ShowRunDeps): void 
   });
 }
 
+function openRun({ run, at, history, isRunOpen }: RunRoute, player: RunPlayer): void {
+  player.open(run, at ?? START_POSITION);
+  if (history) player.restoreHistory(history, true);
+  // A tour's moment has its author's words. A run that was sought, and not opened, has no summary.
+  if (isRunOpen) player.seek(player.destination());
+  player.markArrival();
+}
+
 /** Switches to a route's run, screen and view settings at once. */
 export function showRun(
   route: RunRoute,
@@ -96,11 +104,7 @@ export function showRun(
   const opensRun = !route.isRunOpen?.();
   player.batch(() => {
     stepSelection.setState(null);
-    if (opensRun) player.open(run, at ?? START_POSITION);
-    if (opensRun && route.history) player.restoreHistory(route.history, true);
-    // A tour's moment has its author's words. A run that was sought, and not opened, has no summary.
-    if (opensRun && route.isRunOpen) player.seek(player.destination());
-    if (opensRun) player.markArrival();
+    if (opensRun) openRun(route, player);
     state.select(null);
     questions.resume(screen, question, sliderSteps, guide);
     applyLinkUi(route, deps);

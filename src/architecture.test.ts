@@ -322,7 +322,11 @@ const layers: Readonly<Record<string, Layer>> = {
   'lessons/story': {
     ...questionLayer('lessons/kit'),
     // These time a repair as an account does, and load none of the code that records one.
-    files: ['analysis/account/cluster/milestones.ts', 'analysis/account/cluster/repairs.ts'],
+    files: [
+      ...questionRenderers,
+      'analysis/account/cluster/milestones.ts',
+      'analysis/account/cluster/repairs.ts',
+    ],
   },
   'lessons/questions': questionLayer('lessons/kit', 'lessons/story'),
   'lessons/released': questionLayer('lessons/kit', 'lessons/story', 'lessons/questions'),

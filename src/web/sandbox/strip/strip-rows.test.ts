@@ -89,7 +89,7 @@ it('gives a repair a row of its own, with room for the names of its phases', () 
       .map(({ text }) => text)
       .sort(),
   ).toEqual([
-    expect.stringMatching(/^copying 8\.\d\ss$/),
+    expect.stringMatching(/^copying, 5\.\d\ss so far$/),
     expect.stringMatching(/^waiting 2\.0\ss$/),
   ]);
   expect(listLanes([account, account], null)).toHaveLength(2);

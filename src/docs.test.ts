@@ -106,7 +106,7 @@ describe('the code blocks in the docs', () => {
       limit: 1,
       test: 'src/app/url/tour-route.test.ts',
     },
-    { language: 'js', page: 'docs/package.md', test: 'e2e/package/package.spec.ts' },
+    { language: 'js', page: 'docs/console.md', test: 'e2e/package/package.spec.ts' },
     { language: 'js', page: 'docs/console.md', test: 'e2e/embedding/docs-examples.spec.ts' },
     { language: 'js', page: 'docs/embedding.md', test: 'e2e/embedding/docs-examples.spec.ts' },
     { language: 'html', page: 'docs/embedding.md', test: 'e2e/embedding/docs-examples.spec.ts' },

@@ -30,3 +30,5 @@ export const examplesIn = (page: string, language: string): readonly string[] =>
   CODE_BLOCKS.filter((block) => block.page === page && block.language === language).map(
     ({ code }) => code,
   );
+
+export const isNodeExample = (code: string): boolean => code.includes("from 'redoscope'");

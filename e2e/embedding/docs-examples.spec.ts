@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { examplesIn } from '../../src/docs.testkit.ts';
+import { examplesIn, isNodeExample } from '../../src/docs.testkit.ts';
 import { expect, test } from '../fixtures.ts';
 
 /** Matches a line of example code that states its result: `expression; // → value`. */
@@ -18,7 +18,8 @@ async function runExample(page: Page, code: string): Promise<void> {
 test('the console examples return the results that they state', async ({ page }) => {
   await page.goto('/');
   await page.waitForFunction(() => window.redoscope);
-  for (const code of examplesIn('docs/console.md', 'js')) await runExample(page, code);
+  for (const code of examplesIn('docs/console.md', 'js'))
+    if (!isNodeExample(code)) await runExample(page, code);
 });
 
 test('the embedding examples show a run and control it', async ({ page, baseURL }) => {

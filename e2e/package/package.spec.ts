@@ -4,7 +4,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'no
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { expect, test } from '@playwright/test';
-import { DOC_PAGES } from '../../src/docs.testkit.ts';
+import { DOC_PAGES, examplesIn, isNodeExample } from '../../src/docs.testkit.ts';
 import { childEnv, runProgram } from './run-program.ts';
 
 /**
@@ -100,9 +100,7 @@ test('the prepare script is included and does nothing in a built package', async
   expect(await runProgram('npm', args, { cwd })).toBe('');
 });
 
-const examples = [...readFileSync('docs/package.md', 'utf8').matchAll(/```js\n(.*?)```/gs)].map(
-  ([, code = '']) => code,
-);
+const examples = examplesIn('docs/console.md', 'js').filter(isNodeExample);
 
 for (const [i, code] of examples.entries())
   test(`documentation example ${i + 1} prints the output stated in its comments`, async () => {

@@ -1,7 +1,7 @@
 /**
  * The package's library entry point: the web app's console API, for use in Node. `open` loads a run
  * and returns a `Redoscope` handle that can seek, apply faults and inspect the cluster. Documented
- * in docs/package.md.
+ * in docs/console.md.
  *
  * `headless.ts` drives the web app's player without a UI. Packing generates `redoscope.d.ts`
  * from the exports of this file, with `declaration.ts`.

@@ -1,7 +1,13 @@
 /** Plays from one moment of a run to a later one. */
 import { deepEqual } from '../../scenario/json-values.ts';
 import type { Run } from '../../scenario/run.ts';
-import { comparePositions, type Micros, type Position } from '../../sim/engine/time.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
+import {
+  comparePositions,
+  endOfInstant,
+  type Micros,
+  type Position,
+} from '../../sim/engine/time.ts';
 import type { FrameScheduler } from '../clock/frame-scheduler.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { parseRequests, type StepSelection } from '../stepping/step-selection.ts';
@@ -10,8 +16,8 @@ import { parseRequests, type StepSelection } from '../stepping/step-selection.ts
 export const APPROACH_SECONDS = 2;
 /** Everything before the approach is fast-forwarded to fit in this time. */
 const FAST_FORWARD_SECONDS = 2;
-/** If the simulation cannot keep up, a seek finishes the rest, because it is faster than playback. */
-const MAX_PLAYBACK_MS = 6_000;
+/** If the simulation cannot keep up, a seek finishes either leg, because it is faster than playback. */
+const MAX_LEG_MS = 4_000;
 /** The way to a step of a request takes at least this long. */
 const STEP_MS = 2_500;
 
@@ -54,7 +60,10 @@ function whenPaused(player: RunPlayer, next: () => void): () => void {
 
 /** Cuts to the start of the request, as the stepper does, and then plays it in the stepper's picture. */
 function stepTo({ player, stepSelection }: PlayDeps, at: Position, step: string): () => void {
-  const startCount = parseRequests(step).at(-1)?.count ?? 0;
+  const { kind, count: startCount = 0 } = parseRequests(step).at(-1) ?? {};
+  // A write's steps start at its change of the row, even if the writer must fetch the page first.
+  const isStart = ({ count, notes }: AuroraEvent): boolean =>
+    count >= startCount && (kind !== 'write' || notes.some(({ type }) => type === 'mtr-closed'));
   const stops: (() => void)[] = [];
   const then = (next: () => void): void => void stops.push(whenPaused(player, next));
   const play = (): void => {
@@ -65,8 +74,7 @@ function stepTo({ player, stepSelection }: PlayDeps, at: Position, step: string)
     else player.seek(at);
   };
   then(() => {
-    if (player.count() < startCount)
-      player.seekUntil(at.timeUs, ({ count }) => count >= startCount);
+    if (player.count() < startCount) player.seekUntil(at.timeUs, isStart);
     then(play);
   });
   return () => {
@@ -77,12 +85,14 @@ function stepTo({ player, stepSelection }: PlayDeps, at: Position, step: string)
 function playLiveTo({ player, frames }: PlayDeps, at: Position): () => void {
   const rateUs = player.rateUs();
   let isDone = false;
-  let cancelWait = (): void => {};
+  const cancels: (() => void)[] = [];
+  const cancelWaits = (): void => {
+    for (const cancel of cancels.splice(0)) cancel();
+  };
   const stop = (): void => {
     if (isDone) return;
     isDone = true;
-    cancelTimer();
-    cancelWait();
+    cancelWaits();
     if (player.isWaiting()) player.pause();
     player.setRate(rateUs);
   };
@@ -90,21 +100,28 @@ function playLiveTo({ player, frames }: PlayDeps, at: Position): () => void {
     stop();
     player.seek(at);
   };
-  const cancelTimer = frames.after(MAX_PLAYBACK_MS, () => player.batch(arrive));
   const play = (untilUs: Micros, speedUs: number, next: () => void): void => {
+    cancelWaits();
     player.setRate(speedUs);
     const onTimeout = () => isDone || player.batch(next);
     player.playUntil({ matches: () => false, deadlineUs: () => untilUs, onTimeout });
+    const catchUp = (): void => {
+      player.seek(endOfInstant(untilUs));
+      cancels.push(whenPaused(player, () => player.position().timeUs < untilUs || next()));
+    };
+    cancels.push(frames.after(MAX_LEG_MS, () => player.batch(catchUp)));
   };
   // The moment may lie between two events of one microsecond, so playback ends just before it.
   const approach = (): void => play(at.timeUs - 1, rateUs, arrive);
-  // Adding the later acts may have started a replay.
-  cancelWait = whenPaused(player, () => {
-    const approachUs = at.timeUs - APPROACH_SECONDS * rateUs;
+  const start = (): void => {
+    const approachUs = Math.floor(at.timeUs - APPROACH_SECONDS * rateUs);
     const fastRateUs = Math.ceil((approachUs - player.shownUs()) / FAST_FORWARD_SECONDS);
     if (fastRateUs > rateUs) play(approachUs, fastRateUs, approach);
     else approach();
-  });
+  };
+  // Adding the later acts may have started a replay.
+  if (player.state() === 'seeking') cancels.push(whenPaused(player, start));
+  else start();
   return stop;
 }
 

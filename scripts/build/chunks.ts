@@ -71,7 +71,7 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     ...['app/url/tour-route.ts', 'app/tours/tour-player.ts', 'web/tours'],
     'app/console/console-api.ts',
     ...['app/run/current-engine.ts', 'app/store/parse-opened.ts'],
-    'app/selectors/background-checker.ts',
+    'scenario/links/engine-notice.ts',
     'scenario/files/reach.ts',
     'web/frame/terms/term-popover.ts',
     'web/frame/seek-progress.ts',

@@ -242,15 +242,20 @@ test('all views export to one ZIP file, and the current view is restored afterwa
   expect(await page.evaluate(() => history.length)).toBe(entries);
 });
 
-test('exporting all views skips empty views and reports them', async ({ page }) => {
+test('exporting all views skips a view that fails to load, and reports it', async ({
+  page,
+  pageErrors,
+}) => {
   test.slow();
+  await page.route('**/assets/lab-view-*.js', (route) => route.abort());
   await openWarmedUpRun(page);
-  await openRun(page, 'quiet');
   await openTab(page, 'Picture');
   await choose(page, 'Export', `all ${VIEW_TABS.length} views`);
   const names = Object.keys(unzipSync(await downloadFile(page, 'SVG')));
-  expect(names).not.toContain('5-compare.svg');
-  await expect(page.getByText(/Empty views were skipped: .*Compare/).first()).toBeVisible();
+  expect(names).toHaveLength(VIEW_TABS.length - 1);
+  await expect(page.getByText(/ZIP file\. Lab could not be drawn/).first()).toBeVisible();
+  expect(pageErrors.filter((each) => !/Failed to|lab-view/.test(each))).toEqual([]);
+  pageErrors.length = 0;
 });
 
 test('a shared link opens paused in another browser, with the same time, view and state', async ({

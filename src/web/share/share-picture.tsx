@@ -165,8 +165,7 @@ function AllViewsExport({
       if (!archive) return;
       const { zip, missing } = archive;
       downloadBlob(pictureFileName(page, `all-views-${suffix}`, 'zip'), zip);
-      const skippedText =
-        missing.length > 0 ? ` Empty views were skipped: ${formatList(missing)}.` : '';
+      const skippedText = missing.length > 0 ? ` ${formatList(missing)} could not be drawn.` : '';
       toast(
         `${formatCount(VIEW_TABS.length - missing.length, 'picture')} saved in one ZIP file.${skippedText}`,
       );

@@ -23,7 +23,7 @@ export interface ViewsExportOptions {
 /** A ZIP archive with an image of every view at one moment. */
 export interface ViewsArchive {
   readonly zip: Blob;
-  /** The titles of the views that were skipped because they were empty. */
+  /** The titles of the views that were skipped because they drew no picture in time. */
   readonly missing: readonly string[];
 }
 

@@ -46,7 +46,7 @@ export function TracksPanel({ account }: { readonly account: Account | null }) {
           className={styles['figures']}
         />
         <ButtonGroup name="Cost">
-          <Button onClick={() => void bill.run()}>{bill.title()}</Button>
+          <Button onClick={() => void bill.run()}>Show cost</Button>
         </ButtonGroup>
         <PanelNote>Times are the client’s, from a write’s first attempt to its answer.</PanelNote>
       </ViewPanel>

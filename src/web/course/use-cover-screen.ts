@@ -34,7 +34,8 @@ export function useCoverScreen(root: RefObject<HTMLElement | null>): void {
       // A new screen gets the first chance to place the focus.
       queueMicrotask(() => {
         const initial = screen !== covered && document.querySelector('[data-initial-focus]');
-        for (const each of [initial, opener, document.getElementById('stage')])
+        const nextMoment = document.querySelector('#tour [data-next]');
+        for (const each of [initial, opener, nextMoment, document.getElementById('stage')])
           if (document.activeElement === document.body && each instanceof HTMLElement) each.focus();
       });
     };

@@ -80,6 +80,7 @@ export class TourBar {
     // `dir` also isolates the author's text, so that it cannot reorder the words around it.
     Object.assign(this.#caption, { dir: 'auto', tabIndex: 0 });
     this.#title.dir = 'auto';
+    this.#next.dataset['next'] = '';
     this.#clock.title = 'Simulated time';
     this.#announcement.ariaLive = 'polite';
     this.root.dataset['playback'] = '';

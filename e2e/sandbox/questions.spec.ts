@@ -6,7 +6,7 @@ import {
   test,
 } from '../fixtures.ts';
 import { openPage } from '../page-api.ts';
-import { questionCaption } from './question-page.ts';
+import { expectWithinQuestionBudget, questionCaption } from './question-page.ts';
 
 test.use({ ...FIRST_VISIT, ...FAST_PLAYBACK });
 
@@ -55,9 +55,11 @@ test('the volume grows in part 3, and a reload keeps the result', async ({ page 
   await openPage(page, '#q=row');
   for (const id of ['row.groups', 'row.prompt', 'row.recipients', 'row.databases']) {
     await expect(questionCaption(page)).toHaveAttribute('data-caption', id);
+    await expectWithinQuestionBudget(page, id);
     await page.keyboard.press('PageDown');
   }
   await expect(questionCaption(page)).toContainText('108 groups, and no write waited');
+  await expectWithinQuestionBudget(page);
   await page.reload();
   await expect(questionCaption(page)).toContainText('108 groups, and no write waited');
   await expect(page.getByRole('img')).toHaveAccessibleName(/While the volume grew: \d+ commits/);

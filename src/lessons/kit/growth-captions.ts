@@ -14,7 +14,7 @@ const newGroupParts = (firstGroup: number, count: number): readonly PartId[] =>
 
 export const growingLine = (firstGroup: number, count: number): ActionLine => ({
   id: 'volume.growing',
-  headline: 'Each new group of 10 GB lands on six nodes.',
+  headline: 'Each new group of 10\u00a0GB lands on six nodes.',
   claim: { groups: { min: firstGroup, max: firstGroup + count } },
   subject: { parts: newGroupParts(firstGroup, count), phrase: 'Each new group' },
 });

@@ -15,6 +15,7 @@ it.each([
   ['#ch=s00.kill', 'failures'],
   ['#ch=s01', 'your-write'],
   ['#ch=s13.grow', 'row'],
+  ['#q=growth', 'row'],
 ])('%s opens the part %s', async (link, part) => {
   const { lesson, linkProblem, toasts } = (await openLesson(link)).app.store.getState();
   expect([lesson, linkProblem, toasts]).toEqual([part, null, []]);
@@ -61,7 +62,7 @@ it('keeps a tour’s captions and its homework', async () => {
 it('moves stored progress to the covering parts', () => {
   const miss = { isFollowUp: false, prompt: 'Which?', verdict: 'No.' };
   const stored = JSON.stringify({
-    seen: ['mysql', 'odds', 'zone', 'repair'],
+    seen: ['mysql', 'odds', 'zone', 'repair', 'growth'],
     misses: [{ ...miss, question: 'write' }],
     story: { done: ['s13.grow', 's04.store'], last: 's13.grow' },
     listsEveryPart: true,

@@ -53,7 +53,7 @@ export const prediction: Prediction = {
       step: 'Groups',
       headline: 'At 1 TB, the volume is 100 protection groups of 10 GB.',
       detail:
-        'So far, the volume was one group. Here, each column at the top is a group, and one holds your row.',
+        'So far, the volume was one group. Now each column on top is a group, and one holds your row.',
       subject: {
         parts: ['nodes'],
         phrase: 'protection groups',

@@ -11,7 +11,7 @@ import { GROUPS_PER_PRESS } from '../tiles/map-model.ts';
 /** A healthy cluster answers a write in 1 to 3 ms. */
 const MAX_USUAL_WAIT_US = millis(5);
 
-export interface GrowthWrite {
+interface GrowthWrite {
   readonly sentUs: Micros;
   /** The time of the reply, or the present while there is none. */
   readonly untilUs: Micros;

@@ -57,7 +57,7 @@ const SHAPE: HexagonShape = { r: 94, hole: 0.56, gap: 3.7, pairGap: 8.1 };
 export const MIN_DETAILED_RADIUS_PX = 36;
 
 /** Returns the distance from a hexagon's center to the inner edges of its sectors. */
-export const hexagonHolePx = (r: number): number =>
+const hexagonHolePx = (r: number): number =>
   (r * SHAPE.r * SHAPE.hole * HEXAGON_ASPECT) / UNIT_RADIUS;
 
 /** Draws the sectors of `slots` as one path, or the whole hexagon if `slots` is null. */

@@ -54,9 +54,12 @@ export function useAxisPlace(frame: RefObject<HTMLElement | null>): AxisPlace {
     if (!element) return;
     const measure = (): void => {
       const [own, strip] = [element.getBoundingClientRect(), slider.getBoundingClientRect()];
+      // Present scales the page, and these bounds with it. `offsetWidth` is not scaled, but rounded.
+      const { offsetWidth } = element;
+      const scale = offsetWidth > 0 ? Math.round((own.width / offsetWidth) * 100) / 100 : 1;
       const [leftPx, widthPx] =
         strip.width > 0
-          ? [strip.left - own.left, strip.width]
+          ? [(strip.left - own.left) / scale, strip.width / scale]
           : [LEFT_MARGIN_PX, Math.max(1, element.clientWidth - LEFT_MARGIN_PX - RIGHT_MARGIN_PX)];
       setPlace((old) =>
         old.leftPx === leftPx && old.widthPx === widthPx ? old : { leftPx, widthPx },

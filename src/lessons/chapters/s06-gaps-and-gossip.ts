@@ -239,8 +239,12 @@ export const GAPS_AND_GOSSIP_CHAPTER: Chapter = {
       outcome: {
         headline: '{commits} commits returned, and the median took only {median}.',
         detail:
-          'Gaps are routine: the segments found {gaps}, and gossip delivered records {filled} times. These six logs have none left.',
-        subject: { parts: ['logs'], label: 'complete again', phrase: 'These six logs' },
+          'Gaps are routine: the segments found {gaps}, and gossip delivered records {filled} times. B3 still has one, which delays no commit.',
+        subject: {
+          parts: ['log:B3'],
+          label: 'an older record is missing',
+          phrase: 'B3 still has one',
+        },
         more: 'A record is durable once four of the six segments have it with no gap before it.',
       },
       placeholders: {
@@ -252,7 +256,9 @@ export const GAPS_AND_GOSSIP_CHAPTER: Chapter = {
       claims: [
         { noted: GAP_FOUND, times: 5 },
         { noted: GOSSIP_FILLED, times: 5 },
-        ...SLOTS.map((slot) => ({ check: 'gap', segment: `1/${slot}`, open: false }) as const),
+        ...SLOTS.map(
+          (slot) => ({ check: 'gap', segment: `1/${slot}`, open: slot === 'c' }) as const,
+        ),
         { quantile: 0.5, of: COMMIT_RETURNED, field: 'waitedUs', atMostUs: 2_000 },
       ],
       presenterNotes: 'In the workbench, try 10% loss, where commits do have to wait for gossip.',

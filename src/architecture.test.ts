@@ -50,7 +50,7 @@ const questionLayers = ['kit', 'story', 'questions', 'released', 'adapters'].map
   (folder) => `lessons/${folder}`,
 );
 /** The folders that each read a run's events for one subject. */
-const subjects = ['events', 'requests', 'recovery', 'health', 'writes', 'compare'].map(
+const subjects = ['events', 'requests', 'recovery', 'healing', 'writes', 'compare'].map(
   (folder) => `analysis/${folder}`,
 );
 const belowRender = [
@@ -64,17 +64,18 @@ const belowRender = [
     'lessons/practice',
     'lessons/edited-log',
     'lessons/course',
-    'analysis/tracks',
+    'analysis/metrics',
     'analysis/spacetime',
     'analysis/log',
     'analysis/account',
     'analysis/failover',
-    'analysis/two-clusters',
+    'analysis/compare/clusters',
     'analysis/edited-log',
     'graphics/scene',
-    'analysis/experiments',
-    'analysis/operations',
-    'analysis/cluster-model',
+    'analysis/lab',
+    'analysis/drill',
+    'analysis/incidents',
+    'analysis/cluster',
     ...subjects,
     'lessons',
     'scenario',
@@ -102,15 +103,15 @@ const screens = [
 /** All that the questions may call in the scene: whole pictures, and helpers for their data. */
 const questionRenderers = [
   ...['cluster/cluster-picture.ts', 'cluster/viewport.ts'],
-  ...['deployment/incident-picture.ts', 'deployment/plots.ts'],
-  ...['drawing/memo.ts', 'drawing/same-items.ts', 'experiments/quorum-text.ts'],
+  ...['incidents/incident-picture.ts', 'incidents/plots.ts'],
+  ...['drawing/memo.ts', 'drawing/same-items.ts', 'lab/quorum-text.ts'],
   ...['crash-strip.ts', 'question-viewport.ts', 'volume-picture.ts', 'write-traffic.ts'].map(
     (file) => `lesson-diagrams/${file}`,
   ),
   'compare/race-renderer.ts',
   'failover/failover-renderer.ts',
   'lesson-diagrams/growth-strip.ts',
-  'experiments/odds-renderer.ts',
+  'lab/odds-renderer.ts',
 ].map((file) => `graphics/scene/${file}`);
 
 const questionLayer = (...below: readonly string[]): Layer => ({
@@ -122,9 +123,10 @@ const questionLayer = (...below: readonly string[]): Layer => ({
     'lessons/captions/stepper',
     'lessons/captions/cluster',
     'lessons/incidents',
-    'analysis/operations',
-    'analysis/cluster-model',
-    'analysis/experiments',
+    'analysis/drill',
+    'analysis/incidents',
+    'analysis/cluster',
+    'analysis/lab',
     'analysis/failover',
     ...subjects,
     'scenario',
@@ -191,7 +193,7 @@ const layers: Readonly<Record<string, Layer>> = {
   },
   'lessons/captions/library': {
     imports: ['analysis/wording', 'status/components'],
-    files: ['analysis/cluster-model/options.ts'],
+    files: ['analysis/cluster/options.ts'],
   },
   lessons: {
     imports: [
@@ -202,13 +204,13 @@ const layers: Readonly<Record<string, Layer>> = {
       'sim/aurora',
       'sim/engine',
     ],
-    types: ['sim/database', 'analysis/cluster-model'],
+    types: ['sim/database', 'analysis/cluster'],
   },
   'analysis/events': subjectLayer(),
   'analysis/writes': subjectLayer('analysis/events'),
   'analysis/requests': subjectLayer('analysis/events', 'analysis/writes'),
   'analysis/recovery': subjectLayer(),
-  'analysis/health': {
+  'analysis/healing': {
     ...subjectLayer('analysis/requests'),
     files: ['scenario/json-values.ts'],
   },
@@ -218,7 +220,7 @@ const layers: Readonly<Record<string, Layer>> = {
     // These two files measure MySQL's messages, and load none of its state machines.
     files: ['sim/mysql/blocks.ts', 'sim/mysql/disk-traffic.ts'],
   },
-  'analysis/cluster-model': {
+  'analysis/cluster': {
     // The tiles mark the groups that the diagnosis finds without a quorum,
     // and the cards its writer and readers.
     files: [
@@ -236,9 +238,9 @@ const layers: Readonly<Record<string, Layer>> = {
       'd3-array',
     ],
   },
-  'analysis/two-clusters': {
+  'analysis/compare/clusters': {
     imports: [
-      'analysis/cluster-model',
+      'analysis/cluster',
       'analysis/failover',
       ...subjects,
       'scenario',
@@ -259,7 +261,7 @@ const layers: Readonly<Record<string, Layer>> = {
       ...['analysis/failover', ...model, 'd3-array'],
     ],
   },
-  'analysis/tracks': subjectLayer('analysis/account', 'analysis/failover'),
+  'analysis/metrics': subjectLayer('analysis/account', 'analysis/failover'),
   'analysis/spacetime': {
     ...subjectLayer(...subjects),
     types: ['analysis/account', 'scenario'],
@@ -271,11 +273,12 @@ const layers: Readonly<Record<string, Layer>> = {
     imports: ['sim/aurora', 'sim/database', 'sim/engine'],
     files: ['sql/import/csv/records.ts', 'sql/text/markdown/load-markdown.ts'],
   },
-  'analysis/experiments': {
+  'analysis/lab': {
     imports: ['scenario', ...subjects, 'verify', ...model, 'd3-array'],
   },
-  'analysis/operations': {
-    imports: ['scenario', ...subjects, 'verify', ...model, 'valibot', 'd3-array'],
+  'analysis/incidents': { imports: ['scenario', ...subjects, 'verify', ...model, 'd3-array'] },
+  'analysis/drill': {
+    imports: ['analysis/incidents', 'scenario', ...subjects, ...model, 'valibot', 'd3-array'],
   },
   'graphics/scene': {
     imports: ['analysis/wording', 'status/components', ...pureD3],
@@ -283,10 +286,10 @@ const layers: Readonly<Record<string, Layer>> = {
     files: ['analysis/failover/phases.ts'],
     types: [
       'analysis/failover',
-      'analysis/two-clusters',
-      'analysis/cluster-model',
-      'analysis/experiments',
-      'analysis/tracks',
+      'analysis/compare/clusters',
+      'analysis/cluster',
+      'analysis/lab',
+      'analysis/metrics',
       'analysis/spacetime',
       'analysis/log',
       ...subjects,
@@ -331,13 +334,13 @@ const layers: Readonly<Record<string, Layer>> = {
   'lessons/questions': questionLayer('lessons/kit', 'lessons/story'),
   'lessons/released': questionLayer('lessons/kit', 'lessons/story', 'lessons/questions'),
   'lessons/adapters': questionLayer('lessons/kit'),
-  'lessons/incidents': { imports: ['analysis/operations', 'scenario', ...model, 'd3-array'] },
+  'lessons/incidents': { imports: ['analysis/incidents', 'scenario', ...model, 'd3-array'] },
   'lessons/practice': {
     imports: [
       'lessons/captions/stepper',
       'lessons/captions/cluster',
       'lessons/names.ts',
-      'analysis/cluster-model',
+      'analysis/cluster',
       'analysis/edited-log',
       'scenario',
       ...model,
@@ -346,7 +349,7 @@ const layers: Readonly<Record<string, Layer>> = {
   },
   'lessons/edited-log': {
     imports: ['lessons/practice', 'analysis/edited-log', 'scenario', 'd3-array'],
-    types: ['analysis/cluster-model', ...model],
+    types: ['analysis/cluster', ...model],
   },
   'lessons/course': {
     imports: ['lessons', 'lessons/practice', 'lessons/names.ts', ...questionLayers],
@@ -440,8 +443,9 @@ const layers: Readonly<Record<string, Layer>> = {
   },
   'node/cli': {
     imports: [
-      'analysis/experiments',
-      'analysis/operations',
+      'analysis/lab',
+      'analysis/drill',
+      'analysis/incidents',
       'lessons',
       'lessons/captions/cluster',
       'scenario',
@@ -538,7 +542,8 @@ const deterministic = [
   'analysis/wording',
   'status/components',
   ...subjects,
-  'analysis/operations',
+  'analysis/drill',
+  'analysis/incidents',
   'lessons/incidents',
   'verify',
   'scenario',
@@ -550,7 +555,7 @@ const pure = [...dom, ...clock, ...randomness];
 function bannedIn(layer: string): readonly string[] {
   if (deterministic.includes(layer)) return [...pure, ...inexact, '**'];
   // These layers only analyze or draw runs and cannot affect them, so they may use inexact math.
-  return [...questionLayers, 'graphics/scene', 'analysis/experiments'].includes(layer) ? pure : [];
+  return [...questionLayers, 'graphics/scene', 'analysis/lab'].includes(layer) ? pure : [];
 }
 
 /** Returns the layer of a file: the longest key of `layers` that is a prefix of its path. */

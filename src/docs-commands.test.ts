@@ -15,7 +15,7 @@ import {
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { SAMPLE_OUTPUTS } from './analysis/operations/drill/samples.ts';
+import { SAMPLE_OUTPUTS } from './analysis/drill/samples.ts';
 import { DOC_PAGES, examplesIn } from './docs.testkit.ts';
 import { bundledCliPath } from './node/cli/long-running/program.testkit.ts';
 

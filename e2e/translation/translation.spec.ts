@@ -4,7 +4,7 @@
  */
 
 import type { Page } from '@playwright/test';
-import { describeCluster } from '../../src/analysis/operations/drill/import/import.testkit.ts';
+import { describeCluster } from '../../src/analysis/drill/import/import.testkit.ts';
 import { VIEW_TABS } from '../../src/app/store/views.ts';
 import { test as base, expect } from '../fixtures.ts';
 import { advanceUs, openPage, openRun, seek, waitUntilSettled } from '../page-api.ts';

@@ -1,6 +1,6 @@
 import { writeWordAct } from '../../src/lessons/captions/stepper/word-acts.ts';
 import { ADD_PAIRED_REPLICA } from '../../src/scenario/acts/click-action.ts';
-import { burstAct } from '../../src/scenario/comparison/burst.ts';
+import { burstAct } from '../../src/scenario/compare/burst.ts';
 import { createHomeRun } from '../../src/scenario/home-run.ts';
 import { encodeLink } from '../../src/scenario/links/link.ts';
 import type { Act } from '../../src/sim/aurora/intervention.ts';

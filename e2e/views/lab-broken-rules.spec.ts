@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
-import type { Counterexample } from '../../src/analysis/experiments/broken-rule/counterexample.ts';
-import { FIND_VIOLATIONS_EXPERIMENT } from '../../src/analysis/experiments/broken-rule/find-violations.ts';
-import { SHRINK_FAILURES_EXPERIMENT } from '../../src/analysis/experiments/broken-rule/shrink-failures.ts';
+import type { Counterexample } from '../../src/analysis/lab/broken-rule/counterexample.ts';
+import { FIND_VIOLATIONS_EXPERIMENT } from '../../src/analysis/lab/broken-rule/find-violations.ts';
+import { SHRINK_FAILURES_EXPERIMENT } from '../../src/analysis/lab/broken-rule/shrink-failures.ts';
 import { encodeLink } from '../../src/scenario/links/link.ts';
 import { DEFAULT_RUN } from '../../src/scenario/presets.ts';
 import type { MutationName } from '../../src/sim/aurora/settings/mutations.ts';

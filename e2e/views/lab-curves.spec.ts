@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { csvParse } from 'd3-dsv';
-import { runSweep } from '../../src/analysis/experiments/curves/sweep.testkit.ts';
-import { THROUGHPUT_EXPERIMENT } from '../../src/analysis/experiments/throughput/throughput-experiment.ts';
+import { runSweep } from '../../src/analysis/lab/curves/sweep.testkit.ts';
+import { THROUGHPUT_EXPERIMENT } from '../../src/analysis/lab/throughput/throughput-experiment.ts';
 import { encodeLink } from '../../src/scenario/links/link.ts';
 import { DEFAULT_RUN } from '../../src/scenario/presets.ts';
 import { expect, expectAccessible, expectEventually, REDUCED_MOTION, test } from '../fixtures.ts';

@@ -1,13 +1,13 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { csvParse } from 'd3-dsv';
-import { QUORUM_EXPERIMENT } from '../../src/analysis/experiments/quorum/quorum-experiment.ts';
-import { buildQuorumReport } from '../../src/analysis/experiments/quorum/quorum-report.ts';
+import { QUORUM_EXPERIMENT } from '../../src/analysis/lab/quorum/quorum-experiment.ts';
+import { buildQuorumReport } from '../../src/analysis/lab/quorum/quorum-report.ts';
 import {
   failureTimesFromParams,
   parseQuorumParams,
-} from '../../src/analysis/experiments/quorum/quorum-settings.ts';
-import { formatSignificantDigits } from '../../src/graphics/scene/experiments/quorum-text.ts';
+} from '../../src/analysis/lab/quorum/quorum-settings.ts';
+import { formatSignificantDigits } from '../../src/graphics/scene/lab/quorum-text.ts';
 import { encodeLink } from '../../src/scenario/links/link.ts';
 import { DEFAULT_RUN } from '../../src/scenario/presets.ts';
 import {

@@ -1,16 +1,16 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { csvParse } from 'd3-dsv';
-import { computeRuleStatistics } from '../../src/analysis/experiments/rules/rule-statistics.ts';
-import { QUORUM_RULES_EXPERIMENT } from '../../src/analysis/experiments/rules/rules-experiment.ts';
+import { computeRuleStatistics } from '../../src/analysis/lab/rules/rule-statistics.ts';
+import { QUORUM_RULES_EXPERIMENT } from '../../src/analysis/lab/rules/rules-experiment.ts';
 import {
   parseRulesParams,
   runConditionsFor,
-} from '../../src/analysis/experiments/rules/rules-settings.ts';
+} from '../../src/analysis/lab/rules/rules-settings.ts';
 import {
   formatLatencyWithInterval,
   formatPercentWithInterval,
-} from '../../src/graphics/scene/experiments/rules-text.ts';
+} from '../../src/graphics/scene/lab/rules-text.ts';
 import { decodeLink, encodeLink } from '../../src/scenario/links/link.ts';
 import { DEFAULT_RUN } from '../../src/scenario/presets.ts';
 import type { Run } from '../../src/scenario/run.ts';

@@ -3,7 +3,7 @@ import type { Page } from '@playwright/test';
 import { mean } from 'd3-array';
 import { VIEW_TABS, type ViewTab } from '../../src/app/store/views.ts';
 import { ADD_PAIRED_REPLICA } from '../../src/scenario/acts/click-action.ts';
-import { burstAct } from '../../src/scenario/comparison/burst.ts';
+import { burstAct } from '../../src/scenario/compare/burst.ts';
 import type { Position } from '../../src/sim/engine/time.ts';
 import { type BenchPage, readCdpMetric, withApp } from './bench-page.ts';
 import type { Benchmark, Sample } from './benchmark.ts';

@@ -26,7 +26,7 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
   route: ['web/shell/prefetch.ts'],
   database: ['sim/database/advance.ts', 'sim/engine/kernel/kernel.ts'],
   simulator: ['scenario/open.ts'],
-  'first-picture': ['graphics/scene/cluster/painter.ts', 'analysis/cluster-model/outside.ts'],
+  'first-picture': ['graphics/scene/cluster/painter.ts', 'analysis/cluster/outside.ts'],
   player: ['web/shell/start-first-screen.ts'],
   // What the account of a run shares with the app, so that a first kill needs neither it nor React.
   presets: [
@@ -54,8 +54,8 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
   ],
   // What lessons share with `details`: opened machines, and following a request.
   inside: [
-    ...['graphics/scene/cluster/cluster-picture.ts', 'analysis/cluster-model/cluster-model.ts'],
-    ...['app/stepping/request-follower.ts', 'app/stepping/request-kinds.ts'],
+    ...['graphics/scene/cluster/cluster-picture.ts', 'analysis/cluster/cluster-model.ts'],
+    ...['app/stepper/request-follower.ts', 'app/stepper/request-kinds.ts'],
     ...['lessons/captions/stepper/word-acts.ts', 'app/tracing/find-statement.ts'],
     ...['web/frame/touch/picture-slider.ts', 'graphics/host/tile-grid.ts'],
     'graphics/host/scene-tween.ts',
@@ -65,7 +65,7 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     'app/selectors/uncached-row.ts',
   ],
   // What the sandbox loads when the user first steps or opens a machine.
-  details: ['web/sandbox/details/details.ts', 'app/stepping/stepper.ts'],
+  details: ['web/sandbox/details/details.ts', 'app/stepper/stepper.ts'],
   // What embeds share with the app.
   links: [
     ...['app/url/tour-route.ts', 'app/tours/tour-player.ts', 'web/tours'],
@@ -98,7 +98,7 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     'lessons/kit',
     'graphics/scene/lesson-diagrams',
     'scenario/cost/usage.ts',
-    'analysis/cluster-model/pages/page-owners.ts',
+    'analysis/cluster/pages/page-owners.ts',
   ],
   // The editable log, the incidents and Share have the same dialog styles.
   modal: ['web/kit/modal.tsx'],

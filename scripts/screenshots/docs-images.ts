@@ -4,7 +4,7 @@
  */
 
 import type { Page } from '@playwright/test';
-import { SAMPLE_OUTPUTS } from '../../src/analysis/operations/drill/samples.ts';
+import { SAMPLE_OUTPUTS } from '../../src/analysis/drill/samples.ts';
 import { HOME_START_POSITION } from '../../src/scenario/home-run.ts';
 import { TERABYTE_START_POSITION } from '../../src/scenario/terabyte-run.ts';
 import { exampleTourFragment } from '../example-tour.ts';

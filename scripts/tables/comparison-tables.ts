@@ -1,8 +1,8 @@
 /** Prints the tables that compare Aurora with mirrored MySQL in `docs/model.md`. Takes a few minutes. */
-import { compareWithMysql, type SystemComparison } from '../../src/scenario/comparison/compare.ts';
-import { manyPagesRun } from '../../src/scenario/comparison/many-pages.testkit.ts';
-import { PAPER_LOAD_DEMO } from '../../src/scenario/comparison/paper-load.ts';
-import { countIosFromMessages } from '../../src/scenario/comparison/recount.testkit.ts';
+import { compareWithMysql, type SystemComparison } from '../../src/scenario/compare/compare.ts';
+import { manyPagesRun } from '../../src/scenario/compare/many-pages.testkit.ts';
+import { PAPER_LOAD_DEMO } from '../../src/scenario/compare/paper-load.ts';
+import { countIosFromMessages } from '../../src/scenario/compare/recount.testkit.ts';
 import type { ClusterConfig } from '../../src/sim/aurora/settings/config.ts';
 import { millis, seconds } from '../../src/sim/engine/time.ts';
 

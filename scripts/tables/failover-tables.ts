@@ -4,8 +4,8 @@ import {
   countBurstCommits,
   homeRunWith,
   measureOutage,
-} from '../../src/scenario/comparison/burst.testkit.ts';
-import { crashDuringBurst, LOG_SIZES_MB } from '../../src/scenario/comparison/burst.ts';
+} from '../../src/scenario/compare/burst.testkit.ts';
+import { crashDuringBurst, LOG_SIZES_MB } from '../../src/scenario/compare/burst.ts';
 import { endOfInstant, millis, seconds } from '../../src/sim/engine/time.ts';
 import { DEFAULT_LOG_MB } from '../../src/sim/mysql/config.ts';
 

@@ -6,7 +6,7 @@
  */
 import { parseArgs } from 'node:util';
 import { extent, range } from 'd3-array';
-import { recordRun } from '../../src/analysis/operations/recorder.ts';
+import { recordRun } from '../../src/analysis/incidents/recorder.ts';
 import type { Incident, Outcome } from '../../src/lessons/incidents/incident.ts';
 import { INCIDENTS } from '../../src/lessons/incidents/incidents.ts';
 import type { Run } from '../../src/scenario/run.ts';

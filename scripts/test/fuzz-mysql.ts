@@ -1,6 +1,6 @@
 /** Runs MySQL's fuzzer: `npm run fuzz:mysql -- --seed 1 --count 1000 --engine 12`. */
 import { parseArgs } from 'node:util';
-import { toMysqlConfig } from '../../src/scenario/comparison/counterpart.ts';
+import { toMysqlConfig } from '../../src/scenario/compare/counterpart.ts';
 import { HOME_PRESET } from '../../src/scenario/home-run.ts';
 import {
   ENGINE_VERSION,

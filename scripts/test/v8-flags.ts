@@ -35,7 +35,7 @@ export const CHROMIUM_V8_FLAGS = [
 export const HASH_TESTS = [
   'src/app/questions/released/links-1.1.test.ts',
   'src/app/questions/released/links.test.ts',
-  'src/scenario/comparison/mirrored.test.ts',
+  'src/scenario/compare/mirrored.test.ts',
   'src/scenario/links/engines/older-engines-sample.test.ts',
   'src/scenario/links/engines/older-engines.test.ts',
   'src/scenario/links/golden-links.test.ts',

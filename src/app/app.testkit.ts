@@ -4,9 +4,9 @@ import { type AppServices, createApp } from './app.ts';
 import type { ConsoleApi } from './console/console-api.ts';
 import { createPlayer } from './player/create-player.ts';
 import { FakeFrames } from './player/player.testkit.ts';
-import type { ReplayWorker } from './replay/replay-thread.ts';
-import type { ParseSql } from './replies/sql-runner.ts';
-import { loadStepper } from './stepping/lazy-stepper.ts';
+import type { ReplayWorker } from './background/replay-thread.ts';
+import type { ParseSql } from './sql-console/sql-runner.ts';
+import { loadStepper } from './stepper/lazy-stepper.ts';
 import { MemoryTab } from './url/memory-tab.testkit.ts';
 
 await loadStepper();
@@ -88,7 +88,7 @@ export async function createTestApp(options: TestAppOptions = {}): Promise<TestA
   await app.start();
   // The app loads these modules in the background. Wait for them, so that no import can outlive the
   // test.
-  await import('./replay/threaded-checker.ts');
+  await import('./background/threaded-checker.ts');
   await import('../sim/aurora/narration/narrate.ts');
   const reload = (): Promise<TestApp> => {
     addressBar.unload();

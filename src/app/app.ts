@@ -47,9 +47,9 @@ import { isUserChosenRate } from './player/playback.ts';
 import { PracticeController } from './practice/practice-controller.ts';
 import type { LoadScreen } from './questions/opening/question-loader.ts';
 import { QuestionController } from './questions/question-controller.ts';
-import { ReplayThread, type ReplayWorker } from './replay/replay-thread.ts';
-import { type ParseSql, SqlRunner } from './replies/sql-runner.ts';
-import type { StatementStepsDeps } from './replies/statement-steps.ts';
+import { ReplayThread, type ReplayWorker } from './background/replay-thread.ts';
+import { type ParseSql, SqlRunner } from './sql-console/sql-runner.ts';
+import type { StatementStepsDeps } from './sql-console/statement-steps.ts';
 import type { Grain, RunPlayer } from './run/run-player.ts';
 import { BackgroundChecker } from './selectors/background-checker.ts';
 import type { CheckerVerdict } from './selectors/verdict.ts';
@@ -217,7 +217,7 @@ function createLessons(
 function connectStatementSteps(
   deps: StatementStepsDeps & Pick<AppServices, 'questions'>,
 ): AppServices['stepThrough'] {
-  const load = () => deps.questions.reportFailure(import('./replies/statement-steps.ts'));
+  const load = () => deps.questions.reportFailure(import('./sql-console/statement-steps.ts'));
   deps.stepper.returnToSql = () => void load().then((code) => code?.returnToSql(deps));
   return async (intervention) =>
     (await deps.store.getState().load(load()))?.stepThroughStatement(deps, intervention);
@@ -364,7 +364,7 @@ async function startCheckerWhenReady(
   checker: BackgroundChecker,
 ): Promise<void> {
   await api.api.ready;
-  const { ThreadedChecker } = await import('./replay/threaded-checker.ts');
+  const { ThreadedChecker } = await import('./background/threaded-checker.ts');
   const prefersThread = (): boolean =>
     showsLesson(store)
       ? replayThread.isReady || player.cachedRange().to >= MIN_WORKER_CHECK_EVENTS.lesson

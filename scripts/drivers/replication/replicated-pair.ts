@@ -2,7 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { range } from 'd3-array';
-import { BURST_US } from '../../../src/scenario/comparison/burst.ts';
+import { BURST_US } from '../../../src/scenario/compare/burst.ts';
 import { PACED_CONNECTIONS, PACED_ROWS } from '../../../src/sim/database/workload.ts';
 import { type Session, selectNumber, startMysql } from '../mysql-server.ts';
 import type { Workspace } from '../workspace.ts';

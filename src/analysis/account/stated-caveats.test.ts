@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { FAILOVER_LINES, UNEQUAL_TIMERS_CAVEAT } from '../../scenario/comparison/caveats.ts';
+import { FAILOVER_LINES, UNEQUAL_TIMERS_CAVEAT } from '../../scenario/compare/caveats.ts';
 import { createHomeRun } from '../../scenario/home-run.ts';
 import { endOfInstant, seconds } from '../../sim/engine/time.ts';
 import { FAILOVER_TIME_CAVEAT, PUBLISHED_FAILOVER_TEXT } from '../../text/failover-time.ts';

@@ -1,4 +1,4 @@
-import { createMysqlTimeline } from '../../scenario/comparison/mirrored.ts';
+import { createMysqlTimeline } from '../../scenario/compare/mirrored.ts';
 import { createTimeline } from '../../scenario/open.ts';
 import { findPreset } from '../../scenario/presets.ts';
 import type { Run } from '../../scenario/run.ts';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
-import { createMysqlTimeline } from '../../scenario/comparison/mirrored.ts';
+import { createMysqlTimeline } from '../../scenario/compare/mirrored.ts';
 import { createTimeline } from '../../scenario/open.ts';
 import { findPreset } from '../../scenario/presets.ts';
 import type { Run } from '../../scenario/run.ts';

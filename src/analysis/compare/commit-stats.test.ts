@@ -1,6 +1,6 @@
 import { quantile } from 'd3-array';
 import { describe, expect, it } from 'vitest';
-import { createMysqlTimeline } from '../../scenario/comparison/mirrored.ts';
+import { createMysqlTimeline } from '../../scenario/compare/mirrored.ts';
 import { findPreset } from '../../scenario/presets.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { millis } from '../../sim/engine/time.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { createMysqlTimeline } from '../../scenario/comparison/mirrored.ts';
+import { createMysqlTimeline } from '../../scenario/compare/mirrored.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
 import { DEFAULT_DEPLOYMENT_TUNING } from '../../sim/aurora/settings/deployment.ts';

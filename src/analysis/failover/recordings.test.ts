@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { createComparedTimeline } from '../../scenario/comparison/fair-faults.ts';
+import { createComparedTimeline } from '../../scenario/compare/fair-faults.ts';
 import { createTimeline } from '../../scenario/open.ts';
 import { getSegment, getStorageNode } from '../../sim/aurora/view/view-actors.ts';
 import { get } from '../../sim/database/sorted-map.ts';

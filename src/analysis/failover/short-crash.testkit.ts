@@ -1,4 +1,4 @@
-import { createComparedTimeline } from '../../scenario/comparison/fair-faults.ts';
+import { createComparedTimeline } from '../../scenario/compare/fair-faults.ts';
 import { createTimeline } from '../../scenario/open.ts';
 import type { Run } from '../../scenario/run.ts';
 import { millis, seconds } from '../../sim/engine/time.ts';

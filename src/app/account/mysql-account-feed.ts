@@ -5,7 +5,7 @@ import { withAllActions } from '../../scenario/acts/left-out.ts';
 import type { Run } from '../../scenario/run.ts';
 import { endOfInstant, type Micros } from '../../sim/engine/time.ts';
 import type { PlayerHandle } from '../player/create-player.ts';
-import { createOriginalMysqlRun, type MirroredMysqlRun, mirroredRunOf } from '../run/mysql-run.ts';
+import { createOriginalMysqlRun, type MirroredMysqlRun, mirroredRunOf } from '../compare/mysql-run.ts';
 import { type AccountState, accountFeedOf } from './account-feed.ts';
 import { mysqlAccountStoreOf, mysqlStopsOf } from './mysql-account-store.ts';
 

@@ -6,7 +6,7 @@ import { ClusterRecorder } from '../../analysis/account/cluster/cluster-recorder
 import { LagRecorder } from '../../analysis/account/machines/lag-recorder.ts';
 import { MachineRecorder } from '../../analysis/account/machines/machine-recorder.ts';
 import { tellRun } from '../../analysis/account/words/tell-run.ts';
-import { hasTiles } from '../../analysis/cluster-model/tiles/has-tiles.ts';
+import { hasTiles } from '../../analysis/cluster/tiles/has-tiles.ts';
 import { isRoutineEvent } from '../../analysis/events/routine-event.ts';
 import { LifecycleReader } from '../../analysis/requests/lifecycle-reader.ts';
 import { WriteIndex } from '../../analysis/writes/write-index.ts';

@@ -4,7 +4,7 @@ import {
   describeUnevenRace,
 } from '../../analysis/account/mysql/uneven-outage.ts';
 import { endOfInstant, type Micros } from '../../sim/engine/time.ts';
-import type { MirroredMysqlRun } from '../run/mysql-run.ts';
+import type { MirroredMysqlRun } from '../compare/mysql-run.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { diagnosePlayer } from '../selectors/diagnosis.ts';
 

@@ -1,4 +1,4 @@
-import { hasTiles } from '../../analysis/cluster-model/tiles/has-tiles.ts';
+import { hasTiles } from '../../analysis/cluster/tiles/has-tiles.ts';
 import { blockingGroupId, troubledGroupId } from '../../status/cluster/status-group.ts';
 import { lastWrittenGroupId } from '../../status/components/groups.ts';
 import { groupOfOwn, type OwnStatementReader } from '../own-statement/reader.ts';

@@ -2,7 +2,7 @@ import type { LessonPlayer } from '../lessons/lesson-player.ts';
 import type { SizeSwitcher } from '../lessons/size-switcher.ts';
 import type { QuestionController } from '../questions/question-controller.ts';
 import type { RunPlayer } from '../run/run-player.ts';
-import type { LazyStepper } from '../stepping/lazy-stepper.ts';
+import type { LazyStepper } from '../stepper/lazy-stepper.ts';
 import type { AppStore, EntityRef } from '../store/app-store.ts';
 import type { TourPlayer } from '../tours/tour-player.ts';
 

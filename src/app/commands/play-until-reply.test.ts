@@ -4,7 +4,7 @@ import { MAX_INTERVENTIONS } from '../../scenario/run.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { START_POSITION } from '../../sim/engine/time.ts';
 import { createPausedTestApp } from '../app.testkit.ts';
-import { submitSqlDraft } from '../replies/answer-now.ts';
+import { submitSqlDraft } from '../sql-console/answer-now.ts';
 import { closeSqlSession, performActWithToast } from './acts.ts';
 
 /** Creates a paused app, 1 ms into a run. The cluster has no workload unless `quiet` is false. */

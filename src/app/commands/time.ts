@@ -3,7 +3,7 @@ import { isCommitEvent } from '../../sim/aurora/narration/key-events.ts';
 import { type Micros, START_POSITION } from '../../sim/engine/time.ts';
 import { canRepair, repairOutlook } from '../../status/components/repair-outlook.ts';
 import { DEFAULT_PLAYBACK_RATE, PLAYBACK_RATES } from '../player/playback.ts';
-import { isAwaitingReply } from '../replies/statement-wait.ts';
+import { isAwaitingReply } from '../sql-console/statement-wait.ts';
 import { currentRepairSettings, REPAIR_LABEL } from '../run/repair-settings.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { skipToEvent } from '../run/skip.ts';

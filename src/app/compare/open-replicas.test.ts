@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { TERABYTE_FRAGMENT } from '../../lessons/names.ts';
 import { ADD_PAIRED_REPLICA, addInstanceAct } from '../../scenario/acts/click-action.ts';
-import { createComparedTimeline } from '../../scenario/comparison/fair-faults.ts';
-import { findPairedAddition } from '../../scenario/comparison/paired-replica.ts';
+import { createComparedTimeline } from '../../scenario/compare/fair-faults.ts';
+import { findPairedAddition } from '../../scenario/compare/paired-replica.ts';
 import { HOME_PRESET } from '../../scenario/home-run.ts';
 import { PRESETS } from '../../scenario/presets.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';

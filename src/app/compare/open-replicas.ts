@@ -8,7 +8,7 @@
 
 import { ADD_PAIRED_REPLICA } from '../../scenario/acts/click-action.ts';
 import { whyActIsNoOp } from '../../scenario/acts/preconditions.ts';
-import { findPairedAddition } from '../../scenario/comparison/paired-replica.ts';
+import { findPairedAddition } from '../../scenario/compare/paired-replica.ts';
 import { createHomeRun, HOME_START_POSITION } from '../../scenario/home-run.ts';
 import type { Intervention } from '../../sim/aurora/intervention.ts';
 import { endOfInstant, type Micros, seconds } from '../../sim/engine/time.ts';

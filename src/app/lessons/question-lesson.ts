@@ -17,7 +17,7 @@ import {
 } from '../questions/guide/guide-state.ts';
 import { actionOf } from '../questions/guide/guide-step.ts';
 import { unwrittenWord } from '../questions/opening/short-fragment.ts';
-import type { LazyStepper } from '../stepping/lazy-stepper.ts';
+import type { LazyStepper } from '../stepper/lazy-stepper.ts';
 import { type LessonScreen, plainScreenFor } from '../store/navigation/screen.ts';
 import { sliderStepsFromLink } from '../url/link-ui.ts';
 import type { LessonRoute, ShowRoute } from '../url/open-route.ts';

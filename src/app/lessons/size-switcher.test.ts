@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { openGroup } from '../../analysis/cluster-model/tiles/has-tiles.ts';
+import { openGroup } from '../../analysis/cluster/tiles/has-tiles.ts';
 import { TERABYTE_FRAGMENT } from '../../lessons/names.ts';
 import { encodeLink } from '../../scenario/links/link.ts';
 import {

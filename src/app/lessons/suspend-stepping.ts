@@ -1,6 +1,6 @@
 import type { RunPlayer } from '../run/run-player.ts';
-import type { LazyStepper } from '../stepping/lazy-stepper.ts';
-import type { StepSelection } from '../stepping/step-selection.ts';
+import type { LazyStepper } from '../stepper/lazy-stepper.ts';
+import type { StepSelection } from '../stepper/step-selection.ts';
 import type { AppStore } from '../store/app-store.ts';
 import { coveredViewName } from '../store/covered-view.ts';
 import type { Screen } from '../store/navigation/screen.ts';

@@ -1,6 +1,6 @@
 import { beforeAll, expect, it, vi } from 'vitest';
 import { createTestApp, type TestApp } from '../app.testkit.ts';
-import { loadStepper } from '../stepping/lazy-stepper.ts';
+import { loadStepper } from '../stepper/lazy-stepper.ts';
 import { openLesson } from './lesson.testkit.ts';
 
 beforeAll(loadStepper);

@@ -1,5 +1,5 @@
 /** Names the user's own statement, and says what the Space-time view marks for it. */
-import { rowName } from '../../analysis/cluster-model/values/request.ts';
+import { rowName } from '../../analysis/cluster/values/request.ts';
 import { isRowStatement } from '../../analysis/requests/row/locate-row.ts';
 import type { MarkedStatement } from '../../graphics/scene/spacetime/spacetime-types.ts';
 import { clientOfSession } from '../../sim/database/statements/connections.ts';

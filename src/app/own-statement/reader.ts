@@ -4,7 +4,7 @@
  * for it, except the user's return to the workload.
  */
 
-import type { KeptRequest } from '../../analysis/cluster-model/options.ts';
+import type { KeptRequest } from '../../analysis/cluster/options.ts';
 import { groupOfPage, latestPages } from '../../analysis/requests/row/latest-page.ts';
 import { isRowStatement, locateRow } from '../../analysis/requests/row/locate-row.ts';
 import { type RowChange, rowChangeOf } from '../../analysis/requests/row/row-change.ts';
@@ -29,7 +29,7 @@ import type { Statement } from '../../sim/database/statements/statement.ts';
 import { comparePositions, type Position } from '../../sim/engine/time.ts';
 import { troubledGroupId } from '../../status/cluster/status-group.ts';
 import type { RunPlayer } from '../run/run-player.ts';
-import { RequestHistory } from '../stepping/request-history.ts';
+import { RequestHistory } from '../stepper/request-history.ts';
 
 export interface OwnStatement extends KeptRequest {
   readonly statement: Statement;

@@ -1,6 +1,6 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import { changesPageOwnership } from '../../analysis/cluster-model/pages/page-allocation.ts';
-import { hasTiles } from '../../analysis/cluster-model/tiles/has-tiles.ts';
+import { changesPageOwnership } from '../../analysis/cluster/pages/page-allocation.ts';
+import { hasTiles } from '../../analysis/cluster/tiles/has-tiles.ts';
 import { ReaderHistory } from '../../analysis/events/reader-history.ts';
 import { RecentLogCollector } from '../../analysis/recovery/recent-log-events.ts';
 import { LifecycleReader } from '../../analysis/requests/lifecycle-reader.ts';
@@ -20,9 +20,9 @@ import type { FrameScheduler } from '../clock/frame-scheduler.ts';
 import { FrameStats, withFrameStats } from '../clock/frame-stats.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { type RunTimeline, toRunTimeline } from '../run/run-timeline.ts';
-import { LazyStepper } from '../stepping/lazy-stepper.ts';
-import { RecordSelection } from '../stepping/record-selection.ts';
-import { createStepSelection, type StepSelection } from '../stepping/step-selection.ts';
+import { LazyStepper } from '../stepper/lazy-stepper.ts';
+import { RecordSelection } from '../stepper/record-selection.ts';
+import { createStepSelection, type StepSelection } from '../stepper/step-selection.ts';
 import { isUserChosenRate } from './playback.ts';
 import { type PlayerDeps, TimelinePlayer } from './player.ts';
 

@@ -1,5 +1,5 @@
-import type { ClusterModel } from '../../analysis/cluster-model/model.ts';
-import type { ClusterSource } from '../../analysis/cluster-model/options.ts';
+import type { ClusterModel } from '../../analysis/cluster/model.ts';
+import type { ClusterSource } from '../../analysis/cluster/options.ts';
 import type { FrameDisplay } from '../../graphics/scene/cluster/display.ts';
 import { isPracticeName, type PracticeName } from '../../lessons/names.ts';
 import { isSoundAnswer, type Problem, parseAnswer } from '../../lessons/practice/problem.ts';

@@ -1,6 +1,6 @@
 import { expect, it, vi } from 'vitest';
-import { listDrills } from '../../analysis/operations/drill/drills.ts';
-import { encodeDrillLink } from '../../analysis/operations/drill/links.ts';
+import { listDrills } from '../../analysis/drill/drills.ts';
+import { encodeDrillLink } from '../../analysis/drill/links.ts';
 import { connectionRows, errorRows } from '../../lessons/adapters/incident/application-log.ts';
 import { INCIDENTS } from '../../lessons/incidents/incidents.ts';
 import { createSixCopiesRun } from '../../scenario/six-copies-run.ts';

@@ -26,7 +26,7 @@ import type { FrameScheduler } from '../clock/frame-scheduler.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { undoAndReturn } from '../run/undo-and-return.ts';
 import type { CheckerVerdict } from '../selectors/verdict.ts';
-import type { StepSelection } from '../stepping/step-selection.ts';
+import type { StepSelection } from '../stepper/step-selection.ts';
 import type { AppStore } from '../store/app-store.ts';
 import { isCourseScreen, isSqlScreen } from '../store/navigation/screen.ts';
 import { QuestionGuide } from './guide/question-guide.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { PAPER_LOAD_DEMO } from '../../scenario/comparison/paper-load.ts';
+import { PAPER_LOAD_DEMO } from '../../scenario/compare/paper-load.ts';
 import { endOfInstant, millis } from '../../sim/engine/time.ts';
 import { createPlayer } from '../player/create-player.ts';
 import { FakeFrames } from '../player/player.testkit.ts';

@@ -1,5 +1,5 @@
-import { changesPageOwnership } from '../../analysis/cluster-model/pages/page-allocation.ts';
-import { PageOwnerIndex } from '../../analysis/cluster-model/pages/page-owners.ts';
+import { changesPageOwnership } from '../../analysis/cluster/pages/page-allocation.ts';
+import { PageOwnerIndex } from '../../analysis/cluster/pages/page-owners.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
 import { comparisonOptionsFor } from '../../sim/aurora/settings/instance-settings.ts';

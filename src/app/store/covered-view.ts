@@ -2,7 +2,7 @@
  * Steps are drawn in Cluster. The store and links keep the view that they cover, so every way out
  * of the steps returns to it, also after a reload. Only a replay in Compare covers nothing.
  */
-import type { LazyStepper } from '../stepping/lazy-stepper.ts';
+import type { LazyStepper } from '../stepper/lazy-stepper.ts';
 import type { AppStore } from './app-store.ts';
 import { type ViewTab, viewName } from './views.ts';
 

@@ -1,5 +1,5 @@
 /** The text form of an opened machine, as a link's `open` key holds it. */
-import type { Opened } from '../../analysis/cluster-model/options.ts';
+import type { Opened } from '../../analysis/cluster/options.ts';
 
 export const CLOSED = 'none';
 

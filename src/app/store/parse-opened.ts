@@ -1,4 +1,4 @@
-import type { Opened } from '../../analysis/cluster-model/options.ts';
+import type { Opened } from '../../analysis/cluster/options.ts';
 import { CLOSED } from './opened-text.ts';
 
 /** The inverse of `formatOpened`. Returns undefined for anything else. */

@@ -1,5 +1,5 @@
-import type { Opened } from '../../analysis/cluster-model/options.ts';
-import { openedGroupId, openGroup } from '../../analysis/cluster-model/tiles/has-tiles.ts';
+import type { Opened } from '../../analysis/cluster/options.ts';
+import { openedGroupId, openGroup } from '../../analysis/cluster/tiles/has-tiles.ts';
 import type { EntityRef } from '../../graphics/scene/drawing/picture.ts';
 import { deepEqual } from '../../scenario/json-values.ts';
 import type { Scenario } from '../../scenario/run.ts';

@@ -10,7 +10,7 @@ import {
 } from '../../sim/engine/time.ts';
 import type { FrameScheduler } from '../clock/frame-scheduler.ts';
 import type { RunPlayer } from '../run/run-player.ts';
-import { parseRequests, type StepSelection } from '../stepping/step-selection.ts';
+import { parseRequests, type StepSelection } from '../stepper/step-selection.ts';
 
 /** The approach to a moment plays for this long at the author's speed. */
 export const APPROACH_SECONDS = 2;

@@ -4,7 +4,7 @@
  * user's changes go to session storage as JSON.
  */
 
-import type { Opened } from '../../analysis/cluster-model/options.ts';
+import type { Opened } from '../../analysis/cluster/options.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
 import type { Position } from '../../sim/engine/time.ts';

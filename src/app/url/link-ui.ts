@@ -1,6 +1,6 @@
 /** Converts the view settings of a screen, such as its selection and panel, to and from a link. */
 
-import { replaySettings } from '../../analysis/experiments/replay-settings.ts';
+import { replaySettings } from '../../analysis/lab/replay-settings.ts';
 import { isFault } from '../../scenario/acts/acts.ts';
 import type { LinkUiSettings } from '../../scenario/links/payload.ts';
 import type { Run } from '../../scenario/run.ts';

@@ -7,7 +7,7 @@ import type { FrameScheduler } from '../clock/frame-scheduler.ts';
 import { EntryHistories } from '../keep/entry-histories.ts';
 import type { KeptWork } from '../keep/kept-work.ts';
 import type { RunHistory } from '../run/run-history.ts';
-import type { LazyStepper } from '../stepping/lazy-stepper.ts';
+import type { LazyStepper } from '../stepper/lazy-stepper.ts';
 import { FIRST_SCREEN } from '../store/navigation/screen.ts';
 import type { KeyValueStorage } from '../store/storage.ts';
 import { Homework } from '../tours/homework.ts';

@@ -1,4 +1,4 @@
-import { openedGroupId } from '../../analysis/cluster-model/tiles/has-tiles.ts';
+import { openedGroupId } from '../../analysis/cluster/tiles/has-tiles.ts';
 import { parseZoomLevel } from '../../lessons/adapters/zoom/zoom-level.ts';
 import type { Question } from '../../lessons/kit/question.ts';
 import type { LessonName } from '../../lessons/names.ts';
@@ -8,8 +8,8 @@ import { showScenarioDescription } from '../browser/scenario-description.ts';
 import type { GuideState } from '../questions/guide/guide-state.ts';
 import type { QuestionController } from '../questions/question-controller.ts';
 import type { RunPlayer } from '../run/run-player.ts';
-import type { RecordSelection } from '../stepping/record-selection.ts';
-import type { StepSelection } from '../stepping/step-selection.ts';
+import type { RecordSelection } from '../stepper/record-selection.ts';
+import type { StepSelection } from '../stepper/step-selection.ts';
 import type { AppStore } from '../store/app-store.ts';
 import { isSqlScreen } from '../store/navigation/screen.ts';
 import { applyLinkUi } from './link-ui.ts';

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { deriveClusterModel } from '../../analysis/cluster-model/cluster-model.ts';
-import type { Opened } from '../../analysis/cluster-model/options.ts';
-import { RunSource } from '../../analysis/cluster-model/run-source.testkit.ts';
-import { openGroup } from '../../analysis/cluster-model/tiles/has-tiles.ts';
+import { deriveClusterModel } from '../../analysis/cluster/cluster-model.ts';
+import type { Opened } from '../../analysis/cluster/options.ts';
+import { RunSource } from '../../analysis/cluster/run-source.testkit.ts';
+import { openGroup } from '../../analysis/cluster/tiles/has-tiles.ts';
 import { createSixCopiesRun } from '../../scenario/six-copies-run.ts';
 import { createTerabyteRun } from '../../scenario/terabyte-run.ts';
 import { createClusterRenderer } from '../scene/cluster/cluster-picture.ts';

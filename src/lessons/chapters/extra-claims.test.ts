@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { createMysqlTimeline } from '../../scenario/comparison/mirrored.ts';
+import { createMysqlTimeline } from '../../scenario/compare/mirrored.ts';
 import { createTimeline } from '../../scenario/open.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import { type Micros, START_POSITION } from '../../sim/engine/time.ts';

@@ -1,4 +1,4 @@
-import type { ClusterOptions } from '../../analysis/cluster-model/options.ts';
+import type { ClusterOptions } from '../../analysis/cluster/options.ts';
 import { GAP_FILLED } from '../captions/library/gossip.ts';
 import type { Chapter } from './model/step.ts';
 import { insertOrder, insertOrders } from './setup/lesson-acts.ts';

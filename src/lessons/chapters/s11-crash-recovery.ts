@@ -1,4 +1,4 @@
-import type { ClusterOptions } from '../../analysis/cluster-model/options.ts';
+import type { ClusterOptions } from '../../analysis/cluster/options.ts';
 import {
   BEGIN,
   NO_FAILURE_DETECTION,

@@ -1,4 +1,4 @@
-import type { ClusterOptions } from '../../analysis/cluster-model/options.ts';
+import type { ClusterOptions } from '../../analysis/cluster/options.ts';
 import type { MutationName } from '../../sim/aurora/settings/mutations.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { Chapter } from './model/step.ts';

@@ -6,7 +6,7 @@ import type {
   LogMarker,
   LogSpan,
   QuorumCount,
-} from '../../analysis/cluster-model/model.ts';
+} from '../../analysis/cluster/model.ts';
 import {
   type EditedLog,
   NODES,

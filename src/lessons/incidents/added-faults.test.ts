@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { OperationsRecord, RequestRecord } from '../../analysis/operations/record.ts';
+import type { OperationsRecord, RequestRecord } from '../../analysis/incidents/record.ts';
 import { itemOfRequest } from '../../sim/aurora/application/statements.ts';
 import { millis, seconds } from '../../sim/engine/time.ts';
 import { actAtSecond } from './incident-run.ts';

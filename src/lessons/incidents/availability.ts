@@ -1,7 +1,7 @@
 /** Assesses the incidents whose symptom is that requests fail or hang. */
 import { sum } from 'd3-array';
-import type { OperationsRecord, RequestRecord } from '../../analysis/operations/record.ts';
-import { experienceOf, outageOf } from '../../analysis/operations/requests.ts';
+import type { OperationsRecord, RequestRecord } from '../../analysis/incidents/record.ts';
+import { experienceOf, outageOf } from '../../analysis/incidents/requests.ts';
 import { MYSQL_ERROR } from '../../sim/aurora/application/mysql-errors.ts';
 import { mysqlErrorMessage } from '../../sim/aurora/application/mysql-messages.ts';
 import { type Micros, seconds } from '../../sim/engine/time.ts';

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { OperationsRecorder } from '../../analysis/operations/recorder.ts';
+import { OperationsRecorder } from '../../analysis/incidents/recorder.ts';
 import type { Intervention } from '../../sim/aurora/intervention.ts';
 import { APPLICATION_ID } from '../../sim/database/statements/connections.ts';
 import { seconds } from '../../sim/engine/time.ts';

@@ -4,7 +4,7 @@
  * of that data. `assess` decides it from what the simulation recorded.
  */
 
-import type { OperationsRecord } from '../../analysis/operations/record.ts';
+import type { OperationsRecord } from '../../analysis/incidents/record.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { Statement } from '../../sim/database/statements/statement.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { OperationsRecorder } from '../../analysis/operations/recorder.ts';
+import { OperationsRecorder } from '../../analysis/incidents/recorder.ts';
 import { parseLinkPayload, toLinkPayload } from '../../scenario/links/payload.ts';
 import type { Run } from '../../scenario/run.ts';
 import { seconds } from '../../sim/engine/time.ts';

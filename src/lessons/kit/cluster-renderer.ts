@@ -1,7 +1,7 @@
-import { deriveClusterModel } from '../../analysis/cluster-model/cluster-model.ts';
-import { createLogScale } from '../../analysis/cluster-model/log-scale.ts';
-import type { ClusterModel } from '../../analysis/cluster-model/model.ts';
-import type { ClusterOptions, ClusterSource } from '../../analysis/cluster-model/options.ts';
+import { deriveClusterModel } from '../../analysis/cluster/cluster-model.ts';
+import { createLogScale } from '../../analysis/cluster/log-scale.ts';
+import type { ClusterModel } from '../../analysis/cluster/model.ts';
+import type { ClusterOptions, ClusterSource } from '../../analysis/cluster/options.ts';
 import { createClusterRenderer } from '../../graphics/scene/cluster/cluster-picture.ts';
 import type { ClusterViewport } from '../../graphics/scene/cluster/display.ts';
 import { clusterViewportIn } from '../../graphics/scene/cluster/viewport.ts';

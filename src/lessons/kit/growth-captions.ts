@@ -1,6 +1,6 @@
 /** The captions of a growing volume, which the story and the first screen share. */
 import { range } from 'd3-array';
-import { type Growth, hasNoWriteWaited } from '../../analysis/cluster-model/volume/growth.ts';
+import { type Growth, hasNoWriteWaited } from '../../analysis/cluster/volume/growth.ts';
 import { CURRENT_VOLUME_LIMIT } from '../../sim/aurora/settings/volume-limits.ts';
 import type { ActionLine, Caption } from '../../text/caption.ts';
 import { formatCount, spellNumber } from '../../text/format.ts';

@@ -9,7 +9,7 @@
  * incidents as questions, so that one player runs them all.
  */
 
-import type { Opened } from '../../analysis/cluster-model/options.ts';
+import type { Opened } from '../../analysis/cluster/options.ts';
 import type { PageReadLifecycle } from '../../analysis/requests/read/page-read-lifecycle.ts';
 import type { WriteLifecycle } from '../../analysis/requests/write/write-lifecycle.ts';
 import type { MeasureText } from '../../graphics/scene/drawing/display-list.ts';

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it, vi } from 'vitest';
-import { validateExperimentQuery } from '../../analysis/experiments/validate-query.ts';
+import { validateExperimentQuery } from '../../analysis/lab/validate-query.ts';
 import { createPausedTestApp, createTestApp } from '../../app/app.testkit.ts';
 import { decodeLink } from '../../scenario/links/link.ts';
 import { findPresetRun, type PositionedRun } from '../../scenario/preset-run.ts';

@@ -1,4 +1,4 @@
-import { PAPER_LOAD_DEMO } from '../../scenario/comparison/paper-load.ts';
+import { PAPER_LOAD_DEMO } from '../../scenario/compare/paper-load.ts';
 import type { PaperClaim } from './paper-claim.ts';
 import { ONLINE_DDL_RUN, ZERO_DOWNTIME_PATCH_RUN } from './scripts.ts';
 

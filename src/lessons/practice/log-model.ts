@@ -7,7 +7,7 @@ import type {
   NodeModel,
   RecordMark,
   SegmentLane,
-} from '../../analysis/cluster-model/model.ts';
+} from '../../analysis/cluster/model.ts';
 import {
   type EditedLog,
   type EditedRecord,

@@ -1,6 +1,6 @@
 /** What the VDL and recovery problems share: the segments' logs, and their description. */
 import { ascending } from 'd3-array';
-import type { LogSpan } from '../../analysis/cluster-model/model.ts';
+import type { LogSpan } from '../../analysis/cluster/model.ts';
 import {
   type EditedLog,
   type LogAnswers,

@@ -1,7 +1,7 @@
 /** Asks for a row at a read point. The solution is the row that a lagging replica's query returns. */
-import { deriveClusterModel } from '../../analysis/cluster-model/cluster-model.ts';
-import type { PageImage, RecordListInterior } from '../../analysis/cluster-model/interior-model.ts';
-import type { ClusterModel } from '../../analysis/cluster-model/model.ts';
+import { deriveClusterModel } from '../../analysis/cluster/cluster-model.ts';
+import type { PageImage, RecordListInterior } from '../../analysis/cluster/interior-model.ts';
+import type { ClusterModel } from '../../analysis/cluster/model.ts';
 import type { Lsn, Row } from '../../sim/database/ids.ts';
 import { assert } from '../../sim/engine/assert.ts';
 import { segmentsOf } from './logs.ts';

@@ -5,8 +5,8 @@
  *
  * A published seed must keep its problem, so a script's acts and random draws can never change.
  */
-import type { ClusterModel } from '../../analysis/cluster-model/model.ts';
-import type { ClusterSource } from '../../analysis/cluster-model/options.ts';
+import type { ClusterModel } from '../../analysis/cluster/model.ts';
+import type { ClusterSource } from '../../analysis/cluster/options.ts';
 import type { EditedLog, Segment } from '../../analysis/edited-log/edited-log.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { Micros } from '../../sim/engine/time.ts';

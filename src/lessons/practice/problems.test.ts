@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto';
 import { range } from 'd3-array';
 import { describe, expect, it } from 'vitest';
-import { RunSource } from '../../analysis/cluster-model/run-source.testkit.ts';
+import { RunSource } from '../../analysis/cluster/run-source.testkit.ts';
 import { createProblemRenderer } from '../../graphics/scene/log/problem-renderer.ts';
 import { estimateTextWidth } from '../../graphics/scene/measure.testkit.ts';
 import { findIllegibleTexts, sceneItems, sceneTexts } from '../../graphics/scene/texts.testkit.ts';

@@ -1,6 +1,6 @@
 /** Asks what still works with some nodes down. The run tries a read, a write and a recovery in turn. */
-import { deriveClusterModel } from '../../analysis/cluster-model/cluster-model.ts';
-import type { ClusterOptions } from '../../analysis/cluster-model/options.ts';
+import { deriveClusterModel } from '../../analysis/cluster/cluster-model.ts';
+import type { ClusterOptions } from '../../analysis/cluster/options.ts';
 import { NODES } from '../../analysis/edited-log/edited-log.ts';
 import { millis } from '../../sim/engine/time.ts';
 import { formatList, spellCount } from '../../text/format.ts';

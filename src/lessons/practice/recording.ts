@@ -1,4 +1,4 @@
-import type { ClusterSource } from '../../analysis/cluster-model/options.ts';
+import type { ClusterSource } from '../../analysis/cluster/options.ts';
 import { createWorld } from '../../scenario/open.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';

@@ -1,5 +1,5 @@
 /** Asks which transactions survive a writer crash. The solution comes from the new writer's recovery. */
-import type { ClusterModel } from '../../analysis/cluster-model/model.ts';
+import type { ClusterModel } from '../../analysis/cluster/model.ts';
 import { computeAnswers } from '../../analysis/edited-log/answers.ts';
 import { NODES, type Segment } from '../../analysis/edited-log/edited-log.ts';
 import type { SegmentView } from '../../sim/aurora/view/view.ts';

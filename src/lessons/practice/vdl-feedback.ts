@@ -1,6 +1,6 @@
 /** Explains the SCL, VCL and VDL of a problem, and guesses how the reader arrived at another LSN. */
 
-import type { LogMarker } from '../../analysis/cluster-model/model.ts';
+import type { LogMarker } from '../../analysis/cluster/model.ts';
 import {
   type EditedRecord,
   NODES,

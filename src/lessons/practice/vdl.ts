@@ -1,5 +1,5 @@
 /** Asks for an SCL, the VCL or the VDL. The solution is the segment's or the writer's own value. */
-import type { ClusterModel, LogMarker } from '../../analysis/cluster-model/model.ts';
+import type { ClusterModel, LogMarker } from '../../analysis/cluster/model.ts';
 import { computeAnswers } from '../../analysis/edited-log/answers.ts';
 import { NODES } from '../../analysis/edited-log/edited-log.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';

@@ -4,9 +4,9 @@ import {
   ioComparisonCaveats,
   KEY_DIFFERENCE_TEXT,
   unfairMatchRemark,
-} from '../../scenario/comparison/caveats.ts';
-import { compareWithMysql, PUBLISHED_IO_RESULTS } from '../../scenario/comparison/compare.ts';
-import { findUnfairMatch } from '../../scenario/comparison/fair-faults.ts';
+} from '../../scenario/compare/caveats.ts';
+import { compareWithMysql, PUBLISHED_IO_RESULTS } from '../../scenario/compare/compare.ts';
+import { findUnfairMatch } from '../../scenario/compare/fair-faults.ts';
 import { runWithStallLink } from '../../scenario/links/stall-link.ts';
 import { ok } from '../../sim/engine/result.ts';
 import { loadScenarioInput } from './input.ts';

@@ -1,5 +1,5 @@
 import { sum } from 'd3-array';
-import type { Experiment } from '../../analysis/experiments/experiment.ts';
+import type { Experiment } from '../../analysis/lab/experiment.ts';
 import { describeClusterStatus } from '../../lessons/captions/cluster/cluster-status.ts';
 import {
   type FailedSeed,

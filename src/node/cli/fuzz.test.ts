@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { encodeFailureLink } from '../../analysis/experiments/broken-rule/failure-run.ts';
+import { encodeFailureLink } from '../../analysis/lab/broken-rule/failure-run.ts';
 import { decodeLink } from '../../scenario/links/link.ts';
 import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
 import { type FuzzTask, runFuzzBatch, shrinkFailedSeed } from '../../verify/fuzz/batch.ts';

@@ -1,5 +1,5 @@
-import { encodeFailureLink } from '../../analysis/experiments/broken-rule/failure-run.ts';
-import type { BatchRequest } from '../../analysis/experiments/experiment.ts';
+import { encodeFailureLink } from '../../analysis/lab/broken-rule/failure-run.ts';
+import type { BatchRequest } from '../../analysis/lab/experiment.ts';
 import { describeClusterStatus } from '../../lessons/captions/cluster/cluster-status.ts';
 import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
 import { err, ok } from '../../sim/engine/result.ts';

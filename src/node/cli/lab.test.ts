@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { runExperimentBatch } from '../../analysis/experiments/experiments.ts';
+import { runExperimentBatch } from '../../analysis/lab/experiments.ts';
 import { encodeLink } from '../../scenario/links/link.ts';
 import { DEFAULT_RUN } from '../../scenario/presets.ts';
 import { createTerabyteRun } from '../../scenario/terabyte-run.ts';

@@ -1,48 +1,48 @@
 import {
   BROKEN_RULE_CROSS_CHECK,
   buildCounterexampleReport,
-} from '../../analysis/experiments/broken-rule/counterexample-report.ts';
-import { FIND_VIOLATIONS_EXPERIMENT } from '../../analysis/experiments/broken-rule/find-violations.ts';
-import { mutationFromSettings } from '../../analysis/experiments/broken-rule/mutation-setting.ts';
-import { SHRINK_FAILURES_EXPERIMENT } from '../../analysis/experiments/broken-rule/shrink-failures.ts';
+} from '../../analysis/lab/broken-rule/counterexample-report.ts';
+import { FIND_VIOLATIONS_EXPERIMENT } from '../../analysis/lab/broken-rule/find-violations.ts';
+import { mutationFromSettings } from '../../analysis/lab/broken-rule/mutation-setting.ts';
+import { SHRINK_FAILURES_EXPERIMENT } from '../../analysis/lab/broken-rule/shrink-failures.ts';
 import type {
   SweepExperiment,
   SweepMeasurements,
-} from '../../analysis/experiments/curves/sweep.ts';
-import type { Experiment } from '../../analysis/experiments/experiment.ts';
+} from '../../analysis/lab/curves/sweep.ts';
+import type { Experiment } from '../../analysis/lab/experiment.ts';
 import {
   type ExperimentQuery,
   formatExperimentQuery,
   parseExperimentQuery,
-} from '../../analysis/experiments/experiment-query.ts';
+} from '../../analysis/lab/experiment-query.ts';
 import {
   type ExperimentState,
   runExperiment,
-} from '../../analysis/experiments/experiment-runner.ts';
-import { crossCheckLossRates } from '../../analysis/experiments/quorum/quorum-check.ts';
+} from '../../analysis/lab/experiment-runner.ts';
+import { crossCheckLossRates } from '../../analysis/lab/quorum/quorum-check.ts';
 import {
   QUORUM_EXPERIMENT,
   type QuorumSamples,
-} from '../../analysis/experiments/quorum/quorum-experiment.ts';
-import { buildQuorumReport } from '../../analysis/experiments/quorum/quorum-report.ts';
+} from '../../analysis/lab/quorum/quorum-experiment.ts';
+import { buildQuorumReport } from '../../analysis/lab/quorum/quorum-report.ts';
 import {
   failureTimesFromParams,
   parseQuorumParams,
-} from '../../analysis/experiments/quorum/quorum-settings.ts';
-import { RECOVERY_EXPERIMENT } from '../../analysis/experiments/recovery/recovery-experiment.ts';
-import { listMysqlCaveats } from '../../analysis/experiments/rules/mysql-caveats.ts';
+} from '../../analysis/lab/quorum/quorum-settings.ts';
+import { RECOVERY_EXPERIMENT } from '../../analysis/lab/recovery/recovery-experiment.ts';
+import { listMysqlCaveats } from '../../analysis/lab/rules/mysql-caveats.ts';
 import {
   crossCheckAvailability,
   estimateAvailabilityByRule,
-} from '../../analysis/experiments/rules/rules-check.ts';
+} from '../../analysis/lab/rules/rules-check.ts';
 import {
   QUORUM_RULES_EXPERIMENT,
   type ResultsByRule,
-} from '../../analysis/experiments/rules/rules-experiment.ts';
-import { buildRulesReport } from '../../analysis/experiments/rules/rules-report.ts';
-import { parseRulesParams } from '../../analysis/experiments/rules/rules-settings.ts';
-import { THROUGHPUT_EXPERIMENT } from '../../analysis/experiments/throughput/throughput-experiment.ts';
-import { validateExperimentQuery } from '../../analysis/experiments/validate-query.ts';
+} from '../../analysis/lab/rules/rules-experiment.ts';
+import { buildRulesReport } from '../../analysis/lab/rules/rules-report.ts';
+import { parseRulesParams } from '../../analysis/lab/rules/rules-settings.ts';
+import { THROUGHPUT_EXPERIMENT } from '../../analysis/lab/throughput/throughput-experiment.ts';
+import { validateExperimentQuery } from '../../analysis/lab/validate-query.ts';
 import { encodeLink, isPartialLink } from '../../scenario/links/link.ts';
 import { StalledRunError } from '../../scenario/links/stall-link.ts';
 import { findPresetRun } from '../../scenario/preset-run.ts';

@@ -1,11 +1,11 @@
 import { spawnSync } from 'node:child_process';
 import { describe, expect, it } from 'vitest';
-import { FIND_VIOLATIONS_EXPERIMENT } from '../../analysis/experiments/broken-rule/find-violations.ts';
-import type { WorkerThread } from '../../analysis/experiments/experiment.ts';
-import { runExperiment } from '../../analysis/experiments/experiment-runner.ts';
-import { runExperimentBatch } from '../../analysis/experiments/experiments.ts';
-import { QUORUM_RULES_EXPERIMENT } from '../../analysis/experiments/rules/rules-experiment.ts';
-import { parseRulesParams } from '../../analysis/experiments/rules/rules-settings.ts';
+import { FIND_VIOLATIONS_EXPERIMENT } from '../../analysis/lab/broken-rule/find-violations.ts';
+import type { WorkerThread } from '../../analysis/lab/experiment.ts';
+import { runExperiment } from '../../analysis/lab/experiment-runner.ts';
+import { runExperimentBatch } from '../../analysis/lab/experiments.ts';
+import { QUORUM_RULES_EXPERIMENT } from '../../analysis/lab/rules/rules-experiment.ts';
+import { parseRulesParams } from '../../analysis/lab/rules/rules-settings.ts';
 import { decodeLink, encodeLink } from '../../scenario/links/link.ts';
 import { DEFAULT_RUN } from '../../scenario/presets.ts';
 import type { Run } from '../../scenario/run.ts';

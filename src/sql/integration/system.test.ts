@@ -1,8 +1,8 @@
 import * as v from 'valibot';
 import { assert, describe, expect, it } from 'vitest';
-import { AvailabilityHistory } from '../../analysis/health/availability-history.ts';
+import { AvailabilityHistory } from '../../analysis/healing/availability-history.ts';
 import { describeClusterStatus } from '../../lessons/captions/cluster/cluster-status.ts';
-import { toMysqlAct } from '../../scenario/comparison/counterpart.ts';
+import { toMysqlAct } from '../../scenario/compare/counterpart.ts';
 import { statementSchema } from '../../scenario/statements/statement-schema.ts';
 import type { TestCluster } from '../../sim/aurora/integration/test-cluster.testkit.ts';
 import { testConfig } from '../../sim/aurora/integration/test-cluster.testkit.ts';

@@ -1,7 +1,7 @@
 /** The writer crashes just after a commit, and the user's session then writes on the new writer. */
 
 import { expect, it } from 'vitest';
-import { RunSource } from '../../analysis/cluster-model/run-source.testkit.ts';
+import { RunSource } from '../../analysis/cluster/run-source.testkit.ts';
 import { describeAnnulledLsns } from '../../analysis/wording/recovery-lsns.ts';
 import { statusAnnouncement } from '../../app/feeds/announcer.ts';
 import { describeClusterStatus } from '../../lessons/captions/cluster/cluster-status.ts';
@@ -12,7 +12,7 @@ import { FIRST_CONSOLE_SESSION } from '../../sim/database/statements/connections
 import { endOfInstant, millis } from '../../sim/engine/time.ts';
 import { openFirstScreen } from '../sandbox/stepping.testkit.ts';
 import { durableLsnFact, volumeDetailFacts } from '../workbench/inspector/facts/volume-facts.ts';
-import { drawWorkbench } from '../workbench/stage/workbench-picture.testkit.ts';
+import { drawWorkbench } from '../workbench/views/cluster/workbench-picture.testkit.ts';
 
 const RUN = createSixCopiesRun();
 const { workload } = RUN.scenario.config;

@@ -13,7 +13,7 @@ import { parseScenarioFile } from '../../scenario/files/file.ts';
 import { endOfInstant, millis } from '../../sim/engine/time.ts';
 import { statusGroupId } from '../../status/cluster/status-group.ts';
 import { SandboxPresenter } from '../sandbox/sandbox-presenter.ts';
-import { sandboxHeadline } from '../share/tour/moment-headline.ts';
+import { sandboxHeadline } from '../share/tours/moment-headline.ts';
 
 /** Half of PG 0 misses LSN 1004, and every later record goes to PG 1. */
 const FILE = {

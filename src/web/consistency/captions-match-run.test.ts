@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { createTestApp } from '../../app/app.testkit.ts';
 import { openScenario } from '../../app/browser/open-scenario.ts';
-import { FrameReader, NO_CHOICES } from '../../app/frames/frame-reader.ts';
+import { FrameReader, NO_CHOICES } from '../../app/cluster/frame-reader.ts';
 import { DEMONSTRATIONS } from '../../scenario/demonstrations/demonstrations.ts';
 import { endOfInstant, seconds } from '../../sim/engine/time.ts';
 import { lastWrittenGroupId } from '../../status/components/groups.ts';

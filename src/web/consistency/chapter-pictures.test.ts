@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { createTestApp } from '../../app/app.testkit.ts';
-import { FrameReader, NO_CHOICES } from '../../app/frames/frame-reader.ts';
+import { FrameReader, NO_CHOICES } from '../../app/cluster/frame-reader.ts';
 import { CHAPTERS } from '../../lessons/chapters/chapters.ts';
 import { simulateChapter } from '../../lessons/chapters/model/simulate-chapter.ts';
 import { findPresetRun } from '../../scenario/preset-run.ts';

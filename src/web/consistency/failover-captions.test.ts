@@ -1,5 +1,5 @@
 import { assert, expect, it } from 'vitest';
-import { deriveClusterModel } from '../../analysis/cluster-model/cluster-model.ts';
+import { deriveClusterModel } from '../../analysis/cluster/cluster-model.ts';
 import { describeClusterStatus } from '../../lessons/captions/cluster/cluster-status.ts';
 import { SIX_COPIES_PRESET } from '../../scenario/six-copies.ts';
 import {

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { createPausedTestApp } from '../../app/app.testkit.ts';
 import { PUZZLES } from '../../lessons/puzzles/puzzles.ts';
 import { endOfInstant, millis } from '../../sim/engine/time.ts';
-import { sandboxHeadline } from '../share/tour/moment-headline.ts';
+import { sandboxHeadline } from '../share/tours/moment-headline.ts';
 
 async function openFirstPuzzle(killed: readonly string[]) {
   const { app, frames } = await createPausedTestApp();

@@ -5,7 +5,7 @@ import {
   type TimedActs,
 } from '../../analysis/account/clients/record-clients.testkit.ts';
 import { computeAccount } from '../../analysis/account/compute-account.ts';
-import { measureAuroraOutcome } from '../../analysis/experiments/rules/aurora-outcome.ts';
+import { measureAuroraOutcome } from '../../analysis/lab/rules/aurora-outcome.ts';
 import {
   ORDER_IDS,
   readOrderAct,

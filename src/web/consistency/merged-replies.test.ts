@@ -1,8 +1,8 @@
 /** Recovery can keep more than the highest SCL that the lessons teach. Every view must say so when it does. */
 
 import { describe, expect, it } from 'vitest';
-import { deriveClusterModel } from '../../analysis/cluster-model/cluster-model.ts';
-import { RunSource } from '../../analysis/cluster-model/run-source.testkit.ts';
+import { deriveClusterModel } from '../../analysis/cluster/cluster-model.ts';
+import { RunSource } from '../../analysis/cluster/run-source.testkit.ts';
 import { copiesOf } from '../../analysis/log/source.testkit.ts';
 import { openTestQuestion } from '../../app/questions/question-controller.testkit.ts';
 import { renderLogPicture } from '../../graphics/scene/log/log-picture.ts';

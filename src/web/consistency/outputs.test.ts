@@ -27,8 +27,8 @@ import {
   type PageSubject,
   readSavedPage,
 } from '../share/outputs/saved-screen.ts';
-import { findMomentHeadline } from '../share/tour/moment-headline.ts';
-import { captureMoment } from '../share/tour/moments.ts';
+import { findMomentHeadline } from '../share/tours/moment-headline.ts';
+import { captureMoment } from '../share/tours/moments.ts';
 import { createOffscreenPlayer } from '../share/video/offscreen-player.ts';
 import { currentVideoSteps, currentViewOptions } from '../share/video/screen-video.ts';
 import { VIDEO_SIZES } from '../share/video/video-options.ts';

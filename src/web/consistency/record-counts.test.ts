@@ -1,7 +1,7 @@
 /** Checks the record counts that screens derive from LSNs against the records in the run's events. */
 import { describe, expect, it } from 'vitest';
-import { deriveOutside } from '../../analysis/cluster-model/outside.ts';
-import { RunSource } from '../../analysis/cluster-model/run-source.testkit.ts';
+import { deriveOutside } from '../../analysis/cluster/outside.ts';
+import { RunSource } from '../../analysis/cluster/run-source.testkit.ts';
 import { createHomeRun } from '../../scenario/home-run.ts';
 import { countRecordsNotBackedUp } from '../../status/cluster/repair.ts';
 import { serviceDetails } from '../workbench/inspector/facts/service-details.ts';

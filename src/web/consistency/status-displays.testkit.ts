@@ -1,5 +1,5 @@
-import { RunSource } from '../../analysis/cluster-model/run-source.testkit.ts';
-import { deriveWorkbenchModel } from '../../analysis/cluster-model/workbench-model.ts';
+import { RunSource } from '../../analysis/cluster/run-source.testkit.ts';
+import { deriveWorkbenchModel } from '../../analysis/cluster/workbench-model.ts';
 import { statusAnnouncement } from '../../app/feeds/announcer.ts';
 import { downComponentNames } from '../../app/selectors/cluster-text.ts';
 import { findSegment } from '../../app/selectors/segments.ts';
@@ -17,8 +17,8 @@ import { pictureOf } from '../sandbox/picture.testkit.ts';
 import { sandboxCaption } from '../sandbox/sandbox-caption.ts';
 import { downNodeNames } from '../share/link-description.ts';
 import { entityDetails } from '../workbench/inspector/facts/entity-details.ts';
-import { entityAccessibleName } from '../workbench/stage/accessible-names.ts';
-import { clusterTableRows } from '../workbench/views/cluster-rows.ts';
+import { entityAccessibleName } from '../workbench/views/cluster/accessible-names.ts';
+import { clusterTableRows } from '../workbench/views/cluster/cluster-rows.ts';
 
 /** No case loses messages, so they can share a network. */
 const NETWORK = createWorld(createSixCopiesRun()).network;

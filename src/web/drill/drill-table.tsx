@@ -1,9 +1,9 @@
 // biome-ignore-all lint/a11y: Safari drops a table's implicit roles if CSS changes its `display`.
 import { TriangleAlert } from 'lucide-react';
 import type { CSSProperties } from 'react';
-import type { DrillResult } from '../../analysis/operations/drill/drill-runner.ts';
-import type { Drill } from '../../analysis/operations/drill/drills.ts';
-import { encodeDrillLink, packAssumedFacts } from '../../analysis/operations/drill/links.ts';
+import type { DrillResult } from '../../analysis/drill/drill-runner.ts';
+import type { Drill } from '../../analysis/drill/drills.ts';
+import { encodeDrillLink, packAssumedFacts } from '../../analysis/drill/links.ts';
 import { formatCount, formatList } from '../../text/format.ts';
 import { Icon } from '../screen/icon.tsx';
 import { Name } from './elements.tsx';

@@ -3,14 +3,14 @@
 import { Lock, TriangleAlert } from 'lucide-react';
 import { useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
-import { type ImportedCluster, qualifiedName } from '../../analysis/operations/drill/cluster.ts';
+import { type ImportedCluster, qualifiedName } from '../../analysis/drill/cluster.ts';
 import {
   DESCRIBE_CLUSTERS,
   DESCRIBE_INSTANCES,
-} from '../../analysis/operations/drill/describe-commands.ts';
-import { importClusters } from '../../analysis/operations/drill/import/import-clusters.ts';
-import { readAwsOutput } from '../../analysis/operations/drill/import/read-output.ts';
-import { SAMPLE_OUTPUTS } from '../../analysis/operations/drill/samples.ts';
+} from '../../analysis/drill/describe-commands.ts';
+import { importClusters } from '../../analysis/drill/import/import-clusters.ts';
+import { readAwsOutput } from '../../analysis/drill/import/read-output.ts';
+import { SAMPLE_OUTPUTS } from '../../analysis/drill/samples.ts';
 import { formatCount } from '../../text/format.ts';
 import { LargeButton } from '../incidents/operations-frame.tsx';
 import { Icon } from '../screen/icon.tsx';

@@ -3,20 +3,20 @@
  * and return. It contains the user's identifiers, so it stays out of the app's store and is never saved.
  */
 import { createStore } from 'zustand/vanilla';
-import { type ImportedCluster, qualifiedName } from '../../analysis/operations/drill/cluster.ts';
-import type { SkippedDatabase } from '../../analysis/operations/drill/import/import-clusters.ts';
-import type { Inventory } from '../../analysis/operations/drill/import/inventory.ts';
+import { type ImportedCluster, qualifiedName } from '../../analysis/drill/cluster.ts';
+import type { SkippedDatabase } from '../../analysis/drill/import/import-clusters.ts';
+import type { Inventory } from '../../analysis/drill/import/inventory.ts';
 import {
   readAwsOutput,
   TOO_LARGE_MESSAGE,
-} from '../../analysis/operations/drill/import/read-output.ts';
+} from '../../analysis/drill/import/read-output.ts';
 import {
   addOutputs,
   importReceived,
   NO_OUTPUTS,
   type OutputKind,
   type ReceivedOutputs,
-} from '../../analysis/operations/drill/import/received-outputs.ts';
+} from '../../analysis/drill/import/received-outputs.ts';
 import type { AppServices } from '../../app/app.ts';
 import type { AppStore } from '../../app/store/app-store.ts';
 import { MAX_FILE_BYTES } from '../../scenario/files/file-size.ts';

@@ -1,10 +1,10 @@
 /** The text of a report. Its sentences contain no identifiers, because exports repeat the headline. */
 
-import { compareCandidates, listInstances } from '../../analysis/operations/drill/capacity.ts';
-import { type ImportedCluster, instanceIdAt } from '../../analysis/operations/drill/cluster.ts';
-import type { DrillResult } from '../../analysis/operations/drill/drill-runner.ts';
-import { neutralizeControlCharacters } from '../../analysis/operations/drill/fix-commands.ts';
-import { summarizeUndecided } from '../../analysis/operations/drill/undecided.ts';
+import { compareCandidates, listInstances } from '../../analysis/drill/capacity.ts';
+import { type ImportedCluster, instanceIdAt } from '../../analysis/drill/cluster.ts';
+import type { DrillResult } from '../../analysis/drill/drill-runner.ts';
+import { neutralizeControlCharacters } from '../../analysis/drill/fix-commands.ts';
+import { summarizeUndecided } from '../../analysis/drill/undecided.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import { formatCount, formatList } from '../../text/format.ts';
 import type { Report } from './report.ts';

@@ -1,9 +1,9 @@
 import { Lock } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
-import { instanceIdAt, qualifiedName } from '../../analysis/operations/drill/cluster.ts';
-import { DRILL_TIMING_NOTE } from '../../analysis/operations/drill/drills.ts';
-import { describeTiming } from '../../analysis/operations/drill/fix-commands.ts';
-import { summarizeUndecided } from '../../analysis/operations/drill/undecided.ts';
+import { instanceIdAt, qualifiedName } from '../../analysis/drill/cluster.ts';
+import { DRILL_TIMING_NOTE } from '../../analysis/drill/drills.ts';
+import { describeTiming } from '../../analysis/drill/fix-commands.ts';
+import { summarizeUndecided } from '../../analysis/drill/undecided.ts';
 import { nextTask } from '../../app/clock/next-task.ts';
 import { TimeSlice } from '../../app/clock/sliced-task.ts';
 import { formatList } from '../../text/format.ts';

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import type { ImportedCluster } from '../../analysis/operations/drill/cluster.ts';
+import type { ImportedCluster } from '../../analysis/drill/cluster.ts';
 import {
   describeCluster,
   importOne,
-} from '../../analysis/operations/drill/import/import.testkit.ts';
+} from '../../analysis/drill/import/import.testkit.ts';
 import { sliderStepsFromLink } from '../../app/url/link-ui.ts';
 import { decodeLink } from '../../scenario/links/link.ts';
 import { Report, ReportList } from './report.ts';

@@ -1,22 +1,22 @@
-import type { ImportedCluster, Topology } from '../../analysis/operations/drill/cluster.ts';
-import { DrillRunner } from '../../analysis/operations/drill/drill-runner.ts';
+import type { ImportedCluster, Topology } from '../../analysis/drill/cluster.ts';
+import { DrillRunner } from '../../analysis/drill/drill-runner.ts';
 import {
   createClusterRun,
   type Drill,
   listDrills,
-} from '../../analysis/operations/drill/drills.ts';
+} from '../../analysis/drill/drills.ts';
 import {
   applyFix,
   type Finding,
   type FindingFix,
   listFindings,
-} from '../../analysis/operations/drill/findings.ts';
+} from '../../analysis/drill/findings.ts';
 import {
   clusterFromLink,
   encodeReportLink,
   packAssumedFacts,
-} from '../../analysis/operations/drill/links.ts';
-import { listUndecided, type UndecidedCheck } from '../../analysis/operations/drill/undecided.ts';
+} from '../../analysis/drill/links.ts';
+import { listUndecided, type UndecidedCheck } from '../../analysis/drill/undecided.ts';
 import { EVENTS_PER_CLOCK_CHECK, type TimeSlice } from '../../app/clock/sliced-task.ts';
 import { deepEqual } from '../../scenario/json-values.ts';
 

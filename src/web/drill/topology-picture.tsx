@@ -1,17 +1,17 @@
 import { useLayoutEffect, useMemo, useRef } from 'react';
-import { compareCandidates, listInstances } from '../../analysis/operations/drill/capacity.ts';
-import type { ImportedCluster } from '../../analysis/operations/drill/cluster.ts';
-import { createClusterRun } from '../../analysis/operations/drill/drills.ts';
-import { listFindings } from '../../analysis/operations/drill/findings.ts';
+import { compareCandidates, listInstances } from '../../analysis/drill/capacity.ts';
+import type { ImportedCluster } from '../../analysis/drill/cluster.ts';
+import { createClusterRun } from '../../analysis/drill/drills.ts';
+import { listFindings } from '../../analysis/drill/findings.ts';
 import {
   type DeploymentOptions,
   layoutDeployment,
-} from '../../graphics/scene/deployment/deployment-layout.ts';
+} from '../../graphics/scene/incidents/deployment-layout.ts';
 import {
   describeDeployment,
   drawDeployment,
-} from '../../graphics/scene/deployment/deployment-picture.ts';
-import { FONTS } from '../../graphics/scene/deployment/fonts.ts';
+} from '../../graphics/scene/incidents/deployment-picture.ts';
+import { FONTS } from '../../graphics/scene/incidents/fonts.ts';
 import { Pen } from '../../graphics/scene/drawing/pen.ts';
 import type { HitTarget, Picture, Viewport } from '../../graphics/scene/drawing/picture.ts';
 import { describedScene } from '../../graphics/scene/drawing/picture.ts';

@@ -9,7 +9,7 @@
  * `EmbedNotifier` emits events. See docs/embedding.md.
  */
 
-import { hasTiles } from '../../analysis/cluster-model/tiles/has-tiles.ts';
+import { hasTiles } from '../../analysis/cluster/tiles/has-tiles.ts';
 import { browserFrameScheduler } from '../../app/browser/browser.ts';
 import { openWithWarning } from '../../app/browser/large-run-warning.ts';
 import { createPlayer, type PlayerHandle } from '../../app/player/create-player.ts';

@@ -2,9 +2,9 @@
 
 import { Search } from 'lucide-react';
 import { memo, useState } from 'react';
-import type { OperationsRecord } from '../../analysis/operations/record.ts';
+import type { OperationsRecord } from '../../analysis/incidents/record.ts';
 import { EVIDENCE_TIMEOUT_SECONDS, runEvidenceQuery } from '../../app/questions/evidence-query.ts';
-import { describeMetricPlot, drawMetricPlot } from '../../graphics/scene/deployment/metric-plot.ts';
+import { describeMetricPlot, drawMetricPlot } from '../../graphics/scene/incidents/metric-plot.ts';
 import {
   connectionRows,
   errorRows,

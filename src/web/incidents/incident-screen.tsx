@@ -1,6 +1,6 @@
 import { type KeyboardEvent, useLayoutEffect, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
-import { encodeReportLink } from '../../analysis/operations/drill/links.ts';
+import { encodeReportLink } from '../../analysis/drill/links.ts';
 import type { IncidentControls } from '../../app/questions/incident-controls.ts';
 import { questionFragment } from '../../app/store/navigation/question-fragment.ts';
 import { isResolvedByUser } from '../../lessons/adapters/incident/attempts.ts';

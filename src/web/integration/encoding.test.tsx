@@ -1,7 +1,7 @@
 import { File } from 'node:buffer';
 import { fireEvent } from '@testing-library/react';
 import { expect, it } from 'vitest';
-import { SAMPLE_OUTPUTS } from '../../analysis/operations/drill/samples.ts';
+import { SAMPLE_OUTPUTS } from '../../analysis/drill/samples.ts';
 import { inbox } from '../drill/inbox.ts';
 import { openFiles } from '../testing/files.testkit.ts';
 import { pageText } from '../testing/lessons.testkit.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { describeCluster } from '../../analysis/operations/drill/import/import.testkit.ts';
+import { describeCluster } from '../../analysis/drill/import/import.testkit.ts';
 import { openFiles } from '../testing/files.testkit.ts';
 import {
   activate,

@@ -1,4 +1,4 @@
-import type { ExperimentState } from '../../analysis/experiments/experiment-runner.ts';
+import type { ExperimentState } from '../../analysis/lab/experiment-runner.ts';
 import { formatCount, formatNumber } from '../../text/format.ts';
 
 interface ExperimentProgressProps {

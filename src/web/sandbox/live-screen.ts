@@ -1,7 +1,7 @@
 /** What the sandbox shows while the user is not stepping. */
 
-import type { ClusterOptions } from '../../analysis/cluster-model/options.ts';
-import { hasTiles } from '../../analysis/cluster-model/tiles/has-tiles.ts';
+import type { ClusterOptions } from '../../analysis/cluster/options.ts';
+import { hasTiles } from '../../analysis/cluster/tiles/has-tiles.ts';
 import type { RunPlayer } from '../../app/run/run-player.ts';
 import { currentWorkload } from '../../app/run/workload.ts';
 import { states } from '../../lessons/captions/cluster/facts.ts';

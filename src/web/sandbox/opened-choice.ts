@@ -1,4 +1,4 @@
-import type { Opened } from '../../analysis/cluster-model/options.ts';
+import type { Opened } from '../../analysis/cluster/options.ts';
 import { formatOpened } from '../../app/store/opened-text.ts';
 import type { LinkUiSettings } from '../../scenario/links/payload.ts';
 

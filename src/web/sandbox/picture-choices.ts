@@ -2,7 +2,7 @@ import {
   hasTiles,
   openedGroupId,
   openGroup,
-} from '../../analysis/cluster-model/tiles/has-tiles.ts';
+} from '../../analysis/cluster/tiles/has-tiles.ts';
 import type { PlayerHandle } from '../../app/player/create-player.ts';
 import type { EntityRef } from '../../app/store/app-store.ts';
 import type { ClusterTarget } from '../../graphics/scene/cluster/display.ts';

@@ -1,5 +1,5 @@
-import { deriveClusterModel } from '../../analysis/cluster-model/cluster-model.ts';
-import type { ClusterSource } from '../../analysis/cluster-model/options.ts';
+import { deriveClusterModel } from '../../analysis/cluster/cluster-model.ts';
+import type { ClusterSource } from '../../analysis/cluster/options.ts';
 import { clusterViewportIn } from '../../graphics/scene/cluster/viewport.ts';
 import { canvasInWindow } from '../../graphics/scene/lesson-diagrams/window.testkit.ts';
 import { estimateTextWidth } from '../../graphics/scene/measure.testkit.ts';

@@ -1,4 +1,4 @@
-import { openedGroupId } from '../../analysis/cluster-model/tiles/has-tiles.ts';
+import { openedGroupId } from '../../analysis/cluster/tiles/has-tiles.ts';
 import type { PlayerHandle } from '../../app/player/create-player.ts';
 import { undoLastAction } from '../../app/run/undo-last-action.ts';
 import { whyActIsNoOp } from '../../scenario/acts/preconditions.ts';

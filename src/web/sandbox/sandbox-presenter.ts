@@ -3,9 +3,9 @@
  * can drive the page without a browser.
  */
 
-import { createLogScale } from '../../analysis/cluster-model/log-scale.ts';
-import { deriveOutside } from '../../analysis/cluster-model/outside.ts';
-import { hasTiles, openedGroupId } from '../../analysis/cluster-model/tiles/has-tiles.ts';
+import { createLogScale } from '../../analysis/cluster/log-scale.ts';
+import { deriveOutside } from '../../analysis/cluster/outside.ts';
+import { hasTiles, openedGroupId } from '../../analysis/cluster/tiles/has-tiles.ts';
 import { REFRESH_PERIOD_MS } from '../../app/clock/refresh-period.ts';
 import type { PlayerHandle } from '../../app/player/create-player.ts';
 import { describeEngineFault } from '../../app/player/engine-fault-text.ts';

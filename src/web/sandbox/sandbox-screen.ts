@@ -1,6 +1,6 @@
-import type { ClusterModel } from '../../analysis/cluster-model/model.ts';
-import type { ClusterOptions, ClusterSource } from '../../analysis/cluster-model/options.ts';
-import type { StepAction, StepPlace } from '../../app/stepping/step-place.ts';
+import type { ClusterModel } from '../../analysis/cluster/model.ts';
+import type { ClusterOptions, ClusterSource } from '../../analysis/cluster/options.ts';
+import type { StepAction, StepPlace } from '../../app/stepper/step-place.ts';
 import type { StoryPlace } from '../../lessons/course/story-place.ts';
 import { hasManyNodes, isDownOrDestroyed } from '../../status/components/nodes.ts';
 import type { CaptionLink } from './caption-box.ts';

@@ -1,6 +1,6 @@
-import type { ClusterOptions, ClusterSource } from '../../analysis/cluster-model/options.ts';
-import { hasTiles } from '../../analysis/cluster-model/tiles/has-tiles.ts';
-import { type HealingHistory, readHealingHistory } from '../../analysis/health/healing-history.ts';
+import type { ClusterOptions, ClusterSource } from '../../analysis/cluster/options.ts';
+import { hasTiles } from '../../analysis/cluster/tiles/has-tiles.ts';
+import { type HealingHistory, readHealingHistory } from '../../analysis/healing/healing-history.ts';
 import { currentRepairSettings } from '../../app/run/repair-settings.ts';
 import type { RunPlayer } from '../../app/run/run-player.ts';
 import { diagnosePlayer } from '../../app/selectors/diagnosis.ts';

@@ -4,7 +4,7 @@ import { toTour } from '../../app/tours/tour-draft.ts';
 import { Button } from '../kit/button.tsx';
 import { useAppState, usePage } from '../kit/hooks/page.ts';
 import styles from './share.module.css';
-import type { SharedTour } from './tour/share-subject.tsx';
+import type { SharedTour } from './tours/share-subject.tsx';
 
 /** Presents the shared tour, or else the screen. */
 export function PresentButton({ shared }: { readonly shared: SharedTour | undefined }) {

@@ -21,7 +21,7 @@ import { describeReach } from './local-link-notice.tsx';
 import { embedLinks } from './outputs/embed-links.ts';
 import styles from './share.module.css';
 import { LinkTooLargeNotice, type ShareLinkTabProps } from './share-link.tsx';
-import type { SharedTour } from './tour/share-subject.tsx';
+import type { SharedTour } from './tours/share-subject.tsx';
 import { LinkUserData, TourUserData } from './user-data.tsx';
 
 const SHOW_OPTIONS: readonly (readonly [EmbedCodeOptions['show'], string])[] = [

@@ -11,7 +11,7 @@ import { defaultLinkStart, describeLink, type LinkStart } from './link-descripti
 import { type LinkExtras, LinkOptions } from './link-options.tsx';
 import { downloadRunFile } from './run-file.ts';
 import styles from './share.module.css';
-import { downloadTour, type SharedTour } from './tour/share-subject.tsx';
+import { downloadTour, type SharedTour } from './tours/share-subject.tsx';
 import { LinkUserData, RunUserData, TourUserData } from './user-data.tsx';
 
 function buildLink(

@@ -25,10 +25,10 @@ import { ShareEmbedTab } from './share-embed.tsx';
 import { ShareLinkTab, type ShareLinkTabProps } from './share-link.tsx';
 import { ShareWebPageTab } from './share-page.tsx';
 import { SharePictureTab } from './share-picture.tsx';
-import { AnswersLink } from './tour/answers-link.tsx';
-import { CopyQuestion } from './tour/copy-question.tsx';
-import { SubjectChoice, useShareSubject } from './tour/share-subject.tsx';
-import { TourEditor } from './tour/tour-editor.tsx';
+import { AnswersLink } from './tours/answers-link.tsx';
+import { CopyQuestion } from './tours/copy-question.tsx';
+import { SubjectChoice, useShareSubject } from './tours/share-subject.tsx';
+import { TourEditor } from './tours/tour-editor.tsx';
 
 interface FormatTab {
   readonly id: Output;

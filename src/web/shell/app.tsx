@@ -8,7 +8,7 @@ import { LiveRegions } from '../notices/live-regions.tsx';
 import { Toasts } from '../notices/toasts.tsx';
 import { ActiveDialog } from '../workbench/dialogs/dialogs.tsx';
 import { ScenarioDescription } from '../workbench/header/scenario-description.tsx';
-import { ActionMenu } from '../workbench/stage/action-menu-loader.tsx';
+import { ActionMenu } from '../workbench/views/cluster/action-menu-loader.tsx';
 import { CourseLayer } from './course-layer.tsx';
 import { ActiveScreen } from './screens.tsx';
 

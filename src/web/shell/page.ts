@@ -1,4 +1,4 @@
-import { hasTiles } from '../../analysis/cluster-model/tiles/has-tiles.ts';
+import { hasTiles } from '../../analysis/cluster/tiles/has-tiles.ts';
 import type { AppServices } from '../../app/app.ts';
 import { NEW_BRANCH_NOTICE, performActWithToast } from '../../app/commands/acts.ts';
 import type { AppState } from '../../app/store/app-store.ts';

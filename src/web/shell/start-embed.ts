@@ -6,7 +6,7 @@
 import { type AppServices, createApp, type Platform } from '../../app/app.ts';
 import { browserFrameScheduler } from '../../app/browser/browser.ts';
 import { APP_VERSION } from '../../app/console/version.ts';
-import { browserReplayWorker } from '../../app/experiments/threads.ts';
+import { browserReplayWorker } from '../../app/lab/threads.ts';
 import { questionFragment } from '../../app/store/navigation/question-fragment.ts';
 import { screenNamed } from '../../app/store/navigation/screen.ts';
 import { browserUrl } from '../../app/url/browser-url.ts';

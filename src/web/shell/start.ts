@@ -11,7 +11,7 @@ import {
   prefersReducedMotion,
 } from '../../app/browser/browser.ts';
 import { APP_VERSION } from '../../app/console/version.ts';
-import { browserReplayWorker } from '../../app/experiments/threads.ts';
+import { browserReplayWorker } from '../../app/lab/threads.ts';
 import { createPlayer, type PlayerHandle } from '../../app/player/create-player.ts';
 import { screenNamed } from '../../app/store/navigation/screen.ts';
 import type { UserSettings } from '../../app/store/storage.ts';

@@ -7,4 +7,4 @@ import '../standalone/standalone.css';
 
 if ('document' in globalThis)
   void import('./open-saved-page.ts').then(({ openSavedPage }) => openSavedPage());
-else void import('../../app/experiments/worker.ts');
+else void import('../../app/lab/worker.ts');

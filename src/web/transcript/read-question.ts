@@ -4,7 +4,7 @@ import { createPlayer } from '../../app/player/create-player.ts';
 import { actionOf, type GuideStep } from '../../app/questions/guide/guide-step.ts';
 import { QuestionController } from '../../app/questions/question-controller.ts';
 import { EMPTY_VERDICT } from '../../app/selectors/verdict.ts';
-import { loadStepper } from '../../app/stepping/lazy-stepper.ts';
+import { loadStepper } from '../../app/stepper/lazy-stepper.ts';
 import { createAppStore } from '../../app/store/app-store.ts';
 import { createSettingsStorage } from '../../app/store/storage.ts';
 import { loadQuestion } from '../../lessons/course/load.ts';

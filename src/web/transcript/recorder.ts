@@ -1,4 +1,4 @@
-import type { ClusterSource } from '../../analysis/cluster-model/options.ts';
+import type { ClusterSource } from '../../analysis/cluster/options.ts';
 import { advancePageReadLifecycle } from '../../analysis/requests/read/page-read-lifecycle.ts';
 import { advanceWriteLifecycle } from '../../analysis/requests/write/write-lifecycle.ts';
 import { needsChecker } from '../../lessons/chapters/conditions/condition.ts';

@@ -1,4 +1,4 @@
-import { deriveClusterModel } from '../../analysis/cluster-model/cluster-model.ts';
+import { deriveClusterModel } from '../../analysis/cluster/cluster-model.ts';
 import { createClusterRenderer } from '../../graphics/scene/cluster/cluster-picture.ts';
 import { clusterViewportIn } from '../../graphics/scene/cluster/viewport.ts';
 import type { ColorScheme } from '../../graphics/scene/theme/tokens.ts';

@@ -2,7 +2,7 @@
 
 import { allActsOf, type MarkedAct } from '../../../scenario/acts/left-out.ts';
 import { writtenWords } from '../../../scenario/acts/written-words.ts';
-import { burstLengthUs, isBurst } from '../../../scenario/comparison/burst.ts';
+import { burstLengthUs, isBurst } from '../../../scenario/compare/burst.ts';
 import { deepEqual } from '../../../scenario/json-values.ts';
 import type { Run } from '../../../scenario/run.ts';
 import type { Act, Intervention } from '../../../sim/aurora/intervention.ts';

@@ -25,7 +25,7 @@ import type { ActorId } from '../../../sim/engine/effect.ts';
 import { type Micros, START_POSITION } from '../../../sim/engine/time.ts';
 import type { VolumeAvailability } from '../../../status/cluster/availability.ts';
 import { keepsOldWriter } from '../../../status/cluster/classify.ts';
-import { AvailabilitySampler, affectsAvailability } from '../../health/availability-history.ts';
+import { AvailabilitySampler, affectsAvailability } from '../../healing/availability-history.ts';
 import type { WriteIndex } from '../../writes/write-index.ts';
 import { CommitCheck } from './commit-check.ts';
 import { confirmedCommit } from './confirmed-commit.ts';

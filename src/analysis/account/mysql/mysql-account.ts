@@ -1,9 +1,9 @@
 /** What the Compare view adds to a run's account: MySQL's writes, and a phrase for each entry. */
 
 import { pairs } from 'd3-array';
-import { burstLengthUs, isBurst } from '../../../scenario/comparison/burst.ts';
-import { hasEqualWaits, UNEQUAL_TIMERS_CAVEAT } from '../../../scenario/comparison/caveats.ts';
-import { comparedActOf } from '../../../scenario/comparison/fair-faults.ts';
+import { burstLengthUs, isBurst } from '../../../scenario/compare/burst.ts';
+import { hasEqualWaits, UNEQUAL_TIMERS_CAVEAT } from '../../../scenario/compare/caveats.ts';
+import { comparedActOf } from '../../../scenario/compare/fair-faults.ts';
 import type { Run } from '../../../scenario/run.ts';
 import type { Intervention } from '../../../sim/aurora/intervention.ts';
 import type { Statement } from '../../../sim/database/statements/statement.ts';

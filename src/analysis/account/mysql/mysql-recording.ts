@@ -1,4 +1,4 @@
-import type { MysqlTimeline } from '../../../scenario/comparison/mirrored.ts';
+import type { MysqlTimeline } from '../../../scenario/compare/mirrored.ts';
 import type { ActorId } from '../../../sim/engine/effect.ts';
 import type { BaselineEvent } from '../../../sim/mysql/baseline-event.ts';
 import { buildReplicaView } from '../../../sim/mysql/replica-view.ts';

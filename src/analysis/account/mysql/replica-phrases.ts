@@ -1,5 +1,5 @@
 /** Words what an action meant for MySQL's read replica. Each clause follows “MySQL:”. */
-import { pairedReplicaOf } from '../../../scenario/comparison/fair-faults.ts';
+import { pairedReplicaOf } from '../../../scenario/compare/fair-faults.ts';
 import type { Run } from '../../../scenario/run.ts';
 import type { Intervention } from '../../../sim/aurora/intervention.ts';
 import type { Lsn } from '../../../sim/database/ids.ts';

@@ -1,6 +1,6 @@
 /** Decides whether an outage says anything about the two designs, or only about the faults that each got. */
 import { describeAct, isFault } from '../../../scenario/acts/acts.ts';
-import { comparedActOf } from '../../../scenario/comparison/fair-faults.ts';
+import { comparedActOf } from '../../../scenario/compare/fair-faults.ts';
 import { interventionsUpTo, type Run } from '../../../scenario/run.ts';
 import type { Act, Intervention } from '../../../sim/aurora/intervention.ts';
 import { comparePositions, endOfInstant, type Position } from '../../../sim/engine/time.ts';

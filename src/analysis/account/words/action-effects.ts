@@ -3,7 +3,7 @@
 import { groups, median, sum } from 'd3-array';
 import type { ActOf, CommandOp, DropOp } from '../../../scenario/acts/act-families.ts';
 import { isFault } from '../../../scenario/acts/acts.ts';
-import { isBurst } from '../../../scenario/comparison/burst.ts';
+import { isBurst } from '../../../scenario/compare/burst.ts';
 import { isInstanceId } from '../../../sim/aurora/volume/topology.ts';
 import { type Position, START_POSITION } from '../../../sim/engine/time.ts';
 import { findCondition } from '../../../status/cluster/condition.ts';

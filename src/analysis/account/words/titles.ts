@@ -1,6 +1,6 @@
 /** Names an action in the list ("Killed zone C") and above the strip ("zone C killed"). */
 
-import { type BurstAct, isBurst } from '../../../scenario/comparison/burst.ts';
+import { type BurstAct, isBurst } from '../../../scenario/compare/burst.ts';
 import { isSegment } from '../../../sim/aurora/cluster/cluster.ts';
 import type { Act, SqlAct } from '../../../sim/aurora/intervention.ts';
 import { formatPpmAsPercent } from '../../../sim/aurora/narration/format.ts';

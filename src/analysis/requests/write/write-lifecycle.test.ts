@@ -4,7 +4,7 @@ import { SYSTEM_TXN } from '../../../sim/database/ids.ts';
 import { FIRST_CONSOLE_SESSION } from '../../../sim/database/statements/connections.ts';
 import type { Statement } from '../../../sim/database/statements/statement.ts';
 import { millis } from '../../../sim/engine/time.ts';
-import { RunSource } from '../../cluster-model/run-source.testkit.ts';
+import { RunSource } from '../../cluster/run-source.testkit.ts';
 import { WRITE_STAGES } from './write-lifecycle.ts';
 import { finalFate } from './write-outcome.ts';
 

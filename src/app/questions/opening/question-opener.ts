@@ -4,7 +4,7 @@ import { isStepName, type LessonName } from '../../../lessons/names.ts';
 import { afterSeek } from '../../run/after-seek.ts';
 import type { RunHistory } from '../../run/run-history.ts';
 import type { RunPlayer } from '../../run/run-player.ts';
-import type { StepSelection } from '../../stepping/step-selection.ts';
+import type { StepSelection } from '../../stepper/step-selection.ts';
 import type { AppStore } from '../../store/app-store.ts';
 import {
   isLessonScreen,

@@ -1,4 +1,4 @@
-import { hasTiles } from '../../../analysis/cluster-model/tiles/has-tiles.ts';
+import { hasTiles } from '../../../analysis/cluster/tiles/has-tiles.ts';
 import {
   formatZoomLevel,
   parseZoomLevel,

@@ -1,6 +1,6 @@
 /** Release 1.7 made these links and settings, with the word “zebra” where a screen took one. */
 import { expect, it } from 'vitest';
-import { hasTiles } from '../../../analysis/cluster-model/tiles/has-tiles.ts';
+import { hasTiles } from '../../../analysis/cluster/tiles/has-tiles.ts';
 import { decodeLink } from '../../../scenario/links/link.ts';
 import { openLesson } from '../../lessons/lesson.testkit.ts';
 import { isLessonScreen } from '../../store/navigation/screen.ts';

@@ -1,4 +1,4 @@
-import { spaceOut } from '../../../analysis/cluster-model/volume/growth.ts';
+import { spaceOut } from '../../../analysis/cluster/volume/growth.ts';
 import { pauseConditionForAct } from '../../../lessons/kit/outcome.ts';
 import type { Question, QuestionAction, QuestionOpening } from '../../../lessons/kit/question.ts';
 import { deepEqual } from '../../../scenario/json-values.ts';

@@ -1,4 +1,4 @@
-import type { ClientModel } from '../../../analysis/cluster-model/model.ts';
+import type { ClientModel } from '../../../analysis/cluster/model.ts';
 import type { Point, Rect } from '../drawing/display-list.ts';
 import { bottom, rect } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { deriveClusterModel } from '../../../analysis/cluster-model/cluster-model.ts';
-import { RunSource } from '../../../analysis/cluster-model/run-source.testkit.ts';
+import { deriveClusterModel } from '../../../analysis/cluster/cluster-model.ts';
+import { RunSource } from '../../../analysis/cluster/run-source.testkit.ts';
 import { changedItems } from '../../render/damage.ts';
 import { center, contains, encloses, insetRect, overlapArea } from '../drawing/geometry.ts';
 import { estimateTextWidth } from '../measure.testkit.ts';

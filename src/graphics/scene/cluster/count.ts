@@ -6,7 +6,7 @@ import type {
   QuorumSector,
   QuorumSetCount,
   Wordings,
-} from '../../../analysis/cluster-model/model.ts';
+} from '../../../analysis/cluster/model.ts';
 import { plural } from '../../../text/format.ts';
 import type { Point, Rect } from '../drawing/display-list.ts';
 import { bottom, center, clamp, rect } from '../drawing/geometry.ts';

@@ -7,7 +7,7 @@ import type {
   LogModel,
   NodeModel,
   QuorumCount,
-} from '../../../analysis/cluster-model/model.ts';
+} from '../../../analysis/cluster/model.ts';
 import { formatCount, formatList, plural } from '../../../text/format.ts';
 import { describeSubject } from '../../../text/subject.ts';
 import { describeValues } from './values/describe.ts';

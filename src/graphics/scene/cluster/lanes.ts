@@ -1,5 +1,5 @@
 /** Draws a node's segments as separate logs, one below the other. */
-import type { SegmentLane } from '../../../analysis/cluster-model/model.ts';
+import type { SegmentLane } from '../../../analysis/cluster/model.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { Axis } from './columns/axis.ts';
 import type { ClusterLayout, NodePlace } from './layout/types.ts';

@@ -1,4 +1,4 @@
-import type { RecordMark } from '../../../analysis/cluster-model/model.ts';
+import type { RecordMark } from '../../../analysis/cluster/model.ts';
 import type { LegendEntry } from '../drawing/legend.ts';
 import { DASH, drawRecordMark, drawSclMark } from './marks.ts';
 import { badgeBox, drawBadge } from './word/mark.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { deriveClusterModel } from '../../../analysis/cluster-model/cluster-model.ts';
-import type { ClusterOptions, ClusterSource } from '../../../analysis/cluster-model/options.ts';
-import { RunSource } from '../../../analysis/cluster-model/run-source.testkit.ts';
+import { deriveClusterModel } from '../../../analysis/cluster/cluster-model.ts';
+import type { ClusterOptions, ClusterSource } from '../../../analysis/cluster/options.ts';
+import { RunSource } from '../../../analysis/cluster/run-source.testkit.ts';
 import { DEMONSTRATIONS } from '../../../scenario/demonstrations/demonstrations.ts';
 import { PRESETS } from '../../../scenario/presets.ts';
 import type { TextItem } from '../drawing/display-list.ts';

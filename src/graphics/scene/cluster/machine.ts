@@ -1,6 +1,6 @@
 /** Draws what storage nodes and instances share: the card, name, note and controls. */
 
-import type { MachineModel, Note, Wordings } from '../../../analysis/cluster-model/model.ts';
+import type { MachineModel, Note, Wordings } from '../../../analysis/cluster/model.ts';
 import type { PaintStyle } from '../drawing/display-list.ts';
 import { center } from '../drawing/geometry.ts';
 import { drawIcon, LENS_PATH } from '../drawing/icons.ts';

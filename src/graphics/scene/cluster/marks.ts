@@ -4,7 +4,7 @@ import type {
   RecordMark,
   Tone,
   Wordings,
-} from '../../../analysis/cluster-model/model.ts';
+} from '../../../analysis/cluster/model.ts';
 import type { PaintStyle, Point, Rect } from '../drawing/display-list.ts';
 import { center, rect } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';

@@ -3,7 +3,7 @@ import type {
   ClusterModel,
   NodeModel,
   RowSelection,
-} from '../../../analysis/cluster-model/model.ts';
+} from '../../../analysis/cluster/model.ts';
 import type { Rect } from '../drawing/display-list.ts';
 import { bottom, center, insetRect, rect } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';

@@ -6,7 +6,7 @@
  * animations are in `front`. `subject/` then recolors the items, and adds the subject's label.
  */
 
-import type { ClusterModel } from '../../../analysis/cluster-model/model.ts';
+import type { ClusterModel } from '../../../analysis/cluster/model.ts';
 import type { DirtyLayers, MeasureText, Point, Rect, Scene } from '../drawing/display-list.ts';
 import { clamp } from '../drawing/geometry.ts';
 import { createMemo } from '../drawing/memo.ts';

@@ -1,6 +1,6 @@
 /** Lists the parts of the picture that change only with an event, in paint order. */
 
-import type { ClusterModel, LogModel, NodeModel } from '../../../analysis/cluster-model/model.ts';
+import type { ClusterModel, LogModel, NodeModel } from '../../../analysis/cluster/model.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { drawClient } from './client.ts';
 import type { Axis } from './columns/axis.ts';

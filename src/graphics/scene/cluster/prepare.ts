@@ -1,4 +1,4 @@
-import type { ClusterModel, NodeModel } from '../../../analysis/cluster-model/model.ts';
+import type { ClusterModel, NodeModel } from '../../../analysis/cluster/model.ts';
 import type { Point, Rect } from '../drawing/display-list.ts';
 import { bottom, contains, insetRect, rect, right } from '../drawing/geometry.ts';
 import type { Truncate } from '../drawing/pen.ts';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { deriveClusterModel } from '../../../analysis/cluster-model/cluster-model.ts';
-import type { ClusterModel } from '../../../analysis/cluster-model/model.ts';
-import { RunSource } from '../../../analysis/cluster-model/run-source.testkit.ts';
+import { deriveClusterModel } from '../../../analysis/cluster/cluster-model.ts';
+import type { ClusterModel } from '../../../analysis/cluster/model.ts';
+import { RunSource } from '../../../analysis/cluster/run-source.testkit.ts';
 import { estimateTextWidth } from '../measure.testkit.ts';
 import { findThemeMismatches } from '../scene-snapshot.testkit.ts';
 import { sceneItems, VIEWPORT_SIZES } from '../texts.testkit.ts';

@@ -2,7 +2,7 @@ import type {
   ClusterModel,
   ServiceModel,
   Wordings,
-} from '../../../analysis/cluster-model/model.ts';
+} from '../../../analysis/cluster/model.ts';
 import type { Rect } from '../drawing/display-list.ts';
 import { bottom, center, rect, right } from '../drawing/geometry.ts';
 import { drawIcon } from '../drawing/icons.ts';

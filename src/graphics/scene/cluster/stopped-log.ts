@@ -3,7 +3,7 @@
  * would lose its value or leave the picture. From then on they stand still, because a dead disk
  * must not seem to be rewritten.
  */
-import type { LogModel, NodeModel, StoppedLog } from '../../../analysis/cluster-model/model.ts';
+import type { LogModel, NodeModel, StoppedLog } from '../../../analysis/cluster/model.ts';
 import { center, rect } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { type Axis, boundaryX, placeAxis } from './columns/axis.ts';

@@ -5,7 +5,7 @@ import type {
   MachineModel,
   NodeModel,
   ZoneModel,
-} from '../../../analysis/cluster-model/model.ts';
+} from '../../../analysis/cluster/model.ts';
 import type { ClickAction } from '../../../scenario/acts/click-action.ts';
 import type { Point, Rect } from '../drawing/display-list.ts';
 import { bottom, rect, right } from '../drawing/geometry.ts';

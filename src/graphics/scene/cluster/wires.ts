@@ -4,7 +4,7 @@ import type {
   ClusterModel,
   InstanceModel,
   WireState,
-} from '../../../analysis/cluster-model/model.ts';
+} from '../../../analysis/cluster/model.ts';
 import type { Rect, StrokeStyle } from '../drawing/display-list.ts';
 import { bottom, center, overlaps, rect, right } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';

@@ -1,5 +1,5 @@
 /** Draws what frames the machines: the zones' bands and labels. */
-import type { ClusterModel, ZoneModel } from '../../../analysis/cluster-model/model.ts';
+import type { ClusterModel, ZoneModel } from '../../../analysis/cluster/model.ts';
 import type { Rect } from '../drawing/display-list.ts';
 import { bottom, center, contains, rect, right } from '../drawing/geometry.ts';
 import { drawIcon } from '../drawing/icons.ts';

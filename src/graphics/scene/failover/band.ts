@@ -1,5 +1,5 @@
 /** Draws what both sides have: a header, and the cards of the writer and of its successor. */
-import type { MachineModel, Note, Wordings } from '../../../analysis/cluster-model/model.ts';
+import type { MachineModel, Note, Wordings } from '../../../analysis/cluster/model.ts';
 import type { InstanceState } from '../../../analysis/failover/model.ts';
 import { drawCard } from '../cluster/machine.ts';
 import { drawPageIcon, PAGE_ASPECT, textColor } from '../cluster/marks.ts';

@@ -1,4 +1,4 @@
-import type { Wordings } from '../../../analysis/cluster-model/model.ts';
+import type { Wordings } from '../../../analysis/cluster/model.ts';
 import { formatCount } from '../../../text/format.ts';
 import { formatRedo } from '../../../text/redo-size.ts';
 import { after, drawLabel } from '../compare/clusters/label.ts';

@@ -1,4 +1,4 @@
-import type { Note } from '../../../analysis/cluster-model/model.ts';
+import type { Note } from '../../../analysis/cluster/model.ts';
 import type { MysqlRecording, MysqlState, Side } from '../../../analysis/failover/model.ts';
 import { formatRedo } from '../../../text/redo-size.ts';
 import { drawPageIcon, fitText, PAGE_ASPECT, textColor } from '../cluster/marks.ts';

@@ -1,5 +1,5 @@
 /** The words on each side's band. */
-import type { Note, Tone, Wordings } from '../../../analysis/cluster-model/model.ts';
+import type { Note, Tone, Wordings } from '../../../analysis/cluster/model.ts';
 import type {
   AuroraRecording,
   FailoverResult,

@@ -1,7 +1,7 @@
 /** Charts what each size of MySQL's log gains under load, and what it costs after a crash. */
 import { max } from 'd3-array';
 import { scaleLinear } from 'd3-scale';
-import type { Wordings } from '../../../analysis/cluster-model/model.ts';
+import type { Wordings } from '../../../analysis/cluster/model.ts';
 import { formatCount, formatNumber } from '../../../text/format.ts';
 import { formatRedo } from '../../../text/redo-size.ts';
 import { DASH } from '../cluster/marks.ts';

@@ -1,5 +1,5 @@
 /** The rows of the chart of log sizes. */
-import type { Wordings } from '../../../analysis/cluster-model/model.ts';
+import type { Wordings } from '../../../analysis/cluster/model.ts';
 import type { FailoverModel, FailoverResult, SizeTrial } from '../../../analysis/failover/model.ts';
 import { formatRedo } from '../../../text/redo-size.ts';
 

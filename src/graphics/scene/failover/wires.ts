@@ -1,5 +1,5 @@
 /** The arrows between cards, and the marks that travel along them. */
-import type { Wordings } from '../../../analysis/cluster-model/model.ts';
+import type { Wordings } from '../../../analysis/cluster/model.ts';
 import { drawArrowhead } from '../cluster/marks.ts';
 import { drawLabel } from '../compare/clusters/label.ts';
 import type { Point, Rect } from '../drawing/display-list.ts';

@@ -1,7 +1,7 @@
 /** Draws the writes that ran while the volume grew. Each is a bar as long as its wait, so a quick one is a dot. */
 import { max } from 'd3-array';
 import { scaleLinear } from 'd3-scale';
-import type { Growth } from '../../../analysis/cluster-model/volume/growth.ts';
+import type { Growth } from '../../../analysis/cluster/volume/growth.ts';
 import { formatCount, formatUsAsMs } from '../../../text/format.ts';
 import { fitText, font } from '../cluster/marks.ts';
 import type { MeasureText } from '../drawing/display-list.ts';

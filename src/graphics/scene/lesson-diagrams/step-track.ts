@@ -1,6 +1,6 @@
 /** The stepper's track: a stopwatch, a request's steps, and a handle at the moment that is shown. */
 import { least } from 'd3-array';
-import type { ClusterModel } from '../../../analysis/cluster-model/model.ts';
+import type { ClusterModel } from '../../../analysis/cluster/model.ts';
 import type { ClusterViewport } from '../cluster/display.ts';
 import { cropToGroup } from '../cluster/layout/omit.ts';
 import { formatElapsed } from '../cluster/services.ts';

@@ -1,5 +1,5 @@
 /** Draws what crosses all rows: the reader's writes, outages, annulled LSNs and the consistency points. */
-import type { Tone } from '../../../analysis/cluster-model/model.ts';
+import type { Tone } from '../../../analysis/cluster/model.ts';
 import type { OwnWrite } from '../../../analysis/log/model.ts';
 import { describeFate } from '../../../analysis/wording/fate.ts';
 import { knownVdl } from '../../../status/components/durable-lsn.ts';

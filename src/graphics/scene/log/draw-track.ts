@@ -1,4 +1,4 @@
-import type { MachineModel, Note } from '../../../analysis/cluster-model/model.ts';
+import type { MachineModel, Note } from '../../../analysis/cluster/model.ts';
 import type { LogMark } from '../../../analysis/log/model.ts';
 import type { LogTrack } from '../../../analysis/log/tracks.ts';
 import type { ClickAction } from '../../../scenario/acts/click-action.ts';

@@ -1,5 +1,5 @@
 /** Draws the headings above the rows: the group, the LSNs, and the brackets of mini-transactions. */
-import type { LogModel, LogSpan } from '../../../analysis/cluster-model/model.ts';
+import type { LogModel, LogSpan } from '../../../analysis/cluster/model.ts';
 import type { Axis } from '../cluster/columns/axis.ts';
 import { drawAxis } from '../cluster/log.ts';
 import { fitText, font } from '../cluster/marks.ts';

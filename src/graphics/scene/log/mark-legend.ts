@@ -1,6 +1,6 @@
 /** A legend of the marks in a model's logs, for a screen that has no other place to explain them. */
 import { sum } from 'd3-array';
-import type { ClusterModel, RecordMark } from '../../../analysis/cluster-model/model.ts';
+import type { ClusterModel, RecordMark } from '../../../analysis/cluster/model.ts';
 import { baselineAt, drawMtrEnd, drawRecordMark, drawSclMark, font } from '../cluster/marks.ts';
 import type { DisplayItem, Rect } from '../drawing/display-list.ts';
 import { center, rect } from '../drawing/geometry.ts';

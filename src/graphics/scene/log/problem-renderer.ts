@@ -1,4 +1,4 @@
-import type { ClusterModel } from '../../../analysis/cluster-model/model.ts';
+import type { ClusterModel } from '../../../analysis/cluster/model.ts';
 import { type ClusterPicture, createClusterRenderer } from '../cluster/cluster-picture.ts';
 import type { ClusterViewport, FrameDisplay } from '../cluster/display.ts';
 import { clusterViewportIn } from '../cluster/viewport.ts';

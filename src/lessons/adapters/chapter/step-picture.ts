@@ -1,5 +1,5 @@
-import type { ClusterSource } from '../../../analysis/cluster-model/options.ts';
-import { findRead } from '../../../analysis/cluster-model/row.ts';
+import type { ClusterSource } from '../../../analysis/cluster/options.ts';
+import { findRead } from '../../../analysis/cluster/row.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import { statusGroupId } from '../../../status/cluster/status-group.ts';

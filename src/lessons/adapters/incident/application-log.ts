@@ -1,6 +1,6 @@
 import { groups } from 'd3-array';
-import type { OperationsRecord, RequestRecord } from '../../../analysis/operations/record.ts';
-import { experienceOf } from '../../../analysis/operations/requests.ts';
+import type { OperationsRecord, RequestRecord } from '../../../analysis/incidents/record.ts';
+import { experienceOf } from '../../../analysis/incidents/requests.ts';
 import { mysqlErrorMessage } from '../../../sim/aurora/application/mysql-messages.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import type { Micros } from '../../../sim/engine/time.ts';

@@ -1,5 +1,5 @@
-import type { OperationsRecord } from '../../../analysis/operations/record.ts';
-import { outageOf } from '../../../analysis/operations/requests.ts';
+import type { OperationsRecord } from '../../../analysis/incidents/record.ts';
+import { outageOf } from '../../../analysis/incidents/requests.ts';
 import type { Run } from '../../../scenario/run.ts';
 import { describeRepeatedOutages } from '../../incidents/availability.ts';
 import type { Outcome } from '../../incidents/incident.ts';

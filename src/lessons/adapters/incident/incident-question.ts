@@ -5,7 +5,7 @@
  * `attempts.ts` derives the other attempts from those two. Each attempt has a `Recording`, from which
  * its strip (`picture.ts`) and its outcome are computed.
  */
-import type { OperationsRecord } from '../../../analysis/operations/record.ts';
+import type { OperationsRecord } from '../../../analysis/incidents/record.ts';
 import type { MeasureText } from '../../../graphics/scene/drawing/display-list.ts';
 import type { Run } from '../../../scenario/run.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';

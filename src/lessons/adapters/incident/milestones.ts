@@ -1,4 +1,4 @@
-import type { OperationsRecord } from '../../../analysis/operations/record.ts';
+import type { OperationsRecord } from '../../../analysis/incidents/record.ts';
 import type { Run } from '../../../scenario/run.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import type { Micros } from '../../../sim/engine/time.ts';

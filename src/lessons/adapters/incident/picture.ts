@@ -1,11 +1,11 @@
-import type { OperationsRecord } from '../../../analysis/operations/record.ts';
-import type { DeploymentOptions } from '../../../graphics/scene/deployment/deployment-layout.ts';
+import type { OperationsRecord } from '../../../analysis/incidents/record.ts';
+import type { DeploymentOptions } from '../../../graphics/scene/incidents/deployment-layout.ts';
 import {
   createIncidentPictureRenderer,
   type IncidentData,
-} from '../../../graphics/scene/deployment/incident-picture.ts';
-import { maxPlotValue, type PlotData } from '../../../graphics/scene/deployment/plots.ts';
-import type { StripChart } from '../../../graphics/scene/deployment/strips.ts';
+} from '../../../graphics/scene/incidents/incident-picture.ts';
+import { maxPlotValue, type PlotData } from '../../../graphics/scene/incidents/plots.ts';
+import type { StripChart } from '../../../graphics/scene/incidents/strips.ts';
 import type { MeasureText } from '../../../graphics/scene/drawing/display-list.ts';
 import { areSameInputs } from '../../../graphics/scene/drawing/same-items.ts';
 import { clickActionFor } from '../../../scenario/acts/click-action.ts';

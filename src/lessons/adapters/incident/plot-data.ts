@@ -1,7 +1,7 @@
-import { CLOUDWATCH_METRICS } from '../../../analysis/operations/cloudwatch-metrics.ts';
-import type { OperationsRecord } from '../../../analysis/operations/record.ts';
-import { requestsPerSecond } from '../../../analysis/operations/requests.ts';
-import type { PlotData } from '../../../graphics/scene/deployment/plots.ts';
+import { CLOUDWATCH_METRICS } from '../../../analysis/incidents/cloudwatch-metrics.ts';
+import type { OperationsRecord } from '../../../analysis/incidents/record.ts';
+import { requestsPerSecond } from '../../../analysis/incidents/requests.ts';
+import type { PlotData } from '../../../graphics/scene/incidents/plots.ts';
 import type { Incident } from '../../incidents/incident.ts';
 
 const UNIT_NAMES: Readonly<Record<string, string>> = { '': 'count', '/s': 'per second' };

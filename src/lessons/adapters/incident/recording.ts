@@ -1,5 +1,5 @@
-import type { OperationsRecord } from '../../../analysis/operations/record.ts';
-import { OperationsRecorder } from '../../../analysis/operations/recorder.ts';
+import type { OperationsRecord } from '../../../analysis/incidents/record.ts';
+import { OperationsRecorder } from '../../../analysis/incidents/recorder.ts';
 import type { Run } from '../../../scenario/run.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import type { Incident, Outcome } from '../../incidents/incident.ts';

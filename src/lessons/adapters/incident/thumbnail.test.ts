@@ -1,7 +1,7 @@
 import { mean, range } from 'd3-array';
 import { expect, it } from 'vitest';
-import { recordRun } from '../../../analysis/operations/recorder.ts';
-import { maxPlotValue } from '../../../graphics/scene/deployment/plots.ts';
+import { recordRun } from '../../../analysis/incidents/recorder.ts';
+import { maxPlotValue } from '../../../graphics/scene/incidents/plots.ts';
 import type { Incident } from '../../incidents/incident.ts';
 import { INCIDENTS } from '../../incidents/incidents.ts';
 import { plotData } from './plot-data.ts';

@@ -1,4 +1,4 @@
-import type { PlotData } from '../../../graphics/scene/deployment/plots.ts';
+import type { PlotData } from '../../../graphics/scene/incidents/plots.ts';
 import type { IncidentName } from '../../incidents/names.ts';
 import thumbnails from './thumbnails.json' with { type: 'json' };
 

@@ -1,4 +1,4 @@
-import type { Opened } from '../../../analysis/cluster-model/options.ts';
+import type { Opened } from '../../../analysis/cluster/options.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import type { GroupId } from '../../../sim/aurora/volume/record.ts';
 

@@ -4,7 +4,7 @@
  * its own.
  */
 
-import { hasTiles, openGroup } from '../../../analysis/cluster-model/tiles/has-tiles.ts';
+import { hasTiles, openGroup } from '../../../analysis/cluster/tiles/has-tiles.ts';
 import type { GroupView } from '../../../sim/aurora/view/view.ts';
 import type { GroupId } from '../../../sim/aurora/volume/record.ts';
 import type { Caption } from '../../../text/caption.ts';

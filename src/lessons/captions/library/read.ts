@@ -1,5 +1,5 @@
 /** A page read, and the later merge of redo into the page on disk. */
-import type { ClusterOptions } from '../../../analysis/cluster-model/options.ts';
+import type { ClusterOptions } from '../../../analysis/cluster/options.ts';
 import { spellCount } from '../../../text/format.ts';
 import { quoteRowValue, quoteWord } from '../../../text/word.ts';
 import { type Step, UNEXPLAINED } from './step.ts';

@@ -6,7 +6,7 @@
  * Live play imports `failover.ts`, `gossip.ts`, `outage.ts` and `repair.ts`, so the first script
  * has them.
  */
-import { ADVANCED_MARKS, type ClusterOptions } from '../../../analysis/cluster-model/options.ts';
+import { ADVANCED_MARKS, type ClusterOptions } from '../../../analysis/cluster/options.ts';
 import type { Caption } from '../../../text/caption.ts';
 import type { Subject } from '../../../text/subject.ts';
 

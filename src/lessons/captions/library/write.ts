@@ -1,5 +1,5 @@
 /** A write, from the writer's memory to its commit. A `word` is null if the write deletes its row. */
-import type { ClusterOptions } from '../../../analysis/cluster-model/options.ts';
+import type { ClusterOptions } from '../../../analysis/cluster/options.ts';
 import { capitalize, spellCount, spellNumber } from '../../../text/format.ts';
 import { partsOf } from '../../../text/subject.ts';
 import { quoteWord } from '../../../text/word.ts';

@@ -1,7 +1,7 @@
 /** Plays a situation on the first screen. It is written as a run and moves: `home > next 2 > click W`. */
 
-import { seekTo } from '../../../app/stepping/find-request.ts';
-import { formatRequests } from '../../../app/stepping/format-requests.ts';
+import { seekTo } from '../../../app/stepper/find-request.ts';
+import { formatRequests } from '../../../app/stepper/format-requests.ts';
 import { statementIn } from '../../../app/tracing/find-statement.ts';
 import { createHomeRun, HOME_START_POSITION } from '../../../scenario/home-run.ts';
 import { findPresetRun } from '../../../scenario/preset-run.ts';

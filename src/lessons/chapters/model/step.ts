@@ -7,7 +7,7 @@
  * and ends, `placeholders.ts` fills in the values, and `step-ref.ts` identifies steps in links.
  */
 
-import type { ClusterOptions } from '../../../analysis/cluster-model/options.ts';
+import type { ClusterOptions } from '../../../analysis/cluster/options.ts';
 import type { LessonAction } from '../../../scenario/acts/lesson-action.ts';
 import type { PositionedRun } from '../../../scenario/preset-run.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';

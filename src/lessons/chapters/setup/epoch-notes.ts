@@ -1,4 +1,4 @@
-import type { ClusterOptions } from '../../../analysis/cluster-model/options.ts';
+import type { ClusterOptions } from '../../../analysis/cluster/options.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 
 /** Labels each storage node with the highest volume epoch that its segments have adopted. */

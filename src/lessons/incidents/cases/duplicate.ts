@@ -2,7 +2,7 @@
  * The writer's replies are lost for two seconds before it crashes, so some checkouts commit without
  * an acknowledgment. A query at the end of the run lists the orders that really exist.
  */
-import type { OperationsRecord } from '../../../analysis/operations/record.ts';
+import type { OperationsRecord } from '../../../analysis/incidents/record.ts';
 import { FIRST_ORDER_ID, itemOfRequest } from '../../../sim/aurora/application/statements.ts';
 import { APPLICATION_ID } from '../../../sim/database/statements/connections.ts';
 import type { WhereCondition } from '../../../sim/database/statements/select.ts';

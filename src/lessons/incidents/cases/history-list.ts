@@ -3,7 +3,7 @@
  * cluster, because every instance shares one undo log.
  */
 import { mean } from 'd3-array';
-import type { OperationsRecord, RequestRecord } from '../../../analysis/operations/record.ts';
+import type { OperationsRecord, RequestRecord } from '../../../analysis/incidents/record.ts';
 import type { Statement } from '../../../sim/database/statements/statement.ts';
 import { millis, seconds } from '../../../sim/engine/time.ts';
 import { formatCount, formatNumber } from '../../../text/format.ts';

@@ -3,7 +3,7 @@
  * at once gets the same cached DNS answer for each.
  */
 import { greatest, groups, rollups } from 'd3-array';
-import type { OperationsRecord } from '../../../analysis/operations/record.ts';
+import type { OperationsRecord } from '../../../analysis/incidents/record.ts';
 import type { Run } from '../../../scenario/run.ts';
 import { seconds } from '../../../sim/engine/time.ts';
 import { spellCount } from '../../../text/format.ts';

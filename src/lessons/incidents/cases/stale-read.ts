@@ -2,7 +2,7 @@
  * Each request writes a row and then reads it from a replica. The replica is always a few
  * milliseconds behind, and much further while it replays a batch job.
  */
-import type { OperationsRecord } from '../../../analysis/operations/record.ts';
+import type { OperationsRecord } from '../../../analysis/incidents/record.ts';
 import type { Statement } from '../../../sim/database/statements/statement.ts';
 import { millis } from '../../../sim/engine/time.ts';
 import { formatCount, formatNumber } from '../../../text/format.ts';

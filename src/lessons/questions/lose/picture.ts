@@ -1,4 +1,4 @@
-import type { Note, RowSelection } from '../../../analysis/cluster-model/model.ts';
+import type { Note, RowSelection } from '../../../analysis/cluster/model.ts';
 import type { ClusterTarget } from '../../../graphics/scene/cluster/display.ts';
 import { type ClusterChoice, createQuestionRenderer } from '../../kit/cluster-renderer.ts';
 import type { Question, QuestionMoment, QuestionPicture } from '../../kit/question.ts';

@@ -6,13 +6,13 @@
  * `risks.ts` maps the sliders to the lab's quorum calculation, and this file defines the captions.
  */
 
-import type { OddsData } from '../../../graphics/scene/experiments/odds-renderer.ts';
-import { createOddsRenderer } from '../../../graphics/scene/experiments/odds-renderer.ts';
+import type { OddsData } from '../../../graphics/scene/lab/odds-renderer.ts';
+import { createOddsRenderer } from '../../../graphics/scene/lab/odds-renderer.ts';
 import {
   formatApproximate,
   formatFrequency,
   formatShortFrequency,
-} from '../../../graphics/scene/experiments/quorum-text.ts';
+} from '../../../graphics/scene/lab/quorum-text.ts';
 import { START_POSITION } from '../../../sim/engine/time.ts';
 import { formatNumber } from '../../../text/format.ts';
 import { rendererFor } from '../../kit/diagram-renderer.ts';

@@ -1,4 +1,4 @@
-import { calculateLossRisks } from '../../../analysis/experiments/quorum/exact.ts';
+import { calculateLossRisks } from '../../../analysis/lab/quorum/exact.ts';
 import {
   failureTimesFromParams,
   parseDuration,
@@ -6,11 +6,11 @@ import {
   QUORUM_SETTING_CHOICES,
   type QuorumExperimentParams,
   type QuorumSettingName,
-} from '../../../analysis/experiments/quorum/quorum-settings.ts';
+} from '../../../analysis/lab/quorum/quorum-settings.ts';
 import {
   formatSettingValue,
   MAX_REPORTED_YEARS,
-} from '../../../graphics/scene/experiments/quorum-text.ts';
+} from '../../../graphics/scene/lab/quorum-text.ts';
 import type { QuestionInput, QuestionMoment } from '../../kit/question.ts';
 
 /** The expected number of data losses per year, with three copies and with six. */

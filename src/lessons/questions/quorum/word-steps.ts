@@ -1,6 +1,6 @@
 /** The reader writes the word with only a write quorum left, and reads it back with less than a read quorum. */
 
-import type { Note } from '../../../analysis/cluster-model/model.ts';
+import type { Note } from '../../../analysis/cluster/model.ts';
 import { rowChangeOf } from '../../../analysis/requests/row/row-change.ts';
 import { groupQuorumStatus } from '../../../analysis/requests/write/group-status.ts';
 import { hasCommitted } from '../../../analysis/requests/write/write-outcome.ts';

@@ -1,4 +1,4 @@
-import type { LogMarker, Note } from '../../../analysis/cluster-model/model.ts';
+import type { LogMarker, Note } from '../../../analysis/cluster/model.ts';
 import { currentWriter, isNodeReachable, isUp } from '../../../status/components/nodes.ts';
 import { formatList } from '../../../text/format.ts';
 import type { ClusterChoice } from '../../kit/cluster-renderer.ts';

@@ -1,5 +1,5 @@
 /** Points out the part of the logs that each rule of recovery is about. */
-import type { LogMarker, Note } from '../../../analysis/cluster-model/model.ts';
+import type { LogMarker, Note } from '../../../analysis/cluster/model.ts';
 import type { Lsn } from '../../../sim/database/ids.ts';
 import { findRecoveringInstance } from '../../../status/components/nodes.ts';
 import type { ClusterChoice } from '../../kit/cluster-renderer.ts';

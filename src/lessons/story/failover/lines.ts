@@ -1,5 +1,5 @@
 /** The lines that stand while the legs play. */
-import { CRASH_BURST_RATE } from '../../../scenario/comparison/burst.ts';
+import { CRASH_BURST_RATE } from '../../../scenario/compare/burst.ts';
 import type { ActionLine } from '../../../text/caption.ts';
 import { formatNumber } from '../../../text/format.ts';
 

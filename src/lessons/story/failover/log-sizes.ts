@@ -1,5 +1,5 @@
 /** The last step's choice. Its slider steps list the chosen sizes in megabytes, with the latest last. */
-import { LOG_SIZES_MB } from '../../../scenario/comparison/burst.ts';
+import { LOG_SIZES_MB } from '../../../scenario/compare/burst.ts';
 import { BYTES_PER_MB } from '../../../sim/mysql/config.ts';
 import { formatRedo } from '../../../text/redo-size.ts';
 import type { QuestionInput, QuestionMoment } from '../../kit/question.ts';

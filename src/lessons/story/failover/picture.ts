@@ -1,7 +1,7 @@
 import type { FailoverRecordings, SizeTrial } from '../../../analysis/failover/model.ts';
 import { failoverModelAt } from '../../../analysis/failover/model-at.ts';
 import { createFailoverRenderer } from '../../../graphics/scene/failover/failover-renderer.ts';
-import { LOG_SIZES_MB } from '../../../scenario/comparison/burst.ts';
+import { LOG_SIZES_MB } from '../../../scenario/compare/burst.ts';
 import { memoize } from '../../../sim/engine/memoize.ts';
 import { BYTES_PER_MB, DEFAULT_LOG_MB } from '../../../sim/mysql/config.ts';
 import type { Question, QuestionMoment } from '../../kit/question.ts';

@@ -7,7 +7,7 @@ import type {
 import { recordAurora } from '../../../analysis/failover/record-aurora.ts';
 import { recordMysql } from '../../../analysis/failover/record-mysql.ts';
 import { createMemo } from '../../../graphics/scene/drawing/memo.ts';
-import { createComparedTimeline } from '../../../scenario/comparison/fair-faults.ts';
+import { createComparedTimeline } from '../../../scenario/compare/fair-faults.ts';
 import { createTimeline } from '../../../scenario/open.ts';
 import type { Run } from '../../../scenario/run.ts';
 import { memoize } from '../../../sim/engine/memoize.ts';

@@ -1,5 +1,5 @@
 /** The question's run. It holds every act from the start, so the reader's presses only move time. */
-import { CRASH_AFTER_US, crashDuringBurst, isBurst } from '../../../scenario/comparison/burst.ts';
+import { CRASH_AFTER_US, crashDuringBurst, isBurst } from '../../../scenario/compare/burst.ts';
 import { deepEqual } from '../../../scenario/json-values.ts';
 import { type Run, withEngine } from '../../../scenario/run.ts';
 import { engineHasRule } from '../../../sim/aurora/settings/engine-version.ts';

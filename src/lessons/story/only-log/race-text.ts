@@ -1,6 +1,6 @@
 /** The captions of a race. */
 
-import { PUBLISHED_IO_RESULTS } from '../../../scenario/comparison/compare.ts';
+import { PUBLISHED_IO_RESULTS } from '../../../scenario/compare/compare.ts';
 import type { ActionLine } from '../../../text/caption.ts';
 import { capitalize, formatUsAsMs, spellCount, spellNumber } from '../../../text/format.ts';
 import type { CaptionText } from '../../kit/question.ts';

@@ -7,7 +7,7 @@ import {
 import { MysqlCommitHistory } from '../../../analysis/compare/mysql-commits.ts';
 import { AckedCommitHistory } from '../../../analysis/writes/acked-commits.ts';
 import type { Race } from '../../../graphics/scene/compare/race.ts';
-import { createMysqlTimeline } from '../../../scenario/comparison/mirrored.ts';
+import { createMysqlTimeline } from '../../../scenario/compare/mirrored.ts';
 import { createTimeline } from '../../../scenario/open.ts';
 import type { Run } from '../../../scenario/run.ts';
 import type { Act, Intervention } from '../../../sim/aurora/intervention.ts';

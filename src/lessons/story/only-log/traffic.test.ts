@@ -3,7 +3,7 @@ import { AuroraCommitHistory } from '../../../analysis/compare/aurora-commits.ts
 import { commitStatsAt } from '../../../analysis/compare/commit-stats.ts';
 import { MysqlCommitHistory } from '../../../analysis/compare/mysql-commits.ts';
 import { totalBytes } from '../../../graphics/scene/lesson-diagrams/write-traffic.ts';
-import { createMysqlTimeline } from '../../../scenario/comparison/mirrored.ts';
+import { createMysqlTimeline } from '../../../scenario/compare/mirrored.ts';
 import { createWorld } from '../../../scenario/open.ts';
 import { millis } from '../../../sim/engine/time.ts';
 import { writeWordAct } from '../../captions/stepper/word-acts.ts';

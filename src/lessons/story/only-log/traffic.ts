@@ -4,7 +4,7 @@ import type {
   Traffic,
   TrafficData,
 } from '../../../graphics/scene/lesson-diagrams/write-traffic.ts';
-import { createMysqlTimeline } from '../../../scenario/comparison/mirrored.ts';
+import { createMysqlTimeline } from '../../../scenario/compare/mirrored.ts';
 import { createTimeline } from '../../../scenario/open.ts';
 import { recordBytes } from '../../../sim/aurora/volume/record-bytes.ts';
 import { PAGE_BYTES, type Page } from '../../../sim/database/pages/page.ts';

@@ -1,5 +1,5 @@
-import type { Note } from '../../../analysis/cluster-model/model.ts';
-import { ADVANCED_MARKS } from '../../../analysis/cluster-model/options.ts';
+import type { Note } from '../../../analysis/cluster/model.ts';
+import { ADVANCED_MARKS } from '../../../analysis/cluster/options.ts';
 import { enabledAction } from '../../../scenario/acts/act-definition.ts';
 import { isNodeReachable } from '../../../status/components/nodes.ts';
 import { formatUsAsMs } from '../../../text/format.ts';

@@ -1,11 +1,11 @@
 /** The part's last step, in which the volume grows under the workload. */
-import { workloadOf } from '../../../analysis/cluster-model/context.ts';
+import { workloadOf } from '../../../analysis/cluster/context.ts';
 import {
   type Growth,
   growActs,
   growthLengthUs,
   readGrowth,
-} from '../../../analysis/cluster-model/volume/growth.ts';
+} from '../../../analysis/cluster/volume/growth.ts';
 import { GROW_SPACING_US, trailingGrowth } from '../../../scenario/acts/spaced-growth.ts';
 import { volumeLimitsText } from '../../../sim/aurora/settings/volume-limits.ts';
 import type { Micros } from '../../../sim/engine/time.ts';

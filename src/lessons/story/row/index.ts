@@ -2,7 +2,7 @@
  * Shows where a row is stored (SIGMOD'17 §2.2 and §4.2.1), on the 1 TB picture. The reader's row goes
  * to the six nodes of its protection group, a second database shares that group, and the volume grows.
  */
-import { workloadOf } from '../../../analysis/cluster-model/context.ts';
+import { workloadOf } from '../../../analysis/cluster/context.ts';
 import { currentWriter } from '../../../status/components/nodes.ts';
 import type {
   Question,

@@ -1,5 +1,5 @@
 /** Chooses what the 1 TB picture shows at each step. */
-import type { MapNote } from '../../../analysis/cluster-model/tiles/map-model.ts';
+import type { MapNote } from '../../../analysis/cluster/tiles/map-model.ts';
 import { withGrowthStrip } from '../../../graphics/scene/lesson-diagrams/growth-strip.ts';
 import { formatList } from '../../../text/format.ts';
 import { UNEXPLAINED } from '../../captions/library/step.ts';

@@ -1,6 +1,6 @@
 /** The cluster at the instant of the crash, above the strip of endings. */
 
-import { ADVANCED_MARKS } from '../../../analysis/cluster-model/options.ts';
+import { ADVANCED_MARKS } from '../../../analysis/cluster/options.ts';
 import { describeRecovered } from '../../../analysis/wording/fate.ts';
 import {
   type CrashStrip,

@@ -6,8 +6,8 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import {
   describeCluster,
   importOne,
-} from '../../../analysis/operations/drill/import/import.testkit.ts';
-import { SAMPLE_OUTPUTS } from '../../../analysis/operations/drill/samples.ts';
+} from '../../../analysis/drill/import/import.testkit.ts';
+import { SAMPLE_OUTPUTS } from '../../../analysis/drill/samples.ts';
 import { decodeLink } from '../../../scenario/links/link.ts';
 import { bundledCliPath } from '../long-running/program.testkit.ts';
 import { executeDrillCommand } from './drill.ts';

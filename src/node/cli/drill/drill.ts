@@ -1,14 +1,14 @@
 import { createReadStream } from 'node:fs';
-import { type ImportedCluster, qualifiedName } from '../../../analysis/operations/drill/cluster.ts';
+import { type ImportedCluster, qualifiedName } from '../../../analysis/drill/cluster.ts';
 import {
   type ClusterImport,
   importClusters,
-} from '../../../analysis/operations/drill/import/import-clusters.ts';
-import type { Inventory } from '../../../analysis/operations/drill/import/inventory.ts';
+} from '../../../analysis/drill/import/import-clusters.ts';
+import type { Inventory } from '../../../analysis/drill/import/inventory.ts';
 import {
   readAwsOutput,
   TOO_LARGE_MESSAGE,
-} from '../../../analysis/operations/drill/import/read-output.ts';
+} from '../../../analysis/drill/import/read-output.ts';
 import { MAX_FILE_BYTES } from '../../../scenario/files/file-size.ts';
 import { decodeFileText } from '../../../scenario/files/file-text.ts';
 import { formatTruncatedList } from '../../../scenario/quote.ts';

@@ -3,14 +3,14 @@ import {
   type ImportedCluster,
   instanceIdAt,
   nameByIdentifier,
-} from '../../../analysis/operations/drill/cluster.ts';
-import { runDrills } from '../../../analysis/operations/drill/drill-runner.ts';
-import { DRILL_TIMING_NOTE, listDrills } from '../../../analysis/operations/drill/drills.ts';
-import { listFindings } from '../../../analysis/operations/drill/findings.ts';
-import { describeTiming } from '../../../analysis/operations/drill/fix-commands.ts';
-import type { SkippedDatabase } from '../../../analysis/operations/drill/import/import-clusters.ts';
-import { encodeDrillLink, packAssumedFacts } from '../../../analysis/operations/drill/links.ts';
-import { listUndecided } from '../../../analysis/operations/drill/undecided.ts';
+} from '../../../analysis/drill/cluster.ts';
+import { runDrills } from '../../../analysis/drill/drill-runner.ts';
+import { DRILL_TIMING_NOTE, listDrills } from '../../../analysis/drill/drills.ts';
+import { listFindings } from '../../../analysis/drill/findings.ts';
+import { describeTiming } from '../../../analysis/drill/fix-commands.ts';
+import type { SkippedDatabase } from '../../../analysis/drill/import/import-clusters.ts';
+import { encodeDrillLink, packAssumedFacts } from '../../../analysis/drill/links.ts';
+import { listUndecided } from '../../../analysis/drill/undecided.ts';
 
 export type DrillReport = ReturnType<typeof createDrillReport>;
 

@@ -1,5 +1,5 @@
 /** Formats the report of `redoscope drill` for a terminal. */
-import { neutralizeControlCharacters } from '../../../analysis/operations/drill/fix-commands.ts';
+import { neutralizeControlCharacters } from '../../../analysis/drill/fix-commands.ts';
 import { formatList } from '../../../text/format.ts';
 import type { DrillReport } from './report.ts';
 

@@ -1,5 +1,5 @@
 import { appendFileSync, readFileSync } from 'node:fs';
-import { type BatchRequest, isStalledBatch } from '../../../analysis/experiments/experiment.ts';
+import { type BatchRequest, isStalledBatch } from '../../../analysis/lab/experiment.ts';
 import { StalledRunError, type StallReport } from '../../../scenario/links/stall-link.ts';
 import { err, ok, type Result } from '../../../sim/engine/result.ts';
 import { createResultsHeader, formatResultsLine, readResultsFile } from './results-file.ts';

@@ -7,7 +7,7 @@
  * to a resumable JSON Lines file (`results-file.ts`). `join.ts` merges those files into the report
  * that a single machine would have produced.
  */
-import type { BatchRequest, Experiment } from '../../../analysis/experiments/experiment.ts';
+import type { BatchRequest, Experiment } from '../../../analysis/lab/experiment.ts';
 import type { JobRange } from './shard.ts';
 
 /**

@@ -5,8 +5,8 @@ import type {
   BatchRequest,
   ThreadProvider,
   WorkerThread,
-} from '../../../analysis/experiments/experiment.ts';
-import { runExperimentBatch } from '../../../analysis/experiments/experiments.ts';
+} from '../../../analysis/lab/experiment.ts';
+import { runExperimentBatch } from '../../../analysis/lab/experiments.ts';
 import type { FuzzTask } from '../../../verify/fuzz/batch.ts';
 import { FUZZ_EXPERIMENT } from '../fuzz-report.ts';
 

@@ -1,6 +1,6 @@
 import { range } from 'd3-array';
 import { expect, it } from 'vitest';
-import { toMysqlConfig } from '../../../scenario/comparison/counterpart.ts';
+import { toMysqlConfig } from '../../../scenario/compare/counterpart.ts';
 import { HOME_PRESET } from '../../../scenario/home-run.ts';
 import { fuzzMysql } from './fuzz-mysql.ts';
 

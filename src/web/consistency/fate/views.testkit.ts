@@ -5,7 +5,7 @@ import { LogHistory } from '../../../analysis/log/log-history.ts';
 import { readOwnWrites } from '../../../analysis/log/own-writes.ts';
 import { recapRun } from '../../../analysis/spacetime/excerpt/recap.ts';
 import { recordExcerpt } from '../../../analysis/spacetime/excerpt/record-excerpt.ts';
-import { runFiguresOf } from '../../../analysis/tracks/run-figures.ts';
+import { runFiguresOf } from '../../../analysis/metrics/run-figures.ts';
 import { accountFeedOf } from '../../../app/account/account-feed.ts';
 import { TransactionReader } from '../../../app/tracing/transaction-reader.ts';
 import { maxStretchesIn } from '../../../graphics/scene/log/fit-stretches.ts';

@@ -9,7 +9,7 @@ import { buildClusterView } from '../../../sim/aurora/view/cluster-view.ts';
 import { endOfInstant, millis } from '../../../sim/engine/time.ts';
 import { diagnose } from '../../../status/cluster/diagnose.ts';
 import { sandboxCaption } from '../../sandbox/sandbox-caption.ts';
-import { clusterTableRows } from '../../workbench/views/cluster-rows.ts';
+import { clusterTableRows } from '../../workbench/views/cluster/cluster-rows.ts';
 import { sandboxPictureOf } from '../status-displays.testkit.ts';
 
 const EMPTIED = ['A1', 'B1', 'C1'];

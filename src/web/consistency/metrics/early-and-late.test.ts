@@ -1,8 +1,8 @@
 /** The tracks and Inspect must not depend on when they were opened, or on how the player got there. */
 import { range } from 'd3-array';
 import { expect, it } from 'vitest';
-import { readMoment } from '../../../analysis/tracks/moment.ts';
-import { runFiguresOf } from '../../../analysis/tracks/run-figures.ts';
+import { readMoment } from '../../../analysis/metrics/moment.ts';
+import { runFiguresOf } from '../../../analysis/metrics/run-figures.ts';
 import { accountFeedOf } from '../../../app/account/account-feed.ts';
 import { createPlayer } from '../../../app/player/create-player.ts';
 import { FakeFrames } from '../../../app/player/player.testkit.ts';

@@ -1,7 +1,7 @@
 /** Judges the readouts and Inspect at one moment of a run. */
 import { max, min, sum } from 'd3-array';
-import { formatLag, type Moment, readMoment } from '../../../analysis/tracks/moment.ts';
-import { readLags } from '../../../analysis/tracks/replica-lag.ts';
+import { formatLag, type Moment, readMoment } from '../../../analysis/metrics/moment.ts';
+import { readLags } from '../../../analysis/metrics/replica-lag.ts';
 import { millis } from '../../../sim/engine/time.ts';
 import { formatSpan } from '../../../text/span.ts';
 import { entityDetails } from '../../workbench/inspector/facts/entity-details.ts';

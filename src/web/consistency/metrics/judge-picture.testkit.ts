@@ -1,7 +1,7 @@
 /** Draws the tracks on the strip's axis, as the Metrics view does, and checks the display list. */
 import type { Account } from '../../../analysis/account/account.ts';
-import { readMoment } from '../../../analysis/tracks/moment.ts';
-import { buildTracks } from '../../../analysis/tracks/tracks.ts';
+import { readMoment } from '../../../analysis/metrics/moment.ts';
+import { buildTracks } from '../../../analysis/metrics/tracks.ts';
 import { estimateTextWidth } from '../../../graphics/scene/measure.testkit.ts';
 import {
   findIllegibleTexts,
@@ -9,8 +9,8 @@ import {
   testViewport,
 } from '../../../graphics/scene/texts.testkit.ts';
 import { canvasFonts } from '../../../graphics/scene/theme/fonts.ts';
-import { minTracksHeightPx } from '../../../graphics/scene/tracks/layout.ts';
-import { renderTracks } from '../../../graphics/scene/tracks/tracks-picture.ts';
+import { minTracksHeightPx } from '../../../graphics/scene/metrics/layout.ts';
+import { renderTracks } from '../../../graphics/scene/metrics/tracks-picture.ts';
 import { timeAxis } from '../../sandbox/strip/axis.ts';
 import { placeMarks, xOf } from '../../sandbox/strip/layout.ts';
 import { layOutRow, listLanes } from '../../sandbox/strip/strip-rows.ts';

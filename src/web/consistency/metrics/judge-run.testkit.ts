@@ -1,9 +1,9 @@
 /** Judges what covers the whole run: the panel's figures, the tracks' marks and the entries' spans. */
 import { greatest, max, min, pairs, range, sum } from 'd3-array';
 import type { AccountEntry } from '../../../analysis/account/account.ts';
-import type { Column, PixelOf } from '../../../analysis/tracks/columns.ts';
-import { runFiguresOf } from '../../../analysis/tracks/run-figures.ts';
-import type { Tracks } from '../../../analysis/tracks/tracks.ts';
+import type { Column, PixelOf } from '../../../analysis/metrics/columns.ts';
+import { runFiguresOf } from '../../../analysis/metrics/run-figures.ts';
+import type { Tracks } from '../../../analysis/metrics/tracks.ts';
 import type { Act, Intervention } from '../../../sim/aurora/intervention.ts';
 import { formatNumber } from '../../../text/format.ts';
 import { formatSpan } from '../../../text/span.ts';

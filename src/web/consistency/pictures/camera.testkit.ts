@@ -1,7 +1,7 @@
-import { followedRow } from '../../../analysis/cluster-model/row.ts';
-import { openedGroupId } from '../../../analysis/cluster-model/tiles/has-tiles.ts';
-import { createTileContext } from '../../../analysis/cluster-model/volume/drawn-request.ts';
-import { withOwnRequests } from '../../../analysis/cluster-model/volume/own-requests.ts';
+import { followedRow } from '../../../analysis/cluster/row.ts';
+import { openedGroupId } from '../../../analysis/cluster/tiles/has-tiles.ts';
+import { createTileContext } from '../../../analysis/cluster/volume/drawn-request.ts';
+import { withOwnRequests } from '../../../analysis/cluster/volume/own-requests.ts';
 import { currentWorkload } from '../../../app/run/workload.ts';
 import type { DisplayItem } from '../../../graphics/scene/drawing/display-list.ts';
 import { estimateTextWidth } from '../../../graphics/scene/measure.testkit.ts';

@@ -1,6 +1,6 @@
 /** Judges the writer's hexagon: its sectors, its number and its outline. */
 
-import { hasTiles } from '../../../analysis/cluster-model/tiles/has-tiles.ts';
+import { hasTiles } from '../../../analysis/cluster/tiles/has-tiles.ts';
 import { getCurrentWriter } from '../../../sim/aurora/view/view-actors.ts';
 import {
   findSlotAssignment,

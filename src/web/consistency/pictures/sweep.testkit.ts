@@ -1,13 +1,13 @@
 /** Plays a script on the first screen, live and in the stepper, and has the engine judge its frames. */
 
-import { openGroup } from '../../../analysis/cluster-model/tiles/has-tiles.ts';
+import { openGroup } from '../../../analysis/cluster/tiles/has-tiles.ts';
 import {
   setItem,
   typedAct,
   WORD_ID,
   wordActs,
-} from '../../../analysis/cluster-model/word/word.testkit.ts';
-import { readableRows } from '../../../app/stepping/word-rows.ts';
+} from '../../../analysis/cluster/word/word.testkit.ts';
+import { readableRows } from '../../../app/stepper/word-rows.ts';
 import { HOME_PRESET } from '../../../scenario/home-run.ts';
 import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
 import { endOfInstant, millis } from '../../../sim/engine/time.ts';

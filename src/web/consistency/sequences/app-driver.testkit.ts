@@ -1,5 +1,5 @@
 import { createTestApp, type TestApp } from '../../../app/app.testkit.ts';
-import { submitSqlDraft } from '../../../app/replies/answer-now.ts';
+import { submitSqlDraft } from '../../../app/sql-console/answer-now.ts';
 import { endOfInstant } from '../../../sim/engine/time.ts';
 import { cleanWord } from '../../../text/word.ts';
 import { QUORUM_OPTIONS, withQuorum } from '../../sandbox/quorum/quorum-rules.ts';

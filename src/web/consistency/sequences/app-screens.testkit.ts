@@ -6,10 +6,10 @@
 import type { AppServices } from '../../../app/app.ts';
 import { openScenario } from '../../../app/browser/open-scenario.ts';
 import { courseLink, courseRow } from '../../../app/course/course-rows.ts';
-import { FrameReader, NO_CHOICES } from '../../../app/frames/frame-reader.ts';
+import { FrameReader, NO_CHOICES } from '../../../app/cluster/frame-reader.ts';
 import { FakeFrames } from '../../../app/player/player.testkit.ts';
 import { IncidentControls } from '../../../app/questions/incident-controls.ts';
-import { hasSteps } from '../../../app/stepping/steppable.ts';
+import { hasSteps } from '../../../app/stepper/steppable.ts';
 import { VIEW_TABS } from '../../../app/store/views.ts';
 import { HOME_FRAGMENT } from '../../../app/url/fragment.ts';
 import { createClusterRenderer } from '../../../graphics/scene/cluster/cluster-picture.ts';

@@ -1,4 +1,4 @@
-import { SAMPLE_OUTPUTS } from '../../../analysis/operations/drill/samples.ts';
+import { SAMPLE_OUTPUTS } from '../../../analysis/drill/samples.ts';
 import { readCount, showsAckQuorum } from '../../../graphics/scene/texts.testkit.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { minQuorumSize } from '../../../sim/aurora/volume/quorum.ts';

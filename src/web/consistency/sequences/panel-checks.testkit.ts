@@ -5,7 +5,7 @@ import {
   volumeDetailFacts,
   volumeSummaryFacts,
 } from '../../workbench/inspector/facts/volume-facts.ts';
-import { clusterTableRows } from '../../workbench/views/cluster-rows.ts';
+import { clusterTableRows } from '../../workbench/views/cluster/cluster-rows.ts';
 import type { Screen } from './driver.testkit.ts';
 
 /** The words of the panels. Machines are listed by ID. */

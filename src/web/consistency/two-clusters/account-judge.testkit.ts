@@ -1,7 +1,7 @@
 /** Compares the words of Compare's list, headline, lag track and replica with both systems' histories. */
 import { greatest, pairs } from 'd3-array';
 import type { AccountEntry } from '../../../analysis/account/account.ts';
-import type { BothCaption } from '../../../analysis/two-clusters/caption.ts';
+import type { BothCaption } from '../../../analysis/compare/clusters/caption.ts';
 import type { DisplayItem, TextItem } from '../../../graphics/scene/drawing/display-list.ts';
 import { formatSpan } from '../../../text/span.ts';
 import { judgeClaim } from './claim-judge.testkit.ts';

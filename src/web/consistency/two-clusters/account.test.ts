@@ -1,14 +1,14 @@
 /** Checks Compare's list, headline and lag against both systems' events: roles, the replica and healing. */
 import { range } from 'd3-array';
 import { expect, it } from 'vitest';
-import { readComparedLag } from '../../../analysis/tracks/compared-lag.ts';
+import { readComparedLag } from '../../../analysis/metrics/compared-lag.ts';
 import { accountFeedOf } from '../../../app/account/account-feed.ts';
 import { publishMysqlAccount } from '../../../app/account/mysql-account-feed.ts';
 import { mysqlAccountStoreOf } from '../../../app/account/mysql-account-store.ts';
 import { sceneItems } from '../../../graphics/scene/texts.testkit.ts';
 import { writeWordAct } from '../../../lessons/captions/stepper/word-acts.ts';
 import { ADD_PAIRED_REPLICA } from '../../../scenario/acts/click-action.ts';
-import { BURST_US, burstAct } from '../../../scenario/comparison/burst.ts';
+import { BURST_US, burstAct } from '../../../scenario/compare/burst.ts';
 import { createHomeRun } from '../../../scenario/home-run.ts';
 import type { Act, Intervention } from '../../../sim/aurora/intervention.ts';
 import { randomAt, randomIntBelow } from '../../../sim/engine/random/keyed-random.ts';

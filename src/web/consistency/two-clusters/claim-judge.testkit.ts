@@ -3,11 +3,11 @@
  * or about what a query returns, is tried on a copy of their simulations.
  */
 import { mean, pairs, sum } from 'd3-array';
-import type { BothClaim, BothFact } from '../../../analysis/two-clusters/claim.ts';
-import type { Side } from '../../../analysis/two-clusters/model.ts';
+import type { BothClaim, BothFact } from '../../../analysis/compare/clusters/claim.ts';
+import type { Side } from '../../../analysis/compare/clusters/model.ts';
 import type { WriteFate } from '../../../analysis/writes/write-fate.ts';
 import { latestWord } from '../../../scenario/acts/written-words.ts';
-import { BURST_US } from '../../../scenario/comparison/burst.ts';
+import { BURST_US } from '../../../scenario/compare/burst.ts';
 import { interventionsUpTo } from '../../../scenario/run.ts';
 import { FIRST_CONSOLE_SESSION } from '../../../sim/database/statements/connections.ts';
 import { seconds } from '../../../sim/engine/time.ts';

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { describeFate } from '../../../analysis/wording/fate.ts';
 import { fateOf } from '../../../analysis/writes/write-fate.ts';
 import { ADD_PAIRED_REPLICA, addInstanceAct } from '../../../scenario/acts/click-action.ts';
-import { crashDuringBurst } from '../../../scenario/comparison/burst.ts';
+import { crashDuringBurst } from '../../../scenario/compare/burst.ts';
 import { createHomeRun } from '../../../scenario/home-run.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { endOfInstant, millis, seconds } from '../../../sim/engine/time.ts';

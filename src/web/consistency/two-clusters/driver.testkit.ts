@@ -2,7 +2,7 @@
 
 import { accountFeedOf } from '../../../app/account/account-feed.ts';
 import { createPausedTestApp } from '../../../app/app.testkit.ts';
-import { mirroredRunOf } from '../../../app/run/mysql-run.ts';
+import { mirroredRunOf } from '../../../app/compare/mysql-run.ts';
 import type { NarrowView } from '../../../graphics/scene/compare/clusters/layout.ts';
 import { TwoClustersPainter } from '../../../graphics/scene/compare/clusters/two-clusters.ts';
 import { testViewport } from '../../../graphics/scene/texts.testkit.ts';

@@ -5,7 +5,7 @@
 import {
   comparedInterventions,
   createComparedTimeline,
-} from '../../../scenario/comparison/fair-faults.ts';
+} from '../../../scenario/compare/fair-faults.ts';
 import { createWorld } from '../../../scenario/open.ts';
 import type { Run } from '../../../scenario/run.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';

@@ -1,10 +1,10 @@
 /** A screen has one lag for a replica, and a replica's SELECT agrees with the page beside it. */
 import { range } from 'd3-array';
 import { describe, expect, it } from 'vitest';
-import { deriveClusterModel } from '../../../analysis/cluster-model/cluster-model.ts';
-import { readComparedLag } from '../../../analysis/tracks/compared-lag.ts';
-import { lagReadout } from '../../../analysis/tracks/moment.ts';
-import { cardLagsOf } from '../../../analysis/two-clusters/replica-race/cards.ts';
+import { deriveClusterModel } from '../../../analysis/cluster/cluster-model.ts';
+import { readComparedLag } from '../../../analysis/metrics/compared-lag.ts';
+import { lagReadout } from '../../../analysis/metrics/moment.ts';
+import { cardLagsOf } from '../../../analysis/compare/clusters/replica-race/cards.ts';
 import { accountFeedOf } from '../../../app/account/account-feed.ts';
 import { publishMysqlAccount } from '../../../app/account/mysql-account-feed.ts';
 import { mysqlAccountStoreOf } from '../../../app/account/mysql-account-store.ts';

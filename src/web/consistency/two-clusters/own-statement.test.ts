@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { submitSqlDraft } from '../../../app/replies/answer-now.ts';
+import { submitSqlDraft } from '../../../app/sql-console/answer-now.ts';
 import { sceneTexts } from '../../../graphics/scene/texts.testkit.ts';
 import { FIRST_CONSOLE_SESSION } from '../../../sim/database/statements/connections.ts';
 import { openTwoClusters, type TwoClusters } from './driver.testkit.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { captionOf } from '../../../analysis/two-clusters/words.ts';
+import { captionOf } from '../../../analysis/compare/clusters/words.ts';
 import { TwoClustersPainter } from '../../../graphics/scene/compare/clusters/two-clusters.ts';
 import {
   findIllegibleTexts,

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { deriveAuroraHalf } from '../../../analysis/two-clusters/aurora-half.ts';
-import type { TwoClustersModel } from '../../../analysis/two-clusters/model.ts';
-import { sendWord } from '../../../app/stepping/send-word.ts';
+import { deriveAuroraHalf } from '../../../analysis/compare/clusters/aurora-half.ts';
+import type { TwoClustersModel } from '../../../analysis/compare/clusters/model.ts';
+import { sendWord } from '../../../app/stepper/send-word.ts';
 import { NARROW_VIEWS, type NarrowView } from '../../../graphics/scene/compare/clusters/layout.ts';
 import { TwoClustersPainter } from '../../../graphics/scene/compare/clusters/two-clusters.ts';
 import type { Scene, TextItem } from '../../../graphics/scene/drawing/display-list.ts';
@@ -15,7 +15,7 @@ import {
   textBounds,
 } from '../../../graphics/scene/texts.testkit.ts';
 import { addInstanceAct } from '../../../scenario/acts/click-action.ts';
-import { BURST_US, burstAct } from '../../../scenario/comparison/burst.ts';
+import { BURST_US, burstAct } from '../../../scenario/compare/burst.ts';
 import { createTerabyteRun } from '../../../scenario/terabyte-run.ts';
 import { millis, seconds } from '../../../sim/engine/time.ts';
 import { buildReplicaView } from '../../../sim/mysql/replica-view.ts';

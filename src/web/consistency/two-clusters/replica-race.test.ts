@@ -1,12 +1,12 @@
 /** Checks what Compare says about the two replicas against the simulations. */
 import { pairs, sum } from 'd3-array';
 import { describe, expect, it } from 'vitest';
-import type { BurstChoice } from '../../../analysis/two-clusters/replica-race/bursts.ts';
-import { submitSqlDraft } from '../../../app/replies/answer-now.ts';
+import type { BurstChoice } from '../../../analysis/compare/clusters/replica-race/bursts.ts';
+import { submitSqlDraft } from '../../../app/sql-console/answer-now.ts';
 import { undoLastAction } from '../../../app/run/undo-last-action.ts';
 import { addInstanceAct } from '../../../scenario/acts/click-action.ts';
-import { BURST_US } from '../../../scenario/comparison/burst.ts';
-import { createComparedTimeline } from '../../../scenario/comparison/fair-faults.ts';
+import { BURST_US } from '../../../scenario/compare/burst.ts';
+import { createComparedTimeline } from '../../../scenario/compare/fair-faults.ts';
 import { FIRST_CONSOLE_SESSION } from '../../../sim/database/statements/connections.ts';
 import { seconds } from '../../../sim/engine/time.ts';
 import type { MysqlReplica } from '../../../sim/mysql/replica/replica.ts';

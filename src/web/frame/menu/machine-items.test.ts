@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { RunSource } from '../../../analysis/cluster-model/run-source.testkit.ts';
+import { RunSource } from '../../../analysis/cluster/run-source.testkit.ts';
 import type { EntityRef } from '../../../app/store/app-store.ts';
 import { addInstanceAct } from '../../../scenario/acts/click-action.ts';
 import { machineItems } from './machine-items.ts';

@@ -1,7 +1,7 @@
 /** Checks claims about mirrored MySQL against simulations of their own, which the captions never see. */
 import { minIndex, pairs } from 'd3-array';
-import { isBurst, LOG_SIZES_MB } from '../../../scenario/comparison/burst.ts';
-import { createComparedTimeline } from '../../../scenario/comparison/fair-faults.ts';
+import { isBurst, LOG_SIZES_MB } from '../../../scenario/compare/burst.ts';
+import { createComparedTimeline } from '../../../scenario/compare/fair-faults.ts';
 import { createWorld } from '../../../scenario/open.ts';
 import type { Run } from '../../../scenario/run.ts';
 import { memoize } from '../../../sim/engine/memoize.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { deriveClusterModel } from '../../../analysis/cluster-model/cluster-model.ts';
+import { deriveClusterModel } from '../../../analysis/cluster/cluster-model.ts';
 import { questionViewportInWindow } from '../../../graphics/scene/lesson-diagrams/window.testkit.ts';
 import { estimateTextWidth } from '../../../graphics/scene/measure.testkit.ts';
 import { findPictureMismatches } from '../caption-claims/picture.testkit.ts';

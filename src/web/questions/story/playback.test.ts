@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { loadStepper } from '../../../app/stepping/lazy-stepper.ts';
+import { loadStepper } from '../../../app/stepper/lazy-stepper.ts';
 import { STORY } from '../../../lessons/story/order.ts';
 import { readingMs } from '../../../text/action-line.ts';
 import { loadDetails } from '../../sandbox/details/load-details.ts';

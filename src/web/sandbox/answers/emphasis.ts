@@ -1,6 +1,6 @@
 /** Decides when the picture returns to full color. It reads only the run, so a link and a video agree with playback. */
 
-import type { ClusterSource } from '../../../analysis/cluster-model/options.ts';
+import type { ClusterSource } from '../../../analysis/cluster/options.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import {
   changesClusterStatus,

@@ -2,7 +2,7 @@
  * Paces the commits that line up behind a group without a quorum. They are tens of milliseconds
  * apart, which would take minutes in slow motion.
  */
-import { hasTiles } from '../../../analysis/cluster-model/tiles/has-tiles.ts';
+import { hasTiles } from '../../../analysis/cluster/tiles/has-tiles.ts';
 import type { PacedPhase, RunPlayer } from '../../../app/run/run-player.ts';
 import { currentWorkload } from '../../../app/run/workload.ts';
 import { MAX_CARDS } from '../../../graphics/scene/cluster/line/words.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { openGroup } from '../../../analysis/cluster-model/tiles/has-tiles.ts';
+import { openGroup } from '../../../analysis/cluster/tiles/has-tiles.ts';
 import { createTerabyteRun } from '../../../scenario/terabyte-run.ts';
 import { pictureOf, viewportInWindow } from '../picture.testkit.ts';
 import { FRAME_MS, play, type Script } from './play.testkit.ts';

@@ -1,6 +1,6 @@
 /** Chooses the phase that the player holds on screen, and the links that move the clock. */
 
-import { advanceHealingHistory } from '../../../analysis/health/healing-history.ts';
+import { advanceHealingHistory } from '../../../analysis/healing/healing-history.ts';
 import { REPAIR_LABEL } from '../../../app/run/repair-settings.ts';
 import type { PacedPhase, RunPlayer } from '../../../app/run/run-player.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';

@@ -1,6 +1,6 @@
 /** Slows the clock while a storage node works on the page that the picture shows. */
-import type { ClusterModel, NodeModel } from '../../../analysis/cluster-model/model.ts';
-import { MERGE_SPREAD_US } from '../../../analysis/cluster-model/values/page-work.ts';
+import type { ClusterModel, NodeModel } from '../../../analysis/cluster/model.ts';
+import { MERGE_SPREAD_US } from '../../../analysis/cluster/values/page-work.ts';
 import type { RunPlayer, SlowMotion, Stretch } from '../../../app/run/run-player.ts';
 import { isUnderLoad } from '../../../app/run/workload.ts';
 import { interventionsUpTo } from '../../../scenario/run.ts';

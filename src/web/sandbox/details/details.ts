@@ -1,6 +1,6 @@
 /** What the sandbox needs only once the user steps through a request, opens a machine or adds a replica. */
 
-import { deriveClusterModel } from '../../../analysis/cluster-model/cluster-model.ts';
+import { deriveClusterModel } from '../../../analysis/cluster/cluster-model.ts';
 import { tweenScene } from '../../../graphics/host/scene-tween.ts';
 import { createClusterRenderer } from '../../../graphics/scene/cluster/cluster-picture.ts';
 import { linePhase } from '../clock/line-phase.ts';

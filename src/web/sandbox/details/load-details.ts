@@ -1,4 +1,4 @@
-import { loadStepper } from '../../../app/stepping/lazy-stepper.ts';
+import { loadStepper } from '../../../app/stepper/lazy-stepper.ts';
 import type { DETAILS } from './details.ts';
 
 let details: typeof DETAILS | null = null;

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Opened } from '../../../analysis/cluster-model/options.ts';
+import type { Opened } from '../../../analysis/cluster/options.ts';
 import { endOfInstant } from '../../../sim/engine/time.ts';
 import { openFirstScreen } from '../stepping.testkit.ts';
 

@@ -5,8 +5,8 @@ import type {
   NodeInterior,
   OpenedPage,
   RowInNode,
-} from '../../../analysis/cluster-model/interior-model.ts';
-import type { ClusterModel } from '../../../analysis/cluster-model/model.ts';
+} from '../../../analysis/cluster/interior-model.ts';
+import type { ClusterModel } from '../../../analysis/cluster/model.ts';
 import type { Claim } from '../../../text/caption.ts';
 import { excerptOf } from '../../../text/changed-part.ts';
 import { spellCount } from '../../../text/format.ts';

@@ -1,6 +1,6 @@
-import type { ClusterModel, RecordMark } from '../../../analysis/cluster-model/model.ts';
-import type { ClusterSource } from '../../../analysis/cluster-model/options.ts';
-import { findStoredRecord } from '../../../analysis/cluster-model/values/history.ts';
+import type { ClusterModel, RecordMark } from '../../../analysis/cluster/model.ts';
+import type { ClusterSource } from '../../../analysis/cluster/options.ts';
+import { findStoredRecord } from '../../../analysis/cluster/values/history.ts';
 import {
   findLoggedRecord,
   findRecordSource,

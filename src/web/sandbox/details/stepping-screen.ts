@@ -1,10 +1,10 @@
-import type { ClusterOptions, Opened } from '../../../analysis/cluster-model/options.ts';
-import { hasTiles, openGroup } from '../../../analysis/cluster-model/tiles/has-tiles.ts';
+import type { ClusterOptions, Opened } from '../../../analysis/cluster/options.ts';
+import { hasTiles, openGroup } from '../../../analysis/cluster/tiles/has-tiles.ts';
 import { hasCommitted } from '../../../analysis/requests/write/write-outcome.ts';
 import { hasLostWriter } from '../../../analysis/writes/write-progress.ts';
-import type { LazyStepper } from '../../../app/stepping/lazy-stepper.ts';
-import { type StepAction, stepPlace } from '../../../app/stepping/step-place.ts';
-import type { Stepper } from '../../../app/stepping/stepper.ts';
+import type { LazyStepper } from '../../../app/stepper/lazy-stepper.ts';
+import { type StepAction, stepPlace } from '../../../app/stepper/step-place.ts';
+import type { Stepper } from '../../../app/stepper/stepper.ts';
 import { READ_PICTURE } from '../../../lessons/captions/library/read.ts';
 import { type StepCaption, WRITE_PICTURE } from '../../../lessons/captions/library/step.ts';
 import { betweenStepsCaption } from '../../../lessons/captions/stepper/between-steps.ts';

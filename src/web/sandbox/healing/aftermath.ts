@@ -1,5 +1,5 @@
 /** Finds what has come of the latest act. It reads only landmarks, so a skip of any length hides nothing. */
-import type { ClusterModel } from '../../../analysis/cluster-model/model.ts';
+import type { ClusterModel } from '../../../analysis/cluster/model.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import type {
   ActOf,

@@ -7,7 +7,7 @@ import {
   BLOCKED_COMMIT_US,
   type CatchUp,
   type HealingHistory,
-} from '../../../analysis/health/healing-history.ts';
+} from '../../../analysis/healing/healing-history.ts';
 import type { ClusterView, GroupView } from '../../../sim/aurora/view/view.ts';
 import type { SegmentId } from '../../../sim/aurora/volume/topology.ts';
 import { classifyWriter, keepsOldWriter } from '../../../status/cluster/classify.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { RunSource } from '../../../analysis/cluster-model/run-source.testkit.ts';
+import { RunSource } from '../../../analysis/cluster/run-source.testkit.ts';
 import { createHomeRun, HOME_START_POSITION } from '../../../scenario/home-run.ts';
 import { endOfInstant } from '../../../sim/engine/time.ts';
 import { describeRecordOrigin } from '../details/record-origins.ts';

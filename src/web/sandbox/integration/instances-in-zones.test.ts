@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { deriveClusterModel } from '../../../analysis/cluster-model/cluster-model.ts';
-import type { ClusterModel } from '../../../analysis/cluster-model/model.ts';
-import type { ClusterSource } from '../../../analysis/cluster-model/options.ts';
+import { deriveClusterModel } from '../../../analysis/cluster/cluster-model.ts';
+import type { ClusterModel } from '../../../analysis/cluster/model.ts';
+import type { ClusterSource } from '../../../analysis/cluster/options.ts';
 import { createPlayer } from '../../../app/player/create-player.ts';
 import { FakeFrames } from '../../../app/player/player.testkit.ts';
 import { createClusterRenderer } from '../../../graphics/scene/cluster/cluster-picture.ts';

@@ -1,5 +1,5 @@
 /** The ways in which a cluster can be slow to take the reader's word. */
-import { burstAct } from '../../../scenario/comparison/burst.ts';
+import { burstAct } from '../../../scenario/compare/burst.ts';
 import { createHomeRun, HOME_START_POSITION } from '../../../scenario/home-run.ts';
 import type { Run } from '../../../scenario/run.ts';
 import { createTerabyteRun } from '../../../scenario/terabyte-run.ts';

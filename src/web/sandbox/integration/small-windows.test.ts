@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { RunSource } from '../../../analysis/cluster-model/run-source.testkit.ts';
+import { RunSource } from '../../../analysis/cluster/run-source.testkit.ts';
 import { findIllegibleTexts } from '../../../graphics/scene/texts.testkit.ts';
 import { createHomeRun, HOME_START_POSITION } from '../../../scenario/home-run.ts';
 import { pictureOf, viewportInEmbed, viewportInWindow } from '../picture.testkit.ts';

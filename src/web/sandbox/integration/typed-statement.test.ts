@@ -1,7 +1,7 @@
 import { describe, expect, it, vi } from 'vitest';
 import { createPausedTestApp, type TestApp } from '../../../app/app.testkit.ts';
-import { operateConsole } from '../../../app/replies/sql-console.testkit.ts';
-import { UNDONE_OUTCOME } from '../../../app/replies/sql-runner.ts';
+import { operateConsole } from '../../../app/sql-console/sql-console.testkit.ts';
+import { UNDONE_OUTCOME } from '../../../app/sql-console/sql-runner.ts';
 import { FIRST_SCREEN, SQL_SCREEN } from '../../../app/store/navigation/screen.ts';
 import { HOME_START_POSITION } from '../../../scenario/home-run.ts';
 import { encodeLink } from '../../../scenario/links/link.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { deriveOutside } from '../../../analysis/cluster-model/outside.ts';
+import { deriveOutside } from '../../../analysis/cluster/outside.ts';
 import { createHomeRun, HOME_START_POSITION } from '../../../scenario/home-run.ts';
 import { endOfInstant, seconds } from '../../../sim/engine/time.ts';
 import { openFirstScreen, reopen } from '../stepping.testkit.ts';

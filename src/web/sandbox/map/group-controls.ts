@@ -1,6 +1,6 @@
 /** Lets the user pick a protection group: on the map, or from a list in an embed or a window too low for the map. */
 
-import { hasTiles } from '../../../analysis/cluster-model/tiles/has-tiles.ts';
+import { hasTiles } from '../../../analysis/cluster/tiles/has-tiles.ts';
 import type { PictureHost } from '../../../graphics/host/picture-host.ts';
 import { addTileGrid } from '../../../graphics/host/tile-grid.ts';
 import type { ClusterTarget } from '../../../graphics/scene/cluster/display.ts';

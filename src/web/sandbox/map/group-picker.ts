@@ -1,4 +1,4 @@
-import { openedGroupId, openGroup } from '../../../analysis/cluster-model/tiles/has-tiles.ts';
+import { openedGroupId, openGroup } from '../../../analysis/cluster/tiles/has-tiles.ts';
 import { createButton, createElement, setText } from '../../../graphics/host/dom.ts';
 import type { GroupId } from '../../../sim/aurora/volume/record.ts';
 import type { Choice, OpenedValue } from '../opened-choice.ts';

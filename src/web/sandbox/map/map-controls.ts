@@ -1,6 +1,6 @@
 /** Lays a slider over the volume map's columns, and its buttons at the end of the title's line. */
-import type { Opened } from '../../../analysis/cluster-model/options.ts';
-import { openGroup } from '../../../analysis/cluster-model/tiles/has-tiles.ts';
+import type { Opened } from '../../../analysis/cluster/options.ts';
+import { openGroup } from '../../../analysis/cluster/tiles/has-tiles.ts';
 import {
   createButton,
   createElement,

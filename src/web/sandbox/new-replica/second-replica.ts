@@ -1,6 +1,6 @@
 /** Repeats the fault that led to a failover, in a cluster that has a second replica by then. */
 
-import { nextReplicaZone } from '../../../analysis/cluster-model/replicas/offer.ts';
+import { nextReplicaZone } from '../../../analysis/cluster/replicas/offer.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import { addInstanceAct, QUICK_LAUNCH_US } from '../../../scenario/acts/click-action.ts';
 import { endOfInstant, seconds } from '../../../sim/engine/time.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { deriveOutside } from '../../../analysis/cluster-model/outside.ts';
+import { deriveOutside } from '../../../analysis/cluster/outside.ts';
 import { rowChangeOf } from '../../../analysis/requests/row/row-change.ts';
 import { createHomeRun, HOME_START_POSITION } from '../../../scenario/home-run.ts';
 import { createTerabyteRun, TERABYTE_START_POSITION } from '../../../scenario/terabyte-run.ts';

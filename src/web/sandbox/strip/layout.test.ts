@@ -2,7 +2,7 @@ import { pairs, range } from 'd3-array';
 import { describe, expect, it } from 'vitest';
 import type { Account, AccountEntry } from '../../../analysis/account/account.ts';
 import type { Stretch } from '../../../analysis/account/clients/experience.ts';
-import { burstAct } from '../../../scenario/comparison/burst.ts';
+import { burstAct } from '../../../scenario/compare/burst.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import { AppendLog } from '../../../sim/engine/containers/append-log.ts';
 import { millis } from '../../../sim/engine/time.ts';

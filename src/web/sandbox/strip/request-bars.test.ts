@@ -6,13 +6,13 @@ import {
 import { computeAccount } from '../../../analysis/account/compute-account.ts';
 import type { MysqlAccount } from '../../../analysis/account/mysql/mysql-account.ts';
 import { kill, restart } from '../../../analysis/account/without/without.testkit.ts';
-import { readMoment } from '../../../analysis/tracks/moment.ts';
-import { buildTracks } from '../../../analysis/tracks/tracks.ts';
+import { readMoment } from '../../../analysis/metrics/moment.ts';
+import { buildTracks } from '../../../analysis/metrics/tracks.ts';
 import { sceneItems, testViewport } from '../../../graphics/scene/texts.testkit.ts';
-import { renderTracks } from '../../../graphics/scene/tracks/tracks-picture.ts';
+import { renderTracks } from '../../../graphics/scene/metrics/tracks-picture.ts';
 import { writeWordAct } from '../../../lessons/captions/stepper/word-acts.ts';
 import { readWordAct } from '../../../lessons/story/word-requests.ts';
-import { burstAct } from '../../../scenario/comparison/burst.ts';
+import { burstAct } from '../../../scenario/compare/burst.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { AppendLog } from '../../../sim/engine/containers/append-log.ts';
 import { endOfInstant, millis } from '../../../sim/engine/time.ts';

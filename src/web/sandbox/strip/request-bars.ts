@@ -1,6 +1,6 @@
 /** Draws each widened request across its span. Left empty, that span would look like an outage. */
 import { sort } from 'd3-array';
-import type { FirstRequest } from '../../../analysis/tracks/first-requests.ts';
+import type { FirstRequest } from '../../../analysis/metrics/first-requests.ts';
 import {
   type Box,
   firstThatFits,

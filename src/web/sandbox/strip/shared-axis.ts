@@ -1,7 +1,7 @@
 /** The strip owns the page's time axis and its playhead, and hands them to the views that draw on it. */
 import { createStore } from 'zustand/vanilla';
 import type { Account } from '../../../analysis/account/account.ts';
-import type { FirstRequest } from '../../../analysis/tracks/first-requests.ts';
+import type { FirstRequest } from '../../../analysis/metrics/first-requests.ts';
 import { memoize } from '../../../sim/engine/memoize.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import type { SandboxPage } from '../sandbox-page.ts';

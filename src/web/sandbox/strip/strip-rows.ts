@@ -4,7 +4,7 @@ import type { MysqlAccount } from '../../../analysis/account/mysql/mysql-account
 import { findUnstated } from '../../../analysis/account/stated-caveats.ts';
 import { listFailures } from '../../../analysis/account/words/read-routes.ts';
 import { type Phase, phasesOf } from '../../../analysis/failover/phases.ts';
-import type { FirstRequest } from '../../../analysis/tracks/first-requests.ts';
+import type { FirstRequest } from '../../../analysis/metrics/first-requests.ts';
 import { createElement, setText, setTickingText } from '../../../graphics/host/dom.ts';
 import type { AppendLog } from '../../../sim/engine/containers/append-log.ts';
 import type { Micros, Position } from '../../../sim/engine/time.ts';

@@ -7,8 +7,8 @@ import {
   counterpartOf,
   type FirstRequest,
   firstRequestOf,
-} from '../../../analysis/tracks/first-requests.ts';
-import { burstLengthUs, isBurst } from '../../../scenario/comparison/burst.ts';
+} from '../../../analysis/metrics/first-requests.ts';
+import { burstLengthUs, isBurst } from '../../../scenario/compare/burst.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import { type Axis, axisThrough, endOf, knotsOf } from './knots.ts';
 

@@ -1,4 +1,4 @@
-import type { ClusterModel } from '../../../analysis/cluster-model/model.ts';
+import type { ClusterModel } from '../../../analysis/cluster/model.ts';
 import type { PlayerHandle } from '../../../app/player/create-player.ts';
 import type { ClusterTarget, ClusterViewport } from '../../../graphics/scene/cluster/display.ts';
 import { createMemo } from '../../../graphics/scene/drawing/memo.ts';

@@ -1,7 +1,7 @@
 import type { FrameScheduler } from '../../../app/clock/frame-scheduler.ts';
 import { TimeSlice } from '../../../app/clock/sliced-task.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
-import type { Follower } from '../../../app/stepping/create-follower.ts';
+import type { Follower } from '../../../app/stepper/create-follower.ts';
 import { createTrack, type Track } from './track.ts';
 
 /** Keeps the followed request's track. A long course, such as a failover's, is found in time slices. */

@@ -1,7 +1,7 @@
 /** Maps a request's course to a track from 0 to 1, on which its steps are evenly spaced. */
 import { cumsum, pairs } from 'd3-array';
 import { scaleLinear } from 'd3-scale';
-import type { Course, CourseStep } from '../../../app/stepping/find-course.ts';
+import type { Course, CourseStep } from '../../../app/stepper/find-course.ts';
 import {
   comparePositions,
   endOfInstant,

@@ -4,7 +4,7 @@ import {
   growthSpan,
   readGrowth,
   spaceOut,
-} from '../../../analysis/cluster-model/volume/growth.ts';
+} from '../../../analysis/cluster/volume/growth.ts';
 import type { PacedPhase, RunPlayer } from '../../../app/run/run-player.ts';
 import {
   GROW_LABEL,

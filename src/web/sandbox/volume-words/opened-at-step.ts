@@ -1,5 +1,5 @@
-import type { Opened } from '../../../analysis/cluster-model/options.ts';
-import { openedGroupId } from '../../../analysis/cluster-model/tiles/has-tiles.ts';
+import type { Opened } from '../../../analysis/cluster/options.ts';
+import { openedGroupId } from '../../../analysis/cluster/tiles/has-tiles.ts';
 import { isAbout } from '../../../text/subject.ts';
 import type { ScreenContent } from '../sandbox-screen.ts';
 

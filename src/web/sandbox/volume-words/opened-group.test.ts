@@ -1,6 +1,6 @@
 import { range } from 'd3-array';
 import { expect, test, vi } from 'vitest';
-import { openGroup } from '../../../analysis/cluster-model/tiles/has-tiles.ts';
+import { openGroup } from '../../../analysis/cluster/tiles/has-tiles.ts';
 import { groupOfStatement, rowsInGroup } from '../../../analysis/requests/row/group-rows.ts';
 import { statementAct } from '../../../lessons/captions/stepper/word-acts.ts';
 import { createTerabyteRun, TERABYTE_START_POSITION } from '../../../scenario/terabyte-run.ts';

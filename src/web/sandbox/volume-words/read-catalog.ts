@@ -1,4 +1,4 @@
-import type { ClusterSource } from '../../../analysis/cluster-model/options.ts';
+import type { ClusterSource } from '../../../analysis/cluster/options.ts';
 import { latestPages } from '../../../analysis/requests/row/latest-page.ts';
 import { CATALOG_PAGE } from '../../../sim/database/pages/layout.ts';
 import { catalogBodyOf, emptyPage } from '../../../sim/database/pages/page.ts';

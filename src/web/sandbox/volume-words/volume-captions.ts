@@ -1,11 +1,11 @@
 /** The captions of a volume on many nodes that has nothing to report: the welcome, and one group. */
 
-import { workloadOf } from '../../../analysis/cluster-model/context.ts';
-import { databasesInGroup } from '../../../analysis/cluster-model/tiles/databases.ts';
+import { workloadOf } from '../../../analysis/cluster/context.ts';
+import { databasesInGroup } from '../../../analysis/cluster/tiles/databases.ts';
 import { rowsInGroup, type TableRow } from '../../../analysis/requests/row/group-rows.ts';
 import { spellCopies } from '../../../analysis/wording/causes.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
-import { readableRows } from '../../../app/stepping/word-rows.ts';
+import { readableRows } from '../../../app/stepper/word-rows.ts';
 import { joinSentences, sentence } from '../../../lessons/captions/cluster/caption-parts.ts';
 import type { GroupId } from '../../../sim/aurora/volume/record.ts';
 import type { GroupCopies } from '../../../status/cluster/group-copies.ts';

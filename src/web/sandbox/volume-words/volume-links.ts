@@ -1,9 +1,9 @@
 /** The actions that a caption offers among many nodes. They are ordinary acts, so links replay them. */
 
 import type { RunPlayer } from '../../../app/run/run-player.ts';
-import { wordInRun } from '../../../app/stepping/send-word.ts';
-import { idleSession } from '../../../app/stepping/sessions.ts';
-import { writableRows } from '../../../app/stepping/word-rows.ts';
+import { wordInRun } from '../../../app/stepper/send-word.ts';
+import { idleSession } from '../../../app/stepper/sessions.ts';
+import { writableRows } from '../../../app/stepper/word-rows.ts';
 import { type WordRow, writeRowAct } from '../../../lessons/captions/stepper/word-acts.ts';
 import { writtenWords } from '../../../scenario/acts/written-words.ts';
 import type { GroupId } from '../../../sim/aurora/volume/record.ts';

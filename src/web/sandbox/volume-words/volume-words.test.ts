@@ -5,7 +5,7 @@ import {
   hasNoWriteWaited,
   readGrowth,
   spaceOut,
-} from '../../../analysis/cluster-model/volume/growth.ts';
+} from '../../../analysis/cluster/volume/growth.ts';
 import { createTerabyteRun, TERABYTE_START_POSITION } from '../../../scenario/terabyte-run.ts';
 import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
 import { millis, seconds } from '../../../sim/engine/time.ts';

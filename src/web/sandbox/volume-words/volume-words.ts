@@ -1,5 +1,5 @@
 /** The captions and links that only a volume on many nodes needs. They load with its tiles. */
-import { groupOfWord } from '../../../app/stepping/read-word.ts';
+import { groupOfWord } from '../../../app/stepper/read-word.ts';
 import { endSteps } from './end-steps.ts';
 import { growthOffer, growthPhase } from './growing-volume.ts';
 import { openedAtStep } from './opened-at-step.ts';

@@ -1,7 +1,7 @@
 import type { Summary } from '../../../analysis/account/account.ts';
 import type { MysqlAccount } from '../../../analysis/account/mysql/mysql-account.ts';
 import { isStatedIn, splitSentences } from '../../../analysis/account/stated-caveats.ts';
-import { openedGroupId } from '../../../analysis/cluster-model/tiles/has-tiles.ts';
+import { openedGroupId } from '../../../analysis/cluster/tiles/has-tiles.ts';
 import { accountFeedOf } from '../../../app/account/account-feed.ts';
 import { summaryOf } from '../../../app/account/replay/summary-choice.ts';
 import type { PlayerHandle } from '../../../app/player/create-player.ts';

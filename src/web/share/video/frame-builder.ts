@@ -1,4 +1,4 @@
-import { type ClusterChoices, FrameReader, NO_CHOICES } from '../../../app/frames/frame-reader.ts';
+import { type ClusterChoices, FrameReader, NO_CHOICES } from '../../../app/cluster/frame-reader.ts';
 import { createClusterRenderer } from '../../../graphics/scene/cluster/cluster-picture.ts';
 import { clusterViewportIn } from '../../../graphics/scene/cluster/viewport.ts';
 import type { MeasureText } from '../../../graphics/scene/drawing/display-list.ts';

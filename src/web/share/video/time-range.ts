@@ -6,7 +6,7 @@ import {
 } from '../../../analysis/requests/write/write-lifecycle.ts';
 import type { LoopRange } from '../../../app/run/playback-bounds.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
-import { eventsAhead } from '../../../app/stepping/find-request.ts';
+import { eventsAhead } from '../../../app/stepper/find-request.ts';
 import { comparePositions, type Micros, type Position } from '../../../sim/engine/time.ts';
 
 /**

@@ -1,6 +1,6 @@
 /** Operates the app as a lecturer would who makes a tour, and checks what each caption claims. */
 import { expect } from 'vitest';
-import { hasTiles } from '../../../analysis/cluster-model/tiles/has-tiles.ts';
+import { hasTiles } from '../../../analysis/cluster/tiles/has-tiles.ts';
 import { openLesson } from '../../../app/lessons/lesson.testkit.ts';
 import { APPROACH_SECONDS } from '../../../app/tours/play-to.ts';
 import { formatRoute } from '../../../app/url/route.ts';

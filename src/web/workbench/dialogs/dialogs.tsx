@@ -15,7 +15,7 @@ const DIALOGS: Readonly<Record<DialogName, ComponentType>> = {
   about: lazyComponent(async () => (await import('./about.tsx')).AboutDialog),
   palette: lazyComponent(async () => (await import('./palette/palette.tsx')).PaletteDialog),
   chart: lazyComponent(
-    async () => (await import('../inspector/chart/full-chart-dialog.tsx')).FullChartDialog,
+    async () => (await import('../inspector/statechart/full-chart-dialog.tsx')).FullChartDialog,
   ),
   import: lazyComponent(
     async () => (await import('../sql-console/import-dialog.tsx')).ImportDialog,

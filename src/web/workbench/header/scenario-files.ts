@@ -1,4 +1,4 @@
-import { nameOtherFormat } from '../../../analysis/operations/drill/import/other-tools.ts';
+import { nameOtherFormat } from '../../../analysis/drill/import/other-tools.ts';
 import type { AppServices } from '../../../app/app.ts';
 import { openWithWarning } from '../../../app/browser/large-run-warning.ts';
 import { showScenarioDescription } from '../../../app/browser/scenario-description.ts';

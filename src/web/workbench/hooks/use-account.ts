@@ -1,6 +1,6 @@
 import { useContext } from 'react';
 import { useStore } from 'zustand';
-import type { AccountAt } from '../../../analysis/tracks/moment.ts';
+import type { AccountAt } from '../../../analysis/metrics/moment.ts';
 import { SandboxPageContext } from '../../questions/sandbox-context.ts';
 import { type AxisDrawing, sharedAxisOf } from '../../sandbox/strip/shared-axis.ts';
 

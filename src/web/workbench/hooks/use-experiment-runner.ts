@@ -1,10 +1,10 @@
 import { useSyncExternalStore } from 'react';
-import type { Experiment } from '../../../analysis/experiments/experiment.ts';
+import type { Experiment } from '../../../analysis/lab/experiment.ts';
 import {
   ExperimentRunner,
   type ExperimentState,
-} from '../../../analysis/experiments/experiment-runner.ts';
-import { browserWorkerThreads } from '../../../app/experiments/threads.ts';
+} from '../../../analysis/lab/experiment-runner.ts';
+import { browserWorkerThreads } from '../../../app/lab/threads.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import { usePage } from '../../kit/hooks/page.ts';
 

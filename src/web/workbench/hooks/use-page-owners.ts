@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import type { PageOwnerIndex } from '../../../analysis/cluster-model/pages/page-owners.ts';
+import type { PageOwnerIndex } from '../../../analysis/cluster/pages/page-owners.ts';
 import { PageOwnersReader } from '../../../app/selectors/page-owners-reader.ts';
 import { usePage } from '../../kit/hooks/page.ts';
 

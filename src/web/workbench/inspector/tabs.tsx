@@ -3,7 +3,7 @@ import type { EntityRef } from '../../../app/store/app-store.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { TabList, tabPanelProps } from '../../kit/tabs.tsx';
 import { hasStatechart } from '../actions/actions.ts';
-import { ChartTab } from './chart/chart-tab.tsx';
+import { ChartTab } from './statechart/chart-tab.tsx';
 import type { EntityDetails } from './facts/fact.ts';
 import { FactList } from './facts/fact-list.tsx';
 import styles from './inspector.module.css';

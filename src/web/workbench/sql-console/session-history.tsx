@@ -1,5 +1,5 @@
 import { useEffect, useId, useMemo, useRef } from 'react';
-import { UNDONE_OUTCOME } from '../../../app/replies/sql-runner.ts';
+import { UNDONE_OUTCOME } from '../../../app/sql-console/sql-runner.ts';
 import type { ResultTable, SqlHistoryEntry, SqlSession } from '../../../app/store/app-store.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import { CLUSTER_ENDPOINT, RESTORED_INSTANCE_ID } from '../../../sim/aurora/volume/topology.ts';

@@ -1,5 +1,5 @@
 import { type KeyboardEvent, useRef, useState } from 'react';
-import { submitSqlDraft } from '../../../app/replies/answer-now.ts';
+import { submitSqlDraft } from '../../../app/sql-console/answer-now.ts';
 import type { SqlSession } from '../../../app/store/app-store.ts';
 import { isRepeatedClick } from '../../../graphics/host/repeated-click.ts';
 import { classifyDraftEnding, type DraftEnding } from '../../../sql/text/draft-ending.ts';

@@ -11,7 +11,7 @@ import { useAppState } from '../../kit/hooks/page.ts';
 import { tabPanelProps } from '../../kit/tabs.tsx';
 import { useValueAfterPaint } from '../hooks/use-value-after-paint.ts';
 import { ViewContent } from '../views/view.tsx';
-import { ClusterDiagram } from './cluster-view.tsx';
+import { ClusterDiagram } from '../views/cluster/cluster-view.tsx';
 import { FollowedTransactionBar } from './followed-transaction-bar.tsx';
 import { Legend } from './legend.tsx';
 import styles from './stage.module.css';

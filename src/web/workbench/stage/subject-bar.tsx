@@ -3,7 +3,7 @@ import {
   hasTiles,
   openedGroupId,
   openGroup,
-} from '../../../analysis/cluster-model/tiles/has-tiles.ts';
+} from '../../../analysis/cluster/tiles/has-tiles.ts';
 import { describeLaterValue, describeOwnStatement } from '../../../app/own-statement/marks.ts';
 import { lastTypedAct } from '../../../app/store/own-statement-choice.ts';
 import { focusRegion } from '../../frame/focus-region.ts';

@@ -11,7 +11,7 @@ import type { ViewTab } from '../../../app/store/views.ts';
 import { useAppState, usePage } from '../../kit/hooks/page.ts';
 import { lazyComponent } from '../../kit/lazy-component.tsx';
 import { RegionErrorBoundary } from '../../kit/region-boundary.tsx';
-import { ClusterTable } from './cluster-table.tsx';
+import { ClusterTable } from './cluster/cluster-table.tsx';
 import { ViewPlaceholder } from './frame/view-placeholder.tsx';
 import styles from './view.module.css';
 import { VIEW_MODULES } from './view-modules.ts';

@@ -2,7 +2,7 @@
 
 import { sum } from 'd3-array';
 import { easeCubicInOut } from 'd3-ease';
-import type { LogModel } from '../../../../analysis/cluster-model/model.ts';
+import type { LogModel } from '../../../../analysis/cluster/model.ts';
 import { clamp } from '../../drawing/geometry.ts';
 import type { Lsn, Micros } from '../../drawing/view-types.ts';
 import type { FrameDisplay } from '../display.ts';

@@ -1,4 +1,4 @@
-import type { Note } from '../../../../analysis/cluster-model/model.ts';
+import type { Note } from '../../../../analysis/cluster/model.ts';
 import { right } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';
 import type { ClusterLayout, NodePlace } from '../layout/types.ts';

@@ -1,4 +1,4 @@
-import type { NodeModel } from '../../../../analysis/cluster-model/model.ts';
+import type { NodeModel } from '../../../../analysis/cluster/model.ts';
 import { rect } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';
 import type { ClusterLayout, NodePlace } from '../layout/types.ts';

@@ -1,6 +1,6 @@
 /** Names the picture's columns. */
 
-import type { ClusterModel, LogModel, Wordings } from '../../../../analysis/cluster-model/model.ts';
+import type { ClusterModel, LogModel, Wordings } from '../../../../analysis/cluster/model.ts';
 import { right } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';
 import type { ClusterLayout } from '../layout/types.ts';

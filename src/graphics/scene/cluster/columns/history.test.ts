@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { ADVANCED_MARKS } from '../../../../analysis/cluster-model/options.ts';
-import { deriveOutside } from '../../../../analysis/cluster-model/outside.ts';
-import { RunSource } from '../../../../analysis/cluster-model/run-source.testkit.ts';
-import { deriveWorkbenchModel } from '../../../../analysis/cluster-model/workbench-model.ts';
+import { ADVANCED_MARKS } from '../../../../analysis/cluster/options.ts';
+import { deriveOutside } from '../../../../analysis/cluster/outside.ts';
+import { RunSource } from '../../../../analysis/cluster/run-source.testkit.ts';
+import { deriveWorkbenchModel } from '../../../../analysis/cluster/workbench-model.ts';
 import { rowChangeOf } from '../../../../analysis/requests/row/row-change.ts';
 import { createHomeRun, HOME_START_POSITION } from '../../../../scenario/home-run.ts';
 import type { PictureSize } from '../../drawing/picture.ts';

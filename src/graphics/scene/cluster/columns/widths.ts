@@ -1,6 +1,6 @@
 /** Chooses the records that show their value, and gives each column its width. */
 import { sum } from 'd3-array';
-import type { LogModel } from '../../../../analysis/cluster-model/model.ts';
+import type { LogModel } from '../../../../analysis/cluster/model.ts';
 import type { RowValue } from '../../../../analysis/requests/row/row-value.ts';
 import { graphemes } from '../../../../text/graphemes.ts';
 import { clamp } from '../../drawing/geometry.ts';

@@ -1,5 +1,5 @@
 /** Names the followed write above the logs, and says what each of its records is. */
-import type { LogModel } from '../../../../analysis/cluster-model/model.ts';
+import type { LogModel } from '../../../../analysis/cluster/model.ts';
 import { clamp } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';
 import type { ClusterLayout } from '../layout/types.ts';

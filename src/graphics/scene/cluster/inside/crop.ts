@@ -1,6 +1,6 @@
 /** In a short picture, leaves other machines out until the opened one has room for its inside. */
 
-import type { ClusterModel } from '../../../../analysis/cluster-model/model.ts';
+import type { ClusterModel } from '../../../../analysis/cluster/model.ts';
 import { isAbout } from '../../../../text/subject.ts';
 import type { Rect } from '../../drawing/display-list.ts';
 import { layoutCluster, shapeOf } from '../layout/layout.ts';

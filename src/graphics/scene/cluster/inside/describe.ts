@@ -7,8 +7,8 @@ import type {
   PageImage,
   PageLane,
   RowInNode,
-} from '../../../../analysis/cluster-model/interior-model.ts';
-import type { NodeModel } from '../../../../analysis/cluster-model/model.ts';
+} from '../../../../analysis/cluster/interior-model.ts';
+import type { NodeModel } from '../../../../analysis/cluster/model.ts';
 import type { RowValue } from '../../../../analysis/requests/row/row-value.ts';
 import { formatCount } from '../../../../text/format.ts';
 import { quoteWord } from '../../../../text/word.ts';

@@ -1,6 +1,6 @@
 /** Accounts for the records on a node's disk that are older than the columns in view. */
-import type { NodeInterior } from '../../../../analysis/cluster-model/interior-model.ts';
-import type { NodeModel, RecordMark } from '../../../../analysis/cluster-model/model.ts';
+import type { NodeInterior } from '../../../../analysis/cluster/interior-model.ts';
+import type { NodeModel, RecordMark } from '../../../../analysis/cluster/model.ts';
 import { formatCount } from '../../../../text/format.ts';
 import type { Point } from '../../drawing/display-list.ts';
 import { rect } from '../../drawing/geometry.ts';

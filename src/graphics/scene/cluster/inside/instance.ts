@@ -1,7 +1,7 @@
 /** Draws an opened instance: its buffer cache at the left, and its redo records at the right. */
 
-import type { InstanceInterior } from '../../../../analysis/cluster-model/interior-model.ts';
-import type { LogModel } from '../../../../analysis/cluster-model/model.ts';
+import type { InstanceInterior } from '../../../../analysis/cluster/interior-model.ts';
+import type { LogModel } from '../../../../analysis/cluster/model.ts';
 import { isolateWord, SQL_STRING } from '../../../../text/word.ts';
 import { bottom, center, clamp, rect, right } from '../../drawing/geometry.ts';
 import { type Pen, truncateToWidth } from '../../drawing/pen.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { deriveClusterModel } from '../../../../analysis/cluster-model/cluster-model.ts';
-import type { ClusterOptions, ClusterSource } from '../../../../analysis/cluster-model/options.ts';
-import { RunSource } from '../../../../analysis/cluster-model/run-source.testkit.ts';
+import { deriveClusterModel } from '../../../../analysis/cluster/cluster-model.ts';
+import type { ClusterOptions, ClusterSource } from '../../../../analysis/cluster/options.ts';
+import { RunSource } from '../../../../analysis/cluster/run-source.testkit.ts';
 import { stepRangeOf } from '../../../../lessons/chapters/model/step-range.ts';
 import { STORAGE_NODE_CHAPTER } from '../../../../lessons/chapters/s04-inside-a-storage-node.ts';
 import { readOneOrder, updateOrder } from '../../../../lessons/chapters/setup/lesson-acts.ts';

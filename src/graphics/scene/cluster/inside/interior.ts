@@ -1,4 +1,4 @@
-import type { ClusterModel } from '../../../../analysis/cluster-model/model.ts';
+import type { ClusterModel } from '../../../../analysis/cluster/model.ts';
 import { center } from '../../drawing/geometry.ts';
 import type { InteriorDrawing, InteriorFrame } from './frame.ts';
 import { layoutInstanceInterior } from './instance.ts';

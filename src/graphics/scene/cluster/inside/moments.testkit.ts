@@ -1,5 +1,5 @@
 /** Real runs in which a storage node takes each of its eight steps, and serves a read. */
-import type { ClusterSource } from '../../../../analysis/cluster-model/options.ts';
+import type { ClusterSource } from '../../../../analysis/cluster/options.ts';
 import {
   advancePageReadLifecycle,
   type PageReadLifecycle,

@@ -1,7 +1,7 @@
 /** The geometry of an opened storage node: memory above, and the log and its pages on the disk below. */
 
-import type { NodeInterior, PageLane } from '../../../../analysis/cluster-model/interior-model.ts';
-import type { LogModel } from '../../../../analysis/cluster-model/model.ts';
+import type { NodeInterior, PageLane } from '../../../../analysis/cluster/interior-model.ts';
+import type { LogModel } from '../../../../analysis/cluster/model.ts';
 import type { Point, Rect } from '../../drawing/display-list.ts';
 import { bottom, center, clamp, rect, right } from '../../drawing/geometry.ts';
 import type { InteriorFrame } from './frame.ts';

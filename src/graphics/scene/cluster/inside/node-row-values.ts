@@ -1,6 +1,6 @@
 /** Draws the followed row's record in an opened storage node, and its page on disk. */
-import type { NodeInterior, RowInNode } from '../../../../analysis/cluster-model/interior-model.ts';
-import type { RecordMark } from '../../../../analysis/cluster-model/model.ts';
+import type { NodeInterior, RowInNode } from '../../../../analysis/cluster/interior-model.ts';
+import type { RecordMark } from '../../../../analysis/cluster/model.ts';
 import { center, rect, right } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';
 import type { FrameDisplay } from '../display.ts';

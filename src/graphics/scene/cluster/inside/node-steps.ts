@@ -1,6 +1,6 @@
 /** Labels the step that a storage node is taking, out of the eight in SIGMOD'17 Figure 4. */
-import type { NodeInterior } from '../../../../analysis/cluster-model/interior-model.ts';
-import type { LogModel } from '../../../../analysis/cluster-model/model.ts';
+import type { NodeInterior } from '../../../../analysis/cluster/interior-model.ts';
+import type { LogModel } from '../../../../analysis/cluster/model.ts';
 import type { Point } from '../../drawing/display-list.ts';
 import { center, rect } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';

@@ -1,7 +1,7 @@
 /** Draws an opened storage node: its memory, its log, and the records and versions of a few pages. */
 
-import type { NodeInterior } from '../../../../analysis/cluster-model/interior-model.ts';
-import type { LogModel, NodeModel } from '../../../../analysis/cluster-model/model.ts';
+import type { NodeInterior } from '../../../../analysis/cluster/interior-model.ts';
+import type { LogModel, NodeModel } from '../../../../analysis/cluster/model.ts';
 import { formatCount } from '../../../../text/format.ts';
 import { bottom, center, rect, right } from '../../drawing/geometry.ts';
 import { drawIcon } from '../../drawing/icons.ts';

@@ -4,8 +4,8 @@
  */
 import { cumsum, pairs } from 'd3-array';
 import { scaleLinear } from 'd3-scale';
-import type { OpenedPage, PageRecord } from '../../../../analysis/cluster-model/interior-model.ts';
-import type { LogModel } from '../../../../analysis/cluster-model/model.ts';
+import type { OpenedPage, PageRecord } from '../../../../analysis/cluster/interior-model.ts';
+import type { LogModel } from '../../../../analysis/cluster/model.ts';
 import { formatCount } from '../../../../text/format.ts';
 import type { Point, Rect } from '../../drawing/display-list.ts';
 import { bottom, center, rect, right } from '../../drawing/geometry.ts';

@@ -1,5 +1,5 @@
-import type { OpenedPage, PageRecord } from '../../../../analysis/cluster-model/interior-model.ts';
-import type { LogModel } from '../../../../analysis/cluster-model/model.ts';
+import type { OpenedPage, PageRecord } from '../../../../analysis/cluster/interior-model.ts';
+import type { LogModel } from '../../../../analysis/cluster/model.ts';
 import type { Rect } from '../../drawing/display-list.ts';
 import { bottom, clamp, rect, right } from '../../drawing/geometry.ts';
 import { isDurableIn } from '../marks.ts';

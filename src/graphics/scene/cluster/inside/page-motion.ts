@@ -1,6 +1,6 @@
 /** Animates a reconstruction: the stored page is copied to memory, and each record travels to its row. */
 import { pathRound } from 'd3-path';
-import type { OpenedPage } from '../../../../analysis/cluster-model/interior-model.ts';
+import type { OpenedPage } from '../../../../analysis/cluster/interior-model.ts';
 import { bottom, center, clamp, rect, right } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';
 import type { FrameDisplay } from '../display.ts';

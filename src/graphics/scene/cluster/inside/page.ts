@@ -6,8 +6,8 @@
 import type {
   NodeInterior,
   OpenedPage,
-} from '../../../../analysis/cluster-model/interior-model.ts';
-import type { LogModel, NodeModel } from '../../../../analysis/cluster-model/model.ts';
+} from '../../../../analysis/cluster/interior-model.ts';
+import type { LogModel, NodeModel } from '../../../../analysis/cluster/model.ts';
 import type { Rect } from '../../drawing/display-list.ts';
 import { bottom, center, clamp, rect, right } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';

@@ -4,8 +4,8 @@ import type {
   PageImage,
   PageLine,
   PageRecord,
-} from '../../../../analysis/cluster-model/interior-model.ts';
-import type { Wordings } from '../../../../analysis/cluster-model/model.ts';
+} from '../../../../analysis/cluster/interior-model.ts';
+import type { Wordings } from '../../../../analysis/cluster/model.ts';
 import { markRowId } from '../../../../text/word.ts';
 import type { Point, Rect, StrokeStyle } from '../../drawing/display-list.ts';
 import { center, encloses, overlaps, rect, right } from '../../drawing/geometry.ts';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { deriveClusterModel } from '../../../../analysis/cluster-model/cluster-model.ts';
-import type { Opened } from '../../../../analysis/cluster-model/options.ts';
-import { RunSource } from '../../../../analysis/cluster-model/run-source.testkit.ts';
+import { deriveClusterModel } from '../../../../analysis/cluster/cluster-model.ts';
+import type { Opened } from '../../../../analysis/cluster/options.ts';
+import { RunSource } from '../../../../analysis/cluster/run-source.testkit.ts';
 import { PRESETS } from '../../../../scenario/presets.ts';
 import { encloses, rect } from '../../drawing/geometry.ts';
 import { estimateTextWidth } from '../../measure.testkit.ts';

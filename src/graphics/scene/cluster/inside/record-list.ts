@@ -1,5 +1,5 @@
 /** Draws a page of an opened node beside a list of its redo records, each with its row and value. */
-import type { RecordListInterior } from '../../../../analysis/cluster-model/interior-model.ts';
+import type { RecordListInterior } from '../../../../analysis/cluster/interior-model.ts';
 import type { Rect } from '../../drawing/display-list.ts';
 import { bottom, center, clamp, rect, right } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';

@@ -4,7 +4,7 @@
  * others shrink but keep their order.
  */
 
-import type { ClusterModel } from '../../../../analysis/cluster-model/model.ts';
+import type { ClusterModel } from '../../../../analysis/cluster/model.ts';
 import { splitPart } from '../../../../text/subject.ts';
 import type { Rect } from '../../drawing/display-list.ts';
 import { bottom, clamp, rect } from '../../drawing/geometry.ts';

@@ -1,7 +1,7 @@
 /** Leaves storage nodes out of a picture that is too short for them, and says so. */
 
 import { sum } from 'd3-array';
-import type { ClusterModel, NodeModel } from '../../../../analysis/cluster-model/model.ts';
+import type { ClusterModel, NodeModel } from '../../../../analysis/cluster/model.ts';
 import { formatCount } from '../../../../text/format.ts';
 import { isAbout } from '../../../../text/subject.ts';
 import type { Rect } from '../../drawing/display-list.ts';

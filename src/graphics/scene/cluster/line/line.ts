@@ -1,7 +1,7 @@
 /** Draws the waiting commits as cards in the client's margin or, on a phone, as one line above it. */
 
-import type { ClusterModel } from '../../../../analysis/cluster-model/model.ts';
-import type { LineEntry } from '../../../../analysis/cluster-model/tiles/line-model.ts';
+import type { ClusterModel } from '../../../../analysis/cluster/model.ts';
+import type { LineEntry } from '../../../../analysis/cluster/tiles/line-model.ts';
 import type { Rect } from '../../drawing/display-list.ts';
 import { bottom, center, clamp, rect, right } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';

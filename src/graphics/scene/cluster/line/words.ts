@@ -1,5 +1,5 @@
-import type { Wordings } from '../../../../analysis/cluster-model/model.ts';
-import type { LineEntry } from '../../../../analysis/cluster-model/tiles/line-model.ts';
+import type { Wordings } from '../../../../analysis/cluster/model.ts';
+import type { LineEntry } from '../../../../analysis/cluster/tiles/line-model.ts';
 import { formatCount, formatList, plural } from '../../../../text/format.ts';
 import { recordWordings } from '../values/word.ts';
 

@@ -3,7 +3,7 @@ import { greatest, range, rollup, ticks } from 'd3-array';
 import type {
   LitCell,
   VolumeMapModel,
-} from '../../../../analysis/cluster-model/tiles/map-model.ts';
+} from '../../../../analysis/cluster/tiles/map-model.ts';
 import type { GroupId } from '../../../../sim/aurora/volume/record.ts';
 import type { PaintStyle, Rect } from '../../drawing/display-list.ts';
 import { bottom, center, insetRect, rect } from '../../drawing/geometry.ts';

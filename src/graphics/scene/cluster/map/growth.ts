@@ -1,5 +1,5 @@
 /** Draws the groups by which the volume has grown, and where the latest has put its copies. */
-import type { VolumeMapModel } from '../../../../analysis/cluster-model/tiles/map-model.ts';
+import type { VolumeMapModel } from '../../../../analysis/cluster/tiles/map-model.ts';
 import type { Rect } from '../../drawing/display-list.ts';
 import { bottom, center, insetRect } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';

@@ -1,7 +1,7 @@
 /** Draws the map's title, its key, the lanes' names and the route of the drawn request. */
 import { sum } from 'd3-array';
-import type { Wordings } from '../../../../analysis/cluster-model/model.ts';
-import type { VolumeMapModel } from '../../../../analysis/cluster-model/tiles/map-model.ts';
+import type { Wordings } from '../../../../analysis/cluster/model.ts';
+import type { VolumeMapModel } from '../../../../analysis/cluster/tiles/map-model.ts';
 import type { GroupId } from '../../../../sim/aurora/volume/record.ts';
 import { bottom, center, clamp, rect, right } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';

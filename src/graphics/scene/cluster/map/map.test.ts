@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { deriveClusterModel } from '../../../../analysis/cluster-model/cluster-model.ts';
-import { RunSource } from '../../../../analysis/cluster-model/run-source.testkit.ts';
-import { openGroup } from '../../../../analysis/cluster-model/tiles/has-tiles.ts';
+import { deriveClusterModel } from '../../../../analysis/cluster/cluster-model.ts';
+import { RunSource } from '../../../../analysis/cluster/run-source.testkit.ts';
+import { openGroup } from '../../../../analysis/cluster/tiles/has-tiles.ts';
 import { createTerabyteRun } from '../../../../scenario/terabyte-run.ts';
 import { sqlAct } from '../../../../sim/aurora/script-builders.ts';
 import { CLUSTER_ENDPOINT } from '../../../../sim/aurora/volume/topology.ts';

@@ -1,5 +1,5 @@
 /** Lists the map's parts in paint order. Each is drawn again only when its data changes. */
-import type { VolumeMapModel } from '../../../../analysis/cluster-model/tiles/map-model.ts';
+import type { VolumeMapModel } from '../../../../analysis/cluster/tiles/map-model.ts';
 import type { Rect } from '../../drawing/display-list.ts';
 import { type Part, part } from '../parts.ts';
 import {

@@ -1,5 +1,5 @@
 /** Draws the volume map, and the cluster in the space that is left below it. */
-import type { VolumeMapModel } from '../../../../analysis/cluster-model/tiles/map-model.ts';
+import type { VolumeMapModel } from '../../../../analysis/cluster/tiles/map-model.ts';
 import type { DisplayItem, MeasureText } from '../../drawing/display-list.ts';
 import { createMemo } from '../../drawing/memo.ts';
 import type { ClusterViewport } from '../display.ts';

@@ -1,7 +1,7 @@
 /** The map's labels, each from its longest wording to its shortest, and its descriptions. */
 import { extent } from 'd3-array';
-import type { Wordings } from '../../../../analysis/cluster-model/model.ts';
-import type { VolumeMapModel } from '../../../../analysis/cluster-model/tiles/map-model.ts';
+import type { Wordings } from '../../../../analysis/cluster/model.ts';
+import type { VolumeMapModel } from '../../../../analysis/cluster/tiles/map-model.ts';
 import type { GroupId } from '../../../../sim/aurora/volume/record.ts';
 import {
   capitalize,

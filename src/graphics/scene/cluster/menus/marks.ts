@@ -1,4 +1,4 @@
-import type { ReplicaOffer } from '../../../../analysis/cluster-model/model.ts';
+import type { ReplicaOffer } from '../../../../analysis/cluster/model.ts';
 import type { Rect } from '../../drawing/display-list.ts';
 import { center } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { deriveClusterModel } from '../../../../analysis/cluster-model/cluster-model.ts';
-import type { ClusterOptions } from '../../../../analysis/cluster-model/options.ts';
-import { RunSource } from '../../../../analysis/cluster-model/run-source.testkit.ts';
+import { deriveClusterModel } from '../../../../analysis/cluster/cluster-model.ts';
+import type { ClusterOptions } from '../../../../analysis/cluster/options.ts';
+import { RunSource } from '../../../../analysis/cluster/run-source.testkit.ts';
 import { center } from '../../drawing/geometry.ts';
 import { hitTargetAt, type PictureSize } from '../../drawing/picture.ts';
 import { estimateTextWidth } from '../../measure.testkit.ts';

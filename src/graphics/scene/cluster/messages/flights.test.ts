@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { deriveClusterModel } from '../../../../analysis/cluster-model/cluster-model.ts';
-import { RunSource } from '../../../../analysis/cluster-model/run-source.testkit.ts';
+import { deriveClusterModel } from '../../../../analysis/cluster/cluster-model.ts';
+import { RunSource } from '../../../../analysis/cluster/run-source.testkit.ts';
 import { rect } from '../../drawing/geometry.ts';
 import { VIEWPORT_SIZES } from '../../texts.testkit.ts';
 import { layoutCluster, shapeOf } from '../layout/layout.ts';

@@ -3,8 +3,8 @@
  * time, so playback can pause, seek and reverse.
  */
 
-import type { ClusterModel } from '../../../../analysis/cluster-model/model.ts';
-import type { PageValue } from '../../../../analysis/cluster-model/value-model.ts';
+import type { ClusterModel } from '../../../../analysis/cluster/model.ts';
+import type { PageValue } from '../../../../analysis/cluster/value-model.ts';
 import type { FlightView } from '../../../../sim/aurora/view/view.ts';
 import type { Point, Rect } from '../../drawing/display-list.ts';
 import { flightPathFraction } from '../../drawing/flight-progress.ts';

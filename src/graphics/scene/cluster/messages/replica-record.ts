@@ -1,7 +1,7 @@
 /** Draws the record that a replica has received: waiting beside its page, applied, or skipped. */
 import { easeCubicInOut } from 'd3-ease';
-import type { ClusterModel } from '../../../../analysis/cluster-model/model.ts';
-import type { StreamActivity } from '../../../../analysis/cluster-model/value-model.ts';
+import type { ClusterModel } from '../../../../analysis/cluster/model.ts';
+import type { StreamActivity } from '../../../../analysis/cluster/value-model.ts';
 import type { Point, Rect } from '../../drawing/display-list.ts';
 import { bottom, center, pointBetween, right } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';

@@ -1,4 +1,4 @@
-import type { ClusterModel, Tone, Wordings } from '../../../../analysis/cluster-model/model.ts';
+import type { ClusterModel, Tone, Wordings } from '../../../../analysis/cluster/model.ts';
 import type { FlightView } from '../../../../sim/aurora/view/view.ts';
 import { dropActFor } from '../../../../status/components/droppable.ts';
 import type { Rect } from '../../drawing/display-list.ts';

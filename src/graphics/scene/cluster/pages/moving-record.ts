@@ -1,6 +1,6 @@
 /** Draws a redo record on its way from a node's log into a page. The log keeps its own. */
 import { easeSinInOut } from 'd3-ease';
-import type { CarriedRecord, TimeSpan } from '../../../../analysis/cluster-model/value-model.ts';
+import type { CarriedRecord, TimeSpan } from '../../../../analysis/cluster/value-model.ts';
 import type { Point, Rect } from '../../drawing/display-list.ts';
 import { center, clamp, pointBetween, rect } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';

@@ -1,6 +1,6 @@
 /** Draws what moves inside the closed storage nodes: page reads, and merges into the page on disk. */
-import type { ClusterModel, LogModel } from '../../../../analysis/cluster-model/model.ts';
-import type { PageMerge } from '../../../../analysis/cluster-model/value-model.ts';
+import type { ClusterModel, LogModel } from '../../../../analysis/cluster/model.ts';
+import type { PageMerge } from '../../../../analysis/cluster/value-model.ts';
 import { center, clamp } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';
 import type { Axis } from '../columns/axis.ts';

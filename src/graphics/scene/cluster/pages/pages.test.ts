@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { deriveClusterModel } from '../../../../analysis/cluster-model/cluster-model.ts';
-import { deriveOpenedPage } from '../../../../analysis/cluster-model/inside/opened-page.ts';
-import type { ClusterModel } from '../../../../analysis/cluster-model/model.ts';
-import { ADVANCED_MARKS } from '../../../../analysis/cluster-model/options.ts';
-import { RunSource } from '../../../../analysis/cluster-model/run-source.testkit.ts';
+import { deriveClusterModel } from '../../../../analysis/cluster/cluster-model.ts';
+import { deriveOpenedPage } from '../../../../analysis/cluster/inside/opened-page.ts';
+import type { ClusterModel } from '../../../../analysis/cluster/model.ts';
+import { ADVANCED_MARKS } from '../../../../analysis/cluster/options.ts';
+import { RunSource } from '../../../../analysis/cluster/run-source.testkit.ts';
 import { createHomeRun } from '../../../../scenario/home-run.ts';
 import {
   materializePage,

@@ -4,8 +4,8 @@
  */
 import { easeCubicOut, easeSinInOut } from 'd3-ease';
 import { interpolateObject } from 'd3-interpolate';
-import type { Rebuild } from '../../../../analysis/cluster-model/model.ts';
-import type { PageCopy } from '../../../../analysis/cluster-model/value-model.ts';
+import type { Rebuild } from '../../../../analysis/cluster/model.ts';
+import type { PageCopy } from '../../../../analysis/cluster/value-model.ts';
 import type { Rect } from '../../drawing/display-list.ts';
 import { bottom, center, clamp, rect, right } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';

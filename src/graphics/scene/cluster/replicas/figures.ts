@@ -1,5 +1,5 @@
 /** Draws an instance's share of the reads and its lag, in what its note leaves of their line. */
-import type { ClusterModel, Note, ReadLoad } from '../../../../analysis/cluster-model/model.ts';
+import type { ClusterModel, Note, ReadLoad } from '../../../../analysis/cluster/model.ts';
 import type { Point, Rect } from '../../drawing/display-list.ts';
 import { center, contains, right } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';

@@ -1,5 +1,5 @@
 /** Draws the client's wires to the instances that get the workload's reads. */
-import type { ClusterModel, ReadLoad } from '../../../../analysis/cluster-model/model.ts';
+import type { ClusterModel, ReadLoad } from '../../../../analysis/cluster/model.ts';
 import { drawLostMessageMark } from '../../drawing/glyphs.ts';
 import type { Pen } from '../../drawing/pen.ts';
 import { CLIENT, routeBetween } from '../layout/routes.ts';

@@ -1,11 +1,11 @@
 import { range } from 'd3-array';
 import { describe, expect, it } from 'vitest';
-import type { ClusterModel } from '../../../../analysis/cluster-model/model.ts';
+import type { ClusterModel } from '../../../../analysis/cluster/model.ts';
 import {
   addReplicas,
   modelOf,
   openRun,
-} from '../../../../analysis/cluster-model/replicas/replicas.testkit.ts';
+} from '../../../../analysis/cluster/replicas/replicas.testkit.ts';
 import { addInstanceAct } from '../../../../scenario/acts/click-action.ts';
 import { createTerabyteRun } from '../../../../scenario/terabyte-run.ts';
 import { center, contains, encloses, insetRect, overlaps } from '../../drawing/geometry.ts';

@@ -1,5 +1,5 @@
 /** Draws a storage node's segments, each as a chip with the name of its protection group. */
-import type { ClusterModel, SegmentModel } from '../../../../analysis/cluster-model/model.ts';
+import type { ClusterModel, SegmentModel } from '../../../../analysis/cluster/model.ts';
 import type { Rect } from '../../drawing/display-list.ts';
 import { center, clamp, rect } from '../../drawing/geometry.ts';
 import { drawIcon } from '../../drawing/icons.ts';

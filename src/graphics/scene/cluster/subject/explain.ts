@@ -3,7 +3,7 @@ import type {
   ClusterModel,
   QuorumCount,
   RecordMark,
-} from '../../../../analysis/cluster-model/model.ts';
+} from '../../../../analysis/cluster/model.ts';
 import type { DisplayItem, Point } from '../../drawing/display-list.ts';
 import { contains, insetRect } from '../../drawing/geometry.ts';
 import type { Explanation } from '../../drawing/picture.ts';

@@ -1,6 +1,6 @@
 /** Finds a subject among the items of a drawn picture. */
 import { group } from 'd3-array';
-import type { ClusterModel } from '../../../../analysis/cluster-model/model.ts';
+import type { ClusterModel } from '../../../../analysis/cluster/model.ts';
 import { type PartId, splitPart } from '../../../../text/subject.ts';
 import type { DisplayItem, Rect } from '../../drawing/display-list.ts';
 import { encloses, insetRect, rect } from '../../drawing/geometry.ts';

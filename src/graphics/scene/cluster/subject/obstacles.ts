@@ -1,6 +1,6 @@
 /** Says how much a subject's label would lose by covering each item of a picture. */
 
-import type { ClusterModel } from '../../../../analysis/cluster-model/model.ts';
+import type { ClusterModel } from '../../../../analysis/cluster/model.ts';
 import type { DisplayItem, ItemRole, Rect, TextItem } from '../../drawing/display-list.ts';
 import { insetRect, rect } from '../../drawing/geometry.ts';
 import { magnifyRect } from '../layout/magnify.ts';

@@ -1,5 +1,5 @@
 /** Maps each `PartId` to the display items that draw it. An item's ID is its owner, a dot and a name. */
-import type { ClusterModel, RecordMark } from '../../../../analysis/cluster-model/model.ts';
+import type { ClusterModel, RecordMark } from '../../../../analysis/cluster/model.ts';
 import type { FlightView } from '../../../../sim/aurora/view/view.ts';
 import { type MessagePartKind, type PartId, splitPart } from '../../../../text/subject.ts';
 import type { DisplayItem } from '../../drawing/display-list.ts';

@@ -2,7 +2,7 @@
  * Shows a model's subject in its finished picture. The subject's items gain weight, the others turn
  * quiet, and the label takes the place that covers the least.
  */
-import type { ClusterModel } from '../../../../analysis/cluster-model/model.ts';
+import type { ClusterModel } from '../../../../analysis/cluster/model.ts';
 import type { Subject } from '../../../../text/subject.ts';
 import type { DisplayItem, MeasureText, Rect, Scene } from '../../drawing/display-list.ts';
 import { clamp, encloses, rect } from '../../drawing/geometry.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { deriveClusterModel } from '../../../../analysis/cluster-model/cluster-model.ts';
-import { RunSource } from '../../../../analysis/cluster-model/run-source.testkit.ts';
+import { deriveClusterModel } from '../../../../analysis/cluster/cluster-model.ts';
+import { RunSource } from '../../../../analysis/cluster/run-source.testkit.ts';
 import type { PartId } from '../../../../text/subject.ts';
 import type { RectItem } from '../../drawing/display-list.ts';
 import { center } from '../../drawing/geometry.ts';

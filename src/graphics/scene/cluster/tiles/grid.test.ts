@@ -1,8 +1,8 @@
 import { range } from 'd3-array';
 import { expect, it } from 'vitest';
-import { deriveClusterModel } from '../../../../analysis/cluster-model/cluster-model.ts';
-import { RunSource } from '../../../../analysis/cluster-model/run-source.testkit.ts';
-import { openGroup } from '../../../../analysis/cluster-model/tiles/has-tiles.ts';
+import { deriveClusterModel } from '../../../../analysis/cluster/cluster-model.ts';
+import { RunSource } from '../../../../analysis/cluster/run-source.testkit.ts';
+import { openGroup } from '../../../../analysis/cluster/tiles/has-tiles.ts';
 import { createTerabyteRun } from '../../../../scenario/terabyte-run.ts';
 import { center, encloses, overlaps } from '../../drawing/geometry.ts';
 import { canTakeFoot } from '../../lesson-diagrams/step-track.ts';

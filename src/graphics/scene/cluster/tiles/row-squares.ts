@@ -1,6 +1,6 @@
 /** Finds space in an opened group's rows for the squares that their nodes have as tiles. */
-import type { NodeModel } from '../../../../analysis/cluster-model/model.ts';
-import type { VolumeModel } from '../../../../analysis/cluster-model/tiles/volume-model.ts';
+import type { NodeModel } from '../../../../analysis/cluster/model.ts';
+import type { VolumeModel } from '../../../../analysis/cluster/tiles/volume-model.ts';
 import type { Rect } from '../../drawing/display-list.ts';
 import { bottom, insetRect, rect, right } from '../../drawing/geometry.ts';
 import type { ClusterLayout, NodePlace } from '../layout/types.ts';

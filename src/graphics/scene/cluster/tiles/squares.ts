@@ -1,6 +1,6 @@
 /** Places and draws a node's copies, one square each. */
 import { median } from 'd3-array';
-import type { CopyState } from '../../../../analysis/cluster-model/tiles/volume-model.ts';
+import type { CopyState } from '../../../../analysis/cluster/tiles/volume-model.ts';
 import type { PaintStyle, Rect } from '../../drawing/display-list.ts';
 import { insetRect, rect } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';

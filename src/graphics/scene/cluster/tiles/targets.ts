@@ -1,5 +1,5 @@
 /** The tiles' buttons, which take the keys of the ARIA grid pattern. */
-import type { MachineModel } from '../../../../analysis/cluster-model/model.ts';
+import type { MachineModel } from '../../../../analysis/cluster/model.ts';
 import { center, rect, right } from '../../drawing/geometry.ts';
 import type { GridKeys } from '../../drawing/picture.ts';
 import type { ClusterTarget } from '../display.ts';

@@ -1,6 +1,6 @@
 /** Draws one storage node as a tile. */
-import type { MachineModel } from '../../../../analysis/cluster-model/model.ts';
-import type { CopyModel } from '../../../../analysis/cluster-model/tiles/volume-model.ts';
+import type { MachineModel } from '../../../../analysis/cluster/model.ts';
+import type { CopyModel } from '../../../../analysis/cluster/tiles/volume-model.ts';
 import { formatCount, formatNumber } from '../../../../text/format.ts';
 import type { Rect } from '../../drawing/display-list.ts';
 import { center, clamp, rect, right } from '../../drawing/geometry.ts';

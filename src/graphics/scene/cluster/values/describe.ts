@@ -4,7 +4,7 @@ import type {
   ClusterModel,
   InstanceModel,
   NodeModel,
-} from '../../../../analysis/cluster-model/model.ts';
+} from '../../../../analysis/cluster/model.ts';
 import { formatCount, formatList } from '../../../../text/format.ts';
 import { quoteRowValue } from '../../../../text/word.ts';
 import { activityLines, EVICTED } from './memory.ts';

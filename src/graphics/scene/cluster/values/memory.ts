@@ -1,10 +1,10 @@
 /** Draws the followed row's page in an instance's card, and what the instance last did with it. */
-import type { Note, Wordings } from '../../../../analysis/cluster-model/model.ts';
+import type { Note, Wordings } from '../../../../analysis/cluster/model.ts';
 import type {
   MemoryValue,
   RowActivity,
   StreamActivity,
-} from '../../../../analysis/cluster-model/value-model.ts';
+} from '../../../../analysis/cluster/value-model.ts';
 import { formatCount } from '../../../../text/format.ts';
 import { isolateWord, quoteRowValue } from '../../../../text/word.ts';
 import type { Rect } from '../../drawing/display-list.ts';

@@ -1,6 +1,6 @@
 /** Draws a message that carries the followed row: a batch of redo records, or a page. */
 
-import type { PageValue } from '../../../../analysis/cluster-model/value-model.ts';
+import type { PageValue } from '../../../../analysis/cluster/value-model.ts';
 import type { FlightView } from '../../../../sim/aurora/view/view.ts';
 import type { Point, Rect } from '../../drawing/display-list.ts';
 import { bottom, center, clamp, insetRect, overlaps, rect, right } from '../../drawing/geometry.ts';

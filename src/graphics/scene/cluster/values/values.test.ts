@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { deriveClusterModel } from '../../../../analysis/cluster-model/cluster-model.ts';
-import { ADVANCED_MARKS, type ClusterOptions } from '../../../../analysis/cluster-model/options.ts';
-import { RunSource } from '../../../../analysis/cluster-model/run-source.testkit.ts';
+import { deriveClusterModel } from '../../../../analysis/cluster/cluster-model.ts';
+import { ADVANCED_MARKS, type ClusterOptions } from '../../../../analysis/cluster/options.ts';
+import { RunSource } from '../../../../analysis/cluster/run-source.testkit.ts';
 import { createHomeRun } from '../../../../scenario/home-run.ts';
 import type { Act } from '../../../../sim/aurora/intervention.ts';
 import { CLUSTER_ENDPOINT } from '../../../../sim/aurora/volume/topology.ts';

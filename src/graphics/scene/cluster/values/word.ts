@@ -1,6 +1,6 @@
 /** Draws the followed row's value, in a redo record or in a page. */
-import type { RecordMark, Wordings } from '../../../../analysis/cluster-model/model.ts';
-import type { DiskValue, PageValue } from '../../../../analysis/cluster-model/value-model.ts';
+import type { RecordMark, Wordings } from '../../../../analysis/cluster/model.ts';
+import type { DiskValue, PageValue } from '../../../../analysis/cluster/value-model.ts';
 import type { RowValue } from '../../../../analysis/requests/row/row-value.ts';
 import { bareWord, NO_ROW, quoteWord } from '../../../../text/word.ts';
 import type { Rect } from '../../drawing/display-list.ts';

@@ -1,5 +1,5 @@
 /** Describes the marks of the reader's word, for screen readers and for the pointer. */
-import type { WordHolder, WordModel } from '../../../../analysis/cluster-model/value-model.ts';
+import type { WordHolder, WordModel } from '../../../../analysis/cluster/value-model.ts';
 import { describeFate } from '../../../../analysis/wording/fate.ts';
 import { formatList, plural } from '../../../../text/format.ts';
 import { quoteWord } from '../../../../text/word.ts';

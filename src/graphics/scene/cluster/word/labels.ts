@@ -1,6 +1,6 @@
 /** Says what the marks of the reader's word mean: above their column, and below the nodes. */
-import type { ClusterModel, Wordings } from '../../../../analysis/cluster-model/model.ts';
-import type { WordModel } from '../../../../analysis/cluster-model/value-model.ts';
+import type { ClusterModel, Wordings } from '../../../../analysis/cluster/model.ts';
+import type { WordModel } from '../../../../analysis/cluster/value-model.ts';
 import { describeFate } from '../../../../analysis/wording/fate.ts';
 import { quoteWord } from '../../../../text/word.ts';
 import { bottom, right } from '../../drawing/geometry.ts';

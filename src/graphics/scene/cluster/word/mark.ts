@@ -1,5 +1,5 @@
 /** Draws the mark of a node that holds the reader's word: a pill with the word, or a small badge. */
-import type { WordHolder, WordModel } from '../../../../analysis/cluster-model/value-model.ts';
+import type { WordHolder, WordModel } from '../../../../analysis/cluster/value-model.ts';
 import type { Point, Rect } from '../../drawing/display-list.ts';
 import { center, insetRect, rect } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';

@@ -1,16 +1,16 @@
 import { range } from 'd3-array';
 import { describe, expect, it } from 'vitest';
-import { deriveClusterModel } from '../../../../analysis/cluster-model/cluster-model.ts';
-import type { ClusterModel } from '../../../../analysis/cluster-model/model.ts';
-import { ADVANCED_MARKS, type ClusterOptions } from '../../../../analysis/cluster-model/options.ts';
-import type { RunSource } from '../../../../analysis/cluster-model/run-source.testkit.ts';
-import { openGroup } from '../../../../analysis/cluster-model/tiles/has-tiles.ts';
+import { deriveClusterModel } from '../../../../analysis/cluster/cluster-model.ts';
+import type { ClusterModel } from '../../../../analysis/cluster/model.ts';
+import { ADVANCED_MARKS, type ClusterOptions } from '../../../../analysis/cluster/options.ts';
+import type { RunSource } from '../../../../analysis/cluster/run-source.testkit.ts';
+import { openGroup } from '../../../../analysis/cluster/tiles/has-tiles.ts';
 import {
   setItem,
   startedRun,
   typedAct,
   wordActs,
-} from '../../../../analysis/cluster-model/word/word.testkit.ts';
+} from '../../../../analysis/cluster/word/word.testkit.ts';
 import { addInstanceAct } from '../../../../scenario/acts/click-action.ts';
 import { createHomeRun } from '../../../../scenario/home-run.ts';
 import { millis, seconds } from '../../../../sim/engine/time.ts';

@@ -1,5 +1,5 @@
 /** Marks each storage node that holds the reader's word. */
-import type { ClusterModel } from '../../../../analysis/cluster-model/model.ts';
+import type { ClusterModel } from '../../../../analysis/cluster/model.ts';
 import type { Rect } from '../../drawing/display-list.ts';
 import { bottom, center, contains, insetRect, right } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';

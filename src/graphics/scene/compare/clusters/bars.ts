@@ -1,7 +1,7 @@
 /** Draws one write as a bar for each database, on one time axis. */
 import { cumsum, pairs } from 'd3-array';
 import { scaleLinear } from 'd3-scale';
-import type { BarSpan, Side, WriteBars } from '../../../../analysis/two-clusters/model.ts';
+import type { BarSpan, Side, WriteBars } from '../../../../analysis/compare/clusters/model.ts';
 import { formatUsAsMs } from '../../../../text/format.ts';
 import { formatSpan } from '../../../../text/span.ts';
 import { font } from '../../cluster/marks.ts';

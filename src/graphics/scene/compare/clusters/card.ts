@@ -1,6 +1,6 @@
 /** What MySQL's machines share in every layout: a card's places, a disk's contents, and a hop's wire. */
-import type { Note } from '../../../../analysis/cluster-model/model.ts';
-import type { MysqlBacklog, MysqlDisk } from '../../../../analysis/two-clusters/model.ts';
+import type { Note } from '../../../../analysis/cluster/model.ts';
+import type { MysqlBacklog, MysqlDisk } from '../../../../analysis/compare/clusters/model.ts';
 import { formatCount } from '../../../../text/format.ts';
 import type { MachinePlace } from '../../cluster/layout/types.ts';
 import { DASH, drawArrowhead, drawPageIcon, font, textColor } from '../../cluster/marks.ts';

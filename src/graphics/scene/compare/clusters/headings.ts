@@ -1,5 +1,5 @@
 /** Draws each side's name, result and method. In a narrow picture, they form a switch. */
-import type { Side, TwoClustersModel } from '../../../../analysis/two-clusters/model.ts';
+import type { Side, TwoClustersModel } from '../../../../analysis/compare/clusters/model.ts';
 import { font, textColor } from '../../cluster/marks.ts';
 import { type Part, part } from '../../cluster/parts.ts';
 import type { Rect } from '../../drawing/display-list.ts';

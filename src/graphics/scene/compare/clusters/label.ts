@@ -1,4 +1,4 @@
-import type { Wordings } from '../../../../analysis/cluster-model/model.ts';
+import type { Wordings } from '../../../../analysis/cluster/model.ts';
 import { baselineAt, fitText, font } from '../../cluster/marks.ts';
 import type { Rect } from '../../drawing/display-list.ts';
 import { center, right } from '../../drawing/geometry.ts';

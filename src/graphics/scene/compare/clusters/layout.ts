@@ -1,5 +1,5 @@
 /** Places the two halves, and MySQL's machines. All lengths are before magnification. */
-import type { MysqlModel, Side } from '../../../../analysis/two-clusters/model.ts';
+import type { MysqlModel, Side } from '../../../../analysis/compare/clusters/model.ts';
 import type { ZonePlace } from '../../cluster/layout/types.ts';
 import type { Point, Rect } from '../../drawing/display-list.ts';
 import { bottom, center, clamp, rect, right } from '../../drawing/geometry.ts';

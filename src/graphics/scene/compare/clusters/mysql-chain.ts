@@ -1,6 +1,6 @@
 /** Draws MySQL's client, its chain of wires, and the blocks on them. */
-import type { Note, Wordings } from '../../../../analysis/cluster-model/model.ts';
-import type { MysqlFlight, MysqlModel } from '../../../../analysis/two-clusters/model.ts';
+import type { Note, Wordings } from '../../../../analysis/cluster/model.ts';
+import type { MysqlFlight, MysqlModel } from '../../../../analysis/compare/clusters/model.ts';
 import { CHECK_PATH } from '../../cluster/client.ts';
 import { DASH, drawPageIcon, drawRecordMark, font, textColor } from '../../cluster/marks.ts';
 import type { Part } from '../../cluster/parts.ts';

@@ -4,7 +4,7 @@ import type {
   MysqlModel,
   MysqlServer,
   MysqlZone,
-} from '../../../../analysis/two-clusters/model.ts';
+} from '../../../../analysis/compare/clusters/model.ts';
 import type { ZonePlace } from '../../cluster/layout/types.ts';
 import { drawCard, drawLabels } from '../../cluster/machine.ts';
 import { drawRecordMark, font, textColor } from '../../cluster/marks.ts';

@@ -1,5 +1,5 @@
 /** Marks what Aurora's replicas live on: one shared volume for pages, and the writer's redo for their caches. */
-import type { ClusterModel } from '../../../../analysis/cluster-model/model.ts';
+import type { ClusterModel } from '../../../../analysis/cluster/model.ts';
 import { routeBetween } from '../../cluster/layout/routes.ts';
 import type { ClusterLayout, InstancePlace } from '../../cluster/layout/types.ts';
 import { lastIconX } from '../../cluster/layout/zone-label.ts';

@@ -1,6 +1,6 @@
 /** The buttons of MySQL's half, and its text for screen readers. */
 
-import type { MachineModel } from '../../../../analysis/cluster-model/model.ts';
+import type { MachineModel } from '../../../../analysis/cluster/model.ts';
 import type {
   MysqlDisk,
   MysqlMachine,
@@ -8,7 +8,7 @@ import type {
   MysqlServer,
   MysqlZone,
   TwoClustersModel,
-} from '../../../../analysis/two-clusters/model.ts';
+} from '../../../../analysis/compare/clusters/model.ts';
 import type { REPLICA_IDS } from '../../../../sim/mysql/topology.ts';
 import { formatCount } from '../../../../text/format.ts';
 import { quoteRowValue } from '../../../../text/word.ts';

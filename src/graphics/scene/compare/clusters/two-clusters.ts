@@ -1,7 +1,7 @@
 /** Composes Aurora's cluster picture and mirrored MySQL's into one picture. */
 
-import type { ClusterModel } from '../../../../analysis/cluster-model/model.ts';
-import type { TwoClustersModel } from '../../../../analysis/two-clusters/model.ts';
+import type { ClusterModel } from '../../../../analysis/cluster/model.ts';
+import type { TwoClustersModel } from '../../../../analysis/compare/clusters/model.ts';
 import {
   type ClusterPicture,
   type ClusterRenderer,

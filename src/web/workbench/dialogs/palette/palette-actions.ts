@@ -1,4 +1,4 @@
-import { nextReplicaZone } from '../../../../analysis/cluster-model/replicas/offer.ts';
+import { nextReplicaZone } from '../../../../analysis/cluster/replicas/offer.ts';
 import type { Command } from '../../../../app/commands/command.ts';
 import type { EntityRef } from '../../../../app/store/app-store.ts';
 import type { ClusterView } from '../../../../sim/aurora/view/view.ts';

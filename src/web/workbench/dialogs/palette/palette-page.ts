@@ -1,6 +1,6 @@
 import { isSaveDataOn } from '../../../../app/browser/save-data.ts';
 import { nextTask } from '../../../../app/clock/next-task.ts';
-import { switchExperiment } from '../../../../app/experiments/switch-experiment.ts';
+import { switchExperiment } from '../../../../app/lab/switch-experiment.ts';
 import { startOver } from '../../../../app/run/start-over.ts';
 import { sessionNumber } from '../../../../app/store/sql-sessions.ts';
 import { listRunUserData } from '../../../../app/user-data/route-user-data.ts';

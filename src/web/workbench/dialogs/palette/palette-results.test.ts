@@ -349,7 +349,7 @@ it.each([
   ...['client', 'forwarding', 'instance', 'replica', 'writer'].map(
     (folder) => [`sim/aurora/${folder}`, SENTENCE] as const,
   ),
-  ...['sim', 'sql', 'scenario/files', 'scenario/links', 'analysis/operations/drill'].map(
+  ...['sim', 'sql', 'scenario/files', 'scenario/links', 'analysis/drill'].map(
     (folder) => [folder, REJECTION] as const,
   ),
 ])('finds something for every error message in src/%s', (folder, pattern) => {

@@ -5,8 +5,8 @@
  * this folder. `volume-facts.ts` covers the volume as a whole. `FactList` and `KeyFigures` render
  * the results.
  */
-import type { GroupPages } from '../../../../analysis/cluster-model/pages/page-owners.ts';
-import type { AccountAt } from '../../../../analysis/tracks/moment.ts';
+import type { GroupPages } from '../../../../analysis/cluster/pages/page-owners.ts';
+import type { AccountAt } from '../../../../analysis/metrics/moment.ts';
 import type { EntityRef } from '../../../../app/store/app-store.ts';
 import type { ClusterView } from '../../../../sim/aurora/view/view.ts';
 import { DNS_ID } from '../../../../sim/aurora/volume/topology.ts';

@@ -1,5 +1,5 @@
-import { type AccountAt, formatLag } from '../../../../analysis/tracks/moment.ts';
-import { readLags } from '../../../../analysis/tracks/replica-lag.ts';
+import { type AccountAt, formatLag } from '../../../../analysis/metrics/moment.ts';
+import { readLags } from '../../../../analysis/metrics/replica-lag.ts';
 import { formatShortDuration } from '../../../../graphics/scene/drawing/quantity-text.ts';
 import { capacityOfSize } from '../../../../sim/aurora/settings/instance-size.ts';
 import type { ClusterView, InstanceView } from '../../../../sim/aurora/view/view.ts';

@@ -1,5 +1,5 @@
 import { sum } from 'd3-array';
-import type { GroupPages } from '../../../../analysis/cluster-model/pages/page-owners.ts';
+import type { GroupPages } from '../../../../analysis/cluster/pages/page-owners.ts';
 import { groupStatusText } from '../../../../analysis/wording/group-status.ts';
 import {
   findSegment,

@@ -1,5 +1,5 @@
-import { readCommitTime } from '../../../../analysis/tracks/commit-time.ts';
-import { type AccountAt, lagReadout } from '../../../../analysis/tracks/moment.ts';
+import { readCommitTime } from '../../../../analysis/metrics/commit-time.ts';
+import { type AccountAt, lagReadout } from '../../../../analysis/metrics/moment.ts';
 import type { ClusterView } from '../../../../sim/aurora/view/view.ts';
 import { countGroupCopies } from '../../../../status/cluster/group-copies.ts';
 import { knownVdl } from '../../../../status/components/durable-lsn.ts';

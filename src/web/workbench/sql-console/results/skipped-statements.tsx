@@ -1,5 +1,5 @@
 import { useEffect, useMemo, useState } from 'react';
-import { submitSqlDraft } from '../../../../app/replies/answer-now.ts';
+import { submitSqlDraft } from '../../../../app/sql-console/answer-now.ts';
 import type { SqlHistoryEntry } from '../../../../app/store/app-store.ts';
 import { deepEqual } from '../../../../scenario/json-values.ts';
 import type { SessionId } from '../../../../sim/database/ids.ts';

@@ -1,10 +1,10 @@
 import { useSyncExternalStore } from 'react';
-import { canSkipWait, skipWait } from '../../../../app/replies/answer-now.ts';
+import { canSkipWait, skipWait } from '../../../../app/sql-console/answer-now.ts';
 import {
   findClientOfSession,
   findStatementWait,
   isAwaitingReply,
-} from '../../../../app/replies/statement-wait.ts';
+} from '../../../../app/sql-console/statement-wait.ts';
 import type { ClusterView } from '../../../../sim/aurora/view/view.ts';
 import type { SessionId } from '../../../../sim/database/ids.ts';
 import { usePage, useRunSummary } from '../../../kit/hooks/page.ts';

@@ -1,4 +1,4 @@
-import { hasSteps } from '../../../../app/stepping/steppable.ts';
+import { hasSteps } from '../../../../app/stepper/steppable.ts';
 import type { SqlHistoryEntry } from '../../../../app/store/app-store.ts';
 import type { Intervention } from '../../../../sim/aurora/intervention.ts';
 import { usePage } from '../../../kit/hooks/page.ts';

@@ -1,6 +1,6 @@
 import type { CommitHistories } from '../../../../analysis/compare/commit-pairs.ts';
 import type { ComparedTransaction } from '../../../../analysis/compare/comparison-moment.ts';
-import { PAPER_LOAD_DEMO } from '../../../../scenario/comparison/paper-load.ts';
+import { PAPER_LOAD_DEMO } from '../../../../scenario/compare/paper-load.ts';
 import { usePage, useRunSummary } from '../../../kit/hooks/page.ts';
 import { CollapsibleSection, ViewPanel } from '../frame/panel.tsx';
 import { CompareStatsTable, LatencySinceFaultNote } from './compare-stats.tsx';

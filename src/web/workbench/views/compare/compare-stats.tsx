@@ -11,8 +11,8 @@ import {
 } from '../../../../graphics/scene/chart-kit/number-format.ts';
 import type { ComparedSystem, Race } from '../../../../graphics/scene/compare/race.ts';
 import { describeActWithTime, isFault } from '../../../../scenario/acts/acts.ts';
-import { MYSQL_DESIGN_LABEL } from '../../../../scenario/comparison/caveats.ts';
-import { whyInterventionIsAuroraOnly } from '../../../../scenario/comparison/fair-faults.ts';
+import { MYSQL_DESIGN_LABEL } from '../../../../scenario/compare/caveats.ts';
+import { whyInterventionIsAuroraOnly } from '../../../../scenario/compare/fair-faults.ts';
 import { formatNumber } from '../../../../text/format.ts';
 import { usePage, useRunSummary } from '../../../kit/hooks/page.ts';
 import { CommitLatencyNote } from '../frame/commit-latency-note.tsx';

@@ -16,7 +16,7 @@ import {
   type ComparisonPicture,
   describeCommitStep,
 } from '../../../../graphics/scene/compare/picture.ts';
-import { pairedReplicaOf } from '../../../../scenario/comparison/fair-faults.ts';
+import { pairedReplicaOf } from '../../../../scenario/compare/fair-faults.ts';
 import { useAppState, usePage, useRunSummary } from '../../../kit/hooks/page.ts';
 import { PublishCaption } from '../frame/publish-caption.ts';
 import { ViewCanvas } from '../frame/view-canvas.tsx';

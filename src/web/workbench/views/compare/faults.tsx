@@ -10,7 +10,7 @@ import {
 import {
   pairedReplicaOf,
   whyInterventionIsAuroraOnly,
-} from '../../../../scenario/comparison/fair-faults.ts';
+} from '../../../../scenario/compare/fair-faults.ts';
 import type { Run } from '../../../../scenario/run.ts';
 import type { Intervention } from '../../../../sim/aurora/intervention.ts';
 import { INITIAL_WRITER_ID } from '../../../../sim/aurora/volume/topology.ts';

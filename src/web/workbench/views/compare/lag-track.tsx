@@ -5,11 +5,11 @@ import {
   buildComparedLag,
   describeComparedLag,
   readComparedLag,
-} from '../../../../analysis/tracks/compared-lag.ts';
+} from '../../../../analysis/metrics/compared-lag.ts';
 import { mysqlAccountStoreOf } from '../../../../app/account/mysql-account-store.ts';
 import type { Viewport } from '../../../../graphics/scene/drawing/picture.ts';
-import { renderComparedLag } from '../../../../graphics/scene/tracks/compared-lag-picture.ts';
-import { pairedReplicaOf } from '../../../../scenario/comparison/fair-faults.ts';
+import { renderComparedLag } from '../../../../graphics/scene/metrics/compared-lag-picture.ts';
+import { pairedReplicaOf } from '../../../../scenario/compare/fair-faults.ts';
 import { memoize } from '../../../../sim/engine/memoize.ts';
 import { millis } from '../../../../sim/engine/time.ts';
 import { usePage, useRunSummary } from '../../../kit/hooks/page.ts';

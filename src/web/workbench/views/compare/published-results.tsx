@@ -8,9 +8,9 @@ import type { ComparedSystem } from '../../../../graphics/scene/compare/race.ts'
 import {
   ioComparisonCaveats,
   OFFERED_LOAD_CAVEAT,
-} from '../../../../scenario/comparison/caveats.ts';
-import { PUBLISHED_IO_RESULTS } from '../../../../scenario/comparison/compare.ts';
-import { PAPER_LOAD_DEMO } from '../../../../scenario/comparison/paper-load.ts';
+} from '../../../../scenario/compare/caveats.ts';
+import { PUBLISHED_IO_RESULTS } from '../../../../scenario/compare/compare.ts';
+import { PAPER_LOAD_DEMO } from '../../../../scenario/compare/paper-load.ts';
 import { findPresetRun } from '../../../../scenario/preset-run.ts';
 import { engineHasRule } from '../../../../sim/aurora/settings/engine-version.ts';
 import { formatNumber } from '../../../../text/format.ts';

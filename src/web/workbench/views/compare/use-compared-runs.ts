@@ -2,7 +2,7 @@ import { useEffect, useLayoutEffect, useReducer, useState } from 'react';
 import { AuroraCommitHistory } from '../../../../analysis/compare/aurora-commits.ts';
 import type { CommitHistories } from '../../../../analysis/compare/commit-pairs.ts';
 import { publishMysqlAccount } from '../../../../app/account/mysql-account-feed.ts';
-import { type MirroredMysqlRun, mirroredRunOf } from '../../../../app/run/mysql-run.ts';
+import { type MirroredMysqlRun, mirroredRunOf } from '../../../../app/compare/mysql-run.ts';
 import { IncrementalRunReader } from '../../../../app/selectors/run-reader.ts';
 import { useAppState, usePage } from '../../../kit/hooks/page.ts';
 import { useViewHistory, type ViewHistory } from '../frame/view-history.tsx';

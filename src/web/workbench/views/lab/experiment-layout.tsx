@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
-import type { CrossCheck } from '../../../../analysis/experiments/checks/cross-check.ts';
-import type { ExperimentState } from '../../../../analysis/experiments/experiment-runner.ts';
+import type { CrossCheck } from '../../../../analysis/lab/checks/cross-check.ts';
+import type { ExperimentState } from '../../../../analysis/lab/experiment-runner.ts';
 import type { ViewAction } from '../../../../app/store/ui-state.ts';
 import type { StallReport } from '../../../../scenario/links/stall-link.ts';
 import { ExperimentProgress } from '../../../kit/progress.tsx';

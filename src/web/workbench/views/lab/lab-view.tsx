@@ -1,6 +1,6 @@
-import { parseExperimentQuery } from '../../../../analysis/experiments/experiment-query.ts';
-import { validateExperimentQuery } from '../../../../analysis/experiments/validate-query.ts';
-import { switchExperiment } from '../../../../app/experiments/switch-experiment.ts';
+import { parseExperimentQuery } from '../../../../analysis/lab/experiment-query.ts';
+import { validateExperimentQuery } from '../../../../analysis/lab/validate-query.ts';
+import { switchExperiment } from '../../../../app/lab/switch-experiment.ts';
 import { useAppState, usePage } from '../../../kit/hooks/page.ts';
 import { TabList, tabPanelProps } from '../../../kit/tabs.tsx';
 import { ViewPanel } from '../frame/panel.tsx';

@@ -1,7 +1,7 @@
 import {
   formatExperimentQuery,
   parseExperimentQuery,
-} from '../../../../analysis/experiments/experiment-query.ts';
+} from '../../../../analysis/lab/experiment-query.ts';
 import { useAppState, usePage } from '../../../kit/hooks/page.ts';
 
 /** An experiment's settings in the string form used in links, and a function to change them. */

@@ -1,4 +1,4 @@
-import { timeForWritesUs } from '../../../../analysis/experiments/write-rate.ts';
+import { timeForWritesUs } from '../../../../analysis/lab/write-rate.ts';
 import type { ViewAction } from '../../../../app/store/ui-state.ts';
 import type { SegmentView } from '../../../../sim/aurora/view/view.ts';
 import { usePage } from '../../../kit/hooks/page.ts';

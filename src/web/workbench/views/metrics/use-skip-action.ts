@@ -1,4 +1,4 @@
-import { timeForWritesUs } from '../../../../analysis/experiments/write-rate.ts';
+import { timeForWritesUs } from '../../../../analysis/lab/write-rate.ts';
 import type { ViewAction } from '../../../../app/store/ui-state.ts';
 import { formatShortDuration } from '../../../../graphics/scene/drawing/quantity-text.ts';
 import { usePage, useRunSummary } from '../../../kit/hooks/page.ts';

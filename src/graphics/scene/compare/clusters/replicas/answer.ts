@@ -1,6 +1,6 @@
 /** Shows what a SELECT on a replica returned, in the same words on both sides. */
-import type { ClusterModel, Note } from '../../../../../analysis/cluster-model/model.ts';
-import type { ReplicaAnswer } from '../../../../../analysis/two-clusters/model.ts';
+import type { ClusterModel, Note } from '../../../../../analysis/cluster/model.ts';
+import type { ReplicaAnswer } from '../../../../../analysis/compare/clusters/model.ts';
 import { quoteRowValue } from '../../../../../text/word.ts';
 
 export function answerNote({ value, isStale }: ReplicaAnswer): Note {

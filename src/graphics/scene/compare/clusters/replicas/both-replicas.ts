@@ -1,10 +1,10 @@
 /** A narrow picture cannot hold both clusters, so this one has only each replica and what feeds it. */
-import type { ClusterModel, InstanceModel } from '../../../../../analysis/cluster-model/model.ts';
+import type { ClusterModel, InstanceModel } from '../../../../../analysis/cluster/model.ts';
 import type {
   MysqlModel,
   MysqlReplica,
   MysqlZone,
-} from '../../../../../analysis/two-clusters/model.ts';
+} from '../../../../../analysis/compare/clusters/model.ts';
 import { drawCard, drawLabels } from '../../../cluster/machine.ts';
 import {
   drawArrowhead,

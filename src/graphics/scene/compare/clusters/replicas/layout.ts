@@ -1,5 +1,5 @@
 /** Places MySQL's replica, its two disks, and the wires that feed them. */
-import type { MysqlReplica } from '../../../../../analysis/two-clusters/model.ts';
+import type { MysqlReplica } from '../../../../../analysis/compare/clusters/model.ts';
 import type { Point, Rect } from '../../../drawing/display-list.ts';
 import { bottom, clamp, rect, right } from '../../../drawing/geometry.ts';
 import { PathBuilder, type Route } from '../../../drawing/route.ts';

@@ -1,11 +1,11 @@
 /** Draws MySQL's replica with its own two disks, the copy that fills them, and the binlog that follows. */
 import { range } from 'd3-array';
-import type { Note } from '../../../../../analysis/cluster-model/model.ts';
+import type { Note } from '../../../../../analysis/cluster/model.ts';
 import type {
   MysqlDisk,
   MysqlReplica,
   TwoClustersModel,
-} from '../../../../../analysis/two-clusters/model.ts';
+} from '../../../../../analysis/compare/clusters/model.ts';
 import { drawCard, drawLabels } from '../../../cluster/machine.ts';
 import {
   DASH,

@@ -1,7 +1,7 @@
 /** Draws the binlog's entries on their way through MySQL's replica: the queue, and then the appliers. */
 import { range } from 'd3-array';
-import type { Wordings } from '../../../../../analysis/cluster-model/model.ts';
-import type { MysqlReplica } from '../../../../../analysis/two-clusters/model.ts';
+import type { Wordings } from '../../../../../analysis/cluster/model.ts';
+import type { MysqlReplica } from '../../../../../analysis/compare/clusters/model.ts';
 import { formatCount } from '../../../../../text/format.ts';
 import { DASH } from '../../../cluster/marks.ts';
 import { drawValueRecord, recordWidth } from '../../../cluster/values/word.ts';

@@ -1,11 +1,11 @@
 import { type ReactNode, useContext, useId, useLayoutEffect, useState } from 'react';
 import { createPortal } from 'react-dom';
-import type { BurstChoice } from '../../../../../analysis/two-clusters/replica-race/bursts.ts';
+import type { BurstChoice } from '../../../../../analysis/compare/clusters/replica-race/bursts.ts';
 import {
   APPLIER_CHOICES,
   BURST_RATES,
   LOG_SIZES_MB,
-} from '../../../../../scenario/comparison/burst.ts';
+} from '../../../../../scenario/compare/burst.ts';
 import { BYTES_PER_MB, DEFAULT_LOG_MB } from '../../../../../sim/mysql/config.ts';
 import { formatNumber } from '../../../../../text/format.ts';
 import { formatRedo } from '../../../../../text/redo-size.ts';

@@ -1,8 +1,8 @@
 /** What both experiments with a burst share: adding their acts, playing them, and trying again. */
 import type { AppServices } from '../../../../../app/app.ts';
-import { mirroredRunOf } from '../../../../../app/run/mysql-run.ts';
+import { mirroredRunOf } from '../../../../../app/compare/mysql-run.ts';
 import { interventionLimitMessage, undoHistory } from '../../../../../app/run/run-history.ts';
-import { BURST_US } from '../../../../../scenario/comparison/burst.ts';
+import { BURST_US } from '../../../../../scenario/compare/burst.ts';
 import { MAX_INTERVENTIONS } from '../../../../../scenario/run.ts';
 import type { Intervention } from '../../../../../sim/aurora/intervention.ts';
 import { endOfInstant, type Micros, type Position } from '../../../../../sim/engine/time.ts';

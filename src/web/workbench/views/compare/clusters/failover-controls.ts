@@ -1,13 +1,13 @@
 /** The actions of a failover: stepping through its phases, pacing them, and “Crash during a burst”. */
 import { pairs } from 'd3-array';
 import type { PhaseKind } from '../../../../../analysis/failover/phases.ts';
-import { MAX_TIE_US } from '../../../../../analysis/two-clusters/failover/facts.ts';
-import { findResumption } from '../../../../../analysis/two-clusters/mysql-course.ts';
-import { justAfter } from '../../../../../analysis/two-clusters/race.ts';
+import { MAX_TIE_US } from '../../../../../analysis/compare/clusters/failover/facts.ts';
+import { findResumption } from '../../../../../analysis/compare/clusters/mysql-course.ts';
+import { justAfter } from '../../../../../analysis/compare/clusters/race.ts';
 import type { AppServices } from '../../../../../app/app.ts';
-import { mirroredRunOf } from '../../../../../app/run/mysql-run.ts';
+import { mirroredRunOf } from '../../../../../app/compare/mysql-run.ts';
 import type { PacedPhase } from '../../../../../app/run/run-player.ts';
-import { crashDuringBurst } from '../../../../../scenario/comparison/burst.ts';
+import { crashDuringBurst } from '../../../../../scenario/compare/burst.ts';
 import { endOfInstant, type Micros, millis, seconds } from '../../../../../sim/engine/time.ts';
 import { addActs, arrive, returnToStart, timeLapse } from './bursts.ts';
 import { phaseChangesOf } from './failover-reader.ts';

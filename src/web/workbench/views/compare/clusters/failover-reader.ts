@@ -4,16 +4,16 @@ import { failoversAt, type PhaseChange } from '../../../../../analysis/failover/
 import {
   type CrashBurst,
   latestCrashBurst,
-} from '../../../../../analysis/two-clusters/failover/crash-burst.ts';
+} from '../../../../../analysis/compare/clusters/failover/crash-burst.ts';
 import {
   currentPhase,
   type FailoverFacts,
   pairOf,
-} from '../../../../../analysis/two-clusters/failover/facts.ts';
-import type { Side } from '../../../../../analysis/two-clusters/model.ts';
+} from '../../../../../analysis/compare/clusters/failover/facts.ts';
+import type { Side } from '../../../../../analysis/compare/clusters/model.ts';
 import { accountFeedOf } from '../../../../../app/account/account-feed.ts';
 import type { PlayerHandle } from '../../../../../app/player/create-player.ts';
-import { mirroredRunOf } from '../../../../../app/run/mysql-run.ts';
+import { mirroredRunOf } from '../../../../../app/compare/mysql-run.ts';
 import { currentWorkload } from '../../../../../app/run/workload.ts';
 import { diagnosePlayer } from '../../../../../app/selectors/diagnosis.ts';
 import { interventionsUpTo } from '../../../../../scenario/run.ts';

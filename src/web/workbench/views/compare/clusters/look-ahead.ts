@@ -1,26 +1,26 @@
 /** Simulates both databases ahead of the playhead, and keeps each result until an act can change it. */
 import type { RowAddress } from '../../../../../analysis/requests/row/row-value.ts';
-import { MAX_RACE_US } from '../../../../../analysis/two-clusters/events-within.ts';
+import { MAX_RACE_US } from '../../../../../analysis/compare/clusters/events-within.ts';
 import {
   findResumption,
   followWordOnMysql,
   type Resumption,
-} from '../../../../../analysis/two-clusters/mysql-course.ts';
-import { primaryZone } from '../../../../../analysis/two-clusters/mysql-row.ts';
+} from '../../../../../analysis/compare/clusters/mysql-course.ts';
+import { primaryZone } from '../../../../../analysis/compare/clusters/mysql-row.ts';
 import {
   createRace,
   findOnReplica,
   followWordOnAurora,
   type WordRace,
-} from '../../../../../analysis/two-clusters/race.ts';
-import type { RacedWrite } from '../../../../../analysis/two-clusters/raced-write.ts';
+} from '../../../../../analysis/compare/clusters/race.ts';
+import type { RacedWrite } from '../../../../../analysis/compare/clusters/raced-write.ts';
 import {
   hasSameScenarioAndSeed,
   positionOfDivergence,
 } from '../../../../../app/run/run-history.ts';
 import type { RunPlayer } from '../../../../../app/run/run-player.ts';
-import { comparedInterventions } from '../../../../../scenario/comparison/fair-faults.ts';
-import type { MysqlTimeline } from '../../../../../scenario/comparison/mirrored.ts';
+import { comparedInterventions } from '../../../../../scenario/compare/fair-faults.ts';
+import type { MysqlTimeline } from '../../../../../scenario/compare/mirrored.ts';
 import type { Run } from '../../../../../scenario/run.ts';
 import type { Micros } from '../../../../../sim/engine/time.ts';
 

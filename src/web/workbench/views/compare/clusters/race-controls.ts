@@ -1,19 +1,19 @@
 /** The actions beside the two clusters. Each only adds to the run or moves the playhead. */
 
 import { max } from 'd3-array';
-import { findIdleUs } from '../../../../../analysis/two-clusters/mysql-course.ts';
-import { justAfter, RUN_UP_US } from '../../../../../analysis/two-clusters/race.ts';
-import type { RaceMoment } from '../../../../../analysis/two-clusters/race-results.ts';
-import { awaitedStage } from '../../../../../analysis/two-clusters/replica-pair.ts';
+import { findIdleUs } from '../../../../../analysis/compare/clusters/mysql-course.ts';
+import { justAfter, RUN_UP_US } from '../../../../../analysis/compare/clusters/race.ts';
+import type { RaceMoment } from '../../../../../analysis/compare/clusters/race-results.ts';
+import { awaitedStage } from '../../../../../analysis/compare/clusters/replica-pair.ts';
 import {
   type BurstChoice,
   latestBurst,
-} from '../../../../../analysis/two-clusters/replica-race/bursts.ts';
+} from '../../../../../analysis/compare/clusters/replica-race/bursts.ts';
 import type { AppServices } from '../../../../../app/app.ts';
 import { performActWithToast } from '../../../../../app/commands/acts.ts';
-import { mirroredRunOf } from '../../../../../app/run/mysql-run.ts';
+import { mirroredRunOf } from '../../../../../app/compare/mysql-run.ts';
 import { interventionLimitMessage } from '../../../../../app/run/run-history.ts';
-import { sendWord, wordInRun } from '../../../../../app/stepping/send-word.ts';
+import { sendWord, wordInRun } from '../../../../../app/stepper/send-word.ts';
 import {
   followsOwnStatement,
   lastTypedAct,

@@ -1,50 +1,50 @@
 /** Reads both databases at the playhead, and reuses each half for as long as it is current. */
 import { valueAt } from '../../../../../analysis/account/clients/series.ts';
-import { createLogScale } from '../../../../../analysis/cluster-model/log-scale.ts';
+import { createLogScale } from '../../../../../analysis/cluster/log-scale.ts';
 import type { ComparedTransaction } from '../../../../../analysis/compare/comparison-moment.ts';
 import {
   type AuroraHalf,
   auroraMethod,
   auroraOnlyWordings,
   deriveAuroraHalf,
-} from '../../../../../analysis/two-clusters/aurora-half.ts';
-import { commitBars, raceBars } from '../../../../../analysis/two-clusters/bars.ts';
-import type { BothCaption } from '../../../../../analysis/two-clusters/caption.ts';
-import type { FailoverFacts } from '../../../../../analysis/two-clusters/failover/facts.ts';
-import { isResult } from '../../../../../analysis/two-clusters/failover/words.ts';
-import type { Side, TwoClustersModel } from '../../../../../analysis/two-clusters/model.ts';
-import type { Resumption } from '../../../../../analysis/two-clusters/mysql-course.ts';
-import { deriveMysqlModel } from '../../../../../analysis/two-clusters/mysql-model.ts';
-import { isRaceShown } from '../../../../../analysis/two-clusters/race.ts';
-import type { RaceMoment } from '../../../../../analysis/two-clusters/race-results.ts';
+} from '../../../../../analysis/compare/clusters/aurora-half.ts';
+import { commitBars, raceBars } from '../../../../../analysis/compare/clusters/bars.ts';
+import type { BothCaption } from '../../../../../analysis/compare/clusters/caption.ts';
+import type { FailoverFacts } from '../../../../../analysis/compare/clusters/failover/facts.ts';
+import { isResult } from '../../../../../analysis/compare/clusters/failover/words.ts';
+import type { Side, TwoClustersModel } from '../../../../../analysis/compare/clusters/model.ts';
+import type { Resumption } from '../../../../../analysis/compare/clusters/mysql-course.ts';
+import { deriveMysqlModel } from '../../../../../analysis/compare/clusters/mysql-model.ts';
+import { isRaceShown } from '../../../../../analysis/compare/clusters/race.ts';
+import type { RaceMoment } from '../../../../../analysis/compare/clusters/race-results.ts';
 import {
   nameChosenRow,
   racedStatement,
   racedWord,
-} from '../../../../../analysis/two-clusters/raced-write.ts';
-import { areBothReady } from '../../../../../analysis/two-clusters/replica-pair.ts';
-import { alignCards } from '../../../../../analysis/two-clusters/replica-race/cards.ts';
-import type { ReplicaFacts } from '../../../../../analysis/two-clusters/replica-race/facts.ts';
-import { isAboutReplicas } from '../../../../../analysis/two-clusters/replica-race/pair-words.ts';
+} from '../../../../../analysis/compare/clusters/raced-write.ts';
+import { areBothReady } from '../../../../../analysis/compare/clusters/replica-pair.ts';
+import { alignCards } from '../../../../../analysis/compare/clusters/replica-race/cards.ts';
+import type { ReplicaFacts } from '../../../../../analysis/compare/clusters/replica-race/facts.ts';
+import { isAboutReplicas } from '../../../../../analysis/compare/clusters/replica-race/pair-words.ts';
 import {
   type BothFacts,
   captionOf,
   resultsOf,
-} from '../../../../../analysis/two-clusters/words.ts';
+} from '../../../../../analysis/compare/clusters/words.ts';
 import { describeCause } from '../../../../../analysis/wording/causes.ts';
 import { fateOf } from '../../../../../analysis/writes/write-fate.ts';
 import { accountFeedOf } from '../../../../../app/account/account-feed.ts';
 import { findUnevenOutage } from '../../../../../app/account/uneven-outage.ts';
 import type { AppServices } from '../../../../../app/app.ts';
 import { groupOfOwn } from '../../../../../app/own-statement/reader.ts';
-import type { MirroredMysqlRun } from '../../../../../app/run/mysql-run.ts';
+import type { MirroredMysqlRun } from '../../../../../app/compare/mysql-run.ts';
 import { diagnosePlayer } from '../../../../../app/selectors/diagnosis.ts';
 import { followsOwnStatement } from '../../../../../app/store/own-statement-choice.ts';
 import { createMemo } from '../../../../../graphics/scene/drawing/memo.ts';
 import { isFault } from '../../../../../scenario/acts/acts.ts';
-import { FAILOVER_LINES } from '../../../../../scenario/comparison/caveats.ts';
-import { pairedReplicaOf } from '../../../../../scenario/comparison/fair-faults.ts';
-import type { MysqlTimeline } from '../../../../../scenario/comparison/mirrored.ts';
+import { FAILOVER_LINES } from '../../../../../scenario/compare/caveats.ts';
+import { pairedReplicaOf } from '../../../../../scenario/compare/fair-faults.ts';
+import type { MysqlTimeline } from '../../../../../scenario/compare/mirrored.ts';
 import { interventionsUpTo } from '../../../../../scenario/run.ts';
 import type { Intervention } from '../../../../../sim/aurora/intervention.ts';
 import type { Micros, Position } from '../../../../../sim/engine/time.ts';

@@ -2,22 +2,22 @@
 
 import { range } from 'd3-array';
 import { maxDeliveryUs } from '../../../../../analysis/requests/slowdown.ts';
-import { awaitedStage, hasCopy } from '../../../../../analysis/two-clusters/replica-pair.ts';
+import { awaitedStage, hasCopy } from '../../../../../analysis/compare/clusters/replica-pair.ts';
 import {
   type Burst,
   type BurstChoice,
   latestBurst,
-} from '../../../../../analysis/two-clusters/replica-race/bursts.ts';
+} from '../../../../../analysis/compare/clusters/replica-race/bursts.ts';
 import type { AppServices } from '../../../../../app/app.ts';
-import { mirroredRunOf } from '../../../../../app/run/mysql-run.ts';
+import { mirroredRunOf } from '../../../../../app/compare/mysql-run.ts';
 import type { PacedPhase } from '../../../../../app/run/run-player.ts';
 import { diagnosePlayer } from '../../../../../app/selectors/diagnosis.ts';
-import { seekTo } from '../../../../../app/stepping/find-request.ts';
-import { chooseWordActs } from '../../../../../app/stepping/send-word.ts';
-import { idleSession } from '../../../../../app/stepping/sessions.ts';
+import { seekTo } from '../../../../../app/stepper/find-request.ts';
+import { chooseWordActs } from '../../../../../app/stepper/send-word.ts';
+import { idleSession } from '../../../../../app/stepper/sessions.ts';
 import { orderRow, type WordRow } from '../../../../../lessons/captions/stepper/word-acts.ts';
-import { BURST_RATES, BURST_US, burstAct } from '../../../../../scenario/comparison/burst.ts';
-import { pairedReplicaOf } from '../../../../../scenario/comparison/fair-faults.ts';
+import { BURST_RATES, BURST_US, burstAct } from '../../../../../scenario/compare/burst.ts';
+import { pairedReplicaOf } from '../../../../../scenario/compare/fair-faults.ts';
 import type { Run } from '../../../../../scenario/run.ts';
 import { DEFAULT_KEYS } from '../../../../../sim/database/volume.ts';
 import { endOfInstant, type Micros, millis } from '../../../../../sim/engine/time.ts';

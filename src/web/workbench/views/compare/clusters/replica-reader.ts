@@ -2,33 +2,33 @@
 
 import { maxDeliveryUs } from '../../../../../analysis/requests/slowdown.ts';
 import type { WriteLifecycle } from '../../../../../analysis/requests/write/write-lifecycle.ts';
-import type { MysqlModel } from '../../../../../analysis/two-clusters/model.ts';
-import type { NamedRow } from '../../../../../analysis/two-clusters/mysql-row.ts';
-import type { RaceMoment } from '../../../../../analysis/two-clusters/race-results.ts';
-import type { RacedWrite } from '../../../../../analysis/two-clusters/raced-write.ts';
+import type { MysqlModel } from '../../../../../analysis/compare/clusters/model.ts';
+import type { NamedRow } from '../../../../../analysis/compare/clusters/mysql-row.ts';
+import type { RaceMoment } from '../../../../../analysis/compare/clusters/race-results.ts';
+import type { RacedWrite } from '../../../../../analysis/compare/clusters/raced-write.ts';
 import {
   findReplicaPair,
   type ReplicaPair,
-} from '../../../../../analysis/two-clusters/replica-pair.ts';
+} from '../../../../../analysis/compare/clusters/replica-pair.ts';
 import {
   type Burst,
   latestBurst,
-} from '../../../../../analysis/two-clusters/replica-race/bursts.ts';
-import type { ReplicaFacts } from '../../../../../analysis/two-clusters/replica-race/facts.ts';
+} from '../../../../../analysis/compare/clusters/replica-race/bursts.ts';
+import type { ReplicaFacts } from '../../../../../analysis/compare/clusters/replica-race/facts.ts';
 import {
   type ReplicaValues,
   selectFromCaches,
   selectOf,
   selectOnReplicas,
-} from '../../../../../analysis/two-clusters/replica-race/select.ts';
+} from '../../../../../analysis/compare/clusters/replica-race/select.ts';
 import { isKept } from '../../../../../analysis/writes/write-fate.ts';
-import type { MirroredMysqlRun } from '../../../../../app/run/mysql-run.ts';
+import type { MirroredMysqlRun } from '../../../../../app/compare/mysql-run.ts';
 import type { RunPlayer } from '../../../../../app/run/run-player.ts';
 import { readBackAct, readOrderAct } from '../../../../../lessons/captions/stepper/word-acts.ts';
 import { wordOfStatement } from '../../../../../scenario/acts/written-words.ts';
-import { BURST_US } from '../../../../../scenario/comparison/burst.ts';
-import { pairedReplicaOf, toComparedAct } from '../../../../../scenario/comparison/fair-faults.ts';
-import type { MysqlTimeline } from '../../../../../scenario/comparison/mirrored.ts';
+import { BURST_US } from '../../../../../scenario/compare/burst.ts';
+import { pairedReplicaOf, toComparedAct } from '../../../../../scenario/compare/fair-faults.ts';
+import type { MysqlTimeline } from '../../../../../scenario/compare/mirrored.ts';
 import { interventionsUpTo, type Run } from '../../../../../scenario/run.ts';
 import type { Statement } from '../../../../../sim/database/statements/statement.ts';
 import type { Micros } from '../../../../../sim/engine/time.ts';

@@ -10,10 +10,10 @@ import {
 } from 'react';
 import { useStore } from 'zustand';
 import type { ComparedTransaction } from '../../../../../analysis/compare/comparison-moment.ts';
-import { hasCopy } from '../../../../../analysis/two-clusters/replica-pair.ts';
-import { cardLagsOf } from '../../../../../analysis/two-clusters/replica-race/cards.ts';
+import { hasCopy } from '../../../../../analysis/compare/clusters/replica-pair.ts';
+import { cardLagsOf } from '../../../../../analysis/compare/clusters/replica-race/cards.ts';
 import { accountFeedOf } from '../../../../../app/account/account-feed.ts';
-import type { MirroredMysqlRun } from '../../../../../app/run/mysql-run.ts';
+import type { MirroredMysqlRun } from '../../../../../app/compare/mysql-run.ts';
 import type { ViewAction } from '../../../../../app/store/ui-state.ts';
 import { NARROW_VIEWS } from '../../../../../graphics/scene/compare/clusters/layout.ts';
 import type { TwoClustersTarget } from '../../../../../graphics/scene/compare/clusters/targets.ts';

@@ -6,12 +6,12 @@
  * and the chart, table and step list present its result.
  */
 import { useEffect } from 'react';
-import { BROKEN_RULE_CROSS_CHECK } from '../../../../../analysis/experiments/broken-rule/counterexample-report.ts';
+import { BROKEN_RULE_CROSS_CHECK } from '../../../../../analysis/lab/broken-rule/counterexample-report.ts';
 import type { ViewAction } from '../../../../../app/store/ui-state.ts';
 import {
   buildCounterexamplePicture,
   type StepHitTarget,
-} from '../../../../../graphics/scene/experiments/counterexample-picture.ts';
+} from '../../../../../graphics/scene/lab/counterexample-picture.ts';
 import { Button } from '../../../../kit/button.tsx';
 import { usePage } from '../../../../kit/hooks/page.ts';
 import { ButtonGroup, CollapsibleSection } from '../../frame/panel.tsx';

@@ -1,4 +1,4 @@
-import { MUTATIONS_BY_IMPACT } from '../../../../../analysis/experiments/broken-rule/impact.ts';
+import { MUTATIONS_BY_IMPACT } from '../../../../../analysis/lab/broken-rule/impact.ts';
 import { SettingRow } from '../../frame/panel.tsx';
 import { useBrokenRuleExperiment } from './use-broken-rule-experiment.ts';
 

@@ -1,10 +1,10 @@
-import type { Counterexample } from '../../../../../analysis/experiments/broken-rule/counterexample.ts';
+import type { Counterexample } from '../../../../../analysis/lab/broken-rule/counterexample.ts';
 import type {
   BrokenRuleSetup,
   ViolationSearchResult,
-} from '../../../../../analysis/experiments/broken-rule/find-violations.ts';
-import { describeViolationImpact } from '../../../../../analysis/experiments/broken-rule/impact.ts';
-import type { ExperimentState } from '../../../../../analysis/experiments/experiment-runner.ts';
+} from '../../../../../analysis/lab/broken-rule/find-violations.ts';
+import { describeViolationImpact } from '../../../../../analysis/lab/broken-rule/impact.ts';
+import type { ExperimentState } from '../../../../../analysis/lab/experiment-runner.ts';
 import { formatCount, formatNumber } from '../../../../../text/format.ts';
 
 /** Describes the counterexample's impact and the number of actions needed to cause it. */

@@ -1,4 +1,4 @@
-import type { CounterexampleStep } from '../../../../../analysis/experiments/broken-rule/counterexample.ts';
+import type { CounterexampleStep } from '../../../../../analysis/lab/broken-rule/counterexample.ts';
 import { formatClockTime } from '../../../../../sim/aurora/narration/clock-text.ts';
 import { DataTable } from '../../frame/data-table.tsx';
 import styles from './counterexample-steps.module.css';

@@ -1,18 +1,18 @@
 import type {
   Counterexample,
   CounterexampleStep,
-} from '../../../../../analysis/experiments/broken-rule/counterexample.ts';
+} from '../../../../../analysis/lab/broken-rule/counterexample.ts';
 import {
   type BrokenRuleSetup,
   FIND_VIOLATIONS_EXPERIMENT,
   type ViolationSearchResult,
-} from '../../../../../analysis/experiments/broken-rule/find-violations.ts';
-import { mutationFromSettings } from '../../../../../analysis/experiments/broken-rule/mutation-setting.ts';
+} from '../../../../../analysis/lab/broken-rule/find-violations.ts';
+import { mutationFromSettings } from '../../../../../analysis/lab/broken-rule/mutation-setting.ts';
 import {
   SHRINK_FAILURES_EXPERIMENT,
   type ShrinkFailuresSetup,
-} from '../../../../../analysis/experiments/broken-rule/shrink-failures.ts';
-import type { ExperimentState } from '../../../../../analysis/experiments/experiment-runner.ts';
+} from '../../../../../analysis/lab/broken-rule/shrink-failures.ts';
+import type { ExperimentState } from '../../../../../analysis/lab/experiment-runner.ts';
 import { PLAYBACK_RATES } from '../../../../../app/player/playback.ts';
 import type { ProtocolMutation } from '../../../../../sim/aurora/settings/mutation-list.ts';
 import { type Position, START_POSITION } from '../../../../../sim/engine/time.ts';

@@ -1,4 +1,4 @@
-import type { CurvesReport } from '../../../../../analysis/experiments/curves/curves-report.ts';
+import type { CurvesReport } from '../../../../../analysis/lab/curves/curves-report.ts';
 import type { ExportableTable } from '../../../../kit/hooks/view-export.ts';
 
 /** Converts a sweep report to an exportable table with one row per point. */

@@ -1,9 +1,9 @@
-import type { CurvesReport } from '../../../../../analysis/experiments/curves/curves-report.ts';
+import type { CurvesReport } from '../../../../../analysis/lab/curves/curves-report.ts';
 import {
   curvePointId,
   formatCurveValue,
   provenanceLabel,
-} from '../../../../../graphics/scene/experiments/curves-text.ts';
+} from '../../../../../graphics/scene/lab/curves-text.ts';
 import { DataTable } from '../../frame/data-table.tsx';
 
 /** Lists the sweep's data points as a table. */

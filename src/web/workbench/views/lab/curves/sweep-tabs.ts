@@ -1,6 +1,6 @@
-import type { SweepExperiment } from '../../../../../analysis/experiments/curves/sweep.ts';
-import { RECOVERY_EXPERIMENT } from '../../../../../analysis/experiments/recovery/recovery-experiment.ts';
-import { THROUGHPUT_EXPERIMENT } from '../../../../../analysis/experiments/throughput/throughput-experiment.ts';
+import type { SweepExperiment } from '../../../../../analysis/lab/curves/sweep.ts';
+import { RECOVERY_EXPERIMENT } from '../../../../../analysis/lab/recovery/recovery-experiment.ts';
+import { THROUGHPUT_EXPERIMENT } from '../../../../../analysis/lab/throughput/throughput-experiment.ts';
 
 /** A sweep experiment with its tab title and question. */
 export interface SweepTab {

@@ -5,7 +5,7 @@
  * available, a calculated value and the paper's value.
  */
 import { useEffect, useMemo } from 'react';
-import { buildCurvesPicture } from '../../../../../graphics/scene/experiments/curves-picture.ts';
+import { buildCurvesPicture } from '../../../../../graphics/scene/lab/curves-picture.ts';
 import { formatCount } from '../../../../../text/format.ts';
 import { usePage } from '../../../../kit/hooks/page.ts';
 import { onExperimentEnd, useExperimentRunner } from '../../../hooks/use-experiment-runner.ts';

@@ -3,8 +3,8 @@ import {
   QUORUM_SETTING_CHOICES,
   type QuorumExperimentParams,
   type QuorumSettingName,
-} from '../../../../../analysis/experiments/quorum/quorum-settings.ts';
-import { formatSettingValue } from '../../../../../graphics/scene/experiments/quorum-text.ts';
+} from '../../../../../analysis/lab/quorum/quorum-settings.ts';
+import { formatSettingValue } from '../../../../../graphics/scene/lab/quorum-text.ts';
 import { formatNumber } from '../../../../../text/format.ts';
 import styles from './quorum.module.css';
 import type { QuorumExperimentState } from './use-quorum-experiment.ts';

@@ -1,7 +1,7 @@
-import { LOSS_KINDS } from '../../../../../analysis/experiments/quorum/group-model.ts';
-import { crossCheckLossRates } from '../../../../../analysis/experiments/quorum/quorum-check.ts';
-import { buildQuorumRiskPicture } from '../../../../../graphics/scene/experiments/quorum-picture.ts';
-import { summarizeRisks } from '../../../../../graphics/scene/experiments/quorum-text.ts';
+import { LOSS_KINDS } from '../../../../../analysis/lab/quorum/group-model.ts';
+import { crossCheckLossRates } from '../../../../../analysis/lab/quorum/quorum-check.ts';
+import { buildQuorumRiskPicture } from '../../../../../graphics/scene/lab/quorum-picture.ts';
+import { summarizeRisks } from '../../../../../graphics/scene/lab/quorum-text.ts';
 import { ExperimentChart } from '../experiment-chart.tsx';
 import type { ExperimentProps } from '../experiment-layout.tsx';
 import { ExperimentLayout } from '../experiment-layout.tsx';

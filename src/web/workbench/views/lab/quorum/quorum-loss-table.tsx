@@ -1,11 +1,11 @@
-import { LOSS_KINDS } from '../../../../../analysis/experiments/quorum/group-model.ts';
-import type { RuleRiskRow } from '../../../../../graphics/scene/experiments/quorum-text.ts';
+import { LOSS_KINDS } from '../../../../../analysis/lab/quorum/group-model.ts';
+import type { RuleRiskRow } from '../../../../../graphics/scene/lab/quorum-text.ts';
 import {
   formatDurationFromYears,
   formatFrequency,
   formatSignificantDigits,
   LOSS_DESCRIPTIONS,
-} from '../../../../../graphics/scene/experiments/quorum-text.ts';
+} from '../../../../../graphics/scene/lab/quorum-text.ts';
 import { DataTable } from '../../frame/data-table.tsx';
 
 /** Lists the loss rates for each quorum rule as a table. */

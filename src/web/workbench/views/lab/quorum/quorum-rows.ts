@@ -1,8 +1,8 @@
-import { LOSS_KINDS } from '../../../../../analysis/experiments/quorum/group-model.ts';
+import { LOSS_KINDS } from '../../../../../analysis/lab/quorum/group-model.ts';
 import {
   LOSS_DESCRIPTIONS,
   type RuleRiskRow,
-} from '../../../../../graphics/scene/experiments/quorum-text.ts';
+} from '../../../../../graphics/scene/lab/quorum-text.ts';
 import type { ExportableTable } from '../../../../kit/hooks/view-export.ts';
 
 const COLUMNS: ExportableTable['columns'] = [

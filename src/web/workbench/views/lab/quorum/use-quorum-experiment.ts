@@ -1,23 +1,23 @@
 import { useEffect, useMemo } from 'react';
-import type { ExperimentState } from '../../../../../analysis/experiments/experiment-runner.ts';
-import type { MeanFailureTimes } from '../../../../../analysis/experiments/quorum/failure-rates.ts';
-import { minNodeFailuresForLoss } from '../../../../../analysis/experiments/quorum/group-model.ts';
+import type { ExperimentState } from '../../../../../analysis/lab/experiment-runner.ts';
+import type { MeanFailureTimes } from '../../../../../analysis/lab/quorum/failure-rates.ts';
+import { minNodeFailuresForLoss } from '../../../../../analysis/lab/quorum/group-model.ts';
 import {
   QUORUM_EXPERIMENT,
   type QuorumSamples,
-} from '../../../../../analysis/experiments/quorum/quorum-experiment.ts';
-import { buildQuorumReport } from '../../../../../analysis/experiments/quorum/quorum-report.ts';
+} from '../../../../../analysis/lab/quorum/quorum-experiment.ts';
+import { buildQuorumReport } from '../../../../../analysis/lab/quorum/quorum-report.ts';
 import {
   failureTimesFromParams,
   parseQuorumParams,
   type QuorumExperimentParams,
-} from '../../../../../analysis/experiments/quorum/quorum-settings.ts';
+} from '../../../../../analysis/lab/quorum/quorum-settings.ts';
 import {
   findQuorumRule,
   slotsForRule,
-} from '../../../../../analysis/experiments/rules/quorum-rule.ts';
+} from '../../../../../analysis/lab/rules/quorum-rule.ts';
 import { isDeepEqual } from '../../../../../graphics/scene/drawing/same-items.ts';
-import type { RuleRiskRow } from '../../../../../graphics/scene/experiments/quorum-text.ts';
+import type { RuleRiskRow } from '../../../../../graphics/scene/lab/quorum-text.ts';
 import { useExperimentRunner } from '../../../hooks/use-experiment-runner.ts';
 import { useExperimentSettings } from '../use-experiment-settings.ts';
 

@@ -1,16 +1,16 @@
 import {
   MAX_RUNS,
   runConditionsFor,
-} from '../../../../../analysis/experiments/rules/rules-settings.ts';
+} from '../../../../../analysis/lab/rules/rules-settings.ts';
 import { formatShortDuration } from '../../../../../graphics/scene/drawing/quantity-text.ts';
 import {
   chooseDurationMetric,
   type DurationMetric,
-} from '../../../../../graphics/scene/experiments/duration-bars.ts';
+} from '../../../../../graphics/scene/lab/duration-bars.ts';
 import {
   buildRuleComparisonPicture,
   type DurationBarHitTarget,
-} from '../../../../../graphics/scene/experiments/rules-picture.ts';
+} from '../../../../../graphics/scene/lab/rules-picture.ts';
 import { formatCount } from '../../../../../text/format.ts';
 import { ExperimentChart } from '../experiment-chart.tsx';
 import type { ExperimentProps } from '../experiment-layout.tsx';

@@ -1,7 +1,7 @@
 import {
   formatLatencyWithInterval,
   formatPercentWithInterval,
-} from '../../../../../graphics/scene/experiments/rules-text.ts';
+} from '../../../../../graphics/scene/lab/rules-text.ts';
 import { formatNumber } from '../../../../../text/format.ts';
 import { DataTable } from '../../frame/data-table.tsx';
 import type { RulesExperimentState } from './use-rules-experiment.ts';

@@ -1,8 +1,8 @@
 import type { PropsWithChildren } from 'react';
 import { appliedActions } from '../../../../../analysis/account/actions/list-actions.ts';
-import { replaySettings } from '../../../../../analysis/experiments/replay-settings.ts';
-import { QUORUM_RULES } from '../../../../../analysis/experiments/rules/quorum-rule.ts';
-import { MAX_COMPARED_RULES } from '../../../../../analysis/experiments/rules/rules-settings.ts';
+import { replaySettings } from '../../../../../analysis/lab/replay-settings.ts';
+import { QUORUM_RULES } from '../../../../../analysis/lab/rules/quorum-rule.ts';
+import { MAX_COMPARED_RULES } from '../../../../../analysis/lab/rules/rules-settings.ts';
 import { formatShortDuration } from '../../../../../graphics/scene/drawing/quantity-text.ts';
 import { formatCount, formatNumber } from '../../../../../text/format.ts';
 import { Button } from '../../../../kit/button.tsx';

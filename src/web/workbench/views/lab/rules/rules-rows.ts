@@ -1,5 +1,5 @@
-import type { IntervalEstimate } from '../../../../../analysis/experiments/rules/rule-statistics.ts';
-import type { QuorumRuleOutcomeRow } from '../../../../../graphics/scene/experiments/duration-bars.ts';
+import type { IntervalEstimate } from '../../../../../analysis/lab/rules/rule-statistics.ts';
+import type { QuorumRuleOutcomeRow } from '../../../../../graphics/scene/lab/duration-bars.ts';
 import type { ExportableTable } from '../../../../kit/hooks/view-export.ts';
 
 const estimateColumns = (key: string, head: string, unit: string): ExportableTable['columns'] => [

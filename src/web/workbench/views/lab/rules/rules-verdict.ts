@@ -2,10 +2,10 @@ import {
   findFailoverCaveat,
   listMysqlCaveats,
   whyNoMysqlVerdict,
-} from '../../../../../analysis/experiments/rules/mysql-caveats.ts';
-import { judgeReplay } from '../../../../../analysis/experiments/rules/replay-verdict.ts';
-import { availabilityDiffersSignificantly } from '../../../../../analysis/experiments/rules/rule-statistics.ts';
-import { summarizeRuleComparison } from '../../../../../graphics/scene/experiments/rules-text.ts';
+} from '../../../../../analysis/lab/rules/mysql-caveats.ts';
+import { judgeReplay } from '../../../../../analysis/lab/rules/replay-verdict.ts';
+import { availabilityDiffersSignificantly } from '../../../../../analysis/lab/rules/rule-statistics.ts';
+import { summarizeRuleComparison } from '../../../../../graphics/scene/lab/rules-text.ts';
 import type { RulesExperimentState } from './use-rules-experiment.ts';
 
 /** After an unfair match of faults, MySQL's figures remain only in the table and its export. */

@@ -1,9 +1,9 @@
 import { useEffect, useMemo } from 'react';
-import type { CrossCheck } from '../../../../../analysis/experiments/checks/cross-check.ts';
+import type { CrossCheck } from '../../../../../analysis/lab/checks/cross-check.ts';
 import {
   AVAILABILITY_ESTIMATE_EXPERIMENT,
   crossCheckAvailability,
-} from '../../../../../analysis/experiments/rules/rules-check.ts';
+} from '../../../../../analysis/lab/rules/rules-check.ts';
 import { useExperimentRunner } from '../../../hooks/use-experiment-runner.ts';
 import type { RulesExperimentState } from './use-rules-experiment.ts';
 

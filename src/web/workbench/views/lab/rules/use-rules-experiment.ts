@@ -1,30 +1,30 @@
 import { useEffect, useMemo } from 'react';
-import type { ExperimentState } from '../../../../../analysis/experiments/experiment-runner.ts';
-import { latencyPercentileDots } from '../../../../../analysis/experiments/rules/percentile-dots.ts';
+import type { ExperimentState } from '../../../../../analysis/lab/experiment-runner.ts';
+import { latencyPercentileDots } from '../../../../../analysis/lab/rules/percentile-dots.ts';
 import {
   findQuorumRule,
   type QuorumRuleId,
   slotsForRule,
-} from '../../../../../analysis/experiments/rules/quorum-rule.ts';
-import { outlastsRuns } from '../../../../../analysis/experiments/rules/replay-verdict.ts';
-import { computeRuleStatistics } from '../../../../../analysis/experiments/rules/rule-statistics.ts';
+} from '../../../../../analysis/lab/rules/quorum-rule.ts';
+import { outlastsRuns } from '../../../../../analysis/lab/rules/replay-verdict.ts';
+import { computeRuleStatistics } from '../../../../../analysis/lab/rules/rule-statistics.ts';
 import {
   createRunForRule,
   QUORUM_RULES_EXPERIMENT,
   type ResultsByRule,
   type SampledCommit,
-} from '../../../../../analysis/experiments/rules/rules-experiment.ts';
+} from '../../../../../analysis/lab/rules/rules-experiment.ts';
 import {
   parseRulesParams,
   type RulesExperimentParams,
   type RulesExperimentSetup,
   runConditionsFor,
-} from '../../../../../analysis/experiments/rules/rules-settings.ts';
-import { SAMPLE_COUNT } from '../../../../../analysis/experiments/samples.ts';
+} from '../../../../../analysis/lab/rules/rules-settings.ts';
+import { SAMPLE_COUNT } from '../../../../../analysis/lab/samples.ts';
 import type {
   QuorumRuleOutcomeRow,
   RuleColumn,
-} from '../../../../../graphics/scene/experiments/duration-bars.ts';
+} from '../../../../../graphics/scene/lab/duration-bars.ts';
 import type { Run } from '../../../../../scenario/run.ts';
 import { useAppState, usePage, useRunSummary } from '../../../../kit/hooks/page.ts';
 import { onExperimentEnd, useExperimentRunner } from '../../../hooks/use-experiment-runner.ts';

@@ -1,8 +1,8 @@
 import { useContext } from 'react';
 import { useStore } from 'zustand';
 import type { Account } from '../../../../../analysis/account/account.ts';
-import { outagesOf } from '../../../../../analysis/tracks/periods.ts';
-import { runFiguresOf, summarizeWaits } from '../../../../../analysis/tracks/run-figures.ts';
+import { outagesOf } from '../../../../../analysis/metrics/periods.ts';
+import { runFiguresOf, summarizeWaits } from '../../../../../analysis/metrics/run-figures.ts';
 import { formatSpan } from '../../../../../text/span.ts';
 import { Button } from '../../../../kit/button.tsx';
 import { useCommand } from '../../../../kit/hooks/page.ts';

@@ -1,14 +1,14 @@
 import { group } from 'd3-array';
 import type { Account } from '../../../../../analysis/account/account.ts';
 import { wholeWaitUs } from '../../../../../analysis/account/clients/experience.ts';
-import { changeTimesOf } from '../../../../../analysis/tracks/changes.ts';
+import { changeTimesOf } from '../../../../../analysis/metrics/changes.ts';
 import {
   describeLanes,
   inOneLine,
   readMoment,
   TRACK_NAMES,
-} from '../../../../../analysis/tracks/moment.ts';
-import { describeRun } from '../../../../../analysis/tracks/tracks.ts';
+} from '../../../../../analysis/metrics/moment.ts';
+import { describeRun } from '../../../../../analysis/metrics/tracks.ts';
 import { formatClockTime } from '../../../../../sim/aurora/narration/clock-text.ts';
 import { formatCount } from '../../../../../text/format.ts';
 import { formatSpan } from '../../../../../text/span.ts';

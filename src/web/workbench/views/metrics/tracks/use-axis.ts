@@ -1,5 +1,5 @@
 import { type RefObject, useContext, useLayoutEffect, useState } from 'react';
-import type { TimeAxis } from '../../../../../graphics/scene/tracks/layout.ts';
+import type { TimeAxis } from '../../../../../graphics/scene/metrics/layout.ts';
 import { usePage } from '../../../../kit/hooks/page.ts';
 import { SandboxPageContext } from '../../../../questions/sandbox-context.ts';
 import type { AxisDrawing } from '../../../../sandbox/strip/shared-axis.ts';

@@ -8,9 +8,9 @@ import {
   useState,
 } from 'react';
 import type { Account } from '../../../../../analysis/account/account.ts';
-import { type Cursor, moveCursor } from '../../../../../analysis/tracks/cursor.ts';
+import { type Cursor, moveCursor } from '../../../../../analysis/metrics/cursor.ts';
 import { bindDrag } from '../../../../../graphics/host/drag.ts';
-import type { TimeAxis } from '../../../../../graphics/scene/tracks/layout.ts';
+import type { TimeAxis } from '../../../../../graphics/scene/metrics/layout.ts';
 import { endOfInstant, START_POSITION } from '../../../../../sim/engine/time.ts';
 import { usePage } from '../../../../kit/hooks/page.ts';
 import { hasBrowserModifier } from '../../../../kit/modifiers.ts';

@@ -1,0 +1,59 @@
+/** What all captions of the two clusters have in common. */
+import type { Micros } from '../../../sim/engine/time.ts';
+import { formatUsAsMs } from '../../../text/format.ts';
+import { formatSpan } from '../../../text/span.ts';
+import { quoteWord } from '../../../text/word.ts';
+import type { RowValue } from '../../requests/row/row-value.ts';
+import { type BothClaim, type BothClause, clause } from './claim.ts';
+import type { MysqlModel } from './model.ts';
+import type { RaceMoment } from './race-results.ts';
+
+export interface BothCaption {
+  readonly id: string;
+  readonly headline: string;
+  readonly detail: string;
+  /** Build it from the same values as the words. */
+  readonly claim: BothClaim;
+  /** False if the answer to the user's latest action matters more. */
+  readonly isNews: boolean;
+}
+
+/** A detail that is only a string explains the headline, and claims nothing about the run. */
+export function caption(
+  id: string,
+  headline: BothClause,
+  detail: BothClause | string,
+  isNews = true,
+): BothCaption {
+  const { text, claim } = typeof detail === 'string' ? clause(detail) : detail;
+  return {
+    isNews,
+    id: `compare.${id}`,
+    headline: headline.text,
+    detail: text,
+    claim: { ...headline.claim, ...claim },
+  };
+}
+
+/** Returns a caption's detail with the whole caption's claim, in order to join other sentences to it. */
+export const detailOf = ({ detail, claim }: BothCaption): BothClause => clause(detail, claim);
+
+export const withDetail = (usual: BothCaption, { text, claim }: BothClause): BothCaption => ({
+  ...usual,
+  detail: text,
+  claim,
+});
+
+export const formatWait = (us: Micros): string =>
+  us < 100_000 ? formatUsAsMs(us) : formatSpan(us);
+
+/** Names a raced write by the value that it gives its row. */
+export const nameWrite = (word: RowValue): string =>
+  word === null ? 'the DELETE' : quoteWord(word);
+
+/** The first headline of every race. */
+export const describeSent = ({ word, chosenRow }: RaceMoment): BothClause =>
+  clause(`Both databases get ${nameWrite(word)}${chosenRow ? ` for ${chosenRow}` : ''}.`, { word });
+
+export const disksInUse = ({ zones }: MysqlModel) =>
+  zones.flatMap(({ disks, isStale }) => (isStale ? [] : disks));

@@ -458,12 +458,8 @@ const layers: Readonly<Record<string, Layer>> = {
     ],
     files: ['../package.json'],
   },
-  // Contains only tests, which check that all screens report the same status.
-  'web/consistency': { imports: [] },
-  // Contains only the testkits of the component tests.
-  'web/testing': { imports: [] },
-  // Contains only component tests that span several screens.
-  'web/integration': { imports: [] },
+  // Contains only the tests that span features, and their testkits.
+  tests: { imports: [] },
   // The service worker runs in its own thread and must be a single file.
   'sw.ts': { imports: [] },
   // The custom element is loaded on its own in third-party pages.
@@ -710,9 +706,12 @@ describe('the codebase', () => {
     const nested = paths.flatMap((path) => /^src\/(.+\/.+)/.exec(path)?.[1] ?? []);
     expect(nested.filter((path) => !(layerOf(path) in layers))).toEqual([]);
   });
-  it('has at most 12 folders directly under src', () => {
+  it('has at most 12 folders of product code directly under src', () => {
     const folders = readdirSync('src', { withFileTypes: true }).filter((e) => e.isDirectory());
-    expect(folders.length).toBeLessThanOrEqual(12);
+    expect(folders.filter(({ name }) => name !== 'tests').length).toBeLessThanOrEqual(12);
+  });
+  it('keeps only tests in src/tests', () => {
+    expect(code.filter((path) => path.startsWith('src/tests/') && !isTest(path))).toEqual([]);
   });
   it(`has no folder with more than ${MAX_FILES_PER_FOLDER} files`, () => {
     expect(oversizedFolders(paths)).toEqual([]);

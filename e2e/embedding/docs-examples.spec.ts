@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { examplesIn, isNodeExample } from '../../src/docs.testkit.ts';
+import { examplesIn, isNodeExample } from '../../src/tests/repository/docs.testkit.ts';
 import { expect, test } from '../fixtures.ts';
 
 /** Matches a line of example code that states its result: `expression; // → value`. */

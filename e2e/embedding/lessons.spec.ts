@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { momentLink, tourFragment } from '../../src/app/tours/tour.testkit.ts';
-import { examplesIn } from '../../src/docs.testkit.ts';
+import { examplesIn } from '../../src/tests/repository/docs.testkit.ts';
 import { expect, expectAccessible, FIRST_VISIT, test } from '../fixtures.ts';
 import { openShareTab } from '../share-panel.ts';
 

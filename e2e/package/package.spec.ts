@@ -4,7 +4,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'no
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { expect, test } from '@playwright/test';
-import { DOC_PAGES, examplesIn, isNodeExample } from '../../src/docs.testkit.ts';
+import { DOC_PAGES, examplesIn, isNodeExample } from '../../src/tests/repository/docs.testkit.ts';
 import { childEnv, runProgram } from './run-program.ts';
 
 /**

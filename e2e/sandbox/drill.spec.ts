@@ -2,10 +2,7 @@ import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import { runDrills } from '../../src/analysis/drill/drill-runner.ts';
 import { listDrills } from '../../src/analysis/drill/drills.ts';
-import {
-  describeCluster,
-  importOne,
-} from '../../src/analysis/drill/import/import.testkit.ts';
+import { describeCluster, importOne } from '../../src/analysis/drill/import/import.testkit.ts';
 import { encodeDrillLink } from '../../src/analysis/drill/links.ts';
 import { decodeLink } from '../../src/scenario/links/link.ts';
 import { expect, expectAccessibleInBothThemes, FIRST_VISIT, test } from '../fixtures.ts';

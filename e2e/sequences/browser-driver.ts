@@ -4,7 +4,7 @@ import {
   type Driver,
   type Screen,
   SUGGESTED_ACTION,
-} from '../../src/web/consistency/sequences/driver.testkit.ts';
+} from '../../src/tests/consistency/sequences/driver.testkit.ts';
 import { seek } from '../page-api.ts';
 import { sqlInput } from '../sql.ts';
 import { openPanel } from '../workbench-page.ts';

@@ -1,6 +1,6 @@
 /** Functions that run inside the page. Playwright serializes each, so they cannot share code. */
 import type { DisplayItem } from '../../src/graphics/scene/drawing/display-list.ts';
-import type { Screen } from '../../src/web/consistency/sequences/driver.testkit.ts';
+import type { Screen } from '../../src/tests/consistency/sequences/driver.testkit.ts';
 import type { PageState } from '../page-api.ts';
 
 declare global {

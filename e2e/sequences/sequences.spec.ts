@@ -1,5 +1,5 @@
-import { sqlSequence } from '../../src/web/consistency/sequences/sql-commands.testkit.ts';
-import { Survey } from '../../src/web/consistency/sequences/survey.testkit.ts';
+import { sqlSequence } from '../../src/tests/consistency/sequences/sql-commands.testkit.ts';
+import { Survey } from '../../src/tests/consistency/sequences/survey.testkit.ts';
 import { expect, FIRST_VISIT, test } from '../fixtures.ts';
 import { BrowserDriver } from './browser-driver.ts';
 

@@ -3,10 +3,7 @@ import type { Page } from '@playwright/test';
 import { csvParse } from 'd3-dsv';
 import { computeRuleStatistics } from '../../src/analysis/lab/rules/rule-statistics.ts';
 import { QUORUM_RULES_EXPERIMENT } from '../../src/analysis/lab/rules/rules-experiment.ts';
-import {
-  parseRulesParams,
-  runConditionsFor,
-} from '../../src/analysis/lab/rules/rules-settings.ts';
+import { parseRulesParams, runConditionsFor } from '../../src/analysis/lab/rules/rules-settings.ts';
 import {
   formatLatencyWithInterval,
   formatPercentWithInterval,

@@ -2,10 +2,7 @@
 import { max, mean, median, range } from 'd3-array';
 import { ADD_PAIRED_REPLICA } from '../../src/scenario/acts/click-action.ts';
 import { APPLIER_CHOICES, BURST_RATES, burstAct } from '../../src/scenario/compare/burst.ts';
-import {
-  createComparedTimeline,
-  pairedReplicaOf,
-} from '../../src/scenario/compare/fair-faults.ts';
+import { createComparedTimeline, pairedReplicaOf } from '../../src/scenario/compare/fair-faults.ts';
 import { createHomeRun } from '../../src/scenario/home-run.ts';
 import { createWorld } from '../../src/scenario/open.ts';
 import { PRESETS } from '../../src/scenario/presets.ts';

@@ -1,8 +1,8 @@
 /** Runs random sequences of user actions without a browser: `npm run fuzz:ui -- --seed 1 --count 1000`. */
 import { setImmediate } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
-import { openAppDriver } from '../../src/web/consistency/sequences/app-driver.testkit.ts';
-import { Survey } from '../../src/web/consistency/sequences/survey.testkit.ts';
+import { openAppDriver } from '../../src/tests/consistency/sequences/app-driver.testkit.ts';
+import { Survey } from '../../src/tests/consistency/sequences/survey.testkit.ts';
 
 const PROGRESS_INTERVAL = 500;
 

@@ -10,7 +10,7 @@ const inNode = { execArgv: NODE_V8_FLAGS };
 const inJsdom = {
   ...inNode,
   environment: 'jsdom',
-  setupFiles: ['./src/web/testing/setup.testkit.ts'],
+  setupFiles: ['./src/tests/kit/setup.testkit.ts'],
   // The first hook that renders a screen also compiles its code.
   hookTimeout: 120_000,
 };

@@ -41,6 +41,6 @@ export const HASH_TESTS = [
   'src/scenario/links/golden-links.test.ts',
   'src/scenario/preset-tests/terabyte-run.test.ts',
   'src/sim/aurora/integration/replica.test.ts',
-  'src/web/consistency/links-1.2.test.ts',
+  'src/tests/consistency/links-1.2.test.ts',
   'src/web/sandbox/integration/word.test.ts',
 ];

@@ -1,10 +1,10 @@
 import { createHomeRun, HOME_START_POSITION } from '../scenario/home-run.ts';
 import { SANDBOX_SIM_US_PER_SECOND } from '../scenario/six-copies-run.ts';
 import { type AppServices, createApp } from './app.ts';
+import type { ReplayWorker } from './background/replay-thread.ts';
 import type { ConsoleApi } from './console/console-api.ts';
 import { createPlayer } from './player/create-player.ts';
 import { FakeFrames } from './player/player.testkit.ts';
-import type { ReplayWorker } from './background/replay-thread.ts';
 import type { ParseSql } from './sql-console/sql-runner.ts';
 import { loadStepper } from './stepper/lazy-stepper.ts';
 import { MemoryTab } from './url/memory-tab.testkit.ts';

@@ -4,10 +4,10 @@ import type { Run } from '../../scenario/run.ts';
 import { isReplicaId } from '../../sim/aurora/volume/topology.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import { type Micros, millis, seconds } from '../../sim/engine/time.ts';
-import { LostCommitCounter } from '../writes/lost-commit-counter.ts';
 import type { OperationsRecord } from '../incidents/record.ts';
 import { OperationsRecorder } from '../incidents/recorder.ts';
 import { outageOf } from '../incidents/requests.ts';
+import { LostCommitCounter } from '../writes/lost-commit-counter.ts';
 import { type Drill, FAULT_AT_US } from './drills.ts';
 
 export interface DrillResult {

@@ -12,7 +12,7 @@ export interface Difference {
   readonly records: Count;
 }
 
-/** Facts that must all hold while the text is shown. `web/consistency/log` checks them. */
+/** Facts that must all hold while the text is shown. `tests/consistency/log` checks them. */
 export interface LogClaim {
   readonly absentGroup?: number | 'all';
   /** No copy lacks a record, other than one that is on its way. */

@@ -1,5 +1,5 @@
 /**
- * What Space-time's captions and labels claim, as data. `web/consistency/spacetime` compares it with
+ * What Space-time's captions and labels claim, as data. `tests/consistency/spacetime` compares it with
  * the run. Build each claim from the same values as its words.
  */
 import type { PageNo } from '../../sim/database/ids.ts';

@@ -4,8 +4,12 @@ import { type MysqlAccount, mysqlAccountOf } from '../../analysis/account/mysql/
 import { withAllActions } from '../../scenario/acts/left-out.ts';
 import type { Run } from '../../scenario/run.ts';
 import { endOfInstant, type Micros } from '../../sim/engine/time.ts';
+import {
+  createOriginalMysqlRun,
+  type MirroredMysqlRun,
+  mirroredRunOf,
+} from '../compare/mysql-run.ts';
 import type { PlayerHandle } from '../player/create-player.ts';
-import { createOriginalMysqlRun, type MirroredMysqlRun, mirroredRunOf } from '../compare/mysql-run.ts';
 import { type AccountState, accountFeedOf } from './account-feed.ts';
 import { mysqlAccountStoreOf, mysqlStopsOf } from './mysql-account-store.ts';
 

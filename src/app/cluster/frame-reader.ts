@@ -1,10 +1,6 @@
 import { createLogScale } from '../../analysis/cluster/log-scale.ts';
 import type { ClusterModel } from '../../analysis/cluster/model.ts';
-import type {
-  ClusterOptions,
-  ClusterSource,
-  Opened,
-} from '../../analysis/cluster/options.ts';
+import type { ClusterOptions, ClusterSource, Opened } from '../../analysis/cluster/options.ts';
 import { deriveWorkbenchModel } from '../../analysis/cluster/workbench-model.ts';
 import type { ClusterDisplay } from '../../graphics/scene/cluster/display.ts';
 import type { LabelDensity } from '../../graphics/scene/drawing/labels.ts';

@@ -5,11 +5,11 @@ import type { SessionId } from '../../sim/database/ids.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import { endOfInstant } from '../../sim/engine/time.ts';
 import { findNodeOrInstance } from '../../status/components/nodes.ts';
-import { isPausedOrWaiting, playUntilReply } from '../sql-console/play-until-reply.ts';
-import { expectsReply } from '../sql-console/reply-tracker.ts';
 import { afterSeek } from '../run/after-seek.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { findSegment } from '../selectors/segments.ts';
+import { isPausedOrWaiting, playUntilReply } from '../sql-console/play-until-reply.ts';
+import { expectsReply } from '../sql-console/reply-tracker.ts';
 import type { AppState, AppStore, EntityRef } from '../store/app-store.ts';
 import { isLessonScreen, isSandboxScreen } from '../store/navigation/screen.ts';
 

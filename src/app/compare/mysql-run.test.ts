@@ -4,8 +4,8 @@ import { DEFAULT_RUN } from '../../scenario/presets.ts';
 import { endOfInstant, millis, START_POSITION } from '../../sim/engine/time.ts';
 import { createPlayer } from '../player/create-player.ts';
 import { FakeFrames } from '../player/player.testkit.ts';
-import { MirroredMysqlRun } from './mysql-run.ts';
 import type { RunPlayer } from '../run/run-player.ts';
+import { MirroredMysqlRun } from './mysql-run.ts';
 
 let frames: FakeFrames;
 let player: RunPlayer;

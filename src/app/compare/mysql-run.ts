@@ -1,7 +1,7 @@
 import type { MysqlClientRecorder } from '../../analysis/account/mysql/mysql-clients.ts';
 import { MysqlRecording } from '../../analysis/account/mysql/mysql-recording.ts';
-import { MysqlCommitHistory } from '../../analysis/compare/mysql-commits.ts';
 import { ApplierLog } from '../../analysis/compare/clusters/replica-race/applier-log.ts';
+import { MysqlCommitHistory } from '../../analysis/compare/mysql-commits.ts';
 import { withAllActions } from '../../scenario/acts/left-out.ts';
 import {
   comparedInterventions,

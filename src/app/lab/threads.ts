@@ -1,6 +1,6 @@
 import type { ThreadProvider, WorkerThread } from '../../analysis/lab/experiment.ts';
-import { isSaveDataOn } from '../browser/save-data.ts';
 import type { ReplayWorker } from '../background/replay-thread.ts';
+import { isSaveDataOn } from '../browser/save-data.ts';
 import { spawnWorker } from './spawn-worker.ts';
 
 /**

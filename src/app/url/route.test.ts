@@ -20,12 +20,9 @@ it.each([
   expect(parseRoute(released)).toEqual(parseRoute(current));
 });
 
-it.each(['#v1.z.abc&ch=s05.count', '#ch=<b>', '#q=17'])(
-  'rejects %s',
-  (fragment) => {
-    expect(parseRoute(fragment)?.kind).toBe('invalid');
-  },
-);
+it.each(['#v1.z.abc&ch=s05.count', '#ch=<b>', '#q=17'])('rejects %s', (fragment) => {
+  expect(parseRoute(fragment)?.kind).toBe('invalid');
+});
 
 it.each([
   [{}, '', { kind: 'workbench', view: 'cluster' }],

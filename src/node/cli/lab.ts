@@ -5,20 +5,14 @@ import {
 import { FIND_VIOLATIONS_EXPERIMENT } from '../../analysis/lab/broken-rule/find-violations.ts';
 import { mutationFromSettings } from '../../analysis/lab/broken-rule/mutation-setting.ts';
 import { SHRINK_FAILURES_EXPERIMENT } from '../../analysis/lab/broken-rule/shrink-failures.ts';
-import type {
-  SweepExperiment,
-  SweepMeasurements,
-} from '../../analysis/lab/curves/sweep.ts';
+import type { SweepExperiment, SweepMeasurements } from '../../analysis/lab/curves/sweep.ts';
 import type { Experiment } from '../../analysis/lab/experiment.ts';
 import {
   type ExperimentQuery,
   formatExperimentQuery,
   parseExperimentQuery,
 } from '../../analysis/lab/experiment-query.ts';
-import {
-  type ExperimentState,
-  runExperiment,
-} from '../../analysis/lab/experiment-runner.ts';
+import { type ExperimentState, runExperiment } from '../../analysis/lab/experiment-runner.ts';
 import { crossCheckLossRates } from '../../analysis/lab/quorum/quorum-check.ts';
 import {
   QUORUM_EXPERIMENT,

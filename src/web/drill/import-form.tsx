@@ -4,10 +4,7 @@ import { Lock, TriangleAlert } from 'lucide-react';
 import { useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
 import { type ImportedCluster, qualifiedName } from '../../analysis/drill/cluster.ts';
-import {
-  DESCRIBE_CLUSTERS,
-  DESCRIBE_INSTANCES,
-} from '../../analysis/drill/describe-commands.ts';
+import { DESCRIBE_CLUSTERS, DESCRIBE_INSTANCES } from '../../analysis/drill/describe-commands.ts';
 import { importClusters } from '../../analysis/drill/import/import-clusters.ts';
 import { readAwsOutput } from '../../analysis/drill/import/read-output.ts';
 import { SAMPLE_OUTPUTS } from '../../analysis/drill/samples.ts';

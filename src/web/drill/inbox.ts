@@ -6,10 +6,7 @@ import { createStore } from 'zustand/vanilla';
 import { type ImportedCluster, qualifiedName } from '../../analysis/drill/cluster.ts';
 import type { SkippedDatabase } from '../../analysis/drill/import/import-clusters.ts';
 import type { Inventory } from '../../analysis/drill/import/inventory.ts';
-import {
-  readAwsOutput,
-  TOO_LARGE_MESSAGE,
-} from '../../analysis/drill/import/read-output.ts';
+import { readAwsOutput, TOO_LARGE_MESSAGE } from '../../analysis/drill/import/read-output.ts';
 import {
   addOutputs,
   importReceived,

@@ -2,10 +2,7 @@ import { ClipboardPaste } from 'lucide-react';
 import { type SyntheticEvent, useRef } from 'react';
 import { useStore } from 'zustand';
 import { type ImportedCluster, instanceIdAt } from '../../analysis/drill/cluster.ts';
-import {
-  DESCRIBE_CLUSTERS,
-  DESCRIBE_INSTANCES,
-} from '../../analysis/drill/describe-commands.ts';
+import { DESCRIBE_CLUSTERS, DESCRIBE_INSTANCES } from '../../analysis/drill/describe-commands.ts';
 import type { OutputKind } from '../../analysis/drill/import/received-outputs.ts';
 import type { AppStore } from '../../app/store/app-store.ts';
 import { spellCount } from '../../text/format.ts';

@@ -1,9 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { ImportedCluster } from '../../analysis/drill/cluster.ts';
-import {
-  describeCluster,
-  importOne,
-} from '../../analysis/drill/import/import.testkit.ts';
+import { describeCluster, importOne } from '../../analysis/drill/import/import.testkit.ts';
 import { sliderStepsFromLink } from '../../app/url/link-ui.ts';
 import { decodeLink } from '../../scenario/links/link.ts';
 import { Report, ReportList } from './report.ts';

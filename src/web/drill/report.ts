@@ -1,21 +1,13 @@
 import type { ImportedCluster, Topology } from '../../analysis/drill/cluster.ts';
 import { DrillRunner } from '../../analysis/drill/drill-runner.ts';
-import {
-  createClusterRun,
-  type Drill,
-  listDrills,
-} from '../../analysis/drill/drills.ts';
+import { createClusterRun, type Drill, listDrills } from '../../analysis/drill/drills.ts';
 import {
   applyFix,
   type Finding,
   type FindingFix,
   listFindings,
 } from '../../analysis/drill/findings.ts';
-import {
-  clusterFromLink,
-  encodeReportLink,
-  packAssumedFacts,
-} from '../../analysis/drill/links.ts';
+import { clusterFromLink, encodeReportLink, packAssumedFacts } from '../../analysis/drill/links.ts';
 import { listUndecided, type UndecidedCheck } from '../../analysis/drill/undecided.ts';
 import { EVENTS_PER_CLOCK_CHECK, type TimeSlice } from '../../app/clock/sliced-task.ts';
 import { deepEqual } from '../../scenario/json-values.ts';

@@ -3,6 +3,9 @@ import { compareCandidates, listInstances } from '../../analysis/drill/capacity.
 import type { ImportedCluster } from '../../analysis/drill/cluster.ts';
 import { createClusterRun } from '../../analysis/drill/drills.ts';
 import { listFindings } from '../../analysis/drill/findings.ts';
+import { Pen } from '../../graphics/scene/drawing/pen.ts';
+import type { HitTarget, Picture, Viewport } from '../../graphics/scene/drawing/picture.ts';
+import { describedScene } from '../../graphics/scene/drawing/picture.ts';
 import {
   type DeploymentOptions,
   layoutDeployment,
@@ -12,9 +15,6 @@ import {
   drawDeployment,
 } from '../../graphics/scene/incidents/deployment-picture.ts';
 import { FONTS } from '../../graphics/scene/incidents/fonts.ts';
-import { Pen } from '../../graphics/scene/drawing/pen.ts';
-import type { HitTarget, Picture, Viewport } from '../../graphics/scene/drawing/picture.ts';
-import { describedScene } from '../../graphics/scene/drawing/picture.ts';
 import { sceneColors } from '../../graphics/scene/theme/scene-colors.ts';
 import { createWorld } from '../../scenario/open.ts';
 import { capacityOfSize } from '../../sim/aurora/settings/instance-size.ts';

@@ -1,6 +1,6 @@
 import { questionFragment } from '../../app/store/navigation/question-fragment.ts';
-import { drawPlot, maxPlotValue, type PlotData } from '../../graphics/scene/incidents/plots.ts';
 import { rect } from '../../graphics/scene/drawing/geometry.ts';
+import { drawPlot, maxPlotValue, type PlotData } from '../../graphics/scene/incidents/plots.ts';
 import { thumbnailData } from '../../lessons/adapters/incident/thumbnail.ts';
 import { INCIDENT_NAMES } from '../../lessons/incidents/names.ts';
 import { INCIDENT_SUMMARIES } from '../../lessons/incidents/summaries.ts';

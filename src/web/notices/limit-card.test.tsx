@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { RUN_BEYOND_LIMIT as run } from '../../scenario/files/run-limits.testkit.ts';
 import { decodeLink, encodeLink } from '../../scenario/links/link.ts';
 import { endOfInstant, seconds } from '../../sim/engine/time.ts';
-import { renderPage } from '../testing/render.testkit.tsx';
+import { renderPage } from '../../tests/kit/render.testkit.tsx';
 
 it('opens a link paused at its limit, says so, and keeps every act', async () => {
   const at = endOfInstant(seconds(1));

@@ -1,8 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import {
-  RECOVERY_CASES,
-  runRecoveryCase,
-} from '../../analysis/cluster/recovery-cases.testkit.ts';
+import { RECOVERY_CASES, runRecoveryCase } from '../../analysis/cluster/recovery-cases.testkit.ts';
 import { createClusterRenderer } from '../../graphics/scene/cluster/cluster-picture.ts';
 import { clusterViewportIn } from '../../graphics/scene/cluster/viewport.ts';
 import { center, encloses } from '../../graphics/scene/drawing/geometry.ts';

@@ -1,8 +1,4 @@
-import {
-  hasTiles,
-  openedGroupId,
-  openGroup,
-} from '../../analysis/cluster/tiles/has-tiles.ts';
+import { hasTiles, openedGroupId, openGroup } from '../../analysis/cluster/tiles/has-tiles.ts';
 import type { PlayerHandle } from '../../app/player/create-player.ts';
 import type { EntityRef } from '../../app/store/app-store.ts';
 import type { ClusterTarget } from '../../graphics/scene/cluster/display.ts';

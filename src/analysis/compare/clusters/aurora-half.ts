@@ -17,11 +17,7 @@ import type {
   ReplicaOffer,
   Wordings,
 } from '../../cluster/model.ts';
-import {
-  ADVANCED_MARKS,
-  type ClusterOptions,
-  type ClusterSource,
-} from '../../cluster/options.ts';
+import { ADVANCED_MARKS, type ClusterOptions, type ClusterSource } from '../../cluster/options.ts';
 import { lagNote } from '../../cluster/replicas/read-load.ts';
 import { createTileContext } from '../../cluster/volume/drawn-request.ts';
 import type { NamedRow } from './mysql-row.ts';

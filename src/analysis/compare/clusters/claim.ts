@@ -1,5 +1,5 @@
 /**
- * What a caption of the two clusters claims, as data. The checks in `web/consistency/two-clusters`
+ * What a caption of the two clusters claims, as data. The checks in `tests/consistency/compare`
  * compare it with simulations of their own, and share no code with the captions.
  */
 import type { Micros } from '../../../sim/engine/time.ts';

@@ -1,6 +1,10 @@
 /** Reads from RDS's monitor what it does about MySQL's failed machines. */
 import type { Lsn } from '../../../sim/database/ids.ts';
-import { hasCurrentCopy, neededInstance, willBeReplaced } from '../../../sim/mysql/monitor/healing.ts';
+import {
+  hasCurrentCopy,
+  neededInstance,
+  willBeReplaced,
+} from '../../../sim/mysql/monitor/healing.ts';
 import { VOLUME_IDS } from '../../../sim/mysql/topology.ts';
 import type { BaselineKernel } from '../../../sim/mysql/view.ts';
 import type { MysqlMachine, MysqlRecovery } from './model.ts';

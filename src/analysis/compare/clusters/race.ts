@@ -11,7 +11,11 @@ import {
 } from '../../requests/row/coalescing.ts';
 import type { RowValue } from '../../requests/row/row-value.ts';
 import { scaleToCluster } from '../../requests/slowdown.ts';
-import { followWrite, startWrite, type WriteLifecycle } from '../../requests/write/write-lifecycle.ts';
+import {
+  followWrite,
+  startWrite,
+  type WriteLifecycle,
+} from '../../requests/write/write-lifecycle.ts';
 import { finalFate, hasCommitted } from '../../requests/write/write-outcome.ts';
 import { eventsWithin } from './events-within.ts';
 import type { MysqlCourse, WordHop } from './mysql-course.ts';

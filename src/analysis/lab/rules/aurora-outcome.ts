@@ -6,7 +6,10 @@ import type { World } from '../../../sim/aurora/view/view-actors.ts';
 import type { Lsn } from '../../../sim/database/ids.ts';
 import type { ActorId } from '../../../sim/engine/effect.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
-import { type AvailabilityChange, AvailabilityHistory } from '../../healing/availability-history.ts';
+import {
+  type AvailabilityChange,
+  AvailabilityHistory,
+} from '../../healing/availability-history.ts';
 import { LostCommitCounter } from '../../writes/lost-commit-counter.ts';
 import { type CommitLatency, commitDeadlineUs, type RunOutcome, UptimeTracker } from './outcome.ts';
 

@@ -1,10 +1,5 @@
 /** The marks that the cluster picture, the inside of its machines and the Log view share. */
-import type {
-  LogModel,
-  RecordMark,
-  Tone,
-  Wordings,
-} from '../../../analysis/cluster/model.ts';
+import type { LogModel, RecordMark, Tone, Wordings } from '../../../analysis/cluster/model.ts';
 import type { PaintStyle, Point, Rect } from '../drawing/display-list.ts';
 import { center, rect } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';

@@ -1,9 +1,5 @@
 /** Draws a storage node's row, apart from the records of its log, which scroll (`log.ts`). */
-import type {
-  ClusterModel,
-  NodeModel,
-  RowSelection,
-} from '../../../analysis/cluster/model.ts';
+import type { ClusterModel, NodeModel, RowSelection } from '../../../analysis/cluster/model.ts';
 import type { Rect } from '../drawing/display-list.ts';
 import { bottom, center, insetRect, rect } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';

@@ -1,8 +1,4 @@
-import type {
-  ClusterModel,
-  ServiceModel,
-  Wordings,
-} from '../../../analysis/cluster/model.ts';
+import type { ClusterModel, ServiceModel, Wordings } from '../../../analysis/cluster/model.ts';
 import type { Rect } from '../drawing/display-list.ts';
 import { bottom, center, rect, right } from '../drawing/geometry.ts';
 import { drawIcon } from '../drawing/icons.ts';

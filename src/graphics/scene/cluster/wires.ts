@@ -1,10 +1,6 @@
 /** Draws the standing wires. Any other route appears only while a message is on it. */
 
-import type {
-  ClusterModel,
-  InstanceModel,
-  WireState,
-} from '../../../analysis/cluster/model.ts';
+import type { ClusterModel, InstanceModel, WireState } from '../../../analysis/cluster/model.ts';
 import type { Rect, StrokeStyle } from '../drawing/display-list.ts';
 import { bottom, center, overlaps, rect, right } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';

@@ -1,9 +1,6 @@
 import { greatest, groups } from 'd3-array';
 import type { PercentileDot } from '../../../analysis/lab/rules/percentile-dots.ts';
-import type {
-  SampledCommit,
-  WriteOutage,
-} from '../../../analysis/lab/rules/rules-experiment.ts';
+import type { SampledCommit, WriteOutage } from '../../../analysis/lab/rules/rules-experiment.ts';
 import type { Micros } from '../drawing/view-types.ts';
 import {
   describePercentileDot,

@@ -1,4 +1,6 @@
 import type { OperationsRecord } from '../../../analysis/incidents/record.ts';
+import type { MeasureText } from '../../../graphics/scene/drawing/display-list.ts';
+import { areSameInputs } from '../../../graphics/scene/drawing/same-items.ts';
 import type { DeploymentOptions } from '../../../graphics/scene/incidents/deployment-layout.ts';
 import {
   createIncidentPictureRenderer,
@@ -6,8 +8,6 @@ import {
 } from '../../../graphics/scene/incidents/incident-picture.ts';
 import { maxPlotValue, type PlotData } from '../../../graphics/scene/incidents/plots.ts';
 import type { StripChart } from '../../../graphics/scene/incidents/strips.ts';
-import type { MeasureText } from '../../../graphics/scene/drawing/display-list.ts';
-import { areSameInputs } from '../../../graphics/scene/drawing/same-items.ts';
 import { clickActionFor } from '../../../scenario/acts/click-action.ts';
 import type { Run } from '../../../scenario/run.ts';
 import { capacityOfSize } from '../../../sim/aurora/settings/instance-size.ts';

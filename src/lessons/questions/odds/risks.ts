@@ -7,10 +7,7 @@ import {
   type QuorumExperimentParams,
   type QuorumSettingName,
 } from '../../../analysis/lab/quorum/quorum-settings.ts';
-import {
-  formatSettingValue,
-  MAX_REPORTED_YEARS,
-} from '../../../graphics/scene/lab/quorum-text.ts';
+import { formatSettingValue, MAX_REPORTED_YEARS } from '../../../graphics/scene/lab/quorum-text.ts';
 import type { QuestionInput, QuestionMoment } from '../../kit/question.ts';
 
 /** The expected number of data losses per year, with three copies and with six. */

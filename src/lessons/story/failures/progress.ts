@@ -2,7 +2,10 @@
 
 import { milestoneOf } from '../../../analysis/account/cluster/milestones.ts';
 import { listBatches, phasesOfBatch } from '../../../analysis/account/cluster/repairs.ts';
-import { BLOCKED_COMMIT_US, readHealingHistory } from '../../../analysis/healing/healing-history.ts';
+import {
+  BLOCKED_COMMIT_US,
+  readHealingHistory,
+} from '../../../analysis/healing/healing-history.ts';
 import { groupQuorumStatus } from '../../../analysis/requests/write/group-status.ts';
 import {
   advanceWriteLifecycle,

@@ -3,10 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import {
-  describeCluster,
-  importOne,
-} from '../../../analysis/drill/import/import.testkit.ts';
+import { describeCluster, importOne } from '../../../analysis/drill/import/import.testkit.ts';
 import { SAMPLE_OUTPUTS } from '../../../analysis/drill/samples.ts';
 import { decodeLink } from '../../../scenario/links/link.ts';
 import { bundledCliPath } from '../long-running/program.testkit.ts';

@@ -5,10 +5,7 @@ import {
   importClusters,
 } from '../../../analysis/drill/import/import-clusters.ts';
 import type { Inventory } from '../../../analysis/drill/import/inventory.ts';
-import {
-  readAwsOutput,
-  TOO_LARGE_MESSAGE,
-} from '../../../analysis/drill/import/read-output.ts';
+import { readAwsOutput, TOO_LARGE_MESSAGE } from '../../../analysis/drill/import/read-output.ts';
 import { MAX_FILE_BYTES } from '../../../scenario/files/file-size.ts';
 import { decodeFileText } from '../../../scenario/files/file-text.ts';
 import { formatTruncatedList } from '../../../scenario/quote.ts';

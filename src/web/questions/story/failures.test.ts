@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { openLesson } from '../../../app/lessons/lesson.testkit.ts';
 import { clickActionFor } from '../../../scenario/acts/click-action.ts';
-import RELEASED from '../../consistency/links-1.2.json' with { type: 'json' };
+import RELEASED from '../../../tests/consistency/links-1.2.json' with { type: 'json' };
 import { findRunMismatches } from '../caption-claims/run-checks.testkit.ts';
 import { shownStep } from '../steps/shown-step.ts';
 import { openStory, readScreen } from './story.testkit.ts';

@@ -8,8 +8,8 @@ import type { MysqlAccount } from '../../../analysis/account/mysql/mysql-account
 import { kill, restart } from '../../../analysis/account/without/without.testkit.ts';
 import { readMoment } from '../../../analysis/metrics/moment.ts';
 import { buildTracks } from '../../../analysis/metrics/tracks.ts';
-import { sceneItems, testViewport } from '../../../graphics/scene/texts.testkit.ts';
 import { renderTracks } from '../../../graphics/scene/metrics/tracks-picture.ts';
+import { sceneItems, testViewport } from '../../../graphics/scene/texts.testkit.ts';
 import { writeWordAct } from '../../../lessons/captions/stepper/word-acts.ts';
 import { readWordAct } from '../../../lessons/story/word-requests.ts';
 import { burstAct } from '../../../scenario/compare/burst.ts';

@@ -1,9 +1,6 @@
 import { useSyncExternalStore } from 'react';
 import type { Experiment } from '../../../analysis/lab/experiment.ts';
-import {
-  ExperimentRunner,
-  type ExperimentState,
-} from '../../../analysis/lab/experiment-runner.ts';
+import { ExperimentRunner, type ExperimentState } from '../../../analysis/lab/experiment-runner.ts';
 import { browserWorkerThreads } from '../../../app/lab/threads.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import { usePage } from '../../kit/hooks/page.ts';

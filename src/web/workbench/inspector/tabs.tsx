@@ -3,11 +3,11 @@ import type { EntityRef } from '../../../app/store/app-store.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { TabList, tabPanelProps } from '../../kit/tabs.tsx';
 import { hasStatechart } from '../actions/actions.ts';
-import { ChartTab } from './statechart/chart-tab.tsx';
 import type { EntityDetails } from './facts/fact.ts';
 import { FactList } from './facts/fact-list.tsx';
 import styles from './inspector.module.css';
 import { NetworkTab } from './network-tab.tsx';
+import { ChartTab } from './statechart/chart-tab.tsx';
 
 const TABS = ['Details', 'Statechart', 'Network'] as const;
 export type InspectorTabName = (typeof TABS)[number];

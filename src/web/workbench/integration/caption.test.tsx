@@ -5,7 +5,7 @@ import {
   click,
   intervene,
   renderWarmedUpRun,
-} from '../../testing/workbench.testkit.ts';
+} from '../../../tests/kit/workbench.testkit.ts';
 
 async function renderAfterCrash(...targets: readonly string[]): Promise<void> {
   await renderWarmedUpRun();

@@ -4,8 +4,8 @@
  */
 import { screen } from '@testing-library/react';
 import { expect, it } from 'vitest';
-import { renderPage, user } from '../../testing/render.testkit.tsx';
-import { get, getAll, seek } from '../../testing/workbench.testkit.ts';
+import { renderPage, user } from '../../../tests/kit/render.testkit.tsx';
+import { get, getAll, seek } from '../../../tests/kit/workbench.testkit.ts';
 
 type Control = readonly [role: string, name: string | RegExp];
 

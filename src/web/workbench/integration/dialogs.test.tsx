@@ -1,8 +1,8 @@
 import { Blob } from 'node:buffer';
 import { expect, it, vi } from 'vitest';
 import { browserUrl } from '../../../app/url/browser-url.ts';
-import { renderPage, user } from '../../testing/render.testkit.tsx';
-import { click, get, press, selectBySearch } from '../../testing/workbench.testkit.ts';
+import { renderPage, user } from '../../../tests/kit/render.testkit.tsx';
+import { click, get, press, selectBySearch } from '../../../tests/kit/workbench.testkit.ts';
 import { ActiveDialog } from '../dialogs/dialogs.tsx';
 
 it('About links to the reference pages', async () => {

@@ -1,15 +1,15 @@
 import { expect, it, vi } from 'vitest';
 import { encodeLink } from '../../../scenario/links/link.ts';
 import { DEFAULT_RUN, findPreset } from '../../../scenario/presets.ts';
-import { scheduleForSeed } from '../../../verify/fuzz/batch.ts';
 import {
   pageErrors,
   passTime,
   renderPage,
   runFramesUntil,
   settled,
-} from '../../testing/render.testkit.tsx';
-import { alertWith, click, get, renderWarmedUpRun } from '../../testing/workbench.testkit.ts';
+} from '../../../tests/kit/render.testkit.tsx';
+import { alertWith, click, get, renderWarmedUpRun } from '../../../tests/kit/workbench.testkit.ts';
+import { scheduleForSeed } from '../../../verify/fuzz/batch.ts';
 
 /** Accepts the logged errors that a test has injected. */
 function expectOnlyErrors(message: string): void {

@@ -1,6 +1,6 @@
 import { screen, within } from '@testing-library/react';
 import { expect, it } from 'vitest';
-import { renderPage, user } from '../../testing/render.testkit.tsx';
+import { renderPage, user } from '../../../tests/kit/render.testkit.tsx';
 import {
   advanceMs,
   click,
@@ -12,7 +12,7 @@ import {
   readCommitCount,
   readView,
   seek,
-} from '../../testing/workbench.testkit.ts';
+} from '../../../tests/kit/workbench.testkit.ts';
 import { SidePanels } from '../layout/panels.tsx';
 
 const eventList = () => get('group', 'Event list');

@@ -9,7 +9,7 @@ import {
   readView,
   renderWarmedUpRun,
   selectBySearch,
-} from '../../testing/workbench.testkit.ts';
+} from '../../../tests/kit/workbench.testkit.ts';
 
 async function growVolume(): Promise<void> {
   await selectBySearch('Control plane');

@@ -2,7 +2,7 @@ import { within } from '@testing-library/react';
 import { describe, expect, it } from 'vitest';
 import { INCIDENTS } from '../../../lessons/incidents/incidents.ts';
 import { serializeScenarioFile } from '../../../scenario/files/file.ts';
-import { passTime, renderPage, runFramesUntil, user } from '../../testing/render.testkit.tsx';
+import { passTime, renderPage, runFramesUntil, user } from '../../../tests/kit/render.testkit.tsx';
 import {
   alertWith,
   captionRegion,
@@ -17,7 +17,7 @@ import {
   press,
   seek,
   selectBySearch,
-} from '../../testing/workbench.testkit.ts';
+} from '../../../tests/kit/workbench.testkit.ts';
 import { SidePanels } from '../layout/panels.tsx';
 
 async function expandVolumeDetails(): Promise<void> {

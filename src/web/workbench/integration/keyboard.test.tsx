@@ -1,7 +1,7 @@
 import { fireEvent, within } from '@testing-library/react';
 import { beforeEach, expect, it, vi } from 'vitest';
-import { renderPage, settle, user } from '../../testing/render.testkit.tsx';
-import { runSql, sqlInput } from '../../testing/sql.testkit.ts';
+import { renderPage, settle, user } from '../../../tests/kit/render.testkit.tsx';
+import { runSql, sqlInput } from '../../../tests/kit/sql.testkit.ts';
 import {
   click,
   fill,
@@ -14,7 +14,7 @@ import {
   search,
   selectBySearch,
   textsOf,
-} from '../../testing/workbench.testkit.ts';
+} from '../../../tests/kit/workbench.testkit.ts';
 
 beforeEach(() => renderPage());
 

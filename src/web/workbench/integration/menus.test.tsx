@@ -1,5 +1,5 @@
 import { beforeEach, expect, it } from 'vitest';
-import { renderPage, user } from '../../testing/render.testkit.tsx';
+import { renderPage, user } from '../../../tests/kit/render.testkit.tsx';
 import {
   captionRegion,
   click,
@@ -11,7 +11,7 @@ import {
   press,
   pressOn,
   selectBySearch,
-} from '../../testing/workbench.testkit.ts';
+} from '../../../tests/kit/workbench.testkit.ts';
 
 beforeEach(() => renderPage());
 

@@ -2,9 +2,9 @@ import { describe, expect, it } from 'vitest';
 import type { DisplayItem } from '../../../graphics/scene/drawing/display-list.ts';
 import { readCount, sceneTexts } from '../../../graphics/scene/texts.testkit.ts';
 import { writeWordAct } from '../../../lessons/captions/stepper/word-acts.ts';
-import { clickButtons, mainButton } from '../../testing/lessons.testkit.ts';
-import { currentPage, renderPage, settle, user } from '../../testing/render.testkit.tsx';
-import { runSql, submitSql } from '../../testing/sql.testkit.ts';
+import { clickButtons, mainButton } from '../../../tests/kit/lessons.testkit.ts';
+import { currentPage, renderPage, settle, user } from '../../../tests/kit/render.testkit.tsx';
+import { runSql, submitSql } from '../../../tests/kit/sql.testkit.ts';
 import {
   advanceMs,
   captionRegion,
@@ -16,7 +16,7 @@ import {
   pressOn,
   readView,
   reopenLink,
-} from '../../testing/workbench.testkit.ts';
+} from '../../../tests/kit/workbench.testkit.ts';
 
 const UPDATE = "UPDATE shop.orders SET item = 'mango' WHERE id = 2000";
 const NO_MATCH = 'DELETE FROM shop.orders WHERE id = 7';

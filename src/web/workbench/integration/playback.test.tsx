@@ -1,6 +1,6 @@
 import { fireEvent } from '@testing-library/react';
 import { expect, it, vi } from 'vitest';
-import { PHONE } from '../../testing/media.testkit.ts';
+import { PHONE } from '../../../tests/kit/media.testkit.ts';
 import {
   currentPage,
   passTime,
@@ -8,7 +8,7 @@ import {
   runFramesUntil,
   settled,
   user,
-} from '../../testing/render.testkit.tsx';
+} from '../../../tests/kit/render.testkit.tsx';
 import {
   click,
   get,
@@ -18,7 +18,7 @@ import {
   readView,
   seek,
   textsOf,
-} from '../../testing/workbench.testkit.ts';
+} from '../../../tests/kit/workbench.testkit.ts';
 import { TimeTools } from '../playback/time-tools.tsx';
 
 /**

@@ -13,7 +13,7 @@ import {
   readView,
   renderWarmedUpRun,
   selectBySearch,
-} from '../../testing/workbench.testkit.ts';
+} from '../../../tests/kit/workbench.testkit.ts';
 
 beforeEach(async () => {
   await renderWarmedUpRun();

@@ -2,7 +2,7 @@ import { within } from '@testing-library/react';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { serializeScenarioFile } from '../../../scenario/files/file.ts';
 import { DEFAULT_RUN } from '../../../scenario/presets.ts';
-import { renderPage, user } from '../../testing/render.testkit.tsx';
+import { renderPage, user } from '../../../tests/kit/render.testkit.tsx';
 import {
   alertWith,
   click,
@@ -15,7 +15,7 @@ import {
   readView,
   seek,
   selectBySearch,
-} from '../../testing/workbench.testkit.ts';
+} from '../../../tests/kit/workbench.testkit.ts';
 import { ActiveDialog } from '../dialogs/dialogs.tsx';
 
 describe('the settings dialog', () => {

@@ -1,7 +1,7 @@
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import { expect, it } from 'vitest';
-import { renderPage, runFramesUntil, settle, user } from '../../testing/render.testkit.tsx';
-import { sqlInput } from '../../testing/sql.testkit.ts';
+import { renderPage, runFramesUntil, settle, user } from '../../../tests/kit/render.testkit.tsx';
+import { sqlInput } from '../../../tests/kit/sql.testkit.ts';
 import {
   captionRegion,
   expectEventsListed,
@@ -16,7 +16,7 @@ import {
   renderWarmedUpRun,
   search,
   selectBySearch,
-} from '../../testing/workbench.testkit.ts';
+} from '../../../tests/kit/workbench.testkit.ts';
 import { ActiveDialog } from '../dialogs/dialogs.tsx';
 
 const searchField = () => get('combobox', 'Commands and places');

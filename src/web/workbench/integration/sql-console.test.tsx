@@ -1,14 +1,14 @@
 import { fireEvent, within } from '@testing-library/react';
 import { expect, it } from 'vitest';
-import { PHONE } from '../../testing/media.testkit.ts';
+import { PHONE } from '../../../tests/kit/media.testkit.ts';
 import {
   renderPage,
   runFramesUntil,
   settle,
   settled,
   user,
-} from '../../testing/render.testkit.tsx';
-import { lastResult, runSql, sqlInput, submitSql } from '../../testing/sql.testkit.ts';
+} from '../../../tests/kit/render.testkit.tsx';
+import { lastResult, runSql, sqlInput, submitSql } from '../../../tests/kit/sql.testkit.ts';
 import {
   click,
   fill,
@@ -22,7 +22,7 @@ import {
   renderWarmedUpRun,
   reopenLink,
   textsOf,
-} from '../../testing/workbench.testkit.ts';
+} from '../../../tests/kit/workbench.testkit.ts';
 import { SidePanels } from '../layout/panels.tsx';
 
 const INSERT = "INSERT INTO orders VALUES (123, 'book')";

@@ -1,7 +1,7 @@
 import { screen, within } from '@testing-library/react';
 import { expect, it } from 'vitest';
-import { renderPage, user } from '../../testing/render.testkit.tsx';
-import { runSql, sqlInput, submitSql } from '../../testing/sql.testkit.ts';
+import { renderPage, user } from '../../../tests/kit/render.testkit.tsx';
+import { runSql, sqlInput, submitSql } from '../../../tests/kit/sql.testkit.ts';
 import {
   advanceMs,
   captionRegion,
@@ -12,7 +12,7 @@ import {
   reopenLink,
   selectBySearch,
   textsOf,
-} from '../../testing/workbench.testkit.ts';
+} from '../../../tests/kit/workbench.testkit.ts';
 import { SidePanels } from '../layout/panels.tsx';
 
 const CREATE_PEOPLE = `CREATE TABLE people (id INT AUTO_INCREMENT PRIMARY KEY, name TEXT, born DATE, height DECIMAL(4,2),

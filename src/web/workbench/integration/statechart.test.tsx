@@ -14,7 +14,7 @@ import {
   renderWarmedUpRun,
   seek,
   selectBySearch,
-} from '../../testing/workbench.testkit.ts';
+} from '../../../tests/kit/workbench.testkit.ts';
 
 const state = (name: RegExp, chart = inspector()) => get('treeitem', name, chart);
 

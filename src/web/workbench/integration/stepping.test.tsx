@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { passTime, renderPage, settled } from '../../testing/render.testkit.tsx';
+import { passTime, renderPage, settled } from '../../../tests/kit/render.testkit.tsx';
 import {
   advanceMs,
   captionRegion,
@@ -12,7 +12,7 @@ import {
   readFingerprint,
   seek,
   selectBySearch,
-} from '../../testing/workbench.testkit.ts';
+} from '../../../tests/kit/workbench.testkit.ts';
 
 /** A run with many events, often several in the same microsecond. */
 const BUSY_RUN = {

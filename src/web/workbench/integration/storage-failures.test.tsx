@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { passTime, renderPage, user } from '../../testing/render.testkit.tsx';
+import { passTime, renderPage, user } from '../../../tests/kit/render.testkit.tsx';
 import {
   advanceMs,
   captionRegion,
@@ -18,7 +18,7 @@ import {
   readView,
   renderWarmedUpRun,
   seek,
-} from '../../testing/workbench.testkit.ts';
+} from '../../../tests/kit/workbench.testkit.ts';
 
 describe('killing a node', () => {
   it('works by keyboard with arrows and Enter', async () => {

@@ -2,7 +2,7 @@ import { median } from 'd3-array';
 import { expect, it } from 'vitest';
 import { AckedCommitHistory } from '../../../analysis/writes/acked-commits.ts';
 import { IncrementalRunReader } from '../../../app/selectors/run-reader.ts';
-import { renderPage } from '../../testing/render.testkit.tsx';
+import { renderPage } from '../../../tests/kit/render.testkit.tsx';
 import {
   advanceMs,
   click,
@@ -17,7 +17,7 @@ import {
   renderWarmedUpRun,
   seek,
   textsOf,
-} from '../../testing/workbench.testkit.ts';
+} from '../../../tests/kit/workbench.testkit.ts';
 import { SidePanels } from '../layout/panels.tsx';
 
 async function recordCommits(slowNode?: string) {

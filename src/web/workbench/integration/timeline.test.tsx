@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { DEFAULT_RUN } from '../../../scenario/presets.ts';
-import { renderPage, runFramesUntil, settled, user } from '../../testing/render.testkit.tsx';
+import { renderPage, runFramesUntil, settled, user } from '../../../tests/kit/render.testkit.tsx';
 import {
   click,
   focus,
@@ -10,7 +10,7 @@ import {
   readFingerprint,
   readView,
   seek,
-} from '../../testing/workbench.testkit.ts';
+} from '../../../tests/kit/workbench.testkit.ts';
 
 const WRITING = { scenario: 'first-write', seed: 7, interventions: [] };
 

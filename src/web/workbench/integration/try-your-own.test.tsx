@@ -3,11 +3,11 @@ import { expect, it } from 'vitest';
 import { adjacentLesson } from '../../../lessons/course/order.ts';
 import { createHomeRun } from '../../../scenario/home-run.ts';
 import { encodeLink } from '../../../scenario/links/link.ts';
-import { mainButton } from '../../testing/lessons.testkit.ts';
-import { PHONE } from '../../testing/media.testkit.ts';
-import { renderPage, user } from '../../testing/render.testkit.tsx';
-import { lastResult, sqlInput } from '../../testing/sql.testkit.ts';
-import { click, focus, get, getAll, press } from '../../testing/workbench.testkit.ts';
+import { mainButton } from '../../../tests/kit/lessons.testkit.ts';
+import { PHONE } from '../../../tests/kit/media.testkit.ts';
+import { renderPage, user } from '../../../tests/kit/render.testkit.tsx';
+import { lastResult, sqlInput } from '../../../tests/kit/sql.testkit.ts';
+import { click, focus, get, getAll, press } from '../../../tests/kit/workbench.testkit.ts';
 
 const UPDATE = "UPDATE shop.orders\nSET item = 'tea' -- the new item\nWHERE id = 1010;\n";
 

@@ -3,8 +3,12 @@ import { writeWordAct } from '../../../lessons/captions/stepper/word-acts.ts';
 import { createHomeRun } from '../../../scenario/home-run.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { endOfInstant } from '../../../sim/engine/time.ts';
-import { LinkContents } from '../../share/link-contents.tsx';
-import { currentPage, renderPage, runFramesUntil, user } from '../../testing/render.testkit.tsx';
+import {
+  currentPage,
+  renderPage,
+  runFramesUntil,
+  user,
+} from '../../../tests/kit/render.testkit.tsx';
 import {
   expectEventsListed,
   fill,
@@ -14,7 +18,8 @@ import {
   press,
   seek,
   textsOf,
-} from '../../testing/workbench.testkit.ts';
+} from '../../../tests/kit/workbench.testkit.ts';
+import { LinkContents } from '../../share/link-contents.tsx';
 import { SidePanels } from '../layout/panels.tsx';
 
 const acts: Act[] = [{ op: 'reserve-row', id: 2_000 }, writeWordAct(2_000, 'Mango')];

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { runSql } from '../../testing/sql.testkit.ts';
+import { runSql } from '../../../tests/kit/sql.testkit.ts';
 import {
   advanceMs,
   captionRegion,
@@ -20,7 +20,7 @@ import {
   renderWarmedUpRun,
   reopenLink,
   selectBySearch,
-} from '../../testing/workbench.testkit.ts';
+} from '../../../tests/kit/workbench.testkit.ts';
 import { SidePanels } from '../layout/panels.tsx';
 
 describe('recovery', () => {

@@ -1,9 +1,5 @@
 import { X } from 'lucide-react';
-import {
-  hasTiles,
-  openedGroupId,
-  openGroup,
-} from '../../../analysis/cluster/tiles/has-tiles.ts';
+import { hasTiles, openedGroupId, openGroup } from '../../../analysis/cluster/tiles/has-tiles.ts';
 import { describeLaterValue, describeOwnStatement } from '../../../app/own-statement/marks.ts';
 import { lastTypedAct } from '../../../app/store/own-statement-choice.ts';
 import { focusRegion } from '../../frame/focus-region.ts';

@@ -4,7 +4,12 @@ import { formatCount, formatList, formatNumber } from '../../../../text/format.t
 import { formatRedo } from '../../../../text/redo-size.ts';
 import { formatSpan } from '../../../../text/span.ts';
 import type { Note } from '../../../cluster/model.ts';
-import { type Failover, PHASE_NAMES, type Phase, type PhaseKind } from '../../../failover/phases.ts';
+import {
+  type Failover,
+  PHASE_NAMES,
+  type Phase,
+  type PhaseKind,
+} from '../../../failover/phases.ts';
 import { type BothCaption, caption } from '../caption.ts';
 import { type BothClause, clause, joinClauses } from '../claim.ts';
 import type { MysqlModel, Side } from '../model.ts';

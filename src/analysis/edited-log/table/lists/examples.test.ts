@@ -1,6 +1,6 @@
 /** The examples in the manual and the lines that messages suggest must work wherever they are put. */
 import { describe, expect, it } from 'vitest';
-import { examplesIn } from '../../../../docs.testkit.ts';
+import { examplesIn } from '../../../../tests/repository/docs.testkit.ts';
 import { computeAnswers } from '../../answers.ts';
 import { parseTable } from '../../table.ts';
 import { read, summaryOf } from '../read.testkit.ts';

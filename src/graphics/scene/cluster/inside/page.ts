@@ -3,10 +3,7 @@
  * right. A ribbon leads from each applied record to the row that it changed in memory, at the left.
  */
 
-import type {
-  NodeInterior,
-  OpenedPage,
-} from '../../../../analysis/cluster/interior-model.ts';
+import type { NodeInterior, OpenedPage } from '../../../../analysis/cluster/interior-model.ts';
 import type { LogModel, NodeModel } from '../../../../analysis/cluster/model.ts';
 import type { Rect } from '../../drawing/display-list.ts';
 import { bottom, center, clamp, rect, right } from '../../drawing/geometry.ts';

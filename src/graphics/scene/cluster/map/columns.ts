@@ -1,9 +1,6 @@
 /** Draws the map's columns: the databases' pages, the lit cells and the lost copies. */
 import { greatest, range, rollup, ticks } from 'd3-array';
-import type {
-  LitCell,
-  VolumeMapModel,
-} from '../../../../analysis/cluster/tiles/map-model.ts';
+import type { LitCell, VolumeMapModel } from '../../../../analysis/cluster/tiles/map-model.ts';
 import type { GroupId } from '../../../../sim/aurora/volume/record.ts';
 import type { PaintStyle, Rect } from '../../drawing/display-list.ts';
 import { bottom, center, insetRect, rect } from '../../drawing/geometry.ts';

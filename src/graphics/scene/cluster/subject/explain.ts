@@ -1,9 +1,5 @@
 /** Says what the record, the page or the hexagon under the pointer is. */
-import type {
-  ClusterModel,
-  QuorumCount,
-  RecordMark,
-} from '../../../../analysis/cluster/model.ts';
+import type { ClusterModel, QuorumCount, RecordMark } from '../../../../analysis/cluster/model.ts';
 import type { DisplayItem, Point } from '../../drawing/display-list.ts';
 import { contains, insetRect } from '../../drawing/geometry.ts';
 import type { Explanation } from '../../drawing/picture.ts';

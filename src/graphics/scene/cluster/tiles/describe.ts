@@ -1,10 +1,7 @@
 /** Describes the tiles for screen readers, and a copy for the pointer. */
 import { extent, group, sort } from 'd3-array';
 import type { NodeModel } from '../../../../analysis/cluster/model.ts';
-import type {
-  CopyState,
-  VolumeModel,
-} from '../../../../analysis/cluster/tiles/volume-model.ts';
+import type { CopyState, VolumeModel } from '../../../../analysis/cluster/tiles/volume-model.ts';
 import { formatCount, formatList, formatNumber, plural } from '../../../../text/format.ts';
 
 /** A longer list of groups is only counted. */

@@ -1,10 +1,7 @@
 /** Names the tiles' columns, and says what the squares stand for. */
 import { sum } from 'd3-array';
 import type { Wordings } from '../../../../analysis/cluster/model.ts';
-import type {
-  CopyState,
-  VolumeModel,
-} from '../../../../analysis/cluster/tiles/volume-model.ts';
+import type { CopyState, VolumeModel } from '../../../../analysis/cluster/tiles/volume-model.ts';
 import { formatNumber } from '../../../../text/format.ts';
 import { rect } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';

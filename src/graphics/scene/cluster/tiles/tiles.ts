@@ -1,9 +1,6 @@
 /** Draws the storage nodes as tiles, and the repairs between them. */
 import type { ClusterModel } from '../../../../analysis/cluster/model.ts';
-import type {
-  CopyAddress,
-  VolumeModel,
-} from '../../../../analysis/cluster/tiles/volume-model.ts';
+import type { CopyAddress, VolumeModel } from '../../../../analysis/cluster/tiles/volume-model.ts';
 import type { Point, Rect } from '../../drawing/display-list.ts';
 import { center, contains, insetRect } from '../../drawing/geometry.ts';
 import type { Explanation } from '../../drawing/picture.ts';

@@ -1,10 +1,6 @@
 /** Says where the followed row has which value, for screen readers. */
 
-import type {
-  ClusterModel,
-  InstanceModel,
-  NodeModel,
-} from '../../../../analysis/cluster/model.ts';
+import type { ClusterModel, InstanceModel, NodeModel } from '../../../../analysis/cluster/model.ts';
 import { formatCount, formatList } from '../../../../text/format.ts';
 import { quoteRowValue } from '../../../../text/word.ts';
 import { activityLines, EVICTED } from './memory.ts';

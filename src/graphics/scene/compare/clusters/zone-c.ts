@@ -1,6 +1,9 @@
 /** Draws MySQL's zone C: the button that adds a replica, or the band around that replica. */
 import type { ReplicaOffer, Wordings } from '../../../../analysis/cluster/model.ts';
-import type { MysqlReplica, TwoClustersModel } from '../../../../analysis/compare/clusters/model.ts';
+import type {
+  MysqlReplica,
+  TwoClustersModel,
+} from '../../../../analysis/compare/clusters/model.ts';
 import type { ZonePlace } from '../../cluster/layout/types.ts';
 import { font } from '../../cluster/marks.ts';
 import { drawReplicaSlot } from '../../cluster/menus/marks.ts';

@@ -2,9 +2,9 @@ import { fireEvent, screen, waitFor, within } from '@testing-library/react';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { block } from '../../../../sql/text/preview.testkit.ts';
 import { MAX_SQL_LENGTH } from '../../../../sql/text/read-sql.ts';
-import { renderPage, user } from '../../../testing/render.testkit.tsx';
-import { lastResult, sqlInput } from '../../../testing/sql.testkit.ts';
-import { click, fill, focus } from '../../../testing/workbench.testkit.ts';
+import { renderPage, user } from '../../../../tests/kit/render.testkit.tsx';
+import { lastResult, sqlInput } from '../../../../tests/kit/sql.testkit.ts';
+import { click, fill, focus } from '../../../../tests/kit/workbench.testkit.ts';
 
 const UPDATE = "UPDATE orders SET item = 'tea' WHERE id = 1010;";
 

@@ -1,6 +1,6 @@
 import { useClusterView } from '../../../kit/hooks/page.ts';
-import { clusterTableRows } from './cluster-rows.ts';
 import { DataTable } from '../frame/data-table.tsx';
+import { clusterTableRows } from './cluster-rows.ts';
 
 /** The table version of the cluster diagram, listing every storage node and its segments. */
 export function ClusterTable() {

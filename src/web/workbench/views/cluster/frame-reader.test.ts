@@ -2,7 +2,11 @@ import { describe, expect, it } from 'vitest';
 import type { ClusterModel } from '../../../../analysis/cluster/model.ts';
 import { RunSource } from '../../../../analysis/cluster/run-source.testkit.ts';
 import { createTestApp } from '../../../../app/app.testkit.ts';
-import { type ClusterChoices, FrameReader, NO_CHOICES } from '../../../../app/cluster/frame-reader.ts';
+import {
+  type ClusterChoices,
+  FrameReader,
+  NO_CHOICES,
+} from '../../../../app/cluster/frame-reader.ts';
 import { hitTargetAt } from '../../../../graphics/scene/drawing/picture.ts';
 import { CHAPTERS } from '../../../../lessons/chapters/chapters.ts';
 import { findPresetRun, type PositionedRun } from '../../../../scenario/preset-run.ts';

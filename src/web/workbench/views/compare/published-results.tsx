@@ -5,10 +5,7 @@ import {
   formatThreeDigits,
 } from '../../../../graphics/scene/chart-kit/number-format.ts';
 import type { ComparedSystem } from '../../../../graphics/scene/compare/race.ts';
-import {
-  ioComparisonCaveats,
-  OFFERED_LOAD_CAVEAT,
-} from '../../../../scenario/compare/caveats.ts';
+import { ioComparisonCaveats, OFFERED_LOAD_CAVEAT } from '../../../../scenario/compare/caveats.ts';
 import { PUBLISHED_IO_RESULTS } from '../../../../scenario/compare/compare.ts';
 import { PAPER_LOAD_DEMO } from '../../../../scenario/compare/paper-load.ts';
 import { findPresetRun } from '../../../../scenario/preset-run.ts';

@@ -7,9 +7,8 @@ import type { Run } from '../../../../scenario/run.ts';
 import { createTerabyteRun } from '../../../../scenario/terabyte-run.ts';
 import type { Act } from '../../../../sim/aurora/intervention.ts';
 import { lastWrittenGroupId } from '../../../../status/components/groups.ts';
-import { captureCurrentPicture } from '../../../share/export/picture.ts';
-import { expand, pageText } from '../../../testing/lessons.testkit.ts';
-import { currentPage, renderPage, runFramesUntil } from '../../../testing/render.testkit.tsx';
+import { expand, pageText } from '../../../../tests/kit/lessons.testkit.ts';
+import { currentPage, renderPage, runFramesUntil } from '../../../../tests/kit/render.testkit.tsx';
 import {
   advanceMs,
   captionRegion,
@@ -20,7 +19,8 @@ import {
   press,
   reopenLink,
   seek,
-} from '../../../testing/workbench.testkit.ts';
+} from '../../../../tests/kit/workbench.testkit.ts';
+import { captureCurrentPicture } from '../../../share/export/picture.ts';
 
 type TimedAct = readonly [ms: number, act: Act];
 

@@ -1,6 +1,6 @@
 import { useState, useSyncExternalStore } from 'react';
-import { type Recap, recapRun } from '../../../../analysis/spacetime/excerpt/recap.ts';
 import { touchedReplicas } from '../../../../analysis/metrics/featured-instances.ts';
+import { type Recap, recapRun } from '../../../../analysis/spacetime/excerpt/recap.ts';
 import { createMemo } from '../../../../graphics/scene/drawing/memo.ts';
 import { latestWord } from '../../../../scenario/acts/written-words.ts';
 import { usePage } from '../../../kit/hooks/page.ts';

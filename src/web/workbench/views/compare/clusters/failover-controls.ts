@@ -1,9 +1,9 @@
 /** The actions of a failover: stepping through its phases, pacing them, and “Crash during a burst”. */
 import { pairs } from 'd3-array';
-import type { PhaseKind } from '../../../../../analysis/failover/phases.ts';
 import { MAX_TIE_US } from '../../../../../analysis/compare/clusters/failover/facts.ts';
 import { findResumption } from '../../../../../analysis/compare/clusters/mysql-course.ts';
 import { justAfter } from '../../../../../analysis/compare/clusters/race.ts';
+import type { PhaseKind } from '../../../../../analysis/failover/phases.ts';
 import type { AppServices } from '../../../../../app/app.ts';
 import { mirroredRunOf } from '../../../../../app/compare/mysql-run.ts';
 import type { PacedPhase } from '../../../../../app/run/run-player.ts';

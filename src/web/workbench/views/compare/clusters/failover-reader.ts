@@ -1,6 +1,5 @@
 /** Reads both systems' failovers at the playhead, from the phases that their accounts record. */
 import { countUntil, type Series } from '../../../../../analysis/account/clients/series.ts';
-import { failoversAt, type PhaseChange } from '../../../../../analysis/failover/phases.ts';
 import {
   type CrashBurst,
   latestCrashBurst,
@@ -11,9 +10,10 @@ import {
   pairOf,
 } from '../../../../../analysis/compare/clusters/failover/facts.ts';
 import type { Side } from '../../../../../analysis/compare/clusters/model.ts';
+import { failoversAt, type PhaseChange } from '../../../../../analysis/failover/phases.ts';
 import { accountFeedOf } from '../../../../../app/account/account-feed.ts';
-import type { PlayerHandle } from '../../../../../app/player/create-player.ts';
 import { mirroredRunOf } from '../../../../../app/compare/mysql-run.ts';
+import type { PlayerHandle } from '../../../../../app/player/create-player.ts';
 import { currentWorkload } from '../../../../../app/run/workload.ts';
 import { diagnosePlayer } from '../../../../../app/selectors/diagnosis.ts';
 import { interventionsUpTo } from '../../../../../scenario/run.ts';

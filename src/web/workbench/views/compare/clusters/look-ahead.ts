@@ -1,5 +1,5 @@
 /** Simulates both databases ahead of the playhead, and keeps each result until an act can change it. */
-import type { RowAddress } from '../../../../../analysis/requests/row/row-value.ts';
+
 import { MAX_RACE_US } from '../../../../../analysis/compare/clusters/events-within.ts';
 import {
   findResumption,
@@ -14,6 +14,7 @@ import {
   type WordRace,
 } from '../../../../../analysis/compare/clusters/race.ts';
 import type { RacedWrite } from '../../../../../analysis/compare/clusters/raced-write.ts';
+import type { RowAddress } from '../../../../../analysis/requests/row/row-value.ts';
 import {
   hasSameScenarioAndSeed,
   positionOfDivergence,

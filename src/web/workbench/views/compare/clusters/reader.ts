@@ -1,7 +1,6 @@
 /** Reads both databases at the playhead, and reuses each half for as long as it is current. */
 import { valueAt } from '../../../../../analysis/account/clients/series.ts';
 import { createLogScale } from '../../../../../analysis/cluster/log-scale.ts';
-import type { ComparedTransaction } from '../../../../../analysis/compare/comparison-moment.ts';
 import {
   type AuroraHalf,
   auroraMethod,
@@ -31,13 +30,14 @@ import {
   captionOf,
   resultsOf,
 } from '../../../../../analysis/compare/clusters/words.ts';
+import type { ComparedTransaction } from '../../../../../analysis/compare/comparison-moment.ts';
 import { describeCause } from '../../../../../analysis/wording/causes.ts';
 import { fateOf } from '../../../../../analysis/writes/write-fate.ts';
 import { accountFeedOf } from '../../../../../app/account/account-feed.ts';
 import { findUnevenOutage } from '../../../../../app/account/uneven-outage.ts';
 import type { AppServices } from '../../../../../app/app.ts';
-import { groupOfOwn } from '../../../../../app/own-statement/reader.ts';
 import type { MirroredMysqlRun } from '../../../../../app/compare/mysql-run.ts';
+import { groupOfOwn } from '../../../../../app/own-statement/reader.ts';
 import { diagnosePlayer } from '../../../../../app/selectors/diagnosis.ts';
 import { followsOwnStatement } from '../../../../../app/store/own-statement-choice.ts';
 import { createMemo } from '../../../../../graphics/scene/drawing/memo.ts';

@@ -1,13 +1,13 @@
 /** The actions that come with a replica on each side: skipping their waits, and the two experiments. */
 
 import { range } from 'd3-array';
-import { maxDeliveryUs } from '../../../../../analysis/requests/slowdown.ts';
 import { awaitedStage, hasCopy } from '../../../../../analysis/compare/clusters/replica-pair.ts';
 import {
   type Burst,
   type BurstChoice,
   latestBurst,
 } from '../../../../../analysis/compare/clusters/replica-race/bursts.ts';
+import { maxDeliveryUs } from '../../../../../analysis/requests/slowdown.ts';
 import type { AppServices } from '../../../../../app/app.ts';
 import { mirroredRunOf } from '../../../../../app/compare/mysql-run.ts';
 import type { PacedPhase } from '../../../../../app/run/run-player.ts';

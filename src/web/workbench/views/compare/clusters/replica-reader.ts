@@ -1,7 +1,5 @@
 /** Reads the two replicas at the playhead, and keeps the results of their SELECTs. */
 
-import { maxDeliveryUs } from '../../../../../analysis/requests/slowdown.ts';
-import type { WriteLifecycle } from '../../../../../analysis/requests/write/write-lifecycle.ts';
 import type { MysqlModel } from '../../../../../analysis/compare/clusters/model.ts';
 import type { NamedRow } from '../../../../../analysis/compare/clusters/mysql-row.ts';
 import type { RaceMoment } from '../../../../../analysis/compare/clusters/race-results.ts';
@@ -21,6 +19,8 @@ import {
   selectOf,
   selectOnReplicas,
 } from '../../../../../analysis/compare/clusters/replica-race/select.ts';
+import { maxDeliveryUs } from '../../../../../analysis/requests/slowdown.ts';
+import type { WriteLifecycle } from '../../../../../analysis/requests/write/write-lifecycle.ts';
 import { isKept } from '../../../../../analysis/writes/write-fate.ts';
 import type { MirroredMysqlRun } from '../../../../../app/compare/mysql-run.ts';
 import type { RunPlayer } from '../../../../../app/run/run-player.ts';

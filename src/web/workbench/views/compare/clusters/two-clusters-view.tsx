@@ -9,9 +9,9 @@ import {
   useState,
 } from 'react';
 import { useStore } from 'zustand';
-import type { ComparedTransaction } from '../../../../../analysis/compare/comparison-moment.ts';
 import { hasCopy } from '../../../../../analysis/compare/clusters/replica-pair.ts';
 import { cardLagsOf } from '../../../../../analysis/compare/clusters/replica-race/cards.ts';
+import type { ComparedTransaction } from '../../../../../analysis/compare/comparison-moment.ts';
 import { accountFeedOf } from '../../../../../app/account/account-feed.ts';
 import type { MirroredMysqlRun } from '../../../../../app/compare/mysql-run.ts';
 import type { ViewAction } from '../../../../../app/store/ui-state.ts';

@@ -12,10 +12,7 @@ import {
   parseQuorumParams,
   type QuorumExperimentParams,
 } from '../../../../../analysis/lab/quorum/quorum-settings.ts';
-import {
-  findQuorumRule,
-  slotsForRule,
-} from '../../../../../analysis/lab/rules/quorum-rule.ts';
+import { findQuorumRule, slotsForRule } from '../../../../../analysis/lab/rules/quorum-rule.ts';
 import { isDeepEqual } from '../../../../../graphics/scene/drawing/same-items.ts';
 import type { RuleRiskRow } from '../../../../../graphics/scene/lab/quorum-text.ts';
 import { useExperimentRunner } from '../../../hooks/use-experiment-runner.ts';

@@ -1,7 +1,4 @@
-import {
-  MAX_RUNS,
-  runConditionsFor,
-} from '../../../../../analysis/lab/rules/rules-settings.ts';
+import { MAX_RUNS, runConditionsFor } from '../../../../../analysis/lab/rules/rules-settings.ts';
 import { formatShortDuration } from '../../../../../graphics/scene/drawing/quantity-text.ts';
 import {
   chooseDurationMetric,

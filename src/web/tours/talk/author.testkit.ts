@@ -48,12 +48,15 @@ export async function openAuthor(link: string) {
   const seek = (to: Position) => press(() => player.seek(to));
 
   /** Moves to the next event with such a note, and returns its time. */
-  async function seekToNote(type: AuroraNote['type']): Promise<Micros> {
+  async function seekToNote(
+    type: AuroraNote['type'],
+    matches = (_: AuroraNote) => true,
+  ): Promise<Micros> {
     const limitUs = player.position().timeUs + MAX_WAIT_US;
     let isFound = false;
     await press(() =>
       player.seekUntil(limitUs, ({ notes }) => {
-        isFound = notes.some((note) => note.type === type);
+        isFound = notes.some((note) => note.type === type && matches(note));
         return isFound;
       }),
     );
@@ -76,12 +79,12 @@ export async function openAuthor(link: string) {
     },
     seek,
     seekToNote,
-    /** Returns how far it has moved. */
-    async seekHalfwayTo(type: AuroraNote['type']): Promise<Micros> {
+    /** Moves a fraction of the way to the next such note. Returns how far it has moved. */
+    async seekToward(type: AuroraNote['type'], fraction: number): Promise<Micros> {
       const fromUs = player.position().timeUs;
-      const halfUs = Math.round(((await seekToNote(type)) - fromUs) / 2);
-      await seek(endOfInstant(fromUs + halfUs));
-      return halfUs;
+      const movedUs = Math.round(((await seekToNote(type)) - fromUs) * fraction);
+      await seek(endOfInstant(fromUs + movedUs));
+      return movedUs;
     },
     /** Moves from note to note until the screen has the caption with this ID. Returns how far that is. */
     async seekToCaption(id: string, type: AuroraNote['type']): Promise<Micros> {

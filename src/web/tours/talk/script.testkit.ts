@@ -1,6 +1,7 @@
 /**
  * The talk's script. It finds each moment in the current engine's runs, and takes the names and the
- * figures in its captions from there.
+ * figures in its captions from there. A caption shows while playback is still on the way to its moment,
+ * so it must be true there too.
  */
 import { expect } from 'vitest';
 import { HOME_FRAGMENT } from '../../../app/url/fragment.ts';
@@ -13,6 +14,8 @@ import { type Author, openAuthor } from './author.testkit.ts';
 
 const WORD = quoteWord(DEFAULT_WORD);
 const GROUP_GB = 10;
+/** In a still picture, a copy in mid-flight seems to come from whichever node it is passing. */
+const NEARLY_ARRIVED = 0.96;
 
 async function write({ stepTo, add, seek }: Author): Promise<void> {
   // Before the first write, nothing draws the eye from the machines.
@@ -46,16 +49,16 @@ async function read({ stepTo, add, press, controls, shownCaption }: Author): Pro
     showsBuiltValue: DEFAULT_WORD,
   });
   await stepTo('result.kept');
-  add(`The client reads ${WORD}. One reply was enough: a read needs no quorum.`, {
+  add(`The client reads ${WORD}. One reply is enough: a read needs no quorum.`, {
     ...shownCaption().claim,
     valueRead: DEFAULT_WORD,
   });
 }
 
 async function failOver(author: Author): Promise<void> {
-  const { add, act, press, controls, seekToNote, seekHalfwayTo, stepTo } = author;
+  const { add, act, press, controls, seekToNote, seekToward, stepTo } = author;
   await act({ op: 'crash', target: 'W' });
-  await seekHalfwayTo('failover');
+  await seekToward('failover', 0.5);
   add(`Fail over: the writer crashes, and writes stop. Storage still has ${WORD}.`, {
     down: ['W'],
     hasWriter: false,
@@ -63,10 +66,13 @@ async function failOver(author: Author): Promise<void> {
     segmentsWithWrite: 6,
   });
   await seekToNote('recovery-points');
-  add('The replica restarts as the writer. It asks where the log ends, and replays nothing.', {
-    recovering: 'R1',
-    recoveryKeepsWrite: true,
-  });
+  add(
+    'The replica is the next writer. It replays nothing: it only asks storage how far the log is durable.',
+    {
+      recovering: 'R1',
+      recoveryKeepsWrite: true,
+    },
+  );
   await seekToNote('volume-opened');
   await press(() => controls.showRead());
   await stepTo('result.word');
@@ -77,19 +83,27 @@ async function failOver(author: Author): Promise<void> {
   });
 }
 
-/** Destroys a node's disk as a write starts, and stops when that write has committed. */
-async function destroyDisk({ act, seekToNote }: Author, target: string): Promise<void> {
-  await seekToNote('mtr-closed');
+const groupsOn = ({ groups }: ReturnType<Author['view']>, node: string) =>
+  groups.flatMap(({ id, segments }) => (segments.some(({ host }) => host === node) ? id : []));
+
+/** Destroys a node's disk as a write to it starts, and stops when that write has committed. */
+async function destroyDisk({ act, view, seekToNote }: Author, target: string): Promise<void> {
+  const groups = groupsOn(view(), target);
+  await seekToNote(
+    'mtr-closed',
+    (note) =>
+      note.type === 'mtr-closed' && note.records.every(({ group }) => groups.includes(group)),
+  );
   await act({ op: 'lose', target });
   await seekToNote('commit-returned');
 }
 
-/** Moves to the middle of a repair's copying. Returns how long that has taken, and the nodes that receive a copy. */
-async function seekIntoCopying({ view, seekToNote, seekHalfwayTo }: Author) {
+/** Moves to near the end of a repair's copying. Returns how long that has taken, and the nodes that receive a copy. */
+async function seekIntoCopying({ view, seekToNote, seekToward }: Author) {
   await seekToNote('membership');
-  const halfUs = await seekHalfwayTo('hydrated');
+  const copiedUs = await seekToward('hydrated', NEARLY_ARRIVED);
   const places = view().groups.flatMap((group) => group.places);
-  return { halfUs, spares: places.flatMap(({ replacement }) => replacement?.host ?? []) };
+  return { copiedUs, spares: places.flatMap(({ replacement }) => replacement?.host ?? []) };
 }
 
 /** Returns how long the copying took. */
@@ -99,16 +113,19 @@ async function heal(author: Author): Promise<Micros> {
   await act({ op: 'restore', target: 'W' });
   while (view().instances.some(({ state }) => state !== 'open')) await seekToNote('replied');
   await destroyDisk(author, 'C1');
-  add('Heal: a disk is destroyed. Five copies are left, so writes go on.', {
-    destroyed: ['C1'],
-    liveSegments: 5,
-    isCommitted: true,
-  });
-  const { halfUs, spares } = await seekIntoCopying(author);
-  const copyingUs = halfUs + (await seekToCaption('repair.done', 'membership-adopted'));
+  add(
+    'Heal: the old writer returns as a replica. Then a disk is destroyed, and writes go on with five copies.',
+    {
+      destroyed: ['C1'],
+      liveSegments: 5,
+      isCommitted: true,
+    },
+  );
+  const { copiedUs, spares } = await seekIntoCopying(author);
+  const copyingUs = copiedUs + (await seekToCaption('repair.done', 'membership-adopted'));
   expect(shownCaption().headline).toContain(`${spares} has replaced C1`);
   add(
-    `Aurora copies the data to a spare node, ${spares}. Six copies have ${WORD} again.`,
+    `Aurora copies the data to a spare node, ${spares}, until six copies have ${WORD} again.`,
     { members: spares, liveSegments: 6, repairs: 0, keepsCommits: true },
     copyingUs,
   );
@@ -118,12 +135,12 @@ async function heal(author: Author): Promise<Micros> {
 async function compareFailovers({ stepTo, add, shownCaption }: Author): Promise<void> {
   await stepTo('faster.load');
   add(
-    'Beside MySQL, under load: its redo piles up, while Aurora’s nodes keep applying theirs.',
+    'Beside MySQL: each Aurora node applies its own copy of the redo. MySQL’s disks cannot, so a crash leaves their pile to one server.',
     shownCaption().claim,
   );
   await stepTo('faster.replay');
   add(
-    'Both writers crash. After equal waits, Aurora opens, but MySQL must first replay its pile.',
+    'Both writers crash. After equal waits, Aurora opens. In MySQL, one server must first replay the whole pile.',
     shownCaption().claim,
   );
 }
@@ -131,27 +148,25 @@ async function compareFailovers({ stepTo, add, shownCaption }: Author): Promise<
 async function repairTerabyte(author: Author, oneCopyUs: Micros): Promise<void> {
   const { add, view, seekToCaption } = author;
   const node = 'B5';
-  const damaged = view().groups.flatMap(({ id, segments }) =>
-    segments.some(({ host }) => host === node) ? id : [],
-  );
+  const damaged = groupsOn(view(), node);
   const [count, groups] = [damaged.length, view().groups.length];
   expect(groups * GROUP_GB).toBe(1_000);
   await destroyDisk(author, node);
   add(
-    `At 1\u00a0TB, storage is ${groups} groups of six copies. One destroyed disk costs ${count} groups a copy.`,
-    { groups, destroyed: [node], damagedGroups: damaged },
+    `At 1\u00a0TB, storage is ${groups} groups of six copies. A destroyed disk costs ${count} groups a copy, but they still commit.`,
+    { groups, destroyed: [node], damagedGroups: damaged, isCommitted: true },
   );
-  const { halfUs, spares } = await seekIntoCopying(author);
+  const { copiedUs, spares } = await seekIntoCopying(author);
   expect(new Set(spares).size).toBe(count);
   add(
-    `Each group copies from its own nodes, so all ${count} are repaired at once. Writes go on.`,
+    `After a wait, all ${count} groups copy at once, each from its own nodes. That takes as long as one copy did.`,
     { up: spares, canWrite: true, isStalled: false },
-    halfUs,
+    copiedUs,
   );
   const restUs = await seekToCaption('repair.done', 'membership-adopted');
-  expect((halfUs + restUs) / oneCopyUs).toBeCloseTo(1, 1);
+  expect((copiedUs + restUs) / oneCopyUs).toBeCloseTo(1, 1);
   add(
-    `All ${count} copies are back, as quickly as one was at 10\u00a0GB. No commit was lost.`,
+    'No commit is lost. In short: the writer sends only redo. Storage builds the pages, outlives the writer, and heals itself.',
     { holders: spares, damagedGroups: [], keepsCommits: true },
     restUs,
   );

@@ -27,6 +27,7 @@ test('a lecturer gives the talk by clicker, and edits a copy', async ({ page }) 
   await expect(page.getByLabel('Link', { exact: true })).toHaveValue(/#q=talk&m=1$/);
   for (const name of ['Close', 'Edit a copy', 'Copy and edit'])
     await page.getByRole('button', { name, exact: true }).click();
+  await expect(page.getByLabel('Caption of moment 1', { exact: true })).toBeInViewport();
   await shareDialog(page).getByLabel('Caption of moment 15').fill('Questions?');
   await expect(page.getByLabel('Link', { exact: true })).toHaveValue(/#tour=/);
 });

@@ -142,7 +142,7 @@ test('a lecturer presents with a remote, and the longest caption hides no contro
 }) => {
   await page.setViewportSize({ width: 1_280, height: 720 });
   await openPage(page, tourOf('Why? '.repeat(100), '#q=practice-vdl&seed=7', '#q=read-only'));
-  await click(page, 'Share', 'Present');
+  await click(page, 'Present');
   for (const name of ['Show me', '1534'])
     await expect(button(page, name)).toBeInViewport({ ratio: 1 });
   await page.keyboard.press('0');

@@ -1,4 +1,5 @@
 import { Presentation } from 'lucide-react';
+import { flushSync } from 'react-dom';
 import { canPresent } from '../../app/store/navigation/screen.ts';
 import { toTour } from '../../app/tours/tour-draft.ts';
 import { Button } from '../kit/button.tsx';
@@ -18,8 +19,10 @@ export function PresentButton({ shared }: { readonly shared: SharedTour | undefi
     const isOpen = !shared || (open && (shared.tour === open || tourDraft.equals(open)));
     const opened = isOpen ? null : links.openTour(toTour(shared.tour));
     if (opened?.ok === false) return void toast(opened.problem, { tone: 'problem' });
-    openDialog(null);
+    flushSync(() => openDialog(null));
     setPresenting(true);
+    // Otherwise the focus returns to Share, where a remote's first key would draw a ring.
+    document.getElementById('tour')?.focus();
   };
   return (
     <Button

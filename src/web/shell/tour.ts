@@ -4,7 +4,11 @@ import { isPictureOnly } from '../../app/url/tour-route.ts';
 import { setText } from '../../graphics/host/dom.ts';
 import { focusRegion } from '../frame/focus-region.ts';
 import { createHomeworkRow } from '../tours/homework-row.ts';
-import { createExitButton, createPresenterBar } from '../tours/presenter-bar.ts';
+import {
+  createExitButton,
+  createPresentButton,
+  createPresenterBar,
+} from '../tours/presenter-bar.ts';
 import { createTourLink, TourBar } from '../tours/tour-bar.ts';
 import { listenForTourKeys } from '../tours/tour-keys.ts';
 import { headlineOnScreen } from './headline.ts';
@@ -86,6 +90,10 @@ function mountTourBar(page: ShellServices): void {
     if (screen.kind === 'question') return isAtPicture;
     return screen.kind === 'first' && !questions.question;
   };
+  const present = createPresentButton(() => {
+    store.getState().setPresenting(true);
+    focusRegion(bar.root);
+  });
   const close = createTourLink('Leave tour', leave);
   const exit = createExitButton(() => exitPresentation(page));
   // Presentation mode hides a lesson's own buttons, so the bar's then act like a remote's.
@@ -95,7 +103,7 @@ function mountTourBar(page: ShellServices): void {
   const bar = new TourBar({
     tours,
     player,
-    links: page.createEmbedHeader ? [] : [edit, close, exit],
+    links: page.createEmbedHeader ? [] : [present, edit, close, exit],
     footer: createHomeworkRow(homework, tours, () => shareAnswers(page)),
     headline: () => headlineOnScreen(page),
     showsSmallPlayer,
@@ -112,6 +120,7 @@ function mountTourBar(page: ShellServices): void {
   const render = (): void => {
     rendered = inputs();
     setText(edit, isOwnTour() ? 'Edit tour' : 'Edit a copy');
+    present.hidden = isPresenting();
     edit.hidden = isPresenting();
     exit.hidden = !isPresenting();
     bar.root.toggleAttribute('data-presenting', isPresenting());

@@ -2,6 +2,12 @@ import { createElement } from '../../graphics/host/dom.ts';
 import styles from './tour-bar.module.css';
 import { createTourLink } from './tour-bar.ts';
 
+export function createPresentButton(present: () => void): HTMLButtonElement {
+  const button = createTourLink('Present', present);
+  button.dataset['present'] = '';
+  return button;
+}
+
 export function createExitButton(exit: () => void): HTMLButtonElement {
   const button = createTourLink('Exit presentation', exit);
   button.ariaKeyShortcuts = 'Escape';

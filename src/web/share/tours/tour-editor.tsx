@@ -1,7 +1,7 @@
 /** The part of the Share panel in which the user builds a tour. `TourDraft` holds its state. */
 
 import { Plus } from 'lucide-react';
-import { useRef, useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { useStore } from 'zustand';
 import { type CapturedMoment, toTour } from '../../../app/tours/tour-draft.ts';
@@ -65,8 +65,14 @@ export function TourEditor() {
   const actions = useEditorActions();
   const hasMoments = draft.moments.length > 0;
   const lastStep = undoSteps.at(-1);
+  const isRequested = page.store.getState().shareTab === 'tour';
+  const { root } = actions;
+  // The captions are what the user came for, and the link's form would push them below the fold.
+  useEffect(() => {
+    if (isRequested) root.current?.scrollIntoView({ block: 'start' });
+  }, [isRequested, root]);
   return (
-    <section ref={actions.root} className={styles['editor']} aria-labelledby="tour-heading">
+    <section ref={root} className={styles['editor']} aria-labelledby="tour-heading">
       <div className={styles['row']}>
         <h3 id="tour-heading">
           {hasMoments
@@ -85,12 +91,7 @@ export function TourEditor() {
           ? 'Close this panel, go to your next moment, and add it.'
           : 'Put several moments in one link, with or without your own captions.'}
       </p>
-      <Button
-        icon={Plus}
-        data-add
-        autoFocus={page.store.getState().shareTab === 'tour'}
-        onClick={actions.add}
-      >
+      <Button icon={Plus} data-add autoFocus={isRequested} onClick={actions.add}>
         Add this moment
       </Button>
       {actions.problem || (hasMoments && !isSaved) ? (

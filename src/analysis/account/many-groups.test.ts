@@ -26,6 +26,7 @@ function read(script: readonly TimedActs[], endMs: number, changes: Partial<Clus
     writes,
     stops: writes.filter(({ kind }) => kind === 'stopped').length,
     summary: plain(`${summary?.headline} ${summary?.detail}`),
+    titles: entries.map(({ title }) => title),
     lines: listLines(entries).map(plain),
     caveats: plain(caveatsOfEntries(entries).join(' ')),
   };
@@ -38,6 +39,36 @@ it('says that every write failed if the workload names a missing table', () => {
   expect(stops).toBe(0);
   expect(summary).toMatch(/\d+ writes failed/);
   expect(writes.map(({ onlyFails }) => onlyFails)).toEqual([true, true]);
+});
+
+describe('a growth', () => {
+  const press = (count: number) =>
+    Array.from({ length: count }, (_, k): TimedActs => [100 * (k + 1), { op: 'grow' }]);
+
+  it('has no count while it lasts, since the map can be a group ahead or behind', () => {
+    const { titles, lines } = read(press(3), 200);
+    expect(titles).toEqual(['Grew the volume']);
+    expect(lines[0]).toMatch(/^Still growing/);
+  });
+
+  it('leads the headline', () => {
+    expect(read(press(3), 600).summary).toMatch(
+      /^The volume grew to 103 groups\. Writes continued/,
+    );
+  });
+
+  it('says that the next action stopped it, unless it was complete', () => {
+    const lineOf = (count: number, killMs: number, changes = {}) =>
+      read([...press(count), [killMs, kill('B6')]], killMs + 10, changes).lines[0];
+    expect(lineOf(2, 250)).toContain('The next action stopped it after two groups.');
+    for (const line of [lineOf(2, 350), lineOf(8, 850), lineOf(2, 250, { maxGroups: 102 })])
+      expect(line).toContain('The last group was ready');
+  });
+});
+
+it('does not count the copies of a repair that lasts, since the picture counts them', () => {
+  const { lines } = read([[100, { op: 'lose', target: 'B5' }]], 4_000, QUICK_REPAIR);
+  expect(lines.at(-1)).toMatch(/Not all new copies are complete yet/);
 });
 
 describe('a group without a quorum', () => {
@@ -110,7 +141,7 @@ it('tells the groups without a quorum from the one that a write waited for', () 
   const { summary, lines } = read(script, 10_700, QUICK_REPAIR);
   expect(summary).toMatch(/23 of 100 groups had too few copies.*Writes waited for group 73\./);
   expect(lines.join()).not.toMatch(/54|61|writes continued/i);
-  expect(lines.at(-1)).toMatch(/rebuilt 21 of the 23 copies.*read quorum/);
+  expect(lines.at(-1)).toMatch(/In at least one group.*read quorum/);
 });
 
 it('says what a link would need if copies pile up on one node', () => {

@@ -3,6 +3,7 @@
 import { groups, median, sum } from 'd3-array';
 import type { ActOf, CommandOp, DropOp } from '../../../scenario/acts/act-families.ts';
 import { isFault } from '../../../scenario/acts/acts.ts';
+import { GROW_SPACING_US } from '../../../scenario/acts/spaced-growth.ts';
 import { isBurst } from '../../../scenario/compare/burst.ts';
 import { isInstanceId } from '../../../sim/aurora/volume/topology.ts';
 import { type Position, START_POSITION } from '../../../sim/engine/time.ts';
@@ -10,6 +11,7 @@ import { findCondition } from '../../../status/cluster/condition.ts';
 import { capitalize, formatCount, formatList, plural, spellNumber } from '../../../text/format.ts';
 import { formatSpan } from '../../../text/span.ts';
 import { shorten } from '../../../text/word.ts';
+import { GROUPS_PER_PRESS } from '../../cluster/tiles/map-model.ts';
 import { isPlainCount } from '../../wording/counts.ts';
 import { describeFate } from '../../wording/fate.ts';
 import { isLost, type WriteFate } from '../../writes/write-fate.ts';
@@ -21,7 +23,15 @@ import type { SqlResult } from '../cluster/console-session.ts';
 import type { Milestone, MilestoneKind } from '../cluster/milestones.ts';
 import { listAdditions } from '../cluster/progress.ts';
 import { countClause, describeOpenRecovery } from './causes.ts';
-import { type Clause, type Facts, isBefore, NEVER, type PastAction, stating } from './facts.ts';
+import {
+  type Clause,
+  countGroups,
+  type Facts,
+  isBefore,
+  NEVER,
+  type PastAction,
+  stating,
+} from './facts.ts';
 import { findShare, isSuccessorAt, nameReplicas } from './read-routes.ts';
 
 export const spanBetween = (from: Position, to: Position): string =>
@@ -186,11 +196,15 @@ export function describeStart(machine: string, at: Position, history: ClusterHis
   return stating(`up after ${span}${isInstance ? role : ''}`, end.kind, span, isInstance);
 }
 
+/** An action cancels the `grow` acts that are still due, which leaves fewer than one press adds. */
+const isGrowthCutShort = ({ acts, at, to }: PastAction, facts: Facts): boolean =>
+  to.timeUs - at.timeUs <= GROW_SPACING_US &&
+  acts.length % GROUPS_PER_PRESS > 0 &&
+  countGroups(facts) < facts.config.maxGroups;
+
 /** Words the progress of a request that the cluster finishes later. */
-function describeTask(
-  { act, acts, machine, at, to }: PastAction,
-  history: ClusterHistory,
-): string | null {
+function describeTask(action: PastAction, facts: Facts): string | null {
+  const [{ act, acts, machine, at, to }, { history }] = [action, facts];
   const progress = (
     kind: MilestoneKind,
     subject: string,
@@ -212,9 +226,10 @@ function describeTask(
     case 'patch':
       return progress('patched', isInstanceId(machine) ? machine : '', 'done', 'not finished');
     case 'grow':
-      return acts.length > 1
-        ? progress('grown', '', 'the last was ready', 'the last is not ready')
-        : progress('grown', '', 'ready', 'not ready');
+      if (acts.length === 1) return progress('grown', '', 'ready', 'not ready');
+      return isGrowthCutShort(action, facts)
+        ? `the next action stopped it after ${spellNumber(acts.length)} groups`
+        : progress('grown', '', 'the last group was ready', 'still growing');
     case 'restore-volume':
       return progress('restored', '', 'a new volume was ready', 'the new volume is not ready');
     case 'extended-loss':
@@ -252,7 +267,6 @@ function describeResponse(action: PastAction, facts: Facts): string | null {
 
 /** Returns a clause, or null if the title says it all. */
 export function describeEffect(action: PastAction, facts: Facts): Clause | null {
-  const { history } = facts;
   const { act } = action;
   switch (act.op) {
     case 'crash':
@@ -274,6 +288,6 @@ export function describeEffect(action: PastAction, facts: Facts): Clause | null 
       return 'a read needs no quorum';
     default:
       act satisfies ActOf<CommandOp | DropOp | 'loss' | 'corrupt'>;
-      return describeResponse(action, facts) ?? describeTask(action, history);
+      return describeResponse(action, facts) ?? describeTask(action, facts);
   }
 }

@@ -54,6 +54,9 @@ export const isBefore = (a: Position, b: Position): boolean => comparePositions(
 export const lengthOf = ({ fromUs, toUs }: Pick<Stretch, 'fromUs' | 'toUs'>): Micros =>
   toUs - fromUs;
 
+export const countGroups = ({ config, history }: Facts): number =>
+  config.groups + history.milestones.filter(({ kind }) => kind === 'grown').length;
+
 export type Clause = string | EntryClause;
 export type Clauses = readonly (Clause | null | undefined | false)[];
 

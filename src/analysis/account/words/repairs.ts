@@ -43,30 +43,19 @@ function listNodes(nodes: readonly string[]): string {
 
 const hasManyNodes = ({ states }: ClusterHistory): boolean => !!states[0].groups[0]?.isAmongMany;
 
-/** Says how many copies are done, and what the others wait for. */
+/** Says what the copies wait for. A count would contradict the picture, which is refreshed more often. */
 function describeProgress(batch: Batch, nodes: string, { history }: Facts): Clauses {
-  const [done, left] = [batch.flatMap(sparesOf).length, sum(batch, ({ pending }) => pending)];
-  const isCounted =
-    hasManyNodes(history) && sum(batch, ({ finished }) => finished.length) + left > 1;
+  const isSpread =
+    hasManyNodes(history) && sum(batch, ({ finished, pending }) => finished.length + pending) > 1;
+  const isPlural = batch.length > 1 || isSpread;
   if (isUndone(batch[0]))
-    return [
-      `it dropped the new ${batch.length > 1 || isCounted ? 'copies' : 'copy'}, and kept ${nodes}`,
-    ];
+    return [`it dropped the new ${isPlural ? 'copies' : 'copy'}, and kept ${nodes}`];
   const [obstacle] = batch.flatMap(
     ({ first, pending }) => (pending > 0 && findRepairObstacle(history, first.subject)) || [],
   );
   const stuck = obstacle && describeStuckCopy(obstacle);
-  if (isCounted)
-    return [
-      done > 0
-        ? `it has rebuilt ${done} of the ${done + left} copies that it started`
-        : `it has started ${spellCopies(left)}`,
-      stuck && `in at least one group, ${stuck}`,
-    ];
-  if (stuck) return [stuck];
-  return [
-    batch.length > 1 ? 'not all new copies are complete yet' : 'the new copy is not complete yet',
-  ];
+  if (stuck) return [isSpread ? `in at least one group, ${stuck}` : stuck];
+  return [isPlural ? 'not all new copies are complete yet' : 'the new copy is not complete yet'];
 }
 
 /** A complete copy counts toward the quorum just before it joins. An earlier end has another cause. */

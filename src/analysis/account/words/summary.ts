@@ -26,6 +26,7 @@ import { failoverCaveat, listCaveats, realFailover } from './caveats.ts';
 import { formatTimes } from './duration.ts';
 import {
   type Clauses,
+  countGroups,
   detailOf,
   type Facts,
   lengthOf,
@@ -265,29 +266,43 @@ const withUnanswered = (gist: Gist): Gist =>
     ? { ...gist, id: 'unanswered', headline: 'the SQL is waiting for its reply' }
     : gist;
 
-/** A repair leads unless clients have suffered. Their trouble then fills the detail, and the list has its phases. */
-function withRepair(id: Gist['id'], headline: string, facts: Facts) {
-  const repair = summarizeRepairs(facts);
-  return repair && isFlowing({ id })
-    ? { lead: [repair.headline, headline], figures: repair.figures }
-    : { lead: [headline, repair?.headline], figures: [] };
+/**
+ * A repair, or else a growth, leads unless clients have suffered. Their trouble then fills the detail,
+ * and the list has its phases.
+ */
+function withWork(id: Gist['id'], headline: string, facts: Facts, hasGrowAct: boolean) {
+  const count = countGroups(facts);
+  const growth =
+    hasGrowAct && count > facts.config.groups
+      ? { headline: `the volume grew to ${count} groups`, figures: [] }
+      : null;
+  const work = summarizeRepairs(facts) ?? growth;
+  return work && isFlowing({ id })
+    ? { lead: [work.headline, headline], figures: work.figures }
+    : { lead: [headline, work?.headline], figures: [] };
 }
 
 /**
  * `since` is the position of the first action. `isUnanswered` is true if the latest action is SQL
  * that has no reply yet.
  */
-export function summarize(since: Position, facts: Facts, isUnanswered: boolean): Summary {
+export function summarize(
+  since: Position,
+  facts: Facts,
+  isUnanswered: boolean,
+  hasGrowAct: boolean,
+): Summary {
   const gist = findGist(since, facts);
   const { id, headline, causes, claim } = isUnanswered ? withUnanswered(gist) : gist;
   const { unknown, failed, keepsCommits } = facts.outcomes;
   const reads = describeReadStops(facts.readStops, facts);
   const stuck = findCondition(facts.history.stateBefore(NEVER), 'failover-stuck');
   const leadsWithReads = isFlowing({ id }) && reads !== null;
-  const { lead, figures } = withRepair(
+  const { lead, figures } = withWork(
     id,
     leadsWithReads ? `${headline}, but ${reads}` : headline,
     facts,
+    hasGrowAct,
   );
   const commits = describeCommits(facts.outcomes);
   return {

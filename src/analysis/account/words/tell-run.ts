@@ -187,6 +187,7 @@ export function tellRun(
   });
   const since = entries.find(({ isAhead, at }) => !isAhead && !isBefore(until, at))?.at;
   const isUnanswered = entries.findLast((_, k) => pasts[k]?.length)?.answer === null;
+  const hasGrowAct = run.interventions.some(({ act }) => act.op === 'grow');
   const end = history.stateBefore(NEVER);
   const listed = since ? foldAuroraEntries(merge(entries, listAuroraEntries(facts))) : entries;
   return {
@@ -206,6 +207,6 @@ export function tellRun(
       entries.some((entry) => entry.starts?.some(({ endUs }) => endUs === null)),
     untilUs: until.timeUs,
     entries: withSpans(listed, { facts, machines, untilUs: until.timeUs }),
-    summary: since ? summarize(since, facts, isUnanswered) : null,
+    summary: since ? summarize(since, facts, isUnanswered, hasGrowAct) : null,
   };
 }

@@ -60,6 +60,7 @@ const pastOf = (verb: string): string => IRREGULAR_PAST[verb] ?? verb.replace(/e
 const IRREGULAR_GERUND: Readonly<Record<string, string>> = {
   'cut off': 'cutting off',
   drop: 'dropping',
+  grow: 'growing',
   stop: 'stopping',
 };
 
@@ -190,8 +191,9 @@ function phrasesOf(
   if (writes > 0) return [phraseOf({ op: 'write', count: writes }, toNoun(''), writer)];
   if (acts.length > 1 && acts.every(({ op }) => op === 'add-instance'))
     return [['add', spellCount(acts.length, 'replica')]];
+  // The list is refreshed less often than the map, so a rising count would contradict it.
   if (acts.length > 1 && acts.every(({ op }) => op === 'grow'))
-    return [['add', spellCount(acts.length, 'protection group')]];
+    return [['grow', noun('the', 'volume')]];
   const name = namesOf(machines, writer);
   return (machines.length > 1 ? acts.slice(0, 1) : acts).map((act) => phraseOf(act, name, writer));
 }

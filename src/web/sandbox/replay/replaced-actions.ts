@@ -1,6 +1,7 @@
 import { listActions } from '../../../analysis/account/actions/list-actions.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import { allActsOf } from '../../../scenario/acts/left-out.ts';
+import { trailingGrowth } from '../../../scenario/acts/spaced-growth.ts';
 import type { Run } from '../../../scenario/run.ts';
 import { spellCount } from '../../../text/format.ts';
 import type { ScreenContent } from '../sandbox-screen.ts';
@@ -30,23 +31,31 @@ const endsWithWord = ({ interventions }: Run): boolean =>
   interventions.at(-1)?.act.op === 'sql' &&
   interventions.some(({ act }) => act.op === 'reserve-row');
 
+function describeReplaced(before: Run, after: Run): string {
+  const count = countReplaced(before, after);
+  if (count === 0) return '';
+  const [first] = trailingGrowth(before.interventions);
+  return first && after.interventions.includes(first)
+    ? 'Your action stopped the growth, which Undo resumes.'
+    : `Your action replaced ${spellCount(count, 'later action')}, which Undo restores.`;
+}
+
 /** Returns a function that adds to a caption how many later actions the latest act has replaced. */
 export function trackReplacedActions(player: RunPlayer, onChange: () => void) {
   let run = player.run();
-  // Undo and Redo return to a known run, which keeps its count.
-  const counts = new WeakMap([[run, 0]]);
+  // Undo and Redo return to a known run, which keeps its note.
+  const notes = new WeakMap([[run, '']]);
   player.subscribe(() => {
     const before = run;
     run = player.run();
-    if (counts.has(run)) return;
+    if (notes.has(run)) return;
     const isAct = isEditOf(before, player) && findAddedAct(before, run) && !endsWithWord(run);
-    counts.set(run, isAct ? countReplaced(before, run) : 0);
-    if (counts.get(run)) onChange();
+    notes.set(run, isAct ? describeReplaced(before, run) : '');
+    if (notes.get(run)) onChange();
   });
   return (live: ScreenContent): ScreenContent => {
-    const count = counts.get(player.run());
-    if (!count || !live.links.includes('undo')) return live;
-    const note = `Your action replaced ${spellCount(count, 'later action')}, which Undo restores.`;
+    const note = notes.get(player.run());
+    if (!note || !live.links.includes('undo')) return live;
     return { ...live, caption: { ...live.caption, detail: `${live.caption.detail} ${note}` } };
   };
 }

@@ -12,6 +12,7 @@ import { millis, seconds } from '../../../sim/engine/time.ts';
 import { openSandbox } from '../answers/sandbox.testkit.ts';
 import { FRAME_MS, play } from '../clock/play.testkit.ts';
 import { liveScreen } from '../live-screen.ts';
+import { trackReplacedActions } from '../replay/replaced-actions.ts';
 import { deriveSandboxState } from '../sandbox-state.ts';
 
 /** Failures are detected sooner than in the preset, so that a repair takes less to simulate. */
@@ -99,7 +100,7 @@ test('a repair is one caption and one entry, whose time has its caveat', async (
   const [repair, ...others] = entries.filter(({ action }) => !action);
   expect(others).toEqual([]);
   expect(repair?.title).toContain(`B6’s ${count} copies`);
-  expect(repair?.consequence).toMatch(/took 8\.0\ss.*our setting/);
+  expect(repair?.consequence).toMatch(/copying 8\.0\ss.*our setting/);
   expect(summary?.headline).not.toContain('cannot commit');
 });
 
@@ -195,7 +196,7 @@ test('one press grows the volume by eight groups, as one action that one Undo ta
   expect(text()).toMatch(/Each new group.*ahead of the data/);
   await wait(millis(455));
   expect(text()).toMatch(/grew to 108 groups, and no write waited.*256 TiB/);
-  expect(account().entries.map(({ title }) => title)).toEqual(['Added eight protection groups']);
+  expect(account().entries.map(({ title }) => title)).toEqual(['Grew the volume']);
   follow('Grow the volume');
   await wait(millis(805));
   expect(text()).toContain('116 groups');
@@ -233,15 +234,27 @@ test('a growth does not say that no write waited if one did', async () => {
 });
 
 test('a kill ends a growth, and Undo resumes it', async () => {
-  const { text, wait, follow, click, player, presenter } = openVolume();
+  const { text, wait, follow, click, account, player, presenter } = openVolume();
   follow('Grow the volume');
   await wait(millis(250));
   await click('B6');
   await wait(millis(600));
   expect(text()).toMatch(/of 103 groups have five copies left/);
+  expect(account().entries[0]?.consequence).toContain('stopped it after three groups');
   await presenter.controls.undo();
   await wait(millis(555));
   expect(player.view().groups).toHaveLength(108);
+});
+
+test('the caption says that an action has stopped the growth', async () => {
+  const { wait, follow, click, player, presenter } = openVolume();
+  const addNote = trackReplacedActions(player, () => {});
+  follow('Grow the volume');
+  await wait(millis(50));
+  await click('B6');
+  expect(addNote(presenter.screen()).caption.detail).toMatch(
+    /stopped the growth, which Undo resumes/,
+  );
 });
 
 test('playback gives each new group a second, and then holds the result', async () => {

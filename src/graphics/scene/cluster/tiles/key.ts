@@ -51,6 +51,7 @@ export function keyEntries({
   copies,
   pickedGroup,
   writtenGroup,
+  landedGroup,
 }: VolumeModel): readonly KeyEntry[] {
   const states = new Set<KeyEntry['mark']>();
   for (const list of copies.values()) for (const { state } of list) states.add(state);
@@ -58,7 +59,9 @@ export function keyEntries({
     states.has(mark) ? { mark, wordings } : [],
   );
   if (pickedGroup !== null) entries.unshift({ mark: 'picked', wordings: [`group ${pickedGroup}`] });
-  if (writtenGroup === null) return entries;
+  // A growth plays too fast for a write's earlier states to be seen.
+  if (landedGroup !== null) entries.push({ mark: 'durable', wordings: ['latest write', 'write'] });
+  if (writtenGroup === null || landedGroup !== null) return entries;
   return [
     ...entries,
     ...WRITE_ENTRIES.map((entry) => ({ ...entry, isAbsent: !states.has(entry.mark) })),

@@ -293,6 +293,13 @@ it('names the drawn squares in the key before any others', () => {
   expect(keyOf(draw(run))).toEqual(['idle', 'down', 'awaited', 'pending', 'durable']);
 });
 
+it('names a write’s squares in the key while the volume grows', () => {
+  const run = terabyte().until('commit-returned').act({ op: 'grow' });
+  while (run.source().view.groups.length === 100) run.step();
+  const { scene } = draw(run, LAPTOP, { subject: { parts: ['new-group:100'], label: '' } });
+  expect(sceneItems(scene).map(({ id }) => id)).toContain('headings.key-durable-name');
+});
+
 it('keeps a tile’s menu off its neighbors', () => {
   const { hitTargets, boxes } = draw(terabyte().until('commit-returned'));
   const menus = hitTargets.filter(({ menuOf }) => menuOf?.kind === 'node');

@@ -1,5 +1,8 @@
 import type { Intervention } from '../../sim/aurora/intervention.ts';
 
+/** One press adds this many groups. The map keeps space for them, so that its columns stand still. */
+export const GROUPS_PER_PRESS = 8;
+
 /** The control plane adds one protection group at a time, and ignores a request while it is busy. */
 export const GROW_SPACING_US = 100_000;
 

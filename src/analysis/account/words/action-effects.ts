@@ -3,7 +3,7 @@
 import { groups, median, sum } from 'd3-array';
 import type { ActOf, CommandOp, DropOp } from '../../../scenario/acts/act-families.ts';
 import { isFault } from '../../../scenario/acts/acts.ts';
-import { GROW_SPACING_US } from '../../../scenario/acts/spaced-growth.ts';
+import { GROUPS_PER_PRESS, GROW_SPACING_US } from '../../../scenario/acts/spaced-growth.ts';
 import { isBurst } from '../../../scenario/compare/burst.ts';
 import { isInstanceId } from '../../../sim/aurora/volume/topology.ts';
 import { type Position, START_POSITION } from '../../../sim/engine/time.ts';
@@ -11,7 +11,6 @@ import { findCondition } from '../../../status/cluster/condition.ts';
 import { capitalize, formatCount, formatList, plural, spellNumber } from '../../../text/format.ts';
 import { formatSpan } from '../../../text/span.ts';
 import { shorten } from '../../../text/word.ts';
-import { GROUPS_PER_PRESS } from '../../cluster/tiles/map-model.ts';
 import { isPlainCount } from '../../wording/counts.ts';
 import { describeFate } from '../../wording/fate.ts';
 import { isLost, type WriteFate } from '../../writes/write-fate.ts';

@@ -3,9 +3,6 @@ import type { GroupId } from '../../../sim/aurora/volume/record.ts';
 import type { PageNo } from '../../../sim/database/ids.ts';
 import type { GroupCopies } from '../../../status/cluster/group-copies.ts';
 
-/** One press adds this many groups. The map keeps space for them, so that its columns stand still. */
-export const GROUPS_PER_PRESS = 8;
-
 export interface DatabaseLane {
   readonly name: string;
   /** The groups in which the database has pages. */

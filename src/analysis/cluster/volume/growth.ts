@@ -1,12 +1,15 @@
 /** Plans one press of “Grow the volume”, and reads what came of it from the run's events. */
-import { GROW_SPACING_US, trailingGrowth } from '../../../scenario/acts/spaced-growth.ts';
+import {
+  GROUPS_PER_PRESS,
+  GROW_SPACING_US,
+  trailingGrowth,
+} from '../../../scenario/acts/spaced-growth.ts';
 import { MAX_INTERVENTIONS, type Run } from '../../../scenario/run.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import type { Act, Intervention } from '../../../sim/aurora/intervention.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import type { GroupId } from '../../../sim/aurora/volume/record.ts';
 import { comparePositions, type Micros, millis, type Position } from '../../../sim/engine/time.ts';
-import { GROUPS_PER_PRESS } from '../tiles/map-model.ts';
 
 /** A healthy cluster answers a write in 1 to 3 ms. */
 const MAX_USUAL_WAIT_US = millis(5);

@@ -1,5 +1,6 @@
 /** Derives the volume map that stands above the tiles, and above an opened group. */
 
+import { GROUPS_PER_PRESS } from '../../../scenario/acts/spaced-growth.ts';
 import { isRecordAnnulled, isRecordDurable } from '../../../sim/aurora/view/record-state.ts';
 import { getCurrentWriter } from '../../../sim/aurora/view/view-actors.ts';
 import type { GroupId, LogRecord } from '../../../sim/aurora/volume/record.ts';
@@ -10,12 +11,7 @@ import type { Context } from '../context.ts';
 import type { ClusterModel } from '../model.ts';
 import { locateDatabases } from '../tiles/databases.ts';
 import { openedGroupId } from '../tiles/has-tiles.ts';
-import {
-  GROUPS_PER_PRESS,
-  type LitCell,
-  type MapRoute,
-  type VolumeMapModel,
-} from '../tiles/map-model.ts';
+import type { LitCell, MapRoute, VolumeMapModel } from '../tiles/map-model.ts';
 import { isAboutGrowth, newGroupsOf } from './new-group.ts';
 
 /** Lights the cells of `drawn`, and of every record that the writer is waiting for. */

@@ -5,6 +5,7 @@ import { withOwnRequests } from '../../../analysis/cluster/volume/own-requests.t
 import { currentWorkload } from '../../../app/run/workload.ts';
 import type { DisplayItem } from '../../../graphics/scene/drawing/display-list.ts';
 import { estimateTextWidth } from '../../../graphics/scene/measure.testkit.ts';
+import { isBetweenNodes } from '../../../text/subject.ts';
 import { viewportInWindow } from '../../../web/sandbox/picture.testkit.ts';
 import { createScreenPicture } from '../../../web/sandbox/picture.ts';
 import type { FirstScreen } from '../../../web/sandbox/stepping.testkit.ts';
@@ -58,6 +59,7 @@ export function createCamera({ player, presenter }: FirstScreen): () => Frame {
       records: (tiled ?? options.keeps ?? moment).write?.logged ?? [],
       follows: options.follows,
       hasTiles: !!model.volume,
+      isAboutHealing: isBetweenNodes(screen.subject),
       hasReads: !screen.steps && workload.on && workload.readPermille > 0,
       world: player.inspect((world) => world),
     };

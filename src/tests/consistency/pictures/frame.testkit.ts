@@ -18,6 +18,8 @@ export interface Frame {
   readonly records: readonly LogRecord[];
   readonly follows: string | null | undefined;
   readonly hasTiles: boolean;
+  /** True if the caption is about gossip or a repair, so that the workload's writes leave no marks. */
+  readonly isAboutHealing: boolean;
   /** True if the workload has reads, and the user is not stepping. */
   readonly hasReads: boolean;
   /** The group that the user has opened, while it is drawn. */

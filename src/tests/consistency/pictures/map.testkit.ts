@@ -25,7 +25,8 @@ function* judgeLosses(frame: Frame, groupAt: GroupAt): Iterable<Fact> {
   }
 }
 
-function* judgeCells({ shapes, world, log }: Frame, groupAt: GroupAt): Iterable<Fact> {
+function* judgeCells(frame: Frame, groupAt: GroupAt): Iterable<Fact> {
+  const { shapes, world, log, isAboutHealing } = frame;
   const groupsIn = (color: string) =>
     [...shapes.values()].flatMap((item) =>
       item.kind === 'rect' && item.id.startsWith('map.cell') && item.fill === color
@@ -49,7 +50,12 @@ function* judgeCells({ shapes, world, log }: Frame, groupAt: GroupAt): Iterable<
       true,
     );
   for (const { group } of getCurrentWriter(world).context.volume.pending)
-    yield fact('map lit', `group ${group}`, [...pending, ...durable].includes(group), true);
+    yield fact(
+      'map lit',
+      `group ${group}`,
+      [...pending, ...durable].includes(group),
+      !isAboutHealing,
+    );
 }
 
 function* judgeRoute(frame: Frame, groupAt: GroupAt): Iterable<Fact> {

@@ -80,7 +80,7 @@ function writtenState({ world }: Frame, { id, scl, aboveGap }: Segment, record: 
 /** Returns each record that the group's squares may show, and undefined if they may show none. */
 function shownRecords(frame: Frame, group: number): readonly (LogRecord | undefined)[] {
   const { records, follows, shapes } = frame;
-  if (follows === 'read') return [undefined];
+  if (follows === 'read' || frame.isAboutHealing) return [undefined];
   const lastOf = (write: readonly LogRecord[]) => write.findLast((each) => each.group === group);
   const own = lastOf(records);
   if (own) return [own];

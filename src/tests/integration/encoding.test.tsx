@@ -1,6 +1,6 @@
 import { File } from 'node:buffer';
 import { fireEvent } from '@testing-library/react';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import { SAMPLE_OUTPUTS } from '../../analysis/drill/samples.ts';
 import { inbox } from '../../web/drill/inbox.ts';
 import { openFiles } from '../kit/files.testkit.ts';
@@ -59,6 +59,10 @@ it('refuses an encoding that does not fit, and changes nothing when it is closed
 });
 
 it('asks once about a file that goes on to the drill', async () => {
+  // The drill keeps its input for the life of the tab, which test files share.
+  const reset = () => inbox.setState(inbox.getInitialState());
+  reset();
+  onTestFinished(reset);
   await renderPage();
   const { clusters } = SAMPLE_OUTPUTS['three-tiers'];
   const opened = currentPage().openFiles([createFile('c.json', `Zo\xeb> aws\n${clusters}`)]);

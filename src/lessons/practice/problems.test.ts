@@ -6,6 +6,7 @@ import { RunSource } from '../../analysis/cluster/run-source.testkit.ts';
 import { createProblemRenderer } from '../../graphics/scene/log/problem-renderer.ts';
 import { estimateTextWidth } from '../../graphics/scene/measure.testkit.ts';
 import { findIllegibleTexts, sceneItems, sceneTexts } from '../../graphics/scene/texts.testkit.ts';
+import { needsEngineNotice } from '../../scenario/links/engine-notice.ts';
 import { PRACTICE_NAMES } from '../names.ts';
 import {
   formatAnswer,
@@ -233,4 +234,8 @@ it.each([
   ['practice-recovery', 7, 't1-t2-t4', 'You kept T4, but it lies beyond a gap in every reply.'],
 ] as const)('%s, seed %i: names the mistake behind %s', (name, seed, answer, headline) => {
   expect(createProblem(name, seed).judge(answer).headline).toBe(headline);
+});
+
+it.each(PRACTICE_NAMES)('%s does not warn about the engine that it is pinned to', (name) => {
+  expect(needsEngineNotice(createProblem(name, 1).run)).toBe(false);
 });

@@ -1,4 +1,5 @@
 import { NODES } from '../../analysis/edited-log/edited-log.ts';
+import { PRACTICE_RUN_TITLE } from '../../scenario/links/engine-notice.ts';
 import type { Run } from '../../scenario/run.ts';
 import { SIX_COPIES_PRESET } from '../../scenario/six-copies.ts';
 import type { Act, Intervention } from '../../sim/aurora/intervention.ts';
@@ -69,7 +70,7 @@ export class Script {
   toRun(config: Partial<ClusterConfig> = {}): Run {
     const scenario = {
       ...SIX_COPIES_PRESET,
-      title: 'Practice problem',
+      title: PRACTICE_RUN_TITLE,
       config: { ...CONFIG, ...config },
     };
     return { scenario, seed: this.#seed, interventions: this.#interventions };

@@ -7,10 +7,14 @@ import type { Run } from '../run.ts';
 export const OLDER_ENGINE_NOTICE =
   'This run was made with an older version of the simulator, and keeps its bugs.';
 
+/** Today's practice problems use an older engine on purpose, so that a seed keeps its problem. */
+export const PRACTICE_RUN_TITLE = 'Practice problem';
+
 const mayCauseFailover = (act: Act): boolean =>
   act.op === 'promote' || (isFault(act) && (!('target' in act) || isInstanceId(`${act.target}`)));
 
 /** True if the notice appears unasked. Every other older run has it in the scenario's settings. */
 export const needsEngineNotice = ({ scenario, interventions }: Run): boolean =>
   scenario.config.engine <= LAST_ENGINE_WITH_FAILOVER_BUGS &&
+  scenario.title !== PRACTICE_RUN_TITLE &&
   interventions.some(({ act }) => mayCauseFailover(act));

@@ -73,7 +73,7 @@ test('a failover’s caveat stands once in every view, and never in an entry', a
     return count(/DNS/);
   };
   const visitViews = async (): Promise<void> => {
-    for (const key of ['2', '3', '5', '6', '1']) {
+    for (const key of ['2', '3', '4', '5', '1']) {
       await page.keyboard.press(key);
       await waitForViewReady(page);
       // Log and Space-time draw the caveat themselves, and publish no display list.

@@ -27,11 +27,12 @@ export function expectedFailoverUs(config: ClusterConfig): Micros {
     : MIN_FAILOVER_US;
 }
 
-/** A comparison needs its rows for the other run or system. */
+/** The second row goes first to the reads, or to the other run or system. A third would move the picture. */
 export const drawnRepairPhases = (
   [account, original]: readonly Account[],
   mysql: unknown,
-): readonly Phase[] => (original || mysql ? [] : (account?.repairPhases ?? []));
+): readonly Phase[] =>
+  original || mysql || account?.reads.length ? [] : (account?.repairPhases ?? []);
 
 /**
  * Returns the times in which any of the systems was failing over, or repairing. A wait for a repair

@@ -200,7 +200,6 @@ class Strip {
     const { axis, spans } = this.#stripAxis;
     const marks = placeMarks(space, account?.entries ?? []);
     const lanes = withUnstatedCaveats(listLanes(accounts, mysql, spans), stated);
-    strip.toggleAttribute('data-three-rows', lanes.length === 3);
     if (this.#widthPx > 0) this.#rows.draw(space, lanes, marks, untilUs, this.#hasNames());
     const [{ widthPx }, widened] = [space, requestsOf(spans)];
     this.#shared.setState({

@@ -78,9 +78,13 @@ export function compareScreens(
     isTextCurrent(expected) && isTextCurrent(actual) && !isCheckResult && !differsByPause;
   // A link to a step of “Show me” opens at the step's end.
   const isMidStep = expected.kind === 'practice' && expected.isPlaying;
+  // A held caption keeps its subject in the picture, but not the subject's label.
+  const isHeld = expected.kind === 'question' && (expected.isPlaying || actual.isPlaying);
+  const comparable = (screen: ScreenSummary) => (isHeld ? withoutCaption(screen) : screen);
   const aspect = aspects
     .filter((each) => !isMidStep || !['position', 'events'].includes(each))
-    .find((each) => (each !== 'caption' || hasText) && !isSame(expected, actual, each));
+    .filter((each) => each !== 'caption' || hasText)
+    .find((each) => !isSame(comparable(expected), comparable(actual), each));
   if (!aspect) return [];
   return [
     {

@@ -162,7 +162,7 @@ async function raceBothDatabases(page: Page): Promise<void> {
   await page.mouse.move(0, 0);
 }
 
-/** Follows the README's step, and stops while the word waits in the queue of MySQL's replica. */
+/** Stops while the word waits in the queue of MySQL's replica. */
 async function raceBothReplicas(page: Page): Promise<void> {
   await openCompare(page);
   await page.getByRole('button', { name: 'Add a replica to MySQL and to Aurora' }).press('Enter');
@@ -175,7 +175,13 @@ async function raceBothReplicas(page: Page): Promise<void> {
   await page.mouse.move(0, 0);
 }
 
+async function waitForMysqlReplay(page: Page): Promise<void> {
+  await page.getByText('still replaying').first().waitFor({ timeout: 120_000 });
+  await waitUntilPaused(page);
+}
+
 const IMAGES: readonly DocsImage[] = [
+  { name: 'talk', fragment: '#q=talk&m=12', heightPx: 720, prepare: waitForMysqlReplay },
   { name: 'inside-node', fragment: '', prepare: openNode },
   { name: 'received', fragment: '', heightPx: 680, prepare: openSharedScenario },
   { name: 'terabyte', fragment: '#q=terabyte', heightPx: 720, prepare: repairTerabyte },

@@ -9,6 +9,7 @@ import { collectLoadWarnings, OLDER_ENGINE_REMARK } from './load-warnings.ts';
 it.each<[EngineVersion, Act, boolean]>([
   [8, { op: 'crash', target: 'W' }, true],
   [2, { op: 'crash-zone', az: 'A' }, true],
+  [8, { op: 'crash-zone', az: 'C' }, false],
   [6, { op: 'promote', target: null }, true],
   [6, { op: 'crash', target: 'B2' }, false],
   [6, { op: 'write', count: 1 }, false],

@@ -10,11 +10,16 @@ export const OLDER_ENGINE_NOTICE =
 /** Today's practice problems use an older engine on purpose, so that a seed keeps its problem. */
 export const PRACTICE_RUN_TITLE = 'Practice problem';
 
-const mayCauseFailover = (act: Act): boolean =>
-  act.op === 'promote' || (isFault(act) && (!('target' in act) || isInstanceId(`${act.target}`)));
+function mayCauseFailover(act: Act, { scenario }: Run): boolean {
+  if (act.op === 'promote') return true;
+  if (!isFault(act)) return false;
+  // Only a deployment can start the writer outside zone A.
+  if ('az' in act) return act.az === 'A' || !!scenario.config.deployment;
+  return !('target' in act) || isInstanceId(`${act.target}`);
+}
 
 /** True if the notice appears unasked. Every other older run has it in the scenario's settings. */
-export const needsEngineNotice = ({ scenario, interventions }: Run): boolean =>
-  scenario.config.engine <= LAST_ENGINE_WITH_FAILOVER_BUGS &&
-  scenario.title !== PRACTICE_RUN_TITLE &&
-  interventions.some(({ act }) => mayCauseFailover(act));
+export const needsEngineNotice = (run: Run): boolean =>
+  run.scenario.config.engine <= LAST_ENGINE_WITH_FAILOVER_BUGS &&
+  run.scenario.title !== PRACTICE_RUN_TITLE &&
+  run.interventions.some(({ act }) => mayCauseFailover(act, run));

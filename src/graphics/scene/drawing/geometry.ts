@@ -49,6 +49,13 @@ export const pointBetween = (a: Point, b: Point, t: number): Point => ({
   y: interpolateNumber(a.y, b.y)(t),
 });
 
+/** D3's `interpolateObject` does the same, but would add d3-color to the first script. */
+export const rectBetween = (a: Rect, b: Rect, t: number): Rect => ({
+  ...pointBetween(a, b, t),
+  w: interpolateNumber(a.w, b.w)(t),
+  h: interpolateNumber(a.h, b.h)(t),
+});
+
 export const clamp = (value: number, min: number, max: number): number =>
   Math.max(min, Math.min(max, value));
 

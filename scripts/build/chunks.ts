@@ -64,6 +64,11 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     'lessons/course/story-place.ts',
     'app/selectors/uncached-row.ts',
   ],
+  // What the workbench shares with `details` and `diagrams`, neither of which it needs.
+  figures: [
+    ...['analysis/requests/row/describe-record.ts', 'analysis/wording/recovery-lsns.ts'],
+    ...['web/sandbox/map/map-controls.ts', 'graphics/scene/drawing/quantity-text.ts'],
+  ],
   // What the sandbox loads when the user first steps or opens a machine.
   details: ['web/sandbox/details/details.ts', 'app/stepper/stepper.ts'],
   // What embeds share with the app.

@@ -12,7 +12,7 @@ import { createHomeRun, HOME_START_POSITION } from '../../src/scenario/home-run.
 import { encodeLink } from '../../src/scenario/links/link.ts';
 import { DEFAULT_RUN } from '../../src/scenario/presets.ts';
 import { TERABYTE_START_POSITION } from '../../src/scenario/terabyte-run.ts';
-import { seconds } from '../../src/sim/engine/time.ts';
+import { millis, seconds } from '../../src/sim/engine/time.ts';
 import { expect } from '../fixtures.ts';
 import type { PageState, RunFingerprint } from '../page-api.ts';
 import { namePublicSite, PUBLIC_SITE } from '../share-panel.ts';
@@ -256,6 +256,32 @@ test('Compare races a word to both replicas, and a link reopens the race', async
   expect(await countCanvasColors(visitor)).toBeGreaterThan(50);
   await expectToReopen(visitor, await copyLink(visitor));
   await visitor.expectText('#caption', 'MySQL’s still answers “rug”');
+});
+
+test('the talk draws a failover beside MySQL’s, and a repair at 1 TB', async ({
+  visitor,
+  site,
+}) => {
+  await visitor.open(`${site.url}#q=talk&m=11`);
+  await visitor.expectCaption('faster.load');
+  await visitor.speedUpPlayback();
+  for (const moment of [12, 13, 14, 15]) {
+    await visitor.click('Next moment');
+    await expectPoll(() => visitor.evaluate(() => location.hash)).toBe(`#q=talk&m=${moment}`);
+    await visitor.waitUntilSettled();
+    if (moment === 12) await visitor.expectCaption('faster.replay');
+    expect(await countCanvasColors(visitor)).toBeGreaterThan(50);
+  }
+  await visitor.expectCaption('repair.done');
+});
+
+test('the volume grows by eight groups', async ({ visitor, site }) => {
+  await visitor.open(`${site.url}#q=terabyte`);
+  await visitor.pauseAt(TERABYTE_START_POSITION);
+  await visitor.click('Grow the volume');
+  await visitor.pauseAt({ timeUs: TERABYTE_START_POSITION.timeUs + millis(805) });
+  await visitor.expectText('#headline', 'grew to 108 groups');
+  expect(await countCanvasColors(visitor)).toBeGreaterThan(50);
 });
 
 test('Share saves a PNG and a video with all of its frames', async ({ visitor, site }) => {

@@ -46,6 +46,7 @@ jobs:
         if: github.event_name != 'pull_request'
         env:
           PAGE_URL: ${{ steps.pages.outputs.base_url }}
+          REPOSITORY_URL: ${{ github.server_url }}/${{ github.repository }}
       - uses: actions/upload-pages-artifact@v5
         if: github.event_name != 'pull_request'
         with:

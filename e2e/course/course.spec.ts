@@ -85,6 +85,24 @@ test('progress follows another tab, can be reset, and decides which answers show
   await expect(answers).toHaveCount(QUESTIONS.length);
 });
 
+test('the course links to the form “Wrong claim” only if the site names its repository', async ({
+  page,
+}) => {
+  await page.goto('/#q=course');
+  await expect(courseLink(page, 'Glossary')).toBeVisible();
+  await expect(courseLink(page, 'Report a wrong claim')).toHaveCount(0);
+  await button(page, 'Close').click();
+  await page.evaluate((content) => {
+    const meta = Object.assign(document.createElement('meta'), { name: 'repository', content });
+    document.head.append(meta);
+  }, 'https://example.org/owner/redoscope/');
+  await button(page, 'Contents').click();
+  await expect(courseLink(page, 'Report a wrong claim')).toHaveAttribute(
+    'href',
+    'https://example.org/owner/redoscope/issues/new?template=wrong-claim.yml',
+  );
+});
+
 test('the course leads to the reference pages, which lead back to a chapter', async ({ page }) => {
   await page.goto('/#q=course');
   await expect(courseLink(page, 'Guide to the papers')).toHaveAttribute('href', 'papers.html');

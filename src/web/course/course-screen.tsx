@@ -19,6 +19,7 @@ import { classNames } from '../kit/class-names.ts';
 import { useAppState, usePage } from '../kit/hooks/page.ts';
 import { useMediaQuery } from '../kit/hooks/use-media.ts';
 import { ScreenHeader } from '../screen/screen-header.tsx';
+import { WrongClaimLink } from '../screen/wrong-claim-link.tsx';
 import styles from './course.module.css';
 import { CourseRow } from './course-row.tsx';
 import { LessonLink } from './lesson-link.tsx';
@@ -132,6 +133,7 @@ function FurtherLinks() {
       ) : null}
       <a href="papers.html">Guide to the papers</a>
       <a href="glossary.html">Glossary</a>
+      <WrongClaimLink />
     </nav>
   );
 }

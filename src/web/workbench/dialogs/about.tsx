@@ -1,4 +1,5 @@
 import { Dialog } from '../../kit/dialog.tsx';
+import { WrongClaimLink } from '../../screen/wrong-claim-link.tsx';
 import styles from './about.module.css';
 import { ReferenceLinks } from './reference-links.tsx';
 
@@ -31,7 +32,7 @@ export function AboutDialog() {
         section it is based on. Where the papers are silent or disagree, Redoscope makes its own
         choice and says so. Numbers on screen are <em>simulated</em> unless they are marked as{' '}
         <em>published</em> with a source. Those marked <em>calibrated</em> follow from constants
-        fitted to the papers, so they are inputs, not results.
+        fitted to the papers, so they are inputs, not results. <WrongClaimLink />
       </p>
       <ReferenceLinks />
       <p>

@@ -1,5 +1,6 @@
 import { Blob } from 'node:buffer';
-import { expect, it, vi } from 'vitest';
+import { readFileSync } from 'node:fs';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { browserUrl } from '../../../app/url/browser-url.ts';
 import { renderPage, user } from '../../../tests/kit/render.testkit.tsx';
 import { click, get, press, selectBySearch } from '../../../tests/kit/workbench.testkit.ts';
@@ -11,6 +12,22 @@ it('About links to the reference pages', async () => {
   const about = get('dialog', 'About Redoscope');
   expect(get('link', /glossary/i, about)).toHaveAttribute('href', './glossary.html');
   expect(get('link', /guide to the papers/i, about)).toHaveAttribute('href', './papers.html');
+  expect(about).not.toHaveTextContent('wrong claim');
+});
+
+it('About links to the form “Wrong claim” of a known repository, without the run', async () => {
+  const content = 'https://example.org/owner/redoscope/';
+  const meta = Object.assign(document.createElement('meta'), { name: 'repository', content });
+  document.head.append(meta);
+  onTestFinished(() => meta.remove());
+  const form = 'wrong-claim.yml';
+  expect(readFileSync(`.github/ISSUE_TEMPLATE/${form}`, 'utf8')).toContain('name: Wrong claim');
+
+  await renderPage({ ui: <ActiveDialog /> });
+  await selectBySearch('About Redoscope');
+  const link = get('link', 'Report a wrong claim', get('dialog', 'About Redoscope'));
+  expect(link).toHaveAttribute('href', `${content}issues/new?template=${form}`);
+  expect(link).toHaveAttribute('rel', 'noopener noreferrer');
 });
 
 it.each([

@@ -1,12 +1,13 @@
 /**
  * Finds Chromium for the browser tests, and installs it if it is missing.
  * `node scripts/setup/browser.mjs` prints the selected executable; playwright.config.ts imports
- * `findTestBrowser`.
+ * `findTestBrowser`. With `--optional [COMMAND]`, it then runs the command, or skips it if there is no
+ * browser: installing one may need root, and `npm test` must work with just Node and npm.
  */
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { chromium } from '@playwright/test';
-import { aptInstall, findOnPath, isDebian, isMain, isRoot, runCommand } from './programs.mjs';
+import { aptInstall, findOnPath, inCi, isDebian, isMain, isRoot, runCommand } from './programs.mjs';
 
 /**
  * The name of the executable and Debian package of headless Chromium, which runs the end-to-end
@@ -78,4 +79,13 @@ function ensureBrowser() {
   return true;
 }
 
-if (isMain(import.meta.url) && !ensureBrowser()) process.exit(1);
+/** @returns {boolean} true on success */
+function main() {
+  const [option, ...command] = process.argv.slice(2);
+  if (ensureBrowser()) return command.length === 0 || runCommand(command);
+  if (option !== '--optional' || inCi) return false;
+  console.log('Skipping the end-to-end tests.');
+  return true;
+}
+
+if (isMain(import.meta.url) && !main()) process.exit(1);

@@ -5,6 +5,7 @@ import type { World } from '../../sim/aurora/view/view-actors.ts';
 import type { GroupId, LogRecord } from '../../sim/aurora/volume/record.ts';
 import type { Lsn, Row } from '../../sim/database/ids.ts';
 import { AppendLog } from '../../sim/engine/containers/append-log.ts';
+import { appended } from '../../sim/engine/containers/arrays.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import { recoverableLsn } from './disks.ts';
 
@@ -77,10 +78,10 @@ export class LostCommitCounter {
 
   /** Returns the groups in which a disk may have failed while the last `count` commits waited. */
   exposedGroupsOfLast(count: number): readonly GroupId[] {
-    return this.#acked
-      .slice(this.#acked.length - count)
-      .flat()
-      .flatMap(({ group, lsn }) => (lsn <= this.#exposedLsn ? group : []));
+    const groups: GroupId[] = [];
+    for (const commit of this.#acked.slice(this.#acked.length - count))
+      for (const { group, lsn } of commit) if (lsn <= this.#exposedLsn) groups.push(group);
+    return groups;
   }
 
   /** `world` is the simulation whose events were read. Only the disks of `groups` are examined. */
@@ -109,9 +110,9 @@ export class LostCommitCounter {
   #addRecords(key: string, records: readonly LogRecord[]): void {
     let last = this.#open.get(key) ?? [];
     for (const { group, lsn, delta } of records) {
-      const row =
-        delta.kind === 'put-row' ? delta.row : last.find((each) => each.group === group)?.row;
-      last = last.filter((each) => each.group !== group).concat({ group, lsn, row });
+      const index = last.findIndex((each) => each.group === group);
+      const row = delta.kind === 'put-row' ? delta.row : last[index]?.row;
+      last = appended(index < 0 ? last : last.toSpliced(index, 1), { group, lsn, row });
     }
     this.#open.set(key, last);
     this.#issuedLsn = Math.max(this.#issuedLsn, records.at(-1)?.lsn ?? 0);

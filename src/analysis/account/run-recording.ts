@@ -167,6 +167,11 @@ export class RunRecording {
     return fork;
   }
 
+  /** Continues from the last event read, as a recording of `run`, which must have the same events. */
+  continueAs(run: Run): RunRecording {
+    return new RunRecording(run, this.#head, this.#checkpoints);
+  }
+
   /** Returns a simulation that is between the last checkpoint and the last event read. */
   #ownSimulation() {
     const checkpoint = this.#checkpoints.at(-1);

@@ -18,17 +18,19 @@ interface EventReader<Reader> {
 export class ReaderHistory<Reader extends EventReader<Reader>> {
   readonly #timeline: Timeline<AuroraSystem>;
   readonly #initial: Reader;
-  readonly #checkpoints: Reader[] = [];
+  readonly #checkpoints: Reader[];
   /** Has read every event up to the timeline's edge. */
   #latest: Reader;
 
   /** The last look-up before the edge, from which playback continues. */
   #cursor: { readonly count: number; readonly reader: Reader } | null = null;
 
-  constructor(timeline: Timeline<AuroraSystem>, initial: Reader) {
+  /** For the copy of a timeline, `source` is the history of the original. */
+  constructor(timeline: Timeline<AuroraSystem>, initial: Reader, source?: ReaderHistory<Reader>) {
     this.#timeline = timeline;
     this.#initial = initial;
-    this.#latest = initial.copy();
+    this.#checkpoints = source ? source.#checkpoints.slice() : [];
+    this.#latest = this.#readerAtEdge();
   }
 
   /** Takes each event when it is first simulated. */
@@ -39,10 +41,15 @@ export class ReaderHistory<Reader extends EventReader<Reader>> {
 
   /** Forgets the events that a fork has discarded. */
   truncate(): void {
+    this.#latest = this.#readerAtEdge();
+  }
+
+  #readerAtEdge(): Reader {
     const { edgeCount } = this.#timeline;
     this.#checkpoints.length = Math.floor(edgeCount / CHECKPOINT_SPACING);
-    this.#latest = this.#readerAt(edgeCount);
+    const reader = this.#readerAt(edgeCount);
     this.#cursor = null;
+    return reader;
   }
 
   /** Returns a reader that has read the events up to number `count`. A later call may advance it. */

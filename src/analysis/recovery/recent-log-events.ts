@@ -73,6 +73,16 @@ export class RecentLogCollector {
     if (event.count % RESULT_SPACING === 0) this.#cacheResultAt(event);
   }
 
+  /** Returns a collector that has observed the same events, up to number `count`. */
+  copyUpTo(count: number): RecentLogCollector {
+    const copy = new RecentLogCollector();
+    copy.#events = this.#events;
+    copy.#writes = this.#writes;
+    copy.#reachesStart = this.#reachesStart;
+    copy.truncate(count);
+    return copy;
+  }
+
   /** Forgets the events that a fork after event number `count` has discarded. */
   truncate(count: number): void {
     this.#keep((event) => event.count <= count);

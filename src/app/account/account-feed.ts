@@ -7,6 +7,7 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { shallow } from 'zustand/vanilla/shallow';
 import type { Account } from '../../analysis/account/account.ts';
+import type { RunRecording } from '../../analysis/account/run-recording.ts';
 import type { PhaseChange } from '../../analysis/failover/phases.ts';
 import type { Run } from '../../scenario/run.ts';
 import { memoize } from '../../sim/engine/memoize.ts';
@@ -104,6 +105,16 @@ export class AccountFeed {
     const run = this.#handle.player.run();
     if (!this.accountAt(position)) await this.runTask(this.#recordUpTo(() => position));
     return run === this.#handle.player.run() ? (this.accountAt(position)?.account ?? null) : null;
+  }
+
+  /** Starts to record a run that differs from the player's only in its acts. */
+  forkFor(run: Run): RunRecording | null {
+    return this.#withRecordings((recordings) => recordings.forkFor(run)) ?? null;
+  }
+
+  /** Takes a recording of the run that the player is about to show. */
+  offer(recording: RunRecording): void {
+    if (this.#recordings) this.#recordings.next = recording;
   }
 
   /** Runs long work with the feed's progress. Resolves to null if stopped, or if the run changes. */

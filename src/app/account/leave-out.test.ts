@@ -1,10 +1,12 @@
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { listActions } from '../../analysis/account/actions/list-actions.ts';
+import { computeAccount } from '../../analysis/account/compute-account.ts';
 import { kill, restart } from '../../analysis/account/without/without.testkit.ts';
 import { createHomeRun } from '../../scenario/home-run.ts';
 import { createTimeline } from '../../scenario/open.ts';
 import { interventionsUpTo } from '../../scenario/run.ts';
 import { assert } from '../../sim/engine/assert.ts';
+import { Kernel } from '../../sim/engine/kernel/kernel.ts';
 import { endOfInstant, millis } from '../../sim/engine/time.ts';
 import { parseRunSource } from '../console/console-runs.ts';
 import { createPlayer } from '../player/create-player.ts';
@@ -116,6 +118,57 @@ test('Stop changes nothing, and the later of two choices wins', async () => {
   expect(player.run()).toBe(run);
   expect(await finish(Promise.all([start(0), start(1)]))).toEqual([false, true]);
   expect(statuses()).toBe('applied chosen applied applied');
+});
+
+/** Kills three nodes and restarts them, three times in 9 s. */
+function playLongRun(playedMs = 10_000, seed = 1) {
+  const interventions = Array.from({ length: 18 }, (_, i) => ({
+    at: endOfInstant(millis(500 * (i + 1))),
+    act: (i % 6 < 3 ? kill : restart)(['A1', 'B2', 'C1'][i % 3] ?? ''),
+  }));
+  const played = setUp();
+  const feed = accountFeedOf(played.handle);
+  feed.state.subscribe(() => {});
+  played.player.open({ ...createHomeRun(), seed, interventions }, endOfInstant(millis(playedMs)));
+  return { ...played, feed };
+}
+
+test('simulates the run without its first action once', async () => {
+  const { player, start, finish } = playLongRun();
+  const { step } = Kernel.prototype;
+  onTestFinished(() => {
+    Kernel.prototype.step = step;
+  });
+  let stepCount = 0;
+  // A spy would keep every event in memory.
+  Kernel.prototype.step = function (this: Kernel<never>) {
+    stepCount++;
+    return step.call(this);
+  };
+  await finish(start(0));
+  // The original is simulated up to the restart that has lost its effect.
+  expect(stepCount / player.count()).toBeLessThan(1.4);
+});
+
+test.each([
+  [10_000, [0]],
+  [10_000, [13, 6]],
+  [4_200, [1]],
+])('after %i ms, leaving out %j in turn shows what a link to it does', async (ms, indexes) => {
+  const { player, feed, start, finish } = playLongRun(ms, ms);
+  for (const index of indexes) await finish(start(index));
+  const end = endOfInstant(millis(ms));
+  expect(player.edge().timeUs).toBe(end.timeUs);
+  const linked = createPlayer(new FakeFrames(), player.run());
+  expect(feed.state.getState().account).toEqual(computeAccount(player.run(), end));
+  for (const at of [end, endOfInstant(millis(ms / 3))]) {
+    const [ours, theirs] = [player, linked.player].map((each) => {
+      each.seek(at);
+      const landmarks = each.landmarks().map(({ count }) => count);
+      return [each.hash(), each.lifecycles(), each.writes().all.at(-1)?.id, landmarks];
+    });
+    expect(ours).toEqual(theirs);
+  }
 });
 
 test('a reload with Save-Data keeps the comparison', async () => {

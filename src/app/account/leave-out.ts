@@ -1,14 +1,13 @@
 /** “Without it” and “Include it”. Each resolves to false if it was stopped or had nothing to do. */
 import type { RunAction } from '../../analysis/account/actions/action.ts';
-import { runWithout } from '../../analysis/account/without/run-without.ts';
 import { allActsOf, withAllActions } from '../../scenario/acts/left-out.ts';
-import { createWorld } from '../../scenario/open.ts';
 import type { Run } from '../../scenario/run.ts';
-import type { World } from '../../sim/aurora/view/view-actors.ts';
 import { endOfInstant, type Micros } from '../../sim/engine/time.ts';
 import type { PlayerHandle } from '../player/create-player.ts';
 import type { RunPlayer } from '../run/run-player.ts';
+import type { RunTimeline } from '../run/run-timeline.ts';
 import { accountFeedOf } from './account-feed.ts';
+import { draftWithout } from './draft-without.ts';
 
 /** The time to which a run was to be recomputed. The player forgets it if the user stops the seek. */
 const targetUs = new WeakMap<Run, Micros>();
@@ -18,13 +17,14 @@ export async function leaveOut(handle: PlayerHandle, action: RunAction): Promise
   const { player } = handle;
   const run = player.run();
   const chosen = indexesOf(action, run);
-  const [first] = chosen;
-  if (first === undefined) return false;
+  if (chosen.length === 0) return false;
   const untilUs = furthestUs(player);
   player.pause();
-  const task = runWithout(withAllActions(run), chosen, originalBefore(player, first));
-  const changed = await accountFeedOf(handle).runTask(task);
-  return changed !== null && player.run() === run && show(handle, changed, untilUs);
+  const feed = accountFeedOf(handle);
+  const draft = await feed.runTask(draftWithout(handle, chosen));
+  if (!draft || player.run() !== run) return false;
+  if (draft.recording) feed.offer(draft.recording);
+  return show(handle, draft.run, untilUs, draft.timeline);
 }
 
 export async function includeAgain(handle: PlayerHandle): Promise<boolean> {
@@ -42,14 +42,6 @@ function indexesOf({ interventions }: RunAction, run: Run): readonly number[] {
   });
 }
 
-/** Returns a simulation of the original run from before an act, using the player's keyframes. */
-function originalBefore(player: RunPlayer, index: number): World {
-  const run = player.run();
-  // A keyframe may have passed a left-out act, unless the act before that one is still to come.
-  const lastShared = Math.min(index, (run.leftOut?.[0]?.index ?? Number.POSITIVE_INFINITY) - 1);
-  return lastShared < 0 ? createWorld(run) : player.forkBeforeAct(lastShared);
-}
-
 function furthestUs(player: RunPlayer): Micros {
   const run = player.run();
   const us = Math.max(player.edge().timeUs, player.destination().timeUs, targetUs.get(run) ?? 0);
@@ -57,12 +49,19 @@ function furthestUs(player: RunPlayer): Micros {
   return allActsOf(run).some(({ at }) => at.timeUs === us) ? us + 1 : us;
 }
 
-function show({ player, stepper }: PlayerHandle, run: Run, untilUs: Micros): Promise<boolean> {
+function show(
+  { player, stepper }: PlayerHandle,
+  run: Run,
+  untilUs: Micros,
+  draft?: RunTimeline,
+): Promise<boolean> {
   targetUs.set(run, untilUs);
+  // A script's later acts have been simulated, but they do not count as played.
+  draft?.restoreKeyframe(endOfInstant(untilUs));
   player.batch(() => {
     stepper.stop();
     player.pause();
-    player.replaceRun(run);
+    player.replaceRun(run, undefined, draft);
     player.seek(endOfInstant(untilUs));
   });
   return player.settled();

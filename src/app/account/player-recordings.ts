@@ -37,15 +37,14 @@ function lastWholeInstant(reached: Position): Position {
 export class PlayerRecordings {
   readonly #player: RunPlayer;
   readonly #all: readonly [shown: RunRecording, ...original: RunRecording[]];
+  /** A recording of the run that the player is about to show. */
+  next: RunRecording | undefined;
   #latest: { readonly key: string; readonly accounts: Accounts } | null = null;
 
   /** Reuses what it can of `previous`, so leaving an action out simulates only the new run. */
   constructor(player: RunPlayer, previous: PlayerRecordings | null) {
     const recordingOf = (run: Run): RunRecording =>
-      (previous ? previous.#all : [])
-        .filter((each) => hasSameScenarioAndSeed(each.run, run))
-        .map((each) => each.forkFor(run))
-        .sort((a, b) => b.count - a.count)[0] ?? RunRecording.start(run, player.forkBeforeAct(-1));
+      previous?.forkFor(run) ?? RunRecording.start(run, player.forkBeforeAct(-1));
     const run = player.run();
     this.#player = player;
     this.#all = [
@@ -56,6 +55,15 @@ export class PlayerRecordings {
 
   get shown(): RunRecording {
     return this.#all[0];
+  }
+
+  /** Returns a recording of `run` with the longest past that is known, if any is. */
+  forkFor(run: Run): RunRecording | undefined {
+    return this.#all
+      .concat(this.next ?? [])
+      .filter((each) => hasSameScenarioAndSeed(each.run, run))
+      .map((each) => each.forkFor(run))
+      .sort((a, b) => b.count - a.count)[0];
   }
 
   /** Takes an event that the player has simulated for the first time. */

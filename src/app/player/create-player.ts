@@ -7,7 +7,7 @@ import { LifecycleReader } from '../../analysis/requests/lifecycle-reader.ts';
 import { WriteIndex } from '../../analysis/writes/write-index.ts';
 import { createTimeline } from '../../scenario/open.ts';
 import type { Run } from '../../scenario/run.ts';
-import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
+import type { AuroraEvent, AuroraSystem } from '../../sim/aurora/aurora-event.ts';
 import {
   changesClusterStatus,
   isCommitEvent,
@@ -15,6 +15,7 @@ import {
 } from '../../sim/aurora/narration/key-events.ts';
 import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
 import { Emitter } from '../../sim/engine/emitter.ts';
+import type { Timeline } from '../../sim/engine/timeline.ts';
 import { DEFAULT_WORD } from '../../text/word.ts';
 import type { FrameScheduler } from '../clock/frame-scheduler.ts';
 import { FrameStats, withFrameStats } from '../clock/frame-stats.ts';
@@ -80,15 +81,25 @@ const isLandmark = (event: AuroraEvent): boolean =>
   changesClusterStatus(event) ||
   changesPageOwnership(event);
 
-function openAuroraTimeline(run: Run, onNewEvent: (event: AuroraEvent) => void): RunTimeline {
-  const timeline = createTimeline(run, isLandmark);
-  const writes = new ReaderHistory(timeline, new WriteIndex());
+interface Readers {
+  readonly writes: ReaderHistory<WriteIndex>;
+  readonly lifecycles: ReaderHistory<LifecycleReader>;
+  readonly recentLog: RecentLogCollector;
+}
+
+/** For the copy of a timeline, `source` has the readers of the original. */
+function withReaders(timeline: Timeline<AuroraSystem>, source?: Readers): RunTimeline {
+  const writes = new ReaderHistory(timeline, new WriteIndex(), source?.writes);
   // Among tiles, each write has its own nodes, so the picture must not turn away from one too soon.
-  const lifecycles = new ReaderHistory(
-    timeline,
-    new LifecycleReader(hasTiles(run.scenario.config)),
-  );
-  const recentLog = new RecentLogCollector();
+  const reader = new LifecycleReader(hasTiles(timeline.kernel.network.cluster.config));
+  const lifecycles = new ReaderHistory(timeline, reader, source?.lifecycles);
+  const recentLog = source?.recentLog.copyUpTo(timeline.edgeCount) ?? new RecentLogCollector();
+  const extended = toRunTimeline(timeline, buildClusterView, {
+    writes: (count) => writes.at(count),
+    lifecycles: () => lifecycles.at().latest(),
+    copyBeforeAct: (index) =>
+      withReaders(timeline.copyBeforeIntervention(index), { writes, lifecycles, recentLog }),
+  });
   timeline.onFork = () => {
     writes.truncate();
     lifecycles.truncate();
@@ -98,12 +109,9 @@ function openAuroraTimeline(run: Run, onNewEvent: (event: AuroraEvent) => void):
     writes.observe(event);
     lifecycles.observe(event);
     recentLog.observe(event);
-    onNewEvent(event);
+    extended.listener?.(event);
   };
-  return toRunTimeline(timeline, buildClusterView, {
-    writes: (count) => writes.at(count),
-    lifecycles: () => lifecycles.at().latest(),
-  });
+  return extended;
 }
 
 /** Creates a player for the run, backed by the Aurora simulation. */
@@ -118,7 +126,8 @@ export function createPlayer(
   const deps = {
     ...DEFAULT_PLAYER_HOOKS,
     ...hooks,
-    open: (opened: Run) => openAuroraTimeline(opened, newEvents.emit),
+    open: (opened: Run) =>
+      Object.assign(withReaders(createTimeline(opened, isLandmark)), { listener: newEvents.emit }),
     frames,
     eventClassifier,
   };

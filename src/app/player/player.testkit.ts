@@ -178,6 +178,7 @@ export const openToyTimeline: TimelineFactory = (run) => {
   return toRunTimeline(timeline, ({ position, count }) => toyClusterView(position.timeUs, count), {
     writes: () => new WriteIndex(),
     lifecycles: () => ({ write: null, page: null, lastAccepted: null }),
+    copyBeforeAct: () => openToyTimeline(run),
   });
 };
 

@@ -51,7 +51,7 @@ import type {
   StepDirection,
   WaitCondition,
 } from '../run/run-player.ts';
-import type { RunFork, TimelineFactory } from '../run/run-timeline.ts';
+import type { RunFork, RunTimeline, TimelineFactory } from '../run/run-timeline.ts';
 import { ChangeNotifier } from './change-notifier.ts';
 import { FrameLoop, type TickKind } from './frame-loop.ts';
 import { PlaybackController, type PlaybackHooks } from './playback-controller.ts';
@@ -162,6 +162,7 @@ export class TimelinePlayer implements RunPlayer {
   fork = (act: Act | null): RunFork =>
     this.#playhead.timeline.fork(act === null ? [] : [{ at: this.position(), act }]);
   forkBeforeAct = (index: number): World => this.#playhead.timeline.forkBeforeIntervention(index);
+  copyBeforeAct = (index: number): RunTimeline => this.#playhead.timeline.copyBeforeAct(index);
   eventAt = (count: number): AuroraEvent | null =>
     count > this.#playhead.edgeCount ? null : this.#playhead.timeline.eventAt(count);
   cachedRange = (): { readonly from: number; readonly to: number } => ({
@@ -262,7 +263,8 @@ export class TimelinePlayer implements RunPlayer {
 
   isPlaying = (): boolean => this.state() === 'playing' || this.#tasks.playsAfter;
 
-  replaceRun(run: Run, from: Position = START_POSITION): void {
+  replaceRun(run: Run, from: Position = START_POSITION, draft?: RunTimeline): void {
+    if (draft) this.#playhead.adopt(draft);
     this.#applyHistory(replaceRun(this.#history, run), from);
   }
 

@@ -183,6 +183,12 @@ export class Playhead {
     this.syncShownTime();
   }
 
+  /** Switches to a copy of the timeline. The caller must then replay to a position. */
+  adopt(copy: RunTimeline): void {
+    copy.listener = this.#timeline.listener;
+    this.#timeline = copy;
+  }
+
   *seek(to: Position): SlicedTask {
     this.cancel();
     this.#timeline.restoreKeyframe(to);

@@ -18,7 +18,7 @@ import type { ActorId } from '../../sim/engine/effect.ts';
 import type { Micros, Position } from '../../sim/engine/time.ts';
 import type { LoopRange } from './playback-bounds.ts';
 import type { RunBranch, RunHistory } from './run-history.ts';
-import type { RunFork } from './run-timeline.ts';
+import type { RunFork, RunTimeline } from './run-timeline.ts';
 
 /** The progress of a seek that takes several frames. */
 export interface SeekProgress {
@@ -217,9 +217,10 @@ export interface RunPlayer {
   keepPlayingAcross(openRun: () => void): void;
   /**
    * Replaces the current run and starts the new one at `from`, or at its beginning, without
-   * stopping playback. Undo returns to the beginning of the old run.
+   * stopping playback. Undo returns to the beginning of the old run. A `draft` from `copyBeforeAct`
+   * replaces the player's timeline, so that its events need not be simulated again.
    */
-  replaceRun(run: Run, from?: Position): void;
+  replaceRun(run: Run, from?: Position, draft?: RunTimeline): void;
   /**
    * Like `intervene`, but also advances to the end of the current microsecond, so that the act's
    * immediate effects are visible.
@@ -341,6 +342,8 @@ export interface RunPlayer {
    * copy is at the start.
    */
   forkBeforeAct(index: number): World;
+  /** Like `forkBeforeAct`, but the copy is a timeline, which `replaceRun` can take over. */
+  copyBeforeAct(index: number): RunTimeline;
   /**
    * The internal engine error that stopped the run at the current position, or null. Seeking or
    * editing the run clears it.

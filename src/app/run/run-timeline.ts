@@ -19,6 +19,10 @@ export interface RunFork {
 
 /** The engine's generic timeline, extended with access to the Aurora cluster state. */
 export interface RunTimeline extends Omit<Timeline<AuroraSystem>, 'kernel'> {
+  /** Takes each event when it is first simulated, after `writes` and `lifecycles` have read it. */
+  listener?: ((event: AuroraEvent) => void) | undefined;
+  /** Returns an independent timeline with the same past, up to some point before act number `index`. */
+  copyBeforeAct(index: number): RunTimeline;
   /**
    * Saves the current state and returns a function that restores it immediately. The function is
    * valid only while earlier interventions stay unchanged.
@@ -42,7 +46,7 @@ export type TimelineFactory = (run: Run) => RunTimeline;
 export function toRunTimeline(
   timeline: Timeline<AuroraSystem>,
   view: (world: World) => ClusterView,
-  histories: Pick<RunTimeline, 'writes' | 'lifecycles'>,
+  histories: Pick<RunTimeline, 'writes' | 'lifecycles' | 'copyBeforeAct'>,
 ): RunTimeline {
   const { kernel } = timeline;
   return Object.assign(timeline, {

@@ -13,6 +13,7 @@ import { EventCache } from './event-cache.ts';
 import { Kernel } from './kernel/kernel.ts';
 import type { Keyframe } from './kernel/keyframe.ts';
 import type { ScheduledIntervention, SystemModel, SystemTypes } from './model.ts';
+import { ActorDirectory } from './random/actor-directory.ts';
 import type { SimEvent } from './sim-event.ts';
 import { comparePositions, type Micros, type Position } from './time.ts';
 
@@ -103,6 +104,8 @@ export class Timeline<S extends SystemTypes> {
   /** The number of interventions applied up to the edge (the furthest computed position). */
   #edgeApplied = 0;
   #interventions: readonly S['intervention'][];
+  /** Returns a timeline at the start of the same run, which can restore this one's keyframes. */
+  readonly #createSibling: () => Timeline<S>;
 
   constructor(
     model: SystemModel<S>,
@@ -111,12 +114,15 @@ export class Timeline<S extends SystemTypes> {
     driver: ChartDriver = defaultDriver,
     retention: RetentionPolicy = DEFAULT_RETENTION,
     isLandmark: LandmarkPredicate<S> = () => false,
+    directory = new ActorDirectory(seed),
   ) {
+    this.#createSibling = () =>
+      new Timeline(model, seed, this.#interventions, driver, retention, isLandmark, directory);
     this.#isLandmark = isLandmark;
     this.#interventions = interventions;
     this.#retention = retention;
     this.#eventCache = new EventCache(retention.pageSize, retention.pages);
-    this.#kernel = new Kernel(model, seed, interventions, driver);
+    this.#kernel = new Kernel(model, seed, interventions, driver, directory);
     this.#keyframes = [this.#kernel.save()];
   }
 
@@ -214,6 +220,16 @@ export class Timeline<S extends SystemTypes> {
     fork.reschedule(this.#interventions);
     fork.restore(this.#lastKeyframe(({ applied }) => applied <= index));
     return fork;
+  }
+
+  /** Like `forkBeforeIntervention`, but the copy is a timeline that keeps the past. */
+  copyBeforeIntervention(index: number): Timeline<S> {
+    const copy = this.#createSibling();
+    copy.#keyframes = this.#keyframes.slice();
+    copy.#landmarks = this.#landmarks;
+    copy.#kernel.restore(this.#lastKeyframe(({ applied }) => applied <= index));
+    copy.#fork((applied) => applied <= index);
+    return copy;
   }
 
   /**

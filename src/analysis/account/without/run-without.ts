@@ -14,15 +14,27 @@ import { type ClusterState, EFFECT, effectOf, isOpposite, targetsOf } from './ac
 
 const EVENTS_PER_YIELD = 128;
 
+/** A world, and the way to advance it. A caller can keep what it simulates. */
+export interface Simulation {
+  readonly world: World;
+  reschedule(acts: readonly Intervention[]): void;
+  step(): unknown;
+}
+
+function simulationFrom(start: World): Simulation {
+  const world = start.fork([]);
+  return { world, reschedule: (acts) => world.reschedule(acts), step: () => world.step() };
+}
+
 /** Advances the world through `acts` to `at`, and returns what an act would find there. */
 function* stateAt(
-  world: World,
+  { world, reschedule, step }: Simulation,
   acts: readonly Intervention[],
   at: Position,
 ): Generator<void, ClusterState> {
-  world.reschedule(acts);
+  reschedule(acts);
   while (world.applied < acts.length || world.hasEventBy(at)) {
-    world.step();
+    step();
     if (world.count % EVENTS_PER_YIELD === 0) yield;
   }
   // The immediate effects of the previous act may still be pending.
@@ -37,12 +49,12 @@ function* stateAt(
 
 /** Applies the act after `earlier`, and returns the ID of the instance that it creates. */
 function* addedInstance(
-  world: World,
+  simulation: Simulation,
   earlier: readonly Intervention[],
   added: Intervention,
 ): Generator<void, ActorId | undefined> {
-  const before = yield* stateAt(world, earlier, added.at);
-  const after = yield* stateAt(world, [...earlier, added], added.at);
+  const before = yield* stateAt(simulation, earlier, added.at);
+  const after = yield* stateAt(simulation, [...earlier, added], added.at);
   return after.view.instances.find(({ id }) => !findInstanceView(before.view, id))?.id;
 }
 
@@ -59,8 +71,8 @@ function* losesEffect(
 function* markActs(
   all: readonly Intervention[],
   chosen: readonly number[],
-  original: World,
-  changed: World,
+  original: Simulation,
+  changed: Simulation,
 ): Generator<void, readonly MarkedAct[]> {
   const chosenActs = chosen.flatMap((index) => all[index]?.act ?? []);
   const reasonOf = (act: Act, isChosen: boolean) => {
@@ -89,19 +101,20 @@ function* markActs(
 
 /**
  * Returns the run without the acts at the ascending indexes `chosen`, and yields its progress from 0
- * to 1. `start` is a simulation of the run that has not passed the first of them.
+ * to 1. Neither `start` nor `changed` may have passed the first of them.
  */
 export function* runWithout(
   run: Run,
   chosen: readonly number[],
   start: World,
+  changed = simulationFrom(start),
 ): Generator<number, Run> {
-  const [original, changed] = [start.fork([]), start.fork([])];
+  const original = simulationFrom(start);
   const fromUs = start.position.timeUs;
   const spanUs = Math.max(1, (run.interventions.at(-1)?.at.timeUs ?? 0) - fromUs);
   const task = markActs(run.interventions, chosen, original, changed);
   for (let step = task.next(); ; step = task.next()) {
     if (step.done) return withMarkedActs(run, step.value);
-    yield ((original.position.timeUs + changed.position.timeUs) / 2 - fromUs) / spanUs;
+    yield (changed.world.position.timeUs - fromUs) / spanUs;
   }
 }

@@ -33,6 +33,7 @@ import { STORY_BENCHMARK } from './story.ts';
 import { TERABYTE_BENCHMARKS } from './terabyte.ts';
 import { VIEW_BENCHMARKS } from './views.ts';
 import { BURST_BENCHMARKS } from './waits/burst.ts';
+import { LONG_RUN_BENCHMARKS } from './waits/long-runs.ts';
 import { WAIT_BENCHMARKS } from './waits/waits.ts';
 import { WORKBENCH_BENCHMARKS } from './workbench.ts';
 
@@ -72,6 +73,7 @@ const allBenchmarks = [
   ...TERABYTE_BENCHMARKS,
   ...WAIT_BENCHMARKS,
   ...PASS_BENCHMARKS,
+  ...LONG_RUN_BENCHMARKS,
   ...BURST_BENCHMARKS,
   ...LAB_BENCHMARKS,
   ...pageBenchmarks,

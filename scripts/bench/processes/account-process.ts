@@ -4,23 +4,15 @@ import { leaveOut } from '../../../src/app/account/leave-out.ts';
 import { createPlayer } from '../../../src/app/player/create-player.ts';
 import { FakeFrames } from '../../../src/app/player/player.testkit.ts';
 import { createHomeRun } from '../../../src/scenario/home-run.ts';
-import type { Intervention } from '../../../src/sim/aurora/intervention.ts';
-import { endOfInstant, type Micros, seconds } from '../../../src/sim/engine/time.ts';
+import { endOfInstant, seconds } from '../../../src/sim/engine/time.ts';
 import type { Sample } from '../benchmark.ts';
+import { killsAndRestarts } from '../waits/link-runs.ts';
 
-const TARGETS = ['A1', 'B2', 'C1'];
 const samples: Sample[] = [];
-
-/** Kills three nodes and restarts them, over and over. */
-const actsOf = (length: number, lengthUs: Micros): Intervention[] =>
-  Array.from({ length }, (_, i) => ({
-    at: endOfInstant(Math.round((lengthUs * (i + 1)) / (length + 1))),
-    act: { op: i % 6 < 3 ? 'crash' : 'restore', target: TARGETS[i % 3] ?? '' },
-  }));
 
 async function measureRun(actCount: number, lengthSeconds: number): Promise<void> {
   const [frames, lengthUs] = [new FakeFrames(), seconds(lengthSeconds)];
-  const run = { ...createHomeRun(), interventions: actsOf(actCount, lengthUs) };
+  const run = { ...createHomeRun(), interventions: killsAndRestarts(actCount, lengthUs) };
   const handle = createPlayer(frames, run);
   const { player } = handle;
   const { state } = accountFeedOf(handle);

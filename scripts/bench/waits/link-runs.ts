@@ -7,8 +7,8 @@ import {
   TERABYTE_PRESET,
   TERABYTE_START_POSITION,
 } from '../../../src/scenario/terabyte-run.ts';
-import type { Act } from '../../../src/sim/aurora/intervention.ts';
-import { type Position, seconds } from '../../../src/sim/engine/time.ts';
+import type { Act, Intervention } from '../../../src/sim/aurora/intervention.ts';
+import { endOfInstant, type Micros, type Position, seconds } from '../../../src/sim/engine/time.ts';
 
 export interface LinkedRun {
   readonly title: string;
@@ -53,6 +53,13 @@ export const LINKED_RUNS = {
 
 /** “Let Aurora repair it” is offered at this moment. */
 export const BEFORE_REPAIR = large('1 TB, B6 killed', 0.2, kill('B6'));
+
+/** Kills three nodes and restarts them, over and over. */
+export const killsAndRestarts = (length: number, lengthUs: Micros): Intervention[] =>
+  Array.from({ length }, (_, i) => ({
+    at: endOfInstant(Math.round((lengthUs * (i + 1)) / (length + 1))),
+    act: { op: i % 6 < 3 ? 'crash' : 'restore', target: ['A1', 'B2', 'C1'][i % 3] ?? '' },
+  }));
 
 export const firstScreenLinkTo = ({ run, at }: LinkedRun): string =>
   `${encodeLink({ run, at, play: false, title: '', ui: {} })}&simple=1`;

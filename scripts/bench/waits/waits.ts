@@ -11,7 +11,7 @@ const LATENCY_MS = 50;
 const IDLE_LOAD_MS = 3_000;
 
 /** Runs in the page. Resolves to the time of the frame that first shows such a caption. */
-const whenCaptionShows = (idPrefix: string): Promise<number> =>
+export const whenCaptionShows = (idPrefix: string): Promise<number> =>
   new Promise((resolve) => {
     const check = (): void => {
       if (!document.querySelector(`[data-caption^="${idPrefix}"]`)) return;

@@ -1,9 +1,8 @@
-import { beforeAll, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { err, ok } from '../../sim/engine/result.ts';
-import { loadMarkdownFor } from '../../sql/text/markdown/load-markdown.ts';
 import { randomCases } from './random-log.testkit.ts';
 import { read, summaryOf } from './table/read.testkit.ts';
-import { LAYOUT_HINT } from './table/record-rows.ts';
+import { LAYOUT_HINT } from './table/titles.ts';
 import { findAnswers, formatTable, MAX_TABLE_BYTES, parseTable } from './table.ts';
 
 const TABLE = `LSN  group  A1 A2 B1 B2 C1 C2  end
@@ -26,8 +25,6 @@ const withMarks = (yes: string, no: string) =>
 const withHeader = (header: string): string => TABLE.replace(/.*/, header);
 const NO_HEADER = TABLE.replace(/.*\n/, '');
 
-beforeAll(() => loadMarkdownFor('```'));
-
 describe('formatTable', () => {
   it('aligns the columns', () => {
     const result = parseTable(TABLE);
@@ -43,7 +40,7 @@ describe('formatTable', () => {
 describe('parseTable', () => {
   const MARKS = [
     ...['x .', 'X -', '1 0', 'yes no', 'Y N', 'TRUE FALSE', '1.0 0.0', '✓ ✗', '✔️ ✖️', '✅ ❌'],
-    ...['☑ ☐', '● ○', 'x –', 'x —', 'x −', 'x ·', '+ -', 'x 0', 'ｘ ．', '[x] _'],
+    ...['☑ ☐', '● ○', 'x –', 'x —', 'x −', 'x ·', '+ -', 'x 0', 'ｘ ．'],
   ];
   describe.each([' ', '\t', ',', ', ', ';', '|', ' | '])('with the separator %j', (separator) => {
     it.each(separator === ' ' ? MARKS : [...MARKS, 'x ', '✓ ', '1 '])('reads "%s"', (marks) => {
@@ -69,7 +66,7 @@ describe('parseTable', () => {
     ['a title that names the nodes', `The nodes are A1, A2, B1, B2, C1, C2\n${TABLE}`],
     ['a legend', `x = held, . = missing\n${TABLE}`],
     ['a row of zones', `,,AZ A,,AZ B,,AZ C,,\n${join(ROWS, ',')}`],
-    ['comments', `# Week 5\n${TABLE.replace('yes', 'yes # T1, then T2')}// 505 1 x x x x x x`],
+    ['comments', `# Week 5\n${TABLE}// 505 1 x x x x x x`],
     ['a repeated header', TABLE.replace('503', `${TABLE.split('\n')[0]}\n503`)],
     ['Markdown', markdown.toSpliced(1, 0, `|${':-:|'.repeat(9)}`).join('\n')],
     ['Markdown in bold', markdown.join('\n').replace(/\w+/g, '**$&**')],
@@ -104,20 +101,6 @@ describe('parseTable', () => {
     ],
     ['Excel’s separator line and empty rows', `sep=;\n${join(ROWS, ';')}\n;;;;;;;;`],
     [
-      'row numbers',
-      join(
-        ROWS.map((row, i) => [i ? `${i}` : '#', ...row]),
-        ',',
-      ),
-    ],
-    [
-      'notes',
-      join(
-        ROWS.map((row, i) => [...row, i ? 'lost, or not' : 'Notes']),
-        ';',
-      ),
-    ],
-    [
       'reversed columns',
       join(
         ROWS.map((row) => row.toReversed()),
@@ -127,22 +110,13 @@ describe('parseTable', () => {
     ['blank cells under the header', TABLE.replaceAll('.', ' ')],
     ['blank cells, and x for end', TABLE.replaceAll('.', ' ').replaceAll('yes', 'x')],
     ['synonyms', withHeader('Record PG A B C D E F CPL')],
-    ['numbered nodes', withHeader('LSN PG 1 2 3 4 5 6 MTR end')],
-    [
-      'long names',
-      withHeader(
-        'LSN  Protection group  Node 1  Node 2  Node 3  Node 4  Node 5  Node 6  Ends MTR?',
-      ),
-    ],
+    ['numbered nodes', withHeader('LSN PG 1 2 3 4 5 6 end')],
+    ['long names', withHeader('LSN PG Node 1 Node 2 Node 3 Node 4 Node 5 Node 6 End?')],
     ['the names in Figure 3', withHeader('LSN PG A1 B1 C1 D1 E1 F1 end')],
-    ['no name for the LSN', TABLE.replace('LSN', '   ')],
-    ['spaced labels', TABLE.replace(/^(\d+) +/gm, 'lsn $1 PG ')],
     ['the word end', TABLE.replaceAll('yes', 'END')],
   ])('reads a table with %s', (name, text) => {
     expect(read(text)).toBe(RECORDS);
-    const hasOtherText = /title|row of zones|comments|first column|Excel|row numbers|notes/.test(
-      name,
-    );
+    const hasOtherText = /title|row of zones|comments|Excel/.test(name);
     expect(summaryOf(text).includes('Skipped')).toBe(hasOtherText);
   });
 
@@ -156,17 +130,15 @@ describe('parseTable', () => {
     [`${headerWith(';')}\n1 007;x;x;x;x;;`, '1007 0 xxxx.. end'],
     [`${headerWith('\t')}\n1,007\tx\tx\tx\tx\t\t`, '1007 0 xxxx.. end'],
     [`${HEADER}\n1 1 1 1 1 0 0\n2 0 1 1 1 0 0`, '1 0 xxxx.. end / 2 0 .xxx.. end'],
-    ['1 2 3 4 5 6\n1 1 1 1 1 0 0', '1 0 xxxx.. end'],
     [`${HEADER}\n1: x, x, x, x, -, -`, '1 0 xxxx.. end'],
     [`${HEADER}\n1 | x x | x x | . .`, '1 0 xxxx.. end'],
-    [`${HEADER}\n1 x 1 yes ✓ . 0`, '1 0 xxxx.. end'],
     [`${HEADER}\n1 × × × × . .`, '1 0 xxxx.. end'],
     [`${HEADER} end\n1 ✓ ✓ ✓ ✓ ✗ ✗ ✗\n2 ✓ ✓ ✓ ✓ ✗ ✗ ✓`, '1 0 xxxx.. / 2 0 xxxx.. end'],
     [`${HEADER} copies\n1 x . x . x . 3`, '1 0 x.x.x. end'],
     ['LSN copies\n1 6\n2 0', '1 0 xxxxxx end / 2 0 ...... end'],
-    ['lsn,pg,copies,end\n1,1,4/6,\n2,2,3 of 6,x', '1 1 xxxx.. / 2 2 xxx... end'],
+    ['lsn,pg,copies,end\n1,1,4,\n2,2,3,x', '1 1 xxxx.. / 2 2 xxx... end'],
     [`${headerWith('|')}\n1 | x | x | x | x | |`, '1 0 xxxx.. end'],
-    ['LSN group copies\n501 1 6\n502 2 3 copies', '501 1 xxxxxx end / 502 2 xxx... end'],
+    ['LSN group copies\n501 1 6\n502 2 3', '501 1 xxxxxx end / 502 2 xxx... end'],
   ])('reads %j', (text, records) => {
     expect(read(text)).toBe(records);
   });
@@ -174,7 +146,6 @@ describe('parseTable', () => {
   it.each([
     ['LSN copies\n1 4', /placed on the first nodes.*SCLs.*counting copies.*recovery/],
     [`${HEADER}\n1 × × × × . .`, /“×” is held, and “\.” is missing\./],
-    [`${HEADER}\n1 x ✓ x x . .`, /“x” and “✓” are held/],
     [`${HEADER} end\n1 x x x x . .`, /No record ends a mini-transaction\.$/],
     [`My log\n${HEADER}\n1 x x x x . .`, /Skipped line 1 \(“My log”\)/],
     [`${HEADER}\n2 x x x x . .\n1 x x x x . .`, /Sorted by LSN/],
@@ -190,46 +161,43 @@ describe('parseTable', () => {
     [TABLE.replace('503', '#503'), 'Line 4: “#503” is not an LSN.'],
     [`${HEADER}\n-1 x x x x x x`, 'Line 2: “-1” is not an LSN.'],
     [`${HEADER}\n1.007 x x x x x x`, 'Line 2: “1.007” is not an LSN.'],
-    [`${headerWith(',')},end\n1,007,x,x,x,x,x,x`, 'Line 2: The cell for A1 is “007”.'],
+    [`${headerWith(',')},end\n1,007,x,x,x,x,x,x`, 'Line 2: “007” is not a mark.'],
     [`${HEADER}\n1000000000000000 x x x x x x`, 'Line 2: An LSN can have at most 15 digits.'],
     [TABLE.replace('503  1', '503   '), 'Line 4: The group is missing.'],
-    [TABLE.replace('.', '?'), 'Line 3: The cell for A1 is “?”.'],
+    [TABLE.replace('.', '?'), 'Line 3: “?” is not a mark.'],
     [TABLE.replace('yes', 'T1'), 'Line 3: The cell for end is “T1”.'],
-    [TABLE.replace('.  .\n', '.\n'), 'Line 4: This row has 7 values.'],
-    [TABLE.replace('504', 'What is the VDL?\n504'), 'Line 5: A record needs an LSN.'],
-    [`${HEADER}\n501 oops\n502 x x x x x x`, 'Line 2: This row has 2 values.'],
-    [`${HEADER}\n501 x x x x x x\n502 x x x x x`, 'Line 3: This row has 6 values.'],
-    [`${headerWith(',')}\n501,x,x,x,.,x`, 'Line 2: This row has 6 values.'],
+    [TABLE.replace('.  .\n', '.\n'), 'Line 4: This row has 7 values for'],
+    [TABLE.replace('504', 'What is the VDL?\n504'), 'Line 5: This line fits no layout.'],
+    [`${HEADER}\n501 oops\n502 x x x x x x`, 'Line 2: This row has 2 values for'],
+    [`${HEADER}\n501 x x x x x x\n502 x x x x x`, 'Line 3: This row has 6 values for'],
+    [`${headerWith(',')}\n501,x,x,x,.,x`, 'Line 2: This row has 6 values for'],
     [
       `${headerWith(',')},end\n501,x,x,x,x,x,yes`,
       'Line 2: This row has only five cells before “yes”.',
     ],
-    [`${HEADER}\n501 x x x x x x x`, 'Line 2: This row has more values than the table has columns'],
-    [`${HEADER}\n501 x x   x x x`, 'Line 2: This row has 6 values.'],
+    [`${HEADER}\n501 x x x x x x x`, 'Line 2: “x” is in a column that line 1 does not name.'],
+    [`${HEADER}\n501 x x   x x x`, 'Line 2: This row has 6 values for'],
     [
       `${HEADER} end\n501 x x x x x x x\n502 x   x x x x x`,
-      'Line 3: It is unclear which cell is blank.',
+      'Line 3: This row has 7 values for 8 columns.',
     ],
-    ['id;end;u;v;w;p;q;r\n501;x;x;x;x;.;.;x', 'Line 1: The column “id” is not known.'],
+    ['id;end;u;v;w;p;q;r\n501;x;x;x;x;.;.;x', 'Line 2: This row has no header.'],
     [
       `${headerWith(',')}\n1,✓,✓,✓,✓,✓,\n2,✓,✓,✓,✓,x,x`,
       'Line 3: Beside “✓” and a blank, “x” could mean yes or no.',
     ],
-    [`${HEADER}\n1 x x x x ✗ ✗`, 'Line 2: Beside “✗”, “x” could mean yes or no.'],
+    [`${HEADER}\n1 x x x x ✗ ✗`, 'Line 2: Beside “x”, “✗” could mean yes or no.'],
     [`${headerWith(',')}\n1,✗,✗,,,,`, 'Line 2: Beside a blank, “✗” could mean yes or no.'],
     [`${HEADER}\n1 ○ ○ ○ ○ × ×`, 'Line 2: Beside “○”, “×” could mean yes or no.'],
-    [withHeader('LSN group A1 A2 B1 B2 C1 end'), 'Line 1: The header lacks C2.'],
-    [
-      withHeader('LSN group A1 A2 B1 B2 C1 C2 MTR'),
-      'Line 2: MTR must name each record’s mini-transaction',
-    ],
-    [withHeader('LSN group A1 A1 B1 B2 C1 C2 end'), 'Line 1: The column “A1” repeats'],
+    ['LSN A1 A2 B1 B2 C1 end\n1 x x x x x', 'Line 1: A protection group has six nodes'],
+    [join(ROWS, ',').replace('end', 'MTR'), 'Line 2: MTR must name each record’s mini-transaction'],
+    [withHeader('LSN group A1 A1 B1 B2 C1 C2 end'), 'Line 1: The node “A1” appears twice.'],
     [
       `${HEADER} copies\n1 x . x . x . 4`,
       'Line 2: The number of copies is 4, but the cells show 3.',
     ],
     ['LSN copies\n1 7', 'Line 2: The number of copies is “7”.'],
-    [`${headerWith(',')}\n501,"x,x,x,x,x,x`, 'Line 2: A quote (") does not enclose a whole cell.'],
+    [`${headerWith(',')}\n501,"x,x,x,x,x,x`, 'Line 2: “"x” is not a mark.'],
     ['LSN 501 502\nA1 x x\nA2 x .\nB1 x .', 'Line 2: A protection group has six nodes'],
     ['PK\u0003\u0004\0\0', 'Line 1: This is not plain text.'],
     ['', 'The table has no records.'],
@@ -245,12 +213,12 @@ describe('parseTable', () => {
   it.each([
     [NO_HEADER, 'Line 1: This row has no header.'],
     [`# ${TABLE}`, 'Line 2: This row has no header.'],
-    ['Week 5\n501 xxxx..', 'Line 2: This row has no header.'],
-    ['501 6\n502 3', 'Line 1: This row has no header.'],
+    ['501 xxxx..', 'Line 1: This line fits no layout.'],
+    ['501 6\n502 3', 'Line 1: This line fits no layout.'],
     ['SCL(A1) = 306\nSCL(A2) = 304', 'Line 1: This line fits no layout.'],
     ['SCLs: A2=304, A1=306, B1=305, B2=302, C1=306, C2=303', 'Line 1: This line fits no layout.'],
   ])('does not guess the layout of %j, and names those that work', (text, problem) => {
-    expect(read(text)).toBe(`${problem} ${LAYOUT_HINT}`);
+    expect(read(text)).toContain(`${problem} ${LAYOUT_HINT}`);
   });
 
   it('offers the usual header if it fits the rows', () => {
@@ -264,7 +232,7 @@ describe('parseTable', () => {
       [HEADER, ...Array.from({ length }, (_, i) => `${i} x x x x . .`)].join('\n');
     expect(parseTable(rows(32)).ok).toBe(true);
     expect(read(rows(33))).toBe(
-      'Line 34: A log can have at most 32 records, and this table has 33.',
+      'Line 34: A log can have at most 32 records, and this table has more.',
     );
     expect(read(rows(5000))).toBe(
       'A log can have at most 32 records, and this text has 5,001 lines.',
@@ -276,12 +244,5 @@ describe('parseTable', () => {
     expect(read(TABLE.padEnd(MAX_TABLE_BYTES, '\n'))).toBe(RECORDS);
     expect(parseTable(TABLE.padEnd(MAX_TABLE_BYTES + 1, '\n'))).toEqual(tooLarge);
     expect(parseTable('✓'.repeat(MAX_TABLE_BYTES / 2))).toEqual(tooLarge);
-  });
-});
-
-it('names a star on an LSN as the cause', () => {
-  const rows = [1, 2, 3, 4, 5, 6].map((node) => `node ${node} x x`);
-  expect(parseTable(['10 20*', ...rows].join('\n'))).toMatchObject({
-    problem: expect.stringContaining('star'),
   });
 });

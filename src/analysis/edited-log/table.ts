@@ -1,34 +1,23 @@
 /**
- * Converts between a log and a table of text. The parser accepts what people type or copy, refuses
- * what has two readings, and reports everything that it skips. It works in three stages:
- *
- * 1. It takes the legend, the lists of CPLs and the groups' headings out of the text.
- * 2. The reader for the layout (`node-rows`, `lists` or `record-rows`) finds each record's cells.
- * 3. `records` interprets the cells of all the tables together.
+ * Converts between a log and a table of text. The parser reads the layouts in `docs/log.md`, refuses
+ * any other by its line, and reports everything that it skips. `scan` sorts the lines, `grid` and
+ * `lists` find each record's cells, and `records` interprets the cells of all the tables together.
  */
 import { err, ok, type Result } from '../../sim/engine/result.ts';
-import { formatNumber } from '../../text/format.ts';
+import { formatCount, formatNumber } from '../../text/format.ts';
 import { type EditedLog, MAX_RECORDS, NODES } from './edited-log.ts';
-import { extractCpls } from './table/ends.ts';
-import { DEFAULT_GROUP_NUMBER, EMPTY_GROUPS, extractHeadings } from './table/groups.ts';
-import { isHeader } from './table/header.ts';
-import { extractLegend } from './table/legend.ts';
-import { isComment, LINE_END, type Line, splitLines } from './table/lines.ts';
-import { readNodeLists } from './table/lists/node-lists.ts';
-import { readNodeRows } from './table/node-rows.ts';
+import { readGrid } from './table/grid.ts';
+import { type Cell, LINE_END, splitLines } from './table/lines.ts';
+import { readLists } from './table/lists.ts';
 import { type Answers, TableError } from './table/problem.ts';
-import { LAYOUT_HINT, readRecordRows } from './table/record-rows.ts';
-import { readLog, SORTED } from './table/records.ts';
+import { DEFAULT_GROUP_NUMBER, readLog } from './table/records.ts';
+import { EMPTY_GROUPS, scan } from './table/scan.ts';
 import {
   describeSkipped,
-  refuseReversedMarks,
-  refuseStrayRow,
-  refuseUnreadHeading,
-} from './table/skipped.ts';
-import { describeLayout, describeNodes } from './table/summary.ts';
-import { refuseUnreadGrid } from './table/unread-grid.ts';
-import type { Cell } from './table/values.ts';
-import type { WrittenTable } from './table/written-table.ts';
+  LAYOUT_HINT,
+  refuseMissingTitle,
+  refuseStrayLines,
+} from './table/titles.ts';
 
 export const MAX_TABLE_BYTES = 100_000;
 export const TOO_LARGE = `The table is larger than the limit of ${MAX_TABLE_BYTES / 1000} kB.`;
@@ -59,8 +48,7 @@ export function parseTable(
   try {
     return parseLines(splitLines(text), isSwapped);
   } catch (error) {
-    if (error instanceof TableError)
-      return { ...err(describeStars(text) ?? error.message), answers: error.answers };
+    if (error instanceof TableError) return { ...err(error.message), answers: error.answers };
     throw error;
   }
 }
@@ -73,65 +61,27 @@ export function findAnswers(text: string): readonly (readonly [line: string, tex
   return answers.some(([, answered]) => parseTable(answered).ok) ? answers : [];
 }
 
-/** A star could mean a commit, a mini-transaction's end or a footnote, so it is not guessed. */
-const describeStars = (text: string): string | null =>
-  /(?:^|[\s,;|])\d{2,}\*(?!\*)/.test(text)
-    ? 'An LSN cannot have a star. To mark where mini-transactions end, add a line such as “CPLs: 20, 40”.'
-    : null;
-
-function readTables(
-  lines: readonly Line[],
-  headings: readonly Line[],
-  cpls: readonly Cell[],
-): readonly WrittenTable[] {
-  const content = lines.filter((line) => !isComment(line));
-  const nodeRows = readNodeRows(content);
-  if (nodeRows) return nodeRows;
-  refuseUnreadGrid(content);
-  return readNodeLists(lines, headings, cpls) ?? readRecordRows(lines);
-}
-
-function parseLines(all: readonly Line[], isSwapped: boolean): Result<ParsedTable> {
-  if (all.length > MAX_LINES)
+function parseLines(lines: readonly Cell[], isSwapped: boolean): Result<ParsedTable> {
+  if (lines.length > MAX_LINES)
     return err(
-      `A log can have at most ${MAX_RECORDS} records, and this text has ${formatNumber(all.length)} lines.`,
+      `A log can have at most ${MAX_RECORDS} records, and this text has ${formatNumber(lines.length)} lines.`,
     );
-  const { legend, lines: withoutLegend } = extractLegend(all);
-  const { cpls, lines: withoutCpls } = extractCpls(withoutLegend);
-  const { headings, emptyGroups, lines } = extractHeadings(withoutCpls);
-  const tables = readTables(lines, headings, cpls);
-  const [first] = tables;
+  const parts = scan(lines);
+  refuseStrayLines(parts);
+  const tables = [...parts.grids.map(readGrid), ...readLists(parts.lists, parts.cpls)];
   const records = tables.flatMap((table) => table.records);
-  if (!first || records.length === 0) {
-    const unread = lines.find(
-      (line) => !isComment(line) && !isHeader(line) && /\d/.test(line.text),
-    );
-    if (unread) throw new TableError(unread.number, `This line fits no layout. ${LAYOUT_HINT}`);
-    return err(`The table has no records. ${LAYOUT_HINT}`);
-  }
-  const rows = tables.flatMap((table) => table.lines);
-  const used = new Set([
-    ...[...rows, ...tables.flatMap(({ titles = [] }) => titles)].map(({ number }) => number),
-    ...records.map(({ group, heading }) => (group ?? heading)?.line),
-  ]);
-  const skipped = [...lines, ...headings]
-    .filter(({ number }) => !used.has(number))
-    .sort((a, b) => a.number - b.number);
-  refuseStrayRow(tables, skipped);
-  refuseUnreadHeading(tables, skipped);
-  const hasMarks = first.layout === 'a row per record' || first.layout === 'a row per node';
-  if (hasMarks) refuseReversedMarks(tables, [...skipped, ...headings], legend);
-  const context = { legend, cpls, emptyGroups, rows, skipped };
-  const { log, marks, notices } = readLog(records, context, isSwapped);
+  if (records.length === 0) return err(`The table has no records. ${LAYOUT_HINT}`);
+  refuseMissingTitle(parts, records);
+  const { log, marks, notices } = readLog(records, parts, isSwapped);
+  const groups = log.groupNumbers.length > 1 ? ` in ${log.groupNumbers.length} groups` : '';
   const sentences = new Set([
-    describeLayout(log, first, hasMarks ? marks : ''),
-    ...tables.map(describeNodes),
-    ...tables.flatMap((table) => table.notices ?? []),
-    ...notices.filter((notice) => notice !== SORTED || first.layout !== 'an SCL per node'),
-    describeSkipped(tables, skipped),
+    `Read ${formatCount(records.length, 'record')}${groups}, with ${tables[0]?.layout}${marks && `: ${marks}`}.`,
+    ...tables.flatMap((table) => table.notices),
+    ...notices,
+    describeSkipped(parts),
   ]);
   const summary = [...sentences].filter(Boolean).join(' ');
-  return ok({ log, summary, canSwap: hasMarks && !records.some(({ copies }) => copies) });
+  return ok({ log, summary, canSwap: records.every(({ A1, copies }) => A1 && !copies) });
 }
 
 export function formatTable({ records, groupNumbers }: EditedLog): string {

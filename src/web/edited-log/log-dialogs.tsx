@@ -3,7 +3,6 @@ import { MAX_GROUPS, MAX_RECORDS } from '../../analysis/edited-log/edited-log.ts
 import { EXAMPLES } from '../../analysis/edited-log/examples.ts';
 import { findAnswers, isTooLarge, TOO_LARGE } from '../../analysis/edited-log/table.ts';
 import type { LogEditor } from '../../app/edited-log/log-editor.ts';
-import { isReadable } from '../../sql/text/markdown/load-markdown.ts';
 import { buttonClass } from '../frame/button-class.ts';
 import { Modal } from '../kit/modal.tsx';
 import styles from './log.module.css';
@@ -55,18 +54,16 @@ export function TableDialog({
           {draft.problem}
         </p>
         <div className={styles['answers']}>
-          {(draft.problem && isReadable(draft.text) ? findAnswers(draft.text) : []).map(
-            ([line, text]) => (
-              <button
-                key={line}
-                type="button"
-                className={buttonClass('line')}
-                onClick={() => input.take(text)}
-              >
-                {line}
-              </button>
-            ),
-          )}
+          {(draft.problem ? findAnswers(draft.text) : []).map(([line, text]) => (
+            <button
+              key={line}
+              type="button"
+              className={buttonClass('line')}
+              onClick={() => input.take(text)}
+            >
+              {line}
+            </button>
+          ))}
           <button type="submit" className={buttonClass('filled')}>
             Use this log
           </button>

@@ -2,8 +2,6 @@
 import { isTooLarge, MAX_TABLE_BYTES, parseTable } from '../../analysis/edited-log/table.ts';
 import type { AppServices } from '../../app/app.ts';
 import { plainState } from '../../lessons/edited-log/log-state.ts';
-import { err } from '../../sim/engine/result.ts';
-import { loadMarkdownFor, MARKDOWN_LOAD_ERROR } from '../../sql/text/markdown/load-markdown.ts';
 import { takeTable } from './table-store.ts';
 
 /** Other data can have the shape of a log, so the text must also use one of these names. */
@@ -18,9 +16,6 @@ const LOG_STARTS = [
   /^\W{0,9}A1: *\d.*[\r\n]\W{0,9}A2:/im,
 ];
 
-const loadAndParse = async (text: string) =>
-  (await loadMarkdownFor(text)) ? parseTable(text) : err(MARKDOWN_LOAD_ERROR);
-
 /**
  * Returns false, and does nothing, if the text is not meant as a log. `canImport` is true if the
  * text could also become a SQL table, which a column named LSN must not prevent.
@@ -32,7 +27,7 @@ export async function openTable(
 ): Promise<boolean> {
   const start = text.slice(0, MAX_TABLE_BYTES);
   if (!(canImport ? ONLY_LOG_NAMES : LOG_NAMES).test(start)) return false;
-  const table = await loadAndParse(text);
+  const table = parseTable(text);
   if (!table.ok && (isTooLarge(text) || !LOG_STARTS.some((pattern) => pattern.test(text)))) {
     if (canImport || !LSN_HEADER.test(start)) return false;
     store.getState().toast(`The table is not a valid log. ${table.problem}`, { tone: 'problem' });

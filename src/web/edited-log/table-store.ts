@@ -9,11 +9,6 @@ import {
 } from '../../analysis/edited-log/table.ts';
 import type { LogEditor } from '../../app/edited-log/log-editor.ts';
 import { deepEqual } from '../../scenario/json-values.ts';
-import {
-  isReadable,
-  loadMarkdownFor,
-  MARKDOWN_LOAD_ERROR,
-} from '../../sql/text/markdown/load-markdown.ts';
 
 /** The text in the dialog, and why it was refused. */
 export interface Draft {
@@ -45,20 +40,8 @@ export function showDraft(editor: LogEditor, change: Partial<Draft>): void {
   tableStore.setState({ isOpen: true, typed });
 }
 
-/** A table that waits for the Markdown reader must not replace a later one. */
-let latestText = '';
-
 /** Shows the table as the log. If it is refused, the dialog shows its text and the reason. */
 export function takeTable(editor: LogEditor, text: string): void {
-  latestText = text;
-  if (!isReadable(text) && !isTooLarge(text)) {
-    void loadMarkdownFor(text).then((isLoaded) => {
-      if (text !== latestText) return;
-      if (isLoaded) takeTable(editor, text);
-      else showDraft(editor, { text, problem: MARKDOWN_LOAD_ERROR });
-    });
-    return;
-  }
   const table = parseTable(text);
   if (!table.ok) {
     // A browser takes seconds to lay out megabytes in a text box.

@@ -36,7 +36,7 @@ const MARKS = [
   ['Y', 'X', ''],
   ['O', 'X', 'O = stored, X = not stored'],
   ['.', 'x', 'Legend: x means lost; . means held'],
-  ['R', '?', '(R: received, ?: missing)'],
+  ['R', '?', '(R = received, ? = missing)'],
 ] as const;
 
 function align(rows: Rows, pad: 'padStart' | 'padEnd'): readonly string[] {

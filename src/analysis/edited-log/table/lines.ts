@@ -1,31 +1,15 @@
 /** Splits a table's text into lines and cells, and undoes what editors and Markdown add to it. */
-import { splitRecords } from '../../../sql/import/csv/records.ts';
-import { fenceLinesOf } from '../../../sql/text/markdown/load-markdown.ts';
 import { toHalfWidth } from '../../../text/half-width.ts';
 import { TableError } from './problem.ts';
-import type { Cell } from './values.ts';
 
-export interface Line {
+/** A whole line, or a part of one. */
+export interface Cell {
   /** Counted from 1. */
-  readonly number: number;
+  readonly line: number;
   readonly text: string;
-  /** The number of the protection group whose heading is above the line. */
-  readonly heading?: Cell | undefined;
-}
-
-/** A word and the range of character positions that it covers in its line. */
-export interface Word {
-  readonly text: string;
-  readonly start: number;
-  readonly end: number;
 }
 
 const MAX_LINE_LENGTH = 2000;
-const SEPARATORS = ['|', '\t', ';', ','] as const;
-
-export type Separator = (typeof SEPARATORS)[number];
-
-export const toSpaces = (text: string): string => ' '.repeat(text.length);
 
 /** Visible characters keep their positions, because a table may be aligned with spaces. */
 const normalize = (text: string): string =>
@@ -35,101 +19,96 @@ const normalize = (text: string): string =>
     .replace(/[\p{Pd}−]/gu, '-')
     .replace(/[“”„]/g, '"')
     .replace(/[│┃║]/g, '|')
-    .replace(/\[ \]/g, ' . ')
-    .replace(/\[x\]/gi, ' x ')
-    .replace(/^>+|\*\*|`/g, toSpaces);
+    .replace(/^>+|\*\*|`/g, (markup) => ' '.repeat(markup.length));
 
 /** Matches blank lines, rows of empty cells, and the rules that Markdown and terminals draw. */
 const EMPTY_LINE = /^[\s|,;:+="\u2500-\u257f-]*$/;
+const CODE_FENCE = /^\s*(`{3,}|~{3,}) *[a-z]* *($|\{|\w+=)/;
 export const LINE_END = /\r\n|[\n\r\u2028\u2029]/;
 
-export function splitLines(text: string): readonly Line[] {
-  const lines = text.split(LINE_END);
-  const fenceLines = fenceLinesOf(lines.join('\n'));
-  return lines.flatMap((raw, index) => {
-    const number = index + 1;
+export const splitLines = (all: string): readonly Cell[] =>
+  all.split(LINE_END).flatMap((raw, index) => {
+    const line = index + 1;
     if (raw.includes('\0'))
-      throw new TableError(
-        number,
-        'This is not plain text. Paste the cells, or save as UTF-8 CSV.',
-      );
+      throw new TableError(line, 'This is not plain text. Paste the cells, or save as UTF-8 CSV.');
     if (raw.length > MAX_LINE_LENGTH)
-      throw new TableError(number, 'This line is too long. Write one record per line.');
-    const line = { number, text: normalize(raw) };
-    return fenceLines.has(number) || EMPTY_LINE.test(line.text) ? [] : [line];
+      throw new TableError(line, 'This line is too long. Write one record per line.');
+    const text = normalize(raw);
+    return CODE_FENCE.test(raw) || EMPTY_LINE.test(text) ? [] : [{ line, text }];
   });
+
+/** Splits a line at spaces, separators and quotes alike, which is enough to tell what it is. */
+export const wordsOf = ({ text }: Cell): readonly string[] => text.match(/[^\s,;|"]+/g) ?? [];
+
+/** Returns a line without the empty cells, quotes and Markdown around it. */
+export const bareText = ({ text }: Cell): string =>
+  text.replace(/^(?:[\s,;|"]|[#*•-]+ )+|[\s,;|"]+$/g, '');
+
+/** The names in a table's header, and a function that puts a row's values under them. */
+export interface Columns {
+  readonly names: readonly string[];
+  /** The row may end early. It is not `isPlaced` if a blank cell could be anywhere in it. */
+  split(row: Cell): { readonly cells: readonly string[]; readonly isPlaced: boolean };
 }
 
-const COMMENT_START = /^\s*"?(#+|\/\/|-- )/;
+const unquote = (cell: string): string => cell.trim().replace(/^(["'_*])(.*)\1$/, '$2');
 
-/** A spreadsheet's cell, such as `#REF!`, `#501` or `#`. Skipping it could lose a record or the header. */
-const HASH_VALUE = /^\s*"?#(\d|N\/A|[A-Z/0]+[!?]|#*[\t,;])/;
-
-export const isComment = ({ text }: Line): boolean =>
-  COMMENT_START.test(text) && !HASH_VALUE.test(text);
-
-/** A comment after a row starts with a space, so that a note such as `#3` in a cell stays there. */
-const REMARK = /(?<=[^\s|,;] +)(#(?<!node #)(?!REF!|N\/A|VALUE!)|\/\/|<-|←).*/i;
-/** After a node's records, its SCL adds nothing. */
-const TRAILING_COMMENT = new RegExp(
-  `${REMARK.source}|(?<=[^\\s|,;] +)(\\(|→ *|-> *)?SCL *[=: ] *\\d.*`,
-  'i',
-);
-
-/** Like `withoutTrailingComment`, but it keeps an SCL. */
-export const withoutRemark = ({ number, text }: Line): Line => ({
-  number,
-  text: text.replace(REMARK, ''),
-});
-
-export const trailingComment = ({ text }: Line): string => TRAILING_COMMENT.exec(text)?.[0] ?? '';
-
-export const withoutTrailingComment = ({ number, text }: Line): Line => ({
-  number,
-  text: text.replace(TRAILING_COMMENT, ''),
-});
-
-/** Returns null for a line that is separated by spaces. The comma in 1,007 does not separate. */
-export function findSeparator({ text }: Line): Separator | null {
-  const bare = text.replace(/"[^"]*"|(?<=\d),(?=\d{3}\b)/g, '_').trim();
-  return SEPARATORS.find((separator) => bare.includes(separator)) ?? null;
-}
-
-export function splitCells({ number, text }: Line, separator: Separator): readonly string[] {
-  const hasBorders = separator === '|' && text.trimStart().startsWith('|');
-  const inner = hasBorders ? text.trim().replace(/^\||\|$/g, '') : text;
-  const { records, problem } = splitRecords(inner, separator);
-  if (problem !== null) throw new TableError(number, 'A quote (") does not enclose a whole cell.');
-  return (records[0]?.cells ?? []).map((cell) => withoutEmphasis(cell.text.trim()));
-}
-
-const withoutEmphasis = (text: string): string =>
-  text.replace(/^(\*|__?|'|")([^*_'"]+)\1$/, '$2').trim();
-
-/** Splits a line at spaces and separators. `phrases` matches what is one word despite its spaces. */
-export function splitWords(text: string, phrases: RegExp): readonly Word[] {
-  const pattern = new RegExp(
-    `(?=[^\\s|;,])(?:${phrases.source})?(?:[^\\s|;,]|(?<=\\d),(?=\\d{3}\\b))*`,
-    'gi',
+function separatedColumns(header: Cell, next: Cell, separator: string): Columns {
+  const cell = new RegExp(
+    `(?<=^|[${separator}])(?: *"[^"]*" *(?=$|[${separator}])|[^${separator}]*)`,
+    'g',
   );
-  return [...text.matchAll(pattern)].map(({ 0: word, index }) => ({
-    text: withoutEmphasis(word),
-    start: index,
-    end: index + word.length,
+  const split = ({ text }: Cell) => {
+    const inner = separator === '|' ? text.replace(/^\s*\|/, '') : text;
+    return (inner.match(cell) ?? []).map((each) => unquote(each).trim());
+  };
+  // A table need not start in a spreadsheet's first column.
+  const margin = Math.min(...[header, next].map((line) => split(line).findIndex(Boolean)));
+  const inside = (line: Cell) => split(line).filter((text, index) => index >= margin || text);
+  return { names: inside(header), split: (row) => ({ cells: inside(row), isPlaced: true }) };
+}
+
+/** “PG 1” is one word, except in the row `PG 1 1 2`. So are “1,007” and the list “501, 503”. */
+const GROUP_PHRASE = '(?:protection )?(?:group|pg) \\d\\d?\\b(?! +\\d\\d?\\b)(?: scls?)?';
+const NODE_PHRASE = '(?:node|segment) (?=(?:[a-f]?\\d|[a-f])\\b)';
+
+function findWords(text: string, phrases: readonly string[]) {
+  const word = `(?=[^\\s|;,])(?:${phrases.join('|')})?(?:[^\\s|;,]|(?<=\\d), ?(?=\\d))*`;
+  return [...text.matchAll(new RegExp(word, 'gi'))].map(({ 0: text, index: start }) => ({
+    text: unquote(text),
+    start,
+    end: start + text.length,
   }));
 }
 
-/** Returns a row's cells by position, or null unless each word is under a column of its own. */
-export function alignUnder(
-  columns: readonly Word[],
-  words: readonly Word[],
-): readonly string[] | null {
-  const cells: string[] = [];
-  for (const { text, start, end } of words) {
-    const overlaps = (column: Word): boolean => start < column.end && column.start < end;
-    const index = columns.findIndex(overlaps);
-    if (index < cells.length || index !== columns.findLastIndex(overlaps)) return null;
-    cells.push(...Array<string>(index - cells.length).fill(''), text);
-  }
-  return cells;
+/** Spaces cannot show a blank cell, so a short row is read by position if it lines up with the header. */
+function spacedColumns(header: Cell): Columns {
+  // In “Node A1 A2”, the first word is the name of a column.
+  const repeatsNode = /\b(node|segment)\b.*\b\1\b/i.test(header.text);
+  const columns = findWords(header.text, [GROUP_PHRASE, ...(repeatsNode ? [NODE_PHRASE] : [])]);
+  const split = (row: Cell) => {
+    const words = findWords(row.text, [GROUP_PHRASE, NODE_PHRASE]);
+    const inOrder = {
+      cells: words.map(({ text }) => text),
+      isPlaced: words.length >= columns.length,
+    };
+    if (inOrder.isPlaced || `${header.text}${row.text}`.includes('\t')) return inOrder;
+    const cells: string[] = [];
+    for (const { text, start, end } of words) {
+      const isAbove = (column: (typeof columns)[number]) =>
+        start < column.end && column.start < end;
+      const index = columns.findIndex(isAbove);
+      if (index < cells.length || index !== columns.findLastIndex(isAbove)) return inOrder;
+      cells.push(...Array<string>(index - cells.length).fill(''), text);
+    }
+    return { cells, isPlaced: true };
+  };
+  return { names: columns.map(({ text }) => text), split };
+}
+
+/** Returns the ways to divide a header: by its separator, if it has one, and then by spaces. */
+export function columnsOf(header: Cell, next: Cell): readonly Columns[] {
+  const bare = header.text.replace(/"[^"]*"|(?<=\d),(?=\d{3}\b)/g, '_');
+  const separator = ['|', '\t', ';', ','].find((each) => bare.includes(each));
+  return [...(separator ? [separatedColumns(header, next, separator)] : []), spacedColumns(header)];
 }

@@ -1,9 +1,9 @@
 /** The examples in the manual and the lines that messages suggest must work wherever they are put. */
 import { describe, expect, it } from 'vitest';
-import { examplesIn } from '../../../../tests/repository/docs.testkit.ts';
-import { computeAnswers } from '../../answers.ts';
-import { parseTable } from '../../table.ts';
-import { read, summaryOf } from '../read.testkit.ts';
+import { examplesIn } from '../../../tests/repository/docs.testkit.ts';
+import { computeAnswers } from '../answers.ts';
+import { parseTable } from '../table.ts';
+import { read, summaryOf } from './read.testkit.ts';
 
 /** The manual prints its examples side by side. */
 function splitExamples(block: string): readonly string[] {
@@ -55,7 +55,6 @@ it.each([
 describe.each([
   SCL_LINES,
   SCL_COLUMN.replace(/\nCPLs.*/, ''),
-  SCL_LINES.replaceAll(' SCL ', ',up,').replace(/^/, 'Node,note,SCL\n'),
   'SCLs: 306 304 305 302 306 303',
   'Node A1 A2 B1 B2 C1 C2\nSCL 306 304 305 302 306 303',
 ])('the SCLs in %j', (table) => {
@@ -71,8 +70,6 @@ describe.each([
   GROUPS,
   ...[',', '\t', ' | '].map((separator) => GROUPS.replace(/ +/g, separator)),
   `Node PG 1 SCL PG 2 SCL\n${eachNode('$1 $2 $3')}`,
-  `PG Node SCL\n${eachNode('1 $1 $2\n2 $1 $3')}`,
-  eachNode('$1: PG 1 SCL $2, PG 2 SCL $3'),
   `PG 1\n${eachNode('$1 SCL $2')}\nPG 2\n${eachNode('$1 SCL $3')}`,
   'PG 1 SCLs: 105 105 103 103 103 101\nPG 2 SCLs: 106 104 104 104 102 102',
   'SCL A1 A2 B1 B2 C1 C2\nPG1 105 105 103 103 103 101\nPG2 106 104 104 104 102 102',

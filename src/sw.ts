@@ -2,8 +2,7 @@
  * The service worker, which precaches the app so that it works offline. HTML pages are fetched from
  * the network first. Assets have a content hash in their name and are served from the cache first.
  * A new worker takes over when the user clicks "Reload", or once a page runs its version. It keeps
- * the caches of older versions while another tab may still be using them. A service worker library
- * would be larger than this file.
+ * the caches of older versions while another tab may still be using them.
  *
  * Under Save-Data, the worker precaches nothing. It caches the files that pages use, and the rest
  * only when the user asks for them.

@@ -40,20 +40,29 @@ describe('a long seek', () => {
     expect(frames.pendingCount).toBe(0);
   });
 
+  const countPictures = (paintMs: number, forMs: number): number => {
+    const { player, frames } = slowPlayer();
+    let pictures = 0;
+    player.seek(positionAt(50_000_000));
+    const endMs = frames.nowMs + forMs;
+    player.subscribe(() => {
+      if (frames.nowMs < endMs) pictures++;
+      frames.nowMs += paintMs;
+      if (frames.nowMs >= endMs && player.state() === 'seeking') player.pause();
+    });
+    frames.advance(forMs);
+    return pictures;
+  };
+
   it('shows fewer pictures on a device that paints them slowly', () => {
-    const countPictures = (paintMs: number): number => {
-      const { player, frames } = slowPlayer();
-      let pictures = 0;
-      player.seek(positionAt(5_000_000));
-      player.subscribe(() => {
-        pictures++;
-        frames.nowMs += paintMs;
-      });
-      frames.advance(60_000);
-      return pictures;
-    };
-    expect(countPictures(100)).toBeGreaterThan(1);
-    expect(countPictures(100)).toBeLessThan(countPictures(0) / 4);
+    expect(countPictures(100, 4_000)).toBeGreaterThan(1);
+    expect(countPictures(100, 4_000)).toBeLessThan(countPictures(0, 4_000) / 2);
+  });
+
+  it('shows pictures less often as it goes on, but at least every 3 s', () => {
+    const [early, all] = [countPictures(0, 4_000), countPictures(0, 14_000)];
+    expect(all - early).toBeLessThan(early);
+    expect(all - early).toBeGreaterThanOrEqual(3);
   });
 
   it.each(['resolve', 'reject'] as const)(

@@ -2,6 +2,8 @@ import type { FrameScheduler } from '../clock/frame-scheduler.ts';
 
 /** A picture of a seek's progress may take this share of the time, so a slower device paints fewer. */
 const PICTURE_TIME_SHARE = 0.05;
+/** Much of a picture's cost comes later, in a frame. Pictures therefore get rarer as a seek goes on. */
+const INTERVAL_PER_ELAPSED = 0.5;
 const MIN_PICTURE_INTERVAL_MS = 250;
 const MAX_PICTURE_INTERVAL_MS = 3_000;
 /** A page that has just loaded has painted already, and its first pictures are its slowest. */
@@ -18,13 +20,15 @@ export class SeekPacing {
   readonly #holds = new Set<unknown>();
   #intervalMs = MIN_PICTURE_INTERVAL_MS;
   #shownMs = 0;
+  #startedMs = 0;
 
   constructor(frames: FrameScheduler) {
     this.#frames = frames;
   }
 
   onSeekStart(): void {
-    this.#shownMs = this.#frames.now();
+    this.#startedMs = this.#frames.now();
+    this.#shownMs = this.#startedMs;
   }
 
   /** Calls `show` if the seek has ended or a picture is due, and adapts the interval to its cost. */
@@ -34,7 +38,10 @@ export class SeekPacing {
     if (!hasEnded && !isDue) return;
     show();
     this.#shownMs = this.#frames.now();
-    const restMs = (this.#shownMs - startMs) / PICTURE_TIME_SHARE;
+    const restMs = Math.max(
+      (this.#shownMs - startMs) / PICTURE_TIME_SHARE,
+      hasEnded ? 0 : (startMs - this.#startedMs) * INTERVAL_PER_ELAPSED,
+    );
     this.#intervalMs = Math.min(MAX_PICTURE_INTERVAL_MS, Math.max(MIN_PICTURE_INTERVAL_MS, restMs));
   }
 

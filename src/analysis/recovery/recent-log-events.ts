@@ -54,6 +54,12 @@ const RESULT_SPACING = 512;
 /** Without a quorum, a writer resends its records forever, and the events must not fill the memory. */
 const MAX_KEPT_EVENTS = 20_000;
 
+/** Reads none of the events, most of which have left the processor's cache. */
+function eventsFrom(first: AuroraEvent, events: readonly AuroraEvent[]): AuroraEvent[] {
+  const index = events.indexOf(first);
+  return index < 0 ? [] : events.slice(index);
+}
+
 /**
  * Prepares the result of `recentLogEvents` while a run is first simulated. After a seek into an
  * outage, the search would otherwise simulate the whole outage again to find the last writes.
@@ -85,10 +91,7 @@ export class RecentLogCollector {
 
   /** Forgets the events that a fork after event number `count` has discarded. */
   truncate(count: number): void {
-    this.#keep((event) => event.count <= count);
-  }
-
-  #keep(isKept: (event: AuroraEvent) => boolean): void {
+    const isKept = (event: AuroraEvent): boolean => event.count <= count;
     this.#events = this.#events.filter(isKept);
     this.#writes = this.#writes.filter(isKept);
   }
@@ -97,7 +100,8 @@ export class RecentLogCollector {
     const oldest =
       this.#events.length > MAX_KEPT_EVENTS ? newest : this.#writes.at(-MAX_WRITE_EVENTS);
     if (oldest) {
-      this.#keep(({ count }) => count >= oldest.count);
+      this.#events = eventsFrom(oldest, this.#events);
+      this.#writes = eventsFrom(oldest, this.#writes);
       this.#reachesStart = false;
     }
     if (!this.#reachesStart && this.#writes.length < MAX_WRITE_EVENTS) return;

@@ -140,9 +140,7 @@ export class AccountFeed {
     this.#playerSubscriptions = [
       player.subscribe(() => this.#update(player.state() === 'paused')),
       subscribeToNewEvents((event) =>
-        this.#withRecordings((all) =>
-          player.inspect((world) => all.read(event, world, this.#isStopped)),
-        ),
+        this.#withRecordings((all) => all.read(event, this.#isStopped)),
       ),
     ];
     this.#update(true);

@@ -25,6 +25,8 @@ export interface Accounts {
   readonly original: Account | null;
 }
 
+const itself = (world: World): World => world;
+
 function lastWholeInstant(reached: Position): Position {
   if (comparePositions(reached, endOfInstant(reached.timeUs)) === 0) return reached;
   return reached.timeUs > 0 ? endOfInstant(reached.timeUs - 1) : START_POSITION;
@@ -67,7 +69,8 @@ export class PlayerRecordings {
   }
 
   /** Takes an event that the player has simulated for the first time. */
-  read(event: AuroraEvent, world: World, isStopped: boolean): void {
+  read(event: AuroraEvent, isStopped: boolean): void {
+    const world = this.#player.inspect(itself);
     const shown = this.#all[0];
     const missed = event.count - 1 - shown.count;
     if (missed > 0 && missed <= SHORT_GAP_EVENTS) shown.advanceTo(world.position, missed);

@@ -56,21 +56,28 @@ export function observeReplicas(
   event: ObservedEvent,
   receiver: ObservedActor | undefined,
 ): readonly ReplicaProgress[] {
-  const { envelope, notes, timeUs } = event;
+  // This runs for every event, so it creates no closure.
   let all = before;
-  for (const note of notes)
-    if (note.type === 'vdl') all = mapped(all, (each) => withAdvance(each, note.to, timeUs));
-  const { to } = envelope;
-  const index = all.findIndex(({ id, isRunning }) => isRunning && id === to);
-  const progress = index < 0 ? undefined : all[index];
-  if (progress && receiver) {
+  for (const note of event.notes)
+    if (note.type === 'vdl') all = afterAdvance(all, note.to, event.timeUs);
+  if (!receiver) return all;
+  const { to } = event.envelope;
+  for (const progress of all) {
+    if (!progress.isRunning || progress.id !== to) continue;
     const next = afterEvent(progress, event, receiver);
-    return next === progress ? all : all.with(index, next);
+    return next === progress ? all : all.with(all.indexOf(progress), next);
   }
-  if (receiver?.snapshot.value !== 'following') return all;
-  const started = afterEvent(newReplicaProgress(to), event, receiver);
-  return [...all.filter(({ id }) => id !== to), started];
+  if (receiver.snapshot.value !== 'following') return all;
+  return withStarted(all, afterEvent(newReplicaProgress(to), event, receiver));
 }
+
+const afterAdvance = (all: readonly ReplicaProgress[], lsn: Lsn, timeUs: Micros) =>
+  mapped(all, (each) => withAdvance(each, lsn, timeUs));
+
+const withStarted = (all: readonly ReplicaProgress[], started: ReplicaProgress) => [
+  ...all.filter(({ id }) => id !== started.id),
+  started,
+];
 
 function afterEvent(
   progress: ReplicaProgress,

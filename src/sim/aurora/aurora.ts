@@ -28,7 +28,7 @@ import { loadGeneratorMachine, newLoadGenerator } from './client/load-generator.
 import {
   buildCluster,
   type Cluster,
-  initialGroup,
+  initialGroupPages,
   initialSegmentsOnHost,
   isSegment,
 } from './cluster/cluster.ts';
@@ -55,6 +55,7 @@ import type { SegmentInput } from './storage/segment.ts';
 import { addedSegmentMachine, segmentMachine } from './storage/segment-chart.ts';
 import { newStorageNode } from './storage/storage-node.ts';
 import { storageNodeMachine } from './storage/storage-node-chart.ts';
+import { initialMembership } from './volume/membership.ts';
 import {
   CONTROL_PLANE_ID,
   hostOfSegment,
@@ -170,15 +171,14 @@ const segmentMachineOf = (id: SegmentId) =>
 function segmentInput(cluster: Cluster, id: SegmentId): SegmentInput {
   const { group, host } = parseSegmentId(id);
   const { config, firstLsn } = cluster;
-  const { membership, pages } = initialGroup(cluster, group);
   return {
     id,
     host: hostOfSegment(config, id),
-    membership,
+    membership: initialMembership(config, group),
     writer: INITIAL_WRITER_ID,
     firstPage: group * config.pagesPerGroup,
     // A segment that is added later is empty until it is hydrated.
-    pages: host === null ? pages : [],
+    pages: host === null ? initialGroupPages(cluster, group) : [],
     lsn: host === null ? firstLsn : 0,
     pageCacheSize: config.builtPages,
     mutations: packed(config.mutations),

@@ -1,19 +1,24 @@
 import { openDatabase } from '../database/database.ts';
 import { packed } from '../engine/containers/arrays.ts';
+import { Vector } from '../engine/containers/vector.ts';
 import type { ActorId } from '../engine/effect.ts';
+import { memoize } from '../engine/memoize.ts';
 import type { ActorSpec } from '../engine/model.ts';
-import { type Cluster, initialGroupRouting } from './cluster/cluster.ts';
+import { createGroupRouting, type GroupRouting } from './access/group-routing.ts';
+import type { Cluster } from './cluster/cluster.ts';
 import {
   replicaMachine,
   unlaunchedInstanceMachine,
   writerMachine,
 } from './instance/instance-chart.ts';
 import type { ReplicaInput } from './replica/replica.ts';
+import type { ClusterConfig } from './settings/config.ts';
 import { engineHasRule } from './settings/engine-version.ts';
 import { databaseOptionsFor, type InstanceSettings } from './settings/instance-settings.ts';
 import { hasMutation } from './settings/mutations.ts';
-import { INITIAL_WRITER_ID } from './volume/topology.ts';
-import type { WriterInput } from './writer/writer.ts';
+import { initialMembership } from './volume/membership.ts';
+import { type Az, INITIAL_WRITER_ID, zoneOfInstance } from './volume/topology.ts';
+import { newWriterGroup, type WriterInput } from './writer/writer.ts';
 
 /** Returns an instance's state machine and the input for its initial context. */
 export function instanceActorSpec(cluster: Cluster, id: ActorId): ActorSpec {
@@ -54,6 +59,26 @@ function instanceSettings({
   };
 }
 
+const routingsOf = memoize(
+  (_: ClusterConfig): Partial<Record<Az, readonly GroupRouting[]>> => ({}),
+);
+
+/** The instances of a zone share their initial routing, in every simulation of the same settings. */
+function initialRoutings(config: ClusterConfig, id: ActorId): readonly GroupRouting[] {
+  const [byZone, zone] = [routingsOf(config), zoneOfInstance(id, config)];
+  byZone[zone] ??= Array.from({ length: config.groups }, (_, group) =>
+    createGroupRouting(initialMembership(config, group), id, config),
+  );
+  return byZone[zone];
+}
+
+/** A run's forks share these, and with them the groups' views. */
+const initialWriterGroups = memoize(({ config, firstLsn }: Cluster) =>
+  Vector.of(
+    initialRoutings(config, INITIAL_WRITER_ID).map((each) => newWriterGroup(each, firstLsn)),
+  ),
+);
+
 function writerInput(cluster: Cluster): WriterInput {
   const { config, firstLsn, nextTxn, warmPages, replicas } = cluster;
   const { groups } = config;
@@ -63,9 +88,7 @@ function writerInput(cluster: Cluster): WriterInput {
     id: INITIAL_WRITER_ID,
     lsn: firstLsn,
     settings,
-    groups: Array.from({ length: groups }, (_, id) =>
-      initialGroupRouting(cluster, id, INITIAL_WRITER_ID),
-    ),
+    groups: initialWriterGroups(cluster),
     replicas,
     db: openDatabase(databaseOptionsFor(settings, groups), {
       nextTxn,
@@ -92,8 +115,6 @@ function replicaInput(cluster: Cluster, id: ActorId): ReplicaInput {
     lsn: firstLsn,
     settings: instanceSettings(cluster),
     warmPages,
-    groups: Array.from({ length: config.groups }, (_, group) =>
-      initialGroupRouting(cluster, group, id),
-    ),
+    groups: initialRoutings(config, id),
   };
 }

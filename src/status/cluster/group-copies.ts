@@ -87,7 +87,7 @@ function countCopies(view: ClusterView, group: GroupView): GroupCopies {
   };
 }
 
-const copiesOfGroup = memoizeByGroup(countCopies, (view) => connectedWriter(view)?.id);
+export const copiesOfGroup = memoizeByGroup(countCopies, (view) => connectedWriter(view)?.id);
 const counted = new WeakMap<ClusterView, readonly GroupCopies[]>();
 
 export function countGroupCopies(view: ClusterView): readonly GroupCopies[] {

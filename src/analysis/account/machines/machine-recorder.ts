@@ -5,7 +5,7 @@ import type { AuroraNote, NoteType } from '../../../sim/aurora/notes/notes.ts';
 import { buildClusterView } from '../../../sim/aurora/view/cluster-view.ts';
 import {
   getInstance,
-  getSegment,
+  getSegmentTraits,
   instanceIds,
   type World,
 } from '../../../sim/aurora/view/view-actors.ts';
@@ -64,7 +64,7 @@ function readInstance(world: World, id: string): Reading {
 
 function readStorageNode(world: World, id: string, wasDestroyed: boolean): Reading {
   const view = hostView(world, id);
-  const states = view.segments.map((segment) => getSegment(world, segment).state);
+  const states = view.segments.map((segment) => getSegmentTraits(world, segment).state);
   // The whole cluster's view is costly, and few nodes can be empty.
   const mayBeEmpty = wasDestroyed && view.state === 'up' && states.length === 0;
   const isEmpty = mayBeEmpty && isNodeEmpty(buildClusterView(world), view);

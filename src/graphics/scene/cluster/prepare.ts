@@ -92,7 +92,7 @@ export function prepare(
   const line = inside?.drawLine(model, layout);
   const openedId = model.opened?.id ?? '';
   const cover = (layout.nodes.get(openedId) ?? layout.instances.get(openedId))?.box;
-  const boxes = { ...clusterBoxes(model, layout), ...interior?.boxes };
+  const boxes = [...clusterBoxes(model, layout), ...Object.entries(interior?.boxes ?? {})];
   // An opened machine's own buttons follow its close button in the tab order.
   const targets = (hasControls ? clusterTargets(model, layout, tiles?.targetsOf) : []).flatMap(
     (target) => (target.opens === null ? [target, ...(interior?.targets ?? [])] : target),
@@ -113,9 +113,7 @@ export function prepare(
       const detail = word?.detailOf(target.id);
       return magnifyRect(detail ? { ...target, detail } : target, scale);
     }),
-    scaledBoxes: Object.fromEntries(
-      Object.entries(boxes).map(([id, box]) => [id, magnifyRect(box, scale)]),
-    ),
+    scaledBoxes: Object.fromEntries(boxes.map(([id, box]) => [id, magnifyRect(box, scale)])),
     description: [
       describeCluster(model, tiles?.description),
       word?.description,

@@ -208,7 +208,10 @@ function nodeBoxes(
  * Returns the bounds of each machine, segment and service by its ID, and of `zone:A`, `log:A1`,
  * `logs`, `client` and `group`, which is the writer's count.
  */
-export function clusterBoxes(model: ClusterModel, layout: ClusterLayout): Record<string, Rect> {
+export function clusterBoxes(
+  model: ClusterModel,
+  layout: ClusterLayout,
+): (readonly [string, Rect])[] {
   const { bands, columns, zones, instances, services } = layout;
   const count = model.count && instances.get(model.writerId ?? '')?.count;
   const entries: readonly (readonly [string, Rect | null | undefined])[] = [
@@ -223,5 +226,5 @@ export function clusterBoxes(model: ClusterModel, layout: ClusterLayout): Record
     ...[...instances.values()].map(({ id, box }) => [id, box] as const),
     ...model.zones.flatMap(({ nodes }) => nodes.flatMap((node) => nodeBoxes(node, model, layout))),
   ];
-  return Object.fromEntries(entries.flatMap(([id, box]) => (box ? [[id, box]] : [])));
+  return entries.filter((entry): entry is [string, Rect] => !!entry[1]);
 }

@@ -13,11 +13,10 @@ import { emptyPage, type Page } from '../../database/pages/page.ts';
 import { bootstrapVolume, type InitialVolume } from '../../database/volume.ts';
 import type { ActorId } from '../../engine/effect.ts';
 import { memoize } from '../../engine/memoize.ts';
-import { createGroupRouting, type GroupRouting } from '../access/group-routing.ts';
 import type { ClusterConfig } from '../settings/config.ts';
 import { comparisonOptionsFor } from '../settings/instance-settings.ts';
 import type { MaintenanceSettings } from '../storage/segment.ts';
-import { initialMembership, initialSegmentsByHost, type Membership } from '../volume/membership.ts';
+import { initialSegmentsByHost } from '../volume/membership.ts';
 import type { GroupId } from '../volume/record.ts';
 import {
   type ActorLocation,
@@ -157,30 +156,14 @@ const isService = (id: ActorId): boolean =>
 /** True if the actor ID has the form of a segment ID. */
 export const isSegment = (id: ActorId): id is SegmentId => id.includes('/');
 
-/** Returns an instance's routing for a protection group's initial membership. */
-export const initialGroupRouting = (
-  { config }: Pick<Cluster, 'config'>,
-  group: GroupId,
-  instance: ActorId,
-): GroupRouting => createGroupRouting(initialMembership(config, group), instance, config);
+const initialPagesOf = memoize((_: Cluster): (readonly Page[])[] => []);
 
-interface InitialGroup {
-  readonly membership: Membership;
-  /** Every page of the group, including the free ones. */
-  readonly pages: readonly Page[];
-}
-
-const initialGroupsOf = memoize((_: Cluster): InitialGroup[] => []);
-
-/** Returns a protection group's initial state. Its segments share it, which saves memory. */
-export function initialGroup(cluster: Cluster, group: GroupId): InitialGroup {
+/** Returns all of a group's initial pages, even the free ones. Its segments share them, which saves memory. */
+export function initialGroupPages(cluster: Cluster, group: GroupId): readonly Page[] {
   const { config, initialPage } = cluster;
   const length = config.pagesPerGroup;
-  const groups = initialGroupsOf(cluster);
-  groups[group] ??= {
-    membership: initialMembership(config, group),
-    pages: Array.from({ length }, (_, i) => initialPage(group * length + i)),
-  };
+  const groups = initialPagesOf(cluster);
+  groups[group] ??= Array.from({ length }, (_, i) => initialPage(group * length + i));
   return groups[group];
 }
 

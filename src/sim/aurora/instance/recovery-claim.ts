@@ -67,7 +67,7 @@ export function newRecoveringWriter(instance: Instance, cache: PageCache): Write
     id,
     lsn,
     settings,
-    groups: [...instance.groups],
+    groups: Vector.of([...instance.groups].map((routing) => newWriterGroup(routing, lsn))),
     replicas: [],
     db: databaseWith(db, { cache }),
   });

@@ -178,7 +178,10 @@ export function resumeHydration(segment: Segment): RuleResult<Segment> {
 }
 
 /** Returns hydration progress from 0 to 100, or null if the segment is not hydrating. */
-export function hydrationPercent({ hydration }: Segment, nowUs: Micros): number | null {
+export function hydrationPercent(
+  { hydration }: Pick<Segment, 'hydration'>,
+  nowUs: Micros,
+): number | null {
   if (hydration === null) return null;
   const { chunk, chunks, chunkUs, sinceUs } = hydration;
   const fraction = sinceUs === null || chunkUs === 0 ? 0 : Math.min(1, (nowUs - sinceUs) / chunkUs);

@@ -4,6 +4,7 @@ import { openDatabase } from '../../database/database.ts';
 import type { Lsn } from '../../database/ids.ts';
 import { emptyPage } from '../../database/pages/page.ts';
 import { AppendLog } from '../../engine/containers/append-log.ts';
+import { Vector } from '../../engine/containers/vector.ts';
 import type { Delivery, Effect } from '../../engine/effect.ts';
 import { createGroupRouting } from '../access/group-routing.ts';
 import { testInstanceSettings } from '../integration/test-cluster.testkit.ts';
@@ -15,7 +16,7 @@ import { INITIAL_EPOCHS } from '../volume/epochs.ts';
 import { initialMembership } from '../volume/membership.ts';
 import type { LogRecord } from '../volume/record.ts';
 import { SLOTS, type Slot, segmentId } from '../volume/topology.ts';
-import { newWriter, type Writer } from '../writer/writer.ts';
+import { newWriter, newWriterGroup, type Writer } from '../writer/writer.ts';
 import { onAck } from '../writer/writer-acks.ts';
 import { materializePage } from './rebuild-page.ts';
 import { newSegment, type Segment } from './segment.ts';
@@ -250,7 +251,11 @@ function goldenWriter(records: readonly LogRecord[]): Writer {
     id: 'W',
     lsn: 0,
     settings: testInstanceSettings({ allocationLimit: 20 }),
-    groups: [0, 1, 2].map((id) => createGroupRouting(membership(id), 'W', { hostsPerZone: 2 })),
+    groups: Vector.of(
+      [0, 1, 2].map((id) =>
+        newWriterGroup(createGroupRouting(membership(id), 'W', { hostsPerZone: 2 }), 0),
+      ),
+    ),
     replicas: [],
     db: openDatabase(layout, { nextTxn: 1, vdl: 0 }),
   });

@@ -25,6 +25,8 @@ import {
   OBJECT_STORE_ID,
   RESTORED_INSTANCE_ID,
   type SegmentId,
+  SLOTS,
+  segmentId,
 } from '../volume/topology.ts';
 import type { Writer } from '../writer/writer.ts';
 
@@ -49,8 +51,12 @@ const initialStatesOf = memoize((_: Cluster) => new Map<ActorId, ActorState<unkn
  */
 export function getActorState(world: World, id: ActorId): ActorState<unknown> {
   const actor = world.actor(id);
-  if (actor !== undefined) return toActorState(actor.snapshot.value, actor.context);
-  const { cluster } = world.network;
+  return actor === undefined
+    ? getInitialState(world.network.cluster, id)
+    : toActorState(actor.snapshot.value, actor.context);
+}
+
+function getInitialState(cluster: Cluster, id: ActorId): ActorState<unknown> {
   const byActor = initialStatesOf(cluster);
   let initial = byActor.get(id);
   if (initial === undefined) {
@@ -161,6 +167,22 @@ export const getStorageNode = (world: World, id: ActorId): ActorState<StorageNod
   getActorState(world, id) as ActorState<StorageNode>;
 export const getSegment = (world: World, id: SegmentId): ActorState<Segment> =>
   getActorState(world, id) as ActorState<Segment>;
+
+/** A segment without its identity. Its `pages` are good only for finding those that have changed. */
+export type SegmentTraits = Omit<Segment, 'id' | 'group' | 'host' | 'membership' | 'peers'>;
+
+/**
+ * Like `getSegment`, for code that reads the whole volume. Most segments of a large one have not
+ * received a message, so the first group's initial segments stand in for them.
+ */
+export function getSegmentTraits(world: World, id: SegmentId): ActorState<SegmentTraits> {
+  if (world.actor(id) !== undefined || id.includes('@')) return getSegment(world, id);
+  const standIn = FIRST_GROUP_IDS[id.charAt(id.length - 1)] ?? id;
+  return getInitialState(world.network.cluster, standIn) as ActorState<Segment>;
+}
+
+const FIRST_GROUP_IDS = Object.fromEntries(SLOTS.map((slot) => [slot, segmentId(0, slot)]));
+
 export const getLoadGenerator = (world: World): LoadGenerator =>
   getActorState(world, LOAD_GENERATOR_ID).context as LoadGenerator;
 export const getClient = (world: World, id: ActorId): ActorState<Client> =>

@@ -42,7 +42,11 @@ export function restoredVolumeView(world: World): RestoredVolumeView | null {
  * Lists the pages that have a stored version with a bad checksum, including those that the segment
  * has not detected yet.
  */
-export function corruptPageViews({ pages, scrub, firstPage }: Segment): readonly CorruptPageView[] {
+export function corruptPageViews({
+  pages,
+  scrub,
+  firstPage,
+}: Pick<Segment, 'pages' | 'scrub' | 'firstPage'>): readonly CorruptPageView[] {
   if (scrub.verifiedScl > 0 && scrub.badBlocks.length === 0) return NO_DAMAGE;
   return pages.flatMap((stored, index) => {
     const isCorrupt = stored.versions.some((_, i) => !isVersionIntact(stored, i));

@@ -6,7 +6,7 @@ import type { ControlPlaneView, QuorumSlotView, ReplacementView } from '../volum
 import type { Membership, Replacement, SlotAssignment } from '../volume/membership.ts';
 import { parseSegmentId, type SegmentId } from '../volume/topology.ts';
 import type { SegmentView } from './view.ts';
-import { type ActorState, getControlPlane, getSegment, type World } from './view-actors.ts';
+import { getControlPlane, getSegment, type World } from './view-actors.ts';
 
 /**
  * Builds the view of a quorum slot: its current segment and the progress of its replacement, if
@@ -67,11 +67,12 @@ const STATE_BY_CHART_STATE: Readonly<Record<string, SegmentView['state']>> = {
  * replaced, and a member whose host was lost is `down`.
  */
 export function segmentStateOf(
-  segment: ActorState<Segment>,
+  id: SegmentId,
+  chartState: string,
   membership: Membership,
 ): SegmentView['state'] {
-  const state = STATE_BY_CHART_STATE[segment.state] ?? 'complete';
-  const assignment = membership.places.find(({ member }) => member === segment.context.id);
+  const state = STATE_BY_CHART_STATE[chartState] ?? 'complete';
+  const assignment = membership.places.find(({ member }) => member === id);
   if (assignment === undefined) return state;
   if (state === 'absent') return 'down';
   const isBeingReplaced = assignment.replacement !== null;

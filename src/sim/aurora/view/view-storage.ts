@@ -1,7 +1,5 @@
-import { memoize } from '../../engine/memoize.ts';
 import { worstFaultAffecting } from '../cluster/injected-faults.ts';
 import type { WriteBatchMessage } from '../messages/messages.ts';
-import type { Segment } from '../storage/segment.ts';
 import { hydrationPercent } from '../storage/segment-hydrate.ts';
 import { formatQuorum, toMemberLetters } from '../volume/format-quorum.ts';
 import {
@@ -9,25 +7,26 @@ import {
   findSlotAssignment,
   type Membership,
   readQuorumOf,
+  shapeKey,
   writeQuorumOf,
 } from '../volume/membership.ts';
 import { minQuorumSize } from '../volume/quorum.ts';
 import type { GroupId, LogRecord, LsnRange } from '../volume/record.ts';
 import {
   type HostId,
+  hostOfSegment,
   parseSegmentId,
   type SegmentId,
-  type Slot,
   zoneOfHost,
 } from '../volume/topology.ts';
 import type { WriterGroup } from '../writer/writer.ts';
 import { hasLiveRecord } from './record-state.ts';
 import type { GroupView, HostView, QuorumMeterView, SegmentView } from './view.ts';
 import {
-  type ActorState,
   getControlPlane,
-  getSegment,
+  getSegmentTraits,
   getStorageNode,
+  type SegmentTraits,
   type World,
 } from './view-actors.ts';
 import { corruptPageViews } from './view-backup.ts';
@@ -69,12 +68,22 @@ export function hostView(world: World, id: HostId): HostView {
   };
 }
 
-const describeQuorums = memoize((membership: Membership) => {
+function describeQuorums(membership: Membership) {
   const write = toMemberLetters(writeQuorumOf(membership));
   const read = toMemberLetters(readQuorumOf(membership));
   const needed = minQuorumSize(writeQuorumOf(membership));
   return { write, read, writeText: formatQuorum(write), readText: formatQuorum(read), needed };
-});
+}
+
+/** Few groups of a large volume differ in their quorums or in their members' letters. */
+const quorumDescriptions = new Map<string, ReturnType<typeof describeQuorums>>();
+
+function quorumsOf(membership: Membership, segments: readonly SegmentView[]) {
+  const key = shapeKey(membership) + segments.map(({ member }) => member);
+  const description = quorumDescriptions.get(key) ?? describeQuorums(membership);
+  quorumDescriptions.set(key, description);
+  return description;
+}
 
 interface CachedGroupView {
   readonly view: GroupView;
@@ -136,7 +145,7 @@ function buildGroupView(
       : { ...view, ...worstFaultAffecting(injectedFaults, [id]) };
   });
   const places = membership.places.map((place) => quorumSlotView(world, membership, place));
-  const quorums = describeQuorums(membership);
+  const quorums = quorumsOf(membership, segments);
   const { writesOk, readsOk, copies, healthy, health, viaGossip } = groupHealthOf(
     world,
     group,
@@ -167,40 +176,28 @@ function buildGroupView(
   };
 }
 
-const segmentViewCache = new WeakMap<Segment, SegmentView>();
+const segmentViewCache = new WeakMap<SegmentTraits, SegmentView>();
 
 function segmentView(world: World, group: WriterGroup, id: SegmentId, index: number): SegmentView {
-  const actor = getSegment(world, id);
+  const { context: segment, chart, state: chartState } = getSegmentTraits(world, id);
   const ackedScl = group.points.scl[index] ?? 0;
-  const state = segmentStateOf(actor, group.membership);
-  const percent = hydrationPercent(actor.context, world.position.timeUs);
-  const cachedView = segmentViewCache.get(actor.context);
-  if (
-    cachedView?.ackedScl === ackedScl &&
-    cachedView.state === state &&
-    cachedView.percent === percent
-  )
-    return cachedView;
-  const slot = slotOfSegment(group.membership, id);
-  const view = buildSegmentView(actor, { slot, ackedScl, state, percent });
-  segmentViewCache.set(actor.context, view);
-  return view;
-}
-
-const slotOfSegment = (membership: Membership, id: SegmentId): Slot =>
-  findSlotAssignment(membership, id)?.slot ?? 'a';
-
-function buildSegmentView(
-  actor: ActorState<Segment>,
-  { slot, ackedScl, state, percent }: Pick<SegmentView, 'slot' | 'ackedScl' | 'state' | 'percent'>,
-): SegmentView {
-  const { context: segment, chart } = actor;
-  const { id, group, kind, host, scl, floor, log, aboveGap, stepCounts } = segment;
-  const recent = log.slice(log.length - MAX_RECENT_LSNS);
-  return {
+  const state = segmentStateOf(id, chartState, group.membership);
+  const percent = hydrationPercent(segment, world.position.timeUs);
+  const cached = segmentViewCache.get(segment);
+  const isCurrent =
+    cached?.id === id &&
+    cached.ackedScl === ackedScl &&
+    cached.state === state &&
+    cached.percent === percent;
+  if (isCurrent) return cached;
+  const host = hostOfSegment(world.network.cluster.config, id);
+  // The segments that share their traits also share these lists.
+  const { damage, ahead, recent, undoes, pages } = cached ?? listContents(segment);
+  const { kind, scl, floor, log, aboveGap, stepCounts } = segment;
+  const view: SegmentView = {
     id,
-    group,
-    slot,
+    group: group.id,
+    slot: findSlotAssignment(group.membership, id)?.slot ?? 'a',
     member: parseSegmentId(id).member,
     host,
     az: zoneOfHost(host),
@@ -210,24 +207,37 @@ function buildSegmentView(
     ranges: segment.ranges,
     pgmrpl: segment.pgmrpl,
     backedUpTo: segment.backup.upTo,
-    damage: corruptPageViews(segment),
+    damage,
     scl,
     floor,
     highest: aboveGap[aboveGap.length - 1]?.lsn ?? scl,
-    ahead: contiguousLsnRanges(aboveGap),
-    recent: recent.map(({ lsn }) => lsn),
-    undoes: recent.filter((record) => record.kind === 'clr').map(({ lsn }) => lsn),
+    ahead,
+    recent,
+    undoes,
     hotRecords: log.length + aboveGap.length,
     ackedScl,
-    pages: changedPageViews(segment),
+    pages,
     steps: stepCounts,
     gossipKnown: segment.allCompleteTo,
     state,
     percent,
   };
+  segmentViewCache.set(segment, view);
+  return view;
 }
 
-function changedPageViews({ pages, firstPage }: Segment): SegmentView['pages'] {
+function listContents(segment: SegmentTraits) {
+  const recent = segment.log.slice(segment.log.length - MAX_RECENT_LSNS);
+  return {
+    damage: corruptPageViews(segment),
+    ahead: contiguousLsnRanges(segment.aboveGap),
+    recent: recent.map(({ lsn }) => lsn),
+    undoes: recent.filter((record) => record.kind === 'clr').map(({ lsn }) => lsn),
+    pages: changedPageViews(segment),
+  };
+}
+
+function changedPageViews({ pages, firstPage }: SegmentTraits): SegmentView['pages'] {
   const views: SegmentView['pages'][number][] = [];
   pages.forEach(({ versions, headLsn, chainLength: chain }, i) => {
     if (versions.length > 1 || chain > 0)

@@ -74,10 +74,18 @@ export interface Membership {
   readonly named: number;
 }
 
-export function initialMembership(
-  { quorumModel, mutations }: Pick<ClusterConfig, 'quorumModel' | 'mutations'>,
-  group: GroupId,
-): Membership {
+type QuorumSettings = Pick<ClusterConfig, 'quorumModel' | 'mutations'>;
+
+const initialMembershipsOf = memoize((_: QuorumSettings): Membership[] => []);
+
+/** All callers with the same settings get the same object, and so share its quorums. */
+export function initialMembership(settings: QuorumSettings, group: GroupId): Membership {
+  const memberships = initialMembershipsOf(settings);
+  memberships[group] ??= newMembership(settings, group);
+  return memberships[group];
+}
+
+function newMembership({ quorumModel, mutations }: QuorumSettings, group: GroupId): Membership {
   const model = effectiveQuorumModel(quorumModel, mutations);
   const places = slotsOfModel(model).map((slot) => ({
     slot,
@@ -92,10 +100,9 @@ export function initialMembership(
 export const initialSegmentsByHost = memoize(
   (config: ClusterConfig): ReadonlyMap<HostId, readonly SegmentId[]> => {
     const byHost = new Map(hostIds(config.hostsPerZone).map((host) => [host, [] as SegmentId[]]));
-    const slots = slotsOfModel(effectiveQuorumModel(config.quorumModel, config.mutations));
     for (let group = 0; group < config.groups; group++)
-      for (const slot of slots)
-        byHost.get(initialHostOf(config, group, slot))?.push(segmentId(group, slot));
+      for (const { slot, member } of initialMembership(config, group).places)
+        byHost.get(initialHostOf(config, group, slot))?.push(member);
     return byHost;
   },
 );
@@ -196,16 +203,15 @@ function indexedQuorumsOf(membership: Membership): Quorums<number> {
   return quorums;
 }
 
-function shapeKey({ model, places, away, towards }: Membership): string {
-  const marks = places.map(({ slot, kind, replacement }) =>
-    [
-      slot,
-      kind === 'tail' ? 't' : '',
-      replacement === null ? '' : replacement.hydrated ? '+' : '?',
-    ].join(''),
-  );
+/** Groups with the same key have the same quorums, apart from their members' names. */
+export function shapeKey({ model, places, away, towards }: Membership): string {
+  let marks = '';
+  for (const { slot, kind, replacement } of places) {
+    marks += kind === 'tail' ? slot.toUpperCase() : slot;
+    if (replacement !== null) marks += replacement.hydrated ? '+' : '?';
+  }
   const next = towards === null ? '' : `${towards.model}-${towards.away.join('')}`;
-  return `${model} ${marks.join('')} -${away.join('')} ${next}`;
+  return `${model} ${marks} -${away.join('')} ${next}`;
 }
 
 interface Candidate {
@@ -285,7 +291,8 @@ const segmentQuorumsOf = memoize((membership: Membership): Quorums<SegmentId> =>
 });
 
 function toSegmentQuorum(quorum: Quorum<number>, names: readonly SegmentId[]): Quorum<SegmentId> {
-  if ('k' in quorum) return { k: quorum.k, of: quorum.of.flatMap((index) => names[index] ?? []) };
+  if ('k' in quorum)
+    return { k: quorum.k, of: quorum.of.map((index) => names[index] as SegmentId) };
   if ('and' in quorum) return { and: quorum.and.map((part) => toSegmentQuorum(part, names)) };
   return { or: quorum.or.map((part) => toSegmentQuorum(part, names)) };
 }

@@ -144,23 +144,25 @@ export function parseSegmentId(id: SegmentId): ParsedSegmentId {
 export const hostIds = (perZone: number): readonly HostId[] =>
   AZS.flatMap((az) => Array.from({ length: perZone }, (_, i) => `${az}${i + 1}`));
 
-/** Returns the host of a group's initial segment. */
-export const initialHostOf = (placement: SegmentPlacement, group: GroupId, slot: Slot): HostId =>
-  `${azOfSlot(slot)}${initialHostIndex(placement, group, SLOTS.indexOf(slot)) + 1}`;
-
 /** Finding a scattered host takes a shuffle, and a repair looks up the same hosts many times. */
-const hostCacheOf = memoize((_: SegmentPlacement) => new Map<SegmentId, HostId>());
+const hostCacheOf = memoize(({ hostsPerZone }: SegmentPlacement) => ({
+  ids: hostIds(hostsPerZone),
+  byGroup: [] as (readonly HostId[])[],
+}));
+
+/** Returns the host of a group's initial segment. */
+export function initialHostOf(placement: SegmentPlacement, group: GroupId, slot: Slot): HostId {
+  const { ids, byGroup } = hostCacheOf(placement);
+  byGroup[group] ??= SLOTS.map(
+    (_, i) => ids[(i >> 1) * placement.hostsPerZone + initialHostIndex(placement, group, i)] ?? '',
+  );
+  return byGroup[group][SLOTS.indexOf(slot)] ?? '';
+}
 
 /** Returns the host of an initial or replacement segment, derived from its ID. */
 export function hostOfSegment(placement: SegmentPlacement, id: SegmentId): HostId {
-  const cache = hostCacheOf(placement);
-  const cached = cache.get(id);
-  if (cached) return cached;
   const { group, member, host } = parseSegmentId(id);
-  const found =
-    host ?? initialHostOf(placement, group, SLOTS.find((slot) => slot === member) ?? 'a');
-  cache.set(id, found);
-  return found;
+  return host ?? initialHostOf(placement, group, SLOTS.find((slot) => slot === member) ?? 'a');
 }
 
-export const zoneOfHost = (host: HostId): Az => AZS.find((az) => host.startsWith(az)) ?? 'A';
+export const zoneOfHost = (host: HostId): Az => AZS.find((az) => az === host[0]) ?? 'A';

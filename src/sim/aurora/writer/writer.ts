@@ -15,7 +15,7 @@ import type { Lsn, SessionId, TxnId } from '../../database/ids.ts';
 import type { QueryResult } from '../../database/statements/statement.ts';
 import { AppendLog } from '../../engine/containers/append-log.ts';
 import { EMPTY, mapped } from '../../engine/containers/arrays.ts';
-import { Vector } from '../../engine/containers/vector.ts';
+import type { Vector } from '../../engine/containers/vector.ts';
 import type { ActorId } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import type { Micros } from '../../engine/time.ts';
@@ -220,8 +220,7 @@ export interface WriterInput {
   readonly id: ActorId;
   readonly lsn: Lsn;
   readonly settings: InstanceSettings;
-  /** The membership and routing of each protection group, in order. */
-  readonly groups: readonly GroupRouting[];
+  readonly groups: Vector<WriterGroup>;
   readonly replicas: readonly ActorId[];
   readonly db: Database;
 }
@@ -247,7 +246,7 @@ export function newWriter(input: WriterInput): Writer {
     nextLsn: lsn + 1,
     prevVolumeLsn: lsn,
     nextMtr: 1,
-    groups: Vector.of(input.groups.map((routing) => newWriterGroup(routing, lsn))),
+    groups: input.groups,
     volume: newVolumePoints(lsn),
     vdlAtUs: 0,
     senderFreeUs: 0,

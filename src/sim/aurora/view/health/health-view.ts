@@ -1,7 +1,8 @@
 /** Builds only the instances' states and the groups' quorums, since availability needs no more of the view. */
 import { worstFaultAffecting } from '../../cluster/injected-faults.ts';
+import { hostOfSegment } from '../../volume/topology.ts';
 import type { WriterGroup } from '../../writer/writer.ts';
-import { getCurrentWriter, getSegment, instanceIds, type World } from '../view-actors.ts';
+import { getCurrentWriter, getSegmentTraits, instanceIds, type World } from '../view-actors.ts';
 import { withCurrentMembers } from '../view-groups.ts';
 import {
   activeWriterId,
@@ -23,9 +24,10 @@ export function groupHealthView(
   activeWriter: string | undefined,
 ): GroupHealth {
   const segments = group.members.map((id): SegmentHealth => {
-    const actor = getSegment(world, id);
-    const { kind, host } = actor.context;
-    const state = segmentStateOf(actor, group.membership);
+    const actor = getSegmentTraits(world, id);
+    const { kind } = actor.context;
+    const host = hostOfSegment(world.network.cluster.config, id);
+    const state = segmentStateOf(id, actor.state, group.membership);
     return { id, kind, host, state, ...worstFaultAffecting(world.network.injectedFaults, [id]) };
   });
   return groupHealthOf(world, group, segments, activeWriter);

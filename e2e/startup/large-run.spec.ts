@@ -1,5 +1,4 @@
 import type { Page } from '@playwright/test';
-import { MIN_LARGE_RUN_GROUPS } from '../../src/app/browser/large-run-warning.ts';
 import { serializeScenarioFile } from '../../src/scenario/files/file.ts';
 import { createHomeRun } from '../../src/scenario/home-run.ts';
 import { DEFAULT_LINK, encodeLink } from '../../src/scenario/links/link.ts';
@@ -8,56 +7,91 @@ import { openPage } from '../page-api.ts';
 
 test.use(REDUCED_MOTION);
 
+const STOPPED = 'Opening the run was stopped.';
+
 const home = createHomeRun();
-const groups = MIN_LARGE_RUN_GROUPS;
+const groups = 2_000;
 const config = { ...home.scenario.config, groups, maxGroups: groups };
 const run = { ...home, scenario: { ...home.scenario, config } };
 const link = encodeLink({ ...DEFAULT_LINK, run });
 
-/** Runs in the page. Records the warning's first frame, and whether the run was open by then. */
-function recordWarning(largeGroups: number): void {
-  const onFrame = (): void => {
-    const text = document.querySelector('.large-run[role=alert]')?.textContent;
-    if (!text) return void requestAnimationFrame(onFrame);
-    const { redoscope } = window;
-    const isOpen = redoscope?.state
-      ? (redoscope.state() as { groups: unknown[] }).groups.length === largeGroups
-      : document.querySelector('canvas') !== null;
-    Object.assign(window, { firstWarning: { text, isOpen } });
-  };
-  requestAnimationFrame(onFrame);
+declare global {
+  interface Window {
+    isHeld?: boolean;
+  }
 }
 
-async function expectWarningFirst(page: Page): Promise<void> {
-  await expect
-    .poll(() => page.evaluate('window.firstWarning'))
-    .toEqual({
-      text: expect.stringMatching(/2,000 protection groups\..* 1 second .* 40 MB/),
-      isOpen: false,
-    });
-  await expect(page.locator('.large-run')).toHaveCount(0);
+/** Runs in the page. While `isHeld` is set, no time slice follows the first. */
+function holdSlices(): void {
+  const { postMessage } = MessagePort.prototype;
+  const { setTimeout } = window;
+  const retry = (run: () => void) => setTimeout(() => (window.isHeld ? retry(run) : run()), 20);
+  Object.assign(MessagePort.prototype, {
+    postMessage(this: MessagePort, ...args: Parameters<typeof postMessage>) {
+      if (window.isHeld) retry(() => postMessage.apply(this, args));
+      else postMessage.apply(this, args);
+    },
+  });
+  Object.assign(window, {
+    isHeld: true,
+    setTimeout: (run: () => void, ms?: number) =>
+      window.isHeld && ms === undefined ? retry(run) : setTimeout(run, ms),
+  });
+}
+
+const release = (page: Page) => page.evaluate('window.isHeld = false');
+const progressLine = (page: Page) => page.getByRole('region', { name: 'Opening progress' });
+
+async function stop(page: Page): Promise<void> {
+  await progressLine(page).getByRole('button', { name: 'Stop' }).click();
+  await release(page);
+  await expect(progressLine(page)).toHaveCount(0);
 }
 
 const countGroups = (page: Page): Promise<number> =>
-  page.evaluate(() => (window.redoscope!.state() as { groups: unknown[] }).groups.length);
+  page.evaluate(async () => {
+    await window.redoscope!.ready;
+    return (window.redoscope!.state() as { groups: unknown[] }).groups.length;
+  });
 
-test.beforeEach(({ page }) => page.addInitScript(recordWarning, groups));
-
-test('a link to a very large volume warns first, and then opens it whole', async ({ page }) => {
-  await openPage(page, `${link}&simple=1`);
+test('a link to a very large volume shows its progress, and then opens it whole', async ({
+  page,
+}) => {
+  await page.addInitScript(holdSlices);
+  await page.goto(`/${link}&simple=1`);
+  await expect(progressLine(page)).toContainText('Creating 2,000 protection groups');
+  await release(page);
   expect(await countGroups(page)).toBe(groups);
-  await expectWarningFirst(page);
+  await expect(progressLine(page)).toHaveCount(0);
 });
 
-test('so does the console API, without waiting for an answer', async ({ page }) => {
+test('Stop leaves a link’s reader on a working screen', async ({ page }) => {
+  await page.addInitScript(holdSlices);
+  await page.goto(`/${link}&simple=1`);
+  await stop(page);
+  expect(await countGroups(page)).toBe(1);
+  await expect(page.getByRole('button', { name: 'Kill A1', exact: true })).toBeAttached();
+});
+
+test('Stop rejects the console’s call, which can be repeated', async ({ page }) => {
+  const open = () =>
+    page.evaluate(
+      (file) => window.redoscope!.open(file).catch((error: Error) => error.message),
+      serializeScenarioFile(run),
+    );
   await openPage(page, '');
-  await page.evaluate((file) => window.redoscope!.open(file), serializeScenarioFile(run));
-  expect(await countGroups(page)).toBe(groups);
-  await expectWarningFirst(page);
+  await page.evaluate(holdSlices);
+  const [problem] = await Promise.all([open(), stop(page)]);
+  expect([problem, await countGroups(page)]).toEqual([STOPPED, 1]);
+  expect([await open(), await countGroups(page)]).toEqual([undefined, groups]);
 });
 
-test('so does an embed', async ({ page }) => {
+test('an embed says that it was stopped, and opens after a reload', async ({ page }) => {
+  await page.addInitScript(holdSlices);
   await page.goto(`/${link}&embed=1`);
-  await expectWarningFirst(page);
+  await stop(page);
+  await expect(page.getByText(STOPPED)).toBeVisible();
+  await page.reload();
+  await release(page);
   await expect(page.getByRole('button', { name: 'Kill A1', exact: true })).toBeAttached();
 });

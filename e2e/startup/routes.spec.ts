@@ -23,6 +23,9 @@ function recordChunks(page: Page): readonly string[] {
 /** Each route, with the chunk that only its own screen needs. */
 const ROUTES = [
   ['a first-screen link', FIRST_SCREEN_LINK, 'app'],
+  ['a first-screen link with an opened node', `${runLink({ open: 'B1' })}&simple=1`, 'details'],
+  ['the talk beside MySQL', '#q=talk&m=12', 'failover'],
+  ['the talk at 1 TB', '#q=talk&m=14', 'mount-account'],
   ['a question', '#q=page', 'page'],
   ['a link to a run in a question', `${runLink({ q: 'three' })}&simple=1`, 'three'],
   ['a chapter', '#ch=s04', 'chapters'],

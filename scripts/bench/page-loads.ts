@@ -110,6 +110,32 @@ const TOUR_BENCHMARK: Benchmark = {
   },
 };
 
+/** Returns when a link has been drawn, and has reached its position. */
+const arrivalMs = (build: Build, path: string): Promise<number> =>
+  withPage(build, { path, prepare }, ({ page }) =>
+    page.evaluate(async () => {
+      await window.benchFirstDrawMs;
+      await window.redoscope?.ready;
+      return performance.now();
+    }),
+  );
+
+/** Compares the talk's moment beside MySQL, and one at 1 TB, with the bare address of the same build. */
+const TALK_BENCHMARK: Benchmark = {
+  id: 'routes/talk',
+  soloRounds: 7,
+  measure: async (build) => {
+    const bareMs = await firstDrawMs(build, '');
+    const measureMoment = async (moment: number) => ({
+      label: `Moment ${moment} of the talk: open, to the bare address`,
+      unit: '',
+      value: (await arrivalMs(build, `#q=talk&m=${moment}`)) / bareMs,
+      limit: { max: 2 },
+    });
+    return [await measureMoment(12), await measureMoment(14)];
+  },
+};
+
 export const ROUTE_BENCHMARKS: readonly Benchmark[] = [
   routeBenchmark('bare', 'Bare address', ''),
   routeBenchmark('first-screen', 'First-screen link', `${RUN_LINK}&simple=1`),
@@ -117,4 +143,5 @@ export const ROUTE_BENCHMARKS: readonly Benchmark[] = [
   routeBenchmark('incident', '#q=read-only', '#q=read-only'),
   routeBenchmark('workbench', 'Workbench link', RUN_LINK),
   TOUR_BENCHMARK,
+  TALK_BENCHMARK,
 ];

@@ -51,6 +51,12 @@ export const LINKED_RUNS = {
   '10tb-repair': huge('1,000 groups, A11 destroyed', 55, destroy('A11')),
 };
 
+/** The largest volume that Aurora MySQL allows, soon after its first write. */
+export const LARGEST_VOLUME = experimentOn(withGroups(terabyte, 13_108), TERABYTE_START_POSITION)(
+  '13,108 groups',
+  0.05,
+);
+
 /** “Let Aurora repair it” is offered at this moment. */
 export const BEFORE_REPAIR = large('1 TB, B6 killed', 0.2, kill('B6'));
 

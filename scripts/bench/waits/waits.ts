@@ -3,7 +3,13 @@ import { REPAIR_LABEL } from '../../../src/app/run/repair-settings.ts';
 import { type BenchPage, readCdpMetric, throttleCpu, withApp, withPage } from '../bench-page.ts';
 import type { Benchmark } from '../benchmark.ts';
 import { emulateNetwork, waitForIdleBrowser } from '../page-loads.ts';
-import { BEFORE_REPAIR, firstScreenLinkTo, LINKED_RUNS, type LinkedRun } from './link-runs.ts';
+import {
+  BEFORE_REPAIR,
+  firstScreenLinkTo,
+  LARGEST_VOLUME,
+  LINKED_RUNS,
+  type LinkedRun,
+} from './link-runs.ts';
 
 /** Without latency, scripts arrive so soon that the cost of a late one would not show. */
 const LATENCY_MS = 50;
@@ -36,6 +42,13 @@ const timeUntilTiles = (button: HTMLElement): Promise<number> =>
     }
     button.click();
   });
+
+/** Runs in the page. Returns the longest task so far, in milliseconds. */
+const longestTask = (): number => {
+  const observer = new PerformanceObserver(() => {});
+  observer.observe({ type: 'longtask', buffered: true });
+  return Math.max(0, ...observer.takeRecords().map(({ duration }) => duration));
+};
 
 /** The slowdown spares workers, so each wait is also measured without it. */
 function waitBenchmarks(suite: string, slowdown: number): readonly Benchmark[] {
@@ -70,6 +83,18 @@ function waitBenchmarks(suite: string, slowdown: number): readonly Benchmark[] {
   });
   return [
     ...Object.entries(LINKED_RUNS).map(linkBenchmark),
+    {
+      id: `${suite}/largest-volume`,
+      measure: (build) =>
+        withPage(
+          build,
+          { path: firstScreenLinkTo(LARGEST_VOLUME), prepare: slowDown },
+          async ({ page }) => [
+            ...samples('13,108 groups: caption', await page.evaluate(whenCaptionShows, '')),
+            ...samples('13,108 groups: longest task', await page.evaluate(longestTask)),
+          ],
+        ),
+    },
     pressBenchmark(
       'skip',
       'A repair at 1 TB: main thread',

@@ -11,9 +11,9 @@
 import type { Run } from '../../scenario/run.ts';
 import { RunLimitError } from '../../sim/engine/run-limit.ts';
 import { type Position, START_POSITION } from '../../sim/engine/time.ts';
-import { isLargeRun, warnOfLargeRun } from '../browser/large-run-warning.ts';
 import type { FrameReport, FrameStats } from '../clock/frame-stats.ts';
 import { nextTask } from '../clock/next-task.ts';
+import { isLargeRun, OPENING_STOPPED_MESSAGE, prepareLargeRun } from '../run/large-run.ts';
 import type { Grain, PlayerState, RunPlayer } from '../run/run-player.ts';
 import type { CheckerVerdict } from '../selectors/verdict.ts';
 import type { LinkSync } from '../url/link-sync.ts';
@@ -114,7 +114,8 @@ export function createConsoleCommands({ player }: Pick<ConsoleApiDeps, 'player'>
       await queue.prepareAndApply(async () => {
         const { parseRunSource } = await import('./console-runs.ts');
         const { run, at } = unwrapOrThrow(parseRunSource(source));
-        if (isLargeRun(run)) await warnOfLargeRun(run);
+        if (isLargeRun(run) && !(await prepareLargeRun(run)))
+          throw new Error(OPENING_STOPPED_MESSAGE);
         return () => player.open(run, at ?? START_POSITION);
       });
       await waitUntilSettled();

@@ -5,14 +5,14 @@
 
 import { deepEqual } from '../../scenario/json-values.ts';
 import type { LinkUiSettings } from '../../scenario/links/payload.ts';
-import { isLargeRun, warnOfLargeRun } from '../browser/large-run-warning.ts';
 import type { PracticeController } from '../practice/practice-controller.ts';
+import { isLargeRun, prepareLargeRun } from '../run/large-run.ts';
 import { isLessonScreen, type LessonScreen } from '../store/navigation/screen.ts';
 import type { LogProblems } from '../tours/homework.ts';
 import type { Route, RunRoute } from './route.ts';
 import { type ShowRunDeps, showRun } from './show-run.ts';
 
-/** Shows a loaded route. Null if loading failed, after a toast has reported it. */
+/** Shows a loaded route. Null if the user stopped the loading, or if it failed and a toast has reported it. */
 export type ShowRoute = (() => void) | null;
 
 /** A route to the start of a lesson, or to a moment in it. */
@@ -29,7 +29,7 @@ export interface RouteDeps extends ShowRunDeps {
   };
 }
 
-/** Loads the code that a route needs. The result is synchronous if it needs neither code nor a warning. */
+/** Loads the code that a route needs. The result is synchronous if it needs neither code nor preparation. */
 export function loadRoute(route: Route, deps: RouteDeps): ShowRoute | Promise<ShowRoute> {
   if (route.kind === 'invalid')
     return () => deps.questions.resume({ kind: 'linkProblem', problem: route.problem }, null);
@@ -41,5 +41,7 @@ export function loadRoute(route: Route, deps: RouteDeps): ShowRoute | Promise<Sh
   // A tour's next moment in the same scenario continues the open run.
   const continues = () => route.isRunOpen && deepEqual(run.scenario, deps.player.run().scenario);
   if (!isLargeRun(run) || continues()) return loaded;
-  return Promise.resolve(loaded).then((show) => show && warnOfLargeRun(run).then(() => show));
+  return Promise.resolve(loaded).then(async (show) =>
+    show && (await prepareLargeRun(run)) ? show : null,
+  );
 }

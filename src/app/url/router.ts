@@ -2,7 +2,6 @@ import { deepEqual } from '../../scenario/json-values.ts';
 import { isPartialLink } from '../../scenario/links/link.ts';
 import { toLinkPayload } from '../../scenario/links/payload.ts';
 import type { Run } from '../../scenario/run.ts';
-import { loadTalk } from '../../scenario/tours/talk.ts';
 import type { FrameScheduler } from '../clock/frame-scheduler.ts';
 import { EntryHistories } from '../keep/entry-histories.ts';
 import type { KeptWork } from '../keep/kept-work.ts';
@@ -24,7 +23,7 @@ import { loadRoute, type RouteDeps, type ShowRoute } from './open-route.ts';
 import { loadTourRoute } from './open-tour.ts';
 import { formatRoute, parseRoute, type Route } from './route.ts';
 import type { HistoryEntry, UrlAdapter } from './session-history.ts';
-import { awaitsTalk, type PageRoute, parseTourRoute } from './tour-route.ts';
+import { type PageRoute, parseTourRoute } from './tour-route.ts';
 
 export interface RouterDeps extends RouteDeps {
   readonly stepper: LazyStepper;
@@ -109,10 +108,6 @@ export class Router {
    * returns false. A fragment that is not the app's, such as "#top", is ignored.
    */
   open(text: string): boolean {
-    if (awaitsTalk(text)) {
-      void this.#afterTalk(() => this.open(text));
-      return true;
-    }
     const route = this.#parse(text);
     // An open tour stays open when the reader follows a link, so that they can return to it. Only
     // the logo's link to the first screen ends the tour.
@@ -122,18 +117,6 @@ export class Router {
 
   openRoute(route: PageRoute): void {
     void this.#show(this.#load(route), false);
-  }
-
-  /** Calls `open` once the talk has loaded, unless another screen has been chosen by then. */
-  #afterTalk(open: () => unknown): Promise<void> {
-    const { store, questions } = this.#deps;
-    const loading = store.getState().load(questions.reportFailure(loadTalk()));
-    this.#loading = loading.then((isLoaded) => {
-      this.#loading = undefined;
-      if (isLoaded) open();
-      return this.#loading;
-    });
-    return this.#loading;
   }
 
   #parse = (text: string): PageRoute | null =>
@@ -162,7 +145,6 @@ export class Router {
 
   #openEntry(entry: HistoryEntry): Promise<void> | undefined {
     const { fragment, isSameVisit } = entry;
-    if (awaitsTalk(fragment)) return this.#afterTalk(() => this.#openEntry(entry));
     const { isSimpleView } = this.#deps.store.getState();
     const isFirstEntry = this.#isFirstEntry;
     this.#isFirstEntry = false;

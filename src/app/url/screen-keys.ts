@@ -1,11 +1,10 @@
 /** The keys of a link that name its screen. The entry script reads them, so they need no simulator code. */
 
-import { isOperationsScreen, PUZZLE_PREFIX } from '../../lessons/names.ts';
+import { isOperationsScreen, PUZZLE_PREFIX, TERABYTE_FRAGMENT } from '../../lessons/names.ts';
 import { restoreScreenName, restoreStepName } from '../../lessons/released/restore.ts';
 import { findLinkCandidates } from '../../scenario/links/extract-links.ts';
 import { decodePayload } from '../../scenario/links/link-body.ts';
 import type { LinkUiSettings } from '../../scenario/links/payload.ts';
-import { TALK_BODY } from '../../scenario/tours/talk.ts';
 import { parseTourFragment, unpackTour } from '../../scenario/tours/tour-link.ts';
 import {
   FIRST_SCREEN,
@@ -14,7 +13,7 @@ import {
   SQL_SCREEN,
 } from '../store/navigation/screen.ts';
 import { isViewTab } from '../store/views.ts';
-import { frontEndOf, HOME_FRAGMENT } from './fragment.ts';
+import { frontEndOf } from './fragment.ts';
 
 export function parseScreen(
   keys: Partial<Record<'q' | 'ch' | 'puzzle' | 'view', unknown>>,
@@ -60,6 +59,10 @@ export interface LinkPreview {
   readonly screen: RunScreen;
   readonly hasRun: boolean;
   readonly isZoomed: boolean;
+  /** True if the position is a second or more into the run. */
+  readonly isLate: boolean;
+  /** True if the picture has tiles, an opened machine or a request's steps. */
+  readonly hasDetails: boolean;
   readonly showsCourse: boolean;
 }
 
@@ -68,8 +71,6 @@ function screenFragmentOf(url: string): string {
   const [fragment = ''] = findLinkCandidates(url);
   const place = parseTourFragment(fragment);
   if (!place) return fragment;
-  // The talk has not loaded yet, and most of its moments are on the first screen.
-  if (place.body === TALK_BODY) return place.own ?? HOME_FRAGMENT;
   const tour = unpackTour(place.body);
   return place.own ?? (tour.ok ? tour.value.moments[place.index]?.link : undefined) ?? '';
 }
@@ -83,10 +84,13 @@ export function previewLink(url: string): LinkPreview {
     ? { ...Object(payload.value).ui }
     : Object.fromEntries(new URLSearchParams(body));
   const screen = parseScreen(keys, frontEndOf(fragment) === 'simple');
+  const isTerabyte = `#q=${payload.ok ? Object(payload.value).sc : keys.q}` === TERABYTE_FRAGMENT;
   return {
     screen,
     hasRun: payload.ok,
     isZoomed: 'zoom' in keys && screen.kind !== 'workbench',
+    isLate: /&t=\d{4}/.test(fragment),
+    hasDetails: isTerabyte || 'open' in keys || 'step' in keys,
     showsCourse: parseCourse(keys) !== null,
   };
 }

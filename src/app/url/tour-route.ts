@@ -3,7 +3,6 @@ import { hasPresentFlag } from '../../lessons/released/present-flag.ts';
 import { parseTourFile, serializeTourFile } from '../../scenario/files/tour-file.ts';
 import { findLinkCandidates } from '../../scenario/links/extract-links.ts';
 import { LINK_TRUNCATED_MESSAGE, MOMENT_TRUNCATED_MESSAGE } from '../../scenario/packing/pack.ts';
-import { loadedTalk, TALK_BODY } from '../../scenario/tours/talk.ts';
 import { findLimitProblem, type Tour } from '../../scenario/tours/tour.ts';
 import {
   checksum,
@@ -86,7 +85,6 @@ export function createTourRoute(tour: Tour, index: number, tab: UrlAdapter): Tou
 }
 
 function readTour(body: string, tab: UrlAdapter): Result<Tour> {
-  if (body === TALK_BODY) return unpackTour(loadedTalk() ?? '');
   if (!body.startsWith(STORED_PREFIX)) return unpackTour(body);
   const file = tab.readSession(storageKey(body));
   return file === null ? err(NOT_STORED_MESSAGE) : parseTourFile(file);
@@ -111,11 +109,6 @@ function toRoute(fragment: TourFragment, text: string, tab: UrlAdapter): ParsedT
     ? { ...route, warning: 'The end of this link is damaged, so it shows the original moment.' }
     : { ...route, own: changed };
 }
-
-/** True if the text links to the talk, which `loadTalk` must load before the link is parsed. */
-export const awaitsTalk = (text: string): boolean =>
-  loadedTalk() === null &&
-  findLinkCandidates(text).some((each) => parseTourFragment(each)?.body === TALK_BODY);
 
 /** Parses a link to a tour, or returns null if the text has none. */
 export function parseTourRoute(text: string, tab: UrlAdapter): ParsedTour | null {

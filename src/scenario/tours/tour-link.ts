@@ -13,7 +13,7 @@ import {
   packLinkText,
   unpackLinkText,
 } from '../packing/pack.ts';
-import { TALK_BODY, TALK_FRAGMENT } from './talk.ts';
+import { PACKED_TALK, TALK_BODY, TALK_FRAGMENT } from './talk.ts';
 import { findLimitProblem, type Tour, type TourMoment } from './tour.ts';
 
 /** In the link of a run, `PAYLOAD_MARK` stands for the payload. */
@@ -67,6 +67,7 @@ function parsePackedJson(json: string): Result<Tour> {
 
 /** Reverses `packTour`. The moments' links are not validated. */
 export function unpackTour(body: string): Result<Tour> {
+  if (body === TALK_BODY) return unpackTour(PACKED_TALK);
   if (/^\d*(\.[a-z]?\.?)?$/.test(body)) return err(LINK_TRUNCATED_MESSAGE);
   const version = checkFormatVersion('tour', Number.parseInt(body, 10));
   if (!version.ok) return version;

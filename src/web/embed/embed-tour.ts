@@ -1,6 +1,7 @@
 /** Follows a tour of plain runs on the sandbox. A moment on any other screen links to the full app. */
-import { openWithWarning } from '../../app/browser/large-run-warning.ts';
+
 import type { PlayerHandle } from '../../app/player/create-player.ts';
+import { openWhenPrepared } from '../../app/run/large-run.ts';
 import { type TourPlace, TourPlayer } from '../../app/tours/tour-player.ts';
 import { browserUrl } from '../../app/url/browser-url.ts';
 import { formatPageRoute, momentRouteOf } from '../../app/url/tour-route.ts';
@@ -68,7 +69,7 @@ export function followEmbeddedTour(
       tours.show(place, route ?? 'lesson', showScreen);
     };
     if (!nextRoute || deepEqual(nextRoute.run.scenario, player.run().scenario)) show();
-    else void openWithWarning(nextRoute.run, show);
+    else void openWhenPrepared(nextRoute.run, show);
   };
   const tours: TourPlayer = new TourPlayer({ ...handle, open, snapshot, screen: () => route });
   new TourBar({

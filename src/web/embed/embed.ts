@@ -11,17 +11,15 @@
 
 import { hasTiles } from '../../analysis/cluster/tiles/has-tiles.ts';
 import { browserFrameScheduler } from '../../app/browser/browser.ts';
-import { openWithWarning } from '../../app/browser/large-run-warning.ts';
 import { createPlayer, type PlayerHandle } from '../../app/player/create-player.ts';
 import { isWorthSkippingAhead } from '../../app/player/guided-pace.ts';
 import { MAX_PACED_RATE } from '../../app/player/playback.ts';
+import { OPENING_STOPPED_MESSAGE, openWhenPrepared } from '../../app/run/large-run.ts';
 import { browserUrl } from '../../app/url/browser-url.ts';
 import { formatRoute, type RunRoute } from '../../app/url/route.ts';
-import { awaitsTalk } from '../../app/url/tour-route.ts';
 import { describeActWithTime } from '../../scenario/acts/acts.ts';
-import { loadTalk } from '../../scenario/tours/talk.ts';
 import { LAST_ENGINE_WITH_FAILOVER_BUGS } from '../../sim/aurora/settings/engine-version.ts';
-import { mountSeekProgress } from '../frame/seek-progress.ts';
+import { mountOpeningProgress, mountSeekProgress } from '../frame/seek-progress.ts';
 import { installTermPopover } from '../frame/terms/term-popover.ts';
 import { loadDetails } from '../sandbox/details/load-details.ts';
 import type { SandboxPage } from '../sandbox/sandbox-page.ts';
@@ -151,7 +149,6 @@ export async function mountEmbed(
   const params = parseEmbedParams(location.hash);
   watchHashChanges(params);
   forwardKeysToParent();
-  if (awaitsTalk(params.run)) await loadTalk();
   const parsed = parseEmbedLink(params, innerHeight);
   const fail = (problem: string): void => {
     root.replaceChildren();
@@ -172,7 +169,10 @@ export async function mountEmbed(
   // The `ready` event must describe the link's own screen.
   if (tour || link.step !== null || link.ui['open'] || hasTiles(link.run.scenario.config))
     await loadDetails();
-  return openWithWarning(link.run, () =>
-    mountStage(embedded, params, startPlayback(link, params, reducedMotion)),
+  mountOpeningProgress();
+  return openWhenPrepared(
+    link.run,
+    () => mountStage(embedded, params, startPlayback(link, params, reducedMotion)),
+    () => fail(OPENING_STOPPED_MESSAGE),
   );
 }

@@ -1,18 +1,26 @@
 import { isLessonScreen } from '../../app/store/navigation/screen.ts';
-import { previewLink } from '../../app/url/screen-keys.ts';
+import { type LinkPreview, previewLink } from '../../app/url/screen-keys.ts';
 import { prefetchQuestion } from '../../lessons/course/load.ts';
-import { loadTalk, TALK_FRAGMENT } from '../../scenario/tours/talk.ts';
 import { VIEW_MODULES } from '../workbench/views/view-modules.ts';
 import { loadScreen, moduleOf } from './screen-modules.ts';
+
+/** A link's seek waits for this code. At an early moment, the account would only delay the picture. */
+function prefetchSandbox({ hasDetails, isLate }: LinkPreview): void {
+  void Promise.allSettled([
+    hasDetails && import('../sandbox/details/details.ts'),
+    isLate && import('../sandbox/account/mount-account.ts'),
+  ]);
+}
 
 /**
  * Requests the code for a URL's screen and lesson in parallel, before the app asks for it piece by
  * piece. The app's own requests report any failure.
  */
 export function prefetchRoute(url: string): void {
-  if (url.includes(TALK_FRAGMENT)) void Promise.allSettled([loadTalk()]);
-  const { screen, hasRun, isZoomed, showsCourse } = previewLink(url);
+  const preview = previewLink(url);
+  const { screen, hasRun, isZoomed, showsCourse } = preview;
   const module = moduleOf(screen, screen.kind === 'drill' ? hasRun : isZoomed);
+  if (module === 'first' || module === 'workbench') prefetchSandbox(preview);
   // The first screen is drawn without React, whose download would delay it.
   if (module === 'first' && !showsCourse) return;
   void Promise.allSettled([

@@ -21,6 +21,7 @@ import { previewLink } from '../../app/url/screen-keys.ts';
 import { createHomeRun, HOME_START_POSITION } from '../../scenario/home-run.ts';
 import type { HeaderActions } from '../frame/header.ts';
 import { showLoadFailure } from '../frame/load-failure.ts';
+import { mountOpeningProgress } from '../frame/seek-progress.ts';
 import { installTermPopover } from '../frame/terms/term-popover.ts';
 import { focusAdjacentRegion, focusedEntity, focusWhenMounted } from '../kit/regions.ts';
 import { reloadPage } from '../offline/reload-page.ts';
@@ -116,6 +117,7 @@ export function startServices(sandbox?: SandboxApp, overrides?: Partial<Platform
   const { watchLoading } = app.store.getState();
   watchLoading((isLoading) => document.documentElement.toggleAttribute('data-loading', isLoading));
   installTermPopover(app.player, { appUrl: browserUrl.base(), opensNewTab: false });
+  mountOpeningProgress();
   listenForShortcuts(app);
   listenForTypeAhead(app);
   listenForLongPresses();

@@ -5,11 +5,11 @@
  */
 import './standalone.css';
 import { prefersReducedMotion } from '../../app/browser/browser.ts';
-import { openWithWarning } from '../../app/browser/large-run-warning.ts';
 import { guardAgainstStrayKeys } from '../../app/browser/stray-keys.ts';
 import { installConsoleApi } from '../../app/console/console-api.ts';
 import { APP_VERSION } from '../../app/console/version.ts';
 import type { PlayerHandle } from '../../app/player/create-player.ts';
+import { OPENING_STOPPED_MESSAGE, openWhenPrepared } from '../../app/run/large-run.ts';
 import { EMPTY_VERDICT } from '../../app/selectors/verdict.ts';
 import { FIRST_SCREEN } from '../../app/store/navigation/screen.ts';
 import { formatRoute } from '../../app/url/route.ts';
@@ -24,7 +24,7 @@ import { createOpenInAppLink } from '../embed/embed-chrome.ts';
 import { mountLinkNotices } from '../embed/link-notices.ts';
 import { guardAgainstStrayClicks } from '../frame/double-click.ts';
 import { createBareHeader } from '../frame/header.ts';
-import { mountSeekProgress } from '../frame/seek-progress.ts';
+import { mountOpeningProgress, mountSeekProgress } from '../frame/seek-progress.ts';
 import { installTermPopover } from '../frame/terms/term-popover.ts';
 import { guardSlidersFromSwipes } from '../frame/touch/swipes.ts';
 import { loadDetails } from '../sandbox/details/load-details.ts';
@@ -87,7 +87,10 @@ function mountStage(playing: PlayerHandle, saved: ParsedScenarioFile | null): Sa
   return stage;
 }
 
-/** The console API exists at once, even while a large run waits for its warning. */
+const showProblem = (problem: string): void =>
+  document.body.append(createElement('p', undefined, problem));
+
+/** The console API exists at once, even while a large run is being prepared. */
 function mountStandalone(saved: ParsedScenarioFile | null): void {
   const playing = createSandboxPlayer(
     prefersReducedMotion,
@@ -97,9 +100,14 @@ function mountStandalone(saved: ParsedScenarioFile | null): void {
   );
   const { player, stats } = playing;
   let stage: SandboxPage | undefined;
-  const mounted = openWithWarning(saved?.run ?? player.run(), () => {
-    stage = mountStage(playing, saved);
-  });
+  mountOpeningProgress();
+  const mounted = openWhenPrepared(
+    saved?.run ?? player.run(),
+    () => {
+      stage = mountStage(playing, saved);
+    },
+    () => showProblem(OPENING_STOPPED_MESSAGE),
+  );
   const currentLink = (): string =>
     buildCurrentLink(playing, saved?.page ?? null, stage?.choices.linkUi ?? {});
   const console = installConsoleApi(window, {
@@ -123,5 +131,5 @@ const parsed = scenarioText.trim() === '' ? null : parseScenarioFile(scenarioTex
 // Clear the body, because a copy saved with the browser's "Save page" command contains previously
 // rendered content.
 document.body.replaceChildren();
-if (parsed?.ok === false) document.body.append(createElement('p', undefined, parsed.problem));
+if (parsed?.ok === false) showProblem(parsed.problem);
 else mountStandalone(parsed?.value ?? null);

@@ -5,7 +5,7 @@ import { toTour } from '../../../app/tours/tour-draft.ts';
 import type { LinkSync } from '../../../app/url/link-sync.ts';
 import { serializeTourFile } from '../../../scenario/files/tour-file.ts';
 import { MAX_SHAREABLE_LINK_LENGTH } from '../../../scenario/links/link.ts';
-import { loadedTalk, TALK_BODY } from '../../../scenario/tours/talk.ts';
+import { PACKED_TALK, TALK_BODY } from '../../../scenario/tours/talk.ts';
 import { findLimitProblem, type Tour } from '../../../scenario/tours/tour.ts';
 import { formatTourFragment, packTour } from '../../../scenario/tours/tour-link.ts';
 import { err, ok, type Result } from '../../../sim/engine/result.ts';
@@ -34,7 +34,7 @@ function createTourLink(tour: Tour, links: LinkSync): Result<string> {
   const problem = findLimitProblem(tour);
   if (problem) return err(problem);
   const packed = packTour(tour);
-  const body = packed && packed === loadedTalk() ? TALK_BODY : packed;
+  const body = packed === PACKED_TALK ? TALK_BODY : packed;
   const link = body && links.linkTo(formatTourFragment({ body, index: 0 }));
   return link && link.length <= MAX_SHAREABLE_LINK_LENGTH ? ok(link) : err(TOO_LONG_MESSAGE);
 }

@@ -1,7 +1,7 @@
 import { nameOtherFormat } from '../../../analysis/drill/import/other-tools.ts';
 import type { AppServices } from '../../../app/app.ts';
-import { openWithWarning } from '../../../app/browser/large-run-warning.ts';
 import { showScenarioDescription } from '../../../app/browser/scenario-description.ts';
+import { openWhenPrepared } from '../../../app/run/large-run.ts';
 import { FIRST_SCREEN } from '../../../app/store/navigation/screen.ts';
 import { browserUrl } from '../../../app/url/browser-url.ts';
 import { notifyAdjustedSettings } from '../../../app/url/show-run.ts';
@@ -90,7 +90,7 @@ export async function openUserFiles(page: FileOpenContext, files: readonly File[
   const parsed = parseScenarioFile(text);
   if (parsed.ok) {
     reportIgnoredFiles();
-    return openWithWarning(parsed.value.run, () => openRun(page, file.name, parsed.value));
+    return openWhenPrepared(parsed.value.run, () => openRun(page, file.name, parsed.value));
   }
   if (namesTourFormat(text) || findLinkInText(text).startsWith('#tour=')) {
     reportIgnoredFiles();

@@ -1,5 +1,5 @@
 import { type FormEvent, useRef } from 'react';
-import { openWithWarning } from '../../../app/browser/large-run-warning.ts';
+import { openWhenPrepared } from '../../../app/run/large-run.ts';
 import { formatNumber } from '../../../text/format.ts';
 import { usePage, useRunSummary } from '../../kit/hooks/page.ts';
 import styles from './scenarios.module.css';
@@ -22,7 +22,7 @@ export function SeedField() {
     } else if (next !== seed) {
       const { scenario, interventions } = player.run();
       const run = { scenario, seed: next, interventions };
-      void openWithWarning(run, () => player.keepPlayingAcross(() => player.open(run)));
+      void openWhenPrepared(run, () => player.keepPlayingAcross(() => player.open(run)));
     }
   };
   return (

@@ -6,8 +6,8 @@
  */
 
 import { type ReactNode, type SyntheticEvent, useRef, useState } from 'react';
-import { openWithWarning } from '../../../app/browser/large-run-warning.ts';
 import { REPLAY_WITH_CURRENT_ENGINE_LABEL } from '../../../app/run/current-engine.ts';
+import { openWhenPrepared } from '../../../app/run/large-run.ts';
 import { OLDER_ENGINE_NOTICE } from '../../../scenario/links/engine-notice.ts';
 import { presetConfig, reconfigureRun } from '../../../scenario/reconfigure.ts';
 import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
@@ -57,7 +57,7 @@ export function ScenarioSettingsDialog() {
     const run = result.value.value;
     const wasPlaying = player.state() === 'playing';
     store.getState().openDialog(null);
-    void openWithWarning(run, () => {
+    void openWhenPrepared(run, () => {
       forget();
       player.replaceRun(run);
       if (wasPlaying) player.play();

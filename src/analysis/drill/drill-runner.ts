@@ -119,9 +119,12 @@ export class DrillRunner {
   }
 }
 
-/** Simulates drills in one go. */
-export function runDrills(drills: readonly Drill[]): readonly DrillResult[] {
+/** Simulates drills in one go. `onProgress` receives the fraction that is done. */
+export function runDrills(
+  drills: readonly Drill[],
+  onProgress?: (fraction: number) => void,
+): readonly DrillResult[] {
   const runner = new DrillRunner(drills);
-  while (!runner.advance());
+  while (!runner.advance()) onProgress?.(runner.progress);
   return runner.results;
 }

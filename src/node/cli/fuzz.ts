@@ -49,6 +49,8 @@ export async function executeFuzzCommand(command: FuzzCommand) {
   let problem = saveProgress();
   if (problem !== null) return err(problem);
   const stop = listenForStop();
+  if (process.stderr.isTTY)
+    console.error(`Fuzzing in batches of ${SEEDS_PER_BATCH} seeds. Press Ctrl+C to stop.`);
   const crashedRequest = await runBatchesInParallel(
     pendingBatches(task, new Set(done)),
     childProcessThreads(command.workers),
@@ -145,6 +147,7 @@ function formatProgressLine(
 
 /** Shrinks a failure. The report's `url` opens the run at the violation. */
 function reportFirstFailure(task: FuzzTask, failed: FailedSeed) {
+  if (process.stderr.isTTY) console.error(`Shrinking the failure of seed ${failed.seed}…`);
   const failure =
     failed.violation.invariant === STATUS_VIOLATION_ID
       ? shrinkStatusFailure(task, failed, describeClusterStatus)

@@ -11,6 +11,7 @@ import { describeTiming } from '../../../analysis/drill/fix-commands.ts';
 import type { SkippedDatabase } from '../../../analysis/drill/import/import-clusters.ts';
 import { encodeDrillLink, packAssumedFacts } from '../../../analysis/drill/links.ts';
 import { listUndecided } from '../../../analysis/drill/undecided.ts';
+import { createProgressPrinter } from '../long-running/progress.ts';
 
 export type DrillReport = ReturnType<typeof createDrillReport>;
 
@@ -20,6 +21,7 @@ export function createDrillReport(cluster: ImportedCluster, skipped: readonly Sk
   const findings = listFindings(cluster, identifierOf);
   const undecided = listUndecided(cluster);
   const verdictWithoutFindings = undecided.length > 0 ? 'undecided' : 'clear';
+  const results = runDrills(listDrills(topology), createProgressPrinter());
   return {
     cluster: names.cluster,
     region: (names.hasNamesake && names.region) || null,
@@ -32,7 +34,7 @@ export function createDrillReport(cluster: ImportedCluster, skipped: readonly Sk
       fixTiming: describeTiming(fix.command),
     })),
     undecided,
-    drills: runDrills(listDrills(topology)).map(({ drill, run, promoted, ...result }) => ({
+    drills: results.map(({ drill, run, promoted, ...result }) => ({
       fault: drill.fault,
       title: drill.title,
       zone: drill.az && (names.zones[drill.az] ?? null),

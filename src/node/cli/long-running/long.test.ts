@@ -55,6 +55,17 @@ describe('a command that simulates a run', () => {
     );
   });
 
+  it('reports progress more often on a terminal than in a log', () => {
+    const countLines = () => captureStderr('run busy --until 50ms --engine-only', 1_000).length;
+    const { isTTY } = process.stderr;
+    onTestFinished(() => void Object.assign(process.stderr, { isTTY }));
+    process.stderr.isTTY = false;
+    const inLog = countLines();
+    vi.restoreAllMocks();
+    process.stderr.isTTY = true;
+    expect(countLines()).toBeGreaterThan(2 * inLog);
+  });
+
   it('reports no progress when it finishes quickly', () => {
     expect(captureStderr('run busy --until 100ms --engine-only', 1)).toEqual([]);
   });

@@ -1,7 +1,9 @@
 import type { Micros } from '../../../sim/engine/time.ts';
 import { formatCount } from '../../../text/format.ts';
 
-const REPORT_INTERVAL_MS = 3_000;
+/** A terminal has a person waiting, whereas a log should stay short. */
+const TERMINAL_INTERVAL_MS = 1_000;
+const LOG_INTERVAL_MS = 3_000;
 const EVENTS_PER_CLOCK_CHECK = 256;
 
 interface EventProgress {
@@ -10,17 +12,25 @@ interface EventProgress {
 }
 
 /**
- * Returns a callback to call with every event of a run. It prints the progress to standard error
- * every few seconds, so a short run prints nothing.
+ * Returns a function that prints how much of a job is done to standard error. It prints only at
+ * intervals, so a short job prints nothing.
  */
-export function createProgressReporter(untilUs: () => Micros): (progress: EventProgress) => void {
+export function createProgressPrinter(): (fraction: number, detail?: string) => void {
+  const intervalMs = process.stderr.isTTY ? TERMINAL_INTERVAL_MS : LOG_INTERVAL_MS;
   let lastReportMs = performance.now();
-  return ({ count, timeUs }) => {
-    if (count % EVENTS_PER_CLOCK_CHECK > 0) return;
+  return (fraction, detail = '') => {
     const nowMs = performance.now();
-    if (nowMs - lastReportMs < REPORT_INTERVAL_MS) return;
+    if (nowMs - lastReportMs < intervalMs) return;
     lastReportMs = nowMs;
-    const percent = Math.floor((100 * timeUs) / Math.max(1, untilUs()));
-    console.error(`${percent}% done, ${formatCount(count, 'event')}`);
+    console.error(`${Math.floor(100 * fraction)}% done${detail}`);
+  };
+}
+
+/** Returns a callback that prints a run's progress. Call it with every event. */
+export function createProgressReporter(untilUs: () => Micros): (progress: EventProgress) => void {
+  const print = createProgressPrinter();
+  return ({ count, timeUs }) => {
+    if (count % EVENTS_PER_CLOCK_CHECK === 0)
+      print(timeUs / Math.max(1, untilUs()), `, ${formatCount(count, 'event')}`);
   };
 }

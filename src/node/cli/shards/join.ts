@@ -8,6 +8,7 @@ import {
 } from '../../../sim/aurora/settings/engine-version.ts';
 import { err, ok, type Result } from '../../../sim/engine/result.ts';
 import { formatNumber } from '../../../text/format.ts';
+import { createProgressPrinter } from '../long-running/progress.ts';
 import {
   createResultsHeader,
   type ResultsHeader,
@@ -104,7 +105,9 @@ export async function executeJoinCommand(
 async function mergeResultsFiles(paths: readonly string[]): Promise<Result<MergedResults>> {
   const sources: ResultsSource[] = [];
   const lines = new Map<number, ResultsLine>();
-  for (const path of paths.flatMap(expandGlob)) {
+  const [expanded, printProgress] = [paths.flatMap(expandGlob), createProgressPrinter()];
+  for (const [i, path] of expanded.entries()) {
+    printProgress(i / expanded.length);
     const results = await readResultsFile(path);
     if (!results.ok) return results;
     const { headers, isUtf16 } = results.value;

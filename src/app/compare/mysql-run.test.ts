@@ -110,7 +110,7 @@ it('restarts when a run with another seed is opened', () => {
 });
 
 it('spreads a long seek over several frames and reports that it is behind', () => {
-  seek(400);
+  seek(1_500);
   frames.costMs = 4;
   subscribe();
   expect(mirrored.isCaughtUp).toBe(false);
@@ -120,13 +120,27 @@ it('spreads a long seek over several frames and reports that it is behind', () =
   expect(mirrored.timeUs).toBeGreaterThan(from);
   // Progress is reported now and then, and not after every slice.
   expect(notifications).toBe(notificationsBefore);
-  frames.advance(400);
+  frames.advance(1_500);
   expect(mirrored.isCaughtUp).toBe(false);
   expect(notifications).toBeGreaterThan(notificationsBefore);
   frames.costMs = 0;
   frames.advance(3_000);
   expect(mirrored.isCaughtUp).toBe(true);
-  expect(mirrored.timeUs).toBe(millis(400));
+  expect(mirrored.timeUs).toBe(millis(1_500));
+});
+
+it('does not report every slice while it runs ahead of a paused playhead', () => {
+  seek(400);
+  seek(0);
+  frames.costMs = 4;
+  subscribe();
+  const [notificationsBefore, fromUs] = [notifications, mirrored.timeline!.edge.timeUs];
+  frames.advance(200);
+  expect(mirrored.timeline!.edge.timeUs).toBeGreaterThan(fromUs);
+  expect(notifications).toBe(notificationsBefore);
+  player.seek(endOfInstant(1));
+  frames.advance(100);
+  expect(notifications).toBeGreaterThan(notificationsBefore);
 });
 
 it('follows playback without requesting its own frames', () => {

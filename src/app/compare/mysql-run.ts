@@ -21,7 +21,7 @@ import type { RunPlayer } from '../run/run-player.ts';
 const PLAYING_BUDGET_MS = 2;
 const IDLE_BUDGET_MS = 6;
 /** Drawing after every slice of a long catch-up would take longer than the simulation. */
-const PROGRESS_INTERVAL_MS = 400;
+const PROGRESS_INTERVAL_MS = 1_500;
 /** The number of events to simulate between deadline checks. */
 const CHUNK_SIZE = 16;
 
@@ -51,7 +51,7 @@ export class MirroredMysqlRun {
   #version = 0;
   #view: BaselineView | null = null;
   #isCaughtUp = false;
-  /** While the simulation is behind a player that is not playing, subscribers are next called then. */
+  /** While the simulation has work left and the player is not playing, subscribers are next called then. */
   #progressDueMs = 0;
   #cancelTimer: (() => void) | null = null;
   #subscriptions: (() => void)[] = [];
@@ -139,7 +139,8 @@ export class MirroredMysqlRun {
     unsubscribe();
   }
 
-  #catchUp(): void {
+  /** `isResumed` is true for a slice that only continues the previous one's work. */
+  #catchUp(isResumed = false): void {
     const { player, frames } = this.#deps;
     this.#cancelTimer?.();
     this.#cancelTimer = null;
@@ -149,14 +150,22 @@ export class MirroredMysqlRun {
     const timeline = this.#syncRun(player.run());
     const to = endOfInstant(Math.floor(player.shownUs()));
     timeline.restoreKeyframe(to);
+    const wasCaughtUp = this.#isCaughtUp;
     this.#isCaughtUp = this.#advance(timeline, to, deadlineMs);
     // During playback, the player's next frame calls `#catchUp` again, so no timer is needed.
-    if (!playing && !(this.#isCaughtUp && this.#runAhead(timeline, deadlineMs)))
-      this.#cancelTimer = frames.after(0, () => this.#catchUp());
+    const hasMore = !playing && !(this.#isCaughtUp && this.#runAhead(timeline, deadlineMs));
+    if (hasMore) this.#cancelTimer = frames.after(0, () => this.#catchUp(true));
     this.#view = null;
-    const isBehind = !playing && !this.#isCaughtUp;
-    if (isBehind && frames.now() < this.#progressDueMs) return;
-    this.#progressDueMs = isBehind ? frames.now() + PROGRESS_INTERVAL_MS : 0;
+    const isSameMoment = this.#isCaughtUp ? wasCaughtUp && isResumed : !wasCaughtUp;
+    const isSeeking = player.state() === 'seeking';
+    this.#notify(hasMore || isSeeking, isSameMoment || isSeeking);
+  }
+
+  /** While work is left, a passing or unchanged moment is reported only at intervals. */
+  #notify(hasMore: boolean, canWait: boolean): void {
+    const nowMs = this.#deps.frames.now();
+    if (hasMore && canWait && nowMs < this.#progressDueMs) return;
+    this.#progressDueMs = hasMore ? nowMs + PROGRESS_INTERVAL_MS : 0;
     this.#version++;
     this.#changes.emit();
   }

@@ -3,7 +3,8 @@ import type { ColumnReading, FileReading, ReadingOptions } from '../../sql/impor
 export interface ImportProgress {
   readonly fileName: string;
   readonly completedRows: number;
-  readonly totalRows: number;
+  /** Null while the file is being read. */
+  readonly totalRows: number | null;
 }
 
 export interface SkippedRow {

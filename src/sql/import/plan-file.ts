@@ -29,13 +29,17 @@ async function planCsvImport(file: TableFile, options: ReadingOptions): Promise<
   return { tables: tables.map((each) => ({ ...each, columns })), warnings, reading };
 }
 
-/** Reads a file into an import plan. `options` holds the user's answers to its ambiguities. */
+/**
+ * Reads a file into an import plan. `options` holds the user's answers to its ambiguities. `pause` is
+ * awaited between the statements of a dump.
+ */
 export async function planFileImport(
   file: TableFile,
   options: ReadingOptions = {},
+  pause?: () => Promise<void>,
 ): Promise<ImportPlan> {
   if (!(await loadMarkdownFor(file.text))) return { tables: [], warnings: [MARKDOWN_LOAD_ERROR] };
   return file.format === 'sql'
-    ? explainOtherDialect(file.text, await importSqlDump(file.text))
+    ? explainOtherDialect(file.text, await importSqlDump(file.text, pause))
     : await planCsvImport(file, options);
 }

@@ -183,7 +183,7 @@ function catchProblem(sql: string, action: () => void): string | null {
   }
 }
 
-function readStatements(text: string): DumpTables {
+async function readStatements(text: string, pause?: () => Promise<void>): Promise<DumpTables> {
   const tables = new DumpTables();
   const transactions = new Transactions();
   const rest = text.replace(ROUTINES, (all, block) =>
@@ -199,6 +199,7 @@ function readStatements(text: string): DumpTables {
       'Triggers, procedures and any other statements with a custom DELIMITER were skipped.',
     );
   for (const { normalized: sql } of splitStatements(rest)) {
+    await pause?.();
     const skipped = `${statementLabel(sql)} … was skipped.`;
     const problem = catchProblem(sql, () => {
       if (applyTrigger(sql, tables)) return;
@@ -222,15 +223,19 @@ function readStatements(text: string): DumpTables {
 }
 
 /** Plans the import of a SQL file. */
-export async function importSqlDump(text: string): Promise<ImportPlan> {
+export async function importSqlDump(
+  text: string,
+  pause?: () => Promise<void>,
+): Promise<ImportPlan> {
   const reading = await toPlainSql(text);
   if (needsPreview(reading)) return { tables: [], warnings: [], toPreview: reading };
-  const dump = readStatements(reading.sql);
+  const dump = await readStatements(reading.sql, pause);
   const { all, warnings, firstDatabase } = dump;
   const converted = new Map<string, ConvertedTable>();
   for (const table of all) {
     const { name, definition, dropsExisting, steps } = table;
     if (definition === null && !dropsExisting && steps.length === 0) continue;
+    await pause?.();
     const problem = catchProblem('', () => converted.set(name, toSourceTable(dump.finish(table))));
     if (problem !== null) warnings.add(`${name}: the table definition was skipped. ${problem}`);
     for (const warning of converted.get(name)?.warnings ?? []) warnings.add(`${name}: ${warning}`);

@@ -1,6 +1,6 @@
 import type { AppServices } from '../../../app/app.ts';
-import { nextTask } from '../../../app/clock/next-task.ts';
 import { TimeSlice } from '../../../app/clock/sliced-task.ts';
+import { yieldToPage } from '../../../app/clock/yield-to-page.ts';
 import { SqlOutcomeTracker } from '../../../app/feeds/sql-outcome-tracker.ts';
 import { interventionLimitMessage } from '../../../app/run/run-history.ts';
 import type { ResultTable } from '../../../app/store/app-store.ts';
@@ -16,8 +16,6 @@ import { type Position, seconds } from '../../../sim/engine/time.ts';
 const REPLY_TIMEOUT_US = seconds(2);
 /** How long to wait for purge. An open read view can block it indefinitely. */
 const PURGE_TIMEOUT_US = seconds(1);
-/** Longer than a frame's slice, because only a progress bar moves during an import. */
-const SLICE_MS = 30;
 
 interface ImportFailure {
   readonly ok: false;
@@ -71,14 +69,7 @@ export class ImportConnection {
     return this.#world.position;
   }
 
-  /** Lets the page handle input if the time slice has expired. Throws if the user has canceled. */
-  async yieldToPage(): Promise<void> {
-    if (this.#slice.isExpired()) {
-      await nextTask();
-      this.#slice.start(SLICE_MS);
-    }
-    this.#signal.throwIfAborted();
-  }
+  readonly yieldToPage = (): Promise<void> => yieldToPage(this.#slice, this.#signal);
 
   /**
    * Runs a script. If it fails, the fork is rewound, so a script takes effect entirely or not at

@@ -35,7 +35,8 @@ export function ImportDialog() {
 const takeFocus = (element: HTMLElement | null): void => element?.focus();
 
 function Progress({ fileName, completedRows, totalRows }: ImportProgress) {
-  const state = { completedCount: completedRows, totalCount: totalRows, remainingMs: null };
+  const state = { completedCount: completedRows, totalCount: totalRows ?? 0, remainingMs: null };
+  const phase = totalRows === null ? 'Reading the file' : 'Adding the tables to the run';
   return (
     <div
       className={styles['progress']}
@@ -45,12 +46,12 @@ function Progress({ fileName, completedRows, totalRows }: ImportProgress) {
       ref={takeFocus}
     >
       <p translate="no">{fileName}</p>
-      {completedRows < totalRows ? (
+      {completedRows < state.totalCount ? (
         <ExperimentProgress unit="row" verb="Importing" state={state} />
       ) : (
         <>
-          <progress aria-label="Adding the tables to the run" />
-          <span>Adding the tables to the run</span>
+          <progress aria-label={phase} />
+          <span>{phase}</span>
         </>
       )}
       <DialogClose asChild>

@@ -118,6 +118,19 @@ describe('an import that does not finish', () => {
     expect(lastToast(app)).toBe('The import was canceled. The run is unchanged.');
   });
 
+  it('shows its dialog while it reads a large file, and can be canceled there', async () => {
+    const { app } = await createQuietApp();
+    const { player, store } = app;
+    const unsubscribe = store.subscribe(({ dialog, importProgress }) => {
+      if (dialog !== 'import' || importProgress?.totalRows !== null) return;
+      unsubscribe();
+      queueMicrotask(() => store.getState().openDialog(null));
+    });
+    await dropFile(app, 't.sql', `-- ${'x'.repeat(500_000)}\n${dumpOfTable('t', 3)}`);
+    expect([player.run().interventions, store.getState().importProgress]).toEqual([[], null]);
+    expect(lastToast(app)).toBe('The import was canceled. The run is unchanged.');
+  });
+
   it('takes the import out of the run again if it is canceled during the replay', async () => {
     const { app, frames } = await createQuietApp();
     const { player, store } = app;

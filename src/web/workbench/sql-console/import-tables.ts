@@ -7,6 +7,8 @@
  */
 import { sum } from 'd3-array';
 import type { AppServices } from '../../../app/app.ts';
+import { TimeSlice } from '../../../app/clock/sliced-task.ts';
+import { yieldToPage } from '../../../app/clock/yield-to-page.ts';
 import type { ImportReport } from '../../../app/store/file-import.ts';
 import type { Intervention } from '../../../sim/aurora/intervention.ts';
 import { CLUSTER_ENDPOINT } from '../../../sim/aurora/volume/topology.ts';
@@ -43,6 +45,11 @@ interface ImportJob {
 }
 
 const INTERRUPTED = err('Another action interrupted the import.');
+const CANCELED_MESSAGE = 'The import was canceled. The run is unchanged.';
+/** Reading this much takes up to half a second. */
+const LARGE_FILE_CHARACTERS = 500_000;
+/** Time for the dialog to appear, because some steps of reading block the page. */
+const PAINT_DELAY_MS = 150;
 const NO_TABLES_MESSAGE = 'The file has no CREATE TABLE statement.';
 
 /** Adds the connection's scripts to the run and replays them. Removes them again on cancel. */
@@ -121,21 +128,44 @@ async function runImport(
   return ok(buildReport(page, job, loaded.value, first));
 }
 
-/** Runs the import in its dialog. Returns null if the user cancels, which closes the dialog. */
-async function runInDialog(
-  page: ImportContext,
-  job: ImportJob,
-): Promise<Result<ImportReport> | null> {
-  const { store } = page;
+/** Runs `work` in the import's dialog. Returns null if the user cancels, which closes the dialog. */
+async function runInDialog<T>(
+  { store }: ImportContext,
+  work: (signal: AbortSignal) => Promise<Result<T>>,
+): Promise<Result<T> | null> {
   const controller = new AbortController();
   store.getState().openDialog('import');
   const unsubscribe = store.subscribe(({ dialog }) => dialog === 'import' || controller.abort());
-  const result = await runImport(page, job, controller.signal).catch((error: unknown) =>
+  const result = await work(controller.signal).catch((error: unknown) =>
     controller.signal.aborted ? null : err(`An internal error stopped the import. ${error}`),
   );
   unsubscribe();
   if (result?.ok === false) store.getState().openDialog(null);
   return result;
+}
+
+/** Reads a file. A large one shows the dialog meanwhile. Returns null if the user cancels. */
+async function readFile(
+  page: ImportContext,
+  file: TableFile,
+  options: ReadingOptions,
+): Promise<ImportPlan | null> {
+  const { importProgress, setImportProgress, openDialog } = page.store.getState();
+  if (importProgress || file.text.length < LARGE_FILE_CHARACTERS)
+    return planFileImport(file, options);
+  setImportProgress({ fileName: file.name, completedRows: 0, totalRows: null });
+  const plan = await runInDialog(page, async (signal) => {
+    await new Promise((resolve) => setTimeout(resolve, PAINT_DELAY_MS));
+    const slice = new TimeSlice(() => page.frames.now());
+    const pause = () => yieldToPage(slice, signal);
+    const read = await planFileImport(file, options, pause);
+    // A click on Cancel may be waiting.
+    await pause();
+    return ok(read);
+  });
+  if (plan?.ok) openDialog(null);
+  setImportProgress(null);
+  return plan && (plan.ok ? plan.value : { tables: [], warnings: [plan.problem] });
 }
 
 /**
@@ -192,8 +222,20 @@ export async function importTables(
   options: ReadingOptions = {},
   earlier: EarlierImport | null = null,
 ): Promise<void> {
+  const plan = await readFile(page, file, options);
+  if (!plan) return page.store.getState().toast(CANCELED_MESSAGE);
+  if (plan.toPreview) return previewAndImport(page, file, plan.toPreview);
+  await importPlan(page, file, options, plan, earlier);
+}
+
+async function importPlan(
+  page: ImportContext,
+  file: TableFile,
+  options: ReadingOptions,
+  plan: ImportPlan,
+  earlier: EarlierImport | null,
+): Promise<void> {
   const { player, store } = page;
-  const plan = await planFileImport(file, options);
   const state = store.getState();
   const refuse = (reason: string): void =>
     state.toast(`No tables were imported from ${file.name}. ${reason}`, {
@@ -201,20 +243,21 @@ export async function importTables(
       details: plan.warnings.filter((warning) => warning !== reason),
     });
   if (state.importProgress) return refuse('Another import is still running.');
-  if (plan.toPreview) return previewAndImport(page, file, plan.toPreview);
   if (plan.tables.length === 0) return refuse(plan.warnings[0] ?? NO_TABLES_MESSAGE);
   state.setSimpleView(false);
   state.showPanel('sql');
   player.pause();
   const session = earlier?.session ?? state.openSession(CLUSTER_ENDPOINT);
   const job = { file, options, plan, session, isReplacement: false };
-  const result = await runInDialog(page, replacing(page, job, earlier));
+  const result = await runInDialog(page, (signal) =>
+    runImport(page, replacing(page, job, earlier), signal),
+  );
   if (result?.ok) showReport(page, session, result.value);
   else {
     if (!earlier) state.closeSession(session);
     state.activateSession(state.activeSession);
     if (result) refuse(result.problem);
-    else state.toast('The import was canceled. The run is unchanged.');
+    else state.toast(CANCELED_MESSAGE);
   }
   state.setImportProgress(null);
 }

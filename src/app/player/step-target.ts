@@ -21,7 +21,7 @@ export type StepGoal = Grain | Position | ((event: AuroraEvent) => boolean);
  * The maximum number of events that a forward step searches. A target beyond this is too distant to
  * be useful.
  */
-const MAX_LOOKAHEAD_EVENTS = 20_000;
+export const MAX_LOOKAHEAD_EVENTS = 20_000;
 
 const goalPredicate = (
   classifier: EventClassifier,

@@ -16,6 +16,7 @@ import { buildEventsTable } from './export/events-table.ts';
 import { exportSequenceDiagram } from './export/sequence-export.ts';
 import { type ExportedTable, toCsv, toJson } from './export/table-formats.ts';
 import { buildTraceFile } from './export/trace-file.ts';
+import { type ReportProgress, useExportTask } from './export/use-export-task.tsx';
 import rowStyles from './form-rows.module.css';
 import { downloadRunFile } from './run-file.ts';
 import styles from './share.module.css';
@@ -26,13 +27,14 @@ type TableBuilder = (
   link: string | null,
   typedPrices: UserSettings['prices'],
   account: Account | null,
-) => ExportedTable;
+  report: ReportProgress,
+) => ExportedTable | Promise<ExportedTable>;
 
 const TABLES: readonly (readonly [title: string, says: string, build: TableBuilder])[] = [
   [
     'Events',
     'One row per event so far, with its cause, its source, and the redo records and segments involved.',
-    buildEventsTable,
+    (player, link, _prices, _account, report) => buildEventsTable(player, link, report),
   ],
   [
     'Metrics',
@@ -74,6 +76,7 @@ export function ShareDataTab() {
   const page = usePage();
   const { player, store } = page;
   const { link, checkbox } = useExportLink({ needsRun: true });
+  const task = useExportTask();
   const isLong = useRunSummary(
     ({ count }) => count > player.cachedRange().to - player.cachedRange().from + 1,
   );
@@ -83,16 +86,18 @@ export function ShareDataTab() {
   const tables = labRows
     ? [labResultsTable(labRows, store.getState().labQuery), ...TABLES]
     : TABLES;
-  const save = (
+  const save = async (
     title: string,
     build: TableBuilder,
     [format, serialize, type]: (typeof FORMATS)[number],
-  ): void => {
-    const table = build(
+    report: ReportProgress,
+  ): Promise<void> => {
+    const table = await build(
       player,
       link(),
       store.getState().settings.prices,
       accountFeedOf(page.playing).accountAt(player.position())?.account ?? null,
+      report,
     );
     const name = exportFileName(player.run().scenario.id, table.seed, table.name);
     downloadText(`${name}.${format.toLowerCase()}`, serialize(table), type);
@@ -125,7 +130,7 @@ export function ShareDataTab() {
                 className="button"
                 key={format[0]}
                 aria-label={`${title} as ${format[0]}`}
-                onClick={() => save(title, build, format)}
+                onClick={() => void task.start((report) => save(title, build, format, report))}
               >
                 {format[0]}
               </button>
@@ -133,8 +138,9 @@ export function ShareDataTab() {
           </ExportRow>
         ))}
         <SequenceDiagramExport link={link()} />
-        <TraceExport link={link} />
+        <TraceExport link={link} start={task.start} />
       </dl>
+      {task.progress}
       {hasSql ? (
         <p className={styles['includes']}>
           The events, the diagram and the traces quote the start of each SQL statement.
@@ -206,19 +212,24 @@ function SequenceDiagramExport({ link }: { readonly link: string | null }) {
   );
 }
 
+interface TraceExportProps extends Pick<ReturnType<typeof useExportTask>, 'start'> {
+  link(): string | null;
+}
+
 /** Exports each node's events and messages for third-party trace viewers. */
-function TraceExport({ link }: { link(): string | null }) {
+function TraceExport({ link, start }: TraceExportProps) {
   const { player, store } = usePage();
-  const save = (tool: TraceViewerId): void => {
-    const file = buildTraceFile(player, link(), tool);
-    const { scenario, seed } = player.run();
-    if (file !== null)
-      downloadBlob(
-        `${exportFileName(scenario.id, seed, tool)}.${file.extension}`,
-        new Blob([file.content]),
-      );
-    store.getState().toast(file?.description ?? 'There are no events in that time range.');
-  };
+  const save = (tool: TraceViewerId) =>
+    start(async (report) => {
+      const file = await buildTraceFile(player, link(), tool, report);
+      const { scenario, seed } = player.run();
+      if (file !== null)
+        downloadBlob(
+          `${exportFileName(scenario.id, seed, tool)}.${file.extension}`,
+          new Blob([file.content]),
+        );
+      store.getState().toast(file?.description ?? 'There are no events in that time range.');
+    });
   return (
     <ExportRow
       title="Trace"
@@ -228,7 +239,7 @@ function TraceExport({ link }: { link(): string | null }) {
         type="button"
         className="button"
         aria-label="Trace for Perfetto"
-        onClick={() => save('perfetto')}
+        onClick={() => void save('perfetto')}
       >
         Perfetto
       </button>
@@ -236,7 +247,7 @@ function TraceExport({ link }: { link(): string | null }) {
         type="button"
         className="button"
         aria-label="Log for ShiViz"
-        onClick={() => save('shiviz')}
+        onClick={() => void save('shiviz')}
       >
         ShiViz
       </button>

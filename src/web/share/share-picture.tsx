@@ -10,6 +10,7 @@ import { exportAllViews, type ViewsExportOptions } from './export/all-views.ts';
 import { downloadBlob, downloadText, exportFileName } from './export/download.ts';
 import { currentExportCaption } from './export/export-caption.ts';
 import { captureCurrentPicture, type ExportedPicture } from './export/picture.ts';
+import { useExportTask } from './export/use-export-task.tsx';
 import { CheckboxGroupRow, DisclosureRow, SelectRow } from './form-rows.tsx';
 import { showsRun } from './outputs/coverage.ts';
 import styles from './share.module.css';
@@ -146,35 +147,23 @@ function AllViewsExport({
 }: PictureExportProps & {
   readonly options: ViewsExportOptions;
 }) {
-  const [progressText, setProgressText] = useState<string | null>(null);
-  const isBusy = progressText !== null;
-  const save = async (
+  const { start, progress } = useExportTask();
+  const isBusy = progress !== false;
+  const save = (
     suffix: string,
     extension: string,
     encode: (picture: ExportedPicture) => Promise<Blob>,
-  ) => {
-    if (isBusy) return;
-    const { toast } = page.store.getState();
-    try {
-      const archive = await exportAllViews(page, options, {
-        extension,
-        encode: async (picture) => new Uint8Array(await (await encode(picture)).arrayBuffer()),
-        onProgress: (title, n) =>
-          setProgressText(`Rendering the ${title} view (${n} of ${VIEW_TABS.length})…`),
-      });
-      if (!archive) return;
-      const { zip, missing } = archive;
+  ) =>
+    start(async (report) => {
+      const { zip, missing } = await exportAllViews(page, options, extension, encode, report);
       downloadBlob(pictureFileName(page, `all-views-${suffix}`, 'zip'), zip);
       const skippedText = missing.length > 0 ? ` ${formatList(missing)} could not be drawn.` : '';
-      toast(
-        `${formatCount(VIEW_TABS.length - missing.length, 'picture')} saved in one ZIP file.${skippedText}`,
-      );
-    } catch (error) {
-      toast(`The pictures could not be saved. ${errorMessage(error)}`, { tone: 'problem' });
-    } finally {
-      setProgressText(null);
-    }
-  };
+      page.store
+        .getState()
+        .toast(
+          `${formatCount(VIEW_TABS.length - missing.length, 'picture')} saved in one ZIP file.${skippedText}`,
+        );
+    });
   return (
     <>
       <div className={styles['actions']}>
@@ -193,8 +182,9 @@ function AllViewsExport({
         </Button>
       </div>
       <p role="status" className={styles['note']}>
-        {progressText ?? 'Saves a ZIP file with one picture per view.'}
+        {isBusy ? 'Rendering each view…' : 'Saves a ZIP file with one picture per view.'}
       </p>
+      {progress}
     </>
   );
 }

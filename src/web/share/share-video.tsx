@@ -59,7 +59,7 @@ export function ShareVideoTab() {
     exporter
       .withPlayer(player.run(), async (offscreen) => {
         exporter.lastSteps = await currentVideoSteps(page.links.currentRoute(), offscreen);
-        return suggestVideoTimeRange(player, offscreen.player);
+        return suggestVideoTimeRange(player);
       })
       .then(
         ({ fromUs, toUs }) =>

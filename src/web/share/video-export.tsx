@@ -49,7 +49,7 @@ export function VideoExportControls({ page, exporter, spec }: VideoExportProps) 
         </div>
       )}
       <p role="status" className={progress ? styles['note'] : 'visually-hidden'}>
-        {progress ? `Creating the video. ${progressAnnouncement(progress)}` : null}
+        {progress ? `Creating the file. ${progressAnnouncement(progress)}` : null}
       </p>
     </>
   );
@@ -189,6 +189,7 @@ async function saveSubtitles(
   const name = videoFileName(page, spec, 'vtt');
   try {
     const cues = await exporter.cues(page.player.run(), spec);
+    if (!cues) return;
     downloadText(name, formatWebVtt(cues, link ?? 'Redoscope'), 'text/vtt');
     toast('Subtitles saved.');
   } catch (error) {

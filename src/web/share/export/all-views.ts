@@ -3,6 +3,7 @@ import { VIEW_TABS, type ViewTab } from '../../../app/store/views.ts';
 import type { Theme } from '../../../graphics/scene/theme/palettes.ts';
 import type { PageServices } from '../../kit/hooks/page.ts';
 import { captureCurrentPicture, type ExportedPicture } from './picture.ts';
+import type { ReportProgress } from './use-export-task.tsx';
 
 /** How long to wait for a view to load its code and render before treating it as empty. */
 const VIEW_TIMEOUT_MS = 5_000;
@@ -28,22 +29,20 @@ export interface ViewsArchive {
 }
 
 /** Encodes an image as the contents of a file. */
-type PictureEncoder = (picture: ExportedPicture) => Promise<Uint8Array<ArrayBuffer>>;
+type PictureEncoder = (picture: ExportedPicture) => Promise<Blob>;
 
 /**
  * Exports an image of every view as a ZIP archive. A view can be captured only while it is
  * displayed, so this switches to each in turn and then restores the original view, without updating
- * the URL. Returns null if the user closes the Share dialog meanwhile.
+ * the URL.
  */
 export async function exportAllViews(
   page: PageServices,
   options: ViewsExportOptions,
-  {
-    extension,
-    encode,
-    onProgress,
-  }: { extension: string; encode: PictureEncoder; onProgress(title: string, n: number): void },
-): Promise<ViewsArchive | null> {
+  extension: string,
+  encode: PictureEncoder,
+  report: ReportProgress,
+): Promise<ViewsArchive> {
   const { store, links } = page;
   const { isSimpleView, tab, asTable, setSimpleView, setTab, setAsTable } = store.getState();
   const release = links.suspendUrlUpdates();
@@ -54,13 +53,16 @@ export async function exportAllViews(
     setSimpleView(false);
     setAsTable(false);
     for (const [i, { id, title }] of VIEW_TABS.entries()) {
-      if (store.getState().dialog !== 'share') return null;
-      onProgress(title, i + 1);
+      const reportView = () => report(i / VIEW_TABS.length);
+      await reportView();
       last = id;
       setTab(id);
-      await waitForView(page, id, options.theme);
+      await waitForView(page, id, options.theme, reportView);
       const picture = captureCurrentPicture(page, { ...options, link: options.link() });
-      if (picture) files[`${i + 1}-${id}.${extension}`] = await encode(picture);
+      if (picture)
+        files[`${i + 1}-${id}.${extension}`] = new Uint8Array(
+          await (await encode(picture)).arrayBuffer(),
+        );
       else missing.push(title);
     }
   } finally {
@@ -82,6 +84,7 @@ async function waitForView(
   { viewExports, frames }: PageServices,
   view: ViewTab,
   theme: Theme,
+  report: () => Promise<void>,
 ): Promise<void> {
   const startMs = frames.now();
   const hasPicture = (): boolean =>
@@ -91,5 +94,6 @@ async function waitForView(
     const isLoading = viewExports.isRegistered(view) && !viewExports.isReady(view);
     if (waitedMs > (isLoading ? LOADING_VIEW_TIMEOUT_MS : VIEW_TIMEOUT_MS)) return;
     await new Promise<void>((resolve) => frames.after(POLL_INTERVAL_MS, resolve));
+    await report();
   }
 }

@@ -1,15 +1,14 @@
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 
-/**
- * Returns the events numbered `first` to `last`, inclusive. Keep the range small: events that are
- * not cached are recomputed synchronously, which blocks the page.
- */
-export const eventsBetween = (
+/** Yields the events numbered `first` to `last`, inclusive. Those that are not cached are recomputed. */
+export function* eventsBetween(
   player: Pick<RunPlayer, 'eventAt'>,
   first: number,
   last: number,
-): readonly AuroraEvent[] =>
-  Array.from({ length: last - first + 1 }, (_, i) => player.eventAt(first + i)).filter(
-    (each) => each !== null,
-  );
+): Generator<AuroraEvent> {
+  for (let count = first; count <= last; count++) {
+    const event = player.eventAt(count);
+    if (event) yield event;
+  }
+}

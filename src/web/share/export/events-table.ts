@@ -4,6 +4,7 @@ import { narrateEvent } from '../../../sim/aurora/narration/narrate.ts';
 import type { LsnRange } from '../../../sim/aurora/volume/record.ts';
 import { formatNumber } from '../../../text/format.ts';
 import type { ExportedTable } from './table-formats.ts';
+import type { ReportProgress } from './use-export-task.tsx';
 
 const COLUMNS: ExportedTable['columns'] = [
   { key: 'event', heading: 'Event (number in the run)' },
@@ -24,13 +25,18 @@ const COLUMNS: ExportedTable['columns'] = [
 type EventsTableSource = Pick<RunPlayer, 'run' | 'count' | 'cachedRange' | 'eventAt' | 'writerAt'>;
 
 /** Builds a table of the narrated events from the start of the event cache to the playhead. */
-export function buildEventsTable(player: EventsTableSource, link: string | null): ExportedTable {
+export async function buildEventsTable(
+  player: EventsTableSource,
+  link: string | null,
+  report?: ReportProgress,
+): Promise<ExportedTable> {
   const { scenario, seed } = player.run();
   const narrator = new EventNarrator(narrateEvent, player);
   const last = player.count();
   const first = Math.max(1, player.cachedRange().from);
   const rows: ExportedTable['rows'][number][] = [];
   for (let count = first; count <= last; count++) {
+    await report?.((count - first) / (last - first + 1));
     const event = player.eventAt(count);
     if (!event) continue;
     for (const row of narrator.rows(event)) {

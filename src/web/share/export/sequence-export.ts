@@ -100,7 +100,7 @@ const EMPTY_WINDOW: EventWindow = { events: [], truncatedAtUs: null };
 
 function readEventsFrom(player: SequenceDiagramSources['player'], first: number): EventWindow {
   const last = Math.min(player.count(), first + MAX_EVENTS);
-  const events = eventsBetween(player, first, last);
+  const events = [...eventsBetween(player, first, last)];
   return { events, truncatedAtUs: last < player.count() ? (events.at(-1)?.timeUs ?? null) : null };
 }
 

@@ -21,7 +21,7 @@ async function playerAt(timeUs: number) {
 describe('buildEventsTable', () => {
   it('lists every event up to the playhead, in order', async () => {
     const player = await playerAt(12_850);
-    const table = buildEventsTable(player, LINK);
+    const table = await buildEventsTable(player, LINK);
     const events = columnOf(table, 'event').map(Number);
     expect(events).toEqual(events.toSorted((a, b) => a - b));
     expect(new Set(events).size).toBe(player.count());
@@ -34,7 +34,7 @@ describe('buildEventsTable', () => {
   it('reports that earlier events have been evicted', async () => {
     const player = await playerAt(5_000);
     const evictedPlayer = { ...player, cachedRange: () => ({ from: 11, to: player.count() }) };
-    const table = buildEventsTable(
+    const table = await buildEventsTable(
       { ...evictedPlayer, run: player.run, eventAt: player.eventAt },
       LINK,
     );
@@ -47,7 +47,7 @@ describe('buildEventsTable', () => {
   it('reports that there are no events yet', async () => {
     const player = await playerAt(0);
     const emptyPlayer = { ...player, count: () => 0, cachedRange: () => ({ from: 1, to: 0 }) };
-    const { rows, range } = buildEventsTable({ ...emptyPlayer, run: player.run }, LINK);
+    const { rows, range } = await buildEventsTable({ ...emptyPlayer, run: player.run }, LINK);
     expect([rows, range]).toEqual([[], 'No events yet.']);
   });
 });
@@ -69,7 +69,7 @@ describe('buildCommitsTable', () => {
   it('has one cell per column in every row, as does the events table', async () => {
     const player = await playerAt(20_000);
     for (const { columns, rows } of [
-      buildEventsTable(player, LINK),
+      await buildEventsTable(player, LINK),
       buildCommitsTable(player, LINK, null),
     ])
       expect(new Set(rows.map((row) => row.length))).toEqual(new Set([columns.length]));

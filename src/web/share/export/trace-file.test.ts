@@ -13,7 +13,7 @@ const playerAt = async (ms: number) => {
 
 describe('buildTraceFile', () => {
   it('includes the events up to the playhead', async () => {
-    const file = buildTraceFile(await playerAt(12), LINK, 'shiviz');
+    const file = await buildTraceFile(await playerAt(12), LINK, 'shiviz');
     expect(file?.description).toMatch(
       /^Saved for ShiViz: all events from 0\.000 ms to 1[01]\.\d+ ms\.$/,
     );
@@ -22,7 +22,7 @@ describe('buildTraceFile', () => {
 
   it('keeps the most recent events if there are more than the viewer accepts', async () => {
     const { description = '', content = '' } =
-      buildTraceFile(await playerAt(400), LINK, 'shiviz') ?? {};
+      (await buildTraceFile(await playerAt(400), LINK, 'shiviz')) ?? {};
     expect(description).toMatch(/from [1-9]\d+\.\d+ ms to 39\d\.\d+ ms\.$/);
     expect(String(content).trimEnd().split('\n')).toHaveLength(2_004);
   });
@@ -30,7 +30,7 @@ describe('buildTraceFile', () => {
   it('covers the loop range if one is set', async () => {
     const player = await playerAt(12);
     player.setLoop({ fromUs: millis(2), toUs: millis(4) });
-    expect(buildTraceFile(player, LINK, 'perfetto')?.description).toMatch(
+    expect((await buildTraceFile(player, LINK, 'perfetto'))?.description).toMatch(
       /from 2\.\d+ ms to 3\.\d+ ms\.$/,
     );
   });
@@ -43,7 +43,9 @@ describe('buildTraceFile', () => {
       to: player.count(),
     });
     const [eventsSpy, eventAtSpy] = [vi.spyOn(player, 'events'), vi.spyOn(player, 'eventAt')];
-    expect(buildTraceFile(player, LINK, 'shiviz')?.description).toMatch(/to (1\.99\d|2\.000) s\.$/);
+    expect((await buildTraceFile(player, LINK, 'shiviz'))?.description).toMatch(
+      /to (1\.99\d|2\.000) s\.$/,
+    );
     const readCount =
       eventsSpy.mock.results.flatMap(({ value }) => value).length + eventAtSpy.mock.calls.length;
     expect(readCount).toBeLessThan(player.count() / 2);
@@ -52,14 +54,24 @@ describe('buildTraceFile', () => {
   it('exports events even if the playhead is far before the cached range', async () => {
     const player = await playerAt(12);
     vi.spyOn(player, 'cachedRange').mockReturnValue({ from: 1_000_000, to: 1_032_000 });
-    expect(buildTraceFile(player, LINK, 'shiviz')?.description).toMatch(
+    expect((await buildTraceFile(player, LINK, 'shiviz'))?.description).toMatch(
       /from 0\.000 ms to 1[01]\.\d+ ms\.$/,
     );
+  });
+
+  it('reports its progress, and ends when the report throws', async () => {
+    const fractions: number[] = [];
+    const file = buildTraceFile(await playerAt(12), LINK, 'perfetto', async (fraction) => {
+      if (fraction > 0.5) throw new Error('Canceled');
+      fractions.push(fraction);
+    });
+    await expect(file).rejects.toThrow('Canceled');
+    expect(fractions.at(-1)).toBeGreaterThan(0.4);
   });
 
   it('returns null if the range has no events', async () => {
     const player = await playerAt(12);
     player.setLoop({ fromUs: 10, toUs: 200 });
-    expect(buildTraceFile(player, LINK, 'perfetto')).toBeNull();
+    expect(await buildTraceFile(player, LINK, 'perfetto')).toBeNull();
   });
 });

@@ -1,10 +1,10 @@
 import { findFirstEventAtOrAfter } from '../../../app/run/find-first-event.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
-import { toNodeEvents } from '../../../scenario/tools/node-events.ts';
+import { type NodeEvent, toNodeEvents } from '../../../scenario/tools/node-events.ts';
 import { TRACE_VIEWERS, type TraceViewerId } from '../../../scenario/tools/tools.ts';
-import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import { eventsBetween } from './events-between.ts';
+import type { ReportProgress } from './use-export-task.tsx';
 
 type TraceSource = Pick<
   RunPlayer,
@@ -23,17 +23,23 @@ interface TraceFile {
  * Exports the events in the loop range, or else up to the playhead. Keeps only the most recent
  * events if there are more than the viewer accepts. Returns null if there are no events.
  */
-export function buildTraceFile(
+export async function buildTraceFile(
   player: TraceSource,
   link: string | null,
   id: TraceViewerId,
-): TraceFile | null {
+  report?: ReportProgress,
+): Promise<TraceFile | null> {
   const { name, extension, maxEvents, write } = TRACE_VIEWERS[id];
   const run = player.run();
-  const events = eventsToExport(player, maxEvents);
-  const [first] = events;
-  const writer = player.writerAt(first ? { ...first, n: first.n - 1 } : player.position());
-  const nodeEvents = [...toNodeEvents(events, run.scenario, 0, writer)].slice(-maxEvents);
+  const [first, last] = rangeToExport(player, maxEvents);
+  const opening = player.eventAt(first);
+  const writer = player.writerAt(opening ? { ...opening, n: opening.n - 1 } : player.position());
+  const all: NodeEvent[] = [];
+  for (const each of toNodeEvents(eventsBetween(player, first, last), run.scenario, 0, writer)) {
+    all.push(each);
+    await report?.((each.event.count - first) / (last - first + 1));
+  }
+  const nodeEvents = all.slice(-maxEvents);
   const [from, to] = [nodeEvents[0], nodeEvents.at(-1)];
   if (from === undefined || to === undefined) return null;
   const [start, end] = [from, to].map(({ event }) => formatClockTime(event.timeUs));
@@ -41,7 +47,7 @@ export function buildTraceFile(
   return { extension, content: write(nodeEvents, run, link), description };
 }
 
-function eventsToExport(player: TraceSource, maxEvents: number): readonly AuroraEvent[] {
+function rangeToExport(player: TraceSource, maxEvents: number): [first: number, last: number] {
   const loop = player.loop();
   const start = loop ? findFirstEventAtOrAfter(player, { timeUs: loop.fromUs, n: 0 }) : 1;
   const last = loop
@@ -50,5 +56,5 @@ function eventsToExport(player: TraceSource, maxEvents: number): readonly Aurora
   // Limit a long run to the cached events, but go back at least `maxEvents`, since the user may
   // have rewound to before the cached range.
   const first = Math.max(start, Math.min(player.cachedRange().from, last - maxEvents));
-  return eventsBetween(player, first, last);
+  return [first, last];
 }

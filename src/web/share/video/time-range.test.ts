@@ -1,35 +1,37 @@
 import { expect, it } from 'vitest';
 import { PRESETS } from '../../../scenario/presets.ts';
 import type { Run } from '../../../scenario/run.ts';
+import { isCommitEvent } from '../../../sim/aurora/narration/key-events.ts';
 import { endOfInstant, millis } from '../../../sim/engine/time.ts';
 import { createOffscreenPlayer } from './offscreen-player.ts';
 import { suggestVideoTimeRange } from './time-range.ts';
 import { formatTimeInput, parseTimeRangeInput } from './video-options.ts';
 
-function playersAt(id: string, atMs: number) {
+function playerAt(id: string, atMs: number) {
   const scenario = PRESETS.find((preset) => preset.id === id);
   if (!scenario) throw new Error(`unknown preset: ${id}`);
   const run: Run = { scenario, seed: 41, interventions: [] };
   const player = createOffscreenPlayer(run).player;
   player.setRate(millis(1));
   player.seek(endOfInstant(millis(atMs)));
-  return { player, offscreen: createOffscreenPlayer(run).player };
+  return player;
 }
 
-it('suggests the write in progress, from before its statement to after its commit', async () => {
-  const { player, offscreen } = playersAt('first-write', 4.2);
-  const { fromUs, toUs } = await suggestVideoTimeRange(player, offscreen);
-  const isCommit = (await import('../../../sim/aurora/narration/key-events.ts')).isCommitEvent;
-  offscreen.seek(endOfInstant(toUs));
-  const eventsInRange = offscreen.events({ timeUs: fromUs, n: 0 }, endOfInstant(toUs));
+it('suggests the write in progress, from before its statement to after its commit', () => {
+  const player = playerAt('first-write', 4.2);
+  const { fromUs, toUs } = suggestVideoTimeRange(player);
+  expect(player.edge().timeUs).toBe(millis(4.2));
+  player.seek(endOfInstant(toUs));
+  const eventsInRange = player.events({ timeUs: fromUs, n: 0 }, endOfInstant(toUs));
   expect(eventsInRange.some(({ envelope }) => envelope.type === 'QUERY')).toBe(true);
-  expect(eventsInRange.some((event) => event.timeUs > millis(4.2) && isCommit(event))).toBe(true);
-  expect(player.position().timeUs).toBe(millis(4.2));
+  expect(eventsInRange.some((event) => event.timeUs > millis(4.2) && isCommitEvent(event))).toBe(
+    true,
+  );
 });
 
-it('leaves out the idle time before the next write of a light load', async () => {
-  const { player, offscreen } = playersAt('one-row', 10);
-  const { fromUs, toUs } = await suggestVideoTimeRange(player, offscreen);
+it('leaves out the idle time before the next write of a light load', () => {
+  const player = playerAt('one-row', 10);
+  const { fromUs, toUs } = suggestVideoTimeRange(player);
   const [before = 0, after] = [fromUs, toUs].map((timeUs) => {
     player.seek(endOfInstant(timeUs));
     return player.view().counters.commits;
@@ -38,19 +40,18 @@ it('leaves out the idle time before the next write of a light load', async () =>
   expect(toUs - fromUs).toBeLessThan(millis(6));
 });
 
-it('starts the range before a recent intervention', async () => {
-  const { player, offscreen } = playersAt('first-write', 4.2);
+it('starts the range before a recent intervention', () => {
+  const player = playerAt('first-write', 4.2);
   player.seek(endOfInstant(millis(1)));
   player.intervene({ op: 'crash', target: 'B1' });
   player.seek(endOfInstant(millis(4.2)));
-  offscreen.open(player.run());
-  expect((await suggestVideoTimeRange(player, offscreen)).fromUs).toBeLessThan(millis(1));
+  expect(suggestVideoTimeRange(player).fromUs).toBeLessThan(millis(1));
 });
 
-it('suggests the loop range if one is set', async () => {
-  const { player, offscreen } = playersAt('first-write', 4.2);
+it('suggests the loop range if one is set', () => {
+  const player = playerAt('first-write', 4.2);
   player.setLoop({ fromUs: 2_000, toUs: 3_000 });
-  expect(await suggestVideoTimeRange(player, offscreen)).toEqual({ fromUs: 2_000, toUs: 3_000 });
+  expect(suggestVideoTimeRange(player)).toEqual({ fromUs: 2_000, toUs: 3_000 });
 });
 
 it('round-trips a range with microsecond precision, even late in the run', () => {

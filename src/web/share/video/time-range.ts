@@ -4,9 +4,11 @@ import {
   WRITE_STAGES,
   type WriteLifecycle,
 } from '../../../analysis/requests/write/write-lifecycle.ts';
+import { MAX_LOOKAHEAD_EVENTS } from '../../../app/player/step-target.ts';
 import type { LoopRange } from '../../../app/run/playback-bounds.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import { eventsAhead } from '../../../app/stepper/find-request.ts';
+import { isCommitEvent } from '../../../sim/aurora/narration/key-events.ts';
 import { comparePositions, type Micros, type Position } from '../../../sim/engine/time.ts';
 
 /**
@@ -29,13 +31,8 @@ const [LEAD_IN_S, LEAD_OUT_S] = [0.4, 1];
  * set, and otherwise the current or next write from start to commit. If playback is too fast to
  * follow a write, it is the last few seconds instead. The range is extended to include a recent
  * intervention.
- *
- * `offscreen` must play the same run. It is advanced to find the next commit.
  */
-export async function suggestVideoTimeRange(
-  player: RunPlayer,
-  offscreen: RunPlayer,
-): Promise<LoopRange> {
+export function suggestVideoTimeRange(player: RunPlayer): LoopRange {
   const loop = player.loop();
   if (loop) return loop;
   const rateUs = player.rateUs();
@@ -49,15 +46,13 @@ export async function suggestVideoTimeRange(
   const isRecent = write !== null && !finishedBefore(write, now.timeUs - rateUs);
   const distant = isRecent ? null : findDistantWrite(player);
   if (distant) {
-    const commitUs = await findNextCommitUs(offscreen, distant, COMMIT_TIMEOUT_S * rateUs);
+    const commitUs = findNextCommitUs(player, distant, COMMIT_TIMEOUT_S * rateUs);
     return withPadding(distant.timeUs, commitUs, rateUs);
   }
   const startUs = isRecent ? write.sinceUs : now.timeUs;
   const actUs = recentAct?.at.timeUs ?? startUs;
   const endsNow = isRecent && isCommitted(write);
-  const endUs = endsNow
-    ? now.timeUs
-    : await findNextCommitUs(offscreen, now, COMMIT_TIMEOUT_S * rateUs);
+  const endUs = endsNow ? now.timeUs : findNextCommitUs(player, now, COMMIT_TIMEOUT_S * rateUs);
   return withPadding(Math.min(startUs, actUs), endUs, rateUs);
 }
 
@@ -80,16 +75,17 @@ const finishedBefore = (write: WriteLifecycle, beforeUs: Micros): boolean =>
   isCommitted(write) && (write.stages.at(-1)?.timeUs ?? 0) < beforeUs;
 
 /**
- * Returns the time of the next commit, capped at `timeoutUs` after the current time. If no commit
- * follows, returns the current time plus half of `timeoutUs`.
+ * Returns the time of the next commit after `from`, capped at `timeoutUs` later. If no commit
+ * follows, returns half of that.
  */
-async function findNextCommitUs(offscreen: RunPlayer, now: Position, timeoutUs: Micros) {
-  offscreen.seek(now);
-  await offscreen.settled();
-  offscreen.step('commit', 1);
-  await offscreen.settled();
-  offscreen.finishStep();
-  const { timeUs } = offscreen.position();
-  const isFound = timeUs > now.timeUs;
-  return isFound ? Math.min(timeUs, now.timeUs + timeoutUs) : now.timeUs + timeoutUs / 2;
+function findNextCommitUs(player: RunPlayer, from: Position, timeoutUs: Micros): Micros {
+  const { interventions } = player.run();
+  const fork = player.inspect((world) => world.fork(interventions.slice(world.applied)));
+  while (fork.hasEventBy(from)) fork.step();
+  for (let left = MAX_LOOKAHEAD_EVENTS; left > 0; left--) {
+    const event = fork.step();
+    if (!event || (isCommitEvent(event) && event.timeUs === from.timeUs)) break;
+    if (isCommitEvent(event)) return Math.min(event.timeUs, from.timeUs + timeoutUs);
+  }
+  return from.timeUs + timeoutUs / 2;
 }

@@ -7,14 +7,15 @@
  */
 
 import { createStore } from 'zustand/vanilla';
-import { nextTask } from '../../../app/clock/next-task.ts';
+import { TimeSlice } from '../../../app/clock/sliced-task.ts';
+import { yieldToPage } from '../../../app/clock/yield-to-page.ts';
 import { createCanvasSurface } from '../../../graphics/render/surface.ts';
 import type { Run } from '../../../scenario/run.ts';
 import { loadDetails } from '../../sandbox/details/load-details.ts';
 import type { CaptionCue } from './captions.ts';
 import type { VideoFormat } from './encoding.ts';
 import { createOffscreenPlayer, type OffscreenPlayer } from './offscreen-player.ts';
-import { startRecording, type VideoMetadata, type VideoRecording } from './recording.ts';
+import { startRecording, type VideoMetadata } from './recording.ts';
 import type { TimeRangeInput } from './video-options.ts';
 import { VideoRenderer, type VideoSpec, videoFrameCount } from './video-renderer.ts';
 import type { VideoStep } from './video-steps.ts';
@@ -26,8 +27,6 @@ export interface VideoExportProgress {
   readonly remainingMs: number | null;
 }
 
-/** How long to render frames before yielding to the event loop. */
-const TIME_SLICE_MS = 12;
 /** The minimum interval between progress updates, so that the numbers stay readable. */
 const PROGRESS_INTERVAL_MS = 250;
 
@@ -86,9 +85,11 @@ export class VideoExporter {
     });
   }
 
-  /** Returns the video's captions as subtitle cues. */
-  cues = (run: Run, spec: VideoSpec): Promise<readonly CaptionCue[]> =>
-    this.withPlayer(run, (player) => new VideoRenderer(player, spec, this.#surface).cues());
+  /** Returns the video's captions as subtitle cues, or null if `stop` is called first. */
+  cues = (run: Run, spec: VideoSpec): Promise<readonly CaptionCue[] | null> =>
+    this.#export(run, spec, (offscreen, beforeFrame) =>
+      new VideoRenderer(offscreen, spec, this.#surface).cues(beforeFrame),
+    );
 
   stop(): void {
     this.#abortController.abort();
@@ -102,57 +103,60 @@ export class VideoExporter {
     format: VideoFormat,
     metadata: VideoMetadata,
   ): Promise<Blob | null> {
-    this.#abortController = new AbortController();
-    const { signal } = this.#abortController;
-    this.#cancelPreview();
-    this.#progress.setState({
-      completedCount: 0,
-      totalCount: videoFrameCount(spec),
-      remainingMs: null,
-    });
-    return this.withPlayer(run, async (offscreen) => {
-      this.#cancelExport = () => offscreen.player.pause();
+    return this.#export(run, spec, async (offscreen, beforeFrame) => {
       const renderer = this.#createRenderer(offscreen, spec);
+      const { signal } = this.#abortController;
       const recording = await startRecording(this.#surface.canvas, format, metadata, signal);
       try {
-        await this.#encodeFrames(renderer, recording, videoFrameCount(spec));
+        for (let frame = 0; frame < videoFrameCount(spec); frame++) {
+          await beforeFrame(frame);
+          await renderer.renderFrame(frame);
+          await recording.addFrame();
+        }
         return await recording.finish();
       } catch (error) {
         await recording.cancel();
-        if (error === signal.reason) return null;
         throw error;
       }
-    }).finally(() => {
-      this.#cancelExport = () => {};
-      this.#progress.setState(null);
     });
   }
 
-  /** Renders and encodes each frame in order. Throws if the export is aborted. */
-  async #encodeFrames(
-    renderer: VideoRenderer,
-    recording: VideoRecording,
-    totalCount: number,
-  ): Promise<void> {
-    const startMs = performance.now();
-    let [notifiedMs, yieldedMs] = [startMs, startMs];
-    for (let completedCount = 0; completedCount < totalCount; completedCount++) {
-      this.#abortController.signal.throwIfAborted();
+  /** Runs `work`, which awaits `beforeFrame` to report its progress. That throws after `stop`. */
+  #export<T>(
+    run: Run,
+    spec: VideoSpec,
+    work: (offscreen: OffscreenPlayer, beforeFrame: (frame: number) => Promise<void>) => Promise<T>,
+  ): Promise<T | null> {
+    this.#abortController = new AbortController();
+    const { signal } = this.#abortController;
+    this.#cancelPreview();
+    const totalCount = videoFrameCount(spec);
+    this.#progress.setState({ completedCount: 0, totalCount, remainingMs: null });
+    const slice = new TimeSlice(() => performance.now());
+    let [startMs, notifiedMs] = [0, 0];
+    const beforeFrame = (completedCount: number): Promise<void> => {
       const nowMs = performance.now();
+      // The first frame also replays the run up to it, which would inflate the estimate.
+      if (completedCount <= 1) [startMs, notifiedMs] = [nowMs, nowMs];
       if (nowMs - notifiedMs > PROGRESS_INTERVAL_MS) {
-        this.#progress.setState({
-          completedCount,
-          totalCount,
-          remainingMs: ((nowMs - startMs) / completedCount) * (totalCount - completedCount),
-        });
+        const frameMs = (nowMs - startMs) / (completedCount - 1);
+        const remainingMs = frameMs * (totalCount - completedCount);
+        this.#progress.setState({ completedCount, totalCount, remainingMs });
         notifiedMs = nowMs;
       }
-      if (nowMs - yieldedMs > TIME_SLICE_MS) {
-        await nextTask();
-        yieldedMs = performance.now();
-      }
-      await renderer.renderFrame(completedCount);
-      await recording.addFrame();
-    }
+      return yieldToPage(slice, signal);
+    };
+    return this.withPlayer(run, (offscreen) => {
+      this.#cancelExport = () => offscreen.player.pause();
+      return work(offscreen, beforeFrame);
+    })
+      .catch((error) => {
+        if (error === signal.reason) return null;
+        throw error;
+      })
+      .finally(() => {
+        this.#cancelExport = () => {};
+        this.#progress.setState(null);
+      });
   }
 }

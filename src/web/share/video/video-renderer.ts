@@ -1,4 +1,3 @@
-import { nextTask } from '../../../app/clock/next-task.ts';
 import type { CanvasSurface } from '../../../graphics/render/surface.ts';
 import type { DisplayItem } from '../../../graphics/scene/drawing/display-list.ts';
 import { wrapText } from '../../../graphics/scene/drawing/export-figure.ts';
@@ -94,10 +93,10 @@ export class VideoRenderer {
   }
 
   /** Returns the caption cues for the whole video, without painting any frames. */
-  async cues(): Promise<readonly CaptionCue[]> {
+  async cues(beforeFrame?: (frame: number) => Promise<void>): Promise<readonly CaptionCue[]> {
     const frames = videoFrameCount(this.#spec);
     for (let frame = 0; frame < frames; frame++) {
-      if (frame % FRAMES_PER_SECOND === 0) await nextTask();
+      await beforeFrame?.(frame);
       await this.#seekToFrame(frame);
     }
     return this.#captions.cues(frames / FRAMES_PER_SECOND);

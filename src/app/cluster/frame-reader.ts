@@ -51,7 +51,6 @@ interface Playback {
 /** The parts of a frame that change only with an event or a choice. */
 export interface FrameContent {
   readonly view: ClusterView;
-  readonly groupId: number;
   readonly model: ClusterModel;
   readonly display: Pick<ClusterDisplay, 'rings' | 'messageLabels'>;
 }
@@ -148,6 +147,6 @@ export class FrameReader {
       rings: chooseRings(view, model, choices, notes),
       messageLabels: MESSAGE_LABELS[labels],
     };
-    return { view, groupId: source.group.id, model, display };
+    return { view, model, display };
   }
 }

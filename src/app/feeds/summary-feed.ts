@@ -162,7 +162,6 @@ export class SummaryFeed {
       rateUs: player.rateUs(),
       slowBy: player.slowBy(),
       skipped: player.skipped(),
-      replays: player.isAtScriptEnd(),
       loop: player.loop(),
       count: player.count(),
       view: player.view(),

@@ -65,8 +65,6 @@ export interface PlayerSummary {
    * since playback started.
    */
   readonly skipped: SkippedRange | null;
-  /** True at the end of a scripted run, where playing restarts the script. */
-  readonly replays: boolean;
   readonly loop: LoopRange | null;
   readonly count: number;
   readonly view: ClusterView | null;
@@ -107,7 +105,6 @@ const EMPTY_SUMMARY: PlayerSummary = {
   rateUs: 1_000,
   slowBy: 1,
   skipped: null,
-  replays: false,
   loop: null,
   count: 0,
   view: null,

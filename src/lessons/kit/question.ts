@@ -258,8 +258,6 @@ export interface Prediction {
 export interface FollowUp extends Prediction {
   /** True at the step after which to ask. It must be false once the test has started. */
   isDue(moment: QuestionMoment): boolean;
-  /** True if `run` can test it. The default is the run that the question opens with. */
-  isTestedIn?(run: Run): boolean;
 }
 
 /** A step's place in its chapter. A puzzle is a chapter of one step. */

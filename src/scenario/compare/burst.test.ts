@@ -151,24 +151,27 @@ describe('a crash during a burst', () => {
       for (const _ of world.runUntil(timeUs));
       return buildRecoveryView(world);
     };
+    const startOf = (phase: string) => {
+      for (const { timeUs } of world.runUntil(seconds(60)))
+        if (buildRecoveryView(world).phase === phase) return timeUs;
+      throw new Error(`The recovery never reaches ${phase}.`);
+    };
     expect(buildRecoveryView(world)).toMatchObject({ phase: 'open', pile: [], logCapacity: 151 });
     const waiting = viewAt(seconds(2));
     const { pile } = waiting;
-    expect(waiting).toMatchObject({ phase: 'waiting', fromUs: CRASH_US, disk: 'ebsB' });
-    const starting = viewAt(seconds(10));
-    expect(starting).toMatchObject({
+    expect(waiting).toMatchObject({ phase: 'waiting', disk: 'ebsB' });
+    const startingUs = startOf('starting');
+    expect(viewAt(seconds(10))).toMatchObject({
       phase: 'starting',
-      primary: 'mysqlB',
-      fromUs: waiting.untilUs,
-      untilUs: waiting.untilUs! + seconds(11),
       pile,
       recordsLeft: pile.length,
     });
-    const replaying = viewAt(starting.untilUs! + millis(500));
-    expect(replaying).toMatchObject({ phase: 'replaying', fromUs: starting.untilUs, pile });
+    const replayingUs = startOf('replaying');
+    expect(replayingUs - startingUs).toBe(seconds(11));
+    const replaying = viewAt(replayingUs + millis(500));
+    expect(replaying).toMatchObject({ phase: 'replaying', pile });
     expect(pile.length - replaying.recordsLeft).toBe(29);
-    expect(viewAt(replaying.untilUs!).phase).toBe('replaying');
-    expect(viewAt(replaying.untilUs! + millis(30)).phase).toBe('open');
+    expect(startOf('open')).toBeGreaterThan(replayingUs + millis(500));
     expect(measureOutage('mysql', burstRun(256)).records).toBe(pile.length);
   });
 });

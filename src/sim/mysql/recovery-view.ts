@@ -1,11 +1,9 @@
 import type { Lsn, PageNo } from '../database/ids.ts';
 import { valuesOf } from '../database/sorted-map.ts';
 import type { ActorId } from '../engine/effect.ts';
-import type { Micros } from '../engine/time.ts';
 import type { LoggedRecord } from './binlog/entry.ts';
 import type { BlockVolume } from './block-volume.ts';
 import { snapshotAt } from './blocks.ts';
-import { takeoverTimesOf } from './config.ts';
 import type { MysqlInstance } from './server/mysql.ts';
 import { locateActor, peerInstanceOf, VOLUME_IDS } from './topology.ts';
 import type { BaselineKernel } from './view.ts';
@@ -16,14 +14,6 @@ type RecoveryPhase = 'waiting' | 'starting' | 'replaying' | 'open';
 /** MySQL's redo log, and its way from a crash back to an open primary, at one moment. */
 export interface RecoveryView {
   readonly phase: RecoveryPhase;
-  /** The primary. While `waiting`, it is the instance that has stopped. */
-  readonly primary: ActorId;
-  readonly fromUs: Micros;
-  /**
-   * When the phase is due to end, or null if no end is scheduled. A replay takes a few milliseconds
-   * longer, to read and write its pages.
-   */
-  readonly untilUs: Micros | null;
   /** The disk that is being replayed, or that would be after a crash of the primary now. */
   readonly disk: ActorId;
   /**
@@ -45,24 +35,9 @@ export interface RecoveryView {
   readonly isLogFull: boolean;
 }
 
-type PhaseSpan = Pick<RecoveryView, 'phase' | 'fromUs' | 'untilUs'>;
-
-function phaseSpanOf(world: BaselineKernel, primary: MysqlInstance, left: number): PhaseSpan {
-  const { recovery, config, setup, sinceUs } = primary;
-  const dueUs = (...types: readonly string[]): Micros | null =>
-    world.pending.find(
-      ({ to, type }) => types.includes(type) && [setup.id, setup.peer].includes(to),
-    )?.atUs ?? null;
-  if (recovery === null)
-    return world.network.monitor.isClaimed
-      ? { phase: 'open', fromUs: sinceUs, untilUs: null }
-      : { phase: 'waiting', fromUs: sinceUs, untilUs: dueUs('SILENCE') };
-  const fromUs = recovery.startedUs;
-  if (recovery.isStarting)
-    return { phase: 'starting', fromUs, untilUs: fromUs + takeoverTimesOf(config).startUs };
-  const recordUs = config.replayRecordUs ?? 0;
-  const nextDoneUs = dueUs('REPLAY') ?? world.position.timeUs + (left > 0 ? recordUs : 0);
-  return { phase: 'replaying', fromUs, untilUs: nextDoneUs + Math.max(0, left - 1) * recordUs };
+function phaseOf(world: BaselineKernel, primary: MysqlInstance | undefined): RecoveryPhase {
+  if (primary?.recovery) return primary.recovery.isStarting ? 'starting' : 'replaying';
+  return !primary || world.network.monitor.isClaimed ? 'open' : 'waiting';
 }
 
 export function buildRecoveryView(world: BaselineKernel): RecoveryView {
@@ -77,10 +52,7 @@ export function buildRecoveryView(world: BaselineKernel): RecoveryView {
   const pile = store ? snapshotAt(store, store.keptLsn).log.slice(0) : [];
   const recordsLeft = Math.max(0, pile.length - (recovery?.appliedCount ?? 0));
   return {
-    ...(primary
-      ? phaseSpanOf(world, primary, recordsLeft)
-      : { phase: 'open', fromUs: 0, untilUs: null }),
-    primary: monitor.primary,
+    phase: phaseOf(world, primary),
     disk,
     pile,
     recordsLeft,

@@ -8,6 +8,7 @@ import type { GroupView, HostView, SegmentView } from '../../../sim/aurora/view/
 import { getSegment, getStorageNode, type World } from '../../../sim/aurora/view/view-actors.ts';
 import type { LogRecord } from '../../../sim/aurora/volume/record.ts';
 import type { Lsn, PageNo } from '../../../sim/database/ids.ts';
+import { holdsPage } from '../../requests/row/group-rows.ts';
 import type { NodeInterior, PageLane, StepRun } from '../interior-model.ts';
 import type { LogModel } from '../model.ts';
 import type { ClusterSource, Opened } from '../options.ts';
@@ -105,9 +106,6 @@ function awaitsWrite(
   return newest > highest && !queued.includes(newest);
 }
 
-const hasPage = ({ firstPage, lastPage }: GroupView, page: PageNo | undefined): boolean =>
-  page !== undefined && firstPage <= page && page <= lastPage;
-
 /** Returns the node's segment that has the page, belongs to the followed group, or was written last. */
 function chooseSegment(
   { view, group }: ClusterSource,
@@ -115,7 +113,7 @@ function chooseSegment(
   page: PageNo | undefined,
   isBusy: boolean,
 ) {
-  const owner = view.groups.filter((each) => hasPage(each, page));
+  const owner = view.groups.filter((each) => holdsPage(each, page));
   // Under load, the segment that was written last would change in every frame.
   const highest = ({ segments }: GroupView): Lsn =>
     segments.find((segment) => segment.host === host.id)?.highest ?? 0;
@@ -174,7 +172,7 @@ export function deriveNodeInterior(
   const segment = source.inspect((world) => getSegment(world, shown.id).context);
   const queue = source.inspect((world) => queuedRecords(world, host));
   const queued = queue.map(({ lsn }) => lsn);
-  const address = hasPage(group, followed.row?.page) ? followed.row : null;
+  const address = holdsPage(group, followed.row?.page) ? followed.row : null;
   const row = address && deriveRowInNode(segment, queue, address);
   const runs = recentSteps(state === 'running' ? events : [], group, shown.id);
   const lastRun = isBusy ? null : currentRun(runs, awaitsWrite(source, group, shown, queued));

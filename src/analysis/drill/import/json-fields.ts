@@ -1,11 +1,9 @@
+import { isRecord } from '../../../scenario/json-values.ts';
 /** Reads values of unknown type from parsed JSON. A value of the wrong type counts as missing. */
 
 export type JsonObject = Readonly<Record<string, unknown>>;
 
-export const isObject = (value: unknown): value is JsonObject =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
-
-export const asObject = (value: unknown): JsonObject => (isObject(value) ? value : {});
+export const asObject = (value: unknown): JsonObject => (isRecord(value) ? value : {});
 
 /** PowerShell writes a list of one item as the item itself. */
 export const asList = (value: unknown): readonly unknown[] => [value ?? []].flat();
@@ -41,6 +39,6 @@ export function* findObjects(
   depth = 0,
 ): Generator<JsonObject> {
   if (typeof value !== 'object' || value === null || depth > MAX_DEPTH) return;
-  if (isObject(value) && test(value)) return yield value;
+  if (isRecord(value) && test(value)) return yield value;
   for (const child of Object.values(value)) yield* findObjects(child, test, depth + 1);
 }

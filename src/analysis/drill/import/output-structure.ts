@@ -3,7 +3,8 @@
  * nesting, so a database can be at any depth. Templates and API requests use the same keys, so its
  * place and the types of its values must be those of an output too.
  */
-import { asText, isObject, type JsonObject, MAX_DEPTH } from './json-fields.ts';
+import { isRecord } from '../../../scenario/json-values.ts';
+import { asText, type JsonObject, MAX_DEPTH } from './json-fields.ts';
 import { isTerraformOutput } from './terraform.ts';
 
 const INSTANCE_KEYS = ['DBInstanceClass', 'AvailabilityZone', 'PromotionTier', 'IsClusterWriter'];
@@ -29,7 +30,7 @@ export function classify(object: JsonObject): 'cluster' | 'instance' | 'other' {
 /** False if a value is an expression, such as `{ "Ref": "Name" }`, or an instance has no name. */
 function hasPlainValues(database: JsonObject): boolean {
   const keys = ['DBClusterIdentifier', 'Engine', ...INSTANCE_KEYS];
-  if (keys.some((key) => isObject(database[key]))) return false;
+  if (keys.some((key) => isRecord(database[key]))) return false;
   return classify(database) === 'instance'
     ? asText(database['DBInstanceIdentifier']) !== null
     : 'DBClusterMembers' in database || !('DBInstanceClass' in database);
@@ -51,7 +52,7 @@ function isFromOutput(database: JsonObject, parent: string | null): boolean {
 export function hasLookalike(value: unknown, parent: string | null = null, depth = 0): boolean {
   if (depth > MAX_DEPTH) return false;
   if (Array.isArray(value)) return value.some((item) => hasLookalike(item, null, depth + 1));
-  if (!isObject(value) || isTerraformOutput(value)) return false;
+  if (!isRecord(value) || isTerraformOutput(value)) return false;
   if (classify(value) !== 'other') return !isFromOutput(value, parent);
   return Object.entries(value).some(([key, child]) => hasLookalike(child, key, depth + 1));
 }

@@ -1,11 +1,12 @@
 /** Reads a Terraform state file, or a state or plan from `terraform show -json`. */
+import { isRecord } from '../../../scenario/json-values.ts';
 import {
   type ClusterEntry,
   type InstanceEntry,
   toClusterEntry,
   toInstanceEntries,
 } from './entries.ts';
-import { asList, asObject, asText, findObjects, isObject, type JsonObject } from './json-fields.ts';
+import { asList, asObject, asText, findObjects, type JsonObject } from './json-fields.ts';
 import { findPlannedClusters, parseAddress } from './terraform-references.ts';
 
 const CLUSTER = 'aws_rds_cluster';
@@ -29,7 +30,7 @@ function listResources(root: unknown): readonly Resource[] {
   return [...findObjects(root, isDatabase)].flatMap((object) => {
     const { type, mode, address, values, instances } = object;
     if (mode === 'data' || 'deposed_key' in object) return [];
-    if (isObject(values)) return toResource(type, asText(address) ?? '', values);
+    if (isRecord(values)) return toResource(type, asText(address) ?? '', values);
     return asList(instances)
       .map(asObject)
       .flatMap(({ deposed, attributes }) => (deposed ? [] : toResource(type, '', attributes)));

@@ -63,9 +63,7 @@ export const isFollowUpDue = (
   player: RunPlayer,
 ): boolean => followUp.isDue(moment) && followUp.observe(notesSoFar(player), moment) === null;
 
-function isTestedIn(question: Question, prediction: Prediction, { run }: QuestionMoment): boolean {
-  const { followUp } = question;
-  if (prediction === followUp && followUp.isTestedIn) return followUp.isTestedIn(run);
+function isTestedIn(question: Question, { run }: QuestionMoment): boolean {
   const first = question.opening(undefined, question.wordIn?.(run));
   // A link from an earlier release opens the same test with its own engine.
   const [own, usual] = [question.opening(run), first].map(
@@ -101,7 +99,7 @@ export function judge(
   player: RunPlayer,
 ): Verdict | null {
   const predicted = prediction.choices[choice];
-  if (!predicted || !isTestedIn(question, prediction, moment)) return null;
+  if (!predicted || !isTestedIn(question, moment)) return null;
   const notes = prediction.ignoresNotes ? [] : notesSoFar(player);
   const observed = prediction.observe(notes, moment);
   const ownActs = describeOwnActs({ ...question.prediction, ...prediction }, moment);

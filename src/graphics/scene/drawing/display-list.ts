@@ -36,8 +36,7 @@ export type ItemRole =
   | 'mark'
   | 'light'
   | 'label'
-  | 'detail'
-  | 'drama';
+  | 'detail';
 
 interface BaseItem {
   /** Unique within its layer. */

@@ -31,10 +31,6 @@ export const sectorStyles = (colors: SceneColors) => ({
   written: { fill: colors.ack, stroke: colors.ackStroke, width: 1.25, text: colors.onAck },
   empty: { stroke: colors.lineStrong, width: 1.25, dash: [1, 4], text: colors.muted },
   dead: { stroke: colors.failStroke, width: 1.5, dash: [5, 4], text: colors.failText },
-  partitioned: { stroke: colors.failStroke, width: 1.5, text: colors.failText },
-  suspect: { stroke: colors.warnText, width: 1.5, dash: [5, 3], text: colors.warnText },
-  behind: { fill: colors.pageStroke, stroke: colors.text, dash: [8, 3], text: colors.onPage },
-  copying: { stroke: colors.pageStroke, width: 2, dash: [1, 4], text: colors.text },
 });
 export type SegmentAppearance = keyof ReturnType<typeof sectorStyles>;
 
@@ -43,11 +39,8 @@ export interface SegmentSector {
   readonly appearance: SegmentAppearance;
   /** The owner of the sector's items. Sectors without one share a path if they look alike. */
   readonly owner?: string | undefined;
-  /** The storage node's name. It is drawn if it fits, as is the `status` below it. */
+  /** The storage node's name. It is drawn if it fits. */
   readonly name?: string;
-  readonly status?: string;
-  /** How much of a replacement segment has been copied. */
-  readonly percent?: number | undefined;
 }
 
 /** Paths are built once at this radius, and scaled when they are drawn. */
@@ -83,29 +76,11 @@ function drawSectors(pen: Pen, hexagon: Hexagon, sectors: readonly SegmentSector
   const slots = sectors.map(({ slot }) => slot);
   drawHexagonPath(pen, 'sector', hexagon, slots, style);
   if (hexagon.r < MIN_DETAILED_RADIUS_PX && !owner) return;
-  if (appearance === 'dead' || appearance === 'partitioned') {
+  if (appearance === 'dead') {
     const d = slots.map((slot) => sectorHatchPath(slot, SHAPE, Math.ceil(7 / at[2]))).join('');
     pen.path('hatch', 'state', d, at, { stroke: colors.failStroke, width: 1 }, 0.35);
   }
-  for (const sector of sectors) {
-    const { slot, percent } = sector;
-    if (percent)
-      pen.path(
-        `copied ${slot}`,
-        'state',
-        copiedPath(slot, percent),
-        at,
-        { fill: colors.page },
-        0.4,
-      );
-    drawSectorLabel(pen, hexagon, sector, text);
-  }
-}
-
-/** Returns the path of a sector that is filled to `percent` from the inside out. */
-function copiedPath(slot: string, percent: number): string {
-  const fraction = SHAPE.hole + ((1 - SHAPE.hole) * percent) / 100;
-  return sectorPath(slot, { ...SHAPE, r: SHAPE.r * fraction, hole: SHAPE.hole / fraction });
+  for (const sector of sectors) drawSectorLabel(pen, hexagon, sector, text);
 }
 
 function drawSectorLabel(
@@ -114,17 +89,13 @@ function drawSectorLabel(
   sector: SegmentSector,
   fill: string,
 ): void {
-  const { slot, name = '', status = '' } = sector;
+  const { slot, name = '' } = sector;
   const at = sectorCenter(slot, { ...SHAPE, r: (SHAPE.r * r) / UNIT_RADIUS });
   const [face, maxWidth] = [font(Math.max(12, Math.round(r * 0.1)), 650), 0.36 * r];
   // The width is estimated, so that names of equal length are either all drawn or all omitted.
   if (name.length * face.size * 0.68 > maxWidth) return;
-  const small = font(Math.max(12, Math.round(r * 0.075)));
-  const note = fitText(pen, [status], small, maxWidth);
-  const baseline = baselineAt(y + at.y - (note ? small.size * 0.6 : 0), face);
+  const baseline = baselineAt(y + at.y, face);
   pen.text(`name ${slot}`, name, x + at.x, baseline, { face, fill, align: 'center' });
-  const style = { face: small, fill, align: 'center' } as const;
-  pen.text(`status ${slot}`, note, x + at.x, baseline + small.size * 1.2, style);
 }
 
 /** Draws a group. If it cannot accept writes, it is tinted red and its outline is broken. */
@@ -150,22 +121,18 @@ export function drawGroupHexagon(
     pen.withOwner(owner, 1, () => drawSectors(pen, hexagon, alike));
 }
 
-/** Draws a short value in the middle of a hexagon and, below it, the first caption that fits. */
+/** Draws a short value in the middle of a hexagon and, below it, a caption if it fits. */
 export function drawHexagonLabel(
   pen: Pen,
   { x, y, r }: Hexagon,
   value: string,
-  captions: string | readonly string[],
-  fill = pen.colors.text,
+  caption: string,
 ): void {
   const face = font(Math.max(12, Math.round(r * (value.length > 2 ? 0.27 : 0.42))), 700);
   const small = font(Math.max(12, Math.round(r * 0.115)), 600);
-  const below =
-    r < MIN_DETAILED_RADIUS_PX
-      ? ''
-      : fitText(pen, [captions].flat(), small, 1.9 * hexagonHolePx(r));
+  const below = fitText(pen, [caption], small, 1.9 * hexagonHolePx(r));
   const baseline = baselineAt(y - (below ? small.size * 0.7 : 0), face);
-  pen.text('count', value, x, baseline, { face, fill, align: 'center' });
+  pen.text('count', value, x, baseline, { face, fill: pen.colors.text, align: 'center' });
   const style = { face: small, fill: pen.colors.muted, align: 'center' } as const;
   pen.text('counted', below, x, baseline + small.size + face.size * 0.2, style);
 }

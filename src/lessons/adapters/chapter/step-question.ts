@@ -169,9 +169,8 @@ export function createStepQuestion(chapter: Chapter, index: number): Question {
     caption,
     splitAtTerms: splitAtMarkedTerms(step),
     createRenderer: (measure) =>
-      createQuestionRenderer(measure, (moment) => ({
-        ...playedStepPicture(step, moment, range.start.at.timeUs),
-        ...(step.opensAfterIntro && moment.leadInIndex === 0 && { opened: null }),
-      })),
+      createQuestionRenderer(measure, (moment) =>
+        playedStepPicture(step, moment, range.start.at.timeUs),
+      ),
   };
 }

@@ -36,7 +36,6 @@ export type NotePattern = { [T in NoteType]: { readonly type: T } & PatternField
  */
 export type StateCondition =
   | { readonly check: 'clock'; readonly atLeastUs: Micros }
-  | { readonly check: 'commits'; readonly atLeast: number }
   | { readonly check: 'writes'; readonly group: number; readonly are: 'possible' | 'waiting' }
   | { readonly check: 'reads'; readonly group: number; readonly are: 'possible' | 'waiting' }
   /** True if the instance has no undo work left from crash recovery. */
@@ -54,7 +53,6 @@ export type StateCondition =
   | { readonly check: 'healthy'; readonly group: number; readonly copies: number }
   | { readonly check: 'node'; readonly id: string; readonly is: 'up' | 'down' | 'lost' | 'slow' }
   | { readonly check: 'instance'; readonly id: string; readonly is: InstanceRoleOrState }
-  | { readonly check: 'groups'; readonly atLeast: number }
   | { readonly check: 'epoch'; readonly atLeast: number }
   /**
    * Tests the number of transactions that have written and are waiting for their next statement.

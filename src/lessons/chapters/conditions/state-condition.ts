@@ -11,10 +11,6 @@ export function evaluateStateCondition(condition: StateCondition, view: ClusterV
   switch (condition.check) {
     case 'clock':
       return view.timeUs >= condition.atLeastUs;
-    case 'commits':
-      return view.counters.commits >= condition.atLeast;
-    case 'groups':
-      return view.groups.length >= condition.atLeast;
     case 'epoch':
       return view.volume.epoch >= condition.atLeast;
     case 'open transactions':

@@ -91,8 +91,6 @@ export interface ChapterStep {
   readonly midpoint?: { readonly at: NotePattern; readonly text: StepText; readonly label: string };
   /** When the step is complete. Without it, time stands still and the outcome follows the introduction. */
   readonly until?: StepCondition;
-  /** Keeps the picture's machine closed while the introduction is shown as a lead-in. */
-  readonly opensAfterIntro?: true;
   /** True if the action is a SELECT. The picture follows it, and plays on until the client has its result. */
   readonly showsResult?: true;
   /** The explanation shown once the step is complete. */

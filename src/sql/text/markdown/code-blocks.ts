@@ -1,10 +1,12 @@
 /**
- * Finds the fenced code blocks of Markdown text, for SQL, CSV and logs alike.
+ * Finds the fenced code blocks of Markdown text, for SQL and CSV alike.
  *
  * A CommonMark parser reads the text. Pasted text is often sloppier than CommonMark allows, so if a
  * fence is left over, the parser reads a copy in which every fence has a line of its own.
  */
+
 import { parser as commonMark } from '@lezer/markdown';
+import { restOfLine } from '../match-at.ts';
 
 /** A range of character offsets. `to` is exclusive. */
 interface Span {
@@ -46,12 +48,6 @@ const isolateFences = (text: string): string =>
     const before = code || ' '.repeat(indent.length);
     return `${before && `${before.slice(0, -1)}\n`}${leading}${trailing}`.padEnd(line.length);
   });
-
-function restOfLine(text: string, at: number): string {
-  const line = /.*/y;
-  line.lastIndex = at;
-  return line.exec(text)?.[0] ?? '';
-}
 
 /** Finds the blocks in `copy`, and takes their contents from the same offsets of `text`. */
 function parseBlocks(text: string, copy: string): readonly CodeBlock[] {

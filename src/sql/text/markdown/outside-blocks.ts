@@ -2,6 +2,7 @@
  * Reads the text around Markdown's code blocks. SQL that has no prose around it is kept. Prose can
  * quote a change in order to warn against it, so a change near prose is dropped.
  */
+import { matchAt } from '../match-at.ts';
 import { dropProse, QUERY, STATEMENT_START } from '../prose.ts';
 import { readCode } from '../read-code.ts';
 import { scanSql } from '../scan-sql.ts';
@@ -33,11 +34,6 @@ const SPACE_AND_COMMENTS = /(?:[\s;]|--.*|(?<=;[ \t]*)[#—].*|\/\*[\s\S]*?\*\/)
 /** A statement that starts within a line of prose can have its clauses on the next lines. */
 const LINE = /.*(?:\n *(?:where|set|values|from|and|or|order by|limit) .*)*/iy;
 const SENTENCE_END = /[.:!?。：][*_]*\s*$/m;
-
-function matchAt(pattern: RegExp, text: string, at: number): string {
-  pattern.lastIndex = at;
-  return pattern.exec(text)?.[0] ?? '';
-}
 
 export const withoutComments = (code: string): string => scanSql(code, 'standard').sql;
 const hasSentence = (code: string): boolean =>

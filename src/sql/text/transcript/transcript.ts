@@ -1,5 +1,6 @@
 /** Separates what a user typed into a database client from the prompts, banners and replies. */
 
+import { matchAt, restOfLine } from '../match-at.ts';
 import { dropProse } from '../prose.ts';
 import type { Dropped } from '../sql-reading.ts';
 import { startsWithVerb } from '../verb-spelling.ts';
@@ -86,12 +87,6 @@ interface Skip {
   readonly mayBeQuoted?: boolean;
 }
 
-function lineAt(text: string, at: number): string {
-  const line = /.*/y;
-  line.lastIndex = at;
-  return line.exec(text)?.[0] ?? '';
-}
-
 /** A mistyped statement counts too, so that it is reported instead of skipped. */
 const resemblesSql = (words: string): boolean =>
   STATEMENT_PART.test(words) || (startsWithVerb(words) && !SENTENCE.test(words));
@@ -130,7 +125,7 @@ export class Transcript {
 
   /** Returns what to skip from the start of a line that is outside quotes and comments. */
   skipAt(at: number, isInStatement: boolean): Skip {
-    const line = lineAt(this.#text, at);
+    const line = restOfLine(this.#text, at);
     const prompt = this.#skipPrompt(line, at, isInStatement);
     const words = line.replace(/\s+/g, ' ').trim();
     const isReply = REPLY.test(words);
@@ -167,8 +162,7 @@ export class Transcript {
     if (reply.isError || isSuccess || (this.#isPsql && PSQL_TAG.test(words)))
       return { length, reply: CLIENT_ERROR.test(words) ? undefined : reply };
     if (REPLY.test(words) || REPLY_DETAIL.test(words) || length > line.length) return { length };
-    PSQL_ROWS.lastIndex = at;
-    const rows = this.#isPsql ? PSQL_ROWS.exec(this.#text)?.[0] : undefined;
+    const rows = this.#isPsql && matchAt(PSQL_ROWS, this.#text, at);
     return rows ? { length: rows.length, reply } : null;
   }
 

@@ -59,8 +59,14 @@ async function start(): Promise<void> {
     });
   }
   if (frontEnd === 'default' && simple === true) {
-    const { startFirstScreen } = await import('./web/shell/start-first-screen.ts');
-    await startFirstScreen(root, reducedMotion, readyRequested);
+    // The simulator arrives first, and opens the run while the picture's code is still downloading.
+    const [playing, { startFirstScreen }] = await Promise.all([
+      import('./web/sandbox/sandbox-player.ts').then(({ createSandboxPlayer }) =>
+        createSandboxPlayer(reducedMotion),
+      ),
+      import('./web/shell/start-first-screen.ts'),
+    ]);
+    await startFirstScreen(root, playing, readyRequested);
   } else {
     const route = import('./web/shell/prefetch.ts').then(({ prefetchRoute }) =>
       prefetchRoute(location.href),

@@ -44,8 +44,8 @@ test.describe('on a first visit', () => {
     const early = files.filter(({ startTime }) => startTime < pictureMs).map(({ file }) => file);
     expect(early.filter((file) => file.endsWith('.js')).sort()).toEqual([
       'database.js',
-      'first-picture.js',
       'main.js',
+      'playback.js',
       'player.js',
       'rolldown-runtime.js',
       'simulator.js',

@@ -55,12 +55,12 @@ test('under Save-Data, a visit requests only the first screen, which then works 
   const requested = new Set(files.filter((file) => !['favicon.svg', 'sw.js'].includes(file)));
   expect([...requested].sort()).toEqual([
     'database.js',
-    'first-picture.js',
     'index.html',
     'inter.woff2',
     'jetbrains-mono.woff2',
     'main.css',
     'main.js',
+    'playback.js',
     'player.js',
     'rolldown-runtime.js',
     'simulator.js',

@@ -26,7 +26,7 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
   route: ['web/shell/prefetch.ts'],
   database: ['sim/database/advance.ts', 'sim/engine/kernel/kernel.ts'],
   simulator: ['scenario/open.ts'],
-  'first-picture': ['graphics/scene/cluster/painter.ts', 'analysis/cluster/outside.ts'],
+  playback: ['web/sandbox/sandbox-player.ts'],
   player: ['web/shell/start-first-screen.ts'],
   // What the account of a run shares with the app, so that a first kill needs neither it nor React.
   presets: [
@@ -40,8 +40,6 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     '../node_modules/zustand/esm/vanilla/shallow.mjs',
     '../node_modules/d3-scale/dist/d3-scale.mjs',
   ],
-  // The account and `details` share this, and the first picture does not need it.
-  'link-need': ['analysis/wording/link-need.ts'],
   // What the views and Share need to read an account, without the code that records one.
   'account-data': [
     ...['bucket', 'experience', 'pieces', 'series'].map(
@@ -51,6 +49,8 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     ...['app/account/mysql-account-store.ts', 'app/account/entry-viewer.ts'],
     ...['analysis/account/actions/list-actions.ts', 'sim/aurora/view/health/health-view.ts'],
     ...['analysis/account/stated-caveats.ts', 'app/account/shown-caveats.ts'],
+    // The account shares this with `details`.
+    'analysis/wording/link-need.ts',
   ],
   // What lessons share with `details`: opened machines, and following a request.
   inside: [
@@ -127,16 +127,27 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     ],
   ],
   workbench: ['web/workbench/workbench-screen.tsx'],
+  // A link to a run waits for the account. Lessons and views share its first three chunks.
+  phases: [
+    ...['analysis/failover/aurora-phases.ts', 'analysis/account/cluster/repairs.ts'],
+    'analysis/healing/availability-history.ts',
+  ],
+  'commit-dots': ['web/sandbox/strip/commit-dots.ts', 'analysis/account/words/read-stops.ts'],
+  'account-feed': [
+    ...['app/account/account-feed.ts', 'app/account/replay/summary-choice.ts'],
+    'analysis/account/without/act-effect.ts',
+  ],
+  'mount-account': ['web/sandbox/account/mount-account.ts'],
 };
 
-/**
- * Most of these chunks' code runs before the first picture. They are small, so that they arrive
- * early and are compiled while the simulator is still downloading.
- */
-export const EAGER_CHUNKS = ['database', 'first-picture', 'player'];
+/** Most of these chunks' code runs before the first picture, so it is compiled while it downloads. */
+export const EAGER_CHUNKS = ['database', 'playback', 'player'];
 
-/** Every route needs these chunks. */
-export const COMMON_CHUNKS = [...EAGER_CHUNKS, 'simulator'];
+/**
+ * Every route needs these chunks, and requests them in this order. The last is the largest, so the
+ * others arrive sooner and open the run meanwhile.
+ */
+export const COMMON_CHUNKS = ['simulator', 'database', 'playback', 'player'];
 
 export const CHUNK_GROUPS = Object.entries(CHUNKS).map(([name, paths]) => {
   const missing = paths.find((path) => !existsSync(`src/${path}`));

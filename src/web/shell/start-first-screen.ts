@@ -2,12 +2,13 @@ import { isReturnToPage, whenIdleAfterPaint } from '../../app/browser/browser.ts
 import { onDroppedFiles } from '../../app/browser/dropped-files.ts';
 import { isSaveDataOn } from '../../app/browser/save-data.ts';
 import { nextTask } from '../../app/clock/next-task.ts';
+import type { PlayerHandle } from '../../app/player/create-player.ts';
 import { browserUrl } from '../../app/url/browser-url.ts';
 import { restoreDraft, saveDraftOnUnload } from '../../app/url/first-screen-draft.ts';
 import { keepWord } from '../../app/url/keep-word.ts';
 import type { HeaderActions } from '../frame/header.ts';
 import { showLoadFailure } from '../frame/load-failure.ts';
-import { createSandboxPlayer, mountSandboxPage, type SandboxApp } from '../sandbox/start.ts';
+import { mountSandboxPage, type SandboxApp } from '../sandbox/start.ts';
 import { loadAppOnInput } from './load-triggers.ts';
 import type { AppHandle } from './start.ts';
 
@@ -18,10 +19,9 @@ import type { AppHandle } from './start.ts';
  */
 export async function startFirstScreen(
   root: HTMLElement,
-  reducedMotion: () => boolean,
+  playing: PlayerHandle,
   readyRequested: Promise<void>,
 ): Promise<void> {
-  const playing = createSandboxPlayer(reducedMotion);
   keepWord(browserUrl, playing.word);
   const draft = isReturnToPage() ? await restoreDraft(browserUrl, playing) : null;
   // Playback would cancel a seek to the opening moment that takes several time slices.

@@ -29,7 +29,7 @@ import { installTermPopover } from '../frame/terms/term-popover.ts';
 import { guardSlidersFromSwipes } from '../frame/touch/swipes.ts';
 import { loadDetails } from '../sandbox/details/load-details.ts';
 import { SandboxPage } from '../sandbox/sandbox-page.ts';
-import { createSandboxPlayer } from '../sandbox/start.ts';
+import { createSandboxPlayer } from '../sandbox/sandbox-player.ts';
 import { listenForStepKeys } from './step-keys.ts';
 
 /**

@@ -11,13 +11,14 @@ import { build, type InlineConfig, mergeConfig, type Plugin, type Rolldown } fro
 import { BROWSER_TARGETS } from './browsers.ts';
 
 /** Library mode inlines assets, and leaves out the code that preloads chunks. */
-async function buildLibrary(entry: string, format: 'es' | 'iife', config: InlineConfig) {
+async function buildLibrary(entry: string, output: Rolldown.OutputOptions, config: InlineConfig) {
   const common: InlineConfig = {
     configFile: false,
     publicDir: false,
     logLevel: 'warn',
     build: {
-      lib: { entry, formats: [format], name: 'redoscopePage' },
+      lib: { entry },
+      rolldownOptions: { output: [output] },
       write: false,
       target: BROWSER_TARGETS,
       reportCompressedSize: false,
@@ -42,23 +43,26 @@ function chunksAsModules(chunks: readonly Rolldown.OutputChunk[]): Plugin {
 }
 
 export async function buildSingleScript(entry: string, config: InlineConfig) {
-  const unminified: InlineConfig = {
+  const common: InlineConfig = {
     // Library mode leaves this variable to the library's user.
     define: { 'process.env.NODE_ENV': JSON.stringify(process.env['NODE_ENV'] ?? 'production') },
     // A saved page is not compressed, so each repeat of a long class name would count.
     css: { modules: { generateScopedName: '_[hash:base64:6]' } },
     build: { minify: false, cssMinify: true },
   };
-  const files = await buildLibrary(entry, 'es', mergeConfig(unminified, config));
-  const chunks = files.filter((file) => file.type === 'chunk');
-  const [styles, ...otherAssets] = files.filter((file) => file.type === 'asset');
+  const buildSources = (codeSplitting: boolean) =>
+    buildLibrary(entry, { format: 'es', codeSplitting }, mergeConfig(common, config));
+  const chunks = (await buildSources(true)).filter((file) => file.type === 'chunk');
+  // Splitting reorders the style sheets, and their cascade depends on the order of their imports.
+  const [styles, ...others] = (await buildSources(false)).filter((file) => file.type === 'asset');
   const entryChunk = chunks.find(({ isEntry }) => isEntry);
-  if (!entryChunk || !styles || otherAssets.length > 0)
+  if (!entryChunk || !styles || others.length > 0)
     throw new Error(`${entry} must produce scripts and exactly one style sheet.`);
-  const [script] = await buildLibrary(entryChunk.fileName, 'iife', {
-    plugins: [chunksAsModules(chunks)],
-    build: { rolldownOptions: { output: { strict: true } } },
-  });
+  const [script] = await buildLibrary(
+    entryChunk.fileName,
+    { format: 'iife', name: 'redoscopePage', strict: true },
+    { plugins: [chunksAsModules(chunks)] },
+  );
   if (script?.type !== 'chunk') throw new Error(`${entry} did not produce a script.`);
   return { code: script.code, css: String(styles.source) };
 }

@@ -39,6 +39,8 @@ const devHtmlPlugin: Plugin = {
 const bundleOptions = {
   // Generating the transcript is known to be slow, so the warning about slow plugins is disabled.
   checks: { pluginTimings: false },
+  // An inlined constant needs no export from one chunk and import into another.
+  optimization: { inlineConst: { mode: 'all', pass: 3 } as const },
   input: {
     index: 'index.html',
     transcript: 'transcript.html',

@@ -176,6 +176,8 @@ it.each([
   ['a remark after a row', BY_RECORD.replace('.\n', '. <- CPL\n'), 3],
   ['no name for the LSN', BY_RECORD.replace('LSN', '   '), 1],
   ['a column of SCLs in a grid', BY_NODE.replace('703', '703 SCL').replace(/[x.]$/gm, '$& 701'), 1],
+  ['a node’s name without its letter', LISTS.replace('B1', '1'), 3],
+  ['a mistyped last LSN', 'LSN copies\n501 6\n502x 5', 3],
   ['a star on an LSN', BY_NODE.replace('702', '702*'), 1],
   ['lists in brackets', LISTS.replace(/: (.*)/g, ' = [$1]'), 1],
   ['ends in a sentence', `${LISTS}701 and 703 are CPLs`, 7],

@@ -78,8 +78,9 @@ export function readGroup({ line, text }: Cell): number {
   throw new TableError(line, `${found}. Write a number from 0 to 99, such as 1 or PG1.`);
 }
 
+/** Numbered names have the same style if their letters and digits alternate alike, as in A1 and B12. */
 const styleOf = ({ text }: Cell): string => {
-  if (/\d/.test(text)) return 'numbered';
+  if (/\d/.test(text)) return text.replace(/\D+/g, 'a').replace(/\d+/g, '1');
   return /(^|\s)\w$/.test(text) ? 'letter' : 'word';
 };
 

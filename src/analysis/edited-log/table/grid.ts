@@ -65,7 +65,7 @@ export function startGrid(header: Cell, next: Cell, group: Cell | undefined): Gr
 
 export function isGridRow({ isByNode, rows }: Grid, line: Cell): boolean {
   const [first = '', second = '', third] = wordsOf(line);
-  if (hasMarks(line) || (!isByNode && /\d/.test(first) && isWhole(second))) return true;
+  if (hasMarks(line) || (!isByNode && /^\d/.test(first) && isWhole(second))) return true;
   // Text can start with a number too, as “9 June 2027” does.
   if (!isByNode)
     return (

@@ -105,6 +105,7 @@ describe('missing records', () => {
       'Gaps after the crash:',
       'Each node has all records except:',
       'Not yet replicated',
+      'Fehlende Einträge',
       ...['Failed writes', 'Rejected writes', 'Timed out', 'In transit', 'Not durable'],
       ...['Unreplicated records', 'No copy of', 'Holes per node', 'Each node doesn’t have:'],
       'Exercise 3: records not in the log',
@@ -130,7 +131,7 @@ describe('missing records', () => {
       ...['Part (a)', 'From the whiteboard', '练习一', 'Ungraded quiz', '## Warm-up', 'Aufgabe'],
       ...['Without notes', 'Behind the scenes', 'Unsolved', 'Unexpected crash'],
       ...['# TODO', 'Week 5 backlog', 'Exercise 3: acks and nacks', 'Week 2: mssing'],
-      ...['Zadanie 2: brakujące rekordy', 'Each node sends acks or nacks.'],
+      ...['Each node sends acks or nacks.'],
     ])('skips and reports the unknown title %j', (title) => {
       expect(read(`${title}\n${table}`)).toBe(read(table));
       expect(summaryOf(`${title}\n${table}`)).toContain(`Skipped line 1 (${quote(title)})`);

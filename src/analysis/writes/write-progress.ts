@@ -8,6 +8,7 @@ import { staysAnnulled, type Truncation } from '../../sim/aurora/view/record-sta
 import type { GroupId, LogRecord } from '../../sim/aurora/volume/record.ts';
 import { parseSegmentId, type SegmentId } from '../../sim/aurora/volume/topology.ts';
 import type { Lsn, TxnId } from '../../sim/database/ids.ts';
+import { AppendLog } from '../../sim/engine/containers/append-log.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 
@@ -30,7 +31,8 @@ export interface GroupProgress {
 /** The latest crash recovery since the transaction began. */
 interface RecoveryProgress {
   readonly instance: ActorId;
-  readonly replied: readonly SegmentId[];
+  /** A segment appears once for each reply. Every segment of a large volume replies. */
+  readonly replied: AppendLog<SegmentId>;
   /** The recomputed VDL, or null while recovery is still polling the segments. */
   readonly vdl: Lsn | null;
   /** True if the recomputed log has all of the transaction's records, up to its commit record. */
@@ -212,8 +214,8 @@ function isKeptBy({ tails }: Pick<Truncation, 'tails'>, write: WriteProgress): b
 function recoveryChange(write: WriteProgress, note: AuroraNote): Change {
   const { recovery } = write;
   if (!recovery || !('instance' in note) || note.instance !== recovery.instance) return null;
-  if (note.type === 'recovery-answered' && !recovery.replied.includes(note.segment))
-    return { recovery: { ...recovery, replied: [...recovery.replied, note.segment] } };
+  if (note.type === 'recovery-answered')
+    return { recovery: { ...recovery, replied: recovery.replied.push(note.segment) } };
   if (note.type === 'recovery-points')
     return {
       recovery: { ...recovery, vdl: note.vdl, keepsWrite: isKeptBy(note, write) },
@@ -229,7 +231,7 @@ function failureChange(write: WriteProgress, note: AuroraNote): Change {
     return {
       recovery: {
         instance: note.instance,
-        replied: [],
+        replied: AppendLog.empty(),
         vdl: null,
         keepsWrite: false,
         isComplete: false,

@@ -207,15 +207,15 @@ export function describeReplies(moment: WriteMoment): string | null {
   const { request: write, group } = moment;
   const { recovery, commitLsn, groups, losses } = write;
   if (!losses || !recovery || commitLsn === null || groups.length !== 1) return null;
-  const hostsOf = (segments: readonly string[]) => segments.map((id) => hostOf(group, id)).sort();
-  const replied = `${formatList(hostsOf(recovery.replied))} replied.`;
+  const repliers = [...new Set(recovery.replied)].map((id) => hostOf(group, id)).sort();
+  const replied = `${formatList(repliers)} replied.`;
   if (recovery.keepsWrite)
     return `${replied} At least one of them has this write, so recovery keeps it.`;
   const holders = disksWith(moment, groups[0])
     .map(({ host }) => host)
     .sort();
   if (holders.length === 0) return `${replied} No node has all of this write’s records.`;
-  return hostsOf(recovery.replied).some((host) => holders.includes(host))
+  return repliers.some((host) => holders.includes(host))
     ? null
     : `${replied} This write is only on ${nameNodes(holders)}, so recovery does not find it.`;
 }

@@ -135,7 +135,7 @@ export function onVolumeOpened(
   next.groups = Vector.of(groups);
   next.recovery = {
     ...requireRecoveryState(writer),
-    polls: groups.map(() => ({ responses: [], truncated: [] })),
+    polls: Vector.of(groups.map(() => ({ responses: [], truncated: [] }))),
     otherInstances: instances.filter((other) => other !== id),
   };
   const effects: Effect[] = [note({ type: 'recovery', instance: id, phase: 'polling', epoch })];

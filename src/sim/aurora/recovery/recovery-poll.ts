@@ -8,6 +8,7 @@
  * No redo is replayed. `RecoveryState` holds the progress, and `recovery-cache.ts` updates a
  * surviving buffer cache.
  */
+import type { Vector } from '../../engine/containers/vector.ts';
 import {
   arm,
   type Delivery,
@@ -56,7 +57,7 @@ export function sendRecoveryReads(writer: Writer, effects: Effect[]): void {
   const { polls, warmCache } = requireRecoveryState(writer);
   const { ranges, settings, epoch } = writer;
   const fencesOnRead = !hasMutation(settings.mutations, 'epoch-after-recovery-read');
-  polls.forEach(({ responses }, id) => {
+  [...polls].forEach(({ responses }, id) => {
     const group = writer.groups.at(id);
     if (group === undefined) return;
     const epochs = { ...group.epochs, volume: fencesOnRead ? epoch : epoch - 1 };
@@ -105,7 +106,7 @@ export function onRecoveryReadResponse(
 ): RuleResult<Writer> {
   const recovery = requireRecoveryState(writer);
   const group = writer.groups.at(message.group);
-  const before = recovery.polls[message.group];
+  const before = recovery.polls.at(message.group);
   const isForThisRecovery =
     message.epochs.volume === writer.epoch || message.epochs.volume === writer.epoch - 1;
   if (group === undefined || before === undefined || !isForThisRecovery) return [writer, []];
@@ -181,7 +182,7 @@ function isCurrentResponse(
  */
 function withoutEarlyReplies(before: Writer, after: Writer, id: GroupId): Writer {
   const { recovery } = after;
-  const [group, poll] = [before.groups.at(id), recovery?.polls[id]];
+  const [group, poll] = [before.groups.at(id), recovery?.polls.at(id)];
   if (!recovery || !group || !poll || recovery.points !== null) return after;
   const next = cloneWriter(after);
   next.recovery = {
@@ -220,7 +221,7 @@ function withResponse(
 
 function everyGroupSatisfies(
   { groups }: Writer,
-  polls: readonly GroupRecoveryPoll[],
+  polls: Vector<GroupRecoveryPoll>,
   predicate: (group: WriterGroup, poll: GroupRecoveryPoll) => boolean,
 ): boolean {
   return polls.every((each, id) => {
@@ -249,7 +250,7 @@ export function computeRecoveryPoints(
   const { epoch, ranges, settings } = writer;
   const { mutations, allocationLimit } = settings;
   const responses = [...writer.groups].map((group, id) => {
-    const groupPoll = recovery.polls[id];
+    const groupPoll = recovery.polls.at(id);
     const eligible = groupPoll === undefined ? [] : eligibleResponses(group, groupPoll);
     return engineHasRule(settings.engine, 'recovery derives a VDL from base pages')
       ? eligible.map(withHintFromPages)

@@ -61,7 +61,7 @@ export function onTruncationRecorded(
 
 function sendTruncateRequests(writer: Writer, effects: Effect[]): void {
   const { polls } = requireRecoveryState(writer);
-  polls.forEach(({ truncated }, id) => {
+  [...polls].forEach(({ truncated }, id) => {
     const group = writer.groups.at(id);
     if (group === undefined) return;
     const { epochs, members } = group;
@@ -126,7 +126,7 @@ export function applyTruncateResponse(
 ): Writer | null {
   const recovery = requireRecoveryState(writer);
   const group = writer.groups.at(id);
-  const before = recovery.polls[id];
+  const before = recovery.polls.at(id);
   if (group === undefined || before === undefined || epochs.volume !== writer.epoch) return null;
   const { responses, truncated: confirmed } = before;
   const after: GroupRecoveryPoll = {

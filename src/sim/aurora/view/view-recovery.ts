@@ -40,7 +40,7 @@ export function recoveryView(world: World, writer: Writer, chart: string): Recov
   const { detection, engine } = writer.settings;
   const phase = PHASES.find((name) => chart.endsWith(`› ${name}`));
   if (recovery === null || phase === undefined) return null;
-  const groups = recovery.polls.flatMap((poll, id) => {
+  const groups = [...recovery.polls].flatMap((poll, id) => {
     const group = writer.groups.at(id);
     return group === undefined ? [] : [recoveryGroupView(group, poll, phase)];
   });

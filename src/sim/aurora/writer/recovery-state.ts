@@ -1,5 +1,6 @@
 import type { Lsn, PageNo } from '../../database/ids.ts';
 import type { Page } from '../../database/pages/page.ts';
+import type { Vector } from '../../engine/containers/vector.ts';
 import type { ActorId } from '../../engine/effect.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { TruncationRange } from '../volume/epochs.ts';
@@ -35,7 +36,7 @@ export interface RecoveryState {
   readonly sinceUs: Micros;
   /** Null when the cache is empty. */
   readonly warmCache: WarmCachePoints | null;
-  readonly polls: readonly GroupRecoveryPoll[];
+  readonly polls: Vector<GroupRecoveryPoll>;
   /** True once every group has a read quorum. Recovery then waits briefly for late responses. */
   readonly hasReadQuorums: boolean;
   readonly points: RecoveredPoints | null;

@@ -1,4 +1,5 @@
 import { InvariantError } from '../../engine/assert.ts';
+import { Vector } from '../../engine/containers/vector.ts';
 import { arm, type Effect } from '../../engine/effect.ts';
 import { signal } from '../../engine/signal.ts';
 import type { Micros } from '../../engine/time.ts';
@@ -37,7 +38,7 @@ export const newRecoveryState = (
   expectedEpoch,
   sinceUs,
   warmCache,
-  polls: [],
+  polls: Vector.of([]),
   hasReadQuorums: false,
   points: null,
   range: null,

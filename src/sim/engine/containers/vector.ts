@@ -36,6 +36,12 @@ export class Vector<T> {
     return new Vector(chunks, this.length);
   }
 
+  every(test: (item: T, index: number) => boolean): boolean {
+    return this.#chunks.every((chunk, k) =>
+      chunk.every((item, i) => test(item, k * CHUNK_SIZE + i)),
+    );
+  }
+
   *[Symbol.iterator](): Generator<T> {
     for (const chunk of this.#chunks) yield* chunk;
   }

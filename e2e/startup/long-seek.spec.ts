@@ -1,9 +1,10 @@
-import type { Page, Route } from '@playwright/test';
+import type { Locator, Page, Route } from '@playwright/test';
 import { DEFAULT_LINK, encodeLink } from '../../src/scenario/links/link.ts';
 import { createTerabyteRun } from '../../src/scenario/terabyte-run.ts';
-import { expect, expectAccessible, test } from '../fixtures.ts';
+import { expect, expectAccessible, expectEventually, test } from '../fixtures.ts';
 import { holdTimers } from '../hold-timers.ts';
-import { openPage, readState, readStateWhilePlaying } from '../page-api.ts';
+import { openPage, openRun, readState, readStateWhilePlaying, seek } from '../page-api.ts';
+import { openShareTab } from '../share-panel.ts';
 import { expectInvariantsHold } from '../workbench-page.ts';
 
 /**
@@ -43,6 +44,31 @@ test('the play key cancels a long seek, and playback can resume from there', asy
   expect((await readState(page)).state).toBe('paused');
   await page.keyboard.press('k');
   await expect.poll(async () => (await readStateWhilePlaying(page)).state).toBe('playing');
+});
+
+test('a long export and MySQL’s catch-up show progress and can be stopped', async ({ page }) => {
+  await openPage(page);
+  await openRun(page, 'busy');
+  await seek(page, 1_500_000);
+  const cdp = await page.context().newCDPSession(page);
+  /** The slowdown keeps the work from ending before the test stops it. */
+  const startAndStop = async (start: Locator, bar: string, stop: string): Promise<void> => {
+    await start.focus();
+    await cdp.send('Emulation.setCPUThrottlingRate', { rate: 10 });
+    await page.keyboard.press('Enter');
+    await expectEventually(page.getByRole('progressbar', { name: bar })).toBeVisible();
+    await page.getByRole('button', { name: stop }).press('Enter');
+    await cdp.send('Emulation.setCPUThrottlingRate', { rate: 1 });
+    await expectEventually(page.getByRole('progressbar', { name: bar })).toBeHidden();
+  };
+  await openShareTab(page, 'Data');
+  const trace = page.getByRole('button', { name: 'Trace for Perfetto' });
+  await startAndStop(trace, 'Exporting', 'Cancel');
+  await expect(trace).toBeFocused();
+  await expect(page.getByText(/^Saved for Perfetto/)).toHaveCount(0);
+  await page.keyboard.press('Escape');
+  await startAndStop(page.getByRole('tab', { name: 'Compare' }), 'MySQL', 'Stop here');
+  expect((await readState(page)).position.timeUs).toBeLessThan(1_500_000);
 });
 
 const SEEKING_SCREENS = {

@@ -34,6 +34,7 @@ import { TERABYTE_BENCHMARKS } from './terabyte.ts';
 import { VIEW_BENCHMARKS } from './views.ts';
 import { BURST_BENCHMARKS } from './waits/burst.ts';
 import { LONG_RUN_BENCHMARKS } from './waits/long-runs.ts';
+import { TOOL_BENCHMARKS } from './waits/tools.ts';
 import { WAIT_BENCHMARKS } from './waits/waits.ts';
 import { WORKBENCH_BENCHMARKS } from './workbench.ts';
 
@@ -75,6 +76,7 @@ const allBenchmarks = [
   ...PASS_BENCHMARKS,
   ...LONG_RUN_BENCHMARKS,
   ...BURST_BENCHMARKS,
+  ...TOOL_BENCHMARKS,
   ...LAB_BENCHMARKS,
   ...pageBenchmarks,
   ...heapBenchmarks(options.minutes),

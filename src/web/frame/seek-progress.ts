@@ -25,7 +25,7 @@ const findShownCaption = (): Element | undefined =>
   );
 
 /** Shows the progress of long work, with a button that stops it, as a line in the caption. */
-class ProgressLine {
+export class ProgressLine {
   readonly #work: LongWork;
   readonly #text = createElement('span', undefined);
   readonly #bar = createElement('progress', undefined);
@@ -97,15 +97,18 @@ class ProgressLine {
   }
 }
 
+export function formatSecondsOf(doneUs: number, totalUs: number): string {
+  const inSeconds = (us: number): string => (us / 1e6).toFixed(totalUs < 1e7 ? 2 : 0);
+  return `${inSeconds(doneUs)} of ${inSeconds(totalUs)} s`;
+}
+
 function describeSeek(player: RunPlayer): ReturnType<LongWork['progress']> {
   const seek = player.seekProgress();
   if (!seek) return null;
   const { toUs, fraction } = seek;
   if (toUs === null) return { label: 'Searching', amount: '', fraction: null };
   // On a slow device, the picture and its clock can be seconds behind the place where Stop would end.
-  const inSeconds = (us: number): string => (us / 1e6).toFixed(toUs < 1e7 ? 2 : 0);
-  const amount = `${inSeconds(player.shownUs())} of ${inSeconds(toUs)} s`;
-  return { label: 'Simulating', amount, fraction };
+  return { label: 'Simulating', amount: formatSecondsOf(player.shownUs(), toUs), fraction };
 }
 
 /** Shows the progress of every long seek, with a button that stops it. */

@@ -3,7 +3,10 @@ import { AuroraCommitHistory } from '../../../../analysis/compare/aurora-commits
 import type { CommitHistories } from '../../../../analysis/compare/commit-pairs.ts';
 import { publishMysqlAccount } from '../../../../app/account/mysql-account-feed.ts';
 import { type MirroredMysqlRun, mirroredRunOf } from '../../../../app/compare/mysql-run.ts';
+import type { RunPlayer } from '../../../../app/run/run-player.ts';
 import { IncrementalRunReader } from '../../../../app/selectors/run-reader.ts';
+import { endOfInstant } from '../../../../sim/engine/time.ts';
+import { formatSecondsOf, ProgressLine } from '../../../frame/seek-progress.ts';
 import { useAppState, usePage } from '../../../kit/hooks/page.ts';
 import { useViewHistory, type ViewHistory } from '../frame/view-history.tsx';
 
@@ -13,18 +16,41 @@ export const COMMIT_HISTORY: ViewHistory<AuroraCommitHistory> = {
   read: 'readToEdge',
 };
 
+/** Shows MySQL's catch-up like a seek. Stopping it moves the playhead back to where MySQL is. */
+function mountCatchUpProgress(mirrored: MirroredMysqlRun, player: RunPlayer): () => void {
+  const line = new ProgressLine({
+    name: 'MySQL’s progress',
+    stopLabel: 'Stop here',
+    stop: () => player.seek(endOfInstant(mirrored.timeUs)),
+    progress: () => ({
+      label: 'MySQL',
+      amount: formatSecondsOf(mirrored.timeUs, player.shownUs()),
+      fraction: mirrored.timeUs / Math.max(1, player.shownUs()),
+    }),
+  });
+  const follow = (): void =>
+    player.state() === 'paused' && !mirrored.isCaughtUp ? line.show() : line.hide();
+  const subscriptions = [mirrored.subscribe(follow), player.subscribe(follow)];
+  follow();
+  return () => {
+    for (const unsubscribe of subscriptions) unsubscribe();
+    line.hide();
+  };
+}
+
 /**
  * Starts the MySQL simulation, and returns true once its first time slice has run. That slice is
  * slow, so the view waits for it instead of rendering in the same task.
  */
 export function useHasMysqlStarted(): boolean {
-  const mirrored = mirroredRunOf(usePage());
+  const page = usePage();
+  const [{ player }, mirrored] = [page, mirroredRunOf(page)];
   const [hasStarted, setHasStarted] = useState(false);
   useEffect(() => {
-    const unsubscribe = mirrored.subscribe(() => undefined);
+    const unsubscribe = mountCatchUpProgress(mirrored, player);
     setHasStarted(true);
     return unsubscribe;
-  }, [mirrored]);
+  }, [mirrored, player]);
   useMysqlAccount();
   return hasStarted;
 }

@@ -1,0 +1,56 @@
+/** Benchmarks of the waits for Compare and Share, 200 simulated seconds into a run. */
+import type { Page } from '@playwright/test';
+import { createHomeRun } from '../../../src/scenario/home-run.ts';
+import { encodeLink } from '../../../src/scenario/links/link.ts';
+import { endOfInstant, seconds } from '../../../src/sim/engine/time.ts';
+import { withApp } from '../bench-page.ts';
+import type { Benchmark } from '../benchmark.ts';
+import { withBaselineEngine } from './link-runs.ts';
+
+const LINK = encodeLink({
+  run: withBaselineEngine(createHomeRun()),
+  at: endOfInstant(seconds(200)),
+  play: false,
+  title: '',
+  ui: {},
+});
+
+/** The invariant checks have caught up by then. */
+const SETTLE_MS = 5_000;
+
+/** Runs in the page. Returns the time from a click on a tab until the page's text matches. */
+async function timeTab(tab: HTMLElement, pattern: string): Promise<number> {
+  const startMs = performance.now();
+  tab.click();
+  while (!new RegExp(pattern).test(document.body.textContent))
+    await new Promise((resolve) => setTimeout(resolve, 20));
+  return performance.now() - startMs;
+}
+
+const tabNamed = (page: Page, name: string) => page.getByRole('tab', { name, exact: true });
+
+const defineWait = (
+  id: string,
+  label: string,
+  time: (page: Page) => Promise<number>,
+): Benchmark => ({
+  id: `tools/${id}`,
+  measure: (build) =>
+    withApp(build, { workbench: true, path: LINK }, async ({ page }) => {
+      await page.waitForTimeout(SETTLE_MS);
+      return [{ label, unit: 'ms', value: await time(page) }];
+    }),
+});
+
+export const TOOL_BENCHMARKS: readonly Benchmark[] = [
+  defineWait('compare', 'Compare at 200 s: until MySQL has caught up', async (page) => {
+    const tab = tabNamed(page, 'Compare');
+    const startedMs = await tab.evaluate(timeTab, 'Simulating MySQL');
+    return startedMs + (await tab.evaluate(timeTab, '^(?![^]*Simulating MySQL)'));
+  }),
+  defineWait('video', 'Share at 200 s: until the Video tab has its form', async (page) => {
+    for (const name of ['Share', 'More options'])
+      await page.getByRole('button', { name, exact: true }).click();
+    return tabNamed(page, 'Video').evaluate(timeTab, 'Save subtitles');
+  }),
+];

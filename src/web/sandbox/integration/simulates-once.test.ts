@@ -145,7 +145,7 @@ it('simulates again only what a very late account has missed', async () => {
 
 it('lists only the actions while a link opens, and keeps its picture moving', async () => {
   const { playing, player, presenter, untilCaption } = await open(
-    large(at(300, kill('W')), 20_000),
+    large(at(300, kill('W')), 31_000),
   );
   const [columns, times] = [new Set<string>(), new Set<number>()];
   player.subscribe(() => {

@@ -1,12 +1,14 @@
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { listActions } from '../../analysis/account/actions/list-actions.ts';
 import { computeAccount } from '../../analysis/account/compute-account.ts';
 import { kill, restart } from '../../analysis/account/without/without.testkit.ts';
 import { createHomeRun } from '../../scenario/home-run.ts';
 import { createTimeline } from '../../scenario/open.ts';
 import { interventionsUpTo } from '../../scenario/run.ts';
+import { RUN_LIMITS } from '../../sim/aurora/run-limits.ts';
 import { assert } from '../../sim/engine/assert.ts';
 import { Kernel } from '../../sim/engine/kernel/kernel.ts';
+import { RunLimitError } from '../../sim/engine/run-limit.ts';
 import { endOfInstant, millis } from '../../sim/engine/time.ts';
 import { parseRunSource } from '../console/console-runs.ts';
 import { createPlayer } from '../player/create-player.ts';
@@ -169,6 +171,15 @@ test.each([
     });
     expect(ours).toEqual(theirs);
   }
+});
+
+test('shows a run that reaches a limit before its last action, up to that limit', async () => {
+  const { player, start, finish, statuses } = playLongRun(4_200);
+  const isTooLarge = vi.spyOn(RUN_LIMITS, 'isTooLarge').mockReturnValue(true);
+  onTestFinished(() => isTooLarge.mockRestore());
+  await finish(start(0));
+  expect(statuses()).toMatch(/^chosen applied applied opposite applied/);
+  expect(player.fault()).toBeInstanceOf(RunLimitError);
 });
 
 test('a reload with Save-Data keeps the comparison', async () => {

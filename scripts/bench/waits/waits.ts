@@ -20,7 +20,9 @@ const IDLE_LOAD_MS = 3_000;
 export const whenCaptionShows = (idPrefix: string): Promise<number> =>
   new Promise((resolve) => {
     const check = (): void => {
-      if (!document.querySelector(`[data-caption^="${idPrefix}"]`)) return;
+      // An empty prefix would match nothing.
+      const selector = idPrefix ? `[data-caption^="${idPrefix}"]` : '[data-caption]';
+      if (!document.querySelector(selector)) return;
       observer.disconnect();
       requestAnimationFrame(() => resolve(performance.now()));
     };

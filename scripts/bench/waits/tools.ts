@@ -3,7 +3,7 @@ import type { Page } from '@playwright/test';
 import { createHomeRun } from '../../../src/scenario/home-run.ts';
 import { encodeLink } from '../../../src/scenario/links/link.ts';
 import { endOfInstant, seconds } from '../../../src/sim/engine/time.ts';
-import { withApp } from '../bench-page.ts';
+import { type BenchPage, withApp } from '../bench-page.ts';
 import type { Benchmark } from '../benchmark.ts';
 import { withBaselineEngine } from './link-runs.ts';
 
@@ -18,14 +18,15 @@ const LINK = encodeLink({
 /** The invariant checks have caught up by then. */
 const SETTLE_MS = 5_000;
 
-/** Runs in the page. Returns the time from a click on a tab until the page's text matches. */
-async function timeTab(tab: HTMLElement, pattern: string): Promise<number> {
+/** Runs in the page. Returns the time from a click on a tab until an element matches `selector`. */
+async function timeTab(tab: HTMLElement, selector: string): Promise<number> {
   const startMs = performance.now();
   tab.click();
-  while (!new RegExp(pattern).test(document.body.textContent))
-    await new Promise((resolve) => setTimeout(resolve, 20));
+  while (!document.querySelector(selector)) await new Promise((resolve) => setTimeout(resolve, 20));
   return performance.now() - startMs;
 }
+
+const prepare = async ({ page }: BenchPage) => page.setDefaultTimeout(120_000);
 
 const tabNamed = (page: Page, name: string) => page.getByRole('tab', { name, exact: true });
 
@@ -36,21 +37,25 @@ const defineWait = (
 ): Benchmark => ({
   id: `tools/${id}`,
   measure: (build) =>
-    withApp(build, { workbench: true, path: LINK }, async ({ page }) => {
+    withApp(build, { workbench: true, path: LINK, prepare }, async ({ page }) => {
       await page.waitForTimeout(SETTLE_MS);
       return [{ label, unit: 'ms', value: await time(page) }];
     }),
 });
 
 export const TOOL_BENCHMARKS: readonly Benchmark[] = [
-  defineWait('compare', 'Compare at 200 s: until MySQL has caught up', async (page) => {
-    const tab = tabNamed(page, 'Compare');
-    const startedMs = await tab.evaluate(timeTab, 'Simulating MySQL');
-    return startedMs + (await tab.evaluate(timeTab, '^(?![^]*Simulating MySQL)'));
-  }),
+  defineWait('compare', 'Compare at 200 s: until MySQL has caught up', (page) =>
+    tabNamed(page, 'Compare').evaluate(
+      timeTab,
+      '[data-caption^="compare."]:not([data-caption$=".behind"])',
+    ),
+  ),
   defineWait('video', 'Share at 200 s: until the Video tab has its form', async (page) => {
     for (const name of ['Share', 'More options'])
       await page.getByRole('button', { name, exact: true }).click();
-    return tabNamed(page, 'Video').evaluate(timeTab, 'Save subtitles');
+    return tabNamed(page, 'Video').evaluate(
+      timeTab,
+      '[role=dialog] input[value$=" s"], [role=dialog] input[value$=" ms"]',
+    );
   }),
 ];

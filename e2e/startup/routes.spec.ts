@@ -88,6 +88,12 @@ test('a question is drawn without the stepper', async ({ page }) => {
   await expect(page.locator('canvas[data-surface]').first()).toBeVisible();
 });
 
+test('an idle first screen loads the stepper before the first press', async ({ page }) => {
+  const chunks = recordChunks(page);
+  await page.goto('./');
+  await expect.poll(() => chunks).toContain('details');
+});
+
 test('an embed loads neither the app nor React', async ({ page }) => {
   const chunks = recordChunks(page);
   await page.goto(`./${runLink({})}&embed=1`);

@@ -11,7 +11,7 @@ import { loadScreen } from './screen-modules.ts';
 
 /**
  * Starts the work that can wait until the page is idle: offline support, update
- * checks and prefetching the workbench.
+ * checks and prefetching the workbench and the stepper.
  */
 export function IdleTasks() {
   const { store } = usePage();
@@ -22,8 +22,9 @@ export function IdleTasks() {
   }, [store]);
   useEffect(() => watchForNewBuild(store), [store]);
   useEffect(() => {
-    // A failure is reported when the user opens the workbench.
-    if (!isSaveDataOn() && navigator.onLine) loadScreen('workbench').catch(() => {});
+    if (isSaveDataOn() || !navigator.onLine) return;
+    // A failure is reported when the user needs that code.
+    void Promise.allSettled([loadScreen('workbench'), import('../sandbox/details/details.ts')]);
   }, []);
   return null;
 }

@@ -65,12 +65,27 @@ test('a link to a very large volume shows its progress, and then opens it whole'
   await expect(progressLine(page)).toHaveCount(0);
 });
 
-test('Stop leaves a link’s reader on a working screen', async ({ page }) => {
+test('Stop keeps the link, which opens after a reload', async ({ page }) => {
   await page.addInitScript(holdSlices);
   await page.goto(`/${link}&simple=1`);
   await stop(page);
-  expect(await countGroups(page)).toBe(1);
-  await expect(page.getByRole('button', { name: 'Kill A1', exact: true })).toBeAttached();
+  await expect(page.getByRole('alert').getByText(STOPPED)).toBeVisible();
+  await page.reload();
+  await release(page);
+  expect(await countGroups(page)).toBe(groups);
+});
+
+test('after Stop, Back returns to the earlier run and Forward to the link', async ({ page }) => {
+  await openPage(page, '#q=your-write');
+  await page.getByRole('button', { name: 'Kill A1', exact: true }).click();
+  await page.evaluate(holdSlices);
+  await page.evaluate((hash) => Object.assign(location, { hash }).hash, `${link}&simple=1`);
+  await stop(page);
+  await expect(page.getByRole('alert').getByText(STOPPED)).toBeVisible();
+  await page.goBack();
+  await expect(page.getByRole('button', { name: 'Restart A1', exact: true })).toBeVisible();
+  await page.goForward();
+  await expect.poll(() => countGroups(page)).toBe(groups);
 });
 
 test('Stop rejects the console’s call, which can be repeated', async ({ page }) => {

@@ -6,11 +6,11 @@
 import { deepEqual } from '../../scenario/json-values.ts';
 import type { LinkUiSettings } from '../../scenario/links/payload.ts';
 import type { PracticeController } from '../practice/practice-controller.ts';
-import { isLargeRun, prepareLargeRun } from '../run/large-run.ts';
+import { isLargeRun, OPENING_STOPPED_MESSAGE, prepareLargeRun } from '../run/large-run.ts';
 import { isLessonScreen, type LessonScreen } from '../store/navigation/screen.ts';
 import type { LogProblems } from '../tours/homework.ts';
-import type { Route, RunRoute } from './route.ts';
-import { type ShowRunDeps, showRun } from './show-run.ts';
+import { formatRoute, type Route, type RunRoute } from './route.ts';
+import { type ShowRunDeps, showLinkProblem, showRun } from './show-run.ts';
 
 /** Shows a loaded route. Null if the user stopped the loading, or if it failed and a toast has reported it. */
 export type ShowRoute = (() => void) | null;
@@ -41,7 +41,10 @@ export function loadRoute(route: Route, deps: RouteDeps): ShowRoute | Promise<Sh
   // A tour's next moment in the same scenario continues the open run.
   const continues = () => route.isRunOpen && deepEqual(run.scenario, deps.player.run().scenario);
   if (!isLargeRun(run) || continues()) return loaded;
-  return Promise.resolve(loaded).then(async (show) =>
-    show && (await prepareLargeRun(run)) ? show : null,
+  // The page for a link's problem keeps the link in the address bar.
+  const showStop = () =>
+    showLinkProblem(`${OPENING_STOPPED_MESSAGE} Reload to try again.`, formatRoute(route), deps);
+  return Promise.resolve(loaded).then(
+    async (show) => show && ((await prepareLargeRun(run)) ? show : showStop),
   );
 }

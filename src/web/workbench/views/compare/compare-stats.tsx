@@ -13,6 +13,7 @@ import type { ComparedSystem, Race } from '../../../../graphics/scene/compare/ra
 import { describeActWithTime, isFault } from '../../../../scenario/acts/acts.ts';
 import { MYSQL_DESIGN_LABEL } from '../../../../scenario/compare/caveats.ts';
 import { whyInterventionIsAuroraOnly } from '../../../../scenario/compare/fair-faults.ts';
+import { formatClockTime } from '../../../../sim/aurora/narration/clock-text.ts';
 import { formatNumber } from '../../../../text/format.ts';
 import { usePage, useRunSummary } from '../../../kit/hooks/page.ts';
 import { CommitLatencyNote } from '../frame/commit-latency-note.tsx';
@@ -66,10 +67,10 @@ interface CompareStatsTableProps extends Pick<SideBySideTableProps, 'children'> 
  * Compares both systems' commit statistics over the run so far, with the most important rows first.
  */
 export function CompareStatsTable({ getCommits, transaction, children }: CompareStatsTableProps) {
-  const stats = commitStatsAt(
-    getCommits(),
-    useRunSummary((summary) => summary.shownUs),
-  );
+  const nowUs = useRunSummary((summary) => summary.shownUs);
+  const stats = commitStatsAt(getCommits(), nowUs);
+  const { fromUs } = stats.aurora;
+  const isBeforeKept = nowUs < (fromUs ?? 0);
   return (
     <>
       <SideBySideTable
@@ -85,13 +86,19 @@ export function CompareStatsTable({ getCommits, transaction, children }: Compare
           ['Sent per commit', (side) => formatOrDash(stats[side].bytes, formatByteSize)],
           [
             stats.aurora.isPartial ? 'Recent commits' : 'Commits',
-            (side) => formatNumber(stats[side].commits),
+            (side) => formatOrDash(isBeforeKept ? null : stats[side].commits, formatNumber),
           ],
         ]}
       >
         {children}
       </SideBySideTable>
-      <PeriodNote subject="Both columns" fromUs={stats.aurora.fromUs} />
+      {isBeforeKept ? (
+        <PanelNote>
+          {`Only the run’s latest commits are kept. Move past ${formatClockTime(fromUs ?? 0)} to see their figures.`}
+        </PanelNote>
+      ) : (
+        <PeriodNote subject="Both columns" fromUs={fromUs} />
+      )}
       <CommitLatencyNote />
       <PanelNote>
         MySQL is mirrored {MYSQL_DESIGN_LABEL}. Its hops count both logs and their acks. Bytes count

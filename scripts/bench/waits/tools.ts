@@ -18,10 +18,10 @@ const LINK = encodeLink({
 /** The invariant checks have caught up by then. */
 const SETTLE_MS = 5_000;
 
-/** Runs in the page. Returns the time from a click on a tab until an element matches `selector`. */
-async function timeTab(tab: HTMLElement, selector: string): Promise<number> {
+/** Runs in the page. Returns the time from a click until an element matches `selector`. */
+async function timeClick(control: HTMLElement, selector: string): Promise<number> {
   const startMs = performance.now();
-  tab.click();
+  control.click();
   while (!document.querySelector(selector)) await new Promise((resolve) => setTimeout(resolve, 20));
   return performance.now() - startMs;
 }
@@ -46,16 +46,18 @@ const defineWait = (
 export const TOOL_BENCHMARKS: readonly Benchmark[] = [
   defineWait('compare', 'Compare at 200 s: until MySQL has caught up', (page) =>
     tabNamed(page, 'Compare').evaluate(
-      timeTab,
+      timeClick,
       '[data-caption^="compare."]:not([data-caption$=".behind"])',
     ),
   ),
-  defineWait('video', 'Share at 200 s: until the Video tab has its form', async (page) => {
+  defineWait('video', 'Share at 200 s: from the Video tab to its first frame', async (page) => {
     for (const name of ['Share', 'More options'])
       await page.getByRole('button', { name, exact: true }).click();
-    return tabNamed(page, 'Video').evaluate(
-      timeTab,
+    const formMs = await tabNamed(page, 'Video').evaluate(
+      timeClick,
       '[role=dialog] input[value$=" s"], [role=dialog] input[value$=" ms"]',
     );
+    const preview = page.getByRole('dialog').getByText('Preview', { exact: true });
+    return formMs + (await preview.evaluate(timeClick, '[role=img][aria-busy=false]'));
   }),
 ];

@@ -20,7 +20,7 @@ import { DEFAULT_WORD } from '../../text/word.ts';
 import type { FrameScheduler } from '../clock/frame-scheduler.ts';
 import { FrameStats, withFrameStats } from '../clock/frame-stats.ts';
 import type { RunPlayer } from '../run/run-player.ts';
-import { type RunTimeline, toRunTimeline } from '../run/run-timeline.ts';
+import { type RunTimeline, type TimelineFactory, toRunTimeline } from '../run/run-timeline.ts';
 import { LazyStepper } from '../stepper/lazy-stepper.ts';
 import { RecordSelection } from '../stepper/record-selection.ts';
 import { createStepSelection, type StepSelection } from '../stepper/step-selection.ts';
@@ -114,11 +114,14 @@ function withReaders(timeline: Timeline<AuroraSystem>, source?: Readers): RunTim
   return extended;
 }
 
+const openTimeline: TimelineFactory = (run) => withReaders(createTimeline(run, isLandmark));
+
 /** Creates a player for the run, backed by the Aurora simulation. */
 export function createPlayer(
   browserFrames: FrameScheduler,
   run: Run,
   hooks: Partial<PlayerHooks> = {},
+  open = openTimeline,
 ): PlayerHandle {
   const stats = new FrameStats();
   const frames = withFrameStats(browserFrames, stats, () => player.state() === 'paused');
@@ -126,8 +129,7 @@ export function createPlayer(
   const deps = {
     ...DEFAULT_PLAYER_HOOKS,
     ...hooks,
-    open: (opened: Run) =>
-      Object.assign(withReaders(createTimeline(opened, isLandmark)), { listener: newEvents.emit }),
+    open: (opened: Run) => Object.assign(open(opened), { listener: newEvents.emit }),
     frames,
     eventClassifier,
   };

@@ -156,7 +156,7 @@ async function openSmallPage(html: string): Promise<Tab> {
 
 /** Returns the steps of the default video, and the text of its frame of the moment on screen. */
 async function recordVideo({ app }: Tab) {
-  const offscreen = createOffscreenPlayer(app.player.run());
+  const offscreen = createOffscreenPlayer(app.player);
   const steps = await currentVideoSteps(app.links.currentRoute(), offscreen);
   const at = app.player.position();
   const spec: VideoSpec = {

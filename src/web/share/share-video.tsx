@@ -39,7 +39,7 @@ const CAPTIONS_OPTION = ['words', 'captions'] as const;
 const exporters = new WeakMap<PageServices['player'], VideoExporter>();
 
 function exporterFor({ player }: PageServices): VideoExporter {
-  const exporter = exporters.get(player) ?? new VideoExporter();
+  const exporter = exporters.get(player) ?? new VideoExporter(player);
   exporters.set(player, exporter);
   return exporter;
 }
@@ -57,7 +57,7 @@ export function ShareVideoTab() {
     const { player } = page;
     if (exporter.progress()) return;
     exporter
-      .withPlayer(player.run(), async (offscreen) => {
+      .withPlayer(async (offscreen) => {
         exporter.lastSteps = await currentVideoSteps(page.links.currentRoute(), offscreen);
         return suggestVideoTimeRange(player);
       })
@@ -73,7 +73,7 @@ export function ShareVideoTab() {
   }, [page, exporter]);
   if (rangeInput)
     return <VideoOptionsForm page={page} exporter={exporter} initialRange={rangeInput} />;
-  return <p role="status">{problem ?? 'Replaying the run up to this moment…'}</p>;
+  return <p role="status">{problem ?? 'Preparing the video…'}</p>;
 }
 
 interface VideoOptionsFormProps {

@@ -57,7 +57,7 @@ export function VideoExportControls({ page, exporter, spec }: VideoExportProps) 
 
 /** Shows the video's first frame and its estimated file size. */
 export function FirstFramePreview({ page, exporter, spec }: VideoExportProps) {
-  const { player, store } = page;
+  const { store } = page;
   const format = useVideoFormat(spec);
   const preview = useRef<HTMLDivElement>(null);
   useEffect(() => {
@@ -69,7 +69,7 @@ export function FirstFramePreview({ page, exporter, spec }: VideoExportProps) {
     let isCurrent = true;
     const { toast } = store.getState();
     exporter
-      .preview(player.run(), JSON.parse(specKey), () => isCurrent)
+      .preview(JSON.parse(specKey), () => isCurrent)
       .then(
         () => setRenderedKey(specKey),
         (error: unknown) =>
@@ -78,7 +78,7 @@ export function FirstFramePreview({ page, exporter, spec }: VideoExportProps) {
     return () => {
       isCurrent = false;
     };
-  }, [exporter, player, store, specKey]);
+  }, [exporter, store, specKey]);
   return (
     <>
       <div
@@ -170,7 +170,7 @@ async function saveVideo(
       ? { title: `Redoscope, ${rangeLabel}` }
       : { title: `${run.scenario.title}, ${rangeLabel}`, comment: link };
   try {
-    const video = await exporter.exportVideo(run, spec, format, metadata);
+    const video = await exporter.exportVideo(spec, format, metadata);
     if (!video) return;
     downloadBlob(name, video);
     toast(`Video saved: ${(video.size / 1e6).toFixed(1)} MB.`);
@@ -188,7 +188,7 @@ async function saveSubtitles(
   const { toast } = page.store.getState();
   const name = videoFileName(page, spec, 'vtt');
   try {
-    const cues = await exporter.cues(page.player.run(), spec);
+    const cues = await exporter.cues(spec);
     if (!cues) return;
     downloadText(name, formatWebVtt(cues, link ?? 'Redoscope'), 'text/vtt');
     toast('Subtitles saved.');

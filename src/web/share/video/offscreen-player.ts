@@ -1,7 +1,8 @@
 import type { FrameScheduler } from '../../../app/clock/frame-scheduler.ts';
 import { nextTask } from '../../../app/clock/next-task.ts';
 import { createPlayer, type PlayerHandle } from '../../../app/player/create-player.ts';
-import type { Run } from '../../../scenario/run.ts';
+import type { RunPlayer } from '../../../app/run/run-player.ts';
+import { START_POSITION } from '../../../sim/engine/time.ts';
 import { SandboxPresenter } from '../../sandbox/sandbox-presenter.ts';
 
 /**
@@ -31,11 +32,14 @@ export interface OffscreenPlayer extends PlayerHandle {
 }
 
 /**
- * Creates a second player for the run, so that exporting does not move the on-screen player.
+ * Creates a second player for the run of `source`, so that exporting does not move that player.
  * Recording the screen instead would drop frames on a slow machine and block use of the page. Views
  * rendered by React components cannot be exported this way.
  */
-export function createOffscreenPlayer(run: Run): OffscreenPlayer {
-  const handle = createPlayer(offscreenScheduler, run);
+export function createOffscreenPlayer(source: RunPlayer): OffscreenPlayer {
+  // With the source's keyframes, a seek does not simulate the run from its start.
+  const timeline = source.copyBeforeAct(Number.POSITIVE_INFINITY);
+  timeline.restoreKeyframe(START_POSITION);
+  const handle = createPlayer(offscreenScheduler, source.run(), {}, () => timeline);
   return { ...handle, presenter: new SandboxPresenter(handle) };
 }

@@ -1,9 +1,10 @@
 import { expect, it } from 'vitest';
+import { createPlayer } from '../../../app/player/create-player.ts';
+import { FakeFrames } from '../../../app/player/player.testkit.ts';
 import { PRESETS } from '../../../scenario/presets.ts';
 import type { Run } from '../../../scenario/run.ts';
 import { isCommitEvent } from '../../../sim/aurora/narration/key-events.ts';
 import { endOfInstant, millis } from '../../../sim/engine/time.ts';
-import { createOffscreenPlayer } from './offscreen-player.ts';
 import { suggestVideoTimeRange } from './time-range.ts';
 import { formatTimeInput, parseTimeRangeInput } from './video-options.ts';
 
@@ -11,7 +12,7 @@ function playerAt(id: string, atMs: number) {
   const scenario = PRESETS.find((preset) => preset.id === id);
   if (!scenario) throw new Error(`unknown preset: ${id}`);
   const run: Run = { scenario, seed: 41, interventions: [] };
-  const player = createOffscreenPlayer(run).player;
+  const player = createPlayer(new FakeFrames(), run).player;
   player.setRate(millis(1));
   player.seek(endOfInstant(millis(atMs)));
   return player;

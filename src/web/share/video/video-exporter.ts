@@ -7,10 +7,11 @@
  */
 
 import { createStore } from 'zustand/vanilla';
+import { shallow } from 'zustand/vanilla/shallow';
 import { TimeSlice } from '../../../app/clock/sliced-task.ts';
 import { yieldToPage } from '../../../app/clock/yield-to-page.ts';
+import type { RunPlayer } from '../../../app/run/run-player.ts';
 import { createCanvasSurface } from '../../../graphics/render/surface.ts';
-import type { Run } from '../../../scenario/run.ts';
 import { loadDetails } from '../../sandbox/details/load-details.ts';
 import type { CaptionCue } from './captions.ts';
 import type { VideoFormat } from './encoding.ts';
@@ -39,18 +40,22 @@ export class VideoExporter {
   lastRangeInput: TimeRangeInput | null = null;
   /** The steps of the screen on which the user last opened the form. */
   lastSteps: readonly VideoStep[] = [];
-  #run: Run | null = null;
-  #player: OffscreenPlayer | null = null;
+  readonly #source: RunPlayer;
+  #last: { readonly key: readonly unknown[]; readonly offscreen: OffscreenPlayer } | null = null;
   readonly #progress = createStore<VideoExportProgress | null>(() => null);
   #abortController = new AbortController();
   /** Interrupts the seek for a preview frame that is no longer needed. */
   #cancelPreview = (): void => {};
   #cancelExport = (): void => {};
-  /** Serializes access to the offscreen player. */
+  /** Serializes access to the canvas. */
   #queue: Promise<unknown> = Promise.resolve();
 
   readonly progress = this.#progress.getState;
   readonly subscribe = this.#progress.subscribe;
+
+  constructor(source: RunPlayer) {
+    this.#source = source;
+  }
 
   #createRenderer(player: OffscreenPlayer, spec: VideoSpec): VideoRenderer {
     const { width, height, scale } = spec.size;
@@ -59,25 +64,26 @@ export class VideoExporter {
     return new VideoRenderer(player, spec, this.#surface);
   }
 
-  /**
-   * Runs `work` with an offscreen player for the run, after all previously queued work has
-   * finished.
-   */
-  withPlayer<T>(run: Run, work: (player: OffscreenPlayer) => Promise<T>): Promise<T> {
-    const next = this.#queue.then(loadDetails).then(() => {
-      const player = run === this.#run ? this.#player : null;
-      this.#run = run;
-      this.#player = player ?? createOffscreenPlayer(run);
-      return work(this.#player);
-    });
+  /** Keeps the last player, with what it has simulated, unless the source has changed or gone further. */
+  #offscreenPlayer(): OffscreenPlayer {
+    const key = [this.#source.run(), this.#source.edge()];
+    if (!this.#last || !shallow(key, this.#last.key))
+      this.#last = { key, offscreen: createOffscreenPlayer(this.#source) };
+    return this.#last.offscreen;
+  }
+
+  /** Runs `work` with an offscreen player for the present run, after all earlier work. */
+  withPlayer<T>(work: (player: OffscreenPlayer) => Promise<T>): Promise<T> {
+    const offscreen = this.#offscreenPlayer();
+    const next = this.#queue.then(loadDetails).then(() => work(offscreen));
     this.#queue = next.catch(() => {});
     return next;
   }
 
   /** Renders the first frame to the canvas. A later preview or export cancels it. */
-  preview(run: Run, spec: VideoSpec, isCurrent: () => boolean): Promise<void> {
+  preview(spec: VideoSpec, isCurrent: () => boolean): Promise<void> {
     this.#cancelPreview();
-    return this.withPlayer(run, async (offscreen) => {
+    return this.withPlayer(async (offscreen) => {
       if (!isCurrent()) return;
       this.#cancelPreview = () => offscreen.player.pause();
       await this.#createRenderer(offscreen, spec).renderFrame(0);
@@ -86,8 +92,8 @@ export class VideoExporter {
   }
 
   /** Returns the video's captions as subtitle cues, or null if `stop` is called first. */
-  cues = (run: Run, spec: VideoSpec): Promise<readonly CaptionCue[] | null> =>
-    this.#export(run, spec, (offscreen, beforeFrame) =>
+  cues = (spec: VideoSpec): Promise<readonly CaptionCue[] | null> =>
+    this.#export(spec, (offscreen, beforeFrame) =>
       new VideoRenderer(offscreen, spec, this.#surface).cues(beforeFrame),
     );
 
@@ -97,13 +103,8 @@ export class VideoExporter {
   }
 
   /** Renders and encodes the video. Resolves to null if `stop` is called first. */
-  exportVideo(
-    run: Run,
-    spec: VideoSpec,
-    format: VideoFormat,
-    metadata: VideoMetadata,
-  ): Promise<Blob | null> {
-    return this.#export(run, spec, async (offscreen, beforeFrame) => {
+  exportVideo(spec: VideoSpec, format: VideoFormat, metadata: VideoMetadata): Promise<Blob | null> {
+    return this.#export(spec, async (offscreen, beforeFrame) => {
       const renderer = this.#createRenderer(offscreen, spec);
       const { signal } = this.#abortController;
       const recording = await startRecording(this.#surface.canvas, format, metadata, signal);
@@ -123,7 +124,6 @@ export class VideoExporter {
 
   /** Runs `work`, which awaits `beforeFrame` to report its progress. That throws after `stop`. */
   #export<T>(
-    run: Run,
     spec: VideoSpec,
     work: (offscreen: OffscreenPlayer, beforeFrame: (frame: number) => Promise<void>) => Promise<T>,
   ): Promise<T | null> {
@@ -146,7 +146,7 @@ export class VideoExporter {
       }
       return yieldToPage(slice, signal);
     };
-    return this.withPlayer(run, (offscreen) => {
+    return this.withPlayer((offscreen) => {
       this.#cancelExport = () => offscreen.player.pause();
       return work(offscreen, beforeFrame);
     })

@@ -28,8 +28,12 @@ const viewBenchmark = (
     }),
 });
 
-const pressViewKey = (page: Page, view: ViewTab): Promise<void> =>
-  page.keyboard.press(String(1 + VIEW_TABS.findIndex(({ id }) => id === view)));
+/** In a build of version 1, Fleet has the key 4, so the later views have higher keys. */
+async function pressViewKey(page: Page, view: ViewTab): Promise<void> {
+  const key = 1 + VIEW_TABS.findIndex(({ id }) => id === view);
+  const hasFleet = await page.evaluate(() => window.redoscope?.version.startsWith('1.'));
+  await page.keyboard.press(String(hasFleet && key >= 4 ? key + 1 : key));
+}
 
 /** Runs in the page. Resolves to the time from the next key press until a new canvas is painted. */
 async function timeNextPicture(): Promise<number> {

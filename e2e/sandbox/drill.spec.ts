@@ -190,6 +190,28 @@ test('the drills stop when the user leaves, and resume on return', async ({ page
   await expect(page.getByRole('status').filter({ hasText: '6 drills finished' })).toBeVisible();
 });
 
+test('Stop holds the drills, and Continue finishes them', async ({ page }) => {
+  await openPage(page, '#q=drill');
+  const [onStop, later] = await button(page, 'Mixed sizes').evaluate(async (sample) => {
+    const nextFrame = () => new Promise(requestAnimationFrame);
+    sample.dispatchEvent(new MouseEvent('click', { bubbles: true }));
+    const findProgress = () => document.querySelector<HTMLProgressElement>('#stage progress');
+    while (!findProgress()?.value) await nextFrame();
+    const progress = findProgress()!;
+    progress.parentElement!.querySelector('button')!.click();
+    await nextFrame();
+    const { position } = progress;
+    for (let frame = 0; frame < 30; frame++) await nextFrame();
+    return [position, progress.position];
+  });
+  expect(onStop).toBeLessThan(1);
+  expect(later).toBe(onStop);
+  await expect(page.getByRole('status').filter({ hasText: 'drills are stopped' })).toBeVisible();
+  await button(page, 'Continue').click();
+  await expect(page.getByRole('status').filter({ hasText: '6 drills finished' })).toBeVisible();
+  await expect(button(page, 'Stop')).toBeHidden();
+});
+
 test('a link to one drill plays without an import, and its nodes can be killed', async ({
   page,
 }) => {

@@ -31,7 +31,10 @@ function Drills({ report }: { readonly report: Report }) {
   const progress = useRef<HTMLProgressElement>(null);
   const [, setResults] = useState(report.runner.results);
   const [failure, setFailure] = useState<string | null>(null);
+  const [stopped, setStopped] = useState<Report | null>(null);
+  const isStopped = stopped === report;
   useEffect(() => {
+    if (isStopped) return;
     const bar = progress.current;
     const slice = new TimeSlice(() => performance.now());
     let isActive = true;
@@ -48,21 +51,21 @@ function Drills({ report }: { readonly report: Report }) {
     return () => {
       isActive = false;
     };
-  }, [report]);
+  }, [report, isStopped]);
   const { isComplete, runner } = report;
-  const status = isComplete ? describeResults(runner.results) : 'Running the drills…';
+  const hasEnded = isComplete || failure !== null;
+  const unfinished = isStopped ? 'The drills are stopped.' : 'Running the drills…';
+  const status = isComplete ? describeResults(runner.results) : unfinished;
   return (
     <>
       <p className={styles['progress']}>
-        <progress
-          ref={progress}
-          aria-label="Drills"
-          value={runner.progress}
-          hidden={isComplete || failure !== null}
-        />
+        <progress ref={progress} aria-label="Drills" value={runner.progress} hidden={hasEnded} />
         <span role="status">
           {failure === null ? status : `The simulation has stopped: ${failure}`}
         </span>
+        <TextButton hidden={hasEnded} onClick={() => setStopped(isStopped ? null : report)}>
+          {isStopped ? 'Continue' : 'Stop'}
+        </TextButton>
       </p>
       <DrillTable report={report} />
     </>

@@ -1,49 +1,64 @@
+import { bisectRight } from 'd3-array';
+import type { PlayerHandle } from '../../app/player/create-player.ts';
 import type { RunPlayer } from '../../app/run/run-player.ts';
 import { createSvg } from '../../graphics/host/dom.ts';
 import { isCrashOrIsolation } from '../../scenario/acts/takes-offline.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
+import { isCommitEvent } from '../../sim/aurora/narration/key-events.ts';
 import styles from '../frame/playback-bar.module.css';
 import type { SandboxPage } from '../sandbox/sandbox-page.ts';
 
 const isFaultEvent = ({ envelope }: AuroraEvent): boolean =>
   envelope.type === 'INTERVENTION' && isCrashOrIsolation(envelope.message.intervention.act);
 
-/** Tracks the numbers of the events that get a tick mark on the timeline: faults and commits. */
-class TimelineMarks {
+/**
+ * Collects the numbers of the events that get a tick mark on the timeline: faults and commits. It
+ * reads each event when that is first simulated, because a later scan would simulate it again.
+ */
+export class TimelineMarks {
   readonly #player: RunPlayer;
-  #run: unknown = null;
-  #scannedTo = 0;
-  faults: readonly number[] = [];
-  commits: readonly number[] = [];
+  readonly #faults: number[] = [];
+  readonly #commits: number[] = [];
+  #readTo = 0;
 
-  constructor(player: RunPlayer) {
+  constructor({ player, subscribeToNewEvents }: PlayerHandle) {
     this.#player = player;
+    this.#readMissedEvents();
+    subscribeToNewEvents((event) => this.#read(event));
   }
 
-  /**
-   * Scans the events added since the previous call. Returns true if the marks may need to be
-   * redrawn.
-   */
-  refresh(): boolean {
+  /** Returns the ascending marks of the events played so far, more than `minGap` events apart. */
+  get(minGap: number) {
+    this.#readMissedEvents();
+    const { to } = this.#player.cachedRange();
+    const thin = (counts: readonly number[]): readonly number[] => {
+      const kept: number[] = [];
+      for (let next = counts[0]; next && next <= to; ) {
+        kept.push(next);
+        next = counts[bisectRight(counts, next + minGap)];
+      }
+      return kept;
+    };
+    return { faults: thin(this.#faults), commits: thin(this.#commits) };
+  }
+
+  /** Reads the recent events that were simulated before this object existed. */
+  #readMissedEvents(): void {
     const { from, to } = this.#player.cachedRange();
-    const run = this.#player.run();
-    if (run !== this.#run || to < this.#scannedTo) {
-      this.#run = run;
-      this.#scannedTo = Math.max(0, from - 1);
-      this.faults = [];
-      this.commits = [];
-    } else if (to === this.#scannedTo) return false;
-    const faults: number[] = [];
-    const commits: number[] = [];
-    for (let count = this.#scannedTo + 1; count <= to; count++) {
+    for (let count = Math.max(from, this.#readTo + 1); count <= to; count++) {
       const event = this.#player.eventAt(count);
-      if (event && isFaultEvent(event)) faults.push(count);
-      if (event?.notes.some(({ type }) => type === 'commit-returned')) commits.push(count);
+      if (event) this.#read(event);
     }
-    this.#scannedTo = to;
-    if (faults.length > 0) this.faults = [...this.faults, ...faults];
-    if (commits.length > 0) this.commits = [...this.commits, ...commits];
-    return true;
+  }
+
+  #read(event: AuroraEvent): void {
+    // The run has changed from this event on.
+    if (event.count <= this.#readTo)
+      for (const counts of [this.#faults, this.#commits])
+        counts.length = bisectRight(counts, event.count - 1);
+    this.#readTo = event.count;
+    if (isFaultEvent(event)) this.#faults.push(event.count);
+    if (isCommitEvent(event)) this.#commits.push(event.count);
   }
 }
 
@@ -52,24 +67,26 @@ const WIDTH = 1_000;
 /** An embed keeps the plain slider, with a tick mark above it for each fault and below it for each commit. */
 export function mountTimelineMarks({ bar, playerHandle, rendered }: SandboxPage): void {
   const { slider, timeline } = bar.playback;
-  const marks = new TimelineMarks(playerHandle.player);
+  const marks = new TimelineMarks(playerHandle);
   const svg = createSvg(`0 0 ${WIDTH} 24`, '', '');
-  const [faults, commits] = svg.children;
-  faults?.setAttribute('class', styles['fault'] ?? '');
-  commits?.setAttribute('class', styles['committed'] ?? '');
+  const [faultPath, commitPath] = svg.children;
+  faultPath?.setAttribute('class', styles['fault'] ?? '');
+  commitPath?.setAttribute('class', styles['committed'] ?? '');
   svg.setAttribute('preserveAspectRatio', 'none');
   slider.before(svg);
   let drawnKey = '';
   rendered.subscribe((screen) => {
     // The list of steps hides the slider.
-    if (screen?.steps || !marks.refresh()) return;
+    if (screen?.steps) return;
     const { max } = timeline.read();
-    const key = `${max}|${marks.faults}|${marks.commits}`;
+    // Closer ticks would overlap.
+    const { faults, commits } = marks.get(max / WIDTH);
+    const key = `${max}|${faults}|${commits}`;
     if (key === drawnKey) return;
     drawnKey = key;
     const ticks = (counts: readonly number[], y: number, height: number): string =>
       counts.map((count) => `M${(count * (WIDTH / max)).toFixed(1)} ${y}v${height}`).join('');
-    faults?.setAttribute('d', ticks(marks.faults, 0, 8));
-    commits?.setAttribute('d', ticks(marks.commits, 17, 6));
+    faultPath?.setAttribute('d', ticks(faults, 0, 8));
+    commitPath?.setAttribute('d', ticks(commits, 17, 6));
   });
 }

@@ -135,21 +135,63 @@ function playLongRun(playedMs = 10_000, seed = 1) {
   return { ...played, feed };
 }
 
-test('simulates the run without its first action once', async () => {
-  const { player, start, finish } = playLongRun();
+function countSteps() {
   const { step } = Kernel.prototype;
   onTestFinished(() => {
     Kernel.prototype.step = step;
   });
-  let stepCount = 0;
+  const steps = { count: 0 };
   // A spy would keep every event in memory.
   Kernel.prototype.step = function (this: Kernel<never>) {
-    stepCount++;
+    steps.count++;
     return step.call(this);
   };
+  return steps;
+}
+
+test('simulates the run without its first action once', async () => {
+  const { player, start, finish } = playLongRun();
+  const steps = countSteps();
   await finish(start(0));
   // The original is simulated up to the restart that has lost its effect.
-  expect(stepCount / player.count()).toBeLessThan(1.4);
+  expect(steps.count / player.count()).toBeLessThan(1.4);
+});
+
+test.each(['Include it', 'Undo'])('%s does not simulate the original again', async (way) => {
+  const { handle, player, feed, start, finish } = playLongRun(40_000);
+  const shown = () => [player.hash(), player.edge(), player.lifecycles(), feed.state.getState()];
+  const original = shown();
+  await finish(start(0));
+  const steps = countSteps();
+  if (way === 'Undo') undoAndReturn(player);
+  else await finish(includeAgain(handle));
+  expect(shown()).toEqual(original);
+  expect(steps.count / player.count()).toBeLessThan(0.2);
+});
+
+test('going back and forth, with edits in between, shows what a link does', async () => {
+  const { handle, player, feed, start, finish } = playLongRun(4_200);
+  for (const change of [
+    () => finish(start(0)),
+    () => player.seek(endOfInstant(millis(6_000))),
+    () => finish(includeAgain(handle)),
+    () => undoAndReturn(player),
+    () => player.seek(endOfInstant(millis(1_200))),
+    () => player.redo(),
+    () => player.executeAct(kill('C2')),
+    () => player.undo(),
+    () => player.undo(),
+    () => finish(start(2)),
+    () => finish(includeAgain(handle)),
+    () => player.open({ ...player.run(), seed: 7 }, END),
+  ]) {
+    await change();
+    const at = player.position();
+    const linked = createPlayer(new FakeFrames(), player.run()).player;
+    linked.seek(at);
+    expect([player.hash(), player.lifecycles()]).toEqual([linked.hash(), linked.lifecycles()]);
+    expect(await finish(feed.reach(at))).toEqual(computeAccount(player.run(), at));
+  }
 });
 
 test.each([

@@ -1,6 +1,6 @@
 /** “Without it” and “Include it”. Each resolves to false if it was stopped or had nothing to do. */
 import type { RunAction } from '../../analysis/account/actions/action.ts';
-import { allActsOf, withAllActions } from '../../scenario/acts/left-out.ts';
+import { allActsOf, differsOnlyInLeftOut, withAllActions } from '../../scenario/acts/left-out.ts';
 import type { Run } from '../../scenario/run.ts';
 import { endOfInstant, type Micros } from '../../sim/engine/time.ts';
 import type { PlayerHandle } from '../player/create-player.ts';
@@ -30,7 +30,11 @@ export async function leaveOut(handle: PlayerHandle, action: RunAction): Promise
 export async function includeAgain(handle: PlayerHandle): Promise<boolean> {
   const { player } = handle;
   const run = player.run();
-  return run.leftOut !== undefined && show(handle, withAllActions(run), furthestUs(player));
+  if (run.leftOut === undefined) return false;
+  // The player recognizes the original's own list of acts, and may still have its timeline.
+  const earlier = player.history().past.at(-1)?.run;
+  const isOriginal = earlier && !earlier.leftOut && differsOnlyInLeftOut(earlier, run);
+  return show(handle, isOriginal ? { ...earlier } : withAllActions(run), furthestUs(player));
 }
 
 /** Returns the indexes of the action's acts, and of the stepper's reservation of a row for them. */

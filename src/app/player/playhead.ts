@@ -89,6 +89,8 @@ export class Playhead {
   /** The computation budget for the current frame. The caller starts it. */
   readonly #slice: TimeSlice;
   #timeline: RunTimeline;
+  /** The timeline that `adopt` last replaced. A return to its run needs no simulation. */
+  #replaced: RunTimeline | null = null;
   #shownUs = 0;
   /**
    * The furthest position displayed so far. Events that a step computes while looking ahead do not
@@ -179,6 +181,7 @@ export class Playhead {
   /** Switches to the start of another run. */
   openRun(run: Run): void {
     this.#timeline = this.#openTimeline(run);
+    this.#replaced = null;
     this.#resetCaches();
     this.syncShownTime();
   }
@@ -186,6 +189,7 @@ export class Playhead {
   /** Switches to a copy of the timeline. The caller must then replay to a position. */
   adopt(copy: RunTimeline): void {
     copy.listener = this.#timeline.listener;
+    this.#replaced = this.#timeline;
     this.#timeline = copy;
   }
 
@@ -199,6 +203,11 @@ export class Playhead {
   *replayWithRun(run: Run, at: Position): SlicedTask {
     this.cancel();
     const shownUs = this.#shownUs;
+    if (this.#replaced?.interventions === run.interventions) {
+      this.adopt(this.#replaced);
+      // What lies beyond `at` does not count as played.
+      this.#timeline.restoreKeyframe(at);
+    }
     this.#timeline.setInterventions(run.interventions);
     this.#resetCaches();
     this.#timeline.restoreKeyframe(at);

@@ -148,6 +148,9 @@ export class Timeline<S extends SystemTypes> {
   get applied(): number {
     return this.#kernel.applied;
   }
+  get interventions(): readonly S['intervention'][] {
+    return this.#interventions;
+  }
   get edgeCount(): number {
     return this.#edgeCount;
   }

@@ -4,6 +4,7 @@ import { leaveOut } from '../../../src/app/account/leave-out.ts';
 import { createPlayer } from '../../../src/app/player/create-player.ts';
 import { FakeFrames } from '../../../src/app/player/player.testkit.ts';
 import { createHomeRun } from '../../../src/scenario/home-run.ts';
+import { createWorld } from '../../../src/scenario/open.ts';
 import { endOfInstant, seconds } from '../../../src/sim/engine/time.ts';
 import type { Sample } from '../benchmark.ts';
 import { killsAndRestarts } from '../waits/link-runs.ts';
@@ -35,6 +36,10 @@ async function measureRun(actCount: number, lengthSeconds: number): Promise<void
   const action = state.getState().account?.entries[0]?.action;
   if (!action) throw new Error('The account has no first action.');
   await measure('comparison', () => leaveOut(handle, action));
+  await measure('the engine alone', () => {
+    const [world, end] = [createWorld(run), endOfInstant(lengthUs)];
+    while (world.hasEventBy(end)) world.step();
+  });
 }
 
 await measureRun(6, 2);

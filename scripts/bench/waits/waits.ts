@@ -46,7 +46,7 @@ const timeUntilTiles = (button: HTMLElement): Promise<number> =>
   });
 
 /** Runs in the page. Returns the longest task so far, in milliseconds. */
-const longestTask = (): number => {
+export const longestTask = (): number => {
   const observer = new PerformanceObserver(() => {});
   observer.observe({ type: 'longtask', buffered: true });
   return Math.max(0, ...observer.takeRecords().map(({ duration }) => duration));

@@ -50,6 +50,18 @@ describe('IncrementalRunReader.readToPlayhead', () => {
   });
 });
 
+it('reads through a short jump, but starts over after one that would block the page', () => {
+  const player = playerAt(50, 1);
+  const reader = new IncrementalRunReader(() => new EventRecorder());
+  const jumpTo = (count: number) => {
+    const cached = { from: Math.max(1, count - 9_999), to: count };
+    return rangeRead(reader, { ...player, count: () => count, cachedRange: () => cached });
+  };
+  expect(jumpTo(50)).toEqual([1, 50]);
+  expect(jumpTo(60_000)).toEqual([1, 60_000]);
+  expect(jumpTo(600_000)).toEqual([590_001, 600_000]);
+});
+
 describe('an interrupted IncrementalRunReader', () => {
   it('reads the same events in slices as in one call', () => {
     const player = playerAt(1_000, 1);

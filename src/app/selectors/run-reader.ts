@@ -23,10 +23,13 @@ export interface EventConsumer {
  */
 const MIN_LOOKBACK_EVENTS = 1_500;
 
+/** A read may have to recompute the events that a seek has passed. This many take about 0.3 s. */
+const MAX_CATCH_UP_EVENTS = 65_536;
+
 /**
  * Passes a run's events to a consumer, up to the playhead or the furthest position computed. Each
- * call continues where the last one stopped. If the run changed or the end position moved backward,
- * it starts over with a new consumer, at most `maxLookback` events back.
+ * call continues where the last one stopped. If the run changed, or the end position moved backward
+ * or far ahead, it starts over with a new consumer, at most `maxLookback` events back.
  */
 export class IncrementalRunReader<R extends EventConsumer> {
   readonly #createConsumer: (run: Run) => R;
@@ -69,7 +72,8 @@ export class IncrementalRunReader<R extends EventConsumer> {
   #readTo(player: RunPlayer, end: number, shouldStop?: () => boolean): R {
     const run = player.run();
     let consumer = this.#consumer;
-    if (consumer === null || run !== this.#run || end < this.#count) {
+    const gap = end - this.#count;
+    if (consumer === null || run !== this.#run || gap < 0 || gap > MAX_CATCH_UP_EVENTS) {
       this.#run = run;
       this.#count = this.#startCount(player, end);
       consumer = this.#createConsumer(run);

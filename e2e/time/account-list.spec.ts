@@ -54,6 +54,27 @@ for (const viewport of [LAPTOP, PHONE])
     }
   });
 
+test('the wheel reaches an entry that made way for the one under the mouse', async ({ page }) => {
+  await page.setViewportSize({ width: 1536, height: 695 });
+  await openPage(page);
+  for (const [target, waitUs] of [
+    ['B2', 5e6],
+    ['W', 115e6],
+  ] as const) {
+    await page.evaluate((id) => window.redoscope!.intervene({ op: 'crash', target: id }), target);
+    await advanceUs(page, waitUs);
+  }
+  const headline = page.locator('#headline');
+  await page.getByRole('button', { name: 'Without it: Killed the writer' }).click();
+  await expect(headline).toHaveAttribute('data-caption', /^without/);
+  await page.getByRole('button', { name: /^Include it/ }).click();
+  await expect(headline).toHaveAttribute('data-caption', /^summary/);
+  const first = page.getByRole('listitem').filter({ hasText: 'Killed B2' });
+  await expect(first).not.toBeInViewport({ ratio: 0.95 });
+  await page.mouse.wheel(0, -300);
+  await expect(first).toBeInViewport({ ratio: 0.95 });
+});
+
 test('a failover’s caveat stands once in every view, and never in an entry', async ({ page }) => {
   const interventions = [{ at: HOME_START_POSITION, act: { op: 'crash', target: 'W' } } as const];
   const run = { ...createHomeRun(), interventions };

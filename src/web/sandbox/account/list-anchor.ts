@@ -33,6 +33,8 @@ export class ListAnchor {
       });
     }
     list.addEventListener('scroll', () => this.#anchorAt(this.#anchor?.row));
+    // Scrolling cannot reach an entry that is shifted out at the top.
+    list.addEventListener('wheel', () => this.#shiftPx < 0 && this.release(), { passive: true });
     // A link can replace all entries, and the new ones need their space.
     links.addEventListener('click', () => this.release(), { capture: true });
   }

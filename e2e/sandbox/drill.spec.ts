@@ -210,6 +210,7 @@ test('Stop holds the drills, and Continue finishes them', async ({ page }) => {
   await button(page, 'Continue').click();
   await expect(page.getByRole('status').filter({ hasText: '6 drills finished' })).toBeVisible();
   await expect(button(page, 'Stop')).toBeHidden();
+  await expect(page.getByRole('status').filter({ hasText: '6 drills finished' })).toBeFocused();
 });
 
 test('a link to one drill plays without an import, and its nodes can be killed', async ({

@@ -29,6 +29,7 @@ interface ReportProps {
 /** Simulates in short slices while it is mounted, and renders each time a drill ends. */
 function Drills({ report }: { readonly report: Report }) {
   const progress = useRef<HTMLProgressElement>(null);
+  const message = useRef<HTMLSpanElement>(null);
   const [, setResults] = useState(report.runner.results);
   const [failure, setFailure] = useState<string | null>(null);
   const [stopped, setStopped] = useState<Report | null>(null);
@@ -43,6 +44,9 @@ function Drills({ report }: { readonly report: Report }) {
       while (isActive && bar?.isConnected && !report.isComplete) {
         report.advance(slice);
         bar.value = report.runner.progress;
+        // Stop is about to disappear.
+        if (report.isComplete && bar.parentElement?.matches(':focus-within'))
+          message.current?.focus({ preventScroll: true });
         setResults(report.runner.results);
         await nextTask();
       }
@@ -60,7 +64,7 @@ function Drills({ report }: { readonly report: Report }) {
     <>
       <p className={styles['progress']}>
         <progress ref={progress} aria-label="Drills" value={runner.progress} hidden={hasEnded} />
-        <span role="status">
+        <span ref={message} role="status" tabIndex={-1}>
           {failure === null ? status : `The simulation has stopped: ${failure}`}
         </span>
         <TextButton hidden={hasEnded} onClick={() => setStopped(isStopped ? null : report)}>

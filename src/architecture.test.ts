@@ -371,7 +371,7 @@ const layers: Readonly<Record<string, Layer>> = {
   'web/frame': { imports: belowWeb },
   'web/sandbox': { imports: ['web/frame', ...belowWeb, ...pureD3, 'zustand/vanilla'] },
   'web/tours': { imports: ['web/frame', ...belowWeb] },
-  'web/embed': { imports: ['web/tours', 'web/sandbox', 'web/frame', ...belowWeb] },
+  'web/embed': { imports: ['web/tours', 'web/sandbox', 'web/frame', ...belowWeb, 'd3-array'] },
   'web/standalone': {
     imports: ['web/embed', 'web/sandbox', 'web/frame', 'app', 'graphics/host', ...belowRender],
   },

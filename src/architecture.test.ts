@@ -678,7 +678,7 @@ function cyclicImports(sources: Readonly<Record<string, string>>): readonly stri
       .filter(({ from, lazy }) => from.startsWith('.') && !lazy)
       .map(({ from }) => ({ ends: siblingEdge(path, from), says: `${path} imports ${from}` })),
   );
-  for (let before = 0; before !== edges.length; ) {
+  for (let before = 0; before !== edges.length;) {
     before = edges.length;
     const importers = new Set(edges.map(({ ends }) => ends[0]));
     const imported = new Set(edges.map(({ ends }) => ends[1]));

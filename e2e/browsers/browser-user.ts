@@ -33,7 +33,7 @@ async function findControl(name: string): Promise<Element> {
     [nameOf(each), `#${each.id}`].some((text) => new RegExp(name).test(text));
   const isUncovered = (each: Element) =>
     each.contains(document.elementFromPoint(...centerOf(each)));
-  for (const endMs = performance.now() + 60_000; performance.now() < endMs; ) {
+  for (const endMs = performance.now() + 60_000; performance.now() < endMs;) {
     const found = controls().find((each) => matchesName(each) && isUncovered(each));
     const before = found && String(centerOf(found));
     for (let i = 0; i < 2; i++) await new Promise(requestAnimationFrame);

@@ -55,10 +55,7 @@ async function installGlobally(source: string, allowFlag: string): Promise<strin
 
 test('a global install from a git repository builds the package, even over an earlier install', async () => {
   const source = `git+${pathToFileURL(await createMinimalPackage(test.info().outputPath('repository')))}`;
-  // npm 10 fails to install over an earlier install before any script runs, so install only once
-  // with that version.
-  const times = (await runProgram('npm', ['--version'])).startsWith('10.') ? 1 : 2;
-  for (let i = 0; i < times; i++)
+  for (let i = 0; i < 2; i++)
     expect(await installGlobally(source, '--allow-git=all')).toBe('built\n');
 });
 

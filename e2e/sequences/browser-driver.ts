@@ -61,7 +61,7 @@ export class BrowserDriver implements Driver {
 
   /** Waits until the page is idle and no longer loads code. */
   async #settle(): Promise<void> {
-    for (let isQuiet = false; !isQuiet; ) {
+    for (let isQuiet = false; !isQuiet;) {
       const [wasLoading, count] = [this.#requests.size > 0, this.#requestCount];
       await this.#page.evaluate(advanceFrames, 0);
       isQuiet = !wasLoading && count === this.#requestCount;

@@ -52,8 +52,6 @@ export async function withPage<T>(
   try {
     const page = await context.newPage();
     const cdp = await context.newCDPSession(page);
-    // tsx wraps functions in a `__name` helper, which must also exist when they run in the page.
-    await page.addInitScript('globalThis.__name = (named) => named');
     await prepare?.({ page, cdp });
     await page.goto(new URL(path, url).href, { waitUntil: 'commit' });
     // Measure thread CPU time, so that other load on the machine does not count against the page.

@@ -16,8 +16,7 @@ async function runInNode(
   link?: string,
 ): Promise<readonly Sample[]> {
   const source = workloadSource(workload, pathToFileURL(join(libDir, 'redoscope.js')).href, link);
-  // tsx wraps functions in a `__name` helper.
-  const script = `const __name = (named) => named; ${source}.then(JSON.stringify).then(console.log)`;
+  const script = `${source}.then(JSON.stringify).then(console.log)`;
   return JSON.parse(execFileSync(process.execPath, ['--eval', script], { encoding: 'utf8' }));
 }
 

@@ -3,7 +3,6 @@
  * in `src/web/workbench/fonts/fonts.css`. `npm run fix` runs this script.
  */
 import { readFile, writeFile } from 'node:fs/promises';
-import { pathToFileURL } from 'node:url';
 import subsetFont from 'subset-font';
 
 const FONT_DIR = 'src/web/workbench/fonts';
@@ -38,6 +37,6 @@ export async function buildFontSubset(name: FontName): Promise<Buffer> {
   return subsetFont(await readFile(sourcePath), await readSubsetCharacters(), options);
 }
 
-if (import.meta.url === pathToFileURL(process.argv[1] ?? '').href)
+if (import.meta.main)
   for (const name of SUBSET_FONT_NAMES)
     await writeFile(subsetFontPath(name), await buildFontSubset(name));

@@ -33,7 +33,7 @@ function errorPacket(errno: ReadOnlyError): Buffer {
 
 function onPacket(socket: Socket, handle: (packet: Buffer) => void): void {
   let pending = Buffer.alloc(0);
-  socket.on('data', (chunk) => {
+  socket.on('data', (chunk: Buffer) => {
     pending = Buffer.concat([pending, chunk]);
     while (pending.length >= HEADER_BYTES) {
       const length = HEADER_BYTES + pending.readUIntLE(0, 3);

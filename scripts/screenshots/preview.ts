@@ -1,4 +1,4 @@
-/** Captures the link preview image: `npx vite build && npx tsx scripts/screenshots/preview.ts` */
+/** Captures the link preview image: `npx vite build && node scripts/screenshots/preview.ts` */
 import { open } from '../../src/node/package/redoscope.ts';
 import { createHomeRun, HOME_START_POSITION } from '../../src/scenario/home-run.ts';
 import { captureBuiltPage } from './built-page.ts';

@@ -1,6 +1,6 @@
 /**
  * Captures every view of the built app into `shots/`, at three sizes and in both themes.
- * `npx tsx scripts/screenshots/views.ts [part of a name]`
+ * `node scripts/screenshots/views.ts [part of a name]`
  */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

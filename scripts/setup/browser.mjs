@@ -7,7 +7,7 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { chromium } from '@playwright/test';
-import { aptInstall, findOnPath, inCi, isDebian, isMain, isRoot, runCommand } from './programs.mjs';
+import { aptInstall, findOnPath, inCi, isDebian, isRoot, runCommand } from './programs.mjs';
 
 /**
  * The name of the executable and Debian package of headless Chromium, which runs the end-to-end
@@ -88,4 +88,4 @@ function main() {
   return true;
 }
 
-if (isMain(import.meta.url) && !main()) process.exit(1);
+if (import.meta.main && !main()) process.exit(1);

@@ -9,15 +9,8 @@ import { fileURLToPath } from 'node:url';
 
 /** @typedef {{ version?: string, optional?: boolean, link?: boolean }} Installed */
 
+// Not `import.meta.dirname`, so that an old Node gets as far as the message below.
 const root = dirname(dirname(dirname(fileURLToPath(import.meta.url))));
-/**
- * The minimum minor version for each Node major version, matching `engines` in package.json. Any
- * major version above 22 is accepted.
- */
-const minMinorByMajor = new Map([
-  [20, 19],
-  [22, 12],
-]);
 
 /**
  * @param {string} path
@@ -34,11 +27,8 @@ function isUpToDate() {
   );
 }
 
-const [major = 0, minor = 0] = process.versions.node.split('.').map(Number);
-if (major <= 22 && minor < (minMinorByMajor.get(major) ?? Number.POSITIVE_INFINITY)) {
-  console.error(
-    `Node 20.19, or 22.12 or newer, is needed; this is ${process.versions.node}. See nodejs.org.`,
-  );
+if (Number.parseInt(process.versions.node, 10) < 26) {
+  console.error(`Node 26 or newer is needed; this is ${process.versions.node}. See nodejs.org.`);
   process.exit(1);
 }
 if (!isUpToDate()) {

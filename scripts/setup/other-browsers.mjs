@@ -3,7 +3,7 @@
  * they are missing. `node scripts/setup/other-browsers.mjs` prints which are available;
  * playwright.config.ts imports `installedOtherBrowsers`.
  */
-import { aptInstall, findOnPath, inCi, isDebian, isMain, isRoot } from './programs.mjs';
+import { aptInstall, findOnPath, inCi, isDebian, isRoot } from './programs.mjs';
 
 /** The executables that each browser needs, and the Debian packages that provide them. */
 const REQUIREMENTS = {
@@ -38,4 +38,4 @@ function main() {
   console.log(`Skipping the cross-browser tests in ${missingText}.`);
 }
 
-if (isMain(import.meta.url)) main();
+if (import.meta.main) main();

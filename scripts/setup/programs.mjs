@@ -1,8 +1,7 @@
 /** Helpers that find, run and install programs, shared by the scripts that install browsers. */
 import { spawnSync } from 'node:child_process';
-import { existsSync, readFileSync, realpathSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 
 export const isRoot = process.getuid?.() === 0;
 const OS_RELEASE_PATH = '/etc/os-release';
@@ -34,13 +33,4 @@ export function runCommand([program = '', ...rest]) {
 export function aptInstall(args, sudoPrefix = []) {
   if (runCommand([...sudoPrefix, 'apt-get', 'update']))
     runCommand([...sudoPrefix, 'apt-get', 'install', '-y', '--no-install-recommends', ...args]);
-}
-
-/**
- * True if the module at `url` is the script that Node was started with, rather than an import.
- * @param {string} url
- */
-export function isMain(url) {
-  const script = process.argv[1];
-  return script !== undefined && realpathSync(script) === fileURLToPath(url);
 }

@@ -2,7 +2,7 @@
  * Prints the outcome of every incident and fix over many seeds, for `docs/operations.md`. It exits
  * with code 1 if an outcome ever contradicts the explanation that the screen would give.
  *
- * `npx tsx scripts/tables/incident-tables.ts [--seeds 50] [INCIDENT...]`
+ * `node scripts/tables/incident-tables.ts [--seeds 50] [INCIDENT...]`
  */
 import { parseArgs } from 'node:util';
 import { extent, range } from 'd3-array';

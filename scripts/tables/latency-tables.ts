@@ -3,10 +3,9 @@
  * the last bit between platforms, so the tables are checked in and the simulation only interpolates
  * them.
  *
- * `npx tsx scripts/tables/latency-tables.ts && npm run fix`
+ * `node scripts/tables/latency-tables.ts && npm run fix`
  */
 import { writeFileSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
 import {
   QUANTILE_COUNT,
   type QuantileTable,
@@ -104,5 +103,4 @@ ${entries.join('\n')}
 `;
 }
 
-if (process.argv[1] === fileURLToPath(import.meta.url))
-  writeFileSync('src/sim/engine/random/latency-tables.ts', generateSource());
+if (import.meta.main) writeFileSync('src/sim/engine/random/latency-tables.ts', generateSource());

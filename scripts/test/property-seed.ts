@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 /**
  * Fixes the seed of the property-based tests, so that a failure points to a code change and not to

@@ -1,5 +1,5 @@
 /**
- * `tsx scripts/test/tuned-node.ts [--low-priority] SCRIPT ARGS…` runs a script with the tests' V8
+ * `node scripts/test/tuned-node.ts [--low-priority] SCRIPT ARGS…` runs a script with the tests' V8
  * flags, which NODE_OPTIONS does not accept. At low priority, it uses the time that tests leave idle.
  */
 import { spawnSync } from 'node:child_process';

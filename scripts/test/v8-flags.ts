@@ -17,8 +17,6 @@ export const NODE_V8_FLAGS = [
   '--max-inlined-bytecode-size-cumulative=100',
   '--no-turbo-splitting',
   '--no-turbo-loop-peeling',
-  // This makes the compiler wait for hotter code. Later versions of Node reject it.
-  ...(process.version.startsWith('v20.') ? ['--interrupt-budget=800000'] : []),
 ];
 
 /** Chromium starts even if it does not know one of these flags. */

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { applyDiff, deepDiff } from './json-diff.ts';
 import { deepEqual } from './json-values.ts';
@@ -13,13 +13,13 @@ it('deepDiff returns only the fields that differ', () => {
   expect(deepDiff(BASE, { ...BASE, tables: [] })).toEqual({ tables: [] });
 });
 
-it('applyDiff reverses deepDiff', () => {
+it('applyDiff reverses deepDiff', async () => {
   const value = fc.record({
     groups: fc.nat(9),
     workload: fc.record({ on: fc.boolean(), perSecond: fc.nat(9) }),
     tables: fc.array(fc.record({ name: fc.string() })),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(value, value, (base, value) => {
       expect(applyDiff(base, deepDiff(base, value))).toEqual(value);
     }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { endOfInstant as wholeMicrosecond } from '../sim/engine/time.ts';
 import { formatPosition, parsePosition } from './position.ts';
@@ -15,9 +15,9 @@ describe('a position in a link', () => {
     expect(formatPosition({ timeUs: 0, n: 0 })).toBe('0.000ms.0');
   });
 
-  it('round-trips through formatting and parsing', () => {
+  it('round-trips through formatting and parsing', async () => {
     const n = fc.oneof(fc.nat(1_000_000), fc.constant(Number.MAX_SAFE_INTEGER));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(10 ** 9), n, (timeUs, n) => {
         expect(parsed(formatPosition({ timeUs, n }))).toEqual({ timeUs, n });
       }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Act, Intervention } from '../sim/aurora/intervention.ts';
 import type { ClusterConfig } from '../sim/aurora/settings/config.ts';
 import type { Statement } from '../sim/database/statements/statement.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { ColumnType } from '../sim/database/statements/column-type.ts';
 import type { ColumnDefinition } from '../sim/database/statements/definition.ts';
@@ -261,7 +261,7 @@ describe('invalid or unsupported SQL', () => {
     const randomTokens = fc.array(word, { maxLength: 25 }).map((words) => words.join(' '));
     const text = fc.oneof(randomTokens, fc.string({ maxLength: 200 }));
     await fc.assert(
-      fc.asyncProperty(text, async (each) => {
+      fc.property(text, async (each) => {
         const parsed = await parseSql(each);
         expect(parsed.ok || /\S/.test(parsed.problem)).toBe(true);
       }),
@@ -420,7 +420,7 @@ const statement: fc.Arbitrary<Statement> = fc.oneof(
 describe('a printed statement', () => {
   it('parses back to the same statement', { timeout: 60_000 }, async () => {
     await fc.assert(
-      fc.asyncProperty(statement, async (each) => {
+      fc.property(statement, async (each) => {
         const parsed = await parseStatements(printStatement(each));
         // The parser marks an INSERT without a column list, which the text does not show.
         expect(parsed.map((one) => ({ ...one, isComplete: undefined }))).toEqual([each]);

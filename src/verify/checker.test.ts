@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { arbitraryFault, arbitraryUserRequest } from '../sim/aurora/integration/faults.testkit.ts';
 import {
@@ -60,9 +60,9 @@ const faultyRun = cluster.chain((changes) => {
 const RUNS = 100;
 
 describe('under random faults and restarts', () => {
-  it('all invariants hold after every event', () => {
+  it('all invariants hold after every event', async () => {
     let events = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(faultyRun, ({ changes, seed, faults, requests }) => {
         const testCluster = new TestCluster(testConfig(changes), [...faults, ...requests], {
           seed,

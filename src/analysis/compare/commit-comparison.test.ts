@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
 import { createMysqlTimeline } from '../../scenario/compare/mirrored.ts';
 import { createTimeline } from '../../scenario/open.ts';
@@ -74,8 +74,8 @@ describe('the same workload on Aurora and mirrored MySQL', () => {
     selector: ([ms]) => ms,
   });
 
-  it('submits the same statements at the same times, for any faults and on every replay', () => {
-    fc.assert(
+  it('submits the same statements at the same times, for any faults and on every replay', async () => {
+    await fc.assert(
       fc.property(scripts, fc.integer({ min: 0, max: 1_000 }), (script, seed) => {
         const run = runOf(
           'first-write',

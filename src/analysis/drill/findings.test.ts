@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { ImportedCluster } from './cluster.ts';
 import { applyFix, listFindings } from './findings.ts';
@@ -102,7 +102,7 @@ describe('findings', () => {
 });
 
 describe('a fix', () => {
-  it('removes its finding and adds none', () => {
+  it('removes its finding and adds none', async () => {
     const spec = fc
       .tuple(
         fc.constantFrom(...'aaaaabd'),
@@ -119,7 +119,7 @@ describe('a fix', () => {
         expect(fixed.topology.length).toBeLessThanOrEqual(16);
       }
     };
-    fc.assert(fc.property(fc.array(spec, { minLength: 1, maxLength: 5 }), removesFindings), {
+    await fc.assert(fc.property(fc.array(spec, { minLength: 1, maxLength: 5 }), removesFindings), {
       numRuns: 500,
       seed: 1,
       examples: [[Array(16).fill('a 1 r6g.large')]],

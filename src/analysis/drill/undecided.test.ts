@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type ImportedCluster, qualifiedName } from './cluster.ts';
 import { applyFix, listFindings } from './findings.ts';
@@ -212,8 +212,8 @@ describe('with information removed', () => {
     return result.ok ? result.value.clusters : [];
   }
 
-  it('a weak cluster is never clear', () => {
-    fc.assert(
+  it('a weak cluster is never clear', async () => {
+    await fc.assert(
       fc.property(outputs, removals, (input, chosen) => {
         fc.pre(listFindings(importOne(input)).length > 0);
         expect(importReduced(input, chosen).map(verdictOf)).not.toContainEqual([]);
@@ -222,8 +222,8 @@ describe('with information removed', () => {
     );
   });
 
-  it('a link keeps the verdict and its advice, also after a fix', () => {
-    fc.assert(
+  it('a link keeps the verdict and its advice, also after a fix', async () => {
+    await fc.assert(
       fc.property(outputs, removals, (input, chosen) => {
         for (const original of importReduced(input, chosen))
           for (const cluster of [

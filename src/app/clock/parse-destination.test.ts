@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { formatClockTime } from '../../sim/aurora/narration/clock-text.ts';
 import { parseLsn, parseTimeUs, parseTxnOrPageRef } from './parse-destination.ts';
@@ -16,8 +16,8 @@ describe('parsing a seek destination', () => {
     expect(parseTimeUs(text)).toBe(us);
   });
 
-  it('parses any time that the clock displays, at the displayed precision', () => {
-    fc.assert(
+  it('parses any time that the clock displays, at the displayed precision', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 0, max: 3_000_000_000 }), (us) => {
         const shown = formatClockTime(us);
         const read = parseTimeUs(shown);

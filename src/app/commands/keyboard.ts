@@ -15,12 +15,7 @@ export interface KeyPress {
 
 /** The kind of element that has keyboard focus, which determines the active shortcuts. */
 export type FocusContext =
-  | 'text'
-  | 'menu or dialog'
-  | 'read-only dialog'
-  | 'timeline'
-  | 'widget'
-  | 'stage';
+  'text' | 'menu or dialog' | 'read-only dialog' | 'timeline' | 'widget' | 'stage';
 
 export interface ShortcutOptions {
   /** True if single-key shortcuts are enabled. WCAG 2.1.4 requires a way to turn them off. */

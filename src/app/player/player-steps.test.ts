@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { createToyPlayer, openToyTimeline, positionAt } from './player.testkit.ts';
 
@@ -109,8 +109,8 @@ describe('stepping back', () => {
     expect(player.position()).toEqual({ timeUs: 0, n: 0 });
   });
 
-  it('after stepping forward restores the same hash, time, and position', () => {
-    fc.assert(
+  it('after stepping forward restores the same hash, time, and position', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 0, max: 9_000 }), fc.integer({ min: 1, max: 4 }), (us, k) => {
         const { player } = createToyPlayer();
         player.seek(positionAt(us));

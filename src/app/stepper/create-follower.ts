@@ -20,9 +20,7 @@ import {
 import type { RequestRef } from './step-selection.ts';
 
 export type Follower =
-  | RequestFollower<WriteLifecycle>
-  | RequestFollower<FollowedSelect>
-  | RequestFollower<Coalescing>;
+  RequestFollower<WriteLifecycle> | RequestFollower<FollowedSelect> | RequestFollower<Coalescing>;
 
 /** Returns a follower of the last request, or null if there is none. */
 export function createFollower(

@@ -17,8 +17,7 @@ export type ShowRoute = (() => void) | null;
 
 /** A route to the start of a lesson, or to a moment in it. */
 export type LessonRoute =
-  | Extract<Route, { kind: 'lesson' }>
-  | (RunRoute & { readonly screen: LessonScreen });
+  Extract<Route, { kind: 'lesson' }> | (RunRoute & { readonly screen: LessonScreen });
 
 export interface RouteDeps extends ShowRunDeps {
   readonly practice: PracticeController;

@@ -13,7 +13,7 @@ const PIXEL = new Uint8Array(
 function chunksOf(png: Uint8Array): readonly { type: string; body: string; sound: boolean }[] {
   const bytes = Buffer.from(png);
   const chunks = [];
-  for (let at = 8; at < bytes.length; ) {
+  for (let at = 8; at < bytes.length;) {
     const length = bytes.readUInt32BE(at);
     const end = at + 8 + length;
     // Verify against Node's own CRC-32 implementation.

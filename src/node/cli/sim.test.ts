@@ -393,7 +393,7 @@ describe('the CLI process', () => {
 
   it('prints JSON and exits with 0', () => {
     // This test starts from source, as `npm run sim` does.
-    const args = ['--import', 'tsx', 'src/node/cli/sim.ts', 'run', 'quiet', '--until', '5ms'];
+    const args = ['src/node/cli/sim.ts', 'run', 'quiet', '--until', '5ms'];
     const { status, stdout, stderr } = spawnSync(process.execPath, args, { encoding: 'utf8' });
     expect([status, stderr]).toEqual([0, '']);
     expect(JSON.parse(stdout)).toMatchObject({ scenario: 'quiet', violations: [] });

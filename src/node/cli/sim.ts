@@ -7,7 +7,7 @@
  * and warnings to standard error, and sets the exit code. `shards/` distributes `fuzz` and `lab`
  * across processes and machines.
  */
-import { version } from '../../../package.json';
+import manifest from '../../../package.json' with { type: 'json' };
 import { StalledRunError } from '../../scenario/links/stall-link.ts';
 import type { Result } from '../../sim/engine/result.ts';
 import { RunLimitError } from '../../sim/engine/run-limit.ts';
@@ -38,12 +38,8 @@ const EXIT_ERROR = 2;
 const printJson = (value: unknown): void => console.log(JSON.stringify(value, null, 2));
 
 async function main(argv: readonly string[]): Promise<number> {
-  // Check the Node version approximately, by testing for `Array.prototype.with`, which Node 20
-  // added.
-  if (!('with' in Array.prototype))
-    return reportError(
-      `Redoscope needs Node 20.19+ or 22.12+, but this is ${process.versions.node}.`,
-    );
+  if (Number.parseInt(process.versions.node, 10) < 26)
+    return reportError(`Redoscope needs Node 26 or newer, but this is ${process.versions.node}.`);
   let linkOption: LinkOption = {};
   try {
     const command = valueOrThrow(parseCommandLine(argv));
@@ -85,7 +81,7 @@ async function dispatchCommand(command: CliCommand): Promise<number> {
       printHelp(command.topic);
       return EXIT_OK;
     case 'version':
-      console.log(version);
+      console.log(manifest.version);
       return EXIT_OK;
     case 'list':
       printJson(executeListCommand());

@@ -18,7 +18,7 @@ export default defineConfig({
     // import `node:module` in a shared chunk, and the library would not load in a browser.
     esmExternalRequirePlugin({ external: [/^node:/] }),
   ],
-  // The browser build of this one uses the platform's decoder, which is faulty in Node 20.
+  // The browser build of this one uses the platform's decoder, and Node's misreads some East Asian text.
   resolve: { alias: { '@exodus/bytes/encoding-browser.js': '@exodus/bytes/encoding.js' } },
   // Use the browser builds of dependencies. They also run in Node, whereas Node builds would not
   // run in a browser.
@@ -27,7 +27,7 @@ export default defineConfig({
     ssr: true,
     outDir: 'lib',
     license: { fileName: 'licenses.md' },
-    target: 'node20',
+    target: 'node26',
     rolldownOptions: {
       platform: 'neutral',
       input: { command: 'src/node/cli/sim.ts', redoscope: 'src/node/package/redoscope.ts' },

@@ -58,8 +58,7 @@ export interface Action {
  * or a named service.
  */
 export type ActionTargetKind =
-  | ('node' | 'segment' | 'zone' | 'group' | 'control' | 'S3')
-  | ('instance' | InstanceView['role']);
+  ('node' | 'segment' | 'zone' | 'group' | 'control' | 'S3') | ('instance' | InstanceView['role']);
 
 /**
  * Creates an `Action` for menus, the inspector and the command palette, optionally with a keyboard

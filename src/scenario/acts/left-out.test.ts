@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parseScenarioFile, serializeScenarioFile } from '../files/file.ts';
 import { DEFAULT_LINK, decodeLink, encodeLink } from '../links/link.ts';
@@ -7,7 +7,7 @@ import { arbitraryRun } from '../run.testkit.ts';
 import { MAX_INTERVENTIONS } from '../run.ts';
 import { withAllActions, withMarkedActs } from './left-out.ts';
 
-test('links and files keep a comparison, and the order of its original', () => {
+test('links and files keep a comparison, and the order of its original', async () => {
   const property = fc.property(arbitraryRun, fc.nat(), (run, bits) => {
     const marked = run.interventions.map((each, i) =>
       (bits >> i) & 1 ? { ...each, reason: 'chosen' as const } : each,
@@ -19,7 +19,7 @@ test('links and files keep a comparison, and the order of its original', () => {
     expect(file.ok && file.value.run).toEqual(compared);
     expect(withAllActions(compared)).toEqual(run);
   });
-  fc.assert(property, { numRuns: 20, seed: 1 });
+  await fc.assert(property, { numRuns: 20, seed: 1 });
 });
 
 const KILL = [10, 0, 'crash', 'A1'];

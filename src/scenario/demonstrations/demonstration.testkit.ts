@@ -26,7 +26,7 @@ export class DemonstrationRunner {
   /** Runs until the given simulated time, in milliseconds. */
   runToMs(ms: number): this {
     const until = millis(ms);
-    for (let next = this.timeline.nextUs(); next !== null && next <= until; ) {
+    for (let next = this.timeline.nextUs(); next !== null && next <= until;) {
       const event = this.timeline.stepForward();
       if (event !== null) this.events.push(event);
       next = this.timeline.nextUs();

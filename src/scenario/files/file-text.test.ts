@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Result } from '../../sim/engine/result.ts';
 import { encodeLink } from '../links/link.ts';
@@ -26,8 +26,8 @@ describe.each<[string, (text: string) => Buffer]>([
     expect(unwrap(decodeFileText(encode(text)))).toBe(text);
   });
 
-  it('holds a scenario file', () => {
-    fc.assert(
+  it('holds a scenario file', async () => {
+    await fc.assert(
       fc.property(arbitraryRun, fc.constantFrom('\n', '\r\n', '\r'), (run, lineEnd) => {
         const bytes = encode(serializeScenarioFile(run).replaceAll('\n', lineEnd));
         expect(unwrap(parseScenarioFile(unwrap(decodeRunFile(bytes))))).toMatchObject({ run });

@@ -1,7 +1,7 @@
 /**
  * Turns a file's bytes into text. The encoding is never guessed, because a wrong guess garbles the
- * user's data. The library supplies the browser's own decoder, and replaces that of Node 20, which
- * misreads "€" in Windows-1252.
+ * user's data. The library supplies the browser's own decoder, and replaces Node's, which departs
+ * from the Encoding Standard in EUC-KR, EUC-JP, Shift JIS and Big5.
  */
 import { getBOMEncoding, labelToName, TextDecoder } from '@exodus/bytes/encoding-browser.js';
 import { err, ok, type Result } from '../../sim/engine/result.ts';

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { clusterSettingsOf } from '../../sim/aurora/settings/config.ts';
 import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
@@ -18,8 +18,8 @@ const noViewState = { at: null, rateUs: null, page: null };
 const minimalFile = { format: 'redoscope-scenario', version: 1, preset: 'first-write' };
 
 describe('a scenario file', () => {
-  it('round-trips a run and its Lab query', () => {
-    fc.assert(
+  it('round-trips a run and its Lab query', async () => {
+    await fc.assert(
       fc.property(arbitraryRun, fc.string({ maxLength: 80 }), (run, lab) => {
         expect(parsed(serializeScenarioFile(run, lab))).toEqual({
           run,

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { DEFAULT_RUN } from '../presets.ts';
 import { arbitraryRun } from '../run.testkit.ts';
@@ -15,8 +15,8 @@ const runWithTitle = (title: string) => ({
 });
 
 describe('a run embedded in an HTML page', () => {
-  it('round-trips with its view state, with any line endings', () => {
-    fc.assert(
+  it('round-trips with its view state, with any line endings', async () => {
+    await fc.assert(
       fc.property(arbitraryRun, fc.constantFrom('\n', '\r\n', '\r'), (run, lineEnd) => {
         const page = embedScenarioInHtml(
           TEMPLATE,

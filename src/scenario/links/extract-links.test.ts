@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { arbitraryLink } from '../run.testkit.ts';
 import { MAX_LINK_TEXT_LENGTH } from './extract-links.ts';
@@ -33,8 +33,8 @@ function expectRoundTrip(link: LinkContent, steps: readonly Step[]): void {
 }
 
 describe('a forwarded link decodes to the same run and position', () => {
-  it.each([...transformNames, ...finalTransformNames])('%s', (name) => {
-    fc.assert(
+  it.each([...transformNames, ...finalTransformNames])('%s', async (name) => {
+    await fc.assert(
       fc.property(arbitraryLink, arbitraryPosition, (link, at) =>
         expectRoundTrip(link, [[name, at]]),
       ),
@@ -42,12 +42,12 @@ describe('a forwarded link decodes to the same run and position', () => {
     );
   });
 
-  it('after several transforms in sequence', () => {
-    fc.assert(fc.property(arbitraryLink, arbitrarySteps, expectRoundTrip), { numRuns: 300 });
+  it('after several transforms in sequence', async () => {
+    await fc.assert(fc.property(arbitraryLink, arbitrarySteps, expectRoundTrip), { numRuns: 300 });
   });
 
-  it('when it is unchanged', () => {
-    fc.assert(
+  it('when it is unchanged', async () => {
+    await fc.assert(
       fc.property(arbitraryLink, (link) => {
         const fragment = encodeLink(link);
         expect(findLinkInText(`${PAGE_URL}?embed=1${fragment}`)).toBe(fragment);

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { deflateSync, strToU8 } from 'fflate';
 import { describe, expect, it } from 'vitest';
 import type { Act } from '../../sim/aurora/intervention.ts';
@@ -31,8 +31,8 @@ const jsonLink = (payload: unknown): string =>
 const validPayload = { sc: 'first-write', seed: 7, ev: 1 };
 
 describe('a link', () => {
-  it('round-trips its run', () => {
-    fc.assert(
+  it('round-trips its run', async () => {
+    await fc.assert(
       fc.property(arbitraryLink, (link) => {
         expect(decodeOrError(encodeLink(link))).toEqual({
           link,
@@ -60,10 +60,10 @@ describe('a link', () => {
     });
   });
 
-  it('never throws when decoding arbitrary text', () => {
+  it('never throws when decoding arbitrary text', async () => {
     const anything = fc.oneof(fc.string(), fc.webFragments(), fc.base64String());
     const codec = fc.constantFrom('', '#', '#v1.', '#v1.j.', '#v1.z.', '#v1.d.', '#v9.q.');
-    fc.assert(
+    await fc.assert(
       fc.property(codec, anything, (start, rest) => {
         const result = decodeLink(start + rest);
         if (!result.ok) expect(result.problem).toMatch(/\.$/);
@@ -72,8 +72,8 @@ describe('a link', () => {
     );
   });
 
-  it('never throws when decoding arbitrary JSON', () => {
-    fc.assert(
+  it('never throws when decoding arbitrary JSON', async () => {
+    await fc.assert(
       fc.property(fc.jsonValue(), (payload) => {
         expect(decodeLink(jsonLink(payload)).ok).toBe(false);
         decodeLink(jsonLink({ ...validPayload, cfg: payload, iv: [payload], ui: payload }));

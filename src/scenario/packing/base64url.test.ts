@@ -1,17 +1,17 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { fromBase64Url, toBase64Url } from './base64url.ts';
 
-it('base64url round-trips any byte sequence', () => {
-  fc.assert(
+it('base64url round-trips any byte sequence', async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 100 }), (bytes) => {
       expect(fromBase64Url(toBase64Url(bytes))).toEqual(bytes);
     }),
   );
 });
 
-it('base64url matches the Node.js encoding', () => {
-  fc.assert(
+it('base64url matches the Node.js encoding', async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 100 }), (bytes) => {
       expect(toBase64Url(bytes)).toBe(Buffer.from(bytes).toString('base64url'));
     }),

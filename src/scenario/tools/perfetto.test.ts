@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { DemonstrationRunner } from '../demonstrations/demonstration.testkit.ts';
 import { parseScenarioFile } from '../files/file.ts';
@@ -87,7 +87,7 @@ describe('a Perfetto trace', () => {
     );
   });
 
-  it('has a flow from sender to receiver for every message that crosses the network', () => {
+  it('has a flow from sender to receiver for every message that crosses the network', async () => {
     const property = fc.property(faultyRunArbitrary, (runner) => {
       const trace = traceOf(runner);
       slicesOf(trace);
@@ -111,7 +111,7 @@ describe('a Perfetto trace', () => {
       });
       expect(arrows.toSorted()).toEqual(messages.toSorted());
     });
-    fc.assert(property, { numRuns: 13, examples: [[terabyteRepair()]] });
+    await fc.assert(property, { numRuns: 13, examples: [[terabyteRepair()]] });
   });
 
   it('has a counter of non-durable records that reaches zero', () => {

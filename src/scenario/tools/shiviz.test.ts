@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import { millis } from '../../sim/engine/time.ts';
@@ -68,7 +68,7 @@ const predecessorsByClock = (
   );
 
 describe('a ShiViz log', () => {
-  it("has vector clocks that match the run's happens-before relation", () => {
+  it("has vector clocks that match the run's happens-before relation", async () => {
     const property = fc.property(faultyRunArbitrary, fc.nat(6), (runner, fromMs) => {
       const entries = parseLog(
         buildShivizLog(nodeEventsOf(runner, millis(fromMs)), runner.run, SAMPLE_LINK),
@@ -78,10 +78,10 @@ describe('a ShiViz log', () => {
       for (const [index, each] of entries.entries())
         expect(predecessorsByClock(entries, each, index)).toEqual(pasts[index]);
     });
-    fc.assert(property, { numRuns: 12 });
+    await fc.assert(property, { numRuns: 12 });
   });
 
-  it("numbers each node's events consecutively from 1, even across restarts", () => {
+  it("numbers each node's events consecutively from 1, even across restarts", async () => {
     const property = fc.property(faultyRunArbitrary, fc.nat(6), (runner, fromMs) => {
       const counts = new Map<string, number>();
       const log = buildShivizLog(nodeEventsOf(runner, millis(fromMs)), runner.run, SAMPLE_LINK);
@@ -90,10 +90,10 @@ describe('a ShiViz log', () => {
         expect(clock[host]).toBe(counts.get(host));
       }
     });
-    fc.assert(property, { numRuns: 12 });
+    await fc.assert(property, { numRuns: 12 });
   });
 
-  it('logs each message at its receiver, or at "dropped" if it was not accepted', () => {
+  it('logs each message at its receiver, or at "dropped" if it was not accepted', async () => {
     const property = fc.property(faultyRunArbitrary, (runner) => {
       const entries = parseLog(
         buildShivizLog(nodeEventsOf(runner), runner.run, SAMPLE_LINK),
@@ -106,7 +106,7 @@ describe('a ShiViz log', () => {
       });
       expect(misplaced).toEqual([]);
     });
-    fc.assert(property, { numRuns: 13, examples: [[terabyteRepair()]] });
+    await fc.assert(property, { numRuns: 13, examples: [[terabyteRepair()]] });
   });
 
   it('describes events as the event list does, and links to the run', () => {

@@ -32,9 +32,7 @@ type AuroraChart =
 
 /** Any message that a state machine accepts, or a user's intervention. */
 export type AuroraMessage =
-  | EventFrom<AuroraChart>['message']
-  | DeploymentMessage
-  | InterventionMessage<Intervention>;
+  EventFrom<AuroraChart>['message'] | DeploymentMessage | InterventionMessage<Intervention>;
 
 /** The types that specialize the generic simulation engine for Aurora. */
 export interface AuroraSystem extends SystemTypes {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { submitStatement } from './database.ts';
 import {
@@ -186,8 +186,8 @@ const operation: fc.Arbitrary<Operation> = fc.oneof(
 
 it('every page is free or belongs to exactly one tree after any sequence of DDL, purges and crashes', {
   timeout: 60_000,
-}, () => {
-  fc.assert(
+}, async () => {
+  await fc.assert(
     fc.property(fc.array(operation, { maxLength: 40, size: 'max' }), (operations) => {
       const harness = new DatabaseHarness({ groups: 3, frozen: false }).open(1);
       const rows = runOperations(harness, operations);

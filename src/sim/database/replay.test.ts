@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { advanceStatement } from './advance.ts';
 import { hasActiveStatement, submitStatement } from './database.ts';
@@ -319,9 +319,9 @@ const operationSequence = fc.array(operationArbitrary, {
 it(
   'every page matches its redo log, and every SELECT returns the rows committed at its read view',
   LONG,
-  () => {
+  async () => {
     let selects = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(operationSequence, fc.constantFrom(16, 20, 40), (operations, cache) => {
         const run = new RandomRun(cache);
         for (const each of operations) run.apply(each);
@@ -346,8 +346,8 @@ it(
   },
 );
 
-it('a page rebuilt to any LSN matches the writer’s cached page at that LSN', LONG, () => {
-  fc.assert(
+it('a page rebuilt to any LSN matches the writer’s cached page at that LSN', LONG, async () => {
+  await fc.assert(
     fc.property(operationSequence, (operations) => {
       const pageVersions = new Map<string, Page>();
       const run = new RandomRun(20);

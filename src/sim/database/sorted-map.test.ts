@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { firstEntry, forEachEntry, get, put, remove, type SortedMap } from './sorted-map.ts';
 
@@ -13,8 +13,8 @@ function entriesOf(map: SortedMap<number, number>): readonly (readonly [number, 
   return entries;
 }
 
-it('a sorted map has the same entries as a Map, in key order, and stays balanced', () => {
-  fc.assert(
+it('a sorted map has the same entries as a Map, in key order, and stays balanced', async () => {
+  await fc.assert(
     fc.property(fc.array(change, { maxLength: 120 }), (changes) => {
       const model = new Map<number, number>();
       let map: SortedMap<number, number> = null;

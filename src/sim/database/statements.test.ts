@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { begin, commit, DatabaseHarness, rollback } from './database-harness.testkit.ts';
 import type { Value } from './ids.ts';
@@ -417,8 +417,8 @@ const statement: fc.Arbitrary<Statement> = fc.oneof(
   { weight: 1, arbitrary: fc.constantFrom(begin, commit, rollback) },
 );
 
-it('a single session’s statements match the reference model', { timeout: 60_000 }, () => {
-  fc.assert(
+it('a single session’s statements match the reference model', { timeout: 60_000 }, async () => {
+  await fc.assert(
     fc.property(fc.array(statement, { maxLength: 40, size: 'max' }), (statements) => {
       const harness = withStock();
       const model = new ReferenceModel();

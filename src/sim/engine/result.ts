@@ -3,8 +3,7 @@
  * the problem and how to fix it.
  */
 export type Result<T> =
-  | { readonly ok: true; readonly value: T }
-  | { readonly ok: false; readonly problem: string };
+  { readonly ok: true; readonly value: T } | { readonly ok: false; readonly problem: string };
 
 /** Returns a successful `Result`. */
 export const ok = <T>(value: T): Result<T> => ({ ok: true, value });

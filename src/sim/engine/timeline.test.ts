@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Kernel } from './kernel/kernel.ts';
 import type { SimEvent } from './sim-event.ts';
@@ -215,8 +215,8 @@ describe('a timeline', () => {
   );
   const walk = fc.array(fc.tuple(move, place, place), { maxLength: 30, size: 'max' });
 
-  it('matches a forward-only run after any sequence of seeks, steps and edits', () => {
-    fc.assert(
+  it('matches a forward-only run after any sequence of seeks, steps and edits', async () => {
+    await fc.assert(
       fc.property(walk, (moves) => {
         const checker = new TimelineChecker();
         for (const [[, applyMove], from, to] of moves) {

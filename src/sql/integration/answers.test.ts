@@ -1,5 +1,5 @@
-import fc from 'fast-check';
-import { Database } from 'node-sqlite3-wasm';
+import { DatabaseSync } from 'node:sqlite';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { DatabaseHarness } from '../../sim/database/database-harness.testkit.ts';
 import type { Value } from '../../sim/database/ids.ts';
@@ -123,8 +123,10 @@ const normalizeRows = (rows: Rows): Rows =>
     }),
   );
 
-function querySqlite(sqlite: Database, sql: string): Rows {
-  const result = sqlite.all(toSqliteQuery(sql)) as readonly Readonly<Record<string, Value>>[];
+function querySqlite(sqlite: DatabaseSync, sql: string): Rows {
+  const result = sqlite.prepare(toSqliteQuery(sql)).all() as readonly Readonly<
+    Record<string, Value>
+  >[];
   return normalizeRows(result.map((each) => Object.values(each)));
 }
 
@@ -139,7 +141,7 @@ it('returns the same results as SQLite for random queries on random rows', {
   timeout: 60_000,
 }, async () => {
   const create = 'CREATE TABLE stock (id INT PRIMARY KEY, name VARCHAR(9)';
-  const property = fc.asyncProperty(
+  const property = fc.property(
     table,
     fc.array(query, { minLength: 10, maxLength: 10 }),
     change,
@@ -149,7 +151,7 @@ it('returns the same results as SQLite for random queries on random rows', {
       );
       const insert = `INSERT INTO stock VALUES ${values.map((each) => `(${each})`).join()}`;
       const world = new DatabaseHarness({ frozen: false }).open(1);
-      const sqlite = new Database();
+      const sqlite = new DatabaseSync(':memory:');
       try {
         await queryRedoscope(world, `${create}, n INT)`);
         sqlite.exec(`${create} COLLATE NOCASE, n INT)`);
@@ -191,7 +193,7 @@ const round = fc.tuple(
 it('returns the same results as SQLite when columns are added between writes', async () => {
   const rounds = fc.array(round, { minLength: 1, maxLength: 4 });
   const keys = fc.uniqueArray(key, { minLength: 12, maxLength: MAX_ROWS });
-  const property = fc.asyncProperty(keys, rounds, async (ids, all) => {
+  const property = fc.property(keys, rounds, async (ids, all) => {
     const script = [
       'CREATE TABLE stock (id INT PRIMARY KEY, n INT)',
       `INSERT INTO stock (id) VALUES ${ids.map((id) => `(${id})`).join()}`,
@@ -204,7 +206,7 @@ it('returns the same results as SQLite when columns are added between writes', a
       ),
     ];
     const world = new DatabaseHarness({ frozen: false }).open(1);
-    const sqlite = new Database();
+    const sqlite = new DatabaseSync(':memory:');
     try {
       for (const sql of script) {
         expect(await queryRedoscope(world, sql), sql).toEqual(querySqlite(sqlite, sql));
@@ -252,7 +254,7 @@ const toSqliteUpsert = (sql: string): string =>
 const setsEachOnce = (steps: readonly string[]): boolean =>
   ['p', 'q'].every((name) => steps.filter((each) => each === `SAVEPOINT ${name}`).length <= 1);
 
-function isRejectedBy(sqlite: Database, sql: string): boolean {
+function isRejectedBy(sqlite: DatabaseSync, sql: string): boolean {
   try {
     sqlite.exec(toSqliteUpsert(sql));
     return false;
@@ -267,12 +269,12 @@ it('accepts and rejects the same writes as SQLite in transactions with savepoint
     fc.array(step, { maxLength: 8 }).filter(setsEachOnce),
     fc.constantFrom('COMMIT', 'ROLLBACK'),
   );
-  const property = fc.asyncProperty(fc.array(transaction, { maxLength: 3 }), async (all) => {
+  const property = fc.property(fc.array(transaction, { maxLength: 3 }), async (all) => {
     const script = all.flatMap(([steps, end]) => ['BEGIN', ...steps, end]);
     const world = new DatabaseHarness({ frozen: false, mysqlSemantics: true }).open(
       CONSOLE_SESSION,
     );
-    const sqlite = new Database();
+    const sqlite = new DatabaseSync(':memory:');
     try {
       for (const sql of ['CREATE TABLE t (id INT PRIMARY KEY, a BIGINT, b BIGINT)', ...script]) {
         const parsed = await parseSql(sql);

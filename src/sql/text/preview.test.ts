@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { importSqlDump } from '../import/dump/read-dump.ts';
 import { parseSql, toPlainSql } from '../parse-sql.ts';
@@ -184,7 +184,7 @@ const paste = fc
 
 it('a preview runs what the reader kept, and needs no second preview', () =>
   fc.assert(
-    fc.asyncProperty(paste, fc.constantFrom('\n', '\r\n'), async (text, lineEnd) => {
+    fc.property(paste, fc.constantFrom('\n', '\r\n'), async (text, lineEnd) => {
       const reading = await toPlainSql(text.replaceAll('\n', lineEnd));
       const again = await toPlainSql(reading.preview());
       expect(statementsOf(again.sql)).toEqual(statementsOf(reading.sql));

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { decodeFileText } from '../../scenario/files/file-text.ts';
 import { importSqlDump } from '../import/dump/read-dump.ts';
@@ -106,7 +106,7 @@ const valueText = fc
   .map((parts) => parts.join(''));
 const GAPS = [' ', '\u00a0', '\n', " -- it's;\n", ' --a b c\n', ' # "\n', " /* ';\n*/ "];
 const layout = fc.record({
-  gaps: fc.infiniteStream(fc.constantFrom(...GAPS)),
+  gaps: fc.iterator(fc.constantFrom(...GAPS)),
   lineEnd: fc.constantFrom('\n', '\r\n', '\r'),
   terminator: fc.constantFrom(';', '\\G', '; --done'),
   prompt: fc.constantFrom('', 'mysql> ', 'MariaDB [(none)]>\u00a0'),
@@ -115,7 +115,7 @@ const layout = fc.record({
 
 it('reads a script alike whether it is typed, pasted or dropped', () =>
   fc.assert(
-    fc.asyncProperty(valueText, layout, async (value, style) => {
+    fc.property(valueText, layout, async (value, style) => {
       const { gaps, lineEnd, terminator, prompt, encoding } = style;
       const script = [
         'CREATE TABLE t (id INT PRIMARY KEY, a TEXT)',
@@ -126,7 +126,7 @@ it('reads a script alike whether it is typed, pasted or dropped', () =>
         prompt ? text.replaceAll('\n', `\n    ${mark}> `) : text;
       const reply = prompt && 'Query OK, 1 row affected (0.01 sec)\n\n';
       const copied = script
-        .map((sql) => sql.replaceAll(' ', () => continued(gaps.next().value, '-')))
+        .map((sql) => sql.replaceAll(' ', () => continued(gaps.next().value!, '-')))
         .map((sql) => `--next\n${prompt}${sql}${terminator}\n${reply}`.replaceAll('\n', lineEnd))
         .join('')
         .replaceAll('?', () => continued(`'${value}'`, "'"));

@@ -6,7 +6,7 @@ import { currentPage, runFramesUntil, settled } from './render.testkit.tsx';
 import { click } from './workbench.testkit.ts';
 
 /** The contents of files, by name. */
-type Files = Readonly<Record<string, string | Uint8Array>>;
+type Files = Readonly<Record<string, string | Uint8Array<ArrayBuffer>>>;
 
 const createFiles = (files: Files) =>
   Object.entries(files).map(

@@ -62,7 +62,7 @@ export function findUnsatisfiedConstraint(
   let snapshot = Infinity;
   // Start at the newest snapshot and move it back past each row version that violates a constraint,
   // until all constraints hold at the same snapshot.
-  for (let i = 0, agreeing = 0; agreeing < constraints.length; ) {
+  for (let i = 0, agreeing = 0; agreeing < constraints.length;) {
     const constraint = constraints[i] as RowConstraint;
     const version = constraint.history.versionAt(snapshot);
     if (satisfiesConstraint(constraint, version, snapshot, bounds)) {

@@ -141,7 +141,7 @@ class Shrinker {
    */
   dropInterventions(): void {
     for (let size = this.#droppable().length; size >= 1; size = Math.floor(size / 2))
-      for (let from = 0; from < this.#droppable().length; ) {
+      for (let from = 0; from < this.#droppable().length;) {
         const removed = this.#droppable().slice(from, from + size);
         if (!this.attempt(withoutInterventions(removed))) from += size;
       }

@@ -33,7 +33,7 @@ export class TimelineMarks {
     const { to } = this.#player.cachedRange();
     const thin = (counts: readonly number[]): readonly number[] => {
       const kept: number[] = [];
-      for (let next = counts[0]; next && next <= to; ) {
+      for (let next = counts[0]; next && next <= to;) {
         kept.push(next);
         next = counts[bisectRight(counts, next + minGap)];
       }

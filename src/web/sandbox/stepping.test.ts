@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { rowChangeOf } from '../../analysis/requests/row/row-change.ts';
 import { describeFate } from '../../analysis/wording/fate.ts';
@@ -227,7 +227,7 @@ describe('stepping through a write', () => {
       fc.constantFrom(...NODES, 'W', 'W', 'R1', 'A', 'B', 'C', 'back'),
     );
     const moves = fc.array(move, { maxLength: 14, size: 'max' });
-    const property = fc.asyncProperty(fc.nat(RUNS.length - 1), moves, async (rule, sequence) => {
+    const property = fc.property(fc.nat(RUNS.length - 1), moves, async (rule, sequence) => {
       const screen = await openAtStep(1, RUNS[rule]?.[1]);
       for (const each of sequence) await makeMove(screen, each);
       await stepToOutcome(screen);
@@ -351,7 +351,7 @@ describe('dropping a message', () => {
   it('reaches a true outcome after drops, kills and steps in any order', async () => {
     const moves = [...NODES.map((id) => `drop ${id}`), 'next', 'next'];
     const move = fc.constantFrom(...moves, ...moves, 'back', 'W', 'A2', 'B1', 'C2');
-    const sequences = fc.sample(fc.array(move, { minLength: 6, maxLength: 12 }), {
+    const sequences = await fc.sample(fc.array(move, { minLength: 6, maxLength: 12 }), {
       seed: 1,
       numRuns: Number(process.env['SEEDS'] ?? 8),
     });

@@ -35,13 +35,7 @@ export function findReplicaPair(
 
 /** `blocked` means that one of its disks is down, and `failed` that an error has stopped its appliers. */
 export type MysqlStage =
-  | 'starting'
-  | 'copying'
-  | 'catching up'
-  | 'ready'
-  | 'down'
-  | 'blocked'
-  | 'failed';
+  'starting' | 'copying' | 'catching up' | 'ready' | 'down' | 'blocked' | 'failed';
 
 export function mysqlStage({ state, isBlocked, isCatchingUp, problem }: ReplicaView): MysqlStage {
   if (state === 'down') return 'down';

@@ -48,7 +48,7 @@ class FleetSimulation {
 
   simulateYear(rates: AnnualFailureRates, rng: Rng): number {
     const { zones, segments } = this.#group;
-    for (let at = 0; ; ) {
+    for (let at = 0; ;) {
       const repairable = [...this.#damaged].flatMap(([groupIndex, destroyed]) =>
         setBitIndexes(this.#repairableSegments(destroyed)).map(
           (segment) => [groupIndex, segment] as const,

@@ -36,7 +36,7 @@ export function* replay(
   let index = next < 0 ? interventions.length : next;
   let world = source.forkBeforeAct(index);
   while (index >= 0 && world.position.timeUs >= fromUs) world = source.forkBeforeAct(--index);
-  for (const end = endOfInstant(toUs); world.hasEventBy(end); ) {
+  for (const end = endOfInstant(toUs); world.hasEventBy(end);) {
     const event = world.step();
     if (!event || (event.timeUs >= fromUs && read(event, world))) break;
     if (event.count % EVENTS_PER_YIELD === 0) yield event.timeUs;

@@ -194,7 +194,7 @@ export class Replay {
     if (waitUs > 0) yield* this.#seek(endOfInstant(fromUs));
     const spanUs = to.timeUs - player.position().timeUs;
     // After a pause, the rest of the way takes the rest of the time.
-    for (let isDue = true; isDue && player.position().timeUs < to.timeUs; ) {
+    for (let isDue = true; isDue && player.position().timeUs < to.timeUs;) {
       player.stepTo(to, (APPROACH_MS * (to.timeUs - player.position().timeUs)) / spanUs);
       yield new Promise((resolve) => {
         const unsubscribe = player.subscribe(() => {

@@ -1,10 +1,10 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { estimateTextWidth } from '../measure.testkit.ts';
 import { truncateToWidth } from './pen.ts';
 
-it('truncates text to fit and ends it with an ellipsis', () => {
-  fc.assert(
+it('truncates text to fit and ends it with an ellipsis', async () => {
+  await fc.assert(
     fc.property(
       fc.string({ maxLength: 40 }),
       fc.integer({ min: 0, max: 300 }),

@@ -64,7 +64,7 @@ export function drawBricks(
   const { w, h } = brickSize(grid);
   const end = Math.min(to, columns * rowsIn(box, grid));
   const points: number[] = [];
-  for (let next = from; next < end; ) {
+  for (let next = from; next < end;) {
     const [row, column] = [Math.floor(next / columns), next % columns];
     const count = Math.min(columns - column, end - next);
     const x = Math.round(box.x) + column * pitchX;

@@ -4,14 +4,7 @@ import type { SceneColors } from '../theme/scene-colors.ts';
 
 /** The looks of a run of records in the fitted log. */
 export type Block =
-  | 'durable'
-  | 'older'
-  | 'own'
-  | 'pending'
-  | 'arriving'
-  | 'missed'
-  | 'fetched'
-  | 'annulled';
+  'durable' | 'older' | 'own' | 'pending' | 'arriving' | 'missed' | 'fetched' | 'annulled';
 
 /** Returns a block's style, and the color of its label. */
 export function blockStyle(colors: SceneColors, block: Block): readonly [PaintStyle, string] {

@@ -4,8 +4,7 @@ import type { GroupId } from '../../../sim/aurora/volume/record.ts';
 
 /** What replaces a question's own picture: the whole volume, or one protection group's cluster. */
 export type ZoomLevel =
-  | { readonly kind: 'volume' }
-  | { readonly kind: 'group'; readonly group: GroupId };
+  { readonly kind: 'volume' } | { readonly kind: 'group'; readonly group: GroupId };
 
 /** Formats a level for a link, such as `group:2`. */
 export const formatZoomLevel = (level: ZoomLevel): string =>

@@ -79,13 +79,7 @@ export type StateCondition =
   | { readonly check: 'slow-nodes'; readonly atLeast: number };
 
 type InstanceRoleOrState =
-  | 'open'
-  | 'recovering'
-  | 'fenced'
-  | 'down'
-  | 'writer'
-  | 'replica'
-  | 'zombie';
+  'open' | 'recovering' | 'fenced' | 'down' | 'writer' | 'replica' | 'zombie';
 
 /**
  * A condition that a step waits for or claims. Conditions on notes consider only the notes emitted

@@ -1,6 +1,5 @@
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { err, ok, type Result } from '../../../sim/engine/result.ts';
 
 /**
@@ -8,7 +7,7 @@ import { err, ok, type Result } from '../../../sim/engine/result.ts';
  * installed or a checkout.
  */
 export function findDistFolder(): Result<string> {
-  let root = dirname(fileURLToPath(import.meta.url));
+  let root = import.meta.dirname;
   while (!existsSync(join(root, 'package.json')) && root !== dirname(root)) root = dirname(root);
   const folder = join(root, 'dist');
   return existsSync(join(folder, 'index.html'))

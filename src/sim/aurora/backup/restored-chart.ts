@@ -188,9 +188,7 @@ const rejectQuery =
 const noop = (volume: RestoredVolume): RuleResult<RestoredVolume> => [volume, []];
 
 export type RestoredVolumeEvent =
-  | Delivery<RestoreDataMessage>
-  | Delivery<QueryMessage>
-  | SignalDelivery<'BUILD' | 'READY'>;
+  Delivery<RestoreDataMessage> | Delivery<QueryMessage> | SignalDelivery<'BUILD' | 'READY'>;
 
 /**
  * The state machine of a volume restored from backup: `absent`, then `assembling`, then `ready` for

@@ -4,7 +4,7 @@
  * can race with a recovery. The second part checks which pairs of durability rule and recovery rule
  * are safe together.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { emptyPage } from '../../database/pages/page.ts';
 import type { Delivery, Effect } from '../../engine/effect.ts';
@@ -266,8 +266,8 @@ describe('the durability rule combined with the recovery rule', () => {
   ] as const;
   const masks = fc.array(fc.nat(63), { minLength: 1, maxLength: 6 });
 
-  it.each(RULES)('PGCL rule %s with recovery rule %s: safe is %s', (pgclRule, rule, safe) => {
-    const cases = fc.sample(masks, { numRuns: 4_000, seed: 1 });
+  it.each(RULES)('PGCL rule %s with recovery rule %s: safe is %s', async (pgclRule, rule, safe) => {
+    const cases = await fc.sample(masks, { numRuns: 4_000, seed: 1 });
     const unsafeCount = cases
       .map((each) => countUnsafeQuorums(each, pgclRule, rule))
       .reduce((a, b) => a + b, 0);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { attachChecker } from '../../../verify/attach-checker.testkit.ts';
 import type { Intervention } from '../intervention.ts';
@@ -76,8 +76,8 @@ const arbitraryScenario = arbitraryConfig.chain((changes) => {
 });
 
 describe('after all faults are healed and the load has stopped', () => {
-  it('every issued record becomes durable on all segments and every commit is acknowledged', () => {
-    fc.assert(
+  it('every issued record becomes durable on all segments and every commit is acknowledged', async () => {
+    await fc.assert(
       fc.property(arbitraryScenario, ({ changes, seed, faults, requests }) => {
         const config = testConfig(changes);
         const testCluster = new TestCluster(

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
 import { attachChecker } from '../../../verify/attach-checker.testkit.ts';
 import { emptyPage } from '../../database/pages/page.ts';
@@ -121,12 +121,12 @@ describe('the redo stream at a replica', () => {
     expect(cachedPages(replica.cache).map(({ no, lsn }) => [no, lsn])).toEqual([[0, 6]]);
   });
 
-  it('gives the same result when its messages are reordered or duplicated', () => {
+  it('gives the same result when its messages are reordered or duplicated', async () => {
     const inOrder = parts.reduce(
       (replica, m) => settled(onRedoStream(replica, delivery(m))),
       freshReplica(),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.shuffledSubarray([...parts, ...parts], { minLength: 10 }), (shuffled) => {
         const replica = shuffled.reduce(
           (r, m) => settled(onRedoStream(r, delivery(m))),

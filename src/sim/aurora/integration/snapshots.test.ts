@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
 import type { ActorId } from '../../engine/effect.ts';
 import type { Act, Intervention } from '../intervention.ts';
@@ -38,9 +38,9 @@ function timed(act: fc.Arbitrary<Act>): fc.Arbitrary<Intervention> {
 }
 
 describe('a SELECT', () => {
-  it('sees exactly the transactions committed at its read view, on the writer and on replicas', () => {
+  it('sees exactly the transactions committed at its read view, on the writer and on replicas', async () => {
     let checked = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(arbitraryScenario, ({ seed, faults, requests }) => {
         const cluster = new TestCluster(testConfig(overrides), [...faults, ...requests], { seed });
         const snapshots = new SnapshotReadChecker(cluster);

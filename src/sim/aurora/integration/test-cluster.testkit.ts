@@ -165,7 +165,7 @@ export class TestCluster {
   /** Executes every event up to and including `ms` milliseconds from the start of the run. */
   runTo(ms: number): this {
     const until = millis(ms);
-    for (let next = this.kernel.nextUs(); next !== null && next <= until; ) {
+    for (let next = this.kernel.nextUs(); next !== null && next <= until;) {
       this.step();
       next = this.kernel.nextUs();
     }

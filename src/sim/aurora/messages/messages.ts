@@ -87,9 +87,7 @@ export interface ReadRefusedMessage {
 
 /** Identifies which of the sender's epochs is stale. */
 export type StaleEpochReason =
-  | 'stale-volume-epoch'
-  | 'stale-membership-epoch'
-  | 'stale-geometry-epoch';
+  'stale-volume-epoch' | 'stale-membership-epoch' | 'stale-geometry-epoch';
 
 /**
  * Rejects a request that carries a stale epoch, and reports the segment's current epochs. Page

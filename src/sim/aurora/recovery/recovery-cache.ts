@@ -50,7 +50,7 @@ export const withoutAnnulledPages = (
 function recordsAbove({ tail, records }: GroupLogTail, above: Lsn): readonly LogRecord[] | null {
   const byLsn = new Map(records.map((record) => [record.lsn, record]));
   const chain: LogRecord[] = [];
-  for (let lsn = tail; lsn > above; ) {
+  for (let lsn = tail; lsn > above;) {
     const record = byLsn.get(lsn);
     if (record === undefined) return null;
     chain.push(record);

@@ -200,7 +200,7 @@ function applyQueuedRedo(
   const from = replica.vdl;
   const { queue, settings } = replica;
   let appliedCount = 0;
-  for (let end = endOfMtr(queue, 0, upTo, settings.mutations); end > appliedCount; ) {
+  for (let end = endOfMtr(queue, 0, upTo, settings.mutations); end > appliedCount;) {
     applyQueuedRange(replica, appliedCount, end, effects);
     appliedCount = end;
     replica.vdl = queue.at(appliedCount - 1)?.lsn ?? replica.vdl;

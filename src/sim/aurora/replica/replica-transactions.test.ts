@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
 import { attachChecker } from '../../../verify/attach-checker.testkit.ts';
 import type { IsolationLevel, Statement } from '../../database/statements/statement.ts';
@@ -228,7 +228,7 @@ const timed = (act: fc.Arbitrary<Act>): fc.Arbitrary<Intervention> =>
   fc.tuple(fc.nat(LENGTH_MS * 20), act).map(([n, each]) => actAt(n / 20, each));
 
 describe('a SELECT inside a transaction on the writer or a replica', () => {
-  it('sees exactly the transactions committed at its read view', () => {
+  it('sees exactly the transactions committed at its read view', async () => {
     let reusedViewCount = 0;
     const run = fc.record({
       seed: fc.nat(0xffff_ffff),
@@ -236,7 +236,7 @@ describe('a SELECT inside a transaction on the writer or a replica', () => {
       writing: fc.array(timed(arbitraryUserRequest(testConfig(overrides))), { maxLength: 15 }),
       cut: fc.option(fc.nat(LENGTH_MS)),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(run, ({ seed, reading: readActs, writing, cut }) => {
         const faults =
           cut === null

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { openDatabase } from '../../database/database.ts';
 import type { Lsn } from '../../database/ids.ts';
@@ -118,12 +118,12 @@ describe('a segment', () => {
     expect([segment.scl, heldLsns(segment), segment.aboveGap]).toEqual([14, [3, 5, 9, 10, 14], []]);
   });
 
-  it('reaches the same state however its records are ordered, batched or duplicated', () => {
+  it('reaches the same state however its records are ordered, batched or duplicated', async () => {
     const chain = chainOf(Array.from({ length: 30 }, (_, i) => 3 * i + (i % 2) + 1));
     const one = storeRecords(emptySegment(), chain);
     const batches = fc.array(fc.subarray(chain), { maxLength: 12 });
     const order = fc.array(fc.nat(), { minLength: chain.length, maxLength: chain.length });
-    fc.assert(
+    await fc.assert(
       fc.property(batches, order, (extra, keys) => {
         const shuffled = chain.toSorted(
           (a, b) => (keys[a.lsn % 30] ?? 0) - (keys[b.lsn % 30] ?? 0),
@@ -173,7 +173,7 @@ describe('a segment', () => {
 });
 
 describe('coalescing and garbage collection', () => {
-  it('preserve every page at every read point from the floor upward', () => {
+  it('preserve every page at every read point from the floor upward', async () => {
     const lsns = Array.from({ length: 60 }, (_, i) => i + 1);
     const page = fc.array(fc.nat(PAGES - 1), { minLength: 60, maxLength: 60 });
     const step = fc.oneof(
@@ -181,7 +181,7 @@ describe('coalescing and garbage collection', () => {
       fc.record({ kind: fc.constant('coalesce' as const), index: fc.nat(PAGES - 1) }),
       fc.record({ kind: fc.constant('collect' as const), behind: fc.nat(12) }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(page, fc.array(step, { maxLength: 30 }), (pages, steps) => {
         const all = chainOf(lsns, 0, (lsn) => pages[lsn - 1] ?? 0);
         const uncollected = (upTo: Lsn): Segment =>

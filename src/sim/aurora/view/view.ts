@@ -333,13 +333,7 @@ export interface SegmentView {
  * toward any quorum.
  */
 type SegmentState =
-  | 'absent'
-  | 'hydrating'
-  | 'catching up'
-  | 'complete'
-  | 'suspected'
-  | 'retired'
-  | 'down';
+  'absent' | 'hydrating' | 'catching up' | 'complete' | 'suspected' | 'retired' | 'down';
 
 export interface GroupView {
   readonly id: GroupId;

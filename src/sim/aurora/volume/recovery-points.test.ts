@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Lsn } from '../../database/ids.ts';
 import {
@@ -129,8 +129,8 @@ const storedLogArbitrary = fc
   });
 
 describe('recovery from any read quorums', () => {
-  it('recovers at least the previous VDL and ends at a consistency point', () => {
-    fc.assert(
+  it('recovers at least the previous VDL and ends at a consistency point', async () => {
+    await fc.assert(
       fc.property(storedLogArbitrary, fc.nat(19), fc.nat(19), ({ records, masks }, one, two) => {
         const heldBy = (slot: number, group: number): readonly LogRecord[] =>
           records.filter((r, i) => r.group === group && ((masks[i] ?? 0) & (1 << slot)) !== 0);

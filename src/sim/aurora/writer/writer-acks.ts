@@ -181,7 +181,7 @@ function advanceDurableTails(
 function replyToDurableCommits(writer: Mutable<Writer>, atUs: Micros, effects: Effect[]): void {
   const { commits, volume } = writer;
   let replied = 0;
-  for (let next = commits.at(0); next !== undefined && next.lsn <= volume.vdl; ) {
+  for (let next = commits.at(0); next !== undefined && next.lsn <= volume.vdl;) {
     effects.push(...commitReplyEffects(next, atUs));
     replied++;
     next = commits.at(replied);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Row } from '../ids.ts';
 import type { Table } from '../statements/table.ts';
@@ -122,8 +122,8 @@ describe('a page delta', () => {
     expect(added.body).toMatchObject({ children: [{}, { page: 2 }, { page: 4 }, { page: 3 }] });
   });
 
-  it('applies to any page deterministically and without throwing', () => {
-    fc.assert(
+  it('applies to any page deterministically and without throwing', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.constantFrom(...deltas), { maxLength: 30 }), (changes) => {
         expect(applyDeltas(undefined, ...changes)).toEqual(applyDeltas(undefined, ...changes));
       }),

@@ -39,8 +39,7 @@ import { isRowSelected, planRowSelection } from './where.ts';
 
 type Select = Extract<Statement, { readonly kind: 'select' }>;
 export type ReadStatement =
-  | Extract<Statement, { readonly kind: 'select' | 'values' | 'explain' | 'use' }>
-  | ShowStatement;
+  Extract<Statement, { readonly kind: 'select' | 'values' | 'explain' | 'use' }> | ShowStatement;
 
 /** The rows found so far, as an immutable linked list with the latest row first. */
 interface FoundRows {

@@ -7,10 +7,7 @@ import type { Value } from '../ids.ts';
 import type { AggregateName, ComparisonOperator } from './select.ts';
 
 export type SystemTableName =
-  | 'replica_host_status'
-  | 'innodb_trx'
-  | 'innodb_metrics'
-  | 'processlist';
+  'replica_host_status' | 'innodb_trx' | 'innodb_metrics' | 'processlist';
 export type TimeUnit = 'SECOND' | 'MINUTE' | 'HOUR' | 'DAY';
 export type BinaryOperator = ComparisonOperator | '+' | '-' | '*' | '/' | 'LIKE';
 export type FunctionName =
@@ -28,14 +25,7 @@ export type FunctionName =
  * value to compare first.
  */
 export type OtherOperator =
-  | 'AND'
-  | 'OR'
-  | 'NOT'
-  | 'IS NULL'
-  | 'IN'
-  | 'BETWEEN'
-  | 'CASE'
-  | 'CASE OF';
+  'AND' | 'OR' | 'NOT' | 'IS NULL' | 'IN' | 'BETWEEN' | 'CASE' | 'CASE OF';
 export type OperationName = FunctionName | BinaryOperator | OtherOperator;
 
 /** The maximum number of tables in one FROM clause. */

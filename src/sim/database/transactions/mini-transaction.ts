@@ -77,8 +77,7 @@ export type StatementProgress =
  * that the caller must handle.
  */
 export type StatementStep =
-  | { readonly kind: 'continue'; readonly db: Database }
-  | StatementProgress;
+  { readonly kind: 'continue'; readonly db: Database } | StatementProgress;
 
 /** Returns a step that continues the statement without involving the caller. */
 export const continueStep = (db: Database): StatementStep => ({ kind: 'continue', db });

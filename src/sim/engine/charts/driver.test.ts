@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   type AnyMachineSnapshot,
@@ -60,10 +60,10 @@ function transitionWithXState(
 describe('the drivers', () => {
   it.each(TEST_CHARTS)(
     'agree with each other and with XState on %s',
-    (_, machine) => {
+    async (_, machine) => {
       const interpreted = createInterpretedDriver();
       const compiled = createCompiledDriver();
-      fc.assert(
+      await fc.assert(
         fc.property(
           fc.array(fc.constantFrom(...TEST_EVENT_TYPES), { maxLength: 30, size: 'max' }),
           (sequence) => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { AppendLog } from './append-log.ts';
 import { appended, EMPTY, mapped, newArray, packed } from './arrays.ts';
@@ -22,8 +22,8 @@ describe('an append log', () => {
     return [items.reduce((grown, item) => grown.push(item), log), [...plain, ...items]];
   }
 
-  it('matches a plain array in every version, however the versions branch', () => {
-    fc.assert(
+  it('matches a plain array in every version, however the versions branch', async () => {
+    await fc.assert(
       fc.property(fc.array(op, { maxLength: 40, size: 'max' }), (ops) => {
         let next = 0;
         const versions: Version[] = [[AppendLog.empty(), []]];
@@ -56,8 +56,8 @@ describe('an append log', () => {
     expect(AppendLog.empty().length).toBe(0);
   });
 
-  it('finds the first entry that satisfies a predicate', () => {
-    fc.assert(
+  it('finds the first entry that satisfies a predicate', async () => {
+    await fc.assert(
       fc.property(fc.nat(300), fc.nat(300), fc.nat(310), (length, dropped, bound) => {
         const plain = Array.from({ length }, (_, i) => i).slice(dropped);
         const found = AppendLog.of(Array.from({ length }, (_, i) => i))
@@ -85,8 +85,8 @@ describe('a copy-on-write array', () => {
     { weight: 2, arbitrary: fc.record({ type: fc.constant('restore' as const), which: fc.nat() }) },
   );
 
-  it('matches a plain array and never modifies a saved snapshot', () => {
-    fc.assert(
+  it('matches a plain array and never modifies a saved snapshot', async () => {
+    await fc.assert(
       fc.property(fc.array(op, { maxLength: 80, size: 'max' }), (ops) => {
         const array = new CowArray<number>();
         let plain: number[] = [];
@@ -127,11 +127,11 @@ describe('a copy-on-write array', () => {
 });
 
 describe('a vector', () => {
-  it('matches a plain array in every version', () => {
+  it('matches a plain array in every version', async () => {
     const changes = fc.array(
       fc.record({ version: fc.nat(), at: fc.integer({ min: -2, max: 140 }) }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(130), changes, (length, ops) => {
         const start = Array.from({ length }, (_, i) => i);
         const versions: [Vector<number>, readonly number[]][] = [[Vector.of(start), start]];

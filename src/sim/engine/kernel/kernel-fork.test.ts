@@ -3,8 +3,8 @@ import { describe, expect, it } from 'vitest';
 import { createToyKernel, FAULT_SCHEDULE, runEvents, toyAct } from './kernel.testkit.ts';
 
 describe('a fork', () => {
-  it('produces the same events as the original run, given the same interventions', () => {
-    fc.assert(
+  it('produces the same events as the original run, given the same interventions', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 0, max: 300 }), (before) => {
         const kernel = createToyKernel(FAULT_SCHEDULE.slice(0, 2));
         runEvents(kernel, before);

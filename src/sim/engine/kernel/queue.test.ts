@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { Message } from '../effect.ts';
 import type { Envelope } from '../sim-event.ts';
@@ -26,8 +26,8 @@ const drain = (queue: EnvelopeQueue<Envelope<Message>>): readonly Envelope<Messa
   return out;
 };
 
-it('a queue pops the earliest envelope first and breaks ties by scheduling order', () => {
-  fc.assert(
+it('a queue pops the earliest envelope first and breaks ties by scheduling order', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.nat(20), { maxLength: 100, size: 'max' }), (times) => {
       const envelopes = times.map(createEnvelope);
       const queue = new EnvelopeQueue<Envelope<Message>>();
@@ -39,13 +39,13 @@ it('a queue pops the earliest envelope first and breaks ties by scheduling order
   );
 });
 
-it('a queue matches a sorted list under any sequence of push, pop, save and restore', () => {
+it('a queue matches a sorted list under any sequence of push, pop, save and restore', async () => {
   const op = fc.oneof(
     { weight: 4, arbitrary: fc.nat(30) },
     { weight: 2, arbitrary: fc.constant('pop' as const) },
     { weight: 1, arbitrary: fc.constantFrom('save' as const, 'restore' as const) },
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(op, { maxLength: 100, size: 'max' }), (ops) => {
       const queue = new EnvelopeQueue<Envelope<Message>>();
       let list: readonly Envelope<Message>[] = [];

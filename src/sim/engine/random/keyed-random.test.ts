@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ActorDirectory } from './actor-directory.ts';
 import {
@@ -61,8 +61,8 @@ describe('keyed randomness', () => {
     expect(chiSquare(draws, 64, baseAndDerivedPair)).toBeLessThan(chiSquareLimit(64));
   });
 
-  it('is a pure function of the key and the ordinal', () => {
-    fc.assert(
+  it('is a pure function of the key and the ordinal', async () => {
+    await fc.assert(
       fc.property(word, word, word, (key, ordinal, other) => {
         const first = randomAt(key, ordinal);
         randomAt(other, ordinal);
@@ -72,8 +72,8 @@ describe('keyed randomness', () => {
     );
   });
 
-  it('keeps randomIntBelow under its limit and reaches both ends of the range', () => {
-    fc.assert(
+  it('keeps randomIntBelow under its limit and reaches both ends of the range', async () => {
+    await fc.assert(
       fc.property(word, fc.integer({ min: 1, max: 10_000_000 }), (random, limit) => {
         const value = randomIntBelow(random, limit);
         expect(Number.isInteger(value) && value >= 0 && value < limit).toBe(true);
@@ -166,8 +166,8 @@ describe('a quantile table', () => {
     expect(ranks.every((rank, i) => i === 0 || rank > (ranks[i - 1] ?? 1))).toBe(true);
   });
 
-  it('returns the value at the rank that the random number represents', () => {
-    fc.assert(
+  it('returns the value at the rank that the random number represents', async () => {
+    await fc.assert(
       fc.property(word, (random) => {
         expect(
           Math.abs(sampleDurationUs(table, random) - (random / 2 ** 32) * 1_000_000),
@@ -185,12 +185,12 @@ describe('a quantile table', () => {
     expect(sampleDurationUs([0, 10], 2 ** 27 * 0.16)).toBe(2);
   });
 
-  it('is monotonic in the random number', () => {
+  it('is monotonic in the random number', async () => {
     const values = fc.array(fc.nat(1_000), {
       minLength: QUANTILE_COUNT,
       maxLength: QUANTILE_COUNT,
     });
-    fc.assert(
+    await fc.assert(
       fc.property(values, word, word, (steps, one, other) => {
         let sum = 0;
         const rising = steps.map((step) => (sum += step));

@@ -1,14 +1,7 @@
 import { type QuantileTable, quantilesFromDeltas } from './quantiles.ts';
 
 export type LatencyTableName =
-  | 'build'
-  | 'sameAz'
-  | 'crossAz'
-  | 'persist'
-  | 'pageRead'
-  | 'applyRecord'
-  | 'client'
-  | 'ebs';
+  'build' | 'sameAz' | 'crossAz' | 'persist' | 'pageRead' | 'applyRecord' | 'client' | 'ebs';
 
 /** How long each kind of hop takes. Made by `scripts/tables/latency-tables.ts`: change that instead. */
 export const LATENCY_TABLES: Readonly<Record<LatencyTableName, QuantileTable>> = {

@@ -52,7 +52,7 @@ const isolateFences = (text: string): string =>
 /** Finds the blocks in `copy`, and takes their contents from the same offsets of `text`. */
 function parseBlocks(text: string, copy: string): readonly CodeBlock[] {
   const blocks: CodeBlock[] = [];
-  for (const cursor = parser.parse(copy).cursor(); cursor.next(); ) {
+  for (const cursor = parser.parse(copy).cursor(); cursor.next();) {
     if (cursor.name !== 'FencedCode') continue;
     const { node, from, to } = cursor;
     const [open = node, close] = node.getChildren('CodeMark');

@@ -44,7 +44,7 @@ function piecesAt(text: string, at: number): readonly Piece[] {
   if (PROMPT.test(matchAt(LINE, text, at)))
     return [{ kind: 'code', text: matchAt(PARAGRAPH, text, at) }];
   const pieces: Piece[] = [];
-  for (let end = at; ; ) {
+  for (let end = at; ;) {
     const statement = matchAt(STATEMENT, text, end) || matchAt(LAST_STATEMENT, text, end);
     end += statement.length;
     if (statement === '' || hasSentence(statement))
@@ -59,7 +59,7 @@ function piecesAt(text: string, at: number): readonly Piece[] {
 /** Separates the statements that fill their lines from the prose around them. */
 export function splitPieces(text: string): readonly Piece[] {
   const pieces: Piece[] = [];
-  for (let at = 0; ; ) {
+  for (let at = 0; ;) {
     const space = matchAt(SPACE_AND_COMMENTS, text, at);
     pieces.push({ kind: 'space', text: space });
     at += space.length;

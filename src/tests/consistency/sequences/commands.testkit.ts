@@ -1,6 +1,6 @@
 /** What a user can do. To cover a new feature, add a command here and its controls to `app-screens`. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { VIEW_TABS } from '../../../app/store/views.ts';
 import { CHAPTERS } from '../../../lessons/chapters/chapters.ts';
 import { DEPTHS } from '../../../lessons/course/outline.ts';

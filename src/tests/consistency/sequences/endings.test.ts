@@ -1,5 +1,5 @@
 /** After any kills, the Forward key alone must lead to a lesson's end, through its remedies if need be. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it, vi } from 'vitest';
 import { openLesson } from '../../../app/lessons/lesson.testkit.ts';
 import { CHAPTERS } from '../../../lessons/chapters/chapters.ts';
@@ -62,9 +62,9 @@ const randomKills = fc.array(fc.tuple(fc.nat(3), fc.nat(999)), { minLength: 1, m
 type Case = readonly [link: string, kills: readonly Kill[], reducedMotion: boolean];
 
 /** Runs every question with and without reduced motion, and every chapter's step in one of the two. */
-function casesOf(seed: number): readonly Case[] {
+async function casesOf(seed: number): Promise<readonly Case[]> {
   const links = [...QUESTION_LINKS.flatMap((link) => [link, link]), ...STEP_LINKS];
-  const kills = fc.sample(randomKills, { seed, numRuns: links.length, unbiased: true });
+  const kills = await fc.sample(fc.noBias(randomKills), { seed, numRuns: links.length });
   return links.map((link, i) => [link, kills[i]!, (seed + i) % 2 === 0]);
 }
 
@@ -81,7 +81,7 @@ it.each([
     const kills = victims.split(' ').map((victim): Kill => [steps, victim]);
     return [true, false].map((reducedMotion): Case => [link, kills, reducedMotion]);
   }),
-  ...SEEDS.flatMap(casesOf),
+  ...(await Promise.all(SEEDS.map(casesOf))).flat(),
 ])('%s ends after the kills %j (reduced motion: %s)', async (link, kills, reducedMotion) => {
   expect(await findLoop(link, kills, reducedMotion)).toBe('');
 });

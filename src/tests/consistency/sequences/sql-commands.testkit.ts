@@ -1,5 +1,5 @@
 /** Types statements, steps through them, and switches between the stepper and the SQL. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { compareScreens } from './checks.testkit.ts';
 import {
   command,

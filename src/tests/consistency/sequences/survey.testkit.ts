@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { formatCount } from '../../../text/format.ts';
 import { commandSequence } from './commands.testkit.ts';
 import type { Driver, Fault } from './driver.testkit.ts';
@@ -29,7 +29,7 @@ async function runSeed(
   deadlineMs = Infinity,
 ) {
   let result = { findings: new Map<string, Finding>(), actionCount: 0 };
-  const property = fc.asyncProperty(sequence(seed), async ([first, rest]) => {
+  const property = fc.property(sequence(seed), async ([first, rest]) => {
     if (Date.now() >= deadlineMs) return true;
     const findings = new Map<string, Finding>();
     const record = (fault: Fault): void => {
@@ -52,8 +52,12 @@ async function runSeed(
       result = { findings, actionCount: session.actions.length };
     return !hasFailed();
   });
-  const { errorInstance, failed } = await fc.check(property, { seed, numRuns: 1, unbiased: true });
-  if (failed && result.findings.size === 0) throw errorInstance;
+  try {
+    await fc.assert(property, { seed, numRuns: 1, plugins: [fc.unbiased()] });
+  } catch (error) {
+    // While a finding is being shrunk, the property is meant to fail.
+    if (result.findings.size === 0) throw error;
+  }
   return result;
 }
 

@@ -32,7 +32,7 @@ it.each([
   for (const target of clicks.split(' '))
     await press(() => questions.guide.act(clickActionFor(player.view(), target).act!));
   const ids: string[] = [];
-  for (let isFinished = false; !isFinished && ids.length < MAX_PRESSES; ) {
+  for (let isFinished = false; !isFinished && ids.length < MAX_PRESSES;) {
     const step = shownStep(questions);
     ids.push(step.id);
     expect.soft(findRunMismatches(step.claim, questions.moment()), ids.join()).toEqual([]);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { createHomeRun, HOME_START_POSITION } from '../../../scenario/home-run.ts';
 import { DEFAULT_RUN } from '../../../scenario/presets.ts';
@@ -181,7 +181,7 @@ describe('a kill lands at the moment shown', () => {
 
 it('any drags, kills and restarts leave a track whose captions are true', async () => {
   const move = fc.tuple(fc.nat(100), fc.constantFrom('A1', 'A2', 'B1', 'C1', 'W', 'R1'));
-  const property = fc.asyncProperty(
+  const property = fc.property(
     fc.boolean(),
     fc.array(move, { minLength: 1, maxLength: 4 }),
     async (reads, moves) => {

@@ -1,6 +1,6 @@
 /** Follows the reader's word from its UPDATE to its read-back, and into a page on disk. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { rowChangeOf } from '../../../analysis/requests/row/row-change.ts';
 import { valueInReply } from '../../../analysis/requests/row/row-read.ts';
@@ -356,7 +356,7 @@ const move = fc.oneof(
   fc.constant('next'),
   fc.constantFrom(...NODES, 'W', 'R1', 'B', 'C', 'back', 'undo', 'drop'),
 );
-const SEQUENCES = fc.sample(
+const SEQUENCES = await fc.sample(
   fc.tuple(fc.nat(3), fc.nat(40_000), fc.nat(10), fc.array(move, { minLength: 2, maxLength: 7 })),
   {
     seed: 1,

@@ -19,7 +19,7 @@ async function playsAfter(step: Step, act = KILL, reducedMotion = false): Promis
 }
 
 const finishReplay: Step = async ({ watch, next, screen }) => {
-  for (await watch(); screen().steps; ) await next();
+  for (await watch(); screen().steps;) await next();
 };
 
 it('plays the restart that a recipient asks for, as its caption says', async () => {

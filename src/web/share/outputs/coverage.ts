@@ -13,8 +13,7 @@ import { unsupportedRoute } from '../../embed/embed-support.ts';
 export type Output = Exclude<ShareTab, 'tour' | 'answers'>;
 
 type Coverage =
-  | { readonly kind: 'same' | 'not offered' }
-  | { readonly kind: 'partial'; readonly note: string };
+  { readonly kind: 'same' | 'not offered' } | { readonly kind: 'partial'; readonly note: string };
 
 const SAME: Coverage = { kind: 'same' };
 const NOT_OFFERED: Coverage = { kind: 'not offered' };

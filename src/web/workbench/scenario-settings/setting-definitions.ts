@@ -51,8 +51,7 @@ type Section = 'detection' | 'workload';
 
 /** The path of a field of type `T` in a `ClusterConfig`, such as "replicas" or "detection.on". */
 type ConfigPath<T> =
-  | KeyOf<ClusterConfig, T>
-  | { [S in Section]: `${S}.${KeyOf<ClusterConfig[S], T>}` }[Section];
+  KeyOf<ClusterConfig, T> | { [S in Section]: `${S}.${KeyOf<ClusterConfig[S], T>}` }[Section];
 
 /** Returns the part of a setting that reads and writes its field. */
 export function configField<T>(id: ConfigPath<T>) {

@@ -26,8 +26,7 @@ interface ImportFailure {
 }
 
 export type ImportReply =
-  | { readonly ok: true; readonly value: readonly ResultTable[] }
-  | ImportFailure;
+  { readonly ok: true; readonly value: readonly ResultTable[] } | ImportFailure;
 
 const blocked = (problem: string): ImportFailure => ({ ok: false, problem, isBlocked: true });
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { deriveClusterModel } from '../../../../analysis/cluster/cluster-model.ts';
 import { RunSource } from '../../../../analysis/cluster/run-source.testkit.ts';
@@ -32,8 +32,8 @@ describe('a message in flight', () => {
   );
   const anyFlight = fc.constantFrom(...flights);
 
-  it('moves without a jump along any curve', () => {
-    fc.assert(
+  it('moves without a jump along any curve', async () => {
+    await fc.assert(
       fc.property(anyFlight, fc.integer({ min: 0, max: 99 }), (routed, k) => {
         const [a, b] = [placeAt(routed, k / 100), placeAt(routed, (k + 1) / 100)];
         const arcPx = (b.fraction - a.fraction) * routed.route.length;
@@ -52,8 +52,8 @@ describe('a message in flight', () => {
     }
   });
 
-  it('never moves backward', () => {
-    fc.assert(
+  it('never moves backward', async () => {
+    await fc.assert(
       fc.property(anyFlight, anyFraction, anyFraction, (routed, a, b) => {
         const [earlier, later] = [placeAt(routed, Math.min(a, b)), placeAt(routed, Math.max(a, b))];
         expect(later.fraction).toBeGreaterThanOrEqual(earlier.fraction);

@@ -127,7 +127,7 @@ it('draws every copy, and counts them where they do not fit', () => {
 it('wires, counts and marks the nodes to which the engine sends each write', () => {
   const run = terabyte().until('commit-returned').kill('B6', 'A2');
   const groups = new Set<number>();
-  for (let writes = 0; writes < 8; ) {
+  for (let writes = 0; writes < 8;) {
     const sent = run.step()!.sent.filter(({ message }) => message.type === 'WRITE');
     if (sent.length < 6) continue;
     writes++;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { axisIntervalsBetween, buildTimeAxis, timeAxisTicks } from './time-axis.ts';
 
@@ -19,8 +19,8 @@ const anyActivePeriods = fc
 const anyScale = fc.double({ min: 0.0005, max: 1.5, noNaN: true });
 
 describe('the time axis', () => {
-  it('is strictly increasing, and maps each pixel back to its time', () => {
-    fc.assert(
+  it('is strictly increasing, and maps each pixel back to its time', async () => {
+    await fc.assert(
       fc.property(
         anyActivePeriods,
         anyScale,
@@ -42,8 +42,8 @@ describe('the time axis', () => {
     );
   });
 
-  it('is the same whether built at once or incrementally as the last period grows', () => {
-    fc.assert(
+  it('is the same whether built at once or incrementally as the last period grows', async () => {
+    await fc.assert(
       fc.property(anyActivePeriods, anyScale, (periods, pxPerUs) => {
         const growing: { fromUs: number; toUs: number }[] = [];
         for (const period of periods) {

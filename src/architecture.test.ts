@@ -43,7 +43,7 @@ const parser = 'node-sql-parser';
  * The D3 modules that are pure computation. The others use the DOM, the clock, the network or
  * randomness.
  */
-const pureD3 = ['d3-array', 'd3-ease', 'd3-interpolate', 'd3-path', 'd3-scale', 'd3-shape'];
+const pureD3 = ['d3-array', 'd3-ease', 'd3-path', 'd3-scale'];
 const model = ['sim/aurora', 'sim/mysql', 'sim/database', 'sim/engine'];
 /** The folders that build a `Question`. */
 const questionLayers = ['kit', 'story', 'questions', 'released', 'adapters'].map(
@@ -802,7 +802,7 @@ describe('the architecture checker', () => {
     ['sql/a.ts', "const { Parser } = await import('node-sql-parser/build/mysql.js');"],
     [
       'graphics/scene/a.ts',
-      "import { line } from 'd3-shape'; import { scaleLinear } from 'd3-scale';",
+      "import { path } from 'd3-path'; import { scaleLinear } from 'd3-scale';",
     ],
     ['graphics/scene/a.ts', "import { easeSinInOut } from 'd3-ease';"],
     ['verify/a.ts', "import { b } from '../sim/aurora/b.ts';"],

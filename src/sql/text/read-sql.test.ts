@@ -106,7 +106,7 @@ const valueText = fc
   .map((parts) => parts.join(''));
 const GAPS = [' ', '\u00a0', '\n', " -- it's;\n", ' --a b c\n', ' # "\n', " /* ';\n*/ "];
 const layout = fc.record({
-  gaps: fc.iterator(fc.constantFrom(...GAPS)),
+  gaps: fc.iterator(fc.constantFrom(...GAPS), { minLength: Infinity }),
   lineEnd: fc.constantFrom('\n', '\r\n', '\r'),
   terminator: fc.constantFrom(';', '\\G', '; --done'),
   prompt: fc.constantFrom('', 'mysql> ', 'MariaDB [(none)]>\u00a0'),

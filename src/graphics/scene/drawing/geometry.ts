@@ -1,6 +1,5 @@
-import { interpolateNumber } from 'd3-interpolate';
 import { pathRound } from 'd3-path';
-import { pointRadial } from 'd3-shape';
+import { numberBetween } from '../theme/interpolate.ts';
 import type { Point, Rect } from './display-list.ts';
 
 export const rect = (x: number, y: number, w: number, h: number): Rect => ({ x, y, w, h });
@@ -39,21 +38,20 @@ export const radians = (degrees: number): number => (degrees * Math.PI) / 180;
 
 /** The point at distance `r` from `origin`, at an angle in degrees clockwise from the top. */
 export function polar(degrees: number, r: number, origin: Point = { x: 0, y: 0 }): Point {
-  const [dx, dy] = pointRadial(radians(degrees), r);
-  return { x: origin.x + dx, y: origin.y + dy };
+  const angle = radians(degrees) - Math.PI / 2;
+  return { x: origin.x + r * Math.cos(angle), y: origin.y + r * Math.sin(angle) };
 }
 
 /** The point at a fraction `t` (0–1) of the line from `a` to `b`. */
 export const pointBetween = (a: Point, b: Point, t: number): Point => ({
-  x: interpolateNumber(a.x, b.x)(t),
-  y: interpolateNumber(a.y, b.y)(t),
+  x: numberBetween(a.x, b.x, t),
+  y: numberBetween(a.y, b.y, t),
 });
 
-/** D3's `interpolateObject` does the same, but would add d3-color to the first script. */
 export const rectBetween = (a: Rect, b: Rect, t: number): Rect => ({
   ...pointBetween(a, b, t),
-  w: interpolateNumber(a.w, b.w)(t),
-  h: interpolateNumber(a.h, b.h)(t),
+  w: numberBetween(a.w, b.w, t),
+  h: numberBetween(a.h, b.h, t),
 });
 
 export const clamp = (value: number, min: number, max: number): number =>

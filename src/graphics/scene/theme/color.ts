@@ -1,4 +1,4 @@
-import { interpolateRound } from 'd3-interpolate';
+import { numberBetween } from './interpolate.ts';
 
 const CHANNEL_OFFSETS = [1, 3, 5] as const;
 
@@ -13,7 +13,7 @@ const toHexByte = (value: number): string => value.toString(16).padStart(2, '0')
  */
 export function mixColors(from: string, to: string, ratio: number): string {
   const parts = CHANNEL_OFFSETS.map((offset) =>
-    interpolateRound(parseChannel(from, offset), parseChannel(to, offset))(ratio),
+    Math.round(numberBetween(parseChannel(from, offset), parseChannel(to, offset), ratio)),
   );
   return `#${parts.map(toHexByte).join('')}`;
 }

@@ -8,6 +8,7 @@ import { elementIifePlugin } from './scripts/build/element-iife.ts';
 import { ELEMENT_SCRIPT_FILE, SERVICE_WORKER_FILE } from './scripts/build/file-names.ts';
 import { firstRequestsPlugin } from './scripts/build/first-requests.ts';
 import { linkPreviewPlugin } from './scripts/build/link-preview.ts';
+import { omitSymbolFontsPlugin } from './scripts/build/omit-symbol-fonts.ts';
 import { precacheManifestPlugin } from './scripts/build/precache-manifest.ts';
 import { standalonePagePlugin } from './scripts/build/standalone-page.ts';
 import { staticPagesPlugin } from './scripts/build/static-pages.ts';
@@ -82,6 +83,7 @@ export default defineConfig(({ isSsrBuild }) => ({
     bindImportsPlugin,
     shareTrialsPlugin,
   ],
+  css: { postcss: { plugins: [omitSymbolFontsPlugin] } },
   // The Content Security Policy forbids data: URLs for fonts, so assets must not be inlined.
   build: {
     outDir: 'dist',

@@ -25,8 +25,11 @@ test('only the subset fonts load until the user types a character outside them',
   const field = page.getByRole('dialog').getByRole('combobox');
   await field.fill('select');
   expect((await loadedFonts(page)).sort()).toEqual(SUBSET_FONTS);
-  await field.fill('été');
+  // Symbols come from the system's fonts.
+  await field.fill('→ été');
   await expect.poll(() => loadedFonts(page)).toContain('inter-latin-wght-normal.woff2');
+  await page.evaluate(() => document.fonts.ready);
+  expect(await loadedFonts(page)).not.toContain('inter-extra-wght-normal.woff2');
 });
 
 test.describe('on a first visit', () => {

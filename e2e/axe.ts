@@ -21,8 +21,12 @@ const EXCLUDED = [
 
 const CONFIG = {
   allowedOrigins: ['<unsafe_all_origins>'],
-  // axe takes a route such as `#q=answers` for a skip link once it has scrolled out of view.
-  rules: [{ id: 'skip-link', selector: 'a[href^="#"]:not([href*="="])' }],
+  rules: [
+    // axe takes a route such as `#q=answers` for a skip link once it has scrolled out of view.
+    { id: 'skip-link', selector: 'a[href^="#"]:not([href*="="])' },
+    // With the clock's digits in its name, a screen reader would announce them continuously.
+    { id: 'label-content-name-mismatch', selector: ':not([aria-label="Simulated time tools"])' },
+  ],
 };
 
 /** Loads axe once per document. `@axe-core/playwright` would load it twice for every check. */

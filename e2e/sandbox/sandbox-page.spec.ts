@@ -318,7 +318,7 @@ test('switching to All tools and back keeps the position in the run, and the cho
   const clock = await page.getByRole('timer').textContent();
   await page.getByRole('button', { name: 'All tools' }).click();
   await expect(page.getByRole('button', { name: /^Storage node C1, down/ })).toBeVisible();
-  await expect(page.getByRole('button', { name: 'Time tools' })).toContainText(clock!);
+  await expect(page.getByRole('button', { name: 'Simulated time tools' })).toContainText(clock!);
   await expect(page.getByRole('button', { name: 'Fewer tools', exact: true })).toBeFocused();
   await page.reload();
   const simple = page.getByRole('button', { name: 'Fewer tools', exact: true });

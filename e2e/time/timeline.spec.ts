@@ -11,7 +11,7 @@ const button = (page: Page, name: string | RegExp) =>
 
 /** Locates a checkbox item in the Time tools menu or the Speed menu. */
 const toggle = (page: Page, name: RegExp) => page.getByRole('menuitemcheckbox', { name });
-const timeTools = (page: Page) => button(page, 'Time tools');
+const timeTools = (page: Page) => button(page, 'Simulated time tools');
 const speed = (page: Page) => page.getByRole('button', { name: /^Speed: / });
 
 test.beforeEach(async ({ page }) => {

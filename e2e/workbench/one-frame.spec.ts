@@ -94,7 +94,7 @@ test('at 852 × 343, controls, menus and dialogs stay clear of the notch', async
     await page.keyboard.press('Escape');
     await expect(popup).toBeHidden();
   };
-  for (const name of ['Share', 'Speed: ', 'Time tools']) {
+  for (const name of ['Share', 'Speed: ', 'Simulated time tools']) {
     await page.getByRole('button', { name }).click();
     await expectInside(name);
   }

@@ -108,7 +108,7 @@ const CONTROL_PATHS: readonly (readonly [
     ],
   ],
   [
-    [['button', 'Time tools']],
+    [['button', 'Simulated time tools']],
     [
       ...[/^Previous event/, /^Next event/, /^Previous key event/, /^Next key event/].map(
         (name) => ['menuitem', name] as const,

@@ -20,7 +20,7 @@ beforeEach(() => renderPage());
 
 it('Down Arrow opens each menu the first time, and the arrow keys select tabs', async () => {
   await selectBySearch('B2');
-  for (const name of [/^Speed: /, 'Time tools', 'More']) {
+  for (const name of [/^Speed: /, 'Simulated time tools', 'More']) {
     await focus(get('button', name));
     await press('ArrowDown');
     expect(document.querySelector('[role^=menuitem]')).toHaveFocus();

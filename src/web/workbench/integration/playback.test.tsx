@@ -108,7 +108,7 @@ it.each([
   ['a phone', PHONE],
 ])('playback can be set to pause on the fourth acknowledgment, on %s', async (_, device) => {
   await renderPage({ ...device });
-  await click('button', 'Time tools');
+  await click('button', 'Simulated time tools');
   await click('menuitem', /^Pause on/);
   const conditions = getAll('menuitemcheckbox');
   expect(textsOf(conditions)).toEqual([

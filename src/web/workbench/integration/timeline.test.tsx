@@ -25,7 +25,7 @@ function pointAt(fraction: number, clientY = 32) {
 }
 
 async function chooseTimeTool(role: string, name: RegExp): Promise<void> {
-  await click('button', 'Time tools');
+  await click('button', 'Simulated time tools');
   await click(role, name);
 }
 
@@ -93,7 +93,7 @@ it('shows the actions and what writes experienced, and remembers its scale', asy
   expect(api.position().timeUs).toBeLessThan(18_000);
   tab.unload();
   await renderPage({ tab });
-  await click('button', 'Time tools');
+  await click('button', 'Simulated time tools');
   expect(get('menuitemcheckbox', /^Scale the timeline/)).toBeChecked();
 });
 

@@ -93,7 +93,12 @@ function ClockButton() {
   return (
     <TimeToolsMenu
       trigger={
-        <button data-printed type="button" className={styles['clock']} aria-label="Time tools">
+        <button
+          data-printed
+          type="button"
+          className={styles['clock']}
+          aria-label="Simulated time tools"
+        >
           <span>
             <ClockDigits />
             <small>simulated</small>
@@ -120,25 +125,25 @@ function SpeedButton() {
   const rateUs = useRunSummary((summary) => summary.rateUs);
   const slowBy = useRunSummary((summary) => summary.slowBy);
   const skipped = useRunSummary((summary) => summary.skipped);
-  const label = formatPlaybackRate(rateUs);
   const isNarrow = useLayoutMode() !== 'wide';
+  const label = isNarrow ? `${formatRateDuration(rateUs)}/s` : formatPlaybackRate(rateUs);
   const isSlow = slowBy >= 1.5;
+  const slowNote = isSlow ? `${Math.round(slowBy)}× slower than set` : '';
+  const note = skipped
+    ? `» skipped ${formatShortDuration(skipped.toUs - skipped.fromUs)}`
+    : slowNote;
   return (
     <SpeedMenu
       trigger={
         <button
           type="button"
           className={styles['speed']}
-          aria-label={`Speed: ${label}`}
+          aria-label={`Speed: ${label}${note && `, ${note}`}`}
           data-slow={isSlow || undefined}
         >
           <span>
-            {isNarrow ? `${formatRateDuration(rateUs)}/s` : label}
-            {skipped ? (
-              <small>» skipped {formatShortDuration(skipped.toUs - skipped.fromUs)}</small>
-            ) : isSlow ? (
-              <small>{Math.round(slowBy)}× slower than set</small>
-            ) : null}
+            {label}
+            {note && <small>{note}</small>}
           </span>
           <ChevronDown className="icon" aria-hidden="true" />
         </button>

@@ -31,9 +31,11 @@ export function Button(props: ButtonProps) {
       {icon ? <MemoizedIcon icon={icon} /> : null}
       <span>{children}</span>
       {shortcut ? (
-        <span className={styles['keys']} translate="no" aria-hidden="true">
-          {formatShortcut(shortcut)}
-        </span>
+        <span
+          className={styles['keys']}
+          data-shortcut={formatShortcut(shortcut)}
+          aria-hidden="true"
+        />
       ) : null}
     </button>
   );

@@ -43,7 +43,7 @@ export function PaletteDialog() {
             onValueChange={setTyped}
             placeholder="Term, command, or node"
           />
-          <DialogClose aria-label="Close">Esc</DialogClose>
+          <DialogClose aria-label="Close with Esc">Esc</DialogClose>
         </div>
         {/* Remount the list for each query, so that it starts at the top with the first result selected. */}
         <PaletteResults key={query} found={entries} />

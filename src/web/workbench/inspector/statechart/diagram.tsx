@@ -65,7 +65,7 @@ export function ChartDiagram({ chart, detail, label, minWidthPx = 0, taken }: Ch
             aria-level={box.depth}
             aria-selected={box.path === tabStop?.path}
             aria-current={box.isActive}
-            aria-label={describeState(chart, box.path)}
+            aria-label={describeState(chart, box.path, box.hiddenCount)}
             tabIndex={box.path === tabStop?.path ? 0 : -1}
             data-path={box.path}
             data-leaf={boxes.every(({ path }) => !path.startsWith(`${box.path}.`)) || undefined}

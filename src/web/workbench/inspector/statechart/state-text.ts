@@ -21,11 +21,12 @@ export function describeAcceptedEvents({ chart, active }: ChartView): string {
 }
 
 /** Describes a state: its name, whether it is active, and its outgoing transitions. */
-export function describeState({ chart, active }: ChartView, path: string): string {
+export function describeState({ chart, active }: ChartView, path: string, hiddenCount = 0): string {
   const state = flattenChartStates(chart).find((each) => each.path === path);
   if (!state) return '';
   const suffix = active.includes(path) ? ' (current state)' : '';
-  return `${stateLabel(state.name)}${suffix}: ${describeTransitions(state)}.`;
+  const folded = hiddenCount > 0 ? `, ${hiddenCount} inside` : '';
+  return `${stateLabel(state.name)}${folded}${suffix}: ${describeTransitions(state)}.`;
 }
 
 function describeTransitions({ transitions: moves, states }: ChartState): string {

@@ -24,8 +24,11 @@ const CONFIG = {
   rules: [
     // axe takes a route such as `#q=answers` for a skip link once it has scrolled out of view.
     { id: 'skip-link', selector: 'a[href^="#"]:not([href*="="])' },
-    // With the clock's digits in its name, a screen reader would announce them continuously.
-    { id: 'label-content-name-mismatch', selector: ':not([aria-label="Simulated time tools"])' },
+    // These two show changing figures, which a screen reader would keep announcing from a name.
+    {
+      id: 'label-content-name-mismatch',
+      selector: ':not([aria-label="Simulated time tools"], [aria-label^="Speed: "])',
+    },
   ],
 };
 

@@ -128,22 +128,22 @@ function SpeedButton() {
   const isNarrow = useLayoutMode() !== 'wide';
   const label = isNarrow ? `${formatRateDuration(rateUs)}/s` : formatPlaybackRate(rateUs);
   const isSlow = slowBy >= 1.5;
-  const slowNote = isSlow ? `${Math.round(slowBy)}× slower than set` : '';
-  const note = skipped
-    ? `» skipped ${formatShortDuration(skipped.toUs - skipped.fromUs)}`
-    : slowNote;
   return (
     <SpeedMenu
       trigger={
         <button
           type="button"
           className={styles['speed']}
-          aria-label={`Speed: ${label}${note && `, ${note}`}`}
+          aria-label={`Speed: ${label}`}
           data-slow={isSlow || undefined}
         >
           <span>
             {label}
-            {note && <small>{note}</small>}
+            {skipped ? (
+              <small>» skipped {formatShortDuration(skipped.toUs - skipped.fromUs)}</small>
+            ) : isSlow ? (
+              <small>{Math.round(slowBy)}× slower than set</small>
+            ) : null}
           </span>
           <ChevronDown className="icon" aria-hidden="true" />
         </button>

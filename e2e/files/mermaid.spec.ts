@@ -6,7 +6,10 @@ import {
   runPastOpeningPosition,
   runWithInjectionStrings,
 } from '../../src/scenario/sequence/diagrams.testkit.ts';
-import { parseSequenceDiagram } from '../../src/scenario/sequence/mermaid.testkit.ts';
+import {
+  type DiagramItem,
+  parseSequenceDiagram,
+} from '../../src/scenario/sequence/mermaid.testkit.ts';
 import { expect, test } from '../fixtures.ts';
 
 const MERMAID = createRequire(import.meta.url).resolve('mermaid/dist/mermaid.min.js');
@@ -16,6 +19,11 @@ declare global {
     mermaid?: Mermaid;
   }
 }
+
+const textOf = (item: DiagramItem): string =>
+  item.kind === 'note'
+    ? `note over ${item.over}: ${item.text}`
+    : `${item.from} ${item.head} ${item.to}: ${item.text}`;
 
 const HOSTILE = buildDiagramOrThrow(runWithInjectionStrings(), {
   kind: 'range',
@@ -41,7 +49,7 @@ function buildDiagrams(): readonly string[] {
   return [...ordinary, HOSTILE];
 }
 
-/** Runs in the page. Renders a diagram, and reads its participants, arrows and notes back. */
+/** Runs in the page. Renders a diagram, and reads back its participants and, from the top, its items. */
 async function renderAndRead(diagram: string) {
   const { svg, warnings } = await window.mermaid!.render('drawn', diagram);
   const drawing = new DOMParser().parseFromString(svg, 'text/html');
@@ -52,14 +60,24 @@ async function renderAndRead(diagram: string) {
     const corners = arrow.querySelector<SVGPolygonElement>('polygon.arrowhead')!.points.length;
     return corners === 3 ? '->>' : '-)';
   };
+  const coordinate = (element: Element, name: string) => Number(element.getAttribute(name));
+  const lifelines = all('.actor-line');
+  const describe = (label: SVGElement): string => {
+    if (label.matches('.noteText')) {
+      const over = lifelines.find(
+        (line) => Math.abs(coordinate(line, 'x1') - coordinate(label, 'x')) < 1,
+      );
+      return `note over ${over?.dataset['id']}: ${label.textContent}`;
+    }
+    const [, from, to] = /^m:(.+)>([^#]+)/.exec(label.dataset['id']!)!;
+    return `${from} ${headOf(label.closest('.message')!)} ${to}: ${label.textContent}`;
+  };
   return {
     warnings,
-    participants: all('.participant').map(({ dataset }) => dataset['id']),
-    arrows: all('.message').map((arrow) => {
-      const [, from, to] = /^m:(.+)>([^#]+)/.exec(arrow.dataset['id']!)!;
-      return `${from} ${headOf(arrow)} ${to}: ${arrow.querySelector('.messageText')!.textContent}`;
-    }),
-    notes: all('text.noteText').map(({ textContent }) => textContent),
+    participants: lifelines.map(({ dataset }) => dataset['id']),
+    items: all('text.messageText, text.noteText')
+      .toSorted((a, b) => coordinate(a, 'y') - coordinate(b, 'y'))
+      .map(describe),
   };
 }
 
@@ -75,10 +93,7 @@ test('Mermaid renders the diagram of every run correctly, and the one with injec
     expect(await page.evaluate(renderAndRead, text)).toEqual({
       warnings: [],
       participants,
-      arrows: items
-        .filter((item) => item.kind === 'arrow')
-        .map((arrow) => `${arrow.from} ${arrow.head} ${arrow.to}: ${arrow.text}`),
-      notes: items.filter((item) => item.kind === 'note').map((note) => note.text),
+      items: items.map(textOf),
     });
   }
 });

@@ -18,7 +18,8 @@ export default defineConfig({
     // import `node:module` in a shared chunk, and the library would not load in a browser.
     esmExternalRequirePlugin({ external: [/^node:/] }),
   ],
-  // The browser build of this one uses the platform's decoder, and Node's misreads some East Asian text.
+  // This library's browser build calls the platform's decoder, which in Node misreads some East
+  // Asian text.
   resolve: { alias: { '@exodus/bytes/encoding-browser.js': '@exodus/bytes/encoding.js' } },
   // Use the browser builds of dependencies. They also run in Node, whereas Node builds would not
   // run in a browser.

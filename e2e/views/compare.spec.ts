@@ -73,8 +73,11 @@ test('the same transaction takes more sequential hops on MySQL, and every number
   await expect(page.getByText(/calibrated, not predicted.*2,408.*load and size/)).toBeVisible();
   await expect(page.getByText(/capped by the offered load/)).toBeVisible();
   await page.getByRole('button', { name: 'Run the paper’s load' }).click();
-  await expect(row('I/Os per commit, simulated')).toHaveText([/^(0\.9|1\.0).*\*$/, /^1\./]);
+  // The figures pass through other values until both simulations have arrived.
+  await waitForViewReady(page);
+  await expect(row('I/Os per commit, simulated')).toHaveText(['1.02*', '2.87']);
   await page.getByRole('button', { name: 'Run a load with many pages' }).click();
+  await waitForViewReady(page);
   await expect(row('I/Os per commit, simulated')).toHaveText([/^[23]\b/, /^[6-9]\b/]);
 });
 

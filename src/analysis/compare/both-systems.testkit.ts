@@ -53,7 +53,7 @@ function simulateBoth(ms: number, acts: readonly (readonly [ms: number, act: Act
   const [cluster, pair] = [createTimeline(run), createMysqlTimeline(run)];
   readTo(cluster, ms, aurora);
   readTo(pair, ms, mysql);
-  const both = { aurora, mysql };
+  const both = { aurora, mysql, mysqlReachedUs: millis(ms) };
   const view = buildClusterView(cluster.kernel);
   const nowUs = millis(ms);
   const found = commitPairAt(both, nowUs, null);

@@ -11,6 +11,8 @@ export interface CommitHistories {
     MysqlCommitHistory,
     'all' | 'isComplete' | 'startUs' | 'findByKey' | 'bytesSentBy' | 'recoveries'
   >;
+  /** How far MySQL has been simulated, which can be short of the moment shown. */
+  readonly mysqlReachedUs: Micros;
 }
 
 /** The same transaction on both systems. `mysql` is null if MySQL has not committed it yet. */

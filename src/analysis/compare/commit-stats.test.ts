@@ -91,7 +91,7 @@ describe('commit statistics', () => {
     // The average is total I/Os divided by total commits, which also holds when many commits share
     // a write.
     expect(mysql.ios).toBe(both.mysql.all.at(-1)!.written.ios / both.mysql.all.length);
-    const later = { aurora: both.aurora, mysql: withoutOldestCommits(both.mysql) };
+    const later = { ...both, mysql: withoutOldestCommits(both.mysql) };
     expect(commitStatsAt(later, nowUs).mysql.ios! / mysql.ios!).toBeCloseTo(1, 0);
     expect([mysql.isPartial, commitStatsAt(later, nowUs).mysql.isPartial]).toEqual([false, true]);
     // Both systems are counted over the period that the shorter history covers.
@@ -104,6 +104,15 @@ describe('commit statistics', () => {
     });
     const early = commitStatsAt(both, millis(2));
     expect(early.mysql).toMatchObject({ commits: 0, ios: null, p50Us: null });
+  });
+
+  it('end on both systems where the simulation of MySQL ends', () => {
+    const [early, late] = [momentAt(300), momentAt(500)];
+    const behind = { ...early.both, aurora: late.both.aurora };
+    expect(commitStatsAt(behind, late.nowUs)).toEqual(commitStatsAt(early.both, early.nowUs));
+    expect(latencyChangesAt(behind, millis(200), late.nowUs)).toEqual(
+      latencyChangesAt(early.both, millis(200), early.nowUs),
+    );
   });
 
   it("show that a slow disk barely affects Aurora but more than doubles MySQL's latency", () => {

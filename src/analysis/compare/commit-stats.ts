@@ -18,6 +18,8 @@ export interface CommitStats {
   readonly isPartial: boolean;
   /** When the oldest commit that the figures cover began. Absent if they cover the whole run. */
   readonly fromUs?: Micros;
+  /** Where both systems' figures end. It is before the moment shown while MySQL catches up. */
+  readonly toUs: Micros;
   /**
    * Writes that leave the database instance. On Aurora, each of the six copies counts as one, as in
    * the paper.
@@ -57,16 +59,18 @@ const mysqlSample = (commit: MysqlCommit): CommitSample => ({
   ...commit.written,
 });
 
-/** The histories drop old commits at different times, so this takes the period that both cover. */
-function samplesUpTo({ aurora, mysql }: CommitHistories, nowUs: Micros) {
+/** The histories start and end at different times, so this takes the period that both cover. */
+function samplesUpTo({ aurora, mysql, mysqlReachedUs }: CommitHistories, nowUs: Micros) {
   const starts = [aurora, mysql].flatMap(({ isComplete, all, startUs }) =>
     isComplete ? [] : (all[0]?.queuedUs ?? startUs),
   );
   const fromUs = Math.max(0, ...starts);
+  const toUs = Math.min(nowUs, mysqlReachedUs);
   const isCovered = (queuedUs: Micros, returnedUs: Micros) =>
-    fromUs <= queuedUs && returnedUs <= nowUs;
+    fromUs <= queuedUs && returnedUs <= toUs;
   return {
     fromUs,
+    toUs,
     isPartial: starts.length > 0,
     aurora: aurora.all
       .filter((each) => isCovered(each.queuedUs, each.returned.timeUs))
@@ -113,13 +117,14 @@ export function commitStatsAt(
   nowUs: Micros,
 ): Readonly<Record<'aurora' | 'mysql', CommitStats>> {
   const samples = samplesUpTo(histories, nowUs);
-  // MySQL sends a commit's pages later, so its bytes are counted up to now.
+  const { fromUs, toUs, isPartial } = samples;
+  // MySQL sends a commit's pages later, so its bytes are counted up to the period's end.
   const latest = samples.mysql.pop();
-  if (latest) samples.mysql.push({ ...latest, bytes: histories.mysql.bytesSentBy(nowUs) });
-  const { fromUs, isPartial } = samples;
+  if (latest) samples.mysql.push({ ...latest, bytes: histories.mysql.bytesSentBy(toUs) });
   const statsFor = (side: 'aurora' | 'mysql'): CommitStats => ({
     ...computeStats(samples[side], !isPartial),
     commits: samples[side].length,
+    toUs,
     isPartial,
     ...(isPartial && { fromUs }),
   });

@@ -1,5 +1,6 @@
-import { act } from '@testing-library/react';
-import { expect, it } from 'vitest';
+import { act, screen, within } from '@testing-library/react';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { mirroredRunOf } from '../../app/compare/mysql-run.ts';
 import { createHomeRun } from '../../scenario/home-run.ts';
 import { encodeLink } from '../../scenario/links/link.ts';
 import { endOfInstant, seconds } from '../../sim/engine/time.ts';
@@ -14,4 +15,34 @@ it('counts no commits at a moment before those that Compare has kept', async () 
   act(() => currentPage().player.seek(endOfInstant(seconds(1))));
   await runFramesUntil(shows('Only the run’s latest commits are kept'));
   expect(document.body.textContent).toContain('Recent commits––');
+});
+
+function readCommitCounts(): number[] {
+  const row = screen.getByRole('rowheader', { name: 'Commits' }).closest('tr')!;
+  return within(row)
+    .getAllByRole('cell')
+    .map(({ textContent }) => Number(textContent));
+}
+
+it('counts both systems over the same period while MySQL catches up', async () => {
+  const link = { run: createHomeRun(), at: endOfInstant(seconds(1)), play: false, title: '' };
+  await renderPage({ hash: encodeLink({ ...link, ui: { view: 'compare' } }) });
+  await runFramesUntil(shows('Median latency'));
+  // MySQL is not simulated in a hidden page, so it stays behind for as long as the test needs.
+  const visibility = vi.spyOn(document, 'visibilityState', 'get').mockReturnValue('hidden');
+  onTestFinished(() => visibility.mockRestore());
+  const before = readCommitCounts();
+  const page = currentPage();
+  act(() => page.player.seek(endOfInstant(seconds(5))));
+  await runFramesUntil(() => page.player.state() === 'paused');
+  expect(mirroredRunOf(page).timeUs).toBe(seconds(1));
+  expect(readCommitCounts()).toEqual(before);
+  expect(document.body.textContent).toMatch(/Both columns end at 1\.0+\ss/);
+
+  visibility.mockRestore();
+  act(() => void document.dispatchEvent(new Event('visibilitychange')));
+  await runFramesUntil(() => !shows('Both columns end at')());
+  const [aurora, mysql] = readCommitCounts();
+  expect(aurora).toBeGreaterThan(4 * before[0]!);
+  expect(mysql).toBeGreaterThan(4 * before[1]!);
 });

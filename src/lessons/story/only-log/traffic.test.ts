@@ -13,7 +13,11 @@ import { simulateTraffic } from './traffic.ts';
 it('gives the same bytes for one UPDATE as the Compare view', () => {
   const run = createWordRun({ maxGroups: 1 }, [actAt(1, writeWordAct(ORDER_ID, 'mango', 'W'))]);
   const endUs = millis(199);
-  const both = { aurora: new AuroraCommitHistory(), mysql: new MysqlCommitHistory() };
+  const both = {
+    aurora: new AuroraCommitHistory(),
+    mysql: new MysqlCommitHistory(),
+    mysqlReachedUs: endUs,
+  };
   for (const event of createWorld(run).runUntil(endUs)) both.aurora.read(event);
   for (const event of createMysqlTimeline(run).kernel.runUntil(endUs)) both.mysql.read(event);
   const story = simulateTraffic('mango');

@@ -68,9 +68,11 @@ interface CompareStatsTableProps extends Pick<SideBySideTableProps, 'children'> 
  */
 export function CompareStatsTable({ getCommits, transaction, children }: CompareStatsTableProps) {
   const nowUs = useRunSummary((summary) => summary.shownUs);
+  const isPaused = useRunSummary(({ state }) => state === 'paused');
   const stats = commitStatsAt(getCommits(), nowUs);
-  const { fromUs } = stats.aurora;
+  const { fromUs, toUs } = stats.aurora;
   const isBeforeKept = nowUs < (fromUs ?? 0);
+  const hasPeriod = toUs >= (fromUs ?? 0);
   return (
     <>
       <SideBySideTable
@@ -86,7 +88,7 @@ export function CompareStatsTable({ getCommits, transaction, children }: Compare
           ['Sent per commit', (side) => formatOrDash(stats[side].bytes, formatByteSize)],
           [
             stats.aurora.isPartial ? 'Recent commits' : 'Commits',
-            (side) => formatOrDash(isBeforeKept ? null : stats[side].commits, formatNumber),
+            (side) => formatOrDash(hasPeriod ? stats[side].commits : null, formatNumber),
           ],
         ]}
       >
@@ -99,6 +101,9 @@ export function CompareStatsTable({ getCommits, transaction, children }: Compare
       ) : (
         <PeriodNote subject="Both columns" fromUs={fromUs} />
       )}
+      {isPaused && hasPeriod && toUs < Math.floor(nowUs) ? (
+        <PanelNote>{`Both columns end at ${formatClockTime(toUs)}, until MySQL has caught up.`}</PanelNote>
+      ) : null}
       <CommitLatencyNote />
       <PanelNote>
         MySQL is mirrored {MYSQL_DESIGN_LABEL}. Its hops count both logs and their acks. Bytes count
@@ -132,9 +137,11 @@ export function LatencySinceFaultNote({ getCommits }: Pick<CompareStatsTableProp
   const lastFault = player
     .run()
     .interventions.findLast(({ act, at }) => at.timeUs <= nowUs && isFault(act));
-  if (!lastFault) return null;
+  const commits = getCommits();
+  // Until MySQL has reached the fault, it would seem to have committed nothing since.
+  if (!lastFault || commits.mysqlReachedUs < lastFault.at.timeUs) return null;
   const { timeUs } = lastFault.at;
-  const { aurora, mysql } = latencyChangesAt(getCommits(), timeUs, nowUs);
+  const { aurora, mysql } = latencyChangesAt(commits, timeUs, nowUs);
   const description = describeActWithTime(lastFault.act, timeUs, player.writerAt(lastFault.at));
   return (
     <PanelNote>

@@ -26,7 +26,7 @@ export function PublishedResults({ getCommits }: { getCommits(): CommitHistories
   const nowUs = useRunSummary((summary) => summary.shownUs);
   const commits = getCommits();
   const stats = commitStatsAt(commits, nowUs);
-  const recoveries = lastRecoveriesAt(player.landmarks(), commits.mysql, nowUs);
+  const recoveries = lastRecoveriesAt(player.landmarks(), commits.mysql, stats.mysql.toUs);
   const { id, config } = player.run().scenario;
   // Offer the two demos in sequence: higher load lowers Aurora's I/Os per commit, and a larger data
   // set raises MySQL's.

@@ -90,6 +90,10 @@ export function useComparedRuns(): ComparedRuns {
   );
   return {
     mirrored,
-    getCommits: () => ({ aurora: getAuroraCommits(), mysql: mirrored.commits }),
+    getCommits: () => ({
+      aurora: getAuroraCommits(),
+      mysql: mirrored.commits,
+      mysqlReachedUs: mirrored.timeline?.edge.timeUs ?? 0,
+    }),
   };
 }

@@ -189,10 +189,11 @@ function showsLesson(store: AppStore): boolean {
 }
 
 const createChecker = (
-  { player, store, frames }: Pick<AppServices, 'player' | 'store' | 'frames'>,
+  playing: PlayerHandle,
+  store: AppStore,
   onChange: () => void,
 ): BackgroundChecker =>
-  new BackgroundChecker({ player, frames, onChange, waitsForPause: () => showsLesson(store) });
+  new BackgroundChecker({ ...playing, onChange, waitsForPause: () => showsLesson(store) });
 
 /** Practice and an edited log open like a question, so loading that question also loads their code. */
 function createLessons(
@@ -255,7 +256,7 @@ export function createApp(
   const announcements = new Emitter<string>();
   const announce = announcements.emit;
   const reducedMotion = (): boolean => isMotionReduced(store, platform);
-  const checker: BackgroundChecker = createChecker(core, () => {
+  const checker: BackgroundChecker = createChecker(playing, store, () => {
     feed.refresh();
     if (store.getState().screen.kind === 'chapter') lessons.questions.refresh();
   });

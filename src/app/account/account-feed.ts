@@ -67,7 +67,7 @@ export class AccountFeed {
 
   constructor(handle: PlayerHandle) {
     this.#handle = handle;
-    this.#tasks = new TaskQueue(handle.frames, () => this.#update(this.#tasks.isEmpty));
+    this.#tasks = new TaskQueue(handle, () => this.#update(this.#tasks.isEmpty));
   }
 
   readonly state: Pick<StoreApi<AccountState>, 'getState' | 'subscribe'> = {

@@ -1,5 +1,6 @@
 import type { FrameScheduler } from '../clock/frame-scheduler.ts';
 import { TimeSlice } from '../clock/sliced-task.ts';
+import type { PlayerHandle } from '../player/create-player.ts';
 
 /** Shorter work shows no progress, which would only flicker. */
 const PROGRESS_DELAY_MS = 400;
@@ -19,12 +20,14 @@ interface QueuedTask {
 /** Runs tasks in time slices. The newest goes first, because the user has just asked for it. */
 export class TaskQueue {
   readonly #frames: FrameScheduler;
+  readonly #awaitedWork: Set<object>;
   readonly #afterSlice: () => void;
   #queue: readonly QueuedTask[] = [];
   #cancelTimer: (() => void) | null = null;
 
-  constructor(frames: FrameScheduler, afterSlice: () => void) {
+  constructor({ frames, awaitedWork }: PlayerHandle, afterSlice: () => void) {
     this.#frames = frames;
+    this.#awaitedWork = awaitedWork;
     this.#afterSlice = afterSlice;
   }
 
@@ -62,6 +65,8 @@ export class TaskQueue {
     this.#queue = queue;
     this.#cancelTimer?.();
     const [next] = queue;
+    if (next) this.#awaitedWork.add(this);
+    else this.#awaitedWork.delete(this);
     this.#cancelTimer = next ? this.#frames.after(0, () => this.#runSlice(next)) : null;
   }
 

@@ -42,6 +42,8 @@ export interface PlayerHandle {
    */
   readonly frames: FrameScheduler;
   readonly stats: FrameStats;
+  /** Work outside the player that the user is waiting for. Background work gives way to it. */
+  readonly awaitedWork: Set<object>;
   readonly stepSelection: StepSelection;
   readonly recordSelection: RecordSelection;
   /** The word that the reader's next write stores. It has passed through `cleanWord`. */
@@ -141,6 +143,7 @@ export function createPlayer(
     word,
     frames,
     stats,
+    awaitedWork: new Set(),
     stepSelection,
     recordSelection: new RecordSelection(player),
     stepper: new LazyStepper(player, stepSelection, word),

@@ -19,6 +19,7 @@ type CheckerFactory = (run: Run) => RunChecker;
 interface CheckerDeps {
   readonly player: RunPlayer;
   readonly frames: FrameScheduler;
+  readonly awaitedWork: ReadonlySet<object>;
   /** Called when the verdict changes in a way that the UI displays. */
   onChange(): void;
   /** True if checking should wait until playback has stopped. */
@@ -80,10 +81,14 @@ export class BackgroundChecker {
     else this.#cancelTimer ??= frames.after(waitMs, () => this.#runSlice());
   }
 
-  /** The user is waiting for a seek, whose end starts the next slice. */
-  #mustWait(): boolean {
-    const state = this.#deps.player.state();
-    return state === 'seeking' || (state === 'playing' && this.#deps.waitsForPause());
+  /** Even in its worker, a check slows what the user is waiting for on a computer with two cores. */
+  #givesWay(): boolean {
+    const { player, awaitedWork, waitsForPause } = this.#deps;
+    // The end of a seek or of playback starts the next slice, but that of other work does not.
+    if (player.state() === 'seeking') return true;
+    if (player.state() === 'playing') return waitsForPause();
+    if (awaitedWork.size > 0) this.#schedule(INTERACTION_DELAY_MS);
+    return awaitedWork.size > 0;
   }
 
   /** During playback, the edge moves in every frame, so a worker's reply would never have reached it. */
@@ -103,7 +108,7 @@ export class BackgroundChecker {
     const playing = player.state() === 'playing';
     const run = player.run();
     // A new run always gets one slice, which replaces the previous run's verdict.
-    if (run === this.#checkedRun && this.#mustWait()) return;
+    if (run === this.#checkedRun && this.#givesWay()) return;
     this.#moveTarget(run, playing);
     const deadlineMs = frames.now() + (playing ? PLAYING_BUDGET_MS : IDLE_BUDGET_MS);
     this.#checker ??= this.#createChecker(run);

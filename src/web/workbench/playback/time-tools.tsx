@@ -140,9 +140,9 @@ function SpeedButton() {
           <span>
             {label}
             {skipped ? (
-              <small>» skipped {formatShortDuration(skipped.toUs - skipped.fromUs)}</small>
+              <small>{`${isNarrow ? '' : '» '}skipped ${formatShortDuration(skipped.toUs - skipped.fromUs)}`}</small>
             ) : isSlow ? (
-              <small>{Math.round(slowBy)}× slower than set</small>
+              <small>{`${Math.round(slowBy)}× slower${isNarrow ? '' : ' than set'}`}</small>
             ) : null}
           </span>
           <ChevronDown className="icon" aria-hidden="true" />

@@ -133,3 +133,11 @@ test('says that a kill of the new writer now kills a replica', () => {
   );
   expect(compare(run, 0, 19_500).detail).toMatch(/Action 2 is now .*replica R1/);
 });
+
+test('states a caveat of both outages once, after their lengths', () => {
+  const script: Script = [...THREE_DOWN, [5_000, restart('A1')], [6_000, kill('W')]];
+  const { detail } = compare(scriptedRun(script, 'one-row'), 1, 25_000);
+  expect(detail?.replace(/\s/g, ' ')).toMatch(
+    /^Writes stop for 18 s instead of 2\d s in all, not counting DNS \(about 10 s\)\./,
+  );
+});

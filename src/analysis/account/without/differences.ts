@@ -37,13 +37,14 @@ function outagesOf(stretches: readonly Stretch[], sinceUs: Micros) {
     later.filter((each) => each.caveat),
     lengthUs,
   )?.caveat;
-  const text = `${formatSpan(totalUs)}${later.length > 1 ? ' in all' : ''}${caveat ? ` (${caveat})` : ''}`;
+  const text = `${formatSpan(totalUs)}${later.length > 1 ? ' in all' : ''}`;
   return {
     count: later.length,
     totalUs,
     hasEnded,
     isOpen: last?.isOpen,
     text,
+    caveat: caveat ? `, ${caveat}` : '',
     hasEarlier: later.length < all.length,
   };
 }
@@ -75,15 +76,13 @@ function lengthChange(now: Outages, before: Outages): readonly [id: string, verb
 }
 
 function outageFigures(lane: string, now: Outages, before: Outages): string {
-  const past = before.isOpen
-    ? `were still stopped after ${before.text}`
-    : `stopped for ${before.text}`;
+  const past = `${before.isOpen ? 'were still stopped after' : 'stopped for'} ${before.text}${before.caveat}`;
   if (now.count === 0) return `with it, ${lane} ${past}`;
   const present = `${lane} ${now.isOpen ? 'have been stopped' : 'stop'} for ${now.text}`;
-  if (before.count === 0) return `${present}. With it, they did not stop`;
-  return now.isOpen === before.isOpen
-    ? `${present} ${versus(isSameLength(now, before), before.text)}`
-    : `${present}. With it, they ${past}`;
+  if (before.count === 0) return `${present}${now.caveat}. With it, they did not stop`;
+  return now.isOpen === before.isOpen && now.caveat === before.caveat
+    ? `${present} ${versus(isSameLength(now, before), before.text)}${now.caveat}`
+    : `${present}${now.caveat}. With it, they ${past}`;
 }
 
 const versus = (isSame: boolean, before: string): string =>

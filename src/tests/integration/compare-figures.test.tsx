@@ -18,7 +18,7 @@ it('counts no commits at a moment before those that Compare has kept', async () 
 });
 
 function readCommitCounts(): number[] {
-  const row = screen.getByRole('rowheader', { name: 'Commits' }).closest('tr')!;
+  const row = screen.getByRole('rowheader', { name: /^(Recent c|C)ommits$/ }).closest('tr')!;
   return within(row)
     .getAllByRole('cell')
     .map(({ textContent }) => Number(textContent));
@@ -39,10 +39,17 @@ it('counts both systems over the same period while MySQL catches up', async () =
   expect(readCommitCounts()).toEqual(before);
   expect(document.body.textContent).toMatch(/Both columns end at 1\.0+\ss/);
 
+  // Aurora's history then starts after MySQL's has ended.
+  act(() => page.player.seek(endOfInstant(seconds(45))));
+  await runFramesUntil(shows('The figures return once'));
+  expect(document.body.textContent).toContain('Recent commits––');
+
   visibility.mockRestore();
   act(() => void document.dispatchEvent(new Event('visibilitychange')));
-  await runFramesUntil(() => !shows('Both columns end at')());
+  await runFramesUntil(
+    () => !/Both columns end at|The figures return/.test(document.body.textContent),
+  );
   const [aurora, mysql] = readCommitCounts();
   expect(aurora).toBeGreaterThan(4 * before[0]!);
-  expect(mysql).toBeGreaterThan(4 * before[1]!);
+  expect(Math.abs(mysql! - aurora!)).toBeLessThanOrEqual(1);
 });

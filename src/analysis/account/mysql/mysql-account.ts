@@ -48,6 +48,9 @@ const BURST_TAIL_US = millis(50);
 /** The largest burst takes this many times the usual wait, at most. */
 const BURST_FACTOR = 4;
 
+/** During playback, the two simulations are often this far apart. */
+const USUAL_LAG_US = millis(250);
+
 /** From a replacement until the next commit. A standby on a new host must start its server, and replay. */
 const MAX_RECOVERY_US = { disk: seconds(2), host: seconds(20) };
 
@@ -59,6 +62,8 @@ export interface MysqlPhrase extends Pick<AccountEntry, 'tone'> {
 
 export interface MysqlAccount {
   readonly untilUs: Micros;
+  /** True if it ends so long before Aurora's account that an open outage would look shorter. */
+  readonly isLagging: boolean;
   readonly writes: readonly Stretch[];
   readonly failovers: readonly Failover[];
   readonly commits: AppendLog<Success>;
@@ -82,11 +87,12 @@ interface Facts extends Pick<MysqlClientRecorder, 'series'> {
   readonly replica: ReplicaFacts | null;
   readonly run: Run;
   readonly untilUs: Micros;
+  readonly isLagging: boolean;
 }
 
 export function mysqlAccountOf(
   clients: MysqlClientRecorder,
-  { entries, states }: Pick<Account, 'entries' | 'states'>,
+  { entries, states, untilUs: auroraUs }: Pick<Account, 'entries' | 'states' | 'untilUs'>,
   run: Run,
   untilUs: Micros,
 ): MysqlAccount {
@@ -109,7 +115,8 @@ export function mysqlAccountOf(
   const committed = series.committedLsns.take(countUntil(series.committedLsns, until));
   const history = clients.replica.upTo(until, committed);
   const replica = history && { replica: history, committed, untilUs };
-  const facts = { series, states, run, untilUs, writes, failover, replica };
+  const isLagging = auroraUs - untilUs > USUAL_LAG_US;
+  const facts = { series, states, run, untilUs, isLagging, writes, failover, replica };
   const phrases = shown.map((entry, k) => {
     const next = shown.find(({ action }, later) => later > k && action);
     const nextUs = next ? startOf(next) : Infinity;
@@ -118,6 +125,7 @@ export function mysqlAccountOf(
   });
   return {
     untilUs,
+    isLagging,
     writes,
     failovers: failoversAt(clients.phases, until),
     commits: series.commits.take(countUntil(series.commits, until)),
@@ -312,9 +320,10 @@ function describeWrites(
   const blocker = valueAt(facts.series.blockages, endOfInstant(fromUs));
   const precedesStop =
     blocker && entry.action?.interventions.some(({ at }) => comparePositions(at, blocker) < 0);
-  return precedesStop
-    ? UNMEASURED
-    : describePeriod(facts, fromUs, acts.length > 0 ? nextUs : fromUs);
+  if (precedesStop) return UNMEASURED;
+  // A failover's entry also says when Aurora's writes resumed, which “then” would seem to mean.
+  const moment = entry.key.startsWith('failover') ? 'when Aurora opened' : 'then';
+  return describePeriod(facts, fromUs, acts.length > 0 ? nextUs : fromUs, moment);
 }
 
 const causeOf = ({ series }: Facts, { evidentUs }: Stretch): Position | null | undefined =>
@@ -323,6 +332,8 @@ const causeOf = ({ series }: Facts, { evidentUs }: Stretch): Position | null | u
 function describeOutage(facts: Facts, outage: Stretch, nextUs: Micros): MysqlPhrase {
   const { series, failover } = facts;
   const { fromUs, toUs, isOpen, caveat } = outage;
+  if (isOpen && facts.isLagging)
+    return stopped(`stopped for at least ${formatSpan(toUs - fromUs)}, and still being simulated`);
   const last = series.crashes.at(series.crashes.firstIndex(({ timeUs }) => timeUs >= toUs) - 1);
   const isShared = last && last.timeUs >= nextUs && last !== causeOf(facts, outage);
   const length = `stopped for ${formatSpan(toUs - fromUs)}${isOpen ? ' so far' : ''}`;
@@ -348,18 +359,24 @@ function describeEnd(
   { toUs, isOpen, isAbandoned }: Stretch,
   fromUs: Micros,
   nextUs: Micros,
+  moment: string,
 ): MysqlPhrase {
   if (isOpen) return stopped('still stopped');
-  if (toUs > nextUs) return stopped('still stopped then');
+  if (toUs > nextUs) return stopped(`still stopped ${moment}`);
   return plain(
     `${isAbandoned ? 'available again' : 'writes resumed'} ${formatSpan(toUs - fromUs)} later`,
   );
 }
 
 /** Describes the writes at `fromUs`, and mentions the end of their outage if it precedes `nextUs`. */
-function describePeriod({ writes }: Facts, fromUs: Micros, nextUs: Micros): MysqlPhrase {
+function describePeriod(
+  { writes }: Facts,
+  fromUs: Micros,
+  nextUs: Micros,
+  moment: string,
+): MysqlPhrase {
   const stretch = writes.findLast((each) => each.fromUs <= fromUs);
-  if (stretch?.kind === 'stopped') return describeEnd(stretch, fromUs, nextUs);
+  if (stretch?.kind === 'stopped') return describeEnd(stretch, fromUs, nextUs, moment);
   if ((stretch?.blockedFromUs ?? Infinity) <= fromUs) return stopped('cannot commit');
   if (!stretch?.medianWaitUs) return stretch?.isOpen ? plain('no new commit yet') : UNMEASURED;
   const wait = `${formatSpan(stretch.medianWaitUs)} per commit`;

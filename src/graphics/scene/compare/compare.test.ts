@@ -82,10 +82,10 @@ describe('the comparison picture', () => {
     expect(description.includes('stopped')).toBe(sceneTexts(scene).includes('stopped'));
   });
 
-  it('does not mention MySQL until its simulation has caught up', () => {
+  it('does not judge MySQL until its simulation has caught up', () => {
     const { moment } = momentAt(140, [[100, { op: 'crash', target: 'W' }]]);
     expect(pictureOf({ ...moment, stopped: findStoppedSystems(true, null) }).description).toBe(
-      'Writes have stopped on Aurora.',
+      'Writes have stopped on Aurora. MySQL is still being simulated.',
     );
   });
 

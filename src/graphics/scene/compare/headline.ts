@@ -10,7 +10,9 @@ export function comparisonHeadline({
   if (unevenOutage) return unevenOutage;
   if (stopped.mysql) return 'Writes have stopped on MySQL, but continue on Aurora.';
   if (stopped.aurora)
-    return `Writes have stopped on Aurora${stopped.mysql === null ? '' : ', but continue on MySQL'}.`;
+    return stopped.mysql === null
+      ? 'Writes have stopped on Aurora. MySQL is still being simulated.'
+      : 'Writes have stopped on Aurora, but continue on MySQL.';
   if (!transaction) return emptyText;
   if (!transaction.mysql) return 'Aurora has committed. MySQL is still waiting.';
   const { hops, logs } = transaction.mysql;

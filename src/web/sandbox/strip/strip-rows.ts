@@ -47,6 +47,7 @@ interface Lane {
   readonly isTall: boolean;
   /** Set if the lane ends before the others. */
   readonly untilUs?: Micros;
+  readonly isLagging?: boolean;
 }
 
 /** Uneventful reads have no stretches. They get a lane only beside a run whose reads have one. */
@@ -125,7 +126,7 @@ export function listLanes(
   const isBehind = mysql.untilUs < (accounts[0]?.untilUs ?? 0);
   const runs = chosen && mysql.original ? [mysql, mysql.original] : [mysql];
   const mysqlLanes = runs.map(
-    ({ writes, failovers, commits, untilUs }, k): Lane => ({
+    ({ writes, failovers, commits, untilUs, isLagging }, k): Lane => ({
       name: nameOf('MySQL', k),
       requests: 'writes',
       stretches: writes,
@@ -133,6 +134,7 @@ export function listLanes(
       successes: commits,
       bars: k === 0 ? spans.flatMap(({ counterpart }) => counterpart ?? []) : [],
       isTall: false,
+      isLagging,
       ...(isBehind && { untilUs }),
     }),
   );
@@ -154,10 +156,12 @@ export const withUnstatedCaveats = (lanes: readonly Lane[], stated: string): rea
 function describeTotals(lanes: readonly Lane[]): readonly string[] {
   const writes = lanes.filter(({ requests }) => requests === 'writes');
   const stops = writes.map(({ stretches }) => stretches.filter(({ phases }) => phases));
-  const figures = writes.flatMap(({ name }, k) => {
+  const figures = writes.flatMap(({ name, isLagging }, k) => {
     const stop = stops[k]?.at(-1);
     if (!stop) return [];
-    const length = formatSpan(stop.toUs - stop.fromUs) + (stop.isOpen ? ' so far' : '');
+    const span = formatSpan(stop.toUs - stop.fromUs);
+    if (stop.isOpen && isLagging) return `at least ${span} (${name}, still being simulated)`;
+    const length = span + (stop.isOpen ? ' so far' : '');
     return writes.length > 1 ? `${length} (${name})` : length;
   });
   if (figures.length === 0) return [];

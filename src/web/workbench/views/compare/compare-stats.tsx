@@ -14,6 +14,7 @@ import { describeActWithTime, isFault } from '../../../../scenario/acts/acts.ts'
 import { MYSQL_DESIGN_LABEL } from '../../../../scenario/compare/caveats.ts';
 import { whyInterventionIsAuroraOnly } from '../../../../scenario/compare/fair-faults.ts';
 import { formatClockTime } from '../../../../sim/aurora/narration/clock-text.ts';
+import type { Micros } from '../../../../sim/engine/time.ts';
 import { formatNumber } from '../../../../text/format.ts';
 import { usePage, useRunSummary } from '../../../kit/hooks/page.ts';
 import { CommitLatencyNote } from '../frame/commit-latency-note.tsx';
@@ -68,10 +69,8 @@ interface CompareStatsTableProps extends Pick<SideBySideTableProps, 'children'> 
  */
 export function CompareStatsTable({ getCommits, transaction, children }: CompareStatsTableProps) {
   const nowUs = useRunSummary((summary) => summary.shownUs);
-  const isPaused = useRunSummary(({ state }) => state === 'paused');
   const stats = commitStatsAt(getCommits(), nowUs);
   const { fromUs, toUs } = stats.aurora;
-  const isBeforeKept = nowUs < (fromUs ?? 0);
   const hasPeriod = toUs >= (fromUs ?? 0);
   return (
     <>
@@ -94,22 +93,36 @@ export function CompareStatsTable({ getCommits, transaction, children }: Compare
       >
         {children}
       </SideBySideTable>
-      {isBeforeKept ? (
-        <PanelNote>
-          {`Only the run’s latest commits are kept. Move past ${formatClockTime(fromUs ?? 0)} to see their figures.`}
-        </PanelNote>
-      ) : (
-        <PeriodNote subject="Both columns" fromUs={fromUs} />
-      )}
-      {isPaused && hasPeriod && toUs < Math.floor(nowUs) ? (
-        <PanelNote>{`Both columns end at ${formatClockTime(toUs)}, until MySQL has caught up.`}</PanelNote>
-      ) : null}
+      <CoverageNote {...{ fromUs, toUs, nowUs }} />
       <CommitLatencyNote />
       <PanelNote>
         MySQL is mirrored {MYSQL_DESIGN_LABEL}. Its hops count both logs and their acks. Bytes count
         every copy. MySQL sends its pages later, and commits can share one. Offered load limits the
         commit counts.
       </PanelNote>
+    </>
+  );
+}
+
+type CoverageProps = Readonly<{ fromUs: Micros | undefined; toUs: Micros; nowUs: Micros }>;
+
+/** Says which part of the run the figures cover, or why there are none. */
+function CoverageNote({ fromUs, toUs, nowUs }: CoverageProps) {
+  const isPaused = useRunSummary(({ state }) => state === 'paused');
+  if (fromUs !== undefined && toUs < fromUs)
+    return (
+      <PanelNote>
+        {nowUs < fromUs
+          ? `Only the run’s latest commits are kept. Move past ${formatClockTime(fromUs)} to see their figures.`
+          : 'The figures return once the simulation of MySQL has caught up.'}
+      </PanelNote>
+    );
+  return (
+    <>
+      <PeriodNote subject="Both columns" fromUs={fromUs} />
+      {isPaused && toUs < Math.floor(nowUs) ? (
+        <PanelNote>{`Both columns end at ${formatClockTime(toUs)}, until MySQL has caught up.`}</PanelNote>
+      ) : null}
     </>
   );
 }

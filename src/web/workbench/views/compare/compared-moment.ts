@@ -33,10 +33,11 @@ export const compareCommits = (
 });
 
 /** Returns the message that explains why there is no transaction to compare. */
-function emptyStateText({ scenario }: Run, { aurora }: CommitHistories): string {
+function emptyStateText({ scenario }: Run, { aurora }: CommitHistories, nowUs: number): string {
   if (scenario.config.source === 'records') return 'This scenario has no transactions to compare.';
-  return aurora.isComplete
-    ? 'No transaction has committed on both systems yet.'
+  if (aurora.isComplete) return 'No transaction has committed on both systems yet.';
+  return nowUs < (aurora.all[0]?.returned.timeUs ?? 0)
+    ? 'Only the run’s latest commits are kept, and this moment is before them.'
     : 'MySQL has not yet committed any of Aurora’s recent transactions.';
 }
 
@@ -91,7 +92,7 @@ export function useComparedMoment(
       transaction: pair && compareCommits(pair, view, nowUs),
       emptyText: isBehind
         ? 'Simulating MySQL up to this moment…'
-        : emptyStateText(player.run(), commits),
+        : emptyStateText(player.run(), commits, nowUs),
     };
   };
 }

@@ -108,6 +108,6 @@ it('does not make the outage of a lagging MySQL look shorter than Aurora’s', (
   const lanes = listLanes([account], { ...mysql, phrases: new Map(), isLagging: true });
   const space = { ...timeAxis([account], account.untilUs, 1_000), widthPx: 1_000, isNarrow: false };
   expect(plain(noteOf({ ...space, measure: () => 0 }, lanes))).toMatch(
-    /17 s so far \(Aurora\), at least 8\.\d s \(MySQL, still being simulated\)/,
+    /17 s so far \(Aurora\), at least 8\.\d s \(MySQL\)/,
   );
 });

@@ -160,7 +160,7 @@ function describeTotals(lanes: readonly Lane[]): readonly string[] {
     const stop = stops[k]?.at(-1);
     if (!stop) return [];
     const span = formatSpan(stop.toUs - stop.fromUs);
-    if (stop.isOpen && isLagging) return `at least ${span} (${name}, still being simulated)`;
+    if (stop.isOpen && isLagging) return `at least ${span} (${name})`;
     const length = span + (stop.isOpen ? ' so far' : '');
     return writes.length > 1 ? `${length} (${name})` : length;
   });

@@ -37,3 +37,11 @@ test('a scenario from the menu or Search is described above the picture', async 
   await selectBySearch(page, rough.title);
   await expectDescribed(page, rough.says);
 });
+
+test('on a short phone, a description leaves the main button on screen', async ({ page }) => {
+  const rough = findPreset('rough-day')!;
+  await page.setViewportSize({ width: 393, height: 659 });
+  await selectBySearch(page, rough.title);
+  await expectDescribed(page, rough.says);
+  await expect(page.locator('#main-button')).toBeInViewport({ ratio: 1 });
+});

@@ -81,10 +81,10 @@ export class BackgroundChecker {
     else this.#cancelTimer ??= frames.after(waitMs, () => this.#runSlice());
   }
 
-  /** Even in its worker, a check slows what the user is waiting for on a computer with two cores. */
+  /** True while the user is waiting for other work. On two cores, even a check in a worker slows it. */
   #givesWay(): boolean {
     const { player, awaitedWork, waitsForPause } = this.#deps;
-    // The end of a seek or of playback starts the next slice, but that of other work does not.
+    // The player notifies the checker when it pauses. Other work does not, so it is polled.
     if (player.state() === 'seeking') return true;
     if (player.state() === 'playing') return waitsForPause();
     if (awaitedWork.size > 0) this.#schedule(INTERACTION_DELAY_MS);

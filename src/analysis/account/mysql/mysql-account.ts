@@ -48,8 +48,8 @@ const BURST_TAIL_US = millis(50);
 /** The largest burst takes this many times the usual wait, at most. */
 const BURST_FACTOR = 4;
 
-/** During playback, the two simulations are often this far apart. */
-const USUAL_LAG_US = millis(250);
+/** During ordinary playback, MySQL's simulation can be this far behind Aurora's. */
+const USUAL_GAP_US = millis(250);
 
 /** From a replacement until the next commit. A standby on a new host must start its server, and replay. */
 const MAX_RECOVERY_US = { disk: seconds(2), host: seconds(20) };
@@ -62,8 +62,8 @@ export interface MysqlPhrase extends Pick<AccountEntry, 'tone'> {
 
 export interface MysqlAccount {
   readonly untilUs: Micros;
-  /** True if it ends so long before Aurora's account that an open outage would look shorter. */
-  readonly isLagging: boolean;
+  /** True if MySQL's simulation is far behind Aurora's. An ongoing outage is then longer than shown. */
+  readonly isFarBehind: boolean;
   readonly writes: readonly Stretch[];
   readonly failovers: readonly Failover[];
   readonly commits: AppendLog<Success>;
@@ -87,7 +87,7 @@ interface Facts extends Pick<MysqlClientRecorder, 'series'> {
   readonly replica: ReplicaFacts | null;
   readonly run: Run;
   readonly untilUs: Micros;
-  readonly isLagging: boolean;
+  readonly isFarBehind: boolean;
 }
 
 export function mysqlAccountOf(
@@ -115,8 +115,8 @@ export function mysqlAccountOf(
   const committed = series.committedLsns.take(countUntil(series.committedLsns, until));
   const history = clients.replica.upTo(until, committed);
   const replica = history && { replica: history, committed, untilUs };
-  const isLagging = auroraUs - untilUs > USUAL_LAG_US;
-  const facts = { series, states, run, untilUs, isLagging, writes, failover, replica };
+  const isFarBehind = auroraUs - untilUs > USUAL_GAP_US;
+  const facts = { series, states, run, untilUs, isFarBehind, writes, failover, replica };
   const phrases = shown.map((entry, k) => {
     const next = shown.find(({ action }, later) => later > k && action);
     const nextUs = next ? startOf(next) : Infinity;
@@ -125,7 +125,7 @@ export function mysqlAccountOf(
   });
   return {
     untilUs,
-    isLagging,
+    isFarBehind,
     writes,
     failovers: failoversAt(clients.phases, until),
     commits: series.commits.take(countUntil(series.commits, until)),
@@ -332,7 +332,7 @@ const causeOf = ({ series }: Facts, { evidentUs }: Stretch): Position | null | u
 function describeOutage(facts: Facts, outage: Stretch, nextUs: Micros): MysqlPhrase {
   const { series, failover } = facts;
   const { fromUs, toUs, isOpen, caveat } = outage;
-  if (isOpen && facts.isLagging)
+  if (isOpen && facts.isFarBehind)
     return stopped(`stopped for at least ${formatSpan(toUs - fromUs)}, and still being simulated`);
   const last = series.crashes.at(series.crashes.firstIndex(({ timeUs }) => timeUs >= toUs) - 1);
   const isShared = last && last.timeUs >= nextUs && last !== causeOf(facts, outage);

@@ -105,7 +105,7 @@ describe('a failover on the strip', () => {
 it('does not make the outage of a lagging MySQL look shorter than Aurora’s', () => {
   const [account, { untilUs, writes, commits }] = [accountAt(17_000), accountAt(9_000)];
   const mysql = { untilUs, writes, commits, failovers: [], replica: null, catchUp: null };
-  const lanes = listLanes([account], { ...mysql, phrases: new Map(), isLagging: true });
+  const lanes = listLanes([account], { ...mysql, phrases: new Map(), isFarBehind: true });
   const space = { ...timeAxis([account], account.untilUs, 1_000), widthPx: 1_000, isNarrow: false };
   expect(plain(noteOf({ ...space, measure: () => 0 }, lanes))).toMatch(
     /17 s so far \(Aurora\), at least 8\.\d s \(MySQL\)/,

@@ -163,7 +163,7 @@ describe('a widened request', () => {
       failovers: [],
       replica: null,
       catchUp: null,
-      isLagging: false,
+      isFarBehind: false,
       phrases: new Map(),
     };
     const [aurora, other] = draw(account, mysql).bars.map(([bar]) => widthOf(bar!));

@@ -65,7 +65,7 @@ it('shows no reads beside MySQL, whose own reads it lacks', () => {
     failovers: [],
     replica: null,
     catchUp: null,
-    isLagging: false,
+    isFarBehind: false,
     phrases: new Map(),
   };
   expect(listLanes([failover], mysql).map(({ name }) => name)).toEqual(['Aurora', 'MySQL']);

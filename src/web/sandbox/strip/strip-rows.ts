@@ -47,7 +47,7 @@ interface Lane {
   readonly isTall: boolean;
   /** Set if the lane ends before the others. */
   readonly untilUs?: Micros;
-  readonly isLagging?: boolean;
+  readonly isFarBehind?: boolean;
 }
 
 /** Uneventful reads have no stretches. They get a lane only beside a run whose reads have one. */
@@ -126,7 +126,7 @@ export function listLanes(
   const isBehind = mysql.untilUs < (accounts[0]?.untilUs ?? 0);
   const runs = chosen && mysql.original ? [mysql, mysql.original] : [mysql];
   const mysqlLanes = runs.map(
-    ({ writes, failovers, commits, untilUs, isLagging }, k): Lane => ({
+    ({ writes, failovers, commits, untilUs, isFarBehind }, k): Lane => ({
       name: nameOf('MySQL', k),
       requests: 'writes',
       stretches: writes,
@@ -134,7 +134,7 @@ export function listLanes(
       successes: commits,
       bars: k === 0 ? spans.flatMap(({ counterpart }) => counterpart ?? []) : [],
       isTall: false,
-      isLagging,
+      isFarBehind,
       ...(isBehind && { untilUs }),
     }),
   );
@@ -156,11 +156,11 @@ export const withUnstatedCaveats = (lanes: readonly Lane[], stated: string): rea
 function describeTotals(lanes: readonly Lane[]): readonly string[] {
   const writes = lanes.filter(({ requests }) => requests === 'writes');
   const stops = writes.map(({ stretches }) => stretches.filter(({ phases }) => phases));
-  const figures = writes.flatMap(({ name, isLagging }, k) => {
+  const figures = writes.flatMap(({ name, isFarBehind }, k) => {
     const stop = stops[k]?.at(-1);
     if (!stop) return [];
     const span = formatSpan(stop.toUs - stop.fromUs);
-    if (stop.isOpen && isLagging) return `at least ${span} (${name})`;
+    if (stop.isOpen && isFarBehind) return `at least ${span} (${name})`;
     const length = span + (stop.isOpen ? ' so far' : '');
     return writes.length > 1 ? `${length} (${name})` : length;
   });

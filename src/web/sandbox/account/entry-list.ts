@@ -1,6 +1,7 @@
 import type { AccountEntry } from '../../../analysis/account/account.ts';
 import type { RunAction } from '../../../analysis/account/actions/action.ts';
-import type { MysqlAccount, MysqlPhrase } from '../../../analysis/account/mysql/mysql-account.ts';
+import type { MysqlAccount } from '../../../analysis/account/mysql/mysql-account.ts';
+import type { MysqlPhrase } from '../../../analysis/account/mysql/write-phrases.ts';
 import { listLines } from '../../../analysis/account/words/list-lines.ts';
 import { createButton, createElement, getText, setText } from '../../../graphics/host/dom.ts';
 import { markNodeNames } from '../../../graphics/host/terms.ts';

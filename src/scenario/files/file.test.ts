@@ -65,7 +65,7 @@ describe('a scenario file', () => {
       "{
         "format": "redoscope-scenario",
         "version": 1,
-        "engine": 13,
+        "engine": 14,
         "preset": "first-write",
         "about": {
           "title": "Mine"

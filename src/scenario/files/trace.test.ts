@@ -122,7 +122,7 @@ describe('a trace', () => {
     expect(JSON.parse(formatTraceHeader(run))).toEqual({
       format: 'redoscope-trace',
       version: 1,
-      engine: 13,
+      engine: 14,
       ...run,
     });
   });

@@ -2,10 +2,10 @@
  * The version of the simulator's behavior. Links and saved files record their version, so that an
  * older run always replays exactly as it did when it was created.
  */
-export type EngineVersion = 2 | 3 | 4 | 5 | 6 | 7 | 8 | 9 | 10 | 11 | 12 | 13;
+export type EngineVersion = 2 | 3 | 4 | 5 | 6 | 7 | 8 | 9 | 10 | 11 | 12 | 13 | 14;
 
 /** The current engine version, used for all new runs. */
-export const ENGINE_VERSION: EngineVersion = 13;
+export const ENGINE_VERSION: EngineVersion = 14;
 
 export const FIRST_ENGINE_WITH_DEPLOYMENTS: EngineVersion = 7;
 
@@ -17,7 +17,7 @@ export const LAST_ENGINE_WITH_FAILOVER_BUGS: EngineVersion = 8;
  * oldest supported one map to that one, and future versions map to the current one.
  */
 export const supportedEngineVersion = (savedVersion: number): EngineVersion =>
-  ([2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12] as const).find((engine) => savedVersion < engine + 1) ??
+  ([2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13] as const).find((engine) => savedVersion < engine + 1) ??
   ENGINE_VERSION;
 
 /**

@@ -29,7 +29,7 @@ const lock = (id: number) => `UPDATE orders SET item = 'mine' WHERE id = ${id}`;
 
 it('a failed script reports the failing statement, the earlier results, and its open transaction', async () => {
   expect((await runInSessions([[1, `BEGIN; ${INSERT_ROW}; ${INSERT_ROW}; COMMIT`]]))[0]).toBe(
-    'Statement 3 of 4: Table orders already has a row with id 901: use a different key, or UPDATE that row. Earlier statements: Transaction started. 1 row inserted. The remaining statements did not run. The transaction is still open: end it with COMMIT or ROLLBACK.',
+    "Statement 3 of 4: Duplicate entry '901' for key 'orders.PRIMARY' (error 1062). Earlier statements: Transaction started. 1 row inserted. The remaining statements did not run. The transaction is still open: end it with COMMIT or ROLLBACK.",
   );
 });
 

@@ -141,7 +141,7 @@ function streamText({ vdl }: RedoStreamMessage, label: string): string {
 function replyText(reply: QueryReply): string {
   const { session, problem, lost, commit, result } = reply;
   const error = (session ?? 0) >= FIRST_POOL_SESSION ? errorNumberOf(reply) : null;
-  if (error !== null) return `error ${error}: ${problem}`;
+  if (error !== null && reply.code !== 'duplicate-key') return `error ${error}: ${problem}`;
   if (commit !== null) return `committed transaction ${commit.txn} at LSN ${commit.lsn}`;
   if (problem !== null) return problem;
   if (lost) return 'connection lost';

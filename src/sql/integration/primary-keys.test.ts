@@ -25,7 +25,7 @@ describe('a text primary key', () => {
       'Table pets created.',
       '1 row inserted.',
       [['Bowser', 1]],
-      expect.stringContaining('already has a row with name Bowser'),
+      "Duplicate entry 'BÖWSER' for key 'pets.PRIMARY' (error 1062).",
     ]);
   });
 
@@ -131,7 +131,7 @@ describe.each([
   it('is written as a query shows it in errors, lock waits and redo records', async () => {
     const { text } = await runWithKeys(type, literal);
     for (const sentence of [
-      `already has a row with k ${key(10)}:`,
+      `Duplicate entry '${key(10)}' for key 't.PRIMARY'`,
       `session 1 is waiting for row ${key(11)} of t and session 2 is waiting for row ${key(10)} of t`,
       `row ${key(11)} of t was still locked`,
       `\nrow ${key(10)} of t\n`,

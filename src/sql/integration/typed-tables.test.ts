@@ -124,7 +124,7 @@ describe('AUTO_INCREMENT', () => {
       '2 rows inserted. AUTO_INCREMENT assigned values starting at 1.',
       '3 rows inserted. AUTO_INCREMENT assigned values starting at 3.',
       expect.stringContaining('is not supported in Redoscope'),
-      'Table customers already has a row with id 3: use a different key, or UPDATE that row.',
+      "Duplicate entry '3' for key 'customers.PRIMARY' (error 1062).",
       [[1], [2], [3], [10], [11]],
     ]);
   });

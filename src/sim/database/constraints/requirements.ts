@@ -30,6 +30,9 @@ export const mysqlError = (error: number, message: string): Violation => ({
   error,
 });
 
+export const duplicateEntry = ({ name }: Table, key: string, shown: string): Violation =>
+  mysqlError(1062, `Duplicate entry '${shown}' for key '${name}.${key}'`);
+
 export const indexesOf = ({ columns }: Table, names: readonly string[]): readonly number[] =>
   names.map((name) => columns.findIndex((column) => isSameName(column.name, name)));
 
@@ -156,7 +159,7 @@ function lookupsForKey(change: RowChange, key: Constraint): readonly Lookup[] {
     ...lookupFor(change, after, columns, {
       ...lock,
       except: primaryKeyOf(table, after ?? []),
-      ifFound: mysqlError(1062, `Duplicate entry '${shown}' for key '${table.name}.${key.name}'`),
+      ifFound: duplicateEntry(table, key.name, shown),
     }),
   ];
 }

@@ -117,7 +117,7 @@ describe('a statement that fails', () => {
     harness.runOk(1, begin);
     harness.runOk(1, insert([5, 'kept']));
     expect(harness.runFailing(1, insert([6, 'a'], [7, 'b'], [5, 'c']))).toMatchInlineSnapshot(
-      `"Table orders already has a row with id 5: use a different key, or UPDATE that row."`,
+      `"Duplicate entry '5' for key 'orders.PRIMARY' (error 1062)."`,
     );
     harness.runOk(1, commit);
     expect(rowsOf(harness, 1, 5, 7)).toEqual([[5, 'kept']]);
@@ -159,7 +159,7 @@ describe('a row lock', () => {
     harness.runOk(1, insert([5, 'first']));
     expect(harness.run(2, insert([5, 'second'])).kind).toBe('wait');
     harness.runOk(1, commit);
-    expect(describeProgress(harness.run(2))).toContain('already has a row with id 5');
+    expect(describeProgress(harness.run(2))).toContain("Duplicate entry '5'");
   });
 
   it('lets a waiting INSERT succeed when the first INSERT is rolled back', () => {

@@ -1,5 +1,6 @@
 import { formatCount, plural } from '../../../text/format.ts';
 import { checkRow, rejectRow, type Verdict } from '../constraints/check-row.ts';
+import { duplicateEntry } from '../constraints/requirements.ts';
 import { type Database, ensureTransaction, sessionOf } from '../database.ts';
 import type { Key, Row, SessionId } from '../ids.ts';
 import { usesMysqlSemantics } from '../mysql-semantics.ts';
@@ -9,7 +10,7 @@ import type { GetPage } from '../reads/read-view.ts';
 import { descendToLeaf, findRowInLeaf, type TreePath } from '../reads/tree.ts';
 import { type Session, type StatementPhase, sessionWith, type Violation } from '../session.ts';
 import { padRowToSchema } from '../statements/pad-row.ts';
-import { showKey } from '../statements/stored-types.ts';
+import { showValue } from '../statements/stored-types.ts';
 import { primaryKeyOf } from '../statements/table.ts';
 import { waitIfLocked } from '../transactions/deadlock.ts';
 import { waitForCommitOf } from '../transactions/durability-wait.ts';
@@ -205,13 +206,9 @@ function onDuplicateKey(
   if (setters.length === 0) {
     const wait = waitForCommitOf(db, session.id, row.txn);
     if (wait !== null) return wait;
-    const name = table.columns[table.key]?.name ?? 'key';
-    return failStatement(
-      db,
-      session,
-      `Table ${table.name} already has a row with ${name} ${showKey(row.key, row.values, table)}: use a different key, or UPDATE that row.`,
-      'duplicate-key',
-    );
+    const shown = showValue(table, table.key, newValues[table.key]);
+    const { problem } = duplicateEntry(table, 'PRIMARY', shown);
+    return failStatement(db, session, problem, 'duplicate-key');
   }
   const mysqlSemantics = usesMysqlSemantics(db, session.id);
   const values = applySetClause(

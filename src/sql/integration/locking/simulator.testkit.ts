@@ -20,7 +20,7 @@ export const sessionIdOf = (name: string): number =>
   FIRST_CONSOLE_SESSION + SESSION_NAMES.indexOf(name);
 
 const MYSQL_ERRORS = [
-  [/already has a row/, 1062],
+  [/\(error 1062\)/, 1062],
   [/^Deadlock/, 1213],
   [/^Division by 0/, 1365],
   [/^Savepoint .* does not exist|^No transaction is open/, 1305],

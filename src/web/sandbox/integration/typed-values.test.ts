@@ -260,9 +260,9 @@ describe('a key', () => {
     );
     expect((await page.stepThrough()).captions).toContain(`changed row ${key} `);
     expect(await page.run(`INSERT INTO t VALUES (${literal}, 43)`)).toMatchObject({
-      message: expect.stringContaining(`already has a row with k ${key}:`),
+      message: expect.stringContaining(`Duplicate entry '${key}'`),
     });
-    expect((await page.stepThrough()).captions).toContain(`with k ${key}:`);
+    expect((await page.stepThrough()).captions).toContain(`Duplicate entry '${key}'`);
     expect(page.descriptions()).toEqual(
       expect.arrayContaining([
         `undo record for new row ${key}`,

@@ -198,7 +198,7 @@ it('a statement that fails shows an error, and the up arrow recalls it', async (
     /Table parcels does not exist .* orders/,
   );
   await runSql(INSERT);
-  expect(await runSql(INSERT)).toHaveTextContent('already has a row with id 123');
+  expect(await runSql(INSERT)).toHaveTextContent("Duplicate entry '123'");
   await press('ArrowUp');
   expect(sqlInput()).toHaveValue(INSERT);
   expect(await runSql(SELECT)).toHaveTextContent('1 row');

@@ -203,7 +203,7 @@ it('continues after a row that the database rejects', async () => {
     CREATE TABLE b (id INT PRIMARY KEY); INSERT INTO b VALUES (2);`;
   const { report, rows } = await importAndQuery('two.sql', dump, 'SELECT * FROM b');
   expect(rows).toEqual([[2]]);
-  const problem = expect.stringContaining('already has a row with id 1');
+  const problem = "Duplicate entry '1' for key 'a.PRIMARY' (error 1062).";
   expect(report?.tables).toMatchObject([
     { name: 'a', rows: 1, skipped: [{ number: 2, excerpt: '(1)', problem }] },
     { name: 'b', rows: 1, skipped: [] },

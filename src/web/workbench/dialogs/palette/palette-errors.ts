@@ -13,7 +13,7 @@ const ERROR_TOPICS: readonly (readonly [entryId: string, phrase: RegExp])[] = [
   ],
   [
     'incident duplicate',
-    /lost connection|duplicate entry|already has a row|outcome is unknown|may have committed|ER_DUP_ENTRY|PROTOCOL_CONNECTION_LOST|duplicate key value|Unique(?:Violation|Constraint)|TransactionStateUnknown|transaction resolution unknown|(?:error|SQLSTATE)\D{0,8}(?:1062|23505|08007)\b/i,
+    /lost connection|duplicate entry|outcome is unknown|may have committed|ER_DUP_ENTRY|PROTOCOL_CONNECTION_LOST|duplicate key value|Unique(?:Violation|Constraint)|TransactionStateUnknown|transaction resolution unknown|(?:error|SQLSTATE)\D{0,8}(?:1062|23505|08007)\b/i,
   ],
   // The old writer refuses connections while it restarts, and then accepts them as a replica.
   [

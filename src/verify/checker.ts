@@ -11,6 +11,7 @@ import type { AuroraEnvelope, AuroraEvent } from '../sim/aurora/aurora-event.ts'
 import type { QueryMessage, QueryReply } from '../sim/aurora/messages/messages.ts';
 import type { AuroraNote, NoteOf } from '../sim/aurora/notes/notes.ts';
 import { engineHasRule } from '../sim/aurora/settings/engine-version.ts';
+import { initialVolumeSpec } from '../sim/aurora/settings/instance-settings.ts';
 import type { World } from '../sim/aurora/view/view-actors.ts';
 import {
   INITIAL_WRITER_ID,
@@ -66,9 +67,9 @@ export class InvariantChecker {
 
   constructor(world: World) {
     this.#ledger = new Ledger(world);
-    const { volume, engine } = world.network.cluster.config;
-    const collatesKeys = engineHasRule(engine, 'text keys follow the collation');
-    this.#history = new ClientHistory(volume, INITIAL_WRITER_ID, collatesKeys);
+    const { config } = world.network.cluster;
+    const collatesKeys = engineHasRule(config.engine, 'text keys follow the collation');
+    this.#history = new ClientHistory(initialVolumeSpec(config), INITIAL_WRITER_ID, collatesKeys);
     this.#ledgerUpdater = new LedgerUpdater(this.#ledger, {
       onIssue: (issue) => this.#runChecks(ISSUE_CHECKS, issue),
       onTruncation: (truncation) => this.#runChecks(TRUNCATION_CHECKS, truncation),

@@ -2,7 +2,10 @@ import { changesPageOwnership } from '../../analysis/cluster/pages/page-allocati
 import { PageOwnerIndex } from '../../analysis/cluster/pages/page-owners.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
-import { comparisonOptionsFor } from '../../sim/aurora/settings/instance-settings.ts';
+import {
+  comparisonOptionsFor,
+  initialVolumeSpec,
+} from '../../sim/aurora/settings/instance-settings.ts';
 import { bootstrapVolume } from '../../sim/database/volume.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 
@@ -25,7 +28,7 @@ export class PageOwnersReader {
       this.#config = config;
       this.#last = last;
       this.#owners = new PageOwnerIndex(
-        bootstrapVolume(config.volume, config, comparisonOptionsFor(config.engine)),
+        bootstrapVolume(initialVolumeSpec(config), config, comparisonOptionsFor(config.engine)),
         config,
         events,
       );

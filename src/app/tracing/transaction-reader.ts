@@ -2,7 +2,10 @@ import type { IndexedWrite } from '../../analysis/writes/indexed-write.ts';
 import { WriteIndex } from '../../analysis/writes/write-index.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
-import { comparisonOptionsFor } from '../../sim/aurora/settings/instance-settings.ts';
+import {
+  comparisonOptionsFor,
+  initialVolumeSpec,
+} from '../../sim/aurora/settings/instance-settings.ts';
 import type { TxnId } from '../../sim/database/ids.ts';
 import { bootstrapVolume } from '../../sim/database/volume.ts';
 import type { Position } from '../../sim/engine/time.ts';
@@ -64,7 +67,8 @@ export class TransactionReader {
     const { config } = run.scenario;
     if (
       this.#txn <
-      bootstrapVolume(config.volume, config, comparisonOptionsFor(config.engine)).nextTxn
+      bootstrapVolume(initialVolumeSpec(config), config, comparisonOptionsFor(config.engine))
+        .nextTxn
     )
       return { kind: 'before-run' };
     const own = this.#player.writes().own.find(({ txn }) => txn === this.#txn);

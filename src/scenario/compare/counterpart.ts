@@ -5,6 +5,7 @@ import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
 import { engineHasRule } from '../../sim/aurora/settings/engine-version.ts';
 import {
   comparisonOptionsFor,
+  initialVolumeSpec,
   maxUndoEntriesFor,
 } from '../../sim/aurora/settings/instance-settings.ts';
 import { promotionTimeUs } from '../../sim/aurora/settings/promotion.ts';
@@ -73,7 +74,8 @@ const toPlainMysqlConfig = (config: ClusterConfig): BaselineConfig => ({
   tailPpm: config.tailPpm,
   tailUs: config.tailUs,
   workload: config.workload,
-  volume: config.volume,
+  writesPrices: engineHasRule(config.engine, 'the hot row holds rising prices'),
+  volume: initialVolumeSpec(config),
   comparing: comparisonOptionsFor(config.engine),
   mysqlSemantics: engineHasRule(config.engine, 'statements follow MySQL semantics'),
   innodbLocking: engineHasRule(config.engine, 'row locks follow InnoDB'),

@@ -152,8 +152,10 @@ function standardActorSpec(cluster: Cluster, id: ActorId): ActorSpec {
   if (role === 'instance') return instanceActorSpec(cluster, id);
   if (id === LOAD_GENERATOR_ID) {
     const { config, replicas } = cluster;
-    const followsReplicas = engineHasRule(config.engine, 'reads follow the open replicas');
-    const input = newLoadGenerator(config, INITIAL_WRITER_ID, replicas, followsReplicas);
+    const input = newLoadGenerator(config, INITIAL_WRITER_ID, replicas, {
+      followsReplicas: engineHasRule(config.engine, 'reads follow the open replicas'),
+      writesPrices: engineHasRule(config.engine, 'the hot row holds rising prices'),
+    });
     return { machine: loadGeneratorMachine, input };
   }
   if (id === CONTROL_PLANE_ID) return { machine: controlMachine, input: cluster };

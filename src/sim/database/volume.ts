@@ -54,6 +54,9 @@ export const DEFAULT_KEYS = { first: 1000, step: 10, count: 120 } as const;
 /** Maps a number to an item name for the `orders` table. */
 export const orderItemName = (n: number): string => ITEM_NAMES[n % ITEM_NAMES.length] ?? 'book';
 
+/** Returns the item that the row at `index` of a built-in table starts with. */
+export const initialItem = (index: number): string => orderItemName(index * 7);
+
 /** Returns the definition of a table with the columns that the built-in workload uses. */
 export const createItemsTable = (database: string, table: string): CreateTable => ({
   kind: 'create-table',
@@ -74,7 +77,7 @@ export const itemsDatabase = (name: string, table: string, rows: number): Databa
       create: createItemsTable(name, table),
       rows: Array.from({ length: rows }, (_, i) => [
         DEFAULT_KEYS.first + i * DEFAULT_KEYS.step,
-        orderItemName(i * 7),
+        initialItem(i),
       ]),
     },
   ],
@@ -86,6 +89,25 @@ const prebuiltPagesOf = new WeakMap<VolumeSpec, PrebuiltPages>();
 export function withPrebuiltPages(file: object, spec: VolumeSpec): VolumeSpec {
   prebuiltPagesOf.set(spec, file as PrebuiltPages);
   return spec;
+}
+
+/** Changes one table's initial rows. They must keep their keys, so that prebuilt pages stay valid. */
+export function mapRows(
+  spec: VolumeSpec,
+  database: string,
+  table: string,
+  change: (row: readonly Value[]) => readonly Value[],
+): VolumeSpec {
+  const databases = spec.databases.map(({ name, tables }) => ({
+    name,
+    tables: tables.map((each) =>
+      name === database && each.create.name.table === table
+        ? { ...each, rows: each.rows.map(change) }
+        : each,
+    ),
+  }));
+  const prebuilt = prebuiltPagesOf.get(spec);
+  return prebuilt ? withPrebuiltPages(prebuilt, { databases }) : { databases };
 }
 
 const layoutKey = ({ groups, pagesPerGroup }: VolumeLayout): string => `${groups} ${pagesPerGroup}`;

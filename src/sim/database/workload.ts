@@ -1,6 +1,7 @@
 import { InvariantError } from '../engine/assert.ts';
 import type { TimerDelay } from '../engine/effect.ts';
 import { deriveRandom, randomIntBelow } from '../engine/random/keyed-random.ts';
+import { hotRowPrice } from './hot-row/prices.ts';
 import type { WhereCondition } from './statements/select.ts';
 import type { Statement } from './statements/statement.ts';
 import type { TableName } from './statements/table.ts';
@@ -13,7 +14,7 @@ export interface WorkloadOptions {
   /** 0 spreads accesses evenly over the keys, and 1000 sends every access to a few hot keys. */
   readonly skewPermille: number;
   readonly statementsPerTransaction: number;
-  /** The ID of a single order that replaces the hot keys. Each write gives it a new item. */
+  /** The ID of a single order that replaces the hot keys. Each write raises its price. */
   readonly hotRowId?: number;
   /** The tables that are read and updated, instead of the 120 initial rows of `shop.orders`. */
   readonly tables?: readonly WorkloadTable[];
@@ -92,6 +93,7 @@ export function generateWriteBurst(
   count: number,
   random: number,
   firstTurn = 0,
+  writesPrices = true,
 ): readonly (readonly Statement[])[] {
   const writes = { ...options, readPermille: 0 };
   return Array.from({ length: count }, (_, i) =>
@@ -100,6 +102,7 @@ export function generateWriteBurst(
       deriveRandom(random, RANDOM_STREAM.burst + i),
       undefined,
       firstTurn + i,
+      writesPrices,
     ),
   );
 }
@@ -111,13 +114,15 @@ export function generateWriteBurst(
  * small fixed set of keys between them, so it never fails or grows the volume. It accesses rows in
  * ascending key order to avoid deadlocks between its own transactions. Reads are SELECTs without
  * BEGIN, so a replica can also run them. A statement that would use the row `reservedId` uses the
- * next one instead. `turn` is the number of transactions before this one.
+ * next one instead. `turn` is the number of transactions before this one. Without `writesPrices`,
+ * the hot row gets item names, as in older engines.
  */
 export function generateTransaction(
   options: WorkloadOptions,
   random: number,
   reservedId?: number,
   turn = 0,
+  writesPrices = true,
 ): readonly Statement[] {
   const isReadOnly =
     randomIntBelow(deriveRandom(random, RANDOM_STREAM.reads), 1000) < options.readPermille;
@@ -125,10 +130,15 @@ export function generateTransaction(
   const { hotRowId } = options;
   const isReserved = hotRowId !== undefined && hotRowId === reservedId;
   const hotId = isReserved ? hotRowId + DEFAULT_KEYS.step : hotRowId;
+  // Each write gets another value, because writing the row's current one would log nothing.
+  const hotItem = (i: number) =>
+    writesPrices ? hotRowPrice(turn * count + i + 1) : orderItemName(turn + i + 1);
   const access = (i: number): RowAccess => {
     const draw = deriveRandom(random, RANDOM_STREAM.statement + (i << 8));
     if (hotId !== undefined && isHotAccess(options, draw))
-      return isReadOnly ? selectRows(hotId, whereId(hotId)) : writeHotRow(hotId, turn + i);
+      return isReadOnly
+        ? selectRows(hotId, whereId(hotId))
+        : writeHotRow(hotId, turn + i, hotItem(i));
     const accessRow = options.tables?.length ? accessListedTable : accessDefaultTable;
     return accessRow(options, draw, reservedId, isReadOnly ? null : turn + i);
   };
@@ -208,12 +218,9 @@ function generateWrite(key: number, draw: number): RowAccess {
   return { id, statement: { kind: 'delete', table: TABLE, where: whereId(id) } };
 }
 
-/**
- * Takes the items in turn, because writing the row's current value would log nothing. Every tenth
- * turn is an upsert, so that writes go on after the user has deleted the row.
- */
-const writeHotRow = (id: number, turn: number): RowAccess =>
-  (turn % OPERATION_CHOICES === 0 ? upsertRow : updateRow)(id, orderItemName(turn + 1));
+/** Every tenth turn is an upsert, so that writes go on after the user has deleted the row. */
+const writeHotRow = (id: number, turn: number, item: string): RowAccess =>
+  (turn % OPERATION_CHOICES === 0 ? upsertRow : updateRow)(id, item);
 
 /** A paced burst uses enough connections and rows that its writes seldom wait for each other. */
 export const PACED_CONNECTIONS = 64;

@@ -99,8 +99,11 @@ function baselineActorSpec({ config, boot }: BaselineSetup, id: ActorId): ActorS
     const machine = id === INSTANCE_IDS.A ? activeInstanceMachine : standbyInstanceMachine;
     return { machine, input: initialInstanceState(config, boot, zone) };
   }
-  if (id === LOAD_GENERATOR_ID)
-    return { machine: loadGeneratorMachine, input: newLoadGenerator(config, INSTANCE_IDS.A, []) };
+  if (id === LOAD_GENERATOR_ID) {
+    const rules = { followsReplicas: false, writesPrices: config.writesPrices };
+    const input = newLoadGenerator(config, INSTANCE_IDS.A, [], rules);
+    return { machine: loadGeneratorMachine, input };
+  }
   return { machine: clientMachine, input: createMysqlClient(id, sessionOfClient(id)) };
 }
 

@@ -64,6 +64,8 @@ export interface BaselineConfig {
    */
   readonly hasTwoPhaseCommit: boolean;
   readonly workload: WorkloadConfig;
+  /** False if the workload's hot row gets item names. It matches the Aurora cluster's setting. */
+  readonly writesPrices: boolean;
   readonly volume: VolumeSpec;
   /** How SQL values are compared. It matches the Aurora cluster's setting. */
   readonly comparing: ComparisonOptions;
@@ -116,6 +118,7 @@ export const BASELINE_DEFAULTS = {
   bootUs: 0,
   joinsOwnGroup: false,
   hasTwoPhaseCommit: false,
+  writesPrices: false,
 } as const satisfies Partial<BaselineConfig>;
 
 const HEARTBEATS_PER_TIMEOUT = 10;

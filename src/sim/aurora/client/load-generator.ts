@@ -64,6 +64,8 @@ export interface LoadGenerator {
   readonly connections: number;
   /** False if the reads go to the initial replicas whatever becomes of them, as in older engines. */
   readonly followsReplicas: boolean;
+  /** False if the hot row gets item names, as in older engines. */
+  readonly writesPrices: boolean;
   readonly routing: ReadRouting;
   /** The number of reads that have failed so far. */
   readonly failedReads: number;
@@ -80,12 +82,13 @@ export const newLoadGenerator = (
   { workload, source, connections }: Pick<ClusterConfig, 'workload' | 'source' | 'connections'>,
   writer: ActorId,
   replicas: readonly ActorId[],
-  followsReplicas = false,
+  { followsReplicas, writesPrices }: Pick<LoadGenerator, 'followsReplicas' | 'writesPrices'>,
 ): LoadGenerator => ({
   workload: { ...workload, on: false },
   source,
   connections: Math.max(1, connections),
   followsReplicas,
+  writesPrices,
   routing: newReadRouting(replicas),
   failedReads: 0,
   writer,
@@ -126,7 +129,8 @@ export function tick(
     const raw: RawWriteMessage = { type: 'RAW', pages: [RAW_RECORDS_PAGE] };
     return [next, [nextTick, send(load.writer, raw)]];
   }
-  const statements = generateTransaction(load.workload, random, load.reservedId, load.count);
+  const { workload, reservedId, count, writesPrices } = load;
+  const statements = generateTransaction(workload, random, reservedId, count, writesPrices);
   let endpoint = CLUSTER_ENDPOINT;
   if (statements.every(({ kind }) => kind === 'select'))
     [next.routing, endpoint] = routeRead(load.routing, random);
@@ -142,6 +146,7 @@ const addToCount = (load: LoadGenerator, added: number): Mutable<LoadGenerator> 
   source: load.source,
   connections: load.connections,
   followsReplicas: load.followsReplicas,
+  writesPrices: load.writesPrices,
   routing: load.routing,
   failedReads: load.failedReads,
   writer: load.writer,
@@ -171,7 +176,8 @@ export function burst(
   load: LoadGenerator,
   { message, random }: Delivery<WriteBurstMessage>,
 ): RuleResult<LoadGenerator> {
-  const transactions = generateWriteBurst(load.workload, message.count, random, load.count);
+  const { workload, count, writesPrices } = load;
+  const transactions = generateWriteBurst(workload, message.count, random, count, writesPrices);
   const effects = transactions.map((statements, i) =>
     submitTo(load, load.count + i, CLUSTER_ENDPOINT, statements),
   );

@@ -14,7 +14,7 @@ import { bootstrapVolume, type InitialVolume } from '../../database/volume.ts';
 import type { ActorId } from '../../engine/effect.ts';
 import { memoize } from '../../engine/memoize.ts';
 import type { ClusterConfig } from '../settings/config.ts';
-import { comparisonOptionsFor } from '../settings/instance-settings.ts';
+import { comparisonOptionsFor, initialVolumeSpec } from '../settings/instance-settings.ts';
 import type { MaintenanceSettings } from '../storage/segment.ts';
 import { initialSegmentsByHost } from '../volume/membership.ts';
 import type { GroupId } from '../volume/record.ts';
@@ -66,7 +66,7 @@ export interface Cluster {
 export function buildCluster(config: ClusterConfig): Cluster {
   const { groups, pagesPerGroup, volume } = config;
   const boot: InitialVolume = bootstrapVolume(
-    volume,
+    initialVolumeSpec(config),
     { groups, pagesPerGroup },
     comparisonOptionsFor(config.engine),
   );

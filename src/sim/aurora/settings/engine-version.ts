@@ -227,6 +227,8 @@ const RULE_INTRODUCED_IN = {
   'MySQL replay takes time': 13,
   /** One of MySQL's checkpoints frees at most half of its redo log's capacity. */
   'MySQL checkpoints gradually': 13,
+  /** The workload's hot row starts with a price, which each write raises. See `database/hot-row`. */
+  'the hot row holds rising prices': 14,
 } as const satisfies Readonly<Record<string, EngineVersion>>;
 
 /** True if the engine version includes the given behavior change. */

@@ -1,7 +1,9 @@
 import type { DatabaseOptions } from '../../database/database.ts';
+import { withInitialPrice } from '../../database/hot-row/prices.ts';
 import type { Lsn } from '../../database/ids.ts';
 import type { ComparisonOptions } from '../../database/statements/table.ts';
 import { MAX_UNDO_ENTRIES } from '../../database/transactions/undo-space.ts';
+import type { VolumeSpec } from '../../database/volume.ts';
 import type { ActorId } from '../../engine/effect.ts';
 import type { ClusterConfig } from './config.ts';
 import { type EngineVersion, engineHasRule } from './engine-version.ts';
@@ -73,3 +75,9 @@ export const comparisonOptionsFor = (engine: EngineVersion): ComparisonOptions =
   ...(engineHasRule(engine, 'statements follow MySQL semantics') && { exactTimes: true }),
   ...(engineHasRule(engine, 'text keys follow the collation') && { collatesKeys: true }),
 });
+
+/** Returns the data that a run starts with. */
+export const initialVolumeSpec = ({ engine, volume, workload }: ClusterConfig): VolumeSpec =>
+  workload.hotRowId !== undefined && engineHasRule(engine, 'the hot row holds rising prices')
+    ? withInitialPrice(volume, workload.hotRowId)
+    : volume;

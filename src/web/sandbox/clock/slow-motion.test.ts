@@ -29,7 +29,7 @@ const applying = (shown: ReturnType<typeof watch>) =>
 it('gives each record of a read the same time, and changes neither the rate nor the run', async () => {
   const screen = await playFrom(BEFORE_US.read);
   const words = applying(watch(screen, 5));
-  expect([...new Set(words)]).toEqual(['lamp', 'chair', 'kettle', 'scarf', 'clock']);
+  expect([...new Set(words)]).toEqual(['$15', '$19', '$24', '$30', '$32']);
   for (const word of new Set(words))
     expect((words.filter((each) => each === word).length * FRAME_MS) / 1_000).toBeCloseTo(0.6, 1);
   const { player } = await play([]);

@@ -41,7 +41,7 @@ it('steps through the workload’s own read, and opens its node while it reconst
     opened.push(openedId(screen));
   }
   expect(opened).toEqual([undefined, 'B1', 'B1', undefined, undefined]);
-  expect(screen.seen()).toMatchObject({ id: 'result.plain', claim: { valueRead: 'clock' } });
+  expect(screen.seen()).toMatchObject({ id: 'result.plain', claim: { valueRead: '$32' } });
   await screen.presenter.controls.back();
   await screen.presenter.controls.back();
   expect(screen.seen().claim.served?.records).toBe(5);

@@ -17,7 +17,7 @@ it.each([
   for (const { host } of HOME.group.segments) {
     expect(hitTargets.find(({ id }) => id === host)?.h).toBeGreaterThanOrEqual(24);
     expect(texts.filter(({ of }) => of === host).map(({ text }) => text)).toEqual(
-      expect.arrayContaining([host, '“book”', expect.stringMatching(/^“?scarf”?$/)]),
+      expect.arrayContaining([host, '“$12”', expect.stringMatching(/^“?\$30”?$/)]),
     );
   }
   expect(findIllegibleTexts(scene)).toEqual([]);

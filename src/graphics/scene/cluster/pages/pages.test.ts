@@ -64,10 +64,10 @@ describe.each([
 
   it('a copy takes each record within its row, and the page on disk stays old', () => {
     const run = firstRead();
-    for (const word of ['book', 'lamp', 'chair', 'kettle', 'scarf']) {
+    for (const word of ['$12', '$15', '$19', '$24', '$30']) {
       const { find, texts, boxes, scene } = draw(modelOf(run));
       expect(find('copy-value')?.text).toContain(word);
-      expect(find('page-value')?.text).toContain('book');
+      expect(find('page-value')?.text).toContain('$12');
       expect(findIllegibleTexts(scene)).toEqual([]);
       for (const text of texts.filter(({ of }) => of === 'B1').map(textBounds)) {
         expect(text.y).toBeGreaterThan(boxes['B1']!.y);
@@ -103,7 +103,7 @@ describe.each([
 
   it('a copy from the node’s cache starts with the cached word, and says so', () => {
     const { find, texts } = draw(modelOf(firstRead().until('page-base')));
-    expect(find('copy-value')?.text).toContain('clock');
+    expect(find('copy-value')?.text).toContain('$32');
     expect(texts.filter(({ of, text }) => of === 'B1' && text.includes('cache'))).not.toEqual([]);
   });
 

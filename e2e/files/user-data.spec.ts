@@ -76,9 +76,7 @@ for (const [tab, buttons] of Object.entries(BUTTONS_BY_TAB))
     for (const button of buttons) plain.push(await download(page, button));
     for (const { name, bytes } of plain) {
       expect.soft(bytes.includes('#v1.'), name).toBe(false);
-      // These show the start of each of the four INSERT statements.
-      const quotesSql = /events|sequence|perfetto|shiviz/.test(name);
-      expect.soft(countEmails(bytes), name).toBeLessThanOrEqual(quotesSql ? 4 : 0);
+      expect.soft(countEmails(bytes), name).toBe(0);
     }
     await linkBox(page).check();
     await expectAccessible(page);

@@ -1,6 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { encodeLink } from '../../scenario/links/link.ts';
 import { formatPosition } from '../../scenario/position.ts';
+import { redactEvents } from '../../scenario/redaction/redactor.ts';
 import type { Run } from '../../scenario/run.ts';
 import { type NodeEvent, toNodeEvents } from '../../scenario/tools/node-events.ts';
 import { err, ok, type Result } from '../../sim/engine/result.ts';
@@ -28,11 +29,12 @@ export function executeExportCommand(command: CommandNamed<'export'>): Result<Ex
   const fromUs = command.fromUs ?? 0;
   const toUs = command.toUs ?? run.scenario.lengthUs;
   if (toUs < fromUs) return err('The time range ends before it begins.');
-  const { events, truncatedAt } = collectEvents(run, fromUs, toUs, tool.maxEvents);
+  const leftOut = whyLinkIsLeftOut(run, command);
+  const hasLink = leftOut.length === 0;
+  const { events, truncatedAt } = collectEvents(run, hasLink, fromUs, toUs, tool.maxEvents);
   if (events.length === 0) return err('There are no events in that time range.');
   const link = encodeLink({ run, at: endOfInstant(fromUs), play: false, title: '', ui: {} });
-  const leftOut = whyLinkIsLeftOut(run, command);
-  const file = tool.write(events, run, leftOut.length > 0 ? null : link);
+  const file = tool.write(events, run, hasLink ? link : null);
   const truncationNotice = `Truncated: a ${tool.name} export holds at most ${formatCount(tool.maxEvents, 'event')}. To export the rest, use --from ${truncatedAt}.`;
   const remarks = [
     ...loaded.value.remarks,
@@ -48,12 +50,17 @@ export function executeExportCommand(command: CommandNamed<'export'>): Result<Ex
  */
 function collectEvents(
   run: Run,
+  hasLink: boolean,
   fromUs: Micros,
   toUs: Micros,
   maxEvents: number,
 ): { readonly events: readonly NodeEvent[]; readonly truncatedAt: string | null } {
   const events: NodeEvent[] = [];
-  const simEvents = simulateUntil(run, () => toUs);
+  const simEvents = redactEvents(
+    simulateUntil(run, () => toUs),
+    run,
+    hasLink,
+  );
   for (const event of toNodeEvents(simEvents, run.scenario, fromUs)) {
     if (events.length === maxEvents)
       return { events, truncatedAt: formatPosition(endOfInstant(event.event.timeUs)) };

@@ -53,7 +53,7 @@ const OUT_OPTION = [
 ] as const;
 const INCLUDE_LINK_OPTION = [
   '--include-link',
-  "include the run's link even if it holds your rows, SQL or cluster",
+  "include the run's link and values even if they are your rows, SQL or cluster",
 ] as const;
 const WORKERS_OPTION = [
   '--workers <count>',

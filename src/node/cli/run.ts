@@ -1,9 +1,11 @@
 import type { MonthlyCost } from '../../scenario/cost/bill.ts';
 import { billRun } from '../../scenario/cost/run-bill.ts';
 import { UsageMeter } from '../../scenario/cost/usage.ts';
+import { deepEqual } from '../../scenario/json-values.ts';
 import { OLDER_ENGINE_REMARK } from '../../scenario/links/load-warnings.ts';
 import { createStallReport } from '../../scenario/links/stall-link.ts';
 import { createWorld } from '../../scenario/open.ts';
+import { createRedactor } from '../../scenario/redaction/redactor.ts';
 import { type Run, withEngine } from '../../scenario/run.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
@@ -58,6 +60,9 @@ export interface RunCommandOutput {
   readonly remarks: readonly string[];
 }
 
+const VIOLATION_DETAILS_REMARK =
+  'The details of the violations may quote your rows. Add them with --include-link.';
+
 /** Simulates a run from the start and returns its report. */
 export function executeRunCommand(command: CommandNamed<'run'>): Result<RunCommandOutput> {
   const input = loadScenarioInput(command);
@@ -67,12 +72,23 @@ export function executeRunCommand(command: CommandNamed<'run'>): Result<RunComma
   const untilUs = command.untilUs ?? run.scenario.lengthUs;
   const trace = command.trace === null ? ok(null) : openTraceFile(command.trace, run);
   if (!trace.ok) return trace;
-  const { report, stall, billWarning } = simulateRun(run, untilUs, trace.value, command.engineOnly);
+  const { stall, billWarning, ...result } = simulateRun(
+    run,
+    untilUs,
+    trace.value,
+    command.engineOnly,
+  );
+  // A violation may quote the rows that a client read.
+  const { message: redact } = createRedactor(run, command.includeLink === true);
+  const violations = result.report.violations.map((each) => ({ ...each, says: redact(each.says) }));
+  const report = { ...result.report, violations };
+  const isRedacted = !deepEqual(violations, result.report.violations);
   const remarks = [
     // The user who names an engine needs no notice about the run's own.
     ...input.value.remarks.filter((each) => !command.engine || each !== OLDER_ENGINE_REMARK),
     ...(trace.value ? describeRunFile('trace', run) : []),
     ...(billWarning ? [billWarning] : []),
+    ...(isRedacted ? [VIOLATION_DETAILS_REMARK] : []),
   ];
   if (stall === null) return ok({ report, remarks });
   const { message, link } = createStallReport(stall, run);

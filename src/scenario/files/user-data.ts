@@ -15,6 +15,8 @@ import type { Run, Scenario } from '../run.ts';
 
 const MAX_QUOTED_WORDS = 2;
 
+const sum = (counts: readonly number[]): number => counts.reduce((a, b) => a + b, 0);
+
 /** The statement that the stepper sends to read a row of the built-in table. */
 const BUILT_IN_READ = /^SELECT \* FROM shop\.orders WHERE id = \d{1,4}$/;
 
@@ -56,12 +58,8 @@ function describeWords(words: readonly string[]): string | false {
   return words.length > 0 && `the ${noun} ${formatList(words.map(quoteWord))}`;
 }
 
-/**
- * Lists what the runs hold of the user's, as phrases such as "30 imported rows". A run keeps every
- * statement, so this counts rows that were deleted since, and actions that are left out or still
- * to come. Nothing counts that a preset or one of the `lessonRuns` already has.
- */
-export function listUserData(runs: readonly Run[], lessonRuns: readonly Run[] = []): string[] {
+/** Finds the words, the other SQL and the tables that no preset or lesson already has. */
+export function findUserSql(runs: readonly Run[], lessonRuns: readonly Run[] = []) {
   const presets = runs.flatMap(({ scenario }) => findPresetRun(scenario.id)?.run ?? []);
   const builtIn = [DEFAULT_RUN, ...presets, ...lessonRuns];
   const own = <Item>(itemsOf: (run: Run) => readonly Item[]) => ownItems(runs, builtIn, itemsOf);
@@ -73,9 +71,34 @@ export function listUserData(runs: readonly Run[], lessonRuns: readonly Run[] = 
   const words = new Set(acts.filter(isWord).flatMap((act) => wordOf.get(act) ?? []));
   words.delete(DEFAULT_WORD);
   const scripts = acts.filter((act) => !isWord(act) && !isBuiltIn(act));
-  const imports = scripts.flatMap(importsOf);
-  const rows = [...own(tablesOf), ...imports].reduce((sum, each) => sum + each.rows.length, 0);
-  const statements = scripts.flatMap((act) => act.statements).length - imports.length;
+  return { words, scripts, tables: own(tablesOf), own };
+}
+
+/** Each import has its own session, where another reading of the file creates and fills the table again. */
+function countImportedRows(scripts: readonly SqlAct[]): number {
+  const [filled, largest] = [new Map<string, number>(), new Map<string, number>()];
+  for (const act of scripts) {
+    for (const each of act.statements)
+      if (each.kind === 'create-table') filled.delete(`${act.session} ${each.name.table}`);
+    for (const { table, rows } of importsOf(act)) {
+      const key = `${act.session} ${table.table}`;
+      const count = (filled.get(key) ?? 0) + rows.length;
+      filled.set(key, count);
+      largest.set(key, Math.max(count, largest.get(key) ?? 0));
+    }
+  }
+  return sum([...largest.values()]);
+}
+
+/**
+ * Lists what the runs hold of the user's, as phrases such as "30 imported rows". A run keeps every
+ * statement, so this counts rows that were deleted since, and actions that are left out or still
+ * to come. Nothing counts that a preset or one of the `lessonRuns` already has.
+ */
+export function listUserData(runs: readonly Run[], lessonRuns: readonly Run[] = []): string[] {
+  const { words, scripts, tables, own } = findUserSql(runs, lessonRuns);
+  const rows = countImportedRows(scripts) + sum(tables.map((table) => table.rows.length));
+  const statements = sum(scripts.map((act) => act.statements.length - importsOf(act).length));
   return [
     rows > 0 && formatCount(rows, 'imported row'),
     statements > 0 && formatCount(statements, 'SQL statement'),

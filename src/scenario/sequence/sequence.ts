@@ -6,6 +6,7 @@
  * `step-printer.ts` formats each step as Mermaid, using the labels from `arrows.ts`. This file adds
  * the header and truncates the result to Mermaid's size limit.
  */
+
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { FlightKind } from '../../sim/aurora/view/view.ts';
 import type { TxnId } from '../../sim/database/ids.ts';
@@ -14,6 +15,7 @@ import { endOfInstant, type Micros } from '../../sim/engine/time.ts';
 import { formatCount } from '../../text/format.ts';
 import { formatPosition } from '../position.ts';
 import { formatTruncatedList, truncateForQuote } from '../quote.ts';
+import { redactEvents } from '../redaction/redactor.ts';
 import type { Run } from '../run.ts';
 import { formatLsnSpan } from './arrows.ts';
 import { mermaidComment } from './mermaid-escape.ts';
@@ -59,15 +61,16 @@ const OMISSION_LEVELS: readonly (readonly FlightKind[])[] = [
 
 /**
  * Builds a Mermaid sequence diagram from a run's events, which must be in order. `link` is included
- * in a comment so that a reader of the diagram can open the run. Without it, the comments do not
- * name the scenario either, because a drawn diagram hides them.
+ * in a comment so that a reader of the diagram can open the run. Without it, the arrows have no
+ * values of the user's, and the comments, which a drawn diagram hides, do not name the scenario.
  */
 export function buildSequenceDiagram(
-  events: readonly AuroraEvent[],
+  runEvents: readonly AuroraEvent[],
   run: Run,
   link: string | null,
   scope: SequenceDiagramScope,
 ): Result<string> {
+  const events = [...redactEvents(runEvents, run, link !== null)];
   if (scope.kind === 'transaction') {
     const footprint = findTransactionFootprint(scope.txn, events);
     if (footprint === null)

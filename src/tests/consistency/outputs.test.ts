@@ -162,7 +162,7 @@ async function recordVideo({ app }: Tab) {
   const spec: VideoSpec = {
     ...currentViewOptions(app),
     ...{ fromUs: at.timeUs, toUs: at.timeUs + 100, rateUs: app.player.rateUs(), steps },
-    ...{ size: VIDEO_SIZES[0]!, theme: 'light', burnInCaptions: true },
+    ...{ size: VIDEO_SIZES[0]!, theme: 'light', burnInCaptions: true, hasLink: true },
   };
   let texts: readonly string[] = [];
   const paint = ({ ground, actors, front }: Scene): void => {

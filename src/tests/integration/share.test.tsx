@@ -8,6 +8,7 @@ import { captureCurrentPicture } from '../../web/share/export/picture.ts';
 import { download, pickFiles } from '../kit/files.testkit.ts';
 import { clickButtons, expand, pageText } from '../kit/lessons.testkit.ts';
 import { runFramesUntil, settled, user } from '../kit/render.testkit.tsx';
+import { runSql } from '../kit/sql.testkit.ts';
 import {
   click,
   fill,
@@ -44,6 +45,17 @@ it('describes an exported picture as it is drawn', async () => {
   expect(/<desc[^>]*>(.*?)<\/desc>/s.exec(text)?.[1]).toMatch(
     /^Five nodes left in groups 0 and 2: writes continue\. Highlighted \(A2\): 1 of 6 unavailable\. Storage nodes: A1 healthy, A2 down/,
   );
+});
+
+it('leaves a value of the user’s out of a picture’s caption, unless it has the link', async () => {
+  const { app } = await renderWarmedUpRun();
+  await runSql("SELECT 'secret'");
+  vi.spyOn(app.viewExports, 'headline').mockReturnValue('You read “secret”.');
+  const svg = (link: string | null) =>
+    captureCurrentPicture(app, { theme: 'light', transparent: false, link })?.svg();
+  expect(svg('https://example.test/')).toContain('You read “secret”.');
+  expect(svg(null)).toContain('You read “…”.');
+  expect(svg(null)).not.toContain('secret');
 });
 
 it('uses no internal name in the description of any view, which SVG and PNG share', async () => {

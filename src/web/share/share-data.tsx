@@ -143,7 +143,8 @@ export function ShareDataTab() {
       {task.progress}
       {hasSql ? (
         <p className={styles['includes']}>
-          The events, the diagram and the traces quote the start of each SQL statement.
+          Without the link, these files name your statements and tables, but hold none of your
+          values.
         </p>
       ) : null}
       {checkbox}

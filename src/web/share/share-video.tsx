@@ -7,6 +7,7 @@ import { type PageServices, useAppState, usePage } from '../kit/hooks/page.ts';
 import { useTheme } from '../kit/hooks/use-theme.ts';
 import { CheckboxGroupRow, DisclosureRow, SelectRow, TextInputRow } from './form-rows.tsx';
 import styles from './share.module.css';
+import { useExportLink } from './user-data.tsx';
 import { currentVideoSteps, currentViewOptions } from './video/screen-video.ts';
 import { suggestVideoTimeRange } from './video/time-range.ts';
 import { VideoExporter } from './video/video-exporter.ts';
@@ -88,6 +89,7 @@ function VideoOptionsForm({ page, exporter, initialRange }: VideoOptionsFormProp
   const [include, setInclude] = useState({ words: true, light: false });
   const screenTheme = useTheme();
   const palette = useAppState((state) => state.settings.palette);
+  const exportLink = useExportLink();
   const steps = exporter.lastSteps;
   const [isStepped, setStepped] = useState(steps.length > 0);
   const [fromUs = 0, toUs = 0] = [steps[0]?.at.timeUs, steps.at(-1)?.at.timeUs];
@@ -106,6 +108,7 @@ function VideoOptionsForm({ page, exporter, initialRange }: VideoOptionsFormProp
           size,
           theme,
           burnInCaptions: include.words,
+          hasLink: exportLink.link() !== null,
           ...currentViewOptions(page),
         }
       : null;
@@ -144,7 +147,7 @@ function VideoOptionsForm({ page, exporter, initialRange }: VideoOptionsFormProp
         {spec ? <FirstFramePreview page={page} exporter={exporter} spec={spec} /> : null}
       </DisclosureRow>
       {spec ? (
-        <VideoExportControls page={page} exporter={exporter} spec={spec} />
+        <VideoExportControls page={page} exporter={exporter} spec={spec} {...exportLink} />
       ) : range.ok ? null : (
         <p role="alert" className={styles['note']}>
           {range.problem}

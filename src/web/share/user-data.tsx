@@ -42,7 +42,7 @@ export function RunUserData() {
   return <UserDataNote userData={listRunUserData(usePage())} />;
 }
 
-interface ExportLink {
+export interface ExportLink {
   /** Returns the link to put in the file, or null if it stays out. */
   link(): string | null;
   /** The box that adds the link. It is null if the link holds nothing of the user's. */

@@ -6,7 +6,7 @@ import type { PageServices } from '../kit/hooks/page.ts';
 import { ExperimentProgress } from '../kit/progress.tsx';
 import { downloadBlob, downloadText, exportFileName } from './export/download.ts';
 import styles from './share.module.css';
-import { useExportLink } from './user-data.tsx';
+import type { ExportLink } from './user-data.tsx';
 import { formatWebVtt } from './video/captions.ts';
 import { bitrateFor, findSupportedVideoFormat, type VideoFormat } from './video/encoding.ts';
 import type { VideoExporter, VideoExportProgress } from './video/video-exporter.ts';
@@ -20,10 +20,15 @@ interface VideoExportProps {
 }
 
 /** Shows the buttons that create the video and subtitles, or the progress of the current export. */
-export function VideoExportControls({ page, exporter, spec }: VideoExportProps) {
+export function VideoExportControls({
+  page,
+  exporter,
+  spec,
+  link,
+  checkbox,
+}: VideoExportProps & ExportLink) {
   const progress = useSyncExternalStore(exporter.subscribe, exporter.progress);
   const format = useVideoFormat(spec);
-  const { link, checkbox } = useExportLink();
   return (
     <>
       {checkbox}

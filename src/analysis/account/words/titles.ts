@@ -1,6 +1,7 @@
 /** Names an action in the list ("Killed zone C") and above the strip ("zone C killed"). */
 
 import { type BurstAct, isBurst } from '../../../scenario/compare/burst.ts';
+import { keywordsOfStatement } from '../../../scenario/redaction/summarize-statement.ts';
 import { isSegment } from '../../../sim/aurora/cluster/cluster.ts';
 import type { Act, SqlAct } from '../../../sim/aurora/intervention.ts';
 import { formatPpmAsPercent } from '../../../sim/aurora/narration/format.ts';
@@ -12,7 +13,6 @@ import {
   parseSegmentId,
   RESTORED_INSTANCE_ID,
 } from '../../../sim/aurora/volume/topology.ts';
-import { printStatement } from '../../../sim/database/statements/print-statement.ts';
 import {
   capitalize,
   formatCount,
@@ -90,12 +90,7 @@ function namesOf(ids: readonly string[], writer: string): Noun {
 }
 
 const keywordsOf = ({ statements }: SqlAct): readonly string[] =>
-  statements
-    .slice(0, 4)
-    .map(
-      (each) =>
-        printStatement(each).match(/^(?:(?:CREATE|DROP|ALTER|START|SHOW) )?\w+/)?.[0] ?? 'SQL',
-    );
+  statements.slice(0, 4).map(keywordsOfStatement);
 
 function sqlPhrase(act: SqlAct, writer: string): Phrase {
   const { statements, endpoint } = act;

@@ -38,10 +38,7 @@ function expectLinkOnlyOnRequest(...args: readonly string[]): void {
   const { stdout, stderr, status } = sim(...args);
   expect(status).toBe(0);
   expect(stdout + stderr).not.toContain('#v1.');
-  // A diagram or a trace shows the start of the INSERT.
-  expect(countEmails(stdout + stderr)).toBeLessThanOrEqual(
-    ['lab', 'join'].includes(args[0]!) ? 0 : 3,
-  );
+  expect(countEmails(stdout + stderr)).toBe(0);
   expect(stderr).toContain('includes 30 imported rows. Add it with --include-link.');
   expect(countEmails(sim(...args, '--include-link').stdout)).toBe(30);
 }

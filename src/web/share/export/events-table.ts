@@ -1,5 +1,6 @@
 import { EventNarrator } from '../../../app/feeds/event-narrator.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
+import { createRedactor } from '../../../scenario/redaction/redactor.ts';
 import { narrateEvent } from '../../../sim/aurora/narration/narrate.ts';
 import type { LsnRange } from '../../../sim/aurora/volume/record.ts';
 import { formatNumber } from '../../../text/format.ts';
@@ -32,6 +33,7 @@ export async function buildEventsTable(
 ): Promise<ExportedTable> {
   const { scenario, seed } = player.run();
   const narrator = new EventNarrator(narrateEvent, player);
+  const redactor = createRedactor(player.run(), link !== null);
   const last = player.count();
   const first = Math.max(1, player.cachedRange().from);
   const rows: ExportedTable['rows'][number][] = [];
@@ -39,7 +41,7 @@ export async function buildEventsTable(
     await report?.((count - first) / (last - first + 1));
     const event = player.eventAt(count);
     if (!event) continue;
-    for (const row of narrator.rows(event)) {
+    for (const row of narrator.rows(redactor.event(event))) {
       const { lsns, groups, segments, hosts, txns } = row.refs;
       rows.push([
         count,

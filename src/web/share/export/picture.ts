@@ -16,6 +16,7 @@ import {
   type LegendRow,
 } from '../../../graphics/scene/drawing/export-figure.ts';
 import type { Theme } from '../../../graphics/scene/theme/palettes.ts';
+import { createRedactor } from '../../../scenario/redaction/redactor.ts';
 import {
   LEGEND_ENTRIES_BY_VIEW,
   LEGEND_NOTES_BY_VIEW,
@@ -27,7 +28,7 @@ import { currentExportCaption } from './export-caption.ts';
 interface PictureExportOptions {
   readonly theme: Theme;
   readonly transparent: boolean;
-  /** Null leaves out the link, and all other text that the picture does not show. */
+  /** Null leaves out the link, the caption's values, and all text that the picture does not show. */
   readonly link: string | null;
 }
 
@@ -62,10 +63,11 @@ export function captureCurrentPicture(
     tab,
     label,
     title,
-    caption,
+    caption: shownCaption,
     facts,
     factsText = `${facts.join(', ')}.`,
   } = currentExportCaption(page);
+  const caption = createRedactor(page.player.run(), link !== null).caption(shownCaption);
   const legend = page.viewExports.overrides ? LESSON_LEGEND : viewLegend(tab, scene.legendNames);
   const figure = buildExportFigure(
     scene,

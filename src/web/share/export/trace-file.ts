@@ -1,5 +1,6 @@
 import { findFirstEventAtOrAfter } from '../../../app/run/find-first-event.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
+import { redactEvents } from '../../../scenario/redaction/redactor.ts';
 import { type NodeEvent, toNodeEvents } from '../../../scenario/tools/node-events.ts';
 import { TRACE_VIEWERS, type TraceViewerId } from '../../../scenario/tools/tools.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
@@ -35,7 +36,8 @@ export async function buildTraceFile(
   const opening = player.eventAt(first);
   const writer = player.writerAt(opening ? { ...opening, n: opening.n - 1 } : player.position());
   const all: NodeEvent[] = [];
-  for (const each of toNodeEvents(eventsBetween(player, first, last), run.scenario, 0, writer)) {
+  const events = redactEvents(eventsBetween(player, first, last), run, link !== null);
+  for (const each of toNodeEvents(events, run.scenario, 0, writer)) {
     all.push(each);
     await report?.((each.event.count - first) / (last - first + 1));
   }

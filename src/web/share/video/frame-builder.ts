@@ -6,7 +6,6 @@ import type { Theme } from '../../../graphics/scene/theme/palettes.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import type { ElementSize } from '../../kit/hooks/use-element-size.ts';
 import type { OpenedValue } from '../../sandbox/opened-choice.ts';
-import { createLatestCaptionReader } from './latest-caption.ts';
 import type { OffscreenPlayer } from './offscreen-player.ts';
 
 /** What the frames of a video show. */
@@ -45,7 +44,6 @@ export function createFrameBuilder(
   const render = createClusterRenderer(measure);
   const reader = new FrameReader(player);
   const choices = { ...NO_CHOICES, ...displayOptions, opened: displayOptions.opened ?? null };
-  const latestCaption = createLatestCaptionReader(player);
   return (shownUs: Micros, timeS: number, isPlaying: boolean) => {
     const screen = isSimpleView ? presenter.screen() : null;
     const { model, display } = screen
@@ -53,6 +51,6 @@ export function createFrameBuilder(
       : reader.read(choices, { isPlaying, rateUs, nowMs: timeS * 1_000 });
     const frame = { ...display, theme, shownUs, rateUs, isPlaying, reducedMotion: false };
     const { scene, dirty } = render(model, viewport, frame);
-    return { scene, dirty, caption: screen?.caption.headline ?? latestCaption(), captionY };
+    return { scene, dirty, headline: screen?.caption.headline, captionY };
   };
 }

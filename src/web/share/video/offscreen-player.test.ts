@@ -30,7 +30,7 @@ async function framesOf(
   const scenes: unknown[] = [];
   const spec = {
     ...{ fromUs, toUs: fromUs + millis(500), rateUs: seconds(5), isSimpleView },
-    ...{ size: VIDEO_SIZES[0], theme: 'light', burnInCaptions: true },
+    ...{ size: VIDEO_SIZES[0], theme: 'light', burnInCaptions: true, hasLink: true },
     displayOptions: { focusGroup: null, opened: undefined },
   };
   const surface = { measure: estimateTextWidth, paint: (scene: unknown) => scenes.push(scene) };

@@ -4,11 +4,13 @@ import { wrapText } from '../../../graphics/scene/drawing/export-figure.ts';
 import { Pen } from '../../../graphics/scene/drawing/pen.ts';
 import { canvasFonts } from '../../../graphics/scene/theme/fonts.ts';
 import { sceneColors } from '../../../graphics/scene/theme/scene-colors.ts';
+import { createRedactor, type Redactor } from '../../../scenario/redaction/redactor.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import { comparePositions, endOfInstant, type Micros } from '../../../sim/engine/time.ts';
 import type { ElementSize } from '../../kit/hooks/use-element-size.ts';
 import { type CaptionCue, CaptionTrack } from './captions.ts';
 import { createFrameBuilder, type FrameSpec } from './frame-builder.ts';
+import { createLatestCaptionReader } from './latest-caption.ts';
 import type { OffscreenPlayer } from './offscreen-player.ts';
 import { STEP_DURATION_S, stepFrameAt, type VideoStep } from './video-steps.ts';
 
@@ -30,6 +32,8 @@ export interface VideoSpec extends FrameSpec {
   readonly size: VideoSize;
   /** True to draw the captions into the frames. */
   readonly burnInCaptions: boolean;
+  /** Without the run's link, the captions have no values of the user's. */
+  readonly hasLink: boolean;
 }
 
 type VideoTiming = Pick<VideoSpec, 'fromUs' | 'toUs' | 'rateUs' | 'steps'>;
@@ -61,6 +65,8 @@ export class VideoRenderer {
   readonly #spec: VideoSpec;
   readonly #buildFrame: ReturnType<typeof createFrameBuilder>;
   readonly #captions = new CaptionTrack();
+  readonly #redactor: Redactor;
+  readonly #latestCaption: () => string;
   readonly #surface: Pick<CanvasSurface, 'measure' | 'paint'>;
 
   constructor(
@@ -80,6 +86,8 @@ export class VideoRenderer {
     });
     presenter.opened.show(opened);
     this.#buildFrame = createFrameBuilder(offscreen, spec, surface.measure);
+    this.#redactor = createRedactor(player.run(), spec.hasLink);
+    this.#latestCaption = createLatestCaptionReader(player, this.#redactor);
   }
 
   /** Paints the given frame on the canvas. Frames must be rendered in order. */
@@ -112,7 +120,9 @@ export class VideoRenderer {
     if (fault) throw fault;
     stepSelection.setState(selection);
     const content = this.#buildFrame(shownUs, timeS, isPlaying);
-    return { content, caption: this.#captions.textAt(timeS, headline ?? content.caption), shownUs };
+    const shown = headline ?? content.headline;
+    const caption = shown === undefined ? this.#latestCaption() : this.#redactor.caption(shown);
+    return { content, caption: this.#captions.textAt(timeS, caption), shownUs };
   }
 
   /** Returns the display items for the caption and the clock below the picture. */

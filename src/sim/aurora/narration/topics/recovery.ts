@@ -1,6 +1,5 @@
 import { formatCount } from '../../../../text/format.ts';
 import { messageDisplayName } from '../../../../text/message-names.ts';
-import { clientOfSession } from '../../../database/statements/connections.ts';
 import type { NoteOf } from '../../notes/notes.ts';
 import type { FailoverReason, FailoverStep, RecoveryNote } from '../../notes/notes-recovery.ts';
 import type { RecoveryPhase } from '../../volume/control-views.ts';
@@ -13,6 +12,7 @@ import {
   singleLsnRange,
 } from '../narration-line.ts';
 import { PUBLISHED_RULES, type PublishedRule } from '../rules.ts';
+import { sessionDisplayName } from './sql.ts';
 
 /** Narrators for crash recovery, failover and the fencing of stale writers. */
 export const RECOVERY_NARRATORS: NoteNarrators<RecoveryNote['type']> = {
@@ -101,8 +101,8 @@ export const RECOVERY_NARRATORS: NoteNarrators<RecoveryNote['type']> = {
     glyph: state === 'found' ? 'heal' : 'wait',
     sentence:
       state === 'found'
-        ? `${clientOfSession(session)} connects to ${nameOf(endpoint)}`
-        : `${clientOfSession(session)} loses its connection to ${nameOf(endpoint)} and looks up the writer`,
+        ? `${sessionDisplayName(session)} connects to ${nameOf(endpoint)}`
+        : `${sessionDisplayName(session)} loses its connection to ${nameOf(endpoint)} and looks up the writer`,
     why:
       state === 'found'
         ? 'The client resolved the cluster endpoint again.'

@@ -1,7 +1,8 @@
 import { formatCount } from '../../../../text/format.ts';
 import { type SessionId, SYSTEM_TXN, type TxnId } from '../../../database/ids.ts';
-import { clientOfSession } from '../../../database/statements/connections.ts';
+import { clientOfSession, isConsoleSession } from '../../../database/statements/connections.ts';
 import type { SqlNote } from '../../notes/notes-sql.ts';
+import { clientDisplayName } from '../actor-name.ts';
 import { appendTruncated } from '../format.ts';
 import type { NoteNarrators } from '../narration-line.ts';
 import { PUBLISHED_RULES } from '../rules.ts';
@@ -11,7 +12,7 @@ import { PUBLISHED_RULES } from '../rules.ts';
  */
 export function sessionDisplayName(session: SessionId | null): string {
   if (session === null) return 'app';
-  return session < 0 ? 'Recovery' : clientOfSession(session);
+  return session < 0 ? 'Recovery' : clientDisplayName(clientOfSession(session));
 }
 
 /**
@@ -25,10 +26,13 @@ export const txnDisplayName = (txn: TxnId): string =>
 export const SQL_NARRATORS: NoteNarrators<SqlNote['type']> = {
   statement: ({ instance, session, text }, { nameOf, notes }) => ({
     glyph: 'sql',
-    sentence: appendTruncated(`${sessionDisplayName(session)} to ${nameOf(instance)}: `, text),
+    sentence: appendTruncated(
+      `${isConsoleSession(session) ? 'You' : sessionDisplayName(session)} to ${nameOf(instance)}: `,
+      text,
+    ),
     why: notes.some(({ type }) => type === 'forwarded')
-      ? 'This session has write forwarding turned on.'
-      : `${nameOf(instance)} runs the statement on pages in its own buffer cache.`,
+      ? `${sessionDisplayName(session)} has write forwarding turned on.`
+      : `${nameOf(instance)} runs ${sessionDisplayName(session)}’s statement on pages in its own buffer cache.`,
     rule: PUBLISHED_RULES.cacheFirst,
   }),
   'transaction-begun': ({ txn, session }, { reporter }) => ({

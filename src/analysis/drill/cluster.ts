@@ -35,6 +35,22 @@ export interface ClusterNames {
   readonly hasNamesake?: true;
   /** The identifiers of the input's instances that a new reader's name could collide with. */
   readonly taken?: readonly string[];
+  /** The reader that a fix has added. */
+  readonly created?: ActorId;
+}
+
+/** What an instance does not get from its cluster. Like the names, it is untrusted and private. */
+export interface InstanceSettings {
+  readonly parameterGroup?: string;
+  readonly isPublic?: boolean;
+  readonly certificate?: string;
+  readonly upgradesItself?: boolean;
+  readonly maintenanceWindow?: string;
+  /** The interval of Enhanced Monitoring, or 0 if it is off. */
+  readonly monitoringSeconds?: number;
+  /** True if Performance Insights is on. It keeps its data for `insightsDays`. */
+  readonly hasInsights?: boolean;
+  readonly insightsDays?: number;
 }
 
 /** Why facts are missing. Links store the positions in this list, so only append to it. */
@@ -78,6 +94,8 @@ interface AssumedFacts {
 export interface ImportedCluster {
   readonly topology: Topology;
   readonly names: ClusterNames;
+  /** The writer's settings that the input gives. */
+  readonly writerSettings: InstanceSettings;
   /** Null if the input does not name the engine. */
   readonly engine: 'aurora' | 'aurora-mysql' | 'aurora-postgresql' | null;
   readonly serverless: ServerlessInstances;

@@ -21,7 +21,7 @@ describe('findings', () => {
       'single',
       'single-instance',
       'a reader in AZ A',
-      'aws rds create-db-instance --db-cluster-identifier wiki-prod --db-instance-identifier wiki-prod-reader-1 --engine aurora-mysql --db-instance-class db.t4g.medium --availability-zone us-east-2a --promotion-tier 1 --region us-east-2',
+      'aws rds create-db-instance --db-cluster-identifier wiki-prod --db-instance-identifier wiki-prod-reader-1 --engine aurora-mysql --db-instance-class db.t4g.medium --availability-zone us-east-2a --promotion-tier 1 --db-parameter-group-name default.aurora-mysql8.0 --no-publicly-accessible --ca-certificate-identifier rds-ca-rsa2048-g1 --auto-minor-version-upgrade --region us-east-2',
     ],
     [
       'one-zone',
@@ -138,9 +138,7 @@ describe('a fix', () => {
     const specs = Array<string>(16).fill('a 1 r6g.large').with(4, 'a 15 r6g.large');
     expect(listFindings(clusterOf(...specs))[0]?.fix).toMatchObject({
       change: 'R4 in AZ B',
-      command: expect.stringContaining(
-        'delete-db-instance --db-instance-identifier shop-4 --region us-east-1\n',
-      ),
+      command: expect.stringMatching(/^aws rds delete-db-instance .*_R4 /),
     });
   });
 

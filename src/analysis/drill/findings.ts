@@ -26,9 +26,9 @@ import {
 } from './cluster.ts';
 import {
   createReaderCommand,
-  deleteInstanceCommand,
   type InstanceChange,
   modifyInstanceCommand,
+  replaceReaderCommand,
 } from './fix-commands.ts';
 
 export interface FindingFix {
@@ -69,20 +69,19 @@ function addReaderElsewhere(cluster: ImportedCluster, writer: Instance): Finding
   const az = otherZones.find((each) => each in cluster.names.zones) ?? otherZones[0] ?? 'B';
   const maxTier = cluster.serverless.ids.includes(writer.id) ? LAST_SCALING_TIER : MAX_TIER;
   const reader = { az, tier: Math.min(writer.tier, maxTier), size: writer.size };
-  const create = createReaderCommand(cluster, reader);
   if (cluster.topology.length <= MAX_REPLICAS)
     return {
       change: `a reader in AZ ${az}`,
       apply: (topology) => [...topology, reader],
       created: instanceIdAt(cluster.topology.length),
-      command: create,
+      command: createReaderCommand(cluster, reader),
     };
   const last = readersInPromotionOrder(cluster.topology).at(-1)?.index ?? MAX_REPLICAS;
   return {
     change: `${instanceIdAt(last)} in AZ ${az}`,
     apply: (topology) => topology.with(last, reader),
     created: instanceIdAt(last),
-    command: `${deleteInstanceCommand(cluster, last)}\n${create}`,
+    command: replaceReaderCommand(cluster, last, reader),
   };
 }
 
@@ -219,7 +218,7 @@ export function applyFix(cluster: ImportedCluster, fix: FindingFix): ImportedClu
     ...cluster,
     topology,
     serverless,
-    names: { ...cluster.names, instances },
+    names: { ...cluster.names, instances, ...(fix.created && { created: fix.created }) },
     assumed: {
       ...cluster.assumed,
       sizes: update(cluster.assumed.sizes),

@@ -87,6 +87,7 @@ export function clusterFromLink(topology: Topology, flags: readonly number[]): I
   return {
     topology,
     names: { cluster: null, instances: {}, zones: {}, writerClass: null },
+    writerSettings: {},
     engine: null,
     serverless,
     assumed: {

@@ -2,7 +2,11 @@ import { Lock } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import { instanceIdAt, qualifiedName } from '../../analysis/drill/cluster.ts';
 import { DRILL_TIMING_NOTE } from '../../analysis/drill/drills.ts';
-import { describeTiming } from '../../analysis/drill/fix-commands.ts';
+import {
+  chainCommands,
+  describeOmissions,
+  describeTiming,
+} from '../../analysis/drill/fix-commands.ts';
 import { summarizeUndecided } from '../../analysis/drill/undecided.ts';
 import { nextTask } from '../../app/clock/next-task.ts';
 import { TimeSlice } from '../../app/clock/sliced-task.ts';
@@ -125,7 +129,8 @@ export function ReportView({ report, onOpen }: ReportProps) {
   const unchecked = undecided.length > 0 && summarizeUndecided(undecided);
   const summary = summarize(report);
   const changes = formatList(fixes.map(({ change }) => change));
-  const commands = fixes.map(({ command }) => command).join('\n');
+  const commands = chainCommands(fixes.map(({ command }) => command));
+  const omissions = describeOmissions(cluster, commands);
   const timing = describeTiming(commands);
   return (
     <div className={styles['report']}>
@@ -166,6 +171,7 @@ export function ReportView({ report, onOpen }: ReportProps) {
         <section className={styles['fix']}>
           <h3>Only the simulation has changed. To change your cluster, review and run:</h3>
           <Command command={commands} label="the command" />
+          {omissions && <p>{omissions}</p>}
           {timing && <p>{timing}</p>}
         </section>
       )}

@@ -2,8 +2,11 @@
  * Reads one cluster or instance of the AWS CLI's output. Only the fields below are kept: the rest of
  * the input can hold account IDs and, from Terraform, passwords.
  */
+
 import { MAX_TIER } from '../../../sim/aurora/settings/deployment.ts';
 import { hashText } from '../../../sim/engine/random/keyed-random.ts';
+import type { InstanceSettings } from '../cluster.ts';
+import { readSettings } from './instance-settings.ts';
 import {
   asBoolean,
   asKeyword,
@@ -54,6 +57,7 @@ export interface InstanceEntry extends Scope {
   readonly zone: string | null;
   readonly instanceClass: string | null;
   readonly status: string | null;
+  readonly settings: InstanceSettings;
   /** The values that a pending modification will set. */
   readonly pendingClass: string | null;
   readonly pendingIdentifier: string | null;
@@ -106,6 +110,7 @@ export function toInstanceEntries(object: JsonObject): readonly InstanceEntry[] 
     zone: asText(object['AvailabilityZone']),
     instanceClass: asText(object['DBInstanceClass']),
     status: asKeyword(object['DBInstanceStatus']),
+    settings: readSettings(object),
     pendingClass: asText(pending['DBInstanceClass']),
     pendingIdentifier: asIdentifier(pending['DBInstanceIdentifier']),
     source: null,

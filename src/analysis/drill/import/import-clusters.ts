@@ -18,6 +18,7 @@ import {
   listGaps,
 } from './assumptions.ts';
 import type { InstanceEntry } from './entries.ts';
+import { agreedSettings } from './instance-settings.ts';
 import type { Inventory } from './inventory.ts';
 import {
   compareIdentifiers,
@@ -153,6 +154,10 @@ function importCluster(cluster: JoinedCluster, naming: Naming): ImportedCluster 
       zones: placement.names,
       writerClass: writer.instanceClass,
     },
+    // A writer that was assumed may be a reader, with settings that do not suit a writer.
+    writerSettings: agreedSettings(
+      (writer.isWriter ? [writer] : instances).map(({ settings }) => settings),
+    ),
     engine: isAuroraEngine(cluster.engine) ? cluster.engine : null,
     assumed: {
       membership: cluster.isExcerpt || cluster.hasMemberConflicts,

@@ -1,6 +1,8 @@
 /** Joins the entries of several inventories by their identifiers and regions. */
+
 import { group as groupBy } from 'd3-array';
 import { type ClusterEntry, type InstanceEntry, mayShareRegion } from './entries.ts';
+import { agreedSettings } from './instance-settings.ts';
 import type { Inventory } from './inventory.ts';
 import { classifyStatus } from './statuses.ts';
 
@@ -46,6 +48,7 @@ const mergeInstance = (identifier: string, entries: readonly InstanceEntry[]): I
   tier: agreedValue(entries, 'tier'),
   zone: agreedValue(entries, 'zone'),
   instanceClass: agreedValue(entries, 'instanceClass'),
+  settings: agreedSettings(entries.map(({ settings }) => settings)),
   pendingClass: agreedValue(entries, 'pendingClass'),
   pendingIdentifier: agreedValue(entries, 'pendingIdentifier'),
   status: agreedStatus(entries),

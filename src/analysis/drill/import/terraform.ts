@@ -68,6 +68,8 @@ function readCluster({ values }: Resource, identifier: string | null) {
 
 const readInstance = ({ type, address, values }: Resource, cluster: string | null) =>
   toInstanceEntries({
+    // `readSettings` reads Terraform's own keys.
+    ...values,
     // A plan does not have generated identifiers yet.
     DBInstanceIdentifier: values['identifier'] ?? address,
     DBClusterIdentifier: cluster,

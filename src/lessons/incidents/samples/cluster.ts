@@ -12,8 +12,9 @@ export const CLI_ADD_REPLICA: CodeSample = {
   --db-instance-identifier my-replica \\
   --engine aurora-mysql \\
   --db-instance-class my-writer-class \\
+  --db-parameter-group-name my-writer-pg \\
   --availability-zone us-east-1b`,
-  note: 'Choose an AZ of the cluster’s subnet group other than the writer’s. AWS bills for the new instance.',
+  note: 'Use the writer’s parameter group, and another AZ of the cluster’s subnet group. AWS bills for the new instance.',
   source: `${AURORA_GUIDE}/aurora-replicas-adding.html`,
 };
 
@@ -22,14 +23,15 @@ export const TERRAFORM_ADD_REPLICA: CodeSample = {
   code: `# Add an instance. Changing the AZ of an
 # existing one destroys and replaces it.
 resource "aws_rds_cluster_instance" "b" {
-  cluster_identifier   = "my-cluster"
-  identifier           = "my-replica"
-  engine               = "aurora-mysql"
-  instance_class       = "my-writer-class"
-  db_subnet_group_name = "my-cluster-subnets"
-  availability_zone    = "us-east-1b"
+  cluster_identifier      = "my-cluster"
+  identifier              = "my-replica"
+  engine                  = "aurora-mysql"
+  instance_class          = "my-writer-class"
+  db_parameter_group_name = "my-writer-pg"
+  db_subnet_group_name    = "my-subnets"
+  availability_zone       = "us-east-1b"
 }`,
-  note: 'Choose an AZ of the cluster’s subnet group other than the writer’s. AWS bills for the new instance.',
+  note: 'Use the writer’s parameter group, and another AZ of the cluster’s subnet group. AWS bills for the new instance.',
   source: TERRAFORM_INSTANCE,
 };
 

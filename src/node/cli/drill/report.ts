@@ -7,7 +7,7 @@ import {
 import { runDrills } from '../../../analysis/drill/drill-runner.ts';
 import { DRILL_TIMING_NOTE, listDrills } from '../../../analysis/drill/drills.ts';
 import { listFindings } from '../../../analysis/drill/findings.ts';
-import { describeTiming } from '../../../analysis/drill/fix-commands.ts';
+import { describeOmissions, describeTiming } from '../../../analysis/drill/fix-commands.ts';
 import type { SkippedDatabase } from '../../../analysis/drill/import/import-clusters.ts';
 import { encodeDrillLink, packAssumedFacts } from '../../../analysis/drill/links.ts';
 import { listUndecided } from '../../../analysis/drill/undecided.ts';
@@ -31,6 +31,7 @@ export function createDrillReport(cluster: ImportedCluster, skipped: readonly Sk
       message: `${headline} ${detail}`,
       instances: instances.map(identifierOf),
       fixCommand: fix.command,
+      fixOmissions: describeOmissions(cluster, fix.command),
       fixTiming: describeTiming(fix.command),
     })),
     undecided,

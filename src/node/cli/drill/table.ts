@@ -39,10 +39,10 @@ function formatPromoted({ promoted, recovered, published }: DrillRow): string {
 function formatFindings({ verdict, findings, assumptions }: DrillReport): readonly string[] {
   if (verdict === 'clear')
     return [assumptions.length === 0 ? 'No findings.' : 'No findings, but see the assumptions.'];
-  return findings.flatMap(({ id, message, fixCommand, fixTiming }) => [
+  return findings.flatMap(({ id, message, fixCommand, fixOmissions, fixTiming }) => [
     `Finding (${id}): ${message}`,
-    ...fixCommand.split('\n').map((command) => `  Fix: ${command}`),
-    ...(fixTiming === null ? [] : [`  ${fixTiming}`]),
+    ...fixCommand.split('\n').map((command, i) => `  ${i === 0 ? 'Fix:' : '    '} ${command}`),
+    ...[fixOmissions, fixTiming].flatMap((note) => (note === null ? [] : `  ${note}`)),
   ]);
 }
 

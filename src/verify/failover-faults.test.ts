@@ -251,6 +251,22 @@ describe.each([
   });
 });
 
+it('a killed target skips its restart on engine 13, which violates I46 only by the rules of engine 14', () => {
+  const acts = [kill(1, 'W'), kill(8.5, 'R1'), restart(9, 'R1')];
+  const [cluster, later] = ([13, 14] as const).map(
+    (engine) => new TestCluster(idleConfig({ engine, replicas: 1, detection }), acts),
+  ) as [TestCluster, TestCluster];
+  const checkers = [cluster, later].map(({ kernel }) => new InvariantChecker(kernel));
+  cluster.watch((event) => {
+    for (const checker of checkers) checker.observe(event, cluster.kernel);
+  });
+  expect(cluster.runTo(9_200).stateOf('R1')).toBe('open');
+  expect(checkers.map(({ violations }) => violations.map(({ invariant }) => invariant))).toEqual([
+    [],
+    ['I46'],
+  ]);
+});
+
 it('L7 excuses a mostly empty pool’s timeouts, but not a pool that never connects', () => {
   const violated = ([7, 8] as const).map((engine) => {
     const schedule = scheduleForSeed({ faults: 'lost-readers', mutations: [], engine }, 948_947);

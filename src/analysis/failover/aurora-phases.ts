@@ -1,6 +1,6 @@
 /** Follows the instance on which Aurora's writes depend: the writer, or the target of its failover. */
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
-import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
+import type { AuroraNote, NoteOf } from '../../sim/aurora/notes/notes.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
 import { INITIAL_WRITER_ID, isInstanceId } from '../../sim/aurora/volume/topology.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
@@ -42,10 +42,16 @@ const withState = (roles: Roles, id: ActorId, state: InstanceState): Roles => ({
   states: { ...roles.states, [id]: state },
 });
 
+function readInstance(roles: Roles, { instance, state, cause }: NoteOf<'instance'>): Roles {
+  const next = withState(roles, instance, state === 'up' ? 'replica' : state);
+  // A target that was chosen late in its creation has to restart too.
+  return cause === 'promotion' && instance === roles.target ? { ...next, step: 'promoting' } : next;
+}
+
 function readNote(roles: Roles, note: AuroraNote): Roles {
   switch (note.type) {
     case 'instance':
-      return withState(roles, note.instance, note.state === 'up' ? 'replica' : note.state);
+      return readInstance(roles, note);
     case 'writer-patch':
       return note.state === 'restarting' ? withState(roles, note.instance, 'restarting') : roles;
     case 'recovery':

@@ -1,8 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { createMysqlTimeline } from '../../scenario/compare/mirrored.ts';
+import { createComparedTimeline } from '../../scenario/compare/fair-faults.ts';
+import type { Run } from '../../scenario/run.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
 import { DEFAULT_DEPLOYMENT_TUNING } from '../../sim/aurora/settings/deployment.ts';
+import { promotionTimeUs } from '../../sim/aurora/settings/promotion.ts';
 import { endOfInstant, millis } from '../../sim/engine/time.ts';
 import { presetWith, type TimedActs } from '../account/clients/record-clients.testkit.ts';
 import { computeAccount } from '../account/compute-account.ts';
@@ -65,6 +67,18 @@ describe('Aurora’s phases', () => {
       'noticing W, restarting R1, noticing R1, restarting R2, recovery R2',
     ],
     [
+      'a target that is killed and restarted',
+      [KILL, [900, kill('R1')], [950, restart('R1')]],
+      3_000,
+      'noticing W, restarting R1, noticing R1, restarting R1, recovery R1',
+    ],
+    [
+      'a target whose creation is nearly over',
+      [[50, kill('R1'), { op: 'add-instance', az: 'C', launchUs: millis(1_000) }], KILL],
+      3_000,
+      'noticing W, creating R2, restarting R2, recovery R2',
+    ],
+    [
       'a stuck recovery',
       [SECOND_REPLICA, [90, { op: 'partition', from: ['R1'], to: NODES, on: true }], KILL],
       6_000,
@@ -116,17 +130,39 @@ describe('Aurora’s phases', () => {
   });
 });
 
+function mysqlStops(run: Run, ms: number) {
+  const until = endOfInstant(millis(ms));
+  const timeline = createComparedTimeline(run);
+  const recording = new MysqlRecording(timeline);
+  timeline.seek(until);
+  const aurora = computeAccount(run, endOfInstant(0));
+  const { writes } = mysqlAccountOf(recording.clients, aurora, run, until.timeUs);
+  return writes.filter(({ kind }) => kind === 'stopped');
+}
+
+it.each([
+  [750, 760],
+  [850, 900],
+  [1_700, 1_750],
+])(
+  'a target that is killed at %i ms and restarted at %i ms lengthens both outages',
+  (killMs, restartMs) => {
+    const script: TimedActs[] = [KILL, [killMs, kill('R1')], [restartMs, restart('R1')]];
+    const restartUs = promotionTimeUs(runOf([]).scenario.config);
+    const { writes } = computeAccount(runOf(script), endOfInstant(millis(4_000)));
+    for (const stop of [
+      writes.find(({ kind }) => kind === 'stopped'),
+      mysqlStops(runOf(script), 4_000)[0],
+    ]) {
+      expect(stop?.isOpen).toBe(false);
+      expect(stop?.toUs).toBeGreaterThan(millis(restartMs) + restartUs);
+    }
+  },
+);
+
 describe('MySQL’s phases', () => {
-  function stopsOf(script: readonly TimedActs[], ms: number) {
-    const run = runOf(script);
-    const until = endOfInstant(millis(ms));
-    const timeline = createMysqlTimeline(run);
-    const recording = new MysqlRecording(timeline);
-    timeline.seek(until);
-    const aurora = computeAccount(run, endOfInstant(0));
-    const { writes } = mysqlAccountOf(recording.clients, aurora, run, until.timeUs);
-    return writes.filter(({ kind }) => kind === 'stopped').map(({ phases }) => kindsOf(phases));
-  }
+  const stopsOf = (script: readonly TimedActs[], ms: number) =>
+    mysqlStops(runOf(script), ms).map(({ phases }) => kindsOf(phases));
 
   it('keep the clients’ reconnection apart from the replay', () => {
     expect(stopsOf([KILL], 4_000)).toEqual([

@@ -93,6 +93,7 @@ export const toMysqlConfig = (config: ClusterConfig): BaselineConfig => ({
   ...(engineHasRule(config.engine, 'MySQL replay takes time') && {
     replayRecordUs: replayTimeUs(redoBytesOf(1, config)),
   }),
+  repeatsStart: engineHasRule(config.engine, 'no promotion skips its restart'),
   flushesGradually: engineHasRule(config.engine, 'MySQL checkpoints gradually'),
   joinsOwnGroup: engineHasRule(config.engine, 'MySQL groups commits'),
   hasTwoPhaseCommit: engineHasRule(config.engine, 'MySQL recovery follows the binlog'),

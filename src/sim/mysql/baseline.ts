@@ -161,6 +161,7 @@ function initialInstanceState(
     config,
     role: zone === 'A' ? 'active' : 'standby',
     term: 1,
+    mustStart: false,
     standby: 'in sync',
     unconfirmed: [],
     resyncRound: 0,

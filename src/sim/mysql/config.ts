@@ -47,6 +47,8 @@ export interface BaselineConfig {
    */
   readonly failoverTimeoutUs: Micros;
   readonly takeover: TakeoverTimes | null;
+  /** If false, a standby that is killed while its server starts skips that start when it returns. */
+  readonly repeatsStart: boolean;
   /**
    * How long the active instance waits for the standby's ack before it continues without the
    * standby.
@@ -113,6 +115,7 @@ export const BASELINE_DEFAULTS = {
   replayRecordUs: null,
   failoverTimeoutUs: 30_000_000,
   takeover: null,
+  repeatsStart: false,
   standbyTimeoutUs: 5_000_000,
   healing: null,
   bootUs: 0,

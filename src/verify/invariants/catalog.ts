@@ -4,7 +4,7 @@
  * They compare the actors' state and messages with the `Ledger`, the checker's independent record
  * of the run, and return a `Breach` on a mismatch.
  *
- * I1 to I45 are defined in this folder, grouped by topic. H1 to H9 are the rules of the client
+ * I1 to I46 are defined in this folder, grouped by topic. H1 to H9 are the rules of the client
  * history checker. The liveness properties, L1 to L10, are listed in `liveness.ts`.
  */
 
@@ -18,7 +18,7 @@ import { LOG_ORDER_INVARIANTS } from './log-order.ts';
 import { LOG_POSITION_INVARIANTS } from './log-positions.ts';
 import { MAINTENANCE_INVARIANTS } from './maintenance.ts';
 import { MEMBERSHIP_INVARIANTS, SUSPICION_INVARIANT } from './membership.ts';
-import { PROMOTION_INVARIANT } from './promotion.ts';
+import { PROMOTION_INVARIANT, RESTART_INVARIANT } from './promotion.ts';
 import { READ_INVARIANTS } from './reads.ts';
 import { REPLICA_INVARIANTS } from './replicas.ts';
 import { ZONE_INVARIANT } from './zones.ts';
@@ -38,6 +38,7 @@ export const INVARIANTS: readonly Invariant[] = [
   PROMOTION_INVARIANT,
   ...APPLICATION_INVARIANTS,
   SUSPICION_INVARIANT,
+  RESTART_INVARIANT,
   // `ClientHistory` reports violations of these rules, so they have no checks against the ledger.
   ...Object.entries(HISTORY_RULES).map(([id, rule]) => ({ id, ...rule, checks: {} })),
 ];

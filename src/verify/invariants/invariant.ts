@@ -29,7 +29,7 @@ export interface Breach {
 /** A violated invariant, with the position in the run at which the violation was first detected. */
 export interface Violation extends Breach {
   /**
-   * The invariant's ID, such as I1 to I45 (protocol), H1 to H9 (client history) or L1 to L10
+   * The invariant's ID, such as I1 to I46 (protocol), H1 to H9 (client history) or L1 to L10
    * (liveness).
    */
   readonly invariant: string;

@@ -1,7 +1,9 @@
 import type { NoteOf } from '../../sim/aurora/notes/notes.ts';
-import type { EngineVersion } from '../../sim/aurora/settings/engine-version.ts';
+import { type EngineVersion, engineHasRule } from '../../sim/aurora/settings/engine-version.ts';
 import { capacityOfSize } from '../../sim/aurora/settings/instance-size.ts';
+import { promotionTimeUs } from '../../sim/aurora/settings/promotion.ts';
 import { getControlPlane } from '../../sim/aurora/view/view-actors.ts';
+import { formatSpan } from '../../text/span.ts';
 import type { Ledger } from '../ledger/ledger.ts';
 import type { PromotionCandidate } from '../ledger/promotion-candidates.ts';
 import { type Breach, createBreach, type Invariant } from './invariant.ts';
@@ -60,4 +62,31 @@ export const PROMOTION_INVARIANT: Invariant = {
   title: 'A failover promotes the best available replica',
   says: 'In a deployment, a failover promotes the instance that the user named, or else the live replica with the lowest tier and then the largest size. A replica that has already been tried is skipped.',
   checks: { notes: { failover: checkTarget } },
+};
+
+function checkRestart(
+  { instance, phase }: NoteOf<'recovery'>,
+  { pendingPromotion: { target, sinceUs }, cluster: { config }, event }: Ledger,
+): Breach | null {
+  if (!event || phase !== 'claiming' || instance !== target) return null;
+  // A role that was sent before the choice belongs to an earlier one.
+  if (
+    !engineHasRule(config.engine, 'no promotion skips its restart') ||
+    event.envelope.sentUs < sinceUs
+  )
+    return null;
+  const [tookUs, restartUs] = [event.timeUs - sinceUs, promotionTimeUs(config)];
+  return tookUs >= restartUs
+    ? null
+    : createBreach(
+        `${instance} became the writer in ${formatSpan(tookUs)}, although its restart takes ${formatSpan(restartUs)}.`,
+        { instances: [instance] },
+      );
+}
+
+export const RESTART_INVARIANT: Invariant = {
+  id: 'I46',
+  title: 'No promotion takes less than its restart',
+  says: 'From engine 14, a failover’s target claims the volume no sooner than a whole restart after it was chosen, or after it last stopped.',
+  checks: { notes: { recovery: checkRestart } },
 };

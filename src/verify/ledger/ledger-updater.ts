@@ -57,6 +57,7 @@ export class LedgerUpdater {
   beforeChecks(event: AuroraEvent): void {
     const { envelope, accepted } = event;
     this.#ledger.candidates.observe(event);
+    this.#ledger.pendingPromotion.observe(event);
     this.#ledger.idleCandidates.observe(event, this.#ledger.world);
     this.#ledger.unansweredReads.observe(event, this.#ledger.world);
     this.#ledger.application.onDelivery(envelope);

@@ -40,6 +40,7 @@ import type { ObservedMembershipChange } from './entries.ts';
 import { IdleCandidates } from './idle-candidates.ts';
 import { WriterIncarnation } from './incarnation.ts';
 import { MembershipHistory } from './membership-history.ts';
+import { PendingPromotion } from './pending-promotion.ts';
 import { PromotionCandidates } from './promotion-candidates.ts';
 import { SessionConsistencyTracker } from './session-tracker.ts';
 import { ShadowSegmentDisk } from './shadow-disk.ts';
@@ -99,6 +100,7 @@ export class Ledger {
   /** When a writer last sent each segment a message that requires an ack. */
   readonly ackRequestedUs = new Map<ActorId, Micros>();
   readonly candidates: PromotionCandidates;
+  readonly pendingPromotion = new PendingPromotion();
   readonly idleCandidates = new IdleCandidates();
   readonly unansweredReads = new UnansweredReads();
   readonly application: ApplicationTracker;

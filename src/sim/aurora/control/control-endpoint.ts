@@ -7,7 +7,7 @@ import type {
 } from '../messages/recovery-messages.ts';
 import { type ControlPlaneState, isZoneAvailableFor } from './control-state.ts';
 import { isAwaitingCreation, prefersLiveInstances } from './failover/candidates.ts';
-import { withoutTried } from './failover/steps.ts';
+import { targetRestartUs, withoutTried } from './failover/steps.ts';
 
 /** Returns the failover target if there is one, and otherwise the current writer. */
 export const designatedWriter = ({ failover, writer }: ControlPlaneState): ActorId =>
@@ -30,28 +30,50 @@ export const onResolveEndpoint = (
 ): RuleResult<ControlPlaneState> => [control, [send(from, endpointMessageOf(control))]];
 
 /**
+ * True for a failover's target that has not had a whole restart since it was chosen, because it was
+ * killed, or was already starting for another reason (protocol choice).
+ */
+function lacksRestart(
+  control: ControlPlaneState,
+  { message: { instance, startingUs }, atUs }: Delivery<RegisterInstanceRequest>,
+): boolean {
+  const { failover } = control;
+  if (failover?.target !== instance || failover.phase !== 'recovering' || failover.claimed)
+    return false;
+  return (
+    startingUs !== undefined &&
+    Math.min(startingUs, atUs - failover.phaseSinceUs) < targetRestartUs(control)
+  );
+}
+
+/**
  * Replies to a starting instance with the current writer and volume epoch, since the writer may
  * have changed while the instance was down.
  */
 export function onRegisterInstance(
   control: ControlPlaneState,
-  { message, from }: Delivery<RegisterInstanceRequest>,
+  request: Delivery<RegisterInstanceRequest>,
 ): RuleResult<ControlPlaneState> {
+  const { message, from } = request;
   // The instance's launch request was in flight when its zone failed. Ignore it: the instance
   // retries until the zone recovers.
   if (!isZoneAvailableFor(control, from)) return [control, []];
   const launches = control.launches.filter(({ instance }) => instance !== from);
+  const mustRestart = lacksRestart(control, request);
   const role: RoleAssignmentMessage = {
     type: 'ROLE',
     boot: message.boot,
     writer: designatedWriter(control),
     epoch: control.volumeEpoch,
+    ...(mustRestart && { mustRestart }),
   };
   const next = {
     ...(isAwaitingCreation(control) ? withoutTried(control, from) : control),
     launches,
   };
   if (from === control.writer && (control.deployment || prefersLiveInstances(control)))
-    next.demotedEpoch = role.writer === from ? 0 : control.endpointEpoch;
+    next.demotedEpoch = role.writer === from && !mustRestart ? 0 : control.endpointEpoch;
+  // The target must not time out during the restart that begins only now.
+  if (mustRestart && next.failover) next.failover = { ...next.failover, attempts: 0 };
   return [next, [send(from, role)]];
 }

@@ -197,7 +197,7 @@ describe('a failover', () => {
     const cluster = deployedCluster(
       [spec('A'), spec('B')],
       [failOver, actAt(1_000, { op: 'crash', target: 'R1' })],
-    ).runTo(DEMOTION_MS + 1_000);
+    ).runTo(DEMOTION_MS + PROMOTION_MS + 1_000);
     expect(targetsOf(cluster)).toEqual(['promoting R1', 'promoting W']);
     expect(instanceOf(cluster, 'W')).toMatchObject({ role: 'writer', state: 'open', epoch: 2 });
   });

@@ -119,7 +119,7 @@ describe('deleting an instance', () => {
     const cluster = deployedCluster(
       [spec('A'), spec('B')],
       [remove(1, 'W'), actAt(100, { op: 'crash', target: 'R1' })],
-    ).runTo(DEMOTION_MS + 100);
+    ).runTo(DEMOTION_MS + PROMOTION_MS + 100);
     expect([refusalsOf(cluster), cluster.stateOf('W')]).toEqual([['W no-replica'], 'open']);
   });
 });

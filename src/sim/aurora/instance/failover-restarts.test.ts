@@ -15,6 +15,11 @@ import { bufferCacheOf } from './surviving-cache.ts';
 const KILL = actAt(500, { op: 'crash', target: 'W' });
 const FAIL_OVER = actAt(500, { op: 'promote', target: null });
 
+const killAndRestore = (target: string, killMs: number, restoreMs: number) => [
+  actAt(killMs, { op: 'crash', target }),
+  actAt(restoreMs, { op: 'restore', target }),
+];
+
 const configWith = (overrides: ConfigOverrides = {}) =>
   testConfig({
     groups: 1,
@@ -89,6 +94,42 @@ describe('a failover without a deployment', () => {
 
   it('leaves the writer running while its successor is created', () => {
     expect(clusterWith([FAIL_OVER], { replicas: 0 }).runTo(5_000).stateOf('W')).toBe('open');
+  });
+
+  it.each([
+    ['early in its restart', 8_500, 9_000],
+    ['so late that the control plane would give up on it', 17_000, 17_500],
+    ['before it is chosen', 6_000, 8_000],
+  ])('restarts a target in full that was killed %s', (_, killMs, restoreMs) => {
+    const cluster = clusterWith([KILL, ...killAndRestore('R1', killMs, restoreMs)]).runTo(30_000);
+    expect(cluster.writer.id).toBe('R1');
+    expect(cluster.notesOf('failover').filter(({ step }) => step === 'promoting')).toHaveLength(1);
+    expect(openedUs(cluster) / seconds(1)).toBeCloseTo(restoreMs / 1_000 + 11.1, 1);
+  });
+
+  it('restarts the old writer in full if it is promoted again, and killed', () => {
+    const acts = [FAIL_OVER, actAt(600, { op: 'crash', target: 'R1' })];
+    const cluster = clusterWith([...acts, ...killAndRestore('W', 15_000, 15_100)]).runTo(40_000);
+    expect(cluster.writer.id).toBe('W');
+    expect(openedUs(cluster) / seconds(1)).toBeCloseTo(26.2, 1);
+  });
+
+  it('creates an instance no sooner if it is killed meanwhile', () => {
+    const open = (acts: readonly Intervention[]) =>
+      openedUs(
+        clusterWith([KILL, ...acts], { replicas: 0, workload: { on: false } }).runTo(130_000),
+      );
+    expect(open(killAndRestore('W2', 20_000, 21_000)) / seconds(1)).toBeCloseTo(
+      open([]) / seconds(1),
+      1,
+    );
+  });
+
+  it('restarts a writer in place in 100 ms, also one that it has just promoted', () => {
+    const first = clusterWith(killAndRestore('W', 500, 1_000)).runTo(2_000);
+    expect(openedUs(first) / seconds(1)).toBeCloseTo(1.1, 1);
+    const second = clusterWith([KILL, ...killAndRestore('R1', 19_000, 20_000)]).runTo(21_000);
+    expect(openedUs(second) / seconds(1)).toBeCloseTo(20.1, 1);
   });
 
   it('promotes at once on engine 12', () => {

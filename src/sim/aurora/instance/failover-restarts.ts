@@ -5,7 +5,7 @@ import type { NoteOf } from '../notes/notes.ts';
 import { demotionTimeUs, promotionTimeUs } from '../settings/promotion.ts';
 import { sendHeartbeat } from './heartbeat.ts';
 import type { Instance } from './instance.ts';
-import { clearVolatileState, crashInstance, startBoot } from './instance-lifecycle.ts';
+import { clearVolatileState, crashInstance, startBoot, toReplica } from './instance-lifecycle.ts';
 import { withSurvivingCache } from './surviving-cache.ts';
 
 /**
@@ -13,7 +13,8 @@ import { withSurvivingCache } from './surviving-cache.ts';
  * (AWS documentation: Survivable page cache). It then asks the control plane for its role, as after
  * any restart, so a target that has been replaced in the meantime becomes a reader again.
  */
-export function restartForPromotion(replica: Instance, { atUs }: Delivery): RuleResult<Instance> {
+export function restartForPromotion(target: Instance, { atUs }: Delivery): RuleResult<Instance> {
+  const replica = toReplica(target);
   const { settings } = replica;
   const [stopped, disconnects] = clearVolatileState(replica);
   // The restart resets the heartbeat timer, and a late heartbeat could make the target look dead.

@@ -138,10 +138,12 @@ import {
   becomeReplica,
   crashInstance,
   launchInstance,
+  type RegisterTimer,
   refuseQuery,
   registerWithControlPlane,
   restartAfterRefusedClaim,
   restartInstance,
+  restoreInstance,
 } from './instance-lifecycle.ts';
 import { onMembershipRequest, updateReplicaMembership } from './instance-membership.ts';
 import {
@@ -197,7 +199,8 @@ type InstanceEvent =
   | SignalDelivery<'TELL_POINTS' | 'ASK_AGAIN_TO_GROW' | 'WATCH'>
   | Delivery<AskSilentTimer>
   | SignalDelivery<'RECOVERY_AGAIN' | 'GRACE_OVER' | 'TRUNCATION_DONE' | 'COMPLETED' | 'OPENED'>
-  | SignalDelivery<'HEARTBEAT_DUE' | 'REGISTER_DUE' | 'PATCH' | 'SHUT_DOWN'>
+  | Delivery<RegisterTimer>
+  | SignalDelivery<'HEARTBEAT_DUE' | 'PATCH' | 'SHUT_DOWN'>
   | SignalDelivery<'FEEDBACK_DUE' | 'STREAM_GAP' | 'ATTACH_AGAIN' | 'RESTORE'>
   | Delivery<CrashMessage>;
 
@@ -228,6 +231,9 @@ const isForThisBoot = ({ context, event }: GuardArgs): boolean =>
 const isDesignatedWriter = (args: GuardArgs): boolean =>
   isForThisBoot(args) &&
   (args.event as Delivery<RoleAssignmentMessage>).message.writer === args.context.id;
+
+const lacksRestart = (args: GuardArgs): boolean =>
+  isForThisBoot(args) && 'mustRestart' in args.event.message;
 
 const hasCurrentEpoch = ({ context, event }: GuardArgs): boolean =>
   (event as Delivery<ReplicaAttachResponse | StreamResumedMessage | FallenBehindMessage>).message
@@ -532,7 +538,7 @@ const createInstanceMachine = (initial: 'open' | 'following' | 'absent') =>
       down: {
         on: {
           QUERY: { actions: ruleAction(refuseQuery) },
-          RESTORE: { target: 'restarting', actions: ruleAction(restartInstance) },
+          RESTORE: { target: 'restarting', actions: ruleAction(restoreInstance) },
         },
       },
       restarting: {
@@ -541,6 +547,7 @@ const createInstanceMachine = (initial: 'open' | 'following' | 'absent') =>
           QUERY: { actions: ruleAction(withPatchHandling(withQuit(refuseQuery))) },
           REGISTER_DUE: { actions: ruleAction(registerWithControlPlane) },
           ROLE: [
+            { guard: lacksRestart, actions: ruleAction(withPatchHandling(restartForPromotion)) },
             {
               guard: isDesignatedWriter,
               target: 'recovering',

@@ -10,7 +10,7 @@ import {
   type RuleResult,
   send,
 } from '../../engine/effect.ts';
-import { type Signal, signal } from '../../engine/signal.ts';
+import type { Signal } from '../../engine/signal.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { QueryMessage } from '../messages/messages.ts';
 import type { CrashMessage } from '../messages/messages-faults.ts';
@@ -26,6 +26,7 @@ import { newReplica, type Replica, type ReplicaSession } from '../replica/replic
 import { abortReplicaTransactions } from '../replica/replica-abort.ts';
 import { requestStreamAttach } from '../replica/replica-stream.ts';
 import { newReplicaSession } from '../replica/replica-transactions.ts';
+import { engineHasRule } from '../settings/engine-version.ts';
 import { CONTROL_PLANE_ID } from '../volume/topology.ts';
 import { notifyReplicasOfStop } from '../writer/forwarded-sessions.ts';
 import type { Writer } from '../writer/writer.ts';
@@ -45,6 +46,8 @@ const REPLICA_UNAVAILABLE_ERROR =
 export const BOOT_US = 100_000;
 /** The interval at which an unanswered registration is resent. */
 const REGISTER_RETRY_US = 500_000;
+
+export type RegisterTimer = Signal<'REGISTER_DUE'> & Pick<RegisterInstanceRequest, 'startingUs'>;
 
 /** Refuses a statement, without running it, because the instance is not serving queries. */
 export const refuseQuery = (
@@ -147,11 +150,32 @@ const replaceLostSession = ({ id, database, view }: ReplicaSession): ReplicaSess
 export const restartInstance = (instance: Instance): RuleResult<Instance> =>
   startBoot(instance, BOOT_US, []);
 
+export const creationLeftUs = (instance: Instance, atUs: Micros): Micros =>
+  instance.role === 'replica' ? instance.createdUs - atUs : 0;
+
+/** Starts booting a killed instance, which lasts at least until its creation would have ended. */
+export const restoreInstance = (instance: Instance, { atUs }: Delivery): RuleResult<Instance> =>
+  startBoot(instance, Math.max(BOOT_US, creationLeftUs(instance, atUs)), []);
+
+const skipsNoRestart = ({ settings }: Instance): boolean =>
+  engineHasRule(settings.engine, 'no promotion skips its restart');
+
 /** Boots a newly created instance, which takes much longer than a restart. */
-export const launchInstance = (
+export function launchInstance(
   instance: Instance,
-  { message }: Delivery<TakeoverRequest | LaunchInstanceMessage>,
-): RuleResult<Instance> => startBoot(instance, message.launchUs, []);
+  { message: { launchUs }, atUs }: Delivery<TakeoverRequest | LaunchInstanceMessage>,
+): RuleResult<Instance> {
+  const next = { ...instance, ...(skipsNoRestart(instance) && { createdUs: atUs + launchUs }) };
+  return startBoot(next, launchUs, []);
+}
+
+function armRegistration(instance: Instance, delayUs: Micros, elapsedUs = 0): Effect {
+  const timer: RegisterTimer = {
+    type: 'REGISTER_DUE',
+    ...(skipsNoRestart(instance) && { startingUs: elapsedUs + delayUs }),
+  };
+  return arm('boot', delayUs, timer);
+}
 
 /**
  * Restarts an instance whose volume claim was refused, so that it requests its role from the
@@ -174,7 +198,7 @@ export function startBoot(
     [
       ...effects,
       note({ type: 'instance', instance: instance.id, state: 'restarting', ...cacheInfo }),
-      arm('boot', delayUs, signal('REGISTER_DUE')),
+      armRegistration(instance, delayUs),
       ...scheduleHeartbeat(instance),
     ],
   ];
@@ -186,13 +210,16 @@ export function startBoot(
  */
 export function registerWithControlPlane(
   instance: Instance,
-  _: Delivery<Signal<'REGISTER_DUE'>>,
+  { message: timer }: Delivery<RegisterTimer>,
 ): RuleResult<Instance> {
   const { id, boot } = instance;
-  const message: RegisterInstanceRequest = { type: 'REGISTER', instance: id, boot };
+  const message: RegisterInstanceRequest = { ...timer, type: 'REGISTER', instance: id, boot };
   return [
     instance,
-    [send(CONTROL_PLANE_ID, message), arm('boot', REGISTER_RETRY_US, signal('REGISTER_DUE'))],
+    [
+      send(CONTROL_PLANE_ID, message),
+      armRegistration(instance, REGISTER_RETRY_US, timer.startingUs),
+    ],
   ];
 }
 
@@ -202,14 +229,15 @@ export function becomeReplica(
   { message }: Delivery<RoleAssignmentMessage>,
 ): RuleResult<Instance> {
   const { writer, epoch } = message;
-  const replica = instance.role === 'replica' ? instance : demoteToReplica(instance);
+  const replica = toReplica(instance);
   const effects: Effect[] = [disarm('boot')];
   const [next, attachEffects] = requestStreamAttach({ ...replica, writer, epoch });
   return [next, [...effects, ...attachEffects]];
 }
 
-function demoteToReplica(writer: Writer): Replica {
-  const { id, settings, boot, ranges, nextRequest, volume, groups, counters } = writer;
+export function toReplica(instance: Instance): Replica {
+  if (instance.role === 'replica') return instance;
+  const { id, settings, boot, ranges, nextRequest, volume, groups, counters } = instance;
   const fresh = newReplica({
     role: 'replica',
     id,

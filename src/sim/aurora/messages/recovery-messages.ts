@@ -14,6 +14,8 @@ export interface RegisterInstanceRequest {
   readonly type: 'REGISTER';
   readonly instance: ActorId;
   readonly boot: number;
+  /** How long the instance has been starting without interruption. Older engines omit it. */
+  readonly startingUs?: Micros;
 }
 /**
  * The response to a `RegisterInstanceRequest`. It gives the current volume epoch and names the
@@ -24,6 +26,8 @@ export interface RoleAssignmentMessage {
   readonly boot: number;
   readonly writer: ActorId;
   readonly epoch: number;
+  /** Set for a failover's target that has yet to restart as the writer. */
+  readonly mustRestart?: true;
 }
 
 /**

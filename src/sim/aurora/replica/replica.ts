@@ -99,6 +99,8 @@ export interface Replica {
   readonly settings: InstanceSettings;
   /** The number of times that the instance has started. */
   readonly boot: number;
+  /** When the creation of an instance that was added during the run ends, or 0. */
+  readonly createdUs: Micros;
   /** The latest start that a failover ordered, with the time at which it began. */
   readonly promotion?: { readonly boot: number; readonly sinceUs: Micros };
   /** The writer that this replica follows. `epoch` is that writer's volume epoch. */
@@ -177,6 +179,7 @@ export function newReplica(input: ReplicaInput): Replica {
     id,
     settings,
     boot: 1,
+    createdUs: 0,
     writer,
     epoch: 1,
     ranges: EMPTY,
@@ -234,6 +237,7 @@ export function cloneReplica(replica: Replica): Mutable<Replica> {
     id: replica.id,
     settings: replica.settings,
     boot: replica.boot,
+    createdUs: replica.createdUs,
     writer: replica.writer,
     epoch: replica.epoch,
     ranges: replica.ranges,

@@ -229,6 +229,11 @@ const RULE_INTRODUCED_IN = {
   'MySQL checkpoints gradually': 13,
   /** The workload's hot row starts with a price, which each write raises. See `database/hot-row`. */
   'the hot row holds rising prices': 14,
+  /**
+   * A failover's target needs one whole restart after it is chosen, on MySQL too, so a kill makes it
+   * start over. Nor does a kill shorten an instance's creation.
+   */
+  'no promotion skips its restart': 14,
 } as const satisfies Readonly<Record<string, EngineVersion>>;
 
 /** True if the engine version includes the given behavior change. */

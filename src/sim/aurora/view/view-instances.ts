@@ -13,6 +13,7 @@ import { memoize } from '../../engine/memoize.ts';
 import type { PendingPageRead } from '../access/page-fetch.ts';
 import { isSegment } from '../cluster/cluster.ts';
 import { worstFaultAffecting } from '../cluster/injected-faults.ts';
+import { creationLeftUs } from '../instance/instance-lifecycle.ts';
 import { patchViewOf } from '../instance/instance-patch.ts';
 import type { Replica, ReplicaSession } from '../replica/replica.ts';
 import { lagFactsOf } from '../replica/replica-progress.ts';
@@ -87,6 +88,7 @@ export function instanceView(world: World, id: ActorId): InstanceView {
   const isNew =
     state === 'restarting' &&
     (chartState === 'absent' ||
+      creationLeftUs(context, world.position.timeUs) > 0 ||
       (context.boot === BOOT_COUNT_AT_LAUNCH && isNewlyCreated(world, id)));
   const common: CommonInstanceFields = {
     az: zoneOfInstance(id, world.network.cluster.config),

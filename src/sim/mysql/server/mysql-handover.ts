@@ -42,9 +42,9 @@ export const boot = (mysql: MysqlInstance): Result => [
 ];
 
 /** Starts recovery as the primary. The monitor refuses the claim if the peer has that role. */
-export function claimPrimaryRole(mysql: MysqlInstance, delivery: Delivery, startUs = 0): Result {
+export function claimPrimaryRole(mysql: MysqlInstance, delivery: Delivery): Result {
   const { setup, term } = mysql;
-  const [next, effects] = startRecovery({ ...mysql, role: 'active' }, delivery, startUs);
+  const [next, effects] = startRecovery({ ...mysql, role: 'active' }, delivery);
   const claim = reportToMonitor({ type: 'CLAIM', id: setup.id, term });
   return [next, [disarm('hello'), ...effects, claim]];
 }
@@ -52,9 +52,8 @@ export function claimPrimaryRole(mysql: MysqlInstance, delivery: Delivery, start
 /** Promotes the standby. It takes a new term, starts its server, and recovers from its own volume. */
 export const promoteStandby = (mysql: MysqlInstance, delivery: Delivery): Result =>
   claimPrimaryRole(
-    { ...mysql, term: mysql.term + 1, pendingWrites: null },
+    { ...mysql, term: mysql.term + 1, mustStart: true, pendingWrites: null },
     delivery,
-    takeoverTimesOf(mysql.config).startUs,
   );
 
 export const acceptDemotion = (

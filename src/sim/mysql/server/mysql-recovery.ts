@@ -19,7 +19,7 @@ import { type Signal, signal } from '../../engine/signal.ts';
 import type { Micros } from '../../engine/time.ts';
 import { entriesOf, withEntries } from '../binlog/entry.ts';
 import type { VolumeBlock } from '../blocks.ts';
-import { databaseOptions } from '../config.ts';
+import { databaseOptions, takeoverTimesOf } from '../config.ts';
 import type { LogReadReply, PageReadReply, QueryMessage, WriteBlockAck } from '../messages.ts';
 import { noteEffect } from '../notes.ts';
 import { sendError, sendRefusal } from '../reply.ts';
@@ -72,14 +72,11 @@ export const rejectQuery = (
 ): RuleResult<MysqlInstance> => [mysql, [sendRefusal(message.session)]];
 
 /**
- * Starts crash recovery, after `startUs` if the server must start first. Unlike Aurora, MySQL serves
+ * Starts crash recovery, after the server's start if it must start first. Unlike Aurora, MySQL serves
  * no queries until the log has been replayed (SIGMOD'17 §4.3).
  */
-export function startRecovery(
-  mysql: MysqlInstance,
-  delivery: Delivery,
-  startUs = 0,
-): RuleResult<MysqlInstance> {
+export function startRecovery(mysql: MysqlInstance, delivery: Delivery): RuleResult<MysqlInstance> {
+  const startUs = mysql.mustStart ? takeoverTimesOf(mysql.config).startUs : 0;
   const [next, effects] =
     startUs > 0 ? startServer(mysql, delivery.atUs, startUs) : startReplay(mysql, delivery);
   return [next, [...effects, ...heartbeatEffects(mysql)]];
@@ -88,6 +85,7 @@ export function startRecovery(
 function withNewRecovery(mysql: MysqlInstance, atUs: Micros, isStarting: boolean): MysqlInstance {
   const next = cloneInstance(mysql);
   next.standby = 'lost';
+  next.mustStart = isStarting && mysql.config.repeatsStart;
   next.recovery = {
     isStarting,
     startedUs: atUs,

@@ -134,6 +134,8 @@ export interface MysqlInstance extends InstanceMemory {
   readonly role: 'active' | 'standby';
   /** Incremented at each failover. If both instances claim to be active, the higher term wins. */
   readonly term: number;
+  /** True from a standby's promotion until its server has started. */
+  readonly mustStart: boolean;
   /** The standby's replication status. Meaningful only on the active instance. */
   readonly standby: 'in sync' | 'resyncing' | 'lost';
   /**
@@ -226,6 +228,7 @@ export function cloneInstance(mysql: MysqlInstance): Mutable<MysqlInstance> {
     config: mysql.config,
     role: mysql.role,
     term: mysql.term,
+    mustStart: mysql.mustStart,
     standby: mysql.standby,
     unconfirmed: mysql.unconfirmed,
     resyncRound: mysql.resyncRound,

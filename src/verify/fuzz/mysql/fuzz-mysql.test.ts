@@ -7,7 +7,8 @@ import { fuzzMysql } from './fuzz-mysql.ts';
 it.each([
   [11, ['no commit without binlog']],
   [12, ['no commit without binlog']],
-  [13, []],
+  [13, ['promotion takes its restart']],
+  [14, []],
 ] as const)('finds only the known faults of MySQL on engine %i: %j', (engine, rules) => {
   const config = toMysqlConfig({ ...HOME_PRESET.config, engine });
   const runs = range(1, 21).map((seed) => fuzzMysql(config, seed));

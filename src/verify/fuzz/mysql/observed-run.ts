@@ -8,17 +8,19 @@ import type { BaselineAct, BaselineIntervention } from '../../../sim/mysql/act.t
 import { createBaselineModel } from '../../../sim/mysql/baseline.ts';
 import type { BaselineEvent } from '../../../sim/mysql/baseline-event.ts';
 import type { MysqlClient } from '../../../sim/mysql/client.ts';
-import type { BaselineConfig } from '../../../sim/mysql/config.ts';
+import { type BaselineConfig, takeoverTimesOf } from '../../../sim/mysql/config.ts';
 import { INSTANCE_IDS, REPLICA_IDS } from '../../../sim/mysql/topology.ts';
 import type { BaselineKernel } from '../../../sim/mysql/view.ts';
 import { BinlogLedger } from './binlog-ledger.ts';
 import { type Answer, ClientLedger, idsIn, insertedId, SELECT_INSERTED } from './client-ledger.ts';
+import { StartLedger } from './start-ledger.ts';
 
 export type MysqlRule =
   | 'one primary'
   | 'no lost commit'
   | 'no commit without binlog'
   | 'replay takes its time'
+  | 'promotion takes its restart'
   | 'liveness'
   | 'healing'
   | 'replica has a prefix'
@@ -38,6 +40,7 @@ export class ObservedRun {
   readonly #inserting = new Map<SessionId, number | null>();
   /** The inserted rows, in the order in which the primary returned their commits. */
   readonly #commitOrder: number[] = [];
+  readonly #starts = new StartLedger();
   readonly #results = new Map<SessionId, QueryResult>();
 
   constructor(config: BaselineConfig, seed: number) {
@@ -79,6 +82,7 @@ export class ObservedRun {
       this.#readCommits(event);
       this.#readClient(event);
       this.#checkReplay(event);
+      this.#checkPromotion(event);
       if (!this.world.hasMessageDue()) this.#checkPrimaries();
       if (isDone?.(event)) untilUs = event.timeUs;
     }
@@ -97,6 +101,13 @@ export class ObservedRun {
     for (const note of notes)
       if (note.type === 'recovered' && note.tookUs < note.records * recordUs)
         this.report('replay takes its time', `${note.records} records took ${note.tookUs} µs`);
+  }
+
+  #checkPromotion(event: BaselineEvent): void {
+    const { startUs } = takeoverTimesOf(this.world.network.setup.config);
+    const tookUs = this.#starts.read(event) ?? startUs;
+    if (tookUs < startUs)
+      this.report('promotion takes its restart', `a standby opens after a start of ${tookUs} µs`);
   }
 
   #readCommits({ envelope: { message }, notes }: BaselineEvent): void {

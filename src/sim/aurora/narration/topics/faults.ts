@@ -186,7 +186,7 @@ const MANAGED_RESTART_TEXT: Readonly<Record<NonNullable<NoteOf<'instance'>['caus
     promotion: {
       glyph: 'setting',
       phrase: 'restarts to become the writer: its connections drop',
-      why: 'It keeps its own buffer cache, and refuses queries until it has recovered the volume.',
+      why: 'It keeps any pages in its buffer cache, and refuses queries until it has recovered the volume.',
       rule: PUBLISHED_RULES.survivableCache,
     },
     demotion: {

@@ -1,3 +1,4 @@
+import { restoreEngine } from '../../lessons/released/stored-run.ts';
 import {
   namesScenarioFormat,
   parseScenarioFile,
@@ -40,13 +41,14 @@ export function parseRunSource(input: unknown): Result<ParsedRunSource> {
     return parseRunFile(JSON.stringify(source));
   }
   const raw = toRawRun('scenario' in source ? source : { scenario: source });
-  const run = raw.ok ? validateRun(raw.value) : raw;
+  if (!raw.ok) return raw;
+  const run = validateRun(raw.value);
   if (!run.ok) return run;
   const { value, adjustments } = run.value;
   return ok({
     run: value,
     at: null,
-    remarks: collectLoadWarnings(value, adjustments, ENGINE_VERSION),
+    remarks: collectLoadWarnings(value, adjustments, raw.value.engineVersion),
   });
 }
 
@@ -103,7 +105,7 @@ function toRawRun(source: { readonly [key: string]: unknown }): Result<RawRun> {
   if (!Array.isArray(interventions)) return err('"interventions" must be an array.');
   const input = isRecord(scenario) ? scenario : { id: scenario };
   const { config, id, ...metadata } = input;
-  const { engineVersion, changes } = splitEngineVersion(config);
+  const { engineVersion, changes } = splitEngineVersion(config, source['engine']);
   const kept = toRawInterventions(interventions);
   const acts = kept.ok ? insertLeftOut(kept.value, leftOut) : kept;
   if (!acts.ok) return acts;
@@ -119,11 +121,16 @@ function toRawRun(source: { readonly [key: string]: unknown }): Result<RawRun> {
   });
 }
 
-function splitEngineVersion(config: unknown): Pick<RawRun, 'engineVersion' | 'changes'> {
-  if (!isRecord(config) || typeof config['engine'] !== 'number')
-    return { engineVersion: ENGINE_VERSION, changes: config ?? {} };
-  const { engine, ...changes } = config;
-  return { engineVersion: engine, changes };
+/** A trace's header names its engine beside the scenario. */
+function splitEngineVersion(
+  config: unknown,
+  ofHeader: unknown,
+): Pick<RawRun, 'engineVersion' | 'changes'> {
+  if (!isRecord(config)) return { engineVersion: ENGINE_VERSION, changes: config ?? {} };
+  const { engine = ofHeader ?? restoreEngine(config), ...changes } = config;
+  return typeof engine === 'number'
+    ? { engineVersion: engine, changes }
+    : { engineVersion: ENGINE_VERSION, changes: config };
 }
 
 function toRawInterventions(input: readonly unknown[]): Result<RawRun['interventions']> {

@@ -20,6 +20,15 @@ const state = (name: RegExp, chart = inspector()) => get('treeitem', name, chart
 
 beforeEach(() => renderWarmedUpRun());
 
+it('Search opens the statechart of the writer, or of the selection', async () => {
+  await selectBySearch('xstate');
+  expect(get('tree', 'Statechart of Writer')).toBeVisible();
+  await inspect(/^Storage node B2/);
+  await click('tab', 'Details');
+  await selectBySearch('state machine');
+  expect(get('tree', /^Statechart of .*B2/)).toBeVisible();
+});
+
 it('a storage node’s statechart highlights the current state and names the last event', async () => {
   await inspect(/^Storage node B2/);
   await click('tab', 'Statechart');

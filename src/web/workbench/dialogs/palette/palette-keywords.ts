@@ -225,6 +225,7 @@ export const QUESTION_KEYWORDS: { readonly [K in QuestionName]?: readonly string
   failover: [
     ...['failover', 'failover time', 'downtime', 'recovery', 'crash recovery', 'recovery time'],
     ...['checkpoint', 'replay the log', 'redo log size', 'innodb_redo_log_capacity'],
+    ...['innodb_log_file_size', 'innodb_log_files_in_group'],
   ],
 };
 

@@ -6,7 +6,7 @@ import { sessionNumber } from '../../../../app/store/sql-sessions.ts';
 import { listRunUserData } from '../../../../app/user-data/route-user-data.ts';
 import { describeUserData } from '../../../../scenario/files/user-data.ts';
 import { TALK_FRAGMENT } from '../../../../scenario/tours/talk.ts';
-import { CLUSTER_ENDPOINT } from '../../../../sim/aurora/volume/topology.ts';
+import { CLUSTER_ENDPOINT, INITIAL_WRITER_ID } from '../../../../sim/aurora/volume/topology.ts';
 import { isUp } from '../../../../status/components/nodes.ts';
 import { COMPARE_REPLICAS_LABEL } from '../../../frame/header.ts';
 import type { PageServices } from '../../../kit/hooks/page.ts';
@@ -14,6 +14,7 @@ import { focusWhenMounted } from '../../../kit/regions.ts';
 import { downloadApp } from '../../../offline/download-app.ts';
 import { saveStandalonePage } from '../../../share/export/save-page.ts';
 import { downloadRunFile, promptOpenFile } from '../../../share/run-file.ts';
+import { hasStatechart } from '../../actions/actions.ts';
 import type { PaletteEntry } from './palette-entries.ts';
 
 /** Returns the entries for page-level commands that have no keyboard shortcut. */
@@ -54,6 +55,15 @@ export const pageCommandEntries = (): readonly PaletteEntry[] => [
       ...['replica_parallel_workers', 'Seconds_Behind_Source', 'Seconds_Behind_Master'],
     ],
     onSelect: ({ headerActions }) => headerActions.leadTo('replicas'),
+  },
+  {
+    id: 'page statechart',
+    name: 'Show a statechart',
+    category: 'command',
+    description: 'The XState machine that runs the selected component, or else the writer.',
+    keywords: ['xstate', 'state machine', 'state chart', 'state diagram', 'FSM'],
+    needsWorkbench: true,
+    onSelect: showStatechart,
   },
   {
     id: 'page talk',
@@ -347,6 +357,16 @@ const EXPERIMENTS = [
 function openExperiment({ store }: Pick<PageServices, 'store'>, experiment: string): void {
   switchExperiment(store, experiment);
   store.getState().setTab('lab');
+}
+
+function showStatechart({ player, store, headerActions }: PageServices): void {
+  const { selection, requestChart } = store.getState();
+  const { instances } = player.view();
+  const { id = INITIAL_WRITER_ID } = instances.find(({ role }) => role === 'writer') ?? {};
+  const subject =
+    selection && hasStatechart(selection) ? selection : ({ kind: 'instance', id } as const);
+  requestChart(subject);
+  headerActions.inspect(subject);
 }
 
 function restartRun({ player, store }: Pick<PageServices, 'player' | 'store'>): void {

@@ -192,7 +192,10 @@ export class ExperimentRunner<Setup, Batch, Result> {
   #resumePoint(setup: Setup): { readonly result: Result | null; readonly completedCount: number } {
     const { setup: previous, result, completedCount } = this.#state;
     const canResume = previous !== null && (this.#experiment.canResume?.(previous, setup) ?? false);
-    return canResume ? { result, completedCount } : { result: null, completedCount: 0 };
+    // A result cannot be cut down to fewer jobs.
+    return canResume && completedCount <= this.#experiment.jobCount(setup)
+      ? { result, completedCount }
+      : { result: null, completedCount: 0 };
   }
 
   /** Stops the experiment and keeps the partial result. */

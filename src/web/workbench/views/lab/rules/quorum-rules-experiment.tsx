@@ -1,4 +1,8 @@
-import { MAX_RUNS, runConditionsFor } from '../../../../../analysis/lab/rules/rules-settings.ts';
+import {
+  MAX_RUNS,
+  NUMERIC_SETTING_RANGES,
+  runConditionsFor,
+} from '../../../../../analysis/lab/rules/rules-settings.ts';
 import { formatShortDuration } from '../../../../../graphics/scene/drawing/quantity-text.ts';
 import {
   chooseDurationMetric,
@@ -46,11 +50,12 @@ function nextStep(
 ) {
   if (isTie && !isStale && rows.every(({ stats }) => stats.lossyRuns === 0))
     return { startLabel: 'Use random failures', start: () => update(RANDOM_FAILURES) };
-  // Once the requested runs have finished, offer three times as many for more confidence.
+  // Once the requested runs have finished, offer at least three times as many for more confidence.
+  const [, defaultRuns] = NUMERIC_SETTING_RANGES.runs;
   const runs =
     isStale || state.completedCount < params.runs
       ? params.runs
-      : Math.min(MAX_RUNS, 3 * params.runs);
+      : Math.min(MAX_RUNS, Math.max(defaultRuns, 3 * params.runs));
   const runMore = (): void => {
     update({ runs: String(runs) });
     start(runs);

@@ -66,7 +66,7 @@ export function useRulesExperiment(): RulesExperimentState {
       if (completedCount > INITIAL_RUN_COUNT) announce('The experiment has finished.');
     }),
   );
-  const params = parseRulesParams(settings);
+  const params = parseRulesParams(new Map([['runs', `${INITIAL_RUN_COUNT}`], ...settings]));
   // Re-render when a different run is opened.
   useRunSummary((summary) => summary.view);
   const { setup, result } = state;
@@ -82,7 +82,13 @@ export function useRulesExperiment(): RulesExperimentState {
     // Other settings are another experiment, which starts with a quick first answer.
     update: (changes) => update('show' in changes ? changes : { runs: null, ...changes }),
     start: (runs) => runner.start({ run, asked: { ...params, runs } }),
-    stop: () => runner.stop(),
+    stop: () => {
+      const { completedCount: runs } = runner.state();
+      if (setup === null || runs < SAMPLE_COUNT) return runner.stop();
+      // The experiment ends with the runs that it has, so that its link gives this result.
+      runner.start({ ...setup, asked: { ...setup.asked, runs } });
+      update({ runs: String(runs) });
+    },
     open: (rule, { seed, queuedUs }) => {
       if (setup === null) return;
       const tab = rule === 'mysql' ? 'compare' : 'cluster';
@@ -107,15 +113,12 @@ export function useAutoStartExperiment({
   start,
 }: RulesExperimentState): void {
   const hasNoSettings = useAppState(({ labQuery }) => labQuery === '');
-  const runs = useExperimentSettings('rules').settings.has('runs')
-    ? params.runs
-    : INITIAL_RUN_COUNT;
-  const paramsKey = JSON.stringify({ ...params, runs });
+  const paramsKey = JSON.stringify(params);
   const paramsChanged = JSON.stringify(setup?.asked) !== paramsKey;
   // biome-ignore lint/correctness/useExhaustiveDependencies: the other values change with every run and must not restart the experiment.
   useEffect(() => {
     if (setup === null && hasNoSettings) update(RANDOM_FAILURES);
-    else if (paramsChanged) start(runs);
+    else if (paramsChanged) start(params.runs);
   }, [paramsChanged, paramsKey]);
 }
 

@@ -1,6 +1,7 @@
 import { RUN_LIMITS } from '../sim/aurora/run-limits.ts';
 import { err, ok, type Result } from '../sim/engine/result.ts';
-import { endOfInstant, type Micros, type Position } from '../sim/engine/time.ts';
+import { endOfInstant, type Micros, type Position, START_POSITION } from '../sim/engine/time.ts';
+import type { Run } from './run.ts';
 
 /** The number of decimal places that each unit needs for microsecond precision. */
 const MAX_DECIMALS_BY_UNIT: Readonly<Record<string, number>> = {
@@ -53,15 +54,23 @@ export function parsePosition(text: string): Result<Position> {
   return ok(n === undefined ? endOfInstant(timeUs) : { timeUs, n: Number(n) });
 }
 
-/** Returns the furthest position toward `at` that a run can reach. */
-export const withinTimeLimit = (at: Position | null): Position | null =>
-  at && at.timeUs > RUN_LIMITS.maxUs ? endOfInstant(RUN_LIMITS.maxUs) : at;
+const isBeyondTimeLimit = (at: Position | null): boolean =>
+  at !== null && at.timeUs > RUN_LIMITS.maxUs;
 
-/**
- * Returns a message if no run can reach the position. A stored run still opens, as far as it can,
- * and a caller that names such a time gets the message as an error.
- */
+const LIMIT_TEXT = `is beyond the limit: a run stops after ${RUN_LIMITS.names.time} or ${RUN_LIMITS.names.events}.`;
+
+/** Returns the error for a caller that names a position that no run can reach. */
 export const findTimeLimitProblem = (at: Position | null): string | null =>
-  at && at.timeUs > RUN_LIMITS.maxUs
-    ? `The time ${at.timeUs / 1_000_000}s is beyond the limit: a run stops after ${RUN_LIMITS.names.time} or ${RUN_LIMITS.names.events}.`
-    : null;
+  at && isBeyondTimeLimit(at) ? `The time ${at.timeUs / 1_000_000}s ${LIMIT_TEXT}` : null;
+
+export const TIME_LIMIT_WARNING = `The time to open at ${LIMIT_TEXT} This one opens at its last action, or else at its start.`;
+
+/** Returns where a stored run opens. Heading for a time that it cannot reach would take minutes. */
+export function findOpening(at: Position | null, { interventions }: Pick<Run, 'interventions'>) {
+  if (!isBeyondTimeLimit(at)) return { at, warnings: [] };
+  const last = interventions.at(-1);
+  return {
+    at: last ? endOfInstant(last.at.timeUs) : START_POSITION,
+    warnings: [TIME_LIMIT_WARNING],
+  };
+}

@@ -2,7 +2,8 @@ import { openedGroupId } from '../../analysis/cluster/tiles/has-tiles.ts';
 import { parseZoomLevel } from '../../lessons/adapters/zoom/zoom-level.ts';
 import type { Question } from '../../lessons/kit/question.ts';
 import type { LessonName } from '../../lessons/names.ts';
-import { START_POSITION } from '../../sim/engine/time.ts';
+import { TIME_LIMIT_WARNING } from '../../scenario/position.ts';
+import { endOfInstant, START_POSITION, seconds } from '../../sim/engine/time.ts';
 import { findNodeOrInstance } from '../../status/components/nodes.ts';
 import { showScenarioDescription } from '../browser/scenario-description.ts';
 import type { GuideState } from '../questions/guide/guide-state.ts';
@@ -33,13 +34,20 @@ interface LinkedLesson {
 }
 
 /** Shows one toast for all of a link's or file's warnings, such as settings that were adjusted. */
-export function notifyAdjustedSettings(store: AppStore, adjusted: readonly string[]): void {
+export function notifyAdjustedSettings(
+  { store, player }: Pick<ShowRunDeps, 'store' | 'player'>,
+  adjusted: readonly string[],
+): void {
   const { toast } = store.getState();
   const [only, ...others] = adjusted;
   if (only === undefined) return;
   const summary = `Opened with ${adjusted.length} warnings.`;
-  if (others.length === 0) toast(only, { tone: 'problem' });
-  else toast(summary, { tone: 'problem', details: adjusted });
+  const run = () => player.seek(endOfInstant(player.destination().timeUs + seconds(60)));
+  const action = adjusted.includes(TIME_LIMIT_WARNING)
+    ? { label: 'Go a minute further', run }
+    : null;
+  if (others.length === 0) toast(only, { tone: 'problem', action });
+  else toast(summary, { tone: 'problem', action, details: adjusted });
 }
 
 export function showLinkProblem(message: string, raw: string, { questions }: ShowRunDeps): void {
@@ -116,7 +124,7 @@ export function showRun(
   else if (route.notice) state.toast(route.notice);
   state.setLinkTitle(route.title);
   showScenarioDescription(store, run.scenario, at, screen);
-  notifyAdjustedSettings(store, adjusted);
+  notifyAdjustedSettings(deps, adjusted);
   if (engineWarning) state.toast(engineWarning, { tone: 'problem' });
   const finish = (hasArrived: boolean): void => {
     if (opensRun && player.run().scenario !== run.scenario) return;

@@ -5,10 +5,9 @@ import { endOfInstant, seconds } from '../../sim/engine/time.ts';
 import { open } from './redoscope.ts';
 
 it('opens a link where it reaches a limit, keeps its acts, and refuses to go on', () => {
-  const at = endOfInstant(seconds(999_999_999));
+  const at = endOfInstant(seconds(86_400));
   const handle = open(encodeLink({ run, at, play: false, title: '', ui: {} }));
   expect(handle.remarks).toEqual([
-    expect.stringContaining('The time 999999999s is beyond the limit'),
     expect.stringContaining('the limit of 100,000 writes in bursts'),
   ]);
   expect(handle.position().timeUs).toBeLessThanOrEqual(11_000);
@@ -26,10 +25,18 @@ it('refuses a time beyond one day without simulating', () => {
   expect(handle.position()).toEqual(before);
 });
 
-it('stops an idle run after one day', () => {
+it('lets an idle run last one day', () => {
   const config = { detection: { on: false } };
   const file = { format: 'redoscope-scenario', version: 1, preset: 'quiet', config };
+  expect(open({ ...file, at: '86400s' }).position().timeUs).toBe(seconds(86_400));
+});
+
+it.each([
+  [[], 0],
+  [[{ at: '5ms', op: 'crash', target: 'B2' }], 5_000],
+])('opens a file with a later time at the last of its actions %j', (interventions, timeUs) => {
+  const file = { format: 'redoscope-scenario', version: 1, preset: 'busy', interventions };
   const handle = open({ ...file, at: '999999999s' });
-  expect(handle.position().timeUs).toBe(seconds(86_400));
+  expect(handle.position().timeUs).toBe(timeUs);
   expect(handle.remarks).toEqual([expect.stringContaining('a run stops after one day')]);
 });

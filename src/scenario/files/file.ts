@@ -27,12 +27,7 @@ import {
   scenarioMetadata,
 } from '../links/payload.ts';
 import { checkFormatVersion, FORMAT_VERSION } from '../links/versions.ts';
-import {
-  findTimeLimitProblem,
-  formatPosition,
-  parsePosition,
-  withinTimeLimit,
-} from '../position.ts';
+import { findOpening, formatPosition, parsePosition } from '../position.ts';
 import type { Run } from '../run.ts';
 import { type RawIntervention, validateRun } from '../validate-run.ts';
 import { validateWithSchema } from '../validation.ts';
@@ -226,12 +221,9 @@ function parseScenarioJson(text: string): Result<ParsedScenarioFile> {
     interventions: acts,
   });
   if (!run.ok) return run;
-  const adjusted = shape.value.adjustments.concat(
-    run.value.adjustments,
-    findTimeLimitProblem(opensAt.value) ?? [],
-  );
+  const { at, warnings } = findOpening(opensAt.value, run.value.value);
+  const adjusted = shape.value.adjustments.concat(run.value.adjustments, warnings);
   const { rateUs = null, page = null, step } = viewState;
-  const at = withinTimeLimit(opensAt.value);
   return ok({ run: run.value.value, adjusted, madeWith: engine, lab, at, rateUs, page, step });
 }
 

@@ -17,12 +17,7 @@ import {
   LINK_TRUNCATED_MESSAGE,
   packLinkText,
 } from '../packing/pack.ts';
-import {
-  findTimeLimitProblem,
-  formatPosition,
-  parsePosition,
-  withinTimeLimit,
-} from '../position.ts';
+import { findOpening, formatPosition, parsePosition } from '../position.ts';
 import { DEFAULT_RUN } from '../presets.ts';
 import { endComparison, type Run } from '../run.ts';
 import { findLinkCandidates, MAX_LINK_TEXT_LENGTH } from './extract-links.ts';
@@ -141,12 +136,13 @@ function decodeFragment(fragment: string): DecodeAttempt {
   if (!content.ok) return failedAttempt(content.problem);
   const playback = parsePlaybackParams(parameters);
   const { run, title, ui, adjusted, madeWith } = content.value;
+  const { at, warnings } = findOpening(playback.at, run);
   const result = ok({
-    link: { run, title, ui, at: withinTimeLimit(playback.at), play: playback.play },
+    link: { run, title, ui, at, play: playback.play },
     adjusted: [
       ...adjusted,
       ...playback.adjusted,
-      ...[findTimeLimitProblem(playback.at) ?? []].flat(),
+      ...warnings,
       ...(parameters.includes(PARTIAL_RUN_PARAM) ? [PARTIAL_RUN_WARNING] : []),
     ],
     madeWith,

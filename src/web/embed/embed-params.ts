@@ -1,6 +1,6 @@
 import { PRESENT_FLAGS } from '../../lessons/released/present-flag.ts';
 import { findLinkCandidates, unescapeAndJoinLines } from '../../scenario/links/extract-links.ts';
-import { findTimeLimitProblem, parsePosition } from '../../scenario/position.ts';
+import { parsePosition } from '../../scenario/position.ts';
 import { quoteValue } from '../../scenario/quote.ts';
 import { SIX_COPIES_START_POSITION } from '../../scenario/six-copies-run.ts';
 import { parseTourFragment } from '../../scenario/tours/tour-link.ts';
@@ -151,7 +151,6 @@ function parseRunParams(run: string, parameters: string): EmbedParams {
       .filter((name) => values.has(name))
       .concat(plays ? 'autoplay' : []),
     problems: problems.concat(
-      findTimeLimitProblem(from) ?? [],
       isReversed ? 'until: the end time must be after the start time.' : [],
     ),
   };

@@ -10,6 +10,7 @@ import {
 } from '../../app/url/route.ts';
 import { parseTourRoute } from '../../app/url/tour-route.ts';
 import { createHomeRun, HOME_START_POSITION } from '../../scenario/home-run.ts';
+import { findOpening } from '../../scenario/position.ts';
 import {
   createSixCopiesRun,
   SANDBOX_SIM_US_PER_SECOND,
@@ -67,8 +68,10 @@ export function smallPlayerRoute(route: Route): RunRoute | null {
   return route.isHome ? HOME_ROUTE : SANDBOX_ROUTE;
 }
 
-const startingAt = (link: RunRoute, { from, problems }: EmbedParams): ParsedEmbedLink =>
-  ok({ kind: 'run', link: { ...link, at: from ?? link.at }, problems });
+function startingAt(link: RunRoute, { from, problems }: EmbedParams): ParsedEmbedLink {
+  const { at, warnings } = findOpening(from ?? link.at, link.run);
+  return ok({ kind: 'run', link: { ...link, at }, problems: [...problems, ...warnings] });
+}
 
 function parseLessonLink(route: Route, params: EmbedParams): ParsedEmbedLink {
   if (route.kind === 'invalid') return err(route.problem.message);
@@ -92,8 +95,9 @@ function parseRunLink(params: EmbedParams, heightPx: number): ParsedEmbedLink {
   const { run, from, runOptions, problems } = params;
   const route = parseRunRoute(run, true);
   if (route.kind === 'invalid') return err(route.problem.message);
-  const { offeredLesson, ...link } = { ...route, at: from };
-  const all = [...problems, ...(link.adjusted ?? [])].concat(link.engineWarning ?? []);
+  const { at, warnings } = findOpening(from, route.run);
+  const { offeredLesson, ...link } = { ...route, at };
+  const all = [...problems, ...warnings, ...(link.adjusted ?? [])].concat(link.engineWarning ?? []);
   // A host that sets one of the sandbox's options expects that player, whatever the link names.
   if (runOptions.length > 0 || isSizedForRun(heightPx))
     return ok({ kind: 'run', link, problems: all });

@@ -176,7 +176,7 @@ function openRun(
     store.getState().setTab('lab');
   }
   toast(`Opened ${fileName}`);
-  notifyAdjustedSettings(store, adjusted);
+  notifyAdjustedSettings(page, adjusted);
   const notice = newerEngineWarning(madeWith);
   if (notice !== null) toast(notice, { tone: 'problem' });
 }

@@ -79,6 +79,7 @@ const toPlainMysqlConfig = (config: ClusterConfig): BaselineConfig => ({
   comparing: comparisonOptionsFor(config.engine),
   mysqlSemantics: engineHasRule(config.engine, 'statements follow MySQL semantics'),
   innodbLocking: engineHasRule(config.engine, 'row locks follow InnoDB'),
+  refusesInexact: engineHasRule(config.engine, 'locks and keys are exact or refused'),
 });
 
 export const toMysqlConfig = (config: ClusterConfig): BaselineConfig => ({

@@ -61,6 +61,7 @@ export class DatabaseHarness {
     readonly maxGroups: number;
     readonly mysqlSemantics: boolean;
     readonly innodbLocking: boolean;
+    readonly refusesInexact: boolean;
     readonly undoLimit: number;
   };
   lsn: Lsn;
@@ -97,6 +98,7 @@ export class DatabaseHarness {
       maxGroups,
       mysqlSemantics,
       innodbLocking,
+      refusesInexact: innodbLocking,
       undoLimit,
     };
     this.#base = new Map(built.pages.map((page) => [page.no, page]));

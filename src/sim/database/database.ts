@@ -68,6 +68,8 @@ export interface Database {
   readonly mysqlSemantics: boolean;
   /** True under the engine rule “row locks follow InnoDB”. */
   readonly innodbLocking: boolean;
+  /** See `refusesInexact`. */
+  readonly refusesInexact: boolean;
   /** True once this instance has seen a constraint. From then on, each write looks for them. */
   readonly hasConstraints: boolean;
   /**
@@ -122,6 +124,7 @@ export interface DatabaseOptions extends VolumeLayout {
   readonly readsFreePages?: boolean;
   readonly mysqlSemantics?: boolean;
   readonly innodbLocking?: boolean;
+  readonly refusesInexact?: boolean;
 }
 
 export interface DatabaseBootState {
@@ -158,6 +161,7 @@ export function openDatabase(options: DatabaseOptions, boot: DatabaseBootState):
     readsFreePages: options.readsFreePages ?? false,
     mysqlSemantics: options.mysqlSemantics ?? false,
     innodbLocking: options.innodbLocking ?? false,
+    refusesInexact: options.refusesInexact ?? false,
     checksUndoOrder: options.checksUndoOrder ?? false,
     awaitsDurability: options.awaitsDurability ?? false,
     cache: warm.reduce(putPage, emptyCache(cacheCapacityPages, evictsAsPrinted)),
@@ -217,6 +221,7 @@ export const cloneDatabase = (db: Database): Mutable<Database> => ({
   readsFreePages: db.readsFreePages,
   mysqlSemantics: db.mysqlSemantics,
   innodbLocking: db.innodbLocking,
+  refusesInexact: db.refusesInexact,
   checksUndoOrder: db.checksUndoOrder,
   awaitsDurability: db.awaitsDurability,
   cache: db.cache,
@@ -301,6 +306,8 @@ export function ensureTransaction(
     last: null,
     locks: null,
     ledger: null,
+    tables: EMPTY,
+    gaps: EMPTY,
     hasRead: false,
     savepoints: EMPTY,
     readOnly: false,

@@ -150,7 +150,9 @@ describe('dropping or truncating a table', () => {
       harness.runOk(1, begin);
       harness.runOk(1, select());
       for (const change of changes) harness.runOk(2, change);
-      expect(harness.runFailing(1, countOf('orders'))).toContain('was created or truncated after');
+      expect(harness.runFailing(1, countOf('orders'))).toContain(
+        'was created, altered or truncated after',
+      );
       harness.runOk(1, commit);
       expect(harness.runOk(1, countOf('orders'))).toMatchObject({ rows: [[0]] });
     },

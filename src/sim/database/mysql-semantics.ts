@@ -1,6 +1,6 @@
 import type { Database } from './database.ts';
 import type { SessionId } from './ids.ts';
-import { FIRST_CONSOLE_SESSION } from './statements/connections.ts';
+import { FIRST_CONSOLE_SESSION, isConsoleSession } from './statements/connections.ts';
 
 /**
  * True if a session's statements follow the MySQL manual in the cases where older engine versions
@@ -9,3 +9,7 @@ import { FIRST_CONSOLE_SESSION } from './statements/connections.ts';
  */
 export const usesMysqlSemantics = ({ mysqlSemantics }: Database, id: SessionId): boolean =>
   mysqlSemantics && id >= FIRST_CONSOLE_SESSION;
+
+/** True for a console session under the engine rule “locks and keys are exact or refused”. */
+export const refusesInexact = (db: Database, id: SessionId): boolean =>
+  db.refusesInexact && isConsoleSession(id);

@@ -119,6 +119,8 @@ function addRollbackSession(
     last: last && { page: last.page, slot: last.slot },
     locks: null,
     ledger: null,
+    tables: [],
+    gaps: [],
     hasRead: false,
     savepoints: [],
     readOnly: false,

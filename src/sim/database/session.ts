@@ -26,6 +26,13 @@ export interface LockLedger {
   readonly rows: SortedMap<string, readonly string[]>;
 }
 
+/** The keys of a table from `from` up to, but not including, `to`. A null bound is unlimited. */
+export interface KeyGap {
+  readonly root: PageNo;
+  readonly from: Key | null;
+  readonly to: Key | null;
+}
+
 /** A position in a transaction that ROLLBACK TO can return to. */
 interface Savepoint {
   readonly name: string;
@@ -64,6 +71,9 @@ export interface Transaction {
   readonly locks: HeldLock | null;
   /** Null until the transaction runs a statement under InnoDB's locking rules. */
   readonly ledger: LockLedger | null;
+  /** The roots of the tables that it has used, and its locked gaps. See `refused-waits.ts`. */
+  readonly tables: readonly PageNo[];
+  readonly gaps: readonly KeyGap[];
   /** True if the transaction has taken a read view, at either isolation level. */
   readonly hasRead: boolean;
   readonly savepoints: readonly Savepoint[];
@@ -324,6 +334,8 @@ export function transactionWith(
     last: definedOr(overrides.last, txn.last),
     locks: definedOr(overrides.locks, txn.locks),
     ledger: definedOr(overrides.ledger, txn.ledger),
+    tables: definedOr(overrides.tables, txn.tables),
+    gaps: definedOr(overrides.gaps, txn.gaps),
     hasRead: definedOr(overrides.hasRead, txn.hasRead),
     savepoints: definedOr(overrides.savepoints, txn.savepoints),
     readOnly: definedOr(overrides.readOnly, txn.readOnly),

@@ -40,8 +40,9 @@ import {
   type StatementStep,
 } from './transactions/mini-transaction.ts';
 import { failStatement, READ_ONLY_TXN_ERROR, replyPhase } from './transactions/outcome.ts';
+import { refuseLockedGap } from './transactions/refused-waits.ts';
 import { runSavepointStatement } from './transactions/savepoint.ts';
-import { startReadStatement } from './transactions/session-read.ts';
+import { openTable, startReadStatement } from './transactions/session-read.ts';
 import { startLockingRead } from './writes/locking-read.ts';
 import { planInsert } from './writes/plan-insert.ts';
 import { startLockingScan } from './writes/plan-scan.ts';
@@ -175,11 +176,14 @@ function startWrite(
     return continueStep(databaseWith(db, { hasConstraints: true }));
   const table = findTable(catalog, statement.table, session.database);
   if (!table.ok) return failStatement(db, session, table.problem);
-  if (statement.kind === 'insert') return startInsert(db, session, table.value, statement, context);
+  const opened = openTable(db, session, table.value);
+  if (!opened.ok) return failStatement(db, session, opened.problem);
+  if (statement.kind === 'insert')
+    return startInsert(db, opened.value, table.value, statement, context);
   const phase = planChange(table.value, statement, context);
   if (!phase.ok) return failStatement(db, session, phase.problem);
   return usesInnodbLocking(db, session.id)
-    ? startLockingScan(db, session, statement, phase.value)
+    ? startLockingScan(db, opened.value, statement, phase.value)
     : enterPhase(db, session, phase.value);
 }
 
@@ -216,6 +220,9 @@ function startInsert(
   );
   if (nextAutoIncrement === undefined || nextAutoIncrement === table.next)
     return continueStep(inserting);
+  // A refused statement must not use up a value.
+  const refusal = refuseLockedGap(db, session.id, table, nextAutoIncrement - 1);
+  if (refusal) return failStatement(db, session, refusal);
   const delta = { kind: 'count-to', root: table.root, next: nextAutoIncrement } as const;
   return miniTransactionStep(db, inserting, session, [
     { page: CATALOG_PAGE, kind: 'data', txn: SYSTEM_TXN, delta },

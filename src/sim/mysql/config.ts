@@ -78,6 +78,8 @@ export interface BaselineConfig {
   readonly mysqlSemantics: boolean;
   /** True if console sessions take InnoDB's row locks. */
   readonly innodbLocking: boolean;
+  /** See `refusesInexact`. */
+  readonly refusesInexact?: boolean;
   /** True if the binlog's entries are kept, which a replica needs. Otherwise only its writes are simulated. */
   readonly keepsBinlog?: boolean;
 }

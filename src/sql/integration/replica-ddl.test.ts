@@ -79,11 +79,12 @@ describe('DDL on the writer', () => {
 
   it('rolls back the writes that the transaction forwarded to the writer', async () => {
     const { cluster, replies } = await createScriptedCluster([
-      onR1(10, `${FORWARD}; BEGIN; ${READ}; ${ADD}`),
+      [1, 'CREATE TABLE n (id INT PRIMARY KEY, item TEXT)'],
+      onR1(50, `${FORWARD}; BEGIN; ${READ}; INSERT INTO n VALUES (7, 'tea')`),
       [100, ALTER],
-      [200, "INSERT INTO orders (id, item) VALUES (7, 'rum')"],
+      [200, "INSERT INTO n VALUES (7, 'rum')"],
       onR1(300, 'COMMIT'),
-      [400, READ],
+      [400, 'SELECT item FROM n'],
     ]);
     cluster.runTo(500);
     expect(replies.slice(-2)).toEqual([lostTo('ALTER TABLE'), [['rum']]]);
@@ -91,11 +92,11 @@ describe('DDL on the writer', () => {
 
   it('ends a transaction whose forwarded statement is waiting for a lock', async () => {
     const { cluster, replies } = await createScriptedCluster([
-      [1, `BEGIN; ${ADD}`, 103],
-      onR1(10, `${FORWARD}; BEGIN; ${READ}; ${ADD}`),
+      [1, 'CREATE TABLE n (id INT PRIMARY KEY); BEGIN; INSERT INTO n VALUES (1)', 103],
+      onR1(50, `${FORWARD}; BEGIN; ${READ}; INSERT INTO n VALUES (1)`),
       [100, ALTER],
       [200, `ROLLBACK`, 103],
-      [300, READ],
+      [300, 'SELECT * FROM n'],
     ]);
     cluster.runTo(150);
     expect(replies.slice(-2)).toContainEqual(lostTo('ALTER TABLE'));

@@ -175,6 +175,7 @@ function updateTable(table: Table, delta: TableDelta): readonly Table[] {
       {
         ...table,
         schema: delta.schema,
+        ...(delta.definedBy && { definedBy: delta.definedBy }),
         columns: table.columns.concat(delta.columns),
         ...(delta.constraints && { constraints: delta.constraints }),
       },

@@ -157,6 +157,7 @@ function stepSelect(
     lsn: session.view,
     ownTxn: session.txn?.writerTxn ?? null,
     history: replica.history,
+    isInTransaction: session.txn !== null,
   };
   const { statement } = session.work;
   const step = advanceRead(session.work, getPage, view);

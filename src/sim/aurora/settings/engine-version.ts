@@ -234,6 +234,11 @@ const RULE_INTRODUCED_IN = {
    * start over. Nor does a kill shorten an instance's creation.
    */
   'no promotion skips its restart': 14,
+  /**
+   * A console statement is refused if MySQL would wait for a gap or metadata lock, or would reject
+   * its keys. It scans a table at most once for its constraints.
+   */
+  'locks and keys are exact or refused': 14,
 } as const satisfies Readonly<Record<string, EngineVersion>>;
 
 /** True if the engine version includes the given behavior change. */

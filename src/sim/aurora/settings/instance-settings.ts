@@ -67,6 +67,7 @@ export const databaseOptionsFor = (
   readsFreePages: engineHasRule(settings.engine, 'freed pages are read before reuse'),
   mysqlSemantics: engineHasRule(settings.engine, 'statements follow MySQL semantics'),
   innodbLocking: engineHasRule(settings.engine, 'row locks follow InnoDB'),
+  refusesInexact: engineHasRule(settings.engine, 'locks and keys are exact or refused'),
 });
 
 /** Returns the value comparison rules to store in the catalog of a new volume. */

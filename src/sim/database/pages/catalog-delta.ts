@@ -1,4 +1,4 @@
-import type { PageNo } from '../ids.ts';
+import type { PageNo, TxnId } from '../ids.ts';
 import type { TableSchema } from '../statements/schema.ts';
 import type { Constraint } from '../statements/table.ts';
 import { type Column, type DroppedTree, isSameName, type Table } from '../statements/table.ts';
@@ -15,6 +15,7 @@ export type CatalogDelta =
       readonly root: PageNo;
       readonly columns: readonly Column[];
       readonly schema: TableSchema;
+      readonly definedBy?: TxnId;
       /** All of the table's constraints, if they have changed. */
       readonly constraints?: readonly Constraint[];
     }
@@ -47,6 +48,7 @@ export function applyCatalogDelta(body: CatalogBody, delta: CatalogDelta): Catal
           ...table,
           columns: [...table.columns, ...delta.columns],
           schema: delta.schema,
+          ...(delta.definedBy && { definedBy: delta.definedBy }),
           ...(delta.constraints && { constraints: delta.constraints }),
         },
       ]);

@@ -35,6 +35,8 @@ export interface ReadView {
   readonly lsn: Lsn;
   readonly ownTxn: TxnId | null;
   readonly history: CommitHistory;
+  /** True if the reader is in an explicit transaction. See `Table.definedBy`. */
+  readonly isInTransaction?: boolean;
 }
 
 /** True if the writes of `txn` are visible in the read view. */

@@ -245,7 +245,7 @@ function startScan(
   view: ReadView,
 ): Result<Scan> {
   const found = findTable(catalog, statement.table, database);
-  const hasChanged = found.ok && (found.value.since || found.value.schema);
+  const hasChanged = found.ok && (found.value.since || found.value.schema || found.value.definedBy);
   const table = hasChanged ? visibleTable(found.value, view) : found;
   if (!table.ok) return table;
   const where = planRowSelection(table.value, statement.where);

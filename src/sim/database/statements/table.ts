@@ -109,6 +109,8 @@ export interface Table extends ComparisonOptions {
    * not read the table, because it would wrongly appear empty.
    */
   readonly since?: TxnId;
+  /** The latest CREATE or ALTER. A transaction whose snapshot is older cannot use the table. */
+  readonly definedBy?: TxnId;
   readonly schema?: TableSchema;
   /** The next AUTO_INCREMENT value. */
   readonly next?: number;

@@ -101,7 +101,7 @@ function youngestSession(db: Database, cycle: readonly SessionId[]): SessionId {
  * Returns a session's name for error messages. Console sessions are numbered like their tabs in the
  * SQL console.
  */
-const sessionLabel = (id: SessionId): string =>
+export const sessionLabel = (id: SessionId): string =>
   isConsoleSession(id)
     ? `session ${id - FIRST_CONSOLE_SESSION + 1}`
     : `application connection ${id}`;

@@ -1,5 +1,5 @@
 /**
- * InnoDB's row locking, without gap locks (MySQL Reference Manual, "Locks Set by Different SQL
+ * InnoDB's row locking (MySQL Reference Manual, "Locks Set by Different SQL
  * Statements in InnoDB"). `writes/plan-scan.ts` and `writes/lock-scan.ts` lock the rows of an
  * UPDATE, DELETE or locking read, `writes/lock-insert.ts` those of an INSERT, and `deadlock.ts`
  * resolves deadlocks.
@@ -7,7 +7,7 @@
  * The choice of a deadlock's victim depends on how many lock structures each transaction has. InnoDB
  * allocates one per table lock, one per page and type of row lock, and one per request that waits.
  * This file keeps that count. It treats a table as one page, since 16 KB hold hundreds of small
- * rows. It also counts gap locks, although they block nothing here.
+ * rows. It also counts gap locks, which `refused-waits.ts` enforces.
  */
 import { type Database, sessionOf, withSession } from '../database.ts';
 import type { Key, SessionId } from '../ids.ts';

@@ -7,6 +7,7 @@ import { sessionWith, type Transaction, transactionWith } from '../session.ts';
 import { get, remove } from '../sorted-map.ts';
 import { addLock, forgetRow, hasLock, makeLockExplicit } from './lock-ledger.ts';
 import { endWait, lockName, updateLock } from './locks.ts';
+import { lockGapInLeaf } from './refused-waits.ts';
 
 /** Updates a transaction's locks when `delta` rolls back its change to a row in the leaf at `path`. */
 export function onChangeUndone(
@@ -33,6 +34,7 @@ export function onChangeUndone(
   if (isRemoved) {
     // A lock ends with its row. The waiting sessions resume, and find that the row is gone.
     if (locksGaps) db = addLock(db, id, entry, successorOf(path, key), 'X', 'gap');
+    db = lockGapInLeaf(db, id, entry.root, path, key, true);
     for (const each of [id, ...lock.queue]) db = forgetRow(db, each, entry, key);
     return lock.queue.reduce(endWait, databaseWith(db, { locks: remove(db.locks, name) }));
   }

@@ -57,6 +57,8 @@ export function runSavepointStatement(
     const restarted = transactionWith(txn, {
       locks: null,
       ledger: null,
+      tables: [],
+      gaps: [],
       view: null,
       hasRead: false,
       savepoints,

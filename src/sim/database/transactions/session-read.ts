@@ -1,11 +1,17 @@
 /** Runs a read-only statement in one of the writer's sessions. */
+
+import { ok, type Result } from '../../engine/result.ts';
 import { type Database, withPhase, withSession } from '../database.ts';
 import type { Lsn } from '../ids.ts';
+import { refusesInexact } from '../mysql-semantics.ts';
 import { type ReadState, type ReadStatement, startRead, stepRead } from '../reads/read.ts';
 import { type GetPage, pageMiss, type ReadView } from '../reads/read-view.ts';
+import { visibleTable } from '../reads/visible-table.ts';
 import { type Session, type StatementPhase, sessionWith, transactionWith } from '../session.ts';
+import type { Table } from '../statements/table.ts';
 import { continueStep, pageMissStep, type StatementStep } from './mini-transaction.ts';
 import { failStatement, finishStatement } from './outcome.ts';
+import { withTableInUse } from './refused-waits.ts';
 
 /**
  * Starts a read. At REPEATABLE READ, a transaction's first SELECT creates the read view for all
@@ -28,17 +34,33 @@ export function startReadStatement(
   return continueStep(withReadPhase(db, updated, lsn, read));
 }
 
+const readViewOf = (db: Database, { id, txn }: Session, lsn: Lsn): ReadView => ({
+  lsn,
+  ownTxn: txn?.id ?? null,
+  history: db.history,
+  isInTransaction: txn !== null && refusesInexact(db, id),
+});
+
+/** Opens a table for a write or a locking read. Fails if the transaction's snapshot is too old. */
+export function openTable(db: Database, session: Session, table: Table): Result<Session> {
+  const lsn = refusesInexact(db, session.id) ? (session.txn?.view ?? null) : null;
+  const visible = lsn === null ? null : visibleTable(table, readViewOf(db, session, lsn));
+  return visible?.ok === false ? visible : ok(withTableInUse(db, session, table));
+}
+
 export function runRead(
   db: Database,
   session: Session,
   phase: Extract<StatementPhase, { readonly kind: 'read' }>,
   getPage: GetPage,
 ): StatementStep {
-  const view: ReadView = { lsn: phase.lsn, ownTxn: session.txn?.id ?? null, history: db.history };
-  const progress = stepRead(phase.read, getPage, view);
+  const progress = stepRead(phase.read, getPage, readViewOf(db, session, phase.lsn));
   switch (progress.kind) {
-    case 'continue':
-      return continueStep(withReadPhase(db, session, phase.lsn, progress.work));
+    case 'continue': {
+      const { scan } = progress.work;
+      const reader = scan ? withTableInUse(db, session, scan.table) : session;
+      return continueStep(withReadPhase(db, reader, phase.lsn, progress.work));
+    }
     case 'miss':
       return pageMissStep(
         withReadPhase(db, session, phase.lsn, progress.work),

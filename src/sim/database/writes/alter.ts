@@ -15,7 +15,8 @@ import { type Column, isSameName, MAX_TABLE_COLUMNS, type Table } from '../state
 import { toStoredValue } from '../statements/typed-value.ts';
 import type { StatementStep } from '../transactions/mini-transaction.ts';
 import { failStatement, finishStatement } from '../transactions/outcome.ts';
-import { commitDdl, ddlResult, validateColumnCapacity } from './create.ts';
+import { refuseTableInUse } from '../transactions/refused-waits.ts';
+import { commitDdl, ddlResult, definedByField, validateColumnCapacity } from './create.ts';
 import { planColumnDefinition, validateKeyColumns } from './plan-table.ts';
 
 /**
@@ -43,6 +44,8 @@ export function alterTable(
   const columns = altered.value.columns.slice(found.value.columns.length);
   if (columns.length === 0 && !changed.constraints)
     return finishStatement(db, session, ddlResult(`Table ${name} is unchanged.`, statement));
+  const refusal = refuseTableInUse(db, session.id, found.value);
+  if (refusal) return failStatement(db, session, refusal);
   const messages = [
     `Table ${name} altered to schema version ${schema.version}. No rows were copied: each page is upgraded the next time it is modified.`,
     ...columns.flatMap((column) =>
@@ -53,7 +56,15 @@ export function alterTable(
     db,
     session,
     [],
-    { kind: 'add-columns', name, root, columns, schema, ...changed },
+    {
+      kind: 'add-columns',
+      name,
+      root,
+      columns,
+      schema,
+      ...changed,
+      ...definedByField(db, session),
+    },
     ddlResult(messages.join(' '), statement),
   );
 }

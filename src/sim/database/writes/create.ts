@@ -4,7 +4,7 @@ import { addConstraints } from '../constraints/check-ddl.ts';
 import { listTables } from '../constraints/requirements.ts';
 import { type Database, databaseWith, withPhase, withSession } from '../database.ts';
 import { SYSTEM_TXN } from '../ids.ts';
-import { usesMysqlSemantics } from '../mysql-semantics.ts';
+import { refusesInexact, usesMysqlSemantics } from '../mysql-semantics.ts';
 import type { DraftRecord } from '../pages/delta.ts';
 import { CATALOG_PAGE } from '../pages/layout.ts';
 import type { CatalogBody } from '../pages/page.ts';
@@ -30,6 +30,10 @@ export const ddlResult = (
   says: string,
   { warnings }: Pick<CreateTable, 'warnings'>,
 ): QueryResult => ({ kind: 'done', changed: 0, says, ...(warnings ? { warnings } : {}) });
+
+/** Returns the field that marks a table as changed by the session's CREATE or ALTER. */
+export const definedByField = (db: Database, { id }: Session): Pick<Table, 'definedBy'> =>
+  refusesInexact(db, id) ? { definedBy: db.nextTxn } : {};
 
 /**
  * Commits a CREATE or ALTER as a single MTR, which makes it atomic without undo. The last record,
@@ -181,7 +185,7 @@ function addTableWithRoot(
     databaseWith(db, { free: allocation.free }),
     session,
     [...allocation.drafts, leaf],
-    { kind: 'add-table', database, table: { ...plan, root } },
+    { kind: 'add-table', database, table: { ...plan, root, ...definedByField(db, session) } },
     result,
   );
 }

@@ -25,6 +25,7 @@ import {
   type StatementStep,
 } from '../transactions/mini-transaction.ts';
 import { failStatement, finishStatement, messageResult } from '../transactions/outcome.ts';
+import { refuseTableInUse } from '../transactions/refused-waits.ts';
 import { allocatePages, onVolumeFull } from './page-allocator.ts';
 
 /** The objects that a DROP or TRUNCATE affects, and its result message. */
@@ -60,6 +61,8 @@ export function dropOrTruncate(
   const { db, session: txnSession } = ensureTransaction(before, session, false);
   const wait = waitForTableLocks(db, session.id, tables);
   if (wait !== null) return wait;
+  const refusal = tables.map((each) => refuseTableInUse(db, session.id, each)).find(Boolean);
+  if (refusal) return failStatement(db, txnSession, refusal);
   if (isTruncate) return truncateTable(db, txnSession, tables, message, getPage);
   const drops = tables.map(
     ({ root, name }): PageDelta => ({ kind: 'drop-table', root, name, txn: db.nextTxn }),

@@ -28,7 +28,9 @@ import {
   failStatement,
   finishStatement,
 } from '../transactions/outcome.ts';
+import { refuseLockedGap } from '../transactions/refused-waits.ts';
 import { lockForInsert } from './lock-insert.ts';
+import { isPurgeable } from './scan-cursor.ts';
 import { splitForInsert } from './split.ts';
 import { writeRow } from './write-row.ts';
 
@@ -69,6 +71,8 @@ function insertAt(
   if (path.kind === 'miss') return pageMissStep(before, path);
   if (path.kind === 'corruption') return failStatement(before, sessionOf(before, id), path.problem);
   const row = findRowInLeaf(path.leaf, key) ?? null;
+  const refusal = (!row || isPurgeable(before, row)) && refuseLockedGap(before, id, table, key);
+  if (refusal) return failStatement(before, sessionOf(before, id), refusal);
   const isDuplicate = row !== null && !row.deleted;
   // As in MySQL, a CHECK comes before the primary key, and the other keys after it.
   const verdict = checkRow(before, id, getPage, table, null, values, isDuplicate);

@@ -11,7 +11,7 @@ import type { Key, Row, SessionId } from '../ids.ts';
 import { applySetClause } from '../reads/plan-set.ts';
 import { type GetPage, type PageMiss, visibleVersion } from '../reads/read-view.ts';
 import { sortRows } from '../reads/result-plan.ts';
-import type { KeyRange, LeafPage } from '../reads/tree.ts';
+import type { KeyRange, LeafPage, TreePath } from '../reads/tree.ts';
 import { isRowSelected, isRowSelectedForWrite } from '../reads/where.ts';
 import {
   type ScanPhase,
@@ -35,6 +35,7 @@ import {
   type StatementStep,
 } from '../transactions/mini-transaction.ts';
 import { describeAffectedRows, failStatement, finishStatement } from '../transactions/outcome.ts';
+import { lockGapInLeaf } from '../transactions/refused-waits.ts';
 import { isAhead, isPurgeable, readLeafAt, startOf } from './scan-cursor.ts';
 import { writeRow } from './write-row.ts';
 
@@ -112,16 +113,28 @@ function readNextRow(before: Database, context: ScanContext): StatementStep {
   );
   if (found.kind !== 'rows') return interrupt(before, id, found);
   const { leaf, upperBound } = found.path;
+  const row = found.rows.find((each) => !isPurgeable(before, each));
+  const crossed = lockGapsTo(before, context, found.path, row?.key);
   const db =
     descending && scan.cursor === null
-      ? lockGap(before, context, leaf.body.rows[found.rows.length]?.key ?? upperBound)
-      : before;
-  const row = found.rows.find((each) => !isPurgeable(db, each));
+      ? lockGap(crossed, context, leaf.body.rows[found.rows.length]?.key ?? upperBound)
+      : crossed;
   if (isLookup && row?.key !== range.from) return endRangeAt(db, context, row?.key ?? upperBound);
   if (row !== undefined) return lockRow(db, context, leaf, padRowToSchema(row, scan.table.schema));
   if (found.next !== null) return enterPhase(db, id, { ...scan, cursor: found.next });
   return descending ? enterPhase(db, id, atNextRange(scan)) : endRangeAt(db, context, null);
 }
+
+/** An ascending scan crosses no gap to reach a row at the very start of its range. */
+const lockGapsTo = (
+  db: Database,
+  { id, scan, range, descending }: ScanContext,
+  path: TreePath,
+  key?: Key,
+): Database =>
+  !descending && key === range.from
+    ? db
+    : lockGapInLeaf(db, id, scan.table.root, path, key ?? null, descending);
 
 /**
  * To find the end of its range, a scan reads and locks one more row. Only an ascending scan at

@@ -15,6 +15,7 @@ import { waitForRowLock } from '../transactions/deadlock.ts';
 import { acquireRowLock, findRowLockConflict, usesInnodbLocking } from '../transactions/locks.ts';
 import { enterPhase, pageMissStep, type StatementStep } from '../transactions/mini-transaction.ts';
 import { failStatement, finishStatement, READ_ONLY_TXN_ERROR } from '../transactions/outcome.ts';
+import { openTable } from '../transactions/session-read.ts';
 import { startLockingScan } from './plan-scan.ts';
 
 type LockPhase = Extract<StatementPhase, { readonly kind: 'lock' }>;
@@ -32,6 +33,8 @@ export function startLockingRead(
   if (page === undefined) return pageMissStep(db, pageMiss(CATALOG_PAGE));
   const table = findTable(catalogBodyOf(page), select.table, session.database);
   if (!table.ok) return failStatement(db, session, table.problem);
+  const opened = openTable(db, session, table.value);
+  if (!opened.ok) return failStatement(db, session, opened.problem);
   const where = planWhere(table.value, select.where);
   if (!where.ok) return failStatement(db, session, where.problem);
   const answer = planResult(table.value, select);
@@ -46,7 +49,7 @@ export function startLockingRead(
     rest,
   };
   return usesInnodbLocking(db, session.id)
-    ? startLockingScan(db, session, select, phase)
+    ? startLockingScan(db, opened.value, select, phase)
     : enterPhase(db, session, phase);
 }
 

@@ -58,16 +58,17 @@ describe('as in MySQL', () => {
     });
 });
 
-it('generated schedules differ from MySQL only where it waits for a gap lock', async () => {
+it('each generated schedule agrees with MySQL, or is refused where it waits for a gap lock', async () => {
   expect(generated).toHaveLength(SEEDS);
-  const differing: string[] = [];
+  const refused: string[] = [];
   for (const { title, lines } of generated) {
     const difference = await findDifference(lines);
     if (difference === null) continue;
     expect(lines[difference.at], `${title}, simulated ${difference.simulated}`).toContain(
       GAP_LOCK_MARK,
     );
-    differing.push(title);
+    expect(difference.simulated).toContain('Waiting for a gap lock is not supported');
+    refused.push(title);
   }
-  expect(differing).toEqual(['seed 26', 'seed 114', 'seed 231']);
+  expect(refused).toEqual(['seed 26', 'seed 114', 'seed 231']);
 });

@@ -63,7 +63,7 @@ const STATEMENT_PATTERNS: readonly (readonly [
     ([modes = '']) => parseTransactionModes(modes),
   ],
   [
-    `(?:describe|desc|explain|show(?: full)? (?:columns|fields) (?:from|in)) ${TABLE}`,
+    `(?:describe|desc|explain|show (?:columns|fields) (?:from|in)) ${TABLE}`,
     ([database, table]) => ({ kind: 'describe', table: tableName(database, table) }),
   ],
   [
@@ -71,7 +71,7 @@ const STATEMENT_PATTERNS: readonly (readonly [
     ([table, database]) => ({ kind: 'describe', table: tableName(database, table) }),
   ],
   [
-    `show(?: full)? tables${FROM}${LIKE}`,
+    `show tables${FROM}${LIKE}`,
     ([database, like]) => ({
       kind: 'show-tables',
       ...(database === undefined ? {} : { database: unquoteIdentifier(database) }),
@@ -130,8 +130,9 @@ const UNSUPPORTED_STATEMENTS: readonly (readonly [
   instead: string,
   name?: string,
 ])[] = [
+  ['show full (?:tables|columns|fields)', 'leave FULL out'],
   [
-    `show(?: full)? (?:columns|fields) .* (?:like|where)|(?:describe|desc) (?!select )${TABLE} (?:${NAME}|${QUOTED})$`,
+    `show (?:columns|fields) .* (?:like|where)|(?:describe|desc) (?!select )${TABLE} (?:${NAME}|${QUOTED})$`,
     'describe the whole table',
     'Describing only some columns',
   ],
@@ -166,7 +167,7 @@ const UNSUPPORTED_STATEMENTS: readonly (readonly [
   ],
   ['show (?:index|indexes|keys)', 'only the primary key is indexed, and DESCRIBE shows it'],
   [
-    'show (?!create table|(?:full )?(?:tables|columns|fields)|databases|schemas)(?:(?:global|session|full|engine|create|table|replica|slave|master|binary) )?\\w+',
+    'show (?!create table|tables|columns|fields|databases|schemas)(?:(?:global|session|full|engine|create|table|replica|slave|master|binary) )?\\w+',
     'use SHOW TABLES, DATABASES, COLUMNS, CREATE TABLE, VARIABLES LIKE, PROCESSLIST, or VOLUME STATUS',
   ],
   ['load data', 'use INSERT'],

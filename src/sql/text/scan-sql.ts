@@ -122,7 +122,7 @@ const asDashComment = (text: string): Part => ({
   shown: `-- ${text.slice(1).trim()}`,
 });
 const asMarkup = (text: string): Part => ({ sql: replaceWithSpaces(text), shown: ' ' });
-const asDropped = (text: string): Part => ({ ...asMarkup(text), dropped: { text } });
+const asLabel = (text: string): Part => ({ ...asMarkup(text), dropped: { text, isLabel: true } });
 
 class Scanner {
   readonly #text: string;
@@ -254,8 +254,8 @@ class Scanner {
     if (this.#at < this.#lastCommentEnd && this.#take(BLOCK_COMMENT)) return true;
     if (this.#take(COMMENT) || this.#takeExecutableMarker()) return true;
     if (this.#takeDash()) return true;
-    if (this.#statementStart === null && this.#take(LEADING_LABEL, asDropped)) return true;
-    if (this.#take(TRAILING_LABEL, asDropped)) return true;
+    if (this.#statementStart === null && this.#take(LEADING_LABEL, asLabel)) return true;
+    if (this.#take(TRAILING_LABEL, asLabel)) return true;
     if (!this.#text.startsWith('--', this.#at)) return false;
     // Neither the start of a statement nor a table definition has arithmetic.
     if (this.#statementStart === null || TABLE_DEFINITION.test(this.#head))

@@ -3,6 +3,8 @@ export interface Dropped {
   readonly text: string;
   /** Present if the text is SQL or a prompt. It completes the sentence “Skipped, because …”. */
   readonly reason?: string;
+  /** True for the label of a code block, which does not show what else in the text is SQL. */
+  readonly isLabel?: true;
   /** The statements that a line of prose contains. */
   readonly mentions?: readonly string[];
 }

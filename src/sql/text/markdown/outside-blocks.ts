@@ -33,6 +33,7 @@ const INSTRUCTION = /^[A-Z][a-z][^;*=(]*$/;
 const SPACE_AND_COMMENTS = /(?:[\s;]|--.*|(?<=;[ \t]*)[#—].*|\/\*[\s\S]*?\*\/)*/y;
 /** A statement that starts within a line of prose can have its clauses on the next lines. */
 const LINE = /.*(?:\n *(?:where|set|values|from|and|or|order by|limit) .*)*/iy;
+const LIST_MARKER = /(?:\d+[.)]|[-*•])[ \t]+/y;
 const SENTENCE_END = /[.:!?。：][*_]*\s*$/m;
 
 export const withoutComments = (code: string): string => scanSql(code, 'standard').sql;
@@ -56,14 +57,25 @@ function piecesAt(text: string, at: number): readonly Piece[] {
   }
 }
 
-/** Separates the statements that fill their lines from the prose around them. */
-export function splitPieces(text: string): readonly Piece[] {
+/** Returns the position after the number or bullet at `at`, if a statement follows it. */
+function skipListMarker(text: string, at: number): number {
+  const end = at + matchAt(LIST_MARKER, text, at).length;
+  const isItem = end > at && !INSTRUCTION.test(matchAt(LINE, text, end));
+  return isItem && piecesAt(text, end)[0]?.kind === 'code' ? end : at;
+}
+
+/**
+ * Separates the statements that fill their lines from the prose around them. With `readsLists`, a
+ * statement may follow the number or bullet of a list.
+ */
+export function splitPieces(text: string, { readsLists = false } = {}): readonly Piece[] {
   const pieces: Piece[] = [];
   for (let at = 0; ;) {
     const space = matchAt(SPACE_AND_COMMENTS, text, at);
     pieces.push({ kind: 'space', text: space });
     at += space.length;
     if (at >= text.length) return pieces;
+    if (readsLists) at = skipListMarker(text, at);
     for (const piece of piecesAt(text, at)) {
       pieces.push(piece);
       at += piece.text.length;

@@ -140,7 +140,8 @@ export function readMarkdown(markdown: string): MarkdownReading {
 
 /** Reads a text that was copied from a rendered page, whose code blocks have lost their fences. */
 export function readUnfenced(text: string): Required<Omit<MarkdownReading, 'notices'>> {
-  const pieces = splitPieces(linesOf(unwrapCode(text)).join('\n')).map(dropIfUnclosed);
+  const lines = linesOf(unwrapCode(text));
+  const pieces = splitPieces(lines.join('\n'), { readsLists: true }).map(dropIfUnclosed);
   return {
     code: pieces.map(writePiece).join(''),
     dropped: pieces.filter(({ kind }) => kind === 'dropped'),

@@ -58,9 +58,9 @@ export async function confirmDraft(
   const losesMessages = draft.length > MAX_SQL_LENGTH && messagesOf(reading).length > 0;
   if (!isRequested && !fails && !losesMessages) return shorten(draft);
   let mistakes: readonly string[] = [];
-  if (fails && reading.dropped.length === 0 && mayMixProseAndSql(draft)) {
+  if (fails && reading.dropped.every(({ isLabel }) => isLabel) && mayMixProseAndSql(draft)) {
     const { readUnfenced } = await import('../../../../sql/text/markdown/markdown-reader.ts');
-    const { code, dropped } = readUnfenced(draft);
+    const { code, dropped } = readUnfenced(reading.dropped[0] ? reading.preview() : draft);
     if (dropped.length > 0) reading = await toPlainSql(code, instance);
     mistakes = await describeMistake(dropped, check);
   }

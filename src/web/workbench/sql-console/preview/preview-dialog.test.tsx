@@ -86,6 +86,9 @@ it.each([
   [`${UPDATE}\r\nThis updates the row.`, '-- This updates the row.'],
   [`1. Change the row\n${UPDATE}\n2. Done`, '-- 1. Change the row'],
   [`- change the row\n${UPDATE}`, '-- - change the row'],
+  [`Steps:\n* Select 2 rows\n* ${UPDATE}`, '-- * Select 2 rows'],
+  [`Steps:\n1) Never run ${UPDATE}\n2) ${UPDATE}`, `-- 1) Never run ${UPDATE}`],
+  [`sql\n${UPDATE}\nThat changes it.`, '-- sql'],
   [`Step 1\n======\n${UPDATE}`, '-- Step 1'],
   [`Rückgängig:\n${UPDATE}\ni ran this, but why?`, '-- Rückgängig:'],
 ])('opens prose without fences, as a web page gives it: %j', async (text, comment) => {
@@ -94,6 +97,36 @@ it.each([
   expect(dialog.getByRole('status')).toHaveTextContent(/^1 statement will run: UPDATE\.$/);
   await press('Run');
   await expectResult('1 row updated.');
+});
+
+it.each([
+  [
+    'a label below a block',
+    `First, create a table:
+CREATE TABLE m1 (id INT PRIMARY KEY);
+Code language: SQL (Structured Query Language) (sql)
+Then add a row:
+INSERT INTO m1 VALUES (1);`,
+    2,
+    '1 row inserted.',
+  ],
+  [
+    'numbered statements',
+    `MySQL tutorial
+Step 1: Create a table
+1. CREATE TABLE pets (id INT PRIMARY KEY, name VARCHAR(20) UNIQUE, age INT CHECK (age >= 0));
+2. INSERT INTO pets VALUES (1, 'Rex', 3);
+3. INSERT INTO pets VALUES (2, 'Tom', 5);
+Now let's look at what we've got.
+4. SELECT * FROM pets;`,
+    4,
+    'Tom',
+  ],
+])('runs a tutorial with %s', async (_, text, count, result) => {
+  const { dialog, press } = await openPreview(text);
+  expect(dialog.getByRole('status')).toHaveTextContent(`${count} statements will run`);
+  await press('Run');
+  await expectResult(result);
 });
 
 it('gives the error of a mistyped statement that it takes for prose', async () => {

@@ -118,7 +118,8 @@ describe('Aurora’s phases', () => {
       timeUs > (restarting?.fromUs ?? 0) + millis(50) && timeUs < (restarting?.toUs ?? 0);
     const stop = writes.find(({ kind }) => kind === 'stopped');
     expect([restarting?.hasWriter, commits.slice(0).some(isDuring)]).toEqual([true, true]);
-    expect(kindsOf(stop?.phases)).toBe('recovery R1, reconnecting R1');
+    // No write was sent during the few milliseconds of the recovery.
+    expect(kindsOf(stop?.phases)).toBe('reconnecting R1');
   });
 
   it('do not call it reconnecting when storage fails right after a failover', () => {

@@ -19,6 +19,8 @@ export type PhaseKind =
   | 'restarting'
   /** Aurora finds the end of the log. MySQL replays the log. */
   | 'recovery'
+  /** MySQL's recovery cannot go on, because a disk that it needs is down. */
+  | 'disk'
   /** The writer is open, and no client has committed yet. Only an outage has this phase. */
   | 'reconnecting'
   /** A storage node has failed, and the copying of its segments has yet to begin. */
@@ -114,8 +116,28 @@ export function failoversAt(
 export const blockingPhases = (failovers: readonly Failover[]): readonly Phase[] =>
   failovers.flatMap(({ phases }) => phases.filter(({ hasWriter }) => !hasWriter));
 
+/** A figure has two digits, so it does not show a difference of this share. */
+const ROUNDING_SHARE = 0.02;
+
 /**
- * Adds to a stop of writes the phases that it met from `sinceUs` on, each with its whole length. The
+ * A stop begins with the first write that waits, which can be long after the fault. Unless rounding
+ * hides that, the first phase loses the time before it. Otherwise it keeps the figure on its bar.
+ */
+function cutToStop(phases: readonly Phase[], stop: Period): readonly Phase[] {
+  const [first = stop] = phases;
+  const isRounded = stop.fromUs - first.fromUs <= ROUNDING_SHARE * (stop.toUs - first.toUs);
+  return phases
+    .filter(({ toUs }) => stop.fromUs <= toUs)
+    .map((each) => ({
+      ...each,
+      fromUs: isRounded ? each.fromUs : Math.max(each.fromUs, stop.fromUs),
+      toUs: Math.min(each.toUs, stop.toUs),
+      isOpen: each.isOpen && stop.isOpen,
+    }));
+}
+
+/**
+ * Adds to a stop of writes its share of the phases that it met from `sinceUs` on. The
  * clients' wait after a failover is no part of its recovery. It is a phase of its own, unless another
  * cause held writes up then, until `blockedUs`.
  */
@@ -136,7 +158,8 @@ export function withPhases<Stop extends Period>(
     const at = { timeUs: fromUs, n: 0 };
     phases.push({ kind: 'reconnecting', instance, at, fromUs, toUs, isOpen });
   }
-  return { ...stop, phases };
+  const parts = cutToStop(phases, stop);
+  return parts.length > 0 ? { ...stop, phases: parts } : stop;
 }
 
 /** Returns the phases that a timeline draws, including those that no write met. */
@@ -160,6 +183,7 @@ export const PHASE_NAMES: Readonly<Record<PhaseKind, string>> = {
   creating: 'creating an instance',
   restarting: 'restarting',
   recovery: 'recovery',
+  disk: 'waiting for a disk',
   reconnecting: 'reconnecting',
   suspecting: 'waiting',
   copying: 'copying',
@@ -186,6 +210,11 @@ const MAX_LISTED = 6;
 
 /** Such as "noticing 6.6 s, restarting 11 s, recovery 4.9 ms". */
 export function describePhases(phases: readonly Phase[]): string {
+  const last = phases.at(-1);
+  if (last?.isOpen && last.fromUs === last.toUs)
+    return [describePhases(phases.slice(0, -1)), describePhase(last)]
+      .filter(Boolean)
+      .join(', then ');
   const totals = rollups(
     phases,
     (same) => sum(same, ({ fromUs, toUs }) => toUs - fromUs),
@@ -195,5 +224,5 @@ export function describePhases(phases: readonly Phase[]): string {
     phases.length > MAX_LISTED
       ? totals.map(([kind, us]) => `${PHASE_NAMES[kind]} ${formatSpan(us)} in all`).join(', ')
       : phases.map((each) => describePhase({ ...each, isOpen: false })).join(', ');
-  return phases.at(-1)?.isOpen ? `${list} so far` : list;
+  return last?.isOpen ? `${list} so far` : list;
 }

@@ -76,7 +76,12 @@ function describeOnlyFailover({ history, outages }: Facts): string | null {
   const isOnlyCause = outages.every(({ parts }) =>
     parts.every(({ cause }) => causeKey(cause) === 'writer'),
   );
-  return failover && !other && isOnlyCause ? describePhases(failover.phases) : null;
+  if (!failover || other || !isOnlyCause) return null;
+  // Below the length of a stop, the phases must be parts of that.
+  const met = outages.length === 1 && outages[0]?.phases;
+  const phases = met ? met.filter(({ kind }) => kind !== 'reconnecting') : failover.phases;
+  if (phases.some(({ fromUs, toUs }) => fromUs < toUs)) return describePhases(phases);
+  return phases[0]?.kind === 'noticing' ? 'Aurora has yet to notice the failure' : null;
 }
 
 /** Continues a headline about outages that have ended. */

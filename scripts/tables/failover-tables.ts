@@ -1,16 +1,18 @@
 /** Prints the table of "Crash during a burst" in `docs/model.md`. */
 import { extent, median, range } from 'd3-array';
+import { crashAtBacklogPeak } from '../../src/scenario/compare/backlog-peak.ts';
 import {
   countBurstCommits,
   homeRunWith,
   measureOutage,
 } from '../../src/scenario/compare/burst.testkit.ts';
-import { crashDuringBurst, LOG_SIZES_MB } from '../../src/scenario/compare/burst.ts';
+import { LOG_SIZES_MB } from '../../src/scenario/compare/burst.ts';
+import { createComparedTimeline } from '../../src/scenario/compare/fair-faults.ts';
 import { endOfInstant, millis, seconds } from '../../src/sim/engine/time.ts';
 import { DEFAULT_LOG_MB } from '../../src/sim/mysql/config.ts';
 
 const SEEDS = range(1, 21);
-/** The kill comes 0.3 s after a heartbeat. */
+/** The kill comes 0.2 to 0.35 s after a heartbeat. */
 const BURST_AT_US = millis(850);
 
 function formatSpread(values: readonly number[], digits: number): string {
@@ -21,8 +23,13 @@ function formatSpread(values: readonly number[], digits: number): string {
 }
 
 function printRow(name: string, database: 'aurora' | 'mysql', logMb: number, isIdle = false): void {
-  const interventions = crashDuringBurst(endOfInstant(BURST_AT_US), logMb).slice(isIdle ? 1 : 0);
-  const outages = SEEDS.map((seed) => measureOutage(database, homeRunWith(interventions, seed)));
+  const at = endOfInstant(BURST_AT_US);
+  const outages = SEEDS.map((seed) => {
+    const mysql = createComparedTimeline(homeRunWith([], seed));
+    mysql.seek(at);
+    const interventions = crashAtBacklogPeak(mysql.kernel, at, logMb).slice(isIdle ? 1 : 0);
+    return measureOutage(database, homeRunWith(interventions, seed));
+  });
   const countCommits = (seed: number) => countBurstCommits(database, BURST_AT_US, logMb, seed);
   const cells = [
     isIdle ? '' : formatSpread(SEEDS.map(countCommits), 0),

@@ -1,5 +1,6 @@
 import { max, mean, range } from 'd3-array';
 import { describe, expect, it } from 'vitest';
+import { actAt } from '../../sim/aurora/integration/test-cluster.testkit.ts';
 import type { Intervention } from '../../sim/aurora/intervention.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
 import { endOfInstant, millis, seconds } from '../../sim/engine/time.ts';
@@ -8,6 +9,7 @@ import { openInstances } from '../../sim/mysql/view.ts';
 import { decodeLink, encodeLink } from '../links/link.ts';
 import { createWorld } from '../open.ts';
 import type { Run } from '../run.ts';
+import { crashAtBacklogPeak } from './backlog-peak.ts';
 import { countBurstCommits, homeRunWith, measureOutage } from './burst.testkit.ts';
 import { CRASH_AFTER_US, crashDuringBurst, LOG_SIZES_MB } from './burst.ts';
 import { createComparedTimeline } from './fair-faults.ts';
@@ -75,6 +77,24 @@ describe('a crash during a burst', () => {
     const commits = (logMb: number) => countBurstCommits('mysql', BURST_AT_US, logMb);
     expect(commits(64)).toBeLessThan(commits(256) / 2);
     expect(commits(1_000)).toBeGreaterThan(700);
+  });
+
+  const FAILOVER = [powerAt(millis(300), 'crash'), powerAt(seconds(19), 'restore')];
+
+  it.each([
+    ...range(1, 5).map((seed) => ['at the start', seed, [], 300 + 37 * seed, 'W'] as const),
+    ['after a failover', 1, FAILOVER, 22_000, 'R1'],
+    ['with a slow disk', 2, [actAt(100, { op: 'slow', target: 'B1', on: true })], 326, 'W'],
+  ] as const)('replays more with a larger log %s, with seed %i', (_, seed, before, ms, writer) => {
+    const at = endOfInstant(millis(ms));
+    const timeline = createComparedTimeline(homeRunWith(before, seed));
+    timeline.seek(at);
+    const [small = 0, middle = 0, large = 0] = LOG_SIZES_MB.map((logMb) => {
+      const acts = crashAtBacklogPeak(timeline.kernel, at, logMb, writer);
+      return measureOutage('mysql', homeRunWith([...before, ...acts], seed)).records;
+    });
+    // Each is more than the next smaller log can hold at all.
+    expect([small > 19, middle > 38, large > 151]).toEqual([true, true, true]);
   });
 
   it('keeps the log’s size in a link', () => {

@@ -32,12 +32,11 @@ export function countBurstCommits(database: Database, atUs: Micros, logMb: numbe
 /** Measures the time from the run's last intervention until the database is open again. */
 export function measureOutage(database: Database, run: Run) {
   const crashUs = run.interventions.at(-1)?.at.timeUs ?? 0;
-  for (const { timeUs, notes } of eventsOf(database, run, crashUs + OUTAGE_LIMIT_US))
-    for (const note of notes) {
-      const outageUs = timeUs - crashUs;
-      if (note.type === 'volume-opened') return { outageUs, recoveryUs: note.tookUs, records: 0 };
-      if (note.type === 'recovered')
-        return { outageUs, recoveryUs: note.tookUs, records: note.records };
-    }
+  for (const { timeUs, notes } of eventsOf(database, run, crashUs + OUTAGE_LIMIT_US)) {
+    const note = notes.find((each) => each.type === 'volume-opened' || each.type === 'recovered');
+    if (!note || timeUs <= crashUs) continue;
+    const records = note.type === 'recovered' ? note.records : 0;
+    return { outageUs: timeUs - crashUs, recoveryUs: note.tookUs, records };
+  }
   throw new Error(`${database} did not open again`);
 }

@@ -35,15 +35,18 @@ export const LOG_SIZES_MB = [64, 256, 1_000] as const;
 export const CRASH_BURST_RATE = 1_500;
 /** The crash comes before the burst ends, because MySQL empties its log soon after that. */
 export const CRASH_AFTER_US: Micros = millis(450);
+/** Compare chooses the moment of the crash between this time and the burst's end (see `backlog-peak.ts`). */
+export const MIN_CRASH_AFTER_US: Micros = millis(350);
 
 /** Returns the two interventions of "Crash during a burst", which starts at `at`. */
 export const crashDuringBurst = (
   at: Position,
   logMb: number,
   writer: ActorId = INITIAL_WRITER_ID,
-): readonly [burst: Intervention, crash: Intervention] => [
+  afterUs = CRASH_AFTER_US,
+): readonly [burst: Intervention & { readonly act: BurstAct }, crash: Intervention] => [
   { at, act: { ...pacedWrites(CRASH_BURST_RATE), logMb } },
-  { at: endOfInstant(at.timeUs + CRASH_AFTER_US), act: { op: 'crash', target: writer } },
+  { at: endOfInstant(at.timeUs + afterUs), act: { op: 'crash', target: writer } },
 ];
 
 export const isBurst = (act: Act): act is BurstAct =>

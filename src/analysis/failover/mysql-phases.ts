@@ -5,7 +5,9 @@ import {
   actorsInZone,
   INSTANCE_IDS,
   locateActor,
+  MIRROR_IDS,
   peerInstanceOf,
+  VOLUME_IDS,
 } from '../../sim/mysql/topology.ts';
 import { type PhaseKind, type PhaseLog, withPhase } from './phases.ts';
 
@@ -15,13 +17,15 @@ interface Roles {
   /** True while the other instance is in sync, so that it can take over. */
   readonly hasStandby: boolean;
   readonly down: readonly ActorId[];
+  /** During a recovery, the disk behind each reply that it waits for. */
+  readonly awaited: readonly ActorId[];
 }
 
 type MysqlPhaseLog = PhaseLog<Roles>;
 
 export const START_MYSQL_PHASES: MysqlPhaseLog = {
   changes: [],
-  roles: { primary: INSTANCE_IDS.A, state: 'open', hasStandby: true, down: [] },
+  roles: { primary: INSTANCE_IDS.A, state: 'open', hasStandby: true, down: [], awaited: [] },
 };
 
 const isPaired = (id: ActorId): boolean => id === INSTANCE_IDS.A || id === INSTANCE_IDS.B;
@@ -38,7 +42,7 @@ function readDelivery(roles: Roles, { type, to }: BaselineEvent['envelope']): Ro
   switch (type) {
     case 'CRASH':
       return {
-        primary,
+        ...roles,
         state: to === primary ? 'down' : state,
         hasStandby: roles.hasStandby && to !== peerInstanceOf(primary),
         down: [...down, to],
@@ -59,7 +63,20 @@ function readDelivery(roles: Roles, { type, to }: BaselineEvent['envelope']): Ro
   }
 }
 
-function phaseOf({ primary, state, hasStandby, down }: Roles): PhaseKind | null {
+/** A replay reads only the volume, and so goes on without the mirror until it must write. */
+function readRequests(roles: Roles, { envelope, sent }: BaselineEvent): Roles {
+  const zone = locateActor(roles.primary).zone ?? 'A';
+  const awaited = sent.flatMap(({ type }): readonly ActorId[] => {
+    if (type === 'WRITE_BLOCK') return [VOLUME_IDS[zone], MIRROR_IDS[zone]];
+    return type === 'READ_VOLUME' ? [VOLUME_IDS[zone]] : [];
+  });
+  if (awaited.length > 0) return { ...roles, awaited };
+  const isReply = envelope.type === 'PAGE_READ' || envelope.type === 'LOG_READ';
+  return isReply ? { ...roles, awaited: roles.awaited.slice(1) } : roles;
+}
+
+function phaseOf({ primary, state, hasStandby, down, awaited }: Roles): PhaseKind | null {
+  if (state === 'recovery' && awaited.some((id) => down.includes(id))) return 'disk';
   if (state === 'down') return hasStandby ? 'noticing' : 'waiting';
   if (state !== 'open') return state;
   // A primary that has lost a disk keeps running, and steps down once that is noticed.
@@ -77,6 +94,8 @@ export function readMysqlPhases(log: MysqlPhaseLog, event: BaselineEvent): Mysql
       roles = withPrimary(roles, envelope.to, 'recovery');
     if (notes.some(({ type }) => type === 'recovered'))
       roles = withPrimary(roles, envelope.to, 'open');
+    if (roles.state === 'recovery' && envelope.to === roles.primary)
+      roles = readRequests(roles, event);
   }
   if (roles === log.roles) return log;
   return withPhase(log, roles, { kind: phaseOf(roles), instance: roles.primary, at: event });

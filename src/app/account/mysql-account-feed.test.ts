@@ -66,7 +66,7 @@ function openRun(run: Run, timesMs: readonly number[]) {
       .account!.entries.flatMap(({ action, key }) =>
         action ? mysql().phrases.get(key)?.text : [],
       );
-  return { player, feed, seek, close, mysql, phrases, mirrored: mirroredRunOf(handle) };
+  return { handle, player, feed, seek, close, mysql, phrases, mirrored: mirroredRunOf(handle) };
 }
 
 /** Reads each commit's round trip from the messages of a separate simulation. */
@@ -211,9 +211,9 @@ it.each([
   ['a planned failover, of the old writer', [promote(100), crash(15_000, 'W')], PRIMARY],
   ['a planned failover, of its zone', [promote(100), killZone(15_000, 'A')], PRIMARY],
 ])('says what MySQL lost after %s', (_, acts, [phrase = '', reason = '']) => {
-  const { player, phrases, mirrored } = openCompare(acts, acts.at(-1)!.at.timeUs / 1_000 + 200);
+  const { handle, phrases } = openCompare(acts, acts.at(-1)!.at.timeUs / 1_000 + 200);
   expect(phrases().at(-1)).toMatch(new RegExp(`^MySQL: ${phrase}.*; stopped for`));
-  expect(findUnevenOutage(player, mirrored)).toContain(reason);
+  expect(findUnevenOutage(handle)).toContain(reason);
 });
 
 it('says what MySQL lost after a second failover, on an engine that made it wait longer', () => {
@@ -240,9 +240,9 @@ it.each<[string, Run['interventions'], string | null]>([
     'C2 killed on Aurora, but not on MySQL',
   ],
 ])('compares an outage for %s only if both got the fault', (_, acts, reason) => {
-  const { player, phrases, mirrored } = openCompare(acts, acts.at(-1)!.at.timeUs / 1_000 + 200);
+  const { handle, phrases } = openCompare(acts, acts.at(-1)!.at.timeUs / 1_000 + 200);
   expect(phrases().join()).not.toContain('lost its');
-  expect(findUnevenOutage(player, mirrored)).toEqual(reason && expect.stringContaining(reason));
+  expect(findUnevenOutage(handle)).toEqual(reason && expect.stringContaining(reason));
 });
 
 const add = (ms: number, az: 'B' | 'C') => actAt(ms, { op: 'add-instance', az, launchUs: 3e6 });

@@ -6,7 +6,7 @@ import type { Run } from '../../../scenario/run.ts';
 import type { AppendLog } from '../../../sim/engine/containers/append-log.ts';
 import { endOfInstant, type Micros, millis, type Position } from '../../../sim/engine/time.ts';
 import type { Caption } from '../../../text/caption.ts';
-import { type Failover, failoversAt, withPhases } from '../../failover/phases.ts';
+import { type Failover, failoversAt, type Period, withPhases } from '../../failover/phases.ts';
 import type { Account } from '../account.ts';
 import type { Stretch, Success } from '../clients/experience.ts';
 import { spansOf, stretchesOf } from '../clients/experience-of.ts';
@@ -53,11 +53,11 @@ export interface MysqlAccount {
 
 export function mysqlAccountOf(
   clients: MysqlClientRecorder,
-  { entries, states, untilUs: auroraUs }: Pick<Account, 'entries' | 'states' | 'untilUs'>,
+  aurora: Pick<Account, 'entries' | 'states' | 'failovers' | 'untilUs'>,
   run: Run,
   untilUs: Micros,
 ): MysqlAccount {
-  const { series } = clients;
+  const [{ series }, { entries, states }] = [clients, aurora];
   const until = endOfInstant(untilUs);
   const shown = entries.filter(
     ({ action, isAhead, at }) =>
@@ -76,8 +76,8 @@ export function mysqlAccountOf(
   const committed = series.committedLsns.take(countUntil(series.committedLsns, until));
   const history = clients.replica.upTo(until, committed);
   const replica = history && { replica: history, committed, untilUs };
-  const isFarBehind = auroraUs - untilUs > USUAL_GAP_US;
-  const facts = { series, states, run, untilUs, isFarBehind, writes, failover, replica };
+  const isFarBehind = aurora.untilUs - untilUs > USUAL_GAP_US;
+  const facts = { series, aurora, run, untilUs, isFarBehind, writes, failover, replica };
   const phrases = shown.map((entry, k) => {
     const next = shown.find(({ action }, later) => later > k && action);
     const nextUs = next ? startOf(next) : Infinity;
@@ -96,7 +96,7 @@ export function mysqlAccountOf(
   };
 }
 
-const includesAny = ({ fromUs, toUs }: Stretch, positions: readonly Position[]): boolean =>
+const includesAny = ({ fromUs, toUs }: Period, positions: readonly Position[]): boolean =>
   positions.some(({ timeUs }) => fromUs < timeUs && timeUs <= toUs);
 
 /** Each lasts until its last writes have committed, so that their waits do not color the time after it. */
@@ -123,7 +123,11 @@ const withoutQueueing = (
 
 function withCaveat(series: Facts['series'], outage: Stretch): Stretch {
   if (outage.isOpen) return outage;
-  if (replacementEnding(series, outage)) return { ...outage, caveat: REPLACEMENT_LABEL };
+  const hasAwaitedDisk = outage.phases?.some(
+    (each) => each.kind === 'disk' && includesAny(each, series.replacements.slice(0)),
+  );
+  if (hasAwaitedDisk || replacementEnding(series, outage))
+    return { ...outage, caveat: REPLACEMENT_LABEL };
   return includesAny(outage, series.timeouts.slice(0))
     ? { ...outage, caveat: TIMEOUT_LABEL }
     : outage;
@@ -143,7 +147,7 @@ function writesOf(
     );
     if (kind === 'stopped') {
       const blockedUs = blockage?.value ? toUs : (blockage?.timeUs ?? 0);
-      return withPhases(withCaveat(series, stretch), failovers, blockedUs);
+      return withCaveat(series, withPhases(stretch, failovers, blockedUs));
     }
     return blockage?.value
       ? { ...stretch, blockedFromUs: Math.max(fromUs, blockage.timeUs) }

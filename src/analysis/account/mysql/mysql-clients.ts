@@ -11,6 +11,7 @@ import type { QueryReply } from '../../../sim/mysql/messages.ts';
 import type { BaselineNote, BaselineNoteOf } from '../../../sim/mysql/notes.ts';
 import { INSTANCE_IDS } from '../../../sim/mysql/topology.ts';
 import { readMysqlPhases, START_MYSQL_PHASES } from '../../failover/mysql-phases.ts';
+import type { RecoveryResult } from '../../failover/mysql-verdict.ts';
 import type { Success } from '../clients/experience.ts';
 import { OutageTracker } from '../clients/outage-tracker.ts';
 import { GRACE_WAITS } from '../clients/request-log.ts';
@@ -25,6 +26,7 @@ export interface MysqlAnswer {
   readonly statement: Statement;
   readonly outcome: 'committed' | 'answered' | 'failed' | 'unknown';
   readonly session: SessionId;
+  readonly sentUs: Micros;
   /** Set if it committed. */
   readonly lsn: Lsn | undefined;
 }
@@ -35,6 +37,10 @@ export interface MysqlState {
   /** The instance that is open or recovering, if there is one. */
   readonly active: ActorId | undefined;
   readonly down: MysqlRoles['down'];
+  /** That instance's binlog. */
+  readonly binlog: RecoveryResult['binlog'];
+  /** True if it starts a checkpoint with the next ack of a page. */
+  readonly isCheckpointDue: boolean;
   readonly replica: ReplicaStatus | null;
 }
 
@@ -64,18 +70,16 @@ export class MysqlClientRecorder {
     timeouts: AppendLog.empty() as Series<'primary' | 'standby'>,
     /** The machines that MySQL replaced by itself. */
     replacements: AppendLog.empty() as Series<ActorId>,
-    /** The sessions whose commits a recovery rolled back. */
-    rollbacks: AppendLog.empty() as Series<SessionId>,
+    recoveries: AppendLog.empty() as Series<RecoveryResult>,
+    /** When an act came just before a checkpoint, so that the backlog was at a peak. */
+    actsAtPeaks: AppendLog.empty<Micros>(),
     /** When a write had to wait for space in the redo log. */
     logStalls: AppendLog.empty<Micros>(),
     /** How each statement of a console session ended. */
     answers: AppendLog.empty() as Series<MysqlAnswer>,
   };
   #primary: ActorId = INSTANCE_IDS.A;
-  #queries = new Map<
-    ActorId,
-    Pick<MysqlAnswer, 'statement' | 'session'> & { readonly sentUs: Micros }
-  >();
+  #queries = new Map<ActorId, Pick<MysqlAnswer, 'statement' | 'session' | 'sentUs'>>();
   /** The commits whose replies are in flight. */
   #returned = new Map<SessionId | null, BaselineNoteOf<'commit-returned'>>();
 
@@ -116,20 +120,25 @@ export class MysqlClientRecorder {
     if (note.type === 'log-full') this.series.logStalls = this.series.logStalls.push(event.timeUs);
     if (note.type === 'replaced')
       this.series.replacements = withSample(this.series.replacements, event, note.machine);
-    if (note.type === 'commit-rolled-back')
-      this.series.rollbacks = withSample(this.series.rollbacks, event, note.session);
     // A client that has timed out never reads the reply to its previous statement.
     if (note.type === 'statement') this.#returned.delete(note.session);
   }
 
-  #readState(event: BaselineEvent, { isStopped, active, down }: MysqlState): void {
+  #readState(event: BaselineEvent, state: MysqlState): void {
     const { series } = this;
-    const { message } = event.envelope;
+    const { isStopped, active, down, binlog, isCheckpointDue } = state;
+    const {
+      notes,
+      envelope: { message },
+    } = event;
     const primary = active ?? this.#primary;
     this.#primary = primary;
-    if (message.type === 'INTERVENTION')
+    if (notes.some(({ type }) => type === 'recovered'))
+      series.recoveries = withSample(series.recoveries, event, { notes, binlog });
+    if (message.type === 'INTERVENTION') {
       series.roles = withSample(series.roles, message.intervention.at, { primary, down });
-    else this.#setStopped(event, isStopped);
+      if (isCheckpointDue) series.actsAtPeaks = series.actsAtPeaks.push(event.timeUs);
+    } else this.#setStopped(event, isStopped);
   }
 
   #setStopped(at: Position, isStopped: boolean): void {
@@ -186,6 +195,7 @@ export class MysqlClientRecorder {
       series.answers = withSample(series.answers, event, {
         statement,
         session,
+        sentUs,
         outcome,
         lsn: commit?.lsn,
       });

@@ -2,6 +2,7 @@ import type { MysqlTimeline } from '../../../scenario/compare/mirrored.ts';
 import type { ActorId } from '../../../sim/engine/effect.ts';
 import type { BaselineEvent } from '../../../sim/mysql/baseline-event.ts';
 import { buildReplicaView } from '../../../sim/mysql/replica-view.ts';
+import type { MysqlInstance } from '../../../sim/mysql/server/mysql.ts';
 import { INSTANCE_IDS, REPLICA_IDS } from '../../../sim/mysql/topology.ts';
 import {
   affectsBaselineView,
@@ -18,6 +19,8 @@ function readState(world: BaselineKernel): MysqlState {
   const isIn = (id: ActorId, ...states: readonly unknown[]): boolean =>
     states.includes(world.actor(id)?.snapshot.value);
   const replica = buildReplicaView(world);
+  const active = Object.values(INSTANCE_IDS).find((id) => isIn(id, 'open', 'recovering'));
+  const primary = (active ? world.actor(active)?.context : undefined) as MysqlInstance | undefined;
   return {
     replica: replica && {
       state: replica.state,
@@ -28,7 +31,9 @@ function readState(world: BaselineKernel): MysqlState {
       copyLsn: replica.copyLsn,
     },
     isStopped: buildBaselineView(world).isStopped,
-    active: Object.values(INSTANCE_IDS).find((id) => isIn(id, 'open', 'recovering')),
+    active,
+    binlog: primary?.binlog,
+    isCheckpointDue: primary?.flush?.remainingWrites === 1,
     down: MYSQL_INSTANCES.filter((id) => isIn(id, 'down')),
   };
 }

@@ -4,13 +4,33 @@
  */
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import type { ActorId } from '../../../sim/engine/effect.ts';
+import type { Position } from '../../../sim/engine/time.ts';
 import type { BaselineAct } from '../../../sim/mysql/act.ts';
 import { INSTANCE_IDS, peerInstanceOf, REPLICA_IDS } from '../../../sim/mysql/topology.ts';
+import { blockingPhases, type Failover } from '../../failover/phases.ts';
 
 export interface AuroraWriter {
   readonly id: ActorId;
   /** Undefined if the cluster no longer has the instance. */
   readonly az: string | undefined;
+  /** True if it is the target of a failover, and has yet to open. */
+  readonly isTarget?: boolean;
+}
+
+/** A failover's target has the writer's role, just as MySQL's standby is the primary once it takes over. */
+export function findRoleHolder(
+  writer: ActorId,
+  instances: readonly AuroraWriter[],
+  failovers: readonly Failover[],
+  at: Position,
+): AuroraWriter {
+  const current = failovers.filter(({ toUs, isOpen }) => isOpen || at.timeUs < toUs);
+  // A dead target keeps the role until another instance is told to take over.
+  const phase = blockingPhases(current).findLast(
+    ({ kind, fromUs }) => fromUs <= at.timeUs && kind !== 'noticing' && kind !== 'waiting',
+  );
+  const id = phase?.instance ?? writer;
+  return { id, az: instances.find((each) => each.id === id)?.az, isTarget: id !== writer };
 }
 
 export interface MysqlRoles {
@@ -24,6 +44,8 @@ export interface RoleMismatch {
   /** The role of MySQL's instance. Unless it is the primary, the act hit Aurora's writer. */
   readonly role: 'primary' | 'standby' | 'read replica';
   readonly effect: 'lost' | 'slowed' | 'already down';
+  /** The Aurora instance that had the primary's role. */
+  readonly holder: 'writer' | 'failover target';
 }
 
 export const MYSQL_INSTANCES: readonly ActorId[] = [
@@ -50,18 +72,25 @@ export function findRoleMismatch(
   const instance = compared && instanceHitBy(compared);
   if (!instance || hitsWriter(act, writer) === (instance === primary)) return null;
   const effect = act.op === 'slow' ? 'slowed' : 'lost';
-  if (instance === primary) return down.includes(instance) ? null : { role: 'primary', effect };
+  const holder = writer.isTarget ? 'failover target' : 'writer';
+  if (instance === primary)
+    return down.includes(instance) ? null : { role: 'primary', effect, holder };
+  const isStandby = instance === peerInstanceOf(primary);
+  // The standby of a dead primary is a failover's target too, even before it has noticed.
+  if (writer.isTarget && isStandby && down.includes(primary) && !down.includes(instance))
+    return null;
   return {
-    role: instance === peerInstanceOf(primary) ? 'standby' : 'read replica',
+    role: isStandby ? 'standby' : 'read replica',
     effect: down.includes(instance) ? 'already down' : effect,
+    holder,
   };
 }
 
 /** Returns a clause whose subject is MySQL, such as “lost its standby, not its primary”. */
-export function describeMismatch({ role, effect }: RoleMismatch): string {
+export function describeMismatch({ role, effect, holder }: RoleMismatch): string {
   if (effect === 'already down') return `had already lost that instance, its ${role}`;
   if (role !== 'primary') return `${effect} its ${role}, not its primary`;
-  return `${effect} its primary, while Aurora’s writer was not hit`;
+  return `${effect} its primary, while Aurora’s ${holder} was not hit`;
 }
 
 export const ROLES_CAVEAT = 'Where an action hit different roles, the times do not compare.';

@@ -16,6 +16,8 @@ export interface BothSystems {
   readonly aurora: Pick<Diagnosis, 'conditions' | 'writes'>;
   readonly mysql: MysqlClientRecorder['series'];
   writerAt(at: Position): AuroraWriter;
+  /** The writer, or else the target of its failover. */
+  roleHolderAt(at: Position): AuroraWriter;
 }
 
 const isSystemSql = (act: Act): boolean =>
@@ -39,21 +41,21 @@ const undoes = (later: Act, fault: Act): boolean =>
 const isLasting = (act: Act): boolean =>
   isFault(act) && !act.op.startsWith('drop-') && act.op !== 'corrupt';
 
-function describeRoles({ role, effect }: RoleMismatch): string {
+function describeRoles({ role, effect, holder }: RoleMismatch): string {
   // Aurora may have lost its writer to an earlier kill.
-  if (role === 'primary') return 'MySQL lost its primary to a kill that missed Aurora’s writer';
-  return `Aurora lost its writer, but MySQL ${effect === 'lost' ? `only its ${role}` : 'no running instance'}`;
+  if (role === 'primary') return `MySQL lost its primary to a kill that missed Aurora’s ${holder}`;
+  return `Aurora lost its ${holder}, but MySQL ${effect === 'lost' ? `only its ${role}` : 'no running instance'}`;
 }
 
 /** Returns a sentence about the last of the kills that hit different roles, if any did. */
 function describeUnevenKills(
-  { run, mysql, writerAt }: BothSystems,
+  { run, mysql, roleHolderAt }: BothSystems,
   interventions: readonly Intervention[],
 ): string | null {
   const mismatches = interventions.map((each) => {
     const compared = comparedActOf(run, each);
     const roles = isCrash(compared) && valueAt(mysql.roles, each.at);
-    return roles && findRoleMismatch(each.act, compared, writerAt(each.at), roles);
+    return roles && findRoleMismatch(each.act, compared, roleHolderAt(each.at), roles);
   });
   const last = mismatches.findLast(Boolean);
   return last ? `${describeRoles(last)}, so this outage does not compare them.` : null;

@@ -5,6 +5,7 @@ import { hasEqualWaits, UNEQUAL_TIMERS_CAVEAT } from '../../../scenario/compare/
 import { comparedActOf } from '../../../scenario/compare/fair-faults.ts';
 import type { Run } from '../../../scenario/run.ts';
 import type { Intervention } from '../../../sim/aurora/intervention.ts';
+import { isDdlStatement } from '../../../sim/database/statements/definition.ts';
 import type { Statement } from '../../../sim/database/statements/statement.ts';
 import {
   comparePositions,
@@ -16,6 +17,7 @@ import {
 import type { BaselineAct } from '../../../sim/mysql/act.ts';
 import { isReplicaActor, locateActor } from '../../../sim/mysql/topology.ts';
 import { formatSpan } from '../../../text/span.ts';
+import { findVerdict, type MysqlVerdict } from '../../failover/mysql-verdict.ts';
 import { describePhases } from '../../failover/phases.ts';
 import type { Account, AccountEntry } from '../account.ts';
 import type { Stretch } from '../clients/experience.ts';
@@ -29,7 +31,13 @@ import {
   type ReplicaFacts,
   whyNoReplica,
 } from './replica-phrases.ts';
-import { describeMismatch, findRoleMismatch, MYSQL_INSTANCES, ROLES_CAVEAT } from './roles.ts';
+import {
+  describeMismatch,
+  findRoleHolder,
+  findRoleMismatch,
+  MYSQL_INSTANCES,
+  ROLES_CAVEAT,
+} from './roles.ts';
 
 /** From a replacement until the next commit. A standby on a new host must start its server, and replay. */
 const MAX_RECOVERY_US = { disk: seconds(2), host: seconds(20) };
@@ -44,7 +52,7 @@ export interface Facts extends Pick<MysqlClientRecorder, 'series'> {
   readonly writes: readonly Stretch[];
   /** The first outage in which either system failed over. */
   readonly failover: Stretch | undefined;
-  readonly states: Account['states'];
+  readonly aurora: Pick<Account, 'states' | 'failovers'>;
   readonly replica: ReplicaFacts | null;
   readonly run: Run;
   readonly untilUs: Micros;
@@ -82,12 +90,14 @@ interface ComparedAct extends Intervention {
   readonly compared: BaselineAct;
 }
 
-function findMismatch({ series, states }: Facts, { act, at, compared }: ComparedAct) {
-  const roles = valueAt(series.roles, at);
-  const { writer: id, instances } =
+function findMismatch({ series, aurora }: Facts, { act, at, compared }: ComparedAct) {
+  const [roles, { states, failovers }] = [valueAt(series.roles, at), aurora];
+  const { writer, instances } =
     states.findLast((state) => comparePositions(state.at, at) <= 0) ?? states[0];
-  const writer = { id, az: instances.find((each) => each.id === id)?.az };
-  return roles && findRoleMismatch(act, compared, writer, roles);
+  return (
+    roles &&
+    findRoleMismatch(act, compared, findRoleHolder(writer, instances, failovers, at), roles)
+  );
 }
 
 const withLead = (lead: string, phrase: MysqlPhrase): MysqlPhrase => ({
@@ -244,22 +254,23 @@ function describePeriod(
   return stretch.kind === 'slower' ? { text: `slower, ${wait}`, tone: 'slower' } : plain(wait);
 }
 
-/** A rollback belongs to the session's latest statement that lost its connection. */
-function describeLoss(
-  { series, untilUs }: Facts,
-  { session }: MysqlAnswer,
-  lostUs: Micros,
-  wait: string,
-): MysqlPhrase {
+const VERDICTS: Readonly<Record<MysqlVerdict, string>> = {
+  kept: 'it survived the recovery',
+  'no binlog': 'the recovery discarded it, as it was not in the binlog',
+  'no redo': 'the recovery discarded it',
+};
+
+/** Returns null for a statement that changes no data, and until a recovery has decided. */
+function describeVerdict({ series, untilUs }: Facts, lost: MysqlAnswer, lostUs: Micros) {
+  const { statement, session, sentUs } = lost;
+  const isWrite =
+    ['insert', 'update', 'delete', 'commit'].includes(statement.kind) || isDdlStatement(statement);
+  const recovery = series.recoveries.at(countUntil(series.recoveries, endOfInstant(lostUs)));
+  if (!isWrite || !recovery || recovery.timeUs > untilUs) return null;
   const next = series.answers
     .slice(countUntil(series.answers, endOfInstant(lostUs)))
-    .find(({ value }) => value.session === session && value.outcome === 'unknown');
-  const endUs = Math.min(untilUs, next?.timeUs ?? Infinity);
-  const isRolledBack = series.rollbacks
-    .slice(0)
-    .some(({ timeUs, value }) => value === session && lostUs <= timeUs && timeUs <= endUs);
-  const fate = isRolledBack ? '; the recovery discarded it, as it was not in the binlog' : '';
-  return stopped(`connection lost after ${wait}${fate}`);
+    .find(({ value }) => value.session === session);
+  return VERDICTS[findVerdict(recovery.value, session, sentUs, next?.value.sentUs)];
 }
 
 function describeAnswer(
@@ -273,7 +284,10 @@ function describeAnswer(
     const { statement, outcome, lsn } = value;
     if (!statements.includes(statement)) continue;
     const wait = formatSpan(timeUs - sentUs);
-    if (outcome === 'unknown') return describeLoss(facts, value, timeUs, wait);
+    if (outcome === 'unknown') {
+      const verdict = describeVerdict(facts, value, timeUs);
+      return stopped(`connection lost after ${wait}${verdict ? `; ${verdict}` : ''}`);
+    }
     if (outcome === 'failed' || statement === statements.at(-1))
       return { ...plain(`${outcome} in ${wait}`), lsn };
   }

@@ -46,6 +46,10 @@ interface FailoverFacts {
   /** The commits that were confirmed between the burst's start and the crash. */
   commits: BySide<number>;
   wasLogFull: boolean;
+  /** Without the crash, MySQL would have begun a checkpoint at once. */
+  wasAtPeak: boolean;
+  /** The replica that Aurora promotes, or has promoted. */
+  successor: string;
   openedUs: BySide<Micros>;
   /** The system that opened later, and the phase in which it lost the most time. */
   later: Side | 'neither';

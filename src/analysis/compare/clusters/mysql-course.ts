@@ -7,12 +7,16 @@ import type { BaselineIntervention } from '../../../sim/mysql/act.ts';
 import type { BaselineEvent } from '../../../sim/mysql/baseline-event.ts';
 import type { VolumeBlock } from '../../../sim/mysql/blocks.ts';
 import type { MysqlClient } from '../../../sim/mysql/client.ts';
+import type { BaselineNote } from '../../../sim/mysql/notes.ts';
+import { buildRecoveryView } from '../../../sim/mysql/recovery-view.ts';
 import { buildReplicaView } from '../../../sim/mysql/replica-view.ts';
+import { actorsInZone } from '../../../sim/mysql/topology.ts';
 import {
   affectsBaselineView,
   type BaselineKernel,
   buildBaselineView,
 } from '../../../sim/mysql/view.ts';
+import { findVerdict, type MysqlVerdict } from '../../failover/mysql-verdict.ts';
 import type { RowAddress } from '../../requests/row/row-value.ts';
 import { eventsWithin } from './events-within.ts';
 import type { MysqlFlight } from './model.ts';
@@ -49,8 +53,8 @@ export interface MysqlCourse {
    * race to the replica ends there instead, and that of any other typed statement at its commit.
    */
   readonly endUs: Micros | null;
-  /** Set if a recovery has decided a write whose client was cut off. `no binlog` means that it had its redo. */
-  readonly verdict?: 'kept' | 'no binlog' | 'no redo' | undefined;
+  /** Set if a recovery has decided a write whose client was cut off. */
+  readonly verdict?: MysqlVerdict | undefined;
   /** Set if the race goes on to the replica, which must be ready when the word is sent. */
   readonly replica?: ReplicaCourse | undefined;
 }
@@ -101,11 +105,7 @@ class WordFollower implements MysqlCourse {
   #readVerdict({ notes }: BaselineEvent): MysqlCourse['verdict'] {
     if (!notes.some(({ type }) => type === 'recovered')) return undefined;
     const { session, fromUs } = this.#word;
-    if (notes.some((note) => note.type === 'commit-rolled-back' && note.session === session))
-      return 'no binlog';
-    const binlog = this.#primary()?.binlog;
-    const since = binlog?.slice(binlog.firstIndex(({ committedUs }) => committedUs >= fromUs));
-    return since?.some((entry) => entry.session === session) ? 'kept' : 'no redo';
+    return findVerdict({ notes, binlog: this.#primary()?.binlog }, session, fromUs);
   }
 
   #isReplicaReady(): boolean {
@@ -231,6 +231,13 @@ export interface Resumption {
 /** This is long enough to replace a host, and to start and replay a large log on it. */
 const MAX_OUTAGE_US = MYSQL_HEALING.hostUs + seconds(40);
 
+/** A new disk lets a replay go on. */
+const beginsPhase = (world: BaselineKernel, note: BaselineNote): boolean =>
+  note.type === 'replaced'
+    ? actorsInZone(primaryZone(world)).includes(note.machine) &&
+      buildRecoveryView(world).phase === 'replaying'
+    : note.type === 'recovery-phase';
+
 /** Returns when a stopped MySQL writes again, or null if it does not do so by itself. */
 export function findResumption(
   world: BaselineKernel,
@@ -241,7 +248,7 @@ export function findResumption(
   const isOver = (fork: BaselineKernel): boolean => {
     const lastCount = fork.count + MAX_EVENTS;
     for (const event of fork.runUntil(untilUs)) {
-      if (event.notes.some(({ type }) => type === 'recovery-phase')) changesUs.push(event.timeUs);
+      if (event.notes.some((note) => beginsPhase(fork, note))) changesUs.push(event.timeUs);
       if (affectsBaselineView(event) && !buildBaselineView(fork).isStopped) return true;
       if (event.count >= lastCount) break;
     }

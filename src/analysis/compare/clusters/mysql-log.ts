@@ -17,13 +17,15 @@ export function recordBytesOf({ network }: BaselineKernel): number | null {
   return config.replayRecordUs === null ? null : redoBytesOf(1, config);
 }
 
-export const formatLog = (
+export function formatLog(
   records: number,
   { recordBytes }: Pick<MysqlModel, 'recordBytes'>,
-): string =>
-  recordBytes === null
+): string {
+  if (records === 0) return 'nothing';
+  return recordBytes === null
     ? formatCount(records, 'redo record')
     : `${formatRedo(records * recordBytes)} of log`;
+}
 
 export function deriveBacklog(world: BaselineKernel): MysqlBacklog | null {
   const recordBytes = recordBytesOf(world);
@@ -31,12 +33,15 @@ export function deriveBacklog(world: BaselineKernel): MysqlBacklog | null {
   const view = buildRecoveryView(world);
   const pile = mysqlPile(view);
   const size = formatRedo(pile.records * recordBytes);
-  const left = view.phase === 'replaying' ? ' left' : '';
+  const left = view.phase === 'replaying' && view.pile.length > 0 ? ' left' : '';
   return {
     disk: view.disk,
     pile,
     maxRecords:
       MAX_FILL * redoLogCapacityFor(world.network.setup.config, Math.max(...LOG_SIZES_MB)),
-    wordings: [`${size} of log${left} to replay`, `${size}${left} to replay`, size],
+    wordings:
+      pile.records === 0
+        ? [`nothing${left} to replay`, 'no backlog']
+        : [`${size} of log${left} to replay`, `${size}${left} to replay`, size],
   };
 }

@@ -4,6 +4,7 @@ import { auroraCounterpartOf, whyMysqlOnly } from '../../../scenario/compare/fai
 import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
+import { buildRecoveryView } from '../../../sim/mysql/recovery-view.ts';
 import { buildReplicaView } from '../../../sim/mysql/replica-view.ts';
 import {
   actorsInZone,
@@ -19,6 +20,7 @@ import { formatCount } from '../../../text/format.ts';
 import { formatRedo } from '../../../text/redo-size.ts';
 import type { Note, Wordings } from '../../cluster/model.ts';
 import { type RowAddress, valueInPage, valueInRecord } from '../../requests/row/row-value.ts';
+import type { FailoverFacts } from './failover/facts.ts';
 import type { MysqlDisk, MysqlFlight, MysqlMachine, MysqlModel, MysqlServer } from './model.ts';
 import type { MysqlCourse } from './mysql-course.ts';
 import { deriveBacklog, recordBytesOf } from './mysql-log.ts';
@@ -47,7 +49,7 @@ export interface MysqlSource {
   /** In a race, only the word's blocks are shown, because others would seem to be part of it. */
   readonly course: MysqlCourse | undefined;
   readonly nowUs: Micros;
-  readonly isInCrashBurst: boolean;
+  readonly failover: Pick<FailoverFacts, 'phases' | 'burst'>;
   /** The LSN of the latest commit. */
   readonly committedLsn: number;
 }
@@ -153,10 +155,18 @@ function standbyNote({ world, written, primaryAz }: Context, az: Zone): Note {
 }
 
 function replayedNote(records: number, recordBytes: number | null): Note {
+  if (records === 0) return warn('replayed nothing', 'no replay');
   if (recordBytes === null)
     return warn(`replayed ${formatCount(records, 'record')}`, `replayed ${records}`);
   const size = formatRedo(records * recordBytes);
   return warn(`replayed ${size}`, size);
+}
+
+function recoveryNote({ world, failover }: Context, az: Zone): Note {
+  if (failover.phases.mysql?.kind === 'disk') return warn('waits for a disk', 'waiting');
+  if (instanceIn(world, az)?.recovery?.isStarting) return warn('restarting');
+  const verb = buildRecoveryView(world).pile.length > 0 ? 'replaying' : 'reading';
+  return warn(`${verb} its log`, verb);
 }
 
 function serverNote(context: Context, az: Zone): Note {
@@ -173,9 +183,7 @@ function serverNote(context: Context, az: Zone): Note {
         };
       return replayedNote(replayed, recordBytesOf(world));
     case 'recovering':
-      return instanceIn(world, az)?.recovery?.isStarting
-        ? warn('restarting')
-        : warn('replaying its log', 'replaying');
+      return recoveryNote(context, az);
     case 'resyncing':
       return warn('resyncing');
     case 'booting':
@@ -326,6 +334,7 @@ export function deriveMysqlModel(source: MysqlSource): MysqlModel {
     hasRow: row !== null,
     replayed: isOpen ? source.replayed : null,
     recordBytes: recordBytesOf(world),
-    backlog: !isOpen || source.isInCrashBurst ? deriveBacklog(world) : null,
+    backlog:
+      !isOpen || source.nowUs < (source.failover.burst?.endUs ?? -1) ? deriveBacklog(world) : null,
   };
 }

@@ -130,11 +130,12 @@ function describeOutlook({ mysql, willTakeOver, willResume }: OutageFacts): Both
 export const describeUneven = ({ unevenOutage }: OutageFacts): BothClause | null =>
   unevenOutage ? clause(unevenOutage, { isUneven: true }) : null;
 
-export function stoppedCaption(facts: OutageFacts): BothCaption {
+/** `auroraReason` takes the place of what holds up Aurora's writes. */
+export function stoppedCaption(facts: OutageFacts, auroraReason: BothClause | null): BothCaption {
   const { mysql, isAuroraStopped, auroraCause, unevenOutage, willTakeOver } = facts;
   const why = joinClauses(
     describeUneven(facts),
-    isAuroraStopped && !!auroraCause && clause(`On Aurora, ${auroraCause}.`),
+    auroraReason ?? (isAuroraStopped && !!auroraCause && clause(`On Aurora, ${auroraCause}.`)),
     mysql.isStopped && whyMysqlStopped(mysql, willTakeOver),
     mysql.isStopped && describeOutlook(facts),
   );

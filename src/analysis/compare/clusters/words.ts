@@ -18,7 +18,13 @@ import {
 } from './caption.ts';
 import { type BothClause, clause, joinClauses } from './claim.ts';
 import type { FailoverFacts } from './failover/facts.ts';
-import { crashBurstCaption, phaseCaption, phaseNote, resultCaption } from './failover/words.ts';
+import {
+  crashBurstCaption,
+  describeOtherReplica,
+  phaseCaption,
+  phaseNote,
+  resultCaption,
+} from './failover/words.ts';
 import type { MysqlModel, Side } from './model.ts';
 import { formatLog } from './mysql-log.ts';
 import {
@@ -81,11 +87,21 @@ function resultNote(isStopped: boolean, isFailing: boolean, result?: RaceResult)
   return { wordings: [`${label} in ${wait}`, wait], tone: 'ack' };
 }
 
+/** True if Aurora has just opened, and its clients have yet to retry. That must not hide the result. */
+const isAuroraReconnecting = ({ isAuroraStopped, failover, race, nowUs }: BothFacts): boolean =>
+  isAuroraStopped &&
+  !race &&
+  !failover.isAuroraBlocked &&
+  failover.pair?.aurora.isOpen === false &&
+  nowUs <= failover.pair.aurora.toUs + seconds(1);
+
+const RECONNECTING_NOTE: Note = { wordings: ['open, clients reconnecting', 'open'], tone: 'warn' };
+
 function writeResults(facts: BothFacts): Record<Side, Note> {
   const { race, mysql, isAuroraStopped, isWorkloadFailing = false, isBehind, failover } = facts;
   const answers = race && raceResults(facts, race);
   const aurora =
-    phaseNote(failover, 'aurora') ??
+    (isAuroraReconnecting(facts) ? RECONNECTING_NOTE : phaseNote(facts, 'aurora')) ??
     resultNote(isAuroraStopped, isWorkloadFailing, answers?.aurora);
   return {
     aurora:
@@ -94,7 +110,7 @@ function writeResults(facts: BothFacts): Record<Side, Note> {
         : aurora,
     mysql: isBehind
       ? { wordings: ['simulating…'], tone: 'plain' }
-      : (phaseNote(failover, 'mysql') ??
+      : (phaseNote(facts, 'mysql') ??
         resultNote(mysql.isStopped, isWorkloadFailing, answers?.mysql)),
   };
 }
@@ -302,8 +318,10 @@ function unevenRaceCaption(facts: BothFacts): BothCaption | null {
 }
 
 function outageCaption(facts: BothFacts): BothCaption {
-  const { replicas } = facts;
-  const usual = stoppedCaption(facts);
+  const { replicas, mysql } = facts;
+  const result = !mysql.isStopped && isAuroraReconnecting(facts) && resultCaption(facts);
+  if (result) return result;
+  const usual = stoppedCaption(facts, describeOtherReplica(facts));
   if (!replicas) return usual;
   return (
     aloneCaption(replicas) ??

@@ -8,6 +8,7 @@ import type { Side } from '../../../analysis/compare/clusters/model.ts';
 import type { WriteFate } from '../../../analysis/writes/write-fate.ts';
 import { latestWord } from '../../../scenario/acts/written-words.ts';
 import { BURST_US } from '../../../scenario/compare/burst.ts';
+import { createComparedTimeline } from '../../../scenario/compare/fair-faults.ts';
 import { interventionsUpTo } from '../../../scenario/run.ts';
 import { FIRST_CONSOLE_SESSION } from '../../../sim/database/statements/connections.ts';
 import { seconds } from '../../../sim/engine/time.ts';
@@ -17,6 +18,8 @@ import type { Fact, Histories } from './history.testkit.ts';
 /** This covers the replacement of a host, and the recovery on it. */
 const MAX_OUTAGE_US = seconds(150);
 const PAIRED_REPLICA = 'R2';
+/** The time to replay one record. */
+const RECORD_US = 16_932;
 
 const actsOf = ({ run, at }: Histories) => interventionsUpTo(run, at);
 const wordOf = ({ run, at }: Histories) => latestWord(run, at)!;
@@ -211,8 +214,31 @@ const openedUs = (histories: Histories, side: Side): number => histories[side].w
 const gapUs = (histories: Histories): number =>
   openedUs(histories, 'mysql') - openedUs(histories, 'aurora');
 
+/** Returns the time of MySQL's recovery that its log does not account for, if a disk of its zone has died. */
+function diskWaitUs(histories: Histories): number {
+  const { mysql, ledger } = histories;
+  const hasLostDisk = mysql.crashes.some(
+    ([, id]) => id !== ledger.open && id.at(-1) === ledger.open?.at(-1),
+  );
+  return hasLostDisk ? timeIn(histories, 'mysql', 'recovery') - ledger.replayed! * RECORD_US : 0;
+}
+
+function wasAtPeak({ run }: Histories): boolean {
+  const crashUs = run.interventions.at(-1)!.at.timeUs;
+  const { kernel } = createComparedTimeline({
+    ...run,
+    interventions: run.interventions.slice(0, -1),
+  });
+  for (const { timeUs, notes } of kernel.runUntil(crashUs + 1_000))
+    for (const note of notes)
+      if (timeUs > crashUs && note.type === 'write-begun' && note.block === 'checkpoint')
+        return true;
+  return false;
+}
+
 /** The cause must account for most of the difference. */
 function isCauseTrue(histories: Histories, cause: string): boolean {
+  if (cause === 'disk') return diskWaitUs(histories) / gapUs(histories) > 0.5;
   const phase = cause === 'waiting' ? 'noticing' : cause;
   const lostUs = timeIn(histories, 'mysql', phase) - timeIn(histories, 'aurora', phase);
   return lostUs / gapUs(histories) > 0.5;
@@ -292,6 +318,8 @@ const CHECKS: { [Name in keyof BothFact]: (said: BothFact[Name], of: Histories) 
     ),
   wasLogFull: (said, of) =>
     said === notesSince(of, 0, 'log-full').some(({ us }) => isInBurst(of, us)),
+  wasAtPeak: (said, of) => said === wasAtPeak(of),
+  successor: (id, { aurora }) => [...aurora.recovering].at(-1) === id,
   openedUs: (said, of) => eachSide(said, (side, us) => openedUs(of, side) === us),
   later: (said, of) =>
     said === (Math.abs(gapUs(of)) <= seconds(0.2) ? 'neither' : gapUs(of) > 0 ? 'mysql' : 'aurora'),

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { describeFate } from '../../../analysis/wording/fate.ts';
 import { fateOf } from '../../../analysis/writes/write-fate.ts';
 import { ADD_PAIRED_REPLICA, addInstanceAct } from '../../../scenario/acts/click-action.ts';
-import { crashDuringBurst } from '../../../scenario/compare/burst.ts';
+import { crashAtBacklogPeak } from '../../../scenario/compare/backlog-peak.ts';
 import { createHomeRun } from '../../../scenario/home-run.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { endOfInstant, millis, seconds } from '../../../sim/engine/time.ts';
@@ -56,10 +56,40 @@ it('judges a race, a slow disk and a failover', async () => {
 
 it.each([64, 1_000])('judges a crash during a burst, with a log of %i MB', async (logMb) => {
   const view = await openJudged();
-  view.player.interveneAll(crashDuringBurst(view.player.position(), logMb), view.player.position());
+  const at = view.player.position();
+  view.player.interveneAll(crashAtBacklogPeak(view.mirrored.timeline!.kernel, at, logMb), at);
   await view.wait(millis(200));
   await view.finishRace();
-  expect(view.read().caption.id).toBe('compare.result-replay');
+  expect(view.read().caption).toMatchObject({
+    id: 'compare.result-replay',
+    claim: { wasAtPeak: true },
+  });
+});
+
+it('judges a failover that only Aurora has another replica for', async () => {
+  const view = await openJudged();
+  for (const [act, us] of [
+    [addInstanceAct('C'), 4e6],
+    [kill('W'), 11e6],
+    [kill('R1'), 9e6],
+  ] as const) {
+    await view.act(act);
+    await view.wait(us);
+  }
+  await view.wait(seconds(10));
+  expect(view.read().caption.claim).toMatchObject({
+    successor: 'R2',
+    isStopped: { aurora: false },
+  });
+});
+
+it('judges a replay that waits for a disk', async () => {
+  const view = await openJudged();
+  await view.act(kill('W'));
+  await view.wait(seconds(12));
+  await view.act(kill('B1'));
+  await view.finishRace();
+  expect(view.read().caption.claim.cause).toBe('disk');
 });
 
 it.each([

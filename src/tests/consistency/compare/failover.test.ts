@@ -98,6 +98,23 @@ it('another size replaces the crash, goes on to its result, and is one step of U
   expect(opsOf(view)).toEqual([]);
 });
 
+it('after a race and a failover, 1 GB replays more than 256 MB, each at its worst moment', async () => {
+  const view = await openTwoClusters();
+  await view.press();
+  await stepToEnd(view);
+  view.wait(seconds(1));
+  view.click('W');
+  // Here Aurora's clients reconnect after MySQL's.
+  expect((await stepToEnd(view)).at(-1)).toBe('result-tie');
+  await startCrashBurst(view.app, view.read(), 256);
+  await stepToEnd(view);
+  const usual = view.read().caption.claim;
+  await startCrashBurst(view.app, view.read(), 1_000);
+  const large = view.read().caption.claim;
+  expect([usual.wasAtPeak, large.wasAtPeak]).toEqual([true, true]);
+  expect(large.replayed).toBeGreaterThan(2 * usual.replayed!);
+});
+
 it('offers the burst only while both sides have an instance that can take over', async () => {
   const view = await openTwoClusters();
   view.click('R1');

@@ -41,7 +41,11 @@ const lastChange = ({ key }: Moment, records: Extract<VolumeBlock, { kind: 'redo
 /** The real log that one record stands for in a group of 31 pages. */
 const RECORD_MB = 1.6932;
 const megabytesIn = (moment: Moment, id: string): number =>
-  Number(/([\d.]+)\sMB/.exec(textOf(moment, id) ?? '')?.[1]);
+  Number(
+    /([\d.]+)\sMB/.exec(
+      textOf(moment, id)?.replace(/nothing|no (backlog|replay)/, '0 MB') ?? '',
+    )?.[1],
+  );
 
 function* judgeMachines(moment: Moment): Generator<Fact> {
   const { disks, down, open, replayed } = moment.ledger;

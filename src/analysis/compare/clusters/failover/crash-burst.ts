@@ -1,6 +1,7 @@
 /** Finds “Crash during a burst” in a run, so that a link needs nothing else to restore the log's size. */
-import { BURST_US, CRASH_AFTER_US, isBurst } from '../../../../scenario/compare/burst.ts';
+import { BURST_US, isBurst, MIN_CRASH_AFTER_US } from '../../../../scenario/compare/burst.ts';
 import { interventionsUpTo, type Run } from '../../../../scenario/run.ts';
+import { isInstanceId } from '../../../../sim/aurora/volume/topology.ts';
 import type { Micros, Position } from '../../../../sim/engine/time.ts';
 
 export interface CrashBurst {
@@ -22,8 +23,10 @@ export function latestCrashBurst(run: Run, before: Position): CrashBurst | null 
   const { at, act } = applied[index] ?? {};
   if (!at || !act || !isBurst(act) || act.logMb === undefined) return null;
   const next = run.interventions[index + 1];
-  const hasCrash = next?.act.op === 'crash' && next.at.timeUs === at.timeUs + CRASH_AFTER_US;
+  const afterUs =
+    next?.act.op === 'crash' && isInstanceId(next.act.target) ? next.at.timeUs - at.timeUs : 0;
+  const hasCrash = MIN_CRASH_AFTER_US <= afterUs && afterUs < BURST_US;
   if (applied.length > index + (hasCrash ? 2 : 1)) return null;
-  const endUs = at.timeUs + (hasCrash ? CRASH_AFTER_US : BURST_US);
+  const endUs = at.timeUs + (hasCrash ? afterUs : BURST_US);
   return { at, index, perSecond: act.perSecond, logMb: act.logMb, hasCrash, endUs };
 }

@@ -18,6 +18,8 @@ export interface FailoverFacts {
   readonly commits: Readonly<Record<Side, number>> | null;
   /** True if MySQL's writes waited for space in its log during that burst. */
   readonly wasLogFull: boolean;
+  /** True if that crash came just before a checkpoint. */
+  readonly wasAtPeak: boolean;
   /** True if neither a burst nor a heavy workload preceded the fault. */
   readonly wasIdle: boolean;
   /** The Aurora replicas that answer reads. */

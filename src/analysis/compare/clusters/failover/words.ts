@@ -1,4 +1,5 @@
 /** Words a failover that both systems go through: the burst before it, its phases, and its result. */
+import type { Micros } from '../../../../sim/engine/time.ts';
 import { BYTES_PER_MB, replayTimeUs } from '../../../../sim/mysql/config.ts';
 import { formatCount, formatList, formatNumber } from '../../../../text/format.ts';
 import { formatRedo } from '../../../../text/redo-size.ts';
@@ -39,7 +40,10 @@ const MIN_EVEN_SHARE = 0.9;
 const NO_REPLAY = 'Aurora replays nothing, because its storage applies the redo.';
 
 /** A crash just after a checkpoint finds little redo even in a large log. */
-const SINCE_CHECKPOINT = 'That varies with its last checkpoint. Aurora replayed none.';
+const describeMoment = ({ wasAtPeak }: FailoverFacts): BothClause =>
+  wasAtPeak
+    ? clause('That is its worst moment, just before a checkpoint.', { wasAtPeak })
+    : clause('That varies with its last checkpoint.');
 
 function describeBacklog(mysql: MysqlModel, words: (log: string) => string): BothClause | null {
   const backlog = mysql.backlog?.pile.records;
@@ -94,26 +98,33 @@ function describeAurora(phase: Phase | undefined): string {
   return `${phase.instance} ${phase.kind === 'recovery' ? 'asks where the log ends' : 'is restarting'}.`;
 }
 
-function describeMysql(phase: Phase | undefined): string {
+/** Returns the size of the whole replay, in records. */
+const countToReplay = ({ backlog }: MysqlModel): number | undefined =>
+  backlog ? backlog.pile.records + backlog.pile.replayed : undefined;
+
+function describeMysql(phase: Phase | undefined, mysql: MysqlModel): string {
   if (!phase) return 'MySQL is open.';
   if (phase.kind === 'noticing') return 'MySQL has yet to notice the failure.';
-  return phase.kind === 'recovery' ? 'MySQL is replaying its log.' : 'MySQL is restarting.';
+  if (phase.kind !== 'recovery') return 'MySQL is restarting.';
+  return `MySQL is ${countToReplay(mysql) === 0 ? 'reading' : 'replaying'} its log.`;
 }
 
-const describePhases = ({ aurora, mysql }: FailoverFacts['phases']): string =>
+const describePhases = ({ aurora, mysql }: FailoverFacts['phases'], model: MysqlModel): string =>
   aurora?.kind === 'restarting' && mysql?.kind === 'restarting'
     ? `${aurora.instance} and MySQL both restart before they can write.`
-    : `${describeAurora(aurora)} ${describeMysql(mysql)}`;
+    : `${describeAurora(aurora)} ${describeMysql(mysql, model)}`;
 
 function describePhaseDetail(facts: Facts): BothClause {
   const { mysql, failover } = facts;
   const { aurora: phase, mysql: { kind } = {} } = failover.phases;
   if (!kind) return clause(phase?.kind === 'creating' ? 'It has no replica to promote.' : '');
   if (kind === 'recovery' || !phase || phase.kind === 'recovery') {
-    const all = mysql.backlog && mysql.backlog.pile.records + mysql.backlog.pile.replayed;
+    const toReplay = countToReplay(mysql);
+    const replay = toReplay
+      ? `must replay ${formatLog(toReplay, mysql)} before it opens`
+      : 'has nothing to replay this time';
     return joinClauses(
-      typeof all === 'number' &&
-        clause(`MySQL must replay ${formatLog(all, mysql)} before it opens.`, { toReplay: all }),
+      toReplay !== undefined && clause(`MySQL ${replay}.`, { toReplay }),
       clause(NO_REPLAY),
     );
   }
@@ -148,22 +159,35 @@ export function phaseCaption(facts: Facts): BothCaption | null {
     );
   return caption(
     `failover-${a ?? 'open'}-${m ?? 'open'}`,
-    clause(describePhases(phases), claim),
+    clause(describePhases(phases, mysql), claim),
     describePhaseDetail(facts),
   );
 }
 
-/** True if the log accounts for MySQL's recovery, which a dead disk would prolong. */
+/** Says why only Aurora's failover goes on, if it has a replica that MySQL has no instance for. */
+export function describeOtherReplica({ failover, mysql }: Facts): BothClause | null {
+  const { pair, phases, isAuroraBlocked } = failover;
+  const steps = pair?.aurora.phases ?? [];
+  const { kind, instance: successor } = steps.at(-1) ?? {};
+  const isOther =
+    (kind === 'restarting' || kind === 'recovery') &&
+    steps.every((each) => each.kind !== 'creating') &&
+    mysql.zones.every(({ server }) => server.counterpart !== successor);
+  return successor && isOther && phases.mysql?.kind === 'waiting' && !isAuroraBlocked
+    ? clause(`Aurora had another replica to promote, ${successor}.`, { successor })
+    : null;
+}
+
+/** True if the log accounts for MySQL's recovery, which a slow disk would prolong. */
 function isDueToReplay({ recordBytes, replayed }: MysqlModel, failover: Failover): boolean {
   const replayUs = replayTimeUs((replayed ?? 0) * (recordBytes ?? 0));
   return replayUs >= timeIn(failover, 'recovery') / 2;
 }
 
 function describeCause(mysql: MysqlModel, pair: FailoverPair, { later, cause }: Difference) {
-  if (later === 'mysql' && cause === 'recovery' && isDueToReplay(mysql, pair.mysql))
-    return `it had to replay ${formatLog(mysql.replayed ?? 0, mysql)}`;
   if (later === 'mysql' && cause === 'noticing' && mysql.recordBytes === null)
     return 'this run’s older engine gave it a longer timeout';
+  if (cause === 'disk') return `it waited ${formatSpan(timeIn(pair.mysql, cause))} for a disk`;
   if (cause === 'creating') return 'it had to create a new writer';
   if (cause === 'waiting') return 'it had no instance that could take over';
   if (cause === 'noticing') return 'it noticed the failure later';
@@ -171,24 +195,36 @@ function describeCause(mysql: MysqlModel, pair: FailoverPair, { later, cause }: 
 }
 
 /** The strip ends an outage at the first commit, which would otherwise seem to contradict a tie. */
-const RECONNECT_TEXT = 'Its clients then take up to 1\u00a0s to reconnect.';
+const RECONNECT_TEXT = 'Clients then take up to 1\u00a0s to reconnect.';
+
+function describeTiedReplay({ failover, mysql }: Facts, replayed: number, recoveryUs: Micros) {
+  if (replayed === 0) return clause('MySQL had nothing to replay.', { replayed });
+  const [log, time] = [formatLog(replayed, mysql), formatSpan(recoveryUs)];
+  return clause(
+    failover.wasIdle && recoveryUs <= MAX_TIE_US
+      ? `MySQL was nearly idle, so it replayed only ${log}, in ${time}.`
+      : `MySQL replayed ${log} in ${time}.`,
+    { replayed, recoveryUs },
+  );
+}
+
+/** Qualifies a headline that blames the replay. */
+function describeLongReplay(failover: FailoverFacts, pair: FailoverPair): BothClause {
+  const [diskUs, commits] = [timeIn(pair.mysql, 'disk'), describeCommits(failover)];
+  if (diskUs > 0) return clause(`It also waited ${formatSpan(diskUs)} for a disk. ${NO_REPLAY}`);
+  return commits
+    ? joinClauses(describeMoment(failover), clause('Aurora replayed none.'), commits)
+    : clause(NO_REPLAY);
+}
 
 /** Returns null unless both systems have opened after the same fault. */
 export function resultCaption(facts: Facts): BothCaption | null {
   const { failover, mysql, hasOtherAnswer } = facts;
-  const { pair, wasIdle } = failover;
-  const { replayed } = mysql;
+  const [{ pair }, { replayed }] = [failover, mysql];
   if (!pair || pair.aurora.isOpen || pair.mysql.isOpen || replayed === null) return null;
-  const [log, recoveryUs] = [formatLog(replayed, mysql), timeIn(pair.mysql, 'recovery')];
   const openedUs = { aurora: pair.aurora.toUs, mysql: pair.mysql.toUs };
   const difference = findDifference(pair);
-  const commits = describeCommits(failover);
-  const replay = clause(`MySQL replayed ${log} in ${formatSpan(recoveryUs)}.`, {
-    replayed,
-    recoveryUs,
-  });
   if (!difference) {
-    const isIdle = wasIdle && recoveryUs <= MAX_TIE_US;
     const after = formatSpan(pair.mysql.toUs - pair.mysql.fromUs);
     return caption(
       'result-tie',
@@ -197,20 +233,17 @@ export function resultCaption(facts: Facts): BothCaption | null {
         later: 'neither',
       }),
       joinClauses(
-        isIdle
-          ? clause(
-              `MySQL was nearly idle, so it replayed only ${log}, in ${formatSpan(recoveryUs)}.`,
-              replay.claim,
-            )
-          : replay,
-        commits ?? clause(RECONNECT_TEXT),
+        describeTiedReplay(facts, replayed, timeIn(pair.mysql, 'recovery')),
+        describeCommits(failover) ?? clause(RECONNECT_TEXT),
       ),
       !hasOtherAnswer,
     );
   }
   const { later, byUs, cause } = difference;
-  const why = describeCause(mysql, pair, difference);
-  const isReplay = why.includes(log);
+  const isReplay = later === 'mysql' && cause === 'recovery' && isDueToReplay(mysql, pair.mysql);
+  const why = isReplay
+    ? `it had to replay ${formatLog(replayed, mysql)}`
+    : describeCause(mysql, pair, difference);
   return caption(
     isReplay ? 'result-replay' : 'result-wait',
     clause(
@@ -218,7 +251,7 @@ export function resultCaption(facts: Facts): BothCaption | null {
       { openedUs, later, cause, replayed },
     ),
     isReplay
-      ? joinClauses(clause(commits ? SINCE_CHECKPOINT : NO_REPLAY), commits)
+      ? describeLongReplay(failover, pair)
       : joinClauses(describeRecovery(facts, replayed), clause(NO_REPLAY)),
     !hasOtherAnswer,
   );
@@ -227,9 +260,11 @@ export function resultCaption(facts: Facts): BothCaption | null {
 export const isResult = ({ id }: BothCaption): boolean => id.startsWith('compare.result-');
 
 /** Returns a side's heading during the usual phases of a failover. */
-export function phaseNote({ phases, pair }: FailoverFacts, side: Side): Note | null {
+export function phaseNote({ failover: { phases, pair }, mysql }: Facts, side: Side): Note | null {
   const kind = phases[side]?.kind;
-  if (kind === 'recovery' && side === 'mysql')
+  if (kind === 'disk')
+    return { wordings: [`closed, ${PHASE_NAMES.disk}`, 'waiting'], tone: 'fail' };
+  if (kind === 'recovery' && side === 'mysql' && countToReplay(mysql) !== 0)
     return { wordings: ['closed, replaying its log', 'replaying'], tone: 'fail' };
   if (kind && pair && USUAL_PHASES.includes(kind))
     return { wordings: [`closed, ${PHASE_NAMES[kind]}`, PHASE_NAMES[kind]], tone: 'fail' };

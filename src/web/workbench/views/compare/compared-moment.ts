@@ -49,7 +49,7 @@ export function useComparedMoment(
   { mirrored, getCommits }: ComparedRuns,
   requestedTxn: number | null,
 ): () => ComparisonMoment {
-  const { player, frames } = usePage();
+  const { player, frames, playing: handle } = usePage();
   const displayed = useRef<{
     readonly pair: CommitPair;
     readonly run: unknown;
@@ -87,7 +87,7 @@ export function useComparedMoment(
     const isBehind = !mirrored.isCaughtUp && player.state() !== 'playing';
     return {
       stopped,
-      unevenOutage: findUnevenOutage(player, mirrored),
+      unevenOutage: findUnevenOutage(handle),
       isBehind,
       transaction: pair && compareCommits(pair, view, nowUs),
       emptyText: isBehind

@@ -7,7 +7,7 @@ import type { PhaseKind } from '../../../../../analysis/failover/phases.ts';
 import type { AppServices } from '../../../../../app/app.ts';
 import { mirroredRunOf } from '../../../../../app/compare/mysql-run.ts';
 import type { PacedPhase } from '../../../../../app/run/run-player.ts';
-import { crashDuringBurst } from '../../../../../scenario/compare/burst.ts';
+import { crashAtBacklogPeak } from '../../../../../scenario/compare/backlog-peak.ts';
 import { endOfInstant, type Micros, millis, seconds } from '../../../../../sim/engine/time.ts';
 import { addActs, arrive, returnToStart, timeLapse } from './bursts.ts';
 import { phaseChangesOf } from './failover-reader.ts';
@@ -153,11 +153,12 @@ export async function startCrashBurst(
   player.pause();
   const isAgain = !!failover.burst && isAtResult;
   if (start.index !== undefined && !(await returnToStart(services, start.at, start.index))) return;
+  const timeline = (await arrive(services)) && mirroredRunOf(playing).timeline;
+  if (!timeline) return;
   const at = player.position();
-  const acts = crashDuringBurst(at, logMb, player.writerAt(at));
+  const acts = crashAtBacklogPeak(timeline.kernel, at, logMb, player.writerAt(at));
   if (!addActs(services, acts) || !(await arrive(services))) return;
   if (!(await timeLapse(services, justAfter(acts[1].at.timeUs), !isAgain)) || !isAgain) return;
-  const { timeline } = mirroredRunOf(playing);
-  const resumption = timeline && findResumption(timeline.kernel, []);
+  const resumption = findResumption(timeline.kernel, []);
   if (resumption) player.seek(endOfInstant(justAfter(resumption.atUs)));
 }

@@ -40,6 +40,17 @@ function commitsBeforeCrash(handle: PlayerHandle, { at, endUs }: CrashBurst) {
   return { aurora: count(account.commits), mysql: count(clients.series.commits) };
 }
 
+function readLogDuring(handle: PlayerHandle, burst: CrashBurst | null) {
+  const series = mirroredRunOf(handle).clients?.series;
+  if (!burst || !series) return { wasLogFull: false, wasAtPeak: false };
+  const { logStalls, actsAtPeaks } = series;
+  const stalledUs = logStalls.at(logStalls.firstIndex((us) => us >= burst.at.timeUs)) ?? Infinity;
+  return {
+    wasLogFull: stalledUs <= burst.endUs,
+    wasAtPeak: actsAtPeaks.slice(0).includes(burst.endUs),
+  };
+}
+
 function wasIdle({ player }: PlayerHandle, crashUs: Micros): boolean {
   const { on, perSecond } = currentWorkload(player);
   const addsLoad = interventionsUpTo(player.run(), player.position()).some(
@@ -58,15 +69,13 @@ export function readFailover(handle: PlayerHandle): FailoverFacts {
   const latest = latestCrashBurst(player.run(), at);
   const hasCrashed = latest?.hasCrash && pair?.mysql.fromUs === latest.endUs;
   const burst = latest && (hasCrashed || at.timeUs <= latest.endUs) ? latest : null;
-  const stalls = mirroredRunOf(handle).clients?.series.logStalls;
-  const stalledUs = burst && stalls?.at(stalls.firstIndex((us) => us >= burst.at.timeUs));
   const isFailingOver = !!pair && !!(phases.aurora ?? phases.mysql);
   return {
     phases,
     pair,
     burst,
     commits: burst && hasCrashed ? commitsBeforeCrash(handle, burst) : null,
-    wasLogFull: !!burst && !!stalledUs && stalledUs <= burst.endUs,
+    ...readLogDuring(handle, burst),
     wasIdle: !!pair && wasIdle(handle, pair.mysql.fromUs),
     readers: isFailingOver
       ? player.inspect(({ network }) => findReaders(player.view(), network))

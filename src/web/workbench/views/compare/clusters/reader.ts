@@ -282,7 +282,7 @@ export class TwoClustersReader {
       followed: aurora.followed,
       course: race?.mysql,
       nowUs,
-      isInCrashBurst: !!failover.burst && nowUs < failover.burst.endUs,
+      failover,
       committedLsn: (clients && valueAt(clients.series.committedLsns, timeline.position)) ?? 0,
       replayed: recovery?.records ?? null,
     });
@@ -320,7 +320,7 @@ export class TwoClustersReader {
         applied,
         Math.max(recoveredUs, mysql.recovery.replaced?.atUs ?? -1),
       ),
-      unevenOutage: findUnevenOutage(player, this.#mirrored, race?.fromUs),
+      unevenOutage: findUnevenOutage(this.#services.playing, race?.fromUs),
     };
     const caption = captionOf(facts);
     return {

@@ -22,6 +22,7 @@ const FIELD_SCHEMAS = {
   'optional rate': v.exactOptional(integerBetween(1, 10_000)),
   'optional appliers': v.exactOptional(integerBetween(1, 4)),
   'optional megabytes': v.exactOptional(integerBetween(1, 10_000)),
+  'optional count': v.exactOptional(integerBetween(1, 1_000)),
   boolean: v.boolean(),
   names: v.pipe(v.array(nameSchema), v.minLength(1), v.maxLength(64)),
   groups: v.pipe(v.array(integerBetween(0, 1_000_000)), v.minLength(1), v.maxLength(500)),

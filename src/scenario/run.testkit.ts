@@ -143,7 +143,10 @@ const act: fc.Arbitrary<Act> = fc.oneof(
   fc.record({ op: op('patch'), target: fc.oneof(node, az) }),
   fc.record({ op: op('extended-loss'), az, on }),
   fc.record({ op: op('add-instance'), az }),
-  fc.record({ op: op('grow') }),
+  fc.record(
+    { op: op('grow'), count: fc.integer({ min: 1, max: 1_000 }) },
+    { requiredKeys: ['op'] },
+  ),
   fc.record({ op: op('restore-volume'), toUs: fc.nat(60_000_000) }),
 ) as fc.Arbitrary<Act>;
 

@@ -68,6 +68,7 @@ const MESSAGE_DISPLAY_NAMES: Readonly<Record<string, string>> = {
   GEOMETRY: 'geometry update',
   ASK_GEOMETRY: 'growth request',
   ASK_AGAIN_TO_GROW: 'retry the growth request',
+  GROW_NEXT: 'add the next queued group',
   GROW_AGAIN: 'retry the placement',
   ASK_AGAIN: 'retry the promotion',
   SUSPECT: 'report of a suspect copy',

@@ -6,7 +6,7 @@ import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
 import { endOfInstant, millis, seconds } from '../../sim/engine/time.ts';
 import type { TimedActs } from './clients/record-clients.testkit.ts';
 import { computeAccount } from './compute-account.ts';
-import { kill, restart } from './without/without.testkit.ts';
+import { kill, restart, scriptedRun, without } from './without/without.testkit.ts';
 import { caveatsOfEntries, listLines } from './words/list-lines.ts';
 
 const GROUP_41 = ['A6', 'B8', 'C2'].map(kill);
@@ -49,6 +49,31 @@ describe('a growth', () => {
     const { titles, lines } = read(press(3), 200);
     expect(titles).toEqual(['Grew the volume']);
     expect(lines[0]).toMatch(/^Still growing/);
+  });
+
+  it('is one entry that lasts until its queue is empty, whatever is killed', () => {
+    const script: TimedActs[] = [
+      [100, { op: 'grow', count: 3 }],
+      [150, kill('B6')],
+    ];
+    const [during, after] = [read(script, 290), read(script, 500)];
+    expect(during.titles[0]).toBe('Grew the volume');
+    expect(during.lines[0]).toMatch(/^Still growing/);
+    expect(after.lines[0]).toMatch(/^The last group was ready after 2\d\d ms/);
+  });
+
+  it('is left out whole, and stays whole if a kill within it is left out', () => {
+    const run = scriptedRun(
+      [
+        [100, { op: 'grow', count: 3 }],
+        [150, kill('B6')],
+      ],
+      TERABYTE_PRESET.id,
+    );
+    const headlineWithout = (index: number) =>
+      computeAccount(without(run, index), endOfInstant(millis(500))).summary?.headline;
+    expect(headlineWithout(0)).not.toContain('grew');
+    expect(headlineWithout(1)).toMatch(/^The volume grew to 103 groups/);
   });
 
   it('leads the headline', () => {

@@ -166,6 +166,8 @@ export const toyClusterView = (timeUs: number, events: number): ClusterView => (
     patching: [],
     withoutZone: null,
     growing: null,
+    growthQueue: { groups: 0, nextUs: 0 },
+    groupCount: 0,
   },
   store: null,
   restored: null,

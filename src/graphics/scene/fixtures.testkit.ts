@@ -223,6 +223,8 @@ export function idleClusterView(shape: ClusterShape = DEFAULT_CLUSTER_SHAPE): Cl
       patching: [],
       withoutZone: null,
       growing: null,
+      growthQueue: { groups: 0, nextUs: 0 },
+      groupCount: 0,
     },
     store: null,
     restored: null,

@@ -1,7 +1,10 @@
 /** The captions of a growing volume, which the story and the first screen share. */
-import { range } from 'd3-array';
+import { range, sum } from 'd3-array';
 import { type Growth, hasNoWriteWaited } from '../../analysis/cluster/volume/growth.ts';
 import { CURRENT_VOLUME_LIMIT } from '../../sim/aurora/settings/volume-limits.ts';
+import type { ClusterView } from '../../sim/aurora/view/view.ts';
+import { AZS } from '../../sim/aurora/volume/topology.ts';
+import { isNodeReachable } from '../../status/components/nodes.ts';
 import type { ActionLine, Caption } from '../../text/caption.ts';
 import { formatCount, spellNumber } from '../../text/format.ts';
 import type { PartId } from '../../text/subject.ts';
@@ -12,9 +15,15 @@ export const GROWING_DETAIL = 'We add the groups ahead of the data, while client
 const newGroupParts = (firstGroup: number, count: number): readonly PartId[] =>
   range(firstGroup, firstGroup + count).map((id) => `new-group:${id}` as const);
 
-export const growingLine = (firstGroup: number, count: number): ActionLine => ({
+/** A group has two nodes in each zone. Those of a zone that is down get their copies later. */
+const countNodesOfNewGroup = ({ hosts }: ClusterView): number =>
+  sum(AZS, (az) =>
+    Math.min(2, hosts.filter((host) => host.az === az && isNodeReachable(host)).length),
+  );
+
+export const growingLine = (firstGroup: number, count: number, view: ClusterView): ActionLine => ({
   id: 'volume.growing',
-  headline: 'Each new group of 10\u00a0GB lands on six nodes.',
+  headline: `Each new group of 10\u00a0GB lands on ${spellNumber(countNodesOfNewGroup(view))} nodes.`,
   claim: { groups: { min: firstGroup, max: firstGroup + count } },
   subject: { parts: newGroupParts(firstGroup, count), phrase: 'Each new group' },
 });

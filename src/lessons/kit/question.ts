@@ -76,8 +76,6 @@ export interface QuestionAction extends LessonAction {
   readonly reveals?: true;
   /** Returns from a zoomed-in or zoomed-out view to the question's own picture. */
   readonly resetsZoom?: true;
-  /** Set if each act comes a fixed time after the one before, as those of a growth must. */
-  readonly isSpaced?: true;
   readonly opensRun?: QuestionOpening;
   /** Opens this run as a new start of the question, with no sliders set and no step to return to. */
   readonly startsOver?: QuestionOpening;

@@ -26,6 +26,7 @@ export type ActFieldSpec =
   | 'optional rate'
   | 'optional appliers'
   | 'optional megabytes'
+  | 'optional count'
   | 'boolean'
   | 'names'
   | 'groups'

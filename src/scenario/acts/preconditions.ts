@@ -55,7 +55,7 @@ export function whyActIsNoOp(getView: () => ClusterView, act: Act): string | nul
     case 'patch':
       return whyCannotPatchInstance(getView(), act.target);
     case 'grow':
-      return whyCannotGrow(getView());
+      return act.count ? null : whyCannotGrow(getView());
     default:
       act satisfies ActOf<
         | CommandOp

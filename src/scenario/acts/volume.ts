@@ -1,5 +1,6 @@
 import { formatClockTime } from '../../sim/aurora/narration/clock-text.ts';
 import type { ClusterView, SegmentView } from '../../sim/aurora/view/view.ts';
+import { formatNumber } from '../../text/format.ts';
 import {
   type ActDefinitions,
   type Action,
@@ -209,8 +210,9 @@ export const VOLUME_ACTS = {
     providers: [{ id: 'lose', group: 'Fault', targets: ['node'], action: destroyNodeAction }],
   },
   grow: {
-    fields: {},
-    describe: () => 'New protection group requested',
+    fields: { count: 'optional count' },
+    describe: ({ count = 1 }) =>
+      `${count > 1 ? `${formatNumber(count)} new protection groups` : 'New protection group'} requested`,
     flagText: () => 'grow volume',
     providers: [
       { id: 'grow', group: 'Change', targets: ['group', 'control'], action: growVolumeAction },

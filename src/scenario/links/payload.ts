@@ -171,16 +171,14 @@ function toInterventionTuple({ at, act }: Intervention): InterventionTuple {
 }
 
 /** Optional fields that were added to a released act, and that its earlier links therefore lack. */
-const APPENDED_FIELDS: readonly string[] = [
-  'launchUs',
-  'mysqlReplica',
-  'perSecond',
-  'appliers',
-  'logMb',
-];
+const APPENDED_FIELDS: Partial<Record<Act['op'], readonly string[]>> = {
+  'add-instance': ['launchUs', 'mysqlReplica'],
+  write: ['perSecond', 'appliers', 'logMb'],
+  grow: ['count'],
+};
 
 const requiredValueCount = (op: Act['op']): number =>
-  Object.keys(actFieldSpecs(op)).filter((field) => !APPENDED_FIELDS.includes(field)).length;
+  Object.keys(actFieldSpecs(op)).filter((field) => !APPENDED_FIELDS[op]?.includes(field)).length;
 
 function parseInterventionTuple(
   [timeUs, n, op, ...values]: InterventionTuple,

@@ -94,7 +94,7 @@ export function commandMessage(network: NetworkState, act: CommandAct): External
       return messageTo(LOAD_GENERATOR_ID, { type: 'RAW', pages });
     }
     case 'grow':
-      return messageTo(CONTROL_PLANE_ID, signal('GROW'));
+      return messageTo(CONTROL_PLANE_ID, { type: 'GROW', ...(act.count && { count: act.count }) });
     case 'restore-volume':
       return messageTo(OBJECT_STORE_ID, { type: 'RESTORE_VOLUME', toUs: act.toUs });
   }

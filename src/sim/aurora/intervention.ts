@@ -135,8 +135,11 @@ export type Act =
    * 4 (SIGMOD'18 §4.1). `on: false` readmits the zone.
    */
   | { readonly op: 'extended-loss'; readonly az: Az; readonly on: boolean }
-  /** Adds a protection group to the volume. */
-  | { readonly op: 'grow' }
+  /**
+   * Adds a protection group to the volume, unless one is being added. With `count`, the control plane
+   * queues that many instead, and adds them one at a time, up to `maxGroups`.
+   */
+  | { readonly op: 'grow'; readonly count?: number }
   /** Restores a new volume from backup, as of time `toUs`. */
   | { readonly op: 'restore-volume'; readonly toUs: Micros };
 

@@ -85,6 +85,8 @@ const asksForWord = ({ isHome, isReplay }: LiveOptions): boolean => isHome && !i
 const volumeWordsFor = (player: RunPlayer) =>
   hasTiles(player.run().scenario.config) ? loadedDetails()?.volumeWords : undefined;
 
+const growthOffers = (player: RunPlayer) => volumeWordsFor(player)?.growthOffers(player) ?? [];
+
 /** True from the restart of the only replica until the next act, if a fault of the user's led to it. */
 function lackedSecondReplica({ view: { instances }, aftermath }: SandboxState): boolean {
   return (
@@ -161,7 +163,7 @@ export function liveScreen(
     addedReplicaOffer(latest?.act, added?.caption),
     ...(latest ? answerOffers(standing, latest, context, !isShown && !state.healing) : []),
     volume?.pickedGroupCandidate(context, pickedGroup, isShown),
-    volume?.growthOffer(player),
+    ...growthOffers(player),
     ...consequenceOffers(state, {
       volume,
       prompt: standing.prompt,
@@ -184,8 +186,7 @@ export function liveScreen(
     caption,
     links: [
       ...continueLinks(player),
-      ...(volume?.volumeLinks(player, state) ?? []),
-      ...skips,
+      ...(volume?.volumeLinks(player, state, skips) ?? skips),
       ...namedLinks(state, offersUndo),
     ],
     steps: null,

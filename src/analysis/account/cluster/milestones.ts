@@ -63,6 +63,12 @@ function writerPatchStep({ state, instance }: NoteOf<'writer-patch'>): Step {
 const launchStep = ({ step, to }: NoteOf<'failover'>): Step =>
   step === 'launching' && to ? { kind: step, subject: to } : null;
 
+/** A request for several groups is done with the one that leaves none queued. */
+const growthStep = ({ queued }: NoteOf<'group-founded'>): Step => ({
+  kind: 'grown',
+  subject: queued ? 'more are queued' : '',
+});
+
 export function milestoneOf(note: AuroraNote, world: World): Step {
   switch (note.type) {
     case 'node':
@@ -102,7 +108,7 @@ export function milestoneOf(note: AuroraNote, world: World): Step {
         subject: note.az,
       };
     case 'group-founded':
-      return { kind: 'grown', subject: '' };
+      return growthStep(note);
     case 'volume-restored':
       return { kind: 'restored', subject: '' };
     case 'growth-refused':

@@ -3,8 +3,9 @@
 import { groups, median, sum } from 'd3-array';
 import type { ActOf, CommandOp, DropOp } from '../../../scenario/acts/act-families.ts';
 import { isFault } from '../../../scenario/acts/acts.ts';
-import { GROUPS_PER_PRESS, GROW_SPACING_US } from '../../../scenario/acts/spaced-growth.ts';
+import { GROUPS_PER_PRESS, isCountedGrowth } from '../../../scenario/acts/spaced-growth.ts';
 import { isBurst } from '../../../scenario/compare/burst.ts';
+import { GROW_SPACING_US } from '../../../sim/aurora/control/control-growth.ts';
 import { isInstanceId } from '../../../sim/aurora/volume/topology.ts';
 import { type Position, START_POSITION } from '../../../sim/engine/time.ts';
 import { findCondition } from '../../../status/cluster/condition.ts';
@@ -195,8 +196,12 @@ export function describeStart(machine: string, at: Position, history: ClusterHis
   return stating(`up after ${span}${isInstance ? role : ''}`, end.kind, span, isInstance);
 }
 
-/** An action cancels the `grow` acts that are still due, which leaves fewer than one press adds. */
-const isGrowthCutShort = ({ acts, at, to }: PastAction, facts: Facts): boolean =>
+const isOneGroup = ({ act, acts }: PastAction): boolean =>
+  acts.length === 1 && !(isCountedGrowth(act) && act.count > 1);
+
+/** In a run with an act for each group, an action has canceled the acts that were still due. */
+const isGrowthCutShort = ({ act, acts, at, to }: PastAction, facts: Facts): boolean =>
+  !isCountedGrowth(act) &&
   to.timeUs - at.timeUs <= GROW_SPACING_US &&
   acts.length % GROUPS_PER_PRESS > 0 &&
   countGroups(facts) < facts.config.maxGroups;
@@ -225,7 +230,7 @@ function describeTask(action: PastAction, facts: Facts): string | null {
     case 'patch':
       return progress('patched', isInstanceId(machine) ? machine : '', 'done', 'not finished');
     case 'grow':
-      if (acts.length === 1) return progress('grown', '', 'ready', 'not ready');
+      if (isOneGroup(action)) return progress('grown', '', 'ready', 'not ready');
       return isGrowthCutShort(action, facts)
         ? `the next action stopped it after ${spellNumber(acts.length)} groups`
         : progress('grown', '', 'the last group was ready', 'still growing');

@@ -161,7 +161,8 @@ const PHRASES: Phrasers = {
   patch: ({ target }, name) => ['patch', AZS.some((az) => az === target) ? `zone ${target}` : name],
   'extended-loss': ({ az, on }) =>
     on ? ['exclude', `zone ${az}`, 'from the quorum'] : ['include', `zone ${az}`, 'in the quorum'],
-  grow: () => ['add', noun('a', 'protection group')],
+  grow: ({ count = 1 }) =>
+    count > 1 ? ['grow', noun('the', 'volume')] : ['add', noun('a', 'protection group')],
   'restore-volume': ({ toUs }) => ['restore', noun('a', 'backup'), `as of ${formatSpan(toUs)}`],
 };
 

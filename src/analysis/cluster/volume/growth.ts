@@ -1,15 +1,23 @@
 /** Plans one press of “Grow the volume”, and reads what came of it from the run's events. */
 import {
   GROUPS_PER_PRESS,
-  GROW_SPACING_US,
+  isCountedGrowth,
   trailingGrowth,
 } from '../../../scenario/acts/spaced-growth.ts';
-import { MAX_INTERVENTIONS, type Run } from '../../../scenario/run.ts';
+import { interventionsUpTo, MAX_INTERVENTIONS, type Run } from '../../../scenario/run.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
-import type { Act, Intervention } from '../../../sim/aurora/intervention.ts';
+import { GROW_SPACING_US } from '../../../sim/aurora/control/control-growth.ts';
+import type { Intervention } from '../../../sim/aurora/intervention.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import type { GroupId } from '../../../sim/aurora/volume/record.ts';
-import { comparePositions, type Micros, millis, type Position } from '../../../sim/engine/time.ts';
+import {
+  comparePositions,
+  endOfInstant,
+  type Micros,
+  millis,
+  type Position,
+} from '../../../sim/engine/time.ts';
+import { isControlPlaneUp, isGrowing } from '../../../status/components/services.ts';
 
 /** A healthy cluster answers a write in 1 to 3 ms. */
 const MAX_USUAL_WAIT_US = millis(5);
@@ -35,31 +43,45 @@ export interface Growth {
   readonly writes: readonly GrowthWrite[];
 }
 
-/** Returns the acts of one press, or none once the run's volume is at its limit. */
-export function growActs({ scenario, interventions }: Run, view: ClusterView): readonly Act[] {
-  const length = Math.min(
-    GROUPS_PER_PRESS,
-    scenario.config.maxGroups - view.groups.length,
-    MAX_INTERVENTIONS - interventions.length,
-  );
-  return Array.from({ length }, () => ({ op: 'grow' }));
+/** Returns the act of one press, or null if the volume cannot start to grow now. */
+export function growAct({ scenario, interventions }: Run, view: ClusterView) {
+  const count = Math.min(GROUPS_PER_PRESS, scenario.config.maxGroups - view.control.groupCount);
+  const canAct = isControlPlaneUp(view) && interventions.length < MAX_INTERVENTIONS;
+  return count > 0 && canAct && !isGrowing(view) ? ({ op: 'grow', count } as const) : null;
 }
 
-export const spaceOut = (acts: readonly Act[], from: Position): readonly Intervention[] =>
-  acts.map((act, k) => ({
-    at: k === 0 ? from : { timeUs: from.timeUs + k * GROW_SPACING_US, n: 0 },
-    act,
-  }));
+interface GrowthSpan {
+  readonly from: Position;
+  readonly count: number;
+  /** While the growth lasts, this is the earliest time at which it can end. */
+  readonly endUs: Micros;
+  /** True if the user has acted while it lasted. */
+  readonly hasLaterAct: boolean;
+}
 
-/** A growth ends just before another act would be due, so that two presses stay apart. */
-export const growthLengthUs = (actCount: number): Micros => actCount * GROW_SPACING_US - 1;
-
-/** Returns the span of the press that ends `interventions`, if it has begun by `now`. */
-export function growthSpan(interventions: readonly Intervention[], now: Position) {
+/** A stored growth with an act for each group ends just before another act would be due. */
+function spacedSpan(interventions: readonly Intervention[], now: Position): GrowthSpan | null {
   const acts = trailingGrowth(interventions);
-  const from = acts[0]?.at;
+  const [from, count] = [acts[0]?.at, acts.length];
   if (!from || comparePositions(now, from) < 0) return null;
-  return { from, count: acts.length, endUs: from.timeUs + growthLengthUs(acts.length) };
+  return { from, count, endUs: from.timeUs + count * GROW_SPACING_US - 1, hasLaterAct: false };
+}
+
+/**
+ * Returns the span of the latest growth, unless the user has acted since its end. A growth that a fault
+ * holds up has none, because its end is unknown.
+ */
+export function growthSpan(run: Run, now: Position, view: ClusterView): GrowthSpan | null {
+  const past = interventionsUpTo(run, now);
+  const [growth, last] = [past.findLast(({ act }) => act.op === 'grow'), past.at(-1)];
+  if (!growth || !last || !isCountedGrowth(growth.act)) return spacedSpan(run.interventions, now);
+  const [from, { count }, queue] = [growth.at, growth.act, view.control.growthQueue];
+  const nextUs = Math.max(queue.nextUs, isGrowing(view) ? now.timeUs + 1 : 0);
+  const usualUs = count * GROW_SPACING_US;
+  const endUs = Math.max(from.timeUs + usualUs, nextUs + queue.groups * GROW_SPACING_US);
+  const isHeldUp = endUs - from.timeUs > 2 * usualUs || !isControlPlaneUp(view);
+  if (isHeldUp || last.at.timeUs >= endUs) return null;
+  return { from, count, endUs, hasLaterAct: last !== growth };
 }
 
 function listWrites(events: readonly AuroraEvent[], nowUs: Micros): readonly GrowthWrite[] {
@@ -81,16 +103,15 @@ function listWrites(events: readonly AuroraEvent[], nowUs: Micros): readonly Gro
   });
 }
 
-/** Returns null unless `interventions` end with a growth that has begun, and whose events are at hand. */
+/** Returns null if there is no span, or if its events are not at hand. */
 export function readGrowth(
-  interventions: readonly Intervention[],
+  span: GrowthSpan | null,
   now: Position,
   eventsBetween: (from: Position, to: Position) => readonly AuroraEvent[],
 ): Growth | null {
-  const span = growthSpan(interventions, now);
   if (!span) return null;
   const { from, count, endUs } = span;
-  const to = now.timeUs < endUs ? now : { timeUs: endUs, n: 0 };
+  const to = now.timeUs <= endUs ? now : endOfInstant(endUs);
   const events = eventsBetween(from, to);
   const [firstGroup] = events.flatMap(({ notes }) =>
     notes.flatMap((note) => (note.type === 'growth-asked' ? note.group : [])),

@@ -1,4 +1,3 @@
-import { spaceOut } from '../../../analysis/cluster/volume/growth.ts';
 import { pauseConditionForAct } from '../../../lessons/kit/outcome.ts';
 import type { Question, QuestionAction, QuestionOpening } from '../../../lessons/kit/question.ts';
 import { deepEqual } from '../../../scenario/json-values.ts';
@@ -54,8 +53,7 @@ export class QuestionActions {
       });
     const stopCondition = until ?? opensRun?.until;
     if (!stopCondition) return this.#applyAndPlay(acts, line);
-    if (action.isSpaced) player.interveneAll(spaceOut(acts, player.position()), player.position());
-    else for (const act of acts) player.intervene(act);
+    for (const act of acts) player.intervene(act);
     await this.#deps.playback.playUntil(stopCondition, {
       line: this.#ifGuided(line),
       isSkipped,

@@ -120,7 +120,7 @@ function writtenText(moment: QuestionMoment, first: WrittenRow | undefined): Cap
   };
 }
 
-function killedText(moment: QuestionMoment): CaptionText | null {
+export function killedText(moment: QuestionMoment): CaptionText | null {
   const down = justKilled(moment);
   const [id] = down;
   if (id === undefined) return null;

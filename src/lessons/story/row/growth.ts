@@ -2,11 +2,11 @@
 import { workloadOf } from '../../../analysis/cluster/context.ts';
 import {
   type Growth,
-  growActs,
-  growthLengthUs,
+  growAct,
+  growthSpan,
   readGrowth,
 } from '../../../analysis/cluster/volume/growth.ts';
-import { GROW_SPACING_US, trailingGrowth } from '../../../scenario/acts/spaced-growth.ts';
+import { GROW_SPACING_US } from '../../../sim/aurora/control/control-growth.ts';
 import { volumeLimitsText } from '../../../sim/aurora/settings/volume-limits.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import {
@@ -32,34 +32,39 @@ const playFor = (timeoutUs: Micros): PauseCondition => ({
   playsIdleTime: true,
 });
 
-/** Returns the growth that the reader has asked for, unless they have acted since. */
-export const latestGrowth = ({ run, position, eventsBetween }: QuestionMoment): Growth | null =>
-  readGrowth(run.interventions, position, eventsBetween);
+/** Returns the growth that the reader has asked for, unless they have acted since its end. */
+export const latestGrowth = ({
+  run,
+  position,
+  view,
+  eventsBetween,
+}: QuestionMoment): Growth | null =>
+  readGrowth(growthSpan(run, position, view), position, eventsBetween);
 
-/** Returns undefined once the volume is at the run's limit. */
+/** Returns undefined while the volume grows, and once it is at the run's limit. */
 export function growAction({ run, view, inspect }: QuestionMoment): QuestionAction | undefined {
-  const growing = growActs(run, view);
-  if (growing.length === 0) return undefined;
-  const acts = inspect(workloadOf).on ? growing : [START_WORKLOAD, ...growing];
+  const act = growAct(run, view);
+  if (!act) return undefined;
   return {
     label: GROW_LABEL,
-    line: growingLine(view.groups.length, growing.length),
-    acts,
-    isSpaced: true,
-    until: playFor(growthLengthUs(acts.length)),
+    line: growingLine(view.groups.length, act.count, view),
+    acts: inspect(workloadOf).on ? [act] : [START_WORKLOAD, act],
+    until: playFor(act.count * GROW_SPACING_US),
   };
 }
 
-/** Returns the caption of a moment within a growth, at which a link or a pause can stop. */
-export function growingCaption(moment: QuestionMoment): QuestionCaption | null {
-  const acts = trailingGrowth(moment.run.interventions);
-  const leftUs = (acts[0]?.at.timeUs ?? 0) + growthLengthUs(acts.length) - moment.position.timeUs;
-  if (leftUs <= 0) return null;
+/** Returns the caption of a moment within a growth, at which a link, a pause or a kill can stop. */
+export function growingCaption(
+  moment: QuestionMoment,
+  describeKill: (moment: QuestionMoment) => CaptionText | null,
+): QuestionCaption | null {
+  const span = growthSpan(moment.run, moment.position, moment.view);
+  const leftUs = (span?.endUs ?? 0) - moment.position.timeUs;
+  if (!span || leftUs <= 0) return null;
   const firstGroup = latestGrowth(moment)?.firstGroup ?? moment.view.groups.length;
-  const line = growingLine(firstGroup, acts.length);
+  const line = growingLine(firstGroup, span.count, moment.view);
   return {
-    ...line,
-    detail: GROWING_DETAIL,
+    ...((span.hasLaterAct && describeKill(moment)) || { ...line, detail: GROWING_DETAIL }),
     step: 'Growth',
     action: { label: 'Next step', line, until: playFor(leftUs) },
   };

@@ -12,7 +12,7 @@ import type {
 } from '../../kit/question.ts';
 import { canWrite, isQueryPending } from '../../kit/write-readiness.ts';
 import { ORDER_ID, wordAt, wordIn } from '../word-run.ts';
-import { afterGrowthText, killLine, latestText, updateLine } from './captions.ts';
+import { afterGrowthText, killedText, killLine, latestText, updateLine } from './captions.ts';
 import { growAction, growingCaption } from './growth.ts';
 import { createRenderer } from './picture.ts';
 import { followUp, prediction } from './prediction.ts';
@@ -24,7 +24,7 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
   const { view } = moment;
   const writer = currentWriter(view);
   if (!writer || !canWrite(view)) return null;
-  const growing = growingCaption(moment);
+  const growing = growingCaption(moment, killedText);
   if (growing) return growing;
   if (view.groups.length > moment.run.scenario.config.groups) {
     const again = growAction(moment);

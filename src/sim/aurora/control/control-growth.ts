@@ -9,10 +9,12 @@ import {
   send,
 } from '../../engine/effect.ts';
 import { type Signal, signal } from '../../engine/signal.ts';
+import type { Micros } from '../../engine/time.ts';
 import { withoutItem } from '../cluster/network.ts';
 import type {
   GeometryMessage,
   GeometryRequest,
+  GrowRequest,
   HostSegmentRequest,
   NewGroupSpec,
   SegmentHostedMessage,
@@ -47,6 +49,8 @@ const GROWTH_RETRY_US = 1_000_000;
  */
 export const GROWTH_QUICK_RETRY_US = 50_000;
 const MAX_QUICK_RETRY_HOSTS = 12;
+/** The minimum time between the starts of two queued groups (protocol choice). */
+export const GROW_SPACING_US = 100_000;
 
 /**
  * Sends an instance the protection groups that it is missing, or grows the volume if the instance
@@ -62,9 +66,37 @@ export function onGeometryRequest(
   return startGrowth(control, from);
 }
 
-/** Handles a user's request to add a protection group. */
-export const onGrowRequest = (control: ControlPlaneState): RuleResult<ControlPlaneState> =>
-  control.growth === null ? startGrowth(control, null) : [control, []];
+/** Handles a user's request to add a protection group, or to queue several. */
+export function onGrowRequest(
+  control: ControlPlaneState,
+  delivery: Delivery<GrowRequest>,
+): RuleResult<ControlPlaneState> {
+  const { count } = delivery.message;
+  if (!count) return control.growth === null ? startGrowth(control, null) : [control, []];
+  const { groups, nextUs } = control.growthQueue;
+  const growthQueue = { groups: groups + count, nextUs };
+  return groups > 0
+    ? [{ ...control, growthQueue }, []]
+    : startQueuedGroup({ ...control, growthQueue }, delivery);
+}
+
+/** Starts the next queued group. If another one is being created, its commit rearms the timer. */
+export function startQueuedGroup(
+  control: ControlPlaneState,
+  { atUs }: Delivery,
+): RuleResult<ControlPlaneState> {
+  const { groups } = control.growthQueue;
+  if (groups === 0 || control.growth !== null) return [control, []];
+  const [next, effects] = startGrowth(control, null);
+  const isRefused = next.growth === null;
+  const growthQueue = { groups: isRefused ? 0 : groups - 1, nextUs: atUs + GROW_SPACING_US };
+  return [{ ...next, growthQueue }, effects];
+}
+
+const armNextGroup = ({ growthQueue }: ControlPlaneState, atUs: Micros): readonly Effect[] =>
+  growthQueue.groups > 0
+    ? [arm('grow next', Math.max(0, growthQueue.nextUs - atUs), signal('GROW_NEXT'))]
+    : [];
 
 /** Sends an instance the protection groups after its first `knownGroups`. */
 function sendGeometry(control: ControlPlaneState, to: ActorId, knownGroups: number): Effect {
@@ -206,7 +238,7 @@ function retryLateMembers(control: ControlPlaneState): RuleResult<ControlPlaneSt
  */
 export function onSegmentHosted(
   control: ControlPlaneState,
-  { message }: Delivery<SegmentHostedMessage>,
+  { message, atUs }: Delivery<SegmentHostedMessage>,
 ): RuleResult<ControlPlaneState> {
   const { growth } = control;
   const { segment, volume } = message;
@@ -222,7 +254,7 @@ export function onSegmentHosted(
     shouldCreateOnQuorum(control, next, (host) =>
       control.unavailableZones.includes(zoneOfHost(host)),
     );
-  return isEnough ? commitNewGroup(control, next) : [{ ...control, growth: next }, []];
+  return isEnough ? commitNewGroup(control, next, atUs) : [{ ...control, growth: next }, []];
 }
 
 /**
@@ -232,7 +264,7 @@ export function onSegmentHosted(
  */
 export function retryGrowth(
   control: ControlPlaneState,
-  _: Delivery<Signal<'GROW_AGAIN'>>,
+  { atUs }: Delivery<Signal<'GROW_AGAIN'>>,
 ): RuleResult<ControlPlaneState> {
   const { growth } = control;
   if (growth === null) return retryLateMembers(control);
@@ -242,7 +274,7 @@ export function retryGrowth(
   const membership = placeSegments(control, growth.membership, growth.hosted, tried);
   const next: VolumeGrowthState = { ...growth, membership, tried };
   if (shouldCreateOnQuorum(control, next, (host) => tried.includes(host)))
-    return commitNewGroup(control, growth);
+    return commitNewGroup(control, growth, atUs);
   return [{ ...control, growth: next }, requestMissingSegments(control, next)];
 }
 
@@ -253,6 +285,7 @@ export function retryGrowth(
 function commitNewGroup(
   control: ControlPlaneState,
   growth: VolumeGrowthState,
+  atUs: Micros,
 ): RuleResult<ControlPlaneState> {
   const { group, membership, requestedBy, hosted } = growth;
   const epoch = control.geometryEpoch + 1;
@@ -263,11 +296,14 @@ function commitNewGroup(
     ...control.lateMembers,
     ...membersOf(membership).filter((id) => !hosted.includes(id)),
   ];
+  const { groups, nextUs } = control.growthQueue;
+  const queued = Math.min(groups, control.settings.maxGroups - repair.groups);
   const next: ControlPlaneState = {
     ...control,
     repair,
     geometryEpoch: epoch,
     growth: null,
+    growthQueue: { groups: queued, nextUs: Math.max(nextUs, requestedBy === null ? atUs : 0) },
     lateMembers,
   };
   const recipients = new Set([control.writer, ...(requestedBy === null ? [] : [requestedBy])]);
@@ -275,9 +311,16 @@ function commitNewGroup(
     next,
     [
       lateMembers.length > 0 ? arm('grow', GROWTH_RETRY_US, signal('GROW_AGAIN')) : disarm('grow'),
-      note({ type: 'group-founded', group, epoch, segments: hosted.length }),
+      note({
+        type: 'group-founded',
+        group,
+        epoch,
+        segments: hosted.length,
+        ...(queued > 0 && { queued }),
+      }),
       ...[...recipients].map((id) => sendGeometry(next, id, group)),
       ...effects,
+      ...armNextGroup(next, atUs),
     ],
   ];
 }
@@ -313,6 +356,11 @@ export function forgetLostHost(control: ControlPlaneState, host: HostId): Contro
   return { ...control, lateMembers, growth: removeHostFromGrowth(control.growth, host) };
 }
 
-/** Rearms the growth timer after a control plane outage, if growth was in progress. */
-export const resumeGrowthTimer = ({ growth, lateMembers }: ControlPlaneState): readonly Effect[] =>
-  growth === null && lateMembers.length === 0 ? [] : [arm('grow', 0, signal('GROW_AGAIN'))];
+/** Rearms the growth's timers after a control plane outage. */
+export function resumeGrowthTimers(control: ControlPlaneState, atUs: Micros): readonly Effect[] {
+  const isCreating = control.growth !== null || control.lateMembers.length > 0;
+  return [
+    ...(isCreating ? [arm('grow', 0, signal('GROW_AGAIN'))] : []),
+    ...armNextGroup(control, atUs),
+  ];
+}

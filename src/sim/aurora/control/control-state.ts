@@ -4,6 +4,7 @@ import type { Micros } from '../../engine/time.ts';
 import type { ClusterConfig, FailureDetectionConfig } from '../settings/config.ts';
 import type { DeploymentConfig, InstanceSpec } from '../settings/deployment.ts';
 import { engineHasRule } from '../settings/engine-version.ts';
+import type { GrowthQueue } from '../volume/control-views.ts';
 import type { TruncationRange } from '../volume/epochs.ts';
 import type { Membership } from '../volume/membership.ts';
 import type { GroupId } from '../volume/record.ts';
@@ -139,6 +140,7 @@ export interface ControlPlaneState {
   readonly settings: GrowthSettings;
   /** The protection group being created, or null if there is none. */
   readonly growth: VolumeGrowthState | null;
+  readonly growthQueue: GrowthQueue;
   /** Members of committed groups that their hosts have not created yet. */
   readonly lateMembers: readonly SegmentId[];
   readonly detection: FailureDetectionConfig;

@@ -19,7 +19,11 @@ import type {
   PromoteRequest,
   ReplaceSegmentsRequest,
 } from '../messages/messages.ts';
-import type { GeometryRequest, SegmentHostedMessage } from '../messages/messages-growth.ts';
+import type {
+  GeometryRequest,
+  GrowRequest,
+  SegmentHostedMessage,
+} from '../messages/messages-growth.ts';
 import type {
   HostLostMessage,
   HostPatchedMessage,
@@ -57,8 +61,9 @@ import {
   onGeometryRequest,
   onGrowRequest,
   onSegmentHosted,
-  resumeGrowthTimer,
+  resumeGrowthTimers,
   retryGrowth,
+  startQueuedGroup,
 } from './control-growth.ts';
 import { onAddInstance, onZoneStatus } from './control-instances.ts';
 import {
@@ -109,6 +114,7 @@ export const newControlPlaneState = ({
   recoveryCheck: null,
   settings: { pagesPerGroup: config.pagesPerGroup, maxGroups: config.maxGroups, firstLsn },
   growth: null,
+  growthQueue: { groups: 0, nextUs: 0 },
   lateMembers: [],
   detection: config.detection,
   repair: newRepairState(config),
@@ -143,7 +149,7 @@ export function onControlUp(
     [
       upNote,
       ...effects,
-      ...resumeGrowthTimer(next),
+      ...resumeGrowthTimers(next, atUs),
       ...resumeRepairRounds(next.repair),
       ...rearmLostHostTimers(next),
     ],
@@ -175,7 +181,8 @@ export type ControlEvent =
   | Delivery<PromoteRequest>
   | Delivery<GeometryRequest>
   | Delivery<SegmentHostedMessage>
-  | SignalDelivery<'GROW' | 'GROW_AGAIN'>
+  | Delivery<GrowRequest>
+  | SignalDelivery<'GROW_NEXT' | 'GROW_AGAIN'>
   | Delivery<SuspectSegmentMessage>
   | Delivery<SuspectRespondingMessage>
   | Delivery<ReplaceSegmentsRequest>
@@ -222,6 +229,7 @@ export const controlMachine = setup({
         ASK_GEOMETRY: { actions: ruleAction(onGeometryRequest) },
         HOSTED: { actions: ruleAction(onSegmentHosted) },
         GROW: { actions: ruleAction(onGrowRequest) },
+        GROW_NEXT: { actions: ruleAction(startQueuedGroup) },
         GROW_AGAIN: { actions: ruleAction(retryGrowth) },
         RECONNECTED: { actions: ruleAction(completeFailover) },
         SUSPECT: { actions: ruleAction(onSegmentSuspected) },

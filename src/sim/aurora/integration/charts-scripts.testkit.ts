@@ -262,6 +262,7 @@ export const CHART_COVERAGE_SCRIPTS: readonly (readonly [ms: number, script: () 
             ),
           ),
           actAt(2_000, { op: 'control', on: true }),
+          actAt(3_700, { op: 'grow', count: 2 }),
           actAt(4_000, { op: 'grow' }),
         ]),
     ],

@@ -3,6 +3,7 @@ import { attachChecker } from '../../../verify/attach-checker.testkit.ts';
 import type { Statement } from '../../database/statements/statement.ts';
 import { DEFAULT_VOLUME, type VolumeSpec } from '../../database/volume.ts';
 import { currentMembership } from '../control/repair-state.ts';
+import type { Act } from '../intervention.ts';
 import type { QueryReply } from '../messages/messages.ts';
 import { getControlPlane } from '../view/view-actors.ts';
 import { membersOf } from '../volume/membership.ts';
@@ -236,6 +237,67 @@ describe('volume growth', () => {
     cluster.runTo(10_000);
     expect(cluster.writer.groups.length).toBe(groups);
     expect(replies.at(-1)?.result).toMatchObject({ rows: [[180]] });
+  });
+});
+
+describe('a growth with a count', () => {
+  const config = (overrides: ConfigOverrides = {}) =>
+    idleConfig({
+      groups: 1,
+      pagesPerGroup: 31,
+      replicas: 1,
+      workload: { on: true, perSecond: 50 },
+      ...overrides,
+    });
+  const grow = (ms: number, count: number) => actAt(ms, { op: 'grow', count });
+  const groupsOf = (cluster: TestCluster) => getControlPlane(cluster.kernel).context.repair.groups;
+
+  it('starts a group every 100 ms', () => {
+    const cluster = new TestCluster(config(), [grow(10, 3)]);
+    const counts = [9, 109, 209, 309, 1_000].map((ms) => groupsOf(cluster.runTo(ms)));
+    expect(counts).toEqual([1, 2, 3, 4, 4]);
+  });
+
+  it('queues behind another growth, whereas a plain request is ignored', () => {
+    const plain = actAt(10, { op: 'grow' });
+    const acts = [plain, grow(10, 2), plain, grow(50, 3)];
+    expect(groupsOf(new TestCluster(config(), acts).runTo(1_000))).toBe(7);
+  });
+
+  it('ends at the limit, and is refused there', () => {
+    const cluster = new TestCluster(config({ maxGroups: 3 }), [grow(10, 8), grow(500, 8)]);
+    expect(groupsOf(cluster.runTo(499))).toBe(3);
+    expect(cluster.notesOf('growth-refused')).toEqual([]);
+    expect(cluster.runTo(1_500).notesOf('growth-refused')).toHaveLength(1);
+  });
+
+  // At 110.1 ms a group is being created, and at 150 ms none is.
+  describe.each([110.1, 150])('that is interrupted at %d ms', (ms) => {
+    it.each<[string, Act[], Act[]]>([
+      ['a node', [{ op: 'crash', target: 'B1' }], []],
+      ['a zone', [{ op: 'crash-zone', az: 'C' }], []],
+      ['the writer', [{ op: 'crash', target: 'W' }], [{ op: 'restore', target: 'W' }]],
+      ['the control plane', [{ op: 'control', on: false }], [{ op: 'control', on: true }]],
+      [
+        'two zones',
+        [
+          { op: 'crash-zone', az: 'B' },
+          { op: 'crash-zone', az: 'C' },
+        ],
+        [{ op: 'restore-zone', az: 'B' }],
+      ],
+    ])('adds every group after the kill of %s', (_, kills, restarts) => {
+      const cluster = new TestCluster(config(), [
+        grow(10, 4),
+        ...kills.map((act) => actAt(ms, act)),
+        ...restarts.map((act) => actAt(700, act)),
+      ]);
+      const checker = attachChecker(cluster);
+      cluster.runTo(3_000);
+      expect(cluster.notesOf('group-founded').map(({ group }) => group)).toEqual([1, 2, 3, 4]);
+      expect(cluster.writer.groups).toHaveLength(5);
+      expect(checker.violations).toEqual([]);
+    });
   });
 });
 

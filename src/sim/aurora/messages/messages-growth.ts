@@ -17,6 +17,12 @@ export interface GeometryRequest {
   readonly full: boolean;
 }
 
+/** The user's request for a new protection group, or for a queue of `count` groups. */
+export interface GrowRequest {
+  readonly type: 'GROW';
+  readonly count?: number;
+}
+
 /**
  * Lists the protection groups that were added to the volume after those that the receiver already
  * has (SIGMOD'18 §4.1: volume geometry).

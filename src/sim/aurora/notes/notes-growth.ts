@@ -25,6 +25,8 @@ export type VolumeGrowthNote =
       readonly group: GroupId;
       readonly epoch: number;
       readonly segments: number;
+      /** The number of groups that are still queued, if there are any. */
+      readonly queued?: number;
     }
   /** An instance adopted the new volume geometry. */
   | {

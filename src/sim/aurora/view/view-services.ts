@@ -12,7 +12,7 @@ type ServiceViews = Pick<ClusterView, 'control' | 'endpoint' | 'store' | 'restor
  */
 export function serviceViews(world: World, instances: readonly InstanceView[]): ServiceViews {
   const { vdl } = getCurrentWriter(world).context.volume;
-  const { chart, state } = getControlPlane(world);
+  const { chart, state, context } = getControlPlane(world);
   const detection = failureDetectionView(world);
   return {
     control: {
@@ -22,6 +22,8 @@ export function serviceViews(world: World, instances: readonly InstanceView[]): 
       suspects: [...detection.suspects, ...suspectedHosts(world)],
       ...maintenanceView(world),
       growing: volumeGrowthView(world),
+      growthQueue: context.growthQueue,
+      groupCount: context.repair.groups,
     },
     endpoint: endpointView(world, instances),
     store: objectStoreView(world, vdl),

@@ -130,6 +130,16 @@ export interface ControlPlaneView {
    * volume is not growing.
    */
   readonly growing: { readonly group: GroupId; readonly epoch: number } | null;
+  readonly growthQueue: GrowthQueue;
+  /** The number of groups in the volume's metadata. A writer that is down has not adopted the latest. */
+  readonly groupCount: number;
+}
+
+/** The protection groups that the user has asked for, and whose creation has not begun. */
+export interface GrowthQueue {
+  readonly groups: number;
+  /** When the turn of the user's latest group ends, so that the next one may begin. */
+  readonly nextUs: Micros;
 }
 
 /** The instance that the cluster endpoint points to, and when the endpoint last changed. */

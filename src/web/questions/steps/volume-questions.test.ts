@@ -44,6 +44,19 @@ it('goes on from a pause within the growth', async () => {
   expect([linked.step.id, groupCount(linked)]).toEqual(['volume.grown', 108]);
 });
 
+it('goes on after a kill within the growth', async () => {
+  const reader = await openBeforeGrowth(false);
+  const { questions, player, frames } = reader.app;
+  await questions.guide.next(questions.guide.mainAction());
+  while (groupCount(reader) < 103) frames.advance(50);
+  player.pause();
+  const node = player.view().groups[100]!.segments[0]!.host;
+  await reader.act('crash', node);
+  expect(reader.step.claim?.down).toEqual([node]);
+  await reader.readToEnd();
+  expect([reader.step.id, groupCount(reader)]).toEqual(['volume.grown', 108]);
+});
+
 it('stops at 128 groups', async () => {
   const reader = await openBeforeGrowth();
   await reader.next();

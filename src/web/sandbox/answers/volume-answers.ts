@@ -14,6 +14,7 @@ import {
   hasManyNodes,
   isNodeReachable,
 } from '../../../status/components/nodes.ts';
+import { isGrowing } from '../../../status/components/services.ts';
 import { formatCount, formatList } from '../../../text/format.ts';
 import { partsOf } from '../../../text/subject.ts';
 import {
@@ -182,18 +183,21 @@ function zoneExclusionAnswer(
       };
 }
 
-function growAnswer(_: ActOf<'grow'>, { view, before, network }: AnswerFacts): Answer {
+function growAnswer({ count = 1 }: ActOf<'grow'>, { view, before, network }: AnswerFacts): Answer {
   const groups = view.groups.length;
-  const hasGrown = groups > before().groups.length && !view.control.growing;
-  if (!hasGrown && groups >= network.cluster.config.maxGroups)
+  const { groupCount } = view.control;
+  const hasGrown = groupCount > before().control.groupCount && !isGrowing(view);
+  // Only a running writer adopts the new groups, and the picture shows no others.
+  const isAdopted = hasGrown && groups === groupCount;
+  if (!hasGrown && groupCount >= network.cluster.config.maxGroups)
     return unchanged(
       'the volume is at its limit',
-      `This run allows ${formatCount(groups, 'protection group')}.`,
+      `This run allows ${formatCount(groupCount, 'protection group')}.`,
       'nodes',
       { groups },
     );
   const nodes = view.groups.at(-1)?.segments.map(({ host }) => host) ?? [];
-  if (hasGrown && hasManyNodes(view))
+  if (isAdopted && count === 1 && hasManyNodes(view))
     return {
       id: 'grown',
       result: `The volume has a new group, number ${groups - 1}`,
@@ -202,10 +206,11 @@ function growAnswer(_: ActOf<'grow'>, { view, before, network }: AnswerFacts): A
       claim: { groups, holders: nodes },
       parts: partsOf('machine', nodes),
     };
+  const grew = isAdopted ? `grew to ${groups} groups` : 'has grown';
   return {
     id: hasGrown ? 'grown' : 'growing',
     facts: hasGrown ? [] : ['growing'],
-    result: hasGrown ? `The volume grew to ${groups} groups` : 'The volume is growing',
+    result: `The volume ${hasGrown ? grew : 'is growing'}`,
     effect: 'no data has to move',
     detail: 'A new protection group adds 10 GB, with its own copies and its own quorum.',
     claim: { groups },

@@ -35,5 +35,13 @@ function writeLinks(player: RunPlayer, { diagnosis }: SandboxState): readonly Ca
   return [[`Write to group ${group}`, write]];
 }
 
-export const volumeLinks = (player: RunPlayer, state: SandboxState): readonly CaptionLink[] =>
-  state.healing || state.wait ? [] : [...writeLinks(player, state), ...growLinks(player, state)];
+/** Adds the volume's links around `skips`, which matter more during a fault than a growth does. */
+export const volumeLinks = (
+  player: RunPlayer,
+  state: SandboxState,
+  skips: readonly CaptionLink[],
+): readonly CaptionLink[] => [
+  ...(state.healing || state.wait ? [] : writeLinks(player, state)),
+  ...skips,
+  ...growLinks(player),
+];

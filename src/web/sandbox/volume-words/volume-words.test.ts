@@ -1,12 +1,12 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { computeAccount } from '../../../analysis/account/compute-account.ts';
 import {
-  growActs,
+  growthSpan,
   hasNoWriteWaited,
   readGrowth,
-  spaceOut,
 } from '../../../analysis/cluster/volume/growth.ts';
 import { createTerabyteRun, TERABYTE_START_POSITION } from '../../../scenario/terabyte-run.ts';
+import type { Act } from '../../../sim/aurora/intervention.ts';
 import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
 import { millis, seconds } from '../../../sim/engine/time.ts';
 import { openSandbox } from '../answers/sandbox.testkit.ts';
@@ -205,7 +205,7 @@ test('one press grows the volume by eight groups, as one action that one Undo ta
   await linked.player.settled();
   for (const each of [linked, { player, presenter }]) {
     await each.presenter.controls.undo();
-    expect(each.player.run().interventions).toHaveLength(8);
+    expect(each.player.run().interventions).toHaveLength(1);
   }
 });
 
@@ -221,40 +221,103 @@ test('a growth does not say that no write waited if one did', async () => {
   const { text, wait, act, player } = openVolume();
   for (const { id, az } of player.view().hosts)
     if (az !== 'C') await act({ op: 'slow', target: id, on: true });
-  player.interveneAll(
-    spaceOut(growActs(player.run(), player.view()), player.position()),
-    player.position(),
-  );
+  await act({ op: 'grow', count: 8 });
   await wait(millis(805));
   expect(text()).not.toContain('no write waited');
-  const growth = readGrowth(player.run().interventions, player.position(), (a, b) =>
-    player.events(a, b),
-  );
+  const span = growthSpan(player.run(), player.position(), player.view());
+  const growth = readGrowth(span, player.position(), (a, b) => player.events(a, b));
   expect(hasNoWriteWaited(growth!)).toBe(false);
 });
 
-test('a kill ends a growth, and Undo resumes it', async () => {
-  const { text, wait, follow, click, account, player, presenter } = openVolume();
-  follow('Grow the volume');
-  await wait(millis(250));
-  await click('B6');
-  await wait(millis(600));
-  expect(text()).toMatch(/of 103 groups have five copies left/);
-  expect(account().entries[0]?.consequence).toContain('stopped it after three groups');
-  await presenter.controls.undo();
-  await wait(millis(555));
-  expect(player.view().groups).toHaveLength(108);
-});
-
-test('the caption says that an action has stopped the growth', async () => {
-  const { wait, follow, click, player, presenter } = openVolume();
+test.each<Act>([
+  { op: 'crash', target: 'B6' },
+  { op: 'crash', target: 'W' },
+  { op: 'crash-zone', az: 'C' },
+])('a growth goes on after %j, which keeps the headline', async (kill) => {
+  const { text, seen, wait, follow, act, account, player, presenter } = openVolume();
   const addNote = trackReplacedActions(player, () => {});
   follow('Grow the volume');
-  await wait(millis(50));
-  await click('B6');
-  expect(addNote(presenter.screen()).caption.detail).toMatch(
-    /stopped the growth, which Undo resumes/,
-  );
+  await wait(millis(250));
+  await act(kill);
+  await wait(millis(100));
+  expect(seen().id).not.toBe('volume.growing');
+  expect(addNote(presenter.screen()).caption.detail).toMatch(/The volume keeps growing\.$/);
+  expect(account().entries[0]?.consequence).toMatch(/^Still growing/);
+  await wait(millis(455));
+  expect(text()).toMatch(/The volume (grew to 108 groups|has finished growing)/);
+  expect(player.view().control.groupCount).toBe(108);
+  expect(account().entries[0]?.consequence).toContain('The last group was ready');
+  await presenter.controls.undo();
+  expect(player.run().interventions.map(({ act }) => act)).toEqual([{ op: 'grow', count: 8 }]);
+});
+
+test.each<[Act, string, string]>([
+  [{ op: 'crash', target: 'B6' }, 'lands on six nodes', 'grew to 108 groups, and no write waited'],
+  [{ op: 'crash-zone', az: 'C' }, 'lands on four nodes', 'grew to 108 groups, and no write waited'],
+  [{ op: 'crash', target: 'W' }, 'The volume is growing.', 'The volume has grown.'],
+])('a growth is on offer after %j', async (kill, during, after) => {
+  const { text, wait, follow, act, player } = openVolume();
+  await act(kill);
+  await wait(millis(200));
+  follow('Grow the volume');
+  await wait(millis(350));
+  expect(text()).toContain(during);
+  await wait(millis(455));
+  expect(text()).toContain(after);
+  expect(player.view().control.groupCount).toBe(108);
+});
+
+test('a growth waits for the control plane, and is not on offer without it', async () => {
+  const { text, wait, follow, act, account, player, presenter } = openVolume();
+  follow('Grow the volume');
+  await wait(millis(250));
+  await act({ op: 'control', on: false });
+  await wait(seconds(2));
+  expect(text()).not.toMatch(/keeps growing|Each new group|grew/);
+  expect(presenter.screen().links.map(([label]) => label)).not.toContain('Grow the volume');
+  expect(player.view().groups).toHaveLength(103);
+  await act({ op: 'control', on: true });
+  await wait(millis(500));
+  expect(player.view().groups).toHaveLength(108);
+  expect(account().entries[0]?.consequence).toContain('The last group was ready');
+});
+
+describe('a stored growth with an act for each group', () => {
+  function openSpaced() {
+    const sandbox = openVolume({ engine: 13 });
+    const { timeUs } = sandbox.player.position();
+    const acts = Array.from({ length: 8 }, (_, k) => ({
+      at: { timeUs: timeUs + 1 + millis(100) * k, n: 0 },
+      act: { op: 'grow' } as const,
+    }));
+    sandbox.player.interveneAll(acts, sandbox.player.position());
+    return sandbox;
+  }
+
+  test('has the same captions, and one Undo takes it back', async () => {
+    const { text, wait, account, player } = openSpaced();
+    await wait(millis(350));
+    expect(text()).toMatch(/Each new group.*ahead of the data/);
+    await wait(millis(455));
+    expect(text()).toMatch(/grew to 108 groups, and no write waited/);
+    expect(account().entries.map(({ title }) => title)).toEqual(['Grew the volume']);
+    const linked = openSandbox(player.run(), player.position());
+    await linked.player.settled();
+    await linked.presenter.controls.undo();
+    expect(linked.player.run().interventions).toEqual([]);
+  });
+
+  test('is stopped by a kill, as its caption and its entry say', async () => {
+    const { wait, click, account, player, presenter } = openSpaced();
+    const addNote = trackReplacedActions(player, () => {});
+    await wait(millis(250));
+    await click('B6');
+    expect(addNote(presenter.screen()).caption.detail).toMatch(
+      /stopped the growth, which Undo resumes/,
+    );
+    await wait(millis(600));
+    expect(account().entries[0]?.consequence).toContain('stopped it after three groups');
+  });
 });
 
 test('playback gives each new group a second, and then holds the result', async () => {
@@ -266,6 +329,11 @@ test('playback gives each new group a second, and then holds the result', async 
   const landed = phases[0]!.shown.flatMap(({ model }) => model.volume?.landedGroup ?? []);
   expect([...new Set(landed)]).toEqual([100, 101, 102, 103, 104, 105, 106, 107]);
   expect(phases[1]!.shown.at(-1)!.model.map?.newGroups).toHaveLength(8);
+});
+
+test('playback finishes a growth at its pace after a node is killed', async () => {
+  const { phases } = await play([{ link: 'Grow the volume' }, 3, 'B6', 7], false, createRun());
+  expect(phases.at(-1)?.headline).toBe('The volume grew to 108 groups, and no write waited.');
 });
 
 test('playback shows a node’s repair under one headline, with a write on its way', async () => {

@@ -1,7 +1,7 @@
 /** The captions and links that only a volume on many nodes needs. They load with its tiles. */
 import { groupOfWord } from '../../../app/stepper/read-word.ts';
 import { endSteps } from './end-steps.ts';
-import { growthOffer, growthPhase } from './growing-volume.ts';
+import { growthOffers, growthPhase } from './growing-volume.ts';
 import { openedAtStep } from './opened-at-step.ts';
 import { rebuildingCaption, rebuiltCaption } from './repair-captions.ts';
 import { pickedGroupCandidate, welcomeCaption } from './volume-captions.ts';
@@ -11,7 +11,7 @@ export const VOLUME_WORDS = {
   welcomeCaption,
   endSteps,
   groupOfWord,
-  growthOffer,
+  growthOffers,
   growthPhase,
   openedAtStep,
   pickedGroupCandidate,

@@ -44,6 +44,7 @@ function Editor({ editor }: { readonly editor: LogEditor }) {
       ref={frame}
       place={lessonPlace(isLesson ? 'vdl' : 'log')}
       data-scrolls
+      data-asks-logs={state.asked ? '' : undefined}
       className={classNames(problemStyles['page'], styles['page'])}
       data-presenting={isPresenting || undefined}
     >

@@ -34,6 +34,9 @@ export function PracticeScreen() {
     <PictureFrame
       place={{ section: 'Try it', title: PRACTICE_TITLES[attempt.name] }}
       data-scrolls
+      data-asks-logs={
+        attempt.step === 0 ? attempt.problem.editable?.log.groupNumbers.length : undefined
+      }
       className={styles['page']}
       data-presenting={isPresenting || undefined}
     >

@@ -177,6 +177,36 @@ test('a student enters an ID, and hands in the answers as one link', async ({ pa
   await expectAccessible(page);
 });
 
+test('a phone shows a problem’s question together with its six logs', async ({ page }) => {
+  await page.setViewportSize({ width: 393, height: 659 });
+  const problems = ['practice-vdl&seed=7', 'practice-recovery&seed=7', 'practice-vdl&seed=9'];
+  const links = [...problems, 'log&example=two-groups&ask=vdl'].map((each) => `#q=${each}`);
+  await openPage(page, tourOf('Problem', ...links));
+  for (const k of links.keys()) {
+    if (k === 1) await click(page, '1534');
+    if (k > 0) await click(page, 'Next moment');
+    await expect(bar(page)).toContainText(`Moment ${k + 1} of`);
+    const parts = [page.locator('[data-frame="picture"]'), page.locator('#headline')];
+    for (const part of k < 2 ? [...parts, page.locator('#detail')] : parts) {
+      await expect(part).toBeInViewport({ ratio: 1 });
+      const [box, barBox] = [await part.boundingBox(), await bar(page).boundingBox()];
+      expect(box!.y + box!.height).toBeLessThanOrEqual(barBox!.y);
+    }
+  }
+});
+
+test('the bar says that an answer does not count, away from the problem that was set', async ({
+  page,
+}) => {
+  await openPage(page, tourOf('Problem', '#q=practice-vdl&seed=7'));
+  await click(page, 'Edit this log');
+  await expect(bar(page)).toContainText('An answer in the editor does not count.');
+  await click(page, 'Return to the tour', '1534');
+  await expect(bar(page)).toContainText('1 of 1 answered');
+  await click(page, 'Try another');
+  await expect(bar(page)).toContainText('This problem is extra, and does not count.');
+});
+
 test('an embedded tour links to the app for a moment that it cannot show', async ({ page }) => {
   const withoutLesson = { ...SAMPLE_TOUR, moments: SAMPLE_TOUR.moments.slice(0, 4) };
   await page.goto(`./${tourFragment(withoutLesson, 2)}&embed=1`);

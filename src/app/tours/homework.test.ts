@@ -156,6 +156,28 @@ it('gives each student their own problems for the same task', async () => {
   expect(answersOf(await test.reload())).toEqual([null, answer, null]);
 });
 
+it('says when the problem on screen is not one that was set', async () => {
+  const test = await open(tourOf('vdl&seed=5', 'vdl&seed=6', 'quorum&seed=7'));
+  const { links, lessons, practice } = test.app;
+  const { editable } = (await go(test, 0)).problem;
+  expect(links.homework.detour()).toBeNull();
+  await lessons.log.edit({ ...editable!, answer: null, step: 0 });
+  lessons.log.choose(0);
+  expect([links.homework.detour(), ...answersOf(test)]).toEqual(['log editor', null, null, null]);
+  await go(test, 0);
+  // The next seed is that of the tour's second problem.
+  practice.tryAnother();
+  expect(links.homework.detour()).toBeNull();
+  practice.tryAnother();
+  practice.answer(practice.current()!.problem.solution);
+  expect([links.homework.detour(), ...answersOf(test)]).toEqual([
+    'other problem',
+    null,
+    null,
+    null,
+  ]);
+});
+
 describe('an edited log in a tour', () => {
   const log = { link: '#q=log&example=two-groups&ask=vdl', caption: '' };
   const tour = { title: 'Mixed', moments: [log, ...tourOf('vdl&seed=7').moments] };
@@ -181,14 +203,14 @@ describe('an edited log in a tour', () => {
   it('says that a changed log does not count, until it is reset', async () => {
     const student = await open(tour);
     const { homework } = student.app.links;
-    expect(homework.isLogChanged()).toBe(false);
+    expect(homework.detour()).toBeNull();
     editorOf(student).ask('VCL');
     editorOf(student).choose(0);
-    expect(homework.isLogChanged()).toBe(true);
+    expect(homework.detour()).toBe('changed log');
     await go(student, 0);
-    expect(homework.isLogChanged()).toBe(false);
+    expect(homework.detour()).toBeNull();
     editorOf(student).choose(0);
-    expect(homework.isLogChanged()).toBe(false);
+    expect(homework.detour()).toBeNull();
     expect(answersOf(student)[0]).not.toBeNull();
   });
 

@@ -8,7 +8,7 @@ import type { Tour } from '../../scenario/tours/tour.ts';
 import { checksum } from '../../scenario/tours/tour-link.ts';
 import { nextTask } from '../clock/next-task.ts';
 import type { LogEditor } from '../edited-log/log-editor.ts';
-import type { PracticeController } from '../practice/practice-controller.ts';
+import type { Attempt, PracticeController } from '../practice/practice-controller.ts';
 import { randomSeed, type Seed } from '../practice/seed.ts';
 import type { QuestionController } from '../questions/question-controller.ts';
 import type { KeyValueStorage } from '../store/storage.ts';
@@ -54,6 +54,14 @@ export interface HomeworkStatus {
 
 const EMPTY_SHEET: AnswerSheet = { seed: null, answers: {} };
 
+export type Detour = 'changed log' | 'log editor' | 'other problem';
+
+const isAttempt = (attempt: Attempt) => (problem: HomeworkProblem) =>
+  problem.link === problemLink(attempt.name, attempt);
+
+const isPosedBy = (editor: LogEditor) => (problem: HomeworkProblem) =>
+  problem.name === 'log' && editor.poses(problem.address);
+
 export class Homework {
   /** Null unless the open tour has practice problems or edited logs that ask a question. */
   readonly state = createStore<HomeworkStatus | null>(() => null);
@@ -70,15 +78,8 @@ export class Homework {
     this.#deps = deps;
     tours.state.subscribe(this.refresh);
     deps.lessons.log.subscribe(this.refresh);
-    deps.practice.onAnswer((attempt) =>
-      this.#record(({ link }) => link === problemLink(attempt.name, attempt), attempt.answer),
-    );
-    deps.lessons.log.onAnswer((editor) =>
-      this.#record(
-        (each) => each.name === 'log' && editor.poses(each.address),
-        editor.state().answer,
-      ),
-    );
+    deps.practice.onAnswer((attempt) => this.#record(isAttempt(attempt), attempt.answer));
+    deps.lessons.log.onAnswer((editor) => this.#record(isPosedBy(editor), editor.state().answer));
   }
 
   /** Reads the stored answers, which another tab may have changed. */
@@ -122,12 +123,15 @@ export class Homework {
     return isShown && attempt.answer === current.answer ? current : undefined;
   }
 
-  /** True if the reader has edited the log of the current moment's problem, so that no answer counts. */
-  isLogChanged(): boolean {
-    const current = this.state.getState()?.current;
-    const editor = this.#deps.lessons.log.editor();
-    const isExploring = this.#tours.state.getState()?.phase === 'exploring';
-    return isExploring && current?.name === 'log' && editor?.poses(current.address) === false;
+  /** Says what stands in place of the current moment's problem, if an answer to it would not count. */
+  detour(): Detour | null {
+    const { current, isSubmission, problems = [] } = this.state.getState() ?? {};
+    if (!current || isSubmission || this.#tours.state.getState()?.phase !== 'exploring')
+      return null;
+    const [attempt, editor] = [this.#deps.practice.current(), this.#deps.lessons.log.editor()];
+    if (attempt) return problems.some(isAttempt(attempt)) ? null : 'other problem';
+    if (!editor || problems.some(isPosedBy(editor))) return null;
+    return current.name === 'log' ? 'changed log' : 'log editor';
   }
 
   /** Changes the personal problems. The answers to the previous seed's problems are kept for it. */

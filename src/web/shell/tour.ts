@@ -84,6 +84,11 @@ function mountTourBar(page: ShellServices): void {
   };
   checkPicture();
   tours.state.subscribe(checkPicture);
+  // On a phone, the reader has scrolled past one problem's logs to answer it.
+  tours.state.subscribe((state, before) => {
+    const scroller = document.querySelector('[data-asks-logs]');
+    if (scroller && state?.index !== before?.index) scroller.scrollTop = 0;
+  });
   const showsSmallPlayer = (): boolean => {
     const { screen, course } = store.getState();
     if (course !== null) return false;
@@ -100,11 +105,12 @@ function mountTourBar(page: ShellServices): void {
   const isPresenting = (): boolean => store.getState().presenting;
   const hasLessonStep = (): boolean => isPresenting() && lessonTakesForward(page);
   const showsAnswer = (): boolean => homework.problemOnScreen() !== undefined;
+  const homeworkRow = createHomeworkRow(homework, tours, () => shareAnswers(page));
   const bar = new TourBar({
     tours,
     player,
     links: page.createEmbedHeader ? [] : [present, edit, close, exit],
-    footer: createHomeworkRow(homework, tours, () => shareAnswers(page)),
+    footer: homeworkRow.root,
     headline: () => headlineOnScreen(page),
     showsSmallPlayer,
     showsAnswer,
@@ -115,7 +121,8 @@ function mountTourBar(page: ShellServices): void {
       tours.replacesControls.setState(isHidden);
     },
   });
-  const inputs = () => [showsSmallPlayer(), isPresenting(), hasLessonStep(), showsAnswer()].join();
+  const inputs = () =>
+    [showsSmallPlayer(), isPresenting(), hasLessonStep(), showsAnswer(), homework.detour()].join();
   let rendered = '';
   const render = (): void => {
     rendered = inputs();
@@ -125,6 +132,7 @@ function mountTourBar(page: ShellServices): void {
     exit.hidden = !isPresenting();
     bar.root.toggleAttribute('data-presenting', isPresenting());
     document.documentElement.toggleAttribute('data-touring', tours.state.getState() !== null);
+    homeworkRow.render();
     bar.render();
   };
   // Rendering measures the bar, which is too slow for every change of the store.

@@ -1,5 +1,10 @@
 /** The tour bar's row for practice problems: the reader's progress, or a student's answers and total. */
-import type { AnsweredProblem, Homework, HomeworkStatus } from '../../app/tours/homework.ts';
+import type {
+  AnsweredProblem,
+  Detour,
+  Homework,
+  HomeworkStatus,
+} from '../../app/tours/homework.ts';
 import type { TourPlayer } from '../../app/tours/tour-player.ts';
 import { createButton, createElement, setText } from '../../graphics/host/dom.ts';
 import styles from './tour-bar.module.css';
@@ -7,7 +12,11 @@ import { createTourLink } from './tour-bar.ts';
 
 const MARKS = { right: '✓', wrong: '×', 'not answered': '–' };
 
-const CHANGED_LOG_TEXT = 'An answer to a changed log does not count.';
+const DETOUR_TEXTS: Readonly<Record<Detour, string>> = {
+  'changed log': 'An answer to a changed log does not count.',
+  'log editor': 'An answer in the editor does not count.',
+  'other problem': 'This problem is extra, and does not count.',
+};
 
 const hasRow = (status: HomeworkStatus | null) =>
   status?.current || status?.isSubmission || status?.problems.some(({ answer }) => answer);
@@ -59,18 +68,17 @@ export function createHomeworkRow(homework: Homework, tours: TourPlayer, onShare
     root.hidden = !hasRow(status);
     if (!status) return;
     const { isSubmission, sheet, problems, current } = status;
-    reset.hidden = isSubmission || !homework.isLogChanged();
-    setText(summary, reset.hidden ? summaryOf(status) : CHANGED_LOG_TEXT);
+    const detour = homework.detour();
+    reset.hidden = detour !== 'changed log';
+    setText(summary, detour ? DETOUR_TEXTS[detour] : summaryOf(status));
     setText(seed, isSubmission && sheet.seed !== null ? `Seed: ${sheet.seed}` : '');
     const buttons = isSubmission ? problems.map((each) => createAnswer(each, tours)) : [];
     setText(answers, buttons.map(({ ariaLabel }) => ariaLabel).join(), buttons);
-    clear.hidden = isSubmission || !current?.answer;
+    clear.hidden = isSubmission || !!detour || !current?.answer;
     share.hidden = isSubmission || Object.keys(sheet.answers).length === 0;
     close.hidden = !isSubmission;
     const hasNoAction = [share, close, reset].every(({ hidden }) => hidden);
     root.toggleAttribute('data-unanswered', hasNoAction);
   };
-  homework.state.subscribe(render);
-  render();
-  return root;
+  return { root, render };
 }

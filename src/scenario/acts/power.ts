@@ -22,7 +22,11 @@ import {
 } from './act-definition.ts';
 import { addInstanceAct, powerClickAction, zonePowerClickAction } from './click-action.ts';
 import { currentDisplayName } from './current-name.ts';
-import { controlPlaneDownReason, whyCannotAddInstance } from './preconditions.ts';
+import {
+  controlPlaneDownReason,
+  failoverUnderWayReason,
+  whyCannotAddInstance,
+} from './preconditions.ts';
 
 export function killOrRestartAction(view: ClusterView, target: ActorId | null): Action {
   const node = findNodeOrInstance(view, target);
@@ -82,7 +86,7 @@ const promoteAction = (view: ClusterView, id: ActorId): Action =>
     act: { op: 'promote', target: id },
     reason:
       runningReplicas(view).some((each) => each.id === id) || isWaitingForWriter(view, id)
-        ? controlPlaneDownReason(view)
+        ? (controlPlaneDownReason(view) ?? failoverUnderWayReason(view, id))
         : `${id} is not a running replica.`,
     shortTitle: 'Promote',
     description:
@@ -103,7 +107,8 @@ const failoverAction = (view: ClusterView): Action =>
   createAction({
     title: 'Fail over',
     act: { op: 'promote', target: null },
-    reason: controlPlaneDownReason(view) ?? whyCannotFailOver(view),
+    reason:
+      controlPlaneDownReason(view) ?? failoverUnderWayReason(view, null) ?? whyCannotFailOver(view),
     shortTitle: 'Fail over',
     description:
       runningReplicas(view).length > 0

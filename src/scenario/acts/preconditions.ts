@@ -129,3 +129,10 @@ export function whyCannotRemoveInstance(view: ClusterView, id: string): string |
  */
 export const controlPlaneDownReason = (view: ClusterView): string | null =>
   isControlPlaneUp(view) ? null : 'This needs the control plane, which is down.';
+
+/** Returns why the control plane would ignore a request to fail over, or null. */
+export const failoverUnderWayReason = (
+  { control: { failover } }: ClusterView,
+  target: string | null,
+): string | null =>
+  failover?.ignored?.includes(target) ? `A failover to ${failover.target} is under way.` : null;

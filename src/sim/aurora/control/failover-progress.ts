@@ -49,13 +49,21 @@ export function preferLiveInstance(result: Result, atUs: Micros): Result {
 export const withTargetOverride =
   <C extends ControlPlaneState>(rule: (control: C, request: Delivery<PromoteRequest>) => Result) =>
   (control: C, request: Delivery<PromoteRequest>): Result =>
-    (prefersLiveInstances(control) && overrideTarget(control, request)) || rule(control, request);
+    overrideTarget(control, request.message.target, request.atUs) ?? rule(control, request);
+
+/** Returns the targets that a manual failover would request in vain, because one is being promoted. */
+export const listIgnoredTargets = (control: ControlPlaneState, atUs: Micros) =>
+  control.failover?.phase === 'recovering' && control.failover.target
+    ? [null, ...control.instances].filter((target) => !overrideTarget(control, target, atUs))
+    : [];
 
 function overrideTarget(
   control: ControlPlaneState,
-  { message: { target }, atUs }: Delivery<PromoteRequest>,
+  target: ActorId | null,
+  atUs: Micros,
 ): Result | null {
   const { failover, detection, instances, writer } = control;
+  if (!prefersLiveInstances(control)) return null;
   if (failover?.phase !== 'recovering' || !failover.target || target === failover.target)
     return null;
   const limitUs = detection.instanceUs + targetRestartUs(control);

@@ -3,6 +3,7 @@ import type { ActorId } from '../../engine/effect.ts';
 import { recreationZoneOf } from '../control/control-state.ts';
 import { isAwaitingCreation } from '../control/failover/candidates.ts';
 import { promotionOrder, sortByFailoverPriority } from '../control/failover-order.ts';
+import { listIgnoredTargets } from '../control/failover-progress.ts';
 import { engineHasRule } from '../settings/engine-version.ts';
 import type {
   ControlPlaneView,
@@ -121,6 +122,7 @@ export function failureDetectionView(world: World): FailureDetectionView {
     ? promotionOrder({ ...control, deployment }, world.seed)
     : sortByFailoverPriority(instances);
   const launching = launches.map(({ instance }) => instance);
+  const ignored = listIgnoredTargets(control, nowUs);
   return {
     failover: failover && {
       phase: failover.phase,
@@ -129,6 +131,7 @@ export function failureDetectionView(world: World): FailureDetectionView {
       sinceUs: failover.sinceUs,
       phaseSinceUs: failover.phaseSinceUs,
       ...(failover.isBlocked && { isBlocked: true }),
+      ...(ignored.length > 0 && { ignored }),
       ...(detection.on &&
         isAwaitingCreation(control) && {
           preferred: [...failoverOrder.filter((id) => id !== failover.from), failover.from].filter(

@@ -103,6 +103,8 @@ interface FailoverView {
    * running. Absent at other times.
    */
   readonly preferred?: readonly ActorId[];
+  /** A request to fail over to one of these is ignored. Null stands for a request without a target. */
+  readonly ignored?: readonly (ActorId | null)[];
 }
 
 /** The control plane's state: suspected failures and operations in progress. */

@@ -1,7 +1,9 @@
 /** Lists what the menu of a machine or a zone offers: the common acts in plain words, and then the rest. */
+
 import type { EntityRef } from '../../../app/store/app-store.ts';
 import type { Action, ActionTargetKind } from '../../../scenario/acts/act-definition.ts';
 import { actionsFor } from '../../../scenario/acts/acts.ts';
+import { failoverUnderWayReason } from '../../../scenario/acts/preconditions.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import type { GroupId } from '../../../sim/aurora/volume/record.ts';
@@ -64,10 +66,10 @@ export function machineItems(
   });
   const common = Object.entries(COMMON_LABELS).flatMap(([id, labelOf]) => {
     const action = actions.find(({ provider }) => provider.id === id)?.action;
-    // The first item names the subject, and a zone says why it offers no replica, so both stay.
-    return action && (action.act || id.startsWith('crash') || id === 'add-instance')
-      ? { action, label: labelOf(action) }
-      : [];
+    // The first item names the subject. The reasons against a replica or a failover are news.
+    const stays = id.startsWith('crash') || id === 'add-instance';
+    const isPending = action?.reason === failoverUnderWayReason(view, subject.id);
+    return action && (action.act || stays || isPending) ? { action, label: labelOf(action) } : [];
   });
   const lookInside = { label: 'Look inside', run: () => handlers.lookInside(subject.id) };
   return {

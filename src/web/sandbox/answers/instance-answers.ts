@@ -3,6 +3,7 @@
 import { CONTROL_PLANE_ROLE_TEXT } from '../../../lessons/captions/cluster/condition-caption.ts';
 import type { ActOf } from '../../../scenario/acts/act-families.ts';
 import {
+  failoverUnderWayReason,
   whyCannotAddInstance,
   whyCannotRemoveInstance,
 } from '../../../scenario/acts/preconditions.ts';
@@ -37,6 +38,9 @@ export const promotedAnswer = (writer: string): Answer => ({
 });
 
 function promoteAnswer({ target }: ActOf<'promote'>, { view, before }: AnswerFacts): Answer {
+  const refusal = failoverUnderWayReason(before(), target);
+  if (refusal && view.control.failover)
+    return unchanged('the request was ignored', refusal, CONTROL_PLANE_PART);
   const [was, writer] = [currentWriter(before())?.id, view.instances.find(isActiveWriter)?.id];
   if (writer && writer !== was) return promotedAnswer(writer);
   const { failover } = view.control;

@@ -124,3 +124,11 @@ it('says that a restarted node lacks only what it missed, at every event of its 
     expect(caption().detail).toMatch(/any redo records (that it|they) missed/);
   } while (player.position().timeUs === 650_000);
 });
+
+it('names the node that will be repaired, beside a replica that will not', async () => {
+  const sandbox = openSandbox();
+  sandbox.presenter.setOptions({ isHome: true });
+  await sandbox.act({ op: 'crash', target: 'A1' }, { op: 'crash', target: 'R1' });
+  await sandbox.wait(1_000_000);
+  expect(sandbox.caption().detail).toContain('Repair of A1 is automatic');
+});

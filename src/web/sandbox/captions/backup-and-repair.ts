@@ -1,4 +1,5 @@
 import { REPAIR_LABEL } from '../../../app/run/repair-settings.ts';
+import { nameAll } from '../../../lessons/captions/library/repair.ts';
 import { countRecordsNotBackedUp, repairProgressPercent } from '../../../status/cluster/repair.ts';
 import { findLeastHealthyGroup } from '../../../status/components/groups.ts';
 import { hasManyNodes } from '../../../status/components/nodes.ts';
@@ -30,7 +31,7 @@ export function automaticRepairAside(
 ): Aside | null {
   if (repair.copying.length > 0 || linkLabel !== REPAIR_LABEL) return null;
   return {
-    text: `Repair is automatic; “${REPAIR_LABEL}” skips the wait.`,
+    text: `Repair of ${nameAll(repair.waiting)} is automatic; “${REPAIR_LABEL}” skips the wait.`,
     // These captions fill a phone's column. The wait's own caption says it too.
     yieldsTo: ['picked-group', 'trouble'],
   };

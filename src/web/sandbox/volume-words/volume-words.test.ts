@@ -138,7 +138,7 @@ test('the first screen says that a repair needs no click, and it does start', as
   const { text, wait, click, presenter } = openVolume();
   presenter.setOptions({ isHome: true });
   await click('B6');
-  expect(text()).toContain('Repair is automatic');
+  expect(text()).toMatch(/Repair of \w+ is automatic/);
   await wait(seconds(10));
   expect(text()).toMatch(/^Aurora is rebuilding B6’s copies\./);
 });

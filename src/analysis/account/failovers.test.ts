@@ -140,3 +140,46 @@ it('calls a recovering replica the writer, and later reports what was lost', () 
   const [loss] = summary.match(/^\w+ commits? (was|were) lost\./) ?? [];
   expect(entries.at(-1)?.consequence.split(/(?<=\.) /)).toContain(loss);
 });
+
+it('misses a replica for its reads, and not for a failover, once another is being promoted', () => {
+  const run = oneRow([500, add('C')], [5_000, kill('W')], [14_000, kill('R2')]);
+  expect(read(run, 25_000).lines[2]).toMatch(/^No replica left to answer reads\./);
+  for (const first of [kill('W'), { op: 'isolate', target: 'W', on: true } as const])
+    expect(read(oneRow([100, first], [200, kill('R1')]), 300).lines[1]).toMatch(
+      /^No replica left to promote\./,
+    );
+});
+
+it.each<[Act, Act, string]>([
+  [promote('R1'), promote('R2'), 'a failover to R1 was under way'],
+  [promote('R1'), { op: 'promote', target: null }, 'a failover to R1 was under way'],
+  [{ op: 'control', on: false }, promote('R2'), 'the control plane was down'],
+  [kill('A1'), promote('W'), 'it already was the writer'],
+])('says that a request for a failover was ignored after %o', (first, request, reason) => {
+  const { lines } = read(oneRow([100, add('C')], [1_000, first], [2_000, request]), 2_500);
+  expect(lines[1]).not.toContain('ignored');
+  expect(lines[2]).toBe(`The request was ignored, because ${reason}.`);
+});
+
+it('gives one account of the reads that a cut-off writer answers from its cache', () => {
+  const run = oneRow([400, { op: 'isolate-zone', az: 'A', on: true }]);
+  for (const ms of [9_000, 22_000]) {
+    const { lines, summary, reads, readRoutes } = read(run, ms);
+    expect(reads.filter(({ kind }) => kind === 'stopped')).toEqual([]);
+    expect(readRoutes?.answered.slice(0).map(({ instance }) => instance)).toContain('W');
+    expect(lines[0]).toMatch(/Reads moved to the cut-off writer’s cache\.$/);
+    expect(summary.match(/[^.]*(continued|read failed)[^.]*/g)).toEqual([
+      ' Reads continued, except for one that failed',
+    ]);
+  }
+});
+
+it.each<[string[], string]>([
+  [['W'], 'Action: killed the writer.'],
+  [['A1', 'W'], 'Actions: killed A1 and killed the writer.'],
+  [['A1', 'R1', 'W', 'B1'], 'One of four actions: killed the writer.'],
+])('starts a summary with what was done: killing %s', (targets, start) => {
+  const script = targets.map((target, k): TimedActs => [1_000 * (k + 1), kill(target)]);
+  const { summary } = computeAccount(oneRow(...script), endOfInstant(millis(5_000)));
+  expect(summary?.detail.slice(0, start.length)).toBe(start);
+});

@@ -179,13 +179,13 @@ describe('a failover’s restart', () => {
     const { lines, summary, stops } = read(home([100, ...add(1)], KILL), 22_000);
     expect(stops).toEqual([]);
     expect(lines[1]).toContain('Reads moved to R2.');
-    expect(summary).toContain('Reads continued.');
+    expect(summary).toContain('Reads continued, except for one that failed.');
   });
 
   it('is named while it lasts, and by the line of a kill that ends it', () => {
     const run = home(KILL, [12_000, kill('R1')]);
     expect(read(run, 11_900).summary).toMatch(
-      /R1 is restarting as the writer\. Reads stopped\. Noticing [\d.]+ s, restarting [\d.]+ s so far\./,
+      /R1 is restarting as the writer\. Noticing [\d.]+ s, restarting [\d.]+ s so far\. Reads stopped\./,
     );
     expect(read(run, 12_100).lines[1]).toMatch(/^It was restarting as the writer\./);
   });

@@ -18,6 +18,8 @@ interface Roles {
   readonly partitioned: readonly ActorId[];
   readonly detectsFailures: boolean;
   readonly isControlPlaneUp: boolean;
+  /** True while the target cannot fence the old writer, which keeps committing. */
+  readonly keepsOldWriter?: boolean;
 }
 
 export type AuroraPhaseLog = PhaseLog<Roles>;
@@ -105,10 +107,20 @@ function phaseOf(roles: Roles): PhaseKind | null | undefined {
 /** Takes a run's events in order, and may skip the routine ones. Most events return the same log. */
 export function readAuroraPhases(log: AuroraPhaseLog, event: AuroraEvent): AuroraPhaseLog {
   const roles = event.notes.reduce(readNote, readPartition(log.roles, event.envelope));
-  if (roles === log.roles) return log;
+  return roles === log.roles ? log : withRoles(log, roles, event);
+}
+
+/** No note says that a fence has failed, so the cluster's diagnosis supplies that. */
+export const withOldWriter = (log: AuroraPhaseLog, keepsOldWriter: boolean, event: AuroraEvent) =>
+  keepsOldWriter === !!log.roles.keepsOldWriter
+    ? log
+    : withRoles(log, { ...log.roles, keepsOldWriter }, event);
+
+function withRoles(log: AuroraPhaseLog, roles: Roles, event: AuroraEvent): AuroraPhaseLog {
   const kind = phaseOf(roles);
   if (kind === undefined) return { ...log, roles };
   const instance = roles.target ?? roles.writer;
-  const hasWriter = kind === 'restarting' && stateOf(roles, roles.writer) === 'open';
+  const hasWriter =
+    (kind === 'restarting' || !!roles.keepsOldWriter) && stateOf(roles, roles.writer) === 'open';
   return withPhase(log, roles, { kind, instance, hasWriter, at: event });
 }

@@ -42,7 +42,7 @@ export interface Phase extends Period {
   readonly instance: ActorId;
   /** Just after the event that began it. */
   readonly at: Position;
-  /** In a requested failover, the old writer can keep committing while its successor restarts. */
+  /** In a requested failover, the old writer can keep committing until its successor fences it. */
   readonly hasWriter?: boolean;
 }
 

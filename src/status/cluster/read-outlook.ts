@@ -3,7 +3,7 @@
 import type { NetworkState } from '../../sim/aurora/cluster/network.ts';
 import { engineHasRule } from '../../sim/aurora/settings/engine-version.ts';
 import type { ClusterView, GroupView, InstanceView } from '../../sim/aurora/view/view.ts';
-import { isActiveWriter, isNodeReachable } from '../components/nodes.ts';
+import { currentWriter, isActiveWriter, isNodeReachable, isUp } from '../components/nodes.ts';
 import { isControlPlaneUp } from '../components/services.ts';
 import { ALL_PPM, type Diagnosis } from './condition.ts';
 import { connectedWriter } from './group-copies.ts';
@@ -47,7 +47,15 @@ export function readTargets(
   return (open.length > 0 ? open : instances.filter(isActiveWriter)).map(({ id }) => id);
 }
 
+/** Clients stay connected to a partitioned writer, which answers their reads from its cache. */
+function hasCutOffWriter(view: ClusterView): boolean {
+  const writer = currentWriter(view);
+  return !!writer?.isolated && isUp(writer);
+}
+
 export function readOutlook(view: ClusterView, readers: readonly string[]): Diagnosis['reads'] {
   if (readers.length > 0) return 'served';
-  return view.instances.some(isNodeReachable) ? 'cached-only' : 'no-instance';
+  return view.instances.some(isNodeReachable) || hasCutOffWriter(view)
+    ? 'cached-only'
+    : 'no-instance';
 }

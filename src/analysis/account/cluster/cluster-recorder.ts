@@ -13,6 +13,7 @@ import {
   type AuroraPhaseLog,
   readAuroraPhases,
   startAuroraPhases,
+  withOldWriter,
 } from '../../failover/aurora-phases.ts';
 import { failoversAt } from '../../failover/phases.ts';
 import type { WriteIndex } from '../../writes/write-index.ts';
@@ -73,6 +74,13 @@ export class ClusterRecorder {
       const milestone = milestoneOf(note, world);
       if (milestone) this.#addMilestone({ ...milestone, at: positionOf(event) });
     }
+    // A request that the control plane acts on begins a phase, which is a note.
+    if (envelope.type === 'PROMOTE' && event.notes.length === 0)
+      this.#addMilestone({
+        kind: 'failover-ignored',
+        subject: envelope.message.target ?? '',
+        at: positionOf(event),
+      });
     const { awaited } = this.#state;
     if (
       awaited !== undefined &&
@@ -91,6 +99,7 @@ export class ClusterRecorder {
     if (this.#schedule.isRequired || !deepEqual(state, { ...this.#state, at: state.at }))
       this.#logs.states = this.#logs.states.push(state);
     this.#schedule.markRead(state);
+    this.#phases = withOldWriter(this.#phases, !!findCondition(state, 'failover-stuck'), event);
   }
 
   /** Returns what a recorder that stopped at `until` would hold. */

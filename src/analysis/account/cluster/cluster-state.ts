@@ -137,6 +137,12 @@ export const isOut = (state: ClusterState, instance: string): boolean =>
   (state.writer === instance && lacksWriter(state)) ||
   state.instances.every(({ id }) => id !== instance);
 
+/** True if no instance is open, apart from a writer that is partitioned. */
+export const lacksInstance = (state: ClusterState): boolean =>
+  state.reads === 'no-instance' ||
+  (findCondition(state, 'no-writer')?.state === 'partitioned' &&
+    state.instances.every(({ id, isNew }) => isNew || isOut(state, id)));
+
 /**
  * Counts the worst of a storage node's groups, or of all groups if no node is given. Among many
  * nodes, a count such as “12 of 100 groups” must be that of the whole volume.

@@ -5,7 +5,7 @@ import type { Position } from '../../../sim/engine/time.ts';
 
 export type MilestoneKind =
   | ('down' | 'restarting' | 'up' | 'isolated' | 'connected' | 'gossip' | 'drop')
-  | ('launching' | 'opened' | 'fell-behind' | 'adopted')
+  | ('launching' | 'opened' | 'fell-behind' | 'adopted' | 'failover-ignored')
   | ('detected' | 'copy-begun' | 'repair-begun' | 'repaired' | 'repair-undone' | 'no-spare')
   | (
       | 'page-repaired'

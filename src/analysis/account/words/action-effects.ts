@@ -18,10 +18,15 @@ import { isLost, type WriteFate } from '../../writes/write-fate.ts';
 import type { EntryClause } from '../account.ts';
 import type { Duration } from '../clients/bucket.ts';
 import type { ClusterHistory } from '../cluster/cluster-history.ts';
-import { countCopies, isBlocked } from '../cluster/cluster-state.ts';
+import {
+  type ClusterState,
+  countCopies,
+  isBlocked,
+  lacksInstance,
+} from '../cluster/cluster-state.ts';
 import type { SqlResult } from '../cluster/console-session.ts';
 import type { Milestone, MilestoneKind } from '../cluster/milestones.ts';
-import { listAdditions } from '../cluster/progress.ts';
+import { listAdditions, type TimedAct } from '../cluster/progress.ts';
 import { countClause, describeOpenRecovery } from './causes.ts';
 import {
   type Clause,
@@ -76,7 +81,16 @@ function describeSql({ acts, actIndex, at }: PastAction, { history, replicas }: 
   return `${answer}. ${capitalize(nameReplicas(arrivals.map(({ id }) => id)))} had it ${delay} the commit`;
 }
 
-export const NO_REPLICA = stating('no replica left to promote', 'no-replica');
+/** Returns null if a replica is open. Once the next writer is chosen, only reads need another. */
+export function describeNoReplica(state: ClusterState): Clause | null {
+  if (!lacksInstance(state)) return null;
+  const hasSuccessor = findCondition(state, 'no-writer')?.successor !== null;
+  return stating(
+    `no replica left to ${hasSuccessor ? 'answer reads' : 'promote'}`,
+    'no-replica',
+    hasSuccessor,
+  );
+}
 
 export const NO_WAIT_FOR_REPLICA = stating('commits do not wait for a replica', 'replica');
 
@@ -105,7 +119,7 @@ function describeLag(
 
 function describeReplica(action: PastAction, facts: Facts): Clause | null {
   const { act, after } = action;
-  if (act.op !== 'slow') return after.reads === 'no-instance' ? NO_REPLICA : NO_WAIT_FOR_REPLICA;
+  if (act.op !== 'slow') return describeNoReplica(after) ?? NO_WAIT_FOR_REPLICA;
   const lag = describeLag(action, facts);
   if (!act.on) return lag;
   return lag ? `${lag}, but commits do not wait for it` : NO_WAIT_FOR_REPLICA;
@@ -246,6 +260,23 @@ function describeTask(action: PastAction, facts: Facts): string | null {
     default:
       return null;
   }
+}
+
+/** Says that a request for a failover changed nothing, and why. */
+export function describeIgnoredFailover({ act, acts, at, before }: PastAction, { history }: Facts) {
+  if (act.op !== 'promote') return null;
+  const isIgnored = (each: TimedAct): boolean =>
+    history.next('failover-ignored', act.target ?? '', each.at)?.at.timeUs === each.at.timeUs;
+  if (!acts.every(isIgnored)) return null;
+  const underWay = history.failovers
+    .flatMap(({ phases }) => phases)
+    .find((each) => isBefore(each.at, at) && at.timeUs <= each.toUs);
+  const reason = findCondition(before, 'control-plane-down')
+    ? 'the control plane was down'
+    : underWay
+      ? `a failover to ${underWay.instance} was under way`
+      : act.target === before.writer && 'it already was the writer';
+  return `the request was ignored${reason ? `, because ${reason}` : ''}`;
 }
 
 /** Words how the cluster responded before the next action. */

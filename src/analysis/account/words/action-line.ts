@@ -26,6 +26,7 @@ import { describeStaleReads } from '../machines/stale-reads.ts';
 import {
   copiesGained,
   describeEffect,
+  describeIgnoredFailover,
   describeStart,
   NO_WAIT_FOR_REPLICA,
   spanBetween,
@@ -369,7 +370,8 @@ function describeStuckFailover({ at, to, before }: PastAction, { history }: Fact
 
 /** The reads lead the line of a replica's fault, and follow the writes in any other. */
 export function describeAction(action: PastAction, facts: Facts): Line {
-  const main = describeConsequence(action, facts);
+  const ignored = describeIgnoredFailover(action, facts);
+  const main = ignored ? line('normal', ignored) : describeConsequence(action, facts);
   const { tone, clauses } = line(
     main.tone,
     describeStuckFailover(action, facts),

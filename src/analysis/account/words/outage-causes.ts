@@ -4,7 +4,7 @@ import { type Condition, findCondition } from '../../../status/cluster/condition
 import { formatSpan } from '../../../text/span.ts';
 import { nameGroups } from '../../wording/causes.ts';
 import { QUORUM_WAS_LOST } from '../../wording/counts.ts';
-import type { ClusterState } from '../cluster/cluster-state.ts';
+import { type ClusterState, lacksInstance } from '../cluster/cluster-state.ts';
 import { causeKey, causesOf, type OutagePart } from '../cluster/outage-parts.ts';
 import { describeOpenRecovery, explainCause, isRecoveryStuck } from './causes.ts';
 import { describeCaveat, findNewWriter } from './caveats.ts';
@@ -45,9 +45,7 @@ function describeProspect(cause: Condition<'no-writer'>, { history }: Facts): st
   if (last.failover === 'restart') return cause.state === 'restarting' ? '' : ', and is restarting';
   const phase = history.failovers.at(-1)?.phases.at(-1);
   if (phase?.kind === 'restarting') return `, and ${phase.instance} is restarting as the writer`;
-  return now.reads === 'no-instance'
-    ? ', and no replica was up to take over'
-    : ', with no successor yet';
+  return lacksInstance(now) ? ', and no replica was up to take over' : ', with no successor yet';
 }
 
 /** Merges the parts that have one cause and one outcome. Those that still hold lead, the gravest first. */

@@ -6,7 +6,7 @@ import { INITIAL_WRITER_ID, isInstanceId } from '../../../sim/aurora/volume/topo
 import { memoize } from '../../../sim/engine/memoize.ts';
 import { endOfInstant, type Position } from '../../../sim/engine/time.ts';
 import { findCondition } from '../../../status/cluster/condition.ts';
-import { formatList, spellCount } from '../../../text/format.ts';
+import { formatList, spellCount, spellNumber } from '../../../text/format.ts';
 import type { ClientExperience, Read, ReadRoutes, Stretch } from '../clients/experience.ts';
 import { countUntil, type Sample, valueAt } from '../clients/series.ts';
 import { type ClusterState, isOut, lacksWriter } from '../cluster/cluster-state.ts';
@@ -161,7 +161,11 @@ export function describeMove(
   const failures = failed > 0 ? [describeFailed(failed)] : [];
   if (!destination || destination.includes(departure.replica)) return failures;
   const relief = destination.length === 0 && nameRelief(action.from, departure.at, facts);
-  const moved = `moved to ${nameTargets(destination)}${relief ? `, and then to ${relief}` : ''}`;
+  const isCutOff =
+    findCondition(history.stateBefore(departure.at), 'no-writer')?.state === 'partitioned';
+  const name =
+    destination.length === 0 && isCutOff ? 'the cut-off writer’s cache' : nameTargets(destination);
+  const moved = `moved to ${name}${relief ? `, and then to ${relief}` : ''}`;
   return failed > 0 && !isBrief ? [...failures, `the rest ${moved}`] : [`reads ${moved}`];
 }
 
@@ -276,16 +280,21 @@ export function describeContinuity(outages: readonly Stretch[], facts: Facts): s
 export const describeContinuityAfter = ({ from, to }: PastAction, facts: Facts): string | null =>
   describeContinuity(outagesArising(facts, from, to), facts);
 
-/** Sums up the reads that failed, and where the reads went if that has changed. */
+/** Sums up the reads outside their stops: whether they went on, which failed, and where they go now. */
 export function summarizeRoutes(facts: Facts): readonly string[] {
-  const { readRoutes, history, outages } = facts;
+  const { readRoutes, readStops, history, outages } = facts;
   const failed = listFailures(facts).length;
+  const hasStops = readStops.length > 0;
+  const continuity = !hasStops && describeContinuity(outages, facts);
+  const failures = continuity
+    ? `${continuity}, except for ${spellNumber(failed)} that failed`
+    : `${spellCount(failed, hasStops ? 'other read' : 'read')} failed`;
   const targets = findFinalTargets(readRoutes, history.stateBefore(NEVER));
   const hasMoved = targets && targets.join() !== readRoutes?.targets.at(0)?.value.join();
   // After a failover without another replica, it goes without saying that the writer has them.
   const isNews = hasMoved && (targets.length > 0 || failed > 0 || outages.length === 0);
   return [
-    ...(failed > 0 ? [describeFailed(failed)] : []),
+    ...(failed > 0 ? [failures] : continuity ? [continuity] : []),
     ...(isNews ? [`reads now go to ${nameTargets(targets)}`] : []),
   ];
 }

@@ -38,7 +38,7 @@ describe('a replica that is cut off', () => {
       'Writes continued, but R1 has answered no reads for 9.0\u00a0s. No commit was lost.',
     );
     expect(summary?.detail).toBe(
-      'Replica R1 was unavailable. After 66\u00a0ms, the client moved its reads to the writer.',
+      'Action: cut off replica R1. Replica R1 was unavailable. After 66\u00a0ms, the client moved its reads to the writer.',
     );
     expect(entries[0]?.consequence).toBe(
       'R1 has answered no reads for 9.0\u00a0s. After 66\u00a0ms, the client moved its reads to the writer.',

@@ -5,7 +5,7 @@ import { isRequest } from '../actions/list-actions.ts';
 import { dragOf, hasQuorum, lacksWriter } from '../cluster/cluster-state.ts';
 import { causeKey, causesOf, haveSameDrag, type OutagePart } from '../cluster/outage-parts.ts';
 import type { Outage } from '../cluster/outages.ts';
-import { copiesGained, NO_REPLICA } from './action-effects.ts';
+import { copiesGained, describeNoReplica } from './action-effects.ts';
 import { describeArrival, describeBlockers, nameCause } from './causes.ts';
 import { listCaveats } from './caveats.ts';
 import { formatTimes } from './duration.ts';
@@ -118,6 +118,7 @@ function explainStops(
   const key = causeKey(first.cause);
   const main = because(nameOnset(first, action, facts), stops);
   if (key === 'no-quorum') return [main, first.isOpen && describeReadOutlook(after, to === NEVER)];
-  if (first.isOpen && after.reads === 'no-instance') return [main, NO_REPLICA];
+  const noReplica = first.isOpen && describeNoReplica(after);
+  if (noReplica) return [main, noReplica];
   return key === 'message-loss' && copiesGained(action) < 0 ? [effect, main] : [main];
 }

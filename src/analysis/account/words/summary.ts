@@ -1,9 +1,9 @@
-/** Sums up a run for a reader who sees nothing else: the outage, its cause, and the commits. */
+/** Sums up a run for a reader who sees nothing else: the actions, the outage, its cause, and the commits. */
 import { greatest, least, sum } from 'd3-array';
 import { endOfInstant, type Position } from '../../../sim/engine/time.ts';
 import { findCondition, findHoldUp } from '../../../status/cluster/condition.ts';
 import type { Claim } from '../../../text/caption.ts';
-import { spellCount } from '../../../text/format.ts';
+import { formatList, plural, spellCount, spellNumber } from '../../../text/format.ts';
 import { formatSpan } from '../../../text/span.ts';
 import { describePhases } from '../../failover/phases.ts';
 import { describeCause, nameGroups } from '../../wording/causes.ts';
@@ -28,6 +28,7 @@ import {
   type Clauses,
   countGroups,
   detailOf,
+  type EntryWords,
   type Facts,
   lengthOf,
   NEVER,
@@ -36,7 +37,7 @@ import {
 } from './facts.ts';
 import { describeCommits, describeRule, explainLoss } from './losses.ts';
 import { explainOutageCauses } from './outage-causes.ts';
-import { describeContinuity, summarizeRoutes } from './read-routes.ts';
+import { summarizeRoutes } from './read-routes.ts';
 import {
   describeDetour,
   describeReadOutlook,
@@ -128,8 +129,8 @@ function outageGist(last: Outage, now: ClusterState, facts: Facts): Gist {
     id: last.isOpen ? 'stopped' : 'resumed',
     headline,
     causes: [
-      ...caveats,
       ...explainOutageCauses(facts),
+      ...caveats,
       isOver && 'the cause is gone, but no write has committed yet',
       !last.isOpen && isBlocked(now) && `at the end, ${explainBlocked(now)}`,
       describeLockWaits(facts.lockWaits),
@@ -287,16 +288,35 @@ function withWork(id: Gist['id'], headline: string, facts: Facts, hasGrowAct: bo
     : { lead: [headline, work?.headline], figures: [] };
 }
 
-/**
- * `since` is the position of the first action. `isUnanswered` is true if the latest action is SQL
- * that has no reply yet.
- */
+const MAX_ACTIONS_LENGTH = 56;
+
+const listTitles = (actions: readonly EntryWords[]): string =>
+  formatList(actions.map(({ title }) => title.charAt(0).toLowerCase() + title.slice(1)));
+
+/** Names what was done. Of a long list, it keeps the actions that clients noticed, or else the last. */
+function describeActions(actions: readonly EntryWords[]): string | false {
+  const noticed = ['stopped', 'slower'].flatMap((tone) =>
+    actions.filter((each) => each.tone === tone),
+  );
+  const named =
+    [actions, actions.filter((each) => noticed.includes(each))].find(
+      (list) => list.length > 0 && listTitles(list).length <= MAX_ACTIONS_LENGTH,
+    ) ?? (noticed.length > 0 ? noticed.slice(0, 1) : actions.slice(-1));
+  const label =
+    named.length < actions.length
+      ? `${spellNumber(named.length)} of ${spellCount(actions.length, 'action')}`
+      : plural(actions.length, 'action', 'actions');
+  return named.length > 0 && `${label}: ${listTitles(named)}`;
+}
+
+/** `since` is the position of the first action, and `actions` are those that have been applied. */
 export function summarize(
   since: Position,
+  actions: readonly EntryWords[],
   facts: Facts,
-  isUnanswered: boolean,
   hasGrowAct: boolean,
 ): Summary {
+  const isUnanswered = actions.at(-1)?.answer === null;
   const gist = findGist(since, facts);
   const { id, headline, causes, claim } = isUnanswered ? withUnanswered(gist) : gist;
   const { unknown, failed, keepsCommits } = facts.outcomes;
@@ -314,14 +334,16 @@ export function summarize(
     id: `summary.${id}`,
     headline: keepsCommits ? sentences(...lead, commits) : sentences(commits, ...lead),
     ...detailOf(
+      describeActions(actions),
       ...(leadsWithReads
         ? [explainReadStops(facts), describeDetour(facts.readStops), ...causes]
-        : [...causes, reads ?? describeContinuity(facts.outages, facts)]),
+        : causes),
       ...figures,
       stuck && describeCause(stuck),
       ['stopped', 'resumed', 'blocked', 'failover'].includes(id) && describeOnlyFailover(facts),
-      describeStaleReads(facts),
+      !leadsWithReads && reads,
       ...summarizeRoutes(facts),
+      describeStaleReads(facts),
       findCondition(facts.history.stateBefore(NEVER), 'workload-failing')?.problem.slice(0, -1),
       explainLoss(facts),
       describeRule(facts),

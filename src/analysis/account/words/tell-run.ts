@@ -186,7 +186,7 @@ export function tellRun(
     return actionEntry(action, past, starts[reached] ?? NEVER, facts);
   });
   const since = entries.find(({ isAhead, at }) => !isAhead && !isBefore(until, at))?.at;
-  const isUnanswered = entries.findLast((_, k) => pasts[k]?.length)?.answer === null;
+  const done = entries.filter((_, k) => pasts[k]?.length);
   const hasGrowAct = run.interventions.some(({ act }) => act.op === 'grow');
   const end = history.stateBefore(NEVER);
   const listed = since ? foldAuroraEntries(merge(entries, listAuroraEntries(facts))) : entries;
@@ -207,6 +207,6 @@ export function tellRun(
       entries.some((entry) => entry.starts?.some(({ endUs }) => endUs === null)),
     untilUs: until.timeUs,
     entries: withSpans(listed, { facts, machines, untilUs: until.timeUs }),
-    summary: since ? summarize(since, facts, isUnanswered, hasGrowAct) : null,
+    summary: since ? summarize(since, done, facts, hasGrowAct) : null,
   };
 }

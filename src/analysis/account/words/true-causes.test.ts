@@ -98,7 +98,9 @@ describe('a figure keeps its caveat', () => {
     const scenario = { ...run.scenario, config: { ...run.scenario.config, engine: 12 as const } };
     const { id, caveat, column, detail, lines, caveats } = read({ ...run, scenario }, endMs);
     expect(id).toBe(`summary.${gist}`);
-    expect([caveat, detail.indexOf(caveat)]).toEqual([FAILOVER_TIME_CAVEAT, 0]);
+    expect(caveat).toBe(FAILOVER_TIME_CAVEAT);
+    // Only the action and the cause precede it, so that a phone shows it without scrolling.
+    expect(detail.split(caveat, 1)[0]).toMatch(/^Action: [^.]+\. ([^.]+\. )?$/);
     expect(lines[0]).toContain(OMITTED_FAILOVER_TEXT);
     expect(column.match(/DNS|under 60/g)).toEqual(['DNS', 'under 60']);
     for (const text of [detail, lines[1]]) expect(text).toContain(PUBLISHED_FAILOVER.range);

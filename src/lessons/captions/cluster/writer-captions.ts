@@ -62,10 +62,13 @@ export function targetRestartCaption(cluster: Diagnosed, maySuggest = true) {
   if (!target) return null;
   const workload = describeReaders(cluster);
   const { readers } = workload ?? diagnosis;
+  const open = view.instances.filter(isNodeReachable).map(({ id }) => id);
   const caption = TARGET_RESTART.caption({
     writer: target.id,
     keepsCache: target.cache.length > 0,
     readers: readers.length > 0 ? (workload?.name ?? nameAll(readers, 'replica')) : null,
+    cacheOf:
+      diagnosis.reads === 'cached-only' ? nameAll(open, 'replica') || 'the old writer' : null,
     suggestsReplica:
       maySuggest &&
       view.instances.length < 3 &&

@@ -34,27 +34,34 @@ interface Promotion {
   readonly keepsCache: boolean;
   /** The instances that answer reads in the meantime, as a sentence names them. Null if none is open. */
   readonly readers: string | null;
+  /** Set if no instance that can read pages is open, but one can still answer from its cache. */
+  readonly cacheOf?: string | null;
   readonly suggestsReplica: boolean;
 }
 
 export const TARGET_RESTART: Step<Promotion, 'restart'> = {
   stop: 'restart',
   picture: WRITE_PICTURE,
-  caption: ({ writer, keepsCache, readers, suggestsReplica }) => {
+  caption: ({ writer, keepsCache, readers, cacheOf, suggestsReplica }) => {
     const cache = keepsCache ? ' Its cache is a separate process, and survives.' : '';
     const advice = suggestsReplica ? ' A second replica would answer reads.' : '';
+    const [effect, sequel] = cacheOf
+      ? ['only cached reads work', ` Reads go to ${cacheOf}, which cannot read from storage.`]
+      : readers
+        ? ['reads continue', `${cache} Reads go to ${readers}.`]
+        : ['reads stop', cache + advice];
     return {
       id: 'failover.target-restart',
-      headline: `${writer} restarts as the writer: reads ${readers ? 'continue' : 'stop'}.`,
-      detail: `A replica runs read-only until it restarts.${cache}${readers ? ` Reads go to ${readers}.` : advice}`,
+      headline: `${writer} restarts as the writer: ${effect}.`,
+      detail: `A replica runs read-only until it restarts.${sequel}`,
       claim: {
         starting: [writer],
-        hasReader: readers !== null,
+        hasReader: !!(cacheOf || readers),
         ...(keepsCache && { cachedPages: { instance: writer, pages: { min: 1 } } }),
       },
       subject: {
         parts: [`machine:${writer}`],
-        label: keepsCache ? 'next writer, same cache' : 'the next writer',
+        label: keepsCache && !cacheOf ? 'next writer, same cache' : 'the next writer',
         phrase: writer,
       },
     };

@@ -44,6 +44,7 @@ const ENTRIES = [
     { writer: 'R1', keepsCache: true, readers: null, suggestsReplica: true },
     { readers: 'R2', suggestsReplica: false },
     { keepsCache: false, suggestsReplica: false },
+    { cacheOf: 'the old writer' },
   ),
   vary(failover.TAKEOVER, PROMOTED, RESTARTED),
   vary(failover.LOG_END, { writer: 'R1' }),

@@ -222,7 +222,9 @@ function countQueries(m: RunMoment, id: string) {
 const READ_CHECKS: Checks<ReadFacts, RunMoment> = {
   readers: (m, ids) => nextReaders(m).join() === ids.join(),
   hasReader: equals((m) =>
-    m.view.instances.some(({ state, isolated }) => state === 'open' && !isolated),
+    m.view.instances.some(
+      ({ id, state, isolated }) => state === 'open' && (!isolated || id === m.view.endpoint.writer),
+    ),
   ),
   withoutReads: forEach((m, id) => !m.view.instances.find((each) => each.id === id)?.readShare),
   cachedPages: (m, { instance, pages }) =>

@@ -4,7 +4,8 @@ import type { Run } from '../../../scenario/run.ts';
 import { createTerabyteRun, TERABYTE_START_POSITION } from '../../../scenario/terabyte-run.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { seconds } from '../../../sim/engine/time.ts';
-import { openSandbox } from '../answers/sandbox.testkit.ts';
+import { machineItems } from '../../frame/menu/machine-items.ts';
+import { offeredActs, openSandbox } from '../answers/sandbox.testkit.ts';
 import { pictureOf, viewportInEmbed, viewportInWindow } from '../picture.testkit.ts';
 import { reopen } from '../stepping.testkit.ts';
 import { FRAME_MS, play } from './play.testkit.ts';
@@ -134,4 +135,29 @@ it('takes at most 18 s to watch', async () => {
   expect(phases.slice(0, -1).flatMap(({ shown }) => shown).length * FRAME_MS).toBeLessThanOrEqual(
     18_000,
   );
+});
+
+it('does not say that reads stop while a cut-off writer answers them from its cache', async () => {
+  const { caption } = await openAtRestart({ op: 'isolate-zone', az: 'A', on: true });
+  expect(caption()).toMatchObject({ id: RESTART, claim: { hasReader: true } });
+  expect(caption().detail).toContain('Reads go to the old writer');
+});
+
+it('refuses another failover while one is under way, in the menu and in its answer', async () => {
+  const sandbox = openSandbox();
+  await sandbox.act({ op: 'add-instance', az: 'C', launchUs: seconds(1) });
+  await sandbox.wait(seconds(2));
+  const item = () =>
+    machineItems(sandbox.player.view(), { kind: 'instance', id: 'R2' }, {} as never).items.find(
+      ({ label }) => label === 'Fail over to it',
+    );
+  expect(item()).toMatchObject({ disabledReason: undefined });
+  await sandbox.act({ op: 'promote', target: 'R1' });
+  await sandbox.wait(seconds(4));
+  expect(item()).toMatchObject({ disabledReason: 'A failover to R1 is under way.' });
+  expect(offeredActs(sandbox.player.view()).map(({ op }) => op)).not.toContain('promote');
+  await sandbox.act({ op: 'promote', target: 'R2' });
+  expect(`${sandbox.caption().headline} ${sandbox.caption().detail}`).toContain('ignored');
+  await sandbox.wait(seconds(9));
+  expect(item()).toMatchObject({ disabledReason: undefined });
 });

@@ -1,6 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import type { Account } from '../../../analysis/account/account.ts';
-import { presetWith } from '../../../analysis/account/clients/record-clients.testkit.ts';
+import {
+  presetWith,
+  type TimedActs,
+} from '../../../analysis/account/clients/record-clients.testkit.ts';
+import { computeAccount } from '../../../analysis/account/compute-account.ts';
 import type { MysqlAccount } from '../../../analysis/account/mysql/mysql-account.ts';
 import { RunRecording } from '../../../analysis/account/run-recording.ts';
 import { kill } from '../../../analysis/account/without/without.testkit.ts';
@@ -94,12 +98,39 @@ describe('a failover on the strip', () => {
     );
   });
 
+  it('never shows its caveat without the figure that it qualifies', () => {
+    const notes = [150, 190, 230, 400].map((widthPx) => draw(19_000, widthPx).note);
+    expect(notes.filter((note) => note.includes('DNS') !== note.includes('18 s'))).toEqual([]);
+    expect([notes[0], notes.at(-1)]).toEqual(['', expect.stringContaining('stopped for 18 s')]);
+  });
+
   it('has a text alternative', () => {
     expect(describeTime(accountAt(19_000), millis(9_000)).slice(1).map(plain)).toEqual([
       'writes: stopped for 18 s, not counting DNS (about 10 s): noticing 6.6 s, restarting 11 s, recovery 4.9 ms, reconnecting 167 ms',
       'reads: stopped for 11 s',
     ]);
   });
+});
+
+it('draws the commits of an old writer that its successor cannot fence, and no outage', () => {
+  const to = ['A1', 'A2', 'B1', 'B2', 'C1', 'C2'];
+  const script: TimedActs[] = [
+    [100, { op: 'partition', from: ['R1'], to, on: true }],
+    [200, { op: 'promote', target: 'R1' }],
+    [1_000, kill('W')],
+  ];
+  const stuck = presetWith('one-row', script, { engine: 12 });
+  const layOut = (ms: number) => {
+    const account = computeAccount(stuck, endOfInstant(millis(ms)));
+    const axis = timeAxis([account], account.untilUs, 1_000);
+    const space = { ...axis, widthPx: 1_000, isNarrow: false, measure: () => 0 };
+    const [writes] = listLanes([account], null);
+    return { phases: writes?.phases, boxes: layOutRow(space, writes!, account.untilUs) };
+  };
+  const { phases, boxes } = layOut(900);
+  expect(phases).toEqual([]);
+  expect(boxes.map(({ kind }) => kind)).toContain('commit');
+  expect(layOut(1_500).phases).toMatchObject([{ kind: 'recovery', fromUs: millis(1_000) }]);
 });
 
 it('does not make the outage of a lagging MySQL look shorter than Aurora’s', () => {

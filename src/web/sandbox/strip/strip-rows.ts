@@ -170,7 +170,7 @@ function describeTotals(lanes: readonly Lane[]): readonly string[] {
   return [`writes ${verb} for ${total}`, `${verb} for ${total}`, total];
 }
 
-/** Returns the line below the lanes. Too little room shortens it, and keeps the caveats longest. */
+/** Returns the line below the lanes. Too little room shortens it, but never parts a figure from its caveat. */
 export function noteOf(space: StripSpace, lanes: readonly Lane[], roomPx = space.widthPx): string {
   const qualified = lanes
     .flatMap(({ requests, stretches }) => (requests === 'writes' ? stretches : []))
@@ -191,10 +191,12 @@ export function noteOf(space: StripSpace, lanes: readonly Lane[], roomPx = space
   );
   // Only a note within half of the width can make way for the handle.
   if ((hasPhases || hasWrite) && space.measure(long) + GRIP_PX <= space.widthPx / 2) return long;
-  const notes = [after('not to scale'), ...[...totals, ''].map(facts)]
+  // A caveat needs its subject: a figure in the note, or an asterisk in a lane.
+  const notes = [after('not to scale'), ...[...totals, ...(isFootnote ? [''] : [])].map(facts)]
     .map((each) => each.trim())
     .filter(Boolean);
-  return notes.find((each) => space.measure(each) <= roomPx) ?? notes.at(-1) ?? '';
+  const last = caveats && !isFootnote ? '' : notes.at(-1);
+  return notes.find((each) => space.measure(each) <= roomPx) ?? last ?? '';
 }
 
 /** Returns a lane's boxes, each after those that it covers. */

@@ -57,13 +57,13 @@ export function parsePosition(text: string): Result<Position> {
 const isBeyondTimeLimit = (at: Position | null): boolean =>
   at !== null && at.timeUs > RUN_LIMITS.maxUs;
 
-const LIMIT_TEXT = `is beyond the limit: a run stops after ${RUN_LIMITS.names.time} or ${RUN_LIMITS.names.events}.`;
-
 /** Returns the error for a caller that names a position that no run can reach. */
 export const findTimeLimitProblem = (at: Position | null): string | null =>
-  at && isBeyondTimeLimit(at) ? `The time ${at.timeUs / 1_000_000}s ${LIMIT_TEXT}` : null;
+  at && isBeyondTimeLimit(at)
+    ? `The time ${at.timeUs / 1_000_000}s is beyond the limit: a run stops after ${RUN_LIMITS.names.time} or ${RUN_LIMITS.names.events}.`
+    : null;
 
-export const TIME_LIMIT_WARNING = `The time to open at ${LIMIT_TEXT} This one opens at its last action, or else at its start.`;
+export const TIME_LIMIT_WARNING = `A run stops after ${RUN_LIMITS.names.time}, so this one opens at its last action, or at its start.`;
 
 /** Returns where a stored run opens. Heading for a time that it cannot reach would take minutes. */
 export function findOpening(at: Position | null, { interventions }: Pick<Run, 'interventions'>) {

@@ -43,9 +43,7 @@ export function notifyAdjustedSettings(
   if (only === undefined) return;
   const summary = `Opened with ${adjusted.length} warnings.`;
   const run = () => player.seek(endOfInstant(player.destination().timeUs + seconds(60)));
-  const action = adjusted.includes(TIME_LIMIT_WARNING)
-    ? { label: 'Go a minute further', run }
-    : null;
+  const action = adjusted.includes(TIME_LIMIT_WARNING) ? { label: 'Go further', run } : null;
   if (others.length === 0) toast(only, { tone: 'problem', action });
   else toast(summary, { tone: 'problem', action, details: adjusted });
 }

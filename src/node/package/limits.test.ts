@@ -38,5 +38,5 @@ it.each([
   const file = { format: 'redoscope-scenario', version: 1, preset: 'busy', interventions };
   const handle = open({ ...file, at: '999999999s' });
   expect(handle.position().timeUs).toBe(timeUs);
-  expect(handle.remarks).toEqual([expect.stringContaining('a run stops after one day')]);
+  expect(handle.remarks).toEqual([expect.stringContaining('A run stops after one day')]);
 });

@@ -143,8 +143,7 @@ export function ShareDataTab() {
       {task.progress}
       {hasSql ? (
         <p className={styles['includes']}>
-          Without the link, these files name your statements and tables, but hold none of your
-          values.
+          Without the link, the events, the diagram and the traces have no values except your word.
         </p>
       ) : null}
       {checkbox}

@@ -64,11 +64,11 @@ export function scheduleForSeed(
   { faults, mutations, shows, engine = ENGINE_VERSION }: Omit<FuzzTask, 'from' | 'to'>,
   seed: number,
 ): FuzzSchedule {
-  const generated = generateSchedule(profileForSeed(faults, seed), seed, mutations);
+  const generated = generateSchedule(profileForSeed(faults, seed), seed, mutations, engine);
   const schedule =
     generated.config.deployment && engine < FIRST_ENGINE_WITH_DEPLOYMENTS
-      ? generated
-      : { ...generated, config: { ...generated.config, engine } };
+      ? { ...generated, config: { ...generated.config, engine: ENGINE_VERSION } }
+      : generated;
   return shows === undefined
     ? schedule
     : { ...schedule, ignoredInvariants: invariantIdsExcept(shows) };

@@ -1,6 +1,7 @@
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { partitionAct } from '../../sim/aurora/script-builders.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
+import { engineHasRule } from '../../sim/aurora/settings/engine-version.ts';
 import {
   AZS,
   CONTROL_PLANE_ID,
@@ -176,6 +177,20 @@ export const promoteReplica: FaultGenerator = (rng, cluster) => [
     target: rng.chancePermille(500) ? null : (rng.pick(replicaIds(cluster)) ?? null),
   },
 ];
+
+/**
+ * Usually keeps the control plane's shutdown order from the writer, so that it runs on during a
+ * requested failover, and only the new epoch stops it.
+ */
+export const missShutdown: FaultGenerator = (rng, { engine }) =>
+  engineHasRule(engine, 'fuzzing allows for restarts') && rng.chancePermille(800)
+    ? [partitionAct([CONTROL_PLANE_ID], [INITIAL_WRITER_ID])]
+    : [];
+export const promoteBesideWriter: FaultGenerator = (rng, cluster) => [
+  ...missShutdown(rng, cluster),
+  ...promoteReplica(rng, cluster),
+];
+
 export const replaceSegment: FaultGenerator = (rng, cluster) => {
   const target = rng.chancePermille(700)
     ? randomSegment(rng, cluster)

@@ -1,3 +1,5 @@
+import { createHash } from 'node:crypto';
+import { range } from 'd3-array';
 import { describe, expect, it } from 'vitest';
 import { INVARIANTS } from '../invariants/catalog.ts';
 import { LIVENESS_PROPERTIES } from '../invariants/liveness.ts';
@@ -12,6 +14,19 @@ describe('a fuzz schedule', () => {
     expect(scheduleForSeed(task, 7)).toEqual(scheduleForSeed(task, 7));
     expect(scheduleForSeed(task, 7)).not.toEqual(scheduleForSeed(task, 8));
     expect(runSchedule(scheduleForSeed(task, 7))).toEqual(runSchedule(scheduleForSeed(task, 7)));
+  });
+
+  it('is the one that release 2.0.0 generated, on its engine', () => {
+    const hash = createHash('sha256');
+    for (const faults of ['all', 'copies-apart', 'old-writer']) {
+      const schedules = range(1, 101).map((seed) =>
+        scheduleForSeed({ faults, mutations: [], engine: 13 }, seed),
+      );
+      hash.update(
+        JSON.stringify(schedules.map(({ interventions, endUs }) => [interventions, endUs])),
+      );
+    }
+    expect(hash.digest('hex').slice(0, 16)).toBe('cd9b839c32b4d2e1');
   });
 
   it('usually has commits, a fault that takes effect, and thousands of events', () => {
@@ -72,6 +87,16 @@ it.each([
   ['a scattered volume is repaired', 'scattered'],
 ])('no invariant is violated while %s', (_, faults) => {
   expect(runFuzzBatch({ faults, mutations: [], from: 1, to: 15 }).failed).toEqual([]);
+});
+
+it.each([
+  ['two-writers', 'instance: open REFUSED→fenced'],
+  ['writer-cut-off', 'instance: fenced START_OVER→restarting'],
+  ['target-killed', 'instance: restarting ROLE'],
+])('the %s profile reaches “%s” without a violation', (faults, transition) => {
+  const { failed, counts } = runFuzzBatch({ faults, mutations: [], from: 1, to: 20 });
+  expect(failed).toEqual([]);
+  expect(counts[transition]).toBeGreaterThan(0);
 });
 
 it('a read that times out on a promoted replica does not misalign later replies on its connection', () => {

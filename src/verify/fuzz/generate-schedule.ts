@@ -10,7 +10,9 @@
 import type { Act, Intervention } from '../../sim/aurora/intervention.ts';
 import { interventionAt } from '../../sim/aurora/script-builders.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
+import { ENGINE_VERSION, engineHasRule } from '../../sim/aurora/settings/engine-version.ts';
 import type { MutationName } from '../../sim/aurora/settings/mutations.ts';
+import { promotionTimeUs } from '../../sim/aurora/settings/promotion.ts';
 import {
   AZS,
   isInstanceId,
@@ -68,12 +70,11 @@ export function generateSchedule(
   profile: FaultProfile,
   seed: number,
   mutations: readonly MutationName[] = [],
+  engine = ENGINE_VERSION,
 ): FuzzSchedule {
   const rng = new SeededRng(seed);
-  const cluster = { ...randomSmallCluster(rng, profile.overrides(rng)), mutations };
-  const [minMs, maxMs] =
-    profile.lengthMs ?? (rng.chancePermille(LONG_RUN_PERMILLE) ? LONG_RUN_MS : SHORT_RUN_MS);
-  const lengthUs = millis(rng.between(minMs, maxMs));
+  const cluster = { ...randomSmallCluster(rng, profile.overrides(rng)), mutations, engine };
+  const { baseUs, restartUs, lengthUs } = chooseLength(profile, rng, cluster);
   const kinds =
     profile.id === 'swarm'
       ? rng.sample(profile.faults, rng.between(2, MAX_SWARM_FAULT_KINDS))
@@ -82,7 +83,7 @@ export function generateSchedule(
   const generated = [
     ...permanent.map((act) => interventionAt(rng.below(lengthUs), act)),
     ...(profile.scriptOnly ? [] : initialMessageLoss(rng)),
-    ...scriptedInterventions(profile, rng, cluster, lengthUs),
+    ...scriptedInterventions(profile, rng, cluster, baseUs, restartUs),
     ...randomFaults(rng, cluster, lengthUs, kinds, profile.faultCount),
     ...(profile.scriptOnly ? [] : backgroundLoad(rng, cluster, lengthUs)),
   ];
@@ -101,6 +102,20 @@ export function generateSchedule(
     ignoredInvariants,
     ...(profile.boundsCommitStalls && { boundsCommitStalls: true }),
   };
+}
+
+function chooseLength(
+  { lengthMs, failovers = 0 }: FaultProfile,
+  rng: SeededRng,
+  cluster: ClusterConfig,
+) {
+  const [minMs, maxMs] =
+    lengthMs ?? (rng.chancePermille(LONG_RUN_PERMILLE) ? LONG_RUN_MS : SHORT_RUN_MS);
+  const baseUs = millis(rng.between(minMs, maxMs));
+  const restartUs = engineHasRule(cluster.engine, 'fuzzing allows for restarts')
+    ? promotionTimeUs(cluster)
+    : 0;
+  return { baseUs, restartUs, lengthUs: baseUs + failovers * restartUs };
 }
 
 /**
@@ -129,10 +144,11 @@ const scriptedInterventions = (
   { script }: FaultProfile,
   rng: SeededRng,
   cluster: ClusterConfig,
-  lengthUs: Micros,
+  baseUs: Micros,
+  restartUs: Micros,
 ): readonly Intervention[] =>
-  (script?.(rng, cluster) ?? []).map(({ atPermille, act }) =>
-    interventionAt(Math.floor((lengthUs * atPermille) / 1_000), act),
+  (script?.(rng, cluster, Math.floor((1_000 * restartUs) / baseUs)) ?? []).map(
+    ({ atPermille, act }) => interventionAt(Math.floor((baseUs * atPermille) / 1_000), act),
   );
 
 function randomFaults(

@@ -32,6 +32,5 @@ export function fuzzedRun(
 ) {
   const profile = findFaultProfile(id);
   if (!profile) throw new Error(`There is no profile ${id}.`);
-  const schedule = generateSchedule(profile, seed, mutations);
-  return runOfSchedule({ ...schedule, config: { ...schedule.config, ...(engine && { engine }) } });
+  return runOfSchedule(generateSchedule(profile, seed, mutations, engine));
 }

@@ -2,7 +2,9 @@ import { describe, expect, it } from 'vitest';
 import { decodeLink } from '../../../scenario/links/link.ts';
 import { PROTOCOL_MUTATIONS } from '../../../sim/aurora/settings/mutation-list.ts';
 import type { MutationName } from '../../../sim/aurora/settings/mutation-names.ts';
+import { fuzzTargetForMutation } from '../../../verify/fuzz/mutation-targets.ts';
 import { runSchedule } from '../../../verify/fuzz/run-schedule.ts';
+import type { FuzzSchedule } from '../../../verify/fuzz/schedule.ts';
 import {
   FIND_VIOLATIONS_EXPERIMENT,
   scheduleWithBrokenRule,
@@ -12,15 +14,29 @@ import { MUTATIONS_BY_IMPACT } from './impact.ts';
 import { SHRINK_FAILURES_EXPERIMENT } from './shrink-failures.ts';
 
 /** Runs the search to completion in batches of `batchSize` seeds, as worker threads would. */
-function runSearch(rule: MutationName, batchSize: number): ViolationSearchResult {
+function runSearch(
+  rule: MutationName,
+  batchSize: number,
+  isEnough?: (search: ViolationSearchResult) => boolean,
+): ViolationSearchResult {
   let search = FIND_VIOLATIONS_EXPERIMENT.initialResult({ rule });
-  for (let from = 1; !FIND_VIOLATIONS_EXPERIMENT.canStopEarly?.(search); from += batchSize)
+  for (
+    let from = 1;
+    !FIND_VIOLATIONS_EXPERIMENT.canStopEarly?.(search) && !isEnough?.(search);
+    from += batchSize
+  )
     search = FIND_VIOLATIONS_EXPERIMENT.merge(
       search,
       FIND_VIOLATIONS_EXPERIMENT.runBatch({ rule }, from, from + batchSize - 1),
     );
   return search;
 }
+
+const withRuleRestored = (schedule: FuzzSchedule): FuzzSchedule => ({
+  ...schedule,
+  config: { ...schedule.config, mutations: [] },
+  ignoredInvariants: [],
+});
 
 describe('a broken rule', () => {
   it('is detected by the same seeds for any batch size', () => {
@@ -63,17 +79,22 @@ describe('a broken rule', () => {
     });
   });
 
+  // Stored runs keep their engines, so only a search shows that the profiles still reach each bug.
+  it.each(PROTOCOL_MUTATIONS)('is found on the current engine: $id', ({ id }) => {
+    const [seed] = runSearch(id, 1, ({ failed }) => failed.length > 0).failed;
+    if (seed === undefined) throw new Error('The search gave up.');
+    const schedule = scheduleWithBrokenRule(id, seed);
+    const [violation] = runSchedule(schedule).violations;
+    expect(fuzzTargetForMutation(id).shows).toContain(violation?.invariant);
+    expect(runSchedule(withRuleRestored(schedule)).violations).toEqual([]);
+  });
+
   /** Rules with the same fault profile have the same control runs, which are simulated once. */
   const violationsByRun = new Map<string, readonly unknown[]>();
 
   it.each(PROTOCOL_MUTATIONS)('causes no violations once the rule is restored: $id', ({ id }) => {
     for (let seed = 1; seed <= 5; seed++) {
-      const schedule = scheduleWithBrokenRule(id, seed);
-      const control = {
-        ...schedule,
-        config: { ...schedule.config, mutations: [] },
-        ignoredInvariants: [],
-      };
+      const control = withRuleRestored(scheduleWithBrokenRule(id, seed));
       const key = JSON.stringify(control);
       if (!violationsByRun.has(key)) violationsByRun.set(key, runSchedule(control).violations);
       expect(violationsByRun.get(key)).toEqual([]);

@@ -39,7 +39,7 @@ export const INSTANCE_TRANSITIONS: Readonly<Record<string, string>> = {
     FORWARDED FORWARD_DUE MEMBERSHIP ASK_MEMBERSHIP STREAM_GAP→attaching PARTITIONED FALLEN_BEHIND→restarting ENDPOINT→attaching TAKE_OVER→restarting TAKE_OVER→recovering`,
   attaching: `${RUNNING_TRANSITIONS} ATTACHED→following RESUMED→following PARTITIONED FALLEN_BEHIND→restarting STREAM QUERY MEMBERSHIP ATTACH_AGAIN FORWARDED FORWARD_DUE ENDPOINT TAKE_OVER→restarting TAKE_OVER→recovering`,
   down: 'QUERY RESTORE→restarting',
-  restarting: `${RUNNING_TRANSITIONS} QUERY REGISTER_DUE ROLE→recovering ROLE→attaching`,
+  restarting: `${RUNNING_TRANSITIONS} QUERY REGISTER_DUE ROLE ROLE→recovering ROLE→attaching`,
   absent: 'QUERY TAKE_OVER→restarting LAUNCH→restarting',
 };
 
@@ -85,6 +85,16 @@ export const INSTANCE_LIFECYCLE_SCRIPTS: readonly Script[] = [
         actAt(2, { op: 'add-instance', az: 'B' }),
         actAt(500, { op: 'control', on: false }),
         actAt(600, { op: 'restore-zone', az: 'A' }),
+      ]),
+  ],
+  // A failover's target is killed while it restarts.
+  [
+    1_500,
+    () =>
+      new TestCluster(idleConfig({ ...smallConfig, replicas: 1, detection: FAST_DETECTION }), [
+        actAt(1, { op: 'promote', target: 'R1' }),
+        actAt(100, { op: 'crash', target: 'R1' }),
+        actAt(110, { op: 'restore', target: 'R1' }),
       ]),
   ],
   // A patch waits for an open transaction, and a statement waits for the patch.

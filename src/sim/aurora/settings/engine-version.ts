@@ -239,6 +239,11 @@ const RULE_INTRODUCED_IN = {
    * its keys. It scans a table at most once for its constraints.
    */
   'locks and keys are exact or refused': 14,
+  /**
+   * The fuzzer's faults outlast the restart of a failover's target, and the old writer can miss its
+   * shutdown. This changes the schedule that a seed generates, but no run's events.
+   */
+  'fuzzing allows for restarts': 14,
 } as const satisfies Readonly<Record<string, EngineVersion>>;
 
 /** True if the engine version includes the given behavior change. */

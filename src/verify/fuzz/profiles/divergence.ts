@@ -116,7 +116,7 @@ type BeforeCrashActs = (rng: SeededRng, complete: readonly string[]) => readonly
  */
 const divergenceScript =
   (beforeCrash: BeforeCrashActs = () => []) =>
-  (rng: SeededRng, cluster: ClusterConfig): PermilleTimedActs => {
+  (rng: SeededRng, cluster: ClusterConfig, restartPermille: number): PermilleTimedActs => {
     const hosts = SLOTS.map((slot) => initialHostOf(cluster, 0, slot));
     const script = new ScriptBuilder(rng).wait(5, 20);
     script.maybeAdd(700, { op: 'partition', from: hosts, to: hosts, on: true });
@@ -130,7 +130,10 @@ const divergenceScript =
     script.add(...crashActs([INITIAL_WRITER_ID, ...crashed]));
     if (rng.chancePermille(400)) {
       const next = rng.chancePermille(700) ? complete : rng.sample(hosts, 2);
-      script.wait(130, 200).add({ op: 'read', target: REPLICA }).wait(10, 40);
+      script
+        .wait(restartPermille + 130, restartPermille + 200)
+        .add({ op: 'read', target: REPLICA })
+        .wait(10, 40);
       script.add(...crashActs([REPLICA, ...next]));
       script.add(
         ...[INITIAL_WRITER_ID, ...crashed].map((target): Act => ({ op: 'restore', target })),
@@ -154,20 +157,22 @@ const loseZoneLongTerm: BeforeCrashActs = (rng) => {
   ];
 };
 
+const DIVERGENCE_DEFAULTS = { ...SCRIPT_ONLY_DEFAULTS, failovers: 2 } as const;
+
 /**
  * Profiles in which the segments have diverged when the writer crashes. Each uses a different
  * quorum configuration.
  */
 export const DIVERGENCE_PROFILES: readonly FaultProfile[] = [
   {
-    ...SCRIPT_ONLY_DEFAULTS,
+    ...DIVERGENCE_DEFAULTS,
     id: 'copies-apart',
     title: 'A crash with diverged segments',
     says: 'Each write reaches only some segments, and gossip is blocked. Then the writer and some storage nodes crash.',
     script: divergenceScript(),
   },
   {
-    ...SCRIPT_ONLY_DEFAULTS,
+    ...DIVERGENCE_DEFAULTS,
     id: 'tails-apart',
     title: 'A crash with diverged full and tail segments',
     says: 'Three full and three tail segments diverge, and then the writer crashes.',
@@ -175,7 +180,7 @@ export const DIVERGENCE_PROFILES: readonly FaultProfile[] = [
     script: divergenceScript(),
   },
   {
-    ...SCRIPT_ONLY_DEFAULTS,
+    ...DIVERGENCE_DEFAULTS,
     id: 'groups-apart',
     title: 'One of two protection groups falls behind',
     says: 'The segments of one protection group diverge while a second, on separate storage nodes, receives every write. Then the writer crashes.',
@@ -183,7 +188,7 @@ export const DIVERGENCE_PROFILES: readonly FaultProfile[] = [
     script: divergenceScript(),
   },
   {
-    ...SCRIPT_ONLY_DEFAULTS,
+    ...DIVERGENCE_DEFAULTS,
     id: 'member-replaced',
     title: 'A crash after a diverged segment is replaced',
     says: 'Segments diverge, one of them is replaced, and then the writer crashes.',
@@ -191,7 +196,7 @@ export const DIVERGENCE_PROFILES: readonly FaultProfile[] = [
     script: divergenceScript(replaceMember),
   },
   {
-    ...SCRIPT_ONLY_DEFAULTS,
+    ...DIVERGENCE_DEFAULTS,
     id: 'zone-given-up',
     title: 'A crash with diverged segments and a 3 of 4 quorum',
     says: 'Segments diverge, an Availability Zone fails and the write quorum changes to 3 of 4, and then the writer crashes.',

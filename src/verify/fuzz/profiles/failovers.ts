@@ -1,7 +1,8 @@
-/** Profiles in which a failover itself meets a fault that never heals. */
+/** Profiles in which a failover itself meets a fault. */
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { selectAllOrdersStatement, sqlAct } from '../../../sim/aurora/script-builders.ts';
-import { CLUSTER_ENDPOINT } from '../../../sim/aurora/volume/topology.ts';
+import { CLUSTER_ENDPOINT, INITIAL_WRITER_ID } from '../../../sim/aurora/volume/topology.ts';
+import { millis } from '../../../sim/engine/time.ts';
 import * as f from '../faults.ts';
 import { APPLICATION_PROFILE } from './application.ts';
 import { DEPLOYMENT_PROFILE } from './deployment.ts';
@@ -21,6 +22,21 @@ const NEW_SESSIONS = [105, 106, 107];
 
 const readAtClusterEndpoint = (session: number): Act =>
   sqlAct(session, CLUSTER_ENDPOINT, { ...selectAllOrdersStatement(), limit: 1 });
+
+const killAndRestart: f.FaultGenerator = (rng, cluster) =>
+  rng.sample([...f.allInstanceIds(cluster), 'W2'], 1).flatMap((target): Act[] => [
+    { op: 'crash', target },
+    { op: 'restore', target },
+  ]);
+
+/** A promotion's restart of 550 ms is longer than a boot, unlike in the other small clusters. */
+const SLOW_DETECTION = {
+  on: true,
+  heartbeatUs: millis(50),
+  instanceUs: millis(250),
+  segmentUs: millis(250),
+  endpointUs: millis(20),
+};
 
 export const FAILOVER_PROFILES: readonly FaultProfile[] = [
   {
@@ -66,5 +82,34 @@ export const FAILOVER_PROFILES: readonly FaultProfile[] = [
       [f.crashReplica, f.crashReplica].flatMap((crash) => crash(rng, cluster)),
     faults: [f.crashWriter, f.promoteReplica, f.partitionApplication, addInstance],
     faultCount: [0, 2],
+  },
+  {
+    id: 'target-killed',
+    title: 'A failover’s target is killed',
+    says: 'Instances are killed and restarted during a failover, with or without a deployment. No promotion may take less than its restart.',
+    matrixRows: ['F9'],
+    overrides: (rng) => {
+      const { deployment } = DEPLOYMENT_PROFILE.overrides(rng);
+      const times = { promotionUs: millis(550), demotionUs: millis(rng.pick([200, 700])) };
+      return {
+        ...(deployment && rng.chancePermille(400) && { deployment: { ...deployment, ...times } }),
+        detection: SLOW_DETECTION,
+        replicas: rng.pick([0, 1, 1, 1, 2]),
+        hostsPerZone: 2,
+        perSecond: 20,
+      };
+    },
+    script: (rng) => [
+      {
+        atPermille: rng.below(100),
+        act: rng.pick<Act>([
+          { op: 'crash', target: INITIAL_WRITER_ID },
+          { op: 'promote', target: null },
+        ]),
+      },
+    ],
+    faults: [killAndRestart, killAndRestart, ...f.INSTANCE_RESTARTS, f.promoteReplica, addInstance],
+    faultCount: [2, 8],
+    lengthMs: [800, 1_600],
   },
 ];

@@ -13,6 +13,7 @@ export const INSTANCE_PROFILES: readonly FaultProfile[] = [
     says: 'The writer and its successors crash, sometimes in the middle of crash recovery.',
     matrixRows: ['F9'],
     overrides: (rng) => ({ detectsFailures: rng.chancePermille(700) }),
+    failovers: 1,
     script: (rng) => actsAtPermille(rng.between(150, 500), crashActs([INITIAL_WRITER_ID])),
     faults: [
       f.crashRandomInstance,
@@ -100,12 +101,13 @@ export const INSTANCE_PROFILES: readonly FaultProfile[] = [
     says: 'The writer cannot reach some or all storage nodes, and keeps running during a failover.',
     matrixRows: ['F10'],
     overrides: NO_OVERRIDES,
+    failovers: 1,
     script: (rng, cluster) =>
       actsAtPermille(rng.between(150, 500), f.partitionWriter(rng, cluster)),
     faults: [
       f.partitionWriter,
       f.healPartitions,
-      f.promoteReplica,
+      f.promoteBesideWriter,
       f.toggleIsolation(f.allInstanceIds),
       f.dropNextMessage,
     ],
@@ -117,9 +119,14 @@ export const INSTANCE_PROFILES: readonly FaultProfile[] = [
     says: 'Network links fail in one direction only, so two instances each act as the writer.',
     matrixRows: ['F11'],
     overrides: (rng) => ({ replicas: rng.between(1, 3) }),
-    script: (rng) => [{ atPermille: rng.between(150, 500), act: { op: 'promote', target: null } }],
+    failovers: 1,
+    script: (rng, cluster) =>
+      actsAtPermille(rng.between(150, 500), [
+        ...f.missShutdown(rng, cluster),
+        { op: 'promote', target: null },
+      ]),
     faults: [
-      f.promoteReplica,
+      f.promoteBesideWriter,
       f.partitionWriter,
       f.partitionNetwork,
       f.healPartitions,

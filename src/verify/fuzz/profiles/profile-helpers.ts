@@ -4,7 +4,9 @@ import { AZS, initialHostOf, SLOTS, type Slot } from '../../../sim/aurora/volume
 import type { ActorId } from '../../../sim/engine/effect.ts';
 import * as f from '../faults.ts';
 import type { SeededRng } from '../seeded-rng.ts';
-import type { FaultProfile, PermilleTimedActs } from './profile.ts';
+import type { PermilleTimedActs } from './profile.ts';
+
+type Script = (rng: SeededRng, cluster: ClusterConfig) => PermilleTimedActs;
 
 /** Returns the storage nodes that initially hold the given slots of a random protection group. */
 function hostsOfSlots(
@@ -23,7 +25,7 @@ export const crashActs = (targets: readonly ActorId[]): readonly Act[] =>
   targets.map((target) => ({ op: 'crash', target }));
 
 /** Returns a script that crashes one zone plus `extraHosts` storage nodes in other zones. */
-export function crashZonePlusHosts(extraHosts: number): NonNullable<FaultProfile['script']> {
+export function crashZonePlusHosts(extraHosts: number): Script {
   return (rng, cluster) => {
     const az = rng.pick(AZS) ?? 'C';
     const others = f.storageHostIds(cluster).filter((host) => !host.startsWith(az));
@@ -39,10 +41,7 @@ export function crashZonePlusHosts(extraHosts: number): NonNullable<FaultProfile
  * Returns a script that simultaneously fails the storage nodes of `count` segments in one
  * protection group.
  */
-export function failSegmentHosts(
-  count: number,
-  op: 'crash' | 'lose' | 'isolate',
-): NonNullable<FaultProfile['script']> {
+export function failSegmentHosts(count: number, op: 'crash' | 'lose' | 'isolate'): Script {
   return (rng, cluster) => {
     const targets = hostsOfSlots(rng, cluster, rng.sample(SLOTS, count));
     const atPermille = op === 'lose' ? rng.between(500, 800) : rng.between(200, 600);

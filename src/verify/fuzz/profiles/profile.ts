@@ -40,10 +40,19 @@ export interface FaultProfile {
   /** The range for the length of the fault phase, in milliseconds. */
   readonly lengthMs?: readonly [min: number, max: number];
   /**
-   * Generates acts that every schedule includes. `atPermille` is an act's time, in thousandths of
-   * the fault phase.
+   * The number of failovers in a row that the faults must outlast. From engine 14, each adds its
+   * target's restart to the fault phase.
    */
-  readonly script?: (rng: SeededRng, cluster: ClusterConfig) => PermilleTimedActs;
+  readonly failovers?: number;
+  /**
+   * Generates acts that every schedule includes. `atPermille` is an act's time, in thousandths of
+   * `lengthMs`. `restartPermille` is what one failover adds to that length.
+   */
+  readonly script?: (
+    rng: SeededRng,
+    cluster: ClusterConfig,
+    restartPermille: number,
+  ) => PermilleTimedActs;
   /**
    * Generates faults that are never healed. If set, liveness property L6 is required instead of L1
    * to L5.

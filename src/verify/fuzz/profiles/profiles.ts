@@ -61,6 +61,7 @@ const SWARM_PROFILE: FaultProfile = {
   }),
   faults: RECOVERABLE_FAULTS,
   faultCount: [3, 14],
+  failovers: 1,
 };
 
 const OVERLOAD_PROFILE: FaultProfile = {

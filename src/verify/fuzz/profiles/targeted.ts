@@ -37,9 +37,15 @@ function dropOneMessageScript(rng: SeededRng): PermilleTimedActs {
   ];
 }
 
-function oldWriterScript(rng: SeededRng): PermilleTimedActs {
+function oldWriterScript(
+  rng: SeededRng,
+  _: ClusterConfig,
+  restartPermille: number,
+): PermilleTimedActs {
   const writes = Array.from({ length: rng.between(2, 6) }, () =>
-    actsAtPermille(rng.between(60, 320), [{ op: 'write', count: rng.between(1, 3) }]),
+    actsAtPermille(restartPermille + rng.between(60, 320), [
+      { op: 'write', count: rng.between(1, 3) },
+    ]),
   );
   return [
     ...actsAtPermille(rng.between(5, 20), [partitionAct([INITIAL_WRITER_ID], [CONTROL_PLANE_ID])]),

@@ -200,6 +200,7 @@ export function openSession(db: Database, id: SessionId, database: string | null
     lockWaitS: null,
     checks: 'all',
     lookups: null,
+    scans: null,
     txn: null,
     work: null,
     waiting: null,
@@ -282,6 +283,7 @@ export function submitStatement(
   const next = cloneSession(session);
   next.work = { statement, phase: START_PHASE, savepoint: session.txn?.last ?? null, commit: null };
   next.lookups = null;
+  next.scans = null;
   next.statementUs = atUs ?? session.statementUs;
   if (session.txn === null || statement.kind === 'begin') next.txnUs = next.statementUs;
   return withSession(db, next);

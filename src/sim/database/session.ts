@@ -167,6 +167,12 @@ export interface Lookup extends IndexEntry {
   readonly ifMissing?: Violation;
 }
 
+/** The rows of a table that a statement has scanned, and the range that it has yet to. */
+export interface ScannedRows {
+  readonly rows: SortedMap<Key, Row>;
+  readonly rest: KeyRange | null;
+}
+
 /** The execution state of a statement. Each transition issues at most one mini-transaction. */
 export type StatementPhase =
   | { readonly kind: 'start' }
@@ -270,6 +276,8 @@ export interface Session {
   readonly checks: 'all' | 'no-foreign-keys' | 'import' | 'none';
   /** The rows that each lookup has found, since the statement began or last wrote a row. */
   readonly lookups: Readonly<Record<string, readonly Row[]>> | null;
+  /** By each table's root. See `constraints/scanned-rows.ts`. */
+  readonly scans: Readonly<Record<PageNo, ScannedRows>> | null;
   readonly txn: Transaction | null;
   readonly work: ActiveStatement | null;
   readonly waiting: WaitState | null;
@@ -293,6 +301,7 @@ export const cloneSession = (session: Session): Mutable<Session> => ({
   lockWaitS: session.lockWaitS,
   checks: session.checks,
   lookups: session.lookups,
+  scans: session.scans,
   txn: session.txn,
   work: session.work,
   waiting: session.waiting,

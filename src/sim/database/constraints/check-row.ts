@@ -8,7 +8,6 @@ import type { Key, Row, SessionId } from '../ids.ts';
 import { CATALOG_PAGE } from '../pages/layout.ts';
 import { catalogBodyOf } from '../pages/page.ts';
 import { type GetPage, pageMiss } from '../reads/read-view.ts';
-import { readLeafRows } from '../reads/tree.ts';
 import {
   type Lookup,
   type Session,
@@ -31,6 +30,7 @@ import {
   prefixesOf,
   type Values,
 } from './requirements.ts';
+import { readForLookup } from './scanned-rows.ts';
 
 export interface Verdict {
   readonly kind: 'verdict';
@@ -136,7 +136,7 @@ export function scanForLookup(
   getPage: GetPage,
 ): StatementStep {
   const { table, name, except } = phase;
-  const leaf = readLeafRows(getPage, table, phase.rest);
+  const leaf = readForLookup(db, session, table, phase.rest, getPage);
   if (leaf.kind === 'miss') return pageMissStep(db, leaf);
   if (leaf.kind === 'corruption') return failStatement(db, session, leaf.problem);
   // A rollback after a crash has a negative session ID. It holds its rows, but not their entries.
@@ -150,9 +150,9 @@ export function scanForLookup(
     ...leaf.rows.filter((row) => !row.deleted && row.key !== except && isMatch(row.values)),
   ];
   if (leaf.rest && !(found[0] && phase.columns.length > 0))
-    return enterPhase(db, session, { ...phase, found, rest: leaf.rest });
+    return enterPhase(db, leaf.session, { ...phase, found, rest: leaf.rest });
   const lookups = { ...session.lookups, [name]: found };
-  return enterPhase(db, sessionWith(session, { lookups }), phase.nextPhase);
+  return enterPhase(db, sessionWith(leaf.session, { lookups }), phase.nextPhase);
 }
 
 /** Fails the statement, once the commits that the violation may depend on are durable. */

@@ -1,3 +1,4 @@
+import { updateScans } from '../constraints/scanned-rows.ts';
 import { type Database, sessionOf, withPhase, withSession } from '../database.ts';
 import type { Row } from '../ids.ts';
 import { isSameUndoPointer, type UndoPointer } from '../ids.ts';
@@ -99,7 +100,8 @@ function undoEntry(
   const unlocked = usesInnodbLocking(db, session.id)
     ? onChangeUndone(next, session.id, entry, draft.delta, path)
     : next;
-  return miniTransactionStep(db, unlocked, session, [draft]);
+  const restored = updateScans(unlocked, entry.root, entry.key, entry.before);
+  return miniTransactionStep(db, restored, session, [draft]);
 }
 
 /**

@@ -8,6 +8,7 @@
  * `reclaim.ts` later frees the pages of dropped tables.
  */
 
+import { updateScans } from '../constraints/scanned-rows.ts';
 import { checkRow, rejectRow } from '../constraints/check-row.ts';
 import { cloneDatabase, type Database, sessionOf, withPhase } from '../database.ts';
 import type { Row, TxnId, UndoPointer, Value } from '../ids.ts';
@@ -111,26 +112,27 @@ function logRow(
   next.sessions = put(db.sessions, session.id, written);
   if (txn.id === null) next.nextTxn++;
   next.undoPages = put(db.undoPages, group, last.page);
+  const { table, values, deleted } = change;
+  const row: Row = { key: primaryKeyOf(table, values), values, txn: id, undo: last, deleted };
   const drafts = draftRowRecords(
     change,
     { id, home, nth: txn.changes, previous: txn.last },
     undoSpace,
-    last,
+    row,
   );
-  return miniTransactionStep(db, next, session, drafts);
+  return miniTransactionStep(db, updateScans(next, table.root, row.key, row), session, drafts);
 }
 
 function draftRowRecords(
   { table, leaf, before, values, deleted }: RowWrite,
   undoFields: Pick<UndoEntry, 'home' | 'nth' | 'previous'> & { readonly id: TxnId },
   undoSpace: UndoSpace,
-  pointer: UndoPointer,
+  row: Row,
 ): readonly DraftRecord[] {
-  const key = primaryKeyOf(table, values);
+  const { key } = row;
   const { id, home, nth, previous } = undoFields;
   const entry = { txn: id, root: table.root, key, before, deletes: deleted, nth, previous, home };
   rememberRow(entry, rememberTable(values, table));
-  const row: Row = { key, values, txn: id, undo: pointer, deleted };
   const append: PageDelta = undoSpace.needsOverflow
     ? { kind: 'append-undo', entry, newPage: true }
     : { kind: 'append-undo', entry };

@@ -1,3 +1,5 @@
+import { MIN_CACHE_PAGES } from '../../../sim/database/database.ts';
+import { SimulatedServer } from '../locking/simulator.testkit.ts';
 import { describe, expect, it } from 'vitest';
 import { createScriptedCluster, type ScriptStep } from '../cluster.testkit.ts';
 import { runAndGetLastOutcome } from '../run-sql.testkit.ts';
@@ -124,4 +126,53 @@ it('enforces a primary key that ALTER TABLE adds', async () => {
     "'t.PRIMARY'",
   );
   expect(await runAndGetLastOutcome(...setup, 'INSERT INTO t VALUES (NULL)')).toContain('not_null');
+});
+
+describe('a statement scans a table once for its constraints', () => {
+  const TABLES =
+    'CREATE TABLE p (id INT PRIMARY KEY); CREATE TABLE c (id INT PRIMARY KEY, p INT, u INT UNIQUE, FOREIGN KEY (p) REFERENCES p (id))';
+  const valuesOf = (from: number, row: (id: number) => string) =>
+    Array.from({ length: 150 }, (_, i) => `(${row(from + i)})`).join(',');
+
+  /** Returns the pages that the last statement reads from storage, through the smallest cache. */
+  async function missesOf(...script: readonly string[]): Promise<number> {
+    const server = await SimulatedServer.start({ cache: MIN_CACHE_PAGES, groups: 24 });
+    const { harness } = server;
+    for (const sql of [...TABLES.split('; '), ...script]) {
+      harness.misses = 0;
+      expect(await server.run({ session: 'A', sql })).not.toContain('error');
+    }
+    return harness.misses;
+  }
+
+  it.each(['DELETE FROM c', 'UPDATE c SET p = NULL'])('to delete parents after %s', async (sql) => {
+    const rows = [1, 151].flatMap((from) => [
+      `INSERT INTO p VALUES ${valuesOf(from, String)}`,
+      `INSERT INTO c VALUES ${valuesOf(from, (id) => `${id},${id},NULL`)}`,
+    ]);
+    expect(await missesOf(...rows, sql, 'DELETE FROM p')).toBeLessThan(300);
+  });
+
+  it('to change unique values', async () => {
+    const insert = `INSERT INTO c VALUES ${valuesOf(1, (id) => `${id},NULL,${id}`)}`;
+    expect(await missesOf(insert, 'UPDATE c SET u = u + 1000')).toBeLessThan(150);
+  });
+
+  it.each([
+    ['COMMIT', 'error 1451'],
+    ['ROLLBACK', 'changed: 2'],
+  ])('and still sees another session’s %s of a child', async (end, outcome) => {
+    const insert = 'INSERT INTO c VALUES (9, 2, NULL)';
+    const server = await SimulatedServer.start({ frozen: true });
+    server.formatFailure = (problem) => /error \d+/.exec(problem)?.[0] ?? problem;
+    const run = (session: string, sql: string) => server.run({ session, sql });
+    for (const sql of [...TABLES.split('; '), 'INSERT INTO p VALUES (1), (2)', 'BEGIN'])
+      await run('B', sql);
+    await run('B', 'SELECT * FROM p WHERE id = 2 FOR UPDATE');
+    if (end === 'ROLLBACK') await run('B', insert);
+    // A has scanned the children for parent 1 when it starts to wait.
+    expect(await run('A', 'DELETE FROM p')).toContain('waits');
+    if (end === 'COMMIT') await run('B', insert);
+    expect(await run('B', end)).toBe(`B: ${end} -> A: ${outcome}`);
+  });
 });

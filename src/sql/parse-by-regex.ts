@@ -165,7 +165,7 @@ const UNSUPPORTED_STATEMENTS: readonly (readonly [
     'show (?:replicas|slave hosts)',
     'it lists no Aurora replica, because those read no binlog. To list them, select from information_schema.replica_host_status',
   ],
-  ['show (?:index|indexes|keys)', 'only the primary key is indexed, and DESCRIBE shows it'],
+  ['show (?:index|indexes|keys)', 'use SHOW CREATE TABLE, which lists the keys'],
   [
     'show (?!create table|tables|columns|fields|databases|schemas)(?:(?:global|session|full|engine|create|table|replica|slave|master|binary) )?\\w+',
     'use SHOW TABLES, DATABASES, COLUMNS, CREATE TABLE, VARIABLES LIKE, PROCESSLIST, or VOLUME STATUS',

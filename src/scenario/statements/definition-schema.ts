@@ -61,8 +61,9 @@ const named = { name: identifierSchema, sql: longText, columns: identifierListSc
 const refusal = v.exactOptional(longText);
 const constraintSchema = v.variant('kind', [
   v.strictObject({
-    kind: v.literal('unique'),
+    kind: v.picklist(['unique', 'index']),
     ...named,
+    isStorageKey: optionalTrue,
     prefixLengths: v.exactOptional(boundedArray(integerBetween(0, 65_535), MAX_COLUMNS)),
   }),
   v.strictObject({

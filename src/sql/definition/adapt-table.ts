@@ -1,6 +1,6 @@
 import { isCaseSensitive } from '../../sim/database/collation.ts';
 import type { ColumnDefinition, CreateTable } from '../../sim/database/statements/definition.ts';
-import { isSameName, MAX_TABLE_COLUMNS } from '../../sim/database/statements/table.ts';
+import { isRowId, isSameName, MAX_TABLE_COLUMNS } from '../../sim/database/statements/table.ts';
 import { rejectSql } from '../ast.ts';
 import { collationOfCharset, columnWarnings, impliedChecksOf, withCollation } from './column.ts';
 import { type Constraint, ignoredConstraintWarnings, isPartial } from './constraint.ts';
@@ -33,13 +33,11 @@ export function adaptTable(table: ParsedTable): CreateTable {
     const reason = declaredKey ? '' : `, including the ${primaryKey} key that this table needs`;
     rejectSql(`Too many columns: the limit is ${MAX_TABLE_COLUMNS} per table${reason}.`);
   }
-  const others = constraints.filter((each) => !isEnforcedBy(primaryKey, each) || isPartial(each));
-  // The engine itself reports the plain indexes that it ignores.
-  const indexes = others.filter(isPlainIndex).slice(0, MAX_TABLE_COLUMNS);
+  const others = withoutStorageKey(table, primaryKey);
   const isKeyDeclared = constraints.some((each) => isEnforcedBy(primaryKey, each));
   const warnings = [
     ...table.columns.flatMap(columnWarnings),
-    ...ignoredConstraintWarnings(others.filter((each) => !indexes.includes(each))),
+    ...ignoredConstraintWarnings(others),
     ...(isKeyDeclared ? [] : [addedKeyWarning(primaryKey, declaredKey === undefined)]),
     ...table.warnings,
   ];
@@ -49,7 +47,6 @@ export function adaptTable(table: ParsedTable): CreateTable {
     columns,
     primaryKey,
     ifMissing,
-    ...(indexes.length > 0 ? { indexes: indexes.map((index) => index.columns) } : {}),
     ...options,
     ...(collate && !isCaseSensitive(collate) ? { collate } : {}),
     ...constraintsField(
@@ -65,8 +62,24 @@ export function adaptTable(table: ParsedTable): CreateTable {
 const includesName = (names: readonly string[], name: string): boolean =>
   names.some((each) => isSameName(each, name));
 
-const isPlainIndex = ({ kind, columns }: Constraint): boolean =>
-  kind === 'KEY' && columns.length > 0 && columns.length <= MAX_TABLE_COLUMNS;
+/**
+ * Returns the constraints that storing the rows by `primaryKey` does not express. Unless that column
+ * is the primary key in MySQL too, the key that it comes from stays, and is marked.
+ */
+function withoutStorageKey({ columns, constraints }: ParsedTable, primaryKey: string) {
+  const isCovered = (each: Constraint) => isEnforcedBy(primaryKey, each) && !isPartial(each);
+  const isPlain =
+    columns.some(({ definition }) => isRowId(definition) && definition.name === primaryKey) ||
+    constraints.some((each) => each.kind === 'PRIMARY KEY' && isCovered(each));
+  const source =
+    !isPlain &&
+    (constraints.find((each) => isEnforcedBy(primaryKey, each)) ??
+      constraints.find((each) => !each.references && includesName(each.columns, primaryKey)));
+  return constraints.flatMap((each): Constraint | readonly [] => {
+    if (each === source) return { ...each, isStorageKey: true };
+    return isCovered(each) ? [] : each;
+  });
+}
 
 const isUniqueKey = ({ kind }: Constraint): boolean => kind === 'PRIMARY KEY' || kind === 'UNIQUE';
 
@@ -84,9 +97,8 @@ function validateConstraints(table: ParsedTable, primaryKey: string): void {
   if (table.constraints.filter(({ kind }) => kind === 'PRIMARY KEY').length > 1)
     rejectSql(`Table ${table.name.table} has more than one PRIMARY KEY: keep only one.`);
   const names = columnNames(table);
-  // The engine checks the constraints that remain in the statement.
   const missing = table.constraints
-    .filter((each) => !isPlainIndex(each) && !isEnforcedBy(primaryKey, each))
+    .filter((each) => !isEnforcedBy(primaryKey, each))
     .flatMap(({ columns }) => columns)
     .find((column) => !includesName(names, column));
   if (missing) rejectSql(`Key column ${missing} does not exist in this table.`);

@@ -13,7 +13,6 @@ import {
   type Constraint,
   ignoredConstraintWarnings,
   isAtConstraint,
-  isIndex,
   readConstraint,
   readKeyParts,
   skipIndexOptions,
@@ -150,14 +149,12 @@ export function adaptAlter({ name, clauses }: ParsedAlter): AlterTable {
       warnings.push(...columnWarnings(clause.column));
     }
   }
-  const keyColumns = [...new Set(constraints.filter(isIndex).flatMap(({ columns }) => columns))];
-  if (Math.max(add.length, keyColumns.length) > MAX_TABLE_COLUMNS)
+  if (add.length > MAX_TABLE_COLUMNS)
     rejectSql(`Too many columns: the limit is ${MAX_TABLE_COLUMNS} per table.`);
   return {
     kind: 'alter-table',
     name,
     add,
-    ...(keyColumns.length > 0 ? { keyColumns } : {}),
     ...constraintsField(name.table, constraints, add, null),
     ...(drop.length > 0 ? { drop } : {}),
     ...warningsField([...warnings, ...ignoredConstraintWarnings(constraints)]),

@@ -24,6 +24,8 @@ export interface Constraint {
   readonly references?: References;
   /** Set if MySQL 8.0 ignores it too: a CHECK that is NOT ENFORCED, or a column's REFERENCES. */
   readonly isIgnored?: boolean;
+  /** See `TableKey`. */
+  readonly isStorageKey?: true;
 }
 
 /** True if the key covers a prefix of a column, or an expression. */

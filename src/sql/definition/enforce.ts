@@ -3,10 +3,11 @@
 import type { ColumnDefinition } from '../../sim/database/statements/definition.ts';
 import type { Statement } from '../../sim/database/statements/statement.ts';
 import type { Check, Constraint as Enforced } from '../../sim/database/statements/table.ts';
-import { MAX_TABLE_COLUMNS } from '../../sim/database/statements/table.ts';
+import { isSameName, MAX_TABLE_COLUMNS } from '../../sim/database/statements/table.ts';
 import type { Result } from '../../sim/engine/result.ts';
 import { rejectSql } from '../ast.ts';
 import { type Constraint, isIndex, type References } from './constraint.ts';
+import type { ParsedTable } from './create-table.ts';
 import { checksOfDefinition, explainImplied, isImpliedName } from './implied-checks.ts';
 import { quoteName, TokenReader } from './token-reader.ts';
 
@@ -24,6 +25,18 @@ export function namesIn(expression: string): readonly string[] {
     if ((isWord || isQuoted) && /^.{1,64}$/.test(value)) names.add(value.replaceAll('``', '`'));
   }
   return [...names].slice(0, MAX_TABLE_COLUMNS);
+}
+
+/** MySQL lets a CHECK in a column's definition name only that column. An import is more lenient. */
+export function validateColumnChecks(table: ParsedTable): ParsedTable {
+  const names = table.columns.map(({ definition }) => definition.name);
+  for (const [i, { constraints }] of table.columns.entries()) {
+    const used = constraints.flatMap(({ expression = '' }) => namesIn(expression));
+    const other = names.find((name, at) => at !== i && used.some((each) => isSameName(each, name)));
+    if (other)
+      rejectSql(`The CHECK of column ${names[i]} refers to ${other}: put a comma before it.`);
+  }
+  return table;
 }
 
 const printColumns = (columns: readonly string[], lengths: readonly number[] = []): string =>
@@ -62,12 +75,12 @@ function toForeignKey(
 
 /** The names are MySQL's. If one is taken, the engine gives it the next number. */
 function toEnforced(table: string, constraint: Constraint): Enforced {
-  const { kind, name, columns, prefixLengths, expression, references } = constraint;
+  const { kind, name, columns, expression, references } = constraint;
   const prefix = table.slice(0, 50);
   if (columns.length > MAX_TABLE_COLUMNS)
     rejectSql(`Too many columns: the limit is ${MAX_TABLE_COLUMNS} per key.`);
   if (references) return toForeignKey(table, name ?? `${prefix}_ibfk_1`, columns, references);
-  if (expression !== undefined)
+  if (expression !== undefined && !isIndex(constraint))
     return {
       kind: 'check',
       name: name ?? (kind === 'CHECK' ? `${prefix}_chk_1` : 'functional_index'),
@@ -75,13 +88,19 @@ function toEnforced(table: string, constraint: Constraint): Enforced {
       columns: namesIn(expression),
       violatedIf: [],
     };
-  const ownName = name ?? columns[0] ?? '';
+  return toKey(constraint);
+}
+
+function toKey(constraint: Constraint): Enforced {
+  const { kind, name, columns, prefixLengths, expression, isStorageKey } = constraint;
+  const ownName = name ?? (expression ? 'functional_index' : (columns[0] ?? ''));
   return {
-    kind: 'unique',
+    kind: isIndex(constraint) ? 'index' : 'unique',
     name: kind === 'PRIMARY KEY' ? 'PRIMARY' : ownName.replace(/^primary$/i, '$&_2'),
-    sql: `${kind} (${printColumns(columns, prefixLengths)})`,
+    sql: `${kind} (${expression ?? printColumns(columns, prefixLengths)})`,
     columns,
     ...(prefixLengths && { prefixLengths }),
+    ...(isStorageKey && { isStorageKey }),
   };
 }
 
@@ -91,6 +110,7 @@ const notNullCheck = ({ columns }: Constraint): Enforced => ({
   name: 'primary_key_not_null',
   sql: '',
   columns,
+  refusal: `The primary key (${columns.join(', ')}) cannot hold NULL: give every row a value.`,
   violatedIf: [{ is: 'any', of: columns.map((column) => [{ column, is: 'null' }]) }],
 });
 
@@ -109,7 +129,7 @@ export function constraintsField(
   const enforced = [
     // A row that violates several keys gets the error of the first one.
     ...constraints
-      .filter((each) => !isIndex(each) && !each.isIgnored)
+      .filter((each) => !each.isIgnored)
       .toSorted((a, b) => isPrimary(b) - isPrimary(a) || isForeign(a) - isForeign(b))
       .map((each) => toEnforced(table, each)),
     ...constraints.filter((each) => primaryKey === null && isPrimary(each)).map(notNullCheck),

@@ -105,11 +105,15 @@ describe('the primary key', () => {
       'Added',
     ],
     ['a TEXT, PRIMARY KEY (a(9))', 'UNIQUE (row_id), PRIMARY KEY (`a`(9))', 'Added'],
-    ['a INT, b INT AUTO_INCREMENT, PRIMARY KEY (b, a)', 'UNIQUE (b)', 'AUTO_INCREMENT column b'],
-    ['a INT PRIMARY KEY, b SERIAL', 'UNIQUE (b), PRIMARY KEY (`a`)', 'created'],
+    [
+      'a INT, b INT AUTO_INCREMENT, PRIMARY KEY (b, a)',
+      'AUTO_INCREMENT, PRIMARY KEY (`b`, `a`))',
+      'AUTO_INCREMENT column b',
+    ],
+    ['a INT PRIMARY KEY, b SERIAL', 'PRIMARY KEY (`a`), CONSTRAINT b UNIQUE (`b`)', 'created'],
     [
       'a INT UNIQUE, b INT NOT NULL, UNIQUE KEY k (b)',
-      'PRIMARY KEY (b), CONSTRAINT a UNIQUE (`a`)',
+      'NOT NULL, CONSTRAINT a UNIQUE (`a`), CONSTRAINT k UNIQUE (`b`))',
       'created',
     ],
   ])('of (%s) is %s', async (parts, keys, warning) => {

@@ -12,6 +12,7 @@ import { rejectUnsupported } from '../ast.ts';
 import { adaptTable } from './adapt-table.ts';
 import { adaptAlter, readAlter } from './alter-table.ts';
 import { readCreateDatabase, readCreateTable } from './create-table.ts';
+import { validateColumnChecks } from './enforce.ts';
 import { TokenReader } from './token-reader.ts';
 
 /** True if `parseDefinition` handles this statement, whose white space must be normalized. */
@@ -24,7 +25,8 @@ export const isDefinition = (normalized: string): boolean =>
 export function parseDefinition(text: string): Statement {
   const reader = new TokenReader(text);
   if (reader.accept('CREATE DATABASE', 'CREATE SCHEMA')) return readCreateDatabase(reader);
-  if (reader.accept('CREATE TABLE')) return adaptTable(readCreateTable(reader));
+  if (reader.accept('CREATE TABLE'))
+    return adaptTable(validateColumnChecks(readCreateTable(reader)));
   if (reader.accept('CREATE TEMPORARY')) return rejectUnsupported('TEMPORARY', 'leave it out');
   return adaptAlter(readAlter(reader) ?? reader.fail());
 }

@@ -78,7 +78,14 @@ it('DESCRIBE and SHOW CREATE TABLE reproduce the table definition', async () => 
     ['id', 'int unsigned', 'NO', 'PRI', null, 'auto_increment'],
     ['name', 'varchar(100)', 'NO', '', null, ''],
     ['balance', 'decimal(10,2)', 'NO', '', '0.00', ''],
-    ['changed', 'timestamp', 'YES', '', 'CURRENT_TIMESTAMP', 'on update CURRENT_TIMESTAMP'],
+    [
+      'changed',
+      'timestamp',
+      'YES',
+      '',
+      'CURRENT_TIMESTAMP',
+      'DEFAULT_GENERATED on update CURRENT_TIMESTAMP',
+    ],
   ]);
   const [row] = (await runAndGetLastOutcome(
     CREATE,
@@ -104,7 +111,7 @@ it('CREATE TABLE reports the indexes and collation that it ignores', async () =>
   const create =
     'CREATE TABLE t (id INT PRIMARY KEY, a INT, INDEX i (a)) COLLATE=latin1_swedish_ci';
   expect(await runAndGetLastOutcome(create)).toBe(
-    'Table t created. Ignored KEY (a): Redoscope indexes only the primary key, so other lookups scan the table. Ignored COLLATE latin1_swedish_ci: text comparisons are case- and accent-insensitive.',
+    'Table t created. Ignored COLLATE latin1_swedish_ci: text comparisons are case- and accent-insensitive.\nIgnored KEY (a): Redoscope indexes only the primary key, so other lookups scan the table.',
   );
 });
 

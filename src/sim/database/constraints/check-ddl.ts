@@ -3,11 +3,11 @@ import { err, ok, type Result } from '../../engine/result.ts';
 import type { Database } from '../database.ts';
 import type { Row } from '../ids.ts';
 import type { Lookup, Session } from '../session.ts';
-import type { Constraint } from '../statements/table.ts';
-import { isSameName, type Table } from '../statements/table.ts';
+import type { Constraint, Table } from '../statements/table.ts';
 import { waitForTableLocks } from '../transactions/deadlock.ts';
 import { hasLock, requestLock } from '../transactions/lock-ledger.ts';
 import type { StatementStep } from '../transactions/mini-transaction.ts';
+import { checksDefinitions, findDefinitionProblem, isNamesake } from './check-definition.ts';
 import { lookUp, rejectRow, WHOLE_TABLE } from './check-row.ts';
 import {
   findFailedCheck,
@@ -19,21 +19,28 @@ import {
   mysqlError,
 } from './requirements.ts';
 
+function freeName(taken: readonly Constraint[], added: Constraint): string {
+  let { name } = added;
+  while (taken.some((other) => isNamesake(other, { ...added, name })))
+    name = name.replace(/(?:_(\d{1,9}))?$/, (_, number = 1) => `_${Number(number) + 1}`);
+  return name;
+}
+
 /**
  * Returns the table's constraints followed by the added ones. A foreign key gets its parent's
  * database, and a name that is taken gets the next free number.
  */
 export function addConstraints(
+  db: Database,
   tables: readonly LocatedTable[],
   table: LocatedTable,
   added: readonly Constraint[],
-  { checks }: Session,
+  session: Session,
 ): Result<readonly Constraint[]> {
+  const { checks } = session;
   const all = [...(table.constraints ?? [])];
   for (let each of added) {
-    let { name } = each;
-    while (all.some((other) => other.kind === each.kind && isSameName(other.name, name)))
-      name = name.replace(/(?:_(\d{1,9}))?$/, (_, number = 1) => `_${Number(number) + 1}`);
+    const name = freeName(all, each);
     if (each.kind === 'foreign-key') {
       const { database, table: parentName } = each.parent;
       const key = { ...each, parent: { database: database ?? table.database, table: parentName } };
@@ -44,7 +51,10 @@ export function addConstraints(
     }
     all.push({ ...each, name });
   }
-  return ok(all);
+  const problem =
+    checksDefinitions(db, session) &&
+    findDefinitionProblem(tables, { ...table, constraints: all }, added);
+  return problem ? err(problem) : ok(all);
 }
 
 /**
@@ -57,6 +67,7 @@ export function checkExistingRows(
   tables: readonly LocatedTable[],
   table: LocatedTable,
 ): StatementStep | null {
+  if (table.constraints?.every(({ kind }) => kind === 'index')) return null;
   const read = (each: Table): readonly Row[] | StatementStep =>
     hasLock(db, id, each, WHOLE_TABLE, 'X', 'record')
       ? lookUp(db, id, { table: each, columns: [], values: [], mode: 'X' }, null)

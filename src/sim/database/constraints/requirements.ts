@@ -7,8 +7,14 @@ import { matchesFiltersStrictly, type RowFilter } from '../reads/row-filter.ts';
 import { planFilters } from '../reads/where.ts';
 import type { IndexEntry, Lookup, Session, Violation } from '../session.ts';
 import { showValue } from '../statements/stored-types.ts';
-import type { Check, Constraint } from '../statements/table.ts';
-import { isCollated, isSameName, primaryKeyOf, type Table } from '../statements/table.ts';
+import type { Check, Constraint, ForeignKey, TableKey } from '../statements/table.ts';
+import {
+  isCollated,
+  isSameName,
+  isStorageKey,
+  primaryKeyOf,
+  type Table,
+} from '../statements/table.ts';
 
 export type Values = readonly Value[];
 
@@ -30,8 +36,26 @@ export const mysqlError = (error: number, message: string): Violation => ({
   error,
 });
 
-export const duplicateEntry = ({ name }: Table, key: string, shown: string): Violation =>
-  mysqlError(1062, `Duplicate entry '${shown}' for key '${name}.${key}'`);
+function duplicateEntry(table: Table, key: Omit<TableKey, 'kind' | 'sql'>, row: Values): Violation {
+  const shown = prefixesOf(
+    { prefixLengths: key.prefixLengths },
+    indexesOf(table, key.columns).map((at) => showValue(table, at, row[at])),
+  ).join('-');
+  return mysqlError(1062, `Duplicate entry '${shown}' for key '${table.name}.${key.name}'`);
+}
+
+/** Returns why `row` cannot be stored beside `existing`, which has the same key in the B+tree. */
+export function storageKeyViolation(table: Table, existing: Values, row: Values): Violation {
+  const name = table.columns[table.key]?.name ?? '';
+  const key = table.constraints?.find(isStorageKey);
+  if (!key) return duplicateEntry(table, { name: 'PRIMARY', columns: [name] }, row);
+  const isSame = (at: number) => at === table.key || existing[at] === row[at];
+  return key.kind === 'unique' && indexesOf(table, key.columns).every(isSame)
+    ? duplicateEntry(table, key, row)
+    : {
+        problem: `Repeating a value of the AUTO_INCREMENT column ${name} is not supported in Redoscope: give each row its own.`,
+      };
+}
 
 export const indexesOf = ({ columns }: Table, names: readonly string[]): readonly number[] =>
   names.map((name) => columns.findIndex((column) => isSameName(column.name, name)));
@@ -118,8 +142,6 @@ export interface RowChange {
   readonly checks: Session['checks'];
 }
 
-type ForeignKey = Extract<Constraint, { readonly kind: 'foreign-key' }>;
-
 const isChanged = ({ before, after }: RowChange, columns: readonly number[]): boolean =>
   !before || !after || columns.some((at) => before[at] !== after[at]);
 
@@ -143,23 +165,20 @@ const foreignKeyError = (error: number, action: string, child: LocatedTable, key
 function lookupsForKey(change: RowChange, key: Constraint): readonly Lookup[] {
   const { table, before, after } = change;
   const columns = indexesOf(table, key.columns);
-  if (key.kind === 'check') return [];
+  if (key.kind === 'check' || key.kind === 'index') return [];
   if (key.kind === 'foreign-key')
     return [
       ...lookupFor(change, before, columns, { table, columns, mode: 'S' }),
       ...lookupsAsChild(change, key, columns),
     ];
+  if (key.isStorageKey && !key.prefixLengths) return [];
   const lock = { table, columns, prefixLengths: key.prefixLengths, mode: 'X' } as const;
-  const shown = prefixesOf(
-    { prefixLengths: key.prefixLengths },
-    columns.map((at) => showValue(table, at, after?.[at])),
-  ).join('-');
   return [
     ...lookupFor(change, before, columns, lock),
     ...lookupFor(change, after, columns, {
       ...lock,
       except: primaryKeyOf(table, after ?? []),
-      ifFound: duplicateEntry(table, key.name, shown),
+      ifFound: duplicateEntry(table, key, after ?? []),
     }),
   ];
 }

@@ -1,11 +1,12 @@
 import { ok, type Result } from '../../engine/result.ts';
+import { columnNamed, indexesOfTable, keysOf } from '../constraints/keys.ts';
 import type { Value } from '../ids.ts';
 import type { CatalogBody } from '../pages/page.ts';
 import type { ShowStatement } from '../statements/definition.ts';
 import { printColumnType } from '../statements/print-column-type.ts';
 import { printDdl, toCreateTable } from '../statements/print-definition.ts';
 import type { QueryResult } from '../statements/statement.ts';
-import type { Column, Table } from '../statements/table.ts';
+import { type Column, isRowId, isSameName, type Table } from '../statements/table.ts';
 import { toDisplayValue } from '../statements/typed-value.ts';
 import { findTable, resolveDatabase } from './catalog-lookup.ts';
 import { matchesLike } from './like.ts';
@@ -49,23 +50,54 @@ const nameListResult = (
   rows: entries.filter(({ name }) => matchesLike(name, like, true)).map(({ name }) => [name]),
 });
 
-const describeTable = ({ columns, key }: Table): QueryResult => ({
-  kind: 'rows',
-  columns: ['Field', 'Type', 'Null', 'Key', 'Default', 'Extra'],
-  rows: columns.map((column, i) => [
-    column.name,
-    printColumnType(column.type).replace(/^[^']*/, (type) => type.toLowerCase()),
-    column.nullable ? 'YES' : 'NO',
-    i === key ? 'PRI' : '',
-    defaultOf(column),
-    extraOf(column),
-  ]),
-});
+function describeTable(table: Table): QueryResult {
+  const unique = keysOf(table).filter(({ kind }) => kind === 'unique');
+  const isRequired = (name: string) => columnNamed(table, name)?.nullable === false;
+  // Without a primary key, MySQL shows the first unique key that could be one.
+  const primary =
+    unique.find(({ name }) => name === 'PRIMARY') ??
+    unique.find(({ columns, prefixLengths }) => !prefixLengths && columns.every(isRequired));
+  const keyOf = ({ name }: Column): string => {
+    const isThis = (other = '') => isSameName(other, name);
+    if (primary?.columns.some(isThis)) return 'PRI';
+    if (unique.some(({ columns }) => columns.every(isThis))) return 'UNI';
+    return indexesOfTable(table).some(({ columns }) => isThis(columns[0])) ? 'MUL' : '';
+  };
+  // The number of rows is part of a run's hash, so the tables of older engines keep their row_id.
+  const columns = table.columns.filter((column) => !(table.definedBy && isRowId(column)));
+  return {
+    kind: 'rows',
+    columns: ['Field', 'Type', 'Null', 'Key', 'Default', 'Extra'],
+    rows: columns.map((column) => [
+      column.name,
+      typeOf(column),
+      column.nullable && keyOf(column) !== 'PRI' ? 'YES' : 'NO',
+      keyOf(column),
+      defaultOf(column),
+      extraOf(column),
+    ]),
+  };
+}
 
-const defaultOf = ({ type, stamps, default: value }: Column): Value =>
-  stamps ? (type.kind === 'date' ? 'curdate()' : 'CURRENT_TIMESTAMP') : toDisplayValue(type, value);
+const typeOf = ({ type }: Column): string =>
+  type.kind === 'boolean'
+    ? 'tinyint(1)'
+    : printColumnType(type).replace(/^[^']*/, (name) => name.toLowerCase());
 
-const extraOf = ({ counts, renews, invisible }: Column): string =>
-  [counts && 'auto_increment', renews && 'on update CURRENT_TIMESTAMP', invisible && 'INVISIBLE']
+const clockOf = ({ type }: Column): string =>
+  type.kind === 'date'
+    ? 'curdate()'
+    : `CURRENT_TIMESTAMP${'fraction' in type ? `(${type.fraction})` : ''}`;
+
+const defaultOf = (column: Column): Value =>
+  column.stamps ? clockOf(column) : toDisplayValue(column.type, column.default);
+
+const extraOf = (column: Column): string =>
+  [
+    column.counts && 'auto_increment',
+    column.stamps && 'DEFAULT_GENERATED',
+    column.renews && `on update ${clockOf(column)}`,
+    column.invisible && 'INVISIBLE',
+  ]
     .filter(Boolean)
     .join(' ');

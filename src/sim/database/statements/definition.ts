@@ -39,10 +39,7 @@ export interface CreateTable extends AdaptedDefinition {
   readonly columns: readonly ColumnDefinition[];
   readonly primaryKey: string;
   readonly ifMissing: boolean;
-  /**
-   * The columns of each requested secondary index. Secondary indexes are not created, and the
-   * result message reports that.
-   */
+  /** In statements from before engine 14, the columns of each index. See `TableKey`. */
   readonly indexes?: readonly (readonly string[])[];
   /**
    * The requested collation, if it differs from the simulated one. It is ignored, and the result
@@ -68,12 +65,15 @@ export interface AlterTable extends AdaptedDefinition {
   readonly kind: 'alter-table';
   readonly name: TableName;
   readonly add: readonly AddedColumn[];
-  /** The columns of the requested keys. They must exist, although the keys are not created. */
+  /** In statements from before engine 14, the columns of the indexes, which must exist. */
   readonly keyColumns?: readonly string[];
   /** The constraints to add. */
   readonly constraints?: readonly Constraint[];
-  /** The constraints to drop. A name that none of them has is taken for that of a plain index. */
-  readonly drop?: readonly { readonly name: string; readonly kind?: Constraint['kind'] }[];
+  /** The constraints to drop. The kind `unique` includes the indexes. */
+  readonly drop?: readonly {
+    readonly name: string;
+    readonly kind?: Exclude<Constraint['kind'], 'index'>;
+  }[];
 }
 
 interface DropDatabase {

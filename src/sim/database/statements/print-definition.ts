@@ -2,7 +2,7 @@ import type { ColumnType } from './column-type.ts';
 import type { AlterTable, ColumnDefinition, CreateTable, DdlStatement } from './definition.ts';
 import { printColumnType } from './print-column-type.ts';
 import { printIdentifier, printLiteral, printTableName } from './print-tokens.ts';
-import type { Column, Constraint, Table } from './table.ts';
+import { type Column, type Constraint, isStorageKey, type Table } from './table.ts';
 import { toDisplayValue } from './typed-value.ts';
 
 export function printDdl(statement: DdlStatement): string {
@@ -49,17 +49,21 @@ const DROP_KEYWORDS = {
 
 const isPrimary = ({ name }: Constraint): boolean => name === 'PRIMARY';
 
-const printConstraint = (each: Constraint): string =>
-  isPrimary(each) ? each.sql : `CONSTRAINT ${printIdentifier(each.name)} ${each.sql}`;
+function printConstraint(each: Constraint): string {
+  const name = printIdentifier(each.name);
+  if (each.kind === 'index') return each.sql.replace(' ', () => ` ${name} `);
+  return isPrimary(each) ? each.sql : `CONSTRAINT ${name} ${each.sql}`;
+}
 
 const printIfExists = (ifThere: boolean): string => (ifThere ? 'IF EXISTS ' : '');
 
 /** Formats CREATE TABLE. `printName` formats the names of its columns. */
 export function printCreateTable(statement: CreateTable, printName = printIdentifier): string {
   const { name: table, columns, primaryKey, ifMissing, indexes = [], constraints = [] } = statement;
+  const key = `${constraints.some(isPrimary) ? 'UNIQUE' : 'PRIMARY KEY'} (${printName(primaryKey)})`;
   const parts = [
     ...columns.map((column) => printColumn(column, printName)),
-    `${constraints.some(isPrimary) ? 'UNIQUE' : 'PRIMARY KEY'} (${printName(primaryKey)})`,
+    ...(constraints.some(isStorageKey) ? [] : [key]),
     ...constraints.filter(({ sql }) => sql).map(printConstraint),
     ...indexes.map((index) => `KEY (${index.map(printName).join(', ')})`),
   ];

@@ -59,8 +59,11 @@ interface NamedConstraint {
   readonly columns: readonly string[];
 }
 
-interface UniqueKey extends NamedConstraint {
-  readonly kind: 'unique';
+/** A key of the MySQL table. An `index` is not built, but it has a name, and can be referred to. */
+export interface TableKey extends NamedConstraint {
+  readonly kind: 'unique' | 'index';
+  /** Set if the rows are stored by a column of this key, which is not the whole primary key. */
+  readonly isStorageKey?: true;
   /** For each column, the number of leading characters that count, or 0 for all. */
   readonly prefixLengths?: readonly number[];
 }
@@ -79,7 +82,7 @@ export interface Check extends NamedConstraint {
   readonly isImplied?: true;
 }
 
-interface ForeignKey extends NamedConstraint {
+export interface ForeignKey extends NamedConstraint {
   readonly kind: 'foreign-key';
   readonly parent: TableName;
   readonly parentColumns: readonly string[];
@@ -89,7 +92,16 @@ interface ForeignKey extends NamedConstraint {
 }
 
 /** A rule for a table's rows, beyond the primary key and the types of its columns. */
-export type Constraint = UniqueKey | Check | ForeignKey;
+export type Constraint = TableKey | Check | ForeignKey;
+
+export const isTableKey = (each: Constraint): each is TableKey =>
+  each.kind === 'unique' || each.kind === 'index';
+
+export const isStorageKey = (each: Constraint): each is TableKey => 'isStorageKey' in each;
+
+/** True for the column that Redoscope adds to a table that has none to store its rows by. */
+export const isRowId = ({ name, invisible }: Pick<Column, 'name' | 'invisible'>): boolean =>
+  invisible === true && /^row_id(?:_\d+)?$/.test(name);
 
 /** A table's entry in the catalog page. */
 export interface Table extends ComparisonOptions {

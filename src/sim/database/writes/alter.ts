@@ -1,5 +1,11 @@
 import { err, ok, type Result } from '../../engine/result.ts';
 import { addConstraints, checkExistingRows } from '../constraints/check-ddl.ts';
+import {
+  checksDefinitions,
+  dropConstraints,
+  findNeededKeyProblem,
+  isDroppedBy,
+} from '../constraints/check-definition.ts';
 import { listTables } from '../constraints/requirements.ts';
 import { type Database, ensureTransaction } from '../database.ts';
 import type { TxnId, Value } from '../ids.ts';
@@ -101,15 +107,21 @@ function changeConstraints(
   { constraints: added = [], drop = [] }: AlterTable,
 ): Pick<Table, 'constraints'> | StatementStep {
   const old = table.constraints ?? [];
-  const kept = old.filter(
-    (each) =>
-      !drop.some(({ name, kind = each.kind }) => kind === each.kind && isSameName(name, each.name)),
-  );
-  if (added.length === 0 && kept.length === old.length) return {};
   const tables = listTables(catalog);
   const database = tables.find(({ root }) => root === table.root)?.database ?? '';
-  const all = addConstraints(tables, { ...table, database, constraints: kept }, added, session);
+  const located = { ...table, database };
+  const isStrict = checksDefinitions(db, session);
+  const rest = isStrict
+    ? dropConstraints(located, drop)
+    : ok(old.filter((each) => !drop.some((dropped) => isDroppedBy(dropped, each))));
+  if (!rest.ok) return failStatement(db, session, rest.problem);
+  const kept = rest.value;
+  if (added.length === 0 && old.every((each) => kept.includes(each))) return {};
+  const all = addConstraints(db, tables, { ...located, constraints: kept }, added, session);
   if (!all.ok) return failStatement(db, session, all.problem);
+  const problem =
+    isStrict && findNeededKeyProblem(tables, located, { ...located, constraints: all.value });
+  if (problem) return failStatement(db, session, problem);
   const result = { constraints: all.value };
   if (session.checks === 'none' || added.every((each) => 'isImplied' in each)) return result;
   const opened = ensureTransaction(db, session, false);

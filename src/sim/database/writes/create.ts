@@ -119,7 +119,13 @@ function planAndAddTable(
   const plan = planCreateTable(statement, catalog.collated === true);
   if (!plan.ok) return failStatement(db, session, plan.problem);
   const table = { ...plan.value, root: CATALOG_PAGE, database };
-  const added = addConstraints(listTables(catalog), table, statement.constraints ?? [], session);
+  const added = addConstraints(
+    db,
+    listTables(catalog),
+    table,
+    statement.constraints ?? [],
+    session,
+  );
   if (!added.ok) return failStatement(db, session, added.problem);
   const constraints = statement.constraints && { constraints: added.value };
   const hasTextKey = isKeyText(plan.value);

@@ -1,6 +1,6 @@
 import { formatCount, plural } from '../../../text/format.ts';
 import { checkRow, rejectRow, type Verdict } from '../constraints/check-row.ts';
-import { duplicateEntry } from '../constraints/requirements.ts';
+import { storageKeyViolation } from '../constraints/requirements.ts';
 import { type Database, ensureTransaction, sessionOf } from '../database.ts';
 import type { Key, Row, SessionId } from '../ids.ts';
 import { usesMysqlSemantics } from '../mysql-semantics.ts';
@@ -10,7 +10,6 @@ import type { GetPage } from '../reads/read-view.ts';
 import { descendToLeaf, findRowInLeaf, type TreePath } from '../reads/tree.ts';
 import { type Session, type StatementPhase, sessionWith, type Violation } from '../session.ts';
 import { padRowToSchema } from '../statements/pad-row.ts';
-import { showValue } from '../statements/stored-types.ts';
 import { primaryKeyOf } from '../statements/table.ts';
 import { waitIfLocked } from '../transactions/deadlock.ts';
 import { waitForCommitOf } from '../transactions/durability-wait.ts';
@@ -188,7 +187,7 @@ function replaceRow(
   if (verdict.violation) return rejectRow(verdict.db, session.id, verdict.violation);
   const db = acquireRowLock(verdict.db, sessionOf(verdict.db, session.id), table, row.key);
   const locked = sessionOf(db, session.id);
-  if (!locked.txn || !table.constraints?.some(({ kind }) => kind !== 'check'))
+  if (!locked.txn || !table.constraints?.some(({ kind }) => kind !== 'check' && kind !== 'index'))
     return writeInsertedRow(db, locked, phase, path, row, phase.rows[phase.next] ?? [], getPage);
   // The new row may have several duplicates. The phase runs again after each is deleted.
   const change = { table, leaf: path.leaf, before: row, values, deleted: true, nextPhase: phase };
@@ -205,14 +204,14 @@ function onDuplicateKey(
 ): StatementStep {
   const { table, onDuplicate: setters } = phase;
   const newValues = phase.rows[phase.next] ?? [];
+  const violation = () => storageKeyViolation(table, row.values, newValues);
+  if (table.constraints && !violation().error) return rejectRow(db, session.id, violation());
   if (setters === 'ignore') return skipRow(db, session, phase);
   if (setters === 'replace') return replaceRow(db, session, phase, path, row, getPage);
   if (setters.length === 0) {
     const wait = waitForCommitOf(db, session.id, row.txn);
     if (wait !== null) return wait;
-    const shown = showValue(table, table.key, newValues[table.key]);
-    const { problem } = duplicateEntry(table, 'PRIMARY', shown);
-    return failStatement(db, session, problem, 'duplicate-key');
+    return failStatement(db, session, violation().problem, 'duplicate-key');
   }
   const mysqlSemantics = usesMysqlSemantics(db, session.id);
   const values = applySetClause(

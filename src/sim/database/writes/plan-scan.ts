@@ -89,7 +89,7 @@ function setsUnreadColumn({
 }
 
 /** Lists the columns that a part of a statement's syntax tree names. */
-const columnsIn = (node: unknown): readonly string[] =>
+export const columnsIn = (node: unknown): readonly string[] =>
   Object.entries(typeof node === 'object' ? (node ?? {}) : {}).flatMap(([field, child]) =>
     typeof child === 'string' && ['column', 'of', 'by'].includes(field) ? child : columnsIn(child),
   );

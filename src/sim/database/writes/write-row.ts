@@ -8,8 +8,8 @@
  * `reclaim.ts` later frees the pages of dropped tables.
  */
 
-import { updateScans } from '../constraints/scanned-rows.ts';
 import { checkRow, rejectRow } from '../constraints/check-row.ts';
+import { updateScans } from '../constraints/scanned-rows.ts';
 import { cloneDatabase, type Database, sessionOf, withPhase } from '../database.ts';
 import type { Row, TxnId, UndoPointer, Value } from '../ids.ts';
 import type { DraftRecord, PageDelta } from '../pages/delta.ts';

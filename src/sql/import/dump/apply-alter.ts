@@ -39,7 +39,7 @@ export function applyAlterClause(
 }
 
 /** Returns the name that MySQL gives a constraint. */
-function nameOf({ name: table, constraints }: ParsedTable, constraint: Constraint): string {
+export function nameOf({ name: table, constraints }: ParsedTable, constraint: Constraint): string {
   const { kind, name, columns } = constraint;
   const unnamed = constraints.filter((each) => each.kind === kind && each.name === undefined);
   const number = unnamed.indexOf(constraint) + 1;

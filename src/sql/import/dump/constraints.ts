@@ -1,11 +1,14 @@
 /** Fits a file's constraints to the way in which its tables are imported. */
+import { findForeignKeyProblem, type KeyedTable } from '../../../sim/database/constraints/keys.ts';
 import { printDdl } from '../../../sim/database/statements/print-definition.ts';
 import { isSameName, type TableName } from '../../../sim/database/statements/table.ts';
 import { type AlterClause, adaptAlter } from '../../definition/alter-table.ts';
 import { isBytesType } from '../../definition/column-type.ts';
-import type { Constraint } from '../../definition/constraint.ts';
+import { type Constraint, isIndex } from '../../definition/constraint.ts';
 import type { ParsedTable } from '../../definition/create-table.ts';
+import { constraintsField } from '../../definition/enforce.ts';
 import { quoteName } from '../../definition/token-reader.ts';
+import { nameOf } from './apply-alter.ts';
 import type { DumpStep, DumpTable } from './dump-table.ts';
 
 export const isAlterStep = (step: DumpStep): boolean =>
@@ -31,42 +34,79 @@ export function deferClause({ name, steps }: DumpTable, clause: AlterClause): bo
   return clause.kind === 'constraint';
 }
 
+const columnOf = ({ columns }: ParsedTable, name: string) =>
+  columns.find(({ definition }) => isSameName(definition.name, name));
+
+const primaryKeyColumns = (table?: ParsedTable | null): readonly string[] =>
+  table?.constraints.find(({ kind }) => kind === 'PRIMARY KEY')?.columns ?? [];
+
+/** Returns the table as the file declares it, with only the given constraints. */
+const toKeyedTable = (table: ParsedTable, constraints: readonly Constraint[]): KeyedTable => ({
+  name: table.name.table,
+  key: -1,
+  columns: table.columns.map(({ definition: { name, type, notNull } }) => ({
+    name,
+    type,
+    nullable: !notNull && !primaryKeyColumns(table).some((each) => isSameName(each, name)),
+  })),
+  ...constraintsField(table.name.table, constraints, [], ''),
+});
+
+/** Returns why the foreign key cannot be created, if it cannot. */
+function findMismatch(table: ParsedTable, key: Constraint, parent?: DumpTable) {
+  const { definition, steps = [] } = parent ?? {};
+  const columns = key.references?.columns ?? [];
+  if (
+    columns.length !== key.columns.length ||
+    columns.some((each) => definition && !columnOf(definition, each))
+  )
+    return `It does not match the columns of ${key.references?.parent.table}.`;
+  const child = toKeyedTable(table, [key]);
+  const [enforced] = child.constraints ?? [];
+  // A key that is added late is not in the definition.
+  const keys = steps.some(isAlterStep)
+    ? [{ kind: 'KEY', columns } as const]
+    : (definition?.constraints ?? []).map((each) =>
+        each.references ? { kind: 'KEY' as const, columns: each.columns } : each,
+      );
+  return (
+    enforced?.kind === 'foreign-key' &&
+    findForeignKeyProblem(child, enforced, definition ? toKeyedTable(definition, keys) : undefined)
+  );
+}
+
+/** Bytes may be stored in hexadecimal, whose prefix of the same length holds fewer of them. */
+function fitPrefixes(table: ParsedTable, key: Constraint): Constraint {
+  const isBytes = (name = '') => isBytesType(columnOf(table, name)?.sourceType.source ?? '');
+  const prefixLengths = key.prefixLengths?.map((each, i) =>
+    each && isBytes(key.columns[i]) ? 2 + 2 * each : each,
+  );
+  return { ...key, prefixLengths };
+}
+
 /**
- * Points each foreign key at its parent's imported table, and drops one that does not fit it.
- * `findTable` returns the file's table of that name, if there is one.
+ * Points each foreign key at its parent's imported table, and drops one that does not fit it, so
+ * that the rows are kept. `findTable` returns the file's table of that name, if there is one.
  */
 export function fitConstraints(
   table: ParsedTable,
   findTable: (name: TableName) => DumpTable | undefined,
 ): ParsedTable {
   const warnings = [...table.warnings];
-  const columnOf = ({ columns }: ParsedTable, name: string) =>
-    columns.find(({ definition }) => isSameName(definition.name, name));
   const constraints = table.constraints.flatMap((constraint): Constraint | readonly [] => {
-    const { references, columns, prefixLengths } = constraint;
-    if (!references) {
-      // Bytes may be stored in hexadecimal, whose prefix of the same length holds fewer of them.
-      const isBytes = (name = '') => isBytesType(columnOf(table, name)?.sourceType.source ?? '');
-      const lengths = prefixLengths?.map((each, i) =>
-        each && isBytes(columns[i]) ? 2 + 2 * each : each,
-      );
-      return { ...constraint, prefixLengths: lengths };
-    }
-    const { name = references.parent.table, definition } = findTable(references.parent) ?? {};
+    const { references, columns } = constraint;
+    if (isIndex(constraint) && !columns.every((each) => columnOf(table, each))) return [];
+    if (!references) return fitPrefixes(table, constraint);
+    const found = findTable(references.parent);
     // SQLite lets a foreign key leave out the columns of its parent's primary key.
-    const primary = definition?.constraints.find(({ kind }) => kind === 'PRIMARY KEY');
-    const parentColumns =
-      references.columns.length > 0 ? references.columns : (primary?.columns ?? []);
-    const fits =
-      parentColumns.length === columns.length &&
-      parentColumns.every((each) => !definition || columnOf(definition, each));
-    const parent = { database: null, table: name };
-    if (fits)
-      return { ...constraint, references: { ...references, parent, columns: parentColumns } };
-    warnings.push(
-      `FOREIGN KEY (${columns.join(', ')}) was skipped: it does not match the columns of ${name}.`,
-    );
-    return [];
+    const parentColumns = references.columns[0]
+      ? references.columns
+      : primaryKeyColumns(found?.definition);
+    const parent = { database: null, table: found?.name ?? references.parent.table };
+    const key = { ...constraint, references: { ...references, parent, columns: parentColumns } };
+    const problem = findMismatch(table, { ...key, name: nameOf(table, constraint) }, found);
+    if (problem) warnings.push(`FOREIGN KEY (${columns.join(', ')}) was skipped. ${problem}`);
+    return problem ? [] : key;
   });
   return { ...table, constraints, warnings };
 }

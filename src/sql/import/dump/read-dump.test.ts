@@ -109,8 +109,8 @@ it('reads what mysqldump puts in executable comments, and quoted names', async (
   expect(rows).toEqual([[1, 3]]);
   expect(warnings).toEqual([
     'CREATE VIEW … was skipped.',
-    expect.stringContaining('t: Ignored PARTITION BY'),
     expect.stringContaining('t: Ignored KEY (hidden)'),
+    expect.stringContaining('t: Ignored PARTITION BY'),
   ]);
 });
 

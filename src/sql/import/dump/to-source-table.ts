@@ -11,7 +11,6 @@ import {
   ignoredCollationWarning,
   type ParsedColumn,
 } from '../../definition/column.ts';
-import { ignoredConstraintWarnings } from '../../definition/constraint.ts';
 import type { ParsedTable } from '../../definition/create-table.ts';
 import { quoteName } from '../../definition/token-reader.ts';
 import type { ColumnReading } from '../reading.ts';
@@ -93,7 +92,7 @@ function printWithinLimit(whole: CreateTable, warnings: string[]) {
   const isTooLong = () => printCreateTable(statement, quoteName).length > MAX_STATEMENT_LENGTH;
   const { name, constraints = [] } = whole;
   const moved = isTooLong()
-    ? constraints.filter((each) => each.sql && each.name !== 'PRIMARY')
+    ? constraints.filter((each) => each.sql && each.name !== 'PRIMARY' && !('isStorageKey' in each))
     : [];
   statement = { ...statement, constraints: constraints.filter((each) => !moved.includes(each)) };
   if (isTooLong() && statement.columns.some(({ comment }) => comment)) {
@@ -133,12 +132,11 @@ function printWithinLimit(whole: CreateTable, warnings: string[]) {
 }
 
 function printDefinition(table: ParsedTable) {
-  const { indexes = [], warnings: all = [], ...statement } = adaptTable(table);
+  const { warnings: all = [], ...statement } = adaptTable(table);
   // The warnings about a column become its note instead.
   const aboutColumns = new Set(table.columns.flatMap(columnWarnings));
   const warnings = [
     ...all.filter((warning) => !aboutColumns.has(warning)),
-    ...ignoredConstraintWarnings(indexes.map((columns) => ({ kind: 'KEY', columns }))),
     ...(statement.collate ? [ignoredCollationWarning(statement.collate)] : []),
   ];
   const { create, alters } = printWithinLimit(statement, warnings);

@@ -45,3 +45,41 @@ it('a value is still taken while recovery has yet to roll back its deletion', as
   harness.run(rollback);
   expect(harness.run(id)).toMatchObject({ kind: 'failed', code: 'duplicate-key' });
 });
+
+it.each([
+  [
+    'CREATE TABLE u (k INT NOT NULL UNIQUE); DROP INDEX k ON u',
+    'Dropping k is not supported in Redoscope',
+  ],
+  [
+    'CREATE TABLE u (id INT AUTO_INCREMENT, k INT, PRIMARY KEY (id, k)); REPLACE INTO u VALUES (1,1),(1,2)',
+    'Repeating a value of the AUTO_INCREMENT column id is not supported in Redoscope',
+  ],
+  [
+    'CREATE TABLE u (id INT AUTO_INCREMENT, KEY (id)); INSERT INTO u VALUES (1),(1)',
+    'Repeating a value of the AUTO_INCREMENT column id is not supported in Redoscope',
+  ],
+  [
+    'CREATE TABLE p (d DECIMAL(5,2) PRIMARY KEY); CREATE TABLE c (d DECIMAL(7,3), FOREIGN KEY (d) REFERENCES p (d))',
+    'A foreign key from DECIMAL(7,3) to DECIMAL(5,2) is not supported in Redoscope',
+  ],
+])('refuses by name, without a number, what MySQL accepts: %s', async (script, refusal) => {
+  const server = await SimulatedServer.start();
+  server.formatFailure = (problem) => problem;
+  let line = '';
+  for (const sql of script.split('; ')) line = await server.run({ session: 'A', sql });
+  expect(line).toContain(` -> ${refusal}`);
+  expect(line).not.toContain('(error ');
+});
+
+it('rejects a column’s CHECK that names another column, as MySQL does', async () => {
+  await expect(parseStatement('CREATE TABLE u (a INT CHECK (a < B), b INT)')).rejects.toThrow(
+    'The CHECK of column a refers to b',
+  );
+});
+
+it.each(['TABLES', 'COLUMNS FROM t', 'FIELDS IN t'])('refuses SHOW FULL %s', async (rest) => {
+  await expect(parseStatement(`SHOW FULL ${rest}`)).rejects.toThrow(
+    'is not supported in Redoscope: leave FULL out',
+  );
+});

@@ -11,7 +11,7 @@ export const readCases = () => parseRecordings(readFileSync(CASES_FILE, 'utf8'))
 
 /** The errors of a row that breaks a constraint, whose messages must match too. */
 const ROW_ERRORS = [1062, 1451, 1452, 3819];
-const OTHER_ERRORS = [1213, 1701, 3730];
+const OTHER_ERRORS = [1213, 1701, 1822, 1830, 3730, 3780];
 
 /**
  * Formats a failure. Some MySQL types are checks here, so a case about a type compares only whether

@@ -1,7 +1,7 @@
-import { MIN_CACHE_PAGES } from '../../../sim/database/database.ts';
-import { SimulatedServer } from '../locking/simulator.testkit.ts';
 import { describe, expect, it } from 'vitest';
+import { MIN_CACHE_PAGES } from '../../../sim/database/database.ts';
 import { createScriptedCluster, type ScriptStep } from '../cluster.testkit.ts';
+import { SimulatedServer } from '../locking/simulator.testkit.ts';
 import { runAndGetLastOutcome } from '../run-sql.testkit.ts';
 
 /** Runs the steps with the invariant checker attached, which throws on a violation. */
@@ -125,7 +125,9 @@ it('enforces a primary key that ALTER TABLE adds', async () => {
   expect(await runAndGetLastOutcome(...setup, 'INSERT INTO t VALUES (1), (1)')).toContain(
     "'t.PRIMARY'",
   );
-  expect(await runAndGetLastOutcome(...setup, 'INSERT INTO t VALUES (NULL)')).toContain('not_null');
+  expect(await runAndGetLastOutcome(...setup, 'INSERT INTO t VALUES (NULL)')).toContain(
+    'cannot hold NULL',
+  );
 });
 
 describe('a statement scans a table once for its constraints', () => {

@@ -5,7 +5,7 @@ import { prefixesOf } from '../../../sim/database/constraints/requirements.ts';
 import type { Value } from '../../../sim/database/ids.ts';
 import type { CreateTable } from '../../../sim/database/statements/definition.ts';
 import type { Statement } from '../../../sim/database/statements/statement.ts';
-import { isSameName, type TableName } from '../../../sim/database/statements/table.ts';
+import { isSameName, isTableKey, type TableName } from '../../../sim/database/statements/table.ts';
 import { adaptTable } from '../../../sql/definition/adapt-table.ts';
 import { readCreateTable } from '../../../sql/definition/create-table.ts';
 import { TokenReader } from '../../../sql/definition/token-reader.ts';
@@ -41,7 +41,7 @@ const toEntry = (row: readonly Value[]): string =>
 export async function distinctRowCounter(connection: ImportConnection, name: string) {
   const table = { database: null, table: name };
   const { columns: definitions, constraints } = await definitionOf(connection, table);
-  const keys = constraints.filter((each) => each.kind === 'unique');
+  const keys = constraints.filter(isTableKey).filter(({ kind }) => kind === 'unique');
   if (keys.length === 0) return null;
   const all = [...new Set(keys.flatMap(({ columns }) => columns))];
   return async (): Promise<number | null> => {

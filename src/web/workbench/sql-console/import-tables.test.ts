@@ -198,6 +198,24 @@ it('applies keys added by ALTER TABLE and does not silently drop columns or digi
   ]);
 });
 
+it.each([
+  ['team_id INT', 'id', '', 3780],
+  ['team_id BIGINT UNSIGNED', 'code', '', 1822],
+  ['team_id BIGINT UNSIGNED NOT NULL', 'id', ' ON DELETE SET NULL', 1830],
+])(
+  'keeps the rows of %s, whose foreign key to %s%s MySQL rejects',
+  async (column, to, action, error) => {
+    const dump = `CREATE TABLE teams (id BIGINT UNSIGNED PRIMARY KEY, code BIGINT UNSIGNED);
+    CREATE TABLE players (id INT PRIMARY KEY, ${column}, FOREIGN KEY (team_id) REFERENCES teams (${to})${action});
+    INSERT INTO teams VALUES (1, 1); INSERT INTO players VALUES (7, 1);`;
+    const { report, rows } = await importAndQuery('key.sql', dump, 'SELECT * FROM players');
+    expect(rows).toEqual([[7, 1]]);
+    expect(report?.warnings).toEqual([
+      expect.stringMatching(`^players: FOREIGN KEY \\(team_id\\) was skipped\\. .*error ${error}`),
+    ]);
+  },
+);
+
 it('continues after a row that the database rejects', async () => {
   const dump = `CREATE TABLE a (id INT PRIMARY KEY); INSERT INTO a VALUES (1), (1);
     CREATE TABLE b (id INT PRIMARY KEY); INSERT INTO b VALUES (2);`;

@@ -46,11 +46,13 @@ it('reports the shutdown of a planned failover, and a target in the same zone', 
 
 it('reports a failed failover if the target dies, and the promotion of the previous writer', () => {
   const acts = [actAt(1_000, { op: 'promote', target: 'R1' }), crash(2, 'R1')];
-  expect(summaryOf(recordDeployment(25, acts))).toEqual([
+  expect(summaryOf(recordDeployment(36, acts))).toEqual([
     'cluster 0073',
     'W 0004',
     'cluster 0069',
     'cluster 0070',
+    // It returns from its shutdown, and then restarts as the writer.
+    'W 0006',
     'W 0006',
     'cluster 0071',
   ]);

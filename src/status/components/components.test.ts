@@ -54,7 +54,7 @@ it('labels use the standard terms', () => {
   expect(hosts.map((each) => nodeStatus(each).label)).toEqual(['down', 'destroyed', 'partitioned']);
 });
 
-it('a new instance is starting, and one that was killed is restarting', () => {
+it('a new instance is starting until it has been created, and one that was killed later is restarting', () => {
   const labelsAt = (ms: number, acts: readonly Intervention[]) =>
     buildClusterView(
       new TestCluster(idleConfig({ replicas: 0 }), acts).runTo(ms).kernel,
@@ -66,7 +66,9 @@ it('a new instance is starting, and one that was killed is restarting', () => {
   expect(labelsAt(15, [add])).toContain('R1 starting');
   expect(labelsAt(15, [kill('W'), failOver])).toContain('W2 starting');
   expect(labelsAt(15, [kill('W'), restart('W')])).toContain('W restarting');
-  expect(labelsAt(15, [add, kill('R1'), restart('R1')])).toContain('R1 restarting');
+  expect(labelsAt(15, [add, kill('R1'), restart('R1')])).toContain('R1 starting');
+  const quick = actAt(1, { op: 'add-instance', az: 'B', launchUs: 2_000 });
+  expect(labelsAt(15, [quick, kill('R1'), restart('R1')])).toContain('R1 restarting');
 });
 
 it('a protection group does not say that writes continue while there is no writer', () => {

@@ -42,7 +42,7 @@ const NO_REPLAY = 'Aurora replays nothing, because its storage applies the redo.
 /** A crash just after a checkpoint finds little redo even in a large log. */
 const describeMoment = ({ wasAtPeak }: FailoverFacts): BothClause =>
   wasAtPeak
-    ? clause('That is its worst moment, just before a checkpoint.', { wasAtPeak })
+    ? clause('It crashed at its worst moment, just before a checkpoint.', { wasAtPeak })
     : clause('That varies with its last checkpoint.');
 
 function describeBacklog(mysql: MysqlModel, words: (log: string) => string): BothClause | null {

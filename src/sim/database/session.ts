@@ -276,7 +276,7 @@ export interface Session {
   readonly checks: 'all' | 'no-foreign-keys' | 'import' | 'none';
   /** The rows that each lookup has found, since the statement began or last wrote a row. */
   readonly lookups: Readonly<Record<string, readonly Row[]>> | null;
-  /** By each table's root. See `constraints/scanned-rows.ts`. */
+  /** By each table's root. See `transactions/scanned-rows.ts`. */
   readonly scans: Readonly<Record<PageNo, ScannedRows>> | null;
   readonly txn: Transaction | null;
   readonly work: ActiveStatement | null;

@@ -1,7 +1,10 @@
 /** Refuses the changes to a table's constraints that MySQL rejects whatever its rows are. */
+
 import { err, ok, type Result } from '../../engine/result.ts';
 import type { Database } from '../database.ts';
 import { refusesInexact } from '../mysql-semantics.ts';
+import { columnsIn } from '../reads/conditions/named-columns.ts';
+import { columnNamed, keysOf } from '../reads/table-keys.ts';
 import type { Session } from '../session.ts';
 import type { AlterTable } from '../statements/definition.ts';
 import {
@@ -11,15 +14,7 @@ import {
   isStorageKey,
   isTableKey,
 } from '../statements/table.ts';
-import { columnsIn } from '../writes/plan-scan.ts';
-import {
-  changesColumns,
-  columnNamed,
-  findForeignKeyProblem,
-  findKeyPartProblem,
-  keysOf,
-  startsWith,
-} from './keys.ts';
+import { changesColumns, findForeignKeyProblem, findKeyPartProblem, startsWith } from './keys.ts';
 import { isParentOf, type LocatedTable } from './requirements.ts';
 
 /** An import must lose no table. It leaves out the foreign keys that do not fit instead. */

@@ -22,6 +22,7 @@ import { requestLock } from '../transactions/lock-ledger.ts';
 import { findRowLockConflict } from '../transactions/locks.ts';
 import { enterPhase, pageMissStep, type StatementStep } from '../transactions/mini-transaction.ts';
 import { failStatement } from '../transactions/outcome.ts';
+import { readForLookup } from '../transactions/scanned-rows.ts';
 import {
   findFailedCheck,
   hasEntry,
@@ -30,7 +31,6 @@ import {
   prefixesOf,
   type Values,
 } from './requirements.ts';
-import { readForLookup } from './scanned-rows.ts';
 
 export interface Verdict {
   readonly kind: 'verdict';

@@ -1,5 +1,4 @@
 import { ok, type Result } from '../../engine/result.ts';
-import { columnNamed, indexesOfTable, keysOf } from '../constraints/keys.ts';
 import type { Value } from '../ids.ts';
 import type { CatalogBody } from '../pages/page.ts';
 import type { ShowStatement } from '../statements/definition.ts';
@@ -10,6 +9,7 @@ import { type Column, isRowId, isSameName, type Table } from '../statements/tabl
 import { toDisplayValue } from '../statements/typed-value.ts';
 import { findTable, resolveDatabase } from './catalog-lookup.ts';
 import { matchesLike } from './like.ts';
+import { columnNamed, indexesOfTable, keysOf } from './table-keys.ts';
 
 /** Executes SHOW or DESCRIBE, which read only the catalog. */
 export function executeShow(

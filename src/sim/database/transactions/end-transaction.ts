@@ -1,4 +1,3 @@
-import { updateScans } from '../constraints/scanned-rows.ts';
 import { type Database, sessionOf, withPhase, withSession } from '../database.ts';
 import type { Row } from '../ids.ts';
 import { isSameUndoPointer, type UndoPointer } from '../ids.ts';
@@ -25,6 +24,7 @@ import {
   type StatementStep,
 } from './mini-transaction.ts';
 import { onChangeUndone } from './rollback-locks.ts';
+import { updateScans } from './scanned-rows.ts';
 
 type CommitPhase = Extract<StatementPhase, { readonly kind: 'commit' }>;
 type UndoPhase = Extract<StatementPhase, { readonly kind: 'undo' }>;

@@ -7,8 +7,9 @@ import {
   sessionOf,
   withSession,
 } from '../database.ts';
-import type { Key, SessionId } from '../ids.ts';
+import type { Key, Row, SessionId } from '../ids.ts';
 import { peekPage } from '../pages/page-cache.ts';
+import { commitLsnOf } from '../reads/commit-history.ts';
 import { descendToLeaf, findRowInLeaf } from '../reads/tree.ts';
 import {
   type Session,
@@ -23,6 +24,13 @@ import { showKey } from '../statements/stored-types.ts';
 import type { Table } from '../statements/table.ts';
 
 export const lockName = ({ root }: Pick<Table, 'root'>, key: Key): string => `${root}/${key}`;
+
+/**
+ * True for a deleted row that no read view needs. InnoDB purges such a row within moments, whereas
+ * the simulator waits until an undo page is full, so locking treats the row as gone.
+ */
+export const isPurgeable = (db: Database, { deleted, txn }: Row): boolean =>
+  deleted && commitLsnOf(db.history, txn) === undefined;
 
 function isSharedRequest(db: Database, id: SessionId): boolean {
   const wait = get(db.sessions, id)?.waiting?.wait;

@@ -13,8 +13,8 @@ import type { TreePath } from '../reads/tree.ts';
 import { type Session, type Transaction, transactionWith, withTransaction } from '../session.ts';
 import { valuesOf } from '../sorted-map.ts';
 import type { Table } from '../statements/table.ts';
-import { isPurgeable } from '../writes/scan-cursor.ts';
 import { sessionLabel } from './deadlock.ts';
+import { isPurgeable } from './locks.ts';
 
 /**
  * Locks the gaps that a scan locks in a leaf when it reaches `key`: the one below it and, if it

@@ -14,7 +14,7 @@ import { primaryKeyOf } from '../statements/table.ts';
 import { waitIfLocked } from '../transactions/deadlock.ts';
 import { waitForCommitOf } from '../transactions/durability-wait.ts';
 import { requestLock } from '../transactions/lock-ledger.ts';
-import { acquireRowLock, usesInnodbLocking } from '../transactions/locks.ts';
+import { acquireRowLock, isPurgeable, usesInnodbLocking } from '../transactions/locks.ts';
 import {
   continueStep,
   enterPhase,
@@ -29,7 +29,6 @@ import {
 } from '../transactions/outcome.ts';
 import { refuseLockedGap } from '../transactions/refused-waits.ts';
 import { lockForInsert } from './lock-insert.ts';
-import { isPurgeable } from './scan-cursor.ts';
 import { splitForInsert } from './split.ts';
 import { writeRow } from './write-row.ts';
 

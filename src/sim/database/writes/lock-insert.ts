@@ -5,10 +5,9 @@ import { descendToLeaf, findRowInLeaf, successorOf } from '../reads/tree.ts';
 import type { StatementPhase } from '../session.ts';
 import { waitIfLocked } from '../transactions/deadlock.ts';
 import { addTableLock, requestLock, splitGap } from '../transactions/lock-ledger.ts';
-import { findRowLockConflict } from '../transactions/locks.ts';
+import { findRowLockConflict, isPurgeable } from '../transactions/locks.ts';
 import { pageMissStep, type StatementStep } from '../transactions/mini-transaction.ts';
 import { failStatement } from '../transactions/outcome.ts';
-import { isPurgeable } from './scan-cursor.ts';
 
 /**
  * Takes the locks that an INSERT needs before it writes or rejects a row, or makes the session wait.

@@ -28,7 +28,7 @@ import {
   makeLockExplicit,
   requestLock,
 } from '../transactions/lock-ledger.ts';
-import { findRowLockConflict } from '../transactions/locks.ts';
+import { findRowLockConflict, isPurgeable } from '../transactions/locks.ts';
 import {
   continueStep,
   pageMissStep,
@@ -36,7 +36,7 @@ import {
 } from '../transactions/mini-transaction.ts';
 import { describeAffectedRows, failStatement, finishStatement } from '../transactions/outcome.ts';
 import { lockGapInLeaf } from '../transactions/refused-waits.ts';
-import { isAhead, isPurgeable, readLeafAt, startOf } from './scan-cursor.ts';
+import { isAhead, readLeafAt, startOf } from './scan-cursor.ts';
 import { writeRow } from './write-row.ts';
 
 /** The inputs that are constant during one step of a scan. */

@@ -1,4 +1,5 @@
 import type { Database } from '../database.ts';
+import { columnsIn } from '../reads/conditions/named-columns.ts';
 import { isNonEmptyRange } from '../reads/ranges.ts';
 import type { ResultPlan, SortKey } from '../reads/result-plan.ts';
 import type { KeyRange } from '../reads/tree.ts';
@@ -87,12 +88,6 @@ function setsUnreadColumn({
   const read = columnsIn([where, order, set.map(({ column: _, ...source }) => source)]);
   return set.some(({ column }) => !read.some((name) => isSameName(name, column)));
 }
-
-/** Lists the columns that a part of a statement's syntax tree names. */
-export const columnsIn = (node: unknown): readonly string[] =>
-  Object.entries(typeof node === 'object' ? (node ?? {}) : {}).flatMap(([field, child]) =>
-    typeof child === 'string' && ['column', 'of', 'by'].includes(field) ? child : columnsIn(child),
-  );
 
 /** The order in which a statement needs its rows, and how many of them it needs. */
 interface RowOrder {

@@ -1,7 +1,5 @@
-import type { Database } from '../database.ts';
 import { isKeyBefore, type Key, type Row } from '../ids.ts';
 import type { ChildPointer } from '../pages/page.ts';
-import { commitLsnOf } from '../reads/commit-history.ts';
 import type { GetPage, PageCorruption, PageMiss } from '../reads/read-view.ts';
 import { descendToLeaf, type KeyRange, type TreePath } from '../reads/tree.ts';
 import type { ScanPhase } from '../session.ts';
@@ -9,13 +7,6 @@ import type { Table } from '../statements/table.ts';
 
 /** A position between two keys. An open cursor has already passed `key`. */
 type Cursor = NonNullable<ScanPhase['cursor']>;
-
-/**
- * True for a deleted row that no read view needs. InnoDB purges such a row within moments, whereas
- * the simulator waits until an undo page is full, so locking treats the row as gone.
- */
-export const isPurgeable = (db: Database, { deleted, txn }: Row): boolean =>
-  deleted && commitLsnOf(db.history, txn) === undefined;
 
 /** True if a scan from the cursor, in the given direction, will reach the key. */
 export const isAhead = ({ key: at, isOpen }: Cursor, key: Key, descending: boolean): boolean =>

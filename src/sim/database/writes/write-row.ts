@@ -9,7 +9,6 @@
  */
 
 import { checkRow, rejectRow } from '../constraints/check-row.ts';
-import { updateScans } from '../constraints/scanned-rows.ts';
 import { cloneDatabase, type Database, sessionOf, withPhase } from '../database.ts';
 import type { Row, TxnId, UndoPointer, Value } from '../ids.ts';
 import type { DraftRecord, PageDelta } from '../pages/delta.ts';
@@ -37,6 +36,7 @@ import {
   waitStep,
 } from '../transactions/mini-transaction.ts';
 import { failStatement } from '../transactions/outcome.ts';
+import { updateScans } from '../transactions/scanned-rows.ts';
 import {
   findUndoSpace,
   isUndoPinnedBy,

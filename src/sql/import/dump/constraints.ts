@@ -1,5 +1,6 @@
 /** Fits a file's constraints to the way in which its tables are imported. */
-import { findForeignKeyProblem, type KeyedTable } from '../../../sim/database/constraints/keys.ts';
+import { findForeignKeyProblem } from '../../../sim/database/constraints/keys.ts';
+import type { KeyedTable } from '../../../sim/database/reads/table-keys.ts';
 import { printDdl } from '../../../sim/database/statements/print-definition.ts';
 import { isSameName, type TableName } from '../../../sim/database/statements/table.ts';
 import { type AlterClause, adaptAlter } from '../../definition/alter-table.ts';

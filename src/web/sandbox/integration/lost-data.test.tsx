@@ -50,7 +50,7 @@ it('names another write if the reader’s word was on all six nodes', async () =
   await screen.click(...FIRST);
   await swapNodes(screen);
   const { detail } = screen.seen();
-  expect(detail).toMatch(/The write of “\w+” is gone\./);
+  expect(detail).toMatch(/The write of “\$\d+” is gone\./);
   expect(detail).not.toContain('mango');
 });
 

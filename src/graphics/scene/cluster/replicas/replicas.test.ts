@@ -187,7 +187,7 @@ it.each([2, 3, 4, 9, 12, 15])(
     run.to(page.dueUs - 1);
     const arriving = frame();
     const word = arriving.text(`${page.id}.glyph-value`);
-    expect(word).toMatch(/^“\w+”$/);
+    expect(word).toMatch(/^“\$\d+”$/);
     const glyph = arriving.items.get(`${page.id}.glyph-value`)!;
     expect(glyph.kind === 'text' && contains(insetRect(arriving.boxes[id]!, -50), glyph)).toBe(
       true,

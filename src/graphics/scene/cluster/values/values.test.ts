@@ -72,7 +72,7 @@ describe.each([
     expect(texts(/^W\.page-value/)).toEqual(['hello']);
     expect(new Set(texts(/glyph-value/))).toEqual(new Set(['hello']));
     expect(texts(LOGS)).toEqual([]);
-    expect(texts(DISKS)).toEqual(NODES.map(() => 'book'));
+    expect(texts(DISKS)).toEqual(NODES.map(() => '$12'));
     expect(texts(/roles/)[0]).toMatch(/undo.+row.+commit/);
   });
 
@@ -100,9 +100,9 @@ describe.each([
     );
     expect(texts(/^seat:\.(count|needed|goal)/).join(' ')).toMatch(/4 acks,? needs 4$/);
     expect(texts(LOGS)).toEqual(NODES.map(() => 'hello'));
-    expect(texts(DISKS)).toEqual(NODES.map(() => 'book'));
+    expect(texts(DISKS)).toEqual(NODES.map(() => '$12'));
     expect(picture.description).toMatch(
-      /“hello” record skipped.*“hello” is in the log of A1.*on disk has “book” on A1/,
+      /“hello” record skipped.*“hello” is in the log of A1.*on disk has “\$12” on A1/,
     );
   });
 
@@ -124,7 +124,7 @@ describe.each([
       expect(texts(/clients\.news/).join(' ')).toBe('read “hello”');
       expect(texts(/^R1\.page-value/)).toEqual(['hello']);
       expect(picture.description).toMatch(/R1 has “hello” in memory; read from B\d/);
-      expect(texts(DISKS)).toEqual(NODES.map(() => 'book'));
+      expect(texts(DISKS)).toEqual(NODES.map(() => '$12'));
     },
   );
 
@@ -197,7 +197,7 @@ describe.each([
   it('shows a committed write as one record, smaller than the old page beside it', () => {
     const { texts, items, picture } = drawAt(size, write().after(5_000), PLAIN);
     expect(texts(/^W\.page-value/)).toEqual(['hello']);
-    expect(texts(/^A1\.(record|page|old)/)).toEqual(['old', 'book', 'hello']);
+    expect(texts(/^A1\.(record|page|old)/)).toEqual(['old', '$12', 'hello']);
     const [record, ...others] = items
       .filter((item) => item.kind === 'rect')
       .filter(({ of, fill }) => of === 'A1' && fill === sceneColors('light').ack);
@@ -220,7 +220,7 @@ it('keeps the pages in the smallest embed if they are the subject', () => {
     ...PLAIN,
     subject,
   });
-  expect(texts(/page-value/)).toEqual(['hello', ...NODES.map(() => 'book')]);
+  expect(texts(/page-value/)).toEqual(['hello', ...NODES.map(() => '$12')]);
 });
 
 it.each([null, { id: 'W' }, { id: 'R1' }, { id: 'A1' }, { id: 'B1', page: 24 }])(

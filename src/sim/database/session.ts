@@ -27,7 +27,7 @@ export interface LockLedger {
 }
 
 /** The keys of a table from `from` up to, but not including, `to`. A null bound is unlimited. */
-export interface KeyGap {
+interface KeyGap {
   readonly root: PageNo;
   readonly from: Key | null;
   readonly to: Key | null;

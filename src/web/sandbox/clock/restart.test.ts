@@ -161,3 +161,18 @@ it('refuses another failover while one is under way, in the menu and in its answ
   await sandbox.wait(seconds(9));
   expect(item()).toMatchObject({ disabledReason: undefined });
 });
+
+it('a target that is killed and restarted starts over, without its cache', async () => {
+  const { act, wait, problems, shown, player } = await openAtRestart();
+  await act({ op: 'crash', target: 'R1' });
+  await wait(seconds(0.5));
+  await act({ op: 'restore', target: 'R1' });
+  for (const us of [seconds(0.05), seconds(1), seconds(9.5)]) {
+    await wait(us);
+    expect(problems()).toEqual([]);
+    expect(player.view().endpoint.writer).toBe('W');
+  }
+  expect(pictureOf(shown()).description).toMatch(/R1 in AZ B: restarting as the writer(?!, with)/);
+  await wait(seconds(1));
+  expect(player.view().endpoint.writer).toBe('R1');
+});

@@ -11,7 +11,11 @@ import type { Command, Workspace } from './workspace.ts';
 
 interface TextQuery {
   readonly sql: string;
-  typeCast(field: { string(encoding: string): string | null }): unknown;
+  typeCast(field: {
+    readonly type: string;
+    string(encoding: string): string | null;
+    buffer(): Buffer | null;
+  }): unknown;
 }
 
 /** The part of a mysql2 connection that the tests use. mysql2 is installed only while they run. */
@@ -31,6 +35,14 @@ export interface MysqlServer {
   /** Starts it again on the same data. Resolves to its process ID once it accepts connections. */
   restart(): Promise<number | undefined>;
 }
+
+/** Aurora MySQL 3's defaults. */
+export const AURORA_DEFAULTS = [
+  '--skip-log-bin',
+  '--default-time-zone=+00:00',
+  '--character-set-server=utf8mb4',
+  '--collation-server=utf8mb4_0900_ai_ci',
+];
 
 export async function selectNumber(session: Session, sql: string): Promise<number> {
   const [rows] = await session.query(sql);

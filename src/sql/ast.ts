@@ -1,3 +1,5 @@
+import { rejectSql } from '../sim/database/exact/refusal.ts';
+
 /**
  * A node of the parser library's syntax tree. Its fields are `unknown` because the tree is built
  * from untrusted input.
@@ -5,22 +7,6 @@
 export interface AstNode {
   readonly [field: string]: unknown;
 }
-
-/**
- * Reports an invalid or unsupported statement, with a message for the user. It can be thrown at any
- * depth of the syntax tree and is caught once, in `parse-sql.ts`, so that the functions in between
- * need not propagate errors.
- */
-export class SqlRejectionError extends Error {
-  override readonly name = 'Refusal';
-}
-
-export function rejectSql(message: string): never {
-  throw new SqlRejectionError(message);
-}
-
-export const rejectUnsupported = (feature: string, suggestion: string): never =>
-  rejectSql(`${feature} is not supported in Redoscope: ${suggestion}.`);
 
 export const isAstNode = (value: unknown): value is AstNode =>
   typeof value === 'object' && value !== null && !Array.isArray(value);

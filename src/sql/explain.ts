@@ -1,5 +1,6 @@
+import { rejectUnsupported } from '../sim/database/exact/refusal.ts';
 import type { Statement } from '../sim/database/statements/statement.ts';
-import { type AstNode, rejectUnsupported } from './ast.ts';
+import type { AstNode } from './ast.ts';
 
 /**
  * The parser library supports EXPLAIN only before SELECT, so EXPLAIN UPDATE and EXPLAIN DELETE need

@@ -1,4 +1,5 @@
 import { ARITHMETIC_OPERATORS, MAX_EXPRESSION_DEPTH } from '../scenario/statements/value-schema.ts';
+import { rejectSql, rejectUnsupported } from '../sim/database/exact/refusal.ts';
 import type { Value } from '../sim/database/ids.ts';
 import { type ArithmeticUse, evaluateArithmetic } from '../sim/database/statements/arithmetic.ts';
 import type { ArithmeticExpr, ArithmeticOperator } from '../sim/database/statements/select.ts';
@@ -6,7 +7,6 @@ import {
   type AstNode,
   callArguments,
   calledFunctionName,
-  rejectSql,
   requireChild,
   stringField,
 } from './ast.ts';
@@ -29,6 +29,12 @@ export function parseArithmetic(
   depth = 0,
 ): ArithmeticExpr {
   const op = arithmeticOperatorOf(node);
+  // MySQL would calculate in floating point, which gives other digits.
+  if (depth > 0 && /string$|^(?:float|date|datetime|timestamp)$/.test(`${node['type']}`))
+    return rejectUnsupported(
+      'Arithmetic on quoted text, or on a number with an exponent,',
+      'write a plain number, such as 1500 or 1.5',
+    );
   if (op === undefined) return decimalLiteralText(node) ?? parseOperand(node);
   if (depth >= MAX_EXPRESSION_DEPTH)
     return rejectSql(

@@ -1,6 +1,6 @@
+import { rejectSql, rejectUnsupported } from '../sim/database/exact/refusal.ts';
 import type { Statement } from '../sim/database/statements/statement.ts';
 import type { TableName } from '../sim/database/statements/table.ts';
-import { rejectSql, rejectUnsupported } from './ast.ts';
 import { parseAlterSystem } from './parse-alter-system.ts';
 import { parseIdentifier, parseLiteral } from './parse-primitives.ts';
 import { parseSetStatement } from './parse-set.ts';

@@ -1,18 +1,12 @@
+import { rejectSql, rejectUnsupported } from '../sim/database/exact/refusal.ts';
 import type { ComparisonOperator, WhereCondition } from '../sim/database/statements/select.ts';
 import type { TableName } from '../sim/database/statements/table.ts';
-import {
-  type AstNode,
-  childNodes,
-  isAstNode,
-  operatorName,
-  rejectSql,
-  rejectUnsupported,
-  requireChild,
-} from './ast.ts';
+import { type AstNode, childNodes, isAstNode, operatorName, requireChild } from './ast.ts';
 import {
   buildComparison,
   columnOf,
   compareConstants,
+  compareExpressions,
   constantCondition,
   isConstant,
   NULL_OPERAND,
@@ -125,7 +119,7 @@ function parseList(list: AstNode, scope: TableName): readonly Operand[] {
 /** Returns the condition for a value used as a predicate, which is true if the value is not 0. */
 const truthCondition = (operand: Operand, isTrue: boolean): readonly WhereCondition[] =>
   operand.isText
-    ? rejectSql(`'${operand.term}' is not a condition: compare it with a column.`)
+    ? rejectSql(`'${operand.term}' is not a condition in Redoscope: compare it with a column.`)
     : buildComparison(operand, isTrue ? '!=' : '=', ZERO_OPERAND);
 
 function parseBetween(
@@ -135,6 +129,16 @@ function parseBetween(
 ): readonly WhereCondition[] {
   if (low === undefined || high === undefined)
     return rejectSql('BETWEEN needs two values: write BETWEEN low AND high.');
+  // MySQL converts all three operands to one type.
+  const isLiteral = ({ term }: Operand) => isConstant(term);
+  if (
+    [subject, low, high].some(({ isText }) => isText) &&
+    [subject, low, high].some((each) => !each.isText && isLiteral(each))
+  )
+    return rejectUnsupported(
+      'BETWEEN with both text and a number',
+      'quote both bounds, or neither',
+    );
   return holds
     ? [...buildComparison(subject, '>=', low), ...buildComparison(subject, '<=', high)]
     : buildDisjunction([buildComparison(subject, '<', low), buildComparison(subject, '>', high)]);
@@ -158,8 +162,9 @@ function parseLike(
   const column = columnOf(subject);
   if (column === null)
     return rejectUnsupported('LIKE on anything but a column', 'put a column before LIKE');
-  const pattern = parseOperand(right, scope).term;
-  if (typeof pattern !== 'string') return rejectSql("LIKE needs a quoted pattern, such as 'a%'.");
+  const { term: pattern, isText } = parseOperand(right, scope);
+  if (typeof pattern !== 'string' || !isText)
+    return rejectSql("In Redoscope, LIKE needs a quoted pattern, such as 'a%'.");
   const escapeChar = right['escape'];
   const value = isAstNode(escapeChar)
     ? toBackslashEscapes(pattern, parseLiteral(requireChild(escapeChar, 'value')))
@@ -203,10 +208,10 @@ function nullSafeEqual(left: Operand, right: Operand, holds: boolean): readonly 
       : nullSafeEqual(right, left, holds);
   const column = columnOf(left);
   if (column === null || !isConstant(b))
-    return [{ is: 'compare', left: a, op: holds ? '<=>' : 'not <=>', right: b }];
+    return [compareExpressions(left, holds ? '<=>' : 'not <=>', right)];
   if (b === null) return [{ column, is: holds ? 'null' : 'not-null' }];
-  if (holds) return [{ column, is: '=', value: b }];
-  return buildDisjunction([[{ column, is: '!=', value: b }], [{ column, is: 'null' }]]);
+  if (holds) return buildComparison(left, '=', right);
+  return buildDisjunction([buildComparison(left, '!=', right), [{ column, is: 'null' }]]);
 }
 
 const rejectOperator = (operator: string): never =>

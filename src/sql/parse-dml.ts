@@ -1,3 +1,4 @@
+import { rejectSql, rejectUnsupported } from '../sim/database/exact/refusal.ts';
 import { printTableName } from '../sim/database/statements/print-tokens.ts';
 import type { ArithmeticExpr, RowSelection } from '../sim/database/statements/select.ts';
 import type { Assignment, Statement } from '../sim/database/statements/statement.ts';
@@ -9,8 +10,6 @@ import {
   calledFunctionName,
   childNodes,
   isAstNode,
-  rejectSql,
-  rejectUnsupported,
   requireChild,
   withFields,
 } from './ast.ts';
@@ -174,7 +173,13 @@ function simplifyAssignment(column: string, term: ArithmeticExpr): Assignment {
   if (!('op' in term) || (term.op !== '+' && term.op !== '-')) return { column, term };
   const { op, left, right } = term;
   const [base, amount] = op === '+' && isNumber(left) ? [right, left] : [left, right];
-  if (typeof base !== 'object' || base === null || !('of' in base) || !isNumber(amount))
+  if (
+    typeof base !== 'object' ||
+    base === null ||
+    !('of' in base) ||
+    !isNumber(amount) ||
+    amount === 0
+  )
     return { column, term };
   return { column, of: base.of, plus: op === '-' ? negate(amount) : amount };
 }

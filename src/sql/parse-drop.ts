@@ -1,5 +1,6 @@
+import { rejectSql, rejectUnsupported } from '../sim/database/exact/refusal.ts';
 import type { Statement } from '../sim/database/statements/statement.ts';
-import { type AstNode, childNodes, rejectSql, rejectUnsupported, stringField } from './ast.ts';
+import { type AstNode, childNodes, stringField } from './ast.ts';
 import { parseIdentifier, parseTableName } from './parse-primitives.ts';
 
 const MAX_TABLES_PER_DROP = 32;

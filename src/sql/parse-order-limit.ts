@@ -1,13 +1,7 @@
+import { rejectSql, rejectUnsupported } from '../sim/database/exact/refusal.ts';
 import type { OrderByItem, Select, SelectItem } from '../sim/database/statements/select.ts';
 import { isSameName, type TableName } from '../sim/database/statements/table.ts';
-import {
-  type AstNode,
-  childNodes,
-  isAstNode,
-  rejectSql,
-  rejectUnsupported,
-  requireChild,
-} from './ast.ts';
+import { type AstNode, childNodes, isAstNode, requireChild } from './ast.ts';
 import {
   describeNode,
   isColumnRef,

@@ -1,23 +1,17 @@
 import { MAX_IDENTIFIER_LENGTH, MAX_STRING_LENGTH } from '../scenario/statements/value-schema.ts';
+import { rejectSql, rejectUnsupported } from '../sim/database/exact/refusal.ts';
 import type { Value } from '../sim/database/ids.ts';
 import type { TableName } from '../sim/database/statements/table.ts';
-import {
-  type AstNode,
-  calledFunctionName,
-  childNodes,
-  isAstNode,
-  rejectSql,
-  rejectUnsupported,
-  stringField,
-} from './ast.ts';
+import { type AstNode, calledFunctionName, childNodes, isAstNode, stringField } from './ast.ts';
 import { evaluateConstant, isArithmetic, parseArithmetic } from './parse-arithmetic.ts';
 import { DEFAULT_PLACEHOLDER, NULL_SAFE_EQUAL_PLACEHOLDER } from './rewrite.ts';
+import { expandFloat } from './tree/exact-numbers.ts';
 
 export const DATE_LITERAL_TYPES = ['date', 'datetime', 'timestamp'];
 
 /** Parses a number, a quoted string, a date, TRUE, FALSE, NULL, or arithmetic on these. */
 export function parseLiteral(node: AstNode): Value {
-  if (isArithmetic(node)) return evaluateConstant(parseArithmetic(node, parseLiteral), 'stored');
+  if (isArithmetic(node)) return evaluateConstant(parseArithmetic(node, parseLiteral), 'exact');
   if (DATE_LITERAL_TYPES.includes(String(node['type']))) return stringField(node, 'value');
   switch (node['type']) {
     case 'null':
@@ -25,6 +19,8 @@ export function parseLiteral(node: AstNode): Value {
     case 'number':
     case 'bigint':
       return parseNumber(node['value']);
+    case 'float':
+      return expandFloat(parseFloatNode(node));
     case 'single_quote_string':
     case 'double_quote_string':
       return unescapeString(stringField(node, 'value') ?? '', node['type']);
@@ -73,7 +69,9 @@ export function describeNode(node: AstNode): string {
     : `${functionName}()`;
 }
 
-const LITERAL_TYPES = 'null bool number bigint single_quote_string double_quote_string'.split(' ');
+const LITERAL_TYPES = 'null bool number bigint float single_quote_string double_quote_string'.split(
+  ' ',
+);
 
 export const isLiteral = (node: AstNode): boolean => LITERAL_TYPES.includes(String(node['type']));
 
@@ -83,14 +81,20 @@ export const isLiteral = (node: AstNode): boolean => LITERAL_TYPES.includes(Stri
  */
 function parseNumber(value: unknown): number | string {
   const number = Number(value);
+  if (/^-?\d+\.\d*[1-9]0*$/.test(String(value))) return String(value);
   if (Number.isSafeInteger(number)) return number + 0;
   if (/^-?\d+\.\d+$/.test(String(value))) return String(value);
   const max = Number.MAX_SAFE_INTEGER;
   return rejectSql(
     Number.isInteger(number)
-      ? `${String(value)} is too large: the maximum is ${max}.`
+      ? `${String(value)} is too large for Redoscope: the maximum is ${max}.`
       : `${String(value)} is not a whole number: write one without a fraction.`,
   );
+}
+
+export function parseFloatNode(node: AstNode): number {
+  const value = Number(node['value']);
+  return Number.isFinite(value) ? value : rejectSql(`${node['value']} is too large for a DOUBLE.`);
 }
 
 const ESCAPE_SEQUENCES: Readonly<Record<string, string>> = {
@@ -155,17 +159,24 @@ export function parseTableName(node: AstNode, field: string): TableName {
   return scope === table ? table : rejectUnsupported('AS', 'use the name without an alias');
 }
 
-/**
- * True if the node can be a column reference. MySQL treats a double-quoted name as a string, but
- * other databases treat it as a column. It is accepted as a column here, because a string would be
- * useless where a column is expected.
- */
+/** The table of the statement as which a CHECK's condition is parsed. */
+export const CHECK_TABLE = '=check';
+
+/** True if the node is a column's name, or text in double quotes, which other databases read as one. */
 export const isColumnRef = (node: AstNode): boolean =>
   node['type'] === 'column_ref' || node['type'] === 'double_quote_string';
 
 /** Parses a column name, optionally qualified with the name of the statement's table. */
 export function parseColumnRef(node: AstNode, { table }: TableName): string {
-  if (node['type'] === 'double_quote_string') return parseIdentifier(parseLiteral(node), 'column');
+  if (node['type'] === 'double_quote_string') {
+    const name = parseIdentifier(parseLiteral(node), 'column');
+    // A table definition can use double quotes throughout, because MySQL has no other reading of it.
+    if (table === CHECK_TABLE) return name;
+    return rejectUnsupported(
+      `"${name}" in the place of a column`,
+      `MySQL reads it as text, so write \`${name}\` for a column, or '${name}' for text`,
+    );
+  }
   if (node['type'] !== 'column_ref') {
     return isLiteral(node)
       ? rejectSql('Expected a column name, but found a value.')

@@ -1,15 +1,8 @@
+import { rejectSql, rejectUnsupported } from '../sim/database/exact/refusal.ts';
 import { printArithmetic } from '../sim/database/statements/print-select.ts';
 import type { SelectValues, Statement } from '../sim/database/statements/statement.ts';
 import type { SystemVariable } from '../sim/database/statements/system-query.ts';
-import {
-  type AstNode,
-  calledFunctionName,
-  childNodes,
-  rejectSql,
-  rejectUnsupported,
-  requireChild,
-  stringField,
-} from './ast.ts';
+import { type AstNode, calledFunctionName, childNodes, requireChild, stringField } from './ast.ts';
 import { evaluateConstant, isArithmetic, parseArithmetic } from './parse-arithmetic.ts';
 import { parseLimit } from './parse-order-limit.ts';
 import {

@@ -1,4 +1,5 @@
 import { MAX_COLUMNS } from '../scenario/statements/value-schema.ts';
+import { rejectSql, rejectUnsupported, SqlRejectionError } from '../sim/database/exact/refusal.ts';
 import type { AggregateName, Select, SelectItem } from '../sim/database/statements/select.ts';
 import type { Statement } from '../sim/database/statements/statement.ts';
 import { isSameName, type TableName } from '../sim/database/statements/table.ts';
@@ -8,10 +9,7 @@ import {
   calledFunctionName,
   childNodes,
   isAstNode,
-  rejectSql,
-  rejectUnsupported,
   requireChild,
-  SqlRejectionError,
   stringField,
 } from './ast.ts';
 import { aggregateArgument, countsEveryRow } from './expressions/aggregate-argument.ts';

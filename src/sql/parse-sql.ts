@@ -9,20 +9,25 @@
  * Unsupported features are rejected by name, with a suggested alternative.
  */
 
+import { SqlRejectionError } from '../sim/database/exact/refusal.ts';
 import type { Statement } from '../sim/database/statements/statement.ts';
 import { err, ok, type Result } from '../sim/engine/result.ts';
 import { formatNumber } from '../text/format.ts';
-import { isAstNode, SqlRejectionError } from './ast.ts';
+import { isAstNode } from './ast.ts';
 import { compileChecks } from './definition/enforce.ts';
 import { isDefinition, parseDefinition } from './definition/parse-definition.ts';
 import { UnexpectedTokenError } from './definition/token-reader.ts';
 import { stripExplainPrefix, wrapInExplainNode } from './explain.ts';
 import { isHandledByRegex } from './parse-by-regex.ts';
 import { astToStatement } from './parse-statement.ts';
-import { quoteLongDecimals, rewriteForParser } from './rewrite.ts';
+import { markLongDecimals, rewriteForParser } from './rewrite.ts';
 import { describeSyntaxError, describeSyntaxErrorAt, type ErrorStyle } from './syntax-error.ts';
 import { loadMarkdownFor, MARKDOWN_LOAD_ERROR } from './text/markdown/load-markdown.ts';
-import { isNoOpStatement, NO_OP_STATEMENT_MESSAGE } from './text/no-op-statements.ts';
+import {
+  findZeroKeyProblem,
+  isNoOpStatement,
+  NO_OP_STATEMENT_MESSAGE,
+} from './text/no-op-statements.ts';
 import { normalizeLiterals } from './text/normalize-literals.ts';
 import { findOtherDialectHint } from './text/other-dialects.ts';
 import { findPreviewProblem } from './text/preview.ts';
@@ -30,6 +35,7 @@ import { MAX_SQL_LENGTH, readSql } from './text/read-sql.ts';
 import { type StatementText, splitStatements } from './text/split-sql.ts';
 import { messagesOf, type SqlReading } from './text/sql-reading.ts';
 import { findMisreadFeature, findUnsupportedFeature } from './text/unsupported-features.ts';
+import { hasMarkedNumber, restoreNumbers } from './tree/exact-numbers.ts';
 
 const MAX_STATEMENTS = 20;
 
@@ -84,7 +90,8 @@ export async function parseSql(
   const parsed = parseText(loadedParser, normalized, style);
   const statements = parsed.ok ? toStatements(loadedParser, parsed.value, style) : parsed;
   if (statements.ok) {
-    const misread = findMisreadFeature(normalized);
+    const misread =
+      findMisreadFeature(normalized) ?? findZeroKeyProblem(normalized, statements.value);
     return misread === null ? statements : err(misread);
   }
   return err(
@@ -173,7 +180,9 @@ function parseSeparately(
 }
 
 function parseToAsts(parser: SqlParser, text: string): readonly unknown[] {
-  const tree = parser.astify(quoteLongDecimals(text), { database: 'mysql' });
+  const marked = markLongDecimals(text);
+  const parsed = parser.astify(marked, { database: 'mysql' });
+  const tree = hasMarkedNumber(marked) ? restoreNumbers(parsed) : parsed;
   // The parser library returns a nested empty array for a comment followed by a semicolon.
   return [tree].flat(2);
 }

@@ -1,13 +1,7 @@
+import { rejectSql, rejectUnsupported } from '../sim/database/exact/refusal.ts';
 import type { Statement } from '../sim/database/statements/statement.ts';
 import type { TableName } from '../sim/database/statements/table.ts';
-import {
-  type AstNode,
-  isAstNode,
-  rejectSql,
-  rejectUnsupported,
-  requireChild,
-  stringField,
-} from './ast.ts';
+import { type AstNode, isAstNode, requireChild, stringField } from './ast.ts';
 import { toExplainStatement } from './explain.ts';
 import { parseByRegex } from './parse-by-regex.ts';
 import { parseDelete, parseInsert, parseUpdate } from './parse-dml.ts';

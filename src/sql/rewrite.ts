@@ -1,5 +1,6 @@
 import { isAstNode } from './ast.ts';
 import { maskQuotes, replaceWithSpaces } from './text/split-sql.ts';
+import { toMarkedNumber } from './tree/exact-numbers.ts';
 
 /**
  * The parser library does not support MySQL's `<=>` operator. A chain of comparisons with this
@@ -74,14 +75,14 @@ function rewriteClockKeywords(text: string): string {
 export const rewriteForParser = (text: string): string =>
   rewriteRowAlias(rewriteClockKeywords(text)).replace(REWRITE_PATTERN, rewriteToken);
 
-/**
- * Puts quotes around the decimals whose last digits the parser library would change by converting
- * them to floating point. Statements hold decimals as strings anyway.
- */
-export function quoteLongDecimals(text: string): string {
+/** Marks the decimals whose last digits the parser library would change. */
+export function markLongDecimals(text: string): string {
   if (!/[\d.]{17}/.test(text)) return text;
   const mask = maskQuotes(text);
-  return text.replace(/(?<![\w$.])\d+\.(\d{1,30})(?![\w$])/g, (number, fraction: string, at) =>
-    mask[at] === '`' || Number(number).toFixed(fraction.length) === number ? number : `'${number}'`,
+  return text.replace(/(?<![\w$.])\d+\.(\d+)(?![\w$])/g, (number, fraction: string, at) =>
+    mask[at] === '`' ||
+    (fraction.length <= 30 && Number(number).toFixed(fraction.length) === number)
+      ? number
+      : toMarkedNumber(number),
   );
 }

@@ -18,18 +18,20 @@ import {
   type Recording,
   stepOfLine,
 } from '../../../src/sql/integration/locking/transcript.testkit.ts';
-import { requireMysqlVersion, type Session, selectNumber, startMysql } from '../mysql-server.ts';
+import {
+  AURORA_DEFAULTS,
+  requireMysqlVersion,
+  type Session,
+  selectNumber,
+  startMysql,
+} from '../mysql-server.ts';
 import { Workspace } from '../workspace.ts';
 
 const version = requireMysqlVersion('test:constraints');
 const workspace = new Workspace();
 await workspace.installClients();
 const server = await startMysql(workspace, 'server', [
-  // Aurora MySQL 3's defaults.
-  '--skip-log-bin',
-  '--default-time-zone=+00:00',
-  '--character-set-server=utf8mb4',
-  '--collation-server=utf8mb4_0900_ai_ci',
+  ...AURORA_DEFAULTS,
   // From 9.6 on, only this option leaves foreign keys to InnoDB, as in 8.0.
   '--loose-innodb-native-foreign-keys=ON',
 ]);

@@ -21,8 +21,19 @@ import {
 const integerKinds = Object.keys(INTEGER_MAX_VALUES) as IntegerKind[];
 
 const columnTypeSchema = v.variant('kind', [
-  v.strictObject({ kind: v.picklist(integerKinds), unsigned: optionalTrue }),
-  v.strictObject({ kind: v.picklist(['boolean', 'double', 'text', 'date']) }),
+  v.strictObject({
+    kind: v.picklist(integerKinds),
+    unsigned: optionalTrue,
+    zerofill: v.exactOptional(integerBetween(1, 255)),
+  }),
+  v.strictObject({ kind: v.picklist(['boolean', 'date']) }),
+  v.strictObject({ kind: v.literal('text'), isTiny: optionalTrue }),
+  v.strictObject({
+    kind: v.literal('double'),
+    single: optionalTrue,
+    digits: v.exactOptional(integerBetween(1, 255)),
+    scale: v.exactOptional(integerBetween(0, 30)),
+  }),
   v.strictObject({
     kind: v.picklist(['varchar', 'char']),
     length: integerBetween(1, 65_535),
@@ -71,7 +82,7 @@ const constraintSchema = v.variant('kind', [
     ...named,
     violatedIf: whereSchema,
     refusal,
-    format: v.exactOptional(v.picklist(['json', 'time', 'ascii', 'latin1', 'utf8mb3'])),
+    format: v.exactOptional(v.picklist(['json', 'time', 'digits', 'ascii', 'latin1', 'utf8mb3'])),
     on: v.exactOptional(v.picklist(['insert', 'update', 'delete'])),
     isImplied: optionalTrue,
   }),
@@ -90,6 +101,7 @@ export const createDatabaseSchema = v.strictObject({
   kind: v.literal('create-database'),
   name: identifierSchema,
   ifMissing: v.boolean(),
+  collation: v.exactOptional(identifierSchema),
   warnings,
 });
 
@@ -103,6 +115,7 @@ export const createTableSchema = v.strictObject({
   primaryKey: identifierSchema,
   ifMissing: v.boolean(),
   indexes: v.exactOptional(v.pipe(v.array(identifierListSchema), v.maxLength(MAX_COLUMNS))),
+  collation: v.exactOptional(identifierSchema),
   collate: v.exactOptional(identifierSchema),
   comment: v.exactOptional(stringSchema),
   countsFrom: v.exactOptional(v.pipe(integerSchema, v.minValue(1))),

@@ -3,6 +3,7 @@ import type { WhereCondition } from '../../sim/database/statements/select.ts';
 import {
   arithmeticSchema,
   boundedArray,
+  halfSchema,
   identifierSchema,
   integerSchema,
   literalSchema,
@@ -21,6 +22,7 @@ const simpleConditions = [
     column: identifierSchema,
     is: v.picklist(COMPARISONS),
     value: v.union([integerSchema, stringSchema]),
+    isNumber: optionalTrue,
   }),
   v.strictObject({ column: identifierSchema, is: v.picklist(['null', 'not-null']) }),
   v.strictObject({
@@ -88,6 +90,7 @@ export const rowSelectionFields = {
 export const valueColumnSchema = v.strictObject({
   value: v.union([
     literalSchema,
+    halfSchema,
     v.strictObject({ is: v.picklist(['now', 'today', 'last-id', 'database']) }),
   ]),
   as: identifierSchema,

@@ -37,12 +37,19 @@ export const tableNameSchema = v.strictObject({
   table: identifierSchema,
 });
 
+/** A DOUBLE halfway between two integers, which rounds differently from the same decimal. */
+export const halfSchema = v.pipe(
+  v.number(),
+  v.check((value) => Math.abs(value % 1) === 0.5),
+);
+
 /**
  * A value supplied for a column: a literal, or a placeholder such as DEFAULT or NOW() that is
  * resolved at execution time.
  */
 export const inputValueSchema = v.union([
   literalSchema,
+  halfSchema,
   v.strictObject({ is: v.picklist(['default', 'now', 'today', 'last-id']) }),
 ]);
 export const inputRowSchema = v.pipe(v.array(inputValueSchema), v.maxLength(MAX_COLUMNS));

@@ -4,6 +4,7 @@ import { checkLoopLimit } from '../engine/stall.ts';
 import type { Micros } from '../engine/time.ts';
 import { scanForLookup } from './constraints/check-row.ts';
 import { cloneDatabase, type Database, databaseWith, sessionOf, withSession } from './database.ts';
+import { rejectionOf } from './exact/refusal.ts';
 import type { Lsn, PageNo, SessionId } from './ids.ts';
 import { usesMysqlSemantics } from './mysql-semantics.ts';
 import { evictToFit, peekPage, touchPages } from './pages/page-cache.ts';
@@ -21,6 +22,7 @@ import {
   type StatementStep,
   waitStep,
 } from './transactions/mini-transaction.ts';
+import { failStatement } from './transactions/outcome.ts';
 import { runRead } from './transactions/session-read.ts';
 import { runInsert } from './writes/insert.ts';
 import { runLockingScan } from './writes/lock-scan.ts';
@@ -85,7 +87,7 @@ export function advanceStatement(
     needed = [];
     const session = sessionOf(db, id);
     if (session.work === null) throw new InvariantError(`session ${id} is idle`);
-    const step = runPhase(db, session, session.work, getPage, readPoint.atUs ?? 0);
+    const step = tryPhase(db, session, session.work, getPage, readPoint.atUs ?? 0);
     if (step.kind !== 'continue') return finalizeProgress(step, id, used, needed);
     db = step.db;
   }
@@ -129,6 +131,14 @@ function activeWait(db: Database, id: SessionId, vdl: Lsn): SessionWait | null {
 
 const hasWaitTimedOut = (db: Database, id: SessionId, { atUs = 0 }: ReadPoint): boolean =>
   atUs >= (sessionOf(db, id).waiting?.untilUs ?? Number.POSITIVE_INFINITY);
+
+const tryPhase: typeof runPhase = (db, session, work, getPage, atUs) => {
+  try {
+    return runPhase(db, session, work, getPage, atUs);
+  } catch (error) {
+    return failStatement(db, session, rejectionOf(error));
+  }
+};
 
 function runPhase(
   db: Database,

@@ -25,13 +25,14 @@ const BUILDER_SESSION: SessionId = 1;
  * The initial, empty catalog page. It is marked `collated` so that inserted values are converted to
  * their column types.
  */
-const emptyCatalog = ({ collatesKeys }: ComparisonOptions): Page => ({
+const emptyCatalog = ({ collatesKeys, exact }: ComparisonOptions): Page => ({
   no: CATALOG_PAGE,
   lsn: 0,
   body: {
     ...catalogBodyOf(emptyPage(CATALOG_PAGE)),
     collated: true,
     ...(collatesKeys && { collatesKeys }),
+    ...(exact && { exact }),
   },
 });
 

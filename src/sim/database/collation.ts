@@ -3,6 +3,7 @@
  * the collation treats as equal have the same sort key, so the B+tree, the undo log and the lock
  * table need no knowledge of collations. The row's values keep the original spelling.
  */
+import { DEFAULT_COLLATION, familyOf } from './exact/collation-families.ts';
 import type { Key, Row, Value } from './ids.ts';
 
 /**
@@ -57,21 +58,67 @@ export const padsSpaces = (collation = ''): boolean => /^(?!.*(?:0900|nopad)).*_
 /** A Unicode noncharacter, which distinguishes a sort key from text. */
 export const SORT_KEY_PREFIX = '\uffff';
 
-export const toSortKey = (text: string): string => SORT_KEY_PREFIX + collationKey(text);
+/**
+ * How a column's text is compared. In an `exact` table, this is the name of a collation. In older
+ * ones, it is true for `collationKey`. It is false for values that are compared as they are.
+ */
+export type Collation = string | boolean;
 
-/** Returns the value that has this sort key, or else the simplest text that has it. */
-const spellSortKey = (key: string, values: readonly Value[]): string =>
-  values.find((value): value is string => typeof value === 'string' && toSortKey(value) === key) ??
-  key
-    .slice(SORT_KEY_PREFIX.length)
-    .replace(/[\0-\x7f]/g, (weight) => ASCII_ORDER.charAt(weight.charCodeAt(0) - 1));
+/** Marks an ASCII character that a collation's family does not know, in a key. */
+export const UNKNOWN_MARK = '\ufffe';
 
 /**
- * Returns the form of `value` to use in comparisons: the collation key for collated text, and
- * otherwise the value itself.
+ * Returns a key that two strings share only if MySQL's collation treats them as equal. An unknown
+ * character stays in the key, so `exact/doubts.ts` can find the comparisons that it decides.
  */
-export const comparisonKey = <V extends Value>(value: V, collated: boolean): V | string =>
-  collated && typeof value === 'string' ? collationKey(value) : value;
+function exactKey(value: string, collation: string): string {
+  const { known, folds, order } = familyOf(collation);
+  const text = padsSpaces(collation) ? value.replace(/(?<! ) +$/, '') : value;
+  if (!folds) return text;
+  const fold = order === 'code' ? toUppercaseKey : collationKey;
+  if (known.test(text)) return fold(text);
+  return text.replace(/./gsu, (character) => {
+    if (known.test(character)) return fold(character);
+    return character < '\x80'
+      ? UNKNOWN_MARK + character
+      : character.replace(folds, (capital) => capital.toLowerCase());
+  });
+}
+
+/** The simplest collations compare the codes of the uppercase letters. */
+const toUppercaseKey = (text: string): string =>
+  text.normalize('NFD').replace(/\p{M}/gu, '').toUpperCase();
+
+/** Returns the form of `value` to use in comparisons. */
+export function comparisonKey<V extends Value>(value: V, collation: Collation): V | string {
+  if (!collation || typeof value !== 'string') return value;
+  return collation === true ? collationKey(value) : exactKey(value, collation);
+}
+
+/** A sort key names its collation unless that is the default, so that the key can be spelled. */
+export const sortKeyPrefix = (collation: Collation): string =>
+  collation === true || collation === DEFAULT_COLLATION
+    ? SORT_KEY_PREFIX
+    : `${SORT_KEY_PREFIX}${collation}${SORT_KEY_PREFIX}`;
+
+export const toSortKey = (text: string, collation: Collation = true): string =>
+  sortKeyPrefix(collation) + comparisonKey(text, collation);
+
+/** Returns the value that has this sort key, or else the simplest text that has it. */
+function spellSortKey(key: string, values: readonly Value[]): string {
+  const [, name = DEFAULT_COLLATION, weights = ''] = /^.(?:(\w+)\uffff)?(.*)/s.exec(key) ?? [];
+  const value = values.find(
+    (each): each is string =>
+      typeof each === 'string' && (toSortKey(each) === key || toSortKey(each, name) === key),
+  );
+  if (value !== undefined) return value;
+  return familyOf(name).order === 'code'
+    ? weights.toLowerCase()
+    : weights.replace(
+        /\ufffe(.)|[\0-\x7f]/gs,
+        (weight, marked) => marked ?? ASCII_ORDER.charAt(weight.charCodeAt(0) - 1),
+      );
+}
 
 /**
  * Returns a key as it is shown to the user. A sort key is shown as the row spells it or, without

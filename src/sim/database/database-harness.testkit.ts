@@ -42,6 +42,7 @@ export interface DatabaseHarnessOptions {
   readonly frozen?: boolean;
   readonly mysqlSemantics?: boolean;
   readonly innodbLocking?: boolean;
+  readonly exact?: boolean;
   /** The maximum number of entries in undo overflow pages. By default, undo cannot grow. */
   readonly undoLimit?: number;
 }
@@ -83,13 +84,18 @@ export class DatabaseHarness {
     frozen = true,
     mysqlSemantics = false,
     innodbLocking = false,
+    exact = false,
     undoLimit = 0,
   }: DatabaseHarnessOptions = {}) {
     this.#frozen = frozen;
     const built = bootstrapVolume(
       volume,
       { groups, pagesPerGroup: 16 },
-      { collated: true, ...(innodbLocking && { collatesKeys: true }) },
+      {
+        collated: true,
+        ...(innodbLocking && { collatesKeys: true }),
+        ...(exact && { exact, exactTimes: true }),
+      },
     );
     this.#options = {
       groups,

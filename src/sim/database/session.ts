@@ -192,6 +192,16 @@ export type StatementPhase =
       readonly updated: number;
       /** The first AUTO_INCREMENT value that the statement generated. */
       readonly firstId: number | null;
+      /** Set if rows with the key 0 get their AUTO_INCREMENT value only when their turn comes. */
+      readonly ids?: {
+        /** The reserved values that are left, up to but not including `end`. */
+        readonly next: number;
+        readonly end: number;
+        /** The rows that have been tried since the first reservation. */
+        readonly rowsTried: number;
+        /** The index of the last row that got a value. */
+        readonly assignedAt?: number;
+      };
     }
   | ChangePhase
   | CollectPhase

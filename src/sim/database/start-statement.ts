@@ -1,12 +1,5 @@
 import { err, ok, type Result } from '../engine/result.ts';
-import {
-  type Database,
-  databaseWith,
-  ensureTransaction,
-  withPhase,
-  withSession,
-} from './database.ts';
-import { SYSTEM_TXN } from './ids.ts';
+import { type Database, databaseWith, ensureTransaction } from './database.ts';
 import { usesMysqlSemantics } from './mysql-semantics.ts';
 import { CATALOG_PAGE } from './pages/layout.ts';
 import { catalogBodyOf } from './pages/page.ts';
@@ -35,18 +28,16 @@ import { usesInnodbLocking } from './transactions/locks.ts';
 import {
   continueStep,
   enterPhase,
-  miniTransactionStep,
   pageMissStep,
   type StatementStep,
 } from './transactions/mini-transaction.ts';
 import { failStatement, READ_ONLY_TXN_ERROR, replyPhase } from './transactions/outcome.ts';
-import { refuseLockedGap } from './transactions/refused-waits.ts';
 import { runSavepointStatement } from './transactions/savepoint.ts';
 import { openTable, startReadStatement } from './transactions/session-read.ts';
 import { startLockingRead } from './writes/locking-read.ts';
-import { planInsert } from './writes/plan-insert.ts';
 import { startLockingScan } from './writes/plan-scan.ts';
 import { startDdl } from './writes/start-ddl.ts';
+import { startInsert } from './writes/start-insert.ts';
 
 type WriteStatement = Extract<Statement, { readonly kind: 'insert' | 'update' | 'delete' }>;
 
@@ -129,6 +120,7 @@ export function runStartPhase(
         atUs,
         lastId: session.lastId,
         mysqlSemantics: usesMysqlSemantics(db, session.id),
+        isImport: session.checks === 'import',
       };
       return startWrite(db, session, statement, getPage, context);
     }
@@ -171,7 +163,9 @@ function startWrite(
   const catalog = catalogBodyOf(page);
   if (
     !db.hasConstraints &&
-    catalog.databases.some(({ tables }) => tables.some((each) => each.constraints))
+    catalog.databases.some(({ tables }) =>
+      tables.some((each) => each.constraints || each.hasOddKeys),
+    )
   )
     return continueStep(databaseWith(db, { hasConstraints: true }));
   const table = findTable(catalog, statement.table, session.database);
@@ -185,48 +179,6 @@ function startWrite(
   return usesInnodbLocking(db, session.id)
     ? startLockingScan(db, opened.value, statement, phase.value)
     : enterPhase(db, session, phase.value);
-}
-
-/**
- * Starts an INSERT. If it generates AUTO_INCREMENT values, it first logs the new counter outside
- * its transaction. A rollback therefore leaves a gap, and no value is reused after a restart.
- */
-function startInsert(
-  db: Database,
-  session: Session,
-  table: Table,
-  statement: Extract<Statement, { readonly kind: 'insert' }>,
-  context: EvalContext,
-): StatementStep {
-  const planned = planInsert(table, statement, context);
-  if (!planned.ok) return failStatement(db, session, planned.problem);
-  const { onDuplicate: mode } = statement;
-  const setters = typeof mode === 'string' ? ok(mode) : planSetClause(table, mode, context);
-  if (!setters.ok) return failStatement(db, session, setters.problem);
-  const { rows, nextAutoIncrement, firstId } = planned.value;
-  const onDuplicate = setters.value;
-  const inserting = withSession(
-    db,
-    withPhase(session, {
-      kind: 'insert',
-      table,
-      rows,
-      onDuplicate,
-      next: 0,
-      skipped: 0,
-      updated: 0,
-      firstId,
-    }),
-  );
-  if (nextAutoIncrement === undefined || nextAutoIncrement === table.next)
-    return continueStep(inserting);
-  // A refused statement must not use up a value.
-  const refusal = refuseLockedGap(db, session.id, table, nextAutoIncrement - 1);
-  if (refusal) return failStatement(db, session, refusal);
-  const delta = { kind: 'count-to', root: table.root, next: nextAutoIncrement } as const;
-  return miniTransactionStep(db, inserting, session, [
-    { page: CATALOG_PAGE, kind: 'data', txn: SYSTEM_TXN, delta },
-  ]);
 }
 
 function planChange(

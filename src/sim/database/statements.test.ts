@@ -143,7 +143,7 @@ describe('a statement', () => {
     );
     expect(
       harness.runFailing(1, { ...selectAll(), columns: [{ of: 'sum', column: 'name' }] }),
-    ).toBe('SUM needs a numeric column, but name is VARCHAR(5).');
+    ).toBe('SUM needs a numeric column in Redoscope, but name is VARCHAR(5).');
   });
 
   it('reads and writes several databases in one volume', () => {
@@ -192,7 +192,11 @@ describe('a statement', () => {
       selectAll([{ column: 'm', is: '=', value: 1 }]),
       'Table stock has no column m. Available columns: id, name, n.',
     ],
-    ['text for a number', insert([1, 'a', 'b']), 'Column n is INT: give it a whole number from'],
+    [
+      'text for a number',
+      insert([1, 'a', 'b']),
+      'Column n is INT: Redoscope needs a whole number from',
+    ],
     [
       'a string that is too long',
       insert([1, 'abcdef']),
@@ -201,12 +205,12 @@ describe('a statement', () => {
     [
       'an out-of-range number',
       insert([2 ** 31]),
-      'Column id is INT: give it a whole number from -2147483648 to 2147483647.',
+      'Column id is INT: Redoscope needs a whole number from -2147483648 to 2147483647.',
     ],
     [
       'an out-of-range sum',
       update([{ column: 'n', of: 'n', plus: 2_147_483_647 }], []),
-      'Column n is INT: give it a whole number',
+      'Column n is INT: Redoscope needs a whole number',
     ],
     [
       'NULL in a NOT NULL column',
@@ -227,7 +231,7 @@ describe('a statement', () => {
     [
       'a change to the primary key',
       update([{ column: 'id', value: 5 }], []),
-      'The primary key cannot be changed',
+      'Changing the primary key is not supported',
     ],
     [
       'arithmetic on a text column',
@@ -237,7 +241,7 @@ describe('a statement', () => {
     [
       'a comparison of text with a number',
       selectAll([{ column: 'name', is: '=', value: 5 }]),
-      'Column name is VARCHAR(5): compare it with text in quotes.',
+      'Column name is VARCHAR(5): Redoscope compares it only with text in quotes.',
     ],
     ['a table that exists', createStock, 'Table stock already exists'],
     [

@@ -132,7 +132,7 @@ export function bootstrapVolume(
   layout: VolumeLayout = DEFAULT_LAYOUT,
   rules: ComparisonOptions = {},
 ): InitialVolume {
-  const key = `${layoutKey(layout)} ${rules.collatesKeys}`;
+  const key = `${layoutKey(layout)} ${rules.collatesKeys} ${rules.exact}`;
   const byLayout = volumeCache.get(spec) ?? new Map<string, InitialVolume>();
   const volume =
     byLayout.get(key) ?? loadPrebuiltVolume(spec, layout) ?? buildVolume(spec, layout, rules);

@@ -1,27 +1,20 @@
-import { isCaseSensitive } from '../../sim/database/collation.ts';
+import { rejectSql } from '../../sim/database/exact/refusal.ts';
 import type { ColumnDefinition, CreateTable } from '../../sim/database/statements/definition.ts';
 import { isRowId, isSameName, MAX_TABLE_COLUMNS } from '../../sim/database/statements/table.ts';
-import { rejectSql } from '../ast.ts';
-import { collationOfCharset, columnWarnings, impliedChecksOf, withCollation } from './column.ts';
+import { columnWarnings, impliedChecksOf, withCollation } from './column.ts';
 import { type Constraint, ignoredConstraintWarnings, isPartial } from './constraint.ts';
 import { type ParsedTable, warningsField } from './create-table.ts';
 import { constraintsField } from './enforce.ts';
 
 /** Converts a table definition to the closest one that Redoscope supports, with warnings. */
 export function adaptTable(table: ParsedTable): CreateTable {
-  const { name, ifMissing, constraints } = table;
-  const {
-    collate,
-    charset = 'utf8mb4',
-    collation = collationOfCharset(charset),
-    ...options
-  } = table.options;
+  const { name, ifMissing, constraints, options } = table;
   const declaredKey = chooseKey(table);
   const primaryKey = declaredKey ?? unusedRowIdName(table);
   validateConstraints(table, primaryKey);
   const required = constraints.find(({ kind }) => kind === 'PRIMARY KEY')?.columns ?? [];
   const columns = table.columns.map((column) => {
-    const definition = withCollation(column, collation);
+    const definition = withCollation(column, options.collation);
     return includesName(required, definition.name) &&
       !isSameName(definition.name, primaryKey) &&
       !column.allowsNull
@@ -48,7 +41,6 @@ export function adaptTable(table: ParsedTable): CreateTable {
     primaryKey,
     ifMissing,
     ...options,
-    ...(collate && !isCaseSensitive(collate) ? { collate } : {}),
     ...constraintsField(
       name.table,
       [...others, ...table.columns.flatMap(impliedChecksOf)],

@@ -22,7 +22,7 @@ export function readDefault(reader: TokenReader, type: AdaptedType): DefaultValu
   const expression = reader.group();
   const value =
     tryReading(expression, (inner) => readSimpleDefault(inner, type)) ??
-    tryReading(expression, (inner) => evaluateConstant(readSum(inner, 0), 'stored'));
+    tryReading(expression, (inner) => evaluateConstant(readSum(inner, 0), 'exact'));
   if (typeof value !== 'object' || value === null) return value;
   // MySQL converts the result of an expression to the column's type.
   const { kind } = type.type;

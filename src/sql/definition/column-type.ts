@@ -1,3 +1,4 @@
+import { rejectSql } from '../../sim/database/exact/refusal.ts';
 import {
   type ColumnType,
   INTEGER_MAX_VALUES,
@@ -5,9 +6,8 @@ import {
   TYPE_LIMITS,
 } from '../../sim/database/statements/column-type.ts';
 import { printColumnType } from '../../sim/database/statements/print-column-type.ts';
-import { rejectSql } from '../ast.ts';
 import { checkStringLength } from '../parse-primitives.ts';
-import { checkForType, type ImpliedCheck } from './implied-checks.ts';
+import { checksForType, type ImpliedCheck, MAX_KEPT_SCALE } from './implied-checks.ts';
 import type { TokenReader } from './token-reader.ts';
 
 /** A MySQL column type and the supported type that stands in for it. */
@@ -19,7 +19,10 @@ export interface AdaptedType {
   readonly warning: string | null;
   /** The values that an ENUM or SET allows. */
   readonly members?: readonly string[];
-  readonly check?: ImpliedCheck | undefined;
+  readonly checks?: readonly ImpliedCheck[];
+  /** The display width of an integer, or the collation that the type's name implies. */
+  readonly width?: number | undefined;
+  readonly collation?: string | undefined;
 }
 
 /** Maps each synonym to the standard name of its type. A phrase precedes its own prefixes. */
@@ -72,19 +75,21 @@ export function readColumnType(reader: TokenReader, column: string): AdaptedType
   const maxSizes = /^(?:DECIMAL|FLOAT|DOUBLE)$/.test(source) ? 2 : 1;
   if (sizes.length > maxSizes || (sizes.length > 0 && /^(?:DATE|BOOLEAN)$/.test(source)))
     rejectSql(`Column ${column}: ${label} is not a valid type. Write ${source}.`);
+  const implied = { width: sizes[0], collation: collationOfSynonym(synonym) };
   const conversion = findConversion(source, sizes);
   if (conversion)
-    return { ...converted(source, label, conversion), check: checkOf(source, sizes, conversion) };
+    return { ...converted(source, label, conversion), checks: checksOf(source, sizes), ...implied };
   const type = supportedType(source, sizes, `${column}: ${source}`);
-  if (type) return { source, type, warning: null };
+  if (type) return { source, type, warning: null, ...implied };
   reader.next = start;
   return reader.fail();
 }
 
-const checkOf = (source: string, [length, scale]: readonly number[], [type]: Conversion) =>
-  type.kind === 'decimal'
-    ? undefined
-    : checkForType(isSpatialType(source) ? 'SPATIAL' : source, [], length, scale);
+const collationOfSynonym = (synonym: string | null): string | undefined =>
+  /^N(?:ATIONAL|(?:VAR)?CHAR)/.test(synonym ?? '') ? 'utf8mb3_general_ci' : undefined;
+
+const checksOf = (source: string, [length, scale]: readonly number[]) =>
+  checksForType(isSpatialType(source) ? 'SPATIAL' : source, [], length, scale);
 
 const converted = (source: string, label: string, [type, effect]: Conversion): AdaptedType => ({
   source,
@@ -98,17 +103,12 @@ function readMembers(reader: TokenReader, source: string): AdaptedType {
   const length = Math.max(SHORT_TEXT_LENGTH, ...longest.map((each) => each.length));
   if (source === 'ENUM')
     return { source, type: { kind: 'varchar', length, members }, warning: null, members };
-  const effect = 'which takes only the values in its CHECK, and sorts alphabetically';
-  const check = checkForType(source, members);
-  return { ...converted(source, source, [varchar(length), effect]), members, check };
+  const effect = 'which takes only the values in its CHECK';
+  const checks = checksForType(source, members);
+  return { ...converted(source, source, [varchar(length), effect]), members, checks };
 }
 
 const TEXT: Conversion = [{ kind: 'text' }, ''];
-/** MySQL rounds a FLOAT(m,d) or DOUBLE(m,d), and limits its range, like a DECIMAL. */
-const roundedDouble = (digits: number, scale: number): Conversion =>
-  digits >= Math.max(1, scale) && digits <= TYPE_LIMITS.decimal
-    ? [{ kind: 'decimal', digits, scale }, '']
-    : [{ kind: 'double' }, `which does not round to ${scale} decimal places`];
 
 /** Each function returns the closest supported type, or null if these sizes are supported. */
 const CONVERSIONS: Readonly<
@@ -118,9 +118,6 @@ const CONVERSIONS: Readonly<
   BINARY: (length = 1) => [varchar(2 + 2 * length), ''],
   VARBINARY: (length = 1) => [varchar(2 + 2 * length), ''],
   VARCHAR: (length = 0) => (length > TYPE_LIMITS.varchar ? TEXT : null),
-  FLOAT: (digits = 0, scale) =>
-    scale === undefined ? [{ kind: 'double' }, ''] : roundedDouble(digits, scale),
-  DOUBLE: (digits = 0, scale) => (scale === undefined ? null : roundedDouble(digits, scale)),
   DECIMAL: (length = 0, scale = 0) =>
     length > TYPE_LIMITS.decimal
       ? [reducedDecimal(scale), `because the limit is ${TYPE_LIMITS.decimal} digits`]
@@ -129,7 +126,6 @@ const CONVERSIONS: Readonly<
     length === 1 ? { kind: 'boolean' } : { kind: 'bigint', unsigned: true },
     '',
   ],
-  TINYTEXT: () => [varchar(SHORT_TEXT_LENGTH), ''],
   YEAR: () => [{ kind: 'smallint' }, ''],
   TIME: () => [varchar(SHORT_TEXT_LENGTH), 'which takes only values like 09:30:00'],
 };
@@ -141,12 +137,30 @@ const findConversion = (source: string, sizes: readonly number[]): Conversion | 
 const reducedDecimal = (scale: number): ColumnType => ({
   kind: 'decimal',
   digits: TYPE_LIMITS.decimal,
-  scale: scale < 10 ? scale : REDUCED_SCALE,
+  scale: scale <= MAX_KEPT_SCALE ? scale : REDUCED_SCALE,
 });
+
+function floatType(
+  kind: 'float' | 'double',
+  length: number,
+  scale: number | undefined,
+  checked: (value: number, min: number, max: number) => number,
+): ColumnType {
+  // FLOAT(p) is a DOUBLE if it asks for more than 24 bits.
+  const precision =
+    kind === 'float' && (scale !== undefined || length <= 24) ? { single: true as const } : {};
+  if (scale === undefined) return { kind: 'double', ...precision };
+  return {
+    kind: 'double',
+    ...precision,
+    digits: checked(length, Math.max(1, scale), 255),
+    scale: checked(scale, 0, 30),
+  };
+}
 
 function supportedType(
   source: string,
-  [length, scale = 0]: readonly number[],
+  [length, scale]: readonly number[],
   label: string,
 ): ColumnType | null {
   const checked = (value: number, min: number, max: number): number =>
@@ -158,15 +172,19 @@ function supportedType(
     case 'boolean':
     case 'text':
     case 'date':
-    case 'double':
       return { kind };
+    case 'tinytext':
+      return { kind: 'text', isTiny: true };
+    case 'float':
+    case 'double':
+      return floatType(kind, length ?? 0, scale, checked);
     case 'datetime':
     case 'timestamp': {
       const fraction = checked(length ?? 0, 0, TYPE_LIMITS.fraction);
       return fraction === 0 ? { kind } : { kind, fraction };
     }
     case 'decimal':
-      return { kind, digits: checked(length ?? 10, 1, TYPE_LIMITS.decimal), scale };
+      return { kind, digits: checked(length ?? 10, 1, TYPE_LIMITS.decimal), scale: scale ?? 0 };
     case 'char':
       return { kind, length: checked(length ?? 1, 1, TYPE_LIMITS.char) };
     case 'varchar':
@@ -174,7 +192,11 @@ function supportedType(
     case 'serial':
       return { kind: 'bigint', unsigned: true };
     default:
-      if (kind === 'tinyint' && length === 1) return { kind: 'boolean' };
-      return Object.hasOwn(INTEGER_MAX_VALUES, kind) ? { kind: kind as IntegerKind } : null;
+      return integerType(kind, length);
   }
+}
+
+function integerType(kind: string, width: number | undefined): ColumnType | null {
+  if (kind === 'tinyint' && width === 1) return { kind: 'boolean' };
+  return Object.hasOwn(INTEGER_MAX_VALUES, kind) ? { kind: kind as IntegerKind } : null;
 }

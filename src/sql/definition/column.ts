@@ -1,12 +1,12 @@
-import { isCaseSensitive } from '../../sim/database/collation.ts';
+import { DEFAULT_COLLATION } from '../../sim/database/exact/collation-families.ts';
+import { rejectSql } from '../../sim/database/exact/refusal.ts';
 import {
-  INTEGER_MAX_VALUES,
   type IntegerKind,
+  isIntegerType,
   isNumberType,
   isTextType,
 } from '../../sim/database/statements/column-type.ts';
 import type { ColumnDefinition } from '../../sim/database/statements/definition.ts';
-import { rejectSql } from '../ast.ts';
 import { checkStringLength, parseIdentifier } from '../parse-primitives.ts';
 import { acceptCurrentTimestamp, readDefault } from './column-default.ts';
 import { type AdaptedType, isBytesType, readColumnType } from './column-type.ts';
@@ -33,12 +33,8 @@ export interface ParsedColumn {
   isBinary?: true;
 }
 
-export const ignoredCollationWarning = (collate: string): string =>
-  `Ignored COLLATE ${collate}: text comparisons are case- and accent-insensitive.`;
-
-const DEFAULT_COLLATION = 'utf8mb4_0900_ai_ci';
 /** Another database's collation, such as NOCASE, is ignored. */
-const MYSQL_COLLATION = /^(?:[a-z]\w*_(?:ci|bin|cs|cs_ks)|binary)$/i;
+export const MYSQL_COLLATION = /^(?:[a-z]\w*_(?:ci|bin|cs|cs_ks)|binary)$/i;
 
 /** Returns the default collation of a character set. */
 export function collationOfCharset(charset: string): string {
@@ -54,15 +50,14 @@ export function withCollation(
   tableCollation?: string,
 ): ColumnDefinition {
   const inherited = tableCollation === DEFAULT_COLLATION ? undefined : tableCollation;
-  let collate = collation ?? inherited;
+  if (!isTextType(definition.type)) return definition;
+  let collate = collation ?? sourceType.collation ?? inherited;
+  if (collate && !MYSQL_COLLATION.test(collate)) collate = undefined;
+  if (isBinary) collate = (collate ?? tableCollation ?? '_').replace(/_.*/, '_bin');
   // JSON is Unicode in any table.
-  if (collate && sourceType.source === 'JSON')
-    collate = isCaseSensitive(collate) ? 'utf8mb4_bin' : DEFAULT_COLLATION;
-  if (isBinary) collate = (collate ?? DEFAULT_COLLATION).replace(/_.*/, '_bin');
+  if (collate && sourceType.source === 'JSON') collate = DEFAULT_COLLATION;
   if (isBytesType(sourceType.source)) collate = 'binary';
-  return isTextType(definition.type) && collate && MYSQL_COLLATION.test(collate)
-    ? { ...definition, collate }
-    : definition;
+  return collate ? { ...definition, collate: collate.toLowerCase() } : definition;
 }
 
 export const impliedChecksOf = ({
@@ -70,7 +65,7 @@ export const impliedChecksOf = ({
   sourceType,
   checks,
 }: ParsedColumn): readonly Constraint[] =>
-  [sourceType.check ?? [], checks].flat().map((check) => toCheck(definition.name, check));
+  [...(sourceType.checks ?? []), ...checks].map((check) => toCheck(definition.name, check));
 
 /** Returns all warnings about a column, without the column's name. */
 export const columnNotes = ({
@@ -79,8 +74,8 @@ export const columnNotes = ({
   collation,
 }: ParsedColumn): readonly string[] => [
   ...(sourceType.warning === null ? [] : [sourceType.warning]),
-  ...(collation && !isCaseSensitive(collation) && !/(?<!_as)_ci$/i.test(collation)
-    ? [ignoredCollationWarning(collation)]
+  ...(collation && !MYSQL_COLLATION.test(collation)
+    ? [`Ignored COLLATE ${collation}, which MySQL does not have.`]
     : []),
   ...warnings,
 ];
@@ -130,8 +125,7 @@ function makeSerial(column: ParsedColumn): void {
 function readNumberAttribute(reader: TokenReader, column: ParsedColumn): boolean {
   if (!isNumberType(column.definition.type)) return false;
   const sign = reader.accept('UNSIGNED', 'ZEROFILL', 'SIGNED');
-  if (sign === 'ZEROFILL') column.warnings.push('ZEROFILL was ignored, so values are not padded.');
-  if (sign === 'ZEROFILL' || sign === 'UNSIGNED') makeUnsigned(column);
+  if (sign === 'ZEROFILL' || sign === 'UNSIGNED') makeUnsigned(column, sign === 'ZEROFILL');
   return sign !== null;
 }
 
@@ -152,12 +146,19 @@ function readTextAttribute(reader: TokenReader, column: ParsedColumn): boolean {
 
 const UNSIGNED_CHECK: ImpliedCheck = { label: 'unsigned', condition: (name) => `${name} >= 0` };
 
-function makeUnsigned(column: ParsedColumn): void {
+/** The digits of each unsigned type's largest value, to which ZEROFILL pads by default. */
+const DISPLAY_WIDTHS = { tinyint: 3, smallint: 5, mediumint: 8, int: 10, bigint: 20 };
+
+function makeUnsigned(column: ParsedColumn, isPadded: boolean): void {
   const { type } = column.definition;
-  const kind = type.kind === 'boolean' ? 'tinyint' : type.kind;
-  if (kind in INTEGER_MAX_VALUES)
-    update(column, { type: { kind: kind as IntegerKind, unsigned: true } });
-  else if (!column.checks.includes(UNSIGNED_CHECK)) column.checks.push(UNSIGNED_CHECK);
+  if (isIntegerType(type)) {
+    const kind = (type.kind === 'boolean' ? 'tinyint' : type.kind) as IntegerKind;
+    const zerofill = Math.min(255, column.sourceType.width || DISPLAY_WIDTHS[kind]);
+    update(column, { type: { ...type, kind, unsigned: true, ...(isPadded && { zerofill }) } });
+    return;
+  }
+  if (isPadded) column.warnings.push('ZEROFILL was ignored, so values are not padded.');
+  if (!column.checks.includes(UNSIGNED_CHECK)) column.checks.push(UNSIGNED_CHECK);
 }
 
 /** Reads an attribute that concerns the column's values. Returns false if none comes next. */

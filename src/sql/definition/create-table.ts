@@ -1,15 +1,11 @@
+import { rejectSql, rejectUnsupported } from '../../sim/database/exact/refusal.ts';
 import type { CreateDatabase, CreateTable } from '../../sim/database/statements/definition.ts';
-import { rejectSql, rejectUnsupported } from '../ast.ts';
 import { checkStringLength, parseIdentifier } from '../parse-primitives.ts';
-import { ignoredCollationWarning, type ParsedColumn, readColumn } from './column.ts';
+import { collationOfCharset, MYSQL_COLLATION, type ParsedColumn, readColumn } from './column.ts';
 import { type Constraint, isAtConstraint, readConstraint } from './constraint.ts';
 import type { TokenReader } from './token-reader.ts';
 
-interface TableOptions extends Pick<CreateTable, 'collate' | 'comment' | 'countsFrom'> {
-  /** The defaults for the table's columns, as they were written. */
-  readonly charset?: string;
-  readonly collation?: string;
-}
+type TableOptions = Pick<CreateTable, 'collation' | 'comment' | 'countsFrom'>;
 
 /** A CREATE TABLE statement whose primary key has not been chosen yet. See `adaptTable`. */
 export interface ParsedTable extends Pick<CreateTable, 'name' | 'ifMissing'> {
@@ -37,7 +33,7 @@ export function readCreateTable(reader: TokenReader): ParsedTable {
   const warnings: string[] = [];
   const options: TableOptions = {};
   while (!reader.isAtEnd) {
-    Object.assign(options, readTableOption(reader, warnings));
+    Object.assign(options, readTableOption(reader, options, warnings));
     reader.accept(',');
   }
   return { name, ifMissing, columns, constraints: constraints.flat(), options, warnings };
@@ -60,7 +56,11 @@ function readOptionValue(reader: TokenReader): string {
   return reader.value('word', 'name', 'string', 'number');
 }
 
-function readTableOption(reader: TokenReader, warnings: string[]): TableOptions {
+function readTableOption(
+  reader: TokenReader,
+  options: TableOptions,
+  warnings: string[],
+): TableOptions {
   rejectCopiedDefinition(reader);
   if (reader.accept('AUTO_INCREMENT =', 'AUTO_INCREMENT')) {
     const start = reader.integer();
@@ -78,7 +78,7 @@ function readTableOption(reader: TokenReader, warnings: string[]): TableOptions 
     warnings.push('Ignored PARTITION BY: each table is a single B+tree.');
   } else {
     const option = reader.accept(...STORAGE_OPTIONS);
-    if (option === null) return readCollation(reader);
+    if (option === null) return readCollation(reader, options, warnings);
     readOptionValue(reader);
     warnings.push(`Ignored the table option ${option}.`);
   }
@@ -95,18 +95,19 @@ function skipPartitions(reader: TokenReader): void {
   }
 }
 
-/**
- * Reads a CHARACTER SET or COLLATE option. It returns `collate` only if that compares letters
- * differently from the simulated collation.
- */
-function readCollation(reader: TokenReader): TableOptions {
+/** Reads a CHARACTER SET or COLLATE option. A collation counts, whichever of them comes first. */
+export function readCollation(
+  reader: TokenReader,
+  { collation }: TableOptions,
+  warnings: string[],
+): TableOptions {
   reader.accept('DEFAULT');
   const keyword = reader.expect('CHARACTER SET', 'CHAR SET', 'CHARSET', 'COLLATE');
   const name = parseIdentifier(readOptionValue(reader), 'collation');
-  if (keyword !== 'COLLATE')
-    return /^binary$/i.test(name) ? { collate: name, collation: name } : { charset: name };
-  const isSimulated = /^utf8(?:mb[34])?_(?:0900_ai|general|unicode|unicode_520)_ci$/i.test(name);
-  return { collation: name, ...(!isSimulated && { collate: name }) };
+  if (keyword !== 'COLLATE') return { collation: collation ?? collationOfCharset(name) };
+  if (MYSQL_COLLATION.test(name)) return { collation: name.toLowerCase() };
+  warnings.push(`Ignored COLLATE ${name}, which MySQL does not have.`);
+  return {};
 }
 
 /** Reads the rest of a statement that starts with CREATE DATABASE. */
@@ -114,16 +115,14 @@ export function readCreateDatabase(reader: TokenReader): CreateDatabase {
   const ifMissing = reader.accept('IF NOT EXISTS') !== null;
   const name = reader.name('database');
   if (reader.isAt('.')) rejectSql('A database name cannot contain a dot.');
-  const warnings = new Set<string>();
+  const warnings: string[] = [];
+  const options: Pick<CreateDatabase, 'collation'> = {};
   while (!reader.isAtEnd) {
-    if (reader.accept('DEFAULT ENCRYPTION', 'ENCRYPTION')) {
-      if (!/^n$/i.test(readOptionValue(reader))) warnings.add('Ignored the option ENCRYPTION.');
-      continue;
-    }
-    const { collate } = readCollation(reader);
-    if (collate) warnings.add(ignoredCollationWarning(collate));
+    if (!reader.accept('DEFAULT ENCRYPTION', 'ENCRYPTION'))
+      Object.assign(options, readCollation(reader, options, warnings));
+    else if (!/^n$/i.test(readOptionValue(reader))) warnings.push('Ignored the option ENCRYPTION.');
   }
-  return { kind: 'create-database', name, ifMissing, ...warningsField(warnings) };
+  return { kind: 'create-database', name, ifMissing, ...options, ...warningsField(warnings) };
 }
 
 /** Returns the `warnings` field of a statement, which is absent if there are none. */

@@ -1,11 +1,12 @@
 /** Converts the constraints of a definition to those that the engine enforces. */
 
+import { rejectSql } from '../../sim/database/exact/refusal.ts';
 import type { ColumnDefinition } from '../../sim/database/statements/definition.ts';
 import type { Statement } from '../../sim/database/statements/statement.ts';
 import type { Check, Constraint as Enforced } from '../../sim/database/statements/table.ts';
 import { isSameName, MAX_TABLE_COLUMNS } from '../../sim/database/statements/table.ts';
 import type { Result } from '../../sim/engine/result.ts';
-import { rejectSql } from '../ast.ts';
+import { CHECK_TABLE } from '../parse-primitives.ts';
 import { type Constraint, isIndex, type References } from './constraint.ts';
 import type { ParsedTable } from './create-table.ts';
 import { checksOfDefinition, explainImplied, isImpliedName } from './implied-checks.ts';
@@ -126,14 +127,26 @@ export function constraintsField(
 ): { readonly constraints?: readonly Enforced[] } {
   const isPrimary = ({ kind }: Constraint) => Number(kind === 'PRIMARY KEY');
   const isForeign = ({ references }: Constraint) => Number(references !== undefined);
+  const isNullableKey = (key: Constraint) =>
+    Number(
+      key.kind === 'UNIQUE' &&
+        columns.some(
+          ({ name, notNull }) => !notNull && key.columns.some((each) => isSameName(each, name)),
+        ),
+    );
   const enforced = [
     // A row that violates several keys gets the error of the first one.
     ...constraints
       .filter((each) => !each.isIgnored)
-      .toSorted((a, b) => isPrimary(b) - isPrimary(a) || isForeign(a) - isForeign(b))
+      .toSorted(
+        (a, b) =>
+          isPrimary(b) - isPrimary(a) ||
+          isForeign(a) - isForeign(b) ||
+          isNullableKey(a) - isNullableKey(b),
+      )
       .map((each) => toEnforced(table, each)),
     ...constraints.filter((each) => primaryKey === null && isPrimary(each)).map(notNullCheck),
-    ...columns.flatMap((column) => checksOfDefinition(column, primaryKey)),
+    ...columns.flatMap((column) => checksOfDefinition(column)),
   ];
   return enforced.length > 0 ? { constraints: enforced } : {};
 }
@@ -149,11 +162,18 @@ function compileCheck(check: Check, parse: ParseStatement): Partial<Check> {
   if (sql.startsWith('UNIQUE'))
     return refuse('A unique key on an expression is not supported in Redoscope.');
   if (isImpliedName(name) && /_(?:generated|on_(?:insert|update|delete))$/.test(name)) return {};
+  if (isImpliedName(name) && name.endsWith('_digits'))
+    return { violatedIf: [{ column, is: 'not-null' }], format: 'digits' };
   const call = /^CHECK \(+(json_valid|time)\((`[^`]+`|\w+)\)( = \2)?\)+$/i.exec(sql);
   const format = call?.[1]?.toLowerCase() === 'time' ? 'time' : 'json';
   if (call && (format === 'time') === (call[3] !== undefined))
     return { violatedIf: [{ column, is: 'not-null' }], format };
-  const parsed = parse(`DELETE FROM t WHERE NOT ${sql.slice('CHECK '.length)}`);
+  if (
+    /^CHECK [\w`\s()+*/%.-]*$/.test(sql) &&
+    !/\b(?:and|or|not|in|is|like|rlike|regexp|between|true|false)\b|\w\(/i.test(sql)
+  )
+    rejectSql(`Constraint '${name}' is not a condition: compare its value with something.`);
+  const parsed = parse(`DELETE FROM \`${CHECK_TABLE}\` WHERE NOT ${sql.slice('CHECK '.length)}`);
   if (!parsed.ok) return refuse(parsed.problem);
   const [statement] = parsed.value;
   return statement?.kind === 'delete' ? { violatedIf: statement.where } : {};

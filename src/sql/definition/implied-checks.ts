@@ -3,7 +3,6 @@
  * column accepts no value that MySQL refuses.
  */
 
-import { padsSpaces } from '../../sim/database/collation.ts';
 import type { ColumnDefinition } from '../../sim/database/statements/definition.ts';
 import { printIdentifier, printLiteral } from '../../sim/database/statements/print-tokens.ts';
 import { type Check, isSameName } from '../../sim/database/statements/table.ts';
@@ -42,36 +41,55 @@ function listSetValues(members: readonly string[]): readonly string[] {
   );
 }
 
-/** Returns the check that narrows the stand-in for a MySQL type, if it needs one. */
-export function checkForType(
+/** Beyond this scale, a long DECIMAL loses decimal places. */
+export const MAX_KEPT_SCALE = 9;
+
+/** Returns the checks that narrow the stand-in for a MySQL type. The engine recognizes it by them. */
+export function checksForType(
   source: string,
   members: readonly string[],
-  length = 1,
-  scale?: number,
-): ImpliedCheck | undefined {
-  const limit =
-    scale === undefined
-      ? ''
-      : `${'9'.repeat(Math.max(0, Math.min(length - scale, 255))) || 0}.${'9'.repeat(Math.min(scale, 30)) || 0}`;
-  const conditions: Readonly<Record<string, ImpliedCheck['condition'] | false>> = {
-    json: (column) => `JSON_VALID(${column})`,
-    time: (column) => `TIME(${column}) = ${column}`,
-    // Bytes are given as text, or in hexadecimal after 0x.
-    binary:
-      length <= 255 &&
-      ((column) => `${column} LIKE '0x%' OR ${column} NOT LIKE '${'_'.repeat(length + 1)}%'`),
-    spatial: (column) => `${column} IS NULL`,
-    year: (column) => `${column} = 0 OR ${column} BETWEEN 1901 AND 2155`,
-    bit:
-      length < 53 &&
-      ((column) => `${column} BETWEEN 0 AND ${Number.parseInt('1'.repeat(length), 2) || 0}`),
-    set: (column) => `${column} IN (${listSetValues(members).map(printLiteral).join(', ')})`,
-    float: limit !== '' && ((column) => `${column} BETWEEN -${limit} AND ${limit}`),
+  length?: number,
+  scale = 0,
+): readonly ImpliedCheck[] {
+  const size = length ?? 1;
+  const anyOf = (count: number): string => '_'.repeat(Math.min(count, 256));
+  const conditions: Readonly<
+    Record<string, Readonly<Record<string, ImpliedCheck['condition'] | false>>>
+  > = {
+    JSON: { json: (column) => `JSON_VALID(${column})` },
+    TIME: {
+      time: (column) => `TIME(${column}) = ${column}`,
+      places: (column) => `${column} LIKE '__:__:__${length ? `.${anyOf(length)}` : ''}'`,
+    },
+    BINARY: { binary: (column) => `${column} LIKE '${anyOf(size)}'` },
+    VARBINARY: {
+      varbinary: size <= 255 && ((column) => `${column} NOT LIKE '${anyOf(size + 1)}%'`),
+    },
+    SPATIAL: { spatial: (column) => `${column} IS NULL` },
+    YEAR: { year: (column) => `${column} BETWEEN 1901 AND 2155` },
+    BIT: {
+      bit: (column) =>
+        `${column} BETWEEN 0 AND ${Number.parseInt('1'.repeat(Math.min(size, 53)), 2) || 0}`,
+    },
+    SET: {
+      set: (column) => `${column} IN (${listSetValues(members).map(printLiteral).join(', ')})`,
+    },
+    DECIMAL: {
+      decimal:
+        scale > MAX_KEPT_SCALE &&
+        ((column) =>
+          `${column} > -${integerLimit(size - scale)} AND ${column} < ${integerLimit(size - scale)}`),
+    },
+    // Only an import makes text of these.
+    DIGITS: { digits: (column) => `${column} = ${column} + 0` },
+    DATE: { date: (column) => `${column} IS NULL` },
   };
-  const label = source.toLowerCase();
-  const condition = conditions[label.replace('double', 'float').replace('varbinary', 'binary')];
-  return condition ? { label, condition } : undefined;
+  return Object.entries(conditions[source] ?? {}).flatMap(([label, condition]) =>
+    condition ? { label, condition } : [],
+  );
 }
+
+const integerLimit = (digits: number): string => `1${'0'.repeat(Math.max(0, Math.min(digits, 9)))}`;
 
 /** An import skips a trigger, and adds this check to refuse the writes that would fire it. */
 export const triggerCheck = (trigger: string, event: string): Constraint =>
@@ -87,9 +105,16 @@ const EXPLANATIONS: Readonly<Record<string, string>> = {
   generated: 'is generated, which is not supported in Redoscope',
   needs_value: 'has a default that is not supported in Redoscope: give it a value',
   json: 'is JSON: give it valid JSON text',
+  places: `is TIME, which Redoscope takes in only one form: write it like '09:30:00', with exactly as many decimal places as its type has`,
+  varbinary: 'is VARBINARY: Redoscope needs a value with fewer bytes',
+  binary:
+    'is BINARY, whose padding is not supported in Redoscope: give it exactly as many bytes as its type has',
+  digits:
+    'holds long numbers as text: Redoscope needs a whole number of at most 18 digits, without a sign',
+  date: 'holds invalid dates as text, and writing it is not supported in Redoscope: leave it out',
   time: `is TIME, which Redoscope takes in only one form: write it like '09:30:00'`,
   set: `is a SET: list its members in their declared order, like 'a,b'. Redoscope takes no other form, and only one member if the SET has more than ${MAX_COMBINED_MEMBERS}`,
-  year: 'is YEAR: give it a year from 1901 to 2155, with all four digits',
+  year: 'is YEAR: Redoscope needs a year from 1901 to 2155, with all four digits',
   spatial: 'has a spatial type, whose values are not supported in Redoscope',
 };
 
@@ -105,63 +130,27 @@ export function explainImplied({ name, sql, columns }: Check): Pick<Check, 'refu
   }
   const explanation =
     Object.entries(EXPLANATIONS).find(([label]) => name.endsWith(`_${label}`))?.[1] ??
-    `cannot hold this value: its type needs ${sql.slice('CHECK '.length, 1_000)}`;
+    `cannot hold this value in Redoscope: its type needs ${sql.slice('CHECK '.length, 1_000)}`;
   return { refusal: `Column ${columns[0]} ${explanation}.` };
 }
 
-const NARROW_CHARSETS = new Map<string, NonNullable<Check['format']>>([
-  ['ascii', 'ascii'],
-  ['latin1', 'latin1'],
-  ['utf8', 'utf8mb3'],
-  ['utf8mb3', 'utf8mb3'],
-  ['ucs2', 'utf8mb3'],
-]);
-
-/** Returns the checks for what a printed definition keeps, so they need no SQL of their own. */
-export function checksOfDefinition(
-  { name: column, type, collate = '' }: ColumnDefinition,
-  primaryKey: string | null,
-): readonly Check[] {
-  const checks: Check[] = [];
-  const add = (label: string, reason: string, rule: Pick<Check, 'violatedIf' | 'format'>) =>
-    checks.push({
+/** Returns the check for a TIMESTAMP's range. A printed definition keeps the type, so it needs no SQL. */
+export function checksOfDefinition({ name: column, type }: ColumnDefinition): readonly Check[] {
+  if (type.kind !== 'timestamp') return [];
+  const [first, last] = ['1970-01-01 00:00:01', '2038-01-19 03:14:07'];
+  const outside = [
+    [{ column, is: '<', value: first }],
+    [{ column, is: '>=', value: '2038-01-19 03:14:08' }],
+  ] as const;
+  return [
+    {
       kind: 'check',
-      name: nameOf(column, label),
+      name: nameOf(column, '1970_to_2038'),
       sql: '',
       columns: [column],
-      refusal: `Column ${column} ${reason}.`,
+      refusal: `Column ${column} is TIMESTAMP: Redoscope needs a value from '${first}' to '${last}'.`,
       isImplied: true,
-      ...rule,
-    });
-  if (type.kind === 'timestamp') {
-    const [first, last] = ['1970-01-01 00:00:01', '2038-01-19 03:14:07'];
-    add('1970_to_2038', `is TIMESTAMP: give it a value from '${first}' to '${last}'`, {
-      violatedIf: [
-        {
-          is: 'any',
-          of: [
-            [{ column, is: '<', value: first }],
-            [{ column, is: '>=', value: '2038-01-19 03:14:08' }],
-          ],
-        },
-      ],
-    });
-  }
-  const [charset = ''] = collate.toLowerCase().split('_');
-  const format = NARROW_CHARSETS.get(charset);
-  if (format)
-    add('charset', `has the character set ${charset}, which lacks a character of this value`, {
-      violatedIf: [{ column, is: 'not-null' }],
-      format,
-    });
-  // Other keys ignore trailing spaces, but the B+tree cannot.
-  if (type.kind === 'varchar' && padsSpaces(collate) && isSameName(column, primaryKey ?? ''))
-    add(
-      'pad_space',
-      `is the primary key, and ${collate} ignores trailing spaces, which is not supported there in Redoscope: remove them`,
-      {
-        violatedIf: [{ column, is: 'like', value: '% ' }],
-      },
-    );
-  return checks;
+      violatedIf: [{ is: 'any', of: outside }],
+    },
+  ];
 }

@@ -5,7 +5,8 @@ import { DatabaseHarness } from '../../sim/database/database-harness.testkit.ts'
 import { runAndGetLastOutcome, runSqlTexts } from '../integration/run-sql.testkit.ts';
 import { parseSql } from '../parse-sql.ts';
 
-const run = (...texts: readonly string[]) => runSqlTexts(new DatabaseHarness().open(1), texts);
+const run = (...texts: readonly string[]) =>
+  runSqlTexts(new DatabaseHarness({ exact: true }).open(1), texts);
 const withColumn = (column: string): string => `CREATE TABLE t (id INT PRIMARY KEY, ${column})`;
 
 describe('a column', () => {
@@ -25,15 +26,8 @@ describe('a column', () => {
   });
 
   it.each([
-    ['FLOAT', 'DOUBLE', 'FLOAT was converted to DOUBLE.'],
     ['DECIMAL(20,2)', 'DECIMAL(15,2)', 'the limit is 15 digits'],
-    ['INT(5) ZEROFILL', 'INT UNSIGNED', 'values are not padded'],
-    [
-      'TEXT COLLATE utf8mb4_0900_as_ci',
-      'TEXT COLLATE utf8mb4_0900_as_ci',
-      'Ignored COLLATE utf8mb4_0900_as_ci',
-    ],
-    ['DOUBLE(7,2)', 'DECIMAL(7,2)', 'DOUBLE(7,2) was converted'],
+    ['TEXT COLLATE NOCASE', 'TEXT', 'Ignored COLLATE NOCASE'],
     ['INT REFERENCES u (id) ON DELETE SET NULL', 'INT', 'MySQL 8.0 ignores REFERENCES'],
   ])('of type %s becomes %s, with a warning', async (type, adapted, warning) => {
     const [created, shown] = await run(withColumn(`a ${type}`), 'SHOW CREATE TABLE t');
@@ -45,12 +39,12 @@ describe('a column', () => {
   });
 
   it.each([
-    ['DOUBLE(16,14)', 'DOUBLE', 'BETWEEN -99.99999999999999 AND', 'does not round to 14 decimal'],
+    ['DECIMAL(65,30)', 'DECIMAL(15,6)', '< 1000000000', 'the limit is 15 digits'],
     ['POINT NOT NULL SRID 4326', 'TEXT COLLATE binary NOT NULL', 'IS NULL', 'POINT was converted'],
     ["SET('x','y')", 'VARCHAR(255)', "IN ('', 'x', 'y', 'x,y')", 'SET was converted'],
     ["BIT(1) DEFAULT b'1'", 'TINYINT(1) DEFAULT 1', 'BETWEEN 0 AND 1', 'BIT(1) was converted'],
     ['BIT(12) DEFAULT 0xF00', 'BIGINT UNSIGNED DEFAULT 3840', '4095', 'BIT(12) was converted'],
-    ['BINARY(2)', 'VARCHAR(6) COLLATE binary', "NOT LIKE '___%'", 'BINARY(2) was converted'],
+    ['BINARY(2)', 'VARCHAR(6) COLLATE binary', "LIKE '__'", 'BINARY(2) was converted'],
     ['JSON', 'TEXT', 'JSON_VALID(`a`)', 'JSON was converted'],
     ['TIME(3)', 'VARCHAR(255)', 'TIME(`a`) = `a`', 'only values like 09:30:00'],
     ['YEAR', 'SMALLINT', 'BETWEEN 1901 AND 2155', 'YEAR was converted'],
@@ -71,9 +65,16 @@ describe('a column', () => {
     ["ENUM('x', 'a)b') NOT NULL", "ENUM('x','a)b') NOT NULL DEFAULT 'x'"],
     ['VARCHAR(40) BINARY', 'VARCHAR(40) COLLATE utf8mb4_bin'],
     ['TIMESTAMP', 'TIMESTAMP'],
+    ['FLOAT4', 'FLOAT'],
+    ['FLOAT(30)', 'DOUBLE'],
+    ['REAL(7,2)', 'DOUBLE(7,2)'],
+    ['INT(5) ZEROFILL', 'INT(5) UNSIGNED ZEROFILL'],
     ['DEC (6, 2) DEFAULT -.5', "DECIMAL(6,2) DEFAULT '-0.50'"],
     ['DOUBLE PRECISION', 'DOUBLE'],
-    ["NATIONAL CHAR VARYING(5) DEFAULT N'a\\'b'", "VARCHAR(5) DEFAULT 'a''b'"],
+    [
+      "NATIONAL CHAR VARYING(5) DEFAULT N'a\\'b'",
+      "VARCHAR(5) COLLATE utf8mb3_general_ci DEFAULT 'a''b'",
+    ],
     ['INTEGER DEFAULT (1 + 2 * (3 - 1))', 'INT DEFAULT 5'],
     ['BOOL DEFAULT TRUE', 'TINYINT(1) DEFAULT 1'],
     ['DATE DEFAULT (CURDATE())', 'DATE DEFAULT (CURRENT_DATE)'],
@@ -113,7 +114,7 @@ describe('the primary key', () => {
     ['a INT PRIMARY KEY, b SERIAL', 'PRIMARY KEY (`a`), CONSTRAINT b UNIQUE (`b`)', 'created'],
     [
       'a INT UNIQUE, b INT NOT NULL, UNIQUE KEY k (b)',
-      'NOT NULL, CONSTRAINT a UNIQUE (`a`), CONSTRAINT k UNIQUE (`b`))',
+      'NOT NULL, CONSTRAINT k UNIQUE (`b`), CONSTRAINT a UNIQUE (`a`))',
       'created',
     ],
   ])('of (%s) is %s', async (parts, keys, warning) => {
@@ -161,7 +162,7 @@ it.each([
   ['CREATE TABLE t (id INT KEY) ENGINE = MyISAM', 'Ignored ENGINE=MyISAM'],
   ['CREATE TABLE t (id INT KEY) PARTITION BY HASH (id) PARTITIONS 4', 'Ignored PARTITION BY'],
   [withColumn('a TEXT, FULLTEXT KEY f (a)'), 'Ignored FULLTEXT (a)'],
-  ['CREATE DATABASE d CHARSET latin1 COLLATE latin1_bin', 'Ignored COLLATE latin1_bin'],
+  ['CREATE DATABASE d CHARSET latin1 COLLATE NOCASE', 'Ignored COLLATE NOCASE'],
   ['CREATE INDEX i USING BTREE ON orders (item(4), id)', 'Ignored KEY (item, id)'],
   ['DROP INDEX i ON orders', 'Table orders is unchanged'],
   ['ALTER TABLE orders ADD a INT, ADD INDEX (a)', 'Ignored KEY (a)'],

@@ -7,8 +7,8 @@
  * statement's `warnings`. `column-type.ts` and `column.ts` adapt a column as they read it,
  * `adapt-table.ts` chooses the primary key, and `enforce.ts` converts the other constraints.
  */
+import { rejectUnsupported } from '../../sim/database/exact/refusal.ts';
 import type { Statement } from '../../sim/database/statements/statement.ts';
-import { rejectUnsupported } from '../ast.ts';
 import { adaptTable } from './adapt-table.ts';
 import { adaptAlter, readAlter } from './alter-table.ts';
 import { readCreateDatabase, readCreateTable } from './create-table.ts';

@@ -1,4 +1,5 @@
 /** Converts the operands of a WHERE predicate, and builds the condition that compares them. */
+import { rejectSql, rejectUnsupported } from '../../sim/database/exact/refusal.ts';
 import {
   compareArithmetic,
   evaluateArithmetic,
@@ -8,10 +9,11 @@ import { printArithmetic } from '../../sim/database/statements/print-select.ts';
 import type {
   ArithmeticExpr,
   ComparisonOperator,
+  ExpressionComparison,
   WhereCondition,
 } from '../../sim/database/statements/select.ts';
 import type { TableName } from '../../sim/database/statements/table.ts';
-import { type AstNode, rejectSql, rejectUnsupported } from '../ast.ts';
+import type { AstNode } from '../ast.ts';
 import { isArithmetic, parseArithmetic } from '../parse-arithmetic.ts';
 import {
   DATE_LITERAL_TYPES,
@@ -26,6 +28,7 @@ export interface Operand {
   readonly term: ArithmeticExpr;
   /** True for quoted text, which `term` does not distinguish from a decimal number. */
   readonly isText: boolean;
+  readonly isFloat?: boolean;
 }
 
 export const NULL_OPERAND: Operand = { term: null, isText: false };
@@ -75,10 +78,14 @@ export function parseOperand(node: AstNode, scope: TableName): Operand {
   };
   if (!isArithmetic(node)) {
     const term = parseLeaf(node);
-    return { term, isText: typeof term === 'string' && !/number|bigint/.test(`${node['type']}`) };
+    return {
+      term,
+      isText: typeof term === 'string' && !/number|bigint|float/.test(`${node['type']}`),
+      isFloat: node['type'] === 'float',
+    };
   }
   const term = parseArithmetic(node, parseLeaf);
-  const value = usesColumn(term) ? null : evaluateArithmetic(term, 'compared', noColumns);
+  const value = usesColumn(term) ? null : evaluateArithmetic(term, 'exact', noColumns);
   return { term: value?.ok ? value.value : term, isText: false };
 }
 
@@ -96,13 +103,27 @@ export function buildComparison(
   if (b === null) {
     const text = printArithmetic(a);
     return rejectSql(
-      `A comparison with NULL is never true: write ${text} IS NULL or ${text} IS NOT NULL.`,
+      `A comparison with NULL is never true, so Redoscope refuses it: write ${text} IS NULL or ${text} IS NOT NULL.`,
     );
   }
   const column = columnOf(left);
-  return column !== null && isConstant(b)
-    ? [{ column, is, value: b }]
-    : [{ is: 'compare', left: a, op: is, right: b }];
+  if (column === null || !isConstant(b)) return [compareExpressions(left, is, right)];
+  return [
+    { column, is, value: b, ...(typeof b === 'string' && !right.isText && { isNumber: true }) },
+  ];
+}
+
+export function compareExpressions(
+  left: Operand,
+  op: ExpressionComparison['op'],
+  right: Operand,
+): ExpressionComparison {
+  if (left.isText || right.isText || left.isFloat || right.isFloat)
+    rejectUnsupported(
+      'Comparing a calculation with quoted text, or with an exponent,',
+      'write a plain number',
+    );
+  return { is: 'compare', left: left.term, op, right: right.term };
 }
 
 /**
@@ -113,7 +134,7 @@ export function compareConstants(left: Operand, is: ComparisonOperator, right: O
   const [a, b] = [left.term, right.term];
   if (a === null || b === null) return false;
   const order =
-    a === b ? 0 : left.isText && right.isText ? null : compareArithmetic(a, b, noColumns);
+    a === b ? 0 : left.isText || right.isText ? null : compareArithmetic(a, b, noColumns);
   if (order === null)
     return rejectUnsupported('Comparing text with another literal', 'compare it with a column');
   return isOrderedAs(order, is);

@@ -10,8 +10,8 @@ const SETUP = `CREATE TABLE t (id INT PRIMARY KEY, v INT, name VARCHAR(9), day D
 it.each([
   ['name = book', "If it is text, put it in quotes: 'book'"],
   ['v % nope = 1', 'Table t has no column nope'],
-  ['name + 1 = 2', 'Column name is VARCHAR(9), but arithmetic in a condition needs numeric'],
-  ["v + 'a' = 2", "'a' is not a number"],
+  ['name + 1 = 2', 'Column name is VARCHAR(9), but Redoscope needs numeric columns for arithmetic'],
+  ["v + 'a' = 2", 'Arithmetic on quoted text'],
   ['day > v', 'Column day is DATE and v is INT'],
   ['v % 2 = NULL', 'write v % 2 IS NULL'],
   ['id / v > 1', 'Division by 0'],

@@ -56,7 +56,7 @@ describe('pasted SQL parses the same as typed SQL', () => {
       SET @@GLOBAL.GTID_PURGED=/*!80000 '+'*/ '';
       CREATE DATABASE /*!32312 IF NOT EXISTS*/ zoo /*!40100 DEFAULT CHARACTER SET utf8mb4 */ /*!80016 DEFAULT ENCRYPTION='N' */;
       /*!40000 ALTER TABLE orders DISABLE KEYS */; /*!40103 SET TIME_ZONE=@OLD_TIME_ZONE */;`,
-      'CREATE DATABASE IF NOT EXISTS zoo',
+      'CREATE DATABASE IF NOT EXISTS zoo COLLATE utf8mb4_0900_ai_ci',
     ],
     [
       'comments that lack the space after --',
@@ -71,7 +71,7 @@ describe('pasted SQL parses the same as typed SQL', () => {
     [
       'character sets',
       'CREATE TABLE t (id INT PRIMARY KEY, a VARCHAR(9) CHARACTER SET latin1 COLLATE latin1_swedish_ci NOT NULL) DEFAULT CHARSET=latin1',
-      'CREATE TABLE t (id INT PRIMARY KEY, a VARCHAR(9) COLLATE latin1_swedish_ci NOT NULL)',
+      'CREATE TABLE t (id INT PRIMARY KEY, a VARCHAR(9) COLLATE latin1_swedish_ci NOT NULL) COLLATE latin1_swedish_ci',
     ],
   ])('with %s', async (_, pasted, typed) => {
     const clean = await parseSql(typed);

@@ -1,3 +1,4 @@
+import type { Statement } from '../../sim/database/statements/statement.ts';
 import { type StatementText, splitAtTopLevelCommas } from './split-sql.ts';
 
 const IGNORED_SETTINGS =
@@ -46,3 +47,13 @@ export const isNoOpStatement = (
 
 export const NO_OP_STATEMENT_MESSAGE =
   'This statement is not needed in Redoscope: text is always Unicode, autocommit is on outside BEGIN, and only rows are locked.';
+
+/** True if the script has the SQL mode in which a 0 is a key, and not a request for the next one. */
+export const keepsZeroKeys = (sql: string): boolean =>
+  /sql_mode\s*=\s*['"][\w,]*no_auto_value_on_zero/i.test(sql);
+
+export const findZeroKeyProblem = (sql: string, statements: readonly Statement[]): string | null =>
+  keepsZeroKeys(sql) &&
+  statements.some((each) => each.kind === 'insert' && each.rows.some(([first]) => first === 0))
+    ? 'NO_AUTO_VALUE_ON_ZERO in typed SQL is not supported in Redoscope: import the script as a file, or remove that mode.'
+    : null;

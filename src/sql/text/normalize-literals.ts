@@ -1,4 +1,4 @@
-import { expandExponent } from '../../sim/database/statements/arithmetic.ts';
+import { toMarkedNumber } from '../tree/exact-numbers.ts';
 import { replaceWithSpaces } from './split-sql.ts';
 
 const SINGLE_QUOTED = String.raw`'(?:[^'\\]|\\.|'')*'`;
@@ -35,7 +35,5 @@ export const normalizeLiterals = (sql: string): string =>
   sql.replace(LITERAL, (token, texts?: string, charset?: string, float?: string) => {
     if (texts) return mergeAdjacentStrings(texts);
     if (charset) return replaceWithSpaces(charset);
-    // A value too large for a safe integer gets a ".0" suffix, so that it is kept as a decimal
-    // string.
-    return float ? expandExponent(float).replace(/^\d{16,}$/, '$&.0') : token;
+    return float ? toMarkedNumber(float) : token;
   });

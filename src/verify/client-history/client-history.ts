@@ -82,6 +82,8 @@ export class ClientHistory {
     const connection = this.#connectionFor(client, instance);
     if (query.begins) connection.reconnect();
     connection.onSent(statement);
+    if (statement.kind === 'create-database' && statement.collation)
+      this.#tables.hasDatabaseCollation = true;
     if (statement.kind === 'create-table') this.#tables.onCreateSent(statement);
     if (statement.kind === 'alter-table') this.#tables.onAlterSent(statement);
     if (statement.kind === 'truncate-table') this.#tables.stopTracking(statement.name);

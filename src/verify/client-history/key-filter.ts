@@ -41,7 +41,11 @@ function keyFilterForCondition(table: TableModel, condition: WhereCondition): Ke
     return unionFilters(condition.of.map((all) => keyFilterForWhere(table, all)));
   if (condition.is === 'compare') return UNMODELED_FILTER;
   const { is, column } = condition;
-  if (!('value' in condition) || table.columnIndex(column) !== table.keyColumn)
+  if (
+    !('value' in condition) ||
+    'isNumber' in condition ||
+    table.columnIndex(column) !== table.keyColumn
+  )
     return UNMODELED_FILTER;
   const bound = table.keyOf(condition.value);
   if (bound === undefined) return UNMODELED_FILTER;

@@ -20,7 +20,7 @@ export function toStoredCell(column: ColumnDefinition, literal: ValueExpr | unde
   const value = literal === undefined ? (column.default ?? null) : literal;
   const { type } = column;
   if (column.counts && !value) return undefined;
-  if (INTEGER_TYPES.includes(type.kind))
+  if (INTEGER_TYPES.includes(type.kind) && !('zerofill' in type))
     return cellIfExact(column, value, Number.isSafeInteger(value));
   if ((type.kind !== 'varchar' && type.kind !== 'text') || 'members' in type) return undefined;
   const fits = typeof value === 'string' && (type.kind === 'text' || value.length <= type.length);
@@ -65,7 +65,12 @@ export class TableModel {
     const { name, columns, primaryKey, collate = '' } = create;
     this.mayHaveUniqueKeys = addsUniqueKey(create);
     this.name = name.table;
-    this.columns = columns;
+    // The database respells JSON, so its values are not modeled, like those of a DOUBLE.
+    const isJson = (column: string) =>
+      create.constraints?.some((each) => each.name.endsWith(`_${column}_json`));
+    this.columns = columns.map((each) =>
+      isJson(each.name) ? { ...each, type: { kind: 'double' } } : each,
+    );
     this.keyColumn = this.columnIndex(primaryKey);
     this.#collatesKeys =
       collatesKeys && !/_bin|_cs|binary/i.test(columns[this.keyColumn]?.collate ?? collate);
@@ -137,6 +142,8 @@ export class TableModel {
  */
 export class TableRegistry {
   readonly #byName = new Map<string, TableModel | null>();
+  /** True once a database has a collation for its tables to inherit. */
+  hasDatabaseCollation = false;
   readonly #collatesKeys: boolean;
 
   constructor({ databases }: VolumeSpec, collatesKeys: boolean) {
@@ -159,7 +166,15 @@ export class TableRegistry {
     const id = tableKey(create.name);
     // The model matches values to columns by position, which invisible columns would shift.
     const isUntracked = this.#byName.has(id) || create.columns.some(({ invisible }) => invisible);
-    this.#byName.set(id, isUntracked ? null : new TableModel(create, this.#collatesKeys));
+    const model = new TableModel(create, this.#collatesKeys);
+    // The model orders text keys only as the default collation and code units do.
+    const {
+      type,
+      collate = create.collation ?? (this.hasDatabaseCollation ? '' : 'utf8mb4_0900_ai_ci'),
+    } = create.columns[model.keyColumn] ?? {};
+    const isKeyKnown =
+      !type?.kind.endsWith('char') || /^(?:binary|utf8mb4_0900_(?:ai_ci|bin))$/.test(collate);
+    this.#byName.set(id, isUntracked || !isKeyKnown ? null : model);
   }
 
   /**

@@ -121,7 +121,9 @@ function childRank(a: ChildPointer, b: ChildPointer): number {
 }
 
 /** The catalog changes that apply to one existing table. */
-type TableDelta = DeltaOf<'add-columns' | 'count-to' | 'drop-table' | 'truncate-table'>;
+type TableDelta = DeltaOf<
+  'add-columns' | 'count-to' | 'mark-odd-keys' | 'drop-table' | 'truncate-table'
+>;
 
 function applyCatalogDelta(
   body: PageBody,
@@ -142,8 +144,13 @@ function applyCatalogDelta(
   }
   if (delta.kind === 'open-group')
     return { ...old, openGroups: Math.max(old.openGroups, delta.group + 1) };
-  if (delta.kind === 'add-database')
-    return { ...old, databases: [...old.databases, { name: delta.name, tables: [] }] };
+  if (delta.kind === 'add-database') {
+    const { name, collation } = delta;
+    return {
+      ...old,
+      databases: [...old.databases, { name, tables: [], ...(collation && { collation }) }],
+    };
+  }
   if ('root' in delta) return applyTableDelta(old, delta);
   const name = delta.database.toLowerCase();
   return {
@@ -155,13 +162,13 @@ function applyCatalogDelta(
 }
 
 function applyTableDelta(old: CatalogBody, delta: TableDelta): CatalogBody {
-  const databases = old.databases.map(({ name, tables }) => ({
-    name,
+  const databases = old.databases.map(({ tables, ...database }) => ({
+    ...database,
     tables: tables.flatMap((table) =>
       table.root === delta.root ? updateTable(table, delta) : table,
     ),
   }));
-  if (delta.kind === 'count-to' || delta.kind === 'add-columns') return { ...old, databases };
+  if (delta.kind !== 'drop-table' && delta.kind !== 'truncate-table') return { ...old, databases };
   const { root, txn } = delta;
   return { ...old, databases, dropped: [...(old.dropped ?? []), { root, txn }] };
 }
@@ -170,6 +177,7 @@ function applyTableDelta(old: CatalogBody, delta: TableDelta): CatalogBody {
 function updateTable(table: Table, delta: TableDelta): readonly Table[] {
   if (delta.kind === 'drop-table') return [];
   if (delta.kind === 'count-to') return [{ ...table, next: delta.next }];
+  if (delta.kind === 'mark-odd-keys') return [{ ...table, hasOddKeys: true }];
   if (delta.kind === 'add-columns')
     return [
       {

@@ -40,21 +40,33 @@ export function collationKey(text: string): string {
   return weights;
 }
 
+/** Returns the function that gives a text column's values their sort keys, in an `exact` table. */
+function exactKeyFor(collation = 'utf8mb4_0900_ai_ci'): (text: string) => string {
+  const trim = (text: string) => (/0900|^binary$/.test(collation) ? text : text.replace(/ +$/, ''));
+  if (!collation.endsWith('_ci')) return trim;
+  if (!/(?:general|latin1_swedish)_ci$/.test(collation)) return (text) => collationKey(trim(text));
+  return (text) =>
+    trim(text)
+      .normalize('NFD')
+      .replace(/[\u0300-\u036f]/g, '')
+      .toUpperCase();
+}
+
 /**
  * Returns the comparator for a column. Text uses the collation, except in case-sensitive columns
- * and in volumes from older engine versions, where it is compared by code unit.
+ * and in volumes from older engine versions, where it is compared by code unit. Like the engine's,
+ * it is right only for the values that the engine does not refuse to compare.
  */
 export function columnComparator(table: Table, columnIndex: number): ValueComparator {
-  const isText = ['varchar', 'char', 'text'].includes(table.columns[columnIndex]?.type.kind ?? '');
+  const { type, collate } = table.columns[columnIndex] ?? {};
+  const isText = ['varchar', 'char', 'text'].includes(type?.kind ?? '');
   const usesCollation =
-    isText &&
-    !/_bin|_cs|binary/i.test(table.columns[columnIndex]?.collate ?? '') &&
+    !/_bin|_cs|binary/i.test(collate ?? '') &&
     (columnIndex === table.key ? table.hasSortKeys : table.collated);
+  const keyOf = table.exact ? exactKeyFor(collate) : usesCollation ? collationKey : String;
   return (a, b) => {
     if (a === null || b === null) return Number(b === null) - Number(a === null);
-    const [left, right] = usesCollation
-      ? [collationKey(String(a)), collationKey(String(b))]
-      : [a, b];
+    const [left, right] = isText ? [keyOf(String(a)), keyOf(String(b))] : [a, b];
     return Number(left > right) - Number(left < right);
   };
 }

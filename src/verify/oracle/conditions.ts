@@ -1,6 +1,7 @@
-import type { Value } from '../../sim/database/ids.ts';
+import type { Key, Value } from '../../sim/database/ids.ts';
 import type {
   ArithmeticExpr,
+  ColumnComparison,
   ExpressionComparison,
   WhereCondition,
 } from '../../sim/database/statements/select.ts';
@@ -29,16 +30,40 @@ export function meetsCondition(
   if (!('value' in condition)) return (value === null) === (condition.is === 'null');
   if (value === null) return false;
   const compare = columnComparator(table, index);
-  if (condition.is === 'like') return matchesLikePattern(compare, String(value), condition.value);
-  if (condition.is === 'not-like')
-    return !matchesLikePattern(compare, String(value), condition.value);
+  return condition.is === 'like' || condition.is === 'not-like'
+    ? matchesLikePattern(compare, String(value), condition.value) === (condition.is === 'like')
+    : meetsLiteral(table, index, value, condition as ColumnComparison);
+}
+
+function meetsLiteral(
+  table: Table,
+  index: number,
+  value: Key,
+  condition: ColumnComparison,
+): boolean {
+  const compare = columnComparator(table, index);
   const { type } = table.columns[index] ?? {};
+  if (
+    table.exact &&
+    /char|text/.test(type?.kind ?? '') &&
+    (condition.isNumber || typeof condition.value === 'number')
+  )
+    return satisfiesOperator(numberInText(`${value}`) - Number(condition.value), condition.is);
+  if (type?.kind === 'double' && type.scale !== undefined)
+    return satisfiesOperator(
+      Number(toDisplayValue(type, value)) - Number(condition.value),
+      condition.is,
+    );
   const isTime = table.exactTimes && /^(?:date|time)/.test(type?.kind ?? '');
   const order = isTime
     ? compare(normalizeDateTime(`${value}`, 6), normalizeDateTime(`${condition.value}`, 6))
     : compare(value, toStoredValue(type, condition.value));
   return satisfiesOperator(order, condition.is);
 }
+
+/** MySQL reads as much of a text as makes a number, after any spaces and tabs. */
+const numberInText = (text: string): number =>
+  /^[ \t]*[\d.+-]/.test(text) && !text.includes('Infinity') ? Number.parseFloat(text) || 0 : 0;
 
 /** Returns the index of the column that an expression consists of, or -1 for any other expression. */
 const plainColumnIndex = (table: Table, term: ArithmeticExpr): number =>
@@ -58,9 +83,9 @@ function evaluateNumber(
   }
   const index = plainColumnIndex(table, term);
   const type = table.columns[index]?.type;
-  const value = toDisplayValue(type, values[index] ?? null);
+  const value = values[index] ?? null;
   if (value === null) return null;
-  return type?.kind === 'double' ? Number(value) : parseDecimal(value);
+  return type?.kind === 'double' ? Number(value) : parseDecimal(toDisplayValue(type, value) ?? 0);
 }
 
 /** The order of a comparison's two sides, or the number of sides that are NULL. */
@@ -131,7 +156,7 @@ function matchesLikePattern(compare: ValueComparator, value: string, pattern: st
     const [minLength = text.length + 1] = matchedLengths;
     const literal = part.replace(/^\\(?=.)/su, '');
     const isNext = (i: number): boolean =>
-      i < text.length && (part === '_' || compare(text[i] ?? '', literal) === 0);
+      i < text.length && (part === '_' || compare(`${text[i]}.`, `${literal}.`) === 0);
     matchedLengths =
       part === '%'
         ? Array.from({ length: text.length + 1 - minLength }, (_, i) => minLength + i)

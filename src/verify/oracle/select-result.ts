@@ -16,7 +16,8 @@ interface ResultColumn {
   readonly title: string;
   readonly isAggregate?: true;
   readonly evaluate: (rows: readonly Row[]) => Value;
-  readonly compare: ValueComparator;
+  /** Set for a table's column. DISTINCT compares the stored values, not the shown ones. */
+  readonly isSame?: (a: Row, b: Row) => boolean;
 }
 
 /**
@@ -30,12 +31,13 @@ export function buildSelectResult(table: Table, select: Select, rows: readonly R
   const groups = resultColumns.some(({ isAggregate }) => isAggregate)
     ? [rows]
     : sortRows(table, select, rows).map((row) => [row]);
-  const resultRows = groups.map((group) => resultColumns.map(({ evaluate }) => evaluate(group)));
-  const isSameRow = (a: Row) => (b: Row) =>
-    resultColumns.every(({ compare }, i) => compare(a[i] ?? null, b[i] ?? null) === 0);
-  const distinctRows = select.distinct
-    ? resultRows.filter((row, i) => resultRows.findIndex(isSameRow(row)) === i)
-    : resultRows;
+  const isSameRow =
+    ([a = []]: readonly Row[]) =>
+    ([b = []]: readonly Row[]) =>
+      resultColumns.every(({ isSame }) => isSame?.(a, b) ?? true);
+  const distinctRows = groups
+    .filter((group, i) => !select.distinct || groups.findIndex(isSameRow(group)) === i)
+    .map((group) => resultColumns.map(({ evaluate }) => evaluate(group)));
   return {
     kind: 'rows',
     columns: resultColumns.map(({ title }) => title),
@@ -53,7 +55,9 @@ function resultColumnsFor(table: Table, output: SelectItem): readonly ResultColu
     const index = columnIndexOf(table, output);
     const column = table.columns[index];
     const evaluate = ([row]: readonly Row[]) => toDisplayValue(column?.type, row?.[index] ?? null);
-    return [{ title: column?.name ?? '', evaluate, compare: columnComparator(table, index) }];
+    const compare = columnComparator(table, index);
+    const isSame = (a: Row, b: Row) => compare(a[index] ?? null, b[index] ?? null) === 0;
+    return [{ title: column?.name ?? '', evaluate, isSame }];
   }
   if ('all' in output)
     return table.columns.flatMap(({ name, invisible }) =>
@@ -61,7 +65,7 @@ function resultColumnsFor(table: Table, output: SelectItem): readonly ResultColu
     );
   if ('value' in output) {
     const title = output.as ?? String(output.value ?? 'NULL');
-    return [{ title, evaluate: () => output.value, compare: columnComparator(table, -1) }];
+    return [{ title, evaluate: () => output.value }];
   }
   if (!('of' in output))
     return resultColumnsFor(table, output.column).map((resultColumn) => ({
@@ -74,7 +78,6 @@ function resultColumnsFor(table: Table, output: SelectItem): readonly ResultColu
       title: output.as ?? `${output.of}(${argument})`,
       isAggregate: true,
       evaluate: (rows) => evaluateAggregate(table, output, rows),
-      compare: columnComparator(table, -1),
     },
   ];
 }
@@ -92,7 +95,14 @@ function evaluateAggregate(
     ? all.filter((value, i) => all.findIndex((other) => compare(value, other) === 0) === i)
     : all;
   if (of === 'count') return values.length;
-  return toDisplayValue(table.columns[index]?.type, aggregateValues(of, values, compare));
+  const type = table.columns[index]?.type;
+  if (type?.kind !== 'double' || !table.exact || values.length === 0 || /min|max/.test(of))
+    return toDisplayValue(
+      type && 'zerofill' in type ? undefined : type,
+      aggregateValues(of, values, compare),
+    );
+  const scale = type.scale === undefined ? {} : { scale: type.scale + (of === 'avg' ? 4 : 0) };
+  return toDisplayValue({ kind: 'double', ...scale }, aggregateFloats(of, values));
 }
 
 function aggregateValues(

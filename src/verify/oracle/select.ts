@@ -51,9 +51,14 @@ function findTable(
   if (catalog === null || name === null) return null;
   const found = catalog.databases.find((each) => equalsIgnoreCase(each.name, name));
   const table = found?.tables.find((each) => equalsIgnoreCase(each.name, tableName.table));
-  const { collated, exactTimes } = catalog;
+  const { collated, exactTimes, exact } = catalog;
   return table
-    ? { ...table, ...(collated && { collated }), ...(exactTimes && { exactTimes }) }
+    ? {
+        ...table,
+        ...(collated && { collated }),
+        ...(exactTimes && { exactTimes }),
+        ...(exact && { exact }),
+      }
     : null;
 }
 

@@ -244,6 +244,11 @@ const RULE_INTRODUCED_IN = {
    * shutdown. This changes the schedule that a seed generates, but no run's events.
    */
   'fuzzing allows for restarts': 14,
+  /**
+   * Comparisons, conversions and AUTO_INCREMENT give MySQL's result, or the statement is refused. See
+   * `sim/database/exact/`.
+   */
+  'values are exact or refused': 14,
 } as const satisfies Readonly<Record<string, EngineVersion>>;
 
 /** True if the engine version includes the given behavior change. */

@@ -75,6 +75,7 @@ export const comparisonOptionsFor = (engine: EngineVersion): ComparisonOptions =
   ...(engine > 2 && { collated: true }),
   ...(engineHasRule(engine, 'statements follow MySQL semantics') && { exactTimes: true }),
   ...(engineHasRule(engine, 'text keys follow the collation') && { collatesKeys: true }),
+  ...(engineHasRule(engine, 'values are exact or refused') && { exact: true }),
 });
 
 /** Returns the data that a run starts with. */

@@ -78,7 +78,7 @@ export function checkExistingRows(
   const checkLookup = (lookup: Lookup): StatementStep | undefined => {
     const others = read(lookup.table);
     if ('kind' in others) return others;
-    const isMatch = hasEntry(lookup);
+    const isMatch = hasEntry(lookup, checks);
     const isFound = others.some((row) => row.key !== lookup.except && isMatch(row.values));
     const violation = isFound ? lookup.ifFound : lookup.ifMissing;
     return violation && rejectRow(db, id, violation);

@@ -2,8 +2,10 @@
  * Enforces UNIQUE, CHECK and FOREIGN KEY for one row, before it is written. There are no secondary
  * indexes. A write locks the entries that InnoDB would lock in one, and then scans the table.
  */
+
 import { toSortKey } from '../collation.ts';
 import { type Database, sessionOf } from '../database.ts';
+import { canSeekKey } from '../exact/keys.ts';
 import type { Key, Row, SessionId } from '../ids.ts';
 import { CATALOG_PAGE } from '../pages/layout.ts';
 import { catalogBodyOf } from '../pages/page.ts';
@@ -120,7 +122,8 @@ function runLookups(
     keep: true,
   });
   if (locked.kind !== 'continue') return locked;
-  const found = ifFound || ifMissing ? lookUp(locked.db, id, lookup, key) : [];
+  const sought = canSeekKey(table, values[0] ?? null, false) ? key : null;
+  const found = ifFound || ifMissing ? lookUp(locked.db, id, lookup, sought) : [];
   if ('kind' in found) return found;
   const violation = found[0] ? ifFound : ifMissing;
   return violation
@@ -144,7 +147,7 @@ export function scanForLookup(
     const wait = findRowLockConflict(db, session.id, table, key, true);
     if (wait?.reason === 'row-lock' && wait.holder < 0) return waitForRowLock(db, session.id, wait);
   }
-  const isMatch = hasEntry(phase);
+  const isMatch = hasEntry(phase, session.checks);
   const found = [
     ...phase.found,
     ...leaf.rows.filter((row) => !row.deleted && row.key !== except && isMatch(row.values)),

@@ -1,6 +1,10 @@
 /** Lists what a table's constraints require of a change to one row. It reads no rows. */
 
 import { comparisonKey, padsSpaces } from '../collation.ts';
+import { REPERTOIRES } from '../exact/collation-families.ts';
+import { mayBeEqual, rejectComparison } from '../exact/doubts.ts';
+import { isJson } from '../exact/json.ts';
+import { rejectionOf } from '../exact/refusal.ts';
 import type { Value } from '../ids.ts';
 import type { CatalogBody } from '../pages/page.ts';
 import { matchesFiltersStrictly, type RowFilter } from '../reads/row-filter.ts';
@@ -9,7 +13,7 @@ import type { IndexEntry, Lookup, Session, Violation } from '../session.ts';
 import { showValue } from '../statements/stored-types.ts';
 import type { Check, Constraint, ForeignKey, TableKey } from '../statements/table.ts';
 import {
-  isCollated,
+  collationOf,
   isSameName,
   isStorageKey,
   primaryKeyOf,
@@ -22,9 +26,15 @@ export interface LocatedTable extends Table {
   readonly database: string;
 }
 
-export const listTables = ({ databases }: CatalogBody): readonly LocatedTable[] =>
+export const listTables = ({ databases, exact }: CatalogBody): readonly LocatedTable[] =>
   databases.flatMap(({ name: database, tables }) =>
-    tables.map((table) => ({ ...table, database, collated: true, exactTimes: true })),
+    tables.map((table) => ({
+      ...table,
+      database,
+      collated: true,
+      exactTimes: true,
+      ...(exact && { exact }),
+    })),
   );
 
 export const isParentOf = ({ database, name }: LocatedTable, key: Constraint): boolean =>
@@ -75,26 +85,40 @@ export const prefixesOf = (
       : part;
   });
 
-/** Returns a test for the rows that have the entry. */
-export function hasEntry(entry: IndexEntry): (row: Values) => boolean {
-  const { table, columns } = entry;
-  const comparable = (values: Values) =>
-    prefixesOf(entry, values).map((value, i) =>
-      comparisonKey(value, isCollated(table, columns[i] ?? 0)),
-    );
-  const wanted = comparable(entry.values);
+/**
+ * Returns a test for the rows that have the entry. If only an approximated collation could tell, it
+ * refuses a typed statement. An import's rows count as distinct then, as under a binary key.
+ */
+export function hasEntry(entry: IndexEntry, checks: Session['checks']): (row: Values) => boolean {
+  const collations = entry.columns.map((at) => collationOf(entry.table, at));
+  const wanted = prefixesOf(entry, entry.values).map((value, i) => {
+    const collation = collations[i] ?? false;
+    return { value, collation, key: comparisonKey(value, collation) };
+  });
   return (row) => {
-    const values = pick(row, columns);
-    return !values.includes(null) && comparable(values).every((value, i) => value === wanted[i]);
+    const values = pick(row, entry.columns);
+    if (values.includes(null)) return false;
+    const parts = prefixesOf(entry, values);
+    const differing = wanted.flatMap(({ value, collation, key }, i) =>
+      comparisonKey(parts[i] ?? null, collation) === key
+        ? []
+        : [[`${parts[i]}`, `${value}`, collation] as const],
+    );
+    const [first] = differing;
+    if (
+      first &&
+      checks !== 'import' &&
+      differing.every(([a, b, name]) => typeof name === 'string' && mayBeEqual(a, b, name))
+    )
+      rejectComparison(first[0], first[1], `${first[2]}`, 'Comparing');
+    return first === undefined;
   };
 }
 
 const PATTERNS = {
   time: /^\d\d(?::[0-5]\d){2}(?:\.\d+)?$/,
-  ascii: /^[\0-\x7f]*$/,
-  // MySQL's latin1 is Windows-1252.
-  latin1: /^[\0-\x7f\xa0-ÿŒœŠšŸŽžƒˆ˜–—‘-‚“-„†-•…‰‹›€™]*$/,
-  utf8mb3: /^[\0-\uffff]*$/u,
+  digits: /^(?:0|[1-9]\d{0,17})$/,
+  ...REPERTOIRES,
 };
 
 const eventOf = ({ before, after }: RowChange): Check['on'] =>
@@ -103,17 +127,42 @@ const eventOf = ({ before, after }: RowChange): Check['on'] =>
 function evaluateCheck(change: RowChange, check: Constraint): Violation | null {
   if (check.kind !== 'check') return null;
   const { table, after, checks } = change;
-  const { name, format, on } = check;
   const columns = indexesOf(table, check.columns);
-  if (on ? on !== eventOf(change) : !after || !isChanged(change, columns)) return null;
-  const filters = planFilters(table, check.violatedIf);
-  const problem = filters.ok
-    ? check.refusal
-    : `Constraint '${name}' cannot be checked. ${filters.problem}`;
-  if (checks === 'import' && problem) return null;
-  if (filters.ok && passes(after ?? [], filters.value, columns, format)) return null;
-  return problem ? { problem } : mysqlError(3819, `Check constraint '${name}' is violated`);
+  if (check.on ? check.on !== eventOf(change) : !after || !isChanged(change, columns)) return null;
+  const violation = findViolation(
+    check.isImplied && table.exact ? asStored(table) : table,
+    check,
+    after ?? [],
+  );
+  // A dump's own server has enforced what Redoscope would refuse.
+  return checks === 'import' && !violation?.error ? null : violation;
 }
+
+function findViolation(table: Table, check: Check, row: Values): Violation | null {
+  const { name, format, refusal, violatedIf } = check;
+  const unchecked = (reason: string) => ({
+    problem: `Constraint '${name}' cannot be checked. ${reason}`,
+  });
+  try {
+    const filters = planFilters(table, violatedIf);
+    if (!filters.ok) return unchecked(filters.problem);
+    if (passes(row, filters.value, indexesOf(table, check.columns), format)) return null;
+    return refusal
+      ? { problem: refusal }
+      : mysqlError(3819, `Check constraint '${name}' is violated`);
+  } catch (error) {
+    return unchecked(rejectionOf(error));
+  }
+}
+
+/** An implied check is about the text that a column stores, whatever its type and collation. */
+const asStored = (table: Table): Table => ({
+  ...table,
+  constraints: [],
+  columns: table.columns.map((column) =>
+    column.collate === 'binary' ? column : { ...column, collate: 'utf8mb4_0900_bin' },
+  ),
+});
 
 function passes(
   row: Values,
@@ -124,13 +173,7 @@ function passes(
   const isFalse = matchesFiltersStrictly(row, filters);
   if (isFalse.ok && !isFalse.value) return true;
   const text = `${pick(row, columns)}`;
-  if (format !== 'json') return !!format && PATTERNS[format].test(text);
-  try {
-    JSON.parse(text);
-    return true;
-  } catch {
-    return false;
-  }
+  return format === 'json' ? isJson(text) : !!format && PATTERNS[format].test(text);
 }
 
 /** A change to one row. `before` or `after` is null if the row does not exist. */
@@ -183,6 +226,14 @@ function lookupsForKey(change: RowChange, key: Constraint): readonly Lookup[] {
   ];
 }
 
+/** A new key may equal one that the B+tree stores elsewhere. */
+function lookupsForOddKeys(change: RowChange): readonly Lookup[] {
+  const { table, before, checks } = change;
+  if (!table.hasOddKeys || before || checks === 'import') return [];
+  const columns = [table.columns[table.key]?.name ?? ''];
+  return lookupsForKey(change, { kind: 'unique', name: 'PRIMARY', sql: '', columns });
+}
+
 function lookupsAsChild(change: RowChange, key: ForeignKey, columns: readonly number[]) {
   const { tables, table, after, checks } = change;
   if (!after || checks !== 'all') return [];
@@ -194,7 +245,7 @@ function lookupsAsChild(change: RowChange, key: ForeignKey, columns: readonly nu
     mode: 'S',
     ifMissing: foreignKeyError(1452, 'add or update a child', table, key),
     // A row can be its own parent.
-  }).filter((lookup) => !(lookup.table.root === table.root && hasEntry(lookup)(after)));
+  }).filter((lookup) => !(lookup.table.root === table.root && hasEntry(lookup, checks)(after)));
 }
 
 function lookupsAsParent(change: RowChange, child: LocatedTable, key: Constraint) {
@@ -222,12 +273,31 @@ function lookupsAsParent(change: RowChange, child: LocatedTable, key: Constraint
  * that holds the lock finds no uncommitted change of another session.
  */
 export const listLookups = (change: RowChange): readonly Lookup[] => [
+  ...lookupsForOddKeys(change),
   ...(change.table.constraints ?? []).flatMap((key) => lookupsForKey(change, key)),
   ...change.tables.flatMap((child) =>
     (child.constraints ?? []).flatMap((key) => lookupsAsParent(change, child, key)),
   ),
 ];
 
-/** Returns the violation of the first CHECK that the change fails. */
-export const findFailedCheck = (change: RowChange): Violation | undefined =>
-  change.table.constraints?.flatMap((each) => evaluateCheck(change, each) ?? [])[0];
+/**
+ * Returns the violation of the first CHECK that the change fails. The implied ones come first,
+ * because MySQL converts a value before it checks it.
+ */
+export function findFailedCheck(change: RowChange): Violation | undefined {
+  const { constraints = [], exact } = change.table;
+  const ordered = exact
+    ? [...constraints.filter(isImplied), ...constraints.filter((each) => !isImplied(each))]
+    : constraints;
+  return ordered.flatMap((each) => evaluateCheck(change, each) ?? [])[0];
+}
+
+const isImplied = (constraint: Constraint): boolean => 'isImplied' in constraint;
+
+/** Returns why a column's stand-in cannot take the value that a change gives it, if so. */
+export function findImpliedViolation(table: Table, before: Values | null, after: Values) {
+  const constraints =
+    table.constraints?.filter((each) => isImplied(each) && !(before && 'on' in each)) ?? [];
+  const located = { ...table, database: '', constraints };
+  return findFailedCheck({ tables: [], table: located, before, after, checks: 'all' })?.problem;
+}

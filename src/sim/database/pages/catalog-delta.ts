@@ -7,7 +7,7 @@ import { type CatalogBody, NUMBER_BYTES } from './page.ts';
 /** A change to the catalog page. */
 export type CatalogDelta =
   | { readonly kind: 'open-group'; readonly group: number }
-  | { readonly kind: 'add-database'; readonly name: string }
+  | { readonly kind: 'add-database'; readonly name: string; readonly collation?: string }
   | { readonly kind: 'add-table'; readonly database: string; readonly table: Table }
   | {
       readonly kind: 'add-columns';
@@ -21,6 +21,7 @@ export type CatalogDelta =
     }
   /** Sets the next AUTO_INCREMENT value of the table with this root page. */
   | { readonly kind: 'count-to'; readonly root: PageNo; readonly next: number }
+  | { readonly kind: 'mark-odd-keys'; readonly root: PageNo }
   | ({ readonly kind: 'drop-table'; readonly name: string } & DroppedTree)
   /** Replaces the table's B+tree with the empty tree rooted at `to`. */
   | ({ readonly kind: 'truncate-table'; readonly name: string; readonly to: PageNo } & DroppedTree)
@@ -33,8 +34,12 @@ export function applyCatalogDelta(body: CatalogBody, delta: CatalogDelta): Catal
   switch (delta.kind) {
     case 'open-group':
       return { ...body, openGroups: Math.max(body.openGroups, delta.group + 1) };
-    case 'add-database':
-      return { ...body, databases: [...body.databases, { name: delta.name, tables: [] }] };
+    case 'add-database': {
+      const { kind: _, ...database } = delta;
+      return { ...body, databases: [...body.databases, { ...database, tables: [] }] };
+    }
+    case 'mark-odd-keys':
+      return updateTable(body, delta.root, (table) => [{ ...table, hasOddKeys: true }]);
     case 'add-table': {
       const { database, table } = delta;
       const databases = body.databases.map((entry) =>
@@ -124,6 +129,8 @@ export function describeCatalogDelta(delta: CatalogDelta): string {
       return `database ${delta.name} dropped`;
     case 'forget-tree':
       return `dropped B+tree at page ${delta.root} fully freed`;
+    case 'mark-odd-keys':
+      return 'table marked as holding keys that only a scan can compare';
     case 'count-to':
       return `next AUTO_INCREMENT value set to ${delta.next}`;
   }
@@ -141,6 +148,7 @@ export function catalogDeltaBytes(delta: CatalogDelta): number {
       return columnsBytes(delta.columns);
     case 'open-group':
     case 'forget-tree':
+    case 'mark-odd-keys':
       return NUMBER_BYTES;
     case 'count-to':
     case 'drop-table':

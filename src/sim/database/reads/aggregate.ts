@@ -1,4 +1,5 @@
-import { comparisonKey } from '../collation.ts';
+import { type Collation, comparisonKey } from '../collation.ts';
+import { requireKnownDistinct, requireKnownOrder } from '../exact/doubts.ts';
 import type { Key, Value } from '../ids.ts';
 import type { AggregateName } from '../statements/select.ts';
 import { compareValues, distinctBy } from './order.ts';
@@ -8,35 +9,42 @@ export function computeAggregate(
   aggregate: AggregateName,
   all: readonly Value[],
   distinct: boolean,
-  collated: boolean,
+  collation: Collation,
+  isDouble = false,
 ): Value {
   const nonNull = all.filter((value) => value !== null);
+  if (distinct) requireKnownDistinct(nonNull, collation);
   const values = distinct
-    ? distinctBy(nonNull, (value) => comparisonKey(value, collated))
+    ? distinctBy(nonNull, (value) => comparisonKey(value, collation))
     : nonNull;
   switch (aggregate) {
     case 'count':
       return values.length;
     case 'min':
-      return extremeValue(values, -1, collated);
+      return extremeValue(values, -1, collation);
     case 'max':
-      return extremeValue(values, 1, collated);
-    case 'sum':
-      if (!values.every(isInteger)) return floatSum(values);
-      return values.length === 0 ? null : bigintToValue(bigintSum(values));
-    case 'avg':
-      if (!values.every(isInteger)) return floatSum(values) / values.length;
-      return values.length === 0 ? null : average(bigintSum(values), BigInt(values.length));
+      return extremeValue(values, 1, collation);
+    default:
+      return values.length === 0 ? null : total(aggregate, values, isDouble);
   }
 }
 
-function extremeValue(values: readonly Key[], direction: -1 | 1, collated: boolean): Value {
+function total(aggregate: 'sum' | 'avg', values: readonly Key[], isDouble: boolean): Value {
+  if (isDouble || !values.every(isInteger))
+    return aggregate === 'sum' ? floatSum(values) : floatSum(values) / values.length;
+  const sum = bigintSum(values);
+  return aggregate === 'sum' ? bigintToValue(sum) : average(sum, BigInt(values.length));
+}
+
+function extremeValue(values: readonly Key[], direction: -1 | 1, collation: Collation): Value {
   let [extreme = null]: readonly Value[] = values;
   for (const value of values)
     if (
-      compareValues(comparisonKey(value, collated), comparisonKey(extreme, collated)) === direction
+      compareValues(comparisonKey(value, collation), comparisonKey(extreme, collation)) ===
+      direction
     )
       extreme = value;
+  for (const value of values) requireKnownOrder(value, extreme, collation);
   return extreme;
 }
 

@@ -52,15 +52,20 @@ export function findTable(
 const collatedTables = new WeakMap<Table, Table>();
 
 /**
- * Returns a copy of the table that compares text by collation and has the volume's `exactTimes`
- * option. The copy is cached because every statement looks up its table.
+ * Returns a copy of the table that compares text by collation and has the volume's other
+ * options. The copy is cached because every statement looks up its table.
  */
-function asCollated(table: Table, { exactTimes }: ComparisonOptions): Table {
+function asCollated(table: Table, { exactTimes, exact }: ComparisonOptions): Table {
   let cached = collatedTables.get(table);
   // Runs with different engine versions share the initial `Table` objects, so the cached copy may
   // have different options.
-  if (cached === undefined || cached.exactTimes !== exactTimes) {
-    cached = { ...table, collated: true, ...(exactTimes && { exactTimes }) };
+  if (cached === undefined || cached.exactTimes !== exactTimes || cached.exact !== exact) {
+    cached = {
+      ...table,
+      collated: true,
+      ...(exactTimes && { exactTimes }),
+      ...(exact && { exact }),
+    };
     collatedTables.set(table, cached);
   }
   return cached;

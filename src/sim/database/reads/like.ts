@@ -1,12 +1,35 @@
-import { comparisonKey } from '../collation.ts';
+import { type Collation, comparisonKey } from '../collation.ts';
+import { mayBeEqual, rejectComparison } from '../exact/doubts.ts';
 
 /**
  * Implements SQL LIKE: `%` matches any string, `_` matches one character, and a backslash escapes
  * the next character. As in MySQL, characters are compared one at a time.
  */
-export function matchesLike(text: string, pattern: string, collated: boolean): boolean {
-  const characters = [...text.normalize('NFC')].map((each) => comparisonKey(each, collated));
-  const tokens = pattern.normalize('NFC').match(/\\.|./gsu) ?? [];
+export function matchesLike(text: string, pattern: string, collation: Collation): boolean {
+  // The dot keeps a space from being ignored as trailing.
+  const isSame = (a: string, b: string): boolean =>
+    a === b || comparisonKey(`${a}.`, collation) === comparisonKey(`${b}.`, collation);
+  const matches = matchesBy(text.normalize('NFC'), pattern.normalize('NFC'), isSame);
+  if (typeof collation !== 'string') return matches;
+  const toUnits = collation === 'binary' ? toBytes : String;
+  const others = [
+    isSame,
+    (a: string, b: string) => isSame(a, b) || mayBeEqual(`${a}.`, `${b}.`, collation),
+  ];
+  if (others.some((test) => matchesBy(toUnits(text), toUnits(pattern), test) !== matches))
+    rejectComparison(text, pattern, collation, 'Matching');
+  return matches;
+}
+
+const toBytes = (text: string): string => String.fromCharCode(...new TextEncoder().encode(text));
+
+function matchesBy(
+  text: string,
+  pattern: string,
+  isSame: (a: string, b: string) => boolean,
+): boolean {
+  const characters = [...text];
+  const tokens = pattern.match(/\\.|./gsu) ?? [];
   let at = 0;
   let part = 0;
   /**
@@ -21,7 +44,7 @@ export function matchesLike(text: string, pattern: string, collated: boolean): b
       backtrack = { at, part };
     } else if (
       token !== undefined &&
-      (token === '_' || comparisonKey(unescapeToken(token), collated) === characters[at])
+      (token === '_' || isSame(unescapeToken(token), characters[at] ?? ''))
     ) {
       at++;
       part++;

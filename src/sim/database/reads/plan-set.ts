@@ -1,15 +1,16 @@
 import { err, ok, type Result } from '../../engine/result.ts';
+import { toColumnValue } from '../exact/store.ts';
 import type { Row, Value } from '../ids.ts';
 import type { Assignment } from '../statements/statement.ts';
 import { isSameName, type Table } from '../statements/table.ts';
-import { toDisplayValue, toStoredValue } from '../statements/typed-value.ts';
+import { toLiteral } from '../statements/typed-value.ts';
 import { findColumnIndex } from './catalog-lookup.ts';
 import {
   evaluateSetter,
   onUpdateTimestampSetters,
   type PlannedAssignment,
   planColumnCopy,
-  validateSetExpression,
+  planExpression,
 } from './set-expression.ts';
 import { type EvalContext, evaluateForColumn } from './value-expr.ts';
 
@@ -44,21 +45,23 @@ function planAssignment(
     column === undefined ||
     (at.value === table.key && !(context.mysqlSemantics && isSelfAssignment))
   ) {
-    return err(`The primary key cannot be changed: delete the row and insert a new one.`);
+    return err(
+      'Changing the primary key is not supported in Redoscope: delete the row and insert a new one.',
+    );
   }
-  if ('term' in assignment) {
-    const { term } = assignment;
-    const found = validateSetExpression(table, term);
-    return found.ok ? ok({ column: at.value, of: null, value: null, term }) : found;
-  }
+  if ('term' in assignment) return planExpression(table, at.value, assignment.term);
   if (!('value' in assignment)) return planColumnCopy(table, assignment, at.value, column);
-  const input = evaluateForColumn(column, assignment.value, context);
-  const value = toStoredValue(
+  const input = evaluateForColumn(table, column, assignment.value, context);
+  const value = toColumnValue(
+    table,
     column,
-    input === undefined ? toDisplayValue(column.type, column.default) : input,
-    table.collated === true,
+    input === undefined ? toLiteral(column.type, column.default) : input,
+    context.isImport,
   );
-  return value.ok ? ok({ column: at.value, of: null, value: value.value }) : value;
+  if (value.ok) return ok({ column: at.value, of: null, value: value.value });
+  return table.exact
+    ? ok({ column: at.value, of: null, value: null, problem: value.problem })
+    : value;
 }
 
 /**
@@ -77,16 +80,13 @@ export function applySetClause(
 ): Result<readonly Value[] | null> {
   const values = row.values.slice();
   for (const setter of setters) {
-    const isConstant = setter.of === null && setter.term === undefined;
-    const next = isConstant
-      ? ok(setter.value)
-      : evaluateSetter(
-          table,
-          setter,
-          mysqlSemantics,
-          mysqlSemantics ? values : row.values,
-          inserted,
-        );
+    const next = evaluateSetter(
+      table,
+      setter,
+      mysqlSemantics,
+      mysqlSemantics ? values : row.values,
+      inserted,
+    );
     if (!next.ok) return next;
     values[setter.column] = next.value;
   }

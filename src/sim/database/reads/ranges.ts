@@ -10,6 +10,7 @@ import type { KeyRange } from './tree.ts';
 export const isKeyBound = (key: number, check: RowFilter): check is RowFilter & KeyBound =>
   'column' in check &&
   check.column === key &&
+  !check.needsScan &&
   ['=', '<', '<=', '>', '>='].includes(check.is) &&
   check.value !== null;
 

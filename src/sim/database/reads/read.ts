@@ -11,6 +11,7 @@
 
 import { err, ok, type Result } from '../../engine/result.ts';
 import { checkLoopLimit } from '../../engine/stall.ts';
+import { rejectionOf } from '../exact/refusal.ts';
 import type { Row, Value } from '../ids.ts';
 import { CATALOG_PAGE } from '../pages/layout.ts';
 import { type CatalogBody, catalogBodyOf } from '../pages/page.ts';
@@ -127,9 +128,13 @@ export function advanceRead(start: ReadState, getPage: GetPage, view: ReadView):
   let work = start;
   for (let steps = 0; ; steps++) {
     checkLoopLimit(steps, 'a read');
-    const step = stepRead(work, getPage, view);
-    if (step.kind !== 'continue') return step;
-    work = step.work;
+    try {
+      const step = stepRead(work, getPage, view);
+      if (step.kind !== 'continue') return step;
+      work = step.work;
+    } catch (error) {
+      return { kind: 'failed', problem: rejectionOf(error) };
+    }
   }
 }
 

@@ -1,5 +1,8 @@
 import { err, ok, type Result } from '../../engine/result.ts';
-import { comparisonKey } from '../collation.ts';
+import { type Collation, comparisonKey } from '../collation.ts';
+import { requireKnownDistinct, requireKnownOrder } from '../exact/doubts.ts';
+import { hasKeyOrder } from '../exact/keys.ts';
+import { ALL_STAND_INS, OPAQUE, rejectStandIns } from '../exact/stand-ins.ts';
 import type { Value } from '../ids.ts';
 import { type ColumnType, isNumberType } from '../statements/column-type.ts';
 import { printColumnType } from '../statements/print-column-type.ts';
@@ -11,7 +14,7 @@ import type {
   SelectItem,
 } from '../statements/select.ts';
 import type { QueryResult } from '../statements/statement.ts';
-import { isCollated, type Table } from '../statements/table.ts';
+import { collationOf, type Table } from '../statements/table.ts';
 import { aggregateToDisplayValue, toDisplayValue } from '../statements/typed-value.ts';
 import { computeAggregate } from './aggregate.ts';
 import { findColumnIndex } from './catalog-lookup.ts';
@@ -23,21 +26,22 @@ type Row = readonly Value[];
  * One column of a query result: a table column (resolved to its index), a constant or an aggregate.
  */
 type ResultColumn = { readonly title: string } & (
-  | { readonly column: number; readonly type: ColumnType; readonly collated: boolean }
+  | { readonly column: number; readonly type: ColumnType; readonly collation: Collation }
   | { readonly value: Value }
   | {
       readonly of: AggregateName;
       readonly over: number | null;
       readonly distinct: boolean;
-      readonly collated: boolean;
+      readonly collation: Collation;
       readonly type?: ColumnType;
+      readonly isDouble?: boolean;
     }
 );
 
 export interface SortKey {
   readonly column: number;
   readonly descending: boolean;
-  readonly collated: boolean;
+  readonly collation: Collation;
   /** An ENUM sorts by the position of its value in this list. */
   readonly members?: readonly Value[];
 }
@@ -59,11 +63,13 @@ export function planResult(table: Table, select: Select): Result<ResultPlan> {
   if (!parts.ok) return parts;
   const order = planOrderBy(table, select.order ?? []);
   if (!order.ok) return order;
+  for (const part of distinct ? parts.value : [])
+    if ('column' in part) rejectStandIns(table, table.columns[part.column], OPAQUE, 'DISTINCT on');
   const sums = parts.value.some((part) => 'of' in part);
   const plainColumn = parts.value.find((part) => 'column' in part);
   if (sums && plainColumn !== undefined) {
     return err(
-      `Cannot select column ${plainColumn.title} together with an aggregate: select one or the other.`,
+      `Cannot select column ${plainColumn.title} together with an aggregate in Redoscope: select one or the other.`,
     );
   }
   return ok({
@@ -81,7 +87,7 @@ const COUNT_STAR: ResultColumn = {
   of: 'count',
   over: null,
   distinct: false,
-  collated: false,
+  collation: false,
 };
 
 function planOutputs(
@@ -126,23 +132,34 @@ function resultColumnFor(table: Table, at: number, as: string | null): readonly 
   const column = table.columns[at];
   if (column === undefined) return [];
   const { name, type } = column;
-  return [{ title: as ?? name, column: at, type, collated: isCollated(table, at) }];
+  return [{ title: as ?? name, column: at, type, collation: collationOf(table, at) }];
 }
 
 function planAggregate(table: Table, aggregate: Aggregate): Result<readonly ResultColumn[]> {
   const { of, column: name, distinct = false } = aggregate;
   const title = aggregate.as ?? `${of}(${distinct ? 'distinct ' : ''}${name ?? '*'})`;
-  if (name === null) return ok([{ title, of, over: null, distinct, collated: false }]);
+  if (name === null) return ok([{ title, of, over: null, distinct, collation: false }]);
   const at = findColumnIndex(table, name);
   if (!at.ok) return at;
   const type = table.columns[at.value]?.type;
   if (type && !isNumberType(type) && (of === 'sum' || of === 'avg')) {
     return err(
-      `${of.toUpperCase()} needs a numeric column, but ${name} is ${printColumnType(type)}.`,
+      `${of.toUpperCase()} needs a numeric column in Redoscope, but ${name} is ${printColumnType(type)}.`,
     );
   }
-  const collated = isCollated(table, at.value);
-  return ok([{ title, of, over: at.value, distinct, collated, ...(type ? { type } : {}) }]);
+  const collation = collationOf(table, at.value);
+  const standIns = {
+    count: distinct ? OPAQUE : ['generated' as const],
+    min: [...OPAQUE, 'bit' as const],
+    max: [...OPAQUE, 'bit' as const],
+    sum: OPAQUE,
+    avg: ALL_STAND_INS,
+  }[of];
+  rejectStandIns(table, table.columns[at.value], standIns, `${of.toUpperCase()} of`);
+  const isDouble = table.exact === true && type?.kind === 'double';
+  return ok([
+    { title, of, over: at.value, distinct, collation, isDouble, ...(type ? { type } : {}) },
+  ]);
 }
 
 /**
@@ -157,18 +174,19 @@ export function planOrderBy(
   for (const { by, descending } of order) {
     const at = findColumnIndex(table, by);
     if (!at.ok) return at;
+    rejectStandIns(table, table.columns[at.value], [...OPAQUE, 'set'], 'Sorting by');
     const type = table.columns[at.value]?.type;
     const members = type && 'members' in type && { members: type.members };
     sortKeys.push({
       column: at.value,
       descending,
-      collated: isCollated(table, at.value),
+      collation: collationOf(table, at.value),
       ...members,
     });
   }
   const key = sortKeys.findIndex(({ column }) => column === table.key);
   if (key < 0) return ok(sortKeys);
-  return ok(sortKeys.slice(0, sortKeys[key]?.descending ? key + 1 : key));
+  return ok(sortKeys.slice(0, sortKeys[key]?.descending || !hasKeyOrder(table) ? key + 1 : key));
 }
 
 /** Returns the number of rows after which the scan can stop, or null if it must read all rows. */
@@ -184,12 +202,12 @@ export const scanRowLimit = ({
 /** Builds the query result from the scanned rows, which must be in primary key order. */
 export function buildResult(plan: ResultPlan, found: readonly Row[]): QueryResult {
   const { parts, sums, order, distinct, offset, limit } = plan;
-  const rows = sums
+  const sorted = sums ? [] : sortRows(found, order);
+  const uniqueRows = sums
     ? [parts.map((part) => aggregateValue(part, found))]
-    : sortRows(found, order).map((row) => parts.map((part) => rowValue(part, row)));
-  const uniqueRows = distinct
-    ? distinctBy(rows, (row) => row.map((value, i) => comparisonKey(value, isCollatedAt(parts, i))))
-    : rows;
+    : (distinct ? distinctRows(sorted, parts) : sorted).map((row) =>
+        parts.map((part) => rowValue(part, row)),
+      );
   return {
     kind: 'rows',
     columns: parts.map(({ title }) => title),
@@ -202,8 +220,8 @@ export function sortRows(rows: readonly Row[], order: readonly SortKey[]): reado
   const keyedRows = rows.map((row) => ({
     row,
     sortValues: order.map(
-      ({ column, collated, members }) =>
-        members?.indexOf(row[column] ?? null) ?? comparisonKey(row[column] ?? null, collated),
+      ({ column, collation, members }) =>
+        members?.indexOf(row[column] ?? null) ?? comparisonKey(row[column] ?? null, collation),
     ),
   }));
   const sorted = keyedRows.toSorted((a, b) => {
@@ -213,13 +231,27 @@ export function sortRows(rows: readonly Row[], order: readonly SortKey[]): reado
     }
     return 0;
   });
+  // If each row certainly precedes the next, the whole order is certain.
+  for (const [at, { row, sortValues }] of sorted.slice(1).entries()) {
+    const before = sorted[at];
+    const key = order.find((_, i) => sortValues[i] !== before?.sortValues[i]);
+    if (key && !key.members)
+      requireKnownOrder(before?.row[key.column] ?? null, row[key.column] ?? null, key.collation);
+  }
   return sorted.map(({ row }) => row);
 }
 
-const isCollatedAt = (parts: readonly ResultColumn[], at: number): boolean => {
-  const part = parts[at];
-  return part !== undefined && 'collated' in part && part.collated;
-};
+function distinctRows(rows: readonly Row[], parts: readonly ResultColumn[]): readonly Row[] {
+  const columns = parts.filter((part) => 'column' in part);
+  for (const { column, collation } of columns)
+    requireKnownDistinct(
+      rows.map((row) => row[column] ?? null),
+      collation,
+    );
+  return distinctBy(rows, (row) =>
+    columns.map(({ column, collation }) => comparisonKey(row[column] ?? null, collation)),
+  );
+}
 
 function rowValue(part: ResultColumn, row: Row): Value {
   if ('column' in part) return toDisplayValue(part.type, row[part.column] ?? null);
@@ -228,9 +260,9 @@ function rowValue(part: ResultColumn, row: Row): Value {
 
 function aggregateValue(part: ResultColumn, rows: readonly Row[]): Value {
   if (!('of' in part)) return 'value' in part ? part.value : null;
-  const { of, over, distinct, collated, type } = part;
+  const { of, over, distinct, collation, type, isDouble } = part;
   if (over === null) return rows.length;
   const values = rows.map((row) => row[over] ?? null);
-  const total = computeAggregate(of, values, distinct, collated);
-  return type === undefined || of === 'count' ? total : aggregateToDisplayValue(type, total);
+  const total = computeAggregate(of, values, distinct, collation, isDouble);
+  return type === undefined || of === 'count' ? total : aggregateToDisplayValue(type, of, total);
 }

@@ -1,7 +1,10 @@
 import { err, ok, type Result } from '../../engine/result.ts';
-import { comparisonKey } from '../collation.ts';
+import { type Collation, comparisonKey } from '../collation.ts';
+import { requireKnownEquality, requireKnownOrder } from '../exact/doubts.ts';
+import { rejectUnsupported } from '../exact/refusal.ts';
 import { isKeyBefore, type Key, type Value } from '../ids.ts';
 import { DIVISION_BY_ZERO_MESSAGE } from '../statements/arithmetic.ts';
+import { printLiteral } from '../statements/print-tokens.ts';
 import type { ComparisonOperator, WhereCondition } from '../statements/select.ts';
 import {
   comparisonDividesByZero,
@@ -10,18 +13,24 @@ import {
 } from './conditions/expression-filter.ts';
 import { matchesLike } from './like.ts';
 
-/** A WHERE condition with its column resolved to an index. A scan evaluates it for each row. */
+/** A WHERE condition with its column resolved to an index. */
+export interface ColumnFilter {
+  readonly column: number;
+  readonly is: Exclude<WhereCondition['is'], 'any' | 'compare'>;
+  readonly value: Value;
+  /** If set, `value` is already a comparison key, unless it is a LIKE pattern. */
+  readonly collation: Collation;
+  /** The literal as it was written, if it is text. */
+  readonly text?: string;
+  /** Set if the column is text and `value` a number. MySQL then compares them as numbers. */
+  readonly isNumeric?: true;
+  /** Set if the B+tree's order does not say which keys pass the filter. */
+  readonly needsScan?: true;
+}
+
+/** A planned WHERE condition, which a scan evaluates for each row. */
 export type RowFilter =
-  | {
-      readonly column: number;
-      readonly is: Exclude<WhereCondition['is'], 'any' | 'compare'>;
-      readonly value: Value;
-      /**
-       * If true, text is compared by collation, and `value` is already a collation key unless it is
-       * a LIKE pattern.
-       */
-      readonly collated: boolean;
-    }
+  | ColumnFilter
   | ExpressionFilter
   | { readonly is: 'any'; readonly of: readonly (readonly RowFilter[])[] };
 
@@ -53,6 +62,7 @@ export function matchesFiltersStrictly(
 function matchesFilterStrictly(values: readonly Value[], filter: RowFilter): Result<boolean> {
   if (filter.is === 'compare' && comparisonDividesByZero(values, filter))
     return err(DIVISION_BY_ZERO_MESSAGE);
+  if ('isNumeric' in filter) requireNumber(values[filter.column] ?? null);
   if (filter.is !== 'any') return ok(matchesFilters(values, [filter]));
   for (const alternative of filter.of) {
     const matches = matchesFiltersStrictly(values, alternative);
@@ -61,17 +71,36 @@ function matchesFilterStrictly(values: readonly Value[], filter: RowFilter): Res
   return ok(false);
 }
 
+/** Matches the part of a text that MySQL reads as a number. Text without one counts as 0. */
+const LEADING_NUMBER = /^[ \t]*[+-]?(?:\d+\.?\d*|\.\d+)(?:e[+-]?\d+)?/i;
+
+const leadingNumberOf = (text: Key): number => Number(LEADING_NUMBER.exec(`${text}`)?.[0] ?? 0) + 0;
+
+function requireNumber(text: Value): void {
+  if (
+    text === null ||
+    (/^ *$/.test(`${text}`.replace(LEADING_NUMBER, '')) && Number.isFinite(leadingNumberOf(text)))
+  )
+    return;
+  rejectUnsupported(
+    `Comparing the text ${printLiteral(text).slice(0, 40)} with a number in a statement that writes`,
+    'MySQL fails on it too, so first change that row, or exclude it with <>',
+  );
+}
+
 function matchesFilter(
   actual: Value,
-  { is, value, collated }: Exclude<RowFilter, { is: 'any' | 'compare' }>,
+  { is, value, collation, text = '', isNumeric }: ColumnFilter,
 ): boolean {
   if (is === 'null') return actual === null;
   if (is === 'not-null') return actual !== null;
   if (actual === null || value === null) return false;
   if (is === 'like' || is === 'not-like') {
-    return matchesLike(String(actual), String(value), collated) === (is === 'like');
+    return matchesLike(String(actual), String(value), collation) === (is === 'like');
   }
-  return evaluateComparison(comparisonKey(actual, collated), is, value);
+  if (isNumeric) return evaluateComparison(leadingNumberOf(actual), is, value);
+  (is === '=' || is === '!=' ? requireKnownEquality : requireKnownOrder)(actual, text, collation);
+  return evaluateComparison(comparisonKey(actual, collation), is, value);
 }
 
 function evaluateComparison(a: Key, is: ComparisonOperator, b: Key): boolean {

@@ -1,14 +1,15 @@
 import { err, ok, type Result } from '../../engine/result.ts';
+import { requireExactArithmetic } from '../exact/expressions.ts';
+import { coerceForColumn, requireExactCopy, toColumnValue } from '../exact/store.ts';
 import type { Value } from '../ids.ts';
 import { evaluateArithmetic, type OperandResolver } from '../statements/arithmetic.ts';
-import { coerceToColumnType } from '../statements/coerce.ts';
-import { isNumberType } from '../statements/column-type.ts';
+import { isIntegerType, isNumberType } from '../statements/column-type.ts';
 import { simTimeToDateTime } from '../statements/date-text.ts';
 import { validateLegacyColumnCopy } from '../statements/legacy-type-checks.ts';
 import type { ArithmeticExpr } from '../statements/select.ts';
 import type { Assignment } from '../statements/statement.ts';
 import { type Column, isSameName, type Table } from '../statements/table.ts';
-import { addToStoredValue, toDisplayValue, toStoredValue } from '../statements/typed-value.ts';
+import { addToStoredValue, toLiteral, toStoredValue } from '../statements/typed-value.ts';
 import { findColumnIndex } from './catalog-lookup.ts';
 import type { EvalContext } from './value-expr.ts';
 
@@ -28,6 +29,8 @@ export interface PlannedAssignment {
   readonly inserted?: true;
   /** An arithmetic expression to evaluate. If present, it overrides `of` and `value`. */
   readonly term?: ArithmeticExpr;
+  /** Why the constant does not fit its column. As in MySQL, this fails only if a row matches. */
+  readonly problem?: string;
   /** Marks an implicit assignment from ON UPDATE CURRENT_TIMESTAMP. */
   readonly renews?: true;
 }
@@ -47,17 +50,20 @@ export const rowOperands =
     const [name, values] = 'of' in operand ? [operand.of, row] : [operand.inserted, inserted];
     const at = columns.findIndex((column) => isSameName(column.name, name));
     const type = columns[at]?.type;
-    const value = type ? toDisplayValue(type, values[at] ?? null) : null;
-    return { value, isDouble: type?.kind === 'double' };
+    const value = type ? toLiteral(type, values[at] ?? null) : null;
+    const integer =
+      type && isIntegerType(type) ? ('unsigned' in type ? 'unsigned' : 'signed') : undefined;
+    return { value, isDouble: type?.kind === 'double', integer };
   };
 
 /** Evaluates a SET expression for one row. `inserted` is the row that VALUES(col) refers to. */
 const evaluateSetExpression = (
-  { columns }: Table,
+  { columns, exact }: Table,
   term: ArithmeticExpr,
   row: readonly Value[],
   inserted: readonly Value[],
-): Result<Value> => evaluateArithmetic(term, 'stored', rowOperands(columns, row, inserted));
+): Result<Value> =>
+  evaluateArithmetic(term, exact ? 'exact' : 'stored', rowOperands(columns, row, inserted));
 
 /**
  * Returns implicit assignments for the ON UPDATE CURRENT_TIMESTAMP columns that the SET clause
@@ -75,6 +81,17 @@ export function onUpdateTimestampSetters(
   });
 }
 
+export function planExpression(
+  table: Table,
+  at: number,
+  term: ArithmeticExpr,
+): Result<PlannedAssignment> {
+  const found = validateSetExpression(table, term);
+  if (!found.ok) return found;
+  requireExactArithmetic(table, term, table.columns[at]);
+  return ok({ column: at, of: null, value: null, term });
+}
+
 /** Plans an assignment that reads a column, such as `a = b`, `a = a + 1` or `a = VALUES(a)`. */
 export function planColumnCopy(
   table: Table,
@@ -86,9 +103,12 @@ export function planColumnCopy(
   const name = isInserted ? assignment.inserted : assignment.of;
   const sourceIndex = findColumnIndex(table, name);
   if (!sourceIndex.ok) return sourceIndex;
-  if (isInserted) return ok({ column: at, of: sourceIndex.value, value: 0, inserted: true });
-  const { plus } = assignment;
   const source = table.columns[sourceIndex.value] ?? column;
+  const plus = isInserted ? 0 : assignment.plus;
+  if (plus === 0) requireExactCopy(table, column, source);
+  else if (table.exact)
+    return planExpression(table, at, { op: '+', left: { of: name }, right: plus });
+  if (isInserted) return ok({ column: at, of: sourceIndex.value, value: 0, inserted: true });
   const problem = table.collated ? null : validateLegacyColumnCopy(column, source, name);
   if (problem !== null) return err(problem);
   const types = [column.type, source.type];
@@ -97,7 +117,7 @@ export function planColumnCopy(
   return err(`Only numbers can be added: ${column.name} and ${name} must be numeric columns.`);
 }
 
-/** Evaluates an assignment that reads the row. */
+/** Evaluates an assignment for one row. */
 export function evaluateSetter(
   table: Table,
   setter: PlannedAssignment,
@@ -107,16 +127,15 @@ export function evaluateSetter(
 ): Result<Value> {
   const { column: at, value, term } = setter;
   const column = table.columns[at];
-  if (column === undefined) return ok(value);
+  if (setter.problem) return err(setter.problem);
+  if (column === undefined || (setter.of === null && term === undefined)) return ok(value);
   const input =
     term === undefined
       ? ok(copiedValue(table, setter, setter.inserted ? inserted : row))
       : evaluateSetExpression(table, term, row, inserted);
   if (!input.ok) return input;
-  return toStoredValue(
-    column,
-    mysqlSemantics ? coerceToColumnType(column, input.value) : input.value,
-  );
+  const literal = mysqlSemantics ? coerceForColumn(table, column, input.value) : input.value;
+  return table.exact ? toColumnValue(table, column, literal) : toStoredValue(column, literal);
 }
 
 function copiedValue(
@@ -127,5 +146,5 @@ function copiedValue(
   const source = of === null ? undefined : columns[of];
   if (of === null || source === undefined) return value;
   const old = from[of] ?? null;
-  return value === 0 ? toDisplayValue(source.type, old) : addToStoredValue(source.type, old, value);
+  return value === 0 ? toLiteral(source.type, old) : addToStoredValue(source.type, old, value);
 }

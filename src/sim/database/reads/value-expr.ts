@@ -1,8 +1,8 @@
+import { coerceForColumn } from '../exact/store.ts';
 import type { Value } from '../ids.ts';
-import { coerceToColumnType } from '../statements/coerce.ts';
 import { simTimeToDateTime } from '../statements/date-text.ts';
 import type { ValueExpr } from '../statements/statement.ts';
-import type { Column } from '../statements/table.ts';
+import type { Column, Table } from '../statements/table.ts';
 
 /** The run-time state that a statement's values can depend on. */
 export interface EvalContext {
@@ -15,6 +15,8 @@ export interface EvalContext {
    * versions. See `usesMysqlSemantics`.
    */
   readonly mysqlSemantics?: boolean;
+  /** True for a dump's statement, whose server has already accepted its text. */
+  readonly isImport?: boolean;
 }
 
 /**
@@ -42,12 +44,13 @@ export function evaluateValueExpr(
  * DEFAULT CURRENT_TIMESTAMP.
  */
 export function evaluateForColumn(
+  table: Table,
   column: Column,
   expr: ValueExpr | undefined,
   context: EvalContext,
 ): Value | undefined {
   if (context.mysqlSemantics && (typeof expr === 'string' || typeof expr === 'number'))
-    return coerceToColumnType(column, expr);
+    return coerceForColumn(table, column, expr);
   const value = evaluateValueExpr(expr, context);
   return value === undefined && column.stamps ? simTimeToDateTime(context.atUs) : value;
 }

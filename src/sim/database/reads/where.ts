@@ -1,17 +1,26 @@
 import { err, ok, type Result } from '../../engine/result.ts';
-import { comparisonKey, SORT_KEY_PREFIX } from '../collation.ts';
+import { comparisonKey, sortKeyPrefix } from '../collation.ts';
+import { isNumberLiteral, requireExactComparison, requireExactLike } from '../exact/expressions.ts';
+import { toStoredFloat } from '../exact/floats.ts';
+import { canSeekKey } from '../exact/keys.ts';
+import { rejectStandIns } from '../exact/stand-ins.ts';
 import type { Key, Row, Value } from '../ids.ts';
-import type { ColumnType } from '../statements/column-type.ts';
+import { type ColumnType, isTextType } from '../statements/column-type.ts';
 import { normalizeDateTime } from '../statements/date-text.ts';
 import { printColumnType } from '../statements/print-column-type.ts';
-import type { WhereCondition } from '../statements/select.ts';
-import { isCollated, type Table } from '../statements/table.ts';
-import { toComparableValue } from '../statements/typed-value.ts';
+import type { ColumnComparison, WhereCondition } from '../statements/select.ts';
+import { type Column, collationOf, type Table } from '../statements/table.ts';
+import { toComparableValue, toDisplayValue } from '../statements/typed-value.ts';
 import { simpleKeyRange } from './bounds.ts';
 import { findColumnIndex } from './catalog-lookup.ts';
 import { planExpressionFilter } from './conditions/expression-filter.ts';
 import { isKeyBound, scanRangeFor } from './ranges.ts';
-import { matchesFilters, matchesFiltersStrictly, type RowFilter } from './row-filter.ts';
+import {
+  type ColumnFilter,
+  matchesFilters,
+  matchesFiltersStrictly,
+  type RowFilter,
+} from './row-filter.ts';
 import type { KeyRange } from './tree.ts';
 
 /** The plan for a WHERE clause: the key ranges to scan, and the filters to apply to their rows. */
@@ -27,18 +36,18 @@ export function planWhere(table: Table, where: readonly WhereCondition[]): Resul
   if (!checks.ok) return checks;
   const range = scanRangeFor(table.key, checks.value);
   return ok({
-    range: table.hasSortKeys ? withSortKeyBounds(range) : range,
+    range: table.hasSortKeys ? withPrefix(range, sortKeyPrefix(table.hasSortKeys)) : range,
     checks: checks.value.filter((check) => !isKeyBound(table.key, check)),
   });
 }
 
 /** Converts the bounds of each range from collation keys, as filters hold them, to sort keys. */
-const withSortKeyBounds = (range: KeyRange | null): KeyRange | null =>
+const withPrefix = (range: KeyRange | null, prefix: string): KeyRange | null =>
   range && {
     ...range,
-    from: range.from === null ? null : SORT_KEY_PREFIX + range.from,
-    to: range.to === null ? null : SORT_KEY_PREFIX + range.to,
-    next: withSortKeyBounds(range.next),
+    from: range.from === null ? null : prefix + range.from,
+    to: range.to === null ? null : prefix + range.to,
+    next: withPrefix(range.next, prefix),
   };
 
 export function planFilters(
@@ -65,19 +74,63 @@ function planFilter(table: Table, condition: WhereCondition): Result<RowFilter> 
     }
     return ok({ is: 'any', of: alternatives });
   }
+  return planColumnFilter(table, condition);
+}
+
+function planColumnFilter(
+  table: Table,
+  condition: Extract<WhereCondition, { readonly column: string }>,
+): Result<RowFilter> {
   const at = findColumnIndex(table, condition.column);
   if (!at.ok) return at;
-  const { is } = condition;
-  const value = comparisonOperand(table, at.value, condition);
+  const column = table.columns[at.value];
+  const filter = { column: at.value, is: condition.is, collation: collationOf(table, at.value) };
+  if (column === undefined || !('value' in condition)) {
+    rejectStandIns(table, column, ['generated'], 'Testing');
+    return ok({ ...filter, value: null });
+  }
+  if (isComparison(condition)) return planComparison(table, column, filter, condition);
+  if (table.exact) requireExactLike(table, column, condition.value);
+  return column.type.kind === 'decimal'
+    ? err(`Column ${column.name} is ${printColumnType(column.type)}: compare it with =, < or >.`)
+    : ok({ ...filter, value: condition.value });
+}
+
+const isComparison = (condition: WhereCondition): condition is ColumnComparison =>
+  !condition.is.endsWith('like');
+
+function planComparison(
+  table: Table,
+  column: Column,
+  filter: Pick<ColumnFilter, 'column' | 'is' | 'collation'>,
+  condition: ColumnComparison,
+): Result<RowFilter> {
+  const { type } = column;
+  const literal = condition.value;
+  if (table.exact) requireExactComparison(table, column, condition);
+  if (table.exact && isTextType(type) && isNumberLiteral(condition))
+    return ok({ ...filter, value: Number(literal), isNumeric: true, needsScan: true });
+  const time = table.exactTimes ? comparableTime(type, literal) : null;
+  const value =
+    time === null ? toComparableValue(column, literal, table.collated === true) : ok(time);
   if (!value.ok) return value;
-  const collated = isCollated(table, at.value);
-  const isPattern = is === 'like' || is === 'not-like';
+  if (typeof value.value === 'number')
+    return ok({ ...filter, value: withinTolerance(type, value.value) });
+  const text = value.value;
+  const needsScan = filter.column === table.key && !canSeekKey(table, text, filter.is !== '=');
   return ok({
-    column: at.value,
-    is,
-    value: isPattern ? value.value : comparisonKey(value.value, collated),
-    collated,
+    ...filter,
+    value: comparisonKey(text, filter.collation),
+    text,
+    ...(needsScan && { needsScan }),
   });
+}
+
+/** A FLOAT(m,d) or DOUBLE(m,d) equals the number that it is shown as. */
+function withinTolerance(type: ColumnType, value: number): number {
+  if (type.kind !== 'double' || type.scale === undefined) return value;
+  const stored = toStoredFloat(type, value);
+  return Number(toDisplayValue(type, stored)) === value ? stored : value;
 }
 
 /**
@@ -95,24 +148,6 @@ function comparableTime(type: ColumnType, value: Key): string | null {
   return exact && truncated && /[1-9]/.test(exact.slice(truncated.length))
     ? exact
     : (truncated ?? null);
-}
-
-function comparisonOperand(
-  { columns, collated, exactTimes }: Table,
-  at: number,
-  condition: Exclude<WhereCondition, { readonly is: 'any' | 'compare' }>,
-): Result<Value> {
-  const column = columns[at];
-  if (column === undefined || !('value' in condition)) return ok(null);
-  const { is, value } = condition;
-  if (is !== 'like' && is !== 'not-like') {
-    const time = exactTimes ? comparableTime(column.type, value) : null;
-    return time === null ? toComparableValue(column, value, collated === true) : ok(time);
-  }
-  if (column.type.kind !== 'decimal') return ok(value);
-  return err(
-    `Column ${column.name} is ${printColumnType(column.type)}: compare it with =, < or >.`,
-  );
 }
 
 /** Returns the key ranges to scan and the row filters to apply for a WHERE clause. */

@@ -1,4 +1,6 @@
 import { err, ok, type Result } from '../../engine/result.ts';
+import { roundHalfEven } from '../exact/floats.ts';
+import { rejectUnsupported } from '../exact/refusal.ts';
 import type { Value } from '../ids.ts';
 import type { ArithmeticExpr, ArithmeticOperator, ComparisonOperator } from './select.ts';
 import { formatDecimal } from './typed-value.ts';
@@ -11,6 +13,8 @@ interface Rational {
   readonly scale: number;
   /** The number of decimal places that MySQL keeps internally, which is larger after a division. */
   readonly places: number;
+  /** Set if MySQL computes the value as a BIGINT, whose range it must not leave. */
+  readonly integer?: 'signed' | 'unsigned' | undefined;
 }
 
 /** An exact value or a DOUBLE (`number`). An operation with a DOUBLE operand yields a DOUBLE. */
@@ -22,6 +26,7 @@ export type OperandResolver = (
 ) => {
   readonly value: Value;
   readonly isDouble: boolean;
+  readonly integer?: Rational['integer'];
 };
 
 /**
@@ -34,7 +39,7 @@ const MAX_SCALE = 30;
 /** MySQL stores decimals in words of nine digits. */
 const WORD_DIGITS = 9;
 
-export const DIVISION_BY_ZERO_MESSAGE = 'Division by 0: use a nonzero divisor.';
+export const DIVISION_BY_ZERO_MESSAGE = 'Division by 0: Redoscope needs a nonzero divisor here.';
 
 /** How an expression's divisions are evaluated. */
 interface DivisionRules {
@@ -42,15 +47,21 @@ interface DivisionRules {
   readonly isStrict: boolean;
   /** If true, a quotient is cut off where MySQL cuts it off. Otherwise it stays an exact fraction. */
   readonly truncates: boolean;
+  /** If true, a result that is out of MySQL's range is refused. */
+  readonly hasLimits?: true;
 }
 
 const DIVISION_RULES = {
-  shown: { isStrict: false, truncates: true },
+  shown: { isStrict: false, truncates: true, hasLimits: true },
+  exact: { isStrict: true, truncates: true, hasLimits: true },
   stored: { isStrict: true, truncates: false },
   compared: { isStrict: true, truncates: true },
 } as const satisfies Readonly<Record<string, DivisionRules>>;
 
-/** What an expression's value is used for: a result column, a stored value or a condition. */
+/**
+ * What an expression's value is used for. It is `shown` in a result column. Otherwise it is `exact`,
+ * or before engine 14, `stored` or `compared`.
+ */
 export type ArithmeticUse = keyof typeof DIVISION_RULES;
 
 const powerOfTen = (power: number): bigint => BigInt(`1${'0'.repeat(power)}`);
@@ -147,7 +158,12 @@ function evaluateNumeric(
   rules: DivisionRules,
   resolveOperand: OperandResolver,
 ): Result<Numeric | null> {
-  if (typeof term !== 'object' || term === null) return toNumeric({ value: term, isDouble: false });
+  if (typeof term !== 'object' || term === null)
+    return toNumeric({
+      value: term,
+      isDouble: false,
+      integer: typeof term === 'number' ? 'signed' : undefined,
+    });
   if (!('op' in term)) return toNumeric(resolveOperand(term));
   const [left, right] = [
     evaluateNumeric(term.left, rules, resolveOperand),
@@ -157,29 +173,66 @@ function evaluateNumeric(
   return right.ok ? applyOperator(left.value, term.op, right.value, rules) : right;
 }
 
-function toNumeric({ value, isDouble }: ReturnType<OperandResolver>): Result<Numeric | null> {
+function toNumeric({
+  value,
+  isDouble,
+  integer,
+}: ReturnType<OperandResolver>): Result<Numeric | null> {
   if (value === null) return ok(null);
-  const numeric = isDouble ? Number(value) : parseRational(value);
+  if (isDouble) return ok(Number(value));
+  const numeric = parseRational(value);
   return numeric === null
     ? err(`'${value}' is not a number, so it cannot be used in arithmetic.`)
-    : ok(numeric);
+    : ok({ ...numeric, integer });
 }
 
 function applyOperator(
   left: Numeric | null,
   op: ArithmeticOperator,
   right: Numeric | null,
-  { isStrict, truncates }: DivisionRules,
+  { isStrict, truncates, hasLimits }: DivisionRules,
 ): Result<Numeric | null> {
   if (left === null || right === null) return ok(null);
   if ((op === '/' || op === '%' || op === 'DIV') && toDouble(right) === 0)
     return isStrict ? err(DIVISION_BY_ZERO_MESSAGE) : ok(null);
   // DIV always works on decimals, so that 0.3 DIV 0.1 is 3 even for DOUBLE operands.
-  const [a, b] = op === 'DIV' ? [toDecimal(left), toDecimal(right)] : [left, right];
-  if (typeof a === 'number' || typeof b === 'number')
-    return ok(applyDoubleOp(toDouble(a), op, toDouble(b)));
-  const exact = applyRationalOp(a, op, b);
-  return ok(truncates ? truncateToPlaces(exact) : exact);
+  const result =
+    op === 'DIV' ? calculate(toDecimal(left), op, toDecimal(right)) : calculate(left, op, right);
+  if (hasLimits) requireInRange(result);
+  return ok(truncates && typeof result !== 'number' ? truncateToPlaces(result) : result);
+}
+
+const calculate = (a: Numeric, op: ArithmeticOperator, b: Numeric): Numeric =>
+  typeof a === 'number' || typeof b === 'number'
+    ? applyDoubleOp(toDouble(a), op, toDouble(b))
+    : { ...applyRationalOp(a, op, b), integer: integerTypeOf(a, op, b) };
+
+function integerTypeOf(a: Rational, op: ArithmeticOperator, b: Rational): Rational['integer'] {
+  if (op === '/' || (op !== 'DIV' && !(a.integer && b.integer))) return undefined;
+  return a.integer === 'unsigned' || (op !== '%' && b.integer === 'unsigned')
+    ? 'unsigned'
+    : 'signed';
+}
+
+const BIGINT_LIMIT = 1n << 63n;
+/** MySQL's decimals have 81 digits in words of nine, and lose their last places beyond that. */
+const DECIMAL_LIMIT = { places: 27, magnitude: 1e35 } as const;
+
+function requireInRange(result: Numeric): void {
+  if (typeof result !== 'number' && result.integer === 'unsigned' && result.numerator < 0n)
+    rejectUnsupported(
+      'A negative result of arithmetic on an UNSIGNED column',
+      'MySQL fails on it too, so write u < 10 instead of u - 10 < 0, or exclude the row first',
+    );
+  const isInRange =
+    typeof result === 'number'
+      ? Number.isFinite(result)
+      : result.integer
+        ? result.numerator >= -BIGINT_LIMIT && result.numerator < BIGINT_LIMIT
+        : result.places <= DECIMAL_LIMIT.places &&
+          Math.abs(toDouble(result)) < DECIMAL_LIMIT.magnitude;
+  if (!isInRange)
+    rejectUnsupported('A result with this many digits', 'use smaller numbers, or fewer divisions');
 }
 
 /** Rounds to `scale` decimal places, with ties away from zero. */
@@ -195,15 +248,14 @@ function roundToScale({ numerator, denominator }: Rational, scale: number): Valu
  * string. Non-numeric text is returned unchanged.
  */
 export function roundToInteger(value: number | string): Value {
-  if (typeof value === 'number')
-    return Math.abs(value % 1) === 0.5 ? 2 * Math.round(value / 2) + 0 : Math.round(value) + 0;
+  if (typeof value === 'number') return roundHalfEven(value);
   const exact = parseRational(value);
   return exact === null ? value : roundToScale(exact, 0);
 }
 
 /**
  * Evaluates an expression to an SQL literal. If `use` is `stored`, an inexact quotient keeps extra
- * digits, because the column rounds the value again. If it is `compared`, nothing is rounded.
+ * digits, because the column rounds the value again. Only `shown` rounds otherwise.
  */
 export function evaluateArithmetic(
   term: ArithmeticExpr,
@@ -214,7 +266,7 @@ export function evaluateArithmetic(
   if (!numeric.ok) return numeric;
   const { value } = numeric;
   if (value === null || typeof value === 'number') return ok(value);
-  if (use === 'compared') return ok(roundToScale(value, value.places));
+  if (use === 'compared' || use === 'exact') return ok(roundToScale(value, value.places));
   const hasRemainder =
     use === 'stored' && (value.numerator * powerOfTen(value.scale)) % value.denominator !== 0n;
   return ok(

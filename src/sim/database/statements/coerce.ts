@@ -1,6 +1,6 @@
 import type { Value } from '../ids.ts';
 import { expandExponent, roundToInteger } from './arithmetic.ts';
-import { INTEGER_MAX_VALUES } from './column-type.ts';
+import { isIntegerType } from './column-type.ts';
 import { roundDateTime } from './date-text.ts';
 import type { Column } from './table.ts';
 import { isStoredAsIs } from './typed-value.ts';
@@ -13,7 +13,7 @@ const normalizeDateSeparators = (text: string): string =>
  * Applies MySQL's implicit conversions, such as rounding. The caller then checks that the converted
  * value fits the column.
  */
-export function coerceToColumnType(column: Column, value: Value): Value {
+export function coerceToColumnType(column: Pick<Column, 'type'>, value: Value): Value {
   if (value === null || isStoredAsIs(column, value)) return value;
   const { type } = column;
   const text = String(value);
@@ -32,8 +32,6 @@ export function coerceToColumnType(column: Column, value: Value): Value {
     case 'decimal':
       return expandExponent(text);
     default:
-      return type.kind in INTEGER_MAX_VALUES || type.kind === 'boolean'
-        ? roundToInteger(value)
-        : value;
+      return isIntegerType(type) ? roundToInteger(value) : value;
   }
 }

@@ -15,18 +15,25 @@ export type IntegerKind = keyof typeof INTEGER_MAX_VALUES;
  * times as fixed-length ISO strings, so that all values sort correctly as plain numbers or strings.
  */
 export type ColumnType =
-  | { readonly kind: IntegerKind; readonly unsigned?: true }
+  /** `zerofill` is the width to which ZEROFILL pads a shown value. */
+  | { readonly kind: IntegerKind; readonly unsigned?: true; readonly zerofill?: number }
   /** TINYINT(1), for which BOOLEAN is a synonym in MySQL. */
   | { readonly kind: 'boolean' }
   | { readonly kind: 'decimal'; readonly digits: number; readonly scale: number }
-  | { readonly kind: 'double' }
+  /** With `single`, the column is a FLOAT. `digits` and `scale` are those of DOUBLE(m,d). */
+  | {
+      readonly kind: 'double';
+      readonly single?: true;
+      readonly digits?: number;
+      readonly scale?: number;
+    }
   /** With `members`, the column is an ENUM. It stores the member's text. */
   | {
       readonly kind: 'varchar' | 'char';
       readonly length: number;
       readonly members?: readonly string[];
     }
-  | { readonly kind: 'text' }
+  | { readonly kind: 'text'; readonly isTiny?: true }
   | { readonly kind: 'date' }
   /** `fraction` is the number of fractional second digits (default 0). */
   | { readonly kind: 'datetime' | 'timestamp'; readonly fraction?: number };
@@ -52,3 +59,6 @@ export const isNumberType = (type: ColumnType): boolean =>
   type.kind !== 'date' &&
   type.kind !== 'datetime' &&
   type.kind !== 'timestamp';
+
+export const isIntegerType = ({ kind }: ColumnType): boolean =>
+  kind in INTEGER_MAX_VALUES || kind === 'boolean';

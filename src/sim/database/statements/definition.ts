@@ -17,7 +17,7 @@ export interface ColumnDefinition {
   readonly renews?: true;
   /** Set if the column is INVISIBLE. */
   readonly invisible?: true;
-  /** The column's collation, which also names its character set. */
+  /** The column's collation, which also names its character set. `_bin` inherits that set. */
   readonly collate?: string;
   readonly comment?: string;
 }
@@ -31,6 +31,8 @@ export interface CreateDatabase extends AdaptedDefinition {
   readonly kind: 'create-database';
   readonly name: string;
   readonly ifMissing: boolean;
+  /** The collation that the database's tables inherit, unless it is the default. */
+  readonly collation?: string;
 }
 
 export interface CreateTable extends AdaptedDefinition {
@@ -41,10 +43,9 @@ export interface CreateTable extends AdaptedDefinition {
   readonly ifMissing: boolean;
   /** In statements from before engine 14, the columns of each index. See `TableKey`. */
   readonly indexes?: readonly (readonly string[])[];
-  /**
-   * The requested collation, if it differs from the simulated one. It is ignored, and the result
-   * message reports that.
-   */
+  /** The collation that the table declares, or that its character set implies. */
+  readonly collation?: string;
+  /** The same in statements from before engine 14, if it differs from the simulated one. */
   readonly collate?: string;
   readonly comment?: string;
   /** The initial AUTO_INCREMENT value (default 1). */

@@ -1,4 +1,4 @@
-import type { ColumnType } from './column-type.ts';
+import type { ColumnType, IntegerKind } from './column-type.ts';
 import { printLiteral } from './print-tokens.ts';
 
 /** Formats a column type as SQL, for example "VARCHAR(40)". */
@@ -16,10 +16,22 @@ export function printColumnType(type: ColumnType): string {
     case 'timestamp':
       return `${type.kind.toUpperCase()}${type.fraction ? `(${type.fraction})` : ''}`;
     case 'text':
+      return type.isTiny ? 'TINYTEXT' : 'TEXT';
     case 'date':
+      return 'DATE';
     case 'double':
-      return type.kind.toUpperCase();
+      return printFloatType(type);
     default:
-      return `${type.kind.toUpperCase()}${type.unsigned ? ' UNSIGNED' : ''}`;
+      return printIntegerType(type);
   }
 }
+
+const printFloatType = ({ single, digits, scale }: Extract<ColumnType, { kind: 'double' }>) =>
+  `${single ? 'FLOAT' : 'DOUBLE'}${scale === undefined ? '' : `(${digits},${scale})`}`;
+
+const printIntegerType = ({
+  kind,
+  unsigned,
+  zerofill,
+}: Extract<ColumnType, { kind: IntegerKind }>) =>
+  kind.toUpperCase() + (zerofill ? `(${zerofill}) UNSIGNED ZEROFILL` : unsigned ? ' UNSIGNED' : '');

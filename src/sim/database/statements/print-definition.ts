@@ -8,7 +8,7 @@ import { toDisplayValue } from './typed-value.ts';
 export function printDdl(statement: DdlStatement): string {
   switch (statement.kind) {
     case 'create-database':
-      return `CREATE DATABASE ${printIfNotExists(statement.ifMissing)}${printIdentifier(statement.name)}`;
+      return `CREATE DATABASE ${printIfNotExists(statement.ifMissing)}${printIdentifier(statement.name)}${statement.collation ? ` COLLATE ${statement.collation}` : ''}`;
     case 'create-table':
       return printCreateTable(statement);
     case 'alter-table':
@@ -71,7 +71,8 @@ export function printCreateTable(statement: CreateTable, printName = printIdenti
   return [text, ...printTableOptions(statement)].join(' ');
 }
 
-function printTableOptions({ countsFrom, collate, comment }: CreateTable): readonly string[] {
+function printTableOptions(statement: CreateTable): readonly string[] {
+  const { countsFrom, collation, collate = collation, comment } = statement;
   return [
     ...(countsFrom === undefined ? [] : [`AUTO_INCREMENT=${countsFrom}`]),
     ...(collate === undefined ? [] : [`COLLATE=${collate}`]),
@@ -94,7 +95,7 @@ function printColumn(column: ColumnDefinition, printName: typeof printIdentifier
   const parts = [
     printName(columnName),
     printColumnType(type),
-    ...(column.collate ? [`COLLATE ${column.collate}`] : []),
+    ...(column.collate ? [column.collate === '_bin' ? 'BINARY' : `COLLATE ${column.collate}`] : []),
     ...(notNull ? ['NOT NULL'] : []),
     ...(defaultValue === undefined ? [] : [`DEFAULT ${printDefault(defaultValue)}`]),
     ...(renews ? ['ON UPDATE CURRENT_TIMESTAMP'] : []),
@@ -117,6 +118,7 @@ export function toCreateTable({
   key,
   next,
   comment,
+  collation,
   constraints = [],
 }: Table): CreateTable {
   return {
@@ -126,6 +128,7 @@ export function toCreateTable({
     primaryKey: columns[key]?.name ?? '',
     ifMissing: false,
     constraints,
+    ...(collation && { collation }),
     ...(next === undefined || next === 1 ? {} : { countsFrom: next }),
     ...(comment === undefined ? {} : { comment }),
   };

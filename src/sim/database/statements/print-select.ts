@@ -1,6 +1,7 @@
 import { printIdentifier, printLiteral, printTableName } from './print-tokens.ts';
 import type {
   ArithmeticExpr,
+  ColumnComparison,
   ExpressionComparison,
   OrCondition,
   OrderByItem,
@@ -41,6 +42,7 @@ export function printRowSelection({
 }
 
 export function printArithmetic(term: ArithmeticExpr, isInner = false): string {
+  if (typeof term === 'string' && /^-?\d+\.\d+$/.test(term)) return term;
   if (typeof term !== 'object' || term === null) return printLiteral(term);
   if ('of' in term) return printIdentifier(term.of);
   if ('inserted' in term) return `VALUES(${printIdentifier(term.inserted)})`;
@@ -112,8 +114,11 @@ function printCondition(condition: WhereCondition): string {
   if (condition.is === 'compare') return printComparison(condition);
   const column = printIdentifier(condition.column);
   if (!('value' in condition)) return `${column} IS ${condition.is === 'null' ? '' : 'NOT '}NULL`;
-  return `${column} ${condition.is.toUpperCase().replace('-', ' ')} ${printLiteral(condition.value)}`;
+  return `${column} ${condition.is.toUpperCase().replace('-', ' ')} ${printOperand(condition)}`;
 }
+
+const printOperand = (condition: Pick<ColumnComparison, 'value' | 'isNumber'>): string =>
+  condition.isNumber ? `${condition.value}` : printLiteral(condition.value);
 
 function printComparison({ left, op, right }: ExpressionComparison): string {
   if (right === null && op.endsWith('<=>'))
@@ -141,7 +146,7 @@ function printInList(alternatives: OrCondition['of']): string | null {
     if (condition?.is !== '=' || second !== undefined) return null;
     column ??= condition.column;
     if (condition.column !== column) return null;
-    values.push(printLiteral(condition.value));
+    values.push(printOperand(condition));
   }
   return column === null ? null : `${printIdentifier(column)} IN (${values.join(', ')})`;
 }

@@ -43,8 +43,10 @@ const FUNCTIONS = {
 
 export const printValueExpr = (
   value: ValueExpr | SelectValues['columns'][number]['value'],
-): string =>
-  typeof value === 'object' && value !== null ? FUNCTIONS[value.is] : printLiteral(value);
+): string => {
+  if (typeof value === 'number' && !Number.isInteger(value)) return `${value}e0`;
+  return typeof value === 'object' && value !== null ? FUNCTIONS[value.is] : printLiteral(value);
+};
 
 /** Formats a selected value, omitting the alias if it equals the default column title. */
 export function printAliasedValue({ value, as }: SelectValues['columns'][number]): string {

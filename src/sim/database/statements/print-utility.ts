@@ -55,6 +55,7 @@ export function printAssignedExpression(
   if ('inserted' in assignment) return `VALUES(${printIdentifier(assignment.inserted)})`;
   if ('term' in assignment) return printArithmetic(assignment.term);
   const { of, plus } = assignment;
+  if (plus === 0) return printIdentifier(of);
   const amount = String(plus);
   return `${printIdentifier(of)} ${amount.startsWith('-') ? '-' : '+'} ${amount.replace('-', '')}`;
 }

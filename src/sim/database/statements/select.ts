@@ -23,7 +23,7 @@ export type ComparisonOperator = '=' | '!=' | '<' | '<=' | '>' | '>=';
  * primary key narrow the scan.
  */
 export type WhereCondition =
-  | { readonly column: string; readonly is: ComparisonOperator; readonly value: number | string }
+  | ColumnComparison
   | { readonly column: string; readonly is: 'null' | 'not-null' }
   /**
    * In the pattern, `%` matches any string, `_` matches one character, and a backslash escapes the
@@ -32,6 +32,14 @@ export type WhereCondition =
   | { readonly column: string; readonly is: 'like' | 'not-like'; readonly value: string }
   | ExpressionComparison
   | OrCondition;
+
+export interface ColumnComparison {
+  readonly column: string;
+  readonly is: ComparisonOperator;
+  readonly value: number | string;
+  /** Set if `value` is a decimal number, which is kept as a string, and not quoted text. */
+  readonly isNumber?: true;
+}
 
 /**
  * A comparison of two expressions over a row's columns, such as `v % 3 = 0` or `v > id`. It never

@@ -1,4 +1,7 @@
-import { isCaseSensitive, toSortKey } from '../collation.ts';
+import { type Collation, isCaseSensitive, toSortKey } from '../collation.ts';
+import { DEFAULT_COLLATION } from '../exact/collation-families.ts';
+import { DIGITS_COLLATION } from '../exact/doubts.ts';
+import { standInOf } from '../exact/stand-ins.ts';
 import type { Key, PageNo, TableName, TxnId, Value } from '../ids.ts';
 import { type ColumnType, isTextType } from './column-type.ts';
 import type { TableSchema } from './schema.ts';
@@ -48,6 +51,8 @@ export interface ComparisonOptions {
    * versions up to 6, they are compared by code unit.
    */
   readonly collatesKeys?: true;
+  /** If set, as from engine 14, a statement gives MySQL's result or is refused. See `exact/`. */
+  readonly exact?: true;
 }
 
 interface NamedConstraint {
@@ -75,7 +80,7 @@ export interface Check extends NamedConstraint {
   /** Replaces MySQL's error, if MySQL has no such check or it cannot be evaluated. */
   readonly refusal?: string;
   /** A row also passes if its text in the first column has this format. */
-  readonly format?: 'json' | 'time' | 'ascii' | 'latin1' | 'utf8mb3';
+  readonly format?: 'json' | 'time' | 'digits' | 'ascii' | 'latin1' | 'utf8mb3';
   /** Set if the check stands in for a trigger. It applies to every such change, and to no other. */
   readonly on?: 'insert' | 'update' | 'delete';
   /** Set if the check stands in for a MySQL type or attribute that Redoscope lacks. */
@@ -109,8 +114,12 @@ export interface Table extends ComparisonOptions {
   readonly columns: readonly Column[];
   /** Index of the primary key in `columns`. */
   readonly key: number;
-  /** True if the rows are stored under the sort keys of a text primary key. See `collation.ts`. */
-  readonly hasSortKeys?: true;
+  /** Set if the rows are stored under the sort keys of a text primary key. See `collation.ts`. */
+  readonly hasSortKeys?: Exclude<Collation, false>;
+  /** Set once the table has had a text key that is not `isPlainKey`. Every lookup then scans it. */
+  readonly hasOddKeys?: true;
+  /** The collation that an added column inherits, unless it is the default. */
+  readonly collation?: string;
   /**
    * The root page of the table's clustered B+tree. The page number stays the same when the root
    * splits.
@@ -133,6 +142,8 @@ export interface Table extends ComparisonOptions {
 export interface DatabaseEntry {
   readonly name: string;
   readonly tables: readonly Table[];
+  /** The collation that a new table inherits, unless it is the default. */
+  readonly collation?: string;
 }
 
 /**
@@ -148,7 +159,7 @@ export interface DroppedTree {
 /** Returns the key under which the B+tree stores a row. A primary key is never NULL. */
 export function primaryKeyOf({ key, hasSortKeys }: Table, values: readonly Value[]): Key {
   const value = values[key] ?? 0;
-  return hasSortKeys ? toSortKey(String(value)) : value;
+  return hasSortKeys ? toSortKey(String(value), hasSortKeys) : value;
 }
 
 /** Compares SQL identifiers case-insensitively. */
@@ -160,14 +171,14 @@ export const MAX_TABLE_COLUMNS = 32;
 /** The capacity of the catalog page. Each limit applies to the volume as a whole. */
 export const CATALOG_LIMITS = { databases: 16, tables: 32, columns: 200 } as const;
 
-/** True if the column at index `at` is compared by collation. */
-export function isCollated({ collated, hasSortKeys, columns, key }: Table, at: number): boolean {
-  if (at === key) return hasSortKeys === true;
-  const column = columns[at];
-  return (
-    collated === true &&
-    column !== undefined &&
-    isTextType(column.type) &&
-    !isCaseSensitive(column.collate)
-  );
+/** Returns how the column at index `at` is compared. */
+export function collationOf(table: Table, at: number): Collation {
+  const column = table.columns[at];
+  if (column === undefined || !isTextType(column.type)) return false;
+  if (table.exact)
+    return /^(?:time|date|digits)$/.test(standInOf(table, column) ?? '')
+      ? DIGITS_COLLATION
+      : (column.collate?.toLowerCase() ?? DEFAULT_COLLATION);
+  if (at === table.key) return table.hasSortKeys !== undefined;
+  return table.collated === true && !isCaseSensitive(column.collate);
 }

@@ -1,6 +1,7 @@
 import { formatCount, formatNumber } from '../../../text/format.ts';
 import { err, ok, type Result } from '../../engine/result.ts';
 import { collationKey } from '../collation.ts';
+import { formatFloat, toStoredFloat } from '../exact/floats.ts';
 import type { Key, Value } from '../ids.ts';
 import {
   type ColumnType,
@@ -13,6 +14,7 @@ import {
 import { normalizeDate, normalizeDateTime } from './date-text.ts';
 import { validateLegacyComparison, validateLegacyValue } from './legacy-type-checks.ts';
 import { printColumnType } from './print-column-type.ts';
+import type { AggregateName } from './select.ts';
 import type { Column } from './table.ts';
 
 /**
@@ -31,7 +33,7 @@ export function toStoredValue(column: Column, literal: Value, converts = true): 
 }
 
 /** True for the most common literals, which need no conversion. */
-export function isStoredAsIs({ type }: Column, literal: Value): boolean {
+export function isStoredAsIs({ type }: Pick<Column, 'type'>, literal: Value): boolean {
   if (type.kind === 'bigint') return Number.isSafeInteger(literal) && !type.unsigned;
   return (
     type.kind === 'varchar' &&
@@ -65,9 +67,11 @@ function toStoredNonNull(name: string, type: ColumnType, literal: Key): Result<K
     case 'decimal':
       return toStoredDecimal(name, type, String(literal));
     case 'double': {
-      const number = literal === '' ? Number.NaN : Number(literal);
-      if (Number.isFinite(number)) return ok(number + 0);
-      return err(`Column ${name} is DOUBLE: give it a number.`);
+      const number = toStoredFloat(type, literal === '' ? Number.NaN : Number(literal));
+      if (Number.isFinite(number)) return ok(number);
+      return err(
+        `Column ${name} is ${printColumnType(type)}: Redoscope needs a number in its range.`,
+      );
     }
     case 'boolean':
       return toStoredInteger(name, { kind: 'tinyint' }, literal);
@@ -97,7 +101,7 @@ function toStoredDate(name: string, type: ColumnType, text: string | null): Resu
   if (text !== null) return ok(text);
   const example = type.kind === 'date' ? '2024-12-31' : '2024-12-31 23:59:59';
   return err(
-    `Column ${name} is ${printColumnType(type)}: give it a valid value in the format '${example}'.`,
+    `Column ${name} is ${printColumnType(type)}: Redoscope needs a valid value in the format '${example}'.`,
   );
 }
 
@@ -114,7 +118,7 @@ function toStoredInteger(
   const value = isNumber ? Number(literal) + 0 : Number.NaN;
   if (Number.isInteger(value) && value >= lowest && value <= highest) return ok(value);
   return err(
-    `Column ${name} is ${printColumnType(type)}: give it a whole number from ${lowest} to ${highest}.`,
+    `Column ${name} is ${printColumnType(type)}: Redoscope needs a whole number from ${lowest} to ${highest}.`,
   );
 }
 
@@ -138,7 +142,7 @@ function toStoredDecimal(
   }
   const max = formatDecimal(Number('9'.repeat(digits)), scale);
   return err(
-    `Column ${name} is ${printColumnType(type)}: give it a number from -${max} to ${max}.`,
+    `Column ${name} is ${printColumnType(type)}: Redoscope needs a number from -${max} to ${max}.`,
   );
 }
 
@@ -159,7 +163,9 @@ export function toComparableValue(column: Column, literal: Key, converts: boolea
     : isNumberType(type)
       ? 'a number'
       : `a date such as '2024-12-31'`;
-  return err(`Column ${name} is ${printColumnType(type)}: compare it with ${hint}.`);
+  return err(
+    `Column ${name} is ${printColumnType(type)}: Redoscope compares it only with ${hint}.`,
+  );
 }
 
 function parseComparable(type: ColumnType, literal: Key): Key | null {
@@ -193,11 +199,23 @@ export function formatDecimal(value: number | bigint, scale: number): string {
  * Converts a stored value to its display form. For example, 1999 in a DECIMAL(9,2) column is
  * displayed as 19.99.
  */
-export const toDisplayValue = (type: ColumnType, value: Value): Value =>
+export function toDisplayValue(type: ColumnType, value: Value): Value {
+  if (typeof value !== 'number') return value;
+  if (type.kind === 'double') return formatFloat(type, value);
+  return 'zerofill' in type ? String(value).padStart(type.zerofill, '0') : toLiteral(type, value);
+}
+
+/** Converts a stored value to an SQL literal with all of its digits. */
+export const toLiteral = (type: ColumnType, value: Value): Value =>
   type.kind === 'decimal' && typeof value === 'number' ? formatDecimal(value, type.scale) : value;
 
 /** Converts an aggregate of stored values to its display form. `total` may be a numeric string. */
-export function aggregateToDisplayValue(type: ColumnType, total: Value): Value {
+export function aggregateToDisplayValue(type: ColumnType, of: AggregateName, total: Value): Value {
+  if (type.kind === 'double' && typeof total === 'number') {
+    if (type.scale !== undefined)
+      return formatFloat({ ...type, scale: type.scale + (of === 'avg' ? 4 : 0) }, total);
+    return of === 'min' || of === 'max' ? formatFloat(type, total) : total;
+  }
   if (type.kind !== 'decimal' || type.scale === 0 || total === null) return total;
   const [integerPart = '', fractionPart = ''] = String(total).split('.');
   return formatDecimal(BigInt(integerPart + fractionPart), type.scale + fractionPart.length);
@@ -211,7 +229,7 @@ export function addToStoredValue(type: ColumnType, value: Value, plus: Value): V
   if (value === null || plus === null) return null;
   if (type.kind === 'double') return Number(value) + Number(plus);
   if (typeof plus === 'number' && type.kind !== 'decimal') return Number(value) + plus;
-  const terms = [String(toDisplayValue(type, value)), String(plus)];
+  const terms = [String(toLiteral(type, value)), String(plus)];
   const scale = Math.max(...terms.map((term) => (term.split('.')[1] ?? '').length));
   const [a = 0n, b = 0n] = terms.map((term) => {
     const [integerPart = '', fractionPart = ''] = term.split('.');

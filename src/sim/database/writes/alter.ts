@@ -1,5 +1,6 @@
 import { err, ok, type Result } from '../../engine/result.ts';
 import { addConstraints, checkExistingRows } from '../constraints/check-ddl.ts';
+import { validateDefaultsAndChecks } from '../constraints/check-defaults.ts';
 import {
   checksDefinitions,
   dropConstraints,
@@ -8,6 +9,7 @@ import {
 } from '../constraints/check-definition.ts';
 import { listTables } from '../constraints/requirements.ts';
 import { type Database, ensureTransaction } from '../database.ts';
+import { resolveColumn } from '../exact/inherit.ts';
 import type { TxnId, Value } from '../ids.ts';
 import type { CatalogBody } from '../pages/page.ts';
 import { findTable } from '../reads/catalog-lookup.ts';
@@ -45,6 +47,9 @@ export function alterTable(
   const altered = withAddedColumns(found.value, statement, db.nextTxn, atUs);
   if (!altered.ok) return failStatement(db, session, altered.problem);
   const { name, root, schema } = altered.value;
+  const constraints = [...(found.value.constraints ?? []), ...(statement.constraints ?? [])];
+  const invalid = validateDefaultsAndChecks({ ...altered.value, constraints }, statement, session);
+  if (invalid) return failStatement(db, session, invalid);
   const changed = changeConstraints(db, session, catalog, altered.value, statement);
   if ('kind' in changed) return changed;
   const columns = altered.value.columns.slice(found.value.columns.length);
@@ -85,7 +90,10 @@ function withAddedColumns(
   const fill = [...(table.schema?.fill ?? columns.map(() => null))];
   const altered = { ...table, columns };
   for (const definition of add) {
-    const column = planAddedColumn(altered, definition);
+    const column = planAddedColumn(
+      altered,
+      table.exact ? resolveColumn(definition, table.collation) : definition,
+    );
     if (!column.ok) return column;
     const value = backfillValue(column.value, atUs);
     if (!value.ok) return value;
@@ -104,8 +112,9 @@ function changeConstraints(
   session: Session,
   catalog: CatalogBody,
   table: Table,
-  { constraints: added = [], drop = [] }: AlterTable,
+  statement: AlterTable,
 ): Pick<Table, 'constraints'> | StatementStep {
+  const { constraints: added = [], drop = [] } = statement;
   const old = table.constraints ?? [];
   const tables = listTables(catalog);
   const database = tables.find(({ root }) => root === table.root)?.database ?? '';
@@ -123,10 +132,17 @@ function changeConstraints(
     isStrict && findNeededKeyProblem(tables, located, { ...located, constraints: all.value });
   if (problem) return failStatement(db, session, problem);
   const result = { constraints: all.value };
-  if (session.checks === 'none' || added.every((each) => 'isImplied' in each)) return result;
+  if (session.checks === 'none' || !mayFailOnRows(table, statement)) return result;
   const opened = ensureTransaction(db, session, false);
   const unchecked = { ...table, database, constraints: all.value.slice(kept.length) };
   return checkExistingRows(opened.db, opened.session, [unchecked, ...tables], unchecked) ?? result;
+}
+
+/** An implied check concerns a new column, so only the value that fills it can fail it. */
+function mayFailOnRows({ exact }: Table, { add, constraints = [] }: AlterTable): boolean {
+  const isFilled =
+    exact && add.some(({ notNull, default: value = null }) => notNull || value !== null);
+  return constraints.some((each) => !('isImplied' in each) || isFilled);
 }
 
 function planAddedColumn({ name, columns, collated }: Table, added: AddedColumn): Result<Column> {
@@ -136,7 +152,9 @@ function planAddedColumn({ name, columns, collated }: Table, added: AddedColumn)
     return err(`Too many columns: the limit is ${MAX_TABLE_COLUMNS} per table.`);
   const last = columns.findLast((each) => !each.invisible)?.name ?? '';
   if (!isSameName(added.after ?? last, last))
-    return err(`Columns can be added only at the end, after ${last}: remove AFTER ${added.after}.`);
+    return err(
+      `Redoscope adds columns only at the end, after ${last}: remove AFTER ${added.after}.`,
+    );
   return planColumnDefinition(added, false, collated === true);
 }
 
@@ -150,5 +168,7 @@ function backfillValue(column: Column, atUs: number): Result<Value> {
   if (!column.required) return ok(column.default);
   if (isTextType(column.type)) return ok('');
   if (isNumberType(column.type)) return ok(0);
-  return err(`Column ${column.name} is NOT NULL, so existing rows need a date: give it a DEFAULT.`);
+  return err(
+    `Column ${column.name} is NOT NULL, and Redoscope has no zero date for the existing rows: give it a DEFAULT.`,
+  );
 }

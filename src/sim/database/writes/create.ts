@@ -1,8 +1,11 @@
 import { formatList } from '../../../text/format.ts';
 import { isCaseSensitive } from '../collation.ts';
 import { addConstraints } from '../constraints/check-ddl.ts';
+import { validateDefaultsAndChecks } from '../constraints/check-defaults.ts';
 import { listTables } from '../constraints/requirements.ts';
 import { type Database, databaseWith, withPhase, withSession } from '../database.ts';
+import { familyOf } from '../exact/collation-families.ts';
+import { resolveColumn } from '../exact/inherit.ts';
 import { SYSTEM_TXN } from '../ids.ts';
 import { refusesInexact, usesMysqlSemantics } from '../mysql-semantics.ts';
 import type { DraftRecord } from '../pages/delta.ts';
@@ -14,7 +17,7 @@ import type { Session } from '../session.ts';
 import { isTextType } from '../statements/column-type.ts';
 import type { CreateDatabase, CreateTable } from '../statements/definition.ts';
 import type { QueryResult } from '../statements/statement.ts';
-import { CATALOG_LIMITS, isSameName, type Table } from '../statements/table.ts';
+import { CATALOG_LIMITS, collationOf, isSameName, type Table } from '../statements/table.ts';
 import {
   continueStep,
   miniTransactionStep,
@@ -80,7 +83,13 @@ export function createDatabase(
     );
   }
   const result = ddlResult(`Database ${name} created.`, statement);
-  return commitDdl(db, session, [], { kind: 'add-database', name }, result);
+  return commitDdl(
+    db,
+    session,
+    [],
+    { kind: 'add-database', name, ...(statement.collation && { collation: statement.collation }) },
+    result,
+  );
 }
 
 /**
@@ -105,7 +114,22 @@ export function createTable(
     ? `Table ${name.table} already exists: choose another name.`
     : (validateName(name.table) ?? validateCatalogCapacity(catalog, statement));
   if (problem !== null) return failStatement(db, session, problem);
-  return planAndAddTable(db, session, catalog, database.value.name, statement, getPage);
+  const resolved = catalog.exact ? withInheritance(statement, database.value.collation) : statement;
+  return planAndAddTable(db, session, catalog, database.value.name, resolved, getPage);
+}
+
+/** Gives a table its database's collation, and each column its table's, unless they have their own. */
+function withInheritance({ collate, ...statement }: CreateTable, ofDatabase?: string): CreateTable {
+  const collation = statement.collation ?? collate ?? ofDatabase;
+  const columns = statement.columns.map((column) => resolveColumn(column, collation));
+  return { ...statement, columns, ...(collation && { collation }) };
+}
+
+/** Returns the collation of the table's sort keys, or false if its keys are stored as they are. */
+function sortKeysOf(table: Table, { collate }: CreateTable, { collatesKeys }: CatalogBody) {
+  const collation = collationOf(table, table.key);
+  if (typeof collation === 'string') return 'folds' in familyOf(collation) && collation;
+  return isKeyText(table) && collatesKeys === true && !isCaseSensitive(collate);
 }
 
 function planAndAddTable(
@@ -128,9 +152,16 @@ function planAndAddTable(
   );
   if (!added.ok) return failStatement(db, session, added.problem);
   const constraints = statement.constraints && { constraints: added.value };
-  const hasTextKey = isKeyText(plan.value);
-  const hasSortKeys = hasTextKey && catalog.collatesKeys && !isCaseSensitive(statement.collate);
-  const warnsAboutKey = hasTextKey && !hasSortKeys && usesMysqlSemantics(db, session.id);
+  const defined: Table = {
+    ...table,
+    ...constraints,
+    ...(catalog.exact && { exact: true, collated: true, exactTimes: true }),
+  };
+  const problem = validateDefaultsAndChecks(defined, statement, session);
+  if (problem) return failStatement(db, session, problem);
+  const hasSortKeys = sortKeysOf(defined, statement, catalog);
+  const warnsAboutKey =
+    !catalog.exact && isKeyText(table) && !hasSortKeys && usesMysqlSemantics(db, session.id);
   const message = `Table ${table.name} created.${ignoredOptionsWarning(statement)}${warnsAboutKey ? textKeyWarning(catalog) : ''}`;
   // An open read view may still refer to a dropped table with the same name, so the new table must
   // be hidden from older views.

@@ -28,6 +28,7 @@ import {
   finishStatement,
 } from '../transactions/outcome.ts';
 import { refuseLockedGap } from '../transactions/refused-waits.ts';
+import { assignKey, idsAfterRow, raiseCounter } from './auto-increment.ts';
 import { lockForInsert } from './lock-insert.ts';
 import { splitForInsert } from './split.ts';
 import { writeRow } from './write-row.ts';
@@ -48,6 +49,14 @@ export function runInsert(
   const { table } = phase;
   const key = primaryKeyOf(table, values);
   const opened = ensureTransaction(before, session, false).db;
+  if (phase.ids && key === 0) {
+    // A row that fails a CHECK uses up no value.
+    const verdict = checkRow(opened, session.id, getPage, table, null, values, true);
+    if (verdict.kind !== 'verdict') return verdict;
+    return verdict.violation
+      ? onViolation(verdict, verdict.violation, session.id, phase, values, getPage)
+      : assignKey(opened, sessionOf(opened, session.id), { ...phase, ids: phase.ids }, getPage);
+  }
   const checked = usesInnodbLocking(opened, session.id)
     ? lockForInsert(opened, session.id, phase, key, getPage)
     : waitIfLocked(opened, session.id, table, key);
@@ -103,9 +112,9 @@ function onViolation(
 /** LAST_INSERT_ID() is the first generated value of a row that was inserted. */
 function skipRow(db: Database, session: Session, phase: InsertPhase): StatementStep {
   const { table, rows, next, firstId, skipped } = phase;
-  const isFirst = firstId !== null && rows[next]?.[table.key] === firstId;
+  const isFirst = !phase.ids && firstId !== null && rows[next]?.[table.key] === firstId;
   const moved = isFirst ? { ...phase, firstId: firstId + 1 } : phase;
-  return enterPhase(db, session, advanceToNextRow(moved, skipped + 1));
+  return enterPhase(db, session, advanceToNextRow(moved, skipped + 1, false));
 }
 
 /**
@@ -148,26 +157,26 @@ function writeInsertedRow(
   getPage: GetPage,
 ): StatementStep {
   const { table } = phase;
+  const isInserted = values === phase.rows[phase.next];
+  const raised = isInserted && raiseCounter(db, session, phase, getPage);
+  if (raised) return raised;
   const next = acquireRowLock(db, session, table, primaryKeyOf(table, values));
   const txnSession = sessionOf(next, session.id);
   if (txnSession.txn === null) return continueStep(next);
-  const nextPhase = advanceToNextRow(phase, phase.skipped);
+  const nextPhase = advanceToNextRow(phase, phase.skipped, isInserted);
   const change = { table, leaf, before: row, values, deleted: false, nextPhase };
   return writeRow(next, txnSession, txnSession.txn, getPage, change);
 }
 
 const advanceToNextRow = (
-  { kind, table, rows, onDuplicate: setters, next, updated, firstId }: InsertPhase,
+  phase: InsertPhase,
   skipped: number,
+  isInserted: boolean,
 ): InsertPhase => ({
-  kind,
-  table,
-  rows,
-  onDuplicate: setters,
-  next: next + 1,
+  ...phase,
+  next: phase.next + 1,
   skipped,
-  updated,
-  firstId,
+  ...idsAfterRow(phase, isInserted),
 });
 
 function replaceRow(

@@ -1,11 +1,11 @@
 import { formatCount } from '../../../text/format.ts';
 import { err, ok, type Result } from '../../engine/result.ts';
+import { toColumnValue } from '../exact/store.ts';
 import type { Value } from '../ids.ts';
 import { findColumnIndex } from '../reads/catalog-lookup.ts';
 import { type EvalContext, evaluateForColumn } from '../reads/value-expr.ts';
 import type { Statement } from '../statements/statement.ts';
 import { primaryKeyOf, type Table } from '../statements/table.ts';
-import { toStoredValue } from '../statements/typed-value.ts';
 
 /** The complete rows of an INSERT, and the resulting AUTO_INCREMENT state. */
 export interface InsertPlan {
@@ -20,17 +20,18 @@ export interface InsertPlan {
 
 /**
  * Builds complete rows for an INSERT, filling omitted columns with their defaults. If `names` is
- * null, the values are in table order.
+ * null, the values are in table order. `first` is the first key to generate. If it is 0, all stay 0.
  */
 export function planInsert(
   table: Table,
   { columns: names, rows, isComplete }: Extract<Statement, { readonly kind: 'insert' }>,
   context: EvalContext,
+  first = table.next,
 ): Result<InsertPlan> {
   const columnIndexes = planColumns(table, names);
   if (!columnIndexes.ok) return columnIndexes;
   const fullRows: (readonly Value[])[] = [];
-  let { next: nextAutoIncrement } = table;
+  let nextAutoIncrement = first;
   let firstId: number | null = null;
   for (const row of rows) {
     const problem = validateValueCount(
@@ -41,13 +42,13 @@ export function planInsert(
     );
     if (problem !== null) return err(problem);
     const input = table.columns.map((column, i) =>
-      evaluateForColumn(column, row[columnIndexes.value.indexOf(i)], context),
+      evaluateForColumn(table, column, row[columnIndexes.value.indexOf(i)], context),
     );
-    const numbered = withAutoIncrement(table, input, nextAutoIncrement);
+    const numbered = withAutoIncrement(table, input, nextAutoIncrement, context);
     // A key that was added for the user must not change LAST_INSERT_ID().
     if (numbered !== input && !table.columns[table.key]?.invisible)
       firstId ??= nextAutoIncrement ?? null;
-    const filled = buildStoredRow(table, numbered);
+    const filled = buildStoredRow(table, numbered, context);
     if (!filled.ok) return filled;
     fullRows.push(filled.value);
     nextAutoIncrement =
@@ -59,9 +60,16 @@ export function planInsert(
 
 type InputRow = readonly (Value | undefined)[];
 
-/** Sets the primary key to the next AUTO_INCREMENT value if the key is missing, NULL or 0. */
-const withAutoIncrement = ({ key }: Table, input: InputRow, next: number | undefined): InputRow =>
-  next === undefined || (input[key] ?? 0) !== 0 ? input : input.with(key, next);
+/** Sets the primary key to the next AUTO_INCREMENT value if it is missing, NULL or 0. A dump keeps its 0. */
+function withAutoIncrement(
+  { key, exact }: Table,
+  input: InputRow,
+  next: number | undefined,
+  { isImport }: EvalContext,
+): InputRow {
+  const isGiven = input[key] === 0 ? exact && isImport : (input[key] ?? null) !== null;
+  return next === undefined || isGiven ? input : input.with(key, next);
+}
 
 function planColumns(table: Table, names: readonly string[] | null): Result<readonly number[]> {
   if (names === null) return ok(table.columns.flatMap((column, i) => (column.invisible ? [] : i)));
@@ -89,7 +97,11 @@ function validateValueCount(
  * Converts a row to its stored form. `input` has one SQL literal per column, or undefined to use
  * the column's default.
  */
-function buildStoredRow(table: Table, input: InputRow): Result<readonly Value[]> {
+function buildStoredRow(
+  table: Table,
+  input: InputRow,
+  { isImport }: EvalContext,
+): Result<readonly Value[]> {
   const values: Value[] = [];
   for (const [i, column] of table.columns.entries()) {
     const value = input[i];
@@ -97,9 +109,7 @@ function buildStoredRow(table: Table, input: InputRow): Result<readonly Value[]>
       return err(`Column ${column.name} of ${table.name} has no default: give it a value.`);
     }
     const stored =
-      value === undefined
-        ? ok(column.default)
-        : toStoredValue(column, value, table.collated === true);
+      value === undefined ? ok(column.default) : toColumnValue(table, column, value, isImport);
     if (!stored.ok) return stored;
     values.push(stored.value);
   }

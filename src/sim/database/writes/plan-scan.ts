@@ -1,4 +1,5 @@
 import type { Database } from '../database.ts';
+import { hasKeyOrder } from '../exact/keys.ts';
 import { columnsIn } from '../reads/conditions/named-columns.ts';
 import { isNonEmptyRange } from '../reads/ranges.ts';
 import type { ResultPlan, SortKey } from '../reads/result-plan.ts';
@@ -59,7 +60,7 @@ function planOrder(
   const sortKey = firstSortKey(order, checks);
   const needsSort =
     sortKey !== undefined &&
-    (sortKey.column !== table.key || (isFullScan && phase.kind !== 'lock'));
+    (sortKey.column !== table.key || !hasKeyOrder(table) || (isFullScan && phase.kind !== 'lock'));
   const descending = !needsSort && sortKey?.descending === true;
   // An UPDATE with any order finds all of its rows before it changes one.
   const collects = needsSort || (sortKey !== undefined && statement.kind === 'update');
@@ -68,7 +69,10 @@ function planOrder(
 
 /** MySQL does not sort by a column that the WHERE clause fixes. */
 const firstSortKey = (order: RowOrder['order'], checks: ScanPhase['checks']) =>
-  order.find(({ column }) => !checks.some((each) => each.is === '=' && each.column === column));
+  order.find(
+    ({ column }) =>
+      !checks.some((each) => each.is === '=' && each.column === column && !each.isNumeric),
+  );
 
 const lockingRulesOf = (table: Table, statement: ScanningStatement) =>
   ({
@@ -101,7 +105,7 @@ const orderOf = (
   phase: ScanPhase['nextPhase'],
 ): RowOrder =>
   phase.kind === 'lock'
-    ? orderOfQuery(table, phase.answer, phase.checks.length > 0)
+    ? orderOfQuery(table, phase.answer, phase.checks.length > 0 || !hasKeyOrder(table))
     : orderOfChange(table, statement);
 
 const orderOfChange = (
@@ -142,7 +146,7 @@ function toKeyBounds(table: Table, condition: WhereCondition): WhereCondition {
     };
   if (!isOnKey(table, condition)) return condition;
   if (condition.is === 'null') return { is: 'any', of: [] };
-  if (condition.is !== '!=') return condition;
+  if (condition.is !== '!=' || !hasKeyOrder(table)) return condition;
   return { is: 'any', of: [[{ ...condition, is: '<' }], [{ ...condition, is: '>' }]] };
 }
 

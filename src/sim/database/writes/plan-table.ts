@@ -20,7 +20,7 @@ export function planCreateTable(
   statement: CreateTable,
   converts: boolean,
 ): Result<Omit<Table, 'root'>> {
-  const { name, primaryKey, indexes = [], countsFrom, comment } = statement;
+  const { name, primaryKey, indexes = [], countsFrom, comment, collation } = statement;
   const columns: Column[] = [];
   for (const definition of statement.columns) {
     if (columns.some((each) => isSameName(each.name, definition.name))) {
@@ -42,6 +42,7 @@ export function planCreateTable(
     name: name.table,
     columns,
     key,
+    ...(collation && { collation }),
     ...(columns[key]?.counts ? { next: countsFrom ?? 1 } : {}),
     ...(comment === undefined ? {} : { comment }),
   });
@@ -100,7 +101,7 @@ function validateColumn(
   const clockError = validateClockUse(definition);
   if (clockError !== null) return `Column ${name} is ${printColumnType(type)}: ${clockError}`;
   if (counts && !(isKey && type.kind in INTEGER_MAX_VALUES)) {
-    return `Column ${name}: AUTO_INCREMENT works only on an integer primary key.`;
+    return `Column ${name}: in Redoscope, AUTO_INCREMENT works only on an integer primary key.`;
   }
   if (isKey && type.kind === 'text')
     return `Column ${name}: a primary key cannot be TEXT. Use VARCHAR(n).`;

@@ -3,9 +3,9 @@
  * created in its final form. Dumps from phpMyAdmin add all keys this way, after the rows.
  */
 
+import { rejectSql } from '../../../sim/database/exact/refusal.ts';
 import { isNumberType, isTextType } from '../../../sim/database/statements/column-type.ts';
 import { isSameName } from '../../../sim/database/statements/table.ts';
-import { rejectSql } from '../../ast.ts';
 import {
   type AlterClause,
   type ColumnPosition,
@@ -13,7 +13,7 @@ import {
 } from '../../definition/alter-table.ts';
 import { type ParsedColumn, readColumn } from '../../definition/column.ts';
 import type { Constraint } from '../../definition/constraint.ts';
-import type { ParsedTable } from '../../definition/create-table.ts';
+import { type ParsedTable, readCollation } from '../../definition/create-table.ts';
 import { namesIn } from '../../definition/enforce.ts';
 import { TokenReader } from '../../definition/token-reader.ts';
 import { parseIdentifier } from '../../parse-primitives.ts';
@@ -81,9 +81,19 @@ function applyOtherClause(
     return dropColumn(table, findColumn(table, reader.name('column')));
   if (reader.accept('AUTO_INCREMENT =', 'AUTO_INCREMENT'))
     return withCounter(table, reader.integer(), steps);
+  if (reader.accept('CONVERT TO')) return convertText(table, reader);
   if (reader.isAt('DISABLE KEYS', 'ENABLE KEYS', 'ALGORITHM', 'LOCK')) return table;
   const warning = `ALTER TABLE … ${reader.next.value.toUpperCase()} was skipped.`;
   return { ...table, warnings: [...table.warnings, warning] };
+}
+
+function convertText(table: ParsedTable, reader: TokenReader): ParsedTable {
+  const warnings = [...table.warnings];
+  const converted = {};
+  while (!reader.isAtEnd) Object.assign(converted, readCollation(reader, converted, warnings));
+  for (const column of table.columns)
+    Object.assign(column, { collation: undefined, isBinary: undefined });
+  return { ...table, options: { ...table.options, ...converted }, warnings };
 }
 
 const findColumn = ({ columns }: ParsedTable, name: string): ParsedColumn =>

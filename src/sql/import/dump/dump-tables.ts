@@ -1,3 +1,4 @@
+import type { CreateDatabase } from '../../../sim/database/statements/definition.ts';
 import { isSameName, type TableName } from '../../../sim/database/statements/table.ts';
 import type { ParsedTable } from '../../definition/create-table.ts';
 import { quoteName } from '../../definition/token-reader.ts';
@@ -20,6 +21,8 @@ export class DumpTables {
   readonly #droppedDatabases = new Set<string>();
   /** The tables in file order, by their lowercase database and name. */
   readonly #entries = new Map<string, Entry>();
+  /** The collations that the file gives its databases, by their lowercase names. */
+  readonly #collations = new Map<string, string | undefined>();
   readonly #usedNames = new Set<string>();
 
   get all(): readonly DumpTable[] {
@@ -40,6 +43,10 @@ export class DumpTables {
       return found?.definition ? found : (found?.renamedTo ?? found);
     };
     return { ...table, definition: definition && fitConstraints(definition, findTable) };
+  }
+
+  createDatabase({ name, collation }: CreateDatabase): void {
+    this.#collations.set(name.toLowerCase(), collation);
   }
 
   use(database: string): void {
@@ -102,7 +109,9 @@ export class DumpTables {
       this.warnings.add(
         `${table.name}: several tables have this name, so only the last one was imported.`,
       );
-    Object.assign(table, { definition, steps: [] });
+    const collation = this.#collations.get(`${table.original.database}`.toLowerCase());
+    const options = { ...(collation && { collation }), ...definition.options };
+    Object.assign(table, { definition: { ...definition, options }, steps: [] });
     // Use the spelling of CREATE TABLE rather than that of an earlier DROP TABLE.
     if (isSameName(table.name, definition.name.table)) table.name = definition.name.table;
   }

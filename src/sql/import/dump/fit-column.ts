@@ -11,8 +11,8 @@ import {
 import { printColumnType } from '../../../sim/database/statements/print-column-type.ts';
 import { printLiteral } from '../../../sim/database/statements/print-tokens.ts';
 import type { ParsedColumn } from '../../definition/column.ts';
-import { isBytesType, isSpatialType } from '../../definition/column-type.ts';
-import { checkForType } from '../../definition/implied-checks.ts';
+import { type AdaptedType, isBytesType, isSpatialType } from '../../definition/column-type.ts';
+import { checksForType } from '../../definition/implied-checks.ts';
 import { TokenReader } from '../../definition/token-reader.ts';
 import { bytesToText, bytesToValue, isZeroDate, toNumberValue } from '../../definition/values.ts';
 
@@ -57,13 +57,13 @@ export function fitColumn(
   return fitText(column, cells);
 }
 
-function changeType(column: ParsedColumn, type: ColumnType, reason: string): void {
+function changeType(column: ParsedColumn, type: ColumnType, reason: string, standIn = ''): void {
   const { counts, renews: _, default: value, ...definition } = column.definition;
   const isConstant = value !== undefined && typeof value !== 'object';
   column.definition = { ...definition, type, ...(isConstant ? { default: value } : {}) };
   const { source } = column.sourceType;
   const warning = `${source} was converted to ${printColumnType(type)}, ${reason}.`;
-  column.sourceType = { source, type, warning };
+  column.sourceType = { source, type, warning, checks: checksForType(standIn, [], 65, 30) };
   column.checks = column.checks.filter(({ label }) => label !== 'unsigned');
   if (counts) column.warnings.push('AUTO_INCREMENT was ignored.');
 }
@@ -98,9 +98,28 @@ function fitText(column: ParsedColumn, cells: readonly Cell[]): readonly string[
       { ...type, members: [...type.members, ''] },
       'because it holds empty values',
     );
-  return cells.map(({ kind, value, text }) =>
-    kind === 'bytes' ? printLiteral(bytesToValue(value, false)) : text,
-  );
+  return cells.map(({ kind, value, text }) => {
+    if (kind === 'bytes') return printLiteral(bytesToValue(value, false));
+    const spelled = kind === 'string' ? spellAsMysql(column.sourceType, value) : value;
+    return spelled === value ? text : printLiteral(spelled);
+  });
+}
+
+/** A hand-written file can spell a TIME or a SET in ways that their text would not match. */
+function spellAsMysql({ source, members = [], width = 0 }: AdaptedType, value: string): string {
+  if (source === 'SET') {
+    const given = value.toLowerCase().split(',');
+    const known = members.filter((each) => given.includes(each.toLowerCase()));
+    return known.length === new Set(given).size ? known.join(',') : value;
+  }
+  const time = source === 'TIME' && /^(\d\d?):(\d\d?)(?::(\d\d?)(?:\.(\d+))?)?$/.exec(value);
+  if (!time) return value;
+  const whole = time
+    .slice(1, 4)
+    .map((part = '') => part.padStart(2, '0'))
+    .join(':');
+  const fraction = (time[4] ?? '').replace(/0+$/, '').padEnd(width, '0');
+  return fraction ? `${whole}.${fraction}` : whole;
 }
 
 function fitDates(column: ParsedColumn, cells: readonly Cell[], isKey: boolean): readonly string[] {
@@ -108,7 +127,7 @@ function fitDates(column: ParsedColumn, cells: readonly Cell[], isKey: boolean):
   if (zeroDates.length === 0) return cells.map(({ text }) => text);
   if (isKey || zeroDates.some(({ value }) => /[1-9]/.test(value))) {
     const reason = `because ${zeroDates[0]?.value} is not a valid date`;
-    changeType(column, { kind: 'varchar', length: 26 }, reason);
+    changeType(column, { kind: 'varchar', length: 26 }, reason, 'DATE');
     return cells.map(({ text }) => text);
   }
   column.definition = { ...column.definition, notNull: false };
@@ -128,7 +147,7 @@ function numberOf({ sourceType }: ParsedColumn, cell: Cell): string | null {
 
 /** The length of the longest DECIMAL: 65 digits, a sign and a point. */
 const NUMBER_TEXT: ColumnType = { kind: 'varchar', length: 67 };
-const TO_KEEP_DIGITS = 'which keeps every digit but is compared as text';
+const TO_KEEP_DIGITS = 'which keeps every digit';
 
 function fitNumbers(column: ParsedColumn, cells: readonly Cell[]): readonly string[] {
   const numbers = cells.map((cell) => numberOf(column, cell));
@@ -138,36 +157,15 @@ function fitNumbers(column: ParsedColumn, cells: readonly Cell[]): readonly stri
     type.kind === 'bigint' &&
     known.some((each) => Math.abs(Number(each)) > Number.MAX_SAFE_INTEGER)
   )
-    changeType(column, NUMBER_TEXT, TO_KEEP_DIGITS);
-  if (type.kind === 'decimal' && column.sourceType.source !== 'DECIMAL')
-    fitDouble(column, type, cells);
+    changeType(column, NUMBER_TEXT, TO_KEEP_DIGITS, 'DIGITS');
   // A DECIMAL that has a warning was reduced to the supported precision.
-  else if (type.kind === 'decimal' && column.sourceType.warning)
-    fitDecimal(column, type.scale, known);
+  if (type.kind === 'decimal' && column.sourceType.warning) fitDecimal(column, type.scale, known);
   return cells.map(({ text }, i) => {
     const number = numbers[i] ?? null;
-    // A number with an exponent stays as it is, because its digits can be very many.
-    return number === null || /^[-\d.]+e/i.test(text) ? text : printLiteral(toNumberValue(number));
+    // A number with an exponent keeps it, because its digits can be very many.
+    if (/^[-\d.]+e/i.test(text)) return type.kind === 'double' ? printLiteral(text) : text;
+    return number === null ? text : printLiteral(toNumberValue(number));
   });
-}
-
-/** A DECIMAL stands in for FLOAT(m,d) or DOUBLE(m,d) only if it holds every value as it is. */
-function fitDouble(
-  column: ParsedColumn,
-  { digits, scale }: Extract<ColumnType, { readonly kind: 'decimal' }>,
-  cells: readonly Cell[],
-): void {
-  const exact = new RegExp(String.raw`^-?0*\d{0,${digits - scale}}(?:\.\d{0,${scale}}0*)?$`);
-  if (cells.every(({ kind, value }) => kind === 'other' || exact.test(value))) return;
-  const { source } = column.sourceType;
-  const type = { kind: 'double' } as const;
-  column.definition = { ...column.definition, type };
-  column.sourceType = {
-    source,
-    type,
-    warning: `${source}(${digits},${scale}) was converted to DOUBLE, which holds all its values.`,
-    check: checkForType(source, [], digits, scale),
-  };
 }
 
 function fitDecimal(column: ParsedColumn, scale: number, numbers: readonly string[]): void {
@@ -176,7 +174,12 @@ function fitDecimal(column: ParsedColumn, scale: number, numbers: readonly strin
   const before = max(parts, ([whole = '']) => whole.replace(/^-?0*/, '').length) ?? 0;
   const after = max(parts, ([, fraction = '']) => fraction.replace(/0*$/, '').length) ?? 0;
   const fitted = Math.max(after, Math.min(scale, digits - before));
-  if (before + after > digits) changeType(column, NUMBER_TEXT, TO_KEEP_DIGITS);
+  if (before + after > digits) changeType(column, NUMBER_TEXT, TO_KEEP_DIGITS, 'DIGITS');
   else if (fitted !== scale)
-    changeType(column, { kind: 'decimal', digits, scale: fitted }, 'which holds all its values');
+    changeType(
+      column,
+      { kind: 'decimal', digits, scale: fitted },
+      'which holds all its values',
+      'DECIMAL',
+    );
 }

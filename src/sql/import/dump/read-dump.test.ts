@@ -12,7 +12,7 @@ async function load(text: string) {
   const { name, create, rows = [], changes = [], columns = [] } = plan.tables.at(-1) ?? {};
   const changesAfter = (count: number) =>
     changes.filter(({ afterRows }) => afterRows === count).map(({ sql }) => sql);
-  const harness = new DatabaseHarness().open(1);
+  const harness = new DatabaseHarness({ exact: true }).open(1);
   harness.runOk(1, { kind: 'set-foreign-key-checks', on: false, isImport: true });
   const outcomes = await runSqlTexts(harness, [
     create ?? '',
@@ -26,9 +26,9 @@ async function load(text: string) {
 it.each([
   ['bit(1)', ["_binary '\x01'", "_binary '\\0'", '0x01', "b'0'"], [1, 0, 1, 0], 'TINYINT(1)'],
   ['bit(12)', ["_binary '\x01\\''", "X'0FA7'"], [295, 4007], 'BIGINT UNSIGNED'],
-  ['int(5) unsigned zerofill', ['00042'], [42], 'not padded'],
-  ['text COLLATE utf8mb4_0900_as_ci', ["'Zoë'", '0x41'], ['Zoë', 'A'], 'accent-insensitive'],
-  ['time', ["'-838:59:59'", "'9:30'"], ['-838:59:59', '9:30'], 'VARCHAR(255)'],
+  ['text COLLATE NOCASE', ["'Zoë'", '0x41'], ['Zoë', 'A'], 'Ignored COLLATE NOCASE'],
+  ["set('a','b')", ["'B,a'", "''"], ['a,b', ''], 'SET was converted'],
+  ['time', ["'-838:59:59'", "'9:30'"], ['-838:59:59', '09:30:00'], 'VARCHAR(255)'],
   ['date NOT NULL', ["'0000-00-00'", "'2020-01-01'"], [null, '2020-01-01'], 'imported as NULL'],
   ['datetime(6)', ["'2020-05-00 00:00:00'"], ['2020-05-00 00:00:00'], 'not a valid date'],
   ['blob', ["_binary 'Zoë'", "_binary ''", 'NULL'], ['Zoë', '', null], 'TEXT'],
@@ -39,7 +39,6 @@ it.each([
   ['decimal(40,20)', ['1234567890.123456789'], ['1234567890.123456789'], 'every digit'],
   ['decimal(30,10)', ['0.0000000001'], ['0.0000000001'], 'DECIMAL(15,10)'],
   ['decimal(20,4)', ['1234567890123.5000'], ['1234567890123.50'], 'DECIMAL(15,2)'],
-  ['float', ['1e30', '123456789012345680000'], [1e30, 1.2345678901234568e20], 'DOUBLE'],
   ["enum('Low','High')", ['2', "'low'", "''"], ['High', 'Low', ''], 'empty values'],
   ['int GENERATED ALWAYS AS ((id * 2)) VIRTUAL', ['DEFAULT'], [null], 'not computed'],
 ])('a %s column keeps its table and gets a note', async (type, values, stored, note) => {
@@ -49,6 +48,18 @@ it.each([
   );
   expect(rows).toEqual(stored.map((value, i) => [i, value]));
   expect(columns[1]?.note).toContain(note);
+});
+
+it.each([
+  ['int(5) unsigned zerofill', ['00042'], ['00042']],
+  ['float', ['1e30', '2.5e0', '123456789012345680000'], [1e30, 2.5, 1.23457e20]],
+  ['double(3,1)', ['1.25'], ['1.2']],
+])('a %s column holds what it does in MySQL', async (type, values, stored) => {
+  const { rows } = await load(
+    `CREATE TABLE t (id int PRIMARY KEY, a ${type});
+    INSERT INTO t VALUES ${values.map((value, i) => `(${i},${value})`)};`,
+  );
+  expect(rows).toEqual(stored.map((value, i) => [i, value]));
 });
 
 it.each([

@@ -6,12 +6,13 @@
  * to SQL that Redoscope supports. Definitions are adapted by `../../definition`, like typed ones.
  */
 
-import { rejectSql, SqlRejectionError } from '../../ast.ts';
+import { rejectSql, SqlRejectionError } from '../../../sim/database/exact/refusal.ts';
 import { type ParsedAlter, readAlter } from '../../definition/alter-table.ts';
-import { readCreateTable } from '../../definition/create-table.ts';
+import { readCreateDatabase, readCreateTable } from '../../definition/create-table.ts';
 import { quoteName, TokenReader, UnexpectedTokenError } from '../../definition/token-reader.ts';
 import { toPlainSql } from '../../parse-sql.ts';
 import { describeSyntaxErrorAt } from '../../syntax-error.ts';
+import { keepsZeroKeys } from '../../text/no-op-statements.ts';
 import { needsPreview } from '../../text/preview.ts';
 import {
   findUnclosedQuoteLine,
@@ -40,7 +41,7 @@ const ROUTINES = new RegExp(
   'gims',
 );
 /** Statements that are skipped without a warning, because they do not affect the imported rows. */
-const IGNORED_STATEMENT = /^(?:create (?:database|schema) |drop |(?:un)?lock |release savepoint )/i;
+const IGNORED_STATEMENT = /^(?:drop |(?:un)?lock |release savepoint )/i;
 /** Matches the start of a statement inside another one that cannot contain it. */
 const SWALLOWED_STATEMENT =
   /^(?!show |explain |create .*\b(?:trigger|procedure|event) ).*? ((?:insert|replace) into|update(?= \S+ set )|delete from|(?:create|alter|drop|truncate) table|start transaction|(?:begin|rollback)$)\b/i;
@@ -50,6 +51,8 @@ type Handler = (reader: TokenReader, tables: DumpTables) => boolean;
 
 const handleDefinition: Handler = (reader, tables) => {
   if (reader.accept('USE')) tables.use(reader.name('database'));
+  else if (reader.accept('CREATE DATABASE', 'CREATE SCHEMA'))
+    tables.createDatabase(readCreateDatabase(reader));
   else if (reader.accept('CREATE TABLE')) tables.create(readCreateTable(reader));
   else if (reader.accept('DROP TABLE', 'DROP TABLES')) {
     reader.accept('IF EXISTS');
@@ -231,12 +234,15 @@ export async function importSqlDump(
   if (needsPreview(reading)) return { tables: [], warnings: [], toPreview: reading };
   const dump = await readStatements(reading.sql, pause);
   const { all, warnings, firstDatabase } = dump;
+  const hasZeroKeys = keepsZeroKeys(text);
   const converted = new Map<string, ConvertedTable>();
   for (const table of all) {
     const { name, definition, dropsExisting, steps } = table;
     if (definition === null && !dropsExisting && steps.length === 0) continue;
     await pause?.();
-    const problem = catchProblem('', () => converted.set(name, toSourceTable(dump.finish(table))));
+    const problem = catchProblem('', () =>
+      converted.set(name, toSourceTable(dump.finish(table), hasZeroKeys)),
+    );
     if (problem !== null) warnings.add(`${name}: the table definition was skipped. ${problem}`);
     for (const warning of converted.get(name)?.warnings ?? []) warnings.add(`${name}: ${warning}`);
   }

@@ -1,5 +1,5 @@
+import { rejectUnsupported } from '../../../sim/database/exact/refusal.ts';
 import { isSameName } from '../../../sim/database/statements/table.ts';
-import { rejectUnsupported } from '../../ast.ts';
 import { TokenReader } from '../../definition/token-reader.ts';
 import { maskQuotes, splitAtTopLevelCommas } from '../../text/split-sql.ts';
 import type { DumpRow, DumpTable, InsertForm } from './dump-table.ts';

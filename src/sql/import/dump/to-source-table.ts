@@ -1,16 +1,10 @@
-import { isCaseSensitive } from '../../../sim/database/collation.ts';
-import type { ColumnDefinition, CreateTable } from '../../../sim/database/statements/definition.ts';
+import type { CreateTable } from '../../../sim/database/statements/definition.ts';
 import { printColumnType } from '../../../sim/database/statements/print-column-type.ts';
 import { printCreateTable, printDdl } from '../../../sim/database/statements/print-definition.ts';
 import { isSameName } from '../../../sim/database/statements/table.ts';
 import { formatNumber } from '../../../text/format.ts';
 import { adaptTable } from '../../definition/adapt-table.ts';
-import {
-  columnNotes,
-  columnWarnings,
-  ignoredCollationWarning,
-  type ParsedColumn,
-} from '../../definition/column.ts';
+import { columnNotes, columnWarnings, type ParsedColumn } from '../../definition/column.ts';
 import type { ParsedTable } from '../../definition/create-table.ts';
 import { quoteName } from '../../definition/token-reader.ts';
 import type { ColumnReading } from '../reading.ts';
@@ -28,13 +22,14 @@ export interface ConvertedTable {
 
 type CellsByRow = ReadonlyMap<DumpRow, Map<ParsedColumn, string> | null>;
 
-/** Converts what a file does to a table into SQL that Redoscope supports. */
-export function toSourceTable({
-  name,
-  definition,
-  dropsExisting,
-  steps,
-}: DumpTable): ConvertedTable {
+/**
+ * Converts what a file does to a table into SQL that Redoscope supports. Unless it `keepsZeroKeys`,
+ * as a dump's SQL mode does, a 0 asks for the next AUTO_INCREMENT value.
+ */
+export function toSourceTable(
+  { name, definition, dropsExisting, steps }: DumpTable,
+  keepsZeroKeys: boolean,
+): ConvertedTable {
   if (definition === null) {
     const source = { name, create: null, dropsExisting, ...printSteps(name, steps, [], new Map()) };
     return withChangeLimit({ source, columns: [], warnings: [] });
@@ -44,8 +39,8 @@ export function toSourceTable({
   const cells = fitValues(table, primaryKey, steps);
   const { create, alters, columns, warnings } = printDefinition(table);
   const counter = table.columns.find((column) => column.definition.counts);
-  if (counter && [...cells.values()].some((row) => row?.get(counter) === '0'))
-    warnings.push('The row with key 0 gets the next AUTO_INCREMENT value instead.');
+  for (const row of keepsZeroKeys ? [] : cells.values())
+    if (counter && row?.get(counter) === '0') row.set(counter, 'NULL');
   const source = {
     name,
     create,
@@ -83,12 +78,13 @@ function fitValues(
   return cellsByRow;
 }
 
-const hasOptionalCollation = ({ collate }: ColumnDefinition): boolean =>
-  collate !== undefined && !isCaseSensitive(collate);
-
 /** Prints a definition. If it is too long, moves its constraints to `alters`, and then shortens it. */
 function printWithinLimit(whole: CreateTable, warnings: string[]) {
-  let statement = whole;
+  // Parsing gives a column its table's collation again.
+  const columns = whole.columns.map(({ collate, ...column }) =>
+    collate === undefined || collate === whole.collation ? column : { ...column, collate },
+  );
+  let statement: CreateTable = { ...whole, columns };
   const isTooLong = () => printCreateTable(statement, quoteName).length > MAX_STATEMENT_LENGTH;
   const { name, constraints = [] } = whole;
   const moved = isTooLong()
@@ -101,16 +97,6 @@ function printWithinLimit(whole: CreateTable, warnings: string[]) {
       columns: statement.columns.map(({ comment: _, ...column }) => column),
     };
     warnings.push('Column comments were left out, because the definition is too long with them.');
-  }
-  if (isTooLong() && statement.columns.some(hasOptionalCollation)) {
-    statement = {
-      ...statement,
-      columns: statement.columns.map((column) => {
-        const { collate: _, ...rest } = column;
-        return hasOptionalCollation(column) ? rest : column;
-      }),
-    };
-    warnings.push('Character sets were left out, because the definition is too long with them.');
   }
   for (const column of statement.columns.toSorted(
     (a, b) => printColumnType(b.type).length - printColumnType(a.type).length,
@@ -135,10 +121,7 @@ function printDefinition(table: ParsedTable) {
   const { warnings: all = [], ...statement } = adaptTable(table);
   // The warnings about a column become its note instead.
   const aboutColumns = new Set(table.columns.flatMap(columnWarnings));
-  const warnings = [
-    ...all.filter((warning) => !aboutColumns.has(warning)),
-    ...(statement.collate ? [ignoredCollationWarning(statement.collate)] : []),
-  ];
+  const warnings = [...all.filter((warning) => !aboutColumns.has(warning))];
   const { create, alters } = printWithinLimit(statement, warnings);
   const columns = statement.columns.map(({ name, type }, i) => {
     const column = table.columns[i];

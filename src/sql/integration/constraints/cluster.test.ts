@@ -43,7 +43,7 @@ describe('the invariant checker raises no alarm', () => {
   it('on an ENUM or a case-sensitive column', async () => {
     const replies = await repliesTo(
       inTurn(
-        "CREATE TABLE t (k CHAR(1) BINARY PRIMARY KEY, e ENUM('z', 'a'), b TEXT BINARY, c TEXT)",
+        "CREATE TABLE t (k CHAR(1) BINARY PRIMARY KEY, e ENUM('z', 'a'), b TEXT BINARY, c TEXT BINARY)",
         "INSERT INTO t VALUES ('a', 'A', 'x', 'X'), ('A', 1, 'X', 'X')",
         "SELECT k, e FROM t ORDER BY e DESC; SELECT k FROM t WHERE b = 'x'; SELECT k FROM t WHERE b = c",
       ),

@@ -56,6 +56,7 @@ export class SimulatedServer {
       frozen: false,
       mysqlSemantics: true,
       innodbLocking: true,
+      exact: true,
       undoLimit: 1000,
       ...options,
     }).open(...SESSION_NAMES.map(sessionIdOf));

@@ -1,9 +1,14 @@
 /** Checks the keys of imported rows by querying them, which is far faster than a scan per row. */
 
-import { collationKey, comparisonKey, isCaseSensitive } from '../../../sim/database/collation.ts';
+import { group } from 'd3-array';
+import { collationKey, comparisonKey } from '../../../sim/database/collation.ts';
 import { prefixesOf } from '../../../sim/database/constraints/requirements.ts';
+import { DEFAULT_COLLATION } from '../../../sim/database/exact/collation-families.ts';
+import { findDoubtfulPair } from '../../../sim/database/exact/doubts.ts';
 import type { Value } from '../../../sim/database/ids.ts';
+import { isTextType } from '../../../sim/database/statements/column-type.ts';
 import type { CreateTable } from '../../../sim/database/statements/definition.ts';
+import { printLiteral } from '../../../sim/database/statements/print-tokens.ts';
 import type { Statement } from '../../../sim/database/statements/statement.ts';
 import { isSameName, isTableKey, type TableName } from '../../../sim/database/statements/table.ts';
 import { adaptTable } from '../../../sql/definition/adapt-table.ts';
@@ -28,7 +33,13 @@ async function definitionOf(connection: ImportConnection, table: TableName) {
   const create: Partial<CreateTable> = reader.accept('CREATE TABLE')
     ? adaptTable(readCreateTable(reader))
     : {};
-  return { columns: create.columns ?? [], constraints: create.constraints ?? [] };
+  const { columns = [], constraints = [], primaryKey = '' } = create;
+  const collationOf = (name: string) => {
+    const column = columns.find((each) => isSameName(each.name, name));
+    return column !== undefined && isTextType(column.type) && (column.collate ?? DEFAULT_COLLATION);
+  };
+  const keys = constraints.filter(isTableKey).filter(({ kind }) => kind === 'unique');
+  return { constraints, primaryKey, keys, collationOf };
 }
 
 const toEntry = (row: readonly Value[]): string =>
@@ -40,24 +51,19 @@ const toEntry = (row: readonly Value[]): string =>
  */
 export async function distinctRowCounter(connection: ImportConnection, name: string) {
   const table = { database: null, table: name };
-  const { columns: definitions, constraints } = await definitionOf(connection, table);
-  const keys = constraints.filter(isTableKey).filter(({ kind }) => kind === 'unique');
+  const { keys, collationOf } = await definitionOf(connection, table);
   if (keys.length === 0) return null;
   const all = [...new Set(keys.flatMap(({ columns }) => columns))];
   return async (): Promise<number | null> => {
     const rows = await select(connection, table, all);
     const isDistinct = keys.every(({ columns, prefixLengths }) => {
       const entry = { columns: columns.map((column) => all.indexOf(column)), prefixLengths };
-      const isExact = columns.map((column) =>
-        definitions.some(
-          ({ name, collate }) => isCaseSensitive(collate) && isSameName(name, column),
-        ),
-      );
+      const collations = columns.map(collationOf);
       const entries = (rows ?? [])
         .map((row) => entry.columns.map((at) => row[at] ?? null))
         .filter((values) => !values.includes(null))
         .map((values) =>
-          prefixesOf(entry, values).map((value, i) => comparisonKey(value, !isExact[i])),
+          prefixesOf(entry, values).map((value, i) => comparisonKey(value, collations[i] ?? false)),
         );
       return new Set(entries.map((each) => JSON.stringify(each))).size === entries.length;
     });
@@ -87,4 +93,33 @@ export async function describeOrphans(connection: ImportConnection): Promise<rea
     }
   }
   return messages;
+}
+
+/** Describes the keys whose rows were all kept, although MySQL's collation may count two as one. */
+export async function describeBinaryKeys(
+  connection: ImportConnection,
+  name: string,
+): Promise<readonly string[]> {
+  const table = { database: null, table: name };
+  const { primaryKey, keys, collationOf } = await definitionOf(connection, table);
+  const messages = new Set<string>();
+  for (const columns of [[primaryKey], ...keys.map((key) => key.columns)]) {
+    const rows = columns.some(collationOf) ? await select(connection, table, columns) : null;
+    for (const [at, column] of columns.entries()) {
+      const alike = group(rows ?? [], (row) => toEntry(row.toSpliced(at, 1))).values();
+      const pair = [...alike]
+        .map((each) =>
+          findDoubtfulPair(
+            each.map((row) => row[at] ?? null),
+            collationOf(column),
+          ),
+        )
+        .find(Boolean);
+      if (pair)
+        messages.add(
+          `${name}: kept both ${pair.map(printLiteral).join(' and ')}. Redoscope only approximates ${collationOf(column)}, so the key on ${column} is binary for such values.`,
+        );
+    }
+  }
+  return [...messages];
 }

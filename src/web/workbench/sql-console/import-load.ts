@@ -7,7 +7,7 @@ import { MAX_IMPORT_ROWS, type PlannedTable } from '../../../sql/import/tables.t
 import { parseSql } from '../../../sql/parse-sql.ts';
 import { formatCount, formatNumber } from '../../../text/format.ts';
 import type { ImportConnection, ImportReply } from './import-connection.ts';
-import { describeOrphans } from './import-keys.ts';
+import { describeBinaryKeys, describeOrphans } from './import-keys.ts';
 import { type LoadedRows, loadRows } from './import-rows.ts';
 
 export interface LoadedTables {
@@ -166,6 +166,7 @@ export async function loadTables(
         : { count: 0, skipped: [], warnings: [], fatalProblem };
     fatalProblem ??= loaded.fatalProblem;
     warnings.push(...loaded.warnings);
+    if (isDump && loaded.count > 1) warnings.push(...(await describeBinaryKeys(connection, name)));
     earlierRows += rows.length;
     const notice = describeMissingRows(table, loaded, defined.length === 1);
     tables.push({ name, columns, rows: loaded.count, notice, skipped: loaded.skipped });

@@ -1,14 +1,16 @@
 /** Plans and evaluates WHERE conditions that compare two expressions over a row's columns. */
 
 import { err, ok, type Result } from '../../../engine/result.ts';
-import { comparisonKey, isCaseSensitive } from '../../collation.ts';
+import { type Collation, comparisonKey, isCaseSensitive } from '../../collation.ts';
+import { requireKnownEquality, requireKnownOrder } from '../../exact/doubts.ts';
+import { requireExactArithmetic, requireExactColumnPair } from '../../exact/expressions.ts';
 import type { Value } from '../../ids.ts';
 import { compareArithmetic, evaluateArithmetic, isOrderedAs } from '../../statements/arithmetic.ts';
 import { isNumberType, isTextType } from '../../statements/column-type.ts';
 import { normalizeDateTime } from '../../statements/date-text.ts';
 import { printColumnType } from '../../statements/print-column-type.ts';
 import type { ArithmeticExpr, ExpressionComparison } from '../../statements/select.ts';
-import { type Column, isSameName, type Table } from '../../statements/table.ts';
+import { type Column, collationOf, isSameName, type Table } from '../../statements/table.ts';
 import { compareValues } from '../order.ts';
 import { rowOperands, validateSetExpression } from '../set-expression.ts';
 
@@ -19,7 +21,8 @@ export interface ExpressionFilter extends ExpressionComparison {
   readonly columns: readonly Column[];
   /** How the operands are compared. Text and times occur only as plain columns. */
   readonly as: ValueClass;
-  readonly collated: boolean;
+  readonly collation: Collation;
+  readonly use: 'exact' | 'compared';
 }
 
 const valueClassOf = ({ type }: Column): ValueClass =>
@@ -45,7 +48,19 @@ function findNonNumber(table: Table, term: ArithmeticExpr): string | null {
   const column = plainColumn(table, term);
   return column === undefined || isNumberType(column.type)
     ? null
-    : `Column ${describeColumn(column)}, but arithmetic in a condition needs numeric columns.`;
+    : `Column ${describeColumn(column)}, but Redoscope needs numeric columns for arithmetic in a condition.`;
+}
+
+function findUnknownColumn(table: Table, { left, right }: ExpressionComparison): string | null {
+  for (const term of [left, right]) {
+    const found = validateSetExpression(table, term);
+    if (found.ok) continue;
+    // A bare word on the right is often text whose quotes were forgotten.
+    return term === right && isColumnName(term)
+      ? `${found.problem} If it is text, put it in quotes: '${term.of}'.`
+      : found.problem;
+  }
+  return null;
 }
 
 export function planExpressionFilter(
@@ -53,21 +68,22 @@ export function planExpressionFilter(
   condition: ExpressionComparison,
 ): Result<ExpressionFilter> {
   const { left, right } = condition;
-  for (const term of [left, right]) {
-    const found = validateSetExpression(table, term);
-    if (found.ok) continue;
-    // A bare word on the right is often text whose quotes were forgotten.
-    return term === right && isColumnName(term)
-      ? err(`${found.problem} If it is text, put it in quotes: '${term.of}'.`)
-      : found;
-  }
+  const unknown = findUnknownColumn(table, condition);
+  if (unknown !== null) return err(unknown);
   const [a, b] = [plainColumn(table, left), plainColumn(table, right)];
-  const collated = [a, b].every((column) => table.collated && !isCaseSensitive(column?.collate));
-  const filter = { ...condition, columns: table.columns, collated };
-  if (a === undefined || b === undefined) {
+  const collation =
+    table.exact && a
+      ? collationOf(table, table.columns.indexOf(a))
+      : [a, b].every((column) => table.collated && !isCaseSensitive(column?.collate));
+  const use = table.exact ? 'exact' : 'compared';
+  const filter = { ...condition, columns: table.columns, collation, use } as const;
+  if (a === undefined || b === undefined || [a, b].every(({ type }) => isNumberType(type))) {
     const problem = findNonNumber(table, left) ?? findNonNumber(table, right);
-    return problem === null ? ok({ ...filter, as: 'number' }) : err(problem);
+    if (problem !== null) return err(problem);
+    requireExactArithmetic(table, { op: '-', left, right });
+    return ok({ ...filter, as: 'number' });
   }
+  if (table.exact) requireExactColumnPair(table, a, b);
   if (valueClassOf(a) === valueClassOf(b)) return ok({ ...filter, as: valueClassOf(a) });
   return err(
     `Column ${describeColumn(a)} and ${describeColumn(b)}: Redoscope compares two columns only if both are numbers, text or dates.`,
@@ -76,14 +92,14 @@ export function planExpressionFilter(
 
 /** Evaluates one side of the comparison for a row. A division by zero yields an error. */
 function evaluateSide(
-  { columns, as, collated }: ExpressionFilter,
+  { columns, as, collation, use }: ExpressionFilter,
   term: ArithmeticExpr,
   row: readonly Value[],
 ): Result<Value> {
   const operands = rowOperands(columns, row);
-  if (as === 'number' || !isColumnName(term)) return evaluateArithmetic(term, 'compared', operands);
+  if (as === 'number' || !isColumnName(term)) return evaluateArithmetic(term, use, operands);
   const { value } = operands(term);
-  return ok(as === 'text' ? comparisonKey(value, collated) : normalizeDateTime(String(value), 6));
+  return ok(as === 'text' ? comparisonKey(value, collation) : normalizeDateTime(String(value), 6));
 }
 
 /** True if evaluating the comparison for this row divides by zero. */
@@ -97,6 +113,10 @@ export function matchesExpressionFilter(row: readonly Value[], filter: Expressio
     const side = evaluateSide(filter, term, row);
     return side.ok ? side.value : null;
   });
+  if (as === 'text' && isColumnName(left) && isColumnName(right)) {
+    const [x = null, y = null] = [left, right].map((each) => rowOperands(columns, row)(each).value);
+    (/^[<>]=?$/.test(op) ? requireKnownOrder : requireKnownEquality)(x, y, filter.collation);
+  }
   const order =
     as === 'number' && a !== null && b !== null
       ? Number(compareArithmetic(left, right, rowOperands(columns, row)))

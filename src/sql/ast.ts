@@ -1,4 +1,4 @@
-import { rejectSql } from '../sim/database/exact/refusal.ts';
+import { rejectSql } from '../sim/database/refusal.ts';
 
 /**
  * A node of the parser library's syntax tree. Its fields are `unknown` because the tree is built

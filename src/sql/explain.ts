@@ -1,4 +1,4 @@
-import { rejectUnsupported } from '../sim/database/exact/refusal.ts';
+import { rejectUnsupported } from '../sim/database/refusal.ts';
 import type { Statement } from '../sim/database/statements/statement.ts';
 import type { AstNode } from './ast.ts';
 

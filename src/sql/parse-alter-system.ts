@@ -1,5 +1,5 @@
 import { MAX_DISK_DELAY_MS, MAX_FAULT_DURATION_S } from '../scenario/statements/system-schema.ts';
-import { rejectSql } from '../sim/database/exact/refusal.ts';
+import { rejectSql } from '../sim/database/refusal.ts';
 import type { Statement } from '../sim/database/statements/statement.ts';
 import type { DiskFaultTarget, FaultInjection } from '../sim/database/statements/system.ts';
 import { parseIdentifier } from './parse-primitives.ts';

@@ -1,6 +1,6 @@
 import { ARITHMETIC_OPERATORS, MAX_EXPRESSION_DEPTH } from '../scenario/statements/value-schema.ts';
-import { rejectSql, rejectUnsupported } from '../sim/database/exact/refusal.ts';
 import type { Value } from '../sim/database/ids.ts';
+import { rejectSql, rejectUnsupported } from '../sim/database/refusal.ts';
 import { type ArithmeticUse, evaluateArithmetic } from '../sim/database/statements/arithmetic.ts';
 import type { ArithmeticExpr, ArithmeticOperator } from '../sim/database/statements/select.ts';
 import {

@@ -1,4 +1,4 @@
-import { rejectSql, rejectUnsupported } from '../sim/database/exact/refusal.ts';
+import { rejectSql, rejectUnsupported } from '../sim/database/refusal.ts';
 import type { ComparisonOperator, WhereCondition } from '../sim/database/statements/select.ts';
 import type { TableName } from '../sim/database/statements/table.ts';
 import { type AstNode, childNodes, isAstNode, operatorName, requireChild } from './ast.ts';

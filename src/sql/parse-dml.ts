@@ -1,4 +1,4 @@
-import { rejectSql, rejectUnsupported } from '../sim/database/exact/refusal.ts';
+import { rejectSql, rejectUnsupported } from '../sim/database/refusal.ts';
 import { printTableName } from '../sim/database/statements/print-tokens.ts';
 import type { ArithmeticExpr, RowSelection } from '../sim/database/statements/select.ts';
 import type { Assignment, Statement } from '../sim/database/statements/statement.ts';

@@ -1,4 +1,4 @@
-import { rejectSql, rejectUnsupported } from '../sim/database/exact/refusal.ts';
+import { rejectSql, rejectUnsupported } from '../sim/database/refusal.ts';
 import type { Statement } from '../sim/database/statements/statement.ts';
 import { type AstNode, childNodes, stringField } from './ast.ts';
 import { parseIdentifier, parseTableName } from './parse-primitives.ts';

@@ -1,4 +1,4 @@
-import { rejectSql, rejectUnsupported } from '../sim/database/exact/refusal.ts';
+import { rejectSql, rejectUnsupported } from '../sim/database/refusal.ts';
 import type { OrderByItem, Select, SelectItem } from '../sim/database/statements/select.ts';
 import { isSameName, type TableName } from '../sim/database/statements/table.ts';
 import { type AstNode, childNodes, isAstNode, requireChild } from './ast.ts';

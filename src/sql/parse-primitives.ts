@@ -1,6 +1,6 @@
 import { MAX_IDENTIFIER_LENGTH, MAX_STRING_LENGTH } from '../scenario/statements/value-schema.ts';
-import { rejectSql, rejectUnsupported } from '../sim/database/exact/refusal.ts';
 import type { Value } from '../sim/database/ids.ts';
+import { rejectSql, rejectUnsupported } from '../sim/database/refusal.ts';
 import type { TableName } from '../sim/database/statements/table.ts';
 import { type AstNode, calledFunctionName, childNodes, isAstNode, stringField } from './ast.ts';
 import { evaluateConstant, isArithmetic, parseArithmetic } from './parse-arithmetic.ts';

@@ -1,4 +1,4 @@
-import { rejectSql, rejectUnsupported } from '../sim/database/exact/refusal.ts';
+import { rejectSql, rejectUnsupported } from '../sim/database/refusal.ts';
 import { printArithmetic } from '../sim/database/statements/print-select.ts';
 import type { SelectValues, Statement } from '../sim/database/statements/statement.ts';
 import type { SystemVariable } from '../sim/database/statements/system-query.ts';

@@ -1,5 +1,5 @@
 import { MAX_COLUMNS } from '../scenario/statements/value-schema.ts';
-import { rejectSql, rejectUnsupported, SqlRejectionError } from '../sim/database/exact/refusal.ts';
+import { rejectSql, rejectUnsupported, SqlRejectionError } from '../sim/database/refusal.ts';
 import type { AggregateName, Select, SelectItem } from '../sim/database/statements/select.ts';
 import type { Statement } from '../sim/database/statements/statement.ts';
 import { isSameName, type TableName } from '../sim/database/statements/table.ts';

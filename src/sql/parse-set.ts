@@ -1,6 +1,6 @@
 import { MAX_LOCK_WAIT_S } from '../scenario/statements/value-schema.ts';
 import { DEFAULT_ISOLATION } from '../sim/database/database.ts';
-import { rejectSql, rejectUnsupported } from '../sim/database/exact/refusal.ts';
+import { rejectSql, rejectUnsupported } from '../sim/database/refusal.ts';
 import type { IsolationLevel, Statement } from '../sim/database/statements/statement.ts';
 import { DEFAULT_LOCK_WAIT_TIMEOUT_S } from '../sim/database/transactions/lock-wait.ts';
 import { isNoOpSet } from './text/no-op-statements.ts';

@@ -9,7 +9,7 @@
  * Unsupported features are rejected by name, with a suggested alternative.
  */
 
-import { SqlRejectionError } from '../sim/database/exact/refusal.ts';
+import { SqlRejectionError } from '../sim/database/refusal.ts';
 import type { Statement } from '../sim/database/statements/statement.ts';
 import { err, ok, type Result } from '../sim/engine/result.ts';
 import { formatNumber } from '../text/format.ts';

@@ -1,4 +1,4 @@
-import { rejectSql, rejectUnsupported } from '../sim/database/exact/refusal.ts';
+import { rejectSql, rejectUnsupported } from '../sim/database/refusal.ts';
 import type { Statement } from '../sim/database/statements/statement.ts';
 import type { TableName } from '../sim/database/statements/table.ts';
 import { type AstNode, isAstNode, requireChild, stringField } from './ast.ts';

@@ -1,5 +1,5 @@
-import { rejectSql, rejectUnsupported } from '../sim/database/exact/refusal.ts';
 import type { Value } from '../sim/database/ids.ts';
+import { rejectSql, rejectUnsupported } from '../sim/database/refusal.ts';
 import type { ValueExpr } from '../sim/database/statements/statement.ts';
 import { type AstNode, callArguments, calledFunctionName } from './ast.ts';
 import { decimalLiteralText, isArithmetic } from './parse-arithmetic.ts';

@@ -1,5 +1,5 @@
 import { MAX_CONDITION_DEPTH, MAX_CONDITIONS } from '../scenario/statements/value-schema.ts';
-import { rejectSql } from '../sim/database/exact/refusal.ts';
+import { rejectSql } from '../sim/database/refusal.ts';
 import type { WhereCondition } from '../sim/database/statements/select.ts';
 import type { TableName } from '../sim/database/statements/table.ts';
 import {

@@ -3,13 +3,13 @@
  * of strings, and the engine must agree on each neighboring pair, unless it would refuse the pair.
  */
 import { group, pairs } from 'd3-array';
-import { comparisonKey } from '../../../src/sim/database/collation.ts';
+import { mayBeEqual, maySortDifferently } from '../../../src/sim/database/collation/doubts.ts';
 import {
   familyOf,
   holdsText,
   UNKNOWN_FAMILY,
-} from '../../../src/sim/database/exact/collation-families.ts';
-import { mayBeEqual, maySortDifferently } from '../../../src/sim/database/exact/doubts.ts';
+} from '../../../src/sim/database/collation/families.ts';
+import { comparisonKey } from '../../../src/sim/database/collation/sort-keys.ts';
 import type { Session } from '../mysql-server.ts';
 
 const characters = (from: number, to: number): readonly string[] =>

@@ -22,7 +22,7 @@ import { checkCollations } from './collations.ts';
 
 const { values: options } = parseArgs({
   options: {
-    seeds: { type: 'string', default: '1..1200' },
+    seeds: { type: 'string', default: '1..2000' },
     write: { type: 'boolean' },
     collations: { type: 'boolean' },
   },

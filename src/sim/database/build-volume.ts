@@ -1,7 +1,7 @@
 import { assert, InvariantError } from '../engine/assert.ts';
 import { advanceStatement } from './advance.ts';
 import { admitToCache, applyMtr } from './apply-mtr.ts';
-import { collationKey } from './collation.ts';
+import { collationKey } from './collation/sort-keys.ts';
 import {
   type Database,
   hasActiveStatement,

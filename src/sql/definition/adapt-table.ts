@@ -1,4 +1,4 @@
-import { rejectSql } from '../../sim/database/exact/refusal.ts';
+import { rejectSql } from '../../sim/database/refusal.ts';
 import type { ColumnDefinition, CreateTable } from '../../sim/database/statements/definition.ts';
 import { isRowId, isSameName, MAX_TABLE_COLUMNS } from '../../sim/database/statements/table.ts';
 import { columnWarnings, impliedChecksOf, withCollation } from './column.ts';

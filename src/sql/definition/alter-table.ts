@@ -1,4 +1,4 @@
-import { rejectSql, rejectUnsupported } from '../../sim/database/exact/refusal.ts';
+import { rejectSql, rejectUnsupported } from '../../sim/database/refusal.ts';
 import type { AddedColumn, AlterTable } from '../../sim/database/statements/definition.ts';
 import { MAX_TABLE_COLUMNS, type TableName } from '../../sim/database/statements/table.ts';
 import { maskQuotes } from '../text/split-sql.ts';

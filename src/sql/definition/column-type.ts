@@ -1,4 +1,4 @@
-import { rejectSql } from '../../sim/database/exact/refusal.ts';
+import { rejectSql } from '../../sim/database/refusal.ts';
 import {
   type ColumnType,
   INTEGER_MAX_VALUES,

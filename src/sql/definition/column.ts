@@ -1,5 +1,5 @@
-import { DEFAULT_COLLATION } from '../../sim/database/exact/collation-families.ts';
-import { rejectSql } from '../../sim/database/exact/refusal.ts';
+import { DEFAULT_COLLATION } from '../../sim/database/collation/families.ts';
+import { rejectSql } from '../../sim/database/refusal.ts';
 import {
   type IntegerKind,
   isIntegerType,
@@ -25,6 +25,8 @@ export interface ParsedColumn {
   checks: ImpliedCheck[];
   /** Describes each adaptation other than that of the type. */
   readonly warnings: string[];
+  /** Why typed SQL cannot define this column, although an import adapts it. */
+  refusal?: string;
   /** Set if NULL stands in for values that Redoscope cannot compute or store. */
   allowsNull?: true;
   /** The collation that the column declares, or that its character set implies. */
@@ -157,7 +159,10 @@ function makeUnsigned(column: ParsedColumn, isPadded: boolean): void {
     update(column, { type: { ...type, kind, unsigned: true, ...(isPadded && { zerofill }) } });
     return;
   }
-  if (isPadded) column.warnings.push('ZEROFILL was ignored, so values are not padded.');
+  if (isPadded) {
+    column.warnings.push('ZEROFILL was ignored, so values are not padded.');
+    column.refusal = 'ZEROFILL with decimal places is not supported in Redoscope: write UNSIGNED.';
+  }
   if (!column.checks.includes(UNSIGNED_CHECK)) column.checks.push(UNSIGNED_CHECK);
 }
 
@@ -187,6 +192,8 @@ function readValueAttribute(reader: TokenReader, column: ParsedColumn): boolean 
 }
 
 function readDefaultClause(reader: TokenReader, column: ParsedColumn): void {
+  if (/TEXT|BLOB|JSON/.test(column.sourceType.source) && !reader.isAt('(', 'NULL'))
+    column.refusal = `MySQL needs the DEFAULT of a ${column.sourceType.source} column in parentheses, as in DEFAULT ('text').`;
   const value = readDefault(reader, column.sourceType);
   const isZero = isZeroDate(value) && /date|time/.test(column.definition.type.kind);
   if (value !== undefined && !isZero) {

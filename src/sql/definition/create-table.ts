@@ -1,4 +1,4 @@
-import { rejectSql, rejectUnsupported } from '../../sim/database/exact/refusal.ts';
+import { rejectSql, rejectUnsupported } from '../../sim/database/refusal.ts';
 import type { CreateDatabase, CreateTable } from '../../sim/database/statements/definition.ts';
 import { checkStringLength, parseIdentifier } from '../parse-primitives.ts';
 import { collationOfCharset, MYSQL_COLLATION, type ParsedColumn, readColumn } from './column.ts';

@@ -1,6 +1,6 @@
 /** Converts the constraints of a definition to those that the engine enforces. */
 
-import { rejectSql } from '../../sim/database/exact/refusal.ts';
+import { rejectSql } from '../../sim/database/refusal.ts';
 import type { ColumnDefinition } from '../../sim/database/statements/definition.ts';
 import type { Statement } from '../../sim/database/statements/statement.ts';
 import type { Check, Constraint as Enforced } from '../../sim/database/statements/table.ts';

@@ -104,7 +104,7 @@ const EVENTS = ['insert', 'update', 'delete'] as const;
 const EXPLANATIONS: Readonly<Record<string, string>> = {
   generated: 'is generated, which is not supported in Redoscope',
   needs_value: 'has a default that is not supported in Redoscope: give it a value',
-  json: 'is JSON: give it valid JSON text',
+  json: 'is JSON: Redoscope needs valid JSON text',
   places: `is TIME, which Redoscope takes in only one form: write it like '09:30:00', with exactly as many decimal places as its type has`,
   varbinary: 'is VARBINARY: Redoscope needs a value with fewer bytes',
   binary:

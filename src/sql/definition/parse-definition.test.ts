@@ -88,6 +88,17 @@ describe('a column', () => {
     ]);
   });
 
+  it.each([
+    ['DECIMAL(5,2) ZEROFILL', 'write UNSIGNED'],
+    ["TEXT DEFAULT 'x'", 'in parentheses'],
+    ["TIME DEFAULT '9:00'", "write it like '09:30:00'"],
+    ["ENUM('a','A')", 'distinct'],
+    ['VARCHAR(1000) UNIQUE', '3072 bytes'],
+  ])('of type %s is refused', async (type, reason) => {
+    const outcomes = await run(withColumn(`a ${type}`), `ALTER TABLE orders ADD a ${type}`);
+    expect(outcomes).toEqual(Array(2).fill(expect.stringContaining(reason)));
+  });
+
   it('defaults to the current date', async () => {
     const create = withColumn('a DATE DEFAULT (CURRENT_DATE)');
     expect(

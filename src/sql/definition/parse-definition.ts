@@ -7,10 +7,12 @@
  * statement's `warnings`. `column-type.ts` and `column.ts` adapt a column as they read it,
  * `adapt-table.ts` chooses the primary key, and `enforce.ts` converts the other constraints.
  */
-import { rejectUnsupported } from '../../sim/database/exact/refusal.ts';
+
+import { rejectSql, rejectUnsupported } from '../../sim/database/refusal.ts';
 import type { Statement } from '../../sim/database/statements/statement.ts';
 import { adaptTable } from './adapt-table.ts';
 import { adaptAlter, readAlter } from './alter-table.ts';
+import type { ParsedColumn } from './column.ts';
 import { readCreateDatabase, readCreateTable } from './create-table.ts';
 import { validateColumnChecks } from './enforce.ts';
 import { TokenReader } from './token-reader.ts';
@@ -25,8 +27,17 @@ export const isDefinition = (normalized: string): boolean =>
 export function parseDefinition(text: string): Statement {
   const reader = new TokenReader(text);
   if (reader.accept('CREATE DATABASE', 'CREATE SCHEMA')) return readCreateDatabase(reader);
-  if (reader.accept('CREATE TABLE'))
-    return adaptTable(validateColumnChecks(readCreateTable(reader)));
+  if (reader.accept('CREATE TABLE')) {
+    const table = readCreateTable(reader);
+    table.columns.forEach(rejectIfRefused);
+    return adaptTable(validateColumnChecks(table));
+  }
   if (reader.accept('CREATE TEMPORARY')) return rejectUnsupported('TEMPORARY', 'leave it out');
-  return adaptAlter(readAlter(reader) ?? reader.fail());
+  const alter = readAlter(reader) ?? reader.fail();
+  for (const clause of alter.clauses) if (clause.kind === 'column') rejectIfRefused(clause.column);
+  return adaptAlter(alter);
+}
+
+function rejectIfRefused({ definition, refusal }: ParsedColumn): void {
+  if (refusal) rejectSql(`Column ${definition.name}: ${refusal}`);
 }

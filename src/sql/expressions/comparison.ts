@@ -1,5 +1,5 @@
 /** Converts the operands of a WHERE predicate, and builds the condition that compares them. */
-import { rejectSql, rejectUnsupported } from '../../sim/database/exact/refusal.ts';
+import { rejectSql, rejectUnsupported } from '../../sim/database/refusal.ts';
 import {
   compareArithmetic,
   evaluateArithmetic,

@@ -9,7 +9,7 @@ import {
   systemQuerySchema,
 } from '../../scenario/statements/system-query-schema.ts';
 import { MAX_COLUMNS } from '../../scenario/statements/value-schema.ts';
-import { rejectSql, rejectUnsupported } from '../../sim/database/exact/refusal.ts';
+import { rejectSql, rejectUnsupported } from '../../sim/database/refusal.ts';
 import type { Statement } from '../../sim/database/statements/statement.ts';
 import {
   FUNCTION_ARITIES,

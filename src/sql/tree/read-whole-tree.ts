@@ -4,7 +4,7 @@
  * converter gets a copy of the tree that records which fields it reads, and any other field that
  * has content rejects the statement, unless it is declared harmless here.
  */
-import { rejectUnsupported } from '../../sim/database/exact/refusal.ts';
+import { rejectUnsupported } from '../../sim/database/refusal.ts';
 import { type AstNode, isAstNode } from '../ast.ts';
 
 const ANY_VALUE = /(?:)/;

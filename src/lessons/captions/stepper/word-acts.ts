@@ -6,7 +6,7 @@ import { rowChangeOf } from '../../../analysis/requests/row/row-change.ts';
 import type { WriteLifecycle } from '../../../analysis/requests/write/write-lifecycle.ts';
 import type { SqlAct } from '../../../sim/aurora/intervention.ts';
 import { CLUSTER_ENDPOINT } from '../../../sim/aurora/volume/topology.ts';
-import { displayKey } from '../../../sim/database/collation.ts';
+import { displayKey } from '../../../sim/database/collation/sort-keys.ts';
 import type { Key } from '../../../sim/database/ids.ts';
 import {
   FIRST_CONSOLE_SESSION,

@@ -1,4 +1,4 @@
-import { withDisplayKey } from '../../database/collation.ts';
+import { withDisplayKey } from '../../database/collation/sort-keys.ts';
 import type { Row } from '../../database/ids.ts';
 import { applyDelta } from '../../database/pages/delta.ts';
 import { describeDelta } from '../../database/pages/describe-delta.ts';

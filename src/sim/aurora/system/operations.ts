@@ -3,7 +3,7 @@
  * condition is 1, 0 or NULL. DECIMAL, DATETIME and TIME values are strings.
  */
 
-import { collationKey } from '../../database/collation.ts';
+import { collationKey } from '../../database/collation/sort-keys.ts';
 import type { Key, Value } from '../../database/ids.ts';
 import { matchesLike } from '../../database/reads/like.ts';
 import { compareValues } from '../../database/reads/order.ts';

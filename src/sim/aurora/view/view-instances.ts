@@ -1,4 +1,4 @@
-import { withDisplayKey } from '../../database/collation.ts';
+import { withDisplayKey } from '../../database/collation/sort-keys.ts';
 import { describeDelta } from '../../database/pages/describe-delta.ts';
 import type { PageCache } from '../../database/pages/page-cache.ts';
 import { oldestReadPoint } from '../../database/purge.ts';

@@ -3,7 +3,7 @@
  * indexes. A write locks the entries that InnoDB would lock in one, and then scans the table.
  */
 
-import { toSortKey } from '../collation.ts';
+import { toSortKey } from '../collation/sort-keys.ts';
 import { type Database, sessionOf } from '../database.ts';
 import { canSeekKey } from '../exact/keys.ts';
 import type { Key, Row, SessionId } from '../ids.ts';

@@ -1,14 +1,14 @@
 /** Lists what a table's constraints require of a change to one row. It reads no rows. */
 
-import { comparisonKey, padsSpaces } from '../collation.ts';
-import { REPERTOIRES } from '../exact/collation-families.ts';
-import { mayBeEqual, rejectComparison } from '../exact/doubts.ts';
+import { mayBeEqual, rejectComparison } from '../collation/doubts.ts';
+import { REPERTOIRES } from '../collation/families.ts';
+import { comparisonKey, padsSpaces } from '../collation/sort-keys.ts';
 import { isJson } from '../exact/json.ts';
-import { rejectionOf } from '../exact/refusal.ts';
 import type { Value } from '../ids.ts';
 import type { CatalogBody } from '../pages/page.ts';
 import { matchesFiltersStrictly, type RowFilter } from '../reads/row-filter.ts';
 import { planFilters } from '../reads/where.ts';
+import { rejectionOf } from '../refusal.ts';
 import type { IndexEntry, Lookup, Session, Violation } from '../session.ts';
 import { showValue } from '../statements/stored-types.ts';
 import type { Check, Constraint, ForeignKey, TableKey } from '../statements/table.ts';

@@ -1,13 +1,21 @@
 /** Refuses the conditions and expressions that MySQL would evaluate with other conversions. */
+
+import { charsetOf, DEFAULT_COLLATION, holdsText } from '../collation/families.ts';
 import type { Key } from '../ids.ts';
+import { rejectUnsupported } from '../refusal.ts';
 import { isNumberType, isTextType } from '../statements/column-type.ts';
 import { printColumnType } from '../statements/print-column-type.ts';
 import { printLiteral } from '../statements/print-tokens.ts';
 import type { ArithmeticExpr, ColumnComparison } from '../statements/select.ts';
-import { type Column, isSameName, type Table } from '../statements/table.ts';
-import { charsetOf, DEFAULT_COLLATION, holdsText } from './collation-families.ts';
-import { rejectUnsupported } from './refusal.ts';
-import { ALL_STAND_INS, OPAQUE, rejectStandIns, type StandIn, standInOf } from './stand-ins.ts';
+import {
+  ALL_STAND_INS,
+  type Column,
+  isSameName,
+  type StandIn,
+  standInOf,
+  type Table,
+} from '../statements/table.ts';
+import { OPAQUE, rejectStandIns } from './stand-ins.ts';
 
 /** The literals that MySQL compares with a stand-in as Redoscope does, and how to write one. */
 const LITERAL_FORMS: Partial<Record<StandIn, readonly [form: RegExp, example: string]>> = {

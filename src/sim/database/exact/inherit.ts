@@ -1,7 +1,7 @@
+import { charsetOf, DEFAULT_COLLATION } from '../collation/families.ts';
 import { coerceToColumnType } from '../statements/coerce.ts';
 import { isIntegerType, isTextType } from '../statements/column-type.ts';
 import type { ColumnDefinition } from '../statements/definition.ts';
-import { charsetOf, DEFAULT_COLLATION } from './collation-families.ts';
 
 /** Gives a new column its table's collation, unless it has its own, and rounds its default. */
 export function resolveColumn<C extends ColumnDefinition>(

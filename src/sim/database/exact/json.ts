@@ -1,4 +1,4 @@
-import { rejectUnsupported } from './refusal.ts';
+import { rejectUnsupported } from '../refusal.ts';
 
 const TOKEN = /"(?:[^"\\]|\\.)*"|-?\d[\d.eE+-]*/gs;
 const utf8 = (text: string): readonly number[] => [...new TextEncoder().encode(text)];

@@ -2,10 +2,11 @@
  * A B+tree orders a text primary key by our sort keys. Where those may differ from MySQL's, a
  * statement scans the table instead, and so compares each key and can refuse.
  */
+
+import { DIGITS_COLLATION, isPlainKey } from '../collation/doubts.ts';
+import { familyOf } from '../collation/families.ts';
 import type { Value } from '../ids.ts';
 import { collationOf, type Table } from '../statements/table.ts';
-import { familyOf } from './collation-families.ts';
-import { DIGITS_COLLATION, isPlainKey } from './doubts.ts';
 
 /** True if the tree's order is that of ORDER BY on the primary key. */
 export function hasKeyOrder(table: Table): boolean {

@@ -1,12 +1,8 @@
-/**
- * A column whose MySQL type Redoscope lacks has a similar type, and a check whose name ends in a
- * label for the original. It behaves like the original only in some statements.
- */
-import type { Column, Table } from '../statements/table.ts';
-import { rejectUnsupported } from './refusal.ts';
+import { rejectUnsupported } from '../refusal.ts';
+import { type Column, type StandIn, standInOf, type Table } from '../statements/table.ts';
 
 /** Describes each label's column, for a refusal. */
-const STAND_INS = {
+const STAND_INS: Readonly<Record<StandIn, string>> = {
   time: 'TIME',
   year: 'YEAR',
   set: 'SET',
@@ -17,17 +13,7 @@ const STAND_INS = {
   date: 'date',
   spatial: 'spatial',
   generated: 'generated',
-} as const;
-
-export type StandIn = keyof typeof STAND_INS;
-
-export function standInOf({ exact, constraints }: Table, column?: Column): StandIn | undefined {
-  if (!exact || !constraints) return undefined;
-  const labels = constraints.flatMap((each) =>
-    'isImplied' in each && each.columns[0] === column?.name ? each.name.replace(/.*_/, '') : [],
-  );
-  return labels.findLast((label): label is StandIn => Object.hasOwn(STAND_INS, label));
-}
+};
 
 /** Refuses an `operation`, such as “Sorting by”, if the column is one of these stand-ins. */
 export function rejectStandIns(
@@ -44,4 +30,3 @@ export function rejectStandIns(
 
 /** The stand-ins whose values can only be stored and shown. */
 export const OPAQUE: readonly StandIn[] = ['json', 'spatial', 'generated'];
-export const ALL_STAND_INS = Object.keys(STAND_INS) as readonly StandIn[];

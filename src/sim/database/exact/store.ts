@@ -1,16 +1,22 @@
+/**
+ * A statement gives MySQL's result, or is refused by name. The modules in this folder find the cases
+ * in which the engine's simpler rules would give another result. They apply to `exact` tables.
+ */
+
 import { err, ok, type Result } from '../../engine/result.ts';
-import { comparisonKey } from '../collation.ts';
+import { charsetOf, DEFAULT_COLLATION, holdsText } from '../collation/families.ts';
+import { comparisonKey } from '../collation/sort-keys.ts';
 import type { Key, Value } from '../ids.ts';
+import { rejectUnsupported } from '../refusal.ts';
 import { coerceToColumnType } from '../statements/coerce.ts';
 import { isNumberType, isTextType } from '../statements/column-type.ts';
 import { printColumnType } from '../statements/print-column-type.ts';
 import { printLiteral } from '../statements/print-tokens.ts';
 import type { Column, Table } from '../statements/table.ts';
+import { ALL_STAND_INS, standInOf } from '../statements/table.ts';
 import { toStoredValue } from '../statements/typed-value.ts';
-import { charsetOf, DEFAULT_COLLATION, holdsText } from './collation-families.ts';
 import { isJson, normalizeJson } from './json.ts';
-import { rejectUnsupported } from './refusal.ts';
-import { ALL_STAND_INS, rejectStandIns, standInOf } from './stand-ins.ts';
+import { rejectStandIns } from './stand-ins.ts';
 
 /** Applies MySQL's implicit conversions. Bytes keep their trailing spaces, and a BIT reads text as bytes. */
 export const coerceForColumn = (table: Table, column: Column, value: Value): Value =>
@@ -44,7 +50,9 @@ export function toColumnValue(
 }
 
 function toMember(column: Column, members: readonly string[], literal: Key, collate: string) {
-  const key = typeof literal === 'string' && comparisonKey(literal.replace(/ +$/, ''), collate);
+  const key =
+    typeof literal === 'string' &&
+    comparisonKey(collate === 'binary' ? literal : literal.replace(/ +$/, ''), collate);
   const member =
     members.find((each) => each === literal) ??
     members.find((each) => comparisonKey(each, collate) === key) ??

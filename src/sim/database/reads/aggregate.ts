@@ -1,5 +1,5 @@
-import { type Collation, comparisonKey } from '../collation.ts';
-import { requireKnownDistinct, requireKnownOrder } from '../exact/doubts.ts';
+import { requireKnownDistinct, requireKnownOrder } from '../collation/doubts.ts';
+import { type Collation, comparisonKey } from '../collation/sort-keys.ts';
 import type { Key, Value } from '../ids.ts';
 import type { AggregateName } from '../statements/select.ts';
 import { compareValues, distinctBy } from './order.ts';

@@ -1,5 +1,5 @@
-import { type Collation, comparisonKey } from '../collation.ts';
-import { mayBeEqual, rejectComparison } from '../exact/doubts.ts';
+import { mayBeEqual, rejectComparison } from '../collation/doubts.ts';
+import { type Collation, comparisonKey } from '../collation/sort-keys.ts';
 
 /**
  * Implements SQL LIKE: `%` matches any string, `_` matches one character, and a backslash escapes

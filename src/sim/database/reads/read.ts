@@ -11,10 +11,10 @@
 
 import { err, ok, type Result } from '../../engine/result.ts';
 import { checkLoopLimit } from '../../engine/stall.ts';
-import { rejectionOf } from '../exact/refusal.ts';
 import type { Row, Value } from '../ids.ts';
 import { CATALOG_PAGE } from '../pages/layout.ts';
 import { type CatalogBody, catalogBodyOf } from '../pages/page.ts';
+import { rejectionOf } from '../refusal.ts';
 import type { ShowStatement } from '../statements/definition.ts';
 import { padRowToSchema } from '../statements/pad-row.ts';
 import { INSTANCE_ONLY_ERROR, type QueryResult, type Statement } from '../statements/statement.ts';

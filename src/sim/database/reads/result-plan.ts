@@ -1,8 +1,8 @@
 import { err, ok, type Result } from '../../engine/result.ts';
-import { type Collation, comparisonKey } from '../collation.ts';
-import { requireKnownDistinct, requireKnownOrder } from '../exact/doubts.ts';
+import { requireKnownDistinct, requireKnownOrder } from '../collation/doubts.ts';
+import { type Collation, comparisonKey } from '../collation/sort-keys.ts';
 import { hasKeyOrder } from '../exact/keys.ts';
-import { ALL_STAND_INS, OPAQUE, rejectStandIns } from '../exact/stand-ins.ts';
+import { OPAQUE, rejectStandIns } from '../exact/stand-ins.ts';
 import type { Value } from '../ids.ts';
 import { type ColumnType, isNumberType } from '../statements/column-type.ts';
 import { printColumnType } from '../statements/print-column-type.ts';
@@ -14,7 +14,7 @@ import type {
   SelectItem,
 } from '../statements/select.ts';
 import type { QueryResult } from '../statements/statement.ts';
-import { collationOf, type Table } from '../statements/table.ts';
+import { ALL_STAND_INS, collationOf, type Table } from '../statements/table.ts';
 import { aggregateToDisplayValue, toDisplayValue } from '../statements/typed-value.ts';
 import { computeAggregate } from './aggregate.ts';
 import { findColumnIndex } from './catalog-lookup.ts';
@@ -125,6 +125,7 @@ function planColumn(
 ): Result<readonly ResultColumn[]> {
   const at = findColumnIndex(table, name);
   if (!at.ok) return at;
+  rejectStandIns(table, table.columns[at.value], ['generated'], 'Selecting');
   return ok(resultColumnFor(table, at.value, as));
 }
 

@@ -1,8 +1,8 @@
 import { err, ok, type Result } from '../../engine/result.ts';
-import { type Collation, comparisonKey } from '../collation.ts';
-import { requireKnownEquality, requireKnownOrder } from '../exact/doubts.ts';
-import { rejectUnsupported } from '../exact/refusal.ts';
+import { requireKnownEquality, requireKnownOrder } from '../collation/doubts.ts';
+import { type Collation, comparisonKey } from '../collation/sort-keys.ts';
 import { isKeyBefore, type Key, type Value } from '../ids.ts';
+import { rejectUnsupported } from '../refusal.ts';
 import { DIVISION_BY_ZERO_MESSAGE } from '../statements/arithmetic.ts';
 import { printLiteral } from '../statements/print-tokens.ts';
 import type { ComparisonOperator, WhereCondition } from '../statements/select.ts';

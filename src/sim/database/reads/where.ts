@@ -1,9 +1,9 @@
 import { err, ok, type Result } from '../../engine/result.ts';
-import { comparisonKey, sortKeyPrefix } from '../collation.ts';
+import { comparisonKey, sortKeyPrefix } from '../collation/sort-keys.ts';
 import { isNumberLiteral, requireExactComparison, requireExactLike } from '../exact/expressions.ts';
-import { toStoredFloat } from '../exact/floats.ts';
 import { canSeekKey } from '../exact/keys.ts';
 import { rejectStandIns } from '../exact/stand-ins.ts';
+import { toStoredFloat } from '../floats.ts';
 import type { Key, Row, Value } from '../ids.ts';
 import { type ColumnType, isTextType } from '../statements/column-type.ts';
 import { normalizeDateTime } from '../statements/date-text.ts';

@@ -1,7 +1,7 @@
 import { err, ok, type Result } from '../../engine/result.ts';
-import { roundHalfEven } from '../exact/floats.ts';
-import { rejectUnsupported } from '../exact/refusal.ts';
+import { roundHalfEven } from '../floats.ts';
 import type { Value } from '../ids.ts';
+import { rejectUnsupported } from '../refusal.ts';
 import type { ArithmeticExpr, ArithmeticOperator, ComparisonOperator } from './select.ts';
 import { formatDecimal } from './typed-value.ts';
 

@@ -1,3 +1,5 @@
+import type { FloatType } from '../floats.ts';
+
 /** The maximum signed value of each MySQL integer type. */
 export const INTEGER_MAX_VALUES = {
   tinyint: 127,
@@ -20,13 +22,7 @@ export type ColumnType =
   /** TINYINT(1), for which BOOLEAN is a synonym in MySQL. */
   | { readonly kind: 'boolean' }
   | { readonly kind: 'decimal'; readonly digits: number; readonly scale: number }
-  /** With `single`, the column is a FLOAT. `digits` and `scale` are those of DOUBLE(m,d). */
-  | {
-      readonly kind: 'double';
-      readonly single?: true;
-      readonly digits?: number;
-      readonly scale?: number;
-    }
+  | FloatType
   /** With `members`, the column is an ENUM. It stores the member's text. */
   | {
       readonly kind: 'varchar' | 'char';

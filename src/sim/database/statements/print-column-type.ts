@@ -1,3 +1,4 @@
+import type { FloatType } from '../floats.ts';
 import type { ColumnType, IntegerKind } from './column-type.ts';
 import { printLiteral } from './print-tokens.ts';
 
@@ -26,7 +27,7 @@ export function printColumnType(type: ColumnType): string {
   }
 }
 
-const printFloatType = ({ single, digits, scale }: Extract<ColumnType, { kind: 'double' }>) =>
+const printFloatType = ({ single, digits, scale }: FloatType) =>
   `${single ? 'FLOAT' : 'DOUBLE'}${scale === undefined ? '' : `(${digits},${scale})`}`;
 
 const printIntegerType = ({

@@ -1,5 +1,11 @@
 import type { ColumnType } from './column-type.ts';
-import type { AlterTable, ColumnDefinition, CreateTable, DdlStatement } from './definition.ts';
+import type {
+  AlterTable,
+  ColumnDefinition,
+  CreateTable,
+  DdlStatement,
+  DefaultValue,
+} from './definition.ts';
 import { printColumnType } from './print-column-type.ts';
 import { printIdentifier, printLiteral, printTableName } from './print-tokens.ts';
 import { type Column, type Constraint, isStorageKey, type Table } from './table.ts';
@@ -97,7 +103,7 @@ function printColumn(column: ColumnDefinition, printName: typeof printIdentifier
     printColumnType(type),
     ...(column.collate ? [column.collate === '_bin' ? 'BINARY' : `COLLATE ${column.collate}`] : []),
     ...(notNull ? ['NOT NULL'] : []),
-    ...(defaultValue === undefined ? [] : [`DEFAULT ${printDefault(defaultValue)}`]),
+    ...(defaultValue === undefined ? [] : [`DEFAULT ${printDefault(defaultValue, type)}`]),
     ...(renews ? ['ON UPDATE CURRENT_TIMESTAMP'] : []),
     ...(counts ? ['AUTO_INCREMENT'] : []),
     ...(column.invisible ? ['INVISIBLE'] : []),
@@ -106,10 +112,12 @@ function printColumn(column: ColumnDefinition, printName: typeof printIdentifier
   return parts.join(' ');
 }
 
-const printDefault = (defaultValue: NonNullable<ColumnDefinition['default']> | null): string =>
-  typeof defaultValue === 'object' && defaultValue !== null
-    ? { now: 'CURRENT_TIMESTAMP', today: '(CURRENT_DATE)' }[defaultValue.is]
-    : printLiteral(defaultValue);
+function printDefault(value: DefaultValue, { kind }: ColumnType): string {
+  if (value === null) return 'NULL';
+  if (typeof value === 'object')
+    return { now: 'CURRENT_TIMESTAMP', today: '(CURRENT_DATE)' }[value.is];
+  return kind === 'text' ? `(${printLiteral(value)})` : printLiteral(value);
+}
 
 /** Reconstructs a table's CREATE TABLE statement, for SHOW CREATE TABLE. */
 export function toCreateTable({

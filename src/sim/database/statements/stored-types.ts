@@ -5,7 +5,7 @@
  * sentences depend on what is remembered, and a run's timing and hash do not depend on sentences.
  */
 import { NULL_VALUE } from '../../../text/word.ts';
-import { displayKey } from '../collation.ts';
+import { displayKey } from '../collation/sort-keys.ts';
 import type { Key, Value } from '../ids.ts';
 import type { Table } from './table.ts';
 import { toDisplayValue } from './typed-value.ts';

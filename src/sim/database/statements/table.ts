@@ -1,7 +1,6 @@
-import { type Collation, isCaseSensitive, toSortKey } from '../collation.ts';
-import { DEFAULT_COLLATION } from '../exact/collation-families.ts';
-import { DIGITS_COLLATION } from '../exact/doubts.ts';
-import { standInOf } from '../exact/stand-ins.ts';
+import { DIGITS_COLLATION } from '../collation/doubts.ts';
+import { DEFAULT_COLLATION } from '../collation/families.ts';
+import { type Collation, isCaseSensitive, toSortKey } from '../collation/sort-keys.ts';
 import type { Key, PageNo, TableName, TxnId, Value } from '../ids.ts';
 import { type ColumnType, isTextType } from './column-type.ts';
 import type { TableSchema } from './schema.ts';
@@ -114,7 +113,7 @@ export interface Table extends ComparisonOptions {
   readonly columns: readonly Column[];
   /** Index of the primary key in `columns`. */
   readonly key: number;
-  /** Set if the rows are stored under the sort keys of a text primary key. See `collation.ts`. */
+  /** Set if the rows are stored under the sort keys of a text primary key. See `collation/`. */
   readonly hasSortKeys?: Exclude<Collation, false>;
   /** Set once the table has had a text key that is not `isPlainKey`. Every lookup then scans it. */
   readonly hasOddKeys?: true;
@@ -170,6 +169,33 @@ export const MAX_TABLE_COLUMNS = 32;
 
 /** The capacity of the catalog page. Each limit applies to the volume as a whole. */
 export const CATALOG_LIMITS = { databases: 16, tables: 32, columns: 200 } as const;
+
+/**
+ * A column whose MySQL type Redoscope lacks has a similar type, and an implied check whose name
+ * ends in one of these labels. It behaves like the original only in some statements.
+ */
+export const ALL_STAND_INS = [
+  'time',
+  'year',
+  'set',
+  'json',
+  'bit',
+  'decimal',
+  'digits',
+  'date',
+  'spatial',
+  'generated',
+] as const;
+
+export type StandIn = (typeof ALL_STAND_INS)[number];
+
+export function standInOf({ exact, constraints }: Table, column?: Column): StandIn | undefined {
+  if (!exact || !constraints) return undefined;
+  const names = constraints.flatMap((each) =>
+    'isImplied' in each && each.columns[0] === column?.name ? each.name : [],
+  );
+  return ALL_STAND_INS.findLast((label) => names.some((name) => name.endsWith(`_${label}`)));
+}
 
 /** Returns how the column at index `at` is compared. */
 export function collationOf(table: Table, at: number): Collation {

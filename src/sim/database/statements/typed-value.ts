@@ -1,7 +1,7 @@
 import { formatCount, formatNumber } from '../../../text/format.ts';
 import { err, ok, type Result } from '../../engine/result.ts';
-import { collationKey } from '../collation.ts';
-import { formatFloat, toStoredFloat } from '../exact/floats.ts';
+import { collationKey } from '../collation/sort-keys.ts';
+import { formatFloat, toStoredFloat } from '../floats.ts';
 import type { Key, Value } from '../ids.ts';
 import {
   type ColumnType,

@@ -1,6 +1,6 @@
 import { err, ok, type Result } from '../../engine/result.ts';
+import { findColumnProblem } from '../constraints/check-columns.ts';
 import { addConstraints, checkExistingRows } from '../constraints/check-ddl.ts';
-import { validateDefaultsAndChecks } from '../constraints/check-defaults.ts';
 import {
   checksDefinitions,
   dropConstraints,
@@ -48,7 +48,7 @@ export function alterTable(
   if (!altered.ok) return failStatement(db, session, altered.problem);
   const { name, root, schema } = altered.value;
   const constraints = [...(found.value.constraints ?? []), ...(statement.constraints ?? [])];
-  const invalid = validateDefaultsAndChecks({ ...altered.value, constraints }, statement, session);
+  const invalid = findColumnProblem({ ...altered.value, constraints }, statement, session);
   if (invalid) return failStatement(db, session, invalid);
   const changed = changeConstraints(db, session, catalog, altered.value, statement);
   if ('kind' in changed) return changed;

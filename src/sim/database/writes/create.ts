@@ -1,10 +1,10 @@
 import { formatList } from '../../../text/format.ts';
-import { isCaseSensitive } from '../collation.ts';
+import { familyOf } from '../collation/families.ts';
+import { isCaseSensitive } from '../collation/sort-keys.ts';
+import { findColumnProblem } from '../constraints/check-columns.ts';
 import { addConstraints } from '../constraints/check-ddl.ts';
-import { validateDefaultsAndChecks } from '../constraints/check-defaults.ts';
 import { listTables } from '../constraints/requirements.ts';
 import { type Database, databaseWith, withPhase, withSession } from '../database.ts';
-import { familyOf } from '../exact/collation-families.ts';
 import { resolveColumn } from '../exact/inherit.ts';
 import { SYSTEM_TXN } from '../ids.ts';
 import { refusesInexact, usesMysqlSemantics } from '../mysql-semantics.ts';
@@ -157,7 +157,7 @@ function planAndAddTable(
     ...constraints,
     ...(catalog.exact && { exact: true, collated: true, exactTimes: true }),
   };
-  const problem = validateDefaultsAndChecks(defined, statement, session);
+  const problem = findColumnProblem(defined, statement, session);
   if (problem) return failStatement(db, session, problem);
   const hasSortKeys = sortKeysOf(defined, statement, catalog);
   const warnsAboutKey =

@@ -60,12 +60,21 @@ function planOrder(
   const sortKey = firstSortKey(order, checks);
   const needsSort =
     sortKey !== undefined &&
-    (sortKey.column !== table.key || !hasKeyOrder(table) || (isFullScan && phase.kind !== 'lock'));
+    (sortKey.column !== table.key ||
+      readsTextAsNumber(checks) ||
+      !hasKeyOrder(table) ||
+      (isFullScan && phase.kind !== 'lock'));
   const descending = !needsSort && sortKey?.descending === true;
   // An UPDATE with any order finds all of its rows before it changes one.
   const collects = needsSort || (sortKey !== undefined && statement.kind === 'update');
   return { needsSort, descending, collects, remaining: needsSort && limit !== 0 ? null : limit };
 }
+
+/** Such a filter can fail on any row, so the scan must not stop before MySQL's would. */
+const readsTextAsNumber = (checks: ScanPhase['checks']): boolean =>
+  checks.some((each) =>
+    each.is === 'any' ? each.of.some(readsTextAsNumber) : 'isNumeric' in each,
+  );
 
 /** MySQL does not sort by a column that the WHERE clause fixes. */
 const firstSortKey = (order: RowOrder['order'], checks: ScanPhase['checks']) =>

@@ -3,7 +3,7 @@
  * created in its final form. Dumps from phpMyAdmin add all keys this way, after the rows.
  */
 
-import { rejectSql } from '../../../sim/database/exact/refusal.ts';
+import { rejectSql } from '../../../sim/database/refusal.ts';
 import { isNumberType, isTextType } from '../../../sim/database/statements/column-type.ts';
 import { isSameName } from '../../../sim/database/statements/table.ts';
 import {

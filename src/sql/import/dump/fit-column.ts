@@ -50,6 +50,10 @@ export function fitColumn(
   isKey: boolean,
 ): readonly string[] {
   const cells = texts.map(readCell);
+  if (column.checks.some(({ label }) => label === 'generated')) {
+    column.definition = { ...column.definition, invisible: true };
+    column.warnings.push('SELECT * leaves it out.');
+  }
   const { type } = column.definition;
   if (isBytesType(column.sourceType.source)) return fitBytes(column, cells);
   if (isNumberType(type)) return fitNumbers(column, cells);

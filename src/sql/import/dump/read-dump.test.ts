@@ -40,7 +40,6 @@ it.each([
   ['decimal(30,10)', ['0.0000000001'], ['0.0000000001'], 'DECIMAL(15,10)'],
   ['decimal(20,4)', ['1234567890123.5000'], ['1234567890123.50'], 'DECIMAL(15,2)'],
   ["enum('Low','High')", ['2', "'low'", "''"], ['High', 'Low', ''], 'empty values'],
-  ['int GENERATED ALWAYS AS ((id * 2)) VIRTUAL', ['DEFAULT'], [null], 'not computed'],
 ])('a %s column keeps its table and gets a note', async (type, values, stored, note) => {
   const { rows, columns } = await load(
     `CREATE TABLE t (id int PRIMARY KEY, a ${type});
@@ -50,9 +49,19 @@ it.each([
   expect(columns[1]?.note).toContain(note);
 });
 
+it('hides a generated column, whose values are not computed', async () => {
+  const { rows, columns } = await load(
+    `CREATE TABLE t (id int PRIMARY KEY, a int GENERATED ALWAYS AS ((id * 2)) VIRTUAL);
+    INSERT INTO t VALUES (1,DEFAULT);`,
+  );
+  expect(rows).toEqual([[1]]);
+  expect(columns[1]?.note).toMatch(/not computed.* SELECT \* leaves it out/);
+});
+
 it.each([
   ['int(5) unsigned zerofill', ['00042'], ['00042']],
   ['float', ['1e30', '2.5e0', '123456789012345680000'], [1e30, 2.5, 1.23457e20]],
+  ["text DEFAULT 'x'", ['DEFAULT'], ['x']],
   ['double(3,1)', ['1.25'], ['1.2']],
 ])('a %s column holds what it does in MySQL', async (type, values, stored) => {
   const { rows } = await load(

@@ -6,7 +6,7 @@
  * to SQL that Redoscope supports. Definitions are adapted by `../../definition`, like typed ones.
  */
 
-import { rejectSql, SqlRejectionError } from '../../../sim/database/exact/refusal.ts';
+import { rejectSql, SqlRejectionError } from '../../../sim/database/refusal.ts';
 import { type ParsedAlter, readAlter } from '../../definition/alter-table.ts';
 import { readCreateDatabase, readCreateTable } from '../../definition/create-table.ts';
 import { quoteName, TokenReader, UnexpectedTokenError } from '../../definition/token-reader.ts';

@@ -1,4 +1,4 @@
-import { rejectUnsupported } from '../../../sim/database/exact/refusal.ts';
+import { rejectUnsupported } from '../../../sim/database/refusal.ts';
 import { isSameName } from '../../../sim/database/statements/table.ts';
 import { TokenReader } from '../../definition/token-reader.ts';
 import { maskQuotes, splitAtTopLevelCommas } from '../../text/split-sql.ts';

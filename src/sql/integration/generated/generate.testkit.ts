@@ -97,7 +97,13 @@ class CaseGenerator {
     const others = ['a', 'b', 'c']
       .slice(0, 1 + this.#below(3))
       .map((name) => this.#defineColumn(name));
-    return `CREATE TABLE t (${[key, ...others].join(', ')})${this.#oneIn(3, () => ` ${this.#pick(COLLATIONS)}`)}`;
+    const keyed = this.#columns.slice(1).filter(({ canBeKey }) => canBeKey);
+    const parts = keyed.map(
+      ({ name, values }) => name + (values === this.#words ? this.#oneIn(2, '(3)') : ''),
+    );
+    const unique = parts.length > 0 ? this.#oneIn(6, `, UNIQUE k (${parts.join(', ')})`) : '';
+    this.#hasUniqueKey ||= unique !== '';
+    return `CREATE TABLE t (${[key, ...others].join(', ')}${unique})${this.#oneIn(3, () => ` ${this.#pick(COLLATIONS)}`)}`;
   }
 
   #arithmetic(column: Column, columns: readonly Column[], depth = 0): string {

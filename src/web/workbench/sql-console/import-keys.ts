@@ -1,10 +1,10 @@
 /** Checks the keys of imported rows by querying them, which is far faster than a scan per row. */
 
 import { group } from 'd3-array';
-import { collationKey, comparisonKey } from '../../../sim/database/collation.ts';
+import { findDoubtfulPair } from '../../../sim/database/collation/doubts.ts';
+import { DEFAULT_COLLATION } from '../../../sim/database/collation/families.ts';
+import { collationKey, comparisonKey } from '../../../sim/database/collation/sort-keys.ts';
 import { prefixesOf } from '../../../sim/database/constraints/requirements.ts';
-import { DEFAULT_COLLATION } from '../../../sim/database/exact/collation-families.ts';
-import { findDoubtfulPair } from '../../../sim/database/exact/doubts.ts';
 import type { Value } from '../../../sim/database/ids.ts';
 import { isTextType } from '../../../sim/database/statements/column-type.ts';
 import type { CreateTable } from '../../../sim/database/statements/definition.ts';

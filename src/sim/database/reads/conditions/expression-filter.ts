@@ -1,8 +1,8 @@
 /** Plans and evaluates WHERE conditions that compare two expressions over a row's columns. */
 
 import { err, ok, type Result } from '../../../engine/result.ts';
-import { type Collation, comparisonKey, isCaseSensitive } from '../../collation.ts';
-import { requireKnownEquality, requireKnownOrder } from '../../exact/doubts.ts';
+import { requireKnownEquality, requireKnownOrder } from '../../collation/doubts.ts';
+import { type Collation, comparisonKey, isCaseSensitive } from '../../collation/sort-keys.ts';
 import { requireExactArithmetic, requireExactColumnPair } from '../../exact/expressions.ts';
 import type { Value } from '../../ids.ts';
 import { compareArithmetic, evaluateArithmetic, isOrderedAs } from '../../statements/arithmetic.ts';

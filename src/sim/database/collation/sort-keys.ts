@@ -3,8 +3,9 @@
  * the collation treats as equal have the same sort key, so the B+tree, the undo log and the lock
  * table need no knowledge of collations. The row's values keep the original spelling.
  */
-import { DEFAULT_COLLATION, familyOf } from './exact/collation-families.ts';
-import type { Key, Row, Value } from './ids.ts';
+
+import type { Key, Row, Value } from '../ids.ts';
+import { DEFAULT_COLLATION, familyOf } from './families.ts';
 
 /**
  * The sort order of ASCII characters in `utf8mb4_0900_ai_ci`. The collation ignores the control
@@ -69,7 +70,7 @@ export const UNKNOWN_MARK = '\ufffe';
 
 /**
  * Returns a key that two strings share only if MySQL's collation treats them as equal. An unknown
- * character stays in the key, so `exact/doubts.ts` can find the comparisons that it decides.
+ * character stays in the key, so `doubts.ts` can find the comparisons that it decides.
  */
 function exactKey(value: string, collation: string): string {
   const { known, folds, order } = familyOf(collation);

@@ -1,7 +1,12 @@
 /** Stores and shows FLOAT, FLOAT(m,d) and DOUBLE(m,d) as MySQL does. */
-import type { ColumnType } from '../statements/column-type.ts';
 
-export type FloatType = Extract<ColumnType, { readonly kind: 'double' }>;
+/** With `single`, the column is a FLOAT. `digits` and `scale` are those of DOUBLE(m,d). */
+export interface FloatType {
+  readonly kind: 'double';
+  readonly single?: true;
+  readonly digits?: number;
+  readonly scale?: number;
+}
 
 export const roundHalfEven = (value: number): number =>
   (Math.abs(value % 1) === 0.5 ? 2 * Math.round(value / 2) : Math.round(value)) + 0;

@@ -1,9 +1,4 @@
 /**
- * A statement gives MySQL's result, or is refused by name. The modules in this folder find the cases
- * in which the engine's simpler rules would give another result. They apply to `exact` tables.
- */
-
-/**
  * Reports an invalid or unsupported statement, with a message for the user. It can be thrown at any
  * depth of the parser or of a statement's step, so that the functions in between need not propagate
  * errors. A step is pure, so an interrupted one has changed nothing.

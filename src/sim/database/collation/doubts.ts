@@ -3,17 +3,17 @@
  * `comparisonKey` are equal in MySQL too, and strings with different loose keys are not. Only the
  * pairs in between are in doubt, and the orders that an unknown character decides.
  */
+
+import type { Value } from '../ids.ts';
+import { rejectUnsupported } from '../refusal.ts';
+import { DEFAULT_COLLATION, familyOf, UNKNOWN_FAMILY } from './families.ts';
 import {
   type Collation,
   collationKey,
   comparisonKey,
   padsSpaces,
   UNKNOWN_MARK,
-} from '../collation.ts';
-import type { Value } from '../ids.ts';
-import { printLiteral } from '../statements/print-tokens.ts';
-import { DEFAULT_COLLATION, familyOf, UNKNOWN_FAMILY } from './collation-families.ts';
-import { rejectUnsupported } from './refusal.ts';
+} from './sort-keys.ts';
 
 /** The collation of text that stands in for a time, a date or a long number. */
 export const DIGITS_COLLATION = 'digits';
@@ -118,8 +118,7 @@ export function isPlainKey(text: string, collation: string): boolean {
   return known.test(text) && !(!folds && padsSpaces(collation) && /\p{Cc}| $/u.test(text));
 }
 
-const quote = (text: string): string =>
-  printLiteral(text.length > 40 ? `${[...text].slice(0, 40).join('')}…` : text);
+const quote = (text: string): string => `'${text.replace(/(?<=^.{40}).+/su, '…')}'`;
 
 export const rejectComparison = (a: string, b: string, collation: string, verb: string): never =>
   collation === DIGITS_COLLATION

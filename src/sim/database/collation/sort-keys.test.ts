@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { collationKey } from './collation.ts';
-import { matchesLike } from './reads/like.ts';
+import { matchesLike } from '../reads/like.ts';
+import { collationKey } from './sort-keys.ts';
 
 /**
  * The Unicode root collation, on which MySQL's default collation is based, ignoring accents and

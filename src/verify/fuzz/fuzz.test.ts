@@ -92,6 +92,7 @@ it.each([
 it.each([
   ['two-writers', 'instance: open REFUSED→fenced'],
   ['writer-cut-off', 'instance: fenced START_OVER→restarting'],
+  ['writer-crash', 'instance: recovering CRASH→down'],
   ['target-killed', 'instance: restarting ROLE'],
 ])('the %s profile reaches “%s” without a violation', (faults, transition) => {
   const { failed, counts } = runFuzzBatch({ faults, mutations: [], from: 1, to: 20 });

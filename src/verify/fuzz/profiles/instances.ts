@@ -5,6 +5,19 @@ import * as f from '../faults.ts';
 import type { FaultProfile, PermilleTimedActs } from './profile.ts';
 import { actsAtPermille, crashActs, failSegmentHosts, NO_OVERRIDES } from './profile-helpers.ts';
 
+/** A recovery is too short for random faults to hit after a restart, so some runs aim at it. */
+const writerCrashScript: NonNullable<FaultProfile['script']> = (rng, cluster, restartPermille) => {
+  const atPermille = rng.between(150, 500);
+  const crash = actsAtPermille(atPermille, crashActs([INITIAL_WRITER_ID]));
+  const [target] = f.replicaIds(cluster);
+  if (restartPermille === 0 || !target || rng.chancePermille(600)) return crash;
+  return [
+    ...crash,
+    { atPermille, act: { op: 'promote', target } },
+    ...actsAtPermille(atPermille + restartPermille + rng.between(20, 150), crashActs([target])),
+  ];
+};
+
 /** Profiles for failures of the writer and the replicas (rows F9 to F12 of the fault matrix). */
 export const INSTANCE_PROFILES: readonly FaultProfile[] = [
   {
@@ -14,7 +27,7 @@ export const INSTANCE_PROFILES: readonly FaultProfile[] = [
     matrixRows: ['F9'],
     overrides: (rng) => ({ detectsFailures: rng.chancePermille(700) }),
     failovers: 1,
-    script: (rng) => actsAtPermille(rng.between(150, 500), crashActs([INITIAL_WRITER_ID])),
+    script: writerCrashScript,
     faults: [
       f.crashRandomInstance,
       ...f.INSTANCE_RESTARTS,

@@ -46,7 +46,7 @@ export interface FaultProfile {
   readonly failovers?: number;
   /**
    * Generates acts that every schedule includes. `atPermille` is an act's time, in thousandths of
-   * `lengthMs`. `restartPermille` is what one failover adds to that length.
+   * `lengthMs`. `restartPermille` is what one failover adds to that length, or 0 before engine 14.
    */
   readonly script?: (
     rng: SeededRng,

@@ -57,7 +57,7 @@ export const isCaseSensitive = (collation = ''): boolean =>
 export const padsSpaces = (collation = ''): boolean => /^(?!.*(?:0900|nopad)).*_/i.test(collation);
 
 /** A Unicode noncharacter, which distinguishes a sort key from text. */
-export const SORT_KEY_PREFIX = '\uffff';
+const SORT_KEY_PREFIX = '\uffff';
 
 /**
  * How a column's text is compared. In an `exact` table, this is the name of a collation. In older

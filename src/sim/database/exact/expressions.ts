@@ -100,7 +100,7 @@ export function requireExactColumnPair(table: Table, a: Column, b: Column): void
 }
 
 /** Lists the columns that an expression reads. */
-export function operandsOf(table: Table, term: ArithmeticExpr): readonly Column[] {
+function operandsOf(table: Table, term: ArithmeticExpr): readonly Column[] {
   if (typeof term !== 'object' || term === null) return [];
   if ('op' in term) return [...operandsOf(table, term.left), ...operandsOf(table, term.right)];
   const name = 'of' in term ? term.of : term.inserted;

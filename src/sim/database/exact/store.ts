@@ -36,7 +36,7 @@ export function toColumnValue(
   if (!table.exact || literal === null || isPlain)
     return toStoredValue(column, literal, table.collated === true);
   if ('members' in type) return toMember(column, type.members, literal, collate);
-  const stored = toStoredValue(column, adaptToStandIn(table, column, literal));
+  const stored = toStoredValue(column, adaptToStandIn(table, column, literal, isImport));
   if (
     isImport ||
     !stored.ok ||
@@ -76,7 +76,7 @@ function validateText({ name, type }: Column, text: string, collate: string): st
     : `Column ${name} has the character set ${charsetOf(collate)}, in which Redoscope cannot store a character of this value: declare it CHARACTER SET utf8mb4.`;
 }
 
-function adaptToStandIn(table: Table, column: Column, literal: Key): Key {
+function adaptToStandIn(table: Table, column: Column, literal: Key, isImport: boolean): Key {
   const text = String(literal);
   const refuseUnless = (isExact: boolean, suggestion: string): Key => {
     if (!isExact)
@@ -93,10 +93,10 @@ function adaptToStandIn(table: Table, column: Column, literal: Key): Key {
     case 'json':
       // A statement does not say whether a decimal number was quoted.
       refuseUnless(
-        typeof literal === 'string' && !/^-?\d+\.\d+$|^-?[\d.]+e/.test(text),
+        isImport || (typeof literal === 'string' && !/^-?\d+\.\d+$|^-?[\d.]+e/.test(text)),
         'write an object or an array, in quotes',
       );
-      return isJson(text) ? normalizeJson(text) : text;
+      return isJson(text) ? normalizeJson(text, isImport) : text;
     case 'bit':
       return refuseUnless(typeof literal === 'number', 'write a whole number without quotes');
     case 'set':

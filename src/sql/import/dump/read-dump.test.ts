@@ -62,6 +62,11 @@ it.each([
   ['int(5) unsigned zerofill', ['00042'], ['00042']],
   ['float', ['1e30', '2.5e0', '123456789012345680000'], [1e30, 2.5, 1.23457e20]],
   ["text DEFAULT 'x'", ['DEFAULT'], ['x']],
+  [
+    'json',
+    [`'{"lat": 37.422408899999996, "e": 1e-7}'`, "'1.5'"],
+    ['{"e": 1e-7, "lat": 37.422408899999996}', '1.5'],
+  ],
   ['double(3,1)', ['1.25'], ['1.2']],
 ])('a %s column holds what it does in MySQL', async (type, values, stored) => {
   const { rows } = await load(

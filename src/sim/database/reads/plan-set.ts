@@ -1,9 +1,9 @@
 import { err, ok, type Result } from '../../engine/result.ts';
-import { rejectStandIns } from '../exact/stand-ins.ts';
 import { toColumnValue } from '../exact/store.ts';
 import type { Row, Value } from '../ids.ts';
+import { rejectUnsupported } from '../refusal.ts';
 import type { Assignment } from '../statements/statement.ts';
-import { ALL_STAND_INS, isSameName, type Table } from '../statements/table.ts';
+import { isSameName, type Table } from '../statements/table.ts';
 import { toLiteral } from '../statements/typed-value.ts';
 import { findColumnIndex } from './catalog-lookup.ts';
 import {
@@ -25,19 +25,21 @@ export function planSetClause(
   for (const assignment of set) {
     const setter = planAssignment(table, assignment, context);
     if (!setter.ok) return setter;
-    // Only the last value would be checked.
     if (setters.some(({ column }) => column === setter.value.column))
-      rejectStandIns(
-        table,
-        table.columns[setter.value.column],
-        ALL_STAND_INS,
-        'Assigning twice to',
-        'keep one assignment',
-      );
+      rejectIfNarrowed(table, assignment.column);
     setters.push(setter.value);
   }
   if (setters.length === 0 || !table.columns.some(({ renews }) => renews)) return ok(setters);
   return ok([...setters, ...onUpdateTimestampSetters(table, setters, context)]);
+}
+
+/** An implied check sees only the last value that a statement assigns to its column. */
+function rejectIfNarrowed({ exact, constraints = [] }: Table, name: string): void {
+  if (
+    exact &&
+    constraints.some((each) => 'isImplied' in each && isSameName(each.columns[0] ?? '', name))
+  )
+    rejectUnsupported(`Assigning twice to the column ${name}`, 'keep one assignment');
 }
 
 function planAssignment(

@@ -165,7 +165,10 @@ function writeInsertedRow(
   if (txnSession.txn === null) return continueStep(next);
   const nextPhase = advanceToNextRow(phase, phase.skipped, isInserted);
   const change = { table, leaf, before: row, values, deleted: false, nextPhase };
-  return writeRow(next, txnSession, txnSession.txn, getPage, change);
+  // LAST_INSERT_ID() keeps this value even if a later row fails the statement.
+  const lastId = (phase.ids && nextPhase.firstId) ?? txnSession.lastId;
+  const writing = lastId === txnSession.lastId ? txnSession : sessionWith(txnSession, { lastId });
+  return writeRow(next, writing, txnSession.txn, getPage, change);
 }
 
 const advanceToNextRow = (

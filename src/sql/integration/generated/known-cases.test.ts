@@ -150,3 +150,8 @@ it.each([
     expect(outcome).toContain(reason);
   },
 );
+
+it('keeps the first generated key of an INSERT that fails at a later row, as MySQL does', async () => {
+  const statements = ['INSERT INTO t (c) VALUES (2), (1)', 'SELECT LAST_INSERT_ID()'];
+  expect(await outcomeOf(COUNTER, '(1, 1)', ...statements)).toBe('(2)');
+});

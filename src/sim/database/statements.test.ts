@@ -192,11 +192,7 @@ describe('a statement', () => {
       selectAll([{ column: 'm', is: '=', value: 1 }]),
       'Table stock has no column m. Available columns: id, name, n.',
     ],
-    [
-      'text for a number',
-      insert([1, 'a', 'b']),
-      'Column n is INT: Redoscope needs a whole number from',
-    ],
+    ['text for a number', insert([1, 'a', 'b']), 'Column n is INT: give it a whole number from'],
     [
       'a string that is too long',
       insert([1, 'abcdef']),
@@ -205,12 +201,12 @@ describe('a statement', () => {
     [
       'an out-of-range number',
       insert([2 ** 31]),
-      'Column id is INT: Redoscope needs a whole number from -2147483648 to 2147483647.',
+      'Column id is INT: give it a whole number from -2147483648 to 2147483647.',
     ],
     [
       'an out-of-range sum',
       update([{ column: 'n', of: 'n', plus: 2_147_483_647 }], []),
-      'Column n is INT: Redoscope needs a whole number',
+      'Column n is INT: give it a whole number',
     ],
     [
       'NULL in a NOT NULL column',
@@ -231,7 +227,7 @@ describe('a statement', () => {
     [
       'a change to the primary key',
       update([{ column: 'id', value: 5 }], []),
-      'Changing the primary key is not supported',
+      'The primary key cannot be changed',
     ],
     [
       'arithmetic on a text column',

@@ -32,14 +32,14 @@ describe('a column', () => {
   });
 
   it.each([
-    ['DECIMAL(4,2)', '100', 'is DECIMAL(4,2): Redoscope needs a number from -99.99 to 99.99'],
-    ['DECIMAL(4,2)', '99.995', 'Redoscope needs a number from'],
+    ['DECIMAL(4,2)', '100', 'is DECIMAL(4,2): give it a number from -99.99 to 99.99'],
+    ['DECIMAL(4,2)', '99.995', 'give it a number from'],
     ['SMALLINT UNSIGNED', '-1', 'from 0 to 65535'],
     ['MEDIUMINT', '8388608', 'from -8388608 to 8388607'],
-    ['INT', "'1x'", 'Redoscope needs a whole number'],
-    ['INT', "''", 'Redoscope needs a whole number'],
-    ['DOUBLE', "'1e999'", 'Redoscope needs a number'],
-    ['DATE', "'2023-02-29'", "Redoscope needs a valid value in the format '2024-12-31'"],
+    ['INT', "'1x'", 'give it a whole number'],
+    ['INT', "''", 'give it a whole number'],
+    ['DOUBLE', "'1e999'", 'give it a number'],
+    ['DATE', "'2023-02-29'", "give it a valid value in the format '2024-12-31'"],
     ['DATETIME', "'2024-02-29 24:00'", "in the format '2024-12-31 23:59:59'"],
     ['CHAR(2)', "'abc'", 'holds at most 2 characters'],
   ])('of type %s rejects %s', async (type, input, problem) => {

@@ -24,6 +24,8 @@ export const coerceForColumn = (table: Table, column: Column, value: Value): Val
     ? value
     : coerceToColumnType(column, value);
 
+export const NO_OTHER_VALUES = 'Redoscope takes no other value.';
+
 /** Converts a literal to the value that a table's column stores. */
 export function toColumnValue(
   table: Table,
@@ -32,21 +34,18 @@ export function toColumnValue(
   isImport = false,
 ): Result<Value> {
   const { collate = DEFAULT_COLLATION, type } = column;
-  const isPlain = !table.constraints && !column.collate && !('members' in type || 'isTiny' in type);
-  if (!table.exact || literal === null || isPlain)
+  if (!table.exact || literal === null)
     return toStoredValue(column, literal, table.collated === true);
   if ('members' in type) return toMember(column, type.members, literal, collate);
-  const stored = toStoredValue(column, adaptToStandIn(table, column, literal, isImport));
-  if (
-    isImport ||
-    !stored.ok ||
-    typeof stored.value !== 'string' ||
-    !isTextType(type) ||
-    standInOf(table, column)
-  )
-    return stored;
-  const problem = validateText(column, stored.value, collate);
-  return problem === null ? stored : err(problem);
+  const stored = toStoredValue(
+    column,
+    table.constraints ? adaptToStandIn(table, column, literal, isImport) : literal,
+  );
+  // MySQL reads more spellings of a number or a date, and has wider types.
+  if (!isTextType(type)) return stored.ok ? stored : err(`${stored.problem} ${NO_OTHER_VALUES}`);
+  const isChecked = !isImport && (column.collate || 'isTiny' in type) && !standInOf(table, column);
+  const problem = stored.ok && isChecked && validateText(column, `${stored.value}`, collate);
+  return problem ? err(problem) : stored;
 }
 
 function toMember(column: Column, members: readonly string[], literal: Key, collate: string) {

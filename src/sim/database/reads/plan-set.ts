@@ -42,6 +42,9 @@ function rejectIfNarrowed({ exact, constraints = [] }: Table, name: string): voi
     rejectUnsupported(`Assigning twice to the column ${name}`, 'keep one assignment');
 }
 
+const describeKeyChange = ({ exact }: Table): string =>
+  `The primary key cannot be changed${exact ? ' in Redoscope' : ''}: delete the row and insert a new one.`;
+
 function planAssignment(
   table: Table,
   assignment: Assignment,
@@ -57,9 +60,7 @@ function planAssignment(
     column === undefined ||
     (at.value === table.key && !(context.mysqlSemantics && isSelfAssignment))
   ) {
-    return err(
-      'Changing the primary key is not supported in Redoscope: delete the row and insert a new one.',
-    );
+    return err(describeKeyChange(table));
   }
   if ('term' in assignment) return planExpression(table, at.value, assignment.term);
   if (!('value' in assignment)) return planColumnCopy(table, assignment, at.value, column);

@@ -1,7 +1,7 @@
 import { formatCount, formatNumber } from '../../../text/format.ts';
 import { err, ok, type Result } from '../../engine/result.ts';
 import { collationKey } from '../collation/sort-keys.ts';
-import { formatFloat, toStoredFloat } from '../floats.ts';
+import { type FloatType, formatFloat, toStoredFloat } from '../floats.ts';
 import type { Key, Value } from '../ids.ts';
 import {
   type ColumnType,
@@ -66,13 +66,8 @@ function toStoredNonNull(name: string, type: ColumnType, literal: Key): Result<K
       return toStoredDate(name, type, normalizeDateTime(String(literal), type.fraction ?? 0));
     case 'decimal':
       return toStoredDecimal(name, type, String(literal));
-    case 'double': {
-      const number = toStoredFloat(type, literal === '' ? Number.NaN : Number(literal));
-      if (Number.isFinite(number)) return ok(number);
-      return err(
-        `Column ${name} is ${printColumnType(type)}: Redoscope needs a number in its range.`,
-      );
-    }
+    case 'double':
+      return toStoredDouble(name, type, literal);
     case 'boolean':
       return toStoredInteger(name, { kind: 'tinyint' }, literal);
     default:
@@ -97,11 +92,18 @@ function toStoredText(
   );
 }
 
+function toStoredDouble(name: string, type: FloatType, literal: Key): Result<number> {
+  const number = toStoredFloat(type, literal === '' ? Number.NaN : Number(literal));
+  if (Number.isFinite(number)) return ok(number);
+  const range = type.single || type.digits ? ' in its range' : '';
+  return err(`Column ${name} is ${printColumnType(type)}: give it a number${range}.`);
+}
+
 function toStoredDate(name: string, type: ColumnType, text: string | null): Result<string> {
   if (text !== null) return ok(text);
   const example = type.kind === 'date' ? '2024-12-31' : '2024-12-31 23:59:59';
   return err(
-    `Column ${name} is ${printColumnType(type)}: Redoscope needs a valid value in the format '${example}'.`,
+    `Column ${name} is ${printColumnType(type)}: give it a valid value in the format '${example}'.`,
   );
 }
 
@@ -118,7 +120,7 @@ function toStoredInteger(
   const value = isNumber ? Number(literal) + 0 : Number.NaN;
   if (Number.isInteger(value) && value >= lowest && value <= highest) return ok(value);
   return err(
-    `Column ${name} is ${printColumnType(type)}: Redoscope needs a whole number from ${lowest} to ${highest}.`,
+    `Column ${name} is ${printColumnType(type)}: give it a whole number from ${lowest} to ${highest}.`,
   );
 }
 
@@ -142,7 +144,7 @@ function toStoredDecimal(
   }
   const max = formatDecimal(Number('9'.repeat(digits)), scale);
   return err(
-    `Column ${name} is ${printColumnType(type)}: Redoscope needs a number from -${max} to ${max}.`,
+    `Column ${name} is ${printColumnType(type)}: give it a number from -${max} to ${max}.`,
   );
 }
 

@@ -1,7 +1,7 @@
 import { formatCount, plural } from '../../../text/format.ts';
 import { checkRow, rejectRow, type Verdict } from '../constraints/check-row.ts';
 import { storageKeyViolation } from '../constraints/requirements.ts';
-import { type Database, ensureTransaction, sessionOf } from '../database.ts';
+import { type Database, ensureTransaction, sessionOf, withSession } from '../database.ts';
 import type { Key, Row, SessionId } from '../ids.ts';
 import { usesMysqlSemantics } from '../mysql-semantics.ts';
 import { MAX_LEAF_ROWS } from '../pages/page.ts';
@@ -167,8 +167,10 @@ function writeInsertedRow(
   const change = { table, leaf, before: row, values, deleted: false, nextPhase };
   // LAST_INSERT_ID() keeps this value even if a later row fails the statement.
   const lastId = (phase.ids && nextPhase.firstId) ?? txnSession.lastId;
-  const writing = lastId === txnSession.lastId ? txnSession : sessionWith(txnSession, { lastId });
-  return writeRow(next, writing, txnSession.txn, getPage, change);
+  const step = writeRow(next, txnSession, txnSession.txn, getPage, change);
+  return step.kind === 'mtr' && lastId !== txnSession.lastId
+    ? { ...step, db: withSession(step.db, sessionWith(sessionOf(step.db, session.id), { lastId })) }
+    : step;
 }
 
 const advanceToNextRow = (

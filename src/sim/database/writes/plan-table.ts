@@ -1,4 +1,5 @@
 import { err, ok, type Result } from '../../engine/result.ts';
+import { NO_OTHER_VALUES } from '../exact/store.ts';
 import type { Key } from '../ids.ts';
 import { type ColumnType, INTEGER_MAX_VALUES, TYPE_LIMITS } from '../statements/column-type.ts';
 import type { ColumnDefinition, CreateTable } from '../statements/definition.ts';
@@ -87,7 +88,7 @@ export function planColumnDefinition(
 function withDefault(column: Column, defaultValue: Key, converts: boolean): Result<Column> {
   const value = toStoredValue(column, defaultValue, converts);
   if (value.ok) return ok({ ...column, default: value.value });
-  return err(`Invalid DEFAULT. ${value.problem}`);
+  return err(`Invalid DEFAULT. ${value.problem}${converts ? ` ${NO_OTHER_VALUES}` : ''}`);
 }
 
 function validateColumn(

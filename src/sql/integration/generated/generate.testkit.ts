@@ -29,6 +29,7 @@ class CaseGenerator {
   readonly #columns: Column[] = [];
   #hasCounter = false;
   #hasUniqueKey = false;
+  #hasWideKey = false;
   #lastId = 0;
 
   constructor(seed: number) {
@@ -98,11 +99,14 @@ class CaseGenerator {
       .slice(0, 1 + this.#below(3))
       .map((name) => this.#defineColumn(name));
     const keyed = this.#columns.slice(1).filter(({ canBeKey }) => canBeKey);
+    // MySQL's own index on a prefix misses a row if a letter in it counts as two.
+    const canCut = !/[Æß]/.test(`${this.#words}`);
     const parts = keyed.map(
-      ({ name, values }) => name + (values === this.#words ? this.#oneIn(2, '(3)') : ''),
+      ({ name, values }) => name + (values === this.#words && canCut ? this.#oneIn(2, '(3)') : ''),
     );
     const unique = parts.length > 0 ? this.#oneIn(6, `, UNIQUE k (${parts.join(', ')})`) : '';
     this.#hasUniqueKey ||= unique !== '';
+    this.#hasWideKey = unique !== '' && parts.length > 1;
     return `CREATE TABLE t (${[key, ...others].join(', ')}${unique})${this.#oneIn(3, () => ` ${this.#pick(COLLATIONS)}`)}`;
   }
 
@@ -205,7 +209,8 @@ class CaseGenerator {
   }
 
   #statement(): string {
-    const { name } = this.#pick(this.#columns);
+    // Reading an index of several columns changes which of two equal spellings comes first.
+    const { name } = this.#pick(this.#hasWideKey ? this.#columns.slice(0, 1) : this.#columns);
     const where = `WHERE ${this.#condition()}`;
     const select = () => `SELECT * FROM t ${where}${this.#oneIn(8, ' FOR UPDATE')}`;
     const limit = () => this.#oneIn(3, ` LIMIT ${1 + this.#below(3)}`);

@@ -55,6 +55,9 @@ export function requestLabel(statement: Statement, row: RowAddress | null): Requ
 export function resultWordings({ reply }: RowRead): Wordings | null {
   const value = valueInReply(reply);
   if (value === undefined || reply?.result?.kind !== 'rows') return null;
-  const count = reply.result.rows.length;
+  const { rows, columns } = reply.result;
+  const count = rows.length;
+  // Only the last column is shown, and its NULL would look like a missing row.
+  if (count === 1 && columns.length > 2 && rows[0]?.at(-1) === null) return ['read 1 row'];
   return count > 1 ? [`read ${count} rows`] : [`read ${quoteRowValue(value)}`];
 }

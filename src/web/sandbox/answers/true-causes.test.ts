@@ -132,3 +132,14 @@ it('names the node that will be repaired, beside a replica that will not', async
   await sandbox.wait(1_000_000);
   expect(sandbox.caption().detail).toContain('Repair of A1 is automatic');
 });
+
+it('does not say that a failover has yet to begin once its target has been killed', async () => {
+  const sandbox = await play([...kill('W'), 8_000, ...kill('R1'), 5_000, ...restart('R1')]);
+  const details = [];
+  for (let second = 0; second < 6; second++) {
+    await sandbox.wait(1_000_000);
+    if (sandbox.player.view().control.failover) details.push(sandbox.caption().detail);
+  }
+  expect(details.length).toBeGreaterThan(0);
+  expect(details.join()).not.toContain('Failover begins');
+});

@@ -156,6 +156,15 @@ describe('a value', () => {
     expect((await page.stepThrough()).drawn).toContain(`read ${after}`);
   });
 
+  it('is not read as NULL because a wide row’s last column is', async () => {
+    const page = await open(
+      'CREATE TABLE t (id INT PRIMARY KEY, v VARCHAR(20), note TEXT)',
+      "INSERT INTO t (id, v) VALUES (1, 'Zed')",
+      'SELECT * FROM t WHERE id = 1',
+    );
+    expect((await page.stepThrough()).drawn).toContain('read 1 row');
+  });
+
   it('keeps its changed part, and the old one, where the picture cuts it', async () => {
     const page = await open(
       'CREATE TABLE t (id INT PRIMARY KEY, v DATETIME(6))',

@@ -143,7 +143,9 @@ describe('a statement', () => {
     );
     expect(
       harness.runFailing(1, { ...selectAll(), columns: [{ of: 'sum', column: 'name' }] }),
-    ).toBe('SUM needs a numeric column in Redoscope, but name is VARCHAR(5).');
+    ).toBe(
+      'SUM needs a numeric column in Redoscope, but name is VARCHAR(5): load its values into one, with NULL for any text.',
+    );
   });
 
   it('reads and writes several databases in one volume', () => {

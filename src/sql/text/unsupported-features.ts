@@ -54,7 +54,10 @@ const FEATURES: readonly Feature[] = [
     worksOnSystemTables: true,
   },
   { pattern: keyword('group by'), suggestion: 'select the rows and count them yourself' },
-  { pattern: keyword('having'), suggestion: 'use WHERE' },
+  {
+    pattern: keyword('having'),
+    suggestion: 'filter rows with WHERE, and compare a total yourself',
+  },
   {
     pattern: `\\) ?over\\b| window ${NAME} as\\b`,
     name: 'A window function (OVER)',

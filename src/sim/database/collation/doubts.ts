@@ -11,7 +11,9 @@ import {
   type Collation,
   collationKey,
   comparisonKey,
+  displayKey,
   padsSpaces,
+  toSortKey,
   UNKNOWN_MARK,
 } from './sort-keys.ts';
 
@@ -108,7 +110,17 @@ export function maySortDifferently(a: string, b: string, collation: string): boo
   const isShortI = (weight: string) =>
     weight === 'й' && order === 'default' && !/\p{M}/u.test(a + b);
   const isKnown = (weight: string) => weight < '\x80' || known.test(weight) || isShortI(weight);
-  return folds !== undefined && (x[at - 1] === UNKNOWN_MARK || !deciding.every(isKnown));
+  if (!folds) return false;
+  return (
+    x[at - 1] === UNKNOWN_MARK ||
+    !(deciding.every(isKnown) || precedesLetter(deciding.toSorted(), collation))
+  );
+}
+
+/** A letter such as ü sorts with its base letter or after it, so whatever precedes that comes first. */
+function precedesLetter([weight = '', letter = '']: readonly string[], collation: string): boolean {
+  const base = /[äåöüÿæøœßł]/.test(letter) && displayKey(toSortKey(letter));
+  return typeof base === 'string' && weight < comparisonKey(base.charAt(0), collation);
 }
 
 /** True if a B+tree finds and orders the key correctly among other such keys. */
@@ -128,7 +140,7 @@ export const rejectComparison = (a: string, b: string, collation: string, verb: 
       )
     : rejectUnsupported(
         `${verb} ${quote(a)} and ${quote(b)} under ${collation}, which is only approximated,`,
-        'use another column, or declare this one COLLATE utf8mb4_bin',
+        'use another column, such as the key, or give this one COLLATE utf8mb4_bin in its CREATE TABLE, and load the rows again',
       );
 
 /** Refuses the statement unless the keys of these values say whether they are equal. */

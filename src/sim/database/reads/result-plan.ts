@@ -145,7 +145,7 @@ function planAggregate(table: Table, aggregate: Aggregate): Result<readonly Resu
   const type = table.columns[at.value]?.type;
   if (type && !isNumberType(type) && (of === 'sum' || of === 'avg')) {
     return err(
-      `${of.toUpperCase()} needs a numeric column in Redoscope, but ${name} is ${printColumnType(type)}.`,
+      `${of.toUpperCase()} needs a numeric column in Redoscope, but ${name} is ${printColumnType(type)}: load its values into one, with NULL for any text.`,
     );
   }
   const collation = collationOf(table, at.value);

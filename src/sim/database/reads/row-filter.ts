@@ -84,7 +84,7 @@ function requireNumber(text: Value): void {
     return;
   rejectUnsupported(
     `Comparing the text ${printLiteral(text).slice(0, 40)} with a number in a statement that writes`,
-    'MySQL fails on it too, so first change that row, or exclude it with <>',
+    'MySQL fails on it too, so change that row, or start the WHERE with a <> that excludes it',
   );
 }
 

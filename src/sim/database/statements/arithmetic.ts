@@ -222,7 +222,7 @@ function requireInRange(result: Numeric): void {
   if (typeof result !== 'number' && result.integer === 'unsigned' && result.numerator < 0n)
     rejectUnsupported(
       'A negative result of arithmetic on an UNSIGNED column',
-      'MySQL fails on it too, so write u < 10 instead of u - 10 < 0, or exclude the row first',
+      'MySQL fails on it too, so start the WHERE with a condition that excludes the values that are too small',
     );
   const isInRange =
     typeof result === 'number'

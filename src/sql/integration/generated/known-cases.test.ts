@@ -85,6 +85,7 @@ describe('as in MySQL', () => {
       'changed: 1',
     ],
     [table('FLOAT'), '(1.1), (1234567)', 'SELECT c FROM t WHERE c > 1.1', '(1.1) (1234570)'],
+    [LATIN1, "('Müller'), ('Moreno')", 'SELECT c FROM t ORDER BY c', '(Moreno) (Müller)'],
     [table('DOUBLE'), '(1), (2), (7)', 'SELECT AVG(c) FROM t', '(3.3333333333333335)'],
     [table('INT'), '(1/6*3), (2.5e0), (2.5)', 'SELECT c FROM t', '(0) (2) (3)'],
     [table('JSON'), `('{"bb":1.50,"c":[]}')`, 'SELECT c FROM t', '({"c": [], "bb": 1.5})'],

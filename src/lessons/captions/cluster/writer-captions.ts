@@ -120,7 +120,8 @@ function describeSuccession(
       failover === 'no-zone' && `No instance can be created in AZ ${view.control.recreationZone}.`,
     );
   if (isNodeRestarting(next)) return `${next.id} is starting and will become the writer.`;
-  if (view.control.failover && !zone) return `${data} A failover is under way.`;
+  if (view.control.failover?.phase === 'recovering' && !zone)
+    return `${data} A failover is under way.`;
   return zone
     ? `Its storage spans three AZs. Failover will promote ${next.id} in AZ ${next.az}.`
     : `${data} Failover begins after a few missed heartbeats.`;

@@ -133,13 +133,14 @@ it('names the node that will be repaired, beside a replica that will not', async
   expect(sandbox.caption().detail).toContain('Repair of A1 is automatic');
 });
 
-it('does not say that a failover has yet to begin once its target has been killed', async () => {
-  const sandbox = await play([...kill('W'), 8_000, ...kill('R1'), 5_000, ...restart('R1')]);
+it('does not say that a failover has yet to begin while it changes its target', async () => {
+  const sandbox = await play([...kill('W'), 8_000, ...kill('R1'), 6_000, ...restart('R1')]);
+  await sandbox.wait(15_999_000 - sandbox.player.position().timeUs);
   const details = [];
-  for (let second = 0; second < 6; second++) {
-    await sandbox.wait(1_000_000);
-    if (sandbox.player.view().control.failover) details.push(sandbox.caption().detail);
+  for (let step = 0; step < 40; step++) {
+    await sandbox.wait(100);
+    details.push(sandbox.caption().detail);
   }
-  expect(details.length).toBeGreaterThan(0);
+  expect(sandbox.player.view().control.failover).toMatchObject({ target: 'R1' });
   expect(details.join()).not.toContain('Failover begins');
 });

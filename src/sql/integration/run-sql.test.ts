@@ -171,7 +171,10 @@ const REJECTED: readonly (readonly [sql: string, part: string])[] = [
     'SELECT a.id FROM orders a INNER JOIN orders b ON a.id = b.id',
     'JOIN is not supported in Redoscope',
   ],
-  ['SELECT * FROM orders HAVING id > 5', 'HAVING is not supported in Redoscope: filter rows with WHERE'],
+  [
+    'SELECT * FROM orders HAVING id > 5',
+    'HAVING is not supported in Redoscope: filter rows with WHERE',
+  ],
   ['SELECT id FROM orders EXCEPT SELECT id FROM orders', 'is not supported in Redoscope'],
   ['SELECT IFNULL(item, 1) FROM orders', 'IFNULL() in SELECT is not supported in Redoscope'],
   ['SELECT COALESCE(item, 1) FROM orders', 'COALESCE() in SELECT is not supported in Redoscope'],

@@ -65,7 +65,7 @@ test('a link shows its picture before its account has loaded', async ({ page }) 
   await page.goto(`./${FIRST_SCREEN_LINK}`, { waitUntil: 'commit' });
   await expect(page.getByRole('button', { name: 'Restart B2' })).toBeVisible();
   release();
-  await expect(page.getByText('Killed B2')).toBeVisible();
+  await expect(page.getByRole('button', { name: '1 Killed B2' })).toBeVisible();
 });
 
 test('under Save-Data, an incident and its Share panel do not load the workbench', async ({

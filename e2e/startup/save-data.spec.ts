@@ -66,7 +66,7 @@ test('under Save-Data, a visit requests only the first screen, which then works 
     'simulator.js',
   ]);
   await killNode(page);
-  await expect(page.getByText('Killed A1')).toBeVisible();
+  await expect(page.getByRole('button', { name: '1 Killed A1' })).toBeVisible();
   // The account loads with the first action, without the app or React.
   expect(files.filter((file) => /^(app|shell|links|inside)\.js$/.test(file))).toEqual([]);
   await page.getByRole('button', { name: 'Look inside C1' }).click();

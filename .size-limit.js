@@ -19,7 +19,7 @@ export default [
   { name: 'The first script', path: filesOf('player'), limit: '352 kB', gzip: true },
   { name: 'With the account', path: filesOf('mount-account'), limit: '448 kB', gzip: true },
   { name: 'The whole page', path: filesOf('workbench'), limit: '766 kB', gzip: true },
-  // A saved page is one of these templates and a run. e2e/files/web-page.spec.ts checks the total.
+  // A saved page is one of these templates and a run. e2e/files/web-page.slow.spec.ts checks the total.
   { name: 'A saved run', path: 'dist/standalone.html', limit: '1596 kB', brotli: false },
   {
     name: 'A saved lesson or tour',

@@ -1,6 +1,5 @@
 import { defineConfig } from '@playwright/test';
 import { LAPTOP } from './e2e/viewport-sizes.ts';
-import { listSlowTests } from './scripts/build/slow-tests.ts';
 import { findTestBrowser } from './scripts/setup/browser.mjs';
 import { installedOtherBrowsers } from './scripts/setup/other-browsers.mjs';
 import { CHROMIUM_V8_FLAGS } from './scripts/test/v8-flags.ts';
@@ -11,10 +10,6 @@ const baseURL = `http://127.0.0.1:${port}`;
 // The browser version is not pinned. Any installed one works, because the tests assert behavior
 // rather than pixels.
 const executablePath = findTestBrowser();
-// Playwright would compile the slow files, and much of the app with them, before it left them out.
-const leftOut = process.argv.includes('--test-list-invert=e2e/slow-tests.txt')
-  ? listSlowTests('e2e')
-  : [];
 
 export default defineConfig({
   testDir: 'e2e',
@@ -66,7 +61,7 @@ export default defineConfig({
       testDir: 'e2e/browsers',
       fullyParallel: false,
     })),
-    { name: 'Chromium', testIgnore: ['e2e/browsers/**', ...leftOut] },
+    { name: 'Chromium', testIgnore: 'e2e/browsers/**' },
   ],
   webServer: {
     command: `npx vite preview --config e2e/preview.config.ts --port ${port}`,

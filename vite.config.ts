@@ -15,7 +15,7 @@ import { staticPagesPlugin } from './scripts/build/static-pages.ts';
 import { translatableReactPlugin } from './scripts/build/translatable-react.ts';
 import { bindImportsPlugin } from './scripts/test/bind-imports.ts';
 import { TEST_PROJECTS } from './scripts/test/projects.ts';
-import { ListOrderSequencer } from './scripts/test/sequencer.ts';
+import { ProjectOrderSequencer } from './scripts/test/sequencer.ts';
 import { shareTrialsPlugin } from './scripts/test/share-trials.ts';
 
 /**
@@ -111,6 +111,6 @@ export default defineConfig(({ isSsrBuild }) => ({
     // used.
     isolate: false,
     maxWorkers: '100%',
-    sequence: { sequencer: ListOrderSequencer },
+    sequence: { sequencer: ProjectOrderSequencer },
   },
 }));

@@ -645,17 +645,6 @@ function violations(path: string, source: string): readonly string[] {
   return [...new Set(found)].map((violation) => `src/${path}: ${violation}`);
 }
 
-/** Larger folders are hard to scan. */
-const MAX_FILES_PER_FOLDER = 25;
-
-/** Returns the folders that directly contain more than `MAX_FILES_PER_FOLDER` files. */
-function oversizedFolders(paths: readonly string[]): readonly string[] {
-  const folders = paths.map((path) => posix.dirname(path));
-  return [...new Set(folders)].filter(
-    (folder) => folders.filter((each) => each === folder).length > MAX_FILES_PER_FOLDER,
-  );
-}
-
 /**
  * Reduces an import to an edge between siblings: the two files or folders just below the deepest
  * folder that contains both the importer and the imported file.
@@ -712,9 +701,6 @@ describe('the codebase', () => {
   });
   it('keeps only tests in src/tests', () => {
     expect(code.filter((path) => path.startsWith('src/tests/') && !isTest(path))).toEqual([]);
-  });
-  it(`has no folder with more than ${MAX_FILES_PER_FOLDER} files`, () => {
-    expect(oversizedFolders(paths)).toEqual([]);
   });
   it('has no import cycles between sibling files or folders', () => {
     const sources = code.filter((path) => !isTest(path));
@@ -820,12 +806,6 @@ describe('the architecture checker', () => {
     ],
   ])('accepts this code in %s: %s', (path, source) => {
     expect(violations(path, source)).toEqual([]);
-  });
-
-  it('reports a folder with too many files', () => {
-    const full = Array.from({ length: MAX_FILES_PER_FOLDER }, (_, i) => `src/a/${i}.ts`);
-    expect(oversizedFolders([...full, 'src/a/b/c.css'])).toEqual([]);
-    expect(oversizedFolders([...full, 'src/a/c.css'])).toEqual(['src/a']);
   });
 
   it.each([

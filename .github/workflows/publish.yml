@@ -105,7 +105,7 @@ jobs:
           name: tested-build
           path: dist
       - run: npm run setup:browsers
-      - run: npx playwright test --project=Chromium --test-list=e2e/slow-tests.txt --shard=${{ matrix.shard }}/${{ strategy.job-total }}
+      - run: npx playwright test --project=Chromium slow.spec --shard=${{ matrix.shard }}/${{ strategy.job-total }}
 
   # The tests drive Debian's builds of Firefox and WebKit, and would be skipped on Ubuntu.
   other-browsers:

@@ -1,5 +1,5 @@
 /**
- * The test page for `picture-host.spec.ts`: a picture with two hit targets.
+ * The test page for `picture-host.slow.spec.ts`: a picture with two hit targets.
  */
 import { PictureHost } from '../../src/graphics/host/picture-host.ts';
 import type { HitTarget, Viewport } from '../../src/graphics/scene/drawing/picture.ts';

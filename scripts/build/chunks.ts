@@ -5,7 +5,7 @@ import { normalizePath } from 'vite';
 /**
  * The chunks that routes are made of, each with the files or folders that it starts from, relative
  * to `src`. A chunk also takes every dependency that no earlier chunk has, which avoids many small
- * requests. The bundler splits the rest at each `import()`. `e2e/startup/routes.spec.ts` fails if a
+ * requests. The bundler splits the rest at each `import()`. `e2e/startup/routes.slow.spec.ts` fails if a
  * first picture needs a later request.
  */
 const CHUNKS: Readonly<Record<string, readonly string[]>> = {

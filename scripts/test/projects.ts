@@ -1,9 +1,11 @@
-import { listSlowTests } from '../build/slow-tests.ts';
 import { HASH_TESTS, NODE_V8_FLAGS } from './v8-flags.ts';
 
 // To find the affected tests, Vitest compiles the app once for each project. `npm run test:changed`
 // runs fast and slow tests alike, so it does without the slow projects.
-const slowTests = process.env['npm_lifecycle_event'] === 'test:changed' ? [] : listSlowTests('src');
+const slowTests =
+  process.env['npm_lifecycle_event'] === 'test:changed'
+    ? []
+    : ['{src,scripts}/**/*.slow.test.{ts,tsx}'];
 
 const inNode = { execArgv: NODE_V8_FLAGS };
 
@@ -16,8 +18,8 @@ const inJsdom = {
 };
 
 /**
- * Vitest's projects, in the order in which they start. A file belongs to a slow one if it is listed in
- * slow-tests.txt. A `.test.tsx` file renders components. Without --project, all projects run.
+ * Vitest's projects, in the order in which they start. A file belongs to a slow one if its
+ * name has `.slow.test`. A `.test.tsx` file renders components. Without --project, all projects run.
  */
 export const TEST_PROJECTS = [
   { name: 'hashes', include: HASH_TESTS, exclude: slowTests },
@@ -28,7 +30,10 @@ export const TEST_PROJECTS = [
     exclude: [...slowTests, ...HASH_TESTS],
     ...inNode,
   },
-  { name: 'slow-hashes', include: HASH_TESTS.filter((path) => slowTests.includes(path)) },
+  {
+    name: 'slow-hashes',
+    include: HASH_TESTS.filter((path) => slowTests.length > 0 && path.includes('.slow.')),
+  },
   { name: 'slow', include: slowTests, exclude: ['**/*.tsx', ...HASH_TESTS], ...inNode },
   { name: 'slow-components', include: slowTests, exclude: ['**/*.ts'], ...inJsdom },
 ].filter(({ include }) => include.length > 0);

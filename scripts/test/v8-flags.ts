@@ -31,14 +31,14 @@ export const CHROMIUM_V8_FLAGS = [
 
 /** The unit tests that compare a run's hash with a recorded one. */
 export const HASH_TESTS = [
-  'src/app/questions/released/links-1.1.test.ts',
-  'src/app/questions/released/links.test.ts',
+  'src/app/questions/released/links-1.1.slow.test.ts',
+  'src/app/questions/released/links.slow.test.ts',
   'src/scenario/compare/mirrored.test.ts',
   'src/scenario/links/engines/older-engines-sample.test.ts',
-  'src/scenario/links/engines/older-engines.test.ts',
+  'src/scenario/links/engines/older-engines.slow.test.ts',
   'src/scenario/links/golden-links.test.ts',
-  'src/scenario/preset-tests/terabyte-run.test.ts',
-  'src/sim/aurora/integration/replica.test.ts',
-  'src/tests/consistency/links-1.2.test.ts',
-  'src/web/sandbox/integration/word.test.ts',
+  'src/scenario/preset-tests/terabyte-run.slow.test.ts',
+  'src/sim/aurora/integration/replica.slow.test.ts',
+  'src/tests/consistency/links-1.2.slow.test.ts',
+  'src/web/sandbox/integration/word.slow.test.ts',
 ];

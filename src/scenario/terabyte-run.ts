@@ -46,7 +46,7 @@ export const TERABYTE_PRESET: Scenario = {
   },
 };
 
-/** With this seed, the first write's acks arrive well apart. `terabyte-run.test.ts` checks this. */
+/** With this seed, the first write's acks arrive well apart. `terabyte-run.slow.test.ts` checks this. */
 const SEED = 315;
 
 /** One write has committed, and the second is about to start. */

@@ -97,26 +97,44 @@ describe('the code blocks in the docs', () => {
    * with `limit` covers only the first `limit` code blocks.
    */
   const RUNNERS: readonly { language: string; page?: string; limit?: number; test: string }[] = [
-    { language: 'sh', test: 'src/tests/repository/docs-commands.test.ts' },
-    { language: 'sql', test: 'src/tests/repository/docs-data.test.ts' },
+    { language: 'sh', test: 'src/tests/repository/docs-commands.slow.test.ts' },
+    { language: 'sql', test: 'src/tests/repository/docs-data.slow.test.ts' },
     {
       language: 'diff',
       page: 'docs/CONTRIBUTING.md',
-      test: 'src/tests/repository/docs-contributing.test.ts',
+      test: 'src/tests/repository/docs-contributing.slow.test.ts',
     },
-    { language: 'json', page: 'docs/scenario.md', test: 'src/tests/repository/docs-data.test.ts' },
-    { language: 'json', page: 'docs/trace.md', limit: 1, test: 'src/scenario/files/trace.test.ts' },
-    { language: 'json', page: 'docs/cli.md', limit: 1, test: 'src/node/cli/shards/shards.test.ts' },
+    {
+      language: 'json',
+      page: 'docs/scenario.md',
+      test: 'src/tests/repository/docs-data.slow.test.ts',
+    },
+    {
+      language: 'json',
+      page: 'docs/trace.md',
+      limit: 1,
+      test: 'src/scenario/files/trace.slow.test.ts',
+    },
+    {
+      language: 'json',
+      page: 'docs/cli.md',
+      limit: 1,
+      test: 'src/node/cli/shards/shards.slow.test.ts',
+    },
     {
       language: 'json',
       page: 'docs/teaching.md',
       limit: 1,
-      test: 'src/app/url/tour-route.test.ts',
+      test: 'src/app/url/tour-route.slow.test.ts',
     },
-    { language: 'js', page: 'docs/console.md', test: 'e2e/package/package.spec.ts' },
-    { language: 'js', page: 'docs/console.md', test: 'e2e/embedding/docs-examples.spec.ts' },
-    { language: 'js', page: 'docs/embedding.md', test: 'e2e/embedding/docs-examples.spec.ts' },
-    { language: 'html', page: 'docs/embedding.md', test: 'e2e/embedding/docs-examples.spec.ts' },
+    { language: 'js', page: 'docs/console.md', test: 'e2e/package/package.slow.spec.ts' },
+    { language: 'js', page: 'docs/console.md', test: 'e2e/embedding/docs-examples.slow.spec.ts' },
+    { language: 'js', page: 'docs/embedding.md', test: 'e2e/embedding/docs-examples.slow.spec.ts' },
+    {
+      language: 'html',
+      page: 'docs/embedding.md',
+      test: 'e2e/embedding/docs-examples.slow.spec.ts',
+    },
   ];
 
   it('are all run by a test', () => {

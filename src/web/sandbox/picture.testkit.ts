@@ -12,7 +12,7 @@ await loadDetails();
 export const viewportInWindow = (widthPx: number, heightPx: number) =>
   clusterViewportIn(canvasInWindow(widthPx, heightPx));
 
-/** An embed with all its controls. `e2e/sandbox/frame.spec.ts` checks the real ones. */
+/** An embed with all its controls. `e2e/sandbox/frame.slow.spec.ts` checks the real ones. */
 export const viewportInEmbed = (widthPx: number, heightPx: number) =>
   widthPx >= 600
     ? viewportInWindow(widthPx, heightPx - 32)

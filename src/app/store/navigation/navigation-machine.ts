@@ -4,7 +4,7 @@
  * screen, while the current one stays open. Any change of screen stops that load.
  *
  * A new kind of screen also needs an entry in `LESSON_KINDS`, `web/shell/screen-modules.ts` and
- * `app/url/navigation.test.ts`.
+ * `app/url/navigation.slow.test.ts`.
  */
 import { assign, fromPromise, raise, type SnapshotFrom, setup } from 'xstate';
 import { LESSON_KINDS } from '../../../lessons/names.ts';

@@ -4,7 +4,7 @@ const clamp = (min: number, value: number, max: number) => Math.max(min, Math.mi
 
 /**
  * Returns the size of a lesson's canvas in a window, for tests that have no browser. The style sheet
- * decides the real size, and `e2e/sandbox/frame.spec.ts` checks that the two agree.
+ * decides the real size, and `e2e/sandbox/frame.slow.spec.ts` checks that the two agree.
  */
 export function canvasInWindow(width: number, height: number) {
   const isRoomy = width >= 600 && height >= 520;

@@ -3,7 +3,7 @@ import type { IncidentName } from '../../incidents/names.ts';
 import thumbnails from './thumbnails.json' with { type: 'json' };
 
 /**
- * Returns a coarse copy of the strip of an incident's run without a fix. `thumbnail.test.ts` generates
+ * Returns a coarse copy of the strip of an incident's run without a fix. `thumbnail.slow.test.ts` generates
  * the data from the runs, so that the list need not simulate them.
  */
 export function thumbnailData(name: IncidentName): PlotData {

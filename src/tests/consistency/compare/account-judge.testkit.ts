@@ -113,7 +113,7 @@ function* judgeLag(histories: Histories, readouts: readonly string[]): Generator
     yield ['lag', 'MySQL', said?.replace('caught up after ', ''), formatSpan(shownUs - last.us)];
 }
 
-/** `one-lag.test.ts` covers a replica that lacks no overdue commit. */
+/** `one-lag.slow.test.ts` covers a replica that lacks no overdue commit. */
 function* judgeDrawnLag(
   text: string | undefined,
   ageUs: number,

@@ -15,7 +15,7 @@ const INSPECT_WAIT_US = millis(100);
 
 const longestUs = (us: number, times: readonly number[]): number => us - (min(times) ?? us);
 
-/** The outages themselves are judged in `clients/random-runs.test.ts`, and by the sweep of claims. */
+/** The outages themselves are judged in `clients/random-runs.slow.test.ts`, and by the sweep of claims. */
 const isInOutage = ({ account }: Evidence, us: number): boolean =>
   account.writes.some(
     ({ kind, fromUs, blockedFromUs, toUs, isOpen }) =>

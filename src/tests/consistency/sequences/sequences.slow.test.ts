@@ -9,7 +9,7 @@
  * - Steps change the caption, reverse exactly and reach an outcome in ten clicks, and the suggested
  *   remedy frees a stuck write.
  *
- * Add shrunk failures to `regressions.test.ts`, new actions to `commands.testkit.ts` and new controls
+ * Add shrunk failures to `regressions.slow.test.ts`, new actions to `commands.testkit.ts` and new controls
  * to `app-screens.testkit.ts`.
  */
 import { expect, it, vi } from 'vitest';

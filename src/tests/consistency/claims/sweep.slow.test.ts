@@ -9,7 +9,7 @@
  * restarts and a crash, the log has all confirmed redo and a read returns each row's last commit. If
  * no spare node lets the volume reopen, only the log is checked.
  *
- * `planted.test.ts` shows that the sweep refutes a false claim of each kind.
+ * `planted.slow.test.ts` shows that the sweep refutes a false claim of each kind.
  */
 import { range, rollup } from 'd3-array';
 import { expect, it } from 'vitest';

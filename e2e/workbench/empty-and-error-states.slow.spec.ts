@@ -4,8 +4,8 @@ import { readStateWhilePlaying, seek, waitUntilSettled } from '../page-api.ts';
 import { chooseView, openWarmedUpRun, waitForViewReady } from '../workbench-page.ts';
 
 // Tests the workbench's failures to draw or load. Bad links and storage or clipboard
-// failures are in `bad-input.spec.ts`, links from newer versions and offline use in
-// `offline.spec.ts`, and printing in `print.spec.ts`.
+// failures are in `bad-input.slow.spec.ts`, links from newer versions and offline use in
+// `offline.slow.spec.ts`, and printing in `print.slow.spec.ts`.
 
 const tab = (page: Page, name: string) => page.getByRole('tab', { name, exact: true });
 

@@ -36,7 +36,7 @@ test('the embedding examples show a run and control it', async ({ page, baseURL 
   await expect(page.locator('iframe')).toHaveCount(examples('html').length);
   for (const caption of captions) await expect(caption).toBeVisible();
 
-  // `lessons.spec.ts` runs the example for slide decks.
+  // `lessons.slow.spec.ts` runs the example for slide decks.
   for (const code of examples('js').filter((each) => !each.includes('Reveal')))
     await runExample(page, code);
   for (const caption of captions)

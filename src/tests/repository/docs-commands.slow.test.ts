@@ -28,8 +28,8 @@ const COVERED_ELSEWHERE: readonly (readonly [command: RegExp, coveredBy: string]
   [/^npm start$/, 'playwright.config.ts'],
   [/^npm test$/, '.ci/run'],
   [/^npm run build$/, '.github/workflows/publish.yml'],
-  [/^npm install git\+file:\S+$/, 'e2e/package/from-source.spec.ts'],
-  [/^npm install \S+\.tgz$/, 'e2e/package/package.spec.ts'],
+  [/^npm install git\+file:\S+$/, 'e2e/package/from-source.slow.spec.ts'],
+  [/^npm install \S+\.tgz$/, 'e2e/package/package.slow.spec.ts'],
 ];
 
 /** Replacements that shrink long-running examples so that they finish quickly. */

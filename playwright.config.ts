@@ -10,6 +10,8 @@ const baseURL = `http://127.0.0.1:${port}`;
 // The browser version is not pinned. Any installed one works, because the tests assert behavior
 // rather than pixels.
 const executablePath = findTestBrowser();
+// Playwright would compile the slow files, and much of the app with them, before it left them out.
+const leftOut = process.argv.includes('--grep-invert=slow.spec') ? ['**/*.slow.spec.ts'] : [];
 
 export default defineConfig({
   testDir: 'e2e',
@@ -61,7 +63,7 @@ export default defineConfig({
       testDir: 'e2e/browsers',
       fullyParallel: false,
     })),
-    { name: 'Chromium', testIgnore: 'e2e/browsers/**' },
+    { name: 'Chromium', testIgnore: ['e2e/browsers/**', ...leftOut] },
   ],
   webServer: {
     command: `npx vite preview --config e2e/preview.config.ts --port ${port}`,

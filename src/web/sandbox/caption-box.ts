@@ -13,6 +13,7 @@ import styles from '../frame/caption.module.css';
 import { formatPlace, resetCaptionScroll, splitAtPhrase } from '../frame/caption.ts';
 import { guardDoubleClicks } from '../frame/double-click.ts';
 import type { Place } from '../frame/header.ts';
+import type { CaptionLink } from './caption-link.ts';
 import type { Caption } from './sandbox-caption.ts';
 
 /** Gives each string in a statement its own direction, without adding characters to copied SQL. */
@@ -20,9 +21,6 @@ const isolateStrings = (sql: string): readonly (Node | string)[] =>
   sql
     .split(SQL_STRING)
     .flatMap((part, i) => (i % 2 ? ["'", createElement('bdi', undefined, part), "'"] : part));
-
-/** A link shown below the caption's text. */
-export type CaptionLink = readonly [label: string, onClick: () => void];
 
 /**
  * Renders the caption's headline and second line. Each part is replaced only when its text changes,

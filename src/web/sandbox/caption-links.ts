@@ -6,7 +6,7 @@ import { hasJustArrived, START_LINK_LABEL } from '../frame/arrival.ts';
 import { focusMainButton } from '../frame/bar.ts';
 import { COMPARE_REPLICAS_LABEL } from '../frame/header.ts';
 import type { SandboxBar } from './bar/sandbox-bar.ts';
-import type { CaptionLink } from './caption-box.ts';
+import type { CaptionLink } from './caption-link.ts';
 import type { PageShell } from './page-shell.ts';
 import type { SandboxPresenter } from './sandbox-presenter.ts';
 import type { SandboxScreen } from './sandbox-screen.ts';

@@ -1,6 +1,16 @@
 import type { AppState } from '../../app/store/app-store.ts';
 import { canPresent } from '../../app/store/navigation/screen.ts';
-import type { PageDisplayOptions } from './sandbox-page.ts';
+import type { GroupId } from '../../sim/aurora/volume/record.ts';
+import type { OpenedValue } from './opened-choice.ts';
+
+/** Display options that the rest of the app sets on the sandbox. */
+export interface PageDisplayOptions {
+  /** True in presentation mode, which magnifies the page for an audience. */
+  readonly isPresenting: boolean;
+  /** The protection group to show, or null to let `deriveSandboxState` choose. */
+  readonly group: GroupId | null;
+  readonly opened: OpenedValue;
+}
 
 export const displayOptionsOf = (state: AppState): PageDisplayOptions => ({
   isPresenting: state.presenting && canPresent(state.screen),

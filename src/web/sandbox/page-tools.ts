@@ -1,7 +1,7 @@
 import type { ViewAction } from '../../app/store/ui-state.ts';
 import { VIEW_TABS, type ViewTab } from '../../app/store/views.ts';
 import { joinSentences } from '../../lessons/captions/cluster/caption-parts.ts';
-import type { CaptionLink } from './caption-box.ts';
+import type { CaptionLink } from './caption-link.ts';
 import type { Caption } from './sandbox-caption.ts';
 import type { SandboxScreen } from './sandbox-screen.ts';
 

@@ -20,7 +20,6 @@ import { clusterViewportIn } from '../../graphics/scene/cluster/viewport.ts';
 import type { DisplayItem, Scene } from '../../graphics/scene/drawing/display-list.ts';
 import type { Theme } from '../../graphics/scene/theme/palettes.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
-import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import { SIMULATED_CLUSTER_LABEL } from '../../text/simulated-cluster.ts';
 import { focusMainButton } from '../frame/bar.ts';
 import { guardDoubleClicks } from '../frame/double-click.ts';
@@ -33,8 +32,8 @@ import { SandboxBar } from './bar/sandbox-bar.ts';
 import { CaptionBox } from './caption-box.ts';
 import { captionLinks } from './caption-links.ts';
 import { loadedDetails } from './details/load-details.ts';
+import type { PageDisplayOptions } from './display-options.ts';
 import type { ShowGroupControls } from './map/group-controls.ts';
-import type { OpenedValue } from './opened-choice.ts';
 import type { PageShell } from './page-shell.ts';
 import type { PageTools } from './page-tools.ts';
 import { createScreenPicture } from './picture.ts';
@@ -45,15 +44,6 @@ import { SandboxPresenter } from './sandbox-presenter.ts';
 import { offersQuorum, type SandboxScreen } from './sandbox-screen.ts';
 import type { createTrackControl } from './track/track-control.ts';
 import { SizeSwitch } from './volume/size-switch.ts';
-
-/** Display options that the rest of the app sets on the sandbox. */
-export interface PageDisplayOptions {
-  /** True in presentation mode, which magnifies the page for an audience. */
-  readonly isPresenting: boolean;
-  /** The protection group to show, or null to let `deriveSandboxState` choose. */
-  readonly group: GroupId | null;
-  readonly opened: OpenedValue;
-}
 
 const placeOf = ({ steps, isSummary }: SandboxScreen): Place =>
   steps ?? (isSummary ? { title: SIMULATED_CLUSTER_LABEL } : HOME_PLACE);

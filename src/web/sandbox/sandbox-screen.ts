@@ -3,7 +3,7 @@ import type { ClusterOptions, ClusterSource } from '../../analysis/cluster/optio
 import type { StepAction, StepPlace } from '../../app/stepper/step-place.ts';
 import type { StoryPlace } from '../../lessons/course/story-place.ts';
 import { hasManyNodes, isDownOrDestroyed } from '../../status/components/nodes.ts';
-import type { CaptionLink } from './caption-box.ts';
+import type { CaptionLink } from './caption-link.ts';
 import type { Caption } from './sandbox-caption.ts';
 
 /** The state of the header and the bar while the user steps. */

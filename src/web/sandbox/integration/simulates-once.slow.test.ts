@@ -9,7 +9,7 @@ import { createHomeRun } from '../../../scenario/home-run.ts';
 import { createTerabyteRun } from '../../../scenario/terabyte-run.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { Kernel } from '../../../sim/engine/kernel/kernel.ts';
-import type { CaptionLink } from '../caption-box.ts';
+import type { CaptionLink } from '../caption-link.ts';
 import { loadDetails } from '../details/load-details.ts';
 import { AccountPresenter } from '../replay/account-presenter.ts';
 import { linkTo, type Script, scriptedRun } from '../replay/replay.testkit.ts';

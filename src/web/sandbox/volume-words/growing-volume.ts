@@ -9,7 +9,7 @@ import {
 } from '../../../lessons/kit/growth-captions.ts';
 import { GROW_SPACING_US } from '../../../sim/aurora/control/control-growth.ts';
 import { millis, seconds } from '../../../sim/engine/time.ts';
-import type { CaptionLink } from '../caption-box.ts';
+import type { CaptionLink } from '../caption-link.ts';
 import type { Offer } from '../captions/choose-caption.ts';
 
 /** After the growth, its picture stays for this much of the run, and its caption for longer. */

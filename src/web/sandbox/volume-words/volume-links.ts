@@ -9,7 +9,7 @@ import { writtenWords } from '../../../scenario/acts/written-words.ts';
 import type { GroupId } from '../../../sim/aurora/volume/record.ts';
 import { findCondition } from '../../../status/cluster/condition.ts';
 import { DEFAULT_WORD } from '../../../text/word.ts';
-import type { CaptionLink } from '../caption-box.ts';
+import type { CaptionLink } from '../caption-link.ts';
 import type { SandboxState } from '../sandbox-state.ts';
 import { growLinks } from './growing-volume.ts';
 

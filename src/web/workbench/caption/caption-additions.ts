@@ -13,7 +13,7 @@ import { FAILOVER_TIME_CAVEAT } from '../../../text/failover-time.ts';
 import { COMPARE_REPLICAS_LABEL } from '../../frame/header.ts';
 import { useAppState } from '../../kit/hooks/page.ts';
 import { SandboxPageContext } from '../../questions/sandbox-context.ts';
-import type { CaptionLink } from '../../sandbox/caption-box.ts';
+import type { CaptionLink } from '../../sandbox/caption-link.ts';
 import { SECOND_REPLICA_LABEL } from '../../sandbox/caption-links.ts';
 import { captionInView } from '../../sandbox/page-tools.ts';
 import type { SandboxScreen } from '../../sandbox/sandbox-screen.ts';

@@ -70,7 +70,11 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     ...['web/sandbox/map/map-controls.ts', 'graphics/scene/drawing/quantity-text.ts'],
   ],
   // What the sandbox loads when the user first steps or opens a machine.
-  details: ['web/sandbox/details/details.ts', 'app/stepper/stepper.ts'],
+  details: [
+    'web/sandbox/details/details.ts',
+    'web/sandbox/picture-controls.ts',
+    'app/stepper/stepper.ts',
+  ],
   // What embeds share with the app.
   links: [
     ...['app/url/tour-route.ts', 'app/tours/tour-player.ts', 'web/tours'],

@@ -31,13 +31,14 @@ import { openMoreMenu } from './bar/more-menu.ts';
 import { SandboxBar } from './bar/sandbox-bar.ts';
 import { CaptionBox } from './caption-box.ts';
 import { captionLinks } from './caption-links.ts';
-import { loadedDetails } from './details/load-details.ts';
+import { loadWithDetails } from './details/load-details.ts';
 import type { PageDisplayOptions } from './display-options.ts';
 import type { ShowGroupControls } from './map/group-controls.ts';
 import type { PageShell } from './page-shell.ts';
 import type { PageTools } from './page-tools.ts';
 import { createScreenPicture } from './picture.ts';
 import { PictureChoices } from './picture-choices.ts';
+import type { PICTURE_CONTROLS } from './picture-controls.ts';
 import { QuorumSelect } from './quorum/quorum-select.ts';
 import styles from './sandbox.module.css';
 import { SandboxPresenter } from './sandbox-presenter.ts';
@@ -47,6 +48,11 @@ import { SizeSwitch } from './volume/size-switch.ts';
 
 const placeOf = ({ steps, isSummary }: SandboxScreen): Place =>
   steps ?? (isSummary ? { title: SIMULATED_CLUSTER_LABEL } : HOME_PLACE);
+
+let pictureControls: typeof PICTURE_CONTROLS | undefined;
+loadWithDetails(async () => {
+  pictureControls = (await import('./picture-controls.ts')).PICTURE_CONTROLS;
+});
 
 const TOUCH_MEDIA_QUERY = matchMedia('(hover: none)');
 
@@ -132,7 +138,7 @@ export class SandboxPage {
       activate: (target) => this.choices.activate(target),
       openMenu: (subject) => this.choices.openMenu(subject),
       reducedMotion: () => playerHandle.reducedMotion(),
-      tween: () => loadedDetails()?.tweenScene,
+      tween: () => pictureControls?.tweenScene,
       isMoving: () => player.state() !== 'paused' || !!this.#track?.isDragged(),
     });
     this.#picture = createScreenPicture(this.host.viewport.measure);
@@ -279,7 +285,7 @@ export class SandboxPage {
   #updateTrack(screen: SandboxScreen): void {
     const hasButtons =
       !this.bar.root.hidden && !['picture', 'sentence'].includes(this.root.dataset['show'] ?? '');
-    this.#track ??= loadedDetails()?.createTrackControl(this.#pictureCell, this.playerHandle, () =>
+    this.#track ??= pictureControls?.createTrackControl(this.#pictureCell, this.playerHandle, () =>
       this.paint(),
     );
     const focused = document.activeElement;
@@ -298,7 +304,7 @@ export class SandboxPage {
       reducedMotion: this.playerHandle.reducedMotion(),
     };
     const isSandbox = !!this.#shell.inspect && !this.bar.root.hidden;
-    this.#showGroupControls ??= loadedDetails()?.createGroupControls(this, this.#shell);
+    this.#showGroupControls ??= pictureControls?.createGroupControls(this, this.#shell);
     this.host.show((canvas) => {
       const { theme, isExport } = canvas;
       const menus = { hasMenus: isSandbox && !isExport, offersReplica: !screen.steps };

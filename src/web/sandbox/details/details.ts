@@ -1,14 +1,11 @@
 /** What the sandbox needs only once the user steps through a request, opens a machine or adds a replica. */
 
 import { deriveClusterModel } from '../../../analysis/cluster/cluster-model.ts';
-import { tweenScene } from '../../../graphics/host/scene-tween.ts';
 import { createClusterRenderer } from '../../../graphics/scene/cluster/cluster-picture.ts';
 import { linePhase } from '../clock/line-phase.ts';
-import { createGroupControls } from '../map/group-controls.ts';
 import { presentNewReplica } from '../new-replica/captions.ts';
 import { newReplicaPhase } from '../new-replica/pace.ts';
 import { repeatWithSecondReplica } from '../new-replica/second-replica.ts';
-import { createTrackControl } from '../track/track-control.ts';
 import { VOLUME_WORDS } from '../volume-words/volume-words.ts';
 import { noStepsCaption } from './no-steps-captions.ts';
 import { openedCaption } from './opened-caption.ts';
@@ -19,8 +16,6 @@ import { steppingScreen } from './stepping-screen.ts';
 export const DETAILS = {
   deriveClusterModel,
   createClusterRenderer,
-  createTrackControl,
-  createGroupControls,
   describeRecordOrigin,
   recordTargets,
   linePhase,
@@ -31,6 +26,5 @@ export const DETAILS = {
   playingScreen,
   repeatWithSecondReplica,
   steppingScreen,
-  tweenScene,
   volumeWords: VOLUME_WORDS,
 };

@@ -87,7 +87,8 @@ const belowRender = [
   ...['verify', ...model],
 ];
 
-const belowWeb = ['app', 'graphics/host', 'graphics/render', ...belowRender];
+const appLayers = ['app', 'app/sandbox', 'app/compare-view'];
+const belowWeb = [...appLayers, 'graphics/host', 'graphics/render', ...belowRender];
 const react = ['react', 'react-dom', 'radix-ui', 'lucide-react', 'react-error-boundary', 'zustand'];
 const belowScreens = ['web/screen', 'web/kit', 'web/frame', ...belowWeb, ...react];
 const tools = ['web/share', 'web/notices', 'web/offline'];
@@ -367,13 +368,17 @@ const layers: Readonly<Record<string, Layer>> = {
     // The manifest is the only source of the version number.
     files: ['../package.json'],
   },
+  'app/sandbox': { imports: ['app', ...belowRender, ...pureD3, 'zustand/vanilla'] },
+  'app/compare-view': {
+    imports: ['app', 'app/sandbox', ...belowRender, ...pureD3, 'zustand/vanilla'],
+  },
   // The frame, the sandbox and its two other hosts may not import React.
   'web/frame': { imports: belowWeb },
   'web/sandbox': { imports: ['web/frame', ...belowWeb, ...pureD3, 'zustand/vanilla'] },
   'web/tours': { imports: ['web/frame', ...belowWeb] },
   'web/embed': { imports: ['web/tours', 'web/sandbox', 'web/frame', ...belowWeb, 'd3-array'] },
   'web/standalone': {
-    imports: ['web/embed', 'web/sandbox', 'web/frame', 'app', 'graphics/host', ...belowRender],
+    imports: ['web/embed', 'web/sandbox', 'web/frame', ...belowWeb],
   },
   'web/kit': { imports: ['web/frame', ...belowWeb, ...react, 'uqr'] },
   'web/screen': { imports: ['web/kit', 'web/frame', ...belowWeb, ...react] },
@@ -427,7 +432,7 @@ const layers: Readonly<Record<string, Layer>> = {
     imports: ['graphics/render', 'graphics/scene', 'lessons/course', 'lessons/names.ts', 'lessons'],
   },
   'web/transcript': {
-    imports: ['web/reference', 'web/sandbox', 'app', 'graphics/render', ...belowRender],
+    imports: ['web/reference', ...appLayers, 'graphics/render', ...belowRender],
   },
   'node/package': {
     imports: [
@@ -469,7 +474,7 @@ const layers: Readonly<Record<string, Layer>> = {
       'web/frame',
       'web/embed',
       'web/sandbox',
-      'app',
+      ...appLayers,
       'graphics/host',
       'web/offline',
       'web/workbench',

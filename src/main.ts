@@ -61,7 +61,7 @@ async function start(): Promise<void> {
   if (frontEnd === 'default' && simple === true) {
     // The simulator arrives first, and opens the run while the picture's code is still downloading.
     const [playing, { startFirstScreen }] = await Promise.all([
-      import('./web/sandbox/sandbox-player.ts').then(({ createSandboxPlayer }) =>
+      import('./app/sandbox/sandbox-player.ts').then(({ createSandboxPlayer }) =>
         createSandboxPlayer(reducedMotion),
       ),
       import('./web/shell/start-first-screen.ts'),

@@ -26,7 +26,7 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
   route: ['web/shell/prefetch.ts'],
   database: ['sim/database/advance.ts', 'sim/engine/kernel/kernel.ts'],
   simulator: ['scenario/open.ts'],
-  playback: ['web/sandbox/sandbox-player.ts'],
+  playback: ['app/sandbox/sandbox-player.ts'],
   player: ['web/shell/start-first-screen.ts'],
   // What the account of a run shares with the app, so that a first kill needs neither it nor React.
   presets: [
@@ -71,7 +71,7 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
   ],
   // What the sandbox loads when the user first steps or opens a machine.
   details: [
-    'web/sandbox/details/details.ts',
+    'app/sandbox/details/details.ts',
     'web/sandbox/picture-controls.ts',
     'app/stepper/stepper.ts',
   ],
@@ -136,7 +136,7 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     ...['analysis/failover/aurora-phases.ts', 'analysis/account/cluster/repairs.ts'],
     'analysis/healing/availability-history.ts',
   ],
-  'commit-dots': ['web/sandbox/strip/commit-dots.ts', 'analysis/account/words/read-stops.ts'],
+  'commit-dots': ['app/sandbox/strip/commit-dots.ts', 'analysis/account/words/read-stops.ts'],
   'account-feed': [
     ...['app/account/account-feed.ts', 'app/account/replay/summary-choice.ts'],
     'analysis/account/without/act-effect.ts',

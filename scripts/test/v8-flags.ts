@@ -40,5 +40,5 @@ export const HASH_TESTS = [
   'src/scenario/preset-tests/terabyte-run.slow.test.ts',
   'src/sim/aurora/integration/replica.slow.test.ts',
   'src/tests/consistency/links-1.2.slow.test.ts',
-  'src/web/sandbox/integration/word.slow.test.ts',
+  'src/app/sandbox/integration/word.slow.test.ts',
 ];

@@ -4,13 +4,13 @@ import { expect, it } from 'vitest';
 import { RunSource } from '../../analysis/cluster/run-source.testkit.ts';
 import { describeAnnulledLsns } from '../../analysis/wording/recovery-lsns.ts';
 import { statusAnnouncement } from '../../app/feeds/announcer.ts';
+import { openFirstScreen } from '../../app/sandbox/stepping.testkit.ts';
 import { describeClusterStatus } from '../../lessons/captions/cluster/cluster-status.ts';
 import { createHomeRun } from '../../scenario/home-run.ts';
 import { createSixCopiesRun } from '../../scenario/six-copies-run.ts';
 import { ORDERS_TABLE, sqlAct } from '../../sim/aurora/script-builders.ts';
 import { FIRST_CONSOLE_SESSION } from '../../sim/database/statements/connections.ts';
 import { endOfInstant, millis } from '../../sim/engine/time.ts';
-import { openFirstScreen } from '../../web/sandbox/stepping.testkit.ts';
 import {
   durableLsnFact,
   volumeDetailFacts,

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { copiesOf } from '../../analysis/log/source.testkit.ts';
 import { createTestApp } from '../../app/app.testkit.ts';
+import { SandboxPresenter } from '../../app/sandbox/sandbox-presenter.ts';
 import { renderLogPicture } from '../../graphics/scene/log/log-picture.ts';
 import {
   sceneItems,
@@ -12,7 +13,6 @@ import { DemonstrationRunner } from '../../scenario/demonstrations/demonstration
 import { parseScenarioFile } from '../../scenario/files/file.ts';
 import { endOfInstant, millis } from '../../sim/engine/time.ts';
 import { statusGroupId } from '../../status/cluster/status-group.ts';
-import { SandboxPresenter } from '../../web/sandbox/sandbox-presenter.ts';
 import { sandboxHeadline } from '../../web/share/tours/moment-headline.ts';
 
 /** Half of PG 0 misses LSN 1004, and every later record goes to PG 1. */

@@ -3,12 +3,12 @@ import { describe, expect, it } from 'vitest';
 import { createTestApp } from '../../app/app.testkit.ts';
 import { openScenario } from '../../app/browser/open-scenario.ts';
 import { FrameReader, NO_CHOICES } from '../../app/cluster/frame-reader.ts';
+import { SandboxPresenter } from '../../app/sandbox/sandbox-presenter.ts';
+import { openFirstScreen, withoutCrash } from '../../app/sandbox/stepping.testkit.ts';
 import { DEMONSTRATIONS } from '../../scenario/demonstrations/demonstrations.ts';
 import { endOfInstant, seconds } from '../../sim/engine/time.ts';
 import { lastWrittenGroupId } from '../../status/components/groups.ts';
 import { findInstanceView } from '../../status/components/nodes.ts';
-import { SandboxPresenter } from '../../web/sandbox/sandbox-presenter.ts';
-import { openFirstScreen, withoutCrash } from '../../web/sandbox/stepping.testkit.ts';
 
 /** Opens the first screen. A dot presses the main button, and any other word clicks a machine or zone. */
 async function afterClicks(script: string) {

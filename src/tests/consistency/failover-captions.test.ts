@@ -1,5 +1,6 @@
 import { assert, expect, it } from 'vitest';
 import { deriveClusterModel } from '../../analysis/cluster/cluster-model.ts';
+import { sandboxCaption } from '../../app/sandbox/sandbox-caption.ts';
 import { describeClusterStatus } from '../../lessons/captions/cluster/cluster-status.ts';
 import { SIX_COPIES_PRESET } from '../../scenario/six-copies.ts';
 import {
@@ -11,7 +12,6 @@ import type { Intervention } from '../../sim/aurora/intervention.ts';
 import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
 import { diagnose } from '../../status/cluster/diagnose.ts';
 import type { Caption } from '../../text/caption.ts';
-import { sandboxCaption } from '../../web/sandbox/sandbox-caption.ts';
 
 const kill = (ms: number, target: string) => actAt(ms, { op: 'crash', target });
 

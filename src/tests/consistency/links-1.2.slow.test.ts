@@ -2,9 +2,9 @@
 import { expect, it } from 'vitest';
 import { openLesson } from '../../app/lessons/lesson.testkit.ts';
 import { expectSandboxWithOffer } from '../../app/questions/released/links.testkit.ts';
+import { loadDetails } from '../../app/sandbox/details/load-details.ts';
 import { restoreScreenName } from '../../lessons/released/restore.ts';
 import { openStory } from '../../web/questions/story/story.testkit.ts';
-import { loadDetails } from '../../web/sandbox/details/load-details.ts';
 import SCREENS from './links-1.2.json' with { type: 'json' };
 
 it.each(SCREENS.filter(({ lesson }) => lesson === 'row'))(

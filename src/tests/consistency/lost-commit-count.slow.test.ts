@@ -6,6 +6,7 @@ import {
 } from '../../analysis/account/clients/record-clients.testkit.ts';
 import { computeAccount } from '../../analysis/account/compute-account.ts';
 import { measureAuroraOutcome } from '../../analysis/lab/rules/aurora-outcome.ts';
+import { openFirstScreen } from '../../app/sandbox/stepping.testkit.ts';
 import {
   ORDER_IDS,
   readOrderAct,
@@ -17,7 +18,6 @@ import type { Run } from '../../scenario/run.ts';
 import { createSixCopiesRun } from '../../scenario/six-copies-run.ts';
 import type { MutationName } from '../../sim/aurora/settings/mutations.ts';
 import { endOfInstant, millis } from '../../sim/engine/time.ts';
-import { openFirstScreen } from '../../web/sandbox/stepping.testkit.ts';
 
 const WORD = 'quince';
 const ORDERS = ORDER_IDS.slice(0, 4);

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { followWrite, startWrite } from '../../analysis/requests/write/write-lifecycle.ts';
 import { finalFate } from '../../analysis/requests/write/write-outcome.ts';
+import { openFirstScreen } from '../../app/sandbox/stepping.testkit.ts';
 import { RunInvariantChecker } from '../../app/selectors/run-checker.ts';
 import { readOrderAct, writeWordAct } from '../../lessons/captions/stepper/word-acts.ts';
 import { createSixCopiesRun } from '../../scenario/six-copies-run.ts';
@@ -9,7 +10,6 @@ import type { Intervention } from '../../sim/aurora/intervention.ts';
 import type { EngineVersion } from '../../sim/aurora/settings/engine-version.ts';
 import { isRecordDurable, segmentsStoring } from '../../sim/aurora/view/record-state.ts';
 import { endOfInstant, millis } from '../../sim/engine/time.ts';
-import { openFirstScreen } from '../../web/sandbox/stepping.testkit.ts';
 
 const [STALE, HOLDERS] = [
   ['A1', 'A2', 'B1'],

@@ -5,12 +5,12 @@ import { deriveClusterModel } from '../../analysis/cluster/cluster-model.ts';
 import { RunSource } from '../../analysis/cluster/run-source.testkit.ts';
 import { copiesOf } from '../../analysis/log/source.testkit.ts';
 import { openTestQuestion } from '../../app/questions/question-controller.testkit.ts';
+import { idleSixCopiesRun, openFirstScreen } from '../../app/sandbox/stepping.testkit.ts';
 import { renderLogPicture } from '../../graphics/scene/log/log-picture.ts';
 import { testViewport } from '../../graphics/scene/texts.testkit.ts';
 import { writeWordAct } from '../../lessons/captions/stepper/word-acts.ts';
 import { parseScenarioFile } from '../../scenario/files/file.ts';
 import { seconds } from '../../sim/engine/time.ts';
-import { idleSixCopiesRun, openFirstScreen } from '../../web/sandbox/stepping.testkit.ts';
 
 const NODES = ['A1', 'A2', 'B1', 'B2', 'C1', 'C2'];
 const isolate = (at: string, to: string[], on = true) => ({

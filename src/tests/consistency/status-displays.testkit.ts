@@ -1,6 +1,8 @@
 import { RunSource } from '../../analysis/cluster/run-source.testkit.ts';
 import { deriveWorkbenchModel } from '../../analysis/cluster/workbench-model.ts';
 import { statusAnnouncement } from '../../app/feeds/announcer.ts';
+import { pictureOf } from '../../app/sandbox/picture.testkit.ts';
+import { sandboxCaption } from '../../app/sandbox/sandbox-caption.ts';
 import { downComponentNames } from '../../app/selectors/cluster-text.ts';
 import { findSegment } from '../../app/selectors/segments.ts';
 import type { EntityKind, EntityRef } from '../../app/store/app-store.ts';
@@ -13,8 +15,6 @@ import { createWorld } from '../../scenario/open.ts';
 import { createSixCopiesRun } from '../../scenario/six-copies-run.ts';
 import type { ClusterView, GroupView } from '../../sim/aurora/view/view.ts';
 import { diagnose } from '../../status/cluster/diagnose.ts';
-import { pictureOf } from '../../web/sandbox/picture.testkit.ts';
-import { sandboxCaption } from '../../web/sandbox/sandbox-caption.ts';
 import { downNodeNames } from '../../web/share/link-description.ts';
 import { entityDetails } from '../../web/workbench/inspector/facts/entity-details.ts';
 import { entityAccessibleName } from '../../web/workbench/views/cluster/accessible-names.ts';

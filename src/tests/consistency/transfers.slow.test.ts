@@ -1,8 +1,8 @@
 /** No caption or arrow has a storage node sending or receiving once it is dead or cut off. */
 import { describe, expect, it } from 'vitest';
 import { openLesson } from '../../app/lessons/lesson.testkit.ts';
+import { play } from '../../app/sandbox/clock/play.testkit.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
-import { play } from '../../web/sandbox/clock/play.testkit.ts';
 
 const FAULTS: Record<string, (from: string, to: string) => Act> = {
   'the sender dies': (target) => ({ op: 'crash', target }),

@@ -110,9 +110,9 @@ it('the compiler asks for each trait of a new act', () => {
     'scenario/compare/aurora-only': 1,
     'scenario/compare/counterpart': 1,
     'sim/aurora/aurora-acts': 1,
-    'web/sandbox/answers/answer-act': 2,
-    'web/sandbox/clock/consequence-captions': 1,
-    'web/sandbox/healing/aftermath': 2,
+    'app/sandbox/answers/answer-act': 2,
+    'app/sandbox/clock/consequence-captions': 1,
+    'app/sandbox/healing/aftermath': 2,
   };
   const { stdout } = typeCheck(
     diffs,

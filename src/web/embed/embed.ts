@@ -15,13 +15,13 @@ import { createPlayer, type PlayerHandle } from '../../app/player/create-player.
 import { isWorthSkippingAhead } from '../../app/player/guided-pace.ts';
 import { MAX_PACED_RATE } from '../../app/player/playback.ts';
 import { OPENING_STOPPED_MESSAGE, openWhenPrepared } from '../../app/run/large-run.ts';
+import { loadDetails } from '../../app/sandbox/details/load-details.ts';
 import { browserUrl } from '../../app/url/browser-url.ts';
 import { formatRoute, type RunRoute } from '../../app/url/route.ts';
 import { describeActWithTime } from '../../scenario/acts/acts.ts';
 import { LAST_ENGINE_WITH_FAILOVER_BUGS } from '../../sim/aurora/settings/engine-version.ts';
 import { mountOpeningProgress, mountSeekProgress } from '../frame/seek-progress.ts';
 import { installTermPopover } from '../frame/terms/term-popover.ts';
-import { loadDetails } from '../sandbox/details/load-details.ts';
 import type { SandboxPage } from '../sandbox/sandbox-page.ts';
 import { createEmbedCommands } from './commands.ts';
 import styles from './embed.module.css';

@@ -1,6 +1,6 @@
+import { sandboxCaption } from '../../app/sandbox/sandbox-caption.ts';
 import type { QuestionCaption, QuestionMoment } from '../../lessons/kit/question.ts';
 import { clusterStatusCaption, diagnoseMoment } from '../../lessons/kit/status-caption.ts';
-import { sandboxCaption } from '../sandbox/sandbox-caption.ts';
 
 /**
  * Returns a generic caption about the cluster's state, for moments at which the question has no

@@ -1,10 +1,10 @@
 import { useContext, useEffect, useLayoutEffect } from 'react';
+import { displayOptionsOf } from '../../app/sandbox/display-options.ts';
 import { FIRST_SCREEN } from '../../app/store/navigation/screen.ts';
 import { tweenScene } from '../../graphics/host/scene-tween.ts';
 import type { Scene } from '../../graphics/scene/drawing/display-list.ts';
 import { adjacentLesson } from '../../lessons/course/order.ts';
 import { usePage } from '../kit/hooks/page.ts';
-import { displayOptionsOf } from '../sandbox/display-options.ts';
 import { useScreenExport } from '../screen/use-screen-export.ts';
 import { usePreloadNext } from './navigation.ts';
 import { connectZoom } from './picture-zoom.ts';

@@ -1,4 +1,6 @@
 import { createStore } from 'zustand/vanilla';
+import type { CaptionLink } from '../../app/sandbox/caption-link.ts';
+import type { Caption } from '../../app/sandbox/sandbox-caption.ts';
 import {
   createButton,
   createElement,
@@ -13,8 +15,6 @@ import styles from '../frame/caption.module.css';
 import { formatPlace, resetCaptionScroll, splitAtPhrase } from '../frame/caption.ts';
 import { guardDoubleClicks } from '../frame/double-click.ts';
 import type { Place } from '../frame/header.ts';
-import type { CaptionLink } from './caption-link.ts';
-import type { Caption } from './sandbox-caption.ts';
 
 /** Gives each string in a statement its own direction, without adding characters to copied SQL. */
 const isolateStrings = (sql: string): readonly (Node | string)[] =>

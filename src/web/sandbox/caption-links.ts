@@ -1,15 +1,15 @@
 /** Chooses the links at the end of the sandbox's caption. */
 import { remedyLabel } from '../../analysis/wording/remedy.ts';
+import type { CaptionLink } from '../../app/sandbox/caption-link.ts';
+import type { SandboxPresenter } from '../../app/sandbox/sandbox-presenter.ts';
+import type { SandboxScreen } from '../../app/sandbox/sandbox-screen.ts';
 import { states } from '../../lessons/captions/cluster/facts.ts';
 import { suggestBackupRestore } from '../../status/cluster/repair.ts';
 import { hasJustArrived, START_LINK_LABEL } from '../frame/arrival.ts';
 import { focusMainButton } from '../frame/bar.ts';
 import { COMPARE_REPLICAS_LABEL } from '../frame/header.ts';
 import type { SandboxBar } from './bar/sandbox-bar.ts';
-import type { CaptionLink } from './caption-link.ts';
 import type { PageShell } from './page-shell.ts';
-import type { SandboxPresenter } from './sandbox-presenter.ts';
-import type { SandboxScreen } from './sandbox-screen.ts';
 
 export const SECOND_REPLICA_LABEL = 'Try a second replica';
 

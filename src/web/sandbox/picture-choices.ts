@@ -1,14 +1,14 @@
 import { hasTiles, openedGroupId, openGroup } from '../../analysis/cluster/tiles/has-tiles.ts';
 import type { PlayerHandle } from '../../app/player/create-player.ts';
+import { Choice, type OpenedChoice, type OpenedValue } from '../../app/sandbox/opened-choice.ts';
+import type { SandboxPresenter } from '../../app/sandbox/sandbox-presenter.ts';
+import type { SandboxScreen } from '../../app/sandbox/sandbox-screen.ts';
 import type { EntityRef } from '../../app/store/app-store.ts';
 import type { ClusterTarget } from '../../graphics/scene/cluster/display.ts';
 import type { LinkUiSettings } from '../../scenario/links/payload.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
-import { Choice, type OpenedChoice, type OpenedValue } from './opened-choice.ts';
 import type { PageShell } from './page-shell.ts';
-import type { SandboxPresenter } from './sandbox-presenter.ts';
-import type { SandboxScreen } from './sandbox-screen.ts';
 
 interface Page {
   readonly playerHandle: PlayerHandle;

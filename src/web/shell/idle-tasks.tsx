@@ -24,7 +24,10 @@ export function IdleTasks() {
   useEffect(() => {
     if (isSaveDataOn() || !navigator.onLine) return;
     // A failure is reported when the user needs that code.
-    void Promise.allSettled([loadScreen('workbench'), import('../sandbox/details/details.ts')]);
+    void Promise.allSettled([
+      loadScreen('workbench'),
+      import('../../app/sandbox/details/details.ts'),
+    ]);
   }, []);
   return null;
 }

@@ -1,6 +1,8 @@
 import { hasTiles } from '../../analysis/cluster/tiles/has-tiles.ts';
 import type { AppServices } from '../../app/app.ts';
 import { NEW_BRANCH_NOTICE, performActWithToast } from '../../app/commands/acts.ts';
+import { loadDetails } from '../../app/sandbox/details/load-details.ts';
+import { displayOptionsOf } from '../../app/sandbox/display-options.ts';
 import type { AppState } from '../../app/store/app-store.ts';
 import { showView } from '../../app/store/covered-view.ts';
 import { isSandboxScreen } from '../../app/store/navigation/screen.ts';
@@ -10,8 +12,6 @@ import type { HeaderActions } from '../frame/header.ts';
 import { mountSeekProgress } from '../frame/seek-progress.ts';
 import { ViewExportRegistry } from '../kit/hooks/view-export.ts';
 import { focusWhenMounted } from '../kit/regions.ts';
-import { loadDetails } from '../sandbox/details/load-details.ts';
-import { displayOptionsOf } from '../sandbox/display-options.ts';
 import { createPageShell } from '../sandbox/page-shell.ts';
 import { SandboxPage } from '../sandbox/sandbox-page.ts';
 import { loadScreen, moduleOf } from './screen-modules.ts';

@@ -7,7 +7,7 @@ import { loadScreen, moduleOf } from './screen-modules.ts';
 /** A link's seek waits for this code. At an early moment, the account would only delay the picture. */
 function prefetchSandbox({ hasDetails, isLate }: LinkPreview): void {
   void Promise.allSettled([
-    hasDetails && import('../sandbox/details/details.ts'),
+    hasDetails && import('../../app/sandbox/details/details.ts'),
     isLate && import('../sandbox/account/mount-account.ts'),
   ]);
 }

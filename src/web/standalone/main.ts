@@ -10,6 +10,8 @@ import { installConsoleApi } from '../../app/console/console-api.ts';
 import { APP_VERSION } from '../../app/console/version.ts';
 import type { PlayerHandle } from '../../app/player/create-player.ts';
 import { OPENING_STOPPED_MESSAGE, openWhenPrepared } from '../../app/run/large-run.ts';
+import { loadDetails } from '../../app/sandbox/details/load-details.ts';
+import { createSandboxPlayer } from '../../app/sandbox/sandbox-player.ts';
 import { EMPTY_VERDICT } from '../../app/selectors/verdict.ts';
 import { FIRST_SCREEN } from '../../app/store/navigation/screen.ts';
 import { formatRoute } from '../../app/url/route.ts';
@@ -27,9 +29,7 @@ import { createBareHeader } from '../frame/header.ts';
 import { mountOpeningProgress, mountSeekProgress } from '../frame/seek-progress.ts';
 import { installTermPopover } from '../frame/terms/term-popover.ts';
 import { guardSlidersFromSwipes } from '../frame/touch/swipes.ts';
-import { loadDetails } from '../sandbox/details/load-details.ts';
 import { SandboxPage } from '../sandbox/sandbox-page.ts';
-import { createSandboxPlayer } from '../sandbox/sandbox-player.ts';
 import { listenForStepKeys } from './step-keys.ts';
 
 /**

@@ -1,8 +1,8 @@
 /** Steps through the story's first part with the first screen's own presenter. */
 import { createPlayer } from '../../app/player/create-player.ts';
+import { SandboxPresenter } from '../../app/sandbox/sandbox-presenter.ts';
+import type { SandboxScreen } from '../../app/sandbox/sandbox-screen.ts';
 import { createHomeRun, HOME_START_POSITION } from '../../scenario/home-run.ts';
-import { SandboxPresenter } from '../sandbox/sandbox-presenter.ts';
-import type { SandboxScreen } from '../sandbox/sandbox-screen.ts';
 import { MAX_SCREENS, STOPPED_CLOCK } from './read-question.ts';
 
 export async function* readFirstPart(): AsyncGenerator<SandboxScreen> {

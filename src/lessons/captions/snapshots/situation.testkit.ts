@@ -1,5 +1,11 @@
 /** Plays a situation on the first screen. It is written as a run and moves: `home > next 2 > click W`. */
 
+import {
+  type FirstScreen,
+  idleSixCopiesRun,
+  openFirstScreen,
+} from '../../../app/sandbox/stepping.testkit.ts';
+import { TrackFeed } from '../../../app/sandbox/track/track-feed.ts';
 import { seekTo } from '../../../app/stepper/find-request.ts';
 import { formatRequests } from '../../../app/stepper/format-requests.ts';
 import { statementIn } from '../../../app/tracing/find-statement.ts';
@@ -9,12 +15,6 @@ import { createTerabyteRun, TERABYTE_START_POSITION } from '../../../scenario/te
 import { FIRST_CONSOLE_SESSION } from '../../../sim/database/statements/connections.ts';
 import { endOfInstant, millis, seconds } from '../../../sim/engine/time.ts';
 import { parseStatement } from '../../../sql/integration/locking/simulator.testkit.ts';
-import {
-  type FirstScreen,
-  idleSixCopiesRun,
-  openFirstScreen,
-} from '../../../web/sandbox/stepping.testkit.ts';
-import { TrackFeed } from '../../../web/sandbox/track/track-feed.ts';
 import { sqlAct } from '../../incidents/incident-run.ts';
 import { readLine, writeLine } from '../stepper/step-line.ts';
 import { isReadMoment, isWriteMoment } from '../stepper/step-moment.ts';

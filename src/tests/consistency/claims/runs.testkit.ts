@@ -1,6 +1,7 @@
 /** The sweep's random runs. A family and a seed determine a run. */
 
 import { range } from 'd3-array';
+import { QUORUM_OPTIONS } from '../../../app/sandbox/quorum/quorum-rules.ts';
 import { addInstanceAct, clickActionFor } from '../../../scenario/acts/click-action.ts';
 import { BASE_CONFIG } from '../../../scenario/demonstrations/base-config.ts';
 import { HOME_PRESET } from '../../../scenario/home-run.ts';
@@ -20,7 +21,6 @@ import { seconds } from '../../../sim/engine/time.ts';
 import { randomSmallCluster } from '../../../verify/fuzz/cluster.ts';
 import * as f from '../../../verify/fuzz/faults.ts';
 import { SeededRng } from '../../../verify/fuzz/seeded-rng.ts';
-import { QUORUM_OPTIONS } from '../../../web/sandbox/quorum/quorum-rules.ts';
 
 /** The sweep applies the acts, waits, and then judges what the app says. */
 export type Step = readonly [acts: readonly Act[], waitMs: number];

@@ -3,6 +3,7 @@
 import type { Account } from '../../../analysis/account/account.ts';
 import { RunRecording } from '../../../analysis/account/run-recording.ts';
 import { WriteIndex } from '../../../analysis/writes/write-index.ts';
+import { type FirstScreen, openFirstScreen } from '../../../app/sandbox/stepping.testkit.ts';
 import type { QuestionMoment } from '../../../lessons/kit/question.ts';
 import { HOME_PRESET } from '../../../scenario/home-run.ts';
 import { createWorld } from '../../../scenario/open.ts';
@@ -12,7 +13,6 @@ import { endOfInstant, millis } from '../../../sim/engine/time.ts';
 import { diagnose } from '../../../status/cluster/diagnose.ts';
 import { lastWrittenGroupId } from '../../../status/components/groups.ts';
 import { fallbackCaption } from '../../../web/questions/fallback-caption.ts';
-import { type FirstScreen, openFirstScreen } from '../../../web/sandbox/stepping.testkit.ts';
 import { type BlameKind, judgeBlame } from './blame.testkit.ts';
 import { type Moment, type Refutation, refute } from './judge.testkit.ts';
 import { Ledger } from './ledger.testkit.ts';

@@ -3,16 +3,13 @@
 import { accountFeedOf } from '../../../app/account/account-feed.ts';
 import { createPausedTestApp } from '../../../app/app.testkit.ts';
 import { mirroredRunOf } from '../../../app/compare/mysql-run.ts';
+import { mainAction, otherActions } from '../../../app/compare-view/race-controls.ts';
+import { TwoClustersReader } from '../../../app/compare-view/reader.ts';
 import type { NarrowView } from '../../../graphics/scene/compare/clusters/layout.ts';
 import { TwoClustersPainter } from '../../../graphics/scene/compare/clusters/two-clusters.ts';
 import { testViewport } from '../../../graphics/scene/texts.testkit.ts';
 import { createHomeRun, HOME_START_POSITION } from '../../../scenario/home-run.ts';
 import { endOfInstant } from '../../../sim/engine/time.ts';
-import {
-  mainAction,
-  otherActions,
-} from '../../../web/workbench/views/compare/clusters/race-controls.ts';
-import { TwoClustersReader } from '../../../web/workbench/views/compare/clusters/reader.ts';
 
 export async function openTwoClusters(run = createHomeRun()) {
   const { app, frames, address } = await createPausedTestApp({ reducedMotion: true });

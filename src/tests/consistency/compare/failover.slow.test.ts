@@ -1,10 +1,10 @@
 /** Steps through a failover on both systems, and tries “Crash during a burst”. `claims.test.ts` judges the words. */
 import { expect, it } from 'vitest';
+import { startCrashBurst } from '../../../app/compare-view/failover-controls.ts';
 import { undoLastAction } from '../../../app/run/undo-last-action.ts';
 import { sceneItems } from '../../../graphics/scene/texts.testkit.ts';
 import { ADD_PAIRED_REPLICA } from '../../../scenario/acts/click-action.ts';
 import { endOfInstant, seconds } from '../../../sim/engine/time.ts';
-import { startCrashBurst } from '../../../web/workbench/views/compare/clusters/failover-controls.ts';
 import { openTwoClusters, type TwoClusters } from './driver.testkit.ts';
 
 const idOf = (view: TwoClusters) => view.read().caption.id.replace('compare.', '');

@@ -8,6 +8,8 @@ import { lagReadout } from '../../../analysis/metrics/moment.ts';
 import { accountFeedOf } from '../../../app/account/account-feed.ts';
 import { publishMysqlAccount } from '../../../app/account/mysql-account-feed.ts';
 import { mysqlAccountStoreOf } from '../../../app/account/mysql-account-store.ts';
+import { startBurstRace } from '../../../app/compare-view/race-controls.ts';
+import { deriveSandboxState, livePictureOptions } from '../../../app/sandbox/sandbox-state.ts';
 import { sceneItems } from '../../../graphics/scene/texts.testkit.ts';
 import { addInstanceAct } from '../../../scenario/acts/click-action.ts';
 import { createHomeRun } from '../../../scenario/home-run.ts';
@@ -15,9 +17,7 @@ import { withEngine } from '../../../scenario/run.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { endOfInstant, millis } from '../../../sim/engine/time.ts';
 import { formatSpan } from '../../../text/span.ts';
-import { deriveSandboxState, livePictureOptions } from '../../../web/sandbox/sandbox-state.ts';
 import { entityDetails } from '../../../web/workbench/inspector/facts/entity-details.ts';
-import { startBurstRace } from '../../../web/workbench/views/compare/clusters/race-controls.ts';
 import { openTwoClusters, type TwoClusters } from './driver.testkit.ts';
 
 const SPAN = /[\d.]+\u00a0(?:µs|ms|s|min(?: \d+\u00a0s)?)/;

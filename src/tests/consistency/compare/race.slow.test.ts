@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { captionOf } from '../../../analysis/compare/clusters/words.ts';
+import { BLOCKED_RUNS, SLOW_RUNS } from '../../../app/sandbox/integration/slow-clusters.testkit.ts';
 import { TwoClustersPainter } from '../../../graphics/scene/compare/clusters/two-clusters.ts';
 import {
   findIllegibleTexts,
@@ -9,7 +10,6 @@ import {
 } from '../../../graphics/scene/texts.testkit.ts';
 import { writtenWords } from '../../../scenario/acts/written-words.ts';
 import { createTerabyteRun } from '../../../scenario/terabyte-run.ts';
-import { BLOCKED_RUNS, SLOW_RUNS } from '../../../web/sandbox/integration/slow-clusters.testkit.ts';
 import { openTwoClusters, type TwoClusters } from './driver.testkit.ts';
 
 const captionId = (view: TwoClusters) => view.read().caption.id.replace('compare.', '');

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { deriveAuroraHalf } from '../../../analysis/compare/clusters/aurora-half.ts';
 import type { TwoClustersModel } from '../../../analysis/compare/clusters/model.ts';
+import { deriveSandboxState } from '../../../app/sandbox/sandbox-state.ts';
 import { sendWord } from '../../../app/stepper/send-word.ts';
 import { NARROW_VIEWS, type NarrowView } from '../../../graphics/scene/compare/clusters/layout.ts';
 import { TwoClustersPainter } from '../../../graphics/scene/compare/clusters/two-clusters.ts';
@@ -19,7 +20,6 @@ import { BURST_US, burstAct } from '../../../scenario/compare/burst.ts';
 import { createTerabyteRun } from '../../../scenario/terabyte-run.ts';
 import { millis, seconds } from '../../../sim/engine/time.ts';
 import { buildReplicaView } from '../../../sim/mysql/replica-view.ts';
-import { deriveSandboxState } from '../../../web/sandbox/sandbox-state.ts';
 import { openTwoClusters, type TwoClusters } from './driver.testkit.ts';
 
 const PHONE = { widthPx: 393, heightPx: 320 };

@@ -2,6 +2,8 @@
 import { pairs, sum } from 'd3-array';
 import { describe, expect, it } from 'vitest';
 import type { BurstChoice } from '../../../analysis/compare/clusters/replica-race/bursts.ts';
+import { startBurstRace } from '../../../app/compare-view/race-controls.ts';
+import { burstChoice, replicaPhase } from '../../../app/compare-view/replica-controls.ts';
 import { undoLastAction } from '../../../app/run/undo-last-action.ts';
 import { submitSqlDraft } from '../../../app/sql-console/answer-now.ts';
 import { addInstanceAct } from '../../../scenario/acts/click-action.ts';
@@ -12,11 +14,6 @@ import { seconds } from '../../../sim/engine/time.ts';
 import type { MysqlReplica } from '../../../sim/mysql/replica/replica.ts';
 import { buildReplicaView } from '../../../sim/mysql/replica-view.ts';
 import { REPLICA_IDS } from '../../../sim/mysql/topology.ts';
-import { startBurstRace } from '../../../web/workbench/views/compare/clusters/race-controls.ts';
-import {
-  burstChoice,
-  replicaPhase,
-} from '../../../web/workbench/views/compare/clusters/replica-controls.ts';
 import { openTwoClusters, type TwoClusters } from './driver.testkit.ts';
 
 const captionId = (view: TwoClusters) => view.read().caption.id.replace('compare.replica-', '');

@@ -1,13 +1,13 @@
 /** Uses the app as a reader does, and has the oracle judge every view after each move. */
 
 import { accountFeedOf } from '../../../app/account/account-feed.ts';
+import { loadDetails } from '../../../app/sandbox/details/load-details.ts';
+import { SandboxPresenter } from '../../../app/sandbox/sandbox-presenter.ts';
 import { latestWord } from '../../../scenario/acts/written-words.ts';
 import type { Run } from '../../../scenario/run.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { comparePositions, endOfInstant, type Micros, seconds } from '../../../sim/engine/time.ts';
-import { loadDetails } from '../../../web/sandbox/details/load-details.ts';
-import { SandboxPresenter } from '../../../web/sandbox/sandbox-presenter.ts';
 import { RunCopy } from '../claims/run-copy.testkit.ts';
 import { openTwoClusters } from '../compare/driver.testkit.ts';
 import type { Verdict } from '../metrics/verdict.testkit.ts';

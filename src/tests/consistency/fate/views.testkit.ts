@@ -7,6 +7,9 @@ import { runFiguresOf } from '../../../analysis/metrics/run-figures.ts';
 import { recapRun } from '../../../analysis/spacetime/excerpt/recap.ts';
 import { recordExcerpt } from '../../../analysis/spacetime/excerpt/record-excerpt.ts';
 import { accountFeedOf } from '../../../app/account/account-feed.ts';
+import { pictureOf } from '../../../app/sandbox/picture.testkit.ts';
+import type { SandboxPresenter } from '../../../app/sandbox/sandbox-presenter.ts';
+import type { SandboxScreen } from '../../../app/sandbox/sandbox-screen.ts';
 import { TransactionReader } from '../../../app/tracing/transaction-reader.ts';
 import { maxStretchesIn } from '../../../graphics/scene/log/fit-stretches.ts';
 import { renderLogPicture } from '../../../graphics/scene/log/log-picture.ts';
@@ -14,9 +17,6 @@ import { sceneTexts, testViewport } from '../../../graphics/scene/texts.testkit.
 import { latestWord } from '../../../scenario/acts/written-words.ts';
 import { memoize } from '../../../sim/engine/memoize.ts';
 import { endOfInstant } from '../../../sim/engine/time.ts';
-import { pictureOf } from '../../../web/sandbox/picture.testkit.ts';
-import type { SandboxPresenter } from '../../../web/sandbox/sandbox-presenter.ts';
-import type { SandboxScreen } from '../../../web/sandbox/sandbox-screen.ts';
 import type { TwoClusters } from '../compare/driver.testkit.ts';
 import type { Truth } from './oracle.testkit.ts';
 

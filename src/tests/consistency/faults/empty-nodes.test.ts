@@ -3,12 +3,12 @@ import { expect, it } from 'vitest';
 import { presetWith } from '../../../analysis/account/clients/record-clients.testkit.ts';
 import { computeAccount } from '../../../analysis/account/compute-account.ts';
 import { statusAnnouncement } from '../../../app/feeds/announcer.ts';
+import { sandboxCaption } from '../../../app/sandbox/sandbox-caption.ts';
 import { createHomeRun } from '../../../scenario/home-run.ts';
 import { createWorld } from '../../../scenario/open.ts';
 import { buildClusterView } from '../../../sim/aurora/view/cluster-view.ts';
 import { endOfInstant, millis } from '../../../sim/engine/time.ts';
 import { diagnose } from '../../../status/cluster/diagnose.ts';
-import { sandboxCaption } from '../../../web/sandbox/sandbox-caption.ts';
 import { clusterTableRows } from '../../../web/workbench/views/cluster/cluster-rows.ts';
 import { sandboxPictureOf } from '../status-displays.testkit.ts';
 

@@ -2,6 +2,10 @@
 import type { Account } from '../../../analysis/account/account.ts';
 import { readMoment } from '../../../analysis/metrics/moment.ts';
 import { buildTracks } from '../../../analysis/metrics/tracks.ts';
+import { timeAxis } from '../../../app/sandbox/strip/axis.ts';
+import { placeMarks, xOf } from '../../../app/sandbox/strip/layout.ts';
+import { entryLabel } from '../../../app/sandbox/strip/strip-text.ts';
+import { requestsOf } from '../../../app/sandbox/strip/widen-writes.ts';
 import { estimateTextWidth } from '../../../graphics/scene/measure.testkit.ts';
 import { minTracksHeightPx } from '../../../graphics/scene/metrics/layout.ts';
 import { renderTracks } from '../../../graphics/scene/metrics/tracks-picture.ts';
@@ -11,11 +15,7 @@ import {
   testViewport,
 } from '../../../graphics/scene/texts.testkit.ts';
 import { canvasFonts } from '../../../graphics/scene/theme/fonts.ts';
-import { timeAxis } from '../../../web/sandbox/strip/axis.ts';
-import { placeMarks, xOf } from '../../../web/sandbox/strip/layout.ts';
 import { layOutRow, listLanes } from '../../../web/sandbox/strip/strip-rows.ts';
-import { entryLabel } from '../../../web/sandbox/strip/strip-text.ts';
-import { requestsOf } from '../../../web/sandbox/strip/widen-writes.ts';
 import { check, type Evidence, type Verdict } from './verdict.testkit.ts';
 
 const LAPTOP = { widthPx: 1_166, heightPx: 560, axis: { leftPx: 56, widthPx: 840 } };

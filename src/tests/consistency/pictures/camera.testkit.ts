@@ -3,12 +3,12 @@ import { openedGroupId } from '../../../analysis/cluster/tiles/has-tiles.ts';
 import { createTileContext } from '../../../analysis/cluster/volume/drawn-request.ts';
 import { withOwnRequests } from '../../../analysis/cluster/volume/own-requests.ts';
 import { currentWorkload } from '../../../app/run/workload.ts';
+import { viewportInWindow } from '../../../app/sandbox/picture.testkit.ts';
+import { createScreenPicture } from '../../../app/sandbox/picture.ts';
+import type { FirstScreen } from '../../../app/sandbox/stepping.testkit.ts';
 import type { DisplayItem } from '../../../graphics/scene/drawing/display-list.ts';
 import { estimateTextWidth } from '../../../graphics/scene/measure.testkit.ts';
 import { isBetweenNodes } from '../../../text/subject.ts';
-import { viewportInWindow } from '../../../web/sandbox/picture.testkit.ts';
-import { createScreenPicture } from '../../../web/sandbox/picture.ts';
-import type { FirstScreen } from '../../../web/sandbox/stepping.testkit.ts';
 import { EventLog } from './event-log.testkit.ts';
 import type { Frame } from './frame.testkit.ts';
 

@@ -7,12 +7,12 @@ import {
   WORD_ID,
   wordActs,
 } from '../../../analysis/cluster/word/word.testkit.ts';
+import { type FirstScreen, openFirstScreen } from '../../../app/sandbox/stepping.testkit.ts';
 import { readableRows } from '../../../app/stepper/word-rows.ts';
 import { HOME_PRESET } from '../../../scenario/home-run.ts';
 import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
 import { endOfInstant, millis } from '../../../sim/engine/time.ts';
 import { SeededRng } from '../../../verify/fuzz/seeded-rng.ts';
-import { type FirstScreen, openFirstScreen } from '../../../web/sandbox/stepping.testkit.ts';
 import { destroy, kill, restart, type Script } from '../claims/runs.testkit.ts';
 import { createCamera } from './camera.testkit.ts';
 import { judgeHexagon } from './hexagon.testkit.ts';

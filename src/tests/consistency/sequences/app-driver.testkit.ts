@@ -1,8 +1,8 @@
 import { createTestApp, type TestApp } from '../../../app/app.testkit.ts';
+import { QUORUM_OPTIONS, withQuorum } from '../../../app/sandbox/quorum/quorum-rules.ts';
 import { submitSqlDraft } from '../../../app/sql-console/answer-now.ts';
 import { endOfInstant } from '../../../sim/engine/time.ts';
 import { cleanWord } from '../../../text/word.ts';
-import { QUORUM_OPTIONS, withQuorum } from '../../../web/sandbox/quorum/quorum-rules.ts';
 import { AppScreens } from './app-screens.testkit.ts';
 import { checkScreen } from './checks.testkit.ts';
 import {

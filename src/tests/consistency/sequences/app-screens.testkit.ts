@@ -9,6 +9,13 @@ import { FrameReader, NO_CHOICES } from '../../../app/cluster/frame-reader.ts';
 import { courseLink, courseRow } from '../../../app/course/course-rows.ts';
 import { FakeFrames } from '../../../app/player/player.testkit.ts';
 import { IncidentControls } from '../../../app/questions/incident-controls.ts';
+import { loadDetails } from '../../../app/sandbox/details/load-details.ts';
+import { displayOptionsOf } from '../../../app/sandbox/display-options.ts';
+import { captionInView } from '../../../app/sandbox/page-tools.ts';
+import { createScreenPicture } from '../../../app/sandbox/picture.ts';
+import { SandboxPresenter } from '../../../app/sandbox/sandbox-presenter.ts';
+import type { SandboxScreen } from '../../../app/sandbox/sandbox-screen.ts';
+import { offersQuorum } from '../../../app/sandbox/sandbox-screen.ts';
 import { hasSteps } from '../../../app/stepper/steppable.ts';
 import { VIEW_TABS } from '../../../app/store/views.ts';
 import { HOME_FRAGMENT } from '../../../app/url/fragment.ts';
@@ -29,13 +36,6 @@ import { isOperationsScreen } from '../../../lessons/names.ts';
 import { DEMONSTRATIONS } from '../../../scenario/demonstrations/demonstrations.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { shownStep } from '../../../web/questions/steps/shown-step.ts';
-import { loadDetails } from '../../../web/sandbox/details/load-details.ts';
-import { displayOptionsOf } from '../../../web/sandbox/display-options.ts';
-import { captionInView } from '../../../web/sandbox/page-tools.ts';
-import { createScreenPicture } from '../../../web/sandbox/picture.ts';
-import { SandboxPresenter } from '../../../web/sandbox/sandbox-presenter.ts';
-import type { SandboxScreen } from '../../../web/sandbox/sandbox-screen.ts';
-import { offersQuorum } from '../../../web/sandbox/sandbox-screen.ts';
 import { powerMenuAction } from '../../../web/workbench/actions/power-action.ts';
 import {
   type Screen,

@@ -1,6 +1,7 @@
 /** What a user can do. To cover a new feature, add a command here and its controls to `app-screens`. */
 
 import * as fc from 'fast-check';
+import { QUORUM_OPTIONS } from '../../../app/sandbox/quorum/quorum-rules.ts';
 import { VIEW_TABS } from '../../../app/store/views.ts';
 import { CHAPTERS } from '../../../lessons/chapters/chapters.ts';
 import { DEPTHS } from '../../../lessons/course/outline.ts';
@@ -8,7 +9,6 @@ import { INCIDENT_NAMES } from '../../../lessons/incidents/names.ts';
 import { isStepName, PRACTICE_NAMES, QUESTION_NAMES } from '../../../lessons/names.ts';
 import { PUZZLES } from '../../../lessons/puzzles/puzzles.ts';
 import { decodeLink, encodeLink } from '../../../scenario/links/link.ts';
-import { QUORUM_OPTIONS } from '../../../web/sandbox/quorum/quorum-rules.ts';
 import { compareScreens, isSame, STEP } from './checks.testkit.ts';
 import {
   ADD_REPLICA,

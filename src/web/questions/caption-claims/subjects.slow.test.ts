@@ -4,6 +4,8 @@
  */
 import { expect, it } from 'vitest';
 import { openLesson } from '../../../app/lessons/lesson.testkit.ts';
+import { viewportInEmbed } from '../../../app/sandbox/picture.testkit.ts';
+import { openFirstScreen } from '../../../app/sandbox/stepping.testkit.ts';
 import { createClusterRenderer } from '../../../graphics/scene/cluster/cluster-picture.ts';
 import { clusterViewportIn } from '../../../graphics/scene/cluster/viewport.ts';
 import type { PictureSize } from '../../../graphics/scene/drawing/picture.ts';
@@ -16,8 +18,6 @@ import type { Question, QuestionMoment } from '../../../lessons/kit/question.ts'
 import { createHomeRun, HOME_START_POSITION } from '../../../scenario/home-run.ts';
 import type { Caption } from '../../../text/caption.ts';
 import { findInternalNames, labelRepeatsHeadline } from '../../../text/subject.testkit.ts';
-import { viewportInEmbed } from '../../sandbox/picture.testkit.ts';
-import { openFirstScreen } from '../../sandbox/stepping.testkit.ts';
 import { estimateTextWidth as measure } from '../../transcript/font-metrics.ts';
 import { readQuestion } from '../../transcript/read-question.ts';
 import { LESSON_NAMES } from '../steps/reader.testkit.ts';

@@ -1,6 +1,7 @@
 /** Reads the course in order, and checks how each screen introduces the glossary's terms. */
 
 import { expect, it } from 'vitest';
+import { openFirstScreen } from '../../../app/sandbox/stepping.testkit.ts';
 import { CHAPTERS } from '../../../lessons/chapters/chapters.ts';
 import type { ChapterStep, StepText } from '../../../lessons/chapters/model/step.ts';
 import { PART_DEPTHS } from '../../../lessons/course/depths.ts';
@@ -10,7 +11,6 @@ import { glossaryTermsUsedIn } from '../../../lessons/glossary/auto-terms.ts';
 import { GLOSSARY, type GlossaryEntry } from '../../../lessons/glossary/glossary.ts';
 import { parseProse } from '../../../lessons/glossary/prose.ts';
 import { isStepName, type LessonName } from '../../../lessons/names.ts';
-import { openFirstScreen } from '../../sandbox/stepping.testkit.ts';
 import { walkStory } from '../story/story.testkit.ts';
 import { Reader } from './reader.testkit.ts';
 

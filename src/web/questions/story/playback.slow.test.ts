@@ -1,8 +1,8 @@
 import { beforeAll, describe, expect, it } from 'vitest';
+import { loadDetails } from '../../../app/sandbox/details/load-details.ts';
 import { loadStepper } from '../../../app/stepper/lazy-stepper.ts';
 import { STORY } from '../../../lessons/story/order.ts';
 import { readingMs } from '../../../text/action-line.ts';
-import { loadDetails } from '../../sandbox/details/load-details.ts';
 import { describeMismatches, FRAME_MS, watchPress } from './playback.testkit.ts';
 import { findFalseClaims, openStory } from './story.testkit.ts';
 

@@ -1,13 +1,13 @@
 import { openLesson } from '../../../app/lessons/lesson.testkit.ts';
+import { loadDetails } from '../../../app/sandbox/details/load-details.ts';
+import { createScreenPicture } from '../../../app/sandbox/picture.ts';
+import { SandboxPresenter } from '../../../app/sandbox/sandbox-presenter.ts';
 import { clusterViewportIn } from '../../../graphics/scene/cluster/viewport.ts';
 import { withSubjectLabel } from '../../../graphics/scene/lesson-diagrams/figure-subject.ts';
 import { questionViewportInWindow } from '../../../graphics/scene/lesson-diagrams/window.testkit.ts';
 import { estimateTextWidth } from '../../../graphics/scene/measure.testkit.ts';
 import { findIllegibleTexts, sceneTexts } from '../../../graphics/scene/texts.testkit.ts';
 import { DEFAULT_WORD } from '../../../text/word.ts';
-import { loadDetails } from '../../sandbox/details/load-details.ts';
-import { createScreenPicture } from '../../sandbox/picture.ts';
-import { SandboxPresenter } from '../../sandbox/sandbox-presenter.ts';
 import { findPictureMismatches } from '../caption-claims/picture.testkit.ts';
 import { findRunMismatches } from '../caption-claims/run-checks.testkit.ts';
 

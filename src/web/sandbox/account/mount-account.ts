@@ -1,5 +1,5 @@
 import { isOpening } from '../../../app/run/opened-after-acts.ts';
-import { AccountPresenter } from '../replay/account-presenter.ts';
+import { AccountPresenter } from '../../../app/sandbox/replay/account-presenter.ts';
 import type { SandboxPage } from '../sandbox-page.ts';
 import { mountStrip } from '../strip/mount-strip.ts';
 import { ListPlacement } from './list-placement.ts';

@@ -1,8 +1,12 @@
 import type { RunPlayer } from '../../../app/run/run-player.ts';
+import { NOT_LOADED_CAPTION } from '../../../app/sandbox/captions/notices.ts';
+import {
+  matchesQuorum,
+  QUORUM_OPTIONS,
+  withQuorum,
+} from '../../../app/sandbox/quorum/quorum-rules.ts';
+import type { SandboxPresenter } from '../../../app/sandbox/sandbox-presenter.ts';
 import type { MenuItem } from '../../frame/menu/menu.ts';
-import { NOT_LOADED_CAPTION } from '../captions/notices.ts';
-import { matchesQuorum, QUORUM_OPTIONS, withQuorum } from '../quorum/quorum-rules.ts';
-import type { SandboxPresenter } from '../sandbox-presenter.ts';
 
 /** Opens the menu by the main button, which lists `items` and then the quorum rules. */
 export function openMoreMenu(

@@ -1,4 +1,6 @@
 import type { PlayerHandle } from '../../../app/player/create-player.ts';
+import { SKIP_LABEL } from '../../../app/sandbox/clock/pace.ts';
+import type { SandboxScreen, StepControls } from '../../../app/sandbox/sandbox-screen.ts';
 import { createButton, createIcon, setText } from '../../../graphics/host/dom.ts';
 import { isRepeatedClick } from '../../../graphics/host/repeated-click.ts';
 import type { LessonName } from '../../../lessons/names.ts';
@@ -8,8 +10,6 @@ import { buttonClass } from '../../frame/button-class.ts';
 import type { MenuItem } from '../../frame/menu/menu.ts';
 import { PlaybackBar } from '../../frame/playback-bar.ts';
 import { StepBar } from '../../frame/step-bar.ts';
-import { SKIP_LABEL } from '../clock/pace.ts';
-import type { SandboxScreen, StepControls } from '../sandbox-screen.ts';
 import styles from './sandbox-bar.module.css';
 import { createWordField } from './word-field.ts';
 

@@ -1,9 +1,9 @@
 /** What the live caption names and offers once data is lost. */
 import { expect, it } from 'vitest';
+import { type FirstScreen, openFirstScreen } from '../../../app/sandbox/stepping.testkit.ts';
 import { createHomeRun, HOME_START_POSITION } from '../../../scenario/home-run.ts';
 import { endOfInstant, millis } from '../../../sim/engine/time.ts';
 import { captionLinks } from '../caption-links.ts';
-import { type FirstScreen, openFirstScreen } from '../stepping.testkit.ts';
 
 const [FIRST, OTHERS] = [
   ['A1', 'B1', 'C1'],

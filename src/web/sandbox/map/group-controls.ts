@@ -1,13 +1,13 @@
 /** Lets the user pick a protection group: on the map, or from a list in an embed or a window too low for the map. */
 
 import { hasTiles } from '../../../analysis/cluster/tiles/has-tiles.ts';
+import type { SandboxScreen } from '../../../app/sandbox/sandbox-screen.ts';
 import type { PictureHost } from '../../../graphics/host/picture-host.ts';
 import { addTileGrid } from '../../../graphics/host/tile-grid.ts';
 import type { ClusterTarget } from '../../../graphics/scene/cluster/display.ts';
 import type { DrawnMap } from '../../../graphics/scene/cluster/map/layout.ts';
 import { createMemo } from '../../../graphics/scene/drawing/memo.ts';
 import type { PageShell } from '../page-shell.ts';
-import type { SandboxScreen } from '../sandbox-screen.ts';
 import { type GroupChoices, GroupPicker } from './group-picker.ts';
 import { MapControls } from './map-controls.ts';
 

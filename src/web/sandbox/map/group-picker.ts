@@ -1,7 +1,7 @@
 import { openedGroupId, openGroup } from '../../../analysis/cluster/tiles/has-tiles.ts';
+import type { Choice, OpenedValue } from '../../../app/sandbox/opened-choice.ts';
 import { createButton, createElement, setText } from '../../../graphics/host/dom.ts';
 import type { GroupId } from '../../../sim/aurora/volume/record.ts';
-import type { Choice, OpenedValue } from '../opened-choice.ts';
 import styles from '../volume/volume.module.css';
 
 export interface GroupChoices {

@@ -1,9 +1,13 @@
 import type { RunPlayer } from '../../../app/run/run-player.ts';
+import {
+  matchesQuorum,
+  QUORUM_OPTIONS,
+  withQuorum,
+} from '../../../app/sandbox/quorum/quorum-rules.ts';
 import { createElement, setText } from '../../../graphics/host/dom.ts';
 import type { Run } from '../../../scenario/run.ts';
 import { focusMainButton } from '../../frame/bar.ts';
 import styles from '../sandbox.module.css';
-import { matchesQuorum, QUORUM_OPTIONS, withQuorum } from './quorum-rules.ts';
 
 /** Choosing a write quorum replays the run to the same time with that setting. */
 export class QuorumSelect {

@@ -1,9 +1,9 @@
 import type { LoopRange } from '../../../app/run/playback-bounds.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
+import type { Axis } from '../../../app/sandbox/strip/knots.ts';
 import { createElement } from '../../../graphics/host/dom.ts';
 import { bindDrag, fractionAt } from '../../../graphics/host/drag.ts';
 import { formatSpokenClockTime } from '../../../sim/aurora/narration/clock-text.ts';
-import type { Axis } from './knots.ts';
 import { SLIDER_STEPS } from './scrubbing.ts';
 import styles from './strip.module.css';
 import { percent } from './strip-rows.ts';

@@ -12,6 +12,18 @@ import { mysqlAccountStoreOf } from '../../../app/account/mysql-account-store.ts
 import { shownCaveatsOf } from '../../../app/account/shown-caveats.ts';
 import { isSamePeriod } from '../../../app/clock/refresh-period.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
+import { eventAxis, type StripAxis, timeAxis } from '../../../app/sandbox/strip/axis.ts';
+import { commitAt, commitNear, DOT_REACH_PX } from '../../../app/sandbox/strip/commit-dots.ts';
+import { expectedFailoverUs } from '../../../app/sandbox/strip/failover-axis.ts';
+import { type Axis, NARROW_PX } from '../../../app/sandbox/strip/knots.ts';
+import { type Mark, placeMarks, type StripSpace } from '../../../app/sandbox/strip/layout.ts';
+import {
+  describeBar,
+  describeCommit,
+  describeEntries,
+  describeTime,
+} from '../../../app/sandbox/strip/strip-text.ts';
+import { borrowIdleTime, requestsOf } from '../../../app/sandbox/strip/widen-writes.ts';
 import { createElement, setText, setTickingText } from '../../../graphics/host/dom.ts';
 import { fractionAt } from '../../../graphics/host/drag.ts';
 import { fontFamilies } from '../../../graphics/scene/theme/tokens.ts';
@@ -29,19 +41,12 @@ import { focusMainButton } from '../../frame/bar.ts';
 import type { PlaybackBar } from '../../frame/playback-bar.ts';
 import { holdsSpokenValue, TIME_REFRESH_MS } from '../../frame/playback-controls.ts';
 import type { SandboxPage } from '../sandbox-page.ts';
-import { eventAxis, type StripAxis, timeAxis } from './axis.ts';
-import { commitAt, commitNear, DOT_REACH_PX } from './commit-dots.ts';
-import { expectedFailoverUs } from './failover-axis.ts';
-import { type Axis, NARROW_PX } from './knots.ts';
-import { type Mark, placeMarks, type StripSpace } from './layout.ts';
 import { bindLoopHandle } from './loop-handles.ts';
 import { bindKeys, bindScrubbing, SLIDER_STEPS } from './scrubbing.ts';
 import { sharedAxisOf } from './shared-axis.ts';
 import { StepButton } from './step-button.ts';
 import styles from './strip.module.css';
 import { listLanes, percent, StripRows, withUnstatedCaveats } from './strip-rows.ts';
-import { describeBar, describeCommit, describeEntries, describeTime } from './strip-text.ts';
-import { borrowIdleTime, requestsOf } from './widen-writes.ts';
 
 /** The layout's pixels are those of this font size, and grow with the user's text size. */
 const FONT_PX = 12;

@@ -2,11 +2,11 @@
 import { createStore } from 'zustand/vanilla';
 import type { Account } from '../../../analysis/account/account.ts';
 import type { FirstRequest } from '../../../analysis/metrics/first-requests.ts';
+import type { Axis } from '../../../app/sandbox/strip/knots.ts';
+import type { Mark } from '../../../app/sandbox/strip/layout.ts';
 import { memoize } from '../../../sim/engine/memoize.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import type { SandboxPage } from '../sandbox-page.ts';
-import type { Axis } from './knots.ts';
-import type { Mark } from './layout.ts';
 
 /** What the strip last drew. */
 export interface AxisDrawing {

@@ -1,6 +1,6 @@
 import type { Commit } from '../../../analysis/account/clients/experience.ts';
+import type { Axis } from '../../../app/sandbox/strip/knots.ts';
 import { createButton } from '../../../graphics/host/dom.ts';
-import type { Axis } from './knots.ts';
 import styles from './strip.module.css';
 import { percent } from './strip-rows.ts';
 

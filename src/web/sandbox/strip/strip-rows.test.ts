@@ -3,14 +3,14 @@ import { expect, it } from 'vitest';
 import { presetWith } from '../../../analysis/account/clients/record-clients.testkit.ts';
 import { computeAccount } from '../../../analysis/account/compute-account.ts';
 import { kill, without } from '../../../analysis/account/without/without.testkit.ts';
+import { timeAxis } from '../../../app/sandbox/strip/axis.ts';
+import { layOutDots } from '../../../app/sandbox/strip/commit-dots.ts';
+import { layOutFailures, layOutLane, type StripSpace } from '../../../app/sandbox/strip/layout.ts';
+import { describeTime } from '../../../app/sandbox/strip/strip-text.ts';
 import { createHomeRun } from '../../../scenario/home-run.ts';
 import type { Run } from '../../../scenario/run.ts';
 import { endOfInstant, seconds } from '../../../sim/engine/time.ts';
-import { timeAxis } from './axis.ts';
-import { layOutDots } from './commit-dots.ts';
-import { layOutFailures, layOutLane, type StripSpace } from './layout.ts';
 import { layOutRow, listLanes } from './strip-rows.ts';
-import { describeTime } from './strip-text.ts';
 
 const untilUs = seconds(8);
 const space: StripSpace = {

@@ -5,14 +5,9 @@ import { findUnstated } from '../../../analysis/account/stated-caveats.ts';
 import { listFailures } from '../../../analysis/account/words/read-routes.ts';
 import { type Phase, phasesOf } from '../../../analysis/failover/phases.ts';
 import type { FirstRequest } from '../../../analysis/metrics/first-requests.ts';
-import { createElement, setText, setTickingText } from '../../../graphics/host/dom.ts';
-import type { AppendLog } from '../../../sim/engine/containers/append-log.ts';
-import type { Micros, Position } from '../../../sim/engine/time.ts';
-import { capitalize } from '../../../text/format.ts';
-import { formatSpan } from '../../../text/span.ts';
-import { layOutDots } from './commit-dots.ts';
-import { drawnRepairPhases } from './failover-axis.ts';
-import { isToScale } from './knots.ts';
+import { layOutDots } from '../../../app/sandbox/strip/commit-dots.ts';
+import { drawnRepairPhases } from '../../../app/sandbox/strip/failover-axis.ts';
+import { isToScale } from '../../../app/sandbox/strip/knots.ts';
 import {
   type Box,
   layOutFailures,
@@ -20,12 +15,17 @@ import {
   layOutMarks,
   type Mark,
   type StripSpace,
-} from './layout.ts';
-import { layOutPhaseNames, layOutPhases } from './phase-bars.ts';
-import { layOutBars, layOutTints } from './request-bars.ts';
+} from '../../../app/sandbox/strip/layout.ts';
+import { layOutPhaseNames, layOutPhases } from '../../../app/sandbox/strip/phase-bars.ts';
+import { layOutBars, layOutTints } from '../../../app/sandbox/strip/request-bars.ts';
+import type { Requests } from '../../../app/sandbox/strip/strip-text.ts';
+import { requestsOf, type WidenedSpan } from '../../../app/sandbox/strip/widen-writes.ts';
+import { createElement, setText, setTickingText } from '../../../graphics/host/dom.ts';
+import type { AppendLog } from '../../../sim/engine/containers/append-log.ts';
+import type { Micros, Position } from '../../../sim/engine/time.ts';
+import { capitalize } from '../../../text/format.ts';
+import { formatSpan } from '../../../text/span.ts';
 import styles from './strip.module.css';
-import type { Requests } from './strip-text.ts';
-import { requestsOf, type WidenedSpan } from './widen-writes.ts';
 
 /** Half of the handle's grip, and a margin. */
 const GRIP_PX = 16;

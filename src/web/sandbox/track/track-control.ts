@@ -1,5 +1,7 @@
 import type { ClusterModel } from '../../../analysis/cluster/model.ts';
 import type { PlayerHandle } from '../../../app/player/create-player.ts';
+import type { Track } from '../../../app/sandbox/track/track.ts';
+import { TrackFeed } from '../../../app/sandbox/track/track-feed.ts';
 import type { ClusterTarget, ClusterViewport } from '../../../graphics/scene/cluster/display.ts';
 import { createMemo } from '../../../graphics/scene/drawing/memo.ts';
 import { Pen } from '../../../graphics/scene/drawing/pen.ts';
@@ -19,8 +21,6 @@ import {
 } from '../../../lessons/captions/stepper/step-moment.ts';
 import { holdsSpokenValue } from '../../frame/playback-controls.ts';
 import { createSliderControl } from '../../frame/touch/picture-slider.ts';
-import type { Track } from './track.ts';
-import { TrackFeed } from './track-feed.ts';
 
 /** The stopwatch runs from when the client sent its statement, so it ends at the client's own time. */
 function stopwatchOf(moment: AnyMoment, nowUs: number): Pick<StepTrack, 'origin' | 'elapsedUs'> {

@@ -4,12 +4,12 @@ import { listActions } from '../../../analysis/account/actions/list-actions.ts';
 import { accountFeedOf } from '../../../app/account/account-feed.ts';
 import { leaveOut } from '../../../app/account/leave-out.ts';
 import { createTestApp, type TestApp } from '../../../app/app.testkit.ts';
+import { loadDetails } from '../../../app/sandbox/details/load-details.ts';
+import { AccountPresenter } from '../../../app/sandbox/replay/account-presenter.ts';
+import { SandboxPresenter } from '../../../app/sandbox/sandbox-presenter.ts';
 import { momentLink } from '../../../app/tours/tour.testkit.ts';
 import type { LinkOptions } from '../../../app/url/current-route.ts';
 import { fragmentOf } from '../../../app/url/fragment.ts';
-import { loadDetails } from '../../sandbox/details/load-details.ts';
-import { AccountPresenter } from '../../sandbox/replay/account-presenter.ts';
-import { SandboxPresenter } from '../../sandbox/sandbox-presenter.ts';
 import { additionsOnScreen, coverageOf } from './coverage.ts';
 import { findLinkSummary } from './link-summary.ts';
 

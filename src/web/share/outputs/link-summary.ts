@@ -6,12 +6,12 @@ import { accountFeedOf } from '../../../app/account/account-feed.ts';
 import { summaryOf } from '../../../app/account/replay/summary-choice.ts';
 import type { PlayerHandle } from '../../../app/player/create-player.ts';
 import { isAfterActs } from '../../../app/run/opened-after-acts.ts';
+import { liveScreen } from '../../../app/sandbox/live-screen.ts';
+import { keepsLiveCaption } from '../../../app/sandbox/replay/account-screens.ts';
+import { deriveSandboxState } from '../../../app/sandbox/sandbox-state.ts';
 import { parseOpened } from '../../../app/store/parse-opened.ts';
 import type { ViewCaption } from '../../../app/store/ui-state.ts';
 import { parseRoute, type RunRoute } from '../../../app/url/route.ts';
-import { liveScreen } from '../../sandbox/live-screen.ts';
-import { keepsLiveCaption } from '../../sandbox/replay/account-screens.ts';
-import { deriveSandboxState } from '../../sandbox/sandbox-state.ts';
 import { showsAccount } from './coverage.ts';
 
 function hasOwnCaption({ player }: PlayerHandle, { screen, ui }: RunRoute): boolean {

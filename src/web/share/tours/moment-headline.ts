@@ -1,14 +1,14 @@
 /** A tour stores only a moment's link, so the editor opens the link offscreen to find its headline. */
 import type { AppServices } from '../../../app/app.ts';
+import { loadDetails } from '../../../app/sandbox/details/load-details.ts';
+import { displayOptionsOf } from '../../../app/sandbox/display-options.ts';
+import { captionInView } from '../../../app/sandbox/page-tools.ts';
+import { SandboxPresenter } from '../../../app/sandbox/sandbox-presenter.ts';
 import { isSandboxScreen } from '../../../app/store/navigation/screen.ts';
 import { COURSE_TITLE } from '../../../lessons/course/outline.ts';
 import { isOperationsScreen } from '../../../lessons/names.ts';
 import { practiceContent } from '../../practice/practice-content.ts';
 import { shownStep } from '../../questions/steps/shown-step.ts';
-import { loadDetails } from '../../sandbox/details/load-details.ts';
-import { displayOptionsOf } from '../../sandbox/display-options.ts';
-import { captionInView } from '../../sandbox/page-tools.ts';
-import { SandboxPresenter } from '../../sandbox/sandbox-presenter.ts';
 import { openOffscreen } from './offscreen-app.ts';
 
 /** Returns the sandbox's headline, with or without the tools. */

@@ -1,11 +1,11 @@
 import { type ClusterChoices, FrameReader, NO_CHOICES } from '../../../app/cluster/frame-reader.ts';
+import type { OpenedValue } from '../../../app/sandbox/opened-choice.ts';
 import { createClusterRenderer } from '../../../graphics/scene/cluster/cluster-picture.ts';
 import { clusterViewportIn } from '../../../graphics/scene/cluster/viewport.ts';
 import type { MeasureText } from '../../../graphics/scene/drawing/display-list.ts';
 import type { Theme } from '../../../graphics/scene/theme/palettes.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import type { ElementSize } from '../../kit/hooks/use-element-size.ts';
-import type { OpenedValue } from '../../sandbox/opened-choice.ts';
 import type { OffscreenPlayer } from './offscreen-player.ts';
 
 /** What the frames of a video show. */

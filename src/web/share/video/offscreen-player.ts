@@ -2,8 +2,8 @@ import type { FrameScheduler } from '../../../app/clock/frame-scheduler.ts';
 import { nextTask } from '../../../app/clock/next-task.ts';
 import { createPlayer, type PlayerHandle } from '../../../app/player/create-player.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
+import { SandboxPresenter } from '../../../app/sandbox/sandbox-presenter.ts';
 import { START_POSITION } from '../../../sim/engine/time.ts';
-import { SandboxPresenter } from '../../sandbox/sandbox-presenter.ts';
 
 /**
  * A scheduler that never requests animation frames. An offscreen player is not displayed, and moves

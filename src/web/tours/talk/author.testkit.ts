@@ -2,6 +2,8 @@
 import { expect } from 'vitest';
 import { hasTiles } from '../../../analysis/cluster/tiles/has-tiles.ts';
 import { openLesson } from '../../../app/lessons/lesson.testkit.ts';
+import { pictureOf } from '../../../app/sandbox/picture.testkit.ts';
+import { SandboxPresenter } from '../../../app/sandbox/sandbox-presenter.ts';
 import { APPROACH_SECONDS } from '../../../app/tours/play-to.ts';
 import { formatRoute } from '../../../app/url/route.ts';
 import { PICTURE_ONLY } from '../../../app/url/tour-route.ts';
@@ -17,8 +19,6 @@ import { findPictureMismatches } from '../../questions/caption-claims/picture.te
 import { findRunMismatches } from '../../questions/caption-claims/run-checks.testkit.ts';
 import { findSubjectProblems } from '../../questions/caption-claims/subject.testkit.ts';
 import { findUnclaimedFigures } from '../../questions/caption-claims/words.testkit.ts';
-import { pictureOf } from '../../sandbox/picture.testkit.ts';
-import { SandboxPresenter } from '../../sandbox/sandbox-presenter.ts';
 
 const MAX_PRESSES = 12;
 const MAX_WAIT_US = seconds(120);

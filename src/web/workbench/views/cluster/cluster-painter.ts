@@ -6,6 +6,8 @@
 
 import type { AppServices } from '../../../../app/app.ts';
 import type { ClusterChoices, FrameReader } from '../../../../app/cluster/frame-reader.ts';
+import { displayOptionsOf } from '../../../../app/sandbox/display-options.ts';
+import type { SandboxScreen } from '../../../../app/sandbox/sandbox-screen.ts';
 import type { AppState } from '../../../../app/store/app-store.ts';
 import { followsOwnStatement } from '../../../../app/store/own-statement-choice.ts';
 import type { PictureHost } from '../../../../graphics/host/picture-host.ts';
@@ -20,10 +22,8 @@ import type { Point } from '../../../../graphics/scene/drawing/display-list.ts';
 import type { Picture, Viewport } from '../../../../graphics/scene/drawing/picture.ts';
 import { areSameInputs, isDeepEqual } from '../../../../graphics/scene/drawing/same-items.ts';
 import { APPLICATION_ID } from '../../../../sim/database/statements/connections.ts';
-import { displayOptionsOf } from '../../../sandbox/display-options.ts';
 import type { MapControls } from '../../../sandbox/map/map-controls.ts';
 import type { SandboxPage } from '../../../sandbox/sandbox-page.ts';
-import type { SandboxScreen } from '../../../sandbox/sandbox-screen.ts';
 import { createEntityNamer } from './accessible-names.ts';
 import { entityTargets, messageTargetsOf } from './entity-targets.ts';
 import { updateToolbar } from './toolbar.ts';

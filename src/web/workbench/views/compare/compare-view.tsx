@@ -10,6 +10,8 @@ import { type KeyboardEvent, useLayoutEffect, useState } from 'react';
 import { commitPairsUpTo } from '../../../../analysis/compare/commit-pairs.ts';
 import type { ComparisonMoment } from '../../../../analysis/compare/comparison-moment.ts';
 import { hasNoWriteToFollow } from '../../../../app/compare/followed-write.ts';
+import type { RaceCursor } from '../../../../app/compare-view/keyboard-navigation.ts';
+import { moveRaceCursor } from '../../../../app/compare-view/keyboard-navigation.ts';
 import { activePanel } from '../../../../app/store/active-panel.ts';
 import {
   buildComparisonPicture,
@@ -27,8 +29,6 @@ import { ComparePanel } from './compare-panel.tsx';
 import { BytesPerCommit } from './compare-stats.tsx';
 import { CompareTable } from './compare-table.tsx';
 import { selectedTxnId, useComparedMoment } from './compared-moment.ts';
-import type { RaceCursor } from './keyboard-navigation.ts';
-import { moveRaceCursor } from './keyboard-navigation.ts';
 import { LagTrack } from './lag-track.tsx';
 import { COMMIT_HISTORY, useComparedRuns, useHasMysqlStarted } from './use-compared-runs.ts';
 import { useFaultAction } from './use-fault-action.ts';

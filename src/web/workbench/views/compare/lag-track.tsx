@@ -7,6 +7,7 @@ import {
   readComparedLag,
 } from '../../../../analysis/metrics/compared-lag.ts';
 import { mysqlAccountStoreOf } from '../../../../app/account/mysql-account-store.ts';
+import { cardLagStoreOf } from '../../../../app/compare-view/card-lags.ts';
 import type { Viewport } from '../../../../graphics/scene/drawing/picture.ts';
 import { renderComparedLag } from '../../../../graphics/scene/metrics/compared-lag-picture.ts';
 import { pairedReplicaOf } from '../../../../scenario/compare/fair-faults.ts';
@@ -18,7 +19,6 @@ import { readableTime } from '../../hooks/use-account.ts';
 import { useThrottledSummary } from '../../hooks/use-throttled-summary.ts';
 import { Playhead } from '../metrics/tracks/playhead.tsx';
 import { useAxisDrawing, useAxisPlace } from '../metrics/tracks/use-axis.ts';
-import { cardLagStoreOf } from './card-lags.ts';
 import styles from './compare.module.css';
 
 /** The labels also follow the cards, whenever those change. */

@@ -1,6 +1,8 @@
 import { type ReactNode, useContext, useId, useLayoutEffect, useState } from 'react';
 import { createPortal } from 'react-dom';
 import type { BurstChoice } from '../../../../../analysis/compare/clusters/replica-race/bursts.ts';
+import { startBurstRace } from '../../../../../app/compare-view/race-controls.ts';
+import { burstChoice } from '../../../../../app/compare-view/replica-controls.ts';
 import {
   APPLIER_CHOICES,
   BURST_RATES,
@@ -12,8 +14,6 @@ import { formatRedo } from '../../../../../text/redo-size.ts';
 import { usePage } from '../../../../kit/hooks/page.ts';
 import { SandboxPageContext } from '../../../../questions/sandbox-context.ts';
 import styles from './burst-controls.module.css';
-import { startBurstRace } from './race-controls.ts';
-import { burstChoice } from './replica-controls.ts';
 
 interface Segment {
   readonly value: number;

@@ -14,6 +14,18 @@ import { cardLagsOf } from '../../../../../analysis/compare/clusters/replica-rac
 import type { ComparedTransaction } from '../../../../../analysis/compare/comparison-moment.ts';
 import { accountFeedOf } from '../../../../../app/account/account-feed.ts';
 import type { MirroredMysqlRun } from '../../../../../app/compare/mysql-run.ts';
+import { cardLagStoreOf } from '../../../../../app/compare-view/card-lags.ts';
+import {
+  failoverPhase,
+  startCrashBurst,
+} from '../../../../../app/compare-view/failover-controls.ts';
+import {
+  mainAction,
+  otherActions,
+  previousAction,
+} from '../../../../../app/compare-view/race-controls.ts';
+import { type BothClusters, TwoClustersReader } from '../../../../../app/compare-view/reader.ts';
+import { replicaPhase } from '../../../../../app/compare-view/replica-controls.ts';
 import type { ViewAction } from '../../../../../app/store/ui-state.ts';
 import { NARROW_VIEWS } from '../../../../../graphics/scene/compare/clusters/layout.ts';
 import type { TwoClustersTarget } from '../../../../../graphics/scene/compare/clusters/targets.ts';
@@ -32,12 +44,7 @@ import { usePictureHost } from '../../../../screen/use-picture-host.ts';
 import { usePictureCaveats } from '../../frame/picture-caveats.ts';
 import { PublishCaption } from '../../frame/publish-caption.ts';
 import styles from '../../frame/view-canvas.module.css';
-import { cardLagStoreOf } from '../card-lags.ts';
 import { BurstControls, LogSizeControl } from './burst-controls.tsx';
-import { failoverPhase, startCrashBurst } from './failover-controls.ts';
-import { mainAction, otherActions, previousAction } from './race-controls.ts';
-import { type BothClusters, TwoClustersReader } from './reader.ts';
-import { replicaPhase } from './replica-controls.ts';
 import { useRaceKeys } from './use-race-keys.ts';
 
 interface TwoClustersViewProps {

@@ -1,11 +1,11 @@
 import { useEffect } from 'react';
 import { belongsToControl } from '../../../../../app/browser/key-owner.ts';
+import { hasNextPhase } from '../../../../../app/compare-view/failover-controls.ts';
+import { mainAction, previousAction } from '../../../../../app/compare-view/race-controls.ts';
+import type { BothClusters } from '../../../../../app/compare-view/reader.ts';
 import { canScroll } from '../../../../../graphics/host/can-scroll.ts';
 import { usePage } from '../../../../kit/hooks/page.ts';
 import { hasBrowserModifier } from '../../../../kit/modifiers.ts';
-import { hasNextPhase } from './failover-controls.ts';
-import { mainAction, previousAction } from './race-controls.ts';
-import type { BothClusters } from './reader.ts';
 
 const ACTIONS = new Map<string, typeof mainAction | typeof previousAction>([
   ['PageDown', mainAction],

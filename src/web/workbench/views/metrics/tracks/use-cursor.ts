@@ -9,13 +9,13 @@ import {
 } from 'react';
 import type { Account } from '../../../../../analysis/account/account.ts';
 import { type Cursor, moveCursor } from '../../../../../analysis/metrics/cursor.ts';
+import { commitNear } from '../../../../../app/sandbox/strip/commit-dots.ts';
+import type { Axis } from '../../../../../app/sandbox/strip/knots.ts';
 import { bindDrag } from '../../../../../graphics/host/drag.ts';
 import type { TimeAxis } from '../../../../../graphics/scene/metrics/layout.ts';
 import { endOfInstant, START_POSITION } from '../../../../../sim/engine/time.ts';
 import { usePage } from '../../../../kit/hooks/page.ts';
 import { hasBrowserModifier } from '../../../../kit/modifiers.ts';
-import { commitNear } from '../../../../sandbox/strip/commit-dots.ts';
-import type { Axis } from '../../../../sandbox/strip/knots.ts';
 import { useSharedAxis } from '../../../hooks/use-account.ts';
 
 const MOVES: Readonly<Record<string, Parameters<typeof moveCursor>[3]>> = {

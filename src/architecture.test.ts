@@ -43,7 +43,15 @@ const parser = 'node-sql-parser';
  * The D3 modules that are pure computation. The others use the DOM, the clock, the network or
  * randomness.
  */
-const pureD3 = ['d3-array', 'd3-ease', 'd3-path', 'd3-scale'];
+const pureD3 = [
+  'd3-array',
+  'd3-color',
+  'd3-ease',
+  'd3-interpolate',
+  'd3-path',
+  'd3-scale',
+  'd3-shape',
+];
 const model = ['sim/aurora', 'sim/mysql', 'sim/database', 'sim/engine'];
 /** The folders that build a `Question`. */
 const questionLayers = ['kit', 'story', 'questions', 'released', 'adapters'].map(

@@ -1,4 +1,4 @@
-import { max, range } from 'd3-array';
+import { max, range, tickStep } from 'd3-array';
 
 export type Tick = readonly [value: number, label: string];
 
@@ -9,21 +9,14 @@ export interface Axis {
 }
 
 /**
- * Returns the smallest round step (1, 2 or 5 times a power of ten) that divides `length` into at
- * most `maxTicks` intervals.
- */
-function niceTickStep(length: number, maxTicks: number): number {
-  const unit = 10 ** Math.floor(Math.log10(Math.max(length, 1e-6) / maxTicks));
-  return unit * ([1, 2, 5].find((each) => length / (each * unit) <= maxTicks) ?? 10);
-}
-
-/**
  * Returns an axis from zero to a round number that is at least `minTop` and at least the largest
- * value.
+ * value, in at most `maxTicks` intervals.
  */
 export function axisFromZero(values: Iterable<number>, minTop: number, maxTicks: number): Axis {
   const highest = Math.max(minTop, max(values) ?? 0);
-  const step = niceTickStep(highest, maxTicks);
+  // D3 treats a count as a hint and may exceed it, so ask for fewer ticks until they fit.
+  const steps = range(maxTicks, 0, -0.5).map((hint) => tickStep(0, highest, hint));
+  const step = steps.find((each) => highest / each <= maxTicks) ?? 1;
   const count = Math.ceil(highest / step - 1e-9);
   return { domain: [0, count * step], ticks: range(count + 1).map((i) => i * step) };
 }

@@ -1,6 +1,7 @@
 /** Draws what moves with the LSN columns: the records, the axis, its brackets, and the lines. */
 
 import { easeCubicOut } from 'd3-ease';
+import { interpolateNumber } from 'd3-interpolate';
 import type {
   LogMarker,
   LogModel,
@@ -13,7 +14,6 @@ import type { Rect } from '../drawing/display-list.ts';
 import { bottom, center, clamp, insetRect, overlaps, rect, right } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { createCanvasFont } from '../theme/fonts.ts';
-import { numberBetween } from '../theme/interpolate.ts';
 import {
   type Axis,
   boundaryX,
@@ -315,11 +315,10 @@ export function drawMarkers(
   const placed = log.markers.map((marker) => {
     const { lsn, moved, isFrame } = marker;
     const progress = moved ? easeCubicOut(progressSince(moved.atUs, SLIDE_SECONDS, display)) : 1;
-    const x = numberBetween(
+    const x = interpolateNumber(
       boundaryX(axis, layout, moved?.fromLsn ?? lsn),
       boundaryX(axis, layout, lsn),
-      progress,
-    );
+    )(progress);
     const frame = isFrame ? columnFrame(x, log, layout) : null;
     return { marker, frame, x: frame ? center(frame).x : x };
   });

@@ -1,4 +1,5 @@
 /** The marks that the cluster picture, the inside of its machines and the Log view share. */
+import { pointRadial } from 'd3-shape';
 import type { LogModel, RecordMark, Tone, Wordings } from '../../../analysis/cluster/model.ts';
 import type { PaintStyle, Point, Rect } from '../drawing/display-list.ts';
 import { center, rect } from '../drawing/geometry.ts';
@@ -156,10 +157,11 @@ export function drawTag(pen: Pen, text: string, box: Rect, tone: Tone): void {
 
 /** Draws an arrowhead at `tip` that points away from `from`. */
 export function drawArrowhead(pen: Pen, from: Point, tip: Point, stroke: string, width = 2): void {
-  const angle = Math.atan2(from.y - tip.y, from.x - tip.x);
-  const wing = (turn: number) => [
-    tip.x + 8 * Math.cos(angle + turn),
-    tip.y + 8 * Math.sin(angle + turn),
-  ];
+  // D3 measures angles clockwise from the top.
+  const angle = Math.atan2(from.y - tip.y, from.x - tip.x) + Math.PI / 2;
+  const wing = (turn: number) => {
+    const [dx, dy] = pointRadial(angle + turn, 8);
+    return [tip.x + dx, tip.y + dy];
+  };
   pen.poly('arrow', 'mark', [...wing(0.6), tip.x, tip.y, ...wing(-0.6)], { stroke, width });
 }

@@ -1,5 +1,5 @@
-import { pathRound } from 'd3-path';
-import { numberBetween } from '../theme/interpolate.ts';
+import { interpolateNumber } from 'd3-interpolate';
+import { curveLinearClosed, line } from 'd3-shape';
 import type { Point, Rect } from './display-list.ts';
 
 export const rect = (x: number, y: number, w: number, h: number): Rect => ({ x, y, w, h });
@@ -36,43 +36,27 @@ export const contains = (area: Rect, { x, y }: Point): boolean =>
 
 export const radians = (degrees: number): number => (degrees * Math.PI) / 180;
 
-/** The point at distance `r` from `origin`, at an angle in degrees clockwise from the top. */
-export function polar(degrees: number, r: number, origin: Point = { x: 0, y: 0 }): Point {
-  const angle = radians(degrees) - Math.PI / 2;
-  return { x: origin.x + r * Math.cos(angle), y: origin.y + r * Math.sin(angle) };
+/** A D3 interpolator for points. `interpolateObject` would return the same object from every call. */
+export function interpolatePoint(a: Point, b: Point): (t: number) => Point {
+  const x = interpolateNumber(a.x, b.x);
+  const y = interpolateNumber(a.y, b.y);
+  return (t) => ({ x: x(t), y: y(t) });
 }
-
-/** The point at a fraction `t` (0–1) of the line from `a` to `b`. */
-export const pointBetween = (a: Point, b: Point, t: number): Point => ({
-  x: numberBetween(a.x, b.x, t),
-  y: numberBetween(a.y, b.y, t),
-});
-
-export const rectBetween = (a: Rect, b: Rect, t: number): Rect => ({
-  ...pointBetween(a, b, t),
-  w: numberBetween(a.w, b.w, t),
-  h: numberBetween(a.h, b.h, t),
-});
 
 export const clamp = (value: number, min: number, max: number): number =>
   Math.max(min, Math.min(max, value));
 
-function trace(points: readonly Point[], digits: number) {
-  const path = pathRound(digits);
-  points.forEach(({ x, y }, i) => {
-    if (i === 0) path.moveTo(x, y);
-    else path.lineTo(x, y);
-  });
-  return path;
-}
+const pointLine = () =>
+  line<Point>(
+    ({ x }) => x,
+    ({ y }) => y,
+  );
+const polyline = pointLine().digits(2);
+const polygon = pointLine().curve(curveLinearClosed);
 
-/** SVG path data of an open line through the points, rounded to `digits` decimals. */
-export const polylinePath = (points: readonly Point[], digits = 2): string =>
-  trace(points, digits).toString();
+/** SVG path data of an open line through the points, rounded to two decimals. */
+export const polylinePath = (points: readonly Point[]): string => polyline(points) ?? '';
 
 /** SVG path data of a closed polygon, rounded to `digits` decimals. */
-export function polygonPath(corners: readonly Point[], digits = 2): string {
-  const path = trace(corners, digits);
-  path.closePath();
-  return path.toString();
-}
+export const polygonPath = (corners: readonly Point[], digits = 2): string =>
+  polygon.digits(digits)(corners) ?? '';

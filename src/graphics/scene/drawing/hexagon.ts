@@ -1,5 +1,6 @@
+import { pointRadial } from 'd3-shape';
 import type { Point } from './display-list.ts';
-import { polar, polygonPath, radians } from './geometry.ts';
+import { polygonPath, radians } from './geometry.ts';
 
 /**
  * The slots of a protection group, drawn as the six sectors of a hexagon with one pair per AZ. The
@@ -26,6 +27,13 @@ export const HEXAGON_ASPECT = 0.866;
 
 const LOGO_SHAPE: HexagonShape = { r: 30, hole: 0, gap: 2.4, pairGap: 4.4 };
 
+const CENTER: Point = { x: 0, y: 0 };
+
+const translate = ({ x, y }: Point, [dx, dy]: [number, number]): Point => ({
+  x: x + dx,
+  y: y + dy,
+});
+
 /** True if slots `k` and `k + 1` are in different AZs. */
 const separatesZones = (k: number): boolean => k % 2 === 1;
 
@@ -42,7 +50,7 @@ export function sectorCorners(slot: string, shape: HexagonShape): readonly Point
   const after = (separatesZones(k) ? shape.pairGap : shape.gap) / 2;
   const clockwise = sectorEdge(facing + 30, shape, before, -1);
   const counter = sectorEdge(facing - 30, shape, after, 1);
-  const apex = intersectEdges(facing, clockwise.offset, counter.offset, facing + 30, facing - 30);
+  const apex = intersectEdges(clockwise.offset, counter.offset, facing + 30, facing - 30);
   if (shape.hole === 0) return [apex, counter.outer, clockwise.outer];
   return [clockwise.inner, counter.inner, counter.outer, clockwise.outer];
 }
@@ -52,21 +60,22 @@ export function sectorCorners(slot: string, shape: HexagonShape): readonly Point
  * outer and inner hexagons. A `side` of 1 shifts it clockwise.
  */
 function sectorEdge(degrees: number, shape: HexagonShape, distance: number, side: number) {
-  const offset = polar(degrees + 90 * side, distance);
+  const [x, y] = pointRadial(radians(degrees + 90 * side), distance);
+  const offset = { x, y };
   // The shifted edge reaches the hexagon's side sooner, by `distance` × tan 30°.
   const shortening = distance * Math.tan(radians(30));
-  const at = (r: number): Point => polar(degrees, Math.max(0, r - shortening), offset);
+  const at = (r: number): Point =>
+    translate(offset, pointRadial(radians(degrees), Math.max(0, r - shortening)));
   return { offset, outer: at(shape.r), inner: at(shape.r * shape.hole) };
 }
 
 /** Returns the point near the center where a sector's two shifted edges intersect. */
-function intersectEdges(facing: number, a: Point, b: Point, alongA: number, alongB: number): Point {
-  const u = polar(alongA, 1);
-  const v = polar(alongB, 1);
-  const cross = u.x * v.y - u.y * v.x;
-  if (cross === 0) return polar(facing, 0);
-  const t = ((b.x - a.x) * v.y - (b.y - a.y) * v.x) / cross;
-  return { x: a.x + u.x * t, y: a.y + u.y * t };
+function intersectEdges(a: Point, b: Point, alongA: number, alongB: number): Point {
+  const [ux, uy] = pointRadial(radians(alongA), 1);
+  const [vx, vy] = pointRadial(radians(alongB), 1);
+  // The edges are 60° apart, so the divisor is never zero.
+  const t = ((b.x - a.x) * vy - (b.y - a.y) * vx) / (ux * vy - uy * vx);
+  return translate(a, [ux * t, uy * t]);
 }
 
 const sectorPathCache = new Map<string, string>();
@@ -82,8 +91,8 @@ export function sectorPath(slot: string, shape: HexagonShape): string {
 }
 
 /** Returns the corners of a hexagon centered on `origin` or (0, 0), clockwise from the top. */
-export const hexagonCorners = (r: number, origin?: Point): readonly Point[] =>
-  [0, 60, 120, 180, 240, 300].map((degrees) => polar(degrees, r, origin));
+export const hexagonCorners = (r: number, origin = CENTER): readonly Point[] =>
+  [0, 60, 120, 180, 240, 300].map((degrees) => translate(origin, pointRadial(radians(degrees), r)));
 
 const outlines = new Map<number, string>();
 
@@ -99,10 +108,8 @@ export function hexagonPath(r: number): string {
 
 export function sectorCenter(slot: string, { r, hole }: HexagonShape): Point {
   const facing = SECTOR_ANGLES[Math.max(0, SLOT_ORDER.indexOf(slot))] ?? 0;
-  return polar(
-    facing,
-    ((r * (1 + hole)) / 2) * Math.cos(radians(30)) + (hole === 0 ? r * 0.08 : 0),
-  );
+  const distance = ((r * (1 + hole)) / 2) * Math.cos(radians(30)) + (hole === 0 ? r * 0.08 : 0);
+  return translate(CENTER, pointRadial(radians(facing), distance));
 }
 
 export interface LogoPaths {

@@ -1,6 +1,6 @@
 /** Draws a pile of redo records as bricks, in any box. */
 import type { Pile } from '../../../analysis/failover/model.ts';
-import { mixColors } from '../theme/color.ts';
+import { blend } from '../theme/color.ts';
 import type { SceneColors } from '../theme/scene-colors.ts';
 import type { Rect } from './display-list.ts';
 import { bottom, clamp, rect } from './geometry.ts';
@@ -75,7 +75,7 @@ export function drawBricks(
   pen.lines(name, 'pip', points, { stroke, width: h, dash: [w, pitchX - w], cap: 'butt' });
 }
 
-export const replayedFill = ({ card, ack }: SceneColors): string => mixColors(card, ack, 0.3);
+export const replayedFill = ({ card, ack }: SceneColors): string => blend(card, ack, 0.3);
 
 /** Fills `box` row by row from its floor. Replayed records stay as pale bricks above the rest. */
 export function drawPile(pen: Pen, box: Rect, grid: BrickGrid, { records, replayed }: Pile): void {

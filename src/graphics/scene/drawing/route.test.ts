@@ -13,6 +13,8 @@ it('moves at a constant speed along legs of any length, in both directions', () 
 
 it('stops at its ends, even without a length', () => {
   expect([-1, 2].map(route.pointAt)).toEqual([near(0, 0), near(10, 30)]);
-  const point = new PathBuilder().lineTo(3, 4).lineTo(3, 4).toRoute();
-  expect(point.pointAt(10 / point.length)).toEqual(near(3, 4));
+  for (const keepsCorners of [false, true]) {
+    const { pointAt, length } = new PathBuilder().lineTo(3, 4).lineTo(3, 4).toRoute(keepsCorners);
+    expect([10 / length, 0 / length].map(pointAt)).toEqual([near(3, 4), near(3, 4)]);
+  }
 });

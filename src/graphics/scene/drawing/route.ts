@@ -1,6 +1,8 @@
-import { bisectRight, cumsum, pairs, range } from 'd3-array';
+import { cumsum, pairs, range } from 'd3-array';
+import { piecewise } from 'd3-interpolate';
+import { scaleLinear, scaleSequential } from 'd3-scale';
 import type { Point } from './display-list.ts';
-import { clamp, pointBetween } from './geometry.ts';
+import { interpolatePoint } from './geometry.ts';
 
 /** A wire, along which messages travel. */
 export interface Route {
@@ -78,7 +80,11 @@ export class PathBuilder {
     const legs = pairs(this.points, (a, b) => Math.hypot(b.x - a.x, b.y - a.y));
     const distances = [0, ...cumsum(legs)];
     const length = distances.at(-1) ?? 0;
-    const pointAtDistance = piecewiseScale(distances, this.points);
+    const pointAtDistance = scaleLinear(distances, this.points)
+      .interpolate(interpolatePoint)
+      .clamp(true)
+      // Callers divide by the length, which gives NaN if it is zero.
+      .unknown(this.points[0] ?? { x: 0, y: 0 });
     const pointAt = (fraction: number): Point => pointAtDistance(fraction * length);
     if (!keepsCorners) return createRoute(pointAt, length);
     // The remaining pieces divide the longest leg.
@@ -91,23 +97,19 @@ export class PathBuilder {
   }
 }
 
-export const flattenPoints = (points: readonly Point[]): number[] =>
-  points.flatMap(({ x, y }) => [x, y]);
-
-/** Like a clamped `scaleLinear`, which would add D3's number formats and colors to the first script. */
-const piecewiseScale =
-  (stops: readonly number[], points: readonly Point[]) =>
-  (at: number): Point => {
-    const k = bisectRight(stops, at, 1, stops.length - 1);
-    const [from = 0, to = from] = [stops[k - 1], stops[k]];
-    const [start = { x: 0, y: 0 }, end = start] = [points[k - 1], points[k]];
-    return pointBetween(start, end, to > from ? clamp((at - from) / (to - from), 0, 1) : 0);
-  };
+export function flattenPoints(points: readonly Point[]): number[] {
+  // With `flatMap`, this would be the slowest step of building a route.
+  const flat: number[] = [];
+  for (const { x, y } of points) flat.push(x, y);
+  return flat;
+}
 
 /** The scale runs through the drawn points, so a message stays on its wire in a tight corner. */
 function createRoute(path: Route['pointAt'], length: number): Route {
   const points = FRACTIONS.map(path);
-  return { pointAt: piecewiseScale(FRACTIONS, points), samples: flattenPoints(points), length };
+  // The pieces are equal, so `piecewise` finds one without the search that a scale's stops need.
+  const pointAt = scaleSequential(piecewise(interpolatePoint, points)).clamp(true).unknown(path(0));
+  return { pointAt, samples: flattenPoints(points), length };
 }
 
 export const reverseRoute = ({ pointAt, samples, length }: Route): Route => ({

@@ -1,5 +1,5 @@
 import type { Point } from './display-list.ts';
-import { pointBetween, polylinePath } from './geometry.ts';
+import { interpolatePoint, polylinePath } from './geometry.ts';
 import { type HexagonShape, sectorCorners } from './hexagon.ts';
 
 const hatchPathCache = new Map<string, string>();
@@ -33,7 +33,7 @@ function diagonalIntersections(
   corners.forEach((a, i) => {
     const b = corners[(i + 1) % corners.length] ?? a;
     const [from, to] = [a.x + a.y - at, b.x + b.y - at];
-    if (from * to < 0) found.push(pointBetween(a, b, from / (from - to)));
+    if (from * to < 0) found.push(interpolatePoint(a, b)(from / (from - to)));
   });
   const [one, other] = found;
   return one && other ? [one, other] : null;

@@ -1,3 +1,4 @@
+import { interpolateNumber } from 'd3-interpolate';
 import type {
   AuroraRecording,
   AuroraState,
@@ -9,7 +10,7 @@ import { formatCount } from '../../../text/format.ts';
 import { formatRedo } from '../../../text/redo-size.ts';
 import { drawPageIcon } from '../cluster/marks.ts';
 import { after, drawLabel } from '../compare/clusters/label.ts';
-import { bottom, center, pointBetween, rect, right } from '../drawing/geometry.ts';
+import { bottom, center, interpolatePoint, rect, right } from '../drawing/geometry.ts';
 import { drawGlyph } from '../drawing/glyphs.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { brickSize, drawPile, pileBounds } from '../drawing/pile.ts';
@@ -36,7 +37,7 @@ function redoWire({ aurora }: FailoverLayout, { box }: NodeLayout): Wire {
   const { y } = center(box);
   const middleY = center(aurora.writer).y;
   return [
-    { x: right(aurora.writer), y: middleY + (y - middleY) * 0.3 },
+    { x: right(aurora.writer), y: interpolateNumber(middleY, y)(0.3) },
     { x: box.x, y },
   ];
 }
@@ -179,7 +180,7 @@ export function drawRecoveryFlow(
   const { ask, answer } = recoveryWires(layout, state, servedPage);
   const share = (timeUs / RECOVERY_TRIP_US) % 1;
   const isAsking = share < 0.5;
-  const { x, y } = pointBetween(...(isAsking ? ask : answer), (2 * share) % 1);
+  const { x, y } = interpolatePoint(...(isAsking ? ask : answer))((2 * share) % 1);
   drawGlyph(pen, isAsking ? 'recovery' : 'recovery-answer', x, y, { scale: 1.3 });
 }
 
@@ -192,6 +193,12 @@ export function drawAuroraFlow(pen: Pen, layout: FailoverLayout, timeUs: number)
       drawBrickAt(pen, `redo-${k}-${i}`, layout, at, redo);
     });
     const [from] = buildWire(place);
-    drawBrickAt(pen, `build-${k}`, layout, pointBetween(from, center(place.page), trips % 1), ack);
+    drawBrickAt(
+      pen,
+      `build-${k}`,
+      layout,
+      interpolatePoint(from, center(place.page))(trips % 1),
+      ack,
+    );
   });
 }

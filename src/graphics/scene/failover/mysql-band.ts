@@ -6,7 +6,7 @@ import { after, drawLabel } from '../compare/clusters/label.ts';
 import { bottom, center, insetRect, rect } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { brickCount, brickSize, drawBricks, drawPile } from '../drawing/pile.ts';
-import { mixColors } from '../theme/color.ts';
+import { blend } from '../theme/color.ts';
 import { drawBand, drawPlate } from './band.ts';
 import type { FailoverLayout } from './layout.ts';
 import { isWaiting, mysqlText } from './side-text.ts';
@@ -69,7 +69,7 @@ function drawLog(pen: Pen, { disk, grid }: FailoverLayout, state: MysqlState): v
   const capacity = brickCount(disk.capacity, grid);
   const stored = brickCount(pile.records + pile.replayed, grid);
   const used = Math.min(capacity, brickCount(pile.records + pile.replayed + pendingRecords, grid));
-  drawBricks(pen, 'free', log, grid, [used, capacity], mixColors(colors.card, colors.line, 0.4));
+  drawBricks(pen, 'free', log, grid, [used, capacity], blend(colors.card, colors.line, 0.4));
   drawBricks(pen, 'pending', log, grid, [stored, used], colors.redo);
   drawPile(pen, log, grid, pile);
   const { w, h } = brickSize(grid);

@@ -8,7 +8,7 @@ import { after, drawLabel } from '../compare/clusters/label.ts';
 import type { Rect } from '../drawing/display-list.ts';
 import { insetRect, rect, right } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
-import { mixColors } from '../theme/color.ts';
+import { blend } from '../theme/color.ts';
 import type { SceneColors } from '../theme/scene-colors.ts';
 import { chartFrame, drawPlayhead, formatOutage } from './chart-frame.ts';
 import type { FailoverLayout } from './layout.ts';
@@ -17,7 +17,7 @@ import type { FailoverLayout } from './layout.ts';
 const MIN_AXIS_US = 25_000_000;
 
 export const waitFill = ({ surface, fail, dark }: SceneColors, phase: 'noticing' | 'restarting') =>
-  mixColors(surface, fail, (phase === 'noticing' ? 0.13 : 0.26) + (dark ? 0.08 : 0));
+  blend(surface, fail, (phase === 'noticing' ? 0.13 : 0.26) + (dark ? 0.08 : 0));
 
 export function planOutageChart({ aurora, mysql }: FailoverModel, layout: FailoverLayout) {
   const { title, plot } = chartFrame(layout);

@@ -3,7 +3,7 @@ import type { Wordings } from '../../../analysis/cluster/model.ts';
 import { drawArrowhead } from '../cluster/marks.ts';
 import { drawLabel } from '../compare/clusters/label.ts';
 import type { Point, Rect } from '../drawing/display-list.ts';
-import { pointBetween, rect, right } from '../drawing/geometry.ts';
+import { interpolatePoint, rect, right } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { brickSize } from '../drawing/pile.ts';
 import type { FailoverLayout } from './layout.ts';
@@ -70,6 +70,6 @@ export function flowPoints([from, to]: Wire, trips: number, spacingPx: number): 
   const count = Math.max(1, Math.floor(lengthPx / spacingPx));
   const margin = Math.min(0.3, 6 / lengthPx);
   return Array.from({ length: count }, (_, k) =>
-    pointBetween(from, to, margin + (1 - 2 * margin) * ((trips + k / count) % 1)),
+    interpolatePoint(from, to)(margin + (1 - 2 * margin) * ((trips + k / count) % 1)),
   );
 }

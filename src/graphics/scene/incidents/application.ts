@@ -1,3 +1,4 @@
+import { interpolateNumber } from 'd3-interpolate';
 import type {
   ApplicationView,
   DnsRecordView,
@@ -40,7 +41,7 @@ function wireStyle({ colors }: Pen, { state }: PooledConnectionView): StrokeStyl
 
 /** Returns the points of a curve that leaves `from` and reaches `to` vertically. */
 function curvePoints(from: Point, to: Point, bend: number): readonly number[] {
-  const bendY = from.y + (to.y - from.y) * bend;
+  const bendY = interpolateNumber(from.y, to.y)(bend);
   const path = new PathBuilder().lineTo(from.x, from.y);
   path.curveTo({ x: from.x, y: bendY }, { x: to.x, y: bendY }, to.x, to.y);
   return flattenPoints(path.points);

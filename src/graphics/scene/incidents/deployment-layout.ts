@@ -1,4 +1,5 @@
 import { sum } from 'd3-array';
+import { interpolateNumber, interpolateRound } from 'd3-interpolate';
 import type { ClusterView, InstanceView } from '../../../sim/aurora/view/view.ts';
 import type { Point, Rect } from '../drawing/display-list.ts';
 import { bottom, center, rect } from '../drawing/geometry.ts';
@@ -120,7 +121,7 @@ export function layoutDeployment(
   { memoryOf, plannedCounts, firstInLine, extraLabels }: DeploymentOptions,
 ): DeploymentLayout {
   const isNarrow = area.w < NARROW_WIDTH_PX;
-  const spaced = (min: number, max: number): number => Math.round(min + (max - min) * area.spacing);
+  const spaced = (min: number, max: number): number => interpolateRound(min, max)(area.spacing);
   const application = layoutApplication(view, area);
   const top = application ? bottom(application.box) + spaced(36, 96) : area.y;
   const members = view.zones.map(({ az }) => view.instances.filter((each) => each.az === az));
@@ -162,7 +163,7 @@ export function layoutDeployment(
     const columnWidth = box.w / columnCount;
     members[i]?.forEach(({ id, size }, k) => {
       const share = size ? Math.sqrt(memoryOf(size) / maxMemory) : 1;
-      const w = minWidth + (fullWidth - minWidth) * Math.max(0, 2 * share - 1);
+      const w = interpolateNumber(minWidth, fullWidth)(Math.max(0, 2 * share - 1));
       const cardY = cardsTop + Math.floor(k / columnCount) * (cardHeight + rowGap);
       instances[id] = rect(
         x + ((k % columnCount) + 0.5) * columnWidth - w / 2,

@@ -3,7 +3,7 @@ import { createPlotArea, type PlotArea } from '../chart-kit/plot-area.ts';
 import type { Rect } from '../drawing/display-list.ts';
 import { rect } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
-import { mixColors } from '../theme/color.ts';
+import { blend } from '../theme/color.ts';
 import type { SceneColors } from '../theme/scene-colors.ts';
 
 /** The number of requests that started in one second, by outcome. */
@@ -124,7 +124,7 @@ function splitAtLastTile(spans: readonly RequestSpan[]) {
 function drawRequestTextures(pen: Pen, spans: readonly RequestSpan[], plot: PlotArea): void {
   const { colors } = pen;
   const y = (value: number): number => Math.round(plot.yOf(value));
-  const tint = { fill: mixColors(colors.stage, colors.fail, 0.07) };
+  const tint = { fill: blend(colors.stage, colors.fail, 0.07) };
   for (const span of spans) {
     const { succeeded, failed } = span.counts;
     if (failed === 0) continue;
@@ -164,7 +164,7 @@ function drawRequestOutlines(pen: Pen, spans: readonly RequestSpan[], plot: Plot
   }
   pen.lines('failed', 'mark', failedEdges, { stroke: colors.failStroke, width: 1.25 });
   const outline = [...edge, endX, y(0), Math.round(plot.x), y(0)];
-  pen.poly('succeeded', 'mark', outline, { fill: mixColors(colors.stage, colors.ack, 0.2) }, true);
+  pen.poly('succeeded', 'mark', outline, { fill: blend(colors.stage, colors.ack, 0.2) }, true);
   pen.poly('succeeded-edge', 'mark', edge, { stroke: colors.ackStroke, width: 1.75 });
 }
 

@@ -6,7 +6,7 @@ import { bottom, center, clamp, rect, right } from '../drawing/geometry.ts';
 import { createMemo } from '../drawing/memo.ts';
 import { Pen } from '../drawing/pen.ts';
 import type { Micros } from '../drawing/view-types.ts';
-import { mixColors } from '../theme/color.ts';
+import { blend } from '../theme/color.ts';
 import { createCanvasFont } from '../theme/fonts.ts';
 import { sceneColors } from '../theme/scene-colors.ts';
 import type { DiagramRenderer } from './diagram.ts';
@@ -69,7 +69,7 @@ type Scale = (timeUs: Micros) => number;
 function drawStretch(pen: Pen, stretch: Stretch, box: Rect, isChosen: boolean, { size }: Layout) {
   const { stage, text, failText, ackText } = pen.colors;
   const color = { fail: failText, plain: text, ack: ackText }[stretch.tone];
-  pen.rect('box', 'band', box, 2, { fill: isChosen ? color : mixColors(stage, color, 0.09) });
+  pen.rect('box', 'band', box, 2, { fill: isChosen ? color : blend(stage, color, 0.09) });
   const { x, y } = center(box);
   const lines = [
     ['title', stretch.titles, createCanvasFont('ui', size.title, 650), y - size.title * 0.2],

@@ -16,7 +16,7 @@ import {
 } from '../drawing/hexagon.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { sectorHatchPath } from '../drawing/sector-hatch.ts';
-import { mixColors } from '../theme/color.ts';
+import { blend } from '../theme/color.ts';
 import type { SceneColors } from '../theme/scene-colors.ts';
 
 /** The center and radius of a protection group's hexagon. */
@@ -110,7 +110,7 @@ export function drawGroupHexagon(
   const outline = writesOk
     ? { fill: surface, stroke: lineStrong, width: 1.25 }
     : {
-        fill: mixColors(surface, fail, 0.16),
+        fill: blend(surface, fail, 0.16),
         stroke: failStroke,
         width,
         dash: [4 * width, 3 * width],

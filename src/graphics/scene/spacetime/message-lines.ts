@@ -1,3 +1,4 @@
+import { interpolateNumber } from 'd3-interpolate';
 import type { SentMessage } from '../../../analysis/spacetime/messages/message.ts';
 import { boundsOf } from '../cluster/subject/bounds.ts';
 import { drawMarkLabel } from '../cluster/subject/mark-label.ts';
@@ -25,12 +26,13 @@ export function messageLineOf(
 ): MessageLine {
   const { sentUs, dueUs, lost, reach } = message;
   const [x0, endX] = [xOf(sentUs), xOf(dueUs)];
-  const endY = from.y + (to.y - from.y) * reach;
+  const endY = interpolateNumber(from.y, to.y)(reach);
   if (dueUs <= options.nowUs)
     return { x0, y0: from.y, x1: endX, y1: endY, state: lost === null ? 'arrived' : 'lost' };
   const nowX = xOf(options.nowUs);
   const progress = endX > x0 ? Math.min(1, (nowX - x0) / (endX - x0)) : 1;
-  return { x0, y0: from.y, x1: nowX, y1: from.y + (endY - from.y) * progress, state: 'under way' };
+  const y1 = interpolateNumber(from.y, endY)(progress);
+  return { x0, y0: from.y, x1: nowX, y1, state: 'under way' };
 }
 
 /**

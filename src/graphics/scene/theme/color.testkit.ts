@@ -2,6 +2,7 @@
  * Color math for tests: WCAG 2 contrast ratios, CIEDE2000 differences and simulated color vision
  * deficiencies.
  */
+import { rgb } from 'd3-color';
 
 type Triple = readonly [number, number, number];
 type Matrix = readonly [Triple, Triple, Triple];
@@ -37,11 +38,12 @@ const dot = (a: Triple, b: Triple): number => a[0] * b[0] + a[1] * b[1] + a[2] *
 const multiply = (m: Matrix, v: Triple): Triple => [dot(m[0], v), dot(m[1], v), dot(m[2], v)];
 
 function toLinearRgb(hex: string): Triple {
-  const channel = (at: number): number => {
-    const value = Number.parseInt(hex.slice(at, at + 2), 16) / 255;
+  const { r, g, b } = rgb(hex);
+  const channel = (byte: number): number => {
+    const value = byte / 255;
     return value <= 0.04045 ? value / 12.92 : ((value + 0.055) / 1.055) ** 2.4;
   };
-  return [channel(1), channel(3), channel(5)];
+  return [channel(r), channel(g), channel(b)];
 }
 
 const luminance = (hex: string): number => dot([0.2126, 0.7152, 0.0722], toLinearRgb(hex));

@@ -1,19 +1,17 @@
-import { numberBetween } from './interpolate.ts';
+import { rgb } from 'd3-color';
+import { interpolateRgb } from 'd3-interpolate';
 
-const CHANNEL_OFFSETS = [1, 3, 5] as const;
-
-const parseChannel = (color: string, offset: number): number =>
-  Number.parseInt(color.slice(offset, offset + 2), 16);
-
-const toHexByte = (value: number): string => value.toString(16).padStart(2, '0');
+const blends = new Map<string, string>();
 
 /**
- * Blends two `#rrggbb` colors: a `ratio` of 0 returns `from`, and 1 returns `to`. Each channel is
- * interpolated separately, because D3's RGB interpolator would add d3-color to the initial bundle.
+ * Returns the `#rrggbb` color at `ratio` (0 to 1) between two colors. Cached, because pictures
+ * blend the same few colors in every frame. Do not animate `ratio`, or the cache keeps growing.
  */
-export function mixColors(from: string, to: string, ratio: number): string {
-  const parts = CHANNEL_OFFSETS.map((offset) =>
-    Math.round(numberBetween(parseChannel(from, offset), parseChannel(to, offset), ratio)),
-  );
-  return `#${parts.map(toHexByte).join('')}`;
+export function blend(from: string, to: string, ratio: number): string {
+  const key = from + to + ratio;
+  const cached = blends.get(key);
+  if (cached) return cached;
+  const color = rgb(interpolateRgb(from, to)(ratio)).formatHex();
+  blends.set(key, color);
+  return color;
 }

@@ -1,4 +1,4 @@
-import { mixColors as mix } from './color.ts';
+import { blend } from './color.ts';
 import { isDarkTheme, resolveThemeColors, type Theme } from './palettes.ts';
 import type { ThemeColors } from './tokens.ts';
 
@@ -33,25 +33,25 @@ function computeSceneColors(theme: Theme): SceneColors {
   const base = resolveThemeColors(theme);
   const dark = isDarkTheme(theme);
   const tint = (color: string, lightRatio: number, darkRatio: number): string =>
-    mix(base.surface, color, dark ? darkRatio : lightRatio);
+    blend(base.surface, color, dark ? darkRatio : lightRatio);
   return {
     ...base,
     dark,
-    band: dark ? mix(base.stage, base.surface, 0.5) : mix(base.stage, base.raised, 0.62),
-    zone: dark ? mix(base.stage, base.surface, 0.72) : mix(base.raised, base.line, 0.12),
-    bandDown: dark ? mix(base.stage, '#000000', 0.28) : mix(base.raised, base.line, 0.3),
-    nodeLine: mix(base.line, base.lineStrong, dark ? 0.12 : 0.25),
-    card: dark ? mix(base.surface, base.raised, 0.55) : base.surface,
-    chipFocus: dark ? mix(base.raised, base.line, 0.28) : mix(base.surface, base.raised, 0.75),
-    wire: mix(base.line, base.lineStrong, dark ? 0.2 : 0.3),
-    tick: mix(base.lineStrong, base.muted, dark ? 0.45 : 0.5),
-    record: mix(base.line, base.lineStrong, dark ? 0.5 : 0.36),
-    copy: mix(base.line, base.lineStrong, dark ? 0.2 : 0.08),
+    band: dark ? blend(base.stage, base.surface, 0.5) : blend(base.stage, base.raised, 0.62),
+    zone: dark ? blend(base.stage, base.surface, 0.72) : blend(base.raised, base.line, 0.12),
+    bandDown: dark ? blend(base.stage, '#000000', 0.28) : blend(base.raised, base.line, 0.3),
+    nodeLine: blend(base.line, base.lineStrong, dark ? 0.12 : 0.25),
+    card: dark ? blend(base.surface, base.raised, 0.55) : base.surface,
+    chipFocus: dark ? blend(base.raised, base.line, 0.28) : blend(base.surface, base.raised, 0.75),
+    wire: blend(base.line, base.lineStrong, dark ? 0.2 : 0.3),
+    tick: blend(base.lineStrong, base.muted, dark ? 0.45 : 0.5),
+    record: blend(base.line, base.lineStrong, dark ? 0.5 : 0.36),
+    copy: blend(base.line, base.lineStrong, dark ? 0.2 : 0.08),
     ackTint: tint(base.ack, 0.17, 0.22),
     cardDown: tint(base.fail, 0.13, 0.22),
     cardDestroyed: tint(base.fail, 0.3, 0.38),
     cardSlow: tint(base.warnText, 0.15, 0.16),
-    ghost: mix(base.line, base.lineStrong, dark ? 0.55 : 0.5),
+    ghost: blend(base.line, base.lineStrong, dark ? 0.55 : 0.5),
   };
 }
 

@@ -1,5 +1,6 @@
 /** The geometry of an opened storage node: memory above, and the log and its pages on the disk below. */
 
+import { interpolateRound } from 'd3-interpolate';
 import type { NodeInterior, PageLane } from '../../../../analysis/cluster/interior-model.ts';
 import type { LogModel } from '../../../../analysis/cluster/model.ts';
 import type { Point, Rect } from '../../drawing/display-list.ts';
@@ -63,7 +64,7 @@ export function layoutNode(node: NodeInterior, frame: InteriorFrame, log: LogMod
   const { body, isNarrow } = frame;
   /** Scales a length between the smallest body and a tall one. */
   const grow = (min: number, max: number) =>
-    Math.round(min + (max - min) * clamp((body.h - 110) / 180, 0, 1));
+    interpolateRound(min, max)(clamp((body.h - 110) / 180, 0, 1));
   // In the smallest body, each line gives up some height, so that one page still fits.
   const squeezePx = body.h < 110 ? 3 : 0;
   const memory = { ...body, h: grow(26, 50) - squeezePx };

@@ -1,4 +1,5 @@
 /** Draws the followed row's record in an opened storage node, and its page on disk. */
+import { interpolateNumber } from 'd3-interpolate';
 import type { NodeInterior, RowInNode } from '../../../../analysis/cluster/interior-model.ts';
 import type { RecordMark } from '../../../../analysis/cluster/model.ts';
 import { center, rect, right } from '../../drawing/geometry.ts';
@@ -75,6 +76,6 @@ export function drawCoalescing(
   const t = progressSince(lastRun.atUs, display);
   if (t === null) return;
   const { x, y } = center(storedBox(layout, lane));
-  const at = rect(word.x + (x - word.x) * t, y, word.w, 18);
+  const at = rect(interpolateNumber(word.x, x)(t), y, word.w, 18);
   drawValueRecord(pen, 'coalescing', 'durable', row.logged.value, at);
 }

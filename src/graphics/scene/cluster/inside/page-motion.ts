@@ -1,4 +1,5 @@
 /** Animates a reconstruction: the stored page is copied to memory, and each record travels to its row. */
+import { interpolateNumber } from 'd3-interpolate';
 import { pathRound } from 'd3-path';
 import type { OpenedPage } from '../../../../analysis/cluster/interior-model.ts';
 import { bottom, center, clamp, rect, right } from '../../drawing/geometry.ts';
@@ -77,7 +78,7 @@ export function drawReconstruction(
   if (link) drawCarriedRecord(redoPen(pen, link.isDurable), layout, link, progress);
   if (!loading) return;
   const [from, to] = [layout.stored.box, layout.built.box];
-  const sheet = { ...layout.built, box: { ...to, x: from.x + (to.x - from.x) * progress } };
+  const sheet = { ...layout.built, box: { ...to, x: interpolateNumber(from.x, to.x)(progress) } };
   const style = { title: ['copy'], stroke: pen.colors.pageText, pinnedId: pinnedLineId };
   drawSheet(pen, new Labels(pen, frame), 'loading', sheet, stored, style);
 }

@@ -5,7 +5,7 @@ import type { GroupId } from '../../../../sim/aurora/volume/record.ts';
 import type { PaintStyle, Rect } from '../../drawing/display-list.ts';
 import { bottom, center, insetRect, rect } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';
-import { mixColors } from '../../theme/color.ts';
+import { blend } from '../../theme/color.ts';
 import type { SceneColors } from '../../theme/scene-colors.ts';
 import { font } from '../marks.ts';
 import { cellOf, columnOf, LANE_PX, type MapLayout, THIN_FOOT_PX } from './layout.ts';
@@ -17,7 +17,7 @@ export type CellLook = LitCell['state'] | 'pages' | 'no pages';
 
 export const cellStyles = (colors: SceneColors) =>
   ({
-    'no pages': { fill: mixColors(colors.stage, colors.copy, 0.45) },
+    'no pages': { fill: blend(colors.stage, colors.copy, 0.45) },
     pages: { fill: colors.record },
     pending: { fill: colors.redo, stroke: colors.redoStroke, width: 1 },
     durable: { fill: colors.ack },

@@ -1,4 +1,5 @@
 /** Draws the groups by which the volume has grown, and where the latest has put its copies. */
+import { interpolateNumber } from 'd3-interpolate';
 import type { VolumeMapModel } from '../../../../analysis/cluster/tiles/map-model.ts';
 import type { Rect } from '../../drawing/display-list.ts';
 import { bottom, center, insetRect } from '../../drawing/geometry.ts';
@@ -22,7 +23,7 @@ export function drawLanding(pen: Pen, column: Rect, copies: readonly Rect[]): vo
   const from = { x: center(column).x, y: bottom(column) };
   const style = { stroke: pen.colors.text, width: 1.25 };
   for (const [k, to] of copies.map(center).entries()) {
-    const bend = { x: from.x, y: from.y + 0.7 * (to.y - from.y) };
+    const bend = { x: from.x, y: interpolateNumber(from.y, to.y)(0.7) };
     const path = new PathBuilder().lineTo(from.x, from.y).curveTo(bend, bend, to.x, to.y);
     pen.poly(`landing-${k}`, 'mark', path.toRoute().samples, style);
   }

@@ -3,6 +3,7 @@
  * time, so playback can pause, seek and reverse.
  */
 
+import { scaleLinear } from 'd3-scale';
 import type { ClusterModel } from '../../../../analysis/cluster/model.ts';
 import type { PageValue } from '../../../../analysis/cluster/value-model.ts';
 import type { FlightView } from '../../../../sim/aurora/view/view.ts';
@@ -66,7 +67,7 @@ const MAX_RECORD_BARS = 3;
 /** These messages are larger, and have a trail. */
 const MAIN_KINDS: readonly FlightView['kind'][] = ['redo', 'ack', 'page', 'recovery-answer'];
 /** A message starts small, because the wires leave the writer close together. */
-const GROWTH = { from: 0.55, px: 70 };
+const sizeAtPx = scaleLinear([0, 70], [0.55, 1]).clamp(true);
 
 /** One dot stands for all clients. A statement that a replica forwards joins two instances. */
 function endsOf(
@@ -207,8 +208,7 @@ function drawRoute(pen: Pen, { flight, route }: PlacedFlight): void {
 /** Messages are larger where the wires have more space. */
 function mainGlyphScale({ flight, route, fraction }: PlacedFlight, layout: ClusterLayout): number {
   const scale = clamp(wireColumnPx(layout) / 115, 1.1, 1.75);
-  const grown = flight.kind === 'redo' ? Math.min(1, (fraction * route.length) / GROWTH.px) : 1;
-  return scale * (GROWTH.from + (1 - GROWTH.from) * grown);
+  return flight.kind === 'redo' ? scale * sizeAtPx(fraction * route.length) : scale;
 }
 
 function drawMessage(

@@ -3,7 +3,9 @@
  * so the copies of a record fan out side by side, and then each covers the rest at its own speed.
  * Every message still leaves and arrives at its simulated time.
  */
+
 import { easeSinOut } from 'd3-ease';
+import { interpolateNumber } from 'd3-interpolate';
 import type { FlightView } from '../../../../sim/aurora/view/view.ts';
 import type { Route } from '../../drawing/route.ts';
 import { wireColumnPx } from '../layout/routes.ts';
@@ -34,11 +36,11 @@ export function progressOf(
   // Among tiles, the wires are long and soon part.
   if (kind !== 'redo' || layout.routeToTile) {
     const start = hasHeadStart ? (HEAD_STARTS[kind] ?? 0) : 0;
-    return (share) => start + (1 - start) * share;
+    return interpolateNumber(start, 1);
   }
   const fan = Math.max(0, 1 - (wireColumnPx(layout) * CLEAR_SHARE) / route.length);
   const start = hasHeadStart ? fan * FAN_HEAD_START[layout.isNarrow ? 'narrow' : 'wide'] : 0;
   const speed = Math.max(1, (dueUs - sentUs) / FAN_OUT_US);
-  return (share) =>
-    start + (fan - start) * easeSinOut(Math.min(1, share * speed)) + (1 - fan) * share;
+  const fanOut = interpolateNumber(start, fan);
+  return (share) => fanOut(easeSinOut(Math.min(1, share * speed))) + (1 - fan) * share;
 }

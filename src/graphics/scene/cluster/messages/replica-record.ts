@@ -3,7 +3,7 @@ import { easeCubicInOut } from 'd3-ease';
 import type { ClusterModel } from '../../../../analysis/cluster/model.ts';
 import type { StreamActivity } from '../../../../analysis/cluster/value-model.ts';
 import type { Point, Rect } from '../../drawing/display-list.ts';
-import { bottom, center, pointBetween, right } from '../../drawing/geometry.ts';
+import { bottom, center, interpolatePoint, right } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';
 import { progressSince } from '../columns/axis.ts';
 import type { FrameDisplay } from '../display.ts';
@@ -37,8 +37,8 @@ function recordCorner(
 ): Point {
   const waiting = { x: entry.x, y: slot.y };
   const t = easeCubicInOut(progressSince(atUs, SLIDE_SECONDS, display));
-  if (kind === 'queued') return pointBetween(entry, waiting, t);
-  return kind === 'applied' ? pointBetween(waiting, slot, t) : waiting;
+  if (kind === 'queued') return interpolatePoint(entry, waiting)(t);
+  return kind === 'applied' ? interpolatePoint(waiting, slot)(t) : waiting;
 }
 
 export function drawReplicaRecords(

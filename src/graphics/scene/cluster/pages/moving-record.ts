@@ -2,7 +2,7 @@
 import { easeSinInOut } from 'd3-ease';
 import type { CarriedRecord, TimeSpan } from '../../../../analysis/cluster/value-model.ts';
 import type { Point, Rect } from '../../drawing/display-list.ts';
-import { center, clamp, pointBetween, rect } from '../../drawing/geometry.ts';
+import { center, clamp, interpolatePoint, rect } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';
 import { type Axis, columnOpacity } from '../columns/axis.ts';
 import type { FrameDisplay } from '../display.ts';
@@ -41,7 +41,7 @@ function placeInLog({ place, axis, layout }: PageRow, lsn: number): Point {
 /** Returns where a record is after the share `t` of its way. It passes below the other records. */
 export function placeOnWay(row: PageRow, lsn: number, to: Point, t: number): Point {
   const { place } = row;
-  const { x, y } = pointBetween(placeInLog(row, lsn), to, easeSinInOut(t));
+  const { x, y } = interpolatePoint(placeInLog(row, lsn), to)(easeSinInOut(t));
   const lanePx = hasLanes(place) ? Math.min(24, (place.box.h - MOVING_RECORD_PX) / 2 - 3) : 0;
   return { x, y: y + lanePx * easeSinInOut(Math.min(1, 5 * t, 4 * (1 - t))) };
 }

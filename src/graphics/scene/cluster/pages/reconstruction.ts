@@ -2,11 +2,13 @@
  * Draws a page read in a closed node. The node's row extends toward its wire to hold a copy of the
  * base page, so the copy covers neither the log nor another node. Each record then travels into it.
  */
+
 import { easeCubicOut, easeSinInOut } from 'd3-ease';
+import { interpolateObject } from 'd3-interpolate';
 import type { Rebuild } from '../../../../analysis/cluster/model.ts';
 import type { PageCopy } from '../../../../analysis/cluster/value-model.ts';
 import type { Rect } from '../../drawing/display-list.ts';
-import { bottom, center, clamp, rect, rectBetween, right } from '../../drawing/geometry.ts';
+import { bottom, center, clamp, rect, right } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';
 import type { FrameDisplay } from '../display.ts';
 import type { ClusterLayout } from '../layout/types.ts';
@@ -115,7 +117,7 @@ export function drawPageCopy(
   const { next } = copy;
   if (!next && t === 0) return;
   const home = copyBox(row);
-  const box = next ? home : rectBetween(page, home, easeSinInOut(t));
+  const box = next ? home : interpolateObject(page, home)(easeSinInOut(t));
   const grownPx = extensionPx(place.box, layout);
   drawExtension(pen, row, grownPx * (next ? 1 : easeCubicOut(t)));
   drawOrigin(pen, rebuild, box, row);

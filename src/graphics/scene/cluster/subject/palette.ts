@@ -1,17 +1,7 @@
 /** Recolors finished display items, so that the code that draws a mark is the same for any subject. */
 import type { DisplayItem, PaintStyle, PolyItem, RectItem } from '../../drawing/display-list.ts';
-import { mixColors } from '../../theme/color.ts';
+import { blend } from '../../theme/color.ts';
 import type { SceneColors } from '../../theme/scene-colors.ts';
-
-const blends = new Map<string, string>();
-
-/** Messages are recolored in every frame, and the themes have few colors. */
-function blend(color: string, ground: string, ratio: number): string {
-  const key = color + ground + ratio;
-  const mixed = blends.get(key) ?? mixColors(color, ground, ratio);
-  blends.set(key, mixed);
-  return mixed;
-}
 
 function quietFill(fill: string, colors: SceneColors): string {
   const { card, surface, zone, raised, stage, record, redo, dark } = colors;

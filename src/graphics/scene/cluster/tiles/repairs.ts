@@ -1,6 +1,6 @@
 /** Draws a repair as a copy that travels from its source to its target, as far as it has been copied. */
 import type { Point } from '../../drawing/display-list.ts';
-import { clamp, pointBetween, rect } from '../../drawing/geometry.ts';
+import { clamp, interpolatePoint, rect } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';
 
 export interface RepairWay {
@@ -20,7 +20,8 @@ export function drawWay(pen: Pen, { from, to }: RepairWay, repairCount: number):
 export function drawTraveler(pen: Pen, { from, to }: RepairWay, copied: number, sidePx: number) {
   const { gossip: fill, text: stroke } = pen.colors;
   const sideShare = sidePx / (Math.hypot(to.x - from.x, to.y - from.y) || 1);
-  const ahead = (sides: number) => pointBetween(from, to, Math.min(1, copied + sides * sideShare));
+  const ahead = (sides: number) =>
+    interpolatePoint(from, to)(Math.min(1, copied + sides * sideShare));
   const [{ x, y }, base, tip] = [ahead(0), ahead(0.85), ahead(1.6)];
   const [dx, dy] = [(base.y - tip.y) / 2, (tip.x - base.x) / 2];
   const corners = [tip.x, tip.y, base.x + dx, base.y + dy, base.x - dx, base.y - dy];

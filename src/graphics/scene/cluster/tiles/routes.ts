@@ -1,5 +1,7 @@
 /** The ways to a tile. A wire keeps to the aisles, so that no record seems to pass through a node. */
+
 import { sort } from 'd3-array';
+import { interpolateNumber } from 'd3-interpolate';
 import type { Point } from '../../drawing/display-list.ts';
 import { bottom, center, right } from '../../drawing/geometry.ts';
 import { PathBuilder, type Route } from '../../drawing/route.ts';
@@ -58,7 +60,7 @@ export function createTileRouter(
     const share = shareOf(order, id);
     const y = from.y + from.h * (0.1 + 0.8 * share);
     // A wire that has further to go bends sooner, and so stays clear of the others.
-    const bendX = startX + (endX - startX) * (0.5 + (laneY > y ? -0.5 : 0.5) * (share - 0.5));
+    const bendX = interpolateNumber(startX, endX)(0.5 + (laneY > y ? -0.5 : 0.5) * (share - 0.5));
     const { x } = center(box);
     return new PathBuilder()
       .lineTo(right(from), y)

@@ -6,7 +6,7 @@ import { DASH, drawPageIcon, drawRecordMark, font, textColor } from '../../clust
 import type { Part } from '../../cluster/parts.ts';
 import { drawValuePage, drawValueRecord, recordWidth } from '../../cluster/values/word.ts';
 import type { Point } from '../../drawing/display-list.ts';
-import { bottom, center, clamp, pointBetween, rect } from '../../drawing/geometry.ts';
+import { bottom, center, clamp, interpolatePoint, rect } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';
 import { drawHopWire, type HopState } from './card.ts';
 import { after, drawLabel } from './label.ts';
@@ -46,7 +46,7 @@ function drawHop(
 ): void {
   const { colors } = pen;
   drawHopWire(pen, [from, to], state);
-  const { x, y } = pointBetween(from, to, 0.5);
+  const { x, y } = interpolatePoint(from, to)(0.5);
   const box = from.x === to.x ? rect(x + 6, y - 8, 16, 16) : rect(x - 8, y + 12, 16, 16);
   drawLabel(pen, 'step', [`${step}`], box, {
     face: font(13, 650),
@@ -182,7 +182,7 @@ export function drawMysqlFlights(
     const card = layout.cards.get(to)?.box;
     if (!wire || !card || nowUs > toUs) continue;
     const [start, end] = wire;
-    const at = pointBetween(start, end, progress);
+    const at = interpolatePoint(start, end)(progress);
     const isBelow =
       start.y === end.y && end.x - start.x < MIN_WIRE_PX && (kind === 'redo' || kind === 'binlog');
     pen.withOwner(`block:${id}`, 1, () =>

@@ -21,7 +21,7 @@ import {
   center,
   clamp,
   insetRect,
-  pointBetween,
+  interpolatePoint,
   rect,
   right,
 } from '../../../drawing/geometry.ts';
@@ -274,7 +274,7 @@ export function drawFeedFlights(
     const isRedo = kind === 'stream' && last !== null;
     if (to !== readerId || lost !== null || nowUs > dueUs || !(isRedo || kind === 'page')) continue;
     const progress = clamp((nowUs - sentUs) / Math.max(1, dueUs - sentUs), 0, 1);
-    const at = pointBetween(...wireOf(isRedo ? writer.box : storage, reader.box), progress);
+    const at = interpolatePoint(...wireOf(isRedo ? writer.box : storage, reader.box))(progress);
     pen.withOwner(`flight:${id}`, 1, () =>
       isRedo
         ? drawRecordMark(pen, kind, 'pending', { ...at, w: 10, h: 14 })

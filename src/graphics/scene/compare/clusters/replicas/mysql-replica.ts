@@ -18,7 +18,7 @@ import {
 import { type Part, part } from '../../../cluster/parts.ts';
 import { drawValuePage } from '../../../cluster/values/word.ts';
 import type { Point, Rect } from '../../../drawing/display-list.ts';
-import { bottom, center, clamp, pointBetween, rect, right } from '../../../drawing/geometry.ts';
+import { bottom, center, clamp, interpolatePoint, rect, right } from '../../../drawing/geometry.ts';
 import type { Pen } from '../../../drawing/pen.ts';
 import type { Route } from '../../../drawing/route.ts';
 import { type CardPlace, drawDisk, drawHopWire } from '../card.ts';
@@ -177,7 +177,7 @@ export function drawReplicaFlights(
     const at =
       to === server.id
         ? layout.routes.get(from)?.pointAt(progress)
-        : wire && pointBetween(...wire, progress);
+        : wire && interpolatePoint(...wire)(progress);
     if (!at || nowUs > toUs) continue;
     pen.withOwner(`replica-block:${id}`, 1, () =>
       kind === 'redo' || kind === 'binlog'

@@ -60,13 +60,13 @@ async function start(): Promise<void> {
   }
   if (frontEnd === 'default' && simple === true) {
     // The simulator arrives first, and opens the run while the picture's code is still downloading.
-    const [playing, { startFirstScreen }] = await Promise.all([
+    const [playing, { startSandbox }] = await Promise.all([
       import('./app/sandbox/sandbox-player.ts').then(({ createSandboxPlayer }) =>
         createSandboxPlayer(reducedMotion),
       ),
-      import('./web/shell/start-first-screen.ts'),
+      import('./web/shell/start-sandbox.ts'),
     ]);
-    await startFirstScreen(root, playing, readyRequested);
+    await startSandbox(root, playing, readyRequested);
   } else {
     const route = import('./web/shell/prefetch.ts').then(({ prefetchRoute }) =>
       prefetchRoute(location.href),

@@ -10,7 +10,7 @@ const runLink = (ui: object): string => {
   const payload = { sc: 'six-copies', seed: 1, ev: 7, iv: [[2_450, -1, 'crash', 'B2']], ui };
   return `#v1.j.${Buffer.from(JSON.stringify(payload)).toString('base64url')}&t=3ms`;
 };
-const FIRST_SCREEN_LINK = `${runLink({})}&simple=1`;
+const SANDBOX_LINK = `${runLink({})}&simple=1`;
 
 const chunkName = (url: string): string => /([\w-]+)-[\w-]{8}\.js$/.exec(url)?.[1] ?? '';
 
@@ -22,7 +22,7 @@ function recordChunks(page: Page): readonly string[] {
 
 /** Each route, with the chunk that only its own screen needs. */
 const ROUTES = [
-  ['a first-screen link', FIRST_SCREEN_LINK, 'app'],
+  ['a first-screen link', SANDBOX_LINK, 'app'],
   ['a first-screen link with an opened node', `${runLink({ open: 'B1' })}&simple=1`, 'details'],
   ['the talk beside MySQL', '#q=talk&m=12', 'failover'],
   ['the talk at 1 TB', '#q=talk&m=14', 'mount-account'],
@@ -62,7 +62,7 @@ for (const [name, fragment, ownChunk] of ROUTES)
 
 test('a link shows its picture before its account has loaded', async ({ page }) => {
   const release = await holdRequests(page, '**/assets/*account*.js');
-  await page.goto(`./${FIRST_SCREEN_LINK}`, { waitUntil: 'commit' });
+  await page.goto(`./${SANDBOX_LINK}`, { waitUntil: 'commit' });
   await expect(page.getByRole('button', { name: 'Restart B2' })).toBeVisible();
   release();
   await expect(page.getByRole('button', { name: '1 Killed B2' })).toBeVisible();
@@ -104,7 +104,7 @@ test('an embed loads neither the app nor React', async ({ page }) => {
 
 test('an embedded tour of plain runs loads neither the app nor React', async ({ page }) => {
   const chunks = recordChunks(page);
-  const moments = [FIRST_SCREEN_LINK, runLink({})].map((link) => ({ link, caption: '' }));
+  const moments = [SANDBOX_LINK, runLink({})].map((link) => ({ link, caption: '' }));
   await page.goto(`./${tourFragment({ title: '', moments })}&embed=1`);
   await expect(page.getByRole('button', { name: 'Restart B2' })).toBeVisible();
   expect(chunks.filter((name) => ['app', 'shell', 'diagrams'].includes(name))).toEqual([]);
@@ -115,7 +115,7 @@ test('a kill and All tools are kept while React and the workbench are still load
 }) => {
   const releaseShell = await holdRequests(page, '**/assets/shell-*.js');
   const releaseWorkbench = await holdRequests(page, '**/assets/workbench-*.js');
-  await page.goto(`./${FIRST_SCREEN_LINK}`, { waitUntil: 'commit' });
+  await page.goto(`./${SANDBOX_LINK}`, { waitUntil: 'commit' });
   await page.getByRole('button', { name: 'Kill A1' }).click();
   await page.getByRole('button', { name: 'All tools' }).click();
   releaseShell();
@@ -127,7 +127,7 @@ test('a kill and All tools are kept while React and the workbench are still load
 
 for (const [chunk, fragment, remains] of [
   ['app', '#q=page', '.poster'],
-  ['shell', FIRST_SCREEN_LINK, 'canvas[data-surface]'],
+  ['shell', SANDBOX_LINK, 'canvas[data-surface]'],
   ['workbench', runLink({}), '.poster'],
 ] as const)
   test(`if the ${chunk} chunk fails to load, the page says so and is not blank`, async ({

@@ -27,7 +27,7 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
   database: ['sim/database/advance.ts', 'sim/engine/kernel/kernel.ts'],
   simulator: ['scenario/open.ts'],
   playback: ['app/sandbox/sandbox-player.ts'],
-  player: ['web/shell/start-first-screen.ts'],
+  player: ['web/shell/start-sandbox.ts'],
   // What the account of a run shares with the app, so that a first kill needs neither it nor React.
   presets: [
     ...['scenario/preset-run.ts', 'scenario/acts/acts.ts', 'app/commands/step-keys.ts'],

@@ -17,7 +17,7 @@ interface Template {
 }
 
 /** Uses system fonts, to stay small. */
-const SMALL_PLAYER: Template = {
+const SANDBOX_ONLY: Template = {
   fileName: STANDALONE_PAGE_FILE,
   entry: 'src/web/standalone/main.ts',
   otherSources: (style) => `style-src ${cspHash(style)}; img-src data:`,
@@ -42,7 +42,7 @@ const WHOLE_APP: Template = {
     "style-src 'unsafe-inline'; img-src data: blob:; font-src data:; worker-src blob:",
 };
 
-const TEMPLATES = [SMALL_PLAYER, WHOLE_APP];
+const TEMPLATES = [SANDBOX_ONLY, WHOLE_APP];
 
 /**
  * Bundles the self-contained HTML page into which the Share dialog and the CLI embed a run. The

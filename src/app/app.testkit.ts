@@ -26,7 +26,7 @@ interface TestAppOptions {
   /** The tab to load the page in. The default is a new tab at `hash`. */
   readonly address?: MemoryTab;
   /** True to start on the first screen, as a first visit does. */
-  readonly isSimpleView?: boolean;
+  readonly hidesTools?: boolean;
   readonly hash?: string;
   readonly reducedMotion?: boolean;
   readonly parse?: ParseSql;
@@ -47,10 +47,10 @@ export async function createPausedTestApp(options: TestAppOptions = {}): Promise
 
 /** Creates and starts the complete app. As on a real visit, playback may start automatically. */
 export async function createTestApp(options: TestAppOptions = {}): Promise<TestApp> {
-  const { hash, address: addressBar = new MemoryTab(hash), isSimpleView = false } = options;
+  const { hash, address: addressBar = new MemoryTab(hash), hidesTools = false } = options;
   const { reducedMotion = false, parse, beforeStart } = options;
   const frames = new FakeFrames();
-  const sandbox = isSimpleView ? createPlayer(frames, createHomeRun()) : undefined;
+  const sandbox = hidesTools ? createPlayer(frames, createHomeRun()) : undefined;
   const focused: string[] = [];
   const announcements: string[] = [];
   const storedItems = addressBar.localStorage;
@@ -77,8 +77,8 @@ export async function createTestApp(options: TestAppOptions = {}): Promise<TestA
     },
     sandbox,
   );
-  if (isSimpleView) {
-    app.store.getState().setSimpleView(true);
+  if (hidesTools) {
+    app.store.getState().setHidesTools(true);
     app.player.setRate(SANDBOX_SIM_US_PER_SECOND);
     app.player.seek(HOME_START_POSITION);
     if (!reducedMotion) app.player.play();

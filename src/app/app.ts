@@ -184,8 +184,8 @@ const MIN_WORKER_CHECK_EVENTS = { lesson: 1_000, other: 5_000 };
  * violation, so they are checked as they play.
  */
 function showsLesson(store: AppStore): boolean {
-  const { isSimpleView, screen } = store.getState();
-  return isSimpleView && !['first', 'chapter'].includes(screen.kind);
+  const { hidesTools, screen } = store.getState();
+  return hidesTools && !['first', 'chapter'].includes(screen.kind);
 }
 
 const createChecker = (
@@ -318,7 +318,7 @@ export function createApp(
       await Promise.all([links.start(), kept.start()]);
       // Only the workbench shows the events' sentences. Elsewhere, they serve Search and screen
       // readers, so the first picture does not wait for them.
-      if (store.getState().isSimpleView) void api.api.ready.then(() => feed.loadNarration());
+      if (store.getState().hidesTools) void api.api.ready.then(() => feed.loadNarration());
       else await feed.loadNarration();
       // If the link requires a long seek, the UI stays usable during it, but the console API's
       // `ready` waits until it ends.
@@ -336,8 +336,8 @@ function refreshSqlConsole(store: AppStore, sqlRunner: SqlRunner): void {
 }
 
 function showsOperationsScreen(store: AppStore): boolean {
-  const { isSimpleView, lesson } = store.getState();
-  return isSimpleView && isOperationsScreen(lesson);
+  const { hidesTools, lesson } = store.getState();
+  return hidesTools && isOperationsScreen(lesson);
 }
 
 /** Starts playback if the workbench was opened without a link, unless reduced motion is on. */
@@ -345,7 +345,7 @@ async function autoplayUnlessLinked(
   addressBar: UrlAdapter,
   { player, store, reducedMotion }: Pick<AppServices, 'player' | 'store' | 'reducedMotion'>,
 ): Promise<void> {
-  if (frontEndOf(addressBar.href()) !== 'default' || store.getState().isSimpleView) return;
+  if (frontEndOf(addressBar.href()) !== 'default' || store.getState().hidesTools) return;
   // Playback would cancel the seek to the opening moment.
   await player.settled();
   if (!reducedMotion()) player.play();

@@ -22,12 +22,12 @@ function watch({ app: { player }, frames }: TestApp, seconds: number) {
 describe.each([
   ['without the tools', true],
   ['with the tools', false],
-])('the first screen’s run, %s', (_, isSimpleView) => {
+])('the first screen’s run, %s', (_, hidesTools) => {
   async function visit(stored?: object): Promise<TestApp> {
     const address = new MemoryTab();
     if (stored) address.localStorage.set(SETTINGS_STORAGE_KEY, JSON.stringify(stored));
-    const test = await createTestApp({ address, isSimpleView: true });
-    test.app.store.getState().setSimpleView(isSimpleView);
+    const test = await createTestApp({ address, hidesTools: true });
+    test.app.store.getState().setHidesTools(hidesTools);
     return test;
   }
 

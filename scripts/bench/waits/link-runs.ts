@@ -67,5 +67,5 @@ export const killsAndRestarts = (length: number, lengthUs: Micros): Intervention
     act: { op: i % 6 < 3 ? 'crash' : 'restore', target: ['A1', 'B2', 'C1'][i % 3] ?? '' },
   }));
 
-export const firstScreenLinkTo = ({ run, at }: LinkedRun): string =>
+export const sandboxLinkTo = ({ run, at }: LinkedRun): string =>
   `${encodeLink({ run, at, play: false, title: '', ui: {} })}&simple=1`;

@@ -3,14 +3,14 @@ import { createHomeRun } from '../../../src/scenario/home-run.ts';
 import { endOfInstant, seconds } from '../../../src/sim/engine/time.ts';
 import { type BenchPage, withPage } from '../bench-page.ts';
 import type { Benchmark } from '../benchmark.ts';
-import { firstScreenLinkTo, killsAndRestarts, withBaselineEngine } from './link-runs.ts';
+import { killsAndRestarts, sandboxLinkTo, withBaselineEngine } from './link-runs.ts';
 import { longestTask, whenCaptionShows } from './waits.ts';
 
 function linkTo(actCount: number, minutes: number): string {
   const lengthUs = seconds(60 * minutes);
   const interventions = killsAndRestarts(actCount, lengthUs);
   const run = { ...withBaselineEngine(createHomeRun()), interventions };
-  return firstScreenLinkTo({ title: '', run, at: endOfInstant(lengthUs) });
+  return sandboxLinkTo({ title: '', run, at: endOfInstant(lengthUs) });
 }
 
 /** Serves a page with one embed, which sets `readyMs` when the embed reports that it is ready. */

@@ -5,10 +5,10 @@ import type { Benchmark } from '../benchmark.ts';
 import { emulateNetwork, waitForIdleBrowser } from '../page-loads.ts';
 import {
   BEFORE_REPAIR,
-  firstScreenLinkTo,
   LARGEST_VOLUME,
   LINKED_RUNS,
   type LinkedRun,
+  sandboxLinkTo,
 } from './link-runs.ts';
 
 /** Without latency, scripts arrive so soon that the cost of a late one would not show. */
@@ -65,7 +65,7 @@ function waitBenchmarks(suite: string, slowdown: number): readonly Benchmark[] {
   const linkBenchmark = ([name, linked]: [string, LinkedRun]): Benchmark => ({
     id: `${suite}/${name}`,
     measure: (build) =>
-      withPage(build, { path: firstScreenLinkTo(linked), prepare: slowDown }, async ({ page }) =>
+      withPage(build, { path: sandboxLinkTo(linked), prepare: slowDown }, async ({ page }) =>
         samples(`${linked.title}: summary`, await page.evaluate(whenCaptionShows, 'summary.')),
       ),
   });
@@ -90,19 +90,14 @@ function waitBenchmarks(suite: string, slowdown: number): readonly Benchmark[] {
       measure: (build) =>
         withPage(
           build,
-          { path: firstScreenLinkTo(LARGEST_VOLUME), prepare: slowDown },
+          { path: sandboxLinkTo(LARGEST_VOLUME), prepare: slowDown },
           async ({ page }) => [
             ...samples('13,108 groups: caption', await page.evaluate(whenCaptionShows, '')),
             ...samples('13,108 groups: longest task', await page.evaluate(longestTask)),
           ],
         ),
     },
-    pressBenchmark(
-      'skip',
-      'A repair at 1 TB: main thread',
-      firstScreenLinkTo(BEFORE_REPAIR),
-      repair,
-    ),
+    pressBenchmark('skip', 'A repair at 1 TB: main thread', sandboxLinkTo(BEFORE_REPAIR), repair),
     pressBenchmark('switch', 'From pressing “1 TB” to its first frame', '', ({ page }) =>
       page.getByRole('button', { name: '1 TB' }).evaluate(timeUntilTiles),
     ),

@@ -15,8 +15,8 @@ import { createPlayer } from '../player/create-player.ts';
 import { FakeFrames } from '../player/player.testkit.ts';
 import { replayWithCurrentEngine } from '../run/current-engine.ts';
 import { undoAndReturn } from '../run/undo-and-return.ts';
-import { restoreDraft, saveDraftOnUnload } from '../url/first-screen-draft.ts';
 import { MemoryTab } from '../url/memory-tab.testkit.ts';
+import { restoreDraft, saveDraftOnUnload } from '../url/sandbox-draft.ts';
 import { accountFeedOf } from './account-feed.ts';
 import { includeAgain, leaveOut } from './leave-out.ts';
 

@@ -17,7 +17,7 @@ const WORKBENCH_KEYS = Object.keys(
  */
 export function openWorkbenchWhenNeeded(store: AppStore): void {
   store.subscribe((state, previous) => {
-    if (!state.isSimpleView || !previous.isSimpleView) return;
+    if (!state.hidesTools || !previous.hidesTools) return;
     const needsWorkbench =
       WORKBENCH_KEYS.some(
         (name) => state[name] !== previous[name] && state[name] !== WORKBENCH_DEFAULTS[name],
@@ -26,6 +26,6 @@ export function openWorkbenchWhenNeeded(store: AppStore): void {
         previous.focusGroup !== 'all' &&
         state.screen.kind !== 'chapter') ||
       state.settings.panel !== previous.settings.panel;
-    if (needsWorkbench) store.getState().setSimpleView(false);
+    if (needsWorkbench) store.getState().setHidesTools(false);
   });
 }

@@ -28,7 +28,7 @@ describe('leaving a run', () => {
 
   it('by opening another question updates the URL to that question', async () => {
     const { app, address, frames } = await createPausedTestApp();
-    app.store.getState().setSimpleView(true);
+    app.store.getState().setHidesTools(true);
     await app.questions.open('quorum', true);
     frames.advance(2_000);
     await app.questions.open('three', true);

@@ -18,8 +18,8 @@ import { inspectCommands } from './inspect.ts';
 import { lessonCommands } from './lessons.ts';
 import { pageReconstructionCommand } from './page-reconstruction.ts';
 import { playbackOptionCommands } from './playback-options.ts';
-import { toggleSimpleViewCommand } from './simple-view.ts';
 import { timeCommands } from './time.ts';
+import { toggleToolsCommand } from './toggle-tools.ts';
 import { workloadCommands } from './workload.ts';
 
 /** Creates all commands, in the order in which the help dialog lists them. */
@@ -36,7 +36,7 @@ export function createCommands(
     ...inspectCommands(context),
     ...lessonCommands(context),
     ...generalCommands(context),
-    toggleSimpleViewCommand(context),
+    toggleToolsCommand(context),
     ...appearanceCommands(context),
   ].map((spec): Command => ({ keys: [], enabled: () => true, ...spec }));
   return all.map((command) =>

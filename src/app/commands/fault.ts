@@ -45,7 +45,7 @@ const killPrompt = ({ store, stepper }: CommandContext): CommandSpec => ({
   },
 });
 
-const isOnFirstScreen = ({ screen }: AppState): boolean => screen.kind === 'first';
+const isOnSandbox = ({ screen }: AppState): boolean => screen.kind === 'first';
 
 const historyCommands = ({ player, store, stepper }: CommandContext): readonly CommandSpec[] => [
   {
@@ -58,8 +58,7 @@ const historyCommands = ({ player, store, stepper }: CommandContext): readonly C
     run: () => {
       if (stepper.isActive()) void stepper.undo();
       else if (hasStartedOver(player)) player.keepPlayingAcross(() => undoStartOver(player));
-      else if (isOnFirstScreen(store.getState()))
-        player.keepPlayingAcross(() => undoAndReturn(player));
+      else if (isOnSandbox(store.getState())) player.keepPlayingAcross(() => undoAndReturn(player));
       else player.undo();
       store.getState().dismissActions();
     },

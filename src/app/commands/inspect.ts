@@ -83,7 +83,7 @@ const selectCommand = ({ shell, store }: CommandContext): CommandSpec => ({
   title: () => 'Select the focused item',
   stageKeys: ['V'],
   enabled: () =>
-    (!store.getState().isSimpleView && shell.focusedEntity() !== null) ||
+    (!store.getState().hidesTools && shell.focusedEntity() !== null) ||
     'With all tools, move the focus to something in the diagram first.',
   run: () => store.getState().select(shell.focusedEntity()),
 });
@@ -152,7 +152,7 @@ const escapeCommand = (context: CommandContext): CommandSpec => ({
 });
 
 const canExit = ({ store, stepper }: CommandContext): boolean =>
-  store.getState().isSimpleView || stepper.hasSteps();
+  store.getState().hidesTools || stepper.hasSteps();
 
 function closeOrExit({ store, lessons, tours }: CommandContext): void {
   if (!closeOpened(store.getState()) && !tours.state.getState()) void lessons.exit();

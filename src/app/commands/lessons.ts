@@ -43,9 +43,9 @@ export function lessonCommands({
       keys: ['P'],
       isPressed: () => store.getState().presenting,
       run: () => {
-        const { presenting, screen, setPresenting, setSimpleView } = store.getState();
+        const { presenting, screen, setPresenting, setHidesTools } = store.getState();
         setPresenting(!presenting);
-        if (!presenting && !canPresent(screen)) setSimpleView(true);
+        if (!presenting && !canPresent(screen)) setHidesTools(true);
       },
     },
   ];

@@ -98,8 +98,8 @@ export const pageReconstructionCommand = ({ player, store }: CommandContext): Co
   run: async () => {
     const row = findRowUncachedOnReplica(player);
     if (!row) return;
-    const { setAsTable, setSimpleView, setTab } = store.getState();
-    setSimpleView(false);
+    const { setAsTable, setHidesTools, setTab } = store.getState();
+    setHidesTools(false);
     if (!isClusterDiagramVisible(store.getState())) {
       setTab('cluster');
       setAsTable(false);

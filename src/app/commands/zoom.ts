@@ -19,7 +19,7 @@ export function zoomCommands({ store }: CommandContext): readonly Command[] {
   ): Command => ({
     id,
     group: 'Inspect',
-    title: () => (store.getState().isSimpleView ? (LESSON_TITLES[id] ?? title) : title),
+    title: () => (store.getState().hidesTools ? (LESSON_TITLES[id] ?? title) : title),
     keys,
     repeats: true,
     enabled,

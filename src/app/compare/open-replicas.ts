@@ -124,8 +124,8 @@ export async function openReplicaComparison(deps: Deps): Promise<void> {
     playing.stepper.stop();
     if (!(await player.settled()) || (await prepareAnyRun(deps)) !== 'ready') return;
     if (player.run() !== run) links.addressBar.requestEntry();
-    const { isSimpleView, setTab, select, setAsTable } = store.getState();
-    if (isSimpleView) commands.find(({ id }) => id === 'simple')?.run();
+    const { hidesTools, setTab, select, setAsTable } = store.getState();
+    if (hidesTools) commands.find(({ id }) => id === 'simple')?.run();
     // A selected transaction or the table would replace the two clusters.
     select(null);
     setAsTable(false);

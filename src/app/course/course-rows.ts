@@ -73,10 +73,10 @@ function screenLink({ store, questions }: CourseDeps, name: LessonName) {
     ? isStoryPart(name)
     : store.getState().clearedProgress?.seen.includes(name);
   const open = () => {
-    const { screen, isSimpleView, lesson, closeCourse } = store.getState();
+    const { screen, hidesTools, lesson, closeCourse } = store.getState();
     if (depth?.opensAt && (restarts || lesson !== name)) return questions.openDepth(depth);
     if (restarts) return questions.open(name, true);
-    if (isSimpleView && lesson === name) return closeCourse();
+    if (hidesTools && lesson === name) return closeCourse();
     return screen.kind === 'workbench' ? questions.show(name) : questions.open(name);
   };
   return { isFinished, open };

@@ -10,7 +10,7 @@ import { STORY } from '../../lessons/story/order.ts';
 import { DEFAULT_LINK, encodeLink } from '../../scenario/links/link.ts';
 import { createTestApp, type TestApp } from '../app.testkit.ts';
 import { performActWithToast } from '../commands/acts.ts';
-import { FIRST_SCREEN } from '../store/navigation/screen.ts';
+import { SANDBOX_SCREEN } from '../store/navigation/screen.ts';
 import { courseLink } from './course-rows.ts';
 
 const visit = (hash: string) => createTestApp({ hash, reducedMotion: true });
@@ -96,7 +96,7 @@ describe('closing the course', () => {
 
   it('leads to the first screen in a new tab', async () => {
     const page = await visit('#q=course');
-    expect(await observe(page)).toMatchObject({ course: 'course', screen: FIRST_SCREEN });
+    expect(await observe(page)).toMatchObject({ course: 'course', screen: SANDBOX_SCREEN });
     page.app.store.getState().closeCourse();
     expect(await observe(page)).toEqual(await observe(await visit('#q=home')));
   });

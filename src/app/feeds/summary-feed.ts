@@ -79,7 +79,7 @@ export class SummaryFeed {
         now.filter === before.filter &&
         now.selection === before.selection &&
         pinnedGroupOf(now) === pinnedGroupOf(before) &&
-        now.isSimpleView === before.isSimpleView &&
+        now.hidesTools === before.hidesTools &&
         now.leftStatement === before.leftStatement &&
         now.followedTxn === before.followedTxn;
       if (same) return;
@@ -127,9 +127,9 @@ export class SummaryFeed {
   /** Refreshes immediately after a user action, and throttles refreshes caused by playback. */
   #onPlayerChange(): void {
     const { player, frames, store } = this.#deps;
-    const { isSimpleView, summary } = store.getState();
+    const { hidesTools, summary } = store.getState();
     const { state, interventions, rateUs, count } = summary;
-    const periodMs = isSimpleView ? SANDBOX_PERIOD_MS : REFRESH_PERIOD_MS;
+    const periodMs = hidesTools ? SANDBOX_PERIOD_MS : REFRESH_PERIOD_MS;
     const isUrgent =
       player.state() === 'paused' ||
       player.state() !== state ||

@@ -158,8 +158,8 @@ it('shows the view that an earlier release’s link names, and keeps it in the l
 it('returns from the workbench to the step as the reader left it', async () => {
   const reader = await openLesson('#ch=s04.store');
   await reader.finish();
-  reader.app.store.getState().setSimpleView(false);
-  reader.app.store.getState().setSimpleView(true);
+  reader.app.store.getState().setHidesTools(false);
+  reader.app.store.getState().setHidesTools(true);
   expect(reader.app.store.getState().screen).toEqual({ kind: 'chapter', lesson: 's04.store' });
   expect(reader.caption().isAnswered).toBe(true);
 });

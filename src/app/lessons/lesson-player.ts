@@ -4,7 +4,7 @@
  */
 import { deepEqual } from '../../scenario/json-values.ts';
 import type { LinkUiSettings } from '../../scenario/links/payload.ts';
-import { FIRST_SCREEN, isLessonScreen, type Screen } from '../store/navigation/screen.ts';
+import { isLessonScreen, SANDBOX_SCREEN, type Screen } from '../store/navigation/screen.ts';
 import type { LessonRoute, ShowRoute } from '../url/open-route.ts';
 import type { Lesson, LessonProgress, StepBarModel, Steps } from './lesson.ts';
 import { LogLesson } from './log-lesson.ts';
@@ -42,7 +42,7 @@ export class LessonPlayer implements Steps {
   /** A zoom level is a question that covers its screen. The stepper goes on beside the tools. */
   #lessonOf(screen: Screen, isZoomed = false): Lesson | null {
     if (!isLessonScreen(screen)) return this.#deps.stepper.hasSteps() ? this.yourWrite : null;
-    if (screen.lesson === FIRST_SCREEN.lesson && !isZoomed) return this.yourWrite;
+    if (screen.lesson === SANDBOX_SCREEN.lesson && !isZoomed) return this.yourWrite;
     if (screen.kind === 'log') return this.log;
     return screen.kind === 'practice' ? this.#practice : this.#question;
   }
@@ -53,7 +53,7 @@ export class LessonPlayer implements Steps {
   }
 
   /** True if the sandbox shows the lesson. A tour and an embed's parent page then keep their keys. */
-  isOnSmallPlayer = (): boolean => this.#current === this.yourWrite;
+  isOnSandbox = (): boolean => this.#current === this.yourWrite;
 
   /**
    * If the lesson cannot describe the new run, switches to the first screen, which can describe any
@@ -61,7 +61,7 @@ export class LessonPlayer implements Steps {
    */
   #leaveIfRunChanged(): void {
     const { player, questions } = this.#deps;
-    if (this.#current?.owns(player.run()) === false) questions.resume(FIRST_SCREEN, null);
+    if (this.#current?.owns(player.run()) === false) questions.resume(SANDBOX_SCREEN, null);
   }
 
   open = (route: LessonRoute): ShowRoute | Promise<ShowRoute> =>

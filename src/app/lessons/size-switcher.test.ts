@@ -71,7 +71,7 @@ it('an opened group is the picked one, stays picked, and survives a reload', asy
   const { store } = page.app;
   store.getState().setOpened(openGroup(41));
   store.getState().setFocusGroup(7);
-  const picked = { focusGroup: 7, focusPinned: true, isSimpleView: true };
+  const picked = { focusGroup: 7, focusPinned: true, hidesTools: true };
   const reloaded = (await page.reload()).app.store;
   expect(reloaded.getState()).toMatchObject({ ...picked, opened: openGroup(7) });
   reloaded.getState().setOpened({ id: 'A1' });

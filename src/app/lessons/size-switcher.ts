@@ -7,7 +7,7 @@ import { afterSeek } from '../run/after-seek.ts';
 import { DATABASE_SIZES, type DatabaseSize, databaseSizeOf } from '../run/database-size.ts';
 import { hasEdits, type RunHistory, replaceRun } from '../run/run-history.ts';
 import { positionsLeft } from '../run/start-over.ts';
-import { FIRST_SCREEN, isSandboxScreen } from '../store/navigation/screen.ts';
+import { isSandboxScreen, SANDBOX_SCREEN } from '../store/navigation/screen.ts';
 import type { LessonDeps } from './question-lesson.ts';
 
 /** A run as the user left it. */
@@ -106,13 +106,13 @@ export class SizeSwitcher {
     const isOther = isSandboxScreen(store.getState().screen) && this.#shownSize() !== '10 GB';
     const { history, at } = isOther && hasWork(shown.history) ? onTopOf(small, shown) : small;
     if (!hasWork(history))
-      return void questions.start(FIRST_SCREEN.lesson, null, true, HOME_OPENING);
+      return void questions.start(SANDBOX_SCREEN.lesson, null, true, HOME_OPENING);
     // With a copy of the scenario, Undo sees a new run and not an edit.
     const run = { ...HOME_OPENING.run, scenario: { ...HOME_OPENING.run.scenario } };
     const leftAt = hasActs(history.run) ? undefined : positionsLeft.get(history.run);
     positionsLeft.set(run, leftAt ?? at);
     player.batch(() => {
-      void questions.start(FIRST_SCREEN.lesson, null, true, { ...HOME_OPENING, run });
+      void questions.start(SANDBOX_SCREEN.lesson, null, true, { ...HOME_OPENING, run });
       // A second click on the logo adds no step to Undo.
       const isRepeated = leftAt !== undefined && history.future.length === 0;
       player.restoreHistory(isRepeated ? { ...history, run } : replaceRun(history, run), true);
@@ -155,7 +155,8 @@ export class SizeSwitcher {
     if (screen.kind === 'workbench') {
       player.setRate(experiment.rateUs);
       player.open(experiment.run, experiment.at);
-    } else void questions.start(FIRST_SCREEN.lesson, null, true, { ...experiment, isLive: false });
+    } else
+      void questions.start(SANDBOX_SCREEN.lesson, null, true, { ...experiment, isLive: false });
     if (experiment.history) player.restoreHistory(experiment.history);
     select(null);
     followTxn(null);

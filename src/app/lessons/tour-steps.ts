@@ -40,7 +40,7 @@ export function lessonTakesForward(deps: TourStepDeps): boolean {
   const { links, lessons, store, questions, practice } = deps;
   const state = links.tours.state.getState();
   if (!state || store.getState().course !== null) return false;
-  if (lessons.isOnSmallPlayer()) return questionAhead(state, deps) !== null;
+  if (lessons.isOnSandbox()) return questionAhead(state, deps) !== null;
   if (practice.current()?.step === 0) return startsSolution(state, deps);
   if (lessons.log.editor()?.state().step) return takesStepOfLog(state, deps);
   const progress = lessons.isAtFollowUp() ? 'under way' : lessons.progress();
@@ -54,7 +54,7 @@ export function lessonTakesForward(deps: TourStepDeps): boolean {
 
 /** Back retraces the reader's own steps in a lesson. */
 function stepBack(state: TourState, { lessons, questions, practice }: TourStepDeps): boolean {
-  if (lessons.isOnSmallPlayer()) return false;
+  if (lessons.isOnSandbox()) return false;
   const hasSteps =
     questions.guide.isGuiding() || practice.current() || lessons.progress() === 'under way';
   return state.phase === 'exploring' && Boolean(hasSteps) && lessons.previous();
@@ -66,7 +66,7 @@ export function stepLesson(deps: TourStepDeps, direction: 1 | -1): boolean {
   if (!state) return false;
   if (direction === -1) return stepBack(state, deps);
   if (!lessonTakesForward(deps)) return false;
-  const question = deps.lessons.isOnSmallPlayer() && questionAhead(state, deps);
+  const question = deps.lessons.isOnSandbox() && questionAhead(state, deps);
   if (!question) return deps.lessons.next();
   void deps.questions.open(question, true);
   return true;

@@ -5,7 +5,7 @@ import { openLesson } from './lesson.testkit.ts';
 
 beforeAll(loadStepper);
 
-const firstVisit = (reducedMotion = true) => createTestApp({ isSimpleView: true, reducedMotion });
+const firstVisit = (reducedMotion = true) => createTestApp({ hidesTools: true, reducedMotion });
 const pressEscape = ({ app }: TestApp) => app.commands.find(({ id }) => id === 'escape')?.run();
 
 it('Forward steps through a write to its page, and then opens the story’s next part', async () => {
@@ -36,7 +36,7 @@ it('Forward steps through a write to its page, and then opens the story’s next
 
 it('Forward also leads on from beside the tools', async () => {
   const { app, move, finish } = await openLesson('#q=your-write');
-  app.store.getState().setSimpleView(false);
+  app.store.getState().setHidesTools(false);
   await app.playing.stepper.forward();
   await finish();
   await move(1);
@@ -73,7 +73,7 @@ it('Back leaves a stepper that started before the router', async () => {
   const { playing } = (await firstVisit()).app;
   await playing.stepper.forward();
   const { app, address } = await createTestApp({
-    isSimpleView: true,
+    hidesTools: true,
     reducedMotion: true,
     beforeStart: (early) => {
       early.player.open(playing.player.run(), playing.player.position());

@@ -73,7 +73,7 @@ export class YourWriteLesson implements Lesson {
 
   next(): boolean {
     const isFinished = this.progress() === 'finished';
-    if (isFinished && this.#deps.store.getState().isSimpleView) return false;
+    if (isFinished && this.#deps.store.getState().hidesTools) return false;
     // The tools are not a screen of the course, so the player cannot lead on from them.
     if (isFinished) void this.leadTo('next');
     else if (this.#isPresentingKills()) this.#killOrStart();

@@ -50,8 +50,8 @@ export class IncidentControls {
 
   #loadedQuestion(): IncidentQuestion | null {
     const { question } = this.#deps.questions;
-    const { isSimpleView } = this.#deps.store.getState();
-    return isSimpleView && question instanceof IncidentQuestion ? question : null;
+    const { hidesTools } = this.#deps.store.getState();
+    return hidesTools && question instanceof IncidentQuestion ? question : null;
   }
 
   attempts(): AttemptStack | null {

@@ -14,7 +14,7 @@ const MAX_WAITING_STEPS = 4;
 export async function openTestQuestion(name: LessonName, reducedMotion = false, link = '') {
   const { app, frames } = await createPausedTestApp({ reducedMotion, hash: link });
   const { player, store, questions, links } = app;
-  store.getState().setSimpleView(true);
+  store.getState().setHidesTools(true);
   /**
    * Advances the fake clock until playback pauses. Returns the elapsed wall-clock time in
    * milliseconds.

@@ -5,7 +5,7 @@ import { TERABYTE_PRESET, TERABYTE_START_POSITION } from '../../scenario/terabyt
 import { type Position, START_POSITION } from '../../sim/engine/time.ts';
 import type { RunPlayer } from './run-player.ts';
 
-const FIRST_SCREEN_STARTS = new Map([
+const SANDBOX_STARTS = new Map([
   [HOME_PRESET.id, HOME_START_POSITION],
   [TERABYTE_PRESET.id, TERABYTE_START_POSITION],
 ]);
@@ -23,7 +23,7 @@ export function startOverWith(player: RunPlayer, run: Run, at: Position): void {
 export function startOver(player: RunPlayer): void {
   const { scenario, seed } = player.run();
   const opening = findPresetRun(scenario.id);
-  const at = FIRST_SCREEN_STARTS.get(scenario.id) ?? opening?.at ?? START_POSITION;
+  const at = SANDBOX_STARTS.get(scenario.id) ?? opening?.at ?? START_POSITION;
   // With a copy of the scenario, the player starts a new run at the given position.
   const run = { scenario: { ...scenario }, seed, interventions: opening?.run.interventions ?? [] };
   startOverWith(player, run, at);

@@ -10,11 +10,11 @@ import { TransactionReader } from '../tracing/transaction-reader.ts';
 import { QUORUM_OPTIONS, withQuorum } from './quorum/quorum-rules.ts';
 import {
   checkedPress,
-  type FirstScreen,
+  driveSandbox,
   idleSixCopiesRun,
-  openFirstScreen,
   reopen,
   rowHasNewValue,
+  type SandboxDriver,
   withoutCrash,
 } from './stepping.testkit.ts';
 
@@ -22,10 +22,10 @@ const NODES = ['A1', 'A2', 'B1', 'B2', 'C1', 'C2'];
 const RUNS = QUORUM_OPTIONS.map(
   ([label, rule]) => [label, withQuorum(createSixCopiesRun(), rule)] as const,
 );
-const labelsOf = (screen: FirstScreen) => screen.seen().steps?.items.map(({ label }) => label);
+const labelsOf = (screen: SandboxDriver) => screen.seen().steps?.items.map(({ label }) => label);
 
 /** Presses Next step for as long as it is offered, and returns the captions' IDs. */
-async function stepToEnd(screen: FirstScreen): Promise<string[]> {
+async function stepToEnd(screen: SandboxDriver): Promise<string[]> {
   const ids: string[] = [];
   while (screen.seen().steps?.action === 'step') {
     await checkedPress(screen);
@@ -35,7 +35,7 @@ async function stepToEnd(screen: FirstScreen): Promise<string[]> {
 }
 
 /** Steps to the end, and takes the suggested action whenever the request is stuck. */
-async function stepToOutcome(screen: FirstScreen): Promise<void> {
+async function stepToOutcome(screen: SandboxDriver): Promise<void> {
   await stepToEnd(screen);
   for (let remedies = 1; screen.stepper.moment()?.isStuck; remedies++) {
     expect(remedies).toBeLessThanOrEqual(3);
@@ -50,12 +50,12 @@ async function stepToOutcome(screen: FirstScreen): Promise<void> {
   expect(reopen(screen).seen()).toEqual(screen.seen());
 }
 
-function expectRowToMatchOutcome(screen: FirstScreen): void {
+function expectRowToMatchOutcome(screen: SandboxDriver): void {
   const isKept = { committed: true, survived: true, discarded: false, lost: false };
   expect(isKept).toHaveProperty([screen.outcome() ?? ''], rowHasNewValue(screen));
 }
 
-async function makeMove(screen: FirstScreen, move: string): Promise<void> {
+async function makeMove(screen: SandboxDriver, move: string): Promise<void> {
   if (move === 'back') await screen.presenter.controls.back();
   else if (move.startsWith('drop ')) await screen.drop(move.slice(5));
   else if (move !== 'next') await screen.click(move);
@@ -63,7 +63,7 @@ async function makeMove(screen: FirstScreen, move: string): Promise<void> {
 }
 
 /** Inspect must report the same outcome and the same quorum as the stepper. */
-function expectInspectToAgree({ player, write, outcome }: FirstScreen): void {
+function expectInspectToAgree({ player, write, outcome }: SandboxDriver): void {
   const lookup = runToCompletion(new TransactionReader(player, write().txn ?? 0).read());
   if (lookup.kind !== 'found') throw new Error(`The transaction is ${lookup.kind}.`);
   const { failure, doneAt } = lookup.trace;
@@ -73,8 +73,8 @@ function expectInspectToAgree({ player, write, outcome }: FirstScreen): void {
   if (write().isDurable) expect(doneAt.stored?.timeUs).toBeLessThan(doneAt.durable?.timeUs ?? 0);
 }
 
-async function openAtStep(step: number, run = createSixCopiesRun()): Promise<FirstScreen> {
-  const screen = withoutCrash(openFirstScreen(run));
+async function openAtStep(step: number, run = createSixCopiesRun()): Promise<SandboxDriver> {
+  const screen = withoutCrash(driveSandbox(run));
   await screen.press(step);
   return screen;
 }
@@ -154,7 +154,7 @@ describe('stepping through a write', () => {
     'can start after %j failed during playback',
     async (ids) => {
       for (const timeUs of [2_600, 2_900]) {
-        const screen = openFirstScreen(createSixCopiesRun(), endOfInstant(timeUs));
+        const screen = driveSandbox(createSixCopiesRun(), endOfInstant(timeUs));
         await screen.click(...ids);
         screen.player.seek(endOfInstant(millis(30)));
         await screen.press();
@@ -165,7 +165,7 @@ describe('stepping through a write', () => {
   );
 
   it('returns to a step when a kill from before stepping is undone', async () => {
-    const screen = openFirstScreen(createSixCopiesRun(), endOfInstant(2_800));
+    const screen = driveSandbox(createSixCopiesRun(), endOfInstant(2_800));
     await screen.click('W');
     await screen.press();
     await screen.presenter.controls.undo();
@@ -188,7 +188,7 @@ describe('stepping through a write', () => {
   });
 
   it('counts quick presses, but does not let them restart a node', async () => {
-    const screen = openFirstScreen(createSixCopiesRun(), SIX_COPIES_START_POSITION, false);
+    const screen = driveSandbox(createSixCopiesRun(), SIX_COPIES_START_POSITION, false);
     await screen.press(2);
     await screen.click('A1', 'B1', 'C1');
     await Promise.all(Array.from({ length: 5 }, () => screen.press()));
@@ -270,8 +270,8 @@ describe('stepping through a read', () => {
 });
 
 describe('dropping a message', () => {
-  async function dropRedo(...hosts: readonly string[]): Promise<FirstScreen> {
-    const screen = openFirstScreen();
+  async function dropRedo(...hosts: readonly string[]): Promise<SandboxDriver> {
+    const screen = driveSandbox();
     await screen.press(2);
     await screen.drop(...hosts);
     return screen;
@@ -335,7 +335,7 @@ describe('dropping a message', () => {
   });
 
   it('pauses playback, and follows the message’s write', async () => {
-    const screen = openFirstScreen();
+    const screen = driveSandbox();
     screen.player.stepTo(({ notes }) => notes.some(({ type }) => type === 'batch-sent'));
     screen.player.seek(endOfInstant(screen.player.position().timeUs + 20));
     screen.player.play();
@@ -366,7 +366,7 @@ describe('dropping a message', () => {
 });
 
 it('does not call a write committed while its partitioned writer is replaced', async () => {
-  const screen = openFirstScreen(idleSixCopiesRun());
+  const screen = driveSandbox(idleSixCopiesRun());
   await screen.press();
   await screen.click('R1');
   await screen.presenter.controls.act({ op: 'isolate', target: 'W', on: true });
@@ -375,7 +375,7 @@ it('does not call a write committed while its partitioned writer is replaced', a
 });
 
 it('does not say that recovery continues on a partitioned instance', async () => {
-  const screen = openFirstScreen(idleSixCopiesRun());
+  const screen = driveSandbox(idleSixCopiesRun());
   await screen.press(2);
   await screen.click('W');
   await screen.press(2);

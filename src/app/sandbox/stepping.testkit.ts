@@ -37,7 +37,7 @@ export function idleSixCopiesRun(settings: Partial<Run['scenario']['config']> = 
 }
 
 /** Opens the first screen without a browser. */
-export function openFirstScreen(
+export function driveSandbox(
   run: Run = createSixCopiesRun(),
   at = SIX_COPIES_START_POSITION,
   reducedMotion = true,
@@ -100,10 +100,10 @@ export function openFirstScreen(
   };
 }
 
-export type FirstScreen = ReturnType<typeof openFirstScreen>;
+export type SandboxDriver = ReturnType<typeof driveSandbox>;
 
 /** Returns the screen of a reader who chooses “Read without a crash” at the commit. */
-export const withoutCrash = (screen: FirstScreen): FirstScreen => ({
+export const withoutCrash = (screen: SandboxDriver): SandboxDriver => ({
   ...screen,
   async press(times = 1) {
     const { presenter } = screen;
@@ -115,7 +115,7 @@ export const withoutCrash = (screen: FirstScreen): FirstScreen => ({
 });
 
 /** Presses the main button. It must show something new, and Previous step must return exactly. */
-export async function checkedPress(screen: FirstScreen): Promise<void> {
+export async function checkedPress(screen: SandboxDriver): Promise<void> {
   const before = screen.seen();
   await screen.press();
   const after = screen.seen();
@@ -128,8 +128,8 @@ export async function checkedPress(screen: FirstScreen): Promise<void> {
 }
 
 /** Opens what a link to the screen contains: the run, the position and the selection. */
-export function reopen({ player, stepSelection }: PlayerHandle): FirstScreen {
-  const copy = openFirstScreen(structuredClone(player.run()), player.position());
+export function reopen({ player, stepSelection }: PlayerHandle): SandboxDriver {
+  const copy = driveSandbox(structuredClone(player.run()), player.position());
   copy.stepSelection.setState(stepSelection.getState());
   return copy;
 }
@@ -138,7 +138,7 @@ export function reopen({ player, stepSelection }: PlayerHandle): FirstScreen {
  * Reads the followed UPDATE's row with a SELECT in a separate simulation, after restarting all
  * storage nodes. Returns whether the row has the new value.
  */
-export function rowHasNewValue({ player, write }: FirstScreen): boolean {
+export function rowHasNewValue({ player, write }: SandboxDriver): boolean {
   const [, item, id] = /item = '(.*)' WHERE id = (\d+)/.exec(write().text) ?? [];
   const [run, at, view] = [player.run(), player.position(), player.view()];
   const session = FIRST_CONSOLE_SESSION + 1;

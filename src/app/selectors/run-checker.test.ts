@@ -68,7 +68,7 @@ it('a question that is playing shows its own verdict, and is fully checked once 
   app.api.setReady();
   await api.ready;
   await vi.dynamicImportSettled();
-  app.store.getState().setSimpleView(true);
+  app.store.getState().setHidesTools(true);
   app.player.seek(at(200));
   advanceFrames(20);
   expect(checker().upTo.timeUs).toBe(millis(200));

@@ -98,11 +98,11 @@ async function seekToResults({ player, stepSelection }: StatementStepsDeps): Pro
 /** Ends stepping, and shows the results. */
 export async function returnToSql(deps: StatementStepsDeps): Promise<void> {
   const { player, store, stepper } = deps;
-  const { isSimpleView, navigate, showPanel } = store.getState();
+  const { hidesTools, navigate, showPanel } = store.getState();
   if (!stepper.leadsToSql()) return;
   player.pause();
   // A link can show the steps without the tools.
-  if (isSimpleView) navigate({ type: 'OPEN', screen: SQL_SCREEN });
+  if (hidesTools) navigate({ type: 'OPEN', screen: SQL_SCREEN });
   stepper.stop();
   showPanel('sql');
   await seekToResults(deps);

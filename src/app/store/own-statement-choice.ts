@@ -14,7 +14,7 @@ export const hasLeftStatement = ({ leftStatement, summary }: AppState): boolean 
 
 /** Chapters draw the workbench's views too, and choose their own subjects. */
 export const followsOwnStatement = (state: AppState): boolean =>
-  !state.isSimpleView && state.followedTxn === null && !hasLeftStatement(state);
+  !state.hidesTools && state.followedTxn === null && !hasLeftStatement(state);
 
 /** The live first screen shows the workload, so playing it is a return to the workload. */
 export function leaveStatementWhenLive(player: RunPlayer, store: AppStore): void {

@@ -149,7 +149,7 @@ describe('a link', () => {
   });
 
   it('names the stepped write, unless it starts from the beginning or playing', async () => {
-    const { app } = await createTestApp({ isSimpleView: true, reducedMotion: true });
+    const { app } = await createTestApp({ hidesTools: true, reducedMotion: true });
     const { stepSelection } = app.playing;
     await app.playing.stepper.forward();
     const step = stepSelection.getState();
@@ -343,7 +343,7 @@ describe('a URL that names a question', () => {
     // Questions load asynchronously.
     const expectQuestion = () => expect(app.store.getState().lesson).toBe(question);
     await vi.waitFor(expectQuestion, { timeout: 30_000 });
-    expect(app.store.getState()).toMatchObject({ isSimpleView: true, linkProblem: null });
+    expect(app.store.getState()).toMatchObject({ hidesTools: true, linkProblem: null });
   });
 
   it.each(['#q=nowhere', '#q=17', '#q=0', '#q=null'])(

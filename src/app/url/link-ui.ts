@@ -33,14 +33,14 @@ function parseViewZoom(text: unknown): ViewZoom {
 
 /** Converts the view state to link parameters, omitting default values. */
 export function linkUiFromState(state: AppState): LinkUiSettings {
-  const { screen, selection, focusGroup, focusPinned, isSimpleView } = state;
+  const { screen, selection, focusGroup, focusPinned, hidesTools } = state;
   const cam = formatViewZoom(state.viewZoom);
   return {
     ...(selection && { sel: formatSelection(selection) }),
     ...(state.opened !== undefined && { open: formatOpened(state.opened) }),
     ...(focusPinned && canFocus(screen, focusGroup) && { pg: focusGroup }),
     ...(cam !== '' && { cam }),
-    ...(!isSimpleView && workbenchUi(state)),
+    ...(!hidesTools && workbenchUi(state)),
   };
 }
 

@@ -3,25 +3,25 @@ import { DEFAULT_LINK, encodeLink } from '../../scenario/links/link.ts';
 import { createTestApp, type TestApp } from '../app.testkit.ts';
 import type { AppServices } from '../app.ts';
 import { activePanel } from '../store/active-panel.ts';
-import { FIRST_SCREEN } from '../store/navigation/screen.ts';
+import { SANDBOX_SCREEN } from '../store/navigation/screen.ts';
 import { fragmentOf, HOME_FRAGMENT } from './fragment.ts';
 
-const firstVisit = () => createTestApp({ isSimpleView: true, reducedMotion: true });
+const firstVisit = () => createTestApp({ hidesTools: true, reducedMotion: true });
 const openAfresh = (link: string) => createTestApp({ hash: fragmentOf(link), reducedMotion: true });
 
 /** Describes what the user sees, without using the code that creates links. */
 async function observe({ app }: TestApp) {
   await app.links.settled();
   const state = app.store.getState();
-  const { screen, sliderSteps, asTable, linkTitle, isSimpleView } = state;
+  const { screen, sliderSteps, asTable, linkTitle, hidesTools } = state;
   return {
     screen,
     sliderSteps,
     asTable,
     linkTitle,
     opened: state.opened,
-    panel: isSimpleView ? null : activePanel(state),
-    headline: isSimpleView ? app.questions.caption()?.headline : undefined,
+    panel: hidesTools ? null : activePanel(state),
+    headline: hidesTools ? app.questions.caption()?.headline : undefined,
     step: app.playing.stepSelection.getState(),
     at: app.player.position(),
     hash: app.player.hash(),
@@ -67,7 +67,7 @@ it.each(Object.keys(SCREENS))(
     await app.links.settled();
     app.player.step('event', -1);
     const second = await observe(page);
-    expect(second.screen).not.toEqual(FIRST_SCREEN);
+    expect(second.screen).not.toEqual(SANDBOX_SCREEN);
     expect(second.step).toBeNull();
 
     const linked = await openAfresh(app.links.currentLink({ title: '<b>Look</b>' }));
@@ -172,7 +172,7 @@ it('keeps a link’s title across a reload, until another scenario opens', async
 it('opens the run of a link whose puzzle is unknown', async () => {
   const { app } = await openAfresh(encodeLink({ ...DEFAULT_LINK, ui: { puzzle: 'nope' } }));
   expect(app.store.getState()).toMatchObject({
-    screen: FIRST_SCREEN,
+    screen: SANDBOX_SCREEN,
     toasts: [{ text: 'There is no puzzle “nope”.' }],
   });
 });

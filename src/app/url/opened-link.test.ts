@@ -8,7 +8,7 @@ import { formatRoute, parseRunRoute } from './route.ts';
 
 const openedIn = ({ app }: TestApp) => app.store.getState().opened;
 
-describe.each([true, false])('an opened machine, with isSimpleView %s', (isSimpleView) => {
+describe.each([true, false])('an opened machine, with hidesTools %s', (hidesTools) => {
   it.each([
     { id: 'B1' },
     { id: 'W', page: 0 },
@@ -16,7 +16,7 @@ describe.each([true, false])('an opened machine, with isSimpleView %s', (isSimpl
     { id: 'A1', step: 3, lastStep: 4 },
     null,
   ])('survives a shared link and a reload as %o', async (opened) => {
-    const test = await createPausedTestApp({ isSimpleView });
+    const test = await createPausedTestApp({ hidesTools });
     test.app.store.getState().setOpened(opened);
     const { hash } = new URL(test.app.links.currentLink());
     expect(openedIn(await createPausedTestApp({ hash }))).toEqual(opened);
@@ -24,17 +24,17 @@ describe.each([true, false])('an opened machine, with isSimpleView %s', (isSimpl
   });
 
   it('stays open through a kill, and between the first screen and the workbench', async () => {
-    const test = await createPausedTestApp({ isSimpleView });
-    const { setOpened, setSimpleView } = test.app.store.getState();
+    const test = await createPausedTestApp({ hidesTools });
+    const { setOpened, setHidesTools } = test.app.store.getState();
     setOpened({ id: 'B1' });
     test.app.player.intervene({ op: 'crash', target: 'B1' });
-    setSimpleView(!isSimpleView);
-    setSimpleView(isSimpleView);
+    setHidesTools(!hidesTools);
+    setHidesTools(hidesTools);
     expect(openedIn(test)).toEqual({ id: 'B1' });
   });
 
   it('closes when another scenario or lesson opens', async () => {
-    const test = await createPausedTestApp({ isSimpleView, reducedMotion: true });
+    const test = await createPausedTestApp({ hidesTools, reducedMotion: true });
     const { player, store, questions } = test.app;
     const scenario = PRESETS.find(({ id }) => id === 'busy');
     if (!scenario) throw new Error('no such preset');

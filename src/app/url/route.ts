@@ -36,12 +36,12 @@ import {
 import type { RunHistory } from '../run/run-history.ts';
 import { questionFragment } from '../store/navigation/question-fragment.ts';
 import {
-  FIRST_SCREEN,
   isLessonScreen,
   type LessonScreen,
   type LinkProblem,
   lessonScreen,
   type RunScreen,
+  SANDBOX_SCREEN,
 } from '../store/navigation/screen.ts';
 import { fragmentOf, frontEndOf, HOME_FRAGMENT } from './fragment.ts';
 import { formatScreen, parseCourse, parseScreen } from './screen-keys.ts';
@@ -106,7 +106,7 @@ const asksToPresent = (text: string): boolean => hasPresentFlag(unescapeAndJoinL
 function parseQuestionRoute(name: string, fragment: string, text: string): Route {
   const isHome = `#q=${name}` === HOME_FRAGMENT;
   const isTerabyte = `#q=${name}` === TERABYTE_FRAGMENT;
-  const question = isHome || isTerabyte ? FIRST_SCREEN.lesson : restoreScreenName(name);
+  const question = isHome || isTerabyte ? SANDBOX_SCREEN.lesson : restoreScreenName(name);
   const valid = name.startsWith('practice')
     ? `one of ${PRACTICE_NAMES.join(', ')}`
     : '#q=course for a list';
@@ -137,7 +137,7 @@ export function parseRunRoute(text: string, isSimple: boolean) {
   const route: RunRoute = {
     ...link,
     kind: 'run',
-    ...(isOutdated ? { screen: FIRST_SCREEN, offeredLesson: screen.lesson } : { screen }),
+    ...(isOutdated ? { screen: SANDBOX_SCREEN, offeredLesson: screen.lesson } : { screen }),
     ...(notice && { notice }),
     course: parseCourse({ q, list }),
     step: typeof step === 'string' ? step : null,

@@ -7,7 +7,7 @@ import { EntryHistories } from '../keep/entry-histories.ts';
 import type { KeptWork } from '../keep/kept-work.ts';
 import type { RunHistory } from '../run/run-history.ts';
 import type { LazyStepper } from '../stepper/lazy-stepper.ts';
-import { FIRST_SCREEN } from '../store/navigation/screen.ts';
+import { SANDBOX_SCREEN } from '../store/navigation/screen.ts';
 import type { KeyValueStorage } from '../store/storage.ts';
 import { Homework } from '../tours/homework.ts';
 import { TourPlayer } from '../tours/tour-player.ts';
@@ -145,12 +145,12 @@ export class Router {
 
   #openEntry(entry: HistoryEntry): Promise<void> | undefined {
     const { fragment, isSameVisit } = entry;
-    const { isSimpleView } = this.#deps.store.getState();
+    const { hidesTools } = this.#deps.store.getState();
     const isFirstEntry = this.#isFirstEntry;
     this.#isFirstEntry = false;
     // Without a link, the page has already started its default run.
     if (isFirstEntry && fragmentOf(fragment) === '') return undefined;
-    const route = this.#parse(fragment === '' && isSimpleView ? HOME_FRAGMENT : fragment);
+    const route = this.#parse(fragment === '' && hidesTools ? HOME_FRAGMENT : fragment);
     if (!route) return undefined;
     this.#prepareFor(route, fragment, isFirstEntry);
     if (isSameVisit && this.#showViewOf(route)) return undefined;
@@ -160,14 +160,15 @@ export class Router {
   #prepareFor(route: PageRoute, fragment: string, isFirstEntry: boolean): void {
     const isCourse = route.kind === 'lesson' && route.screen.lesson === 'course';
     // In a new tab, the course covers the first screen.
-    if (isFirstEntry && isCourse) void this.#deps.questions.start(FIRST_SCREEN.lesson, null, true);
+    if (isFirstEntry && isCourse)
+      void this.#deps.questions.start(SANDBOX_SCREEN.lesson, null, true);
     if (isFirstEntry) return;
-    const { isSimpleView, openDialog, openMenu, updateSettings } = this.#deps.store.getState();
+    const { hidesTools, openDialog, openMenu, updateSettings } = this.#deps.store.getState();
     openDialog(null);
     openMenu(null);
     // Leaving the workbench by Back or by the logo makes the first screen the default for the next
     // visit, as the “Fewer tools” button does.
-    if (!isSimpleView && !isCourse && frontEndOf(fragment) === 'simple')
+    if (!hidesTools && !isCourse && frontEndOf(fragment) === 'simple')
       updateSettings({ simple: true });
   }
 

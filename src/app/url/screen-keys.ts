@@ -7,9 +7,9 @@ import { decodePayload } from '../../scenario/links/link-body.ts';
 import type { LinkUiSettings } from '../../scenario/links/payload.ts';
 import { parseTourFragment, unpackTour } from '../../scenario/tours/tour-link.ts';
 import {
-  FIRST_SCREEN,
   lessonScreen,
   type RunScreen,
+  SANDBOX_SCREEN,
   SQL_SCREEN,
 } from '../store/navigation/screen.ts';
 import { isViewTab } from '../store/views.ts';
@@ -25,11 +25,11 @@ export function parseScreen(
   if (step) return { ...lessonScreen(step), ...linkedView };
   if (typeof keys.puzzle === 'string' && keys.q === undefined)
     return { ...lessonScreen(`${PUZZLE_PREFIX}${keys.puzzle}`), ...linkedView };
-  if (keys.q === 'course') return FIRST_SCREEN;
+  if (keys.q === 'course') return SANDBOX_SCREEN;
   if (keys.q === 'own') return { ...SQL_SCREEN, view };
   // A link to an incident or a drill needs no `simple=1`, because the workbench has no such screen.
   if (isSimple || isOperationsScreen(keys.q))
-    return lessonScreen(restoreScreenName(keys.q) ?? FIRST_SCREEN.lesson);
+    return lessonScreen(restoreScreenName(keys.q) ?? SANDBOX_SCREEN.lesson);
   return { kind: 'workbench', view };
 }
 

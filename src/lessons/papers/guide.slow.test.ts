@@ -61,13 +61,13 @@ describe('the paper guide', () => {
     const { store, player, questions } = (await createTestApp({ hash })).app;
     if ('question' in target) {
       await vi.waitUntil(() => questions.question, 30_000);
-      expect(store.getState()).toMatchObject({ isSimpleView: true, lesson: target.question });
+      expect(store.getState()).toMatchObject({ hidesTools: true, lesson: target.question });
     } else if ('step' in target) {
       await vi.waitUntil(() => questions.question, 30_000);
       expect(store.getState().lesson).toBe(target.step);
     } else if ('lab' in target) {
       expect(store.getState()).toMatchObject({
-        isSimpleView: false,
+        hidesTools: false,
         tab: 'lab',
         labQuery: target.lab,
       });
@@ -78,7 +78,7 @@ describe('the paper guide', () => {
       expect(player.run()).toEqual(opening?.run);
       expect(player.rateUs()).toBe(millis(speedMs));
       expect(decodeLink(fragment)).toMatchObject({ value: { link: { at: opening?.at } } });
-      expect(store.getState()).toMatchObject({ isSimpleView: false, tab: view });
+      expect(store.getState()).toMatchObject({ hidesTools: false, tab: view });
     }
     expect(store.getState().linkProblem).toBeNull();
     expect(store.getState().toasts.filter(({ tone }) => tone === 'problem')).toEqual([]);

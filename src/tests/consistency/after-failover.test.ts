@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { RunSource } from '../../analysis/cluster/run-source.testkit.ts';
 import { describeAnnulledLsns } from '../../analysis/wording/recovery-lsns.ts';
 import { statusAnnouncement } from '../../app/feeds/announcer.ts';
-import { openFirstScreen } from '../../app/sandbox/stepping.testkit.ts';
+import { driveSandbox } from '../../app/sandbox/stepping.testkit.ts';
 import { describeClusterStatus } from '../../lessons/captions/cluster/cluster-status.ts';
 import { createHomeRun } from '../../scenario/home-run.ts';
 import { createSixCopiesRun } from '../../scenario/six-copies-run.ts';
@@ -76,7 +76,7 @@ it('says that the old writer still writes while its successor cannot reach stora
   // From engine 13 on, a requested failover stops the old writer.
   const { scenario, ...home } = createHomeRun();
   const config = { ...scenario.config, engine: 12 as const };
-  const screen = openFirstScreen(
+  const screen = driveSandbox(
     { ...home, scenario: { ...scenario, config } },
     endOfInstant(millis(250)),
   );

@@ -39,7 +39,7 @@ const FILE = {
 async function openAt(ms: number) {
   const file = parseScenarioFile(JSON.stringify(FILE));
   if (!file.ok) throw new Error(file.problem);
-  const { app } = await createTestApp({ isSimpleView: false });
+  const { app } = await createTestApp({ hidesTools: false });
   app.player.open(file.value.run, endOfInstant(millis(ms)));
   await app.player.settled();
   return app;

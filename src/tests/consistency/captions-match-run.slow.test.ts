@@ -4,7 +4,7 @@ import { createTestApp } from '../../app/app.testkit.ts';
 import { openScenario } from '../../app/browser/open-scenario.ts';
 import { FrameReader, NO_CHOICES } from '../../app/cluster/frame-reader.ts';
 import { SandboxPresenter } from '../../app/sandbox/sandbox-presenter.ts';
-import { openFirstScreen, withoutCrash } from '../../app/sandbox/stepping.testkit.ts';
+import { driveSandbox, withoutCrash } from '../../app/sandbox/stepping.testkit.ts';
 import { DEMONSTRATIONS } from '../../scenario/demonstrations/demonstrations.ts';
 import { endOfInstant, seconds } from '../../sim/engine/time.ts';
 import { lastWrittenGroupId } from '../../status/components/groups.ts';
@@ -12,7 +12,7 @@ import { findInstanceView } from '../../status/components/nodes.ts';
 
 /** Opens the first screen. A dot presses the main button, and any other word clicks a machine or zone. */
 async function afterClicks(script: string) {
-  const screen = withoutCrash(openFirstScreen());
+  const screen = withoutCrash(driveSandbox());
   for (const word of script.split(' ')) await (word === '.' ? screen.press() : screen.click(word));
   return screen;
 }
@@ -59,7 +59,7 @@ describe('the stepper', () => {
 });
 
 it('counts the acks of the pinned group in the picture', async () => {
-  const { player, store } = (await createTestApp({ isSimpleView: false })).app;
+  const { player, store } = (await createTestApp({ hidesTools: false })).app;
   openScenario(player, store, 'two-groups');
   const reader = new FrameReader(player);
   const playback = { isPlaying: false, rateUs: 1_000, nowMs: 0 };
@@ -78,7 +78,7 @@ it('counts the acks of the pinned group in the picture', async () => {
 
 describe.each(['the link', 'Ctrl+Z'])('Undo on the first screen, by %s', (method) => {
   it('returns to the moment of the kill, and plays on', async () => {
-    const { player, playing, commands } = (await createTestApp({ isSimpleView: true })).app;
+    const { player, playing, commands } = (await createTestApp({ hidesTools: true })).app;
     const killedAt = player.position();
     player.executeAct({ op: 'crash', target: 'W' });
     player.seek(endOfInstant(seconds(7.1)));
@@ -97,7 +97,7 @@ describe.each(['the link', 'Ctrl+Z'])('Undo on the first screen, by %s', (method
 
 describe('a demonstration that is opened during playback', () => {
   async function open(id: string) {
-    const { app } = await createTestApp({ isSimpleView: true });
+    const { app } = await createTestApp({ hidesTools: true });
     app.player.play();
     openScenario(app.player, app.store, id);
     await app.player.settled();

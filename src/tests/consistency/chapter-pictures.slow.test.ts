@@ -8,7 +8,7 @@ import { endOfInstant } from '../../sim/engine/time.ts';
 import { findHeldBackLsn } from '../../status/components/durable-lsn.ts';
 
 async function createWorkbench() {
-  const { player, store } = (await createTestApp({ isSimpleView: false })).app;
+  const { player, store } = (await createTestApp({ hidesTools: false })).app;
   const reader = new FrameReader(player);
   /** Returns the acks of the group's latest record, as the writer has them and as they are drawn. */
   const readCounts = (isPlaying: boolean, nowMs: number) => {

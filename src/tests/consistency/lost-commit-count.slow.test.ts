@@ -6,7 +6,7 @@ import {
 } from '../../analysis/account/clients/record-clients.testkit.ts';
 import { computeAccount } from '../../analysis/account/compute-account.ts';
 import { measureAuroraOutcome } from '../../analysis/lab/rules/aurora-outcome.ts';
-import { openFirstScreen } from '../../app/sandbox/stepping.testkit.ts';
+import { driveSandbox } from '../../app/sandbox/stepping.testkit.ts';
 import {
   ORDER_IDS,
   readOrderAct,
@@ -36,7 +36,7 @@ function runOf(script: readonly TimedActs[], mutation: MutationName = 'three-wri
 }
 
 function openAt(run: Run, ms: number) {
-  const { player, frames } = openFirstScreen(run, endOfInstant(millis(ms)));
+  const { player, frames } = driveSandbox(run, endOfInstant(millis(ms)));
   const lostCount = (): number => {
     while (player.state() === 'seeking') frames.advance(100, 100);
     return player.lostCommitCount();

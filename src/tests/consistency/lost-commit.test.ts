@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { followWrite, startWrite } from '../../analysis/requests/write/write-lifecycle.ts';
 import { finalFate } from '../../analysis/requests/write/write-outcome.ts';
-import { openFirstScreen } from '../../app/sandbox/stepping.testkit.ts';
+import { driveSandbox } from '../../app/sandbox/stepping.testkit.ts';
 import { RunInvariantChecker } from '../../app/selectors/run-checker.ts';
 import { readOrderAct, writeWordAct } from '../../lessons/captions/stepper/word-acts.ts';
 import { createSixCopiesRun } from '../../scenario/six-copies-run.ts';
@@ -44,7 +44,7 @@ function loseCommit(engine: EngineVersion, untilMs: number, ...later: readonly I
     ...later,
   ];
   const run = { scenario: { ...scenario, config }, seed, interventions };
-  const screen = openFirstScreen(run, endOfInstant(millis(untilMs)));
+  const screen = driveSandbox(run, endOfInstant(millis(untilMs)));
   while (screen.player.state() === 'seeking') screen.frames.advance(100, 100);
   return screen;
 }

@@ -5,7 +5,7 @@ import { deriveClusterModel } from '../../analysis/cluster/cluster-model.ts';
 import { RunSource } from '../../analysis/cluster/run-source.testkit.ts';
 import { copiesOf } from '../../analysis/log/source.testkit.ts';
 import { openTestQuestion } from '../../app/questions/question-controller.testkit.ts';
-import { idleSixCopiesRun, openFirstScreen } from '../../app/sandbox/stepping.testkit.ts';
+import { driveSandbox, idleSixCopiesRun } from '../../app/sandbox/stepping.testkit.ts';
 import { renderLogPicture } from '../../graphics/scene/log/log-picture.ts';
 import { testViewport } from '../../graphics/scene/texts.testkit.ts';
 import { writeWordAct } from '../../lessons/captions/stepper/word-acts.ts';
@@ -78,7 +78,7 @@ describe('merging the replies', () => {
   ])('is named by the stepper only if it keeps more, after %j fail', async (crashed, rule) => {
     // Without a workload or page reads, the next message to a node is the reader's write.
     // On a later engine, gossip would fill the gaps while the target restarts.
-    const screen = openFirstScreen(idleSixCopiesRun({ cachePages: 40, engine: 12 }));
+    const screen = driveSandbox(idleSixCopiesRun({ cachePages: 40, engine: 12 }));
     const dropBatches = (...nodes: string[]) => {
       for (const target of nodes) screen.player.executeAct({ op: 'drop-next', target });
     };

@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs';
 import { setImmediate } from 'node:timers/promises';
 import { assert, beforeAll, describe, expect, it } from 'vitest';
 import { createTestApp, type TestApp } from '../../app/app.testkit.ts';
-import { FIRST_SCREEN, type RunScreen } from '../../app/store/navigation/screen.ts';
+import { type RunScreen, SANDBOX_SCREEN } from '../../app/store/navigation/screen.ts';
 import { momentLink } from '../../app/tours/tour.testkit.ts';
 import { fragmentOf } from '../../app/url/fragment.ts';
 import { formatRoute } from '../../app/url/route.ts';
@@ -150,7 +150,7 @@ async function openSmallPage(html: string): Promise<Tab> {
   const { run, at, step = null, rateUs } = file.value;
   const ui = { rate: rateUs };
   return open(
-    formatRoute({ kind: 'run', screen: FIRST_SCREEN, run, at, step, ui, play: false, title: '' }),
+    formatRoute({ kind: 'run', screen: SANDBOX_SCREEN, run, at, step, ui, play: false, title: '' }),
   );
 }
 

@@ -123,7 +123,7 @@ async function captionsAt(
     const spec: VideoSpec = {
       ...currentViewOptions(app),
       ...{ size: VIDEO_SIZES[0]!, theme: 'light', burnInCaptions: true, hasLink },
-      ...{ fromUs: 0, toUs: 0, rateUs: 1_000, isSimpleView: false, ...moment },
+      ...{ fromUs: 0, toUs: 0, rateUs: 1_000, hidesTools: false, ...moment },
     };
     const surface = { measure: estimateTextWidth, paint: () => {} };
     captions.push(...(await new VideoRenderer(offscreen, spec, surface).cues()));
@@ -248,7 +248,7 @@ it('leaves the values out of the subtitles of a statement’s steps', async () =
     selection,
     at: player.position(),
   });
-  const video = [{ steps: steps.slice(-1), isSimpleView: true }];
+  const video = [{ steps: steps.slice(-1), hidesTools: true }];
   expect(await captionsAt(video, true)).toEqual(['You read “zq_”zq_set”.']);
   expect(await captionsAt(video, false)).toEqual(['You read “…”.']);
 });

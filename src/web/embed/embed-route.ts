@@ -1,4 +1,4 @@
-import { FIRST_SCREEN } from '../../app/store/navigation/screen.ts';
+import { SANDBOX_SCREEN } from '../../app/store/navigation/screen.ts';
 import type { TourPlace } from '../../app/tours/tour-player.ts';
 import { browserUrl } from '../../app/url/browser-url.ts';
 import {
@@ -42,7 +42,7 @@ type ParsedEmbedLink = Result<EmbeddedRun | EmbeddedLesson>;
 
 const SANDBOX_ROUTE: RunRoute = {
   kind: 'run',
-  screen: FIRST_SCREEN,
+  screen: SANDBOX_SCREEN,
   step: null,
   run: createSixCopiesRun(),
   at: SIX_COPIES_START_POSITION,
@@ -61,7 +61,7 @@ export const rateOf = ({ ui: { rate } }: RunRoute): number =>
   typeof rate === 'number' && rate >= 1 && rate <= 1e9 ? rate : SANDBOX_SIM_US_PER_SECOND;
 
 /** Returns the run for a route that the sandbox can show in full, and otherwise null. */
-export function smallPlayerRoute(route: Route): RunRoute | null {
+export function sandboxRoute(route: Route): RunRoute | null {
   if (route.kind === 'invalid' || unsupportedRoute(route) || isEmbeddableLesson(route)) return null;
   if (route.kind === 'run') return route;
   if (route.isTerabyte) return TERABYTE_ROUTE;
@@ -77,7 +77,7 @@ function parseLessonLink(route: Route, params: EmbedParams): ParsedEmbedLink {
   if (route.kind === 'invalid') return err(route.problem.message);
   const unsupported = unsupportedRoute(route);
   if (unsupported) return err(`An embed cannot show ${unsupported}. Choose “Open in Redoscope”.`);
-  const link = smallPlayerRoute(route);
+  const link = sandboxRoute(route);
   if (link) return startingAt(link, params);
   const ignored = [...(params.from ? ['t'] : []), ...params.runOptions].map(
     (name) => `${name}: this parameter applies to a run, and not to a lesson.`,

@@ -10,10 +10,10 @@ import type { SandboxPage } from '../sandbox/sandbox-page.ts';
 import { TourBar } from '../tours/tour-bar.ts';
 import { listenForTourKeys } from '../tours/tour-keys.ts';
 import { createNeedsAppNotice } from './embed-chrome.ts';
-import { rateOf, smallPlayerRoute } from './embed-route.ts';
+import { rateOf, sandboxRoute } from './embed-route.ts';
 import { showLinkView } from './embed-stage.ts';
 
-const playableRoute = (place: TourPlace) => smallPlayerRoute(momentRouteOf(place));
+const playableRoute = (place: TourPlace) => sandboxRoute(momentRouteOf(place));
 
 /** Opens the tour. Returns a function that gives the link to its current state in the full app. */
 export function followEmbeddedTour(
@@ -77,7 +77,7 @@ export function followEmbeddedTour(
     player,
     links: [],
     headline: () => (route ? stage.says : ''),
-    showsSmallPlayer: () => route !== null,
+    showsSandbox: () => route !== null,
     setControlsHidden: (isHidden) => stage.setControlsHidden(isHidden),
   });
   listenForTourKeys(tours, () => 'embed');

@@ -2,7 +2,7 @@
 import type { AppServices } from '../../app/app.ts';
 import { UNGUIDED_STATE } from '../../app/questions/guide/guide-state.ts';
 import type { AppState } from '../../app/store/app-store.ts';
-import { FIRST_SCREEN, type Screen } from '../../app/store/navigation/screen.ts';
+import { SANDBOX_SCREEN, type Screen } from '../../app/store/navigation/screen.ts';
 import { withoutFragment } from '../../app/url/fragment.ts';
 import { parseRoute } from '../../app/url/route.ts';
 import { formatPageRoute } from '../../app/url/tour-route.ts';
@@ -37,7 +37,7 @@ export function prepareForHost(
   const fixed = FIXED_RUNS[kind];
   // A host that controls a link to a run expects the sandbox's picture and captions.
   if (link === 'moment') {
-    if (kind !== 'first' || questions.question) questions.resume(FIRST_SCREEN, null);
+    if (kind !== 'first' || questions.question) questions.resume(SANDBOX_SCREEN, null);
   } else if (fixed) {
     throw new Error(`${fixed} controls its own run, so it accepts only "pause" and "ready".`);
   } else if (questions.guide.isAtStart()) {
@@ -53,7 +53,7 @@ export function prepareForHost(
  */
 export function stepAlone({ store, lessons, questions }: AppServices, direction: 1 | -1): boolean {
   const state = store.getState();
-  if (needsApp(state) || lessons.isOnSmallPlayer()) return false;
+  if (needsApp(state) || lessons.isOnSandbox()) return false;
   const progress = lessons.isAtFollowUp() ? 'under way' : lessons.progress();
   if (direction === 1 && progress === 'asking') return false;
   // After an answer, “Show me” is optional, so it does not hold the parent page up.

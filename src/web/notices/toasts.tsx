@@ -21,7 +21,7 @@ export function Toasts() {
   const toasts = useAppState((state) => state.toasts);
   const hasUpdate = useAppState((state) => state.updateAvailable);
   const isOlderEngine = useRunSummary(() => needsEngineNotice(player.run()));
-  const simple = useAppState((state) => state.isSimpleView);
+  const simple = useAppState((state) => state.hidesTools);
   const replay = (): void => {
     replayWithCurrentEngine(player);
     store.getState().toast('Replayed with the current engine', { action: 'undo' });

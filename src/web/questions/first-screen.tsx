@@ -1,6 +1,6 @@
 import { useContext, useEffect, useLayoutEffect } from 'react';
 import { displayOptionsOf } from '../../app/sandbox/display-options.ts';
-import { FIRST_SCREEN } from '../../app/store/navigation/screen.ts';
+import { SANDBOX_SCREEN } from '../../app/store/navigation/screen.ts';
 import { tweenScene } from '../../graphics/host/scene-tween.ts';
 import type { Scene } from '../../graphics/scene/drawing/display-list.ts';
 import { adjacentLesson } from '../../lessons/course/order.ts';
@@ -14,7 +14,7 @@ import { outgoingScene, setOutgoingScene } from './scene-handover.ts';
 /** Shows the sandbox, which may have been on screen before React loaded. */
 export function FirstScreen() {
   useSmallPlayer();
-  usePreloadNext(FIRST_SCREEN.lesson);
+  usePreloadNext(SANDBOX_SCREEN.lesson);
   return <SmallPlayerPicture />;
 }
 
@@ -49,7 +49,10 @@ export function useSmallPlayer(): void {
     page.host.animateFrom(outgoingScene(), tweenScene);
     const unsubscribe = store.subscribe((state, before) => {
       // By the time this screen unmounts, the sandbox has drawn the next question's run.
-      if (before.lesson !== state.lesson && state.lesson === adjacentLesson(FIRST_SCREEN.lesson, 1))
+      if (
+        before.lesson !== state.lesson &&
+        state.lesson === adjacentLesson(SANDBOX_SCREEN.lesson, 1)
+      )
         lastScene = page.host.shownScene();
       page.setDisplayOptions(displayOptionsOf(state));
     });

@@ -71,13 +71,13 @@ function describeAttempt({ answer, step }: PracticeAddress): string {
 /** Returns one sentence that says what the link opens. */
 export function describeLink(app: LinkSource, start: LinkStart): string {
   const { player, store } = app;
-  const { isSimpleView, lesson, course } = store.getState();
+  const { hidesTools, lesson, course } = store.getState();
   if (start === 'screen') return `This link opens ${describeScreen(app)}.`;
   if (course !== null) return 'This link opens the course, and includes your current run.';
   const attempt = app.practice.current();
   if (attempt) return describeAttempt(attempt);
-  if (isSimpleView && isLogScreen(lesson)) return 'This link opens this log, as you see it now.';
-  if (isSimpleView && lesson === 'drill') {
+  if (hidesTools && isLogScreen(lesson)) return 'This link opens this log, as you see it now.';
+  if (hidesTools && lesson === 'drill') {
     const subject = player.run().interventions.length === 0 ? 'report' : 'drill';
     return `This link opens this ${subject}.`;
   }

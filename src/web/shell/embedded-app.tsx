@@ -29,7 +29,7 @@ function NeedsApp() {
   const problem = useAppState((state) => state.linkProblem?.message);
   // A tour's bar has its own way back.
   const canGoBack = problem === undefined && page.links.tours.state.getState() === null;
-  const goBack = canGoBack ? () => page.store.getState().setSimpleView(true) : undefined;
+  const goBack = canGoBack ? () => page.store.getState().setHidesTools(true) : undefined;
   const show = (element: HTMLElement | null): void =>
     element?.replaceChildren(createNeedsAppNotice(() => currentAppLink(page), problem, goBack));
   return <div ref={show} />;

@@ -68,10 +68,10 @@ function arrowHandler(
 }
 
 function hasSteps(key: string, { store, playing }: Services): boolean {
-  const { isSimpleView, screen, presenting } = store.getState();
+  const { hidesTools, screen, presenting } = store.getState();
   if (presenting && canPresent(screen)) return true;
-  if (!key.startsWith('Page')) return isSimpleView;
-  return playing.stepper.hasSteps() || isSimpleView;
+  if (!key.startsWith('Page')) return hidesTools;
+  return playing.stepper.hasSteps() || hidesTools;
 }
 
 /** Steps through the open lesson by key. In presentation mode and in a tour, digits also answer. */

@@ -47,19 +47,19 @@ export function createPageServices(
         // The steps hide the panels.
         stepper.replay?.leave(false);
         if (isStepping) stepper.leave(false);
-        const { isSimpleView } = store.getState();
-        if (isSimpleView) commands.find(({ id }) => id === 'simple')?.run();
+        const { hidesTools } = store.getState();
+        if (hidesTools) commands.find(({ id }) => id === 'simple')?.run();
         store.getState().select(subject);
         store.getState().showPanel('inspect');
         // The tools replace the picture's buttons, one of which had the focus.
-        if (isSimpleView || isStepping) requestAnimationFrame(() => focusWhenMounted('panel'));
+        if (hidesTools || isStepping) requestAnimationFrame(() => focusWhenMounted('panel'));
       }),
     openQuestions: () => void started.then(() => store.getState().openCourse()),
     // The first screen needs its history entry before the user leaves it.
     openTools: (view) =>
       void started.then(() => {
-        const { isSimpleView, course } = store.getState();
-        if (isSimpleView || (course === null && !view))
+        const { hidesTools, course } = store.getState();
+        if (hidesTools || (course === null && !view))
           commands.find(({ id }) => id === 'simple')?.run();
         else store.getState().closeCourse();
         if (view) showView(store, app.playing.stepper, view);

@@ -25,7 +25,7 @@ export function prefetchRoute(url: string): void {
   if (module === 'first' && !showsCourse) return;
   void Promise.allSettled([
     // The simulator and the picture arrive first. This runs their modules without waiting for the rest.
-    import('./start-first-screen.ts'),
+    import('./start-sandbox.ts'),
     isLessonScreen(screen) && prefetchQuestion(screen.lesson, hasRun),
     import('./mount.tsx'),
     loadScreen(module),

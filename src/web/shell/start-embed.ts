@@ -146,7 +146,7 @@ export async function startEmbeddedLesson(
 ): Promise<void> {
   const app = createApp(createEmbedPlatform(link.fragment, reducedMotion));
   const { store, player, links, questions } = app;
-  store.getState().setSimpleView(true);
+  store.getState().setHidesTools(true);
   // The embed applies its theme itself, and has no settings to change.
   store.setState({ applyLinkTheme: ignore });
   store.subscribe((state) => {

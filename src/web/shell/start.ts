@@ -85,7 +85,7 @@ export function startServices(sandbox?: SandboxApp, overrides?: Partial<Platform
       focusRegion: focusAdjacentRegion,
       focusedEntity,
       focusFilter: () => {
-        app.store.getState().setSimpleView(false);
+        app.store.getState().setHidesTools(false);
         app.store.getState().openPanel('events');
         focusWhenMounted('events-filter');
       },
@@ -107,11 +107,11 @@ export function startServices(sandbox?: SandboxApp, overrides?: Partial<Platform
     platform,
     sandbox?.playerHandle ?? createInitialPlayer(platform.addressBar.href()),
   );
-  const isSimpleView = sandbox !== undefined || frontEndOf(platform.addressBar.href()) === 'simple';
-  // `setSimpleView` ends stepping, as any change of screen does. Here it only tells the store which
+  const hidesTools = sandbox !== undefined || frontEndOf(platform.addressBar.href()) === 'simple';
+  // `setHidesTools` ends stepping, as any change of screen does. Here it only tells the store which
   // screen is already showing, so the step is restored afterward.
   const step = app.playing.stepSelection.getState();
-  app.store.getState().setSimpleView(isSimpleView);
+  app.store.getState().setHidesTools(hidesTools);
   app.playing.stepSelection.setState(step);
   syncTheme(app);
   const { watchLoading } = app.store.getState();

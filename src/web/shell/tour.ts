@@ -89,7 +89,7 @@ function mountTourBar(page: ShellServices): void {
     const scroller = document.querySelector('[data-asks-logs]');
     if (scroller && state?.index !== before?.index) scroller.scrollTop = 0;
   });
-  const showsSmallPlayer = (): boolean => {
+  const showsSandbox = (): boolean => {
     const { screen, course } = store.getState();
     if (course !== null) return false;
     if (screen.kind === 'question') return isAtPicture;
@@ -112,7 +112,7 @@ function mountTourBar(page: ShellServices): void {
     links: page.createEmbedHeader ? [] : [present, edit, close, exit],
     footer: homeworkRow.root,
     headline: () => headlineOnScreen(page),
-    showsSmallPlayer,
+    showsSandbox,
     showsAnswer,
     hasLessonStep,
     stepLesson: (direction) => isPresenting() && stepLesson(page, direction),
@@ -122,7 +122,7 @@ function mountTourBar(page: ShellServices): void {
     },
   });
   const inputs = () =>
-    [showsSmallPlayer(), isPresenting(), hasLessonStep(), showsAnswer(), homework.detour()].join();
+    [showsSandbox(), isPresenting(), hasLessonStep(), showsAnswer(), homework.detour()].join();
   let rendered = '';
   const render = (): void => {
     rendered = inputs();

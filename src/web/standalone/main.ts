@@ -13,7 +13,7 @@ import { OPENING_STOPPED_MESSAGE, openWhenPrepared } from '../../app/run/large-r
 import { loadDetails } from '../../app/sandbox/details/load-details.ts';
 import { createSandboxPlayer } from '../../app/sandbox/sandbox-player.ts';
 import { EMPTY_VERDICT } from '../../app/selectors/verdict.ts';
-import { FIRST_SCREEN } from '../../app/store/navigation/screen.ts';
+import { SANDBOX_SCREEN } from '../../app/store/navigation/screen.ts';
 import { formatRoute } from '../../app/url/route.ts';
 import { createElement } from '../../graphics/host/dom.ts';
 import { followForcedDarkMode } from '../../graphics/host/forced-dark.ts';
@@ -50,7 +50,7 @@ function buildCurrentLink(
   const ui = { rate: player.rateUs(), ...settings };
   const step = stepSelection.getState();
   const link = { run: player.run(), at: player.position(), play: false, title: '', ui };
-  return (appUrl ?? '') + formatRoute({ ...link, kind: 'run', screen: FIRST_SCREEN, step });
+  return (appUrl ?? '') + formatRoute({ ...link, kind: 'run', screen: SANDBOX_SCREEN, step });
 }
 
 /**

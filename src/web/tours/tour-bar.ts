@@ -36,7 +36,7 @@ interface TourBarHost {
   readonly player: RunPlayer;
   readonly links: readonly HTMLElement[];
   /** True if the sandbox, or only a lesson's picture, is on screen. The bar then stands in for its controls. */
-  showsSmallPlayer(): boolean;
+  showsSandbox(): boolean;
   setControlsHidden(isHidden: boolean): void;
   /** The headline on screen, which stands in for a missing caption. */
   headline(): string;
@@ -131,7 +131,7 @@ export class TourBar {
     if (state && (state.tour !== before?.tour || state.index !== before.index))
       this.#renderMoment(state);
     if (state && state !== before) this.#announceHeadline(state);
-    const replacesControls = !!state && !this.#wantsControls && this.#host.showsSmallPlayer();
+    const replacesControls = !!state && !this.#wantsControls && this.#host.showsSandbox();
     this.#renderControls(replacesControls);
     // The bar comes first in the document, so that a screen reader starts with the author's words.
     if (!state) this.root.remove();

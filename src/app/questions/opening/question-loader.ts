@@ -3,7 +3,7 @@ import type { Question } from '../../../lessons/kit/question.ts';
 import type { LessonName } from '../../../lessons/names.ts';
 import type { Run } from '../../../scenario/run.ts';
 import type { AppStore } from '../../store/app-store.ts';
-import { FIRST_SCREEN } from '../../store/navigation/screen.ts';
+import { SANDBOX_SCREEN } from '../../store/navigation/screen.ts';
 
 /** Loads the code that renders a question, so that the run and the screen can switch together. */
 export type LoadScreen = (name: LessonName, hasLesson: boolean) => Promise<void>;
@@ -35,7 +35,7 @@ export class QuestionLoader {
         import('../../../lessons/adapters/zoom/zoom-question.ts').then(
           ({ questionForZoomLevel }) => questionForZoomLevel,
         ),
-        this.#deps.loadScreen?.(FIRST_SCREEN.lesson, true),
+        this.#deps.loadScreen?.(SANDBOX_SCREEN.lesson, true),
       ]),
     );
     return loaded?.[0];

@@ -114,7 +114,7 @@ export class QuestionOpener {
     const openings = this.#openingsOf(name, question);
     const isSame = store.getState().lesson === name;
     if (isSame && openings.some((each) => each.run.scenario.id === player.run().scenario.id))
-      store.getState().setSimpleView(true);
+      store.getState().setHidesTools(true);
     else await this.start(name, question, isSame);
   }
 

@@ -6,7 +6,7 @@ import type { Act } from '../../../sim/aurora/intervention.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { endOfInstant } from '../../../sim/engine/time.ts';
 import { findRunMismatches } from '../../../web/questions/caption-claims/run-checks.testkit.ts';
-import { openFirstScreen } from '../stepping.testkit.ts';
+import { driveSandbox } from '../stepping.testkit.ts';
 
 /** Two lines on a phone. */
 const MAX_HEADLINE_LENGTH = 64;
@@ -30,7 +30,7 @@ export function offeredActs(view: ClusterView): readonly Act[] {
 }
 
 export function openSandbox(run: Run = createHomeRun(), at = HOME_START_POSITION) {
-  const screen = openFirstScreen(run, at);
+  const screen = driveSandbox(run, at);
   const { player, presenter } = screen;
   return {
     ...screen,

@@ -2,10 +2,10 @@ import { expect, it, vi } from 'vitest';
 import { createHomeRun } from '../../../scenario/home-run.ts';
 import { EventCache } from '../../../sim/engine/event-cache.ts';
 import { seconds } from '../../../sim/engine/time.ts';
-import { openFirstScreen, reopen } from '../stepping.testkit.ts';
+import { driveSandbox, reopen } from '../stepping.testkit.ts';
 
 it('a kill late in a run does not fill the event cache with its past', async () => {
-  const screen = openFirstScreen(createHomeRun(), { timeUs: seconds(8), n: 0 });
+  const screen = driveSandbox(createHomeRun(), { timeUs: seconds(8), n: 0 });
   for (let timeUs = seconds(8); timeUs <= seconds(13); timeUs += 500_000) {
     await screen.player.seek({ timeUs, n: 0 });
     screen.presenter.screen();

@@ -3,7 +3,7 @@ import { SANDBOX_SIM_US_PER_SECOND } from '../../../scenario/six-copies-run.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { isWorthSkippingAhead } from '../../player/guided-pace.ts';
 import type { SandboxScreen } from '../sandbox-screen.ts';
-import { openFirstScreen } from '../stepping.testkit.ts';
+import { driveSandbox } from '../stepping.testkit.ts';
 
 export const FRAME_MS = 100;
 
@@ -12,7 +12,7 @@ export type Script = readonly (string | Act | { readonly link: string } | number
 
 /** Plays the first screen on a fake clock. */
 export async function play(script: Script, reducedMotion = false, run = createHomeRun()) {
-  const screen = openFirstScreen(run, HOME_START_POSITION, reducedMotion);
+  const screen = driveSandbox(run, HOME_START_POSITION, reducedMotion);
   const { player, presenter, frames } = screen;
   screen.setHooks({ skipsIdleTime: () => isWorthSkippingAhead(player.view()) });
   presenter.setPacing(true);

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
 import type { Opened } from '../../../analysis/cluster/options.ts';
 import { endOfInstant } from '../../../sim/engine/time.ts';
-import { openFirstScreen } from '../stepping.testkit.ts';
+import { driveSandbox } from '../stepping.testkit.ts';
 
 function open(opened: Opened) {
-  const screen = openFirstScreen();
+  const screen = driveSandbox();
   screen.presenter.opened.choose(opened);
   return screen;
 }
@@ -35,7 +35,7 @@ it('states the values in the log and on disk while paused', () => {
 });
 
 it.each(['B1', 'C2', 'W', 'R1', 'a step'])('gives way to the caption about %s', async (subject) => {
-  const screens = [open({ id: 'B1' }), openFirstScreen()];
+  const screens = [open({ id: 'B1' }), driveSandbox()];
   for (const screen of screens)
     await (subject === 'a step' ? screen.press() : screen.click(subject));
   const [opened, closed] = screens.map(({ presenter }) => presenter.screen().caption);

@@ -6,7 +6,7 @@ import { center, right } from '../../../graphics/scene/drawing/geometry.ts';
 import { hitTargetAt } from '../../../graphics/scene/drawing/picture.ts';
 import { recordBytes } from '../../../sim/aurora/volume/record-bytes.ts';
 import { pictureOf, viewportInWindow } from '../picture.testkit.ts';
-import { openFirstScreen } from '../stepping.testkit.ts';
+import { driveSandbox } from '../stepping.testkit.ts';
 import { describeRecordOrigin } from './record-origins.ts';
 
 const VIEWPORTS = [
@@ -16,7 +16,7 @@ const VIEWPORTS = [
 ];
 
 async function openCommittedWrite() {
-  const screen = openFirstScreen();
+  const screen = driveSandbox();
   await screen.press(5);
   return screen;
 }
@@ -40,7 +40,7 @@ it.each(VIEWPORTS)('puts a record’s target on its chip at $widthPx px', async 
 });
 
 it('leaves the middle of a node’s element to voice control at every step', async () => {
-  const screen = openFirstScreen();
+  const screen = driveSandbox();
   for (let step = 0; step < 5; step++) {
     await screen.press();
     for (const viewport of VIEWPORTS) {

@@ -4,7 +4,7 @@ import { createSixCopiesRun } from '../../../scenario/six-copies-run.ts';
 import { createTerabyteRun, TERABYTE_START_POSITION } from '../../../scenario/terabyte-run.ts';
 import { getSegment } from '../../../sim/aurora/view/view-actors.ts';
 import { spellCount } from '../../../text/format.ts';
-import { openFirstScreen } from '../stepping.testkit.ts';
+import { driveSandbox } from '../stepping.testkit.ts';
 
 describe.each([
   ['with spare nodes', createHomeRun],
@@ -15,7 +15,7 @@ describe.each([
     ['A1 B1 C1', ['W']],
     ['A1 A2 B1 C1', ['C2']],
   ])('offers no restart once %s are destroyed, with %j down', async (destroyed, killed) => {
-    const { presenter, press, click, seen } = openFirstScreen(createRun());
+    const { presenter, press, click, seen } = driveSandbox(createRun());
     await press();
     for (const target of destroyed.split(' ')) await presenter.controls.act({ op: 'lose', target });
     await click(...killed);
@@ -28,8 +28,8 @@ describe.each([
 });
 
 const SIZES = {
-  '10 GB': () => openFirstScreen(createHomeRun(), HOME_START_POSITION),
-  '1 TB': () => openFirstScreen(createTerabyteRun(), TERABYTE_START_POSITION),
+  '10 GB': () => driveSandbox(createHomeRun(), HOME_START_POSITION),
+  '1 TB': () => driveSandbox(createTerabyteRun(), TERABYTE_START_POSITION),
 };
 
 it.each([

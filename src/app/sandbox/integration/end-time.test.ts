@@ -1,17 +1,17 @@
 import { describe, expect, it } from 'vitest';
 import { createSixCopiesRun, SIX_COPIES_START_POSITION } from '../../../scenario/six-copies-run.ts';
-import { type FirstScreen, openFirstScreen } from '../stepping.testkit.ts';
+import { driveSandbox, type SandboxDriver } from '../stepping.testkit.ts';
 
 const END_US = 20_000;
 
-function openUntil(endUs = END_US): FirstScreen {
-  const screen = openFirstScreen();
+function openUntil(endUs = END_US): SandboxDriver {
+  const screen = driveSandbox();
   screen.player.open(createSixCopiesRun(), SIX_COPIES_START_POSITION, endUs);
   screen.player.setRate(END_US);
   return screen;
 }
 
-function playOn({ player, frames }: FirstScreen) {
+function playOn({ player, frames }: SandboxDriver) {
   player.play();
   frames.advance(20_000, 50);
   return { isPlaying: player.isPlaying(), timeUs: Math.round(player.shownUs()) };

@@ -1,16 +1,16 @@
 import { expect, it } from 'vitest';
 import { endOfInstant, millis } from '../../../sim/engine/time.ts';
-import { type FirstScreen, openFirstScreen, reopen } from '../stepping.testkit.ts';
+import { driveSandbox, reopen, type SandboxDriver } from '../stepping.testkit.ts';
 
 const NODES = ['A1', 'A2', 'B1', 'B2', 'C1', 'C2'];
 const SURVIVORS = NODES.flatMap((a, i) => NODES.slice(i + 1).map((b) => [a, b]));
 
-function wait({ player, stepper }: FirstScreen): void {
+function wait({ player, stepper }: SandboxDriver): void {
   stepper.stop();
   player.seek(endOfInstant(player.position().timeUs + millis(4)));
 }
 
-async function expectReadToSucceed(screen: FirstScreen): Promise<void> {
+async function expectReadToSucceed(screen: SandboxDriver): Promise<void> {
   expect(screen.seen()).toMatchObject({
     id: 'cluster.below-read-quorum',
     claim: { liveSegments: 2 },
@@ -26,7 +26,7 @@ async function expectReadToSucceed(screen: FirstScreen): Promise<void> {
 }
 
 it.each(SURVIVORS)('shows a read when only %s and %s are left', async (...survivors) => {
-  const screen = openFirstScreen();
+  const screen = driveSandbox();
   await screen.click(...NODES.filter((id) => !survivors.includes(id)));
   await expectReadToSucceed(screen);
   // The replica has now cached the changed row, so a second read needs another page.
@@ -35,7 +35,7 @@ it.each(SURVIVORS)('shows a read when only %s and %s are left', async (...surviv
 });
 
 it('says that a read needs a replica', async () => {
-  const screen = openFirstScreen();
+  const screen = driveSandbox();
   await screen.click('R1', ...NODES.slice(2));
   await screen.presenter.controls.showRead();
   expect(screen.seen()).toMatchObject({
@@ -45,7 +45,7 @@ it('says that a read needs a replica', async () => {
 });
 
 it('explains the writer, a page and an ack where it first names them', async () => {
-  const screen = openFirstScreen();
+  const screen = driveSandbox();
   const sentences: string[] = [];
   for (let step = 0; step < 6; step++) {
     const { headline, detail } = screen.seen();

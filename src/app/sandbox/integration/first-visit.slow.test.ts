@@ -5,10 +5,10 @@ import { endOfInstant } from '../../../sim/engine/time.ts';
 import { describeRecordOrigin } from '../details/record-origins.ts';
 import { OpenedChoice } from '../opened-choice.ts';
 import { pictureOf } from '../picture.testkit.ts';
-import { type FirstScreen, openFirstScreen, reopen } from '../stepping.testkit.ts';
+import { driveSandbox, reopen, type SandboxDriver } from '../stepping.testkit.ts';
 
-const visit = (): FirstScreen => openFirstScreen(createHomeRun(), HOME_START_POSITION);
-const openedId = ({ presenter }: FirstScreen) => presenter.screen().model.opened?.id;
+const visit = (): SandboxDriver => driveSandbox(createHomeRun(), HOME_START_POSITION);
+const openedId = ({ presenter }: SandboxDriver) => presenter.screen().model.opened?.id;
 
 it('reconstructs a page during playback without moving any machine', () => {
   const { player, presenter } = visit();
@@ -60,7 +60,7 @@ it('reads the first write back', async () => {
 
 it('steps through a read at any time of the first two minutes', async () => {
   for (let timeUs = HOME_START_POSITION.timeUs; timeUs < 2_000_000; timeUs += 70_000) {
-    const screen = openFirstScreen(createHomeRun(), endOfInstant(timeUs));
+    const screen = driveSandbox(createHomeRun(), endOfInstant(timeUs));
     await screen.presenter.controls.showRead();
     expect(screen.seen()).toMatchObject({
       id: 'read.request',

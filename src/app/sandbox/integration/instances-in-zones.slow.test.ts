@@ -17,7 +17,7 @@ import { createPlayer } from '../../player/create-player.ts';
 import { FakeFrames } from '../../player/player.testkit.ts';
 import { pictureOf, viewportInEmbed, viewportInWindow } from '../picture.testkit.ts';
 import { deriveSandboxState } from '../sandbox-state.ts';
-import { openFirstScreen } from '../stepping.testkit.ts';
+import { driveSandbox } from '../stepping.testkit.ts';
 
 /** Returns the moment at `ms` in a run with fast failure detection. The acts happen at 2.4 ms. */
 function momentAt(ms: number, acts: readonly Act[] = [], settings: Partial<ClusterConfig> = {}) {
@@ -220,7 +220,7 @@ describe('the client of a dead writer', () => {
   });
 
   it('shows its error', async () => {
-    const screen = openFirstScreen();
+    const screen = driveSandbox();
     await screen.press(2);
     await screen.click('W');
     await screen.press();

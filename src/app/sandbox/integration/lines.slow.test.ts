@@ -4,12 +4,12 @@ import { createHomeRun, HOME_START_POSITION } from '../../../scenario/home-run.t
 import { readingMs } from '../../../text/action-line.ts';
 import { findRunMismatches } from '../../../web/questions/caption-claims/run-checks.testkit.ts';
 import { nextTask } from '../../clock/next-task.ts';
-import { type FirstScreen, openFirstScreen } from '../stepping.testkit.ts';
+import { driveSandbox, type SandboxDriver } from '../stepping.testkit.ts';
 
 const FRAME_MS = 200;
 
 /** Plays to the next step, and returns the lines on the way. */
-async function watch({ presenter, player, frames }: FirstScreen): Promise<readonly string[]> {
+async function watch({ presenter, player, frames }: SandboxDriver): Promise<readonly string[]> {
   const shownMs = new Map<string, number>();
   while (presenter.isBusy()) {
     const { caption, moment } = presenter.screen();
@@ -28,7 +28,7 @@ async function watch({ presenter, player, frames }: FirstScreen): Promise<readon
 
 /** In a script, a dot is a press, a name is a click on a machine, and `-A1` drops A1's message. */
 async function linesOf(script: string): Promise<readonly string[]> {
-  const screen = openFirstScreen(createHomeRun(), HOME_START_POSITION, false);
+  const screen = driveSandbox(createHomeRun(), HOME_START_POSITION, false);
   const lines: string[] = [];
   for (const move of script.split(' ')) {
     if (move === '.') await screen.press();

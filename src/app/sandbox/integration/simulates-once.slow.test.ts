@@ -38,7 +38,7 @@ async function open(link: string, lateMs = 1_000) {
     job();
     counter.events = events;
   });
-  const { app, frames } = await createTestApp({ spawnWorker: () => worker, isSimpleView: true });
+  const { app, frames } = await createTestApp({ spawnWorker: () => worker, hidesTools: true });
   const { player, playing } = app;
   const presenter: SandboxPresenter = new SandboxPresenter(playing, () => presenter.screen());
   presenter.setOptions({ hasAccount: true, isHome: true });

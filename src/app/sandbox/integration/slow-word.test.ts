@@ -15,21 +15,21 @@ import type { Act } from '../../../sim/aurora/intervention.ts';
 import { endOfInstant, millis, seconds } from '../../../sim/engine/time.ts';
 import { createPausedTestApp } from '../../app.testkit.ts';
 import { openLesson } from '../../lessons/lesson.testkit.ts';
-import { type FirstScreen, openFirstScreen, reopen, withoutCrash } from '../stepping.testkit.ts';
+import { driveSandbox, reopen, type SandboxDriver, withoutCrash } from '../stepping.testkit.ts';
 import { BLOCKED_RUNS, SLOW_RUNS, slowRun } from './slow-clusters.testkit.ts';
 
-async function writeMango(run: Run, at = HOME_START_POSITION): Promise<FirstScreen> {
-  const screen = withoutCrash(openFirstScreen(run, at));
+async function writeMango(run: Run, at = HOME_START_POSITION): Promise<SandboxDriver> {
+  const screen = withoutCrash(driveSandbox(run, at));
   screen.word.setState('mango');
   await screen.press();
   return screen;
 }
 
-const followedWord = ({ write }: FirstScreen) => wordOfStatement(write().statement);
-const valueRead = ({ presenter }: FirstScreen) =>
+const followedWord = ({ write }: SandboxDriver) => wordOfStatement(write().statement);
+const valueRead = ({ presenter }: SandboxDriver) =>
   valueInReply(presenter.screen().moment.select?.reply ?? null);
 
-async function pressUntil(screen: FirstScreen, isDone: () => unknown): Promise<void> {
+async function pressUntil(screen: SandboxDriver, isDone: () => unknown): Promise<void> {
   for (let count = 0; !isDone(); count++) {
     const { headline } = screen.seen();
     expect([count < 30, screen.stepper.moment()?.isStuck], headline).toEqual([true, false]);

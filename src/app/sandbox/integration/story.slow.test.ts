@@ -2,10 +2,10 @@
 import { expect, it } from 'vitest';
 import { createHomeRun, HOME_START_POSITION } from '../../../scenario/home-run.ts';
 import { nextTask } from '../../clock/next-task.ts';
-import { checkedPress, openFirstScreen, reopen } from '../stepping.testkit.ts';
+import { checkedPress, driveSandbox, reopen } from '../stepping.testkit.ts';
 
 const openHome = (reducedMotion = true) =>
-  openFirstScreen(createHomeRun(), HOME_START_POSITION, reducedMotion);
+  driveSandbox(createHomeRun(), HOME_START_POSITION, reducedMotion);
 
 it('writes the word, crashes the writer and reads the word back', async () => {
   const screen = openHome();

@@ -2,10 +2,10 @@ import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { createHomeRun, HOME_START_POSITION } from '../../../scenario/home-run.ts';
 import { DEFAULT_RUN } from '../../../scenario/presets.ts';
-import { type FirstScreen, openFirstScreen, reopen } from '../stepping.testkit.ts';
+import { driveSandbox, reopen, type SandboxDriver } from '../stepping.testkit.ts';
 import { TrackFeed } from '../track/track-feed.ts';
 
-function withTrack(screen: FirstScreen) {
+function withTrack(screen: SandboxDriver) {
   const { player, stepper, frames } = screen;
   const feed = new TrackFeed(player, frames, () => {});
   const track = () => feed.trackOf(stepper.loaded!.follower())!;
@@ -32,7 +32,7 @@ function withTrack(screen: FirstScreen) {
 }
 
 const openHome = (reducedMotion = true) =>
-  withTrack(openFirstScreen(createHomeRun(), HOME_START_POSITION, reducedMotion));
+  withTrack(driveSandbox(createHomeRun(), HOME_START_POSITION, reducedMotion));
 
 async function startWrite(screen = openHome()) {
   await screen.press();
@@ -139,7 +139,7 @@ describe('the track of a write', () => {
   });
 
   it('works in a volume of several protection groups', async () => {
-    const screen = await startWrite(withTrack(openFirstScreen(DEFAULT_RUN)));
+    const screen = await startWrite(withTrack(driveSandbox(DEFAULT_RUN)));
     expect(screen.sweep().at(-1)).toBe('step.committed');
   });
 });

@@ -2,12 +2,12 @@
 import { expect, it } from 'vitest';
 import { createHomeRun, HOME_START_POSITION } from '../../../scenario/home-run.ts';
 import { QUORUM_OPTIONS, withQuorum } from '../quorum/quorum-rules.ts';
-import { type FirstScreen, openFirstScreen } from '../stepping.testkit.ts';
+import { driveSandbox, type SandboxDriver } from '../stepping.testkit.ts';
 
-const openHome = (run = createHomeRun()) => openFirstScreen(run, HOME_START_POSITION);
+const openHome = (run = createHomeRun()) => driveSandbox(run, HOME_START_POSITION);
 
 /** Presses the main button until a caption's ID matches or the steps end. Returns the IDs. */
-async function pressTo(screen: FirstScreen, id = /^$/): Promise<string[]> {
+async function pressTo(screen: SandboxDriver, id = /^$/): Promise<string[]> {
   const ids: string[] = [];
   do {
     await screen.press();

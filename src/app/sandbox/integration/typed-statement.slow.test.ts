@@ -6,7 +6,7 @@ import { findRunMismatches } from '../../../web/questions/caption-claims/run-che
 import { createPausedTestApp, type TestApp } from '../../app.testkit.ts';
 import { operateConsole } from '../../sql-console/sql-console.testkit.ts';
 import { UNDONE_OUTCOME } from '../../sql-console/sql-runner.ts';
-import { FIRST_SCREEN, SQL_SCREEN } from '../../store/navigation/screen.ts';
+import { SANDBOX_SCREEN, SQL_SCREEN } from '../../store/navigation/screen.ts';
 import { loadDetails } from '../details/load-details.ts';
 import { SandboxPresenter } from '../sandbox-presenter.ts';
 import { TrackFeed } from '../track/track-feed.ts';
@@ -71,8 +71,8 @@ function operate(test: TestApp) {
 }
 
 async function openWorkbench(...statements: readonly string[]) {
-  const page = operate(await createPausedTestApp({ reducedMotion: true, isSimpleView: true }));
-  page.store.getState().setSimpleView(false);
+  const page = operate(await createPausedTestApp({ reducedMotion: true, hidesTools: true }));
+  page.store.getState().setHidesTools(false);
   for (const statement of statements) await page.run(statement);
   return page;
 }
@@ -287,7 +287,7 @@ describe('the way back to the SQL', () => {
     expect(page.store.getState().screen).toEqual({ kind: 'workbench', view: 'log' });
     expect(page.presenter.screen().steps?.label).toBe('Back to the SQL');
     await page.next();
-    expect(page.store.getState()).toMatchObject({ isSimpleView: false, tab: 'log', panel: 'sql' });
+    expect(page.store.getState()).toMatchObject({ hidesTools: false, tab: 'log', panel: 'sql' });
     expect([page.player.position(), page.outcomes()]).toEqual([at, outcomes]);
   });
 
@@ -329,16 +329,16 @@ describe('the way back to the SQL', () => {
   it('goes on without the tools, and waits during another view or after “All tools”', async () => {
     const page = await openWorkbench(UPDATE);
     await page.stepThrough();
-    const [caption, { setSimpleView, setTab }] = [page.seen(), page.store.getState()];
+    const [caption, { setHidesTools, setTab }] = [page.seen(), page.store.getState()];
     setTab('log');
     expect(page.app.playing.stepper.isActive()).toBe(false);
     setTab('cluster');
     expect(page.seen()).toEqual(caption);
-    setSimpleView(true);
+    setHidesTools(true);
     expect(page.seen()).toEqual(caption);
-    setSimpleView(false);
+    setHidesTools(false);
     expect(page.app.playing.stepper.isActive()).toBe(false);
-    setSimpleView(true);
+    setHidesTools(true);
     expect(page.seen()).toEqual(caption);
   });
 
@@ -352,7 +352,7 @@ describe('the way back to the SQL', () => {
       const hash = `${encodeLink({ ...link, ui: { step } })}&simple=1`;
       const page = operate(await createPausedTestApp({ hash, reducedMotion: true }));
       await page.settle();
-      expect([page.store.getState().screen, page.seen()]).toEqual([FIRST_SCREEN, first.seen()]);
+      expect([page.store.getState().screen, page.seen()]).toEqual([SANDBOX_SCREEN, first.seen()]);
       await page.settle(page.app.commands.find(({ id }) => id === 'escape')?.run());
       expect(page.store.getState()).toMatchObject({ screen: SQL_SCREEN, panel: 'sql' });
       expect(page.outcomes()).toEqual(first.outcomes());

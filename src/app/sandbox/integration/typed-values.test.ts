@@ -26,10 +26,10 @@ await loadDetails();
 const MAX_STEPS = 20;
 
 async function open(...statements: readonly string[]) {
-  const test = await createPausedTestApp({ reducedMotion: true, isSimpleView: true });
+  const test = await createPausedTestApp({ reducedMotion: true, hidesTools: true });
   const { app, frames } = test;
   const { player, store, run } = operateConsole(test);
-  store.getState().setSimpleView(false);
+  store.getState().setHidesTools(false);
   const presenter = new SandboxPresenter(app.playing);
   const settle = async (action: unknown): Promise<void> => {
     for (let idle = 0; idle < 3; idle = player.state() === 'paused' ? idle + 1 : 0) {

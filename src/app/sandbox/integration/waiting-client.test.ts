@@ -2,10 +2,10 @@ import { expect, it } from 'vitest';
 import { deriveOutside } from '../../../analysis/cluster/outside.ts';
 import { createHomeRun, HOME_START_POSITION } from '../../../scenario/home-run.ts';
 import { endOfInstant, seconds } from '../../../sim/engine/time.ts';
-import { openFirstScreen, reopen } from '../stepping.testkit.ts';
+import { driveSandbox, reopen } from '../stepping.testkit.ts';
 
 async function waitWithoutQuorum() {
-  const screen = openFirstScreen(createHomeRun(), HOME_START_POSITION);
+  const screen = driveSandbox(createHomeRun(), HOME_START_POSITION);
   await screen.click('A1', 'B1', 'C1');
   screen.player.seek(endOfInstant(seconds(1)));
   const { client } = screen.presenter.screen().model;

@@ -5,20 +5,17 @@ import { writeWordAct } from '../../../lessons/captions/stepper/word-acts.ts';
 import { createHomeRun, HOME_START_POSITION } from '../../../scenario/home-run.ts';
 import { MANY_ROWS_RUN, MANY_ROWS_START } from '../../../scenario/links/many-rows-run.testkit.ts';
 import { endOfInstant, millis } from '../../../sim/engine/time.ts';
-import { type FirstScreen, openFirstScreen, reopen } from '../stepping.testkit.ts';
+import { driveSandbox, reopen, type SandboxDriver } from '../stepping.testkit.ts';
 
 const MANGO = { id: 'result.word', claim: { valueRead: 'mango' } };
 
-async function write(
-  presses: number,
-  screen = openFirstScreen(createHomeRun(), HOME_START_POSITION),
-) {
+async function write(presses: number, screen = driveSandbox(createHomeRun(), HOME_START_POSITION)) {
   screen.word.setState('mango');
   await screen.press(presses);
   return screen;
 }
 
-async function read(screen: FirstScreen, afterMs = 0) {
+async function read(screen: SandboxDriver, afterMs = 0) {
   const { stepper, player, presenter, seen } = screen;
   stepper.stop();
   player.seek(endOfInstant(player.position().timeUs + millis(afterMs)));
@@ -28,7 +25,7 @@ async function read(screen: FirstScreen, afterMs = 0) {
   return seen();
 }
 
-const titles = ({ player }: FirstScreen) =>
+const titles = ({ player }: SandboxDriver) =>
   computeAccount(structuredClone(player.run()), player.position()).entries.map(
     ({ title }) => title,
   );
@@ -44,7 +41,7 @@ it.each([1, 3, 5])(
 );
 
 it('outlasts a workload that writes to every other row', async () => {
-  const screen = await write(5, openFirstScreen(MANY_ROWS_RUN, MANY_ROWS_START));
+  const screen = await write(5, driveSandbox(MANY_ROWS_RUN, MANY_ROWS_START));
   expect(await read(screen, 500)).toMatchObject(MANGO);
 });
 

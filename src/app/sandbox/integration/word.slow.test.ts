@@ -17,10 +17,10 @@ import { QUORUM_OPTIONS, withQuorum } from '../quorum/quorum-rules.ts';
 import { SandboxPresenter } from '../sandbox-presenter.ts';
 import {
   checkedPress,
-  type FirstScreen,
+  driveSandbox,
   idleSixCopiesRun,
-  openFirstScreen,
   reopen,
+  type SandboxDriver,
   withoutCrash,
 } from '../stepping.testkit.ts';
 
@@ -30,21 +30,21 @@ const RUNS = QUORUM_OPTIONS.map(
 );
 
 const openHome = (at = HOME_START_POSITION, run = createHomeRun()) =>
-  withoutCrash(openFirstScreen(run, at));
-const selectOf = ({ presenter }: FirstScreen) => presenter.screen().moment.select;
-const valueRead = (screen: FirstScreen) => valueInReply(selectOf(screen)?.reply ?? null);
-const textOf = ({ seen }: FirstScreen) => `${seen().headline} ${seen().detail}`;
+  withoutCrash(driveSandbox(run, at));
+const selectOf = ({ presenter }: SandboxDriver) => presenter.screen().moment.select;
+const valueRead = (screen: SandboxDriver) => valueInReply(selectOf(screen)?.reply ?? null);
+const textOf = ({ seen }: SandboxDriver) => `${seen().headline} ${seen().detail}`;
 const RECONSTRUCTED = {
   valueRead: 'hello',
   served: { records: expect.toSatisfy((count: number) => count > 0) },
 };
 const DISCARDED = { discarded: {}, storedValue: { value: 'hello' } };
-const labelsOf = ({ seen }: FirstScreen) => seen().steps?.items.map(({ label }) => label);
+const labelsOf = ({ seen }: SandboxDriver) => seen().steps?.items.map(({ label }) => label);
 
 async function pressUntil(
-  screen: FirstScreen,
+  screen: SandboxDriver,
   isDone: () => boolean,
-  press = (each: FirstScreen) => each.press(),
+  press = (each: SandboxDriver) => each.press(),
 ) {
   for (let count = 0; !isDone(); count++) {
     expect(count, textOf(screen)).toBeLessThan(30);
@@ -52,14 +52,14 @@ async function pressUntil(
   }
 }
 
-async function readBack(screen: FirstScreen, press?: typeof checkedPress): Promise<void> {
+async function readBack(screen: SandboxDriver, press?: typeof checkedPress): Promise<void> {
   await pressUntil(screen, () => valueRead(screen) !== undefined, press);
   expect(selectOf(screen)?.statement).toMatchObject({
     where: [{ value: rowChangeOf(screen.write())?.key }],
   });
 }
 
-const finish = (screen: FirstScreen, press?: typeof checkedPress) =>
+const finish = (screen: SandboxDriver, press?: typeof checkedPress) =>
   pressUntil(screen, () => screen.seen().steps?.action === 'resume', press);
 
 describe.each(RUNS)('with a write quorum of %s', (_, run) => {
@@ -114,7 +114,7 @@ it.each(['שלום!', '👨‍👩‍👧‍👦🇯🇵', `o'c "x" \\`, '</scri
     await readBack(screen);
     expect(valueRead(screen)).toBe(word);
     expect(rowChangeOf(screen.write())?.before).not.toBe(word);
-    const { app } = await createTestApp({ isSimpleView: true });
+    const { app } = await createTestApp({ hidesTools: true });
     const { player, stepSelection } = screen;
     const ui = { step: stepSelection.getState() };
     app.links.open(
@@ -143,7 +143,7 @@ it('keeps the workload from overwriting the word', async () => {
 });
 
 it('shows a cache hit, and coalesces in an idle cluster', async () => {
-  const screen = withoutCrash(openFirstScreen(idleSixCopiesRun({ cachePages: 40 })));
+  const screen = withoutCrash(driveSandbox(idleSixCopiesRun({ cachePages: 40 })));
   await screen.press(6);
   expect(screen.seen().id).toBe('read.cached');
   await readBack(screen, checkedPress);
@@ -288,7 +288,7 @@ it('reads back the workload’s own row after a dropped message', async () => {
 });
 
 it('continues a link of release 1.0 to the result, and steps back into its write', async () => {
-  const { app } = await createTestApp({ isSimpleView: true });
+  const { app } = await createTestApp({ hidesTools: true });
   app.links.open(
     '#v1.d.g6opzqzQTc4vyAS2OOBKDIGNMogjTIwsDEAOgWRAA1imJKq4xF0BkV0MWgJbtYRKQpCteliKQ6BeeCACW5mQkAOGFzCylMrNjIsMDcyAIQcA&t=4.944ms.1&simple=1',
   );
@@ -364,7 +364,7 @@ const SEQUENCES = await fc.sample(
   },
 );
 
-async function makeMove(screen: FirstScreen, name: string): Promise<void> {
+async function makeMove(screen: SandboxDriver, name: string): Promise<void> {
   if (name === 'back') await screen.presenter.controls.back();
   else if (name === 'drop') await screen.drop('B1', 'C2');
   else if (name === 'undo')
@@ -376,7 +376,7 @@ async function makeMove(screen: FirstScreen, name: string): Promise<void> {
 it.each(SEQUENCES)(
   'gives a true verdict with quorum %i from %i µs, after %i steps and %j',
   async (rule, timeUs, steps, moves) => {
-    const screen = openFirstScreen(RUNS[rule]![1], endOfInstant(timeUs));
+    const screen = driveSandbox(RUNS[rule]![1], endOfInstant(timeUs));
     await (steps % 2 ? screen : withoutCrash(screen)).press(1 + steps);
     for (const name of moves) await makeMove(screen, name);
     expect(reopen(screen).seen()).toEqual(screen.seen());

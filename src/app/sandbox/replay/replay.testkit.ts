@@ -5,7 +5,7 @@ import type { Act } from '../../../sim/aurora/intervention.ts';
 import { endOfInstant, millis } from '../../../sim/engine/time.ts';
 import { findRunMismatches } from '../../../web/questions/caption-claims/run-checks.testkit.ts';
 import { createTestApp, type TestApp } from '../../app.testkit.ts';
-import { FIRST_SCREEN } from '../../store/navigation/screen.ts';
+import { SANDBOX_SCREEN } from '../../store/navigation/screen.ts';
 import { formatRoute } from '../../url/route.ts';
 import { SandboxPresenter } from '../sandbox-presenter.ts';
 import { AccountPresenter } from './account-presenter.ts';
@@ -21,7 +21,7 @@ export function linkTo(run: Run, ms: number, play = false): string {
   const at = endOfInstant(millis(ms));
   return formatRoute({
     kind: 'run',
-    screen: FIRST_SCREEN,
+    screen: SANDBOX_SCREEN,
     run,
     at,
     play,

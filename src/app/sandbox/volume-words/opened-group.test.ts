@@ -10,7 +10,7 @@ import { millis } from '../../../sim/engine/time.ts';
 import { openSandbox } from '../answers/sandbox.testkit.ts';
 import { linkTo, receive, scriptedRun } from '../replay/replay.testkit.ts';
 import type { SandboxScreen } from '../sandbox-screen.ts';
-import { idleSixCopiesRun, openFirstScreen, reopen, withoutCrash } from '../stepping.testkit.ts';
+import { driveSandbox, idleSixCopiesRun, reopen, withoutCrash } from '../stepping.testkit.ts';
 import { writeShare } from './write-share.ts';
 
 function open(group: number) {
@@ -65,7 +65,7 @@ test('the word is read back from a table with a text key, whose last column is a
   const tables = [{ create: { ...create, columns }, rows: [['Cat', 'fish', 3]] }];
   const volume = { databases: [{ name: 'zoo', tables }] };
   const run = idleSixCopiesRun({ groups: 2, maxGroups: 2, hostsPerZone: 5, volume });
-  const { presenter, press, seen } = withoutCrash(openFirstScreen(run));
+  const { presenter, press, seen } = withoutCrash(driveSandbox(run));
   const { moment } = presenter.screen();
   presenter.setOptions({ group: [0, 1].find((each) => !rowsInGroup(moment, each).next().done)! });
   do await press();
@@ -221,7 +221,7 @@ test('a link with a picked group has its summary, and a replay shows the killed 
 });
 
 test('one group keeps its logs, however many spare nodes there are', () => {
-  const { model } = openFirstScreen(idleSixCopiesRun({ hostsPerZone: 5 })).presenter.screen();
+  const { model } = driveSandbox(idleSixCopiesRun({ hostsPerZone: 5 })).presenter.screen();
   expect(model.volume).toBeUndefined();
   expect(model.zones.flatMap(({ nodes }) => nodes.filter(({ marks }) => marks))).toHaveLength(6);
 });

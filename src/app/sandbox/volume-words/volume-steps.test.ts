@@ -4,9 +4,9 @@ import { wordOfAct } from '../../../scenario/acts/written-words.ts';
 import { createTerabyteRun, TERABYTE_START_POSITION } from '../../../scenario/terabyte-run.ts';
 import { seconds } from '../../../sim/engine/time.ts';
 import type { CaptionLink } from '../caption-link.ts';
-import { openFirstScreen } from '../stepping.testkit.ts';
+import { driveSandbox } from '../stepping.testkit.ts';
 
-const openVolume = () => openFirstScreen(createTerabyteRun(), TERABYTE_START_POSITION);
+const openVolume = () => driveSandbox(createTerabyteRun(), TERABYTE_START_POSITION);
 
 test('a dropped message still counts after a node outside the write’s group is killed', async () => {
   const { press, drop, click, seen, write, player } = openVolume();

@@ -10,11 +10,11 @@ import { assign, fromPromise, raise, type SnapshotFrom, setup } from 'xstate';
 import { LESSON_KINDS } from '../../../lessons/names.ts';
 import type { ViewTab } from '../views.ts';
 import {
-  FIRST_SCREEN,
   isLessonScreen,
   isSqlScreen,
   type LessonScreen,
   type LinkProblem,
+  SANDBOX_SCREEN,
   type Screen,
 } from './screen.ts';
 
@@ -42,7 +42,7 @@ interface NavigationContext {
 }
 
 const DEFAULT_CONTEXT: Omit<NavigationContext, 'load'> = {
-  lesson: FIRST_SCREEN,
+  lesson: SANDBOX_SCREEN,
   view: 'cluster',
   isForSql: false,
   problem: { message: '', raw: '' },

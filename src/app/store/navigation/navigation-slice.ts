@@ -16,7 +16,7 @@ interface NavigationState {
   /** The same object for as long as the screen stays the same. */
   readonly screen: Screen;
   /** True if a lesson is shown instead of the workbench. */
-  readonly isSimpleView: boolean;
+  readonly hidesTools: boolean;
   /** The open lesson, or the one that the workbench would return to. */
   readonly lesson: LessonName;
   readonly tab: ViewTab;
@@ -38,7 +38,7 @@ export interface NavigationSlice extends NavigationState {
   cancelLoad(): void;
   /** Reports whether a `load` is pending. It is not part of the state, because no link or component needs it. */
   watchLoading(listener: (isLoading: boolean) => void): void;
-  setSimpleView(on: boolean): void;
+  setHidesTools(on: boolean): void;
   setTab(tab: ViewTab): void;
 }
 
@@ -48,7 +48,7 @@ function mirror(snapshot: NavigationSnapshot, previous?: Screen): NavigationStat
   const screen = screenOf(snapshot);
   return {
     screen: previous && deepEqual(previous, screen) ? previous : screen,
-    isSimpleView: isLessonScreen(screen),
+    hidesTools: isLessonScreen(screen),
     lesson: snapshot.context.lesson.lesson,
     tab: screen.kind === 'workbench' ? screen.view : 'cluster',
     linkProblem: screen.kind === 'linkProblem' ? screen.problem : null,
@@ -97,7 +97,7 @@ export function navigationSlice(
       }),
     cancelLoad,
     watchLoading: (listener) => actor.subscribe(({ value }) => listener(value.loading === 'busy')),
-    setSimpleView: (on) => navigate({ type: on ? 'SHOW_SIMPLE' : 'SHOW_TOOLS' }),
+    setHidesTools: (on) => navigate({ type: on ? 'SHOW_SIMPLE' : 'SHOW_TOOLS' }),
     setTab: (view) => navigate({ type: 'SHOW_VIEW', view }),
   };
 }

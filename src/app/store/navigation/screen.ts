@@ -32,7 +32,7 @@ export const lessonScreen = (lesson: LessonName): LessonScreen => ({
   lesson,
 });
 
-export const FIRST_SCREEN = lessonScreen('your-write');
+export const SANDBOX_SCREEN = lessonScreen('your-write');
 export const WORKBENCH_SCREEN: RunScreen = { kind: 'workbench', view: 'cluster' };
 export const SQL_SCREEN: WorkbenchScreen = { kind: 'workbench', view: 'cluster', isForSql: true };
 
@@ -46,7 +46,7 @@ export const isLessonScreen = (screen: Screen): screen is LessonScreen => 'lesso
 
 /** Returns the screen that shows any run in the same layout, without a lesson. */
 export const plainScreenFor = (screen: Screen): RunScreen =>
-  isLessonScreen(screen) ? FIRST_SCREEN : WORKBENCH_SCREEN;
+  isLessonScreen(screen) ? SANDBOX_SCREEN : WORKBENCH_SCREEN;
 
 /** True for the first screen, with or without the tools. */
 export const isSandboxScreen = ({ kind }: Screen): boolean =>

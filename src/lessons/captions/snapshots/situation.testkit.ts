@@ -1,9 +1,9 @@
 /** Plays a situation on the first screen. It is written as a run and moves: `home > next 2 > click W`. */
 
 import {
-  type FirstScreen,
+  driveSandbox,
   idleSixCopiesRun,
-  openFirstScreen,
+  type SandboxDriver,
 } from '../../../app/sandbox/stepping.testkit.ts';
 import { TrackFeed } from '../../../app/sandbox/track/track-feed.ts';
 import { seekTo } from '../../../app/stepper/find-request.ts';
@@ -21,20 +21,20 @@ import { isReadMoment, isWriteMoment } from '../stepper/step-moment.ts';
 import { formatCaption } from './format.testkit.ts';
 
 /** Any other name is that of a preset. */
-const RUNS: Readonly<Record<string, () => FirstScreen>> = {
-  home: () => openFirstScreen(createHomeRun(), HOME_START_POSITION),
-  terabyte: () => openFirstScreen(createTerabyteRun(), TERABYTE_START_POSITION),
-  'many rows': () => openFirstScreen(),
-  idle: () => openFirstScreen(idleSixCopiesRun()),
-  'all cached': () => openFirstScreen(idleSixCopiesRun({ cachePages: 40 })),
-  'engine 12': () => openFirstScreen(idleSixCopiesRun({ engine: 12 })),
-  'no replica': () => openFirstScreen(idleSixCopiesRun({ replicas: 0 })),
-  'quorum of three': () => openFirstScreen(idleSixCopiesRun({ mutations: ['three-writes'] })),
-  'quorum of six': () => openFirstScreen(idleSixCopiesRun({ quorumModel: '6/6' })),
+const RUNS: Readonly<Record<string, () => SandboxDriver>> = {
+  home: () => driveSandbox(createHomeRun(), HOME_START_POSITION),
+  terabyte: () => driveSandbox(createTerabyteRun(), TERABYTE_START_POSITION),
+  'many rows': () => driveSandbox(),
+  idle: () => driveSandbox(idleSixCopiesRun()),
+  'all cached': () => driveSandbox(idleSixCopiesRun({ cachePages: 40 })),
+  'engine 12': () => driveSandbox(idleSixCopiesRun({ engine: 12 })),
+  'no replica': () => driveSandbox(idleSixCopiesRun({ replicas: 0 })),
+  'quorum of three': () => driveSandbox(idleSixCopiesRun({ mutations: ['three-writes'] })),
+  'quorum of six': () => driveSandbox(idleSixCopiesRun({ quorumModel: '6/6' })),
 };
 
 /** Sends statements, and moves to the arrival of the last one. A prefix such as `R1: ` is the endpoint. */
-async function send({ player }: FirstScreen, session: number, text: string): Promise<void> {
+async function send({ player }: SandboxDriver, session: number, text: string): Promise<void> {
   const [sql = '', endpoint = 'cluster'] = text.split(': ').reverse();
   const statements = await Promise.all(sql.split('; ').map(parseStatement));
   player.executeAct(sqlAct(session, endpoint, statements));
@@ -46,10 +46,10 @@ async function send({ player }: FirstScreen, session: number, text: string): Pro
   if (result !== 'found') throw new Error(`${sql} did not arrive`);
 }
 
-const trackOf = ({ player, frames, stepper }: FirstScreen) =>
+const trackOf = ({ player, frames, stepper }: SandboxDriver) =>
   new TrackFeed(player, frames, () => {}).trackOf(stepper.loaded!.follower())!;
 
-const MOVES: Readonly<Record<string, (screen: FirstScreen, argument: string) => unknown>> = {
+const MOVES: Readonly<Record<string, (screen: SandboxDriver, argument: string) => unknown>> = {
   next: (screen) => screen.press(),
   click: (screen, id) => screen.click(id),
   drag: (screen, percent) => screen.player.seek(trackOf(screen).positionAt(Number(percent) / 100)),
@@ -89,7 +89,7 @@ function parseMoves(text: string): readonly (readonly [verb: string, argument: s
 /** Yields the screen after each move. */
 export async function* playSituation(situation: string) {
   const [name = '', ...moves] = situation.split(' > ');
-  const screen = RUNS[name]?.() ?? openFirstScreen(findPresetRun(name)!.run);
+  const screen = RUNS[name]?.() ?? driveSandbox(findPresetRun(name)!.run);
   for (const [verb, argument] of moves.flatMap(parseMoves)) {
     await MOVES[verb]!(screen, argument);
     await screen.player.settled();
@@ -99,7 +99,7 @@ export async function* playSituation(situation: string) {
 }
 
 /** Returns the step's caption and the line that follows it. `seen` also checks the caption's claim. */
-export function describeStep({ stepper, seen }: FirstScreen): readonly string[] {
+export function describeStep({ stepper, seen }: SandboxDriver): readonly string[] {
   const moment = stepper.moment();
   if (!moment) return [];
   const { steps, ...caption } = seen();

@@ -3,7 +3,7 @@
 import type { Account } from '../../../analysis/account/account.ts';
 import { RunRecording } from '../../../analysis/account/run-recording.ts';
 import { WriteIndex } from '../../../analysis/writes/write-index.ts';
-import { type FirstScreen, openFirstScreen } from '../../../app/sandbox/stepping.testkit.ts';
+import { driveSandbox, type SandboxDriver } from '../../../app/sandbox/stepping.testkit.ts';
 import type { QuestionMoment } from '../../../lessons/kit/question.ts';
 import { HOME_PRESET } from '../../../scenario/home-run.ts';
 import { createWorld } from '../../../scenario/open.ts';
@@ -50,7 +50,7 @@ function fromCaption(
 }
 
 function collectStatements(
-  { player, presenter }: FirstScreen,
+  { player, presenter }: SandboxDriver,
   account: Account,
 ): readonly Statement[] {
   const view = player.view();
@@ -75,7 +75,7 @@ function collectStatements(
 /** Yields the moment after each step. It is valid until the next one is requested. */
 export async function* play({ config, seed, steps }: Script) {
   const run: Run = { scenario: { ...HOME_PRESET, config }, seed, interventions: [] };
-  const screen = openFirstScreen(run, endOfInstant(millis(10)));
+  const screen = driveSandbox(run, endOfInstant(millis(10)));
   const { player } = screen;
   const [world, ledger, waits] = [createWorld(run), new Ledger(), new WaitLog()];
   const index = new WriteIndex();

@@ -5,7 +5,7 @@ import { withOwnRequests } from '../../../analysis/cluster/volume/own-requests.t
 import { currentWorkload } from '../../../app/run/workload.ts';
 import { viewportInWindow } from '../../../app/sandbox/picture.testkit.ts';
 import { createScreenPicture } from '../../../app/sandbox/picture.ts';
-import type { FirstScreen } from '../../../app/sandbox/stepping.testkit.ts';
+import type { SandboxDriver } from '../../../app/sandbox/stepping.testkit.ts';
 import type { DisplayItem } from '../../../graphics/scene/drawing/display-list.ts';
 import { estimateTextWidth } from '../../../graphics/scene/measure.testkit.ts';
 import { isBetweenNodes } from '../../../text/subject.ts';
@@ -20,7 +20,7 @@ const flatten = (item: DisplayItem): readonly DisplayItem[] =>
   item.kind === 'sprite' ? item.items : [item];
 
 /** An opened group chooses a request of its own. */
-function drawnRequest(presenter: FirstScreen['presenter']) {
+function drawnRequest(presenter: SandboxDriver['presenter']) {
   const screen = presenter.screen();
   const openedGroup = openedGroupId(presenter.opened.value);
   if (openedGroup === null || !screen.model.wayBack || screen.options.opened)
@@ -30,7 +30,7 @@ function drawnRequest(presenter: FirstScreen['presenter']) {
 }
 
 /** Returns a function that draws the screen. It keeps its renderer, so a stale cache would show. */
-export function createCamera({ player, presenter }: FirstScreen): () => Frame {
+export function createCamera({ player, presenter }: SandboxDriver): () => Frame {
   const render = createScreenPicture(estimateTextWidth);
   let log = new EventLog();
   return () => {

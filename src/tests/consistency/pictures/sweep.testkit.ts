@@ -7,7 +7,7 @@ import {
   WORD_ID,
   wordActs,
 } from '../../../analysis/cluster/word/word.testkit.ts';
-import { type FirstScreen, openFirstScreen } from '../../../app/sandbox/stepping.testkit.ts';
+import { driveSandbox, type SandboxDriver } from '../../../app/sandbox/stepping.testkit.ts';
 import { readableRows } from '../../../app/stepper/word-rows.ts';
 import { HOME_PRESET } from '../../../scenario/home-run.ts';
 import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
@@ -35,12 +35,12 @@ const isHealing = (note: AuroraNote): boolean =>
   note.type === 'read-retried' ||
   (note.type === 'segment-state' && note.state === 'catching up');
 
-async function wait({ player }: FirstScreen, us: number): Promise<void> {
+async function wait({ player }: SandboxDriver, us: number): Promise<void> {
   player.seek(endOfInstant(player.position().timeUs + us));
   await player.settled();
 }
 
-async function* watch(screen: FirstScreen, rng: SeededRng, { steps }: Script): Moments {
+async function* watch(screen: SandboxDriver, rng: SeededRng, { steps }: Script): Moments {
   const { player, presenter } = screen;
   for (const [acts, waitMs] of steps(() => player.view())) {
     for (const act of acts) player.executeAct(act);
@@ -72,7 +72,7 @@ async function* watch(screen: FirstScreen, rng: SeededRng, { steps }: Script): M
 }
 
 /** Goes back to moments on the way to the current step, as a drag of the track does. */
-async function* drag({ player, stepper, presenter }: FirstScreen, rng: SeededRng): Moments {
+async function* drag({ player, stepper, presenter }: SandboxDriver, rng: SeededRng): Moments {
   const [end, previous] = [
     player.position(),
     stepper.moment()?.request.steps.findLast(({ at }) => at.timeUs < player.position().timeUs),
@@ -94,7 +94,7 @@ async function* drag({ player, stepper, presenter }: FirstScreen, rng: SeededRng
   await player.settled();
 }
 
-async function* step(screen: FirstScreen, rng: SeededRng): Moments {
+async function* step(screen: SandboxDriver, rng: SeededRng): Moments {
   const { presenter, stepper } = screen;
   const faultyPress = rng.between(0, MAX_PRESSES);
   for (let k = 0; k < MAX_PRESSES; k++) {
@@ -114,7 +114,7 @@ async function* step(screen: FirstScreen, rng: SeededRng): Moments {
 }
 
 /** Steps through a write that waits behind a record of a group without a quorum. */
-function stall(screen: FirstScreen, rng: SeededRng): Moments {
+function stall(screen: SandboxDriver, rng: SeededRng): Moments {
   const { player } = screen;
   const { id, segments } = rng.pick(player.view().groups)!;
   for (const { host } of rng.sample(segments, 3)) player.executeAct(kill(host));
@@ -123,7 +123,7 @@ function stall(screen: FirstScreen, rng: SeededRng): Moments {
 }
 
 /** Watches one opened group under the load of all, and then steps through a write to it. */
-async function* stepInGroup(screen: FirstScreen, rng: SeededRng): Moments {
+async function* stepInGroup(screen: SandboxDriver, rng: SeededRng): Moments {
   const { player, presenter } = screen;
   const groups = player.view().groups.filter(({ id }) => readableRows(player, id).length > 0);
   presenter.open(openGroup(rng.pick(groups)!.id));
@@ -135,7 +135,7 @@ async function* stepInGroup(screen: FirstScreen, rng: SeededRng): Moments {
 }
 
 /** Writes a word and follows it to the disks. The script then runs, and typed SQL changes the row. */
-async function* keepWord(screen: FirstScreen, rng: SeededRng, script: Script): Moments {
+async function* keepWord(screen: SandboxDriver, rng: SeededRng, script: Script): Moments {
   const { player } = screen;
   const missing = rng.pick(player.view().hosts)!.id;
   for (const word of ['quince', 'medlar']) {
@@ -158,7 +158,7 @@ const MODES = { live: watch, stepped: step, stalled: stall, opened: stepInGroup,
 export async function* sweep(script: Script, mode: keyof typeof MODES) {
   const { config, seed } = script;
   const run = { scenario: { ...HOME_PRESET, config }, seed, interventions: [] };
-  const screen = openFirstScreen(run, endOfInstant(millis(10)));
+  const screen = driveSandbox(run, endOfInstant(millis(10)));
   const [draw, rng] = [createCamera(screen), new SeededRng(seed)];
   for await (const moment of MODES[mode](screen, rng, script)) {
     const frame = draw();

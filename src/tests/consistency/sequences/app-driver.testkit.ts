@@ -105,7 +105,7 @@ class AppDriver implements Driver {
       ...{ place: '', headline: '', detail: '', steps: [], picture: [], description: '' },
       ...this.#screens.render(),
       // A failure rewrites the stepper's list, so its indexes cannot be compared.
-      stepIndex: app.lessons.isOnSmallPlayer() ? undefined : app.lessons.bar()?.index,
+      stepIndex: app.lessons.isOnSandbox() ? undefined : app.lessons.bar()?.index,
       results: this.#screens
         .sqlEntries()
         .map(({ text, outcome }) => `${text}: ${JSON.stringify(outcome)}`),
@@ -205,7 +205,7 @@ class AppDriver implements Driver {
 
 /** Opens the app as on a first visit. */
 export async function openAppDriver(flush: Flush, hash = ''): Promise<Driver> {
-  const driver = new AppDriver(await createTestApp({ hash, isSimpleView: hash === '' }), flush);
+  const driver = new AppDriver(await createTestApp({ hash, hidesTools: hash === '' }), flush);
   await driver.settle();
   return driver;
 }

@@ -83,19 +83,19 @@ export class AppScreens {
 
   render(): Content {
     const { store, questions } = this.#app;
-    const { isSimpleView, screen, lesson, course } = store.getState();
+    const { hidesTools, screen, lesson, course } = store.getState();
     this.controls.clear();
-    const isFirstScreen = isSimpleView && screen.kind === 'first' && course === null;
-    if (isFirstScreen !== this.#isPaced) this.presenter.setPacing(isFirstScreen);
-    this.#isPaced = isFirstScreen;
+    const showsSandbox = hidesTools && screen.kind === 'first' && course === null;
+    if (showsSandbox !== this.#isPaced) this.presenter.setPacing(showsSandbox);
+    this.#isPaced = showsSandbox;
     this.controls.set('Redoscope', () => this.#follow(HOME_FRAGMENT));
     if (course !== null) return this.#course(course);
-    this.#offerCommand(isSimpleView ? 'All tools' : 'Fewer tools', 'simple');
-    if (!isSimpleView) return this.#workbench();
+    this.#offerCommand(hidesTools ? 'All tools' : 'Fewer tools', 'simple');
+    if (!hidesTools) return this.#workbench();
     this.#offerCommand('Escape', 'escape');
     if (this.#app.practice.current()) return renderPractice(this.#app, this.controls);
     if (screen.kind === 'log') return renderLog(this.#app, this.controls);
-    if (screen.kind === 'first') return this.#firstScreen();
+    if (screen.kind === 'first') return this.#sandbox();
     if (questions.question)
       return isOperationsScreen(lesson)
         ? this.#incidentScreen(questions.question)
@@ -189,12 +189,12 @@ export class AppScreens {
   #sandboxScreen(): SandboxScreen {
     const state = this.#app.store.getState();
     const { group, opened } = displayOptionsOf(state);
-    this.presenter.setOptions({ group, hasTools: !state.isSimpleView });
+    this.presenter.setOptions({ group, hasTools: !state.hidesTools });
     this.presenter.opened.show(opened);
     return this.presenter.screen();
   }
 
-  #firstScreen(): Content {
+  #sandbox(): Content {
     const { presenter, controls } = this;
     const screen = this.#sandboxScreen();
     const { caption, steps } = screen;
@@ -275,7 +275,7 @@ export class AppScreens {
   #workbench(): Content {
     if (this.#app.playing.stepper.isActive()) {
       this.#offerCommand('Escape', 'escape');
-      return this.#firstScreen();
+      return this.#sandbox();
     }
     const { store } = this.#app;
     const { controls } = this;

@@ -5,7 +5,7 @@
 import { expect, it } from 'vitest';
 import { openLesson } from '../../../app/lessons/lesson.testkit.ts';
 import { viewportInEmbed } from '../../../app/sandbox/picture.testkit.ts';
-import { openFirstScreen } from '../../../app/sandbox/stepping.testkit.ts';
+import { driveSandbox } from '../../../app/sandbox/stepping.testkit.ts';
 import { createClusterRenderer } from '../../../graphics/scene/cluster/cluster-picture.ts';
 import { clusterViewportIn } from '../../../graphics/scene/cluster/viewport.ts';
 import type { PictureSize } from '../../../graphics/scene/drawing/picture.ts';
@@ -69,7 +69,7 @@ function expectShownIn(question: Question, caption: Caption, moment: QuestionMom
 it.each(['', 'A1', 'W', 'C', 'C B2'])(
   'the stepper shows each subject after killing “%s”',
   async (victims) => {
-    const screen = openFirstScreen(createHomeRun(), HOME_START_POSITION);
+    const screen = driveSandbox(createHomeRun(), HOME_START_POSITION);
     const render = createClusterRenderer(measure);
     await screen.press();
     for (let step = 0; step < 12; step++) {

@@ -1,7 +1,7 @@
 /** Reads the course in order, and checks how each screen introduces the glossary's terms. */
 
 import { expect, it } from 'vitest';
-import { openFirstScreen } from '../../../app/sandbox/stepping.testkit.ts';
+import { driveSandbox } from '../../../app/sandbox/stepping.testkit.ts';
 import { CHAPTERS } from '../../../lessons/chapters/chapters.ts';
 import type { ChapterStep, StepText } from '../../../lessons/chapters/model/step.ts';
 import { PART_DEPTHS } from '../../../lessons/course/depths.ts';
@@ -66,8 +66,8 @@ const screensOf = ({ intro, prediction, midpoint, outcome }: ChapterStep): reado
   textOf(outcome),
 ];
 
-async function readFirstScreen(): Promise<readonly string[]> {
-  const screen = openFirstScreen();
+async function readSandbox(): Promise<readonly string[]> {
+  const screen = driveSandbox();
   const texts = [textOf(screen.seen())];
   for (let step = 0; step < MAX_STEPS && !screen.seen().steps?.asksForWord; step++) {
     await screen.press();
@@ -87,7 +87,7 @@ async function readLesson(name: LessonName): Promise<readonly string[]> {
 it('introduces at most two terms on a screen, and spells out each abbreviation first', async () => {
   // The reader may skip the chapters, so no question builds on them.
   const questions = new Vocabulary();
-  const problems = [...questions.read('first screen', await readFirstScreen())];
+  const problems = [...questions.read('first screen', await readSandbox())];
   let withChapters = new Vocabulary();
   for (const name of [
     ...PART_DEPTHS.slice(1).map(({ part }) => part),
@@ -103,7 +103,7 @@ it('introduces at most two terms on a screen, and spells out each abbreviation f
 });
 
 it('labels the story’s pictures only with terms that a caption has introduced', async () => {
-  const [opening = ''] = await readFirstScreen();
+  const [opening = ''] = await readSandbox();
   // The picture defines these three itself, because each is the name of a box in it.
   const known = new Set([...glossaryTermsUsedIn(opening), 'instance', 'AZ', 'replica']);
   // A chart's legend defines this one.

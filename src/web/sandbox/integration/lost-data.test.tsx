@@ -1,6 +1,6 @@
 /** What the live caption names and offers once data is lost. */
 import { expect, it } from 'vitest';
-import { type FirstScreen, openFirstScreen } from '../../../app/sandbox/stepping.testkit.ts';
+import { driveSandbox, type SandboxDriver } from '../../../app/sandbox/stepping.testkit.ts';
 import { createHomeRun, HOME_START_POSITION } from '../../../scenario/home-run.ts';
 import { endOfInstant, millis } from '../../../sim/engine/time.ts';
 import { captionLinks } from '../caption-links.ts';
@@ -10,18 +10,18 @@ const [FIRST, OTHERS] = [
   ['A2', 'B2', 'C2'],
 ];
 
-async function wait({ player }: FirstScreen, ms: number): Promise<void> {
+async function wait({ player }: SandboxDriver, ms: number): Promise<void> {
   player.seek(endOfInstant(player.position().timeUs + millis(ms)));
   await player.settled();
 }
 
-function openUnsafeScreen(): FirstScreen {
+function openUnsafeScreen(): SandboxDriver {
   const run = createHomeRun();
   const config = { ...run.scenario.config, mutations: ['three-writes'] as const };
-  return openFirstScreen({ ...run, scenario: { ...run.scenario, config } }, HOME_START_POSITION);
+  return driveSandbox({ ...run, scenario: { ...run.scenario, config } }, HOME_START_POSITION);
 }
 
-async function writeWord(screen: FirstScreen): Promise<void> {
+async function writeWord(screen: SandboxDriver): Promise<void> {
   screen.word.setState('mango');
   await screen.press();
   screen.stepper.stop();
@@ -29,7 +29,7 @@ async function writeWord(screen: FirstScreen): Promise<void> {
 }
 
 /** Replaces the three running nodes with those that missed their writes, and recovers from those. */
-async function swapNodes(screen: FirstScreen): Promise<void> {
+async function swapNodes(screen: SandboxDriver): Promise<void> {
   await wait(screen, 200);
   await screen.click(...OTHERS, ...FIRST, 'W');
   await wait(screen, 19_000);
@@ -55,7 +55,7 @@ it('names another write if the reader’s word was on all six nodes', async () =
 });
 
 it('offers the backup once it alone can help, and only until it is restored', async () => {
-  const screen = openFirstScreen(createHomeRun(), HOME_START_POSITION);
+  const screen = driveSandbox(createHomeRun(), HOME_START_POSITION);
   const { presenter, player } = screen;
   const findLink = () =>
     captionLinks(presenter.screen(), { presenter } as never, {} as never).find(

@@ -44,13 +44,13 @@ export async function exportAllViews(
   report: ReportProgress,
 ): Promise<ViewsArchive> {
   const { store, links } = page;
-  const { isSimpleView, tab, asTable, setSimpleView, setTab, setAsTable } = store.getState();
+  const { hidesTools, tab, asTable, setHidesTools, setTab, setAsTable } = store.getState();
   const release = links.suspendUrlUpdates();
   const files: Record<string, Uint8Array<ArrayBuffer>> = {};
   const missing: string[] = [];
   let last = tab;
   try {
-    setSimpleView(false);
+    setHidesTools(false);
     setAsTable(false);
     for (const [i, { id, title }] of VIEW_TABS.entries()) {
       const reportView = () => report(i / VIEW_TABS.length);
@@ -70,7 +70,7 @@ export async function exportAllViews(
     if (store.getState().tab === last) {
       setTab(tab);
       setAsTable(asTable);
-      setSimpleView(isSimpleView);
+      setHidesTools(hidesTools);
     }
     release();
   }

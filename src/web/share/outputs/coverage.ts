@@ -29,14 +29,14 @@ export function showsRun(route: ScreenRoute): boolean {
 }
 
 /** True if the screen is drawn by the sandbox. */
-export const isFirstScreen = (route: ScreenRoute): boolean =>
+export const showsSandbox = (route: ScreenRoute): boolean =>
   route.kind === 'run' && route.screen.kind === 'first' && !route.course && !route.ui['zoom'];
 
 /** True for a sandbox with actions, unless the stepper or the Lab has its caption. */
 export function showsAccount(route: ScreenRoute): boolean {
   if (route.kind !== 'run' || route.course || route.step !== null) return false;
   const { screen, run } = route;
-  const isSandbox = screen.kind === 'workbench' ? screen.view !== 'lab' : isFirstScreen(route);
+  const isSandbox = screen.kind === 'workbench' ? screen.view !== 'lab' : showsSandbox(route);
   return isSandbox && listActions(run).length > 0;
 }
 
@@ -58,7 +58,7 @@ function pictureCoverage(route: ScreenRoute): Coverage {
 function videoCoverage(route: ScreenRoute): Coverage {
   const { screen } = route;
   if (!showsRun(route)) return NOT_OFFERED;
-  if (isFirstScreen(route))
+  if (showsSandbox(route))
     return route.kind === 'run' && route.ui['record']
       ? partial('The selected record is left out.')
       : SAME;

@@ -2,7 +2,7 @@ import { questionFragment } from '../../../app/store/navigation/question-fragmen
 import type { LinkSync } from '../../../app/url/link-sync.ts';
 import { formatRoute, type Route } from '../../../app/url/route.ts';
 import { isEmbeddableLesson } from '../../embed/embed-support.ts';
-import { isFirstScreen, showsRun } from './coverage.ts';
+import { showsRun, showsSandbox } from './coverage.ts';
 
 /** Returns the fragment that opens a route's lesson from its start, or null if it has none. */
 function lessonStartOf(route: Route): string | null {
@@ -24,7 +24,7 @@ export function embedLinks(
   const moment = links.currentLink({ title: '' });
   const route = links.currentRoute({ title: '' });
   const start = lessonStartOf(route);
-  const include = { view: isFirstScreen(route), rate: true, theme: false };
+  const include = { view: showsSandbox(route), rate: true, theme: false };
   return {
     start: start && links.linkTo(start),
     moment: isEmbeddableLesson(route) ? moment : null,

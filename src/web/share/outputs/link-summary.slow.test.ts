@@ -32,7 +32,7 @@ async function open(hash: string) {
   await finish(test, accountFeedOf(playing).reach(player.position()));
   const presenter = new SandboxPresenter(playing);
   presenter.account = new AccountPresenter(playing, () => {});
-  presenter.setOptions({ hasAccount: true, hasTools: !store.getState().isSimpleView });
+  presenter.setOptions({ hasAccount: true, hasTools: !store.getState().hidesTools });
   presenter.opened.show(store.getState().opened);
   return { ...test, presenter };
 }

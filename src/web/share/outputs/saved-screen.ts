@@ -25,7 +25,7 @@ import { parseTourFile, serializeTourFile } from '../../../scenario/files/tour-f
 import { isPartialLink } from '../../../scenario/links/link.ts';
 import { findLimitProblem, type Tour } from '../../../scenario/tours/tour.ts';
 import { err, ok, type Result } from '../../../sim/engine/result.ts';
-import { isFirstScreen, showsRun } from './coverage.ts';
+import { showsRun, showsSandbox } from './coverage.ts';
 
 /** What to save: this screen, only its run, a tour, or the fragment of a link to a tour's answers. */
 export type PageSubject = 'screen' | 'run' | { readonly tour: Tour } | { readonly link: string };
@@ -42,7 +42,7 @@ const DAMAGED_MESSAGE = 'This saved page is damaged. Ask for the file again.';
 /** True if the run, its position, its speed and its step describe the whole screen. */
 export const isPlainRun = (route: ScreenRoute): boolean =>
   route.kind === 'run' &&
-  isFirstScreen(route) &&
+  showsSandbox(route) &&
   route.title === '' &&
   Object.keys(route.ui).every((key) => key === 'rate');
 

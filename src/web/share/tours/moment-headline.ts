@@ -13,13 +13,13 @@ import { openOffscreen } from './offscreen-app.ts';
 
 /** Returns the sandbox's headline, with or without the tools. */
 export function sandboxHeadline({ playing, store }: AppServices): string {
-  const { isSimpleView, tab } = store.getState();
+  const { hidesTools, tab } = store.getState();
   const { group, opened } = displayOptionsOf(store.getState());
   const presenter = new SandboxPresenter(playing);
-  presenter.setOptions({ group, hasTools: !isSimpleView });
+  presenter.setOptions({ group, hasTools: !hidesTools });
   presenter.opened.show(opened);
   const screen = presenter.screen();
-  return (isSimpleView || screen.steps ? screen.caption : captionInView(screen, tab)).headline;
+  return (hidesTools || screen.steps ? screen.caption : captionInView(screen, tab)).headline;
 }
 
 /** Resolves to '' for a list or a form, whose name says enough. */

@@ -15,7 +15,7 @@ export interface FrameSpec {
   readonly size: ElementSize;
   readonly theme: Theme;
   /** True for the sandbox's picture of six segments; false for the full cluster diagram. */
-  readonly isSimpleView: boolean;
+  readonly hidesTools: boolean;
   readonly displayOptions: Omit<ClusterChoices, 'hover' | 'awaited' | 'opened'> & {
     readonly opened: OpenedValue;
   };
@@ -34,10 +34,10 @@ const MARGINS_PX = {
  */
 export function createFrameBuilder(
   { player, presenter }: OffscreenPlayer,
-  { rateUs, size, theme, isSimpleView, displayOptions }: FrameSpec,
+  { rateUs, size, theme, hidesTools, displayOptions }: FrameSpec,
   measure: MeasureText,
 ) {
-  const margins = MARGINS_PX[isSimpleView ? 'sandbox' : 'workbench'];
+  const margins = MARGINS_PX[hidesTools ? 'sandbox' : 'workbench'];
   const captionY = size.height - margins.caption;
   const canvas = { widthPx: size.width, heightPx: size.height, isReadOnly: true };
   const viewport = clusterViewportIn(canvas, margins.top, captionY - margins.gap);
@@ -45,7 +45,7 @@ export function createFrameBuilder(
   const reader = new FrameReader(player);
   const choices = { ...NO_CHOICES, ...displayOptions, opened: displayOptions.opened ?? null };
   return (shownUs: Micros, timeS: number, isPlaying: boolean) => {
-    const screen = isSimpleView ? presenter.screen() : null;
+    const screen = hidesTools ? presenter.screen() : null;
     const { model, display } = screen
       ? { model: screen.model, display: {} }
       : reader.read(choices, { isPlaying, rateUs, nowMs: timeS * 1_000 });

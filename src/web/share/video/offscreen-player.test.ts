@@ -22,14 +22,10 @@ function playerAt(timeUs: number) {
   return player;
 }
 
-async function framesOf(
-  source: ReturnType<typeof playerAt>,
-  fromUs: number,
-  isSimpleView: boolean,
-) {
+async function framesOf(source: ReturnType<typeof playerAt>, fromUs: number, hidesTools: boolean) {
   const scenes: unknown[] = [];
   const spec = {
-    ...{ fromUs, toUs: fromUs + millis(500), rateUs: seconds(5), isSimpleView },
+    ...{ fromUs, toUs: fromUs + millis(500), rateUs: seconds(5), hidesTools },
     ...{ size: VIDEO_SIZES[0], theme: 'light', burnInCaptions: true, hasLink: true },
     displayOptions: { focusGroup: null, opened: undefined },
   };
@@ -54,9 +50,9 @@ it.for([0, 0.9, 2.9, 10, 19, 29.8])(
   'draws the same frames from %s s as a new player',
   async (s) => {
     const source = playerAt(seconds(30));
-    for (const isSimpleView of [true, false])
-      expect(await framesOf(source, seconds(s), isSimpleView)).toEqual(
-        await framesOf(playerAt(0), seconds(s), isSimpleView),
+    for (const hidesTools of [true, false])
+      expect(await framesOf(source, seconds(s), hidesTools)).toEqual(
+        await framesOf(playerAt(0), seconds(s), hidesTools),
       );
   },
 );

@@ -1,7 +1,7 @@
 import type { AppServices } from '../../../app/app.ts';
 import { followsOwnStatement } from '../../../app/store/own-statement-choice.ts';
 import type { ScreenRoute } from '../../../app/url/current-route.ts';
-import { isFirstScreen } from '../outputs/coverage.ts';
+import { showsSandbox } from '../outputs/coverage.ts';
 import type { OffscreenPlayer } from './offscreen-player.ts';
 import type { VideoSpec } from './video-renderer.ts';
 import { listVideoSteps, type VideoStep } from './video-steps.ts';
@@ -12,12 +12,12 @@ import { listVideoSteps, type VideoStep } from './video-steps.ts';
  */
 export function currentViewOptions({
   store,
-}: AppServices): Pick<VideoSpec, 'isSimpleView' | 'displayOptions'> {
-  const { isSimpleView, selection, followedTxn, focusPinned, focusGroup, opened, settings } =
+}: AppServices): Pick<VideoSpec, 'hidesTools' | 'displayOptions'> {
+  const { hidesTools, selection, followedTxn, focusPinned, focusGroup, opened, settings } =
     store.getState();
   const { labels } = settings;
   return {
-    isSimpleView,
+    hidesTools,
     displayOptions: {
       selection,
       followedTxn,
@@ -34,6 +34,6 @@ export async function currentVideoSteps(
   route: ScreenRoute,
   offscreen: OffscreenPlayer,
 ): Promise<readonly VideoStep[]> {
-  if (route.kind !== 'run' || !isFirstScreen(route) || !route.step || !route.at) return [];
+  if (route.kind !== 'run' || !showsSandbox(route) || !route.step || !route.at) return [];
   return listVideoSteps(offscreen, { selection: route.step, at: route.at });
 }

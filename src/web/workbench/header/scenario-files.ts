@@ -2,7 +2,7 @@ import { nameOtherFormat } from '../../../analysis/drill/import/other-tools.ts';
 import type { AppServices } from '../../../app/app.ts';
 import { showScenarioDescription } from '../../../app/browser/scenario-description.ts';
 import { openWhenPrepared } from '../../../app/run/large-run.ts';
-import { FIRST_SCREEN } from '../../../app/store/navigation/screen.ts';
+import { SANDBOX_SCREEN } from '../../../app/store/navigation/screen.ts';
 import { browserUrl } from '../../../app/url/browser-url.ts';
 import { notifyAdjustedSettings } from '../../../app/url/show-run.ts';
 import {
@@ -161,8 +161,8 @@ function openRun(
   { run, lab, at, rateUs, madeWith, adjusted }: ParsedScenarioFile,
 ): void {
   const { player, store } = page;
-  const { toast, linkProblem, setSimpleView } = store.getState();
-  if (linkProblem) setSimpleView(false);
+  const { toast, linkProblem, setHidesTools } = store.getState();
+  if (linkProblem) setHidesTools(false);
   if (rateUs !== null) player.setRate(rateUs);
   // If the file saved a position, stay paused there. Otherwise, keep playing.
   if (at) player.open(run, at);
@@ -170,7 +170,7 @@ function openRun(
   showScenarioDescription(store, run.scenario, at);
   // Switch to the first screen, which can describe any run. The other lessons
   // have text that is accurate only for their own runs.
-  if (store.getState().isSimpleView) page.questions.resume(FIRST_SCREEN, null);
+  if (store.getState().hidesTools) page.questions.resume(SANDBOX_SCREEN, null);
   if (lab !== '') {
     store.getState().setLabQuery(lab);
     store.getState().setTab('lab');

@@ -244,7 +244,7 @@ async function importPlan(
     });
   if (state.importProgress) return refuse('Another import is still running.');
   if (plan.tables.length === 0) return refuse(plan.warnings[0] ?? NO_TABLES_MESSAGE);
-  state.setSimpleView(false);
+  state.setHidesTools(false);
   state.showPanel('sql');
   player.pause();
   const session = earlier?.session ?? state.openSession(CLUSTER_ENDPOINT);

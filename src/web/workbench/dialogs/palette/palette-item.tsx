@@ -19,9 +19,9 @@ export function PaletteItem({ entry }: { readonly entry: PaletteEntry }) {
       data-blocked={disabledReason ? true : undefined}
       aria-description={disabledReason ?? description}
       onSelect={() => {
-        const { openDialog, setSimpleView } = page.store.getState();
+        const { openDialog, setHidesTools } = page.store.getState();
         flushSync(() => openDialog(null));
-        if (entry.needsWorkbench) setSimpleView(false);
+        if (entry.needsWorkbench) setHidesTools(false);
         entry.onSelect(page);
       }}
     >

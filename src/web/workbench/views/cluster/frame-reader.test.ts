@@ -18,7 +18,7 @@ const PAUSED = { isPlaying: false, rateUs: 500, nowMs: 0 };
 const ROUTING = CHAPTERS.find(({ id }) => id === 's03')!.opening;
 
 async function open({ run, at }: PositionedRun) {
-  const { app } = await createTestApp({ isSimpleView: false });
+  const { app } = await createTestApp({ hidesTools: false });
   const { player, store } = app;
   player.open(run, at);
   await player.settled();

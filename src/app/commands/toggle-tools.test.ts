@@ -5,11 +5,11 @@ it('toggles between the workbench and the sandbox, and saves the choice for the 
   const { app } = await createPausedTestApp();
   const command = app.commands.find(({ id }) => id === 'simple')!;
   const snapshot = () => {
-    const { settings, isSimpleView } = app.store.getState();
-    return { isSimpleView, stored: settings.simple, next: command.title() };
+    const { settings, hidesTools } = app.store.getState();
+    return { hidesTools, stored: settings.simple, next: command.title() };
   };
   void command.run();
-  expect(snapshot()).toEqual({ isSimpleView: true, stored: true, next: 'Show all tools' });
+  expect(snapshot()).toEqual({ hidesTools: true, stored: true, next: 'Show all tools' });
   void command.run();
-  expect(snapshot()).toEqual({ isSimpleView: false, stored: false, next: 'Show fewer tools' });
+  expect(snapshot()).toEqual({ hidesTools: false, stored: false, next: 'Show fewer tools' });
 });

@@ -4,8 +4,8 @@ import { isSaveDataOn } from '../../app/browser/save-data.ts';
 import { nextTask } from '../../app/clock/next-task.ts';
 import type { PlayerHandle } from '../../app/player/create-player.ts';
 import { browserUrl } from '../../app/url/browser-url.ts';
-import { restoreDraft, saveDraftOnUnload } from '../../app/url/first-screen-draft.ts';
 import { keepWord } from '../../app/url/keep-word.ts';
+import { restoreDraft, saveDraftOnUnload } from '../../app/url/sandbox-draft.ts';
 import type { HeaderActions } from '../frame/header.ts';
 import { showLoadFailure } from '../frame/load-failure.ts';
 import { mountSandboxPage, type SandboxApp } from '../sandbox/start.ts';
@@ -17,7 +17,7 @@ import type { AppHandle } from './start.ts';
  * first needs it, or earlier if the browser is idle. If the browser's Save-Data setting is on, the
  * idle load waits for `readyRequested`, which resolves when a script reads `redoscope.ready`.
  */
-export async function startFirstScreen(
+export async function startSandbox(
   root: HTMLElement,
   playing: PlayerHandle,
   readyRequested: Promise<void>,

@@ -7,6 +7,7 @@
  * - The deterministic layers also may not use `Math.log` or `**`, because ECMAScript lets the last
  *   bit of their results vary between JavaScript engines.
  * - Lessons do not draw. They choose the data of a picture that the scene draws.
+ * - React builds the page's elements, except in the places that `ELEMENT_BUILDERS` lists.
  * - Sibling files and folders may not import each other in a cycle.
  *
  * This test parses the sources itself because import-lint plugins do not support the TypeScript
@@ -98,7 +99,8 @@ const belowRender = [
 const appLayers = ['app', 'app/sandbox', 'app/compare-view'];
 const belowWeb = [...appLayers, 'graphics/host', 'graphics/render', ...belowRender];
 const react = ['react', 'react-dom', 'radix-ui', 'lucide-react', 'react-error-boundary', 'zustand'];
-const belowScreens = ['web/screen', 'web/kit', 'web/frame', ...belowWeb, ...react];
+const belowSandbox = ['web/frame', 'web/picture', 'web/kit', ...belowWeb, ...react];
+const belowScreens = ['web/screen', ...belowSandbox];
 const tools = ['web/share', 'web/notices', 'web/offline'];
 const screens = [
   'web/course',
@@ -380,16 +382,14 @@ const layers: Readonly<Record<string, Layer>> = {
   'app/compare-view': {
     imports: ['app', 'app/sandbox', ...belowRender, ...pureD3, 'zustand/vanilla'],
   },
-  // The frame, the sandbox and its two other hosts may not import React.
-  'web/frame': { imports: belowWeb },
-  'web/sandbox': { imports: ['web/frame', ...belowWeb, ...pureD3, 'zustand/vanilla'] },
-  'web/tours': { imports: ['web/frame', ...belowWeb] },
-  'web/embed': { imports: ['web/tours', 'web/sandbox', 'web/frame', ...belowWeb, 'd3-array'] },
-  'web/standalone': {
-    imports: ['web/embed', 'web/sandbox', 'web/frame', ...belowWeb],
-  },
-  'web/kit': { imports: ['web/frame', ...belowWeb, ...react, 'uqr'] },
-  'web/screen': { imports: ['web/kit', 'web/frame', ...belowWeb, ...react] },
+  'web/kit': { imports: [...belowWeb, ...react, 'uqr'] },
+  'web/picture': { imports: ['web/kit', ...belowWeb, 'react'] },
+  'web/frame': { imports: ['web/kit', ...belowWeb, ...react] },
+  'web/sandbox': { imports: [...belowSandbox, 'd3-array'] },
+  'web/tours': { imports: [...belowSandbox, 'd3-array'] },
+  'web/embed': { imports: ['web/tours', 'web/sandbox', ...belowSandbox, 'd3-array'] },
+  'web/standalone': { imports: ['web/embed', 'web/sandbox', ...belowSandbox] },
+  'web/screen': { imports: belowSandbox },
   'web/course': { imports: belowScreens },
   'web/questions': { imports: ['web/course', 'web/sandbox', ...belowScreens] },
   'web/practice': { imports: belowScreens },
@@ -413,7 +413,15 @@ const layers: Readonly<Record<string, Layer>> = {
     lazy: ['mediabunny'],
   },
   'web/workbench': {
-    imports: ['web/sandbox', ...screens, ...tools, ...belowScreens, 'cmdk', 'd3-array'],
+    imports: [
+      'web/embed',
+      'web/sandbox',
+      ...screens,
+      ...tools,
+      ...belowScreens,
+      'cmdk',
+      'd3-array',
+    ],
   },
   'web/shell': {
     imports: [
@@ -641,6 +649,20 @@ function parse(path: string, source: string) {
   return { nodes, importNodes, imports, errors };
 }
 
+/** The picture's host and its controls, `<redo-scope>`, and the code that cannot or need not use React. */
+const ELEMENT_BUILDERS = [
+  ...['graphics/host/', 'graphics/render/', 'web/picture/', 'redo-scope.ts'],
+  // This reports that code could not be loaded, which may be React.
+  'web/frame/load-failure.ts',
+  // These elements only reach a feature of the browser: a download, a file chooser, a video or a setting.
+  ...['web/share/export/download.ts', 'web/share/run-file.ts', 'web/share/video/'],
+  'web/standalone-app/open-saved-page.tsx',
+];
+const ELEMENT_FACTORY = /\b(create(Element(NS)?|Button|Icon)|insertAdjacent\w+)\(|\.innerHTML\s*=/;
+
+const buildsElements = (path: string, source: string): boolean =>
+  ELEMENT_FACTORY.test(source) && !ELEMENT_BUILDERS.some((each) => path.startsWith(each));
+
 /** Returns a message for each layering violation in a file. `path` is relative to `src`. */
 function violations(path: string, source: string): readonly string[] {
   if (isTest(path) || path.endsWith('.d.ts')) return [];
@@ -653,6 +675,7 @@ function violations(path: string, source: string): readonly string[] {
   const found = [
     ...errors,
     ...importNodes.flatMap((node) => importViolations(path, name, layer, node)),
+    ...(buildsElements(path, source) ? ['only React may build elements here'] : []),
     ...banned.filter((use) => used.has(use)).map((use) => `${name} may not use ${use}`),
   ];
   return [...new Set(found)].map((violation) => `src/${path}: ${violation}`);
@@ -750,6 +773,8 @@ describe('the architecture checker', () => {
     ['web/workbench/a.tsx', "import { setup } from 'xstate';"],
     ['web/workbench/a.tsx', "import { b } from '../../node/cli/b.ts';"],
     ['node/cli/a.ts', "import { b } from '../../app/b.ts';"],
+    ['web/sandbox/a.ts', "const a = document.createElement('p');"],
+    ['web/tours/a.ts', "a.innerHTML = '<p>';"],
     ['elsewhere/a.ts', ''],
     ['stray.ts', ''],
     ['sim/engine/a.ts', 'const a = Math.random();'],

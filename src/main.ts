@@ -2,7 +2,6 @@
  * The entry point of the web app. It is small, so that it runs while the simulator is still
  * downloading. It reads the URL, and requests all the code for that address at once.
  */
-import { root } from './web/shell/root.ts';
 import '@fontsource-variable/inter/index.css';
 import '@fontsource-variable/jetbrains-mono/index.css';
 import './web/workbench/fonts/fonts.css';
@@ -17,7 +16,7 @@ import { frontEndOf } from './app/url/fragment.ts';
 import { followForcedDarkMode } from './graphics/host/forced-dark.ts';
 import { guardAgainstStrayClicks } from './web/frame/double-click.ts';
 import { showLoadFailure } from './web/frame/load-failure.ts';
-import { guardSlidersFromSwipes } from './web/frame/touch/swipes.ts';
+import { guardSlidersFromSwipes } from './web/frame/swipes.ts';
 import { cacheUsedFiles } from './web/offline/used-files.ts';
 
 guardAgainstStrayKeys();
@@ -52,10 +51,10 @@ window.redoscope = {
 async function start(): Promise<void> {
   const frontEnd = frontEndOf(location.href);
   if (frontEnd === 'embed') {
-    const { mountEmbed } = await import('./web/embed/embed.ts');
-    return mountEmbed(root, reducedMotion, async (lesson) => {
-      const { startEmbeddedLesson } = await import('./web/shell/start-embed.ts');
-      await startEmbeddedLesson(root, lesson, reducedMotion);
+    const { mountEmbed } = await import('./web/embed/embed.tsx');
+    return mountEmbed(reducedMotion, async (lesson) => {
+      const { startEmbeddedLesson } = await import('./web/shell/start-embed.tsx');
+      await startEmbeddedLesson(lesson, reducedMotion);
     });
   }
   if (frontEnd === 'default' && simple === true) {
@@ -66,12 +65,12 @@ async function start(): Promise<void> {
       ),
       import('./web/shell/start-sandbox.ts'),
     ]);
-    await startSandbox(root, playing, readyRequested);
+    await startSandbox(playing, readyRequested);
   } else {
     const route = import('./web/shell/prefetch.ts').then(({ prefetchRoute }) =>
       prefetchRoute(location.href),
     );
-    const app = import('./web/shell/start.ts').then(({ startApp }) => startApp(root));
+    const app = import('./web/shell/start.ts').then(({ startApp }) => startApp());
     onDroppedFiles((files) => void app.then(({ openFiles }) => openFiles(files)));
     await Promise.all([route, app]);
   }

@@ -13,7 +13,7 @@ const readActs = (page: Page) =>
 test.use(FIRST_VISIT);
 test.beforeEach(({ page }) => page.emulateMedia({ reducedMotion: 'reduce' }));
 
-test('a menu works by keyboard while React has not loaded', async ({ page }) => {
+test('a menu works by keyboard while the shell has not loaded', async ({ page }) => {
   await page.route(/\/shell-.*\.js/, () => {});
   const request = page.waitForRequest(/\/shell-.*\.js/);
   await page.goto('/');

@@ -80,8 +80,7 @@ export function readScreen(suggestedAction: string): Screen {
     const view = textOf('[aria-label=Views] [aria-selected=true], [data-further][aria-current]');
     // The steps are the first screen's, although the header marks Cluster.
     if (view && all('[data-stepping]').length === 0) return { kind: 'workbench', place: view };
-    // The sandbox is the only screen outside React's root.
-    if (all('main:not(#root *)').length > 0) return { kind: 'first screen', place: '' };
+    if (all('[data-sandbox]').length > 0) return { kind: 'first screen', place: '' };
     if (textOf('section[data-lesson]')) return { kind: 'question', place: textOf('#header > p') };
     const { id, config } = api.run().scenario;
     return config.deployment && all('main [type=range]').length > 0

@@ -185,7 +185,7 @@ for (const [screen, suffix] of [
     page,
   }) => {
     await page.addInitScript(holdTimers, 'never');
-    const account = new Promise<Route>((resolve) => void page.route(/mount-account.*js/, resolve));
+    const account = new Promise<Route>((resolve) => void page.route(/account-parts.*js/, resolve));
     await page.goto(failoverLink(21_000_000) + suffix, { waitUntil: 'commit' });
     // The announcement comes after a second, in which the seek could have gone far.
     await expect(announcement(page)).toBeAttached();
@@ -200,17 +200,6 @@ for (const [screen, suffix] of [
     await expectInvariantsHold(page);
     expect(page.workers()).toHaveLength(1);
   });
-
-test('a link’s seek does not share its time with React, until the user acts', async ({ page }) => {
-  const urls: string[] = [];
-  page.on('request', (request) => urls.push(request.url()));
-  await page.goto(`${failoverLink(600_000_000)}&simple=1`);
-  // The seek has painted its progress by then.
-  await expect.poll(() => page.evaluate(() => window.redoscope?.time?.())).toBeGreaterThan(1e7);
-  expect(urls.filter((url) => /shell-.*js/.test(url))).toEqual([]);
-  await page.getByRole('button', { name: 'Share' }).click();
-  await expect(page.getByRole('button', { name: 'Copy link' })).toBeVisible();
-});
 
 test('a link’s title shows during its seek', async ({ page }) => {
   const link = { ...DEFAULT_LINK, at: { timeUs: 600_000_000, n: 0 }, title: 'Ten minutes' };

@@ -25,7 +25,7 @@ const ROUTES = [
   ['a first-screen link', SANDBOX_LINK, 'app'],
   ['a first-screen link with an opened node', `${runLink({ open: 'B1' })}&simple=1`, 'details'],
   ['the talk beside MySQL', '#q=talk&m=12', 'failover'],
-  ['the talk at 1 TB', '#q=talk&m=14', 'mount-account'],
+  ['the talk at 1 TB', '#q=talk&m=14', 'account-parts'],
   ['a question', '#q=page', 'page'],
   ['a link to a run in a question', `${runLink({ q: 'three' })}&simple=1`, 'three'],
   ['a chapter', '#ch=s04', 'chapters'],
@@ -94,15 +94,15 @@ test('an idle first screen loads the stepper before the first press', async ({ p
   await expect.poll(() => chunks).toContain('details');
 });
 
-test('an embed loads neither the app nor React', async ({ page }) => {
+test('an embed loads neither the app nor its screens', async ({ page }) => {
   const chunks = recordChunks(page);
   await page.goto(`./${runLink({})}&embed=1`);
   await expect(page.getByRole('button', { name: 'Restart B2' })).toBeVisible();
-  await expect.poll(() => chunks).toContain('link-notices');
-  expect(chunks.filter((name) => ['app', 'shell', 'mount-account'].includes(name))).toEqual([]);
+  await page.waitForLoadState('networkidle');
+  expect(chunks.filter((name) => ['app', 'shell', 'account-parts'].includes(name))).toEqual([]);
 });
 
-test('an embedded tour of plain runs loads neither the app nor React', async ({ page }) => {
+test('an embedded tour of plain runs loads neither the app nor its screens', async ({ page }) => {
   const chunks = recordChunks(page);
   const moments = [SANDBOX_LINK, runLink({})].map((link) => ({ link, caption: '' }));
   await page.goto(`./${tourFragment({ title: '', moments })}&embed=1`);
@@ -110,7 +110,7 @@ test('an embedded tour of plain runs loads neither the app nor React', async ({ 
   expect(chunks.filter((name) => ['app', 'shell', 'diagrams'].includes(name))).toEqual([]);
 });
 
-test('a kill and All tools are kept while React and the workbench are still loading', async ({
+test('a kill and All tools are kept while the shell and the workbench are still loading', async ({
   page,
 }) => {
   const releaseShell = await holdRequests(page, '**/assets/shell-*.js');

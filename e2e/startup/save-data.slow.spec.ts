@@ -67,7 +67,7 @@ test('under Save-Data, a visit requests only the first screen, which then works 
   ]);
   await killNode(page);
   await expect(page.getByRole('button', { name: '1 Killed A1' })).toBeVisible();
-  // The account loads with the first action, without the app or React.
+  // The account loads with the first action, without the app.
   expect(files.filter((file) => /^(app|shell|links|inside)\.js$/.test(file))).toEqual([]);
   await page.getByRole('button', { name: 'Look inside C1' }).click();
   // The inside of a machine loads on first use, and works offline once that download has ended.

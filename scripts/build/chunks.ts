@@ -17,18 +17,20 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     ),
     ...['web/sandbox/sandbox.module.css', 'graphics/host/picture.module.css'],
     ...['web/sandbox/bar/sandbox-bar.module.css', 'web/sandbox/volume/volume.module.css'],
-    'web/sandbox/map/map.module.css',
+    'web/picture/map.module.css',
     // `links` would otherwise hold up `app` with a request for 2 kB of styles.
     ...['web/frame/seek-progress.module.css', 'web/tours/tour-bar.module.css'],
     // `route` shares these with the simulator, and must not wait for it.
     ...['sim/engine/assert.ts', 'sim/engine/result.ts'],
+    // It shares this with `player`, which must not wait for it.
+    'web/shell/screen-modules.ts',
   ],
   route: ['web/shell/prefetch.ts'],
   database: ['sim/database/advance.ts', 'sim/engine/kernel/kernel.ts'],
   simulator: ['scenario/open.ts'],
   playback: ['app/sandbox/sandbox-player.ts'],
   player: ['web/shell/start-sandbox.ts'],
-  // What the account of a run shares with the app, so that a first kill needs neither it nor React.
+  // What the account of a run shares with the app, so that a first kill does not need it.
   presets: [
     ...['scenario/preset-run.ts', 'scenario/acts/acts.ts', 'app/commands/step-keys.ts'],
     ...['sim/aurora/narration/format.ts', 'app/run/start-over.ts'],
@@ -36,16 +38,15 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     ...['graphics/host/drag.ts', 'text/action-line.ts'],
     ...['analysis/writes/write-fate.ts', 'analysis/wording/fate.ts'],
     // The sandbox's menus share this with the workbench, and must not load it.
-    'web/frame/touch/safe-area.ts',
+    'web/kit/safe-area.ts',
     '../node_modules/zustand/esm/vanilla/shallow.mjs',
-    '../node_modules/d3-scale/dist/d3-scale.mjs',
   ],
   // What the views and Share need to read an account, without the code that records one.
   'account-data': [
     ...['bucket', 'experience', 'pieces', 'series'].map(
       (name) => `analysis/account/clients/${name}.ts`,
     ),
-    ...['analysis/account/machines/machine.ts', 'web/sandbox/strip/shared-axis.ts'],
+    ...['analysis/account/machines/machine.ts', 'app/sandbox/strip/shared-axis.ts'],
     ...['app/account/mysql-account-store.ts', 'app/account/entry-viewer.ts'],
     ...['analysis/account/actions/list-actions.ts', 'sim/aurora/view/health/health-view.ts'],
     ...['analysis/account/stated-caveats.ts', 'app/account/shown-caveats.ts'],
@@ -57,7 +58,7 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     ...['graphics/scene/cluster/cluster-picture.ts', 'analysis/cluster/cluster-model.ts'],
     ...['app/stepper/request-follower.ts', 'app/stepper/request-kinds.ts'],
     ...['lessons/captions/stepper/word-acts.ts', 'app/tracing/find-statement.ts'],
-    ...['web/frame/touch/picture-slider.ts', 'graphics/host/tile-grid.ts'],
+    ...['web/picture/picture-slider.ts', 'graphics/host/tile-grid.ts'],
     'graphics/host/scene-tween.ts',
     'lessons/kit/uncached-rows.ts',
     'lessons/kit/growth-captions.ts',
@@ -67,24 +68,26 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
   // What the workbench shares with `details` and `diagrams`, neither of which it needs.
   figures: [
     ...['analysis/requests/row/describe-record.ts', 'analysis/wording/recovery-lsns.ts'],
-    ...['web/sandbox/map/map-controls.ts', 'graphics/scene/drawing/quantity-text.ts'],
+    ...['web/picture/map-controls.ts', 'graphics/scene/drawing/quantity-text.ts'],
   ],
   // What the sandbox loads when the user first steps or opens a machine.
   details: [
     'app/sandbox/details/details.ts',
-    'web/sandbox/picture-controls.ts',
+    'web/sandbox/picture/picture-controls.ts',
     'app/stepper/stepper.ts',
   ],
   // What embeds share with the app.
   links: [
     ...['app/url/tour-route.ts', 'app/tours/tour-player.ts', 'web/tours'],
+    'app/tours/tour-controls.ts',
     'app/console/console-api.ts',
     ...['app/run/current-engine.ts', 'app/store/parse-opened.ts'],
     'scenario/links/engine-notice.ts',
     'scenario/files/reach.ts',
     'web/frame/terms/term-popover.ts',
-    'web/frame/seek-progress.ts',
   ],
+  // An embed of the SQL panel shares these with embeds of plain runs, which must not load the workbench.
+  'embed-parts': ['web/embed/embedded-sandbox.tsx', 'web/embed/embed-chrome.tsx'],
   app: [
     ...['web/shell/start.ts', 'app/run/pause-temporarily.ts'],
     // With these, a question can simulate its opening before `shell` has arrived.
@@ -92,11 +95,11 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     'lessons/kit/cluster-renderer.ts',
   ],
   shell: [
-    'web/shell/mount.tsx',
+    'web/shell/shell.tsx',
     'web/screen',
     'web/kit/hooks',
     '../node_modules/lucide-react/dist/esm/icons',
-    'web/questions/first-screen.tsx',
+    'web/questions/sandbox-connections.tsx',
     'web/notices/link-problem.tsx',
     // Most links lead to a question, whose screen takes less time than a request of its own.
     'web/questions/question-screen.tsx',
@@ -109,6 +112,7 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     'scenario/cost/usage.ts',
     'analysis/cluster/pages/page-owners.ts',
   ],
+  menu: ['web/frame/menu/machine-menu.ts'],
   // The editable log, the incidents and Share have the same dialog styles.
   modal: ['web/kit/modal.tsx'],
   // The incidents share the axes with Metrics and the Lab, which must not load the incidents.
@@ -141,7 +145,7 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     ...['app/account/account-feed.ts', 'app/account/replay/summary-choice.ts'],
     'analysis/account/without/act-effect.ts',
   ],
-  'mount-account': ['web/sandbox/account/mount-account.ts'],
+  'account-parts': ['web/sandbox/account/account-parts.ts'],
 };
 
 /** Most of these chunks' code runs before the first picture, so it is compiled while it downloads. */

@@ -19,7 +19,8 @@ interface Template {
 /** Uses system fonts, to stay small. */
 const SANDBOX_ONLY: Template = {
   fileName: STANDALONE_PAGE_FILE,
-  entry: 'src/web/standalone/main.ts',
+  entry: 'src/web/standalone/main.tsx',
+  config: { plugins: [react(), translatableReactPlugin] },
   otherSources: (style) => `style-src ${cspHash(style)}; img-src data:`,
 };
 

@@ -64,6 +64,7 @@ export interface LinkPreview {
   /** True if the picture has tiles, an opened machine or a request's steps. */
   readonly hasDetails: boolean;
   readonly showsCourse: boolean;
+  readonly isTour: boolean;
 }
 
 /** Returns a URL's fragment or, for a tour, that of its current moment. */
@@ -92,5 +93,6 @@ export function previewLink(url: string): LinkPreview {
     isLate: /&t=\d{4}/.test(fragment),
     hasDetails: isTerabyte || 'open' in keys || 'step' in keys,
     showsCourse: parseCourse(keys) !== null,
+    isTour: !!parseTourFragment(findLinkCandidates(url)[0] ?? ''),
   };
 }

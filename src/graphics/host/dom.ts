@@ -24,21 +24,14 @@ export type DomIconName = keyof typeof ICON_PATHS;
 
 const SVG_NAMESPACE = 'http://www.w3.org/2000/svg';
 
-export function createSvg(viewBox: string, ...paths: readonly string[]): SVGSVGElement {
-  const root = document.createElementNS(SVG_NAMESPACE, 'svg');
-  root.setAttribute('viewBox', viewBox);
-  root.setAttribute('aria-hidden', 'true');
-  for (const d of paths) {
-    const path = document.createElementNS(SVG_NAMESPACE, 'path');
-    path.setAttribute('d', d);
-    root.append(path);
-  }
-  return root;
-}
-
 export function createIcon(name: DomIconName): SVGSVGElement {
-  const icon = createSvg('0 0 24 24', ICON_PATHS[name]);
+  const icon = document.createElementNS(SVG_NAMESPACE, 'svg');
+  const path = document.createElementNS(SVG_NAMESPACE, 'path');
+  icon.setAttribute('viewBox', '0 0 24 24');
+  icon.setAttribute('aria-hidden', 'true');
   icon.classList.add('icon');
+  path.setAttribute('d', ICON_PATHS[name]);
+  icon.append(path);
   return icon;
 }
 

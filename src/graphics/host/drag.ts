@@ -15,6 +15,8 @@ interface DragListener {
   end?(): void;
   /** Assistive technology has changed the range input's value. */
   input?(): void;
+  /** Stops listening for new drags. */
+  readonly signal?: AbortSignal;
 }
 
 /** Follows one pointer from `down` until it is released. The drag itself may end before that. */
@@ -88,9 +90,13 @@ export function bindDrag(
     });
   };
   for (const each of [element, ...grips])
-    each.addEventListener('pointerdown', (event) => {
-      if (isPressed || event.button !== 0 || isExtraFinger(event)) return;
-      isPressed = true;
-      followPointer(element, event, listener, onRelease);
-    });
+    each.addEventListener(
+      'pointerdown',
+      (event) => {
+        if (isPressed || event.button !== 0 || isExtraFinger(event)) return;
+        isPressed = true;
+        followPointer(element, event, listener, onRelease);
+      },
+      listener.signal && { signal: listener.signal },
+    );
 }

@@ -6,7 +6,7 @@
  * ratio, the theme and font loading. `HitTargetButtons` overlays an accessible button on each hit
  * target, and `MessageAim` finds the message in flight that a click is meant for.
  * `SceneTransition` animates a machine that opens or closes. The other files provide theme
- * detection, the error alert, glossary markup and small DOM helpers.
+ * detection, the error alert and small DOM helpers.
  */
 import { type CanvasSurface, createCanvasSurface } from '../render/surface.ts';
 import type { DisplayItem, Point, Scene } from '../scene/drawing/display-list.ts';
@@ -41,7 +41,7 @@ const hasGrid = (targets: readonly HitTarget[]): boolean => targets.some((each) 
 /** Builds the picture of one simulated instant for a viewport. */
 export type DrawPicture<S extends HitTarget> = (viewport: Viewport) => Picture<S>;
 
-interface PictureHostHandlers<S extends HitTarget> extends HitTargetHandlers<S> {
+export interface PictureHostHandlers<S extends HitTarget> extends HitTargetHandlers<S> {
   /** Called when the size, pixel ratio, theme or fonts change. The owner should call `show` again. */
   onInvalidate(): void;
   /** Pictures change through a transition only if this is given, and returns false. */

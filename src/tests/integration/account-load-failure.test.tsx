@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { momentLink } from '../../app/tours/tour.testkit.ts';
-import { SandboxPage } from '../../web/sandbox/sandbox-page.ts';
+import { ACCOUNT_PARTS } from '../../web/sandbox/account/account-parts.ts';
 import { renderPage } from '../kit/render.testkit.tsx';
 import { getAll } from '../kit/workbench.testkit.ts';
 
@@ -8,7 +8,7 @@ it('shows the live caption if the account cannot be loaded', async () => {
   const error = new Error('The account could not be mounted.');
   const report = vi.fn();
   vi.stubGlobal('reportError', report);
-  const mount = vi.spyOn(SandboxPage.prototype, 'whileShown').mockImplementationOnce(() => {
+  const mount = vi.spyOn(ACCOUNT_PARTS, 'connect').mockImplementationOnce(() => {
     throw error;
   });
   onTestFinished(() => mount.mockRestore());

@@ -37,7 +37,7 @@ it('keeps MySQL in the picture, the caption and the list', async () => {
 
 it('stops where MySQL resumes, even if the link opens before that', async () => {
   await watchDiskFailure(seconds(0.3));
-  const { items } = currentPage().sandboxPage().rendered.getState()!.steps!;
+  const { items } = currentPage().sandbox.state.getState().screen!.steps!;
   expect(items.map(({ label }) => label)).toContain('MySQL resumes');
 });
 

@@ -1,9 +1,10 @@
 /** Each way into Compare's two replicas. `open-replicas.test.ts` covers the choice of the run. */
+
 import { expect, it } from 'vitest';
+import { SandboxController } from '../../app/sandbox/sandbox-controller.ts';
 import { ADD_PAIRED_REPLICA, addInstanceAct } from '../../scenario/acts/click-action.ts';
-import { COMPARE_REPLICAS_LABEL } from '../../web/frame/header.ts';
+import { COMPARE_REPLICAS_LABEL } from '../../web/frame/header.tsx';
 import { captionLinks } from '../../web/sandbox/caption-links.ts';
-import { createPageShell } from '../../web/sandbox/page-shell.ts';
 import { mainButton } from '../kit/lessons.testkit.ts';
 import { currentPage, renderPage, runFramesUntil, user } from '../kit/render.testkit.tsx';
 import { click, get, getAll, intervene, seek, selectBySearch } from '../kit/workbench.testkit.ts';
@@ -35,13 +36,11 @@ it('an embed or a saved run, which has no Compare, does not offer it', async () 
   await renderPage({ hash: '#q=home' });
   await intervene(ADD_PAIRED_REPLICA);
   await seek(4_000_000);
-  const page = currentPage().sandboxPage();
-  const labelsWith = (shell: object) =>
-    captionLinks(page.presenter.screen(), page, shell as never).map(([label]) => label);
-  expect(labelsWith(createPageShell(currentPage().headerActions))).toContain(
-    COMPARE_REPLICAS_LABEL,
-  );
-  expect(labelsWith({})).not.toContain(COMPARE_REPLICAS_LABEL);
+  const { sandbox, playing } = currentPage();
+  const labelsIn = (each: SandboxController) =>
+    captionLinks(sandbox.presenter.screen(), each).map(([label]) => label);
+  expect(labelsIn(sandbox)).toContain(COMPARE_REPLICAS_LABEL);
+  expect(labelsIn(new SandboxController(playing))).not.toContain(COMPARE_REPLICAS_LABEL);
 });
 
 it('the story offers it at the end of its last part', async () => {

@@ -89,7 +89,9 @@ Object.assign(Element.prototype, {
   animate: () => ({ cancel: ignore }),
   scrollIntoView: ignore,
   scrollTo: ignore,
-  showPopover: ignore,
+  showPopover(this: HTMLElement) {
+    this.removeAttribute('popover');
+  },
   setPointerCapture: ignore,
   releasePointerCapture: ignore,
   hasPointerCapture: () => false,

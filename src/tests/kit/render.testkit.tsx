@@ -5,6 +5,7 @@
  * therefore assert with `getBy…`, and never with `findBy…` or `waitFor`. There are no style sheets
  * and no layout, so sizes, scrolling, pixels and axe belong in `e2e`.
  */
+
 import { setImmediate } from 'node:timers/promises';
 import { act, cleanup, configure, getConfig, render } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
@@ -12,11 +13,12 @@ import type { ReactNode } from 'react';
 import { vi } from 'vitest';
 import { guardAgainstStrayKeys } from '../../app/browser/stray-keys.ts';
 import { MemoryTab } from '../../app/url/memory-tab.testkit.ts';
-import { PageContext } from '../../web/kit/hooks/page.ts';
-import { SandboxPageContext } from '../../web/questions/sandbox-context.ts';
+import { Root } from '../../web/frame/root.tsx';
+import { PageContext, type PageServices } from '../../web/kit/hooks/page.ts';
+import { SandboxContext } from '../../web/kit/hooks/sandbox.ts';
 import { App } from '../../web/shell/app.tsx';
 import { submitFormsByScript } from '../../web/shell/sandboxed-forms.ts';
-import type { ShellServices } from '../../web/shell/services.ts';
+import { SHELL } from '../../web/shell/shell.tsx';
 import { startServices } from '../../web/shell/start.ts';
 import { DESKTOP, type Device, emulateDevice } from './media.testkit.ts';
 
@@ -29,10 +31,10 @@ export const pageErrors: string[] = [];
 
 export const user = userEvent.setup({ delay: null, pointerEventsCheck: 0 });
 
-let page: ShellServices | null = null;
+let page: PageServices | null = null;
 let removeListeners = (): void => {};
 
-export function currentPage(): ShellServices {
+export function currentPage(): PageServices {
   if (!page) throw new Error('Call renderPage first.');
   return page;
 }
@@ -135,7 +137,7 @@ export interface PageOptions extends Partial<Device> {
 
 /** Starts the app and renders it, in place of any earlier page. Motion is reduced by default. */
 export async function renderPage(options: PageOptions = {}) {
-  const { ui = <App />, hash, tab = new MemoryTab(hash), run, ...device } = options;
+  const { ui = <App shell={SHELL} />, hash, tab = new MemoryTab(hash), run, ...device } = options;
   await closePage();
   emulateDevice({ ...DESKTOP, ...device });
   removeListeners = trackGlobalListeners();
@@ -157,9 +159,11 @@ export async function renderPage(options: PageOptions = {}) {
   const { api } = app.api;
   await settled(started.then(() => (run === undefined ? undefined : api.open(run))));
   render(
-    <PageContext value={app}>
-      <SandboxPageContext value={app.sandboxPage}>{ui}</SandboxPageContext>
-    </PageContext>,
+    <Root>
+      <PageContext value={app}>
+        <SandboxContext value={app.sandbox}>{ui}</SandboxContext>
+      </PageContext>
+    </Root>,
   );
   // A screen reports its first paint, but a panel does not.
   if (options.ui !== undefined) app.api.setReady();

@@ -4,7 +4,7 @@ import { isRowExpanded, toggleRow } from '../../lessons/course/expanded-rows.ts'
 import { questionRowOf } from '../../lessons/course/question-text.ts';
 import { buttonClass } from '../frame/button-class.ts';
 import { useAppState, usePage } from '../kit/hooks/page.ts';
-import { Icon } from '../screen/icon.tsx';
+import { Icon } from '../kit/icon.tsx';
 import styles from './course.module.css';
 import { LessonLink } from './lesson-link.tsx';
 import { QuestionGlyph } from './question-glyph.tsx';

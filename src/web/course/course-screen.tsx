@@ -13,12 +13,11 @@ import { countFinishedParts } from '../../lessons/course/story-place.ts';
 import { STORY } from '../../lessons/story/order.ts';
 import { TALK_FRAGMENT } from '../../scenario/tours/talk.ts';
 import { spellNumber } from '../../text/format.ts';
-import { COMPARE_REPLICAS_LABEL } from '../frame/header.ts';
+import { COMPARE_REPLICAS_LABEL, ContentsHeader } from '../frame/header.tsx';
 import pageStyles from '../frame/page.module.css';
 import { classNames } from '../kit/class-names.ts';
 import { useAppState, usePage } from '../kit/hooks/page.ts';
 import { useMediaQuery } from '../kit/hooks/use-media.ts';
-import { ScreenHeader } from '../screen/screen-header.tsx';
 import { WrongClaimLink } from '../screen/wrong-claim-link.tsx';
 import styles from './course.module.css';
 import { CourseRow } from './course-row.tsx';
@@ -26,7 +25,8 @@ import { LessonLink } from './lesson-link.tsx';
 import { moveFocusByArrow, useCoverScreen } from './use-cover-screen.ts';
 
 export function CourseScreen() {
-  const { closeCourse, reloadProgress } = usePage().store.getState();
+  const { store, headerActions } = usePage();
+  const { closeCourse, reloadProgress } = store.getState();
   const hasLinkTitle = useAppState((state) => state.linkTitle !== '');
   const isNarrow = useMediaQuery(`(width < ${NARROW_WIDTH_PX}px)`);
   const root = useRef<HTMLDivElement>(null);
@@ -46,7 +46,7 @@ export function CourseScreen() {
       data-titled={hasLinkTitle || undefined}
       onKeyDown={moveFocusByArrow}
     >
-      <ScreenHeader place={{ title: 'Contents' }} onClose={closeCourse} />
+      <ContentsHeader actions={headerActions} onClose={closeCourse} />
       <div className={styles['contents']}>
         <h2 className="page-title">{COURSE_TITLE}</h2>
         <Progress />

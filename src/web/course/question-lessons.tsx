@@ -3,9 +3,9 @@ import { depthLinkLabel, depthOf, findDepth } from '../../lessons/course/outline
 import { questionRowOf } from '../../lessons/course/question-text.ts';
 import type { LessonName } from '../../lessons/names.ts';
 import { hasJustArrived, START_LINK_LABEL } from '../frame/arrival.ts';
-import { COMPARE_REPLICAS_LABEL } from '../frame/header.ts';
+import { COMPARE_REPLICAS_LABEL } from '../frame/header.tsx';
 import { useIsEmbedded, usePage } from '../kit/hooks/page.ts';
-import { LinkButton } from '../screen/link-button.tsx';
+import { LinkButton } from '../kit/link-button.tsx';
 
 /** Leads from a shared step to the first screen, unless the reader has already finished that part. */
 export function StartLink() {

@@ -3,6 +3,7 @@
  * the import form. Every step is therefore a link, which gives Share, the Back button and the
  * workbench the anonymous cluster. The user's names stay in memory, in `reports` and `inbox.ts`.
  */
+
 import {
   type MouseEvent,
   useCallback,
@@ -12,9 +13,9 @@ import {
   useSyncExternalStore,
 } from 'react';
 import type { AppServices } from '../../app/app.ts';
+import { Footer, Stage } from '../frame/screen.tsx';
 import { OperationsFrame } from '../incidents/operations-frame.tsx';
 import { usePage } from '../kit/hooks/page.ts';
-import { ScreenFooter, ScreenMain } from '../screen/screen-frame.tsx';
 import styles from './drill.module.css';
 import { ImportFooter, ImportForm } from './import-form.tsx';
 import { receiveInputs, sendToDrill } from './inbox.ts';
@@ -107,16 +108,16 @@ export function DrillScreen() {
       className={styles['drill']}
       data-dragging={isDragging || undefined}
     >
-      <ScreenMain ref={main} data-initial-focus onClick={rememberWatchLink}>
+      <Stage ref={main} data-initial-focus onClick={rememberWatchLink}>
         {report ? <ReportView key={report.link} report={report} onOpen={open} /> : <ImportForm />}
-      </ScreenMain>
-      <ScreenFooter>
+      </Stage>
+      <Footer>
         {report ? (
           <ReportFooter report={report} onOpen={open} />
         ) : (
           <ImportFooter onRun={(cluster) => open(new Report(cluster))} />
         )}
-      </ScreenFooter>
+      </Footer>
     </OperationsFrame>
   );
 }

@@ -5,7 +5,7 @@ import type { DrillResult } from '../../analysis/drill/drill-runner.ts';
 import type { Drill } from '../../analysis/drill/drills.ts';
 import { encodeDrillLink, packAssumedFacts } from '../../analysis/drill/links.ts';
 import { formatCount, formatList } from '../../text/format.ts';
-import { Icon } from '../screen/icon.tsx';
+import { Icon } from '../kit/icon.tsx';
 import { Name } from './elements.tsx';
 import styles from './report.module.css';
 import type { Report } from './report.ts';

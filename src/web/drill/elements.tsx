@@ -3,7 +3,7 @@ import { Copy } from 'lucide-react';
 import { type ComponentProps, useRef } from 'react';
 import { LargeButton } from '../incidents/operations-frame.tsx';
 import { useClipboard } from '../kit/hooks/use-clipboard.ts';
-import { Icon } from '../screen/icon.tsx';
+import { Icon } from '../kit/icon.tsx';
 import styles from './drill.module.css';
 import { displayName } from './report-text.ts';
 

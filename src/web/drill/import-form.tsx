@@ -10,7 +10,7 @@ import { readAwsOutput } from '../../analysis/drill/import/read-output.ts';
 import { SAMPLE_OUTPUTS } from '../../analysis/drill/samples.ts';
 import { formatCount } from '../../text/format.ts';
 import { LargeButton } from '../incidents/operations-frame.tsx';
-import { Icon } from '../screen/icon.tsx';
+import { Icon } from '../kit/icon.tsx';
 import { useScreenExport } from '../screen/use-screen-export.ts';
 import styles from './drill.module.css';
 import { Name, TextButton, TextWithCommands } from './elements.tsx';

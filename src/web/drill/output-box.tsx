@@ -7,8 +7,8 @@ import type { OutputKind } from '../../analysis/drill/import/received-outputs.ts
 import type { AppStore } from '../../app/store/app-store.ts';
 import { spellCount } from '../../text/format.ts';
 import { usePage } from '../kit/hooks/page.ts';
-import { Icon } from '../screen/icon.tsx';
-import { useFocusFallback } from '../screen/use-focus-fallback.ts';
+import { useFocusFallback } from '../kit/hooks/use-focus-fallback.ts';
+import { Icon } from '../kit/icon.tsx';
 import styles from './drill.module.css';
 import { Command, TextButton } from './elements.tsx';
 import { clearOutput, type Inbox, inbox, receiveInputs } from './inbox.ts';

@@ -15,7 +15,7 @@ import { IncidentText } from '../incidents/incident-text.tsx';
 import { LargeButton } from '../incidents/operations-frame.tsx';
 import { classNames } from '../kit/class-names.ts';
 import { useCommand, usePage } from '../kit/hooks/page.ts';
-import { Icon } from '../screen/icon.tsx';
+import { Icon } from '../kit/icon.tsx';
 import drillStyles from './drill.module.css';
 import { DrillTable } from './drill-table.tsx';
 import { Command, Name, TextButton, TextWithCommands } from './elements.tsx';

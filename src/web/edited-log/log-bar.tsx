@@ -1,9 +1,9 @@
 import { useState } from 'react';
 import type { LogEditor } from '../../app/edited-log/log-editor.ts';
 import type { LogState } from '../../lessons/edited-log/log-state.ts';
+import { BarButton, StepBar } from '../frame/step-bar.tsx';
 import { useIsEmbedded, usePage } from '../kit/hooks/page.ts';
-import { ActionBar, BarButton } from '../screen/action-bar.tsx';
-import { Icon } from '../screen/icon.tsx';
+import { Icon } from '../kit/icon.tsx';
 import { ExamplesDialog, TableDialog } from './log-dialogs.tsx';
 import type { TableInput } from './use-table-input.ts';
 
@@ -18,7 +18,7 @@ export function OwnLogBar({ state, editor, input }: BarProps) {
   const { silent, asked } = state;
   const [showsExamples, setShowsExamples] = useState(false);
   return (
-    <ActionBar
+    <StepBar
       aria-label="Log"
       round={
         <BarButton
@@ -36,21 +36,26 @@ export function OwnLogBar({ state, editor, input }: BarProps) {
         isQuiet: Boolean(silent || asked),
         press: () => editor.setCrashed(!silent),
       }}
-      exit={
+      others={
         <BarButton place="exit" hidden={useIsEmbedded()} onClick={headerActions.openQuestions}>
           Contents
         </BarButton>
       }
+      choices={
+        <>
+          {' '}
+          <BarButton onClick={() => editor.ask(asked ? null : 'VDL')}>
+            {asked ? 'Show the answers' : 'Hide the answers'}
+          </BarButton>
+          <BarButton onClick={input.open}>Type a log</BarButton>
+          <BarButton onClick={() => setShowsExamples(true)}>Examples</BarButton>
+        </>
+      }
     >
-      <BarButton onClick={() => editor.ask(asked ? null : 'VDL')}>
-        {asked ? 'Show the answers' : 'Hide the answers'}
-      </BarButton>
-      <BarButton onClick={input.open}>Type a log</BarButton>
-      <BarButton onClick={() => setShowsExamples(true)}>Examples</BarButton>
       {input.draft ? <TableDialog input={input} draft={input.draft} /> : null}
       {showsExamples ? (
         <ExamplesDialog editor={editor} onClose={() => setShowsExamples(false)} />
       ) : null}
-    </ActionBar>
+    </StepBar>
   );
 }

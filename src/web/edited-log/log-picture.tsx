@@ -2,9 +2,9 @@ import { useEffectEvent, useLayoutEffect, useMemo, useRef } from 'react';
 import { createProblemRenderer } from '../../graphics/scene/log/problem-renderer.ts';
 import type { Theme } from '../../graphics/scene/theme/palettes.ts';
 import { editedLogModel } from '../../lessons/edited-log/log-picture.ts';
+import { Picture } from '../frame/screen.tsx';
 import { classNames } from '../kit/class-names.ts';
 import problemStyles from '../practice/practice.module.css';
-import { PictureCell } from '../screen/screen-frame.tsx';
 import { usePictureHost } from '../screen/use-picture-host.ts';
 import { useScreenExport } from '../screen/use-screen-export.ts';
 import type { EditorProps } from './editor-props.ts';
@@ -62,7 +62,7 @@ export function LogPicture({ content, editor }: EditorProps) {
     snapshot: (theme) => picture?.host.snapshot(theme) ?? null,
   }));
   return (
-    <PictureCell
+    <Picture
       ref={scroller}
       className={classNames(problemStyles['picture'], styles['scroller'])}
       data-groups={content.log.groupNumbers.length}
@@ -73,6 +73,6 @@ export function LogPicture({ content, editor }: EditorProps) {
           <LogGrid {...{ content, editor }} layout={drawn.layout} scale={drawn.scale} />
         ) : null}
       </div>
-    </PictureCell>
+    </Picture>
   );
 }

@@ -1,19 +1,22 @@
 /** Shows a log that the reader edits: their own, or a step of the lesson on the VDL. */
+
 import { useMemo, useRef, useSyncExternalStore } from 'react';
 import type { LogEditor } from '../../app/edited-log/log-editor.ts';
 import { questionScreenTitle } from '../../lessons/course/question-text.ts';
 import { listPoints, logContent } from '../../lessons/edited-log/log-content.ts';
 import captionStyles from '../frame/caption.module.css';
+import { Progress } from '../frame/progress.tsx';
+import { Stage } from '../frame/screen.tsx';
 import { classNames } from '../kit/class-names.ts';
 import { useAppState, useIsEmbedded, usePage } from '../kit/hooks/page.ts';
+import { useFocusFallback } from '../kit/hooks/use-focus-fallback.ts';
+import { LinkButton } from '../kit/link-button.tsx';
 import { TermText } from '../kit/term-text.tsx';
 import problemStyles from '../practice/practice.module.css';
 import { LessonBar } from '../screen/lesson-bar.tsx';
 import { lessonPlace } from '../screen/lesson-place.ts';
-import { LinkButton } from '../screen/link-button.tsx';
 import { ScreenCaption } from '../screen/screen-caption.tsx';
-import { PictureFrame, ScreenMain } from '../screen/screen-frame.tsx';
-import { useFocusFallback } from '../screen/use-focus-fallback.ts';
+import { PictureFrame } from '../screen/screen-frame.tsx';
 import styles from './log.module.css';
 import { OwnLogBar } from './log-bar.tsx';
 import { LogPicture } from './log-picture.tsx';
@@ -48,7 +51,7 @@ function Editor({ editor }: { readonly editor: LogEditor }) {
       className={classNames(problemStyles['page'], styles['page'])}
       data-presenting={isPresenting || undefined}
     >
-      <ScreenMain data-log>
+      <Stage data-log>
         <ScreenCaption scrollKey={`${state.step}`} className={problemStyles['caption']}>
           {isLesson ? null : (
             <p id="points" className={problemStyles['title']}>
@@ -65,6 +68,7 @@ function Editor({ editor }: { readonly editor: LogEditor }) {
             >
               <TermText text={headline} />
             </h2>
+            <Progress />
             <p id="detail" className={captionStyles['detail']}>
               <TermText text={detail} precedingText={headline} />
             </p>
@@ -79,7 +83,7 @@ function Editor({ editor }: { readonly editor: LogEditor }) {
           {isLesson ? null : <LogTools content={content} editor={editor} />}
         </ScreenCaption>
         <LogPicture content={content} editor={editor} />
-      </ScreenMain>
+      </Stage>
       {isLesson ? <LessonBar /> : <OwnLogBar state={state} editor={editor} input={input} />}
     </PictureFrame>
   );

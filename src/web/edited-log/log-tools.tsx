@@ -6,8 +6,8 @@ import { formatPoint, groupName } from '../../lessons/practice/log-facts.ts';
 import { buttonClass } from '../frame/button-class.ts';
 import { classNames } from '../kit/class-names.ts';
 import { usePage } from '../kit/hooks/page.ts';
+import { LinkButton } from '../kit/link-button.tsx';
 import problemStyles from '../practice/practice.module.css';
-import { LinkButton } from '../screen/link-button.tsx';
 import type { EditorProps } from './editor-props.ts';
 import styles from './log.module.css';
 

@@ -1,7 +1,7 @@
 import { useStore } from 'zustand';
 import type { EditedLog } from '../../analysis/edited-log/edited-log.ts';
 import type { LogEditor } from '../../app/edited-log/log-editor.ts';
-import { LinkButton } from '../screen/link-button.tsx';
+import { LinkButton } from '../kit/link-button.tsx';
 import styles from './log.module.css';
 import { readingOf, tableStore } from './table-store.ts';
 

@@ -1,63 +1,49 @@
-/** Follows a tour of plain runs on the sandbox. A moment on any other screen links to the full app. */
+/** Follows a tour of plain runs on the sandbox. */
 
-import type { PlayerHandle } from '../../app/player/create-player.ts';
+import { createStore } from 'zustand/vanilla';
 import { openWhenPrepared } from '../../app/run/large-run.ts';
+import type { SandboxController } from '../../app/sandbox/sandbox-controller.ts';
+import { TourControls } from '../../app/tours/tour-controls.ts';
 import { type TourPlace, TourPlayer } from '../../app/tours/tour-player.ts';
 import { browserUrl } from '../../app/url/browser-url.ts';
 import { formatPageRoute, momentRouteOf } from '../../app/url/tour-route.ts';
 import { deepEqual } from '../../scenario/json-values.ts';
-import type { SandboxPage } from '../sandbox/sandbox-page.ts';
-import { TourBar } from '../tours/tour-bar.ts';
 import { listenForTourKeys } from '../tours/tour-keys.ts';
-import { createNeedsAppNotice } from './embed-chrome.ts';
 import { rateOf, sandboxRoute } from './embed-route.ts';
-import { showLinkView } from './embed-stage.ts';
+import { showLinkView, withShownView } from './link-view.ts';
 
 const playableRoute = (place: TourPlace) => sandboxRoute(momentRouteOf(place));
 
-/** Opens the tour. Returns a function that gives the link to its current state in the full app. */
-export function followEmbeddedTour(
-  start: TourPlace,
-  handle: PlayerHandle,
-  stage: SandboxPage,
-): () => string {
-  const { player, stepSelection } = handle;
-  let [place, route] = [start, playableRoute(start)];
+export type EmbeddedTour = ReturnType<typeof followEmbeddedTour>;
+
+/** Opens the tour. `route` is null at a moment that needs the full app. */
+export function followEmbeddedTour(start: TourPlace, sandbox: SandboxController) {
+  const { player, stepSelection } = sandbox.playing;
+  let place = start;
+  const route = createStore(() => playableRoute(start));
   const snapshot = () => ({
     run: player.run(),
     at: player.destination(),
     step: stepSelection.getState(),
   });
   const appLink = (): string => {
-    const isExploring = tours.state.getState()?.phase === 'exploring';
-    const { record: _record, pg: _pg, ...ui } = route?.ui ?? {};
-    const own =
-      route && isExploring
-        ? {
-            ...route,
-            ...snapshot(),
-            ui: { ...ui, ...stage.choices.linkUi, ...handle.recordSelection.linkUi() },
-          }
-        : undefined;
+    const shown = tours.state.getState()?.phase === 'exploring' && route.getState();
+    const own = shown ? { ...withShownView(shown, sandbox), ...snapshot() } : undefined;
     return browserUrl.base() + formatPageRoute({ ...place, kind: 'tour', own });
   };
-  let notice: HTMLElement | undefined;
   const showScreen = (isRunOpen: boolean): void => {
+    const link = route.getState();
     stepSelection.setState(null);
-    stage.show(route !== null);
-    notice?.remove();
-    if (!route) {
+    if (!link) {
       player.pause();
-      notice = createNeedsAppNotice(appLink);
-      document.body.append(notice);
       return;
     }
-    player.setRate(rateOf(route));
+    player.setRate(rateOf(link));
     if (!isRunOpen) {
-      player.open(route.run, route.at ?? undefined);
-      stepSelection.setState(route.step);
+      player.open(link.run, link.at ?? undefined);
+      stepSelection.setState(link.step);
     }
-    showLinkView(route, stage, handle);
+    showLinkView(link, sandbox);
   };
   let requested = start;
   const open = (next: TourPlace): void => {
@@ -65,22 +51,22 @@ export function followEmbeddedTour(
     const nextRoute = playableRoute(next);
     const show = (): void => {
       if (requested !== next) return;
-      [place, route] = [next, nextRoute];
-      tours.show(place, route ?? 'lesson', showScreen);
+      place = next;
+      route.setState(nextRoute, true);
+      tours.show(place, nextRoute ?? 'lesson', showScreen);
     };
     if (!nextRoute || deepEqual(nextRoute.run.scenario, player.run().scenario)) show();
     else void openWhenPrepared(nextRoute.run, show);
   };
-  const tours: TourPlayer = new TourPlayer({ ...handle, open, snapshot, screen: () => route });
-  new TourBar({
-    tours,
-    player,
-    links: [],
-    headline: () => (route ? stage.says : ''),
-    showsSandbox: () => route !== null,
-    setControlsHidden: (isHidden) => stage.setControlsHidden(isHidden),
+  const tours: TourPlayer = new TourPlayer({
+    ...sandbox.playing,
+    open,
+    snapshot,
+    screen: route.getState,
   });
+  const controls = new TourControls(tours, { showsSandbox: () => route.getState() !== null });
+  tours.replacesControls.subscribe(sandbox.setInTour);
   listenForTourKeys(tours, () => 'embed');
   open(start);
-  return appLink;
+  return { controls, route, appLink };
 }

@@ -1,12 +1,10 @@
 import { bisectRight } from 'd3-array';
 import type { PlayerHandle } from '../../app/player/create-player.ts';
 import type { RunPlayer } from '../../app/run/run-player.ts';
-import { createSvg } from '../../graphics/host/dom.ts';
 import { isCrashOrIsolation } from '../../scenario/acts/takes-offline.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import { isCommitEvent } from '../../sim/aurora/narration/key-events.ts';
-import styles from '../frame/playback-bar.module.css';
-import type { SandboxPage } from '../sandbox/sandbox-page.ts';
+import { memoize } from '../../sim/engine/memoize.ts';
 
 const isFaultEvent = ({ envelope }: AuroraEvent): boolean =>
   envelope.type === 'INTERVENTION' && isCrashOrIsolation(envelope.message.intervention.act);
@@ -62,31 +60,4 @@ export class TimelineMarks {
   }
 }
 
-const WIDTH = 1_000;
-
-/** An embed keeps the plain slider, with a tick mark above it for each fault and below it for each commit. */
-export function mountTimelineMarks({ bar, playerHandle, rendered }: SandboxPage): void {
-  const { slider, timeline } = bar.playback;
-  const marks = new TimelineMarks(playerHandle);
-  const svg = createSvg(`0 0 ${WIDTH} 24`, '', '');
-  const [faultPath, commitPath] = svg.children;
-  faultPath?.setAttribute('class', styles['fault'] ?? '');
-  commitPath?.setAttribute('class', styles['committed'] ?? '');
-  svg.setAttribute('preserveAspectRatio', 'none');
-  slider.before(svg);
-  let drawnKey = '';
-  rendered.subscribe((screen) => {
-    // The list of steps hides the slider.
-    if (screen?.steps) return;
-    const { max } = timeline.read();
-    // Closer ticks would overlap.
-    const { faults, commits } = marks.get(max / WIDTH);
-    const key = `${max}|${faults}|${commits}`;
-    if (key === drawnKey) return;
-    drawnKey = key;
-    const ticks = (counts: readonly number[], y: number, height: number): string =>
-      counts.map((count) => `M${(count * (WIDTH / max)).toFixed(1)} ${y}v${height}`).join('');
-    faultPath?.setAttribute('d', ticks(faults, 0, 8));
-    commitPath?.setAttribute('d', ticks(commits, 17, 6));
-  });
-}
+export const timelineMarksOf = memoize((playing: PlayerHandle) => new TimelineMarks(playing));

@@ -36,16 +36,3 @@ export function pauseWhenOffscreen(frames: FrameScheduler): FrameScheduler {
     },
   };
 }
-
-/** Calls `callback` once, when the center of the page first becomes visible. */
-export function onceVisible(container: HTMLElement, callback: () => void): void {
-  const sentinel = document.createElement('i');
-  sentinel.style.cssText = 'position:absolute;inset:50%;inline-size:1px;block-size:1px';
-  container.append(sentinel);
-  new IntersectionObserver((entries, observer) => {
-    if (!entries.some(({ isIntersecting }) => isIntersecting)) return;
-    observer.disconnect();
-    sentinel.remove();
-    callback();
-  }).observe(sentinel);
-}

@@ -1,15 +1,3 @@
-/** What the captions of the sandbox and of the React screens share. */
-import type { Place } from './header.ts';
-
-export const formatPlace = ({ section, title }: Place): string =>
-  section ? `${section} · ${title}` : title;
-
-/** Shows a new caption from its start, and lets the keyboard scroll one that is too long for its cell. */
-export function resetCaptionScroll(caption: HTMLElement): void {
-  caption.scrollTop = 0;
-  caption.tabIndex = caption.scrollHeight > caption.clientHeight ? 0 : -1;
-}
-
 /** Splits a line around the subject's phrase, unless an earlier line of the caption has that phrase. */
 export function splitAtPhrase(
   text: string,

@@ -1,10 +1,16 @@
+import type { RefObject } from 'react';
 import { isRepeatedClick, watchDoubleTaps } from '../../graphics/host/repeated-click.ts';
+import { useLatest, useListeners } from '../kit/hooks/use-listeners.ts';
 
 /**
  * Ignores the rest of a double click if its first click changed what `target` does. `readPurpose`
  * returns a value that stands for that, such as a button's untranslated label.
  */
-export function guardDoubleClicks(target: EventTarget, readPurpose: () => string | boolean): void {
+export function guardDoubleClicks(
+  target: EventTarget,
+  readPurpose: () => string | boolean,
+  signal?: AbortSignal,
+): void {
   let previous: string | boolean | undefined;
   let hasChanged = false;
   const guard = (event: Event & { readonly detail?: number }): void => {
@@ -18,7 +24,17 @@ export function guardDoubleClicks(target: EventTarget, readPurpose: () => string
     event.stopImmediatePropagation();
   };
   for (const type of ['mousedown', 'click'])
-    target.addEventListener(type, guard, { capture: true });
+    target.addEventListener(type, guard, { capture: true, ...(signal && { signal }) });
+}
+
+export function useDoubleClickGuard(
+  element: RefObject<HTMLElement | null>,
+  purpose: string | boolean,
+): void {
+  const latest = useLatest(purpose);
+  useListeners(element, (target, signal) =>
+    guardDoubleClicks(target, () => latest.current, signal),
+  );
 }
 
 const DOUBLE_CLICK = { maxDelayMs: 500, maxDistancePx: 30 };

@@ -51,3 +51,5 @@ export function eventTimeline(player: RunPlayer): Timeline {
     isAtEnd: () => player.isAtScriptEnd(),
   };
 }
+
+export const eventTimelineOf = memoize(eventTimeline);

@@ -1,9 +1,5 @@
-/**
- * The time slider and play button of every screen. Each `bind` function takes
- * over an element and returns a function that updates it, which is cheap to call on every frame.
- */
 import type { RunPlayer } from '../../app/run/run-player.ts';
-import { createIcon, setTickingText } from '../../graphics/host/dom.ts';
+import { setTickingText } from '../../graphics/host/dom.ts';
 
 /** Maps a run to the whole-number positions of a slider, from 0 to `max`. */
 export interface Timeline {
@@ -27,6 +23,7 @@ export const togglePlayback = (player: RunPlayer, timeline: Timeline): void =>
 export const holdsSpokenValue = (slider: Element, player: RunPlayer): boolean =>
   slider === document.activeElement && player.state() !== 'paused';
 
+/** Takes over a slider, and returns a function that updates it, which is cheap to call on every frame. */
 export function bindTimeSlider(
   slider: HTMLInputElement,
   player: RunPlayer,
@@ -55,24 +52,5 @@ export function bindTimeSlider(
     Object.assign(slider, { max: String(max), value: String(value) });
     if (!isHeld) slider.ariaValueText = text;
     slider.style.setProperty('--done', `${((100 * value) / max).toFixed(2)}%`);
-  };
-}
-
-const PLAY_LABELS = { play: 'Play', pause: 'Pause', replay: 'Replay' } as const;
-
-export function bindPlayButton(
-  button: HTMLButtonElement,
-  player: RunPlayer,
-  timeline: Timeline,
-): () => void {
-  let rendered = '';
-  button.onclick = () => togglePlayback(player, timeline);
-  return () => {
-    const action = player.isPlaying() ? 'pause' : timeline.isAtEnd?.() ? 'replay' : 'play';
-    if (action === rendered) return;
-    rendered = action;
-    button.ariaLabel = PLAY_LABELS[action];
-    button.dataset['icon'] = action;
-    button.replaceChildren(createIcon(action));
   };
 }

@@ -1,8 +1,7 @@
+import { createStore } from 'zustand/vanilla';
 import { opening } from '../../app/run/large-run.ts';
 import type { RunPlayer } from '../../app/run/run-player.ts';
-import { createButton, createElement, setText } from '../../graphics/host/dom.ts';
 import { formatNumber } from '../../text/format.ts';
-import styles from './seek-progress.module.css';
 
 /** Shorter work shows no progress, which would only flash. */
 const TICK_MS = 250;
@@ -18,31 +17,30 @@ interface LongWork {
   progress(): { label: string; amount: string; fraction: number | null } | null;
 }
 
+export interface ShownWork extends NonNullable<ReturnType<LongWork['progress']>> {
+  readonly work: LongWork;
+  /** The caption that shows the line. */
+  readonly caption: Element | undefined;
+  readonly isAnnounced: boolean;
+}
+
+export const shownWork = createStore<readonly ShownWork[]>(() => []);
+
 /** An embed can hide its caption, and a screen that is loading has none yet. */
 const findShownCaption = (): Element | undefined =>
   [...document.querySelectorAll('[data-frame="caption"]')].find(
-    (caption) => caption.clientHeight > 0 && !caption.closest('[inert]'),
+    (caption) =>
+      caption.clientHeight > 0 && caption.querySelector('h2') && !caption.closest('[inert]'),
   );
 
-/** Shows the progress of long work, with a button that stops it, as a line in the caption. */
+/** Publishes the progress of long work, which `progress.tsx` shows with a button that stops it. */
 export class ProgressLine {
   readonly #work: LongWork;
-  readonly #text = createElement('span', undefined);
-  readonly #bar = createElement('progress', undefined);
-  readonly #amount = createElement('bdi', styles['amount']);
-  readonly #stop: HTMLElement;
-  readonly #root = createElement('section', styles['line']);
-  readonly #liveRegion = createElement('p', 'visually-hidden');
   #timer: number | undefined;
   #ticks = 0;
 
   constructor(work: LongWork) {
     this.#work = work;
-    this.#stop = createButton('link', work.stop, work.stopLabel);
-    const label = createElement('label', undefined, this.#text, this.#bar);
-    this.#root.append(label, this.#amount, this.#stop);
-    this.#root.ariaLabel = work.name;
-    this.#liveRegion.ariaLive = 'polite';
   }
 
   /** Busy code seldom reports a change, so the line has its own timer. */
@@ -50,50 +48,25 @@ export class ProgressLine {
     this.#timer ??= window.setInterval(this.#tick, TICK_MS);
   }
 
-  #tick = (): void => {
-    const progress = this.#work.progress();
-    if (!progress) return;
-    const { label, amount, fraction } = progress;
-    this.#place();
-    setText(this.#text, label);
-    setText(this.#amount, amount);
-    if (fraction === null) this.#bar.removeAttribute('value');
-    else this.#bar.value = fraction;
-    // Screen readers do not announce a live region that is inserted with its text already in it.
-    if (++this.#ticks === 1) document.body.append(this.#liveRegion);
-    if (this.#ticks === ANNOUNCE_TICKS)
-      this.#liveRegion.textContent = `${label}. Choose “${this.#work.stopLabel}” to cancel.`;
-  };
-
   /** The screen can change meanwhile, so each tick looks for the caption again. */
-  #place(): void {
-    const [root, caption] = [this.#root, findShownCaption()];
-    const headline = caption?.querySelector('h2');
-    if (root.parentNode === (headline?.parentNode ?? caption ?? document.body)) return;
-    const hadFocus = document.activeElement === this.#stop;
-    if (headline) headline.after(root);
-    else (caption ?? document.body).append(root);
-    if (hadFocus) this.#stop.focus();
-    addEventListener('keydown', this.#takeFirstTab);
-  }
-
-  /** On a page that has just opened, one press of Tab reaches the button. */
-  #takeFirstTab = (event: KeyboardEvent): void => {
-    if (event.key !== 'Tab' || event.shiftKey || event.target !== document.body) return;
-    event.preventDefault();
-    this.#stop.focus();
+  #tick = (): void => {
+    const [work, progress] = [this.#work, this.#work.progress()];
+    if (!progress) return;
+    const isAnnounced = ++this.#ticks >= ANNOUNCE_TICKS;
+    const line = { ...progress, work, caption: findShownCaption(), isAnnounced };
+    shownWork.setState((all) => {
+      const index = all.findIndex((each) => each.work === work);
+      return index < 0 ? [...all, line] : all.with(index, line);
+    }, true);
   };
 
   hide(): void {
     if (this.#timer === undefined) return;
     clearInterval(this.#timer);
-    removeEventListener('keydown', this.#takeFirstTab);
     this.#timer = undefined;
+    if (this.#ticks > 0)
+      shownWork.setState((all) => all.filter(({ work }) => work !== this.#work), true);
     this.#ticks = 0;
-    this.#liveRegion.textContent = '';
-    this.#liveRegion.remove();
-    if (this.#root.contains(document.activeElement)) document.getElementById('playback')?.focus();
-    this.#root.remove();
   }
 }
 

@@ -1,9 +1,10 @@
 import { useEffect, useRef } from 'react';
 import type { AttemptStack } from '../../lessons/adapters/incident/attempts.ts';
 import captionStyles from '../frame/caption.module.css';
+import { Progress } from '../frame/progress.tsx';
 import { usePage } from '../kit/hooks/page.ts';
-import { LinkButton } from '../screen/link-button.tsx';
-import { useFocusFallback } from '../screen/use-focus-fallback.ts';
+import { useFocusFallback } from '../kit/hooks/use-focus-fallback.ts';
+import { LinkButton } from '../kit/link-button.tsx';
 import styles from './incident.module.css';
 import { IncidentText } from './incident-text.tsx';
 import { useIncident, useIncidentControls } from './use-incident.ts';
@@ -67,6 +68,7 @@ export function IncidentCaption({ attempts, isRetrying }: IncidentCaptionProps) 
       >
         <IncidentText text={headline} />
       </h2>
+      <Progress />
       <p ref={detailLine} className={captionStyles['detail']}>
         <span aria-live={politeness} aria-atomic>
           <IncidentText text={detail} precedingText={headline} />

@@ -4,8 +4,8 @@ import { drawPlot, maxPlotValue, type PlotData } from '../../graphics/scene/inci
 import { thumbnailData } from '../../lessons/adapters/incident/thumbnail.ts';
 import { INCIDENT_NAMES } from '../../lessons/incidents/names.ts';
 import { INCIDENT_SUMMARIES } from '../../lessons/incidents/summaries.ts';
-import { Icon } from '../screen/icon.tsx';
-import { ScreenMain } from '../screen/screen-frame.tsx';
+import { Stage } from '../frame/screen.tsx';
+import { Icon } from '../kit/icon.tsx';
 import { useScreenExport } from '../screen/use-screen-export.ts';
 import styles from './incident-list.module.css';
 import { LargeLink, OperationsFrame } from './operations-frame.tsx';
@@ -31,7 +31,7 @@ export function IncidentListScreen() {
   useScreenExport(() => ({ says: HEADLINE }));
   return (
     <OperationsFrame place={{ title: 'Incidents' }} className={styles['list']}>
-      <ScreenMain data-initial-focus>
+      <Stage data-initial-focus>
         <h2 id="headline" className="page-title">
           {HEADLINE}
         </h2>
@@ -78,7 +78,7 @@ export function IncidentListScreen() {
             <Icon name="next" />
           </LargeLink>
         </div>
-      </ScreenMain>
+      </Stage>
     </OperationsFrame>
   );
 }

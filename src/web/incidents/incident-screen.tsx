@@ -10,12 +10,12 @@ import { INCIDENT_NAMES } from '../../lessons/incidents/names.ts';
 import { INCIDENT_SUMMARIES } from '../../lessons/incidents/summaries.ts';
 import { isIncidentName } from '../../lessons/names.ts';
 import { barButtonClass } from '../frame/bar.ts';
+import { PlayButton } from '../frame/playback.tsx';
+import { BarButton, type MainAction, StepBar } from '../frame/step-bar.tsx';
 import { useAppState, usePage } from '../kit/hooks/page.ts';
-import { ActionBar, BarButton, type MainAction } from '../screen/action-bar.tsx';
-import { Icon } from '../screen/icon.tsx';
-import { PlayButton } from '../screen/playback.tsx';
+import { useFocusFallback } from '../kit/hooks/use-focus-fallback.ts';
+import { Icon } from '../kit/icon.tsx';
 import { PictureFrame } from '../screen/screen-frame.tsx';
-import { useFocusFallback } from '../screen/use-focus-fallback.ts';
 import { useSteps } from '../screen/use-steps.ts';
 import { CodeDialog, CodePanel } from './code-panel.tsx';
 import { EvidenceButtons, EvidenceDialog } from './evidence-dialog.tsx';
@@ -102,26 +102,28 @@ function Incident(props: NonNullable<ReturnType<typeof readIncident>>) {
           <EvidenceButtons offered={evidence} onOpen={setOpened} />
         )}
       </IncidentStage>
-      <ActionBar
+      <StepBar
         ref={footer}
         data-keys="stage"
         onKeyDown={keepSpaceForButtons}
         round={<PlayButton timeline={timeline} className={barButtonClass('round')} />}
         main={main}
-        exit={
+        aria-label={undefined}
+        others={
           <a className={barButtonClass('exit')} href={exitLink}>
             {exitLabel}
           </a>
         }
-      >
-        {isChoosing ? (
-          fixes.map((fix) => (
-            <FixButton key={fix.id} fix={fix} isTried={isTried(fix)} onTry={tryFix} />
-          ))
-        ) : (
-          <BarButton onClick={offerFixes}>Choose another fix</BarButton>
-        )}
-      </ActionBar>
+        choices={
+          isChoosing ? (
+            fixes.map((fix) => (
+              <FixButton key={fix.id} fix={fix} isTried={isTried(fix)} onTry={tryFix} />
+            ))
+          ) : (
+            <BarButton onClick={offerFixes}>Choose another fix</BarButton>
+          )
+        }
+      />
       {opened && <Details of={opened} onClose={() => setOpened(null)} />}
     </PictureFrame>
   );

@@ -12,13 +12,13 @@ import { createQuestionViewport } from '../../graphics/scene/lesson-diagrams/que
 import type { IncidentQuestion } from '../../lessons/adapters/incident/incident-question.ts';
 import type { QuestionPicture } from '../../lessons/kit/question.ts';
 import { deepEqual } from '../../scenario/json-values.ts';
+import { TimeSlider } from '../frame/playback.tsx';
 import { type Timeline, togglePlayback } from '../frame/playback-controls.ts';
+import { Picture, Stage } from '../frame/screen.tsx';
 import { useAppState, usePage } from '../kit/hooks/page.ts';
 import { useElementSize } from '../kit/hooks/use-element-size.ts';
 import { followPlayback } from '../screen/follow-playback.ts';
-import { TimeSlider } from '../screen/playback.tsx';
 import { ScreenCaption } from '../screen/screen-caption.tsx';
-import { PictureCell, ScreenMain } from '../screen/screen-frame.tsx';
 import { usePictureHost } from '../screen/use-picture-host.ts';
 import { useScreenExport } from '../screen/use-screen-export.ts';
 import { FirstAidNote } from './first-aid-note.tsx';
@@ -105,12 +105,12 @@ export function IncidentStage({ question, timeline, frame, caption, children }: 
     </div>
   );
   return (
-    <ScreenMain data-initial-focus>
+    <Stage data-initial-focus>
       <ScreenCaption scrollKey={attemptKey}>
         {caption}
         {panel ? null : content}
       </ScreenCaption>
-      <PictureCell>
+      <Picture>
         <div ref={note} className={styles['note']}>
           <FirstAidNote />
         </div>
@@ -124,7 +124,7 @@ export function IncidentStage({ question, timeline, frame, caption, children }: 
           />
           {panel ? content : null}
         </div>
-      </PictureCell>
-    </ScreenMain>
+      </Picture>
+    </Stage>
   );
 }

@@ -1,8 +1,8 @@
 /** The frame and the buttons that the list of incidents, an incident and the drill share. */
 import { type ComponentProps, useEffect } from 'react';
 import { buttonClass } from '../frame/button-class.ts';
-import { focusRegion } from '../frame/focus-region.ts';
 import { classNames } from '../kit/class-names.ts';
+import { focusRegion } from '../kit/focus-region.ts';
 import { ScreenFrame } from '../screen/screen-frame.tsx';
 import styles from './operations-frame.module.css';
 

@@ -17,7 +17,11 @@ export const RegionErrorBoundary = ({ name, children }: RegionErrorBoundaryProps
   </ErrorBoundary>
 );
 
-function ErrorCard({ name, error, resetErrorBoundary }: FallbackProps & { readonly name: string }) {
+export function ErrorCard({
+  name,
+  error,
+  resetErrorBoundary,
+}: FallbackProps & { readonly name: string }) {
   const { player } = usePage();
   const reload = useCommand('reload');
   // A newer build has replaced the code that the region needs to load.

@@ -1,5 +1,5 @@
 import type { EntityKind, EntityRef } from '../../app/store/app-store.ts';
-import { focusRegion } from '../frame/focus-region.ts';
+import { focusRegion } from './focus-region.ts';
 
 /**
  * The IDs of the page's regions, in the order that F6 visits them. Some are absent at certain

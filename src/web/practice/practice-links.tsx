@@ -1,8 +1,8 @@
 import { depthsOfPractice } from '../../lessons/course/outline.ts';
 import { useIsEmbedded, usePage } from '../kit/hooks/page.ts';
+import { LinkButton } from '../kit/link-button.tsx';
 import { Disclosure } from '../screen/disclosure.tsx';
 import { useStepBarModel } from '../screen/lesson-bar.tsx';
-import { LinkButton } from '../screen/link-button.tsx';
 import styles from './practice.module.css';
 import type { AttemptProps } from './practice-content.ts';
 

@@ -1,14 +1,17 @@
 /** Shows one practice problem. The problems are in `src/lessons/practice`, and `PracticeController` runs them. */
+
 import { type PropsWithChildren, useEffect, useRef, useState, useSyncExternalStore } from 'react';
 import { isSoundAnswer } from '../../lessons/practice/problem.ts';
 import { PRACTICE_TITLES } from '../../lessons/practice/titles.ts';
 import captionStyles from '../frame/caption.module.css';
+import { Progress } from '../frame/progress.tsx';
+import { Stage } from '../frame/screen.tsx';
 import { useAppState, usePage } from '../kit/hooks/page.ts';
+import { LinkButton } from '../kit/link-button.tsx';
 import { TermText } from '../kit/term-text.tsx';
 import { LessonBar } from '../screen/lesson-bar.tsx';
-import { LinkButton } from '../screen/link-button.tsx';
 import { ScreenCaption } from '../screen/screen-caption.tsx';
-import { PictureFrame, ScreenMain } from '../screen/screen-frame.tsx';
+import { PictureFrame } from '../screen/screen-frame.tsx';
 import { AnswerForm } from './answer-form.tsx';
 import styles from './practice.module.css';
 import { type AttemptProps, practiceContent } from './practice-content.ts';
@@ -40,7 +43,7 @@ export function PracticeScreen() {
       className={styles['page']}
       data-presenting={isPresenting || undefined}
     >
-      <ScreenMain data-practice={attempt.name}>
+      <Stage data-practice={attempt.name}>
         <Caption attempt={attempt}>
           {isEditing || isMissing ? (
             <SeedForm attempt={attempt} takesFocus={isEditing} onClose={close} />
@@ -60,7 +63,7 @@ export function PracticeScreen() {
           </div>
         </Caption>
         <ProblemPicture attempt={attempt} />
-      </ScreenMain>
+      </Stage>
       <LessonBar />
     </PictureFrame>
   );
@@ -104,6 +107,7 @@ function Caption({ attempt, children }: PropsWithChildren<AttemptProps>) {
       >
         <TermText text={headline} />
       </h2>
+      <Progress />
       <p id="detail" className={captionStyles['detail']}>
         <TermText text={detail} precedingText={headline} />
       </p>

@@ -1,7 +1,7 @@
 import { useLayoutEffect, useRef } from 'react';
 import { createProblemRenderer } from '../../graphics/scene/log/problem-renderer.ts';
+import { Picture } from '../frame/screen.tsx';
 import { usePage } from '../kit/hooks/page.ts';
-import { PictureCell } from '../screen/screen-frame.tsx';
 import { usePictureHost } from '../screen/use-picture-host.ts';
 import { useScreenExport } from '../screen/use-screen-export.ts';
 import styles from './practice.module.css';
@@ -36,9 +36,9 @@ export function ProblemPicture({ attempt }: AttemptProps) {
   }));
   return (
     <>
-      <PictureCell className={styles['picture']}>
+      <Picture className={styles['picture']}>
         <div ref={container} />
-      </PictureCell>
+      </Picture>
       <ul className="visually-hidden" aria-label="The problem’s data">
         {attempt.problem.facts.map((fact) => (
           <li key={fact}>{fact}</li>

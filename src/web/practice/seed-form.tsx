@@ -4,7 +4,7 @@ import { MAX_SEED_CHARACTERS, parseSeed } from '../../app/practice/seed.ts';
 import { TASKS, tasksOf } from '../../lessons/practice/tasks.ts';
 import { buttonClass } from '../frame/button-class.ts';
 import { useAppState, usePage } from '../kit/hooks/page.ts';
-import { LinkButton } from '../screen/link-button.tsx';
+import { LinkButton } from '../kit/link-button.tsx';
 import styles from './practice.module.css';
 import type { AttemptProps } from './practice-content.ts';
 

@@ -6,13 +6,14 @@ import { reachOf } from '../../scenario/files/reach.ts';
 import { spellNumber } from '../../text/format.ts';
 import { AfterTheStory } from '../course/activities.tsx';
 import { QuestionGlyph } from '../course/question-glyph.tsx';
+import { Stage } from '../frame/screen.tsx';
 import { useAppState, useCommand, usePage } from '../kit/hooks/page.ts';
 import { useMediaQuery } from '../kit/hooks/use-media.ts';
 import { QrCode } from '../kit/qr-code.tsx';
 import { TermText } from '../kit/term-text.tsx';
 import { LessonBar } from '../screen/lesson-bar.tsx';
 import { lessonPlace } from '../screen/lesson-place.ts';
-import { ScreenFrame, ScreenMain } from '../screen/screen-frame.tsx';
+import { ScreenFrame } from '../screen/screen-frame.tsx';
 import { useScreenExport } from '../screen/use-screen-export.ts';
 import { useSteps } from '../screen/use-steps.ts';
 import styles from './answers-screen.module.css';
@@ -65,7 +66,7 @@ export function AnswersScreen() {
       data-narrow={isNarrow || undefined}
       place={lessonPlace('answers')}
     >
-      <ScreenMain>
+      <Stage>
         <div className={styles['head']}>
           <h2 id="headline" className="page-title">
             {TITLE}
@@ -104,7 +105,7 @@ export function AnswersScreen() {
           </button>
         </nav>
         <p className={styles['fold']}>Fold here to quiz yourself.</p>
-      </ScreenMain>
+      </Stage>
       <LessonBar
         model={{ ...NO_STEPS, leadsOn, mainLabel: leadsOn ? onwardLabel : 'Show the rest' }}
       />

@@ -3,13 +3,13 @@ import { lessonKindOf } from '../../lessons/names.ts';
 import { LoseLink, QuestionLessons, StartLink } from '../course/question-lessons.tsx';
 import { focusMainButton } from '../frame/bar.ts';
 import captionStyles from '../frame/caption.module.css';
-import { splitAtPhrase } from '../frame/caption.ts';
+import { CaptionLine } from '../frame/caption-cell.tsx';
+import { Progress } from '../frame/progress.tsx';
 import { usePage } from '../kit/hooks/page.ts';
-import { TermText } from '../kit/term-text.tsx';
+import { useFocusFallback } from '../kit/hooks/use-focus-fallback.ts';
+import { LinkButton } from '../kit/link-button.tsx';
 import { useStepBarModel } from '../screen/lesson-bar.tsx';
-import { LinkButton } from '../screen/link-button.tsx';
 import { ScreenCaption } from '../screen/screen-caption.tsx';
-import { useFocusFallback } from '../screen/use-focus-fallback.ts';
 import { CaptionDetails } from './caption-details.tsx';
 import styles from './questions.module.css';
 import { Moves } from './steps/moves.tsx';
@@ -26,6 +26,7 @@ interface ContentProps {
 export function Caption({ content }: ContentProps) {
   const { questions } = usePage();
   const { name, headline, detail, phrase, sliders } = content;
+  const split = questions.question?.splitAtTerms;
   return (
     <ScreenCaption
       className={styles['caption']}
@@ -48,14 +49,15 @@ export function Caption({ content }: ContentProps) {
         data-line={content.isLine || undefined}
         aria-busy={content.isBusy}
       >
-        <Line text={headline} phrase={phrase} />
+        <CaptionLine split={split} text={headline} phrase={phrase} />
       </h2>
+      <Progress />
       <p
         className={`${captionStyles['detail']} ${styles['detail']}`}
         aria-live="polite"
         aria-atomic
       >
-        <Line text={detail} precedingText={headline} phrase={phrase} />
+        <CaptionLine split={split} text={detail} precedingText={headline} phrase={phrase} />
       </p>
       <div className={styles['fields']}>
         {sliders.map(({ label, steps, selectedIndex }, i) => (
@@ -76,28 +78,6 @@ export function Caption({ content }: ContentProps) {
       </div>
       <Actions content={content} />
     </ScreenCaption>
-  );
-}
-
-interface LineProps {
-  readonly text: string;
-  readonly phrase: string | undefined;
-  readonly precedingText?: string;
-}
-
-/** Marks the glossary terms, and the words that name the step's subject. */
-function Line({ text, phrase, precedingText = '' }: LineProps) {
-  const split = usePage().questions.question?.splitAtTerms;
-  const [before, marked, after] = splitAtPhrase(text, phrase, precedingText);
-  const terms = (part: string, earlier = '') => (
-    <TermText text={part} precedingText={`${precedingText} ${earlier}`} split={split} />
-  );
-  return (
-    <>
-      {terms(before)}
-      {marked ? <mark>{terms(marked, before)}</mark> : null}
-      {terms(after, before + marked)}
-    </>
   );
 }
 

@@ -10,11 +10,12 @@ import type { PictureHost } from '../../graphics/host/picture-host.ts';
 import type { ClusterTarget } from '../../graphics/scene/cluster/display.ts';
 import { questionScreenTitle } from '../../lessons/course/question-text.ts';
 import { type LessonName, lessonKindOf } from '../../lessons/names.ts';
-import { HOME_PLACE } from '../frame/header.ts';
+import { HOME_PLACE } from '../frame/place.ts';
+import { Picture, Stage } from '../frame/screen.tsx';
 import { useAppState, usePage } from '../kit/hooks/page.ts';
 import { LessonBar } from '../screen/lesson-bar.tsx';
 import { lessonPlace } from '../screen/lesson-place.ts';
-import { PictureCell, PictureFrame, ScreenMain } from '../screen/screen-frame.tsx';
+import { PictureFrame } from '../screen/screen-frame.tsx';
 import { useScreenExport } from '../screen/use-screen-export.ts';
 import { usePreloadNext } from './navigation.ts';
 import { Caption } from './question-caption.tsx';
@@ -52,8 +53,8 @@ export function QuestionScreen({ view }: { readonly view?: ReactNode }) {
       data-presenting={isPresenting || undefined}
       data-status-only={isStatusOnly || undefined}
     >
-      <ScreenMain>
-        <PictureCell className={styles['picture']}>
+      <Stage>
+        <Picture className={styles['picture']}>
           <div ref={container} className={styles['canvas']} inert={Boolean(view)} />
           {view ? (
             <div
@@ -66,9 +67,9 @@ export function QuestionScreen({ view }: { readonly view?: ReactNode }) {
           ) : (
             <PictureExport host={host} says={content.headline} />
           )}
-        </PictureCell>
+        </Picture>
         <Caption content={content} />
-      </ScreenMain>
+      </Stage>
       {isStatusOnly ? null : <LessonBar />}
     </PictureFrame>
   );

@@ -10,26 +10,27 @@ import {
 } from '../../graphics/scene/lesson-diagrams/question-viewport.ts';
 import type { Question, QuestionPicture, QuestionRenderer } from '../../lessons/kit/question.ts';
 import { inTransit } from '../../text/subject.ts';
-import { createSliderControl } from '../frame/touch/picture-slider.ts';
 import { type PageServices, usePage } from '../kit/hooks/page.ts';
+import { activateTarget } from '../picture/activate-target.ts';
+import { createSliderControl } from '../picture/picture-slider.ts';
 import { usePictureHost } from '../screen/use-picture-host.ts';
 import { connectZoom, groupIdOf } from './picture-zoom.ts';
 import { hasLayoutMoved, outgoingScene, setOutgoingScene } from './scene-handover.ts';
 import { shownStep } from './steps/shown-step.ts';
 import { watchQuestion } from './use-question-content.ts';
 
-/** Only the first screen can step back to the redo record that wrote a row. */
+/** Only the sandbox can step back to the redo record that wrote a row. */
 const isUsable = ({ lsn }: ClusterTarget): boolean => lsn === undefined;
 
 function activate({ questions, store }: PageServices, target: ClusterTarget): void {
-  const { action, opens } = target;
-  if (action?.act) void questions.guide.act(action.act);
-  else if (target.checkbox) {
+  activateTarget(target, {
+    act: (act) => void questions.guide.act(act),
+    open: store.getState().setOpened,
     // The target's own state is a frame old, which would lose a fast second click.
-    const { slider } = target.checkbox;
-    questions.setSlider(slider, store.getState().sliderSteps[slider] === 1 ? 0 : 1);
-  } else if (opens !== undefined) store.getState().setOpened(opens);
-  else if (target.entity?.kind === 'group') void questions.zoom.showGroup(groupIdOf(target));
+    toggle: (slider) =>
+      questions.setSlider(slider, store.getState().sliderSteps[slider] === 1 ? 0 : 1),
+    select: ({ kind }) => kind === 'group' && void questions.zoom.showGroup(groupIdOf(target)),
+  });
 }
 
 /** Paints each frame of the open question, with a transition when its entities move. */

@@ -2,7 +2,7 @@ import { partOf } from '../../lessons/course/outline.ts';
 import { questionScreenTitle } from '../../lessons/course/question-text.ts';
 import { storyPlace } from '../../lessons/course/story-place.ts';
 import type { LessonName } from '../../lessons/names.ts';
-import type { Place } from '../frame/header.ts';
+import type { Place } from '../frame/place.ts';
 
 /** Names a lesson for the header, as the contents do. A puzzle or an unlisted chapter has `ownTitle`. */
 export function lessonPlace(name: LessonName, ownTitle = ''): Place {

@@ -1,39 +1,33 @@
+/** The frames of the screens that need the app's services. */
 import { type ComponentProps, createContext } from 'react';
-import gridStyles from '../frame/grid.module.css';
-import { HOME_PLACE, type Place } from '../frame/header.ts';
-import styles from '../frame/page.module.css';
-import { classNames } from '../kit/class-names.ts';
-import { ScreenHeader } from './screen-header.tsx';
+import { Header } from '../frame/header.tsx';
+import { HOME_PLACE, type Place } from '../frame/place.ts';
+import { Page, Screen } from '../frame/screen.tsx';
+import { usePage } from '../kit/hooks/page.ts';
 
 interface ScreenFrameProps extends ComponentProps<'div'> {
   readonly place: Place;
 }
 
-/** A full-window screen with its header. The children are a `ScreenMain` and a bar. */
-export const ScreenFrame = ({ place, className, children, ...rest }: ScreenFrameProps) => (
-  <div className={classNames(styles['page'], className)} {...rest}>
+function ScreenHeader({ place }: { readonly place: Place }) {
+  const { headerActions, EmbedHeader } = usePage();
+  return EmbedHeader ? <EmbedHeader /> : <Header place={place} actions={headerActions} />;
+}
+
+/** A full-window screen with its header. The children are a `Stage` and a bar. */
+export const ScreenFrame = ({ place, children, ...rest }: ScreenFrameProps) => (
+  <Page {...rest}>
     <ScreenHeader place={place} />
     {children}
-  </div>
+  </Page>
 );
 
 export const PlaceContext = createContext(HOME_PLACE);
 
-/** A screen whose `ScreenMain` holds a `PictureCell` and a `ScreenCaption`. */
-export const PictureFrame = ({ className, ...rest }: ScreenFrameProps) => (
-  <PlaceContext value={rest.place}>
-    <ScreenFrame data-framed className={classNames(gridStyles['grid'], className)} {...rest} />
-  </PlaceContext>
-);
-
-export const PictureCell = (props: ComponentProps<'div'>) => (
-  <div data-frame="picture" {...props} />
-);
-
-export const ScreenMain = (props: ComponentProps<'main'>) => (
-  <main id="stage" tabIndex={-1} aria-labelledby="headline" {...props} />
-);
-
-export const ScreenFooter = (props: ComponentProps<'footer'>) => (
-  <footer id="playback" tabIndex={-1} {...props} />
+/** A screen whose `Stage` holds a `Picture` and a `ScreenCaption`. */
+export const PictureFrame = ({ place, children, ...rest }: ScreenFrameProps) => (
+  <Screen {...rest}>
+    <ScreenHeader place={place} />
+    <PlaceContext value={place}>{children}</PlaceContext>
+  </Screen>
 );

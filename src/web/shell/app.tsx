@@ -1,45 +1,52 @@
-import { useEffect } from 'react';
-import { ErrorBoundary } from 'react-error-boundary';
-import { showLoadFailure } from '../frame/load-failure.ts';
-import { useAppState, usePage } from '../kit/hooks/page.ts';
-import { useIdle } from '../kit/hooks/use-idle.ts';
-import { lazyComponent } from '../kit/lazy-component.tsx';
-import { LiveRegions } from '../notices/live-regions.tsx';
-import { Toasts } from '../notices/toasts.tsx';
-import { ActiveDialog } from '../workbench/dialogs/dialogs.tsx';
-import { ScenarioDescription } from '../workbench/header/scenario-description.tsx';
-import { ActionMenu } from '../workbench/views/cluster/action-menu-loader.tsx';
-import { CourseLayer } from './course-layer.tsx';
-import { ActiveScreen } from './screens.tsx';
+import type { ComponentType } from 'react';
+import { ErrorBoundary, type FallbackProps } from 'react-error-boundary';
+import type { SandboxController } from '../../app/sandbox/sandbox-controller.ts';
+import { renderRoot } from '../frame/root.tsx';
+import { PageContext, type PageServices } from '../kit/hooks/page.ts';
+import { SandboxContext, useSandbox } from '../kit/hooks/sandbox.ts';
+import { Sandbox } from '../sandbox/sandbox.tsx';
+import { useScreenModule } from './use-screen-module.ts';
 
-const IdleTasks = lazyComponent(async () => (await import('./idle-tasks.tsx')).IdleTasks);
+/** The parts of the page that need the app's services. */
+export interface Shell {
+  readonly TourLayer: ComponentType;
+  readonly Description: ComponentType;
+  readonly SandboxConnections: ComponentType;
+  readonly ErrorCard: ComponentType<FallbackProps & { readonly name: string }>;
+  readonly Layers: ComponentType;
+}
 
-/** The open screen, and what every screen can show on top of it. */
-export function App() {
-  const { api } = usePage();
-  const hasLinkProblem = useAppState((state) => state.linkProblem !== null);
-  // An invalid link shows an error page instead of the stage, so there is no first frame to wait
-  // for.
-  useEffect(() => {
-    if (hasLinkProblem) api.setReady();
-  }, [hasLinkProblem, api]);
-  const idle = useIdle();
+/**
+ * The root component of the page. The sandbox needs only the player, so it appears first. The `shell`
+ * brings all that needs the app's services, and joins the same tree when they have loaded.
+ */
+export function App({ shell }: { readonly shell?: Shell | undefined }) {
+  const { app } = useSandbox();
+  const module = useScreenModule();
   return (
     <>
-      {hasLinkProblem ? null : <ScenarioDescription />}
-      <ActiveScreen />
-      <ErrorBoundary fallback={null} onError={showLoadFailure}>
-        <ActionMenu />
-      </ErrorBoundary>
-      <CourseLayer />
-      <ActiveDialog />
-      <Toasts />
-      <LiveRegions />
-      {idle ? (
-        <ErrorBoundary fallback={null}>
-          <IdleTasks />
+      {shell && <shell.TourLayer />}
+      {shell && <shell.Description />}
+      {module === 'first' && app ? (
+        <ErrorBoundary
+          fallbackRender={(props) => shell && <shell.ErrorCard name="This screen" {...props} />}
+        >
+          <Sandbox actions={app}>{shell && <shell.SandboxConnections />}</Sandbox>
         </ErrorBoundary>
       ) : null}
+      {shell && <shell.Layers />}
     </>
+  );
+}
+
+export function renderApp(
+  sandbox: SandboxController,
+  page: PageServices | null = null,
+  tree = <App />,
+): void {
+  renderRoot(
+    <SandboxContext value={sandbox}>
+      <PageContext value={page}>{tree}</PageContext>
+    </SandboxContext>,
   );
 }

@@ -1,21 +1,34 @@
-import { createNeedsAppNotice } from '../embed/embed-chrome.ts';
+import type { ComponentType, PropsWithChildren } from 'react';
+import { useStore } from 'zustand';
+import { NeedsAppNotice } from '../embed/embed-chrome.tsx';
+import { EmbeddedSandbox } from '../embed/embedded-sandbox.tsx';
 import { currentAppLink, needsApp } from '../embed/lesson-controls.ts';
 import { useAppState, usePage } from '../kit/hooks/page.ts';
 import { lazyComponent } from '../kit/lazy-component.tsx';
 import { LiveRegions } from '../notices/live-regions.tsx';
 import { Toasts } from '../notices/toasts.tsx';
+import { SandboxConnections } from '../questions/sandbox-connections.tsx';
 import { ActiveScreen } from './screens.tsx';
+import { TourLayer } from './tour-layer.tsx';
+import { useScreenModule } from './use-screen-module.ts';
 
 const EncodingDialog = lazyComponent(
   async () => (await import('../kit/encoding/encoding-dialog.tsx')).EncodingDialog,
 );
 
 /** The root component of an embedded lesson. */
-export function EmbeddedApp() {
+export function EmbeddedApp({ Header }: { readonly Header: ComponentType<PropsWithChildren> }) {
   const isUnsupported = useAppState(needsApp);
+  const isSandbox = useScreenModule() === 'first';
   const asksForEncoding = useAppState(({ dialog }) => dialog === 'encoding');
   return (
     <>
+      <TourLayer />
+      {isSandbox && !isUnsupported ? (
+        <EmbeddedSandbox Header={Header}>
+          <SandboxConnections />
+        </EmbeddedSandbox>
+      ) : null}
       {isUnsupported ? <NeedsApp /> : <ActiveScreen />}
       {asksForEncoding ? <EncodingDialog /> : null}
       <Toasts />
@@ -27,10 +40,16 @@ export function EmbeddedApp() {
 function NeedsApp() {
   const page = usePage();
   const problem = useAppState((state) => state.linkProblem?.message);
+  const place = useStore(page.links.tours.state);
   // A tour's bar has its own way back.
-  const canGoBack = problem === undefined && page.links.tours.state.getState() === null;
-  const goBack = canGoBack ? () => page.store.getState().setHidesTools(true) : undefined;
-  const show = (element: HTMLElement | null): void =>
-    element?.replaceChildren(createNeedsAppNotice(() => currentAppLink(page), problem, goBack));
-  return <div ref={show} />;
+  const goBack =
+    problem === undefined && !place ? () => page.store.getState().setHidesTools(true) : undefined;
+  return (
+    <NeedsAppNotice
+      key={place?.index}
+      getLink={() => currentAppLink(page)}
+      message={problem}
+      goBack={goBack}
+    />
+  );
 }

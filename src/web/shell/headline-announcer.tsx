@@ -1,6 +1,5 @@
-import { useContext, useEffect, useRef, useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { useAppState, usePage } from '../kit/hooks/page.ts';
-import { SandboxPageContext } from '../questions/sandbox-context.ts';
 import { headlineOnScreen } from './headline.ts';
 import type { ScreenModule } from './screen-modules.ts';
 
@@ -18,10 +17,9 @@ const ANNOUNCED: readonly (ScreenModule | null)[] = ['first', 'question', 'chapt
  */
 export function HeadlineAnnouncer({ module }: { readonly module: ScreenModule | null }) {
   const page = usePage();
-  const sandboxPage = useContext(SandboxPageContext);
   const shown = useAppState(({ course }) => course === null) ? module : null;
-  // The first screen appears long before React, and an embed must not interrupt its host page.
-  const isSilentStart = useRef(shown === 'first' || page.createEmbedHeader !== undefined);
+  // The sandbox appears long before this region, and an embed must not interrupt its host page.
+  const isSilentStart = useRef(shown === 'first' || page.EmbedHeader !== undefined);
   const initial = useRef(shown);
   const [text, setText] = useState('');
   useEffect(() => {
@@ -31,14 +29,14 @@ export function HeadlineAnnouncer({ module }: { readonly module: ScreenModule | 
     const isTouring = tour !== null && tour.phase !== 'exploring';
     if (isSilentStart.current || isTouring || !ANNOUNCED.includes(shown)) return;
     const timers = [
-      setTimeout(() => setText(headlineOnScreen({ ...page, sandboxPage })), DELAY_MS),
+      setTimeout(() => setText(headlineOnScreen(page)), DELAY_MS),
       setTimeout(() => setText(''), LIFETIME_MS),
     ];
     return () => {
       for (const timer of timers) clearTimeout(timer);
       setText('');
     };
-  }, [shown, page, sandboxPage]);
+  }, [shown, page]);
   return (
     <p className="visually-hidden" aria-live="polite">
       {text}

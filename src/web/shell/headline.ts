@@ -1,15 +1,10 @@
 import { isSandboxScreen } from '../../app/store/navigation/screen.ts';
-import type { ShellServices } from './services.ts';
+import type { PageServices } from '../kit/hooks/page.ts';
 
-export function headlineOnScreen({
-  store,
-  questions,
-  viewExports,
-  sandboxPage,
-}: ShellServices): string {
+export function headlineOnScreen({ store, questions, viewExports, sandbox }: PageServices): string {
   const { screen, course } = store.getState();
   // The course is a dialog, which announces its own name.
   if (course !== null) return '';
-  if (isSandboxScreen(screen) && !questions.question) return sandboxPage().says;
+  if (isSandboxScreen(screen) && !questions.question) return sandbox.says;
   return viewExports.overrides?.caption() ?? questions.guide.step().caption?.headline ?? '';
 }

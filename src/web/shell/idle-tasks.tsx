@@ -11,7 +11,7 @@ import { loadScreen } from './screen-modules.ts';
 
 /**
  * Starts the work that can wait until the page is idle: offline support, update
- * checks and prefetching the workbench and the stepper.
+ * checks and prefetching the workbench, the stepper and the menu.
  */
 export function IdleTasks() {
   const { store } = usePage();
@@ -27,6 +27,7 @@ export function IdleTasks() {
     void Promise.allSettled([
       loadScreen('workbench'),
       import('../../app/sandbox/details/details.ts'),
+      import('../frame/menu/machine-menu.ts'),
     ]);
   }, []);
   return null;

@@ -3,24 +3,27 @@ import type { AppServices } from '../../app/app.ts';
 import { NEW_BRANCH_NOTICE, performActWithToast } from '../../app/commands/acts.ts';
 import { loadDetails } from '../../app/sandbox/details/load-details.ts';
 import { displayOptionsOf } from '../../app/sandbox/display-options.ts';
-import type { AppState } from '../../app/store/app-store.ts';
+import type { HeaderActions } from '../../app/sandbox/header-actions.ts';
+import { SandboxController } from '../../app/sandbox/sandbox-controller.ts';
 import { showView } from '../../app/store/covered-view.ts';
 import { isSandboxScreen } from '../../app/store/navigation/screen.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { focusMainButton } from '../frame/bar.ts';
-import type { HeaderActions } from '../frame/header.ts';
 import { mountSeekProgress } from '../frame/seek-progress.ts';
+import type { PageServices } from '../kit/hooks/page.ts';
 import { ViewExportRegistry } from '../kit/hooks/view-export.ts';
 import { focusWhenMounted } from '../kit/regions.ts';
-import { createPageShell } from '../sandbox/page-shell.ts';
-import { SandboxPage } from '../sandbox/sandbox-page.ts';
+import { loadAccount } from '../sandbox/account-loader.ts';
+import { renderApp } from './app.tsx';
 import { loadScreen, moduleOf } from './screen-modules.ts';
-import type { ShellServices } from './services.ts';
 
-interface PageOptions {
-  /** The first screen, if it is already visible. */
-  readonly shown?: SandboxPage | undefined;
-  readonly isEmbedded?: boolean;
+/** The store keeps what the sandbox's picture has opened and picked. */
+function followStore({ store }: AppServices, sandbox: SandboxController): void {
+  sandbox.choices.opened.saveWith(store.getState().setOpened);
+  sandbox.choices.picked.saveWith(store.getState().setFocusGroup);
+  const show = (): void => sandbox.setDisplayOptions(displayOptionsOf(store.getState()));
+  show();
+  store.subscribe(show);
 }
 
 async function compareReplicas(app: AppServices): Promise<void> {
@@ -30,12 +33,12 @@ async function compareReplicas(app: AppServices): Promise<void> {
   if (app.store.getState().tab === 'compare') requestAnimationFrame(focusMainButton);
 }
 
-/** `started` resolves once the link in the URL is open. */
+/** `started` resolves once the link in the URL is open. A sandbox may be on screen already. */
 export function createPageServices(
   app: AppServices,
   started: Promise<void>,
-  { shown, isEmbedded = false }: PageOptions,
-): ShellServices {
+  shown?: SandboxController,
+): PageServices {
   const { store, commands, links } = app;
   const headerActions: HeaderActions = {
     share: () => void started.then(() => store.getState().openDialog('share')),
@@ -55,7 +58,7 @@ export function createPageServices(
         if (hidesTools || isStepping) requestAnimationFrame(() => focusWhenMounted('panel'));
       }),
     openQuestions: () => void started.then(() => store.getState().openCourse()),
-    // The first screen needs its history entry before the user leaves it.
+    // The sandbox needs its history entry before the user leaves it.
     openTools: (view) =>
       void started.then(() => {
         const { hidesTools, course } = store.getState();
@@ -71,19 +74,15 @@ export function createPageServices(
     openSize: (size) => void started.then(() => app.sizes.open(size)),
     openLink: (fragment) => void started.then(() => links.open(fragment)),
   };
-  let sandbox = shown;
-  const sandboxPage = (): SandboxPage => {
-    sandbox ??= new SandboxPage(document.body, app.playing, {
-      ...createPageShell(headerActions),
-      isEmbedded,
-    });
-    return sandbox;
-  };
+  const sandbox = shown ?? new SandboxController(app.playing, { app: headerActions, loadAccount });
+  // The caller reports a failure to start.
+  const follow = (): void => followStore(app, sandbox);
+  started.then(follow, follow);
   const act = (chosen: Act): void => {
     const { screen, toast } = store.getState();
     const [branch] = app.player.branches();
     if (isSandboxScreen(screen)) {
-      sandboxPage().act(chosen);
+      sandbox.act(chosen);
       if (app.player.branches()[0] !== branch) toast(NEW_BRANCH_NOTICE, { action: 'switch back' });
     } else performActWithToast(app.player, store, chosen);
   };
@@ -100,44 +99,19 @@ export function createPageServices(
     headerActions,
     act,
     openFiles,
-    sandboxPage,
+    sandbox,
     viewExports: new ViewExportRegistry(),
   };
 }
 
-/** False if the state has nothing for React to show on top of the first screen, or in its place. */
-const needsReact = ({ screen, course, toasts, linkTitle, describedScenario }: AppState): boolean =>
-  screen.kind !== 'first' ||
-  course !== null ||
-  toasts.length > 0 ||
-  linkTitle !== '' ||
-  describedScenario !== null;
-
-/** Loading React would slow a link's seek, so it waits for the end of that, or for the user's input. */
-async function whenReactIsNeeded({ player, store }: ShellServices): Promise<void> {
-  if (needsReact(store.getState())) return;
-  const listeners = new AbortController();
-  await new Promise<unknown>((resolve) => {
-    void player.settled().then(resolve);
-    listeners.signal.onabort = store.subscribe((state) => needsReact(state) && resolve(state));
-    for (const type of ['pointerdown', 'click', 'keydown', 'wheel'])
-      addEventListener(type, resolve, { signal: listeners.signal, capture: true, passive: true });
-  });
-  listeners.abort();
-}
-
-/** Replaces the poster with the open screen. The first screen does not wait for React. */
-export async function showPage(
-  root: HTMLElement,
-  page: ShellServices,
-  shown?: SandboxPage,
-): Promise<void> {
-  const { store, questions, player } = page;
+/** Replaces the poster with the open screen. The sandbox does not wait for the shell. */
+export async function showPage(page: PageServices, hasShownSandbox: boolean): Promise<void> {
+  const { store, questions, player, links } = page;
   const currentModule = () => moduleOf(store.getState().screen, questions.question !== null);
-  let sandbox = shown;
-  // The sandbox's account reads the link's events, and loads only once its page is shown.
+  let isShown = hasShownSandbox;
+  // The sandbox's account reads the link's events, and loads only once the sandbox is shown.
   const holdingSeek = <T>(loading: Promise<T>): Promise<T> => {
-    if (!sandbox && isSandboxScreen(store.getState().screen)) player.holdSeekUntil(loading);
+    if (!isShown && isSandboxScreen(store.getState().screen)) player.holdSeekUntil(loading);
     return loading;
   };
   // A link that steps through a request, opens a machine or has tiles is not ready without this code.
@@ -145,22 +119,18 @@ export async function showPage(
   if (page.playing.stepper.isActive() || store.getState().opened || isTiled)
     await holdingSeek(loadDetails());
   const showsCourse = store.getState().course !== null;
-  if (!sandbox && !showsCourse && currentModule() === 'first') {
-    root.replaceChildren();
-    sandbox = page.sandboxPage();
-    sandbox.setDisplayOptions(displayOptionsOf(store.getState()));
-    sandbox.show(true);
+  if (!isShown && !showsCourse && !links.tours.state.getState() && currentModule() === 'first') {
+    renderApp(page.sandbox);
+    isShown = true;
   }
-  if (sandbox) mountSeekProgress(player);
-  if (sandbox && !shown) await whenReactIsNeeded(page);
-  const [{ mountApp }] = await holdingSeek(
+  if (isShown) mountSeekProgress(player);
+  const [{ renderPage }] = await holdingSeek(
     Promise.all([
-      import('./mount.tsx'),
+      import('./shell.tsx'),
       loadScreen(currentModule()),
       showsCourse && loadScreen('course'),
     ]),
   );
-  if (currentModule() !== 'first') sandbox?.show(false);
-  mountApp(root, page);
-  if (!sandbox) mountSeekProgress(player);
+  renderPage(page);
+  if (!isShown) mountSeekProgress(player);
 }

@@ -8,7 +8,7 @@ import { loadScreen, moduleOf } from './screen-modules.ts';
 function prefetchSandbox({ hasDetails, isLate }: LinkPreview): void {
   void Promise.allSettled([
     hasDetails && import('../../app/sandbox/details/details.ts'),
-    isLate && import('../sandbox/account/mount-account.ts'),
+    isLate && import('../sandbox/account/account-parts.ts'),
   ]);
 }
 
@@ -21,13 +21,13 @@ export function prefetchRoute(url: string): void {
   const { screen, hasRun, isZoomed, showsCourse } = preview;
   const module = moduleOf(screen, screen.kind === 'drill' ? hasRun : isZoomed);
   if (module === 'first' || module === 'workbench') prefetchSandbox(preview);
-  // The first screen is drawn without React, whose download would delay it.
-  if (module === 'first' && !showsCourse) return;
+  // The sandbox is drawn without the shell, whose download would delay it.
+  if (module === 'first' && !showsCourse && !preview.isTour) return;
   void Promise.allSettled([
     // The simulator and the picture arrive first. This runs their modules without waiting for the rest.
     import('./start-sandbox.ts'),
     isLessonScreen(screen) && prefetchQuestion(screen.lesson, hasRun),
-    import('./mount.tsx'),
+    import('./shell.tsx'),
     loadScreen(module),
     showsCourse && loadScreen('course'),
     module === 'workbench' && import('../../sim/aurora/narration/narrate.ts'),

@@ -2,7 +2,8 @@ import type { ComponentType } from 'react';
 import type { Screen } from '../../app/store/navigation/screen.ts';
 
 const LOADERS = {
-  first: async () => (await import('../questions/first-screen.tsx')).FirstScreen,
+  // `App` renders the sandbox itself.
+  first: async () => (await import('../questions/sandbox-connections.tsx')).PreloadStory,
   question: async () => (await import('../questions/question-screen.tsx')).QuestionScreen,
   chapter: async () => (await import('./chapter-screen.tsx')).ChapterScreen,
   course: async () => (await import('../course/course-screen.tsx')).CourseScreen,

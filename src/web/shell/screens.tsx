@@ -1,43 +1,25 @@
-import {
-  useCallback,
-  useEffect,
-  useLayoutEffect,
-  useRef,
-  useState,
-  useSyncExternalStore,
-} from 'react';
+import { useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { focusMainButton } from '../frame/bar.ts';
-import { focusRegion } from '../frame/focus-region.ts';
-import { ALL_TOOLS_BUTTON_ID } from '../frame/header.ts';
+import { ALL_TOOLS_BUTTON_ID } from '../frame/header.tsx';
 import { showLoadFailure } from '../frame/load-failure.ts';
+import { focusRegion } from '../kit/focus-region.ts';
 import { usePage } from '../kit/hooks/page.ts';
 import { RegionErrorBoundary } from '../kit/region-boundary.tsx';
 import { focusWhenMounted } from '../kit/regions.ts';
 import { HeadlineAnnouncer } from './headline-announcer.tsx';
-import { poster } from './root.ts';
-import { loadedScreen, loadScreen, moduleOf, type ScreenModule } from './screen-modules.ts';
+import { Poster } from './poster.tsx';
+import { loadedScreen, loadScreen, type ScreenModule } from './screen-modules.ts';
+import { useScreenModule } from './use-screen-module.ts';
 
 /** Renders the screen that the navigation machine names, or the poster while its code loads. */
 export function ActiveScreen() {
-  const { store, questions } = usePage();
-  const subscribe = useCallback(
-    (listener: () => void) => {
-      const stops = [store.subscribe(listener), questions.subscribe(listener)];
-      return () => {
-        for (const stop of stops) stop();
-      };
-    },
-    [store, questions],
-  );
-  const module = useSyncExternalStore(subscribe, () =>
-    moduleOf(store.getState().screen, questions.question !== null),
-  );
+  const module = useScreenModule();
   const Screen = loadedScreen(module);
   const [, setLastLoaded] = useState<ScreenModule>();
   useEffect(() => {
     if (!Screen) loadScreen(module).then(() => setLastLoaded(module), showLoadFailure);
   }, [Screen, module]);
-  const shown = Screen ? module : null;
+  const shown = Screen || module === 'first' ? module : null;
   useFocusOnChange(shown);
   return (
     <>
@@ -46,7 +28,7 @@ export function ActiveScreen() {
           <Screen />
         </RegionErrorBoundary>
       ) : (
-        <div ref={(element) => element?.append(poster)} />
+        module !== 'first' && <Poster />
       )}
       <HeadlineAnnouncer module={shown} />
     </>
@@ -55,7 +37,7 @@ export function ActiveScreen() {
 
 /** A tour's controls stay in place from one screen to the next, so they keep the focus. */
 const isFollowingTour = (focused: Element | null): boolean =>
-  focused?.matches('body:has(> #tour), #tour *') === true;
+  focused?.matches('body:has(#tour), #tour *') === true;
 
 function focusScreen(module: ScreenModule, before: ScreenModule, focused: Element | null): void {
   // A screen can finish loading behind a dialog, such as the report of a dropped file.

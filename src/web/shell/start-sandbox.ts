@@ -3,22 +3,23 @@ import { onDroppedFiles } from '../../app/browser/dropped-files.ts';
 import { isSaveDataOn } from '../../app/browser/save-data.ts';
 import { nextTask } from '../../app/clock/next-task.ts';
 import type { PlayerHandle } from '../../app/player/create-player.ts';
+import type { HeaderActions } from '../../app/sandbox/header-actions.ts';
+import { SandboxController } from '../../app/sandbox/sandbox-controller.ts';
 import { browserUrl } from '../../app/url/browser-url.ts';
 import { keepWord } from '../../app/url/keep-word.ts';
 import { restoreDraft, saveDraftOnUnload } from '../../app/url/sandbox-draft.ts';
-import type { HeaderActions } from '../frame/header.ts';
 import { showLoadFailure } from '../frame/load-failure.ts';
-import { mountSandboxPage, type SandboxApp } from '../sandbox/start.ts';
+import { loadAccount } from '../sandbox/account-loader.ts';
+import { renderApp } from './app.tsx';
 import { loadAppOnInput } from './load-triggers.ts';
 import type { AppHandle } from './start.ts';
 
 /**
- * Shows the first screen for an address without a link. The rest of the app loads when the user
+ * Shows the sandbox for an address without a link. The rest of the app loads when the user
  * first needs it, or earlier if the browser is idle. If the browser's Save-Data setting is on, the
  * idle load waits for `readyRequested`, which resolves when a script reads `redoscope.ready`.
  */
 export async function startSandbox(
-  root: HTMLElement,
   playing: PlayerHandle,
   readyRequested: Promise<void>,
 ): Promise<void> {
@@ -28,7 +29,7 @@ export async function startSandbox(
   await playing.player.settled();
   let app: Promise<AppHandle> | null = null;
   const withApp = (use?: (handle: AppHandle) => unknown): Promise<unknown> => {
-    app ??= loadApp(root, sandbox).finally(removeTriggers);
+    app ??= loadApp(sandbox).finally(removeTriggers);
     return app.then(use, showLoadFailure);
   };
   const removeTriggers = loadAppOnInput(() => withApp());
@@ -50,10 +51,13 @@ export async function startSandbox(
     openSize: (size) => void withApp(({ openSize }) => openSize(size)),
     openTools: (view) => void withApp(({ openTools }) => openTools(view)),
   };
-  root.replaceChildren();
-  const sandbox = mountSandboxPage(document.body, playing, actions, draft?.plays ?? true);
-  const { opened } = sandbox.stage.choices;
+  const sandbox = new SandboxController(playing, { app: actions, loadAccount });
+  const { opened } = sandbox.choices;
   opened.show(draft?.opened);
+  // Start playback before showing the sandbox, so that the picture is painted only once.
+  if ((draft?.plays ?? true) && !playing.reducedMotion()) playing.player.play();
+  renderApp(sandbox);
+  requestAnimationFrame(() => performance.mark('redoscope:first-picture'));
   saveDraftOnUnload(browserUrl, playing, () => opened.value);
   onDroppedFiles((files) => void withApp(({ openFiles }) => openFiles(files)));
   whenIdleAfterPaint(async () => {
@@ -62,9 +66,9 @@ export async function startSandbox(
   });
 }
 
-async function loadApp(root: HTMLElement, sandbox: SandboxApp): Promise<AppHandle> {
-  const [{ startApp }] = await Promise.all([import('./start.ts'), import('./mount.tsx')]);
+async function loadApp(sandbox: SandboxController): Promise<AppHandle> {
+  const [{ startApp }] = await Promise.all([import('./start.ts'), import('./shell.tsx')]);
   // Evaluating the scripts takes a while, so let pending input run first.
   await nextTask();
-  return startApp(root, sandbox);
+  return startApp(sandbox);
 }

@@ -1,7 +1,6 @@
 /**
- * The shell creates the app's services, opens the link in the URL and shows its screen. `app.tsx` is
- * the root component, and `screen-modules.ts` lists the screens. This file does not import React, so
- * that a link to the first screen can be drawn without it.
+ * Creates the app's services, opens the link in the URL and shows its screen. `app.tsx` is the root
+ * component, and `screen-modules.ts` lists the screens.
  */
 
 import { type AppServices, createApp, type Platform } from '../../app/app.ts';
@@ -13,30 +12,31 @@ import {
 import { APP_VERSION } from '../../app/console/version.ts';
 import { browserReplayWorker } from '../../app/lab/threads.ts';
 import { createPlayer, type PlayerHandle } from '../../app/player/create-player.ts';
+import type { HeaderActions } from '../../app/sandbox/header-actions.ts';
+import type { SandboxController } from '../../app/sandbox/sandbox-controller.ts';
 import { screenNamed } from '../../app/store/navigation/screen.ts';
 import type { UserSettings } from '../../app/store/storage.ts';
 import { browserUrl } from '../../app/url/browser-url.ts';
 import { frontEndOf } from '../../app/url/fragment.ts';
 import { previewLink } from '../../app/url/screen-keys.ts';
 import { createHomeRun, HOME_START_POSITION } from '../../scenario/home-run.ts';
-import type { HeaderActions } from '../frame/header.ts';
 import { showLoadFailure } from '../frame/load-failure.ts';
 import { mountOpeningProgress } from '../frame/seek-progress.ts';
 import { installTermPopover } from '../frame/terms/term-popover.ts';
 import { focusAdjacentRegion, focusedEntity, focusWhenMounted } from '../kit/regions.ts';
 import { reloadPage } from '../offline/reload-page.ts';
-import type { SandboxApp } from '../sandbox/start.ts';
 import { listenForTypeAhead } from '../workbench/dialogs/palette/type-ahead.ts';
+import { followTours } from './follow-tours.ts';
 import { listenForShortcuts } from './keyboard-shortcuts.ts';
 import { listenForLessonKeys } from './lesson-keys.ts';
 import { listenForLongPresses } from './long-presses.ts';
 import { createPageServices, showPage } from './page.ts';
 import { listenForPastedLinks } from './pasted-links.ts';
+import { showPoster } from './poster.tsx';
 import { preparePrint } from './prepare-print.ts';
 import { loadScreen, moduleOf } from './screen-modules.ts';
-import { followTours } from './tour.ts';
 
-/** Creates a player with the first screen's run. A link will replace that run, so it needs no seek. */
+/** Creates a player with the sandbox's run. A link will replace that run, so it needs no seek. */
 function createInitialPlayer(href: string): PlayerHandle {
   const handle = createPlayer(browserFrameScheduler, createHomeRun());
   if (frontEndOf(href) === 'default') handle.player.seek(HOME_START_POSITION);
@@ -51,7 +51,7 @@ function prefetchAccount(url: string): void {
   const { screen, hasRun, isZoomed } = previewLink(url);
   if (!hasRun) return;
   const module = moduleOf(screen, isZoomed);
-  const load = () => import('../sandbox/account/mount-account.ts');
+  const load = () => import('../sandbox/account/account-parts.ts');
   void Promise.allSettled([
     module === 'first' && load(),
     module === 'workbench' && loadScreen(module).then(load),
@@ -63,17 +63,20 @@ export interface AppHandle extends HeaderActions, Pick<AppServices, 'store'> {
   openFiles(files: readonly File[]): Promise<void>;
 }
 
-/** Starts the app. If the first screen is already showing, its run continues. */
-export function startApp(root: HTMLElement, sandbox?: SandboxApp): AppHandle {
+/** Starts the app. If the sandbox is already showing, its run continues. */
+export function startApp(sandbox?: SandboxController): AppHandle {
   // Opening a link's run is a long task, so the request must go out before it.
-  if (!sandbox) prefetchAccount(location.href);
+  if (!sandbox) {
+    prefetchAccount(location.href);
+    showPoster();
+  }
   const { page, started } = startServices(sandbox);
-  started.then(() => showPage(root, page, sandbox?.stage)).catch(showLoadFailure);
+  started.then(() => showPage(page, !!sandbox)).catch(showLoadFailure);
   return { ...page.headerActions, openFiles: page.openFiles, store: page.store };
 }
 
 /** Creates the services and connects them to the window. `started` resolves once the link is open. */
-export function startServices(sandbox?: SandboxApp, overrides?: Partial<Platform>) {
+export function startServices(sandbox?: SandboxController, overrides?: Partial<Platform>) {
   let isStarting = sandbox === undefined;
   const platform: Platform = {
     frames: browserFrameScheduler,
@@ -94,10 +97,10 @@ export function startServices(sandbox?: SandboxApp, overrides?: Partial<Platform
     loadScreen: async (name, hasLesson) => {
       const module = moduleOf(screenNamed(name), hasLesson);
       // The poster stays until `showPage` has loaded the screen, so a link's question can be
-      // simulated while React downloads.
+      // simulated while the shell downloads.
       if (!(isStarting && module === 'question')) await loadScreen(module);
     },
-    stepSandbox: (direction) => page.sandboxPage().step(direction),
+    stepSandbox: (direction) => page.sandbox.step(direction),
     spawnWorker: browserReplayWorker(),
     target: window,
     version: APP_VERSION,
@@ -105,7 +108,7 @@ export function startServices(sandbox?: SandboxApp, overrides?: Partial<Platform
   };
   const app = createApp(
     platform,
-    sandbox?.playerHandle ?? createInitialPlayer(platform.addressBar.href()),
+    sandbox?.playing ?? createInitialPlayer(platform.addressBar.href()),
   );
   const hidesTools = sandbox !== undefined || frontEndOf(platform.addressBar.href()) === 'simple';
   // `setHidesTools` ends stepping, as any change of screen does. Here it only tells the store which
@@ -129,7 +132,7 @@ export function startServices(sandbox?: SandboxApp, overrides?: Partial<Platform
   const started = app.start().finally(() => {
     isStarting = false;
   });
-  const page = createPageServices(app, started, { shown: sandbox?.stage });
+  const page = createPageServices(app, started, sandbox);
   // A tour's keys take precedence over those of its lessons.
   followTours(page);
   listenForLessonKeys(app);

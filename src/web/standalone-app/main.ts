@@ -6,5 +6,5 @@ import '../workbench/fonts/fonts.css';
 import '../standalone/standalone.css';
 
 if ('document' in globalThis)
-  void import('./open-saved-page.ts').then(({ openSavedPage }) => openSavedPage());
+  void import('./open-saved-page.tsx').then(({ openSavedPage }) => openSavedPage());
 else void import('../../app/lab/worker.ts');

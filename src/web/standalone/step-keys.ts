@@ -1,22 +1,25 @@
 import { belongsToControl } from '../../app/browser/key-owner.ts';
+import type { SandboxController } from '../../app/sandbox/sandbox-controller.ts';
 import { canScroll } from '../../graphics/host/can-scroll.ts';
-import type { SandboxPage } from '../sandbox/sandbox-page.ts';
 
 /** Returns the selector of the elements that have their own use for a key. */
 const ownersOf = (key: string): string =>
   `select, [role=dialog]${key === ' ' ? ', button, summary, [data-term]' : ''}`;
 
 /** Gives the replay and the stepper the keys that they have in the app, which this page lacks. */
-export function listenForStepKeys(page: SandboxPage): void {
-  const { stepper } = page.playerHandle;
+export function listenForStepKeys(sandbox: SandboxController): void {
+  const { stepper } = sandbox.playing;
   const leave = (): void =>
-    page.choices.opened.value ? page.choices.opened.choose(null) : page.stopStepping();
+    sandbox.choices.opened.value ? sandbox.choices.opened.choose(null) : sandbox.stopStepping();
   const handlerFor = (key: string): (() => void) | null | undefined => {
     if (key === 'Escape') return leave;
     if (key === ' ') return stepper.replay?.toggle;
     const direction = key === 'PageDown' ? 1 : -1;
-    const hasStep = stepper.hasSteps() || (direction === 1 && page.offersReplay());
-    return key.startsWith('Page') && hasStep && !canScroll(key) ? () => page.step(direction) : null;
+    const hasStep =
+      stepper.hasSteps() || (direction === 1 && !!sandbox.state.getState().screen?.offersReplay);
+    return key.startsWith('Page') && hasStep && !canScroll(key)
+      ? () => sandbox.step(direction)
+      : null;
   };
   const onKeyDown = (event: KeyboardEvent): void => {
     const { key, target, repeat, altKey, ctrlKey, metaKey, shiftKey } = event;

@@ -11,14 +11,9 @@ import { kill } from '../../../analysis/account/without/without.testkit.ts';
 import { createWorld } from '../../../scenario/open.ts';
 import { endOfInstant, millis } from '../../../sim/engine/time.ts';
 import { DNS_DELAY_TEXT } from '../../../text/failover-time.ts';
-import {
-  layOutRow,
-  listLanes,
-  noteOf,
-  withUnstatedCaveats,
-} from '../../../web/sandbox/strip/strip-rows.ts';
 import { timeAxis } from './axis.ts';
 import { expectedFailoverUs } from './failover-axis.ts';
+import { layOutRow, listLanes, noteOf, withUnstatedCaveats } from './lanes.ts';
 import { type Box, layOutMarks, placeMarks } from './layout.ts';
 import { layOutPhaseNames } from './phase-bars.ts';
 import { describeTime } from './strip-text.ts';

@@ -3,6 +3,7 @@ import type { Account } from '../../../analysis/account/account.ts';
 import { readMoment } from '../../../analysis/metrics/moment.ts';
 import { buildTracks } from '../../../analysis/metrics/tracks.ts';
 import { timeAxis } from '../../../app/sandbox/strip/axis.ts';
+import { layOutRow, listLanes } from '../../../app/sandbox/strip/lanes.ts';
 import { placeMarks, xOf } from '../../../app/sandbox/strip/layout.ts';
 import { entryLabel } from '../../../app/sandbox/strip/strip-text.ts';
 import { requestsOf } from '../../../app/sandbox/strip/widen-writes.ts';
@@ -15,7 +16,6 @@ import {
   testViewport,
 } from '../../../graphics/scene/texts.testkit.ts';
 import { canvasFonts } from '../../../graphics/scene/theme/fonts.ts';
-import { layOutRow, listLanes } from '../../../web/sandbox/strip/strip-rows.ts';
 import { check, type Evidence, type Verdict } from './verdict.testkit.ts';
 
 const LAPTOP = { widthPx: 1_166, heightPx: 560, axis: { leftPx: 56, widthPx: 840 } };

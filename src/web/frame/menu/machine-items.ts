@@ -8,7 +8,7 @@ import type { Act } from '../../../sim/aurora/intervention.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import type { GroupId } from '../../../sim/aurora/volume/record.ts';
 import { findInstanceView } from '../../../status/components/nodes.ts';
-import type { MenuContent, MenuItem } from './menu.ts';
+import type { MenuContent, MenuItem } from './menu.tsx';
 
 export interface MachineHandlers {
   act(act: Act): void;

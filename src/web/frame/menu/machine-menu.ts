@@ -1,9 +1,9 @@
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import type { EntityRef } from '../../../app/store/app-store.ts';
 import { type MachineHandlers, machineItems } from './machine-items.ts';
-import { openMenu } from './menu.ts';
+import { openMenu } from './menu.tsx';
 
-/** Opens the menu of a machine or a zone. The first screen loads this on first use. */
+/** Opens the menu of a machine or a zone. The sandbox loads this on first use. */
 export function openMachineMenu(
   player: RunPlayer,
   subject: EntityRef,

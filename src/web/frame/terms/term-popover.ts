@@ -1,13 +1,15 @@
 /**
- * A single popover shows the glossary definition for every `[data-term]` element, whether it was
- * rendered by plain DOM code or by React. Hovering or focusing a term previews its definition; a
+ * A single popover shows the glossary definition for every `[data-term]` element.
+ * Hovering or focusing a term previews its definition; a
  * click, a tap, or Enter pins it open. Playback is suspended while the popover is open, so that the
  * caption does not change as the user reads.
  *
- * The card itself is in `definition-card.ts`, which is loaded on first use.
+ * The card itself is in `definition-card.tsx`, which is loaded on first use.
  */
+
 import type { RunPlayer } from '../../../app/run/run-player.ts';
-import type { TermLinkOptions } from './definition-card.ts';
+import { overlays } from '../overlays.ts';
+import type { TermLinkOptions } from './definition-card.tsx';
 
 /**
  * The open delay lets the pointer cross a term without opening it. The close delay lets the pointer
@@ -49,15 +51,15 @@ class TermPopover {
     if (term === this.#term && this.#card) return;
     this.#hide();
     this.#term = term;
-    const { DEFINITION_ELEMENT_ID, createDefinitionCard, isTermKey, showDefinitionCard } =
-      await import('./definition-card.ts');
+    const { DEFINITION_ELEMENT_ID, isTermKey, showDefinitionCard } = await import(
+      './definition-card.tsx'
+    );
     if (term !== this.#term || this.#card || !term.isConnected) return;
     const key = term.dataset['term'] ?? '';
     if (!isTermKey(key)) throw new Error(`The glossary has no entry "${key}".`);
     this.#player.suspend();
     this.#hasSuspended = true;
-    this.#card = createDefinitionCard(key, this.#links);
-    showDefinitionCard(this.#card, term);
+    this.#card = showDefinitionCard({ ...this.#links, name: key, anchor: term });
     term.setAttribute('aria-describedby', DEFINITION_ELEMENT_ID);
     term.ariaExpanded = 'true';
     this.#removalObserver.observe(document.body, { childList: true, subtree: true });
@@ -73,7 +75,7 @@ class TermPopover {
   #hide(): void {
     if (this.#isInCard(document.activeElement)) this.#term?.focus();
     this.#removalObserver.disconnect();
-    this.#card?.remove();
+    if (this.#card) overlays.setState({ definition: null });
     this.#term?.removeAttribute('aria-describedby');
     this.#term?.removeAttribute('aria-expanded');
     this.#card = this.#term = null;
@@ -163,7 +165,7 @@ export function installTermPopover(player: RunPlayer, links: TermLinkOptions): v
   addEventListener('keydown', (event) => popover.onKeyDown(event), true);
   addEventListener('scroll', (event) => popover.onScroll(event), true);
   addEventListener('resize', () => popover.close());
-  // The first screen shows terms before this module loads, so the user may already have focused
+  // The sandbox shows terms before this module loads, so the user may already have focused
   // one.
   const focusedTerm = closestTerm(document.activeElement);
   if (focusedTerm) void popover.open(focusedTerm, true);

@@ -4,21 +4,30 @@
  * summary of the run. Most other hooks in this folder build on these. `view-export.ts` lets the
  * current view supply images and data for export.
  */
-import { createContext, useContext, useLayoutEffect } from 'react';
+
+import {
+  type ComponentType,
+  createContext,
+  type PropsWithChildren,
+  useContext,
+  useLayoutEffect,
+} from 'react';
 import { useStore } from 'zustand';
 import type { AppServices } from '../../../app/app.ts';
 import type { Command } from '../../../app/commands/command.ts';
+import type { HeaderActions } from '../../../app/sandbox/header-actions.ts';
+import type { SandboxController } from '../../../app/sandbox/sandbox-controller.ts';
 import type { AppState, PlayerSummary } from '../../../app/store/app-store.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
-import type { HeaderActions } from '../../frame/header.ts';
 import type { ViewExportRegistry } from './view-export.ts';
 
 /** The app's services, created once in `shell/start.ts`. */
 export interface PageServices extends AppServices {
   readonly headerActions: HeaderActions;
+  readonly sandbox: SandboxController;
   /** Set only in an embed, whose header replaces the app's. */
-  readonly createEmbedHeader?: () => HTMLElement;
+  readonly EmbedHeader?: ComponentType<PropsWithChildren>;
   /** Applies an act from the picture or its menu. In the sandbox, the caption answers it. */
   act(act: Act): void;
   /** Opens runs, tours, tables or the AWS CLI's output. */
@@ -36,7 +45,7 @@ export function usePage(): PageServices {
 }
 
 /** An embed shows one lesson, without the controls that lead to the rest of the course. */
-export const useIsEmbedded = (): boolean => usePage().createEmbedHeader !== undefined;
+export const useIsEmbedded = (): boolean => usePage().EmbedHeader !== undefined;
 
 /** Selects a value from the store and re-renders when it changes. */
 export const useAppState = <T>(select: (state: AppState) => T): T =>

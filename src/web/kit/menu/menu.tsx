@@ -1,6 +1,6 @@
 import { DropdownMenu } from 'radix-ui';
 import { type ReactElement, type ReactNode, useState } from 'react';
-import { popoverMargins } from '../../frame/touch/safe-area.ts';
+import { popoverMargins } from '../safe-area.ts';
 import styles from './menu.module.css';
 
 interface MenuProps {

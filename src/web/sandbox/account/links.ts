@@ -1,13 +1,18 @@
 import { canReplay } from '../../../app/account/replay/stops.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import { hasStartedOver, startOver, undoStartOver } from '../../../app/run/start-over.ts';
+import type { SandboxController } from '../../../app/sandbox/sandbox-controller.ts';
 import { focusMainButton } from '../../frame/bar.ts';
-import type { SandboxPage } from '../sandbox-page.ts';
 
 interface Link {
   readonly label: string;
-  isOffered(list: { player: RunPlayer; isEmpty: boolean; hasReplayButton: boolean }): boolean;
-  run(page: SandboxPage): void;
+  isOffered(list: {
+    player: RunPlayer;
+    isEmpty: boolean;
+    hasReplayButton: boolean;
+    isSummary: boolean;
+  }): boolean;
+  run(sandbox: SandboxController): void;
 }
 
 /** The links below the list. */
@@ -21,18 +26,25 @@ export const LINKS: readonly Link[] = [
     },
   },
   {
+    // A summary's caption has no Undo, since a link's recipient has done nothing. A reload has a past.
+    label: 'Undo',
+    isOffered: ({ player, isSummary }) =>
+      isSummary && player.history().past.length > 0 && !player.run().leftOut,
+    run: ({ presenter }) => void presenter.controls.undo(),
+  },
+  {
     label: 'Redo',
     isOffered: ({ player }) => player.canRedo(),
-    run: ({ playerHandle }) => playerHandle.player.redo(),
+    run: ({ playing }) => playing.player.redo(),
   },
   {
     label: 'Start over',
     isOffered: ({ player, isEmpty }) => !isEmpty && !hasStartedOver(player),
-    run: ({ playerHandle }) => startOver(playerHandle.player),
+    run: ({ playing }) => startOver(playing.player),
   },
   {
     label: 'Back to the previous run',
     isOffered: ({ player }) => hasStartedOver(player),
-    run: ({ playerHandle }) => undoStartOver(playerHandle.player),
+    run: ({ playing }) => undoStartOver(playing.player),
   },
 ];

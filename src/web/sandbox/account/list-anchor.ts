@@ -10,7 +10,7 @@ interface Parts {
   /** The row of links below the list. */
   readonly links: HTMLElement;
   /** The caption above the list. */
-  readonly caption: HTMLElement;
+  readonly caption: HTMLElement | null;
 }
 
 const topOf = (element: Element): number => element.getBoundingClientRect().top;
@@ -21,22 +21,27 @@ export class ListAnchor {
   /** The part of the correction that the list could not make by scrolling. */
   #shiftPx = 0;
 
-  constructor(parts: Parts) {
-    const { list, links } = parts;
-    this.#parts = parts;
+  /** The note and the links follow the list. The listeners last until `signal` aborts. */
+  constructor(list: HTMLElement, signal: AbortSignal) {
+    const note = list.nextElementSibling as HTMLElement;
+    const links = note.nextElementSibling as HTMLElement;
+    this.#parts = { list, note, links, caption: document.getElementById('caption') };
+    const options = { signal, passive: true };
+    const releaseOutside = ({ relatedTarget }: PointerEvent): void => {
+      const isInside = (each: Element) =>
+        relatedTarget instanceof Node && each.contains(relatedTarget);
+      if (![list, links].some(isInside)) this.#release();
+    };
     for (const part of [list, links]) {
-      part.addEventListener('pointermove', (event) => this.#hold(event));
-      part.addEventListener('pointerleave', ({ relatedTarget }) => {
-        const isInside = (each: Element) =>
-          relatedTarget instanceof Node && each.contains(relatedTarget);
-        if (![list, links].some(isInside)) this.release();
-      });
+      part.addEventListener('pointermove', (event) => this.#hold(event), options);
+      part.addEventListener('pointerleave', releaseOutside, options);
     }
-    list.addEventListener('scroll', () => this.#anchorAt(this.#anchor?.row));
+    list.addEventListener('scroll', () => this.#anchorAt(this.#anchor?.row), options);
     // Scrolling cannot reach an entry that is shifted out at the top.
-    list.addEventListener('wheel', () => this.#shiftPx < 0 && this.release(), { passive: true });
+    list.addEventListener('wheel', () => this.#shiftPx < 0 && this.#release(), options);
     // A link can replace all entries, and the new ones need their space.
-    links.addEventListener('click', () => this.release(), { capture: true });
+    links.addEventListener('click', () => this.#release(), { signal, capture: true });
+    signal.addEventListener('abort', () => this.#release());
   }
 
   #anchorAt(row: Element | null | undefined): void {
@@ -47,7 +52,7 @@ export class ListAnchor {
     if (pointerType === 'touch') return;
     const { list, note, links, caption } = this.#parts;
     const row = currentTarget === list ? (target as Element).closest('li') : null;
-    caption.style.setProperty('--held-height', getComputedStyle(caption).height);
+    caption?.style.setProperty('--held-height', getComputedStyle(caption).height);
     // The bar below can grow, which must not push a link under the mouse.
     const reachPx = row ? row.getBoundingClientRect().bottom - topOf(list) : 0;
     list.style.minHeight = `${Math.min(list.clientHeight, reachPx)}px`;
@@ -72,11 +77,11 @@ export class ListAnchor {
     this.#shiftPx = px;
   }
 
-  release(): void {
+  #release(): void {
     this.#anchor = null;
     this.#shift(0);
     Object.assign(this.#parts.list.style, { height: '', minHeight: '' });
     this.#parts.note.style.height = '';
-    this.#parts.caption.style.removeProperty('--held-height');
+    this.#parts.caption?.style.removeProperty('--held-height');
   }
 }

@@ -58,7 +58,7 @@ it('offers the backup once it alone can help, and only until it is restored', as
   const screen = driveSandbox(createHomeRun(), HOME_START_POSITION);
   const { presenter, player } = screen;
   const findLink = () =>
-    captionLinks(presenter.screen(), { presenter } as never, {} as never).find(
+    captionLinks(presenter.screen(), { presenter } as never).find(
       ([label]) => label === 'Restore from backup',
     );
   for (const target of [...FIRST, 'A2']) {

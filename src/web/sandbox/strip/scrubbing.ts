@@ -14,6 +14,7 @@ interface ScrubTarget {
   press(event: PointerEvent): void;
   moveTo(fraction: number): void;
   setDragging(isDragging: boolean): void;
+  readonly signal: AbortSignal;
 }
 
 /** Seeks by pointer and by assistive technology. */
@@ -27,6 +28,7 @@ export function bindScrubbing(slider: HTMLInputElement, target: ScrubTarget): vo
         target.setDragging(true);
       },
       press: target.press,
+      signal: target.signal,
       move({ clientX: x, clientY: y }, previous) {
         const { top, bottom, width } = slider.getBoundingClientRect();
         const rate = Math.max(top - y, y - bottom) >= FINE_DISTANCE_PX ? 0.5 : 1;
@@ -41,7 +43,7 @@ export function bindScrubbing(slider: HTMLInputElement, target: ScrubTarget): vo
 }
 
 /** These keys also work on a saved page, which has no commands, and without single-key shortcuts. */
-export function bindKeys(slider: HTMLElement, player: RunPlayer): void {
+export function bindKeys(slider: HTMLElement, player: RunPlayer, signal: AbortSignal): void {
   const actions = new Map([
     ['ArrowUp', () => player.step('event', 1)],
     ['ArrowDown', () => player.step('event', -1)],
@@ -52,10 +54,14 @@ export function bindKeys(slider: HTMLElement, player: RunPlayer): void {
     for (const [k, key] of timelineKeys.entries())
       actions.set(key, () => player.step(grain, k ? -1 : 1));
   slider.dataset['keys'] = 'timeline';
-  slider.addEventListener('keydown', (event) => {
-    const action = actions.get(`${event.shiftKey ? 'Shift+' : ''}${event.key}`);
-    if (!action || event.altKey || event.ctrlKey || event.metaKey) return;
-    event.preventDefault();
-    action();
-  });
+  slider.addEventListener(
+    'keydown',
+    (event) => {
+      const action = actions.get(`${event.shiftKey ? 'Shift+' : ''}${event.key}`);
+      if (!action || event.altKey || event.ctrlKey || event.metaKey) return;
+      event.preventDefault();
+      action();
+    },
+    { signal },
+  );
 }

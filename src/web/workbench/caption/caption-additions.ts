@@ -1,6 +1,6 @@
-/** The tools have no caption of their own. They add a view's words and a stepped event to the first screen's. */
+/** The tools have no caption of their own. They add a view's words and a stepped event to the sandbox's. */
 
-import { useContext, useLayoutEffect } from 'react';
+import { useLayoutEffect } from 'react';
 import { useStore } from 'zustand';
 import { isStatedIn, splitSentences } from '../../../analysis/account/stated-caveats.ts';
 import { mysqlAccountStoreOf } from '../../../app/account/mysql-account-store.ts';
@@ -13,9 +13,9 @@ import type { ViewLead } from '../../../app/store/ui-state.ts';
 import type { ViewTab } from '../../../app/store/views.ts';
 import type { Caption } from '../../../text/caption.ts';
 import { FAILOVER_TIME_CAVEAT } from '../../../text/failover-time.ts';
-import { COMPARE_REPLICAS_LABEL } from '../../frame/header.ts';
+import { COMPARE_REPLICAS_LABEL } from '../../frame/header.tsx';
 import { useAppState } from '../../kit/hooks/page.ts';
-import { SandboxPageContext } from '../../questions/sandbox-context.ts';
+import { useSandbox, useSandboxState } from '../../kit/hooks/sandbox.ts';
 import { SECOND_REPLICA_LABEL } from '../../sandbox/caption-links.ts';
 import { useSuggestedAction } from '../hooks/use-suggested-action.ts';
 import { useSteppedEvent } from './use-stepped-event.ts';
@@ -48,14 +48,14 @@ function withoutCaveatsOf(picture: string, caption: SandboxScreen['caption']) {
 }
 
 export function CaptionAdditions(): null {
-  const page = useContext(SandboxPageContext)();
+  const sandbox = useSandbox();
   const tab = useAppState((state) => state.tab);
   const view = useAppState((state) => state.viewCaption);
-  const offersReplay = useStore(page.rendered, (screen) => screen?.offersReplay);
-  const isReplay = useStore(page.rendered, (screen) => !!screen?.steps?.playback);
-  const drawn = useStore(shownCaveatsOf(page.playerHandle.player), ({ picture }) => picture);
+  const offersReplay = useSandboxState(({ screen }) => screen?.offersReplay);
+  const isReplay = useSandboxState(({ screen }) => !!screen?.steps?.playback);
+  const drawn = useStore(shownCaveatsOf(sandbox.playing.player), ({ picture }) => picture);
   const comparison = useStore(
-    mysqlAccountStoreOf(page.playerHandle.player),
+    mysqlAccountStoreOf(sandbox.playing.player),
     (mysql) => mysql?.comparison,
   );
   const event = useSteppedEvent();
@@ -75,7 +75,7 @@ export function CaptionAdditions(): null {
     // Compare needs no link to itself, and adds a replica on both sides.
     const ownLinks = tab === 'compare' ? [COMPARE_REPLICAS_LABEL, SECOND_REPLICA_LABEL] : [];
     const omitted = [...first.map(([label]) => label), ...ownLinks];
-    page.setTools({
+    sandbox.setTools({
       main: lead?.main,
       drawsReplay: drawsReplay(tab),
       captionFor: (screen) =>
@@ -89,6 +89,6 @@ export function CaptionAdditions(): null {
         tab === 'lab' ? first : [...first, ...links.filter(([label]) => !omitted.includes(label))],
     });
   });
-  useLayoutEffect(() => () => page.setTools(null), [page]);
+  useLayoutEffect(() => () => sandbox.setTools(null), [sandbox]);
   return null;
 }

@@ -1,7 +1,7 @@
 import { X } from 'lucide-react';
 import { useEffect, useRef } from 'react';
-import { focusRegion } from '../../frame/focus-region.ts';
 import { IconButton } from '../../kit/button.tsx';
+import { focusRegion } from '../../kit/focus-region.ts';
 import { useAppState, usePage } from '../../kit/hooks/page.ts';
 import { useElementSize } from '../../kit/hooks/use-element-size.ts';
 import { TermText } from '../../kit/term-text.tsx';

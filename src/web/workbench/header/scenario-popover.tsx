@@ -1,6 +1,6 @@
 import { Popover } from 'radix-ui';
 import { type ReactElement, useState } from 'react';
-import { popoverMargins } from '../../frame/touch/safe-area.ts';
+import { popoverMargins } from '../../kit/safe-area.ts';
 import { ScenarioList } from './scenario-list.tsx';
 import styles from './scenarios.module.css';
 

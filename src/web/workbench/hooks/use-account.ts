@@ -1,10 +1,9 @@
-import { useContext } from 'react';
 import { useStore } from 'zustand';
 import type { AccountAt } from '../../../analysis/metrics/moment.ts';
-import { SandboxPageContext } from '../../questions/sandbox-context.ts';
-import { type AxisDrawing, sharedAxisOf } from '../../sandbox/strip/shared-axis.ts';
+import { type AxisDrawing, sharedAxisOf } from '../../../app/sandbox/strip/shared-axis.ts';
+import { useSandbox } from '../../kit/hooks/sandbox.ts';
 
-export const useSharedAxis = () => sharedAxisOf(useContext(SandboxPageContext)());
+export const useSharedAxis = () => sharedAxisOf(useSandbox());
 
 /** The account trails playback by a moment. Only one that is still being computed lacks the playhead's time. */
 export const readableTime = ({ account, isBehind }: AxisDrawing, us: number): number =>

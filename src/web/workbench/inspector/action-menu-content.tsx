@@ -1,11 +1,11 @@
 import { DropdownMenu } from 'radix-ui';
 import { type FocusEvent, Fragment, useRef } from 'react';
 import type { EntityRef } from '../../../app/store/app-store.ts';
-import { popoverMargins } from '../../frame/touch/safe-area.ts';
 import { useAppState, useClusterView, useCommand, usePage } from '../../kit/hooks/page.ts';
+import { useFocusFallback } from '../../kit/hooks/use-focus-fallback.ts';
 import styles from '../../kit/menu/menu.module.css';
 import { MenuItem, MenuSeparator } from '../../kit/menu/menu-items.tsx';
-import { useFocusFallback } from '../../screen/use-focus-fallback.ts';
+import { popoverMargins } from '../../kit/safe-area.ts';
 import { hasStatechart, menuActionsFor } from '../actions/actions.ts';
 import type { MenuAction, MenuActionGroup } from '../actions/power-action.ts';
 import { useOpenPanel } from '../hooks/use-panel.ts';

@@ -15,7 +15,8 @@ import {
 const WRITING = { scenario: 'first-write', seed: 7, interventions: [] };
 
 const timeline = () => get('slider', 'Time');
-const tooltip = () => timeline().nextElementSibling;
+const drawing = () => timeline().nextElementSibling;
+const tooltip = () => drawing()?.nextElementSibling;
 
 /** Returns the pointer's place at a fraction of the timeline's width. */
 function pointAt(fraction: number, clientY = 32) {
@@ -72,7 +73,7 @@ it('shows the actions and what writes experienced, and remembers its scale', asy
   });
   await seek(18_000);
   expect(timeline().ariaValueText).toMatch(/B2”, writes: stopped for [\d.]+\sms so far/);
-  expect(timeline().previousElementSibling).toHaveTextContent(/1zone C.*2B2.*Writes.*stopped for/);
+  expect(drawing()).toHaveTextContent(/1zone C.*2B2.*Writes.*stopped for/);
   await user.pointer(pointAt(0.3));
   expect(tooltip()).toHaveTextContent('zone C');
   expect(tooltip()).not.toHaveTextContent('stopped');

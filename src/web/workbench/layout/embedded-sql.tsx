@@ -1,26 +1,17 @@
-import { useContext, useLayoutEffect } from 'react';
-import { createPortal } from 'react-dom';
-import { useStore } from 'zustand';
+import type { ComponentType, PropsWithChildren } from 'react';
+import { EmbeddedSandbox } from '../../embed/embedded-sandbox.tsx';
 import { useAppState } from '../../kit/hooks/page.ts';
+import { useSandboxState } from '../../kit/hooks/sandbox.ts';
 import { RegionErrorBoundary } from '../../kit/region-boundary.tsx';
-import { SmallPlayerPicture, useSmallPlayer } from '../../questions/first-screen.tsx';
-import { SandboxPageContext } from '../../questions/sandbox-context.ts';
+import { SandboxConnections } from '../../questions/sandbox-connections.tsx';
 import { ActiveDialog } from '../dialogs/dialogs.tsx';
 import styles from './embedded-sql.module.css';
 import { SqlConsole } from './panels.tsx';
 import { useFocusWhileHidden } from './use-focus-while-hidden.ts';
-import { useSlots } from './use-slots.ts';
 
 /** An embed of “Try your own”: the sandbox, with the SQL panel as its only tool. */
-export function EmbeddedSql() {
-  const { root, rendered } = useContext(SandboxPageContext)();
-  const isStepping = useStore(rendered, (screen) => Boolean(screen?.steps));
-  useLayoutEffect(() => {
-    root.toggleAttribute('data-has-console', !isStepping);
-    return () => root.removeAttribute('data-has-console');
-  }, [root, isStepping]);
-  useSmallPlayer();
-  const slots = useSlots();
+export function EmbeddedSql({ Header }: { readonly Header: ComponentType<PropsWithChildren> }) {
+  const isStepping = useSandboxState(({ screen }) => !!screen?.steps);
   const ref = useFocusWhileHidden(isStepping);
   // An embed has none of the app's other dialogs.
   const hasPreview = useAppState(({ dialog }) => dialog === 'sql-preview');
@@ -40,8 +31,9 @@ export function EmbeddedSql() {
   );
   return (
     <>
-      <SmallPlayerPicture />
-      {slots && createPortal(panel, slots.panel)}
+      <EmbeddedSandbox Header={Header} panel={panel} data-has-console={isStepping ? undefined : ''}>
+        <SandboxConnections />
+      </EmbeddedSandbox>
       {hasPreview ? <ActiveDialog /> : null}
     </>
   );

@@ -1,20 +1,20 @@
 /** The tools add the clock's menu, Step, Skip and the speed to the strip below the picture. */
+
 import { ChevronDown } from 'lucide-react';
-import { useContext, useEffect, useLayoutEffect, useRef } from 'react';
+import { useMemo, useRef } from 'react';
 import { setTickingText } from '../../../graphics/host/dom.ts';
 import { formatShortDuration } from '../../../graphics/scene/drawing/quantity-text.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import { formatPlaybackRate, formatRateDuration } from '../../kit/format.ts';
 import { useAppState, useClockEffect, usePage, useRunSummary } from '../../kit/hooks/page.ts';
 import { useCommandState } from '../../kit/hooks/use-command-state.ts';
-import { SandboxPageContext } from '../../questions/sandbox-context.ts';
+import type { StripTools } from '../../sandbox/strip/strip-controller.ts';
 import { useLayoutMode } from '../hooks/use-layout-mode.ts';
 import { SpeedMenu } from './speed-menu.tsx';
 import styles from './time-tools.module.css';
 import { TimeToolsMenu } from './time-tools-menu.tsx';
 
 export function TimeTools() {
-  useStripTools();
   return (
     <div className={styles['tools']}>
       <ClockButton />
@@ -26,31 +26,22 @@ export function TimeTools() {
   );
 }
 
-function useStripTools(): void {
+export function useStripTools(): StripTools {
   const { store } = usePage();
-  const { playback } = useContext(SandboxPageContext)().bar;
   const spacesEventsEvenly = useAppState(({ settings }) => settings.timeScale === 'beats');
-  useLayoutEffect(() => {
-    playback.setHasTools(true);
-    return () => playback.setHasTools(false);
-  }, [playback]);
-  useEffect(() => {
-    const narrate = (us?: number): string => {
-      const { summary } = store.getState();
-      if (us === undefined) return summary.caption;
-      return summary.eventRows.findLast(({ position }) => position.timeUs <= us)?.sentence ?? '';
-    };
-    playback.tools = { spacesEventsEvenly, narrate };
-    playback.renderTime();
-    const unsubscribe = store.subscribe(({ summary }, before) => {
-      if (summary !== before.summary) playback.renderTime();
-    });
-    return () => {
-      unsubscribe();
-      playback.tools = null;
-      playback.renderTime();
-    };
-  }, [store, playback, spacesEventsEvenly]);
+  return useMemo(
+    () => ({
+      spacesEventsEvenly,
+      narrate(us) {
+        const { summary } = store.getState();
+        if (us === undefined) return summary.caption;
+        return summary.eventRows.findLast(({ position }) => position.timeUs <= us)?.sentence ?? '';
+      },
+      subscribe: (listener) =>
+        store.subscribe(({ summary }, before) => summary !== before.summary && listener()),
+    }),
+    [store, spacesEventsEvenly],
+  );
 }
 
 interface CommandLinkProps {

@@ -8,7 +8,7 @@ import { describeUserData } from '../../../../scenario/files/user-data.ts';
 import { TALK_FRAGMENT } from '../../../../scenario/tours/talk.ts';
 import { CLUSTER_ENDPOINT, INITIAL_WRITER_ID } from '../../../../sim/aurora/volume/topology.ts';
 import { isUp } from '../../../../status/components/nodes.ts';
-import { COMPARE_REPLICAS_LABEL } from '../../../frame/header.ts';
+import { COMPARE_REPLICAS_LABEL } from '../../../frame/header.tsx';
 import type { PageServices } from '../../../kit/hooks/page.ts';
 import { focusWhenMounted } from '../../../kit/regions.ts';
 import { downloadApp } from '../../../offline/download-app.ts';

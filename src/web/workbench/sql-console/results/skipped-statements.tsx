@@ -6,7 +6,7 @@ import type { SessionId } from '../../../../sim/database/ids.ts';
 import { readSql } from '../../../../sql/text/read-sql.ts';
 import { describeSkippedSql, messagesOf } from '../../../../sql/text/sql-reading.ts';
 import { usePage, useRunSummary } from '../../../kit/hooks/page.ts';
-import { LinkButton } from '../../../screen/link-button.tsx';
+import { LinkButton } from '../../../kit/link-button.tsx';
 import { chosenInstance } from '../endpoint-choice.tsx';
 import { confirmDraft } from '../preview/confirm-draft.ts';
 import styles from '../sql-console.module.css';

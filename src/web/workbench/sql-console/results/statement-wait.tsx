@@ -8,8 +8,8 @@ import {
 import type { ClusterView } from '../../../../sim/aurora/view/view.ts';
 import type { SessionId } from '../../../../sim/database/ids.ts';
 import { usePage, useRunSummary } from '../../../kit/hooks/page.ts';
+import { LinkButton } from '../../../kit/link-button.tsx';
 import { keepFocusInRegion } from '../../../kit/regions.ts';
-import { LinkButton } from '../../../screen/link-button.tsx';
 
 function waitingClient(view: ClusterView | null, session: SessionId) {
   const client = view && findClientOfSession(view, session);

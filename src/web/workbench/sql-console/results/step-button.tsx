@@ -2,7 +2,7 @@ import { hasSteps } from '../../../../app/stepper/steppable.ts';
 import type { SqlHistoryEntry } from '../../../../app/store/app-store.ts';
 import type { Intervention } from '../../../../sim/aurora/intervention.ts';
 import { usePage } from '../../../kit/hooks/page.ts';
-import { LinkButton } from '../../../screen/link-button.tsx';
+import { LinkButton } from '../../../kit/link-button.tsx';
 import { useIsHeldUp } from './statement-wait.tsx';
 
 interface StepButtonProps {

@@ -3,7 +3,7 @@ import type { EntityRef } from '../../../../app/store/app-store.ts';
 import { showView } from '../../../../app/store/covered-view.ts';
 import type { ClusterView } from '../../../../sim/aurora/view/view.ts';
 import { isMachineOrZone, machineItems } from '../../../frame/menu/machine-items.ts';
-import { type MenuContent, type MenuItem, openMenu } from '../../../frame/menu/menu.ts';
+import { type MenuContent, type MenuItem, openMenu } from '../../../frame/menu/menu.tsx';
 import { type PageServices, usePage } from '../../../kit/hooks/page.ts';
 import { hasStatechart, menuActionsFor } from '../../actions/actions.ts';
 import type { MenuAction } from '../../actions/power-action.ts';

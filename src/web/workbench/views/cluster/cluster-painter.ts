@@ -7,6 +7,7 @@
 import type { AppServices } from '../../../../app/app.ts';
 import type { ClusterChoices, FrameReader } from '../../../../app/cluster/frame-reader.ts';
 import { displayOptionsOf } from '../../../../app/sandbox/display-options.ts';
+import type { SandboxController } from '../../../../app/sandbox/sandbox-controller.ts';
 import type { SandboxScreen } from '../../../../app/sandbox/sandbox-screen.ts';
 import type { AppState } from '../../../../app/store/app-store.ts';
 import { followsOwnStatement } from '../../../../app/store/own-statement-choice.ts';
@@ -22,8 +23,7 @@ import type { Point } from '../../../../graphics/scene/drawing/display-list.ts';
 import type { Picture, Viewport } from '../../../../graphics/scene/drawing/picture.ts';
 import { areSameInputs, isDeepEqual } from '../../../../graphics/scene/drawing/same-items.ts';
 import { APPLICATION_ID } from '../../../../sim/database/statements/connections.ts';
-import type { MapControls } from '../../../sandbox/map/map-controls.ts';
-import type { SandboxPage } from '../../../sandbox/sandbox-page.ts';
+import type { MapControls } from '../../../picture/map-controls.ts';
 import { createEntityNamer } from './accessible-names.ts';
 import { entityTargets, messageTargetsOf } from './entity-targets.ts';
 import { updateToolbar } from './toolbar.ts';
@@ -77,7 +77,7 @@ function createTargetReader(
  */
 export function startPainting(
   { player, store, api, reducedMotion }: AppServices,
-  { rendered }: SandboxPage,
+  sandbox: SandboxController,
   host: PictureHost<ClusterTarget>,
   reader: FrameReader,
   mapControls: MapControls,
@@ -87,7 +87,7 @@ export function startPainting(
   const viewport = clusterViewportIn(size, 0, size.heightPx - (isTouch ? TOUCH_FOOTER_PX : 0));
   const targetsOf = createTargetReader(player, host, TARGET_PX[isTouch ? 'touch' : 'mouse']);
   const render = createClusterRenderer(size.measure);
-  let choices = choicesOf(store.getState(), rendered.getState());
+  let choices = choicesOf(store.getState(), sandbox.state.getState().screen);
   let hasNewCaption = false;
   let frameRequest = 0;
 
@@ -127,7 +127,7 @@ export function startPainting(
   }
 
   function updateChoices(): void {
-    const [before, now] = [choices, choicesOf(store.getState(), rendered.getState())];
+    const [before, now] = [choices, choicesOf(store.getState(), sandbox.state.getState().screen)];
     if (isDeepEqual(before, now)) return;
     choices = now;
     // The next key or click must find the new buttons.
@@ -136,7 +136,7 @@ export function startPainting(
   }
 
   paint();
-  const stopCaption = rendered.subscribe(updateChoices);
+  const stopCaption = sandbox.state.subscribe(updateChoices);
   const stopPlayer = player.subscribe(() => (player.isPlaying() ? paint() : schedulePaint()));
   const stopStore = store.subscribe((now, before) => {
     hasNewCaption ||= now.summary !== before.summary;

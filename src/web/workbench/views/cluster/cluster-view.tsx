@@ -1,13 +1,13 @@
 import {
   type RefObject,
   type SyntheticEvent,
-  useContext,
   useEffect,
   useLayoutEffect,
   useRef,
   useState,
 } from 'react';
 import { FrameReader } from '../../../../app/cluster/frame-reader.ts';
+import { headlineWithCaveat } from '../../../../app/sandbox/shown-state.ts';
 import { findSegment } from '../../../../app/selectors/segments.ts';
 import type { EntityRef } from '../../../../app/store/app-store.ts';
 import type { ClusterTarget } from '../../../../graphics/scene/cluster/display.ts';
@@ -16,8 +16,8 @@ import { findHostView } from '../../../../status/components/nodes.ts';
 import { type PageServices, usePage } from '../../../kit/hooks/page.ts';
 import { useMediaQuery } from '../../../kit/hooks/use-media.ts';
 import { useViewExport } from '../../../kit/hooks/use-view-export.ts';
-import { headlineWithCaveat, SandboxPageContext } from '../../../questions/sandbox-context.ts';
-import { MapControls } from '../../../sandbox/map/map-controls.ts';
+import { activateTarget } from '../../../picture/activate-target.ts';
+import { MapControls } from '../../../picture/map-controls.ts';
 import { usePictureHost } from '../../../screen/use-picture-host.ts';
 import { startPainting } from './cluster-painter.ts';
 import styles from './cluster-view.module.css';
@@ -64,12 +64,14 @@ export function ClusterDiagram() {
 }
 
 function activate({ player, store, act }: PageServices, target: ClusterTarget): void {
-  const { action, opens, lsn, entity } = target;
+  const { action, opens, entity } = target;
   const { setOpened, setFocusGroup, select, selection } = store.getState();
-  if (action?.act) act(action.act);
-  else if (opens !== undefined) setOpened(opens);
-  else if (lsn !== undefined) select({ kind: 'record', id: String(lsn) });
-  else if (entity) select(entity);
+  activateTarget(target, {
+    act,
+    open: setOpened,
+    showRecord: (lsn) => select({ kind: 'record', id: String(lsn) }),
+    select,
+  });
   const segment = entity?.kind === 'segment' && findSegment(player.view(), entity.id);
   if (segment) setFocusGroup(segment.group);
   // Keys such as X act on the selection, which must not stay on another node than the clicked one.
@@ -84,7 +86,7 @@ const machineRef = (view: ClusterView, id: string): EntityRef => ({
 
 function useClusterPicture(element: RefObject<HTMLElement | null>) {
   const page = usePage();
-  const sandbox = useContext(SandboxPageContext)();
+  const { sandbox } = page;
   const picture = usePictureHost<ClusterTarget>(element, (target) => activate(page, target));
   const [reader] = useState(() => new FrameReader(page.player, page.ownStatement));
   const [mapControls] = useState(() => new MapControls(sandbox.choices));
@@ -107,7 +109,7 @@ function useClusterPicture(element: RefObject<HTMLElement | null>) {
   useViewExport(
     (theme) => host?.snapshot(theme) ?? null,
     undefined,
-    () => headlineWithCaveat(sandbox),
+    () => headlineWithCaveat(sandbox.state.getState()),
   );
   return picture;
 }

@@ -12,7 +12,7 @@ import { BYTES_PER_MB, DEFAULT_LOG_MB } from '../../../../../sim/mysql/config.ts
 import { formatNumber } from '../../../../../text/format.ts';
 import { formatRedo } from '../../../../../text/redo-size.ts';
 import { usePage } from '../../../../kit/hooks/page.ts';
-import { SandboxPageContext } from '../../../../questions/sandbox-context.ts';
+import { ViewControlsContext } from '../../../hooks/view-controls-context.ts';
 import styles from './burst-controls.module.css';
 
 interface Segment {
@@ -86,18 +86,17 @@ function Segmented({ label, segments, value, isDisabled, onChoose }: SegmentedPr
 
 /** Stands above the main button. */
 function Controls({ children }: { readonly children: ReactNode }) {
-  const { bar, root } = useContext(SandboxPageContext)();
-  // The page's grid makes space for the controls.
+  const { cell, setInUse } = useContext(ViewControlsContext) ?? {};
   useLayoutEffect(() => {
-    root.toggleAttribute('data-burst', true);
-    return () => root.removeAttribute('data-burst');
-  }, [root]);
-  return createPortal(
+    setInUse?.(true);
+    return () => setInUse?.(false);
+  }, [setInUse]);
+  const controls = (
     <div className={styles['controls']} data-burst-controls>
       {children}
-    </div>,
-    bar.root,
+    </div>
   );
+  return cell ? createPortal(controls, cell) : null;
 }
 
 interface LogSizeControlProps {

@@ -1,14 +1,6 @@
 /** Shows both clusters. They are painted outside React, which renders only when the caption changes. */
-import {
-  type KeyboardEvent,
-  useContext,
-  useLayoutEffect,
-  useMemo,
-  useReducer,
-  useRef,
-  useState,
-} from 'react';
-import { useStore } from 'zustand';
+
+import { type KeyboardEvent, useLayoutEffect, useMemo, useReducer, useRef, useState } from 'react';
 import { hasCopy } from '../../../../../analysis/compare/clusters/replica-pair.ts';
 import { cardLagsOf } from '../../../../../analysis/compare/clusters/replica-race/cards.ts';
 import type { ComparedTransaction } from '../../../../../analysis/compare/comparison-moment.ts';
@@ -37,9 +29,9 @@ import {
 } from '../../../../../graphics/scene/drawing/picture.ts';
 import { isDeepEqual } from '../../../../../graphics/scene/drawing/same-items.ts';
 import { useAppState, usePage } from '../../../../kit/hooks/page.ts';
+import { useSandboxState } from '../../../../kit/hooks/sandbox.ts';
 import { useViewExport } from '../../../../kit/hooks/use-view-export.ts';
 import { hasBrowserModifier } from '../../../../kit/modifiers.ts';
-import { SandboxPageContext } from '../../../../questions/sandbox-context.ts';
 import { usePictureHost } from '../../../../screen/use-picture-host.ts';
 import { usePictureCaveats } from '../../frame/picture-caveats.ts';
 import { PublishCaption } from '../../frame/publish-caption.ts';
@@ -78,7 +70,7 @@ function usePainter(viewport: Viewport | undefined) {
 
 function usePacing(both: BothClusters): void {
   const page = usePage();
-  const { presenter } = useContext(SandboxPageContext)();
+  const { presenter } = page.sandbox;
   useLayoutEffect(() => {
     presenter.viewPhase = () => failoverPhase(page, both) ?? replicaPhase(page);
     return () => {
@@ -116,8 +108,7 @@ function CaptionAndControls({
   const { caption, model, race, replicas } = both;
   usePacing(both);
   const logSize = useLogSize(both);
-  const { rendered } = useContext(SandboxPageContext)();
-  const isReplay = useStore(rendered, (screen) => !!screen?.steps);
+  const isReplay = useSandboxState(({ screen }) => !!screen?.steps);
   // No race can start in an outage, whose caption and entries need the space.
   const hasControls = replicas && hasCopy(replicas.mysql) && !model.mysql.isStopped;
   return (

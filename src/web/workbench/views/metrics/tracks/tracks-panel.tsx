@@ -1,12 +1,10 @@
-import { useContext } from 'react';
-import { useStore } from 'zustand';
 import type { Account } from '../../../../../analysis/account/account.ts';
 import { outagesOf } from '../../../../../analysis/metrics/periods.ts';
 import { runFiguresOf, summarizeWaits } from '../../../../../analysis/metrics/run-figures.ts';
 import { formatSpan } from '../../../../../text/span.ts';
 import { Button } from '../../../../kit/button.tsx';
 import { useCommand } from '../../../../kit/hooks/page.ts';
-import { SandboxPageContext } from '../../../../questions/sandbox-context.ts';
+import { useSandboxState } from '../../../../kit/hooks/sandbox.ts';
 import { useApplyAct } from '../../../hooks/use-run-action.ts';
 import { useSuggestedAction } from '../../../hooks/use-suggested-action.ts';
 import { FactDefinitionList } from '../../../inspector/facts/fact-list.tsx';
@@ -17,8 +15,7 @@ import styles from './tracks.module.css';
 
 /** The answer to an action, or a link's summary, already says what happened, and keeps the caption. */
 function TracksCaption({ account }: { readonly account: Account }) {
-  const { rendered } = useContext(SandboxPageContext)();
-  const isQuiet = useStore(rendered, (screen) => screen?.isQuiet);
+  const isQuiet = useSandboxState(({ screen }) => screen?.isQuiet);
   const [suggested, skip, intervene] = [
     useSuggestedAction(),
     useSkipToMoreCommits(),

@@ -4,6 +4,7 @@ import { wholeWaitUs } from '../../../../../analysis/account/clients/experience.
 import { findCommit } from '../../../../../analysis/metrics/cursor.ts';
 import { describeMoment, readMoment } from '../../../../../analysis/metrics/moment.ts';
 import { buildTracks } from '../../../../../analysis/metrics/tracks.ts';
+import type { AxisDrawing } from '../../../../../app/sandbox/strip/shared-axis.ts';
 import { entryLabel } from '../../../../../app/sandbox/strip/strip-text.ts';
 import type { Viewport } from '../../../../../graphics/scene/drawing/picture.ts';
 import type { AxisMark } from '../../../../../graphics/scene/metrics/crossings.ts';
@@ -11,7 +12,6 @@ import { minTracksHeightPx } from '../../../../../graphics/scene/metrics/layout.
 import { renderTracks } from '../../../../../graphics/scene/metrics/tracks-picture.ts';
 import { memoize } from '../../../../../sim/engine/memoize.ts';
 import { useAppState, usePage } from '../../../../kit/hooks/page.ts';
-import type { AxisDrawing } from '../../../../sandbox/strip/shared-axis.ts';
 import { readableTime } from '../../../hooks/use-account.ts';
 import { useThrottledSummary } from '../../../hooks/use-throttled-summary.ts';
 import { useViewPicture } from '../../frame/use-view-picture.ts';

@@ -1,8 +1,7 @@
-import { type RefObject, useContext, useLayoutEffect, useState } from 'react';
+import { type RefObject, useLayoutEffect, useState } from 'react';
+import type { AxisDrawing } from '../../../../../app/sandbox/strip/shared-axis.ts';
 import type { TimeAxis } from '../../../../../graphics/scene/metrics/layout.ts';
 import { usePage } from '../../../../kit/hooks/page.ts';
-import { SandboxPageContext } from '../../../../questions/sandbox-context.ts';
-import type { AxisDrawing } from '../../../../sandbox/strip/shared-axis.ts';
 import { useSharedAxis } from '../../../hooks/use-account.ts';
 
 /** During playback, the tracks are drawn again this often, or as soon as the axis moves. */
@@ -46,21 +45,20 @@ export type AxisPlace = Pick<TimeAxis, 'leftPx' | 'widthPx'>;
 
 /** Returns where the strip's axis lies within `frame`. A phone's panel hides the strip, and then it fills the frame. */
 export function useAxisPlace(frame: RefObject<HTMLElement | null>): AxisPlace {
-  const { slider } = useContext(SandboxPageContext)().bar.playback;
   const shared = useSharedAxis();
   const [place, setPlace] = useState({ leftPx: LEFT_MARGIN_PX, widthPx: 1 });
   useLayoutEffect(() => {
     const element = frame.current;
     if (!element) return;
+    const slider = document.querySelector('[data-sandbox] [data-frame=below] input');
     const measure = (): void => {
-      const [own, strip] = [element.getBoundingClientRect(), slider.getBoundingClientRect()];
+      const [own, strip] = [element.getBoundingClientRect(), slider?.getBoundingClientRect()];
       // Present scales the page, and these bounds with it. `offsetWidth` is not scaled, but rounded.
       const { offsetWidth } = element;
       const scale = offsetWidth > 0 ? Math.round((own.width / offsetWidth) * 100) / 100 : 1;
-      const [leftPx, widthPx] =
-        strip.width > 0
-          ? [(strip.left - own.left) / scale, strip.width / scale]
-          : [LEFT_MARGIN_PX, Math.max(1, element.clientWidth - LEFT_MARGIN_PX - RIGHT_MARGIN_PX)];
+      const [leftPx, widthPx] = strip?.width
+        ? [(strip.left - own.left) / scale, strip.width / scale]
+        : [LEFT_MARGIN_PX, Math.max(1, element.clientWidth - LEFT_MARGIN_PX - RIGHT_MARGIN_PX)];
       setPlace((old) =>
         old.leftPx === leftPx && old.widthPx === widthPx ? old : { leftPx, widthPx },
       );
@@ -68,11 +66,11 @@ export function useAxisPlace(frame: RefObject<HTMLElement | null>): AxisPlace {
     shared.setState({ isShared: true });
     measure();
     const observer = new ResizeObserver(measure);
-    for (const each of [element, slider]) observer.observe(each);
+    for (const each of [element, slider]) if (each) observer.observe(each);
     return () => {
       observer.disconnect();
       shared.setState({ isShared: false });
     };
-  }, [frame, slider, shared]);
+  }, [frame, shared]);
   return place;
 }

@@ -1,0 +1,157 @@
+import type { KeyboardEvent, MouseEvent, PropsWithChildren, ReactNode } from 'react';
+import { flushSync } from 'react-dom';
+import {
+  barModelOf,
+  liveLabels,
+  REPLAY_LABEL,
+  WRITE_LABEL,
+} from '../../../app/sandbox/bar-model.ts';
+import type { SandboxController } from '../../../app/sandbox/sandbox-controller.ts';
+import { isRepeatedClick } from '../../../graphics/host/repeated-click.ts';
+import { barButtonClass, focusMainButton, passFocusToMain } from '../../frame/bar.ts';
+import { eventTimelineOf } from '../../frame/event-timeline.ts';
+import { PlayButton } from '../../frame/playback.tsx';
+import { BackButton, BarButton, StepBar, Steps } from '../../frame/step-bar.tsx';
+import { flag } from '../../kit/class-names.ts';
+import { useSandbox, useSandboxState } from '../../kit/hooks/sandbox.ts';
+import { useFocusFallback } from '../../kit/hooks/use-focus-fallback.ts';
+import { Icon } from '../../kit/icon.tsx';
+import styles from './sandbox-bar.module.css';
+import { WordField } from './word-field.tsx';
+
+export function askForWord(sandbox: SandboxController): void {
+  flushSync(() => sandbox.stopStepping());
+  document.querySelector<HTMLElement>('#playback input')?.focus();
+}
+
+function pressMain(sandbox: SandboxController, event: MouseEvent): void {
+  const state = sandbox.state.getState();
+  const steps = state.screen?.steps;
+  // The label changes only once the first step has loaded, which can outlast a double click.
+  if (isRepeatedClick(event) && !steps) return;
+  // Safari does not focus a clicked button, and Space must be able to pause the replay.
+  if (liveLabels(state)[0] === REPLAY_LABEL || steps?.playback) focusMainButton();
+  if (!steps) sandbox.step(1);
+  else if (steps.playback) sandbox.playing.stepper.replay?.toggle();
+  else if (!steps.asksForWord) void sandbox.presenter.controls.forward();
+  else if (sandbox.app) sandbox.app.leadTo('next');
+  else askForWord(sandbox);
+}
+
+/** Wraps the action of a control that the action removes. */
+const withFocusOnMain = (action: () => unknown) => (): void => {
+  focusMainButton();
+  action();
+};
+
+/** Starts the read, or the write while the read is the main action. */
+export function startOther({ state, presenter: { controls } }: SandboxController): void {
+  focusMainButton();
+  void (liveLabels(state.getState())[1] === WRITE_LABEL ? controls.forward() : controls.showRead());
+}
+
+/** Offers the action of `startOther` while the run plays freely. */
+export function OtherLink({
+  className = styles['read'],
+}: {
+  readonly className?: string | undefined;
+}) {
+  const sandbox = useSandbox();
+  const label = useSandboxState(
+    (state) => !state.screen?.steps && !state.tools && liveLabels(state)[1],
+  );
+  return label ? (
+    <button
+      ref={passFocusToMain}
+      type="button"
+      className={className}
+      data-other
+      onClick={() => startOther(sandbox)}
+    >
+      {label}
+    </button>
+  ) : null;
+}
+
+/** While the list of steps replaces the slider, the arrow keys move through the steps. */
+function stepByArrow({ presenter: { controls } }: SandboxController, event: KeyboardEvent): void {
+  const { key, altKey, ctrlKey, metaKey, shiftKey } = event;
+  if (!['ArrowRight', 'ArrowLeft'].includes(key) || altKey || ctrlKey || metaKey || shiftKey)
+    return;
+  event.preventDefault();
+  event.stopPropagation();
+  if (key === 'ArrowLeft') void controls.back();
+  // A step forward can crash the writer or restart a node, so it takes a press of its own.
+  else if (!event.repeat) void controls.forward();
+}
+
+interface SandboxBarProps extends PropsWithChildren {
+  /** These two show only while the run plays freely. */
+  readonly menu?: ReactNode;
+  readonly other?: ReactNode;
+}
+
+/** Shows Play and the reader's word, or the steps. A tour has its own controls instead. */
+export function SandboxBar({ menu, other, children }: SandboxBarProps) {
+  const sandbox = useSandbox();
+  const {
+    playing,
+    presenter: { controls },
+  } = sandbox;
+  const { main, steps, write, isInTour } = useSandboxState((state) => ({
+    ...barModelOf(state, !!sandbox.app),
+    isInTour: state.isInTour,
+  }));
+  // Escape and the browser's Back also switch between the two.
+  const root = useFocusFallback<HTMLElement>(focusMainButton);
+  const startWrite = withFocusOnMain(() => controls.forward());
+  return (
+    <StepBar
+      ref={root}
+      hidden={isInTour}
+      data-stepping={flag(steps)}
+      onKeyDown={(event) => steps && stepByArrow(sandbox, event)}
+      round={
+        steps ? (
+          <BackButton canGoBack={steps.canGoBack} back={() => void controls.back()} />
+        ) : (
+          <PlayButton
+            timeline={eventTimelineOf(playing.player)}
+            className={barButtonClass('round')}
+          />
+        )
+      }
+      main={{ ...main, press: (event) => pressMain(sandbox, event) }}
+      others={
+        <>
+          {write === 'field' ? <WordField word={playing.word} submit={startWrite} /> : null}
+          {write === 'link' ? (
+            <BarButton place="exit" data-secondary="" onClick={startWrite}>
+              {WRITE_LABEL}
+            </BarButton>
+          ) : null}
+          {steps?.exitLabel ? (
+            <BarButton place="exit" onClick={withFocusOnMain(() => sandbox.stopStepping())}>
+              {steps.exitLabel}
+            </BarButton>
+          ) : null}
+          {other}
+        </>
+      }
+      end={steps ? null : menu}
+    >
+      {steps?.nextLabel ? (
+        <BarButton
+          place="round"
+          className={styles['next']}
+          aria-label={steps.nextLabel}
+          onClick={() => void controls.forward()}
+        >
+          <Icon name="next" />
+        </BarButton>
+      ) : null}
+      {steps ? <Steps items={steps.items} story={steps.story} /> : null}
+      {children}
+    </StepBar>
+  );
+}

@@ -20,7 +20,7 @@ export default [
   { name: 'With the account', path: filesOf('account-parts'), limit: '525 kB', gzip: true },
   { name: 'The whole page', path: filesOf('workbench'), limit: '781 kB', gzip: true },
   // A saved page is one of these templates and a run. e2e/files/web-page.slow.spec.ts checks the total.
-  { name: 'A saved run', path: 'dist/standalone.html', limit: '1950 kB', brotli: false },
+  { name: 'A saved run', path: 'dist/standalone.html', limit: '1960 kB', brotli: false },
   {
     name: 'A saved lesson or tour',
     path: 'dist/standalone-app.html',

@@ -71,7 +71,7 @@ export function readScreen(suggestedAction: string): Screen {
     if (control.matches('[data-answered=true]')) return 'Next';
     return isRemedy || control.matches(suggested) ? suggestedAction : uniqueName(control);
   };
-  const controls = all('button, a[href], select', all(':modal')[0]).filter(
+  const controls = all('button, a[href], select', all('body > [role=dialog]')[0]).filter(
     (control) => !control.matches(':disabled, [aria-disabled=true], [data-term], [data-skip]'),
   );
   window.controlsByName = new Map(controls.map((control) => [controlName(control), control]));

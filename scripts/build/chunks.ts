@@ -112,9 +112,12 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     'scenario/cost/usage.ts',
     'analysis/cluster/pages/page-owners.ts',
   ],
-  menu: ['web/frame/menu/machine-menu.ts'],
-  // The editable log, the incidents and Share have the same dialog styles.
+  // The sandbox's menus and definitions share Radix with the app, and must not load the app.
+  radix: ['../node_modules/@radix-ui/react-dialog/dist/index.mjs'],
+  popover: ['../node_modules/@radix-ui/react-popover/dist/index.mjs'],
+  // The editable log, the incidents and Share have the same dialog.
   modal: ['web/kit/modal.tsx'],
+  menu: ['web/frame/menu/machine-menu.ts'],
   // The incidents share the axes with Metrics and the Lab, which must not load the incidents.
   axes: ['axes', 'plot-area', 'ticks'].map((name) => `graphics/scene/chart-kit/${name}.ts`),
   incidents: [
@@ -124,7 +127,7 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
   ],
   // What Share needs on any screen, without the rest of the workbench.
   tools: [
-    ...['web/kit/dialog.tsx', 'web/kit/tabs.tsx'],
+    'web/kit/tabs.tsx',
     ...[
       'web/share/export/export-caption.ts',
       'web/kit/glyphs/legend-rows.ts',

@@ -10,7 +10,7 @@ const PRESSED_BY: Readonly<Record<string, string>> = {
 
 /** Space presses these after a click too, unless the click was on a fault. The bars step and pause. */
 const KEEPS_SPACE =
-  ':is(#playback, #tour, dialog, [role=dialog]) *, [role=checkbox], [role=gridcell] > :not([data-tone])';
+  ':is(#playback, #tour, [role=dialog]) *, [role=checkbox], [role=gridcell] > :not([data-tone])';
 
 function cancel(event: Event): void {
   event.preventDefault();

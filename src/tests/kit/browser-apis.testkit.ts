@@ -53,8 +53,7 @@ function defaultDisplayOf(element: Element): string {
   const { localName, parentElement: parent } = element;
   const isCollapsed =
     parent instanceof HTMLDetailsElement && !parent.open && localName !== 'summary';
-  const isClosed = element instanceof HTMLDialogElement && !element.open;
-  if (isCollapsed || isClosed || element.hasAttribute('hidden')) return 'none';
+  if (isCollapsed || element.hasAttribute('hidden')) return 'none';
   return INLINE_TAGS.has(localName) ? 'inline' : 'block';
 }
 
@@ -106,15 +105,6 @@ Object.assign(HTMLInputElement.prototype, {
   select(this: HTMLInputElement) {
     this.focus();
     select.call(this);
-  },
-});
-Object.assign(HTMLDialogElement.prototype, {
-  showModal(this: HTMLDialogElement) {
-    this.open = true;
-  },
-  close(this: HTMLDialogElement) {
-    this.open = false;
-    this.dispatchEvent(new Event('close'));
   },
 });
 

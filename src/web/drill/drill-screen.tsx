@@ -56,7 +56,7 @@ function useDropAndPaste(hasReport: boolean): boolean {
       else event.preventDefault();
     };
     const onPaste = (event: ClipboardEvent): void => {
-      if (event.target instanceof Element && event.target.closest('[role=dialog], dialog')) return;
+      if (event.target instanceof Element && event.target.closest('[role=dialog]')) return;
       take(event, event.clipboardData);
     };
     const abort = new AbortController();

@@ -10,7 +10,7 @@ const NAVIGATION_KEYS = /^(?:Arrow\w+|Page(?:Up|Down)|Home|End|Escape| )$/;
 
 /** The controls that use some of the navigation keys without preventing their default action. */
 const KEY_USERS: readonly (readonly [selector: string, keys: RegExp])[] = [
-  ['dialog, [role=dialog]', NAVIGATION_KEYS],
+  ['[role=dialog]', NAVIGATION_KEYS],
   ['input, textarea, select', /^(?:Arrow|Home|End)/],
   ['button, summary, textarea, select, input:not([type=range])', /^ $/],
 ];

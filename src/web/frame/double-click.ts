@@ -40,7 +40,7 @@ export function useDoubleClickGuard(
 const DOUBLE_CLICK = { maxDelayMs: 500, maxDistancePx: 30 };
 
 const overlayOf = ({ target }: Event): Element | null =>
-  target instanceof Element ? target.closest('dialog, [role=dialog], [role=menu]') : null;
+  target instanceof Element ? target.closest('[role=dialog], [role=menu]') : null;
 
 /**
  * Ignores the rest of a double click whose first click opened or closed a menu or a dialog. It would

@@ -1,6 +1,6 @@
 import { X } from 'lucide-react';
 import { Dialog as Radix } from 'radix-ui';
-import { type ReactNode, useState } from 'react';
+import { type ComponentProps, type ReactNode, useState } from 'react';
 import { IconButton } from './button.tsx';
 import { classNames } from './class-names.ts';
 import styles from './dialog.module.css';
@@ -14,6 +14,8 @@ interface FrameProps {
   readonly returnFocusId?: string | undefined;
   /** True if the dialog holds edits, which a stray click beside it must not discard. */
   readonly holdsEdits?: boolean | undefined;
+  /** Closes a dialog that is not the store's. */
+  readonly onClose?: (() => void) | undefined;
   /** Must include exactly one `DialogTitle`. */
   readonly children: ReactNode;
 }
@@ -29,8 +31,9 @@ function findOpener(): Element | null {
 
 /** An unstyled modal dialog. On close, it returns focus to the element that opened it. */
 export function DialogFrame(props: FrameProps) {
-  const { className, overlayClassName, returnFocusId, holdsEdits, children } = props;
+  const { className, overlayClassName, returnFocusId, holdsEdits, onClose, children } = props;
   const { store } = usePage();
+  const close = onClose ?? (() => store.getState().openDialog(null));
   // Capture the opener before the dialog takes focus.
   const [opener] = useState(findOpener);
   const restoreFocus = (event: Event): void => {
@@ -43,7 +46,7 @@ export function DialogFrame(props: FrameProps) {
     (requested ?? (openerExists ? opener : document.getElementById('search')))?.focus();
   };
   return (
-    <Radix.Root open onOpenChange={(open) => open || store.getState().openDialog(null)}>
+    <Radix.Root open onOpenChange={(open) => open || close()}>
       <Radix.Portal>
         <Radix.Overlay className={overlayClassName} />
         <Radix.Content
@@ -62,14 +65,17 @@ export function DialogFrame(props: FrameProps) {
 /** A button that closes the enclosing dialog. */
 export const DialogClose = Radix.Close;
 
-interface DialogProps extends Pick<FrameProps, 'returnFocusId' | 'holdsEdits'> {
+interface DialogProps extends Pick<FrameProps, 'returnFocusId' | 'holdsEdits' | 'onClose'> {
   readonly title: string;
+  readonly subtitle?: string | undefined;
+  /** Replaces attributes of the part below the title. */
+  readonly body?: ComponentProps<'div'>;
   readonly wide?: boolean;
   readonly children: ReactNode;
 }
 
 /** A centered modal dialog with a title and a close button. */
-export function Dialog({ title, wide = false, children, ...frame }: DialogProps) {
+export function Dialog({ title, subtitle, body, wide = false, children, ...frame }: DialogProps) {
   return (
     <DialogFrame
       className={classNames(styles['dialog'], wide && styles['wide'])}
@@ -78,11 +84,18 @@ export function Dialog({ title, wide = false, children, ...frame }: DialogProps)
     >
       <div className={styles['head']}>
         <DialogTitle className={styles['title']}>{title}</DialogTitle>
+        {subtitle ? <p>{subtitle}</p> : null}
         <DialogClose asChild>
           <IconButton label="Close" icon={X} />
         </DialogClose>
       </div>
-      <div className={styles['body']} tabIndex={0} role="group" aria-label={title}>
+      <div
+        tabIndex={0}
+        role="group"
+        aria-label={title}
+        {...body}
+        className={classNames(styles['body'], body?.className)}
+      >
         {children}
       </div>
     </DialogFrame>

@@ -1,9 +1,6 @@
-import { X } from 'lucide-react';
-import { type ReactNode, useLayoutEffect, useRef } from 'react';
+import { type ReactNode, useLayoutEffect } from 'react';
 import { pauseTemporarily } from '../../app/run/pause-temporarily.ts';
-import { IconButton } from './button.tsx';
-import { classNames } from './class-names.ts';
-import styles from './dialog.module.css';
+import { Dialog } from './dialog.tsx';
 import { usePage } from './hooks/page.ts';
 
 interface ModalProps {
@@ -16,40 +13,20 @@ interface ModalProps {
   onClose(): void;
 }
 
-/** A lesson's dialog, which pauses playback. It is the browser's own, so lessons need no Radix. */
-export function Modal({ title, subtitle, label, className, children, onClose }: ModalProps) {
+const focusFirstControl = (body: HTMLElement | null): void =>
+  body?.querySelector<HTMLElement>('textarea, button')?.focus();
+
+/** A lesson's dialog, which pauses playback. */
+export function Modal({ label, className, ...rest }: ModalProps) {
   const { player } = usePage();
-  const dialog = useRef<HTMLDialogElement>(null);
   useLayoutEffect(() => pauseTemporarily(player), [player]);
-  useLayoutEffect(() => {
-    const element = dialog.current;
-    element?.showModal();
-    element?.lastElementChild?.querySelector<HTMLElement>('textarea, button')?.focus();
-    // Closing the dialog before it is removed returns the focus to the button that opened it.
-    return () => element?.close();
-  }, []);
+  const body = { role: label && 'region', tabIndex: label ? 0 : undefined, 'aria-label': label };
   return (
-    // biome-ignore lint/a11y/useKeyWithClickEvents: Escape closes a modal dialog.
-    <dialog
-      ref={dialog}
-      className={classNames(styles['dialog'], styles['wide'])}
-      aria-label={title}
-      onCancel={onClose}
-      // The content covers the whole dialog, so only a click on the backdrop has it as its target.
-      onClick={({ target }) => label && target === dialog.current && onClose()}
-    >
-      <div className={styles['head']}>
-        <h2 className={styles['title']}>{title}</h2>
-        {subtitle ? <p>{subtitle}</p> : null}
-        <IconButton label="Close" icon={X} onClick={onClose} />
-      </div>
-      <section
-        className={classNames(styles['body'], className)}
-        tabIndex={label ? 0 : undefined}
-        aria-label={label}
-      >
-        {children}
-      </section>
-    </dialog>
+    <Dialog
+      wide
+      holdsEdits={!label}
+      body={{ ...body, className, ref: focusFirstControl }}
+      {...rest}
+    />
   );
 }

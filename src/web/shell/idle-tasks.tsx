@@ -11,7 +11,7 @@ import { loadScreen } from './screen-modules.ts';
 
 /**
  * Starts the work that can wait until the page is idle: offline support, update
- * checks and prefetching the workbench, the stepper and the menu.
+ * checks and prefetching the workbench, the stepper, the menu and the glossary.
  */
 export function IdleTasks() {
   const { store } = usePage();
@@ -28,6 +28,7 @@ export function IdleTasks() {
       loadScreen('workbench'),
       import('../../app/sandbox/details/details.ts'),
       import('../frame/menu/machine-menu.ts'),
+      import('../frame/terms/definition-card.tsx'),
     ]);
   }, []);
   return null;

@@ -10,7 +10,7 @@ const TEXT_INPUT_SELECTOR =
 function focusContextOf(target: EventTarget | null): FocusContext {
   if (!(target instanceof Element) || target === document.body) return 'stage';
   if (target.closest(TEXT_INPUT_SELECTOR)) return 'text';
-  if (target.closest('[role=menu], [role=dialog], dialog')) return 'menu or dialog';
+  if (target.closest('[role=menu], [role=dialog]')) return 'menu or dialog';
   if (target.closest('[data-keys=timeline]')) return 'timeline';
   const isStage = target.matches('#stage, [data-frame=picture]');
   return isStage || target.closest('[data-keys=stage]') ? 'stage' : 'widget';

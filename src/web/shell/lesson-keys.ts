@@ -11,7 +11,7 @@ type Services = Pick<
 >;
 type Handler = (() => unknown) | undefined;
 
-const DIALOGS = 'dialog, [role=dialog], [role=menu], [data-own-keys]';
+const DIALOGS = '[role=dialog], [role=menu], [data-own-keys]';
 /** Enter and Space also press the presenter's buttons, such as “Exit presentation”. */
 const ownersOf = (key: string): string =>
   key === ' ' || key === 'Enter' ? `${DIALOGS}, #presenter` : DIALOGS;

@@ -94,7 +94,7 @@ function listenForInput(page: PageServices, isTour: boolean): void {
     target instanceof Element ? target.closest(selector) : null;
   addEventListener('keydown', (event) => {
     const isChoice = /^[1-9]$/.test(event.key) && !event.repeat && !hasBrowserModifier(event);
-    if (isChoice && !isWithin(event, 'input:not([type=range]), textarea, dialog, [role=dialog]'))
+    if (isChoice && !isWithin(event, 'input:not([type=range]), textarea, [role=dialog]'))
       lessons.choose(Number(event.key) - 1);
   });
   // Following a link inside the frame would add an entry to the host page's history.

@@ -13,7 +13,7 @@ export const REMOTE_KEYS: Directions = {
 };
 
 /** The course is a dialog that can be a moment of a tour. */
-const USES_ALL_KEYS = 'dialog, [role=dialog]:not(#course), [role=menu]';
+const USES_ALL_KEYS = '[role=dialog]:not(#course), [role=menu]';
 const FIELDS = 'input, textarea, select';
 /**
  * These widgets keep the arrow keys if the user reached them by keyboard. After a click on one, the

@@ -1,3 +1,4 @@
+import { Popover } from 'radix-ui';
 import { useLayoutEffect, useRef } from 'react';
 import { createPortal, flushSync } from 'react-dom';
 import {
@@ -28,6 +29,8 @@ const NEW_TAB = { target: '_blank', rel: 'noopener noreferrer' };
 /** The playback bar, a question's main action, and other controls that advance the run or a lesson. */
 const PLAYBACK_CONTROLS = '#playback, [data-playback]';
 
+const prevent = (event: Event): void => event.preventDefault();
+
 interface CardProps extends TermLinkOptions {
   readonly name: TermKey;
   /** The card stands next to this element, clear of the playback controls. */
@@ -57,13 +60,14 @@ function DefinitionCard({ name, anchor, appUrl, opensNewTab }: CardProps) {
   }, [anchor]);
   const target = opensNewTab ? NEW_TAB : {};
   return (
-    <div
+    <Popover.Content
       ref={root}
+      // `term-popover.ts` moves the focus, and only a pinned definition takes it.
+      onOpenAutoFocus={prevent}
+      onCloseAutoFocus={prevent}
       className={styles['card']}
       popover="manual"
-      role="dialog"
       aria-label={`Definition: ${term}`}
-      tabIndex={-1}
     >
       <p id={DEFINITION_ELEMENT_ID} role="tooltip">
         <strong>{term}</strong> {definition}
@@ -89,7 +93,7 @@ function DefinitionCard({ name, anchor, appUrl, opensNewTab }: CardProps) {
           </>
         )}
       </p>
-    </div>
+    </Popover.Content>
   );
 }
 
@@ -98,8 +102,18 @@ let shownCount = 0;
 /** Shows a term's glossary entry in place of any other, and returns the card. */
 export function showDefinitionCard(props: CardProps): HTMLElement | null {
   // A modal dialog blocks pointer input and focus outside itself.
-  const container = props.anchor.closest('[role=dialog], dialog') ?? document.body;
+  const container = props.anchor.closest('[role=dialog]') ?? document.body;
   const card = <DefinitionCard key={shownCount++} {...props} />;
-  flushSync(() => overlays.setState({ definition: createPortal(card, container) }));
+  flushSync(() =>
+    overlays.setState({
+      definition: createPortal(
+        <Popover.Root open>
+          <Popover.Anchor virtualRef={{ current: props.anchor }} />
+          {card}
+        </Popover.Root>,
+        container,
+      ),
+    }),
+  );
   return document.getElementById(DEFINITION_ELEMENT_ID)?.parentElement ?? null;
 }

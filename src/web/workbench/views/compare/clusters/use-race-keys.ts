@@ -11,7 +11,7 @@ const ACTIONS = new Map<string, typeof mainAction | typeof previousAction>([
   ['PageDown', mainAction],
   ['PageUp', previousAction],
 ]);
-const KEY_OWNERS = 'dialog, [role=dialog], [role=menu], [data-own-keys], input, textarea';
+const KEY_OWNERS = '[role=dialog], [role=menu], [data-own-keys], input, textarea';
 
 const isTaken = (event: KeyboardEvent): boolean =>
   event.defaultPrevented ||

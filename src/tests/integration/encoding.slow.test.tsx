@@ -20,7 +20,7 @@ const createFile = (name: string, raw: string) =>
   new File([Buffer.from(raw, 'latin1')], name) as unknown as globalThis.File;
 
 async function question(): Promise<HTMLElement> {
-  await runFramesUntil(() => document.querySelector('dialog samp'));
+  await runFramesUntil(() => document.querySelector('[role=dialog] samp'));
   return get('dialog', 'Which encoding is this file in?');
 }
 

@@ -25,7 +25,7 @@ function DescriptionStrip() {
   const title = linkTitle || scenario?.title;
   const strip = useRef<HTMLElement>(null);
   const height = useElementSize(strip)?.height ?? 0;
-  // The sandbox is positioned outside React's layout, so pass it the height in a CSS variable.
+  // A screen has a fixed position, so pass it the height in a CSS variable.
   useEffect(() => {
     const { style } = document.documentElement;
     style.setProperty('--description-height', `${height}px`);

@@ -123,6 +123,7 @@ test('a kill and All tools are kept while the shell and the workbench are still 
   releaseWorkbench();
   await expect(page.getByRole('tablist', { name: 'Panels' })).toBeVisible();
   expect(await page.evaluate(() => window.redoscope!.run().interventions)).toHaveLength(2);
+  await expect(page.getByRole('button', { name: 'Fewer tools' })).toBeFocused();
 });
 
 for (const [chunk, fragment, remains] of [

@@ -53,7 +53,8 @@ function focusScreen(module: ScreenModule, before: ScreenModule, focused: Elemen
 /** Moves the focus to a new screen, because the control that opened it has been unmounted. */
 function useFocusOnChange(module: ScreenModule | null): void {
   const { store } = usePage();
-  const previous = useRef(module);
+  // The user may have left the sandbox before this component had loaded.
+  const previous = useRef(document.querySelector('[data-sandbox]') ? 'first' : module);
   // Read during the render, while the previous screen is still in the document.
   const focused = document.activeElement;
   useLayoutEffect(() => {

@@ -68,7 +68,7 @@ function moveFocusByKey(event: KeyboardEvent<HTMLElement>): void {
   const { key, currentTarget, ctrlKey, metaKey, altKey } = event;
   if (ctrlKey || metaKey || altKey || key === ' ') return;
   const items = [...currentTarget.querySelectorAll('button')];
-  const at = items.findIndex((item) => item === document.activeElement);
+  const at = items.indexOf(event.target as HTMLButtonElement);
   const matches = items.flatMap(({ dataset }, k) =>
     dataset['label']?.toLowerCase().startsWith(key.toLowerCase()) ? k : [],
   );

@@ -13,9 +13,10 @@ import { ScenarioDescription } from '../workbench/header/scenario-description.ts
 import { ActionMenu } from '../workbench/views/cluster/action-menu-loader.tsx';
 import { App, renderApp, type Shell } from './app.tsx';
 import { CourseLayer } from './course-layer.tsx';
+import { PresenterLayer } from './presenting/presenter-layer.tsx';
 import { submitFormsByScript } from './sandboxed-forms.ts';
 import { ActiveScreen } from './screens.tsx';
-import { PresenterLayer, TourLayer } from './tour-layer.tsx';
+import { TourLayer } from './tour-layer.tsx';
 
 const IdleTasks = lazyComponent(async () => (await import('./idle-tasks.tsx')).IdleTasks);
 

@@ -1,42 +1,22 @@
 import { useLayoutEffect } from 'react';
 import { flushSync } from 'react-dom';
 import { useStore } from 'zustand';
-import { canPresent } from '../../app/store/navigation/screen.ts';
 import type { TourBarState } from '../../app/tours/tour-controls.ts';
 import { focusRegion } from '../kit/focus-region.ts';
-import { type PageServices, useAppState, usePage } from '../kit/hooks/page.ts';
+import { useAppState, usePage } from '../kit/hooks/page.ts';
 import { useFollowed } from '../kit/hooks/use-followed.ts';
 import { HomeworkRow } from '../tours/homework-row.tsx';
-import { ExitButton, PresenterBar } from '../tours/presenter-bar.tsx';
+import { ExitButton } from '../tours/presenter-bar.tsx';
 import { TourBar } from '../tours/tour-bar.tsx';
 import { TourLink } from '../tours/tour-link.tsx';
 import { tourControlsOf } from './follow-tours.ts';
 import { headlineOnScreen } from './headline.ts';
-
-function exitPresentation({ store }: PageServices): void {
-  store.getState().setPresenting(false);
-  // The button that had the focus is gone.
-  focusRegion(document.querySelector<HTMLElement>('#tour, #stage'));
-}
+import { exitPresentation } from './presenting/presenter-layer.tsx';
 
 /** The tour's bar, whenever a tour is open. */
 export function TourLayer() {
   const state = useStore(tourControlsOf(usePage()).state);
   return state && <OpenTour state={state} />;
-}
-
-/** The presenter's bar, for a lesson outside a tour. */
-export function PresenterLayer() {
-  const page = usePage();
-  const isPresented = useAppState(({ presenting, screen }) => presenting && canPresent(screen));
-  const isInTour = useStore(page.links.tours.state, Boolean);
-  if (!isPresented || isInTour) return null;
-  return (
-    <PresenterBar
-      move={(direction) => void page.lessons.move(direction)}
-      exit={() => exitPresentation(page)}
-    />
-  );
 }
 
 function OpenTour({ state }: { readonly state: TourBarState }) {

@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { openGroup } from '../../analysis/cluster/tiles/has-tiles.ts';
 import { TERABYTE_FRAGMENT } from '../../lessons/names.ts';
 import { encodeLink } from '../../scenario/links/link.ts';
@@ -8,7 +8,8 @@ import {
   TERABYTE_START_POSITION,
 } from '../../scenario/terabyte-run.ts';
 import { createTestApp, type TestApp } from '../app.testkit.ts';
-import { databaseSizeOf } from '../run/database-size.ts';
+import { DATABASE_SIZES, databaseSizeOf } from '../run/database-size.ts';
+import { tourFragment } from '../tours/tour.testkit.ts';
 import { HOME_FRAGMENT } from '../url/fragment.ts';
 
 const visit = (hash: string) => createTestApp({ hash, reducedMotion: true });
@@ -90,4 +91,61 @@ it('opens the terabyte with four connections, while an older link keeps its one 
   const pages = [await visit(TERABYTE_FRAGMENT), await visit(older)];
   expect(pages.map(({ app }) => app.player.run().scenario.config.connections)).toEqual([4, 1]);
   expect(pages.map(sizeIn)).toEqual(['1 TB', '1 TB']);
+});
+
+describe.each(DATABASE_SIZES)('the experiment at %s', (size) => {
+  const otherSize = size === '1 TB' ? '10 GB' : '1 TB';
+  const victimsIn = ({ app }: TestApp) =>
+    app.player.run().interventions.map(({ act }) => 'target' in act && act.target);
+
+  async function killAtSize(target: string): Promise<TestApp> {
+    const page = await visit(HOME_FRAGMENT);
+    await page.app.sizes.open(size);
+    page.app.player.executeAct({ op: 'crash', target });
+    return page;
+  }
+
+  async function follow({ app }: TestApp, fragment: string): Promise<void> {
+    app.links.open(fragment);
+    await app.links.settled();
+  }
+
+  /** Kills A1, goes to the other size, and opens a run of the first size in which B1 is killed. */
+  async function openOtherRun(asTour: boolean): Promise<TestApp> {
+    const link = (await killAtSize('B1')).app.links.currentFragment({});
+    const page = await killAtSize('A1');
+    await page.app.sizes.open(otherSize);
+    await follow(
+      page,
+      asTour ? tourFragment({ title: '', moments: [{ link, caption: '' }] }) : link,
+    );
+    expect(victimsIn(page)).toEqual(['B1']);
+    return page;
+  }
+
+  it('outlasts a tour, a kill in that tour, and the logo', async () => {
+    const page = await openOtherRun(true);
+    page.app.player.executeAct({ op: 'crash', target: 'C1' });
+    await follow(page, HOME_FRAGMENT);
+    if (size === '1 TB') await page.app.sizes.open(size);
+    else page.app.player.undo();
+    expect(victimsIn(page)).toEqual(['A1']);
+  });
+
+  it('takes the place of a tour’s run of the same size', async () => {
+    const page = await openOtherRun(true);
+    page.app.links.leaveTour();
+    await page.app.sizes.open(size);
+    expect(victimsIn(page)).toEqual(['A1']);
+  });
+
+  it.each([0, 2])('lies under a link’s run in Undo, after %i reloads', async (reloads) => {
+    let page = await openOtherRun(false);
+    for (let k = 0; k < reloads; k++) page = await page.reload();
+    await page.app.sizes.open(otherSize);
+    await page.app.sizes.open(size);
+    expect([victimsIn(page), page.app.player.history().past.length]).toEqual([['B1'], 2]);
+    page.app.player.undo();
+    expect(victimsIn(page)).toEqual(['A1']);
+  });
 });

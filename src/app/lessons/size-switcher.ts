@@ -1,6 +1,7 @@
 import type { QuestionOpening } from '../../lessons/kit/question.ts';
 import { HOME_OPENING, TERABYTE_OPENING } from '../../lessons/story/your-write/openings.ts';
-import { hasActs } from '../../scenario/run.ts';
+import { deepEqual } from '../../scenario/json-values.ts';
+import { hasActs, type Run } from '../../scenario/run.ts';
 import { encodeHistories } from '../keep/history-codec.ts';
 import type { Work } from '../keep/kept-work.ts';
 import { afterSeek } from '../run/after-seek.ts';
@@ -13,19 +14,31 @@ import type { LessonDeps } from './question-lesson.ts';
 /** A run as the user left it. */
 interface Experiment extends QuestionOpening {
   readonly history?: RunHistory;
+  /** The work that other runs of this size have displaced, such as a link's. The latest comes first. */
+  readonly displaced?: readonly RunHistory[];
 }
 
 const hasWork = (history: RunHistory | undefined): history is RunHistory =>
   history !== undefined && (hasEdits(history) || hasActs(history.run));
 
-/** Returns the upper experiment, with the lower one at the bottom of its undo stack. */
-function onTopOf({ history: lower }: Experiment, upper: Experiment): Experiment {
+/** True if Undo, Redo or a branch leads from the history to a run that matches. */
+const leadsTo = (history: RunHistory, matches: (run: Run) => boolean): boolean =>
+  [history, ...history.past, ...history.future, ...history.branches].some(({ run }) =>
+    matches(run),
+  );
+
+/** Returns the upper experiment, with the lower history at the bottom of its undo stack. */
+function onTopOf(lower: RunHistory | undefined, upper: Experiment): Experiment {
   const { history } = upper;
   if (!history || !hasWork(lower) || history.past.some(({ run }) => run === lower.run))
     return upper;
   const past = [...replaceRun(lower, history.run).past, ...history.past];
   return { ...upper, history: { ...history, past } };
 }
+
+/** Makes the displaced work reachable by Undo. */
+const withDisplaced = ({ displaced = [], ...experiment }: Experiment): Experiment =>
+  displaced.reduce<Experiment>((upper, lower) => onTopOf(lower, upper), experiment);
 
 const returnNotice = (size: DatabaseSize): string =>
   `This is another cluster. Choose ${size.replace(' ', '\u00a0')} to return to your experiment.`;
@@ -37,13 +50,18 @@ export class SizeSwitcher {
     '10 GB': HOME_OPENING,
     '1 TB': TERABYTE_OPENING,
   };
+  /** The histories that lessons and tours have shown. One becomes an experiment only once the user edits it. */
+  readonly #borrowed = new WeakSet<RunHistory>();
+  /** The router, which holds the tour, is created later. */
+  isInTour = (): boolean => false;
 
   constructor(deps: LessonDeps) {
     this.#deps = deps;
     for (const size of DATABASE_SIZES) {
       const stored = deps.kept.read(size);
-      const [history] = stored?.histories ?? [];
-      if (stored && history) this.#experiments[size] = { ...stored, run: history.run, history };
+      const [history, ...displaced] = stored?.histories ?? [];
+      if (stored && history)
+        this.#experiments[size] = { ...stored, run: history.run, history, displaced };
     }
     // Links, lessons and the browser's Back also replace the run, and give no notice.
     deps.player.subscribe(() => {
@@ -65,15 +83,36 @@ export class SizeSwitcher {
   }
 
   #remember(): void {
-    const { kept } = this.#deps;
-    const size = this.#shownSize();
+    const { kept, player } = this.#deps;
+    this.#noteIfBorrowed();
+    const [size, history] = [this.#ownSize(), player.history()];
     if (!size) return;
-    const [before, now] = [this.#experiments[size].history, this.#shownExperiment()];
+    const { history: before, displaced = [] } = this.#experiments[size];
     // The page opens the untouched run when it loads, and so does the story's first part.
-    if (hasWork(before) && !hasWork(now.history)) return;
-    this.#experiments[size] = now;
-    if (now.history !== before && hasWork(now.history)) kept.put(size, () => this.#workOf(size));
+    if (hasWork(before) && !hasWork(history)) return;
+    // After a reload, the address and the kept work each have a copy of the run.
+    const isLost = (work: RunHistory) => !leadsTo(history, (run) => deepEqual(run, work.run));
+    const isEdited = history !== before;
+    this.#experiments[size] = {
+      ...this.#shownExperiment(),
+      displaced: isEdited ? [before, ...displaced].filter(hasWork).filter(isLost) : displaced,
+    };
+    if (isEdited && hasWork(history)) kept.put(size, () => this.#workOf(size));
   }
+
+  #noteIfBorrowed(): void {
+    const { player, store } = this.#deps;
+    if (isSandboxScreen(store.getState().screen) && !this.isInTour()) return;
+    // The user can return to an experiment while a tour is open, and some screens cover its run.
+    const [history, own] = [player.history(), Object.values(this.#experiments)];
+    if (!leadsTo(history, (run) => own.some((each) => each.run === run)))
+      this.#borrowed.add(history);
+  }
+
+  #isBorrowed = (): boolean => this.#borrowed.has(this.#deps.player.history());
+
+  /** Null unless the screen shows one of the user's two experiments. */
+  #ownSize = (): DatabaseSize | null => (this.#isBorrowed() ? null : this.#shownSize());
 
   #shownExperiment(): Experiment {
     const { player, stepper } = this.#deps;
@@ -87,12 +126,13 @@ export class SizeSwitcher {
   }
 
   #workOf(size: DatabaseSize): Work | null {
-    const { history, at, rateUs, isLive = false } = this.#experiments[size];
+    const { history, displaced = [], at, rateUs, isLive = false } = this.#experiments[size];
     if (!history) return null;
+    const isShown = history === this.#deps.player.history();
     return {
-      value: { histories: encodeHistories([history]), at, rateUs, isLive },
+      value: { histories: encodeHistories([history, ...displaced]), at, rateUs, isLive },
       // The address bar holds the run on screen.
-      label: history === this.#deps.player.history() ? null : `your ${size} experiment`,
+      label: isShown && displaced.length === 0 ? null : `your ${size} experiment`,
     };
   }
 
@@ -102,9 +142,10 @@ export class SizeSwitcher {
    */
   startOver(): void {
     const { player, store, questions } = this.#deps;
-    const [small, shown] = [this.#experiments['10 GB'], this.#shownExperiment()];
+    const [small, shown] = [withDisplaced(this.#experiments['10 GB']), this.#shownExperiment()];
     const isOther = isSandboxScreen(store.getState().screen) && this.#shownSize() !== '10 GB';
-    const { history, at } = isOther && hasWork(shown.history) ? onTopOf(small, shown) : small;
+    const keepsShown = isOther && !this.#isBorrowed() && hasWork(shown.history);
+    const { history, at } = keepsShown ? onTopOf(small.history, shown) : small;
     if (!hasWork(history))
       return void questions.start(SANDBOX_SCREEN.lesson, null, true, HOME_OPENING);
     // With a copy of the scenario, Undo sees a new run and not an edit.
@@ -126,11 +167,11 @@ export class SizeSwitcher {
     if (isInLesson && (await store.getState().load(questions.load('your-write'))) === undefined)
       return;
     this.#remember();
-    const left = this.#shownSize();
+    const left = this.#ownSize();
     const hadActs = player.run().interventions.length > 0;
     store.getState().closeCourse();
     if (left === size) return;
-    const experiment = this.#experiments[size];
+    const experiment = withDisplaced(this.#experiments[size]);
     // With reduced motion, only a run that the user has started plays on.
     const plays = experiment.isLive && (experiment.history || !reducedMotion());
     const show = async (): Promise<void> => {

@@ -265,6 +265,7 @@ export function createApp(
   const feed: SummaryFeed = new SummaryFeed({ ...core, verdict });
   const lessons = createLessons({ ...platform, ...core, reducedMotion, checkerVerdict: verdict });
   const links = new LinkSync({ ...core, ...lessons, reducedMotion, address, storage });
+  lessons.sizes.isInTour = () => links.tours.state.getState() !== null;
   const sqlRunner = new SqlRunner({ ...core, parse: platform.parse ?? parseSqlLazily });
   playing.setHooks({
     reducedMotion,
@@ -314,8 +315,7 @@ export function createApp(
     api,
     start: async () => {
       await autoplayUnlessLinked(platform.addressBar, { player, store, reducedMotion });
-      keepWord(address, word);
-      await Promise.all([links.start(), kept.start()]);
+      await Promise.all([keepWord(address, word, () => links.start()), kept.start()]);
       // Only the workbench shows the events' sentences. Elsewhere, they serve Search and screen
       // readers, so the first picture does not wait for them.
       if (store.getState().hidesTools) void api.api.ready.then(() => feed.loadNarration());

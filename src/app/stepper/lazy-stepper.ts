@@ -6,6 +6,7 @@ import { Emitter } from '../../sim/engine/emitter.ts';
 import type { Position } from '../../sim/engine/time.ts';
 import { afterSeek } from '../run/after-seek.ts';
 import type { RunPlayer } from '../run/run-player.ts';
+import { followWordOfRun } from './follow-word.ts';
 import { isTypedSelection, type StepSelection } from './step-selection.ts';
 import type { Stepper } from './stepper.ts';
 
@@ -26,7 +27,6 @@ export class LazyStepper {
   readonly #changes = new Emitter();
   readonly subscribe = this.#changes.subscribe;
   #stepper: Stepper | null = null;
-  #hasCreated = false;
   #pendingDrops = 0;
   /** How far the run had played when the user went back to an earlier write. */
   #live: { readonly run: Run; readonly at: Position; readonly selection: string | null } | null =
@@ -47,14 +47,13 @@ export class LazyStepper {
     this.#word = word;
     this.#player = player;
     this.#selection = selection;
+    followWordOfRun(player, word);
     if (!this.loaded) selection.subscribe(() => this.#stepper || this.#changes.emit());
   }
 
   /** The stepper, or null until its code has loaded. */
   get loaded(): Stepper | null {
-    if (this.#hasCreated || !LoadedStepper) return this.#stepper;
-    // The new stepper sets the word, whose subscribers come back here and must not create another.
-    this.#hasCreated = true;
+    if (this.#stepper || !LoadedStepper) return this.#stepper;
     this.#stepper = new LoadedStepper(this.#player, this.#selection, this.#word, () =>
       this.leave(true),
     );

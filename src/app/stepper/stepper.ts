@@ -95,16 +95,11 @@ export class Stepper {
       () => this.#follower,
       () => this.#changes.emit(),
     );
-    let lastWritten: string | null = null;
     let isUnresolved = false;
     const followSelection = (): void => {
       isUnresolved = player.state() === 'seeking' && isTypedSelection(selection.getState());
       this.#playThrough.cancel();
       this.#follower = createFollower(player, this.#requests());
-      // A link carries the word in its run. An older word must not replace one that was typed since.
-      const written = this.#follower && wordInRun(player.run());
-      if (written && written !== lastWritten) word.setState(written);
-      lastWritten = written ?? lastWritten;
       this.#changes.emit();
     };
     this.subscribe(() => this.#noteShown());

@@ -46,6 +46,10 @@ const settleUs = (services: Services, timeUs: Micros): Micros =>
 export const hasNextPhase = (both: BothClusters): boolean =>
   isAuroraDue(both) || mysqlChangesUs(both).length > 0;
 
+/** True if both systems have opened again after a crash in the race on screen. */
+export const hasRacedThroughFailover = ({ race, failover: { pair } }: BothClusters): boolean =>
+  !!race && !!pair && pair.mysql.toUs > race.fromUs && !pair.mysql.isOpen && !pair.aurora.isOpen;
+
 /**
  * Seeks to the next change of phase on either side, or else to `limitUs`. Aurora's is found on the
  * way, so no event is simulated ahead. Resolves to null if the reader has taken over.
@@ -101,7 +105,8 @@ export function pastPhaseStops(services: Services, both: BothClusters): Micros[]
   const { player, playing } = services;
   const { pair, phases, burst } = both.failover;
   const fromUs = (pair?.mysql ?? phases.mysql ?? phases.aurora)?.fromUs;
-  if (fromUs === undefined || !(hasNextPhase(both) || both.isAtResult)) return [];
+  const isSubject = hasNextPhase(both) || both.isAtResult || hasRacedThroughFailover(both);
+  if (fromUs === undefined || !isSubject) return [];
   const { aurora, mysql } = phaseChangesOf(playing);
   const changes = [...aurora, ...mysql]
     .filter(({ at }) => at.timeUs >= fromUs && at.timeUs <= player.shownUs())

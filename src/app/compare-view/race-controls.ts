@@ -1,6 +1,7 @@
 /** The actions beside the two clusters. Each only adds to the run or moves the playhead. */
 
 import { max } from 'd3-array';
+import type { Resumption } from '../../analysis/compare/clusters/mysql-course.ts';
 import { findIdleUs } from '../../analysis/compare/clusters/mysql-course.ts';
 import { justAfter, RUN_UP_US } from '../../analysis/compare/clusters/race.ts';
 import type { RaceMoment } from '../../analysis/compare/clusters/race-results.ts';
@@ -9,20 +10,21 @@ import {
   type BurstChoice,
   latestBurst,
 } from '../../analysis/compare/clusters/replica-race/bursts.ts';
-import { endOfInstant, millis } from '../../sim/engine/time.ts';
+import { endOfInstant, type Micros, millis } from '../../sim/engine/time.ts';
 import { DEFAULT_LOG_MB } from '../../sim/mysql/config.ts';
-import { DEFAULT_WORD, quoteWord } from '../../text/word.ts';
+import { quoteWord } from '../../text/word.ts';
 import type { AppServices } from '../app.ts';
 import { performActWithToast } from '../commands/acts.ts';
 import { mirroredRunOf } from '../compare/mysql-run.ts';
 import { interventionLimitMessage } from '../run/run-history.ts';
-import { sendWord, wordInRun } from '../stepper/send-word.ts';
+import { sendWord } from '../stepper/send-word.ts';
 import { followsOwnStatement, lastTypedAct } from '../store/own-statement-choice.ts';
 import type { ViewAction } from '../store/ui-state.ts';
 import { timeLapse } from './bursts.ts';
 import {
   goToNextPhase,
   hasNextPhase,
+  hasRacedThroughFailover,
   pastPhaseStops,
   startCrashBurst,
 } from './failover-controls.ts';
@@ -35,6 +37,7 @@ import {
   restartZonesAAndB,
   skipReplicaWait,
 } from './replica-controls.ts';
+import { findStepStart, takeStep } from './taken-steps.ts';
 
 type Services = Pick<AppServices, 'player' | 'playing' | 'store' | 'ownStatement' | 'links'>;
 
@@ -44,19 +47,13 @@ const MAX_ANIMATED_US = millis(30);
 const MAX_QUEUED_US = millis(1_500);
 const STEP_MS = 1_600;
 
-/** After a reload, the field is empty, and only the run has the reader's word. */
-function wordToRace({ player, word }: Services['playing']): string {
-  const typed = word.getState();
-  return typed === DEFAULT_WORD ? (wordInRun(player.run()) ?? typed) : typed;
-}
-
 const reportNoRow = (store: Services['store']) =>
   store
     .getState()
     .toast('Your word was not sent, because shop.orders has no row for it.', { tone: 'problem' });
 
 export async function startBurstRace(services: Services, choice: BurstChoice): Promise<void> {
-  if (!(await raceAfterBurst(services, wordToRace(services.playing), choice)))
+  if (!(await raceAfterBurst(services, services.playing.word.getState(), choice)))
     reportNoRow(services.store);
 }
 
@@ -68,13 +65,12 @@ async function startRace({ player, playing, store }: Services): Promise<void> {
     player.seek(endOfInstant(justAfter(idleUs)));
     if (!(await player.settled())) return;
   }
-  const result = await sendWord(player, wordToRace(playing), null);
+  const result = await sendWord(player, playing.word.getState(), null);
   if (result === 'no-row') reportNoRow(store);
   if (result === 'none') store.getState().toast(interventionLimitMessage(), { tone: 'problem' });
 }
 
 async function goToNextStop({ player }: Services, { stops, mysql }: RaceMoment): Promise<void> {
-  if (player.state() === 'stepping') return player.finishStep();
   const toUs = stops.find((us) => us > player.shownUs());
   if (toUs === undefined) return;
   if (toUs - player.shownUs() > (mysql.replica ? MAX_QUEUED_US : MAX_ANIMATED_US)) {
@@ -89,7 +85,7 @@ const raceAction = (
   services: Services,
   { canRaceToReplicas, replicas }: BothClusters,
 ): ViewAction => ({
-  label: `Race ${quoteWord(wordToRace(services.playing))} ${replicas && !canRaceToReplicas ? 'to its commit' : 'on both'}`,
+  label: `Race ${quoteWord(services.playing.word.getState())} ${replicas && !canRaceToReplicas ? 'to its commit' : 'on both'}`,
   run: () =>
     canRaceToReplicas ? startBurstRace(services, burstChoice(services)) : startRace(services),
 });
@@ -111,20 +107,31 @@ function waitAction(services: Services, { replicas }: BothClusters): ViewAction 
   };
 }
 
+/** A stop under a failover's caption, or after the word's fate is known, would repeat the caption. */
+function nextRaceStopUs({ race, caption }: BothClusters, nowUs: Micros): Micros | undefined {
+  const isDecided = caption.claim.fate && (race?.aurora.outcomeUs ?? 0) <= nowUs;
+  return caption.claim.phase || isDecided ? undefined : race?.stops.find((us) => us > nowUs);
+}
+
+const skipOutage = ({ player }: Services, { atUs }: Resumption): void =>
+  player.seek(endOfInstant(justAfter(atUs)));
+
 function nextStep(services: Services, both: BothClusters): (() => unknown) | null {
-  const { race, replicas, failover } = both;
+  const { race, replicas, failover, resumption } = both;
   const nowUs = services.player.shownUs();
-  const raceUs = race?.stops.find((us) => us > nowUs);
+  const raceUs = nextRaceStopUs(both, nowUs);
   const [crashUs = -1, burst] = [failover.burst?.endUs, !race && replicas?.burst];
   if (nowUs < crashUs) return () => timeLapse(services, justAfter(crashUs), true);
   if (hasNextPhase(both)) return () => goToNextPhase(services, both, raceUs);
   if (burst) return () => playBurst(services, burst);
-  return race && raceUs !== undefined ? () => goToNextStop(services, race) : null;
+  if (race && raceUs !== undefined) return () => goToNextStop(services, race);
+  // A race must not end in an outage that time alone would end.
+  return race && resumption && (() => skipOutage(services, resumption));
 }
 
 function nextAction(services: Services, both: BothClusters): ViewAction | null {
-  const run = nextStep(services, both);
-  return run && { label: 'Next step', run };
+  const move = nextStep(services, both);
+  return move && { label: 'Next step', run: () => takeStep(services.player, move) };
 }
 
 function crashAction(services: Services, both: BothClusters): ViewAction | null {
@@ -145,10 +152,12 @@ export const mainAction = (services: Services, both: BothClusters): ViewAction =
 export function previousAction(services: Services, both: BothClusters): ViewAction | null {
   const { player } = services;
   const stops = [...(both.race?.stops ?? []), ...pastPhaseStops(services, both)];
-  const findStop = () => max(stops.filter((us) => us < player.shownUs()));
-  const stopUs = findStop();
-  if (stopUs === undefined) return null;
-  return { label: 'Previous step', run: () => player.seek(endOfInstant(findStop() ?? stopUs)) };
+  const findStop = () => {
+    const stopUs = max(stops.filter((us) => us < player.shownUs()));
+    return findStepStart(player) ?? (stopUs === undefined ? null : endOfInstant(stopUs));
+  };
+  const stop = findStop();
+  return stop && { label: 'Previous step', run: () => player.seek(findStop() ?? stop) };
 }
 
 /** Offers to restart a dead primary, or its zone, if no standby is about to take over. */
@@ -182,7 +191,7 @@ function outageActions(services: Services, both: BothClusters): readonly (ViewAc
   const skip = resumption &&
     (race || !caption.claim.phase) && {
       label: resumption.isTakeover ? 'Skip to MySQL’s takeover' : 'Skip until MySQL resumes',
-      run: () => services.player.seek(endOfInstant(justAfter(resumption.atUs))),
+      run: () => skipOutage(services, resumption),
     };
   // The race stays on offer while the main button steps through a failover, or offers the burst.
   const hasOtherMain = hasNextPhase(both) || (both.isAtResult && !!both.crashStart);
@@ -198,7 +207,8 @@ function outageActions(services: Services, both: BothClusters): readonly (ViewAc
 function onwardAction(services: Services, both: BothClusters): ViewAction | null {
   const { player, store, ownStatement, links } = services;
   const { race, resumption, replicas } = both;
-  if (both.isAtResult) return { label: 'Learn why', run: () => links.open('#q=failover') };
+  if (both.isAtResult || hasRacedThroughFailover(both))
+    return { label: 'Learn why', run: () => links.open('#q=failover') };
   const isBusy = (race && !race.isTyped) || resumption || replicas?.burst || replicas?.isAlone;
   if (isBusy || !followsOwnStatement(store.getState()) || !ownStatement.current()) return null;
   return {

@@ -88,9 +88,8 @@ function resultNote(isStopped: boolean, isFailing: boolean, result?: RaceResult)
 }
 
 /** True if Aurora has just opened, and its clients have yet to retry. That must not hide the result. */
-const isAuroraReconnecting = ({ isAuroraStopped, failover, race, nowUs }: BothFacts): boolean =>
+const isAuroraReconnecting = ({ isAuroraStopped, failover, nowUs }: BothFacts): boolean =>
   isAuroraStopped &&
-  !race &&
   !failover.isAuroraBlocked &&
   failover.pair?.aurora.isOpen === false &&
   nowUs <= failover.pair.aurora.toUs + seconds(1);
@@ -318,8 +317,9 @@ function unevenRaceCaption(facts: BothFacts): BothCaption | null {
 }
 
 function outageCaption(facts: BothFacts): BothCaption {
-  const { replicas, mysql } = facts;
-  const result = !mysql.isStopped && isAuroraReconnecting(facts) && resultCaption(facts);
+  const { replicas, mysql, race } = facts;
+  const isOver = !mysql.isStopped && isAuroraReconnecting(facts);
+  const result = isOver && (race ? raceCaption(facts, race) : resultCaption(facts));
   if (result) return result;
   const usual = stoppedCaption(facts, describeOtherReplica(facts));
   if (!replicas) return usual;

@@ -1,0 +1,65 @@
+/** Next step leads through a race or a failover to its result, and Previous step retraces it. */
+import { expect, it } from 'vitest';
+import { openTwoClusters, type TwoClusters } from './driver.testkit.ts';
+
+const MAX_STEPS = 12;
+const RACE_STOPS = [0, 1, 2, 3, 4, 5, 6, 7, 8];
+
+function readStop({ player, read }: TwoClusters) {
+  const { id, headline } = read().caption;
+  return { id, headline, timeUs: player.position().timeUs };
+}
+
+async function stepToEnd(view: TwoClusters) {
+  const stops = [readStop(view)];
+  while (view.mainLabel() === 'Next step' && stops.length <= MAX_STEPS) {
+    await view.press();
+    stops.push(readStop(view));
+  }
+  return stops;
+}
+
+async function killInRace(victim: string, stop: number): Promise<TwoClusters> {
+  const view = await openTwoClusters();
+  for (let k = 0; k < stop; k++) await view.press();
+  view.click(victim);
+  return view;
+}
+
+function expectWayBack(view: TwoClusters, stops: readonly ReturnType<typeof readStop>[]): void {
+  const earlier = stops.toReversed().slice(1);
+  const retraced = earlier.map(() => {
+    view.link(/^Previous/)?.run();
+    return readStop(view);
+  });
+  expect(retraced).toEqual(earlier);
+}
+
+it.each(RACE_STOPS)('a kill of the primary at stop %i of a race ends on a result', async (stop) => {
+  const view = await killInRace('mysqlA', stop);
+  const stops = await stepToEnd(view);
+  const headlines = stops.map(({ headline }) => headline);
+  expect(headlines).toEqual([...new Set(headlines)]);
+  expect(headlines.join()).not.toContain('Writes have stopped');
+  expect(stops.at(-1)?.id).toMatch(/^compare\.(survival|result-)/);
+  expect(view.link(/^Learn why/)).toBeDefined();
+  expectWayBack(view, stops);
+});
+
+it.each(
+  ['mysqlB', 'A', 'B', 'A1'].flatMap((victim) => [1, 4, 7].map((stop) => [victim, stop] as const)),
+)(
+  'both databases write at the end of a race with a kill of %s at stop %i',
+  async (victim, stop) => {
+    const view = await killInRace(victim, stop);
+    const stops = await stepToEnd(view);
+    expect(stops.at(-1)?.id).not.toMatch(/stopped/);
+    expectWayBack(view, stops);
+  },
+);
+
+it('retraces the steps after a crash during a burst', async () => {
+  const view = await openTwoClusters();
+  await view.link(/^Crash during/)?.run();
+  expectWayBack(view, await stepToEnd(view));
+});

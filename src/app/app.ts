@@ -315,7 +315,9 @@ export function createApp(
     api,
     start: async () => {
       await autoplayUnlessLinked(platform.addressBar, { player, store, reducedMotion });
-      await Promise.all([keepWord(address, word, () => links.start()), kept.start()]);
+      const restoreWord = keepWord(address, word);
+      await Promise.all([links.start(), kept.start()]);
+      restoreWord();
       // Only the workbench shows the events' sentences. Elsewhere, they serve Search and screen
       // readers, so the first picture does not wait for them.
       if (store.getState().hidesTools) void api.api.ready.then(() => feed.loadNarration());

@@ -23,8 +23,9 @@ export async function startSandbox(
   playing: PlayerHandle,
   readyRequested: Promise<void>,
 ): Promise<void> {
-  keepWord(browserUrl, playing.word);
+  const restoreWord = keepWord(browserUrl, playing.word);
   const draft = isReturnToPage() ? await restoreDraft(browserUrl, playing) : null;
+  restoreWord();
   // Playback would cancel a seek to the opening moment that takes several time slices.
   await playing.player.settled();
   let app: Promise<AppHandle> | null = null;

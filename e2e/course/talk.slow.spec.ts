@@ -31,3 +31,31 @@ test('a lecturer gives the talk by clicker, and edits a copy', async ({ page }) 
   await shareDialog(page).getByLabel('Caption of moment 15').fill('Questions?');
   await expect(page.getByLabel('Link', { exact: true })).toHaveValue(/#tour=/);
 });
+
+test('a question is a detour with one caption, which the clicker follows back to the talk', async ({
+  page,
+}) => {
+  await openPage(page, '#q=talk&m=3&present');
+  const [quote, headline] = [page.locator('#tour blockquote'), page.locator('#headline')];
+  await expect(quote).toBeVisible();
+  // Enter is a remote's key too, unless the user moves by Tab.
+  await page.keyboard.press('Tab');
+  await page.getByRole('button', { name: 'Questions' }).press('Enter');
+  await expect(page.getByRole('option').first()).toContainText('Why only the log?');
+  await page.getByRole('option', { name: /How many nodes can fail/ }).click();
+  await expect(headline).toHaveText(/^What if a whole/);
+  await expect(quote).toBeHidden();
+  await page.keyboard.press('PageDown');
+  await expect(headline).toHaveText(/writes continue/);
+  await page.keyboard.press('PageUp');
+  await expect(headline).toHaveText(/^What if a whole/);
+  await page.keyboard.press('PageUp');
+  await expect(quote).toBeVisible();
+
+  await page.getByRole('button', { name: 'Kill C2' }).click();
+  await expect(quote).toBeHidden();
+  await expect(headline).toBeVisible();
+  await page.getByRole('button', { name: 'Back to the talk' }).click();
+  await expect(quote).toBeVisible();
+  await expect(page).toHaveURL(/#q=talk&m=3&present$/);
+});

@@ -94,7 +94,10 @@ for (const [layout, suffix, viewport] of [
     await expect(page.locator('#headline')).toContainText('Five nodes left');
     await expectAccessible(page);
     const quote = bar(page).locator('blockquote');
+    await expect(quote).toBeHidden();
     const moves = [
+      // A presenter's detour ends at the moment where it began.
+      ...(suffix ? [['ArrowRight', 0] as const] : []),
       ['ArrowRight', 1],
       ['PageDown', 2],
       ['PageDown', 3],

@@ -93,7 +93,8 @@ export function readScreen(suggestedAction: string): Screen {
   const view = api.state() as PageState & { readonly fault: string | null };
   return {
     ...(textOf('[role=dialog][aria-label=Contents]') ? { kind: 'course', place: '' } : shown),
-    tourCaption: textOf('#tour blockquote'),
+    // A detour hides the caption, which still names the moment that the tour will return to.
+    tourCaption: all('#tour')[0]?.querySelector('blockquote')?.textContent.trim() ?? '',
     isSummary: all('[data-caption^="summary."]').length > 0,
     headline: textOf('#headline'),
     detail: `${textOf('#headline + p')} ${textOf('[data-verdict]')}`.trim(),

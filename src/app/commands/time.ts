@@ -2,6 +2,7 @@ import { explainObstacle } from '../../analysis/wording/repair.ts';
 import { isCommitEvent } from '../../sim/aurora/narration/key-events.ts';
 import { type Micros, START_POSITION } from '../../sim/engine/time.ts';
 import { canRepair, repairOutlook } from '../../status/components/repair-outlook.ts';
+import { isTimeRunning } from '../director/traveler.ts';
 import { DEFAULT_PLAYBACK_RATE, PLAYBACK_RATES } from '../player/playback.ts';
 import { currentRepairSettings, REPAIR_LABEL } from '../run/repair-settings.ts';
 import type { RunPlayer } from '../run/run-player.ts';
@@ -17,13 +18,14 @@ import { STEP_KEYS } from './step-keys.ts';
 
 /** Returns the commands for play, pause, stepping, seeking, speed, and breakpoints. */
 export function timeCommands({ player, store, stepper }: CommandContext): readonly CommandSpec[] {
+  const isMoving = (): boolean => player.state() !== 'paused' || isTimeRunning(player);
   return [
     {
       id: 'play',
       group: 'Time',
       title: () => {
         if (stepper.replay) return stepper.replay.isPlaying() ? 'Pause' : 'Play';
-        if (player.state() !== 'paused') return 'Pause';
+        if (isMoving()) return 'Pause';
         return player.isAtScriptEnd() ? 'Replay' : 'Play';
       },
       keys: ['K'],
@@ -31,8 +33,8 @@ export function timeCommands({ player, store, stepper }: CommandContext): readon
       timelineKeys: ['Space'],
       run: () => {
         if (stepper.replay) stepper.replay.toggle();
-        else if (player.state() === 'paused') player.play();
-        else player.pause();
+        else if (isMoving()) player.pause();
+        else player.play();
       },
     },
     skipCommand(player, store),

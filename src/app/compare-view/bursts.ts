@@ -6,44 +6,32 @@ import type { Intervention } from '../../sim/aurora/intervention.ts';
 import { endOfInstant, type Micros, type Position } from '../../sim/engine/time.ts';
 import type { AppServices } from '../app.ts';
 import { mirroredRunOf } from '../compare/mysql-run.ts';
+import { timeLapse as lapseLegs } from '../director/legs.ts';
+import { travel } from '../director/traveler.ts';
 import { interventionLimitMessage, undoHistory } from '../run/run-history.ts';
 
 type Services = Pick<AppServices, 'player' | 'playing' | 'store'>;
 
-/** A burst is shown as a time-lapse, in which every jump is a seek that cannot freeze the page. */
 const BURST_JUMPS = 5;
 const JUMP_MS = 400;
 
-/** Waits for both simulations and for `alsoFor`. Returns false if the reader has taken over. */
-export async function arrive(
-  { player, playing }: Services,
-  alsoFor?: Promise<void>,
-): Promise<boolean> {
+/** Waits for both simulations. Returns false if the reader has taken over. */
+export async function arrive({ player, playing }: Services): Promise<boolean> {
   const jump = player.lastJump();
   if (!(await player.settled())) return false;
   await mirroredRunOf(playing).whenCaughtUp();
-  await alsoFor;
   return player.lastJump() === jump && !player.isPlaying();
 }
 
-/** Goes through a burst until `endUs`. Returns false if the reader has taken over. */
-export async function timeLapse(
-  services: Services,
-  endUs: Micros,
+/** Goes through a burst until `toUs`. Returns false if the reader has paused or taken over. */
+export function timeLapse(
+  { player, playing }: Services,
+  toUs: Micros,
   isWatched: boolean,
 ): Promise<boolean> {
-  const { player, playing } = services;
   const strideUs = isWatched && !playing.reducedMotion() ? BURST_US / BURST_JUMPS : BURST_US;
-  while (player.position().timeUs < endUs) {
-    const toUs = Math.min(endUs, player.position().timeUs + strideUs);
-    const shown =
-      toUs < endUs
-        ? new Promise<void>((resolve) => playing.frames.after(JUMP_MS, resolve))
-        : undefined;
-    player.seek(endOfInstant(toUs));
-    if (!(await arrive(services, shown))) return false;
-  }
-  return true;
+  const catchUp = () => mirroredRunOf(playing).whenCaughtUp();
+  return travel(player, lapseLegs(playing, { toUs, strideUs, jumpMs: JUMP_MS, catchUp }));
 }
 
 /** Returns to just before the run's act number `index`. Undoing it, where that is possible, keeps it out of the branches. */

@@ -5,10 +5,10 @@ import type { RunPlayer } from './run-player.ts';
  * nothing: a step or a seek still reaches its target, and `playUntil` keeps its condition.
  */
 export function pauseTemporarily(player: RunPlayer): () => void {
-  if (player.state() === 'stepping') player.finishStep();
   player.suspend();
-  // A seek that is in progress may start playback when it ends.
+  // A step or a seek that is in progress may start playback when it ends.
   const unsubscribe = player.subscribe(() => player.suspend());
+  if (player.state() === 'stepping') player.finishStep();
   return () => {
     unsubscribe();
     player.resume();

@@ -15,6 +15,7 @@ interface TourScreen {
 
 export interface TourBarState {
   readonly place: TourState;
+  readonly isOnDetour: boolean;
   readonly replacesControls: boolean;
   /** True if the reader has left the author's moment, or has asked for the screen's own controls. */
   readonly hasLeft: boolean;
@@ -27,24 +28,22 @@ export class TourControls {
   readonly state = createStore<TourBarState | null>(() => null);
   readonly tours: TourPlayer;
   readonly #screen: TourScreen;
-  #wantsControls = false;
 
   constructor(tours: TourPlayer, screen: TourScreen) {
     this.tours = tours;
     this.#screen = screen;
-    tours.state.subscribe((now, before) => {
-      if (now?.tour !== before?.tour || now?.index !== before?.index) this.#wantsControls = false;
-      this.refresh();
-    });
+    for (const source of [tours.state, tours.isOnDetour]) source.subscribe(this.refresh);
   }
 
   /** Call this when a `TourScreen` method may return a new value. */
   refresh = (): void => {
     const [place, screen] = [this.tours.state.getState(), this.#screen];
+    const isOnDetour = this.tours.isOnDetour.getState();
     const state = place && {
       place,
-      replacesControls: !this.#wantsControls && screen.showsSandbox(),
-      hasLeft: this.#wantsControls || (place.phase === 'exploring' && !screen.showsAnswer?.()),
+      isOnDetour,
+      replacesControls: !isOnDetour && screen.showsSandbox(),
+      hasLeft: isOnDetour || (place.phase === 'exploring' && !screen.showsAnswer?.()),
       hasLessonStep: screen.hasLessonStep?.() ?? false,
     };
     if (shallow(state, this.state.getState())) return;
@@ -57,10 +56,7 @@ export class TourControls {
   }
 
   toggleExploring(): void {
-    const state = this.state.getState();
-    if (!state) return;
-    this.#wantsControls = !state.hasLeft;
-    if (state.hasLeft) this.tours.go(state.place.index);
-    this.refresh();
+    if (this.state.getState()?.hasLeft) this.tours.returnToMoment();
+    else this.tours.explore();
   }
 }

@@ -2,14 +2,17 @@
  * Follows a tour. It holds the current moment, plays from one moment to the next, and detects when
  * the reader has changed what the author showed. Its host, the router or an embed, opens the screens.
  */
+
 import { createStore } from 'zustand/vanilla';
 import { deepEqual } from '../../scenario/json-values.ts';
 import type { LinkContent } from '../../scenario/links/payload.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { Tour } from '../../scenario/tours/tour.ts';
+import type { Position } from '../../sim/engine/time.ts';
+import { travelerOf } from '../director/traveler.ts';
 import type { PlayerHandle } from '../player/create-player.ts';
 import type { AnswerSheet } from './answer-sheet.ts';
-import { continueRun, playTo } from './play-to.ts';
+import { continueRun, legsTo } from './play-to.ts';
 
 export interface TourPlace {
   readonly tour: Tour;
@@ -36,6 +39,8 @@ interface TourHost
   screen(): unknown;
   /** Returns everything that a link to the page would hold. */
   snapshot(): object;
+  /** True if the screen shows something else than the moment, and not just another view of it. */
+  hasLeft(place: TourPlace): boolean;
 }
 
 export class TourPlayer {
@@ -43,6 +48,8 @@ export class TourPlayer {
   readonly state = createStore<TourState | null>(() => null);
   /** True while the tour's caption and controls stand in for the screen's own. */
   readonly replacesControls = createStore(() => false);
+  /** True while the author's caption does not describe the screen, which then shows its own instead. */
+  readonly isOnDetour = createStore(() => false);
   readonly #host: TourHost;
   /** Runs ahead of the shown moment while a screen loads, so that no key press is lost. */
   #requestedIndex = 0;
@@ -50,6 +57,8 @@ export class TourPlayer {
   /** The page as it was on arrival. */
   #original: object | null = null;
   #stopPlayback = (): void => {};
+  #isTraveling = false;
+  #wantsControls = false;
 
   constructor(host: TourHost) {
     this.#host = host;
@@ -92,6 +101,8 @@ export class TourPlayer {
     player.batch(() => {
       this.#forgetMoment();
       this.#requestedIndex = index;
+      this.#wantsControls = false;
+      this.isOnDetour.setState(false);
       this.state.setState({
         tour,
         body,
@@ -102,17 +113,37 @@ export class TourPlayer {
       const at = paused?.at;
       const plays = mayPlay && at && continueRun(player, paused.run, at);
       showScreen(Boolean(plays));
-      if (plays) this.#stopPlayback = playTo(this.#host, at, paused.step);
+      if (plays) this.#travel(at, paused.step);
       if (moment !== 'own')
         this.#target = { run: player.run(), screen: this.#host.screen(), timeUs: at?.timeUs };
     });
     this.refresh();
   }
 
+  #travel(at: Position, step: string | null): void {
+    this.#isTraveling = true;
+    this.#stopPlayback = travelerOf(this.#host.player).go(legsTo(this.#host, at, step), {
+      onEnd: () => {
+        this.#isTraveling = false;
+        this.refresh();
+      },
+    });
+  }
+
+  /** Starts a detour at the moment itself, so that the screen shows its own caption and controls. */
+  explore(): void {
+    this.#wantsControls = true;
+    this.refresh();
+  }
+
+  /** Ends a detour. */
+  returnToMoment = (): void => this.go(this.state.getState()?.index ?? 0);
+
   /** Ends the tour, and leaves its screen open. */
   close(): void {
     this.#forgetMoment();
     this.state.setState(null);
+    this.isOnDetour.setState(false);
   }
 
   #forgetMoment(): void {
@@ -127,18 +158,27 @@ export class TourPlayer {
       this.#setPhase(deepEqual(this.#original, this.#host.snapshot()) ? 'arrived' : 'exploring');
     // A screen may still be restoring its settings, or playback changing its speed.
     else if (this.#target) queueMicrotask(() => this.#checkArrival());
+    this.#checkDetour();
   };
+
+  #checkDetour(): void {
+    const state = this.state.getState();
+    const hasLeft = state?.phase === 'exploring' && this.#host.hasLeft(state);
+    this.isOnDetour.setState(!!state && (this.#wantsControls || hasLeft));
+  }
 
   #checkArrival(): void {
     const { player, screen, snapshot } = this.#host;
     const target = this.#target;
     if (!target) return;
     const isUnchanged = player.run() === target.run && screen() === target.screen;
-    if (isUnchanged && (player.state() !== 'paused' || player.isWaiting())) return;
+    if (isUnchanged && (this.#isTraveling || player.state() !== 'paused' || player.isWaiting()))
+      return;
     const { timeUs } = player.position();
     this.#forgetMoment();
     if (isUnchanged && timeUs === (target.timeUs ?? timeUs)) this.#original = snapshot();
     this.#setPhase(this.#original ? 'arrived' : 'exploring');
+    this.#checkDetour();
   }
 
   #setPhase(phase: TourState['phase']): void {

@@ -19,6 +19,7 @@ import {
   type LinkOptions,
 } from './current-route.ts';
 import { fragmentOf, frontEndOf, HOME_FRAGMENT } from './fragment.ts';
+import { hasLeftMoment } from './left-moment.ts';
 import { loadRoute, type RouteDeps, type ShowRoute } from './open-route.ts';
 import { loadTourRoute } from './open-tour.ts';
 import { formatRoute, parseRoute, type Route } from './route.ts';
@@ -67,6 +68,7 @@ export class Router {
       open: (place) => this.openRoute({ kind: 'tour', ...place }),
       screen: () => deps.store.getState().screen,
       snapshot: () => currentRunRoute(deps, {}),
+      hasLeft: (place) => hasLeftMoment(place, deps.player, deps.store.getState().screen),
     });
     this.homework = new Homework(this.tours, deps);
     this.#histories = new EntryHistories(deps.kept);

@@ -6,6 +6,7 @@ import type { SandboxController } from '../../app/sandbox/sandbox-controller.ts'
 import { TourControls } from '../../app/tours/tour-controls.ts';
 import { type TourPlace, TourPlayer } from '../../app/tours/tour-player.ts';
 import { browserUrl } from '../../app/url/browser-url.ts';
+import { hasLeftMoment } from '../../app/url/left-moment.ts';
 import { formatPageRoute, momentRouteOf } from '../../app/url/tour-route.ts';
 import { deepEqual } from '../../scenario/json-values.ts';
 import { listenForTourKeys } from '../tours/tour-keys.ts';
@@ -62,6 +63,7 @@ export function followEmbeddedTour(start: TourPlace, sandbox: SandboxController)
     ...sandbox.playing,
     open,
     snapshot,
+    hasLeft: (shown) => route.getState() !== null && hasLeftMoment(shown, player),
     screen: route.getState,
   });
   const controls = new TourControls(tours, { showsSandbox: () => route.getState() !== null });

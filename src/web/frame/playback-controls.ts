@@ -1,3 +1,4 @@
+import { isTimeRunning } from '../../app/director/traveler.ts';
 import type { RunPlayer } from '../../app/run/run-player.ts';
 import { setTickingText } from '../../graphics/host/dom.ts';
 
@@ -17,7 +18,7 @@ export interface Timeline {
 export const TIME_REFRESH_MS = 250;
 
 export const togglePlayback = (player: RunPlayer, timeline: Timeline): void =>
-  player.isPlaying() ? player.pause() : timeline.play();
+  isTimeRunning(player) ? player.pause() : timeline.play();
 
 /** A screen reader speaks each change of the focused slider, so its value waits until time stands still. */
 export const holdsSpokenValue = (slider: Element, player: RunPlayer): boolean =>

@@ -1,4 +1,5 @@
 import { type ComponentProps, useLayoutEffect, useRef } from 'react';
+import { isTimeRunning, travelerOf } from '../../app/director/traveler.ts';
 import { useSandbox } from '../kit/hooks/sandbox.ts';
 import { useFollowed } from '../kit/hooks/use-followed.ts';
 import { Icon } from '../kit/icon.tsx';
@@ -26,8 +27,8 @@ const PLAY_LABELS = { play: 'Play', pause: 'Pause', replay: 'Replay' } as const;
 
 export function PlayButton({ timeline, ...props }: TimelineProps & ComponentProps<'button'>) {
   const { player } = useSandbox().playing;
-  const action = useFollowed([player], () =>
-    player.isPlaying() ? 'pause' : timeline.isAtEnd?.() ? 'replay' : 'play',
+  const action = useFollowed([player, travelerOf(player)], () =>
+    isTimeRunning(player) ? 'pause' : timeline.isAtEnd?.() ? 'replay' : 'play',
   );
   return (
     <button

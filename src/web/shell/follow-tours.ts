@@ -10,6 +10,15 @@ const isAtPicture = memoize(
   (state: TourState) => state.phase !== 'exploring' && isPictureOnly(state),
 );
 
+function stepInTour(page: PageServices, direction: 1 | -1): boolean {
+  const skipWait = (): boolean => {
+    const skip = page.sandbox.state.getState().screen?.skipWait;
+    skip?.();
+    return !!skip;
+  };
+  return stepLesson({ ...page, skipWait }, direction);
+}
+
 export const tourControlsOf = memoize((page: PageServices): TourControls => {
   const { store, links, questions, practice, lessons } = page;
   const { tours, homework } = links;
@@ -24,7 +33,7 @@ export const tourControlsOf = memoize((page: PageServices): TourControls => {
     },
     showsAnswer: () => homework.problemOnScreen() !== undefined,
     hasLessonStep: () => isPresenting() && lessonTakesForward(page),
-    stepLesson: (direction) => isPresenting() && stepLesson(page, direction),
+    stepLesson: (direction) => isPresenting() && stepInTour(page, direction),
   });
   for (const source of [store, questions, practice, lessons.log, homework.state])
     source.subscribe(controls.refresh);
@@ -38,7 +47,7 @@ export function followTours(page: PageServices): void {
   listenForTourKeys(
     tours,
     () => (page.EmbedHeader ? 'embed' : store.getState().presenting ? 'presenting' : 'page'),
-    (direction) => stepLesson(page, direction),
+    (direction) => stepInTour(page, direction),
   );
   addEventListener('storage', tourDraft.reload);
   addEventListener('storage', links.homework.refresh);

@@ -72,6 +72,11 @@ function TourLinks({
       {isPresenting ? null : (
         <TourLink onClick={edit}>{isOwnTour ? 'Edit tour' : 'Edit a copy'}</TourLink>
       )}
+      {isPresenting ? (
+        <TourLink aria-haspopup="dialog" onClick={() => store.getState().openDialog('palette')}>
+          Questions
+        </TourLink>
+      ) : null}
       <TourLink onClick={leave}>Leave tour</TourLink>
       {isPresenting ? <ExitButton exit={() => exitPresentation(page)} /> : null}
     </>

@@ -46,6 +46,9 @@ const countOf = ({ tour, index }: TourState): string =>
 /** The talk's words are the app's own, so they are not quoted. */
 const isQuoted = ({ body }: TourState): boolean => body !== TALK_BODY;
 
+const returnLabelOf = (place: TourState): string =>
+  isQuoted(place) ? 'Return to the tour' : 'Back to the talk';
+
 interface TourBarProps extends PropsWithChildren {
   readonly controls: TourControls;
   readonly state: TourBarState;
@@ -65,7 +68,7 @@ export function TourBar({
   children,
 }: TourBarProps) {
   const { player } = useSandbox().playing;
-  const { place, replacesControls, hasLeft, hasLessonStep } = state;
+  const { place, replacesControls, hasLeft, hasLessonStep, isOnDetour } = state;
   const next = useRef<HTMLButtonElement>(null);
   const root = useFocusFallback<HTMLElement>(next);
   useReservedSpace(root);
@@ -81,9 +84,10 @@ export function TourBar({
       data-large={flag(replacesControls)}
       data-presenting={flag(isPresenting)}
       data-quoted={flag(isQuoted(place))}
-      data-uncaptioned={flag(!captionOf(place))}
+      data-uncaptioned={flag(isOnDetour || !captionOf(place))}
+      data-detour={flag(isOnDetour)}
     >
-      <Quote place={place} />
+      <Quote place={place} isHidden={isOnDetour} />
       <div className={styles['steps']}>
         <button
           type="button"
@@ -128,7 +132,7 @@ export function TourBar({
             className={buttonClass('line')}
             onClick={() => controls.toggleExploring()}
           >
-            {hasLeft ? 'Return to the tour' : 'Explore from here'}
+            {hasLeft ? returnLabelOf(place) : 'Explore from here'}
           </button>
         ) : null}
       </div>
@@ -158,7 +162,7 @@ function useReservedSpace(root: RefObject<HTMLElement | null>): void {
   });
 }
 
-function Quote({ place }: { readonly place: TourState }) {
+function Quote({ place, isHidden }: { readonly place: TourState; readonly isHidden: boolean }) {
   const caption = captionOf(place);
   const quote = useRef<HTMLQuoteElement>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: each caption is shown from its start.
@@ -168,7 +172,7 @@ function Quote({ place }: { readonly place: TourState }) {
   const scale = Math.max(MIN_CAPTION_SCALE, Math.sqrt(SHORT_CAPTION_LENGTH / caption.length));
   // `dir` also isolates the author's text, so that it cannot reorder the words around it.
   return (
-    <figure className={styles['quote']}>
+    <figure className={styles['quote']} hidden={isHidden}>
       <figcaption>
         <cite dir="auto">{place.tour.title}</cite>
         {isQuoted(place) ? (

@@ -1,9 +1,11 @@
 import { endOfInstant, type Micros, type Position } from '../../../sim/engine/time.ts';
+import { animate, cut, delay, timeLapse } from '../../director/legs.ts';
+import { type Legs, type Traveler, travelerOf } from '../../director/traveler.ts';
+import { afterVisible } from '../../director/visible-timer.ts';
 import type { PlayerHandle } from '../../player/create-player.ts';
 import type { Jump, PauseRequest } from '../../run/run-player.ts';
 import { findEffect } from './find-effect.ts';
 import type { Stop } from './stops.ts';
-import { afterVisible } from './visible-timer.ts';
 
 /** The moment before the first action is shown for this long. */
 const START_MS = 1_200;
@@ -12,13 +14,10 @@ const ACTION_MS = 700;
 /** The approach to a stop is animated. It is about as long as a write. */
 const APPROACH_US = 1_500;
 const APPROACH_MS = 1_600;
-/** A longer wait becomes a time-lapse. It moves in jumps, so that its values can be read. */
+/** A longer wait becomes a time-lapse. */
 const MIN_LAPSE_US = 80_000;
-const LAPSE_JUMPS = 3;
+const LAPSE_JUMPS = 4;
 const JUMP_MS = 500;
-
-/** Each yielded promise must settle before the move goes on. */
-type Move = Generator<Promise<unknown>, void>;
 
 interface ReplayHooks {
   onChange(): void;
@@ -40,14 +39,15 @@ export class Replay {
   readonly #hooks: ReplayHooks;
   /** `stepped` completes the move to one stop, while the two other pauses halt it. */
   #mode: 'playing' | 'stepped' | 'paused' | 'suspended' = 'playing';
-  /** Continues a move that a pause has halted. */
-  #wake = (): void => {};
+  readonly #traveler: Traveler;
   #cancelReading = (): void => {};
-  #move: Move | null = null;
+  /** Null at a stop. */
+  #cancelTrip: (() => void) | null = null;
   #ownJump: Jump;
 
   constructor(handle: PlayerHandle, stops: readonly Stop[], end: Position, hooks: ReplayHooks) {
     this.#handle = handle;
+    this.#traveler = travelerOf(handle.player);
     this.stops = stops;
     this.end = end;
     this.#hooks = hooks;
@@ -61,16 +61,14 @@ export class Replay {
   }
 
   isPlaying = (): boolean => this.#mode === 'playing';
-  #isHalted = (): boolean => this.#mode === 'paused' || this.#mode === 'suspended';
 
   /** True at a start that plays on at once, which leaves time to read only a few words. */
   isPassingStart = (): boolean =>
     this.index === 0 && this.isPlaying() && !this.#handle.reducedMotion();
 
   cancel(): void {
-    this.#move = null;
     this.#cancelReading();
-    this.#wake();
+    this.#cancelTrip?.();
   }
 
   /** Resolves at the first stop, and plays on from there. */
@@ -85,19 +83,14 @@ export class Replay {
   #play(atStop: () => void): void {
     this.#mode = 'playing';
     this.#hooks.onChange();
-    if (this.#move) this.#wake();
+    if (this.#cancelTrip) this.#traveler.proceed();
     else atStop();
   }
 
   pause(mode: 'paused' | 'suspended' = 'paused'): void {
-    const { player } = this.#handle;
-    const wasHalted = this.#isHalted();
     this.#mode = mode;
-    if (wasHalted) return;
     this.#cancelReading();
-    if (player.state() === 'stepping') player.pause();
-    // The player has reported that pause back as the user's own.
-    this.#mode = mode;
+    this.#traveler.hold(mode === 'paused' ? 'pause' : 'suspend');
     this.#hooks.onChange();
   }
 
@@ -125,92 +118,60 @@ export class Replay {
     this.#cancelReading = afterVisible(this.#handle.frames, ms, () => void this.#advance());
   }
 
-  /** Replaces any move under way. Resolves on arrival. */
-  async #goTo(index: number, animates = false): Promise<void> {
+  /** Replaces any trip under way. Resolves when the new one has ended. */
+  #goTo(index: number, animates = false): Promise<void> {
     const { player } = this.#handle;
     const stop = this.stops[index];
-    if (!stop) return;
-    const move = this.#moveTo(stop, this.stops[index + 1] ?? this.end, animates);
+    if (!stop) return Promise.resolve();
     this.cancel();
-    this.#move = move;
     this.index = index;
-    while (this.#move === move) {
-      let pending: unknown;
-      // The page must see the player's new position and the replay's state together.
-      player.batch(() => {
-        pending = move.next().value;
-        this.#ownJump = player.lastJump();
-        this.isMoving = animates && !!pending;
+    return new Promise((resolve) => {
+      let hasEnded = false;
+      const legs = this.#legsTo(stop, this.stops[index + 1] ?? this.end, animates);
+      const cancel = this.#traveler.go(legs, {
+        survivesPause: true,
+        onLeg: (isUnderWay) => {
+          this.#ownJump = player.lastJump();
+          this.isMoving = animates && isUnderWay;
+          this.#hooks.onChange();
+        },
+        onEnd: (end) => {
+          hasEnded = true;
+          this.#cancelTrip = null;
+          if (end === 'arrived' && this.isPlaying()) this.#read();
+          // The stop is out of reach, so the replay gives up control.
+          if (end === 'stopped') this.#ownJump = {};
+          resolve();
+        },
       });
-      this.#hooks.onChange();
-      if (pending) await this.#settle(move, pending);
-      else if (this.#move === move) this.#arrive();
-    }
+      if (!hasEnded) this.#cancelTrip = cancel;
+    });
   }
 
-  async #settle(move: Move, pending: unknown): Promise<void> {
-    const { player } = this.#handle;
-    const result = await pending;
-    if (this.#move !== move) return;
-    // A long seek that the user has stopped gives up control, as the stop is out of reach.
-    if (result === false) player.seek(player.position());
-    else if (this.isMoving && this.#isHalted())
-      await new Promise<void>((resolve) => {
-        this.#wake = resolve;
-      });
-  }
-
-  #arrive(): void {
-    this.#move = null;
-    if (this.isPlaying()) this.#read();
-  }
-
-  *#moveTo(stop: Stop, next: Stop | Position, animates: boolean): Move {
-    const { kind, at } = stop;
+  *#legsTo(stop: Stop, next: Stop | Position, animates: boolean): Legs {
+    const [handle, { kind, at }] = [this.#handle, stop];
     if (kind !== 'action') {
       // Nothing happens in the last moments before a phase's stop.
       if (animates) yield* this.#approach(at.timeUs - (kind === 'phase' ? 0 : APPROACH_US), at);
-      return yield* this.#seek(at);
+      return yield* cut(handle, at);
     }
-    yield* this.#seek(at);
-    const effect = findEffect(this.#handle.player.fork(null), stop, next);
+    yield* cut(handle, at);
+    const effect = findEffect(handle.player.fork(null), stop, next);
     if (!effect) return;
     const to = endOfInstant(effect.toUs);
     if (animates) {
-      yield this.#delay(ACTION_MS);
+      yield delay(handle, ACTION_MS);
       yield* this.#approach(effect.fromUs, to);
     }
-    yield* this.#seek(to);
+    yield* cut(handle, to);
   }
 
   /** Skips to `fromUs`, and animates the rest. */
-  *#approach(fromUs: Micros, to: Position): Move {
-    const { player } = this.#handle;
-    const waitUs = fromUs - player.position().timeUs;
-    for (let left = waitUs < MIN_LAPSE_US ? 0 : LAPSE_JUMPS; left > 0; left--) {
-      yield* this.#seek(endOfInstant(Math.round(fromUs - (waitUs * left) / (LAPSE_JUMPS + 1))));
-      yield this.#delay(JUMP_MS);
-    }
-    if (waitUs > 0) yield* this.#seek(endOfInstant(fromUs));
-    const spanUs = to.timeUs - player.position().timeUs;
-    // After a pause, the rest of the way takes the rest of the time.
-    for (let isDue = true; isDue && player.position().timeUs < to.timeUs;) {
-      player.stepTo(to, (APPROACH_MS * (to.timeUs - player.position().timeUs)) / spanUs);
-      yield new Promise((resolve) => {
-        const unsubscribe = player.subscribe(() => {
-          isDue = this.#isHalted();
-          if (player.state() !== 'stepping') resolve(unsubscribe());
-        });
-      });
-    }
+  *#approach(fromUs: Micros, to: Position): Legs {
+    const handle = this.#handle;
+    const waitUs = fromUs - handle.player.position().timeUs;
+    const strideUs = waitUs < MIN_LAPSE_US ? waitUs : Math.ceil(waitUs / LAPSE_JUMPS);
+    yield* timeLapse(handle, { toUs: fromUs, strideUs, jumpMs: JUMP_MS });
+    if (handle.player.position().timeUs < to.timeUs) yield* animate(handle, to, APPROACH_MS);
   }
-
-  *#seek(to: Position): Move {
-    const { player } = this.#handle;
-    player.seek(to);
-    if (player.state() === 'seeking') yield player.settled();
-  }
-
-  #delay = (ms: number) =>
-    new Promise<void>((resolve) => afterVisible(this.#handle.frames, ms, resolve));
 }

@@ -9,6 +9,7 @@ import { Replay } from '../../account/replay/replay.ts';
 import { findReplayEnd } from '../../account/replay/replay-end.ts';
 import { canReplay, listStops } from '../../account/replay/stops.ts';
 import { listedAccount, SummaryChoice, summaryOf } from '../../account/replay/summary-choice.ts';
+import { travelerOf } from '../../director/traveler.ts';
 import type { PlayerHandle } from '../../player/create-player.ts';
 import { hasActsAhead, isOpening, wasOpenedBeforeActs } from '../../run/opened-after-acts.ts';
 import type { Jump } from '../../run/run-player.ts';
@@ -190,7 +191,7 @@ export class AccountPresenter implements AccountScreens {
       // Undo and “Without it” concern the whole run, so they show its end.
       leave(isEditOf(run, player) && !findAddedAct(run, player.run()));
     });
-    const stopObeying = player.subscribeToPauses((request) => replay.obey(request));
+    const stopObeying = travelerOf(player).subscribeToPauses((request) => replay.obey(request));
     this.#replay = replay;
     stepper.replay = {
       // The address bar can see the user's own move before that has ended the replay.

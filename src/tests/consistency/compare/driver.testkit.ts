@@ -11,8 +11,8 @@ import { testViewport } from '../../../graphics/scene/texts.testkit.ts';
 import { createHomeRun, HOME_START_POSITION } from '../../../scenario/home-run.ts';
 import { endOfInstant } from '../../../sim/engine/time.ts';
 
-export async function openTwoClusters(run = createHomeRun()) {
-  const { app, frames, address } = await createPausedTestApp({ reducedMotion: true });
+export async function openTwoClusters(run = createHomeRun(), reducedMotion = true) {
+  const { app, frames, address } = await createPausedTestApp({ reducedMotion });
   const { player } = app;
   player.open(run, HOME_START_POSITION);
   const mirrored = mirroredRunOf(app);

@@ -1,5 +1,8 @@
 /** Next step leads through a race or a failover to its result, and Previous step retraces it. */
 import { expect, it } from 'vitest';
+import { nextTask } from '../../../app/clock/next-task.ts';
+import { isTimeRunning } from '../../../app/director/traveler.ts';
+import { pauseTemporarily } from '../../../app/run/pause-temporarily.ts';
 import { openTwoClusters, type TwoClusters } from './driver.testkit.ts';
 
 const MAX_STEPS = 12;
@@ -62,4 +65,25 @@ it('retraces the steps after a crash during a burst', async () => {
   const view = await openTwoClusters();
   await view.link(/^Crash during/)?.run();
   expectWayBack(view, await stepToEnd(view));
+});
+
+it.each(['Pause', 'a dialog'])('%s stops time in “Crash during a burst”', async (cause) => {
+  const { player, frames, link, read } = await openTwoClusters(undefined, false);
+  const wait = async (ms: number): Promise<void> => {
+    for (let left = ms; left > 0; left -= 100) {
+      frames.advance(100, 100);
+      await nextTask();
+    }
+  };
+  const startUs = player.shownUs();
+  void link(/^Crash during/)?.run();
+  while (player.shownUs() === startUs || player.state() === 'seeking') await wait(100);
+  expect(isTimeRunning(player)).toBe(true);
+  const closeDialog = cause === 'Pause' ? player.pause() : pauseTemporarily(player);
+  const shownUs = player.shownUs();
+  await wait(5_000);
+  expect([player.shownUs(), isTimeRunning(player)]).toEqual([shownUs, false]);
+  closeDialog?.();
+  await wait(10_000);
+  expect(!!read().failover.phases.mysql).toBe(cause === 'a dialog');
 });

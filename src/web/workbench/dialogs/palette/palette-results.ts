@@ -27,6 +27,7 @@ import type { PaletteEntry } from './palette-entries.ts';
 import { orderResults } from './palette-order.ts';
 import { pageCommandEntries } from './palette-page.ts';
 import { PAPER_GUIDE_ENTRIES } from './palette-papers.ts';
+import { MISCONCEPTION_ENTRIES, STORY_QUESTIONS, takesQuestions } from './palette-questions.ts';
 import { SAMPLE_DESTINATIONS } from './palette-samples.ts';
 
 /**
@@ -70,7 +71,10 @@ const DEFAULT_ENTRY_IDS = [
 export function useSearchResults(query: string): readonly PaletteEntry[] {
   const summary = useRunSummary((each) => each);
   const jumpEntries = useJumpEntries(query);
-  const entries = allPaletteEntries(usePage(), summary, query);
+  const page = usePage();
+  const asked = takesQuestions(page) ? MISCONCEPTION_ENTRIES : null;
+  const entries = [...allPaletteEntries(page, summary, query), ...(asked ?? [])];
+  if (asked && query.trim() === '') return [...STORY_QUESTIONS, ...asked];
   return query.trim() === ''
     ? DEFAULT_ENTRY_IDS.flatMap((item) => entries.find((entry) => entry.id === item) ?? [])
     : orderResults(query, jumpEntries, [...entries, ...eventEntries(summary.eventRows, query)]);

@@ -10,12 +10,15 @@
 import { Command as Menu, useCommandState } from 'cmdk';
 import { Search } from 'lucide-react';
 import { useLayoutEffect, useRef, useState } from 'react';
+import { pauseTemporarily } from '../../../../app/run/pause-temporarily.ts';
 import { toHalfWidth } from '../../../../text/half-width.ts';
 import dialogStyles from '../../../kit/dialog.module.css';
 import { DialogClose, DialogFrame, DialogTitle } from '../../../kit/dialog.tsx';
+import { usePage } from '../../../kit/hooks/page.ts';
 import styles from './palette.module.css';
 import type { PaletteEntry } from './palette-entries.ts';
 import { PaletteItem } from './palette-item.tsx';
+import { takesQuestions } from './palette-questions.ts';
 import { useSearchResults } from './palette-results.ts';
 import { typedAhead } from './type-ahead.ts';
 
@@ -29,6 +32,9 @@ const focusOnMount = (input: HTMLInputElement | null): void => input?.focus();
  */
 export function PaletteDialog() {
   const [typed, setTyped] = useState(typedAhead);
+  const page = usePage();
+  // The talk waits while the audience asks.
+  useLayoutEffect(() => (takesQuestions(page) ? pauseTemporarily(page.player) : undefined), [page]);
   const query = toHalfWidth(typed);
   const entries = useSearchResults(query);
   return (

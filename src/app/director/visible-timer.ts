@@ -1,4 +1,4 @@
-import type { FrameScheduler } from '../../clock/frame-scheduler.ts';
+import type { FrameScheduler } from '../clock/frame-scheduler.ts';
 
 /** Like `frames.after`, but a hidden page stops the timer, and it starts over on the reader's return. */
 export function afterVisible(frames: FrameScheduler, ms: number, callback: () => void): () => void {

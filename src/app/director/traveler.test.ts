@@ -1,0 +1,79 @@
+import { describe, expect, it } from 'vitest';
+import { createHomeRun, HOME_START_POSITION } from '../../scenario/home-run.ts';
+import { endOfInstant } from '../../sim/engine/time.ts';
+import { createPlayer } from '../player/create-player.ts';
+import { FakeFrames } from '../player/player.testkit.ts';
+import { pauseTemporarily } from '../run/pause-temporarily.ts';
+import { animate, play, type TravelDeps, timeLapse } from './legs.ts';
+import { isTimeRunning, type Legs, type TripEnd, travelerOf } from './traveler.ts';
+
+const SPAN_US = 10_000;
+const TO_US = HOME_START_POSITION.timeUs + SPAN_US;
+const FRAME_MS = 50;
+
+/** Each takes about two seconds. */
+const WAYS: readonly [string, (deps: TravelDeps) => Legs][] = [
+  ['an animation', (deps) => animate(deps, endOfInstant(TO_US), 2_000)],
+  ['a time-lapse', (deps) => timeLapse(deps, { toUs: TO_US, strideUs: SPAN_US / 5, jumpMs: 500 })],
+  ['playback', (deps) => play(deps, TO_US, SPAN_US / 2)],
+];
+
+describe.each(WAYS)('a trip by %s', (_, legs) => {
+  function travelPartWay() {
+    const frames = new FakeFrames();
+    const { player } = createPlayer(frames, createHomeRun());
+    player.seek(HOME_START_POSITION);
+    const [ends, rateUs]: [TripEnd[], number] = [[], player.rateUs()];
+    travelerOf(player).go(legs({ player, frames }), { onEnd: (end) => ends.push(end) });
+    const wait = (ms: number): void => frames.advance(ms, FRAME_MS);
+    wait(700);
+    expect(isTimeRunning(player)).toBe(true);
+    expect(player.shownUs()).toBeGreaterThan(HOME_START_POSITION.timeUs);
+    const expectStill = (): void => {
+      const shownUs = player.shownUs();
+      wait(10_000);
+      expect(player.shownUs()).toBe(shownUs);
+      expect(shownUs).toBeLessThan(TO_US);
+    };
+    const expectArrival = (): void => {
+      wait(10_000);
+      expect([ends, player.position().timeUs]).toEqual([['arrived'], TO_US]);
+      expect([isTimeRunning(player), player.rateUs()]).toEqual([false, rateUs]);
+    };
+    return { player, frames, ends, rateUs, expectStill, expectArrival };
+  }
+
+  it('arrives, at the speed that the user had', () => travelPartWay().expectArrival());
+
+  it('stops for Pause', () => {
+    const { player, ends, rateUs, expectStill } = travelPartWay();
+    player.pause();
+    expectStill();
+    expect([ends, isTimeRunning(player), player.rateUs()]).toEqual([['stopped'], false, rateUs]);
+  });
+
+  it('waits for a dialog', () => {
+    const { player, expectStill, expectArrival } = travelPartWay();
+    const close = pauseTemporarily(player);
+    expectStill();
+    close();
+    expectArrival();
+  });
+
+  it('waits for a hidden tab', () => {
+    const { frames, expectStill, expectArrival } = travelPartWay();
+    frames.setVisible(false);
+    expectStill();
+    frames.setVisible(true);
+    expectArrival();
+  });
+
+  it('gives way to a kill, which applies at the moment shown', () => {
+    const { player, ends, rateUs, expectStill } = travelPartWay();
+    const shownUs = player.shownUs();
+    player.executeAct({ op: 'crash', target: 'A1' });
+    expect(player.run().interventions.at(-1)?.at.timeUs).toBeCloseTo(shownUs, -1);
+    expectStill();
+    expect([ends, player.rateUs()]).toEqual([['replaced'], rateUs]);
+  });
+});

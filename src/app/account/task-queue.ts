@@ -1,5 +1,5 @@
 import type { FrameScheduler } from '../clock/frame-scheduler.ts';
-import { TimeSlice } from '../clock/sliced-task.ts';
+import { runSlice } from '../clock/sliced-task.ts';
 import type { PlayerHandle } from '../player/create-player.ts';
 
 /** Shorter work shows no progress, which would only flicker. */
@@ -78,13 +78,11 @@ export class TaskQueue {
 
   /** Returns true once the task has settled. */
   #advance(queued: QueuedTask): boolean {
-    const slice = new TimeSlice(() => this.#frames.now());
-    slice.start();
     try {
-      let step = queued.isWanted() ? queued.task.next() : null;
-      for (; step && !step.done; step = queued.task.next()) {
+      const step = queued.isWanted() ? runSlice(this.#frames, queued.task) : null;
+      if (step && !step.done) {
         queued.fraction = step.value;
-        if (slice.isExpired()) return false;
+        return false;
       }
       queued.resolve(step ? step.value : null);
     } catch (error) {

@@ -2,7 +2,7 @@ import type { AttemptStack } from '../../lessons/adapters/incident/attempts.ts';
 import type { Recording } from '../../lessons/adapters/incident/recording.ts';
 import { type Micros, seconds } from '../../sim/engine/time.ts';
 import type { FrameScheduler } from '../clock/frame-scheduler.ts';
-import { EVENTS_PER_CLOCK_CHECK, TimeSlice } from '../clock/sliced-task.ts';
+import { EVENTS_PER_CLOCK_CHECK, runSlice, type SlicedTask } from '../clock/sliced-task.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import type { ReplayThread } from './replay-thread.ts';
 
@@ -25,13 +25,11 @@ interface RecordingSchedulerDeps {
  */
 export class RecordingScheduler {
   readonly #deps: RecordingSchedulerDeps;
-  readonly #slice: TimeSlice;
   #isSlicePending = false;
   #isWorkerRequested = false;
 
   constructor(deps: RecordingSchedulerDeps) {
     this.#deps = deps;
-    this.#slice = new TimeSlice(() => deps.frames.now());
   }
 
   /** Must be called whenever the player or the attempts change. */
@@ -104,10 +102,14 @@ export class RecordingScheduler {
 
   /** Advances a recording toward `toUs` on the main thread, for at most one time slice. */
   #record(recording: Recording, toUs: Micros): void {
-    this.#slice.start();
-    while (!recording.outcome && recording.untilUs < toUs && !this.#slice.isExpired()) {
+    runSlice(this.#deps.frames, this.#recordUpTo(recording, toUs));
+  }
+
+  *#recordUpTo(recording: Recording, toUs: Micros): SlicedTask {
+    while (!recording.outcome && recording.untilUs < toUs) {
       recording.advance(EVENTS_PER_CLOCK_CHECK);
       if (recording.outcome) this.#deps.onComplete();
+      yield;
     }
   }
 }

@@ -1,3 +1,5 @@
+import type { FrameScheduler } from './frame-scheduler.ts';
+
 /**
  * The default time budget for computation in one frame, chosen so that the frame can still render
  * on time.
@@ -32,6 +34,36 @@ export class TimeSlice {
  * it.
  */
 export type SlicedTask<T = void> = Generator<void, T, void>;
+
+/** Advances a task for one time slice, and returns its last step. The task may yield at any time. */
+export function runSlice<Progress, T>(
+  clock: Pick<FrameScheduler, 'now'>,
+  task: Iterator<Progress, T, void>,
+): IteratorResult<Progress, T> {
+  const deadlineMs = clock.now() + TIME_SLICE_MS;
+  let step = task.next();
+  while (!step.done && clock.now() < deadlineMs) step = task.next();
+  return step;
+}
+
+/**
+ * Runs a task in time slices, the first of them at once. Returns a function that stops it and leaves
+ * it where it is, so that another call can continue it.
+ */
+export function runInSlices<T>(
+  clock: Pick<FrameScheduler, 'now' | 'after'>,
+  task: Iterator<unknown, T, void>,
+  onResult: (result: T) => void,
+): () => void {
+  let cancel = (): void => {};
+  const resume = (): void => {
+    const step = runSlice(clock, task);
+    if (step.done) onResult(step.value);
+    else cancel = clock.after(0, resume);
+  };
+  resume();
+  return () => cancel();
+}
 
 /** Runs a sliced task synchronously and returns its result. */
 export function runToCompletion<T>(task: SlicedTask<T>): T {

@@ -12,7 +12,7 @@ import { initialMembership } from '../../sim/aurora/volume/membership.ts';
 import { initialHostOf } from '../../sim/aurora/volume/topology.ts';
 import { copiesOfGroup } from '../../status/cluster/group-copies.ts';
 import { nextTask } from '../clock/next-task.ts';
-import { TimeSlice } from '../clock/sliced-task.ts';
+import { runSlice } from '../clock/sliced-task.ts';
 
 const MIN_LARGE_RUN_GROUPS = 2_000;
 
@@ -44,15 +44,18 @@ export async function prepareLargeRun(run: Run): Promise<boolean> {
   const { groups } = run.scenario.config;
   let steps = 0;
   const own = { groups, fraction: () => steps / (PASSES * groups) };
-  const slice = new TimeSlice(() => performance.now());
+  const task = fillGroupCaches(run);
+  const counted = {
+    next: () => {
+      steps++;
+      return task.next();
+    },
+  };
   opening.setState(own, true);
   try {
-    for (const _ of fillGroupCaches(run)) {
-      steps++;
-      if (!slice.isExpired()) continue;
+    while (!runSlice(performance, counted).done) {
       await nextTask();
       if (opening.getState() !== own) return false;
-      slice.start();
     }
     return true;
   } finally {

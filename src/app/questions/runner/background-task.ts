@@ -1,5 +1,5 @@
 import type { FrameScheduler } from '../../clock/frame-scheduler.ts';
-import { type SlicedTask, TimeSlice } from '../../clock/sliced-task.ts';
+import { runInSlices, type SlicedTask } from '../../clock/sliced-task.ts';
 
 /** Runs one task at a time in slices, so that a caption can depend on a result that takes many frames. */
 export class BackgroundTask {
@@ -14,12 +14,7 @@ export class BackgroundTask {
   /** Replaces the running task. The first slice runs at once. */
   start<T>(task: SlicedTask<T>, onResult: (result: T) => void): void {
     this.#cancel();
-    const slice = new TimeSlice(() => this.#frames.now());
-    slice.start();
-    let step = task.next();
-    while (!step.done && !slice.isExpired()) step = task.next();
-    if (step.done) onResult(step.value);
-    else this.#cancel = this.#frames.after(0, () => this.start(task, onResult));
+    this.#cancel = runInSlices(this.#frames, task, onResult);
   }
 
   /**

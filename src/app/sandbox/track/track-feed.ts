@@ -1,5 +1,5 @@
 import type { FrameScheduler } from '../../clock/frame-scheduler.ts';
-import { TimeSlice } from '../../clock/sliced-task.ts';
+import { runInSlices } from '../../clock/sliced-task.ts';
 import type { RunPlayer } from '../../run/run-player.ts';
 import type { Follower } from '../../stepper/create-follower.ts';
 import { createTrack, type Track } from './track.ts';
@@ -29,26 +29,24 @@ export class TrackFeed {
       return this.#track;
     this.#cancelSlice?.();
     this.#source = follower && { follower, run };
+    this.#cancelSlice = null;
     const search = follower?.searchCourse();
-    if (search) this.#runSlice(search);
-    this.#track = search ? createTrack(search.course()) : null;
+    this.#track = search ? this.#start(search) : null;
     return this.#track;
   }
 
-  /** Returns true if the search is over, and otherwise schedules its next slice. */
-  #runSlice(search: NonNullable<ReturnType<Follower['searchCourse']>>): boolean {
-    const slice = new TimeSlice(() => this.#frames.now());
-    slice.start();
-    this.#cancelSlice = null;
-    while (search.advance()) {
-      if (!slice.isExpired()) continue;
-      this.#cancelSlice = this.#frames.after(0, () => {
-        if (!this.#runSlice(search)) return;
-        this.#track = createTrack(search.course());
-        this.#onFound();
-      });
-      return false;
-    }
-    return true;
+  /** Returns what the first slice has found, and reports the whole track later if there is more. */
+  #start(search: NonNullable<ReturnType<Follower['searchCourse']>>): Track {
+    let isOver = false;
+    const steps = { next: () => ({ done: !search.advance(), value: undefined }) };
+    const cancel = runInSlices(this.#frames, steps, () => {
+      isOver = true;
+      if (!this.#cancelSlice) return;
+      this.#cancelSlice = null;
+      this.#track = createTrack(search.course());
+      this.#onFound();
+    });
+    if (!isOver) this.#cancelSlice = cancel;
+    return createTrack(search.course());
   }
 }

@@ -1,5 +1,6 @@
 import { useEffect, useState } from 'react';
-import { type SlicedTask, TimeSlice } from '../../../app/clock/sliced-task.ts';
+import type { FrameScheduler } from '../../../app/clock/frame-scheduler.ts';
+import { runInSlices, type SlicedTask } from '../../../app/clock/sliced-task.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import type { Run } from '../../../scenario/run.ts';
 import { usePage, useRunSummary } from './page.ts';
@@ -22,22 +23,25 @@ class SlicedTaskRunner<T> {
     this.#source = source;
   }
 
-  /**
-   * Runs the task until it finishes or the slice expires. Returns true if no further slice is
-   * needed.
-   */
-  runSlice(slice: TimeSlice, onResult: (result: T) => void): boolean {
-    const task = this.#currentTask();
-    slice.start();
-    let step = task.next();
-    while (!step.done && !slice.isExpired()) step = task.next();
-    if (!step.done) return false;
-    this.#task = null;
-    onResult(step.value);
-    // If the playhead moved while the task ran, the result is stale and the task must run again.
-    // During playback, leave that to the next summary update.
-    return this.#count === this.#player.count() || this.#player.state() === 'playing';
+  /** Runs tasks until a result is current. Returns a function that suspends them. */
+  resume(frames: FrameScheduler, onResult: (result: T) => void): () => void {
+    let cancelNext = (): void => {};
+    const cancel = runInSlices(frames, this.#steps(), (result) => {
+      this.#task = null;
+      onResult(result);
+      // If the playhead moved while the task ran, the result is stale and the task must run again.
+      // During playback, leave that to the next summary update.
+      if (this.#count === this.#player.count() || this.#player.state() === 'playing') return;
+      cancelNext = this.resume(frames, onResult);
+    });
+    return () => {
+      cancel();
+      cancelNext();
+    };
   }
+
+  /** The run can change between two slices. */
+  #steps = (): Iterator<void, T, void> => ({ next: () => this.#currentTask().next() });
 
   /**
    * Returns the task in progress, or starts a new one. Moving the playhead does not restart a task,
@@ -66,15 +70,9 @@ export function useTimeSlicedTask<T>(source: TaskSource<T>): T | null {
   const [result, setResult] = useState<T | null>(null);
   const [runner] = useState(() => new SlicedTaskRunner(player, source));
   // biome-ignore lint/correctness/useExhaustiveDependencies: `count` and `interventions` rerun the task when the run changes.
-  useEffect(() => {
-    const slice = new TimeSlice(() => frames.now());
-    let cancel = (): void => {};
-    const resume = (): void => {
-      if (!runner.runSlice(slice, (value) => setResult(() => value)))
-        cancel = frames.after(0, resume);
-    };
-    resume();
-    return () => cancel();
-  }, [runner, count, interventions]);
+  useEffect(
+    () => runner.resume(frames, (value) => setResult(() => value)),
+    [runner, count, interventions],
+  );
   return result;
 }

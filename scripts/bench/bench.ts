@@ -29,6 +29,7 @@ import { ACCOUNT_BENCHMARK, DRIVERS_BENCHMARK, PASS_BENCHMARKS } from './process
 import { REPLICA_BENCHMARKS } from './replicas.ts';
 import { formatHeader, formatRow } from './report.ts';
 import { SANDBOX_BENCHMARKS } from './sandbox.ts';
+import { SLOW_PRESS_BENCHMARKS } from './slow-presses.ts';
 import { STORY_BENCHMARK } from './story.ts';
 import { TERABYTE_BENCHMARKS } from './terabyte.ts';
 import { VIEW_BENCHMARKS } from './views.ts';
@@ -58,6 +59,7 @@ const pageBenchmarks = [
   BLANK_CANVAS_BENCHMARK,
   ...SANDBOX_BENCHMARKS,
   STORY_BENCHMARK,
+  ...SLOW_PRESS_BENCHMARKS,
   ...DRAG_BENCHMARKS,
   ...CLUSTER_PICTURE_BENCHMARKS,
   ...REPLICA_BENCHMARKS,

@@ -117,6 +117,11 @@ export class AccountFeed {
     if (this.#recordings) this.#recordings.next = recording;
   }
 
+  /** Takes a recording of the player's run, in place of the events that the player is about to skip. */
+  continueFrom(recording: RunRecording): void {
+    this.#withRecordings((recordings) => recordings.continueFrom(recording));
+  }
+
   /** Runs long work with the feed's progress. Resolves to null if stopped, or if the run changes. */
   runTask<T>(task: ProgressTask<T>): Promise<T | null> {
     const { player } = this.#handle;

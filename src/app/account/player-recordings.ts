@@ -38,7 +38,7 @@ function lastWholeInstant(reached: Position): Position {
  */
 export class PlayerRecordings {
   readonly #player: RunPlayer;
-  readonly #all: readonly [shown: RunRecording, ...original: RunRecording[]];
+  readonly #all: [shown: RunRecording, ...original: RunRecording[]];
   /** A recording of the run that the player is about to show. */
   next: RunRecording | undefined;
   #latest: { readonly key: string; readonly accounts: Accounts } | null = null;
@@ -66,6 +66,11 @@ export class PlayerRecordings {
       .filter((each) => hasSameScenarioAndSeed(each.run, run))
       .map((each) => each.forkFor(run))
       .sort((a, b) => b.count - a.count)[0];
+  }
+
+  /** Continues from another recording of the shown run, if that one has got further. */
+  continueFrom(recording: RunRecording): void {
+    if (recording.count > this.shown.count) this.#all[0] = recording.forkFor(this.shown.run);
   }
 
   /** Takes an event that the player has simulated for the first time. */

@@ -96,11 +96,12 @@ function withReaders(timeline: Timeline<AuroraSystem>, source?: Readers): RunTim
   const reader = new LifecycleReader(hasTiles(timeline.kernel.network.cluster.config));
   const lifecycles = new ReaderHistory(timeline, reader, source?.lifecycles);
   const recentLog = source?.recentLog.copyUpTo(timeline.edgeCount) ?? new RecentLogCollector();
+  const readers = { writes, lifecycles, recentLog };
   const extended = toRunTimeline(timeline, buildClusterView, {
     writes: (count) => writes.at(count),
     lifecycles: () => lifecycles.at().latest(),
-    copyBeforeAct: (index) =>
-      withReaders(timeline.copyBeforeIntervention(index), { writes, lifecycles, recentLog }),
+    copyBeforeAct: (index) => withReaders(timeline.copyBeforeIntervention(index), readers),
+    copyUntil: (to) => withReaders(timeline.copyUpTo(to), readers),
   });
   timeline.onFork = () => {
     writes.truncate();
@@ -116,7 +117,7 @@ function withReaders(timeline: Timeline<AuroraSystem>, source?: Readers): RunTim
   return extended;
 }
 
-const openTimeline: TimelineFactory = (run) => withReaders(createTimeline(run, isLandmark));
+export const openTimeline: TimelineFactory = (run) => withReaders(createTimeline(run, isLandmark));
 
 /** Creates a player for the run, backed by the Aurora simulation. */
 export function createPlayer(

@@ -181,6 +181,7 @@ export const openToyTimeline: TimelineFactory = (run) => {
     writes: () => new WriteIndex(),
     lifecycles: () => ({ write: null, page: null, lastAccepted: null }),
     copyBeforeAct: () => openToyTimeline(run),
+    copyUntil: () => openToyTimeline(run),
   });
 };
 

@@ -51,7 +51,12 @@ import type {
   StepDirection,
   WaitCondition,
 } from '../run/run-player.ts';
-import type { RunFork, RunTimeline, TimelineFactory } from '../run/run-timeline.ts';
+import type {
+  PreparedTimelines,
+  RunFork,
+  RunTimeline,
+  TimelineFactory,
+} from '../run/run-timeline.ts';
 import { ChangeNotifier } from './change-notifier.ts';
 import { FrameLoop, type TickKind } from './frame-loop.ts';
 import { PlaybackController, type PlaybackHooks } from './playback-controller.ts';
@@ -64,6 +69,7 @@ import { TaskRunner } from './task-runner.ts';
 export interface PlayerDeps extends PlaybackHooks {
   readonly open: TimelineFactory;
   readonly frames: FrameScheduler;
+  readonly prepared?: PreparedTimelines | undefined;
   reducedMotion(): boolean;
   /** Describes an act for the user. `writer` is the instance that was the writer at `atUs`. */
   describeAct(act: Act, atUs: Micros, writer: ActorId): string;
@@ -101,7 +107,7 @@ export class TimelinePlayer implements RunPlayer {
     this.#history = createRunHistory(run, 0);
     this.#slice = new TimeSlice(() => deps.frames.now());
     this.#seekPacing = new SeekPacing(deps.frames);
-    this.#playhead = new Playhead(deps.open, deps.eventClassifier, this.#slice, run);
+    this.#playhead = new Playhead(deps, this.#slice, run);
     this.#playback = new PlaybackController({
       hooks: deps,
       playhead: this.#playhead,

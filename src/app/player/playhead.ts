@@ -13,7 +13,7 @@ import {
 } from '../../sim/engine/time.ts';
 import { EVENTS_PER_CLOCK_CHECK, type SlicedTask, type TimeSlice } from '../clock/sliced-task.ts';
 import type { Grain } from '../run/run-player.ts';
-import type { RunTimeline, TimelineFactory } from '../run/run-timeline.ts';
+import type { PreparedTimelines, RunTimeline, TimelineFactory } from '../run/run-timeline.ts';
 import { SlowdownMeter, stepAnimationMs } from './playback.ts';
 import {
   type EventClassifier,
@@ -78,14 +78,19 @@ interface SkipResult {
   readonly stopped: boolean;
 }
 
+interface PlayheadDeps {
+  readonly open: TimelineFactory;
+  readonly eventClassifier: EventClassifier;
+  readonly prepared?: PreparedTimelines | undefined;
+}
+
 /**
  * Tracks the current position in a run and the displayed time, which lies between that position and
  * the next event.
  */
 export class Playhead {
   readonly slowdown = new SlowdownMeter();
-  readonly #openTimeline: TimelineFactory;
-  readonly #grains: EventClassifier;
+  readonly #deps: PlayheadDeps;
   /** The computation budget for the current frame. The caller starts it. */
   readonly #slice: TimeSlice;
   #timeline: RunTimeline;
@@ -104,11 +109,10 @@ export class Playhead {
   #viewCount = -1;
   #seekRange: SeekRange | null = null;
 
-  constructor(open: TimelineFactory, classifier: EventClassifier, slice: TimeSlice, run: Run) {
-    this.#openTimeline = open;
-    this.#grains = classifier;
+  constructor(deps: PlayheadDeps, slice: TimeSlice, run: Run) {
+    this.#deps = deps;
     this.#slice = slice;
-    this.#timeline = open(run);
+    this.#timeline = deps.open(run);
   }
 
   get timeline(): RunTimeline {
@@ -180,7 +184,7 @@ export class Playhead {
 
   /** Switches to the start of another run. */
   openRun(run: Run): void {
-    this.#timeline = this.#openTimeline(run);
+    this.#timeline = this.#deps.open(run);
     this.#replaced = null;
     this.#resetCaches();
     this.syncShownTime();
@@ -193,8 +197,23 @@ export class Playhead {
     this.#timeline = copy;
   }
 
+  /** Skips the events on the way to `to` that were simulated in advance. The caller must then seek. */
+  #skipPrepared(to: Position): void {
+    const prepared = this.#deps.prepared?.(this.#timeline, to);
+    if (!prepared) return;
+    prepared.listener = this.#timeline.listener;
+    this.#timeline = prepared;
+    this.#origins = [];
+  }
+
+  #seekAtOnce(to: Position): void {
+    this.#skipPrepared(to);
+    this.#timeline.seek(to);
+  }
+
   *seek(to: Position): SlicedTask {
     this.cancel();
+    this.#skipPrepared(to);
     this.#timeline.restoreKeyframe(to);
     yield* this.#advanceInSlices(to);
   }
@@ -248,7 +267,7 @@ export class Playhead {
 
   /** Looks ahead for the next matching event, without moving. */
   findNext(goal: StepGoal): SlicedTask<Position | null> {
-    return findNextStepTarget(this.#timeline, this.#grains, goal, this.#slice);
+    return findNextStepTarget(this.#timeline, this.#deps.eventClassifier, goal, this.#slice);
   }
 
   /**
@@ -328,7 +347,7 @@ export class Playhead {
     // Hold back the events in the target's microsecond until the animation ends, because the target
     // may lie between two of them.
     const floorUs = Math.min(Math.floor(this.#shownUs), target.timeUs - 1);
-    if (floorUs > this.#timeline.position.timeUs) this.#timeline.seek(endOfInstant(floorUs));
+    if (floorUs > this.#timeline.position.timeUs) this.#seekAtOnce(endOfInstant(floorUs));
     this.#updateEdge();
     return false;
   }
@@ -336,7 +355,7 @@ export class Playhead {
   /** Immediately completes the step in progress, if any. */
   finishStep(): void {
     if (this.#stepAnimation === null) return;
-    this.#timeline.seek(this.#stepAnimation.target);
+    this.#seekAtOnce(this.#stepAnimation.target);
     this.#stepAnimation = null;
     this.syncShownTime();
   }
@@ -375,7 +394,12 @@ export class Playhead {
       yield* this.#stepBackOneEvent();
       return;
     }
-    const to = yield* findPreviousStepTarget(this.#timeline, this.#grains, grain, this.#slice);
+    const to = yield* findPreviousStepTarget(
+      this.#timeline,
+      this.#deps.eventClassifier,
+      grain,
+      this.#slice,
+    );
     const restored = this.#restoreOrigin((origin) => comparePositions(origin.at, to) === 0);
     if (!restored) yield* this.seek(to);
   }

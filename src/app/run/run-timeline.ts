@@ -23,6 +23,8 @@ export interface RunTimeline extends Omit<Timeline<AuroraSystem>, 'kernel'> {
   listener?: ((event: AuroraEvent) => void) | undefined;
   /** Returns an independent timeline with the same past, up to some point before act number `index`. */
   copyBeforeAct(index: number): RunTimeline;
+  /** Like `copyBeforeAct`, but the copy ends at `to`, or at the last keyframe before it. */
+  copyUntil(to: Position): RunTimeline;
   /**
    * Saves the current state and returns a function that restores it immediately. The function is
    * valid only while earlier interventions stay unchanged.
@@ -42,11 +44,14 @@ export interface RunTimeline extends Omit<Timeline<AuroraSystem>, 'kernel'> {
 
 export type TimelineFactory = (run: Run) => RunTimeline;
 
+/** Returns a timeline of the same run that ends much closer to `to` than `own` does, if one is at hand. */
+export type PreparedTimelines = (own: RunTimeline, to: Position) => RunTimeline | null;
+
 /** Adds the `RunTimeline` methods to an engine timeline, in place. */
 export function toRunTimeline(
   timeline: Timeline<AuroraSystem>,
   view: (world: World) => ClusterView,
-  histories: Pick<RunTimeline, 'writes' | 'lifecycles' | 'copyBeforeAct'>,
+  histories: Pick<RunTimeline, 'writes' | 'lifecycles' | 'copyBeforeAct' | 'copyUntil'>,
 ): RunTimeline {
   const { kernel } = timeline;
   return Object.assign(timeline, {

@@ -1,9 +1,10 @@
 import { deepEqual } from '../../scenario/json-values.ts';
 import type { AnsweredProblem, Homework } from '../tours/homework.ts';
 import type { TourPlayer } from '../tours/tour-player.ts';
+import { sharedRouteOf } from './moment-routes.ts';
 import { loadRoute, type RouteDeps, type ShowRoute } from './open-route.ts';
 import type { Route } from './route.ts';
-import { momentRouteOf, type TourRoute } from './tour-route.ts';
+import type { TourRoute } from './tour-route.ts';
 
 /** A verdict addresses the reader, so it must not judge the prediction that the author made. */
 function withReadersPrediction(route: Route, { store, questions }: RouteDeps): Route {
@@ -32,7 +33,7 @@ export async function loadTourRoute(
 ): Promise<ShowRoute> {
   if (route.submission && !(await homework.grade(route))) return null;
   const problem = homework.problemAt(route);
-  const authors = withReadersPrediction(momentRouteOf(route), deps);
+  const authors = withReadersPrediction(sharedRouteOf(route), deps);
   const shown = route.own ?? withProblem(authors, problem);
   let isRunOpen = false;
   const inTour = { isInTour: true, isRunOpen: () => isRunOpen } as const;

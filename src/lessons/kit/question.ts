@@ -55,7 +55,7 @@ export interface PauseCondition {
   readonly next?: PauseCondition;
   /** Set if the picture moves while the run has no events, so that time must not be skipped. */
   readonly playsIdleTime?: true;
-  /** The time at which the whole chain ends, if it is known. Reduced motion seeks straight there. */
+  /** The time at which the whole chain ends, if it is known. A skip and reduced motion seek straight there. */
   readonly endUs?: Micros;
 }
 
@@ -308,6 +308,13 @@ export interface Question {
     /** Returns null unless the caption shows a result that the run so far does not. */
     shownFrom(moment: QuestionMoment): Position | null;
     start(moment: QuestionMoment): Generator<void, Position | null, void>;
+  };
+  /** For a run that takes seconds to simulate. The app does this work while the reader is at earlier steps. */
+  readonly preparation?: {
+    /** The time of the last step. */
+    readonly endUs: Micros;
+    /** Fills the caches of what the picture and the captions compute in the background. */
+    fillCaches(run: Run): Generator<void, void, void>;
   };
   /** False if the question cannot show `run`. Without this method, it can show any run. */
   owns?(run: Run): boolean;

@@ -83,6 +83,8 @@ export class Timeline<S extends SystemTypes> {
   onNewEvent: ((event: SimEvent<S>) => void) | null = null;
   /** Called once a change of the interventions has moved the edge back. */
   onFork: (() => void) | null = null;
+  /** Set it for a run that is simulated only so that later seeks are short. A copy starts without it. */
+  keepsEveryKeyframe = false;
   readonly #kernel: Kernel<S>;
   readonly #retention: RetentionPolicy;
   #recentEvents = Array.from<SimEvent<S> | undefined>({ length: RECENT_EVENT_COUNT });
@@ -227,11 +229,32 @@ export class Timeline<S extends SystemTypes> {
 
   /** Like `forkBeforeIntervention`, but the copy is a timeline that keeps the past. */
   copyBeforeIntervention(index: number): Timeline<S> {
+    const start = this.#lastKeyframe(({ applied }) => applied <= index);
+    return this.#copyAt(start, (applied) => applied <= index);
+  }
+
+  /** Returns an independent timeline that ends at the latest state at hand at or before `to`. */
+  copyUpTo(to: Position): Timeline<S> {
+    return this.#copyAt(this.stateUpTo(to), (_, position) => comparePositions(position, to) <= 0);
+  }
+
+  /** Returns the state at which `copyUpTo` would end: a keyframe, or the present one. */
+  stateUpTo(to: Position): Keyframe<S['network']> {
+    const keyframe = this.#lastKeyframe((k) => comparePositions(k.position, to) <= 0);
+    const isCloser = this.count >= keyframe.count && comparePositions(this.position, to) <= 0;
+    return isCloser ? this.#kernel.save() : keyframe;
+  }
+
+  #copyAt(
+    state: Keyframe<S['network']>,
+    isKept: (applied: number, position: Position) => boolean,
+  ): Timeline<S> {
     const copy = this.#createSibling();
     copy.#keyframes = this.#keyframes.slice();
     copy.#landmarks = this.#landmarks;
-    copy.#kernel.restore(this.#lastKeyframe(({ applied }) => applied <= index));
-    copy.#fork((applied) => applied <= index);
+    copy.#recentEvents = this.#recentEvents.slice();
+    copy.#kernel.restore(state);
+    copy.#fork(isKept);
     return copy;
   }
 
@@ -388,6 +411,7 @@ export class Timeline<S extends SystemTypes> {
     // Keep the last two keyframes so that stepping back from the newest event is fast.
     const left = count - 2 * spacing;
     if (
+      !this.keepsEveryKeyframe &&
       left % (UNVISITED_KEYFRAME_STRIDE * spacing) !== 0 &&
       this.#keyframes.at(-3)?.count === left
     )

@@ -11,10 +11,11 @@ import { loadScreen } from './screen-modules.ts';
 
 /**
  * Starts the work that can wait until the page is idle: offline support, update
- * checks and prefetching the workbench, the stepper, the menu and the glossary.
+ * checks, looking ahead, and prefetching the workbench, the stepper, the menu and the glossary.
  */
 export function IdleTasks() {
-  const { store } = usePage();
+  const page = usePage();
+  const { store } = page;
   useEffect(() => {
     // Skip the service worker in development, where it would serve stale code.
     if (import.meta.env.PROD && !isSavedPage()) void registerServiceWorker(store);
@@ -29,7 +30,8 @@ export function IdleTasks() {
       import('../../app/sandbox/details/details.ts'),
       import('../frame/menu/machine-menu.ts'),
       import('../frame/terms/definition-card.tsx'),
+      import('../../app/ahead/look-ahead.ts').then(({ lookAheadOf }) => lookAheadOf(page)),
     ]);
-  }, []);
+  }, [page]);
   return null;
 }

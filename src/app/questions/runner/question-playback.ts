@@ -116,10 +116,7 @@ export class QuestionPlayback {
       if (rateUs !== player.rateUs()) player.setRate(rateUs);
     };
     syncRate();
-    if (isSkipped || reducedMotion()) {
-      if (until.endUs !== undefined) return player.seek(endOfInstant(until.endUs));
-      return this.#jump(tracker, continuation);
-    }
+    if (isSkipped || reducedMotion()) return this.#jump(tracker, continuation);
     const slowdown = line ? slowdownFor(line, player, until, baseRateUs) : 1;
     if (slowdown === null) return this.#jump(tracker, continuation && (() => continuation(false)));
     syncRate(slowdown);
@@ -148,6 +145,15 @@ export class QuestionPlayback {
   async #jump(tracker: StopConditionTracker, continuation?: Continuation): Promise<void> {
     const { player } = this.#deps;
     this.#continuation = undefined;
+    if (tracker.endUs !== undefined) player.seek(endOfInstant(tracker.endUs));
+    else if (!(await this.#stepToEnd(tracker))) return;
+    if (continuation && (player.state() !== 'seeking' || (await player.settled())))
+      await continuation(true);
+  }
+
+  /** Resolves to false if another move has interrupted it. */
+  async #stepToEnd(tracker: StopConditionTracker): Promise<boolean> {
+    const { player } = this.#deps;
     let [hasStopped, count] = [false, 0];
     const endsStep = (event: AuroraEvent): boolean => {
       hasStopped = tracker.shouldStopAt(event) || event.timeUs >= tracker.deadlineUs();
@@ -156,13 +162,12 @@ export class QuestionPlayback {
     do {
       count = 0;
       player.stepTo(endsStep);
-      if (player.state() === 'seeking' && !(await player.settled())) return;
+      if (player.state() === 'seeking' && !(await player.settled())) return false;
       if (player.state() === 'stepping') player.finishStep();
     } while (count === MAX_STEP_EVENTS);
     const timeUs = tracker.deadlineUs();
     // A step ends at an event, which may be well past the deadline. An idle run has none to step to.
     if (!hasStopped || player.position().timeUs > timeUs) player.seek({ timeUs, n: 0 });
-    if (continuation && (player.state() !== 'seeking' || (await player.settled())))
-      await continuation(true);
+    return true;
   }
 }

@@ -7,11 +7,13 @@ import type { Micros } from '../../../sim/engine/time.ts';
  * set its own playback rate.
  */
 export class StopConditionTracker {
+  readonly endUs: Micros | undefined;
   #condition: PauseCondition;
   #isMet = false;
   #deadlineUs: Micros;
 
   constructor(until: PauseCondition, startUs: Micros) {
+    this.endUs = until.endUs;
     this.#condition = until;
     this.#deadlineUs = startUs + until.timeoutUs;
   }

@@ -12,8 +12,8 @@ import { PENDING_TEXT, PROMPT, SIZES_TEXT } from './captions.ts';
 import { BURST_LEG, type Leg, legsOf, playLeg } from './legs.ts';
 import { formatLogSize, isChoosing, selectedSizeMb, sizeInput } from './log-sizes.ts';
 import { createRenderer } from './picture.ts';
-import { resultsAt } from './recordings.ts';
-import { opening, openingOf, owns, withLogSize } from './run.ts';
+import { recordInAdvance, resultsAt } from './recordings.ts';
+import { END_US, opening, openingOf, owns, withLogSize } from './run.ts';
 
 const CHOICES = { aurora: 'Aurora', mysql: 'MySQL', tie: 'They tie' };
 /** The picture shows tenths of a second. */
@@ -75,6 +75,7 @@ export const question: Question = {
   prediction,
   hasFixedZoom: true,
   opening,
+  preparation: { endUs: END_US, fillCaches: recordInAdvance },
   owns,
   wordIn,
   caption,

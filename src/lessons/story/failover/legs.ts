@@ -102,6 +102,7 @@ export function playLeg(leg: Leg, nowUs: Micros) {
       matches: () => false,
       playsIdleTime: true,
       timeoutUs: toUs - nowUs,
+      endUs: toUs,
       rateUs: Math.ceil((toUs - fromUs) / leg.seconds),
     },
   } satisfies QuestionAction;

@@ -13,7 +13,7 @@ import type { Run } from '../../../scenario/run.ts';
 import { memoize } from '../../../sim/engine/memoize.ts';
 import type { QuestionMoment } from '../../kit/question.ts';
 import { isChoosing, triedSizesMb } from './log-sizes.ts';
-import { END_US, LARGE_LOG_MB, logMbOf, withLogSize, withoutBurst } from './run.ts';
+import { END_US, LARGE_LOG_MB, logMbOf, SMALL_LOG_MB, withLogSize, withoutBurst } from './run.ts';
 
 /** The size of MySQL's log in megabytes, or a server that crashes without a burst. */
 type Server = number | 'idle';
@@ -21,29 +21,37 @@ type Server = number | 'idle';
 interface Recordings {
   /** Aurora ignores the size of MySQL's log, so one recording serves for all sizes. */
   aurora: AuroraRecording | null;
-  /** It is the longest task, so it must not start over when a moment needs other servers. */
-  readonly auroraTask: ReturnType<typeof recordAurora>;
+  /** It is the longest task, so all callers share it. It sets `aurora`. */
+  readonly auroraTask: Generator<void, void, void>;
   readonly mysql: Map<Server, MysqlRecording>;
 }
 
 const latestRecordings = createMemo<Recordings>();
 
+function createRecordings(run: Run): Recordings {
+  function* auroraTask() {
+    recordings.aurora = yield* recordAurora(createTimeline(run), END_US);
+  }
+  const recordings: Recordings = { aurora: null, auroraTask: auroraTask(), mysql: new Map() };
+  return recordings;
+}
+
 const recordingsOf = memoize((run: Run) =>
-  latestRecordings([JSON.stringify(withLogSize(run, LARGE_LOG_MB))], () => ({
-    aurora: null,
-    auroraTask: recordAurora(createTimeline(run), END_US),
-    mysql: new Map(),
-  })),
+  latestRecordings([JSON.stringify(withLogSize(run, LARGE_LOG_MB))], () => createRecordings(run)),
 );
 
 function* record(recordings: Recordings, run: Run, servers: readonly Server[]) {
-  recordings.aurora ??= yield* recordings.auroraTask;
+  yield* recordings.auroraTask;
   for (const server of servers) {
     if (recordings.mysql.has(server)) continue;
     const variant = server === 'idle' ? withoutBurst(run) : withLogSize(run, server);
     recordings.mysql.set(server, yield* recordMysql(createComparedTimeline(variant), END_US));
   }
 }
+
+/** Records all that the steps need, so that none of them opens on an empty picture. */
+export const recordInAdvance = (run: Run) =>
+  record(recordingsOf(run), run, [logMbOf(run), 'idle', SMALL_LOG_MB]);
 
 /** Returns what has been recorded so far, and starts on whatever else the moment needs. */
 export function recordingsAt(moment: QuestionMoment): Readonly<Recordings> {

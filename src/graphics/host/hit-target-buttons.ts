@@ -19,7 +19,6 @@ import {
 } from './dom.ts';
 import { isMagnifier } from './opening-targets.ts';
 import styles from './picture.module.css';
-import { isRepeatedClick, watchDoubleTaps } from './repeated-click.ts';
 import { hasTouchScreen } from './touch-use.ts';
 
 export interface HitTargetHandlers<S extends HitTarget> {
@@ -42,10 +41,6 @@ export class HitTargetButtons<S extends HitTarget> {
   /** Shows why the clicked target is disabled. */
   readonly #reasonTooltip = createElement('p', styles['reason']);
   #rejectedId = '';
-  /** True if the latest single click opened, closed or dropped something, or brought this picture up. */
-  #hasClickMovedTargets = true;
-  /** The target whose act the latest single click applied. A second click would reverse it. */
-  #actedId = '';
   #targets: readonly S[] = [];
   /**
    * True once the user has moved the pointer over the diagram or focused one of its buttons.
@@ -57,7 +52,6 @@ export class HitTargetButtons<S extends HitTarget> {
 
   constructor(container: HTMLElement, handlers: HitTargetHandlers<S>) {
     this.#handlers = handlers;
-    watchDoubleTaps();
     const { root } = this;
     root.hidden = true;
     root.role = 'group';
@@ -129,12 +123,6 @@ export class HitTargetButtons<S extends HitTarget> {
 
   activate(hitTarget: S & ClusterTarget, click: MouseEvent): void {
     if (hitTarget.action && click.detail > 0 && this.root.hasAttribute('data-moving')) return;
-    // Opening and dropping change the targets, so the rest of a double click could hit one that kills.
-    if (isRepeatedClick(click) && (this.#hasClickMovedTargets || hitTarget.id === this.#actedId))
-      return;
-    this.#actedId = hitTarget.action ? hitTarget.id : '';
-    this.#hasClickMovedTargets =
-      hitTarget.opens !== undefined || ['drop', 'add'].includes(toneOf(hitTarget));
     this.#showDisabledReason(hitTarget);
     if (hitTarget.menuOf) {
       // A menu is placed at its button, which a first tap on the canvas has not created yet.

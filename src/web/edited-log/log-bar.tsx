@@ -25,6 +25,7 @@ export function OwnLogBar({ state, editor, input }: BarProps) {
           place="round"
           aria-label="Undo"
           title="Undo"
+          data-counts-presses
           aria-disabled={!editor.canUndo()}
           onClick={() => editor.undo()}
         >

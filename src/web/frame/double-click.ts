@@ -1,72 +1,73 @@
-import type { RefObject } from 'react';
-import { isRepeatedClick, watchDoubleTaps } from '../../graphics/host/repeated-click.ts';
-import { useLatest, useListeners } from '../kit/hooks/use-listeners.ts';
-
 /**
- * Ignores the rest of a double click if its first click changed what `target` does. `readPurpose`
- * returns a value that stands for that, such as a button's untranslated label.
+ * Makes a double click do what one click does, on the whole page. Its second click would otherwise undo
+ * the first, or press whatever the first has brought under the pointer.
+ *
+ * A control such as Next step opts out with `data-counts-presses`. If its action can change, the
+ * attribute's value must change too, because the user has not yet seen the new label.
  */
-export function guardDoubleClicks(
-  target: EventTarget,
-  readPurpose: () => string | boolean,
-  signal?: AbortSignal,
-): void {
-  let previous: string | boolean | undefined;
-  let hasChanged = false;
-  const guard = (event: Event & { readonly detail?: number }): void => {
-    if (event.type === 'mousedown') {
-      const purpose = readPurpose();
-      hasChanged = purpose !== previous;
-      previous = purpose;
-    }
-    if (!isRepeatedClick({ detail: event.detail ?? 0 }) || !hasChanged) return;
-    event.preventDefault();
-    event.stopImmediatePropagation();
-  };
-  for (const type of ['mousedown', 'click'])
-    target.addEventListener(type, guard, { capture: true, ...(signal && { signal }) });
+
+const BUTTON = 'a, button, summary, [role^=menuitem], [role=option], [role=tab]';
+const TARGET = `${BUTTON}, input, select, textarea, [role=dialog], [role=menu]`;
+
+const DOUBLE_CLICK_MS = 500;
+const DOUBLE_TAP_MS = 300;
+const MAX_DISTANCE_PX = 30;
+
+interface Press {
+  /** Null on the page's plain text, and on a picture's background. */
+  readonly element: Element | null;
+  readonly action: string | null;
 }
 
-export function useDoubleClickGuard(
-  element: RefObject<HTMLElement | null>,
-  purpose: string | boolean,
-): void {
-  const latest = useLatest(purpose);
-  useListeners(element, (target, signal) =>
-    guardDoubleClicks(target, () => latest.current, signal),
-  );
+function readPress({ target }: Event): Press {
+  const element = target instanceof Element ? target.closest(TARGET) : null;
+  return { element, action: element?.getAttribute('data-counts-presses') ?? null };
 }
 
-const DOUBLE_CLICK = { maxDelayMs: 500, maxDistancePx: 30 };
+const follows = (event: MouseEvent, earlier: MouseEvent | null, maxDelayMs: number): boolean =>
+  earlier !== null &&
+  event.timeStamp - earlier.timeStamp < maxDelayMs &&
+  Math.hypot(event.x - earlier.x, event.y - earlier.y) < MAX_DISTANCE_PX;
 
-const overlayOf = ({ target }: Event): Element | null =>
-  target instanceof Element ? target.closest('[role=dialog], [role=menu]') : null;
+/** The listeners last until `signal` aborts, or else as long as the page. */
+export function guardAgainstStrayClicks(signal?: AbortSignal): void {
+  const options = { capture: true, ...(signal && { signal }) };
+  let latestTap: PointerEvent | null = null;
+  let latestClick: MouseEvent | null = null;
+  let isDoubleTap = false;
+  let previous: Press = { element: null, action: null };
+  let current = previous;
 
-/**
- * Ignores the rest of a double click whose first click opened or closed a menu or a dialog. It would
- * press whatever has come under the pointer.
- */
-export function guardAgainstStrayClicks(): void {
-  let firstOverlay: Element | null = null;
-  let firstClick: MouseEvent | null = null;
-  const guard = (event: MouseEvent): void => {
-    if (!isRepeatedClick(event)) {
-      if (event.type === 'click') [firstClick, firstOverlay] = [event, overlayOf(event)];
-    } else if (overlayOf(event) !== firstOverlay) {
+  function onPointerDown(event: PointerEvent): void {
+    // iOS gives every tap a `detail` of 1, so the page must count taps itself.
+    const isTap = event.pointerType === 'touch';
+    isDoubleTap = isTap && follows(event, latestTap, DOUBLE_TAP_MS);
+    latestTap = isTap ? event : null;
+    // A slider moves on `pointerdown`, which does not count clicks.
+    const isUncovered =
+      current.element?.isConnected === false && event.target instanceof HTMLInputElement;
+    if (isUncovered && follows(event, latestClick, DOUBLE_CLICK_MS)) event.stopPropagation();
+  }
+
+  function takesRepeated({ type }: MouseEvent): boolean {
+    const { element, action } = current;
+    if (element !== previous.element) return false;
+    if (action !== null) return action === previous.action;
+    // Elsewhere than on a button, a double click still selects a word, zooms or closes a column.
+    return type !== 'click' && !element?.matches(BUTTON);
+  }
+
+  function onMouseEvent(event: MouseEvent): void {
+    if (event.type === 'mousedown') [previous, current] = [current, readPress(event)];
+    // A click from the keyboard has a `detail` of 0.
+    const isRepeated = event.detail > 1 || (event.detail === 1 && isDoubleTap);
+    if (isRepeated && !takesRepeated(event)) {
       event.preventDefault();
       event.stopImmediatePropagation();
-    }
-  };
-  // A slider moves on `pointerdown`, which does not count clicks.
-  const guardSlider = (event: PointerEvent): void => {
-    if (!firstClick || !firstOverlay || !(event.target instanceof HTMLInputElement)) return;
-    const isRepeated =
-      event.timeStamp - firstClick.timeStamp < DOUBLE_CLICK.maxDelayMs &&
-      Math.hypot(event.x - firstClick.x, event.y - firstClick.y) < DOUBLE_CLICK.maxDistancePx;
-    if (isRepeated && !overlayOf(event)) event.stopPropagation();
-  };
-  watchDoubleTaps();
-  addEventListener('pointerdown', guardSlider, true);
+    } else if (event.type === 'click') latestClick = event;
+  }
+
+  addEventListener('pointerdown', onPointerDown, options);
   for (const type of ['mousedown', 'click', 'dblclick'] as const)
-    addEventListener(type, guard, true);
+    addEventListener(type, onMouseEvent, options);
 }

@@ -1,4 +1,4 @@
-import { type ComponentProps, type MouseEvent, type ReactNode, useRef } from 'react';
+import type { ComponentProps, MouseEvent, ReactNode } from 'react';
 import type { HeaderActions } from '../../app/sandbox/header-actions.ts';
 import { HOME_FRAGMENT } from '../../app/url/fragment.ts';
 import type { DomIconName } from '../../graphics/host/dom.ts';
@@ -6,7 +6,6 @@ import { hexagonLogoPaths } from '../../graphics/scene/drawing/hexagon.ts';
 import { Icon } from '../kit/icon.tsx';
 import { MAIN_BUTTON_ID } from './bar.ts';
 import { buttonClass } from './button-class.ts';
-import { useDoubleClickGuard } from './double-click.ts';
 import styles from './header.module.css';
 import type { Place } from './place.ts';
 
@@ -67,12 +66,7 @@ const Item = ({ label, icon, ...rest }: ItemProps) => (
   </button>
 );
 
-/** Opens or closes the contents. Its opposite then stands in the same place. */
-function ContentsItem(props: ItemProps) {
-  const button = useRef<HTMLButtonElement>(null);
-  useDoubleClickGuard(button, props.label);
-  return <Item ref={button} data-questions {...props} />;
-}
+const ContentsItem = (props: ItemProps) => <Item data-questions {...props} />;
 
 const ShareItem = ({ actions }: { readonly actions: HeaderActions }) => (
   <Item label="Share" icon="share" aria-haspopup="dialog" onClick={() => actions.share()} />

@@ -1,13 +1,12 @@
 /** The bar below the caption. Each action has a cell of its own, so none can cover another. */
 
-import { type ComponentProps, type MouseEvent, type ReactNode, useRef } from 'react';
+import type { ComponentProps, ReactNode } from 'react';
 import type { StepListItem } from '../../lessons/captions/stepper/step-list.ts';
 import type { StoryPlace } from '../../lessons/course/story-place.ts';
 import { classNames, flag } from '../kit/class-names.ts';
 import { Icon } from '../kit/icon.tsx';
 import barStyles from './bar.module.css';
 import { barButtonClass, MAIN_BUTTON_ID } from './bar.ts';
-import { useDoubleClickGuard } from './double-click.ts';
 import { Footer } from './screen.tsx';
 import styles from './step-bar.module.css';
 
@@ -19,8 +18,10 @@ export interface MainAction {
   readonly hasPowerIcon?: boolean;
   /** True if the button causes or ends a fault. After a click on it, Space pauses. */
   readonly isFault?: boolean;
+  /** True if a double click must press it once, even while its label stays the same. */
+  readonly isOneShot?: boolean;
   readonly data?: Readonly<Record<`data-${string}`, unknown>>;
-  press(event: MouseEvent): void;
+  press(): void;
 }
 
 interface StepBarProps extends ComponentProps<'footer'> {
@@ -55,19 +56,18 @@ function MainButton({
   isDisabled,
   hasPowerIcon,
   isFault,
+  isOneShot,
   data,
   press,
 }: MainAction) {
-  const button = useRef<HTMLButtonElement>(null);
-  useDoubleClickGuard(button, label);
   return (
     <button
-      ref={button}
       type="button"
       id={MAIN_BUTTON_ID}
       className={barButtonClass('main', !isQuiet)}
       aria-disabled={isDisabled || undefined}
       data-fault={flag(isFault)}
+      data-counts-presses={isOneShot ? undefined : label}
       onClick={isDisabled ? undefined : press}
       {...data}
     >
@@ -89,6 +89,7 @@ export const BackButton = ({ canGoBack, back }: { readonly canGoBack: boolean; b
   <BarButton
     place="round"
     aria-label="Previous step"
+    data-counts-presses
     aria-disabled={!canGoBack}
     onClick={() => canGoBack && back()}
   >

@@ -76,7 +76,9 @@ export function IncidentCaption({ attempts, isRetrying }: IncidentCaptionProps) 
       </p>
       <div className={captionStyles['links']}>
         {isAtStart ? null : (
-          <LinkButton onClick={() => controls.step(-1)}>Previous step</LinkButton>
+          <LinkButton data-counts-presses onClick={() => controls.step(-1)}>
+            Previous step
+          </LinkButton>
         )}
         {attempts.added.length > 0 && <LinkButton onClick={() => controls.undo()}>Undo</LinkButton>}
       </div>

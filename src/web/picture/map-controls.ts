@@ -42,6 +42,11 @@ const cssOf = ({ x, y, w, h }: Rect): string => `left:${x}px;top:${y}px;width:${
 const iconButton = (icon: DomIconName, ariaLabel: string, onClick: () => void) =>
   Object.assign(createButton(undefined, onClick, createIcon(icon)), { ariaLabel });
 
+function countingPresses(button: HTMLElement): HTMLElement {
+  button.toggleAttribute('data-counts-presses', true);
+  return button;
+}
+
 export class MapControls {
   readonly #actions: GroupActions;
   readonly #slider = Object.assign(createElement('input', 'drawn-slider'), {
@@ -54,8 +59,8 @@ export class MapControls {
     'div',
     undefined,
     iconButton('close', 'Pick no group', () => this.#clear()),
-    iconButton('back', 'Previous group', () => this.#move(-1)),
-    iconButton('next', 'Next group', () => this.#move(1)),
+    countingPresses(iconButton('back', 'Previous group', () => this.#move(-1))),
+    countingPresses(iconButton('next', 'Next group', () => this.#move(1))),
     this.#toggle,
   );
   readonly #root = createElement('div', styles['map'], this.#slider, this.#buttons);

@@ -2,7 +2,6 @@ import { Fragment, type PropsWithChildren, type ReactNode, useRef } from 'react'
 import { SQL_STRING } from '../../text/word.ts';
 import styles from '../frame/caption.module.css';
 import { Caption, CaptionLine } from '../frame/caption-cell.tsx';
-import { useDoubleClickGuard } from '../frame/double-click.ts';
 import { Progress } from '../frame/progress.tsx';
 import { flag } from '../kit/class-names.ts';
 import { useSandbox, useSandboxState } from '../kit/hooks/sandbox.ts';
@@ -46,7 +45,6 @@ export function SandboxCaption({ top, children }: PropsWithChildren<{ readonly t
   const heading = useRef<HTMLHeadingElement>(null);
   // If the focused link goes, the next key must not press another.
   const root = useFocusFallback<HTMLElement>(heading);
-  useDoubleClickGuard(root, labels.join());
   const follow = (label: string): void =>
     shownLinks(sandbox, sandbox.state.getState()).find(([each]) => each === label)?.[1]();
   return (
@@ -94,7 +92,11 @@ export function SandboxCaption({ top, children }: PropsWithChildren<{ readonly t
       <div className={styles['links']}>
         <AccountOpener />
         {labels.map((label) => (
-          <LinkButton key={label} onClick={() => follow(label)}>
+          <LinkButton
+            key={label}
+            data-counts-presses={flag(label === 'Previous step')}
+            onClick={() => follow(label)}
+          >
             {label}
           </LinkButton>
         ))}

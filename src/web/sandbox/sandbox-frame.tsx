@@ -1,6 +1,5 @@
-import { type ComponentProps, useLayoutEffect, useRef } from 'react';
+import { type ComponentProps, useLayoutEffect } from 'react';
 import { SIMULATED_CLUSTER_LABEL } from '../../text/simulated-cluster.ts';
-import { useDoubleClickGuard } from '../frame/double-click.ts';
 import { HOME_PLACE, type Place } from '../frame/place.ts';
 import { Screen } from '../frame/screen.tsx';
 import { classNames, flag } from '../kit/class-names.ts';
@@ -14,19 +13,14 @@ export function SandboxFrame({ className, ...rest }: ComponentProps<'div'>) {
   const sandbox = useSandbox();
   const isTouch = useMediaQuery('(hover: none)');
   useLayoutEffect(() => sandbox.show(isTouch), [sandbox, isTouch]);
-  const { isPresenting, isInTour, isStepping, isSummary } = useSandboxState((state) => ({
+  const { isPresenting, isInTour, isSummary } = useSandboxState((state) => ({
     isPresenting: state.isPresenting,
     isInTour: state.isInTour,
-    isStepping: !!state.screen?.steps,
     isSummary: state.account === 'loaded' && state.screen?.isSummary,
   }));
   const list = useListPlace();
-  const root = useRef<HTMLDivElement>(null);
-  // Stepping swaps the bar's controls, and the picture grows into the place of the strip's links.
-  useDoubleClickGuard(root, isStepping);
   return (
     <Screen
-      ref={root}
       className={classNames(styles['sandbox'], className)}
       data-sandbox=""
       data-presenting={flag(isPresenting)}

@@ -16,8 +16,12 @@ export function PresenterBar({ move, exit }: { move(direction: 1 | -1): void; ex
   }, []);
   return (
     <section id="presenter" className={styles['presenter']} aria-label="Presentation">
-      <TourLink onClick={() => move(-1)}>Back</TourLink>
-      <TourLink onClick={() => move(1)}>Forward</TourLink>
+      <TourLink data-counts-presses onClick={() => move(-1)}>
+        Back
+      </TourLink>
+      <TourLink data-counts-presses onClick={() => move(1)}>
+        Forward
+      </TourLink>
       <ExitButton exit={exit} />
     </section>
   );

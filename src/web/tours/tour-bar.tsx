@@ -93,6 +93,7 @@ export function TourBar({
           type="button"
           className={buttonClass('line')}
           aria-label="Previous moment"
+          data-counts-presses
           title="Previous moment"
           aria-disabled={place.index === 0}
           onClick={() => controls.step(-1)}
@@ -105,6 +106,7 @@ export function TourBar({
           className={buttonClass('filled')}
           aria-disabled={isEnd}
           data-next=""
+          data-counts-presses
           onClick={() => controls.step(1)}
         >
           {isEnd ? (

@@ -1,16 +1,8 @@
 /** The menu of a button, or of something in a picture. */
 
 import { DropdownMenu } from 'radix-ui';
-import {
-  type KeyboardEvent,
-  type MouseEvent,
-  type RefObject,
-  useLayoutEffect,
-  useRef,
-  useState,
-} from 'react';
+import { type KeyboardEvent, type RefObject, useLayoutEffect, useRef, useState } from 'react';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
-import { isRepeatedClick } from '../../../graphics/host/repeated-click.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { useFocusFallback } from '../../kit/hooks/use-focus-fallback.ts';
 import { useFollowed } from '../../kit/hooks/use-followed.ts';
@@ -107,10 +99,9 @@ function MenuList({ player, anchor, contentOf }: MenuProps) {
     wasShowingMore.current = showsMore;
     [...(root.current?.querySelectorAll('button') ?? [])].at(index)?.focus();
   }, [showsMore, root]);
-  const choose = (label: string, click: MouseEvent): void => {
+  const choose = (label: string): void => {
     const entry = readEntries().find((each) => each.label === label);
-    // The first half of a double click has put this item under the pointer.
-    if (!entry || entry.disabledReason || isRepeatedClick(click)) return;
+    if (!entry || entry.disabledReason) return;
     if (!entry.turns) anchor.close();
     if (!entry.isChecked) entry.run();
   };
@@ -142,7 +133,7 @@ function MenuList({ player, anchor, contentOf }: MenuProps) {
 
 interface ItemProps {
   readonly entry: Entry;
-  choose(label: string, click: MouseEvent): void;
+  choose(label: string): void;
 }
 
 function Item({ entry, choose }: ItemProps) {
@@ -156,7 +147,7 @@ function Item({ entry, choose }: ItemProps) {
       aria-checked={isChecked}
       aria-disabled={!!disabledReason}
       onSelect={prevent}
-      onClick={(click) => choose(label, click)}
+      onClick={() => choose(label)}
       // The release of a right click or of a long press, which opened the menu, must not choose.
       onPointerUp={prevent}
       onKeyDown={({ key }) => key === 'ArrowRight' && turns === 'next' && run()}

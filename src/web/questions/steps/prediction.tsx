@@ -1,16 +1,7 @@
-import type { MouseEvent } from 'react';
 import type { Verdict } from '../../../app/questions/guide/verdict.ts';
-import { isRepeatedClick } from '../../../graphics/host/repeated-click.ts';
 import { buttonClass } from '../../frame/button-class.ts';
 import { usePage } from '../../kit/hooks/page.ts';
 import styles from './prediction.module.css';
-
-/** Choices can replace other choices, and must not take the second half of a double click. */
-function ignoreRepeatedClick(event: MouseEvent): void {
-  if (!isRepeatedClick(event)) return;
-  event.preventDefault();
-  event.stopPropagation();
-}
 
 export function Choices({ choices }: { readonly choices: readonly string[] }) {
   const { guide } = usePage().questions;
@@ -19,7 +10,6 @@ export function Choices({ choices }: { readonly choices: readonly string[] }) {
       className={styles['choices']}
       aria-label="Your prediction"
       aria-describedby="headline"
-      onClickCapture={ignoreRepeatedClick}
     >
       {choices.map((choice, i) => (
         <button
@@ -49,11 +39,7 @@ export function Options({ options, mainLabel }: OptionsProps) {
   const { lessons } = usePage();
   if (!options) return null;
   return (
-    <fieldset
-      className={styles['choices']}
-      aria-labelledby="headline"
-      onClickCapture={ignoreRepeatedClick}
-    >
+    <fieldset className={styles['choices']} aria-labelledby="headline">
       {options.map(({ label, isDone }, i) => (
         <button
           key={label}

@@ -1,9 +1,8 @@
-import { type KeyboardEvent, memo, type RefObject, useLayoutEffect, useRef } from 'react';
+import { type KeyboardEvent, memo, type RefObject, useLayoutEffect } from 'react';
 import type { AccountEntry } from '../../../analysis/account/account.ts';
 import type { RunAction } from '../../../analysis/account/actions/action.ts';
 import type { MysqlAccount } from '../../../analysis/account/mysql/mysql-account.ts';
 import { listLines } from '../../../analysis/account/words/list-lines.ts';
-import { useDoubleClickGuard } from '../../frame/double-click.ts';
 import { flag } from '../../kit/class-names.ts';
 import { LinkButton } from '../../kit/link-button.tsx';
 import { Prose } from '../../kit/translation/prose.tsx';
@@ -58,8 +57,6 @@ const Row = memo(function EntryRow({
   ...row
 }: RowProps) {
   const label = TOGGLE_LABELS[status] ?? '';
-  const toggle = useRef<HTMLButtonElement>(null);
-  useDoubleClickGuard(toggle, label);
   return (
     <li
       className={styles['entry']}
@@ -79,7 +76,6 @@ const Row = memo(function EntryRow({
         <span className={styles['title']}>{title}</span>
       </button>
       <LinkButton
-        ref={toggle}
         tabIndex={tabIndex}
         hidden={!label || (isAhead && status === 'applied')}
         aria-label={`${label}: ${title}`}

@@ -1,4 +1,4 @@
-import type { KeyboardEvent, MouseEvent, PropsWithChildren, ReactNode } from 'react';
+import type { KeyboardEvent, PropsWithChildren, ReactNode } from 'react';
 import { flushSync } from 'react-dom';
 import {
   barModelOf,
@@ -7,7 +7,6 @@ import {
   WRITE_LABEL,
 } from '../../../app/sandbox/bar-model.ts';
 import type { SandboxController } from '../../../app/sandbox/sandbox-controller.ts';
-import { isRepeatedClick } from '../../../graphics/host/repeated-click.ts';
 import { barButtonClass, focusMainButton, passFocusToMain } from '../../frame/bar.ts';
 import { eventTimelineOf } from '../../frame/event-timeline.ts';
 import { PlayButton } from '../../frame/playback.tsx';
@@ -24,11 +23,9 @@ export function askForWord(sandbox: SandboxController): void {
   document.querySelector<HTMLElement>('#playback input')?.focus();
 }
 
-function pressMain(sandbox: SandboxController, event: MouseEvent): void {
+function pressMain(sandbox: SandboxController): void {
   const state = sandbox.state.getState();
   const steps = state.screen?.steps;
-  // The label changes only once the first step has loaded, which can outlast a double click.
-  if (isRepeatedClick(event) && !steps) return;
   // Safari does not focus a clicked button, and Space must be able to pause the replay.
   if (liveLabels(state)[0] === REPLAY_LABEL || steps?.playback) focusMainButton();
   if (!steps) sandbox.step(1);
@@ -121,7 +118,12 @@ export function SandboxBar({ menu, other, children }: SandboxBarProps) {
           />
         )
       }
-      main={{ ...main, press: (event) => pressMain(sandbox, event) }}
+      main={{
+        ...main,
+        // The label changes only once the first step has loaded, which can outlast a double click.
+        isOneShot: !steps && main.label !== 'Next step',
+        press: () => pressMain(sandbox),
+      }}
       others={
         <>
           {write === 'field' ? <WordField word={playing.word} submit={startWrite} /> : null}
@@ -145,6 +147,7 @@ export function SandboxBar({ menu, other, children }: SandboxBarProps) {
           place="round"
           className={styles['next']}
           aria-label={steps.nextLabel}
+          data-counts-presses={steps.nextLabel}
           onClick={() => void controls.forward()}
         >
           <Icon name="next" />

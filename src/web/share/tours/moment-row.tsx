@@ -58,12 +58,14 @@ export function MomentRow({ moment, number, isLast, ...actions }: MomentRowProps
         <IconButton
           label={`Move ${name} up`}
           icon={ArrowUp}
+          data-counts-presses
           aria-disabled={number === 1}
           onClick={() => tourDraft.move(id, -1)}
         />
         <IconButton
           label={`Move ${name} down`}
           icon={ArrowDown}
+          data-counts-presses
           aria-disabled={isLast}
           onClick={() => tourDraft.move(id, 1)}
         />

@@ -23,6 +23,7 @@ import {
   reopenLink,
   textsOf,
 } from '../../../tests/kit/workbench.testkit.ts';
+import { guardAgainstStrayClicks } from '../../frame/double-click.ts';
 import { SidePanels } from '../layout/panels.tsx';
 
 const INSERT = "INSERT INTO orders VALUES (123, 'book')";
@@ -114,7 +115,10 @@ it('Enter starts a new line in an unfinished statement', async () => {
 it('Run needs no WHERE, and neither a double click nor a held Enter adds the placeholder', async () => {
   const { api } = await renderConsole();
   await submitSql('DELETE FROM orders LIMIT 2');
+  const listeners = new AbortController();
+  guardAgainstStrayClicks(listeners.signal);
   await user.dblClick(get('button', 'Run'));
+  listeners.abort();
   fireEvent.keyDown(sqlInput(), { key: 'Enter', repeat: true });
   await settle();
   expect(api.run().interventions).toHaveLength(1);

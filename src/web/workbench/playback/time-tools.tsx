@@ -56,6 +56,7 @@ function CommandLink({ id, label, name }: CommandLinkProps) {
     <button
       type="button"
       className={styles['command']}
+      data-counts-presses
       title={`${title} (${keys})`}
       aria-label={name}
       aria-disabled={disabledReason !== undefined}

@@ -1,7 +1,6 @@
 import { type KeyboardEvent, useRef, useState } from 'react';
 import { submitSqlDraft } from '../../../app/sql-console/answer-now.ts';
 import type { SqlSession } from '../../../app/store/app-store.ts';
-import { isRepeatedClick } from '../../../graphics/host/repeated-click.ts';
 import { classifyDraftEnding, type DraftEnding } from '../../../sql/text/draft-ending.ts';
 import {
   isReadable,
@@ -133,11 +132,7 @@ export function SqlEditor({ session }: { readonly session: SqlSession }) {
         Import
       </Button>
       <LoadOptionsMenu session={session} />
-      <Button
-        kind="primary"
-        isSubmit
-        onClick={(click) => isRepeatedClick(click) && click.preventDefault()}
-      >
+      <Button kind="primary" isSubmit>
         Run
       </Button>
     </form>

@@ -43,11 +43,18 @@ function FullChartContent({ selection, name }: ChartTabProps) {
       <div className={styles['tools']} role="group" aria-label="Zoom">
         <IconButton
           label="Zoom out"
+          data-counts-presses
           icon={Minus}
           kind="plain"
           onClick={() => zoomBy(1 / ZOOM_STEP)}
         />
-        <IconButton label="Zoom in" icon={Plus} kind="plain" onClick={() => zoomBy(ZOOM_STEP)} />
+        <IconButton
+          label="Zoom in"
+          data-counts-presses
+          icon={Plus}
+          kind="plain"
+          onClick={() => zoomBy(ZOOM_STEP)}
+        />
         <IconButton label="Zoom to fit" icon={Scan} kind="plain" onClick={fit} />
         <span className={styles['percent']}>{Math.round(zoom * 100)}%</span>
         <ul className={styles['legend']} aria-label="Legend">

@@ -1,6 +1,5 @@
-import { type KeyboardEvent, type MouseEvent, useId, useMemo, useRef, useState } from 'react';
+import { type KeyboardEvent, useId, useMemo, useRef, useState } from 'react';
 import { useStore } from 'zustand';
-import { isRepeatedClick } from '../../../../graphics/host/repeated-click.ts';
 import { describeUnclearDash } from '../../../../sql/text/preview.ts';
 import { type DashAnswer, scanSql } from '../../../../sql/text/scan-sql.ts';
 import { formatCount } from '../../../../text/format.ts';
@@ -62,13 +61,12 @@ function Preview({ notices, fileName, check, confirm, ...initial }: OpenPreview)
     // An import can still be canceled or fail, so a file's edits stay.
     if (found === null && confirm(text) && !fileName) keepEdits(null);
   };
-  // The key or the click that opened the preview must not also confirm it.
+  // The key that opened the preview must not also confirm it.
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.key !== 'Enter' || !(event.ctrlKey || event.metaKey || event.repeat)) return;
     event.preventDefault();
     if (!event.repeat) void submit();
   };
-  const onClick = (event: MouseEvent): void => void (isRepeatedClick(event) || submit());
 
   return (
     <div className={styles['preview']} onKeyDown={onKeyDown}>
@@ -111,7 +109,7 @@ function Preview({ notices, fileName, check, confirm, ...initial }: OpenPreview)
           kind="primary"
           shortcut="Ctrl+Enter"
           aria-keyshortcuts="Control+Enter Meta+Enter"
-          onClick={onClick}
+          onClick={() => void submit()}
         >
           {fileName ? 'Import' : 'Run'}
         </Button>

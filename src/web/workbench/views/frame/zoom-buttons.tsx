@@ -8,7 +8,7 @@ export function ZoomButtons() {
   return (
     <ButtonGroup name="Zoom">
       {commands.map((command) => (
-        <Button key={command.id} onClick={() => void command.run()}>
+        <Button key={command.id} data-counts-presses onClick={() => void command.run()}>
           {command.title()}
         </Button>
       ))}

@@ -87,7 +87,10 @@ export function SpacetimePanel({
         <ProtectionGroupSelect />
         <CollapsibleSection name="More">
           <ButtonGroup name="Time">
-            <Button onClick={() => findPattern(pattern, -1)}>{`Previous: ${pattern}`}</Button>
+            <Button
+              data-counts-presses
+              onClick={() => findPattern(pattern, -1)}
+            >{`Previous: ${pattern}`}</Button>
             <Button aria-pressed={collapseIdle} onClick={() => onCompressIdleChange(!collapseIdle)}>
               Compress idle time
             </Button>

@@ -62,7 +62,9 @@ async function seekToChange({ player, playing }: Services, both: BothClusters, l
     mysqlUs === undefined ? limitUs : justAfter(mysqlUs),
     auroraChange()?.at.timeUs ?? Infinity,
   );
-  player.seekUntil(toUs, ({ notes }) => notes.length > 0 && !!auroraChange());
+  // After Previous step, the change is known before the playhead reaches it.
+  const hasChanged = (timeUs: Micros) => (auroraChange()?.at.timeUs ?? Infinity) <= timeUs;
+  player.seekUntil(toUs, ({ notes, timeUs }) => notes.length > 0 && hasChanged(timeUs));
   if (!(await player.settled())) return null;
   const nowUs = player.position().timeUs;
   player.seek(endOfInstant(nowUs));

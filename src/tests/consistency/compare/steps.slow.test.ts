@@ -47,6 +47,7 @@ it.each(RACE_STOPS)('a kill of the primary at stop %i of a race ends on a result
   expect(stops.at(-1)?.id).toMatch(/^compare\.(survival|result-)/);
   expect(view.link(/^Learn why/)).toBeDefined();
   expectWayBack(view, stops);
+  expect(await stepToEnd(view)).toEqual(stops);
 });
 
 it.each(

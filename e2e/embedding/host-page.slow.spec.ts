@@ -273,10 +273,10 @@ test('slide navigation keys reach the host deck after a click inside the run', a
   );
   const frame = page.frameLocator('redo-scope iframe');
   await captionOf(frame).click();
-  for (const key of ['x', 'PageDown']) await page.keyboard.press(key);
+  for (const key of ['x', 'b', '.', 'PageDown']) await page.keyboard.press(key);
   await frame.getByRole('slider').focus();
   for (const key of ['ArrowRight', 'Escape']) await page.keyboard.press(key);
-  await expect(page).toHaveTitle('Article PageDown 34 Escape 27');
+  await expect(page).toHaveTitle('Article b 66 . 190 PageDown 34 Escape 27');
 });
 
 test('a deck that adds its listener late can control a run on a hidden slide', async ({

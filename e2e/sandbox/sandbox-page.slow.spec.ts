@@ -404,20 +404,21 @@ test('an exported picture of the sandbox includes its caption', async ({ page })
 
 test('presentation mode shows the sandbox in larger type', async ({ page }) => {
   await page.goto('/');
-  const heightPx = async () => (await caption(page).boundingBox())?.height ?? 0;
+  const fontPx = () =>
+    caption(page).evaluate((each) => Number.parseFloat(getComputedStyle(each).fontSize));
   await expect(caption(page)).toHaveAttribute('data-caption', 'cluster.healthy');
-  const before = await heightPx();
+  const before = await fontPx();
   await page.keyboard.press('ControlOrMeta+k');
   await page.getByRole('dialog').getByRole('combobox').fill('present');
   await page.keyboard.press('Enter');
-  await expect.poll(heightPx).toBeGreaterThan(before * 1.2);
+  await expect.poll(fontPx).toBeGreaterThan(before * 1.2);
   await nodeButton(page, 'A1').click();
   await expect(caption(page)).toHaveAttribute('data-caption', 'cluster.nodes-down');
   await page.getByRole('button', { name: 'All tools' }).click();
   await page.getByRole('button', { name: 'Fewer tools', exact: true }).click();
   // Above the list of actions, the headline is smaller.
   await page.getByRole('button', { name: 'Undo' }).click();
-  await expect.poll(heightPx).toBe(before);
+  await expect.poll(fontPx).toBe(before);
 });
 
 test('right-clicking a node opens its menu', async ({ page }) => {

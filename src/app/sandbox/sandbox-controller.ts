@@ -78,6 +78,8 @@ export class SandboxController {
     this.#set('isPresenting', isPresenting);
   }
 
+  setHidesHints = (hidesHints: boolean): void => this.#set('hidesHints', hidesHints);
+
   setInTour = (isInTour: boolean): void => this.#set('isInTour', isInTour);
 
   /** With tools, their views take the picture's place, except while the user steps. */

@@ -16,6 +16,8 @@ export interface ShownState {
   /** The tools, while one of their views has the picture's place. */
   readonly view: PageTools | null;
   readonly isPresenting: boolean;
+  /** True while the presenter is not pointing, so the picture leaves out what to click. */
+  readonly hidesHints: boolean;
   /** True while a tour supplies the words and the controls. */
   readonly isInTour: boolean;
   /** The code for the list and the strip loads after the first picture. An embed has `none`. */
@@ -34,6 +36,7 @@ export const INITIAL_STATE: ShownState = {
   tools: null,
   view: null,
   isPresenting: false,
+  hidesHints: false,
   isInTour: false,
   account: 'none',
   hasHistory: false,

@@ -20,6 +20,15 @@ it.each([
   expect(parseRoute(released)).toEqual(parseRoute(current));
 });
 
+it.each([
+  [{ view: 'compare' }, ''],
+  [{ q: 'three' }, '&simple=1'],
+])('presents a run with %j if `&present` follows its link', (ui, suffix) => {
+  const link = encodeLink({ ...DEFAULT_LINK, ui }) + suffix;
+  expect(parseRoute(`${link}&present`)).toMatchObject({ ui: { present: true } });
+  expect(parseRoute(link)).not.toHaveProperty('ui.present');
+});
+
 it.each(['#v1.z.abc&ch=s05.count', '#ch=<b>', '#q=17'])('rejects %s', (fragment) => {
   expect(parseRoute(fragment)?.kind).toBe('invalid');
 });

@@ -141,7 +141,7 @@ export function parseRunRoute(text: string, isSimple: boolean) {
     ...(notice && { notice }),
     course: parseCourse({ q, list }),
     step: typeof step === 'string' ? step : null,
-    ui,
+    ui: asksToPresent(text) ? { ...ui, present: true } : ui,
     adjusted,
     engineWarning: newerEngineWarning(madeWith),
   };

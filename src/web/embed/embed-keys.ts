@@ -6,12 +6,14 @@ import { belongsToControl } from '../../app/browser/key-owner.ts';
 import { emitEmbedEvent } from './parent-messaging.ts';
 import { onVisibilityChange } from './visibility.ts';
 
-const NAVIGATION_KEYS = /^(?:Arrow\w+|Page(?:Up|Down)|Home|End|Escape| )$/;
+/** A remote's black-screen button sends B or a period. */
+const NAVIGATION_KEYS = /^(?:Arrow\w+|Page(?:Up|Down)|Home|End|Escape|[ bB.])$/;
 
 /** The controls that use some of the navigation keys without preventing their default action. */
 const KEY_USERS: readonly (readonly [selector: string, keys: RegExp])[] = [
   ['[role=dialog]', NAVIGATION_KEYS],
   ['input, textarea, select', /^(?:Arrow|Home|End)/],
+  ['input:not([type=range]), textarea, select', /^[bB.]$/],
   ['button, summary, textarea, select, input:not([type=range])', /^ $/],
 ];
 

@@ -40,8 +40,7 @@ export function Caption({ content }: ContentProps) {
       </div>
       <h2
         id="headline"
-        className={`${captionStyles['headline']} ${styles['headline']}`}
-        style={{ '--headline-length': headline.length }}
+        className={captionStyles['headline']}
         tabIndex={-1}
         aria-live="polite"
         aria-atomic
@@ -52,11 +51,7 @@ export function Caption({ content }: ContentProps) {
         <CaptionLine split={split} text={headline} phrase={phrase} />
       </h2>
       <Progress />
-      <p
-        className={`${captionStyles['detail']} ${styles['detail']}`}
-        aria-live="polite"
-        aria-atomic
-      >
+      <p className={captionStyles['detail']} aria-live="polite" aria-atomic>
         <CaptionLine split={split} text={detail} precedingText={headline} phrase={phrase} />
       </p>
       <div className={styles['fields']}>

@@ -51,6 +51,7 @@ export function QuestionScreen({ view }: { readonly view?: ReactNode }) {
       className={styles['page']}
       data-tall-caption={hasTallCaption(name) || undefined}
       data-presenting={isPresenting || undefined}
+      data-wall={isPresenting || undefined}
       data-status-only={isStatusOnly || undefined}
     >
       <Stage>

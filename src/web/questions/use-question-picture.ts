@@ -1,5 +1,4 @@
 import { type RefObject, useLayoutEffect, useMemo, useRef } from 'react';
-import type { AppServices } from '../../app/app.ts';
 import type { PictureHost } from '../../graphics/host/picture-host.ts';
 import { tweenScene } from '../../graphics/host/scene-tween.ts';
 import type { ClusterTarget } from '../../graphics/scene/cluster/display.ts';
@@ -34,8 +33,8 @@ function activate({ questions, store }: PageServices, target: ClusterTarget): vo
 }
 
 /** Paints each frame of the open question, with a transition when its entities move. */
-function createPainter(app: AppServices, host: PictureHost<ClusterTarget>, stage: HTMLElement) {
-  const { player, questions } = app;
+function createPainter(app: PageServices, host: PictureHost<ClusterTarget>, stage: HTMLElement) {
+  const { player, questions, sandbox } = app;
   let lastBoxes: QuestionPicture['boxes'] | null = null;
   let lastSliderSteps: readonly number[] = [];
   let renderer: { readonly question: Question; readonly draw: QuestionRenderer } | null = null;
@@ -62,8 +61,9 @@ function createPainter(app: AppServices, host: PictureHost<ClusterTarget>, stage
     const step = shownStep(questions);
     const subject = step.isHeld ? inTransit(step.subject) : step.subject;
     const draggedValue = sliderControl.draggedValue();
+    const { hidesHints } = sandbox.state.getState();
     host.show(({ theme }) => {
-      const picture = draw(moment, viewport, { ...time, theme, subject, draggedValue });
+      const picture = draw(moment, viewport, { ...time, theme, subject, draggedValue, hidesHints });
       const { boxes, hitTargets } = picture;
       if (lastBoxes && hasLayoutMoved(lastBoxes, boxes))
         host.animateFrom(host.shownScene(), tweenScene);
@@ -81,7 +81,18 @@ function createPainter(app: AppServices, host: PictureHost<ClusterTarget>, stage
       // A resize is not animated.
       lastBoxes = null;
       host.animateFrom(outgoingScene(), tweenScene);
-      return watchQuestion(app, (question) => paint(question, viewport));
+      const watch = () => watchQuestion(app, (question) => paint(question, viewport));
+      let stop = watch();
+      const unsubscribe = sandbox.state.subscribe((now, before) => {
+        if (now.hidesHints === before.hidesHints) return;
+        // Watching starts with a paint, unless the question has just closed.
+        stop();
+        stop = watch();
+      });
+      return () => {
+        stop();
+        unsubscribe();
+      };
     },
     destroy(): void {
       setOutgoingScene(host.shownScene());

@@ -24,6 +24,7 @@ export function SandboxFrame({ className, ...rest }: ComponentProps<'div'>) {
       className={classNames(styles['sandbox'], className)}
       data-sandbox=""
       data-presenting={flag(isPresenting)}
+      data-wall={flag(isPresenting)}
       data-status-only={flag(isInTour)}
       data-summary={flag(isSummary)}
       data-has-list={flag(list === 'column')}

@@ -14,6 +14,7 @@ import { ActionMenu } from '../workbench/views/cluster/action-menu-loader.tsx';
 import { App, renderApp, type Shell } from './app.tsx';
 import { CourseLayer } from './course-layer.tsx';
 import { PresenterLayer } from './presenting/presenter-layer.tsx';
+import { Wall } from './presenting/wall.tsx';
 import { submitFormsByScript } from './sandboxed-forms.ts';
 import { ActiveScreen } from './screens.tsx';
 import { TourLayer } from './tour-layer.tsx';
@@ -44,6 +45,7 @@ function Layers() {
       <Toasts />
       <LiveRegions />
       <PresenterLayer />
+      <Wall />
       {idle ? (
         <ErrorBoundary fallback={null}>
           <IdleTasks />

@@ -32,6 +32,8 @@ export interface FrameDisplay {
    */
   readonly isPlaying?: boolean;
   readonly reducedMotion: boolean;
+  /** Leaves out the hint that says how to drop a message. */
+  readonly hidesHints?: boolean;
 }
 
 /** An outline around a part. `awaited` marks the power icon that the user should click. */

@@ -244,7 +244,8 @@ class LayoutPainter {
       this.#streams.draw(pen, display, isUncovered);
       placed = withValueBoxes(pen, placed, layout, groupNameBox(model, layout));
       drawFlights(pen, placed, layout, display, isUncovered);
-      const hasHint = hasControls && !!model.hasHeadStart && !display.isPlaying;
+      const hasHint =
+        hasControls && !!model.hasHeadStart && !display.isPlaying && !display.hidesHints;
       const taken = drawMessageTags(pen, placed, model, layout, display, hasHint);
       const candidates = this.#wireLabels([model], () => placeWireLabels(pen, model, layout));
       labels = freeWireLabels(candidates, taken);

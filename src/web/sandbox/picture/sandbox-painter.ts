@@ -79,7 +79,7 @@ export class SandboxPainter {
 
   #draw(screen: SandboxScreen): void {
     const { playing, presenter, app, state } = this.#sandbox;
-    const [{ player }, { isInTour, isPresenting }] = [playing, state.getState()];
+    const [{ player }, { isInTour, isPresenting, hidesHints }] = [playing, state.getState()];
     const time = {
       shownUs: presenter.isSeekingStep() ? screen.moment.view.timeUs : player.shownUs(),
       rateUs: player.rateUs(),
@@ -99,6 +99,7 @@ export class SandboxPainter {
           ...time,
           ...menus,
           theme,
+          hidesHints,
         });
         if (!isExport) this.#showMap(screen, picture.map);
         return picture;

@@ -37,6 +37,9 @@ export interface DrawnMap {
   readonly scale: number;
 }
 
+const clusterPxOf = (isNarrow: boolean, keepsLanes: boolean): number =>
+  keepsLanes ? CLUSTER_PX.min : CLUSTER_PX[isNarrow ? 'narrow' : 'wide'];
+
 function fitColumns(places: number, widthPx: number) {
   const needed = (places * PITCH_PX.min) / widthPx;
   const groupsPerColumn = [1, 2, 5, 10].find((each) => each >= needed) ?? Math.ceil(needed);
@@ -47,16 +50,20 @@ function fitColumns(places: number, widthPx: number) {
   return { groupsPerColumn, pitchPx, w: count * pitchPx };
 }
 
-/** Returns null if the cluster needs the whole area. On a phone, a line of commits displaces the route. */
+/**
+ * Returns null if the cluster needs the whole area. On a phone, a line of commits displaces the route.
+ * With `keepsLanes`, the cluster shrinks before the databases lose their lanes.
+ */
 export function layoutMap(
   area: Rect,
   placeCount: number,
   databaseCount: number,
   hasLine = false,
+  keepsLanes = false,
 ): MapLayout | null {
   const isNarrow = area.w < NARROW_PX;
   const [footPx, routePx, namesPx] = isNarrow ? [12, 17, 44] : [15, 13, 84];
-  const sparePx = area.h - CLUSTER_PX[isNarrow ? 'narrow' : 'wide'] - TITLE_PX - footPx - routePx;
+  const sparePx = area.h - clusterPxOf(isNarrow, keepsLanes) - TITLE_PX - footPx - routePx;
   const fitting = Math.min(Math.floor(sparePx / LANE_PX), MAX_LANES);
   const isLow = fitting < clamp(databaseCount, 1, 3);
   const namedLaneCount = isLow ? 0 : Math.min(databaseCount, fitting);

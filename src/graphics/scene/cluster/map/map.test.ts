@@ -19,7 +19,7 @@ import { columnOf, groupAt, layoutMap } from './layout.ts';
 const terabyte = () => new RunSource(createTerabyteRun()).until('commit-returned');
 const sql = (statement: Statement) => sqlAct(FIRST_CONSOLE_SESSION, CLUSTER_ENDPOINT, statement);
 
-function draw(run: RunSource, options = {}, widthPx = 1_167, heightPx = 561) {
+function draw(run: RunSource, options = {}, widthPx = 1_167, heightPx = 561, isPresenting = false) {
   const source = run.source();
   const model = deriveClusterModel(source, options);
   const display = {
@@ -30,7 +30,7 @@ function draw(run: RunSource, options = {}, widthPx = 1_167, heightPx = 561) {
   } as const;
   const picture = createClusterRenderer(estimateTextWidth)(
     model,
-    clusterViewportIn({ widthPx, heightPx }),
+    clusterViewportIn({ widthPx, heightPx, isPresenting }),
     display,
   );
   const items = picture.scene.actors.filter(({ of }) => of === 'map');
@@ -139,6 +139,17 @@ it('yields its lanes, and then its place', () => {
   expect([400, 320, 240].map(lanesAt)).toEqual([3, 0, undefined]);
   expect(draw(HEALTHY, { opened: { id: 'B6' } }).map).toBeUndefined();
   expect(draw(HEALTHY, { opened: openGroup(7) }).map!.layout).toEqual(draw(HEALTHY).map!.layout);
+});
+
+it.each([
+  [1_920, 712],
+  [1_536, 541],
+  [1_280, 561],
+  [393, 495],
+])('keeps the databases’ lanes on a wall of %i by %i', (widthPx, heightPx) => {
+  const { map, scene } = draw(HEALTHY, {}, widthPx, heightPx, true);
+  expect(map?.layout.namedLaneCount).toBe(3);
+  expect(findIllegibleTexts(scene)).toEqual([]);
 });
 
 it.each([2, 100, 1_000, 13_108])('fits %i groups into a phone’s width', (count) => {

@@ -17,13 +17,23 @@ export type RendererWithMap = (
 
 type Items = readonly DisplayItem[];
 
+/** A presented picture is magnified to fill its height, so it must leave this share for the map. */
+const PRESENTED_MAP_SHARE = 0.08;
+
+const withoutMap = ({ area, ...rest }: ClusterViewport): ClusterViewport => ({
+  ...rest,
+  area: { ...area, h: area.h * (1 - PRESENTED_MAP_SHARE) },
+});
+
 function divide(
   viewport: ClusterViewport,
   { placeCount, lanes }: VolumeMapModel,
   hasLine: boolean,
 ) {
-  const [{ area }, scale] = [viewport, scaleFor(viewport)];
-  const layout = layoutMap(magnifyRect(area, 1 / scale), placeCount, lanes.length, hasLine);
+  const { area, isPresenting } = viewport;
+  const scale = scaleFor(isPresenting ? withoutMap(viewport) : viewport);
+  const whole = magnifyRect(area, 1 / scale);
+  const layout = layoutMap(whole, placeCount, lanes.length, hasLine, isPresenting);
   if (!layout) return null;
   const mapPx = Math.round(layout.box.h * scale);
   const below = { ...viewport, scale, area: { ...area, y: area.y + mapPx, h: area.h - mapPx } };

@@ -1,0 +1,148 @@
+import type { Page } from '@playwright/test';
+import { SAMPLE_TOUR, tourFragment } from '../../src/app/tours/tour.testkit.ts';
+import { DEFAULT_LINK, encodeLink } from '../../src/scenario/links/link.ts';
+import { expect, expectAccessible, FIRST_VISIT, REDUCED_MOTION, test } from '../fixtures.ts';
+import { openPage, readFingerprint, readStateWhilePlaying, waitUntilSettled } from '../page-api.ts';
+import { LAPTOP, PHONE } from '../viewport-sizes.ts';
+
+test.use({ ...FIRST_VISIT, ...REDUCED_MOTION });
+
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
+const pictureBox = (page: Page) => page.locator('[data-frame="picture"]').boundingBox();
+const isFullScreen = (page: Page) => page.evaluate(() => document.fullscreenElement !== null);
+const blankScreen = (page: Page) => page.getByRole('dialog', { name: /blank/ });
+
+const isOpaque = (page: Page, name: string) =>
+  button(page, name).evaluate((each) => each.checkVisibility({ opacityProperty: true }));
+
+async function expectControls(page: Page, areShown: boolean): Promise<void> {
+  for (const name of ['Next moment', 'Exit presentation', 'Share'])
+    await expect.poll(() => isOpaque(page, name), name).toBe(areShown);
+}
+
+const hasHint = (page: Page) =>
+  page.evaluate(() => JSON.stringify(window.redoscope!.displayList()).includes('to drop'));
+
+for (const viewport of [LAPTOP, PHONE])
+  test(`the talk has one picture and one caption at a width of ${viewport.width}`, async ({
+    page,
+  }) => {
+    await page.setViewportSize(viewport);
+    await openPage(page, '#q=talk&present');
+    await expect(page.locator('[data-wall]')).toBeVisible();
+    const first = (await pictureBox(page))!;
+    expect(first.height / viewport.height).toBeGreaterThan(0.75);
+    for (let moment = 2; moment <= 15; moment++) {
+      await page.keyboard.press('PageDown');
+      await expect(page.getByText(`Moment ${moment} of 15`, { exact: true })).toBeInViewport();
+      await waitUntilSettled(page);
+      await expect.poll(() => pictureBox(page), `moment ${moment}`).toEqual(first);
+      await expect(page.locator('#tour blockquote')).toBeInViewport({ ratio: 1 });
+      await expect(page.locator('#headline')).toBeHidden();
+    }
+  });
+
+test('another tour keeps the simulation’s line, and names its author', async ({ page }) => {
+  await openPage(page, `${tourFragment(SAMPLE_TOUR)}&present`);
+  await expect(page.locator('[data-wall] #headline')).toBeInViewport({ ratio: 1 });
+  await expect(page.getByText('The tour’s author writes:')).toBeInViewport({ ratio: 1 });
+});
+
+test('controls and hints appear for the pointer and for Tab, but not for a remote', async ({
+  page,
+}) => {
+  await openPage(page, '#q=talk&present');
+  await expectControls(page, false);
+  await button(page, 'Next moment').click();
+  await expect
+    .poll(async () => {
+      await page.mouse.move(2, 300);
+      await page.mouse.move(2, 310);
+      return (await hasHint(page)) && (await isOpaque(page, 'Share'));
+    })
+    .toBe(true);
+  // The clicked button keeps the focus.
+  await page.keyboard.press('PageDown');
+  await page.keyboard.press('PageUp');
+  await expectControls(page, false);
+  await waitUntilSettled(page);
+  expect(await hasHint(page)).toBe(false);
+  await page.keyboard.press('Tab');
+  await expectControls(page, true);
+  await expectAccessible(page);
+});
+
+test.describe('on a touch screen', () => {
+  test.use({ hasTouch: true, isMobile: true, viewport: PHONE });
+
+  test('a tap shows the hidden controls, which do not take it', async ({ page }) => {
+    await openPage(page, '#q=talk&present');
+    await expectControls(page, false);
+    const exit = button(page, 'Exit presentation');
+    await expect(exit).toHaveCSS('pointer-events', 'none');
+    await expect(async () => {
+      await page.locator('#tour blockquote').tap();
+      await exit.tap({ timeout: 2_000 });
+    }).toPass();
+    await expect(page).not.toHaveURL(/present/);
+  });
+});
+
+test('B and the period blank the screen, and no stray key changes the run', async ({ page }) => {
+  await openPage(page, '#q=talk&m=3&present');
+  await expect(page.locator('[data-wall]')).toBeVisible();
+  const before = await readFingerprint(page);
+  for (const [blank, back] of [
+    ['b', 'b'],
+    ['.', '.'],
+    ['Shift+B', 'PageDown'],
+    ['b', 'Escape'],
+  ] as const) {
+    await page.keyboard.press(blank);
+    expect(await blankScreen(page).boundingBox()).toEqual({ x: 0, y: 0, ...LAPTOP });
+    await page.keyboard.press(back);
+    await expect(blankScreen(page)).toBeHidden();
+  }
+  for (const key of [...'uxwrzkjl,[]{}<>2', 'Control+z']) await page.keyboard.press(key);
+  expect(await readFingerprint(page)).toEqual(before);
+  await expect(page).toHaveURL(/#q=talk&m=3&present$/);
+  await page.keyboard.press('g');
+  await page.getByRole('combobox').pressSequentially('b.');
+  await expect(page.getByRole('combobox')).toHaveValue('b.');
+});
+
+test('a blank screen stops time, until a click', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  await openPage(page, '#q=home&present');
+  await expect(page.locator('[data-wall]')).toBeVisible();
+  const timeUs = async () => (await readStateWhilePlaying(page)).position.timeUs;
+  await page.keyboard.press('b');
+  await expect(blankScreen(page)).toBeVisible();
+  const stoppedUs = await timeUs();
+  for (let frame = 0; frame < 20; frame++)
+    await page.evaluate(() => new Promise(requestAnimationFrame));
+  expect(await timeUs()).toBe(stoppedUs);
+  await blankScreen(page).click();
+  await expect.poll(timeUs).toBeGreaterThan(stoppedUs);
+});
+
+test('a press starts Present in full screen, and each ends the other', async ({ page }) => {
+  await openPage(page, '#q=talk');
+  for (const end of [
+    () => page.keyboard.press('Escape'),
+    () => page.evaluate(() => document.exitFullscreen()),
+  ]) {
+    await button(page, 'Present').click();
+    await expect.poll(() => isFullScreen(page)).toBe(true);
+    await end();
+    await expect(page).not.toHaveURL(/present/);
+    await expect.poll(() => isFullScreen(page)).toBe(false);
+  }
+});
+
+test('`&present` presents a link to Compare', async ({ page }) => {
+  await openPage(page, `${encodeLink({ ...DEFAULT_LINK, ui: { view: 'compare' } })}&present`);
+  await expect(page.getByRole('group', { name: /^Compare: Aurora/ })).toBeVisible();
+  await expect(button(page, 'Exit presentation')).toBeVisible();
+  await expect(page.getByRole('tab')).toHaveCount(0);
+});

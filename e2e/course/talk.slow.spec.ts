@@ -59,3 +59,11 @@ test('a question is a detour with one caption, which the clicker follows back to
   await expect(quote).toBeVisible();
   await expect(page).toHaveURL(/#q=talk&m=3&present$/);
 });
+
+test('the code of a later moment loads while the lecturer speaks', async ({ page }) => {
+  const lesson = page.waitForRequest(/\/failover-[\w-]+\.js$/);
+  await openPage(page, '#q=talk&m=10');
+  await lesson;
+  await page.keyboard.press('PageDown');
+  await expect(page.locator('#headline')).toHaveAttribute('data-caption', 'faster.load');
+});

@@ -118,3 +118,12 @@ test('under Save-Data, Search downloads the whole app for offline use', async ({
   await page.goto('./glossary.html');
   await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
 });
+
+test('under Save-Data, the talk loads no code for its later moments', async ({ page, context }) => {
+  const files = recordRequests(context);
+  await page.goto('./#q=talk&m=9');
+  await expect.poll(() => cachedUrls(page)).toMatch(/idle-[\w-]+\.js/);
+  await page.keyboard.press('PageDown');
+  await expect(page.locator('#headline')).toHaveAttribute('data-caption', 'repair.done');
+  expect(files.filter((file) => /^(look-ahead|failover)\.js$/.test(file))).toEqual([]);
+});

@@ -44,9 +44,12 @@ async function open(link: string, reducedMotion = true) {
     await press(() => {});
     while (app.links.tours.state.getState()?.phase === 'arriving') await press(() => {});
   }
+  function account() {
+    while (feed.state.getState().isBehind) frames.advance(16);
+    return feed.state.getState().account;
+  }
   function facts() {
     const { player } = app;
-    while (feed.state.getState().isBehind) frames.advance(16);
     return {
       hash: player.hash(),
       position: player.position(),
@@ -57,10 +60,10 @@ async function open(link: string, reducedMotion = true) {
       lifecycles: player.lifecycles(),
       lostCommits: player.lostCommitCount(),
       events: [1, 9_000, player.count() - 1_500, player.count()].map(player.eventAt),
-      account: feed.state.getState().account,
+      account: account(),
     };
   }
-  return { ...lesson, read, go, facts };
+  return { ...lesson, read, go, account, facts };
 }
 
 describe('in the talk', () => {
@@ -74,11 +77,23 @@ describe('in the talk', () => {
       const events = await eventsDuring(async () => {
         await warm.go(moment);
         if (warm.app.questions.question) warm.caption();
-        else warm.facts();
+        else warm.account();
       });
-      expect(events, `moment ${moment}`).toBeLessThan(2 * MAX_EVENTS);
+      expect(events, `moment ${moment}`).toBeLessThan(MAX_EVENTS);
       expect(warm.facts(), `moment ${moment}`).toEqual(cold.get(moment));
     }
+  });
+
+  it('ends playback that a slow device cannot keep up with by a short seek', async () => {
+    const { app, frames, read, go, facts } = await open('#q=talk&m=13', false);
+    await read();
+    // Each frame now has time for only a few events.
+    frames.costMs = 4;
+    expect(await eventsDuring(() => go(14))).toBeLessThan(app.player.count() / 2);
+    frames.costMs = 0;
+    const { view, ...cold } = (await open('#q=talk&m=14')).facts();
+    // Playback keeps a view, and so its time, until the next event.
+    expect(facts()).toEqual({ ...cold, view: { ...view, timeUs: expect.any(Number) } });
   });
 
   it('shows nothing of the future on the way to a moment, and follows a kill there', async () => {

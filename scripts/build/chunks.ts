@@ -37,6 +37,8 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     // The account and the stepper share these, and neither must load the other.
     ...['graphics/host/drag.ts', 'text/action-line.ts'],
     ...['analysis/writes/write-fate.ts', 'analysis/wording/fate.ts'],
+    // The account's replay shares this with tours, and must not load them.
+    'app/director/legs.ts',
     // The sandbox's menus share this with the workbench, and must not load it.
     'web/kit/safe-area.ts',
     '../node_modules/zustand/esm/vanilla/shallow.mjs',

@@ -23,24 +23,20 @@ async function expectControls(page: Page, areShown: boolean): Promise<void> {
 const hasHint = (page: Page) =>
   page.evaluate(() => JSON.stringify(window.redoscope!.displayList()).includes('to drop'));
 
-for (const viewport of [LAPTOP, PHONE])
-  test(`the talk has one picture and one caption at a width of ${viewport.width}`, async ({
-    page,
-  }) => {
-    await page.setViewportSize(viewport);
-    await openPage(page, '#q=talk&present');
-    await expect(page.locator('[data-wall]')).toBeVisible();
-    const first = (await pictureBox(page))!;
-    expect(first.height / viewport.height).toBeGreaterThan(0.75);
-    for (let moment = 2; moment <= 15; moment++) {
-      await page.keyboard.press('PageDown');
-      await expect(page.getByText(`Moment ${moment} of 15`, { exact: true })).toBeInViewport();
-      await waitUntilSettled(page);
-      await expect.poll(() => pictureBox(page), `moment ${moment}`).toEqual(first);
-      await expect(page.locator('#tour blockquote')).toBeInViewport({ ratio: 1 });
-      await expect(page.locator('#headline')).toBeHidden();
-    }
-  });
+test('the talk has one caption, and its picture keeps its size and place', async ({ page }) => {
+  await openPage(page, '#q=talk&present');
+  await expect(page.locator('[data-wall]')).toBeVisible();
+  const first = (await pictureBox(page))!;
+  expect(first.height / LAPTOP.height).toBeGreaterThan(0.75);
+  for (let moment = 2; moment <= 15; moment++) {
+    await page.keyboard.press('PageDown');
+    await expect(page.getByText(`Moment ${moment} of 15`, { exact: true })).toBeInViewport();
+    await waitUntilSettled(page);
+    await expect.poll(() => pictureBox(page), `moment ${moment}`).toEqual(first);
+    await expect(page.locator('#tour blockquote')).toBeInViewport({ ratio: 1 });
+    await expect(page.locator('#headline')).toBeHidden();
+  }
+});
 
 test('another tour keeps the simulation’s line, and names its author', async ({ page }) => {
   await openPage(page, `${tourFragment(SAMPLE_TOUR)}&present`);

@@ -149,7 +149,7 @@ function drawActs(pen: Pen, { acts }: StepTrack, { rail, size }: TrackLayout): v
   }
 }
 
-function drawHandle(pen: Pen, share: number, { rail, size }: TrackLayout): void {
+function drawHandle(pen: Pen, share: number, { rail, size, above }: TrackLayout): void {
   const { primary, stage } = pen.colors;
   const [x, { y }, { grip, gripW }] = [xOf(rail, share), rail, size];
   pen.rect('handle', 'chip', rect(x - gripW / 2, y - grip / 2, gripW, grip), grip / 2, {
@@ -162,7 +162,8 @@ function drawHandle(pen: Pen, share: number, { rail, size }: TrackLayout): void 
     pen.poly(`arrow${side}`, 'icon', points, { stroke: stage, width: 1.75 });
   }
   const face = createCanvasFont('ui', size.text, 650);
-  if (gripW > 2 * grip)
+  // An audience has nothing to drag.
+  if (gripW > 2 * grip && !above.isPresenting)
     pen.text('hint', 'drag', x, y + face.size * 0.3, { face, fill: stage, align: 'center' });
 }
 

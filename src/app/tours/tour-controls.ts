@@ -16,6 +16,8 @@ interface TourScreen {
 export interface TourBarState {
   readonly place: TourState;
   readonly isOnDetour: boolean;
+  /** True after “Explore from here”. */
+  readonly wantsControls: boolean;
   readonly replacesControls: boolean;
   /** True if the reader has left the author's moment, or has asked for the screen's own controls. */
   readonly hasLeft: boolean;
@@ -42,6 +44,7 @@ export class TourControls {
     const state = place && {
       place,
       isOnDetour,
+      wantsControls: this.tours.wantsControls(),
       replacesControls: !isOnDetour && screen.showsSandbox(),
       hasLeft: isOnDetour || (place.phase === 'exploring' && !screen.showsAnswer?.()),
       hasLessonStep: screen.hasLessonStep?.() ?? false,

@@ -130,6 +130,8 @@ export class TourPlayer {
     });
   }
 
+  wantsControls = (): boolean => this.#wantsControls;
+
   /** Starts a detour at the moment itself, so that the screen shows its own caption and controls. */
   explore(): void {
     this.#wantsControls = true;

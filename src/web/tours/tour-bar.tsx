@@ -86,6 +86,7 @@ export function TourBar({
       data-quoted={flag(isQuoted(place))}
       data-uncaptioned={flag(isOnDetour || !captionOf(place))}
       data-detour={flag(isOnDetour)}
+      data-wants-controls={flag(state.wantsControls)}
     >
       <Quote place={place} isHidden={isOnDetour} />
       <div className={styles['steps']}>

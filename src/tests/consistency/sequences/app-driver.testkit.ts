@@ -1,6 +1,9 @@
 import { createTestApp, type TestApp } from '../../../app/app.testkit.ts';
+import type { AppServices } from '../../../app/app.ts';
+import { DATABASE_SIZES, type DatabaseSize } from '../../../app/run/database-size.ts';
 import { QUORUM_OPTIONS, withQuorum } from '../../../app/sandbox/quorum/quorum-rules.ts';
 import { submitSqlDraft } from '../../../app/sql-console/answer-now.ts';
+import type { Run } from '../../../scenario/run.ts';
 import { endOfInstant } from '../../../sim/engine/time.ts';
 import { cleanWord } from '../../../text/word.ts';
 import { AppScreens } from './app-screens.testkit.ts';
@@ -9,6 +12,7 @@ import {
   ADDRESS_DELAY_MS,
   type Driver,
   type Fault,
+  type KeptExperiment,
   type Screen,
   type ScreenSummary,
 } from './driver.testkit.ts';
@@ -29,15 +33,30 @@ type Flush = () => Promise<void>;
 /** What links show in a new tab. Many sequences begin alike. */
 const screensByLink = new Map<string, ScreenSummary>();
 
+/** A kept run has been through JSON, which may have reordered the keys of its acts. */
+const actsOf = ({ interventions }: Run): string =>
+  JSON.stringify(
+    interventions.map(({ at, act }) => [at.timeUs, act.op, 'target' in act && act.target]),
+  );
+
+function readExperiment({ kept, player }: AppServices, size: DatabaseSize): KeptExperiment {
+  const runs = (kept.read(size)?.histories ?? [])
+    .flatMap((history) => [history, ...history.past, ...history.future, ...history.branches])
+    .map(({ run }) => actsOf(run));
+  return { runs, isShown: runs[0] === actsOf(player.run()) };
+}
+
 /** Runs the app's real services in Node, on a fake clock and with an in-memory history. */
 class AppDriver implements Driver {
   readonly #flush: Flush;
   readonly #errors: string[] = [];
   readonly #faults: Fault[] = [];
+  readonly #hasAllModes: boolean;
   #page: TestApp;
   #screens: AppScreens;
 
-  constructor(page: TestApp, flush: Flush) {
+  constructor(page: TestApp, flush: Flush, hasAllModes: boolean) {
+    this.#hasAllModes = hasAllModes;
     this.#flush = flush;
     this.#page = page;
     this.#screens = this.#mount();
@@ -45,18 +64,25 @@ class AppDriver implements Driver {
 
   #mount(): AppScreens {
     const { app, address } = this.#page;
-    return new AppScreens(app, (fragment) => address.type(fragment));
+    return new AppScreens(app, (fragment) => address.type(fragment), this.#hasAllModes);
   }
 
   /** Waits for the app to come to rest. An action's `result` may need frames in order to resolve. */
   async settle(result?: unknown): Promise<void> {
     const { app, frames } = this.#page;
-    Promise.resolve(result).catch((error: Error) => this.#errors.push(`${error.stack}`));
+    // The player is paused between the jumps of a time-lapse.
+    let isTraveling = this.#hasAllModes;
+    void Promise.resolve(result)
+      .catch((error: Error) => this.#errors.push(`${error.stack}`))
+      .then(() => {
+        isTraveling = false;
+      });
     for (let [frame, idle] = [0, 0]; idle < 2; frame++) {
       if (frame > MAX_FRAMES_TO_SETTLE) throw new Error('the app never comes to rest');
       await this.#flush();
+      this.#screens.mountCompare();
       const state = app.player.state();
-      idle = state === 'seeking' || state === 'stepping' ? 0 : idle + 1;
+      idle = isTraveling || state === 'seeking' || state === 'stepping' ? 0 : idle + 1;
       const ms = state === 'playing' ? INSTANT_MS : 5 * FRAME_MS;
       if (state === 'stepping' && frame % 4 === 1) this.#checkFrame();
       frames.advance(ms, ms);
@@ -93,7 +119,10 @@ class AppDriver implements Driver {
   async read(): Promise<Screen> {
     const screen = this.#render();
     this.#faults.push(...this.#checkValues(screen));
-    return { ...screen, errors: [...screen.errors, ...this.#errors.splice(0)] };
+    const experiments = Object.fromEntries(
+      DATABASE_SIZES.map((size) => [size, readExperiment(this.#page.app, size)]),
+    );
+    return { ...screen, experiments, errors: [...screen.errors, ...this.#errors.splice(0)] };
   }
 
   #render(): Screen {
@@ -112,6 +141,8 @@ class AppDriver implements Driver {
       tourCaption: this.#renderTour(),
       controls: [...this.#screens.controls.keys()],
       text: linkTitle,
+      word: app.playing.word.getState(),
+      isReplay: app.playing.stepper.replay !== null,
       run: player.run(),
       view: player.view(),
       position: player.position(),
@@ -194,18 +225,23 @@ class AppDriver implements Driver {
   }
 
   async readInNewTab(fragment: string): Promise<ScreenSummary> {
-    const cached = screensByLink.get(fragment);
+    const key = `${this.#hasAllModes} ${fragment}`;
+    const cached = screensByLink.get(key);
     if (cached) return cached;
-    const tab = await openAppDriver(this.#flush, fragment);
+    const tab = await openAppDriver(this.#flush, fragment, this.#hasAllModes);
     const { picture, view, run, controls, ...summary } = await tab.read();
-    if (screensByLink.size < MAX_CACHED_LINKS) screensByLink.set(fragment, summary);
+    if (screensByLink.size < MAX_CACHED_LINKS) screensByLink.set(key, summary);
     return summary;
   }
 }
 
 /** Opens the app as on a first visit. */
-export async function openAppDriver(flush: Flush, hash = ''): Promise<Driver> {
-  const driver = new AppDriver(await createTestApp({ hash, hidesTools: hash === '' }), flush);
+export async function openAppDriver(flush: Flush, hash = '', hasAllModes = false): Promise<Driver> {
+  const driver = new AppDriver(
+    await createTestApp({ hash, hidesTools: hash === '' }),
+    flush,
+    hasAllModes,
+  );
   await driver.settle();
   return driver;
 }

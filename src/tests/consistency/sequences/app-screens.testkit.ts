@@ -3,16 +3,20 @@
  * The other controls are listed here, so only the Chromium driver can notice that one is missing.
  */
 
+import { accountFeedOf } from '../../../app/account/account-feed.ts';
+import { canReplay } from '../../../app/account/replay/stops.ts';
 import type { AppServices } from '../../../app/app.ts';
 import { openScenario } from '../../../app/browser/open-scenario.ts';
 import { FrameReader, NO_CHOICES } from '../../../app/cluster/frame-reader.ts';
 import { courseLink, courseRow } from '../../../app/course/course-rows.ts';
 import { FakeFrames } from '../../../app/player/player.testkit.ts';
 import { IncidentControls } from '../../../app/questions/incident-controls.ts';
+import { DATABASE_SIZES } from '../../../app/run/database-size.ts';
 import { loadDetails } from '../../../app/sandbox/details/load-details.ts';
 import { displayOptionsOf } from '../../../app/sandbox/display-options.ts';
 import { captionInView } from '../../../app/sandbox/page-tools.ts';
 import { createScreenPicture } from '../../../app/sandbox/picture.ts';
+import { AccountPresenter } from '../../../app/sandbox/replay/account-presenter.ts';
 import { SandboxPresenter } from '../../../app/sandbox/sandbox-presenter.ts';
 import type { SandboxScreen } from '../../../app/sandbox/sandbox-screen.ts';
 import { offersQuorum } from '../../../app/sandbox/sandbox-screen.ts';
@@ -37,11 +41,13 @@ import { DEMONSTRATIONS } from '../../../scenario/demonstrations/demonstrations.
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { shownStep } from '../../../web/questions/steps/shown-step.ts';
 import { powerMenuAction } from '../../../web/workbench/actions/power-action.ts';
+import { CompareScreen } from './compare-screen.testkit.ts';
 import {
   type Screen,
   SEARCH_PREFIX,
   STEP_THROUGH_SQL,
   SUGGESTED_ACTION,
+  WATCH,
 } from './driver.testkit.ts';
 import { renderLog } from './log-screen.testkit.ts';
 import { renderPractice } from './practice-screen.testkit.ts';
@@ -54,10 +60,7 @@ const QUESTION_VIEWPORT = questionViewportInWindow(SIZE.widthPx, SIZE.heightPx);
 /** How far ahead of the playhead an incident is recorded, as during playback. */
 const RECORDING_LEAD_US = 2_000_000;
 
-type Content = Pick<Screen, 'kind'> &
-  Partial<
-    Pick<Screen, 'place' | 'headline' | 'detail' | 'steps' | 'picture' | 'description' | 'group'>
-  >;
+type Content = Pick<Screen, 'kind'> & Partial<Screen>;
 
 const itemsOf = ({ ground, actors, front }: Scene) => [...ground, ...actors, ...front];
 
@@ -70,15 +73,32 @@ export class AppScreens {
   readonly #follow: (fragment: string) => void;
   readonly #incident: IncidentControls;
   readonly #drawSandbox = createScreenPicture(estimateTextWidth);
+  readonly #hasAllModes: boolean;
+  #compare: CompareScreen | null = null;
   #isPaced = false;
 
-  constructor(app: AppServices, follow: (fragment: string) => void) {
+  /** `hasAllModes` adds what is costly to simulate: the size switch, the account with its replay, and MySQL. */
+  constructor(app: AppServices, follow: (fragment: string) => void, hasAllModes = false) {
+    this.#hasAllModes = hasAllModes;
     this.#app = app;
     this.#follow = follow;
     this.presenter = new SandboxPresenter(app.playing);
     this.presenter.opened.saveWith(app.store.getState().setOpened);
+    if (hasAllModes) {
+      this.presenter.account = new AccountPresenter(app.playing, () => {});
+      accountFeedOf(app.playing).state.subscribe(() => {});
+    }
     // This clock never advances, so an incident is not recorded to its end in the background.
     this.#incident = new IncidentControls({ ...app, frames: new FakeFrames() });
+  }
+
+  /** Opens or closes Compare. Its simulation needs frames before it can be rendered. */
+  mountCompare(): void {
+    const { hidesTools, tab } = this.#app.store.getState();
+    const isShown = this.#hasAllModes && !hidesTools && tab === 'compare';
+    if (isShown === (this.#compare !== null)) return;
+    this.#compare?.close();
+    this.#compare = isShown ? new CompareScreen(this.#app) : null;
   }
 
   render(): Content {
@@ -186,10 +206,26 @@ export class AppScreens {
     if (!steps) controls.set('Step through a read', () => presenter.controls.showRead());
   }
 
+  /** The replay is paused at its first stop, so that only presses move it. */
+  #offerModes({ steps }: SandboxScreen): void {
+    const { presenter, controls } = this;
+    const { sizes, player, playing, links } = this.#app;
+    for (const size of DATABASE_SIZES) controls.set(size, () => sizes.open(size));
+    if (playing.stepper.replay) {
+      controls.delete(steps?.label ?? '');
+      controls.set('Next step', () => presenter.controls.forward());
+    } else if (!steps && canReplay(player.run()) && !links.tours.state.getState())
+      controls.set(WATCH, async () => {
+        await presenter.controls.watch();
+        player.pause();
+      });
+  }
+
   #sandboxScreen(): SandboxScreen {
     const state = this.#app.store.getState();
     const { group, opened } = displayOptionsOf(state);
-    this.presenter.setOptions({ group, hasTools: !state.hidesTools });
+    const hasAccount = this.#hasAllModes && !this.#app.links.tours.state.getState();
+    this.presenter.setOptions({ group, hasAccount, hasTools: !state.hidesTools });
     this.presenter.opened.show(opened);
     return this.presenter.screen();
   }
@@ -199,6 +235,7 @@ export class AppScreens {
     const screen = this.#sandboxScreen();
     const { caption, steps } = screen;
     this.#offerStepper(screen);
+    if (this.#hasAllModes) this.#offerModes(screen);
     this.#offerPlayback();
     this.#offerQuestionList();
     this.#offerDemonstrations();
@@ -209,6 +246,7 @@ export class AppScreens {
     return {
       kind: 'first screen',
       group: screen.moment.group.id,
+      isSummary: !!screen.isSummary,
       headline: caption.headline,
       detail: `${caption.detail} ${caption.prompt ?? ''}`.trim(),
       steps: steps?.items.map(({ label, isCurrent }) => (isCurrent ? `[${label}]` : label)) ?? [],
@@ -273,7 +311,7 @@ export class AppScreens {
   }
 
   #workbench(): Content {
-    if (this.#app.playing.stepper.isActive()) {
+    if (this.#app.playing.stepper.hasSteps()) {
       this.#offerCommand('Escape', 'escape');
       return this.#sandbox();
     }
@@ -284,14 +322,17 @@ export class AppScreens {
     this.#offerPlayback();
     this.#offerCommand('Undo', 'undo');
     this.#offerSqlSteps();
-    const { headline, detail } = captionInView(this.#sandboxScreen(), tab);
+    const screen = this.#sandboxScreen();
+    const { headline, detail } = captionInView(screen, tab);
     return {
       kind: 'workbench',
       place: tab,
       headline,
       detail,
       ...(focusGroup !== 'all' && { group: focusGroup }),
+      isSummary: !!screen.isSummary && !this.#compare,
       ...(tab === 'cluster' && this.#clusterView()),
+      ...this.#compare?.render(controls),
     };
   }
 

@@ -79,7 +79,10 @@ export async function follow(session: Session, fragment: string, label = fragmen
   if (fragment === screen.address) return;
   await session.perform(`open ${label} in this tab`, () => driver.follow(fragment));
   const expected = await driver.readInNewTab(fragment);
-  session.report(compareScreens('link in the same tab', expected, session.screen));
+  // A lesson writes the word that the reader has chosen, which a new tab does not have.
+  const hasOwnWord = expected.kind === 'question' && expected.word !== session.screen.word;
+  const aspects = hasOwnWord ? (['screen', 'position'] as const) : undefined;
+  session.report(compareScreens('link in the same tab', expected, session.screen, aspects));
 }
 
 const followOneOf = (weight: number, fragments: readonly string[]) =>
@@ -331,7 +334,7 @@ const NAVIGATION_COMMANDS = [
   press(8, /^(Leave tour|Explore from here)$/),
 ];
 
-const sequenceOf = (commands: readonly fc.WeightedArbitrary<Command>[]) =>
+export const sequenceOf = (commands: readonly fc.WeightedArbitrary<Command>[]) =>
   fc.commands([fc.oneof(...commands)], { maxCommands: MAX_COMMANDS, size: 'max' });
 
 /** Generates a sequence of the given commands and all the general ones. */

@@ -16,6 +16,7 @@ import type { Position } from '../../../sim/engine/time.ts';
 export const SUGGESTED_ACTION = 'the suggested action';
 
 export const STEP_THROUGH_SQL = 'Step through it';
+export const WATCH = 'Watch it happen';
 export const BACK_TO_SQL = 'Back to the SQL';
 
 /** Begins the name of a control that opens a demonstration from Search. Its ID follows. */
@@ -23,6 +24,12 @@ export const SEARCH_PREFIX = 'Search: ';
 
 /** Longer than the interval at which the app updates the address bar. */
 export const ADDRESS_DELAY_MS = 1_100;
+
+export interface KeptExperiment {
+  /** The acts of its run, and then of each run that Undo, Redo or a branch leads to, as JSON. */
+  readonly runs: readonly string[];
+  readonly isShown: boolean;
+}
 
 /** Everything that the test can observe at one moment. */
 export interface Screen {
@@ -44,6 +51,14 @@ export interface Screen {
   readonly detail: string;
   /** True if the caption sums up an opened run, and so is not about the moment alone. */
   readonly isSummary?: boolean;
+  /** True during “Watch it happen”. */
+  readonly isReplay?: boolean;
+  /** True if Compare shows an outage that time alone will end. */
+  readonly isInPassingOutage?: boolean;
+  /** The word that “Step through a write” would write, if the driver can tell. */
+  readonly word?: string;
+  /** What the tab keeps at each size, if the driver can tell. */
+  readonly experiments?: Readonly<Record<string, KeptExperiment>>;
   /** The stepper's list of steps, with the current one in brackets. Empty unless stepping. */
   readonly steps: readonly string[];
   /** The index of the step that a lesson's bar marks, if the driver can tell. */

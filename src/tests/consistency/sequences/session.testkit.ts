@@ -1,5 +1,11 @@
 import { checkScreen, compareScreens, isSame } from './checks.testkit.ts';
 import type { Driver, Fault, Screen } from './driver.testkit.ts';
+import {
+  checkExperiments,
+  checkNext,
+  checkReloadedWord,
+  checkSharedWord,
+} from './mode-checks.testkit.ts';
 import { checkPress } from './press-checks.testkit.ts';
 import { checkStepperPress } from './stepper-checks.testkit.ts';
 
@@ -49,6 +55,7 @@ export class Session {
     const before = this.screen;
     await this.perform(`press “${name}”`, () => this.driver.press(name));
     this.report(checkPress(name, before, this.screen));
+    this.report(checkNext(name, before, this.screen));
     this.report(checkStepperPress(name, before, this.screen));
   }
 
@@ -91,6 +98,7 @@ export class Session {
   async reload(): Promise<void> {
     const before = this.screen;
     const after = await this.#observe('reload', () => this.driver.reload());
+    this.report(checkReloadedWord(before, after));
     this.report(
       compareScreens(before.isPlaying ? 'reload during playback' : 'reload', before, after),
     );
@@ -100,6 +108,7 @@ export class Session {
     this.actions.push(label);
     await action();
     const screen = await this.driver.read();
+    this.report(checkExperiments(this.screen, screen));
     this.screen = screen;
     this.#history[screen.historyIndex] = screen;
     this.links.add(screen.link);
@@ -108,6 +117,7 @@ export class Session {
     const shared = await this.driver.readInNewTab(screen.link);
     this.report(shared.errors.map((message) => ({ kind: 'shared link: error', message })));
     this.report(compareScreens('shared link', screen, shared));
+    this.report(checkSharedWord(screen, shared));
     return screen;
   }
 }

@@ -34,6 +34,12 @@ it.each([
   expect(wordOf(page)).toBe(expected);
 });
 
+it('is not replaced by what a lesson writes to other rows', async () => {
+  const page = await write(await visit(), 'plum');
+  await page.app.questions.open('page');
+  expect(wordOf(page)).toBe('plum');
+});
+
 it('returns with each size’s experiment', async () => {
   const page = await write(await visit(), 'plum');
   await page.app.sizes.open('1 TB');

@@ -189,7 +189,8 @@ export class AppScreens {
       const act = action?.act;
       if (act) this.controls.set(name, () => apply(act));
     }
-    return { picture: itemsOf(scene), description };
+    // A link's summary changes the picture's labels, so only the other sequences compare them.
+    return { picture: itemsOf(scene), description: this.#hasAllModes ? '' : description };
   }
 
   #offerStepper({ links, steps }: SandboxScreen): void {

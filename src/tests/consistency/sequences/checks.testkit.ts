@@ -44,32 +44,32 @@ export const isSame = (a: ScreenSummary, b: ScreenSummary, aspect: Aspect): bool
 const isTextCurrent = ({ kind, isPlaying }: ScreenSummary): boolean =>
   (kind !== 'workbench' && kind !== 'question') || !isPlaying;
 
-/** A summary replaces the sender's caption, and with it the picture's highlight and its optional labels. */
+/** A summary replaces the sender's caption, and with it the picture's highlight. */
 const withoutCaption = (screen: ScreenSummary): ScreenSummary => ({
   ...screen,
   isSummary: false,
   headline: '',
   detail: '',
-  description: screen.description.replace(/Highlighted.*?[.?!] /, '').replace(/; was “.*?”| \(set order .*?\)/g, ''),
+  description: screen.description.replace(/Highlighted.*?[.?!] /, ''),
 });
+
+function restoredAspects(action: string, { kind, isReplay }: ScreenSummary): readonly Aspect[] {
+  if (['page', 'course'].includes(kind)) return ['screen'];
+  if (!isReplay || action === 'Previous step') return ALL_ASPECTS;
+  // No link holds the replay. A shared one opens at its moment, and the address bar's at its end.
+  return action === 'shared link' ? ['screen', 'position', 'events'] : ['screen'];
+}
 
 /** Reports the first aspect in which `actual`, the result of `action`, differs from `expected`. */
 export function compareScreens(
   action: string,
   expected: ScreenSummary,
   actual: ScreenSummary,
-  aspects: readonly Aspect[] = ['page', 'course'].includes(expected.kind)
-    ? ['screen']
-    : ALL_ASPECTS,
+  aspects: readonly Aspect[] = restoredAspects(action, expected),
 ): readonly Fault[] {
   // A link to one moment or to the course leaves the tour behind.
   if (!/^shared link|the course$/.test(action) && expected.tourCaption !== actual.tourCaption)
     return [{ kind: `${action}: wrong moment of the tour`, message: actual.tourCaption }];
-  // No link holds the replay. A shared one opens at its moment, and the address bar's at its end.
-  if (expected.isReplay && aspects === ALL_ASPECTS && action !== 'Previous step') {
-    const moment = action === 'shared link' ? (['position', 'events'] as const) : [];
-    return compareScreens(action, expected, actual, ['screen', ...moment]);
-  }
   if (expected.isSummary !== actual.isSummary)
     return compareScreens(action, withoutCaption(expected), withoutCaption(actual), aspects);
   // A puzzle's Check that finds no solution changes nothing, so no link holds its result.

@@ -15,11 +15,13 @@ export function* checkNext(name: string, before: Screen, after: Screen): Iterabl
 }
 
 /** A new tab must go on with the word that the link's run has written. */
-export function* checkSharedWord({ run }: Screen, { word, kind }: ScreenSummary): Iterable<Fault> {
-  const written = wordInRun(run) ?? DEFAULT_WORD;
-  // A lesson's link can also hold a word that the reader has yet to write.
-  const isLost = kind === 'question' ? word === DEFAULT_WORD : word !== undefined;
-  if (isLost && written !== DEFAULT_WORD && word !== written)
+export function* checkSharedWord(
+  { run, word: own }: Screen,
+  { word }: ScreenSummary,
+): Iterable<Fault> {
+  const written = wordInRun(run);
+  // The user may have typed another word since, which only a lesson's link holds.
+  if (written === own && word !== written)
     yield { kind: 'shared link: wrong word', message: `“${word}” instead of “${written}”` };
 }
 

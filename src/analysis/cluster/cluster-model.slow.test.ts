@@ -21,6 +21,12 @@ const nodeOf = (model: ClusterModel, id: string) => nodesOf(model).find((node) =
 const lastMark = (model: ClusterModel, id: string) => nodeOf(model, id).marks?.at(-1);
 
 describe('the count of acks', () => {
+  it('has no ack from a dead node in fast playback, once a later write is durable', () => {
+    const run = new RunSource(createHomeRun()).to(2_000_000).act({ op: 'lose', target: 'C1' });
+    const { count } = modelOf(run.after(100_000), { lsnsPerColumn: 64 });
+    expect(count).toMatchObject({ unit: 'acks', result: 'durable', sets: [{ value: 5 }] });
+  });
+
   it('turns the records green, and moves the line, on the fourth ack', () => {
     const run = sixNodes().until('commit-queued', 'acked', 'acked', 'acked');
     const before = modelOf(run);

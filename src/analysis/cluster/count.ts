@@ -137,10 +137,15 @@ function drawnLsn({ view, group, write, placement, options }: Context): Lsn | un
   return write?.groups.find(({ id }) => id === group.id)?.lastLsn;
 }
 
-/** Under load, the latest record changes in every frame, so the count is of one that has settled. */
+/**
+ * Under load, the latest record changes in every frame, so the count is of one that has settled. It is
+ * newer than a failed node's last ack, which would look like an ack from that node now.
+ */
 function settledLsn(context: Context): Lsn {
   const { view, group, lsnsPerColumn } = context;
-  return Math.max(firstOwnLsn(context), Math.min(group.pgcl, view.volume.vdl - lsnsPerColumn));
+  const failed = group.segments.filter((each) => isOutOfService(segmentStatus(view, each)));
+  const lsn = Math.max(view.volume.vdl - lsnsPerColumn, ...failed.map((each) => each.ackedScl + 1));
+  return Math.max(firstOwnLsn(context), Math.min(group.pgcl, lsn));
 }
 
 /**

@@ -1,5 +1,7 @@
 /** What Search offers first during a presented tour, for the questions of an audience. */
+
 import { MISCONCEPTIONS } from '../../../../lessons/articles/misconceptions.ts';
+import { VERDICT_LABELS } from '../../../../lessons/articles/verdict.ts';
 import { STORY } from '../../../../lessons/story/order.ts';
 import type { PageServices } from '../../../kit/hooks/page.ts';
 import { QUESTION_DESTINATIONS } from './palette-destinations.ts';
@@ -13,12 +15,15 @@ export const STORY_QUESTIONS: readonly PaletteEntry[] = STORY.slice(1).flatMap(
   ({ name }) => QUESTION_DESTINATIONS.find(({ id }) => id === `question ${name}`) ?? [],
 );
 
-/** The correction is left out, because the audience sees the list too. */
+/** The lesson's step shows the facts, but does not name the claim, so a notice does. */
 export const MISCONCEPTION_ENTRIES: readonly PaletteEntry[] = MISCONCEPTIONS.map(
-  ({ id, claim, shownIn }) => ({
+  ({ id, claim, verdict, shownIn }) => ({
     id: `misconception ${id}`,
     name: `“${claim}”`,
-    category: 'misconception',
-    onSelect: ({ questions }) => void questions.open(shownIn, true),
+    category: VERDICT_LABELS[verdict].toLowerCase(),
+    onSelect: ({ questions, store }) => {
+      store.getState().toast(`${VERDICT_LABELS[verdict]}: “${claim}”`);
+      void questions.open(shownIn, true);
+    },
   }),
 );

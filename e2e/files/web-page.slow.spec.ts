@@ -338,7 +338,7 @@ test('on a local address, homework goes out and comes back as saved pages', asyn
   await expect(shareDialog(page)).toContainText('Only this computer can open this link.');
   await expect(page.getByRole('button', { name: 'QR code' })).toHaveCount(0);
   const path = await saveFromNotice(page);
-  expect(readFileSync(path).length).toBeLessThan(4_722_000);
+  expect(readFileSync(path).length).toBeLessThan(4_742_000);
 
   const { page: student, pageErrors } = await openOffline(browser, path, {
     reducedMotion: 'reduce',

@@ -131,7 +131,7 @@ const sequence = fc.record({
   ),
 });
 
-it.each(await fc.sample(sequence, { seed: 1, numRuns: SEQUENCES, unbiased: true }))(
+it.each(await fc.sample(sequence, { seed: 1, numRuns: SEQUENCES }))(
   'sequence %# keeps its caption true, and stops time when asked',
   async ({ link, actions }) => {
     const page = await openPage(link);

@@ -96,6 +96,19 @@ describe('in the talk', () => {
     expect(facts()).toEqual({ ...cold, view: { ...view, timeUs: expect.any(Number) } });
   });
 
+  it('gives an early press the part of the way that is ready', async () => {
+    const { app, frames, go, account, facts } = await open('#q=talk&m=9');
+    lookAheadOf(app);
+    frames.costMs = 1;
+    const start = simulated;
+    while (simulated < start + 20_000) frames.advance(16);
+    frames.costMs = 0;
+    const events = await eventsDuring(() => go(10).then(account));
+    expect(events).toBeGreaterThan(MAX_EVENTS);
+    expect(events).toBeLessThan(app.player.count() - 20_000);
+    expect(facts()).toEqual((await open('#q=talk&m=10')).facts());
+  });
+
   it('shows nothing of the future on the way to a moment, and follows a kill there', async () => {
     const [warm, cold] = [await open('#q=talk&m=9'), await open('#q=talk&m=9')];
     const before = warm.facts();

@@ -17,8 +17,9 @@ const REST_MS = 500;
 
 interface Job {
   /** Undefined until the stop's code has loaded. */
-  task?: SlicedTask;
+  question?: Question | null;
   isLoading?: boolean;
+  task?: SlicedTask | undefined;
   isDone?: boolean;
   result?: PreparedRun;
 }
@@ -54,6 +55,8 @@ class LookAhead {
     this.#cancelTimer = frames.after(REST_MS, () => {
       const stops = findStops(this.#app, [...this.#jobs.keys()]);
       this.#jobs = new Map(stops.map((stop) => [stop, this.#jobs.get(stop) ?? {}]));
+      // A new task continues from the job's result, or from the player if that has overtaken it.
+      for (const job of this.#jobs.values()) job.task = undefined;
       this.#work();
     });
   };
@@ -66,41 +69,40 @@ class LookAhead {
     }
     const [stop, job] = [...this.#jobs].find(([, it]) => !it.isDone && !it.isLoading) ?? [];
     if (!stop || !job) return;
-    if (!job.task) void this.#load(stop, job);
-    else job.isDone = this.#advance(job.task);
+    if (stop.lesson && job.question === undefined) void this.#load(stop.lesson, job);
+    else job.isDone = this.#advance(stop, job);
     this.#cancelTimer = frames.after(0, this.#work);
   };
 
   /** Returns true once the task is over. The press that opens the stop reports any failure. */
-  #advance(task: SlicedTask): boolean {
+  #advance(stop: Stop, job: Job): boolean {
+    job.task ??= this.#prepare(stop, job);
     try {
-      return runSlice(this.#app.frames, task).done === true;
+      return runSlice(this.#app.frames, job.task).done === true;
     } catch {
       return true;
     }
   }
 
-  async #load(stop: Stop, job: Job): Promise<void> {
-    job.isLoading = !!stop.lesson;
-    const question = stop.lesson && (await this.#loadQuestion(stop.lesson));
-    job.task = this.#prepare(stop, job, question);
-    if (!job.isLoading) return;
+  async #load(name: LessonName, job: Job): Promise<void> {
+    job.isLoading = true;
+    await this.#app.questions.preload(name);
+    const isQuestion = lessonKindOf(name) === 'question';
+    job.question = isQuestion ? await loadQuestion(name).catch(() => null) : null;
     job.isLoading = false;
     this.#rest();
   }
 
-  async #loadQuestion(name: LessonName): Promise<Question | null> {
-    await this.#app.questions.preload(name);
-    return lessonKindOf(name) === 'question' ? loadQuestion(name).catch(() => null) : null;
-  }
-
-  *#prepare({ lesson, place }: Stop, job: Job, question: Question | null): SlicedTask {
-    const { playing } = this.#app;
+  *#prepare({ lesson, place }: Stop, job: Job): SlicedTask {
+    const [{ playing }, { question }] = [this.#app, job];
     if (question?.preparation) {
       const run = place?.run ?? question.opening(undefined, playing.word.getState())?.run;
       if (run && question.owns?.(run) !== false) yield* question.preparation.fillCaches(run);
     }
-    if (place) job.result = yield* prepareRun(playing, place, !lesson, this.#results());
+    if (!place) return;
+    yield* prepareRun(playing, place, !lesson, this.#results(), (result) => {
+      job.result = result;
+    });
   }
 }
 

@@ -16,7 +16,7 @@ const MAX_EVENTS = 200_000;
 /** A copy may simulate nearly this many events again, to restore what reads them. */
 const MIN_SKIPPED_EVENTS = 2_048;
 
-/** Nothing moves the timeline or the recording once they are prepared. */
+/** The timeline and the recording only ever move toward their stop. */
 export interface PreparedRun {
   readonly run: Run;
   readonly timeline: RunTimeline;
@@ -35,13 +35,17 @@ function copyPlayed(handle: PlayerHandle, hasAccount: boolean): PreparedRun {
   return { run, recording, timeline: handle.player.copyBeforeAct(Number.POSITIVE_INFINITY) };
 }
 
-/** Continues from the player's timeline or from one in `earlier`, whichever has got furthest. */
+/**
+ * Continues from the player's timeline or from one in `earlier`, whichever has got furthest.
+ * `onStart` gets the result before it is complete, because a part of the way helps an early press too.
+ */
 export function* prepareRun(
   handle: PlayerHandle,
   { run, at }: Place,
   hasAccount: boolean,
   earlier: readonly PreparedRun[],
-): SlicedTask<PreparedRun> {
+  onStart: (prepared: PreparedRun) => void,
+): SlicedTask {
   const sources = earlier.filter((each) => hasSameScenarioAndSeed(each.run, run));
   if (hasSameScenarioAndSeed(handle.player.run(), run))
     sources.push(copyPlayed(handle, hasAccount));
@@ -55,6 +59,7 @@ export function* prepareRun(
     ? (source?.recording?.forkFor(run) ??
       RunRecording.start(run, timeline.forkBeforeIntervention(-1)))
     : undefined;
+  onStart({ run, timeline, recording });
   function* record(): SlicedTask {
     do yield;
     while (recording && !recording.advanceTo(timeline.position, EVENTS_PER_YIELD));
@@ -63,7 +68,6 @@ export function* prepareRun(
   timeline.listener = (event) => recording?.read(event, world, timeline.writes());
   while (timeline.count < MAX_EVENTS && !timeline.advanceTo(at, EVENTS_PER_YIELD)) yield;
   yield* record();
-  return { run, timeline, recording };
 }
 
 /**

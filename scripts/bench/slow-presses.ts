@@ -18,7 +18,10 @@ interface Press {
 async function watch(readingMs: number): Promise<Press> {
   const seen = { waitMs: 0, isEmpty: false, longestTaskMs: 0 };
   const observer = new PerformanceObserver((list) => {
-    seen.longestTaskMs = Math.max(seen.longestTaskMs, ...list.getEntries().map((it) => it.duration));
+    seen.longestTaskMs = Math.max(
+      seen.longestTaskMs,
+      ...list.getEntries().map((it) => it.duration),
+    );
   });
   observer.observe({ type: 'longtask' });
   const canvas = CanvasRenderingContext2D.prototype;

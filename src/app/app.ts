@@ -41,7 +41,7 @@ import { LessonPlayer } from './lessons/lesson-player.ts';
 import type { LessonDeps } from './lessons/question-lesson.ts';
 import { SizeSwitcher } from './lessons/size-switcher.ts';
 import { OwnStatementReader } from './own-statement/reader.ts';
-import { createPlayer, type PlayerHandle } from './player/create-player.ts';
+import { createPlayer, type PlayerHandle, type PlayerHooks } from './player/create-player.ts';
 import { isWorthSkippingAhead } from './player/guided-pace.ts';
 import { paceSkipsIdleTime } from './player/pace-mode.ts';
 import { isUserChosenRate } from './player/playback.ts';
@@ -238,6 +238,21 @@ function keepStoreCurrent(
   feed.onRefresh(() => hideStaleDescription(player, store));
 }
 
+type HookDeps = Pick<AppServices, 'player' | 'store' | 'reducedMotion'> & { feed: SummaryFeed };
+
+const playerHooks = (
+  { player, store, feed, reducedMotion }: HookDeps,
+  questions: AppServices['questions'],
+): PlayerHooks => ({
+  reducedMotion,
+  pausePredicate: () => buildPausePredicate(player, store, feed),
+  keepsRate: (rateUs) => keepsRate(store, rateUs),
+  skipsIdleTime: () => !questions.playsIdleTime() && isGuided(store, player),
+  describeAct: describeActWithTime,
+  onNothingAhead: (grain) =>
+    store.getState().toast(NOTHING_PENDING_MESSAGES[grain], { tone: 'problem' }),
+});
+
 const copyScreenLink = (app: Pick<AppServices, 'links' | 'questions'>): Promise<void> =>
   app.links.copyLinkOrOpenShare(describeUserData(listScreenUserData(app)));
 
@@ -267,15 +282,7 @@ export function createApp(
   const links = new LinkSync({ ...core, ...lessons, reducedMotion, address, storage });
   lessons.sizes.isInTour = () => links.tours.state.getState() !== null;
   const sqlRunner = new SqlRunner({ ...core, parse: platform.parse ?? parseSqlLazily });
-  playing.setHooks({
-    reducedMotion,
-    pausePredicate: () => buildPausePredicate(player, store, feed),
-    keepsRate: (rateUs) => keepsRate(store, rateUs),
-    skipsIdleTime: () => !lessons.questions.playsIdleTime() && isGuided(store, player),
-    describeAct: describeActWithTime,
-    onNothingAhead: (grain) =>
-      store.getState().toast(NOTHING_PENDING_MESSAGES[grain], { tone: 'problem' }),
-  });
+  playing.setHooks(playerHooks({ ...core, feed, reducedMotion }, lessons.questions));
   keepStoreCurrent(feed, { player, store, sqlRunner, ownStatement });
   const say = (sentence: string): void => {
     if (!lessons.questions.isSkipping()) announce(sentence);

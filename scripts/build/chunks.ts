@@ -81,7 +81,7 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
   // What embeds share with the app.
   links: [
     ...['app/url/tour-route.ts', 'app/tours/tour-player.ts', 'web/tours'],
-    'app/tours/tour-controls.ts',
+    ...['app/tours/tour-controls.ts', 'app/url/left-moment.ts'],
     'app/console/console-api.ts',
     ...['app/run/current-engine.ts', 'app/store/parse-opened.ts'],
     'scenario/links/engine-notice.ts',

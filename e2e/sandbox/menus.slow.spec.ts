@@ -185,6 +185,8 @@ for (const viewport of [
           }),
         );
         expect(covered).toEqual([]);
+        // A second tap that came sooner would be part of a double tap, which leaves the menu open.
+        await page.waitForTimeout(700);
         await button(page, `Actions for ${name}`).tap();
         await expect(page.getByRole('menu')).toBeHidden();
       }

@@ -138,8 +138,8 @@ function drawnLsn({ view, group, write, placement, options }: Context): Lsn | un
 }
 
 /**
- * Under load, the latest record changes in every frame, so the count is of one that has settled. It is
- * newer than a failed node's last ack, which would look like an ack from that node now.
+ * Under load, the latest record changes in every frame, so the count is of one that has settled. If
+ * possible, that record follows a failed node's last ack, so that the node does not appear to be acking.
  */
 function settledLsn(context: Context): Lsn {
   const { view, group, lsnsPerColumn } = context;

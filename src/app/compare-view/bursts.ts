@@ -6,7 +6,7 @@ import type { Intervention } from '../../sim/aurora/intervention.ts';
 import { endOfInstant, type Micros, type Position } from '../../sim/engine/time.ts';
 import type { AppServices } from '../app.ts';
 import { mirroredRunOf } from '../compare/mysql-run.ts';
-import { timeLapse as lapseLegs } from '../director/legs.ts';
+import { timeLapse } from '../director/legs.ts';
 import { travel } from '../director/traveler.ts';
 import { interventionLimitMessage, undoHistory } from '../run/run-history.ts';
 
@@ -24,14 +24,14 @@ export async function arrive({ player, playing }: Services): Promise<boolean> {
 }
 
 /** Goes through a burst until `toUs`. Returns false if the reader has paused or taken over. */
-export function timeLapse(
+export function timeLapseBurst(
   { player, playing }: Services,
   toUs: Micros,
   isWatched: boolean,
 ): Promise<boolean> {
   const strideUs = isWatched && !playing.reducedMotion() ? BURST_US / BURST_JUMPS : BURST_US;
   const catchUp = () => mirroredRunOf(playing).whenCaughtUp();
-  return travel(player, lapseLegs(playing, { toUs, strideUs, jumpMs: JUMP_MS, catchUp }));
+  return travel(player, timeLapse(playing, { toUs, strideUs, jumpMs: JUMP_MS, catchUp }));
 }
 
 /** Returns to just before the run's act number `index`. Undoing it, where that is possible, keeps it out of the branches. */

@@ -9,7 +9,7 @@ import { endOfInstant, type Micros, millis, seconds } from '../../sim/engine/tim
 import type { AppServices } from '../app.ts';
 import { mirroredRunOf } from '../compare/mysql-run.ts';
 import type { PacedPhase } from '../run/run-player.ts';
-import { addActs, arrive, returnToStart, timeLapse } from './bursts.ts';
+import { addActs, arrive, returnToStart, timeLapseBurst } from './bursts.ts';
 import { phaseChangesOf } from './failover-reader.ts';
 import type { BothClusters } from './reader.ts';
 
@@ -165,7 +165,7 @@ export async function startCrashBurst(
   const at = player.position();
   const acts = crashAtBacklogPeak(timeline.kernel, at, logMb, player.writerAt(at));
   if (!addActs(services, acts) || !(await arrive(services))) return;
-  if (!(await timeLapse(services, justAfter(acts[1].at.timeUs), !isAgain)) || !isAgain) return;
+  if (!(await timeLapseBurst(services, justAfter(acts[1].at.timeUs), !isAgain)) || !isAgain) return;
   const resumption = findResumption(timeline.kernel, []);
   if (resumption) player.seek(endOfInstant(justAfter(resumption.atUs)));
 }

@@ -20,7 +20,7 @@ import { interventionLimitMessage } from '../run/run-history.ts';
 import { sendWord } from '../stepper/send-word.ts';
 import { followsOwnStatement, lastTypedAct } from '../store/own-statement-choice.ts';
 import type { ViewAction } from '../store/ui-state.ts';
-import { timeLapse } from './bursts.ts';
+import { timeLapseBurst } from './bursts.ts';
 import {
   goToNextPhase,
   hasNextPhase,
@@ -121,7 +121,7 @@ function nextStep(services: Services, both: BothClusters): (() => unknown) | nul
   const nowUs = services.player.shownUs();
   const raceUs = nextRaceStopUs(both, nowUs);
   const [crashUs = -1, burst] = [failover.burst?.endUs, !race && replicas?.burst];
-  if (nowUs < crashUs) return () => timeLapse(services, justAfter(crashUs), true);
+  if (nowUs < crashUs) return () => timeLapseBurst(services, justAfter(crashUs), true);
   if (hasNextPhase(both)) return () => goToNextPhase(services, both, raceUs);
   if (burst) return () => playBurst(services, burst);
   if (race && raceUs !== undefined) return () => goToNextStop(services, race);

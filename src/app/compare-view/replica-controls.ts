@@ -25,7 +25,7 @@ import { diagnosePlayer } from '../selectors/diagnosis.ts';
 import { seekTo } from '../stepper/find-request.ts';
 import { chooseWordActs } from '../stepper/send-word.ts';
 import { idleSession } from '../stepper/sessions.ts';
-import { addActs, arrive, returnToStart, timeLapse } from './bursts.ts';
+import { addActs, arrive, returnToStart, timeLapseBurst } from './bursts.ts';
 
 type Services = Pick<AppServices, 'player' | 'playing' | 'store'>;
 
@@ -110,7 +110,7 @@ export function burstChoice({ player }: Pick<Services, 'player'>): BurstChoice {
 export async function playBurst(services: Services, { at, perSecond, word }: Burst): Promise<void> {
   const { player } = services;
   const isWatched = perSecond >= MIN_WATCHED_PER_SECOND;
-  if (!(await timeLapse(services, at.timeUs + BURST_US, isWatched)) || !word) return;
+  if (!(await timeLapseBurst(services, at.timeUs + BURST_US, isWatched)) || !word) return;
   const spanUs = player.inspect(maxDeliveryUs);
   const result = await seekTo(
     player,

@@ -1,7 +1,7 @@
 /**
- * Takes the player to a stop that a driver has found: the replay, a tour or Compare. A trip is a
- * series of legs from `legs.ts`. A dialog holds it, a pause stops it, and any other move of the
- * player replaces it.
+ * Moves the player to the next stop of a replay, a tour or Compare. A trip is a generator of seeks,
+ * animations and delays, called legs (`legs.ts`). A dialog suspends it, Pause cancels it, and any other
+ * move of the player replaces it.
  */
 import { Emitter } from '../../sim/engine/emitter.ts';
 import { memoize } from '../../sim/engine/memoize.ts';
@@ -18,7 +18,7 @@ export type TripEnd = 'arrived' | 'stopped' | 'replaced';
 interface TripOptions {
   /** True if a pause only holds the trip, until `proceed` is called. */
   readonly survivesPause?: boolean;
-  /** Called after each leg's start, before the player's subscribers hear of it. */
+  /** Called after each leg's start, before the player's subscribers are notified. */
   onLeg?(isUnderWay: boolean): void;
   onEnd?(end: TripEnd): void;
 }
@@ -100,7 +100,7 @@ export class Traveler {
     else this.#end('stopped');
   }
 
-  /** The page sees the player's new position and the trip's state together. */
+  /** Batches the work, so that subscribers get the new position and the trip's state in one notification. */
   #steer(work: () => void): void {
     this.#player.batch(() => {
       const wasSteering = this.#isSteering;

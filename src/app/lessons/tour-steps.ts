@@ -44,7 +44,7 @@ const isPresentingDetour = ({ links, store }: TourStepDeps): boolean =>
   store.getState().presenting &&
   store.getState().course === null;
 
-/** After these, the stepper would go on to something that nobody has asked about. */
+/** These actions start another request or leave the steps, so a detour ends before them. */
 const STEPPER_EXITS: readonly (string | undefined)[] = ['write', 'resume', 'return', 'coalesce'];
 
 /** Takes the next step of a detour's answer, which reveals a prediction too. Returns false at its end. */

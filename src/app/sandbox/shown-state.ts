@@ -16,7 +16,7 @@ export interface ShownState {
   /** The tools, while one of their views has the picture's place. */
   readonly view: PageTools | null;
   readonly isPresenting: boolean;
-  /** True while the presenter is not pointing, so the picture leaves out what to click. */
+  /** True in Present while the pointer is idle. The picture then omits its hints about what to click. */
   readonly hidesHints: boolean;
   /** True while a tour supplies the words and the controls. */
   readonly isInTour: boolean;

@@ -39,7 +39,7 @@ interface TourHost
   screen(): unknown;
   /** Returns everything that a link to the page would hold. */
   snapshot(): object;
-  /** True if the screen shows something else than the moment, and not just another view of it. */
+  /** True if the screen shows something other than the moment, and not just another view of it. */
   hasLeft(place: TourPlace): boolean;
 }
 

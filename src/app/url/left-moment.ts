@@ -13,7 +13,7 @@ import {
 import type { TourPlace } from '../tours/tour-player.ts';
 import { isPictureOnly, parseMomentLink } from './tour-route.ts';
 
-/** Playback asks for every frame, so a moment's link is parsed once, and compared once with each run. */
+/** Cached, because playback calls `hasLeftMoment` in every frame. */
 const readMoment = memoize(({ link }: Tour['moments'][number]) => {
   const route = parseMomentLink(link);
   const hasRun = memoize((run: Run) =>
@@ -28,7 +28,7 @@ const nameOf = (screen: Screen): string =>
 
 /**
  * True if the reader has gone to another screen, or has changed a moment's run or its time. A moment
- * that is a lesson lasts through that lesson's steps. An embed of plain runs names no `screen`.
+ * that is a lesson lasts through that lesson's steps. An embed without lessons omits `screen`.
  */
 export function hasLeftMoment(place: TourPlace, player: RunPlayer, screen?: Screen): boolean {
   const moment = place.tour.moments[place.index];

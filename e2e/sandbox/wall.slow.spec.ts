@@ -1,4 +1,4 @@
-import type { Page } from '@playwright/test';
+import type { Locator, Page } from '@playwright/test';
 import { SAMPLE_TOUR, tourFragment } from '../../src/app/tours/tour.testkit.ts';
 import { DEFAULT_LINK, encodeLink } from '../../src/scenario/links/link.ts';
 import { expect, expectAccessible, FIRST_VISIT, REDUCED_MOTION, test } from '../fixtures.ts';
@@ -27,7 +27,7 @@ test('the talk has one caption, and its picture keeps its size and place', async
   await openPage(page, '#q=talk&present');
   await expect(page.locator('[data-wall]')).toBeVisible();
   const first = (await pictureBox(page))!;
-  expect(first.height / LAPTOP.height).toBeGreaterThan(0.75);
+  expect(first.height / LAPTOP.height).toBeGreaterThan(0.79);
   for (let moment = 2; moment <= 15; moment++) {
     await page.keyboard.press('PageDown');
     await expect(page.getByText(`Moment ${moment} of 15`, { exact: true })).toBeInViewport();
@@ -43,6 +43,102 @@ test('another tour keeps the simulation’s line, and names its author', async (
   await expect(page.locator('[data-wall] #headline')).toBeInViewport({ ratio: 1 });
   await expect(page.getByText('The tour’s author writes:')).toBeInViewport({ ratio: 1 });
 });
+
+test('an author’s caption gives way to a lesson’s question and to its steps', async ({ page }) => {
+  const links = [SAMPLE_TOUR.moments[0]!.link, '#q=row', '#q=quorum', '#q=vdl'];
+  const moments = links.map((link) => ({ link, caption: 'Watch this.' }));
+  await openPage(page, `${tourFragment({ title: 'Lessons', moments })}&present`);
+  await expect(page.locator('[data-wall]')).toBeVisible();
+  const first = (await pictureBox(page))!;
+  const [quote, headline] = [page.locator('#tour blockquote'), page.locator('#headline')];
+  const fontPx = (text: Locator) =>
+    text.evaluate((each) => Number.parseFloat(getComputedStyle(each).fontSize));
+  const expectCaption = async (large: Locator, small: Locator) => {
+    await expect
+      .poll(async () => (await fontPx(large)) / (await fontPx(small)))
+      .toBeGreaterThan(1.5);
+    for (const each of [large, small]) await expect(each).toBeInViewport({ ratio: 1 });
+  };
+  const press = async (key: string, id: string) => {
+    await page.keyboard.press(key);
+    await expect(headline).toHaveAttribute('data-caption', id);
+    await expect.poll(async () => (await pictureBox(page))?.height).toBeCloseTo(first.height, -0.5);
+  };
+  await press('PageDown', 'row.groups');
+  await expectCaption(quote, headline);
+  await press('PageDown', 'row.prompt');
+  await expect(quote).toBeHidden();
+  await press('PageUp', 'row.groups');
+  await expectCaption(quote, headline);
+  await press('PageDown', 'row.prompt');
+
+  await press('PageDown', 'quorum.prompt');
+  await expectCaption(headline, quote);
+  await expect(page.getByRole('group', { name: 'Your prediction' })).toBeInViewport({ ratio: 1 });
+  await press('2', 'quorum.committed');
+  await expect(quote).toBeHidden();
+
+  await button(page, 'Moment 4').click();
+  await expectCaption(headline, quote);
+  await page.keyboard.press('PageDown');
+  await expect(quote).toBeHidden();
+});
+
+for (const suffix of ['m=11&present', 'm=14'])
+  test(`the talk’s caption waits for its picture at ${suffix}`, async ({ page }) => {
+    await page.addInitScript(() => {
+      const check = (): void => {
+        const isUnready = document.querySelector('progress, [data-caption="faster.pending"]');
+        const quote = document.querySelector('#tour blockquote');
+        if (isUnready && quote?.checkVisibility({ visibilityProperty: true }))
+          sessionStorage.setItem('wasEarly', 'true');
+        requestAnimationFrame(check);
+      };
+      check();
+    });
+    await openPage(page, `#q=talk&${suffix}`);
+    await expect(page.locator('#tour blockquote')).toBeVisible();
+    await expect(page.locator('#headline')).not.toHaveAttribute('data-caption', 'faster.pending');
+    expect(await page.evaluate(() => sessionStorage.getItem('wasEarly'))).toBeNull();
+  });
+
+test('a remote closes Questions, Share or a menu, and then moves on', async ({ page }) => {
+  await openPage(page, '#q=talk&m=3&present');
+  for (const [open, role, key] of [
+    [() => button(page, 'Questions').click(), 'dialog', 'PageDown'],
+    [() => button(page, 'Share').click(), 'dialog', 'PageUp'],
+    [() => button(page, 'Kill C2').click({ button: 'right' }), 'menu', 'PageDown'],
+  ] as const) {
+    await open();
+    await expect(page.getByRole(role).and(page.locator(':focus-within'))).toBeVisible();
+    await page.keyboard.press(key);
+    await expect(page.getByRole(role)).toBeHidden();
+    await expect(page).toHaveURL(/#q=talk&m=3&present$/);
+  }
+  await page.keyboard.press('PageDown');
+  await expect(page).toHaveURL(/#q=talk&m=4&present$/);
+});
+
+for (const viewport of [LAPTOP, PHONE])
+  test(`the header and a misconception stay below the picture at ${viewport.width}`, async ({
+    page,
+  }) => {
+    await page.setViewportSize(viewport);
+    await openPage(page, '#q=talk&m=3&present');
+    const expectBelowPicture = async (part: Locator) => {
+      await expect(part).toBeInViewport({ ratio: 1 });
+      const picture = (await pictureBox(page))!;
+      expect((await part.boundingBox())!.y).toBeGreaterThanOrEqual(picture.y + picture.height);
+    };
+    await expectBelowPicture(page.locator('#header'));
+    await button(page, 'Questions').click();
+    await page.getByRole('option', { name: /three acknowledgments/ }).click();
+    await expect(page.locator('#headline')).toHaveAttribute('data-caption', /^s05/);
+    const claim = page.getByText(/^False: “A commit needs three/);
+    await expectBelowPicture(claim);
+    await page.keyboard.press('PageUp');
+    await expect(claim).toBeHidden();
+  });
 
 test('controls and hints appear for the pointer and for Tab, but not for a remote', async ({
   page,

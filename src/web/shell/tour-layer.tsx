@@ -1,16 +1,18 @@
 import { useLayoutEffect } from 'react';
 import { flushSync } from 'react-dom';
 import { useStore } from 'zustand';
+import type { Screen } from '../../app/store/navigation/screen.ts';
 import type { TourBarState } from '../../app/tours/tour-controls.ts';
 import { focusRegion } from '../kit/focus-region.ts';
-import { useAppState, usePage } from '../kit/hooks/page.ts';
+import { type PageServices, useAppState, usePage } from '../kit/hooks/page.ts';
 import { useFollowed } from '../kit/hooks/use-followed.ts';
 import { HomeworkRow } from '../tours/homework-row.tsx';
 import { ExitButton } from '../tours/presenter-bar.tsx';
-import { TourBar } from '../tours/tour-bar.tsx';
+import { type QuoteRole, TourBar } from '../tours/tour-bar.tsx';
 import { TourLink } from '../tours/tour-link.tsx';
 import { tourControlsOf } from './follow-tours.ts';
 import { headlineOnScreen } from './headline.ts';
+import { AskedClaim } from './presenting/asked-claim.tsx';
 import { exitPresentation } from './presenting/presenter-layer.tsx';
 
 /** The tour's bar, whenever a tour is open. */
@@ -19,9 +21,26 @@ export function TourLayer() {
   return state && <OpenTour state={state} />;
 }
 
+/** Present reduces these screens to a picture and a headline. The others keep their problem's text. */
+const WALL_SCREENS: readonly Screen['kind'][] = ['first', 'workbench', 'question', 'chapter'];
+
+/** The wall has one caption, so the author's gives way to a lesson's question, and to its steps. */
+function quoteRoleOf({ store, lessons }: PageServices, state: TourBarState): QuoteRole {
+  const { presenting, screen, course } = store.getState();
+  if (state.isOnDetour) return 'none';
+  if (!presenting || state.replacesControls || course !== null) return 'caption';
+  if (state.place.phase === 'exploring') return 'none';
+  return WALL_SCREENS.includes(screen.kind) && lessons.progress() !== 'asking' ? 'caption' : 'note';
+}
+
 function OpenTour({ state }: { readonly state: TourBarState }) {
   const page = usePage();
   const isPresenting = useAppState(({ presenting }) => presenting);
+  const { store, questions, player } = page;
+  const { quoteRole, isPending } = useFollowed([store, questions, player], () => ({
+    quoteRole: quoteRoleOf(page, state),
+    isPending: state.replacesControls && questions.caption()?.isPending === true,
+  }));
   useLayoutEffect(() => {
     document.documentElement.toggleAttribute('data-touring', true);
     return () => document.documentElement.removeAttribute('data-touring');
@@ -31,9 +50,12 @@ function OpenTour({ state }: { readonly state: TourBarState }) {
       controls={tourControlsOf(page)}
       state={state}
       isPresenting={isPresenting}
+      quoteRole={quoteRole}
+      isPending={isPending}
       headline={() => headlineOnScreen(page)}
       links={page.EmbedHeader ? null : <TourLinks state={state} isPresenting={isPresenting} />}
     >
+      {isPresenting && state.isOnDetour ? <AskedClaim /> : null}
       <Homework />
     </TourBar>
   );

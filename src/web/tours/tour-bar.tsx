@@ -29,6 +29,7 @@ import stepStyles from '../frame/step-bar.module.css';
 import { flag } from '../kit/class-names.ts';
 import { useSandbox } from '../kit/hooks/sandbox.ts';
 import { useFocusFallback } from '../kit/hooks/use-focus-fallback.ts';
+import { useFollowed } from '../kit/hooks/use-followed.ts';
 import { useLatest, useListeners } from '../kit/hooks/use-listeners.ts';
 import { Icon } from '../kit/icon.tsx';
 import styles from './tour-bar.module.css';
@@ -49,10 +50,16 @@ const isQuoted = ({ body }: TourState): boolean => body !== TALK_BODY;
 const returnLabelOf = (place: TourState): string =>
   isQuoted(place) ? 'Return to the tour' : 'Back to the talk';
 
+/** How the bar shows the author's words. A note is one small line below the screen's own caption. */
+export type QuoteRole = 'caption' | 'note' | 'none';
+
 interface TourBarProps extends PropsWithChildren {
   readonly controls: TourControls;
   readonly state: TourBarState;
   readonly isPresenting?: boolean;
+  readonly quoteRole?: QuoteRole | undefined;
+  /** True while the screen's picture is being simulated, apart from any seek. */
+  readonly isPending?: boolean;
   readonly links?: ReactNode;
   /** The headline on screen, which stands in for a missing caption. */
   headline(): string;
@@ -63,6 +70,8 @@ export function TourBar({
   controls,
   state,
   isPresenting,
+  quoteRole = state.isOnDetour ? 'none' : 'caption',
+  isPending = false,
   links,
   headline,
   children,
@@ -72,6 +81,7 @@ export function TourBar({
   const next = useRef<HTMLButtonElement>(null);
   const root = useFocusFallback<HTMLElement>(next);
   useReservedSpace(root);
+  const isSeeking = useFollowed([player], () => player.state() === 'seeking');
   const isEnd = !hasLessonStep && !place.tour.moments[place.index + 1];
   return (
     <section
@@ -84,11 +94,13 @@ export function TourBar({
       data-large={flag(replacesControls)}
       data-presenting={flag(isPresenting)}
       data-quoted={flag(isQuoted(place))}
-      data-uncaptioned={flag(isOnDetour || !captionOf(place))}
+      data-uncaptioned={flag(quoteRole === 'none' || !captionOf(place))}
+      data-note={flag(quoteRole === 'note')}
+      data-early={flag(isPending || (isSeeking && place.phase === 'arriving'))}
       data-detour={flag(isOnDetour)}
       data-wants-controls={flag(state.wantsControls)}
     >
-      <Quote place={place} isHidden={isOnDetour} />
+      <Quote place={place} isHidden={quoteRole === 'none'} />
       <div className={styles['steps']}>
         <button
           type="button"

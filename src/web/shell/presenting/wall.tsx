@@ -4,6 +4,7 @@ import { isBlankScreenKey } from '../keyboard-shortcuts.ts';
 import { BlankScreen } from './blank-screen.tsx';
 import { useFullScreen } from './use-full-screen.ts';
 import { useHidingControls } from './use-hiding-controls.ts';
+import { useRemoteCloses } from './use-remote-closes.ts';
 import './wall.css';
 
 /** What Present does to the whole window, whichever screen is open. */
@@ -14,6 +15,7 @@ function ActiveWall() {
   const [isBlank, setBlank] = useState(false);
   useFullScreen();
   useHidingControls();
+  useRemoteCloses();
   useEffect(() => {
     const onKeyDown = (event: KeyboardEvent): void => {
       if (!isBlankScreenKey(event, store.getState())) return;

@@ -4,6 +4,7 @@ import { MISCONCEPTIONS } from '../../../../lessons/articles/misconceptions.ts';
 import { VERDICT_LABELS } from '../../../../lessons/articles/verdict.ts';
 import { STORY } from '../../../../lessons/story/order.ts';
 import type { PageServices } from '../../../kit/hooks/page.ts';
+import { askedClaim } from '../../../shell/presenting/asked-claim.tsx';
 import { QUESTION_DESTINATIONS } from './palette-destinations.ts';
 import type { PaletteEntry } from './palette-entries.ts';
 
@@ -15,14 +16,13 @@ export const STORY_QUESTIONS: readonly PaletteEntry[] = STORY.slice(1).flatMap(
   ({ name }) => QUESTION_DESTINATIONS.find(({ id }) => id === `question ${name}`) ?? [],
 );
 
-/** The lesson's step shows the facts, but does not name the claim, so a notice does. */
 export const MISCONCEPTION_ENTRIES: readonly PaletteEntry[] = MISCONCEPTIONS.map(
   ({ id, claim, verdict, shownIn }) => ({
     id: `misconception ${id}`,
     name: `“${claim}”`,
     category: VERDICT_LABELS[verdict].toLowerCase(),
-    onSelect: ({ questions, store }) => {
-      store.getState().toast(`${VERDICT_LABELS[verdict]}: “${claim}”`);
+    onSelect: ({ questions }) => {
+      askedClaim.setState({ text: `${VERDICT_LABELS[verdict]}: “${claim}”`, lesson: shownIn });
       void questions.open(shownIn, true);
     },
   }),

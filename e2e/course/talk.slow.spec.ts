@@ -60,6 +60,13 @@ test('a question is a detour with one caption, which the clicker follows back to
   await expect(page).toHaveURL(/#q=talk&m=3&present$/);
 });
 
+test('the wall answers a kill during a failover', async ({ page }) => {
+  await openPage(page, '#q=talk&m=6&present');
+  await page.getByRole('button', { name: 'Kill C2' }).click();
+  await expect(page.locator('#caption').getByRole('status')).toHaveText('C2 is down.');
+  await expect(page.locator('#caption').getByRole('status')).toBeInViewport({ ratio: 1 });
+});
+
 test('the code of a later moment loads while the lecturer speaks', async ({ page }) => {
   const lesson = page.waitForRequest(/\/failover-[\w-]+\.js$/);
   await openPage(page, '#q=talk&m=10');

@@ -100,6 +100,9 @@ function workStatus(context: Context): ClientStatus {
   // A write that has waited for minutes is older than the events that are searched.
   const isWaiting = isBlocked && hasWaitingClient(view);
   const status = write ? writeStatus(context, write) : isWaiting ? waiting() : IDLE;
+  // The previous write's result would seem to say that the cluster still commits.
+  if (status.hasCommitted && !group.writesOk && !context.isFollowingWrite)
+    return { ...IDLE, wordings: ['no quorum'] };
   const lacksQuorum = status.state === 'waiting' && isWriteStalled && !group.writesOk;
   return lacksQuorum ? { ...status, wordings: ['waiting, no quorum', 'waiting'] } : status;
 }

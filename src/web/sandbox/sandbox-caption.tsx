@@ -31,6 +31,8 @@ function useCaption() {
     return {
       ...{ id, headline, detail, prompt, sql, phrase: subject?.phrase },
       labels: shownLinks(sandbox, state).map(([label]) => label),
+      // Present hides the detail, but an act must still get its answer.
+      answer: state.isPresenting && state.caption?.minorAnswer,
       isBusy: state.isBusy,
       isTicking: state.isCaptionTicking,
       isStepping: !!state.screen?.steps,
@@ -41,7 +43,7 @@ function useCaption() {
 /** `top` precedes the headline, and the children follow the links. */
 export function SandboxCaption({ top, children }: PropsWithChildren<{ readonly top?: ReactNode }>) {
   const sandbox = useSandbox();
-  const { id, headline, detail, prompt, sql, phrase, labels, ...mode } = useCaption();
+  const { id, headline, detail, prompt, sql, phrase, labels, answer, ...mode } = useCaption();
   const heading = useRef<HTMLHeadingElement>(null);
   // If the focused link goes, the next key must not press another.
   const root = useFocusFallback<HTMLElement>(heading);
@@ -70,6 +72,7 @@ export function SandboxCaption({ top, children }: PropsWithChildren<{ readonly t
         <CaptionLine key={headline} text={headline} phrase={phrase} />
       </h2>
       <Progress />
+      {answer ? <output>{answer}</output> : null}
       <p className={styles['detail']}>
         {/* During playback, the second line changes too often to be read aloud. */}
         <span aria-live={mode.isStepping ? 'polite' : 'off'}>

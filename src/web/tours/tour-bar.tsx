@@ -81,7 +81,6 @@ export function TourBar({
   const next = useRef<HTMLButtonElement>(null);
   const root = useFocusFallback<HTMLElement>(next);
   useReservedSpace(root);
-  const isSeeking = useFollowed([player], () => player.state() === 'seeking');
   const isEnd = !hasLessonStep && !place.tour.moments[place.index + 1];
   return (
     <section
@@ -96,11 +95,10 @@ export function TourBar({
       data-quoted={flag(isQuoted(place))}
       data-uncaptioned={flag(quoteRole === 'none' || !captionOf(place))}
       data-note={flag(quoteRole === 'note')}
-      data-early={flag(isPending || (isSeeking && place.phase === 'arriving'))}
       data-detour={flag(isOnDetour)}
       data-wants-controls={flag(state.wantsControls)}
     >
-      <Quote place={place} isHidden={quoteRole === 'none'} />
+      <Quote place={place} isHidden={quoteRole === 'none'} isPending={isPending} />
       <div className={styles['steps']}>
         <button
           type="button"
@@ -177,7 +175,15 @@ function useReservedSpace(root: RefObject<HTMLElement | null>): void {
   });
 }
 
-function Quote({ place, isHidden }: { readonly place: TourState; readonly isHidden: boolean }) {
+interface QuoteProps {
+  readonly place: TourState;
+  readonly isHidden: boolean;
+  readonly isPending: boolean;
+}
+
+function Quote({ place, isHidden, isPending }: QuoteProps) {
+  const { player } = useSandbox().playing;
+  const isSeeking = useFollowed([player], () => player.state() === 'seeking');
   const caption = captionOf(place);
   const quote = useRef<HTMLQuoteElement>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: each caption is shown from its start.
@@ -200,6 +206,7 @@ function Quote({ place, isHidden }: { readonly place: TourState; readonly isHidd
         dir="auto"
         tabIndex={0}
         hidden={!caption}
+        data-early={flag(isPending || (isSeeking && place.phase === 'arriving'))}
         style={{ '--caption-scale': Math.min(1, scale) }}
       >
         {caption}

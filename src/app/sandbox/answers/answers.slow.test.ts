@@ -203,3 +203,21 @@ it('draws one count during a repair, without a name to explain', async () => {
   expect(copies).toHaveLength(1);
   expect(count?.sets).toMatchObject([{ name: '', needed: 4 }]);
 });
+
+it('sets apart the answer to a kill during a failover, which keeps the headline', async () => {
+  const { act, wait, caption } = await sandboxAfter(kill('W'));
+  await wait(1_000_000);
+  expect(caption().minorAnswer).toBeUndefined();
+  await act(...kill('C2'));
+  await wait(1_000);
+  expect(caption()).toMatchObject({ id: 'cluster.writer-away', minorAnswer: 'C2 is down.' });
+});
+
+it('does not show the previous write as committed once writes have stopped', async () => {
+  const { act, wait, caption, presenter } = openSandbox();
+  const client = () => presenter.screen().model.client;
+  while (client()?.state !== 'committed') await wait(100);
+  await act(...kill('A1', 'B1', 'C1'));
+  expect(caption().id).toBe('cluster.writes-stop');
+  expect(client()).toMatchObject({ state: 'idle', wordings: ['no quorum'] });
+});

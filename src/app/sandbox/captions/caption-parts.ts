@@ -13,6 +13,8 @@ export interface Caption extends ConditionCaption {
   readonly prompt?: string;
   /** A sentence of the detail that qualifies a figure, so that nothing near it repeats it. */
   readonly caveat?: string | undefined;
+  /** The sentence of the detail that answers the latest act, if something graver has the headline. */
+  readonly minorAnswer?: string | undefined;
 }
 
 /** The inputs from which a caption is generated. */

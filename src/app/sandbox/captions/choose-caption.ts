@@ -62,6 +62,7 @@ export function chooseCaption(offers: readonly Offer[]): Caption {
   assert(lead, 'the state always offers a caption');
   const { caption } = lead;
   const mentioned = lead.mentionsNext ? next?.caption : undefined;
+  const mention = (states(caption, 'write-outlook') && mentioned?.cause) || mentioned?.headline;
   const asides = offers
     .flatMap((each) => (each && 'text' in each ? each : []))
     .filter(
@@ -73,9 +74,10 @@ export function chooseCaption(offers: readonly Offer[]): Caption {
     detail: joinSentences(
       caption.detail,
       ...asides.map(({ continues, text }) => continues && text),
-      (states(caption, 'write-outlook') && mentioned?.cause) || mentioned?.headline,
+      mention,
       ...asides.map(({ continues, text }) => !continues && text),
     ),
+    minorAnswer: next?.rank === 'minor answer' ? mention : undefined,
     claim: { ...mentioned?.claim, ...caption.claim },
     facts: [caption, ...asides].flatMap(({ facts = [] }) => facts),
     subject:

@@ -45,6 +45,16 @@ export async function createPausedTestApp(options: TestAppOptions = {}): Promise
   return test;
 }
 
+/** Without a page, the stepper moves alone. A test's own presenter or controller replaces this. */
+function standInForSandbox({ director, lessons, playing: { stepper } }: AppServices): void {
+  const start = () => stepper.forward();
+  director.cast('live', { start, move: (direction) => direction === 1 && start() });
+  director.cast('stepping', {
+    move: (direction) => (direction === 1 ? !stepper.isFinished() && start() : stepper.back()),
+    leadOn: (direction) => direction === 1 && lessons.yourWrite.leadTo('next'),
+  });
+}
+
 /** Creates and starts the complete app. As on a real visit, playback may start automatically. */
 export async function createTestApp(options: TestAppOptions = {}): Promise<TestApp> {
   const { hash, address: addressBar = new MemoryTab(hash), hidesTools = false } = options;
@@ -83,6 +93,7 @@ export async function createTestApp(options: TestAppOptions = {}): Promise<TestA
     app.player.seek(HOME_START_POSITION);
     if (!reducedMotion) app.player.play();
   }
+  standInForSandbox(app);
   app.onAnnouncement((sentence) => announcements.push(sentence));
   beforeStart?.(app);
   await app.start();

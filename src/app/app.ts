@@ -31,6 +31,7 @@ import {
   installConsoleApi,
 } from './console/console-api.ts';
 import { holdPlaybackUnderCourse } from './course/hold-playback.ts';
+import type { Director } from './director/director.ts';
 import { type AnnouncerInput, initialAnnouncerState, nextAnnouncement } from './feeds/announcer.ts';
 import { createFilterPredicate, isEmptyFilter } from './feeds/filter-match.ts';
 import { createPausePredicate } from './feeds/pause-on.ts';
@@ -40,6 +41,7 @@ import { KeptWork } from './keep/kept-work.ts';
 import { LessonPlayer } from './lessons/lesson-player.ts';
 import type { LessonDeps } from './lessons/question-lesson.ts';
 import { SizeSwitcher } from './lessons/size-switcher.ts';
+import { castTourOfLessons } from './lessons/tour-steps.ts';
 import { OwnStatementReader } from './own-statement/reader.ts';
 import { createPlayer, type PlayerHandle, type PlayerHooks } from './player/create-player.ts';
 import { isWorthSkippingAhead } from './player/guided-pace.ts';
@@ -77,7 +79,6 @@ export interface Platform {
   /** Overrides the default SQL parser, which is loaded lazily when the first statement runs. */
   readonly parse?: ParseSql;
   readonly loadScreen?: LoadScreen;
-  readonly stepSandbox?: LessonDeps['stepSandbox'];
   /** The object on which the console API is installed. In a browser, this is `window`. */
   readonly target: { redoscope?: ConsoleApi };
   readonly version: string;
@@ -89,6 +90,7 @@ export interface Platform {
 export interface AppServices {
   readonly playing: PlayerHandle;
   readonly player: RunPlayer;
+  readonly director: Director;
   readonly store: AppStore;
   readonly commands: readonly Command[];
   readonly links: LinkSync;
@@ -198,7 +200,7 @@ const createChecker = (
 /** Practice and an edited log open like a question, so loading that question also loads their code. */
 function createLessons(
   deps: ConstructorParameters<typeof QuestionController>[0] &
-    Pick<LessonDeps, 'stepper' | 'recordSelection' | 'stepSandbox' | 'kept'>,
+    Pick<LessonDeps, 'stepper' | 'recordSelection' | 'director' | 'kept'>,
 ) {
   const loadScreen: LoadScreen = async (name, hasLesson) => {
     await Promise.all([
@@ -265,9 +267,9 @@ export function createApp(
 ): AppServices {
   const { target, version, storage, addressBar: address } = platform;
   const store = createWiredStore(platform, playing.player);
-  const { player, frames, stats, stepSelection, stepper, recordSelection, word } = playing;
+  const { player, director, frames, stats } = playing;
   const kept = createKeptWork(platform, frames, store);
-  const core = { player, store, kept, frames, stepSelection, stepper, recordSelection, word };
+  const core = { ...playing, store, kept };
   const announcements = new Emitter<string>();
   const announce = announcements.emit;
   const reducedMotion = (): boolean => isMotionReduced(store, platform);
@@ -280,7 +282,7 @@ export function createApp(
   const feed: SummaryFeed = new SummaryFeed({ ...core, verdict });
   const lessons = createLessons({ ...platform, ...core, reducedMotion, checkerVerdict: verdict });
   const links = new LinkSync({ ...core, ...lessons, reducedMotion, address, storage });
-  lessons.sizes.isInTour = () => links.tours.state.getState() !== null;
+  castTourOfLessons({ ...core, ...lessons, links });
   const sqlRunner = new SqlRunner({ ...core, parse: platform.parse ?? parseSqlLazily });
   playing.setHooks(playerHooks({ ...core, feed, reducedMotion }, lessons.questions));
   keepStoreCurrent(feed, { player, store, sqlRunner, ownStatement });
@@ -304,6 +306,7 @@ export function createApp(
   return {
     playing,
     player,
+    director,
     store,
     links,
     kept,
@@ -318,11 +321,11 @@ export function createApp(
     reducedMotion,
     onAnnouncement: announcements.subscribe,
     announce,
-    commands: createCommands({ ...core, tours: links.tours, shell, ...lessons }, lessons.practice),
+    commands: createCommands({ ...core, shell, ...lessons }, lessons.practice),
     api,
     start: async () => {
       await autoplayUnlessLinked(platform.addressBar, { player, store, reducedMotion });
-      const restoreWord = keepWord(address, word);
+      const restoreWord = keepWord(address, playing.word);
       await Promise.all([links.start(), kept.start()]);
       restoreWord();
       // Only the workbench shows the events' sentences. Elsewhere, they serve Search and screen

@@ -1,10 +1,10 @@
+import type { Director } from '../director/director.ts';
 import type { LessonPlayer } from '../lessons/lesson-player.ts';
 import type { SizeSwitcher } from '../lessons/size-switcher.ts';
 import type { QuestionController } from '../questions/question-controller.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import type { LazyStepper } from '../stepper/lazy-stepper.ts';
 import type { AppStore, EntityRef } from '../store/app-store.ts';
-import type { TourPlayer } from '../tours/tour-player.ts';
 
 export type CommandGroup = 'Time' | 'Workload' | 'Fault' | 'Inspect' | 'Lessons' | 'Copy' | 'Page';
 
@@ -62,12 +62,12 @@ export interface CommandShell {
 
 /** The dependencies shared by all commands. */
 export interface CommandContext {
-  readonly stepper: Pick<LazyStepper, 'leave' | 'isActive' | 'hasSteps' | 'replay' | 'undo'>;
+  readonly stepper: Pick<LazyStepper, 'isActive' | 'undo'>;
+  readonly director: Director;
   readonly player: RunPlayer;
   readonly store: AppStore;
   readonly shell: CommandShell;
-  readonly lessons: Pick<LessonPlayer, 'move' | 'exit' | 'log'>;
+  readonly lessons: Pick<LessonPlayer, 'log'>;
   readonly sizes: Pick<SizeSwitcher, 'open'>;
-  readonly tours: Pick<TourPlayer, 'state'>;
   readonly questions: Pick<QuestionController, 'open'>;
 }

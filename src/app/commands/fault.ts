@@ -33,13 +33,13 @@ export function faultCommands(context: CommandContext): readonly CommandSpec[] {
   ];
 }
 
-const killPrompt = ({ store, stepper }: CommandContext): CommandSpec => ({
+const killPrompt = ({ store, director }: CommandContext): CommandSpec => ({
   id: 'crash',
   group: 'Fault',
   title: () => 'Kill a node',
   run: () => {
     const { setAsTable, toast } = store.getState();
-    showView(store, stepper, 'cluster');
+    showView(store, director, 'cluster');
     setAsTable(false);
     toast('Click a node, an instance or a zone to kill it.');
   },

@@ -14,7 +14,7 @@ const GROUP_KEYS = [1, 2, 3, 4, 5, 6, 7, 8, 9] as const;
  * and panels.
  */
 export function inspectCommands(context: CommandContext): readonly CommandSpec[] {
-  const { store, stepper } = context;
+  const { store, director } = context;
   return [
     ...VIEW_TABS.map(
       (view, i): CommandSpec => ({
@@ -22,8 +22,8 @@ export function inspectCommands(context: CommandContext): readonly CommandSpec[]
         group: 'Inspect',
         title: () => `${view.title} view`,
         keys: [`${i + 1}`],
-        isPressed: () => shownView(store, stepper) === view.id,
-        run: () => showView(store, stepper, view.id),
+        isPressed: () => shownView(store, director) === view.id,
+        run: () => showView(store, director, view.id),
       }),
     ),
     {
@@ -47,7 +47,7 @@ export function inspectCommands(context: CommandContext): readonly CommandSpec[]
       group: 'Inspect',
       title: () => 'Show estimated cost',
       run: () => {
-        showView(store, stepper, 'metrics');
+        showView(store, director, 'metrics');
         store.getState().setAsTable(false);
         store.getState().setBillOpen(true);
       },
@@ -151,11 +151,11 @@ const escapeCommand = (context: CommandContext): CommandSpec => ({
   },
 });
 
-const canExit = ({ store, stepper }: CommandContext): boolean =>
-  store.getState().hidesTools || stepper.hasSteps();
+const canExit = ({ store, director }: CommandContext): boolean =>
+  store.getState().hidesTools || director.hasSteps();
 
-function closeOrExit({ store, lessons, tours }: CommandContext): void {
-  if (!closeOpened(store.getState()) && !tours.state.getState()) void lessons.exit();
+function closeOrExit({ store, director }: CommandContext): void {
+  if (!closeOpened(store.getState())) void director.escape();
 }
 
 /** Returns false if the screen shows no opened machine. */

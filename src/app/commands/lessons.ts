@@ -5,7 +5,7 @@ import type { CommandContext, CommandSpec } from './command.ts';
 /** Returns the commands that open a chapter, step through it and present a lesson. */
 export function lessonCommands({
   store,
-  lessons,
+  director,
   questions,
 }: CommandContext): readonly CommandSpec[] {
   const lastStep = () => parseStepRef(store.getState().settings.story.last);
@@ -26,7 +26,7 @@ export function lessonCommands({
       // This is not a global shortcut, because scrollable widgets need the key.
       stageKeys: ['PageDown'],
       enabled: requireChapter,
-      run: () => lessons.move(1),
+      run: () => void director.move(1),
     },
     {
       id: 'chapter-back',
@@ -34,7 +34,7 @@ export function lessonCommands({
       title: () => 'Previous step of the chapter',
       stageKeys: ['PageUp'],
       enabled: requireChapter,
-      run: () => lessons.move(-1),
+      run: () => void director.move(-1),
     },
     {
       id: 'presenting',

@@ -2,7 +2,6 @@ import { explainObstacle } from '../../analysis/wording/repair.ts';
 import { isCommitEvent } from '../../sim/aurora/narration/key-events.ts';
 import { type Micros, START_POSITION } from '../../sim/engine/time.ts';
 import { canRepair, repairOutlook } from '../../status/components/repair-outlook.ts';
-import { isTimeRunning } from '../director/traveler.ts';
 import { DEFAULT_PLAYBACK_RATE, PLAYBACK_RATES } from '../player/playback.ts';
 import { currentRepairSettings, REPAIR_LABEL } from '../run/repair-settings.ts';
 import type { RunPlayer } from '../run/run-player.ts';
@@ -17,30 +16,25 @@ import type { CommandContext, CommandSpec } from './command.ts';
 import { STEP_KEYS } from './step-keys.ts';
 
 /** Returns the commands for play, pause, stepping, seeking, speed, and breakpoints. */
-export function timeCommands({ player, store, stepper }: CommandContext): readonly CommandSpec[] {
-  const isMoving = (): boolean => player.state() !== 'paused' || isTimeRunning(player);
+export function timeCommands(context: CommandContext): readonly CommandSpec[] {
+  const { player, store, director } = context;
   return [
     {
       id: 'play',
       group: 'Time',
       title: () => {
-        if (stepper.replay) return stepper.replay.isPlaying() ? 'Pause' : 'Play';
-        if (isMoving()) return 'Pause';
-        return player.isAtScriptEnd() ? 'Replay' : 'Play';
+        if (director.isMoving()) return 'Pause';
+        return player.isAtScriptEnd() && !director.isReplaying() ? 'Replay' : 'Play';
       },
       keys: ['K'],
       stageKeys: ['Space'],
       timelineKeys: ['Space'],
-      run: () => {
-        if (stepper.replay) stepper.replay.toggle();
-        else if (isMoving()) player.pause();
-        else player.play();
-      },
+      run: director.toggle,
     },
     skipCommand(player, store),
     repairCommand(player, store),
-    ...stepCommands(player),
-    ...jumpCommands(player),
+    ...stepCommands(context),
+    ...jumpCommands(context),
     ...speedCommands(player),
     ...pauseOnCommands(store),
   ];
@@ -107,7 +101,7 @@ const repairCommand = (player: RunPlayer, store: AppStore): CommandSpec => ({
   run: () => player.requestSkip('repair'),
 });
 
-const stepCommands = (player: RunPlayer): readonly CommandSpec[] =>
+const stepCommands = ({ player, director }: CommandContext): readonly CommandSpec[] =>
   STEP_KEYS.flatMap(({ grain, noun, ids, keys, timelineKeys }) =>
     ([0, 1] as const).map(
       (back): CommandSpec => ({
@@ -118,18 +112,18 @@ const stepCommands = (player: RunPlayer): readonly CommandSpec[] =>
         timelineKeys: [timelineKeys[back]],
         repeats: true,
         enabled: () => !back || player.count() > 0 || 'Already at the start of the run.',
-        run: () => player.step(grain, back ? -1 : 1),
+        run: () => director.step(grain, back ? -1 : 1),
       }),
     ),
   );
 
-const jumpCommands = (player: RunPlayer): readonly CommandSpec[] => [
+const jumpCommands = ({ player, director }: CommandContext): readonly CommandSpec[] => [
   {
     id: 'start',
     group: 'Time',
     title: () => 'Go to the start of the run',
     timelineKeys: ['Home'],
-    run: () => player.seek(START_POSITION),
+    run: () => director.seek(START_POSITION),
   },
   {
     id: 'live',
@@ -137,7 +131,7 @@ const jumpCommands = (player: RunPlayer): readonly CommandSpec[] => [
     title: () => 'Go to the latest event',
     keys: ['L'],
     timelineKeys: ['End'],
-    run: () => player.seek(player.edge()),
+    run: () => director.seek(player.edge()),
   },
 ];
 

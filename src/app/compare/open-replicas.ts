@@ -120,7 +120,7 @@ export async function openReplicaComparison(deps: Deps): Promise<void> {
   const resumeUrlUpdates = links.suspendUrlUpdates();
   try {
     const run = player.run();
-    playing.stepper.replay?.leave(false);
+    playing.director.endReplay();
     playing.stepper.stop();
     if (!(await player.settled()) || (await prepareAnyRun(deps)) !== 'ready') return;
     if (player.run() !== run) links.addressBar.requestEntry();

@@ -156,7 +156,7 @@ it.each<[string, object]>([
 
 it('leaves practice for the contents', async () => {
   const { app } = await visit('#q=practice-quorum');
-  await app.lessons.exit();
+  await app.director.escape();
   expect(app.store.getState().course).toBe('course');
 });
 

@@ -5,7 +5,6 @@ import { STORY } from '../../lessons/story/order.ts';
 import { TALK_FRAGMENT } from '../../scenario/tours/talk.ts';
 import { momentRouteOf } from '../url/tour-route.ts';
 import { openLesson } from './lesson.testkit.ts';
-import { stepLesson } from './tour-steps.ts';
 
 const MAX_PRESSES = 60;
 
@@ -17,9 +16,8 @@ async function presentTalk(moment: number) {
     await Promise.all([app.links.settled(), vi.dynamicImportSettled()]);
     await press(() => {});
   };
-  const click = (direction: 1 | -1) =>
-    act(() => stepLesson(app, direction) || tours.step(direction));
-  const isOnDetour = () => tours.isOnDetour.getState();
+  const click = (direction: 1 | -1) => act(() => app.director.remote(direction));
+  const isOnDetour = () => app.director.tour() === 'detour';
   const expectMoment = (): void => {
     const state = tours.state.getState()!;
     expect([state.index + 1, state.phase, isOnDetour()]).toEqual([moment, 'arrived', false]);

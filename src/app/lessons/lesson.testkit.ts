@@ -26,12 +26,12 @@ export async function openLesson(link: string, reducedMotion = true) {
     const { verdict } = questions.guide.step();
     if (verdict) verdicts.push(verdict);
   };
-  const move = (direction: 1 | -1) => press(() => lessons.move(direction));
+  const move = (direction: 1 | -1) => press(() => app.director.move(direction));
   /** Steps to the lesson's end. Answers its question with `choice`, if one is given. */
   const finish = async (choice = -1): Promise<void> => {
     for (let step = 0; lessons.progress() !== 'finished'; step++) {
       if (step > MAX_STEPS) throw new Error('the lesson does not end');
-      await press(() => lessons.choose(choice) || lessons.next());
+      await press(() => lessons.choose(choice) || app.director.move(1, 'inner'));
     }
   };
   const caption = () => {

@@ -3,12 +3,6 @@ import type { LinkUiSettings } from '../../scenario/links/payload.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { LessonRoute, ShowRoute } from '../url/open-route.ts';
 
-/** Each method takes one step, or returns false if there is none in that direction. */
-export interface Steps {
-  next(): boolean;
-  previous(): boolean;
-}
-
 /**
  * How far the reader has come. A lesson is `introducing` until it asks its question, or if it asks
  * none, until the reader starts it.
@@ -27,7 +21,7 @@ export interface LessonPlace {
   readonly canGoBack: boolean;
 }
 
-/** What the step bar draws. Its buttons call `LessonPlayer.move`, as Page Down and Page Up do. */
+/** What the step bar draws. Its buttons call `Director.move`, as Page Down and Page Up do. */
 export interface StepBarModel extends Omit<LessonPlace, 'nextLabel'> {
   readonly mainLabel: string;
   /** True if the main button leaves the lesson or its chapter. */
@@ -37,7 +31,10 @@ export interface StepBarModel extends Omit<LessonPlace, 'nextLabel'> {
 }
 
 /** What `LessonPlayer` needs from each kind of lesson. */
-export interface Lesson extends Steps {
+export interface Lesson {
+  /** Each takes one step, or returns false if there is none. The sandbox steps its own lesson. */
+  next?(): boolean;
+  previous?(): boolean;
   /** Loads the code that a route needs. The result is synchronous if it needs none. */
   open(route: LessonRoute): ShowRoute | Promise<ShowRoute>;
   /** Called once another screen has replaced the lesson's. */

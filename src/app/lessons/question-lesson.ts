@@ -30,8 +30,6 @@ export interface LessonDeps extends ShowRunDeps {
   readonly practice: PracticeController;
   readonly stepper: LazyStepper;
   readonly word: StoreApi<string>;
-  /** Presses the sandbox's main button or Previous. Without a page, the stepper moves alone. */
-  readonly stepSandbox?: ((direction: 1 | -1) => void) | undefined;
   reducedMotion(): boolean;
 }
 

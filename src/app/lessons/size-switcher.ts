@@ -52,8 +52,6 @@ export class SizeSwitcher {
   };
   /** The histories that lessons and tours have shown. One becomes an experiment only once the user edits it. */
   readonly #borrowed = new WeakSet<RunHistory>();
-  /** The router, which holds the tour, is created later. */
-  isInTour = (): boolean => false;
 
   constructor(deps: LessonDeps) {
     this.#deps = deps;
@@ -102,7 +100,7 @@ export class SizeSwitcher {
 
   #noteIfBorrowed(): void {
     const { player, store } = this.#deps;
-    if (isSandboxScreen(store.getState().screen) && !this.isInTour()) return;
+    if (isSandboxScreen(store.getState().screen) && this.#deps.director.tour() === 'none') return;
     // The user can return to an experiment while a tour is open, and some screens cover its run.
     const [history, own] = [player.history(), Object.values(this.#experiments)];
     if (!leadsTo(history, (run) => own.some((each) => each.run === run)))
@@ -115,11 +113,11 @@ export class SizeSwitcher {
   #ownSize = (): DatabaseSize | null => (this.#isBorrowed() ? null : this.#shownSize());
 
   #shownExperiment(): Experiment {
-    const { player, stepper } = this.#deps;
+    const { player, director } = this.#deps;
     return {
       run: player.run(),
       history: player.history(),
-      at: stepper.replay?.returnTo ?? player.destination(),
+      at: director.returnTo() ?? player.destination(),
       rateUs: player.rateUs(),
       isLive: player.isPlaying() && !player.isWaiting(),
     };
@@ -191,7 +189,7 @@ export class SizeSwitcher {
   #show(experiment: Experiment): void {
     const { player, store, questions, stepper } = this.#deps;
     const { screen, select, setFocusGroup, setOpened, followTxn } = store.getState();
-    stepper.replay?.leave(false);
+    this.#deps.director.endReplay();
     stepper.stop();
     if (screen.kind === 'workbench') {
       player.setRate(experiment.rateUs);

@@ -1,9 +1,8 @@
 import type { RunPlayer } from '../run/run-player.ts';
-import type { LazyStepper } from '../stepper/lazy-stepper.ts';
 import type { StepSelection } from '../stepper/step-selection.ts';
-import type { AppStore } from '../store/app-store.ts';
 import { coveredViewName } from '../store/covered-view.ts';
 import type { Screen } from '../store/navigation/screen.ts';
+import type { LessonDeps } from './question-lesson.ts';
 
 /**
  * Ends stepping. Returns a function that resumes it, provided that the run and the position have not
@@ -24,12 +23,13 @@ function suspendStepping(player: RunPlayer, selection: StepSelection): () => voi
  * The steps cover the tools' view and panels. Choosing “All tools”, another view or a lesson therefore
  * suspends them until the user returns. A replay ends instead. Both go on when the tools are hidden.
  */
-export function suspendSteppingElsewhere(
-  player: RunPlayer,
-  store: AppStore,
-  selection: StepSelection,
-  stepper: LazyStepper,
-): void {
+export function suspendSteppingElsewhere({
+  player,
+  director,
+  store,
+  stepSelection: selection,
+  stepper,
+}: LessonDeps): void {
   stepper.coveredView = () => coveredViewName(store);
   let suspended: { readonly origin: Screen; resume(): void } | null = null;
   store.subscribe(({ screen }, before) => {
@@ -37,7 +37,7 @@ export function suspendSteppingElsewhere(
     const showsStepsOf = (origin: Screen): boolean =>
       screen.kind === 'first' ||
       (screen.kind === 'workbench' && origin.kind === 'workbench' && screen.view === origin.view);
-    if (!showsStepsOf(before.screen)) stepper.replay?.leave(false);
+    if (!showsStepsOf(before.screen)) director.endReplay();
     if (selection.getState() !== null)
       suspended = showsStepsOf(before.screen)
         ? null

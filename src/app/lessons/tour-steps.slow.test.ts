@@ -2,7 +2,6 @@ import { describe, expect, it, vi } from 'vitest';
 import { QUESTION_NAMES } from '../../lessons/names.ts';
 import { tourFragment } from '../tours/tour.testkit.ts';
 import { openLesson } from './lesson.testkit.ts';
-import { stepLesson } from './tour-steps.ts';
 
 const QUORUM_PROBLEM = '#q=practice-quorum&seed=7';
 const MAX_PRESSES = 400;
@@ -13,7 +12,7 @@ async function openTour(links: readonly string[], suffix = '&present', reducedMo
   const { app, press, verdicts } = await openLesson(tourFragment(tour) + suffix, reducedMotion);
   const { tours } = app.links;
   const move = async (direction: 1 | -1): Promise<void> => {
-    await press(() => stepLesson(app, direction) || tours.step(direction));
+    await press(() => app.director.remote(direction));
     // `quorum` opens without a link, so only its import shows that it is still loading.
     await Promise.all([app.links.settled(), vi.dynamicImportSettled()]);
     await press(() => {});

@@ -9,6 +9,7 @@ import {
 import { nextKill } from '../../lessons/story/your-write/presentation.ts';
 import { cleanWord } from '../../text/word.ts';
 import { undoAndReturn } from '../run/undo-and-return.ts';
+import { isCourseScreen } from '../store/navigation/screen.ts';
 import type { LessonRoute, ShowRoute } from '../url/open-route.ts';
 import { resetViewFor, showRun } from '../url/show-run.ts';
 import type { Lesson, LessonPlace, LessonProgress } from './lesson.ts';
@@ -25,6 +26,7 @@ export class YourWriteLesson implements Lesson {
   readonly #deps: LessonDeps;
   readonly #sizes: SizeSwitcher;
   #hasPresentedOutage = false;
+  #endPresentation: (() => void) | null = null;
 
   constructor(deps: LessonDeps, sizes: SizeSwitcher) {
     this.#sizes = sizes;
@@ -32,6 +34,8 @@ export class YourWriteLesson implements Lesson {
     this.#recordProgress();
     for (const source of [deps.player, deps.stepper])
       source.subscribe(() => this.#recordProgress());
+    for (const source of [deps.store, deps.director])
+      source.subscribe(() => this.#followPresentation());
   }
 
   #recordProgress(): void {
@@ -71,49 +75,45 @@ export class YourWriteLesson implements Lesson {
     else if (next) await questions.open(next, true);
   }
 
-  next(): boolean {
-    const isFinished = this.progress() === 'finished';
-    if (isFinished && this.#deps.store.getState().hidesTools) return false;
-    // The tools are not a screen of the course, so the player cannot lead on from them.
-    if (isFinished) void this.leadTo('next');
-    else if (this.#isPresentingKills()) this.#killOrStart();
-    else this.#step(1);
-    return true;
-  }
-
-  previous(): boolean {
-    const { player, stepper } = this.#deps;
-    if (this.#isPresentingKills()) player.keepPlayingAcross(() => undoAndReturn(player));
-    else if (stepper.hasSteps()) this.#step(-1);
-    return true;
-  }
-
-  #step(direction: 1 | -1): void {
-    const { stepSandbox, stepper } = this.#deps;
-    if (stepSandbox) stepSandbox(direction);
-    else void (direction === 1 ? stepper.forward() : stepper.back());
+  /** While the live sandbox is presented, the remote kills nodes, or passes “Try your own” by. */
+  #followPresentation(): void {
+    const { director, store, player, questions } = this.#deps;
+    const { presenting, screen } = store.getState();
+    const isPresented = presenting && director.tour() === 'none' && isCourseScreen(screen);
+    if (isPresented === (this.#endPresentation !== null)) return;
+    this.#endPresentation?.();
+    this.#endPresentation = isPresented
+      ? director.cast('live', {
+          move: (direction) => {
+            if (!this.#isPresentingKills()) return false;
+            if (direction === 1) this.#killOrStart();
+            else player.keepPlayingAcross(() => undoAndReturn(player));
+            return true;
+          },
+          leadOn: (direction) => questions.openAdjacent(direction),
+        })
+      : null;
   }
 
   #isPresentingKills(): boolean {
     const { presenting, screen } = this.#deps.store.getState();
-    return presenting && screen.kind === 'first' && !this.#deps.stepper.hasSteps();
+    return presenting && screen.kind === 'first' && !this.#deps.director.hasSteps();
   }
 
   /** Once the audience has seen writes stop, the write starts on a fresh run. */
   #killOrStart(): void {
-    const { player, questions } = this.#deps;
+    const { player, questions, director } = this.#deps;
     // The presentation may have started in a paused outage.
     this.#recordProgress();
     const kill = !this.#hasPresentedOutage && nextKill(player.view());
     if (kill) player.executeAct(kill);
-    else void questions.start(NAME, null, true).then(() => this.#step(1));
+    else void questions.start(NAME, null, true).then(director.main);
   }
 
   progress(): LessonProgress {
-    const { player, stepper } = this.#deps;
-    if (!stepper.hasSteps()) return 'introducing';
-    const isSettled = !stepper.replay && !stepper.isSeeking() && player.state() === 'paused';
-    return isSettled && stepper.loaded?.place()?.asksForWord ? 'finished' : 'under way';
+    const { director, stepper } = this.#deps;
+    if (!director.hasSteps()) return 'introducing';
+    return stepper.isFinished() ? 'finished' : 'under way';
   }
 
   place(): LessonPlace | null {

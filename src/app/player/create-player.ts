@@ -19,6 +19,7 @@ import type { Timeline } from '../../sim/engine/timeline.ts';
 import { DEFAULT_WORD } from '../../text/word.ts';
 import type { FrameScheduler } from '../clock/frame-scheduler.ts';
 import { FrameStats, withFrameStats } from '../clock/frame-stats.ts';
+import { Director } from '../director/director.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { type RunTimeline, type TimelineFactory, toRunTimeline } from '../run/run-timeline.ts';
 import { LazyStepper } from '../stepper/lazy-stepper.ts';
@@ -36,6 +37,7 @@ export type PlayerHooks = Omit<PlayerDeps, 'open' | 'frames' | 'eventClassifier'
  */
 export interface PlayerHandle {
   readonly player: RunPlayer;
+  readonly director: Director;
   /**
    * The player's frame scheduler. Other rendering code should use it too, so that its frames are
    * counted in `stats`.
@@ -139,17 +141,20 @@ export function createPlayer(
   const player: TimelinePlayer = new TimelinePlayer(deps, run);
   const stepSelection = createStepSelection();
   const word = createStore<string>(() => DEFAULT_WORD);
+  const reducedMotion = (): boolean => deps.reducedMotion();
+  const director = new Director(player, reducedMotion);
   return {
     player,
+    director,
     word,
     frames,
     stats,
     awaitedWork: new Set(),
     stepSelection,
     recordSelection: new RecordSelection(player),
-    stepper: new LazyStepper(player, stepSelection, word),
+    stepper: new LazyStepper(player, director, stepSelection, word),
     subscribeToNewEvents: newEvents.subscribe,
-    reducedMotion: () => deps.reducedMotion(),
+    reducedMotion,
     setHooks: (newHooks) => Object.assign(deps, newHooks),
   };
 }

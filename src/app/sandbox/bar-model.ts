@@ -7,16 +7,28 @@ import type { ShownState } from './shown-state.ts';
 export const WRITE_LABEL = 'Step through a write';
 export const REPLAY_LABEL = 'Watch it happen';
 
+/** Names what the live picture's main button does. */
+export function liveAction({ screen, view }: ShownState) {
+  if (screen?.offersReplay) return 'replay';
+  if (view?.main) return 'view';
+  if (screen?.skipWait) return 'skip';
+  return screen?.offersReadBack ? 'read' : 'write';
+}
+
 /** Returns the labels of the live picture's main button, and of the link beside it. */
-export function liveLabels({ screen, view }: ShownState): readonly [main: string, other: string] {
-  const { offersReplay, offersReadBack, word, readsFrom, skipWait } = screen ?? {};
+export function liveLabels(state: ShownState): readonly [main: string, other: string] {
+  const { offersReadBack, word, readsFrom } = state.screen ?? {};
   const verb = word ? `Read ${quoteWord(word)}` : 'Read';
   const anywhere = word ? `${verb} back` : 'Step through a read';
   const read = readsFrom ? `${verb} from ${readsFrom}` : anywhere;
-  if (offersReplay) return [REPLAY_LABEL, read];
-  if (view?.main) return [view.main.label, read];
-  if (skipWait) return [SKIP_LABEL, offersReadBack ? read : WRITE_LABEL];
-  return offersReadBack ? [read, WRITE_LABEL] : [WRITE_LABEL, read];
+  const labels = {
+    replay: [REPLAY_LABEL, read],
+    view: [state.view?.main?.label ?? '', read],
+    skip: [SKIP_LABEL, offersReadBack ? read : WRITE_LABEL],
+    read: [read, WRITE_LABEL],
+    write: [WRITE_LABEL, read],
+  } as const;
+  return labels[liveAction(state)];
 }
 
 /** `hasStory` is true if the story's other parts can be reached from here. */

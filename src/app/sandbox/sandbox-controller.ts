@@ -3,6 +3,7 @@
  * `state`, and outlives the components, so that the sandbox returns as the user left it. It needs only
  * the player, so the first picture does not wait for the rest of the app.
  */
+
 import { createStore } from 'zustand/vanilla';
 import { hasActs } from '../../scenario/run.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
@@ -10,8 +11,10 @@ import { Emitter } from '../../sim/engine/emitter.ts';
 import { whenIdleAfterPaint } from '../browser/browser.ts';
 import { isSaveDataOn } from '../browser/save-data.ts';
 import { isSamePeriod } from '../clock/refresh-period.ts';
+import type { Outcome } from '../director/driver.ts';
 import type { PlayerHandle } from '../player/create-player.ts';
 import { isOpening } from '../run/opened-after-acts.ts';
+import { liveAction } from './bar-model.ts';
 import type { PageDisplayOptions } from './display-options.ts';
 import type { HeaderActions } from './header-actions.ts';
 import type { PageTools } from './page-tools.ts';
@@ -50,6 +53,15 @@ export class SandboxController {
     this.presenter = new SandboxPresenter(playing, this.refresh);
     this.choices = new PictureChoices(this.presenter, this.state, () => this.#applyOptions());
     if (loadAccount) this.state.setState({ account: 'pending' });
+    playing.director.cast('live', {
+      start: this.start,
+      move: (direction) => direction === 1 && this.start(),
+      continuesAnswer: (direction) => direction === 1 && !!this.state.getState().screen?.skipWait,
+    });
+    if (app)
+      playing.director.cast('stepping', {
+        leadOn: (direction) => direction === 1 && (app.leadTo('next') ?? true),
+      });
   }
 
   /** Follows the player until the returned function is called. Other screens share the player. */
@@ -112,6 +124,9 @@ export class SandboxController {
   readonly refresh = (): void => {
     const { presenter } = this;
     if (!this.#shown.getState() || !presenter.ensureLoaded()) return;
+    // A link can ask for a replay where there is no account to play.
+    if (this.playing.director.isReplaying() && !presenter.hasAccount())
+      this.playing.director.endReplay();
     const before = this.state.getState();
     const hasSameTools = before.tools === this.#tools;
     const canWait =
@@ -167,23 +182,18 @@ export class SandboxController {
     await this.presenter.controls.watch();
   }
 
-  /** Takes one step. A step forward starts the replay, the read or the write, as the main button does. */
-  step(direction: 1 | -1): void {
-    const { controls } = this.presenter;
-    const { offersReplay, offersReadBack, skipWait } = this.state.getState().screen ?? {};
-    if (direction === -1) void controls.back();
-    else if (offersReplay) void this.#watch();
-    else if (this.#tools?.main && !this.playing.stepper.hasSteps()) this.#tools.main.run();
-    else if (skipWait) skipWait();
-    else if (offersReadBack) void controls.showRead(null);
-    else void controls.forward();
-  }
-
-  /** Returns to the SQL of a typed statement. Otherwise resumes playback, unless motion is reduced. */
-  stopStepping(): void {
-    const { stepper, reducedMotion } = this.playing;
-    if (stepper.hasSteps()) stepper.leave(!reducedMotion());
-  }
+  /** Runs the action that the live picture's main button offers. */
+  readonly start = (): Outcome => {
+    const [{ controls }, state] = [this.presenter, this.state.getState()];
+    const actions = {
+      replay: () => this.#watch(),
+      view: () => state.view?.main?.run(),
+      skip: () => state.screen?.skipWait?.(),
+      read: () => controls.showRead(null),
+      write: () => controls.forward(),
+    };
+    return this.#shown.getState() && (actions[liveAction(state)]() ?? true);
+  };
 
   act = (act: Act): void => void this.presenter.controls.act(act);
 

@@ -41,13 +41,16 @@ export class SandboxControls {
   constructor(handle: PlayerHandle, page: PageState) {
     this.#handle = handle;
     this.#page = page;
+    handle.director.cast('stepping', {
+      move: (direction) =>
+        direction === 1 ? !handle.stepper.isFinished() && this.forward() : handle.stepper.back(),
+    });
   }
 
   watch = async (): Promise<void> => this.#page.account?.watch();
 
   /** Starts stepping, or runs the current step's main action. */
   async forward(): Promise<void> {
-    if (this.#handle.stepper.replay) return this.#page.account?.move(1);
     if (!loadedDetails() && !(await this.#page.loader.load())) return;
     // A machine that the user has closed stays closed only for the current step, so that a later
     // read can open one again.
@@ -78,7 +81,7 @@ export class SandboxControls {
   /** Steps through an earlier write, given the event in which its statement arrived. */
   async showWrite(arrivalCount: number): Promise<void> {
     if (!loadedDetails() && !(await this.#page.loader.load())) return;
-    this.#handle.stepper.replay?.leave(false);
+    this.#handle.director.endReplay();
     this.#page.opened.choose(undefined);
     await this.#handle.stepper.followPastWrite(arrivalCount);
   }
@@ -92,11 +95,6 @@ export class SandboxControls {
     await loadedDetails()?.repeatWithSecondReplica(this.#handle.player);
   }
 
-  async back(): Promise<void> {
-    const { stepper } = this.#handle;
-    return stepper.replay ? this.#page.account?.move(-1) : stepper.back();
-  }
-
   async act(act: Act): Promise<void> {
     const { player, stepper } = this.#handle;
     if (stepper.isActive()) return this.#actWhileStepping(act);
@@ -104,7 +102,7 @@ export class SandboxControls {
     // A pause that the reader did not choose would hide what comes of the act.
     const plays =
       player.isAsArrived() ||
-      stepper.replay ||
+      this.#handle.director.isReplaying() ||
       this.#page.isInTour() ||
       this.#page.screen().isSummary;
     if (this.#execute(act) && plays) player.autoplay();

@@ -109,7 +109,7 @@ export class SandboxPresenter {
   open(opened: OpenedValue): void {
     const [handle, before] = [this.#handle, this.opened.value];
     this.opened.choose(opened);
-    if (opened && handle.stepper.hasSteps() && this.#openedOn(this.screen())?.id !== opened.id)
+    if (opened && handle.director.hasSteps() && this.#openedOn(this.screen())?.id !== opened.id)
       this.#withEndedSteps = loadedDetails()?.volumeWords.endSteps(handle, this, before);
   }
 
@@ -157,6 +157,7 @@ export class SandboxPresenter {
     return !needsDetails;
   }
 
+  hasAccount = (): boolean => !!this.#options.hasAccount;
   isInTour = (): boolean => !!this.#options.isInTour;
 
   #hasTiles = (): boolean => hasTiles(this.#handle.player.run().scenario.config);
@@ -169,7 +170,7 @@ export class SandboxPresenter {
 
   /** Among tiles, a picked group is only marked, and the wires go on following the writes. */
   #readState() {
-    const opened = this.#handle.stepper.replay ? null : this.opened.value;
+    const opened = this.#handle.director.isReplaying() ? null : this.opened.value;
     const group = this.#hasTiles() ? openedGroupId(opened) : this.#options.group;
     return this.#state.read(group);
   }
@@ -191,8 +192,8 @@ export class SandboxPresenter {
 
   /** True while the player passes through moments that are not to be shown. */
   isSeekingStep(): boolean {
-    const { player, stepper } = this.#handle;
-    return stepper.isSeeking() || (!!stepper.replay && player.state() === 'seeking');
+    const { player, stepper, director } = this.#handle;
+    return stepper.isSeeking() || (director.isReplaying() && player.state() === 'seeking');
   }
 
   /** Returns the same object until something on the screen changes. */
@@ -213,6 +214,7 @@ export class SandboxPresenter {
       step,
       stepSelection.getState(),
       isAnimating,
+      this.#handle.director.isReplaying(),
       player.isPlaying(),
       player.fault(),
       player.skipRequest(),
@@ -285,28 +287,34 @@ export class SandboxPresenter {
   }
 
   #clusterScreen(): ScreenContent {
-    const { player, recordSelection, stepper } = this.#handle;
+    const { player, recordSelection, director } = this.#handle;
+    const isReplay = director.isReplaying();
     const { isTouch, isHome = false, hasTools = false, hasAccount } = this.#options;
     const isMachineOpen = !!this.opened.value && openedGroupId(this.opened.value) === null;
     const plain = liveScreen(player, this.#readState(), {
-      pickedGroup: stepper.replay ? null : this.pickedGroup(),
+      pickedGroup: isReplay ? null : this.pickedGroup(),
       isTouch,
       hasTools,
       hasStrip: !!hasAccount,
       isHome: isHome && !hasTools,
-      isReplay: !!stepper.replay,
+      isReplay,
       isInspecting: isMachineOpen || !!recordSelection.current(),
     });
     if (!hasAccount) return plain;
     const live = wasOpenedBeforeActs(player)
       ? { ...plain, offersReplay: true }
       : (this.account?.withReadBack(plain) ?? plain);
+    return isReplay ? (this.account?.over(live) ?? summaryScreen(live)) : this.#withSummary(live);
+  }
+
+  #withSummary(live: ScreenContent): ScreenContent {
+    const { player, recordSelection } = this.#handle;
     const hasOwnCaption =
       this.notice.current() ||
       recordSelection.current() ||
       keepsLiveCaption(live, !!this.opened.value);
     // The moments on the way to a link's own would each bring another caption.
-    if (hasOwnCaption && !stepper.replay && !isOpening(player)) return live;
+    if (hasOwnCaption && !isOpening(player)) return live;
     return this.account?.over(live) ?? (wasOpenedAfterActs(player) ? summaryScreen(live) : live);
   }
 

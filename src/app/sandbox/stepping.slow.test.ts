@@ -56,7 +56,7 @@ function expectRowToMatchOutcome(screen: SandboxDriver): void {
 }
 
 async function makeMove(screen: SandboxDriver, move: string): Promise<void> {
-  if (move === 'back') await screen.presenter.controls.back();
+  if (move === 'back') await screen.director.move(-1);
   else if (move.startsWith('drop ')) await screen.drop(move.slice(5));
   else if (move !== 'next') await screen.click(move);
   else if (screen.seen().steps?.action === 'step') await checkedPress(screen);
@@ -323,7 +323,7 @@ describe('dropping a message', () => {
     await stepToEnd(screen);
     expect(screen.outcome()).toBe(outcome);
     expectRowToMatchOutcome(screen);
-    await screen.presenter.controls.back();
+    await screen.director.move(-1);
     expect(screen.seen().claim.recoveryKeepsWrite).toBe(outcome === 'survived');
   });
 

@@ -121,7 +121,7 @@ export async function checkedPress(screen: SandboxDriver): Promise<void> {
   const after = screen.seen();
   expect(after.headline + after.detail).not.toBe(before.headline + before.detail);
   expect(after.headline + after.detail).not.toMatch(/\b(undefined|null|NaN|zero)\b/);
-  await screen.presenter.controls.back();
+  await screen.director.move(-1);
   expect(screen.seen()).toEqual(before);
   await screen.press();
   expect(screen.seen()).toEqual(after);

@@ -4,11 +4,15 @@ import type { Act } from '../../sim/aurora/intervention.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import { Emitter } from '../../sim/engine/emitter.ts';
 import type { Position } from '../../sim/engine/time.ts';
+import type { Director } from '../director/director.ts';
 import { afterSeek } from '../run/after-seek.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { followWordOfRun } from './follow-word.ts';
 import { isTypedSelection, type StepSelection } from './step-selection.ts';
 import type { Stepper } from './stepper.ts';
+
+/** These actions start another request or leave the steps, so a detour ends before them. */
+const EXITS: readonly (string | undefined)[] = ['write', 'resume', 'return', 'coalesce'];
 
 let LoadedStepper: typeof Stepper | null = null;
 
@@ -22,6 +26,7 @@ export async function loadStepper(): Promise<void> {
  */
 export class LazyStepper {
   readonly #player: RunPlayer;
+  readonly #director: Director;
   readonly #selection: StepSelection;
   readonly #word: StoreApi<string>;
   readonly #changes = new Emitter();
@@ -35,21 +40,28 @@ export class LazyStepper {
   returnToSql: (() => void) | null = null;
   /** Names the view of the tools that `leave` returns to, unless it is Cluster. */
   coveredView?: () => string | undefined;
-  /** Set while “Watch it happen” has the step bar and its keys. By default, `leave` seeks to `returnTo`. */
-  replay: {
-    readonly returnTo: Position;
-    leave(returns?: boolean): void;
-    isPlaying(): boolean;
-    toggle(): void;
-  } | null = null;
 
-  constructor(player: RunPlayer, selection: StepSelection, word: StoreApi<string>) {
+  constructor(
+    player: RunPlayer,
+    director: Director,
+    selection: StepSelection,
+    word: StoreApi<string>,
+  ) {
     this.#word = word;
     this.#player = player;
+    this.#director = director;
     this.#selection = selection;
     followWordOfRun(player, word);
+    this.subscribe(this.#report);
     if (!this.loaded) selection.subscribe(() => this.#stepper || this.#changes.emit());
+    director.cast('stepping', {
+      leave: (plays) => this.leave(plays),
+      continuesAnswer: (direction) =>
+        direction === 1 && (this.isSeeking() || !EXITS.includes(this.loaded?.nextAction().kind)),
+    });
   }
+
+  #report = (): void => this.#director.setStarted('stepping', this.isActive());
 
   /** The stepper, or null until its code has loaded. */
   get loaded(): Stepper | null {
@@ -62,9 +74,10 @@ export class LazyStepper {
   }
 
   async #run<T>(command: (stepper: Stepper) => Promise<T>): Promise<T> {
-    if (this.loaded) return command(this.loaded);
-    await loadStepper();
-    return this.#run(command);
+    if (!this.loaded) return loadStepper().then(() => this.#run(command));
+    const done = command(this.loaded);
+    this.#report();
+    return done;
   }
 
   stop = (): void => this.#selection.setState(null);
@@ -73,8 +86,7 @@ export class LazyStepper {
 
   /** Returns to the SQL or else to the live cluster, which plays if `plays` is true. */
   leave(plays: boolean): void {
-    if (this.replay) this.replay.leave();
-    else if (this.leadsToSql()) this.returnToSql?.();
+    if (this.leadsToSql()) this.returnToSql?.();
     else {
       const [player, live] = [this.#player, this.#live];
       const returns = live?.run === player.run() && live.selection === this.#selection.getState();
@@ -106,8 +118,9 @@ export class LazyStepper {
   /** True from a drop until it is known whether stepping starts, which may wait for the code. */
   hasPendingDrop = (): boolean => this.#pendingDrops > 0;
   isActive = (): boolean => this.loaded?.isActive() ?? this.#selection.getState() !== null;
-  /** True while the sandbox shows the step bar. */
-  hasSteps = (): boolean => this.isActive() || this.replay !== null;
+  /** True at rest on the last step of the reader's word. */
+  isFinished = (): boolean =>
+    !this.isSeeking() && this.#player.state() === 'paused' && !!this.loaded?.place()?.asksForWord;
   isSeeking = (): boolean => this.loaded?.isSeeking() ?? false;
   isPlayingThrough = (): boolean => this.loaded?.isPlayingThrough() ?? false;
   moment = () => this.loaded?.moment() ?? null;

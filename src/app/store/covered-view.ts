@@ -2,26 +2,24 @@
  * Steps are drawn in Cluster. The store and links keep the view that they cover, so every way out
  * of the steps returns to it, also after a reload. Only a replay in Compare covers nothing.
  */
-import type { LazyStepper } from '../stepper/lazy-stepper.ts';
+import type { Director } from '../director/director.ts';
 import type { AppStore } from './app-store.ts';
 import { type ViewTab, viewName } from './views.ts';
-
-type Steps = Pick<LazyStepper, 'hasSteps' | 'leave' | 'replay'>;
 
 /** Cluster's picture would leave out MySQL. */
 export const drawsReplay = (view: ViewTab): boolean => view === 'compare';
 
-export function shownView(store: AppStore, stepper: Steps): ViewTab {
+export function shownView(store: AppStore, director: Director): ViewTab {
   const { tab } = store.getState();
-  return stepper.hasSteps() && !(stepper.replay && drawsReplay(tab)) ? 'cluster' : tab;
+  return director.hasSteps() && !(director.isReplaying() && drawsReplay(tab)) ? 'cluster' : tab;
 }
 
 /** Shows a view. Steps go on only if they are shown in it already. */
-export function showView(store: AppStore, stepper: Steps, view: ViewTab): void {
-  if (stepper.hasSteps() && view === shownView(store, stepper)) store.getState().closeCourse();
+export function showView(store: AppStore, director: Director, view: ViewTab): void {
+  if (director.hasSteps() && view === shownView(store, director)) store.getState().closeCourse();
   else {
     store.getState().setTab(view);
-    if (stepper.hasSteps()) stepper.leave(false);
+    if (director.hasSteps()) director.leave(false);
   }
 }
 

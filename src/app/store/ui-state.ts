@@ -39,8 +39,6 @@ export interface ViewLead {
   /** Takes the main button, unless that offers a replay. */
   readonly main?: ViewAction | undefined;
   readonly actions: readonly ViewAction[];
-  /** Takes the previous step, if there is one. */
-  back?(): void;
 }
 
 /** The caption that the active view shows below its diagram. */

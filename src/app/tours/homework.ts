@@ -148,7 +148,7 @@ export class Homework {
   }
 
   /** Shows the current moment's problem as it was posed. */
-  reopen = (): void => this.#tours.go(this.#tours.state.getState()?.index ?? 0);
+  reopen = (): void => this.#tours.returnToMoment();
 
   #record(isAnswered: (problem: HomeworkProblem) => boolean, answer: string | null): void {
     if (answer === null) return;

@@ -1,5 +1,6 @@
 import { createStore } from 'zustand/vanilla';
 import { shallow } from 'zustand/vanilla/shallow';
+import type { Director } from '../director/director.ts';
 import type { TourPlayer, TourState } from './tour-player.ts';
 
 interface TourScreen {
@@ -9,8 +10,8 @@ interface TourScreen {
   showsAnswer?(): boolean;
   /** True if the Next button takes a step in the moment's lesson. */
   hasLessonStep?(): boolean;
-  /** Returns true if the moment's lesson has taken a step in place of the tour. */
-  stepLesson?(direction: 1 | -1): boolean;
+  /** True if the bar's buttons act like a remote's, and not only on the moments. */
+  isRemote?(): boolean;
 }
 
 export interface TourBarState {
@@ -29,18 +30,20 @@ export class TourControls {
   /** Null while no tour is open. */
   readonly state = createStore<TourBarState | null>(() => null);
   readonly tours: TourPlayer;
+  readonly #director: Director;
   readonly #screen: TourScreen;
 
-  constructor(tours: TourPlayer, screen: TourScreen) {
+  constructor(tours: TourPlayer, director: Director, screen: TourScreen) {
+    this.#director = director;
     this.tours = tours;
     this.#screen = screen;
-    for (const source of [tours.state, tours.isOnDetour]) source.subscribe(this.refresh);
+    for (const source of [tours.state, director]) source.subscribe(this.refresh);
   }
 
   /** Call this when a `TourScreen` method may return a new value. */
   refresh = (): void => {
     const [place, screen] = [this.tours.state.getState(), this.#screen];
-    const isOnDetour = this.tours.isOnDetour.getState();
+    const isOnDetour = this.#director.tour() === 'detour';
     const state = place && {
       place,
       isOnDetour,
@@ -55,7 +58,8 @@ export class TourControls {
   };
 
   step(direction: 1 | -1): void {
-    if (!this.#screen.stepLesson?.(direction)) this.tours.step(direction);
+    if (this.#screen.isRemote?.()) void this.#director.remote(direction);
+    else this.tours.step(direction);
   }
 
   toggleExploring(): void {

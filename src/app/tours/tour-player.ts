@@ -32,7 +32,7 @@ export interface TourState extends TourPlace {
 type RunMoment = LinkContent & { readonly step: string | null };
 
 interface TourHost
-  extends Pick<PlayerHandle, 'player' | 'frames' | 'stepSelection' | 'reducedMotion'> {
+  extends Pick<PlayerHandle, 'player' | 'director' | 'frames' | 'stepSelection' | 'reducedMotion'> {
   /** Loads the moment's screen, and then calls `show`. */
   open(place: TourPlace): void;
   /** Returns the same value for as long as the same screen is open. */
@@ -48,8 +48,6 @@ export class TourPlayer {
   readonly state = createStore<TourState | null>(() => null);
   /** True while the tour's caption and controls stand in for the screen's own. */
   readonly replacesControls = createStore(() => false);
-  /** True while the author's caption does not describe the screen, which then shows its own instead. */
-  readonly isOnDetour = createStore(() => false);
   readonly #host: TourHost;
   /** Runs ahead of the shown moment while a screen loads, so that no key press is lost. */
   #requestedIndex = 0;
@@ -64,14 +62,16 @@ export class TourPlayer {
     this.#host = host;
     host.player.subscribe(this.refresh);
     host.stepSelection.subscribe(this.refresh);
+    host.director.cast('tour', { move: this.step, returnToMoment: this.returnToMoment });
   }
 
-  /** Opens a moment as its author left it. Does nothing past either end of the tour. */
-  go(index: number): void {
+  /** Opens a moment as its author left it. Returns false past either end of the tour. */
+  go(index: number): boolean {
     const state = this.state.getState();
-    if (!state?.tour.moments[index]) return;
+    if (!state?.tour.moments[index]) return false;
     this.#requestedIndex = index;
     this.#host.open({ tour: state.tour, body: state.body, index, submission: state.submission });
+    return true;
   }
 
   /** Returns from a student's answers to the reader's own. */
@@ -83,7 +83,7 @@ export class TourPlayer {
   canStep = (direction: 1 | -1): boolean =>
     this.state.getState()?.tour.moments[this.#requestedIndex + direction] !== undefined;
 
-  step = (direction: 1 | -1): void => this.go(this.#requestedIndex + direction);
+  step = (direction: 1 | -1): boolean => this.go(this.#requestedIndex + direction);
 
   /**
    * Shows a loaded moment, or the reader's `own` version of it. `showScreen` must leave the run and
@@ -102,7 +102,7 @@ export class TourPlayer {
       this.#forgetMoment();
       this.#requestedIndex = index;
       this.#wantsControls = false;
-      this.isOnDetour.setState(false);
+      this.#host.director.setTour('moment');
       this.state.setState({
         tour,
         body,
@@ -139,13 +139,13 @@ export class TourPlayer {
   }
 
   /** Ends a detour. */
-  returnToMoment = (): void => this.go(this.state.getState()?.index ?? 0);
+  returnToMoment = (): void => void this.go(this.state.getState()?.index ?? 0);
 
   /** Ends the tour, and leaves its screen open. */
   close(): void {
     this.#forgetMoment();
     this.state.setState(null);
-    this.isOnDetour.setState(false);
+    this.#host.director.setTour('none');
   }
 
   #forgetMoment(): void {
@@ -163,10 +163,12 @@ export class TourPlayer {
     this.#checkDetour();
   };
 
+  /** On a detour, the author's caption does not describe the screen, which shows its own instead. */
   #checkDetour(): void {
     const state = this.state.getState();
-    const hasLeft = state?.phase === 'exploring' && this.#host.hasLeft(state);
-    this.isOnDetour.setState(!!state && (this.#wantsControls || hasLeft));
+    if (!state) return;
+    const hasLeft = state.phase === 'exploring' && this.#host.hasLeft(state);
+    this.#host.director.setTour(this.#wantsControls || hasLeft ? 'detour' : 'moment');
   }
 
   #checkArrival(): void {

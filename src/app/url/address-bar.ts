@@ -4,6 +4,7 @@ import { deepEqual } from '../../scenario/json-values.ts';
 import { isPartialLink } from '../../scenario/links/link.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { FrameScheduler } from '../clock/frame-scheduler.ts';
+import type { Director } from '../director/director.ts';
 import type { EntryHistories } from '../keep/entry-histories.ts';
 import { hasEdits, type RunHistory } from '../run/run-history.ts';
 import type { RunPlayer } from '../run/run-player.ts';
@@ -19,6 +20,7 @@ import { WriteBudget } from './write-budget.ts';
 
 interface AddressBarDeps {
   readonly player: RunPlayer;
+  readonly director: Director;
   readonly store: AppStore;
   readonly stepper: LazyStepper;
   readonly stepSelection: StepSelection;
@@ -139,16 +141,13 @@ export class AddressBarSync {
   #isLive = (): boolean => this.#latest.route.kind === 'run' && !this.#latest.showsStepper;
 
   #isStepping = (): boolean =>
-    this.#deps.stepSelection.getState() !== null || this.#deps.stepper.replay !== null;
+    this.#deps.stepSelection.getState() !== null || this.#deps.director.isReplaying();
 
   #snapshot(): Snapshot {
     const { currentRoute, store, player, stepper } = this.#deps;
     const { screen, course } = store.getState();
-    const route = currentRoute();
     return {
-      // A reload in mid-replay must not lose the moment of the link.
-      route:
-        route.kind === 'run' && stepper.replay ? { ...route, at: stepper.replay.returnTo } : route,
+      route: currentRoute(),
       screen,
       showsCourse: course !== null,
       showsStepper: this.#isStepping() || stepper.isSeeking(),

@@ -1,3 +1,4 @@
+import { formatPosition } from '../../scenario/position.ts';
 import { lessonScreen, plainScreenFor } from '../store/navigation/screen.ts';
 import { linkUiFromState } from './link-ui.ts';
 import type { RouteDeps } from './open-route.ts';
@@ -40,11 +41,12 @@ export function currentRoute(deps: RouteDeps, options: LinkOptions): ScreenRoute
 
 /** Returns the long form, which contains the run. */
 export function currentRunRoute(
-  { player, store, stepSelection, recordSelection, lessons }: RouteDeps,
+  { player, director, store, stepSelection, recordSelection, lessons }: RouteDeps,
   { title, start = 'paused', include = DEFAULT_INCLUDES }: LinkOptions,
 ): RunRoute {
   const state = store.getState();
   const { screen } = state;
+  const returnTo = start === 'paused' && director.returnTo();
   return {
     kind: 'run',
     screen: include.view && screen.kind !== 'linkProblem' ? screen : plainScreenFor(screen),
@@ -57,6 +59,7 @@ export function currentRunRoute(
     ui: {
       ...(include.view && { ...linkUiFromState(state), ...lessons.linkKeys() }),
       ...(include.view && ['first', 'workbench'].includes(screen.kind) && recordSelection.linkUi()),
+      ...(returnTo && { replay: formatPosition(returnTo) }),
       ...(include.rate && { rate: player.rateUs() }),
       ...(include.theme && { theme: state.settings.theme }),
     },

@@ -143,7 +143,7 @@ describe('in a chapter that was opened from its part', () => {
 
   it('going back from its first step returns to the part and its run', async () => {
     const { page, question } = await openChapterFromQuestion();
-    await page.app.lessons.move(-1);
+    await page.app.director.move(-1);
     expect(await observe(page)).toEqual(question);
   });
 });

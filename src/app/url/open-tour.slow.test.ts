@@ -2,7 +2,6 @@ import { createHash } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
 import { createTestApp, type TestApp } from '../app.testkit.ts';
 import { openLesson } from '../lessons/lesson.testkit.ts';
-import { stepLesson } from '../lessons/tour-steps.ts';
 import { momentLink, SAMPLE_TOUR, tourFragment } from '../tours/tour.testkit.ts';
 
 const openAt = (index: number, reducedMotion = false) =>
@@ -100,10 +99,10 @@ describe('following a tour', () => {
     lessons.choose(1);
     for (let step = 0; step < 10 && !lessons.isAtFollowUp(); step++) {
       await wait(test, 7_000);
-      if (!lessons.isAtFollowUp()) stepLesson(test.app, 1);
+      if (!lessons.isAtFollowUp()) test.app.director.remote(1);
     }
     expect(lessons.progress()).toBe('asking');
-    expect(stepLesson(test.app, 1)).toBe(true);
+    expect([test.app.director.lends(1), test.app.director.remote(1)]).toEqual([true, true]);
   });
 
   it('returns by Back after the reader leaves', async () => {

@@ -85,7 +85,14 @@ export class Router {
     const { player, store, stepSelection, stepper, questions, practice, lessons } = this.#deps;
     const screens = [store, questions, practice, lessons.log, this.#deps.recordSelection.state];
     for (const source of screens) source.subscribe(this.tours.refresh);
-    for (const source of [this.tours.state, player, stepSelection, stepper, ...screens])
+    for (const source of [
+      this.tours.state,
+      player,
+      this.#deps.director,
+      stepSelection,
+      stepper,
+      ...screens,
+    ])
       source.subscribe(this.addressBar.update);
     // A link's title describes only the link's own scenario.
     let { scenario } = player.run();

@@ -2,10 +2,11 @@ import { openedGroupId } from '../../analysis/cluster/tiles/has-tiles.ts';
 import { parseZoomLevel } from '../../lessons/adapters/zoom/zoom-level.ts';
 import type { Question } from '../../lessons/kit/question.ts';
 import type { LessonName } from '../../lessons/names.ts';
-import { TIME_LIMIT_WARNING } from '../../scenario/position.ts';
+import { parsePosition, TIME_LIMIT_WARNING } from '../../scenario/position.ts';
 import { endOfInstant, START_POSITION, seconds } from '../../sim/engine/time.ts';
 import { findNodeOrInstance } from '../../status/components/nodes.ts';
 import { showScenarioDescription } from '../browser/scenario-description.ts';
+import type { Director } from '../director/director.ts';
 import type { GuideState } from '../questions/guide/guide-state.ts';
 import type { QuestionController } from '../questions/question-controller.ts';
 import type { RunPlayer } from '../run/run-player.ts';
@@ -18,6 +19,7 @@ import type { Route, RunRoute } from './route.ts';
 
 export interface ShowRunDeps {
   readonly player: RunPlayer;
+  readonly director: Director;
   readonly stepSelection: StepSelection;
   readonly recordSelection: RecordSelection;
   readonly store: AppStore;
@@ -90,12 +92,22 @@ function offerLesson(name: LessonName, { store, questions }: ShowRunDeps): void 
   });
 }
 
-function openRun({ run, at, history, isRunOpen }: RunRoute, player: RunPlayer): void {
+function openRun(
+  { run, at, history, isRunOpen }: RunRoute,
+  { player, director }: ShowRunDeps,
+): void {
+  director.endReplay();
   player.open(run, at ?? START_POSITION);
   if (history) player.restoreHistory(history, true);
   // A tour's moment has its author's words. A run that was sought, and not opened, has no summary.
   if (isRunOpen) player.seek(player.destination());
   player.markArrival();
+}
+
+/** A tour's moment keeps its author's caption, so it opens outside the replay. */
+function restoreReplay({ ui, step, play, isRunOpen }: RunRoute, { director }: ShowRunDeps): void {
+  const returnTo = parsePosition(`${ui['replay']}`);
+  if (returnTo.ok && !(step || play || isRunOpen)) director.startReplay(returnTo.value);
 }
 
 /** Switches to a route's run, screen and view settings at once. */
@@ -110,12 +122,13 @@ export function showRun(
   const opensRun = !route.isRunOpen?.();
   player.batch(() => {
     stepSelection.setState(null);
-    if (opensRun) openRun(route, player);
+    if (opensRun) openRun(route, deps);
     state.select(null);
     questions.resume(screen, question, sliderSteps, guide);
     applyLinkUi(route, deps);
     deps.recordSelection.restore(route);
     stepSelection.setState(opensRun ? route.step : null);
+    if (opensRun) restoreReplay(route, deps);
   });
   if (route.course) state.openCourse(route.course);
   if (route.offeredLesson) offerLesson(route.offeredLesson, deps);

@@ -52,7 +52,7 @@ it('draws the DNS record in the failover chapter, before and after it changes', 
       expect(text).toMatch(new RegExp(`DNS.* → ${target}\\b`));
       expect(description).toContain(`DNS resolves the cluster endpoint to ${target}`);
     }
-    app.lessons.move(1);
+    app.director.move(1);
     await settle();
   }
 });

@@ -280,7 +280,7 @@ it('gives each step of a write its own caption in a video', async () => {
 it('drops a selected record once the run moves on', async () => {
   const tab = await open('#q=home');
   await selectRecord(tab);
-  await repeat(tab, 1, () => tab.screens.presenter.controls.back());
+  await repeat(tab, 1, () => tab.app.director.move(-1));
   await stepWord(1)(tab);
   expect(tab.app.playing.recordSelection.linkUi()).toEqual({});
 });

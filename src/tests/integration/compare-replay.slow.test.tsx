@@ -21,7 +21,7 @@ async function watchDiskFailure(linkUs: number): Promise<void> {
   await renderPage({ hash: encodeLink(link) });
   await runFramesUntil(() => showsCompare() && getAll('button', 'Watch it happen').length > 0);
   await click('button', 'Watch it happen');
-  await runFramesUntil(() => currentPage().playing.stepper.replay);
+  await runFramesUntil(() => currentPage().director.isReplaying());
 }
 
 it('keeps MySQL in the picture, the caption and the list', async () => {
@@ -44,5 +44,5 @@ it('stops where MySQL resumes, even if the link opens before that', async () => 
 it('ends if another view is chosen', async () => {
   await watchDiskFailure(seconds(2));
   await openView('Log');
-  expect([currentPage().playing.stepper.replay, showsCompare()]).toEqual([null, false]);
+  expect([currentPage().director.isReplaying(), showsCompare()]).toEqual([false, false]);
 });

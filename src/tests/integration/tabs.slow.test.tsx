@@ -22,7 +22,7 @@ import {
 
 const selected = (list: 'Views' | 'Panels') =>
   within(get('tablist', list)).queryByRole('tab', { selected: true })?.textContent;
-const hasSteps = () => currentPage().playing.stepper.hasSteps();
+const hasSteps = () => currentPage().director.hasSteps();
 
 it('opens “What happened” beside each view, but Inspect beside the Lab', async () => {
   await renderPage({ run: 'one-row' });

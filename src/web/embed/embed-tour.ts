@@ -19,7 +19,7 @@ export type EmbeddedTour = ReturnType<typeof followEmbeddedTour>;
 
 /** Opens the tour. `route` is null at a moment that needs the full app. */
 export function followEmbeddedTour(start: TourPlace, sandbox: SandboxController) {
-  const { player, stepSelection } = sandbox.playing;
+  const { player, director, stepSelection } = sandbox.playing;
   let place = start;
   const route = createStore(() => playableRoute(start));
   const snapshot = () => ({
@@ -66,9 +66,11 @@ export function followEmbeddedTour(start: TourPlace, sandbox: SandboxController)
     hasLeft: (shown) => route.getState() !== null && hasLeftMoment(shown, player),
     screen: route.getState,
   });
-  const controls = new TourControls(tours, { showsSandbox: () => route.getState() !== null });
+  const controls = new TourControls(tours, director, {
+    showsSandbox: () => route.getState() !== null,
+  });
   tours.replacesControls.subscribe(sandbox.setInTour);
-  listenForTourKeys(tours, () => 'embed');
+  listenForTourKeys(tours, () => 'embed', director.remote);
   open(start);
   return { controls, route, appLink };
 }

@@ -12,7 +12,9 @@ async function openAlone(link: string) {
     for (let count = 0; count < MAX_PRESSES; count++) {
       let isUsed = false;
       await lesson.press(() => {
-        isUsed = stepAlone(lesson.app, direction);
+        const outcome = stepAlone(lesson.app, direction);
+        isUsed = outcome !== false;
+        return outcome;
       });
       if (!isUsed) return count;
     }

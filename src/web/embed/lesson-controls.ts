@@ -1,5 +1,7 @@
 /** The rules by which keys and the parent page control a lesson in an embed. */
+
 import type { AppServices } from '../../app/app.ts';
+import type { Outcome } from '../../app/director/driver.ts';
 import { UNGUIDED_STATE } from '../../app/questions/guide/guide-state.ts';
 import type { AppState } from '../../app/store/app-store.ts';
 import { SANDBOX_SCREEN, type Screen } from '../../app/store/navigation/screen.ts';
@@ -51,16 +53,18 @@ export function prepareForHost(
  * Takes one step in a lesson that is not part of a tour. Returns false if the key belongs to the parent
  * page: at either end of the lesson or its chapter, and at a question that the reader has not answered.
  */
-export function stepAlone({ store, lessons, questions }: AppServices, direction: 1 | -1): boolean {
+export function stepAlone(
+  { store, director, lessons, questions }: AppServices,
+  direction: 1 | -1,
+): Outcome {
   const state = store.getState();
-  if (needsApp(state) || lessons.isOnSandbox()) return false;
+  if (needsApp(state) || director.mode() !== 'teaching') return false;
   const progress = lessons.isAtFollowUp() ? 'under way' : lessons.progress();
   if (direction === 1 && progress === 'asking') return false;
   // After an answer, “Show me” is optional, so it does not hold the parent page up.
   const isSolved = state.screen.kind === 'practice' && progress === 'finished';
-  if (direction === 1 ? !isSolved && lessons.next() : lessons.previous()) return true;
+  if (direction === 1 && isSolved) return false;
   const adjacent = questions.adjacent(direction);
   const staysInChapter = questions.question?.chapter?.steps.some(({ name }) => name === adjacent);
-  if (staysInChapter) void questions.openAdjacent(direction);
-  return staysInChapter === true;
+  return director.move(direction, staysInChapter ? 'button' : 'inner');
 }

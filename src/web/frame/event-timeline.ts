@@ -47,7 +47,6 @@ export function eventTimeline(player: RunPlayer): Timeline {
       const limitUs = Math.min(endUs(), player.edge().timeUs + count * MAX_IDLE_US);
       player.seekUntil(limitUs, (event) => event.count >= count);
     },
-    play: () => player.play(),
     isAtEnd: () => player.isAtScriptEnd(),
   };
 }

@@ -1,4 +1,3 @@
-import { isTimeRunning } from '../../app/director/traveler.ts';
 import type { RunPlayer } from '../../app/run/run-player.ts';
 import { setTickingText } from '../../graphics/host/dom.ts';
 
@@ -6,8 +5,7 @@ import { setTickingText } from '../../graphics/host/dom.ts';
 export interface Timeline {
   read(): { readonly value: number; readonly max: number; readonly text: string };
   seek(value: number): void;
-  play(): void;
-  /** True if `play` starts again from the beginning. */
+  /** True if Play starts again from the beginning. */
   isAtEnd?(): boolean;
 }
 
@@ -16,9 +14,6 @@ export interface Timeline {
  * triggers a layout, and a faster clock would be unreadable.
  */
 export const TIME_REFRESH_MS = 250;
-
-export const togglePlayback = (player: RunPlayer, timeline: Timeline): void =>
-  isTimeRunning(player) ? player.pause() : timeline.play();
 
 /** A screen reader speaks each change of the focused slider, so its value waits until time stands still. */
 export const holdsSpokenValue = (slider: Element, player: RunPlayer): boolean =>

@@ -1,9 +1,8 @@
 import { type ComponentProps, useLayoutEffect, useRef } from 'react';
-import { isTimeRunning, travelerOf } from '../../app/director/traveler.ts';
 import { useSandbox } from '../kit/hooks/sandbox.ts';
 import { useFollowed } from '../kit/hooks/use-followed.ts';
 import { Icon } from '../kit/icon.tsx';
-import { bindTimeSlider, type Timeline, togglePlayback } from './playback-controls.ts';
+import { bindTimeSlider, type Timeline } from './playback-controls.ts';
 
 interface TimelineProps {
   /** Must keep its identity between renders. */
@@ -26,16 +25,16 @@ export function TimeSlider({ timeline, ...props }: TimelineProps & ComponentProp
 const PLAY_LABELS = { play: 'Play', pause: 'Pause', replay: 'Replay' } as const;
 
 export function PlayButton({ timeline, ...props }: TimelineProps & ComponentProps<'button'>) {
-  const { player } = useSandbox().playing;
-  const action = useFollowed([player, travelerOf(player)], () =>
-    isTimeRunning(player) ? 'pause' : timeline.isAtEnd?.() ? 'replay' : 'play',
+  const { player, director } = useSandbox().playing;
+  const action = useFollowed([player, director], () =>
+    director.isPlaying() ? 'pause' : timeline.isAtEnd?.() ? 'replay' : 'play',
   );
   return (
     <button
       type="button"
       aria-label={PLAY_LABELS[action]}
       data-icon={action}
-      onClick={() => togglePlayback(player, timeline)}
+      onClick={() => (director.isPlaying() ? director.pause() : director.play())}
       {...props}
     >
       <Icon name={action} />

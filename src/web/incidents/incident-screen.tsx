@@ -13,10 +13,10 @@ import { barButtonClass } from '../frame/bar.ts';
 import { PlayButton } from '../frame/playback.tsx';
 import { BarButton, type MainAction, StepBar } from '../frame/step-bar.tsx';
 import { useAppState, usePage } from '../kit/hooks/page.ts';
+import { useDriver } from '../kit/hooks/use-driver.ts';
 import { useFocusFallback } from '../kit/hooks/use-focus-fallback.ts';
 import { Icon } from '../kit/icon.tsx';
 import { PictureFrame } from '../screen/screen-frame.tsx';
-import { useSteps } from '../screen/use-steps.ts';
 import { CodeDialog, CodePanel } from './code-panel.tsx';
 import { EvidenceButtons, EvidenceDialog } from './evidence-dialog.tsx';
 import styles from './incident.module.css';
@@ -51,7 +51,10 @@ function Incident(props: NonNullable<ReturnType<typeof readIncident>>) {
   const { fixes, evidence, run } = question.replay;
   const controls = useIncidentControls();
   useScrollKeys();
-  useSteps({ next: () => controls.step(1), previous: () => controls.step(-1) });
+  useDriver('teaching', {
+    move: (direction) => controls.step(direction),
+    play: () => controls.play(),
+  });
   const name = useAppState((state) => state.lesson);
   const sliderSteps = useAppState((state) => state.sliderSteps);
   const footer = useRef<HTMLElement>(null);

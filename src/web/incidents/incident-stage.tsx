@@ -13,7 +13,7 @@ import type { IncidentQuestion } from '../../lessons/adapters/incident/incident-
 import type { QuestionPicture } from '../../lessons/kit/question.ts';
 import { deepEqual } from '../../scenario/json-values.ts';
 import { TimeSlider } from '../frame/playback.tsx';
-import { type Timeline, togglePlayback } from '../frame/playback-controls.ts';
+import type { Timeline } from '../frame/playback-controls.ts';
 import { Picture, Stage } from '../frame/screen.tsx';
 import { useAppState, usePage } from '../kit/hooks/page.ts';
 import { useElementSize } from '../kit/hooks/use-element-size.ts';
@@ -88,7 +88,7 @@ const placeAt = (box: Rect | undefined) =>
 
 /** The picture and what surrounds it. An invisible slider makes the current strip the timeline. */
 export function IncidentStage({ question, timeline, frame, caption, children }: StageProps) {
-  const { player } = usePage();
+  const { director } = usePage();
   const container = useRef<HTMLDivElement>(null);
   const note = useRef<HTMLDivElement>(null);
   const heightPx = useHeightPx(frame) - useHeightPx(note);
@@ -96,7 +96,7 @@ export function IncidentStage({ question, timeline, frame, caption, children }: 
   const toggleOnSpace = (event: KeyboardEvent): void => {
     if (event.key !== ' ') return;
     event.preventDefault();
-    if (!event.repeat) togglePlayback(player, timeline);
+    if (!event.repeat) director.toggle();
   };
   const attemptKey = useAppState(({ lesson, sliderSteps }) => `${lesson} ${sliderSteps}`);
   const content = (

@@ -16,7 +16,6 @@ export function useIncidentTimeline(): Timeline {
         return { value, max, text: `${value} of ${max} simulated seconds` };
       },
       seek: (seconds) => controls.seek(seconds * 1e6),
-      play: () => controls.play(),
       isAtEnd: () => timeUs() === endUs,
     };
   }, [player, controls, endUs]);

@@ -8,6 +8,7 @@ import { AfterTheStory } from '../course/activities.tsx';
 import { QuestionGlyph } from '../course/question-glyph.tsx';
 import { Stage } from '../frame/screen.tsx';
 import { useAppState, useCommand, usePage } from '../kit/hooks/page.ts';
+import { useDriver } from '../kit/hooks/use-driver.ts';
 import { useMediaQuery } from '../kit/hooks/use-media.ts';
 import { QrCode } from '../kit/qr-code.tsx';
 import { TermText } from '../kit/term-text.tsx';
@@ -15,7 +16,6 @@ import { LessonBar } from '../screen/lesson-bar.tsx';
 import { lessonPlace } from '../screen/lesson-place.ts';
 import { ScreenFrame } from '../screen/screen-frame.tsx';
 import { useScreenExport } from '../screen/use-screen-export.ts';
-import { useSteps } from '../screen/use-steps.ts';
 import styles from './answers-screen.module.css';
 import questionStyles from './questions.module.css';
 import { MissedPredictions } from './steps/missed-predictions.tsx';
@@ -49,13 +49,12 @@ export function AnswersScreen() {
   const hasSeenAll = QUESTIONS.every(({ name }) => seen.includes(name));
   const leadsOn = showsAll || isFinished;
   const onwardLabel = questions.adjacent(1) === 'own' ? 'Try your own' : 'Go deeper';
-  useSteps({
-    next: () => {
-      if (leadsOn) return false;
+  useDriver('teaching', {
+    move: (direction) => {
+      if (leadsOn || direction === -1) return false;
       toggleAll();
       return true;
     },
-    previous: () => false,
   });
   useScreenExport(() => ({ says: TITLE }));
   return (

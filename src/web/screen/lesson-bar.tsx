@@ -22,7 +22,7 @@ const NO_STEPS: StepBarModel = {
 
 /** The step bar of the open lesson. A screen that has its own steps passes their `model`. */
 export function LessonBar({ model }: { readonly model?: StepBarModel }) {
-  const { lessons, questions, headerActions } = usePage();
+  const { director, questions, headerActions } = usePage();
   const isEmbedded = useIsEmbedded();
   const lessonModel = useStepBarModel();
   const shown = model ?? lessonModel ?? NO_STEPS;
@@ -32,14 +32,14 @@ export function LessonBar({ model }: { readonly model?: StepBarModel }) {
   const story = isEmbedded ? null : shown.story;
   return (
     <StepBar
-      round={<BackButton canGoBack={canGoBack || !!story} back={() => void lessons.move(-1)} />}
+      round={<BackButton canGoBack={canGoBack || !!story} back={() => void director.move(-1)} />}
       main={{
         label: isDisabled ? 'Finished' : mainLabel,
         isQuiet: reveals,
         isDisabled,
         isFault: questions.guide.mainAction()?.acts?.some(isFault) ?? false,
         data: { 'data-initial-focus': '', 'data-answered': leadsOn },
-        press: () => void lessons.move(1),
+        press: () => void director.main(),
       }}
       others={
         isEmbedded ? null : (

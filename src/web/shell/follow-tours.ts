@@ -1,4 +1,4 @@
-import { lessonTakesForward, stepLesson } from '../../app/lessons/tour-steps.ts';
+import { staysAtMoment } from '../../app/lessons/tour-steps.ts';
 import { TourControls } from '../../app/tours/tour-controls.ts';
 import type { TourState } from '../../app/tours/tour-player.ts';
 import { isPictureOnly } from '../../app/url/tour-route.ts';
@@ -10,21 +10,12 @@ const isAtPicture = memoize(
   (state: TourState) => state.phase !== 'exploring' && isPictureOnly(state),
 );
 
-function stepInTour(page: PageServices, direction: 1 | -1): boolean {
-  const skipWait = (): boolean => {
-    const skip = page.sandbox.state.getState().screen?.skipWait;
-    skip?.();
-    return !!skip;
-  };
-  return stepLesson({ ...page, skipWait }, direction);
-}
-
 export const tourControlsOf = memoize((page: PageServices): TourControls => {
   const { store, links, questions, practice, lessons } = page;
   const { tours, homework } = links;
   // Presentation mode hides a lesson's own buttons, so the bar's then act like a remote's.
   const isPresenting = (): boolean => store.getState().presenting;
-  const controls = new TourControls(tours, {
+  const controls = new TourControls(tours, page.director, {
     showsSandbox() {
       const [{ screen, course }, state] = [store.getState(), tours.state.getState()];
       if (course !== null) return false;
@@ -32,8 +23,8 @@ export const tourControlsOf = memoize((page: PageServices): TourControls => {
       return screen.kind === 'first' && !questions.question;
     },
     showsAnswer: () => homework.problemOnScreen() !== undefined,
-    hasLessonStep: () => isPresenting() && lessonTakesForward(page),
-    stepLesson: (direction) => isPresenting() && stepInTour(page, direction),
+    hasLessonStep: () => isPresenting() && staysAtMoment(page),
+    isRemote: isPresenting,
   });
   for (const source of [store, questions, practice, lessons.log, homework.state])
     source.subscribe(controls.refresh);
@@ -47,7 +38,7 @@ export function followTours(page: PageServices): void {
   listenForTourKeys(
     tours,
     () => (page.EmbedHeader ? 'embed' : store.getState().presenting ? 'presenting' : 'page'),
-    (direction) => stepInTour(page, direction),
+    page.director.remote,
   );
   addEventListener('storage', tourDraft.reload);
   addEventListener('storage', links.homework.refresh);

@@ -7,14 +7,19 @@ import { REMOTE_KEYS } from '../tours/tour-keys.ts';
 
 type Services = Pick<
   AppServices,
-  'store' | 'lessons' | 'questions' | 'practice' | 'links' | 'playing'
+  'store' | 'lessons' | 'questions' | 'practice' | 'director' | 'playing'
 >;
 type Handler = (() => unknown) | undefined;
 
 const DIALOGS = '[role=dialog], [role=menu], [data-own-keys]';
 /** Enter and Space also press the presenter's buttons, such as “Exit presentation”. */
-const ownersOf = (key: string): string =>
-  key === ' ' || key === 'Enter' ? `${DIALOGS}, #presenter` : DIALOGS;
+function ownersOf(key: string, { director, store }: Services): string {
+  if (key === ' ' || key === 'Enter') return `${DIALOGS}, #presenter`;
+  // Unlike the steps, a race leaves the SQL editor on screen.
+  return director.mode() === 'racing' && !store.getState().presenting
+    ? `${DIALOGS}, textarea`
+    : DIALOGS;
+}
 /** The controls that have their own use for the arrow keys and the digits. */
 const KEY_OWNERS =
   'input, textarea, select, [role=group], [role=grid], [role=toolbar], [data-lesson-view]';
@@ -28,50 +33,49 @@ function digitHandler(key: string, { lessons, questions, practice }: Services): 
   return () => lessons.choose((Number(key) || 10) - 1);
 }
 
-function remoteHandler(key: string, { store, lessons }: Services): Handler {
+function remoteHandler(key: string, { store, director }: Services): Handler {
   const direction = REMOTE_KEYS[key];
-  if (direction) return () => lessons.move(direction);
+  if (direction) return () => director.remote(direction);
   const { zoomable, setPresenting } = store.getState();
   return key === 'Escape' ? () => zoomable?.close?.() || setPresenting(false) : undefined;
 }
 
 function findHandler(key: string, isOwned: boolean, app: Services): Handler {
   const { presenting } = app.store.getState();
-  const hasRemote = presenting || app.links.tours.state.getState() !== null;
+  const hasRemote = presenting || app.director.tour() !== 'none';
   if (/^\d$/.test(key)) return hasRemote && !isOwned ? digitHandler(key, app) : undefined;
   if (presenting) return remoteHandler(key, app);
   return key.startsWith('Page') ? pageKeyHandler(key, app) : arrowHandler(key, isOwned, app);
 }
 
 /** Page Down and Page Up press the step bar's buttons. On a screen without steps, they scroll. */
-function pageKeyHandler(key: string, { store, lessons }: Services): Handler {
+function pageKeyHandler(key: string, { store, lessons, director }: Services): Handler {
   const { kind } = store.getState().screen;
   const bar = lessons.bar();
   if (canScroll(key) || (!bar && !['first', 'workbench', 'incident'].includes(kind)))
     return undefined;
   // A key that a student presses in order to scroll must not give a problem away.
   if (kind === 'practice' && bar?.reveals) return undefined;
-  return () => lessons.move(key === 'PageUp' ? -1 : 1);
+  return () => director.move(key === 'PageUp' ? -1 : 1);
 }
 
 function arrowHandler(
   key: string,
   isOwned: boolean,
-  { store, lessons, questions }: Services,
+  { store, director, questions }: Services,
 ): Handler {
   const { guide } = questions;
   const isChapter = store.getState().screen.kind === 'chapter';
   if (isOwned || !guide.isGuiding()) return undefined;
-  if (key === 'ArrowLeft') return () => (isChapter ? lessons.move(-1) : guide.back());
-  const action = key === 'ArrowRight' && guide.mainAction();
-  return action ? () => guide.next(action) : undefined;
+  if (key === 'ArrowLeft') return () => director.move(-1, isChapter ? 'button' : 'inner');
+  return key === 'ArrowRight' && guide.mainAction() ? director.main : undefined;
 }
 
-function hasSteps(key: string, { store, playing }: Services): boolean {
+function hasSteps(key: string, { store, director }: Services): boolean {
   const { hidesTools, screen, presenting } = store.getState();
   if (presenting && canPresent(screen)) return true;
   if (!key.startsWith('Page')) return hidesTools;
-  return playing.stepper.hasSteps() || hidesTools;
+  return director.mode() !== 'live' || hidesTools;
 }
 
 /** Steps through the open lesson by key. In presentation mode and in a tour, digits also answer. */
@@ -85,7 +89,7 @@ export function listenForLessonKeys(app: Services): void {
       course !== null ||
       hasBrowserModifier(event) ||
       belongsToControl(event) ||
-      isWithin(ownersOf(key))
+      isWithin(ownersOf(key, app))
     )
       return;
     if (shiftKey && key.length > 1 && !presenting) return;

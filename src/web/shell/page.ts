@@ -39,17 +39,16 @@ export function createPageServices(
   started: Promise<void>,
   shown?: SandboxController,
 ): PageServices {
-  const { store, commands, links } = app;
+  const { store, commands, links, director } = app;
   const headerActions: HeaderActions = {
     share: () => void started.then(() => store.getState().openDialog('share')),
     openMenu: (subject) => store.getState().openMenu(subject),
     inspect: (subject) =>
       void started.then(() => {
-        const { stepper } = app.playing;
-        const isStepping = stepper.hasSteps();
+        const isStepping = director.hasSteps();
         // The steps hide the panels.
-        stepper.replay?.leave(false);
-        if (isStepping) stepper.leave(false);
+        director.endReplay();
+        if (director.hasSteps()) void director.leave(false);
         const { hidesTools } = store.getState();
         if (hidesTools) commands.find(({ id }) => id === 'simple')?.run();
         store.getState().select(subject);
@@ -65,7 +64,7 @@ export function createPageServices(
         if (hidesTools || (course === null && !view))
           commands.find(({ id }) => id === 'simple')?.run();
         else store.getState().closeCourse();
-        if (view) showView(store, app.playing.stepper, view);
+        if (view) showView(store, director, view);
       }),
     leadTo: (target) =>
       void started.then(() =>

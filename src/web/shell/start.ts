@@ -100,7 +100,6 @@ export function startServices(sandbox?: SandboxController, overrides?: Partial<P
       // simulated while the shell downloads.
       if (!(isStarting && module === 'question')) await loadScreen(module);
     },
-    stepSandbox: (direction) => page.sandbox.step(direction),
     spawnWorker: browserReplayWorker(),
     target: window,
     version: APP_VERSION,

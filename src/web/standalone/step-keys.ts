@@ -8,18 +8,17 @@ const ownersOf = (key: string): string =>
 
 /** Gives the replay and the stepper the keys that they have in the app, which this page lacks. */
 export function listenForStepKeys(sandbox: SandboxController): void {
-  const { stepper } = sandbox.playing;
+  const { director } = sandbox.playing;
   const leave = (): void =>
-    sandbox.choices.opened.value ? sandbox.choices.opened.choose(null) : sandbox.stopStepping();
+    sandbox.choices.opened.value ? sandbox.choices.opened.choose(null) : void director.escape();
+  const hasStep = (direction: 1 | -1): boolean =>
+    director.hasSteps() || (direction === 1 && !!sandbox.state.getState().screen?.offersReplay);
   const handlerFor = (key: string): (() => void) | null | undefined => {
     if (key === 'Escape') return leave;
-    if (key === ' ') return stepper.replay?.toggle;
+    if (key === ' ') return director.isReplaying() ? director.toggle : null;
     const direction = key === 'PageDown' ? 1 : -1;
-    const hasStep =
-      stepper.hasSteps() || (direction === 1 && !!sandbox.state.getState().screen?.offersReplay);
-    return key.startsWith('Page') && hasStep && !canScroll(key)
-      ? () => sandbox.step(direction)
-      : null;
+    const isTaken = key.startsWith('Page') && hasStep(direction) && !canScroll(key);
+    return isTaken ? () => void director.remote(direction) : null;
   };
   const onKeyDown = (event: KeyboardEvent): void => {
     const { key, target, repeat, altKey, ctrlKey, metaKey, shiftKey } = event;

@@ -1,4 +1,5 @@
 import { belongsToControl } from '../../app/browser/key-owner.ts';
+import type { Outcome } from '../../app/director/driver.ts';
 import type { TourPlayer } from '../../app/tours/tour-player.ts';
 
 type Directions = Readonly<Record<string, 1 | -1>>;
@@ -23,13 +24,12 @@ const COMPOSITE_WIDGETS = '#stage *, #panel *, #course *, [role=tab], [role=sepa
 
 /**
  * Moves through an open tour by key. Call this before other key handlers are added, to precede them.
- * `stepLesson` returns true if the moment's lesson has taken a step instead. An embedded lesson
- * takes the same keys without a tour.
+ * An embedded lesson takes the same keys without a tour, and passes its own `press`.
  */
 export function listenForTourKeys(
   tours: TourPlayer,
   layout: () => 'page' | 'presenting' | 'embed',
-  stepLesson: (direction: 1 | -1) => boolean = () => false,
+  press: (direction: 1 | -1) => Outcome,
 ): void {
   let isTabbing = false;
   const directionOf = (key: string, target: Element): 1 | -1 | undefined => {
@@ -44,12 +44,11 @@ export function listenForTourKeys(
   const activatesButton = (key: string, target: Element): boolean =>
     isTabbing && [' ', 'Enter'].includes(key) && target.matches('button, a');
   const move = (direction: 1 | -1, event: KeyboardEvent): void => {
-    const hasStepped = !event.repeat && stepLesson(direction);
+    const isTaken = event.repeat ? tours.canStep(direction) : press(direction) !== false;
     // Past either end of an embedded tour, the key belongs to the slide deck around it.
-    if (!hasStepped && layout() === 'embed' && !tours.canStep(direction)) return;
+    if (!isTaken && layout() === 'embed') return;
     event.stopImmediatePropagation();
     event.preventDefault();
-    if (!hasStepped && !event.repeat) tours.step(direction);
   };
   const onKeyDown = (event: KeyboardEvent): void => {
     const { key, target, altKey, ctrlKey, metaKey, shiftKey } = event;

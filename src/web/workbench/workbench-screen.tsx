@@ -32,7 +32,6 @@ import { ViolationIndicator } from './caption/violation-indicator.tsx';
 import { HeaderTools, ScenarioButton } from './header/header-tools.tsx';
 import { useLayoutMode } from './hooks/use-layout-mode.ts';
 import { useOpenPanel } from './hooks/use-panel.ts';
-import { useRemote } from './hooks/use-remote.ts';
 import { ViewControlsContext } from './hooks/view-controls-context.ts';
 import { EmbeddedSql } from './layout/embedded-sql.tsx';
 import { SidePanels } from './layout/panels.tsx';
@@ -87,7 +86,6 @@ function Tools() {
   const [hasViewControls, setInUse] = useState(false);
   const viewControls = useMemo(() => ({ cell, setInUse }), [cell]);
   const hasTools = !isPresenting;
-  useRemote(isPresenting && hasViews);
   useViewChanges();
   return (
     <SandboxFrame {...(hasViews && arrangement)} data-burst={flag(hasViewControls)}>

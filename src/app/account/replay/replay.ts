@@ -74,6 +74,12 @@ export class Replay {
   /** Resolves at the first stop, and plays on from there. */
   start = (): Promise<void> => this.#goTo(0);
 
+  /** Resolves at the stop, and stays there. */
+  rest(index: number): Promise<void> {
+    this.#mode = 'stepped';
+    return this.#goTo(index);
+  }
+
   /** At a stop, Play goes on at once, because the reader has had the pause to read it. */
   toggle(): void {
     if (this.isPlaying()) this.pause();
@@ -103,8 +109,8 @@ export class Replay {
 
   /** Ends playback, and resolves at the adjacent stop. On the way to a stop, forward arrives at it. */
   step(direction: 1 | -1): Promise<void> {
+    if (direction === -1) return this.rest(Math.max(0, this.index - 1));
     this.#mode = 'stepped';
-    if (direction === -1) return this.#goTo(Math.max(0, this.index - 1));
     return this.isMoving ? this.#goTo(this.index) : this.#advance();
   }
 

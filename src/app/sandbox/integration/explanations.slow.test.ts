@@ -20,7 +20,7 @@ async function expectReadToSucceed(screen: SandboxDriver): Promise<void> {
   for (let left = 12; left > 0 && screen.seen().steps?.action === 'step'; left--)
     await screen.press();
   expect(screen.seen().id).toBe('result.plain');
-  await screen.presenter.controls.back();
+  await screen.director.move(-1);
   expect(screen.seen().id).toBe('read.returned');
   expect(reopen(screen).seen()).toEqual(screen.seen());
 }

@@ -42,8 +42,8 @@ it('steps through the workload’s own read, and opens its node while it reconst
   }
   expect(opened).toEqual([undefined, 'B1', 'B1', undefined, undefined]);
   expect(screen.seen()).toMatchObject({ id: 'result.plain', claim: { valueRead: '$32' } });
-  await screen.presenter.controls.back();
-  await screen.presenter.controls.back();
+  await screen.director.move(-1);
+  await screen.director.move(-1);
   expect(screen.seen().claim.served?.records).toBe(5);
   expect(reopen(screen).seen()).toEqual(screen.seen());
   screen.presenter.opened.choose(null);

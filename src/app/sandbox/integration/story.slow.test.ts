@@ -55,7 +55,7 @@ it('crashes the writer by a click too, and reads without the crash after a step 
   await clicked.press(5);
   await clicked.click('W');
   expect(clicked.seen()).toEqual(pressed.seen());
-  await pressed.presenter.controls.back();
+  await pressed.director.move(-1);
   await pressed.presenter.controls.readBack();
   await pressed.press(4);
   expect(pressed.seen().id).toBe('result.kept');

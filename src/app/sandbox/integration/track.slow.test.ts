@@ -69,7 +69,7 @@ describe('the track of a write', () => {
     await screen.press();
     expect(screen.seen().id).toBe('step.quorum');
     screen.drag(0.6);
-    await screen.presenter.controls.back();
+    await screen.director.move(-1);
     expect(screen.seen().id).toBe('step.stored');
   });
 

@@ -129,7 +129,7 @@ describe('the steps of a typed statement', () => {
     const page = await openWorkbench(SELECT, SELECT);
     await page.stepThrough(0);
     expect(page.seen().id).toBe('read.request');
-    await page.settle(page.app.lessons.exit());
+    await page.settle(page.app.director.escape());
     await page.stepThrough(1);
     expect((await page.walk()).ids).toEqual(['read.cached', 'result.plain']);
   });
@@ -299,7 +299,7 @@ describe('the way back to the SQL', () => {
     await page.kill('W');
     expect((await page.walk()).last.id).toBe('failover.write-lost');
     if (undoes) await page.settle(page.presenter.controls.undo());
-    await page.settle(page.app.lessons.exit());
+    await page.settle(page.app.director.escape());
     const lost = [expect.objectContaining({ kind: 'problem' }), UNDONE_OUTCOME];
     expect(page.outcomes()).toEqual(undoes ? outcomes : lost);
   });
@@ -321,7 +321,7 @@ describe('the way back to the SQL', () => {
     const page = operate(await first.reload());
     await page.settle();
     expect(page.seen()).toEqual(caption);
-    await page.settle(page.app.lessons.exit());
+    await page.settle(page.app.director.escape());
     expect(page.store.getState()).toMatchObject({ screen: SQL_SCREEN, panel: 'sql' });
     expect(page.outcomes()).toEqual(first.outcomes());
   });

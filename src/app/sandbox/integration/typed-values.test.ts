@@ -94,7 +94,7 @@ async function open(...statements: readonly string[]) {
         if (screen.steps?.action === 'return' || captions.length === MAX_STEPS) break;
         await settle(presenter.controls.forward());
       }
-      await settle(app.lessons.exit());
+      await settle(app.director.escape());
       return { captions: captions.join('\n'), drawn: drawn.join('\n') };
     },
   };

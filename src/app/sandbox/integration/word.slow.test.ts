@@ -301,7 +301,7 @@ it('continues a link of release 1.0 to the result, and steps back into its write
   await checkedPress(screen);
   const word = valueRead(screen);
   expect(screen.seen()).toMatchObject({ id: 'result.plain', claim: { valueRead: word } });
-  for (let step = 0; step < 5; step++) await screen.presenter.controls.back();
+  for (let step = 0; step < 5; step++) await screen.director.move(-1);
   expect(screen.seen().id).toBe('step.committed');
   await readBack(screen);
   expect(screen.seen()).toMatchObject({ id: 'result.kept', claim: { valueRead: word } });
@@ -365,7 +365,7 @@ const SEQUENCES = await fc.sample(
 );
 
 async function makeMove(screen: SandboxDriver, name: string): Promise<void> {
-  if (name === 'back') await screen.presenter.controls.back();
+  if (name === 'back') await screen.director.move(-1);
   else if (name === 'drop') await screen.drop('B1', 'C2');
   else if (name === 'undo')
     await (screen.presenter.screen().links.includes('undo') && screen.presenter.controls.undo());

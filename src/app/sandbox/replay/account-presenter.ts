@@ -1,7 +1,7 @@
 /** Puts the summary or the replay in the place of the live caption, and switches between the three. */
 
 import type { Account } from '../../../analysis/account/account.ts';
-import type { Position } from '../../../sim/engine/time.ts';
+import { comparePositions, type Position } from '../../../sim/engine/time.ts';
 import { readingMs } from '../../../text/action-line.ts';
 import { accountFeedOf } from '../../account/account-feed.ts';
 import { mysqlStopsOf } from '../../account/mysql-account-store.ts';
@@ -35,6 +35,11 @@ interface Summary {
   isPending: boolean;
 }
 
+function preparingScreen(live: ScreenContent): ScreenContent {
+  const screen = summaryScreen(live);
+  return { ...screen, caption: { ...screen.caption, headline: 'Preparing the replay…' } };
+}
+
 export class AccountPresenter implements AccountScreens {
   readonly overStep: AccountScreens['overStep'];
   readonly withReadBack: AccountScreens['withReadBack'];
@@ -45,6 +50,9 @@ export class AccountPresenter implements AccountScreens {
   #summary: Summary | null = null;
   #replay: Replay | null = null;
   #isReplayWaiting = false;
+  /** The start of a link's replay, until its stops have been found. */
+  #resuming: object | null = null;
+  #stopFollowing = (): void => {};
   #stopText = '';
   /** The jump that ended a replay after its last stop. A held key must not start it again. */
   #finishedBy: Jump | null = null;
@@ -60,6 +68,16 @@ export class AccountPresenter implements AccountScreens {
     };
     this.#withReplacedNote = trackReplacedActions(handle.player, this.#onChange);
     this.#choice = new SummaryChoice(handle, this.#onChange);
+    handle.director.cast('replaying', {
+      move: (direction) => this.#replay?.step(direction) ?? true,
+      continuesAnswer: (direction) => direction === 1,
+      isPlaying: () => !!this.#replay?.isPlaying(),
+      toggle: () => this.#replay?.toggle(),
+      leave: () => this.#leave(),
+      cancel: () => this.#cancel(),
+    });
+    handle.director.subscribe(() => void this.#resume());
+    void this.#resume();
   }
 
   inputs = (): readonly unknown[] => [
@@ -75,8 +93,10 @@ export class AccountPresenter implements AccountScreens {
       this.#stopText = `${screen.caption.headline} ${screen.caption.detail}`;
       return screen;
     }
+    if (this.#resuming) return preparingScreen(live);
     if (!this.#choice.isOn()) return this.#withReplacedNote(live);
-    if (player.state() === 'seeking' && !player.isPlaying()) return this.#pendingScreen(live);
+    if (player.state() === 'seeking' && !player.isPlaying())
+      return this.#isReplayWaiting ? preparingScreen(live) : summaryScreen(live);
     const { caption } = this.#summaryFor(live);
     if (caption === null) return { ...live, offersReplay: hasActsAhead(player) };
     if (!caption) return summaryScreen(live);
@@ -92,12 +112,6 @@ export class AccountPresenter implements AccountScreens {
     if (!this.#choice.isOn()) return;
     this.#choice.set(false);
     this.#onChange();
-  }
-
-  #pendingScreen(live: ScreenContent): ScreenContent {
-    const screen = summaryScreen(live);
-    if (!this.#isReplayWaiting) return screen;
-    return { ...screen, caption: { ...screen.caption, headline: 'Preparing the replay…' } };
   }
 
   /** A replay needs the account that the opening is about to complete. Returns false if that is stopped. */
@@ -144,9 +158,9 @@ export class AccountPresenter implements AccountScreens {
   }
 
   async watch(): Promise<void> {
-    const { player, stepper } = this.#handle;
+    const { player, stepper, director } = this.#handle;
     if (isOpening(player) && !(await this.#waitForOpening())) return;
-    if (this.#replay) return;
+    if (director.isReplaying()) return;
     const jump = player.lastJump();
     const isAsOpened = this.#choice.isOn() || wasOpenedBeforeActs(player);
     const openedAt = isAsOpened ? player.destination() : null;
@@ -154,12 +168,30 @@ export class AccountPresenter implements AccountScreens {
     const found = await this.#findStops(openedAt ?? player.edge());
     if (!found?.stops.length || jump !== player.lastJump() || player.isPlaying()) return;
     stepper.stop();
-    const replay = new Replay(this.#handle, found.stops, found.end, {
-      onChange: this.#onChange,
-      stopMs: () => LOOK_MS + readingMs(this.#stopText),
-      onEnd: () => stepper.leave(false),
-    });
-    await this.#start(replay, openedAt ?? found.end);
+    const replay = this.#createReplay(found);
+    director.startReplay(openedAt ?? found.end);
+    // A lesson may have covered the sandbox meanwhile.
+    if (director.isReplaying()) await replay.start();
+    else this.#cancel();
+  }
+
+  /** Takes up the replay that a link has started, paused at the last stop that the link has reached. */
+  async #resume(): Promise<void> {
+    const { player, director } = this.#handle;
+    const [returnTo, jump] = [director.returnTo(), player.lastJump()];
+    if (!returnTo || this.#replay || this.#resuming) return;
+    const resuming = {};
+    this.#resuming = resuming;
+    this.#onChange();
+    const found = (await player.settled()) && (await this.#findStops(returnTo));
+    if (this.#resuming !== resuming) return;
+    if (!(found && found.stops.length > 0) || jump !== player.lastJump() || player.isPlaying())
+      return director.endReplay();
+    this.#resuming = null;
+    const index = found.stops.findLastIndex(
+      ({ at }) => comparePositions(at, player.position()) <= 0,
+    );
+    await this.#createReplay(found).rest(Math.max(0, index));
   }
 
   async #findStops(reached: Position) {
@@ -169,41 +201,48 @@ export class AccountPresenter implements AccountScreens {
     return { end: found.end, stops: listStops(found.account, found.end, mysqlUs) };
   }
 
-  #start(replay: Replay, returnTo: Position): Promise<void> {
-    const { player, stepper } = this.#handle;
+  #createReplay({ stops, end }: Pick<Replay, 'stops' | 'end'>): Replay {
+    const { player, director } = this.#handle;
     const run = player.run();
-    const leave = (returns = replay.hasControl()): void => {
-      unsubscribe();
-      stopObeying();
-      replay.cancel();
-      this.#replay = stepper.replay = null;
-      player.batch(() => {
-        if (!returns) return;
-        const isFinished = replay.index === replay.stops.length - 1;
-        player.seek(isFinished ? replay.end : returnTo);
-        this.#choice.set(true);
-        if (isFinished) this.#finishedBy = player.lastJump();
-      });
-      this.#onChange();
-    };
+    const replay = new Replay(this.#handle, stops, end, {
+      onChange: this.#onChange,
+      stopMs: () => LOOK_MS + readingMs(this.#stopText),
+      onEnd: () => this.#leave(),
+    });
     const unsubscribe = player.subscribe(() => {
       if (replay.hasControl()) return;
       // Undo and “Without it” concern the whole run, so they show its end.
-      leave(isEditOf(run, player) && !findAddedAct(run, player.run()));
+      if (isEditOf(run, player) && !findAddedAct(run, player.run())) this.#leave();
+      else director.endReplay();
     });
     const stopObeying = travelerOf(player).subscribeToPauses((request) => replay.obey(request));
-    this.#replay = replay;
-    stepper.replay = {
-      // The address bar can see the user's own move before that has ended the replay.
-      get returnTo() {
-        return replay.hasControl() ? returnTo : player.destination();
-      },
-      leave,
-      isPlaying: replay.isPlaying,
-      toggle: () => replay.toggle(),
+    this.#stopFollowing = () => {
+      unsubscribe();
+      stopObeying();
     };
-    return replay.start();
+    this.#replay = replay;
+    return replay;
   }
 
-  move = async (direction: 1 | -1): Promise<void> => this.#replay?.step(direction);
+  /** Returns to the summary. */
+  #leave(): void {
+    const [{ player, director }, replay] = [this.#handle, this.#replay];
+    const isFinished = replay && replay.index === replay.stops.length - 1;
+    const to = isFinished ? replay.end : director.returnTo();
+    player.batch(() => {
+      this.#stopFollowing();
+      replay?.cancel();
+      if (to) player.seek(to);
+      this.#choice.set(true);
+      if (isFinished) this.#finishedBy = player.lastJump();
+      director.endReplay();
+    });
+  }
+
+  #cancel(): void {
+    this.#stopFollowing();
+    this.#replay?.cancel();
+    this.#replay = this.#resuming = null;
+    this.#onChange();
+  }
 }

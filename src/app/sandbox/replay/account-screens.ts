@@ -14,8 +14,6 @@ export interface AccountScreens {
   withReadBack(live: ScreenContent): ScreenContent;
   closeSummary(): void;
   watch(): Promise<void>;
-  /** Moves to the replay's next or previous stop. */
-  move(direction: 1 | -1): Promise<void>;
 }
 
 /** The live caption would call a cluster healthy that has just had an outage. */

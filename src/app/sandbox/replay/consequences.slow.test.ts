@@ -102,9 +102,9 @@ it('leaves out consecutive additions together', async () => {
 });
 
 it('plays to the first consequence by itself, and stays at the start after Previous', async () => {
-  const { watch, settle, screen, presenter } = await open(CLICKS, 310, false);
+  const { watch, settle, screen, app } = await open(CLICKS, 310, false);
   const ids = [];
-  for (const press of [watch, () => presenter.controls.back()]) {
+  for (const press of [watch, () => app.director.move(-1)]) {
     await press();
     for (let frame = 0; frame < 60; frame++) await settle();
     ids.push(screen().caption.id);

@@ -135,7 +135,7 @@ describe('a replay', () => {
     await settle(player.open(RUN, { timeUs, n: 0 }));
     expect(screen().offersReplay).toBe(true);
     await watch();
-    await settle(app.lessons.exit());
+    await settle(app.director.escape());
     expect([screen().offersReplay, player.position().timeUs]).toEqual([true, timeUs]);
     player.seek(endOfInstant(1_000));
     expect(screen().offersReplay).toBeFalsy();
@@ -153,12 +153,12 @@ describe('a replay', () => {
   });
 
   it('shows one line in motion, and a second press arrives at the same stop', async () => {
-    const { watch, next, presenter, player, screen, settle } = await receive(LINK, false);
+    const { watch, next, app, player, screen, settle } = await receive(LINK, false);
     await watch();
     expect(await next()).toEqual(['Killed zone C.']);
     const arrived = [player.position(), screen().caption];
-    await presenter.controls.back();
-    await settle(Promise.all([presenter.controls.forward(), presenter.controls.forward()]));
+    await app.director.move(-1);
+    await settle(Promise.all([app.director.move(1), app.director.move(1)]));
     expect([player.position(), screen().caption]).toEqual(arrived);
   });
 
@@ -293,14 +293,14 @@ describe('in mid-replay', () => {
   async function openMoving(): Promise<Page> {
     const page = await receive(LINK, false);
     await page.watch();
-    void page.presenter.controls.forward();
+    void page.app.director.move(1);
     for (let frame = 0; frame < 10; frame++) await page.settle();
     expect(page.screen().caption.id).toBe('replay.moving');
     return page;
   }
 
   it.each<[string, (page: Page) => unknown]>([
-    ['Escape', ({ app }) => app.lessons.exit()],
+    ['Escape', ({ app }) => app.director.escape()],
     ['Back', ({ address }) => address.back()],
   ])('%s returns to the summary', async (_, action) => {
     const page = await openMoving();
@@ -339,6 +339,6 @@ describe('in mid-replay', () => {
   it('a lesson takes over the player', async () => {
     const { app, settle } = await openMoving();
     await settle(app.questions.open('page'));
-    expect([app.playing.stepper.replay, app.store.getState().lesson]).toEqual([null, 'page']);
+    expect([app.director.mode(), app.store.getState().lesson]).toEqual(['teaching', 'page']);
   });
 });

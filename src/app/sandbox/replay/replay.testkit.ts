@@ -64,7 +64,7 @@ export async function mountRecipient(test: TestApp) {
     settle,
     screen: () => presenter.screen(),
     watch: () => settle(presenter.controls.watch()),
-    next: () => settle(presenter.controls.forward()),
+    next: () => settle(app.director.move(1)),
     falseClaims() {
       const { caption, moment } = presenter.screen();
       return findRunMismatches(caption.claim, { ...moment, run: player.run() });

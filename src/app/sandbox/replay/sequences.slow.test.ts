@@ -26,14 +26,14 @@ const MOVES: Readonly<Record<string, (page: Page, choose: Choose) => unknown>> =
   seek: ({ player }, choose) => player.seek(endOfInstant(choose([10_000, 90_000, 250_000]))),
   play: ({ player }) => player.play(),
   watch: ({ presenter }) => presenter.controls.watch(),
-  forward: ({ presenter }) => presenter.controls.forward(),
+  forward: ({ app }) => app.director.move(1, 'inner'),
   // The next move interrupts the replay's animation.
-  async watchAndPress({ presenter }) {
+  async watchAndPress({ app, presenter }) {
     await presenter.controls.watch();
-    if (presenter.screen().replayEntry !== undefined) void presenter.controls.forward();
+    if (presenter.screen().replayEntry !== undefined) void app.director.move(1);
   },
-  back: ({ presenter }) => presenter.controls.back(),
-  escape: ({ app }) => app.lessons.exit(),
+  back: ({ app }) => app.director.move(-1),
+  escape: ({ app }) => app.director.escape(),
   undo: ({ presenter }) => presenter.controls.undo(),
   redo: ({ player }) => player.redo(),
   toggle({ app, player }, choose) {
@@ -54,8 +54,11 @@ function expectConsistent({ app, player, screen, falseClaims }: Page): void {
   const { stepper } = app.playing;
   const { steps, replayEntry } = screen();
   expect(player.fault()).toBeNull();
-  expect(stepper.isActive() && !!stepper.replay).toBe(false);
-  expect([!!steps, replayEntry !== undefined]).toEqual([stepper.hasSteps(), !!stepper.replay]);
+  expect(stepper.isActive() && app.director.isReplaying()).toBe(false);
+  expect([!!steps, replayEntry !== undefined]).toEqual([
+    app.director.hasSteps(),
+    app.director.isReplaying(),
+  ]);
   if (!stepper.isActive()) expect(falseClaims()).toEqual([]);
 }
 

@@ -16,13 +16,13 @@ interface Presenter {
  * function that makes a screen say so and offer the way back, for as long as the run stays there.
  */
 export function endSteps(
-  { player, stepper, stepSelection }: PlayerHandle,
+  { player, director, stepper, stepSelection }: PlayerHandle,
   presenter: Presenter,
   openedBefore: OpenedValue,
 ): (screen: ScreenContent) => ScreenContent {
-  const [selection, { replay }] = [stepSelection.getState(), stepper];
+  const [selection, replay] = [stepSelection.getState(), director.isReplaying()];
   const topic = replay ? 'the whole volume' : `group ${presenter.screen().moment.group.id}`;
-  replay?.leave(false);
+  director.endReplay();
   player.pause();
   stepper.stop();
   const [run, at] = [player.run(), player.position()];

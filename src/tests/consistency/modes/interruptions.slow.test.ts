@@ -5,7 +5,6 @@
 import * as fc from 'fast-check';
 import { expect, it, vi } from 'vitest';
 import { nextTask } from '../../../app/clock/next-task.ts';
-import { stepLesson } from '../../../app/lessons/tour-steps.ts';
 import { pauseTemporarily } from '../../../app/run/pause-temporarily.ts';
 import { linkTo, receive, scriptedRun } from '../../../app/sandbox/replay/replay.testkit.ts';
 import { momentRouteOf } from '../../../app/url/tour-route.ts';
@@ -29,7 +28,7 @@ async function openPage(link: string) {
   const page = await receive(link, false);
   const { app, frames, player, presenter } = page;
   const { tours } = app.links;
-  tours.isOnDetour.subscribe(() => presenter.screen());
+  app.director.subscribe(() => presenter.screen());
   async function wait(ms: number): Promise<void> {
     await Promise.all([app.links.settled(), vi.dynamicImportSettled()]);
     for (let left = ms; left > 0; left -= FRAME_MS) {
@@ -43,11 +42,10 @@ async function openPage(link: string) {
     while (player.state() === 'seeking' && frames.isVisible());
   }
   function step(direction: 1 | -1): void {
-    if (tours.state.getState()) void (stepLesson(app, direction) || tours.step(direction));
-    else if (!app.lessons.isOnSandbox()) void app.lessons.move(direction);
-    else if (direction === -1) void presenter.controls.back();
-    else if (presenter.screen().offersReplay) void presenter.controls.watch();
-    else void presenter.controls.forward();
+    const startsReplay = app.director.mode() === 'live' && presenter.screen().offersReplay;
+    if (direction === 1 && startsReplay && app.director.tour() === 'none')
+      void presenter.controls.watch();
+    else void app.director.remote(direction);
   }
   return { ...page, tours, wait, finishCuts, step };
 }
@@ -63,30 +61,31 @@ async function expectStill({ player, wait, finishCuts }: Page): Promise<void> {
 
 /** Playback that something has held must go on afterward, and a tour must still reach its moment. */
 async function hold(page: Page, start: () => () => void): Promise<void> {
-  const { player, tours, wait, finishCuts } = page;
+  const { app, player, wait, finishCuts } = page;
   await finishCuts();
-  const [wasPlaying, wasOnDetour] = [player.isPlaying(), tours.isOnDetour.getState()];
+  const [wasPlaying, phase] = [player.isPlaying(), app.director.tour()];
   const end = start();
   await expectStill(page);
   const heldUs = player.shownUs();
   end();
   await wait(STILL_MS);
   if (wasPlaying) expect(player.shownUs(), 'playback does not resume').not.toBe(heldUs);
-  expect(tours.isOnDetour.getState(), 'the tour loses its moment').toBe(wasOnDetour);
+  expect(app.director.tour(), 'the tour loses its moment').toBe(phase);
 }
 
 async function kill(page: Page, choice: number): Promise<void> {
   const { app, player, presenter, tours, wait, finishCuts } = page;
   await finishCuts();
   const host = player.view().hosts[choice % player.view().hosts.length];
-  if (!app.lessons.isOnSandbox() || host?.state !== 'up' || presenter.isSeekingStep()) return;
+  if (app.director.mode() === 'teaching' || host?.state !== 'up' || presenter.isSeekingStep())
+    return;
   const [act, shownUs] = [{ op: 'crash', target: host.id } as const, player.shownUs()];
   void presenter.controls.act(act);
   await wait(FRAME_MS);
   const applied = player.run().interventions.find((each) => each.act === act);
   expect(Math.abs((applied?.at.timeUs ?? 0) - shownUs), 'the kill’s time').toBeLessThanOrEqual(1);
   await finishCuts();
-  if (tours.state.getState()) expect(tours.isOnDetour.getState(), 'no answer').toBe(true);
+  if (tours.state.getState()) expect(app.director.tour(), 'no answer').toBe('detour');
 }
 
 const ACTIONS: Record<string, (page: Page, choice: number) => unknown> = {
@@ -114,8 +113,8 @@ const ACTIONS: Record<string, (page: Page, choice: number) => unknown> = {
 function checkCaption({ app, player, tours, presenter, falseClaims }: Page): void {
   const state = tours.state.getState();
   if (player.state() !== 'paused' || presenter.isBusy()) return;
-  if (app.lessons.isOnSandbox()) expect(falseClaims()).toEqual([]);
-  if (!state || state.phase === 'arriving' || tours.isOnDetour.getState()) return;
+  if (app.director.mode() !== 'teaching') expect(falseClaims()).toEqual([]);
+  if (!state || state.phase === 'arriving' || app.director.tour() === 'detour') return;
   expect(momentRouteOf(state)).toMatchObject({ run: player.run(), at: player.position() });
 }
 

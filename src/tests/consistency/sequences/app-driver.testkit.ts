@@ -134,7 +134,7 @@ class AppDriver implements Driver {
       ...{ place: '', headline: '', detail: '', steps: [], picture: [], description: '' },
       ...this.#screens.render(),
       // A failure rewrites the stepper's list, so its indexes cannot be compared.
-      stepIndex: app.lessons.isOnSandbox() ? undefined : app.lessons.bar()?.index,
+      stepIndex: app.director.mode() === 'teaching' ? app.lessons.bar()?.index : undefined,
       results: this.#screens
         .sqlEntries()
         .map(({ text, outcome }) => `${text}: ${JSON.stringify(outcome)}`),
@@ -142,7 +142,7 @@ class AppDriver implements Driver {
       controls: [...this.#screens.controls.keys()],
       text: linkTitle,
       word: app.playing.word.getState(),
-      isReplay: app.playing.stepper.replay !== null,
+      isReplay: app.director.isReplaying(),
       run: player.run(),
       view: player.view(),
       position: player.position(),

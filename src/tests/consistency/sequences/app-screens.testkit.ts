@@ -198,12 +198,11 @@ export class AppScreens {
     const label = steps?.action === 'remedy' ? SUGGESTED_ACTION : steps?.label;
     controls.set(label ?? 'Step through a write', () => presenter.controls.forward());
     if (steps?.asksForWord) controls.set('Next', () => this.#app.lessons.yourWrite.leadTo('next'));
-    if (steps?.canGoBack) controls.set('Previous step', () => presenter.controls.back());
+    if (steps?.canGoBack) controls.set('Previous step', () => this.#app.director.move(-1));
     if (links.includes('undo')) controls.set('Undo', () => presenter.controls.undo());
     if (steps?.action === 'crash')
       controls.set('Read without a crash', () => presenter.controls.readBack());
-    if (steps?.exitLabel)
-      controls.set(steps.exitLabel, () => this.#app.playing.stepper.leave(true));
+    if (steps?.exitLabel) controls.set(steps.exitLabel, () => this.#app.director.leave());
     if (!steps) controls.set('Step through a read', () => presenter.controls.showRead());
   }
 
@@ -212,9 +211,9 @@ export class AppScreens {
     const { presenter, controls } = this;
     const { sizes, player, playing, links } = this.#app;
     for (const size of DATABASE_SIZES) controls.set(size, () => sizes.open(size));
-    if (playing.stepper.replay) {
+    if (playing.director.isReplaying()) {
       controls.delete(steps?.label ?? '');
-      controls.set('Next step', () => presenter.controls.forward());
+      controls.set('Next step', () => playing.director.move(1));
     } else if (!steps && canReplay(player.run()) && !links.tours.state.getState())
       controls.set(WATCH, async () => {
         await presenter.controls.watch();
@@ -272,12 +271,13 @@ export class AppScreens {
     const { guide } = questions;
     const bar = lessons.bar();
     if (action) controls.set(SUGGESTED_ACTION, () => guide.next(action));
-    if (bar) controls.set(bar.leadsOn ? 'Next' : SUGGESTED_ACTION, () => lessons.move(1));
+    if (bar)
+      controls.set(bar.leadsOn ? 'Next' : SUGGESTED_ACTION, () => this.#app.director.move(1));
     for (const [i, choice] of choices?.entries() ?? [])
       controls.set(`Predict: ${choice}`, () => guide.choose(i));
     for (const other of [...options, ...otherActions].filter((each) => each !== action))
       controls.set(other.label, () => guide.next(other));
-    if (bar?.canGoBack) controls.set('Previous step', () => lessons.move(-1));
+    if (bar?.canGoBack) controls.set('Previous step', () => this.#app.director.move(-1));
     if (!bar && player.canUndo()) controls.set('Undo', questions.undo);
   }
 
@@ -312,7 +312,7 @@ export class AppScreens {
   }
 
   #workbench(): Content {
-    if (this.#app.playing.stepper.hasSteps()) {
+    if (this.#app.director.hasSteps()) {
       this.#offerCommand('Escape', 'escape');
       return this.#sandbox();
     }

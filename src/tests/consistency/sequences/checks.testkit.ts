@@ -53,19 +53,15 @@ const withoutCaption = (screen: ScreenSummary): ScreenSummary => ({
   description: screen.description.replace(/Highlighted.*?[.?!] /, ''),
 });
 
-function restoredAspects(action: string, { kind, isReplay }: ScreenSummary): readonly Aspect[] {
-  if (['page', 'course'].includes(kind)) return ['screen'];
-  if (!isReplay || action === 'Previous step') return ALL_ASPECTS;
-  // No link holds the replay. A shared one opens at its moment, and the address bar's at its end.
-  return action === 'shared link' ? ['screen', 'position', 'events'] : ['screen'];
-}
+const restoredAspects = ({ kind }: ScreenSummary): readonly Aspect[] =>
+  ['page', 'course'].includes(kind) ? ['screen'] : ALL_ASPECTS;
 
 /** Reports the first aspect in which `actual`, the result of `action`, differs from `expected`. */
 export function compareScreens(
   action: string,
   expected: ScreenSummary,
   actual: ScreenSummary,
-  aspects: readonly Aspect[] = restoredAspects(action, expected),
+  aspects: readonly Aspect[] = restoredAspects(expected),
 ): readonly Fault[] {
   // A link to one moment or to the course leaves the tour behind.
   if (!/^shared link|the course$/.test(action) && expected.tourCaption !== actual.tourCaption)

@@ -15,7 +15,10 @@ const VIEWPORT = { widthPx: 1_440, heightPx: 440, measure: estimateTextWidth } a
 const STILL = { theme: 'light', shownUs: 0, rateUs: 1, reducedMotion: true } as const;
 
 /** Stands in for the screen of an edited log, and adds its controls to `controls`. */
-export function renderLog({ lessons, store }: AppServices, controls: Map<string, () => unknown>) {
+export function renderLog(
+  { director, lessons, store }: AppServices,
+  controls: Map<string, () => unknown>,
+) {
   const editor = lessons.log.editor()!;
   const content = logContent(editor.state());
   const { log, silent, asked, step } = content.state;
@@ -23,8 +26,8 @@ export function renderLog({ lessons, store }: AppServices, controls: Map<string,
   for (const node of NODES)
     controls.set(`${node} has ${lsn}`, () => editor.edit(toggleCopy(log, lsn, node)));
   if (step > 0) {
-    controls.set('Next step', () => lessons.move(1));
-    controls.set('Previous step', () => lessons.move(-1));
+    controls.set('Next step', () => director.move(1));
+    controls.set('Previous step', () => director.move(-1));
   } else {
     controls.set(`${lsn} ends a mini-transaction`, () => editor.edit(toggleEnd(log, lsn)));
     controls.set('Contents', () => store.getState().openCourse());

@@ -12,7 +12,7 @@ const VIEWPORT = {
 
 /** Stands in for the practice screen, and adds its controls to `controls`. */
 export function renderPractice(
-  { practice, lessons }: AppServices,
+  { director, practice, lessons }: AppServices,
   controls: Map<string, () => unknown>,
 ) {
   const attempt = practice.current()!;
@@ -20,10 +20,10 @@ export function renderPractice(
   const { headline, detail, isAsking } = practiceContent(attempt);
   for (const choice of isAsking ? problem.choices : [])
     controls.set(`Answer: ${choice}`, () => practice.answer(formatAnswer([choice])));
-  controls.set(lessons.bar()!.mainLabel, () => lessons.move(1));
+  controls.set(lessons.bar()!.mainLabel, () => director.move(1));
   controls.set('Try another', () => practice.tryAnother());
   if (step > 0) controls.set('Previous step', () => practice.step(-1));
-  controls.set('Back to the contents', () => lessons.exit());
+  controls.set('Back to the contents', () => director.escape());
   const { model, time } = practice.frameOf(attempt);
   const picture = createProblemRenderer(VIEWPORT)(model, { ...time, theme: 'light' }).scene.actors;
   return { kind: 'practice', place: `${name} ${seed}`, headline, detail, picture } as const;

@@ -11,9 +11,9 @@ const MAX_PRESSES = 20;
 /** Returns each stop of a part, with the texts that lead to it. */
 async function watchPart(name: (typeof STORY)[number]['name']) {
   const story = await openStory('zebra', false);
-  const { questions, lessons, store } = story.app;
+  const { questions, lessons, director, store } = story.app;
   await Promise.all([loadDetails(), loadStepper(), questions.load(name)]);
-  const forward = () => lessons.move(1);
+  const forward = () => director.move(1);
   const press = async (command: () => unknown) => ({
     spans: await watchPress(story, command),
     stop: story.caption(),

@@ -9,13 +9,14 @@ import { entriesOf } from './account-section.tsx';
 
 /** A replay must not move on from a machine or a record that the user has just chosen to look at. */
 function pauseReplayOnInspection({ state, choices, playing }: SandboxController): void {
-  const { stepper, recordSelection } = playing;
+  const { director, recordSelection } = playing;
   const read = () => recordSelection.current()?.targetId ?? choices.opened.value?.id;
   let inspected = read();
   state.subscribe(() => {
     const before = inspected;
     inspected = read();
-    if (inspected && inspected !== before && stepper.replay?.isPlaying()) stepper.replay.toggle();
+    if (inspected && inspected !== before && director.isReplaying() && director.isPlaying())
+      director.toggle();
   });
 }
 

@@ -13,13 +13,14 @@ import { PlayButton } from '../../frame/playback.tsx';
 import { BackButton, BarButton, StepBar, Steps } from '../../frame/step-bar.tsx';
 import { flag } from '../../kit/class-names.ts';
 import { useSandbox, useSandboxState } from '../../kit/hooks/sandbox.ts';
+import { useDriver } from '../../kit/hooks/use-driver.ts';
 import { useFocusFallback } from '../../kit/hooks/use-focus-fallback.ts';
 import { Icon } from '../../kit/icon.tsx';
 import styles from './sandbox-bar.module.css';
 import { WordField } from './word-field.tsx';
 
 export function askForWord(sandbox: SandboxController): void {
-  flushSync(() => sandbox.stopStepping());
+  flushSync(() => void sandbox.playing.director.leave());
   document.querySelector<HTMLElement>('#playback input')?.focus();
 }
 
@@ -28,11 +29,7 @@ function pressMain(sandbox: SandboxController): void {
   const steps = state.screen?.steps;
   // Safari does not focus a clicked button, and Space must be able to pause the replay.
   if (liveLabels(state)[0] === REPLAY_LABEL || steps?.playback) focusMainButton();
-  if (!steps) sandbox.step(1);
-  else if (steps.playback) sandbox.playing.stepper.replay?.toggle();
-  else if (!steps.asksForWord) void sandbox.presenter.controls.forward();
-  else if (sandbox.app) sandbox.app.leadTo('next');
-  else askForWord(sandbox);
+  void sandbox.playing.director.main();
 }
 
 /** Wraps the action of a control that the action removes. */
@@ -71,15 +68,15 @@ export function OtherLink({
 }
 
 /** While the list of steps replaces the slider, the arrow keys move through the steps. */
-function stepByArrow({ presenter: { controls } }: SandboxController, event: KeyboardEvent): void {
+function stepByArrow({ playing: { director } }: SandboxController, event: KeyboardEvent): void {
   const { key, altKey, ctrlKey, metaKey, shiftKey } = event;
   if (!['ArrowRight', 'ArrowLeft'].includes(key) || altKey || ctrlKey || metaKey || shiftKey)
     return;
   event.preventDefault();
   event.stopPropagation();
-  if (key === 'ArrowLeft') void controls.back();
+  if (key === 'ArrowLeft') void director.move(-1, 'inner');
   // A step forward can crash the writer or restart a node, so it takes a press of its own.
-  else if (!event.repeat) void controls.forward();
+  else if (!event.repeat) void director.move(1, 'inner');
 }
 
 interface SandboxBarProps extends PropsWithChildren {
@@ -95,6 +92,10 @@ export function SandboxBar({ menu, other, children }: SandboxBarProps) {
     playing,
     presenter: { controls },
   } = sandbox;
+  const { director } = playing;
+  // Without the app, the word's last step leads back to its field.
+  const leadOn = (direction: 1 | -1) => direction === 1 && (askForWord(sandbox) ?? true);
+  useDriver('stepping', sandbox.app ? null : { leadOn });
   const { main, steps, write, isInTour } = useSandboxState((state) => ({
     ...barModelOf(state, !!sandbox.app),
     isInTour: state.isInTour,
@@ -110,7 +111,7 @@ export function SandboxBar({ menu, other, children }: SandboxBarProps) {
       onKeyDown={(event) => steps && stepByArrow(sandbox, event)}
       round={
         steps ? (
-          <BackButton canGoBack={steps.canGoBack} back={() => void controls.back()} />
+          <BackButton canGoBack={steps.canGoBack} back={() => void director.move(-1)} />
         ) : (
           <PlayButton
             timeline={eventTimelineOf(playing.player)}
@@ -133,7 +134,7 @@ export function SandboxBar({ menu, other, children }: SandboxBarProps) {
             </BarButton>
           ) : null}
           {steps?.exitLabel ? (
-            <BarButton place="exit" onClick={withFocusOnMain(() => sandbox.stopStepping())}>
+            <BarButton place="exit" onClick={withFocusOnMain(() => director.leave())}>
               {steps.exitLabel}
             </BarButton>
           ) : null}
@@ -148,7 +149,7 @@ export function SandboxBar({ menu, other, children }: SandboxBarProps) {
           className={styles['next']}
           aria-label={steps.nextLabel}
           data-counts-presses={steps.nextLabel}
-          onClick={() => void controls.forward()}
+          onClick={() => void director.move(1)}
         >
           <Icon name="next" />
         </BarButton>

@@ -131,7 +131,7 @@ export function additionsOnScreen({
     isInTour && ('tour' as const),
     !isInTour && showsAccount(route) && ('account' as const),
     route.kind === 'run' && !!route.run.leftOut && ('comparison' as const),
-    playing.stepper.replay !== null && ('replay' as const),
+    playing.director.isReplaying() && ('replay' as const),
   ].filter((each) => each !== false);
 }
 

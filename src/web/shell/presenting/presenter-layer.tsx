@@ -18,7 +18,7 @@ export function PresenterLayer() {
   if (!isPresented || isInTour) return null;
   return (
     <PresenterBar
-      move={(direction) => void page.lessons.move(direction)}
+      move={(direction) => void page.director.remote(direction)}
       exit={() => exitPresentation(page)}
     />
   );

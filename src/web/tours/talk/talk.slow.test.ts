@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { createTestApp, type TestApp } from '../../../app/app.testkit.ts';
 import { nextTask } from '../../../app/clock/next-task.ts';
-import { stepLesson } from '../../../app/lessons/tour-steps.ts';
 import { momentRouteOf } from '../../../app/url/tour-route.ts';
 import { TALK_FRAGMENT } from '../../../scenario/tours/talk.ts';
 import { packTour } from '../../../scenario/tours/tour-link.ts';
@@ -14,7 +13,7 @@ const stateOf = ({ app }: TestApp) => app.links.tours.state.getState()!;
 
 /** Presses a clicker's key. */
 function click({ app }: TestApp, direction: 1 | -1): void {
-  if (!stepLesson(app, direction)) app.links.tours.step(direction);
+  void app.director.remote(direction);
 }
 
 async function nextFrame({ app, frames }: TestApp): Promise<void> {

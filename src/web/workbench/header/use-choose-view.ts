@@ -4,12 +4,11 @@ import { usePage } from '../../kit/hooks/page.ts';
 
 /** Returns a function that shows a view with its panels. Choosing Cluster therefore leaves the steps too. */
 export function useChooseView(): (view: ViewTab) => void {
-  const { store, playing } = usePage();
-  const { stepper } = playing;
+  const { store, director } = usePage();
   return (view) => {
     const { tab, setTab } = store.getState();
-    if (view !== 'cluster') showView(store, stepper, view);
-    else if (view === tab && stepper.hasSteps()) stepper.leave(false);
+    if (view !== 'cluster') showView(store, director, view);
+    else if (view === tab && director.hasSteps()) void director.leave(false);
     else setTab(view);
   };
 }

@@ -33,7 +33,7 @@ function runEffect(page: PageServices, effect: MenuAction['effect']): void {
   else if ('follow' in effect) followTxn(effect.follow);
   else if ('goTo' in effect) seekToMilestone(page, effect.goTo);
   else if ('open' in effect) {
-    showView(page.store, page.playing.stepper, 'cluster');
+    showView(page.store, page.director, 'cluster');
     setOpened({ id: effect.open });
   } else if (effect.act) performActWithToast(page.player, page.store, effect.act);
 }

@@ -44,7 +44,7 @@ function contentOf(page: PageServices, subject: EntityRef, view: ClusterView): M
     };
   }
   const lookInside = (id: string): void => {
-    showView(page.store, page.playing.stepper, 'cluster');
+    showView(page.store, page.director, 'cluster');
     setOpened({ id });
   };
   const { items, more } = machineItems(view, subject, { act: page.act, lookInside, inspect });

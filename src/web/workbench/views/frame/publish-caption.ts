@@ -35,7 +35,6 @@ export function PublishCaption(props: PublishCaptionProps): null {
         ...lead,
         main: lead.main && current(lead.main),
         actions: lead.actions.map(current),
-        back: () => latest.current.lead?.back?.(),
       },
     });
   }, [setViewCaption, JSON.stringify(props)]);

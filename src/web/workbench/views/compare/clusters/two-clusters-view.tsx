@@ -11,11 +11,7 @@ import {
   failoverPhase,
   startCrashBurst,
 } from '../../../../../app/compare-view/failover-controls.ts';
-import {
-  mainAction,
-  otherActions,
-  previousAction,
-} from '../../../../../app/compare-view/race-controls.ts';
+import { mainAction, otherActions } from '../../../../../app/compare-view/race-controls.ts';
 import { type BothClusters, TwoClustersReader } from '../../../../../app/compare-view/reader.ts';
 import { replicaPhase } from '../../../../../app/compare-view/replica-controls.ts';
 import type { ViewAction } from '../../../../../app/store/ui-state.ts';
@@ -37,7 +33,7 @@ import { usePictureCaveats } from '../../frame/picture-caveats.ts';
 import { PublishCaption } from '../../frame/publish-caption.ts';
 import styles from '../../frame/view-canvas.module.css';
 import { BurstControls, LogSizeControl } from './burst-controls.tsx';
-import { useRaceKeys } from './use-race-keys.ts';
+import { useRacing } from './use-racing.ts';
 
 interface TwoClustersViewProps {
   readonly label: string;
@@ -124,7 +120,6 @@ function CaptionAndControls({
           isNews: caption.isNews,
           main: mainAction(page, both),
           actions: otherActions(page, both),
-          back: () => previousAction(page, both)?.run(),
         }}
       />
     </>
@@ -160,7 +155,7 @@ export function TwoClustersView({
     reducedMotion: page.reducedMotion(),
   });
   const both = reader.read(latest);
-  useRaceKeys(() => reader.read(latest));
+  useRacing(both, () => reader.read(latest));
   usePictureCaveats(both?.model.caveat?.join(' ') ?? '');
 
   useLayoutEffect(() => {

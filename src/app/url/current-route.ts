@@ -20,6 +20,8 @@ export interface LinkOptions {
   readonly include?: LinkIncludeFlags;
   /** True if the link must contain the run, even where a short address would reproduce the page. */
   readonly needsRun?: boolean;
+  /** True if a moment of a replay must open as a plain moment, as in a saved page or a tour. */
+  readonly omitsReplay?: boolean;
 }
 
 export type ScreenRoute = Extract<Route, { kind: 'run' | 'lesson' }>;
@@ -42,11 +44,11 @@ export function currentRoute(deps: RouteDeps, options: LinkOptions): ScreenRoute
 /** Returns the long form, which contains the run. */
 export function currentRunRoute(
   { player, director, store, stepSelection, recordSelection, lessons }: RouteDeps,
-  { title, start = 'paused', include = DEFAULT_INCLUDES }: LinkOptions,
+  { title, omitsReplay, start = 'paused', include = DEFAULT_INCLUDES }: LinkOptions,
 ): RunRoute {
   const state = store.getState();
   const { screen } = state;
-  const returnTo = start === 'paused' && director.returnTo();
+  const returnTo = start === 'paused' && !omitsReplay && director.returnTo();
   return {
     kind: 'run',
     screen: include.view && screen.kind !== 'linkProblem' ? screen : plainScreenFor(screen),

@@ -1,4 +1,4 @@
-import { endOfInstant, type Micros, type Position } from '../../../sim/engine/time.ts';
+import { comparePositions, endOfInstant, type Micros, type Position } from '../../../sim/engine/time.ts';
 import { animate, cut, delay, timeLapse } from '../../director/legs.ts';
 import { type Legs, type Traveler, travelerOf } from '../../director/traveler.ts';
 import { afterVisible } from '../../director/visible-timer.ts';
@@ -74,8 +74,16 @@ export class Replay {
   /** Resolves at the first stop, and plays on from there. */
   start = (): Promise<void> => this.#goTo(0);
 
-  /** Resolves at the stop, and stays there. */
-  rest(index: number): Promise<void> {
+  /** Stays at the last stop that the player has reached. */
+  restHere(): Promise<void> {
+    const { player } = this.#handle;
+    const instant = endOfInstant(player.position().timeUs);
+    const here = player.inspect((world) => world.hasEventBy(instant)) ? player.position() : instant;
+    const index = this.stops.findLastIndex(({ at }) => comparePositions(at, here) <= 0);
+    return this.#rest(Math.max(0, index));
+  }
+
+  #rest(index: number): Promise<void> {
     this.#mode = 'stepped';
     return this.#goTo(index);
   }
@@ -109,7 +117,7 @@ export class Replay {
 
   /** Ends playback, and resolves at the adjacent stop. On the way to a stop, forward arrives at it. */
   step(direction: 1 | -1): Promise<void> {
-    if (direction === -1) return this.rest(Math.max(0, this.index - 1));
+    if (direction === -1) return this.#rest(Math.max(0, this.index - 1));
     this.#mode = 'stepped';
     return this.isMoving ? this.#goTo(this.index) : this.#advance();
   }

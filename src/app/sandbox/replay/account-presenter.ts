@@ -1,7 +1,7 @@
 /** Puts the summary or the replay in the place of the live caption, and switches between the three. */
 
 import type { Account } from '../../../analysis/account/account.ts';
-import { comparePositions, type Position } from '../../../sim/engine/time.ts';
+import type { Position } from '../../../sim/engine/time.ts';
 import { readingMs } from '../../../text/action-line.ts';
 import { accountFeedOf } from '../../account/account-feed.ts';
 import { mysqlStopsOf } from '../../account/mysql-account-store.ts';
@@ -188,10 +188,7 @@ export class AccountPresenter implements AccountScreens {
     if (!(found && found.stops.length > 0) || jump !== player.lastJump() || player.isPlaying())
       return director.endReplay();
     this.#resuming = null;
-    const index = found.stops.findLastIndex(
-      ({ at }) => comparePositions(at, player.position()) <= 0,
-    );
-    await this.#createReplay(found).rest(Math.max(0, index));
+    await this.#createReplay(found).restHere();
   }
 
   async #findStops(reached: Position) {

@@ -42,6 +42,20 @@ async function watchAll(page: Page): Promise<readonly string[]> {
   return ids;
 }
 
+/** A link to each stop must show the same, and lead on to the same next stop. */
+async function expectLinkedStops(page: Page): Promise<void> {
+  const shown = ({ screen, player }: Page) => [screen().caption, player.position()];
+  await page.watch();
+  page.app.director.pause();
+  expect(page.app.director.mode()).toBe('replaying');
+  while (page.app.director.isReplaying()) {
+    const copy = await receive(page.app.links.currentFragment({}));
+    expect(shown(copy)).toEqual(shown(page));
+    for (const each of [page, copy]) await each.next();
+    expect(shown(copy)).toEqual(shown(page));
+  }
+}
+
 describe('the summary', () => {
   it('opens a link, with no live caption before it', async () => {
     const page = await receive(LINK);
@@ -203,6 +217,7 @@ describe('a replay', () => {
       const hash = page.player.hash();
       expect((await watchAll(page)).length).toBeGreaterThan(listActions(page.player.run()).length);
       expect([page.player.hash(), page.screen().isSummary]).toEqual([hash, true]);
+      await expectLinkedStops(await receive(page.app.links.currentFragment({})));
     },
   );
 });
@@ -309,8 +324,20 @@ describe('in mid-replay', () => {
     expectSummary(page);
   });
 
-  it('a reload opens the link’s moment', async () => {
-    expectSummary(await mountRecipient(await (await openMoving()).reload()));
+  it('a reload stays in it, and Escape still returns to the summary', async () => {
+    const page = await mountRecipient(await (await openMoving()).reload());
+    const { director } = page.app;
+    expect([director.mode(), director.isPlaying()]).toEqual(['replaying', false]);
+    await page.settle(director.escape());
+    expectSummary(page);
+  });
+
+  it('a link opens each stop', async () => expectLinkedStops(await receive(LINK)));
+
+  it('a link to a replay of a run without actions opens the run', async () => {
+    const link = linkTo(scriptedRun([]), 50, false, { replay: '60ms' });
+    const { app, screen } = await receive(link);
+    expect([app.director.mode(), screen().steps]).toEqual(['live', null]);
   });
 
   it('a seek ends it there', async () => {

@@ -17,7 +17,7 @@ export const scriptedRun = (script: Script, run = createHomeRun()): Run => ({
   interventions: script.map(([ms, act]) => ({ at: { timeUs: millis(ms), n: 0 }, act })),
 });
 
-export function linkTo(run: Run, ms: number, play = false): string {
+export function linkTo(run: Run, ms: number, play = false, ui = {}): string {
   const at = endOfInstant(millis(ms));
   return formatRoute({
     kind: 'run',
@@ -26,7 +26,7 @@ export function linkTo(run: Run, ms: number, play = false): string {
     at,
     play,
     title: '',
-    ui: {},
+    ui,
     step: null,
   });
 }

@@ -97,8 +97,6 @@ type Addition = 'tour' | 'account' | 'comparison' | 'replay';
 
 const TOUR_NOTE = 'The tour’s captions and its other moments are left out.';
 const COMPARISON_NOTE = 'Of the two runs compared, only the one without the action is included.';
-const MID_REPLAY_NOTE =
-  'opens at this moment, outside the replay. To share how the run ends, leave the replay first.';
 
 const OMISSIONS: Readonly<Record<Addition, Partial<Record<Output, string>>>> = {
   tour: { image: TOUR_NOTE, video: TOUR_NOTE },
@@ -115,8 +113,7 @@ const OMISSIONS: Readonly<Record<Addition, Partial<Record<Output, string>>>> = {
     data: `${COMPARISON_NOTE} A scenario file keeps both.`,
   },
   replay: {
-    link: `The link ${MID_REPLAY_NOTE}`,
-    page: `The page ${MID_REPLAY_NOTE}`,
+    page: 'The page opens at this moment, outside the replay. To share how the run ends, leave the replay first.',
     video: 'The video plays at one speed, without the replay’s stops.',
   },
 };

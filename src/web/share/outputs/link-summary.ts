@@ -31,7 +31,7 @@ function hasOwnCaption({ player }: PlayerHandle, { screen, ui }: RunRoute): bool
 /** Resolves to the summary if a link to the player's run opens with it, and otherwise to null. */
 export async function findLinkSummary(handle: PlayerHandle, link: string): Promise<Summary | null> {
   const route = parseRoute(link);
-  if (route?.kind !== 'run' || !route.at || !showsAccount(route)) return null;
+  if (route?.kind !== 'run' || !route.at || route.ui['replay'] || !showsAccount(route)) return null;
   await handle.player.settled();
   if (!isAfterActs(route.run, route.at) || hasOwnCaption(handle, route)) return null;
   const feed = accountFeedOf(handle);

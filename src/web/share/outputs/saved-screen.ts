@@ -65,7 +65,7 @@ export function captureSavedPage(
     const tour = serializeTourFile(toTour(subject.tour));
     return (html) => (problem ? err(problem) : ok(withScreen(html, { site, tour })));
   }
-  const [route, run] = [links.currentRoute(), player.run()];
+  const [route, run] = [links.currentRoute({ omitsReplay: true }), player.run()];
   const link = formatRoute(route);
   if (!showsRun(route) && !isPartialLink(link))
     return (html) => ok(withScreen(html, { site, link }));

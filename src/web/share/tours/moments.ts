@@ -18,7 +18,7 @@ export function captureMoment({ links, player }: AppServices): CapturedMoment {
   const slots = view.groups[statusGroupId(view)]?.segments
     .filter((segment) => !isOutOfService(segmentStatus(view, segment)))
     .map(({ slot }) => slot);
-  return { link: fragmentOf(links.currentLink({ title: '' })), slots };
+  return { link: fragmentOf(links.currentLink({ title: '', omitsReplay: true })), slots };
 }
 
 function screenName(screen: RunScreen, isStepping: boolean): string | undefined {

@@ -1,3 +1,4 @@
+import { formatPosition } from '../../scenario/position.ts';
 import { lessonScreen, plainScreenFor } from '../store/navigation/screen.ts';
 import { linkUiFromState } from './link-ui.ts';
 import type { RouteDeps } from './open-route.ts';
@@ -19,6 +20,8 @@ export interface LinkOptions {
   readonly include?: LinkIncludeFlags;
   /** True if the link must contain the run, even where a short address would reproduce the page. */
   readonly needsRun?: boolean;
+  /** True if a moment of a replay must open as a plain moment, as in a saved page or a tour. */
+  readonly omitsReplay?: boolean;
 }
 
 export type ScreenRoute = Extract<Route, { kind: 'run' | 'lesson' }>;
@@ -40,11 +43,12 @@ export function currentRoute(deps: RouteDeps, options: LinkOptions): ScreenRoute
 
 /** Returns the long form, which contains the run. */
 export function currentRunRoute(
-  { player, store, stepSelection, recordSelection, lessons }: RouteDeps,
-  { title, start = 'paused', include = DEFAULT_INCLUDES }: LinkOptions,
+  { player, director, store, stepSelection, recordSelection, lessons }: RouteDeps,
+  { title, omitsReplay, start = 'paused', include = DEFAULT_INCLUDES }: LinkOptions,
 ): RunRoute {
   const state = store.getState();
   const { screen } = state;
+  const returnTo = start === 'paused' && !omitsReplay && director.returnTo();
   return {
     kind: 'run',
     screen: include.view && screen.kind !== 'linkProblem' ? screen : plainScreenFor(screen),
@@ -57,6 +61,7 @@ export function currentRunRoute(
     ui: {
       ...(include.view && { ...linkUiFromState(state), ...lessons.linkKeys() }),
       ...(include.view && ['first', 'workbench'].includes(screen.kind) && recordSelection.linkUi()),
+      ...(returnTo && { replay: formatPosition(returnTo) }),
       ...(include.rate && { rate: player.rateUs() }),
       ...(include.theme && { theme: state.settings.theme }),
     },

@@ -1,4 +1,4 @@
-import { endOfInstant, type Micros, type Position } from '../../../sim/engine/time.ts';
+import { comparePositions, endOfInstant, type Micros, type Position } from '../../../sim/engine/time.ts';
 import { animate, cut, delay, timeLapse } from '../../director/legs.ts';
 import { type Legs, type Traveler, travelerOf } from '../../director/traveler.ts';
 import { afterVisible } from '../../director/visible-timer.ts';
@@ -74,6 +74,20 @@ export class Replay {
   /** Resolves at the first stop, and plays on from there. */
   start = (): Promise<void> => this.#goTo(0);
 
+  /** Stays at the last stop that the player has reached. */
+  restHere(): Promise<void> {
+    const { player } = this.#handle;
+    const instant = endOfInstant(player.position().timeUs);
+    const here = player.inspect((world) => world.hasEventBy(instant)) ? player.position() : instant;
+    const index = this.stops.findLastIndex(({ at }) => comparePositions(at, here) <= 0);
+    return this.#rest(Math.max(0, index));
+  }
+
+  #rest(index: number): Promise<void> {
+    this.#mode = 'stepped';
+    return this.#goTo(index);
+  }
+
   /** At a stop, Play goes on at once, because the reader has had the pause to read it. */
   toggle(): void {
     if (this.isPlaying()) this.pause();
@@ -103,8 +117,8 @@ export class Replay {
 
   /** Ends playback, and resolves at the adjacent stop. On the way to a stop, forward arrives at it. */
   step(direction: 1 | -1): Promise<void> {
+    if (direction === -1) return this.#rest(Math.max(0, this.index - 1));
     this.#mode = 'stepped';
-    if (direction === -1) return this.#goTo(Math.max(0, this.index - 1));
     return this.isMoving ? this.#goTo(this.index) : this.#advance();
   }
 

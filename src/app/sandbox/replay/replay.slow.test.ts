@@ -42,6 +42,20 @@ async function watchAll(page: Page): Promise<readonly string[]> {
   return ids;
 }
 
+/** A link to each stop must show the same, and lead on to the same next stop. */
+async function expectLinkedStops(page: Page): Promise<void> {
+  const shown = ({ screen, player }: Page) => [screen().caption, player.position()];
+  await page.watch();
+  page.app.director.pause();
+  expect(page.app.director.mode()).toBe('replaying');
+  while (page.app.director.isReplaying()) {
+    const copy = await receive(page.app.links.currentFragment({}));
+    expect(shown(copy)).toEqual(shown(page));
+    for (const each of [page, copy]) await each.next();
+    expect(shown(copy)).toEqual(shown(page));
+  }
+}
+
 describe('the summary', () => {
   it('opens a link, with no live caption before it', async () => {
     const page = await receive(LINK);
@@ -135,7 +149,7 @@ describe('a replay', () => {
     await settle(player.open(RUN, { timeUs, n: 0 }));
     expect(screen().offersReplay).toBe(true);
     await watch();
-    await settle(app.lessons.exit());
+    await settle(app.director.escape());
     expect([screen().offersReplay, player.position().timeUs]).toEqual([true, timeUs]);
     player.seek(endOfInstant(1_000));
     expect(screen().offersReplay).toBeFalsy();
@@ -153,12 +167,12 @@ describe('a replay', () => {
   });
 
   it('shows one line in motion, and a second press arrives at the same stop', async () => {
-    const { watch, next, presenter, player, screen, settle } = await receive(LINK, false);
+    const { watch, next, app, player, screen, settle } = await receive(LINK, false);
     await watch();
     expect(await next()).toEqual(['Killed zone C.']);
     const arrived = [player.position(), screen().caption];
-    await presenter.controls.back();
-    await settle(Promise.all([presenter.controls.forward(), presenter.controls.forward()]));
+    await app.director.move(-1);
+    await settle(Promise.all([app.director.move(1), app.director.move(1)]));
     expect([player.position(), screen().caption]).toEqual(arrived);
   });
 
@@ -203,6 +217,7 @@ describe('a replay', () => {
       const hash = page.player.hash();
       expect((await watchAll(page)).length).toBeGreaterThan(listActions(page.player.run()).length);
       expect([page.player.hash(), page.screen().isSummary]).toEqual([hash, true]);
+      await expectLinkedStops(await receive(page.app.links.currentFragment({})));
     },
   );
 });
@@ -293,14 +308,14 @@ describe('in mid-replay', () => {
   async function openMoving(): Promise<Page> {
     const page = await receive(LINK, false);
     await page.watch();
-    void page.presenter.controls.forward();
+    void page.app.director.move(1);
     for (let frame = 0; frame < 10; frame++) await page.settle();
     expect(page.screen().caption.id).toBe('replay.moving');
     return page;
   }
 
   it.each<[string, (page: Page) => unknown]>([
-    ['Escape', ({ app }) => app.lessons.exit()],
+    ['Escape', ({ app }) => app.director.escape()],
     ['Back', ({ address }) => address.back()],
   ])('%s returns to the summary', async (_, action) => {
     const page = await openMoving();
@@ -309,8 +324,20 @@ describe('in mid-replay', () => {
     expectSummary(page);
   });
 
-  it('a reload opens the link’s moment', async () => {
-    expectSummary(await mountRecipient(await (await openMoving()).reload()));
+  it('a reload stays in it, and Escape still returns to the summary', async () => {
+    const page = await mountRecipient(await (await openMoving()).reload());
+    const { director } = page.app;
+    expect([director.mode(), director.isPlaying()]).toEqual(['replaying', false]);
+    await page.settle(director.escape());
+    expectSummary(page);
+  });
+
+  it('a link opens each stop', async () => expectLinkedStops(await receive(LINK)));
+
+  it('a link to a replay of a run without actions opens the run', async () => {
+    const link = linkTo(scriptedRun([]), 50, false, { replay: '60ms' });
+    const { app, screen } = await receive(link);
+    expect([app.director.mode(), screen().steps]).toEqual(['live', null]);
   });
 
   it('a seek ends it there', async () => {
@@ -339,6 +366,6 @@ describe('in mid-replay', () => {
   it('a lesson takes over the player', async () => {
     const { app, settle } = await openMoving();
     await settle(app.questions.open('page'));
-    expect([app.playing.stepper.replay, app.store.getState().lesson]).toEqual([null, 'page']);
+    expect([app.director.mode(), app.store.getState().lesson]).toEqual(['teaching', 'page']);
   });
 });

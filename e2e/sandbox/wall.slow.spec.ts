@@ -102,22 +102,25 @@ for (const suffix of ['m=11&present', 'm=14'])
     expect(await page.evaluate(() => sessionStorage.getItem('wasEarly'))).toBeNull();
   });
 
-test('a remote closes Questions, Share or a menu, and then moves on', async ({ page }) => {
-  await openPage(page, '#q=talk&m=3&present');
-  for (const [open, role, key] of [
-    [() => button(page, 'Questions').click(), 'dialog', 'PageDown'],
-    [() => button(page, 'Share').click(), 'dialog', 'PageUp'],
-    [() => button(page, 'Kill C2').click({ button: 'right' }), 'menu', 'PageDown'],
-  ] as const) {
-    await open();
-    await expect(page.getByRole(role).and(page.locator(':focus-within'))).toBeVisible();
-    await page.keyboard.press(key);
-    await expect(page.getByRole(role)).toBeHidden();
-    await expect(page).toHaveURL(/#q=talk&m=3&present$/);
-  }
-  await page.keyboard.press('PageDown');
-  await expect(page).toHaveURL(/#q=talk&m=4&present$/);
-});
+for (const [link, opener, role] of [
+  ['#q=talk&m=3', 'Questions', 'dialog'],
+  ['#q=talk&m=3', 'Share', 'dialog'],
+  ['#q=home', 'Other things to try', 'menu'],
+] as const)
+  test(`a remote closes “${opener}”, and then moves on`, async ({ page }) => {
+    await openPage(page, `${link}&present`);
+    const before = await readFingerprint(page);
+    for (const key of ['PageDown', 'PageUp']) {
+      await button(page, opener).click();
+      await expect(page.getByRole(role).and(page.locator(':focus-within'))).toBeVisible();
+      await page.keyboard.press(key);
+      await expect(page.getByRole(role)).toBeHidden();
+      expect(await readFingerprint(page)).toEqual(before);
+    }
+    await expect(page).toHaveURL(/&present$/);
+    await page.keyboard.press('PageDown');
+    await expect.poll(() => readFingerprint(page)).not.toEqual(before);
+  });
 
 for (const viewport of [LAPTOP, PHONE])
   test(`the header and a misconception stay below the picture at ${viewport.width}`, async ({

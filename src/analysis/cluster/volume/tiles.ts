@@ -93,7 +93,9 @@ function withDatabase(client: ClientModel, { request, write }: Context): ClientM
 }
 
 export function deriveTiles(source: ClusterSource, chosen: ClusterOptions): ClusterModel {
-  const options = withoutTileLabel(forGrowth(chosen), source);
+  // Tiles have no durable line, whose last move may take thousands of events to find.
+  const hide = [...(chosen.hide ?? []), 'durable line'] as const;
+  const options = withoutTileLabel(forGrowth({ ...chosen, hide }), source);
   const context = createTileContext(source, options);
   const volume = deriveVolume(context);
   const model = deriveWithNodes(context, [], (hosts, { count }) =>

@@ -37,9 +37,9 @@ export class SandboxPainter {
     this.#picture = createScreenPicture(host.viewport.measure);
   }
 
-  /** Paints until the returned function is called. */
-  start(): () => void {
-    const stop = this.#sandbox.frames.subscribe(this.#paint);
+  /** Paints until the returned function is called, except while `isLeaving`. */
+  start(isLeaving: () => boolean): () => void {
+    const stop = this.#sandbox.frames.subscribe(() => isLeaving() || this.#paint());
     this.#sandbox.refresh();
     return () => {
       stop();

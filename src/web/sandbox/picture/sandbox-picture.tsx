@@ -1,10 +1,11 @@
-import { createContext, type PropsWithChildren, useLayoutEffect, useRef } from 'react';
+import { createContext, type PropsWithChildren, useContext, useLayoutEffect, useRef } from 'react';
 import { hasTiles } from '../../../analysis/cluster/tiles/has-tiles.ts';
 import type { SandboxController } from '../../../app/sandbox/sandbox-controller.ts';
 import type { EntityRef } from '../../../app/store/app-store.ts';
 import type { PictureHost } from '../../../graphics/host/picture-host.ts';
 import type { ClusterTarget } from '../../../graphics/scene/cluster/display.ts';
 import { Picture } from '../../frame/screen.tsx';
+import { PageContext } from '../../kit/hooks/page.ts';
 import { useSandbox } from '../../kit/hooks/sandbox.ts';
 import { activateTarget } from '../../picture/activate-target.ts';
 import { useHost } from '../../picture/use-host.ts';
@@ -41,6 +42,7 @@ interface SandboxPictureProps extends PropsWithChildren {
 /** The canvas follows the controller's frames, so playback does not render this component. */
 export function SandboxPicture({ hasTrack = true, onMenu, children }: SandboxPictureProps) {
   const sandbox = useSandbox();
+  const store = useContext(PageContext)?.store;
   const cell = useRef<HTMLDivElement>(null);
   const painter = useRef<SandboxPainter>(null);
   const host = useHost<ClusterTarget>(cell, {
@@ -58,8 +60,9 @@ export function SandboxPicture({ hasTrack = true, onMenu, children }: SandboxPic
   useLayoutEffect(() => {
     if (!host) return;
     painter.current = new SandboxPainter(sandbox, host, hasTrack);
-    return painter.current.start();
-  }, [sandbox, host, hasTrack]);
+    // A question's run opens before React unmounts this picture, and would be painted in vain.
+    return painter.current.start(() => store?.getState().screen.kind === 'question');
+  }, [sandbox, host, hasTrack, store]);
   return (
     <Picture ref={cell}>
       {host ? <SandboxHostContext value={host}>{children}</SandboxHostContext> : null}

@@ -181,9 +181,20 @@ interface QuoteProps {
   readonly isPending: boolean;
 }
 
-function Quote({ place, isHidden, isPending }: QuoteProps) {
+/** True until the moment's picture first appears. Slow playback ends with a seek, which must not blink the caption. */
+function useIsEarly(place: TourState, isPending: boolean): boolean {
   const { player } = useSandbox().playing;
   const isSeeking = useFollowed([player], () => player.state() === 'seeking');
+  const isUnready = isPending || (isSeeking && place.phase === 'arriving');
+  const shownPlace = useRef<TourState>(null);
+  useLayoutEffect(() => {
+    if (!isUnready) shownPlace.current = place;
+  });
+  return isUnready && shownPlace.current !== place;
+}
+
+function Quote({ place, isHidden, isPending }: QuoteProps) {
+  const isEarly = useIsEarly(place, isPending);
   const caption = captionOf(place);
   const quote = useRef<HTMLQuoteElement>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: each caption is shown from its start.
@@ -206,7 +217,7 @@ function Quote({ place, isHidden, isPending }: QuoteProps) {
         dir="auto"
         tabIndex={0}
         hidden={!caption}
-        data-early={flag(isPending || (isSeeking && place.phase === 'arriving'))}
+        data-early={flag(isEarly)}
         style={{ '--caption-scale': Math.min(1, scale) }}
       >
         {caption}

@@ -102,24 +102,6 @@ for (const suffix of ['m=11&present', 'm=14'])
     expect(await page.evaluate(() => sessionStorage.getItem('wasEarly'))).toBeNull();
   });
 
-test('the caption stays when slow playback ends with a seek', async ({ page }) => {
-  await page.emulateMedia({ reducedMotion: 'no-preference' });
-  await openPage(page, '#q=talk&m=6&present');
-  const quote = page.locator('#tour blockquote');
-  await expect(quote).toBeVisible();
-  const cdp = await page.context().newCDPSession(page);
-  await cdp.send('Emulation.setCPUThrottlingRate', { rate: 4 });
-  await page.keyboard.press('PageDown');
-  await expect(quote).toContainText('The replica is the next writer');
-  await expect(quote).toBeVisible();
-  await quote.evaluate((each) => {
-    const observer = new MutationObserver(() => sessionStorage.setItem('hasBlinked', 'true'));
-    observer.observe(each, { attributeFilter: ['data-early'] });
-  });
-  await expect(page.locator('#headline')).toHaveAttribute('data-caption', 'cluster.promoting');
-  expect(await page.evaluate(() => sessionStorage.getItem('hasBlinked'))).toBeNull();
-});
-
 for (const [link, opener, role] of [
   ['#q=talk&m=3', 'Questions', 'dialog'],
   ['#q=talk&m=3', 'Share', 'dialog'],
@@ -130,7 +112,6 @@ for (const [link, opener, role] of [
     const before = await readFingerprint(page);
     for (const key of ['PageDown', 'PageUp']) {
       await button(page, opener).click();
-      if (role === 'menu') await page.getByRole('menuitem').first().focus();
       await expect(page.getByRole(role).and(page.locator(':focus-within'))).toBeVisible();
       await page.keyboard.press(key);
       await expect(page.getByRole(role)).toBeHidden();

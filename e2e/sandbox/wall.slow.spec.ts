@@ -117,7 +117,7 @@ for (const [link, opener, role] of [
       await expect(page.getByRole(role)).toBeHidden();
       expect(await readFingerprint(page)).toEqual(before);
     }
-    await expect(page).toHaveURL(/&present$/);
+    await expect(page.locator('[data-wall]')).toBeVisible();
     await page.keyboard.press('PageDown');
     await expect.poll(() => readFingerprint(page)).not.toEqual(before);
   });

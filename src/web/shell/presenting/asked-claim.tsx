@@ -1,13 +1,8 @@
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
-import { createStore } from 'zustand/vanilla';
+import { askedClaim } from '../../../app/tours/asked-claim.ts';
 import { useAppState } from '../../kit/hooks/page.ts';
 import styles from '../../tours/tour-bar.module.css';
-
-/** The misconception that the presenter has chosen under “Questions”, and the lesson that answers it. */
-export const askedClaim = createStore<{ readonly text: string; readonly lesson: string } | null>(
-  () => null,
-);
 
 /** A lesson's step shows the facts but does not name the claim, so this line does. Mount it for one detour. */
 export function AskedClaim() {

@@ -1,10 +1,10 @@
 /** What Search offers first during a presented tour, for the questions of an audience. */
 
+import { askedClaim } from '../../../../app/tours/asked-claim.ts';
 import { MISCONCEPTIONS } from '../../../../lessons/articles/misconceptions.ts';
 import { VERDICT_LABELS } from '../../../../lessons/articles/verdict.ts';
 import { STORY } from '../../../../lessons/story/order.ts';
 import type { PageServices } from '../../../kit/hooks/page.ts';
-import { askedClaim } from '../../../shell/presenting/asked-claim.tsx';
 import { QUESTION_DESTINATIONS } from './palette-destinations.ts';
 import type { PaletteEntry } from './palette-entries.ts';
 

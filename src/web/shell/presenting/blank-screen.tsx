@@ -9,8 +9,11 @@ export function BlankScreen({ onClose }: { onClose(): void }) {
   const dialog = useRef<HTMLDialogElement>(null);
   useLayoutEffect(() => dialog.current?.showModal(), []);
   useLayoutEffect(() => pauseTemporarily(player), [player]);
-  // Unlike unmounting, closing returns the focus.
-  const close = (): void => dialog.current?.close();
+  const close = (): void => {
+    // Unlike unmounting, closing returns the focus. Its event can come after the next key press.
+    dialog.current?.close();
+    onClose();
+  };
   const onKeyDown = (event: KeyboardEvent): void => {
     if (hasBrowserModifier(event.nativeEvent) || event.key === 'Shift') return;
     event.preventDefault();

@@ -8,6 +8,7 @@
  *   bit of their results vary between JavaScript engines.
  * - Lessons do not draw. They choose the data of a picture that the scene draws.
  * - React builds the page's elements, except in the places that `ELEMENT_BUILDERS` lists.
+ * - Screens, the console and commands move time through the director, except for `TIME_MOVERS`.
  * - Sibling files and folders may not import each other in a cycle.
  *
  * This test parses the sources itself because import-lint plugins do not support the TypeScript
@@ -663,6 +664,26 @@ const ELEMENT_FACTORY = /\b(create(Element(NS)?|Button|Icon)|insertAdjacent\w+)\
 const buildsElements = (path: string, source: string): boolean =>
   ELEMENT_FACTORY.test(source) && !ELEMENT_BUILDERS.some((each) => path.startsWith(each));
 
+/** The calls by which the screens, the console or a command may still move a player's time. */
+const TIME_MOVERS = [
+  // These have a player of their own, which is not on screen.
+  ...['web/share/video/', 'web/share/tours/offscreen-app.ts', 'web/transcript/'],
+  // These play or step until they find an event, which the director has no request for.
+  ...['web/workbench/views/spacetime/use-find-pattern.ts', 'app/commands/page-reconstruction.ts'],
+  // A program does not wait for a step's animation.
+  'app/console/console-api.ts finishStep',
+  // The act has already ended any replay, and the playback is part of its answer.
+  'app/commands/acts.ts autoplay',
+];
+const TIME_METHOD =
+  /(?<=[pP]layer[?!]?\s*\.)(play|playUntil|autoplay|pause|suspend|resume|seek|seekUntil|step|stepTo|finishStep|requestSkip|continueOpening)\b/g;
+
+const movesTime = (path: string, source: string): boolean =>
+  /^(web|app\/console|app\/commands)\//.test(path) &&
+  (source.match(TIME_METHOD) ?? []).some(
+    (method) => !TIME_MOVERS.some((each) => `${path} ${method}`.startsWith(each)),
+  );
+
 /** Returns a message for each layering violation in a file. `path` is relative to `src`. */
 function violations(path: string, source: string): readonly string[] {
   if (isTest(path) || path.endsWith('.d.ts')) return [];
@@ -676,6 +697,7 @@ function violations(path: string, source: string): readonly string[] {
     ...errors,
     ...importNodes.flatMap((node) => importViolations(path, name, layer, node)),
     ...(buildsElements(path, source) ? ['only React may build elements here'] : []),
+    ...(movesTime(path, source) ? ['only the director may move time'] : []),
     ...banned.filter((use) => used.has(use)).map((use) => `${name} may not use ${use}`),
   ];
   return [...new Set(found)].map((violation) => `src/${path}: ${violation}`);
@@ -775,6 +797,10 @@ describe('the architecture checker', () => {
     ['node/cli/a.ts', "import { b } from '../../app/b.ts';"],
     ['web/sandbox/a.ts', "const a = document.createElement('p');"],
     ['web/tours/a.ts', "a.innerHTML = '<p>';"],
+    ['web/workbench/a.tsx', 'const a = <button onClick={() => player.seek(at)} />;'],
+    ['web/sandbox/a.ts', 'const a = { stop: sandbox.playing.player.pause };'],
+    ['app/commands/a.ts', "player.requestSkip('repair');"],
+    ['app/console/console-api.ts', 'player.play();'],
     ['elsewhere/a.ts', ''],
     ['stray.ts', ''],
     ['sim/engine/a.ts', 'const a = Math.random();'],
@@ -836,6 +862,8 @@ describe('the architecture checker', () => {
       "import type { B } from '../../scenario/b.ts'; const c = Math.sin(1) ** 2;",
     ],
     ['graphics/render/a.ts', "import { zoom } from 'd3-zoom'; document.title = 'a';"],
+    ['web/workbench/a.ts', 'director.seek(player.seekProgress());'],
+    ['web/share/video/a.ts', 'player.seek(at);'],
     ['app/a.ts', "import { createStore } from 'zustand/vanilla';"],
     ['web/workbench/a.tsx', "import { createRoot } from 'react-dom/client'; import './a.css';"],
     [

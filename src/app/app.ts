@@ -267,7 +267,7 @@ export function createApp(
 ): AppServices {
   const { target, version, storage, addressBar: address } = platform;
   const store = createWiredStore(platform, playing.player);
-  const { player, director, frames, stats } = playing;
+  const { player, director, frames } = playing;
   const kept = createKeptWork(platform, frames, store);
   const core = { ...playing, store, kept };
   const announcements = new Emitter<string>();
@@ -300,7 +300,7 @@ export function createApp(
     announce,
     copyLink: () => copyScreenLink({ ...lessons, links }),
   };
-  const api = installConsoleApi(target, { player, links, stats, version, loaded, verdict });
+  const api = installConsoleApi(target, { ...core, links, version, loaded, verdict });
   const replayThread = new ReplayThread(frames, platform.spawnWorker);
   void startCheckerWhenReady({ ...core, api, replayThread }, checker);
   return {

@@ -3,10 +3,10 @@ import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { AZS, type Az } from '../../sim/aurora/volume/topology.ts';
 import type { SessionId } from '../../sim/database/ids.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
-import { endOfInstant } from '../../sim/engine/time.ts';
 import { findNodeOrInstance } from '../../status/components/nodes.ts';
 import { afterSeek } from '../run/after-seek.ts';
 import type { RunPlayer } from '../run/run-player.ts';
+import { flushImmediateEvents } from '../run/skip.ts';
 import { findSegment } from '../selectors/segments.ts';
 import { isPausedOrWaiting, playUntilReply } from '../sql-console/play-until-reply.ts';
 import { expectsReply } from '../sql-console/reply-tracker.ts';
@@ -40,14 +40,6 @@ export function selectedZone(selection: EntityRef | null, view: ClusterView): Az
   if (selection?.kind === 'zone') return AZS.find((az) => az === selection.id) ?? null;
   const actorId = selectedNodeOrInstance(selection, view);
   return findNodeOrInstance(view, actorId)?.az ?? null;
-}
-
-/**
- * If the player is paused, processes the remaining events of the current microsecond, so that the
- * immediate effects of an action become visible.
- */
-export function flushImmediateEvents(player: RunPlayer): void {
-  if (player.state() === 'paused') player.seek(endOfInstant(player.position().timeUs));
 }
 
 export const NEW_BRANCH_NOTICE =

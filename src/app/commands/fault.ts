@@ -1,11 +1,11 @@
 import { differsOnlyInLeftOut } from '../../scenario/acts/left-out.ts';
+import { flushImmediateEvents } from '../run/skip.ts';
 import { hasStartedOver, undoStartOver } from '../run/start-over.ts';
 import { undoAndReturn } from '../run/undo-and-return.ts';
 import { answerNow } from '../sql-console/answer-now.ts';
 import { isPausedOrWaiting, playUntilReply } from '../sql-console/play-until-reply.ts';
 import type { AppState } from '../store/app-store.ts';
 import { showView } from '../store/covered-view.ts';
-import { flushImmediateEvents } from './acts.ts';
 import type { CommandContext, CommandSpec } from './command.ts';
 import { commandSubject, entityActionCommands } from './entity-actions.ts';
 

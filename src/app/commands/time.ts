@@ -32,7 +32,7 @@ export function timeCommands(context: CommandContext): readonly CommandSpec[] {
       run: director.toggle,
     },
     skipCommand(player, store),
-    repairCommand(player, store),
+    repairCommand(context),
     ...stepCommands(context),
     ...jumpCommands(context),
     ...speedCommands(player),
@@ -85,7 +85,7 @@ const skipCommand = (player: RunPlayer, store: AppStore): CommandSpec => ({
   },
 });
 
-const repairCommand = (player: RunPlayer, store: AppStore): CommandSpec => ({
+const repairCommand = ({ player, store, director }: CommandContext): CommandSpec => ({
   id: 'let-repair',
   group: 'Time',
   title: () => REPAIR_LABEL,
@@ -98,7 +98,7 @@ const repairCommand = (player: RunPlayer, store: AppStore): CommandSpec => ({
       canRepair(outlook) || (obstacle ? explainObstacle(obstacle) : 'No storage node has failed.')
     );
   },
-  run: () => player.requestSkip('repair'),
+  run: () => director.requestSkip('repair'),
 });
 
 const stepCommands = ({ player, director }: CommandContext): readonly CommandSpec[] =>

@@ -13,6 +13,7 @@ import { RunLimitError } from '../../sim/engine/run-limit.ts';
 import { type Position, START_POSITION } from '../../sim/engine/time.ts';
 import type { FrameReport, FrameStats } from '../clock/frame-stats.ts';
 import { nextTask } from '../clock/next-task.ts';
+import type { Director } from '../director/director.ts';
 import { isLargeRun, OPENING_STOPPED_MESSAGE, prepareLargeRun } from '../run/large-run.ts';
 import type { Grain, PlayerState, RunPlayer } from '../run/run-player.ts';
 import type { CheckerVerdict } from '../selectors/verdict.ts';
@@ -54,7 +55,7 @@ export interface ConsoleApi {
 
 export interface ConsoleApiDeps {
   readonly player: RunPlayer;
-
+  readonly director: Director;
   readonly links: Pick<LinkSync, 'currentLink'>;
   readonly stats: FrameStats;
   readonly version: string;
@@ -65,6 +66,8 @@ export interface ConsoleApiDeps {
   readonly loaded: Promise<unknown>;
   verdict(): CheckerVerdict;
 }
+
+export type ConsoleCommandDeps = Pick<ConsoleApiDeps, 'player' | 'director'>;
 
 /** The console API, with the hooks that the UI calls to complete its setup. */
 export interface ConsoleApiHandle {
@@ -101,7 +104,8 @@ function snapshotState({ player, verdict }: ConsoleApiDeps): object {
  * Creates the API methods that change state. They apply in the order of their calls. Each promise
  * resolves after the change has taken effect, and rejects on invalid arguments.
  */
-export function createConsoleCommands({ player }: Pick<ConsoleApiDeps, 'player'>) {
+export function createConsoleCommands(deps: ConsoleCommandDeps) {
+  const { player, director } = deps;
   /** Waits for any seek in progress. Resolves to false if another request interrupted it. */
   const waitUntilSettled = async (): Promise<boolean> => {
     const completed = await player.settled();
@@ -122,14 +126,14 @@ export function createConsoleCommands({ player }: Pick<ConsoleApiDeps, 'player'>
     },
     async seek(at: number | Position): Promise<void> {
       const position = unwrapOrThrow(parseDestinationArg(at));
-      await queue.apply(() => player.seek(position));
+      await queue.apply(() => director.seek(position));
       await waitUntilSettled();
       throwIfAtLimit(player);
     },
     async step(grain: Grain, direction: 1 | -1): Promise<void> {
       const args = unwrapOrThrow(parseStepArgs(grain, direction));
       await queue.apply(async () => {
-        player.step(...args);
+        director.step(...args);
         if (await player.settled()) player.finishStep();
       });
       await waitUntilSettled();
@@ -138,19 +142,19 @@ export function createConsoleCommands({ player }: Pick<ConsoleApiDeps, 'player'>
       const rate = rateUs === undefined ? null : unwrapOrThrow(parseRateArg(rateUs));
       await queue.apply(() => {
         if (rate !== null) player.setRate(rate, true);
-        player.play();
+        director.play();
       });
       await nextTask();
     },
     async pause(): Promise<void> {
-      await queue.apply(() => player.pause());
+      await queue.apply(director.pause);
       await nextTask();
     },
     async intervene(intervention: unknown): Promise<string> {
       const description = await queue.prepareAndApply(async () => {
         const { parseInterventionArg } = await import('./console-runs.ts');
         const request = parseInterventionArg(intervention, player.run(), player.position());
-        return () => executeIntervention(player, unwrapOrThrow(request));
+        return () => executeIntervention(deps, unwrapOrThrow(request));
       });
       await nextTask();
       return description;
@@ -168,10 +172,10 @@ export function createConsoleCommands({ player }: Pick<ConsoleApiDeps, 'player'>
  * of the act.
  */
 export async function executeIntervention(
-  player: RunPlayer,
+  { player, director }: ConsoleCommandDeps,
   { act, at }: InterventionRequest,
 ): Promise<string> {
-  if (at) player.seek(at);
+  if (at) director.seek(at);
   // Waiting without a seek would let a later call move the run before the act.
   const isInterrupted = player.state() === 'seeking' && !(await player.settled());
   if (at) throwIfAtLimit(player);

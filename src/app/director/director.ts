@@ -6,7 +6,7 @@ import { initialTransition, transition } from 'xstate';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import { Emitter } from '../../sim/engine/emitter.ts';
 import type { Micros, Position } from '../../sim/engine/time.ts';
-import type { Grain, RunPlayer } from '../run/run-player.ts';
+import type { Grain, RunPlayer, SkipRequest } from '../run/run-player.ts';
 import {
   type DirectorAction,
   type DirectorEvent,
@@ -104,10 +104,19 @@ export class Director {
   play = (): void => void this.#send({ type: 'PLAY' });
   pause = (): void => void this.#send({ type: 'PAUSE' });
   seek = (to: Position): void => this.#jump(() => this.#player.seek(to));
+  /** Unlike a plain seek, this also cancels what playback was waiting for. */
+  pauseAt(to: Position): void {
+    this.pause();
+    this.seek(to);
+  }
   seekUntil = (toUs: Micros, isEnd?: (event: AuroraEvent) => boolean): void =>
     this.#jump(() => this.#player.seekUntil(toUs, isEnd));
   step = (grain: Grain, direction: Direction): void =>
     this.#jump(() => this.#player.step(grain, direction));
+  requestSkip = (request: SkipRequest): void => this.#jump(() => this.#player.requestSkip(request));
+  /** Holds time still in any mode, until `resume`. */
+  suspend = (): void => this.#player.suspend();
+  resume = (): void => this.#player.resume();
   #jump = (jump: () => void): void => void this.#send({ type: 'JUMP', jump });
 
   #keepsDetour = (): boolean => this.tour() === 'detour' && !!this.#driver('tour').keepsDetour?.();

@@ -30,3 +30,11 @@ export async function skipToEvent(
   // An event's immediate effects are later events in the same microsecond.
   player.seek(endOfInstant(player.position().timeUs));
 }
+
+/**
+ * If the player is paused, processes the remaining events of the current microsecond, so that the
+ * immediate effects of an action become visible.
+ */
+export function flushImmediateEvents(player: RunPlayer): void {
+  if (player.state() === 'paused') player.seek(endOfInstant(player.position().timeUs));
+}

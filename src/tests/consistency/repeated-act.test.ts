@@ -26,7 +26,7 @@ const INTERFACES: Readonly<Record<string, () => Promise<ActInterface>>> = {
       flush() {},
       caption: () => '',
     };
-    const commands = createEmbedCommands(app.player, stubNotifier);
+    const commands = createEmbedCommands(app, stubNotifier);
     const request = { redoscope: EMBED_PROTOCOL_VERSION, type: 'intervene' };
     const perform = (act: Act) => handleEmbedRequest({ ...request, act }, commands);
     return { perform, run: () => app.player.run() };

@@ -1,8 +1,11 @@
 import { nextTask } from '../../app/clock/next-task.ts';
-import { createConsoleCommands, executeIntervention } from '../../app/console/console-api.ts';
+import {
+  type ConsoleCommandDeps,
+  createConsoleCommands,
+  executeIntervention,
+} from '../../app/console/console-api.ts';
 import { unwrapOrThrow } from '../../app/console/console-arguments.ts';
 import { parseInterventionArg } from '../../app/console/console-runs.ts';
-import type { RunPlayer } from '../../app/run/run-player.ts';
 import { quoteValue } from '../../scenario/quote.ts';
 import { formatList } from '../../text/format.ts';
 import { EMBED_PROTOCOL_VERSION, type EmbedRequests } from './messages.ts';
@@ -26,11 +29,12 @@ interface Notifier {
  * run, and can throw to refuse it.
  */
 export function createEmbedCommands(
-  player: RunPlayer,
+  deps: ConsoleCommandDeps,
   notifier: Notifier,
   prepare = (): void => {},
 ): EmbedCommands {
-  const { seek, play, pause } = createConsoleCommands({ player });
+  const { player } = deps;
+  const { seek, play, pause } = createConsoleCommands(deps);
   /**
    * Sends pending events first, so that the parent page receives a request's effects before its
    * response.
@@ -57,7 +61,7 @@ export function createEmbedCommands(
         player.position(),
       );
       const run = player.run();
-      const message = await executeIntervention(player, unwrapOrThrow(parsed));
+      const message = await executeIntervention(deps, unwrapOrThrow(parsed));
       await nextTask();
       if (player.run() === run && player.isAtActLimit()) throw new Error(message);
       notifier.flush();

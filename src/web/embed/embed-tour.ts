@@ -36,7 +36,7 @@ export function followEmbeddedTour(start: TourPlace, sandbox: SandboxController)
     const link = route.getState();
     stepSelection.setState(null);
     if (!link) {
-      player.pause();
+      director.pause();
       return;
     }
     player.setRate(rateOf(link));

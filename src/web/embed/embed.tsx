@@ -64,7 +64,7 @@ function mountStage(
   params: EmbedParams,
   playerHandle: PlayerHandle,
 ): void {
-  const { player } = playerHandle;
+  const { player, director } = playerHandle;
   const sandbox = new SandboxController(playerHandle);
   // The marks must see the run's events from the first.
   timelineMarksOf(playerHandle);
@@ -74,7 +74,7 @@ function mountStage(
     ? followed.appLink
     : () => browserUrl.base() + formatRoute(withShownView(link, sandbox));
   // Seeking to a late start position can take more than one frame.
-  const play = (): void => void player.settled().then((isThere) => isThere && player.play());
+  const play = (): void => void player.settled().then((isThere) => isThere && director.play());
   const run = (
     <RunView
       show={params.show}
@@ -89,8 +89,8 @@ function mountStage(
       {params.plays && !playerHandle.reducedMotion() ? <OnceVisible start={play} /> : null}
     </SandboxContext>,
   );
-  mountSeekProgress(player);
-  installTermPopover(player, { appUrl: browserUrl.base(), opensNewTab: true });
+  mountSeekProgress(playerHandle);
+  installTermPopover(director, { appUrl: browserUrl.base(), opensNewTab: true });
   const notifier = new EmbedNotifier(player, () => sandbox.says, problems);
   // The parent page also receives the stages at which a press does not stop.
   const { stepper } = playerHandle;
@@ -99,7 +99,7 @@ function mountStage(
   sandbox.state.subscribe((now, before) => {
     if (now.caption?.headline !== before.caption?.headline) notifier.scheduleFlush();
   });
-  listenForEmbedRequests(createEmbedCommands(player, notifier));
+  listenForEmbedRequests(createEmbedCommands(playerHandle, notifier));
 }
 
 /**

@@ -28,14 +28,14 @@ async function setUpEmbed() {
   });
   vi.spyOn(performance, 'now').mockReturnValue(1_000);
   const frames = new FakeFrames();
-  const { player } = createPlayer(frames, createSixCopiesRun(), {
+  const { player, director } = createPlayer(frames, createSixCopiesRun(), {
     describeAct: describeActWithTime,
   });
   player.seek(SIX_COPIES_START_POSITION);
   const caption = (): string =>
     `${player.view().hosts.filter(({ state }) => state === 'down').length} down`;
   const notifier = new EmbedNotifier(player, caption, []);
-  listenForEmbedRequests(createEmbedCommands(player, notifier));
+  listenForEmbedRequests(createEmbedCommands({ player, director }, notifier));
   await notifier.ready;
   const first = received.splice(0);
   const send = (...requests: readonly Message[]) =>

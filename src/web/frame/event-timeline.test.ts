@@ -6,12 +6,12 @@ import { eventTimeline } from './event-timeline.ts';
 it.each([null, 8_000])(
   'reaches every place and keeps its length, with the end %s',
   async (endUs) => {
-    const { player } = (await createTestApp()).app;
+    const { player, director } = (await createTestApp()).app;
     player.open(createSixCopiesRun(), SIX_COPIES_START_POSITION, endUs);
     const timeline = eventTimeline(player);
     const { max } = timeline.read();
     for (const value of [Math.round(max * 0.8), 0, max]) {
-      timeline.seek(value);
+      timeline.seek(value, director);
       expect(timeline.read()).toMatchObject({ value, max });
     }
     expect(player.shownUs()).toBeLessThanOrEqual(endUs ?? Infinity);

@@ -41,11 +41,11 @@ export function eventTimeline(player: RunPlayer): Timeline {
       max: Math.max(1, length()),
       text: formatClockTime(player.shownUs()),
     }),
-    seek: (count) => {
+    seek: (count, director) => {
       const known = count === 0 ? START_POSITION : player.eventAt(count);
-      if (known) return player.seek({ timeUs: known.timeUs, n: known.n });
+      if (known) return director.seek({ timeUs: known.timeUs, n: known.n });
       const limitUs = Math.min(endUs(), player.edge().timeUs + count * MAX_IDLE_US);
-      player.seekUntil(limitUs, (event) => event.count >= count);
+      director.seekUntil(limitUs, (event) => event.count >= count);
     },
     isAtEnd: () => player.isAtScriptEnd(),
   };

@@ -1,10 +1,12 @@
+import type { Director } from '../../app/director/director.ts';
+import type { PlayerHandle } from '../../app/player/create-player.ts';
 import type { RunPlayer } from '../../app/run/run-player.ts';
 import { setTickingText } from '../../graphics/host/dom.ts';
 
 /** Maps a run to the whole-number positions of a slider, from 0 to `max`. */
 export interface Timeline {
   read(): { readonly value: number; readonly max: number; readonly text: string };
-  seek(value: number): void;
+  seek(value: number, director: Director): void;
   /** True if Play starts again from the beginning. */
   isAtEnd?(): boolean;
 }
@@ -22,7 +24,7 @@ export const holdsSpokenValue = (slider: Element, player: RunPlayer): boolean =>
 /** Takes over a slider, and returns a function that updates it, which is cheap to call on every frame. */
 export function bindTimeSlider(
   slider: HTMLInputElement,
-  player: RunPlayer,
+  { player, director }: PlayerHandle,
   timeline: Timeline,
   clock?: HTMLElement,
 ): () => void {
@@ -32,7 +34,7 @@ export function bindTimeSlider(
   slider.oninput = () => {
     // The slider must snap back if the seek ends elsewhere.
     renderedKey = '';
-    timeline.seek(slider.valueAsNumber);
+    timeline.seek(slider.valueAsNumber, director);
   };
   return () => {
     const isPlaying = player.isPlaying();

@@ -11,14 +11,14 @@ interface TimelineProps {
 
 /** Follows playback without rendering again. */
 export function TimeSlider({ timeline, ...props }: TimelineProps & ComponentProps<'input'>) {
-  const { player } = useSandbox().playing;
+  const { playing } = useSandbox();
   const slider = useRef<HTMLInputElement>(null);
   useLayoutEffect(() => {
     if (!slider.current) return;
-    const update = bindTimeSlider(slider.current, player, timeline);
+    const update = bindTimeSlider(slider.current, playing, timeline);
     update();
-    return player.subscribe(update);
-  }, [player, timeline]);
+    return playing.player.subscribe(update);
+  }, [playing, timeline]);
   return <input ref={slider} type="range" {...props} />;
 }
 

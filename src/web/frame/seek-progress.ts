@@ -1,4 +1,5 @@
 import { createStore } from 'zustand/vanilla';
+import type { PlayerHandle } from '../../app/player/create-player.ts';
 import { opening } from '../../app/run/large-run.ts';
 import type { RunPlayer } from '../../app/run/run-player.ts';
 import { formatNumber } from '../../text/format.ts';
@@ -85,11 +86,11 @@ function describeSeek(player: RunPlayer): ReturnType<LongWork['progress']> {
 }
 
 /** Shows the progress of every long seek, with a button that stops it. */
-export function mountSeekProgress(player: RunPlayer): void {
+export function mountSeekProgress({ player, director }: PlayerHandle): void {
   const line = new ProgressLine({
     name: 'Seek progress',
     stopLabel: 'Stop here',
-    stop: () => player.pause(),
+    stop: director.pause,
     progress: () => describeSeek(player),
   });
   const follow = (): void => (player.state() === 'seeking' ? line.show() : line.hide());

@@ -22,12 +22,12 @@ export function ErrorCard({
   error,
   resetErrorBoundary,
 }: FallbackProps & { readonly name: string }) {
-  const { player } = usePage();
+  const { director } = usePage();
   const reload = useCommand('reload');
   // A newer build has replaced the code that the region needs to load.
   const hasUpdate = useAppState((state) => state.updateAvailable);
   const stepBack = (): void => {
-    player.step('event', -1);
+    director.step('event', -1);
     resetErrorBoundary();
   };
   if (hasUpdate)

@@ -17,7 +17,7 @@ interface EngineFaultCardProps {
  * back or reset the run.
  */
 export function EngineFaultCard({ fault }: EngineFaultCardProps) {
-  const { player, links, questions } = usePage();
+  const { player, director, links, questions } = usePage();
   const isPrivate = listScreenUserData({ links, questions }).length > 0;
   const link = isPrivate ? LINK_LEFT_OUT_TEXT : links.currentLink();
   const report = `${fault.message}\n${link}\nState hash ${player.hash()}\n${fault.details}`;
@@ -30,7 +30,7 @@ export function EngineFaultCard({ fault }: EngineFaultCardProps) {
       <p>{fault.message}</p>
       <div className={styles['actions']}>
         <CopyTextButton label="Copy report" text={report} />
-        <Button icon={StepBack} onClick={() => player.step('event', -1)}>
+        <Button icon={StepBack} onClick={() => director.step('event', -1)}>
           Step back
         </Button>
         <Button icon={RotateCcw} onClick={reset}>

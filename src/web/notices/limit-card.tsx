@@ -5,7 +5,7 @@ import styles from './live-regions.module.css';
 
 /** Shown while the run is paused at one of its limits. */
 export function RunLimitCard({ message }: { readonly message: string }) {
-  const { player, store } = usePage();
+  const { director, store } = usePage();
   return (
     <>
       <p>{message}</p>
@@ -13,7 +13,7 @@ export function RunLimitCard({ message }: { readonly message: string }) {
         <Button icon={Share2} onClick={() => store.getState().openDialog('share')}>
           Save the run…
         </Button>
-        <Button icon={StepBack} onClick={() => player.step('event', -1)}>
+        <Button icon={StepBack} onClick={() => director.step('event', -1)}>
           Step back
         </Button>
       </div>

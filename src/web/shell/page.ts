@@ -122,7 +122,7 @@ export async function showPage(page: PageServices, hasShownSandbox: boolean): Pr
     renderApp(page.sandbox);
     isShown = true;
   }
-  if (isShown) mountSeekProgress(player);
+  if (isShown) mountSeekProgress(page.playing);
   const [{ renderPage }] = await holdingSeek(
     Promise.all([
       import('./shell.tsx'),
@@ -131,5 +131,5 @@ export async function showPage(page: PageServices, hasShownSandbox: boolean): Pr
     ]),
   );
   renderPage(page);
-  if (!isShown) mountSeekProgress(player);
+  if (!isShown) mountSeekProgress(page.playing);
 }

@@ -2,8 +2,8 @@ import type { AppServices } from '../../app/app.ts';
 import { browserUrl } from '../../app/url/browser-url.ts';
 
 /** Pauses, and takes the run out of the address until the print ends, because browsers print it in the margin. */
-export function preparePrint({ player, links }: AppServices): void {
-  player.pause();
+export function preparePrint({ director, links }: AppServices): void {
+  director.pause();
   const { href, hash } = location;
   if (!/^#(v\d|tour=)/.test(hash)) return;
   const resume = links.suspendUrlUpdates();

@@ -133,20 +133,20 @@ export async function startEmbeddedLesson(
   reducedMotion: () => boolean,
 ): Promise<void> {
   const app = createApp(createEmbedPlatform(link.fragment, reducedMotion));
-  const { store, player, links, questions } = app;
+  const { store, player, director, links, questions } = app;
   store.getState().setHidesTools(true);
   // The embed applies its theme itself, and has no settings to change.
   store.setState({ applyLinkTheme: ignore });
   store.subscribe((state) => {
     // Presentation mode would hide the link to the app.
     if (state.presenting) state.setPresenting(false);
-    if (needsApp(state) && player.isPlaying() && !player.isWaiting()) player.pause();
+    if (needsApp(state) && player.isPlaying() && !player.isWaiting()) director.pause();
   });
   links.suspendUrlUpdates();
   const started = app.start();
   const page = createEmbedPage(app, started, link.problems);
   listenForInput(page, link.kind === 'tour');
-  installTermPopover(player, { appUrl: browserUrl.base(), opensNewTab: true });
+  installTermPopover(director, { appUrl: browserUrl.base(), opensNewTab: true });
   // The sandbox must be able to take over at once, for a tour's moment or a host's request.
   await Promise.all(
     [started, link.kind !== 'lesson' && [loadDetails(), loadScreen('first')]].flat(),
@@ -155,7 +155,7 @@ export async function startEmbeddedLesson(
   const state = store.getState();
   if (!needsApp(state)) await loadScreen(moduleOf(state.screen, questions.question !== null));
   renderPage(page, <EmbeddedApp Header={page.EmbedHeader} />);
-  mountSeekProgress(player);
+  mountSeekProgress(app.playing);
   const errors = state.toasts.filter(({ tone }) => tone === 'problem').map(({ text }) => text);
   const problems = [...link.problems, ...errors].concat(state.linkProblem?.message ?? []);
   const notifier = new EmbedNotifier(player, () => captionOf(page), [...new Set(problems)]);
@@ -164,6 +164,6 @@ export async function startEmbeddedLesson(
   new MutationObserver(() => notifier.scheduleFlush()).observe(document.body, changes);
   listenForEmbedRequests(
     state.linkProblem?.message ??
-      createEmbedCommands(player, notifier, () => prepareForHost(app, link.kind)),
+      createEmbedCommands(app, notifier, () => prepareForHost(app, link.kind)),
   );
 }

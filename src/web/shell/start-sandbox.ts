@@ -56,7 +56,7 @@ export async function startSandbox(
   const { opened } = sandbox.choices;
   opened.show(draft?.opened);
   // Start playback before showing the sandbox, so that the picture is painted only once.
-  if ((draft?.plays ?? true) && !playing.reducedMotion()) playing.player.play();
+  if ((draft?.plays ?? true) && !playing.reducedMotion()) playing.director.play();
   renderApp(sandbox);
   requestAnimationFrame(() => performance.mark('redoscope:first-picture'));
   saveDraftOnUnload(browserUrl, playing, () => opened.value);

@@ -39,7 +39,7 @@ import { loadScreen, moduleOf } from './screen-modules.ts';
 /** Creates a player with the sandbox's run. A link will replace that run, so it needs no seek. */
 function createInitialPlayer(href: string): PlayerHandle {
   const handle = createPlayer(browserFrameScheduler, createHomeRun());
-  if (frontEndOf(href) === 'default') handle.player.seek(HOME_START_POSITION);
+  if (frontEndOf(href) === 'default') handle.director.seek(HOME_START_POSITION);
   return handle;
 }
 
@@ -118,7 +118,7 @@ export function startServices(sandbox?: SandboxController, overrides?: Partial<P
   syncTheme(app);
   const { watchLoading } = app.store.getState();
   watchLoading((isLoading) => document.documentElement.toggleAttribute('data-loading', isLoading));
-  installTermPopover(app.player, { appUrl: browserUrl.base(), opensNewTab: false });
+  installTermPopover(app.director, { appUrl: browserUrl.base(), opensNewTab: false });
   mountOpeningProgress();
   listenForShortcuts(app);
   listenForTypeAhead(app);

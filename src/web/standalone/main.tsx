@@ -64,7 +64,7 @@ function showRun(
   setDisplayList: (read: () => readonly DisplayItem[]) => void,
 ): void {
   const { playing } = sandbox;
-  const { player } = playing;
+  const { player, director } = playing;
   const appUrl = saved?.page ?? null;
   if (saved) {
     const { run, at, rateUs } = saved;
@@ -73,7 +73,7 @@ function showRun(
     player.open(run, at ?? START_POSITION);
     player.markArrival();
     playing.stepSelection.setState(saved.step ?? null);
-  } else if (!prefersReducedMotion()) player.play();
+  } else if (!prefersReducedMotion()) director.play();
   const hasApp = appUrl !== null && !isSandboxedFrame();
   const getLink = (): string => buildCurrentLink(playing, appUrl, sandbox.choices.linkUi);
   renderRoot(
@@ -81,8 +81,8 @@ function showRun(
       <SavedRun getLink={hasApp ? getLink : null} setDisplayList={setDisplayList} />
     </SandboxContext>,
   );
-  mountSeekProgress(player);
-  installTermPopover(player, { appUrl: isSandboxedFrame() ? null : appUrl, opensNewTab: true });
+  mountSeekProgress(playing);
+  installTermPopover(director, { appUrl: isSandboxedFrame() ? null : appUrl, opensNewTab: true });
   // An open definition takes Escape first.
   listenForStepKeys(sandbox);
 }
@@ -97,7 +97,7 @@ function mountStandalone(saved: ParsedScenarioFile | null): void {
     createSixCopiesRun(),
     SIX_COPIES_START_POSITION,
   );
-  const { player, stats } = playing;
+  const { player } = playing;
   const sandbox = new SandboxController(playing, { loadAccount });
   let displayList = (): readonly DisplayItem[] => [];
   mountOpeningProgress();
@@ -112,9 +112,8 @@ function mountStandalone(saved: ParsedScenarioFile | null): void {
   const currentLink = (): string =>
     buildCurrentLink(playing, saved?.page ?? null, sandbox.choices.linkUi);
   const console = installConsoleApi(window, {
-    player,
+    ...playing,
     links: { currentLink },
-    stats,
     version: APP_VERSION,
     loaded: Promise.all([mounted, loadDetails()]).then(() => player.settled()),
     verdict: () => EMPTY_VERDICT,

@@ -7,7 +7,7 @@
  * The card itself is in `definition-card.tsx`, which is loaded on first use.
  */
 
-import type { RunPlayer } from '../../../app/run/run-player.ts';
+import type { Director } from '../../../app/director/director.ts';
 import { overlays } from '../overlays.ts';
 import type { TermLinkOptions } from './definition-card.tsx';
 
@@ -22,7 +22,7 @@ const closestTerm = (target: EventTarget | null): HTMLElement | null =>
   target instanceof Element ? target.closest<HTMLElement>('[data-term]') : null;
 
 class TermPopover {
-  readonly #player: RunPlayer;
+  readonly #director: Director;
   readonly #links: TermLinkOptions;
   #term: HTMLElement | null = null;
   #card: HTMLElement | null = null;
@@ -40,8 +40,8 @@ class TermPopover {
     if (this.#term?.isConnected === false) this.close();
   });
 
-  constructor(player: RunPlayer, links: TermLinkOptions) {
-    this.#player = player;
+  constructor(director: Director, links: TermLinkOptions) {
+    this.#director = director;
     this.#links = links;
   }
 
@@ -57,7 +57,7 @@ class TermPopover {
     if (term !== this.#term || this.#card || !term.isConnected) return;
     const key = term.dataset['term'] ?? '';
     if (!isTermKey(key)) throw new Error(`The glossary has no entry "${key}".`);
-    this.#player.suspend();
+    this.#director.suspend();
     this.#hasSuspended = true;
     this.#card = showDefinitionCard({ ...this.#links, name: key, anchor: term });
     term.setAttribute('aria-describedby', DEFINITION_ELEMENT_ID);
@@ -68,7 +68,7 @@ class TermPopover {
   close(): void {
     clearTimeout(this.#timer);
     this.#hide();
-    if (this.#hasSuspended) this.#player.resume();
+    if (this.#hasSuspended) this.#director.resume();
     this.#hasSuspended = false;
   }
 
@@ -157,8 +157,8 @@ class TermPopover {
 }
 
 /** Installs the listeners that show a definition for every glossary term on the page. */
-export function installTermPopover(player: RunPlayer, links: TermLinkOptions): void {
-  const popover = new TermPopover(player, links);
+export function installTermPopover(director: Director, links: TermLinkOptions): void {
+  const popover = new TermPopover(director, links);
   addEventListener('pointermove', (event) => popover.onPointerMove(event));
   addEventListener('click', (event) => popover.onClick(event));
   addEventListener('focusin', (event) => popover.onFocus(event));

@@ -88,7 +88,7 @@ function useAccount(sandbox: SandboxController) {
 }
 
 function createActions({ playing, app }: SandboxController, onChoose?: () => void) {
-  const { player } = playing;
+  const { player, director } = playing;
   const choose = (key: string): AccountEntry | undefined => {
     onChoose?.();
     return entriesOf(playing).find((entry) => entry.key === key);
@@ -96,9 +96,7 @@ function createActions({ playing, app }: SandboxController, onChoose?: () => voi
   return {
     goTo(key) {
       const entry = choose(key);
-      if (!entry || entryViewerOf(player).getState()?.show(entry)) return;
-      player.pause();
-      player.seek(entry.at);
+      if (entry && !entryViewerOf(player).getState()?.show(entry)) director.pauseAt(entry.at);
     },
     toggle(key) {
       const action = choose(key)?.action;
@@ -139,7 +137,7 @@ interface AccountSectionProps extends Omit<ComponentProps<'section'>, 'ref'> {
 /** “What happened”: the list of entries, and what the user can do with the whole run. */
 export function AccountSection({ onChoose, lastLink, children, ...rest }: AccountSectionProps) {
   const sandbox = useSandbox();
-  const { player } = sandbox.playing;
+  const { player, director } = sandbox.playing;
   const { entries, current, phrases, branches, isIncomplete, links, note } = useAccount(sandbox);
   const actions = useMemo(() => createActions(sandbox, onChoose), [sandbox, onChoose]);
   const list = useRef<HTMLOListElement>(null);
@@ -147,7 +145,7 @@ export function AccountSection({ onChoose, lastLink, children, ...rest }: Accoun
   const switchTo = ({ id, leftAt }: RunBranch): void => {
     onChoose?.();
     player.batch(() => {
-      if (player.switchToBranch(id)) player.seek(leftAt);
+      if (player.switchToBranch(id)) director.seek(leftAt);
     });
   };
   return (

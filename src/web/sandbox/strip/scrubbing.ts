@@ -1,5 +1,5 @@
 import { STEP_KEYS } from '../../../app/commands/step-keys.ts';
-import type { RunPlayer } from '../../../app/run/run-player.ts';
+import type { PlayerHandle } from '../../../app/player/create-player.ts';
 import { bindDrag, fractionAt } from '../../../graphics/host/drag.ts';
 import { START_POSITION } from '../../../sim/engine/time.ts';
 
@@ -43,16 +43,20 @@ export function bindScrubbing(slider: HTMLInputElement, target: ScrubTarget): vo
 }
 
 /** These keys also work on a saved page, which has no commands, and without single-key shortcuts. */
-export function bindKeys(slider: HTMLElement, player: RunPlayer, signal: AbortSignal): void {
+export function bindKeys(
+  slider: HTMLElement,
+  { player, director }: PlayerHandle,
+  signal: AbortSignal,
+): void {
   const actions = new Map([
-    ['ArrowUp', () => player.step('event', 1)],
-    ['ArrowDown', () => player.step('event', -1)],
-    ['Home', () => player.seek(START_POSITION)],
-    ['End', () => player.seek(player.edge())],
+    ['ArrowUp', () => director.step('event', 1)],
+    ['ArrowDown', () => director.step('event', -1)],
+    ['Home', () => director.seek(START_POSITION)],
+    ['End', () => director.seek(player.edge())],
   ]);
   for (const { grain, timelineKeys } of STEP_KEYS)
     for (const [k, key] of timelineKeys.entries())
-      actions.set(key, () => player.step(grain, k ? -1 : 1));
+      actions.set(key, () => director.step(grain, k ? -1 : 1));
   slider.dataset['keys'] = 'timeline';
   slider.addEventListener(
     'keydown',

@@ -190,7 +190,8 @@ export class StripController {
   }
 
   #listen({ slider, handle }: StripElements, signal: AbortSignal): void {
-    bindKeys(slider, this.#player, signal);
+    const { playing } = this.#sandbox;
+    bindKeys(slider, playing, signal);
     bindScrubbing(slider, {
       handle,
       signal,
@@ -199,9 +200,9 @@ export class StripController {
           this.#markAt(slider, event)?.entries[0]?.at ??
           this.#dotAt(slider, event) ??
           this.#positionAt(fractionAt(slider, event));
-        this.#seek({ timeUs, n });
+        playing.director.pauseAt({ timeUs, n });
       },
-      moveTo: (fraction) => this.#seek(this.#positionAt(fraction)),
+      moveTo: (fraction) => playing.director.pauseAt(this.#positionAt(fraction)),
       setDragging: (isDragging) => this.#shared.setState({ isDragging }),
     });
     slider.addEventListener('pointermove', (event) => this.#showTooltip(slider, event), { signal });
@@ -379,11 +380,6 @@ export class StripController {
     slider.ariaValueText = [`${formatSpokenClockTime(us)} simulated`, ...facts]
       .filter(Boolean)
       .join(', ');
-  }
-
-  #seek(to: Position): void {
-    this.#player.pause();
-    this.#player.seek(to);
   }
 
   #positionAt(fraction: number): Position {

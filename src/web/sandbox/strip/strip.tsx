@@ -33,10 +33,10 @@ export function Strip({ tools, marks, children }: StripProps) {
   const digits = useRef<HTMLSpanElement>(null);
   useLayoutEffect(() => {
     if (parts || !slider.current || !digits.current) return;
-    const update = bindTimeSlider(slider.current, player, eventTimelineOf(player), digits.current);
+    const update = bindTimeSlider(slider.current, playing, eventTimelineOf(player), digits.current);
     update();
     return frames.subscribe(update);
-  }, [parts, player, frames]);
+  }, [parts, playing, player, frames]);
   return (
     <section
       // The strip takes its final size at once, so that nothing moves when the account has loaded.

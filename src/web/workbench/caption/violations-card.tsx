@@ -37,7 +37,7 @@ interface ViolationDetailsProps {
 }
 
 function ViolationDetails({ violation, isFirst }: ViolationDetailsProps) {
-  const { player } = usePage();
+  const { director } = usePage();
   const copyLink = useCommand('copy-link');
   const { invariant, title, says, at, evidence } = violation;
   return (
@@ -48,13 +48,13 @@ function ViolationDetails({ violation, isFirst }: ViolationDetailsProps) {
       <p>{says}</p>
       <EvidenceList evidence={evidence} />
       <div className="button-row">
-        <Button kind="primary" onClick={() => player.seek(at)}>
+        <Button kind="primary" onClick={() => director.seek(at)}>
           Go to {formatClockTime(at.timeUs)}
         </Button>
         <Button
           icon={Link}
           onClick={() => {
-            player.seek(at);
+            director.seek(at);
             void copyLink.run();
           }}
         >

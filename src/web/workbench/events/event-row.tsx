@@ -25,12 +25,12 @@ interface EventRowProps {
 export const EventListItem = memo(function EventItem(props: EventRowProps) {
   const { event, current, open, isTabStop, onToggle } = props;
   const tabIndex = isTabStop ? 0 : -1;
-  const { player } = usePage();
+  const { player, director } = usePage();
   const { position, glyph, beat, sentence, key } = event;
   const seekOrToggle = (): void => {
     const { timeUs, n } = player.position();
     if (timeUs === position.timeUs && n === position.n) onToggle(key);
-    else player.seek(position);
+    else director.seek(position);
   };
   return (
     <li
@@ -72,7 +72,7 @@ export const EventListItem = memo(function EventItem(props: EventRowProps) {
 
 /** Shows an event's cause, protocol rule and source, with buttons to copy its link or text. */
 function EventDetails({ event }: { readonly event: EventListRow }) {
-  const { player, store } = usePage();
+  const { director, store } = usePage();
   const copyLink = useCommand('copy-link');
   const { key, sentence, why, rule, source, position } = event;
   const box = useRef<HTMLDivElement>(null);
@@ -104,7 +104,7 @@ function EventDetails({ event }: { readonly event: EventListRow }) {
         <Button
           icon={Link}
           onClick={() => {
-            player.seek(position);
+            director.seek(position);
             void copyLink.run();
           }}
         >

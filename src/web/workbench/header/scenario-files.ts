@@ -32,7 +32,7 @@ const NO_TABLES_IN_MARKDOWN =
 
 type FileOpenContext = Pick<
   AppServices,
-  'player' | 'store' | 'frames' | 'questions' | 'links' | 'lessons'
+  'player' | 'director' | 'store' | 'frames' | 'questions' | 'links' | 'lessons'
 >;
 
 const AWS_OUTPUT_PATTERN = /DB(?:Cluster|Instance)|"aws_rds_cluster/i;

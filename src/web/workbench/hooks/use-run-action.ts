@@ -38,9 +38,12 @@ function runEffect(page: PageServices, effect: MenuAction['effect']): void {
   } else if (effect.act) performActWithToast(page.player, page.store, effect.act);
 }
 
-function seekToMilestone({ player, store }: PageServices, milestone: WriteMilestone): void {
+function seekToMilestone(
+  { player, director, store }: PageServices,
+  milestone: WriteMilestone,
+): void {
   const at = milestonePosition(player, milestone);
-  if (at) player.seek(at);
+  if (at) director.seek(at);
   else
     store
       .getState()

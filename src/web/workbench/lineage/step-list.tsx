@@ -54,14 +54,14 @@ interface TimestampLinkProps {
 
 /** A timestamp that seeks to its position when clicked. */
 export function TimestampLink({ at, sinceUs }: TimestampLinkProps) {
-  const { player } = usePage();
+  const { director } = usePage();
   const clock = formatClockTime(at.timeUs);
   return (
     <button
       type="button"
       className={styles['time']}
       title={`Go to ${clock}`}
-      onClick={() => player.seek(at)}
+      onClick={() => director.seek(at)}
     >
       {sinceUs === null ? clock : `+${formatShortDuration(at.timeUs - sinceUs)}`}
     </button>

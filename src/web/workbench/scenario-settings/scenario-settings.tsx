@@ -28,7 +28,7 @@ import { unchangedDraft, useSettingsDraft } from './use-settings-draft.ts';
  * and interventions.
  */
 export function ScenarioSettingsDialog() {
-  const { player, store } = usePage();
+  const { player, director, store } = usePage();
   const form = useRef<HTMLFormElement>(null);
   const preset = presetConfig(player.run());
   const { draft, setDraft, isRestored, discard, forget } = useSettingsDraft();
@@ -60,7 +60,7 @@ export function ScenarioSettingsDialog() {
     void openWhenPrepared(run, () => {
       forget();
       player.replaceRun(run);
-      if (wasPlaying) player.play();
+      if (wasPlaying) director.play();
       store.getState().toast('Restarted the run with the new settings', { action: 'undo' });
     });
   };

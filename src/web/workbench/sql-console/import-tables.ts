@@ -26,7 +26,7 @@ import { ImportConnection } from './import-connection.ts';
 import { findDatabaseFor, type LoadedTables, loadTables } from './import-load.ts';
 import { openPreview } from './preview/open-preview.ts';
 
-type ImportContext = Pick<AppServices, 'player' | 'store' | 'frames'>;
+type ImportContext = Pick<AppServices, 'player' | 'director' | 'store' | 'frames'>;
 
 /** A finished import, which a second reading of the same file replaces. */
 interface EarlierImport {
@@ -54,14 +54,14 @@ const NO_TABLES_MESSAGE = 'The file has no CREATE TABLE statement.';
 
 /** Adds the connection's scripts to the run and replays them. Removes them again on cancel. */
 async function addToRun(
-  { player }: ImportContext,
+  { player, director }: ImportContext,
   { interventions, position }: ImportConnection,
   signal: AbortSignal,
 ): Promise<void> {
   const start = player.position();
   const rollBack = (): void => {
     player.undo();
-    player.seek(start);
+    director.seek(start);
   };
   player.interveneAll(interventions, position);
   signal.addEventListener('abort', rollBack);
@@ -235,7 +235,7 @@ async function importPlan(
   plan: ImportPlan,
   earlier: EarlierImport | null,
 ): Promise<void> {
-  const { player, store } = page;
+  const { director, store } = page;
   const state = store.getState();
   const refuse = (reason: string): void =>
     state.toast(`No tables were imported from ${file.name}. ${reason}`, {
@@ -246,7 +246,7 @@ async function importPlan(
   if (plan.tables.length === 0) return refuse(plan.warnings[0] ?? NO_TABLES_MESSAGE);
   state.setHidesTools(false);
   state.showPanel('sql');
-  player.pause();
+  director.pause();
   const session = earlier?.session ?? state.openSession(CLUSTER_ENDPOINT);
   const job = { file, options, plan, session, isReplacement: false };
   const result = await runInDialog(page, (signal) =>

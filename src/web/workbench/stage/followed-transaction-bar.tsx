@@ -78,7 +78,7 @@ interface StageButtonProps {
 }
 
 function StageButton({ kind, doneAt, isCurrent, startUs }: StageButtonProps) {
-  const { player } = usePage();
+  const { director } = usePage();
   const title = TRACE_STAGE_TITLES[kind];
   const clock = doneAt ? formatStageTime(doneAt.timeUs, startUs) : isCurrent ? 'now' : '';
   return (
@@ -87,7 +87,7 @@ function StageButton({ kind, doneAt, isCurrent, startUs }: StageButtonProps) {
         type="button"
         title={doneAt ? `${title}. Go to ${formatClockTime(doneAt.timeUs)}` : title}
         aria-disabled={doneAt === null}
-        onClick={() => doneAt && player.seek(doneAt)}
+        onClick={() => doneAt && director.seek(doneAt)}
       >
         <b aria-hidden="true">{SHORT_STAGE_LABELS[kind]}</b>
         <span className="visually-hidden">{title}</span>

@@ -27,7 +27,7 @@ function OpenGroupButton() {
 
 /** Says what the picture follows: the user's own statement, and a protection group. */
 export function SubjectBar() {
-  const { player, store } = usePage();
+  const { player, director, store } = usePage();
   const readOwn = useOwnStatement();
   const title = useRunSummary(() => {
     const own = readOwn();
@@ -39,9 +39,7 @@ export function SubjectBar() {
   });
   const goToResult = (): void => {
     const at = readOwn()?.endedAt;
-    if (!at) return;
-    player.pause();
-    player.seek(at);
+    if (at) director.pauseAt(at);
   };
   const leave = (): void => {
     // The button is about to disappear, and would take the keyboard's focus with it.

@@ -43,7 +43,7 @@ function useJumpEntries(query: string): readonly PaletteEntry[] {
       id: `moment ${timeUs}`,
       name: `Go to ${formatClockTime(timeUs)}`,
       category: 'time',
-      onSelect: ({ player }) => player.seek({ timeUs, n: Number.MAX_SAFE_INTEGER }),
+      onSelect: ({ director }) => director.seek({ timeUs, n: Number.MAX_SAFE_INTEGER }),
     });
   }
   const inspectEntry = ({ kind, id }: EntityRef): PaletteEntry => ({
@@ -193,8 +193,8 @@ function invariantEntries(verdict: CheckerVerdict): readonly PaletteEntry[] {
         : noViolationsText(verdict),
       category: 'checker',
       keywords: ['rules', 'invariants', 'checker', 'is it correct'],
-      onSelect: ({ player, links }) => {
-        if (first) player.seek(first.at);
+      onSelect: ({ director, links }) => {
+        if (first) director.seek(first.at);
         else links.open(GLOSSARY.invariant.demoLink);
       },
     },
@@ -237,6 +237,6 @@ function eventEntries(events: readonly EventListRow[], query: string): readonly 
       name: sentence,
       category: `${formatClockTime(position.timeUs)} · event`,
       weight: EVENT_WEIGHT,
-      onSelect: ({ player }) => player.seek(position),
+      onSelect: ({ director }) => director.seek(position),
     }));
 }

@@ -3,11 +3,10 @@ import { AuroraCommitHistory } from '../../../../analysis/compare/aurora-commits
 import type { CommitHistories } from '../../../../analysis/compare/commit-pairs.ts';
 import { publishMysqlAccount } from '../../../../app/account/mysql-account-feed.ts';
 import { type MirroredMysqlRun, mirroredRunOf } from '../../../../app/compare/mysql-run.ts';
-import type { RunPlayer } from '../../../../app/run/run-player.ts';
 import { IncrementalRunReader } from '../../../../app/selectors/run-reader.ts';
 import { endOfInstant } from '../../../../sim/engine/time.ts';
 import { formatSecondsOf, ProgressLine } from '../../../frame/seek-progress.ts';
-import { useAppState, usePage } from '../../../kit/hooks/page.ts';
+import { type PageServices, useAppState, usePage } from '../../../kit/hooks/page.ts';
 import { useViewHistory, type ViewHistory } from '../frame/view-history.tsx';
 
 /** Aurora's commits, up to the furthest position computed. */
@@ -17,11 +16,14 @@ export const COMMIT_HISTORY: ViewHistory<AuroraCommitHistory> = {
 };
 
 /** Shows MySQL's catch-up like a seek. Stopping it moves the playhead back to where MySQL is. */
-function mountCatchUpProgress(mirrored: MirroredMysqlRun, player: RunPlayer): () => void {
+function mountCatchUpProgress(
+  mirrored: MirroredMysqlRun,
+  { player, director }: PageServices,
+): () => void {
   const line = new ProgressLine({
     name: 'MySQL’s progress',
     stopLabel: 'Stop here',
-    stop: () => player.seek(endOfInstant(mirrored.timeUs)),
+    stop: () => director.seek(endOfInstant(mirrored.timeUs)),
     progress: () => ({
       label: 'MySQL',
       amount: formatSecondsOf(mirrored.timeUs, player.shownUs()),
@@ -44,13 +46,13 @@ function mountCatchUpProgress(mirrored: MirroredMysqlRun, player: RunPlayer): ()
  */
 export function useHasMysqlStarted(): boolean {
   const page = usePage();
-  const [{ player }, mirrored] = [page, mirroredRunOf(page)];
+  const mirrored = mirroredRunOf(page);
   const [hasStarted, setHasStarted] = useState(false);
   useEffect(() => {
-    const unsubscribe = mountCatchUpProgress(mirrored, player);
+    const unsubscribe = mountCatchUpProgress(mirrored, page);
     setHasStarted(true);
     return unsubscribe;
-  }, [mirrored, player]);
+  }, [mirrored, page]);
   useMysqlAccount();
   return hasStarted;
 }

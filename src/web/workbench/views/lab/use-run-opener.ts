@@ -22,13 +22,13 @@ interface RunOpener {
 
 /** Lets the user jump from an experiment's result to the run and position that produced it. */
 export function useRunOpener(): RunOpener {
-  const { player, store } = usePage();
+  const { player, director, store } = usePage();
   return {
     isLabRunOpen: runsOpenedFromLab.has(player.run()),
     open: (run, at, { tab, toastText }) => {
       runsOpenedFromLab.add(run);
-      player.pause();
-      if (player.run() === run) player.seek(at);
+      director.pause();
+      if (player.run() === run) director.seek(at);
       else player.replaceRun(run, at);
       store.getState().setTab(tab);
       store.getState().toast(toastText, { action: 'undo' });

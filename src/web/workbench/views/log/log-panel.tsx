@@ -1,6 +1,7 @@
 import { min } from 'd3-array';
 import { findAffectedGroup } from '../../../../analysis/log/log-copies.ts';
 import type { LogSource } from '../../../../analysis/log/model.ts';
+import { dropNextWrite } from '../../../../app/commands/drop-write.ts';
 import type { LogLayout } from '../../../../graphics/scene/log/log-layout.ts';
 import { runningReplicas } from '../../../../status/components/nodes.ts';
 import { formatLsn } from '../../../kit/format.ts';
@@ -14,7 +15,6 @@ import { CollapsibleSection, PanelTitle, ViewPanel } from '../frame/panel.tsx';
 import { PeriodNote } from '../frame/period-note.tsx';
 import { PublishCaption } from '../frame/publish-caption.ts';
 import { ZoomButtons } from '../frame/zoom-buttons.tsx';
-import { useDropAction } from './use-drop-action.ts';
 import { useLogSource } from './use-log-copies.ts';
 
 /**
@@ -42,6 +42,7 @@ export function LogViewPanel({
   const suggestedAction = useSuggestedAction();
   const source = useLogSource()();
   const { entries, isComplete } = source.history;
+  const { playing, store } = usePage();
   const groupAction = useGroupAction(layout, source);
   const fitAction = onFit && { label: 'Whole log', run: onFit };
   const { view } = layout;
@@ -56,7 +57,12 @@ export function LogViewPanel({
   const dropTarget = layout.tracks
     .flatMap(({ segmentOf }) => segmentOf(layout.groups[0]?.id ?? 0) ?? [])
     .at(-2);
-  const dropAction = useDropAction(dropTarget);
+  const dropAction = dropTarget
+    ? {
+        label: `Drop a message to ${dropTarget.host}`,
+        run: () => dropNextWrite(playing, store, dropTarget),
+      }
+    : null;
   return (
     <>
       <PublishCaption

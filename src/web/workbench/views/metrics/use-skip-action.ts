@@ -8,12 +8,12 @@ const ENOUGH_COMMITS = 32;
 
 /** In slow motion, the view would take minutes to fill. Returns null once it has enough commits. */
 export function useSkipToMoreCommits(): ViewAction | null {
-  const { player } = usePage();
+  const { player, director } = usePage();
   const hasFew = useRunSummary(() => player.view().counters.commits < ENOUGH_COMMITS / 2);
   const skipUs = hasFew ? timeForWritesUs(player.run(), ENOUGH_COMMITS) : null;
   if (skipUs === null) return null;
   return {
     label: `Skip ${formatShortDuration(skipUs)} for more commits`,
-    run: () => player.seekUntil(Math.ceil(player.shownUs()) + skipUs),
+    run: () => director.seekUntil(Math.ceil(player.shownUs()) + skipUs),
   };
 }

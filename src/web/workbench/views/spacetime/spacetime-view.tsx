@@ -8,6 +8,7 @@
  */
 
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
+import { shownEntryKey } from '../../../../app/account/excerpts.ts';
 import { markedStatementOf } from '../../../../app/own-statement/marks.ts';
 import type { ZoomStep } from '../../../../graphics/render/zoom-gestures.ts';
 import { clamp } from '../../../../graphics/scene/drawing/geometry.ts';
@@ -43,7 +44,7 @@ import { ViewPlaceholder } from '../frame/view-placeholder.tsx';
 import { findCursorStop, moveLaneCursor } from './keyboard-navigation.ts';
 import { SpacetimePanel } from './spacetime-panel.tsx';
 import { SpacetimeTable } from './spacetime-table.tsx';
-import { type ShownExcerpt, shownEntryKey, useExcerpt } from './use-excerpt.ts';
+import { type ShownExcerpt, useExcerpt } from './use-excerpt.ts';
 import { type SpacetimeReadout, useFindMessagePattern } from './use-find-pattern.ts';
 import { MESSAGE_HISTORY, useMessageHistory } from './use-message-history.ts';
 import { useRecap } from './use-recap.ts';
@@ -173,7 +174,7 @@ function useFrames(entryKey: string | undefined, isLoading: boolean) {
  * and the pattern search.
  */
 function useDiagramNavigation() {
-  const { player, store } = usePage();
+  const { player, director, store } = usePage();
   const endUs = useAppState((state) => state.viewZoom.x);
   const setEndUs = (x: number | null): void => store.getState().setViewZoom({ x });
   const [lastReadout, setLastReadout] = useState<SpacetimeReadout | null>(null);
@@ -192,7 +193,7 @@ function useDiagramNavigation() {
   const scroll = (dxPx: number, { layout }: SpacetimeDiagram): void =>
     setEndUs(endUsAfterScroll(layout, dxPx));
   const goTo = (stop: CursorStop, diagram: SpacetimeDiagram): void => {
-    player.pause();
+    director.pause();
     const text = describeCursorStop(diagram.layout, stop);
     setLastReadout({
       cursor: stop,

@@ -13,7 +13,7 @@ import {
   type ShrinkFailuresSetup,
 } from '../../../../../analysis/lab/broken-rule/shrink-failures.ts';
 import type { ExperimentState } from '../../../../../analysis/lab/experiment-runner.ts';
-import { PLAYBACK_RATES } from '../../../../../app/player/playback.ts';
+import { playToViolation } from '../../../../../app/lab/play-to-violation.ts';
 import type { ProtocolMutation } from '../../../../../sim/aurora/settings/mutation-list.ts';
 import { type Position, START_POSITION } from '../../../../../sim/engine/time.ts';
 import { usePage } from '../../../../kit/hooks/page.ts';
@@ -37,13 +37,6 @@ export interface BrokenRuleState {
   /** Opens the run with the rule broken (`'broken'`) or in place (`'whole'`) at the given step. */
   open(run: 'broken' | 'whole', line: CounterexampleStep): void;
 }
-
-/**
- * The approximate upper limit on a counterexample's playback time. Shorter counterexamples play at
- * `MIN_RATE_US`, which is slow enough to follow.
- */
-const MAX_PLAYBACK_S = 15;
-const MIN_RATE_US = 1_000;
 
 /** Runs the search for a counterexample and then minimizes it. */
 export function useBrokenRuleExperiment(): BrokenRuleState {
@@ -86,17 +79,9 @@ export function useBrokenRuleExperiment(): BrokenRuleState {
     },
     play: () => {
       if (counterexample === null) return;
-      const { at, count } = counterexample.violation;
       const from = counterexample.broken.interventions[0]?.at ?? START_POSITION;
       open('broken', from);
-      // Some violations appear only after seconds of little activity, so play long runs faster.
-      const minRateUs = Math.max(MIN_RATE_US, (at.timeUs - from.timeUs) / MAX_PLAYBACK_S);
-      player.setRate(PLAYBACK_RATES.findLast((rateUs) => rateUs <= 2 * minRateUs) ?? minRateUs);
-      player.playUntil({
-        matches: (event) => event.count >= count,
-        deadlineUs: () => at.timeUs,
-        onTimeout: () => undefined,
-      });
+      playToViolation(player, from, counterexample);
     },
     open: (run, { at }) => open(run, at),
   };

@@ -37,7 +37,7 @@ export function useCursor(
   account: Account,
   axis: TimeAxis & { readonly scale: Axis },
 ) {
-  const [{ player, store }, shared] = [usePage(), useSharedAxis()];
+  const [{ player, director, store }, shared] = [usePage(), useSharedAxis()];
   const [cursor, setCursor] = useState<Cursor | null>(null);
   const [hasUsedKeys, setHasUsedKeys] = useState(false);
   const fractionOf = ({ clientX }: { readonly clientX: number }): number =>
@@ -55,9 +55,8 @@ export function useCursor(
     return { timeUs: commit?.timeUs ?? timeUs, commit };
   };
   const goTo = ({ timeUs, commit }: Cursor): void => {
-    player.pause();
     const end = timeUs > 0 ? endOfInstant(timeUs) : START_POSITION;
-    player.seek(commit ? { timeUs, n: commit.n } : end);
+    director.pauseAt(commit ? { timeUs, n: commit.n } : end);
     if (commit) store.getState().select({ kind: 'transaction', id: String(commit.txn) });
   };
   const onPress = useEffectEvent((event: globalThis.PointerEvent) => {

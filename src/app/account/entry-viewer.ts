@@ -1,7 +1,7 @@
 import { createStore } from 'zustand/vanilla';
 import type { AccountEntry } from '../../analysis/account/account.ts';
 import { memoize } from '../../sim/engine/memoize.ts';
-import type { RunPlayer } from '../run/run-player.ts';
+import type { ReadonlyPlayer } from '../run/run-player.ts';
 
 /** A view that shows the entries of “What happened” in its own way. */
 interface EntryViewer {
@@ -10,4 +10,6 @@ interface EntryViewer {
   readonly shownKey: string | undefined;
 }
 
-export const entryViewerOf = memoize((_: RunPlayer) => createStore<EntryViewer | null>(() => null));
+export const entryViewerOf = memoize((_: ReadonlyPlayer) =>
+  createStore<EntryViewer | null>(() => null),
+);

@@ -5,17 +5,20 @@ import { hasExcerpt, type Replay } from '../../analysis/spacetime/excerpt/scope.
 import { findExcerptEnd } from '../../analysis/spacetime/excerpt/subject.ts';
 import { endOfInstant, type Micros } from '../../sim/engine/time.ts';
 import type { PlayerHandle } from '../player/create-player.ts';
-import type { RunPlayer } from '../run/run-player.ts';
+import type { ReadonlyPlayer } from '../run/run-player.ts';
 import type { AppStore } from '../store/app-store.ts';
 import { DEFAULT_VIEW_ZOOM } from '../store/ui-state.ts';
 import { type AccountFeed, accountFeedOf } from './account-feed.ts';
 import type { ProgressTask } from './task-queue.ts';
 
 /** An entry is shown at one moment of one run, so any step, seek or act returns to all messages. */
-const momentOf = (player: RunPlayer): string =>
+const momentOf = (player: ReadonlyPlayer): string =>
   `@${player.destination().timeUs}/${player.run().interventions.length}`;
 
-export const shownEntryKey = (player: RunPlayer, chosen: string | undefined): string | undefined =>
+export const shownEntryKey = (
+  player: ReadonlyPlayer,
+  chosen: string | undefined,
+): string | undefined =>
   chosen?.endsWith(momentOf(player)) ? chosen.slice(0, chosen.lastIndexOf('@')) : undefined;
 
 function* asTask<T>(
@@ -56,7 +59,7 @@ export async function showExcerpt(
 }
 
 export async function loadExcerpt(
-  player: RunPlayer,
+  player: ReadonlyPlayer,
   feed: AccountFeed,
   { key, group }: { readonly key: string; readonly group: number | null },
   isWanted: () => boolean,

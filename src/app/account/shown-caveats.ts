@@ -1,16 +1,16 @@
 import { createStore } from 'zustand/vanilla';
 import { memoize } from '../../sim/engine/memoize.ts';
-import type { RunPlayer } from '../run/run-player.ts';
+import type { ReadonlyPlayer } from '../run/run-player.ts';
 
 /**
  * The caveats that a view's picture and the list show. A caveat stands once on a screen, in the first
  * of these that has it: the picture (whose export needs it), the caption, the list and the strip.
  */
-export const shownCaveatsOf = memoize((_: RunPlayer) =>
+export const shownCaveatsOf = memoize((_: ReadonlyPlayer) =>
   createStore(() => ({ picture: '', list: '' })),
 );
 
-export function showCaveats(player: RunPlayer, place: 'picture' | 'list', text: string): void {
+export function showCaveats(player: ReadonlyPlayer, place: 'picture' | 'list', text: string): void {
   const store = shownCaveatsOf(player);
   if (store.getState()[place] !== text) store.setState({ [place]: text });
 }

@@ -1,6 +1,6 @@
 import { comparePositions } from '../../sim/engine/time.ts';
 import { findFirstEventAtOrAfter } from '../run/find-first-event.ts';
-import type { RunPlayer } from '../run/run-player.ts';
+import type { ReadonlyPlayer } from '../run/run-player.ts';
 import type { CheckedEventQuery } from './console-arguments.ts';
 import { type EventRow, matchesEventQuery, toEventRow } from './console-events.ts';
 
@@ -8,7 +8,10 @@ import { type EventRow, matchesEventQuery, toEventRow } from './console-events.t
  * Yields the events that match the query, oldest first. It is a generator because all events of a
  * long run might not fit in memory.
  */
-export function* queryEvents(player: RunPlayer, query: CheckedEventQuery): Generator<EventRow> {
+export function* queryEvents(
+  player: ReadonlyPlayer,
+  query: CheckedEventQuery,
+): Generator<EventRow> {
   let remaining = query.limit;
   for (
     let count = query.from ? findFirstEventAtOrAfter(player, query.from) : 1;

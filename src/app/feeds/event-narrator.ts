@@ -3,7 +3,7 @@ import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { NarrationLine, NarrationLookups } from '../../sim/aurora/narration/narration-line.ts';
 import { hostOfSegment } from '../../sim/aurora/volume/topology.ts';
 import { groupOf } from '../../sim/database/pages/layout.ts';
-import type { RunPlayer } from '../run/run-player.ts';
+import type { ReadonlyPlayer, RunPlayer } from '../run/run-player.ts';
 import type { EventListRow } from '../store/app-store.ts';
 
 /** The number of event list rows to collect before and after the current position. */
@@ -46,7 +46,7 @@ export type NarrateEvent = (
   lookups: NarrationLookups,
 ) => readonly NarrationLine[];
 
-type NarratedPlayer = Pick<RunPlayer, 'run' | 'writerAt'>;
+type NarratedPlayer = Pick<ReadonlyPlayer, 'run' | 'writerAt'>;
 
 /** Converts events to rows for the event list, and caches the rows of each event. */
 export class EventNarrator {
@@ -90,7 +90,7 @@ export class EventNarrator {
    * Returns the row of the last key event at or before the current position, or null if none is
    * found.
    */
-  lastKeyEventRow(player: RunPlayer): EventListRow | null {
+  lastKeyEventRow(player: ReadonlyPlayer): EventListRow | null {
     const { from } = player.cachedRange();
     const minCount = Math.max(from, player.count() - MAX_SCANNED_EVENTS);
     for (let count = player.count(); count >= minCount; count--) {
@@ -111,7 +111,7 @@ export class EventNarrator {
    * `before` that match the filter.
    */
   #earlierLandmarkRows(
-    player: RunPlayer,
+    player: ReadonlyPlayer,
     before: number,
     filter: (row: EventListRow) => boolean,
   ): readonly EventListRow[] {
@@ -126,7 +126,7 @@ export class EventNarrator {
    * Returns the main row of the most recent event, preferring a key event row. Returns null if
    * there is none.
    */
-  currentRow(player: RunPlayer): EventListRow | null {
+  currentRow(player: ReadonlyPlayer): EventListRow | null {
     const event = player.eventAt(player.count());
     if (!event) return null;
     return (
@@ -158,7 +158,10 @@ export class EventNarrator {
    * Returns the rows around the current position that match the filter, oldest first. Pass the same
    * function on each call to reuse the cache.
    */
-  rowsAroundPlayhead(player: RunPlayer, filter: (row: EventListRow) => boolean): NarrationWindow {
+  rowsAroundPlayhead(
+    player: ReadonlyPlayer,
+    filter: (row: EventListRow) => boolean,
+  ): NarrationWindow {
     if (filter !== this.#filter) {
       this.#filter = filter;
       this.#filteredRowCache = new WeakMap();
@@ -194,7 +197,7 @@ export class EventNarrator {
   }
 
   #filteredRows(
-    player: RunPlayer,
+    player: ReadonlyPlayer,
     count: number,
     filter: (row: EventListRow) => boolean,
   ): readonly EventListRow[] {

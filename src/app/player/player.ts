@@ -232,10 +232,6 @@ export class TimelinePlayer implements RunPlayer {
     if (!isNew) this.#lastJump = {};
   }
 
-  lockActs(lockedActs: number): void {
-    this.#history = { ...this.#history, lockedActs };
-  }
-
   keepPlayingAcross(openRun: () => void): void {
     const keepPlaying = this.#shouldKeepPlaying();
     openRun();

@@ -4,12 +4,12 @@ import { FIRST_CONSOLE_SESSION } from '../../sim/database/statements/connections
 import type { ActorId } from '../../sim/engine/effect.ts';
 import { seconds } from '../../sim/engine/time.ts';
 import { SqlOutcomeTracker } from '../feeds/sql-outcome-tracker.ts';
-import type { RunPlayer } from '../run/run-player.ts';
+import type { ReadonlyPlayer } from '../run/run-player.ts';
 
 export const EVIDENCE_TIMEOUT_SECONDS = 2;
 
 /** Returns a console session that the run does not use, so that no transaction is open in it. */
-const unusedSession = ({ run }: RunPlayer): number =>
+const unusedSession = ({ run }: ReadonlyPlayer): number =>
   run().interventions.reduce(
     (next, { act }) => (act.op === 'sql' ? Math.max(next, act.session + 1) : next),
     FIRST_CONSOLE_SESSION,
@@ -20,7 +20,7 @@ const unusedSession = ({ run }: RunPlayer): number =>
  * change. Returns null if the instance does not reply in time.
  */
 export function runEvidenceQuery(
-  player: RunPlayer,
+  player: ReadonlyPlayer,
   { statement, text }: Extract<Evidence, { readonly kind: 'query' }>,
   endpoint: ActorId,
 ): ReturnType<SqlOutcomeTracker['outcome']> {

@@ -1,12 +1,12 @@
 import { comparePositions, type Position } from '../../sim/engine/time.ts';
-import type { RunPlayer } from './run-player.ts';
+import type { ReadonlyPlayer } from './run-player.ts';
 
 /**
  * Returns the number of the first event at or after `position`, by binary search. The first probe
  * is the oldest cached event, because earlier events must be recomputed.
  */
 export function findFirstEventAtOrAfter(
-  player: Pick<RunPlayer, 'cachedRange' | 'eventAt'>,
+  player: Pick<ReadonlyPlayer, 'cachedRange' | 'eventAt'>,
   position: Position,
 ): number {
   const { from, to } = player.cachedRange();

@@ -1,10 +1,10 @@
 import type { RepairSettings } from '../../status/components/repair-outlook.ts';
-import type { RunPlayer } from './run-player.ts';
+import type { ReadonlyPlayer } from './run-player.ts';
 import { currentWorkload } from './workload.ts';
 
 export const REPAIR_LABEL = 'Let Aurora repair it';
 
-export function currentRepairSettings(player: RunPlayer): RepairSettings {
+export function currentRepairSettings(player: ReadonlyPlayer): RepairSettings {
   const { on, readPermille } = currentWorkload(player);
   const { detection } = player.run().scenario.config;
   return {

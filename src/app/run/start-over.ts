@@ -3,7 +3,7 @@ import { findPresetRun, opensAtResult } from '../../scenario/preset-run.ts';
 import type { Run } from '../../scenario/run.ts';
 import { TERABYTE_PRESET, TERABYTE_START_POSITION } from '../../scenario/terabyte-run.ts';
 import { type Position, START_POSITION } from '../../sim/engine/time.ts';
-import type { RunPlayer } from './run-player.ts';
+import type { ReadonlyPlayer, RunPlayer } from './run-player.ts';
 
 const SANDBOX_STARTS = new Map([
   [HOME_PRESET.id, HOME_START_POSITION],
@@ -31,7 +31,7 @@ export function startOver(player: RunPlayer): void {
   if (opensAtResult(scenario.id)) player.seek(at);
 }
 
-export const hasStartedOver = (player: RunPlayer): boolean =>
+export const hasStartedOver = (player: ReadonlyPlayer): boolean =>
   positionsLeft.has(player.run()) && player.canUndo();
 
 export function undoStartOver(player: RunPlayer): void {

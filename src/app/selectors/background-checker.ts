@@ -1,7 +1,7 @@
 import type { Run } from '../../scenario/run.ts';
 import { START_POSITION } from '../../sim/engine/time.ts';
 import type { FrameScheduler } from '../clock/frame-scheduler.ts';
-import type { RunPlayer } from '../run/run-player.ts';
+import type { ReadonlyPlayer } from '../run/run-player.ts';
 import type { RunInvariantChecker } from './run-checker.ts';
 import { type CheckerVerdict, EMPTY_VERDICT } from './verdict.ts';
 
@@ -17,7 +17,7 @@ export type RunChecker = Pick<RunInvariantChecker, 'checkUpTo' | 'verdict'>;
 type CheckerFactory = (run: Run) => RunChecker;
 
 interface CheckerDeps {
-  readonly player: RunPlayer;
+  readonly player: ReadonlyPlayer;
   readonly frames: FrameScheduler;
   readonly awaitedWork: ReadonlySet<object>;
   /** Called when the verdict changes in a way that the UI displays. */

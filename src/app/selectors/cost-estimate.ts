@@ -3,7 +3,7 @@ import { describePriceSource } from '../../scenario/cost/prices.ts';
 import { billRun, type RunBill } from '../../scenario/cost/run-bill.ts';
 import { UsageMeter } from '../../scenario/cost/usage.ts';
 import type { Micros } from '../../sim/engine/time.ts';
-import type { RunPlayer } from '../run/run-player.ts';
+import type { ReadonlyPlayer } from '../run/run-player.ts';
 import { IncrementalRunReader } from './run-reader.ts';
 
 /**
@@ -22,7 +22,7 @@ export interface CostEstimate extends RunBill {
  * replace the published prices.
  */
 export function createCostEstimator(): (
-  player: RunPlayer,
+  player: ReadonlyPlayer,
   priceOverrides: Readonly<Record<string, number>>,
 ) => CostEstimate {
   const reader = new IncrementalRunReader(() => new UsageMeter());

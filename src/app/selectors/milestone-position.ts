@@ -2,11 +2,11 @@ import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { Lsn, TxnId } from '../../sim/database/ids.ts';
 import type { Position } from '../../sim/engine/time.ts';
 import { runToCompletion } from '../clock/sliced-task.ts';
-import type { RunPlayer } from '../run/run-player.ts';
+import type { ReadonlyPlayer } from '../run/run-player.ts';
 import { findEvent } from '../tracing/find-event.ts';
 import { recordLsnComparator, txnStartComparator } from '../tracing/find-record.ts';
 
-type EventSource = Pick<RunPlayer, 'cachedRange' | 'eventAt'>;
+type EventSource = Pick<ReadonlyPlayer, 'cachedRange' | 'eventAt'>;
 
 /**
  * A milestone of a write: a record is first sent, a record becomes durable, or a transaction's

@@ -7,7 +7,7 @@ import {
   initialVolumeSpec,
 } from '../../sim/aurora/settings/instance-settings.ts';
 import { bootstrapVolume } from '../../sim/database/volume.ts';
-import type { RunPlayer } from '../run/run-player.ts';
+import type { ReadonlyPlayer } from '../run/run-player.ts';
 
 /**
  * Provides the index of page owners at the playhead. The index is cached until page ownership
@@ -18,7 +18,7 @@ export class PageOwnersReader {
   #last: AuroraEvent | null = null;
   #owners: PageOwnerIndex | null = null;
 
-  current(player: RunPlayer): PageOwnerIndex {
+  current(player: ReadonlyPlayer): PageOwnerIndex {
     const { config } = player.run().scenario;
     const events = player.landmarks().filter(changesPageOwnership);
     const last = events.at(-1) ?? null;

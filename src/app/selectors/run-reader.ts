@@ -10,7 +10,7 @@
 import type { Run } from '../../scenario/run.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import { EVENTS_PER_CLOCK_CHECK } from '../clock/sliced-task.ts';
-import type { RunPlayer } from '../run/run-player.ts';
+import type { ReadonlyPlayer } from '../run/run-player.ts';
 
 /** Accumulates state from a run's events, which it receives in order. */
 export interface EventConsumer {
@@ -50,7 +50,7 @@ export class IncrementalRunReader<R extends EventConsumer> {
   }
 
   /** Reads up to the playhead, or until `shouldStop` returns true. */
-  readToPlayhead(player: RunPlayer, shouldStop?: () => boolean): R {
+  readToPlayhead(player: ReadonlyPlayer, shouldStop?: () => boolean): R {
     return this.#readTo(player, player.count(), shouldStop);
   }
 
@@ -58,18 +58,18 @@ export class IncrementalRunReader<R extends EventConsumer> {
    * Reads up to the furthest position computed, so moving the playhead within that range costs
    * nothing. Starts over if unread events have been evicted from the cache.
    */
-  readToEdge(player: RunPlayer, shouldStop?: () => boolean): R {
+  readToEdge(player: ReadonlyPlayer, shouldStop?: () => boolean): R {
     const { from, to } = player.cachedRange();
     if (from > this.#count + 1) this.#consumer = null;
     return this.#readTo(player, to, shouldStop);
   }
 
   /** Makes the next read start over if a new consumer would have fewer events to read. */
-  resetIfFarBehind(player: RunPlayer): void {
+  resetIfFarBehind(player: ReadonlyPlayer): void {
     if (this.#count < this.#startCount(player, player.count())) this.#consumer = null;
   }
 
-  #readTo(player: RunPlayer, end: number, shouldStop?: () => boolean): R {
+  #readTo(player: ReadonlyPlayer, end: number, shouldStop?: () => boolean): R {
     const run = player.run();
     let consumer = this.#consumer;
     const gap = end - this.#count;
@@ -89,7 +89,7 @@ export class IncrementalRunReader<R extends EventConsumer> {
     return consumer;
   }
 
-  #startCount(player: RunPlayer, end: number): number {
+  #startCount(player: ReadonlyPlayer, end: number): number {
     const earliest = Math.min(player.cachedRange().from - 1, end - MIN_LOOKBACK_EVENTS);
     return Math.max(0, earliest, end - this.#maxLookback);
   }

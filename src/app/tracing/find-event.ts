@@ -1,6 +1,6 @@
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { SlicedTask } from '../clock/sliced-task.ts';
-import type { RunPlayer } from '../run/run-player.ts';
+import type { ReadonlyPlayer } from '../run/run-player.ts';
 
 /**
  * Returns a negative number if the event precedes the target, 0 if it is the target, and a positive
@@ -8,7 +8,7 @@ import type { RunPlayer } from '../run/run-player.ts';
  */
 export type EventComparator = (event: AuroraEvent) => number | null;
 
-type EventLog = Pick<RunPlayer, 'cachedRange' | 'eventAt'>;
+type EventLog = Pick<ReadonlyPlayer, 'cachedRange' | 'eventAt'>;
 
 /**
  * The number of events to scan between yields. Evicted events are recomputed in batches of this

@@ -4,7 +4,7 @@ import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import type { LogRecord } from '../../sim/aurora/volume/record.ts';
 import type { Lsn, TxnId } from '../../sim/database/ids.ts';
 import type { SlicedTask } from '../clock/sliced-task.ts';
-import type { RunPlayer } from '../run/run-player.ts';
+import type { ReadonlyPlayer } from '../run/run-player.ts';
 import { type EventComparator, findEvent } from './find-event.ts';
 
 const recordsIn = (event: AuroraEvent): readonly LogRecord[] =>
@@ -48,12 +48,12 @@ export const recordLsnComparator =
 
 /** Looks up a redo record by LSN in the run's events, and caches the result. */
 export class LogRecordReader {
-  readonly #player: RunPlayer;
+  readonly #player: ReadonlyPlayer;
   readonly #lsn: Lsn;
   #run: Run | null = null;
   #found: AuroraEvent | 'never' | 'not yet' = 'not yet';
 
-  constructor(player: RunPlayer, lsn: Lsn) {
+  constructor(player: ReadonlyPlayer, lsn: Lsn) {
     this.#player = player;
     this.#lsn = lsn;
   }

@@ -3,7 +3,7 @@ import type { Intervention } from '../../sim/aurora/intervention.ts';
 import type { Statement } from '../../sim/database/statements/statement.ts';
 import { comparePositions } from '../../sim/engine/time.ts';
 import { runToCompletion } from '../clock/sliced-task.ts';
-import type { RunPlayer } from '../run/run-player.ts';
+import type { ReadonlyPlayer } from '../run/run-player.ts';
 import { findEvent } from './find-event.ts';
 
 /** Returns the statement that reaches an instance in this event, if there is one. */
@@ -15,7 +15,7 @@ export const statementIn = ({ envelope }: AuroraEvent): Statement | undefined =>
  * null if the run has not been computed that far. The act may have queued behind earlier ones.
  */
 export function findStatement(
-  player: RunPlayer,
+  player: ReadonlyPlayer,
   { at, act }: Intervention,
   matches: (statement: Statement) => boolean,
 ): AuroraEvent | null {

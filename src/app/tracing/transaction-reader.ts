@@ -10,7 +10,7 @@ import type { TxnId } from '../../sim/database/ids.ts';
 import { bootstrapVolume } from '../../sim/database/volume.ts';
 import type { Position } from '../../sim/engine/time.ts';
 import type { SlicedTask } from '../clock/sliced-task.ts';
-import type { RunPlayer } from '../run/run-player.ts';
+import type { ReadonlyPlayer } from '../run/run-player.ts';
 import { findEvent } from './find-event.ts';
 import { txnStartComparator } from './find-record.ts';
 import { type TransactionTrace, traceOf } from './transaction-trace.ts';
@@ -44,7 +44,7 @@ const EVENTS_PER_YIELD = 128;
  * writes. For any other, this replays the transaction's span of the run into an index of its own.
  */
 export class TransactionReader {
-  readonly #player: RunPlayer;
+  readonly #player: ReadonlyPlayer;
   readonly #txn: TxnId;
   #run: Run | null = null;
   #startEvent: AuroraEvent | 'never' | 'not yet' = 'not yet';
@@ -53,7 +53,7 @@ export class TransactionReader {
   #replay: { readonly writes: WriteIndex; count: number; write?: IndexedWrite | undefined } | null =
     null;
 
-  constructor(player: RunPlayer, txn: TxnId) {
+  constructor(player: ReadonlyPlayer, txn: TxnId) {
     this.#player = player;
     this.#txn = txn;
   }

@@ -9,7 +9,7 @@ import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import type { Statement } from '../../sim/database/statements/statement.ts';
 import type { SlicedTask } from '../clock/sliced-task.ts';
-import type { RunPlayer } from '../run/run-player.ts';
+import type { ReadonlyPlayer } from '../run/run-player.ts';
 
 /** The events may have to be simulated again, so only the latest writes are listed. */
 const MAX_WRITES = 8;
@@ -48,7 +48,7 @@ function listedMilestones(write: IndexedWrite): readonly Milestone[] {
  * past the playhead, so that a click on one row leaves the later ones listed.
  */
 export function* findWordEvents(
-  player: RunPlayer,
+  player: ReadonlyPlayer,
   prefix: string,
 ): SlicedTask<readonly WordEvent[]> {
   if (prefix === '') return NONE;

@@ -1,7 +1,7 @@
 import { PAGE_READ_STAGES } from '../../analysis/requests/read/page-read-lifecycle.ts';
 import { WRITE_STAGES } from '../../analysis/requests/write/write-lifecycle.ts';
 import { nextTask } from '../../app/clock/next-task.ts';
-import type { RunPlayer } from '../../app/run/run-player.ts';
+import type { ReadonlyPlayer } from '../../app/run/run-player.ts';
 import { describeActWithTime } from '../../scenario/acts/acts.ts';
 import type { Intervention } from '../../sim/aurora/intervention.ts';
 import type { EmbedEvents } from './messages.ts';
@@ -21,7 +21,7 @@ export class EmbedNotifier {
   /** Resolves after the `ready` event has been sent. */
   readonly ready: Promise<void>;
   readonly caption: () => string;
-  readonly #player: RunPlayer;
+  readonly #player: ReadonlyPlayer;
   readonly #problems: readonly string[];
   #acts: readonly Intervention[];
   #lastSent = { at: '', step: '' };
@@ -30,7 +30,7 @@ export class EmbedNotifier {
   #isReady = false;
   #isFlushScheduled = false;
 
-  constructor(player: RunPlayer, says: () => string, problems: readonly string[]) {
+  constructor(player: ReadonlyPlayer, says: () => string, problems: readonly string[]) {
     this.#player = player;
     this.caption = says;
     this.#problems = problems;

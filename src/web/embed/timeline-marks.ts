@@ -1,6 +1,6 @@
 import { bisectRight } from 'd3-array';
 import type { PlayerHandle } from '../../app/player/create-player.ts';
-import type { RunPlayer } from '../../app/run/run-player.ts';
+import type { ReadonlyPlayer } from '../../app/run/run-player.ts';
 import { isCrashOrIsolation } from '../../scenario/acts/takes-offline.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import { isCommitEvent } from '../../sim/aurora/narration/key-events.ts';
@@ -14,7 +14,7 @@ const isFaultEvent = ({ envelope }: AuroraEvent): boolean =>
  * reads each event when that is first simulated, because a later scan would simulate it again.
  */
 export class TimelineMarks {
-  readonly #player: RunPlayer;
+  readonly #player: ReadonlyPlayer;
   readonly #faults: number[] = [];
   readonly #commits: number[] = [];
   #readTo = 0;

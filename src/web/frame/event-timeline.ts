@@ -1,4 +1,4 @@
-import type { RunPlayer } from '../../app/run/run-player.ts';
+import type { ReadonlyPlayer } from '../../app/run/run-player.ts';
 import { stepAhead } from '../../app/run/step-ahead.ts';
 import type { Run } from '../../scenario/run.ts';
 import { formatClockTime } from '../../sim/aurora/narration/clock-text.ts';
@@ -17,7 +17,7 @@ const MAX_IDLE_US = seconds(5);
  * Spaces the events evenly, regardless of the simulated time between them. A seek beyond the run's edge
  * simulates the events up to there, so the slider grows only when playback passes its end.
  */
-export function eventTimeline(player: RunPlayer): Timeline {
+export function eventTimeline(player: ReadonlyPlayer): Timeline {
   const copyOf = memoize((_run: Run) => ({ world: player.forkBeforeAct(-1), isStalled: false }));
   const endUs = (): number => {
     const us = player.scriptEndUs() ?? Infinity;

@@ -1,6 +1,6 @@
 import type { Director } from '../../app/director/director.ts';
 import type { PlayerHandle } from '../../app/player/create-player.ts';
-import type { RunPlayer } from '../../app/run/run-player.ts';
+import type { ReadonlyPlayer } from '../../app/run/run-player.ts';
 import { setTickingText } from '../../graphics/host/dom.ts';
 
 /** Maps a run to the whole-number positions of a slider, from 0 to `max`. */
@@ -18,7 +18,7 @@ export interface Timeline {
 export const TIME_REFRESH_MS = 250;
 
 /** A screen reader speaks each change of the focused slider, so its value waits until time stands still. */
-export const holdsSpokenValue = (slider: Element, player: RunPlayer): boolean =>
+export const holdsSpokenValue = (slider: Element, player: ReadonlyPlayer): boolean =>
   slider === document.activeElement && player.state() !== 'paused';
 
 /** Takes over a slider, and returns a function that updates it, which is cheap to call on every frame. */

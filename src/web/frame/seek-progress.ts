@@ -1,7 +1,7 @@
 import { createStore } from 'zustand/vanilla';
 import type { PlayerHandle } from '../../app/player/create-player.ts';
 import { opening } from '../../app/run/large-run.ts';
-import type { RunPlayer } from '../../app/run/run-player.ts';
+import type { ReadonlyPlayer } from '../../app/run/run-player.ts';
 import { formatNumber } from '../../text/format.ts';
 
 /** Shorter work shows no progress, which would only flash. */
@@ -76,7 +76,7 @@ export function formatSecondsOf(doneUs: number, totalUs: number): string {
   return `${inSeconds(doneUs)} of ${inSeconds(totalUs)} s`;
 }
 
-function describeSeek(player: RunPlayer): ReturnType<LongWork['progress']> {
+function describeSeek(player: ReadonlyPlayer): ReturnType<LongWork['progress']> {
   const seek = player.seekProgress();
   if (!seek) return null;
   const { toUs, fraction } = seek;

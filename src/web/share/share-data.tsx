@@ -1,7 +1,7 @@
 import { type ReactNode, useMemo } from 'react';
 import type { Account } from '../../analysis/account/account.ts';
 import { accountFeedOf } from '../../app/account/account-feed.ts';
-import type { RunPlayer } from '../../app/run/run-player.ts';
+import type { ReadonlyPlayer } from '../../app/run/run-player.ts';
 import type { UserSettings } from '../../app/store/storage.ts';
 import { browserUrl } from '../../app/url/browser-url.ts';
 import { listUserData } from '../../scenario/files/user-data.ts';
@@ -23,7 +23,7 @@ import styles from './share.module.css';
 import { RunUserData, useExportLink } from './user-data.tsx';
 
 type TableBuilder = (
-  player: RunPlayer,
+  player: ReadonlyPlayer,
   link: string | null,
   typedPrices: UserSettings['prices'],
   account: Account | null,

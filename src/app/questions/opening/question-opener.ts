@@ -152,7 +152,8 @@ export class QuestionOpener {
   ): void {
     const { player } = this.#deps;
     this.#deps.actions.baseRateUs = question?.opening()?.rateUs ?? null;
-    player.lockActs(countPresetInterventions(player.run(), question));
+    const lockedActs = countPresetInterventions(player.run(), question);
+    player.restoreHistory({ ...player.history(), lockedActs }, true);
     this.#deps.guide.restore(guide);
     this.#activate(screen, question, sliderSteps);
   }

@@ -1,11 +1,11 @@
-import type { RunPlayer } from '../../../app/run/run-player.ts';
+import type { ReadonlyPlayer } from '../../../app/run/run-player.ts';
 import type { EntityRef } from '../../../app/store/app-store.ts';
 import { type MachineHandlers, machineItems } from './machine-items.ts';
 import { openMenu } from './menu.tsx';
 
 /** Opens the menu of a machine or a zone. The sandbox loads this on first use. */
 export function openMachineMenu(
-  player: RunPlayer,
+  player: ReadonlyPlayer,
   subject: EntityRef,
   handlers: MachineHandlers,
 ): void {

@@ -2,7 +2,7 @@
 
 import { DropdownMenu } from 'radix-ui';
 import { type KeyboardEvent, type RefObject, useLayoutEffect, useRef, useState } from 'react';
-import type { RunPlayer } from '../../../app/run/run-player.ts';
+import type { ReadonlyPlayer } from '../../../app/run/run-player.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { useFocusFallback } from '../../kit/hooks/use-focus-fallback.ts';
 import { useFollowed } from '../../kit/hooks/use-followed.ts';
@@ -31,7 +31,7 @@ export interface MenuContent {
 type Entry = MenuItem & { readonly turns?: 'next' | 'back' };
 
 interface MenuProps {
-  readonly player: RunPlayer;
+  readonly player: ReadonlyPlayer;
   readonly anchor: MenuAnchor;
   contentOf(view: ClusterView): MenuContent;
 }
@@ -174,7 +174,7 @@ let current: MenuAnchor | undefined;
 
 /** Opens a menu at its subject's button, in place of any other. */
 export function openMenu(
-  player: RunPlayer,
+  player: ReadonlyPlayer,
   subject: MenuSubject,
   contentOf: MenuProps['contentOf'],
 ): Pick<MenuAnchor, 'close' | 'closed'> {

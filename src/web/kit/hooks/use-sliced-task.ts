@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import type { FrameScheduler } from '../../../app/clock/frame-scheduler.ts';
 import { runInSlices, type SlicedTask } from '../../../app/clock/sliced-task.ts';
-import type { RunPlayer } from '../../../app/run/run-player.ts';
+import type { ReadonlyPlayer } from '../../../app/run/run-player.ts';
 import type { Run } from '../../../scenario/run.ts';
 import { usePage, useRunSummary } from './page.ts';
 
@@ -12,13 +12,13 @@ interface TaskSource<T> {
 
 /** Runs a task in time slices, and starts a new one from the same source as the run advances. */
 class SlicedTaskRunner<T> {
-  readonly #player: RunPlayer;
+  readonly #player: ReadonlyPlayer;
   readonly #source: TaskSource<T>;
   #task: SlicedTask<T> | null = null;
   #run: Run | null = null;
   #count = 0;
 
-  constructor(player: RunPlayer, source: TaskSource<T>) {
+  constructor(player: ReadonlyPlayer, source: TaskSource<T>) {
     this.#player = player;
     this.#source = source;
   }

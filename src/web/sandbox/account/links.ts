@@ -1,5 +1,5 @@
 import { canReplay } from '../../../app/account/replay/stops.ts';
-import type { RunPlayer } from '../../../app/run/run-player.ts';
+import type { ReadonlyPlayer } from '../../../app/run/run-player.ts';
 import { hasStartedOver, startOver, undoStartOver } from '../../../app/run/start-over.ts';
 import type { SandboxController } from '../../../app/sandbox/sandbox-controller.ts';
 import { focusMainButton } from '../../frame/bar.ts';
@@ -7,7 +7,7 @@ import { focusMainButton } from '../../frame/bar.ts';
 interface Link {
   readonly label: string;
   isOffered(list: {
-    player: RunPlayer;
+    player: ReadonlyPlayer;
     isEmpty: boolean;
     hasReplayButton: boolean;
     isSummary: boolean;

@@ -10,7 +10,7 @@ import { accountFeedOf } from '../../../app/account/account-feed.ts';
 import { mysqlAccountStoreOf } from '../../../app/account/mysql-account-store.ts';
 import { shownCaveatsOf } from '../../../app/account/shown-caveats.ts';
 import { isSamePeriod } from '../../../app/clock/refresh-period.ts';
-import type { RunPlayer } from '../../../app/run/run-player.ts';
+import type { ReadonlyPlayer } from '../../../app/run/run-player.ts';
 import type { SandboxController } from '../../../app/sandbox/sandbox-controller.ts';
 import { captionText } from '../../../app/sandbox/shown-state.ts';
 import { eventAxis, type StripAxis, timeAxis } from '../../../app/sandbox/strip/axis.ts';
@@ -112,7 +112,7 @@ export class StripController {
     offer: null,
   }));
   readonly #sandbox: SandboxController;
-  readonly #player: RunPlayer;
+  readonly #player: ReadonlyPlayer;
   readonly #feed;
   readonly #shared;
   readonly #measurer = createTextMeasurer();

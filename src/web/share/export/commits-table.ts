@@ -1,7 +1,7 @@
 import type { Account } from '../../../analysis/account/account.ts';
 import { type Commit, wholeWaitUs } from '../../../analysis/account/clients/experience.ts';
 import { type AckedCommit, AckedCommitHistory } from '../../../analysis/writes/acked-commits.ts';
-import type { RunPlayer } from '../../../app/run/run-player.ts';
+import type { ReadonlyPlayer } from '../../../app/run/run-player.ts';
 import { IncrementalRunReader } from '../../../app/selectors/run-reader.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import { formatCount } from '../../../text/format.ts';
@@ -35,7 +35,7 @@ const COLUMNS: ExportedTable['columns'] = [
  * and the history has the writer's details of the recent ones.
  */
 export function buildCommitsTable(
-  player: RunPlayer,
+  player: ReadonlyPlayer,
   link: string | null,
   account: Account | null,
 ): ExportedTable {

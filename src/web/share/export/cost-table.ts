@@ -1,4 +1,4 @@
-import type { RunPlayer } from '../../../app/run/run-player.ts';
+import type { ReadonlyPlayer } from '../../../app/run/run-player.ts';
 import { createCostEstimator } from '../../../app/selectors/cost-estimate.ts';
 import { BILL_LINE_ITEMS, describeCostComparison } from '../../../scenario/cost/bill-text.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
@@ -22,7 +22,7 @@ const costColumns = (prices: string): ExportedTable['columns'] => [
  * per billing line item.
  */
 export function buildCostTable(
-  player: RunPlayer,
+  player: ReadonlyPlayer,
   link: string | null,
   priceOverrides: Readonly<Record<string, number>>,
 ): ExportedTable {

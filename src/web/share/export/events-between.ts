@@ -1,9 +1,9 @@
-import type { RunPlayer } from '../../../app/run/run-player.ts';
+import type { ReadonlyPlayer } from '../../../app/run/run-player.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 
 /** Yields the events numbered `first` to `last`, inclusive. Those that are not cached are recomputed. */
 export function* eventsBetween(
-  player: Pick<RunPlayer, 'eventAt'>,
+  player: Pick<ReadonlyPlayer, 'eventAt'>,
   first: number,
   last: number,
 ): Generator<AuroraEvent> {

@@ -1,5 +1,5 @@
 import { EventNarrator } from '../../../app/feeds/event-narrator.ts';
-import type { RunPlayer } from '../../../app/run/run-player.ts';
+import type { ReadonlyPlayer } from '../../../app/run/run-player.ts';
 import { createRedactor } from '../../../scenario/redaction/redactor.ts';
 import { narrateEvent } from '../../../sim/aurora/narration/narrate.ts';
 import type { LsnRange } from '../../../sim/aurora/volume/record.ts';
@@ -23,7 +23,10 @@ const COLUMNS: ExportedTable['columns'] = [
   { key: 'transactions', heading: 'Transactions (number)' },
 ];
 
-type EventsTableSource = Pick<RunPlayer, 'run' | 'count' | 'cachedRange' | 'eventAt' | 'writerAt'>;
+type EventsTableSource = Pick<
+  ReadonlyPlayer,
+  'run' | 'count' | 'cachedRange' | 'eventAt' | 'writerAt'
+>;
 
 /** Builds a table of the narrated events from the start of the event cache to the playhead. */
 export async function buildEventsTable(

@@ -1,6 +1,6 @@
 import { runToCompletion } from '../../../app/clock/sliced-task.ts';
 import { findFirstEventAtOrAfter } from '../../../app/run/find-first-event.ts';
-import type { RunPlayer } from '../../../app/run/run-player.ts';
+import type { ReadonlyPlayer } from '../../../app/run/run-player.ts';
 import type { AppStore } from '../../../app/store/app-store.ts';
 import { findEvent } from '../../../app/tracing/find-event.ts';
 import { txnStartComparator } from '../../../app/tracing/find-record.ts';
@@ -38,7 +38,7 @@ export interface SequenceDiagramFile {
 
 export interface SequenceDiagramSources {
   readonly player: Pick<
-    RunPlayer,
+    ReadonlyPlayer,
     'run' | 'position' | 'count' | 'cachedRange' | 'eventAt' | 'loop'
   >;
   readonly store: Pick<AppStore, 'getState'>;

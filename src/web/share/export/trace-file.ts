@@ -1,5 +1,5 @@
 import { findFirstEventAtOrAfter } from '../../../app/run/find-first-event.ts';
-import type { RunPlayer } from '../../../app/run/run-player.ts';
+import type { ReadonlyPlayer } from '../../../app/run/run-player.ts';
 import { redactEvents } from '../../../scenario/redaction/redactor.ts';
 import { type NodeEvent, toNodeEvents } from '../../../scenario/tools/node-events.ts';
 import { TRACE_VIEWERS, type TraceViewerId } from '../../../scenario/tools/tools.ts';
@@ -8,7 +8,7 @@ import { eventsBetween } from './events-between.ts';
 import type { ReportProgress } from './use-export-task.tsx';
 
 type TraceSource = Pick<
-  RunPlayer,
+  ReadonlyPlayer,
   'run' | 'count' | 'cachedRange' | 'eventAt' | 'loop' | 'position' | 'writerAt'
 >;
 

@@ -1,5 +1,5 @@
 import { EventNarrator } from '../../../app/feeds/event-narrator.ts';
-import type { RunPlayer } from '../../../app/run/run-player.ts';
+import type { ReadonlyPlayer } from '../../../app/run/run-player.ts';
 import type { Redactor } from '../../../scenario/redaction/redactor.ts';
 import type { KeyEventKind } from '../../../sim/aurora/narration/key-events.ts';
 import { narrateEvent } from '../../../sim/aurora/narration/narrate.ts';
@@ -21,7 +21,10 @@ const MAX_LOOKBACK_EVENTS = 900;
  * Returns a function that gives the caption of the latest non-routine event. If there is none, it
  * falls back to the latest key event of any kind.
  */
-export function createLatestCaptionReader(player: RunPlayer, redactor: Redactor): () => string {
+export function createLatestCaptionReader(
+  player: ReadonlyPlayer,
+  redactor: Redactor,
+): () => string {
   const narrator = new EventNarrator(
     (event, lookups) => narrateEvent(redactor.event(event), lookups),
     player,

@@ -1,7 +1,7 @@
 import type { FrameScheduler } from '../../../app/clock/frame-scheduler.ts';
 import { nextTask } from '../../../app/clock/next-task.ts';
 import { createPlayer, type PlayerHandle } from '../../../app/player/create-player.ts';
-import type { RunPlayer } from '../../../app/run/run-player.ts';
+import type { ReadonlyPlayer } from '../../../app/run/run-player.ts';
 import { SandboxPresenter } from '../../../app/sandbox/sandbox-presenter.ts';
 import { START_POSITION } from '../../../sim/engine/time.ts';
 
@@ -36,7 +36,7 @@ export interface OffscreenPlayer extends PlayerHandle {
  * Recording the screen instead would drop frames on a slow machine and block use of the page. Views
  * rendered by React components cannot be exported this way.
  */
-export function createOffscreenPlayer(source: RunPlayer): OffscreenPlayer {
+export function createOffscreenPlayer(source: ReadonlyPlayer): OffscreenPlayer {
   // With the source's keyframes, a seek does not simulate the run from its start.
   const timeline = source.copyBeforeAct(Number.POSITIVE_INFINITY);
   timeline.restoreKeyframe(START_POSITION);

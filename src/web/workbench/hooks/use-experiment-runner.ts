@@ -2,14 +2,14 @@ import { useSyncExternalStore } from 'react';
 import type { Experiment } from '../../../analysis/lab/experiment.ts';
 import { ExperimentRunner, type ExperimentState } from '../../../analysis/lab/experiment-runner.ts';
 import { browserWorkerThreads } from '../../../app/lab/threads.ts';
-import type { RunPlayer } from '../../../app/run/run-player.ts';
+import type { ReadonlyPlayer } from '../../../app/run/run-player.ts';
 import { usePage } from '../../kit/hooks/page.ts';
 
 /**
  * Runners are stored outside React because an experiment's chart and table share one runner, which
  * must survive when either unmounts.
  */
-const runnersByPlayer = new WeakMap<RunPlayer, Map<string, unknown>>();
+const runnersByPlayer = new WeakMap<ReadonlyPlayer, Map<string, unknown>>();
 
 /**
  * Returns the state of an experiment and its shared runner. Calls `onCreate` if the runner has to

@@ -5,7 +5,7 @@
 import { type ReactNode, useEffect, useState } from 'react';
 import { nextTask } from '../../../../app/clock/next-task.ts';
 import { TIME_SLICE_MS } from '../../../../app/clock/sliced-task.ts';
-import type { RunPlayer } from '../../../../app/run/run-player.ts';
+import type { ReadonlyPlayer } from '../../../../app/run/run-player.ts';
 import type { EventConsumer, IncrementalRunReader } from '../../../../app/selectors/run-reader.ts';
 import { usePage } from '../../../kit/hooks/page.ts';
 import { ViewPlaceholder } from './view-placeholder.tsx';
@@ -19,7 +19,7 @@ export interface ViewHistory<R extends EventConsumer = EventConsumer> {
 }
 
 const cachedReaders = new WeakMap<
-  RunPlayer,
+  ReadonlyPlayer,
   Map<ViewHistory, IncrementalRunReader<EventConsumer>>
 >();
 

@@ -35,6 +35,11 @@ test('a link opens with its summary, and the keys step through its replay', asyn
   await expect(headline).toHaveAttribute('data-caption', 'cluster.bare-quorum');
   await expect(page.getByRole('slider')).toBeVisible();
   await expectAccessible(page);
+  await page.reload();
+  await expect(headline).toHaveAttribute('data-caption', 'cluster.bare-quorum');
+  await expect(main).toHaveText('Play');
+  await page.evaluate(() => window.redoscope!.ready);
+  await main.focus();
   await press('Escape', 'summary.stopped');
   await expect(main).toBeFocused();
 

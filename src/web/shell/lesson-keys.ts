@@ -13,13 +13,8 @@ type Handler = (() => unknown) | undefined;
 
 const DIALOGS = '[role=dialog], [role=menu], [data-own-keys]';
 /** Enter and Space also press the presenter's buttons, such as “Exit presentation”. */
-function ownersOf(key: string, { director, store }: Services): string {
-  if (key === ' ' || key === 'Enter') return `${DIALOGS}, #presenter`;
-  // Unlike the steps, a race leaves the SQL editor on screen.
-  return director.mode() === 'racing' && !store.getState().presenting
-    ? `${DIALOGS}, textarea`
-    : DIALOGS;
-}
+const ownersOf = (key: string): string =>
+  key === ' ' || key === 'Enter' ? `${DIALOGS}, #presenter` : DIALOGS;
 /** The controls that have their own use for the arrow keys and the digits. */
 const KEY_OWNERS =
   'input, textarea, select, [role=group], [role=grid], [role=toolbar], [data-lesson-view]';
@@ -89,7 +84,7 @@ export function listenForLessonKeys(app: Services): void {
       course !== null ||
       hasBrowserModifier(event) ||
       belongsToControl(event) ||
-      isWithin(ownersOf(key, app))
+      isWithin(ownersOf(key))
     )
       return;
     if (shiftKey && key.length > 1 && !presenting) return;
@@ -100,7 +95,13 @@ export function listenForLessonKeys(app: Services): void {
     event.stopImmediatePropagation();
     if (!repeat) void handler();
   };
-  addEventListener('keydown', onKeyDown, { capture: true });
+  // A race leaves the tools on screen, and the one that has the focus gets the keys first.
+  const isBesideTools = () => app.director.mode() === 'racing' && !app.store.getState().presenting;
+  addEventListener('keydown', (event) => isBesideTools() || onKeyDown(event), { capture: true });
+  document.addEventListener('keydown', (event) => {
+    const isTyping = event.target instanceof Element && event.target.matches('input, textarea');
+    if (isBesideTools() && !event.defaultPrevented && !isTyping) onKeyDown(event);
+  });
   // After a click on a machine, Space goes to the page. Playing the run would end the steps.
   document.addEventListener('keydown', (event) => {
     const { player, stepper } = app.playing;

@@ -2,6 +2,7 @@ import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 import { runningReplicas } from '../../status/components/nodes.ts';
+import { arrive } from '../director/traveler.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { findRowUncachedOnReplica } from '../selectors/uncached-row.ts';
 import { isClusterDiagramVisible } from '../store/ui-state.ts';
@@ -66,7 +67,7 @@ function playUntil(
 async function playPageReconstruction(player: RunPlayer): Promise<void> {
   player.stepTo((event) => findPageRequest(event) !== undefined);
   if (!(await player.settled())) return;
-  player.finishStep();
+  arrive(player);
   const last = player.eventAt(player.count());
   const request = last && findPageRequest(last);
   if (!request) return;

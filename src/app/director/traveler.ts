@@ -154,3 +154,8 @@ export const travel = (player: RunPlayer, legs: Legs): Promise<boolean> =>
 /** True if time moves on by itself, so that the play button must offer Pause. */
 export const isTimeRunning = (player: RunPlayer): boolean =>
   player.isPlaying() || travelerOf(player).isUnderWay();
+
+/** Ends any animation under way at its stop, at once. */
+export function arrive(player: RunPlayer): void {
+  if (player.state() === 'stepping') player.finishStep();
+}

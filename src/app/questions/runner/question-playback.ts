@@ -5,6 +5,7 @@ import { Emitter } from '../../../sim/engine/emitter.ts';
 import { endOfInstant, type Micros } from '../../../sim/engine/time.ts';
 import { readingMs } from '../../../text/action-line.ts';
 import type { ActionLine } from '../../../text/caption.ts';
+import { arrive } from '../../director/traveler.ts';
 import type { RunPlayer } from '../../run/run-player.ts';
 import { slowdownFor } from './line-pace.ts';
 import { StopConditionTracker } from './stop-condition-tracker.ts';
@@ -139,7 +140,7 @@ export class QuestionPlayback {
     const { player } = this.#deps;
     if (player.isWaiting() && this.#tracker) return this.#jump(this.#tracker, this.#continuation);
     await player.settled();
-    if (player.state() === 'stepping') player.finishStep();
+    arrive(player);
   }
 
   async #jump(tracker: StopConditionTracker, continuation?: Continuation): Promise<void> {
@@ -163,7 +164,7 @@ export class QuestionPlayback {
       count = 0;
       player.stepTo(endsStep);
       if (player.state() === 'seeking' && !(await player.settled())) return false;
-      if (player.state() === 'stepping') player.finishStep();
+      arrive(player);
     } while (count === MAX_STEP_EVENTS);
     const timeUs = tracker.deadlineUs();
     // A step ends at an event, which may be well past the deadline. An idle run has none to step to.

@@ -31,6 +31,7 @@ import {
   installConsoleApi,
 } from './console/console-api.ts';
 import { holdPlaybackUnderCourse } from './course/hold-playback.ts';
+import { travelerOf } from './director/traveler.ts';
 import { type AnnouncerInput, initialAnnouncerState, nextAnnouncement } from './feeds/announcer.ts';
 import { createFilterPredicate, isEmptyFilter } from './feeds/filter-match.ts';
 import { createPausePredicate } from './feeds/pause-on.ts';
@@ -266,6 +267,8 @@ export function createApp(
   const { target, version, storage, addressBar: address } = platform;
   const store = createWiredStore(platform, playing.player);
   const { player, frames, stats, stepSelection, stepper, recordSelection, word } = playing;
+  // It must be listening before the first dialog opens.
+  travelerOf(player);
   const kept = createKeptWork(platform, frames, store);
   const core = { player, store, kept, frames, stepSelection, stepper, recordSelection, word };
   const announcements = new Emitter<string>();

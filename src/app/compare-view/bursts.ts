@@ -29,7 +29,7 @@ export function timeLapseBurst(
   toUs: Micros,
   isWatched: boolean,
 ): Promise<boolean> {
-  const strideUs = isWatched && !playing.reducedMotion() ? BURST_US / BURST_JUMPS : BURST_US;
+  const strideUs = isWatched ? BURST_US / BURST_JUMPS : BURST_US;
   const catchUp = () => mirroredRunOf(playing).whenCaughtUp();
   return travel(player, timeLapse(playing, { toUs, strideUs, jumpMs: JUMP_MS, catchUp }));
 }

@@ -1,41 +1,87 @@
 /** The ways to travel: a cut, an animation, a time-lapse and playback. */
-import { endOfInstant, type Micros, type Position } from '../../sim/engine/time.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
+import {
+  comparePositions,
+  endOfInstant,
+  type Micros,
+  type Position,
+} from '../../sim/engine/time.ts';
 import type { FrameScheduler } from '../clock/frame-scheduler.ts';
-import type { RunPlayer } from '../run/run-player.ts';
-import type { Legs, Wait } from './traveler.ts';
+import type { PlayerState, RunPlayer } from '../run/run-player.ts';
+import { type Legs, travelerOf, type Wait } from './traveler.ts';
 import { afterVisible } from './visible-timer.ts';
 
-export interface TravelDeps {
+interface PlayerDeps {
   readonly player: RunPlayer;
+}
+
+export interface TravelDeps extends PlayerDeps {
   readonly frames: FrameScheduler;
+  reducedMotion(): boolean;
 }
 
 /** If the simulation cannot keep up with playback for this long, a cut ends the leg, because it is faster. */
 const MAX_PLAYBACK_MS = 4_000;
 
-export const delay =
-  ({ frames }: TravelDeps, ms: number): Wait =>
-  (done) =>
-    afterVisible(frames, ms, done);
+const isHurried = ({ player }: PlayerDeps): boolean => travelerOf(player).isHurried();
+const mustCut = (deps: TravelDeps): boolean => isHurried(deps) || deps.reducedMotion();
 
-/** Waits for the seek or the step in progress. Returns true if the trip was held meanwhile. */
-export function* settle({ player }: TravelDeps): Generator<Wait, boolean, boolean> {
-  const isMoving = (): boolean => ['seeking', 'stepping'].includes(player.state());
-  return isMoving() && (yield (done) => player.subscribe(() => isMoving() || done()));
+export const delay =
+  (deps: TravelDeps, ms: number): Wait =>
+  (done) =>
+    afterVisible(deps.frames, isHurried(deps) ? 0 : ms, done);
+
+const endOfState =
+  (player: RunPlayer, state: PlayerState): Wait =>
+  (done) =>
+    player.subscribe(() => player.state() === state || done());
+
+/** Waits for the seek in progress. */
+export function* settle({ player }: PlayerDeps): Legs {
+  while (player.state() === 'seeking') yield endOfState(player, 'seeking');
 }
 
-export function* cut(deps: TravelDeps, to: Position): Legs {
+/** Waits for work outside the player, such as a second simulation. */
+export function* waitFor(work: Promise<unknown>): Legs {
+  let isOver = false;
+  const end = work.then(() => (isOver = true));
+  while (!isOver)
+    yield (done) => {
+      void end.then(done);
+      return () => {};
+    };
+}
+
+export function* cut(deps: PlayerDeps, to: Position): Legs {
   deps.player.seek(to);
   yield* settle(deps);
 }
 
-/** Takes at least `ms`. After a hold, the rest of the way takes the rest of the time. */
-export function* animate(deps: TravelDeps, to: Position, ms: number): Legs {
+/**
+ * Goes to a position, or to the next matching event, in at least `ms`. It cuts if that is 0. After a
+ * hold, the rest of the way takes the rest of the time. `onStart` is called at each such start.
+ */
+export function* animate(
+  deps: PlayerDeps,
+  goal: Position | ((event: AuroraEvent) => boolean),
+  ms: number,
+  onStart?: () => void,
+): Legs {
   const { player } = deps;
-  const restUs = (): Micros => to.timeUs - player.position().timeUs;
-  const spanUs = restUs();
-  do player.stepTo(to, spanUs > 0 ? (ms * restUs()) / spanUs : ms);
-  while ((yield* settle(deps)) && restUs() > 0);
+  const fromUs = player.position().timeUs;
+  player.stepTo(goal, ms);
+  onStart?.();
+  yield* settle(deps);
+  const to = player.destination();
+  while (player.state() === 'stepping') {
+    if (ms === 0 || isHurried(deps)) return player.finishStep();
+    const wasInterrupted = yield endOfState(player, 'stepping');
+    const now = player.position();
+    if (wasInterrupted && player.state() === 'paused' && comparePositions(now, to) < 0) {
+      player.stepTo(to, (ms * (to.timeUs - now.timeUs)) / Math.max(1, to.timeUs - fromUs));
+      onStart?.();
+    }
+  }
 }
 
 interface TimeLapse {
@@ -52,14 +98,11 @@ export function* timeLapse(deps: TravelDeps, { toUs, strideUs, jumpMs, catchUp }
   const { player, frames } = deps;
   for (let us = player.position().timeUs; us < toUs;) {
     const startMs = frames.now();
-    us = Math.min(toUs, us + strideUs);
+    us = mustCut(deps) ? toUs : Math.min(toUs, us + strideUs);
     yield* cut(deps, endOfInstant(us));
-    if (catchUp)
-      yield (done) => {
-        void catchUp().then(done);
-        return () => {};
-      };
-    if (us < toUs) yield delay(deps, Math.max(jumpMs / 2, jumpMs - (frames.now() - startMs)));
+    if (catchUp) yield* waitFor(catchUp());
+    if (us < toUs && !mustCut(deps))
+      yield delay(deps, Math.max(jumpMs / 2, jumpMs - (frames.now() - startMs)));
   }
 }
 
@@ -78,7 +121,7 @@ export function* play(deps: TravelDeps, untilUs: Micros, rateUs: number): Legs {
   };
   try {
     player.setRate(rateUs);
-    while ((yield playback) && !hasArrived);
+    while (!hasArrived && !mustCut(deps) && (yield playback));
     if (!hasArrived) yield* cut(deps, endOfInstant(untilUs));
   } finally {
     // A pause would also stop the seek of the act that has ended the trip.

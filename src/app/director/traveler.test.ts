@@ -5,7 +5,7 @@ import { createPlayer } from '../player/create-player.ts';
 import { FakeFrames } from '../player/player.testkit.ts';
 import { pauseTemporarily } from '../run/pause-temporarily.ts';
 import { animate, play, type TravelDeps, timeLapse } from './legs.ts';
-import { isTimeRunning, type Legs, type TripEnd, travelerOf } from './traveler.ts';
+import { arrive, isTimeRunning, type Legs, type TripEnd, travelerOf } from './traveler.ts';
 
 const SPAN_US = 10_000;
 const TO_US = HOME_START_POSITION.timeUs + SPAN_US;
@@ -19,12 +19,18 @@ const WAYS: readonly [string, (deps: TravelDeps) => Legs][] = [
 ];
 
 describe.each(WAYS)('a trip by %s', (_, legs) => {
-  function travelPartWay() {
-    const frames = new FakeFrames();
-    const { player } = createPlayer(frames, createHomeRun());
+  function setOff(isMotionReduced = false) {
+    const [frames, reducedMotion] = [new FakeFrames(), () => isMotionReduced];
+    const { player } = createPlayer(frames, createHomeRun(), { reducedMotion });
     player.seek(HOME_START_POSITION);
     const [ends, rateUs]: [TripEnd[], number] = [[], player.rateUs()];
-    travelerOf(player).go(legs({ player, frames }), { onEnd: (end) => ends.push(end) });
+    const onEnd = (end: TripEnd) => ends.push(end);
+    travelerOf(player).go(legs({ player, frames, reducedMotion }), { onEnd });
+    return { player, frames, ends, rateUs };
+  }
+
+  function travelPartWay() {
+    const { player, frames, ends, rateUs } = setOff();
     const wait = (ms: number): void => frames.advance(ms, FRAME_MS);
     wait(700);
     expect(isTimeRunning(player)).toBe(true);
@@ -61,11 +67,26 @@ describe.each(WAYS)('a trip by %s', (_, legs) => {
   });
 
   it('waits for a hidden tab', () => {
-    const { frames, expectStill, expectArrival } = travelPartWay();
+    const { frames, ends, expectStill, expectArrival } = travelPartWay();
     frames.setVisible(false);
     expectStill();
     frames.setVisible(true);
+    frames.advance(4 * FRAME_MS, FRAME_MS);
+    expect(ends).toEqual([]);
     expectArrival();
+  });
+
+  it.each([false, true])('arrives at once when asked, under a dialog: %s', (hasDialog) => {
+    const { player, ends, rateUs } = travelPartWay();
+    if (hasDialog) pauseTemporarily(player);
+    expect(arrive(player)).toBe(true);
+    expect([ends, player.position().timeUs, player.rateUs()]).toEqual([['arrived'], TO_US, rateUs]);
+    expect([player.state(), arrive(player)]).toEqual(['paused', false]);
+  });
+
+  it('is a cut if motion is reduced', () => {
+    const { player, ends } = setOff(true);
+    expect([ends, player.position().timeUs]).toEqual([['arrived'], TO_US]);
   });
 
   it('gives way to a kill, which applies at the moment shown', () => {

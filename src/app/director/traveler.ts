@@ -1,6 +1,6 @@
 /**
- * Moves the player to the next stop of a replay, a tour or Compare. A trip is a generator of seeks,
- * animations and delays, called legs (`legs.ts`). A dialog suspends it, Pause cancels it, and any other
+ * Moves the player to a driver's next stop. A trip is a generator of seeks, animations and delays,
+ * called legs (`legs.ts`). A dialog suspends it, Pause cancels it, `arrive` hurries it, and any other
  * move of the player replaces it.
  */
 import { Emitter } from '../../sim/engine/emitter.ts';
@@ -10,7 +10,7 @@ import type { Jump, PauseRequest, RunPlayer } from '../run/run-player.ts';
 /** Calls `done` later, unless the returned function is called first. */
 export type Wait = (done: () => void) => () => void;
 
-/** Each `yield` returns true if the trip was held during that wait. */
+/** Each `yield` returns true if its wait was interrupted: the trip was held, or is now in a hurry. */
 export type Legs = Generator<Wait, void, boolean>;
 
 export type TripEnd = 'arrived' | 'stopped' | 'replaced';
@@ -26,7 +26,8 @@ interface TripOptions {
 interface Trip extends TripOptions {
   readonly legs: Legs;
   heldBy: 'pause' | 'suspend' | null;
-  wasHeld: boolean;
+  wasInterrupted: boolean;
+  isHurried: boolean;
   /** Null if the wait is over, and only a hold keeps the next leg from starting. */
   cancelWait: (() => void) | null;
 }
@@ -60,9 +61,19 @@ export class Traveler {
   /** True if a trip moves time, although the player is paused between its legs. */
   isUnderWay = (): boolean => this.#trip?.heldBy === null;
 
+  /** True if the remaining legs must be cuts. */
+  isHurried = (): boolean => !!this.#trip?.isHurried;
+
   /** Replaces any trip. Returns a function that ends this one, and leaves the player where it is. */
   go(legs: Legs, options: TripOptions = {}): () => void {
-    const trip: Trip = { ...options, legs, heldBy: null, wasHeld: false, cancelWait: null };
+    const trip: Trip = {
+      ...options,
+      legs,
+      heldBy: null,
+      wasInterrupted: false,
+      isHurried: false,
+      cancelWait: null,
+    };
     this.#player.batch(() => {
       this.#end('replaced');
       this.#trip = trip;
@@ -74,9 +85,9 @@ export class Traveler {
 
   hold(by: 'pause' | 'suspend' = 'pause'): void {
     const trip = this.#trip;
-    if (!trip || trip.heldBy === 'pause' || trip.heldBy === by) return;
+    if (!trip || trip.isHurried || trip.heldBy === 'pause' || trip.heldBy === by) return;
     trip.heldBy = by;
-    trip.wasHeld = true;
+    trip.wasInterrupted = true;
     if (this.#player.state() === 'stepping') this.#steer(() => this.#player.pause());
     this.#changes.emit();
   }
@@ -89,13 +100,29 @@ export class Traveler {
     this.#changes.emit();
   }
 
+  arrive(): boolean {
+    const [player, trip] = [this.#player, this.#trip];
+    // Within a batch, a move that replaces the trip has not been reported yet.
+    if (trip && !this.#isSteering && player.lastJump() === this.#ownJump) {
+      trip.cancelWait?.();
+      trip.heldBy = trip.cancelWait = null;
+      trip.isHurried = trip.wasInterrupted = true;
+      this.#advance(trip);
+      this.#changes.emit();
+    } else if (player.state() === 'stepping') player.finishStep();
+    else return false;
+    return true;
+  }
+
   #obey(request: PauseRequest): void {
     const trip = this.#trip;
-    if (!trip) return;
+    // The step of an arrow key is no trip, so it cannot be held.
+    if (!trip) return void (request === 'suspend' && this.arrive());
     if (request === 'suspend') this.hold('suspend');
     else if (request === 'resume') {
       if (trip.heldBy === 'suspend') this.proceed();
-    } else if (trip.survivesPause && this.#player.state() !== 'seeking') this.hold();
+    } else if (trip.survivesPause && !trip.isHurried && this.#player.state() !== 'seeking')
+      this.hold();
     // A pause also stops a long seek short, which leaves the stop out of reach.
     else this.#end('stopped');
   }
@@ -115,8 +142,8 @@ export class Traveler {
 
   #advance(trip: Trip): void {
     this.#steer(() => {
-      const { value: wait } = trip.legs.next(trip.wasHeld);
-      trip.wasHeld = false;
+      const { value: wait } = trip.legs.next(trip.wasInterrupted);
+      trip.wasInterrupted = false;
       this.#ownJump = this.#player.lastJump();
       trip.onLeg?.(!!wait);
       if (!wait) return this.#end('arrived');
@@ -155,7 +182,5 @@ export const travel = (player: RunPlayer, legs: Legs): Promise<boolean> =>
 export const isTimeRunning = (player: RunPlayer): boolean =>
   player.isPlaying() || travelerOf(player).isUnderWay();
 
-/** Ends any animation under way at its stop, at once. */
-export function arrive(player: RunPlayer): void {
-  if (player.state() === 'stepping') player.finishStep();
-}
+/** Cuts to the stop of the trip or the step under way, even if it is held. Returns false if there is none. */
+export const arrive = (player: RunPlayer): boolean => travelerOf(player).arrive();

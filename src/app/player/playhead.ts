@@ -11,6 +11,7 @@ import {
   type Position,
   START_POSITION,
 } from '../../sim/engine/time.ts';
+import type { FrameScheduler } from '../clock/frame-scheduler.ts';
 import { EVENTS_PER_CLOCK_CHECK, type SlicedTask, type TimeSlice } from '../clock/sliced-task.ts';
 import type { Grain } from '../run/run-player.ts';
 import type { PreparedTimelines, RunTimeline, TimelineFactory } from '../run/run-timeline.ts';
@@ -30,8 +31,9 @@ interface StepAnimation {
   readonly target: Position;
   readonly fromUs: number;
   readonly durationMs: number;
-  /** The wall-clock time of the animation's first frame, or null before that frame. */
-  startedMs: number | null;
+  elapsedMs: number;
+  /** The wall-clock time of the previous frame, or null if the next one starts the clock. */
+  lastFrameMs: number | null;
 }
 
 /**
@@ -81,6 +83,7 @@ interface SkipResult {
 interface PlayheadDeps {
   readonly open: TimelineFactory;
   readonly eventClassifier: EventClassifier;
+  readonly frames: FrameScheduler;
   readonly prepared?: PreparedTimelines | undefined;
 }
 
@@ -113,6 +116,10 @@ export class Playhead {
     this.#deps = deps;
     this.#slice = slice;
     this.#timeline = deps.open(run);
+    // The time in a hidden tab does not count toward an animation.
+    deps.frames.onVisibilityChange(() => {
+      if (this.#stepAnimation) this.#stepAnimation.lastFrameMs = null;
+    });
   }
 
   get timeline(): RunTimeline {
@@ -328,7 +335,7 @@ export class Playhead {
     };
     this.#origins = [...this.#origins, origin].slice(-MAX_STEP_ORIGINS);
     const durationMs = Math.max(minDurationMs, stepAnimationMs(target.timeUs - fromUs, rateUs));
-    this.#stepAnimation = { target, fromUs, durationMs, startedMs: null };
+    this.#stepAnimation = { target, fromUs, durationMs, elapsedMs: 0, lastFrameMs: null };
     return true;
   }
 
@@ -336,9 +343,10 @@ export class Playhead {
   animateStep(nowMs: number): boolean {
     const animation = this.#stepAnimation;
     if (animation === null) return true;
-    animation.startedMs ??= nowMs;
-    const { target, fromUs, durationMs, startedMs } = animation;
-    const progress = (nowMs - startedMs) / durationMs;
+    animation.elapsedMs += nowMs - (animation.lastFrameMs ?? nowMs);
+    animation.lastFrameMs = nowMs;
+    const { target, fromUs, durationMs, elapsedMs } = animation;
+    const progress = elapsedMs / durationMs;
     if (progress >= 1) {
       this.finishStep();
       return true;

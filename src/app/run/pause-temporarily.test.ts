@@ -2,13 +2,17 @@ import { expect, it } from 'vitest';
 import { createPausedTestApp } from '../app.testkit.ts';
 import { pauseTemporarily } from './pause-temporarily.ts';
 
-it('lets a step in progress reach its target, and stays paused afterward', async () => {
+it('ends a key’s step at its target, and stays paused afterward', async () => {
   const positions = [];
   for (const isInterrupted of [false, true]) {
     const { app, frames } = await createPausedTestApp({ reducedMotion: false });
     app.player.step('commit', 1);
     expect(app.player.state()).toBe('stepping');
-    if (isInterrupted) pauseTemporarily(app.player)();
+    if (isInterrupted) {
+      const release = pauseTemporarily(app.player);
+      expect(app.player.state()).toBe('paused');
+      release();
+    }
     for (let frame = 0; frame < 100; frame++) frames.advance(50);
     expect(app.player.state()).toBe('paused');
     positions.push(app.player.position());

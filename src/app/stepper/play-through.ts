@@ -1,54 +1,48 @@
 import { isAtMinorStep } from '../../lessons/captions/stepper/library-step.ts';
+import { settle } from '../director/legs.ts';
+import { type Legs, travelerOf } from '../director/traveler.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import type { Follower } from './create-follower.ts';
 
-/** Carries one press through the minor steps that follow it. Each keeps its own animation. */
+export function isAtMinor(follower: Follower | null): boolean {
+  const moment = follower?.moment();
+  return !!moment && isAtMinorStep(moment);
+}
+
+/** Carries one press through the minor steps that follow it, as one trip. Each keeps its own animation. */
 export class PlayThrough {
   readonly #player: RunPlayer;
-  readonly #follower: () => Follower | null;
-  readonly #onMinorStep: () => void;
-  /** False unless a press led here, so a link to a minor step stays at it. */
-  #isRequested = false;
+  readonly #onChange: () => void;
+  /** Null unless a press led here, so a link to a minor step stays at it. */
+  #follower: Follower | null = null;
+  cancel = (): void => {};
 
-  constructor(player: RunPlayer, follower: () => Follower | null, onMinorStep: () => void) {
+  constructor(player: RunPlayer, onChange: () => void) {
     this.#player = player;
-    this.#follower = follower;
-    this.#onMinorStep = onMinorStep;
+    this.#onChange = onChange;
   }
 
-  isAtMinorStep(): boolean {
-    const moment = this.#follower()?.moment();
-    return !!moment && isAtMinorStep(moment);
+  /** True where the player has stopped only in passing: at a minor step, or under a dialog. */
+  isUnderWay = (): boolean =>
+    !!this.#follower && (!travelerOf(this.#player).isUnderWay() || isAtMinor(this.#follower));
+
+  /** Sets off for the next major step. Unless `takesStep` is true, it stays at one. */
+  start(follower: Follower, takesStep: boolean): void {
+    const onEnd = (): void => {
+      this.#follower = null;
+      this.#onChange();
+    };
+    this.cancel = travelerOf(this.#player).go(this.#legs(follower, takesStep), { onEnd });
   }
 
-  isUnderWay = (): boolean => this.#isRequested && this.isAtMinorStep();
-
-  /** Call this when the player changes. True if an animation has ended, and `run` must go on. */
-  isDue(): boolean {
-    if (this.#player.state() === 'stepping') return false;
-    this.#isRequested = this.isUnderWay();
-    return this.#isRequested;
-  }
-
-  cancel(): void {
-    this.#isRequested = false;
-  }
-
-  /** Resolves at the next major step, or as soon as an animation has started. */
-  async run(animates = true): Promise<void> {
+  *#legs(follower: Follower, takesStep: boolean): Legs {
     const player = this.#player;
-    this.#isRequested = true;
-    let from = -1;
-    while (await player.settled()) {
-      if (player.state() === 'stepping') {
-        if (animates) return;
-        player.finishStep();
-      }
-      if (player.count() === from || !this.isUnderWay()) break;
+    this.#follower = follower;
+    yield* takesStep ? follower.forward() : settle({ player });
+    for (let from = -1; player.count() !== from && isAtMinor(follower);) {
       from = player.count();
-      this.#onMinorStep();
-      await this.#follower()?.forward();
+      this.#onChange();
+      yield* follower.forward();
     }
-    this.cancel();
   }
 }

@@ -26,6 +26,8 @@ import { lastWrittenGroupId } from '../../status/components/groups.ts';
 import { hasManyNodes } from '../../status/components/nodes.ts';
 import { readingMs } from '../../text/action-line.ts';
 import type { ActionLine } from '../../text/caption.ts';
+import { animate, settle } from '../director/legs.ts';
+import type { Legs } from '../director/traveler.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { type ActStep, actSteps } from './act-steps.ts';
 import { CourseSearch } from './find-course.ts';
@@ -206,8 +208,8 @@ export class RequestFollower<Request extends WithSteps> {
     );
   }
 
-  /** Moves to the next step. A distant step is not animated. */
-  async forward(): Promise<void> {
+  /** The way to the next step. A distant step is not animated. */
+  *forward(): Legs {
     const player = this.#player;
     const steps = this.moment()?.request.steps;
     const [act, next, now] = [this.upcomingAct(), this.#next, player.position()];
@@ -221,17 +223,17 @@ export class RequestFollower<Request extends WithSteps> {
       );
     else if (typeof next === 'string') return;
     else if (act && isBefore(act.before, next)) player.seek(act.after);
-    else await this.#playTo((event) => isMilestone(event) || !isBefore(event, next));
-    await player.settled();
+    else yield* this.#playTo((event) => isMilestone(event) || !isBefore(event, next));
+    yield* settle({ player });
   }
 
   /** Takes at least as long as its line takes to read. Without a line, it cuts to the step. */
-  async #playTo(isStep: (event: AuroraEvent) => boolean): Promise<void> {
+  #playTo(isStep: (event: AuroraEvent) => boolean): Legs {
     const [player, moment] = [this.#player, this.moment()];
     const line = moment && this.#kind.lineFrom?.(moment);
-    player.stepTo(isStep, line ? readingMs(line.headline) : 0);
-    this.#played = line ? { line, jump: player.lastJump() } : null;
-    if (!line && (await player.settled()) && player.state() === 'stepping') player.finishStep();
+    return animate({ player }, isStep, line ? readingMs(line.headline) : 0, () => {
+      this.#played = line ? { line, jump: player.lastJump() } : null;
+    });
   }
 
   /** Returns the line of the latest animation, unless something else has moved the player since. */

@@ -25,6 +25,8 @@ import { Emitter } from '../../sim/engine/emitter.ts';
 import { comparePositions, type Position, seconds } from '../../sim/engine/time.ts';
 import type { ActionLine } from '../../text/caption.ts';
 import { DEFAULT_WORD } from '../../text/word.ts';
+import { arrive, travel } from '../director/traveler.ts';
+import { afterSeek } from '../run/after-seek.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { statementIn } from '../tracing/find-statement.ts';
 import { createFollower, type Follower } from './create-follower.ts';
@@ -37,7 +39,7 @@ import {
 } from './find-request.ts';
 import { formatRequests } from './format-requests.ts';
 import { isTypedArrival, precedesActions } from './past-write.ts';
-import { PlayThrough } from './play-through.ts';
+import { isAtMinor, PlayThrough } from './play-through.ts';
 import { seekToRead } from './read-word.ts';
 import { RequestFollower } from './request-follower.ts';
 import { WRITE } from './request-kinds.ts';
@@ -90,11 +92,7 @@ export class Stepper {
     this.#word = word;
     this.#player = player;
     this.#selection = selection;
-    this.#playThrough = new PlayThrough(
-      player,
-      () => this.#follower,
-      () => this.#changes.emit(),
-    );
+    this.#playThrough = new PlayThrough(player, () => this.#changes.emit());
     let isUnresolved = false;
     const followSelection = (): void => {
       isUnresolved = player.state() === 'seeking' && isTypedSelection(selection.getState());
@@ -110,8 +108,6 @@ export class Stepper {
       if (isUnresolved && player.state() !== 'seeking') followSelection();
       this.#stopIfLeft();
       this.#noteShown();
-      if (!this.isSeeking() && this.#playThrough.isDue())
-        void this.#enqueue(() => this.#playThrough.run());
     });
   }
 
@@ -206,16 +202,19 @@ export class Stepper {
     return this.#requests().length > 1 || this.#follower?.hasEarlierStep() === true;
   }
 
-  /** Runs a command from a settled step. It first completes the previous step's animation. */
-  #enqueue<T>(command: () => T | Promise<T>): Promise<T> {
+  /**
+   * Runs a command from a settled step, and resolves at the next one or as soon as an animation has
+   * started. `hasCut` is true if the player was still on its way to the step.
+   */
+  #enqueue<T>(command: (hasCut: boolean) => T | Promise<T>): Promise<T> {
     const player = this.#player;
     const run = async (): Promise<T> => {
       try {
-        this.#playThrough.cancel();
-        await player.settled();
-        if (player.state() === 'stepping') player.finishStep();
-        const result = await command();
-        await player.settled();
+        await afterSeek(player);
+        const hasCut = arrive(player);
+        await afterSeek(player);
+        const result = await command(hasCut);
+        await afterSeek(player);
         return result;
       } finally {
         this.#pendingCount--;
@@ -234,14 +233,16 @@ export class Stepper {
   forward(group: GroupId | null = null): Promise<boolean> {
     this.#group = group;
     const wasSeeking = this.isSeeking();
-    // A press during an animation only finishes it, so that no caption is skipped.
-    if (this.#follower && !wasSeeking && this.#player.state() === 'stepping')
-      return this.#enqueue(() => this.#playThrough.run(false)).then(() => true);
-    return this.#enqueue(async () => {
+    return this.#enqueue(async (hasCut) => {
+      // A press during an animation only finishes it, so that no caption is skipped.
+      if (hasCut && this.#follower) return true;
       const action = this.nextAction();
+      const takesStep =
+        action.kind === 'step' || (action.kind === 'crash' && !this.#follower?.isAtEnd());
       // A quick second press must not run an action whose label the user has not seen.
-      const isFound = (wasSeeking && action.kind !== 'step') || (await this.#runAction(action));
-      await this.#playThrough.run();
+      if (wasSeeking && action.kind !== 'step') return true;
+      const isFound = takesStep || (await this.#runAction(action));
+      if (this.#follower) this.#playThrough.start(this.#follower, takesStep);
       return isFound;
     });
   }
@@ -267,11 +268,10 @@ export class Stepper {
     if (action.kind === 'coalesce') return this.#followCoalescing();
     if (action.kind === 'next-statement') return this.#followNextStatement();
     if (action.kind === 'remedy') this.#follower?.apply(action.acts);
-    else if (action.kind === 'crash' && this.#follower?.isAtEnd())
+    else if (action.kind === 'crash')
       this.#player.executeAct({ op: 'crash', target: action.target });
     else if (action.kind === 'resume') this.#player.play();
     else if (action.kind === 'return') this.#leave();
-    else await this.#follower?.forward();
     return true;
   }
 
@@ -311,15 +311,12 @@ export class Stepper {
   async #followWrite(result: SearchResult): Promise<boolean> {
     if (result !== 'found') return result === 'canceled';
     this.#follow('write');
-    const moment = this.moment();
-    if (
-      moment &&
-      isWriteMoment(moment) &&
-      moment.request.isAccepted &&
-      moment.request.txn === null
-    ) {
-      await this.#follower?.forward();
-      if (this.#player.state() === 'stepping') this.#player.finishStep();
+    const [follower, moment] = [this.#follower, this.moment()];
+    const write = moment && isWriteMoment(moment) ? moment.request : null;
+    if (follower && write?.isAccepted && write.txn === null) {
+      const trip = travel(this.#player, follower.forward());
+      arrive(this.#player);
+      await trip;
     }
     return true;
   }
@@ -365,7 +362,7 @@ export class Stepper {
         if (!this.#follower?.hasEarlierStep()) this.#select(this.#requests().slice(0, -1));
         const from = this.#player.count();
         await this.#follower?.back();
-        if (this.#player.count() === from || !this.#playThrough.isAtMinorStep()) return;
+        if (this.#player.count() === from || !isAtMinor(this.#follower)) return;
       }
     });
   }

@@ -10,6 +10,7 @@ import { Activity, type ComponentType, useEffect, useState } from 'react';
 import { flushSync } from 'react-dom';
 import type { AppServices } from '../../app/app.ts';
 import { isSavedPage } from '../../app/browser/site.ts';
+import { arrive } from '../../app/director/traveler.ts';
 import { pauseTemporarily } from '../../app/run/pause-temporarily.ts';
 import type { ShareTab } from '../../app/store/ui-state.ts';
 import { IconButton } from '../kit/button.tsx';
@@ -86,6 +87,7 @@ function OutputForm({ id, Panel, ...props }: ShareLinkTabProps & Omit<FormatTab,
 export function ShareDialog() {
   const page = usePage();
   const { player, store } = page;
+  const { stepper } = page.playing;
   const tabs = offeredTabs(page);
   const { shareTab } = store.getState();
   const [tab, setTab] = useState<ShareTab>(tabs.find(({ id }) => id === shareTab)?.id ?? 'link');
@@ -96,6 +98,12 @@ export function ShareDialog() {
   const [isExpanded, setExpanded] = useState(tab !== 'link');
   // Pause while the dialog is open so that "this moment" stays fixed. Playback resumes on close.
   useEffect(() => pauseTemporarily(player), [player]);
+  useEffect(() => {
+    // Between two steps, no link would open the caption on screen.
+    const settleStep = () => stepper.isActive() && arrive(player);
+    settleStep();
+    return stepper.subscribe(settleStep);
+  }, [player, stepper]);
   useEffect(() => {
     // The screen behind the panel makes room for it (see `sandbox.module.css`). It returns to its
     // full width for the other tabs, which export the picture at its size on screen.

@@ -7,6 +7,7 @@ import {
   type Position,
 } from '../../sim/engine/time.ts';
 import type { FrameScheduler } from '../clock/frame-scheduler.ts';
+import { afterSeek } from '../run/after-seek.ts';
 import type { PlayerState, RunPlayer } from '../run/run-player.ts';
 import { type Legs, travelerOf, type Wait } from './traveler.ts';
 import { afterVisible } from './visible-timer.ts';
@@ -20,11 +21,17 @@ export interface TravelDeps extends PlayerDeps {
   reducedMotion(): boolean;
 }
 
-/** If the simulation cannot keep up with playback for this long, a cut ends the leg, because it is faster. */
-const MAX_PLAYBACK_MS = 4_000;
+/** If the simulation cannot keep up with playback, a cut ends the leg after twice its time, or after this long. */
+const MIN_TIMEOUT_MS = 4_000;
 
 const isHurried = ({ player }: PlayerDeps): boolean => travelerOf(player).isHurried();
 const mustCut = (deps: TravelDeps): boolean => isHurried(deps) || deps.reducedMotion();
+
+/** Starts a trip. Resolves at its end, or as soon as an animation has started. */
+export function setOff(player: RunPlayer, legs: Legs): Promise<void> {
+  travelerOf(player).go(legs);
+  return afterSeek(player);
+}
 
 export const delay =
   (deps: TravelDeps, ms: number): Wait =>
@@ -42,9 +49,12 @@ export function* settle({ player }: PlayerDeps): Legs {
 }
 
 /** Waits for work outside the player, such as a second simulation. */
-export function* waitFor(work: Promise<unknown>): Legs {
+export function* waitFor(work: () => Promise<unknown>): Legs {
   let isOver = false;
-  const end = work.then(() => (isOver = true));
+  // The player's subscribers learn of the previous leg only after this task's batch.
+  const end = Promise.resolve()
+    .then(work)
+    .then(() => (isOver = true));
   while (!isOver)
     yield (done) => {
       void end.then(done);
@@ -100,7 +110,7 @@ export function* timeLapse(deps: TravelDeps, { toUs, strideUs, jumpMs, catchUp }
     const startMs = frames.now();
     us = mustCut(deps) ? toUs : Math.min(toUs, us + strideUs);
     yield* cut(deps, endOfInstant(us));
-    if (catchUp) yield* waitFor(catchUp());
+    if (catchUp) yield* waitFor(catchUp);
     if (us < toUs && !mustCut(deps))
       yield delay(deps, Math.max(jumpMs / 2, jumpMs - (frames.now() - startMs)));
   }
@@ -110,6 +120,7 @@ export function* timeLapse(deps: TravelDeps, { toUs, strideUs, jumpMs, catchUp }
 export function* play(deps: TravelDeps, untilUs: Micros, rateUs: number): Legs {
   const { player } = deps;
   const userRateUs = player.rateUs();
+  const timeoutMs = Math.max(MIN_TIMEOUT_MS, (2_000 * (untilUs - player.shownUs())) / rateUs);
   let hasArrived = false;
   const playback: Wait = (done) => {
     const onTimeout = (): void => {
@@ -117,7 +128,7 @@ export function* play(deps: TravelDeps, untilUs: Micros, rateUs: number): Legs {
       done();
     };
     player.playUntil({ matches: () => false, deadlineUs: () => untilUs, onTimeout });
-    return delay(deps, MAX_PLAYBACK_MS)(done);
+    return delay(deps, timeoutMs)(done);
   };
   try {
     player.setRate(rateUs);

@@ -10,11 +10,12 @@ import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { assert } from '../../sim/engine/assert.ts';
 import { Emitter } from '../../sim/engine/emitter.ts';
 import { err, ok, type Result } from '../../sim/engine/result.ts';
-import { endOfInstant } from '../../sim/engine/time.ts';
+import { endOfInstant, type Micros } from '../../sim/engine/time.ts';
 import { formatList } from '../../text/format.ts';
+import { cut, play, settle, type TravelDeps } from '../director/legs.ts';
+import { type Legs, travelerOf } from '../director/traveler.ts';
 import { DEFAULT_PLAYBACK_RATE } from '../player/playback.ts';
 import type { QuestionController } from '../questions/question-controller.ts';
-import type { RunPlayer } from '../run/run-player.ts';
 import type { AppStore } from '../store/app-store.ts';
 import type { PracticeAddress } from './practice-address.ts';
 import { nextSeed, randomSeed, type Seed, seedNumber } from './seed.ts';
@@ -31,11 +32,9 @@ interface ProblemFrame {
   readonly time: Omit<FrameDisplay, 'theme'>;
 }
 
-interface PracticeDeps {
-  readonly player: RunPlayer;
+interface PracticeDeps extends TravelDeps {
   readonly store: AppStore;
   readonly questions: QuestionController;
-  reducedMotion(): boolean;
 }
 
 /** How long a step of “Show me” plays. Its caption stays until the reader moves on. */
@@ -202,14 +201,13 @@ export class PracticeController {
       this.#current = attempt;
     });
     this.#changes.emit();
-    if (startUs < toUs) void this.#play(attempt, idleFromUs ?? toUs, toUs);
+    if (startUs < toUs) travelerOf(player).go(this.#play(startUs, idleFromUs ?? toUs, toUs));
   }
 
-  async #play(attempt: Attempt, idleFromUs: number, toUs: number): Promise<void> {
-    const { player } = this.#deps;
-    if (!(await player.settled()) || this.current() !== attempt) return;
-    player.setRate(Math.ceil((idleFromUs - player.position().timeUs) / STEP_SECONDS));
-    const onTimeout = (): void => player.seek(endOfInstant(toUs));
-    player.playUntil({ matches: () => false, deadlineUs: () => idleFromUs, onTimeout });
+  *#play(fromUs: Micros, idleFromUs: Micros, toUs: Micros): Legs {
+    const rateUs = Math.ceil((idleFromUs - fromUs) / STEP_SECONDS);
+    yield* settle(this.#deps);
+    yield* play(this.#deps, idleFromUs, rateUs);
+    yield* cut(this.#deps, endOfInstant(toUs));
   }
 }

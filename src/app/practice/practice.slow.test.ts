@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { PRACTICE_NAMES } from '../../lessons/names.ts';
 import { decodeLink } from '../../scenario/links/link.ts';
 import { createTestApp, type TestApp } from '../app.testkit.ts';
+import { pauseTemporarily } from '../run/pause-temporarily.ts';
 import { formatRoute, parseRoute } from '../url/route.ts';
 
 const PROBLEM = '#q=practice-vdl&seed=7';
@@ -151,4 +152,18 @@ it.each(PRACTICE_NAMES)('plays each step of %s to the moment that its link opens
     expect((await open(address.hash)).player.hash()).toBe(player.hash());
   }
   expect(address.index).toBe(0);
+});
+
+it('holds a step under a dialog, and ends it at the default speed', async () => {
+  const { practice, player, frames } = await open();
+  const rateUs = player.rateUs();
+  while (!player.isPlaying()) expect(practice.step(1)).toBe(true);
+  frames.advance(1_000, 100);
+  const [shownUs, closeDialog] = [player.shownUs(), pauseTemporarily(player)];
+  frames.advance(20_000, 100);
+  closeDialog();
+  expect([player.shownUs(), player.isPlaying()]).toEqual([shownUs, true]);
+  frames.advance(5_000, 100);
+  const { problem, step } = practice.current()!;
+  expect([player.shownUs(), player.rateUs()]).toEqual([problem.steps[step - 1]?.toUs, rateUs]);
 });

@@ -16,7 +16,7 @@ const BURST_JUMPS = 5;
 const JUMP_MS = 400;
 
 /** Waits for both simulations. Returns false if the reader has taken over. */
-export async function arrive({ player, playing }: Services): Promise<boolean> {
+export async function settleBoth({ player, playing }: Services): Promise<boolean> {
   const jump = player.lastJump();
   if (!(await player.settled())) return false;
   await mirroredRunOf(playing).whenCaughtUp();
@@ -30,7 +30,7 @@ export function timeLapseBurst(
   isWatched: boolean,
 ): Promise<boolean> {
   const strideUs = isWatched ? BURST_US / BURST_JUMPS : BURST_US;
-  const catchUp = () => mirroredRunOf(playing).whenCaughtUp();
+  const catchUp = mirroredRunOf(playing).whenCaughtUp;
   return travel(player, timeLapse(playing, { toUs, strideUs, jumpMs: JUMP_MS, catchUp }));
 }
 

@@ -8,8 +8,10 @@ import { crashAtBacklogPeak } from '../../scenario/compare/backlog-peak.ts';
 import { endOfInstant, type Micros, millis, seconds } from '../../sim/engine/time.ts';
 import type { AppServices } from '../app.ts';
 import { mirroredRunOf } from '../compare/mysql-run.ts';
+import { animate, cut, settle } from '../director/legs.ts';
+import type { Legs } from '../director/traveler.ts';
 import type { PacedPhase } from '../run/run-player.ts';
-import { addActs, arrive, returnToStart, timeLapseBurst } from './bursts.ts';
+import { addActs, returnToStart, settleBoth, timeLapseBurst } from './bursts.ts';
 import { phaseChangesOf } from './failover-reader.ts';
 import type { BothClusters } from './reader.ts';
 
@@ -52,9 +54,9 @@ export const hasRacedThroughFailover = ({ race, failover: { pair } }: BothCluste
 
 /**
  * Seeks to the next change of phase on either side, or else to `limitUs`. Aurora's is found on the
- * way, so no event is simulated ahead. Resolves to null if the reader has taken over.
+ * way, so no event is simulated ahead.
  */
-async function seekToChange({ player, playing }: Services, both: BothClusters, limitUs: Micros) {
+function* seekToChange({ player, playing }: Services, both: BothClusters, limitUs: Micros) {
   const fromUs = player.position().timeUs;
   const mysqlUs = mysqlChangesUs(both).find((us) => us >= fromUs && us < limitUs);
   const auroraChange = () => phaseChangesOf(playing).aurora.find(({ at }) => at.timeUs > fromUs);
@@ -65,41 +67,37 @@ async function seekToChange({ player, playing }: Services, both: BothClusters, l
   // After Previous step, the change is known before the playhead reaches it.
   const hasChanged = (timeUs: Micros) => (auroraChange()?.at.timeUs ?? Infinity) <= timeUs;
   player.seekUntil(toUs, ({ notes, timeUs }) => notes.length > 0 && hasChanged(timeUs));
-  if (!(await player.settled())) return null;
+  yield* settle(playing);
   const nowUs = player.position().timeUs;
-  player.seek(endOfInstant(nowUs));
+  yield* cut(playing, endOfInstant(nowUs));
   const aurora = auroraChange();
   if (aurora?.at.timeUs === nowUs) return aurora.kind === 'recovery' ? 'own stop' : 'change';
   return nowUs < limitUs ? 'change' : 'limit';
 }
 
 /** Skips a wait, or plays MySQL's replay. It stops at `limitUs` at the latest. */
-export async function goToNextPhase(
-  services: Services,
-  both: BothClusters,
-  limitUs = Infinity,
-): Promise<void> {
+export function* toNextPhase(services: Services, both: BothClusters, limitUs = Infinity): Legs {
   const { player } = services;
-  if (player.state() === 'stepping') return player.finishStep();
   const { failover, resumption } = both;
   const [openUs = Infinity, nowUs] = [mysqlChangesUs(both).at(-1), player.position().timeUs];
   // The strip ends MySQL's outage only at its next commit.
   const endUs = Math.min(justAfter(resumption?.atUs ?? openUs), limitUs);
   const isDraining = failover.phases.mysql?.kind === 'recovery' && !isAuroraDue(both);
   if (isDraining && openUs < Infinity)
-    return player.stepTo(
+    return yield* animate(
+      services,
       endOfInstant(endUs),
       Math.min(DRAIN_MS, MIN_DRAIN_MS + (openUs - nowUs) / 1_000),
     );
   const advance = (spanUs: Micros) =>
     seekToChange(services, both, Math.min(player.position().timeUs + spanUs, limitUs));
-  let found = nowUs < limitUs ? await advance(MAX_PHASE_US) : null;
-  while (found === 'change') found = await advance(settleUs(services, player.position().timeUs));
+  let found = nowUs < limitUs ? yield* advance(MAX_PHASE_US) : null;
+  while (found === 'change') found = yield* advance(settleUs(services, player.position().timeUs));
   const { timeUs } = player.position();
   // A replay that is too short to decide anything gets no stop of its own.
   const isOver = openUs <= timeUs - SETTLE_US + MAX_TIE_US;
   const isLast = !auroraPhaseAt(services, timeUs) && !auroraPhaseAt(services, endUs);
-  if (found && isOver && isLast) player.seek(endOfInstant(endUs));
+  if (found && isOver && isLast) yield* cut(services, endOfInstant(endUs));
 }
 
 /** Returns the stops of the latest failover that lie behind the playhead, while that is the subject. */
@@ -160,11 +158,11 @@ export async function startCrashBurst(
   player.pause();
   const isAgain = !!failover.burst && isAtResult;
   if (start.index !== undefined && !(await returnToStart(services, start.at, start.index))) return;
-  const timeline = (await arrive(services)) && mirroredRunOf(playing).timeline;
+  const timeline = (await settleBoth(services)) && mirroredRunOf(playing).timeline;
   if (!timeline) return;
   const at = player.position();
   const acts = crashAtBacklogPeak(timeline.kernel, at, logMb, player.writerAt(at));
-  if (!addActs(services, acts) || !(await arrive(services))) return;
+  if (!addActs(services, acts) || !(await settleBoth(services))) return;
   if (!(await timeLapseBurst(services, justAfter(acts[1].at.timeUs), !isAgain)) || !isAgain) return;
   const resumption = findResumption(timeline.kernel, []);
   if (resumption) player.seek(endOfInstant(justAfter(resumption.atUs)));

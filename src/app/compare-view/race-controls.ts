@@ -16,17 +16,19 @@ import { quoteWord } from '../../text/word.ts';
 import type { AppServices } from '../app.ts';
 import { performActWithToast } from '../commands/acts.ts';
 import { mirroredRunOf } from '../compare/mysql-run.ts';
+import { animate, cut, setOff } from '../director/legs.ts';
+import type { Legs } from '../director/traveler.ts';
 import { interventionLimitMessage } from '../run/run-history.ts';
 import { sendWord } from '../stepper/send-word.ts';
 import { followsOwnStatement, lastTypedAct } from '../store/own-statement-choice.ts';
 import type { ViewAction } from '../store/ui-state.ts';
 import { timeLapseBurst } from './bursts.ts';
 import {
-  goToNextPhase,
   hasNextPhase,
   hasRacedThroughFailover,
   pastPhaseStops,
   startCrashBurst,
+  toNextPhase,
 } from './failover-controls.ts';
 import type { BothClusters } from './reader.ts';
 import {
@@ -70,14 +72,10 @@ async function startRace({ player, playing, store }: Services): Promise<void> {
   if (result === 'none') store.getState().toast(interventionLimitMessage(), { tone: 'problem' });
 }
 
-async function goToNextStop({ player }: Services, { stops, mysql }: RaceMoment): Promise<void> {
-  const toUs = stops.find((us) => us > player.shownUs());
-  if (toUs === undefined) return;
-  if (toUs - player.shownUs() > (mysql.replica ? MAX_QUEUED_US : MAX_ANIMATED_US)) {
-    player.seek(endOfInstant(toUs - RUN_UP_US));
-    if (!(await player.settled())) return;
-  }
-  player.stepTo(endOfInstant(toUs), STEP_MS);
+function* toRaceStop(services: Services, { mysql }: RaceMoment, toUs: Micros): Legs {
+  if (toUs - services.player.shownUs() > (mysql.replica ? MAX_QUEUED_US : MAX_ANIMATED_US))
+    yield* cut(services, endOfInstant(toUs - RUN_UP_US));
+  yield* animate(services, endOfInstant(toUs), STEP_MS);
 }
 
 /** Beside replicas that are not ready, the label must not promise the race to them. */
@@ -92,9 +90,11 @@ const raceAction = (
 
 /** With zones A and B down, the experiment goes on until Aurora's replica stops answering. */
 function aloneAction(services: Services, both: BothClusters): ViewAction | null {
+  const { player } = services;
   if (!both.replicas?.isAlone) return null;
+  const skip = () => takeStep(player, () => setOff(player, toNextPhase(services, both)));
   return both.replicas.aurora === 'open' && hasNextPhase(both)
-    ? { label: 'Skip to Aurora’s failover', run: () => goToNextPhase(services, both) }
+    ? { label: 'Skip to Aurora’s failover', run: skip }
     : { label: 'Restart zones A and B', run: () => restartZonesAAndB(services) };
 }
 
@@ -118,13 +118,14 @@ const skipOutage = ({ player }: Services, { atUs }: Resumption): void =>
 
 function nextStep(services: Services, both: BothClusters): (() => unknown) | null {
   const { race, replicas, failover, resumption } = both;
-  const nowUs = services.player.shownUs();
+  const { player } = services;
+  const nowUs = player.shownUs();
   const raceUs = nextRaceStopUs(both, nowUs);
   const [crashUs = -1, burst] = [failover.burst?.endUs, !race && replicas?.burst];
   if (nowUs < crashUs) return () => timeLapseBurst(services, justAfter(crashUs), true);
-  if (hasNextPhase(both)) return () => goToNextPhase(services, both, raceUs);
+  if (hasNextPhase(both)) return () => setOff(player, toNextPhase(services, both, raceUs));
   if (burst) return () => playBurst(services, burst);
-  if (race && raceUs !== undefined) return () => goToNextStop(services, race);
+  if (race && raceUs !== undefined) return () => setOff(player, toRaceStop(services, race, raceUs));
   // A race must not end in an outage that time alone would end.
   return race && resumption && (() => skipOutage(services, resumption));
 }

@@ -20,12 +20,14 @@ import { buildReplicaView, type ReplicaView } from '../../sim/mysql/replica-view
 import { blocksWrites } from '../../status/cluster/condition.ts';
 import type { AppServices } from '../app.ts';
 import { mirroredRunOf } from '../compare/mysql-run.ts';
+import { cut, settle, waitFor } from '../director/legs.ts';
+import { type Legs, travel } from '../director/traveler.ts';
 import type { PacedPhase } from '../run/run-player.ts';
 import { diagnosePlayer } from '../selectors/diagnosis.ts';
 import { seekTo } from '../stepper/find-request.ts';
 import { chooseWordActs } from '../stepper/send-word.ts';
 import { idleSession } from '../stepper/sessions.ts';
-import { addActs, arrive, returnToStart, timeLapseBurst } from './bursts.ts';
+import { addActs, returnToStart, settleBoth, timeLapseBurst } from './bursts.ts';
 
 type Services = Pick<AppServices, 'player' | 'playing' | 'store'>;
 
@@ -62,21 +64,30 @@ function launchEndUs({ player }: Services): Micros | null {
   return endUs !== undefined && endUs > player.shownUs() ? endUs : null;
 }
 
+/** Cuts ahead while `nextStrideUs` returns a span. It is called once both simulations have arrived. */
+function* cutAhead({ playing }: Services, max: number, nextStrideUs: () => Micros | null): Legs {
+  yield* settle(playing);
+  for (let left = max; left > 0; left--) {
+    yield* waitFor(mirroredRunOf(playing).whenCaughtUp);
+    const strideUs = nextStrideUs();
+    if (strideUs === null) return;
+    yield* cut(playing, endOfInstant(Math.floor(playing.player.shownUs()) + strideUs));
+  }
+}
+
 /** Skips the start of new machines, or else all that MySQL's replica must do until it is ready. */
 export async function skipReplicaWait(services: Services): Promise<void> {
   const { player } = services;
   const launchedUs = launchEndUs(services);
-  if (launchedUs !== null) {
-    // Playback goes on with the time-lapse of the copy.
-    player.keepPlayingAcross(() => player.seek(endOfInstant(launchedUs + STRIDE_US)));
-    return;
-  }
-  for (let left = MAX_STRIDES; left > 0; left--) {
+  // Playback goes on with the time-lapse of the copy.
+  if (launchedUs !== null)
+    return player.keepPlayingAcross(() => player.seek(endOfInstant(launchedUs + STRIDE_US)));
+  const nextStrideUs = () => {
     const replica = readReplica(services);
-    if (!replica || !awaitedStage(replica)) return;
-    player.seek(endOfInstant(Math.floor(player.shownUs()) + remainingUs(replica)));
-    if (!(await arrive(services))) return;
-  }
+    return replica && awaitedStage(replica) ? remainingUs(replica) : null;
+  };
+  player.pause();
+  await travel(player, cutAhead(services, MAX_STRIDES, nextStrideUs));
 }
 
 /** At the usual rate the copy would take hours, so playback shows it as a time-lapse. */
@@ -147,7 +158,7 @@ export async function raceAfterBurst(
     { at, act: burstAct(perSecond, appliers) },
     ...[acts.reservation, update].map((act) => ({ at: later, act })),
   ];
-  if (!addActs(services, added) || !(await arrive(services))) return true;
+  if (!addActs(services, added) || !(await settleBoth(services))) return true;
   const burst = latestBurst(player.run(), player.position());
   if (burst) await playBurst(services, burst);
   return true;
@@ -166,10 +177,10 @@ export function killZonesAAndB(services: Services): void {
 /** While playback is paused, this also goes on until both databases write again. */
 export async function restartZonesAAndB(services: Services): Promise<void> {
   const { player, playing } = services;
-  if (!switchZonesAAndB(services, 'restore-zone')) return;
-  for (let left = MAX_RESTART_STRIDES; left > 0 && (await arrive(services)); left--) {
-    const isMysqlStopped = mirroredRunOf(playing).view()?.isStopped;
-    if (!isMysqlStopped && !blocksWrites(diagnosePlayer(player))) return;
-    player.seek(endOfInstant(Math.floor(player.shownUs()) + STRIDE_US));
-  }
+  if (!switchZonesAAndB(services, 'restore-zone') || player.isPlaying()) return;
+  const nextStrideUs = () =>
+    mirroredRunOf(playing).view()?.isStopped || blocksWrites(diagnosePlayer(player))
+      ? STRIDE_US
+      : null;
+  await travel(player, cutAhead(services, MAX_RESTART_STRIDES, nextStrideUs));
 }

@@ -4,6 +4,7 @@
  */
 import type { Run } from '../../scenario/run.ts';
 import type { Micros, Position } from '../../sim/engine/time.ts';
+import { arrive } from '../director/traveler.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 
 interface TakenStep {
@@ -15,8 +16,8 @@ interface TakenStep {
 const stepsOf = new WeakMap<Run, readonly TakenStep[]>();
 
 export async function takeStep(player: RunPlayer, move: () => unknown): Promise<void> {
-  // A press during an animation only finishes it.
-  if (player.state() === 'stepping') return player.finishStep();
+  // A press on the way to a stop only arrives there.
+  if (arrive(player)) return;
   const step: TakenStep = { from: player.position() };
   stepsOf.set(player.run(), [...(stepsOf.get(player.run()) ?? []), step]);
   await move();

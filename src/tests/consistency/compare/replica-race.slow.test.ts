@@ -270,6 +270,17 @@ it('shows that only MySQL’s replica goes on answering without zones A and B', 
   expect(view.mainLabel()).toBe('Race “hello” to its commit');
 });
 
+it('stops for Pause while it goes through the restart of zones A and B', async () => {
+  const view = await openReplicas();
+  await race(view, { perSecond: 30, appliers: 4 });
+  view.link(/^Kill zones/)!.run();
+  await view.press();
+  const [shownUs, restart] = [view.player.shownUs(), view.press()];
+  view.player.pause();
+  await restart;
+  expect(view.player.shownUs()).toBe(shownUs);
+});
+
 it('asks for the workload’s row if zones A and B are killed before any word', async () => {
   const view = await openReplicas();
   for (const id of ['A', 'B']) view.click(id);

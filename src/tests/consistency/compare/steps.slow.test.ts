@@ -88,3 +88,27 @@ it.each(['Pause', 'a dialog'])('%s stops time in “Crash during a burst”', as
   await wait(10_000);
   expect(!!read().failover.phases.mysql).toBe(cause === 'a dialog');
 });
+
+it('holds a step of the race under a dialog, and arrives at a second press', async () => {
+  const [view, cutting] = [await openTwoClusters(undefined, false), await openTwoClusters()];
+  const { player, frames, press } = view;
+  for (const each of [view, cutting, view, cutting]) await each.press();
+  frames.advance(500, 100);
+  const [shownUs, closeDialog] = [player.shownUs(), pauseTemporarily(player)];
+  frames.advance(5_000, 100);
+  closeDialog();
+  expect([player.shownUs(), player.state()]).toEqual([shownUs, 'stepping']);
+  await press();
+  expect(readStop(view)).toEqual(readStop(cutting));
+  for (const each of [view, cutting]) each.link(/^Previous/)?.run();
+  expect(readStop(view)).toEqual(readStop(cutting));
+});
+
+it('arrives at the crash if Next step is pressed during its burst', async () => {
+  const [view, cutting] = [await openTwoClusters(undefined, false), await openTwoClusters()];
+  await cutting.link(/^Crash during/)?.run();
+  const burst = view.link(/^Crash during/)?.run();
+  while (!isTimeRunning(view.player)) await nextTask();
+  await Promise.all([view.press(), burst]);
+  expect(readStop(view)).toEqual(readStop(cutting));
+});

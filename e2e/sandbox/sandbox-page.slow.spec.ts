@@ -391,6 +391,24 @@ test('Share keeps the current step, and its link opens that step', async ({
   }
 });
 
+test('Share cuts a step’s animation short, so that its link opens the same caption', async ({
+  page,
+  openInNewContext,
+}) => {
+  await page.goto('/');
+  await page.getByRole('button', { name: 'Step through a write' }).click();
+  await page.getByRole('button', { name: 'Next step' }).click();
+  await expect(caption(page)).toHaveAttribute('data-caption', 'step.sent');
+  await page.getByRole('button', { name: 'Next step' }).click();
+  await page.getByRole('button', { name: 'Share' }).click();
+  const panel = page.getByRole('dialog', { name: 'Share' });
+  await expect(panel).toContainText('This link opens this step.');
+  await expect(caption(page)).toHaveAttribute('data-caption', 'step.stored');
+  await waitUntilSettled(page);
+  const opened = await openInNewContext(await panel.getByLabel('Link').inputValue());
+  await expect(caption(opened)).toHaveAttribute('data-caption', 'step.stored');
+});
+
 test('an exported picture of the sandbox includes its caption', async ({ page }) => {
   await page.goto('/');
   await nodeButton(page, 'A1').click();

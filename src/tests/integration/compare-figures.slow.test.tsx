@@ -12,7 +12,7 @@ it('counts no commits at a moment before those that Compare has kept', async () 
   const link = { run: createHomeRun(), at: endOfInstant(seconds(45)), play: false, title: '' };
   await renderPage({ hash: encodeLink({ ...link, ui: { view: 'compare' } }) });
   await runFramesUntil(shows('Both columns cover the time since'));
-  act(() => currentPage().player.seek(endOfInstant(seconds(1))));
+  act(() => currentPage().director.seek(endOfInstant(seconds(1))));
   await runFramesUntil(shows('Only the run’s latest commits are kept'));
   expect(document.body.textContent).toContain('Recent commits––');
 });
@@ -33,14 +33,14 @@ it('counts both systems over the same period while MySQL catches up', async () =
   onTestFinished(() => visibility.mockRestore());
   const before = readCommitCounts();
   const page = currentPage();
-  act(() => page.player.seek(endOfInstant(seconds(5))));
+  act(() => page.director.seek(endOfInstant(seconds(5))));
   await runFramesUntil(() => page.player.state() === 'paused');
   expect(mirroredRunOf(page).timeUs).toBe(seconds(1));
   expect(readCommitCounts()).toEqual(before);
   expect(document.body.textContent).toMatch(/Both columns end at 1\.0+\ss/);
 
   // Aurora's history then starts after MySQL's has ended.
-  act(() => page.player.seek(endOfInstant(seconds(45))));
+  act(() => page.director.seek(endOfInstant(seconds(45))));
   await runFramesUntil(shows('The figures return once'));
   expect(document.body.textContent).toContain('Recent commits––');
 

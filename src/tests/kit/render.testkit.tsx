@@ -172,7 +172,7 @@ export async function renderPage(options: PageOptions = {}) {
 }
 
 export async function closePage(): Promise<void> {
-  page?.player.pause();
+  page?.director.pause();
   page = null;
   cleanup();
   // Radix releases its focus traps in a timer.

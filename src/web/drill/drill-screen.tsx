@@ -95,7 +95,7 @@ function useContentFocus(report: Report | null) {
 export function DrillScreen() {
   const page = usePage();
   const subscribe = useCallback((notify: () => void) => page.questions.subscribe(notify), [page]);
-  const report = useSyncExternalStore(subscribe, () => findReport(page));
+  const report = useSyncExternalStore(subscribe, () => findReport(page.app));
   const isDragging = useDropAndPaste(report !== null);
   const main = useContentFocus(report);
   const open = (next: Report): void => {

@@ -73,7 +73,7 @@ function usePainting(
       if (controls.question === question) host.show(draw);
     };
     paint();
-    return followPlayback(page, paint);
+    return followPlayback(page.app, paint);
   }, [page, controls, picture, question, heightPx]);
   useScreenExport(() => ({
     says: page.questions.caption()?.headline ?? '',

@@ -9,8 +9,8 @@ const controlsByPage = new WeakMap<AppServices, IncidentControls>();
 
 export function useIncidentControls(): IncidentControls {
   const page = usePage();
-  const controls = controlsByPage.get(page) ?? new IncidentControls(page);
-  controlsByPage.set(page, controls);
+  const controls = controlsByPage.get(page.app) ?? new IncidentControls(page.app);
+  controlsByPage.set(page.app, controls);
   return controls;
 }
 
@@ -19,6 +19,9 @@ export function useIncident<T>(select: (controls: IncidentControls) => T): T {
   const page = usePage();
   const controls = useIncidentControls();
   const selectStable = useShallow(select);
-  const subscribe = useCallback((listener: () => void) => followPlayback(page, listener), [page]);
+  const subscribe = useCallback(
+    (listener: () => void) => followPlayback(page.app, listener),
+    [page],
+  );
   return useSyncExternalStore(subscribe, () => selectStable(controls));
 }

@@ -17,7 +17,7 @@ interface EngineFaultCardProps {
  * back or reset the run.
  */
 export function EngineFaultCard({ fault }: EngineFaultCardProps) {
-  const { player, director, links, questions } = usePage();
+  const { player, director, links, questions } = usePage().app;
   const isPrivate = listScreenUserData({ links, questions }).length > 0;
   const link = isPrivate ? LINK_LEFT_OUT_TEXT : links.currentLink();
   const report = `${fault.message}\n${link}\nState hash ${player.hash()}\n${fault.details}`;

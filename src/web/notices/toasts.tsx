@@ -16,7 +16,7 @@ import styles from './toasts.module.css';
  * older-engine warning and the update notice.
  */
 export function Toasts() {
-  const { player, store } = usePage();
+  const { player, store } = usePage().app;
   const reload = useCommand('reload');
   const toasts = useAppState((state) => state.toasts);
   const hasUpdate = useAppState((state) => state.updateAvailable);

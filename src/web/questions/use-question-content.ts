@@ -69,6 +69,6 @@ function createContentStore(app: Services) {
 /** Returns the question's text and controls, and re-renders only when they change. */
 export function useQuestionContent(): QuestionContent {
   const page = usePage();
-  const { subscribe, get } = useMemo(() => createContentStore(page), [page]);
+  const { subscribe, get } = useMemo(() => createContentStore(page.app), [page]);
   return useSyncExternalStore(subscribe, get);
 }

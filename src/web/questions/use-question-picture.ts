@@ -33,8 +33,8 @@ function activate({ questions, store }: PageServices, target: ClusterTarget): vo
 }
 
 /** Paints each frame of the open question, with a transition when its entities move. */
-function createPainter(app: PageServices, host: PictureHost<ClusterTarget>, stage: HTMLElement) {
-  const { player, questions, sandbox } = app;
+function createPainter(page: PageServices, host: PictureHost<ClusterTarget>, stage: HTMLElement) {
+  const { app, player, questions, sandbox } = page;
   let lastBoxes: QuestionPicture['boxes'] | null = null;
   let lastSliderSteps: readonly number[] = [];
   let renderer: { readonly question: Question; readonly draw: QuestionRenderer } | null = null;

@@ -71,7 +71,7 @@ interface LinkOptionsProps extends LinkExtrasRowsProps {
 export function LinkOptions({ onStartChange, ...props }: LinkOptionsProps) {
   const page = usePage();
   if (page.practice.current() || page.lessons.log.editor()) return null;
-  const screenOption = ['screen', describeScreen(page)] as const;
+  const screenOption = ['screen', describeScreen(page.app)] as const;
   const options = page.questions.shortUrlHash() ? [screenOption, ...START_OPTIONS] : START_OPTIONS;
   return (
     <div className={styles['options']}>

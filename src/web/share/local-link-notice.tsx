@@ -37,7 +37,7 @@ export function LocalLinkNotice({
         Redoscope.
       </p>
       {children}
-      <Button icon={Download} onClick={() => void saveStandalonePage(page, subject)}>
+      <Button icon={Download} onClick={() => void saveStandalonePage(page.app, subject)}>
         Save as a web page
       </Button>
     </div>

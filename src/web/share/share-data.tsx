@@ -114,7 +114,7 @@ export function ShareDataTab() {
             type="button"
             className="button"
             aria-label="Save this run as a file"
-            onClick={() => downloadRunFile(page)}
+            onClick={() => downloadRunFile(page.app)}
           >
             Save
           </button>

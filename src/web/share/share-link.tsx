@@ -37,14 +37,14 @@ export function ShareLinkTab({ isExpanded, onExpand, shared }: ShareLinkTabProps
   // A step or a seek can end after the panel opens, and the link must follow it.
   useRunSummary((summary) => summary.position);
   const [chosenStart, setStart] = useState<LinkStart | null>(null);
-  const start = chosenStart ?? defaultLinkStart(page);
+  const start = chosenStart ?? defaultLinkStart(page.app);
   const [extras, setExtras] = useState<LinkExtras>({
     title: page.store.getState().linkTitle,
     view: true,
     rate: true,
     theme: false,
   });
-  const link = buildLink(page, start, extras);
+  const link = buildLink(page.app, start, extras);
   const moreOptions = isExpanded ? null : (
     <Button kind="quiet" className={styles['more']} onClick={onExpand}>
       More options
@@ -57,7 +57,7 @@ export function ShareLinkTab({ isExpanded, onExpand, shared }: ShareLinkTabProps
       link={link}
       subject="screen"
       title={extras.title.trim()}
-      description={describeLink(page, start)}
+      description={describeLink(page.app, start)}
       includes={<LinkUserData link={link} />}
       isShort={start === 'screen'}
       moreButtons={moreOptions}
@@ -83,7 +83,7 @@ export function LinkTooLargeNotice({ children }: { readonly children?: ReactNode
         <Button
           kind="primary"
           autoFocus={isPanelOpening()}
-          onClick={() => downloadRunFile(page, page.player.destination())}
+          onClick={() => downloadRunFile(page.app, page.player.destination())}
         >
           Save this run as a file
         </Button>

@@ -40,7 +40,7 @@ export function ShareWebPageTab({ shared }: ShareLinkTabProps) {
       <div className={styles['actions']}>
         <Button
           kind="primary"
-          onClick={() => void saveStandalonePage(page, shared ? { tour: shared.tour } : chosen)}
+          onClick={() => void saveStandalonePage(page.app, shared ? { tour: shared.tour } : chosen)}
         >
           Save web page
         </Button>

@@ -39,7 +39,7 @@ const CAPTIONS_OPTION = ['words', 'captions'] as const;
  */
 const exporters = new WeakMap<PageServices['player'], VideoExporter>();
 
-function exporterFor({ player }: PageServices): VideoExporter {
+function exporterFor({ app: { player } }: PageServices): VideoExporter {
   const exporter = exporters.get(player) ?? new VideoExporter(player);
   exporters.set(player, exporter);
   return exporter;
@@ -55,7 +55,7 @@ export function ShareVideoTab() {
   );
   const [problem, setProblem] = useState<string | null>(null);
   useEffect(() => {
-    const { player } = page;
+    const { player } = page.app;
     if (exporter.progress()) return;
     exporter
       .withPlayer(async (offscreen) => {
@@ -109,7 +109,7 @@ function VideoOptionsForm({ page, exporter, initialRange }: VideoOptionsFormProp
           theme,
           burnInCaptions: include.words,
           hasLink: exportLink.link() !== null,
-          ...currentViewOptions(page),
+          ...currentViewOptions(page.app),
         }
       : null;
   return (

@@ -47,7 +47,7 @@ function NeedsApp() {
   return (
     <NeedsAppNotice
       key={place?.index}
-      getLink={() => currentAppLink(page)}
+      getLink={() => currentAppLink(page.app)}
       message={problem}
       goBack={goBack}
     />

@@ -30,7 +30,7 @@ export function IdleTasks() {
       import('../../app/sandbox/details/details.ts'),
       import('../frame/menu/machine-menu.ts'),
       import('../frame/terms/definition-card.tsx'),
-      import('../../app/ahead/look-ahead.ts').then(({ lookAheadOf }) => lookAheadOf(page)),
+      import('../../app/ahead/look-ahead.ts').then(({ lookAheadOf }) => lookAheadOf(page.app)),
     ]);
   }, [page]);
   return null;

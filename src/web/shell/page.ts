@@ -95,6 +95,7 @@ export function createPageServices(
   };
   return {
     ...app,
+    app,
     headerActions,
     act,
     openFiles,
@@ -105,7 +106,7 @@ export function createPageServices(
 
 /** Replaces the poster with the open screen. The sandbox does not wait for the shell. */
 export async function showPage(page: PageServices, hasShownSandbox: boolean): Promise<void> {
-  const { store, questions, player, links } = page;
+  const { store, questions, player, links } = page.app;
   const currentModule = () => moduleOf(store.getState().screen, questions.question !== null);
   let isShown = hasShownSandbox;
   // The sandbox's account reads the link's events, and loads only once the sandbox is shown.

@@ -85,7 +85,7 @@ function listenForInput(page: PageServices, isTour: boolean): void {
     listenForTourKeys(
       links.tours,
       () => 'embed',
-      (direction) => stepAlone(page, direction),
+      (direction) => stepAlone(page.app, direction),
     );
   // Of the app's commands, an embed has only Undo and Redo, for the edits of a log.
   const commands = page.commands.filter(({ id }) => id === 'undo' || id === 'redo');

@@ -15,6 +15,7 @@ import {
 import { useStore } from 'zustand';
 import type { AppServices } from '../../../app/app.ts';
 import type { Command } from '../../../app/commands/command.ts';
+import type { ReadonlyPlayer } from '../../../app/run/run-player.ts';
 import type { HeaderActions } from '../../../app/sandbox/header-actions.ts';
 import type { SandboxController } from '../../../app/sandbox/sandbox-controller.ts';
 import type { AppState, PlayerSummary } from '../../../app/store/app-store.ts';
@@ -23,7 +24,10 @@ import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import type { ViewExportRegistry } from './view-export.ts';
 
 /** The app's services, created once in `shell/start.ts`. */
-export interface PageServices extends AppServices {
+export interface PageServices extends Omit<AppServices, 'player'> {
+  readonly player: ReadonlyPlayer;
+  /** For application logic, and for edits of the run. `director` moves time. */
+  readonly app: AppServices;
   readonly headerActions: HeaderActions;
   readonly sandbox: SandboxController;
   /** Set only in an embed, whose header replaces the app's. */

@@ -66,7 +66,7 @@ export function useShareSubject(offersAnswers: boolean) {
       return 'answers';
     if (showsTour) return openSubject;
     // An old draft must not take the place of the link that the user came for.
-    const isEditing = draft.moments.at(-1)?.link === captureMoment(page).link;
+    const isEditing = draft.moments.at(-1)?.link === captureMoment(page.app).link;
     return isEditing || shareTab === 'tour' ? 'draft' : 'moment';
   });
   useEffect(() => tourDraft.state.subscribe(() => choose('draft')), [tourDraft]);

@@ -31,7 +31,7 @@ function useEditorActions() {
     if (target instanceof HTMLTextAreaElement) target.scrollIntoView({ block: 'center' });
   };
   const capture = (use: (moment: CapturedMoment) => void): void => {
-    const moment = captureMoment(page);
+    const moment = captureMoment(page.app);
     if (isPartialLink(moment.link))
       setProblem('This run is too large for a link, so it cannot be part of a tour.');
     else use(moment);

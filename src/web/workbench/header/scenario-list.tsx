@@ -15,7 +15,7 @@ import { SeedField } from './seed-field.tsx';
  * run was playing.
  */
 export function ScenarioList({ close }: { close(): void }) {
-  const { player, store } = usePage();
+  const { player, store } = usePage().app;
   const current = useRunSummary((summary) => summary.scenarioId);
   const [query, setQuery] = useState('');
   const groups = groupByTopic(PRESETS);

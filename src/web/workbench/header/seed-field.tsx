@@ -8,7 +8,7 @@ const MAX_SEED = 4_294_967_295;
 
 /** Edits the run's random seed. Changing the seed restarts the run. */
 export function SeedField() {
-  const { player, store } = usePage();
+  const { player, store } = usePage().app;
   const seed = useRunSummary((summary) => summary.seed);
   const field = useRef<HTMLInputElement>(null);
   const apply = (event?: FormEvent): void => {

@@ -11,7 +11,7 @@ import type { MenuAction } from '../actions/power-action.ts';
 
 /** Returns a function that applies an act to the run and shows a toast with an Undo button. */
 export function useApplyAct(): (act: Act) => void {
-  const { player, store } = usePage();
+  const { player, store } = usePage().app;
   return useCallback((act) => performActWithToast(player, store, act), [player, store]);
 }
 
@@ -35,7 +35,7 @@ function runEffect(page: PageServices, effect: MenuAction['effect']): void {
   else if ('open' in effect) {
     showView(page.store, page.director, 'cluster');
     setOpened({ id: effect.open });
-  } else if (effect.act) performActWithToast(page.player, page.store, effect.act);
+  } else if (effect.act) performActWithToast(page.app.player, page.store, effect.act);
 }
 
 function seekToMilestone(

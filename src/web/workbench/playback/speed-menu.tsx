@@ -13,7 +13,7 @@ import {
 
 /** The menu for choosing the playback rate, in simulated time per wall-clock second. */
 export function SpeedMenu({ trigger }: { readonly trigger: ReactElement }) {
-  const { player } = usePage();
+  const { player } = usePage().app;
   const rateUs = useRunSummary((summary) => summary.rateUs);
   const slowBy = useRunSummary((summary) => summary.slowBy);
   const keys = { [PLAYBACK_RATES[0] ?? 0]: '<', [PLAYBACK_RATES.at(-1) ?? 0]: '>' };

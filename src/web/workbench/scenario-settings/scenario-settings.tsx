@@ -28,7 +28,7 @@ import { unchangedDraft, useSettingsDraft } from './use-settings-draft.ts';
  * and interventions.
  */
 export function ScenarioSettingsDialog() {
-  const { player, director, store } = usePage();
+  const { player, director, store } = usePage().app;
   const form = useRef<HTMLFormElement>(null);
   const preset = presetConfig(player.run());
   const { draft, setDraft, isRestored, discard, forget } = useSettingsDraft();

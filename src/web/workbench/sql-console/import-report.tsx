@@ -161,7 +161,7 @@ function Footer() {
       {fitsInLink ? null : (
         <>
           <p>The run is now too large for a link. To keep or share all of it, save it as a file.</p>
-          <Button onClick={() => downloadRunFile(page, page.player.position())}>
+          <Button onClick={() => downloadRunFile(page.app, page.player.position())}>
             Save as a file
           </Button>
         </>

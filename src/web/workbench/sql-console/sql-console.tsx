@@ -66,7 +66,7 @@ function RestoreDraftButton({ session }: { readonly session: SqlSession['id'] })
 }
 
 function SessionTabs() {
-  const { player, store } = usePage();
+  const { player, store } = usePage().app;
   const sessions = useAppState((state) => state.sessions);
   const active = useAppState((state) => state.activeSession);
   const prefix = sessions.length > 2 ? '' : 'Session ';

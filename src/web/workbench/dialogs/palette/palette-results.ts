@@ -82,7 +82,7 @@ export function useSearchResults(query: string): readonly PaletteEntry[] {
 
 /** Returns every searchable entry, unranked. The query only chooses the target of the actions. */
 export function allPaletteEntries(
-  { commands, player, store }: Pick<PageServices, 'commands' | 'player' | 'store'>,
+  { commands, store }: Pick<PageServices, 'commands' | 'store'>,
   { view, branches, checker }: Pick<PlayerSummary, 'view' | 'branches' | 'checker'>,
   query: string,
 ): readonly PaletteEntry[] {
@@ -117,14 +117,14 @@ export function allPaletteEntries(
       name: title,
       category: 'scenario',
       description,
-      onSelect: () => openScenario(player, store, id),
+      onSelect: ({ app }: PageServices) => openScenario(app.player, store, id),
     })),
     // Branches that the user left by rewinding and taking a different action.
     ...branches.map(({ id, title, leftAt }) => ({
       id: `branch ${id}`,
       name: `${title}, left at ${formatClockTime(leftAt.timeUs)}`,
       category: 'branch',
-      onSelect: () => player.switchToBranch(id),
+      onSelect: ({ app }: PageServices) => app.player.switchToBranch(id),
     })),
   ];
 }

@@ -88,14 +88,14 @@ function useClusterPicture(element: RefObject<HTMLElement | null>) {
   const page = usePage();
   const { sandbox } = page;
   const picture = usePictureHost<ClusterTarget>(element, (target) => activate(page, target));
-  const [reader] = useState(() => new FrameReader(page.player, page.ownStatement));
+  const [reader] = useState(() => new FrameReader(page.app.player, page.ownStatement));
   const [mapControls] = useState(() => new MapControls(sandbox.choices));
   const moreContrast = useMediaQuery('(prefers-contrast: more)');
   const isTouch = useMediaQuery('(pointer: coarse)');
   useLayoutEffect(() => {
     if (!picture?.viewport.widthPx || !picture.viewport.heightPx) return;
     const preferences = { moreContrast, isTouch };
-    return startPainting(page, sandbox, picture.host, reader, mapControls, preferences);
+    return startPainting(page.app, sandbox, picture.host, reader, mapControls, preferences);
   }, [page, sandbox, picture, reader, mapControls, moreContrast, isTouch]);
   const host = picture?.host;
   useLayoutEffect(() => {
@@ -104,7 +104,7 @@ function useClusterPicture(element: RefObject<HTMLElement | null>) {
     host.drawing.ariaHidden = 'true';
     Object.assign(host.buttons.root, { role: null, ariaLabel: null });
     page.api.setReady();
-    return connectMachineZoom(page, element.current, host);
+    return connectMachineZoom(page.app, element.current, host);
   }, [page, host, element]);
   useViewExport(
     (theme) => host?.snapshot(theme) ?? null,

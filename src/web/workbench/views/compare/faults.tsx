@@ -35,7 +35,7 @@ export const SLOW_DISK_NODE = 'B1';
  * Toggle buttons for faults that apply to both systems. Clicking a button again reverts its fault.
  */
 export function CompareFaultButtons() {
-  const { player, store } = usePage();
+  const { player, store } = usePage().app;
   const view = useClusterView();
   if (!view) return null;
   // If the original writer is down, the button restarts it, even if a replica has since been

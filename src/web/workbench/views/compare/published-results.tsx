@@ -21,7 +21,7 @@ import { formatOrDash, SideBySideTable } from './compare-stats.tsx';
  * why they differ.
  */
 export function PublishedResults({ getCommits }: { getCommits(): CommitHistories }) {
-  const { player } = usePage();
+  const { player } = usePage().app;
   const costCommand = useCommand('bill');
   const nowUs = useRunSummary((summary) => summary.shownUs);
   const commits = getCommits();

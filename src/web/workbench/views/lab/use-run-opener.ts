@@ -22,7 +22,7 @@ interface RunOpener {
 
 /** Lets the user jump from an experiment's result to the run and position that produced it. */
 export function useRunOpener(): RunOpener {
-  const { player, director, store } = usePage();
+  const { player, director, store } = usePage().app;
   return {
     isLabRunOpen: runsOpenedFromLab.has(player.run()),
     open: (run, at, { tab, toastText }) => {

@@ -123,14 +123,14 @@ export function BurstControls({ obstacle }: { readonly obstacle: string | null }
   const page = usePage();
   // While a race is being replaced, the run has neither the old choice nor the new one.
   const [pending, setPending] = useState<BurstChoice | null>(null);
-  const choice = pending ?? burstChoice(page);
+  const choice = pending ?? burstChoice(page.app);
   const choose = async (next: BurstChoice): Promise<void> => {
     if (!canRace) {
       page.store.getState().toast(obstacle, { tone: 'problem' });
       return;
     }
     setPending(next);
-    await startBurstRace(page, next);
+    await startBurstRace(page.app, next);
     setPending((latest) => (latest === next ? null : latest));
   };
   return (

@@ -68,7 +68,7 @@ function usePacing(both: BothClusters): void {
   const page = usePage();
   const { presenter } = page.sandbox;
   useLayoutEffect(() => {
-    presenter.viewPhase = () => failoverPhase(page, both) ?? replicaPhase(page);
+    presenter.viewPhase = () => failoverPhase(page.app, both) ?? replicaPhase(page.app);
     return () => {
       presenter.viewPhase = undefined;
     };
@@ -83,7 +83,7 @@ function useLogSize(both: BothClusters) {
   const onChoose = async (chosen: number): Promise<void> => {
     const choice = { logMb: chosen };
     setPending(choice);
-    await startCrashBurst(page, both, chosen);
+    await startCrashBurst(page.app, both, chosen);
     setPending((latest) => (latest === choice ? null : latest));
   };
   return logMb === undefined ? null : { logMb, onChoose };
@@ -118,8 +118,8 @@ function CaptionAndControls({
           id: caption.id,
           detail: caption.detail,
           isNews: caption.isNews,
-          main: mainAction(page, both),
-          actions: otherActions(page, both),
+          main: mainAction(page.app, both),
+          actions: otherActions(page.app, both),
         }}
       />
     </>
@@ -137,7 +137,7 @@ export function TwoClustersView({
   const page = usePage();
   const { player, store, api } = page;
   const frame = useRef<HTMLDivElement>(null);
-  const [reader] = useState(() => new TwoClustersReader(page, mirrored));
+  const [reader] = useState(() => new TwoClustersReader(page.app, mirrored));
   const [, refresh] = useReducer((times: number) => times + 1, 0);
   // A narrow picture's chosen side is stored as a scroll position, so that links keep it.
   const side = useAppState((state) => NARROW_VIEWS[state.viewZoom.x ?? -1]);

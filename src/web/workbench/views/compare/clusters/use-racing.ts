@@ -24,7 +24,7 @@ export function useRacing(shown: BothClusters | null, read: () => BothClusters |
       if (direction === 1 && sandbox.state.getState().screen?.offersReplay) return sandbox.start();
       // A quick second press can precede the next render.
       const both = read();
-      const action = both && (direction === 1 ? mainAction : previousAction)(page, both);
+      const action = both && (direction === 1 ? mainAction : previousAction)(page.app, both);
       action?.run();
       return !!action;
     },

@@ -40,7 +40,7 @@ export interface BrokenRuleState {
 
 /** Runs the search for a counterexample and then minimizes it. */
 export function useBrokenRuleExperiment(): BrokenRuleState {
-  const { player, announce } = usePage();
+  const { player, announce } = usePage().app;
   const runOpener = useRunOpener();
   const { settings, update } = useExperimentSettings('broken');
   const [minimization, minimizer] = useExperimentRunner(SHRINK_FAILURES_EXPERIMENT, (runner) =>

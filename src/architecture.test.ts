@@ -668,10 +668,8 @@ const buildsElements = (path: string, source: string): boolean =>
 const TIME_MOVERS = [
   // These have a player of their own, which is not on screen.
   ...['web/share/video/', 'web/share/tours/offscreen-app.ts', 'web/transcript/'],
-  // These play or step until they find an event, which the director has no request for.
-  ...['web/workbench/views/spacetime/use-find-pattern.ts', 'app/commands/page-reconstruction.ts'],
-  // A program does not wait for a step's animation.
-  'app/console/console-api.ts finishStep',
+  // This is a driver of its own, which plays from event to event of a read.
+  'app/commands/page-reconstruction.ts',
   // The act has already ended any replay, and the playback is part of its answer.
   'app/commands/acts.ts autoplay',
 ];

@@ -91,7 +91,7 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
   // An embed of the SQL panel shares these with embeds of plain runs, which must not load the workbench.
   'embed-parts': ['web/embed/embedded-sandbox.tsx', 'web/embed/embed-chrome.tsx'],
   app: [
-    ...['web/shell/start.ts', 'app/run/pause-temporarily.ts'],
+    'web/shell/start.ts',
     // With these, a question can simulate its opening before `shell` has arrived.
     ...['lessons/story', 'lessons/kit/observations.ts'],
     'lessons/kit/cluster-renderer.ts',

@@ -156,12 +156,13 @@ function isMotionReduced(store: AppStore, platform: Platform): boolean {
 }
 
 /** Creates the store and the subscriptions that react to its changes. */
-function createWiredStore(platform: Platform, player: RunPlayer): AppStore {
+function createWiredStore(platform: Platform, playing: PlayerHandle): AppStore {
+  const { player } = playing;
   const store = createAppStore(createSettingsStorage(platform.storage));
   openWorkbenchWhenNeeded(store);
   openInspectorOnSelect(store);
   warnWhenSettingsNotSaved(store);
-  holdPlaybackUnderCourse(player, store);
+  holdPlaybackUnderCourse(playing, store);
   dismissStaleUndo(player, store);
   leaveStatementWhenLive(player, store);
   resetOpenedWithScenario(player, store);
@@ -266,7 +267,7 @@ export function createApp(
   playing = createPlayer(platform.frames, DEFAULT_RUN),
 ): AppServices {
   const { target, version, storage, addressBar: address } = platform;
-  const store = createWiredStore(platform, playing.player);
+  const store = createWiredStore(platform, playing);
   const { player, director, frames } = playing;
   const kept = createKeptWork(platform, frames, store);
   const core = { ...playing, store, kept };

@@ -134,7 +134,7 @@ export function createConsoleCommands(deps: ConsoleCommandDeps) {
       const args = unwrapOrThrow(parseStepArgs(grain, direction));
       await queue.apply(async () => {
         director.step(...args);
-        if (await player.settled()) player.finishStep();
+        if (await player.settled()) director.arrive();
       });
       await waitUntilSettled();
     },

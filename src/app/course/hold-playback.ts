@@ -1,12 +1,11 @@
-import { pauseTemporarily } from '../run/pause-temporarily.ts';
-import type { RunPlayer } from '../run/run-player.ts';
+import type { PlayerHandle } from '../player/create-player.ts';
 import type { AppStore } from '../store/app-store.ts';
 
 /**
  * Holds the covered screen still while the course is open. If Search, a file or the console API
  * changes the run meanwhile, the course closes to show the result.
  */
-export function holdPlaybackUnderCourse(player: RunPlayer, store: AppStore): void {
+export function holdPlaybackUnderCourse({ player, director }: PlayerHandle, store: AppStore): void {
   let release: (() => void) | null = null;
   let coveredRun = player.run();
   store.subscribe(({ course }, before) => {
@@ -16,7 +15,7 @@ export function holdPlaybackUnderCourse(player: RunPlayer, store: AppStore): voi
     previous?.();
     if (course === null) return;
     coveredRun = player.run();
-    release = pauseTemporarily(player);
+    release = director.hold();
   });
   player.subscribe(() => {
     if (release && player.run() !== coveredRun) store.getState().closeCourse();

@@ -17,7 +17,7 @@ import {
   type TourPhase,
 } from './director-machine.ts';
 import type { Direction, Driver, Outcome, ReplayDriver, TourDriver } from './driver.ts';
-import { isTimeRunning, travelerOf } from './traveler.ts';
+import { arrive, isTimeRunning, travelerOf } from './traveler.ts';
 
 type Roles = Record<Mode, Driver> & { replaying: ReplayDriver; tour: TourDriver };
 
@@ -113,10 +113,30 @@ export class Director {
     this.#jump(() => this.#player.seekUntil(toUs, isEnd));
   step = (grain: Grain, direction: Direction): void =>
     this.#jump(() => this.#player.step(grain, direction));
+  stepTo = (isEnd: (event: AuroraEvent) => boolean): void =>
+    this.#jump(() => this.#player.stepTo(isEnd));
   requestSkip = (request: SkipRequest): void => this.#jump(() => this.#player.requestSkip(request));
-  /** Holds time still in any mode, until `resume`. */
+  /** Cuts to the stop of the trip or the step under way. */
+  arrive = (): void => void arrive(this.#player);
+
+  /**
+   * Holds time still in any mode, and returns a function that lets it go on. Unlike `pause`, this cancels
+   * nothing: the traveler holds its trip, and a seek still reaches its target.
+   */
+  hold = (): (() => void) => {
+    const player = this.#player;
+    player.suspend();
+    // A step or a seek that is in progress may start playback when it ends.
+    const unsubscribe = player.subscribe(() => player.suspend());
+    return () => {
+      unsubscribe();
+      player.resume();
+    };
+  };
+  /** Unlike `hold`, this gives way to the user's next press. */
   suspend = (): void => this.#player.suspend();
   resume = (): void => this.#player.resume();
+
   #jump = (jump: () => void): void => void this.#send({ type: 'JUMP', jump });
 
   #keepsDetour = (): boolean => this.tour() === 'detour' && !!this.#driver('tour').keepsDetour?.();

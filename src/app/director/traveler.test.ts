@@ -3,7 +3,6 @@ import { createHomeRun, HOME_START_POSITION } from '../../scenario/home-run.ts';
 import { endOfInstant } from '../../sim/engine/time.ts';
 import { createPlayer } from '../player/create-player.ts';
 import { FakeFrames } from '../player/player.testkit.ts';
-import { pauseTemporarily } from '../run/pause-temporarily.ts';
 import { animate, play, type TravelDeps, timeLapse } from './legs.ts';
 import { arrive, isTimeRunning, type Legs, type TripEnd, travelerOf } from './traveler.ts';
 
@@ -21,12 +20,12 @@ const WAYS: readonly [string, (deps: TravelDeps) => Legs][] = [
 describe.each(WAYS)('a trip by %s', (_, legs) => {
   function setOff(isMotionReduced = false) {
     const [frames, reducedMotion] = [new FakeFrames(), () => isMotionReduced];
-    const { player } = createPlayer(frames, createHomeRun(), { reducedMotion });
+    const { player, director } = createPlayer(frames, createHomeRun(), { reducedMotion });
     player.seek(HOME_START_POSITION);
     const [ends, rateUs]: [TripEnd[], number] = [[], player.rateUs()];
     const onEnd = (end: TripEnd) => ends.push(end);
     travelerOf(player).go(legs({ player, frames, reducedMotion }), { onEnd });
-    return { player, frames, ends, rateUs };
+    return { player, director, frames, ends, rateUs };
   }
 
   function travelPartWay() {
@@ -46,7 +45,7 @@ describe.each(WAYS)('a trip by %s', (_, legs) => {
       expect([ends, player.position().timeUs]).toEqual([['arrived'], TO_US]);
       expect([isTimeRunning(player), player.rateUs()]).toEqual([false, rateUs]);
     };
-    return { player, frames, ends, rateUs, expectStill, expectArrival };
+    return { player, director, frames, ends, rateUs, expectStill, expectArrival };
   }
 
   it('arrives, at the speed that the user had', () => travelPartWay().expectArrival());
@@ -59,8 +58,8 @@ describe.each(WAYS)('a trip by %s', (_, legs) => {
   });
 
   it('waits for a dialog', () => {
-    const { player, expectStill, expectArrival } = travelPartWay();
-    const close = pauseTemporarily(player);
+    const { director, expectStill, expectArrival } = travelPartWay();
+    const close = director.hold();
     expectStill();
     close();
     expectArrival();
@@ -77,8 +76,8 @@ describe.each(WAYS)('a trip by %s', (_, legs) => {
   });
 
   it.each([false, true])('arrives at once when asked, under a dialog: %s', (hasDialog) => {
-    const { player, ends, rateUs } = travelPartWay();
-    if (hasDialog) pauseTemporarily(player);
+    const { player, director, ends, rateUs } = travelPartWay();
+    if (hasDialog) director.hold();
     expect(arrive(player)).toBe(true);
     expect([ends, player.position().timeUs, player.rateUs()]).toEqual([['arrived'], TO_US, rateUs]);
     expect([player.state(), arrive(player)]).toEqual(['paused', false]);

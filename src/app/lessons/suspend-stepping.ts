@@ -1,3 +1,4 @@
+import { arrive } from '../director/traveler.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import type { StepSelection } from '../stepper/step-selection.ts';
 import { coveredViewName } from '../store/covered-view.ts';
@@ -10,7 +11,7 @@ import type { LessonDeps } from './question-lesson.ts';
  */
 function suspendStepping(player: RunPlayer, selection: StepSelection): () => void {
   const step = selection.getState();
-  if (step !== null && player.state() === 'stepping') player.finishStep();
+  if (step !== null) arrive(player);
   const [run, count] = [player.run(), player.count()];
   selection.setState(null);
   return () => {

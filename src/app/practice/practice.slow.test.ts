@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest';
 import { PRACTICE_NAMES } from '../../lessons/names.ts';
 import { decodeLink } from '../../scenario/links/link.ts';
 import { createTestApp, type TestApp } from '../app.testkit.ts';
-import { pauseTemporarily } from '../run/pause-temporarily.ts';
 import { formatRoute, parseRoute } from '../url/route.ts';
 
 const PROBLEM = '#q=practice-vdl&seed=7';
@@ -155,11 +154,11 @@ it.each(PRACTICE_NAMES)('plays each step of %s to the moment that its link opens
 });
 
 it('holds a step under a dialog, and ends it at the default speed', async () => {
-  const { practice, player, frames } = await open();
+  const { practice, player, director, frames } = await open();
   const rateUs = player.rateUs();
   while (!player.isPlaying()) expect(practice.step(1)).toBe(true);
   frames.advance(1_000, 100);
-  const [shownUs, closeDialog] = [player.shownUs(), pauseTemporarily(player)];
+  const [shownUs, closeDialog] = [player.shownUs(), director.hold()];
   frames.advance(20_000, 100);
   closeDialog();
   expect([player.shownUs(), player.isPlaying()]).toEqual([shownUs, true]);

@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
 import { arrive, isTimeRunning } from '../director/traveler.ts';
-import { pauseTemporarily } from '../run/pause-temporarily.ts';
 import { driveSandbox, reopen } from '../sandbox/stepping.testkit.ts';
 
 const FRAME_MS = 100;
@@ -24,7 +23,7 @@ describe.each([3, 10])('press %i of a write, on its way to the step', (presses) 
     const { screen, player, wait, step } = await pressPartWay();
     const look = () => [player.shownUs(), screen.presenter.screen().caption.headline];
     const before = look();
-    const close = pauseTemporarily(player);
+    const close = screen.director.hold();
     wait(60_000);
     expect(look()).toEqual(before);
     close();
@@ -41,7 +40,7 @@ describe.each([3, 10])('press %i of a write, on its way to the step', (presses) 
 
   it('can arrive under a dialog, at a step that its link opens', async () => {
     const { screen, player, step } = await pressPartWay();
-    pauseTemporarily(player);
+    screen.director.hold();
     arrive(player);
     expect([screen.seen(), reopen(screen).seen()]).toEqual([step, step]);
   });

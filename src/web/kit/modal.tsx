@@ -1,5 +1,4 @@
 import { type ReactNode, useLayoutEffect } from 'react';
-import { pauseTemporarily } from '../../app/run/pause-temporarily.ts';
 import { Dialog } from './dialog.tsx';
 import { usePage } from './hooks/page.ts';
 
@@ -18,8 +17,8 @@ const focusFirstControl = (body: HTMLElement | null): void =>
 
 /** A lesson's dialog, which pauses playback. */
 export function Modal({ label, className, ...rest }: ModalProps) {
-  const { player } = usePage().app;
-  useLayoutEffect(() => pauseTemporarily(player), [player]);
+  const { director } = usePage();
+  useLayoutEffect(director.hold, [director]);
   const body = { role: label && 'region', tabIndex: label ? 0 : undefined, 'aria-label': label };
   return (
     <Dialog

@@ -10,8 +10,6 @@ import { Activity, type ComponentType, useEffect, useState } from 'react';
 import { flushSync } from 'react-dom';
 import type { AppServices } from '../../app/app.ts';
 import { isSavedPage } from '../../app/browser/site.ts';
-import { arrive } from '../../app/director/traveler.ts';
-import { pauseTemporarily } from '../../app/run/pause-temporarily.ts';
 import type { ShareTab } from '../../app/store/ui-state.ts';
 import { IconButton } from '../kit/button.tsx';
 import { DialogClose, DialogFrame, DialogTitle } from '../kit/dialog.tsx';
@@ -86,9 +84,9 @@ function OutputForm({ id, Panel, ...props }: ShareLinkTabProps & Omit<FormatTab,
 /** Shares the screen as a link, an image, data, a video, an embed or a standalone web page. */
 export function ShareDialog() {
   const page = usePage();
-  const { player, store } = page;
+  const { director, store } = page;
   const { stepper } = page.playing;
-  const tabs = offeredTabs(page);
+  const tabs = offeredTabs(page.app);
   const { shareTab } = store.getState();
   const [tab, setTab] = useState<ShareTab>(tabs.find(({ id }) => id === shareTab)?.id ?? 'link');
   const missing = TABS.find((each) => each.id === shareTab && !tabs.includes(each));
@@ -97,13 +95,13 @@ export function ShareDialog() {
   const [visited, setVisited] = useState<ReadonlySet<ShareTab>>(new Set([tab]));
   const [isExpanded, setExpanded] = useState(tab !== 'link');
   // Pause while the dialog is open so that "this moment" stays fixed. Playback resumes on close.
-  useEffect(() => pauseTemporarily(player), [player]);
+  useEffect(director.hold, [director]);
   useEffect(() => {
     // Between two steps, no link would open the caption on screen.
-    const settleStep = () => stepper.isActive() && arrive(player);
+    const settleStep = () => stepper.isActive() && director.arrive();
     settleStep();
     return stepper.subscribe(settleStep);
-  }, [player, stepper]);
+  }, [director, stepper]);
   useEffect(() => {
     // The screen behind the panel makes room for it (see `sandbox.module.css`). It returns to its
     // full width for the other tabs, which export the picture at its size on screen.

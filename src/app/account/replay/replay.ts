@@ -1,4 +1,9 @@
-import { comparePositions, endOfInstant, type Micros, type Position } from '../../../sim/engine/time.ts';
+import {
+  comparePositions,
+  endOfInstant,
+  type Micros,
+  type Position,
+} from '../../../sim/engine/time.ts';
 import { animate, cut, delay, timeLapse } from '../../director/legs.ts';
 import { type Legs, type Traveler, travelerOf } from '../../director/traveler.ts';
 import { afterVisible } from '../../director/visible-timer.ts';

@@ -5,7 +5,6 @@
 import * as fc from 'fast-check';
 import { expect, it, vi } from 'vitest';
 import { nextTask } from '../../../app/clock/next-task.ts';
-import { pauseTemporarily } from '../../../app/run/pause-temporarily.ts';
 import { linkTo, receive, scriptedRun } from '../../../app/sandbox/replay/replay.testkit.ts';
 import { momentRouteOf } from '../../../app/url/tour-route.ts';
 import { STORY } from '../../../lessons/story/order.ts';
@@ -92,7 +91,7 @@ const ACTIONS: Record<string, (page: Page, choice: number) => unknown> = {
   Next: ({ step }) => step(1),
   Back: ({ step }) => step(-1),
   kill,
-  'a dialog': (page) => hold(page, () => pauseTemporarily(page.player)),
+  'a dialog': (page) => hold(page, () => page.app.director.hold()),
   'a hidden tab': (page) =>
     hold(page, () => {
       page.frames.setVisible(false);

@@ -114,5 +114,5 @@ it('says which outputs omit the account, a comparison or the replay', async () =
   await finish(tab, withoutFirst(tab));
   expect(partial()).toEqual(['embed', 'image', 'video', 'data']);
   await finish(tab, tab.presenter.controls.watch());
-  expect(partial()).toEqual(['link', 'page', 'embed', 'image', 'video', 'data']);
+  expect(partial()).toEqual(['page', 'embed', 'image', 'video', 'data']);
 });

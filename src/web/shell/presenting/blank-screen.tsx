@@ -1,14 +1,13 @@
 import { type KeyboardEvent, useLayoutEffect, useRef } from 'react';
-import { pauseTemporarily } from '../../../app/run/pause-temporarily.ts';
 import { usePage } from '../../kit/hooks/page.ts';
 import { hasBrowserModifier } from '../../kit/modifiers.ts';
 
 /** Covers the screen in black, and stops time. Any key or click ends it, and does nothing else. */
 export function BlankScreen({ onClose }: { onClose(): void }) {
-  const { player } = usePage();
+  const { director } = usePage();
   const dialog = useRef<HTMLDialogElement>(null);
   useLayoutEffect(() => dialog.current?.showModal(), []);
-  useLayoutEffect(() => pauseTemporarily(player), [player]);
+  useLayoutEffect(director.hold, [director]);
   // Unlike unmounting, closing returns the focus.
   const close = (): void => dialog.current?.close();
   const onKeyDown = (event: KeyboardEvent): void => {

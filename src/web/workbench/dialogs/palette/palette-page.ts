@@ -146,7 +146,7 @@ const FILE_ENTRIES: readonly PaletteEntry[] = [
     keywords: ['html', 'offline', 'web page'],
     onSelect: (page) => {
       const tour = page.links.tours.state.getState()?.tour;
-      void saveStandalonePage(page, tour && { tour });
+      void saveStandalonePage(page.app, tour && { tour });
     },
   },
   {
@@ -171,7 +171,7 @@ const FILE_ENTRIES: readonly PaletteEntry[] = [
     onSelect: (page) => {
       const includes = describeUserData(listRunUserData(page));
       if (includes) page.store.getState().toast(`Run saved. ${includes}`);
-      downloadRunFile(page);
+      downloadRunFile(page.app);
     },
   },
 ];
@@ -369,7 +369,7 @@ function showStatechart({ player, store, headerActions }: PageServices): void {
   headerActions.inspect(subject);
 }
 
-function restartRun({ player, store }: Pick<PageServices, 'player' | 'store'>): void {
+function restartRun({ app: { player, store } }: Pick<PageServices, 'app'>): void {
   startOver(player);
   store.getState().toast('The run started over', { action: 'undo' });
 }

@@ -10,7 +10,6 @@
 import { Command as Menu, useCommandState } from 'cmdk';
 import { Search } from 'lucide-react';
 import { useLayoutEffect, useRef, useState } from 'react';
-import { pauseTemporarily } from '../../../../app/run/pause-temporarily.ts';
 import { toHalfWidth } from '../../../../text/half-width.ts';
 import dialogStyles from '../../../kit/dialog.module.css';
 import { DialogClose, DialogFrame, DialogTitle } from '../../../kit/dialog.tsx';
@@ -34,7 +33,7 @@ export function PaletteDialog() {
   const [typed, setTyped] = useState(typedAhead);
   const page = usePage();
   // The talk waits while the audience asks.
-  useLayoutEffect(() => (takesQuestions(page) ? pauseTemporarily(page.player) : undefined), [page]);
+  useLayoutEffect(() => (takesQuestions(page) ? page.director.hold() : undefined), [page]);
   const query = toHalfWidth(typed);
   const entries = useSearchResults(query);
   return (

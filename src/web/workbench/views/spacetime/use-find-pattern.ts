@@ -9,13 +9,12 @@ import {
   findPatternEndNote,
   type MessagePattern,
 } from '../../../../analysis/spacetime/messages/message-patterns.ts';
-import type { RunPlayer } from '../../../../app/run/run-player.ts';
 import {
   formatTimestampMs,
   spacetimeActorName,
 } from '../../../../graphics/scene/spacetime/message-text.ts';
 import type { AuroraEvent } from '../../../../sim/aurora/aurora-event.ts';
-import { usePage } from '../../../kit/hooks/page.ts';
+import { type PageServices, usePage } from '../../../kit/hooks/page.ts';
 import type { LaneCursor } from './keyboard-navigation.ts';
 import { useAccountFeed, useShowEntry } from './use-excerpt.ts';
 
@@ -44,7 +43,7 @@ export interface SpacetimeReadout {
 export function useFindMessagePattern(
   onFound: (readout: SpacetimeReadout) => void,
 ): FindMessagePattern {
-  const { player } = usePage();
+  const { player, director } = usePage();
   const [feed, showEntry] = [useAccountFeed(), useShowEntry()];
   const show = (
     pattern: MessagePattern,
@@ -62,8 +61,7 @@ export function useFindMessagePattern(
       onFound({ cursor: null, text, group: null, eventCount: player.count() });
       return;
     }
-    player.pause();
-    player.seek({ timeUs: found.timeUs, n: found.n });
+    director.pauseAt({ timeUs: found.timeUs, n: found.n });
     const actorLabel = spacetimeActorName(player.view(), end.actor);
     onFound({
       cursor: { lane: end.actor, markId: end.mark },
@@ -90,7 +88,7 @@ export function useFindMessagePattern(
     };
     const nearest = findNearest(direction);
     if (nearest || direction === -1) return show(pattern, nearest, 'none earlier');
-    const later = await searchAhead(player, pattern, isUnlisted);
+    const later = await searchAhead({ player, director }, pattern, isUnlisted);
     if (later) show(pattern, entryOf(later, listEntries()) ?? later, 'none');
     else if (later === null) show(pattern, findNearest(-1, 1), 'none', ' This is the last one.');
   };
@@ -101,12 +99,12 @@ export function useFindMessagePattern(
  * to undefined if a match was found but the seek was interrupted.
  */
 async function searchAhead(
-  player: RunPlayer,
+  { player, director }: Pick<PageServices, 'player' | 'director'>,
   pattern: MessagePattern,
   isWanted: (event: AuroraEvent) => boolean,
 ): Promise<AuroraEvent | null | undefined> {
   let found: AuroraEvent | null = null;
-  player.stepTo((event) => {
+  director.stepTo((event) => {
     found = findPatternEndNote(pattern, event) && isWanted(event) ? event : null;
     return found !== null;
   });

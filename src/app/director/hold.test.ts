@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest';
 import { createPausedTestApp } from '../app.testkit.ts';
-import { pauseTemporarily } from './pause-temporarily.ts';
 
 it('ends a key’s step at its target, and stays paused afterward', async () => {
   const positions = [];
@@ -9,7 +8,7 @@ it('ends a key’s step at its target, and stays paused afterward', async () => 
     app.player.step('commit', 1);
     expect(app.player.state()).toBe('stepping');
     if (isInterrupted) {
-      const release = pauseTemporarily(app.player);
+      const release = app.director.hold();
       expect(app.player.state()).toBe('paused');
       release();
     }
@@ -21,9 +20,9 @@ it('ends a key’s step at its target, and stays paused afterward', async () => 
 });
 
 it('holds playback until it is released, even if another caller resumes it', async () => {
-  const { player } = (await createPausedTestApp()).app;
+  const { player, director } = (await createPausedTestApp()).app;
   player.play();
-  const release = pauseTemporarily(player);
+  const release = director.hold();
   player.resume();
   expect(player.state()).toBe('paused');
   release();

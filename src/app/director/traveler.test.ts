@@ -29,7 +29,7 @@ describe.each(WAYS)('a trip by %s', (_, legs) => {
   }
 
   function travelPartWay() {
-    const { player, frames, ends, rateUs } = setOff();
+    const { player, director, frames, ends, rateUs } = setOff();
     const wait = (ms: number): void => frames.advance(ms, FRAME_MS);
     wait(700);
     expect(isTimeRunning(player)).toBe(true);
@@ -96,4 +96,20 @@ describe.each(WAYS)('a trip by %s', (_, legs) => {
     expectStill();
     expect([ends, player.rateUs()]).toEqual([['replaced'], rateUs]);
   });
+});
+
+it.each([
+  [false, ['replaced']],
+  [true, []],
+])('an act during playback ends a trip, unless it survives acts: %s', (survivesActs, expected) => {
+  const frames = new FakeFrames();
+  const { player } = createPlayer(frames, createHomeRun());
+  player.seek(HOME_START_POSITION);
+  const ends: TripEnd[] = [];
+  const legs = play({ player, frames, reducedMotion: () => false }, 900_000, 1_000);
+  travelerOf(player).go(legs, { survivesActs, onEnd: (end) => ends.push(end) });
+  player.executeAct({ op: 'crash', target: 'A1' });
+  expect(ends).toEqual(expected);
+  player.seek(HOME_START_POSITION);
+  expect(ends).toEqual(['replaced']);
 });

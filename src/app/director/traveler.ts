@@ -18,6 +18,10 @@ export type TripEnd = 'arrived' | 'stopped' | 'replaced';
 interface TripOptions {
   /** True if a pause only holds the trip, until `proceed` is called. */
   readonly survivesPause?: boolean;
+  /** True if playback that waits for an event goes on after an act. */
+  readonly survivesActs?: boolean;
+  /** True if the remaining legs must be cuts, which nothing holds. */
+  isHurried?: boolean;
   /** Called after each leg's start, before the player's subscribers are notified. */
   onLeg?(isUnderWay: boolean): void;
   onEnd?(end: TripEnd): void;
@@ -27,7 +31,6 @@ interface Trip extends TripOptions {
   readonly legs: Legs;
   heldBy: 'pause' | 'suspend' | null;
   wasInterrupted: boolean;
-  isHurried: boolean;
   /** Null if the wait is over, and only a hold keeps the next leg from starting. */
   cancelWait: (() => void) | null;
 }
@@ -52,6 +55,7 @@ export class Traveler {
       this.#pauses.emit(request);
     });
     player.subscribe(() => {
+      if (this.#trip?.survivesActs && player.isWaiting()) this.#ownJump = player.lastJump();
       const isFreePlay = player.isPlaying() && !player.isWaiting();
       if (this.#trip && !this.#isSteering && (player.lastJump() !== this.#ownJump || isFreePlay))
         this.#end('replaced');
@@ -71,7 +75,6 @@ export class Traveler {
       legs,
       heldBy: null,
       wasInterrupted: false,
-      isHurried: false,
       cancelWait: null,
     };
     this.#player.batch(() => {

@@ -18,7 +18,7 @@ const focusFirstControl = (body: HTMLElement | null): void =>
 /** A lesson's dialog, which pauses playback. */
 export function Modal({ label, className, ...rest }: ModalProps) {
   const { director } = usePage();
-  useLayoutEffect(director.hold, [director]);
+  useLayoutEffect(() => director.hold(), [director]);
   const body = { role: label && 'region', tabIndex: label ? 0 : undefined, 'aria-label': label };
   return (
     <Dialog

@@ -95,7 +95,7 @@ export function ShareDialog() {
   const [visited, setVisited] = useState<ReadonlySet<ShareTab>>(new Set([tab]));
   const [isExpanded, setExpanded] = useState(tab !== 'link');
   // Pause while the dialog is open so that "this moment" stays fixed. Playback resumes on close.
-  useEffect(director.hold, [director]);
+  useEffect(() => director.hold(), [director]);
   useEffect(() => {
     // Between two steps, no link would open the caption on screen.
     const settleStep = () => stepper.isActive() && director.arrive();

@@ -5,7 +5,8 @@ import { Emitter } from '../../../sim/engine/emitter.ts';
 import { endOfInstant, type Micros } from '../../../sim/engine/time.ts';
 import { readingMs } from '../../../text/action-line.ts';
 import type { ActionLine } from '../../../text/caption.ts';
-import { arrive } from '../../director/traveler.ts';
+import { animate, cut, settle } from '../../director/legs.ts';
+import { arrive, type Legs, travelerOf } from '../../director/traveler.ts';
 import type { RunPlayer } from '../../run/run-player.ts';
 import { slowdownFor } from './line-pace.ts';
 import { StopConditionTracker } from './stop-condition-tracker.ts';
@@ -27,6 +28,13 @@ interface PlayOptions {
   readonly continuation?: Continuation | undefined;
 }
 
+interface Trip {
+  readonly line: ActionLine | undefined;
+  onPlay(): void;
+  /** Null until the stop. A press that the reader pauses or leaves does not continue. */
+  arrival: 'played' | 'skipped' | null;
+}
+
 /** Idle time plays until the line has been read, and throughout a chain, whose phases set their own rates. */
 function unskippedMs(
   { playsIdleTime, next }: PauseCondition,
@@ -44,13 +52,13 @@ export class QuestionPlayback {
    * own.
    */
   readonly #baseRateUs: () => Micros | null;
-  /** Stops updating the player's rate from the current pause condition. */
-  #stopRateSync = (): void => {};
   #skipsIdleFromUs = 0;
   /** Emits an action's line when its animation starts. */
   readonly lines = new Emitter<ActionLine>();
-  #tracker: StopConditionTracker | null = null;
-  #continuation: Continuation | undefined;
+  /** Hears of the player's changes before the guide, which would show a caption at a pause within a press. */
+  readonly #changes = new Emitter();
+  /** Settles when every trip so far has ended, and the rest of its press has started. */
+  #ended: Promise<unknown> = Promise.resolve();
   /** The last opening's run, and the time at which it paused. The time is null until then. */
   #opening: { readonly run: Run; endUs: Micros | null } | null = null;
 
@@ -58,22 +66,11 @@ export class QuestionPlayback {
     this.#deps = deps;
     this.#baseRateUs = baseRateUs;
     deps.player.subscribe(() => this.#recordOpeningEnd());
-    deps.player.subscribe(() => this.#continueOnArrival());
+    deps.player.subscribe(this.#changes.emit);
   }
 
   get playsIdleTime(): boolean {
     return this.#deps.player.shownUs() < this.#skipsIdleFromUs;
-  }
-
-  /** Playback that the reader pauses or leaves before its end does not continue. */
-  #continueOnArrival(): void {
-    const { player } = this.#deps;
-    const continuation = this.#continuation;
-    if (!continuation || player.isWaiting()) return;
-    this.#continuation = undefined;
-    if (player.state() === 'paused' && this.#tracker?.endsAt(player.position().timeUs))
-      // The batch hides the pause, at which the guide would show the next caption.
-      player.batch(() => void continuation(false));
   }
 
   /** Plays a question's opening sequence, if it has one. `isSkipped` jumps to its end. */
@@ -97,19 +94,37 @@ export class QuestionPlayback {
   }
 
   /**
-   * Plays until the condition is met or times out. With reduced motion, or if the animation is
-   * very brief, jumps there immediately.
+   * Plays until the condition is met or times out, and resolves when playback has started. With reduced
+   * motion, or if the animation is very brief, cuts there and resolves at the end of the press.
    */
-  async playUntil(
-    until: PauseCondition,
-    { line, isSkipped, continuation }: PlayOptions,
-  ): Promise<void> {
+  playUntil(until: PauseCondition, { line, isSkipped, continuation }: PlayOptions): Promise<void> {
     const { player, reducedMotion } = this.#deps;
-    this.#continuation = undefined;
-    // An act may have triggered a replay that takes longer than one frame, so wait for it.
-    if (player.state() === 'seeking' && !(await player.settled())) return;
-    // If an earlier condition is still pending, the new condition takes control of the rate.
-    this.#stopRateSync();
+    const isHurried = isSkipped || reducedMotion();
+    const trip: Trip = { line, onPlay: () => {}, arrival: null };
+    const started = new Promise<void>((resolve) => {
+      trip.onPlay = resolve;
+    });
+    const ended = new Promise<void>((resolve) => {
+      const onEnd = () =>
+        resolve(trip.arrival ? continuation?.(trip.arrival === 'skipped') : undefined);
+      travelerOf(player).go(this.#legs(until, trip), { survivesActs: true, isHurried, onEnd });
+    });
+    this.#ended = Promise.allSettled([this.#ended]).then(() => ended);
+    return Promise.race([started, ended]);
+  }
+
+  /** Skips the rest of the playback in progress. */
+  async finish(): Promise<void> {
+    arrive(this.#deps.player);
+    await this.#ended;
+    await this.#deps.player.settled();
+  }
+
+  *#legs(until: PauseCondition, trip: Trip): Legs {
+    const { player } = this.#deps;
+    const { isHurried } = travelerOf(player);
+    // An act may have triggered a replay that takes longer than one frame.
+    yield* settle(this.#deps);
     const tracker = new StopConditionTracker(until, player.position().timeUs);
     const baseRateUs = this.#baseRateUs() ?? player.rateUs();
     const syncRate = (slowdown = 1): void => {
@@ -117,44 +132,39 @@ export class QuestionPlayback {
       if (rateUs !== player.rateUs()) player.setRate(rateUs);
     };
     syncRate();
-    if (isSkipped || reducedMotion()) return this.#jump(tracker, continuation);
-    const slowdown = line ? slowdownFor(line, player, until, baseRateUs) : 1;
-    if (slowdown === null) return this.#jump(tracker, continuation && (() => continuation(false)));
-    syncRate(slowdown);
-    this.#tracker = tracker;
+    const { line } = trip;
+    const slowdown = isHurried() ? null : line ? slowdownFor(line, player, until, baseRateUs) : 1;
+    if (slowdown !== null) yield* this.#play(until, tracker, trip, () => syncRate(slowdown));
+    if (slowdown === null || isHurried()) yield* this.#cut(tracker);
+    // A breakpoint can pause playback before its end.
+    else if (!tracker.endsAt(player.position().timeUs)) return;
+    trip.arrival = isHurried() ? 'skipped' : 'played';
+  }
+
+  *#play(
+    until: PauseCondition,
+    tracker: StopConditionTracker,
+    trip: Trip,
+    syncRate: () => void,
+  ): Legs {
+    const [{ player }, { line }] = [this.#deps, trip];
+    syncRate();
     if (line) this.lines.emit(line);
     const matches = (event: AuroraEvent): boolean => tracker.shouldStopAt(event);
     player.playUntil({ matches, deadlineUs: tracker.deadlineUs, onTimeout: () => {} });
-    this.#continuation = continuation;
     this.#skipsIdleFromUs = player.shownUs() + (unskippedMs(until, line) * player.rateUs()) / 1_000;
-    // Apply each phase's rate between frames, when the player notifies its subscribers.
-    this.#stopRateSync = player.subscribe(() => {
-      if (player.isWaiting()) return syncRate(slowdown);
+    trip.onPlay();
+    try {
+      // Each phase has its own rate, which applies between frames.
+      yield (done) => this.#changes.subscribe(() => (player.isWaiting() ? syncRate() : done()));
+    } finally {
       this.#skipsIdleFromUs = 0;
-      this.#stopRateSync();
-    });
+    }
   }
 
-  /** Skips the rest of the playback in progress. */
-  async finish(): Promise<void> {
-    const { player } = this.#deps;
-    if (player.isWaiting() && this.#tracker) return this.#jump(this.#tracker, this.#continuation);
-    await player.settled();
-    arrive(player);
-  }
-
-  async #jump(tracker: StopConditionTracker, continuation?: Continuation): Promise<void> {
-    const { player } = this.#deps;
-    this.#continuation = undefined;
-    if (tracker.endUs !== undefined) player.seek(endOfInstant(tracker.endUs));
-    else if (!(await this.#stepToEnd(tracker))) return;
-    if (continuation && (player.state() !== 'seeking' || (await player.settled())))
-      await continuation(true);
-  }
-
-  /** Resolves to false if another move has interrupted it. */
-  async #stepToEnd(tracker: StopConditionTracker): Promise<boolean> {
-    const { player } = this.#deps;
+  *#cut(tracker: StopConditionTracker): Legs {
+    const deps = this.#deps;
+    if (tracker.endUs !== undefined) return yield* cut(deps, endOfInstant(tracker.endUs));
     let [hasStopped, count] = [false, 0];
     const endsStep = (event: AuroraEvent): boolean => {
       hasStopped = tracker.shouldStopAt(event) || event.timeUs >= tracker.deadlineUs();
@@ -162,13 +172,10 @@ export class QuestionPlayback {
     };
     do {
       count = 0;
-      player.stepTo(endsStep);
-      if (player.state() === 'seeking' && !(await player.settled())) return false;
-      arrive(player);
+      yield* animate(deps, endsStep, 0);
     } while (count === MAX_STEP_EVENTS);
     const timeUs = tracker.deadlineUs();
     // A step ends at an event, which may be well past the deadline. An idle run has none to step to.
-    if (!hasStopped || player.position().timeUs > timeUs) player.seek({ timeUs, n: 0 });
-    return true;
+    if (!hasStopped || deps.player.position().timeUs > timeUs) yield* cut(deps, { timeUs, n: 0 });
   }
 }

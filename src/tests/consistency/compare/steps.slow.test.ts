@@ -68,7 +68,7 @@ it('retraces the steps after a crash during a burst', async () => {
 });
 
 it.each(['Pause', 'a dialog'])('%s stops time in “Crash during a burst”', async (cause) => {
-  const { player, director, frames, link, read } = await openTwoClusters(undefined, false);
+  const { player, app, frames, link, read } = await openTwoClusters(undefined, false);
   const wait = async (ms: number): Promise<void> => {
     for (let left = ms; left > 0; left -= 100) {
       frames.advance(100, 100);
@@ -79,7 +79,7 @@ it.each(['Pause', 'a dialog'])('%s stops time in “Crash during a burst”', as
   void link(/^Crash during/)?.run();
   while (player.shownUs() === startUs || player.state() === 'seeking') await wait(100);
   expect(isTimeRunning(player)).toBe(true);
-  const closeDialog = cause === 'Pause' ? player.pause() : director.hold();
+  const closeDialog = cause === 'Pause' ? player.pause() : app.director.hold();
   const shownUs = player.shownUs();
   await wait(5_000);
   expect([player.shownUs(), isTimeRunning(player)]).toEqual([shownUs, false]);
@@ -90,10 +90,10 @@ it.each(['Pause', 'a dialog'])('%s stops time in “Crash during a burst”', as
 
 it('holds a step of the race under a dialog, and arrives at a second press', async () => {
   const [view, cutting] = [await openTwoClusters(undefined, false), await openTwoClusters()];
-  const { player, director, frames, press } = view;
+  const { player, app, frames, press } = view;
   for (const each of [view, cutting, view, cutting]) await each.press();
   frames.advance(500, 100);
-  const [shownUs, closeDialog] = [player.shownUs(), director.hold()];
+  const [shownUs, closeDialog] = [player.shownUs(), app.director.hold()];
   frames.advance(5_000, 100);
   closeDialog();
   expect([player.shownUs(), player.state()]).toEqual([shownUs, 'stepping']);

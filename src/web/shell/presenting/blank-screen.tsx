@@ -7,7 +7,7 @@ export function BlankScreen({ onClose }: { onClose(): void }) {
   const { director } = usePage();
   const dialog = useRef<HTMLDialogElement>(null);
   useLayoutEffect(() => dialog.current?.showModal(), []);
-  useLayoutEffect(director.hold, [director]);
+  useLayoutEffect(() => director.hold(), [director]);
   // Unlike unmounting, closing returns the focus.
   const close = (): void => dialog.current?.close();
   const onKeyDown = (event: KeyboardEvent): void => {

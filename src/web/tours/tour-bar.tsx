@@ -29,6 +29,7 @@ import stepStyles from '../frame/step-bar.module.css';
 import { flag } from '../kit/class-names.ts';
 import { useSandbox } from '../kit/hooks/sandbox.ts';
 import { useFocusFallback } from '../kit/hooks/use-focus-fallback.ts';
+import { useFollowed } from '../kit/hooks/use-followed.ts';
 import { useLatest, useListeners } from '../kit/hooks/use-listeners.ts';
 import { Icon } from '../kit/icon.tsx';
 import styles from './tour-bar.module.css';
@@ -49,10 +50,16 @@ const isQuoted = ({ body }: TourState): boolean => body !== TALK_BODY;
 const returnLabelOf = (place: TourState): string =>
   isQuoted(place) ? 'Return to the tour' : 'Back to the talk';
 
+/** How the bar shows the author's words. A note is one small line below the screen's own caption. */
+export type QuoteRole = 'caption' | 'note' | 'none';
+
 interface TourBarProps extends PropsWithChildren {
   readonly controls: TourControls;
   readonly state: TourBarState;
   readonly isPresenting?: boolean;
+  readonly quoteRole?: QuoteRole | undefined;
+  /** True while the screen's picture is being simulated, apart from any seek. */
+  readonly isPending?: boolean;
   readonly links?: ReactNode;
   /** The headline on screen, which stands in for a missing caption. */
   headline(): string;
@@ -63,6 +70,8 @@ export function TourBar({
   controls,
   state,
   isPresenting,
+  quoteRole = state.isOnDetour ? 'none' : 'caption',
+  isPending = false,
   links,
   headline,
   children,
@@ -84,11 +93,12 @@ export function TourBar({
       data-large={flag(replacesControls)}
       data-presenting={flag(isPresenting)}
       data-quoted={flag(isQuoted(place))}
-      data-uncaptioned={flag(isOnDetour || !captionOf(place))}
+      data-uncaptioned={flag(quoteRole === 'none' || !captionOf(place))}
+      data-note={flag(quoteRole === 'note')}
       data-detour={flag(isOnDetour)}
       data-wants-controls={flag(state.wantsControls)}
     >
-      <Quote place={place} isHidden={isOnDetour} />
+      <Quote place={place} isHidden={quoteRole === 'none'} isPending={isPending} />
       <div className={styles['steps']}>
         <button
           type="button"
@@ -165,7 +175,26 @@ function useReservedSpace(root: RefObject<HTMLElement | null>): void {
   });
 }
 
-function Quote({ place, isHidden }: { readonly place: TourState; readonly isHidden: boolean }) {
+interface QuoteProps {
+  readonly place: TourState;
+  readonly isHidden: boolean;
+  readonly isPending: boolean;
+}
+
+/** True until the moment's picture first appears. Slow playback ends with a seek, which must not blink the caption. */
+function useIsEarly(place: TourState, isPending: boolean): boolean {
+  const { player } = useSandbox().playing;
+  const isSeeking = useFollowed([player], () => player.state() === 'seeking');
+  const isUnready = isPending || (isSeeking && place.phase === 'arriving');
+  const shownPlace = useRef<TourState>(null);
+  useLayoutEffect(() => {
+    if (!isUnready) shownPlace.current = place;
+  });
+  return isUnready && shownPlace.current !== place;
+}
+
+function Quote({ place, isHidden, isPending }: QuoteProps) {
+  const isEarly = useIsEarly(place, isPending);
   const caption = captionOf(place);
   const quote = useRef<HTMLQuoteElement>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: each caption is shown from its start.
@@ -188,6 +217,7 @@ function Quote({ place, isHidden }: { readonly place: TourState; readonly isHidd
         dir="auto"
         tabIndex={0}
         hidden={!caption}
+        data-early={flag(isEarly)}
         style={{ '--caption-scale': Math.min(1, scale) }}
       >
         {caption}

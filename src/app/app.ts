@@ -156,12 +156,13 @@ function isMotionReduced(store: AppStore, platform: Platform): boolean {
 }
 
 /** Creates the store and the subscriptions that react to its changes. */
-function createWiredStore(platform: Platform, player: RunPlayer): AppStore {
+function createWiredStore(platform: Platform, playing: PlayerHandle): AppStore {
+  const { player } = playing;
   const store = createAppStore(createSettingsStorage(platform.storage));
   openWorkbenchWhenNeeded(store);
   openInspectorOnSelect(store);
   warnWhenSettingsNotSaved(store);
-  holdPlaybackUnderCourse(player, store);
+  holdPlaybackUnderCourse(playing, store);
   dismissStaleUndo(player, store);
   leaveStatementWhenLive(player, store);
   resetOpenedWithScenario(player, store);
@@ -266,8 +267,8 @@ export function createApp(
   playing = createPlayer(platform.frames, DEFAULT_RUN),
 ): AppServices {
   const { target, version, storage, addressBar: address } = platform;
-  const store = createWiredStore(platform, playing.player);
-  const { player, director, frames, stats } = playing;
+  const store = createWiredStore(platform, playing);
+  const { player, director, frames } = playing;
   const kept = createKeptWork(platform, frames, store);
   const core = { ...playing, store, kept };
   const announcements = new Emitter<string>();
@@ -300,7 +301,7 @@ export function createApp(
     announce,
     copyLink: () => copyScreenLink({ ...lessons, links }),
   };
-  const api = installConsoleApi(target, { player, links, stats, version, loaded, verdict });
+  const api = installConsoleApi(target, { ...core, links, version, loaded, verdict });
   const replayThread = new ReplayThread(frames, platform.spawnWorker);
   void startCheckerWhenReady({ ...core, api, replayThread }, checker);
   return {

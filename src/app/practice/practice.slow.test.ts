@@ -152,3 +152,17 @@ it.each(PRACTICE_NAMES)('plays each step of %s to the moment that its link opens
   }
   expect(address.index).toBe(0);
 });
+
+it('holds a step under a dialog, and ends it at the default speed', async () => {
+  const { practice, player, director, frames } = await open();
+  const rateUs = player.rateUs();
+  while (!player.isPlaying()) expect(practice.step(1)).toBe(true);
+  frames.advance(1_000, 100);
+  const [shownUs, closeDialog] = [player.shownUs(), director.hold()];
+  frames.advance(20_000, 100);
+  closeDialog();
+  expect([player.shownUs(), player.isPlaying()]).toEqual([shownUs, true]);
+  frames.advance(5_000, 100);
+  const { problem, step } = practice.current()!;
+  expect([player.shownUs(), player.rateUs()]).toEqual([problem.steps[step - 1]?.toUs, rateUs]);
+});

@@ -2,7 +2,6 @@
 import { expect, it } from 'vitest';
 import { nextTask } from '../../../app/clock/next-task.ts';
 import { isTimeRunning } from '../../../app/director/traveler.ts';
-import { pauseTemporarily } from '../../../app/run/pause-temporarily.ts';
 import { openTwoClusters, type TwoClusters } from './driver.testkit.ts';
 
 const MAX_STEPS = 12;
@@ -69,7 +68,7 @@ it('retraces the steps after a crash during a burst', async () => {
 });
 
 it.each(['Pause', 'a dialog'])('%s stops time in “Crash during a burst”', async (cause) => {
-  const { player, frames, link, read } = await openTwoClusters(undefined, false);
+  const { player, app, frames, link, read } = await openTwoClusters(undefined, false);
   const wait = async (ms: number): Promise<void> => {
     for (let left = ms; left > 0; left -= 100) {
       frames.advance(100, 100);
@@ -80,11 +79,35 @@ it.each(['Pause', 'a dialog'])('%s stops time in “Crash during a burst”', as
   void link(/^Crash during/)?.run();
   while (player.shownUs() === startUs || player.state() === 'seeking') await wait(100);
   expect(isTimeRunning(player)).toBe(true);
-  const closeDialog = cause === 'Pause' ? player.pause() : pauseTemporarily(player);
+  const closeDialog = cause === 'Pause' ? player.pause() : app.director.hold();
   const shownUs = player.shownUs();
   await wait(5_000);
   expect([player.shownUs(), isTimeRunning(player)]).toEqual([shownUs, false]);
   closeDialog?.();
   await wait(10_000);
   expect(!!read().failover.phases.mysql).toBe(cause === 'a dialog');
+});
+
+it('holds a step of the race under a dialog, and arrives at a second press', async () => {
+  const [view, cutting] = [await openTwoClusters(undefined, false), await openTwoClusters()];
+  const { player, app, frames, press } = view;
+  for (const each of [view, cutting, view, cutting]) await each.press();
+  frames.advance(500, 100);
+  const [shownUs, closeDialog] = [player.shownUs(), app.director.hold()];
+  frames.advance(5_000, 100);
+  closeDialog();
+  expect([player.shownUs(), player.state()]).toEqual([shownUs, 'stepping']);
+  await press();
+  expect(readStop(view)).toEqual(readStop(cutting));
+  for (const each of [view, cutting]) each.link(/^Previous/)?.run();
+  expect(readStop(view)).toEqual(readStop(cutting));
+});
+
+it('arrives at the crash if Next step is pressed during its burst', async () => {
+  const [view, cutting] = [await openTwoClusters(undefined, false), await openTwoClusters()];
+  await cutting.link(/^Crash during/)?.run();
+  const burst = view.link(/^Crash during/)?.run();
+  while (!isTimeRunning(view.player)) await nextTask();
+  await Promise.all([view.press(), burst]);
+  expect(readStop(view)).toEqual(readStop(cutting));
 });

@@ -43,7 +43,7 @@ function useJumpEntries(query: string): readonly PaletteEntry[] {
       id: `moment ${timeUs}`,
       name: `Go to ${formatClockTime(timeUs)}`,
       category: 'time',
-      onSelect: ({ player }) => player.seek({ timeUs, n: Number.MAX_SAFE_INTEGER }),
+      onSelect: ({ director }) => director.seek({ timeUs, n: Number.MAX_SAFE_INTEGER }),
     });
   }
   const inspectEntry = ({ kind, id }: EntityRef): PaletteEntry => ({
@@ -82,7 +82,7 @@ export function useSearchResults(query: string): readonly PaletteEntry[] {
 
 /** Returns every searchable entry, unranked. The query only chooses the target of the actions. */
 export function allPaletteEntries(
-  { commands, player, store }: Pick<PageServices, 'commands' | 'player' | 'store'>,
+  { commands, store }: Pick<PageServices, 'commands' | 'store'>,
   { view, branches, checker }: Pick<PlayerSummary, 'view' | 'branches' | 'checker'>,
   query: string,
 ): readonly PaletteEntry[] {
@@ -117,14 +117,14 @@ export function allPaletteEntries(
       name: title,
       category: 'scenario',
       description,
-      onSelect: () => openScenario(player, store, id),
+      onSelect: ({ app }: PageServices) => openScenario(app.player, store, id),
     })),
     // Branches that the user left by rewinding and taking a different action.
     ...branches.map(({ id, title, leftAt }) => ({
       id: `branch ${id}`,
       name: `${title}, left at ${formatClockTime(leftAt.timeUs)}`,
       category: 'branch',
-      onSelect: () => player.switchToBranch(id),
+      onSelect: ({ app }: PageServices) => app.player.switchToBranch(id),
     })),
   ];
 }
@@ -193,8 +193,8 @@ function invariantEntries(verdict: CheckerVerdict): readonly PaletteEntry[] {
         : noViolationsText(verdict),
       category: 'checker',
       keywords: ['rules', 'invariants', 'checker', 'is it correct'],
-      onSelect: ({ player, links }) => {
-        if (first) player.seek(first.at);
+      onSelect: ({ director, links }) => {
+        if (first) director.seek(first.at);
         else links.open(GLOSSARY.invariant.demoLink);
       },
     },
@@ -237,6 +237,6 @@ function eventEntries(events: readonly EventListRow[], query: string): readonly 
       name: sentence,
       category: `${formatClockTime(position.timeUs)} · event`,
       weight: EVENT_WEIGHT,
-      onSelect: ({ player }) => player.seek(position),
+      onSelect: ({ director }) => director.seek(position),
     }));
 }

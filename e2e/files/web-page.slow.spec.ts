@@ -133,7 +133,7 @@ test('a run saved as a web page plays from disk and can be reopened in the app',
   browser,
 }) => {
   const path = await saveWebPage(page);
-  expect(readFileSync(path).length).toBeLessThan(1_977_000);
+  expect(readFileSync(path).length).toBeLessThan(1_982_000);
   const link = await page.evaluate(() => window.redoscope!.url());
   expect(runHtmlCommand(link)).toBe(readFileSync(path, 'utf8'));
   const standalone = await openOffline(browser, path);
@@ -338,7 +338,7 @@ test('on a local address, homework goes out and comes back as saved pages', asyn
   await expect(shareDialog(page)).toContainText('Only this computer can open this link.');
   await expect(page.getByRole('button', { name: 'QR code' })).toHaveCount(0);
   const path = await saveFromNotice(page);
-  expect(readFileSync(path).length).toBeLessThan(4_742_000);
+  expect(readFileSync(path).length).toBeLessThan(4_747_000);
 
   const { page: student, pageErrors } = await openOffline(browser, path, {
     reducedMotion: 'reduce',

@@ -241,3 +241,12 @@ test('`&present` presents a link to Compare', async ({ page }) => {
   await expect(button(page, 'Exit presentation')).toBeVisible();
   await expect(page.getByRole('tab')).toHaveCount(0);
 });
+
+test('a clicked node loses its ring and its label at the remote’s next press', async ({ page }) => {
+  await openPage(page, '#q=talk&m=8&present');
+  await button(page, 'Kill A1').click();
+  await expect(page.locator('[data-frame="picture"] :focus')).toHaveCount(1);
+  await page.keyboard.press('PageUp');
+  await expect(button(page, 'Kill A1')).toBeAttached();
+  await expect(page.locator('[data-frame="picture"] :focus')).toHaveCount(0);
+});

@@ -191,7 +191,7 @@ export class AccountFeed {
   #mayCatchUp = (): boolean => !this.#isStopped && this.#handle.player.state() !== 'seeking';
 
   #closeShortGap(recordings: PlayerRecordings): void {
-    if (recordings.isNearEdge() && this.#mayCatchUp() && !this.#tasks.has(this.#catchUp))
+    if (this.#mayCatchUp() && !this.#tasks.has(this.#catchUp))
       recordings.advanceTo(this.#handle.player.edge(), SHORT_GAP_EVENTS);
   }
 

@@ -91,9 +91,6 @@ export class PlayerRecordings {
     return earliest([to, shown.reached, original ? lastWholeInstant(original.reached) : to]);
   }
 
-  /** True if the shown run's recording has only a short gap to close. */
-  isNearEdge = (): boolean => this.#player.cachedRange().to - this.shown.count <= SHORT_GAP_EVENTS;
-
   covers(to: Position): boolean {
     return comparePositions(this.reachedBy(to), to) === 0;
   }

@@ -84,13 +84,6 @@ describe('in the talk', () => {
     }
   });
 
-  it('leaves a long gap in the account to the background', async () => {
-    const { app } = await openLesson('#q=talk&m=11', true);
-    const { state } = accountFeedOf(app.playing);
-    expect(await eventsDuring(state.getState)).toBe(0);
-    expect(state.getState().isBehind).toBe(true);
-  });
-
   it('ends playback that a slow device cannot keep up with by a short seek', async () => {
     const { app, frames, read, go, facts } = await open('#q=talk&m=13', false);
     await read();
@@ -105,7 +98,6 @@ describe('in the talk', () => {
 
   it('gives an early press the part of the way that is ready', async () => {
     const { app, frames, go, account, facts } = await open('#q=talk&m=9');
-    account();
     lookAheadOf(app);
     frames.costMs = 1;
     const start = simulated;

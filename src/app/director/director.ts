@@ -154,7 +154,7 @@ export class Director {
     leave: ({ plays }) => this.#driver().leave?.(plays && !this.#reducedMotion()),
     moveTour: ({ direction }) => this.#driver('tour').move?.(direction) ?? false,
     returnToMoment: () => this.#driver('tour').returnToMoment?.(),
-    toggle: () => (this.isMoving() ? this.pause() : this.play()),
+    toggle: () => (this.isMoving() ? this.pause() : this.#driver().resume?.() || this.play()),
     play: () => (this.#driver().play ?? (() => this.#player.play()))(),
     pause: () => this.#player.pause(),
     jump: ({ jump }) => jump(),

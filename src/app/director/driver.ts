@@ -18,6 +18,8 @@ export interface Driver {
   continuesAnswer?(direction: Direction): boolean;
   /** Returns to what the mode covers, which plays if `plays` is true. */
   leave?(plays: boolean): unknown;
+  /** Goes on to the stop that a pause has kept it from. Returns false if there is none. */
+  resume?(): Outcome;
   /** Starts playback, where the player's own would not do. */
   play?(): void;
 }

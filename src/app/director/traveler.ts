@@ -176,9 +176,9 @@ export class Traveler {
 export const travelerOf = memoize((player: RunPlayer) => new Traveler(player));
 
 /** Resolves to true at the stop, or to false if the user has paused or taken over. */
-export const travel = (player: RunPlayer, legs: Legs): Promise<boolean> =>
+export const travel = (player: RunPlayer, legs: Legs, isHurried = false): Promise<boolean> =>
   new Promise((resolve) => {
-    travelerOf(player).go(legs, { onEnd: (end) => resolve(end === 'arrived') });
+    travelerOf(player).go(legs, { isHurried, onEnd: (end) => resolve(end === 'arrived') });
   });
 
 /** True if time moves on by itself, so that the play button must offer Pause. */

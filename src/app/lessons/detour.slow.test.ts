@@ -71,4 +71,18 @@ describe('a kill during the talk', () => {
     await talk.clickToEnd();
     talk.expectMoment();
   });
+
+  it.each([2, 3])('does not lead on to the writer’s crash from moment %i', async (m) => {
+    const talk = await presentTalk(m);
+    const { player, playing } = talk.app;
+    await talk.act(() => playing.stepper.act({ op: 'crash', target: 'C2' }));
+    const targets = new Set<unknown>();
+    player.subscribe(() => {
+      for (const { act } of player.run().interventions)
+        if (act.op === 'crash') targets.add(act.target);
+    });
+    await talk.clickToEnd();
+    expect(targets).not.toContain('W');
+    talk.expectMoment();
+  });
 });

@@ -149,3 +149,18 @@ describe.each(DATABASE_SIZES)('the experiment at %s', (size) => {
     expect(victimsIn(page)).toEqual(['A1']);
   });
 });
+
+it('keeps the step in the history entry that a change of size leaves', async () => {
+  const { app, frames, address } = await createTestApp({ hidesTools: true, reducedMotion: true });
+  const press = async (action: () => unknown): Promise<void> => {
+    await action();
+    frames.advance(5_000, 100);
+    await app.links.settled();
+  };
+  await press(app.director.main);
+  const step = app.playing.stepSelection.getState();
+  await press(() => app.sizes.open('1 TB'));
+  expect(app.director.mode()).toBe('live');
+  await press(() => address.back());
+  expect([app.director.mode(), app.playing.stepSelection.getState()]).toEqual(['stepping', step]);
+});

@@ -189,13 +189,14 @@ export class SizeSwitcher {
   #show(experiment: Experiment): void {
     const { player, store, questions, stepper } = this.#deps;
     const { screen, select, setFocusGroup, setOpened, followTxn } = store.getState();
-    this.#deps.director.endReplay();
-    stepper.stop();
     if (screen.kind === 'workbench') {
       player.setRate(experiment.rateUs);
       player.open(experiment.run, experiment.at);
     } else
       void questions.start(SANDBOX_SCREEN.lesson, null, true, { ...experiment, isLive: false });
+    // Ending these only now lets the previous history entry keep its step.
+    this.#deps.director.endReplay();
+    stepper.stop();
     if (experiment.history) player.restoreHistory(experiment.history);
     select(null);
     followTxn(null);

@@ -56,9 +56,15 @@ export class LazyStepper {
     if (!this.loaded) selection.subscribe(() => this.#stepper || this.#changes.emit());
     director.cast('stepping', {
       leave: (plays) => this.leave(plays),
-      continuesAnswer: (direction) =>
-        direction === 1 && (this.isSeeking() || !EXITS.includes(this.loaded?.nextAction().kind)),
+      resume: () => !!this.loaded?.isPausedOnTheWay() && this.forward(),
+      continuesAnswer: (direction) => direction === 1 && !this.#endsAnswer(),
     });
+  }
+
+  #endsAnswer(): boolean {
+    const action = this.isSeeking() ? 'step' : this.loaded?.nextAction().kind;
+    // The writer's crash is no part of the answer to a kill.
+    return EXITS.includes(action) || (action === 'crash' && !!this.loaded?.undoableAct());
   }
 
   #report = (): void => this.#director.setStarted('stepping', this.isActive());

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { nextTask } from '../clock/next-task.ts';
 import { arrive, isTimeRunning } from '../director/traveler.ts';
 import { driveSandbox, reopen } from '../sandbox/stepping.testkit.ts';
 
@@ -45,14 +46,18 @@ describe.each([3, 10])('press %i of a write, on its way to the step', (presses) 
     expect([screen.seen(), reopen(screen).seen()]).toEqual([step, step]);
   });
 
-  it('stops for Pause, and goes on to the same step at the next press', async () => {
-    const { screen, player, wait, step } = await pressPartWay();
-    const shownUs = player.shownUs();
-    player.pause();
-    wait(60_000);
-    expect([player.shownUs(), isTimeRunning(player)]).toEqual([shownUs, false]);
-    await screen.press();
-    wait(60_000);
-    expect(screen.seen()).toEqual(step);
-  });
+  it.each(['main', 'toggle'] as const)(
+    'stops for Pause, and goes on to the same step at %s',
+    async (press) => {
+      const { screen, player, wait, step } = await pressPartWay();
+      const shownUs = player.shownUs();
+      player.pause();
+      wait(60_000);
+      expect([player.shownUs(), isTimeRunning(player)]).toEqual([shownUs, false]);
+      void screen.director[press]();
+      await nextTask();
+      wait(60_000);
+      expect(screen.seen()).toEqual(step);
+    },
+  );
 });

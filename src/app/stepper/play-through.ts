@@ -1,7 +1,7 @@
 import { isAtMinorStep } from '../../lessons/captions/stepper/library-step.ts';
 import { settle } from '../director/legs.ts';
-import { type Legs, travelerOf } from '../director/traveler.ts';
-import type { RunPlayer } from '../run/run-player.ts';
+import { type Legs, type TripEnd, travelerOf } from '../director/traveler.ts';
+import type { Jump, RunPlayer } from '../run/run-player.ts';
 import type { Follower } from './create-follower.ts';
 
 export function isAtMinor(follower: Follower | null): boolean {
@@ -15,6 +15,7 @@ export class PlayThrough {
   readonly #onChange: () => void;
   /** Null unless a press led here, so a link to a minor step stays at it. */
   #follower: Follower | null = null;
+  #stoppedAfter: Jump | null = null;
   cancel = (): void => {};
 
   constructor(player: RunPlayer, onChange: () => void) {
@@ -26,9 +27,13 @@ export class PlayThrough {
   isUnderWay = (): boolean =>
     !!this.#follower && (!travelerOf(this.#player).isUnderWay() || isAtMinor(this.#follower));
 
+  /** True if the user has paused on the way to a step, and has not moved since. */
+  isPaused = (): boolean => this.#stoppedAfter === this.#player.lastJump();
+
   /** Sets off for the next major step. Unless `takesStep` is true, it stays at one. */
   start(follower: Follower, takesStep: boolean): void {
-    const onEnd = (): void => {
+    const onEnd = (end: TripEnd): void => {
+      this.#stoppedAfter = end === 'stopped' ? this.#player.lastJump() : null;
       this.#follower = null;
       this.#onChange();
     };

@@ -148,6 +148,8 @@ export class Stepper {
   /** True on the way through minor steps. Subscribers are called at each of them. */
   isPlayingThrough = (): boolean => this.#playThrough.isUnderWay();
 
+  isPausedOnTheWay = (): boolean => this.#playThrough.isPaused();
+
   /** Returns the line of the step that is playing, or that played last. */
   line = (): ActionLine | null => this.#follower?.line() ?? null;
 

@@ -98,7 +98,7 @@ export function ShareDialog() {
   useEffect(() => director.hold(), [director]);
   useEffect(() => {
     // Between two steps, no link would open the caption on screen.
-    const settleStep = () => stepper.isActive() && director.arrive();
+    const settleStep = () => director.hasSteps() && director.arrive();
     settleStep();
     return stepper.subscribe(settleStep);
   }, [director, stepper]);

@@ -49,6 +49,9 @@ export function listenForTourKeys(
     if (!isTaken && layout() === 'embed') return;
     event.stopImmediatePropagation();
     event.preventDefault();
+    // A key would give a clicked machine its focus ring and its label, which then stay on the wall.
+    if (!isTabbing && layout() === 'presenting')
+      document.querySelector<HTMLElement>('[data-frame=picture] :focus')?.blur();
   };
   const onKeyDown = (event: KeyboardEvent): void => {
     const { key, target, altKey, ctrlKey, metaKey, shiftKey } = event;

@@ -9,7 +9,8 @@ import { Replay } from '../../account/replay/replay.ts';
 import { findReplayEnd } from '../../account/replay/replay-end.ts';
 import { canReplay, listStops } from '../../account/replay/stops.ts';
 import { listedAccount, SummaryChoice, summaryOf } from '../../account/replay/summary-choice.ts';
-import { travelerOf } from '../../director/traveler.ts';
+import { cut, settle } from '../../director/legs.ts';
+import { type Legs, travel, travelerOf } from '../../director/traveler.ts';
 import type { PlayerHandle } from '../../player/create-player.ts';
 import { hasActsAhead, isOpening, wasOpenedBeforeActs } from '../../run/opened-after-acts.ts';
 import type { Jump } from '../../run/run-player.ts';
@@ -33,6 +34,14 @@ interface Summary {
   readonly at: Position;
   caption: Caption | null | undefined;
   isPending: boolean;
+}
+
+/** The list and the strip end where the player has been, so a link's replay first goes to its end. */
+function* visit(handle: PlayerHandle, end: Position): Legs {
+  yield* settle(handle);
+  const here = handle.player.position();
+  yield* cut(handle, end);
+  yield* cut(handle, here);
 }
 
 function preparingScreen(live: ScreenContent): ScreenContent {
@@ -178,12 +187,17 @@ export class AccountPresenter implements AccountScreens {
   /** Takes up the replay that a link has started, paused at the last stop that the link has reached. */
   async #resume(): Promise<void> {
     const { player, director } = this.#handle;
-    const [returnTo, jump] = [director.returnTo(), player.lastJump()];
+    const returnTo = director.returnTo();
     if (!returnTo || this.#replay || this.#resuming) return;
     const resuming = {};
     this.#resuming = resuming;
     this.#onChange();
-    const found = (await player.settled()) && (await this.#findStops(returnTo));
+    // The link's opening is still under way.
+    await Promise.resolve();
+    if (this.#resuming !== resuming) return;
+    const hasArrived = await travel(player, visit(this.#handle, returnTo), true);
+    const jump = player.lastJump();
+    const found = hasArrived && (await this.#findStops(returnTo));
     if (this.#resuming !== resuming) return;
     if (!(found && found.stops.length > 0) || jump !== player.lastJump() || player.isPlaying())
       return director.endReplay();

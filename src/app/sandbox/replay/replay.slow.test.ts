@@ -51,6 +51,7 @@ async function expectLinkedStops(page: Page): Promise<void> {
   while (page.app.director.isReplaying()) {
     const copy = await receive(page.app.links.currentFragment({}));
     expect(shown(copy)).toEqual(shown(page));
+    expect(copy.player.edge().timeUs).toBe(page.player.edge().timeUs);
     for (const each of [page, copy]) await each.next();
     expect(shown(copy)).toEqual(shown(page));
   }

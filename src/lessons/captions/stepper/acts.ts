@@ -127,6 +127,9 @@ function nameTarget(moment: StepMoment<unknown>, act: Act): string {
   if (isDropAct(act)) return act.op === 'drop-ack' ? 'lost ack' : 'lost redo';
   if ('az' in act) return `zone ${act.az}`;
   const isFault = stepActKind(act) === 'fault';
+  // The label can stand at any of the failed nodes, so it must not name just one.
+  if (isFault && !isInstanceAct(moment, act) && failedHosts(moment).length > 1)
+    return 'failed nodes';
   // The rows are close together, so a node's label may have to stand on its neighbor.
   if ('target' in act && !isInstanceAct(moment, act))
     return `${act.target} ${isFault ? 'failed' : 'returns'}`;

@@ -1,3 +1,4 @@
+import { formatRoute, parseRoute } from '../../../app/url/route.ts';
 import { formatTourFragment, packTour } from '../../../scenario/tours/tour-link.ts';
 import { compareScreens } from './checks.testkit.ts';
 import type { ScreenSummary } from './driver.testkit.ts';
@@ -19,7 +20,9 @@ const withoutVerdict = (screen: ScreenSummary): ScreenSummary => ({
 
 /** Each caption is the index of the moment's link among the session's. */
 async function checkMoment(session: Session, expectedIndex: number): Promise<void> {
-  const expected = await session.driver.readInNewTab([...session.links][expectedIndex]!);
+  const expected = await session.driver.readInNewTab(
+    withoutReplay([...session.links][expectedIndex]!),
+  );
   // A practice problem keeps the reader's answer.
   if (session.screen.link.startsWith(`${expected.link}&answer=`)) return;
   const tourCaption = `${expectedIndex}`;
@@ -45,9 +48,18 @@ export async function moveInTour(session: Session, name: string): Promise<void> 
   await checkMoment(session, Number(screen.tourCaption) + offset);
 }
 
+/** A tour's editor takes the moment of a replay as a plain one. */
+function withoutReplay(link: string): string {
+  const route = parseRoute(link);
+  if (route?.kind !== 'run' || !('replay' in route.ui)) return link;
+  const { replay: _, ...ui } = route.ui;
+  return formatRoute({ ...route, ui });
+}
+
 /** Opens a tour of the last screens that the user has seen, and follows it for some moments. */
 export async function followOwnTour(session: Session, presses: number): Promise<void> {
   const moments = [...session.links.add(session.screen.link)]
+    .map(withoutReplay)
     .map((link, index) => ({ link, caption: `${index}` }))
     .slice(-MAX_MOMENTS);
   const fragment = formatTourFragment({ body: packTour({ title: '', moments })!, index: 0 });

@@ -1,4 +1,11 @@
-import { createContext, type PropsWithChildren, useContext, useLayoutEffect, useRef } from 'react';
+import {
+  createContext,
+  type PropsWithChildren,
+  useContext,
+  useEffectEvent,
+  useLayoutEffect,
+  useRef,
+} from 'react';
 import { hasTiles } from '../../../analysis/cluster/tiles/has-tiles.ts';
 import type { SandboxController } from '../../../app/sandbox/sandbox-controller.ts';
 import type { EntityRef } from '../../../app/store/app-store.ts';
@@ -57,12 +64,13 @@ export function SandboxPicture({ hasTrack = true, onMenu, children }: SandboxPic
     onInvalidate: sandbox.refresh,
     isDragged: () => !!painter.current?.isDragged(),
   })?.host;
+  // A question's run opens before React unmounts this picture, and would be painted in vain.
+  const isLeaving = useEffectEvent(() => store?.getState().screen.kind === 'question');
   useLayoutEffect(() => {
     if (!host) return;
     painter.current = new SandboxPainter(sandbox, host, hasTrack);
-    // A question's run opens before React unmounts this picture, and would be painted in vain.
-    return painter.current.start(() => store?.getState().screen.kind === 'question');
-  }, [sandbox, host, hasTrack, store]);
+    return painter.current.start(() => isLeaving());
+  }, [sandbox, host, hasTrack]);
   return (
     <Picture ref={cell}>
       {host ? <SandboxHostContext value={host}>{children}</SandboxHostContext> : null}

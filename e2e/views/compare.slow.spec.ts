@@ -220,7 +220,11 @@ test('the list, the picture and the link agree on the chosen transaction', async
   const [chosen] = await list.selectOption({ index: 3 });
   await expect(list).toBeFocused();
   await waitUntilSettled(page);
+  const options = await list.locator('option').allTextContents();
   await page.reload();
+  // Page Up moves within the list, which is whole only once both simulations have arrived.
+  await expect(list.locator('option')).toHaveText(options);
+  await waitUntilSettled(page);
   await expect(readout(page)).toContainText(`Transaction ${chosen} `);
   await picture(page).press('PageUp');
   await expect(list).not.toHaveValue(chosen!);

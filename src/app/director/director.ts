@@ -55,7 +55,7 @@ export class Director {
   isMoving = (): boolean =>
     this.isPlaying() || (!this.isReplaying() && this.#player.state() !== 'paused');
 
-  /** True if a tour leaves this press of the remote to the screen. */
+  /** True if the screen, and not the tour, gets this press of the remote. */
   lends = (direction: Direction): boolean =>
     !!(this.#keepsDetour()
       ? this.#driver().continuesAnswer?.(direction)

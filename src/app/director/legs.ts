@@ -24,8 +24,8 @@ export interface TravelDeps extends PlayerDeps {
 /** If the simulation cannot keep up with playback, a cut ends the leg after twice its time, or after this long. */
 const MIN_TIMEOUT_MS = 4_000;
 
-const isHurried = ({ player }: PlayerDeps): boolean => travelerOf(player).isHurried();
-const mustCut = (deps: TravelDeps): boolean => isHurried(deps) || deps.reducedMotion();
+const isFastForward = ({ player }: PlayerDeps): boolean => travelerOf(player).isFastForward();
+const mustCut = (deps: TravelDeps): boolean => isFastForward(deps) || deps.reducedMotion();
 
 /** Starts a trip. Resolves at its end, or as soon as an animation has started. */
 export function setOff(player: RunPlayer, legs: Legs): Promise<void> {
@@ -36,7 +36,7 @@ export function setOff(player: RunPlayer, legs: Legs): Promise<void> {
 export const delay =
   (deps: TravelDeps, ms: number): Wait =>
   (done) =>
-    afterVisible(deps.frames, isHurried(deps) ? 0 : ms, done);
+    afterVisible(deps.frames, isFastForward(deps) ? 0 : ms, done);
 
 const endOfState =
   (player: RunPlayer, state: PlayerState): Wait =>
@@ -84,7 +84,7 @@ export function* animate(
   yield* settle(deps);
   const to = player.destination();
   while (player.state() === 'stepping') {
-    if (ms === 0 || isHurried(deps)) return player.finishStep();
+    if (ms === 0 || isFastForward(deps)) return player.finishStep();
     const wasInterrupted = yield endOfState(player, 'stepping');
     const now = player.position();
     if (wasInterrupted && player.state() === 'paused' && comparePositions(now, to) < 0) {

@@ -1,6 +1,6 @@
 /**
  * Moves the player to a driver's next stop. A trip is a generator of seeks, animations and delays,
- * called legs (`legs.ts`). A dialog suspends it, Pause cancels it, `arrive` hurries it, and any other
+ * called legs (`legs.ts`). A dialog suspends it, Pause cancels it, `arrive` fast-forwards it, and any other
  * move of the player replaces it.
  */
 import { Emitter } from '../../sim/engine/emitter.ts';
@@ -10,7 +10,7 @@ import type { Jump, PauseRequest, RunPlayer } from '../run/run-player.ts';
 /** Calls `done` later, unless the returned function is called first. */
 export type Wait = (done: () => void) => () => void;
 
-/** Each `yield` returns true if its wait was interrupted: the trip was held, or is now in a hurry. */
+/** Each `yield` returns true if its wait was interrupted: the trip was held, or is now fast-forwarded. */
 export type Legs = Generator<Wait, void, boolean>;
 
 export type TripEnd = 'arrived' | 'stopped' | 'replaced';
@@ -21,7 +21,7 @@ interface TripOptions {
   /** True if playback that waits for an event goes on after an act. */
   readonly survivesActs?: boolean;
   /** True if the remaining legs must be cuts, which nothing holds. */
-  isHurried?: boolean;
+  isFastForward?: boolean;
   /** Called after each leg's start, before the player's subscribers are notified. */
   onLeg?(isUnderWay: boolean): void;
   onEnd?(end: TripEnd): void;
@@ -66,7 +66,7 @@ export class Traveler {
   isUnderWay = (): boolean => this.#trip?.heldBy === null;
 
   /** True if the remaining legs must be cuts. */
-  isHurried = (): boolean => !!this.#trip?.isHurried;
+  isFastForward = (): boolean => !!this.#trip?.isFastForward;
 
   /** Replaces any trip. Returns a function that ends this one, and leaves the player where it is. */
   go(legs: Legs, options: TripOptions = {}): () => void {
@@ -88,7 +88,7 @@ export class Traveler {
 
   hold(by: 'pause' | 'suspend' = 'pause'): void {
     const trip = this.#trip;
-    if (!trip || trip.isHurried || trip.heldBy === 'pause' || trip.heldBy === by) return;
+    if (!trip || trip.isFastForward || trip.heldBy === 'pause' || trip.heldBy === by) return;
     trip.heldBy = by;
     trip.wasInterrupted = true;
     if (this.#player.state() === 'stepping') this.#steer(() => this.#player.pause());
@@ -109,7 +109,7 @@ export class Traveler {
     if (trip && !this.#isSteering && player.lastJump() === this.#ownJump) {
       trip.cancelWait?.();
       trip.heldBy = trip.cancelWait = null;
-      trip.isHurried = trip.wasInterrupted = true;
+      trip.isFastForward = trip.wasInterrupted = true;
       this.#advance(trip);
       this.#changes.emit();
     } else if (player.state() === 'stepping') player.finishStep();
@@ -124,7 +124,7 @@ export class Traveler {
     if (request === 'suspend') this.hold('suspend');
     else if (request === 'resume') {
       if (trip.heldBy === 'suspend') this.proceed();
-    } else if (trip.survivesPause && !trip.isHurried && this.#player.state() !== 'seeking')
+    } else if (trip.survivesPause && !trip.isFastForward && this.#player.state() !== 'seeking')
       this.hold();
     // A pause also stops a long seek short, which leaves the stop out of reach.
     else this.#end('stopped');
@@ -176,9 +176,9 @@ export class Traveler {
 export const travelerOf = memoize((player: RunPlayer) => new Traveler(player));
 
 /** Resolves to true at the stop, or to false if the user has paused or taken over. */
-export const travel = (player: RunPlayer, legs: Legs, isHurried = false): Promise<boolean> =>
+export const travel = (player: RunPlayer, legs: Legs, isFastForward = false): Promise<boolean> =>
   new Promise((resolve) => {
-    travelerOf(player).go(legs, { isHurried, onEnd: (end) => resolve(end === 'arrived') });
+    travelerOf(player).go(legs, { isFastForward, onEnd: (end) => resolve(end === 'arrived') });
   });
 
 /** True if time moves on by itself, so that the play button must offer Pause. */

@@ -99,7 +99,7 @@ export class QuestionPlayback {
    */
   playUntil(until: PauseCondition, { line, isSkipped, continuation }: PlayOptions): Promise<void> {
     const { player, reducedMotion } = this.#deps;
-    const isHurried = isSkipped || reducedMotion();
+    const isFastForward = isSkipped || reducedMotion();
     const trip: Trip = { line, onPlay: () => {}, arrival: null };
     const started = new Promise<void>((resolve) => {
       trip.onPlay = resolve;
@@ -107,7 +107,7 @@ export class QuestionPlayback {
     const ended = new Promise<void>((resolve) => {
       const onEnd = () =>
         resolve(trip.arrival ? continuation?.(trip.arrival === 'skipped') : undefined);
-      travelerOf(player).go(this.#legs(until, trip), { survivesActs: true, isHurried, onEnd });
+      travelerOf(player).go(this.#legs(until, trip), { survivesActs: true, isFastForward, onEnd });
     });
     this.#ended = Promise.allSettled([this.#ended]).then(() => ended);
     return Promise.race([started, ended]);
@@ -122,7 +122,7 @@ export class QuestionPlayback {
 
   *#legs(until: PauseCondition, trip: Trip): Legs {
     const { player } = this.#deps;
-    const { isHurried } = travelerOf(player);
+    const { isFastForward } = travelerOf(player);
     // An act may have triggered a replay that takes longer than one frame.
     yield* settle(this.#deps);
     const tracker = new StopConditionTracker(until, player.position().timeUs);
@@ -133,12 +133,16 @@ export class QuestionPlayback {
     };
     syncRate();
     const { line } = trip;
-    const slowdown = isHurried() ? null : line ? slowdownFor(line, player, until, baseRateUs) : 1;
+    const slowdown = isFastForward()
+      ? null
+      : line
+        ? slowdownFor(line, player, until, baseRateUs)
+        : 1;
     if (slowdown !== null) yield* this.#play(until, tracker, trip, () => syncRate(slowdown));
-    if (slowdown === null || isHurried()) yield* this.#cut(tracker);
+    if (slowdown === null || isFastForward()) yield* this.#cut(tracker);
     // A breakpoint can pause playback before its end.
     else if (!tracker.endsAt(player.position().timeUs)) return;
-    trip.arrival = isHurried() ? 'skipped' : 'played';
+    trip.arrival = isFastForward() ? 'skipped' : 'played';
   }
 
   *#play(

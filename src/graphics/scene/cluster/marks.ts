@@ -1,7 +1,7 @@
 /** The marks that the cluster picture, the inside of its machines and the Log view share. */
 import { pointRadial } from 'd3-shape';
 import type { LogModel, RecordMark, Tone, Wordings } from '../../../analysis/cluster/model.ts';
-import type { PaintStyle, Point, Rect } from '../drawing/display-list.ts';
+import type { ItemRole, PaintStyle, Point, Rect } from '../drawing/display-list.ts';
 import { center, rect } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { type CanvasFont, createCanvasFont } from '../theme/fonts.ts';
@@ -45,6 +45,24 @@ export const isDurableIn = ({ durableLsn = -1 }: LogModel, lsn: number | undefin
 
 export const DASH = [5, 4];
 
+/** How deep a record's notch is, and how long its tip. */
+export const recordTipPx = ({ w, h }: Pick<Rect, 'w' | 'h'>): number =>
+  Math.min(6, h * 0.25, w * 0.35);
+
+/** Draws the shape that a redo record has on every screen: a chevron that points toward newer redo. */
+export function drawChevron(
+  pen: Pen,
+  name: string,
+  box: Rect,
+  style: PaintStyle,
+  role: ItemRole = 'pip',
+): void {
+  const { x, y, w, h } = box;
+  const [tip, middle] = [recordTipPx(box), y + h / 2];
+  const front = [x + w - tip, y, x + w, middle, x + w - tip, y + h];
+  pen.poly(name, role, [x, y, ...front, x, y + h, x + tip, middle], style, true);
+}
+
 /** Draws one record of a log, centered on a point. `w` and `h` are the size of a followed record. */
 export function drawRecordMark(
   pen: Pen,
@@ -55,7 +73,7 @@ export function drawRecordMark(
   const { colors } = pen;
   const box = (scale: number, style: PaintStyle): void => {
     const bounds = rect(x - (w * scale) / 2, y - (h * scale) / 2, w * scale, h * scale);
-    pen.rect(name, 'pip', bounds, Math.min(3, w / 4), style);
+    drawChevron(pen, name, bounds, style);
   };
   const hollow = { fill: colors.card, width: 1.25 };
   switch (mark) {

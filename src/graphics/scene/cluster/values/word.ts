@@ -6,7 +6,15 @@ import { bareWord, NO_ROW, quoteWord } from '../../../../text/word.ts';
 import type { Rect } from '../../drawing/display-list.ts';
 import { bottom, center, clamp, rect, right } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';
-import { baselineAt, drawRecordMark, fitText, font, pageOutline, redoPen } from '../marks.ts';
+import {
+  baselineAt,
+  drawChevron,
+  drawRecordMark,
+  fitText,
+  font,
+  pageOutline,
+  redoPen,
+} from '../marks.ts';
 
 /** A log shows at most this many of the row's values. */
 export const MAX_WORDS = 3;
@@ -74,9 +82,9 @@ export function drawValueRecord(
   const { colors } = pen;
   const box = rect(at.x - at.w / 2, at.y - at.h / 2, at.w, at.h);
   if (mark === 'earlier')
-    pen.rect(name, 'pip', box, 3, { fill: colors.ackTint, stroke: colors.card });
+    drawChevron(pen, name, box, { fill: colors.ackTint, stroke: colors.card });
   else if (mark === 'collected') {
-    pen.rect(name, 'pip', box, 3, { fill: colors.card, stroke: colors.record, dash: [3, 3] });
+    drawChevron(pen, name, box, { fill: colors.card, stroke: colors.record, dash: [3, 3] });
     const face = font(MIN_FONT_PX);
     const text =
       box.h < MIN_FONT_PX ? '' : pen.pickFittingText(['cleaned up', 'in page', ''], face, at.w - 2);
@@ -87,7 +95,7 @@ export function drawValueRecord(
     });
   } else drawRecordMark(pen, name, mark, at);
   if (mark === 'missing')
-    pen.rect(`${name}-gap`, 'mark', box, 3, { stroke: colors.failText, dash: [4, 3] });
+    drawChevron(pen, `${name}-gap`, box, { stroke: colors.failText, dash: [4, 3] }, 'mark');
   const ink = INKS[mark];
   // Values stand side by side in a log, so a short one must not get larger type than the others.
   const line =

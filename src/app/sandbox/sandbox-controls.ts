@@ -90,6 +90,8 @@ export class SandboxControls {
     if (!(await this.#handle.stepper.readBack())) this.#showNoSteps('read');
   }
 
+  readAgain = (): Promise<void> => this.#handle.stepper.readAgain();
+
   async trySecondReplica(): Promise<void> {
     if (!loadedDetails() && !(await this.#page.loader.load())) return;
     await loadedDetails()?.repeatWithSecondReplica(this.#handle.player);

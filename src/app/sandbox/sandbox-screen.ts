@@ -25,7 +25,7 @@ export interface StepControls extends StepPlace {
 }
 
 /** The page supplies the label and the action of a link that is only named. */
-type ScreenLink = 'undo' | 'questions' | 'backup' | 'second replica' | CaptionLink;
+type ScreenLink = 'read again' | 'undo' | 'questions' | 'backup' | 'second replica' | CaptionLink;
 
 /** Everything that the sandbox shows, as plain data. */
 export interface SandboxScreen {

@@ -13,6 +13,7 @@ import {
   coalescingKind,
   type RequestKind,
   readKind,
+  repeatKind,
   TYPED_SELECT,
   typedWriteKind,
   WRITE,
@@ -54,9 +55,8 @@ export function createFollower(
       coalescingKind(write, select, () => usesOneRow(currentWorkload(player))),
       count,
     );
-  return new RequestFollower(
-    player,
-    kind === 'read' ? loneReadKind(player) : readKind(write),
-    count,
-  );
+  const origin = requests.findLast((each) => each.kind !== 'repeat')?.kind ?? 'read';
+  const read = origin === 'read' ? loneReadKind(player) : readKind(write);
+  const after = origin === 'coalescing' ? origin : 'read';
+  return new RequestFollower(player, kind === 'repeat' ? repeatKind(read, after) : read, count);
 }

@@ -132,6 +132,7 @@ export class LazyStepper {
   moment = () => this.loaded?.moment() ?? null;
   forward = (group?: GroupId | null) => this.#run((stepper) => stepper.forward(group));
   readBack = () => this.#run((stepper) => stepper.readBack());
+  readAgain = () => this.#run((stepper) => stepper.readAgain());
   followRead = (group?: GroupId | null, from?: string) =>
     this.#run((stepper) => stepper.followRead(group, from));
   back = () => this.#run((stepper) => stepper.back());

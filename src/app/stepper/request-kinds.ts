@@ -108,6 +108,17 @@ export const readKind = (write: () => WriteLifecycle | null): RequestKind<Follow
   lineFrom: readLine,
 });
 
+export const repeatKind = (
+  kind: RequestKind<FollowedSelect>,
+  repeatsAfter: NonNullable<FollowedSelect['repeatsAfter']>,
+): RequestKind<FollowedSelect> => ({
+  ...kind,
+  start(event) {
+    const read = kind.start(event);
+    return read && { ...read, repeatsAfter };
+  },
+});
+
 export const TYPED_SELECT: RequestKind<FollowedSelect> = {
   ...readKind(() => null),
   isTyped: true,

@@ -14,6 +14,7 @@ export const LETTERS = {
   write: 'w',
   read: 'r',
   'read-back': 'b',
+  repeat: 'a',
   coalescing: 'c',
   statement: 's',
 } as const;
@@ -21,7 +22,7 @@ const KINDS = Object.keys(LETTERS) as readonly (keyof typeof LETTERS)[];
 
 /**
  * A request, identified by the number of the event in which it starts. A read-back and coalescing
- * concern the latest write before them.
+ * concern the latest write before them, and a repeat sends the latest read again.
  */
 export interface RequestRef {
   readonly kind: keyof typeof LETTERS;

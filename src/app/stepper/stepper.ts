@@ -36,11 +36,13 @@ import {
   scaled,
   seekTo,
   seekToNextWrite,
+  sendQuery,
 } from './find-request.ts';
 import { formatRequests } from './format-requests.ts';
 import { isTypedArrival, precedesActions } from './past-write.ts';
 import { isAtMinor, PlayThrough } from './play-through.ts';
 import { seekToRead } from './read-word.ts';
+import { repeatAct } from './repeat-read.ts';
 import { RequestFollower } from './request-follower.ts';
 import { WRITE } from './request-kinds.ts';
 import { sendReadBack } from './send-read-back.ts';
@@ -260,6 +262,26 @@ export class Stepper {
         this.#player.replaceRun({ ...endComparison(run), interventions }, at);
       }
       return this.#player.settled().then((isThere) => !isThere || this.#readBack());
+    });
+  }
+
+  /** True at the end of a read, or of its page's coalescing, if the same read would hit the cache. */
+  canReadAgain = (): boolean => this.#repeatAct() !== null;
+
+  #repeatAct(): Act | null {
+    const moment = this.moment();
+    if (!moment || isWriteMoment(moment) || moment.isTyped) return null;
+    const isOver = ['coalesce', 'resume'].includes(this.nextAction().kind);
+    return isOver ? repeatAct(this.#player, moment.request.select) : null;
+  }
+
+  /** Takes the side path from a read: repeats it at once, and plays it to its result. */
+  readAgain(): Promise<void> {
+    return this.#enqueue(async () => {
+      const act = this.#repeatAct();
+      if (!act || (await sendQuery(this.#player, act)) !== 'found') return;
+      this.#follow('repeat');
+      if (this.#follower) this.#playThrough.start(this.#follower, false);
     });
   }
 

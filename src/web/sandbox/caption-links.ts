@@ -16,6 +16,7 @@ import { focusMainButton } from '../frame/bar.ts';
 import { COMPARE_REPLICAS_LABEL } from '../frame/header.tsx';
 import { askForWord } from './bar/sandbox-bar.tsx';
 
+const READ_AGAIN_LABEL = 'Read it again';
 export const SECOND_REPLICA_LABEL = 'Try a second replica';
 
 export function captionLinks(
@@ -26,6 +27,7 @@ export function captionLinks(
   const links: CaptionLink[] = [];
   if (replayEntry !== undefined) return links;
   if (steps?.action === 'crash') links.push(['Read without a crash', () => readBack(presenter)]);
+  if (offered.includes('read again')) links.push([READ_AGAIN_LABEL, () => readAgain(presenter)]);
   links.push(...offered.filter((link) => typeof link !== 'string'));
   const backup = offered.includes('backup') && suggestBackupRestore(moment.view);
   if (backup) links.push([remedyLabel(backup), () => void presenter.controls.act(backup.act)]);
@@ -70,6 +72,12 @@ function trySecondReplica(presenter: SandboxPresenter): void {
   // The link goes away, and the main button skips to the restart.
   focusMainButton();
   void presenter.controls.trySecondReplica();
+}
+
+function readAgain(presenter: SandboxPresenter): void {
+  // The link goes away at the result.
+  focusMainButton();
+  void presenter.controls.readAgain();
 }
 
 function readBack(presenter: SandboxPresenter): void {

@@ -24,6 +24,8 @@ export interface FollowedSelect extends WithSteps<SelectStepKind> {
   readonly write: WriteLifecycle | null;
   /** The earlier write of the reader's word to this row, if the read is not its read-back. */
   readonly wordWrite?: WriteLifecycle | null;
+  /** Set for “Read it again”, which branches off after a read's result or after its page's coalescing. */
+  readonly repeatsAfter?: 'read' | 'coalescing';
   /** True once the instance has sent the result. */
   readonly isAnswered: boolean;
 }

@@ -177,5 +177,7 @@ export function steppingScreen(
   const own = withUnsentWord(usual, stepper);
   const caption = action.kind === 'crash' ? withCrashPrompt(own, action.target, isTouch) : own;
   const options = withPagesInView(step, content.options, content.caption);
-  return { ...content, options, caption, links: linksFor(stepper, step, action), steps };
+  const again = stepper.canReadAgain() ? (['read again'] as const) : [];
+  const links = [...again, ...linksFor(stepper, step, action)];
+  return { ...content, options, caption, links, steps };
 }

@@ -83,6 +83,13 @@ export const pageTravels = (instance: string, node: string): ActionLine => ({
   subject: { parts: [`machine:${instance}`, `machine:${node}`, 'messages:read'] },
 });
 
+export const answeringFromCache = (instance: string): ActionLine => ({
+  id: 'line.answering-from-cache',
+  headline: `${nameInstance(instance)} still has the page.`,
+  claim: { queries: { instance, fromMemory: { min: 1 } } },
+  subject: { parts: ['client', `machine:${instance}`] },
+});
+
 export const awaitingResult = (instance: string): ActionLine => ({
   id: 'line.awaiting-result',
   headline: 'The client awaits its result.',

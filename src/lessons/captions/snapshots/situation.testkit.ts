@@ -65,6 +65,7 @@ const MOVES: Readonly<Record<string, (screen: SandboxDriver, argument: string) =
   },
   'follow-read': ({ presenter }) => presenter.controls.showRead(),
   'read-back': ({ presenter }) => presenter.controls.readBack(),
+  'read-again': ({ presenter }) => presenter.controls.readAgain(),
   'play-ms'({ player, stepper }, ms) {
     stepper.stop();
     player.seek(endOfInstant(player.position().timeUs + millis(Number(ms))));

@@ -15,6 +15,7 @@ export function actionAtEnd(moment: AnyMoment): 'write' | 'read' | 'coalesce' | 
   const verdict = readVerdict(moment)?.kind;
   if (!verdict || verdict === 'lagging') return 'read';
   const isInLogs =
+    moment.request.repeatsAfter !== 'coalescing' &&
     !isRecordAnnulled(moment.view, change.lsn, moment.group.id) &&
     moment.group.segments.every(({ floor }) => floor < change.lsn);
   return verdict === 'kept' && isInLogs ? 'coalesce' : 'resume';

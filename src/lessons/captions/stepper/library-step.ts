@@ -14,7 +14,7 @@ import {
 } from '../library/read.ts';
 import type { Step } from '../library/step.ts';
 import { COMMITTED, IN_MEMORY, QUORUM, REDO_SENT, STORED } from '../library/write.ts';
-import { type AnyMoment, isWriteMoment, writeOf } from './step-moment.ts';
+import { type AnyMoment, isRepeatedHit, isWriteMoment, writeOf } from './step-moment.ts';
 
 export const WRITE_STEPS: readonly Step[] = [
   ...[IN_MEMORY, REDO_SENT, STORED, QUORUM, COMMITTED],
@@ -62,4 +62,5 @@ export function isMinor(
 }
 
 export const isAtMinorStep = (moment: AnyMoment): boolean =>
+  (isRepeatedHit(moment) && milestoneOf(moment) === 'query') ||
   isMinor(stepsOf(moment), milestoneOf(moment), writeOf(moment));

@@ -22,8 +22,14 @@ import {
 import type { StepCaption } from '../library/step.ts';
 import { actResult, actSubject, describeActResult, stuckSubject, withActResult } from './acts.ts';
 import { hasNewerPage } from './newer-write.ts';
-import { resultCaption } from './result-caption.ts';
-import { describeHosts, failedHosts, instanceOf, type ReadMoment } from './step-moment.ts';
+import { nameResult, resultCaption } from './result-caption.ts';
+import {
+  describeHosts,
+  failedHosts,
+  instanceOf,
+  isRepeatedHit,
+  type ReadMoment,
+} from './step-moment.ts';
 import { withLostWord } from './word-result.ts';
 
 /**
@@ -110,11 +116,30 @@ function pageCaption(
 export const readerName = (moment: ReadMoment): string =>
   nameReader(readerOf(moment, instanceOf(moment)));
 
+function cacheHitCaption(moment: ReadMoment): StepCaption {
+  const instance = instanceOf(moment);
+  // The picture may show more pages on disk change during this read.
+  const aside =
+    moment.request.repeatsAfter === 'coalescing' ? ' Storage goes on coalescing by itself.' : '';
+  return {
+    id: 'result.cache-hit',
+    headline: 'A cache hit reaches no storage node.',
+    detail: `${readerName(moment)} kept the page from the first read, so it returned ${nameResult(moment)} from its memory.${aside}`,
+    claim: { ...resultCaption(moment).claim, queries: { instance, fromMemory: { min: 1 } } },
+    subject: {
+      parts: [`page:${instance}`, `machine:${instance}`, 'client'],
+      label: 'answered from memory',
+      phrase: 'cache hit',
+    },
+  };
+}
+
 function stageCaption(moment: ReadMoment): StepCaption {
   const { steps, page, select, isAnswered } = moment.request;
   const kind = steps.at(-1)?.kind;
   const instance = instanceOf(moment);
-  if (kind === 'result') return resultCaption(moment);
+  if (kind === 'result')
+    return isRepeatedHit(moment) ? cacheHitCaption(moment) : resultCaption(moment);
   if (kind === 'refused')
     return {
       id: 'read.no-writer',

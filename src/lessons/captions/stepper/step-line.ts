@@ -10,6 +10,7 @@ import {
   AWAITING_ACKS,
   AWAITING_GAP,
   AWAITING_WRITER,
+  answeringFromCache,
   applyingRedo,
   awaitingOutcome,
   awaitingPage,
@@ -22,7 +23,13 @@ import {
   restartingAsWriter,
 } from '../library/lines.ts';
 import { hasNoWriter } from './obstacles.ts';
-import { instanceOf, keywordOf, type ReadMoment, type WriteMoment } from './step-moment.ts';
+import {
+  instanceOf,
+  isRepeatedHit,
+  keywordOf,
+  type ReadMoment,
+  type WriteMoment,
+} from './step-moment.ts';
 import { readBackAct } from './word-acts.ts';
 
 /** Returns null if nothing moves before the next step. */
@@ -52,6 +59,7 @@ function commitLine({ request: write, group }: WriteMoment): ActionLine | null {
 export function readLine(moment: ReadMoment): ActionLine {
   const { page, steps } = moment.request;
   const [kind, instance] = [steps.at(-1)?.kind, instanceOf(moment)];
+  if (isRepeatedHit(moment)) return answeringFromCache(instance);
   if (!page || kind === 'returned') return awaitingResult(instance);
   const node = hostOf(moment.group, page.shown.segment);
   if (kind === 'built') return pageTravels(instance, node);

@@ -213,6 +213,17 @@ export function stepList(moment: AnyMoment): readonly StepListItem[] {
   ];
 }
 
+function itemsFromRead(moment: ReadMoment): readonly StepListItem[] {
+  const { write, repeatsAfter } = moment.request;
+  const later = itemsOf(actionAtEnd(moment) === 'resume' ? [] : [ON_DISK_LABEL], 'ahead');
+  if (!write || !repeatsAfter) return [...readItems(moment), ...later];
+  // A repeated read is no step, so the list stays where the user left it.
+  const isLast = repeatsAfter === 'coalescing';
+  const taken = itemsOf([...READ_BACK_LABELS, ...(isLast ? [ON_DISK_LABEL] : [])], 'reached');
+  const items = taken.map((item) => ({ ...item, isCurrent: item === taken.at(-1) }));
+  return isLast ? items : [...items, ...later];
+}
+
 function plannedSteps(moment: AnyMoment): readonly StepListItem[] {
   if (isWriteMoment(moment))
     return [
@@ -223,10 +234,7 @@ function plannedSteps(moment: AnyMoment): readonly StepListItem[] {
   const written = write
     ? writeItems(write, false).map((item) => ({ ...item, isCurrent: false }))
     : [];
-  if (isReadMoment(moment)) {
-    const later = actionAtEnd(moment) === 'resume' ? [] : [ON_DISK_LABEL];
-    return [...written, ...readItems(moment), ...itemsOf(later, 'ahead')];
-  }
+  if (isReadMoment(moment)) return [...written, ...itemsFromRead(moment)];
   const isStalled =
     moment.isStuck ||
     moment.request.steps.some(({ kind }) => kind === 'timeout' || kind === 'annulled');

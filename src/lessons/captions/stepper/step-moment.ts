@@ -53,6 +53,13 @@ export const isWriteMoment = (moment: AnyMoment): moment is WriteMoment =>
   'stages' in moment.request;
 export const isReadMoment = (moment: AnyMoment): moment is ReadMoment => 'page' in moment.request;
 
+/** True for “Read it again”, once the instance has answered it without fetching a page. */
+export const isRepeatedHit = (moment: AnyMoment): boolean =>
+  isReadMoment(moment) &&
+  !!moment.request.repeatsAfter &&
+  moment.request.isAnswered &&
+  !moment.request.page;
+
 /** Returns the write that the step is about, or null for a read that reads none back. */
 export const writeOf = (moment: AnyMoment): WriteLifecycle | null =>
   isWriteMoment(moment) ? moment.request : moment.request.write;

@@ -202,6 +202,8 @@ export class AppScreens {
     if (links.includes('undo')) controls.set('Undo', () => presenter.controls.undo());
     if (steps?.action === 'crash')
       controls.set('Read without a crash', () => presenter.controls.readBack());
+    if (links.includes('read again'))
+      controls.set('Read it again', () => presenter.controls.readAgain());
     if (steps?.exitLabel) controls.set(steps.exitLabel, () => this.#app.director.leave());
     if (!steps) controls.set('Step through a read', () => presenter.controls.showRead());
   }

@@ -115,3 +115,19 @@ test('the course leads to the reference pages, which lead back to a chapter', as
   await page.getByRole('link', { name: 'Show me: Backlink' }).press('Enter');
   await expect(page.locator('#header')).toContainText('Inside a storage node');
 });
+
+test('the course names the misconceptions, and each lesson repeats its claim', async ({ page }) => {
+  await page.goto('/#q=course');
+  await button(page, /^22 misconceptions/).press('Enter');
+  const claims = page.getByRole('region', { name: 'Common misconceptions' }).getByRole('listitem');
+  await expect(claims).toHaveCount(22);
+  await expect(claims.first()).toBeInViewport();
+  await expectAccessibleInBothThemes(page);
+  await courseLink(page, '“Replicas have no lag”').press('Enter');
+  const claim = page.getByText('False: “Aurora read replicas have no replica lag.”');
+  await button(page, 'Write another row').click();
+  await expect(page.locator('#headline')).toContainText('after a lag of');
+  await expect(claim).toBeVisible();
+  await button(page, 'Next step').click();
+  await expect(claim).toBeHidden();
+});

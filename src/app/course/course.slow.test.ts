@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
+import { MISCONCEPTIONS } from '../../lessons/articles/misconceptions.ts';
 import { CHAPTERS } from '../../lessons/chapters/chapters.ts';
 import { PART_DEPTHS } from '../../lessons/course/depths.ts';
-import { toggleRow } from '../../lessons/course/expanded-rows.ts';
+import { toggleSection } from '../../lessons/course/expanded-rows.ts';
 import { QUESTIONS } from '../../lessons/course/order.ts';
 import { depthsOfPractice, partOf } from '../../lessons/course/outline.ts';
 import { PRACTICE_NAMES } from '../../lessons/names.ts';
@@ -11,7 +12,9 @@ import { DEFAULT_LINK, encodeLink } from '../../scenario/links/link.ts';
 import { createTestApp, type TestApp } from '../app.testkit.ts';
 import { performActWithToast } from '../commands/acts.ts';
 import { SANDBOX_SCREEN } from '../store/navigation/screen.ts';
+import { askedClaim } from './asked-claim.ts';
 import { courseLink } from './course-rows.ts';
+import { openMisconception } from './open-misconception.ts';
 
 const visit = (hash: string) => createTestApp({ hash, reducedMotion: true });
 const KILL = { op: 'crash', target: 'B1' } as const;
@@ -53,7 +56,7 @@ it.each([
   ['puzzles', 'only-log,failures,reader'],
   ['chapters', 'your-write,only-log,row,failures,failover,reader'],
 ])('toggles one part of the list “%s”', (list, expected) => {
-  expect(toggleRow(list, partOf('sooner')!)).toBe(expected);
+  expect(toggleSection(list, partOf('sooner')!)).toBe(expected);
 });
 
 describe('closing the course', () => {
@@ -153,6 +156,25 @@ it.each<[string, object]>([
 ])('leads from %s to its subject', async (hash, expected) => {
   expect((await visit(hash)).app.store.getState()).toMatchObject(expected);
 });
+
+it('expands the misconceptions and the parts independently', () => {
+  const list = toggleSection('row', 'misconceptions');
+  expect(list).toBe('row,read');
+  expect(toggleSection(list, partOf('row')!)).toBe('read');
+  expect(toggleSection('read', 'misconceptions')).toBe('course');
+});
+
+it.each(MISCONCEPTIONS)(
+  'opens the run of “$name”, and names the claim only there',
+  async (each) => {
+    const { app } = await visit('#q=course');
+    await openMisconception(app, each);
+    expect(app.store.getState()).toMatchObject({ course: null, lesson: each.shownIn });
+    expect(askedClaim.getState()?.text).toContain(each.claim);
+    await app.questions.open('answers');
+    expect(askedClaim.getState()).toBeNull();
+  },
+);
 
 it('leaves practice for the contents', async () => {
   const { app } = await visit('#q=practice-quorum');

@@ -1,17 +1,28 @@
 import { PUBLISHED_REPLICA_LAG_TEXT } from '../../scenario/published.ts';
 import type { MisconceptionVerdict, QualifiedStepId } from './verdict.ts';
 
+/** In the order in which the contents list them. */
+export const MISCONCEPTION_TOPICS = [
+  'Writes',
+  'Storage nodes',
+  'Where data lives',
+  'Reads and replicas',
+] as const;
+
 /** A common misconception about Aurora, and its correction. */
 export interface Misconception {
   /** Chapters refer to the misconception by this number, so it must not change. */
   readonly id: string;
+  readonly topic: (typeof MISCONCEPTION_TOPICS)[number];
+  /** The claim, shortened to one line of the contents. */
+  readonly name: string;
   /** The misconception, as a sentence that stands alone. It is shown in quotation marks. */
   readonly claim: string;
   readonly verdict: MisconceptionVerdict;
   readonly correction: string;
   /** The citation: the paper or web page, with its section and date. */
   readonly source: string;
-  /** The question or the chapter's step that demonstrates the correction. */
+  /** The question or the chapter's step that demonstrates the correction. It must make sense without the steps before it. */
   readonly shownIn: 'row' | QualifiedStepId;
 }
 
@@ -22,6 +33,8 @@ export interface Misconception {
 export const MISCONCEPTIONS: readonly Misconception[] = [
   {
     id: '1',
+    topic: 'Writes',
+    name: 'A commit needs one ack from each zone',
     claim: 'A commit needs three acknowledgments, one from each Availability Zone.',
     verdict: 'corrected',
     correction:
@@ -31,6 +44,8 @@ export const MISCONCEPTIONS: readonly Misconception[] = [
   },
   {
     id: '2',
+    topic: 'Storage nodes',
+    name: 'There are three copies, one in each zone',
     claim: 'Each piece of data is stored on three nodes, one per Availability Zone.',
     verdict: 'corrected',
     correction:
@@ -40,6 +55,8 @@ export const MISCONCEPTIONS: readonly Misconception[] = [
   },
   {
     id: '3',
+    topic: 'Where data lives',
+    name: 'Redo goes to every node in the pool',
     claim: 'Redo records go to a storage pool, where nodes that lack the page ignore them.',
     verdict: 'true with a nuance',
     correction:
@@ -49,6 +66,8 @@ export const MISCONCEPTIONS: readonly Misconception[] = [
   },
   {
     id: '4',
+    topic: 'Where data lives',
+    name: 'The whole log goes to six nodes',
     claim: 'The redo log is sent to six storage nodes.',
     verdict: 'true with a nuance',
     correction:
@@ -58,6 +77,8 @@ export const MISCONCEPTIONS: readonly Misconception[] = [
   },
   {
     id: '5',
+    topic: 'Where data lives',
+    name: 'The query engine picks the group',
     claim: 'The query engine decides which protection group gets a write.',
     verdict: 'corrected',
     correction:
@@ -67,15 +88,19 @@ export const MISCONCEPTIONS: readonly Misconception[] = [
   },
   {
     id: '6',
+    topic: 'Storage nodes',
+    name: 'A node applies redo before it stores it',
     claim: 'A storage node applies a redo record in memory first and writes to disk later.',
     verdict: 'corrected',
     correction:
       'The node writes the record to disk first, then acknowledges it. It applies the record to the page later, in the background or when the page is read.',
     source: 'SIGMOD 2017, §3.3 and Figure 4',
-    shownIn: 's04.store',
+    shownIn: 's04.receive',
   },
   {
     id: '7',
+    topic: 'Reads and replicas',
+    name: 'The instances share one cache',
     claim: 'The writer and its read replicas share one buffer cache.',
     verdict: 'corrected',
     correction:
@@ -85,6 +110,8 @@ export const MISCONCEPTIONS: readonly Misconception[] = [
   },
   {
     id: '8',
+    topic: 'Reads and replicas',
+    name: 'The instance reconstructs the page',
     claim: 'On a cache miss, the instance reads the redo log and reconstructs the page.',
     verdict: 'corrected',
     correction:
@@ -94,6 +121,8 @@ export const MISCONCEPTIONS: readonly Misconception[] = [
   },
   {
     id: '9',
+    topic: 'Reads and replicas',
+    name: 'Replicas need no log',
     claim: 'Read replicas need no log, because storage applies changes for them.',
     verdict: 'corrected',
     correction:
@@ -103,6 +132,8 @@ export const MISCONCEPTIONS: readonly Misconception[] = [
   },
   {
     id: '10',
+    topic: 'Reads and replicas',
+    name: 'Replicas have no lag',
     claim: 'Aurora read replicas have no replica lag.',
     verdict: 'corrected',
     correction: `Replica lag is small but never zero. The 2017 paper measured ${PUBLISHED_REPLICA_LAG_TEXT} and reports 20 ms or less as typical. The User Guide says “usually much less than 100 milliseconds.”`,
@@ -111,6 +142,8 @@ export const MISCONCEPTIONS: readonly Misconception[] = [
   },
   {
     id: '11',
+    topic: 'Writes',
+    name: 'There is no write-ahead log',
     claim: 'Aurora does not use write-ahead logging.',
     verdict: 'corrected',
     correction:
@@ -120,15 +153,19 @@ export const MISCONCEPTIONS: readonly Misconception[] = [
   },
   {
     id: '12',
+    topic: 'Writes',
+    name: 'All copies are always in step',
     claim: 'Commits are fast because all storage nodes have the same data at the same time.',
     verdict: 'corrected',
     correction:
       'Segments often differ, because each can have temporary gaps in its log. Commits are fast because the writer sends six small log writes in parallel and waits for only four.',
     source: 'SIGMOD 2018, §2.3; SIGMOD 2017, §3.2',
-    shownIn: 's06.gossip',
+    shownIn: 's06.lost',
   },
   {
     id: '13',
+    topic: 'Storage nodes',
+    name: 'No zone has all the data',
     claim: 'No Availability Zone has a full copy of the data.',
     verdict: 'corrected',
     correction:
@@ -138,6 +175,8 @@ export const MISCONCEPTIONS: readonly Misconception[] = [
   },
   {
     id: '14',
+    topic: 'Storage nodes',
+    name: 'A protection group is the smallest unit',
     claim: 'The protection group is the smallest unit of storage, and it is replicated six times.',
     verdict: 'corrected',
     correction:
@@ -147,15 +186,19 @@ export const MISCONCEPTIONS: readonly Misconception[] = [
   },
   {
     id: '15',
+    topic: 'Reads and replicas',
+    name: 'A replica already has all data loaded',
     claim: 'Failover is fast because the replica already has all the data loaded.',
     verdict: 'corrected',
     correction:
       'A replica caches only the pages that it has used recently. Failover takes less than 60 seconds, often less than 30, because the volume is shared: no data has to be copied, and no log replayed.',
     source: 'Aurora User Guide, June 2023; SIGMOD 2017, §4.3; SIGMOD 2018, §3.2',
-    shownIn: 's12.endpoint',
+    shownIn: 's12.recover',
   },
   {
     id: '16',
+    topic: 'Reads and replicas',
+    name: 'Replicas see a commit at once',
     claim: 'A committed write is immediately available on the read replicas.',
     verdict: 'true with a nuance',
     correction:
@@ -165,6 +208,8 @@ export const MISCONCEPTIONS: readonly Misconception[] = [
   },
   {
     id: '17',
+    topic: 'Where data lives',
+    name: 'A volume is limited to 128 TiB',
     claim: 'An Aurora volume is limited to 128 TiB.',
     verdict: 'true with a nuance',
     correction:
@@ -174,6 +219,8 @@ export const MISCONCEPTIONS: readonly Misconception[] = [
   },
   {
     id: '18',
+    topic: 'Storage nodes',
+    name: 'Nodes flush modified pages to disk',
     claim: 'Storage nodes flush modified pages to disk.',
     verdict: 'true with a nuance',
     correction:
@@ -183,6 +230,8 @@ export const MISCONCEPTIONS: readonly Misconception[] = [
   },
   {
     id: '19',
+    topic: 'Where data lives',
+    name: 'A group holds only certain databases',
     claim: 'A protection group holds some of a cluster’s databases and not others.',
     verdict: 'true with a nuance',
     correction:
@@ -192,6 +241,8 @@ export const MISCONCEPTIONS: readonly Misconception[] = [
   },
   {
     id: '20',
+    topic: 'Writes',
+    name: 'Applying redo in storage saves the traffic',
     claim: 'Aurora saves network traffic because storage nodes apply the redo log.',
     verdict: 'true with a nuance',
     correction:
@@ -201,6 +252,8 @@ export const MISCONCEPTIONS: readonly Misconception[] = [
   },
   {
     id: '21',
+    topic: 'Writes',
+    name: 'Replication alone keeps it consistent',
     claim: 'Replicating the log is what keeps Aurora consistent.',
     verdict: 'true with a nuance',
     correction:
@@ -210,6 +263,8 @@ export const MISCONCEPTIONS: readonly Misconception[] = [
   },
   {
     id: '22',
+    topic: 'Reads and replicas',
+    name: 'Every read returns at once',
     claim: 'Reads return immediately, without waiting for replication.',
     verdict: 'true with a nuance',
     correction:

@@ -105,7 +105,7 @@ export const SQL_TO_REDO_CHAPTER: Chapter = {
       id: 'durable',
       title: 'The commit',
       intro: {
-        headline: 'The last record, LSN 1003, is the [[commit record]].',
+        headline: 'An INSERT ends with LSN 1003, its [[commit record]].',
         detail:
           'The client waits until the log is durable up to that record: stored on four of the six nodes.',
         subject: {

@@ -192,7 +192,7 @@ export const STORAGE_NODE_CHAPTER: Chapter = {
       id: 'coalesce',
       title: '⑤ Coalesce',
       intro: {
-        headline: 'So far, B3 has new records but old pages.',
+        headline: 'Node B3 has new records but old pages.',
         detail:
           'When many records pile up for one page, step 5 merges them into a new [[page version]]. This is called [[coalescing]].',
         subject: {

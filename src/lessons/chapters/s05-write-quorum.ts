@@ -240,7 +240,7 @@ export const WRITE_QUORUM_CHAPTER: Chapter = {
       id: 'together',
       title: 'Across groups',
       intro: {
-        headline: 'Both commits are waiting for a fourth copy in PG 1.',
+        headline: 'Two commits are waiting for a fourth copy in PG 1.',
         detail:
           'Its segments fetch missing records from each other, which is called [[gossip]]. Watch the [[VDL]].',
         subject: {

@@ -119,7 +119,7 @@ export const READ_PATH_CHAPTER: Chapter = {
       id: 'rebuild',
       title: 'Read it again',
       intro: {
-        headline: 'Node A3 has the old page, and both updates as records.',
+        headline: 'Node A3 has an old page, and two updates as records.',
         detail:
           'The writer will ask for the page as of an LSN, its [[read point]]. That is the [[VDL]] at the time of the read.',
         subject: {

@@ -90,7 +90,7 @@ export const REPLICAS_CHAPTER: Chapter = {
       id: 'lag',
       title: 'Measure the lag',
       intro: {
-        headline: 'The notices have arrived, so R1 now shows order 7.',
+        headline: 'Replica R1 has caught up, and now shows order 7.',
         detail:
           'How long after the writer will R1 show the next row? That delay is the [[replica lag]].',
         subject: {

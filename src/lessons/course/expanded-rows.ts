@@ -1,7 +1,7 @@
 /**
  * A link's `list` key names the parts whose depths the contents show, as in `row,failures`. A question's
- * name or number stands for its part. `chapters` and `puzzles` expand every part that has some, and any
- * other word expands none.
+ * name or number stands for its part. `chapters` and `puzzles` expand every part that has some, `read`
+ * expands the misconceptions, and any other word expands none.
  */
 
 import { isStepName } from '../names.ts';
@@ -16,7 +16,16 @@ export function isRowExpanded(list: string, row: PartDepths): boolean {
   return names.map(partOf).includes(row);
 }
 
-export const toggleRow = (list: string, row: PartDepths): string =>
-  PART_DEPTHS.filter((each) => isRowExpanded(list, each) !== (each === row))
-    .map(({ part }) => part)
-    .join() || 'course';
+const MISCONCEPTIONS_NAME = 'read';
+
+export const listsMisconceptions = (list: string): boolean =>
+  list.split(',').includes(MISCONCEPTIONS_NAME);
+
+/** Returns the `list` with one section expanded or collapsed. */
+export const toggleSection = (list: string, section: PartDepths | 'misconceptions'): string =>
+  [
+    ...PART_DEPTHS.filter((row) => isRowExpanded(list, row) !== (row === section)).map(
+      ({ part }) => part,
+    ),
+    ...(listsMisconceptions(list) !== (section === 'misconceptions') ? [MISCONCEPTIONS_NAME] : []),
+  ].join() || 'course';

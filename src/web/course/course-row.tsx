@@ -1,6 +1,6 @@
 import { type CourseLink, courseRow, nextPart } from '../../app/course/course-rows.ts';
 import { PART_DEPTHS, type PartDepths } from '../../lessons/course/depths.ts';
-import { isRowExpanded, toggleRow } from '../../lessons/course/expanded-rows.ts';
+import { isRowExpanded, toggleSection } from '../../lessons/course/expanded-rows.ts';
 import { questionRowOf } from '../../lessons/course/question-text.ts';
 import { buttonClass } from '../frame/button-class.ts';
 import { useAppState, usePage } from '../kit/hooks/page.ts';
@@ -51,7 +51,7 @@ export function CourseRow({ row }: { readonly row: PartDepths }) {
         className={styles['adds']}
         aria-expanded={isExpanded}
         aria-describedby={titleId}
-        onClick={() => page.store.getState().openCourse(toggleRow(list, row))}
+        onClick={() => page.store.getState().openCourse(toggleSection(list, row))}
       >
         {`Deeper: ${row.adds}`}
         <Tick isShown={depths.every((each) => each.isFinished)} />

@@ -3,11 +3,13 @@
  * returns to that screen with its run, its undo history and any text that the reader had typed.
  */
 
-import { Activity, Presentation } from 'lucide-react';
+import { Activity, ChevronDown, ChevronRight, Presentation } from 'lucide-react';
 import { useEffect, useRef } from 'react';
 import { courseLink } from '../../app/course/course-rows.ts';
 import { NARROW_WIDTH_PX } from '../../graphics/scene/lesson-diagrams/question-viewport.ts';
+import { MISCONCEPTIONS } from '../../lessons/articles/misconceptions.ts';
 import { PART_DEPTHS } from '../../lessons/course/depths.ts';
+import { listsMisconceptions, toggleSection } from '../../lessons/course/expanded-rows.ts';
 import { COURSE_TITLE } from '../../lessons/course/outline.ts';
 import { countFinishedParts } from '../../lessons/course/story-place.ts';
 import { STORY } from '../../lessons/story/order.ts';
@@ -22,6 +24,7 @@ import { WrongClaimLink } from '../screen/wrong-claim-link.tsx';
 import styles from './course.module.css';
 import { CourseRow } from './course-row.tsx';
 import { LessonLink } from './lesson-link.tsx';
+import { MisconceptionList } from './misconception-list.tsx';
 import { moveFocusByArrow, useCoverScreen } from './use-cover-screen.ts';
 
 export function CourseScreen() {
@@ -93,28 +96,41 @@ function Progress() {
 /** What stands beside the story, as opposed to a depth of one of its parts. */
 function FeaturedLinks() {
   const page = usePage();
+  const list = useAppState((state) => state.course ?? '');
+  const isExpanded = listsMisconceptions(list);
+  const Chevron = isExpanded ? ChevronDown : ChevronRight;
   const talk = {
     title: 'The talk',
     fragment: TALK_FRAGMENT,
     open: () => void page.links.open(TALK_FRAGMENT),
   };
   return (
-    <div className={styles['featured']}>
-      <LessonLink lesson={talk}>
-        <Presentation aria-hidden="true" />
-        <b>{talk.title}</b> Give it with a clicker.
-      </LessonLink>
-      <LessonLink lesson={courseLink(page, 'incidents')}>
-        <Activity aria-hidden="true" />
-        <b>Incidents</b> See how applications fail.
-      </LessonLink>
-    </div>
+    <>
+      <div className={styles['featured']}>
+        <LessonLink lesson={talk}>
+          <Presentation aria-hidden="true" />
+          <b>{talk.title}</b> Give it with a clicker.
+        </LessonLink>
+        <LessonLink lesson={courseLink(page, 'incidents')}>
+          <Activity aria-hidden="true" />
+          <b>Incidents</b> See how applications fail.
+        </LessonLink>
+        <button
+          type="button"
+          aria-expanded={isExpanded}
+          onClick={() => page.store.getState().openCourse(toggleSection(list, 'misconceptions'))}
+        >
+          <Chevron aria-hidden="true" />
+          <b>{`${MISCONCEPTIONS.length} misconceptions`}</b> Test what you have read.
+        </button>
+      </div>
+      {isExpanded ? <MisconceptionList /> : null}
+    </>
   );
 }
 
 function FurtherLinks() {
   const page = usePage();
-  const isMisconceptionsLink = useAppState((state) => state.course === 'read');
   return (
     <nav className={styles['further']} aria-label="Beyond the course">
       <LessonLink lesson={courseLink(page, 'answers')} />
@@ -126,11 +142,6 @@ function FurtherLinks() {
         The Lab
       </button>
       <a href="transcript.html">Read it as an article</a>
-      {isMisconceptionsLink ? (
-        <a href="papers.html#misconceptions" data-requested>
-          Misconceptions
-        </a>
-      ) : null}
       <a href="papers.html">Guide to the papers</a>
       <a href="glossary.html">Glossary</a>
       <WrongClaimLink />

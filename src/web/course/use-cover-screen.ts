@@ -7,7 +7,7 @@ import { usePage } from '../kit/hooks/page.ts';
 import { hasBrowserModifier } from '../kit/modifiers.ts';
 
 /** The candidates for the initial focus, best first. */
-const INITIAL_FOCUS = ['[data-requested]', '[data-lessons] a', '[data-continue]', 'li a'];
+const INITIAL_FOCUS = ['[data-lessons] a', '[data-continue]', 'li a'];
 
 /**
  * Hides the covered screen and takes its focus, until the course closes. A modal `<dialog>` would

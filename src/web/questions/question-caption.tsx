@@ -5,9 +5,10 @@ import { focusMainButton } from '../frame/bar.ts';
 import captionStyles from '../frame/caption.module.css';
 import { CaptionLine } from '../frame/caption-cell.tsx';
 import { Progress } from '../frame/progress.tsx';
-import { usePage } from '../kit/hooks/page.ts';
+import { useAppState, usePage } from '../kit/hooks/page.ts';
 import { useFocusFallback } from '../kit/hooks/use-focus-fallback.ts';
 import { LinkButton } from '../kit/link-button.tsx';
+import { AskedClaim } from '../screen/asked-claim.tsx';
 import { useStepBarModel } from '../screen/lesson-bar.tsx';
 import { ScreenCaption } from '../screen/screen-caption.tsx';
 import { CaptionDetails } from './caption-details.tsx';
@@ -26,6 +27,7 @@ interface ContentProps {
 export function Caption({ content }: ContentProps) {
   const { questions } = usePage();
   const { name, headline, detail, phrase, sliders } = content;
+  const isPresenting = useAppState((state) => state.presenting);
   const split = questions.question?.splitAtTerms;
   return (
     <ScreenCaption
@@ -34,6 +36,7 @@ export function Caption({ content }: ContentProps) {
       data-lesson={name}
       scrollKey={headline}
     >
+      {isPresenting ? null : <AskedClaim className={styles['claim']} />}
       <div className={styles['overline']}>
         {content.warning ? <p className={styles['warning']}>{content.warning}</p> : null}
         <VerdictLine verdict={content.verdict} pendingChoice={content.pendingChoice} />

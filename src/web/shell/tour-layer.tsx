@@ -6,13 +6,14 @@ import type { TourBarState } from '../../app/tours/tour-controls.ts';
 import { focusRegion } from '../kit/focus-region.ts';
 import { type PageServices, useAppState, usePage } from '../kit/hooks/page.ts';
 import { useFollowed } from '../kit/hooks/use-followed.ts';
+import { AskedClaim } from '../screen/asked-claim.tsx';
 import { HomeworkRow } from '../tours/homework-row.tsx';
 import { ExitButton } from '../tours/presenter-bar.tsx';
+import tourStyles from '../tours/tour-bar.module.css';
 import { type QuoteRole, TourBar } from '../tours/tour-bar.tsx';
 import { TourLink } from '../tours/tour-link.tsx';
 import { tourControlsOf } from './follow-tours.ts';
 import { headlineOnScreen } from './headline.ts';
-import { AskedClaim } from './presenting/asked-claim.tsx';
 import { exitPresentation } from './presenting/presenter-layer.tsx';
 
 /** The tour's bar, whenever a tour is open. */
@@ -55,7 +56,7 @@ function OpenTour({ state }: { readonly state: TourBarState }) {
       headline={() => headlineOnScreen(page)}
       links={page.EmbedHeader ? null : <TourLinks state={state} isPresenting={isPresenting} />}
     >
-      {isPresenting && state.isOnDetour ? <AskedClaim /> : null}
+      {isPresenting && state.isOnDetour ? <AskedClaim className={tourStyles['claim']} /> : null}
       <Homework />
     </TourBar>
   );

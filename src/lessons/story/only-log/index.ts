@@ -32,7 +32,8 @@ const prediction: Prediction = {
     id: 'only-log.prompt',
     claim: {},
     headline: 'How much would mirrored MySQL send for that write?',
-    detail: 'It keeps four disks in two zones. A fresh run writes your word on both databases.',
+    detail:
+      'It keeps four EBS network disks. Aurora uses no EBS. A fresh run writes your word on both.',
     subject: {
       parts: ['figure:mysql'],
       label: 'MySQL’s four disks',

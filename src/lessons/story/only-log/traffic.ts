@@ -80,6 +80,7 @@ export function trafficAt(moment: QuestionMoment) {
 
 export const TRAFFIC_DETAILS = [
   'In the cloud, the network between a database and its storage is the bottleneck (SIGMOD 2017, section 1).',
+  'Amazon Elastic Block Store (EBS) only stores the blocks that MySQL sends it. Aurora has its own storage nodes, which keep the data on local SSDs and apply redo (SIGMOD 2017, sections 3.1 and 5).',
   'Both figures come from simulating your UPDATE alone. They count the bytes that cross the network to storage, and not disk writes: Aurora’s storage nodes also write pages later, to their own disks.',
   'MySQL commits after writing its redo log and its binlog. Later, it sends the row’s page and an undo page to all four disks, twice, to guard against a torn page.',
   'This Aurora writes no binlog. That is half of MySQL’s bytes before the commit, but under 1% of its total.',

@@ -52,7 +52,8 @@ const databasesText = (own: WrittenRow, row: WrittenRow): CaptionText => ({
     showsText: [own.database, row.database],
   },
   headline: 'A cluster’s databases share its groups.',
-  detail: `This ${row.database} row is in ${groupName(row.group)} too, so the same six nodes get its redo. Another cluster would have its own volume.`,
+  detail: `This ${row.database} row is in ${groupName(row.group)} too. A group holds only 10\u00a0GB, so more data needs more groups.`,
+  more: ['The same six nodes get both rows’ redo. Another cluster would have its own volume.'],
   subject: { parts, phrase: 'share its groups' },
 });
 

@@ -33,7 +33,7 @@ import {
 } from '../../../graphics/scene/lesson-diagrams/window.testkit.ts';
 import { estimateTextWidth } from '../../../graphics/scene/measure.testkit.ts';
 import { PART_DEPTHS } from '../../../lessons/course/depths.ts';
-import { isRowExpanded, toggleRow } from '../../../lessons/course/expanded-rows.ts';
+import { isRowExpanded, toggleSection } from '../../../lessons/course/expanded-rows.ts';
 import { depthLinkLabel, depthOf } from '../../../lessons/course/outline.ts';
 import type { Question } from '../../../lessons/kit/question.ts';
 import { isOperationsScreen } from '../../../lessons/names.ts';
@@ -163,7 +163,7 @@ export class AppScreens {
       const { part, depths, exercises } = courseRow(this.#app, row);
       const shown = isRowExpanded(list, row) ? [...depths, ...exercises] : [];
       for (const { title, open } of [part, ...shown]) controls.set(title, open);
-      controls.set(`Lessons of ${part.title}`, () => openCourse(toggleRow(list, row)));
+      controls.set(`Lessons of ${part.title}`, () => openCourse(toggleSection(list, row)));
     }
     return { kind: 'course' };
   }

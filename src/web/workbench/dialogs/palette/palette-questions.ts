@@ -1,6 +1,6 @@
 /** What Search offers first during a presented tour, for the questions of an audience. */
 
-import { askedClaim } from '../../../../app/tours/asked-claim.ts';
+import { openMisconception } from '../../../../app/course/open-misconception.ts';
 import { MISCONCEPTIONS } from '../../../../lessons/articles/misconceptions.ts';
 import { VERDICT_LABELS } from '../../../../lessons/articles/verdict.ts';
 import { STORY } from '../../../../lessons/story/order.ts';
@@ -16,14 +16,9 @@ export const STORY_QUESTIONS: readonly PaletteEntry[] = STORY.slice(1).flatMap(
   ({ name }) => QUESTION_DESTINATIONS.find(({ id }) => id === `question ${name}`) ?? [],
 );
 
-export const MISCONCEPTION_ENTRIES: readonly PaletteEntry[] = MISCONCEPTIONS.map(
-  ({ id, claim, verdict, shownIn }) => ({
-    id: `misconception ${id}`,
-    name: `“${claim}”`,
-    category: VERDICT_LABELS[verdict].toLowerCase(),
-    onSelect: ({ questions }) => {
-      askedClaim.setState({ text: `${VERDICT_LABELS[verdict]}: “${claim}”`, lesson: shownIn });
-      void questions.open(shownIn, true);
-    },
-  }),
-);
+export const MISCONCEPTION_ENTRIES: readonly PaletteEntry[] = MISCONCEPTIONS.map((each) => ({
+  id: `misconception ${each.id}`,
+  name: `“${each.claim}”`,
+  category: VERDICT_LABELS[each.verdict].toLowerCase(),
+  onSelect: (page) => void openMisconception(page, each),
+}));

@@ -1,6 +1,6 @@
 import { createStore } from 'zustand/vanilla';
 
-/** The misconception that the presenter has chosen under “Questions”, and the lesson that answers it. */
+/** The misconception that the user has chosen, and the lesson that answers it. */
 export const askedClaim = createStore<{ readonly text: string; readonly lesson: string } | null>(
   () => null,
 );

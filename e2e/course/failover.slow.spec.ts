@@ -13,7 +13,7 @@ import { PHONE } from '../viewport-sizes.ts';
 
 test.use({ ...FIRST_VISIT, ...FAST_PLAYBACK });
 
-const size = (page: Page, name: string) => page.getByRole('radio', { name });
+const slider = (page: Page) => page.getByRole('slider', { name: 'Load' });
 
 const pictureText = (page: Page): Promise<string> =>
   page.evaluate(() =>
@@ -22,10 +22,10 @@ const pictureText = (page: Page): Promise<string> =>
       .join('|'),
   );
 
-const countUntried = async (page: Page): Promise<number> =>
-  (await pictureText(page)).match(/not tried/g)?.length ?? 0;
+const backlogMb = async (page: Page): Promise<number> =>
+  Number(/backlog: (\d+)/.exec(await pictureText(page))?.[1]);
 
-test('by keyboard, the reader predicts, crashes both and tries each log, which a reload keeps', async ({
+test('by keyboard, the reader predicts, crashes both and tries another load, which a reload keeps', async ({
   page,
 }) => {
   test.slow();
@@ -37,14 +37,16 @@ test('by keyboard, the reader predicts, crashes both and tries each log, which a
     expect(step.captionId).toBe(`faster.${id}`);
     if (id === 'replay') await expect(page.getByText('Result: “Aurora”')).toBeVisible();
     await expect(actionButton(page)).toBeFocused();
-    await page.keyboard.press('Enter');
+    if (id !== 'opened') await page.keyboard.press('Enter');
   }
-  await expect(size(page, '64 MB')).toBeChecked();
-  await expect.poll(() => countUntried(page)).toBe(1);
-  await size(page, '64 MB').press('ArrowRight');
-  await expect(size(page, '256 MB')).toBeChecked();
-  await page.keyboard.press('ArrowRight');
-  await expect.poll(() => countUntried(page)).toBe(0);
+  const sizes: number[] = [];
+  for (const load of [600, 150]) {
+    await slider(page).press('ArrowLeft');
+    await expect(slider(page)).toHaveAttribute('aria-valuetext', `${load} writes per second`);
+    await expect.poll(() => backlogMb(page)).toBeLessThan(sizes.at(-1) ?? 1_000);
+    await expect(slider(page)).toBeFocused();
+    sizes.push(await backlogMb(page));
+  }
   await expectAccessible(page);
 
   const [link, text] = [
@@ -53,22 +55,24 @@ test('by keyboard, the reader predicts, crashes both and tries each log, which a
   ];
   await page.goto('about:blank');
   await page.goto(link);
-  await expect(size(page, '1 GB')).toBeChecked();
+  await expect(slider(page)).toHaveAttribute('aria-valuetext', '150 writes per second');
   await expect.poll(() => pictureText(page)).toBe(text);
+  await page.getByRole('button', { name: 'Crash both' }).press('Enter');
+  await expect(page.locator('#headline')).toHaveAttribute('data-caption', 'faster.wait');
 });
 
 test.describe('on a phone', () => {
   test.use({ ...REDUCED_MOTION, viewport: PHONE, hasTouch: true, isMobile: true });
 
-  test('both databases stay on screen, and a tap changes the log', async ({ page }) => {
+  test('both databases stay on screen, and a tap changes the load', async ({ page }) => {
     await openPage(page, '#q=failover');
     await answerQuestion(page, async () => {
       await expect.poll(() => pictureText(page)).toMatch(/Aurora.*MySQL/);
       await expect(page.getByRole('img')).toBeInViewport({ ratio: 1 });
       await actionButton(page).click();
     });
-    await expect(size(page, '256 MB')).toBeInViewport({ ratio: 1 });
-    await size(page, '256 MB').tap();
-    await expect.poll(() => countUntried(page)).toBe(0);
+    await expect(slider(page)).toBeInViewport({ ratio: 1 });
+    await slider(page).tap({ position: { x: 4, y: 10 } });
+    await expect.poll(() => backlogMb(page)).toBeLessThan(50);
   });
 });

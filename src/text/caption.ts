@@ -231,15 +231,12 @@ export interface MysqlFacts {
     isOpen?: boolean;
     writesPerSecond?: number;
     logMb?: number;
-    hasCheckpointed?: boolean;
+    /** Without the crash, MySQL would have begun the burst's last checkpoint at once. */
+    crashesAtPeak?: boolean;
     hasFilledLog?: boolean;
     /** To a tenth of a second. */
     replaySeconds?: number;
     keepsCommits?: boolean;
-    /** Each larger log takes longer to replay, and the smallest commits least before the crash. */
-    tradesCommitsForRecovery?: boolean;
-    /** Without the burst, both databases reopen within a tenth of a second. */
-    tiesWhenIdle?: boolean;
   };
 }
 

@@ -8,9 +8,10 @@ const stateAt = <State>({ samples }: Recording<State>, timeUs: Micros): State =>
   (samples[byTime.right(samples, timeUs) - 1] ?? samples[0]).state;
 
 export function failoverModelAt(
-  { aurora, mysql, trials }: FailoverRecordings,
+  recordings: FailoverRecordings | null,
   timeUs: Micros,
 ): FailoverModel {
+  const { aurora = null, mysql = null } = recordings ?? {};
   const pages = aurora?.servedPages ?? [];
   const page = pages.find(({ appliedRecords }) => appliedRecords > 0) ?? pages[0];
   return {
@@ -18,6 +19,5 @@ export function failoverModelAt(
     aurora: aurora && { recording: aurora, state: stateAt(aurora, timeUs) },
     mysql: mysql && { recording: mysql, state: stateAt(mysql, timeUs) },
     servedPage: page ?? null,
-    trials: trials ?? null,
   };
 }

@@ -37,13 +37,7 @@ export interface AuroraState extends SideState {
 export interface MysqlState extends SideState {
   /** The log on the standby's disk. */
   readonly pile: Pile;
-  /** The records that take up space in the primary's log, but have not reached that disk. */
-  readonly pendingRecords: number;
-  /** The connections that wait for space in the log. */
-  readonly stalledWrites: number;
-  /** True if any waited a moment ago. Unlike their count, this does not flicker with each checkpoint. */
-  readonly keepsFilling: boolean;
-  /** True while the primary writes pages, which the next checkpoint needs. */
+  /** True while the primary writes pages. */
   readonly isFlushing: boolean;
 }
 
@@ -56,13 +50,9 @@ export interface FailoverResult {
   readonly openUs: Micros;
   /** The commits from the start of the burst until the crash. */
   readonly commits: number;
-  /** True if any of those writes had to wait for space in the log. */
-  readonly hasStalled: boolean;
   /** The acknowledged commits that the recovery did not keep. */
   readonly lostCommits: number;
   readonly replayedRecords: number;
-  /** The transactions that were open at the crash. They are rolled back after `openUs`. */
-  readonly openTransactions: number;
 }
 
 export interface Sample<State> {
@@ -88,6 +78,9 @@ export interface ServedPage {
   readonly appliedRecords: number;
 }
 
+/** Simulates on to `untilUs`, in slices, and returns all that it has recorded. */
+export type Recorder<R> = (untilUs: Micros) => Generator<void, R, void>;
+
 export interface AuroraRecording extends Recording<AuroraState> {
   readonly servedPages: readonly ServedPage[];
 }
@@ -96,26 +89,13 @@ export interface MysqlRecording extends Recording<MysqlState> {
   /** The real log that one simulated record stands for. The picture uses it for both sides. */
   readonly recordBytes: number;
   readonly logBytes: number;
-  readonly replayBytesPerSecond: number;
-  /** When the standby's disk stored each checkpoint before the crash. */
-  readonly checkpointsUs: readonly Micros[];
-}
-
-/** One MySQL server in the comparison of log sizes. */
-export interface SizeTrial {
-  readonly logBytes: number;
-  /** Set if it crashed without a burst. */
-  readonly isIdle?: true;
-  /** Null until the reader has tried it. */
-  readonly result: FailoverResult | null;
+  /** True if the crash came just before a checkpoint, when the backlog is at a peak. */
+  readonly wasAtPeak: boolean;
 }
 
 export interface FailoverRecordings {
-  /** Each is null while it is being simulated. */
-  readonly aurora: AuroraRecording | null;
-  readonly mysql: MysqlRecording | null;
-  /** If set, these bars take the place of the timeline. */
-  readonly trials?: readonly SizeTrial[] | undefined;
+  readonly aurora: AuroraRecording;
+  readonly mysql: MysqlRecording;
 }
 
 /** One system at one moment. The picture shows nothing of `recording` that comes later. */
@@ -127,9 +107,9 @@ export interface Side<R extends Recording<unknown>> {
 
 export interface FailoverModel {
   readonly timeUs: Micros;
+  /** Both are null while they are being simulated. */
   readonly aurora: Side<AuroraRecording> | null;
   readonly mysql: Side<MysqlRecording> | null;
   /** The page that the picture follows. It may still be to come. */
   readonly servedPage: ServedPage | null;
-  readonly trials: readonly SizeTrial[] | null;
 }

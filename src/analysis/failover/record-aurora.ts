@@ -5,20 +5,16 @@ import type { NoteOf } from '../../sim/aurora/notes/notes.ts';
 import { getInstance } from '../../sim/aurora/view/view-actors.ts';
 import { instanceHealthView } from '../../sim/aurora/view/view-instances.ts';
 import { hostOfSegment, INITIAL_WRITER_ID, replicaId } from '../../sim/aurora/volume/topology.ts';
-import type { Micros } from '../../sim/engine/time.ts';
 import type { Timeline } from '../../sim/engine/timeline.ts';
 import { readAuroraPhases, startAuroraPhases } from './aurora-phases.ts';
-import type { AuroraRecording, InstanceState, ServedPage } from './model.ts';
+import type { AuroraRecording, InstanceState, Recorder, ServedPage } from './model.ts';
 import { auroraPile } from './pile.ts';
 import { CommitTally, failoverTimes, sampleStates } from './sampler.ts';
 
 const TARGET_ID = replicaId(0);
 
-/** Simulates a new timeline of one protection group, in which the first replica takes over. */
-export function* recordAurora(
-  timeline: Timeline<AuroraSystem>,
-  untilUs: Micros,
-): Generator<void, AuroraRecording, void> {
+/** Records a new timeline of one protection group, in which the first replica takes over. */
+export function recordAurora(timeline: Timeline<AuroraSystem>): Recorder<AuroraRecording> {
   const world = timeline.kernel;
   const { cluster } = world.network;
   const { config } = cluster;
@@ -52,7 +48,7 @@ export function* recordAurora(
     cachedPages: bufferCacheOf(getInstance(world, id).context).size,
   });
 
-  const samples = yield* sampleStates(timeline, untilUs, {
+  const sampleUntil = sampleStates(timeline, {
     onEvent,
     statusOf,
     state: () => ({
@@ -62,18 +58,19 @@ export function* recordAurora(
       nodes: hosts.map((id) => ({ id, pile: auroraPile(world, id) })),
     }),
   });
-  const [opened] = openings;
-  const times = failoverTimes(phases, timeline.position);
-  const result =
-    times && opened
-      ? {
-          ...times,
-          commits: commits.sinceBurst,
-          lostCommits: commits.all.filter(({ lsn }) => lsn > opened.vdl).length,
-          replayedRecords: 0,
-          hasStalled: false,
-          openTransactions: opened.undo,
-        }
-      : null;
-  return { samples, burstUs: commits.burstUs, result, servedPages };
+  return function* (untilUs) {
+    const samples = yield* sampleUntil(untilUs);
+    const [opened] = openings;
+    const times = failoverTimes(phases, timeline.position);
+    const result =
+      times && opened
+        ? {
+            ...times,
+            commits: commits.sinceBurst,
+            lostCommits: commits.all.filter(({ lsn }) => lsn > opened.vdl).length,
+            replayedRecords: 0,
+          }
+        : null;
+    return { samples, burstUs: commits.burstUs, result, servedPages: [...servedPages] };
+  };
 }

@@ -9,9 +9,11 @@ import { VOLUME_IDS } from '../../sim/mysql/topology.ts';
 import type { FailoverResult } from './model.ts';
 import { failoverModelAt } from './model-at.ts';
 import { auroraPile } from './pile.ts';
+import { recordMysql } from './record-mysql.ts';
 import {
   auroraRecordingOf,
   CRASH_US,
+  complete,
   END_US,
   mysqlRecordingOf,
   shortCrash,
@@ -97,12 +99,16 @@ describe('a recording', () => {
     }
   });
 
-  it('shows that a small log makes writes wait, and needs checkpoints', () => {
-    expect([resultOf(small).hasStalled, resultOf(large).hasStalled]).toEqual([true, false]);
+  it('shows that a small log makes writes wait, and caps the backlog', () => {
     expect(resultOf(small).commits).toBeLessThan(resultOf(large).commits / 2);
-    expect(small.checkpointsUs.length).toBeGreaterThan(1);
-    expect(Math.max(...small.checkpointsUs)).toBeLessThan(CRASH_US);
-    expect(small.samples.at(-1)?.state.keepsFilling).toBe(false);
+    expect(resultOf(small).replayedRecords * small.recordBytes).toBeLessThan(1.02 * small.logBytes);
+  });
+
+  it('can stop at the crash, and goes on from there to the same result', () => {
+    const recordUntil = recordMysql(createComparedTimeline(run));
+    const burst = complete(recordUntil(CRASH_US));
+    expect(complete(recordUntil(END_US))).toEqual(large);
+    expect([burst.result, burst.samples.at(-1)?.timeUs]).toEqual([null, CRASH_US]);
   });
 
   it('keeps the replica’s cache through its restart, and has none for the standby', () => {

@@ -6,7 +6,7 @@ import type { SimEvent } from '../../sim/engine/sim-event.ts';
 import type { Micros, Position } from '../../sim/engine/time.ts';
 import type { Timeline } from '../../sim/engine/timeline.ts';
 import type { BaselineSystem } from '../../sim/mysql/baseline-event.ts';
-import type { InstanceState, Sample, SideState } from './model.ts';
+import type { InstanceState, Recorder, Sample, SideState } from './model.ts';
 import { failoversAt, type PhaseKind, type PhaseLog } from './phases.ts';
 
 /** A frame of the burst covers more time than this, which is enough for some 100 events. */
@@ -47,35 +47,36 @@ interface StateSource<S extends System, State> {
   state(): State;
 }
 
-/** Simulates a new timeline up to `untilUs`. A change of an instance's status is sampled at once. */
-export function* sampleStates<S extends System, State extends SideState>(
+/** Samples a new timeline. A change of an instance's status is sampled at once. */
+export function sampleStates<S extends System, State extends SideState>(
   timeline: Timeline<S>,
-  untilUs: Micros,
   source: StateSource<S, State>,
-): Generator<void, readonly [Sample<State>, ...Sample<State>[]], void> {
+): Recorder<readonly [Sample<State>, ...Sample<State>[]]> {
   let latest = source.state();
   const samples: [Sample<State>, ...Sample<State>[]] = [{ timeUs: 0, state: latest }];
   const nextUs = (): Micros => timeline.nextUs() ?? Infinity;
-  const step = () => (nextUs() <= untilUs ? timeline.stepForward() : null);
+  const step = (untilUs: Micros) => (nextUs() <= untilUs ? timeline.stepForward() : null);
   const hasNewStatus = ({ id, status }: InstanceState, receiver: string): boolean =>
     id === receiver && source.statusOf(id) !== status;
   let sampledUs = 0;
-  for (let event = step(); event; event = step()) {
-    source.onEvent(event);
-    const { timeUs, count, envelope } = event;
-    if (count % EVENTS_PER_SLICE === 0) yield;
-    const isDue =
-      nextUs() >= sampledUs + SAMPLE_INTERVAL_US ||
-      hasNewStatus(latest.writer, envelope.to) ||
-      hasNewStatus(latest.target, envelope.to);
-    if (!isDue) continue;
-    sampledUs = timeUs;
-    const state = source.state();
-    if (deepEqual(state, latest)) continue;
-    samples.push({ timeUs, state });
-    latest = state;
-  }
-  return samples;
+  return function* (untilUs) {
+    for (let event = step(untilUs); event; event = step(untilUs)) {
+      source.onEvent(event);
+      const { timeUs, count, envelope } = event;
+      if (count % EVENTS_PER_SLICE === 0) yield;
+      const isDue =
+        nextUs() >= sampledUs + SAMPLE_INTERVAL_US ||
+        hasNewStatus(latest.writer, envelope.to) ||
+        hasNewStatus(latest.target, envelope.to);
+      if (!isDue) continue;
+      sampledUs = timeUs;
+      const state = source.state();
+      if (deepEqual(state, latest)) continue;
+      samples.push({ timeUs, state });
+      latest = state;
+    }
+    return [...samples];
+  };
 }
 
 /** Returns the ends of the first failover's phases, or null if it is not over. */

@@ -20,13 +20,13 @@ export const shortCrash = (logMb: number): Run =>
     [CRASH_US / 1_000, { op: 'crash', target: 'W' }],
   ]);
 
-function complete<T>(task: Generator<void, T, void>): T {
+export function complete<T>(task: Generator<void, T, void>): T {
   for (;;) {
     const step = task.next();
     if (step.done) return step.value;
   }
 }
 
-export const auroraRecordingOf = (run: Run) => complete(recordAurora(createTimeline(run), END_US));
+export const auroraRecordingOf = (run: Run) => complete(recordAurora(createTimeline(run))(END_US));
 export const mysqlRecordingOf = (run: Run) =>
-  complete(recordMysql(createComparedTimeline(run), END_US));
+  complete(recordMysql(createComparedTimeline(run))(END_US));

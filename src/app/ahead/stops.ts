@@ -43,9 +43,23 @@ const tourStops = (place: TourPlace): readonly Stop[] =>
 
 const PART_STARTS: readonly Stop[] = STORY.map(({ name }) => ({ lesson: name, place: null }));
 
-/** One stop at a costly part's last step also serves the steps before it. */
-function endOfPart(lesson: LessonName, { preparation }: Question, run: Run): Stop | undefined {
-  return preparation && { lesson, place: { run, at: endOfInstant(preparation.endUs) } };
+/** One stop at a costly part's last step also serves the steps before it. The open run's comes first. */
+function endsOfPart(
+  lesson: LessonName,
+  question: Question | null,
+  open: Run,
+  held: readonly Stop[],
+): readonly Stop[] {
+  const { preparation } = question ?? {};
+  if (!preparation) return [];
+  const at = endOfInstant(preparation.endUs);
+  return [...new Set([open, ...preparation.variantsOf(open)])].map(
+    (run) =>
+      held.find((stop) => stop.lesson === lesson && stop.place?.run === run) ?? {
+        lesson,
+        place: { run, at },
+      },
+  );
 }
 
 /** `held` has the last result. The story keeps the previous part's end from it, for the way back. */
@@ -55,10 +69,7 @@ export function findStops(app: AppServices, held: readonly Stop[]): readonly Sto
   const { lesson, hidesTools } = app.store.getState();
   const index = STORY.findIndex(({ name }) => name === lesson);
   if (index < 0 || !hidesTools) return [];
-  const [run, question] = [app.player.run(), app.questions.unzoomedQuestion];
-  const end =
-    held.find((stop) => stop.lesson === lesson && stop.place?.run === run) ??
-    (question && endOfPart(lesson, question, run));
+  const ends = endsOfPart(lesson, app.questions.unzoomedQuestion, app.player.run(), held);
   const previous = held.find((stop) => stop.place && stop.lesson === STORY[index - 1]?.name);
-  return [end, ...PART_STARTS.slice(index + 1, index + 3), previous].filter((stop) => !!stop);
+  return [...ends, ...PART_STARTS.slice(index + 1, index + 3), previous].filter((stop) => !!stop);
 }

@@ -19,7 +19,7 @@ import { actionOf } from '../questions/guide/guide-step.ts';
 import { unwrittenWord } from '../questions/opening/short-fragment.ts';
 import type { LazyStepper } from '../stepper/lazy-stepper.ts';
 import { type LessonScreen, plainScreenFor } from '../store/navigation/screen.ts';
-import { sliderStepsFromLink } from '../url/link-ui.ts';
+import { sliderStepsFromLink, sliderStepsToLink } from '../url/link-ui.ts';
 import type { LessonRoute, ShowRoute } from '../url/open-route.ts';
 import { formatRoute, type RunRoute } from '../url/route.ts';
 import { resetViewFor, type ShowRunDeps, showLinkProblem, showRun } from '../url/show-run.ts';
@@ -105,7 +105,7 @@ export class QuestionLesson implements Lesson {
   }
 
   #resume(route: RunRoute, question: Question | null, afterSeek?: () => void): void {
-    const sliderSteps = sliderStepsFromLink(route.ui);
+    const sliderSteps = sliderStepsFromLink(route.ui, question?.runSlider);
     const guide = guideStateOf(route, question);
     const { word } = route.ui;
     if (typeof word === 'string') this.#deps.word.setState(cleanWord(word));
@@ -212,7 +212,7 @@ export class QuestionLesson implements Lesson {
     return {
       ...(checked && { checked: formatPosition(checked) }),
       ...(word !== null && { word }),
-      ...(sliderSteps.length > 0 && { set: sliderSteps.join() }),
+      ...sliderStepsToLink(sliderSteps, questions.unzoomedQuestion?.runSlider),
       ...(zoom !== null && { zoom }),
       ...guideStateToLink(questions.guide.state),
     };

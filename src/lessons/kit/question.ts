@@ -283,6 +283,11 @@ export interface Question {
   readonly isGuided?: true;
   /** If set, the wheel and a pinch do not replace the picture with another zoom level. */
   readonly hasFixedZoom?: true;
+  /**
+   * Set if the question's only slider chooses among runs. Links store its value under `key`, in place
+   * of `set`. Going back resets it, because each earlier step has its own run.
+   */
+  readonly runSlider?: { readonly key: string; readonly values: readonly number[] };
   readonly chapter?: ChapterPlace;
   /** Says that the run breaks one of Aurora's rules on purpose. It stays above every headline. */
   warning?(run: Run): string | undefined;
@@ -315,6 +320,8 @@ export interface Question {
     readonly endUs: Micros;
     /** Fills the caches of what the picture and the captions compute in the background. */
     fillCaches(run: Run): Generator<void, void, void>;
+    /** Returns the runs that the reader can switch to. A run always gives the same objects. */
+    variantsOf(run: Run): readonly Run[];
   };
   /** False if the question cannot show `run`. Without this method, it can show any run. */
   owns?(run: Run): boolean;

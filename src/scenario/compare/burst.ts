@@ -44,8 +44,9 @@ export const crashDuringBurst = (
   logMb: number,
   writer: ActorId = INITIAL_WRITER_ID,
   afterUs = CRASH_AFTER_US,
+  perSecond = CRASH_BURST_RATE,
 ): readonly [burst: Intervention & { readonly act: BurstAct }, crash: Intervention] => [
-  { at, act: { ...pacedWrites(CRASH_BURST_RATE), logMb } },
+  { at, act: { ...pacedWrites(perSecond), logMb } },
   { at: endOfInstant(at.timeUs + afterUs), act: { op: 'crash', target: writer } },
 ];
 

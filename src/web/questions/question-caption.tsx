@@ -68,6 +68,7 @@ export function Caption({ content }: ContentProps) {
               step={1}
               max={steps.length - 1}
               value={selectedIndex}
+              disabled={content.isLine}
               aria-valuetext={steps[selectedIndex]}
               onChange={({ target }) => questions.setSlider(i, target.valueAsNumber)}
             />

@@ -227,6 +227,7 @@ export class QuestionGuide {
     const { choice, followUp } = isAsking ? START_STATE : this.#place.saved;
     const returnToStep = () => {
       player.pause();
+      if (this.#deps.question()?.runSlider) this.#deps.runner.choose([]);
       return step ? this.#returnTo(step) : undoAndReturn(player) || reopen(this.#deps);
     };
     await this.#move(

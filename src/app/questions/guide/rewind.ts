@@ -22,6 +22,7 @@ export interface RewindDeps {
     moment(): QuestionMoment;
     caption(): QuestionCaption | null;
     runAction(action: QuestionAction): Promise<void>;
+    choose(sliderSteps: readonly number[]): void;
     refresh(): void;
   };
   question(): Question | null;

@@ -1,4 +1,3 @@
-import { sum } from 'd3-array';
 import { describe, expect, it } from 'vitest';
 import type { FailoverModel, FailoverRecordings } from '../../../analysis/failover/model.ts';
 import { failoverModelAt } from '../../../analysis/failover/model-at.ts';
@@ -11,15 +10,11 @@ import {
 } from '../../../analysis/failover/short-crash.testkit.ts';
 import type { Scene } from '../drawing/display-list.ts';
 import { encloses, rect } from '../drawing/geometry.ts';
-import { Pen } from '../drawing/pen.ts';
-import { drawPile, fitBricks } from '../drawing/pile.ts';
 import { createQuestionViewport } from '../lesson-diagrams/question-viewport.ts';
 import { questionViewportInWindow } from '../lesson-diagrams/window.testkit.ts';
 import { estimateTextWidth } from '../measure.testkit.ts';
 import { findIllegibleTexts, sceneItems, sceneTexts } from '../texts.testkit.ts';
-import { sceneColors } from '../theme/scene-colors.ts';
 import { createFailoverRenderer } from './failover-renderer.ts';
-import { layOutFailover } from './layout.ts';
 
 const recorded = auroraRecordingOf(shortCrash(1_000));
 const [large, small] = [mysqlRecordingOf(shortCrash(1_000)), mysqlRecordingOf(shortCrash(64))];
@@ -32,18 +27,12 @@ const servedByEachNode = recorded.samples[0].state.nodes.map(({ id: node }) => (
 }));
 const aurora = servedByEachNode[2] ?? recorded;
 const REPLAY_US = (restartedUs + openUs) / 2;
-const trials = [
-  { logBytes: 256e6, isIdle: true, result: { ...small.result, replayedRecords: 0 } },
-  { logBytes: 64e6, result: small.result },
-  { logBytes: 256e6, result: null },
-  { logBytes: 1e9, result: large.result },
-] as const;
 
 const modelAt = (timeUs: number, change: Partial<FailoverRecordings> = {}): FailoverModel =>
   failoverModelAt({ aurora, mysql: large, ...change }, timeUs);
 
 const MOMENTS = {
-  simulating: modelAt(0, { mysql: null }),
+  simulating: failoverModelAt(null, 0),
   idle: modelAt(0),
   load: modelAt(CRASH_US - 1),
   'full log': modelAt(CRASH_US - 1, { mysql: small }),
@@ -52,7 +41,6 @@ const MOMENTS = {
   recovery: modelAt(recorded.result.openUs - 1),
   replay: modelAt(REPLAY_US),
   open: modelAt(END_US),
-  sizes: modelAt(END_US, { mysql: small, trials }),
 };
 
 const LAPTOP = questionViewportInWindow(1_536, 695);
@@ -76,19 +64,24 @@ const textOf = (model: FailoverModel, viewport = LAPTOP): string =>
   sceneTexts(draw(model, viewport).scene).join('|').replace(/\s/g, ' ');
 const find = (scene: Scene, id: string) => sceneItems(scene).find((item) => item.id === id);
 
-/** Counts the dashes of a pile's rows. */
-function countBricks(item: ReturnType<typeof find>): number {
-  if (item?.kind !== 'lines') return 0;
-  const { points, dash = [] } = item;
-  const lengths = points.flatMap((x, k) => (k % 4 === 0 ? (points[k + 2] ?? x) - x : []));
-  return sum(lengths, (px) => Math.ceil(px / sum(dash)));
+const countMarks = (scene: Scene, owner: string): number =>
+  sceneItems(scene).filter(({ id }) => id.startsWith(`${owner}.redo-`)).length;
+
+function widthOf(scene: Scene, id: string): number {
+  const item = find(scene, id);
+  return item?.kind === 'rect' ? item.w : Number.NaN;
+}
+
+function leftOf(scene: Scene, id: string): number {
+  const item = find(scene, id);
+  return item && 'points' in item ? (item.points[0] ?? Number.NaN) : Number.NaN;
 }
 
 describe.each(VIEWPORTS)('at $widthPx × $heightPx', (viewport) => {
   it('has no text that overlaps or is too small, and nothing outside the canvas', () => {
     const canvas = rect(0, 0, viewport.widthPx, viewport.heightPx);
     const reads = servedByEachNode.map(
-      (each) => ['read', modelAt(END_US, { aurora: each })] as const,
+      (each) => ['read', modelAt(REPLAY_US, { aurora: each })] as const,
     );
     for (const [moment, model] of [...Object.entries(MOMENTS), ...reads]) {
       const { scene } = draw(model, viewport);
@@ -101,70 +94,59 @@ describe.each(VIEWPORTS)('at $widthPx × $heightPx', (viewport) => {
     }
   });
 
-  it('draws each pile with as many bricks as it has records, in one unit', () => {
+  it('draws each backlog after its page, with a mark for each 10 MB', () => {
     for (const model of [MOMENTS.load, MOMENTS['full log'], MOMENTS.restarting, MOMENTS.replay]) {
       const { scene } = draw(model, viewport);
-      const { recordsPerBrick } = layOutFailover(model, viewport).grid;
       const piles = [
         ...(model.aurora?.state.nodes ?? []),
         { id: 'disk', pile: model.mysql?.state.pile },
       ];
-      expect(piles.map(({ id }) => countBricks(find(scene, `${id}.bricks`)))).toEqual(
-        piles.map(({ pile }) => Math.ceil((pile?.records ?? 0) / recordsPerBrick)),
+      expect(piles.map(({ id }) => countMarks(scene, id))).toEqual(
+        piles.map(({ pile }) => Math.ceil(((pile?.records ?? 0) * large.recordBytes) / 10e6)),
       );
-      expect(textOf(model, viewport)).toContain(`|${recordsPerBrick} redo record`);
     }
+    const { scene } = draw(MOMENTS.load, viewport);
+    for (const id of ['A1', 'disk'])
+      expect(leftOf(scene, `${id}.page`)).toBeLessThan(leftOf(scene, `${id}.redo-0`));
+    expect(textOf(MOMENTS.load, viewport).replaceAll('|', ' ')).toMatch(
+      /stands for 10 MB of redo.*minutes of load/,
+    );
+  });
+
+  it('gives AWS’s times once, counts the replay, and has no milliseconds', () => {
+    for (const model of [MOMENTS.recovery, MOMENTS.replay, MOMENTS.open]) {
+      const text = textOf(model, viewport).replaceAll('|', ' ');
+      expect(text.match(/AWS reports under 60 s.*?60 to 120 s/g)).toHaveLength(1);
+      expect(text + draw(model, viewport).description).not.toMatch(/\d\sms\b/);
+    }
+    const clock = (us: number) => `|${((us - restartedUs) / 1e6).toFixed(1)} s`;
+    expect(textOf(MOMENTS.replay, viewport)).toContain(clock(REPLAY_US));
+    expect(textOf(MOMENTS.open, viewport)).toContain(clock(openUs));
   });
 });
 
-it('fits a full pile into any box, and keeps its replayed part', () => {
-  for (const box of [rect(0, 0, 400, 120), rect(10, 20, 60, 14)]) {
-    const pen = new Pen(sceneColors('dark'), estimateTextWidth);
-    const grid = fitBricks(box, 590);
-    drawPile(pen, box, grid, { records: 200, replayed: 390, capacity: 590 });
-    const [left = 0, replayed = 0] = pen.items.map(countBricks);
-    expect([left, left + replayed]).toEqual(
-      [200, 590].map((n) => Math.ceil(n / grid.recordsPerBrick)),
-    );
-  }
-});
-
-it('draws the bars of the sizes to scale, and only the tried ones', () => {
-  const { scene } = draw(MOMENTS.sizes);
-  const widthOf = (id: string): number => {
-    const item = find(scene, id);
-    return item?.kind === 'rect' ? item.w : Number.NaN;
-  };
-  expect(widthOf('row-2.commits') / widthOf('row-0.commits')).toBeCloseTo(
-    (small.result?.commits ?? 0) / (recorded.result?.commits ?? 0),
-  );
-  // A full log of 10 GB takes 100 s to replay.
-  expect(widthOf('row-4.recovery') / widthOf('row-5.recovery')).toBeCloseTo(
-    (openUs - restartedUs) / 100e6,
-    4,
-  );
-  expect(widthOf('row-3.recovery')).toBeNaN();
-  expect(textOf(MOMENTS.sizes)).toMatch(
-    /10 GB log\|[^|]*calculated, not simulated.*up to 100 s.*60–120 s/,
+it('draws the waits and the replay to one scale', () => {
+  const { scene } = draw(MOMENTS.open);
+  expect(widthOf(scene, 'MySQL.recovery') / widthOf(scene, 'MySQL.waits')).toBeCloseTo(
+    (openUs - restartedUs) / (restartedUs - CRASH_US),
   );
 });
 
 it('shows nothing of the recordings before its time', () => {
   for (const model of [MOMENTS.idle, MOMENTS.load, MOMENTS.restarting])
-    expect(textOf(model) + draw(model).description).not.toMatch(/open after|commits kept|page 25/);
-  expect(textOf(MOMENTS.replay).match(/open after|commits kept/g)).toHaveLength(2);
+    expect(textOf(model) + draw(model).description).not.toMatch(/\bopen\b|commit lost|page 25/);
+  expect(textOf(MOMENTS.replay).match(/no commit lost/g)).toHaveLength(1);
 });
 
 it('says why each side waits, on a phone too', () => {
-  expect(textOf(MOMENTS.noticing)).toMatch(/no replay.*must (be )?replay.*MB to replay/);
+  expect(textOf(MOMENTS.replay)).toMatch(/nothing to replay.*generally under 10 s/);
   for (const viewport of [LAPTOP, PHONE]) {
-    expect(textOf(MOMENTS['full log'], viewport)).toMatch(/keeps filling up|often full/);
-    expect(find(draw(MOMENTS['full log'], viewport).scene, 'mysql.waiting-0')).toBeDefined();
-    expect(textOf(MOMENTS.restarting, viewport)).toMatch(/cache kept.*Multi-AZ/);
-    expect(textOf(MOMENTS.noticing, viewport)).toContain('no replay');
-    expect(textOf(MOMENTS.replay, viewport)).toMatch(/builds page 25.*MB left/);
-    for (const model of [MOMENTS.replay, MOMENTS.sizes])
-      expect(textOf(model, viewport).match(/our (setting|waits)/gi)).toHaveLength(1);
+    expect(textOf(MOMENTS.restarting, viewport)).toMatch(
+      /when asked.*cache kept.*Multi-AZ.*set equal/,
+    );
+    expect(textOf(MOMENTS.replay, viewport)).toMatch(
+      /(nothing to|no) replay.*builds page 25.*MB left/,
+    );
   }
 });
 

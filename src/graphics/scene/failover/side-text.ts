@@ -2,38 +2,37 @@
 import type { Note, Tone, Wordings } from '../../../analysis/cluster/model.ts';
 import type {
   AuroraRecording,
+  AuroraState,
   FailoverResult,
-  InstanceState,
   MysqlRecording,
-  ServedPage,
   Side,
   SideState,
 } from '../../../analysis/failover/model.ts';
 import { formatCount, formatNumber, plural } from '../../../text/format.ts';
-import { formatRedo } from '../../../text/redo-size.ts';
-import { formatOutage } from './chart-frame.ts';
 
 export interface CardText {
   readonly names: Wordings;
-  readonly cache: Note;
+  /** In large type. */
+  readonly figure?: Note;
   /** The most important comes first. */
   readonly notes: readonly Note[];
+  /** For screen readers, if the notes need the figure of a running clock. */
+  readonly description?: string;
 }
 
 export interface SideText {
-  /** Each is a name, and a remark on it. */
-  readonly title: readonly [Wordings, Wordings];
-  readonly heading: readonly [Wordings, Wordings];
-  /** Takes the heading's place on a phone, where the wires have no labels. */
-  readonly shortHeading: Note;
-  readonly verdict: Note;
-  /** What the pile means for the outage, in lines. It is empty except during the two waits. */
-  readonly outlook: readonly Note[];
+  /** A name, and a remark on it. */
+  readonly title: readonly [string, Wordings];
+  readonly heading: Wordings;
+  readonly corner: Wordings;
   readonly writer: CardText;
   readonly target: CardText;
 }
 
-const note = (tone: Tone, ...wordings: Wordings): Note => ({ wordings, tone });
+export const note = (tone: Tone, ...wordings: Wordings): Note => ({ wordings, tone });
+
+/** Replays differ by tenths of a second, and a clock must not change its unit. */
+export const formatSeconds = (us: number): string => `${(us / 1e6).toFixed(1)}\u00a0s`;
 
 /** Returns the failover's result once its target is open. */
 export const resultSoFar = ({
@@ -42,151 +41,94 @@ export const resultSoFar = ({
 }: Side<AuroraRecording> | Side<MysqlRecording>): FailoverResult | null =>
   state.target.status === 'open' ? recording.result : null;
 
-export const isWaiting = ({ writer, target }: SideState): boolean =>
-  writer.status === 'down' && (target.status === 'standby' || target.status === 'restarting');
+const writerText = (name: string, { writer, commits }: SideState): CardText => ({
+  names: writer.status === 'down' ? [`${name}, down`, name] : [name],
+  notes: [note('ack', formatNumber(commits)), note('plain', plural(commits, 'commit'))],
+});
 
-function verdictOf({ writer }: SideState, result: FailoverResult | null): Note {
-  if (!result) return writer.status === 'open' ? note('ack', 'open') : note('fail', 'closed');
-  const span = formatOutage(result.openUs - result.crashUs);
-  return note('ack', `open after ${span}`, `open: ${span}`, span);
-}
+const keptNote = ({ lostCommits }: FailoverResult): Note =>
+  lostCommits > 0
+    ? note('fail', `${formatCount(lostCommits, 'commit')} lost`, `${lostCommits} lost`)
+    : note('plain', 'no commit lost', 'none lost');
 
-function writerText(name: string, { writer, commits }: SideState, stall: Note | null): CardText {
-  const isDown = writer.status === 'down';
-  const unit = plural(commits, 'commit');
+function replicaText(side: Side<AuroraRecording>): CardText {
+  const [{ status, cachedPages }, result] = [side.state.target, resultSoFar(side)];
+  if (result)
+    return {
+      names: ['New writer'],
+      figure: note('ack', 'open'),
+      notes: [note('ack', 'nothing to replay', 'no replay'), keptNote(result)],
+    };
+  if (status === 'standby') return { names: ['Replica'], notes: [note('plain', 'read-only')] };
+  const activity =
+    status === 'recovering'
+      ? note('plain', 'finds the end of the log', 'finds log’s end', 'recovering')
+      : note('plain', 'restarting');
   return {
-    names: [name],
-    cache: isDown ? note('fail', 'down: cache lost', 'down') : note('plain', 'cache'),
-    notes: [
-      note('ack', formatNumber(commits)),
-      note('plain', ...(isDown ? [] : [`${unit} so far`]), unit),
-      ...(stall ? [stall] : []),
-    ],
+    names: ['Replica'],
+    notes: [activity, ...(cachedPages > 0 ? [note('page', 'cache kept')] : [])],
   };
 }
 
-function outcomeNotes({ commits, lostCommits, openTransactions }: FailoverResult): readonly Note[] {
-  const kept =
-    lostCommits > 0
-      ? note('fail', `${formatCount(lostCommits, 'commit')} lost`, `${lostCommits} lost`)
-      : note(
-          'ack',
-          ...(commits > 1 ? [`all ${formatNumber(commits)} commits kept`] : []),
-          'no commit lost',
-          'none lost',
-        );
-  if (openTransactions === 0) return [kept];
-  const transactions = formatCount(openTransactions, 'open transaction');
-  const undo = [`rolls back ${transactions}`, `rolls back ${openTransactions} unfinished`];
-  return [kept, note('plain', ...undo, `rolls back ${openTransactions}`)];
-}
-
-function replicaNotes({ status }: InstanceState, result: FailoverResult | null): readonly Note[] {
-  if (result) return [note('ack', 'replayed nothing', 'no replay'), ...outcomeNotes(result)];
-  if (status === 'standby') return [note('plain', 'running, read-only', 'read-only')];
-  if (status === 'recovering')
-    return [note('fail', 'finds the end of the log', 'finds log’s end', 'recovering')];
-  return [
-    note('fail', 'its engine restarts', 'restarting'),
-    note('plain', 'to leave read-only mode', 'as the writer'),
-  ];
-}
-
-const SEPARATE_CACHE = ['cache kept: it is a separate process', 'cache kept: separate process'];
-
-export const describeServedPage = ({ node, page }: ServedPage): Wordings => [
-  `${node} builds page ${page} on request`,
-  `${node} builds page ${page}`,
-];
-
-const storageHeading = (state: SideState): Note =>
-  isWaiting(state)
-    ? note('ack', 'no replay: applied when read', 'no replay needed')
-    : note('plain', 'storage builds its own pages', 'storage builds pages');
-
-export function auroraText(side: Side<AuroraRecording>, served: ServedPage | null): SideText {
-  const { state } = side;
-  const { id, status, cachedPages } = state.target;
-  const result = resultSoFar(side);
-  const isKept = status !== 'standby' && cachedPages > 0;
-  return {
-    title: [['Aurora'], []],
-    heading: [
-      ['Six storage nodes'],
-      [
-        'each turns its copy into pages, in the background or on demand',
-        'build pages in the background, or on demand',
-        'build pages themselves',
-        'build pages',
-      ],
-    ],
-    shortHeading: served ? note('page', ...describeServedPage(served)) : storageHeading(state),
-    outlook: isWaiting(state)
-      ? [
-          note('ack', 'no replay needed', 'no replay'),
-          note('plain', 'nodes apply these', 'applied'),
-          note('plain', 'when a page is read', 'when read'),
-        ]
-      : [],
-    verdict: verdictOf(state, result),
-    writer: writerText('Writer', state, null),
-    target: {
-      names: result ? [`${id}, the new writer`, `Writer ${id}`, id] : [`Replica ${id}`, id],
-      cache: isKept
-        ? note('page', ...(result ? [] : SEPARATE_CACHE), 'cache kept')
-        : note('plain', 'cache'),
-      notes: replicaNotes(state.target, result),
-    },
-  };
-}
-
-function standbyNotes(side: Side<MysqlRecording>): readonly Note[] {
-  const [{ status }, result] = [side.state.target, resultSoFar(side)];
-  if (result) {
-    const size = formatRedo(result.replayedRecords * side.recording.recordBytes);
+function storageHeading({ writer, target, nodes }: AuroraState): Wordings {
+  if (writer.status === 'open')
     return [
-      note('fail', `replayed ${size} first`, `replayed ${size}`, 'replayed first', 'replayed'),
-      ...outcomeNotes(result),
+      'Six storage nodes apply the redo themselves',
+      'Storage nodes apply the redo',
+      'Storage applies redo',
     ];
-  }
-  if (status === 'standby') return [note('plain', 'MySQL is not running', 'not running')];
-  if (status === 'restarting') return [note('fail', 'MySQL starts', 'starting')];
+  if (target.status === 'open' && nodes.every(({ pile }) => pile.records === 0))
+    return [
+      'They applied the rest in the background, after Aurora opened',
+      'Applied after Aurora opened',
+      'Applied after opening',
+    ];
   return [
-    note('fail', 'replays the log', 'replaying'),
-    note('plain', 'and cannot open until it is done', 'before it can open', 'before it opens'),
+    'Their redo can wait: a node builds a page when asked',
+    'Nodes build pages when asked',
+    'Pages built when asked',
   ];
 }
 
-export function mysqlText(side: Side<MysqlRecording>): SideText {
-  const { state } = side;
-  const { target } = state;
-  const result = resultSoFar(side);
-  const stall = note('fail', 'writes keep waiting', 'writes wait', 'stalls');
-  return {
-    title: [['MySQL'], ['RDS Multi-AZ', 'Multi-AZ']],
-    heading: [
-      ['Four mirrored disks'],
-      ['each stores a copy of this, and cannot build pages', 'cannot build pages'],
-    ],
-    shortHeading: note(
-      'plain',
-      'Multi-AZ disks cannot build pages',
-      'Multi-AZ disks build no pages',
-      'Multi-AZ disks',
-    ),
-    verdict: verdictOf(state, result),
-    outlook: isWaiting(state)
-      ? [
-          note('fail', 'must be replayed', 'must replay'),
-          note('plain', 'in full, before the', 'all before'),
-          note('plain', 'standby can open', 'opening'),
-        ]
-      : [],
-    writer: writerText('Primary', state, state.keepsFilling ? stall : null),
-    target: {
-      names: result ? ['Standby, now primary', 'New primary', 'Standby'] : ['Standby'],
-      cache: note('plain', ...(target.cachedPages > 0 ? ['cache'] : ['empty cache', 'no cache'])),
-      notes: standbyNotes(side),
-    },
-  };
+export const auroraText = (side: Side<AuroraRecording>): SideText => ({
+  title: ['Aurora', []],
+  heading: storageHeading(side.state),
+  corner: ['simulated'],
+  writer: writerText('Writer', side.state),
+  target: replicaText(side),
+});
+
+/** During the replay, the figure is a clock, which is drawn in each frame. */
+function standbyText(side: Side<MysqlRecording>): CardText {
+  const [{ status }, result] = [side.state.target, resultSoFar(side)];
+  if (result)
+    return {
+      names: ['New primary', 'Primary'],
+      figure: note('fail', formatSeconds(result.openUs - result.restartedUs)),
+      notes: [
+        note('ack', 'of replay, then open', 'replay, now open', 'now open'),
+        keptNote(result),
+      ],
+    };
+  if (status !== 'recovering')
+    return {
+      names: ['Standby'],
+      notes: [note('plain', status === 'standby' ? 'not running' : 'starting')],
+    };
+  const notes = [note('fail', 'of replay so far', 'of replay'), note('plain', 'still closed')];
+  return { names: ['Standby'], notes, description: 'replaying, still closed' };
 }
+
+export const mysqlText = (side: Side<MysqlRecording>): SideText => ({
+  title: ['MySQL', ['RDS Multi-AZ', 'Multi-AZ']],
+  heading: [
+    side.state.writer.status === 'open'
+      ? 'Its disks cannot. The primary writes pages in the background'
+      : 'Its disks cannot, so the standby must replay the backlog first',
+    'Its disks cannot apply redo',
+    'Its disks cannot',
+  ],
+  corner: [],
+  writer: writerText('Primary', side.state),
+  target: standbyText(side),
+});

@@ -5,7 +5,7 @@ import { drawLabel } from '../compare/clusters/label.ts';
 import type { Point, Rect } from '../drawing/display-list.ts';
 import { interpolatePoint, rect, right } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
-import { brickSize } from '../drawing/pile.ts';
+import type { MarkGrid } from './backlog.ts';
 import type { FailoverLayout } from './layout.ts';
 
 export type Wire = readonly [from: Point, to: Point];
@@ -28,8 +28,7 @@ export const wireBetween = (from: Rect, to: Rect, y: number): Wire =>
 export interface WireStyle {
   readonly stroke: string;
   readonly width?: number;
-  /** The labels are left out if the wire is too short for them. */
-  readonly above?: Wordings;
+  /** The label is left out if the wire is too short for it. */
   readonly below?: Wordings;
   readonly fill?: string;
 }
@@ -39,30 +38,28 @@ export function drawWire(
   { face, px }: FailoverLayout,
   name: string,
   [from, to]: Wire,
-  { stroke, width = 2, above = [], below = [], fill = pen.colors.muted }: WireStyle,
+  { stroke, width = 2, below = [], fill = pen.colors.muted }: WireStyle,
 ): void {
   const style = { face: face(13, 600), fill, align: 'center' } as const;
-  const [linePx, offsetPx] = [style.face.size + 2, px(7)];
-  const line = (y: number): Rect =>
-    rect(Math.min(from.x, to.x) + 3, y, Math.abs(to.x - from.x) - 6, linePx);
+  const line = rect(
+    Math.min(from.x, to.x) + 3,
+    from.y + px(9),
+    Math.abs(to.x - from.x) - 6,
+    style.face.size + 2,
+  );
   pen.withOwner(name, 1, () => {
     pen.lines('wire', 'edge', [from.x, from.y, to.x, to.y], { stroke, width });
     drawArrowhead(pen, from, to, stroke, width);
-    drawLabel(pen, 'above', above, line(from.y - offsetPx - linePx), style);
-    drawLabel(pen, 'below', below, line(from.y + offsetPx), style);
+    drawLabel(pen, 'below', below, line, style);
   });
 }
 
-export function drawBrickAt(
-  pen: Pen,
-  name: string,
-  { grid }: FailoverLayout,
-  at: Point,
-  fill: string,
-) {
-  const { w, h } = brickSize(grid);
-  pen.rect(name, 'flight', rect(at.x - w / 2, at.y - h / 2, w, h), 0, { fill });
-}
+/** A mark in flight stands for no amount, so it is smaller than one in a log. */
+export const flightGrid = ({ grid }: FailoverLayout): MarkGrid => ({
+  ...grid,
+  pitchX: grid.pitchX * 0.6,
+  markPx: grid.markPx * 0.6,
+});
 
 /** Returns where evenly spaced marks are on a wire, after a number of trips that need not be whole. */
 export function flowPoints([from, to]: Wire, trips: number, spacingPx: number): readonly Point[] {

@@ -2,18 +2,20 @@
  * Crashes Aurora's writer and mirrored MySQL's primary during the same burst of writes. Both wait
  * equally long, and then only MySQL must replay its log before it opens (SIGMOD'17 §4.3).
  *
- * `run.ts` plans the run, and `recordings.ts` simulates it on both databases for the picture.
- * `legs.ts` divides it into the reader's steps. This file chooses the caption.
+ * `run.ts` plans a run for each load, and `load.ts` is the slider that chooses one. `recordings.ts`
+ * simulates it on both databases for the picture, and `legs.ts` divides it into
+ * the reader's steps. This file chooses the caption.
  */
+import type { Run } from '../../../scenario/run.ts';
 import { millis } from '../../../sim/engine/time.ts';
 import type { Prediction, Question, QuestionCaption, QuestionMoment } from '../../kit/question.ts';
 import { wordIn } from '../word-run.ts';
-import { PENDING_TEXT, PROMPT, SIZES_TEXT } from './captions.ts';
-import { BURST_LEG, type Leg, legsOf, playLeg } from './legs.ts';
-import { formatLogSize, isChoosing, selectedSizeMb, sizeInput } from './log-sizes.ts';
+import { loadText, openedText, PENDING_TEXT, PROMPT } from './captions.ts';
+import { crashLeg, type Leg, legsOf, playLeg } from './legs.ts';
+import { chosenRun, LOAD_SLIDER, loadInput } from './load.ts';
 import { createRenderer } from './picture.ts';
-import { recordInAdvance, resultsAt } from './recordings.ts';
-import { END_US, opening, openingOf, owns, withLogSize } from './run.ts';
+import { recordInAdvance, recordingsAt, resultsAt } from './recordings.ts';
+import { END_US, opening, openingAt, owns, planOf, runsByLoad } from './run.ts';
 
 const CHOICES = { aurora: 'Aurora', mysql: 'MySQL', tie: 'They tie' };
 /** The picture shows tenths of a second. */
@@ -25,12 +27,13 @@ const prediction: Prediction = {
   explanations: [
     'The waits are equal, but MySQL must then replay its log, and Aurora need not.',
     'The standby’s disks have every commit, but only as redo, which it must first apply to the pages.',
-    'They do tie if MySQL was idle. Under load, it has a backlog of redo to replay.',
+    'We set their waits equal, but under load MySQL also has a backlog of redo to replay.',
   ],
   plannedActs: [{ op: 'crash', target: 'W' }],
   ignoresNotes: true,
   observe(_notes, moment) {
-    const { aurora, mysql } = resultsAt(moment) ?? {};
+    const results = resultsAt(moment);
+    const [aurora, mysql] = [results?.aurora.result, results?.mysql.result];
     if (!aurora || !mysql || moment.position.timeUs < Math.min(aurora.openUs, mysql.openUs))
       return null;
     if (Math.abs(aurora.openUs - mysql.openUs) < TIE_US) return CHOICES.tie;
@@ -45,37 +48,43 @@ const underWayCaption = (leg: Leg, { position }: QuestionMoment): QuestionCaptio
   action: playLeg(leg, position.timeUs),
 });
 
-function sizesCaption(moment: QuestionMoment): QuestionCaption {
-  const logMb = selectedSizeMb(moment);
-  const start = openingOf(withLogSize(moment.run, logMb));
-  const { until, line } = playLeg(BURST_LEG, start.at.timeUs);
-  const label = `Watch it with ${formatLogSize(logMb)}`;
-  return {
-    ...SIZES_TEXT,
-    inputs: [sizeInput(moment)],
-    otherActions: [{ label, line, opensRun: { ...start, until } }],
-    isAnswered: true,
-  };
+const PENDING: QuestionCaption = {
+  ...PENDING_TEXT,
+  isPending: true,
+  action: { label: 'Continue' },
+};
+
+/** The slider has chosen another load. The picture shows its burst, and the crash opens its run. */
+function otherLoadCaption(moment: QuestionMoment, run: Run): QuestionCaption {
+  const [recordings, inputs] = [recordingsAt(moment, run), [loadInput(moment)]];
+  if (!recordings) return { ...PENDING, inputs };
+  const leg = crashLeg(planOf(run));
+  const { until, ...action } = playLeg(leg, leg.fromUs);
+  const opensRun = { ...openingAt(run, leg.fromUs), until };
+  return { ...loadText(recordings), inputs, action: { ...action, opensRun } };
 }
 
 function caption(moment: QuestionMoment): QuestionCaption {
-  const nowUs = moment.position.timeUs;
-  const results = resultsAt(moment);
-  if (isChoosing(moment)) return sizesCaption(moment);
-  if (nowUs < BURST_LEG.toUs && !moment.isSeeking) return underWayCaption(BURST_LEG, moment);
-  const leg = results && !moment.isSeeking && legsOf(results).find(({ toUs }) => nowUs < toUs);
-  if (!leg) return { ...PENDING_TEXT, isPending: true, action: { label: 'Continue' } };
-  if (!leg.text || nowUs > leg.fromUs) return underWayCaption(leg, moment);
-  return { ...leg.text(moment, results), action: playLeg(leg, nowUs) };
+  const [nowUs, run] = [moment.position.timeUs, chosenRun(moment)];
+  if (run !== moment.run) return otherLoadCaption(moment, run);
+  const [recordings, results] = [recordingsAt(moment, run), resultsAt(moment)];
+  if (moment.isSeeking) return PENDING;
+  const leg = legsOf(planOf(run), results).find(({ toUs }) => nowUs < toUs);
+  const inputs = [loadInput(moment)];
+  if (!leg) return results ? { ...openedText(results), inputs, isAnswered: true } : PENDING;
+  if (!leg.text || nowUs > (leg.textUntilUs ?? leg.toUs)) return underWayCaption(leg, moment);
+  if (!recordings) return PENDING;
+  return { ...leg.text(recordings, moment), inputs, action: playLeg(leg, nowUs) };
 }
 
 /** The question "Why is failover faster?" */
 export const question: Question = {
-  steps: ['Predict', 'Load', 'Crash', 'Recovery', 'Result', 'Log size'],
+  steps: ['Predict', 'Load', 'Crash', 'Recovery', 'Result'],
   prediction,
   hasFixedZoom: true,
+  runSlider: LOAD_SLIDER,
   opening,
-  preparation: { endUs: END_US, fillCaches: recordInAdvance },
+  preparation: { endUs: END_US, fillCaches: recordInAdvance, variantsOf: runsByLoad },
   owns,
   wordIn,
   caption,

@@ -2,14 +2,14 @@
  * The run plays in legs, each at its own speed, because it has both 5 ms and 11 s to show. A press
  * plays the legs up to the next one that has a caption.
  */
+import type { FailoverRecordings } from '../../../analysis/failover/model.ts';
 import { type Micros, millis } from '../../../sim/engine/time.ts';
 import type { ActionLine } from '../../../text/caption.ts';
 import type { CaptionText, QuestionAction, QuestionMoment } from '../../kit/question.ts';
-import { loadText, openedText, replayText, waitText } from './captions.ts';
-import { LINES } from './lines.ts';
-import { formatLogSize } from './log-sizes.ts';
+import { loadText, replayText, waitText } from './captions.ts';
+import { burstLine, LINES } from './lines.ts';
 import type { Results } from './recordings.ts';
-import { BURST_FROM_US, CRASH_US, END_US, SMALL_LOG_MB } from './run.ts';
+import { BURST_FROM_US, type Plan } from './run.ts';
 
 export interface Leg {
   readonly fromUs: Micros;
@@ -20,42 +20,39 @@ export interface Leg {
   readonly continues?: boolean;
   readonly label?: string;
   readonly line: ActionLine;
-  /** The caption at `fromUs`. Playback pauses only where a leg has one. */
-  readonly text?: (moment: QuestionMoment, results: Results) => CaptionText;
+  /** Playback pauses at `fromUs` only if the leg has a caption. */
+  readonly text?: (recordings: FailoverRecordings, moment: QuestionMoment) => CaptionText;
+  /** The last time at which that caption is true, unless it is throughout. */
+  readonly textUntilUs?: Micros;
 }
 
-/** This leg does not depend on the results, so it can start before they are known. */
-export const BURST_LEG: Leg = {
-  fromUs: BURST_FROM_US - 1,
-  toUs: CRASH_US - 1,
-  seconds: 5,
-  label: 'Start the writes',
-  line: LINES.burst,
-};
-
+/** The middle of both restarts. */
+const WAIT_US = millis(12_500);
 /** The pause in MySQL's replay comes after this share of it, and after Aurora's first read. */
 const REPLAYED_SHARE = 0.3;
 const FIRST_READ_US = millis(20);
+/** Aurora's nodes still hold redo this soon, which shows that it need not apply that to open. */
+const MAX_REPLAYED_US = millis(900);
 
-export function legsOf({ aurora, mysql }: Results): readonly Leg[] {
+export const crashLeg = ({ crashUs }: Plan): Leg => ({
+  text: loadText,
+  textUntilUs: crashUs - 1,
+  label: 'Crash both',
+  fromUs: crashUs - 1,
+  toUs: crashUs + millis(20),
+  seconds: 1.5,
+  continues: true,
+  line: LINES.crash,
+});
+
+function recoveryLegs(results: Results): readonly Omit<Leg, 'fromUs'>[] {
+  const [aurora, mysql] = [results.aurora.result, results.mysql.result];
   const replayUs = mysql.openUs - mysql.restartedUs;
   const pauseUs = Math.max(
-    mysql.restartedUs + Math.round(REPLAYED_SHARE * replayUs),
+    mysql.restartedUs + Math.min(Math.round(REPLAYED_SHARE * replayUs), MAX_REPLAYED_US),
     aurora.openUs + FIRST_READ_US,
   );
-  const later: readonly Omit<Leg, 'fromUs'>[] = [
-    {
-      text: loadText,
-      label: 'Crash both',
-      toUs: CRASH_US + millis(20),
-      seconds: 1.5,
-      line: LINES.crash,
-    },
-    {
-      toUs: Math.round((aurora.noticedUs + aurora.restartedUs) / 2),
-      seconds: 2.5,
-      line: LINES.wait,
-    },
+  return [
     {
       text: waitText,
       label: 'Skip the wait',
@@ -67,28 +64,34 @@ export function legsOf({ aurora, mysql }: Results): readonly Leg[] {
     { toUs: pauseUs, seconds: 2, line: LINES.replay },
     {
       text: replayText,
+      textUntilUs: mysql.openUs - 1,
       label: 'Finish the replay',
       toUs: mysql.openUs + 1,
-      seconds: 3.5,
+      // A longer replay also takes longer to watch.
+      seconds: 2 + replayUs / 4e6,
       line: LINES.restOfReplay,
     },
+  ];
+}
+
+/** The burst and the crash can play while the results are still being simulated. */
+export function legsOf(plan: Plan, results: Results | null): readonly Leg[] {
+  const legs: readonly Omit<Leg, 'fromUs'>[] = [
     {
-      text: openedText,
-      label: `Try a ${formatLogSize(SMALL_LOG_MB)} log`,
-      toUs: END_US,
-      // Nothing happens in this leg, and one so brief is not played.
-      seconds: 0.1,
-      line: LINES.open,
+      label: 'Start the writes',
+      toUs: plan.crashUs - 1,
+      seconds: 5,
+      line: burstLine(plan.perSecond),
     },
+    crashLeg(plan),
+    { toUs: WAIT_US, seconds: 2.5, line: LINES.wait },
+    ...(results ? recoveryLegs(results) : []),
   ];
-  return [
-    BURST_LEG,
-    ...later.map((leg, i) => ({
-      ...leg,
-      fromUs: (later[i - 1] ?? BURST_LEG).toUs,
-      continues: i + 1 < later.length && !later[i + 1]?.text,
-    })),
-  ];
+  return legs.map((leg, i) => ({
+    ...leg,
+    fromUs: legs[i - 1]?.toUs ?? BURST_FROM_US - 1,
+    continues: i + 1 < legs.length && !legs[i + 1]?.text,
+  }));
 }
 
 /** Plays the rest of a leg. */

@@ -1,17 +1,17 @@
 /** The lines that stand while the legs play. */
-import { CRASH_BURST_RATE } from '../../../scenario/compare/burst.ts';
 import type { ActionLine } from '../../../text/caption.ts';
 import { formatNumber } from '../../../text/format.ts';
 
 const CLOSED = { isOpen: false };
 
+export const burstLine = (writesPerSecond: number): ActionLine => ({
+  id: 'faster.to-load',
+  headline: `Both get ${formatNumber(writesPerSecond)} writes per second.`,
+  claim: { writer: 'W', mysql: { isOpen: true, writesPerSecond } },
+  subject: { parts: ['figure:aurora-piles', 'figure:mysql-pile'] },
+});
+
 export const LINES = {
-  burst: {
-    id: 'faster.to-load',
-    headline: `Both get ${formatNumber(CRASH_BURST_RATE)} writes per second.`,
-    claim: { writer: 'W', mysql: { isOpen: true, writesPerSecond: CRASH_BURST_RATE } },
-    subject: { parts: ['figure:aurora-piles', 'figure:mysql-pile'] },
-  },
   crash: {
     id: 'faster.to-crash',
     headline: 'Both writers crash.',
@@ -32,13 +32,13 @@ export const LINES = {
   },
   recovery: {
     id: 'faster.to-recovered',
-    headline: 'R1 asks storage where the log ends.',
+    headline: 'Aurora asks storage where the log ends.',
     claim: { notDown: ['R1'], mysql: CLOSED },
     subject: { parts: ['figure:aurora-target'] },
   },
   replay: {
     id: 'faster.to-replay',
-    headline: 'R1 opens. The standby must replay first.',
+    headline: 'Aurora opens. MySQL must replay first.',
     claim: { writer: 'R1', mysql: CLOSED },
     subject: { parts: ['figure:aurora-target', 'figure:mysql-pile'] },
   },
@@ -47,10 +47,5 @@ export const LINES = {
     headline: 'The standby replays the rest.',
     claim: { writer: 'R1' },
     subject: { parts: ['figure:mysql-pile', 'figure:mysql-target'] },
-  },
-  open: {
-    id: 'faster.to-sizes',
-    headline: 'Both are open again.',
-    claim: { writer: 'R1', mysql: { isOpen: true } },
   },
 } as const satisfies Readonly<Record<string, ActionLine>>;

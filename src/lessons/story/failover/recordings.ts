@@ -1,9 +1,5 @@
-/** Simulates both databases ahead of playback, in slices, and keeps the results for the latest run. */
-import type {
-  AuroraRecording,
-  FailoverResult,
-  MysqlRecording,
-} from '../../../analysis/failover/model.ts';
+/** Simulates both databases ahead of playback, in slices: first a load's burst, and then the rest. */
+import type { FailoverRecordings, FailoverResult } from '../../../analysis/failover/model.ts';
 import { recordAurora } from '../../../analysis/failover/record-aurora.ts';
 import { recordMysql } from '../../../analysis/failover/record-mysql.ts';
 import { createMemo } from '../../../graphics/scene/drawing/memo.ts';
@@ -12,65 +8,71 @@ import { createTimeline } from '../../../scenario/open.ts';
 import type { Run } from '../../../scenario/run.ts';
 import { memoize } from '../../../sim/engine/memoize.ts';
 import type { QuestionMoment } from '../../kit/question.ts';
-import { isChoosing, triedSizesMb } from './log-sizes.ts';
-import { END_US, LARGE_LOG_MB, logMbOf, SMALL_LOG_MB, withLogSize, withoutBurst } from './run.ts';
+import { wordFor } from '../word-run.ts';
+import { chosenRun } from './load.ts';
+import { END_US, type Plan, planOf, runsByLoad } from './run.ts';
 
-/** The size of MySQL's log in megabytes, or a server that crashes without a burst. */
-type Server = number | 'idle';
+type Stage = 'burst' | 'whole';
 
-interface Recordings {
-  /** Aurora ignores the size of MySQL's log, so one recording serves for all sizes. */
-  aurora: AuroraRecording | null;
-  /** It is the longest task, so all callers share it. It sets `aurora`. */
-  readonly auroraTask: Generator<void, void, void>;
-  readonly mysql: Map<Server, MysqlRecording>;
+/** The look-ahead and the screen share it, so each continues where the other has stopped. */
+interface Job extends Partial<Record<Stage, FailoverRecordings>> {
+  readonly task: Generator<void, void, void>;
 }
 
-const latestRecordings = createMemo<Recordings>();
-
-function createRecordings(run: Run): Recordings {
-  function* auroraTask() {
-    recordings.aurora = yield* recordAurora(createTimeline(run), END_US);
+function createJob(run: Run): Job {
+  function* task() {
+    const aurora = recordAurora(createTimeline(run));
+    const mysql = recordMysql(createComparedTimeline(run));
+    const { crashUs } = planOf(run);
+    job.burst = { aurora: yield* aurora(crashUs), mysql: yield* mysql(crashUs) };
+    yield;
+    job.whole = { aurora: yield* aurora(END_US), mysql: yield* mysql(END_US) };
   }
-  const recordings: Recordings = { aurora: null, auroraTask: auroraTask(), mysql: new Map() };
-  return recordings;
+  const job: Job = { task: task() };
+  return job;
 }
 
-const recordingsOf = memoize((run: Run) =>
-  latestRecordings([JSON.stringify(withLogSize(run, LARGE_LOG_MB))], () => createRecordings(run)),
-);
+const latestJobs = createMemo<Map<Plan, Job>>();
 
-function* record(recordings: Recordings, run: Run, servers: readonly Server[]) {
-  yield* recordings.auroraTask;
-  for (const server of servers) {
-    if (recordings.mysql.has(server)) continue;
-    const variant = server === 'idle' ? withoutBurst(run) : withLogSize(run, server);
-    recordings.mysql.set(server, yield* recordMysql(createComparedTimeline(variant), END_US));
+const jobOf = memoize((run: Run): Job => {
+  const jobs = latestJobs([wordFor(run), run.seed, run.scenario.config.engine], () => new Map());
+  const job = jobs.get(planOf(run)) ?? createJob(run);
+  jobs.set(planOf(run), job);
+  return job;
+});
+
+function* record(job: Job, stage: Stage) {
+  while (!job[stage] && !job.task.next().done) yield;
+}
+
+/** Records all that the steps and the slider need, so that neither waits. */
+export function* recordInAdvance(run: Run) {
+  yield* record(jobOf(run), 'whole');
+  for (const each of runsByLoad(run)) yield* record(jobOf(each), 'burst');
+}
+
+/** Returns what has been recorded of `run`, and starts on whatever else the moment needs. */
+export function recordingsAt(moment: QuestionMoment, run: Run): FailoverRecordings | null {
+  const needs = [
+    [jobOf(chosenRun(moment)), 'burst'],
+    [jobOf(moment.run), 'whole'],
+  ] as const;
+  for (const [job, stage] of needs) {
+    if (!job[stage]) moment.computeInBackground(() => record(job, stage), [job, stage]);
+    if (!job[stage]) break;
   }
+  const { whole, burst } = jobOf(run);
+  return whole ?? burst ?? null;
 }
 
-/** Records all that the steps need, so that none of them opens on an empty picture. */
-export const recordInAdvance = (run: Run) =>
-  record(recordingsOf(run), run, [logMbOf(run), 'idle', SMALL_LOG_MB]);
+export type Results = FailoverRecordings &
+  Readonly<Record<keyof FailoverRecordings, { readonly result: FailoverResult }>>;
 
-/** Returns what has been recorded so far, and starts on whatever else the moment needs. */
-export function recordingsAt(moment: QuestionMoment): Readonly<Recordings> {
-  const { run } = moment;
-  const recordings = recordingsOf(run);
-  const servers: Server[] = isChoosing(moment) ? ['idle', ...triedSizesMb(moment)] : [logMbOf(run)];
-  moment.computeInBackground(() => record(recordings, run, servers), [recordings, servers.join()]);
-  return recordings;
-}
+const hasResults = (recordings: FailoverRecordings | null): recordings is Results =>
+  !!recordings?.aurora.result && !!recordings.mysql.result;
 
-export interface Results {
-  readonly aurora: FailoverResult;
-  readonly mysql: FailoverResult;
-}
-
-/** Returns how the run's own failovers end, or null while they are being simulated. */
+/** Returns the open run's recordings once both failovers are over. */
 export function resultsAt(moment: QuestionMoment): Results | null {
-  const recordings = recordingsAt(moment);
-  const aurora = recordings.aurora?.result;
-  const mysql = recordings.mysql.get(logMbOf(moment.run))?.result;
-  return aurora && mysql ? { aurora, mysql } : null;
+  const recordings = recordingsAt(moment, moment.run);
+  return hasResults(recordings) ? recordings : null;
 }

@@ -1,8 +1,6 @@
 /** Checks claims about mirrored MySQL against simulations of their own, which the captions never see. */
-import { minIndex, pairs } from 'd3-array';
-import { isBurst, LOG_SIZES_MB } from '../../../scenario/compare/burst.ts';
+import { BURST_US, isBurst } from '../../../scenario/compare/burst.ts';
 import { createComparedTimeline } from '../../../scenario/compare/fair-faults.ts';
-import { createWorld } from '../../../scenario/open.ts';
 import type { Run } from '../../../scenario/run.ts';
 import { memoize } from '../../../sim/engine/memoize.ts';
 import { seconds } from '../../../sim/engine/time.ts';
@@ -40,27 +38,18 @@ const onMysql = oncePerRun((run) => {
     openUs: firstUs(({ type }) => type === 'recovered'),
     replayUs: notes.find((note) => note.type === 'recovered')?.tookUs ?? NaN,
     fullUs: firstUs(({ type }) => type === 'log-full'),
-    checkpointUs: firstUs((note) => note.type === 'block-stored' && note.block === 'checkpoint'),
-    commitCount: commits.length,
     keepsCommits: commits.every((txn) => binlog.some((entry) => entry.txn === txn)),
   };
 });
 
-const onAurora = oncePerRun((run) => {
-  for (const { timeUs, notes } of createWorld(run).runUntil(UNTIL_US))
-    if (notes.some(({ type }) => type === 'volume-opened')) return { openUs: timeUs };
-  return { openUs: Infinity };
-});
-
-const laterSeconds = (run: Run): number => (onMysql(run).openUs - onAurora(run).openUs) / 1e6;
-
-/** Without a size, the burst is left out. */
-const withBurst = (run: Run, logMb?: number): Run => ({
-  ...run,
-  interventions: run.interventions.flatMap(({ at, act }) => {
-    if (!isBurst(act)) return { at, act };
-    return logMb ? { at, act: { ...act, logMb } } : [];
-  }),
+const withoutCrash = oncePerRun((run) => {
+  const interventions = run.interventions.filter(({ act }) => act.op !== 'crash');
+  const fromUs = interventions.find(({ act }) => isBurst(act))?.at.timeUs ?? 0;
+  const { kernel } = createComparedTimeline({ ...run, interventions });
+  const lastCheckpoint = [...kernel.runUntil(fromUs + BURST_US)].findLast(({ notes }) =>
+    notes.some((note) => note.type === 'write-begun' && note.block === 'checkpoint'),
+  );
+  return { lastCheckpointUs: lastCheckpoint?.timeUs };
 });
 
 const burstOf = ({ run }: RunMoment) => run.interventions.map(({ act }) => act).find(isBurst);
@@ -71,19 +60,12 @@ const CHECKS: Checks<Required<MysqlFacts['mysql']>, RunMoment> = {
   isOpen: equals((m) => nowUs(m) <= onMysql(m.run).crashUs || nowUs(m) >= onMysql(m.run).openUs),
   writesPerSecond: equals((m) => burstOf(m)?.perSecond ?? 0),
   logMb: equals((m) => burstOf(m)?.logMb ?? 0),
-  hasCheckpointed: equals((m) => onMysql(m.run).checkpointUs <= nowUs(m)),
+  crashesAtPeak: equals(
+    ({ run }) => withoutCrash(run).lastCheckpointUs === onMysql(run).crashUs + 1,
+  ),
   hasFilledLog: equals((m) => onMysql(m.run).fullUs <= nowUs(m)),
   replaySeconds: ({ run }, claimed) => Math.abs(onMysql(run).replayUs / 1e6 - claimed) <= 0.05,
   keepsCommits: equals(({ run }) => onMysql(run).keepsCommits),
-  tradesCommitsForRecovery: equals(({ run }) => {
-    const servers = LOG_SIZES_MB.map((mb) => onMysql(withBurst(run, mb)));
-    return (
-      servers.every(({ keepsCommits }) => keepsCommits) &&
-      minIndex(servers, ({ commitCount }) => commitCount) === 0 &&
-      pairs(servers).every(([small, large]) => small.openUs < large.openUs)
-    );
-  }),
-  tiesWhenIdle: equals(({ run }) => Math.abs(laterSeconds(withBurst(run))) < 0.1),
 };
 
 export const MYSQL_CHECKS: Checks<MysqlFacts, RunMoment> = {

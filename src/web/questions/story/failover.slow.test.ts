@@ -1,23 +1,27 @@
+import { pairs } from 'd3-array';
 import { expect, it } from 'vitest';
 import { openLesson } from '../../../app/lessons/lesson.testkit.ts';
+import { createRun, openingAt, PLANS } from '../../../lessons/story/failover/run.ts';
+import { createComparedTimeline } from '../../../scenario/compare/fair-faults.ts';
+import { encodeLink } from '../../../scenario/links/link.ts';
+import type { LinkUiSettings } from '../../../scenario/links/payload.ts';
+import type { PositionedRun } from '../../../scenario/preset-run.ts';
+import { seconds } from '../../../sim/engine/time.ts';
 import { findRunMismatches } from '../caption-claims/run-checks.testkit.ts';
 import { Reader } from '../steps/reader.testkit.ts';
 
-const STOPS = ['prompt', 'load', 'wait', 'replay', 'opened', 'sizes'].map((id) => `faster.${id}`);
+const STOPS = ['prompt', 'load', 'wait', 'replay', 'opened'].map((id) => `faster.${id}`);
 
 const falseClaims = ({ step, app }: Reader) =>
   findRunMismatches(step.claim, app.questions.moment());
 
-function sizeOptions({ step }: Reader) {
-  return step.inputs?.find((input) => input.kind === 'choice')?.options ?? [];
+function shownLoad({ step }: Reader) {
+  const slider = step.inputs?.find((input) => input.kind === 'slider');
+  return slider?.steps[slider.selectedIndex];
 }
 
-const selectedSize = (reader: Reader) => sizeOptions(reader).find((each) => each.isSelected)?.label;
-
-function chooseSize(reader: Reader, size: string): void {
-  const { sliderSteps } = sizeOptions(reader).find(({ label }) => label === size)!;
-  reader.app.questions.choose(sliderSteps);
-}
+const linkTo = ({ run, at }: PositionedRun, ui: LinkUiSettings): string =>
+  encodeLink({ run, at, play: false, title: null, ui: { q: 'failover', ...ui } });
 
 async function openAtEnd(): Promise<Reader> {
   const reader = await Reader.open('failover');
@@ -25,7 +29,7 @@ async function openAtEnd(): Promise<Reader> {
   return reader;
 }
 
-it('leads through six true steps, judges the prediction when Aurora opens, and leads back', async () => {
+it('leads through five true steps, judges the prediction when Aurora opens, and leads back', async () => {
   const reader = await Reader.open('failover');
   await reader.choose(2);
   const judgedAt: string[] = [];
@@ -41,29 +45,93 @@ it('leads through six true steps, judges the prediction when Aurora opens, and l
   expect(reader.ids.slice(-STOPS.length)).toEqual(STOPS.toReversed());
 });
 
-it('changes the log’s size without touching Aurora’s run, and a link keeps the sizes', async () => {
+it('crashes each load at its last peak, which puts the replays in order', async () => {
   const reader = await openAtEnd();
-  const { player } = reader.app;
-  const [run, view] = [player.run(), player.view()];
-  expect(selectedSize(reader)).toBe('64\u00a0MB');
-  chooseSize(reader, '256\u00a0MB');
-  chooseSize(reader, '1\u00a0GB');
-  expect(player.run()).toBe(run);
-  expect(player.view()).toBe(view);
+  const replays: number[] = [];
+  for (const [step, { perSecond }] of PLANS.entries()) {
+    reader.app.questions.setSlider(0, step);
+    const { id, claim, detail, action } = reader.step;
+    const { run } = action!.opensRun!;
+    expect([id, claim.mysql, detail]).toEqual([
+      'faster.load',
+      { crashesAtPeak: true },
+      expect.stringContaining('worst moment'),
+    ]);
+    expect(
+      findRunMismatches(
+        { mysql: { ...claim.mysql, writesPerSecond: perSecond } },
+        { ...reader.app.questions.moment(), run },
+      ),
+    ).toEqual([]);
+    for (const next of STOPS.slice(2)) {
+      await reader.next();
+      expect([reader.step.id, falseClaims(reader)]).toEqual([next, []]);
+    }
+    expect(reader.app.player.run()).toEqual(run);
+    const { kernel } = createComparedTimeline(run);
+    const notes = [...kernel.runUntil(seconds(30))].flatMap((event) => event.notes);
+    const records = notes.find((note) => note.type === 'recovered')!.records;
+    // A record of 86 bytes is scaled like the data, from 31 pages of 16 KiB to 10 GB, and replayed at 100 MB/s.
+    const expected = (records * 86 * (10e9 / (31 * 16_384))) / 100e6;
+    replays.push(reader.step.claim.mysql!.replaySeconds!);
+    expect(Math.abs(replays.at(-1)! - expected)).toBeLessThan(0.1);
+  }
+  expect(pairs(replays).every(([light, heavy]) => 1.5 * light < heavy)).toBe(true);
+}, 120_000);
+
+it('changes the load without touching the open run, keeps it in a link, and resets it on the way back', async () => {
+  const reader = await Reader.open('failover');
+  await reader.choose(0);
+  const run = reader.app.player.run();
+  reader.app.questions.setSlider(0, 1);
+  expect(reader.app.player.run()).toBe(run);
   const reloaded = await reader.reload();
-  expect([reloaded.step.id, selectedSize(reloaded)]).toEqual(['faster.sizes', '1\u00a0GB']);
-  expect(reloaded.app.questions.moment().sliderSteps).toEqual([256, 1_000]);
-  await reloaded.back();
-  expect([reloaded.step.id, falseClaims(reloaded)]).toEqual(['faster.opened', []]);
+  expect([reloaded.step.id, shownLoad(reloaded)]).toEqual(['faster.load', '150 writes per second']);
+  await reader.next();
+  await reader.next();
+  expect([reader.step.verdict?.kind, shownLoad(reader)]).toEqual([
+    'right',
+    '150 writes per second',
+  ]);
+  await reader.back();
+  await reader.back();
+  expect([reader.step.id, shownLoad(reader)]).toEqual(['faster.load', '1,500 writes per second']);
 });
 
-it('plays the burst again with the small log, whose writes wait', async () => {
-  const reader = await openAtEnd();
-  await reader.takeOption('Watch it with 64\u00a0MB');
-  for (const id of ['faster.log-full', ...STOPS.slice(2)]) {
-    expect([reader.step.id, falseClaims(reader)]).toEqual([id, []]);
-    if (!reader.step.isAnswered) await reader.next();
-  }
+it.each([
+  [1_000, seconds(30), 'faster.opened'],
+  [1_000, 19_290_000, 'faster.replay'],
+  [64, 459_999, 'faster.log-full'],
+])(
+  'keeps the run of a 2.0 link with `set` and a log of %i MB, at %i µs',
+  async (logMb, timeUs, id) => {
+    const { run, at } = openingAt(
+      createRun('hello', { perSecond: 1_500, crashUs: 460_000, logMb }),
+      timeUs,
+    );
+    expect(run.interventions.map((each) => each.at.timeUs)).toEqual([
+      0, 10_000, 457_000, 460_000, 18_010_000,
+    ]);
+    const { app } = await openLesson(linkTo({ run, at }, { set: '1,256,1000' }));
+    expect(app.player.run()).toEqual(run);
+    const { claim, ...caption } = app.questions.caption()!;
+    expect([caption.id, findRunMismatches(claim, app.questions.moment())]).toEqual([id, []]);
+    expect(caption.inputs).toMatchObject([{ selectedIndex: 3 }]);
+  },
+);
+
+it('stores the load under `load`, and ignores one that the slider lacks', async () => {
+  const open = (load: number) => {
+    const link = openingAt(createRun('hello', PLANS[3]!), seconds(30));
+    return openLesson(linkTo(link, { load }));
+  };
+  const { app } = await open(600);
+  expect([app.questions.caption()?.id, app.lessons.linkKeys()]).toEqual([
+    'faster.load',
+    { load: 600 },
+  ]);
+  const other = (await open(7)).app;
+  expect([other.questions.caption()?.id, other.lessons.linkKeys()]).toEqual(['faster.opened', {}]);
 });
 
 it('leaves a run with another fault to the sandbox', async () => {

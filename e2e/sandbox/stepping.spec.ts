@@ -105,6 +105,18 @@ test('shows a read after four kills', async ({ page }) => {
   await expect(page.getByRole('button', { name: /^Close B\d$/ })).toBeVisible();
 });
 
+test('names a reconstruction during playback, and reads it again from memory', async ({ page }) => {
+  await page.goto('/');
+  await expect(headline(page)).toHaveText('Old page + redo = current page.', { timeout: 20_000 });
+  await expect(headline(page)).toHaveAttribute('aria-live', 'off');
+  await button(page, 'Read it again').press('Enter');
+  await expect(headline(page)).toHaveAttribute('data-caption', 'result.cache-hit');
+  await expect(button(page, 'Resume')).toBeFocused();
+  await expect(page).toHaveURL(/#v1/);
+  await page.reload();
+  await expect(headline(page)).toHaveAttribute('data-caption', 'result.cache-hit');
+});
+
 test('adds a replica, and reads from it by keyboard', async ({ page }) => {
   await page.goto('/');
   await button(page, 'Add a replica in Availability Zone C').press('Enter');

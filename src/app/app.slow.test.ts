@@ -102,16 +102,16 @@ describe('the writer label', () => {
     await api.seek(3_100_000);
     const sentences = () => app.store.getState().summary.eventRows.map(({ sentence }) => sentence);
     expect(app.player.view().endpoint.writer).toBe('R1');
-    expect(sentences().some((sentence) => sentence.startsWith('Writer R1 '))).toBe(true);
+    expect(sentences().some((sentence) => sentence.startsWith('Writer (R1) '))).toBe(true);
     // Older events are listed only if they changed the cluster, and they use the names that applied
     // at the time.
     const [firstR1Index] = sentences().flatMap((sentence, i) =>
-      sentence.startsWith('Writer R1 ') ? i : [],
+      sentence.startsWith('Writer (R1) ') ? i : [],
     );
     const later = sentences().slice(firstR1Index);
     expect(later.filter((sentence) => /\bWriter (?!R1)/.test(sentence))).toEqual([]);
     expect(sentences()[0]).toMatch(/^Writer crashed/);
-    expect(await api.intervene({ op: 'crash', target: 'R1' })).toMatch(/^Writer R1 killed/);
+    expect(await api.intervene({ op: 'crash', target: 'R1' })).toMatch(/^Writer \(R1\) killed/);
     expect(await api.intervene({ op: 'restore', target: 'W' })).toMatch(/^W restarted/);
     await api.seek(201_000);
     expect(sentences().some((sentence) => sentence.startsWith('Writer crashed'))).toBe(true);

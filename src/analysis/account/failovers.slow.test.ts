@@ -134,7 +134,7 @@ it('calls a recovering replica the writer, and later reports what was lost', () 
   const run = presetWith('one-row', script, { engine: 12, mutations: ['three-writes'] });
   const { entries, summary } = read(run, 14_000);
   expect(entries.find(({ at }) => at.timeUs === millis(7_053))).toMatchObject({
-    title: 'Killed the writer R1',
+    title: 'Killed the writer (R1)',
     consequence: 'Still no writer.',
   });
   const [loss] = summary.match(/^\w+ commits? (was|were) lost\./) ?? [];

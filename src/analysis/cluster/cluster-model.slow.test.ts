@@ -145,7 +145,7 @@ it('draws the writer that clients use while its successor cannot fence it', () =
   const { zones, client } = modelOf(run);
   expect(zones.flatMap(({ instances }) => instances)).toMatchObject([
     { id: 'W', role: 'Writer', status: 'healthy', note: null },
-    { id: 'R1', names: ['New writer R1', 'R1'], status: 'recovering' },
+    { id: 'R1', names: ['New writer', 'R1'], alias: ['was R1'], status: 'recovering' },
   ]);
   expect(client).toMatchObject({ instanceId: 'W', isConnected: true });
 });

@@ -1,6 +1,11 @@
 import type { ClusterView, InstanceView } from '../../sim/aurora/view/view.ts';
+import { getInstance } from '../../sim/aurora/view/view-actors.ts';
 import type { RecoveryPhase } from '../../sim/aurora/volume/control-views.ts';
-import type { SegmentId } from '../../sim/aurora/volume/topology.ts';
+import {
+  INITIAL_WRITER_ID,
+  isReplicaId,
+  type SegmentId,
+} from '../../sim/aurora/volume/topology.ts';
 import { asClientsSeeIt, keepsOldWriter } from '../../status/cluster/classify.ts';
 import { countIssuedLsns } from '../../status/components/issued-lsns.ts';
 import {
@@ -32,40 +37,51 @@ const SHOWN_PAGE_COUNT = 3;
 const isBeingCreatedAsWriter = (view: ClusterView, { id, isNew }: InstanceView): boolean =>
   isNew === true && id === view.control.failover?.target && !findPreferredInstance(view);
 
-function roleOf(
-  { view, writer, isRecovery, attempt }: Context,
-  instance: InstanceView,
-): InstanceModel['role'] {
+/** The view calls a replaced writer a replica at once, but it runs as one only after a restart. */
+const ranAsWriter = ({ inspect }: Context, id: string): boolean =>
+  inspect((world) => getInstance(world, id).context.role) === 'writer';
+
+function roleOf(context: Context, instance: InstanceView): InstanceModel['role'] {
+  const { view, writer, isRecovery, attempt } = context;
   const { id, role } = instance;
   if (id === writer?.id) {
     const isSuccessor = isRecovery && attempt() !== null && attempt()?.oldWriter.id !== id;
     return isSuccessor ? 'New writer' : 'Writer';
   }
-  if (instance.promotion) return 'New writer';
-  const wasWriter = !id.startsWith('R') || (isRecovery && attempt()?.oldWriter.id === id);
-  if (!wasWriter && role === 'replica') return 'Read replica';
-  if (isBeingCreatedAsWriter(view, instance)) return 'New writer';
-  // A failover makes the old writer a replica at once, but it acts as one only after a restart.
-  return role === 'replica' && !isDownOrDestroyed(instance) ? 'Read replica' : 'Old writer';
+  if (instance.promotion || (!isReplicaId(id) && isBeingCreatedAsWriter(view, instance)))
+    return 'New writer';
+  const isOld = role !== 'replica' || (isDownOrDestroyed(instance) && ranAsWriter(context, id));
+  return isOld ? 'Old writer' : 'Read replica';
 }
 
-function namesOf(
-  { view }: Context,
+/** Captions call an instance by its ID. If that suggests another role, it stands below the title. */
+function aliasOf(context: Context, id: string, role: InstanceModel['role']): Wordings | undefined {
+  const was = [`was ${id}`];
+  if (role === 'Read replica')
+    return isReplicaId(id) ? undefined : [`was the writer, ${id}`, ...was];
+  if (isReplicaId(id)) return was;
+  if (id !== INITIAL_WRITER_ID) return role === 'Old writer' ? was : [`new instance ${id}`, id];
+  const hasTakenOver =
+    role !== 'Old writer' &&
+    context.view.instances.some((other) => other.id !== id && ranAsWriter(context, other.id));
+  return hasTakenOver ? was : undefined;
+}
+
+function titleOf(
+  context: Context,
   { id, promotion }: InstanceView,
   role: InstanceModel['role'],
-): Wordings {
-  if (promotion) return [`${id}, restarting as the writer`, `${id}, restarting`, id];
-  if (role === 'Read replica')
-    return [
-      `${role} ${id}`,
-      `Replica ${id}`,
-      ...(view.instances.length < 3 ? ['Replica'] : []),
-      id,
-    ];
-  if (id === 'W') return role === 'Old writer' ? [role, id] : [role, 'Writer', id];
-  // Captions call a promoted replica by its ID, so every wording includes the ID.
-  const isWriter = role === 'New writer' && !keepsOldWriter(view);
-  return [`${role} ${id}`, ...(isWriter ? [`Writer ${id}`] : []), id];
+): Pick<InstanceModel, 'names' | 'alias'> {
+  if (promotion) return { names: [`${id}, restarting as the writer`, `${id}, restarting`, id] };
+  const { view } = context;
+  const alias = aliasOf(context, id, role);
+  if (role !== 'Read replica') {
+    const isWriter = role === 'New writer' && !keepsOldWriter(view);
+    return { names: [role, ...(isWriter ? ['Writer'] : []), id], alias };
+  }
+  if (alias) return { names: [role, 'Replica', id], alias };
+  const isOnly = view.instances.length < 3;
+  return { names: [`${role} ${id}`, `Replica ${id}`, ...(isOnly ? ['Replica'] : []), id] };
 }
 
 function replicaNote(context: Context, replica: InstanceView): Note | null {
@@ -163,6 +179,17 @@ function readsOf(context: Context, instance: InstanceView): InstanceModel['reads
     : null;
 }
 
+function storageWiresOf({ view, options, shows }: Context, instance: InstanceView) {
+  const { id, role, isolated, cutFrom } = instance;
+  const isWired = shows('replica wires') || options.sharesStorage?.includes(id);
+  if (!isWired || role !== 'replica' || isolated || isDownOrDestroyed(instance)) return undefined;
+  return view.hosts.flatMap((host) =>
+    healthOf(host) === 'up' && !cutFrom.includes(host.id) && !host.cutFrom.includes(id)
+      ? host.id
+      : [],
+  );
+}
+
 export function deriveInstance(context: Context, actual: InstanceView): InstanceModel {
   const { view, writer } = context;
   const instance = asClientsSeeIt(view, actual);
@@ -177,7 +204,7 @@ export function deriveInstance(context: Context, actual: InstanceView): Instance
   return {
     ...deriveMachine(context, instance, instanceNote(context, instance)),
     role,
-    names: namesOf(context, instance, role),
+    ...titleOf(context, instance, role),
     promotion: instance.promotion,
     pages: shownPages(context, instance),
     stream:
@@ -187,6 +214,7 @@ export function deriveInstance(context: Context, actual: InstanceView): Instance
           : 'idle'
         : null,
     reads: readsOf(context, instance),
+    storageWires: storageWiresOf(context, instance),
     hasWireLabels: context.shows('replica wires'),
   };
 }

@@ -133,6 +133,8 @@ export type WireState = 'idle' | 'acked' | 'broken';
 export interface InstanceModel extends MachineModel {
   readonly role: 'Writer' | 'New writer' | 'Old writer' | 'Read replica';
   readonly names: Wordings;
+  /** A line below the title, such as "was R1", for an ID that the title omits. */
+  readonly alias?: Wordings | undefined;
   /** A few pages of its buffer cache. A `changed` one is not yet durable, and an `awaited` one is being read. */
   readonly pages: readonly {
     readonly page: PageNo;
@@ -146,6 +148,8 @@ export interface InstanceModel extends MachineModel {
   readonly stream: WireState | null;
   /** The storage node that it is reading a page from or, for a replica, last read one from. */
   readonly reads: { readonly from: string; readonly isActive: boolean } | null;
+  /** The nodes that a replica can read from, if the picture shows that it shares their storage. */
+  readonly storageWires?: readonly string[] | undefined;
   /** True if `stream` and `reads` are labeled. */
   readonly hasWireLabels?: boolean;
   readonly load?: ReadLoad | undefined;

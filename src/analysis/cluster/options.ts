@@ -68,7 +68,7 @@ export type ClusterDetail =
   | 'segments'
   /** Every segment of each node, even if that shortens the logs. */
   | 'all segments'
-  /** Labels on the replicas' redo stream and page reads. Both wires then show even under load. */
+  /** Labels on the replicas' redo stream and page reads. Both then show even under load, as do its wires to storage. */
   | 'replica wires'
   /** A replica's latest record of the row stays until the next arrives, whatever the subject is. */
   | 'replica activity'
@@ -165,6 +165,8 @@ export interface ClusterOptions {
   readonly countsNodes?: boolean;
   /** Draws one count during a repair, instead of one for the old members and one for the new. */
   readonly joinsRepairSets?: boolean;
+  /** The replicas that are wired to storage, because the caption says that they share it. */
+  readonly sharesStorage?: readonly string[];
   /** Lines under the machines' names, by ID. A failed machine shows its status instead. */
   readonly notes?: Readonly<Record<string, Note>>;
   /** Lights up storage nodes' rows, or gives them a checkbox, by ID. */

@@ -178,11 +178,12 @@ export function liveScreen(
   const offersUndo = (!!latest || hasFailure(state)) && player.canUndo();
   return {
     moment: state,
-    options: optionsFor(
-      caption,
-      state,
-      livePictureOptions(state, isHome && !isInspecting, options.hasStrip),
-    ),
+    options: optionsFor(caption, state, {
+      ...livePictureOptions(state, isHome && !isInspecting, options.hasStrip),
+      sharesStorage: state.view.instances.flatMap(({ id }) =>
+        states(caption, `shared with ${id}`) ? id : [],
+      ),
+    }),
     caption,
     links: [
       ...continueLinks(player),

@@ -5,6 +5,7 @@
  */
 
 import { createStore } from 'zustand/vanilla';
+import { states } from '../../lessons/captions/cluster/facts.ts';
 import { hasActs } from '../../scenario/run.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { Emitter } from '../../sim/engine/emitter.ts';
@@ -146,10 +147,13 @@ export class SandboxController {
     const view = !screen.steps || (tools?.drawsReplay && screen.steps.playback) ? tools : null;
     const caption = view?.captionFor(screen) ?? screen.caption;
     const isSameCaption = caption.id === before.caption?.id;
+    const isRoutine = isSameCaption
+      ? !!screen.isSummary
+      : [caption, before.caption ?? {}].every((each) => states(each, 'welcome'));
     const isCaptionTicking =
       isSameCaption && captionText({ ...before, caption }) === captionText(before)
         ? before.isCaptionTicking
-        : isSameCaption && !!screen.isSummary && this.playing.player.isPlaying();
+        : isRoutine && this.playing.player.isPlaying();
     this.#publishedMs = performance.now();
     this.state.setState({ screen, caption, isCaptionTicking, tools, view });
   }

@@ -90,7 +90,12 @@ export class SandboxControls {
     if (!(await this.#handle.stepper.readBack())) this.#showNoSteps('read');
   }
 
-  readAgain = (): Promise<void> => this.#handle.stepper.readAgain();
+  async readAgain(): Promise<void> {
+    // Playback must not leave the read while the steps' code loads.
+    if (this.#handle.player.isPlaying()) this.#handle.player.pause();
+    if (!loadedDetails() && !(await this.#page.loader.load())) return;
+    await this.#handle.stepper.readAgain();
+  }
 
   async trySecondReplica(): Promise<void> {
     if (!loadedDetails() && !(await this.#page.loader.load())) return;

@@ -6,7 +6,9 @@
 import { createLogScale } from '../../analysis/cluster/log-scale.ts';
 import { deriveOutside } from '../../analysis/cluster/outside.ts';
 import { hasTiles, openedGroupId } from '../../analysis/cluster/tiles/has-tiles.ts';
+import { states } from '../../lessons/captions/cluster/facts.ts';
 import { latestWord } from '../../scenario/acts/written-words.ts';
+import { SANDBOX_SIM_US_PER_SECOND } from '../../scenario/six-copies-run.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import { inTransit } from '../../text/subject.ts';
 import { DEFAULT_WORD } from '../../text/word.ts';
@@ -15,9 +17,11 @@ import type { PlayerHandle } from '../player/create-player.ts';
 import { describeEngineFault } from '../player/engine-fault-text.ts';
 import { isOpening, wasOpenedAfterActs, wasOpenedBeforeActs } from '../run/opened-after-acts.ts';
 import type { PhaseSource } from '../run/run-player.ts';
-import { statusPeriodMs } from '../run/workload.ts';
+import { isUnderLoad, statusPeriodMs } from '../run/workload.ts';
+import { findLatestRead } from '../stepper/latest-read.ts';
 import { NoticeState } from './captions/notice-state.ts';
 import { NOT_LOADED_CAPTION } from './captions/notices.ts';
+import { reconstructionCaption } from './captions/reconstruction.ts';
 import { failedReadPhase } from './clock/failed-read.ts';
 import { pacedPhase } from './clock/pace.ts';
 import { slowMotion } from './clock/slow-motion.ts';
@@ -272,10 +276,22 @@ export class SandboxPresenter {
       ...(content.offersReadBack && this.#hasUnwrittenWord() && { offersReadBack: false }),
       subject,
       caption: opened ? this.#openedCaption(content, model) : content.caption,
+      ...(!opened && this.#announceRead(content, model)),
       get model() {
         return model();
       },
     };
+  }
+
+  /** A read's headline replaces only the welcome, and only at a pace that leaves time to read it. */
+  #announceRead({ caption: welcome, links }: ScreenContent, model: () => SandboxScreen['model']) {
+    const { player } = this.#handle;
+    if (!states(welcome, 'welcome') || welcome.minorAnswer || isUnderLoad(player)) return null;
+    if (player.isPlaying() && player.rateUs() > SANDBOX_SIM_US_PER_SECOND) return null;
+    const caption = reconstructionCaption(model());
+    if (!caption) return null;
+    const again = findLatestRead(player) === null ? [] : (['read again'] as const);
+    return { caption: { ...welcome, ...caption }, links: [...again, ...links] };
   }
 
   #openedCaption(

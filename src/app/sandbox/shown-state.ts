@@ -8,7 +8,7 @@ export interface ShownState {
   readonly screen: SandboxScreen | null;
   /** The screen's caption, with whatever the tools add. */
   readonly caption: Caption | null;
-  /** True while only the figures of a summary count up, which is no news to a screen reader. */
+  /** True while a summary's figures count up, or the welcome alternates with a read. Neither is news to a screen reader. */
   readonly isCaptionTicking: boolean;
   /** True from a press until its step has arrived. */
   readonly isBusy: boolean;

@@ -6,6 +6,7 @@ import {
   runningReplicas,
 } from '../../status/components/nodes.ts';
 import { zoneStatus } from '../../status/components/zones.ts';
+import { nameInRole } from '../../text/instance-name.ts';
 import { formatSpan } from '../../text/span.ts';
 
 export const segmentAvailabilityText = ({ id, healthy, copies }: GroupView): string =>
@@ -15,7 +16,7 @@ export const segmentAvailabilityText = ({ id, healthy, copies }: GroupView): str
 export function describeReplicaLag(view: ClusterView): readonly string[] {
   const replicas = runningReplicas(view);
   const cutOff = replicas.find((replica) => isReplicaCutOff(view, replica));
-  if (cutOff) return [`Replica ${cutOff.id} receives no redo`];
+  if (cutOff) return [`${nameInRole('Replica', cutOff.id)} receives no redo`];
   const [slowest] = replicas.toSorted((a, b) => b.lagUs - a.lagUs);
   return slowest ? [`Replica lag on ${slowest.id} is ${formatSpan(slowest.lagUs)}`] : [];
 }

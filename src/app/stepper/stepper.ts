@@ -5,6 +5,7 @@
  */
 
 import type { StoreApi } from 'zustand/vanilla';
+import type { FollowedSelect } from '../../analysis/requests/row/followed-select.ts';
 import { startWrite } from '../../analysis/requests/write/write-lifecycle.ts';
 import { findLostGroup } from '../../lessons/captions/stepper/disks.ts';
 import { actionAtEnd } from '../../lessons/captions/stepper/end-action.ts';
@@ -39,11 +40,13 @@ import {
   sendQuery,
 } from './find-request.ts';
 import { formatRequests } from './format-requests.ts';
+import { findLatestRead } from './latest-read.ts';
 import { isTypedArrival, precedesActions } from './past-write.ts';
 import { isAtMinor, PlayThrough } from './play-through.ts';
-import { seekToRead } from './read-word.ts';
+import { loneReadKind, seekToRead } from './read-word.ts';
 import { repeatAct } from './repeat-read.ts';
 import { RequestFollower } from './request-follower.ts';
+import { RequestHistory } from './request-history.ts';
 import { WRITE } from './request-kinds.ts';
 import { sendReadBack } from './send-read-back.ts';
 import { sendWord, wordInRun } from './send-word.ts';
@@ -278,11 +281,27 @@ export class Stepper {
   /** Takes the side path from a read: repeats it at once, and plays it to its result. */
   readAgain(): Promise<void> {
     return this.#enqueue(async () => {
+      if (!this.#follower) await this.#finishLatestRead();
       const act = this.#repeatAct();
       if (!act || (await sendQuery(this.#player, act)) !== 'found') return;
       this.#follow('repeat');
       if (this.#follower) this.#playThrough.start(this.#follower, false);
     });
+  }
+
+  /** Follows the read that playback shows, and moves to its result, which may have passed. */
+  async #finishLatestRead(): Promise<void> {
+    const [player, count] = [this.#player, findLatestRead(this.#player)];
+    if (count === null) return;
+    const kind = loneReadKind(player);
+    const history = new RequestHistory(player, kind, count);
+    const isOver = (read: FollowedSelect | null): boolean => !read || kind.isFinished(read);
+    if (!isOver(history.current()))
+      await seekTo(player, scaled(player, MAX_IDLE_US), (event) => isOver(history.after(event)));
+    const end = history.current()?.steps.at(-1)?.at;
+    if (!end) return;
+    player.seek(end);
+    if (await player.settled()) this.#follow('read', count);
   }
 
   async #runAction(action: StepAction): Promise<boolean> {

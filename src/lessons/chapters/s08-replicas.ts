@@ -142,7 +142,7 @@ export const REPLICAS_CHAPTER: Chapter = {
         },
       },
       group: 1,
-      picture: { opened: { id: 'R1' } },
+      picture: { opened: { id: 'R1' }, sharesStorage: ['R1'] },
       action: { label: 'Update order 2000', acts: [updateOrder(2000, 'pot')] },
       until: {
         all: [{ noted: R1_RECORD_SKIPPED }, { noted: { type: 'commit-noticed', replica: 'R1' } }],

@@ -205,7 +205,7 @@ export const FAILOVER_CHAPTER: Chapter = {
       outcome: {
         headline: 'The segments rejected the old writer’s stale epoch.',
         detail:
-          'It sent [[epoch]] {presented}, and they are at epoch {known}. After this [[fencing]], it commits nothing and restarts as replica W.',
+          'It sent [[epoch]] {presented}, and they are at epoch {known}. After this [[fencing]], it commits nothing and restarts as a replica.',
         subject: {
           parts: ['machine:W', 'nodes'],
           label: 'the old writer: fenced',

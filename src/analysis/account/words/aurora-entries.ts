@@ -1,6 +1,8 @@
 /** The entries of what Aurora did by itself. A key starts with the entry's kind. */
+
 import { isInstanceId } from '../../../sim/aurora/volume/topology.ts';
 import { capitalize } from '../../../text/format.ts';
+import { nameInRole } from '../../../text/instance-name.ts';
 import { describePhases } from '../../failover/phases.ts';
 import type { Milestone } from '../cluster/milestones.ts';
 import { describeStart } from './action-effects.ts';
@@ -76,7 +78,7 @@ function instanceEntries(facts: Facts): readonly TopicalEntry[] {
     }
     if (kind === 'fell-behind')
       return entryOf('lag', milestone, {
-        title: `Replica ${subject} fell too far behind`,
+        title: `${nameInRole('Replica', subject)} fell too far behind`,
         label: `${subject} fell behind`,
         ...consequenceOf('it had to restart', 'commits do not wait for it'),
       });

@@ -20,6 +20,7 @@ import {
   formatNumber,
   spellCount,
 } from '../../../text/format.ts';
+import { nameInRole } from '../../../text/instance-name.ts';
 import { formatSpan } from '../../../text/span.ts';
 import { quoteWord } from '../../../text/word.ts';
 import type { AccountEntry } from '../account.ts';
@@ -72,7 +73,7 @@ function machineNoun(id: string, writer: string): Noun {
   if (id === CONTROL_PLANE_ID) return noun('the', 'control plane');
   if (id === INITIAL_WRITER_ID) return noun('the', id === writer ? 'writer' : 'old writer');
   if (isSegment(id)) return noun('a', `copy in protection group ${parseSegmentId(id).group}`);
-  if (id === writer) return noun('the', `writer ${id}`);
+  if (id === writer) return noun('the', nameInRole('writer', id));
   return isInstanceId(id) ? noun('replica', id) : toNoun(id);
 }
 

@@ -82,6 +82,7 @@ function addInstanceAnswer({ az }: ActOf<'add-instance'>, { view, before }: Answ
     result: `${added.id} is ${isNodeReachable(added) ? 'a new read replica' : nodeStatus(added).label} in AZ ${az}`,
     detail,
     claim: claimStates([added]),
+    facts: [`shared with ${added.id}`],
     parts: [`machine:${added.id}`],
   };
 }

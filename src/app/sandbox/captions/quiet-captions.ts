@@ -41,6 +41,7 @@ function introCaption(context: CaptionContext, group: GroupCopies): Caption {
     : 'A record is one change. Four copies make it durable.';
   return {
     id: 'cluster.healthy',
+    facts: context.isHome ? ['welcome'] : [],
     headline: context.isHome
       ? 'Write a word. Crash the database. Read it back.'
       : `Aurora ${sends}.`,
@@ -82,6 +83,7 @@ export function quietCaption(context: CaptionContext): Caption {
   if (isWhole && act?.op === 'restore' && runningReplicas(view).some(({ id }) => id === act.target))
     return withReaders(context, {
       id: 'cluster.replica-back',
+      facts: [`shared with ${act.target}`],
       headline: `${act.target} is back as a read replica.`,
       detail: 'It copied no data, because it reads the same storage as the writer.',
       claim: { replica: act.target, up: [act.target] },

@@ -1,6 +1,7 @@
 /** Slows the clock while a storage node works on the page that the picture shows. */
 import type { ClusterModel, NodeModel } from '../../../analysis/cluster/model.ts';
 import { MERGE_SPREAD_US } from '../../../analysis/cluster/values/page-work.ts';
+import { states } from '../../../lessons/captions/cluster/facts.ts';
 import { interventionsUpTo } from '../../../scenario/run.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import type { RunPlayer, SlowMotion, Stretch } from '../../run/run-player.ts';
@@ -28,13 +29,18 @@ function readStretch({ id, rebuild }: NodeModel, { flights }: ClusterModel): Str
 const mergeStretch = ({ merge }: NodeModel): Stretch | [] =>
   merge ? { ...merge.span, seconds: SECONDS.merge } : [];
 
-/** Among tiles, the next write turns to another row, so a replica's answer needs time to be read. */
-function answerStretches({ model, moment }: SandboxScreen, shownUs: number): readonly Stretch[] {
+/** The next write replaces a read's headline and, among tiles, its row. Both need time to be read. */
+function answerStretches(
+  { model, moment, caption }: SandboxScreen,
+  shownUs: number,
+): readonly Stretch[] {
   const { volume, client } = model;
   const fromUs = moment.page?.stages[3]?.timeUs ?? -Infinity;
   const toUs = fromUs + ANSWER_US;
-  const isAnswering = volume && client?.queriedId !== client?.instanceId && shownUs < toUs;
-  return isAnswering ? [{ fromUs, toUs, seconds: SECONDS.answer }] : [];
+  const needsTime = volume
+    ? client?.queriedId !== client?.instanceId
+    : states(caption, 'reconstruction');
+  return needsTime && shownUs < toUs ? [{ fromUs, toUs, seconds: SECONDS.answer }] : [];
 }
 
 const startsPageWork = ({ envelope: { message } }: AuroraEvent): boolean =>

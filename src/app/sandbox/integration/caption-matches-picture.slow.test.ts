@@ -37,7 +37,9 @@ function pictureOf(shown: SandboxState | SandboxScreen) {
     up: inState('').length,
     acks: Number(text('seat:.count')),
     unit: readCount(items).replace(/^\d+ /, ''),
-    writer: `${text(`${writerId}.name`)} ${stateOf(writerId)}`.trim(),
+    writer: [text(`${writerId}.name`), text(`${writerId}.alias`), stateOf(writerId)]
+      .filter(Boolean)
+      .join(' '),
     news: [0, 1, 2]
       .map((line) => text(`clients.news-${line}`))
       .join(' ')
@@ -85,7 +87,7 @@ const allUp: Check = ({ up }) => expect(up).toBe(6);
 const hasQuorum: Check = ({ up }) => expect(up).toBeGreaterThanOrEqual(4);
 const namedAreUp: Check = ({ inState }, { up = [], gossipSent = {} }) =>
   expect(inState('')).toEqual(expect.arrayContaining([...up, ...Object.values(gossipSent)]));
-const isOpen: Check = ({ writer }) => expect(writer).toMatch(/^Writer( R1)?$/);
+const isOpen: Check = ({ writer }) => expect(writer).toMatch(/^Writer( was (R1|W))?$/);
 const isRecovering: Check = ({ writer }) => expect(writer).toMatch(/R1 recovering$/);
 
 const CHECKS: Readonly<Record<string, Check>> = {
@@ -138,8 +140,8 @@ const CHECKS: Readonly<Record<string, Check>> = {
     expect(writer).toMatch(/^(Writer|New writer) (restarting|recovering)$/),
   'cluster.recovery-blocked': stopped,
   'cluster.promoting': isRecovering,
-  'cluster.promoted': ({ writer }) => expect(writer).toBe('Writer R1'),
-  'cluster.commit-lost': ({ writer }) => expect(writer).toMatch(/^Writer R1/),
+  'cluster.promoted': ({ writer }) => expect(writer).toBe('Writer was R1'),
+  'cluster.commit-lost': ({ writer }) => expect(writer).toMatch(/^Writer was R1/),
   'cluster.application-failing': hasQuorum,
 };
 

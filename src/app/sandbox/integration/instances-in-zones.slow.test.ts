@@ -147,18 +147,18 @@ it.each(Object.entries(MOMENTS))(
     for (const { id, az } of moment.view.instances) {
       const hasCard = texts.some((text) => text.id === `${id}.name`);
       expect(hitTargets.some((target) => target.id === id)).toBe(hasCard);
-      expect(description).toContain(`${id} in AZ ${az}`);
+      expect(description).toMatch(new RegExp(`\\b${id}\\)? in AZ ${az}`));
     }
   },
 );
 
 it.each([
   ['healthy', 'W', 'Writer'],
-  ['a writer in AZ B', 'R1', 'Writer R1'],
-  ['a writer in AZ C', 'R2', 'Writer R2'],
+  ['a writer in AZ B', 'R1', 'Writer was R1'],
+  ['a writer in AZ C', 'R2', 'Writer was R2'],
 ] as const)('attaches the client to the writer: %s', (name, id, text) => {
   const picture = pictureOf(MOMENTS[name]);
-  expect(picture.text(`${id}.name`)).toBe(text);
+  expect(`${picture.text(`${id}.name`)} ${picture.text(`${id}.alias`)}`.trim()).toBe(text);
   expect(picture.model.client).toMatchObject({ instanceId: id, isConnected: true });
 });
 

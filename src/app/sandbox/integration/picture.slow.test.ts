@@ -63,13 +63,14 @@ const WRITERS: readonly (readonly [label: string, id: string, player: () => RunP
   ['Writer', 'W', () => runAt(millis(3.5))],
   ['Writer down', 'W', () => runAt(millis(5), [{ op: 'crash', target: 'W' }])],
   ['Writer partitioned', 'W', () => runAt(millis(5), [{ op: 'isolate', target: 'W', on: true }])],
-  ['Writer R1', 'R1', () => runAt(seconds(20), [{ op: 'crash', target: 'W' }])],
+  ['Writer was R1', 'R1', () => runAt(seconds(20), [{ op: 'crash', target: 'W' }])],
 ];
 
 describe.each(WRITERS)('the label “%s”', (label, id, player) => {
   it.each(SIZES.map((size) => [size]))('fits inside its hit target at %j', (size) => {
     const { items, hitTargets, text } = pictureOf(player(), size);
-    expect(`${text(`${id}.name`)} ${text(`${id}.state`)}`.trim()).toBe(label);
+    const parts = ['name', 'alias', 'state'].map((part) => text(`${id}.${part}`));
+    expect(parts.filter(Boolean).join(' ').replace(/[()]/g, '')).toBe(label);
     const name = boundingBox(items, [`${id}.name`, `${id}.icon-power`]);
     expect(
       isInside(

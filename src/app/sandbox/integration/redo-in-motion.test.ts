@@ -70,11 +70,19 @@ describe.each([
     expect(fillsWhile('applied')).toEqual(new Set([ack]));
   });
 
-  it('says that the page was evicted, and then skips its record', () => {
+  it('says that the page was evicted, and draws no record that it skips', () => {
     const [, evicted] = changes.find(([, b]) => !b.page)!;
     const later = frames.slice(frames.indexOf(evicted)).slice(0, 15);
     for (const { text } of later) expect(text(/^R1\./)).toMatch(/evicted (to make|for) room/);
-    expect(later.some(({ text }) => text(/^R1\./).includes('skipped'))).toBe(true);
+    const skipping = frames.filter(
+      (_, k) =>
+        healthy[k]?.screen.model.zones[1]?.instances[0]?.memory?.activity?.kind === 'skipped',
+    );
+    expect(later.some((frame) => skipping.includes(frame))).toBe(true);
+    for (const { text } of skipping) {
+      expect(text(/^R1\.activity-record/)).toBe('');
+      expect(text(/^R1\./)).toContain('not in memory');
+    }
   });
 
   it('covers no record with another, or with a label', () => {

@@ -228,7 +228,7 @@ it('leads onward after a crash, and does not offer to undo it during the next wr
   expect(links).toEqual([]);
   expect([model.services, model.count]).toEqual([[], null]);
   await finish(screen);
-  expect(screen.presenter.screen().links).toEqual(['questions']);
+  expect(screen.presenter.screen().links).toEqual(['read again', 'questions']);
   screen.stepper.stop();
   await screen.press(5);
   expect(screen.presenter.screen().links).toEqual([]);

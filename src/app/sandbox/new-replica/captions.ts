@@ -1,6 +1,7 @@
 /** The captions of a new replica, from its empty memory to its first answer without storage. */
 
 import { pointAt } from '../../../lessons/captions/cluster/caption-parts.ts';
+import { withFacts } from '../../../lessons/captions/cluster/facts.ts';
 import { nameStorage } from '../../../lessons/captions/cluster/readers.ts';
 import type { ClusterView, InstanceView } from '../../../sim/aurora/view/view.ts';
 import type { RunPlayer } from '../../run/run-player.ts';
@@ -108,6 +109,10 @@ export function presentNewReplica(
   const claim = { ...caption.claim, replica: id, up: [id] };
   return {
     id,
-    caption: { ...caption, claim, facts: paced ? ['new-replica', 'first-reads'] : ['new-replica'] },
+    caption: withFacts(
+      { ...caption, claim },
+      'new-replica',
+      paced ? 'first-reads' : `shared with ${id}`,
+    ),
   };
 }

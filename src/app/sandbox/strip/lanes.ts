@@ -3,7 +3,7 @@ import type { Stretch, Success } from '../../../analysis/account/clients/experie
 import type { MysqlAccount } from '../../../analysis/account/mysql/mysql-account.ts';
 import { findUnstated } from '../../../analysis/account/stated-caveats.ts';
 import { listFailures } from '../../../analysis/account/words/read-routes.ts';
-import { type Phase, phasesOf } from '../../../analysis/failover/phases.ts';
+import type { Phase } from '../../../analysis/failover/phases.ts';
 import type { FirstRequest } from '../../../analysis/metrics/first-requests.ts';
 import type { AppendLog } from '../../../sim/engine/containers/append-log.ts';
 import type { Micros, Position } from '../../../sim/engine/time.ts';
@@ -15,6 +15,7 @@ import { isToScale } from './knots.ts';
 import { type Box, layOutFailures, layOutLane, type StripSpace } from './layout.ts';
 import { layOutPhases } from './phase-bars.ts';
 import { layOutBars, layOutTints } from './request-bars.ts';
+import { type Selection, withSelectedPhases } from './selection.ts';
 import type { Requests } from './strip-text.ts';
 import { requestsOf, type WidenedSpan } from './widen-writes.ts';
 
@@ -71,6 +72,7 @@ export function listLanes(
   accounts: readonly Account[],
   mysql: MysqlAccount | null,
   spans: readonly WidenedSpan[] = [],
+  selection: Selection | null = null,
 ): readonly Lane[] {
   const chosen = accounts[0]?.entries.find(({ action }) => action?.status === 'chosen')?.action;
   const nameOf = (system: string | null, k: number): string => {
@@ -95,15 +97,13 @@ export function listLanes(
         ]
       : [];
   const lanes = accounts.flatMap((account, k): Lane[] => {
-    const { writes: stretches, commits: successes } = account;
     const name = nameOf(mysql && 'Aurora', k);
     const reads = showsReads ? readsLaneOf(account, readsName) : null;
     const lane: Lane = {
       name,
       requests: 'writes',
-      stretches,
-      successes,
-      phases: phasesOf(account),
+      ...withSelectedPhases(account, selection),
+      successes: account.commits,
       isTall: !reads && !mysql && repair.length === 0,
     };
     const bars = k === 0 ? requestsOf(spans) : [];
@@ -120,8 +120,7 @@ export function listLanes(
     ({ writes, failovers, commits, untilUs, isFarBehind }, k): Lane => ({
       name: nameOf('MySQL', k),
       requests: 'writes',
-      stretches: writes,
-      phases: phasesOf({ failovers, writes }),
+      ...withSelectedPhases({ failovers, writes }, selection),
       successes: commits,
       bars: k === 0 ? spans.flatMap(({ counterpart }) => counterpart ?? []) : [],
       isTall: false,

@@ -158,11 +158,11 @@ describe('the axis', () => {
 });
 
 describe('a lane', () => {
-  it('always prints the outage and a slowdown, and never a latency as a bare number', () => {
+  it('always prints the outage, and never a latency as a bare number', () => {
     for (const widthPx of range(180, 1_400, 20)) {
       const text = textOf(layOut(ACTIONS, WRITES, 300, widthPx).lane);
       expect(text).toMatch(/stopped (for )?131\sms/);
-      if (widthPx >= 240) expect(text).toMatch(/3\.4\sms/);
+      if (widthPx >= 900) expect(text).toMatch(/3\.4\sms/);
       expect(text).not.toMatch(/3\.4\sms(?! each| per commit)/);
     }
   });

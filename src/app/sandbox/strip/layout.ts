@@ -26,7 +26,6 @@ export interface Box {
     | 'stem'
     | 'label'
     | 'outage-label'
-    | 'slower-label'
     | 'failed'
     | 'widened'
     | 'write'
@@ -113,19 +112,37 @@ export function placeMarks(space: StripSpace, entries: readonly AccountEntry[]):
   return sort(marks, ({ left }) => left);
 }
 
-/** Adds stems at the entries' exact times, and a label after each mark that has room for one. */
-export function layOutMarks(space: StripSpace, marks: readonly Mark[]): readonly Box[] {
-  return marks.flatMap((mark, k) => {
-    const { entries, kind, right } = mark;
-    const stems = (entries.length > MAX_STEMS ? entries.slice(0, 1) : entries)
-      .map(({ at }) => xOf(space, at.timeUs))
-      .map((x): Box => ({ kind: 'stem', left: x, right: x, text: '' }));
-    const texts = space.isNarrow ? [] : [entries.map(entryLabel).join(', ')];
-    if (kind === 'left-out' || kind === 'scheduled') texts.push(kind.replace('-', ' '));
-    const text = firstThatFits(space, texts, (marks[k + 1]?.left ?? space.widthPx) - right);
-    const label: Box = { kind: 'label', left: right, right: right + widthOf(space, text), text };
-    return text ? [...stems, mark, label] : [...stems, mark];
+/** Returns the label of the selected action, after its mark or else before it, if there is room. */
+function selectedLabel(space: StripSpace, marks: readonly Mark[], selected?: AccountEntry) {
+  const mark = selected && marks.find(({ entries }) => entries.includes(selected));
+  if (!mark) return [];
+  const texts = [
+    ...(space.isNarrow ? [] : [entryLabel(selected)]),
+    ...(isLeftOut(selected) ? ['left out'] : []),
+  ];
+  const places = texts.flatMap((text) => {
+    const px = widthOf(space, text);
+    return [mark.right, mark.left - px].map(
+      (left): Box => ({ kind: 'label', left, right: left + px, text }),
+    );
   });
+  return places.find((place) => isFree(space, place, marks)) ?? [];
+}
+
+/** Adds stems at the entries' exact times. The list and the tooltip name the actions that have no label. */
+export function layOutMarks(
+  space: StripSpace,
+  marks: readonly Mark[],
+  selected?: AccountEntry,
+): readonly Box[] {
+  const stemsOf = ({ entries }: Mark): Box[] =>
+    (entries.length > MAX_STEMS ? entries.slice(0, 1) : entries)
+      .map(({ at }) => xOf(space, at.timeUs))
+      .map((x) => ({ kind: 'stem', left: x, right: x, text: '' }));
+  return [
+    ...marks.map((mark) => [...stemsOf(mark), mark]),
+    selectedLabel(space, marks, selected),
+  ].flat();
 }
 
 interface LaneOptions {
@@ -140,8 +157,8 @@ interface LaneOptions {
   readonly untilUs: Micros;
 }
 
-const needsLabel = (piece: Piece): boolean =>
-  piece.kind === 'stopped' || piece.kind === 'slower' || (piece.isOpen && isRed(piece));
+const isOutage = (piece: Piece): boolean =>
+  piece.kind === 'stopped' || (piece.isOpen && isRed(piece));
 
 const hasPhases = (piece: Piece, { phases = [] }: LaneOptions): boolean =>
   isRed(piece) && phases.some(({ fromUs, toUs }) => fromUs <= piece.toUs && piece.fromUs <= toUs);
@@ -150,7 +167,7 @@ function stretchBox(space: StripSpace, stretch: Piece, options: LaneOptions) {
   const { requests, isTall, untilUs } = options;
   const { kind, fromUs, toUs, isOpen } = stretch;
   const left = xOf(space, fromUs);
-  const minPx = needsLabel(stretch) ? MIN_OUTAGE_PX : 0;
+  const minPx = isOutage(stretch) || kind === 'slower' ? MIN_OUTAGE_PX : 0;
   const right = Math.max(xOf(space, isOpen ? untilUs : toUs), left + minPx);
   const labels = hasPhases(stretch, options) ? [] : stretchLabels(stretch, requests);
   const texts = labels.flatMap((label) => (isTall ? [inOneLine(label), label] : inOneLine(label)));
@@ -172,36 +189,27 @@ const joinStretches = (a: Piece, b: Piece): Piece | null =>
     : null;
 
 function labelPlaces(space: StripSpace, box: StretchBox, requests: Requests): readonly Box[] {
-  const isSlower = box.kind === 'slower';
-  const text = inOneLine(stretchLabels(box.stretch, requests).at(isSlower ? -1 : -2) ?? '');
+  const text = inOneLine(stretchLabels(box.stretch, requests).at(-2) ?? '');
   const widthPx = widthOf(space, `${text} →`) + 2 * GAP_PX;
-  const kind = isSlower ? 'slower-label' : 'outage-label';
-  const places: Box[] = [
+  const kind = 'outage-label';
+  return [
     { kind, left: box.left - widthPx, right: box.left, text: `${text} →` },
     { kind, left: box.right, right: box.right + widthPx, text: `← ${text}` },
   ];
-  // A slowdown's label may also lie across the slowdown itself.
-  const shortPx = widthOf(space, text) + GAP_PX;
-  for (const left of isSlower ? [box.left, box.right - shortPx] : [])
-    places.push({ kind, left, right: left + shortPx, text });
-  return places;
 }
 
-/** Labels from the side what is too narrow for its figure: outages, then slowdowns, the longest first. */
+/** Labels from the side the outages that are too narrow for their figures, the longest first. */
 function placeSideLabels(
   space: StripSpace,
-  boxes: readonly StretchBox[],
-  requests: Requests,
+  all: readonly StretchBox[],
+  options: LaneOptions,
 ): Box[] {
   const labels: Box[] = [];
-  const byLength = sort(
-    boxes,
-    ({ kind }) => kind === 'slower',
-    ({ stretch }) => stretch.fromUs - stretch.toUs,
-  );
-  for (const box of byLength.filter(({ text }) => !text)) {
-    const places = labelPlaces(space, box, requests);
-    const taken = [...boxes.filter((each) => each !== box), ...labels];
+  const outages = all.filter(({ stretch }) => isOutage(stretch));
+  const byLength = sort(outages, ({ stretch }) => stretch.fromUs - stretch.toUs);
+  for (const box of byLength.filter(({ text, stretch }) => !text && !hasPhases(stretch, options))) {
+    const places = labelPlaces(space, box, options.requests);
+    const taken = [...outages.filter((each) => each !== box), ...labels];
     const label =
       places.find((place) => isFree(space, place, taken)) ??
       // In a crowd, the first label may lie across the others.
@@ -224,11 +232,7 @@ export function layOutLane(
     if (joined) boxes.splice(-1, 1, stretchBox(space, joined, options));
     else if (box.right > box.left) boxes.push(box);
   }
-  const labels = placeSideLabels(
-    space,
-    boxes.filter(({ stretch }) => needsLabel(stretch) && !hasPhases(stretch, options)),
-    options.requests,
-  );
+  const labels = placeSideLabels(space, boxes, options);
   const isCovered = (box: Box): boolean => !isFree(space, textBoxOf(space, box), labels);
   return [...boxes.map((box) => (isCovered(box) ? { ...box, text: '' } : box)), ...labels];
 }

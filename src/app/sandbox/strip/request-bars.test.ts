@@ -76,19 +76,22 @@ describe('a widened request', () => {
     ['a typed statement', [UPDATE], 'write', 'UPDATE'],
     ['a read', [readWordAct('R1')], 'read', 'one read'],
     ['the write after a fault', [kill('A1')], 'write', 'one write'],
-  ])('is named in the strip and in Metrics: %s', (_, acts, kind, name) => {
-    const { labels, bars, texts, widened } = draw(accountOf([[215, ...acts]], 600));
-    expect(labels).toEqual([`${kind}: ${name}`]);
-    expect(widthOf(bars[0]![0]!)).toBeGreaterThan(72);
-    expect(texts).toContain(name);
-    expect(texts.filter((text) => text.startsWith('only'))).toEqual([]);
-    expect(describeBar(widened, widened[0]!.fromUs + 1)).toMatch(
-      new RegExp(`^${name}, (committed|answered) in \\d\\.\\d\\sms$`),
-    );
-  });
+  ])(
+    'has a bar in the strip, and a name in its tooltip and in Metrics: %s',
+    (_, acts, kind, name) => {
+      const { labels, bars, texts, widened } = draw(accountOf([[215, ...acts]], 600));
+      expect(labels).toEqual([`${kind}: `]);
+      expect(widthOf(bars[0]![0]!)).toBeGreaterThan(72);
+      expect(texts).toContain(name);
+      expect(texts.filter((text) => text.startsWith('only'))).toEqual([]);
+      expect(describeBar(widened, widened[0]!.fromUs + 1)).toMatch(
+        new RegExp(`^${name}, (committed|answered) in \\d\\.\\d\\sms$`),
+      );
+    },
+  );
 
   it('keeps the word if it is also the first write after an earlier action', () => {
-    const { labels } = draw(
+    const { widened } = draw(
       accountOf(
         [
           [214, kill('A1')],
@@ -97,7 +100,7 @@ describe('a widened request', () => {
         600,
       ),
     );
-    expect(labels).toEqual(['write: “pear”']);
+    expect(widened.map(({ names }) => names[0])).toEqual(['“pear”']);
   });
 
   it('keeps the word’s bar clear of a slow write of the workload that overlaps it', () => {
@@ -115,7 +118,6 @@ describe('a widened request', () => {
     expect(late!.bars[0]!.map(({ kind }) => kind)).toEqual(['open-write']);
     expect(widthOf(late!.bars[0]![0]!)).toBeGreaterThan(widthOf(early!.bars[0]![0]!) + 10);
     expect(done!.bars[0]![0]!.left).toBe(late!.bars[0]![0]!.left);
-    expect(early!.rows[0]!.at(-1)).toMatchObject({ kind: 'label', text: '← “pear”' });
     expect(describeBar(late!.widened, millis(216))).toBe('“pear”, under way');
   });
 

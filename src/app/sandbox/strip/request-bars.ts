@@ -1,15 +1,7 @@
 /** Draws each widened request across its span. Left empty, that span would look like an outage. */
 import { sort } from 'd3-array';
 import type { FirstRequest } from '../../../analysis/metrics/first-requests.ts';
-import {
-  type Box,
-  firstThatFits,
-  overlap,
-  type StripSpace,
-  textBoxOf,
-  widthOf,
-  xOf,
-} from './layout.ts';
+import { type Box, overlap, type StripSpace, textBoxOf, xOf } from './layout.ts';
 import type { WidenedSpan } from './widen-writes.ts';
 
 /** An answered request's bar encloses its dot. */
@@ -26,14 +18,6 @@ const kindOf = ({ isRead, isOpen, isHeld }: FirstRequest): Box['kind'] =>
         ? 'held-write'
         : 'write';
 
-/** Without its name, a request that has just begun could be taken for a pause. */
-function labelAfter(space: StripSpace, bar: Box, { names }: FirstRequest): readonly Box[] {
-  const left = bar.right + DOT_PX;
-  const texts = names.map((name) => `← ${name}`);
-  const text = firstThatFits(space, texts, space.widthPx - left);
-  return text ? [{ kind: 'label', left, right: left + widthOf(space, text), text }] : [];
-}
-
 /** A bar yields to the lane's own labels, which fill the span as well. */
 export function layOutBars(
   space: StripSpace,
@@ -47,14 +31,10 @@ export function layOutBars(
     const left = Math.max(xOf(space, request.fromUs), bars.at(-1)?.right ?? 0);
     const right = xOf(space, request.toUs) + dotPx;
     const roomPx = right - left - 2 * dotPx;
-    const text = firstThatFits(space, request.names, roomPx);
-    const bar = { kind: kindOf(request), left, right, text };
+    const bar = { kind: kindOf(request), left, right, text: '' };
     if (roomPx > 0 && !labels.some((label) => overlap(label, bar))) bars.push(bar);
   }
-  const open = requests.find(({ isOpen }) => isOpen);
-  const last = bars.at(-1);
-  const isUnnamed = open && last?.kind === kindOf(open) && !last.text;
-  return isUnnamed ? [...bars, ...labelAfter(space, last, open)] : bars;
+  return bars;
 }
 
 /** Deepens a healthy lane's color across the widened spans, because few of its dots fall there. */

@@ -9,6 +9,7 @@ import type {
   QuorumCount,
 } from '../../../analysis/cluster/model.ts';
 import { formatCount, formatList, plural } from '../../../text/format.ts';
+import { nameInRole } from '../../../text/instance-name.ts';
 import { describeSubject } from '../../../text/subject.ts';
 import { describeValues } from './values/describe.ts';
 
@@ -51,7 +52,7 @@ function describeInstance(
 ): string {
   const restart = `${status} as the writer${pages.length > 0 ? ', with its cache' : ''}`;
   const facts = [promotion ? restart : status, load?.share?.wordings[0], load?.lag?.wordings[0]];
-  return `${role} ${id} in AZ ${az}: ${facts.filter(Boolean).join(', ')}`;
+  return `${nameInRole(role, id)} in AZ ${az}: ${facts.filter(Boolean).join(', ')}`;
 }
 
 function describeLogOf({ id, marks, scl, wire }: NodeModel, { columns }: LogModel): string {

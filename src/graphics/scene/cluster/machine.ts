@@ -1,6 +1,11 @@
 /** Draws what storage nodes and instances share: the card, name, note and controls. */
 
-import type { MachineModel, Note, Wordings } from '../../../analysis/cluster/model.ts';
+import type {
+  InstanceModel,
+  MachineModel,
+  Note,
+  Wordings,
+} from '../../../analysis/cluster/model.ts';
 import type { PaintStyle } from '../drawing/display-list.ts';
 import { center } from '../drawing/geometry.ts';
 import { drawIcon, LENS_PATH } from '../drawing/icons.ts';
@@ -85,10 +90,21 @@ function drawNote(
   );
 }
 
+/** Draws an alias below the title, or else adds it to the title's longer wordings. Returns those. */
+function withAlias(pen: Pen, names: Wordings, alias: Wordings | undefined, place: MachinePlace) {
+  if (!alias) return names;
+  const line = place.alias;
+  if (!line) return [...names.slice(0, -1).map((name) => `${name} (${alias.at(-1)})`), ...names];
+  const face = font(12);
+  const y = baselineAt(center(line).y, face);
+  pen.text('alias', fitText(pen, alias, face, line.w), line.x, y, { face, fill: pen.colors.muted });
+  return names;
+}
+
 /** Returns the width of the note. */
 export function drawLabels(
   pen: Pen,
-  machine: MachineModel,
+  machine: MachineModel & Pick<InstanceModel, 'alias'>,
   names: Wordings,
   place: MachinePlace,
   hasControls: boolean,
@@ -100,7 +116,7 @@ export function drawLabels(
   const [fill, iconColor] = looksFailed(machine)
     ? [colors.failText, colors.failText]
     : [colors.text, colors.faint];
-  const { text, face } = fitName(pen, names, place);
+  const { text, face } = fitName(pen, withAlias(pen, names, machine.alias, place), place);
   pen.text('name', text, name.x, baselineAt(center(name).y, face), { face, fill });
   const notePx = note ? drawNote(pen, note, place) : 0;
   const sizePx = place.namePx > 15 ? 18 : Math.min(14, box.h - 3);

@@ -22,7 +22,7 @@ import {
 export interface Wire {
   readonly from: string;
   readonly to: string;
-  readonly state: WireState | 'read' | 'last read' | 'copy';
+  readonly state: WireState | 'read' | 'last read' | 'shared' | 'copy';
   readonly isDim: boolean;
   readonly isLabeled?: boolean;
 }
@@ -56,6 +56,18 @@ function instanceWires(
   return wires;
 }
 
+/** A replica is wired to the same nodes as the writer. The wire of its own read takes the place of one. */
+const sharedWires = (
+  { id: from, storageWires, reads }: InstanceModel,
+  zones: ClusterModel['zones'],
+) =>
+  (storageWires ? zones.flatMap(({ nodes }) => nodes) : []).flatMap(
+    ({ id: to, wire, isDim }): Wire | [] =>
+      wire && to !== reads?.from && storageWires?.includes(to)
+        ? { from, to, state: 'shared', isDim }
+        : [],
+  );
+
 export function wiresOf({
   zones,
   writerId,
@@ -71,6 +83,7 @@ export function wiresOf({
   const firstFed =
     hasLogs && !hasOwnStreamLabel && instances.find(({ stream }) => stream === 'idle');
   return [
+    ...instances.flatMap((instance) => sharedWires(instance, zones)),
     ...zones.flatMap(({ nodes }) =>
       nodes.flatMap(({ id: to, wire, isDim }) =>
         wire
@@ -189,6 +202,7 @@ export function drawWire(pen: Pen, wire: Wire, layout: ClusterLayout): void {
     broken: [{ stroke: colors.failStroke, width: 1.5, dash: DASH }, 0.6],
     read: [{ stroke: colors.pageStroke, width: 2 }, 1],
     'last read': [{ stroke: colors.pageStroke, width: 1.25, dash: DASH }, 0.5],
+    shared: [{ stroke: colors.pageStroke, width: 1 }, 0.4],
     copy: [{ stroke: colors.gossipStroke, width: 2.5 }, 1],
   };
   const [style, opacity] = styles[state];

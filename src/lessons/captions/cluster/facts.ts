@@ -31,6 +31,11 @@ export type Fact =
   | Gravity
   | StorageFact
   | AnswerFact
+  /** It greets a visitor, so it is no news. */
+  | 'welcome'
+  | 'reconstruction'
+  /** It says that this replica shares the writer's storage. */
+  | `shared with ${string}`
   | 'healing'
   | 'writer-outage'
   | 'reopened'

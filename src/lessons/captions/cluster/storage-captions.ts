@@ -26,6 +26,7 @@ import {
 import { downZoneIds, hasRunningInstance, zoneStatus } from '../../../status/components/zones.ts';
 import type { Claim, Clause } from '../../../text/caption.ts';
 import { spellCount, spellNumber } from '../../../text/format.ts';
+import { nameInRole } from '../../../text/instance-name.ts';
 import { formatNodesWithVerb } from '../../../text/node-names.ts';
 import { partsOf } from '../../../text/subject.ts';
 import { WRITES_CONTINUE } from '../library/outage.ts';
@@ -119,7 +120,7 @@ function describeZoneInstances(view: ClusterView, az: string): Clause | null {
   const subject =
     down.length > 1
       ? `${spellNumber(down.length)} read replicas were`
-      : `read replica ${first.id} was`;
+      : `${nameInRole('read replica', first.id)} was`;
   return { text: sentence(`${subject} also in AZ ${az}`), claim: claimStates(down) };
 }
 

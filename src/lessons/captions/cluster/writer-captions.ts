@@ -15,6 +15,7 @@ import {
   runningReplicas,
 } from '../../../status/components/nodes.ts';
 import { capitalize, plural, spellCount } from '../../../text/format.ts';
+import { nameInRole } from '../../../text/instance-name.ts';
 import { partsOf } from '../../../text/subject.ts';
 import { TAKEOVER, TARGET_RESTART, WRITER_DOWN } from '../library/failover.ts';
 import { nameAll } from '../library/repair.ts';
@@ -26,6 +27,7 @@ import {
   pointAt,
   sentence,
 } from './caption-parts.ts';
+import { withFacts } from './facts.ts';
 import { describeReaders, nameStorage, withReaders } from './readers.ts';
 
 type NoWriter = Condition<'no-writer'>;
@@ -213,7 +215,7 @@ export function replicaCaption(
   wasReplica = currentWriter(cluster.view)?.id === 'W' || isComingOnline(replica),
 ): ConditionCaption {
   const [{ view }, { id }, { label }] = [cluster, replica, nodeStatus(replica)];
-  const name = wasReplica ? `read replica ${id}` : id === 'W' ? 'the old writer' : id;
+  const name = wasReplica ? nameInRole('read replica', id) : id === 'W' ? 'the old writer' : id;
   const starting = {
     id: 'cluster.replica-away',
     facts: ['replica-away'] as const,
@@ -222,7 +224,8 @@ export function replicaCaption(
     claim: { ...claimStates([replica]), replica: id, canWrite: true },
     subject: pointAt('not needed for a commit', `machine:${id}`, 'count', 'client'),
   };
-  if (isComingOnline(replica)) return withReaders(cluster, starting);
+  if (isComingOnline(replica))
+    return withReaders(cluster, withFacts(starting, `shared with ${id}`));
   const hasOther = runningReplicas(view).some(isNodeReachable);
   const failover = hasOther
     ? 'and another replica is ready for failover'

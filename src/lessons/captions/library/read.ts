@@ -1,6 +1,8 @@
 /** A page read, and the later merge of redo into the page on disk. */
+
 import type { ClusterOptions } from '../../../analysis/cluster/options.ts';
 import { spellCount } from '../../../text/format.ts';
+import { nameInRole } from '../../../text/instance-name.ts';
 import { quoteRowValue, quoteWord } from '../../../text/word.ts';
 import { type Step, UNEXPLAINED } from './step.ts';
 
@@ -24,7 +26,7 @@ interface Reconstruction {
 }
 
 export const nameReader = ({ instance, isReplica }: Omit<PageRequest, 'node'>): string =>
-  isReplica ? `Read replica ${instance}` : 'The writer';
+  isReplica ? nameInRole('Read replica', instance) : 'The writer';
 
 export const describeRowValue = (value: string | null): string =>
   value === null ? 'the row does not exist' : `the row says ${quoteWord(value)}`;

@@ -9,6 +9,7 @@ import { minQuorumSize } from '../../../sim/aurora/volume/quorum.ts';
 import { printStatement } from '../../../sim/database/statements/print-statement.ts';
 import { findInstanceView, isNodeReachable, nodeStatus } from '../../../status/components/nodes.ts';
 import { spellCount, spellNumber } from '../../../text/format.ts';
+import { nameInRole } from '../../../text/instance-name.ts';
 import { markRowId, shorten } from '../../../text/word.ts';
 import type { StepCaption } from '../library/step.ts';
 import { actResult, actSubject, afterActResult, describeActResult, withActResult } from './acts.ts';
@@ -90,7 +91,7 @@ function refusedCaption(moment: AnyMoment, id: string): StepCaption {
 
 const replicaCaption = (moment: AnyMoment, id: string): StepCaption => ({
   id: 'typed.at-replica',
-  headline: `Your ${keywordOf(moment)} reaches read replica ${id}.`,
+  headline: `Your ${keywordOf(moment)} reaches ${nameInRole('read replica', id)}.`,
   detail: 'A replica cannot change data. It refuses a write, unless it forwards it to the writer.',
   claim: { replica: id },
   subject: {

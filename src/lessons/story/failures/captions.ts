@@ -6,6 +6,7 @@ import {
   runningReplicas,
 } from '../../../status/components/nodes.ts';
 import { capitalize, plural, spellCount } from '../../../text/format.ts';
+import { nameInRole } from '../../../text/instance-name.ts';
 import { formatNodesWithVerb } from '../../../text/node-names.ts';
 import { partsOf } from '../../../text/subject.ts';
 import { quoteWord } from '../../../text/word.ts';
@@ -140,7 +141,7 @@ function read(moment: QuestionMoment): QuestionCaption | null {
       canWrite: false,
       ...(node && { served: { node } }),
     },
-    headline: `Replica ${select.instance} still reads ${quoteWord(value)}.`,
+    headline: `${nameInRole('Replica', select.instance)} still reads ${quoteWord(value)}.`,
     detail: `${source}, and it ignores the waiting write. ${BRIEF_OUTAGES}`,
     subject: {
       parts: [

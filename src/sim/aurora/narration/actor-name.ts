@@ -1,3 +1,4 @@
+import { nameInRole } from '../../../text/instance-name.ts';
 import { APPLICATION_ID } from '../../database/statements/connections.ts';
 import type { ActorId } from '../../engine/effect.ts';
 import { DNS_ID, INITIAL_WRITER_ID, LOAD_GENERATOR_ID } from '../volume/topology.ts';
@@ -15,5 +16,5 @@ export function actorDisplayName(actor: ActorId, writer: ActorId): string {
   if (actor === APPLICATION_ID) return 'Application';
   if (actor === DNS_ID) return 'DNS';
   if (actor !== writer) return clientDisplayName(actor);
-  return actor === INITIAL_WRITER_ID ? 'Writer' : `Writer ${actor}`;
+  return actor === INITIAL_WRITER_ID ? 'Writer' : nameInRole('Writer', actor);
 }

@@ -178,7 +178,7 @@ describe('narration', () => {
     const crashed = { ...TYPICAL_NOTES.instance, state: 'down' } as const;
     const [now] = narrateEvent(eventWithNotes([closed], { to: 'R1' }), after);
     expect(now).toMatchObject({
-      sentence: 'Writer R1 logs a mini-transaction: LSNs 1040–1042, page 7 in group 0',
+      sentence: 'Writer (R1) logs a mini-transaction: LSNs 1040–1042, page 7 in group 0',
       refs: { instances: ['R1'] },
     });
     const [old] = narrateEvent(eventWithNotes([closed], { to: 'W' }), after);
@@ -186,7 +186,7 @@ describe('narration', () => {
     const sentenceFor = (instance: string) =>
       narrateEvent(eventWithNotes([{ ...crashed, instance }]), after)[0]?.sentence;
     expect([sentenceFor('R1'), sentenceFor('W')]).toEqual([
-      'Writer R1 crashed: its buffer cache and sessions are lost',
+      'Writer (R1) crashed: its buffer cache and sessions are lost',
       'W crashed: its buffer cache and sessions are lost',
     ]);
   });

@@ -62,7 +62,7 @@ const EXPECTED = [
   ...['marked word', 'repaired word', 'overwritten word', 'no word mark'],
   ...['line shown', 'line length'],
   ...['columns', 'loss', 'pending', 'durable', 'lit', 'route'].map((part) => `map ${part}`),
-  ...['queued', 'applied', 'skipped'].map((state) => `replica record ${state}`),
+  ...['queued', 'applied'].map((state) => `replica record ${state}`),
 ];
 const MIN_PER_KIND = 5;
 

@@ -57,7 +57,7 @@ function* judgeRecord(frame: Frame, { id, queue }: Replica): Iterable<Fact> {
   yield fact(
     'replica record',
     `${word} at ${id}`,
-    shape.fill ? byFill[shape.fill] : 'skipped',
+    byFill[shape.fill ?? ''],
     record ? (fateOf(record) ?? 'not received') : 'not written',
   );
 }

@@ -2,7 +2,7 @@
 
 import type { RefObject } from 'react';
 import { createStore } from 'zustand/vanilla';
-import type { Account } from '../../../analysis/account/account.ts';
+import type { Account, AccountEntry } from '../../../analysis/account/account.ts';
 import type { Commit } from '../../../analysis/account/clients/experience.ts';
 import type { MysqlAccount } from '../../../analysis/account/mysql/mysql-account.ts';
 import { hasCaveat, splitSentences } from '../../../analysis/account/stated-caveats.ts';
@@ -33,6 +33,7 @@ import {
   type StripSpace,
 } from '../../../app/sandbox/strip/layout.ts';
 import { layOutPhaseNames } from '../../../app/sandbox/strip/phase-bars.ts';
+import { selectAction } from '../../../app/sandbox/strip/selection.ts';
 import { sharedAxisOf } from '../../../app/sandbox/strip/shared-axis.ts';
 import {
   describeBar,
@@ -261,7 +262,8 @@ export class StripController {
     const mysql = this.#mysql;
     const stated = this.#statedCaveats();
     const modes = [tools, this.#isDragging, this.#hasNames()];
-    const inputs = [state, mysql, stated, edgeUs, player.run(), ...modes];
+    const selection = selectAction(state.account?.entries ?? [], player.destination());
+    const inputs = [state, mysql, stated, edgeUs, player.run(), selection?.entry, ...modes];
     if (inputs.every((input, k) => input === this.#drawnInputs[k])) return;
     this.#drawnInputs = inputs;
     if (this.#widthPx === 0 && !tools) return;
@@ -274,8 +276,8 @@ export class StripController {
     const space = this.#space();
     const { axis, spans } = this.#stripAxis;
     const marks = placeMarks(space, account?.entries ?? []);
-    const lanes = withUnstatedCaveats(listLanes(accounts, mysql, spans), stated);
-    if (this.#widthPx > 0) this.#drawRows(space, lanes, marks, untilUs);
+    const lanes = withUnstatedCaveats(listLanes(accounts, mysql, spans, selection), stated);
+    if (this.#widthPx > 0) this.#drawRows(space, lanes, marks, untilUs, selection?.entry);
     const [{ widthPx }, widened] = [space, requestsOf(spans)];
     this.#shared.setState({
       drawing: { axis, widened, widthPx, account, isBehind, untilUs, marks },
@@ -287,6 +289,7 @@ export class StripController {
     lanes: readonly Lane[],
     marks: readonly Mark[],
     untilUs: Micros,
+    selected: AccountEntry | undefined,
   ): void {
     const hasNames = this.#hasNames() || lanes.length > 1;
     const drawn = lanes.map((lane, key) => {
@@ -299,7 +302,7 @@ export class StripController {
         boxes: layOutRow(space, lane, untilUs),
       };
     });
-    const above = layOutMarks(space, marks);
+    const above = layOutMarks(space, marks, selected);
     const phaseNames = layOutPhaseNames(
       space,
       drawn.flatMap(({ boxes }) => boxes),

@@ -71,8 +71,8 @@ describe('failover', () => {
     expect(readView().endpoint).toMatchObject({ writer: 'W', moving: true });
     await advanceMs(16_000);
     for (let i = 0; i < 50 && readView().endpoint.moving; i++) await advanceMs(100);
-    expect(clusterButton(/^Writer R1, healthy/)).toBeVisible();
-    expect(clusterButton(/^Replica W, down/)).toBeVisible();
+    expect(clusterButton(/^Writer \(R1\), healthy/)).toBeVisible();
+    expect(clusterButton(/^Replica \(W\), down/)).toBeVisible();
     expect(clusterButtons(/^Replica R1/)).toHaveLength(0);
     await expectEventsListed('Control plane', [
       /considers Writer down and starts a failover/,
@@ -82,7 +82,7 @@ describe('failover', () => {
     expect(readView().endpoint).toMatchObject({ writer: 'R1', moving: false });
     expect(readView().volume.epoch).toBe(2);
     await expectCommitsContinue();
-    await expectEventsListed('commit', [/Writer R1 acknowledges the commit/]);
+    await expectEventsListed('commit', [/Writer \(R1\) acknowledges the commit/]);
     await expectInvariantsHold();
   });
 
@@ -90,10 +90,10 @@ describe('failover', () => {
     await renderWarmedUpRun();
     await chooseMenuItem(/^Replica R1, healthy/, 'Fail over to it');
     await advanceMs(11_050);
-    expect(clusterButton(/^Replica W, restarting/)).toBeVisible();
+    expect(clusterButton(/^Replica \(W\), restarting/)).toBeVisible();
     expect(readView().endpoint.writer).toBe('R1');
     await advanceMs(3_500);
-    expect(clusterButton(/^Replica W, healthy/)).toBeVisible();
+    expect(clusterButton(/^Replica \(W\), healthy/)).toBeVisible();
     expect(readView().instances.filter(({ role }) => role === 'writer')).toMatchObject([
       { id: 'R1' },
     ]);

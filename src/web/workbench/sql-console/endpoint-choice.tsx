@@ -4,6 +4,7 @@ import type { SqlSession } from '../../../app/store/app-store.ts';
 import type { InstanceView } from '../../../sim/aurora/view/view.ts';
 import { CLUSTER_ENDPOINT, RESTORED_INSTANCE_ID } from '../../../sim/aurora/volume/topology.ts';
 import { nodeStatus } from '../../../status/components/nodes.ts';
+import { nameInRole } from '../../../text/instance-name.ts';
 import { useClusterView, usePage } from '../../kit/hooks/page.ts';
 import { MenuLabel, MenuRadioItem } from '../../kit/menu/menu-items.tsx';
 import styles from './sql-console.module.css';
@@ -13,7 +14,7 @@ export const chosenInstance = (endpoint: string): string | undefined =>
   endpoint === CLUSTER_ENDPOINT ? undefined : endpoint;
 
 const instanceLabel = ({ id, role }: InstanceView): string => {
-  if (role === 'replica') return `replica ${id}`;
+  if (role === 'replica') return nameInRole('replica', id);
   return `${id}, the ${role === 'zombie' ? 'old ' : ''}writer`;
 };
 

@@ -49,6 +49,9 @@ export const shapeOf = (model: ClusterModel, offersReplica = false): ClusterShap
   hasValues: model.row !== undefined,
   hasCount: model.count !== null,
   pageSubjects: pageSubjects(model),
+  aliasedIds: model.zones.flatMap((zone) =>
+    zone.instances.flatMap(({ id, alias }) => (alias ? id : [])),
+  ),
   hasClient: model.client !== null,
   hasLine: !!model.client?.line,
   hasRestoredVolume: model.services.some(({ id }) => id === 'restored'),

@@ -19,6 +19,8 @@ export interface ClusterShape {
   readonly hasCount: boolean;
   /** The machines whose pages the step is about. Other details give way to those pages. */
   readonly pageSubjects: readonly string[];
+  /** The instances that have a line below their title. */
+  readonly aliasedIds?: readonly string[];
   readonly hasRestoredVolume: boolean;
   readonly disk: 'pages' | 'segments' | 'nothing';
   /** The number of segments that each row must have space for, or 0 to show as many as fit. */
@@ -87,6 +89,8 @@ export interface MachinePlace {
   readonly name: Rect;
   readonly namePx: number;
   readonly note: Rect | null;
+  /** The line below an instance's title, if it has one and there is space. */
+  readonly alias?: Rect;
   /** The centers of the power icon and the magnifier. Each is null if it does not fit. */
   readonly power: Point | null;
   readonly magnifier: Point | null;

@@ -9,6 +9,9 @@ const MAX_PAGE = { w: 104, h: 66 };
 /** The width that the labels need beside the page. With less, they stand under it. */
 const SIDE_TEXT_PX = 76;
 const MIN_NAME_PX = 48;
+const ALIAS_PX = 13;
+/** A lower card has its alias on the title's line. */
+const MIN_ALIASED_CARD_PX = 76;
 
 /** In a card that is both low and narrow, the page takes the line of a routine note. */
 function overNote(place: InstancePlace): InstancePlace {
@@ -85,14 +88,37 @@ function withoutCount(place: InstancePlace): InstancePlace {
   return { ...place, note: rect(name.x, bottom(name) - 1, right(box) - name.x - 4, LINE_PX) };
 }
 
-export function withContents(bare: InstancePlace, shape: ClusterShape): InstancePlace {
-  if (bare.isOpen) return bare;
+function placeContents(bare: InstancePlace, shape: ClusterShape): InstancePlace {
   const place = shape.hasCount ? bare : withoutCount(bare);
   if (!shape.hasValues) return place;
   const { id, name, note, count } = place;
   if (count && count.y > name.y + name.h / 2 && !note) return besideCount(place);
   const paged = underName(place);
   return paged.value || !shape.pageSubjects.includes(id) ? paged : overControls(place);
+}
+
+/** Gives the name a second line, and moves down what stands under it. */
+function withTallName(place: InstancePlace): InstancePlace {
+  const { name, note, count, pages } = place;
+  const lower = (box: Rect): Rect => ({ ...box, y: box.y + ALIAS_PX, h: box.h - ALIAS_PX });
+  const line = note && { ...note, y: note.y + ALIAS_PX };
+  return {
+    ...place,
+    name: { ...name, h: name.h + ALIAS_PX },
+    note: line,
+    count: count && count.x < right(name) ? lower(count) : count,
+    pages: pages && line && pages.y < bottom(line) ? lower(pages) : pages,
+  };
+}
+
+export function withContents(bare: InstancePlace, shape: ClusterShape): InstancePlace {
+  if (bare.isOpen) return bare;
+  const { id, box, name } = bare;
+  if (box.h < MIN_ALIASED_CARD_PX || !shape.aliasedIds?.includes(id))
+    return placeContents(bare, shape);
+  const place = placeContents(withTallName(bare), shape);
+  const alias = rect(name.x, bottom(name) - 4, Math.max(name.w, place.note?.w ?? 0), 14);
+  return { ...place, name: { ...place.name, h: name.h }, alias };
 }
 
 const MIN_SLOT = { w: 34, h: 16 };

@@ -1,4 +1,4 @@
-/** Draws the record that a replica has received: waiting beside its page, applied, or skipped. */
+/** Draws the record that a replica has received: waiting beside its page, or applied to it. */
 import { easeCubicInOut } from 'd3-ease';
 import type { ClusterModel } from '../../../../analysis/cluster/model.ts';
 import type { StreamActivity } from '../../../../analysis/cluster/value-model.ts';
@@ -10,20 +10,17 @@ import type { FrameDisplay } from '../display.ts';
 import type { ClusterLayout } from '../layout/types.ts';
 import { recordSlot } from '../layout/value-page.ts';
 import { isDurableIn, redoPen } from '../marks.ts';
-import { isStreamActivity } from '../values/memory.ts';
+import { isHeldRecord } from '../values/memory.ts';
 import { drawWord, recordWidth, recordWordings } from '../values/word.ts';
 
 /** Playback skips idle time soon after an event, so the slide must be short. */
 const SLIDE_SECONDS = 0.35;
 
 function drawRecord(pen: Pen, { kind, value }: StreamActivity, box: Rect): void {
-  const { redo: fill, redoStroke: stroke, onRedo, muted } = pen.colors;
+  const { redo: fill, redoStroke: stroke, onRedo } = pen.colors;
   const [name, { y }] = ['activity-record', center(box)];
-  const isGone = kind === 'skipped';
-  pen.rect(name, 'mark', box, 3, isGone ? { stroke: muted, dash: [3, 3] } : { fill, stroke });
-  drawWord(pen, name, recordWordings(value), box, isGone ? muted : onRedo);
-  if (isGone)
-    pen.lines(`${name}-struck`, 'mark', [box.x + 3, y, right(box) - 3, y], { stroke: muted });
+  pen.rect(name, 'mark', box, 3, { fill, stroke });
+  drawWord(pen, name, recordWordings(value), box, onRedo);
   if (kind === 'applied')
     pen.poly(`${name}-tip`, 'mark', [box.x + 1, y - 8, box.x - 7, y, box.x + 1, y + 8], { fill });
 }
@@ -37,8 +34,9 @@ function recordCorner(
 ): Point {
   const waiting = { x: entry.x, y: slot.y };
   const t = easeCubicInOut(progressSince(atUs, SLIDE_SECONDS, display));
-  if (kind === 'queued') return interpolatePoint(entry, waiting)(t);
-  return kind === 'applied' ? interpolatePoint(waiting, slot)(t) : waiting;
+  return (kind === 'queued' ? interpolatePoint(entry, waiting) : interpolatePoint(waiting, slot))(
+    t,
+  );
 }
 
 export function drawReplicaRecords(
@@ -51,7 +49,7 @@ export function drawReplicaRecords(
   for (const { id, memory } of zones.flatMap(({ instances }) => instances)) {
     const [place, record] = [layout.instances.get(id), memory?.activity];
     const slot = place && recordSlot(place);
-    if (!slot || !isStreamActivity(record)) continue;
+    if (!slot || !isHeldRecord(record)) continue;
     const w = Math.min(slot.w, recordWidth(pen, record.value, 14));
     const entryY = writerY < slot.y ? place.box.y : bottom(place.box);
     const at = recordCorner(record, slot, { x: right(slot) - w, y: entryY - slot.h / 2 }, display);

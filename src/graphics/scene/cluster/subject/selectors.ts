@@ -95,6 +95,11 @@ const flightSelectors = ({ id, fromHost, toHost }: FlightView): readonly Selecto
   along(`wire:${toHost}-${fromHost}`),
 ];
 
+const storageWires = ({ zones }: ClusterModel, id: string): readonly Selector[] =>
+  zones
+    .flatMap(({ instances }) => instances.find((each) => each.id === id)?.storageWires ?? [])
+    .map((node) => along(`wire:${id}-${node}`));
+
 function machineSelectors(model: ClusterModel, kind: string, id: string): readonly Selector[] {
   const isOpen = model.opened?.id === id;
   const copies = model.copies.flatMap(({ from, to }) =>
@@ -103,7 +108,12 @@ function machineSelectors(model: ClusterModel, kind: string, id: string): readon
   const readWire = along(`wire:client-${id}`);
   switch (kind) {
     case 'machine':
-      return [{ owner: id, names: cardNames(model, id), box: id }, readWire, ...copies];
+      return [
+        { owner: id, names: cardNames(model, id), box: id },
+        readWire,
+        ...copies,
+        ...storageWires(model, id),
+      ];
     case 'power':
       return [id, `zone:${id}`].map((owner) => ({ owner, names: /^icon-power/ }));
     case 'wire':

@@ -12,7 +12,6 @@ import { isDeepEqual } from '../../drawing/same-items.ts';
 import { type SceneColors, sceneColors } from '../../theme/scene-colors.ts';
 import type { ClusterDisplay, ClusterViewport, Ring } from '../display.ts';
 import type { ClusterLayout } from '../layout/types.ts';
-import { isStreamActivity } from '../values/memory.ts';
 import { boundsOf } from './bounds.ts';
 import {
   type Callout,
@@ -52,7 +51,7 @@ interface Painted {
 function createNoteTest({ flights, zones }: ClusterModel): ItemTest {
   const failed = flights.filter(({ lost, kind }) => lost !== null || kind === 'refusal');
   const caching = zones.flatMap(({ instances }) =>
-    instances.filter(({ memory }) => memory?.cached || isStreamActivity(memory?.activity)),
+    instances.filter(({ memory }) => memory?.cached || 'lsn' in (memory?.activity ?? {})),
   );
   const exempt = new Set([...failed, ...caching].map(({ id }) => String(id)));
   return ({ id, of = '' }) =>

@@ -2,6 +2,7 @@
 
 import type { ClusterModel, InstanceModel, NodeModel } from '../../../../analysis/cluster/model.ts';
 import { formatCount, formatList } from '../../../../text/format.ts';
+import { nameInRole } from '../../../../text/instance-name.ts';
 import { quoteRowValue } from '../../../../text/word.ts';
 import { activityLines, EVICTED } from './memory.ts';
 import { MAX_WORDS } from './word.ts';
@@ -12,7 +13,7 @@ function describeMemory({ role, id, memory }: InstanceModel): string {
   const page = cached ? `has ${quoteRowValue(cached.value)}` : 'does not have the page';
   const details = activityLines(activity).map(({ wordings }) => wordings[0]);
   const cause = isEvicted ? [EVICTED[0]?.join(' ')] : [];
-  return [`${role} ${id} ${page} in memory`, ...cause, ...details].join('; ');
+  return [`${nameInRole(role, id)} ${page} in memory`, ...cause, ...details].join('; ');
 }
 
 /** Returns one sentence for each distinct fact, which ends with the nodes that it holds for. */

@@ -26,8 +26,11 @@ interface Line extends Note {
   readonly uncut?: string;
 }
 
-export const isStreamActivity = (activity?: RowActivity | null): activity is StreamActivity =>
-  !!activity && 'lsn' in activity;
+type HeldRecord = StreamActivity & { readonly kind: 'queued' | 'applied' };
+
+/** A skipped record is not drawn, because it would look like lost data. */
+export const isHeldRecord = (activity?: RowActivity | null): activity is HeldRecord =>
+  activity?.kind === 'queued' || activity?.kind === 'applied';
 
 export const KEPT: Wordings = ['keeps its cache', 'keeps cache', 'kept'];
 
@@ -65,9 +68,10 @@ export function activityLines(activity: RowActivity | null): readonly Line[] {
         },
       ];
     }
+    case 'skipped':
+      return [{ wordings: ['nothing to update', 'no update'], tone: 'plain' }];
     case 'queued':
-    case 'applied':
-    case 'skipped': {
+    case 'applied': {
       const { kind, value } = activity;
       const named =
         value === null
@@ -122,10 +126,9 @@ function drawLines(pen: Pen, all: readonly Line[], area: Rect, page: Rect): void
 }
 
 /** These stand under the record itself, so they give the reason instead of the value. */
-const RECORD_STATES: Readonly<Record<StreamActivity['kind'], Wordings>> = {
+const RECORD_STATES: Readonly<Record<HeldRecord['kind'], Wordings>> = {
   queued: ['waits for “durable”', 'redo waits', 'waits'],
   applied: ['redo applied', 'applied'],
-  skipped: ['not cached: skipped', 'no page: skipped', 'skipped'],
 };
 
 /** Each wording is a list of lines. */
@@ -148,10 +151,21 @@ function drawEviction(pen: Pen, page: Rect): void {
 }
 
 /** Labels the record that `drawReplicaRecords` draws in `slot`. */
-function drawRecordLabel(pen: Pen, { kind }: StreamActivity, slot: Rect, area: Rect, page: Rect) {
+function drawRecordLabel(pen: Pen, { kind }: HeldRecord, slot: Rect, area: Rect, page: Rect) {
   const state: Line = { wordings: RECORD_STATES[kind], tone: 'plain' };
   const under = { ...area, y: bottom(slot) + 2, h: LINE_PX };
   drawLines(pen, [state], area.x > page.x ? under : area, page);
+}
+
+function memoryLines(memory: MemoryValue, { countLine }: InstancePlace, heightPx: number) {
+  const { activity } = memory;
+  const label: Line = { wordings: placeWordings(memory), tone: 'plain', isPlace: true };
+  // Without the label before it, “nothing to update” would have no reason.
+  if (activity?.kind === 'skipped' && heightPx < 2 * LINE_PX) return [label];
+  return [
+    ...(activity?.kind === 'memory lost' || countLine ? [] : [label]),
+    ...activityLines(activity),
+  ];
 }
 
 export function drawMemory(
@@ -167,15 +181,9 @@ export function drawMemory(
   drawValuePage(pen, 'page', cached, page, cached ? pageStroke : lineStrong);
   if (isEvicted) drawEviction(pen, page);
   if (!text) return;
-  const label: Line = { wordings: placeWordings(memory), tone: 'plain', isPlace: true };
-  const lines = [
-    ...(activity?.kind === 'memory lost' || place.countLine ? [] : [label]),
-    ...activityLines(activity),
-  ];
   // Labels under the page share their space with the note, which matters more.
   const h = hasNote && place.note && overlaps(place.note, text) ? place.note.y - text.y : text.h;
   const slot = recordSlot(place);
-  if (slot && isStreamActivity(activity))
-    drawRecordLabel(pen, activity, slot, { ...text, h }, page);
-  else drawLines(pen, lines, { ...text, h }, page);
+  if (slot && isHeldRecord(activity)) drawRecordLabel(pen, activity, slot, { ...text, h }, page);
+  else drawLines(pen, memoryLines(memory, place, h), { ...text, h }, page);
 }

@@ -102,7 +102,7 @@ describe.each([
     expect(texts(LOGS)).toEqual(NODES.map(() => 'hello'));
     expect(texts(DISKS)).toEqual(NODES.map(() => '$12'));
     expect(picture.description).toMatch(
-      /“hello” record skipped.*“hello” is in the log of A1.*on disk has “\$12” on A1/,
+      /nothing to update.*“hello” is in the log of A1.*on disk has “\$12” on A1/,
     );
   });
 

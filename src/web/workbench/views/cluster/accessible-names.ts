@@ -14,6 +14,7 @@ import { segmentStatus } from '../../../../status/components/segments.ts';
 import { serviceStatus } from '../../../../status/components/service-status.ts';
 import { findZoneView, zoneStatus } from '../../../../status/components/zones.ts';
 import { formatCount, formatList } from '../../../../text/format.ts';
+import { nameInRole } from '../../../../text/instance-name.ts';
 
 /** Returns `entityAccessibleName` for one view, with each name computed once. */
 export function createEntityNamer(view: ClusterView): (entity: EntityRef) => string {
@@ -61,9 +62,10 @@ function describeInstance(view: ClusterView, actual: InstanceView | undefined): 
   if (!actual) return '';
   const instance = asClientsSeeIt(view, actual);
   const { id, role, readPoint } = instance;
-  const idSuffix = role === 'writer' && id === INITIAL_WRITER_ID ? '' : ` ${id}`;
+  const label = ROLE_LABELS[role];
+  const name = role === 'writer' && id === INITIAL_WRITER_ID ? label : nameInRole(label, id);
   const lsnLabel = role === 'replica' ? 'read point' : 'VDL';
-  return `${ROLE_LABELS[role]}${idSuffix}, ${nodeStatus(instance).label}, ${lsnLabel} ${readPoint}`;
+  return `${name}, ${nodeStatus(instance).label}, ${lsnLabel} ${readPoint}`;
 }
 
 function describeSegment(view: ClusterView, segment: SegmentView | undefined): string {

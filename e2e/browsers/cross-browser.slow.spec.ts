@@ -262,17 +262,17 @@ test('the talk draws a failover beside MySQL’s, and a repair at 1 TB', async (
   visitor,
   site,
 }) => {
-  await visitor.open(`${site.url}#q=talk&m=11`);
+  await visitor.open(`${site.url}#q=talk&m=13`);
   await visitor.expectCaption('faster.load');
   await visitor.speedUpPlayback();
-  for (const moment of [12, 13, 14, 15]) {
+  for (const moment of [14, 15, 16, 17]) {
     await visitor.click('Next moment');
     await expectPoll(() => visitor.evaluate(() => location.hash)).toBe(`#q=talk&m=${moment}`);
     await visitor.waitUntilSettled();
-    if (moment === 12) await visitor.expectCaption('faster.replay');
+    if (moment === 14) await visitor.expectCaption('faster.opened');
     expect(await countCanvasColors(visitor)).toBeGreaterThan(50);
   }
-  await visitor.expectCaption('repair.done');
+  await visitor.expectCaption('repair.copying');
 });
 
 test('the volume grows by eight groups', async ({ visitor, site }) => {

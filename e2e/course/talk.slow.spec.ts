@@ -11,24 +11,24 @@ test('a lecturer gives the talk by clicker, and edits a copy', async ({ page }) 
   const headline = page.locator('#headline');
   const moves = [
     ['PageDown', 2, 3, 'step.quorum'],
-    ['ArrowRight', 5, 8, 'result.word'],
-    ['PageDown', 4, 12, 'faster.replay'],
-    ['ArrowRight', 9, 15, 'repair.done'],
-    ['PageUp', 4, 11, 'faster.load'],
-    ['ArrowLeft', 7, 4, 'read.reconstructed'],
+    ['ArrowRight', 5, 8, 'step.stuck-on-acks'],
+    ['PageDown', 6, 14, 'faster.opened'],
+    ['ArrowRight', 9, 18, 'cluster.healthy'],
+    ['PageUp', 5, 13, 'faster.load'],
+    ['ArrowLeft', 9, 4, 'read.reconstructed'],
   ] as const;
   for (const [key, presses, moment, caption] of moves) {
     for (let count = 0; count < presses; count++) await page.keyboard.press(key);
     await expect(headline).toHaveAttribute('data-caption', caption);
     await expect(page).toHaveURL(new RegExp(`#q=talk&m=${moment}$`));
-    if (moment === 12) await expectAccessible(page);
+    if (moment === 14) await expectAccessible(page);
   }
   await page.getByRole('button', { name: 'Share', exact: true }).click();
   await expect(page.getByLabel('Link', { exact: true })).toHaveValue(/#q=talk&m=1$/);
   for (const name of ['Close', 'Edit a copy', 'Copy and edit'])
     await page.getByRole('button', { name, exact: true }).click();
   await expect(page.getByLabel('Caption of moment 1', { exact: true })).toBeInViewport();
-  await shareDialog(page).getByLabel('Caption of moment 15').fill('Questions?');
+  await shareDialog(page).getByLabel('Caption of moment 18').fill('Questions?');
   await expect(page.getByLabel('Link', { exact: true })).toHaveValue(/#tour=/);
 });
 
@@ -61,7 +61,7 @@ test('a question is a detour with one caption, which the clicker follows back to
 });
 
 test('the wall answers a kill during a failover', async ({ page }) => {
-  await openPage(page, '#q=talk&m=6&present');
+  await openPage(page, '#q=talk&m=11&present');
   await page.getByRole('button', { name: 'Kill C2' }).click();
   await expect(page.locator('#caption').getByRole('status')).toHaveText('C2 is down.');
   await expect(page.locator('#caption').getByRole('status')).toBeInViewport({ ratio: 1 });
@@ -69,7 +69,7 @@ test('the wall answers a kill during a failover', async ({ page }) => {
 
 test('the code of a later moment loads while the lecturer speaks', async ({ page }) => {
   const lesson = page.waitForRequest(/\/failover-[\w-]+\.js$/);
-  await openPage(page, '#q=talk&m=10');
+  await openPage(page, '#q=talk&m=12');
   await lesson;
   await page.keyboard.press('PageDown');
   await expect(page.locator('#headline')).toHaveAttribute('data-caption', 'faster.load');

@@ -50,9 +50,9 @@ test('a reload keeps Undo, and a failover’s replay has one way out', async ({ 
 for (const viewport of [PROJECTOR, { width: 1_440, height: 810 }])
   test(`a presented tour covers no control at a width of ${viewport.width}`, async ({ page }) => {
     await page.setViewportSize(viewport);
-    await openPage(page, '#q=talk&m=13&present');
+    await openPage(page, '#q=talk&m=16&present');
     await expect
-      .poll(() => findCovered(page.getByText('Moment 13 of 15', { exact: true })))
+      .poll(() => findCovered(page.getByText('Moment 16 of 18', { exact: true })))
       .toEqual([]);
     await button(page, 'Explore from here').click();
     await expect(page.getByRole('region', { name: 'What happened' })).toBeAttached();

@@ -28,9 +28,9 @@ test('the talk has one caption, and its picture keeps its size and place', async
   await expect(page.locator('[data-wall]')).toBeVisible();
   const first = (await pictureBox(page))!;
   expect(first.height / LAPTOP.height).toBeGreaterThan(0.79);
-  for (let moment = 2; moment <= 15; moment++) {
+  for (let moment = 2; moment <= 18; moment++) {
     await page.keyboard.press('PageDown');
-    await expect(page.getByText(`Moment ${moment} of 15`, { exact: true })).toBeInViewport();
+    await expect(page.getByText(`Moment ${moment} of 18`, { exact: true })).toBeInViewport();
     await waitUntilSettled(page);
     await expect.poll(() => pictureBox(page), `moment ${moment}`).toEqual(first);
     await expect(page.locator('#tour blockquote')).toBeInViewport({ ratio: 1 });
@@ -84,7 +84,7 @@ test('an author’s caption gives way to a lesson’s question and to its steps'
   await expect(quote).toBeHidden();
 });
 
-for (const suffix of ['m=11&present', 'm=14'])
+for (const suffix of ['m=13&present', 'm=17'])
   test(`the talk’s caption waits for its picture at ${suffix}`, async ({ page }) => {
     await page.addInitScript(() => {
       const check = (): void => {
@@ -243,7 +243,7 @@ test('`&present` presents a link to Compare', async ({ page }) => {
 });
 
 test('a clicked node loses its ring and its label at the remote’s next press', async ({ page }) => {
-  await openPage(page, '#q=talk&m=8&present');
+  await openPage(page, '#q=talk&m=12&present');
   await button(page, 'Kill A1').click();
   await expect(page.locator('[data-frame="picture"] :focus')).toHaveCount(1);
   await page.keyboard.press('PageUp');

@@ -24,8 +24,8 @@ function recordChunks(page: Page): readonly string[] {
 const ROUTES = [
   ['a first-screen link', SANDBOX_LINK, 'app'],
   ['a first-screen link with an opened node', `${runLink({ open: 'B1' })}&simple=1`, 'details'],
-  ['the talk beside MySQL', '#q=talk&m=12', 'failover'],
-  ['the talk at 1 TB', '#q=talk&m=14', 'account-parts'],
+  ['the talk beside MySQL', '#q=talk&m=14', 'failover'],
+  ['the talk at 1 TB', '#q=talk&m=17', 'account-parts'],
   ['a question', '#q=page', 'page'],
   ['a link to a run in a question', `${runLink({ q: 'three' })}&simple=1`, 'three'],
   ['a chapter', '#ch=s04', 'chapters'],

@@ -121,9 +121,9 @@ test('under Save-Data, Search downloads the whole app for offline use', async ({
 
 test('under Save-Data, the talk loads no code for its later moments', async ({ page, context }) => {
   const files = recordRequests(context);
-  await page.goto('./#q=talk&m=9');
+  await page.goto('./#q=talk&m=11');
   await expect.poll(() => cachedUrls(page)).toMatch(/idle-[\w-]+\.js/);
   await page.keyboard.press('PageDown');
-  await expect(page.locator('#headline')).toHaveAttribute('data-caption', 'repair.done');
+  await expect(page.locator('#headline')).toHaveAttribute('data-caption', 'result.word');
   expect(files.filter((file) => /^(look-ahead|failover)\.js$/.test(file))).toEqual([]);
 });

@@ -132,7 +132,7 @@ const TALK_BENCHMARK: Benchmark = {
       value: (await arrivalMs(build, `#q=talk&m=${moment}`)) / bareMs,
       limit: { max: 2 },
     });
-    return [await measureMoment(12), await measureMoment(14)];
+    return [await measureMoment(14), await measureMoment(17)];
   },
 };
 

@@ -79,6 +79,6 @@ const benchmarkOf = (name: string, path: string, PageDown: number, PageUp: numbe
 
 /** Each starts a few stops before its first expensive one. */
 export const SLOW_PRESS_BENCHMARKS: readonly Benchmark[] = [
-  benchmarkOf('Talk', '#q=talk&m=6', 9, 6),
+  benchmarkOf('Talk', '#q=talk&m=9', 9, 7),
   benchmarkOf('Story', '#q=sooner', 11, 2),
 ];

@@ -176,12 +176,12 @@ async function raceBothReplicas(page: Page): Promise<void> {
 }
 
 async function waitForMysqlReplay(page: Page): Promise<void> {
-  await page.getByText('still replaying').first().waitFor({ timeout: 120_000 });
+  await page.getByText('MySQL’s replay took').first().waitFor({ timeout: 120_000 });
   await waitUntilPaused(page);
 }
 
 const IMAGES: readonly DocsImage[] = [
-  { name: 'talk', fragment: '#q=talk&m=12', heightPx: 720, prepare: waitForMysqlReplay },
+  { name: 'talk', fragment: '#q=talk&m=14', heightPx: 720, prepare: waitForMysqlReplay },
   { name: 'inside-node', fragment: '', prepare: openNode },
   { name: 'received', fragment: '', heightPx: 680, prepare: openSharedScenario },
   { name: 'terabyte', fragment: '#q=terabyte', heightPx: 720, prepare: repairTerabyte },

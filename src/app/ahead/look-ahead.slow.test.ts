@@ -1,9 +1,11 @@
+import { range } from 'd3-array';
 import { describe, expect, it, vi } from 'vitest';
 import { Kernel } from '../../sim/engine/kernel/kernel.ts';
 import { endOfInstant, seconds } from '../../sim/engine/time.ts';
 import { accountFeedOf } from '../account/account-feed.ts';
 import { nextTask } from '../clock/next-task.ts';
 import { openLesson } from '../lessons/lesson.testkit.ts';
+import { COPIED_TALK_FRAGMENT } from '../tours/tour.testkit.ts';
 import { lookAheadOf } from './look-ahead.ts';
 
 vi.setConfig({ testTimeout: 300_000 });
@@ -68,9 +70,9 @@ async function open(link: string, reducedMotion = true) {
 
 describe('in the talk', () => {
   it('reaches each costly moment, forward and back, as a link does but without its events', async () => {
-    const warm = await open('#q=talk&m=9');
+    const warm = await open('#q=talk&m=10');
     const cold = new Map<number, unknown>();
-    for (const moment of [10, 11, 12, 13, 14, 15, 14, 13, 12, 11, 10]) {
+    for (const moment of [...range(11, 19), ...range(17, 9, -1)]) {
       if (!cold.has(moment)) cold.set(moment, (await open(`#q=talk&m=${moment}`)).facts());
       await warm.read();
       expect(lookAheadOf(warm.app).status().held).toBeLessThanOrEqual(8);
@@ -83,21 +85,25 @@ describe('in the talk', () => {
       expect(warm.facts(), `moment ${moment}`).toEqual(cold.get(moment));
     }
   });
+});
+
+describe('in a tour under load', () => {
+  const copied = (moment: number) => `${COPIED_TALK_FRAGMENT}&m=${moment}`;
 
   it('ends playback that a slow device cannot keep up with by a short seek', async () => {
-    const { app, frames, read, go, facts } = await open('#q=talk&m=13', false);
+    const { app, frames, read, go, facts } = await open(copied(13), false);
     await read();
     // Each frame now has time for only a few events.
     frames.costMs = 4;
     expect(await eventsDuring(() => go(14))).toBeLessThan(app.player.count() / 2);
     frames.costMs = 0;
-    const { view, ...cold } = (await open('#q=talk&m=14')).facts();
+    const { view, ...cold } = (await open(copied(14))).facts();
     // Playback keeps a view, and so its time, until the next event.
     expect(facts()).toEqual({ ...cold, view: { ...view, timeUs: expect.any(Number) } });
   });
 
   it('gives an early press the part of the way that is ready', async () => {
-    const { app, frames, go, account, facts } = await open('#q=talk&m=9');
+    const { app, frames, go, account, facts } = await open(copied(9));
     lookAheadOf(app);
     frames.costMs = 1;
     const start = simulated;
@@ -106,11 +112,11 @@ describe('in the talk', () => {
     const events = await eventsDuring(() => go(10).then(account));
     expect(events).toBeGreaterThan(MAX_EVENTS);
     expect(events).toBeLessThan(app.player.count() - 20_000);
-    expect(facts()).toEqual((await open('#q=talk&m=10')).facts());
+    expect(facts()).toEqual((await open(copied(10))).facts());
   });
 
   it('shows nothing of the future on the way to a moment, and follows a kill there', async () => {
-    const [warm, cold] = [await open('#q=talk&m=9'), await open('#q=talk&m=9')];
+    const [warm, cold] = [await open(copied(9)), await open(copied(9))];
     const before = warm.facts();
     await warm.read();
     expect(warm.facts()).toEqual(before);
@@ -130,7 +136,7 @@ describe('in the talk', () => {
   });
 
   it('simulates nothing in a hidden tab, during playback, or while the user waits for other work', async () => {
-    const { app, frames, read } = await open('#q=talk&m=13');
+    const { app, frames, read } = await open(copied(13));
     const wait = () => eventsDuring(() => frames.advance(3_000));
     await wait();
     const ahead = lookAheadOf(app);

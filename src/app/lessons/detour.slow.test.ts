@@ -53,7 +53,7 @@ describe('a question during the talk', () => {
   });
 
   it('takes back a step with Page Up, and returns from the first one', async () => {
-    const talk = await presentTalk(8);
+    const talk = await presentTalk(12);
     await talk.act(() => talk.app.questions.open('failures', true));
     await talk.click(1);
     await talk.click(-1);
@@ -64,13 +64,16 @@ describe('a question during the talk', () => {
 });
 
 describe('a kill during the talk', () => {
-  it.each([1, 3, 6, 8, 10, 12])('replaces the caption of moment %i until it returns', async (m) => {
-    const talk = await presentTalk(m);
-    await talk.act(() => talk.app.player.executeAct({ op: 'crash', target: 'C2' }));
-    expect(talk.isOnDetour()).toBe(true);
-    await talk.clickToEnd();
-    talk.expectMoment();
-  });
+  it.each([1, 3, 6, 10, 11, 12, 14, 16, 18])(
+    'replaces the caption of moment %i until it returns',
+    async (m) => {
+      const talk = await presentTalk(m);
+      await talk.act(() => talk.app.player.executeAct({ op: 'crash', target: 'C2' }));
+      expect(talk.isOnDetour()).toBe(true);
+      await talk.clickToEnd();
+      talk.expectMoment();
+    },
+  );
 
   it.each([2, 3])('does not lead on to the writer’s crash from moment %i', async (m) => {
     const talk = await presentTalk(m);

@@ -4,6 +4,7 @@ import { createSixCopiesRun, SANDBOX_SIM_US_PER_SECOND } from '../../scenario/si
 import type { Tour } from '../../scenario/tours/tour.ts';
 import { formatTourFragment, packTour } from '../../scenario/tours/tour-link.ts';
 import { endOfInstant } from '../../sim/engine/time.ts';
+import copiedTalk from './talk-2.0.json' with { type: 'json' };
 
 /** Links to the first screen's run, in which `killed` fail one by one from 3 ms on. */
 export function momentLink(
@@ -37,3 +38,6 @@ export const SAMPLE_TOUR: Tour = {
 
 export const tourFragment = (tour: Tour, index = 0): string =>
   formatTourFragment({ body: packTour(tour)!, index });
+
+/** A copy of the talk of release 2.0. Its moments 10 and 14 each simulate half a minute of load. */
+export const COPIED_TALK_FRAGMENT = `#tour=${copiedTalk.packed}`;

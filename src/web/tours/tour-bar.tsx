@@ -38,7 +38,7 @@ import styles from './tour-bar.module.css';
 const SHORT_CAPTION_LENGTH = 110;
 const MIN_CAPTION_SCALE = 0.55;
 /** With more moments than this, their marks would be too close to tell apart. */
-const MAX_MARKS = 16;
+const MAX_MARKS = 18;
 const LIVE_HEADING = '#headline[aria-live], [aria-live] > #headline';
 
 const captionOf = ({ tour, index }: TourState): string => tour.moments[index]?.caption.trim() ?? '';

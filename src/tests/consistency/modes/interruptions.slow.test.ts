@@ -18,7 +18,7 @@ const STILL_MS = 3_000;
 const REPLAYED = linkTo(scriptedRun([[300, { op: 'crash', target: 'W' }]]), 22_000);
 const QUESTIONS = STORY.slice(1).map(({ name }) => name);
 const LINKS = [
-  ...[1, 2, 3, 4, 5, 6, 7, 8, 9].map((moment) => `${TALK_FRAGMENT}&m=${moment}&present`),
+  ...[1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11].map((moment) => `${TALK_FRAGMENT}&m=${moment}&present`),
   ...QUESTIONS.map((name) => `#q=${name}`),
   ...Array.from({ length: 3 }, () => ['#q=your-write', REPLAYED]).flat(),
 ];

@@ -2,13 +2,16 @@
 import { expect } from 'vitest';
 import { hasTiles } from '../../../analysis/cluster/tiles/has-tiles.ts';
 import { openLesson } from '../../../app/lessons/lesson.testkit.ts';
+import { currentWorkload } from '../../../app/run/workload.ts';
 import { pictureOf } from '../../../app/sandbox/picture.testkit.ts';
 import { SandboxPresenter } from '../../../app/sandbox/sandbox-presenter.ts';
+import { sendQuery } from '../../../app/stepper/find-request.ts';
 import { APPROACH_SECONDS } from '../../../app/tours/play-to.ts';
 import { formatRoute } from '../../../app/url/route.ts';
 import { PICTURE_ONLY } from '../../../app/url/tour-route.ts';
 import { questionViewportInWindow } from '../../../graphics/scene/lesson-diagrams/window.testkit.ts';
 import { estimateTextWidth } from '../../../graphics/scene/measure.testkit.ts';
+import { writeWordAct } from '../../../lessons/captions/stepper/word-acts.ts';
 import type { TourMoment } from '../../../scenario/tours/tour.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
@@ -22,6 +25,8 @@ import { findUnclaimedFigures } from '../../questions/caption-claims/words.testk
 
 const MAX_PRESSES = 12;
 const MAX_WAIT_US = seconds(120);
+/** The workload writes prices, which would compete with the talk's words. */
+const OTHER_CLIENTS_VALUE = /\$\d+/;
 
 export async function openAuthor(link: string) {
   const { app, press, caption: lessonCaption } = await openLesson(link);
@@ -46,6 +51,12 @@ export async function openAuthor(link: string) {
   }
 
   const seek = (to: Position) => press(() => player.seek(to));
+
+  /** Leaves the steps, if they are open, and applies the act to the live cluster. */
+  async function act(each: Act): Promise<void> {
+    app.playing.stepper.stop();
+    await press(() => presenter.controls.act(each));
+  }
 
   /** Moves to the next event with such a note, and returns its time. */
   async function seekToNote(
@@ -72,12 +83,14 @@ export async function openAuthor(link: string) {
     shownCaption,
     /** Presses the main button until the screen has the caption with this ID. */
     async stepTo(id: string): Promise<void> {
-      for (let presses = 0; shownCaption().id !== id; presses++) {
-        if (presses === MAX_PRESSES) throw new Error(`no step has the caption ${id}`);
+      const seen: string[] = [];
+      while (shownCaption().id !== id) {
+        if (seen.push(shownCaption().id) > MAX_PRESSES) throw new Error(`no ${id} among ${seen}`);
         await press(() => (questions.question ? lessons.next() : presenter.controls.forward()));
       }
     },
     seek,
+    wait: (us: Micros) => seek(endOfInstant(player.position().timeUs + us)),
     seekToNote,
     /** Moves a fraction of the way to the next such note. Returns how far it has moved. */
     async seekToward(type: AuroraNote['type'], fraction: number): Promise<Micros> {
@@ -92,10 +105,16 @@ export async function openAuthor(link: string) {
       while (shownCaption().id !== id) await seekToNote(type);
       return player.position().timeUs - fromUs;
     },
-    /** Leaves the steps, if they are open, and applies the act to the live cluster. */
-    async act(act: Act): Promise<void> {
+    act,
+    leaveSteps: app.playing.stepper.stop,
+    /** Other clients' values would take the place of the word in the picture. */
+    stopOtherClients: () =>
+      act({ op: 'workload', workload: { ...currentWorkload(player), on: false } }),
+    /** Starts to step through a write to this order. The main button would choose another each time. */
+    async writeWord(id: number, word: string): Promise<void> {
       app.playing.stepper.stop();
-      await press(() => presenter.controls.act(act));
+      await press(() => sendQuery(player, writeWordAct(id, word), [{ op: 'reserve-row', id }]));
+      await press(() => presenter.controls.showWrite(player.count()));
     },
     /**
      * Adds what is on screen to the tour. The run and the picture must bear out `claim`. The last
@@ -108,6 +127,7 @@ export async function openAuthor(link: string) {
         ...findRunMismatches(claim, moment),
         ...findPictureMismatches(text, true, picture, moment),
         ...findUnclaimedFigures(text),
+        ...(JSON.stringify(picture.scene).match(OTHER_CLIENTS_VALUE) ?? []),
         // Among tiles, no subject gets a label.
         ...(hasTiles(player.run().scenario.config)
           ? []

@@ -1,18 +1,20 @@
 /**
  * The talk's script. It finds each moment in the current engine's runs, and takes the names and the
  * figures in its captions from there. A caption shows while playback is still on the way to its moment,
- * so it must be true there too.
+ * so it must be true there too. `npm run talk` stores the result.
  */
 import { expect } from 'vitest';
 import { HOME_FRAGMENT } from '../../../app/url/fragment.ts';
 import { TERABYTE_FRAGMENT } from '../../../lessons/names.ts';
+import { ORDER_ID } from '../../../lessons/story/word-run.ts';
 import { HOME_START_POSITION } from '../../../scenario/home-run.ts';
 import type { Tour } from '../../../scenario/tours/tour.ts';
-import { type Micros, START_POSITION } from '../../../sim/engine/time.ts';
+import { millis, START_POSITION, seconds } from '../../../sim/engine/time.ts';
 import { DEFAULT_WORD, quoteWord } from '../../../text/word.ts';
 import { type Author, openAuthor } from './author.testkit.ts';
 
-const WORD = quoteWord(DEFAULT_WORD);
+/** The row's values: with six copies, with four, and with three until the nodes return. */
+const [FIRST, SECOND, THIRD] = [DEFAULT_WORD, 'world', 'again'];
 const GROUP_GB = 10;
 /** In a still picture, a copy in mid-flight seems to come from whichever node it is passing. */
 const NEARLY_ARRIVED = 0.96;
@@ -20,166 +22,203 @@ const NEARLY_ARRIVED = 0.96;
 async function write({ stepTo, add, seek }: Author): Promise<void> {
   // Before the first write, nothing draws the eye from the machines.
   await seek(START_POSITION);
-  add('A writer and a replica share their storage. It keeps six copies, two in each zone.', {
+  add('A writer and a replica share six copies, two in each zone.', {
     writer: 'W',
     replica: 'R1',
     liveSegments: 6,
   });
   await seek(HOME_START_POSITION);
   await stepTo('step.sent');
-  add(`Write: ${WORD} goes to all six, as small redo records. The page is never sent.`, {
-    writtenValue: DEFAULT_WORD,
+  add(`The writer sends ${quoteWord(FIRST)} as redo, and never as a page.`, {
+    writtenValue: FIRST,
     batchesSent: { min: 1 },
     copies: 6,
   });
   await stepTo('step.quorum');
-  add('Four acks make it durable. The commit does not wait for the other two.', {
-    acks: 4,
-    isDurable: true,
-    showsCount: 4,
-  });
+  add('Four acks are enough to commit.', { acks: 4, isDurable: true, showsCount: 4 });
 }
 
 async function read({ stepTo, add, press, controls, shownCaption }: Author): Promise<void> {
   await stepTo('step.committed');
   await press(() => controls.readBack());
   await stepTo('read.reconstructed');
-  add('Read: the replica asks one node, which builds the page from an old one and the redo.', {
+  add('For a read, one node applies the redo to its old page.', {
     ...shownCaption().claim,
-    showsBuiltValue: DEFAULT_WORD,
+    showsBuiltValue: FIRST,
   });
   await stepTo('result.kept');
-  add(`The client reads ${WORD}. One reply is enough: a read needs no quorum.`, {
+  add(`The replica gets that page, and returns ${quoteWord(FIRST)}.`, {
+    valueRead: FIRST,
+    queries: { instance: 'R1', fromStorage: { min: 1 } },
+  });
+  await press(() => controls.readAgain());
+  await stepTo('result.cache-hit');
+  add('The next read is a cache hit. It reaches no storage node.', {
     ...shownCaption().claim,
-    valueRead: DEFAULT_WORD,
+    valueRead: FIRST,
   });
 }
 
+async function loseZone(author: Author): Promise<void> {
+  const { add, act, writeWord, stepTo, press, controls, seekToNote, seekToCaption, wait } = author;
+  await author.stopOtherClients();
+  await act({ op: 'crash-zone', az: 'C' });
+  // The replica then evicts the row's page, so a later read must ask storage.
+  await wait(millis(200));
+  await writeWord(ORDER_ID, SECOND);
+  await stepTo('step.quorum');
+  add(`A whole zone is down. Four copies still commit ${quoteWord(SECOND)}.`, {
+    zoneDown: 'C',
+    liveSegments: 4,
+    writtenValue: SECOND,
+    acks: 4,
+    isDurable: true,
+    showsCount: 4,
+  });
+  await stepTo('step.committed');
+  await act({ op: 'crash', target: 'B2' });
+  await writeWord(ORDER_ID, THIRD);
+  await stepTo('step.stuck-on-acks');
+  add(`One more node fails. Three acks cannot commit ${quoteWord(THIRD)}.`, {
+    zoneDown: 'C',
+    down: ['B2'],
+    writtenValue: THIRD,
+    acks: 3,
+    isCommitted: false,
+    showsCount: 3,
+  });
+  author.leaveSteps();
+  await press(() => controls.showRead());
+  await stepTo('result.not-word');
+  add(`No commit is lost: a read still gets ${quoteWord(SECOND)} from storage.`, {
+    liveSegments: 3,
+    hasCurrentSegment: true,
+    keepsCommits: true,
+    valueRead: SECOND,
+    queries: { instance: 'R1', fromStorage: { min: 2 } },
+  });
+  await act({ op: 'restore', target: 'B2' });
+  await act({ op: 'restore-zone', az: 'C' });
+  await seekToNote('gossip-asked');
+  const gossipUs = await seekToCaption('cluster.gap-filled', 'gossip-filled');
+  add(
+    'The nodes return, and copy what they missed from their peers.',
+    { liveSegments: 6, hasFilledGap: true, keepsCommits: true },
+    gossipUs,
+  );
+}
+
 async function failOver(author: Author): Promise<void> {
-  const { add, act, press, controls, seekToNote, seekToward, stepTo } = author;
+  const { add, act, press, controls, seekToNote, seekToward, stepTo, wait } = author;
+  // The waiting write commits, and the last node catches up.
+  await wait(millis(200));
   await act({ op: 'crash', target: 'W' });
   await seekToward('failover', 0.5);
-  add(`Fail over: the writer crashes, and writes stop. Storage still has ${WORD}.`, {
+  add(`The writer crashes. Storage still has its last commit, ${quoteWord(THIRD)}.`, {
+    isCommitted: true,
     down: ['W'],
     hasWriter: false,
     keepsCommits: true,
+    writtenValue: THIRD,
     segmentsWithWrite: 6,
   });
-  await seekToNote('recovery-points');
-  add(
-    'The replica is the next writer. It replays nothing: it only asks storage how far the log is durable.',
-    {
-      recovering: 'R1',
-      recoveryKeepsWrite: true,
-    },
-  );
   await seekToNote('volume-opened');
   await press(() => controls.showRead());
   await stepTo('result.word');
-  add(`The new writer is open, on the same storage. ${WORD} has survived.`, {
+  add(`The replica becomes the writer, and ${quoteWord(THIRD)} has survived.`, {
     writer: 'R1',
-    valueRead: DEFAULT_WORD,
+    valueRead: THIRD,
     keepsCommits: true,
   });
+}
+
+async function compareFailovers({ stepTo, add, shownCaption }: Author): Promise<void> {
+  await stepTo('faster.load');
+  add('Under load, MySQL’s backlog of redo peaks high. Aurora’s stays low.', shownCaption().claim);
+  await stepTo('faster.opened');
+  const { claim } = shownCaption();
+  add(
+    'Both crash at that peak. MySQL replays until it opens, and Aurora has nothing to replay.',
+    claim,
+    seconds(claim.mysql?.replaySeconds ?? 0),
+  );
 }
 
 const groupsOn = ({ groups }: ReturnType<Author['view']>, node: string) =>
   groups.flatMap(({ id, segments }) => (segments.some(({ host }) => host === node) ? id : []));
 
-/** Destroys a node's disk as a write to it starts, and stops when that write has committed. */
-async function destroyDisk({ act, view, seekToNote }: Author, target: string): Promise<void> {
-  const groups = groupsOn(view(), target);
-  await seekToNote(
-    'mtr-closed',
-    (note) =>
-      note.type === 'mtr-closed' && note.records.every(({ group }) => groups.includes(group)),
-  );
-  await act({ op: 'lose', target });
-  await seekToNote('commit-returned');
+async function writeAtScale({ add, view, stepTo, leaveSteps }: Author): Promise<void> {
+  const [groups, nodes] = [view().groups.length, view().hosts.length];
+  expect(groups * GROUP_GB).toBe(1_000);
+  await stepTo('step.committed');
+  leaveSteps();
+  add(`At 1\u00a0TB, only six of ${nodes} nodes get the redo for ${quoteWord(FIRST)}.`, {
+    groups,
+    storageNodes: nodes,
+    writtenValue: FIRST,
+    writtenGroups: 1,
+    recipients: 6,
+  });
 }
 
-/** Moves to near the end of a repair's copying. Returns how long that has taken, and the nodes that receive a copy. */
-async function seekIntoCopying({ view, seekToNote, seekToward }: Author) {
+async function repair(author: Author): Promise<void> {
+  const { add, act, view, seek, seekToNote, seekToward, stopOtherClients, wait } = author;
+  // The six nodes of a write would draw the eye from the disk.
+  await seek(START_POSITION);
+  await stopOtherClients();
+  const groups = view().groups.length;
+  const node = 'B5';
+  const damaged = groupsOn(view(), node);
+  await act({ op: 'lose', target: node });
+  await wait(millis(2));
+  add(`A disk dies. ${damaged.length} of the ${groups} protection groups lose one copy each.`, {
+    groups,
+    destroyed: [node],
+    damagedGroups: damaged,
+    canWrite: true,
+  });
   await seekToNote('membership');
   const copiedUs = await seekToward('hydrated', NEARLY_ARRIVED);
   const places = view().groups.flatMap((group) => group.places);
-  return { copiedUs, spares: places.flatMap(({ replacement }) => replacement?.host ?? []) };
-}
-
-/** Returns how long the copying took. */
-async function heal(author: Author): Promise<Micros> {
-  const { add, act, view, seekToNote, seekToCaption, shownCaption } = author;
-  // A writer that stays down would draw the eye from the disk.
-  await act({ op: 'restore', target: 'W' });
-  while (view().instances.some(({ state }) => state !== 'open')) await seekToNote('replied');
-  await destroyDisk(author, 'C1');
+  const spares = new Set(places.flatMap(({ replacement }) => replacement?.host ?? []));
+  expect(spares.size).toBe(damaged.length);
   add(
-    'Heal: the old writer returns as a replica. Then a disk is destroyed, and writes go on with five copies.',
-    {
-      destroyed: ['C1'],
-      liveSegments: 5,
-      isCommitted: true,
-    },
-  );
-  const { copiedUs, spares } = await seekIntoCopying(author);
-  const copyingUs = copiedUs + (await seekToCaption('repair.done', 'membership-adopted'));
-  expect(shownCaption().headline).toContain(`${spares} has replaced C1`);
-  add(
-    `Aurora copies the data to a spare node, ${spares}, until six copies have ${WORD} again.`,
-    { members: spares, liveSegments: 6, repairs: 0, keepsCommits: true },
-    copyingUs,
-  );
-  return copyingUs;
-}
-
-async function compareFailovers({ stepTo, add, shownCaption }: Author): Promise<void> {
-  await stepTo('faster.load');
-  add(
-    'Beside MySQL: each Aurora node applies its own copy of the redo. MySQL’s disks cannot, so a crash leaves their pile to one server.',
-    shownCaption().claim,
-  );
-  await stepTo('faster.replay');
-  add(
-    'Both writers crash. After equal waits, Aurora opens. In MySQL, one server must first replay the whole pile.',
-    shownCaption().claim,
-  );
-}
-
-async function repairTerabyte(author: Author, oneCopyUs: Micros): Promise<void> {
-  const { add, view, seekToCaption } = author;
-  const node = 'B5';
-  const damaged = groupsOn(view(), node);
-  const [count, groups] = [damaged.length, view().groups.length];
-  expect(groups * GROUP_GB).toBe(1_000);
-  await destroyDisk(author, node);
-  add(
-    `At 1\u00a0TB, storage is ${groups} groups of six copies. A destroyed disk costs ${count} groups a copy, but they still commit.`,
-    { groups, destroyed: [node], damagedGroups: damaged, isCommitted: true },
-  );
-  const { copiedUs, spares } = await seekIntoCopying(author);
-  expect(new Set(spares).size).toBe(count);
-  add(
-    `After a wait, all ${count} groups copy at once, each from its own nodes. That takes as long as one copy did.`,
-    { up: spares, canWrite: true, isStalled: false },
+    `${spares.size} other nodes rebuild those copies, in parallel.`,
+    { up: [...spares], canWrite: true },
     copiedUs,
   );
-  const restUs = await seekToCaption('repair.done', 'membership-adopted');
-  expect((copiedUs + restUs) / oneCopyUs).toBeCloseTo(1, 1);
-  add(
-    'No commit is lost. In short: the writer sends only redo. Storage builds the pages, outlives the writer, and heals itself.',
-    { holders: spares, damagedGroups: [], keepsCommits: true },
-    restUs,
-  );
 }
 
+/** Returns to the first picture, with the whole path of the word in it. */
+async function close(author: Author): Promise<void> {
+  const { add, seek, stepTo, press, controls, leaveSteps } = author;
+  await seek(HOME_START_POSITION);
+  await stepTo('step.committed');
+  await press(() => controls.readBack());
+  await stepTo('result.kept');
+  leaveSteps();
+  add('The log is the database. The writer sends redo, and storage does the rest.', {
+    liveSegments: 6,
+    writtenValue: FIRST,
+    segmentsWithWrite: 6,
+  });
+}
+
+/** Each run, with the parts that take place in it. */
+const RUNS = [
+  [HOME_FRAGMENT, write, read, loseZone, failOver],
+  ['#q=failover', compareFailovers],
+  [TERABYTE_FRAGMENT, writeAtScale],
+  [TERABYTE_FRAGMENT, repair],
+  [HOME_FRAGMENT, close],
+] as const;
+
 export async function writeTalk(): Promise<Tour> {
-  const small = await openAuthor(HOME_FRAGMENT);
-  for (const part of [write, read, failOver]) await part(small);
-  const oneCopyUs = await heal(small);
-  const both = await openAuthor('#q=failover');
-  await compareFailovers(both);
-  const large = await openAuthor(TERABYTE_FRAGMENT);
-  await repairTerabyte(large, oneCopyUs);
-  const moments = [small, both, large].flatMap((each) => each.moments);
+  const moments = [];
+  for (const [link, ...parts] of RUNS) {
+    const author = await openAuthor(link);
+    for (const part of parts) await part(author);
+    moments.push(...author.moments);
+  }
   return { title: 'How Amazon Aurora works', moments };
 }

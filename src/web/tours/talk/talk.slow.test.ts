@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { createTestApp, type TestApp } from '../../../app/app.testkit.ts';
 import { nextTask } from '../../../app/clock/next-task.ts';
+import { COPIED_TALK_FRAGMENT } from '../../../app/tours/tour.testkit.ts';
 import { momentRouteOf } from '../../../app/url/tour-route.ts';
 import { TALK_FRAGMENT } from '../../../scenario/tours/talk.ts';
 import { packTour } from '../../../scenario/tours/tour-link.ts';
@@ -43,7 +44,9 @@ async function arriveAt(test: TestApp, index: number): Promise<number> {
 
 describe('the talk', () => {
   it('is what its script makes of the current engine', async () => {
-    const packed = packTour(await writeTalk());
+    const talk = await writeTalk();
+    expect(talk.moments.length).toBeLessThanOrEqual(18);
+    const packed = packTour(talk);
     await expect(`${JSON.stringify({ packed })}\n`).toMatchFileSnapshot(
       '../../../scenario/prebuilt/talk.json',
     );
@@ -58,8 +61,10 @@ describe('the talk', () => {
       if ((await arriveAt(test, index)) < 10) cuts.push(stateOf(test).tour.moments[index]?.caption);
     }
     expect(cuts).toEqual([
-      expect.stringMatching(/^Beside MySQL/),
+      expect.stringMatching(/^Under load, MySQL/),
       expect.stringMatching(/^At 1\sTB/),
+      expect.stringMatching(/^A disk dies/),
+      expect.stringMatching(/^The log is the database/),
     ]);
   });
 
@@ -72,6 +77,17 @@ describe('the talk', () => {
         for (let frame = 0; frame < frames; frame++) await nextFrame(test);
       }
       await arriveAt(test, direction === 1 ? last : 0);
+    }
+  });
+
+  it('leaves a copy of an earlier talk its own moments', async () => {
+    const test = await createTestApp({ hash: COPIED_TALK_FRAGMENT, reducedMotion: true });
+    const { moments } = stateOf(test).tour;
+    expect(moments).toHaveLength(15);
+    expect(moments[8]?.caption).toMatch(/^Heal: the old writer returns/);
+    for (const index of moments.keys()) {
+      await arriveAt(test, index);
+      click(test, 1);
     }
   });
 

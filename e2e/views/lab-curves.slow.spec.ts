@@ -24,7 +24,7 @@ test('Search opens the recovery experiment, whose data points and cross-check ar
   await page.getByRole('option', { name: /How long does recovery take/ }).click();
   await page.getByRole('combobox', { name: 'Seeds' }).selectOption('1');
   await expectEventually(
-    page.getByText(/^With 40 times the log, Aurora’s recovery time goes/),
+    page.getByText(/^With 40 times the log, mirrored MySQL’s recovery takes \d+ times as long/),
   ).toBeVisible();
   await page.getByRole('group', { name: /^Recovery/ }).focus();
   await page.keyboard.press('End');

@@ -37,10 +37,12 @@ function printRow(name: string, database: 'aurora' | 'mysql', logMb: number, isI
       outages.map(({ records }) => records),
       0,
     ),
-    formatSpread(
-      outages.map(({ recoveryUs }) => recoveryUs / millis(1)),
-      0,
-    ),
+    database === 'aurora'
+      ? 'Nothing to replay'
+      : formatSpread(
+          outages.map(({ recoveryUs }) => recoveryUs / millis(1)),
+          0,
+        ),
     formatSpread(
       outages.map(({ outageUs }) => outageUs / seconds(1)),
       1,

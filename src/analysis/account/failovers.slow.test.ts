@@ -34,7 +34,7 @@ it('gives one length for a stop that begins after a requested failover has ended
   expect(stops.map(({ fromUs, toUs }) => plain(formatSpan(toUs - fromUs)))).toEqual(['103 ms']);
   expect(summary).toMatch(/^Writes stopped for 103 ms.*Reads now go to W\.$/);
   expect(lines[1]).toMatch(
-    /^Recovery [\d.]+ ms\. Writes resumed after a stop of 103 ms\. Reads moved to W, once it had restarted as a replica\.$/,
+    /^Nothing to replay\. Writes resumed after a stop of 103 ms\. Reads moved to W, once it had restarted as a replica\.$/,
   );
   expect(read(run, 2_000).lines[1]).toMatch(/Reads stayed at R1\.$/);
 });

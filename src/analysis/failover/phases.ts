@@ -4,6 +4,7 @@
  * has phases too, which share those words.
  */
 import { rollups, sort, sum } from 'd3-array';
+import { isInstanceId } from '../../sim/aurora/volume/topology.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import { comparePositions, type Micros, type Position } from '../../sim/engine/time.ts';
 import { formatSpan } from '../../text/span.ts';
@@ -44,6 +45,8 @@ export interface Phase extends Period {
   readonly at: Position;
   /** In a requested failover, the old writer can keep committing until its successor fences it. */
   readonly hasWriter?: boolean;
+  /** Takes the place of its name and its length on a timeline. */
+  readonly label?: string;
 }
 
 /** Lasts until a writer is open, which can be the same instance as before. */
@@ -199,16 +202,30 @@ export function describePhase({
   fromUs,
   toUs,
   isOpen,
-}: Period & Pick<Phase, 'kind'>): string {
+  label,
+}: Period & Pick<Phase, 'kind' | 'label'>): string {
+  if (label) return label;
   if (fromUs === toUs) return PHASE_NAMES[kind];
   const length = formatSpan(toUs - fromUs);
   return isOpen ? `${PHASE_NAMES[kind]}, ${length} so far` : `${PHASE_NAMES[kind]} ${length}`;
 }
 
+export const NO_REPLAY = 'nothing to replay';
+
+/**
+ * True of Aurora's recovery, unless a fault has held it up. Only MySQL's is scaled up to a real
+ * database's, so these milliseconds must not stand beside its seconds.
+ */
+const isUnscaled = ({ kind, instance, fromUs, toUs, isOpen }: Phase): boolean =>
+  kind === 'recovery' && isInstanceId(instance) && !isOpen && toUs - fromUs < 1e6;
+
+export const withoutUnscaledTime = (phase: Phase): Phase =>
+  isUnscaled(phase) ? { ...phase, label: NO_REPLAY } : phase;
+
 /** A failover whose successors keep failing has more phases than a sentence can hold. */
 const MAX_LISTED = 6;
 
-/** Such as "noticing 6.6 s, restarting 11 s, recovery 4.9 ms". */
+/** Such as "noticing 6.6 s, restarting 11 s, nothing to replay". */
 export function describePhases(phases: readonly Phase[]): string {
   const last = phases.at(-1);
   if (last?.isOpen && last.fromUs === last.toUs)
@@ -223,6 +240,8 @@ export function describePhases(phases: readonly Phase[]): string {
   const list =
     phases.length > MAX_LISTED
       ? totals.map(([kind, us]) => `${PHASE_NAMES[kind]} ${formatSpan(us)} in all`).join(', ')
-      : phases.map((each) => describePhase({ ...each, isOpen: false })).join(', ');
+      : phases
+          .map((each) => describePhase({ ...withoutUnscaledTime(each), isOpen: false }))
+          .join(', ');
   return last?.isOpen ? `${list} so far` : list;
 }

@@ -79,7 +79,7 @@ describe('after three kills, a restart and a failover', () => {
   it('has the failover’s phases, in the list’s words', () => {
     const { phases, description } = tracksOf(account);
     const words = phases.map(({ labels }) => labels[0]).join(', ');
-    expect(plain(words)).toMatch(/^noticing 6\.5 s, restarting 11 s, recovery [\d.]+ ms$/);
+    expect(plain(words)).toMatch(/^noticing 6\.5 s, restarting 11 s, nothing to replay$/);
     const entry = account.entries.find(({ key }) => key.startsWith('failover'));
     for (const text of [entry?.consequence, description])
       expect(text?.toLowerCase()).toContain(words);

@@ -8,7 +8,7 @@ import { formatSpan } from '../../text/span.ts';
 import type { Account } from '../account/account.ts';
 import type { Piece } from '../account/clients/pieces.ts';
 import type { Period } from '../account/machines/machine.ts';
-import { describePhase, PHASE_NAMES, phasesOf } from '../failover/phases.ts';
+import { describePhase, PHASE_NAMES, phasesOf, withoutUnscaledTime } from '../failover/phases.ts';
 import type { PixelOf } from './columns.ts';
 import { buildCommitTrack, type CommitTrack } from './commit-time.ts';
 import { type CopiesStep, copiesStepsOf } from './copies.ts';
@@ -52,7 +52,10 @@ export function buildTracks(account: Account, untilUs: Micros, pixelOf: PixelOf)
     outages: outagesOf(account),
     phases: phasesOf(account)
       .filter(({ kind, isOpen }) => kind !== 'reconnecting' || isOpen)
-      .map((each) => ({ ...each, labels: [describePhase(each), PHASE_NAMES[each.kind]] })),
+      .map((each) => ({
+        ...each,
+        labels: [describePhase(withoutUnscaledTime(each)), PHASE_NAMES[each.kind]],
+      })),
     commits: buildCommitTrack(account, untilUs, pixelOf),
     copies,
     lostCount: account.outcomes.lost,

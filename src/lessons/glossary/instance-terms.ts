@@ -146,7 +146,7 @@ export const INSTANCE_TERMS = {
   checkpoint: {
     term: 'Checkpoint',
     definition:
-      'The point in MySQL’s redo log up to which every change is in the pages on disk. Writing pages moves it forward and frees log space, and after a crash MySQL replays everything that follows it.',
+      'The point in MySQL’s redo log up to which every change is in the pages on disk. InnoDB writes pages in the background, which moves it forward, and after a crash it replays the backlog that follows it.',
     source: citeSigmod2017('4.3'),
     demoLink: '#q=failover',
   },

@@ -285,7 +285,8 @@ export interface Question {
   readonly hasFixedZoom?: true;
   /**
    * Set if the question's only slider chooses among runs. Links store its value under `key`, in place
-   * of `set`. Going back resets it, because each earlier step has its own run.
+   * of `set`. Going back resets it, because each earlier step has its own run. Any of those runs tests
+   * the prediction.
    */
   readonly runSlider?: { readonly key: string; readonly values: readonly number[] };
   readonly chapter?: ChapterPlace;

@@ -13,6 +13,8 @@ import { loadScenarioInput } from './input.ts';
 import { createProgressReporter } from './long-running/progress.ts';
 import type { CommandNamed } from './program.ts';
 
+const UNSCALED_RECOVERY =
+  'Only MySQL’s recovery is scaled up to a real database’s, so the two times do not compare. Aurora has nothing to replay, and its paper reports generally under 10 s.';
 const APPLICATION_WARNING =
   'The application sends requests only to Aurora, so the two systems have different loads.';
 
@@ -42,6 +44,6 @@ export function executeCompareCommand(command: CommandNamed<'compare'>) {
   const unfair = findUnfairMatch(run, untilUs);
   if (unfair) warnings.push(unfairMatchRemark(unfair));
   if (report.aurora.recoveryUs.length + report.mysql.recoveryUs.length > 0)
-    warnings.push(failoverTimesCaveat(run.scenario.config.engine));
+    warnings.push(failoverTimesCaveat(run.scenario.config.engine), UNSCALED_RECOVERY);
   return ok({ report, remarks: [...remarks, ...warnings] });
 }

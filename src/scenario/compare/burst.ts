@@ -32,7 +32,7 @@ export const burstAct = (perSecond: number, appliers: number): BurstAct => ({
 
 /** The sizes of MySQL's redo log to choose from. The middle one is its default. */
 export const LOG_SIZES_MB = [64, 256, 1_000] as const;
-export const CRASH_BURST_RATE = 1_500;
+const CRASH_BURST_RATE = 1_500;
 /** The crash comes before the burst ends, because MySQL empties its log soon after that. */
 export const CRASH_AFTER_US: Micros = millis(450);
 /** Compare chooses the moment of the crash between this time and the burst's end (see `backlog-peak.ts`). */

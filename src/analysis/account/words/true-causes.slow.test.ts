@@ -114,7 +114,7 @@ describe('a figure keeps its caveat', () => {
   ])('which is only DNS in %s, whose successor restarts', (_, run, gist) => {
     const { id, caveat, column, detail, caveats } = read(run, 18_500);
     expect([id, caveat]).toEqual([`summary.${gist}`, DNS_DELAY_TEXT]);
-    expect(detail).toMatch(/estarting 11 s, recovery [\d.]+ ms\./);
+    expect(detail).toMatch(/estarting 11 s, nothing to replay\./);
     expect(column.match(/DNS|under 60/g)).toEqual(['DNS']);
     expect(caveats).toEqual(gist === 'resumed' ? ['not counting DNS (about 10 s)'] : []);
   });

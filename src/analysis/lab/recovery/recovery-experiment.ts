@@ -13,7 +13,6 @@ import {
   type CurvesReport,
   crossCheckCurves,
   curveEndpoints,
-  formatThreeSignificantDigits,
   mean,
   summarizeSeeds,
 } from '../curves/curves-report.ts';
@@ -71,20 +70,17 @@ const buildCurve = (system: System, params: RecoveryParams, points: RecoveryPoin
   }),
 });
 
-function describeRange(curve: Curve): string {
+/** Only MySQL's times are scaled up to a real database's, so the answer compares their growth. */
+function describeGrowth(curve: Curve): string {
   const [first, last] = curveEndpoints(curve);
-  const [unit, unitMs] = first.simulated < 1_000 ? ['ms', 1] : ['s', 1_000];
-  const [from, to] = [first, last].map(({ simulated }) =>
-    formatThreeSignificantDigits(simulated / unitMs),
-  );
-  return `from ${from} to ${to} ${unit}`;
+  return `${formatNumber(last.simulated / first.simulated, { minimumSignificantDigits: 2, maximumSignificantDigits: 2 })} times as long`;
 }
 
 const BASIS_TEXT = {
   log: `The writer crashes at ${WRITES_PER_SECOND} writes per second, on a volume of ${GROUP_COUNTS[0]} protection groups. MySQL’s checkpoints are disabled, so it replays the whole redo log.`,
   volume: `The writer crashes after ${TRANSACTION_COUNTS[0]} writes. In this model, recovery reads undo pages from every protection group: Aurora from many storage nodes, MySQL from one volume.`,
 };
-const CAVEATS_TEXT = `A record stands for ${formatNumber(RECORD_MB, { maximumSignificantDigits: 2 })} MB of redo, which MySQL replays at ${REPLAY_BYTES_PER_SECOND / BYTES_PER_MB} MB per second. That rate and the time per hop are estimates, so compare the shapes of the curves, not the times. Failure detection, the restart and DNS are not included. Aurora’s published recovery time is generally under 10 s (SIGMOD’17 §4.3). ${PUBLISHED_FAILOVER_TEXT}`;
+const CAVEATS_TEXT = `A record stands for ${formatNumber(RECORD_MB, { maximumSignificantDigits: 2 })} MB of redo, which MySQL replays at ${REPLAY_BYTES_PER_SECOND / BYTES_PER_MB} MB per second. That rate is an estimate, and only MySQL’s recovery is scaled up like this, so compare the shapes of the curves, not the times. Failure detection, the restart and DNS are not included. Aurora’s published recovery time is generally under 10 s (SIGMOD’17 §4.3). ${PUBLISHED_FAILOVER_TEXT}`;
 const CALCULATION_TEXT =
   'The calculation adds up single hops for Aurora: six round trips that each wait for the slowest response. It ignores that Aurora retries a slow read on a second segment, which helps when there are few storage nodes. For MySQL, it divides the log’s size by the replay rate.';
 /** The tolerance is wide because the mean of only a few seeds is noisy. */
@@ -97,7 +93,7 @@ function buildReport(params: RecoveryParams, points: RecoveryPoints): CurvesRepo
   ];
   const [first, last] = curveEndpoints(aurora);
   return {
-    answer: `With ${last.x / first.x} times the ${params.over}, Aurora’s recovery time goes ${describeRange(aurora)}, and mirrored MySQL’s ${describeRange(mysql)}.`,
+    answer: `With ${last.x / first.x} times the ${params.over}, mirrored MySQL’s recovery takes ${describeGrowth(mysql)}. Aurora has nothing to replay, and takes ${describeGrowth(aurora)}.`,
     kind: 'simulated',
     basis: `${BASIS_TEXT[params.over]} ${CAVEATS_TEXT}`,
     check: crossCheckCurves([aurora, mysql], CALCULATION_TEXT, TOLERANCE_PERCENT),

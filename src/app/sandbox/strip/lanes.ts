@@ -3,7 +3,7 @@ import type { Stretch, Success } from '../../../analysis/account/clients/experie
 import type { MysqlAccount } from '../../../analysis/account/mysql/mysql-account.ts';
 import { findUnstated } from '../../../analysis/account/stated-caveats.ts';
 import { listFailures } from '../../../analysis/account/words/read-routes.ts';
-import type { Phase } from '../../../analysis/failover/phases.ts';
+import { type Phase, withoutUnscaledTime } from '../../../analysis/failover/phases.ts';
 import type { FirstRequest } from '../../../analysis/metrics/first-requests.ts';
 import type { AppendLog } from '../../../sim/engine/containers/append-log.ts';
 import type { Micros, Position } from '../../../sim/engine/time.ts';
@@ -99,10 +99,12 @@ export function listLanes(
   const lanes = accounts.flatMap((account, k): Lane[] => {
     const name = nameOf(mysql && 'Aurora', k);
     const reads = showsReads ? readsLaneOf(account, readsName) : null;
+    const writes = withSelectedPhases(account, selection);
     const lane: Lane = {
       name,
       requests: 'writes',
-      ...withSelectedPhases(account, selection),
+      ...writes,
+      ...(mysql && { phases: writes.phases.map(withoutUnscaledTime) }),
       successes: account.commits,
       isTall: !reads && !mysql && repair.length === 0,
     };

@@ -8,6 +8,7 @@ import { computeAccount } from '../../../analysis/account/compute-account.ts';
 import type { MysqlAccount } from '../../../analysis/account/mysql/mysql-account.ts';
 import { RunRecording } from '../../../analysis/account/run-recording.ts';
 import { kill } from '../../../analysis/account/without/without.testkit.ts';
+import { describePhase } from '../../../analysis/failover/phases.ts';
 import { createWorld } from '../../../scenario/open.ts';
 import { endOfInstant, millis } from '../../../sim/engine/time.ts';
 import { DNS_DELAY_TEXT } from '../../../text/failover-time.ts';
@@ -55,6 +56,16 @@ describe('a failover on the strip', () => {
     expect(textsOf(writes)).toEqual(
       expect.arrayContaining(['restarting 11 s', 'noticing 6.6 s', 'recovery 4.9 ms →']),
     );
+  });
+
+  it('does not set those milliseconds against MySQL’s replay', () => {
+    const account = accountAt(19_000);
+    const [aurora] = listLanes([account], account as unknown as MysqlAccount);
+    expect(aurora?.phases?.slice(0, 3).map(describePhase).map(plain)).toEqual([
+      'noticing 6.6 s',
+      'restarting 11 s',
+      'nothing to replay',
+    ]);
   });
 
   it('does not widen Aurora’s first write while MySQL still replays', () => {
@@ -106,7 +117,7 @@ describe('a failover on the strip', () => {
 
   it('has a text alternative', () => {
     expect(describeTime(accountAt(19_000), millis(9_000)).slice(1).map(plain)).toEqual([
-      'writes: stopped for 18 s, not counting DNS (about 10 s): noticing 6.6 s, restarting 11 s, recovery 4.9 ms, reconnecting 167 ms',
+      'writes: stopped for 18 s, not counting DNS (about 10 s): noticing 6.6 s, restarting 11 s, nothing to replay, reconnecting 167 ms',
       'reads: stopped for 11 s',
     ]);
   });

@@ -26,7 +26,7 @@ interface PhaseBox extends Box {
   readonly phase: Phase;
 }
 
-const figureOf = ({ fromUs, toUs }: Phase): string => formatSpan(toUs - fromUs);
+const figureOf = ({ fromUs, toUs, label }: Phase): string => label ?? formatSpan(toUs - fromUs);
 const briefLabelOf = (phase: Phase): string => describePhase({ ...phase, isOpen: false });
 
 /** The clients' reconnection is usually brief, and then needs no label. */
@@ -111,7 +111,10 @@ export function layOutPhaseNames(
 ): readonly Box[] {
   const unnamed = rows.filter(
     (box): box is PhaseBox =>
-      'phase' in box && !!box.text && !box.text.includes(PHASE_NAMES[box.phase.kind]),
+      'phase' in box &&
+      !box.phase.label &&
+      !!box.text &&
+      !box.text.includes(PHASE_NAMES[box.phase.kind]),
   );
   const names: Box[] = [];
   for (const { phase, left, right } of unnamed) {

@@ -7,12 +7,12 @@ import type {
 } from '../../../analysis/failover/model.ts';
 import { formatRedo } from '../../../text/redo-size.ts';
 import { after, drawLabel } from '../compare/clusters/label.ts';
+import { drawMark, drawPile } from '../compare/clusters/pile.ts';
 import { bottom, center, clamp, interpolatePoint, right } from '../drawing/geometry.ts';
 import { drawGlyph } from '../drawing/glyphs.ts';
 import type { Pen } from '../drawing/pen.ts';
-import { drawMark, drawMarks, markCount } from './backlog.ts';
 import { drawBand, drawPlate, drawStoredPage } from './band.ts';
-import type { FailoverLayout, RowLayout } from './layout.ts';
+import { type FailoverLayout, markCount, type RowLayout } from './layout.ts';
 import { auroraText } from './side-text.ts';
 import {
   BURST_TRIP_US,
@@ -58,7 +58,7 @@ function drawNode(
   const grid = { ...layout.grid, markPx: Math.min(layout.grid.markPx, box.h - 3) };
   const bytes = pile.records * recordBytes;
   const count = Math.min(markCount(bytes), grid.columns);
-  drawMarks(pen, 'redo', grid, log, [0, count], colors.ack);
+  drawPile(pen, grid, log, count);
   const line = after(log, count * grid.pitchX + 6);
   const style = { face: face(14, 600), align: 'right' } as const;
   if (served) {

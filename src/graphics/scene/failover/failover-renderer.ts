@@ -10,10 +10,9 @@ import type { Pen } from '../drawing/pen.ts';
 import type { DiagramRenderer } from '../lesson-diagrams/diagram.ts';
 import { createLayeredRenderer } from '../lesson-diagrams/layered-renderer.ts';
 import { drawAurora, drawAuroraFlow, drawRecoveryFlow } from './aurora-band.ts';
-import { MARK_BYTES } from './backlog.ts';
 import { drawBandGround } from './band.ts';
 import { describeFailover } from './description.ts';
-import { type FailoverLayout, layOutFailover } from './layout.ts';
+import { type FailoverLayout, layOutFailover, MARK_BYTES } from './layout.ts';
 import { drawLogSpace, drawMysql, drawMysqlFlow, drawReplayClock } from './mysql-band.ts';
 import { drawOutages, drawParagraph, PUBLISHED_TIMES } from './outage-chart.ts';
 

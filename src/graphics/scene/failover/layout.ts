@@ -1,10 +1,10 @@
 /** Places two bands with the same columns, Aurora's above MySQL's, and the outages below them. */
 import { font } from '../cluster/marks.ts';
+import type { MarkGrid } from '../compare/clusters/pile.ts';
 import type { Rect } from '../drawing/display-list.ts';
 import { bottom, clamp, insetRect, rect, right } from '../drawing/geometry.ts';
 import type { QuestionViewport } from '../lesson-diagrams/question-viewport.ts';
 import type { CanvasFont } from '../theme/fonts.ts';
-import type { MarkGrid } from './backlog.ts';
 
 export interface Metrics {
   readonly isNarrow: boolean;
@@ -47,8 +47,12 @@ export interface FailoverLayout extends Metrics {
 const DESIGN = { w: 1_160, h: 620 };
 const MIN_TEXT_PX = 12;
 const NODE_COUNT = 6;
+/** The redo that a mark stands for, on both sides. */
+export const MARK_BYTES = 10e6;
+/** A last, partial mark is drawn whole, so that only an empty backlog looks empty. */
+export const markCount = (bytes: number): number => Math.ceil(bytes / MARK_BYTES);
 /** The marks of the largest log. */
-const MAX_MARKS = 100;
+const MAX_MARKS = markCount(1e9);
 
 /** The shares of the writer, a gap, storage, a gap and the target. */
 const WIDE_COLUMNS = [0.135, 0.065, 0.52, 0.085, 0.195];

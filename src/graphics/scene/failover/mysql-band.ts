@@ -3,12 +3,12 @@ import type { MysqlRecording, MysqlState, Side } from '../../../analysis/failove
 import { formatRedo } from '../../../text/redo-size.ts';
 import { textColor } from '../cluster/marks.ts';
 import { drawLabel } from '../compare/clusters/label.ts';
+import { drawMark, drawMarks, drawPile } from '../compare/clusters/pile.ts';
 import { center } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { blend } from '../theme/color.ts';
-import { drawMark, drawMarks, markCount } from './backlog.ts';
 import { drawBand, drawFigure, drawPlate, drawStoredPage } from './band.ts';
-import type { FailoverLayout } from './layout.ts';
+import { type FailoverLayout, markCount } from './layout.ts';
 import { formatSeconds, mysqlText, note } from './side-text.ts';
 import { BURST_TRIP_US, drawWire, flightGrid, flowPoints, wireBetween } from './wires.ts';
 
@@ -55,14 +55,10 @@ export function drawLogSpace(pen: Pen, layout: FailoverLayout, logBytes: number)
 
 function drawDisk(pen: Pen, layout: FailoverLayout, side: Side<MysqlRecording>): void {
   const { disk, grid, face } = layout;
-  const { card, ack } = pen.colors;
   const { pile, isFlushing } = side.state;
   const count = (records: number) => markCount(records * side.recording.recordBytes);
-  const all = count(pile.records + pile.replayed);
-  const replayed = all - count(pile.records);
   drawStoredPage(pen, layout, disk, isFlushing);
-  drawMarks(pen, 'replayed', grid, disk.log, [0, replayed], blend(card, ack, 0.3));
-  drawMarks(pen, 'redo', grid, disk.log, [replayed, all], ack);
+  drawPile(pen, grid, disk.log, count(pile.records), count(pile.records + pile.replayed));
   const { wordings, tone } = describeBacklog(side);
   const style = {
     face: face(layout.isNarrow || disk.figure.h < 24 ? 12 : 22, 700),

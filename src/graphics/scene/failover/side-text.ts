@@ -35,7 +35,7 @@ export const note = (tone: Tone, ...wordings: Wordings): Note => ({ wordings, to
 export const formatSeconds = (us: number): string => `${(us / 1e6).toFixed(1)}\u00a0s`;
 
 /** Returns the failover's result once its target is open. */
-export const resultSoFar = ({
+const resultSoFar = ({
   state,
   recording,
 }: Side<AuroraRecording> | Side<MysqlRecording>): FailoverResult | null =>
@@ -105,10 +105,7 @@ function standbyText(side: Side<MysqlRecording>): CardText {
     return {
       names: ['New primary', 'Primary'],
       figure: note('fail', formatSeconds(result.openUs - result.restartedUs)),
-      notes: [
-        note('ack', 'of replay, then open', 'replay, now open', 'now open'),
-        keptNote(result),
-      ],
+      notes: [note('ack', 'of replay, then open', 'of replay'), keptNote(result)],
     };
   if (status !== 'recovering')
     return {

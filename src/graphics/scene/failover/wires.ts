@@ -2,10 +2,10 @@
 import type { Wordings } from '../../../analysis/cluster/model.ts';
 import { drawArrowhead } from '../cluster/marks.ts';
 import { drawLabel } from '../compare/clusters/label.ts';
+import type { MarkGrid } from '../compare/clusters/pile.ts';
 import type { Point, Rect } from '../drawing/display-list.ts';
 import { interpolatePoint, rect, right } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
-import type { MarkGrid } from './backlog.ts';
 import type { FailoverLayout } from './layout.ts';
 
 export type Wire = readonly [from: Point, to: Point];

@@ -21,7 +21,7 @@ function shownLoad({ step }: Reader) {
 }
 
 const linkTo = ({ run, at }: PositionedRun, ui: LinkUiSettings): string =>
-  encodeLink({ run, at, play: false, title: null, ui: { q: 'failover', ...ui } });
+  `${encodeLink({ run, at, play: false, title: '', ui: { q: 'failover', ...ui } })}&simple=1`;
 
 async function openAtEnd(): Promise<Reader> {
   const reader = await Reader.open('failover');

@@ -13,8 +13,8 @@ import {
 import type { Point, Rect } from '../../drawing/display-list.ts';
 import { bottom, center, clamp, rect, right } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';
-import { drawPile, fitBricks } from '../../drawing/pile.ts';
 import { drawLabel } from './label.ts';
+import { drawPile } from './pile.ts';
 
 export interface CardPlace extends MachinePlace {
   readonly record: Rect;
@@ -131,15 +131,21 @@ export function drawDisk(pen: Pen, disk: MysqlDisk, place: CardPlace, isStale: b
     drawState(pen, note, rect(box.x + 4, bottom(box) - 11, tagWidthPx(disk), 16));
 }
 
+const BACKLOG_GRID = { pitchX: 9, pitchY: 9, markPx: 7 };
+
 /** Fills a disk's card with its log, in the place of the followed row. */
 export function drawBacklog(pen: Pen, { pile, maxRecords }: MysqlBacklog, place: CardPlace): void {
   const { box, name, record } = place;
   const floor = rect(name.x, record.y, right(record) - name.x, bottom(box) - record.y - 5);
-  const grid = fitBricks(floor, maxRecords);
-  const slots = Math.floor(floor.w / grid.pitchX) * Math.floor(floor.h / grid.pitchY);
-  // Whole records per brick would leave much of this small box unused.
-  const recordsPerBrick = Math.max(maxRecords, pile.records + pile.replayed) / Math.max(1, slots);
-  drawPile(pen, floor, { ...grid, recordsPerBrick }, pile);
+  const [columns, rows] = [
+    Math.floor(floor.w / BACKLOG_GRID.pitchX),
+    Math.floor(floor.h / BACKLOG_GRID.pitchY),
+  ];
+  const all = pile.records + pile.replayed;
+  const recordsPerMark = Math.max(1, Math.max(maxRecords, all) / (columns * Math.max(1, rows)));
+  const count = (records: number) => Math.ceil(records / recordsPerMark);
+  const firstLine = { ...floor, h: BACKLOG_GRID.pitchY };
+  drawPile(pen, { ...BACKLOG_GRID, columns }, firstLine, count(pile.records), count(all));
 }
 
 export type HopState = 'idle' | 'done' | 'broken';

@@ -1,5 +1,6 @@
 import type { CommitHistories } from '../../../../analysis/compare/commit-pairs.ts';
 import { commitStatsAt, lastRecoveriesAt } from '../../../../analysis/compare/commit-stats.ts';
+import { NO_REPLAY } from '../../../../analysis/failover/phases.ts';
 import {
   formatLatency,
   formatThreeDigits,
@@ -51,8 +52,9 @@ export function PublishedResults({ getCommits }: { getCommits(): CommitHistories
           ['I/Os per commit, simulated', (side) => formatIos(side, stats[side].ios)],
           ['Disk writes per commit, all copies', (side) => formatIos(side, stats[side].storedIos)],
           [
-            'Last recovery time, simulated',
-            (side) => formatOrDash(recoveries[side], formatLatency),
+            'Last replay, simulated',
+            (side) =>
+              formatOrDash(recoveries[side], side === 'aurora' ? () => NO_REPLAY : formatLatency),
           ],
         ]}
       />
@@ -67,7 +69,10 @@ export function PublishedResults({ getCommits }: { getCommits(): CommitHistories
           than on MySQL.
         </PanelNote>
       ) : null}
-      <PanelNote>Recovery is only the last step of a failover.</PanelNote>
+      <PanelNote>
+        Recovery is only the last step of a failover. The paper reports that Aurora’s generally
+        takes under 10&nbsp;s (§4.3).
+      </PanelNote>
       <PanelNote>{OFFERED_LOAD_CAVEAT}</PanelNote>
       <ButtonGroup name="Other loads">
         {otherLoad ? (

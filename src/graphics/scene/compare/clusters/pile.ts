@@ -1,10 +1,9 @@
-/** Draws redo that no stored page has yet, in one unit on both sides. */
-import { drawChevron, recordTipPx } from '../cluster/marks.ts';
-import type { Point, Rect } from '../drawing/display-list.ts';
-import { center, rect } from '../drawing/geometry.ts';
-import type { Pen } from '../drawing/pen.ts';
-
-export const MARK_BYTES = 10e6;
+/** Draws a backlog of redo as rows of chevrons, each of which can stand for several records. */
+import { drawChevron, recordTipPx } from '../../cluster/marks.ts';
+import type { Point, Rect } from '../../drawing/display-list.ts';
+import { center, rect } from '../../drawing/geometry.ts';
+import type { Pen } from '../../drawing/pen.ts';
+import { blend } from '../../theme/color.ts';
 
 export interface MarkGrid {
   readonly columns: number;
@@ -13,9 +12,6 @@ export interface MarkGrid {
   /** The height of a mark. */
   readonly markPx: number;
 }
-
-/** A last, partial mark is drawn whole, so that only an empty backlog looks empty. */
-export const markCount = (bytes: number): number => Math.ceil(bytes / MARK_BYTES);
 
 export function drawMark(
   pen: Pen,
@@ -44,4 +40,17 @@ export function drawMarks(
     const y = center(firstLine).y + Math.floor(k / columns) * pitchY;
     drawMark(pen, `${name}-${k}`, grid, { x, y }, fill);
   }
+}
+
+/** The marks that a recovery has replayed stay in place, pale. */
+export function drawPile(
+  pen: Pen,
+  grid: MarkGrid,
+  firstLine: Rect,
+  left: number,
+  all = left,
+): void {
+  const { card, ack } = pen.colors;
+  drawMarks(pen, 'replayed', grid, firstLine, [0, all - left], blend(card, ack, 0.3));
+  drawMarks(pen, 'redo', grid, firstLine, [all - left, all], ack);
 }

@@ -15,7 +15,10 @@ import { firstGapEnd, lastMissedLsns } from './healing/catch-up.ts';
 import type { LogColumn, LogMarker, LogModel, LogSpan, Wordings } from './model.ts';
 import { hasTiles } from './tiles/has-tiles.ts';
 import {
+  absorbedLsn,
   findStoredRecord,
+  isSettled,
+  keepsRecord,
   leadingLsns,
   MAX_COLUMNS,
   marksWrites,
@@ -231,11 +234,23 @@ const isHistory = ({ view, options, shows, hides, lsnsPerColumn }: Context): boo
   !hides('values') &&
   !findHostView(view, options.opened?.id ?? null);
 
-/** A value leaves the history once every segment has discarded its record. */
-function historyValue(context: Context, record: LogRecord | undefined) {
-  const isKept =
-    record && context.view.groups[record.group]?.segments.some(({ floor }) => floor < record.lsn);
-  return isKept && isHistory(context) ? rowValueIn(context, record) : undefined;
+/**
+ * Returns a function that gives a record's part in the history. A value leaves it once every page has
+ * absorbed it, so that only newer values follow a page. In a log of writes, its column goes too.
+ */
+function createHistory(context: Context) {
+  if (!isHistory(context)) return () => ({});
+  const absorbed = absorbedLsn(context);
+  const keptLsn = keepsRecord(context) ? context.request.change?.lsn : null;
+  const dropsColumns = marksWrites(context) && !context.hasManyRows;
+  return ({ lsn, group, contents }: KnownRecord) => {
+    const value = rowValueIn(context, contents);
+    if (value !== undefined && lsn <= absorbed && dropsColumns && lsn !== keptLsn) return null;
+    return {
+      value: lsn > absorbed ? value : undefined,
+      isSettled: group !== null && isSettled(context, group, lsn),
+    };
+  };
 }
 
 export function deriveColumns(context: Context): readonly Column[] {
@@ -257,15 +272,19 @@ export function deriveColumns(context: Context): readonly Column[] {
   // Without an axis, nothing would explain a line where a recovery skipped LSNs.
   const marksJumps = !isOneGroup && (context.shows('axis') || !context.hides('recovery details'));
   const folded = foldedLsns(context);
-  const columns = shown.map(({ contents, ...record }, k) => ({
-    ...record,
-    value: historyValue(context, contents),
-    issuedUs: abridged ? null : record.issuedUs,
-    isAnnulled: isRecordAnnulled(view, record.lsn, record.group ?? undefined),
-    followsRecovery: ranges.some(({ upTo }) => record.lsn === upTo + 1),
-    followsJump: marksJumps && record.lsn - (shown[k - 1]?.lsn ?? record.lsn) > 1,
-  }));
-  return columns.filter(({ lsn }) => !folded.includes(lsn));
+  const historyOf = createHistory(context);
+  return shown.flatMap((each, k) => {
+    const [{ contents, ...record }, inHistory] = [each, historyOf(each)];
+    if (!inHistory || folded.includes(record.lsn)) return [];
+    return {
+      ...record,
+      ...inHistory,
+      issuedUs: abridged ? null : record.issuedUs,
+      isAnnulled: isRecordAnnulled(view, record.lsn, record.group ?? undefined),
+      followsRecovery: ranges.some(({ upTo }) => record.lsn === upTo + 1),
+      followsJump: marksJumps && record.lsn - (shown[k - 1]?.lsn ?? record.lsn) > 1,
+    };
+  });
 }
 
 function mtrSpans(columns: readonly Column[]): readonly LogSpan[] {

@@ -19,11 +19,13 @@ import type { LineEntry } from './tiles/line-model.ts';
 import type { VolumeMapModel } from './tiles/map-model.ts';
 import type { VolumeModel } from './tiles/volume-model.ts';
 import type {
-  DiskValue,
+  BuiltValue,
   MemoryValue,
   PageCopy,
   PageMerge,
   RowModel,
+  StoredValue,
+  TimeSpan,
   ValueRecord,
   WordModel,
 } from './value-model.ts';
@@ -84,7 +86,7 @@ export interface ClusterModel {
     readonly to: string;
     readonly label?: string;
   }[];
-  /** What the column to the right of the logs shows. */
+  /** What a node shows beside its log: pages before it, or segments after it. */
   readonly disk: 'pages' | 'segments' | 'all segments' | 'nothing';
   /** Set if the storage nodes are tiles. They then have no logs and no pages. */
   readonly volume?: VolumeModel;
@@ -222,7 +224,10 @@ export interface NodeModel extends MachineModel {
   readonly wire: WireState | null;
   readonly segments: readonly SegmentModel[];
   /** The followed row in the page on this node's disk. */
-  readonly diskValue?: DiskValue | null;
+  readonly diskValue?: StoredValue | null | undefined;
+  readonly builtValue?: BuiltValue | null;
+  /** When the disk starts and ends writing the `queued` records. Null while it is busy with another job. */
+  readonly logWrite?: TimeSpan | null;
   /** The fraction copied so far, while the node is receiving a replacement segment. */
   readonly copied: number | null;
   readonly rebuild: Rebuild | null;
@@ -290,6 +295,8 @@ export interface LogColumn {
   readonly followsJump: boolean;
   /** In a history, the value that the record gives to the followed row. */
   readonly value?: RowValue | undefined;
+  /** In a history, true if it is durable and no running node lacks it, so that a count can stand for it. */
+  readonly isSettled?: boolean;
 }
 
 export interface LogSpan {

@@ -12,8 +12,8 @@ import type { NodeModel, Note, QuorumCount, SegmentModel, WireState } from './mo
 import { DESTROYED_NOTICE, deriveStoppedLog, replacedNotice } from './outage.ts';
 import { deriveRebuild, isReadInView, rebuildNote } from './rebuild.ts';
 import type { ValueRecord } from './value-model.ts';
-import { deriveMerge, hasJustMerged } from './values/page-work.ts';
-import { deriveDiskValue } from './values/pages.ts';
+import { deriveLogWrite, deriveMerge, hasJustMerged } from './values/page-work.ts';
+import { deriveNodeValues } from './values/pages.ts';
 
 /** The parts of the model that a node's row depends on. */
 export interface RowInputs {
@@ -103,7 +103,15 @@ const describedSegment = ({ group, hasRawRecords }: Context, segments: readonly 
 
 type DiskContents = Pick<
   NodeModel,
-  'marks' | 'scl' | 'segments' | 'copied' | 'diskValue' | 'stopped' | 'diskNotice' | 'condition'
+  | 'marks'
+  | 'scl'
+  | 'segments'
+  | 'copied'
+  | 'diskValue'
+  | 'builtValue'
+  | 'stopped'
+  | 'diskNotice'
+  | 'condition'
 >;
 
 const EMPTY_DISK: DiskContents = { marks: null, scl: null, segments: [], copied: null };
@@ -127,8 +135,7 @@ function diskOf(
     segments: segments.map((segment) => segmentModel(context, segment)),
     stopped: isStopped ? deriveStoppedLog(context, segments, vdl) : undefined,
     // One row's value after another would look like writes to a disk that gets none.
-    diskValue:
-      isStopped && context.hasManyRows ? null : deriveDiskValue(context, segments, valueRecord),
+    ...(!(isStopped && context.hasManyRows) && deriveNodeValues(context, segments, valueRecord)),
     copied: percent && percent / 100,
   };
 }
@@ -205,6 +212,7 @@ export function deriveNode(
     wire: isInUse ? wireState(context, host, inputs.count, followed) : null,
     rebuild,
     merge,
+    ...(disk.marks?.includes('queued') && { logWrite: deriveLogWrite(context, host) }),
     ...(options.selections && { selection: options.selections[host.id] }),
   };
 }

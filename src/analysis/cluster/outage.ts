@@ -88,6 +88,7 @@ function lastRecords(context: Context, segment: SegmentView, vdl: Lsn): StoppedL
       followsJump: false,
       isAnnulled: isRecordAnnulled(context.view, record.lsn, record.group),
       value: context.hasManyRows ? undefined : rowValueIn(context, record),
+      isSettled: record.lsn <= Math.min(segment.scl, vdl),
       mark: recordMark(context, segment, record, vdl),
     }));
 }

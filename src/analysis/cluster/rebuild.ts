@@ -72,22 +72,26 @@ function findRebuild(context: Context, host: HostView): NodeModel['rebuild'] {
   );
 }
 
-/** The arrow starts at the page that the row shows, so it must not stand for another page. */
+/** The copy starts at the page that the row shows, so it must not stand for another page. */
 export function deriveRebuild(context: Context, host: HostView): NodeModel['rebuild'] {
   const rebuild = findRebuild(context, host);
   const { row } = context.request;
   return row && rebuild?.page !== row.page ? null : rebuild;
 }
 
-export function rebuildNote({ page, applied, left, copy }: Rebuild): Note {
+export function rebuildNote({ page, applied, left, copy, isCached }: Rebuild): Note {
+  const [k, total] = [applied.length + 1, applied.length + left.length];
+  if (isCached) {
+    const newer = total > 0 ? [`from its memory, with ${total} newer`] : [];
+    return { wordings: [...newer, 'from its memory', 'from memory', 'cached'], tone: 'page' };
+  }
   if (copy) {
-    const [k, total] = [applied.length + 1, applied.length + left.length];
     const wordings = copy.next
-      ? ['applying redo', `redo ${k}/${total}`, `${k}/${total}`]
-      : ['reading its disk', 'reading'];
+      ? [`applying redo: ${k} of ${total}`, `redo ${k}/${total}`, `${k}/${total}`]
+      : ['copying the old page', 'reading its disk', 'reading'];
     return { wordings, tone: 'page' };
   }
   const verb = left.length > 0 ? 'reconstructing' : 'reconstructed';
-  const wordings = applied.length + left.length > 0 ? [`${verb} page ${page}`, verb] : [];
+  const wordings = total > 0 ? [`${verb} page ${page}`, verb] : [];
   return { wordings: [...wordings, `page ${page}`], tone: 'page' };
 }

@@ -33,6 +33,21 @@ export interface DiskValue extends PageValue {
   readonly rowId?: string;
 }
 
+/** The row in a storage node's page on disk. */
+export interface StoredValue extends DiskValue {
+  /** The page has absorbed its records up to this one. */
+  readonly lsn: Lsn;
+  /** The records that wait for the page in the node's log, oldest first. */
+  readonly waitingLsns: readonly Lsn[];
+}
+
+/** The row in the page that a storage node has built, from which its next read starts. */
+export interface BuiltValue {
+  readonly value: RowValue;
+  /** True if the node's log has a newer record of the row. */
+  readonly isBehind: boolean;
+}
+
 export interface TimeSpan {
   readonly fromUs: Micros;
   readonly toUs: Micros;
@@ -47,8 +62,6 @@ export interface CarriedRecord {
 /** The page that a storage node is reconstructing in its memory. */
 export interface PageCopy {
   readonly value: RowValue;
-  /** True once this read has applied a record to the row. */
-  readonly isChanged: boolean;
   /** The record that is being applied, or null while the base page is read from disk. */
   readonly next: CarriedRecord | null;
   /** When that work starts and ends. Null while the disk is busy with another job. */
@@ -94,11 +107,10 @@ export interface ValueRecord {
   readonly isDurable: boolean;
   /** True if later records must not scroll it out of view. */
   readonly isPinned: boolean;
-  /** Names the write, and says what each of its records is. Null if a read is followed alone. */
-  readonly write: {
-    readonly name: string;
-    readonly records: readonly { readonly lsn: Lsn; readonly role: string }[];
-  } | null;
+  /** True if it keeps its value in the log after a page has absorbed it, because a caption is about it. */
+  readonly staysInLog: boolean;
+  /** What each of the write's records is, such as "undo". Empty if a read is followed alone. */
+  readonly roles: readonly string[];
 }
 
 export interface WordHolder {

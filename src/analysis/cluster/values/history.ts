@@ -1,7 +1,12 @@
 /** Turns a log's records into a history: one mark for each write, and the row's latest values. */
+import { max, min } from 'd3-array';
+import { pageVersionAt } from '../../../sim/aurora/storage/rebuild-page.ts';
+import { isRecordAnnulled } from '../../../sim/aurora/view/record-state.ts';
+import type { SegmentView } from '../../../sim/aurora/view/view.ts';
 import { getSegment } from '../../../sim/aurora/view/view-actors.ts';
 import type { GroupId, LogRecord } from '../../../sim/aurora/volume/record.ts';
 import type { Lsn } from '../../../sim/database/ids.ts';
+import { findHostView, isNodeReachable } from '../../../status/components/nodes.ts';
 import { valueInRecord } from '../../requests/row/row-value.ts';
 import type { Context } from '../context.ts';
 
@@ -11,6 +16,38 @@ export const MAX_COLUMNS = 14;
 export const RECORDS_PER_WRITE = 3;
 
 export const marksWrites = ({ hides }: Context): boolean => hides('lsns') && hides('write parts');
+
+export const keepsRecord = ({ options }: Context): boolean => !!(options.follows || options.keeps);
+
+/** Returns the segments whose logs are in the shared columns. One that is missing writes has its own. */
+function alignedSegments({ view }: Context, group: GroupId) {
+  const segments = view.groups[group]?.segments ?? [];
+  const end = max(segments, ({ scl }) => scl) ?? 0;
+  return segments.filter(({ host, highest }) => {
+    const node = findHostView(view, host);
+    return highest >= end || (node && isNodeReachable(node));
+  });
+}
+
+export const isSettled = (context: Context, group: GroupId, lsn: Lsn): boolean =>
+  lsn <= context.view.volume.vdl &&
+  !isRecordAnnulled(context.view, lsn, group) &&
+  alignedSegments(context, group).every(({ scl }) => lsn <= scl);
+
+/** Returns the LSN up to which the followed row's page has absorbed its records on every node in the columns. */
+export function absorbedLsn(context: Context): Lsn {
+  const { view, request, inspect } = context;
+  const page = request.row?.page ?? Infinity;
+  const owner = view.groups.find(({ lastPage }) => page <= lastPage);
+  const holders = owner ? alignedSegments(context, owner.id) : [];
+  const lsnOn = ({ id, kind }: SegmentView) => {
+    const segment = inspect((world) => getSegment(world, id).context);
+    return kind === 'full'
+      ? pageVersionAt(segment, page - segment.firstPage, segment.scl).lsn
+      : null;
+  };
+  return min(holders, lsnOn) ?? 0;
+}
 
 /** Returns a record that is older than the recent events, unless every segment has discarded it. */
 export function findStoredRecord(

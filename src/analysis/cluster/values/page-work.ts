@@ -39,6 +39,15 @@ export function readSpan(world: World, { id, host }: Segment, read: PageRebuild)
   return timer ? spanOf(timer) : null;
 }
 
+export const deriveLogWrite = ({ inspect }: Context, { id }: HostView): TimeSpan | null =>
+  inspect((world) => {
+    const timer = world.pending.find(
+      ({ to, message }) => to === id && message.type === 'DISK_READY',
+    );
+    const isWriting = getStorageNode(world, id).context.queue[0]?.request.job.kind !== 'read';
+    return timer && isWriting ? spanOf(timer) : null;
+  });
+
 export function derivePageCopy(
   { request: { row }, inspect }: Context,
   rebuild: PageRebuildView,
@@ -49,7 +58,6 @@ export function derivePageCopy(
   const [next] = read.remaining;
   return {
     value: valueInPage(read.image, row),
-    isChanged: read.applied.some((record) => valueInRecord(record, row) !== undefined),
     next: next && read.phase === 'applying' ? carried(next, row) : null,
     span: inspect((world) => readSpan(world, segment, read)),
   };

@@ -13,10 +13,11 @@ import { isDownOrDestroyed } from '../../../status/components/nodes.ts';
 import { type RowAddress, valueInPage, valueInRecord } from '../../requests/row/row-value.ts';
 import type { Context } from '../context.ts';
 import type {
-  DiskValue,
+  BuiltValue,
   MemoryValue,
   PageValue,
   RowActivity,
+  StoredValue,
   ValueRecord,
 } from '../value-model.ts';
 import { hasEvicted, streamActivity } from './replica.ts';
@@ -28,34 +29,42 @@ function pageValue(page: Page, row: RowAddress, record: ValueRecord | null): Pag
   return { value, isChanged, isDurable: isChanged && record.isDurable };
 }
 
-/** Returns null unless one of a node's `segments` stores the row's page. */
-export function deriveDiskValue(
+/** Reads the row from a node's disk and memory, if one of its `segments` stores the row's page. */
+export function deriveNodeValues(
   { view, request: { row, change }, inspect, hasManyRows }: Context,
   segments: readonly SegmentView[],
   record: ValueRecord | null,
-): DiskValue | null {
+): { readonly diskValue: StoredValue; readonly builtValue: BuiltValue | null } | null {
   if (!row) return null;
   const owner = view.groups.find(({ lastPage }) => row.page <= lastPage);
   const segment = segments.find(({ group, kind }) => group === owner?.id && kind === 'full');
   if (!segment || segment.percent !== null) return null;
   const { stored, laterRecords } = inspect((world) => segmentPageView(world, segment.id, row.page));
-  const { aboveGap, pages } = inspect((world) => getSegment(world, segment.id).context);
+  const { aboveGap, pages, pageCache } = inspect((world) => getSegment(world, segment.id).context);
   // A replacement's pages arrive just after its timed copy has ended.
   if (pages.length === 0) return null;
   const page = pageValue(stored, row, record);
   // A node that was down has a stale page, but nothing newer in its own log.
   const lacksEarlier = change !== null && page.value !== change.before;
   const isBehind = record !== null && stored.lsn < record.lsn && (record.isDurable || lacksEarlier);
-  const isOld =
-    isBehind ||
-    [...laterRecords, ...aboveGap].some(
-      (each) =>
-        valueInRecord(each, row) !== undefined && !isRecordAnnulled(view, each.lsn, each.group),
-    );
+  const newest = [...laterRecords, ...aboveGap].findLast(
+    (each) =>
+      valueInRecord(each, row) !== undefined && !isRecordAnnulled(view, each.lsn, each.group),
+  );
+  // No read starts from a copy that is older than the disk's. One that equals an old page adds nothing.
+  const minLsn = stored.lsn + (newest ? 1 : 0);
+  const built = pageCache.find(({ no, lsn }) => no === row.page && lsn >= minLsn);
   return {
-    ...page,
-    isOld,
-    ...(hasManyRows && { rowId: rowId(row) }),
+    diskValue: {
+      ...page,
+      isOld: isBehind || newest !== undefined,
+      lsn: stored.lsn,
+      waitingLsns: laterRecords.map(({ lsn }) => lsn),
+      ...(hasManyRows && { rowId: rowId(row) }),
+    },
+    builtValue: built
+      ? { value: valueInPage(built, row), isBehind: built.lsn < (newest?.lsn ?? 0) }
+      : null,
   };
 }
 

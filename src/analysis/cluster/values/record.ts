@@ -4,7 +4,6 @@ import { min } from 'd3-array';
 import type { AuroraMessage } from '../../../sim/aurora/aurora-event.ts';
 import { isRecordAnnulled, recordState } from '../../../sim/aurora/view/record-state.ts';
 import type { Lsn } from '../../../sim/database/ids.ts';
-import { isConsoleSession } from '../../../sim/database/statements/connections.ts';
 import {
   type RowAddress,
   type RowValue,
@@ -13,33 +12,33 @@ import {
 } from '../../requests/row/row-value.ts';
 import type { Context } from '../context.ts';
 import type { RowModel, ValueRecord } from '../value-model.ts';
+import { keepsRecord } from './history.ts';
 import { rowName } from './request.ts';
 
 const ROLES = { undo: 'undo', data: 'row', commit: 'commit', clr: 'rollback' } as const;
 
-function labeledWrite({ write, hides }: Context): ValueRecord['write'] {
-  if (!write || hides('write parts')) return null;
-  return {
-    name: isConsoleSession(write.session) ? 'your write' : 'one write',
-    records: write.logged.map(({ lsn, kind }) => ({ lsn, role: ROLES[kind] })),
-  };
-}
+const rolesOf = ({ write, hides }: Context): readonly string[] =>
+  write && !hides('write parts') ? write.logged.map(({ kind }) => ROLES[kind]) : [];
 
 /** Returns the write's own record or, for a read, the latest record of the row that it can see. */
 export function deriveValueRecord(context: Context, vdl: Lsn): ValueRecord | null {
   const { view, request, options, history } = context;
   const { row, change, read } = request;
-  const at = (lsn: Lsn) => ({ lsn, isDurable: lsn <= vdl && !isRecordAnnulled(view, lsn) });
+  const at = (lsn: Lsn) => ({
+    lsn,
+    isDurable: lsn <= vdl && !isRecordAnnulled(view, lsn),
+    staysInLog: keepsRecord(context),
+  });
   if (change) {
     const isPinned = options.follows === 'write' || options.follows === 'read';
-    return { ...at(change.lsn), value: change.after, isPinned, write: labeledWrite(context) };
+    return { ...at(change.lsn), value: change.after, isPinned, roles: rolesOf(context) };
   }
   if (!row || !read) return null;
   const { records, issuedUs } = history();
   for (const record of records.toReversed()) {
     const value = valueInRecord(record, row);
     if (value !== undefined && (issuedUs.get(record.lsn) ?? 0) <= read.sinceUs)
-      return { ...at(record.lsn), value, isPinned: false, write: null };
+      return { ...at(record.lsn), value, isPinned: false, roles: [] };
   }
   return null;
 }

@@ -12,8 +12,8 @@ import type { ClusterPicture } from '../../../graphics/scene/cluster/cluster-pic
 import { placeAxis } from '../../../graphics/scene/cluster/columns/axis.ts';
 import type { ClusterTarget } from '../../../graphics/scene/cluster/display.ts';
 import { magnifyRect } from '../../../graphics/scene/cluster/layout/magnify.ts';
-import { recordAt } from '../../../graphics/scene/cluster/log.ts';
 import { MIN_TARGET_PX } from '../../../graphics/scene/cluster/menus/boxes.ts';
+import { recordAt } from '../../../graphics/scene/cluster/records.ts';
 import { rect } from '../../../graphics/scene/drawing/geometry.ts';
 import type { SegmentView } from '../../../sim/aurora/view/view.ts';
 import type { LogRecord } from '../../../sim/aurora/volume/record.ts';

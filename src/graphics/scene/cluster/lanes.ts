@@ -3,8 +3,8 @@ import type { SegmentLane } from '../../../analysis/cluster/model.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { Axis } from './columns/axis.ts';
 import type { ClusterLayout, NodePlace } from './layout/types.ts';
-import { drawRecords } from './log.ts';
 import { baselineAt, fitText, font, textColor } from './marks.ts';
+import { drawRecords } from './records.ts';
 
 const NAME_PX = 26;
 

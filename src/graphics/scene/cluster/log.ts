@@ -1,190 +1,31 @@
-/** Draws what moves with the LSN columns: the records, the axis, its brackets, and the lines. */
+/** Draws what moves with the LSN columns: the axis, its brackets, and the lines through the logs. */
 
 import { easeCubicOut } from 'd3-ease';
 import { interpolateNumber } from 'd3-interpolate';
-import type {
-  LogMarker,
-  LogModel,
-  LogSpan,
-  NodeModel,
-  Rebuild,
-  RecordMark,
-} from '../../../analysis/cluster/model.ts';
+import type { LogMarker, LogModel, LogSpan } from '../../../analysis/cluster/model.ts';
 import type { Rect } from '../drawing/display-list.ts';
 import { bottom, center, clamp, insetRect, overlaps, rect, right } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { createCanvasFont } from '../theme/fonts.ts';
-import {
-  type Axis,
-  boundaryX,
-  columnOpacity,
-  extraWidthPx,
-  progressSince,
-  wordAt,
-} from './columns/axis.ts';
-import { drawGossipFrame } from './columns/gossip.ts';
+import { type Axis, boundaryX, columnOpacity, progressSince } from './columns/axis.ts';
 import type { FrameDisplay } from './display.ts';
-import { routeBetween } from './layout/routes.ts';
-import type { ClusterLayout, MachinePlace, NodePlace } from './layout/types.ts';
+import type { ClusterLayout, MachinePlace } from './layout/types.ts';
 import {
   DASH,
-  drawArrowhead,
   drawMtrEnd,
-  drawRecordMark,
-  drawSclMark,
   drawTag,
   fitText,
   font,
-  redoPen,
   TAG_HEIGHT_PX,
   tagWidth,
   textColor,
 } from './marks.ts';
-import { pageStack } from './node-row.ts';
-import { drawValueRecord } from './values/word.ts';
 
 const SLIDE_SECONDS = 0.3;
 const MAX_FULLY_LABELED_COLUMNS = 16;
 
 export const isSliding = ({ markers }: LogModel, display: FrameDisplay): boolean =>
   markers.some(({ moved }) => moved && progressSince(moved.atUs, SLIDE_SECONDS, display) < 1);
-
-/** Returns the center and the size of the record in column `k`. */
-export function recordAt(
-  { logY, record, box }: NodePlace,
-  axis: Axis,
-  layout: ClusterLayout,
-  k: number,
-): Rect {
-  const x = axis.xs[k] ?? 0;
-  const word = wordAt(axis, k);
-  if (!word) return { x, y: logY, ...record };
-  const w = layout.columns.pitch + extraWidthPx(axis, layout, k) - (layout.isNarrow ? 2 : 4);
-  return {
-    x,
-    y: logY,
-    w: Math.min(w, word.px),
-    h: Math.max(record.h, Math.min(15, box.h - 1)),
-  };
-}
-
-/**
- * Draws an arrow from the base page, past each record that a read applies to it, and onto the wire
- * to its reader. The page on disk does not change.
- */
-function drawReadPath(
-  pen: Pen,
-  { instance, isCached }: Rebuild,
-  xs: readonly number[],
-  place: NodePlace,
-  layout: ClusterLayout,
-): void {
-  if (!place.disk) return;
-  const { logY, box } = place;
-  const page = pageStack(place.disk);
-  // On a phone, the node's name is above its log, so the line runs below it.
-  const isUnderName = logY > center(box).y + 2;
-  const y = isUnderName ? bottom(box) - 2 : Math.max(box.y + 2, logY - 24);
-  const style = { stroke: pen.colors.pageStroke, width: 2 };
-  const pageX = place.valuePage?.x ?? page.x - page.h * 0.39;
-  pen.lines(
-    'applied',
-    'mark',
-    xs.flatMap((x) => [x, logY, x, y]),
-    style,
-  );
-  const wire = routeBetween(layout, place.id, instance);
-  const port = wire ? wire.pointAt(0) : { x: box.x, y: logY };
-  const tip = wire ? wire.pointAt(10 / wire.length) : { ...port, x: box.x - 10 };
-  const [fromX, toX] = [pageX - 6, box.x + 4];
-  const start = isCached ? [xs.at(-1) ?? toX, y] : [pageX, logY, fromX, logY, fromX, y];
-  pen.poly('rebuild', 'mark', [...start, toX, y, toX, port.y, tip.x, tip.y], style);
-  drawArrowhead(pen, port, tip, style.stroke);
-}
-
-/** Rings the records that a read has taken. The arrow sums it up wherever its copy is not drawn. */
-function drawRebuild(
-  pen: Pen,
-  { rebuild }: Pick<NodeModel, 'rebuild'>,
-  place: NodePlace,
-  axis: Axis,
-  layout: ClusterLayout,
-): void {
-  if (!rebuild || !place.disk) return;
-  const copy = place.valuePage && rebuild.copy;
-  const taken = rebuild.applied
-    .concat(copy?.next?.lsn ?? [])
-    .map((lsn) => axis.lsns.indexOf(lsn))
-    .filter((k) => columnOpacity(axis, layout, k) === 1)
-    .map((k) => recordAt(place, axis, layout, k));
-  if (!copy)
-    drawReadPath(
-      pen,
-      rebuild,
-      taken.map(({ x }) => x),
-      place,
-      layout,
-    );
-  const style = { fill: pen.colors.card, stroke: pen.colors.pageStroke, width: 2 };
-  for (const { x, y, w, h } of taken)
-    pen.rect(`applied-${x}`, 'mark', rect(x - w / 2 - 1, y - h / 2 - 1, w + 2, h + 2), 4, style);
-}
-
-/** Names the crosses at the end of a log, if there is space after them. */
-function drawMissingLabel(
-  pen: Pen,
-  { marks }: Pick<NodeModel, 'marks'>,
-  { logY, box }: NodePlace,
-  axis: Axis,
-  layout: ClusterLayout,
-): void {
-  const { columns, hasStackedRows } = layout;
-  if (marks?.at(-1) !== 'missing' || box.h < (hasStackedRows ? 46 : 32)) return;
-  const [face, x] = [font(12), boundaryX(axis, layout, Infinity) + 5];
-  const text = fitText(pen, ['missing'], face, columns.right - x);
-  pen.text('missing', text, x, logY - 4, { face, fill: pen.colors.failText });
-}
-
-/** A write's other records are small beside its value, so that it looks smaller than its page. */
-const besideValue = (at: Rect, mark: RecordMark, { wide }: Axis): Rect =>
-  wide && (mark === 'pending' || mark === 'durable') ? { ...at, w: at.w * 0.7, h: at.h * 0.7 } : at;
-
-export function drawRecords(
-  pen: Pen,
-  node: Pick<NodeModel, 'marks' | 'scl' | 'rebuild' | 'gossip'>,
-  place: NodePlace,
-  axis: Axis,
-  layout: ClusterLayout,
-): void {
-  const { marks, scl, gossip } = node;
-  const { logY, record, box } = place;
-  drawRebuild(pen, node, place, axis, layout);
-  if (gossip) drawGossipFrame(pen, gossip, place, axis, layout);
-  marks?.forEach((mark, k) => {
-    const [name, at] = [`record-${axis.lsns[k]}`, recordAt(place, axis, layout, k)];
-    const opacity = columnOpacity(axis, layout, k);
-    if (mark === 'none' || opacity === 0) return;
-    const lsn = axis.lsns[k] ?? 0;
-    const isCopied = gossip && mark === 'earlier' && lsn >= gossip.first && lsn <= gossip.last;
-    const ink = redoPen(
-      pen,
-      k < (axis.durableCount ?? 0) && (mark === 'queued' || mark === 'beyond gap'),
-    );
-    // Only the followed record says that it was discarded.
-    const word = mark === 'collected' && k !== axis.wide?.index ? undefined : wordAt(axis, k);
-    const small = besideValue({ ...at, ...record }, mark, axis);
-    ink.withOwner(pen.owner, opacity, () =>
-      word
-        ? drawValueRecord(ink, name, mark, word.value, at)
-        : drawRecordMark(ink, name, isCopied ? 'gossiped' : mark, small),
-    );
-  });
-  drawMissingLabel(pen, node, place, axis, layout);
-  if (scl === null) return;
-  const size = clamp(bottom(box) - logY - record.h / 2 - 3, 3, 8);
-  const x = Math.max(layout.columns.left, boundaryX(axis, layout, scl) - layout.columns.pitch / 2);
-  drawSclMark(pen, x, logY + record.h / 2 + 1, size);
-}
 
 function drawSpan(
   pen: Pen,
@@ -242,7 +83,9 @@ function linePieces(
   const isSkipped = ({ id, isOpen }: MachinePlace): boolean => isOpen || stoppedIds.includes(id);
   const covered = [...nodes.values(), ...instances.values()]
     .filter((each) => (isSkipped(each) || hasStackedRows) && each.box.x < x && x < right(each.box))
-    .map((each) => (isSkipped(each) ? each.box : { ...each.name, y: each.box.y + 2 }))
+    .map((each) =>
+      isSkipped(each) ? each.box : { ...(each.note ?? each.name), y: each.box.y + 2 },
+    )
     .sort((a, b) => a.y - b.y);
   const ys = [bands.y, ...covered.flatMap((box) => [box.y, bottom(box)]), bottom(bands) + 4];
   return ys.flatMap((y) => [x, y]);

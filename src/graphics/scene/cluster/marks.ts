@@ -67,7 +67,7 @@ export function drawChevron(
 export function drawRecordMark(
   pen: Pen,
   name: string,
-  mark: RecordMark | 'gossiped',
+  mark: RecordMark | 'gossiped' | 'applied',
   { x, y, w, h }: Rect,
 ) {
   const { colors } = pen;
@@ -81,6 +81,8 @@ export function drawRecordMark(
       return;
     case 'earlier':
       return box(0.66, { fill: colors.record });
+    case 'applied':
+      return box(1, { fill: colors.pageTint, stroke: colors.pageStroke, width: 1.75 });
     case 'gossiped':
       return box(0.8, { fill: colors.gossip });
     case 'collected':

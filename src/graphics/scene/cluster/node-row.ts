@@ -3,18 +3,12 @@ import type { ClusterModel, NodeModel, RowSelection } from '../../../analysis/cl
 import type { Rect } from '../drawing/display-list.ts';
 import { bottom, center, insetRect, rect } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
+import { hasWordLane, MEMORY_GAP_PX } from './layout/nodes.ts';
 import type { LogColumns, NodePlace } from './layout/types.ts';
 import { cardRadius, drawCard, drawLabels } from './machine.ts';
-import { drawPageIcon, drawTag, fitText, font, TAG_FONT, tagWidth } from './marks.ts';
-import { hasLanes } from './pages/moving-record.ts';
+import { drawPageIcon, drawTag, fitText, TAG_FONT, tagWidth } from './marks.ts';
 import { drawSegments } from './segments/chips.ts';
-import { drawValuePage } from './values/word.ts';
-
-/** Returns the center and height of the front page of a node's stack of pages. */
-export function pageStack(disk: Rect) {
-  const h = Math.min(36, disk.h - (disk.h > 30 ? 10 : 2));
-  return { x: disk.x + Math.min(disk.w / 2, 24), y: center(disk).y + (h > 24 ? 1.5 : 0), h };
-}
+import { drawBuiltPage, drawValuePage } from './values/word.ts';
 
 function drawPages(
   pen: Pen,
@@ -23,7 +17,8 @@ function drawPages(
 ): void {
   const { colors } = pen;
   if (segments.every(({ isTail }) => isTail) || disk.h < 10) return;
-  const { x, y, h } = pageStack(disk);
+  const h = Math.min(36, disk.h - (disk.h > 30 ? 10 : 2));
+  const [x, y] = [center(disk).x - (h > 24 ? 3 : 0), center(disk).y + (h > 24 ? 1.5 : 0)];
   const stroke = copied === null ? colors.lineStrong : colors.gossipStroke;
   if (h > 24 && copied === null)
     drawPageIcon(pen, 'page-behind', { x: x + 6, y: y - 3 }, h, { stroke });
@@ -38,9 +33,9 @@ function drawDisk(
   place: NodePlace,
   disk: ClusterModel['disk'],
 ): void {
-  const { pageStroke, ackStroke, lineStrong } = pen.colors;
-  const unread = node.merge ? ackStroke : lineStrong;
-  const stroke = node.rebuild?.isCached === false ? pageStroke : unread;
+  const stroke = pen.colors[node.rebuild?.isCached === false ? 'pageStroke' : 'lineStrong'];
+  // A page that absorbs its records changes between events.
+  if (node.merge && node.diskValue && place.valuePage) return;
   if (place.disk && disk !== 'pages') drawSegments(pen, node.segments, place.disk, disk);
   else if (place.valuePage && (node.diskValue || node.diskNotice))
     drawValuePage(pen, 'page', node.diskValue ?? null, place.valuePage, stroke);
@@ -69,46 +64,58 @@ export function drawSelection(pen: Pen, selection: RowSelection, place: NodePlac
   if (text) drawTag(pen, text, rect(center(box).x - w / 2, box.y - 12, w, 20), 'page');
 }
 
-/** On a phone, a page gives its upper half to a note that does not fit beside it. */
-function withNoteSpace(pen: Pen, { note }: Pick<NodeModel, 'note'>, place: NodePlace): NodePlace {
-  const { valuePage: page, note: line, logY, box } = place;
-  const isStacked = logY > center(box).y + 2;
-  if (!isStacked || !note || !page || !line || fitText(pen, note.wordings, font(12, 600), line.w))
-    return place;
-  const y = center(line).y + 7;
-  return {
-    ...place,
-    note: { ...line, w: page.x + page.w - line.x },
-    valuePage: { ...page, y, h: bottom(box) - y - 2 },
-  };
+type RowNode = Omit<NodeModel, 'marks' | 'scl' | 'wire'> & {
+  readonly hasLog: boolean;
+  readonly isWriting?: boolean;
+};
+
+/** Draws the page that the node has built. During a read, the moving copy takes its place. */
+function drawMemory(pen: Pen, { builtValue, rebuild, diskValue }: RowNode, memory: Rect): void {
+  if (!diskValue) return;
+  const x = memory.x - MEMORY_GAP_PX / 2;
+  pen.lines('tiers', 'ruler', [x, memory.y, x, bottom(memory)], { stroke: pen.colors.line });
+  if (!builtValue || rebuild?.copy) return;
+  const { value, isBehind } = builtValue;
+  // An earlier copy recedes, or its value would read as the newest one of the row.
+  const { card, nodeLine, muted } = pen.colors;
+  const faded = { pageTint: card, pageStroke: nodeLine, pageText: muted };
+  if (isBehind && !rebuild)
+    drawBuiltPage(pen.recolored(faded), 'built', value, memory, ['last read']);
+  else drawBuiltPage(pen, 'built', value, memory, rebuild && !isBehind ? ['current'] : []);
 }
 
-/** In a tall row, a read's records travel where its note would stand, and its copy counts them. */
-const withFreeLane = <N extends Pick<NodeModel, 'note' | 'rebuild'>>(
-  node: N,
-  place: NodePlace,
-): N =>
-  node.rebuild?.copy && node.note?.tone === 'page' && place.valuePage && hasLanes(place)
-    ? { ...node, note: null }
-    : node;
+/** A routine note gives way to a record or a page that passes over it. */
+function isNoteCovered({ note, isWriting, rebuild }: RowNode, place: NodePlace): boolean {
+  if (note?.tone === 'plain') return !!isWriting && hasWordLane(place);
+  if (note?.tone !== 'page' || !rebuild || !place.valuePage) return false;
+  const isAboveLog = (place.note?.x ?? 0) > place.valuePage.x;
+  return isAboveLog || (!rebuild.copy && !!place.memory && hasWordLane(place));
+}
 
 export function drawNodeRow(
   pen: Pen,
-  node: Omit<NodeModel, 'marks' | 'scl' | 'wire'> & { readonly hasLog: boolean },
-  row: NodePlace,
+  node: RowNode,
+  place: NodePlace,
   columns: LogColumns,
   disk: ClusterModel['disk'],
   hasControls: boolean,
 ): void {
   const { colors } = pen;
-  const place = withNoteSpace(pen, node, row);
   const { left, right } = columns;
   const { logY, box, isOpen } = place;
   drawCard(pen, node, place, isOpen);
   // A node without a log has its whole row for the note.
   const note =
-    place.note && !node.hasLog && !isOpen ? { ...place.note, w: right - place.note.x } : place.note;
-  drawLabels(pen, withFreeLane(node, place), [node.id], { ...place, note }, hasControls);
+    place.note && !node.hasLog && !isOpen && !place.valuePage
+      ? { ...place.note, w: right - place.note.x }
+      : place.note;
+  drawLabels(
+    pen,
+    isNoteCovered(node, place) ? { ...node, note: null } : node,
+    [node.id],
+    { ...place, note },
+    hasControls,
+  );
   if (isOpen) return;
   if (node.hasLog)
     pen.lines('log', 'ruler', [left + 2, logY, right - 2, logY], {
@@ -123,4 +130,5 @@ export function drawNodeRow(
     });
   }
   drawDisk(pen, node, place, disk);
+  if (place.memory) drawMemory(pen, node, place.memory);
 }

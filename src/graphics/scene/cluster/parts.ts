@@ -5,15 +5,17 @@ import type { Pen } from '../drawing/pen.ts';
 import { drawClient } from './client.ts';
 import type { Axis } from './columns/axis.ts';
 import { drawDiskNotice } from './columns/disk-notice.ts';
-import { drawHeadings, drawLogHeadings, headingsOf } from './columns/headings.ts';
+import { drawHeadings, headingsOf } from './columns/headings.ts';
 import { drawCount } from './count.ts';
 import type { ClusterDisplay } from './display.ts';
 import { drawInstanceCard } from './instance-card.ts';
 import { drawLanes } from './lanes.ts';
 import type { ClusterLayout } from './layout/types.ts';
-import { drawAxis, drawMarkers, drawRecords, hasLogSpace } from './log.ts';
+import { drawAxis, drawMarkers, hasLogSpace } from './log.ts';
 import { drawReplicaSlot } from './menus/marks.ts';
 import { drawNodeRow, drawSelection } from './node-row.ts';
+import { isLogCovered } from './pages/reconstruction.ts';
+import { drawRecords } from './records.ts';
 import { drawReadWires, readWiresOf } from './replicas/read-wires.ts';
 import { drawOmitted, drawService, drawWayBack } from './services.ts';
 import { drawStoppedLog } from './stopped-log.ts';
@@ -39,7 +41,7 @@ export const part = (
 ): Part => ({ key, owner, data, isDim, draw });
 
 function nodeParts(
-  { marks, scl, wire, selection, stopped, ...rest }: NodeModel,
+  { marks, scl, wire, selection, stopped, logWrite, ...rest }: NodeModel,
   { disk }: ClusterModel,
   { nodes, columns }: ClusterLayout,
   hasControls: boolean,
@@ -47,7 +49,7 @@ function nodeParts(
   const { id, isDim } = rest;
   const row = nodes.get(id);
   if (!row) return [];
-  const node = { ...rest, hasLog: marks !== null };
+  const node = { ...rest, hasLog: marks !== null, isWriting: logWrite !== undefined };
   const card = part(
     id,
     node,
@@ -154,18 +156,17 @@ export function machineParts(
   ].flat();
 }
 
-function logPart(
-  { id, marks, scl, rebuild, gossip, lanes, stopped, diskNotice, isDim }: NodeModel,
-  log: LogModel,
-  layout: ClusterLayout,
-  axis: Axis,
-): Part | [] {
-  const [place, node] = [layout.nodes.get(id), { marks, scl, rebuild, gossip }];
-  if (!place || place.isOpen || !hasLogSpace(layout)) return [];
+function logPart(model: NodeModel, log: LogModel, layout: ClusterLayout, axis: Axis): Part | [] {
+  const { id, marks, scl, rebuild, gossip, lanes, stopped, diskNotice, isDim } = model;
+  const { diskValue, merge, note } = model;
+  const place = layout.nodes.get(id);
+  const node = { marks, scl, rebuild, gossip, diskValue, merge, note };
+  if (!place || place.isOpen || !hasLogSpace(layout) || isLogCovered(model, place)) return [];
   const draw = (pen: Pen): void => {
     if (lanes) drawLanes(pen, lanes, place, axis, layout);
     else if (diskNotice) drawDiskNotice(pen, diskNotice, place, layout);
-    else if (stopped) drawStoppedLog(pen, { marks, stopped }, place, log, axis, layout);
+    else if (stopped)
+      drawStoppedLog(pen, { marks, stopped, diskValue, note }, place, log, axis, layout);
     else drawRecords(pen, node, place, axis, layout);
   };
   const data = [node, lanes, axis, diskNotice, stopped && [stopped, log.valueRecord]];
@@ -175,19 +176,11 @@ function logPart(
 export function logParts(model: ClusterModel, layout: ClusterLayout, axis: Axis): readonly Part[] {
   if (!layout.hasHeadings || model.volume) return [];
   const { zones, log, copies } = model;
-  const headings = headingsOf(model);
   const rows = zones.flatMap(({ nodes }) =>
     nodes.flatMap((node) => logPart(node, log, layout, axis)),
   );
   return [
     ...rows,
-    part(
-      'headings',
-      [headings, log.valueRecord, log.spans, axis],
-      (pen) => drawLogHeadings(pen, headings, log, axis, layout),
-      false,
-      'log headings',
-    ),
     part('axis', [log.columns, log.spans, log.hasAxis, axis], (pen) =>
       drawAxis(pen, log, axis, layout),
     ),

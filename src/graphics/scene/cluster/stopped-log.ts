@@ -9,20 +9,18 @@ import type { Pen } from '../drawing/pen.ts';
 import { type Axis, boundaryX, placeAxis } from './columns/axis.ts';
 import { shortWordPx } from './columns/widths.ts';
 import type { ClusterLayout, NodePlace } from './layout/types.ts';
-import { drawRecords } from './log.ts';
 import { baselineAt, fitText, font } from './marks.ts';
+import { drawRecords } from './records.ts';
 
 /** The width that a label such as “missed 29” needs. */
 const MIN_LABEL_PX = 62;
 
-/** Places the node's own last records in the left part of the log. Only the last value is shown. */
-function placeAtRest({ columns }: StoppedLog, log: LogModel, layout: ClusterLayout) {
+/** Places the node's own last records in the left part of the log, where one value fits. */
+function placeAtRest(columns: StoppedLog['columns'], log: LogModel, layout: ClusterLayout) {
   const { pitch, count } = layout.columns;
   const [logPx, wordPx] = [pitch * count, shortWordPx(layout)];
-  const last = columns.findLastIndex(({ value }) => value !== undefined);
-  const own = columns.map((column, k) => (k === last ? column : { ...column, value: undefined }));
   const restPx = Math.max(logPx - 2 * wordPx, Math.min(wordPx, logPx - MIN_LABEL_PX), 40);
-  return placeAxis({ ...log, columns: own, valueRecord: null }, layout, 0, restPx / pitch);
+  return placeAxis({ ...log, columns, valueRecord: null }, layout, 0, restPx / pitch);
 }
 
 function keepsColumns(
@@ -61,21 +59,29 @@ function drawMissed(pen: Pen, { missed }: StoppedLog, place: NodePlace, left: nu
 
 export function drawStoppedLog(
   pen: Pen,
-  { marks, stopped }: { readonly marks: NodeModel['marks']; readonly stopped: StoppedLog },
+  {
+    marks,
+    stopped,
+    diskValue,
+    note,
+  }: Pick<NodeModel, 'marks' | 'diskValue' | 'note'> & { readonly stopped: StoppedLog },
   place: NodePlace,
   log: LogModel,
   axis: Axis,
   layout: ClusterLayout,
 ): void {
-  const { lastLsn, missedToLsn, columns } = stopped;
-  const rest = placeAtRest(stopped, log, layout);
+  const { lastLsn, missedToLsn } = stopped;
+  const columns = stopped.columns.filter(
+    ({ lsn, value }) => value === undefined || lsn > (diskValue?.lsn ?? 0),
+  );
+  const rest = placeAtRest(columns, log, layout);
   const isAligned = keepsColumns(stopped, log, axis, rest, layout);
   const shown = isAligned
     ? (marks ?? []).filter((_, k) => (axis.lsns[k] ?? 0) < lastLsn + log.lsnsPerColumn)
     : columns.map(({ mark }) => mark);
   drawRecords(
     pen,
-    { marks: shown, scl: null, rebuild: null },
+    { marks: shown, scl: null, rebuild: null, diskValue, note },
     place,
     isAligned ? axis : rest,
     layout,

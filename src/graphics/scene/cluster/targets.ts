@@ -12,11 +12,9 @@ import { bottom, rect, right } from '../drawing/geometry.ts';
 import type { EntityRef } from '../drawing/picture.ts';
 import { clientBox } from './client.ts';
 import type { ClusterTarget } from './display.ts';
-import { wireColumnPx } from './layout/routes.ts';
 import type { ClusterLayout, InstancePlace, MachinePlace, ZonePlace } from './layout/types.ts';
 import { zonePowerPoint } from './layout/zone-label.ts';
 import { iconBox, MIN_TARGET_PX, magnifierBeside, TOUCH_PX, withIconAt } from './menus/boxes.ts';
-import { extensionPx } from './pages/reconstruction.ts';
 import { segmentChips } from './segments/chips.ts';
 import { wayBackBox } from './services.ts';
 
@@ -147,22 +145,10 @@ export function machineTargets(
   ].flat();
 }
 
-/** A node's box includes the copy of a page that it is reconstructing. */
-function nodeTargets(node: NodeModel, layout: ClusterLayout): readonly ClusterTarget[] {
-  const place = layout.nodes.get(node.id);
-  const px =
-    place?.valuePage && node.rebuild?.copy?.next
-      ? Math.min(extensionPx(place.box, layout), wireColumnPx(layout))
-      : 0;
-  return machineTargets(node, place).map((target) =>
-    target.action ? { ...target, x: target.x - px, w: target.w + px } : target,
-  );
-}
-
 export function clusterTargets(
   { zones, wayBack, omitted, replicaOffer }: ClusterModel,
   layout: ClusterLayout,
-  targetsOf = (node: NodeModel) => nodeTargets(node, layout),
+  targetsOf = (node: NodeModel) => machineTargets(node, layout.nodes.get(node.id)),
 ): readonly ClusterTarget[] {
   const name = !omitted && wayBack?.[0];
   const back = name ? [{ id: 'back', name, entity: null, opens: null, ...wayBackBox(layout) }] : [];

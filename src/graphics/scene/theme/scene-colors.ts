@@ -23,6 +23,8 @@ export interface SceneColors extends ThemeColors {
   readonly copy: string;
   /** Behind an earlier value, which is durable. */
   readonly ackTint: string;
+  /** Behind a page that a node has built, and the records that went into it. */
+  readonly pageTint: string;
   /** The cards of a machine that is down, destroyed or slow. */
   readonly cardDown: string;
   readonly cardDestroyed: string;
@@ -48,6 +50,7 @@ function computeSceneColors(theme: Theme): SceneColors {
     record: blend(base.line, base.lineStrong, dark ? 0.5 : 0.36),
     copy: blend(base.line, base.lineStrong, dark ? 0.2 : 0.08),
     ackTint: tint(base.ack, 0.17, 0.22),
+    pageTint: tint(base.page, 0.14, 0.22),
     cardDown: tint(base.fail, 0.13, 0.22),
     cardDestroyed: tint(base.fail, 0.3, 0.38),
     cardSlow: tint(base.warnText, 0.15, 0.16),

@@ -16,7 +16,7 @@ const SCROLL_SECONDS = 0.4;
 export interface Axis {
   readonly lsns: readonly Lsn[];
   readonly xs: readonly number[];
-  /** The index of the first column that is fully in view. */
+  /** The index of the first column that is fully in view, and shows one record. */
   readonly first: number;
   /** The number of columns, from the oldest, that are durable. */
   readonly durableCount?: number;
@@ -25,6 +25,9 @@ export interface Axis {
   readonly words?: readonly Word[];
   /** The followed record, which is one of `words`. */
   readonly wide?: Word | undefined;
+  readonly countIndex?: number | undefined;
+  /** The followed record, if it keeps its value after a page has absorbed it. */
+  readonly stayingLsn?: Lsn | undefined;
 }
 
 /** Returns how far a short animation has come. `seconds` is its duration in wall-clock time. */
@@ -53,7 +56,7 @@ export function placeAxis(
 ): Axis {
   const { columns, valueRecord } = log;
   const { firstX, pitch } = layout.columns;
-  const { widths: measured, words, retired } = measureColumns(log, layout);
+  const { widths: measured, words, retired, countIndex } = measureColumns(log, layout, count);
   // The oldest value gives up its width as the newest scrolls in, so that no mark jumps.
   const isWordArriving = words.at(-1)?.index === columns.length - 1;
   const keptShare = isWordArriving ? Math.min(1, scroll / (measured.at(-1) ?? 1)) : 0;
@@ -73,11 +76,13 @@ export function placeAxis(
   return {
     lsns: columns.map(({ lsn }) => lsn),
     xs: widths.map((width, k) => firstX + (startOf(k) + (width - 1) / 2 - offset) * pitch),
-    first: starts.findIndex((start) => start > offset - 1e-6),
+    first: starts.findIndex((start, k) => start > offset - 1e-6 && k > (countIndex ?? -1)),
     durableCount: columns.filter(({ lsn }) => isDurableIn(log, lsn)).length,
     widths,
     words,
     wide,
+    countIndex,
+    stayingLsn: valueRecord?.staysInLog ? valueRecord.lsn : undefined,
   };
 }
 
@@ -91,6 +96,7 @@ export const wordAt = ({ words }: Axis, k: number): Word | undefined =>
 /** A column fades as it scrolls past either end of the log. */
 export function columnOpacity(axis: Axis, layout: ClusterLayout, k: number): number {
   const { firstX, pitch, count } = layout.columns;
+  if (axis.widths?.[k] === 0) return 0;
   const x = axis.xs[k] ?? 0;
   const insidePx = Math.min(x - firstX, firstX + (count - 1) * pitch - x);
   return clamp(1 + (2 * insidePx - extraWidthPx(axis, layout, k)) / pitch + 1e-6, 0, 1);

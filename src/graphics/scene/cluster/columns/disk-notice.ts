@@ -8,15 +8,17 @@ import { baselineAt, fitText, font, textColor } from '../marks.ts';
 export function drawDiskNotice(
   pen: Pen,
   { wordings, tone }: Note,
-  { box, logY, note, valuePage }: NodePlace,
+  { box, logY, note, valuePage, memory }: NodePlace,
   { columns, hasStackedRows }: ClusterLayout,
 ): void {
   if (box.h < 14) return;
   const face = font(box.h < 56 ? 12 : 14, 650);
   // In a low row, a note such as “destroyed” runs on into the log's space.
-  const left = columns.left - (columns.cededPx ?? 0) + 3;
+  const left =
+    (valuePage ? columns.left : (columns.page?.x ?? columns.left - (columns.cededPx ?? 0))) + 3;
   const x = hasStackedRows || !note ? left : Math.max(left, note.x + 72);
-  const text = fitText(pen, wordings, face, (valuePage?.x ?? right(box) - 30) - x - 2);
+  const endX = memory?.x ?? right(box) - (hasStackedRows && valuePage ? 0 : 30);
+  const text = fitText(pen, wordings, face, endX - x - 2);
   pen.text('state-of-disk', text, x, baselineAt(logY, face), {
     face,
     fill: textColor(pen.colors, tone),

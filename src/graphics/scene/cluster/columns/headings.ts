@@ -1,13 +1,10 @@
 /** Names the picture's columns. */
 
-import type { ClusterModel, LogModel, Wordings } from '../../../../analysis/cluster/model.ts';
+import type { ClusterModel, Wordings } from '../../../../analysis/cluster/model.ts';
 import { right } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';
 import type { ClusterLayout } from '../layout/types.ts';
 import { fitText, font } from '../marks.ts';
-import { MIN_OLD_PAGE_PX } from '../values/word.ts';
-import type { Axis } from './axis.ts';
-import { drawWriteLabel } from './write-label.ts';
 
 export const headingsOf = ({
   disk,
@@ -18,14 +15,11 @@ export const headingsOf = ({
 }: Pick<ClusterModel, 'disk' | 'log' | 'zones' | 'client' | 'row'>) => ({
   disk,
   hasAxis: log.hasAxis,
-  hasSpans: log.spans !== null,
   lsnsPerColumn: log.lsnsPerColumn,
   hasLogs: zones.some(({ nodes }) => nodes.some(({ marks }) => marks)),
   hasClient: client !== null,
-  hasValues: row !== undefined,
-  isPlain: !!log.hidesLsns && !log.valueRecord?.write,
-  page: row ? `page${log.hidesLsns && !row.isOneOfMany ? '' : ` ${row.page}`}` : null,
-  isOneOfMany: row?.isOneOfMany ?? false,
+  hasRow: !!row,
+  pageNo: row && (!log.hidesLsns || row.isOneOfMany) ? row.page : null,
   isOld: zones.every(({ nodes }) => nodes.every(({ diskValue }) => diskValue?.isOld !== false)),
 });
 
@@ -34,128 +28,105 @@ export type Headings = ReturnType<typeof headingsOf>;
 const titleFont = ({ isNarrow }: ClusterLayout) => font(isNarrow ? 13 : 15, 650);
 const plainFont = ({ isNarrow }: ClusterLayout) => font(isNarrow ? 12 : 14);
 
-/** On a phone, the write's label takes the line above the logs, so the headings move up. */
-const storageBaseline = (
-  { hasValues, hasAxis, hasSpans, isPlain }: Headings,
-  { bands, isNarrow, hasUpperLine }: ClusterLayout,
-) =>
-  bands.y - (isNarrow && hasUpperLine && hasValues && !isPlain && !hasAxis && !hasSpans ? 24 : 8);
+/** The title may start this far above the wires, to end before the pages' heading. */
+export const TITLE_OVERHANG_PX = 32;
 
-function storageTitle(pen: Pen, { hasAxis }: Headings, layout: ClusterLayout): string {
-  const px = layout.columns.left - (layout.columns.cededPx ?? 0) - layout.nodeX;
-  return fitText(
-    pen,
-    ['Storage nodes', 'Storage'],
-    titleFont(layout),
-    hasAxis ? px - 40 : Math.max(60, px),
-  );
+export function storageTitle(pen: Pen, { hasAxis }: Headings, layout: ClusterLayout) {
+  const { nodeX, columns, wordColumn, isNarrow } = layout;
+  const face = titleFont(layout);
+  // On a phone, the client's label is above the wires, so the other headings make way instead.
+  const page = isNarrow ? undefined : columns.page;
+  const nextX = wordColumn?.x ?? page?.x ?? columns.left - (hasAxis ? 32 : 0);
+  const limitX = Math.max(nextX, hasAxis || page ? 0 : nodeX + 70) - 8;
+  const minX = nodeX + 2 - (page ? TITLE_OVERHANG_PX : 0);
+  const text = fitText(pen, ['Storage nodes', 'Storage'], face, limitX - minX);
+  const w = pen.measure(text, face.font);
+  const x = Math.min(nodeX + 2, limitX - w);
+  return { text, x, endX: x + w };
 }
 
-export const storageTitleEnd = (pen: Pen, headings: Headings, layout: ClusterLayout): number =>
-  layout.nodeX + 2 + pen.measure(storageTitle(pen, headings, layout), titleFont(layout).font);
+function pageNames({ hasRow, pageNo, isOld }: Headings) {
+  if (!hasRow) return ['the pages', 'pages'] as const;
+  if (pageNo !== null) return [`page ${pageNo}`, `page ${pageNo}`] as const;
+  return isOld ? (['the old page', 'old page'] as const) : (['the page', 'page'] as const);
+}
 
-const hasValuePages = ({ page }: Headings, { nodes }: ClusterLayout): boolean =>
-  page !== null && [...nodes.values()].some(({ valuePage }) => valuePage);
+const scaleOf = ({ lsnsPerColumn }: Headings): Wordings =>
+  lsnsPerColumn > 1 ? [`: ${lsnsPerColumn} LSNs per mark`] : [];
 
-function logWordings({ lsnsPerColumn, disk }: Headings, { isNarrow, nodes }: ClusterLayout) {
-  const scale = lsnsPerColumn > 1 ? [`redo log, on disk: ${lsnsPerColumn} LSNs per mark`] : [];
+/** Names what is on disk, in the order in which it is drawn. */
+function pageAndLogWordings(headings: Headings): Wordings {
+  const { hasRow, hasLogs, hasAxis } = headings;
+  const [long, short] = pageNames(headings);
+  if (!hasLogs || hasAxis) return [`on disk: ${long}`, short, 'page'];
+  return [
+    ...scaleOf(headings).map((each) => `${short}, then redo${each}`),
+    `on disk: ${long}, then ${hasRow ? 'its' : 'the'} redo log`,
+    `on disk: ${short}, then redo`,
+    `${short}, then redo log`,
+    `${short}, then redo`,
+    'page, redo',
+  ];
+}
+
+function diskWordings(headings: Headings, { isNarrow, nodes, columns }: ClusterLayout): Wordings {
+  const { disk, hasLogs, hasAxis } = headings;
+  if (columns.page) return pageAndLogWordings(headings);
+  if (!hasLogs || hasAxis) return [];
   // A phone has space for only one heading, and the segments' bare numbers need it more.
   const hasNumbers =
     isNarrow && disk === 'all segments' && [...nodes.values()].some((node) => node.disk);
   return [
     ...(hasNumbers ? ['protection groups', 'groups'] : []),
-    ...scale,
+    ...scaleOf(headings).map((each) => `redo log, on disk${each}`),
     'redo log, on disk',
     'redo log',
   ];
 }
 
-function widerSide(
-  left: number,
-  end: number,
-  taken: readonly [number, number] | null,
-): readonly [number, number] {
-  if (!taken) return [left, end];
-  return taken[0] - left >= end - taken[1] ? [left, taken[0] - 8] : [taken[1] + 16, end];
+/** Names the pages and the logs. The LSN axis takes the place of the logs' heading. */
+function drawDiskHeading(pen: Pen, headings: Headings, layout: ClusterLayout, minX: number): void {
+  const { bands, columns, nodeX, nodeW, isNarrow, wordColumn } = layout;
+  const [y, fill, face] = [bands.y - 8, pen.colors.muted, plainFont(layout)];
+  const hasAxis = headings.hasAxis && headings.hasLogs;
+  // The heading of the reader's word can be wider than its column.
+  const x = Math.max(minX, columns.page?.x ?? columns.left + (wordColumn ? 32 : 0));
+  const logEnd = isNarrow ? nodeX + nodeW + 6 : columns.right + 8;
+  const text = fitText(
+    pen,
+    diskWordings(headings, layout),
+    face,
+    (hasAxis ? columns.left - 38 : logEnd) - x,
+  );
+  pen.text('log', text, x, y, { face, fill });
+  if (hasAxis && columns.left - 34 >= Math.max(nodeX, minX - 6))
+    pen.text('lsn', 'LSN', columns.left - 10, y, { face: font(12, 600), fill, align: 'right' });
 }
 
-/** The heading of the reader's word can be wider than its column. */
-const logHeadingX = ({ columns, wordColumn }: ClusterLayout): number =>
-  columns.left + (wordColumn ? 32 : 0);
-
-/** In the sandbox, the logs' heading stands above their newer end, so the word's column need not move it. */
-const steadyHeadingEnd = ({ isNarrow, zones, columns }: ClusterLayout): number =>
-  !isNarrow && zones[0]?.menu ? columns.right - 36 : 0;
-
-/** Names the logs and the followed write. The LSN axis takes the place of the logs' heading. */
-export function drawLogHeadings(
-  pen: Pen,
-  headings: Headings,
-  log: LogModel,
-  axis: Axis,
-  layout: ClusterLayout,
-): void {
-  const { nodeX, nodeW, columns, isNarrow } = layout;
-  if (!headings.hasLogs) return;
-  const taken = drawWriteLabel(pen, log, axis, layout);
-  const [y, fill] = [storageBaseline(headings, layout), pen.colors.muted];
-  if (headings.hasAxis) {
-    const text = columns.left - nodeX > 40 ? 'LSN' : '';
-    pen.text('lsn', text, columns.left - 10, y, { face: font(12, 600), fill, align: 'right' });
-    return;
-  }
-  const start = Math.max(logHeadingX(layout), storageTitleEnd(pen, headings, layout) + 6);
-  const narrowEnd = hasValuePages(headings, layout) ? columns.right : nodeX + nodeW;
-  const [left, end] = isNarrow ? [start, narrowEnd] : widerSide(start, columns.right, taken);
-  const face = plainFont(layout);
-  const text = fitText(pen, logWordings(headings, layout), face, end - left);
-  const x = taken ? left : Math.max(left, steadyHeadingEnd(layout) - pen.measure(text, face.font));
-  if (headings.hasValues) pen.text('log', text, x, y, { face, fill });
-  else pen.text('log', text, (left + end) / 2, y, { face, fill, align: 'center' });
-}
-
-function diskWordings(headings: Headings, layout: ClusterLayout): Wordings {
-  const { disk, page, isOld } = headings;
-  if (hasValuePages(headings, layout)) {
-    // A low page cannot say by itself that it is old.
-    const isLow = [...layout.nodes.values()].some(
-      ({ valuePage }) => valuePage && valuePage.h < MIN_OLD_PAGE_PX,
-    );
-    if (headings.isOneOfMany) return [`${page} on disk`, `${page}`, 'page'];
-    const name = isOld && isLow ? 'old page' : 'page';
-    return [`${name === 'page' ? page : name} on disk`, `${name} on disk`, name];
-  }
-  if (layout.isNarrow) return [];
-  const name = disk === 'pages' ? disk : 'copies';
-  return [...(disk === 'all segments' ? ['protection groups'] : []), `${name} on disk`, name];
-}
-
-function drawDiskHeading(pen: Pen, headings: Headings, layout: ClusterLayout): void {
+/** Names the column after the logs. */
+function drawLastHeading(pen: Pen, { disk, hasRow }: Headings, layout: ClusterLayout): void {
   const { bands, columns, isNarrow } = layout;
   const style = { face: plainFont(layout), fill: pen.colors.muted };
-  const x = columns.right + (isNarrow && !headings.hasAxis ? 4 : 11);
-  const spacePx = right(bands) - x;
-  pen.text(
-    'disk',
-    fitText(pen, diskWordings(headings, layout), style.face, spacePx),
-    x,
-    bands.y - 8,
-    style,
-  );
+  const x = columns.memory?.x ?? columns.right + 11;
+  const copies = [
+    ...(disk === 'all segments' ? ['protection groups'] : []),
+    'copies on disk',
+    'copies',
+  ];
+  const wordings =
+    columns.memory && hasRow ? ['in memory'] : disk.endsWith('segments') ? copies : [];
+  if (!isNarrow)
+    pen.text('disk', fitText(pen, wordings, style.face, right(bands) - x), x, bands.y - 8, style);
 }
 
 export function drawHeadings(pen: Pen, headings: Headings, layout: ClusterLayout): void {
-  const { bands, instanceX, nodeX, isNarrow, instances } = layout;
+  const { bands, instanceX, isNarrow, instances } = layout;
   const strong = { face: titleFont(layout), fill: pen.colors.text };
   const title = isNarrow ? 'Instances' : 'Database instances';
   if (instances.size > 0 && !(isNarrow && headings.hasClient))
     pen.text('instances', title, instanceX + 2, bands.y - 8, strong);
-  pen.text(
-    'storage',
-    storageTitle(pen, headings, layout),
-    nodeX + 2,
-    storageBaseline(headings, layout),
-    strong,
-  );
-  if (headings.disk !== 'nothing') drawDiskHeading(pen, headings, layout);
+  const { text, x, endX } = storageTitle(pen, headings, layout);
+  pen.text('storage', text, x, bands.y - 8, strong);
+  drawDiskHeading(pen, headings, layout, endX + 6);
+  drawLastHeading(pen, headings, layout);
 }

@@ -49,12 +49,14 @@ describe.each([
   ['laptop', LAPTOP, 3],
   ['phone', PHONE, 2],
 ])('on a %s', (_, size, wordCount) => {
-  it('a log shows the row’s last values, and one mark for each write', () => {
+  it('a log shows the row’s last values, and counts the older ones', () => {
     const run = home();
     const values = write(run, 3);
     const { model, texts } = draw(run, size);
-    expect(texts(/^A1\.record/)).toEqual(values.slice(-wordCount));
-    expect(model.log.columns).toHaveLength(run.source().view.counters.commits);
+    const { commits } = run.source().view.counters;
+    expect(texts(/^A1\.record-\d/)).toEqual(values.slice(-wordCount));
+    expect(texts(/^A1\.record-older/)).toContain(`${commits - wordCount} more`);
+    expect(model.log.columns).toHaveLength(commits);
   });
 
   it('a dead node keeps its last value, and counts the writes that it has missed', () => {
@@ -62,7 +64,7 @@ describe.each([
     const last = write(run, 1);
     write(run.kill('B2'), 70);
     const { texts, description } = draw(run, size);
-    expect(texts(/^B2\.record/)).toEqual(last);
+    expect(texts(/^B2\.record-\d/)).toEqual(last);
     expect(texts(/^B2\.missing/).join()).toContain('70');
     expect(description).toContain('B2 has missed 70 writes');
   });
@@ -84,7 +86,7 @@ describe.each([
 
   it('a run with many rows names the page and the row', () => {
     const { model, texts } = draw(manyRows().until('commit-returned'), size);
-    expect(texts(/^headings\.disk/)[0]).toContain(`page ${model.row?.page}`);
+    expect(texts(/^headings\.log/)[0]).toContain(`page ${model.row?.page}`);
     expect(`order ${texts(/^A1\.page-key/)}`).toBe(model.row?.name);
   });
 

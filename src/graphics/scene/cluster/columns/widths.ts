@@ -12,6 +12,8 @@ import { MAX_WORDS, recordText } from '../values/word.ts';
 const SHORT_WORD_PX = { min: 48, max: 84 };
 const SHORT_TEXT_PX = 45;
 const SLIM_MARK_PX = 13;
+/** The width of a count such as “3 more”, and of its number alone. */
+const COUNT_PX = { wide: 56, narrow: 20 };
 
 /** A column that shows a value. */
 export interface Word {
@@ -28,27 +30,30 @@ export interface ColumnWidths {
   readonly words: readonly Word[];
   /** The column whose value is the latest one that no longer fits, and the width that it gave up. */
   readonly retired?: { readonly index: number; readonly width: number };
+  /** The column that counts the records up to itself. Those before it have no width. */
+  readonly countIndex?: number;
 }
 
 /** Layout has no font metrics. Emoji and East Asian characters are twice as wide as others. */
 export const textPx = (value: RowValue): number =>
   sum(graphemes(recordText(value)), (each) => (each < '\u1100' ? 7.5 : 15));
 
-/** Returns the width of a short value in a history. A wide log leaves space for earlier marks. */
+const countPx = (logPx: number): number => COUNT_PX[logPx < 220 ? 'narrow' : 'wide'];
+
+/** Returns the width of a short value in a history, which leaves space for the count of older ones. */
 export function shortWordPx({ columns: { pitch, count, cededPx = 0 } }: ClusterLayout): number {
   const { min, max } = SHORT_WORD_PX;
-  const logPx = pitch * count + cededPx;
-  const wordCount = clamp(Math.floor(logPx / (min + 8)), 2, MAX_WORDS);
-  return Math.floor(
-    clamp(Math.max(logPx / (wordCount + 0.7), Math.min(64, logPx / wordCount)), min, max),
-  );
+  const logPx = pitch * count + cededPx - countPx(pitch * count);
+  const wordCount = clamp(Math.floor(logPx / min), 2, MAX_WORDS);
+  return Math.floor(clamp(logPx / wordCount, Math.min(min, Math.max(38, logPx / 2)), max));
 }
 
-function sizeWord(value: RowValue, log: LogModel, layout: ClusterLayout) {
+function sizeWord(value: RowValue, log: LogModel, layout: ClusterLayout, isSubject = false) {
   const { pitch, count } = layout.columns;
   const neededPx = Math.max(textPx(value) + (layout.isNarrow ? 21 : 31), SHORT_WORD_PX.min);
   if (log.isHistory) {
-    const px = Math.max(shortWordPx(layout), textPx(value) > SHORT_TEXT_PX ? neededPx - 10 : 0);
+    const isLong = isSubject || textPx(value) > SHORT_TEXT_PX;
+    const px = Math.max(shortWordPx(layout), isLong ? neededPx - (layout.isNarrow ? 3 : 8) : 0);
     return { px, width: Math.min(px / pitch, count, 7) };
   }
   const maxWidth = log.isWhole
@@ -58,16 +63,16 @@ function sizeWord(value: RowValue, log: LogModel, layout: ClusterLayout) {
 }
 
 /** The followed record always shows its value. Others do, newest first, while they stay in view. */
-export function measureColumns(log: LogModel, layout: ClusterLayout): ColumnWidths {
+function fitWords(log: LogModel, layout: ClusterLayout, count: number): ColumnWidths {
   const { columns, valueRecord, isCompact } = log;
-  const { pitch, count } = layout.columns;
+  const { pitch } = layout.columns;
   const markWidth = isCompact ? Math.min(1, SLIM_MARK_PX / pitch) : 1;
   const widths = columns.map(() => markWidth);
   const words: Word[] = [];
   if (pitch <= 0) return { widths, words };
   const followed = columns.findIndex(({ lsn }) => lsn === valueRecord?.lsn);
   if (valueRecord && followed >= 0) {
-    const { px, width } = sizeWord(valueRecord.value, log, layout);
+    const { px, width } = sizeWord(valueRecord.value, log, layout, valueRecord.staysInLog);
     widths[followed] = width;
     words.push({ index: followed, px, value: valueRecord.value });
   }
@@ -87,4 +92,27 @@ export function measureColumns(log: LogModel, layout: ClusterLayout): ColumnWidt
     words.sort((a, b) => a.index - b.index);
   }
   return { widths, words };
+}
+
+/** In a history, the records that are too old to fit become a count, unless a node lacks one. */
+export function measureColumns(
+  log: LogModel,
+  layout: ClusterLayout,
+  count = layout.columns.count,
+): ColumnWidths {
+  const { pitch } = layout.columns;
+  const whole = fitWords(log, layout, count);
+  if (!whole.retired) return whole;
+  const countWidth = countPx(pitch * layout.columns.count) / pitch;
+  const { widths, words, retired } = fitWords(log, layout, count - countWidth);
+  const countIndex = (words[0]?.index ?? 0) - 1;
+  const older = log.columns.slice(0, countIndex + 1);
+  if (!retired || retired.index > countIndex || !older.every(({ isSettled }) => isSettled))
+    return whole;
+  return {
+    widths: widths.map((width, k) => (k > countIndex ? width : k === countIndex ? countWidth : 0)),
+    words,
+    retired: { index: countIndex, width: retired.width + (widths[retired.index] ?? 0) },
+    countIndex,
+  };
 }

@@ -198,7 +198,7 @@ describe('an opened storage node', () => {
 
   it('counts the records of all its segments, and those in view', () => {
     const { texts } = draw(RunSource.fromStart('busy').to(1_841).source(), B1);
-    expect(texts).toContain('protection groups 0, 2: 6 records');
+    expect(texts).toContain('protection groups 0, 2: the latest 5 of 6 records');
     const later = draw(manyRows().to(14_000).source(), B1);
     const count = later.items.filter(({ id }) => /^record-|^logged-row$/.test(id)).length;
     expect(later.texts).toContain(`redo log: the latest ${count} of 15 records`);
@@ -396,7 +396,7 @@ describe('the followed row', () => {
         const item = pen.items.find(
           (each): each is TextItem => 'text' in each && each.text === text,
         );
-        return item && (item.x < 180 ? 'memory' : 'disk');
+        return item && (item.x > BODY_SIZES[0][0] - 180 ? 'memory' : 'disk');
       });
     };
     run.after(4_000).act(readOneOrder(1900, 'R1'));

@@ -1,4 +1,4 @@
-/** The geometry of an opened storage node: memory above, and the log and its pages on the disk below. */
+/** The geometry of an opened storage node: memory above, and below it the disk, where each page precedes its records. */
 
 import { interpolateRound } from 'd3-interpolate';
 import type { NodeInterior, PageLane } from '../../../../analysis/cluster/interior-model.ts';
@@ -29,7 +29,7 @@ export interface NodeLayout {
   readonly logY: number;
   readonly markH: number;
   readonly lanes: readonly LaneLayout[];
-  /** The center of a page's oldest version. */
+  /** The left edge of the pages. */
   readonly pagesX: number;
   readonly pageH: number;
   /** The row that lists the node's segments, if there is room for it. */
@@ -71,8 +71,9 @@ export function layoutNode(node: NodeInterior, frame: InteriorFrame, log: LogMod
   const diskY = bottom(memory) + grow(4, 8) - squeezePx / 3;
   const disk = rect(body.x, diskY, body.w, bottom(body) - diskY);
   const isWide = body.w >= 480;
-  const startX = body.x + (isWide ? 112 : 78);
-  const maxX = right(body) - (isWide ? Math.min(186, Math.floor(body.w * 0.27) + 18) : 122);
+  const [pagesX, wordPageW] = isWide ? [body.x + 112, 80] : [body.x + 68, 56];
+  const startX = pagesX + wordPageW + 8;
+  const maxX = right(body) - (isWide ? Math.min(186, Math.floor(body.w * 0.27) + 18) : 100);
   const { xs, word } = placeLog(node, log, frame, { x: startX + 10, w: maxX - startX - 10 });
   const endX = maxX + 18;
   const [headH, logH, labelH] = [
@@ -101,13 +102,12 @@ export function layoutNode(node: NodeInterior, frame: InteriorFrame, log: LogMod
         lane === shown[0] && (isOfRow(lane) || lane.records.length > 0 || lane.waitingCount > 0),
     }));
   const labelY = lanesY - labelH / 2;
-  const pagesX = right(body) - (isWide ? 116 : 84);
   return {
     memory,
     disk,
     xs,
     word,
-    wordPageW: isWide ? 80 : 56,
+    wordPageW,
     startX,
     endX,
     headY,
@@ -121,11 +121,11 @@ export function layoutNode(node: NodeInterior, frame: InteriorFrame, log: LogMod
     steps: [
       { x: endX, y: center(memory).y, side: 1 },
       { x: endX, y: headY, side: -1 },
-      { x: body.x + 17, y: labelY, side: 1 },
+      { x: startX + 10, y: labelY, side: 1 },
       { x: endX + 14, y: logY, side: 1 },
-      { x: pagesX - 4, y: labelY, side: 1 },
+      { x: body.x + 17, y: labelY, side: 1 },
       { x: right(body) - 17, y: headY, side: -1 },
-      { x: Math.max(startX + 10, body.x + 96), y: headY, side: 1 },
+      { x: body.x + (isWide ? 122 : 96), y: headY, side: 1 },
       { x: right(body) - 17, y: labelY, side: -1 },
     ],
   };

@@ -2,10 +2,10 @@
 import { interpolateNumber } from 'd3-interpolate';
 import type { NodeInterior, RowInNode } from '../../../../analysis/cluster/interior-model.ts';
 import type { RecordMark } from '../../../../analysis/cluster/model.ts';
+import type { Rect } from '../../drawing/display-list.ts';
 import { center, rect, right } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';
 import type { FrameDisplay } from '../display.ts';
-import { PAGE_ASPECT } from '../marks.ts';
 import { drawValuePage, drawValueRecord } from '../values/word.ts';
 import type { LaneLayout, NodeLayout } from './node-layout.ts';
 import { type Labels, progressSince, SMALL_FONT } from './parts.ts';
@@ -37,7 +37,7 @@ export function drawRowRecord(
 }
 
 const storedBox = ({ pagesX, pageH, wordPageW }: NodeLayout, lane: LaneLayout) =>
-  rect(pagesX - (pageH * PAGE_ASPECT) / 2, center(lane.box).y - pageH / 2, wordPageW, pageH);
+  rect(pagesX, center(lane.box).y - pageH / 2, wordPageW, pageH);
 
 /** Draws the page's newest version, with any older ones stacked behind it. */
 export function drawRowPage(
@@ -60,7 +60,9 @@ export function drawRowPage(
   labels.reserve(box);
   if (!isUpToDate) return;
   const style = { face: SMALL_FONT, fill: isWritten ? colors.pageText : colors.muted };
-  labels.put([isWritten ? 'new' : 'old'], right(box) + 7, center(box).y, style);
+  const drawBacking = (label: Rect) =>
+    pen.rect('stored-age', 'label', label, 0, { fill: colors.card });
+  labels.put([isWritten ? 'new' : 'old'], right(box) + 7, center(box).y, { ...style, drawBacking });
 }
 
 /** Moves the value along its lane and into the page that has just been coalesced. */

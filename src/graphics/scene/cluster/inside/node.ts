@@ -6,7 +6,14 @@ import { formatCount } from '../../../../text/format.ts';
 import { bottom, center, rect, right } from '../../drawing/geometry.ts';
 import { drawIcon } from '../../drawing/icons.ts';
 import type { Pen } from '../../drawing/pen.ts';
-import { drawPageIcon, drawRecordMark, isDurableIn, PAGE_ASPECT, redoPen } from '../marks.ts';
+import {
+  drawChevron,
+  drawPageIcon,
+  drawRecordMark,
+  isDurableIn,
+  PAGE_ASPECT,
+  redoPen,
+} from '../marks.ts';
 import { drawValuePage } from '../values/word.ts';
 import { describeNode } from './describe.ts';
 import { countInView, drawEarlierRecords } from './earlier-records.ts';
@@ -152,6 +159,16 @@ function drawLog(drawing: Drawing): void {
     );
 }
 
+/** Says what the followed write's records are, above the one with its value or after the log. */
+function labelRoles({ labels, log, word, headY, logY, endX, disk }: Drawing): void {
+  const roles = log.valueRecord?.roles ?? [];
+  if (!word || roles.length < 2 || log.columns[word.column]?.lsn !== log.valueRecord?.lsn) return;
+  const text = roles.length > 3 ? `${roles.length} records` : roles.join(' + ');
+  const style = { face: SMALL_FONT, within: disk };
+  if (!labels.put([text], word.x, headY, { ...style, align: 'center' }))
+    labels.put([text], endX + 8, logY, style);
+}
+
 function drawVersions({ pen, labels, node, pagesX, pageH, disk }: Drawing, lane: LaneLayout): void {
   const { colors } = pen;
   const { y } = center(lane.box);
@@ -169,12 +186,12 @@ function drawVersions({ pen, labels, node, pagesX, pageH, disk }: Drawing, lane:
     drawPageIcon(
       redoPen(pen, true),
       `version-${page}-${lsn}`,
-      { x: pagesX + k * pitch, y },
+      { x: pagesX + (k + 0.5) * pitch, y },
       pageH,
       style,
     );
   });
-  const x = pagesX + (shown.length - 0.5) * pitch + 2;
+  const x = pagesX + shown.length * pitch + 2;
   const style = { face: SMALL_FONT, within: disk };
   if (isCorrupt) drawIcon(pen, 'warning', Math.min(x + 8, right(disk) - 9), y, 14, colors.failText);
   else if (isNew) labels.put(['new'], x, y, { ...style, fill: colors.pageText });
@@ -182,7 +199,7 @@ function drawVersions({ pen, labels, node, pagesX, pageH, disk }: Drawing, lane:
 }
 
 function drawLaneRecords(drawing: Drawing, lane: LaneLayout, stroke: string): void {
-  const { pen, node, xs, word, logY, markH } = drawing;
+  const { pen, labels, node, xs, word, logY, markH } = drawing;
   const { colors } = pen;
   const { page, isFocus } = lane;
   const { y } = center(lane.box);
@@ -199,31 +216,29 @@ function drawLaneRecords(drawing: Drawing, lane: LaneLayout, stroke: string): vo
     const style = isMerged
       ? { fill: colors.card, stroke: color }
       : { fill: color, stroke: outline };
-    pen.rect(name, 'pip', rect(x - 5, y - 5, 10, 10), 3, { ...style, width: 1.25 });
+    drawChevron(pen, name, rect(x - 6, y - 6, 12, 12), { ...style, width: 1.25 });
+    labels.reserve(rect(x - 6, y - 6, 12, 12));
   }
 }
 
 function drawLane(drawing: Drawing, lane: LaneLayout): void {
-  const { pen, labels, node, startX, endX, pagesX, pageH, disk } = drawing;
+  const { pen, labels, node, startX, endX, pagesX, disk } = drawing;
   const { colors } = pen;
   const { page, isFocus, waitingCount } = lane;
   const { y } = center(lane.box);
   const stroke = isFocus ? colors.lineStrong : colors.line;
-  const tip = { x: pagesX - pageH * PAGE_ASPECT * 0.5 - 5, y };
-  drawArrow(pen, `lane-${page}`, [startX, y, tip.x, y], { stroke, width: isFocus ? 2 : 1.25 });
+  drawArrow(pen, `lane-${page}`, [startX - 4, y, endX, y], { stroke, width: isFocus ? 2 : 1.25 });
   drawLaneRecords(drawing, lane, stroke);
   const name = isFocus ? { face: STRONG_FONT, fill: colors.text } : {};
-  labels.put(pageName({ no: page, kind: lane.kind }), startX - 6, y, {
+  labels.put(pageName({ no: page, kind: lane.kind }), pagesX - 6, y, {
     ...name,
     align: 'right',
     within: disk,
   });
   if (node.row?.page === page && !lane.isCorrupt) drawRowPage(pen, labels, drawing, lane, node.row);
   else drawVersions(drawing, lane);
-  if (waitingCount === 0 || lane.box.h < 28) return;
-  const within = rect(endX - 6, y - 18, tip.x - endX, 16);
-  const style = { face: SMALL_FONT, align: 'right', within } as const;
-  labels.put([`${waitingCount} to apply`], tip.x - 10, y - 10, style);
+  if (waitingCount > 0)
+    labels.put([`${waitingCount} to apply`], endX + 8, y, { face: SMALL_FONT, within: disk });
 }
 
 /** The log shows the records of all the node's segments, but the pages are those of one. */
@@ -278,6 +293,7 @@ function drawNode(drawing: Drawing, frame: InteriorFrame): void {
     besideLog: { x: Math.max(drawing.startX, disk.x + 86), y: headY },
   });
   drawSegments(drawing);
+  labelRoles(drawing);
   if (lastRun)
     putHeadline(labels, frame, lastRun.wordings, { fill: stepColor(pen, lastRun.steps[0] ?? 0) });
 }

@@ -11,7 +11,7 @@ import type { Point, Rect } from '../../drawing/display-list.ts';
 import { bottom, center, rect, right } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';
 import { flattenPoints } from '../../drawing/route.ts';
-import { baselineAt, drawRecordMark, font, isDurableIn, redoPen } from '../marks.ts';
+import { baselineAt, drawChevron, drawRecordMark, font, isDurableIn, redoPen } from '../marks.ts';
 import { changeText, drawArrow, type Labels, mono, rowBox, type Sheet } from './parts.ts';
 
 const MAX_RIBBONS = 6;
@@ -84,13 +84,13 @@ function drawEntry(pen: Pen, name: string, entry: ChainEntry, isSolid: boolean):
     waiting: { fill: card, stroke: redoStroke },
     later: { fill: card, stroke: muted, dash: [3, 3] },
   };
-  pen.rect(name, 'pip', box, 3, isSolid ? { fill: redo } : styles[state]);
+  drawChevron(pen, name, box, isSolid ? { fill: redo } : styles[state]);
   const face = mono(box.h >= 20 && box.w >= 180 ? 13 : 12, 700);
-  const maxWidth = box.w - 8;
+  const maxWidth = box.w - 13;
   const wordings = [changeText(entry), text].map((change) => `${label}: ${change}`);
   const fitting = pen.pickFittingText(wordings, face, maxWidth);
   const fill = isSolid ? onRedo : state === 'later' ? muted : redoText;
-  pen.text(`${name}-change`, fitting, box.x + 5, baselineAt(center(box).y, face), {
+  pen.text(`${name}-change`, fitting, box.x + 9, baselineAt(center(box).y, face), {
     face,
     fill,
     maxWidth,
@@ -104,17 +104,18 @@ function heading({ appliedCount, neededCount, built }: OpenedPage): readonly str
   return [`this page’s redo log: ${count}`, `redo log: ${count}`, count];
 }
 
-function pathToRow({ area, current }: Chain): readonly Point[] {
+function pathToRow({ area, entries, current }: Chain): readonly Point[] {
   if (!current?.row) return [];
   const { box, row } = current;
-  // From a second column, the path runs between two lines of the first.
-  const y = box.x > area.x ? bottom(box) + 1 : center(box).y;
-  const [x, toY] = [area.x - 8, center(row).y];
+  // From the first of two columns, the path runs between two lines of the second.
+  const isInner = entries.some((other) => other.box.x > box.x);
+  const y = isInner ? bottom(box) + 1 : center(box).y;
+  const [x, toY] = [right(area) + 4, center(row).y];
   return [
-    { x: box.x, y },
+    { x: right(box), y },
     { x, y },
     { x, y: toY },
-    { x: right(row) + 3, y: toY },
+    { x: row.x - 3, y: toY },
   ];
 }
 

@@ -72,8 +72,8 @@ function layoutVersions(page: OpenedPage, area: Rect, disk: Rect, hasStoredRows:
   const room = { ...area, y: area.y + drop, h: area.h - drop };
   const built = layoutSheet(room, [...lines, ...removed], changedIds, page.pinnedLineId);
   const stored = hasStoredRows
-    ? { ...built, box: { ...built.box, x: right(disk) - area.w - 8 } }
-    : { ...built, box: rect(right(disk) - w - 8, area.y, w, built.titleH + rowsH), rowH, ids };
+    ? { ...built, box: { ...built.box, x: disk.x + 8 } }
+    : { ...built, box: rect(disk.x + 8, area.y, w, built.titleH + rowsH), rowH, ids };
   return { built, stored };
 }
 
@@ -81,8 +81,8 @@ export function layoutPage(page: OpenedPage, log: LogModel, frame: InteriorFrame
   const { body } = frame;
   const isShort = body.h < 150;
   const sheetW = clamp(Math.round(body.w * 0.25), 104, 156);
-  const memory = { ...body, w: sheetW + 16 };
-  const disk = rect(right(memory) + 8, body.y, body.w - memory.w - 8, body.h);
+  const disk = { ...body, w: body.w - sheetW - 24 };
+  const memory = { ...body, x: right(disk) + 8, w: sheetW + 16 };
   const headH = body.h < 180 ? 20 : 28;
   const markH = body.h < 210 ? 16 : 26;
   const logY = bottom(body) - markH / 2 - (isShort ? 4 : 22);
@@ -95,8 +95,8 @@ export function layoutPage(page: OpenedPage, log: LogModel, frame: InteriorFrame
     disk,
     hasStoredRows,
   );
-  const endX = hasStoredRows ? stored.box.x - 12 : right(disk) - 22;
-  const span = rect(disk.x + 24, logY, endX - disk.x - 24, 0);
+  const startX = hasStoredRows ? right(stored.box) + 8 : disk.x + 10;
+  const span = rect(startX + 14, logY, right(disk) - startX - (hasStoredRows ? 36 : 50), 0);
   const { xs, placed, wordW, breakX } = placeRecords(page, log, frame, span);
   // A cache hit does not apply the records that the cached page already has.
   const links: Link[] = placed.map((record) => ({
@@ -105,8 +105,7 @@ export function layoutPage(page: OpenedPage, log: LogModel, frame: InteriorFrame
     row: record.lsn > (page.cacheHitLsn ?? page.stored.lsn) ? rowBox(built, record.lineId) : null,
   }));
   const top = hasStoredRows ? built.box.y + built.titleH : bottom(stored.box) + 2;
-  const listEnd = hasStoredRows ? stored.box.x - 4 : right(disk);
-  const list = rect(disk.x + 14, top, listEnd - disk.x - 14, bottom(disk) - top - 2);
+  const list = rect(startX, top, right(disk) - startX - 10, bottom(disk) - top - 2);
   return {
     chain: layoutChain(page, log, built, list),
     hasLsns: !log.hidesLsns,
@@ -115,6 +114,8 @@ export function layoutPage(page: OpenedPage, log: LogModel, frame: InteriorFrame
     headY: body.y + headH / 2 + 1,
     markH,
     logY,
+    /** The left end of the log. */
+    startX,
     built,
     stored,
     xs,

@@ -2,7 +2,7 @@
 import { interpolateNumber } from 'd3-interpolate';
 import { pathRound } from 'd3-path';
 import type { OpenedPage } from '../../../../analysis/cluster/interior-model.ts';
-import { bottom, center, clamp, rect, right } from '../../drawing/geometry.ts';
+import { bottom, center, clamp, rect } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';
 import type { FrameDisplay } from '../display.ts';
 import { drawRecordMark, redoPen } from '../marks.ts';
@@ -20,20 +20,20 @@ export function drawRibbon(
   progress = 1,
 ) {
   if (!row) return;
-  const [half, top, endX] = [markH / 4, logY - markH / 2, right(row)];
-  const [rise, run] = [top - bottom(row), x - half - endX];
+  const [half, top] = [markH / 4, logY - markH / 2];
+  const [rise, run] = [top - bottom(row), row.x - x - half];
   const length = progress * (rise + run);
   const path = pathRound(1);
-  path.moveTo(x + half, top);
+  path.moveTo(x - half, top);
   if (length <= rise) path.rect(x - half, top - length, 2 * half, length);
   else {
-    const tipX = x - half - (length - rise);
+    const tipX = x + half + (length - rise);
     const bend = Math.min(8, rise, length - rise);
-    path.arcTo(x + half, row.y, tipX, row.y, Math.min(row.h, 2 * half + bend));
+    path.arcTo(x - half, row.y, tipX, row.y, Math.min(row.h, 2 * half + bend));
     path.lineTo(tipX, row.y);
     path.lineTo(tipX, bottom(row));
-    path.arcTo(x - half, bottom(row), x - half, top, bend);
-    path.lineTo(x - half, top);
+    path.arcTo(x + half, bottom(row), x + half, top, bend);
+    path.lineTo(x + half, top);
   }
   pen.path(
     `ribbon-${lsn}`,
@@ -50,9 +50,9 @@ function drawCarriedRecord(pen: Pen, layout: PageLayout, link: Link, progress: n
   const { x, row, value } = link;
   if (!row) return;
   const { logY, wordW } = layout;
-  const [rise, run] = [logY - center(row).y, x - center(row).x];
+  const [rise, run] = [logY - center(row).y, center(row).x - x];
   const length = progress * (rise + run);
-  const at = rect(x - Math.max(0, length - rise), logY - Math.min(length, rise), wordW, row.h + 2);
+  const at = rect(x + Math.max(0, length - rise), logY - Math.min(length, rise), wordW, row.h + 2);
   if (value === undefined) drawRecordMark(pen, 'carried', 'pending', { ...at, w: at.h / 2 });
   else drawValueRecord(pen, 'carried', 'pending', value, at);
 }

@@ -1,6 +1,6 @@
 /**
- * Draws one page of an opened storage node. The stored version and the log are on disk, at the
- * right. A ribbon leads from each applied record to the row that it changed in memory, at the left.
+ * Draws one page of an opened storage node. From left to right, it shows the stored version, the
+ * log, and the copy in memory. A ribbon leads from each applied record to the row that it changed.
  */
 
 import type { NodeInterior, OpenedPage } from '../../../../analysis/cluster/interior-model.ts';
@@ -72,16 +72,16 @@ function labelChange(
   if (!row) return;
   const { colors } = pen;
   const [minX, maxX] = [
-    disk.x + 6,
-    (row.y < bottom(stored.box) && stored.ids.length > 0 ? stored.box.x : right(disk)) - 4,
+    (row.y < bottom(stored.box) && stored.ids.length > 0 ? right(stored.box) : disk.x) + 6,
+    right(disk) - 4,
   ];
-  const within = rect(disk.x, disk.y, maxX - disk.x + 2, logY - markH / 2 - disk.y);
+  const within = rect(minX - 2, disk.y, maxX - minX + 4, logY - markH / 2 - disk.y);
   const isApplied = state === 'applied';
   const face = mono(row.h >= 20 ? 13 : 12, isApplied ? 700 : 500);
   const full = changeText({ oldText, text });
   const wordings = [prefix + full, prefix + shortChangeText(oldText, text)];
   const w = pen.measure(prefix + full, face.font);
-  const sides = [x - 12 - w, x + 12].filter((left) => left >= minX && left + w <= maxX);
+  const sides = [x + 12, x - 12 - w].filter((left) => left >= minX && left + w <= maxX);
   const isClear = (left: number): boolean =>
     !links.some(
       (link) => link.row && link.row.y < row.y && link.x > left - 8 && link.x < left + w + 8,
@@ -123,14 +123,14 @@ function drawLog(
   discardedColumn: number,
 ) {
   const { colors } = pen;
-  const { disk, logY, markH, xs, links, breakX } = layout;
+  const { disk, logY, markH, xs, links, breakX, startX } = layout;
   const endX =
     Math.max(
       ...xs.map((x) => x ?? 0),
       ...links.map(({ x, value }) => (value === undefined ? x : x + layout.wordW / 2)),
-      disk.x + 60,
+      startX + 50,
     ) + 14;
-  pen.lines('log', 'ruler', [disk.x + 10, logY, endX, logY], { stroke: colors.line, width: 1.5 });
+  pen.lines('log', 'ruler', [startX, logY, endX, logY], { stroke: colors.line, width: 1.5 });
   if (breakX !== null) {
     const slashes = [-2, 2].flatMap((dx) => [breakX + dx - 2, logY + 5, breakX + dx + 2, logY - 5]);
     pen.lines('log-break', 'ruler', slashes, { stroke: colors.lineStrong, width: 1.25 });
@@ -160,7 +160,9 @@ function drawLog(
     else drawValueRecord(ink, name, mark, value, { ...size(x), w: layout.wordW });
     if (layout.hasLsns) labels.put([`${lsn}`], x, labelY, { ...below, fill: ink.colors.redoText });
   }
-  labels.put(['redo log', 'log'], endX + 8, logY, { within: disk });
+  const wordings = ['redo log', 'log'];
+  if (!labels.put(wordings, startX - 6, logY, { align: 'right', within: disk }))
+    labels.put(wordings, endX + 8, logY, { within: disk });
 }
 
 /** Marks the read point on the log. Its label moves to the top of the disk if it has no room there. */
@@ -227,7 +229,10 @@ function drawPages(
     changedIds: row?.isUpToDate?.stored && !isAhead ? [pinnedId] : [],
   });
   const absent = node.state === 'running' ? [page.isLoading ? 'loading' : 'not loaded'] : ['lost'];
-  drawSheet(pen, labels, 'built', built, page.built, {
+  // Green would call a half-built page current.
+  const { pageStroke: redo, onPage: onRedo, pageText: redoText } = colors;
+  const ink = page.applying ? pen.recolored({ redo, onRedo, redoText }) : pen;
+  drawSheet(ink, labels, 'built', built, page.built, {
     title: page.built ? titles.built : absent,
     stroke: page.built || page.isLoading ? colors.pageText : colors.faint,
     pinnedId,
@@ -256,8 +261,8 @@ function drawSource(pen: Pen, labels: Labels, layout: PageLayout, page: OpenedPa
   if (!page.isLoading && (page.built?.lsn ?? -1) < page.stored.lsn) return;
   const y = built.box.y + built.titleH / 2 + 2;
   const [from, tip] = [
-    { x: stored.box.x - 6, y },
-    { x: right(built.box) + 4, y },
+    { x: right(stored.box) + 6, y },
+    { x: built.box.x - 4, y },
   ];
   const stroke = colors.pageStroke;
   drawArrow(pen, 'base', [from.x, y, tip.x, y], {
@@ -265,9 +270,11 @@ function drawSource(pen: Pen, labels: Labels, layout: PageLayout, page: OpenedPa
     width: 2,
     dash: page.isLoading ? DASH : [],
   });
-  const within = rect(layout.disk.x, y - 20, from.x - layout.disk.x, 20);
-  const wordings = ['start from the stored version', 'start from this'];
-  labels.put(wordings, from.x - 4, y - 9, { face: SMALL_FONT, align: 'right', within });
+  const within = rect(from.x, y - 20, right(layout.disk) - from.x, 20);
+  labels.put(['start from a copy of this page', 'start from this'], from.x + 4, y - 9, {
+    face: SMALL_FONT,
+    within,
+  });
 }
 
 function rowTargets({ links }: PageLayout, { built }: OpenedPage): ClusterTarget[] {
@@ -328,7 +335,7 @@ export function layoutPageInterior(
     drawSource(pen, labels, layout, page);
     if (layout.chain) return;
     drawEarlierRecords(pen, labels, node, row, layout.xs, {
-      onLog: { x: (layout.breakX ?? disk.x) + 10, y: layout.logY },
+      onLog: { x: layout.breakX ? layout.breakX + 10 : layout.startX, y: layout.logY },
       besideLog: { x: disk.x + 84, y: headY },
     });
   };

@@ -60,29 +60,29 @@ function draw(pen: Pen, list: RecordListInterior, frame: InteriorFrame): void {
     );
   // A narrow node has space for one version, so the one in memory replaces the stored one.
   const hasBoth = body.w >= 2 * sheetW + 260;
-  const memory = { ...body, w: sheetW + 12 };
+  const memory = { ...body, x: right(body) - sheetW - 12, w: sheetW + 12 };
   const hasMemory = hasBoth || built !== null;
-  const disk = hasMemory ? { ...body, x: right(memory) + 6, w: body.w - memory.w - 6 } : body;
+  const disk = hasMemory ? { ...body, w: body.w - memory.w - 6 } : body;
   const headY = body.y + HEAD_PX / 2 + 1;
   drawTier(pen, 'disk', disk, false);
   labelTier(pen, labels, 'disk', { x: disk.x + 15, y: headY });
   if (hasMemory) {
     drawTier(pen, 'memory', memory, false);
     labelTier(pen, labels, 'memory', { x: memory.x + 15, y: headY });
-    drawSheet(pen, labels, 'built', sheetAt(body.x), built, {
+    drawSheet(pen, labels, 'built', sheetAt(memory.x), built, {
       title: [built ? `at LSN ${built.lsn}` : 'not built yet'],
       stroke: built ? colors.pageText : colors.muted,
       changedIds: records.flatMap(({ state, lineId }) => (state === 'applied' ? [lineId] : [])),
     });
   }
-  const storedX = hasBoth ? right(body) - memory.w : body.x;
-  if (hasBoth || !built)
-    drawSheet(pen, labels, 'stored', sheetAt(storedX), stored, {
+  const hasStored = hasBoth || !built;
+  if (hasStored)
+    drawSheet(pen, labels, 'stored', sheetAt(body.x), stored, {
       title: [`old page, LSN ${stored.lsn}`, 'old page'],
       stroke: colors.muted,
     });
-  const [x, y] = [right(memory) + 12, body.y + HEAD_PX];
-  const box = rect(x, y, (hasBoth ? storedX : right(body)) - x - 6, bottom(body) - y - 3);
+  const [x, y] = [body.x + (hasStored ? memory.w + 6 : 6), body.y + HEAD_PX];
+  const box = rect(x, y, right(disk) - x - 6, bottom(body) - y - 3);
   labels.put(['redo records, by LSN', 'redo records'], right(box), headY, { align: 'right' });
   drawList(pen, list, box);
   const point = `read point ${readPoint}`;

@@ -18,7 +18,7 @@ function columnWidths({ zones, openedId, hasValues }: ClusterShape, w: number, i
   if (openedId === null && hasValues)
     return [
       clamp(w * 0.295, 196, clamp(w * 0.26, LONG_LABEL_PX, 380)),
-      clamp(w * 0.44 - 260, 72, 240),
+      clamp(w * 0.36 - 212, 72, 240),
     ];
   if (openedId === null) return [clamp(w * 0.28, 196, 380), clamp(w * 0.28 - 126, 72, 240)];
   const isInstance = zones.some(({ instances }) => instances.includes(openedId));

@@ -13,7 +13,21 @@ const MAX_COLUMNS = 11;
 /** A log that shows every record has this many more columns, for the record with a value. */
 export const WHOLE_LOG_EXTRA_COLUMNS = 2;
 /** The width of a page that shows a value. */
-const VALUE_PAGE_PX = { narrow: 56, wide: 92 };
+const VALUE_PAGE_PX = { narrow: 54, wide: 92 };
+const PAGE_GAP_PX = 5;
+/** The gap before a page in memory has the line that parts it from the disk. */
+export const MEMORY_GAP_PX = 16;
+/** Memory gets a column only if this much is left for the log. */
+const MIN_LOG_PX = 200;
+/** The height of the lane in a row of at least `rowPx`. Only the first has space for a word. */
+const LANES = [
+  { rowPx: 58, px: 20 },
+  { rowPx: 44, px: 11 },
+] as const;
+export const hasWordLane = ({ lane }: Pick<NodePlace, 'lane'>): boolean => lane?.h === LANES[0].px;
+/** On a phone, a page that shows a value stands beside a name with its power icon below. */
+const STACKED_NAME_PX = 30;
+const MENU_PX = 34;
 /** On a phone, a one-line row has its name in this width, and its magnifier in the other. */
 const [NARROW_NAME_PX, NARROW_MAGNIFIER_PX] = [52, 24];
 
@@ -69,50 +83,77 @@ function narrowSegmentsPx({ segmentCount }: ClusterShape, nodeW: number): number
 
 const hasValuePages = ({ hasValues, disk }: ClusterShape): boolean => hasValues && disk === 'pages';
 
-function narrowMargins(shape: ClusterShape, nodeW: number) {
+/** Returns the width of the pages' column, or 0 if a row has no space for it. */
+function pagePx(shape: ClusterShape, { isNarrow, nodeW }: Frame, isStacked: boolean): number {
+  if (shape.disk !== 'pages') return 0;
+  if (!shape.hasValues) return isNarrow ? (isStacked ? 22 : 0) : 40;
+  const { narrow, wide } = VALUE_PAGE_PX;
+  if (!isNarrow) return clamp(Math.round(nodeW * 0.14), narrow, wide);
   const isSubject = shape.zones.some(({ nodes }) =>
     nodes.some((id) => shape.pageSubjects.includes(id)),
   );
-  const hasPage = hasValuePages(shape) && (nodeW >= 200 || isSubject);
-  const after =
-    NARROW_MAGNIFIER_PX + (hasPage ? VALUE_PAGE_PX.narrow + 2 : narrowSegmentsPx(shape, nodeW));
-  return [nodeW - after < 234 ? NARROW_NAME_PX : 112, after];
+  return isStacked || nodeW >= 200 || isSubject ? narrow : 0;
 }
 
-function diskWidthPx({ disk, hasValues }: ClusterShape, nodeW: number): number {
-  if (disk === 'nothing') return 0;
-  // From 116 px, two segments have space to spell out “group”.
-  if (disk === 'segments') return nodeW < 480 ? 98 : nodeW < 620 ? 116 : 144;
-  if (!hasValues) return nodeW < 480 ? 44 : 56;
-  return 6 + clamp(Math.round(nodeW * 0.19), VALUE_PAGE_PX.narrow, VALUE_PAGE_PX.wide);
-}
+/** From 116 px, two segments have space to spell out “group”. */
+const minSegmentsPx = ({ disk }: ClusterShape, nodeW: number): number =>
+  disk !== 'segments' ? 0 : nodeW < 480 ? 98 : nodeW < 620 ? 116 : 144;
 
 /** Two segments have space to spell out “group”. */
 function segmentPx({ segmentCount }: ClusterShape, isNarrow: boolean): number {
   return segmentCount > 2 || isNarrow ? 42 : 62;
 }
 
-/** Returns the width left of the logs, for names, and right of them, for pages and the magnifier. */
-function margins(shape: ClusterShape, { isNarrow, nodeW }: Frame, isStacked: boolean) {
-  const { disk, segmentCount } = shape;
-  const segmentsPx = Math.min(
-    segmentCount * segmentPx(shape, isNarrow),
-    nodeW * (isNarrow ? 0.58 : 0.44),
-    isNarrow ? Infinity : nodeW - 240,
-  );
-  if (isStacked && hasValuePages(shape)) return [6, VALUE_PAGE_PX.narrow + 2 + NARROW_MAGNIFIER_PX];
-  if (isStacked) return [6, disk === 'nothing' ? 6 : Math.max(32, segmentsPx + 5)];
-  if (isNarrow) return narrowMargins(shape, nodeW);
-  return [
-    clamp(Math.round(nodeW * (segmentCount > 0 ? 0.26 : 0.22)), nodeW < 420 ? 104 : 124, 136),
-    Math.max(diskWidthPx(shape, nodeW), segmentsPx) + 44,
-  ];
+function wideNamePx(shape: ClusterShape, nodeW: number, rowPx: number): number {
+  // A note that stands in the lane needs no width beside the page.
+  if (hasValuePages(shape) && rowPx >= LANES[0].rowPx) return 88;
+  const share = shape.segmentCount > 0 ? 0.26 : 0.22;
+  return clamp(Math.round(nodeW * share), nodeW < 420 ? 104 : 124, 136);
 }
 
-const logOnlyMargins = ({ isNarrow, nodeW }: Frame) => [
-  isNarrow ? 80 : nodeW < 1_000 ? 124 : 220,
-  8,
-];
+function narrowMargins(shape: ClusterShape, frame: Frame, isStacked: boolean) {
+  const { nodeW } = frame;
+  const segmentsPx = Math.min(shape.segmentCount * segmentPx(shape, true), nodeW * 0.58);
+  if (isStacked && hasValuePages(shape)) return [STACKED_NAME_PX, 1];
+  if (isStacked) return [6, shape.disk === 'segments' ? Math.max(32, segmentsPx + 5) : 6];
+  const after = NARROW_MAGNIFIER_PX + narrowSegmentsPx(shape, nodeW);
+  return [nodeW - after - pagePx(shape, frame, false) < 234 ? NARROW_NAME_PX : 112, after];
+}
+
+/** Returns the width for a row's name, and the width at its end for segments and the magnifier. */
+function margins(shape: ClusterShape, frame: Frame, isStacked: boolean, rowPx: number) {
+  const { isNarrow, nodeW } = frame;
+  if (shape.isLogOnly) return [isNarrow ? 80 : nodeW < 1_000 ? 124 : 220, 8];
+  if (isNarrow) return narrowMargins(shape, frame, isStacked);
+  const segmentsPx = Math.min(
+    shape.segmentCount * segmentPx(shape, false),
+    nodeW * 0.44,
+    nodeW - 240,
+  );
+  const diskPx = Math.max(minSegmentsPx(shape, nodeW), segmentsPx);
+  return [wideNamePx(shape, nodeW, rowPx), hasValuePages(shape) ? MENU_PX : diskPx + 44];
+}
+
+/** Divides a row from left to right: the old page, its redo log, and the page in memory. */
+function splitRow(shape: ClusterShape, frame: Frame, isStacked: boolean, rowPx: number) {
+  const { nodeX, nodeW, isNarrow } = frame;
+  const [before = 0, after = 0] = margins(shape, frame, isStacked, rowPx);
+  const page = { x: nodeX + before, w: pagePx(shape, frame, isStacked) };
+  const left = page.x + (page.w && page.w + PAGE_GAP_PX);
+  const memory = { x: nodeX + nodeW - after - page.w, w: page.w };
+  const hasMemory =
+    hasValuePages(shape) && !isNarrow && memory.x - MEMORY_GAP_PX - left >= MIN_LOG_PX;
+  // An opened node lines its log up with the others, and keeps a page with its rows on either side.
+  const hasOpenedNode = shape.zones.some(({ nodes }) => nodes.includes(shape.openedId ?? ''));
+  const openedPx = hasOpenedNode && !isNarrow ? Math.min(208, nodeW * 0.31) : 0;
+  const usedPx = after + (hasMemory ? memory.w + MEMORY_GAP_PX : 0);
+  return {
+    left,
+    right: nodeX + nodeW - Math.max(usedPx, openedPx),
+    ...(page.w > 0 && { page }),
+    ...(hasMemory && { memory }),
+  };
+}
 
 export function layoutColumns(
   shape: ClusterShape,
@@ -120,13 +161,8 @@ export function layoutColumns(
   isStacked: boolean,
   rowPx: number,
 ): LogColumns {
-  const [before = 0, after = 0] = shape.isLogOnly
-    ? logOnlyMargins(frame)
-    : margins(shape, frame, isStacked);
-  // An opened node lines its log up with the others, and keeps a page with its rows right of it.
-  const hasOpenedNode = shape.zones.some(({ nodes }) => nodes.includes(shape.openedId ?? ''));
-  const openedPx = hasOpenedNode && !frame.isNarrow ? Math.min(172, frame.nodeW * 0.27) : 0;
-  const [left, end] = [frame.nodeX + before, frame.nodeX + frame.nodeW - Math.max(after, openedPx)];
+  const row = splitRow(shape, frame, isStacked, rowPx);
+  const { left, right: end } = row;
   const [extra, narrowPx] = shape.hasValues ? [WHOLE_LOG_EXTRA_COLUMNS, 12] : [0, 19];
   const minPitch = Math.min(
     clamp(rowPx * 0.6, 15, hasValuePages(shape) ? 18 : 24),
@@ -136,7 +172,7 @@ export function layoutColumns(
   const count = shape.columnCount === null ? fitting : shape.columnCount + extra;
   // Half a column stays free on the right, for a line after the last record.
   const pitch = (end - left) / (count + 0.5);
-  return { firstX: left + pitch / 2, pitch, count, left, right: end };
+  return { ...row, firstX: left + pitch / 2, pitch, count };
 }
 
 /** Places the header of an opened machine. */
@@ -176,40 +212,67 @@ const placeThinLabels = ({ x, y, h }: Rect, logLeft: number) => ({
   note: logLeft - x < 86 ? null : rect(x + 55, y + h / 2 - 8, logLeft - x - 55, 16),
 });
 
-/** Places the pages or segments of a one-line row. On a phone, there may be no space for them. */
-function placeDisk(box: Rect, columns: LogColumns, { isNarrow }: Frame): Rect | null {
+/** Places the pages before the log, or the segments after it. On a phone, there may be no space. */
+function placeDisk(box: Rect, { disk }: ClusterShape, columns: LogColumns, { isNarrow }: Frame) {
+  const [y, h] = [box.y + 3, box.h - 6];
+  if (disk !== 'segments') return columns.page ? { ...columns.page, y, h } : null;
   const [before, after] = isNarrow ? [2, NARROW_MAGNIFIER_PX] : [8, 42];
   const w = right(box) - after - before - columns.right;
-  return w > 0 ? rect(columns.right + before, box.y + 3, w, box.h - 6) : null;
+  return w > 0 ? rect(columns.right + before, y, w, h) : null;
 }
 
-function placeValuePage(shape: ClusterShape, area: Rect | null) {
-  if (!hasValuePages(shape) || !area || area.w < VALUE_PAGE_PX.narrow || area.h < 7) return {};
-  const h = clamp(area.h > 44 ? area.h - 6 : area.h, 14, 62);
-  const w = Math.min(VALUE_PAGE_PX.wide, area.w);
-  return { valuePage: rect(area.x, area.y + (area.h - h) / 2, w, h) };
+/** The pages and the log stand above the lane, so that nothing in it touches them. */
+function placeValuePages(box: Rect, { page, memory }: LogColumns) {
+  if (!page || box.h < 13) return null;
+  const lanePx = LANES.find(({ rowPx }) => box.h >= rowPx)?.px ?? 0;
+  const spacePx = box.h - (lanePx ? lanePx + 2 : 0);
+  const h = clamp(spacePx - (lanePx ? 4 : 6), 14, 58);
+  const y = box.y + (spacePx - h) / 2 + (lanePx ? 2 : 0);
+  return {
+    disk: { ...page, y, h },
+    valuePage: { ...page, y, h },
+    logY: y + h / 2,
+    ...(memory && { memory: { ...memory, y, h } }),
+    ...(lanePx > 0 && { lane: rect(box.x, bottom(box) - lanePx - 1, box.w, lanePx) }),
+  };
 }
 
-/** On a phone, the name stands above the log. A page with a value takes the height of both. */
-function placeStacked(
-  box: Rect,
-  recordH: number,
-  shape: ClusterShape,
-  frame: Frame,
-  columns: LogColumns,
-) {
-  const { y, h } = box;
+/** On a phone, the note stands above the log. A page with a value takes the height of both. */
+function placeStacked(box: Rect, recordH: number, shape: ClusterShape, columns: LogColumns) {
+  const { x, y, h } = box;
+  const pages = hasValuePages(shape) && placeValuePages(box, columns);
+  if (pages)
+    return {
+      ...pages,
+      name: rect(x + 6, y + 1, 24, 18),
+      namePx: 15,
+      power: { x: x + 16, y: y + Math.min(29, h - 8) },
+      note: rect(columns.left, y + 1, right(box) - columns.left - NARROW_MAGNIFIER_PX + 2, 14),
+      magnifier: { x: right(box) - NARROW_MAGNIFIER_PX / 2, y: y + 10 },
+      logY: Math.round(Math.max(pages.logY, bottom(pages.valuePage) - recordH / 2)),
+    };
   const logY = Math.round(bottom(box) - h * 0.28);
   const labels = placeStackedLabels({ ...box, y: y - clamp((52 - h) / 3, 0, 6) });
-  if (!hasValuePages(shape)) {
-    const w = right(box) - columns.right - 5;
-    const disk = rect(columns.right + 2, logY - recordH / 2 - 1, w, recordH + 2);
-    return { ...labels, logY, disk: shape.disk === 'nothing' ? null : disk };
+  const span = columns.page ?? { x: columns.right + 2, w: right(box) - columns.right - 5 };
+  const disk = { ...span, y: logY - recordH / 2 - 1, h: recordH + 2 };
+  return { ...labels, logY, disk: shape.disk === 'nothing' ? null : disk };
+}
+
+/** With a lane for words, the name is level with the log, and the note stands in the lane. */
+function placeLabels(
+  box: Rect,
+  { page, left }: LogColumns,
+  pages: ReturnType<typeof placeValuePages>,
+) {
+  const endX = page?.x ?? left;
+  if (pages?.lane && hasWordLane(pages)) {
+    const note = rect(box.x + 14, pages.lane.y + 1, left - box.x - 14, 16);
+    const { name, power, namePx } = placeTallLabels(box, endX);
+    const y = pages.logY;
+    return { name: { ...name, y: y - 11 }, namePx, power: { x: power.x - 4, y }, note };
   }
-  const disk = placeDisk(box, columns, frame);
-  const note = { ...labels.note, w: columns.right - labels.note.x };
-  const magnifier = { x: right(box) - NARROW_MAGNIFIER_PX / 2, y: y + h / 2 };
-  return { ...labels, note, magnifier, logY, disk, ...placeValuePage(shape, disk) };
+  const isTall = box.h >= TWO_LINE_ROW_PX && endX - box.x > 60;
+  return (isTall ? placeTallLabels : placeThinLabels)(box, endX);
 }
 
 export function placeNode(
@@ -226,18 +289,17 @@ export function placeNode(
       ? Math.min(22, h * 0.36)
       : clamp(h * 0.4, Math.min(h - 5, 13), shape.hasValues ? 26 : 34),
   );
-  const record = { w: Math.round(Math.min(columns.pitch * 0.56, recordH * 0.7, 17)), h: recordH };
+  const record = { w: Math.round(Math.min(columns.pitch * 0.7, recordH * 0.7, 19)), h: recordH };
   const base = { id, kind: 'node', box, record, isOpen: false, logY: y + h / 2 } as const;
   if (id === shape.openedId) return { ...base, ...placeOpenHeader(box, 34), disk: null };
-  if (isStacked) return { ...base, ...placeStacked(box, recordH, shape, frame, columns) };
-  const disk = shape.disk === 'nothing' ? null : placeDisk(box, columns, frame);
-  const isTall = h >= TWO_LINE_ROW_PX && columns.left - box.x > 60;
-  const magnifier = { x: right(box) - (frame.isNarrow ? 12 : 22), y: y + h / 2 };
+  if (isStacked) return { ...base, ...placeStacked(box, recordH, shape, columns) };
+  const pages = hasValuePages(shape) ? placeValuePages(box, columns) : null;
+  const insetPx = frame.isNarrow ? 12 : pages ? MENU_PX / 2 + 1 : 22;
   return {
     ...base,
-    ...(isTall ? placeTallLabels : placeThinLabels)(box, columns.left),
-    magnifier: h < MIN_ICON_ROW_PX ? null : magnifier,
-    disk,
-    ...placeValuePage(shape, disk),
+    ...placeLabels(box, columns, pages),
+    magnifier: h < MIN_ICON_ROW_PX ? null : { x: right(box) - insetPx, y: y + h / 2 },
+    disk: placeDisk(box, shape, columns, frame),
+    ...pages,
   };
 }

@@ -5,7 +5,7 @@
 import type { Point, Rect } from '../../drawing/display-list.ts';
 import { bottom, center, right } from '../../drawing/geometry.ts';
 import { PathBuilder, type Route, reverseRoute } from '../../drawing/route.ts';
-import type { ClusterLayout, MachinePlace } from './types.ts';
+import type { ClusterLayout, MachinePlace, NodePlace } from './types.ts';
 
 /** The ID of the client, as an end of a route. */
 export const CLIENT = 'client';
@@ -31,8 +31,8 @@ function elbowRoute([first, ...rest]: readonly Point[], keepsCorners = true): Ro
 }
 
 /** The y coordinate at which the writer's wire meets a node. */
-const nodePortY = ({ box, isOpen, name }: MachinePlace): number =>
-  isOpen ? bottom(name) + Math.min(32, box.h * 0.12) : center(box).y;
+const nodePortY = ({ box, isOpen, name, lane }: MachinePlace & Pick<NodePlace, 'lane'>): number =>
+  isOpen ? bottom(name) + Math.min(32, box.h * 0.12) : center(lane ?? box).y;
 
 const curve = (from: Point, leave: Point, arrive: Point, to: Point): Route =>
   new PathBuilder().lineTo(from.x, from.y).curveTo(leave, arrive, to.x, to.y).toRoute();
@@ -59,7 +59,7 @@ function storageRoute(layout: ClusterLayout, instance: MachinePlace, node: Machi
   const isInner = isShielded(layout, a, 1);
   const [from, to] = [
     { x: right(a), y: isInner ? bottom(a) + GAP_TRACK_PX : center(a).y + spread },
-    { x: b.x, y: nodePortY(node) + dropPx },
+    { x: b.x, y: nodePortY(node) + ('lane' in node ? 0 : dropPx) },
   ];
   const [fromEdge, toEdge, side] =
     center(a).y < center(b).y ? [bottom(a), b.y, 1] : [a.y, bottom(b), -1];
@@ -177,6 +177,16 @@ function forwardRoute(
   if (from === CLIENT) return sideRoute(layout, clientPoint(layout, clientOf), b.box);
   if (from === 'control' && control) return controlRoute(layout, control, b);
   return a ? machineRoute(layout, a, b) : null;
+}
+
+/** A page leaves from its node's memory, along the lane and onto the wire. */
+export function fromMemory(wire: Route, { memory, lane }: Partial<NodePlace> = {}): Route {
+  if (!memory || !lane) return wire;
+  const [{ x }, { y }] = [center(memory), center(lane)];
+  const path = new PathBuilder().lineTo(x, y);
+  for (let k = 0; k < wire.samples.length; k += 2)
+    path.lineTo(wire.samples[k] ?? x, wire.samples[k + 1] ?? y);
+  return path.toRoute();
 }
 
 const routesByLayout = new WeakMap<ClusterLayout, Map<string, Route | null>>();

@@ -106,6 +106,10 @@ export interface NodePlace extends MachinePlace {
   readonly disk: Rect | null;
   /** The page of the followed row, within `disk`. */
   readonly valuePage?: Rect;
+  /** The place of the page that it has built in memory, after the log. A narrow row has none. */
+  readonly memory?: Rect;
+  /** The strip below the page and the log, in which a record comes in and a page leaves. */
+  readonly lane?: Rect;
 }
 
 export interface InstancePlace extends MachinePlace {
@@ -127,6 +131,9 @@ export interface LogColumns {
   readonly count: number;
   readonly left: number;
   readonly right: number;
+  /** The columns of the pages on disk, before the logs, and of those in memory, after them. */
+  readonly page?: Pick<Rect, 'x' | 'w'>;
+  readonly memory?: Pick<Rect, 'x' | 'w'>;
   /** The width that the logs' oldest end has given to the reader's word. */
   readonly cededPx?: number;
 }

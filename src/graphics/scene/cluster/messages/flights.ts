@@ -20,9 +20,9 @@ import {
 import type { Pen } from '../../drawing/pen.ts';
 import type { Route } from '../../drawing/route.ts';
 import type { ClusterDisplay } from '../display.ts';
-import { CLIENT, routeBetween, wireColumnPx } from '../layout/routes.ts';
+import { CLIENT, fromMemory, routeBetween, wireColumnPx } from '../layout/routes.ts';
 import type { ClusterLayout } from '../layout/types.ts';
-import { drawPageIcon, isDurableIn, redoPen } from '../marks.ts';
+import { drawChevron, drawPageIcon, isDurableIn, redoPen } from '../marks.ts';
 import { readWiresOf } from '../replicas/read-wires.ts';
 import { drawValueMessage } from '../values/message.ts';
 import { wiresOf } from '../wires.ts';
@@ -110,7 +110,9 @@ export function routeFlights(model: ClusterModel, layout: ClusterLayout): readon
     const ends = endsOf(flight, layout);
     if (ends.some(isAbsent)) return [];
     const clientOf = (ends.includes(CLIENT) && client?.instanceId) || '';
-    const route = routeBetween(layout, ...ends, clientOf);
+    const wire = routeBetween(layout, ...ends, clientOf);
+    const route =
+      wire && flight.kind === 'page' ? fromMemory(wire, layout.nodes.get(ends[0])) : wire;
     return route
       ? {
           flight,
@@ -184,13 +186,10 @@ function drawBatch(pen: Pen, { flight, x, y }: PlacedFlight, scale: number): voi
   const count = Math.max(1, Math.min(MAX_RECORD_BARS, flight.count));
   const [pitch, h] = [5.2 * scale, 12 * scale];
   for (let k = 0; k < count; k++) {
-    const bar = rect(x + (k - count / 2) * pitch + 0.5, y - h / 2, pitch - 1, h);
+    const bar = rect(x + (k - count / 2) * pitch - 0.5, y - h / 2, pitch + 1, h);
     const isMiddle = k === Math.floor(count / 2);
-    pen.rect(isMiddle ? 'glyph' : `record-${k}`, isMiddle ? 'flight' : 'mark', bar, 1.5, {
-      fill,
-      stroke,
-      width: 1,
-    });
+    const name = isMiddle ? 'glyph' : `record-${k}`;
+    drawChevron(pen, name, bar, { fill, stroke, width: 1 }, isMiddle ? 'flight' : 'mark');
   }
 }
 
@@ -210,6 +209,10 @@ function mainGlyphScale({ flight, route, fraction }: PlacedFlight, layout: Clust
   const scale = clamp(wireColumnPx(layout) / 115, 1.1, 1.75);
   return flight.kind === 'redo' ? scale * sizeAtPx(fraction * route.length) : scale;
 }
+
+/** Inside a node, a page must fit in the lane. */
+const pageIconPx = ({ x }: Point, { nodeX, routeToTile }: ClusterLayout, scale: number): number =>
+  x > nodeX && !routeToTile ? 17 : 19 * scale;
 
 function drawMessage(
   pen: Pen,
@@ -237,7 +240,7 @@ function drawMessage(
   if (valueBox) drawValueMessage(pen, placed, valueBox);
   else if (isBatch(flight) && !isUndo) drawBatch(pen, placed, scale);
   else if (kind === 'page')
-    drawPageIcon(pen, 'glyph', placed, 19 * scale, {
+    drawPageIcon(pen, 'glyph', placed, pageIconPx(placed, layout, scale), {
       stroke,
       isChanged: placed.isRebuilt ?? false,
     });

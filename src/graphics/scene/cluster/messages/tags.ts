@@ -15,6 +15,7 @@ import {
 import { glyphKindOf, MESSAGE_GLYPHS } from '../../drawing/glyphs.ts';
 import type { Pen } from '../../drawing/pen.ts';
 import type { Route } from '../../drawing/route.ts';
+import { TITLE_OVERHANG_PX } from '../columns/headings.ts';
 import type { ClusterDisplay } from '../display.ts';
 import { routeBetween } from '../layout/routes.ts';
 import type { ClusterLayout } from '../layout/types.ts';
@@ -83,7 +84,7 @@ function hintPlaces(pen: Pen, name: string, layout: ClusterLayout) {
   const hint = `${isNarrow ? 'tap' : 'click'} ${name} to drop it`;
   return [hint, `${isNarrow ? 'tap' : 'click'} to drop`].flatMap((text) => {
     const [w, h] = [tagWidth(pen, text), TAG_HEIGHT_PX];
-    const above = rect(nodeX - w - 12, bands.y - h - 3, w, h);
+    const above = rect(nodeX - w - TITLE_OVERHANG_PX - 4, bands.y - h - 3, w, h);
     const below = rect(instanceX + instanceW - w, bottom(bands) - h - 8, w, h);
     const box = above.x > instanceX + INSTANCES_HEADING_PX && !isNarrow ? above : below;
     return box.x >= bands.x && layout.hasHeadings ? { text, box } : [];

@@ -10,18 +10,20 @@ import {
   pageRecordsBetween,
 } from '../../../../sim/aurora/storage/rebuild-page.ts';
 import { getSegment } from '../../../../sim/aurora/view/view-actors.ts';
-import { bottom, center, contains } from '../../drawing/geometry.ts';
+import { bottom, center, contains, overlaps } from '../../drawing/geometry.ts';
 import { hitTargetAt } from '../../drawing/picture.ts';
 import { canvasInWindow } from '../../lesson-diagrams/window.testkit.ts';
 import { estimateTextWidth } from '../../measure.testkit.ts';
 import { findIllegibleTexts, sceneItems, sceneTexts, textBounds } from '../../texts.testkit.ts';
 import { createClusterRenderer } from '../cluster-picture.ts';
+import { boundsOf } from '../subject/bounds.ts';
 import { clusterViewportIn } from '../viewport.ts';
 
 const PAGE = 24;
 const OPENED = { id: 'B1', page: PAGE };
 
 const modelOf = (run: RunSource) => deriveClusterModel(run.source(), { hide: ADVANCED_MARKS });
+const nodeB1 = ({ zones }: ClusterModel) => zones[1]!.nodes[0]!;
 const firstRead = () => new RunSource(createHomeRun()).to(256_000).until('page-base');
 
 const { scenario, ...home } = createHomeRun();
@@ -90,21 +92,72 @@ describe.each([
       return hitTargetAt({ hitTargets }, x, y)?.name;
     };
     expect(nameAt('5: ')).toMatch(/^Show redo record \d+$/);
-    expect(nameAt('on disk')).toBe('Kill B1');
+    expect(nameAt('#1910')).toBe('Kill B1');
   });
 
-  it('a paused record stands where its time puts it, unless motion is reduced', () => {
-    const run = firstRead().until('record-applied');
-    const xAfter = (us: number, reducedMotion = false) =>
-      draw(modelOf(run), run.source().view.timeUs + us, reducedMotion).find('applied-moving')?.x;
-    expect(xAfter(4)).toBeLessThan(xAfter(1)!);
-    expect(xAfter(4, true)).toBeUndefined();
+  it('a copy only moves right, by the time that has passed, unless motion is reduced', () => {
+    const run = firstRead();
+    const xs: number[] = [];
+    for (; run.source().view.rebuilds.length > 0; run.after(1))
+      xs.push(Math.round(draw(modelOf(run), run.source().view.timeUs).find('copy-value')!.x));
+    expect(xs).toEqual(xs.toSorted((a, b) => a - b));
+    expect(new Set(xs).size).toBeGreaterThan(2);
+    const paused = firstRead().until('record-applied', 'record-applied', 'record-applied');
+    const { timeUs } = paused.source().view;
+    const xAfter = (us: number) => draw(modelOf(paused), timeUs + us, true).find('copy-value')?.x;
+    expect(xAfter(1)).toBe(xAfter(0));
   });
 
-  it('a copy from the node’s cache starts with the cached word, and says so', () => {
-    const { find, texts } = draw(modelOf(firstRead().until('page-base')));
+  it('the old page, its redo and the finished copy stand in that order', () => {
+    const { find } = draw(modelOf(firstRead().until('page-answered')));
+    const built = find('built-value') ?? find('copy-value');
+    expect(built?.text).toContain('$32');
+    const xs = [find('page-value'), find('record-'), built].map((text) => text!.x);
+    expect(xs).toEqual(xs.toSorted((a, b) => a - b));
+  });
+
+  it('the next read starts from the copy in memory, and says so', () => {
+    const { find } = draw(modelOf(firstRead().until('page-base')));
     expect(find('copy-value')?.text).toContain('$32');
-    expect(texts.filter(({ of, text }) => of === 'B1' && text.includes('cache'))).not.toEqual([]);
+    expect(find('copy-tag')?.text).toMatch(/in memory|cached/);
+  });
+
+  it('a write passes below the page, and touches neither it nor the log', () => {
+    const run = new RunSource(createHomeRun()).to(209_796);
+    const xs: number[] = [];
+    for (; nodeB1(modelOf(run)).logWrite; run.after(5)) {
+      const items = sceneItems(draw(modelOf(run), run.source().view.timeUs).scene);
+      const boxOf = (id: RegExp) => items.filter((item) => id.test(item.id)).map(boundsOf);
+      const [moving] = boxOf(/^B1\.record-\d+-moving$/);
+      expect(boxOf(/^B1\.(page|record-older)$/).filter((box) => overlaps(box, moving!))).toEqual(
+        [],
+      );
+      xs.push(moving!.x);
+    }
+    expect(xs.at(-1)! - xs[0]!).toBeGreaterThan(100);
+  });
+
+  it('the page absorbs its records oldest first, and then no older value follows it', () => {
+    const run = new RunSource(createHomeRun()).to(487_000);
+    while (!nodeB1(modelOf(run)).merge) run.step();
+    const prices = new Set<number>();
+    for (
+      const { toUs } = nodeB1(modelOf(run)).merge!.span;
+      run.source().view.timeUs <= toUs;
+      run.after(4)
+    ) {
+      const { texts } = draw(modelOf(run), run.source().view.timeUs);
+      const row = texts
+        .filter(({ id }) => /^B1\.(page|record-\d+)-value/.test(id))
+        .toSorted((a, b) => a.x - b.x)
+        .map(({ text }) => Number(text.replace(/\D/g, '')));
+      expect(row).toEqual([...new Set(row)].toSorted((a, b) => a - b));
+      prices.add(row[0]!);
+    }
+    expect(prices.size).toBeGreaterThan(2);
+    const { find } = draw(modelOf(run.after(10_000)));
+    expect(find('page-value')?.text).toContain('$55');
+    expect(find('record')).toBeUndefined();
   });
 
   it.each([

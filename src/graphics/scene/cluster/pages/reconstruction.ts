@@ -1,129 +1,120 @@
 /**
- * Draws a page read in a closed node. The node's row extends toward its wire to hold a copy of the
- * base page, so the copy covers neither the log nor another node. Each record then travels into it.
+ * Draws a page read in a closed node. A copy of the old page moves through the log, takes each
+ * record's value, and comes to rest in memory. A page that is already there stays, and the newer
+ * records come to it.
  */
 
-import { easeCubicOut, easeSinInOut } from 'd3-ease';
-import { interpolateObject } from 'd3-interpolate';
-import type { Rebuild } from '../../../../analysis/cluster/model.ts';
-import type { PageCopy } from '../../../../analysis/cluster/value-model.ts';
-import type { Rect } from '../../drawing/display-list.ts';
-import { bottom, center, clamp, rect, right } from '../../drawing/geometry.ts';
+import { easeSinInOut } from 'd3-ease';
+import { interpolateNumber } from 'd3-interpolate';
+import { scaleLinear } from 'd3-scale';
+import type { NodeModel, Rebuild, Wordings } from '../../../../analysis/cluster/model.ts';
+import type { BuiltValue, PageCopy } from '../../../../analysis/cluster/value-model.ts';
+import type { RowValue } from '../../../../analysis/requests/row/row-value.ts';
+import type { DisplayItem, Rect } from '../../drawing/display-list.ts';
+import { center, clamp, overlaps, right } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';
-import type { FrameDisplay } from '../display.ts';
-import type { ClusterLayout } from '../layout/types.ts';
-import { cardRadius } from '../machine.ts';
-import { baselineAt, drawArrowhead, fitText, font, pageOutline, redoPen } from '../marks.ts';
-import { drawWord, pageWordings } from '../values/word.ts';
-import {
-  drawMovingRecord,
-  hasLanes,
-  type PageRow,
-  placeOnWay,
-  progressIn,
-} from './moving-record.ts';
+import { boundaryX, columnOpacity, wordAt } from '../columns/axis.ts';
+import type { NodePlace } from '../layout/types.ts';
+import { drawArrowhead, drawRecordMark } from '../marks.ts';
+import { recordAt } from '../records.ts';
+import { boundsOf } from '../subject/bounds.ts';
+import { drawBuiltPage, drawValueRecord } from '../values/word.ts';
+import { type PageRow, progressIn } from './row.ts';
 
-/** A page or a record arrives after this share of its time, so that its word can be read at rest. */
-const TRAVEL_SHARE = 0.7;
-const WIDE_COPY_PX = 116;
-const LINE_PX = 15;
-const LABEL_FONT = font(12, 600);
+/** The copy reaches a record after this share of its time, so that the new value can be read at rest. */
+const TRAVEL_SHARE = 0.6;
+/** The last record's time also has to cover the way to memory. */
+const LAST_RECORD_SHARES = [0, 0.4, 0.6, 1];
 
-const copyWidthPx = (node: Rect, { instanceX, instanceW }: ClusterLayout): number =>
-  clamp(node.x - instanceX - instanceW, 50, WIDE_COPY_PX);
+/** True while a copy may lie on the log, which is then drawn with it in every frame. */
+export const isLogCovered = ({ rebuild, stopped }: NodeModel, { valuePage, memory }: NodePlace) =>
+  !!(rebuild && valuePage && !stopped && (rebuild.copy || !memory));
 
-/** How far a node's box grows to the left while it holds a copy. */
-export const extensionPx = (node: Rect, layout: ClusterLayout): number =>
-  copyWidthPx(node, layout) - (layout.isNarrow ? 3 : 0);
-
-function copyBox({ place: { box }, page, layout }: PageRow): Rect {
-  const [end, w] = [box.x + 6, copyWidthPx(box, layout)];
-  const h = Math.max(page.h, Math.min(box.h - 8, 66));
-  return rect(end - w, center(box).y - h / 2, w, h);
+/** Removes the texts that `box` is about to cover, because half of “$24” would read as another value. */
+function clearTextsUnder({ items, owner }: Pen, box: Rect): void {
+  const isCovered = (item: DisplayItem): boolean =>
+    item.kind === 'text' && item.of === owner && overlaps(boundsOf(item), box);
+  items.splice(0, items.length, ...items.filter((item) => !isCovered(item)));
 }
 
-/** A copy has a title above its row and a count below, as far as its height allows. */
-function copyLines(box: Rect) {
-  const count = clamp(Math.floor(box.h / LINE_PX), 1, 3);
-  const [head, foot] = [count > 1 ? LINE_PX : 0, count > 2 ? LINE_PX : 1];
-  const free = box.h - head - foot;
-  const h = Math.min(free - 2, 26);
-  return { count, row: rect(box.x + 2, box.y + head + (free - h) / 2, box.w - 4, h) };
+function drawCopy(pen: Pen, value: RowValue, box: Rect, tags: Wordings): void {
+  clearTextsUnder(pen, box);
+  drawBuiltPage(pen, 'copy', value, box, tags);
 }
 
-function drawCopy(pen: Pen, rebuild: Rebuild, copy: PageCopy, box: Rect, hasLanded: boolean): void {
-  const { colors } = pen;
-  const { applied, left, isCached } = rebuild;
-  const { count, row } = copyLines(box);
-  const written = hasLanded ? copy.next?.value : undefined;
-  const isChanged = copy.isChanged || written !== undefined;
-  const outline = { fill: colors.card, stroke: colors.pageStroke, width: 1.75 };
-  pen.poly('copy', 'chip', pageOutline(box), outline, true);
-  if (isChanged) pen.rect('copy-row', 'mark', row, 3, { fill: colors.ack });
-  const word = pageWordings(written === undefined ? copy.value : written);
-  drawWord(pen, 'copy', word, row, isChanged ? colors.onAck : colors.text);
-  const label = (name: string, wordings: readonly string[], y: number, fill: string) => {
-    const text = fitText(pen, wordings, LABEL_FONT, box.w - (count > 2 ? 16 : 6));
-    pen.text(name, text, box.x + 4, baselineAt(y, LABEL_FONT), { face: LABEL_FONT, fill });
-  };
-  const titles = ['copy in memory', ...(isCached ? ['cached'] : []), 'copy'];
-  if (count > 1) label('copy-title', titles, (box.y + row.y) / 2, colors.pageText);
-  const total = applied.length + left.length;
-  const share = `${applied.length + Number(hasLanded)} of ${total}`;
-  if (count > 2 && total > 0)
-    label('copy-count', [`${share} applied`, share], (bottom(row) + bottom(box)) / 2, colors.text);
+/** Without a column for memory, the copy rests over the end of the log. */
+function restingBox({ place, page, layout }: PageRow): Rect {
+  return place.memory ?? { ...page, x: layout.columns.right - page.w };
 }
 
-/** Says where the copy came from, along an arrow from the page on disk if it came from there. */
-function drawOrigin(pen: Pen, { isCached }: Rebuild, copy: Rect, row: PageRow): void {
-  const { place, page, layout } = row;
-  const { pageStroke: stroke, pageText: fill, card } = pen.colors;
-  const y = Math.max(place.box.y + 9, page.y + 2);
-  const tip = { x: right(copy) + 1, y };
-  const x = layout.columns.left;
-  if (!hasLanes(place) || tip.x > page.x - 12) return;
-  const from = { x: isCached ? x : page.x, y };
-  pen.lines('rebuild-origin', 'mark', [from.x, y, tip.x, y], { stroke, width: 2 });
-  drawArrowhead(pen, from, tip, stroke);
-  if (tip.x > x - 12) return;
-  const wordings = isCached
-    ? [`copied from ${place.id}’s page cache`, 'from its cache']
-    : ['copied from the page on disk', 'copied from disk'];
-  const text = fitText(pen, wordings, LABEL_FONT, page.x - x - 20);
-  const w = pen.measure(text, LABEL_FONT.font);
-  if (text) pen.rect('rebuild-label', 'label', rect(x, y - 3, w + 8, 6), 0, { fill: card });
-  pen.text('rebuild-text', text, x + 4, baselineAt(y, LABEL_FONT), { face: LABEL_FONT, fill });
+/** Returns the column of a record, or of the count that stands for it, or -1 if it is out of view. */
+function columnOf({ axis, layout }: PageRow, lsn: number): number {
+  const { lsns, countIndex = -1 } = axis;
+  const k = lsn <= (lsns[countIndex] ?? 0) ? countIndex : lsns.indexOf(lsn);
+  return k >= 0 && columnOpacity(axis, layout, k) === 1 ? k : -1;
 }
 
-/** Outlines the node together with the `px` that it has grown by. */
-function drawExtension(pen: Pen, { place }: PageRow, px: number): void {
-  const { card, pageStroke } = pen.colors;
-  const { x, y, w, h } = place.box;
-  const r = cardRadius(place);
-  pen.rect('rebuild-memory', 'frame', rect(x - px, y, px + 7, h), r, { fill: card });
-  pen.rect('rebuild-seam', 'frame', rect(x - 1, y, 8, h), 0, { fill: card });
-  pen.rect('rebuild', 'frame', rect(x - px, y, w + px, h), r, { stroke: pageStroke, width: 2 });
+/** Returns the left edge of the copy while it covers a record. It starts just after the page. */
+function stopAt(row: PageRow, lsn: number | undefined): number {
+  const { page, axis, layout } = row;
+  const x = lsn === undefined ? undefined : axis.xs[columnOf(row, lsn)];
+  return clamp((x ?? 0) - page.w / 2, layout.columns.left - 2, restingBox(row).x);
 }
 
-export function drawPageCopy(
-  pen: Pen,
-  rebuild: Rebuild,
-  copy: PageCopy,
-  row: PageRow,
-  display: FrameDisplay,
-): void {
-  const { place, page, layout } = row;
-  const t = Math.min(1, progressIn(copy.span, display) / TRAVEL_SHARE);
+function drawMovingCopy(pen: Pen, { applied, left }: Rebuild, copy: PageCopy, row: PageRow): void {
+  const { page, display } = row;
   const { next } = copy;
+  const t = progressIn(copy.span, display);
   if (!next && t === 0) return;
-  const home = copyBox(row);
-  const box = next ? home : interpolateObject(page, home)(easeSinInOut(t));
-  const grownPx = extensionPx(place.box, layout);
-  drawExtension(pen, row, grownPx * (next ? 1 : easeCubicOut(t)));
-  drawOrigin(pen, rebuild, box, row);
-  drawCopy(pen, rebuild, copy, box, next !== null && t === 1);
-  if (!next || t === 0 || t === 1) return;
-  const at = placeOnWay(row, next.lsn, center(copyLines(home).row), t);
-  // A read applies only durable records.
-  drawMovingRecord(redoPen(pen, true), next, at, row);
+  const [from, to] = [next ? stopAt(row, applied.at(-1)) : page.x, stopAt(row, next?.lsn)];
+  const isLast = left.length <= (next ? 1 : 0);
+  const shares = isLast ? LAST_RECORD_SHARES : [0, TRAVEL_SHARE, 1];
+  const x = scaleLinear(
+    shares,
+    [from, to, to, restingBox(row).x].slice(0, shares.length),
+  ).interpolate((a, b) => (share) => interpolateNumber(a, b)(easeSinInOut(share)))(t);
+  const { value = copy.value } = t >= (shares[1] ?? 0) * 0.8 && next ? next : {};
+  drawCopy(pen, value, { ...page, x }, ['copy']);
+}
+
+function drawKeptCopy(pen: Pen, { value, next, span }: PageCopy, row: PageRow): void {
+  const { place, axis, layout, display } = row;
+  const box = restingBox(row);
+  const t = Math.min(1, progressIn(span, display) / TRAVEL_SHARE);
+  const k = next ? columnOf(row, next.lsn) : -1;
+  if (k >= 0 && t > 0 && t < 1) {
+    const from = recordAt(place, axis, layout, k);
+    const endX = Math.max(from.x, box.x - from.w / 2);
+    const at = { ...from, x: interpolateNumber(from.x, endX)(easeSinInOut(t)) };
+    const word = wordAt(axis, k);
+    clearTextsUnder(pen, { ...at, x: at.x - at.w / 2, y: at.y - at.h / 2 });
+    if (word) drawValueRecord(pen, 'copy-record', 'applied', word.value, at);
+    else drawRecordMark(pen, 'copy-record', 'applied', at);
+  }
+  const { value: shown = value } = t === 1 && next ? next : {};
+  drawCopy(pen, shown, box, ['in memory', 'cached']);
+}
+
+/** Draws the way that the finished page came, from the end of the log into memory. */
+function drawWayToMemory(pen: Pen, { applied }: Rebuild, row: PageRow): void {
+  const { place, axis, layout } = row;
+  const tip = { x: restingBox(row).x - 2, y: center(row.page).y };
+  const from = { ...tip, x: boundaryX(axis, layout, Infinity) + 4 };
+  if (!place.memory || applied.length === 0 || tip.x - from.x < 10) return;
+  const stroke = pen.colors.pageStroke;
+  pen.lines('rebuild', 'mark', [from.x, from.y, tip.x, tip.y], { stroke, width: 2 });
+  drawArrowhead(pen, from, tip, stroke);
+}
+
+export function drawRead(pen: Pen, rebuild: Rebuild, built: BuiltValue | null, row: PageRow): void {
+  const { copy, isCached } = rebuild;
+  if (copy) {
+    if (isCached) drawKeptCopy(pen, copy, row);
+    else drawMovingCopy(pen, rebuild, copy, row);
+    return;
+  }
+  drawWayToMemory(pen, rebuild, row);
+  const box = restingBox(row);
+  if (built && !row.place.memory && box.x > right(row.page))
+    drawCopy(pen, built.value, box, ['in memory', 'copy']);
 }

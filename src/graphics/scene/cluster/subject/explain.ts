@@ -26,14 +26,20 @@ const SECTOR_EVENTS: Readonly<Record<QuorumCount['unit'], string>> = {
   complete: 'has every record',
 };
 
+function explainPage(name: string, isInRow: boolean): string {
+  const isOnDisk = isInRow ? name !== 'built' : /^(stored|version)/.test(name);
+  return `A page is a block of rows. This copy is ${isOnDisk ? 'on disk' : 'in memory'}.`;
+}
+
 function explainItem({ zones, log, count }: ClusterModel, item: DisplayItem): string | null {
   const [owner, name] = [ownerOf(item), nameOf(item)];
   if (item.role === 'seal' && count)
     return `Each sector is one copy. It is filled if its node ${SECTOR_EVENTS[count.unit]}.`;
   const node = zones.flatMap(({ nodes }) => nodes).find(({ id }) => id === owner);
   if (/^(page|stored|version|built|cached)/.test(name) && item.role === 'chip')
-    return `A page is a block of rows. This copy is ${node || /^(stored|version)/.test(name) ? 'on disk' : 'in memory'}.`;
+    return explainPage(name, !!node);
   if (!/^(record|logged|queued)-/.test(name)) return null;
+  if (name.startsWith('record-older')) return 'These redo records are too old to fit here.';
   if (node && log.lsnsPerColumn > 1) return 'Under load, each mark stands for many redo records.';
   const column = log.columns.findIndex(({ lsn }) => String(lsn) === name.split('-')[1]);
   const state = RECORD_STATES[node?.marks?.[column] ?? 'none'];

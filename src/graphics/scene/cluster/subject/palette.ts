@@ -2,12 +2,13 @@
 import type { DisplayItem, PaintStyle, PolyItem, RectItem } from '../../drawing/display-list.ts';
 import { blend } from '../../theme/color.ts';
 import type { SceneColors } from '../../theme/scene-colors.ts';
+import { boundsOf } from './bounds.ts';
 
 function quietFill(fill: string, colors: SceneColors): string {
   const { card, surface, zone, raised, stage, record, redo, dark } = colors;
   if ([card, surface, zone, raised, stage].includes(fill)) return fill;
   if ([colors.cardDown, colors.cardDestroyed, colors.cardSlow].includes(fill)) return fill;
-  if (fill === colors.ackTint) return blend(fill, card, 0.3);
+  if (fill === colors.ackTint || fill === colors.pageTint) return blend(fill, card, 0.3);
   if (fill === colors.fail) return blend(fill, card, 0.86);
   if (fill === colors.text) return colors.lineStrong;
   return blend(fill, card, fill === record ? 0.4 : fill === redo && !dark ? 0.73 : 0.82);
@@ -43,8 +44,10 @@ export function quiet(item: DisplayItem, colors: SceneColors): DisplayItem {
 }
 
 /** With a strong outline, the narrow marks of other discarded records would read as zeros. */
-const isDiscardedValue = (item: RectItem | PolyItem, { record }: SceneColors): boolean =>
-  item.role === 'pip' && item.stroke === record && item.kind === 'rect' && item.w > item.h;
+function isDiscardedValue(item: RectItem | PolyItem, { record }: SceneColors): boolean {
+  const { w, h } = boundsOf(item);
+  return item.role === 'pip' && item.stroke === record && w > h;
+}
 
 function strongShape(item: RectItem | PolyItem, colors: SceneColors, scale: number): DisplayItem {
   const { text, lineStrong, pageStroke, record } = colors;

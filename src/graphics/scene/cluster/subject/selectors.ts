@@ -47,7 +47,7 @@ const GROUPS: Readonly<Record<string, string>> = {
   records: 'record',
   wires: 'wire',
 };
-const LOG_NAMES = /^(log|record|missing|scl|gossip|rebuil|applied|arrow|cop)/;
+const LOG_NAMES = /^(log|record|missing|scl|gossip|rebuil|built|arrow|cop)/;
 const GAP = /^gossip-frame|missing/;
 const UNFOLLOWED_MARKS: readonly RecordMark[] = ['none', 'earlier', 'collected'];
 

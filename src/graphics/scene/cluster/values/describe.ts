@@ -73,5 +73,8 @@ export function describeValues({ row, zones, log, flights }: ClusterModel): read
     ...listByFact(nodes, ({ diskValue }) =>
       diskValue ? `The page on disk has ${quoteRowValue(diskValue.value)} on` : undefined,
     ),
+    ...listByFact(nodes, ({ builtValue }) =>
+      builtValue ? `The page built in memory has ${quoteRowValue(builtValue.value)} on` : undefined,
+    ),
   ];
 }

@@ -7,8 +7,9 @@ import { bottom, center, clamp, insetRect, overlaps, rect, right } from '../../d
 import type { Pen } from '../../drawing/pen.ts';
 import type { Route } from '../../drawing/route.ts';
 import type { ClusterLayout } from '../layout/types.ts';
+import { drawChevron } from '../marks.ts';
 import { spreadBoxes } from './spread.ts';
-import { drawValuePage, drawWord, recordWidth, recordWordings } from './word.ts';
+import { drawValuePage, drawWord, recordLine, recordWidth, recordWordings } from './word.ts';
 
 interface Message extends Point {
   readonly flight: FlightView;
@@ -63,13 +64,13 @@ function boxOf(pen: Pen, message: Message, layout: ClusterLayout): Rect {
   const [left, end] = spanOf(message, layout);
   const isPage = flight.kind === 'page';
   const wordPx = carries
-    ? recordWidth(pen, carries.value, isNarrow ? 12 : 14) + (isPage ? 8 : 0)
-    : recordWidth(pen, DURABLE_NOTICE, 12);
+    ? recordWidth(pen, carries.value, isNarrow ? 12 : 14)
+    : recordWidth(pen, DURABLE_NOTICE, 12) - 8;
   const w = Math.min(wordPx, end - left, 120);
   const h = (isNarrow ? 17 : 20) + (isPage ? 22 : 0);
   // A record leaves with its tail at the writer and arrives with its tip, so it never stands still.
   // Among tiles its tip leads all the way, which keeps it off the tiles until it turns into an aisle.
-  const redoShare = layout.routeToTile ? 1 + TIP_PX / w : (x - left) / (end - left);
+  const redoShare = layout.routeToTile ? 1 : (x - left) / (end - left);
   const behindPx = w * (flight.kind === 'redo' ? redoShare : 0.5);
   return rect(clamp(x - behindPx, left, end - w), topOf(message, h), w, h);
 }
@@ -85,9 +86,11 @@ export function withValueBoxes<M extends Message>(
   groupName: Rect | null,
 ): readonly M[] {
   const { bands, isNarrow } = layout;
-  // An aisle between tiles has space for a record's word at most.
-  const fits = ({ flight: { kind } }: M) =>
-    !layout.routeToTile || kind === 'stream' || (kind === 'redo' && !isNarrow);
+  // An aisle between tiles has space for a record's word at most, and a node's lane for no page's.
+  const fits = ({ flight: { kind }, x }: M) =>
+    layout.routeToTile
+      ? kind === 'stream' || (kind === 'redo' && !isNarrow)
+      : kind !== 'page' || isNarrow || x <= layout.nodeX + 1;
   const hasText = (each: M) => !each.isLost && (each.carries || each.isDurableNotice) && fits(each);
   const isRecord = (each: M) => hasText(each) && each.flight.kind === 'redo';
   const records = messages.filter(isRecord).sort((a, b) => a.y - b.y);
@@ -110,12 +113,11 @@ export function withValueBoxes<M extends Message>(
   return [...small, ...large];
 }
 
-/** Redo goes right to storage, and a page comes back. Other messages go up or down. */
+/** A page comes back from storage, to the left. Other messages go up or down. */
 function tipOf({ flight: { kind }, route, x: wireX }: Message, box: Rect): readonly number[] {
-  if (kind === 'redo' || kind === 'page') {
-    const [x, dx] = kind === 'redo' ? [right(box) - 1, TIP_PX] : [box.x, -TIP_PX];
-    const { y } = center(box);
-    return [x, y - 8, x + dx, y, x, y + 8];
+  if (kind === 'page') {
+    const [{ x }, { y }] = [box, center(box)];
+    return [x, y - 8, x - TIP_PX, y, x, y + 8];
   }
   const isDown = route.pointAt(1).y > route.pointAt(0).y;
   const [y, dy] = isDown ? [bottom(box) - 1, TIP_PX + 2] : [box.y + 1, -TIP_PX - 2];
@@ -142,7 +144,8 @@ export function drawValueMessage(pen: Pen, message: Message, box: Rect): void {
     flight.kind === 'gossip-fill'
       ? [colors.gossip, colors.gossipStroke, colors.onGossip]
       : [colors.redo, colors.redoStroke, colors.onRedo];
-  pen.rect('glyph', 'flight', box, 3, { fill, stroke, width: 1 });
-  pen.poly('tip', 'mark', tipOf(message, box), { fill, stroke, width: 1 });
-  drawWord(pen, 'glyph', recordWordings(carries.value), box, ink);
+  drawChevron(pen, 'glyph', box, { fill, stroke, width: 1 }, 'flight');
+  if (flight.kind !== 'redo')
+    pen.poly('tip', 'mark', tipOf(message, box), { fill, stroke, width: 1 });
+  drawWord(pen, 'glyph', recordWordings(carries.value), recordLine(box), ink);
 }

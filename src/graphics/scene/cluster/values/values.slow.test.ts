@@ -11,6 +11,7 @@ import { estimateTextWidth } from '../../measure.testkit.ts';
 import { findIllegibleTexts, readCount, sceneItems } from '../../texts.testkit.ts';
 import { sceneColors } from '../../theme/scene-colors.ts';
 import { createClusterRenderer } from '../cluster-picture.ts';
+import { boundsOf } from '../subject/bounds.ts';
 import { clusterViewportIn } from '../viewport.ts';
 
 const NODES = ['A1', 'A2', 'B1', 'B2', 'C1', 'C2'];
@@ -73,7 +74,7 @@ describe.each([
     expect(new Set(texts(/glyph-value/))).toEqual(new Set(['hello']));
     expect(texts(LOGS)).toEqual([]);
     expect(texts(DISKS)).toEqual(NODES.map(() => '$12'));
-    expect(texts(/roles/)[0]).toMatch(/undo.+row.+commit/);
+    expect(texts(/./).join()).not.toContain('undo');
   });
 
   it('draws the bytes of the batch to the scale of the page', () => {
@@ -116,7 +117,9 @@ describe.each([
     'travels in a page to the client with %o',
     (options) => {
       const run = write().after(10_000).act(SELECT).until('page-answered');
-      expect(draw(run, options).texts(/glyph-value|^R1\.page-value|clients\.news/)).toEqual([
+      const [flight] = run.source().view.flights.filter(({ kind }) => kind === 'page');
+      const onWire = draw(run.to(flight!.dueUs - 1), options);
+      expect(onWire.texts(/glyph-value|^R1\.page-value|clients\.news/)).toEqual([
         'waiting',
         'hello',
       ]);
@@ -164,6 +167,8 @@ describe.each([
   );
 });
 
+/** A record starts this far before its column, to take in the tip of the one before. */
+const TIP_PX = 2;
 const LAPTOP = { widthPx: 1_167, heightPx: 636 };
 const PLAIN = { follows: 'write', hide: ADVANCED_MARKS } as const;
 
@@ -199,8 +204,9 @@ describe.each([
     expect(texts(/^W\.page-value/)).toEqual(['hello']);
     expect(texts(/^A1\.(record|page|old)/)).toEqual(['old', '$12', 'hello']);
     const [record, ...others] = items
-      .filter((item) => item.kind === 'rect')
-      .filter(({ of, fill }) => of === 'A1' && fill === sceneColors('light').ack);
+      .filter((item) => item.kind === 'poly')
+      .filter(({ of, fill }) => of === 'A1' && fill === sceneColors('light').ack)
+      .map(boundsOf);
     const page = picture.layout.nodes.get('A1')!.valuePage!;
     expect(others).toEqual([]);
     expect((record!.w * record!.h) / picture.scale ** 2).toBeLessThan(0.6 * page.w * page.h);
@@ -242,15 +248,20 @@ it.each([null, { id: 'W' }, { id: 'R1' }, { id: 'A1' }, { id: 'B1', page: 24 }])
   },
 );
 
+it('names the parts of a write only in an opened node', () => {
+  const { texts } = drawAt(LAPTOP, write().until('commit-returned'), { opened: { id: 'A1' } });
+  expect(texts(/^inside/)).toContain('undo + row + commit');
+});
+
 it('calls nothing durable under a write that has no ack', () => {
   const { items } = drawAt(LAPTOP, write().until('persisted'));
-  const rects = items.filter((item) => item.kind === 'rect');
-  const label = rects.find(({ id }) => id === 'marker:vdl.tag')!;
-  const pending = rects.filter(
-    ({ role, fill }) => role === 'pip' && fill === sceneColors('light').redo,
-  );
+  const label = boundsOf(items.find(({ id }) => id === 'marker:vdl.tag')!);
+  const pending = items
+    .filter((item) => item.kind === 'poly')
+    .filter(({ id, fill }) => /record-\d+$/.test(id) && fill === sceneColors('light').redo)
+    .map(boundsOf);
   expect(pending).toHaveLength(3);
-  for (const { x } of pending) expect(x).toBeGreaterThan(label.x + label.w);
+  for (const { x } of pending) expect(x + TIP_PX).toBeGreaterThan(label.x + label.w);
 });
 
 it('times a write in milliseconds, and a failover from the crash', () => {

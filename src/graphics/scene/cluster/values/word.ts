@@ -13,6 +13,7 @@ import {
   fitText,
   font,
   pageOutline,
+  recordTipPx,
   redoPen,
 } from '../marks.ts';
 
@@ -36,7 +37,7 @@ export const recordWordings = (value: RowValue): Wordings =>
 
 /** Returns the width of a record that holds `value` in type of this size. */
 export const recordWidth = (pen: Pen, value: RowValue, sizePx: number): number =>
-  Math.ceil(pen.measure(recordWordings(value)[0] ?? '', font(sizePx, WEIGHT).font)) + 8;
+  Math.ceil(pen.measure(recordWordings(value)[0] ?? '', font(sizePx, WEIGHT).font)) + 16;
 
 /** Centers text in a box. Text that is too long gets smaller type, a shorter wording, or is cut. */
 export function drawWord(
@@ -61,8 +62,14 @@ export function drawWord(
   });
 }
 
+/** A read has `applied` the record to a copy of its page, or the page on disk has `absorbed` it. */
+export type ValueMark = RecordMark | 'applied' | 'absorbed';
+
 /** The color of the value in each mark. The other marks stand for a record that the node lacks. */
-const INKS: Partial<Record<RecordMark, 'text' | 'ackText' | 'onRedo' | 'onAck' | 'redoText'>> = {
+const INKS: Partial<
+  Record<ValueMark, 'text' | 'onRedo' | 'onAck' | `${'ack' | 'redo' | 'page'}Text`>
+> = {
+  applied: 'pageText',
   earlier: 'ackText',
   queued: 'redoText',
   pending: 'onRedo',
@@ -71,11 +78,20 @@ const INKS: Partial<Record<RecordMark, 'text' | 'ackText' | 'onRedo' | 'onAck' |
   annulled: 'text',
 };
 
+/**
+ * Returns the part of a record that holds its text. Values stand side by side in a log, so a short
+ * one must not get larger type than the others.
+ */
+export function recordLine(box: Rect): Rect {
+  const [tip, h] = [recordTipPx(box), Math.min(box.h, RECORD_LINE_PX)];
+  return rect(box.x + tip - 1, center(box).y - h / 2, box.w - 1.5 * tip + 2, h);
+}
+
 /** Draws a record with its value. As in `drawRecordMark`, `at` gives its center and its size. */
 export function drawValueRecord(
   pen: Pen,
   name: string,
-  mark: RecordMark,
+  mark: ValueMark,
   value: RowValue,
   at: Rect,
 ): void {
@@ -83,11 +99,11 @@ export function drawValueRecord(
   const box = rect(at.x - at.w / 2, at.y - at.h / 2, at.w, at.h);
   if (mark === 'earlier')
     drawChevron(pen, name, box, { fill: colors.ackTint, stroke: colors.card });
-  else if (mark === 'collected') {
+  else if (mark === 'collected' || mark === 'absorbed') {
     drawChevron(pen, name, box, { fill: colors.card, stroke: colors.record, dash: [3, 3] });
     const face = font(MIN_FONT_PX);
-    const text =
-      box.h < MIN_FONT_PX ? '' : pen.pickFittingText(['cleaned up', 'in page', ''], face, at.w - 2);
+    const wordings = ['cleaned up', 'in page'].slice(mark === 'collected' ? 0 : 1);
+    const text = box.h < MIN_FONT_PX ? '' : fitText(pen, wordings, face, at.w - 6);
     pen.text(`${name}-gone`, text, at.x, baselineAt(at.y, face), {
       face,
       fill: colors.muted,
@@ -97,14 +113,11 @@ export function drawValueRecord(
   if (mark === 'missing')
     drawChevron(pen, `${name}-gap`, box, { stroke: colors.failText, dash: [4, 3] }, 'mark');
   const ink = INKS[mark];
-  // Values stand side by side in a log, so a short one must not get larger type than the others.
-  const line =
-    box.h < RECORD_LINE_PX ? box : { ...box, y: at.y - RECORD_LINE_PX / 2, h: RECORD_LINE_PX };
-  if (ink) drawWord(pen, name, recordWordings(value), line, colors[ink]);
+  if (ink) drawWord(pen, name, recordWordings(value), recordLine(box), colors[ink]);
 }
 
 /** A lower page has no second line for the word “old”. */
-export const MIN_OLD_PAGE_PX = 28;
+const MIN_OLD_PAGE_PX = 28;
 const MIN_KEYED_OLD_PAGE_PX = 48;
 
 /** Draws the lines that stand for the page's other rows. The row's key and “old” replace them. */
@@ -158,4 +171,24 @@ export function drawValuePage(
   drawOtherRows(pen, name, box, row, stroke, { ...page, isOld });
   if (isChanged) pen.rect(`${name}-row`, 'mark', row, 3, { fill: redo });
   drawWord(pen, name, pageWordings(value), row, isChanged ? onRedo : muted);
+}
+
+/** Draws a page in a storage node's memory. It is blue, because green would call a half-built page current. */
+export function drawBuiltPage(pen: Pen, name: string, value: RowValue, box: Rect, tags: Wordings) {
+  const { pageTint, pageStroke, pageText } = pen.colors;
+  pen.poly(
+    name,
+    'chip',
+    pageOutline(box),
+    { fill: pageTint, stroke: pageStroke, width: 1.75 },
+    true,
+  );
+  const face = font(MIN_FONT_PX, 600);
+  const tag = box.h < MIN_OLD_PAGE_PX ? '' : fitText(pen, tags, face, box.w - 2);
+  drawWord(pen, name, pageWordings(value), { ...box, h: box.h - (tag ? 13 : 0) }, pageText);
+  pen.text(`${name}-tag`, tag, center(box).x, bottom(box) - 4, {
+    face,
+    fill: pageText,
+    align: 'center',
+  });
 }

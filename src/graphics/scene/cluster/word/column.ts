@@ -1,16 +1,17 @@
 /**
- * Gives the reader's word a column between the nodes' names and their logs. The logs cede their
- * oldest end and keep their pitch, so every record that stays in view keeps its place.
+ * Gives the reader's word a column between the nodes' names and their pages. The pages move right,
+ * and the logs cede their oldest end to them and keep their pitch.
  */
 import type { Rect } from '../../drawing/display-list.ts';
 import { bottom, clamp, rect, right } from '../../drawing/geometry.ts';
 import { shortWordPx, textPx } from '../columns/widths.ts';
+import { hasWordLane } from '../layout/nodes.ts';
 import type { ClusterLayout, ClusterShape, NodePlace } from '../layout/types.ts';
 import { MAX_WORDS } from '../values/word.ts';
 
 const PILL_PX = { min: 58, usual: 66, max: 124 };
 const PILL_HEIGHT_PX = { min: 14, max: 24 };
-/** A line in this gap keeps the word from reading as the log's oldest record. */
+/** A line in this gap keeps the word from reading as the row's oldest value. */
 export const GAP_PX = 14;
 /** A note such as “partitioned” ends here, from the left edge of its row. */
 const NOTE_END_PX = 94;
@@ -30,9 +31,10 @@ export function withWordColumn(layout: ClusterLayout, { word }: ClusterShape): C
   const { columns, nodeX, isNarrow } = layout;
   const rows = [...layout.nodes.values()].filter(({ isOpen }) => !isOpen);
   if (!word || isNarrow || rows.some(({ box }) => box.h <= PILL_HEIGHT_PX.min)) return layout;
-  const x = rows.every(hasNoteBelow) ? Math.min(columns.left, nodeX + NOTE_END_PX) : columns.left;
-  const afterPx = GAP_PX + (word.hasAxis ? AXIS_LABEL_PX : 0);
-  const [wantedPx, freePx] = [pillPx(word.text), columns.left - x - afterPx];
+  const startX = columns.page?.x ?? columns.left;
+  const x = rows.every(hasNoteBelow) ? Math.min(startX, nodeX + NOTE_END_PX) : startX;
+  const afterPx = GAP_PX + (word.hasAxis && !columns.page ? AXIS_LABEL_PX : 0);
+  const [wantedPx, freePx] = [pillPx(word.text), startX - x - afterPx];
   // A slightly narrower pill is better than a log that shows one value less.
   const sparePx = Math.floor(
     freePx + columns.pitch * columns.count - MAX_WORDS * shortWordPx(layout),
@@ -43,18 +45,35 @@ export function withWordColumn(layout: ClusterLayout, { word }: ClusterShape): C
     freePx + columns.right - columns.left - MIN_LOG_PX,
   );
   if (w < PILL_PX.min) return layout;
-  const cededPx = x + w + afterPx - columns.left;
+  const cededPx = x + w + afterPx - startX;
   const withShorterNote = (place: NodePlace): NodePlace =>
-    place.note && !place.isOpen && word.nodes.includes(place.id) && right(place.note) > x
+    place.note &&
+    !place.isOpen &&
+    !hasWordLane(place) &&
+    word.nodes.includes(place.id) &&
+    right(place.note) > x
       ? { ...place, note: { ...place.note, w: x - place.note.x } }
       : place;
+  const shifted = <T extends { x: number }>(box: T): T => ({ ...box, x: box.x + cededPx });
+  const withPageShifted = (place: NodePlace): NodePlace => ({
+    ...place,
+    ...(columns.page && place.disk && { disk: shifted(place.disk) }),
+    ...(place.valuePage && { valuePage: shifted(place.valuePage) }),
+    ...(columns.page &&
+      place.menu &&
+      !place.isOpen &&
+      place.magnifier && { magnifier: shifted(place.magnifier) }),
+  });
   return {
     ...layout,
     wordColumn: { x, w },
-    nodes: new Map([...layout.nodes].map(([id, place]) => [id, withShorterNote(place)])),
+    nodes: new Map(
+      [...layout.nodes].map(([id, place]) => [id, withPageShifted(withShorterNote(place))]),
+    ),
     columns: {
       ...columns,
       cededPx,
+      ...(columns.page && { page: shifted(columns.page) }),
       left: columns.left + cededPx,
       firstX: columns.firstX + cededPx,
       count: columns.count - cededPx / columns.pitch,

@@ -6,7 +6,7 @@ import { quoteWord } from '../../../../text/word.ts';
 import { bottom, right } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';
 import { type Axis, boundaryX } from '../columns/axis.ts';
-import { type Headings, storageTitleEnd } from '../columns/headings.ts';
+import { type Headings, storageTitle } from '../columns/headings.ts';
 import type { ClusterLayout } from '../layout/types.ts';
 import { baselineAt, fitText, font, tagWidth } from '../marks.ts';
 import { elapsedBox } from '../services.ts';
@@ -14,7 +14,7 @@ import { badgeBox, drawBadge, drawPill, wordState } from './mark.ts';
 
 /** Returns the names of the word's row and of the row in the logs and pages, if the picture has a line for them. */
 export function rowNamesOf({ row, log }: ClusterModel, word: WordModel) {
-  if (!row || row.isOneOfMany || log.hasAxis || log.spans || log.valueRecord?.write) return null;
+  if (!row || row.isOneOfMany || log.hasAxis || log.spans) return null;
   const other = row.name === word.rowName ? 'the same row' : `another row: ${row.name}`;
   return { own: word.rowName, other };
 }
@@ -23,11 +23,14 @@ type RowNames = ReturnType<typeof rowNamesOf>;
 
 /** A bracket above the logs and the pages says that their values are not the word's successors. */
 function drawRowNames(pen: Pen, names: NonNullable<RowNames>, x: number, layout: ClusterLayout) {
-  const { bands, columns, nodes } = layout;
-  const page = [...nodes.values()].find(({ valuePage }) => valuePage)?.valuePage;
+  const { bands, columns } = layout;
+  const { page, memory } = columns;
   const style = { face: font(12), fill: pen.colors.muted, align: 'center' } as const;
-  const left = Math.max(columns.left + 2, x + pen.measure(names.own, style.face.font) / 2 + 10);
-  const [end, y] = [page ? right(page) : columns.right, bands.y - 28];
+  const left = Math.max(
+    page?.x ?? columns.left + 2,
+    x + pen.measure(names.own, style.face.font) / 2 + 10,
+  );
+  const [end, y] = [memory ? memory.x + memory.w : columns.right, bands.y - 28];
   const baseline = baselineAt(y, style.face);
   const text = fitText(pen, [names.other], style.face, end - left - 32);
   if (!text) return;
@@ -50,9 +53,9 @@ export function drawWordHeading(
   const [text, face] = ['your word', font(13, 600)];
   const w = pen.measure(text, face.font);
   const centered = wordColumn.x + (wordColumn.w - w) / 2;
-  const x = Math.max(centered, storageTitleEnd(pen, headings, layout) + 8);
+  const x = Math.max(centered, storageTitle(pen, headings, layout).endX + 8);
   const style = { face, fill: pen.colors.ackText };
-  if (x + w > columns.left + (headings.hasAxis ? -36 : 24)) {
+  if (x + w > (columns.page ? columns.page.x - 4 : columns.left + (headings.hasAxis ? -36 : 24))) {
     if (hasUpperLine) pen.text('heading', text, centered, bands.y - 24, style);
     return;
   }

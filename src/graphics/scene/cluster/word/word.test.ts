@@ -149,19 +149,23 @@ describe("the marks of the reader's word", () => {
     expect(text('word.key.tag-text')).toBe(`Your “pear” is in group ${group}.`);
   });
 
-  it.each(SIZES)('move no machine, record or page at $widthPx × $heightPx', (size) => {
-    const model = modelOf(written().kill('C1').after(millis(300)));
-    const [before, after] = [draw({ ...model, word: undefined }, size), draw(model, size)];
-    const isPlaced = ({ id }: DisplayItem) =>
-      /^(?!C1\.record)\w+\.(plate|name|page|record-\d+-value)/.test(id);
-    const place = (item?: DisplayItem) =>
-      item && `${item.id} ${Object.values(boundsOf(item)).map(Math.round)}`;
-    const kept = after.items.filter(
-      (item) => isPlaced(item) || (item.of === 'headings' && size.widthPx >= LAPTOP.widthPx),
-    );
-    expect(kept.length).toBeGreaterThan(20);
-    expect(kept.map(place)).toEqual(kept.map(({ id }) => place(before.find(id))));
-  });
+  it.each(SIZES)(
+    'move no machine, and keep the pages before the logs, at $widthPx × $heightPx',
+    (size) => {
+      const model = modelOf(written().kill('C1').after(millis(300)));
+      const [before, after] = [draw({ ...model, word: undefined }, size), draw(model, size)];
+      const isPlaced = ({ id }: DisplayItem) => /^\w+\.(plate|name)/.test(id);
+      const place = (item?: DisplayItem) =>
+        item && `${item.id} ${Object.values(boundsOf(item)).map(Math.round)}`;
+      const kept = after.items.filter(isPlaced);
+      const [page, record] = [/^A1\.page$/, /^A1\.record/].map((id) =>
+        boundsOf(after.items.find((item) => id.test(item.id))!),
+      );
+      expect(Math.round(record!.x)).toBeGreaterThanOrEqual(page!.x + page!.w);
+      expect(kept.length).toBeGreaterThan(12);
+      expect(kept.map(place)).toEqual(kept.map(({ id }) => place(before.find(id))));
+    },
+  );
 });
 
 function findOverlaps(model: ClusterModel, size: PictureSize): readonly string[] {

@@ -3,7 +3,14 @@ import type { Note } from '../../../../analysis/cluster/model.ts';
 import type { MysqlBacklog, MysqlDisk } from '../../../../analysis/compare/clusters/model.ts';
 import { formatCount } from '../../../../text/format.ts';
 import type { MachinePlace } from '../../cluster/layout/types.ts';
-import { DASH, drawArrowhead, drawPageIcon, font, textColor } from '../../cluster/marks.ts';
+import {
+  DASH,
+  drawArrowhead,
+  drawChevron,
+  drawPageIcon,
+  font,
+  textColor,
+} from '../../cluster/marks.ts';
 import {
   drawValuePage,
   drawValueRecord,
@@ -44,7 +51,10 @@ export function placeCard(id: string, kind: MachinePlace['kind'], box: Rect): Ca
   // A narrow disk's log and page go without their names.
   const labelPx = box.w < MIN_LABELED_PX ? 0 : LABEL_PX;
   const recordPx = clamp((inner.h - gapPx) / 2 - (gapPx > 1 ? 0 : 1), 0, 20);
-  const record = rect(inner.x + labelPx, inner.y, inner.w - labelPx, recordPx);
+  // As on a storage node, the page comes before its log.
+  const pagePx = clamp(inner.h - recordPx - gapPx - Number(gapPx > 1), 0, 52);
+  const page = rect(inner.x + labelPx, inner.y, inner.w - labelPx, pagePx);
+  const record = { ...page, y: bottom(page) + gapPx, h: recordPx };
   const note = rect(inner.x, bottom(box) - notePx - gapPx + 1, inner.w, notePx);
   return {
     id,
@@ -60,11 +70,7 @@ export function placeCard(id: string, kind: MachinePlace['kind'], box: Rect): Ca
     page:
       kind === 'instance'
         ? { ...inner, w: Math.min(inner.w, 72), h: clamp(note.y - inner.y - gapPx + 1, 0, 52) }
-        : {
-            ...record,
-            y: bottom(record) + gapPx,
-            h: clamp(inner.h - record.h - gapPx - Number(gapPx > 1), 0, 52),
-          },
+        : page,
   };
 }
 
@@ -89,7 +95,7 @@ function drawLog(
   if (!record) drawLabel(pen, 'log-size', summary, place.record, { align: 'center' });
   else if (isStale) {
     // The primary may never have had this record, so it is neither durable nor on its way to that.
-    pen.rect('record', 'pip', place.record, 3, { fill: colors.line });
+    drawChevron(pen, 'record', place.record, { fill: colors.line });
     drawWord(pen, 'record', recordWordings(record.value), place.record, colors.text);
   } else
     drawValueRecord(pen, 'record', record.isDurable ? 'durable' : 'pending', record.value, {
@@ -135,8 +141,8 @@ const BACKLOG_GRID = { pitchX: 9, pitchY: 9, markPx: 7 };
 
 /** Fills a disk's card with its log, in the place of the followed row. */
 export function drawBacklog(pen: Pen, { pile, maxRecords }: MysqlBacklog, place: CardPlace): void {
-  const { box, name, record } = place;
-  const floor = rect(name.x, record.y, right(record) - name.x, bottom(box) - record.y - 5);
+  const { box, name, page } = place;
+  const floor = rect(name.x, page.y, right(page) - name.x, bottom(box) - page.y - 5);
   const [columns, rows] = [
     Math.floor(floor.w / BACKLOG_GRID.pitchX),
     Math.floor(floor.h / BACKLOG_GRID.pitchY),

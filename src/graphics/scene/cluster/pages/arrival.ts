@@ -1,0 +1,45 @@
+/** Draws a write that passes the page by in the lane, and joins the end of the log once it is on disk. */
+import { easeSinOut } from 'd3-ease';
+import { interpolateNumber } from 'd3-interpolate';
+import type { NodeModel } from '../../../../analysis/cluster/model.ts';
+import type { Rect } from '../../drawing/display-list.ts';
+import { center, rect } from '../../drawing/geometry.ts';
+import type { Pen } from '../../drawing/pen.ts';
+import { columnOpacity } from '../columns/axis.ts';
+import type { Word } from '../columns/widths.ts';
+import { hasWordLane } from '../layout/nodes.ts';
+import { drawRecordMark, redoPen } from '../marks.ts';
+import { recordAt } from '../records.ts';
+import { drawValueRecord } from '../values/word.ts';
+import { type PageRow, progressIn } from './row.ts';
+
+/** After this share of the disk's time, the record is below its column, and rises into the log. */
+const LANE_SHARE = 0.85;
+
+/** A low lane has no space for the word, so only a small mark passes through it. */
+function drawArrival(pen: Pen, { index, value }: Word, lane: Rect, row: PageRow, t: number): void {
+  const { place, axis, layout } = row;
+  const to = recordAt(place, axis, layout, index);
+  const [name, { y }, hasWord] = [`record-${axis.lsns[index]}`, center(lane), hasWordLane(place)];
+  const [w, h] = [hasWord ? to.w : 14, lane.h - 3];
+  const way = [lane.x, y, to.x, y, to.x, to.y + to.h / 2];
+  pen.poly(`${name}-way`, 'edge', way, { stroke: pen.colors.redo, width: 1.5 });
+  const x = interpolateNumber(lane.x + w / 2 + 2, to.x)(easeSinOut(Math.min(1, t / LANE_SHARE)));
+  const risen = hasWord ? Math.max(0, (t - LANE_SHARE) / (1 - LANE_SHARE)) : 0;
+  const at = rect(x, interpolateNumber(y, to.y)(risen), w, h);
+  if (hasWord) drawValueRecord(pen, `${name}-moving`, 'pending', value, at);
+  else drawRecordMark(pen, `${name}-moving`, 'pending', at);
+}
+
+export function drawArrivals(pen: Pen, { marks, logWrite = null }: NodeModel, row: PageRow): void {
+  const { place, axis, layout, display } = row;
+  const { words = [], durableCount = 0 } = axis;
+  const t = display.reducedMotion ? LANE_SHARE : progressIn(logWrite, display);
+  for (const word of words)
+    if (
+      place.lane &&
+      marks?.[word.index] === 'queued' &&
+      columnOpacity(axis, layout, word.index) > 0
+    )
+      drawArrival(redoPen(pen, word.index < durableCount), word, place.lane, row, t);
+}

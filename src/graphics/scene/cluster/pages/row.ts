@@ -1,0 +1,21 @@
+import type { TimeSpan } from '../../../../analysis/cluster/value-model.ts';
+import type { Rect } from '../../drawing/display-list.ts';
+import { clamp } from '../../drawing/geometry.ts';
+import type { Axis } from '../columns/axis.ts';
+import type { FrameDisplay } from '../display.ts';
+import type { ClusterLayout, NodePlace } from '../layout/types.ts';
+
+/** A closed node whose row shows its page on disk, in one frame. */
+export interface PageRow {
+  readonly place: NodePlace;
+  readonly page: Rect;
+  readonly axis: Axis;
+  readonly layout: ClusterLayout;
+  readonly display: FrameDisplay;
+}
+
+/** Returns the share of `span` that has passed. With reduced motion, nothing leaves its start. */
+export const progressIn = (span: TimeSpan | null, display: FrameDisplay): number =>
+  span && span.toUs > span.fromUs && !display.reducedMotion
+    ? clamp((display.shownUs - span.fromUs) / (span.toUs - span.fromUs), 0, 1)
+    : 0;

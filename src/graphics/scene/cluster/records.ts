@@ -1,0 +1,166 @@
+/** Draws the records in a closed node's log. */
+
+import type { NodeModel, RecordMark } from '../../../analysis/cluster/model.ts';
+import type { PageMerge } from '../../../analysis/cluster/value-model.ts';
+import type { Rect } from '../drawing/display-list.ts';
+import { bottom, center, clamp, rect } from '../drawing/geometry.ts';
+import type { Pen } from '../drawing/pen.ts';
+import { type Axis, boundaryX, columnOpacity, extraWidthPx, wordAt } from './columns/axis.ts';
+import { drawGossipFrame } from './columns/gossip.ts';
+import type { Word } from './columns/widths.ts';
+import { hasWordLane } from './layout/nodes.ts';
+import type { ClusterLayout, NodePlace } from './layout/types.ts';
+import {
+  baselineAt,
+  drawChevron,
+  drawRecordMark,
+  drawSclMark,
+  fitText,
+  font,
+  recordTipPx,
+  redoPen,
+} from './marks.ts';
+import { drawValueRecord, recordLine } from './values/word.ts';
+
+const ON_DISK: readonly RecordMark[] = ['earlier', 'durable', 'collected'];
+
+/** Returns the center and the size of the record in column `k`. */
+export function recordAt(
+  { logY, record, box }: NodePlace,
+  axis: Axis,
+  layout: ClusterLayout,
+  k: number,
+): Rect {
+  const x = axis.xs[k] ?? 0;
+  const word = wordAt(axis, k);
+  if (!word && k !== axis.countIndex) return { x, y: logY, ...record };
+  const w = Math.min(layout.columns.pitch + extraWidthPx(axis, layout, k), word?.px ?? Infinity);
+  const h = Math.max(record.h, Math.min(15, box.h - 1));
+  // Each record's tip reaches into the notch of the next.
+  return { x, y: logY, w: w + recordTipPx({ w, h }) - 3, h };
+}
+
+/** True if the record in column `k`, or one that its count stands for, is moving into the page. */
+export const isMerging = ({ records }: PageMerge, { lsns, countIndex }: Axis, k: number): boolean =>
+  records.some(({ lsn }) => (k === countIndex ? lsn <= (lsns[k] ?? 0) : lsn === lsns[k]));
+
+/** Names the crosses at the end of a log, if there is space after them. */
+function drawMissingLabel(
+  pen: Pen,
+  { marks }: Pick<NodeModel, 'marks'>,
+  { logY, box }: NodePlace,
+  axis: Axis,
+  layout: ClusterLayout,
+): void {
+  const { columns, hasStackedRows } = layout;
+  if (marks?.at(-1) !== 'missing' || box.h < (hasStackedRows ? 46 : 32)) return;
+  const [face, x] = [font(12), boundaryX(axis, layout, Infinity) + 5];
+  const text = fitText(pen, ['missing'], face, columns.right - x);
+  pen.text('missing', text, x, logY - 4, { face, fill: pen.colors.failText });
+}
+
+/** A write's other records are small beside its value, so that it looks smaller than its page. */
+const besideValue = (at: Rect, mark: RecordMark, { wide }: Axis): Rect =>
+  wide && (mark === 'pending' || mark === 'durable') ? { ...at, w: at.w * 0.7, h: at.h * 0.7 } : at;
+
+type LogNode = Pick<NodeModel, 'marks' | 'scl' | 'rebuild' | 'gossip' | 'diskValue' | 'merge'> &
+  Partial<Pick<NodeModel, 'note'>>;
+
+/** Draws the records that are too old to fit as one. Returns true if their number fits in it. */
+export function drawOlderRecords(pen: Pen, count: number, at: Rect, isApplied: boolean): boolean {
+  const { ackTint, card, ackText, pageText } = pen.colors;
+  const box = rect(at.x - at.w / 2, at.y - at.h / 2, at.w, at.h);
+  if (isApplied) drawRecordMark(pen, 'record-older', 'applied', at);
+  else drawChevron(pen, 'record-older', box, { fill: ackTint, stroke: card });
+  const [face, line] = [font(12), recordLine(box)];
+  const text = at.h < 12 ? '' : fitText(pen, [`${count} more`, '…'], face, line.w + 2);
+  const style = { face, fill: isApplied ? pageText : ackText, align: 'center' } as const;
+  pen.text('record-older-count', text, center(line).x, baselineAt(at.y, face), style);
+  return text.length > 1;
+}
+
+/** Returns the records that wait for a node's page, and that the count in column `k` stands for. */
+export const countedLsns = ({ diskValue }: Pick<NodeModel, 'diskValue'>, axis: Axis, k: number) =>
+  diskValue?.waitingLsns.filter((lsn) => lsn <= (axis.lsns[k] ?? 0)) ?? [];
+
+/** The page has absorbed these. Before a newer record, an empty place would look like lost data. */
+function drawAbsorbed(pen: Pen, name: string, { diskValue }: LogNode, at: Rect): void {
+  if (diskValue?.waitingLsns[0] !== undefined) drawValueRecord(pen, name, 'absorbed', null, at);
+}
+
+function drawCount(pen: Pen, node: LogNode, place: NodePlace, axis: Axis, at: Rect): void {
+  const lsns = countedLsns(node, axis, axis.countIndex ?? 0);
+  const isApplied = lsns.some((lsn) => node.rebuild?.applied.includes(lsn));
+  if (lsns.length === 0) {
+    drawAbsorbed(pen, 'record-older', node, at);
+    return;
+  }
+  const isNamed = drawOlderRecords(pen, lsns.length, at, isApplied);
+  // A bare number would read as one of the row's values, so on a phone the words stand above.
+  const { note: line, valuePage } = place;
+  if (isNamed || node.note || !line || line.x < (valuePage?.x ?? Infinity)) return;
+  const face = font(12);
+  pen.text('record-older-label', `${lsns.length} more`, line.x, baselineAt(center(line).y, face), {
+    face,
+    fill: pen.colors.muted,
+  });
+}
+
+function drawPlainRecord(pen: Pen, node: LogNode, lsn: number, mark: RecordMark, at: Rect): void {
+  const { gossip, rebuild } = node;
+  const isCopied = gossip && mark === 'earlier' && lsn >= gossip.first && lsn <= gossip.last;
+  const shown = rebuild?.applied.includes(lsn) ? 'applied' : isCopied ? 'gossiped' : mark;
+  drawRecordMark(pen, `record-${lsn}`, shown, at);
+}
+
+function drawWordRecord(
+  pen: Pen,
+  node: LogNode,
+  place: NodePlace,
+  axis: Axis,
+  word: Word,
+  at: Rect,
+) {
+  const [lsn, mark] = [axis.lsns[word.index] ?? 0, node.marks?.[word.index] ?? 'none'];
+  const name = `record-${lsn}`;
+  const isInPage = lsn <= (node.diskValue?.lsn ?? 0) && ON_DISK.includes(mark);
+  if (node.rebuild?.applied.includes(lsn)) drawValueRecord(pen, name, 'applied', word.value, at);
+  else if (isInPage && lsn !== axis.stayingLsn) drawAbsorbed(pen, name, node, at);
+  // The word is in the lane, on its way to this place.
+  else if (mark === 'queued' && hasWordLane(place)) drawRecordMark(pen, name, mark, at);
+  else drawValueRecord(pen, name, mark, word.value, at);
+}
+
+export function drawRecords(
+  pen: Pen,
+  node: LogNode,
+  place: NodePlace,
+  axis: Axis,
+  layout: ClusterLayout,
+): void {
+  const { marks, scl, gossip, merge } = node;
+  const { logY, record, box } = place;
+  if (gossip) drawGossipFrame(pen, gossip, place, axis, layout);
+  marks?.forEach((mark, k) => {
+    const [lsn, at] = [axis.lsns[k] ?? 0, recordAt(place, axis, layout, k)];
+    const opacity = columnOpacity(axis, layout, k);
+    if (mark === 'none' || opacity === 0) return;
+    const ink = redoPen(
+      pen,
+      k < (axis.durableCount ?? 0) && (mark === 'queued' || mark === 'beyond gap'),
+    );
+    const word = wordAt(axis, k);
+    const isMoving = place.valuePage && merge && isMerging(merge, axis, k);
+    ink.withOwner(pen.owner, opacity, () => {
+      if (isMoving) return;
+      if (k === axis.countIndex) drawCount(ink, node, place, axis, at);
+      else if (word) drawWordRecord(ink, node, place, axis, word, at);
+      else drawPlainRecord(ink, node, lsn, mark, besideValue({ ...at, ...record }, mark, axis));
+    });
+  });
+  drawMissingLabel(pen, node, place, axis, layout);
+  if (scl === null) return;
+  const size = clamp(bottom(box) - logY - record.h / 2 - 3, 3, 8);
+  const x = Math.max(layout.columns.left, boundaryX(axis, layout, scl) - layout.columns.pitch / 2);
+  drawSclMark(pen, x, logY + record.h / 2 + 1, size);
+}

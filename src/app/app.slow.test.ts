@@ -109,7 +109,7 @@ describe('the writer label', () => {
       sentence.startsWith('Writer (R1) ') ? i : [],
     );
     const later = sentences().slice(firstR1Index);
-    expect(later.filter((sentence) => /\bWriter (?!R1)/.test(sentence))).toEqual([]);
+    expect(later.filter((sentence) => /\bWriter (?!\(R1\))/.test(sentence))).toEqual([]);
     expect(sentences()[0]).toMatch(/^Writer crashed/);
     expect(await api.intervene({ op: 'crash', target: 'R1' })).toMatch(/^Writer \(R1\) killed/);
     expect(await api.intervene({ op: 'restore', target: 'W' })).toMatch(/^W restarted/);

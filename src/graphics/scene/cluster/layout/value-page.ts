@@ -117,8 +117,12 @@ export function withContents(bare: InstancePlace, shape: ClusterShape): Instance
   if (box.h < MIN_ALIASED_CARD_PX || !shape.aliasedIds?.includes(id))
     return placeContents(bare, shape);
   const place = placeContents(withTallName(bare), shape);
-  const alias = rect(name.x, bottom(name) - 4, Math.max(name.w, place.note?.w ?? 0), 14);
-  return { ...place, name: { ...place.name, h: name.h }, alias };
+  const titled = { ...place, name: { ...place.name, h: name.h } };
+  const line = (w: number): Rect => rect(name.x, bottom(name) - 4, w, 14);
+  if (!place.countLine || !place.value)
+    return { ...titled, alias: line(Math.max(name.w, place.note?.w ?? 0)) };
+  // On a phone, only the page gives way, because a smaller hexagon would lose its number.
+  return { ...titled, count: placeContents(bare, shape).count, alias: line(place.value.page.w) };
 }
 
 const MIN_SLOT = { w: 34, h: 16 };

@@ -97,8 +97,8 @@ async function loseZone(author: Author): Promise<void> {
     valueRead: SECOND,
     queries: { instance: 'R1', fromStorage: { min: 2 } },
   });
-  await act({ op: 'restore', target: 'B2' });
-  await act({ op: 'restore-zone', az: 'C' });
+  // A restart of the whole zone would add its spare nodes to the picture.
+  for (const target of ['B2', 'C1', 'C2']) await act({ op: 'restore', target });
   await seekToNote('gossip-asked');
   const gossipUs = await seekToCaption('cluster.gap-filled', 'gossip-filled');
   add(

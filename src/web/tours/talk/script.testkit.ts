@@ -22,9 +22,8 @@ const NEARLY_ARRIVED = 0.96;
 async function write({ stepTo, add, seek }: Author): Promise<void> {
   // Before the first write, nothing draws the eye from the machines.
   await seek(START_POSITION);
-  add('A writer and a replica share six copies, two in each zone.', {
-    writer: 'W',
-    replica: 'R1',
+  add('Aurora keeps six copies of the data, two in each zone.', {
+    copies: 6,
     liveSegments: 6,
   });
   await seek(HOME_START_POSITION);
@@ -42,7 +41,7 @@ async function read({ stepTo, add, press, controls, shownCaption }: Author): Pro
   await stepTo('step.committed');
   await press(() => controls.readBack());
   await stepTo('read.reconstructed');
-  add('For a read, one node applies the redo to its old page.', {
+  add('For a read, one node applies the redo to a copy of its old page.', {
     ...shownCaption().claim,
     showsBuiltValue: FIRST,
   });

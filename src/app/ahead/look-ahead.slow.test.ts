@@ -180,11 +180,10 @@ it('prepares every step of the story’s failover, and the way back to it', asyn
 it('prepares each load of the failover’s slider, and its crash', async () => {
   const { app, read, move, caption } = await open('#q=failover');
   await move(1);
-  for (const step of [2, 0, 3]) {
-    await read();
+  await read();
+  for (const step of [2, 3, 0]) {
     expect(await eventsDuring(() => app.questions.setSlider(0, step))).toBe(0);
     expect(caption().id).toBe('faster.load');
-    await read();
     expect(await eventsDuring(() => move(1))).toBeLessThan(2 * MAX_EVENTS);
     expect(caption().id).toBe('faster.wait');
   }

@@ -321,7 +321,7 @@ export interface Question {
     readonly endUs: Micros;
     /** Fills the caches of what the picture and the captions compute in the background. */
     fillCaches(run: Run): Generator<void, void, void>;
-    /** Returns the runs that the reader can switch to. A run always gives the same objects. */
+    /** Returns the runs that the reader can switch to. Each of them gives the same objects. */
     variantsOf(run: Run): readonly Run[];
   };
   /** False if the question cannot show `run`. Without this method, it can show any run. */

@@ -63,10 +63,18 @@ const withPlan = (run: Run, plan: Plan): Run => ({
   seed: run.seed,
 });
 
+/** The look-ahead finds a run by its identity, so the runs of one slider share their list. */
+const siblings = new WeakMap<Run, readonly Run[]>();
+
 /** Returns the run for each step of the slider. One of them is `run` itself. */
-export const runsByLoad = memoize((run: Run): readonly Run[] =>
-  PLANS.map((plan) => (plan.perSecond === planOf(run).perSecond ? run : withPlan(run, plan))),
-);
+export function runsByLoad(run: Run): readonly Run[] {
+  const known = siblings.get(run);
+  if (known) return known;
+  const { perSecond } = planOf(run);
+  const runs = PLANS.map((plan) => (plan.perSecond === perSecond ? run : withPlan(run, plan)));
+  for (const each of runs) siblings.set(each, runs);
+  return runs;
+}
 
 export const openingAt = (run: Run, timeUs: Micros): QuestionOpening => ({
   run,

@@ -11,19 +11,10 @@ import type { ClusterLayout } from '../layout/types.ts';
 import { recordSlot } from '../layout/value-page.ts';
 import { isDurableIn, redoPen } from '../marks.ts';
 import { isHeldRecord } from '../values/memory.ts';
-import { drawWord, recordWidth, recordWordings } from '../values/word.ts';
+import { drawValueRecord, recordWidth } from '../values/word.ts';
 
 /** Playback skips idle time soon after an event, so the slide must be short. */
 const SLIDE_SECONDS = 0.35;
-
-function drawRecord(pen: Pen, { kind, value }: StreamActivity, box: Rect): void {
-  const { redo: fill, redoStroke: stroke, onRedo } = pen.colors;
-  const [name, { y }] = ['activity-record', center(box)];
-  pen.rect(name, 'mark', box, 3, { fill, stroke });
-  drawWord(pen, name, recordWordings(value), box, onRedo);
-  if (kind === 'applied')
-    pen.poly(`${name}-tip`, 'mark', [box.x + 1, y - 8, box.x - 7, y, box.x + 1, y + 8], { fill });
-}
 
 /** A record slides in from the wire's end at `entry`, and on to the page when it is applied. */
 function recordCorner(
@@ -54,12 +45,10 @@ export function drawReplicaRecords(
     const entryY = writerY < slot.y ? place.box.y : bottom(place.box);
     const at = recordCorner(record, slot, { x: right(slot) - w, y: entryY - slot.h / 2 }, display);
     // A replica applies a record as soon as it learns that it is durable, which the writer knew earlier.
-    pen.withOwner(id, 1, () =>
-      drawRecord(redoPen(pen, record.kind === 'applied' && isDurableIn(log, record.lsn)), record, {
-        ...slot,
-        ...at,
-        w,
-      }),
+    const ink = redoPen(pen, record.kind === 'applied' && isDurableIn(log, record.lsn));
+    const box = { ...slot, ...at, w };
+    ink.withOwner(id, 1, () =>
+      drawValueRecord(ink, 'activity-record', 'pending', record.value, { ...box, ...center(box) }),
     );
   }
 }

@@ -1,11 +1,12 @@
 /** Draws traffic that is too dense or too fast to follow as one stream on each route. */
+import type { Point } from '../../drawing/display-list.ts';
 import type { FlightView } from '../../../../sim/aurora/view/view.ts';
 import { rect } from '../../drawing/geometry.ts';
 import { glyphColors, MESSAGE_GLYPHS } from '../../drawing/glyphs.ts';
 import type { Pen } from '../../drawing/pen.ts';
 import type { Micros } from '../../drawing/view-types.ts';
 import type { FrameDisplay } from '../display.ts';
-import { drawArrowhead } from '../marks.ts';
+import { drawArrowhead, drawChevron } from '../marks.ts';
 import type { IsUncovered, RoutedFlight } from './flights.ts';
 
 /** The shortest time on screen for which a reader can follow one message, in seconds. */
@@ -28,6 +29,13 @@ const STREAMED_KINDS: readonly FlightView['kind'][] = [
   'query',
   'recovery-answer',
 ];
+
+function drawMark(pen: Pen, name: string, kind: FlightView['kind'], { x, y }: Point, fill: string) {
+  const { shape, color } = MESSAGE_GLYPHS[kind];
+  if (shape === 'ring') pen.circle(name, 'flight', x, y, 4, { fill });
+  else if (color === 'redo') drawChevron(pen, name, rect(x - 4.5, y - 5, 9, 10), { fill }, 'flight');
+  else pen.rect(name, 'flight', rect(x - 3.5, y - 5, 7, 10), 0, { fill });
+}
 
 /** Remembers which routes have recently carried messages. */
 export class Streams {
@@ -83,7 +91,7 @@ export class Streams {
   draw(pen: Pen, { shownUs, rateUs, reducedMotion }: FrameDisplay, isUncovered: IsUncovered): void {
     const driftPx = (shownUs / rateUs) * SPEED_PX_PER_SECOND;
     for (const [key, { flight, route }] of this.#lastSeen) {
-      const { shape, color } = MESSAGE_GLYPHS[flight.kind];
+      const { color } = MESSAGE_GLYPHS[flight.kind];
       const { fill, stroke } = glyphColors(pen.colors, color);
       const drawArrow = (): void => {
         const tip = route.pointAt(0.66);
@@ -93,8 +101,7 @@ export class Streams {
         for (let px = driftPx % SPACING_PX, k = 0; px < route.length; px += SPACING_PX, k++) {
           const { x, y } = route.pointAt(px / route.length);
           if (!isUncovered({ x, y })) continue;
-          if (shape === 'ring') pen.circle(`mark-${k}`, 'flight', x, y, 4, { fill });
-          else pen.rect(`mark-${k}`, 'flight', rect(x - 3.5, y - 5, 7, 10), 0, { fill });
+          drawMark(pen, `mark-${k}`, flight.kind, { x, y }, fill);
         }
       };
       pen.withOwner(`stream:${key}`, 1, reducedMotion ? drawArrow : drawMarks);

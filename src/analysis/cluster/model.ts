@@ -41,6 +41,8 @@ export interface Note {
   readonly tone: Tone;
   /** Drawn in place of the text if no wording fits. */
   readonly icon?: ComponentStatus['icon'];
+  /** True if a record in the node's lane says the same. */
+  readonly isInLane?: true;
 }
 
 export interface LagNote extends Note {

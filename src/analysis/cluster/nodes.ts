@@ -151,7 +151,7 @@ function activityNote(
 ): Note | null {
   if (rebuild) return rebuildNote(rebuild);
   return marks?.includes('queued') && !hides('ack order')
-    ? { wordings: ['writing its log', 'logging'], tone: 'plain' }
+    ? { wordings: ['writing its log', 'logging'], tone: 'plain', isInLane: true }
     : routine;
 }
 

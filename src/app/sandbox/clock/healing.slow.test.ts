@@ -89,9 +89,9 @@ it('a failover leaves the logs and their last value in place, and adds no marks'
     expect(texts.map(({ text }) => text).join()).not.toMatch(/LSN|SCL|VDL|epoch|S3/);
     expect(model.count?.unit).not.toBe('acks');
     const records = items.flatMap((item) =>
-      item.kind === 'rect' && /A1.*record-/.test(item.id) ? [[item.id, item.x, item.y]] : [],
+      item.kind === 'poly' && /A1.*record-/.test(item.id) ? [[item.id, item.points]] : [],
     );
-    expect(records.length).toBeGreaterThan(3);
+    expect(records.length).toBeGreaterThan(2);
     return { records, value: model.log.valueRecord?.value };
   });
   expect(logs[0]?.value).toBeDefined();

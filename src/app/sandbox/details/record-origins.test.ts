@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { rowChangeOf } from '../../../analysis/requests/row/row-change.ts';
+import { recordTipPx } from '../../../graphics/scene/cluster/marks.ts';
 import { elementBox } from '../../../graphics/scene/cluster/menus/machine-buttons.ts';
 import { boundsOf } from '../../../graphics/scene/cluster/subject/bounds.ts';
 import { center, right } from '../../../graphics/scene/drawing/geometry.ts';
@@ -28,7 +29,9 @@ it.each(VIEWPORTS)('puts a record’s target on its chip at $widthPx px', async 
   expect(chips.length).toBeGreaterThan(0);
   for (const chip of chips) {
     const box = boundsOf(chip);
-    for (const x of [box.x + 1, right(box) - 1]) {
+    // A record's tip reaches into the notch of the next.
+    const tip = recordTipPx(box);
+    for (const x of [box.x + tip, right(box) - 1]) {
       const { id, lsn, ignoresTouch } = hitTargetAt(picture, x, center(box).y)!;
       expect([`A1.record-${lsn}`, ignoresTouch]).toEqual([chip.id, true]);
       screen.presenter.controls.showRecordOrigin(id, lsn!);

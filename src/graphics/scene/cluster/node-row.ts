@@ -66,7 +66,6 @@ export function drawSelection(pen: Pen, selection: RowSelection, place: NodePlac
 
 type RowNode = Omit<NodeModel, 'marks' | 'scl' | 'wire'> & {
   readonly hasLog: boolean;
-  readonly isWriting?: boolean;
 };
 
 /** Draws the page that the node has built. During a read, the moving copy takes its place. */
@@ -85,8 +84,8 @@ function drawMemory(pen: Pen, { builtValue, rebuild, diskValue }: RowNode, memor
 }
 
 /** A routine note gives way to a record or a page that passes over it. */
-function isNoteCovered({ note, isWriting, rebuild }: RowNode, place: NodePlace): boolean {
-  if (note?.tone === 'plain') return !!isWriting && hasWordLane(place);
+function isNoteCovered({ note, rebuild }: RowNode, place: NodePlace): boolean {
+  if (note?.isInLane) return hasWordLane(place);
   if (note?.tone !== 'page' || !rebuild || !place.valuePage) return false;
   const isAboveLog = (place.note?.x ?? 0) > place.valuePage.x;
   return isAboveLog || (!rebuild.copy && !!place.memory && hasWordLane(place));

@@ -49,7 +49,7 @@ function nodeParts(
   const { id, isDim } = rest;
   const row = nodes.get(id);
   if (!row) return [];
-  const node = { ...rest, hasLog: marks !== null, isWriting: logWrite !== undefined };
+  const node = { ...rest, hasLog: marks !== null };
   const card = part(
     id,
     node,

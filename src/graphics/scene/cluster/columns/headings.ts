@@ -29,7 +29,7 @@ const titleFont = ({ isNarrow }: ClusterLayout) => font(isNarrow ? 13 : 15, 650)
 const plainFont = ({ isNarrow }: ClusterLayout) => font(isNarrow ? 12 : 14);
 
 /** The title may start this far above the wires, to end before the pages' heading. */
-export const TITLE_OVERHANG_PX = 32;
+export const TITLE_OVERHANG_PX = 40;
 
 export function storageTitle(pen: Pen, { hasAxis }: Headings, layout: ClusterLayout) {
   const { nodeX, columns, wordColumn, isNarrow } = layout;

@@ -86,7 +86,7 @@ const hasValuePages = ({ hasValues, disk }: ClusterShape): boolean => hasValues 
 /** Returns the width of the pages' column, or 0 if a row has no space for it. */
 function pagePx(shape: ClusterShape, { isNarrow, nodeW }: Frame, isStacked: boolean): number {
   if (shape.disk !== 'pages') return 0;
-  if (!shape.hasValues) return isNarrow ? (isStacked ? 22 : 0) : 40;
+  if (!shape.hasValues) return isNarrow ? (isStacked ? 18 : 0) : 40;
   const { narrow, wide } = VALUE_PAGE_PX;
   if (!isNarrow) return clamp(Math.round(nodeW * 0.14), narrow, wide);
   const isSubject = shape.zones.some(({ nodes }) =>
@@ -115,7 +115,9 @@ function narrowMargins(shape: ClusterShape, frame: Frame, isStacked: boolean) {
   const { nodeW } = frame;
   const segmentsPx = Math.min(shape.segmentCount * segmentPx(shape, true), nodeW * 0.58);
   if (isStacked && hasValuePages(shape)) return [STACKED_NAME_PX, 1];
-  if (isStacked) return [6, shape.disk === 'segments' ? Math.max(32, segmentsPx + 5) : 6];
+  // The labels of two lines near the end of the log need this margin.
+  const pagesPx = shape.disk === 'pages' ? 26 : 6;
+  if (isStacked) return [6, shape.disk === 'segments' ? Math.max(32, segmentsPx + 5) : pagesPx];
   const after = NARROW_MAGNIFIER_PX + narrowSegmentsPx(shape, nodeW);
   return [nodeW - after - pagePx(shape, frame, false) < 234 ? NARROW_NAME_PX : 112, after];
 }

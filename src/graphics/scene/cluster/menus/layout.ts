@@ -42,7 +42,8 @@ function withNodeMenu(place: NodePlace, { disk }: ClusterShape): NodePlace {
   const { power, note, magnifier: menu } = place;
   if (place.isOpen) return inHeader(place);
   if (!menu) return place;
-  if (disk === 'pages' && place.disk) return onPage(place, place.valuePage ?? place.disk);
+  // The magnifier's button must not reach the log's first record.
+  if (disk === 'pages' && place.disk) return onPage(place, { ...place.disk, w: place.disk.w - 10 });
   if (!power || !note) return { ...place, menu, magnifier: null };
   const shiftPx = note.x > power.x ? ICON_PITCH_PX - 4 : 0;
   return {

@@ -1,6 +1,7 @@
 /** Draws traffic that is too dense or too fast to follow as one stream on each route. */
-import type { Point } from '../../drawing/display-list.ts';
+
 import type { FlightView } from '../../../../sim/aurora/view/view.ts';
+import type { Point } from '../../drawing/display-list.ts';
 import { rect } from '../../drawing/geometry.ts';
 import { glyphColors, MESSAGE_GLYPHS } from '../../drawing/glyphs.ts';
 import type { Pen } from '../../drawing/pen.ts';
@@ -33,7 +34,8 @@ const STREAMED_KINDS: readonly FlightView['kind'][] = [
 function drawMark(pen: Pen, name: string, kind: FlightView['kind'], { x, y }: Point, fill: string) {
   const { shape, color } = MESSAGE_GLYPHS[kind];
   if (shape === 'ring') pen.circle(name, 'flight', x, y, 4, { fill });
-  else if (color === 'redo') drawChevron(pen, name, rect(x - 4.5, y - 5, 9, 10), { fill }, 'flight');
+  else if (color === 'redo')
+    drawChevron(pen, name, rect(x - 4.5, y - 5, 9, 10), { fill }, 'flight');
   else pen.rect(name, 'flight', rect(x - 3.5, y - 5, 7, 10), 0, { fill });
 }
 

@@ -31,15 +31,18 @@ function drawArrival(pen: Pen, { index, value }: Word, lane: Rect, row: PageRow,
   else drawRecordMark(pen, `${name}-moving`, 'pending', at);
 }
 
-export function drawArrivals(pen: Pen, { marks, logWrite = null }: NodeModel, row: PageRow): void {
+export function drawArrivals(
+  pen: Pen,
+  { marks, note, logWrite = null }: NodeModel,
+  row: PageRow,
+): void {
   const { place, axis, layout, display } = row;
   const { words = [], durableCount = 0 } = axis;
   const t = display.reducedMotion ? LANE_SHARE : progressIn(logWrite, display);
+  // A note that stays has the start of the lane.
+  const isShared = note && !note.isInLane && hasWordLane(place);
+  const lane = place.lane && { ...place.lane, x: isShared ? layout.columns.left : place.lane.x };
   for (const word of words)
-    if (
-      place.lane &&
-      marks?.[word.index] === 'queued' &&
-      columnOpacity(axis, layout, word.index) > 0
-    )
-      drawArrival(redoPen(pen, word.index < durableCount), word, place.lane, row, t);
+    if (lane && marks?.[word.index] === 'queued' && columnOpacity(axis, layout, word.index) > 0)
+      drawArrival(redoPen(pen, word.index < durableCount), word, lane, row, t);
 }

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { RunSource } from '../../../../analysis/cluster/run-source.testkit.ts';
 import { MessageAim } from '../../../../graphics/host/message-aim.ts';
+import { boundsOf } from '../../../../graphics/scene/cluster/subject/bounds.ts';
 import { bottom, right } from '../../../../graphics/scene/drawing/geometry.ts';
 import type { HitTarget } from '../../../../graphics/scene/drawing/picture.ts';
 import { sceneItems, VIEWPORT_SIZES } from '../../../../graphics/scene/texts.testkit.ts';
@@ -15,9 +16,9 @@ it.each(VIEWPORT_SIZES)('takes a click anywhere on a word that was just sent, at
   const { picture } = drawWorkbench(justSent, { size });
   const words = justSent.view.flights.flatMap(({ id, kind }) => {
     const items = sceneItems(picture.scene).filter(({ of }) => of === String(id));
-    const box = items.find((item) => item.id === `${id}.glyph` && item.kind === 'rect');
-    const hasWord = kind === 'redo' && items.some((item) => item.id === `${id}.tip`);
-    return hasWord && box?.kind === 'rect' ? { id, box } : [];
+    const glyph = items.find((item) => item.id === `${id}.glyph`);
+    const hasWord = kind === 'redo' && items.some((item) => item.id === `${id}.glyph-value`);
+    return hasWord && glyph ? { id, box: boundsOf(glyph) } : [];
   });
   expect(words).not.toEqual([]);
   for (const targets of [picture.messageTargets, () => messageTargetsOf(picture)]) {

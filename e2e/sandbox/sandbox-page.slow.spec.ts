@@ -59,14 +59,7 @@ test('the first screen labels its picture and stays within 13 controls and 147 w
     }
     return texts;
   }, HOME_START_POSITION.timeUs);
-  const labels = [
-    'Writer',
-    'Storage nodes',
-    'Availability Zone',
-    'redo records',
-    'ack',
-    'reconstructed',
-  ];
+  const labels = ['Writer', 'Storage nodes', 'Availability Zone', 'redo records', 'ack', 'current'];
   expect(frames.flat()).toEqual(expect.arrayContaining([...labels, 'acks', 'needs 4']));
   const wordsIn = (texts: readonly string[]) => texts.join(' ').match(/\S*[a-z]\S*/gi) ?? [];
   expect(Math.max(...frames.map((texts) => wordsIn(texts).length))).toBeLessThanOrEqual(147);

@@ -17,7 +17,7 @@ import { hasTiles } from './tiles/has-tiles.ts';
 import {
   absorbedLsn,
   findStoredRecord,
-  isSettled,
+  isInEveryLog,
   keepsRecord,
   leadingLsns,
   MAX_COLUMNS,
@@ -240,7 +240,7 @@ const isHistory = ({ view, options, shows, hides, lsnsPerColumn }: Context): boo
  */
 function createHistory(context: Context) {
   if (!isHistory(context)) return () => ({});
-  const absorbed = absorbedLsn(context);
+  const [absorbed, vdl] = [absorbedLsn(context), durableLsn(context)];
   const keptLsn = keepsRecord(context) ? context.request.change?.lsn : null;
   const dropsColumns = marksWrites(context) && !context.hasManyRows;
   return ({ lsn, group, contents }: KnownRecord) => {
@@ -248,7 +248,7 @@ function createHistory(context: Context) {
     if (value !== undefined && lsn <= absorbed && dropsColumns && lsn !== keptLsn) return null;
     return {
       value: lsn > absorbed ? value : undefined,
-      isSettled: group !== null && isSettled(context, group, lsn),
+      isSettled: lsn <= vdl && group !== null && isInEveryLog(context, group, lsn),
     };
   };
 }

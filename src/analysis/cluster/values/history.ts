@@ -29,8 +29,7 @@ function alignedSegments({ view }: Context, group: GroupId) {
   });
 }
 
-export const isSettled = (context: Context, group: GroupId, lsn: Lsn): boolean =>
-  lsn <= context.view.volume.vdl &&
+export const isInEveryLog = (context: Context, group: GroupId, lsn: Lsn): boolean =>
   !isRecordAnnulled(context.view, lsn, group) &&
   alignedSegments(context, group).every(({ scl }) => lsn <= scl);
 

@@ -107,10 +107,10 @@ it('marks what each rule of recovery is about', async () => {
   const labels = [0, 1].map((leadInIndex) =>
     draw({ ...questions.moment(), leadInIndex }, questionViewportInWindow(390, 844), display)
       .scene.actors.flatMap((item) => (item.kind === 'text' ? item.text : []))
-      .filter((text) => /4th|new V|commit record/.test(text)),
+      .filter((text) => /4th|VCL:|new V|commit record/.test(text)),
   );
   expect(labels).toEqual([
-    ['new VCL: 1009', '4th highest: 1006'],
+    ['VCL: 1009', '4th highest: 1006'],
     ['commit record, kept by the new VDL: 1009'],
   ]);
 });

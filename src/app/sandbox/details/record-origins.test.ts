@@ -25,7 +25,8 @@ async function openCommittedWrite() {
 it.each(VIEWPORTS)('puts a record’s target on its chip at $widthPx px', async (viewport) => {
   const screen = await openCommittedWrite();
   const picture = pictureOf(screen.presenter.screen(), viewport);
-  const chips = picture.items.filter(({ id }) => /^A1\.record-\d+$/.test(id));
+  // A chip fades as it scrolls out of view.
+  const chips = picture.items.filter(({ id, alpha }) => /^A1\.record-\d+$/.test(id) && !alpha);
   expect(chips.length).toBeGreaterThan(0);
   for (const chip of chips) {
     const box = boundsOf(chip);

@@ -18,7 +18,7 @@ import { deriveSandboxState, type SandboxState } from '../sandbox-state.ts';
 
 const HOSTS = ['A1', 'A2', 'B1', 'B2', 'C1', 'C2'];
 const SEEDS = Array.from({ length: 12 }, (_, k) => 114 + k);
-const FAILURES = /down|destroyed|partitioned|restarting|recovering/;
+const FAILURES = /down|destroyed|(?<!partly )partitioned|restarting|recovering/;
 const COLORS = sceneColors('light');
 
 /** Renders a state and extracts what the user would see, using only the display list. */

@@ -21,7 +21,7 @@ const OWN_MARKERS = ['services', 'durable line', 'elapsed time'] as const;
 function highestScl({ replies }: RecoveryProgress, vcl: Lsn): ClusterChoice {
   const [highest, , , fourth] = replies;
   const markers: LogMarker[] = [
-    { id: 'vcl', lsn: vcl, wordings: [`new VCL: ${vcl}`], tone: 'ack' },
+    { id: 'vcl', lsn: vcl, wordings: [`new VCL: ${vcl}`, `VCL: ${vcl}`], tone: 'ack' },
   ];
   if (fourth && fourth.scl < vcl) {
     const wordings = [`4th highest: ${fourth.scl}`, `4th: ${fourth.scl}`];

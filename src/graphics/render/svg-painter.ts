@@ -74,16 +74,22 @@ function linesSvg(item: LinesItem): string {
   return xmlElement('path', { d, 'stroke-linecap': item.cap, ...paintAttributes(item) });
 }
 
+/** With relative coordinates, equal shapes have equal text wherever they stand, and compress well. */
+function outlinePath(points: readonly number[]): string {
+  const [x, y, ...steps] = points.map((value, k) => formatNumber(value - (points[k - 2] ?? 0)));
+  return `m${x} ${y} ${steps.join(' ')}z`;
+}
+
 function polySvg(item: PolyItem, definitions: SvgDefinitions): string {
   const { fill, fade } = item;
   const stop = (color: string, offset: number) =>
     xmlElement('stop', { offset, 'stop-color': color });
   const gradient =
     fill && fade && definitions.fill('linearGradient', {}, stop(fill, 0) + stop(fade, 1));
-  return xmlElement(item.closed ? 'polygon' : 'polyline', {
-    points: item.points.map(formatNumber).join(' '),
-    ...paintAttributes(gradient ? { fill: gradient, alpha: item.alpha } : item),
-  });
+  const paint = paintAttributes(gradient ? { fill: gradient, alpha: item.alpha } : item);
+  return item.closed
+    ? xmlElement('path', { d: outlinePath(item.points), ...paint })
+    : xmlElement('polyline', { points: item.points.map(formatNumber).join(' '), ...paint });
 }
 
 function trailSvg(item: TrailItem): string {

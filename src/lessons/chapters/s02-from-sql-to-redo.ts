@@ -111,7 +111,7 @@ export const SQL_TO_REDO_CHAPTER: Chapter = {
         subject: {
           parts: ['records', 'client'],
           label: 'records, ending in a commit',
-          phrase: 'The last record',
+          phrase: 'LSN 1003',
         },
       },
       group: 1,

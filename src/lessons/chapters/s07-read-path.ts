@@ -125,7 +125,7 @@ export const READ_PATH_CHAPTER: Chapter = {
         subject: {
           parts: ['inside:stored page', 'inside:log'],
           label: 'old page, newer records',
-          phrase: 'the old page',
+          phrase: 'an old page',
         },
       },
       group: 1,

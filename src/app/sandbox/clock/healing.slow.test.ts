@@ -91,7 +91,7 @@ it('a failover leaves the logs and their last value in place, and adds no marks'
     const records = items.flatMap((item) =>
       item.kind === 'poly' && /A1.*record-/.test(item.id) ? [[item.id, item.points]] : [],
     );
-    expect(records.length).toBeGreaterThan(2);
+    expect(records.length).toBeGreaterThan(3);
     return { records, value: model.log.valueRecord?.value };
   });
   expect(logs[0]?.value).toBeDefined();

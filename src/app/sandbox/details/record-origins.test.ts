@@ -40,7 +40,7 @@ it.each(VIEWPORTS)('puts a record’s target on its chip at $widthPx px', async 
     }
   }
   const last = boundsOf(chips.at(-1)!);
-  expect(hitTargetAt(picture, right(last) + 2, center(last).y)?.name).toBe('Kill A1');
+  expect(hitTargetAt(picture, center(last).x, last.y + last.h + 6)?.name).toBe('Kill A1');
 });
 
 it('leaves the middle of a node’s element to voice control at every step', async () => {

@@ -102,11 +102,12 @@ export function measureColumns(
 ): ColumnWidths {
   const { pitch } = layout.columns;
   const whole = fitWords(log, layout, count);
-  if (!whole.retired) return whole;
+  // On a phone, a log with every part of a write has no width for the count.
+  if (!whole.retired || (layout.isNarrow && !log.isCompact)) return whole;
   const countWidth = countPx(pitch * layout.columns.count) / pitch;
   const { widths, words, retired } = fitWords(log, layout, count - countWidth);
   const countIndex = (words[0]?.index ?? 0) - 1;
-  const older = log.columns.slice(0, countIndex + 1);
+  const older = log.columns.slice(0, (retired?.index ?? 0) + 1);
   if (!retired || retired.index > countIndex || !older.every(({ isSettled }) => isSettled))
     return whole;
   return {

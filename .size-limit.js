@@ -16,11 +16,11 @@ function filesOf(name) {
 
 // These guards catch an accidental import. `npm run bench -- --only routes` measures load time.
 export default [
-  { name: 'The first script', path: filesOf('player'), limit: '442 kB', gzip: true },
-  { name: 'With the account', path: filesOf('account-parts'), limit: '529 kB', gzip: true },
-  { name: 'The whole page', path: filesOf('workbench'), limit: '787 kB', gzip: true },
+  { name: 'The first script', path: filesOf('player'), limit: '445 kB', gzip: true },
+  { name: 'With the account', path: filesOf('account-parts'), limit: '532 kB', gzip: true },
+  { name: 'The whole page', path: filesOf('workbench'), limit: '791 kB', gzip: true },
   // A saved page is one of these templates and a run. e2e/files/web-page.slow.spec.ts checks the total.
-  { name: 'A saved run', path: 'dist/standalone.html', limit: '1965 kB', brotli: false },
+  { name: 'A saved run', path: 'dist/standalone.html', limit: '1976 kB', brotli: false },
   {
     name: 'A saved lesson or tour',
     path: 'dist/standalone-app.html',

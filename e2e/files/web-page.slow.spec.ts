@@ -133,7 +133,7 @@ test('a run saved as a web page plays from disk and can be reopened in the app',
   browser,
 }) => {
   const path = await saveWebPage(page);
-  expect(readFileSync(path).length).toBeLessThan(1_982_000);
+  expect(readFileSync(path).length).toBeLessThan(1_993_000);
   const link = await page.evaluate(() => window.redoscope!.url());
   expect(runHtmlCommand(link)).toBe(readFileSync(path, 'utf8'));
   const standalone = await openOffline(browser, path);

@@ -210,6 +210,7 @@ export function deriveNode(
     gossip: gossipRange(context, followed),
     isDim: isIdle && !isOpen,
     wire: isInUse ? wireState(context, host, inputs.count, followed) : null,
+    ...(!rebuild && !disk.builtValue?.hasRedo && { builtValue: null }),
     rebuild,
     merge,
     ...(disk.marks?.includes('queued') && { logWrite: deriveLogWrite(context, host) }),

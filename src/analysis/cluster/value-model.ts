@@ -46,6 +46,8 @@ export interface BuiltValue {
   readonly value: RowValue;
   /** True if the node's log has a newer record of the row. */
   readonly isBehind: boolean;
+  /** False if it equals the page on disk. It is then drawn only during a read. */
+  readonly hasRedo: boolean;
 }
 
 export interface TimeSpan {

@@ -51,9 +51,8 @@ export function deriveNodeValues(
     (each) =>
       valueInRecord(each, row) !== undefined && !isRecordAnnulled(view, each.lsn, each.group),
   );
-  // No read starts from a copy that is older than the disk's. One that equals an old page adds nothing.
-  const minLsn = stored.lsn + (newest ? 1 : 0);
-  const built = pageCache.find(({ no, lsn }) => no === row.page && lsn >= minLsn);
+  // No read starts from a copy that is older than the disk's.
+  const built = pageCache.find(({ no, lsn }) => no === row.page && lsn >= stored.lsn);
   return {
     diskValue: {
       ...page,
@@ -63,7 +62,11 @@ export function deriveNodeValues(
       ...(hasManyRows && { rowId: rowId(row) }),
     },
     builtValue: built
-      ? { value: valueInPage(built, row), isBehind: built.lsn < (newest?.lsn ?? 0) }
+      ? {
+          value: valueInPage(built, row),
+          isBehind: built.lsn < (newest?.lsn ?? 0),
+          hasRedo: built.lsn > stored.lsn,
+        }
       : null,
   };
 }

@@ -6,9 +6,10 @@ import { askedClaim } from './asked-claim.ts';
 /** Opens the lesson that answers a misconception, and names the claim until the user leaves it. */
 export async function openMisconception(
   { store, questions }: Pick<RouteDeps, 'store' | 'questions'>,
-  { claim, verdict, shownIn }: Misconception,
+  { claim, verdict, shownIn, correction, needsCorrection }: Misconception,
 ): Promise<void> {
-  const asked = { text: `${VERDICT_LABELS[verdict]}: “${claim}”`, lesson: shownIn };
+  const text = `${VERDICT_LABELS[verdict]}: “${claim}”${needsCorrection ? ` ${correction}` : ''}`;
+  const asked = { text, lesson: shownIn };
   askedClaim.setState(asked, true);
   await questions.open(shownIn, true);
   const unsubscribe = store.subscribe(({ lesson }) => {

@@ -24,6 +24,8 @@ export interface Misconception {
   readonly source: string;
   /** The question or the chapter's step that demonstrates the correction. It must make sense without the steps before it. */
   readonly shownIn: 'row' | QualifiedStepId;
+  /** True if the run's first caption does not answer the claim, so that the correction follows it. */
+  readonly needsCorrection?: true;
 }
 
 /**
@@ -216,6 +218,7 @@ export const MISCONCEPTIONS: readonly Misconception[] = [
       'The limit depends on the engine version: 64 TB at first, 128 TiB later, and 256 TiB in recent versions.',
     source: 'SIGMOD 2017, §2.2; Aurora User Guide, June 2023; AWS re:Invent 2025',
     shownIn: 'row',
+    needsCorrection: true,
   },
   {
     id: '18',
@@ -238,6 +241,7 @@ export const MISCONCEPTIONS: readonly Misconception[] = [
       'That can happen, but only by chance. All of a cluster’s databases share its volume, page by page, and storage sees only page numbers.',
     source: 'Aurora User Guide, June 2023; SIGMOD 2017, §2.2',
     shownIn: 'row',
+    needsCorrection: true,
   },
   {
     id: '20',

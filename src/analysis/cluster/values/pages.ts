@@ -79,7 +79,8 @@ function readActivity(
   const { row, read } = context.request;
   const hostOf = (id: ActorId) =>
     context.inspect(({ network }) => network.cluster.placeOf(id).host);
-  const asked = instance.pendingReads.find(({ page }) => page === row?.page)?.segment;
+  // A slow or dead node makes the instance ask another.
+  const asked = instance.pendingReads.findLast(({ page }) => page === row?.page)?.segment;
   if (asked) return { kind: 'requested', host: hostOf(asked) };
   if (!row || !cached || read?.instance !== instance.id || read.reply?.refused) return null;
   const sender = read.fetched?.[row.page];

@@ -41,7 +41,7 @@ describe.each([
     const sandbox = await openAtRestart(KILL, createRun(), at);
     await sandbox.wait(seconds(5.5));
     const { description, text } = pictureOf(sandbox.shown());
-    expect(description).toMatch(/R1 in AZ B: restarting as the writer, with its cache/);
+    expect(description).toMatch(/\(R1\) in AZ B: restarting as the writer, with its cache/);
     expect(text('R1.name')).toMatch(/^R1, restarting/);
     const linked = reopen(sandbox).presenter.screen();
     expect(linked.caption).toEqual(sandbox.caption());
@@ -172,7 +172,9 @@ it('a target that is killed and restarted starts over, without its cache', async
     expect(problems()).toEqual([]);
     expect(player.view().endpoint.writer).toBe('W');
   }
-  expect(pictureOf(shown()).description).toMatch(/R1 in AZ B: restarting as the writer(?!, with)/);
+  expect(pictureOf(shown()).description).toMatch(
+    /\(R1\) in AZ B: restarting as the writer(?!, with)/,
+  );
   await wait(seconds(1));
   expect(player.view().endpoint.writer).toBe('R1');
 });

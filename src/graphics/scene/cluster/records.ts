@@ -106,10 +106,12 @@ function drawCount(pen: Pen, node: LogNode, place: NodePlace, axis: Axis, at: Re
   });
 }
 
+const isGossiped = ({ gossip }: LogNode, lsn: number): boolean =>
+  !!gossip && gossip.first <= lsn && lsn <= gossip.last;
+
 function drawPlainRecord(pen: Pen, node: LogNode, lsn: number, mark: RecordMark, at: Rect): void {
-  const { gossip, rebuild } = node;
-  const isCopied = gossip && mark === 'earlier' && lsn >= gossip.first && lsn <= gossip.last;
-  const shown = rebuild?.applied.includes(lsn) ? 'applied' : isCopied ? 'gossiped' : mark;
+  const isCopied = mark === 'earlier' && isGossiped(node, lsn);
+  const shown = node.rebuild?.applied.includes(lsn) ? 'applied' : isCopied ? 'gossiped' : mark;
   drawRecordMark(pen, `record-${lsn}`, shown, at);
 }
 
@@ -123,7 +125,8 @@ function drawWordRecord(
 ) {
   const [lsn, mark] = [axis.lsns[word.index] ?? 0, node.marks?.[word.index] ?? 'none'];
   const name = `record-${lsn}`;
-  const isInPage = lsn <= (node.diskValue?.lsn ?? 0) && ON_DISK.includes(mark);
+  const isInPage =
+    lsn <= (node.diskValue?.lsn ?? 0) && ON_DISK.includes(mark) && !isGossiped(node, lsn);
   if (node.rebuild?.applied.includes(lsn)) drawValueRecord(pen, name, 'applied', word.value, at);
   else if (isInPage && lsn !== axis.stayingLsn) drawAbsorbed(pen, name, node, at);
   // The word is in the lane, on its way to this place.

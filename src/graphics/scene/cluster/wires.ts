@@ -174,12 +174,16 @@ export function drawWireLabels(pen: Pen, labels: readonly WireLabel[]): void {
 export function drawCopyLabel(
   pen: Pen,
   { from, to, label }: ClusterModel['copies'][number],
-  { nodes }: ClusterLayout,
+  { nodes, isNarrow }: ClusterLayout,
 ): void {
-  const [sender, box] = [nodes.get(from)?.box, nodes.get(to)?.box];
-  // Beside a thin row, the label would cover the next one.
-  if (!label || !sender || !box || box.h <= TAG_HEIGHT_PX + 6) return;
-  const [w, y] = [tagWidth(pen, label), sender.y < box.y ? box.y - 14 : bottom(box) - 6];
+  const [sender, { box, lane } = {}] = [nodes.get(from)?.box, nodes.get(to)];
+  // Beside a thin row, the label would cover the next one, and on a phone the note above a log.
+  if (!label || !sender || !box || box.h <= TAG_HEIGHT_PX + 6 || (isNarrow && lane)) return;
+  const isAbove = sender.y < box.y && !lane;
+  const [w, y] = [
+    tagWidth(pen, label),
+    isAbove ? box.y - 14 : Math.min(lane?.y ?? Infinity, bottom(box) - 6),
+  ];
   drawTag(pen, label, rect(right(box) - w + 2, y, w, TAG_HEIGHT_PX), 'gossip');
 }
 

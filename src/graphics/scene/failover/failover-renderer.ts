@@ -17,7 +17,7 @@ import { drawLogSpace, drawMysql, drawMysqlFlow, drawReplayClock } from './mysql
 import { drawOutages, drawParagraph, PUBLISHED_TIMES } from './outage-chart.ts';
 
 const KEY = [
-  `Each mark stands for ${formatRedo(MARK_BYTES)} of redo, on both sides. The burst stands for minutes of load.`,
+  `Each mark stands for ${formatRedo(MARK_BYTES)} of redo, on both sides. Our half-second burst of commits stands for minutes of load.`,
   `A mark stands for ${formatRedo(MARK_BYTES)} of redo, and the burst for minutes of load.`,
 ];
 

@@ -22,7 +22,7 @@ export const PUBLISHED_TIMES = [
 
 /** Only MySQL's recovery is scaled up to a real database's, so Aurora's gets the paper's time and not ours. */
 const AURORA_OPEN = [
-  'open (2017 paper: recovery is generally under 10\u00a0s)',
+  'open (paper: recovery alone is generally under 10\u00a0s)',
   'open (paper: generally under 10\u00a0s)',
   'open',
 ];

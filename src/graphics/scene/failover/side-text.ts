@@ -120,10 +120,10 @@ export const mysqlText = (side: Side<MysqlRecording>): SideText => ({
   title: ['MySQL', ['RDS Multi-AZ', 'Multi-AZ']],
   heading: [
     side.state.writer.status === 'open'
-      ? 'Its disks cannot. The primary writes pages in the background'
-      : 'Its disks cannot, so the standby must replay the backlog first',
+      ? 'Its disks cannot apply redo, so the primary writes the pages'
+      : 'Its disks cannot apply redo, so the standby must replay it first',
     'Its disks cannot apply redo',
-    'Its disks cannot',
+    'Disks apply no redo',
   ],
   corner: [],
   writer: writerText('Primary', side.state),

@@ -84,7 +84,7 @@ function highestSclText(progress: RecoveryProgress, vcl: Lsn): CaptionText {
     step: 'Recovery',
     claim: {
       recoveredVcl: vcl,
-      showsText: [`new VCL: ${vcl}`],
+      showsText: [`VCL: ${vcl}`],
       ...(!merged && { showsCount: replies.length }),
     },
     headline: 'Recovery starts from the highest SCL among the replies.',

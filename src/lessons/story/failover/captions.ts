@@ -48,11 +48,19 @@ export function loadText({ aurora, mysql }: FailoverRecordings): CaptionText {
       subject: { parts: ['figure:mysql-pile'], phrase: 'keeps filling up' },
       more: LOAD_DETAILS,
     };
+  const backlog = mysql.samples.at(-1)?.state.pile.records ?? 0;
+  const isLevel = aurora.samples.at(-1)?.state.nodes.some(({ pile }) => pile.records >= backlog);
   return {
     id: 'faster.load',
     step: 'Load',
-    claim: { writer: 'W', commits: { min: commits }, mysql: { crashesAtPeak: wasAtPeak } },
-    headline: 'MySQL’s backlog grows with the load. Aurora’s stays low.',
+    claim: {
+      writer: 'W',
+      commits: { min: commits },
+      ...(wasAtPeak && { mysql: { crashesAtPeak: true } }),
+    },
+    headline: isLevel
+      ? 'At this load, MySQL’s backlog is as low as Aurora’s.'
+      : 'MySQL’s backlog grows with the load. Aurora’s stays low.',
     detail: `A backlog is redo that no stored page has yet.${wasAtPeak ? ' We crash at its peak, MySQL’s worst moment.' : ''}`,
     subject: { parts: ['figure:aurora-piles', 'figure:mysql-pile'], phrase: 'MySQL’s backlog' },
     more: LOAD_DETAILS,

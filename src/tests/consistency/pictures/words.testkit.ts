@@ -8,6 +8,7 @@ import type { Row } from '../../../sim/database/ids.ts';
 import { applyDelta } from '../../../sim/database/pages/delta.ts';
 import type { Page } from '../../../sim/database/pages/page.ts';
 import { peekPage } from '../../../sim/database/pages/page-cache.ts';
+import { absorbedVersions } from '../absorbed-versions.testkit.ts';
 import { segmentsOf } from '../claims/run-copy.testkit.ts';
 import { COLORS, type Fact, type Frame, fact, shapeOf, textOf } from './frame.testkit.ts';
 
@@ -38,7 +39,7 @@ const readPage = (frame: Frame, machine: string): string | undefined =>
 function* judgeRecord(frame: Frame, { id, queue }: Replica): Iterable<Fact> {
   const { row, records, log } = frame;
   const [shape, word] = [
-    shapeOf(frame, 'rect', `${id}.activity-record`),
+    shapeOf(frame, 'poly', `${id}.activity-record`),
     readWord(frame, `${id}.activity-record`),
   ];
   if (!shape || !word) return;
@@ -62,20 +63,35 @@ function* judgeRecord(frame: Frame, { id, queue }: Replica): Iterable<Fact> {
   );
 }
 
-/** A record lands in the copy late in the time that it takes to apply, and then no longer moves. */
-function* judgeReconstruction(frame: Frame, { id, host, reads }: Segment): Iterable<Fact> {
-  const { world, row, shapes } = frame;
+/** The copy takes a record's value halfway through the time that it takes to apply. */
+function* judgeReconstruction(
+  frame: Frame,
+  { id, host, reads, pageCache }: Segment,
+): Iterable<Fact> {
+  const { world, row } = frame;
   const read = reads.findLast(({ base }) => base.no === row?.page);
-  const drawn = readWord(frame, `${host}.copy`);
+  const drawn = readWord(frame, `${host}.copy`) ?? readWord(frame, `${host}.built`);
   if (!drawn) return;
   const next = read?.remaining[0];
   const timer = world.pending.find(
     ({ to, message }) => to === id && message.type === 'APPLY_NEXT' && message.read === read?.id,
   );
   const isLate = timer && 2 * world.position.timeUs > timer.sentUs + timer.atUs;
-  const hasLanded = read && next && isLate && !shapes.has(`${host}.applied-moving-${next.lsn}`);
-  const page = hasLanded ? applyDelta(read.image, next.page, next.lsn, next.delta) : read?.image;
+  const hasLanded = read && next && isLate;
+  const isCopy = !!readWord(frame, `${host}.copy`);
+  const still = (isCopy && read?.image) || pageCache.find(({ no }) => no === row?.page);
+  const page =
+    isCopy && hasLanded ? applyDelta(read.image, next.page, next.lsn, next.delta) : still;
   yield fact('reconstructed page', host, drawn, wordInPage(frame, page));
+}
+
+function* judgeDiskPage(frame: Frame, no: number, node: string, own?: Segment): Iterable<Fact> {
+  const drawn = readPage(frame, node);
+  const passing = own ? absorbedVersions(frame.world, own, no) : [];
+  const page =
+    passing.find((each) => wordInPage(frame, each) === drawn) ??
+    own?.pages[no - own.firstPage]?.versions.at(-1);
+  if (drawn) yield fact('disk page', node, drawn, wordInPage(frame, page));
 }
 
 export function* judgeWords(frame: Frame): Iterable<Fact> {
@@ -90,10 +106,11 @@ export function* judgeWords(frame: Frame): Iterable<Fact> {
   const group = Math.floor(row.page / world.network.cluster.config.pagesPerGroup);
   const segments = segmentsOf(world, group).map(({ context }) => context);
   yield* segments.flatMap((segment) => [...judgeReconstruction(frame, segment)]);
-  for (const node of world.network.cluster.hosts) {
-    const drawn = readPage(frame, node);
-    const own = segments.findLast(({ host }) => host === node);
-    const page = own?.pages[row.page - own.firstPage]?.versions.at(-1);
-    if (drawn) yield fact('disk page', node, drawn, wordInPage(frame, page));
-  }
+  for (const node of world.network.cluster.hosts)
+    yield* judgeDiskPage(
+      frame,
+      row.page,
+      node,
+      segments.findLast(({ host }) => host === node),
+    );
 }

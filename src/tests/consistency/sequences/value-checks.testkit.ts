@@ -2,6 +2,7 @@
  * Compares each drawn value of the followed row with the state of the actor or message that it is
  * drawn in. It shares no code with the picture's model.
  */
+
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import {
   getInstance,
@@ -13,6 +14,7 @@ import type { LogRecord } from '../../../sim/aurora/volume/record.ts';
 import type { Row } from '../../../sim/database/ids.ts';
 import type { Page } from '../../../sim/database/pages/page.ts';
 import { peekPage } from '../../../sim/database/pages/page-cache.ts';
+import { absorbedVersions } from '../absorbed-versions.testkit.ts';
 import type { Fault, Screen } from './driver.testkit.ts';
 
 interface Subject {
@@ -61,13 +63,27 @@ function inNode(subject: Subject, host: string, part: string): readonly string[]
   const group = screen.view.groups.find(({ lastPage }) => page <= lastPage);
   const id = group?.segments.find((each) => each.host === host)?.id;
   if (!id) return [];
-  const { pages, firstPage, log, aboveGap } = getSegment(world, id).context;
+  const segment = getSegment(world, id).context;
+  const { pages, firstPage, log, aboveGap, pageCache } = segment;
   if (part === 'page' || part === 'stored-row')
-    return inPage(subject, pages[page - firstPage]?.versions.at(-1));
+    return [
+      pages[page - firstPage]?.versions.at(-1),
+      ...absorbedVersions(world, segment, page),
+    ].flatMap((version) => inPage(subject, version));
+  if (part === 'built')
+    return inPage(
+      subject,
+      pageCache.find(({ no }) => no === page),
+    );
   const queued = getStorageNode(world, host).context.queue.flatMap(({ request: { job } }) =>
     job.kind === 'write' ? job.write.records : [],
   );
   if (part === 'queued-row') return inRecords(subject, queued);
+  if (part.endsWith('-moving'))
+    return inRecords(
+      subject,
+      queued.filter(({ lsn }) => part === `record-${lsn}-moving`),
+    );
   if (part === 'logged-row') return inRecords(subject, [...log, ...aboveGap]);
   if (!part.startsWith('record-')) return null;
   return inRecords(

@@ -10,6 +10,8 @@ import type { MysqlFacts } from '../../../text/caption.ts';
 import { type Checks, equals, findFalseFacts } from './checks.testkit.ts';
 import type { RunMoment } from './run-facts.testkit.ts';
 
+/** A checkpoint follows its last page write, which takes less than this. */
+const PAGE_WRITE_US = 5_000;
 const UNTIL_US = seconds(30);
 
 /** Every test app has its own copy of a run. */
@@ -46,10 +48,10 @@ const withoutCrash = oncePerRun((run) => {
   const interventions = run.interventions.filter(({ act }) => act.op !== 'crash');
   const fromUs = interventions.find(({ act }) => isBurst(act))?.at.timeUs ?? 0;
   const { kernel } = createComparedTimeline({ ...run, interventions });
-  const lastCheckpoint = [...kernel.runUntil(fromUs + BURST_US)].findLast(({ notes }) =>
+  const checkpoints = [...kernel.runUntil(fromUs + BURST_US)].filter(({ notes }) =>
     notes.some((note) => note.type === 'write-begun' && note.block === 'checkpoint'),
   );
-  return { lastCheckpointUs: lastCheckpoint?.timeUs };
+  return { checkpointsUs: checkpoints.map(({ timeUs }) => timeUs) };
 });
 
 const burstOf = ({ run }: RunMoment) => run.interventions.map(({ act }) => act).find(isBurst);
@@ -60,8 +62,10 @@ const CHECKS: Checks<Required<MysqlFacts['mysql']>, RunMoment> = {
   isOpen: equals((m) => nowUs(m) <= onMysql(m.run).crashUs || nowUs(m) >= onMysql(m.run).openUs),
   writesPerSecond: equals((m) => burstOf(m)?.perSecond ?? 0),
   logMb: equals((m) => burstOf(m)?.logMb ?? 0),
-  crashesAtPeak: equals(
-    ({ run }) => withoutCrash(run).lastCheckpointUs === onMysql(run).crashUs + 1,
+  crashesAtPeak: equals(({ run }) =>
+    withoutCrash(run).checkpointsUs.some(
+      (us) => us > onMysql(run).crashUs && us <= onMysql(run).crashUs + PAGE_WRITE_US,
+    ),
   ),
   hasFilledLog: equals((m) => onMysql(m.run).fullUs <= nowUs(m)),
   replaySeconds: ({ run }, claimed) => Math.abs(onMysql(run).replayUs / 1e6 - claimed) <= 0.05,

@@ -29,7 +29,7 @@ const pictureItems = () => currentPage().api.api.displayList() as readonly Displ
 const pictureTexts = (): string[] =>
   pictureItems().flatMap((item) => (item.kind === 'text' ? item.text : []));
 
-const hasPageRead = (): boolean => pictureItems().some(({ id }) => id.endsWith('.rebuild'));
+const hasPageRead = (): boolean => pictureItems().some(({ id }) => /\.(built|copy)-tag$/.test(id));
 
 const hasCheckMark = (): boolean => pictureItems().some(({ id }) => id.endsWith('.heard'));
 

@@ -73,7 +73,7 @@ it('shows the actions and what writes experienced, and remembers its scale', asy
   });
   await seek(18_000);
   expect(timeline().ariaValueText).toMatch(/B2”, writes: stopped for [\d.]+\sms so far/);
-  expect(drawing()).toHaveTextContent(/1zone C.*2B2.*Writes.*stopped for/);
+  expect(drawing()).toHaveTextContent(/12B2 killed.*Writes.*stopped for/);
   await user.pointer(pointAt(0.3));
   expect(tooltip()).toHaveTextContent('zone C');
   expect(tooltip()).not.toHaveTextContent('stopped');

@@ -88,9 +88,10 @@ export function layoutServices(
 ): ReadonlyMap<string, Rect> {
   const { bands, nodeX, isNarrow } = frame;
   const y = bottom(bands) + 2;
+  const spacePx = frame.hasHeadings ? nodeX - bands.x : bands.w / 2;
   const w = Math.min(
     330,
-    (frame.hasHeadings ? nodeX - bands.x : bands.w / 2) / (hasRestoredVolume ? 2 : 1) - 8,
+    hasRestoredVolume ? (spacePx + (isNarrow ? 0 : 40)) / 2 - 8 : spacePx - 8,
   );
   const storeW = isNarrow ? 48 : 112;
   return new Map([

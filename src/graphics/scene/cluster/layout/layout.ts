@@ -27,9 +27,12 @@ const pageSubjects = ({ subject, zones }: ClusterModel): readonly string[] =>
     return kind === 'page' ? id : [];
   });
 
-/** A log that must show every record has no width to spare, and an opened group has its squares there. */
-const wordShape = ({ word, log, volume, openedVolume }: ClusterModel) =>
-  word && !(word.isFollowed || log.isWhole || volume || openedVolume)
+/**
+ * A log that must show every record has no width to spare, and an opened group has its squares there.
+ * Before its own row's old page, the word would be out of order.
+ */
+const wordShape = ({ word, row, log, volume, openedVolume }: ClusterModel) =>
+  word && !(word.isFollowed || row?.name === word.rowName || log.isWhole || volume || openedVolume)
     ? { text: word.text, nodes: word.holders.map(({ node }) => node), hasAxis: log.hasAxis }
     : null;
 

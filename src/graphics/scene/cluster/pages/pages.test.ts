@@ -116,10 +116,10 @@ describe.each([
     expect(xs).toEqual(xs.toSorted((a, b) => a - b));
   });
 
-  it('the next read starts from the copy in memory, and says so', () => {
+  it('the next read starts from the copy in memory', () => {
     const { find } = draw(modelOf(firstRead().until('page-base')));
     expect(find('copy-value')?.text).toContain('$32');
-    expect(find('copy-tag')?.text).toMatch(/in memory|cached/);
+    if (width > 393) expect(find('copy-tag')?.text).toBe('in memory');
   });
 
   it('a write passes below the page, and touches neither it nor the log', () => {

@@ -5,7 +5,7 @@
  */
 
 import { easeSinInOut } from 'd3-ease';
-import { interpolateNumber } from 'd3-interpolate';
+import { interpolateNumber, interpolateObject } from 'd3-interpolate';
 import { scaleLinear } from 'd3-scale';
 import type { NodeModel, Rebuild, Wordings } from '../../../../analysis/cluster/model.ts';
 import type { BuiltValue, PageCopy } from '../../../../analysis/cluster/value-model.ts';
@@ -22,9 +22,10 @@ import { drawBuiltPage, drawValueRecord } from '../values/word.ts';
 import { type PageRow, progressIn } from './row.ts';
 
 /** The copy reaches a record after this share of its time, so that the new value can be read at rest. */
-const TRAVEL_SHARE = 0.6;
+const TRAVEL_SHARE = 0.5;
+const MIN_COPY_PX = 13;
 /** The last record's time also has to cover the way to memory. */
-const LAST_RECORD_SHARES = [0, 0.4, 0.6, 1];
+const LAST_RECORD_SHARES = [0, TRAVEL_SHARE, 0.65, 1];
 
 /** True while a copy may lie on the log, which is then drawn with it in every frame. */
 export const isLogCovered = ({ rebuild, stopped }: NodeModel, { valuePage, memory }: NodePlace) =>
@@ -42,9 +43,12 @@ function drawCopy(pen: Pen, value: RowValue, box: Rect, tags: Wordings): void {
   drawBuiltPage(pen, 'copy', value, box, tags);
 }
 
-/** Without a column for memory, the copy rests over the end of the log. */
-function restingBox({ place, page, layout }: PageRow): Rect {
-  return place.memory ?? { ...page, x: layout.columns.right - page.w };
+/** Without a column for memory, the copy rests over the end of the log: in the line above it, if there is one. */
+function restingBox({ place: { memory, note, logY, record }, page, layout }: PageRow): Rect {
+  const x = layout.columns.right - page.w - 2;
+  const linePx = logY - record.h / 2 - page.y + 1;
+  const hasLine = note && note.x > page.x && linePx >= MIN_COPY_PX;
+  return memory ?? (hasLine ? { ...page, x, y: page.y - 2, h: linePx } : { ...page, x });
 }
 
 /** Returns the column of a record, or of the count that stands for it, or -1 if it is out of view. */
@@ -69,20 +73,20 @@ function drawMovingCopy(pen: Pen, { applied, left }: Rebuild, copy: PageCopy, ro
   const [from, to] = [next ? stopAt(row, applied.at(-1)) : page.x, stopAt(row, next?.lsn)];
   const isLast = left.length <= (next ? 1 : 0);
   const shares = isLast ? LAST_RECORD_SHARES : [0, TRAVEL_SHARE, 1];
-  const x = scaleLinear(
-    shares,
-    [from, to, to, restingBox(row).x].slice(0, shares.length),
-  ).interpolate((a, b) => (share) => interpolateNumber(a, b)(easeSinInOut(share)))(t);
-  const { value = copy.value } = t >= (shares[1] ?? 0) * 0.8 && next ? next : {};
-  drawCopy(pen, value, { ...page, x }, ['copy']);
+  const stops = [...[from, to, to].map((x) => ({ ...page, x })), restingBox(row)];
+  const box = scaleLinear(shares, stops.slice(0, shares.length)).interpolate(
+    (a, b) => (share) => interpolateObject(a, b)(easeSinInOut(share)),
+  )(t);
+  const { value = copy.value } = t > TRAVEL_SHARE && next ? next : {};
+  drawCopy(pen, value, box, ['copy']);
 }
 
 function drawKeptCopy(pen: Pen, { value, next, span }: PageCopy, row: PageRow): void {
   const { place, axis, layout, display } = row;
   const box = restingBox(row);
-  const t = Math.min(1, progressIn(span, display) / TRAVEL_SHARE);
+  const t = progressIn(span, display) / TRAVEL_SHARE;
   const k = next ? columnOf(row, next.lsn) : -1;
-  if (k >= 0 && t > 0 && t < 1) {
+  if (k >= 0 && t > 0 && t <= 1) {
     const from = recordAt(place, axis, layout, k);
     const endX = Math.max(from.x, box.x - from.w / 2);
     const at = { ...from, x: interpolateNumber(from.x, endX)(easeSinInOut(t)) };
@@ -91,7 +95,7 @@ function drawKeptCopy(pen: Pen, { value, next, span }: PageCopy, row: PageRow): 
     if (word) drawValueRecord(pen, 'copy-record', 'applied', word.value, at);
     else drawRecordMark(pen, 'copy-record', 'applied', at);
   }
-  const { value: shown = value } = t === 1 && next ? next : {};
+  const { value: shown = value } = t > 1 && next ? next : {};
   drawCopy(pen, shown, box, ['in memory', 'cached']);
 }
 

@@ -15,8 +15,7 @@ import { badgeBox, drawBadge, drawPill, wordState } from './mark.ts';
 /** Returns the names of the word's row and of the row in the logs and pages, if the picture has a line for them. */
 export function rowNamesOf({ row, log }: ClusterModel, word: WordModel) {
   if (!row || row.isOneOfMany || log.hasAxis || log.spans) return null;
-  const other = row.name === word.rowName ? 'the same row' : `another row: ${row.name}`;
-  return { own: word.rowName, other };
+  return { own: word.rowName, other: `another row: ${row.name}` };
 }
 
 type RowNames = ReturnType<typeof rowNamesOf>;

@@ -38,7 +38,7 @@ export interface ColumnWidths {
 export const textPx = (value: RowValue): number =>
   sum(graphemes(recordText(value)), (each) => (each < '\u1100' ? 7.5 : 15));
 
-const countPx = (logPx: number): number => COUNT_PX[logPx < 220 ? 'narrow' : 'wide'];
+const countPx = (logPx: number): number => COUNT_PX[logPx < 150 ? 'narrow' : 'wide'];
 
 /** Returns the width of a short value in a history, which leaves space for the count of older ones. */
 export function shortWordPx({ columns: { pitch, count, cededPx = 0 } }: ClusterLayout): number {

@@ -18,7 +18,7 @@ const PAGE_GAP_PX = 5;
 /** The gap before a page in memory has the line that parts it from the disk. */
 export const MEMORY_GAP_PX = 16;
 /** Memory gets a column only if this much is left for the log. */
-const MIN_LOG_PX = 200;
+const MIN_LOG_PX = 160;
 /** The height of the lane in a row of at least `rowPx`. Only the first has space for a word. */
 const LANES = [
   { rowPx: 58, px: 20 },
@@ -250,7 +250,7 @@ function placeStacked(box: Rect, recordH: number, shape: ClusterShape, columns: 
       namePx: 15,
       power: { x: x + 16, y: y + Math.min(29, h - 8) },
       note: rect(columns.left, y + 1, right(box) - columns.left - NARROW_MAGNIFIER_PX + 2, 14),
-      magnifier: { x: right(box) - NARROW_MAGNIFIER_PX / 2, y: y + 10 },
+      magnifier: { x: right(box) - NARROW_MAGNIFIER_PX / 2, y: y + Math.min(h / 2, 20) },
       logY: Math.round(Math.max(pages.logY, bottom(pages.valuePage) - recordH / 2)),
     };
   const logY = Math.round(bottom(box) - h * 0.28);

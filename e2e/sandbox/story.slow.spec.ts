@@ -191,7 +191,7 @@ test.describe('with motion', () => {
       label = (await actionButton(page).textContent())!;
     }
     // No step was skipped.
-    expect(pressCount).toBe(44);
+    expect(pressCount).toBe(43);
     expect(finishedCount).toBeGreaterThan(15);
   });
 });

@@ -96,7 +96,7 @@ function drawDiskHeading(pen: Pen, headings: Headings, layout: ClusterLayout, mi
     pen,
     diskWordings(headings, layout),
     face,
-    (hasAxis ? columns.left - 38 : logEnd) - x,
+    (hasAxis ? columns.left - 60 : logEnd) - x,
   );
   pen.text('log', text, x, y, { face, fill });
   if (hasAxis && columns.left - 34 >= Math.max(nodeX, minX - 6))

@@ -1,4 +1,4 @@
-import type { FailoverRecordings } from '../../../analysis/failover/model.ts';
+import type { FailoverRecordings, Sample, SideState } from '../../../analysis/failover/model.ts';
 import { failoverModelAt } from '../../../analysis/failover/model-at.ts';
 import { BYTES_PER_MB, REPLAY_BYTES_PER_SECOND } from '../../../sim/mysql/config.ts';
 import { formatNumber } from '../../../text/format.ts';
@@ -32,6 +32,8 @@ const LOAD_DETAILS = [
 /** With fewer than this share of Aurora's commits, MySQL's full log is the point. */
 const SLOWED_SHARE = 0.8;
 
+const isBeforeCrash = ({ state }: Sample<SideState>): boolean => state.writer.status === 'open';
+
 /** The recordings must reach the crash. */
 export function loadText({ aurora, mysql }: FailoverRecordings): CaptionText {
   const [commits = 0, mysqlCommits = 0] = [aurora, mysql].map(
@@ -48,8 +50,9 @@ export function loadText({ aurora, mysql }: FailoverRecordings): CaptionText {
       subject: { parts: ['figure:mysql-pile'], phrase: 'keeps filling up' },
       more: LOAD_DETAILS,
     };
-  const backlog = mysql.samples.at(-1)?.state.pile.records ?? 0;
-  const isLevel = aurora.samples.at(-1)?.state.nodes.some(({ pile }) => pile.records >= backlog);
+  const backlog = mysql.samples.findLast(isBeforeCrash)?.state.pile.records ?? 0;
+  const nodes = aurora.samples.findLast(isBeforeCrash)?.state.nodes ?? [];
+  const isLevel = nodes.some(({ pile }) => pile.records >= backlog);
   return {
     id: 'faster.load',
     step: 'Load',

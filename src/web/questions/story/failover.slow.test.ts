@@ -50,7 +50,8 @@ it('crashes each load at its last peak, which puts the replays in order', async 
   const replays: number[] = [];
   for (const [step, { perSecond }] of PLANS.entries()) {
     reader.app.questions.setSlider(0, step);
-    const { id, claim, detail, action } = reader.step;
+    const { id, claim, headline, detail, action } = reader.step;
+    expect(headline.includes('as low as'), `${perSecond}`).toBe(perSecond === 30);
     const { run } = action!.opensRun!;
     expect([id, claim.mysql, detail]).toEqual([
       'faster.load',

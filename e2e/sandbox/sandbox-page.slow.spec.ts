@@ -59,8 +59,11 @@ test('the first screen labels its picture and stays within 13 controls and 147 w
     }
     return texts;
   }, HOME_START_POSITION.timeUs);
-  const labels = ['Writer', 'Storage nodes', 'Availability Zone', 'redo records', 'ack', 'current'];
+  const labels = ['Writer', 'Storage nodes', 'Availability Zone', 'ack', 'current'];
   expect(frames.flat()).toEqual(expect.arrayContaining([...labels, 'acks', 'needs 4']));
+  // One label names the replica's stream, and another the records on their way to storage.
+  const redoLabels = frames.map((texts) => texts.filter((text) => /^redo( records)?$/.test(text)));
+  expect(Math.max(...redoLabels.map(({ length }) => length))).toBeGreaterThan(1);
   const wordsIn = (texts: readonly string[]) => texts.join(' ').match(/\S*[a-z]\S*/gi) ?? [];
   expect(Math.max(...frames.map((texts) => wordsIn(texts).length))).toBeLessThanOrEqual(147);
 });

@@ -1,7 +1,8 @@
 import { pairs } from 'd3-array';
 import { expect, it } from 'vitest';
 import { openLesson } from '../../../app/lessons/lesson.testkit.ts';
-import { createRun, openingAt, PLANS } from '../../../lessons/story/failover/run.ts';
+import { BURST_FROM_US, createRun, openingAt, PLANS } from '../../../lessons/story/failover/run.ts';
+import { BURST_US } from '../../../scenario/compare/burst.ts';
 import { createComparedTimeline } from '../../../scenario/compare/fair-faults.ts';
 import { encodeLink } from '../../../scenario/links/link.ts';
 import type { LinkUiSettings } from '../../../scenario/links/payload.ts';
@@ -79,6 +80,19 @@ it('crashes each load at its last peak, which puts the replays in order', async 
   }
   expect(pairs(replays).every(([light, heavy]) => 1.5 * light < heavy)).toBe(true);
 }, 120_000);
+
+it.each(PLANS)(
+  'crashes $perSecond writes per second just before the burst’s last checkpoint',
+  (plan) => {
+    const run = createRun('hello', plan);
+    const interventions = run.interventions.filter(({ act }) => act.op !== 'crash');
+    const { kernel } = createComparedTimeline({ ...run, interventions });
+    const checkpoint = [...kernel.runUntil(BURST_FROM_US + BURST_US)].findLast(({ notes }) =>
+      notes.some((note) => note.type === 'write-begun' && note.block === 'checkpoint'),
+    );
+    expect(checkpoint?.timeUs).toBe(plan.crashUs + 1);
+  },
+);
 
 it('changes the load without touching the open run, keeps it in a link, and resets it on the way back', async () => {
   const reader = await Reader.open('failover');

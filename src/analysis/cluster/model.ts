@@ -41,7 +41,7 @@ export interface Note {
   readonly tone: Tone;
   /** Drawn in place of the text if no wording fits. */
   readonly icon?: ComponentStatus['icon'];
-  /** True if a record in the node's lane says the same. */
+  /** True if the note is hidden in a row that shows the arriving record instead. */
   readonly isInLane?: true;
 }
 

@@ -19,7 +19,7 @@ export const marksWrites = ({ hides }: Context): boolean => hides('lsns') && hid
 
 export const keepsRecord = ({ options }: Context): boolean => !!(options.follows || options.keeps);
 
-/** Returns the segments whose logs are in the shared columns. One that is missing writes has its own. */
+/** Returns the segments whose logs line up. An unreachable one that has missed writes is drawn apart. */
 function alignedSegments({ view }: Context, group: GroupId) {
   const segments = view.groups[group]?.segments ?? [];
   const end = max(segments, ({ scl }) => scl) ?? 0;

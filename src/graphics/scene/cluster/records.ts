@@ -83,7 +83,7 @@ export function drawOlderRecords(pen: Pen, count: number, at: Rect, isApplied: b
 export const countedLsns = ({ diskValue }: Pick<NodeModel, 'diskValue'>, axis: Axis, k: number) =>
   diskValue?.waitingLsns.filter((lsn) => lsn <= (axis.lsns[k] ?? 0)) ?? [];
 
-/** The page has absorbed these. Before a newer record, an empty place would look like lost data. */
+/** Marks an absorbed record only if a newer one follows, because a gap would look like lost data. */
 function drawAbsorbed(pen: Pen, name: string, { diskValue }: LogNode, at: Rect): void {
   if (diskValue?.waitingLsns[0] !== undefined) drawValueRecord(pen, name, 'absorbed', null, at);
 }

@@ -12,7 +12,7 @@ import { MAX_WORDS, recordText } from '../values/word.ts';
 const SHORT_WORD_PX = { min: 48, max: 84 };
 const SHORT_TEXT_PX = 45;
 const SLIM_MARK_PX = 13;
-/** The width of a count such as “3 more”, and of its number alone. */
+/** The width of a count such as “3 more”, and of the “…” that replaces it in a narrow log. */
 const COUNT_PX = { wide: 56, narrow: 20 };
 
 /** A column that shows a value. */

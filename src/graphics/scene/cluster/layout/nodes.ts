@@ -15,7 +15,7 @@ export const WHOLE_LOG_EXTRA_COLUMNS = 2;
 /** The width of a page that shows a value. */
 const VALUE_PAGE_PX = { narrow: 54, wide: 92 };
 const PAGE_GAP_PX = 5;
-/** The gap before a page in memory has the line that parts it from the disk. */
+/** The gap before a page in memory holds the line between disk and memory. */
 export const MEMORY_GAP_PX = 16;
 /** Memory gets a column only if this much is left for the log. */
 const MIN_LOG_PX = 160;

@@ -39,7 +39,7 @@ export function drawArrivals(
   const { place, axis, layout, display } = row;
   const { words = [], durableCount = 0 } = axis;
   const t = display.reducedMotion ? LANE_SHARE : progressIn(logWrite, display);
-  // A note that stays has the start of the lane.
+  // If the node's note is in the lane, the record starts after it.
   const isShared = note && !note.isInLane && hasWordLane(place);
   const lane = place.lane && { ...place.lane, x: isShared ? layout.columns.left : place.lane.x };
   for (const word of words)

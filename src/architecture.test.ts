@@ -116,7 +116,7 @@ const screens = [
 const questionRenderers = [
   ...['cluster/cluster-picture.ts', 'cluster/viewport.ts'],
   ...['incidents/incident-picture.ts', 'incidents/plots.ts'],
-  ...['drawing/memo.ts', 'drawing/same-items.ts', 'lab/quorum-text.ts'],
+  'lab/quorum-text.ts',
   ...['crash-strip.ts', 'question-viewport.ts', 'volume-picture.ts', 'write-traffic.ts'].map(
     (file) => `lesson-diagrams/${file}`,
   ),
@@ -161,7 +161,8 @@ const subjectLayer = (...below: readonly string[]): Layer => ({
 });
 
 const layers: Readonly<Record<string, Layer>> = {
-  // Formatting of plurals, lists, numbers and terms. Every other layer may import this one.
+  // Every other layer may import these two.
+  base: { imports: [] },
   text: { imports: [] },
   'sim/engine': { imports: ['xstate'] },
   'sim/database': { imports: ['sim/engine'] },
@@ -222,10 +223,7 @@ const layers: Readonly<Record<string, Layer>> = {
   'analysis/writes': subjectLayer('analysis/events'),
   'analysis/requests': subjectLayer('analysis/events', 'analysis/writes'),
   'analysis/recovery': subjectLayer(),
-  'analysis/healing': {
-    ...subjectLayer('analysis/requests'),
-    files: ['scenario/json-values.ts'],
-  },
+  'analysis/healing': subjectLayer('analysis/requests'),
   'analysis/compare': {
     ...subjectLayer('analysis/writes'),
     types: ['sim/mysql'],
@@ -371,7 +369,7 @@ const layers: Readonly<Record<string, Layer>> = {
     imports: ['d3-selection', 'd3-zoom'],
     types: ['graphics/scene'],
     // The renderer compares display lists to find the regions to repaint.
-    files: ['graphics/scene/drawing/geometry.ts', 'graphics/scene/drawing/same-items.ts'],
+    files: ['graphics/scene/drawing/geometry.ts'],
   },
   'graphics/host': { imports: ['graphics/render', 'graphics/scene', 'd3-ease'] },
   app: {
@@ -556,6 +554,7 @@ const inexact = [
 
 const deterministic = [
   ...model,
+  'base',
   'text',
   'analysis/wording',
   'status/components',
@@ -631,7 +630,10 @@ function importViolations(
     return ['lessons may not draw'];
   const isListedFile = layer.files?.includes(file);
   const allowed =
-    target === name || target === 'text' || isListedFile || mayImport(layer, target, found);
+    target === name ||
+    ['base', 'text'].includes(target) ||
+    isListedFile ||
+    mayImport(layer, target, found);
   const importKind = found.typeOnly ? 'types of ' : '';
   return [
     ...(allowed ? [] : [`${name} may not import ${importKind}'${from}'`]),

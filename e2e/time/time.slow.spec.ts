@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { formatSpokenClockTime } from '../../src/sim/aurora/narration/clock-text.ts';
+import { formatSpokenClockTime } from '../../src/text/time.ts';
 import { expect, test } from '../fixtures.ts';
 import { openPage, openRun, readFingerprint, readState, seek } from '../page-api.ts';
 import { LAPTOP } from '../viewport-sizes.ts';

@@ -1,5 +1,5 @@
 /** Links and files store a scenario as its differences from a preset. */
-import { deepEqual, isRecord } from './json-values.ts';
+import { deepEqual, isRecord } from '../base/json-values.ts';
 
 /**
  * The maximum nesting depth of input. It is far above what any run needs, and far below what would

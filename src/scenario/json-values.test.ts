@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { deepEqual } from '../base/json-values.ts';
 import { applyDiff, deepDiff } from './json-diff.ts';
-import { deepEqual } from './json-values.ts';
 
 const BASE = { groups: 4, workload: { on: true, perSecond: 400 }, tables: [{ name: 'orders' }] };
 

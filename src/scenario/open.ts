@@ -1,8 +1,8 @@
+import { memoize } from '../base/memoize.ts';
 import { createAuroraModel } from '../sim/aurora/aurora.ts';
 import type { AuroraSystem } from '../sim/aurora/aurora-event.ts';
 import type { World } from '../sim/aurora/view/view-actors.ts';
 import { Kernel } from '../sim/engine/kernel/kernel.ts';
-import { memoize } from '../sim/engine/memoize.ts';
 import { type LandmarkPredicate, Timeline } from '../sim/engine/timeline.ts';
 import type { Run } from './run.ts';
 

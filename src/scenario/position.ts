@@ -1,6 +1,6 @@
 import { RUN_LIMITS } from '../sim/aurora/run-limits.ts';
 import { err, ok, type Result } from '../sim/engine/result.ts';
-import { endOfInstant, type Micros, type Position, START_POSITION } from '../sim/engine/time.ts';
+import { endOfInstant, type Position, START_POSITION } from '../sim/engine/time.ts';
 import type { Run } from './run.ts';
 
 /** The number of decimal places that each unit needs for microsecond precision. */
@@ -20,16 +20,9 @@ const POSITION_PATTERN = /^(\d{1,12})(?:\.(\d{1,6}))?(s|ms|us|µs|μs)(?:\.(\d{1
  * "12.850ms.3" means after the third of them.
  */
 export function formatPosition({ timeUs, n }: Position): string {
-  const text = formatMillis(timeUs);
+  const text = `${(timeUs / 1_000).toFixed(3)}ms`;
   return n === endOfInstant(timeUs).n ? text : `${text}.${n}`;
 }
-
-/**
- * Formats microseconds as milliseconds with three decimals. The two parts are formatted as
- * integers, so the result is exact.
- */
-const formatMillis = (us: Micros): string =>
-  `${Math.floor(us / 1_000)}.${`${us % 1_000}`.padStart(3, '0')}ms`;
 
 /**
  * Parses a position such as "12.850ms.3", "12850us" or "1.5s". The time must be a whole number of

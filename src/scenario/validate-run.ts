@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { isRecord } from '../base/json-values.ts';
 import { MAX_INSTANCE_NUMBER } from '../sim/aurora/control/instance-specs.ts';
 import type { Act } from '../sim/aurora/intervention.ts';
 import { RUN_LIMITS } from '../sim/aurora/run-limits.ts';
@@ -27,7 +28,6 @@ import { type MarkedAct, withMarkedActs } from './acts/left-out.ts';
 import { findWorkloadWarnings } from './acts/workload-tables.ts';
 import { configSchema } from './config-schema.ts';
 import { applyDiff, deepDiff, isNestedTooDeeply } from './json-diff.ts';
-import { isRecord } from './json-values.ts';
 import { findPreset, PRESETS } from './presets.ts';
 import { formatTruncatedList, quoteValue } from './quote.ts';
 import { MAX_INTERVENTIONS, type Run, type Scenario } from './run.ts';

@@ -1,8 +1,8 @@
 import * as v from 'valibot';
+import { isRecord } from '../base/json-values.ts';
 import { err, ok, type Result } from '../sim/engine/result.ts';
 import { plural } from '../text/format.ts';
 import { deepDiff, isNestedTooDeeply } from './json-diff.ts';
-import { isRecord } from './json-values.ts';
 import { quoteValue, truncateForQuote } from './quote.ts';
 
 /** A value that passed validation, with one sentence for each adjustment made to it. */

@@ -67,8 +67,11 @@ export function formatList(
 
 export const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
-/** Keeps one unit and one decimal, for times that the reader compares. */
-export const formatUsAsMs = (us: number): string => `${(us / 1_000).toFixed(1)} ms`;
+/** Formats a number with about three significant digits. */
+export function formatThreeDigits(value: number): string {
+  const size = Math.abs(value);
+  return value.toFixed(size < 9.995 ? 2 : size < 99.95 ? 1 : 0);
+}
 
 const ORDINALS = ['first', 'second', 'third', 'fourth', 'fifth', 'sixth'] as const;
 

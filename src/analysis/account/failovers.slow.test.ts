@@ -1,10 +1,11 @@
 /** What the account says around failovers, where one entry's words must agree with the others'. */
+
 import { expect, it } from 'vitest';
 import { addInstanceAct } from '../../scenario/acts/click-action.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { endOfInstant, millis } from '../../sim/engine/time.ts';
-import { formatSpan } from '../../text/span.ts';
+import { formatSpan } from '../../text/time.ts';
 import { scheduleForSeed } from '../../verify/fuzz/batch.ts';
 import { statusScheduleOf } from '../../verify/status-check/status-schedule.ts';
 import { presetWith, type TimedActs } from './clients/record-clients.testkit.ts';

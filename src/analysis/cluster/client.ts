@@ -1,7 +1,7 @@
 import type { SessionId } from '../../sim/database/ids.ts';
 import { clientOfSession, isConsoleSession } from '../../sim/database/statements/connections.ts';
 import { findInstanceView, isNodeReachable } from '../../status/components/nodes.ts';
-import { formatSpan } from '../../text/span.ts';
+import { formatSpan } from '../../text/time.ts';
 import type { RowRead } from '../requests/row/row-read.ts';
 import { groupQuorumStatus } from '../requests/write/group-status.ts';
 import type { WriteLifecycle } from '../requests/write/write-lifecycle.ts';

@@ -1,9 +1,9 @@
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { FailoverPhase } from '../../sim/aurora/volume/control-views.ts';
-import type { Micros } from '../../sim/engine/time.ts';
 import { countIssuedLsns } from '../../status/components/issued-lsns.ts';
 import { findRestartingTarget } from '../../status/components/nodes.ts';
 import { isControlPlaneUp } from '../../status/components/services.ts';
+import { formatShortDuration } from '../../text/time.ts';
 import type { Context } from './context.ts';
 import type { ServiceModel, Wordings } from './model.ts';
 
@@ -16,8 +16,6 @@ const FAILOVER_LABELS: Readonly<Record<FailoverPhase, string>> = {
 
 /** A backup lag of up to this length is normal and is not reported. */
 const NORMAL_BACKUP_LAG_US = 3_000_000;
-
-const formatSeconds = (us: Micros): string => `${Number((us / 1e6).toPrecision(3))} s`;
 
 /** Returns the control plane's most urgent activity, or null if it is idle. */
 function controlActivity(view: ClusterView): Wordings | null {
@@ -66,7 +64,11 @@ function objectStore({
   const isBehind =
     !control.failover && countIssuedLsns(volume.ranges, store.backedUpTo, volume.vdl) > 0;
   if (isBehind && lagUs > NORMAL_BACKUP_LAG_US)
-    return { id: 'S3', state: 'busy', wordings: [`S3: ${formatSeconds(lagUs)} behind`, 'S3'] };
+    return {
+      id: 'S3',
+      state: 'busy',
+      wordings: [`S3: ${formatShortDuration(lagUs)} behind`, 'S3'],
+    };
   // A failover is not about backups, which would only flicker beside it.
   const isReceiving = !control.failover && flights.some(({ kind }) => kind === 'backup');
   return { id: 'S3', state: isReceiving ? 'busy' : 'idle', wordings: ['S3 backup', 'S3'] };
@@ -77,7 +79,7 @@ function restoredVolume({ restored }: ClusterView): ServiceModel | null {
   const { state, asOfUs, percent } = restored;
   const wordings =
     state === 'open'
-      ? [`Volume restored as of ${formatSeconds(asOfUs)}`, 'restored']
+      ? [`Volume restored as of ${formatShortDuration(asOfUs)}`, 'restored']
       : [`Restoring a volume: ${percent}%`, `${percent}%`];
   return { id: 'restored', state: 'busy', wordings };
 }

@@ -3,11 +3,12 @@
  * folded from a run's events, and every screen takes its phases and their words from here. A repair
  * has phases too, which share those words.
  */
+
 import { rollups, sort, sum } from 'd3-array';
 import { isInstanceId } from '../../sim/aurora/volume/topology.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import { comparePositions, type Micros, type Position } from '../../sim/engine/time.ts';
-import { formatSpan } from '../../text/span.ts';
+import { formatSpan } from '../../text/time.ts';
 import { positionOf } from '../events/step.ts';
 
 export type PhaseKind =

@@ -1,5 +1,5 @@
 /** What the recordings of Aurora and of MySQL have in common. */
-import { deepEqual } from '../../scenario/json-values.ts';
+import { deepEqual } from '../../base/json-values.ts';
 import type { AuroraSystem } from '../../sim/aurora/aurora-event.ts';
 import type { Lsn, TxnId } from '../../sim/database/ids.ts';
 import type { SimEvent } from '../../sim/engine/sim-event.ts';

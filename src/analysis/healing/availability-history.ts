@@ -1,4 +1,4 @@
-import { deepEqual } from '../../scenario/json-values.ts';
+import { deepEqual } from '../../base/json-values.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import { isSegment } from '../../sim/aurora/cluster/cluster.ts';
 import type { AuroraNote, NoteType } from '../../sim/aurora/notes/notes.ts';

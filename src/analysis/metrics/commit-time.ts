@@ -1,6 +1,6 @@
 /** Commit times as the client sees them: from a write's first attempt until its answer. */
 import { greatest, range } from 'd3-array';
-import { memoize } from '../../sim/engine/memoize.ts';
+import { memoize } from '../../base/memoize.ts';
 import { endOfInstant, type Micros } from '../../sim/engine/time.ts';
 import type { Account } from '../account/account.ts';
 import { type Bucket, oldestStartAt } from '../account/clients/bucket.ts';

@@ -1,8 +1,9 @@
 /** The lag of both systems' replicas, for Compare. Both are measured, traced and read in the same way. */
+
 import { greatest } from 'd3-array';
 import type { LagsByReplica } from '../../sim/database/reads/replica-lag.ts';
 import type { Micros } from '../../sim/engine/time.ts';
-import { formatSpan } from '../../text/span.ts';
+import { formatSpan } from '../../text/time.ts';
 import type { Account } from '../account/account.ts';
 import { type Period, periodAt } from '../account/machines/machine.ts';
 import type { MysqlAccount } from '../account/mysql/mysql-account.ts';

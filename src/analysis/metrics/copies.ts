@@ -1,5 +1,5 @@
 /** The copies that the writer can reach in the group that is worst off, from the cluster's diagnoses. */
-import { memoize } from '../../sim/engine/memoize.ts';
+import { memoize } from '../../base/memoize.ts';
 import { type CopyCount, worstCount } from '../../status/cluster/group-copies.ts';
 import type { Account } from '../account/account.ts';
 import type { ClusterState } from '../account/cluster/cluster-state.ts';

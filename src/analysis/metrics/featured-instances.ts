@@ -1,6 +1,7 @@
 /** Among many instances, the views name those that the reader touched last, and sum up the rest. */
+
+import { memoize } from '../../base/memoize.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
-import { memoize } from '../../sim/engine/memoize.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 import { MAX_FEW_INSTANCES } from '../../status/components/nodes.ts';
 import type { Account, AccountEntry } from '../account/account.ts';

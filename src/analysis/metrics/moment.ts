@@ -1,9 +1,9 @@
 /** Reads all tracks at one time, in the words that the readouts, the table and Inspect share. */
+
 import { max } from 'd3-array';
-import { formatClockTime } from '../../sim/aurora/narration/clock-text.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 import { formatCount } from '../../text/format.ts';
-import { formatSpan } from '../../text/span.ts';
+import { formatClockTime, formatSpan } from '../../text/time.ts';
 import type { Account } from '../account/account.ts';
 import type { Commit } from '../account/clients/experience.ts';
 import { periodAt } from '../account/machines/machine.ts';

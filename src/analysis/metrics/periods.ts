@@ -1,5 +1,5 @@
 import { sort } from 'd3-array';
-import { memoize } from '../../sim/engine/memoize.ts';
+import { memoize } from '../../base/memoize.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 import type { Account } from '../account/account.ts';
 import { isRed, type Piece, piecesOf } from '../account/clients/pieces.ts';

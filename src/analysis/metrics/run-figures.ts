@@ -1,8 +1,9 @@
 /** The figures that sum up the tracks over the whole run. */
+
 import { greatest, least, rollups, sum } from 'd3-array';
-import { memoize } from '../../sim/engine/memoize.ts';
+import { memoize } from '../../base/memoize.ts';
 import { capitalize, formatNumber } from '../../text/format.ts';
-import { formatSpan } from '../../text/span.ts';
+import { formatSpan } from '../../text/time.ts';
 import type { Account } from '../account/account.ts';
 import type { ReplicaLag } from '../account/machines/machine.ts';
 import { describePhases } from '../failover/phases.ts';

@@ -3,8 +3,9 @@
  * the whole run, and are the same whenever the view was opened. The time axis is not to scale, so
  * they hold states and durations, and no rates.
  */
+
 import type { Micros } from '../../sim/engine/time.ts';
-import { formatSpan } from '../../text/span.ts';
+import { formatSpan } from '../../text/time.ts';
 import type { Account } from '../account/account.ts';
 import type { Piece } from '../account/clients/pieces.ts';
 import type { Period } from '../account/machines/machine.ts';

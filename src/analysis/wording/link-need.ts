@@ -1,7 +1,7 @@
 import { greatest, rollups } from 'd3-array';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
 import { LINK_SPEED } from '../../text/caveat-wordings.ts';
-import { formatSpan } from '../../text/span.ts';
+import { formatSpan } from '../../text/time.ts';
 
 const MINUTE_US = 60e6;
 

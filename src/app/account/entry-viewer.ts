@@ -1,6 +1,6 @@
 import { createStore } from 'zustand/vanilla';
 import type { AccountEntry } from '../../analysis/account/account.ts';
-import { memoize } from '../../sim/engine/memoize.ts';
+import { memoize } from '../../base/memoize.ts';
 import type { ReadonlyPlayer } from '../run/run-player.ts';
 
 /** A view that shows the entries of “What happened” in its own way. */

@@ -8,7 +8,7 @@ import type { Run } from '../../scenario/run.ts';
 import { actAt } from '../../sim/aurora/integration/test-cluster.testkit.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { endOfInstant, millis } from '../../sim/engine/time.ts';
-import { formatSpan } from '../../text/span.ts';
+import { formatSpan } from '../../text/time.ts';
 import { mirroredRunOf } from '../compare/mysql-run.ts';
 import { createPlayer } from '../player/create-player.ts';
 import { FakeFrames } from '../player/player.testkit.ts';

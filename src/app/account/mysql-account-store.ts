@@ -1,6 +1,6 @@
 import { createStore } from 'zustand/vanilla';
 import type { MysqlAccount } from '../../analysis/account/mysql/mysql-account.ts';
-import { memoize } from '../../sim/engine/memoize.ts';
+import { memoize } from '../../base/memoize.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 import type { ReadonlyPlayer } from '../run/run-player.ts';
 

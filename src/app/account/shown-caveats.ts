@@ -1,5 +1,5 @@
 import { createStore } from 'zustand/vanilla';
-import { memoize } from '../../sim/engine/memoize.ts';
+import { memoize } from '../../base/memoize.ts';
 import type { ReadonlyPlayer } from '../run/run-player.ts';
 
 /**

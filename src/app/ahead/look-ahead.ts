@@ -3,10 +3,11 @@
  * It loads their code, and simulates their runs. The player then skips those events when it seeks.
  * Nothing depends on it: a stop that is not ready opens as a link does.
  */
+
+import { memoize } from '../../base/memoize.ts';
 import { loadQuestion } from '../../lessons/course/load.ts';
 import type { Question } from '../../lessons/kit/question.ts';
 import { type LessonName, lessonKindOf } from '../../lessons/names.ts';
-import { memoize } from '../../sim/engine/memoize.ts';
 import type { AppServices } from '../app.ts';
 import { runSlice, type SlicedTask } from '../clock/sliced-task.ts';
 import { type PreparedRun, prepareRun, takePrepared } from './prepared-run.ts';

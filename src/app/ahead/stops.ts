@@ -1,9 +1,10 @@
 /** Finds the stops that the reader's next presses lead to, in a tour or in the story. */
+
+import { memoize } from '../../base/memoize.ts';
 import type { Question } from '../../lessons/kit/question.ts';
 import type { LessonName } from '../../lessons/names.ts';
 import { STORY } from '../../lessons/story/order.ts';
 import type { Run } from '../../scenario/run.ts';
-import { memoize } from '../../sim/engine/memoize.ts';
 import { endOfInstant, type Position, START_POSITION } from '../../sim/engine/time.ts';
 import type { AppServices } from '../app.ts';
 import { isLargeRun } from '../run/large-run.ts';

@@ -2,7 +2,7 @@
 
 import type { OperationsRecord } from '../../analysis/incidents/record.ts';
 import { OperationsRecorder } from '../../analysis/incidents/recorder.ts';
-import { deepEqual } from '../../scenario/json-values.ts';
+import { deepEqual } from '../../base/json-values.ts';
 import type { Run } from '../../scenario/run.ts';
 import { assert } from '../../sim/engine/assert.ts';
 import type { Position } from '../../sim/engine/time.ts';

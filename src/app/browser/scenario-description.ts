@@ -1,5 +1,5 @@
+import { deepEqual } from '../../base/json-values.ts';
 import { HOME_PRESET } from '../../scenario/home-run.ts';
-import { deepEqual } from '../../scenario/json-values.ts';
 import { findPresetRun } from '../../scenario/preset-run.ts';
 import { DEFAULT_RUN, PRESETS } from '../../scenario/presets.ts';
 import type { Scenario } from '../../scenario/run.ts';

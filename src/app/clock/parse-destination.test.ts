@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { formatClockTime } from '../../sim/aurora/narration/clock-text.ts';
+import { formatClockTime } from '../../text/time.ts';
 import { parseLsn, parseTimeUs, parseTxnOrPageRef } from './parse-destination.ts';
 
 describe('parsing a seek destination', () => {

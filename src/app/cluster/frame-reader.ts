@@ -2,6 +2,7 @@ import { createLogScale } from '../../analysis/cluster/log-scale.ts';
 import type { ClusterModel } from '../../analysis/cluster/model.ts';
 import type { ClusterOptions, ClusterSource, Opened } from '../../analysis/cluster/options.ts';
 import { deriveWorkbenchModel } from '../../analysis/cluster/workbench-model.ts';
+import { areSameInputs } from '../../base/memoize.ts';
 import type { ClusterDisplay } from '../../graphics/scene/cluster/display.ts';
 import type { LabelDensity } from '../../graphics/scene/drawing/labels.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
@@ -84,7 +85,7 @@ export class FrameReader {
   read(choices: ClusterChoices, playback: Playback): FrameContent {
     const { isPlaying, rateUs, nowMs } = playback;
     const inputs = [choices, isPlaying, rateUs, this.#player.run()];
-    const last = this.#last?.inputs.every((each, k) => each === inputs[k]) ? this.#last : null;
+    const last = areSameInputs(this.#last?.inputs, inputs) ? this.#last : null;
     const waitMs = LOADED_UPDATE_MS[playback.hasNewCaption === false ? 'max' : 'min'];
     const lastScale = last?.content.model.log.lsnsPerColumn ?? 1;
     if (last && lastScale > 1 && nowMs - last.atMs < waitMs) return last.content;

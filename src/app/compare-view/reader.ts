@@ -1,4 +1,5 @@
 /** Reads both databases at the playhead, and reuses each half for as long as it is current. */
+
 import { valueAt } from '../../analysis/account/clients/series.ts';
 import { createLogScale } from '../../analysis/cluster/log-scale.ts';
 import {
@@ -29,7 +30,7 @@ import { type BothFacts, captionOf, resultsOf } from '../../analysis/compare/clu
 import type { ComparedTransaction } from '../../analysis/compare/comparison-moment.ts';
 import { describeCause } from '../../analysis/wording/causes.ts';
 import { fateOf } from '../../analysis/writes/write-fate.ts';
-import { createMemo } from '../../graphics/scene/drawing/memo.ts';
+import { createMemo } from '../../base/memoize.ts';
 import { isFault } from '../../scenario/acts/acts.ts';
 import { FAILOVER_LINES } from '../../scenario/compare/caveats.ts';
 import { pairedReplicaOf } from '../../scenario/compare/fair-faults.ts';

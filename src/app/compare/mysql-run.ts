@@ -2,6 +2,7 @@ import type { MysqlClientRecorder } from '../../analysis/account/mysql/mysql-cli
 import { MysqlRecording } from '../../analysis/account/mysql/mysql-recording.ts';
 import { ApplierLog } from '../../analysis/compare/clusters/replica-race/applier-log.ts';
 import { MysqlCommitHistory } from '../../analysis/compare/mysql-commits.ts';
+import { memoize } from '../../base/memoize.ts';
 import { withAllActions } from '../../scenario/acts/left-out.ts';
 import {
   comparedInterventions,
@@ -10,7 +11,6 @@ import {
 import type { MysqlTimeline } from '../../scenario/compare/mirrored.ts';
 import type { Run } from '../../scenario/run.ts';
 import { Emitter } from '../../sim/engine/emitter.ts';
-import { memoize } from '../../sim/engine/memoize.ts';
 import { endOfInstant, type Micros, type Position } from '../../sim/engine/time.ts';
 import { type BaselineKernel, type BaselineView, buildBaselineView } from '../../sim/mysql/view.ts';
 import type { FrameScheduler } from '../clock/frame-scheduler.ts';

@@ -1,4 +1,4 @@
-import { isRecord } from '../../scenario/json-values.ts';
+import { isRecord } from '../../base/json-values.ts';
 import { findTimeLimitProblem } from '../../scenario/position.ts';
 import { quoteValue } from '../../scenario/quote.ts';
 import { err, ok, type Result } from '../../sim/engine/result.ts';

@@ -1,3 +1,4 @@
+import { isRecord } from '../../base/json-values.ts';
 import { restoreEngine } from '../../lessons/released/stored-run.ts';
 import {
   namesScenarioFormat,
@@ -5,7 +6,6 @@ import {
   SCENARIO_FILE_FORMAT,
 } from '../../scenario/files/file.ts';
 import { namesTourFormat } from '../../scenario/files/tour-file.ts';
-import { isRecord } from '../../scenario/json-values.ts';
 import { decodeLink, findLinkInText } from '../../scenario/links/link.ts';
 import { collectLoadWarnings } from '../../scenario/links/load-warnings.ts';
 import { findPresetRun } from '../../scenario/preset-run.ts';

@@ -3,8 +3,9 @@
  * called legs (`legs.ts`). A dialog suspends it, Pause cancels it, `arrive` fast-forwards it, and any other
  * move of the player replaces it.
  */
+
+import { memoize } from '../../base/memoize.ts';
 import { Emitter } from '../../sim/engine/emitter.ts';
-import { memoize } from '../../sim/engine/memoize.ts';
 import type { Jump, PauseRequest, RunPlayer } from '../run/run-player.ts';
 
 /** Calls `done` later, unless the returned function is called first. */

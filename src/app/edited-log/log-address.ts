@@ -7,6 +7,7 @@ import {
   parseLogText,
   parseSegments,
 } from '../../analysis/edited-log/log-text.ts';
+import { deepEqual } from '../../base/json-values.ts';
 import {
   ASKED_POINTS,
   answerChoices,
@@ -15,7 +16,6 @@ import {
 } from '../../lessons/edited-log/log-state.ts';
 import { LESSON_STEPS } from '../../lessons/edited-log/vdl-lesson.ts';
 import type { LogScreenName } from '../../lessons/names.ts';
-import { deepEqual } from '../../scenario/json-values.ts';
 import { quoteValue } from '../../scenario/quote.ts';
 import { err, ok, type Result } from '../../sim/engine/result.ts';
 import { formatList } from '../../text/format.ts';

@@ -1,5 +1,6 @@
 import type { EditedLog, Segment } from '../../analysis/edited-log/edited-log.ts';
 import { toggleCopy } from '../../analysis/edited-log/edits.ts';
+import { deepEqual } from '../../base/json-values.ts';
 import { logContent } from '../../lessons/edited-log/log-content.ts';
 import {
   type AskedPoint,
@@ -10,7 +11,6 @@ import {
 } from '../../lessons/edited-log/log-state.ts';
 import { LESSON_STEPS, suggestionLabel } from '../../lessons/edited-log/vdl-lesson.ts';
 import type { LogScreenName } from '../../lessons/names.ts';
-import { deepEqual } from '../../scenario/json-values.ts';
 import type { Result } from '../../sim/engine/result.ts';
 import { formatLogAddress, initialLog, parseLogAddress } from './log-address.ts';
 

@@ -1,6 +1,5 @@
 import { groupStatusText } from '../../analysis/wording/group-status.ts';
 import { describeWrites } from '../../lessons/captions/cluster/condition-caption.ts';
-import { formatSpokenClockTime } from '../../sim/aurora/narration/clock-text.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { WorkloadConfig } from '../../sim/database/workload.ts';
 import type { Diagnosis } from '../../status/cluster/condition.ts';
@@ -9,6 +8,7 @@ import { isNodeEmpty } from '../../status/components/empty-nodes.ts';
 import { findLeastHealthyGroup } from '../../status/components/groups.ts';
 import { isActiveWriter } from '../../status/components/nodes.ts';
 import { formatCount, formatList } from '../../text/format.ts';
+import { formatSpokenClockTime } from '../../text/time.ts';
 import type { PlayerState } from '../run/run-player.ts';
 import {
   describeReplicaLag,

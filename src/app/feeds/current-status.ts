@@ -1,5 +1,5 @@
 import { remedyLabel } from '../../analysis/wording/remedy.ts';
-import type { ClusterView } from '../../sim/aurora/view/view.ts';
+import { createMemo } from '../../base/memoize.ts';
 import { currentWriter } from '../../status/components/nodes.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { diagnosePlayer } from '../selectors/diagnosis.ts';
@@ -18,10 +18,6 @@ function computeStatus(player: RunPlayer): StatusSummary {
 
 /** Creates a selector that returns the same object until the view changes. */
 export function createStatusSelector(player: RunPlayer): () => StatusSummary {
-  let last: { readonly view: ClusterView; readonly status: StatusSummary } | undefined;
-  return () => {
-    const view = player.view();
-    if (last?.view !== view) last = { view, status: computeStatus(player) };
-    return last.status;
-  };
+  const memo = createMemo<StatusSummary>();
+  return () => memo([player.view()], () => computeStatus(player));
 }

@@ -3,9 +3,9 @@
  * so each object is stored once, in a table, and is referred to by its index.
  */
 import * as v from 'valibot';
+import { isRecord } from '../../base/json-values.ts';
 import { actSchema } from '../../scenario/act-schema.ts';
 import { isActOp } from '../../scenario/acts/acts.ts';
-import { isRecord } from '../../scenario/json-values.ts';
 import { DEFAULT_LINK } from '../../scenario/links/link.ts';
 import { parseLinkPayload, toLinkPayload } from '../../scenario/links/payload.ts';
 import type { LeftOutAct, Run, Scenario } from '../../scenario/run.ts';

@@ -3,7 +3,7 @@
  * the workbench or the console API has replaced a lesson's run.
  */
 
-import { deepEqual } from '../../scenario/json-values.ts';
+import { deepEqual } from '../../base/json-values.ts';
 import type { LinkUiSettings } from '../../scenario/links/payload.ts';
 import type { Driver } from '../director/driver.ts';
 import { isLessonScreen, SANDBOX_SCREEN, type Screen } from '../store/navigation/screen.ts';

@@ -1,6 +1,6 @@
+import { deepEqual } from '../../base/json-values.ts';
 import type { QuestionOpening } from '../../lessons/kit/question.ts';
 import { HOME_OPENING, TERABYTE_OPENING } from '../../lessons/story/your-write/openings.ts';
-import { deepEqual } from '../../scenario/json-values.ts';
 import { hasActs, type Run } from '../../scenario/run.ts';
 import { encodeHistories } from '../keep/history-codec.ts';
 import type { Work } from '../keep/kept-work.ts';

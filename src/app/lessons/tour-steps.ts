@@ -4,8 +4,8 @@
  * not hold the tour up. While presenting, a detour keeps both keys.
  */
 
+import { deepEqual } from '../../base/json-values.ts';
 import { questionAfterMoment } from '../../lessons/released/restore.ts';
-import { deepEqual } from '../../scenario/json-values.ts';
 import type { TourPlayer, TourState } from '../tours/tour-player.ts';
 import { previewLink } from '../url/screen-keys.ts';
 import type { LessonPlayer } from './lesson-player.ts';

@@ -22,6 +22,7 @@ import {
 } from '../../analysis/requests/row/typed-script.ts';
 import type { WriteLifecycle } from '../../analysis/requests/write/write-lifecycle.ts';
 import { fateOf, isKept } from '../../analysis/writes/write-fate.ts';
+import { createMemo } from '../../base/memoize.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
@@ -60,7 +61,7 @@ const MAX_SCRIPTS = 8;
 export class OwnStatementReader {
   readonly #player: RunPlayer;
   readonly #histories = new WeakMap<object, RequestHistory<TypedScript>>();
-  #last: { readonly view: ClusterView; readonly own: OwnStatement | null } | null = null;
+  readonly #memo = createMemo<OwnStatement | null>();
 
   constructor(player: RunPlayer) {
     this.#player = player;
@@ -69,8 +70,7 @@ export class OwnStatementReader {
   /** Returns the same object until an event changes the cluster. */
   current(): OwnStatement | null {
     const view = this.#player.view();
-    if (this.#last?.view !== view) this.#last = { view, own: this.#find(view) };
-    return this.#last.own;
+    return this.#memo([view], () => this.#find(view));
   }
 
   /** Yields the user's scripts as of the playhead, latest first. */

@@ -1,4 +1,4 @@
-import { deepEqual } from '../../scenario/json-values.ts';
+import { deepEqual } from '../../base/json-values.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { Micros, Position } from '../../sim/engine/time.ts';
 

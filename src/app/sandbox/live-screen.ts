@@ -11,7 +11,7 @@ import type { Act } from '../../sim/aurora/intervention.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import { blocksWrites } from '../../status/cluster/condition.ts';
 import { isControlPlaneUp } from '../../status/components/services.ts';
-import { formatSpan } from '../../text/span.ts';
+import { formatSpan } from '../../text/time.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { currentWorkload } from '../run/workload.ts';
 import { answerOffers } from './answers/answer-caption.ts';

@@ -1,3 +1,4 @@
+import { createMemo } from '../../base/memoize.ts';
 import type {
   ClusterPicture,
   ClusterRenderer,
@@ -16,7 +17,7 @@ import type { SandboxScreen } from './sandbox-screen.ts';
 export function createScreenPicture(measure: MeasureText) {
   const renderOutside = createRenderer(measure, null);
   let renderAll: ClusterRenderer | undefined;
-  let cached: { from: unknown; targets: readonly ClusterTarget[] } | null = null;
+  const targetsMemo = createMemo<readonly ClusterTarget[]>();
   return (
     { model, steps }: Pick<SandboxScreen, 'model' | 'steps'>,
     viewport: ClusterViewport,
@@ -25,11 +26,10 @@ export function createScreenPicture(measure: MeasureText) {
     const details = loadedDetails();
     renderAll ??= details?.createClusterRenderer(measure);
     const picture = (renderAll ?? renderOutside)(model, viewport, display);
-    const { hitTargets } = picture;
-    if (cached?.from !== hitTargets) {
-      const records = steps && details ? details.recordTargets(model, picture) : [];
-      cached = { from: hitTargets, targets: [...hitTargets, ...records] };
-    }
-    return { ...picture, hitTargets: cached.targets };
+    const hitTargets = targetsMemo([picture.hitTargets], () => [
+      ...picture.hitTargets,
+      ...(steps && details ? details.recordTargets(model, picture) : []),
+    ]);
+    return { ...picture, hitTargets };
   };
 }

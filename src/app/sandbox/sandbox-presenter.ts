@@ -6,6 +6,7 @@
 import { createLogScale } from '../../analysis/cluster/log-scale.ts';
 import { deriveOutside } from '../../analysis/cluster/outside.ts';
 import { hasTiles, openedGroupId } from '../../analysis/cluster/tiles/has-tiles.ts';
+import { areSameInputs } from '../../base/memoize.ts';
 import { states } from '../../lessons/captions/cluster/facts.ts';
 import { latestWord } from '../../scenario/acts/written-words.ts';
 import { SANDBOX_SIM_US_PER_SECOND } from '../../scenario/six-copies-run.ts';
@@ -232,7 +233,7 @@ export class SandboxPresenter {
       isOpening(player),
       ...(this.account?.inputs() ?? []),
     ];
-    if (previous && inputs.every((input, k) => input === this.#inputs[k])) return previous;
+    if (previous && areSameInputs(inputs, this.#inputs)) return previous;
     this.#inputs = inputs;
     const screen =
       step && details && stepper.loaded

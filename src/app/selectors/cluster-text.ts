@@ -7,7 +7,7 @@ import {
 } from '../../status/components/nodes.ts';
 import { zoneStatus } from '../../status/components/zones.ts';
 import { nameInRole } from '../../text/instance-name.ts';
-import { formatSpan } from '../../text/span.ts';
+import { formatSpan } from '../../text/time.ts';
 
 export const segmentAvailabilityText = ({ id, healthy, copies }: GroupView): string =>
   `Group ${id} has ${healthy} of ${copies} copies available`;

@@ -1,4 +1,4 @@
-import { formatClockTime } from '../../sim/aurora/narration/clock-text.ts';
+import { formatClockTime } from '../../text/time.ts';
 import type { CheckerVerdict } from './verdict.ts';
 
 /** Describes a verdict that has no violations. */

@@ -7,7 +7,7 @@
  * yet. `SqlOutcomes` reads the results and their costs from the run. `play-until-reply.ts` serves
  * the Write and Read buttons, whose requests are meant to be watched.
  */
-import { deepEqual } from '../../scenario/json-values.ts';
+import { deepEqual } from '../../base/json-values.ts';
 import type { Act, Intervention } from '../../sim/aurora/intervention.ts';
 import type { SessionId } from '../../sim/database/ids.ts';
 import { FIRST_CONSOLE_SESSION } from '../../sim/database/statements/connections.ts';

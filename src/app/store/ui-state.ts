@@ -1,7 +1,7 @@
 import type { Opened } from '../../analysis/cluster/options.ts';
 import { openedGroupId, openGroup } from '../../analysis/cluster/tiles/has-tiles.ts';
+import { deepEqual } from '../../base/json-values.ts';
 import type { EntityRef } from '../../graphics/scene/drawing/picture.ts';
-import { deepEqual } from '../../scenario/json-values.ts';
 import type { Scenario } from '../../scenario/run.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';

@@ -1,6 +1,6 @@
 /** Plays from one moment of a run to a later one. */
 
-import { deepEqual } from '../../scenario/json-values.ts';
+import { deepEqual } from '../../base/json-values.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import { comparePositions, type Position } from '../../sim/engine/time.ts';

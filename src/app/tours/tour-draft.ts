@@ -4,7 +4,7 @@
  */
 import * as v from 'valibot';
 import { createStore } from 'zustand/vanilla';
-import { deepEqual } from '../../scenario/json-values.ts';
+import { deepEqual } from '../../base/json-values.ts';
 import type { Tour } from '../../scenario/tours/tour.ts';
 import type { KeyValueStorage } from '../store/storage.ts';
 import { StoredValue } from './stored-value.ts';

@@ -4,7 +4,7 @@
  */
 
 import { createStore } from 'zustand/vanilla';
-import { deepEqual } from '../../scenario/json-values.ts';
+import { deepEqual } from '../../base/json-values.ts';
 import type { LinkContent } from '../../scenario/links/payload.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { Tour } from '../../scenario/tours/tour.ts';

@@ -4,7 +4,7 @@
  */
 
 import type { IndexedWrite, Milestone } from '../../analysis/writes/indexed-write.ts';
-import { deepEqual } from '../../scenario/json-values.ts';
+import { deepEqual } from '../../base/json-values.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import type { Statement } from '../../sim/database/statements/statement.ts';

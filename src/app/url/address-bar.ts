@@ -1,6 +1,6 @@
+import { deepEqual } from '../../base/json-values.ts';
 import { TERABYTE_FRAGMENT } from '../../lessons/names.ts';
 import { TERABYTE_OPENING } from '../../lessons/story/your-write/openings.ts';
-import { deepEqual } from '../../scenario/json-values.ts';
 import { isPartialLink } from '../../scenario/links/link.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { FrameScheduler } from '../clock/frame-scheduler.ts';

@@ -1,8 +1,8 @@
+import { deepEqual } from '../../base/json-values.ts';
+import { memoize } from '../../base/memoize.ts';
 import { questionAfterMoment } from '../../lessons/released/restore.ts';
-import { deepEqual } from '../../scenario/json-values.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { Tour } from '../../scenario/tours/tour.ts';
-import { memoize } from '../../sim/engine/memoize.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import {
   isLessonScreen,

@@ -2,10 +2,10 @@
  * A timeline and an account recognize a run by the identity of its scenario and its acts. The moments
  * of a tour therefore share these objects, so that what is simulated for one moment serves the others.
  */
-import { deepEqual } from '../../scenario/json-values.ts';
+import { deepEqual } from '../../base/json-values.ts';
+import { memoize } from '../../base/memoize.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { Tour } from '../../scenario/tours/tour.ts';
-import { memoize } from '../../sim/engine/memoize.ts';
 import type { TourPlace } from '../tours/tour-player.ts';
 import type { Route } from './route.ts';
 import { momentRouteOf } from './tour-route.ts';

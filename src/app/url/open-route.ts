@@ -3,7 +3,7 @@
  * switches the run, the screen and its settings at once, so no screen ever describes another's run.
  */
 
-import { deepEqual } from '../../scenario/json-values.ts';
+import { deepEqual } from '../../base/json-values.ts';
 import type { LinkUiSettings } from '../../scenario/links/payload.ts';
 import type { PracticeController } from '../practice/practice-controller.ts';
 import { isLargeRun, OPENING_STOPPED_MESSAGE, prepareLargeRun } from '../run/large-run.ts';

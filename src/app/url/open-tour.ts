@@ -1,4 +1,4 @@
-import { deepEqual } from '../../scenario/json-values.ts';
+import { deepEqual } from '../../base/json-values.ts';
 import type { AnsweredProblem, Homework } from '../tours/homework.ts';
 import type { TourPlayer } from '../tours/tour-player.ts';
 import { sharedRouteOf } from './moment-routes.ts';

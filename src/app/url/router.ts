@@ -1,4 +1,4 @@
-import { deepEqual } from '../../scenario/json-values.ts';
+import { deepEqual } from '../../base/json-values.ts';
 import { isPartialLink } from '../../scenario/links/link.ts';
 import { toLinkPayload } from '../../scenario/links/payload.ts';
 import type { Run } from '../../scenario/run.ts';

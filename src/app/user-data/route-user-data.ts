@@ -1,7 +1,8 @@
 /** Adds what a route or a tour holds of the user's to what `listUserData` finds in its runs. */
+
+import { deepEqual } from '../../base/json-values.ts';
 import type { Question } from '../../lessons/kit/question.ts';
 import { listUserData } from '../../scenario/files/user-data.ts';
-import { deepEqual } from '../../scenario/json-values.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { Tour } from '../../scenario/tours/tour.ts';
 import { formatCount } from '../../text/format.ts';

@@ -1,3 +1,4 @@
+import { deepEqual } from '../../base/json-values.ts';
 import type { ClusterTarget } from '../scene/cluster/display.ts';
 import {
   elementBox,
@@ -7,7 +8,6 @@ import {
 } from '../scene/cluster/menus/machine-buttons.ts';
 import type { Point, Rect } from '../scene/drawing/display-list.ts';
 import type { EntityRef, HitTarget } from '../scene/drawing/picture.ts';
-import { isDeepEqual } from '../scene/drawing/same-items.ts';
 import { findNearestInDirection, isArrowKey } from '../scene/drawing/spatial-navigation.ts';
 import {
   createButton,
@@ -151,7 +151,7 @@ export class HitTargetButtons<S extends HitTarget> {
 
   show(targets: readonly S[]): void {
     // Every event brings a new list, but few change a button.
-    const isSame = isDeepEqual(targets, this.#targets);
+    const isSame = deepEqual(targets, this.#targets);
     this.#targets = targets;
     if (!isSame) this.#render();
   }

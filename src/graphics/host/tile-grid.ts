@@ -1,7 +1,7 @@
 /** Gives the tiles' buttons the roles and the single tab stop of the ARIA grid pattern. */
+import { createMemo } from '../../base/memoize.ts';
 import type { Point, Rect } from '../scene/drawing/display-list.ts';
 import { bottom, rect, right } from '../scene/drawing/geometry.ts';
-import { createMemo } from '../scene/drawing/memo.ts';
 import type { HitTarget } from '../scene/drawing/picture.ts';
 import { createElement } from './dom.ts';
 import type { HitTargetButtons } from './hit-target-buttons.ts';

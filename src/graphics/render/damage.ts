@@ -2,9 +2,9 @@
  * Finds the regions of a canvas that must be repainted. Bounds may be too large, which only costs
  * time, but never too small, which would leave stale pixels.
  */
+import { deepEqual } from '../../base/json-values.ts';
 import type { DisplayItem, PathItem, Rect } from '../scene/drawing/display-list.ts';
 import { overlaps } from '../scene/drawing/geometry.ts';
-import { isDeepEqual } from '../scene/drawing/same-items.ts';
 
 /** Covers antialiasing and the default stroke width. */
 const MARGIN_PX = 2;
@@ -118,7 +118,7 @@ export function changedItems(
     let k = next;
     while (k < before.length && before[k]?.id !== item.id) k++;
     const previous = before[k];
-    if (previous && isDeepEqual(previous, item)) {
+    if (previous && deepEqual(previous, item)) {
       if (k > next) changed.push(...before.slice(next, k));
       next = k + 1;
     } else changed.push(item);

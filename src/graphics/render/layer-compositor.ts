@@ -1,6 +1,6 @@
+import { deepEqual } from '../../base/json-values.ts';
 import type { DirtyLayers, DisplayItem, Rect, Scene } from '../scene/drawing/display-list.ts';
 import { overlaps } from '../scene/drawing/geometry.ts';
-import { isDeepEqual } from '../scene/drawing/same-items.ts';
 import { type CanvasContext, paintItems } from './canvas-painter.ts';
 import { changedItems, coveringRegions, itemBounds } from './damage.ts';
 import { createSpriteCache } from './sprites.ts';
@@ -72,7 +72,7 @@ export class LayerCompositor {
     if (this.#cachedActors) {
       const patched = this.#patchStaticCache(scene, this.#cachedActors);
       // Any drawing makes the browser send the whole canvas to the display.
-      if (patched.length === 0 && isDeepEqual(this.#paintedFront, scene.front)) return;
+      if (patched.length === 0 && deepEqual(this.#paintedFront, scene.front)) return;
       for (const region of [...patched, ...coveringRegions(this.#paintedFront)])
         blit(this.#staticCache, this.#screen, this.#toPixels(region));
     } else {

@@ -2,7 +2,7 @@
 import { computeAnswers } from '../../analysis/edited-log/answers.ts';
 import type { LogRecovery, Point } from '../../analysis/edited-log/edited-log.ts';
 import { recoverLog } from '../../analysis/edited-log/recover.ts';
-import { deepEqual } from '../../scenario/json-values.ts';
+import { deepEqual } from '../../base/json-values.ts';
 import {
   assumeSilentComplete,
   formatPoint,

@@ -2,12 +2,12 @@ import { deriveClusterModel } from '../../analysis/cluster/cluster-model.ts';
 import { createLogScale } from '../../analysis/cluster/log-scale.ts';
 import type { ClusterModel } from '../../analysis/cluster/model.ts';
 import type { ClusterOptions, ClusterSource } from '../../analysis/cluster/options.ts';
+import { deepEqual } from '../../base/json-values.ts';
 import { createClusterRenderer } from '../../graphics/scene/cluster/cluster-picture.ts';
 import type { ClusterViewport } from '../../graphics/scene/cluster/display.ts';
 import { clusterViewportIn } from '../../graphics/scene/cluster/viewport.ts';
 import type { MeasureText } from '../../graphics/scene/drawing/display-list.ts';
 import type { QuestionViewport } from '../../graphics/scene/lesson-diagrams/question-viewport.ts';
-import { deepEqual } from '../../scenario/json-values.ts';
 import type { QuestionMoment, QuestionRenderer } from './question.ts';
 
 /**

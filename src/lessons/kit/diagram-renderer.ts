@@ -1,3 +1,4 @@
+import { createMemo } from '../../base/memoize.ts';
 import type { DiagramRenderer } from '../../graphics/scene/lesson-diagrams/diagram.ts';
 import type { QuestionMoment, QuestionRenderer } from './question.ts';
 
@@ -6,10 +7,10 @@ export function rendererFor<Data>(
   render: DiagramRenderer<Data>,
   dataOf: (moment: QuestionMoment) => Data,
 ): QuestionRenderer {
-  let shown: { readonly moment: QuestionMoment; readonly data: Data } | null = null;
+  const memo = createMemo<Data>();
   return (moment, viewport, display) => {
-    if (shown?.moment !== moment) shown = { moment, data: dataOf(moment) };
-    return render(shown.data, viewport, display);
+    const data = memo([moment], () => dataOf(moment));
+    return render(data, viewport, display);
   };
 }
 

@@ -2,12 +2,13 @@
  * Says why an attempt solved a puzzle, or why it did not. A puzzle has many solutions, so each
  * sentence is built from the attempt's own run.
  */
-import { formatDuration } from '../../sim/aurora/narration/format.ts';
+
 import type { NoteOf, NoteType } from '../../sim/aurora/notes/notes.ts';
 import type { ClusterView, GroupView } from '../../sim/aurora/view/view.ts';
 import { INITIAL_WRITER_ID } from '../../sim/aurora/volume/topology.ts';
 import { findHostView, findInstanceView, isUp } from '../../status/components/nodes.ts';
 import { formatList, plural, spellCount, spellNumber } from '../../text/format.ts';
+import { formatDuration } from '../../text/time.ts';
 import { type Attempt, isSlowedBy } from './puzzle.ts';
 
 const WRITE_QUORUM = 4;

@@ -1,4 +1,4 @@
-import { deepEqual } from '../../scenario/json-values.ts';
+import { deepEqual } from '../../base/json-values.ts';
 import { createWorld } from '../../scenario/open.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';

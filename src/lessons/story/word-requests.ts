@@ -10,13 +10,13 @@ import {
   startWrite,
   type WriteLifecycle,
 } from '../../analysis/requests/write/write-lifecycle.ts';
+import { memoize } from '../../base/memoize.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import {
   FIRST_CONSOLE_SESSION,
   isConsoleSession,
 } from '../../sim/database/statements/connections.ts';
-import { memoize } from '../../sim/engine/memoize.ts';
 import { type Micros, millis } from '../../sim/engine/time.ts';
 import { readOrderAct } from '../captions/stepper/word-acts.ts';
 import { pastInterventions } from '../kit/observations.ts';

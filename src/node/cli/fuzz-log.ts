@@ -1,5 +1,5 @@
 import { existsSync, readFileSync, realpathSync, renameSync, writeFileSync } from 'node:fs';
-import { isRecord } from '../../scenario/json-values.ts';
+import { isRecord } from '../../base/json-values.ts';
 import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
 import { err, ok, type Result } from '../../sim/engine/result.ts';
 import type { FuzzTask } from '../../verify/fuzz/batch.ts';

@@ -1,7 +1,7 @@
+import { deepEqual } from '../../base/json-values.ts';
 import type { MonthlyCost } from '../../scenario/cost/bill.ts';
 import { billRun } from '../../scenario/cost/run-bill.ts';
 import { UsageMeter } from '../../scenario/cost/usage.ts';
-import { deepEqual } from '../../scenario/json-values.ts';
 import { OLDER_ENGINE_REMARK } from '../../scenario/links/load-warnings.ts';
 import { createStallReport } from '../../scenario/links/stall-link.ts';
 import { createWorld } from '../../scenario/open.ts';

@@ -10,10 +10,10 @@
 
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { actorDisplayName } from '../../sim/aurora/narration/actor-name.ts';
-import { formatClockTime } from '../../sim/aurora/narration/clock-text.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import type { Micros } from '../../sim/engine/time.ts';
+import { formatClockTime } from '../../text/time.ts';
 import type {
   ActDefinition,
   ActDefinitions,

@@ -1,3 +1,4 @@
+import { deepEqual } from '../../base/json-values.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { type Az, MAX_REPLICAS } from '../../sim/aurora/volume/topology.ts';
@@ -11,7 +12,6 @@ import {
 } from '../../status/components/nodes.ts';
 import { isControlPlaneUp } from '../../status/components/services.ts';
 import { findZoneView } from '../../status/components/zones.ts';
-import { deepEqual } from '../json-values.ts';
 
 import type { ActOf, CommandOp, SlowdownOp } from './act-families.ts';
 import { whyCannotRestart } from './click-action.ts';

@@ -1,6 +1,6 @@
-import { formatClockTime } from '../../sim/aurora/narration/clock-text.ts';
 import type { ClusterView, SegmentView } from '../../sim/aurora/view/view.ts';
 import { formatNumber } from '../../text/format.ts';
+import { formatClockTime } from '../../text/time.ts';
 import {
   type ActDefinitions,
   type Action,

@@ -5,13 +5,13 @@
  * do not.
  */
 
+import { memoize } from '../../base/memoize.ts';
 import { instanceLaunchTimeUs } from '../../sim/aurora/control/failover/steps.ts';
 import type { Act, Intervention } from '../../sim/aurora/intervention.ts';
 import { RUN_LIMITS } from '../../sim/aurora/run-limits.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
 import { hostIds, INITIAL_WRITER_ID, zoneOfInstance } from '../../sim/aurora/volume/topology.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
-import { memoize } from '../../sim/engine/memoize.ts';
 import { comparePositions, type Position } from '../../sim/engine/time.ts';
 import type { BaselineAct, BaselineIntervention } from '../../sim/mysql/act.ts';
 import { GROUP_BYTES } from '../../sim/mysql/config.ts';

@@ -1,5 +1,5 @@
+import { memoize } from '../../base/memoize.ts';
 import type { Intervention } from '../../sim/aurora/intervention.ts';
-import { memoize } from '../../sim/engine/memoize.ts';
 import { Timeline } from '../../sim/engine/timeline.ts';
 import type { BaselineIntervention } from '../../sim/mysql/act.ts';
 import { createBaselineModel } from '../../sim/mysql/baseline.ts';

@@ -1,8 +1,9 @@
 /** Finds the Aurora replica that MySQL's replica is added with, and killed with. */
+
+import { memoize } from '../../base/memoize.ts';
 import type { Act, Intervention } from '../../sim/aurora/intervention.ts';
 import { nextReplicaId, replicaId } from '../../sim/aurora/volume/topology.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
-import { memoize } from '../../sim/engine/memoize.ts';
 import type { Run } from '../run.ts';
 
 interface PairedAddition {

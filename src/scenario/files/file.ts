@@ -8,12 +8,12 @@
  */
 
 import * as v from 'valibot';
+import { isRecord } from '../../base/json-values.ts';
 import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
 import { err, ok, type Result } from '../../sim/engine/result.ts';
 import type { Micros, Position } from '../../sim/engine/time.ts';
 import { allActsOf } from '../acts/left-out.ts';
 import { deepDiff } from '../json-diff.ts';
-import { isRecord } from '../json-values.ts';
 import {
   type DecodedLink,
   decodeLink,

@@ -1,5 +1,5 @@
+import { isRecord } from '../../base/json-values.ts';
 import type { AuroraEnvelope, AuroraEvent } from '../../sim/aurora/aurora-event.ts';
-import { isRecord } from '../json-values.ts';
 import type { Run } from '../run.ts';
 
 /** The value of a trace's `format` field. The format is documented in docs/trace.md. */

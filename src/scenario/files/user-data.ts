@@ -2,13 +2,14 @@
  * Decides what a run holds of the user's. A link, a scenario file or a saved page exists to carry
  * the run, and says what it includes. Any other export leaves out the link if there is anything.
  */
+
+import { deepEqual } from '../../base/json-values.ts';
 import type { Act, SqlAct } from '../../sim/aurora/intervention.ts';
 import { clusterSettingsOf } from '../../sim/aurora/settings/config.ts';
 import { formatCount, formatList } from '../../text/format.ts';
 import { DEFAULT_WORD, quoteWord } from '../../text/word.ts';
 import { allActsOf } from '../acts/left-out.ts';
 import { writtenWords } from '../acts/written-words.ts';
-import { deepEqual } from '../json-values.ts';
 import { findPresetRun } from '../preset-run.ts';
 import { DEFAULT_RUN } from '../presets.ts';
 import type { Run, Scenario } from '../run.ts';

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { isRecord } from '../json-values.ts';
+import { isRecord } from '../../base/json-values.ts';
 import { PRESETS } from '../presets.ts';
 import { decodeLink } from './link.ts';
 import type { LinkContent } from './payload.ts';

@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { deepEqual } from '../../base/json-values.ts';
 import type { Act, Intervention } from '../../sim/aurora/intervention.ts';
 import { type ClusterConfig, clusterSettingsOf } from '../../sim/aurora/settings/config.ts';
 import { err, ok, type Result } from '../../sim/engine/result.ts';
@@ -8,7 +9,6 @@ import { isOptionalField } from '../acts/act-definition.ts';
 import { actFieldSpecs, isActOp } from '../acts/acts.ts';
 import { allActsOf } from '../acts/left-out.ts';
 import { applyDiff, deepDiff } from '../json-diff.ts';
-import { deepEqual } from '../json-values.ts';
 import { DEFAULT_RUN, findPreset } from '../presets.ts';
 import type { Run, Scenario } from '../run.ts';
 import { type RawIntervention, validateRun } from '../validate-run.ts';

@@ -1,8 +1,8 @@
+import { memoize } from '../../base/memoize.ts';
 import { openDatabase } from '../database/database.ts';
 import { packed } from '../engine/containers/arrays.ts';
 import { Vector } from '../engine/containers/vector.ts';
 import type { ActorId } from '../engine/effect.ts';
-import { memoize } from '../engine/memoize.ts';
 import type { ActorSpec } from '../engine/model.ts';
 import { createGroupRouting, type GroupRouting } from './access/group-routing.ts';
 import type { Cluster } from './cluster/cluster.ts';

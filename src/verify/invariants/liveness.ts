@@ -1,6 +1,5 @@
 import type { Client } from '../../sim/aurora/client/client-connection.ts';
 import { currentMemberships } from '../../sim/aurora/control/repair-state.ts';
-import { formatDuration } from '../../sim/aurora/narration/format.ts';
 import { engineHasRule } from '../../sim/aurora/settings/engine-version.ts';
 import {
   clientIds,
@@ -18,6 +17,7 @@ import { get } from '../../sim/database/sorted-map.ts';
 import { clientOfSession, FIRST_POOL_SESSION } from '../../sim/database/statements/connections.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import { formatCount, formatList } from '../../text/format.ts';
+import { formatDuration } from '../../text/time.ts';
 import type { Ledger } from '../ledger/ledger.ts';
 import { APPLICATION_LIVENESS, APPLICATION_RECOVERY } from './application.ts';
 import { hasBlockedLink, isInService, isProgressPossible } from './availability.ts';

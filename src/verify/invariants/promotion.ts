@@ -3,7 +3,7 @@ import { type EngineVersion, engineHasRule } from '../../sim/aurora/settings/eng
 import { capacityOfSize } from '../../sim/aurora/settings/instance-size.ts';
 import { promotionTimeUs } from '../../sim/aurora/settings/promotion.ts';
 import { getControlPlane } from '../../sim/aurora/view/view-actors.ts';
-import { formatSpan } from '../../text/span.ts';
+import { formatSpan } from '../../text/time.ts';
 import type { Ledger } from '../ledger/ledger.ts';
 import type { PromotionCandidate } from '../ledger/promotion-candidates.ts';
 import { type Breach, createBreach, type Invariant } from './invariant.ts';

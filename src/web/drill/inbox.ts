@@ -16,9 +16,9 @@ import {
 } from '../../analysis/drill/import/received-outputs.ts';
 import type { AppServices } from '../../app/app.ts';
 import type { AppStore } from '../../app/store/app-store.ts';
+import { deepEqual } from '../../base/json-values.ts';
 import { MAX_FILE_BYTES } from '../../scenario/files/file-size.ts';
 import { decodeFileText } from '../../scenario/files/file-text.ts';
-import { deepEqual } from '../../scenario/json-values.ts';
 import { err, type Result } from '../../sim/engine/result.ts';
 import { decodeOrAsk } from '../kit/encoding/ask-encoding.ts';
 

@@ -10,7 +10,7 @@ import {
 import { clusterFromLink, encodeReportLink, packAssumedFacts } from '../../analysis/drill/links.ts';
 import { listUndecided, type UndecidedCheck } from '../../analysis/drill/undecided.ts';
 import { EVENTS_PER_CLOCK_CHECK, type TimeSlice } from '../../app/clock/sliced-task.ts';
-import { deepEqual } from '../../scenario/json-values.ts';
+import { deepEqual } from '../../base/json-values.ts';
 
 /** The findings and drills of one cluster. The drills advance only while the report is on screen. */
 export class Report {

@@ -8,7 +8,7 @@ import {
   parseTable,
 } from '../../analysis/edited-log/table.ts';
 import type { LogEditor } from '../../app/edited-log/log-editor.ts';
-import { deepEqual } from '../../scenario/json-values.ts';
+import { deepEqual } from '../../base/json-values.ts';
 
 /** The text in the dialog, and why it was refused. */
 export interface Draft {

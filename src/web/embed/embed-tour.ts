@@ -8,7 +8,7 @@ import { type TourPlace, TourPlayer } from '../../app/tours/tour-player.ts';
 import { browserUrl } from '../../app/url/browser-url.ts';
 import { hasLeftMoment } from '../../app/url/left-moment.ts';
 import { formatPageRoute, momentRouteOf } from '../../app/url/tour-route.ts';
-import { deepEqual } from '../../scenario/json-values.ts';
+import { deepEqual } from '../../base/json-values.ts';
 import { listenForTourKeys } from '../tours/tour-keys.ts';
 import { rateOf, sandboxRoute } from './embed-route.ts';
 import { showLinkView, withShownView } from './link-view.ts';

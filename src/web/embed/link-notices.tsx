@@ -5,9 +5,9 @@ import {
 } from '../../app/run/current-engine.ts';
 import { questionFragment } from '../../app/store/navigation/question-fragment.ts';
 import { browserUrl } from '../../app/url/browser-url.ts';
+import { memoize } from '../../base/memoize.ts';
 import type { LessonName } from '../../lessons/names.ts';
 import { needsEngineNotice, OLDER_ENGINE_NOTICE } from '../../scenario/links/engine-notice.ts';
-import { memoize } from '../../sim/engine/memoize.ts';
 import { buttonClass } from '../frame/button-class.ts';
 import { useSandbox } from '../kit/hooks/sandbox.ts';
 import { useFollowed } from '../kit/hooks/use-followed.ts';

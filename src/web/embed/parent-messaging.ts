@@ -1,5 +1,5 @@
+import { isRecord } from '../../base/json-values.ts';
 import { setFrameScale } from '../../graphics/host/pixel-ratio.ts';
-import { isRecord } from '../../scenario/json-values.ts';
 import { type EmbedCommands, handleEmbedRequest } from './commands.ts';
 import { EMBED_PROTOCOL_VERSION, type EmbedEvents, type EmbedResponse } from './messages.ts';
 

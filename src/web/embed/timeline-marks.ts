@@ -1,10 +1,10 @@
 import { bisectRight } from 'd3-array';
 import type { PlayerHandle } from '../../app/player/create-player.ts';
 import type { ReadonlyPlayer } from '../../app/run/run-player.ts';
+import { memoize } from '../../base/memoize.ts';
 import { isCrashOrIsolation } from '../../scenario/acts/takes-offline.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import { isCommitEvent } from '../../sim/aurora/narration/key-events.ts';
-import { memoize } from '../../sim/engine/memoize.ts';
 
 const isFaultEvent = ({ envelope }: AuroraEvent): boolean =>
   envelope.type === 'INTERVENTION' && isCrashOrIsolation(envelope.message.intervention.act);

@@ -1,9 +1,9 @@
 import type { ReadonlyPlayer } from '../../app/run/run-player.ts';
 import { stepAhead } from '../../app/run/step-ahead.ts';
+import { memoize } from '../../base/memoize.ts';
 import type { Run } from '../../scenario/run.ts';
-import { formatClockTime } from '../../sim/aurora/narration/clock-text.ts';
-import { memoize } from '../../sim/engine/memoize.ts';
 import { endOfInstant, START_POSITION, seconds } from '../../sim/engine/time.ts';
+import { formatClockTime } from '../../text/time.ts';
 import type { Timeline } from './playback-controls.ts';
 
 const MIN_EVENTS = 800;

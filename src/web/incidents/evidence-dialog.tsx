@@ -5,13 +5,10 @@ import { memo, useState } from 'react';
 import type { OperationsRecord } from '../../analysis/incidents/record.ts';
 import { EVIDENCE_TIMEOUT_SECONDS, runEvidenceQuery } from '../../app/questions/evidence-query.ts';
 import { describeMetricPlot, drawMetricPlot } from '../../graphics/scene/incidents/metric-plot.ts';
-import {
-  connectionRows,
-  errorRows,
-  formatSeconds,
-} from '../../lessons/adapters/incident/application-log.ts';
+import { connectionRows, errorRows } from '../../lessons/adapters/incident/application-log.ts';
 import { metricUnit } from '../../lessons/adapters/incident/plot-data.ts';
 import type { Evidence } from '../../lessons/incidents/incident.ts';
+import { formatSeconds } from '../../text/time.ts';
 import { usePage } from '../kit/hooks/page.ts';
 import { Modal } from '../kit/modal.tsx';
 import incidentStyles from './incident.module.css';
@@ -118,7 +115,12 @@ function Content({ evidence, nowUs }: { readonly evidence: Evidence; readonly no
       const columns = ['Time', 'Source', 'Message', 'Event ID'];
       const rows = record.rdsEvents
         .filter(({ atUs }) => atUs <= nowUs)
-        .map(({ atUs, id, source, message }) => [formatSeconds(atUs), source, message, id ?? '']);
+        .map(({ atUs, id, source, message }) => [
+          formatSeconds(atUs, 0),
+          source,
+          message,
+          id ?? '',
+        ]);
       return <Table columns={columns} rows={rows} emptyText="No events." />;
     }
     case 'cloudwatch': {
@@ -154,7 +156,7 @@ export function EvidenceDialog({ evidence, onClose }: { evidence: Evidence; onCl
     <Modal
       className={styles['body']}
       title={TITLES[evidence.kind]}
-      subtitle={`Simulated, at ${formatSeconds(nowUs)}${resolution}`}
+      subtitle={`Simulated, at ${formatSeconds(nowUs, 0)}${resolution}`}
       label={evidenceLabel(evidence)}
       onClose={onClose}
     >

@@ -6,12 +6,12 @@ import {
   useRef,
   useState,
 } from 'react';
+import { deepEqual } from '../../base/json-values.ts';
 import type { Rect } from '../../graphics/scene/drawing/display-list.ts';
 import type { Viewport } from '../../graphics/scene/drawing/picture.ts';
 import { createQuestionViewport } from '../../graphics/scene/lesson-diagrams/question-viewport.ts';
 import type { IncidentQuestion } from '../../lessons/adapters/incident/incident-question.ts';
 import type { QuestionPicture } from '../../lessons/kit/question.ts';
-import { deepEqual } from '../../scenario/json-values.ts';
 import { TimeSlider } from '../frame/playback.tsx';
 import type { Timeline } from '../frame/playback-controls.ts';
 import { Picture, Stage } from '../frame/screen.tsx';

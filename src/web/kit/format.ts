@@ -1,5 +1,5 @@
-import { formatShortDuration } from '../../graphics/scene/drawing/quantity-text.ts';
 import type { Micros } from '../../sim/engine/time.ts';
+import { formatShortDuration } from '../../text/time.ts';
 
 /**
  * Formats an LSN without thousands separators, since it is an identifier. Zero is shown as a dash.

@@ -1,6 +1,8 @@
 /** Lays a slider over the volume map's columns, and its buttons at the end of the title's line. */
+
 import type { Opened } from '../../analysis/cluster/options.ts';
 import { openGroup } from '../../analysis/cluster/tiles/has-tiles.ts';
+import { createMemo } from '../../base/memoize.ts';
 import {
   createButton,
   createElement,
@@ -14,7 +16,6 @@ import { columnOf, type DrawnMap, groupAt } from '../../graphics/scene/cluster/m
 import { describeColumn } from '../../graphics/scene/cluster/map/words.ts';
 import type { Rect } from '../../graphics/scene/drawing/display-list.ts';
 import { bottom, clamp } from '../../graphics/scene/drawing/geometry.ts';
-import { createMemo } from '../../graphics/scene/drawing/memo.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import styles from './map.module.css';
 

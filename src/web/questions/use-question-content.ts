@@ -1,7 +1,7 @@
 import { useMemo, useSyncExternalStore } from 'react';
 import type { AppServices } from '../../app/app.ts';
 import { isLessonScreen } from '../../app/store/navigation/screen.ts';
-import { isDeepEqual } from '../../graphics/scene/drawing/same-items.ts';
+import { deepEqual } from '../../base/json-values.ts';
 import type { Question } from '../../lessons/kit/question.ts';
 import { isOperationsScreen } from '../../lessons/names.ts';
 import { usePage } from '../kit/hooks/page.ts';
@@ -59,7 +59,7 @@ function createContentStore(app: Services) {
   const subscribe = (onChange: () => void) =>
     watchQuestion(app, () => {
       const next = readContent(app);
-      if (isDeepEqual(next, content)) return;
+      if (deepEqual(next, content)) return;
       content = next;
       onChange();
     });

@@ -3,9 +3,9 @@ import { appliedActions } from '../../analysis/account/actions/list-actions.ts';
 import { describeActWithTime } from '../../scenario/acts/acts.ts';
 import { rateLinkLength } from '../../scenario/links/link.ts';
 import type { Run } from '../../scenario/run.ts';
-import { formatClockTime } from '../../sim/aurora/narration/clock-text.ts';
 import type { Position } from '../../sim/engine/time.ts';
 import { formatCount, formatList, formatNumber } from '../../text/format.ts';
+import { formatClockTime } from '../../text/time.ts';
 import { usePage } from '../kit/hooks/page.ts';
 import styles from './share.module.css';
 

@@ -1,8 +1,8 @@
 import { useState } from 'react';
 import { VIEW_TABS } from '../../app/store/views.ts';
 import { composeTheme, isDarkTheme } from '../../graphics/scene/theme/palettes.ts';
-import { formatClockTime } from '../../sim/aurora/narration/clock-text.ts';
 import { formatCount, formatList } from '../../text/format.ts';
+import { formatClockTime } from '../../text/time.ts';
 import { Button } from '../kit/button.tsx';
 import { type PageServices, useAppState, usePage } from '../kit/hooks/page.ts';
 import { useTheme } from '../kit/hooks/use-theme.ts';

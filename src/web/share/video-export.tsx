@@ -1,6 +1,5 @@
 import { useEffect, useRef, useState, useSyncExternalStore } from 'react';
-import { formatShortDuration } from '../../graphics/scene/drawing/quantity-text.ts';
-import { formatClockTime } from '../../sim/aurora/narration/clock-text.ts';
+import { formatClockTime, formatShortDuration } from '../../text/time.ts';
 import { Button } from '../kit/button.tsx';
 import type { PageServices } from '../kit/hooks/page.ts';
 import { ExperimentProgress } from '../kit/progress.tsx';

@@ -2,7 +2,7 @@ import { staysAtMoment } from '../../app/lessons/tour-steps.ts';
 import { TourControls } from '../../app/tours/tour-controls.ts';
 import type { TourState } from '../../app/tours/tour-player.ts';
 import { isPictureOnly } from '../../app/url/tour-route.ts';
-import { memoize } from '../../sim/engine/memoize.ts';
+import { memoize } from '../../base/memoize.ts';
 import type { PageServices } from '../kit/hooks/page.ts';
 import { listenForTourKeys } from '../tours/tour-keys.ts';
 

@@ -21,7 +21,7 @@ import type { TourState } from '../../app/tours/tour-player.ts';
 import { setTickingText } from '../../graphics/host/dom.ts';
 import { watchPrinting } from '../../graphics/host/printing.ts';
 import { TALK_BODY } from '../../scenario/tours/talk.ts';
-import { formatClockTime } from '../../sim/aurora/narration/clock-text.ts';
+import { formatClockTime } from '../../text/time.ts';
 import { buttonClass } from '../frame/button-class.ts';
 import { eventTimelineOf } from '../frame/event-timeline.ts';
 import { PlayButton } from '../frame/playback.tsx';

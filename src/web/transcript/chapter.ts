@@ -6,8 +6,8 @@ import type { Chapter, PredictionQuiz } from '../../lessons/chapters/model/step.
 import { formatStepRef } from '../../lessons/chapters/model/step-ref.ts';
 import { brokenRuleWarning } from '../../lessons/chapters/model/step-setup.ts';
 import { paragraphsOf } from '../../lessons/glossary/step-texts.ts';
-import { formatClockTime } from '../../sim/aurora/narration/clock-text.ts';
 import { formatCount } from '../../text/format.ts';
+import { formatClockTime } from '../../text/time.ts';
 import { type FigureRenderContext, figureHtml } from './figure.ts';
 import { proseHtml } from './prose-markup.ts';
 import { type RecordedStep, recordChapter } from './recorder.ts';

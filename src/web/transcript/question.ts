@@ -1,4 +1,5 @@
 import { questionFragment } from '../../app/store/navigation/question-fragment.ts';
+import { deepEqual } from '../../base/json-values.ts';
 import { escapeXml } from '../../graphics/render/escape-xml.ts';
 import { createClusterRenderer } from '../../graphics/scene/cluster/cluster-picture.ts';
 import { clusterViewportIn } from '../../graphics/scene/cluster/viewport.ts';
@@ -9,7 +10,6 @@ import type { ColorScheme } from '../../graphics/scene/theme/tokens.ts';
 import type { QuestionCaption } from '../../lessons/kit/question.ts';
 import type { QuestionRow } from '../../lessons/kit/question-row.ts';
 import type { LessonName } from '../../lessons/names.ts';
-import { deepEqual } from '../../scenario/json-values.ts';
 import {
   FIGURE_WIDTH_PX,
   type FigurePicture,

@@ -1,9 +1,9 @@
 /** Turns a run's acts into the actions that a reader would count. */
 
+import { deepEqual } from '../../../base/json-values.ts';
 import { allActsOf, type MarkedAct } from '../../../scenario/acts/left-out.ts';
 import { writtenWords } from '../../../scenario/acts/written-words.ts';
 import { burstLengthUs, isBurst } from '../../../scenario/compare/burst.ts';
-import { deepEqual } from '../../../scenario/json-values.ts';
 import type { Run } from '../../../scenario/run.ts';
 import type { Act, Intervention } from '../../../sim/aurora/intervention.ts';
 import { printStatement } from '../../../sim/database/statements/print-statement.ts';

@@ -4,6 +4,7 @@
  * action, as after a repair, a new part begins.
  */
 
+import { areSameInputs } from '../../../base/memoize.ts';
 import type { AppendLog } from '../../../sim/engine/containers/append-log.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import { roundTripUs, type Stretch, type Success } from './experience.ts';
@@ -106,7 +107,7 @@ export function divideByPace(requests: Requests, usualUs: Micros): readonly Part
     return [{ start, kind: 'none', count: 0, medianWaitUs: null, judgedUs: null }];
   const inputs = [waits.at(end - 1), heldUs, usualUs];
   const cached = cache.get(first);
-  if (cached?.inputs.every((input, i) => input === inputs[i])) return cached.parts;
+  if (cached && areSameInputs(cached.inputs, inputs)) return cached.parts;
   const parts = verdictsOf(requests, usualUs).map((verdict, i, all) => {
     const own = { ...requests, start: verdict.start, end: all[i + 1]?.start ?? end };
     return {

@@ -1,5 +1,5 @@
+import { deepEqual } from '../../../base/json-values.ts';
 import { isFault } from '../../../scenario/acts/acts.ts';
-import { deepEqual } from '../../../scenario/json-values.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import { isSegment } from '../../../sim/aurora/cluster/cluster.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';

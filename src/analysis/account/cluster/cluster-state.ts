@@ -1,5 +1,5 @@
 /** The diagnosis of one moment, as an account keeps it. */
-import { deepEqual } from '../../../scenario/json-values.ts';
+import { deepEqual } from '../../../base/json-values.ts';
 import { buildClusterView, type World } from '../../../sim/aurora/view/cluster-view.ts';
 import { getInstance, instanceIds } from '../../../sim/aurora/view/view-actors.ts';
 import type { Position } from '../../../sim/engine/time.ts';

@@ -1,7 +1,8 @@
 /** Finds a run's repairs among its milestones, and divides them into the wait and the copying. */
+
 import { group, max } from 'd3-array';
 import { comparePositions, type Micros, seconds } from '../../../sim/engine/time.ts';
-import { formatSpan } from '../../../text/span.ts';
+import { formatSpan } from '../../../text/time.ts';
 import { describePhases, type Phase } from '../../failover/phases.ts';
 import type { ClusterState } from './cluster-state.ts';
 import type { Milestone } from './milestones.ts';

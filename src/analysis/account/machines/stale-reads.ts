@@ -1,9 +1,10 @@
 /** Words the reads that a replica answered while it lacked redo that was overdue. */
+
 import { greatest } from 'd3-array';
+import { memoize } from '../../../base/memoize.ts';
 import { OVERDUE_LAG_US } from '../../../sim/database/reads/replica-lag.ts';
-import { memoize } from '../../../sim/engine/memoize.ts';
 import { endOfInstant, type Micros } from '../../../sim/engine/time.ts';
-import { formatSpan } from '../../../text/span.ts';
+import { formatSpan } from '../../../text/time.ts';
 import type { ReadRoutes } from '../clients/experience.ts';
 import { countUntil } from '../clients/series.ts';
 import type { Period, ReplicaLag } from './machine.ts';

@@ -1,4 +1,5 @@
 /** Words what an action meant for MySQL's read replica. Each clause follows “MySQL:”. */
+
 import { pairedReplicaOf } from '../../../scenario/compare/fair-faults.ts';
 import type { Run } from '../../../scenario/run.ts';
 import type { Intervention } from '../../../sim/aurora/intervention.ts';
@@ -8,7 +9,7 @@ import type { BaselineAct } from '../../../sim/mysql/act.ts';
 import { copyDurationUs } from '../../../sim/mysql/replica/copy.ts';
 import { isReplicaActor, REPLICA_IDS } from '../../../sim/mysql/topology.ts';
 import { formatCount } from '../../../text/format.ts';
-import { formatSpan } from '../../../text/span.ts';
+import { formatSpan } from '../../../text/time.ts';
 import type { Series } from '../clients/series.ts';
 import { firstLacked, type ReplicaHistory, type ReplicaStatus } from './replica-recorder.ts';
 

@@ -16,7 +16,7 @@ import {
 } from '../../../sim/engine/time.ts';
 import type { BaselineAct } from '../../../sim/mysql/act.ts';
 import { isReplicaActor, locateActor } from '../../../sim/mysql/topology.ts';
-import { formatSpan } from '../../../text/span.ts';
+import { formatSpan } from '../../../text/time.ts';
 import { findVerdict, type MysqlVerdict } from '../../failover/mysql-verdict.ts';
 import { describePhases } from '../../failover/phases.ts';
 import type { Account, AccountEntry } from '../account.ts';

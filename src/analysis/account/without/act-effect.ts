@@ -1,5 +1,6 @@
 /** Decides what an act would do to a cluster, so that its effects in two runs can be compared. */
 
+import { deepEqual } from '../../../base/json-values.ts';
 import type {
   ActOf,
   ActTable,
@@ -10,7 +11,6 @@ import type {
 } from '../../../scenario/acts/act-families.ts';
 import { isFault } from '../../../scenario/acts/acts.ts';
 import { whyActIsNoOp } from '../../../scenario/acts/preconditions.ts';
-import { deepEqual } from '../../../scenario/json-values.ts';
 import { isSegment } from '../../../sim/aurora/cluster/cluster.ts';
 import type { NetworkState } from '../../../sim/aurora/cluster/network.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';

@@ -1,5 +1,5 @@
 /** Compares the answers to the user's own SQL. */
-import { deepEqual } from '../../../scenario/json-values.ts';
+import { deepEqual } from '../../../base/json-values.ts';
 import { formatCount } from '../../../text/format.ts';
 import type { Account, AccountEntry } from '../account.ts';
 import type { SqlResult } from '../cluster/console-session.ts';

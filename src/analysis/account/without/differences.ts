@@ -1,9 +1,10 @@
 /** Compares the account of a run without an action with that of the original. */
+
 import { greatest, sum } from 'd3-array';
-import { deepEqual } from '../../../scenario/json-values.ts';
+import { deepEqual } from '../../../base/json-values.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import { formatCount, formatNumber, spellCount } from '../../../text/format.ts';
-import { formatSpan } from '../../../text/span.ts';
+import { formatSpan } from '../../../text/time.ts';
 import type { Account } from '../account.ts';
 import type { Stretch } from '../clients/experience.ts';
 import { describeLost } from '../words/losses.ts';

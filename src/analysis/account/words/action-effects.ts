@@ -10,7 +10,7 @@ import { isInstanceId } from '../../../sim/aurora/volume/topology.ts';
 import { type Position, START_POSITION } from '../../../sim/engine/time.ts';
 import { findCondition } from '../../../status/cluster/condition.ts';
 import { capitalize, formatCount, formatList, plural, spellNumber } from '../../../text/format.ts';
-import { formatSpan } from '../../../text/span.ts';
+import { formatSpan } from '../../../text/time.ts';
 import { shorten } from '../../../text/word.ts';
 import { isPlainCount } from '../../wording/counts.ts';
 import { describeFate } from '../../wording/fate.ts';

@@ -2,13 +2,14 @@
  * Words what came of an action. A stop belongs to the action after which no write could commit, even
  * if later actions come before the next write. The line gives the count, and blames no single node.
  */
+
 import { greatest, max, sum } from 'd3-array';
 import { isFault } from '../../../scenario/acts/acts.ts';
 import { isInstanceId } from '../../../sim/aurora/volume/topology.ts';
 import { endOfInstant, seconds } from '../../../sim/engine/time.ts';
 import { findCondition } from '../../../status/cluster/condition.ts';
 import { spellCount } from '../../../text/format.ts';
-import { formatSpan } from '../../../text/span.ts';
+import { formatSpan } from '../../../text/time.ts';
 import { isRequest } from '../actions/list-actions.ts';
 import type { Stretch } from '../clients/experience.ts';
 import {

@@ -1,8 +1,9 @@
 /** Puts the shared words for the cluster's conditions into the account's clauses. */
+
 import { sum } from 'd3-array';
 import type { Position } from '../../../sim/engine/time.ts';
 import { type Condition, findCondition } from '../../../status/cluster/condition.ts';
-import { formatSpan } from '../../../text/span.ts';
+import { formatSpan } from '../../../text/time.ts';
 import { describeCause } from '../../wording/causes.ts';
 import { describeCount, explainCount } from '../../wording/counts.ts';
 import type { Stretch } from '../clients/experience.ts';

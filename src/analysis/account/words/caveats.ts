@@ -11,7 +11,7 @@ import {
   OMITTED_FAILOVER_TEXT,
   PUBLISHED_FAILOVER_TEXT,
 } from '../../../text/failover-time.ts';
-import { formatSpan } from '../../../text/span.ts';
+import { formatSpan } from '../../../text/time.ts';
 import type { EntryClause } from '../account.ts';
 import type { ClusterState } from '../cluster/cluster-state.ts';
 import { causeKey, type OutagePart } from '../cluster/outage-parts.ts';

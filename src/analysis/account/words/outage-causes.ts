@@ -1,7 +1,8 @@
 /** Explains a run's outages for its summary. Each cause gets its own share of the time. */
+
 import { groups, sort, sum } from 'd3-array';
 import { type Condition, findCondition } from '../../../status/cluster/condition.ts';
-import { formatSpan } from '../../../text/span.ts';
+import { formatSpan } from '../../../text/time.ts';
 import { nameGroups } from '../../wording/causes.ts';
 import { QUORUM_WAS_LOST } from '../../wording/counts.ts';
 import { type ClusterState, lacksInstance } from '../cluster/cluster-state.ts';

@@ -2,8 +2,9 @@
  * Words what the workload's driver did with its reads. A failure or a move belongs to the action that
  * took out its instance, even if later actions come before the next read.
  */
+
+import { memoize } from '../../../base/memoize.ts';
 import { INITIAL_WRITER_ID, isInstanceId } from '../../../sim/aurora/volume/topology.ts';
-import { memoize } from '../../../sim/engine/memoize.ts';
 import { endOfInstant, type Position } from '../../../sim/engine/time.ts';
 import { findCondition } from '../../../status/cluster/condition.ts';
 import { formatList, spellCount, spellNumber } from '../../../text/format.ts';

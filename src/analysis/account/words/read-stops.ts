@@ -1,10 +1,11 @@
 /** Words what became of reads. */
+
 import { group, max, sum } from 'd3-array';
 import { isInstanceId } from '../../../sim/aurora/volume/topology.ts';
 import { endOfInstant } from '../../../sim/engine/time.ts';
 import { findCondition } from '../../../status/cluster/condition.ts';
 import { spellCount } from '../../../text/format.ts';
-import { formatSpan } from '../../../text/span.ts';
+import { formatSpan } from '../../../text/time.ts';
 import type { Detour, Stretch } from '../clients/experience.ts';
 import { type ClusterState, isOut, replicasOut } from '../cluster/cluster-state.ts';
 import { nameCause } from './causes.ts';

@@ -3,7 +3,7 @@
 import { greatest, sort, sum } from 'd3-array';
 import { millis } from '../../../sim/engine/time.ts';
 import { formatList, plural, spellCount } from '../../../text/format.ts';
-import { formatSpan } from '../../../text/span.ts';
+import { formatSpan } from '../../../text/time.ts';
 import { describePhases } from '../../failover/phases.ts';
 import { spellCopies } from '../../wording/causes.ts';
 import { describeLinkNeed } from '../../wording/link-need.ts';

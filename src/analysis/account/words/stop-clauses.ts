@@ -1,6 +1,7 @@
 /** Words the outages that an action began, and the causes that it added to an earlier one. */
+
 import { sum } from 'd3-array';
-import { formatSpan } from '../../../text/span.ts';
+import { formatSpan } from '../../../text/time.ts';
 import { isRequest } from '../actions/list-actions.ts';
 import { dragOf, hasQuorum, lacksWriter } from '../cluster/cluster-state.ts';
 import { causeKey, causesOf, haveSameDrag, type OutagePart } from '../cluster/outage-parts.ts';

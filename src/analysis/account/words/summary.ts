@@ -1,10 +1,11 @@
 /** Sums up a run for a reader who sees nothing else: the actions, the outage, its cause, and the commits. */
+
 import { greatest, least, sum } from 'd3-array';
 import { endOfInstant, type Position } from '../../../sim/engine/time.ts';
 import { findCondition, findHoldUp } from '../../../status/cluster/condition.ts';
 import type { Claim } from '../../../text/caption.ts';
 import { formatList, plural, spellCount, spellNumber } from '../../../text/format.ts';
-import { formatSpan } from '../../../text/span.ts';
+import { formatSpan } from '../../../text/time.ts';
 import { describePhases } from '../../failover/phases.ts';
 import { describeCause, nameGroups } from '../../wording/causes.ts';
 import { explainCount } from '../../wording/counts.ts';

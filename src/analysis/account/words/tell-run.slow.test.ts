@@ -12,7 +12,7 @@ import type { Run } from '../../../scenario/run.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import type { Statement } from '../../../sim/database/statements/statement.ts';
 import { endOfInstant, millis, type Position } from '../../../sim/engine/time.ts';
-import { formatSpan } from '../../../text/span.ts';
+import { formatSpan } from '../../../text/time.ts';
 import type { AccountEntry } from '../account.ts';
 import { presetWith, type TimedActs } from '../clients/record-clients.testkit.ts';
 import { computeAccount } from '../compute-account.ts';

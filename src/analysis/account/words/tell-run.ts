@@ -1,9 +1,10 @@
 /** Puts a run into words, from what the recorders have seen of it. */
+
 import type { Run } from '../../../scenario/run.ts';
 import type { Act, Intervention } from '../../../sim/aurora/intervention.ts';
 import { comparePositions, type Position } from '../../../sim/engine/time.ts';
 import { findCondition } from '../../../status/cluster/condition.ts';
-import { formatSpan } from '../../../text/span.ts';
+import { formatSpan } from '../../../text/time.ts';
 import type { Account } from '../account.ts';
 import type { RunAction } from '../actions/action.ts';
 import { isRequest, listActions } from '../actions/list-actions.ts';

@@ -21,7 +21,7 @@ import {
   spellCount,
 } from '../../../text/format.ts';
 import { nameInRole } from '../../../text/instance-name.ts';
-import { formatSpan } from '../../../text/span.ts';
+import { formatSpan } from '../../../text/time.ts';
 import { quoteWord } from '../../../text/word.ts';
 import type { AccountEntry } from '../account.ts';
 import { isImportedRows } from '../actions/list-actions.ts';

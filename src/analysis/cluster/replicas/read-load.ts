@@ -7,7 +7,7 @@ import { type Lag, lagAt } from '../../../sim/database/reads/replica-lag.ts';
 import { findReaders, readTargets } from '../../../status/cluster/read-outlook.ts';
 import { isNodeReachable, isReplicaCutOff, isUp } from '../../../status/components/nodes.ts';
 import { formatCount } from '../../../text/format.ts';
-import { formatSpan } from '../../../text/span.ts';
+import { formatSpan } from '../../../text/time.ts';
 import type { Context } from '../context.ts';
 import type { LagNote, Note, ReadLoad, Wordings } from '../model.ts';
 

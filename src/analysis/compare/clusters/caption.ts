@@ -1,7 +1,7 @@
 /** What all captions of the two clusters have in common. */
+
 import type { Micros } from '../../../sim/engine/time.ts';
-import { formatUsAsMs } from '../../../text/format.ts';
-import { formatSpan } from '../../../text/span.ts';
+import { formatMillis, formatSpan } from '../../../text/time.ts';
 import { quoteWord } from '../../../text/word.ts';
 import type { RowValue } from '../../requests/row/row-value.ts';
 import { type BothClaim, type BothClause, clause } from './claim.ts';
@@ -45,7 +45,7 @@ export const withDetail = (usual: BothCaption, { text, claim }: BothClause): Bot
 });
 
 export const formatWait = (us: Micros): string =>
-  us < 100_000 ? formatUsAsMs(us) : formatSpan(us);
+  us < 100_000 ? formatMillis(us, 1) : formatSpan(us);
 
 /** Names a raced write by the value that it gives its row. */
 export const nameWrite = (word: RowValue): string =>

@@ -1,7 +1,9 @@
 /** Words an outage of either database, and the state in which it leaves MySQL. */
+
 import { MYSQL_HEALING } from '../../../scenario/compare/counterpart.ts';
-import { type Micros, seconds } from '../../../sim/engine/time.ts';
+import { type Micros } from '../../../sim/engine/time.ts';
 import { formatList } from '../../../text/format.ts';
+import { formatSpan } from '../../../text/time.ts';
 import { type BothCaption, caption, detailOf, disksInUse, withDetail } from './caption.ts';
 import { type BothClause, clause, joinClauses } from './claim.ts';
 import type { MysqlMachine, MysqlModel, MysqlZone } from './model.ts';
@@ -25,10 +27,9 @@ export interface OutageFacts {
   readonly unevenOutage: string | null;
 }
 
-const formatSeconds = (us: Micros): string => `${us / seconds(1)}\u00a0s`;
-const DISK_TIME = formatSeconds(MYSQL_HEALING.diskTimeoutUs + MYSQL_HEALING.diskCopyUs);
-const RECOPY_TIME = formatSeconds(MYSQL_HEALING.diskTimeoutUs);
-const HOST_TIME = formatSeconds(MYSQL_HEALING.hostUs);
+const DISK_TIME = formatSpan(MYSQL_HEALING.diskTimeoutUs + MYSQL_HEALING.diskCopyUs);
+const RECOPY_TIME = formatSpan(MYSQL_HEALING.diskTimeoutUs);
+const HOST_TIME = formatSpan(MYSQL_HEALING.hostUs);
 
 const isDown = ({ health }: MysqlMachine): boolean => health === 'down';
 const isAwaited = (machine: MysqlMachine): boolean => isDown(machine) && machine.repair !== null;

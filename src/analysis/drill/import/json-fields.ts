@@ -1,4 +1,4 @@
-import { isRecord } from '../../../scenario/json-values.ts';
+import { isRecord } from '../../../base/json-values.ts';
 /** Reads values of unknown type from parsed JSON. A value of the wrong type counts as missing. */
 
 export type JsonObject = Readonly<Record<string, unknown>>;

@@ -3,7 +3,7 @@
  * nesting, so a database can be at any depth. Templates and API requests use the same keys, so its
  * place and the types of its values must be those of an output too.
  */
-import { isRecord } from '../../../scenario/json-values.ts';
+import { isRecord } from '../../../base/json-values.ts';
 import { asText, type JsonObject, MAX_DEPTH } from './json-fields.ts';
 import { isTerraformOutput } from './terraform.ts';
 

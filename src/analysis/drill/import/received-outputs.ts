@@ -1,5 +1,5 @@
 /** Collects the outputs that the user pastes or drops, over several steps. */
-import { deepEqual } from '../../../scenario/json-values.ts';
+import { deepEqual } from '../../../base/json-values.ts';
 import { ok, type Result } from '../../../sim/engine/result.ts';
 import { type InstanceEntry, mayShareRegion, type Scope } from './entries.ts';
 import { importClusters } from './import-clusters.ts';

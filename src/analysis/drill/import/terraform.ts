@@ -1,5 +1,5 @@
 /** Reads a Terraform state file, or a state or plan from `terraform show -json`. */
-import { isRecord } from '../../../scenario/json-values.ts';
+import { isRecord } from '../../../base/json-values.ts';
 import {
   type ClusterEntry,
   type InstanceEntry,

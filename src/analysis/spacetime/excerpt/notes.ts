@@ -6,7 +6,7 @@ import type { World } from '../../../sim/aurora/view/view-actors.ts';
 import { APPLICATION_ID, clientOfSession } from '../../../sim/database/statements/connections.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import { capitalize, formatCount } from '../../../text/format.ts';
-import { formatSpan } from '../../../text/span.ts';
+import { formatSpan } from '../../../text/time.ts';
 import { quoteWord } from '../../../text/word.ts';
 import type { Stretch } from '../../account/clients/experience.ts';
 import type { MachineSpan } from '../../account/machines/machine.ts';

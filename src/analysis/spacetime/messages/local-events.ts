@@ -1,9 +1,10 @@
-import { formatDuration, formatLsnRange } from '../../../sim/aurora/narration/format.ts';
+import { formatLsnRange } from '../../../sim/aurora/narration/format.ts';
 import { SEGMENT_STATE_LABELS } from '../../../sim/aurora/narration/topics/storage.ts';
 import type { AuroraNote, NoteOf } from '../../../sim/aurora/notes/notes.ts';
 import { parseSegmentId } from '../../../sim/aurora/volume/topology.ts';
 import { isUp } from '../../../status/components/nodes.ts';
 import { formatCount } from '../../../text/format.ts';
+import { formatDuration } from '../../../text/time.ts';
 import type { ActorLocalEvent } from './message.ts';
 
 type LocalEventDescription = Pick<ActorLocalEvent, 'action' | 'text'> &

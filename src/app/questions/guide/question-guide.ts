@@ -7,8 +7,8 @@
  * the reader can step back, and `StepReader` derives what is on screen.
  */
 
+import { deepEqual } from '../../../base/json-values.ts';
 import type { Prediction, QuestionAction } from '../../../lessons/kit/question.ts';
-import { deepEqual } from '../../../scenario/json-values.ts';
 import { type Act, isDropAct } from '../../../sim/aurora/intervention.ts';
 import { afterSeek } from '../../run/after-seek.ts';
 import { undoAndReturn } from '../../run/undo-and-return.ts';

@@ -1,3 +1,4 @@
+import { deepEqual } from '../../../base/json-values.ts';
 import { isCrashAct, isRestartAct, pastInterventions } from '../../../lessons/kit/observations.ts';
 import type {
   FollowUp,
@@ -7,7 +8,6 @@ import type {
   QuestionMoment,
   TimedNote,
 } from '../../../lessons/kit/question.ts';
-import { deepEqual } from '../../../scenario/json-values.ts';
 import { withEngine } from '../../../scenario/run.ts';
 import { isDropAct } from '../../../sim/aurora/intervention.ts';
 import type { RunPlayer } from '../../run/run-player.ts';

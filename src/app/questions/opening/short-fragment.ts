@@ -1,8 +1,8 @@
 import type { StoreApi } from 'zustand/vanilla';
+import { deepEqual } from '../../../base/json-values.ts';
 import type { Question } from '../../../lessons/kit/question.ts';
 import { isOperationsScreen, TERABYTE_FRAGMENT } from '../../../lessons/names.ts';
 import { TERABYTE_OPENING } from '../../../lessons/story/your-write/openings.ts';
-import { deepEqual } from '../../../scenario/json-values.ts';
 import { DEFAULT_WORD } from '../../../text/word.ts';
 import type { RunPlayer } from '../../run/run-player.ts';
 import type { AppStore } from '../../store/app-store.ts';

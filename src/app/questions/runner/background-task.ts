@@ -1,3 +1,4 @@
+import { areSameInputs } from '../../../base/memoize.ts';
 import type { FrameScheduler } from '../../clock/frame-scheduler.ts';
 import { runInSlices, type SlicedTask } from '../../clock/sliced-task.ts';
 
@@ -26,7 +27,7 @@ export class BackgroundTask {
     create: () => SlicedTask<T>,
     onReady: () => void,
   ): T | undefined {
-    if (!this.#latest?.key.every((part, i) => part === key[i])) {
+    if (!this.#latest || !areSameInputs(this.#latest.key, key)) {
       const latest: { readonly key: readonly unknown[]; result?: T } = { key };
       let hasReturned = false;
       this.#latest = latest;

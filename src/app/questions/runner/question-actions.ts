@@ -1,6 +1,6 @@
+import { deepEqual } from '../../../base/json-values.ts';
 import { pauseConditionForAct } from '../../../lessons/kit/outcome.ts';
 import type { Question, QuestionAction, QuestionOpening } from '../../../lessons/kit/question.ts';
-import { deepEqual } from '../../../scenario/json-values.ts';
 import { type Act, isDropAct } from '../../../sim/aurora/intervention.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import type { ActionLine } from '../../../text/caption.ts';

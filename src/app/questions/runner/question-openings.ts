@@ -1,3 +1,4 @@
+import { deepEqual } from '../../../base/json-values.ts';
 import type { Question, QuestionOpening } from '../../../lessons/kit/question.ts';
 import { sixCopiesRun } from '../../../lessons/kit/six-copies-run.ts';
 import {
@@ -11,7 +12,6 @@ import {
   SANDBOX_OPENING,
   TERABYTE_OPENING,
 } from '../../../lessons/story/your-write/openings.ts';
-import { deepEqual } from '../../../scenario/json-values.ts';
 import type { Run } from '../../../scenario/run.ts';
 
 /** The sandbox, the zoom levels, the puzzles and the incidents are not guided. */

@@ -4,7 +4,6 @@ import { describeCause } from '../../../analysis/wording/causes.ts';
 import { patchCaption } from '../../../lessons/captions/cluster/writer-captions.ts';
 import type { ActOf } from '../../../scenario/acts/act-families.ts';
 import { whyCannotPatchInstance } from '../../../scenario/acts/preconditions.ts';
-import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { isInstanceId } from '../../../sim/aurora/volume/topology.ts';
 import { isSegmentDataIntact } from '../../../status/cluster/reachability.ts';
@@ -17,6 +16,7 @@ import {
 import { isGrowing } from '../../../status/components/services.ts';
 import { formatCount, formatList } from '../../../text/format.ts';
 import { partsOf } from '../../../text/subject.ts';
+import { formatClockTime } from '../../../text/time.ts';
 import {
   type Answer,
   type Answerers,

@@ -1,6 +1,7 @@
 /** The captions of the long waits, and of what they lead to. */
 
 import { describeStuckCopy, explainObstacle } from '../../../analysis/wording/repair.ts';
+import { deepEqual } from '../../../base/json-values.ts';
 import { joinSentences, pointAt } from '../../../lessons/captions/cluster/caption-parts.ts';
 import { withFacts } from '../../../lessons/captions/cluster/facts.ts';
 import { targetRestartCaption } from '../../../lessons/captions/cluster/writer-captions.ts';
@@ -22,13 +23,12 @@ import type {
   MessageFaultOp,
   SlowdownOp,
 } from '../../../scenario/acts/act-families.ts';
-import { deepEqual } from '../../../scenario/json-values.ts';
 import { zoneOfHost } from '../../../sim/aurora/volume/topology.ts';
-import { seconds } from '../../../sim/engine/time.ts';
 import { blocksWrites } from '../../../status/cluster/condition.ts';
 import { claimStates, hasManyNodes } from '../../../status/components/nodes.ts';
 import { REAL_LAUNCH } from '../../../text/caveat-wordings.ts';
 import { isAbout, partsOf } from '../../../text/subject.ts';
+import { formatSeconds } from '../../../text/time.ts';
 import type { Caption } from '../captions/caption-parts.ts';
 import type { Offer } from '../captions/choose-caption.ts';
 import type { Aftermath } from '../healing/aftermath.ts';
@@ -110,7 +110,7 @@ function creatingCaption(
   const instances = newInstances(view, waitContext);
   const ids = instances.map(({ id }) => id);
   const caveat = launchUs
-    ? `We set that to ${launchUs / seconds(1)} s; ${REAL_LAUNCH}.`
+    ? `We set that to ${formatSeconds(launchUs)}; ${REAL_LAUNCH}.`
     : undefined;
   return {
     id: 'wait.creating',

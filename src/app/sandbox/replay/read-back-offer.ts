@@ -1,8 +1,8 @@
 /** Makes “Read it back” the main button, from a fault that puts the reader's word in doubt until they read it. */
 
+import { deepEqual } from '../../../base/json-values.ts';
 import { allActsOf } from '../../../scenario/acts/left-out.ts';
 import { latestWord, type WrittenWord } from '../../../scenario/acts/written-words.ts';
-import { deepEqual } from '../../../scenario/json-values.ts';
 import { interventionsUpTo } from '../../../scenario/run.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { findHostView, findInstanceView } from '../../../status/components/nodes.ts';

@@ -8,7 +8,7 @@ import type { FirstRequest } from '../../../analysis/metrics/first-requests.ts';
 import type { AppendLog } from '../../../sim/engine/containers/append-log.ts';
 import type { Micros, Position } from '../../../sim/engine/time.ts';
 import { capitalize } from '../../../text/format.ts';
-import { formatSpan } from '../../../text/span.ts';
+import { formatSpan } from '../../../text/time.ts';
 import { layOutDots } from './commit-dots.ts';
 import { drawnRepairPhases } from './failover-axis.ts';
 import { isToScale } from './knots.ts';

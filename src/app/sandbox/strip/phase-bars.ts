@@ -1,4 +1,5 @@
 /** Splits an outage into its phases. What a bar has no room for stands beside it, or above it. */
+
 import { sort } from 'd3-array';
 import {
   describePhase,
@@ -7,7 +8,7 @@ import {
   type Phase,
 } from '../../../analysis/failover/phases.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
-import { formatSpan } from '../../../text/span.ts';
+import { formatSpan } from '../../../text/time.ts';
 import {
   type Box,
   firstThatFits,

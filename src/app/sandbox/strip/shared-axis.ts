@@ -2,7 +2,7 @@
 import { createStore } from 'zustand/vanilla';
 import type { Account } from '../../../analysis/account/account.ts';
 import type { FirstRequest } from '../../../analysis/metrics/first-requests.ts';
-import { memoize } from '../../../sim/engine/memoize.ts';
+import { memoize } from '../../../base/memoize.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import type { SandboxController } from '../sandbox-controller.ts';
 import type { Axis } from './knots.ts';

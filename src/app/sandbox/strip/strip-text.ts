@@ -10,10 +10,9 @@ import { listFailures } from '../../../analysis/account/words/read-routes.ts';
 import { formatSilence, nameSilentReplicas } from '../../../analysis/account/words/read-stops.ts';
 import { describePhase, describePhases } from '../../../analysis/failover/phases.ts';
 import type { FirstRequest } from '../../../analysis/metrics/first-requests.ts';
-import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import { formatCount } from '../../../text/format.ts';
-import { formatSpan } from '../../../text/span.ts';
+import { formatClockTime, formatSpan } from '../../../text/time.ts';
 
 export type Requests = 'writes' | 'reads';
 

@@ -1,6 +1,6 @@
 import { createActor } from 'xstate';
+import { deepEqual } from '../../../base/json-values.ts';
 import type { LessonName } from '../../../lessons/names.ts';
-import { deepEqual } from '../../../scenario/json-values.ts';
 import { DEFAULT_VIEW_ZOOM, type UiSlice } from '../ui-state.ts';
 import type { ViewTab } from '../views.ts';
 import {

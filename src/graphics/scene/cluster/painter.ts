@@ -7,12 +7,12 @@
  */
 
 import type { ClusterModel } from '../../../analysis/cluster/model.ts';
+import { deepEqual } from '../../../base/json-values.ts';
+import { createMemo } from '../../../base/memoize.ts';
 import type { DirtyLayers, MeasureText, Point, Rect, Scene } from '../drawing/display-list.ts';
 import { clamp } from '../drawing/geometry.ts';
-import { createMemo } from '../drawing/memo.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { Explanation, Picture } from '../drawing/picture.ts';
-import { isDeepEqual } from '../drawing/same-items.ts';
 import { sceneColors } from '../theme/scene-colors.ts';
 import { pendingScroll, placeAxis } from './columns/axis.ts';
 import { drawQuorumRipple } from './count.ts';
@@ -208,7 +208,7 @@ class LayoutPainter {
 
   fits(model: ClusterModel, viewport: ClusterViewport, display: ClusterDisplay): boolean {
     if (!this.#hasStyleOf(viewport, styleKey(display))) return false;
-    return model === this.#prepared.model || isDeepEqual(shapeFor(model, display), this.#shape);
+    return model === this.#prepared.model || deepEqual(shapeFor(model, display), this.#shape);
   }
 
   #updateStill(motion: Motion, display: ClusterDisplay, labels: readonly WireLabel[]): void {
@@ -262,7 +262,7 @@ class LayoutPainter {
     return {
       scene: this.#shown,
       dirty: {
-        ground: !isDeepEqual(ground, layers.ground),
+        ground: !deepEqual(ground, layers.ground),
         actors: actors !== layers.actors,
         front: true,
       },

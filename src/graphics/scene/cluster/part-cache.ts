@@ -1,6 +1,6 @@
+import { deepEqual } from '../../../base/json-values.ts';
 import type { DisplayItem, MeasureText } from '../drawing/display-list.ts';
 import { Pen, type Truncate } from '../drawing/pen.ts';
-import { isDeepEqual } from '../drawing/same-items.ts';
 import { type SceneColors, sceneColors } from '../theme/scene-colors.ts';
 import type { ClusterDisplay } from './display.ts';
 import { magnifyItems } from './layout/magnify.ts';
@@ -39,9 +39,9 @@ export class PartCache {
 
   cached(part: Part): readonly DisplayItem[] {
     const [previous, data] = [this.#parts.get(part.key), [part.data, part.isDim, this.truncate]];
-    if (previous && isDeepEqual(previous.data, data)) return previous.items;
+    if (previous && deepEqual(previous.data, data)) return previous.items;
     const items = this.draw(part);
-    const kept = previous && isDeepEqual(previous.items, items) ? previous.items : items;
+    const kept = previous && deepEqual(previous.items, items) ? previous.items : items;
     this.#parts.set(part.key, { data, items: kept });
     return kept;
   }

@@ -1,4 +1,5 @@
 import type { ClusterModel, ServiceModel, Wordings } from '../../../analysis/cluster/model.ts';
+import { formatMillis, formatSeconds } from '../../../text/time.ts';
 import type { Rect } from '../drawing/display-list.ts';
 import { bottom, center, rect, right } from '../drawing/geometry.ts';
 import { drawIcon } from '../drawing/icons.ts';
@@ -46,7 +47,7 @@ export function elapsedBox(model: ClusterModel, layout: ClusterLayout): Rect | n
 }
 
 export const formatElapsed = (us: Micros): string =>
-  us < 1e6 ? `${(us / 1e3).toFixed(us < 1e5 ? 1 : 0)} ms` : `${(us / 1e6).toFixed(1)} s`;
+  us < 1e6 ? formatMillis(us, us < 1e5 ? 1 : 0) : formatSeconds(us, 1);
 
 export function drawElapsed(
   pen: Pen,

@@ -5,7 +5,7 @@
 
 import type { CommitStep } from '../../../analysis/compare/commit-path.ts';
 import type { ComparisonMoment } from '../../../analysis/compare/comparison-moment.ts';
-import { formatLatency } from '../chart-kit/number-format.ts';
+import { formatLatency } from '../../../text/time.ts';
 import { font } from '../cluster/marks.ts';
 import { rect } from '../drawing/geometry.ts';
 import { createSceneLayers } from '../drawing/layers.ts';

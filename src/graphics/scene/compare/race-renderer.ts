@@ -1,5 +1,5 @@
 import { max, min } from 'd3-array';
-import { formatUsAsMs } from '../../../text/format.ts';
+import { formatMillis } from '../../../text/time.ts';
 import { font } from '../cluster/marks.ts';
 import type { MeasureText, Rect } from '../drawing/display-list.ts';
 import { bottom, clamp, rect, right } from '../drawing/geometry.ts';
@@ -65,7 +65,7 @@ function drawProgress(pen: Pen, layout: RaceLayout, nowUs: number): void {
   if (nowUs >= (layout.race.aurora?.waitedUs ?? 0)) drawRaceQuorum(pen, layout);
   for (const system of COMPARED_SYSTEMS) {
     const waitedUs = layout.race[system]?.waitedUs ?? 0;
-    const time = formatUsAsMs(clamp(nowUs, 0, waitedUs));
+    const time = formatMillis(clamp(nowUs, 0, waitedUs), 1);
     // Without the sign, a system that is still waiting would seem to tie with one that has committed.
     if (nowUs < waitedUs) drawRaceLatency(pen, layout, system, `> ${time}`, pen.colors.muted);
     else drawRaceLatency(pen, layout, system, time);

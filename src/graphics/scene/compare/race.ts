@@ -3,6 +3,7 @@
  * and for the question that animates it. Aurora's parallel round trips are arcs above a shared time
  * axis, and MySQL's sequential hops are arcs below it.
  */
+
 import { groups, max, range } from 'd3-array';
 import { scaleLinear } from 'd3-scale';
 import type {
@@ -11,13 +12,12 @@ import type {
   MysqlCommitPath,
   MysqlLog,
 } from '../../../analysis/compare/commit-path.ts';
-import { formatUsAsMs } from '../../../text/format.ts';
+import { formatMillis, formatShortDuration } from '../../../text/time.ts';
 import { fitText, font } from '../cluster/marks.ts';
 import type { PaintStyle, Rect } from '../drawing/display-list.ts';
 import { bottom, clamp, right } from '../drawing/geometry.ts';
 import { drawGlyph } from '../drawing/glyphs.ts';
 import type { Pen } from '../drawing/pen.ts';
-import { formatShortDuration } from '../drawing/quantity-text.ts';
 import { drawQuorumBadge } from '../drawing/quorum-badge.ts';
 
 export const COMPARED_SYSTEMS = ['aurora', 'mysql'] as const;
@@ -153,7 +153,7 @@ function logWordings({ race }: RaceLayout, log: MysqlLog, drawn: readonly RaceAr
   if (!share || drawn.length < share.hops) return [log];
   const { hops, tookUs } = share;
   const counted = `${log}: ${hops} hops`;
-  const remark = log === 'binlog' ? 'off in this Aurora' : formatUsAsMs(tookUs);
+  const remark = log === 'binlog' ? 'off in this Aurora' : formatMillis(tookUs, 1);
   return [`${counted}, ${remark}`, counted, log];
 }
 

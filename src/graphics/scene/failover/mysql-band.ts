@@ -1,6 +1,7 @@
 import type { Note } from '../../../analysis/cluster/model.ts';
 import type { MysqlRecording, MysqlState, Side } from '../../../analysis/failover/model.ts';
 import { formatRedo } from '../../../text/redo-size.ts';
+import { formatSeconds } from '../../../text/time.ts';
 import { textColor } from '../cluster/marks.ts';
 import { drawLabel } from '../compare/clusters/label.ts';
 import { drawMark, drawMarks, drawPile } from '../compare/clusters/pile.ts';
@@ -9,7 +10,7 @@ import type { Pen } from '../drawing/pen.ts';
 import { blend } from '../theme/color.ts';
 import { drawBand, drawFigure, drawPlate, drawStoredPage } from './band.ts';
 import { type FailoverLayout, markCount } from './layout.ts';
-import { formatSeconds, mysqlText, note } from './side-text.ts';
+import { mysqlText, note } from './side-text.ts';
 import { BURST_TRIP_US, drawWire, flightGrid, flowPoints, wireBetween } from './wires.ts';
 
 const REPLAY_TRIP_US = 900_000;
@@ -105,7 +106,7 @@ export function drawReplayClock(
   timeUs: number,
 ): void {
   if (!result || state.target.status !== 'recovering') return;
-  const clock = note('fail', formatSeconds(timeUs - result.restartedUs));
+  const clock = note('fail', formatSeconds(timeUs - result.restartedUs, 1));
   pen.withOwner(state.target.id, 1, () => drawFigure(pen, layout.mysql.target, clock, layout));
 }
 

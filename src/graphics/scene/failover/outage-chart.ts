@@ -1,7 +1,9 @@
 /** Charts both outages to one scale, as far as they have come, and says what they leave out. */
+
 import { scaleLinear } from 'd3-scale';
 import type { Wordings } from '../../../analysis/cluster/model.ts';
 import type { FailoverModel, FailoverResult } from '../../../analysis/failover/model.ts';
+import { formatSeconds } from '../../../text/time.ts';
 import { after, drawLabel } from '../compare/clusters/label.ts';
 import type { Rect } from '../drawing/display-list.ts';
 import { wrapText } from '../drawing/export-figure.ts';
@@ -9,7 +11,6 @@ import { insetRect, rect, right } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { blend } from '../theme/color.ts';
 import type { FailoverLayout } from './layout.ts';
-import { formatSeconds } from './side-text.ts';
 
 /** The scale is the same for every load, and fits the replay of a full log. */
 const AXIS_US = 28_000_000;
@@ -73,7 +74,7 @@ function drawOutage(
       face: face(14, 600),
       fill,
     });
-  const length = formatSeconds(Math.min(restartedUs, timeUs) - crashUs);
+  const length = formatSeconds(Math.min(restartedUs, timeUs) - crashUs, 1);
   const waits = [
     `noticing the crash and restarting: ${length}, which we set equal`,
     `noticing, restarting: ${length}, set equal`,

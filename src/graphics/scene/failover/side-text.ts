@@ -1,4 +1,5 @@
 /** The words on each side's band. */
+
 import type { Note, Tone, Wordings } from '../../../analysis/cluster/model.ts';
 import type {
   AuroraRecording,
@@ -9,6 +10,7 @@ import type {
   SideState,
 } from '../../../analysis/failover/model.ts';
 import { formatCount, formatNumber, plural } from '../../../text/format.ts';
+import { formatSeconds } from '../../../text/time.ts';
 
 export interface CardText {
   readonly names: Wordings;
@@ -30,9 +32,6 @@ export interface SideText {
 }
 
 export const note = (tone: Tone, ...wordings: Wordings): Note => ({ wordings, tone });
-
-/** Replays differ by tenths of a second, and a clock must not change its unit. */
-export const formatSeconds = (us: number): string => `${(us / 1e6).toFixed(1)}\u00a0s`;
 
 /** Returns the failover's result once its target is open. */
 const resultSoFar = ({
@@ -104,7 +103,7 @@ function standbyText(side: Side<MysqlRecording>): CardText {
   if (result)
     return {
       names: ['New primary', 'Primary'],
-      figure: note('fail', formatSeconds(result.openUs - result.restartedUs)),
+      figure: note('fail', formatSeconds(result.openUs - result.restartedUs, 1)),
       notes: [note('ack', 'of replay, then open', 'of replay'), keptNote(result)],
     };
   if (status !== 'recovering')

@@ -4,6 +4,7 @@ import type {
   DnsRecordView,
   PooledConnectionView,
 } from '../../../sim/aurora/view/application-view.ts';
+import { formatSeconds } from '../../../text/time.ts';
 import type { Point, Rect, StrokeStyle } from '../drawing/display-list.ts';
 import { bottom, center, right } from '../drawing/geometry.ts';
 import { type CustomIcon, drawIcon } from '../drawing/icons.ts';
@@ -108,7 +109,7 @@ function drawDns(pen: Pen, { dns, dnsTtlUs }: ApplicationView, box: Rect, isBrie
   pen.rect('card', 'frame', box, 6, { fill: colors.card, stroke: colors.line, width: 1 });
   const [inset, face] = box.w < 160 ? [8, FONTS.tinyStrong] : [12, FONTS.smallStrong];
   const [x, maxWidth] = [box.x + inset, box.w - inset - 4];
-  const title = isBrief ? 'DNS' : `DNS · TTL ${dnsTtlUs / 1e6} s`;
+  const title = isBrief ? 'DNS' : `DNS · TTL ${formatSeconds(dnsTtlUs)}`;
   pen.text('title', title, x, box.y + 19, { face: FONTS.tiny, fill: colors.muted });
   dns.forEach((record, i) => {
     const isStale = record.cached !== null && !record.instances.includes(record.cached);

@@ -7,8 +7,10 @@
  * and `counterexample-picture.ts` shows what goes wrong when a protocol rule is broken. Each builds
  * a `Picture` from computed results, and the text files beside them format the descriptions.
  */
+
 import { least, max, range, ticks } from 'd3-array';
 import { formatCount } from '../../../text/format.ts';
+import { formatShortDuration } from '../../../text/time.ts';
 import { drawBaseline, drawGrid, drawInnerYLabels } from '../chart-kit/axes.ts';
 import { createPlotArea, type PlotArea } from '../chart-kit/plot-area.ts';
 import type { Tick } from '../chart-kit/ticks.ts';
@@ -17,7 +19,6 @@ import { bottom, clamp, rect } from '../drawing/geometry.ts';
 import { createSceneLayers } from '../drawing/layers.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { HitTarget, Picture, Viewport } from '../drawing/picture.ts';
-import { formatShortDuration } from '../drawing/quantity-text.ts';
 import {
   buildDurationBars,
   type DurationBar,

@@ -5,7 +5,7 @@ import type {
 } from '../../../analysis/lab/rules/rule-statistics.ts';
 import type { WriteOutage } from '../../../analysis/lab/rules/rules-experiment.ts';
 import { formatCount, formatList, formatNumber } from '../../../text/format.ts';
-import { formatLatency } from '../chart-kit/number-format.ts';
+import { formatLatency } from '../../../text/time.ts';
 
 /** A quorum rule's name and the statistics that clients observed under it. */
 export interface QuorumRuleOutcome {

@@ -1,9 +1,10 @@
 /** A write's timeline, divided by how a crash at each moment ends, with a handle at the chosen moment. */
+
 import { scaleLinear } from 'd3-scale';
+import { createMemo } from '../../../base/memoize.ts';
 import { clusterViewportIn } from '../cluster/viewport.ts';
 import type { MeasureText, Rect } from '../drawing/display-list.ts';
 import { bottom, center, clamp, rect, right } from '../drawing/geometry.ts';
-import { createMemo } from '../drawing/memo.ts';
 import { Pen } from '../drawing/pen.ts';
 import type { Micros } from '../drawing/view-types.ts';
 import { blend } from '../theme/color.ts';

@@ -1,3 +1,4 @@
+import { createMemo } from '../../../base/memoize.ts';
 import { describeSubject, type Subject, splitPart } from '../../../text/subject.ts';
 import {
   calloutFontPx,
@@ -9,7 +10,6 @@ import { anchorsOf } from '../cluster/subject/find.ts';
 import { COSTS, obstaclesOf } from '../cluster/subject/obstacles.ts';
 import type { MeasureText } from '../drawing/display-list.ts';
 import { rect } from '../drawing/geometry.ts';
-import { createMemo } from '../drawing/memo.ts';
 import { Pen } from '../drawing/pen.ts';
 import { sceneColors } from '../theme/scene-colors.ts';
 import type { DiagramPicture, DiagramRenderer } from './diagram.ts';

@@ -1,12 +1,14 @@
 /** Draws the writes that ran while the volume grew. Each is a bar as long as its wait, so a quick one is a dot. */
+
 import { max } from 'd3-array';
 import { scaleLinear } from 'd3-scale';
 import type { Growth } from '../../../analysis/cluster/volume/growth.ts';
-import { formatCount, formatUsAsMs } from '../../../text/format.ts';
+import { createMemo } from '../../../base/memoize.ts';
+import { formatCount } from '../../../text/format.ts';
+import { formatMillis } from '../../../text/time.ts';
 import { fitText, font } from '../cluster/marks.ts';
 import type { MeasureText } from '../drawing/display-list.ts';
 import { rect } from '../drawing/geometry.ts';
-import { createMemo } from '../drawing/memo.ts';
 import { Pen } from '../drawing/pen.ts';
 import { sceneColors } from '../theme/scene-colors.ts';
 import type { DiagramRenderer } from './diagram.ts';
@@ -22,7 +24,7 @@ function summaryWordings({ writes }: Growth): readonly string[] {
   const commits = writes.filter(({ isCommitted }) => isCommitted);
   const slowestUs = max(commits, ({ sentUs, untilUs }) => untilUs - sentUs);
   if (slowestUs === undefined) return [];
-  const [count, wait] = [formatCount(commits.length, 'commit'), formatUsAsMs(slowestUs)];
+  const [count, wait] = [formatCount(commits.length, 'commit'), formatMillis(slowestUs, 1)];
   const brief = `${count}, max ${wait}`;
   return [
     `${count}, the slowest in ${wait} (simulated)`,

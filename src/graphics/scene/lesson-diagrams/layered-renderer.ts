@@ -1,9 +1,9 @@
+import { deepEqual } from '../../../base/json-values.ts';
+import { areSameInputs, createMemo } from '../../../base/memoize.ts';
 import type { FrameDisplay } from '../cluster/display.ts';
 import type { DisplayItem, MeasureText, Rect } from '../drawing/display-list.ts';
-import { createMemo } from '../drawing/memo.ts';
 import { Pen } from '../drawing/pen.ts';
 import type { HitTarget } from '../drawing/picture.ts';
-import { areSameInputs, isDeepEqual } from '../drawing/same-items.ts';
 import { sceneColors } from '../theme/scene-colors.ts';
 import type { DiagramPicture, DiagramRenderer } from './diagram.ts';
 import type { QuestionViewport } from './question-viewport.ts';
@@ -70,7 +70,7 @@ export function createLayeredRenderer<Data, Layout>(
       const pen = new Pen(colors, measure);
       draw(pen);
       // Most events leave a layer unchanged. Reusing the previous array prevents a repaint.
-      return previous && canReuse && isDeepEqual(previous, pen.items) ? previous : pen.items;
+      return previous && canReuse && deepEqual(previous, pen.items) ? previous : pen.items;
     };
     const { layout, ground, actors } = cache.all(key(), () => {
       const layout = cache.layout(key(callbacks.layoutInputs?.(data)), () =>

@@ -3,7 +3,7 @@ import type { LogCopies, LogStop, LogStretch, OwnWrite } from '../../../analysis
 import { describeFate } from '../../../analysis/wording/fate.ts';
 import type { LsnRange } from '../../../sim/aurora/volume/record.ts';
 import { capitalize, formatCount, formatNumber } from '../../../text/format.ts';
-import { formatSpan } from '../../../text/span.ts';
+import { formatSpan } from '../../../text/time.ts';
 import { formatLsnRangeWithCount } from '../drawing/quantity-text.ts';
 import type { LogLayout } from './log-layout.ts';
 

@@ -1,9 +1,10 @@
 /** Draws each write at the time of its answer, as high as its whole wait. A held write also spans that wait. */
+
 import { max, min, sort } from 'd3-array';
 import type { Column } from '../../../analysis/metrics/columns.ts';
 import type { HeldWrite } from '../../../analysis/metrics/commit-time.ts';
 import type { Tracks } from '../../../analysis/metrics/tracks.ts';
-import { formatSpan } from '../../../text/span.ts';
+import { formatSpan } from '../../../text/time.ts';
 import type { Rect } from '../drawing/display-list.ts';
 import { bottom, right } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';

@@ -1,7 +1,8 @@
 /** Draws what crosses all tracks: outages, the actions with their numbers, and a cursor. */
+
 import { ticks } from 'd3-array';
 import type { Tracks } from '../../../analysis/metrics/tracks.ts';
-import { formatSpan } from '../../../text/span.ts';
+import { formatSpan } from '../../../text/time.ts';
 import { bottom, rect, right } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { TRACK_IDS, type TracksLayout } from './layout.ts';

@@ -1,7 +1,7 @@
 import { max, range } from 'd3-array';
 import type { Climb, ReplicaLine } from '../../../analysis/metrics/replica-lag.ts';
 import type { Tracks } from '../../../analysis/metrics/tracks.ts';
-import { formatSpan } from '../../../text/span.ts';
+import { formatSpan } from '../../../text/time.ts';
 import type { Rect } from '../drawing/display-list.ts';
 import { bottom, right } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';

@@ -1,7 +1,7 @@
 import { sort } from 'd3-array';
 import type { Lane, LaneState } from '../../../analysis/metrics/lanes.ts';
 import type { Tracks } from '../../../analysis/metrics/tracks.ts';
-import { formatSpan } from '../../../text/span.ts';
+import { formatSpan } from '../../../text/time.ts';
 import type { PaintStyle, Rect } from '../drawing/display-list.ts';
 import { bottom, rect } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';

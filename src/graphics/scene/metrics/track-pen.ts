@@ -1,6 +1,8 @@
 /** What the tracks share: a logarithmic value axis, dots, and labels that avoid each other. */
+
 import { range } from 'd3-array';
 import { type ScaleLogarithmic, scaleLog } from 'd3-scale';
+import { formatMillis, formatSeconds } from '../../../text/time.ts';
 import type { Rect } from '../drawing/display-list.ts';
 import { bottom, encloses, overlaps, rect, right } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
@@ -18,9 +20,7 @@ export function durationScale(track: Rect, minUs: number, maxUs: number): Durati
   return scaleLog([minUs, high], [bottom(track) - PADDING_PX, track.y + PADDING_PX]).clamp(true);
 }
 
-function formatDecade(us: number): string {
-  return us < 1e6 ? `${us / 1e3} ms` : `${us / 1e6} s`;
-}
+const formatDecade = (us: number): string => (us < 1e6 ? formatMillis(us) : formatSeconds(us));
 
 /** Places the labels of one track. A label that finds no free place is left out. */
 export class TrackLabels {

@@ -1,6 +1,7 @@
 /** The axis widens the first request after an action. Left empty, those few milliseconds would look like an outage. */
+
 import type { FirstRequest } from '../../../analysis/metrics/first-requests.ts';
-import { formatSpan } from '../../../text/span.ts';
+import { formatSpan } from '../../../text/time.ts';
 import type { Rect } from '../drawing/display-list.ts';
 import { bottom, rect, right } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';

@@ -1,6 +1,6 @@
 import type { FollowedWrite } from '../../../analysis/spacetime/messages/followed-write.ts';
+import { createMemo } from '../../../base/memoize.ts';
 import type { DisplayItem } from '../drawing/display-list.ts';
-import { createMemo } from '../drawing/memo.ts';
 import type { HitTarget } from '../drawing/picture.ts';
 import type { LaneLayout } from './lanes.ts';
 

@@ -1,9 +1,10 @@
+import { formatMillis } from '../../../text/time.ts';
 import { clamp, contains, rect } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { HitTarget } from '../drawing/picture.ts';
 import { canvasFonts } from '../theme/fonts.ts';
 import type { StreakPill } from './event-marks.ts';
-import { describeEventStreak, formatTimestampMs } from './message-text.ts';
+import { describeEventStreak } from './message-text.ts';
 import type { SpacetimeLayout } from './spacetime-types.ts';
 
 /** Returns the ID of a pill's event streak, which is the ID of the streak's first event. */
@@ -48,7 +49,7 @@ export function drawExpandedPill(
   const { events } = pill.streak;
   const rows = events
     .slice(0, MAX_ROWS)
-    .map(({ atUs, text }) => `${formatTimestampMs(atUs)}  ${text}`);
+    .map(({ atUs, text }) => `${formatMillis(atUs, 3)}  ${text}`);
   if (events.length > MAX_ROWS) rows.push(`and ${events.length - MAX_ROWS} more`);
   const maxWidth = layout.widthPx - layout.leftPx - 2 * PAD_PX - 8;
   const textWidth = Math.min(

@@ -1,9 +1,9 @@
 import { max, sort } from 'd3-array';
 import type { NodeOutage } from '../../../analysis/spacetime/messages/message.ts';
 import { isDownOrDestroyed } from '../../../status/components/nodes.ts';
+import { formatMillis, formatShortDuration } from '../../../text/time.ts';
 import { rect } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
-import { formatShortDuration } from '../drawing/quantity-text.ts';
 import { canvasFonts } from '../theme/fonts.ts';
 import { axisIntervalsBetween, axisStartUs, timeAxisTicks } from './axis/time-axis.ts';
 import type { Lane } from './lanes.ts';
@@ -153,7 +153,7 @@ export function drawTimeAxis(pen: Pen, layout: SpacetimeLayout): void {
         us: null,
       }),
     ),
-    ...ticks.map((us) => ({ x: xOf(us), text: `${(us / 1_000).toFixed(digits)} ms`, us })),
+    ...ticks.map((us) => ({ x: xOf(us), text: formatMillis(us, digits), us })),
   ];
   const occupied: (readonly [number, number])[] = [];
   for (const { x, text, us } of texts) {

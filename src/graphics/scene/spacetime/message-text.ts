@@ -1,7 +1,8 @@
 import type { ActorLocalEvent, SentMessage } from '../../../analysis/spacetime/messages/message.ts';
 import type { ClusterView, FlightKind } from '../../../sim/aurora/view/view.ts';
 import { formatCount } from '../../../text/format.ts';
-import { formatLsnRangeWithCount, formatShortDuration } from '../drawing/quantity-text.ts';
+import { formatMillis, formatShortDuration } from '../../../text/time.ts';
+import { formatLsnRangeWithCount } from '../drawing/quantity-text.ts';
 import type { Micros } from '../drawing/view-types.ts';
 import { eventKindLabel } from './event-styles.ts';
 
@@ -83,8 +84,6 @@ export function deliveryStatusOf(
   return slow ? 'slow' : 'arrived';
 }
 
-export const formatTimestampMs = (us: Micros): string => `${(us / 1_000).toFixed(3)} ms`;
-
 /** Returns a sentence that gives a message's payload, sender, receiver, send time and outcome. */
 export function describeMessage(
   view: Actors,
@@ -104,12 +103,12 @@ export function describeMessage(
     ignored: `took ${duration} and was ignored`,
     lost: `never arrived (${lost})`,
   }[deliveryStatusOf(message, nowUs, slow)];
-  return `${subject} from ${route}: sent at ${formatTimestampMs(sentUs)}, ${outcome}.`;
+  return `${subject} from ${route}: sent at ${formatMillis(sentUs, 3)}, ${outcome}.`;
 }
 
 /** Returns a sentence that gives an event's time, actor and action. */
 export const describeLaneEvent = (view: Actors, { actor, text, atUs }: ActorLocalEvent): string =>
-  `At ${formatTimestampMs(atUs)}, ${spacetimeActorName(view, actor)} ${text}.`;
+  `At ${formatMillis(atUs, 3)}, ${spacetimeActorName(view, actor)} ${text}.`;
 
 /** Describes a streak by its event count, its duration and its last event. */
 export function describeEventStreak(view: Actors, events: readonly ActorLocalEvent[]): string {

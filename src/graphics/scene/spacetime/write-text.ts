@@ -1,7 +1,7 @@
 import type { FollowedWrite } from '../../../analysis/spacetime/messages/followed-write.ts';
 import type { ActorLocalEvent, SentMessage } from '../../../analysis/spacetime/messages/message.ts';
 import { capitalize, spellCount } from '../../../text/format.ts';
-import { formatShortDuration } from '../drawing/quantity-text.ts';
+import { formatShortDuration } from '../../../text/time.ts';
 import { isRoutineMark } from './emphasis.ts';
 import { messageKindLabel, spacetimeActorName } from './message-text.ts';
 import type { SpacetimeLayout } from './spacetime-types.ts';

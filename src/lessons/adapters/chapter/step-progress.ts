@@ -1,7 +1,7 @@
 /** Compares the reader's run with the script of a chapter's step. */
 
+import { deepEqual } from '../../../base/json-values.ts';
 import { whyActIsNoOp } from '../../../scenario/acts/preconditions.ts';
-import { deepEqual } from '../../../scenario/json-values.ts';
 import { interventionsUpTo, type Run } from '../../../scenario/run.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { buildClusterView } from '../../../sim/aurora/view/cluster-view.ts';

@@ -4,10 +4,9 @@ import { experienceOf } from '../../../analysis/incidents/requests.ts';
 import { mysqlErrorMessage } from '../../../sim/aurora/application/mysql-messages.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
+import { formatSeconds } from '../../../text/time.ts';
 
 type Row = readonly (string | number)[];
-
-export const formatSeconds = (us: Micros): string => `${Math.round(us / 1e6)} s`;
 
 const errorText = (error: number): string => `ERROR ${error}: ${mysqlErrorMessage(error)}`;
 
@@ -38,6 +37,6 @@ function problemOf(request: RequestRecord, nowUs: Micros): string | null {
 /** Groups the requests that went wrong by their result, with the first and last start time of each. */
 export const errorRows = ({ requests }: OperationsRecord, nowUs: Micros): readonly Row[] =>
   groups(requests, (request) => problemOf(request, nowUs)).flatMap(([problem, group]) => {
-    const times = [group[0], group.at(-1)].map((each) => formatSeconds(each?.startUs ?? 0));
+    const times = [group[0], group.at(-1)].map((each) => formatSeconds(each?.startUs ?? 0, 0));
     return problem === null ? [] : [[group.length, ...times, problem]];
   });

@@ -3,7 +3,7 @@
  * fix applied. The faults that the user added are carried over to every attempt, so that the
  * attempts remain comparable.
  */
-import { deepEqual } from '../../../scenario/json-values.ts';
+import { deepEqual } from '../../../base/json-values.ts';
 import type { Run } from '../../../scenario/run.ts';
 import type { Intervention } from '../../../sim/aurora/intervention.ts';
 import { comparePositions, type Micros, seconds } from '../../../sim/engine/time.ts';

@@ -1,4 +1,5 @@
-import { deepEqual } from '../../../scenario/json-values.ts';
+import { deepEqual } from '../../../base/json-values.ts';
+import { createMemo } from '../../../base/memoize.ts';
 import type { Run } from '../../../scenario/run.ts';
 import type { Intervention } from '../../../sim/aurora/intervention.ts';
 import type { Fix, Incident } from '../../incidents/incident.ts';
@@ -38,16 +39,14 @@ export interface AttemptsMoment extends Pick<QuestionMoment, 'run' | 'sliderStep
 /** Derives the stack of attempts from the player's run, and keeps the recordings that still apply. */
 export class Attempts {
   readonly #replay: Replay;
-  #cached: (Pick<QuestionMoment, 'run' | 'sliderSteps'> & { stack: AttemptStack }) | null = null;
+  readonly #memo = createMemo<AttemptStack>();
 
   constructor(replay: Replay) {
     this.#replay = replay;
   }
 
   at({ run, sliderSteps, view }: AttemptsMoment): AttemptStack {
-    if (this.#cached?.run !== run || this.#cached.sliderSteps !== sliderSteps)
-      this.#cached = { run, sliderSteps, stack: this.#build(run, sliderSteps) };
-    const { stack } = this.#cached;
+    const stack = this.#memo([run, sliderSteps], (last) => this.#build(run, sliderSteps, last));
     stack.current.isPlayed ||= view.timeUs >= stack.current.recording.run.scenario.lengthUs;
     return stack;
   }
@@ -58,14 +57,14 @@ export class Attempts {
     return withInterventions(fix?.apply(run) ?? run, added);
   }
 
-  #build(run: Run, steps: readonly number[]): AttemptStack {
+  #build(run: Run, steps: readonly number[], previous?: AttemptStack): AttemptStack {
     const fixes = [null, ...triedFixes(this.#replay.fixes, steps)];
     const fix = fixes.at(-1) ?? null;
     const added = userInterventions(run, this.runWith(fix, run, []));
     const lengthUs = extendedEndUs(run, added);
     const record = (each: Run): Recording => {
       const extended = { ...each, scenario: { ...each.scenario, lengthUs } };
-      const known = this.#cached?.stack.all.find((old) => deepEqual(old.recording.run, extended));
+      const known = previous?.all.find((old) => deepEqual(old.recording.run, extended));
       return known?.recording ?? new Recording(extended, this.#replay.assess);
     };
     const earlier = fixes.slice(0, -1).map((each) => ({

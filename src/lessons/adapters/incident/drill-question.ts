@@ -1,9 +1,9 @@
 import type { OperationsRecord } from '../../../analysis/incidents/record.ts';
 import { outageOf } from '../../../analysis/incidents/requests.ts';
 import type { Run } from '../../../scenario/run.ts';
+import { formatSeconds } from '../../../text/time.ts';
 import { describeRepeatedOutages } from '../../incidents/availability.ts';
 import type { Outcome } from '../../incidents/incident.ts';
-import { formatSeconds } from './application-log.ts';
 import { IncidentQuestion } from './incident-question.ts';
 
 function assessDrill(record: OperationsRecord): Outcome {
@@ -16,7 +16,7 @@ function assessDrill(record: OperationsRecord): Outcome {
     return { isResolved: false, label: 'Still down', headline: 'Writes have not resumed.', detail };
   const repeated = describeRepeatedOutages(record);
   if (repeated) return { isResolved: true, ...repeated, detail };
-  const length = formatSeconds(outage.toUs - outage.fromUs);
+  const length = formatSeconds(outage.toUs - outage.fromUs, 0);
   return { isResolved: true, label: length, headline: `Writes resumed after ${length}.`, detail };
 }
 

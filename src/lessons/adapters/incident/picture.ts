@@ -1,6 +1,6 @@
 import type { OperationsRecord } from '../../../analysis/incidents/record.ts';
+import { areSameInputs } from '../../../base/memoize.ts';
 import type { MeasureText } from '../../../graphics/scene/drawing/display-list.ts';
-import { areSameInputs } from '../../../graphics/scene/drawing/same-items.ts';
 import type { DeploymentOptions } from '../../../graphics/scene/incidents/deployment-layout.ts';
 import {
   createIncidentPictureRenderer,

@@ -1,5 +1,5 @@
 /** Plays a puzzle's reference solution for a reader who asks for it. */
-import { deepEqual } from '../../../scenario/json-values.ts';
+import { deepEqual } from '../../../base/json-values.ts';
 import type { Run } from '../../../scenario/run.ts';
 import { endOfInstant, millis } from '../../../sim/engine/time.ts';
 import type { QuestionAction, QuestionMoment } from '../../kit/question.ts';

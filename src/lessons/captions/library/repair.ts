@@ -1,7 +1,9 @@
 /** Aurora replaces a storage node that stays down (SIGMOD'17 §2.2, SIGMOD'18 §4.1). */
+
 import { REPAIR_START } from '../../../text/caveat-wordings.ts';
 import { capitalize, formatList, plural, spellCount } from '../../../text/format.ts';
 import { partsOf } from '../../../text/subject.ts';
+import { formatSeconds } from '../../../text/time.ts';
 import { type Step, UNEXPLAINED } from './step.ts';
 
 /** Each segment moves from a failed node to a spare one. */
@@ -43,7 +45,7 @@ export const SUSPECTING: Step<
   caption: ({ nodes, intervalUs, checksNodes }) => ({
     id: 'repair.waiting',
     headline: `Aurora waits to be sure that ${nameAll(nodes)} ${plural(nodes.length, 'is', 'are')} gone.`,
-    detail: `Most failures are brief. ${capitalize(REPAIR_START)}, after ${checksNodes ? `at least ${intervalUs / 1e6} s of silence` : `checks that are ${intervalUs / 1e6} s apart`}, which is our choice and not AWS’s figure.`,
+    detail: `Most failures are brief. ${capitalize(REPAIR_START)}, after ${checksNodes ? `at least ${formatSeconds(intervalUs)} of silence` : `checks that are ${formatSeconds(intervalUs)} apart`}, which is our choice and not AWS’s figure.`,
     claim: { isControlPlaneUp: true },
     subject: repairSubject(nodes, 'still no reply'),
   }),

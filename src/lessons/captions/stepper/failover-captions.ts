@@ -17,6 +17,7 @@ import { findInstanceView, isNodeReachable } from '../../../status/components/no
 import { findOutageZone } from '../../../status/components/zones.ts';
 import { DNS_DELAY_TEXT, PUBLISHED_FAILOVER } from '../../../text/failover-time.ts';
 import { capitalize, spellCount, spellNumber } from '../../../text/format.ts';
+import { formatSeconds } from '../../../text/time.ts';
 import { holdUpCaption } from '../cluster/condition-caption.ts';
 import { targetRestartCaption } from '../cluster/writer-captions.ts';
 import {
@@ -182,7 +183,7 @@ export function reopenedCaption({ request: write, view }: WriteMoment): StepCapt
   // AWS's range holds only for the promotion of a replica.
   if (facts.isRestart || !facts.writer.startsWith('R') || failedUs === undefined)
     return { ...caption, detail: `${caption.detail} Is ${nameChange(write)} still there?` };
-  const time = `${((view.timeUs - failedUs) / 1e6).toFixed(1)} s`;
+  const time = formatSeconds(view.timeUs - failedUs, 1);
   // A deployment simulates DNS, and an older engine leaves out the restart as well.
   const lacksOnlyDns =
     write.steps.some(({ kind }) => kind === 'restart') &&

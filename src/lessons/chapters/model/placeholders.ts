@@ -1,5 +1,5 @@
-import { formatDuration } from '../../../sim/aurora/narration/format.ts';
 import { formatNumber } from '../../../text/format.ts';
+import { formatDuration } from '../../../text/time.ts';
 import type { NotePattern } from '../conditions/condition.ts';
 import {
   getNoteField,

@@ -12,10 +12,10 @@ import {
   startWrite,
   type WriteLifecycle,
 } from '../../../analysis/requests/write/write-lifecycle.ts';
+import { memoize } from '../../../base/memoize.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
 import { isKeptByRecovery } from '../../../sim/aurora/view/record-state.ts';
-import { memoize } from '../../../sim/engine/memoize.ts';
 import {
   findRestartingTarget,
   isDownOrDestroyed,

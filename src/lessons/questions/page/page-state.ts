@@ -3,6 +3,7 @@ import {
   belongsToRead,
   type PageReadLifecycle,
 } from '../../../analysis/requests/read/page-read-lifecycle.ts';
+import { memoize } from '../../../base/memoize.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
@@ -14,7 +15,6 @@ import {
 } from '../../../sim/aurora/view/view-segment-contents.ts';
 import type { SegmentId } from '../../../sim/aurora/volume/topology.ts';
 import type { PageNo } from '../../../sim/database/ids.ts';
-import { memoize } from '../../../sim/engine/memoize.ts';
 import { comparePositions } from '../../../sim/engine/time.ts';
 import { runningReplicas } from '../../../status/components/nodes.ts';
 import { isSelectAct, pastInterventions } from '../../kit/observations.ts';

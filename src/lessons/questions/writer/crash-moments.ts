@@ -1,5 +1,5 @@
 /** The question's run, and the three moments at which the reader can crash its writer. */
-import { deepEqual } from '../../../scenario/json-values.ts';
+import { deepEqual } from '../../../base/json-values.ts';
 import { type Run, withEngine } from '../../../scenario/run.ts';
 import type { Act, Intervention } from '../../../sim/aurora/intervention.ts';
 import { promotionTimeUs } from '../../../sim/aurora/settings/promotion.ts';

@@ -3,7 +3,7 @@
  * those then fail. If it reached four, the fourth highest SCL among the replies would drop a durable
  * write. If it reached only those two, recovery annuls it.
  */
-import { deepEqual } from '../../../scenario/json-values.ts';
+import { deepEqual } from '../../../base/json-values.ts';
 import type { Run } from '../../../scenario/run.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import type { Lsn } from '../../../sim/database/ids.ts';

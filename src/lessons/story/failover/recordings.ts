@@ -2,11 +2,10 @@
 import type { FailoverRecordings, FailoverResult } from '../../../analysis/failover/model.ts';
 import { recordAurora } from '../../../analysis/failover/record-aurora.ts';
 import { recordMysql } from '../../../analysis/failover/record-mysql.ts';
-import { createMemo } from '../../../graphics/scene/drawing/memo.ts';
+import { createMemo, memoize } from '../../../base/memoize.ts';
 import { createComparedTimeline } from '../../../scenario/compare/fair-faults.ts';
 import { createTimeline } from '../../../scenario/open.ts';
 import type { Run } from '../../../scenario/run.ts';
-import { memoize } from '../../../sim/engine/memoize.ts';
 import type { QuestionMoment } from '../../kit/question.ts';
 import { wordFor } from '../word-run.ts';
 import { chosenRun } from './load.ts';

@@ -1,9 +1,10 @@
 /** The question's runs, one for each load. Each holds every act from the start. */
+
+import { deepEqual } from '../../../base/json-values.ts';
+import { memoize } from '../../../base/memoize.ts';
 import { crashDuringBurst, isBurst, LOG_SIZES_MB } from '../../../scenario/compare/burst.ts';
-import { deepEqual } from '../../../scenario/json-values.ts';
 import { type Run, withEngine } from '../../../scenario/run.ts';
 import { engineHasRule } from '../../../sim/aurora/settings/engine-version.ts';
-import { memoize } from '../../../sim/engine/memoize.ts';
 import { type Micros, millis, seconds } from '../../../sim/engine/time.ts';
 import { writeWordAct } from '../../captions/stepper/word-acts.ts';
 import type { QuestionOpening } from '../../kit/question.ts';

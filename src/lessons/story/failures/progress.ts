@@ -12,6 +12,7 @@ import {
   type WriteLifecycle,
 } from '../../../analysis/requests/write/write-lifecycle.ts';
 import { hasCommitted } from '../../../analysis/requests/write/write-outcome.ts';
+import { memoize } from '../../../base/memoize.ts';
 import { wordOfAct } from '../../../scenario/acts/written-words.ts';
 import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
 import {
@@ -19,7 +20,6 @@ import {
   initialHostOf,
   type SegmentId,
 } from '../../../sim/aurora/volume/topology.ts';
-import { memoize } from '../../../sim/engine/memoize.ts';
 import { millis } from '../../../sim/engine/time.ts';
 import { areNodesConnected, isNodeReachable } from '../../../status/components/nodes.ts';
 import {

@@ -1,7 +1,7 @@
 import type { CommitPath, CommitStep } from '../../../analysis/compare/commit-path.ts';
 import { createRaceRenderer } from '../../../graphics/scene/compare/race-renderer.ts';
 import type { MeasureText } from '../../../graphics/scene/drawing/display-list.ts';
-import { formatUsAsMs } from '../../../text/format.ts';
+import { formatMillis } from '../../../text/time.ts';
 import { rendererFor } from '../../kit/diagram-renderer.ts';
 import type { QuestionMoment, QuestionRenderer } from '../../kit/question.ts';
 import {
@@ -14,7 +14,7 @@ import {
 
 const describeRace = (race: CommitRace | undefined): string =>
   race
-    ? `The same write on one timeline. Aurora makes six parallel round trips and gets its fourth ack after ${formatUsAsMs(race.aurora.waitedUs)}. MySQL makes ${race.mysql.hops} sequential hops, which take ${formatUsAsMs(race.mysql.waitedUs)}. Of these, ${race.mysql.logs.binlog.hops} are its binlog, which this Aurora does not write.`
+    ? `The same write on one timeline. Aurora makes six parallel round trips and gets its fourth ack after ${formatMillis(race.aurora.waitedUs, 1)}. MySQL makes ${race.mysql.hops} sequential hops, which take ${formatMillis(race.mysql.waitedUs, 1)}. Of these, ${race.mysql.logs.binlog.hops} are its binlog, which this Aurora does not write.`
     : 'One timeline for both. Aurora writes to six storage nodes in parallel. Mirrored MySQL writes to one disk after another.';
 
 /** A hop's ID is its log, followed by its place in the chain. */

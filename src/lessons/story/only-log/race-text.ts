@@ -2,7 +2,8 @@
 
 import { PUBLISHED_IO_RESULTS } from '../../../scenario/compare/compare.ts';
 import type { ActionLine } from '../../../text/caption.ts';
-import { capitalize, formatUsAsMs, spellCount, spellNumber } from '../../../text/format.ts';
+import { capitalize, spellCount, spellNumber } from '../../../text/format.ts';
+import { formatMillis } from '../../../text/time.ts';
 import type { CaptionText } from '../../kit/question.ts';
 import { isMysqlDisk, type StartedCommitRace } from './race.ts';
 
@@ -47,9 +48,9 @@ export function healthyRaceText({ race: { mysql } }: StartedCommitRace): Caption
 
 export function slowRaceText(started: StartedCommitRace): CaptionText {
   const { race, slowDisks } = started;
-  const times = [race.aurora, race.mysql].map(({ waitedUs }) => formatUsAsMs(waitedUs));
+  const times = [race.aurora, race.mysql].map(({ waitedUs }) => formatMillis(waitedUs, 1));
   const [auroraWaits, mysqlWaits] = [hasAuroraWaited(started), slowDisks.some(isMysqlDisk)];
-  const redoTime = formatUsAsMs(race.mysql.waitedUs - race.mysql.logs.binlog.tookUs);
+  const redoTime = formatMillis(race.mysql.waitedUs - race.mysql.logs.binlog.tookUs, 1);
   const disks = spellCount(slowDisks.length, 'slow disk');
   return {
     id: 'mysql.slow-result',

@@ -19,7 +19,7 @@ import {
   isUp,
   nodeStatus,
 } from '../../../status/components/nodes.ts';
-import { formatUsAsMs } from '../../../text/format.ts';
+import { formatMillis } from '../../../text/time.ts';
 import { untilNotes } from '../../kit/pause-conditions.ts';
 import type {
   PauseCondition,
@@ -116,7 +116,7 @@ const lastSpeedChange = ({ run, view }: QuestionMoment, id: string): Interventio
 const medianCommitLatencyUs = (recentCommits: readonly CommitSample[]): number =>
   medianUs(recentCommits.map(({ waitedUs }) => waitedUs));
 const formatMedianLatency = (recentCommits: readonly CommitSample[]): string =>
-  formatUsAsMs(medianCommitLatencyUs(recentCommits));
+  formatMillis(medianCommitLatencyUs(recentCommits), 1);
 
 /**
  * Returns the caption for a replica that has been running ten times slower than usual since
@@ -172,7 +172,7 @@ function runningReplicaCaption(
     };
   }
   const lagUs = replicaLagUs(history, moment.view.timeUs);
-  const lag = formatUsAsMs(lagUs);
+  const lag = formatMillis(lagUs, 1);
   if (speedChange.act.op === 'slow' && speedChange.act.on)
     return slowReplicaCaption(history, speedChange.at.timeUs, lag);
   if (lagUs > HIGH_LAG_US) {

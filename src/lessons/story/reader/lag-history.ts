@@ -1,7 +1,7 @@
+import { memoize } from '../../../base/memoize.ts';
 import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
 import type { InstanceView } from '../../../sim/aurora/view/view.ts';
 import type { Lsn } from '../../../sim/database/ids.ts';
-import { memoize } from '../../../sim/engine/memoize.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import { currentWriter } from '../../../status/components/nodes.ts';
 import type { QuestionMoment } from '../../kit/question.ts';

@@ -2,7 +2,7 @@ import type { Note } from '../../../analysis/cluster/model.ts';
 import { ADVANCED_MARKS } from '../../../analysis/cluster/options.ts';
 import { enabledAction } from '../../../scenario/acts/act-definition.ts';
 import { isNodeReachable } from '../../../status/components/nodes.ts';
-import { formatUsAsMs } from '../../../text/format.ts';
+import { formatMillis } from '../../../text/time.ts';
 import { quoteWord } from '../../../text/word.ts';
 import { type ClusterChoice, createQuestionRenderer } from '../../kit/cluster-renderer.ts';
 import { pastInterventions } from '../../kit/observations.ts';
@@ -19,7 +19,7 @@ function lagNote(moment: QuestionMoment): Note {
   if (history?.replica.id !== 'R1') return NO_NOTE;
   const lagUs = replicaLagUs(history, moment.view.timeUs);
   return {
-    wordings: [`${formatUsAsMs(lagUs)} behind`],
+    wordings: [`${formatMillis(lagUs, 1)} behind`],
     tone: lagUs > HIGH_LAG_US ? 'warn' : 'page',
   };
 }

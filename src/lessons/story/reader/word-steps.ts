@@ -4,7 +4,7 @@ import { hasCommitted } from '../../../analysis/requests/write/write-outcome.ts'
 import { PUBLISHED_REPLICA_LAG_TEXT } from '../../../scenario/published.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { isConsoleSession } from '../../../sim/database/statements/connections.ts';
-import { formatUsAsMs } from '../../../text/format.ts';
+import { formatMillis } from '../../../text/time.ts';
 import { quoteWord } from '../../../text/word.ts';
 import { writeWordAct } from '../../captions/stepper/word-acts.ts';
 import { isCrashAct, pastInterventions } from '../../kit/observations.ts';
@@ -133,7 +133,7 @@ function writtenCaption(
   const { id, readPoint } = history.replica;
   const [word, read] = [wordAt(moment), readAction(moment, id)];
   const otherActions = [{ ...read, label: 'Read again' }];
-  const lag = formatUsAsMs(replicaLagUs(history, moment.view.timeUs));
+  const lag = formatMillis(replicaLagUs(history, moment.view.timeUs), 1);
   const value = latestRead(moment) && valueRead(moment);
   if (value === word)
     return {

@@ -16,7 +16,7 @@ const MORE = [
   '“Confirmed” means that the client received its answer. In this simulation, a message that has left the writer still arrives, unless you drop it. A real network can lose it. Anything else that you kill or drop fails at the moment of the crash.',
 ];
 
-const formatSeconds = (us: number): string => `${Number((us / 1e6).toFixed(1))} simulated seconds`;
+const spellTrialTime = (us: number): string => `${Number((us / 1e6).toFixed(1))} simulated seconds`;
 
 /** The reader's other victims. */
 const downIds = ({ view }: QuestionMoment): readonly string[] =>
@@ -142,7 +142,7 @@ function whyConfirmed({ view }: QuestionMoment, { baseline }: CrashState): Reaso
 
 function withOwnFaults(moment: QuestionMoment, readUs: number): Reason {
   const ids = downIds(moment);
-  const reopens = `The database reopens after ${formatSeconds(readUs)}.`;
+  const reopens = `The database reopens after ${spellTrialTime(readUs)}.`;
   if (ids.length === 0)
     return {
       detail: `Your other changes come with the crash. ${reopens}`,
@@ -158,7 +158,7 @@ function reasonFor(moment: QuestionMoment, state: CrashState, trial: Trial): Rea
   const { value, isConfirmed, read, obstacle } = trial;
   if (value === null || !read)
     return {
-      detail: obstacle ?? `This trial stops after ${formatSeconds(MAX_TRIAL_US)}.`,
+      detail: obstacle ?? `This trial stops after ${spellTrialTime(MAX_TRIAL_US)}.`,
       subject: victimSubject(moment),
     };
   if (!hasOnlyDrops(state)) return withOwnFaults(moment, read.at.timeUs);

@@ -1,5 +1,5 @@
 /** The question's run: one UPDATE, and a crash that the reader moves along it. */
-import { createMemo } from '../../../graphics/scene/drawing/memo.ts';
+import { createMemo } from '../../../base/memoize.ts';
 import { createWorld } from '../../../scenario/open.ts';
 import type { Run } from '../../../scenario/run.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';

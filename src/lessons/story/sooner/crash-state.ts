@@ -1,11 +1,11 @@
 /** Reads the chosen moment, and what fails at it, from the run. A link therefore needs nothing else. */
 
-import { createMemo } from '../../../graphics/scene/drawing/memo.ts';
+import { createMemo, memoize } from '../../../base/memoize.ts';
 import { type Act, isDropAct } from '../../../sim/aurora/intervention.ts';
 import { assert } from '../../../sim/engine/assert.ts';
-import { memoize } from '../../../sim/engine/memoize.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import { findInstanceView } from '../../../status/components/nodes.ts';
+import { formatMillis } from '../../../text/time.ts';
 import { isSelectAct } from '../../kit/observations.ts';
 import type { QuestionMoment } from '../../kit/question.ts';
 import {
@@ -82,5 +82,4 @@ export const hasOnlyDrops = ({ faults }: CrashState): boolean =>
 export const redoInFlight = ({ view }: QuestionMoment) =>
   view.flights.filter(({ kind }) => kind === 'redo');
 
-export const formatMoment = (timeUs: Micros): string =>
-  `${((timeUs - UPDATE_US) / 1_000).toFixed(2)} ms`;
+export const formatMoment = (timeUs: Micros): string => formatMillis(timeUs - UPDATE_US, 2);

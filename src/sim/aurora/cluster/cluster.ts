@@ -7,12 +7,12 @@
  * requested through `ALTER SYSTEM SIMULATE`, and `zones.ts` reports which zones are unavailable.
  */
 
+import { memoize } from '../../../base/memoize.ts';
 import type { Lsn, PageNo } from '../../database/ids.ts';
 import { CATALOG_PAGE, undoPageOf } from '../../database/pages/layout.ts';
 import { emptyPage, type Page } from '../../database/pages/page.ts';
 import { bootstrapVolume, type InitialVolume } from '../../database/volume.ts';
 import type { ActorId } from '../../engine/effect.ts';
-import { memoize } from '../../engine/memoize.ts';
 import type { ClusterConfig } from '../settings/config.ts';
 import { comparisonOptionsFor, initialVolumeSpec } from '../settings/instance-settings.ts';
 import type { MaintenanceSettings } from '../storage/segment.ts';

@@ -9,10 +9,10 @@
  */
 
 import type { AnyStateMachine } from 'xstate';
+import { memoize } from '../../../base/memoize.ts';
 import { extendMachine, type TransitionsByState } from '../../engine/charts/extend-machine.ts';
 import { ruleAction } from '../../engine/charts/rule-action.ts';
 import type { Delivery, RuleResult } from '../../engine/effect.ts';
-import { memoize } from '../../engine/memoize.ts';
 import type { ActorSpec } from '../../engine/model.ts';
 import { type LoadGenerator, loadGeneratorMachine, withRouting } from '../client/load-generator.ts';
 import { withoutReplica } from '../client/read-routing.ts';

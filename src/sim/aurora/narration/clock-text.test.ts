@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { formatClockTime, formatSpokenClockTime } from './clock-text.ts';
+import { formatClockTime, formatSpokenClockTime } from '../../../text/time.ts';
 
 it.each([
   [0, '0.000 ms'],

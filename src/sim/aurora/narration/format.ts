@@ -1,6 +1,5 @@
 import { plural } from '../../../text/format.ts';
 import type { Lsn } from '../../database/ids.ts';
-import type { Micros } from '../../engine/time.ts';
 import type { GroupId } from '../volume/record.ts';
 import { parseSegmentId, type SegmentId } from '../volume/topology.ts';
 
@@ -19,19 +18,8 @@ const formatRange = (first: Lsn, last: Lsn): string =>
 export const formatLsnRange = (first: Lsn, last: Lsn): string =>
   `${plural(last - first + 1, 'LSN')} ${formatRange(first, last)}`;
 
-/** Formats a duration in the most readable unit: "120 µs", "3.4 ms" or "1.28 s". */
-export function formatDuration(us: Micros): string {
-  if (us < 1_000) return `${us} µs`;
-  // A value that would round to 1000.0 ms is shown in seconds.
-  if (us < 999_950) return `${formatFixed(us, 1_000, 1)} ms`;
-  return `${formatFixed(us, 1_000_000, 2)} s`;
-}
-
 /** Formats parts per million as a percentage. For example, 10,000 becomes "1%". */
 export const formatPpmAsPercent = (ppm: number): string => `${Number((ppm / 10_000).toFixed(4))}%`;
-
-const formatFixed = (value: number, unit: number, digits: number): string =>
-  (value / unit).toFixed(digits);
 
 /**
  * Collapses whitespace and truncates the text to `maxLength` with an ellipsis. User input can be

@@ -1,9 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { formatDuration } from '../../../text/time.ts';
 import type { AuroraEvent } from '../aurora-event.ts';
 import type { Act } from '../intervention.ts';
 import type { AuroraNote } from '../notes/notes.ts';
-import { formatDuration, formatPpmAsPercent, MAX_SENTENCE_LENGTH } from './format.ts';
+import { formatPpmAsPercent, MAX_SENTENCE_LENGTH } from './format.ts';
 import { isCommitEvent, keyEventKindOf } from './key-events.ts';
 import { narrateEvent } from './narrate.ts';
 import {

@@ -1,7 +1,7 @@
+import { memoize } from '../../../base/memoize.ts';
 import type { Lsn } from '../../database/ids.ts';
 import type { Page } from '../../database/pages/page.ts';
 import { mapped } from '../../engine/containers/arrays.ts';
-import { memoize } from '../../engine/memoize.ts';
 
 /** Returns a stored page whose only version is `page`. */
 export function newStoredPage(page: Page): StoredPage {

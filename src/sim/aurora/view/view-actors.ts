@@ -1,9 +1,9 @@
 import type { StateValue } from 'xstate';
+import { memoize } from '../../../base/memoize.ts';
 import { startMachine } from '../../engine/charts/driver.ts';
 import { Vector } from '../../engine/containers/vector.ts';
 import type { ActorId } from '../../engine/effect.ts';
 import type { Kernel } from '../../engine/kernel/kernel.ts';
-import { memoize } from '../../engine/memoize.ts';
 import { actorSpecFor } from '../aurora.ts';
 import type { AuroraSystem } from '../aurora-event.ts';
 import type { ObjectStore } from '../backup/object-store.ts';

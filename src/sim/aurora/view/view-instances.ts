@@ -1,3 +1,4 @@
+import { memoize } from '../../../base/memoize.ts';
 import { withDisplayKey } from '../../database/collation/sort-keys.ts';
 import { describeDelta } from '../../database/pages/describe-delta.ts';
 import type { PageCache } from '../../database/pages/page-cache.ts';
@@ -9,7 +10,6 @@ import { forEachEntry, get, valuesOf } from '../../database/sorted-map.ts';
 import { blockersOf } from '../../database/transactions/locks.ts';
 import { isAtUndoLimit } from '../../database/transactions/undo-space.ts';
 import type { ActorId } from '../../engine/effect.ts';
-import { memoize } from '../../engine/memoize.ts';
 import type { PendingPageRead } from '../access/page-fetch.ts';
 import { isSegment } from '../cluster/cluster.ts';
 import { worstFaultAffecting } from '../cluster/injected-faults.ts';

@@ -1,5 +1,5 @@
+import { memoize } from '../../../base/memoize.ts';
 import type { Lsn } from '../../database/ids.ts';
-import { memoize } from '../../engine/memoize.ts';
 import type { ClusterConfig } from '../settings/config.ts';
 import type { Quorum } from './quorum.ts';
 import {

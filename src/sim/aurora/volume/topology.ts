@@ -9,7 +9,7 @@
  * fencing (SIGMOD'18 §2.3, §2.4).
  */
 
-import { memoize } from '../../engine/memoize.ts';
+import { memoize } from '../../../base/memoize.ts';
 import type { DeploymentConfig } from '../settings/deployment.ts';
 import { type EngineVersion, engineHasRule } from '../settings/engine-version.ts';
 import { initialHostIndex, type SegmentPlacement } from './placement.ts';

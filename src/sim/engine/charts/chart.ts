@@ -1,5 +1,5 @@
 import type { AnyStateMachine, AnyStateNode, StateValue } from 'xstate';
-import { memoize } from '../memoize.ts';
+import { memoize } from '../../../base/memoize.ts';
 
 /**
  * One transition of a state machine. A transition without a target handles the event without

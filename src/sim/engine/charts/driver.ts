@@ -18,8 +18,8 @@ import {
   getNextTransitions,
   initialTransition,
 } from 'xstate';
+import { memoize } from '../../../base/memoize.ts';
 import { disarm, type Effect, type Message, NO_EFFECTS, type Rule } from '../effect.ts';
-import { memoize } from '../memoize.ts';
 import { ruleOfAction } from './rule-action.ts';
 
 /**

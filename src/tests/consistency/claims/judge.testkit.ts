@@ -1,6 +1,7 @@
 /** What each kind of claim means, as an experiment. */
 
 import { sum } from 'd3-array';
+import { memoize } from '../../../base/memoize.ts';
 import { clickActionFor } from '../../../scenario/acts/click-action.ts';
 import { createWorld } from '../../../scenario/open.ts';
 import type { Run } from '../../../scenario/run.ts';
@@ -12,7 +13,6 @@ import {
   getCurrentWriter,
   type World,
 } from '../../../sim/aurora/view/view-actors.ts';
-import { memoize } from '../../../sim/engine/memoize.ts';
 import { millis, seconds } from '../../../sim/engine/time.ts';
 import { listFaults } from './causes.testkit.ts';
 import type { Ledger } from './ledger.testkit.ts';

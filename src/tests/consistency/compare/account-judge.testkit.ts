@@ -1,9 +1,10 @@
 /** Compares the words of Compare's list, headline, lag track and replica with both systems' histories. */
+
 import { greatest, pairs } from 'd3-array';
 import type { AccountEntry } from '../../../analysis/account/account.ts';
 import type { BothCaption } from '../../../analysis/compare/clusters/caption.ts';
 import type { DisplayItem, TextItem } from '../../../graphics/scene/drawing/display-list.ts';
-import { formatSpan } from '../../../text/span.ts';
+import { formatSpan } from '../../../text/time.ts';
 import { judgeClaim } from './claim-judge.testkit.ts';
 import type { Fact, Histories } from './history.testkit.ts';
 

@@ -1,4 +1,5 @@
 /** A screen has one lag for a replica, and a replica's SELECT agrees with the page beside it. */
+
 import { range } from 'd3-array';
 import { describe, expect, it } from 'vitest';
 import { deriveClusterModel } from '../../../analysis/cluster/cluster-model.ts';
@@ -16,7 +17,7 @@ import { createHomeRun } from '../../../scenario/home-run.ts';
 import { withEngine } from '../../../scenario/run.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { endOfInstant, millis } from '../../../sim/engine/time.ts';
-import { formatSpan } from '../../../text/span.ts';
+import { formatSpan } from '../../../text/time.ts';
 import { entityDetails } from '../../../web/workbench/inspector/facts/entity-details.ts';
 import { openTwoClusters, type TwoClusters } from './driver.testkit.ts';
 

@@ -1,9 +1,10 @@
 /** Judges the readouts and Inspect at one moment of a run. */
+
 import { max, min, sum } from 'd3-array';
 import { formatLag, type Moment, readMoment } from '../../../analysis/metrics/moment.ts';
 import { readLags } from '../../../analysis/metrics/replica-lag.ts';
 import { millis } from '../../../sim/engine/time.ts';
-import { formatSpan } from '../../../text/span.ts';
+import { formatSpan } from '../../../text/time.ts';
 import { entityDetails } from '../../../web/workbench/inspector/facts/entity-details.ts';
 import { volumeSummaryFacts } from '../../../web/workbench/inspector/facts/volume-facts.ts';
 import { OVERDUE_US } from './lag-log.testkit.ts';

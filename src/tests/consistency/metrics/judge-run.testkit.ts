@@ -1,4 +1,5 @@
 /** Judges what covers the whole run: the panel's figures, the tracks' marks and the entries' spans. */
+
 import { greatest, max, min, pairs, range, sum } from 'd3-array';
 import type { AccountEntry } from '../../../analysis/account/account.ts';
 import type { Column, PixelOf } from '../../../analysis/metrics/columns.ts';
@@ -6,7 +7,7 @@ import { runFiguresOf } from '../../../analysis/metrics/run-figures.ts';
 import type { Tracks } from '../../../analysis/metrics/tracks.ts';
 import type { Act, Intervention } from '../../../sim/aurora/intervention.ts';
 import { formatNumber } from '../../../text/format.ts';
-import { formatSpan } from '../../../text/span.ts';
+import { formatSpan } from '../../../text/time.ts';
 import { type Lag, OVERDUE_US } from './lag-log.testkit.ts';
 import { check, checkText, type Evidence, type Verdict } from './verdict.testkit.ts';
 import type { Write } from './write-log.testkit.ts';

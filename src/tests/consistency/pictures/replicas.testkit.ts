@@ -7,7 +7,7 @@ import {
   getInstance,
   instanceIds,
 } from '../../../sim/aurora/view/view-actors.ts';
-import { formatSpan } from '../../../text/span.ts';
+import { formatSpan } from '../../../text/time.ts';
 import { faultOf } from './engine.testkit.ts';
 import { COLORS, type Fact, type Frame, fact, shapeOf, textOf } from './frame.testkit.ts';
 

@@ -19,6 +19,7 @@ import type { ReadonlyPlayer } from '../../../app/run/run-player.ts';
 import type { HeaderActions } from '../../../app/sandbox/header-actions.ts';
 import type { SandboxController } from '../../../app/sandbox/sandbox-controller.ts';
 import type { AppState, PlayerSummary } from '../../../app/store/app-store.ts';
+import { createMemo } from '../../../base/memoize.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import type { ViewExportRegistry } from './view-export.ts';
@@ -81,12 +82,8 @@ export const useClusterView = (): ClusterView | null => useRunSummary((summary) 
  * selector, `compute` does not run again on updates that leave the cluster's state unchanged.
  */
 export function useClusterValue<T>(compute: (view: ClusterView) => T): T | null {
-  let last: { readonly view: ClusterView; readonly value: T } | null = null;
-  return useRunSummary(({ view }) => {
-    if (!view) return null;
-    if (last?.view !== view) last = { view, value: compute(view) };
-    return last.value;
-  });
+  const memo = createMemo<T>();
+  return useRunSummary(({ view }) => view && memo([view], () => compute(view)));
 }
 
 /** Returns the registered command with this ID. Throws if there is none. */

@@ -2,7 +2,7 @@
 import { createContext, useContext } from 'react';
 import type { SandboxController } from '../../../app/sandbox/sandbox-controller.ts';
 import type { ShownState } from '../../../app/sandbox/shown-state.ts';
-import { deepEqual } from '../../../scenario/json-values.ts';
+import { deepEqual } from '../../../base/json-values.ts';
 import { useFollowed } from './use-followed.ts';
 
 export const SandboxContext = createContext<SandboxController | null>(null);

@@ -1,8 +1,9 @@
 /** Checks claims about mirrored MySQL against simulations of their own, which the captions never see. */
+
+import { memoize } from '../../../base/memoize.ts';
 import { BURST_US, isBurst } from '../../../scenario/compare/burst.ts';
 import { createComparedTimeline } from '../../../scenario/compare/fair-faults.ts';
 import type { Run } from '../../../scenario/run.ts';
-import { memoize } from '../../../sim/engine/memoize.ts';
 import { seconds } from '../../../sim/engine/time.ts';
 import type { BaselineNote } from '../../../sim/mysql/notes.ts';
 import { openInstances } from '../../../sim/mysql/view.ts';

@@ -3,7 +3,7 @@ import { type KeyboardEvent, useLayoutEffect } from 'react';
 import { flushSync } from 'react-dom';
 import { createStore, useStore } from 'zustand';
 import { accountFeedOf } from '../../../app/account/account-feed.ts';
-import { deepEqual } from '../../../scenario/json-values.ts';
+import { deepEqual } from '../../../base/json-values.ts';
 import { formatCount } from '../../../text/format.ts';
 import { useSandbox } from '../../kit/hooks/sandbox.ts';
 import { useFollowed } from '../../kit/hooks/use-followed.ts';

@@ -1,6 +1,6 @@
 import type { RunBranch } from '../../../app/run/run-history.ts';
-import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import { formatCount } from '../../../text/format.ts';
+import { formatClockTime } from '../../../text/time.ts';
 import { LinkButton } from '../../kit/link-button.tsx';
 import styles from './account.module.css';
 

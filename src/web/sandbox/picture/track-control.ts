@@ -2,8 +2,8 @@ import type { ClusterModel } from '../../../analysis/cluster/model.ts';
 import type { PlayerHandle } from '../../../app/player/create-player.ts';
 import type { Track } from '../../../app/sandbox/track/track.ts';
 import { TrackFeed } from '../../../app/sandbox/track/track-feed.ts';
+import { createMemo } from '../../../base/memoize.ts';
 import type { ClusterTarget, ClusterViewport } from '../../../graphics/scene/cluster/display.ts';
-import { createMemo } from '../../../graphics/scene/drawing/memo.ts';
 import { Pen } from '../../../graphics/scene/drawing/pen.ts';
 import type { Picture, Viewport } from '../../../graphics/scene/drawing/picture.ts';
 import {

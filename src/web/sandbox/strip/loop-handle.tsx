@@ -3,7 +3,7 @@ import type { LoopRange } from '../../../app/run/playback-bounds.ts';
 import { percent } from '../../../app/sandbox/strip/lanes.ts';
 import { sharedAxisOf } from '../../../app/sandbox/strip/shared-axis.ts';
 import { bindDrag, fractionAt } from '../../../graphics/host/drag.ts';
-import { formatSpokenClockTime } from '../../../sim/aurora/narration/clock-text.ts';
+import { formatSpokenClockTime } from '../../../text/time.ts';
 import { useSandbox } from '../../kit/hooks/sandbox.ts';
 import { useFollowed } from '../../kit/hooks/use-followed.ts';
 import { useListeners } from '../../kit/hooks/use-listeners.ts';

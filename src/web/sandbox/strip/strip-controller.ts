@@ -42,21 +42,19 @@ import {
   describeTime,
 } from '../../../app/sandbox/strip/strip-text.ts';
 import { borrowIdleTime, requestsOf } from '../../../app/sandbox/strip/widen-writes.ts';
+import { deepEqual } from '../../../base/json-values.ts';
+import { areSameInputs } from '../../../base/memoize.ts';
 import { setTickingText } from '../../../graphics/host/dom.ts';
 import { fractionAt } from '../../../graphics/host/drag.ts';
 import { createTextMeasurer } from '../../../graphics/render/measure.ts';
 import { fontFamilies } from '../../../graphics/scene/theme/tokens.ts';
-import { deepEqual } from '../../../scenario/json-values.ts';
-import {
-  formatClockTime,
-  formatSpokenClockTime,
-} from '../../../sim/aurora/narration/clock-text.ts';
 import {
   endOfInstant,
   type Micros,
   type Position,
   START_POSITION,
 } from '../../../sim/engine/time.ts';
+import { formatClockTime, formatSpokenClockTime } from '../../../text/time.ts';
 import { holdsSpokenValue, TIME_REFRESH_MS } from '../../frame/playback-controls.ts';
 import { bindKeys, bindScrubbing, SLIDER_STEPS } from './scrubbing.ts';
 
@@ -264,7 +262,7 @@ export class StripController {
     const modes = [tools, this.#isDragging, this.#hasNames()];
     const selection = selectAction(state.account?.entries ?? [], player.destination());
     const inputs = [state, mysql, stated, edgeUs, player.run(), selection?.entry, ...modes];
-    if (inputs.every((input, k) => input === this.#drawnInputs[k])) return;
+    if (areSameInputs(inputs, this.#drawnInputs)) return;
     this.#drawnInputs = inputs;
     if (this.#widthPx === 0 && !tools) return;
 

@@ -3,8 +3,8 @@ import { type Commit, wholeWaitUs } from '../../../analysis/account/clients/expe
 import { type AckedCommit, AckedCommitHistory } from '../../../analysis/writes/acked-commits.ts';
 import type { ReadonlyPlayer } from '../../../app/run/run-player.ts';
 import { IncrementalRunReader } from '../../../app/selectors/run-reader.ts';
-import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import { formatCount } from '../../../text/format.ts';
+import { formatClockTime } from '../../../text/time.ts';
 import type { ExportedTable } from './table-formats.ts';
 
 const ACK_NUMBERS = [1, 2, 3, 4, 5, 6] as const;

@@ -1,7 +1,7 @@
 import type { ReadonlyPlayer } from '../../../app/run/run-player.ts';
 import { createCostEstimator } from '../../../app/selectors/cost-estimate.ts';
 import { BILL_LINE_ITEMS, describeCostComparison } from '../../../scenario/cost/bill-text.ts';
-import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
+import { formatClockTime } from '../../../text/time.ts';
 import type { ExportedTable } from './table-formats.ts';
 
 /**

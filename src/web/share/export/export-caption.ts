@@ -1,7 +1,7 @@
 import { appliedActions } from '../../../analysis/account/actions/list-actions.ts';
 import { VIEW_TABS, type ViewTab } from '../../../app/store/views.ts';
-import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import { capitalize, formatCount } from '../../../text/format.ts';
+import { formatClockTime } from '../../../text/time.ts';
 import type { PageServices } from '../../kit/hooks/page.ts';
 
 interface ExportCaption {

@@ -1,6 +1,6 @@
 import type { AppServices } from '../../../app/app.ts';
-import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import { err } from '../../../sim/engine/result.ts';
+import { formatClockTime } from '../../../text/time.ts';
 import { currentBuildVersion } from '../../offline/registration.ts';
 import { captureSavedPage, needsWholeApp, type PageSubject } from '../outputs/saved-screen.ts';
 import { downloadText, exportFileName } from './download.ts';

@@ -9,8 +9,8 @@ import {
   type SequenceDiagramScope,
 } from '../../../scenario/sequence/sequence.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
-import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import { type Micros, millis } from '../../../sim/engine/time.ts';
+import { formatClockTime } from '../../../text/time.ts';
 import { eventsBetween } from './events-between.ts';
 
 /** How far back the diagram reaches when there is no selected transaction and no loop. */

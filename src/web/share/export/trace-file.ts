@@ -3,7 +3,7 @@ import type { ReadonlyPlayer } from '../../../app/run/run-player.ts';
 import { redactEvents } from '../../../scenario/redaction/redactor.ts';
 import { type NodeEvent, toNodeEvents } from '../../../scenario/tools/node-events.ts';
 import { TRACE_VIEWERS, type TraceViewerId } from '../../../scenario/tools/tools.ts';
-import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
+import { formatClockTime } from '../../../text/time.ts';
 import { eventsBetween } from './events-between.ts';
 import type { ReportProgress } from './use-export-task.tsx';
 

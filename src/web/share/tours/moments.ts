@@ -7,10 +7,10 @@ import { previewLink } from '../../../app/url/screen-keys.ts';
 import { parseMomentLink } from '../../../app/url/tour-route.ts';
 import { questionScreenTitle } from '../../../lessons/course/question-text.ts';
 import { storyPlace } from '../../../lessons/course/story-place.ts';
-import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import { statusGroupId } from '../../../status/cluster/status-group.ts';
 import { isOutOfService, segmentStatus } from '../../../status/components/segments.ts';
 import { capitalize } from '../../../text/format.ts';
+import { formatClockTime } from '../../../text/time.ts';
 
 /** Returns what is on screen as a moment of a tour. */
 export function captureMoment({ links, player }: AppServices): CapturedMoment {

@@ -1,9 +1,9 @@
 import { parseTimeUs } from '../../../app/clock/parse-destination.ts';
 import type { LoopRange } from '../../../app/run/playback-bounds.ts';
-import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import { err, ok, type Result } from '../../../sim/engine/result.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import { formatCount } from '../../../text/format.ts';
+import { formatClockTime, formatSeconds } from '../../../text/time.ts';
 import { type VideoSize, videoDurationS } from './video-renderer.ts';
 
 /** The maximum video length in seconds, which keeps files small enough to share. */
@@ -34,7 +34,7 @@ export interface TimeRangeInput {
 
 /** Formats a time for the range inputs, with microsecond precision. */
 export const formatTimeInput = (timeUs: Micros): string =>
-  timeUs < 1_000_000 ? formatClockTime(timeUs) : `${timeUs / 1_000_000} s`;
+  timeUs < 1_000_000 ? formatClockTime(timeUs) : formatSeconds(timeUs);
 
 /**
  * Parses and validates a time range. Returns an error message if a time is invalid, the range is

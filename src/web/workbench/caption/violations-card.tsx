@@ -1,10 +1,10 @@
 import { Link, X } from 'lucide-react';
 import type { EntityRef } from '../../../app/store/app-store.ts';
 import { OLDER_ENGINE_NOTICE } from '../../../scenario/links/engine-notice.ts';
-import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import { ENGINE_VERSION } from '../../../sim/aurora/settings/engine-version.ts';
 import { PROTOCOL_MUTATIONS } from '../../../sim/aurora/settings/mutation-list.ts';
 import { formatList } from '../../../text/format.ts';
+import { formatClockTime } from '../../../text/time.ts';
 import type { Evidence, Violation } from '../../../verify/invariants/invariant.ts';
 import { Button, IconButton } from '../../kit/button.tsx';
 import { useCommand, usePage } from '../../kit/hooks/page.ts';

@@ -1,7 +1,7 @@
 import { Copy, Link } from 'lucide-react';
 import { memo, useEffect, useRef } from 'react';
 import type { EventListRow } from '../../../app/store/app-store.ts';
-import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
+import { formatClockTime } from '../../../text/time.ts';
 import { Button } from '../../kit/button.tsx';
 import { EventGlyph } from '../../kit/glyphs/event-glyph.tsx';
 import { useCommand, usePage } from '../../kit/hooks/page.ts';

@@ -1,9 +1,9 @@
 import { droppedMessageName } from '../../../analysis/wording/faults.ts';
 import type { EntityRef } from '../../../app/store/app-store.ts';
-import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import type { ClusterView, FlightView } from '../../../sim/aurora/view/view.ts';
 import { dropActFor } from '../../../status/components/droppable.ts';
 import { formatCount } from '../../../text/format.ts';
+import { formatClockTime } from '../../../text/time.ts';
 import { Button } from '../../kit/button.tsx';
 import { EventGlyph } from '../../kit/glyphs/event-glyph.tsx';
 import { useApplyAct } from '../hooks/use-run-action.ts';

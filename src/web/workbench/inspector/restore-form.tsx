@@ -1,8 +1,8 @@
 import { tickStep } from 'd3-array';
 import { History } from 'lucide-react';
 import { type FormEvent, useId, useState } from 'react';
-import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import type { ObjectStoreView } from '../../../sim/aurora/volume/control-views.ts';
+import { formatClockTime } from '../../../text/time.ts';
 import { Button } from '../../kit/button.tsx';
 import { useApplyAct } from '../hooks/use-run-action.ts';
 import styles from './restore-form.module.css';

@@ -6,11 +6,11 @@
  * `redo-record-origin.tsx` shows where a redo record came from, and `row-location.tsx` shows where
  * a row is stored.
  */
+
 import type { MouseEvent, ReactNode } from 'react';
 import type { EntityRef } from '../../../app/store/app-store.ts';
-import { formatShortDuration } from '../../../graphics/scene/drawing/quantity-text.ts';
-import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import type { Position } from '../../../sim/engine/time.ts';
+import { formatClockTime, formatShortDuration } from '../../../text/time.ts';
 import { usePage } from '../../kit/hooks/page.ts';
 import styles from './step-list.module.css';
 

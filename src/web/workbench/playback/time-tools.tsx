@@ -3,8 +3,7 @@
 import { ChevronDown } from 'lucide-react';
 import { useMemo, useRef } from 'react';
 import { setTickingText } from '../../../graphics/host/dom.ts';
-import { formatShortDuration } from '../../../graphics/scene/drawing/quantity-text.ts';
-import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
+import { formatClockTime, formatShortDuration } from '../../../text/time.ts';
 import { formatPlaybackRate, formatRateDuration } from '../../kit/format.ts';
 import { useAppState, useClockEffect, usePage, useRunSummary } from '../../kit/hooks/page.ts';
 import { useCommandState } from '../../kit/hooks/use-command-state.ts';

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import { deepEqual } from '../../../scenario/json-values.ts';
+import { deepEqual } from '../../../base/json-values.ts';
 import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
 import { usePage } from '../../kit/hooks/page.ts';
 import type { SettingsDraft } from './fields.tsx';

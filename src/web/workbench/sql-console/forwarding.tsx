@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react';
 import type { ReplicaWait, SqlHistoryEntry } from '../../../app/store/sql-sessions.ts';
-import { formatShortDuration } from '../../../graphics/scene/drawing/quantity-text.ts';
 import { printStatement } from '../../../sim/database/statements/print-statement.ts';
 import type { ReadConsistency } from '../../../sim/database/statements/statement.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
+import { formatShortDuration } from '../../../text/time.ts';
 import { usePage } from '../../kit/hooks/page.ts';
 import { Term } from '../../kit/term.tsx';
 import styles from './forwarding.module.css';

@@ -1,8 +1,8 @@
 import { useEffect, useId, useMemo, useRef } from 'react';
 import { UNDONE_OUTCOME } from '../../../app/sql-console/sql-runner.ts';
 import type { ResultTable, SqlHistoryEntry, SqlSession } from '../../../app/store/app-store.ts';
-import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import { CLUSTER_ENDPOINT, RESTORED_INSTANCE_ID } from '../../../sim/aurora/volume/topology.ts';
+import { formatClockTime } from '../../../text/time.ts';
 import { usePage } from '../../kit/hooks/page.ts';
 import { useElementSize } from '../../kit/hooks/use-element-size.ts';
 import { ExplainRowLocation } from '../lineage/row-location.tsx';

@@ -4,10 +4,9 @@ import {
   TRACE_STAGES,
   type TraceStageKind,
 } from '../../../app/tracing/transaction-trace.ts';
-import { formatShortDuration } from '../../../graphics/scene/drawing/quantity-text.ts';
-import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import type { TxnId } from '../../../sim/database/ids.ts';
 import type { Position } from '../../../sim/engine/time.ts';
+import { formatClockTime, formatShortDuration } from '../../../text/time.ts';
 import stepStyles from '../../frame/step-bar.module.css';
 import { IconButton } from '../../kit/button.tsx';
 import { classNames } from '../../kit/class-names.ts';

@@ -1,9 +1,10 @@
 /** Words a failover that both systems go through: the burst before it, its phases, and its result. */
+
 import type { Micros } from '../../../../sim/engine/time.ts';
 import { BYTES_PER_MB, replayTimeUs } from '../../../../sim/mysql/config.ts';
 import { formatCount, formatList, formatNumber } from '../../../../text/format.ts';
 import { formatRedo } from '../../../../text/redo-size.ts';
-import { formatSpan } from '../../../../text/span.ts';
+import { formatSpan } from '../../../../text/time.ts';
 import type { Note } from '../../../cluster/model.ts';
 import {
   type Failover,

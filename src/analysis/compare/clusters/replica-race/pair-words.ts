@@ -1,10 +1,11 @@
 /** Words the two replicas outside a race: their start, their faults, and the loss of zones A and B. */
+
 import { BURST_US } from '../../../../scenario/compare/burst.ts';
 import { seconds } from '../../../../sim/engine/time.ts';
 import { copyDurationUs } from '../../../../sim/mysql/replica/copy.ts';
 import { actorsInZone, ZONES } from '../../../../sim/mysql/topology.ts';
 import { formatCount, formatNumber } from '../../../../text/format.ts';
-import { formatSpan } from '../../../../text/span.ts';
+import { formatSpan } from '../../../../text/time.ts';
 import { quoteRowValue } from '../../../../text/word.ts';
 import type { Note } from '../../../cluster/model.ts';
 import { type BothCaption, caption, nameWrite } from '../caption.ts';

@@ -1,4 +1,5 @@
 /** Words a race that goes on to the replicas. What a replica answers always comes from a real SELECT. */
+
 import type { Micros } from '../../../../sim/engine/time.ts';
 import {
   capitalize,
@@ -7,7 +8,7 @@ import {
   spellCount,
   spellNumber,
 } from '../../../../text/format.ts';
-import { formatSpan } from '../../../../text/span.ts';
+import { formatSpan } from '../../../../text/time.ts';
 import { quoteRowValue } from '../../../../text/word.ts';
 import type { RowValue } from '../../../requests/row/row-value.ts';
 import { type BothCaption, caption, describeSent, nameWrite } from '../caption.ts';

@@ -1,7 +1,8 @@
 /** Draws the volume map, and the cluster in the space that is left below it. */
+
 import type { VolumeMapModel } from '../../../../analysis/cluster/tiles/map-model.ts';
+import { createMemo } from '../../../../base/memoize.ts';
 import type { DisplayItem, MeasureText } from '../../drawing/display-list.ts';
-import { createMemo } from '../../drawing/memo.ts';
 import type { ClusterViewport } from '../display.ts';
 import { magnifyRect } from '../layout/magnify.ts';
 import { type ClusterRenderer, scaleFor } from '../painter.ts';

@@ -2,13 +2,14 @@
  * Shows a model's subject in its finished picture. The subject's items gain weight, the others turn
  * quiet, and the label takes the place that covers the least.
  */
+
 import type { ClusterModel } from '../../../../analysis/cluster/model.ts';
+import { deepEqual } from '../../../../base/json-values.ts';
+import { createMemo } from '../../../../base/memoize.ts';
 import type { Subject } from '../../../../text/subject.ts';
 import type { DisplayItem, MeasureText, Rect, Scene } from '../../drawing/display-list.ts';
 import { clamp, encloses, rect } from '../../drawing/geometry.ts';
-import { createMemo } from '../../drawing/memo.ts';
 import { Pen } from '../../drawing/pen.ts';
-import { isDeepEqual } from '../../drawing/same-items.ts';
 import { type SceneColors, sceneColors } from '../../theme/scene-colors.ts';
 import type { ClusterDisplay, ClusterViewport, Ring } from '../display.ts';
 import type { ClusterLayout } from '../layout/types.ts';
@@ -187,7 +188,7 @@ export class SubjectPainter {
       });
     const restyled = restyle(actors);
     return {
-      actors: previous && isDeepEqual(previous.actors, restyled) ? previous.actors : restyled,
+      actors: previous && deepEqual(previous.actors, restyled) ? previous.actors : restyled,
       overlay: this.#drawOverlay(parts, callout),
       shown,
       restyle,

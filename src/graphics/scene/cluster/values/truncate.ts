@@ -1,6 +1,6 @@
 /** Cuts a picture's text so that a value keeps the part that the reader's write has changed. */
+import { createMemo } from '../../../../base/memoize.ts';
 import { skipToChange, type ValueChange } from '../../../../text/changed-part.ts';
-import { createMemo } from '../../drawing/memo.ts';
 import { type Truncate, truncateToWidth } from '../../drawing/pen.ts';
 
 export const truncateAround =

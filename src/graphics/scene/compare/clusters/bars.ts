@@ -1,9 +1,9 @@
 /** Draws one write as a bar for each database, on one time axis. */
+
 import { cumsum, pairs } from 'd3-array';
 import { scaleLinear } from 'd3-scale';
 import type { BarSpan, Side, WriteBars } from '../../../../analysis/compare/clusters/model.ts';
-import { formatUsAsMs } from '../../../../text/format.ts';
-import { formatSpan } from '../../../../text/span.ts';
+import { formatMillis, formatSpan } from '../../../../text/time.ts';
 import { font } from '../../cluster/marks.ts';
 import type { Rect } from '../../drawing/display-list.ts';
 import { bottom, center, insetRect, rect, right } from '../../drawing/geometry.ts';
@@ -125,7 +125,7 @@ function drawRow(
     drawLabel(
       pen,
       `${side}-time`,
-      [formatUsAsMs(committedUs), formatSpan(committedUs)],
+      [formatMillis(committedUs, 1), formatSpan(committedUs)],
       { ...row, x: x + 9, w: right(foot) - x - 9 },
       { face: font(12, 650), fill: colors.text },
     );

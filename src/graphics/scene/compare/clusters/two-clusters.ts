@@ -2,6 +2,8 @@
 
 import type { ClusterModel } from '../../../../analysis/cluster/model.ts';
 import type { TwoClustersModel } from '../../../../analysis/compare/clusters/model.ts';
+import { deepEqual } from '../../../../base/json-values.ts';
+import { createMemo } from '../../../../base/memoize.ts';
 import {
   type ClusterPicture,
   type ClusterRenderer,
@@ -14,10 +16,8 @@ import type { Part } from '../../cluster/parts.ts';
 import { createTruncator } from '../../cluster/values/truncate.ts';
 import type { DisplayItem, Rect, Scene } from '../../drawing/display-list.ts';
 import { bottom, center, clamp } from '../../drawing/geometry.ts';
-import { createMemo } from '../../drawing/memo.ts';
 import type { Pen } from '../../drawing/pen.ts';
 import type { Picture, Viewport } from '../../drawing/picture.ts';
-import { isDeepEqual } from '../../drawing/same-items.ts';
 import { sceneColors } from '../../theme/scene-colors.ts';
 import { type BarsLayout, drawBars, drawBarsPlayhead, layoutBars } from './bars.ts';
 import { headingParts } from './headings.ts';
@@ -181,7 +181,7 @@ export class TwoClustersPainter {
           .map((each) => (each.id === 'add:replica' ? forTouch(each) : each)),
         ...own.map((each) => magnifyRect(each, sides.scale)),
       ];
-      return previous && isDeepEqual(previous, targets) ? previous : targets;
+      return previous && deepEqual(previous, targets) ? previous : targets;
     });
   }
 
@@ -245,7 +245,7 @@ export class TwoClustersPainter {
     return {
       scene: this.#shown,
       dirty: {
-        ground: !isDeepEqual(before?.ground, ground),
+        ground: !deepEqual(before?.ground, ground),
         actors: before?.actors !== this.#shown.actors,
         front: true,
       },

@@ -1,9 +1,10 @@
 /** Names the local events and the messages that stand out, each kind where it first appears. */
+
 import type {
   ActorLocalEvent,
   SentMessage,
 } from '../../../../analysis/spacetime/messages/message.ts';
-import { formatShortDuration } from '../../drawing/quantity-text.ts';
+import { formatShortDuration } from '../../../../text/time.ts';
 import type { SceneColors } from '../../theme/scene-colors.ts';
 import { eventOpacity, isRoutineMark, messageOpacity } from '../emphasis.ts';
 import { EVENT_STYLES, eventKindLabel } from '../event-styles.ts';

@@ -1,7 +1,8 @@
 import { formatCount, formatList } from '../../../../text/format.ts';
+import { formatDuration } from '../../../../text/time.ts';
 import type { NoteOf } from '../../notes/notes.ts';
 import type { FaultNote } from '../../notes/notes-faults.ts';
-import { formatDuration, formatPpmAsPercent } from '../format.ts';
+import { formatPpmAsPercent } from '../format.ts';
 import type {
   NarrationContext,
   NarrationGlyph,

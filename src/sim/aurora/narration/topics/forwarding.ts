@@ -1,5 +1,5 @@
+import { formatDuration } from '../../../../text/time.ts';
 import type { ForwardingNote } from '../../notes/notes-forwarding.ts';
-import { formatDuration } from '../format.ts';
 import type { NoteNarrators } from '../narration-line.ts';
 import { PUBLISHED_RULES } from '../rules.ts';
 import { sessionDisplayName } from './sql.ts';

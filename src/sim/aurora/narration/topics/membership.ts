@@ -1,8 +1,9 @@
 import { formatCount, formatNumber } from '../../../../text/format.ts';
+import { formatDuration } from '../../../../text/time.ts';
 import type { NoteOf } from '../../notes/notes.ts';
 import type { MembershipNote, MembershipStep } from '../../notes/notes-membership.ts';
 import { CONTROL_PLANE_ID, parseSegmentId, type SegmentId } from '../../volume/topology.ts';
-import { formatDuration, groupLabel, groupOfSegment } from '../format.ts';
+import { groupLabel, groupOfSegment } from '../format.ts';
 import {
   type NarrationContext,
   type NoteDescription,

@@ -1,7 +1,8 @@
 import { formatCount } from '../../../../text/format.ts';
+import { formatDuration } from '../../../../text/time.ts';
 import type { NoteOf } from '../../notes/notes.ts';
 import type { PageReadNote } from '../../notes/notes-pages.ts';
-import { appendTruncated, formatDuration, groupLabel } from '../format.ts';
+import { appendTruncated, groupLabel } from '../format.ts';
 import {
   type NarrationContext,
   type NoteDescription,

@@ -1,9 +1,10 @@
 import { formatCount } from '../../../../text/format.ts';
 import { messageDisplayName } from '../../../../text/message-names.ts';
+import { formatDuration } from '../../../../text/time.ts';
 import type { NoteOf } from '../../notes/notes.ts';
 import type { FailoverReason, FailoverStep, RecoveryNote } from '../../notes/notes-recovery.ts';
 import type { RecoveryPhase } from '../../volume/control-views.ts';
-import { formatDuration, formatLsnRange, groupLabel } from '../format.ts';
+import { formatLsnRange, groupLabel } from '../format.ts';
 import {
   type NarrationContext,
   type NarrationGlyph,

@@ -1,7 +1,8 @@
 import { formatCount, formatList } from '../../../../text/format.ts';
+import { formatDuration } from '../../../../text/time.ts';
 import type { NoteOf } from '../../notes/notes.ts';
 import type { ReplicaNote } from '../../notes/notes-replicas.ts';
-import { formatDuration, formatLsnRange } from '../format.ts';
+import { formatLsnRange } from '../format.ts';
 import {
   type NarrationContext,
   type NoteDescription,

@@ -1,7 +1,8 @@
 import { formatCount } from '../../../../text/format.ts';
+import { formatDuration } from '../../../../text/time.ts';
 import type { NoteOf } from '../../notes/notes.ts';
 import type { StorageNote } from '../../notes/notes-storage.ts';
-import { formatDuration, formatLsnRange, groupLabel, groupOfSegment } from '../format.ts';
+import { formatLsnRange, groupLabel, groupOfSegment } from '../format.ts';
 import {
   type NarrationContext,
   type NoteDescription,

@@ -1,15 +1,10 @@
 import { formatCount, plural } from '../../../../text/format.ts';
+import { formatDuration } from '../../../../text/time.ts';
 import type { Lsn } from '../../../database/ids.ts';
 import type { NoteOf } from '../../notes/notes.ts';
 import type { WritePathNote } from '../../notes/notes-write-path.ts';
 import type { LogRecord } from '../../volume/record.ts';
-import {
-  appendTruncated,
-  formatDuration,
-  formatLsnRange,
-  groupLabel,
-  groupOfSegment,
-} from '../format.ts';
+import { appendTruncated, formatLsnRange, groupLabel, groupOfSegment } from '../format.ts';
 import {
   type NarrationContext,
   type NoteDescription,

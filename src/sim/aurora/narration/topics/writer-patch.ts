@@ -1,6 +1,6 @@
 import { formatCount } from '../../../../text/format.ts';
+import { formatDuration } from '../../../../text/time.ts';
 import type { NoteOf } from '../../notes/notes.ts';
-import { formatDuration } from '../format.ts';
 import type { NarrationContext, NarrationGlyph, NoteDescription } from '../narration-line.ts';
 import { PUBLISHED_RULES } from '../rules.ts';
 

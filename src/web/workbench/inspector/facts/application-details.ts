@@ -1,6 +1,6 @@
-import { formatShortDuration } from '../../../../graphics/scene/drawing/quantity-text.ts';
 import type { ApplicationView } from '../../../../sim/aurora/view/application-view.ts';
 import { formatNumber } from '../../../../text/format.ts';
+import { formatShortDuration } from '../../../../text/time.ts';
 import type { EntityDetails, FactTable } from './fact.ts';
 
 const dnsTable = ({ dns }: ApplicationView): FactTable => ({

@@ -1,5 +1,4 @@
 import { groupOfPage } from '../../../../analysis/requests/row/latest-page.ts';
-import { formatShortDuration } from '../../../../graphics/scene/drawing/quantity-text.ts';
 import {
   isRecordAnnulled,
   isRecordDurable,
@@ -9,6 +8,7 @@ import {
 } from '../../../../sim/aurora/view/record-state.ts';
 import type { ClusterView, GroupView } from '../../../../sim/aurora/view/view.ts';
 import { formatNumber } from '../../../../text/format.ts';
+import { formatShortDuration } from '../../../../text/time.ts';
 import { formatLsn } from '../../../kit/format.ts';
 import type { EntityDetails } from './fact.ts';
 import { consistencyPointFacts } from './volume-facts.ts';

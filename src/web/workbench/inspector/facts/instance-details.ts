@@ -1,6 +1,5 @@
 import { type AccountAt, formatLag } from '../../../../analysis/metrics/moment.ts';
 import { readLags } from '../../../../analysis/metrics/replica-lag.ts';
-import { formatShortDuration } from '../../../../graphics/scene/drawing/quantity-text.ts';
 import { capacityOfSize } from '../../../../sim/aurora/settings/instance-size.ts';
 import type { ClusterView, InstanceView } from '../../../../sim/aurora/view/view.ts';
 import type { RecoveryPhase, RecoveryView } from '../../../../sim/aurora/volume/control-views.ts';
@@ -8,6 +7,7 @@ import { INITIAL_WRITER_ID } from '../../../../sim/aurora/volume/topology.ts';
 import { countIssuedLsns } from '../../../../status/components/issued-lsns.ts';
 import { findInstanceView, isUp, nodeStatus } from '../../../../status/components/nodes.ts';
 import { formatCount, formatNumber } from '../../../../text/format.ts';
+import { formatShortDuration } from '../../../../text/time.ts';
 import { formatLsn } from '../../../kit/format.ts';
 import type { EntityDetails, InspectorFact, OptionalFact } from './fact.ts';
 import { durableLsnFact, latestLsnFact, truncationFact } from './volume-facts.ts';

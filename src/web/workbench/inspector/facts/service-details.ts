@@ -1,9 +1,9 @@
-import { formatClockTime } from '../../../../sim/aurora/narration/clock-text.ts';
 import type { ClusterView } from '../../../../sim/aurora/view/view.ts';
 import { countRecordsNotBackedUp } from '../../../../status/cluster/repair.ts';
 import { serviceStatus } from '../../../../status/components/service-status.ts';
 import { isControlPlaneUp } from '../../../../status/components/services.ts';
 import { formatNumber } from '../../../../text/format.ts';
+import { formatClockTime } from '../../../../text/time.ts';
 import { formatLsn } from '../../../kit/format.ts';
 import type { EntityDetails, FactTable } from './fact.ts';
 import { durableLsnFact } from './volume-facts.ts';

@@ -5,7 +5,7 @@ import { countGroupCopies } from '../../../../status/cluster/group-copies.ts';
 import { knownVdl } from '../../../../status/components/durable-lsn.ts';
 import { findRecoveringInstance } from '../../../../status/components/nodes.ts';
 import { formatNumber } from '../../../../text/format.ts';
-import { formatSpan } from '../../../../text/span.ts';
+import { formatSpan } from '../../../../text/time.ts';
 import { formatLsn } from '../../../kit/format.ts';
 import type { InspectorFact } from './fact.ts';
 

@@ -1,6 +1,5 @@
 import { stateLabel } from '../../../../graphics/scene/statechart/state-label.ts';
 import { actorDisplayName } from '../../../../sim/aurora/narration/actor-name.ts';
-import { formatClockTime } from '../../../../sim/aurora/narration/clock-text.ts';
 import {
   type ChartState,
   type ChartView,
@@ -8,6 +7,7 @@ import {
 } from '../../../../sim/aurora/view/view-chart.ts';
 import { formatCount } from '../../../../text/format.ts';
 import { messageDisplayName } from '../../../../text/message-names.ts';
+import { formatClockTime } from '../../../../text/time.ts';
 import type { LastActorEvent } from './use-chart.ts';
 
 const stateName = (path: string): string => stateLabel(path.slice(path.lastIndexOf('.') + 1));

@@ -1,6 +1,6 @@
 import type { SqlHistoryEntry, SqlOutcome } from '../../../../app/store/app-store.ts';
-import { formatShortDuration } from '../../../../graphics/scene/drawing/quantity-text.ts';
 import { CLUSTER_ENDPOINT, RESTORED_INSTANCE_ID } from '../../../../sim/aurora/volume/topology.ts';
+import { formatShortDuration } from '../../../../text/time.ts';
 import styles from '../sql-console.module.css';
 
 export type SqlResultOutcome = Extract<SqlOutcome, { readonly kind: 'result' }>;

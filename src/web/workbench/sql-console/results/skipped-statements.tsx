@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useState } from 'react';
 import { submitSqlDraft } from '../../../../app/sql-console/answer-now.ts';
 import type { SqlHistoryEntry } from '../../../../app/store/app-store.ts';
-import { deepEqual } from '../../../../scenario/json-values.ts';
+import { deepEqual } from '../../../../base/json-values.ts';
 import type { SessionId } from '../../../../sim/database/ids.ts';
 import { readSql } from '../../../../sql/text/read-sql.ts';
 import { describeSkippedSql, messagesOf } from '../../../../sql/text/sql-reading.ts';

@@ -11,6 +11,8 @@ import type { SandboxController } from '../../../../app/sandbox/sandbox-controll
 import type { SandboxScreen } from '../../../../app/sandbox/sandbox-screen.ts';
 import type { AppState } from '../../../../app/store/app-store.ts';
 import { followsOwnStatement } from '../../../../app/store/own-statement-choice.ts';
+import { deepEqual } from '../../../../base/json-values.ts';
+import { areSameInputs } from '../../../../base/memoize.ts';
 import type { PictureHost } from '../../../../graphics/host/picture-host.ts';
 import {
   type ClusterPicture,
@@ -21,7 +23,6 @@ import { explainFigures } from '../../../../graphics/scene/cluster/replicas/figu
 import { clusterViewportIn } from '../../../../graphics/scene/cluster/viewport.ts';
 import type { Point } from '../../../../graphics/scene/drawing/display-list.ts';
 import type { Picture, Viewport } from '../../../../graphics/scene/drawing/picture.ts';
-import { areSameInputs, isDeepEqual } from '../../../../graphics/scene/drawing/same-items.ts';
 import { APPLICATION_ID } from '../../../../sim/database/statements/connections.ts';
 import type { MapControls } from '../../../picture/map-controls.ts';
 import { createEntityNamer } from './accessible-names.ts';
@@ -67,7 +68,7 @@ function createTargetReader(
     targetsKey = [model, nameOf];
     const clientId = view.application ? APPLICATION_ID : 'clients';
     const next = entityTargets({ picture, model, minPx, clientId, nameOf });
-    return isDeepEqual(next, shown) ? shown : next;
+    return deepEqual(next, shown) ? shown : next;
   };
 }
 
@@ -128,7 +129,7 @@ export function startPainting(
 
   function updateChoices(): void {
     const [before, now] = [choices, choicesOf(store.getState(), sandbox.state.getState().screen)];
-    if (isDeepEqual(before, now)) return;
+    if (deepEqual(before, now)) return;
     choices = now;
     // The next key or click must find the new buttons.
     if (now.opened !== before.opened) paint();

@@ -1,10 +1,10 @@
 /** The diagram has dozens of buttons, so they form a toolbar: one tab stop, with arrow keys inside. */
 
+import { deepEqual } from '../../../../base/json-values.ts';
 import { isMagnifier } from '../../../../graphics/host/opening-targets.ts';
 import type { PictureHost } from '../../../../graphics/host/picture-host.ts';
 import type { ClusterTarget } from '../../../../graphics/scene/cluster/display.ts';
 import type { EntityRef } from '../../../../graphics/scene/drawing/picture.ts';
-import { isDeepEqual } from '../../../../graphics/scene/drawing/same-items.ts';
 import {
   isArrowKey,
   findNearestInDirection as nearest,
@@ -71,6 +71,6 @@ export function updateToolbar(host: PictureHost<ClusterTarget>, selection: Entit
     const button = host.buttons.buttonOf(target);
     if (!button) continue;
     button.tabIndex = target === tabStop ? 0 : -1;
-    button.ariaCurrent = selection && isDeepEqual(selection, target.entity) ? 'true' : null;
+    button.ariaCurrent = selection && deepEqual(selection, target.entity) ? 'true' : null;
   }
 }

@@ -5,17 +5,14 @@ import {
   latencyChangesAt,
   type MedianLatencyChange,
 } from '../../../../analysis/compare/commit-stats.ts';
-import {
-  formatByteSize,
-  formatLatency,
-} from '../../../../graphics/scene/chart-kit/number-format.ts';
 import type { ComparedSystem, Race } from '../../../../graphics/scene/compare/race.ts';
+import { formatByteSize } from '../../../../graphics/scene/drawing/quantity-text.ts';
 import { describeActWithTime, isFault } from '../../../../scenario/acts/acts.ts';
 import { MYSQL_DESIGN_LABEL } from '../../../../scenario/compare/caveats.ts';
 import { whyInterventionIsAuroraOnly } from '../../../../scenario/compare/fair-faults.ts';
-import { formatClockTime } from '../../../../sim/aurora/narration/clock-text.ts';
 import type { Micros } from '../../../../sim/engine/time.ts';
 import { formatNumber } from '../../../../text/format.ts';
+import { formatClockTime, formatLatency } from '../../../../text/time.ts';
 import { usePage, useRunSummary } from '../../../kit/hooks/page.ts';
 import { CommitLatencyNote } from '../frame/commit-latency-note.tsx';
 import { LessonFigures } from '../frame/lesson-figures.tsx';

@@ -1,7 +1,6 @@
 import { commitPairAt, commitPairsUpTo } from '../../../../analysis/compare/commit-pairs.ts';
-import { formatLatency } from '../../../../graphics/scene/chart-kit/number-format.ts';
-import { formatClockTime } from '../../../../sim/aurora/narration/clock-text.ts';
 import { formatCount } from '../../../../text/format.ts';
+import { formatClockTime, formatLatency } from '../../../../text/time.ts';
 import { useAppState, useClusterView, useRunSummary } from '../../../kit/hooks/page.ts';
 import { DataTable } from '../frame/data-table.tsx';
 import styles from './compare.module.css';

@@ -8,10 +8,10 @@ import {
 } from '../../../../analysis/metrics/compared-lag.ts';
 import { mysqlAccountStoreOf } from '../../../../app/account/mysql-account-store.ts';
 import { cardLagStoreOf } from '../../../../app/compare-view/card-lags.ts';
+import { memoize } from '../../../../base/memoize.ts';
 import type { Viewport } from '../../../../graphics/scene/drawing/picture.ts';
 import { renderComparedLag } from '../../../../graphics/scene/metrics/compared-lag-picture.ts';
 import { pairedReplicaOf } from '../../../../scenario/compare/fair-faults.ts';
-import { memoize } from '../../../../sim/engine/memoize.ts';
 import { millis } from '../../../../sim/engine/time.ts';
 import { usePage, useRunSummary } from '../../../kit/hooks/page.ts';
 import { usePictureHost } from '../../../screen/use-picture-host.ts';

@@ -1,17 +1,14 @@
 import type { CommitHistories } from '../../../../analysis/compare/commit-pairs.ts';
 import { commitStatsAt, lastRecoveriesAt } from '../../../../analysis/compare/commit-stats.ts';
 import { NO_REPLAY } from '../../../../analysis/failover/phases.ts';
-import {
-  formatLatency,
-  formatThreeDigits,
-} from '../../../../graphics/scene/chart-kit/number-format.ts';
 import type { ComparedSystem } from '../../../../graphics/scene/compare/race.ts';
 import { ioComparisonCaveats, OFFERED_LOAD_CAVEAT } from '../../../../scenario/compare/caveats.ts';
 import { PUBLISHED_IO_RESULTS } from '../../../../scenario/compare/compare.ts';
 import { PAPER_LOAD_DEMO } from '../../../../scenario/compare/paper-load.ts';
 import { findPresetRun } from '../../../../scenario/preset-run.ts';
 import { engineHasRule } from '../../../../sim/aurora/settings/engine-version.ts';
-import { formatNumber } from '../../../../text/format.ts';
+import { formatNumber, formatThreeDigits } from '../../../../text/format.ts';
+import { formatLatency } from '../../../../text/time.ts';
 import { Button } from '../../../kit/button.tsx';
 import { useCommand, usePage, useRunSummary } from '../../../kit/hooks/page.ts';
 import { ButtonGroup, PanelNote } from '../frame/panel.tsx';

@@ -1,5 +1,5 @@
-import { formatClockTime } from '../../../../sim/aurora/narration/clock-text.ts';
 import type { Micros } from '../../../../sim/engine/time.ts';
+import { formatClockTime } from '../../../../text/time.ts';
 import { PanelNote } from './panel.tsx';
 
 interface PeriodNoteProps {

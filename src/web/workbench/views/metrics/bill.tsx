@@ -1,6 +1,5 @@
 import { useEffect, useRef, useState } from 'react';
 import { type CostEstimate, createCostEstimator } from '../../../../app/selectors/cost-estimate.ts';
-import { formatShortDuration } from '../../../../graphics/scene/drawing/quantity-text.ts';
 import {
   BILL_LINE_ITEMS,
   describeCostComparison,
@@ -10,8 +9,8 @@ import {
   describeSizing,
   formatInstanceClasses,
 } from '../../../../scenario/cost/instance-classes.ts';
-import { formatClockTime } from '../../../../sim/aurora/narration/clock-text.ts';
 import { formatNumber } from '../../../../text/format.ts';
+import { formatClockTime, formatShortDuration } from '../../../../text/time.ts';
 import { useAppState, usePage } from '../../../kit/hooks/page.ts';
 import { useThrottledSummary } from '../../hooks/use-throttled-summary.ts';
 import styles from './bill.module.css';

@@ -1,6 +1,6 @@
 import { timeForWritesUs } from '../../../../analysis/lab/write-rate.ts';
 import type { ViewAction } from '../../../../app/store/ui-state.ts';
-import { formatShortDuration } from '../../../../graphics/scene/drawing/quantity-text.ts';
+import { formatShortDuration } from '../../../../text/time.ts';
 import { usePage, useRunSummary } from '../../../kit/hooks/page.ts';
 
 /** About as many commits as it takes to see their usual time. */

@@ -9,11 +9,9 @@ import {
   findPatternEndNote,
   type MessagePattern,
 } from '../../../../analysis/spacetime/messages/message-patterns.ts';
-import {
-  formatTimestampMs,
-  spacetimeActorName,
-} from '../../../../graphics/scene/spacetime/message-text.ts';
+import { spacetimeActorName } from '../../../../graphics/scene/spacetime/message-text.ts';
 import type { AuroraEvent } from '../../../../sim/aurora/aurora-event.ts';
+import { formatMillis } from '../../../../text/time.ts';
 import { type PageServices, usePage } from '../../../kit/hooks/page.ts';
 import type { LaneCursor } from './keyboard-navigation.ts';
 import { useAccountFeed, useShowEntry } from './use-excerpt.ts';
@@ -65,7 +63,7 @@ export function useFindMessagePattern(
     const actorLabel = spacetimeActorName(player.view(), end.actor);
     onFound({
       cursor: { lane: end.actor, markId: end.mark },
-      text: `${pattern}: ${actorLabel} ${end.says}, at ${formatTimestampMs(found.timeUs)}.${suffix}`,
+      text: `${pattern}: ${actorLabel} ${end.says}, at ${formatMillis(found.timeUs, 3)}.${suffix}`,
       group: groupOfEvent(found, end.actor),
       eventCount: found.count,
     });

@@ -1,7 +1,7 @@
 import { useState, useSyncExternalStore } from 'react';
 import { touchedReplicas } from '../../../../analysis/metrics/featured-instances.ts';
 import { type Recap, recapRun } from '../../../../analysis/spacetime/excerpt/recap.ts';
-import { createMemo } from '../../../../graphics/scene/drawing/memo.ts';
+import { createMemo } from '../../../../base/memoize.ts';
 import { latestWord } from '../../../../scenario/acts/written-words.ts';
 import { usePage } from '../../../kit/hooks/page.ts';
 import { useAccountFeed } from './use-excerpt.ts';

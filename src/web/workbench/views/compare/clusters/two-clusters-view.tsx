@@ -15,6 +15,7 @@ import { mainAction, otherActions } from '../../../../../app/compare-view/race-c
 import { type BothClusters, TwoClustersReader } from '../../../../../app/compare-view/reader.ts';
 import { replicaPhase } from '../../../../../app/compare-view/replica-controls.ts';
 import type { ViewAction } from '../../../../../app/store/ui-state.ts';
+import { deepEqual } from '../../../../../base/json-values.ts';
 import { NARROW_VIEWS } from '../../../../../graphics/scene/compare/clusters/layout.ts';
 import type { TwoClustersTarget } from '../../../../../graphics/scene/compare/clusters/targets.ts';
 import { TwoClustersPainter } from '../../../../../graphics/scene/compare/clusters/two-clusters.ts';
@@ -23,7 +24,6 @@ import {
   type Picture,
   type Viewport,
 } from '../../../../../graphics/scene/drawing/picture.ts';
-import { isDeepEqual } from '../../../../../graphics/scene/drawing/same-items.ts';
 import { useAppState, usePage } from '../../../../kit/hooks/page.ts';
 import { useSandboxState } from '../../../../kit/hooks/sandbox.ts';
 import { useViewExport } from '../../../../kit/hooks/use-view-export.ts';
@@ -167,7 +167,7 @@ export function TwoClustersView({
           painter.frame(now.model, side ?? viewOf(now), displayIn(viewport)),
         );
       const [lags, cards] = [now ? cardLagsOf(now.model) : {}, cardLagStoreOf(player)];
-      if (!isDeepEqual(lags, cards.getState())) cards.setState(lags, true);
+      if (!deepEqual(lags, cards.getState())) cards.setState(lags, true);
       if (wordsOf(now) !== wordsOf(both)) refresh();
     };
     paint();

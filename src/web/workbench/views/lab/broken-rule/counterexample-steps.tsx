@@ -1,5 +1,5 @@
 import type { CounterexampleStep } from '../../../../../analysis/lab/broken-rule/counterexample.ts';
-import { formatClockTime } from '../../../../../sim/aurora/narration/clock-text.ts';
+import { formatClockTime } from '../../../../../text/time.ts';
 import { DataTable } from '../../frame/data-table.tsx';
 import styles from './counterexample-steps.module.css';
 import type { BrokenRuleState } from './use-broken-rule-experiment.ts';

@@ -13,7 +13,7 @@ import {
   type QuorumExperimentParams,
 } from '../../../../../analysis/lab/quorum/quorum-settings.ts';
 import { findQuorumRule, slotsForRule } from '../../../../../analysis/lab/rules/quorum-rule.ts';
-import { isDeepEqual } from '../../../../../graphics/scene/drawing/same-items.ts';
+import { deepEqual } from '../../../../../base/json-values.ts';
 import type { RuleRiskRow } from '../../../../../graphics/scene/lab/quorum-text.ts';
 import { useExperimentRunner } from '../../../hooks/use-experiment-runner.ts';
 import { useExperimentSettings } from '../use-experiment-settings.ts';
@@ -42,7 +42,7 @@ export function useQuorumExperiment(): QuorumExperimentState {
     () => failureTimesFromParams({ node, zone, down, repair }),
     [node, zone, down, repair],
   );
-  const isCurrent = isDeepEqual(state.setup, failures);
+  const isCurrent = deepEqual(state.setup, failures);
   useEffect(() => {
     if (isCurrent) return;
     const timer = setTimeout(() => runner.start(failures), DEBOUNCE_MS);

@@ -3,7 +3,6 @@ import {
   NUMERIC_SETTING_RANGES,
   runConditionsFor,
 } from '../../../../../analysis/lab/rules/rules-settings.ts';
-import { formatShortDuration } from '../../../../../graphics/scene/drawing/quantity-text.ts';
 import {
   chooseDurationMetric,
   type DurationMetric,
@@ -13,6 +12,7 @@ import {
   type DurationBarHitTarget,
 } from '../../../../../graphics/scene/lab/rules-picture.ts';
 import { formatCount } from '../../../../../text/format.ts';
+import { formatShortDuration } from '../../../../../text/time.ts';
 import { ExperimentChart } from '../experiment-chart.tsx';
 import type { ExperimentProps } from '../experiment-layout.tsx';
 import { ExperimentLayout, experimentStatusProps } from '../experiment-layout.tsx';

@@ -3,8 +3,8 @@ import { appliedActions } from '../../../../../analysis/account/actions/list-act
 import { replaySettings } from '../../../../../analysis/lab/replay-settings.ts';
 import { QUORUM_RULES } from '../../../../../analysis/lab/rules/quorum-rule.ts';
 import { MAX_COMPARED_RULES } from '../../../../../analysis/lab/rules/rules-settings.ts';
-import { formatShortDuration } from '../../../../../graphics/scene/drawing/quantity-text.ts';
 import { formatCount, formatNumber } from '../../../../../text/format.ts';
+import { formatShortDuration } from '../../../../../text/time.ts';
 import { Button } from '../../../../kit/button.tsx';
 import { ButtonGroup, CollapsibleSection } from '../../frame/panel.tsx';
 import { SelectField } from '../select-field.tsx';

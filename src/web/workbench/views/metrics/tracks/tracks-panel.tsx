@@ -1,7 +1,7 @@
 import type { Account } from '../../../../../analysis/account/account.ts';
 import { outagesOf } from '../../../../../analysis/metrics/periods.ts';
 import { runFiguresOf, summarizeWaits } from '../../../../../analysis/metrics/run-figures.ts';
-import { formatSpan } from '../../../../../text/span.ts';
+import { formatSpan } from '../../../../../text/time.ts';
 import { Button } from '../../../../kit/button.tsx';
 import { useCommand } from '../../../../kit/hooks/page.ts';
 import { useSandboxState } from '../../../../kit/hooks/sandbox.ts';

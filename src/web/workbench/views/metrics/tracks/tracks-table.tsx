@@ -10,9 +10,8 @@ import {
 } from '../../../../../analysis/metrics/moment.ts';
 import { describeRun } from '../../../../../analysis/metrics/tracks.ts';
 import { entryLabel } from '../../../../../app/sandbox/strip/strip-text.ts';
-import { formatClockTime } from '../../../../../sim/aurora/narration/clock-text.ts';
 import { formatCount } from '../../../../../text/format.ts';
-import { formatSpan } from '../../../../../text/span.ts';
+import { formatClockTime, formatSpan } from '../../../../../text/time.ts';
 import { DataTable } from '../../frame/data-table.tsx';
 import { ViewPlaceholder } from '../../frame/view-placeholder.tsx';
 import styles from './tracks.module.css';

@@ -6,11 +6,11 @@ import { describeMoment, readMoment } from '../../../../../analysis/metrics/mome
 import { buildTracks } from '../../../../../analysis/metrics/tracks.ts';
 import type { AxisDrawing } from '../../../../../app/sandbox/strip/shared-axis.ts';
 import { entryLabel } from '../../../../../app/sandbox/strip/strip-text.ts';
+import { memoize } from '../../../../../base/memoize.ts';
 import type { Viewport } from '../../../../../graphics/scene/drawing/picture.ts';
 import type { AxisMark } from '../../../../../graphics/scene/metrics/crossings.ts';
 import { minTracksHeightPx } from '../../../../../graphics/scene/metrics/layout.ts';
 import { renderTracks } from '../../../../../graphics/scene/metrics/tracks-picture.ts';
-import { memoize } from '../../../../../sim/engine/memoize.ts';
 import { useAppState, usePage } from '../../../../kit/hooks/page.ts';
 import { readableTime } from '../../../hooks/use-account.ts';
 import { useThrottledSummary } from '../../../hooks/use-throttled-summary.ts';

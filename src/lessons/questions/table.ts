@@ -17,7 +17,7 @@ export const OPTIONAL_QUESTIONS: readonly QuestionRow[] = [
   {
     name: 'writer',
     question: 'What if the writer crashes?',
-    answer: 'A replica is promoted. No commit is lost, but an unconfirmed write may be.',
+    answer: 'A replica is promoted. No commit is lost, but an unconfirmed write may be discarded.',
     icon: 'writer',
   },
   {

@@ -88,7 +88,7 @@ function assessOrders(record: OperationsRecord): Outcome {
   if (dropped + misreported > 0) {
     return {
       isResolved: false,
-      label: `${formatCount(dropped, 'order')} lost`,
+      label: `${formatCount(dropped, 'order')} missing`,
       headline: `${formatCount(dropped, 'checkout')} placed no order.`,
       detail: `Another ${formatNumber(misreported)} reported an error although the order was placed.`,
     };

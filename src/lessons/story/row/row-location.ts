@@ -91,7 +91,7 @@ export function locateLastWrittenRow(moment: QuestionMoment): WrittenRow | null 
 export const isSameRow = (a: RowKey, b: RowKey): boolean =>
   a.database === b.database && a.key === b.key;
 
-/** Returns the written rows, oldest first. A write that was lost with its writer has none. */
+/** Returns the written rows, oldest first. A write that a crash has discarded has none. */
 export function writtenRows(moment: QuestionMoment): readonly WrittenRow[] {
   const writes = pastRowWrites(moment);
   return writes

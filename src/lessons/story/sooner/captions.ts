@@ -72,7 +72,7 @@ function endingHeadline(word: string, { value, isConfirmed, obstacle }: Trial) {
       };
 }
 
-const whyLost = (value: string): Reason => ({
+const whyDiscarded = (value: string): Reason => ({
   detail: `It was only in the writer’s memory, so the row stays ${quoteWord(value)}. Drag the crash later.`,
   subject: {
     parts: ['machine:W'],
@@ -162,7 +162,7 @@ function reasonFor(moment: QuestionMoment, state: CrashState, trial: Trial): Rea
       subject: victimSubject(moment),
     };
   if (!hasOnlyDrops(state)) return withOwnFaults(moment, read.at.timeUs);
-  if (value !== wordAt(moment)) return afterDrops(moment, state, value) ?? whyLost(value);
+  if (value !== wordAt(moment)) return afterDrops(moment, state, value) ?? whyDiscarded(value);
   if (isConfirmed) return whyConfirmed(moment, state);
   return afterDrops(moment, state, value) ?? whyUnconfirmed(moment, state);
 }

@@ -33,7 +33,7 @@ export interface Baseline {
   readonly events: readonly AuroraEvent[];
   /** The times of its events. A crash between two of them finds the same state as one at the first. */
   readonly instantsUs: readonly Micros[];
-  /** When the row changes in the writer's memory. Before that, a crash has nothing to lose. */
+  /** When the row changes in the writer's memory. Before that, a crash has nothing to discard. */
   readonly changedUs: Micros;
   readonly sentUs: Micros;
   /** When the first storage node receives the redo. Until then, the reader can drop all of it. */

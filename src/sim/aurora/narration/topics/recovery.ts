@@ -107,7 +107,7 @@ export const RECOVERY_NARRATORS: NoteNarrators<RecoveryNote['type']> = {
     why:
       state === 'found'
         ? 'The client resolved the cluster endpoint again.'
-        : 'Its open transaction is lost. A commit that got no reply may or may not have succeeded.',
+        : 'Its open transaction rolls back. A commit that got no reply may or may not have succeeded.',
     rule: PUBLISHED_RULES.endpoint,
     refs: { instances: [endpoint] },
   }),

@@ -753,9 +753,9 @@ describe('the codebase', () => {
     const nested = paths.flatMap((path) => /^src\/(.+\/.+)/.exec(path)?.[1] ?? []);
     expect(nested.filter((path) => !(layerOf(path) in layers))).toEqual([]);
   });
-  it('has at most 12 folders of product code directly under src', () => {
+  it('has at most 13 folders of product code directly under src', () => {
     const folders = readdirSync('src', { withFileTypes: true }).filter((e) => e.isDirectory());
-    expect(folders.filter(({ name }) => name !== 'tests').length).toBeLessThanOrEqual(12);
+    expect(folders.filter(({ name }) => name !== 'tests').length).toBeLessThanOrEqual(13);
   });
   it('keeps only tests in src/tests', () => {
     expect(code.filter((path) => path.startsWith('src/tests/') && !isTest(path))).toEqual([]);

@@ -3,7 +3,7 @@ import type { FailoverPhase } from '../../sim/aurora/volume/control-views.ts';
 import { countIssuedLsns } from '../../status/components/issued-lsns.ts';
 import { findRestartingTarget } from '../../status/components/nodes.ts';
 import { isControlPlaneUp } from '../../status/components/services.ts';
-import { formatShortDuration } from '../../text/time.ts';
+import { formatDuration, formatShortDuration } from '../../text/time.ts';
 import type { Context } from './context.ts';
 import type { ServiceModel, Wordings } from './model.ts';
 
@@ -79,7 +79,7 @@ function restoredVolume({ restored }: ClusterView): ServiceModel | null {
   const { state, asOfUs, percent } = restored;
   const wordings =
     state === 'open'
-      ? [`Volume restored as of ${formatShortDuration(asOfUs)}`, 'restored']
+      ? [`Volume restored as of ${formatDuration(asOfUs)}`, 'restored']
       : [`Restoring a volume: ${percent}%`, `${percent}%`];
   return { id: 'restored', state: 'busy', wordings };
 }

@@ -1,7 +1,7 @@
 /** Words an outage of either database, and the state in which it leaves MySQL. */
 
 import { MYSQL_HEALING } from '../../../scenario/compare/counterpart.ts';
-import { type Micros } from '../../../sim/engine/time.ts';
+import type { Micros } from '../../../sim/engine/time.ts';
 import { formatList } from '../../../text/format.ts';
 import { formatSpan } from '../../../text/time.ts';
 import { type BothCaption, caption, detailOf, disksInUse, withDetail } from './caption.ts';

@@ -10,7 +10,7 @@ import type { ClientExperience } from './clients/experience.ts';
 import type { ClusterHistory } from './cluster/cluster-history.ts';
 import type { SqlResult } from './cluster/console-session.ts';
 import type { MachineStart } from './cluster/progress.ts';
-import type { MachineHistory, Period, ReplicaLag } from './machines/machine.ts';
+import type { MachineHistory, ReplicaLag } from './machines/machine.ts';
 
 /** One sentence of an entry, without its capital and its period. */
 export interface EntryClause {

@@ -97,7 +97,7 @@ export interface StepRun {
   readonly wordings: readonly string[];
   readonly atUs: Micros;
   /** The records or the page that it worked on. */
-  readonly lsns?: { readonly first: Lsn; readonly last: Lsn };
+  readonly lsns?: LsnRange;
   readonly page?: PageNo;
 }
 
@@ -144,11 +144,11 @@ export interface OpenedPage {
   /** True while a read waits for the disk to return `stored`. */
   readonly isLoading: boolean;
   /** The time that loading takes, which is known once the disk has started on it. */
-  readonly loading: { readonly fromUs: Micros; readonly toUs: Micros } | null;
+  readonly loading: TimeRange | null;
   /** The instance to which the reconstructed page is on its way. */
   readonly sentTo: string | null;
   /** The record that is being applied, and the time that this takes. */
-  readonly applying: { readonly lsn: Lsn; readonly fromUs: Micros; readonly toUs: Micros } | null;
+  readonly applying: (TimeRange & { readonly lsn: Lsn }) | null;
 }
 
 export interface PageLine {

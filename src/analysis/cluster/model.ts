@@ -25,7 +25,6 @@ import type {
   PageMerge,
   RowModel,
   StoredValue,
-  TimeSpan,
   ValueRecord,
   WordModel,
 } from './value-model.ts';
@@ -215,7 +214,7 @@ export interface NodeModel extends MachineModel {
   readonly diskNotice?: Note | undefined;
   readonly selection?: RowSelection | undefined;
   /** The LSNs that gossip is copying out of this log, or into it. */
-  readonly gossip?: { readonly first: Lsn; readonly last: Lsn } | undefined;
+  readonly gossip?: LsnRange | undefined;
   /** One mark per column, or null if the log is destroyed or unknown. */
   readonly marks: readonly RecordMark[] | null;
   /** The SCL to mark under the log, or null to mark none. */
@@ -229,7 +228,7 @@ export interface NodeModel extends MachineModel {
   readonly diskValue?: StoredValue | null | undefined;
   readonly builtValue?: BuiltValue | null;
   /** When the disk starts and ends writing the `queued` records. Null while it is busy with another job. */
-  readonly logWrite?: TimeSpan | null;
+  readonly logWrite?: TimeRange | null;
   /** The fraction copied so far, while the node is receiving a replacement segment. */
   readonly copied: number | null;
   readonly rebuild: Rebuild | null;
@@ -301,9 +300,7 @@ export interface LogColumn {
   readonly isSettled?: boolean;
 }
 
-export interface LogSpan {
-  readonly first: Lsn;
-  readonly last: Lsn;
+export interface LogSpan extends LsnRange {
   /** False if the span continues after the last column. */
   readonly isClosed: boolean;
   readonly name?: string;

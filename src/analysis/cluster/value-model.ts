@@ -50,11 +50,6 @@ export interface BuiltValue {
   readonly hasRedo: boolean;
 }
 
-export interface TimeSpan {
-  readonly fromUs: Micros;
-  readonly toUs: Micros;
-}
-
 export interface CarriedRecord {
   readonly lsn: Lsn;
   /** Undefined if the record changes another row of the page. */
@@ -67,13 +62,13 @@ export interface PageCopy {
   /** The record that is being applied, or null while the base page is read from disk. */
   readonly next: CarriedRecord | null;
   /** When that work starts and ends. Null while the disk is busy with another job. */
-  readonly span: TimeSpan | null;
+  readonly span: TimeRange | null;
 }
 
 /** The records that a node's disk is writing into the page, oldest first. */
 export interface PageMerge {
   readonly records: readonly CarriedRecord[];
-  readonly span: TimeSpan;
+  readonly span: TimeRange;
 }
 
 export interface MemoryValue {

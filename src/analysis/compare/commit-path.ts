@@ -2,21 +2,20 @@ import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 import type { WriteHop } from '../../sim/mysql/notes.ts';
 import type { AckedCommit } from '../writes/acked-commits.ts';
+import { countQuorumAcks } from '../writes/commit-timing.ts';
 import type { MysqlCommit } from './mysql-commits.ts';
 
 const MYSQL_LOGS = { redo: 'redo log', metadata: 'metadata', binlog: 'binlog' } as const;
 export type MysqlLog = (typeof MYSQL_LOGS)[keyof typeof MYSQL_LOGS];
 
 /** One interval of a commit's latency. Times are relative to when the commit was queued. */
-export interface CommitStep {
+export interface CommitStep extends TimeRange {
   readonly id: string;
   /**
    * On Aurora, a round trip is `counted` toward the write quorum, completes the `quorum`, or is
    * `late`. On MySQL, a step is a `hop` or the standby's `ack`. A `wait` transfers nothing.
    */
   readonly kind: 'counted' | 'quorum' | 'late' | 'hop' | 'ack' | 'wait';
-  readonly fromUs: Micros;
-  readonly toUs: Micros;
   /** The storage node of a round trip, or the destination of a hop. */
   readonly name: string;
   /** The log that a MySQL step writes. */
@@ -56,9 +55,7 @@ export function auroraCommitPath(
   nowUs = Number.POSITIVE_INFINITY,
 ): CommitPath {
   const quorumAfterUs = quorumUs === null ? waitedUs : quorumUs - queuedUs;
-  const counted =
-    acks.findIndex(({ completesQuorum }) => completesQuorum) + 1 ||
-    acks.filter(({ atUs }) => atUs - queuedUs <= quorumAfterUs).length;
+  const counted = countQuorumAcks({ acks, quorumUs: queuedUs + quorumAfterUs });
   const trips = acks.map(
     ({ segment, host, atUs, completesQuorum }, i): CommitStep => ({
       id: segment,
@@ -114,11 +111,8 @@ export function mysqlCommitPath(commit: MysqlCommit): MysqlCommitPath {
       };
     }),
   );
-  const wait = waitBetween(
-    0,
-    groupStartUs - queuedUs,
-    'MySQL, waiting for the previous group commit',
-  );
+  const waitText = 'MySQL, waiting for the previous group commit';
+  const wait = waitBetween(0, groupStartUs - queuedUs, waitText);
   const logs = {
     'redo log': logShare(steps, 'redo log'),
     metadata: logShare(steps, 'metadata'),

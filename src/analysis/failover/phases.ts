@@ -9,6 +9,7 @@ import { isInstanceId } from '../../sim/aurora/volume/topology.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import { comparePositions, type Micros, type Position } from '../../sim/engine/time.ts';
 import { formatSpan } from '../../text/time.ts';
+import { lengthOf } from '../events/period.ts';
 import { positionOf } from '../events/step.ts';
 
 export type PhaseKind =
@@ -30,13 +31,6 @@ export type PhaseKind =
   | 'copying'
   /** The copies have begun, and none of them can finish. */
   | 'stuck';
-
-export interface Period {
-  readonly fromUs: Micros;
-  /** The present, while it is open. */
-  readonly toUs: Micros;
-  readonly isOpen: boolean;
-}
 
 export interface Phase extends Period {
   readonly kind: PhaseKind;
@@ -198,13 +192,8 @@ export const isOfRepair = ({ kind }: Phase): boolean =>
   ['suspecting', 'copying', 'stuck'].includes(kind);
 
 /** Such as "noticing 6.6 s", or "restarting, 6.7 s so far". */
-export function describePhase({
-  kind,
-  fromUs,
-  toUs,
-  isOpen,
-  label,
-}: Period & Pick<Phase, 'kind' | 'label'>): string {
+export function describePhase(phase: Period & Pick<Phase, 'kind' | 'label'>): string {
+  const { kind, fromUs, toUs, isOpen, label } = phase;
   if (label) return label;
   if (fromUs === toUs) return PHASE_NAMES[kind];
   const length = formatSpan(toUs - fromUs);
@@ -235,7 +224,7 @@ export function describePhases(phases: readonly Phase[]): string {
       .join(', then ');
   const totals = rollups(
     phases,
-    (same) => sum(same, ({ fromUs, toUs }) => toUs - fromUs),
+    (same) => sum(same, lengthOf),
     ({ kind }) => kind,
   );
   const list =

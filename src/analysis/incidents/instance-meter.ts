@@ -1,4 +1,5 @@
 /** Measures the CloudWatch metrics of one instance, a second at a time. */
+
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { Instance } from '../../sim/aurora/instance/instance.ts';
 import type { QueryReply } from '../../sim/aurora/messages/messages.ts';
@@ -9,6 +10,7 @@ import { historyListLength } from '../../sim/aurora/writer/history-list.ts';
 import type { Lsn, SessionId } from '../../sim/database/ids.ts';
 import type { Statement } from '../../sim/database/statements/statement.ts';
 import { type Micros, millis, seconds } from '../../sim/engine/time.ts';
+import { WRITE_STATEMENT_KINDS } from '../writes/write-record.ts';
 import type { MetricName } from './cloudwatch-metrics.ts';
 
 export type MetricValues = Partial<Record<MetricName, number | null>>;
@@ -46,9 +48,6 @@ function totalsOf(instance: Instance, atUs: Micros) {
 
 /** A total starts again from zero when the instance recovers or changes its role. */
 const increase = (before: number, now: number): number => (now < before ? now : now - before);
-
-const isDml = (kind: Statement['kind']): boolean =>
-  kind === 'insert' || kind === 'update' || kind === 'delete';
 
 export class InstanceMeter {
   readonly #running = new Map<SessionId, { kind: Statement['kind']; startUs: Micros }>();
@@ -103,7 +102,8 @@ export class InstanceMeter {
     this.#running.delete(session);
     if (problem !== null) return;
     if (running.kind === 'select') this.#second.selects.add(atUs - running.startUs);
-    else if (isDml(running.kind)) this.#second.writes.add(atUs - running.startUs);
+    else if (WRITE_STATEMENT_KINDS.includes(running.kind))
+      this.#second.writes.add(atUs - running.startUs);
   }
 
   /** Returns the values of the second that ends at `atUs`, and starts the next one. */

@@ -1,4 +1,5 @@
 /** Commit times as the client sees them: from a write's first attempt until its answer. */
+
 import { greatest, range } from 'd3-array';
 import { memoize } from '../../base/memoize.ts';
 import { endOfInstant, type Micros } from '../../sim/engine/time.ts';
@@ -10,8 +11,8 @@ import {
   type WriteOutcome,
   wholeWaitUs,
 } from '../account/clients/experience.ts';
-import { countUntil, valueAt } from '../account/clients/series.ts';
-import { type Period, periodAt } from '../account/machines/machine.ts';
+import { sampleAt, valueAt } from '../account/clients/series.ts';
+import { periodAt } from '../account/machines/machine.ts';
 import { stopCauseAt } from '../account/stop-cause.ts';
 import { type Column, type PixelOf, toColumns } from './columns.ts';
 import { outagesOf } from './periods.ts';
@@ -105,7 +106,7 @@ export function readCommitTime(account: Account, us: Micros): CommitReading {
     return { kind: 'waiting', count, waitUs: us - sinceUs, cause };
   }
   if (outage) return { kind: 'stopped', cause };
-  const commit = commits.at(countUntil(commits, endOfInstant(us)) - 1);
+  const commit = sampleAt(commits, endOfInstant(us));
   const failures = (['failed', 'unknown'] as const).flatMap((kind) => {
     const last = lastEnded(waits[kind], us);
     return last && last.timeUs > (commit?.timeUs ?? -1) ? { kind, ...last } : [];

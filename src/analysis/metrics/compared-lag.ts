@@ -5,7 +5,7 @@ import type { LagsByReplica } from '../../sim/database/reads/replica-lag.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 import { formatSpan } from '../../text/time.ts';
 import type { Account } from '../account/account.ts';
-import { type Period, periodAt } from '../account/machines/machine.ts';
+import { periodAt } from '../account/machines/machine.ts';
 import type { MysqlAccount } from '../account/mysql/mysql-account.ts';
 import type { PixelOf } from './columns.ts';
 import { formatLag } from './moment.ts';

@@ -3,7 +3,6 @@ import { memoize } from '../../base/memoize.ts';
 import { type CopyCount, worstCount } from '../../status/cluster/group-copies.ts';
 import type { Account } from '../account/account.ts';
 import type { ClusterState } from '../account/cluster/cluster-state.ts';
-import type { Period } from '../account/machines/machine.ts';
 
 export interface CopiesStep extends Period {
   readonly count: CopyCount;

@@ -5,14 +5,9 @@ import type { Act } from '../../sim/aurora/intervention.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 import { MAX_FEW_INSTANCES } from '../../status/components/nodes.ts';
 import type { Account, AccountEntry } from '../account/account.ts';
+import { targetsOf } from '../account/actions/list-actions.ts';
 
 const MAX_FEATURED = 3;
-
-function namedIn(act: Act): readonly string[] {
-  if (act.op === 'sql') return [act.endpoint];
-  if (act.op === 'partition') return [...act.from, ...act.to];
-  return 'target' in act && act.target ? [act.target] : [];
-}
 
 const actsOf = ({ action }: AccountEntry): readonly Act[] =>
   action?.status === 'applied' ? action.interventions.map(({ act }) => act) : [];
@@ -23,7 +18,7 @@ export function touchedReplicas(account: Account, untilUs: Micros): readonly str
   // The reader may have added every replica, so only the newest counts.
   const addition = entries.findLast((entry) => actsOf(entry)[0]?.op === 'add-instance');
   const ids = entries.flatMap((entry) =>
-    entry === addition ? (entry.starts?.at(-1)?.machine ?? []) : actsOf(entry).flatMap(namedIn),
+    entry === addition ? (entry.starts?.at(-1)?.machine ?? []) : actsOf(entry).flatMap(targetsOf),
   );
   const isReplica = (id: string): boolean =>
     account.machines.some(

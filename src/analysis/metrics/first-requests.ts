@@ -1,12 +1,12 @@
 /** Finds the request that shows an action's result. The time axis widens it, and draws it as a bar. */
 
 import type { Micros, Position } from '../../sim/engine/time.ts';
+import { endOfInstant } from '../../sim/engine/time.ts';
 import { bareWord, quoteWord } from '../../text/word.ts';
 import type { Account, AccountEntry } from '../account/account.ts';
 import { type Commit, wholeWaitUs } from '../account/clients/experience.ts';
 import { isRed, piecesOf } from '../account/clients/pieces.ts';
-import { countUntil } from '../account/clients/series.ts';
-import type { Period } from '../account/machines/machine.ts';
+import { firstSentAfter, sampleAt } from '../account/clients/series.ts';
 import type { MysqlAccount } from '../account/mysql/mysql-account.ts';
 
 /** It lasts from its last attempt until its answer. While it is open, it has none. */
@@ -70,7 +70,7 @@ function uncommitted(
 }
 
 function ownCommit(account: Account, at: Position): FirstRequest | undefined {
-  const commit = account.commits.at(countUntil(account.commits, at) - 1);
+  const commit = sampleAt(account.commits, at);
   const isShown = commit?.timeUs === at.timeUs && !endsOutage(account, commit);
   return isShown ? committed(account, commit) : undefined;
 }
@@ -96,9 +96,7 @@ function ownRequest(account: Account, entry: AccountEntry): FirstRequest | undef
 
 function firstWriteFrom(account: Account, fromUs: Micros): FirstRequest | undefined {
   const { commits, waits } = account;
-  let index = commits.firstIndex(({ timeUs }) => timeUs > fromUs);
-  while ((commits.at(index)?.sentUs ?? fromUs) < fromUs) index++;
-  const commit = commits.at(index);
+  const commit = firstSentAfter(commits, endOfInstant(fromUs));
   if (commit)
     return endsOutage(account, commit)
       ? firstWriteFrom(account, commit.timeUs)

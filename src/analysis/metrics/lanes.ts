@@ -4,12 +4,7 @@ import { memoize } from '../../base/memoize.ts';
 import { MAX_FEW_NODES_PER_ZONE } from '../../status/components/nodes.ts';
 import { formatCount, formatList } from '../../text/format.ts';
 import type { Account } from '../account/account.ts';
-import {
-  type MachineHistory,
-  type MachineState,
-  type Period,
-  periodAt,
-} from '../account/machines/machine.ts';
+import { type MachineHistory, type MachineState, periodAt } from '../account/machines/machine.ts';
 import { isFeatured } from './featured-instances.ts';
 import { edgesOf, labelPeriods } from './periods.ts';
 

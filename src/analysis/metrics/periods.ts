@@ -3,7 +3,6 @@ import { memoize } from '../../base/memoize.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 import type { Account } from '../account/account.ts';
 import { isRed, type Piece, piecesOf } from '../account/clients/pieces.ts';
-import type { Period } from '../account/machines/machine.ts';
 
 /** Returns the times that the strip draws in red: writes had stopped, or none could have committed. */
 export const outagesOf = memoize(({ writes }: Pick<Account, 'writes'>): readonly Piece[] =>

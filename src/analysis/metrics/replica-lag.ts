@@ -7,7 +7,6 @@ import { oldestStartAt } from '../account/clients/bucket.ts';
 import {
   isRunningReplica,
   type MachineSpan,
-  type Period,
   periodAt,
   type ReplicaLag,
 } from '../account/machines/machine.ts';

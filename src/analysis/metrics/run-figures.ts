@@ -6,8 +6,10 @@ import { capitalize, formatNumber } from '../../text/format.ts';
 import { formatSpan } from '../../text/time.ts';
 import type { Account } from '../account/account.ts';
 import type { ReplicaLag } from '../account/machines/machine.ts';
+import { lengthOf } from '../events/period.ts';
 import { describePhases } from '../failover/phases.ts';
 import { describeFate } from '../wording/fate.ts';
+import { isUnsettled } from '../writes/write-fate.ts';
 import { findLongestWait, medianCommitUs, readCommitTime } from './commit-time.ts';
 import { copiesStepsOf } from './copies.ts';
 import { isFeatured, nameRest } from './featured-instances.ts';
@@ -39,7 +41,7 @@ function waitFigures(account: Account): readonly RunFigure[] {
 
 /** A client that got no answer never learns its write's fate, but storage settles it. */
 function labelUnanswered(fate: Account['unanswered'][number]): string {
-  if (['open', 'pending', 'undecided'].includes(fate.storage)) return 'Outcome unknown';
+  if (isUnsettled(fate)) return 'Outcome unknown';
   const { label } = describeFate(fate);
   return `Writes ${label === 'unconfirmed' ? 'kept, but ' : ''}${label}`;
 }
@@ -63,7 +65,7 @@ function readFigures({ reads }: Account): readonly RunFigure[] {
   const stops = reads.filter(
     ({ kind, count, isAbandoned }) => kind === 'stopped' && count === 0 && !isAbandoned,
   );
-  const length = formatSpan(sum(stops, ({ fromUs, toUs }) => toUs - fromUs));
+  const length = formatSpan(sum(stops, lengthOf));
   const last = stops.at(-1);
   return last ? [{ label: 'No reads for', value: length + (last.isOpen ? ' so far' : '') }] : [];
 }
@@ -71,7 +73,7 @@ function readFigures({ reads }: Account): readonly RunFigure[] {
 /** Says how long writes took, with the caveat that a failover's time needs. */
 export function summarizeWaits(account: Account): string {
   const stops = account.writes.filter(({ kind }) => kind === 'stopped');
-  const stop = greatest(stops, ({ fromUs, toUs }) => toUs - fromUs);
+  const stop = greatest(stops, lengthOf);
   if (stop) {
     const length = `${formatSpan(stop.toUs - stop.fromUs)}${stop.isOpen ? ' so far' : ''}`;
     const times = stops.length > 1 ? `${stops.length} times, at most ` : '';

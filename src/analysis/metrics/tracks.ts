@@ -8,7 +8,6 @@ import type { Micros } from '../../sim/engine/time.ts';
 import { formatSpan } from '../../text/time.ts';
 import type { Account } from '../account/account.ts';
 import type { Piece } from '../account/clients/pieces.ts';
-import type { Period } from '../account/machines/machine.ts';
 import { describePhase, PHASE_NAMES, phasesOf, withoutUnscaledTime } from '../failover/phases.ts';
 import type { PixelOf } from './columns.ts';
 import { buildCommitTrack, type CommitTrack } from './commit-time.ts';
@@ -18,8 +17,6 @@ import { TRACK_NAMES } from './moment.ts';
 import { outagesOf } from './periods.ts';
 import { buildLagTrack, type LagTrack } from './replica-lag.ts';
 import { runFiguresOf, summarizeWaits } from './run-figures.ts';
-
-export type { Period };
 
 export interface Tracks {
   /** Where the periods that are still open are drawn to. */

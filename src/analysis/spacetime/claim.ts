@@ -29,7 +29,7 @@ export interface SpacetimeClaim {
   /** What a copy missed or fetched, and a value that is among it. */
   readonly records?: { readonly count: number | 'pages'; readonly value: string | undefined };
   /** No write commits in this time. */
-  readonly stop?: { readonly fromUs: Micros; readonly toUs: Micros };
+  readonly stop?: TimeRange;
 }
 
 export interface Claimed {

@@ -15,6 +15,7 @@ interface RecordAck {
   /** The segment's letter within its group. */
   readonly member: string;
   readonly host: HostId;
+  readonly at: Position;
   readonly atUs: Micros;
   /** True if this ack completed the write quorum. */
   readonly completesQuorum: boolean;
@@ -34,7 +35,7 @@ export interface CommitTiming {
   readonly closedUs: Micros;
   readonly queuedUs: Micros;
   /** The acks in order of arrival, including those after the quorum. */
-  readonly acks: readonly (RecordAck & { readonly at: Position })[];
+  readonly acks: readonly RecordAck[];
   /** When the record reached a write quorum in its group. */
   readonly quorumUs: Micros | null;
   /** When the VDL reached the commit record. */
@@ -46,7 +47,7 @@ export interface CommitTiming {
 }
 
 function acksOf(later: readonly Milestone[], group: GroupId, quorum: Milestone | undefined) {
-  const acks: CommitTiming['acks'][number][] = [];
+  const acks: RecordAck[] = [];
   const quorumCount = quorum?.count ?? Infinity;
   for (const { note, count, timeUs, n } of later) {
     const place = note.type === 'acked' && parseSegmentId(note.segment);
@@ -92,6 +93,11 @@ export function timingOf(
     interruptedUs: returned ? null : (failure?.timeUs ?? null),
   };
 }
+
+/** Returns the number of acks that formed the quorum, or that have arrived so far. */
+export const countQuorumAcks = ({ acks, quorumUs }: Pick<CommitTiming, 'acks' | 'quorumUs'>) =>
+  acks.findIndex(({ completesQuorum }) => completesQuorum) + 1 ||
+  acks.filter(({ atUs }) => atUs <= (quorumUs ?? atUs)).length;
 
 /** Records are immutable, and the views ask for the same ones in every frame. */
 const timings = new WeakMap<IndexedWrite, CommitTiming | null>();

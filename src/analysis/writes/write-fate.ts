@@ -106,6 +106,10 @@ export const UNSENT_FATE: WriteFate = { client: 'waiting', storage: 'unlogged' }
 export const isKept = ({ storage }: WriteFate): boolean =>
   storage === 'durable' || storage === 'recovered';
 
+/** True if the write is in the log, and may yet be kept or not. */
+export const isUnsettled = ({ storage }: WriteFate): boolean =>
+  storage === 'open' || storage === 'pending' || storage === 'undecided';
+
 /** The only meaning of “lost”: the client was told that the write had committed, and it is gone. */
 export const isLost = (fate: WriteFate): boolean => fate.client === 'committed' && !isKept(fate);
 

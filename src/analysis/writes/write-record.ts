@@ -1,8 +1,10 @@
 /** One write: its statement, its transaction's progress, and what its client was told. */
+
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { QueryMessage, QueryReply } from '../../sim/aurora/messages/messages.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import { type SessionId, SYSTEM_TXN } from '../../sim/database/ids.ts';
+import { isDdlStatement } from '../../sim/database/statements/definition.ts';
 import type { Statement } from '../../sim/database/statements/statement.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import type { Micros } from '../../sim/engine/time.ts';
@@ -25,6 +27,11 @@ export interface WriteRecord extends WriteProgress {
 }
 
 export const WRITE_STATEMENT_KINDS: readonly Statement['kind'][] = ['insert', 'update', 'delete'];
+
+export const isWriteOrCommit = (statement: Statement): boolean =>
+  WRITE_STATEMENT_KINDS.includes(statement.kind) ||
+  statement.kind === 'commit' ||
+  isDdlStatement(statement);
 
 /**
  * Returns the record of a statement that arrives at an instance, before that event's notes. Extending a

@@ -1,6 +1,7 @@
 /** Turns a run's acts into the actions that a reader would count. */
 
 import { deepEqual } from '../../../base/json-values.ts';
+import { memoize } from '../../../base/memoize.ts';
 import { allActsOf, type MarkedAct } from '../../../scenario/acts/left-out.ts';
 import { writtenWords } from '../../../scenario/acts/written-words.ts';
 import { burstLengthUs, isBurst } from '../../../scenario/compare/burst.ts';
@@ -18,6 +19,13 @@ const MIN_FOLDED_TOGGLES = 6;
 /** True for an act that only sends a request, and leaves the machines as they are. */
 export const isRequest = ({ op }: Act): boolean =>
   op === 'sql' || op === 'write' || op === 'read' || op === 'records';
+
+/** Returns the machines and segments that an act names. */
+export function targetsOf(act: Act): readonly ActorId[] {
+  if (act.op === 'partition') return [...act.from, ...act.to];
+  if (act.op === 'sql') return [act.endpoint];
+  return 'target' in act && act.target !== null ? [act.target] : [];
+}
 
 /** True for a SELECT of one row in the form that the stepper generates. */
 function isGeneratedLookup(act: Act): boolean {
@@ -108,12 +116,8 @@ function statusOf(acts: readonly MarkedAct[]): RunAction['status'] {
   return order.find((status) => reasons.includes(status)) ?? 'inapplicable';
 }
 
-const cache = new WeakMap<Run, readonly RunAction[]>();
-
 /** Returns the run's actions in order, including those that are left out or still ahead. */
-export function listActions(run: Run): readonly RunAction[] {
-  const cached = cache.get(run);
-  if (cached) return cached;
+export const listActions = memoize((run: Run): readonly RunAction[] => {
   const all = withoutBookkeeping(allActsOf(run));
   const words = new Map(writtenWords(allActsOf(run)).map(({ update, word }) => [update, word]));
   const actions: RunAction[] = [];
@@ -129,9 +133,8 @@ export function listActions(run: Run): readonly RunAction[] {
     });
     start += interventions.length;
   }
-  cache.set(run, actions);
   return actions;
-}
+});
 
 /** Returns the actions that are not left out, and that begin by `untilUs`. */
 export const appliedActions = (run: Run, untilUs = Infinity): readonly RunAction[] =>

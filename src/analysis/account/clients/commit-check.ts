@@ -45,12 +45,8 @@ export class CommitCheck {
       if (groups) this.#check(groups, event, world, counter);
     }
     if (commitCount === 0) return;
-    this.#check(
-      [...this.#damaged, ...counter.exposedGroupsOfLast(commitCount)],
-      event,
-      world,
-      counter,
-    );
+    const exposed = counter.exposedGroupsOfLast(commitCount);
+    this.#check([...this.#damaged, ...exposed], event, world, counter);
   }
 
   resultAt(until: Position): Pick<WriteOutcomes, 'lost' | 'keepsCommits'> {

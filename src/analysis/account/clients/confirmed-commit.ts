@@ -23,14 +23,6 @@ export function confirmedCommit(event: AuroraEvent, writes: WriteIndex): Commit 
   const hasSteps = kind && (kind === 'commit' || WRITE_STATEMENT_KINDS.includes(kind));
   const sentUs = attempt?.sentUs ?? envelope.sentUs - value;
   const arrivalCount = hasSteps ? attempt.count : null;
-  return {
-    timeUs,
-    n,
-    value,
-    sentUs,
-    arrivalCount,
-    txn: commit.txn,
-    lsn: commit.lsn,
-    beganUs: sentUs,
-  };
+  const { txn, lsn } = commit;
+  return { timeUs, n, value, sentUs, arrivalCount, txn, lsn, beganUs: sentUs };
 }

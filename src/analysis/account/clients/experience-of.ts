@@ -5,7 +5,7 @@ import type { ClientExperience, Detour, ReadRoutes, Stretch, Success } from './e
 import type { Outage } from './outage-tracker.ts';
 import { divideByPace } from './pace.ts';
 import type { RequestLog } from './request-log.ts';
-import { countUntil, valueAt } from './series.ts';
+import { countUntil, takeUntil, valueAt } from './series.ts';
 
 /** If too few commits precede the first action, a slowdown must exceed the nominal wait by more. */
 const UNMEASURED_MARGIN = 1.3;
@@ -40,7 +40,7 @@ export function experienceOf(
     commits: series.commits.take(committed),
     unanswered,
     waits: log.waits.waitsUntil(until, log.heldLimitUs),
-    waitingCounts: series.waiting.take(countUntil(series.waiting, until)),
+    waitingCounts: takeUntil(series.waiting, until),
     outcomes: {
       committed,
       failed: countUntil(series.failed, until),
@@ -55,11 +55,10 @@ export function experienceOf(
 
 function routesOf({ hasDriver, series }: RequestLog, until: Position): ReadRoutes | null {
   if (!hasDriver) return null;
-  const { routedReads, failedReads, readTargets } = series;
   return {
-    answered: routedReads.take(countUntil(routedReads, until)),
-    failed: failedReads.take(countUntil(failedReads, until)),
-    targets: readTargets.take(countUntil(readTargets, until)),
+    answered: takeUntil(series.routedReads, until),
+    failed: takeUntil(series.failedReads, until),
+    targets: takeUntil(series.readTargets, until),
   };
 }
 

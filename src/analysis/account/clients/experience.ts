@@ -61,19 +61,14 @@ export interface ReadRoutes {
  * A time in which a replica answered no reads, and its clients sent them to the writer instead. Only
  * a workload without a driver does that.
  */
-export interface Detour {
+export interface Detour extends Period {
   readonly replica: string;
-  /** When the first unanswered read was sent, and when the writer first answered one instead. */
-  readonly fromUs: Micros;
+  /** When the writer first answered a read instead. The first unanswered one was sent at `fromUs`. */
   readonly movedUs: Micros;
-  readonly toUs: Micros;
-  readonly isOpen: boolean;
 }
 
 /** A span of time in which one kind of request fared alike. */
-export interface Stretch {
-  readonly fromUs: Micros;
-  readonly toUs: Micros;
+export interface Stretch extends Period {
   /**
    * `stopped` runs from the first request that waits until one succeeds. `few` has too few requests
    * to compare with the usual wait, and `none` has none.
@@ -86,8 +81,6 @@ export interface Stretch {
    * no other succeeded.
    */
   readonly medianWaitUs: Micros | null;
-  /** True if the stretch still lasts at the end of the account. */
-  readonly isOpen: boolean;
   /**
    * When the wait became an outage. Its cause precedes this time, but can follow `fromUs`, because a
    * fault also stops a write that is already in flight.

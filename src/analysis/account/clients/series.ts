@@ -20,3 +20,17 @@ export const countUntil = <T>(series: Series<T>, until: Position): number =>
 
 export const valueAt = <T>(series: Series<T>, until: Position): T | undefined =>
   series.at(countUntil(series, until) - 1)?.value;
+
+/** Returns the samples that were known at `until`. */
+export const takeUntil = <T extends Sample<unknown>>(series: AppendLog<T>, until: Position) =>
+  series.take(countUntil(series, until));
+
+export const sampleAt = <T extends Sample<unknown>>(series: AppendLog<T>, until: Position) =>
+  series.at(countUntil(series, until) - 1);
+
+/** Returns the first success after `at` whose request was not sent before it. */
+export function firstSentAfter<T extends Success>(successes: AppendLog<T>, at: Position) {
+  let index = countUntil(successes, at);
+  while ((successes.at(index)?.sentUs ?? Infinity) < at.timeUs) index++;
+  return successes.at(index);
+}

@@ -43,11 +43,9 @@ export class ClusterRecorder {
 
   /** Takes the world before its first event. */
   constructor(source: World | ClusterRecorder) {
-    this.#initial = source instanceof ClusterRecorder ? source.#initial : readClusterState(source);
-    this.#phases =
-      source instanceof ClusterRecorder
-        ? source.#phases
-        : startAuroraPhases(source.network.cluster.config);
+    const isCopy = source instanceof ClusterRecorder;
+    this.#initial = isCopy ? source.#initial : readClusterState(source);
+    this.#phases = isCopy ? source.#phases : startAuroraPhases(source.network.cluster.config);
   }
 
   get phases(): AuroraPhaseLog {

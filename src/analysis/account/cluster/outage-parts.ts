@@ -12,7 +12,7 @@ import {
   lacksQuorum,
 } from './cluster-state.ts';
 
-export interface OutagePart extends Pick<Stretch, 'fromUs' | 'toUs' | 'isOpen'> {
+export interface OutagePart extends Period {
   /** The condition with which it began. A dropped message leaves none. */
   readonly cause: Condition | 'drop' | 'new-members' | 'unknown';
   /** The one group that it waited for, if others had their quorum. */
@@ -87,14 +87,7 @@ export function divideOutage(
   states: readonly ClusterState[],
   history: ClusterHistory,
 ): readonly OutagePart[] {
-  type Growing = {
-    cause: Condition;
-    awaited: OutagePart['awaited'];
-    onset: Position;
-    states: ClusterState[];
-    fromUs: Micros;
-    toUs: Micros;
-  };
+  type Growing = Mutable<Omit<OutagePart, 'isOpen' | 'states'>> & { states: ClusterState[] };
   const parts = new Set<Growing>();
   let current: readonly Growing[] = [];
   for (const [k, state] of states.entries()) {

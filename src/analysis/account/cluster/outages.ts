@@ -1,4 +1,5 @@
 /** Matches each stop that clients experienced with the states of the cluster that explain it. */
+
 import {
   comparePositions,
   endOfInstant,
@@ -10,7 +11,7 @@ import { type Condition, findCondition } from '../../../status/cluster/condition
 import { withPhases } from '../../failover/phases.ts';
 import type { Stretch } from '../clients/experience.ts';
 import { WRITE_LIMIT_US } from '../clients/request-log.ts';
-import { countUntil, type Series } from '../clients/series.ts';
+import { type Series, sampleAt } from '../clients/series.ts';
 import type { ClusterHistory } from './cluster-history.ts';
 import { blocksAllWrites, type ClusterState, lacksWriter } from './cluster-state.ts';
 import {
@@ -110,7 +111,7 @@ export function explainOutages(
   const stops = writes.filter(({ kind }) => kind === 'stopped');
   return stops.map((stretch, k) => {
     const start = endOfInstant(stretch.fromUs);
-    const commitUs = commits.at(countUntil(commits, start) - 1)?.timeUs ?? 0;
+    const commitUs = sampleAt(commits, start)?.timeUs ?? 0;
     const found = findParts(stretch, Math.max(commitUs, stops[k - 1]?.toUs ?? 0), history).toSorted(
       (a, b) => a.fromUs - b.fromUs || comparePositions(a.onset, b.onset),
     );
@@ -124,7 +125,7 @@ export function explainOutages(
 }
 
 /** A time in which writes waited for a row that an idle transaction had locked. */
-export interface LockWait extends Pick<Stretch, 'fromUs' | 'toUs' | 'isOpen'> {
+export interface LockWait extends Period {
   readonly cause: Condition;
 }
 
@@ -160,6 +161,6 @@ export function withBlockedEnd(
   );
   const first = states[states.findLastIndex((each) => !blocksAllWrites(each)) + 1];
   if (!first) return stretch;
-  const commitUs = commits.at(countUntil(commits, end) - 1)?.timeUs ?? 0;
+  const commitUs = sampleAt(commits, end)?.timeUs ?? 0;
   return { ...stretch, blockedFromUs: Math.max(fromUs, first.at.timeUs, commitUs) };
 }

@@ -41,11 +41,8 @@ export function listAdditions(
     const state = history.findState(at, ({ instances }) => instances.some(isNew));
     const refusal = history.next('refused', act.az, at);
     const isRefused = !!refusal && (!state || refusal.at.timeUs < state.at.timeUs);
-    additions.push({
-      at,
-      instance: isRefused ? undefined : state?.instances.find(isNew)?.id,
-      isRefused,
-    });
+    const instance = isRefused ? undefined : state?.instances.find(isNew)?.id;
+    additions.push({ at, instance, isRefused });
   }
   return additions;
 }

@@ -3,13 +3,6 @@ import type { Micros } from '../../../sim/engine/time.ts';
 import type { ComponentStatus } from '../../../status/components/component-status.ts';
 import type { Bucket, Duration } from '../clients/bucket.ts';
 
-/** A span of simulated time. An open one still lasts at the end of the account. */
-export interface Period {
-  readonly fromUs: Micros;
-  readonly toUs: Micros;
-  readonly isOpen: boolean;
-}
-
 export interface MachineState {
   /** An old writer has been replaced, and may not have noticed. */
   readonly role: 'writer' | 'old writer' | 'replica' | 'storage';

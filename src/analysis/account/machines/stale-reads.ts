@@ -3,17 +3,13 @@
 import { greatest } from 'd3-array';
 import { memoize } from '../../../base/memoize.ts';
 import { OVERDUE_LAG_US } from '../../../sim/database/reads/replica-lag.ts';
-import { endOfInstant, type Micros } from '../../../sim/engine/time.ts';
+import { endOfInstant } from '../../../sim/engine/time.ts';
 import { formatSpan } from '../../../text/time.ts';
+import { lengthOf } from '../../events/period.ts';
 import type { ReadRoutes } from '../clients/experience.ts';
 import { countUntil } from '../clients/series.ts';
-import type { Period, ReplicaLag } from './machine.ts';
 
-interface Facts {
-  readonly replicas: readonly ReplicaLag[];
-  readonly readRoutes: ReadRoutes | null;
-  readonly untilUs: Micros;
-}
+type Facts = Pick<Account, 'replicas' | 'readRoutes' | 'untilUs'>;
 
 /** It begins when the oldest redo that the replica lacked became durable, so its length is the lag. */
 interface StalePeriod extends Period {
@@ -31,14 +27,9 @@ function hasAnswered({ answered }: ReadRoutes, { id, fromUs, toUs }: StalePeriod
 const listStalePeriods = memoize(({ replicas, readRoutes, untilUs }: Facts) =>
   replicas
     .flatMap(({ id, lags, behindSinceUs }): readonly StalePeriod[] => [
-      ...lags
-        .filter(({ max }) => max.value >= OVERDUE_LAG_US)
-        .map(({ max }) => ({
-          id,
-          fromUs: max.timeUs - max.value,
-          toUs: max.timeUs,
-          isOpen: false,
-        })),
+      ...lags.flatMap(({ max: { timeUs, value } }) =>
+        value >= OVERDUE_LAG_US ? { id, fromUs: timeUs - value, toUs: timeUs, isOpen: false } : [],
+      ),
       ...(behindSinceUs === null
         ? []
         : [{ id, fromUs: behindSinceUs, toUs: untilUs, isOpen: true }]),
@@ -54,10 +45,9 @@ export function describeStaleReads(facts: Facts, fromUs = 0, toUs = Infinity): s
   const periods = listStalePeriods(facts).filter(
     (each) => fromUs <= each.fromUs && each.fromUs < toUs,
   );
-  const lagOf = (period: StalePeriod): Micros => period.toUs - period.fromUs;
   const open = periods.filter(({ isOpen }) => isOpen);
-  const worst = greatest(open.length > 0 ? open : periods, lagOf);
+  const worst = greatest(open.length > 0 ? open : periods, lengthOf);
   if (!worst) return null;
-  const lag = formatSpan(lagOf(worst));
+  const lag = formatSpan(lengthOf(worst));
   return `${worst.id} ${worst.isOpen ? 'is' : 'fell'} ${lag} behind, and its reads were stale`;
 }

@@ -6,12 +6,12 @@ import type { Run } from '../../../scenario/run.ts';
 import type { AppendLog } from '../../../sim/engine/containers/append-log.ts';
 import { endOfInstant, type Micros, millis, type Position } from '../../../sim/engine/time.ts';
 import type { Caption } from '../../../text/caption.ts';
-import { type Failover, failoversAt, type Period, withPhases } from '../../failover/phases.ts';
+import { type Failover, failoversAt, withPhases } from '../../failover/phases.ts';
 import type { Account } from '../account.ts';
 import type { Stretch, Success } from '../clients/experience.ts';
 import { spansOf, stretchesOf } from '../clients/experience-of.ts';
 import { RECOVERED_FACTOR } from '../clients/pace.ts';
-import { countUntil } from '../clients/series.ts';
+import { sampleAt, takeUntil } from '../clients/series.ts';
 import { MYSQL_NOMINAL_WAIT_US, type MysqlClientRecorder } from './mysql-clients.ts';
 import { findCatchUp } from './replica-phrases.ts';
 import type { ReplicaHistory } from './replica-recorder.ts';
@@ -42,7 +42,7 @@ export interface MysqlAccount {
   /** Null until one has been added. */
   readonly replica: ReplicaHistory | null;
   /** When the new replica applied the writes that came during its copy. */
-  readonly catchUp: Pick<Stretch, 'fromUs' | 'toUs'> | null;
+  readonly catchUp: TimeRange | null;
   /** By the key of the entry. An entry that is left out, or still ahead, has none. */
   readonly phrases: ReadonlyMap<string, MysqlPhrase>;
   /** While an action is left out, the account of the run that has it. */
@@ -73,7 +73,7 @@ export function mysqlAccountOf(
     ...series.timeouts.slice(0).filter(({ value }) => value === 'primary'),
   ];
   const failover = writes.find((each) => each.kind === 'stopped' && includesAny(each, failovers));
-  const committed = series.committedLsns.take(countUntil(series.committedLsns, until));
+  const committed = takeUntil(series.committedLsns, until);
   const history = clients.replica.upTo(until, committed);
   const replica = history && { replica: history, committed, untilUs };
   const isFarBehind = aurora.untilUs - untilUs > USUAL_GAP_US;
@@ -89,7 +89,7 @@ export function mysqlAccountOf(
     isFarBehind,
     writes,
     failovers: failoversAt(clients.phases, until),
-    commits: series.commits.take(countUntil(series.commits, until)),
+    commits: takeUntil(series.commits, until),
     replica: history,
     catchUp: replica && findCatchUp(replica),
     phrases: new Map(phrases),
@@ -100,7 +100,7 @@ const includesAny = ({ fromUs, toUs }: Period, positions: readonly Position[]): 
   positions.some(({ timeUs }) => fromUs < timeUs && timeUs <= toUs);
 
 /** Each lasts until its last writes have committed, so that their waits do not color the time after it. */
-const burstsOf = ({ interventions }: Run): readonly Pick<Stretch, 'fromUs' | 'toUs'>[] =>
+const burstsOf = ({ interventions }: Run): readonly TimeRange[] =>
   interventions.flatMap(({ act, at: { timeUs } }) =>
     isBurst(act) ? { fromUs: timeUs, toUs: timeUs + burstLengthUs(act) + BURST_TAIL_US } : [],
   );
@@ -111,7 +111,7 @@ const burstsOf = ({ interventions }: Run): readonly Pick<Stretch, 'fromUs' | 'to
  */
 const withoutQueueing = (
   stretches: readonly Stretch[],
-  bursts: ReturnType<typeof burstsOf>,
+  bursts: readonly TimeRange[],
 ): readonly Stretch[] =>
   stretches.map((each) => {
     const burst = bursts.find(({ fromUs, toUs }) => fromUs <= each.fromUs && each.fromUs < toUs);
@@ -142,9 +142,7 @@ function writesOf(
   const failovers = failoversAt(phases, until);
   return stretchesOf(series.commits, spans, MYSQL_NOMINAL_WAIT_US, until).map((stretch) => {
     const { kind, fromUs, toUs, isOpen } = stretch;
-    const blockage = series.blockages.at(
-      countUntil(series.blockages, isOpen ? until : { timeUs: toUs, n: 0 }) - 1,
-    );
+    const blockage = sampleAt(series.blockages, isOpen ? until : { timeUs: toUs, n: 0 });
     if (kind === 'stopped') {
       const blockedUs = blockage?.value ? toUs : (blockage?.timeUs ?? 0);
       return withCaveat(series, withPhases(stretch, failovers, blockedUs));

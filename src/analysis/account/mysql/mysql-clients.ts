@@ -127,10 +127,8 @@ export class MysqlClientRecorder {
   #readState(event: BaselineEvent, state: MysqlState): void {
     const { series } = this;
     const { isStopped, active, down, binlog, isCheckpointDue } = state;
-    const {
-      notes,
-      envelope: { message },
-    } = event;
+    const { notes, envelope } = event;
+    const { message } = envelope;
     const primary = active ?? this.#primary;
     this.#primary = primary;
     if (notes.some(({ type }) => type === 'recovered'))
@@ -144,11 +142,8 @@ export class MysqlClientRecorder {
   #setStopped(at: Position, isStopped: boolean): void {
     const { series } = this;
     if (isStopped === Boolean(series.blockages.last?.value)) return;
-    series.blockages = withSample(
-      series.blockages,
-      at,
-      isStopped ? (series.crashes.last ?? at) : null,
-    );
+    const cause = isStopped ? (series.crashes.last ?? at) : null;
+    series.blockages = withSample(series.blockages, at, cause);
     const graceUs = GRACE_WAITS * MYSQL_NOMINAL_WAIT_US;
     this.writes.setBlockage(at, isStopped ? { sinceUs: at.timeUs, graceUs } : null);
   }
@@ -181,7 +176,7 @@ export class MysqlClientRecorder {
     const { timeUs, n, envelope } = event;
     const query = this.#queries.get(envelope.to);
     if (!query) return;
-    const { statement, session, sentUs } = query;
+    const { statement, sentUs } = query;
     const { series, writes } = this;
     const commit = reply?.result ? this.#returned.get(reply.session) : undefined;
     const outcome = commit ? 'committed' : uncommittedOutcome(reply);
@@ -192,13 +187,7 @@ export class MysqlClientRecorder {
       writes.fail(event, sentUs, true);
     writes.setWaits(event, envelope.to, []);
     if (!isApplicationClient(envelope.to) && !reply?.refused)
-      series.answers = withSample(series.answers, event, {
-        statement,
-        session,
-        sentUs,
-        outcome,
-        lsn: commit?.lsn,
-      });
+      series.answers = withSample(series.answers, event, { ...query, outcome, lsn: commit?.lsn });
   }
 }
 

@@ -4,13 +4,14 @@ import { pairedReplicaOf } from '../../../scenario/compare/fair-faults.ts';
 import type { Run } from '../../../scenario/run.ts';
 import type { Intervention } from '../../../sim/aurora/intervention.ts';
 import type { Lsn } from '../../../sim/database/ids.ts';
-import { type Micros, millis } from '../../../sim/engine/time.ts';
+import { endOfInstant, type Micros, millis } from '../../../sim/engine/time.ts';
 import type { BaselineAct } from '../../../sim/mysql/act.ts';
 import { copyDurationUs } from '../../../sim/mysql/replica/copy.ts';
 import { isReplicaActor, REPLICA_IDS } from '../../../sim/mysql/topology.ts';
 import { formatCount } from '../../../text/format.ts';
 import { formatSpan } from '../../../text/time.ts';
 import type { Series } from '../clients/series.ts';
+import { valueAt } from '../clients/series.ts';
 import { firstLacked, type ReplicaHistory, type ReplicaStatus } from './replica-recorder.ts';
 
 export interface ReplicaFacts {
@@ -92,32 +93,28 @@ function caughtUpUs(
   { replica: { applied, statuses }, committed }: ReplicaFacts,
   us: Micros,
 ): Micros | undefined {
-  const lsn = committed.at(committed.firstIndex(({ timeUs }) => timeUs > us) - 1)?.value ?? 0;
-  const status = statuses.at(statuses.firstIndex(({ timeUs }) => timeUs > us) - 1)?.value;
+  const lsn = valueAt(committed, endOfInstant(us)) ?? 0;
+  const status = valueAt(statuses, endOfInstant(us));
   if (lsn <= (status?.copyLsn ?? 0)) return us;
   const doneUs = applied.at(applied.firstIndex(({ value }) => value.lsn >= lsn))?.timeUs;
   return doneUs === undefined ? undefined : Math.max(us, doneUs);
 }
 
 /** Returns the time in which a new replica applied the writes that came during its copy. */
-export function findCatchUp(facts: ReplicaFacts): { fromUs: Micros; toUs: Micros } | null {
+export function findCatchUp(facts: ReplicaFacts): TimeRange | null {
   const fromUs = findStatus(facts.replica, 0, ({ state }) => state === 'open')?.timeUs;
   return fromUs === undefined ? null : { fromUs, toUs: caughtUpUs(facts, fromUs) ?? facts.untilUs };
 }
 
 function describeReturn(facts: ReplicaFacts, fromUs: Micros): string {
   const { replica } = facts;
-  const end = findStatus(
-    replica,
-    fromUs + 1,
-    ({ state }) => state !== 'launching' && state !== 'recovering',
-  );
-  const { statuses } = replica;
-  const now = statuses.at(statuses.firstIndex(({ timeUs }) => timeUs > fromUs) - 1)?.value;
+  const hasStarted = ({ state }: ReplicaStatus) => state !== 'launching' && state !== 'recovering';
+  const end = findStatus(replica, fromUs + 1, hasStarted);
+  const now = valueAt(replica.statuses, endOfInstant(fromUs));
   if (now?.state === 'down') return 'its replica stayed down';
   if (now?.isBlocked) return 'its replica still lacks a disk';
-  if (now?.state === 'copying') return 'its replica went on with its copy';
-  const open = now?.state === 'open' ? { timeUs: fromUs, value: now } : end;
+  const open =
+    now?.state === 'open' || now?.state === 'copying' ? { timeUs: fromUs, value: now } : end;
   if (!open) return 'its replica is still starting';
   if (open.value.state === 'down') return 'its replica went down before it opened';
   if (open.value.state === 'copying') return 'its replica went on with its copy';

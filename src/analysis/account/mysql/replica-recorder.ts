@@ -1,4 +1,5 @@
 /** Records how far MySQL's read replica has got: its start, its copy, and each commit that it applies. */
+
 import type { Lsn } from '../../../sim/database/ids.ts';
 import { OVERDUE_LAG_US } from '../../../sim/database/reads/replica-lag.ts';
 import { AppendLog } from '../../../sim/engine/containers/append-log.ts';
@@ -6,7 +7,7 @@ import type { Micros, Position } from '../../../sim/engine/time.ts';
 import type { BaselineEvent } from '../../../sim/mysql/baseline-event.ts';
 import type { BinlogEntry } from '../../../sim/mysql/binlog/entry.ts';
 import type { ReplicaView } from '../../../sim/mysql/replica-view.ts';
-import { countUntil, type Series, withSample } from '../clients/series.ts';
+import { type Series, takeUntil, withSample } from '../clients/series.ts';
 import { ThinnedSeries } from '../clients/thinned-series.ts';
 import type { ReplicaLag } from '../machines/machine.ts';
 
@@ -68,10 +69,8 @@ export class ReplicaRecorder {
   }
 
   #oldestReceivedUs(afterLsn: Lsn): Micros {
-    return (
-      this.#received.at(this.#received.firstIndex(({ lsn }) => lsn > afterLsn))?.committedUs ??
-      Infinity
-    );
+    const index = this.#received.firstIndex(({ lsn }) => lsn > afterLsn);
+    return this.#received.at(index)?.committedUs ?? Infinity;
   }
 
   #receive(entries: readonly BinlogEntry[]): void {
@@ -81,9 +80,9 @@ export class ReplicaRecorder {
 
   /** `committed` has the LSNs of the primary's commits. Returns null before the replica's launch. */
   upTo(until: Position, committed: Series<Lsn>): ReplicaHistory | null {
-    const statuses = this.#statuses.take(countUntil(this.#statuses, until));
+    const statuses = takeUntil(this.#statuses, until);
     if (statuses.length === 0) return null;
-    const applied = this.#applied.take(countUntil(this.#applied, until));
+    const applied = takeUntil(this.#applied, until);
     const lackedUs = Math.min(
       this.#oldestReceivedUs(latestLsn({ statuses, applied })),
       committed.at(firstLacked({ statuses, applied }, committed))?.timeUs ?? Infinity,

@@ -5,7 +5,6 @@ import { hasEqualWaits, UNEQUAL_TIMERS_CAVEAT } from '../../../scenario/compare/
 import { comparedActOf } from '../../../scenario/compare/fair-faults.ts';
 import type { Run } from '../../../scenario/run.ts';
 import type { Intervention } from '../../../sim/aurora/intervention.ts';
-import { isDdlStatement } from '../../../sim/database/statements/definition.ts';
 import type { Statement } from '../../../sim/database/statements/statement.ts';
 import {
   comparePositions,
@@ -19,6 +18,7 @@ import { isReplicaActor, locateActor } from '../../../sim/mysql/topology.ts';
 import { formatSpan } from '../../../text/time.ts';
 import { findVerdict, type MysqlVerdict } from '../../failover/mysql-verdict.ts';
 import { describePhases } from '../../failover/phases.ts';
+import { isWriteOrCommit } from '../../writes/write-record.ts';
 import type { Account, AccountEntry } from '../account.ts';
 import type { Stretch } from '../clients/experience.ts';
 import { countUntil, valueAt } from '../clients/series.ts';
@@ -263,10 +263,8 @@ const VERDICTS: Readonly<Record<MysqlVerdict, string>> = {
 /** Returns null for a statement that changes no data, and until a recovery has decided. */
 function describeVerdict({ series, untilUs }: Facts, lost: MysqlAnswer, lostUs: Micros) {
   const { statement, session, sentUs } = lost;
-  const isWrite =
-    ['insert', 'update', 'delete', 'commit'].includes(statement.kind) || isDdlStatement(statement);
   const recovery = series.recoveries.at(countUntil(series.recoveries, endOfInstant(lostUs)));
-  if (!isWrite || !recovery || recovery.timeUs > untilUs) return null;
+  if (!isWriteOrCommit(statement) || !recovery || recovery.timeUs > untilUs) return null;
   const next = series.answers
     .slice(countUntil(series.answers, endOfInstant(lostUs)))
     .find(({ value }) => value.session === session);

@@ -25,6 +25,7 @@ import {
   type NodeOrInstanceView,
 } from '../../../status/components/nodes.ts';
 import { isControlPlaneUp } from '../../../status/components/services.ts';
+import { targetsOf } from '../actions/list-actions.ts';
 
 export interface ClusterState {
   readonly view: ClusterView;
@@ -34,12 +35,6 @@ export interface ClusterState {
 
 /** In increasing order. A restart of a running machine is `partial` if it ends another fault. */
 export const EFFECT = { noTarget: 0, none: 1, partial: 2, full: 3 } as const;
-
-export function targetsOf(act: Act): readonly ActorId[] {
-  if (act.op === 'partition') return [...act.from, ...act.to];
-  if (act.op === 'sql') return [act.endpoint];
-  return 'target' in act && act.target !== null ? [act.target] : [];
-}
 
 function exists(view: ClusterView, id: ActorId): boolean {
   if (id === RESTORED_INSTANCE_ID) return view.restored !== null;

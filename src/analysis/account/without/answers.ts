@@ -38,13 +38,10 @@ export const compareAnswers: Comparison = (account, original) => {
     const [[does], [, did]] = [describeAnswer(now), describeAnswer(before)];
     if (isSameKind(now, before) && deepEqual(now?.rows, before?.rows)) continue;
     const name = shortNameOf(entry, account);
-    return isSameKind(now, before)
-      ? {
-          id: 'answer',
-          clause: `${name} returns different values`,
-          evidence: `it ${does} either way`,
-        }
-      : { id: 'answer', clause: `${name} ${does}`, evidence: `with it, ${name} ${did}` };
+    const [clause, evidence] = isSameKind(now, before)
+      ? [`${name} returns different values`, `it ${does} either way`]
+      : [`${name} ${does}`, `with it, ${name} ${did}`];
+    return { id: 'answer', clause, evidence };
   }
   return null;
 };

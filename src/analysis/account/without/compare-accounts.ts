@@ -48,11 +48,8 @@ export function compareAccounts(account: Account, original: Account): Caption {
       detail: 'The two runs are the same up to that action.',
       claim: {},
     };
-  const [first = describeSameness(account, original, sinceUs), second] = findDifferences(
-    account,
-    original,
-    sinceUs,
-  );
+  const runs = [account, original, sinceUs] as const;
+  const [first = describeSameness(...runs), second] = findDifferences(...runs);
   const remark =
     describeNewRole(account, original) ??
     (second && `without it, ${second.aside ?? second.clause}`);

@@ -24,11 +24,8 @@ export const compareDetours: Comparison = (account, original, sinceUs) => {
     reads.some(({ kind, detours, toUs }) => kind === 'stopped' && !detours && toUs > sinceUs),
   );
   if (fails || !canCompareReads(account, original, sinceUs)) return null;
-  return now.length > 0
-    ? { id: 'reads-move', clause: 'reads move to the writer', evidence: describeSilence(now) }
-    : {
-        id: 'reads-stay',
-        clause: 'reads do not move to the writer',
-        evidence: `with it, ${describeSilence(before)}`,
-      };
+  if (now.length > 0)
+    return { id: 'reads-move', clause: 'reads move to the writer', evidence: describeSilence(now) };
+  const evidence = `with it, ${describeSilence(before)}`;
+  return { id: 'reads-stay', clause: 'reads do not move to the writer', evidence };
 };

@@ -5,6 +5,7 @@ import { deepEqual } from '../../../base/json-values.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import { formatCount, formatNumber, spellCount } from '../../../text/format.ts';
 import { formatSpan } from '../../../text/time.ts';
+import { lengthOf } from '../../events/period.ts';
 import type { Account } from '../account.ts';
 import type { Stretch } from '../clients/experience.ts';
 import { describeLost } from '../words/losses.ts';
@@ -23,7 +24,6 @@ type Lanes = Pick<Account, 'writes' | 'reads'>;
 type LaneComparison = (now: Lanes, before: Lanes, sinceUs: Micros) => Finding | null;
 
 const ratioOf = (a: number, b: number): number => Math.max(a, b) / Math.min(a, b);
-const lengthUs = ({ fromUs, toUs }: Stretch): Micros => toUs - fromUs;
 const since = (stretches: readonly Stretch[], us: Micros) =>
   stretches.filter(({ toUs }) => toUs > us);
 
@@ -31,13 +31,11 @@ const since = (stretches: readonly Stretch[], us: Micros) =>
 function outagesOf(stretches: readonly Stretch[], sinceUs: Micros) {
   const all = stretches.filter(({ kind }) => kind === 'stopped');
   const later = since(all, sinceUs);
-  const totalUs = sum(later, lengthUs);
+  const totalUs = sum(later, lengthOf);
   const last = later.at(-1);
   const hasEnded = !last?.isOpen && !last?.isAbandoned;
-  const caveat = greatest(
-    later.filter((each) => each.caveat),
-    lengthUs,
-  )?.caveat;
+  const qualified = later.filter((each) => each.caveat);
+  const caveat = greatest(qualified, lengthOf)?.caveat;
   const text = `${formatSpan(totalUs)}${later.length > 1 ? ' in all' : ''}`;
   return {
     count: later.length,
@@ -114,7 +112,7 @@ function comparableWaits(account: Lanes, original: Lanes, sinceUs: Micros) {
   return judged(account).flatMap((now) =>
     others.flatMap((before) => {
       const sharedUs = Math.min(now.toUs, before.toUs) - Math.max(now.fromUs, before.fromUs);
-      if (2 * sharedUs <= Math.min(lengthUs(now), lengthUs(before))) return [];
+      if (2 * sharedUs <= Math.min(lengthOf(now), lengthOf(before))) return [];
       const [nowUs, beforeUs] = [now.medianWaitUs ?? 0, before.medianWaitUs ?? 0];
       return { now, before, sharedUs, isFaster: nowUs < beforeUs, ratio: ratioOf(nowUs, beforeUs) };
     }),

@@ -2,6 +2,7 @@
  * Takes an action out of a run. Both runs are simulated side by side, and a later act goes too if it
  * has less effect than it had in the original. An act keeps its machine, whatever role that now has.
  */
+
 import { type MarkedAct, withMarkedActs } from '../../../scenario/acts/left-out.ts';
 import type { Run } from '../../../scenario/run.ts';
 import type { Act, Intervention } from '../../../sim/aurora/intervention.ts';
@@ -10,7 +11,8 @@ import type { World } from '../../../sim/aurora/view/view-actors.ts';
 import type { ActorId } from '../../../sim/engine/effect.ts';
 import type { Position } from '../../../sim/engine/time.ts';
 import { findInstanceView } from '../../../status/components/nodes.ts';
-import { type ClusterState, EFFECT, effectOf, isOpposite, targetsOf } from './act-effect.ts';
+import { targetsOf } from '../actions/list-actions.ts';
+import { type ClusterState, EFFECT, effectOf, isOpposite } from './act-effect.ts';
 
 const EVENTS_PER_YIELD = 128;
 

@@ -223,24 +223,16 @@ const isGrowthCutShort = ({ act, acts, at, to }: PastAction, facts: Facts): bool
 /** Words the progress of a request that the cluster finishes later. */
 function describeTask(action: PastAction, facts: Facts): string | null {
   const [{ act, acts, machine, at, to }, { history }] = [action, facts];
-  const progress = (
-    kind: MilestoneKind,
-    subject: string,
-    done: string,
-    pending: string,
-  ): string => {
+  const progress = (kind: MilestoneKind, subject: string, done: string, pending: string) => {
     const [end, refusal] = [history.next(kind, subject, at), history.next('refused', subject, at)];
     if (refusal && isBefore(refusal.at, end?.at ?? to)) return REFUSED;
     return end ? `${done} after ${spanBetween(at, end.at)}` : pending;
   };
   switch (act.op) {
-    case 'corrupt':
-      return progress(
-        'page-repaired',
-        `${act.target} ${act.page}`,
-        'repaired from a peer',
-        'no repair so far',
-      );
+    case 'corrupt': {
+      const page = `${act.target} ${act.page}`;
+      return progress('page-repaired', page, 'repaired from a peer', 'no repair so far');
+    }
     case 'patch':
       return progress('patched', isInstanceId(machine) ? machine : '', 'done', 'not finished');
     case 'grow':

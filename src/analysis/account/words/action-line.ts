@@ -166,17 +166,12 @@ function nodeBackLine(
 ): Line {
   const isZone = 'az' in act;
   const { history } = facts;
-  const [back, count] = [
-    describeStart(node, at, history),
-    countClause(state, isZone ? '' : node, 'up'),
-  ];
+  const back = describeStart(node, at, history);
+  const count = countClause(state, isZone ? '' : node, 'up');
   if (state.spares.includes(node)) return line('normal', `${back.text}, as a spare`);
+  const isEmpty = state.groups.some(({ destroyed }) => destroyed.includes(node));
   if (state.groups.some(({ missing }) => missing.includes(node)))
-    return line(
-      'normal',
-      `${back.text}, but ${state.groups.some(({ destroyed }) => destroyed.includes(node)) ? 'empty' : 'out of reach'}`,
-      count,
-    );
+    return line('normal', `${back.text}, but ${isEmpty ? 'empty' : 'out of reach'}`, count);
   const outage = outageAt(facts, state.at);
   if (outage && holdsWrites(state)) return line('normal', count, describeWait(state));
   if (outage && holdsWrites(history.stateBefore(state.at)))
@@ -233,11 +228,8 @@ function duringOutageLine(
   if (endsIt && !isFault(act)) return line('normal', effect, describeResumption(outage, at));
   // A count below the quorum already says that writes wait.
   const isEvident = !hasQuorum(after) && copiesGained(action) < 0 && after.groups.length === 1;
-  return line(
-    'normal',
-    effect,
-    !isEvident && (describeReadiness(outage, after) ?? describeWait(after)),
-  );
+  const wait = !isEvident && (describeReadiness(outage, after) ?? describeWait(after));
+  return line('normal', effect, wait);
 }
 
 /** A planned failover can be so quick here that no write notices it. */
@@ -279,12 +271,8 @@ function laterLine(action: PastAction, facts: Facts, effect: Clause | null): Lin
     const isFailover = causeKey(added) === 'writer' && end.writer !== before.writer;
     const figure = `${cause}, for ${spanBetween(at, end.at)}`;
     const isOver = !blocksAllWrites(end);
-    return line(
-      'normal',
-      figure,
-      isFailover && failoverCaveat(facts),
-      isOver && 'no write was held up',
-    );
+    const caveat = isFailover && failoverCaveat(facts);
+    return line('normal', figure, caveat, isOver && 'no write was held up');
   }
   return line(
     blocksAllWrites(after) ? 'stopped' : 'normal',

@@ -69,12 +69,8 @@ function instanceEntries(facts: Facts): readonly TopicalEntry[] {
     if (kind === 'down') down.add(subject);
     if (kind === 'opened') {
       writer = subject;
-      return withLoss(
-        recoveryEntry(milestone, previous, facts),
-        findLossStart(at, facts),
-        at,
-        facts,
-      );
+      const entry = recoveryEntry(milestone, previous, facts);
+      return withLoss(entry, findLossStart(at, facts), at, facts);
     }
     if (kind === 'fell-behind')
       return entryOf('lag', milestone, {

@@ -4,13 +4,14 @@ import { sum } from 'd3-array';
 import type { Position } from '../../../sim/engine/time.ts';
 import { type Condition, findCondition } from '../../../status/cluster/condition.ts';
 import { formatSpan } from '../../../text/time.ts';
+import { lengthOf } from '../../events/period.ts';
 import { describeCause } from '../../wording/causes.ts';
 import { describeCount, explainCount } from '../../wording/counts.ts';
 import type { Stretch } from '../clients/experience.ts';
 import { type ClusterState, countCopies, hasQuorum } from '../cluster/cluster-state.ts';
 import { causesOf, type OutagePart } from '../cluster/outage-parts.ts';
 import type { LockWait } from '../cluster/outages.ts';
-import { type Clause, lengthOf, stating } from './facts.ts';
+import { type Clause, stating } from './facts.ts';
 
 const isCounted = (cause: OutagePart['cause']): cause is Condition<'no-quorum'> =>
   typeof cause !== 'string' && cause.kind === 'no-quorum' && cause.cause === 'nodes';

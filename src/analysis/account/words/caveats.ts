@@ -12,11 +12,12 @@ import {
   PUBLISHED_FAILOVER_TEXT,
 } from '../../../text/failover-time.ts';
 import { formatSpan } from '../../../text/time.ts';
+import { lengthOf } from '../../events/period.ts';
 import type { EntryClause } from '../account.ts';
 import type { ClusterState } from '../cluster/cluster-state.ts';
 import { causeKey, type OutagePart } from '../cluster/outage-parts.ts';
 import { REPAIR_WAIT } from '../stated-caveats.ts';
-import { asCaveat, type Facts, isBefore, lengthOf } from './facts.ts';
+import { asCaveat, type Facts, isBefore } from './facts.ts';
 
 const DNS_CAVEAT = asCaveat(DNS_DELAY_TEXT.slice(0, -1));
 const NO_RESTART_CAVEAT = asCaveat(OMITTED_FAILOVER_TEXT.slice(0, -1));

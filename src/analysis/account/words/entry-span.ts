@@ -2,9 +2,10 @@
 
 import { max, min } from 'd3-array';
 import type { Micros, Position } from '../../../sim/engine/time.ts';
+import { joinPeriods } from '../../events/period.ts';
 import type { AccountEntry } from '../account.ts';
-import { countUntil } from '../clients/series.ts';
-import type { MachineHistory, Period } from '../machines/machine.ts';
+import { firstSentAfter } from '../clients/series.ts';
+import type { MachineHistory } from '../machines/machine.ts';
 import { type EntryWords, type Facts, isBefore, NEVER, outagesArising } from './facts.ts';
 
 /** The statuses that a machine leaves by itself. */
@@ -18,33 +19,21 @@ const union = (fromUs: Micros, periods: readonly Period[]): Period => ({
 
 /** Returns a machine's start, recovery, copy or catch-up around a time, if it has one. */
 function workAround({ spans }: MachineHistory, us: Micros): readonly Period[] {
-  const streaks: Period[] = [];
-  for (const span of spans.filter(({ status }) => PASSING.includes(status.name))) {
-    const earlier = streaks.at(-1)?.toUs === span.fromUs ? streaks.pop() : undefined;
-    streaks.push({ ...span, fromUs: (earlier ?? span).fromUs });
-  }
+  const passing = spans.filter(({ status }) => PASSING.includes(status.name));
+  const streaks = joinPeriods(passing, (earlier, later) => earlier.toUs === later.fromUs);
   return streaks.filter(({ fromUs, toUs }) => fromUs <= us && us <= toUs);
 }
 
 /** Returns the first write that was sent after an action, if it committed before another outage. */
 function firstWrite(facts: Facts, at: Position): readonly Period[] {
-  const { commits } = facts;
-  let index = countUntil(commits, at);
-  while ((commits.at(index)?.sentUs ?? Infinity) < at.timeUs) index++;
-  const commit = commits.at(index);
+  const commit = firstSentAfter(facts.commits, at);
   if (!commit) return [];
   const isHeldUp = outagesArising(facts, at, { timeUs: commit.timeUs, n: 0 }).length > 0;
   return isHeldUp ? [] : [{ fromUs: at.timeUs, toUs: commit.timeUs, isOpen: false }];
 }
 
-interface Context {
-  readonly facts: Facts;
-  readonly machines: readonly MachineHistory[];
-  readonly untilUs: Micros;
-}
-
-function periodsOf(entry: EntryWords, to: Position, context: Context): readonly Period[] {
-  const { facts, machines, untilUs } = context;
+function periodsOf(entry: EntryWords, to: Position, facts: Facts): readonly Period[] {
+  const { machines, untilUs } = facts;
   const { at, action, answer, since, starts = [] } = entry;
   if (entry.isAhead || (action && action.status !== 'applied') || at.timeUs > untilUs) return [];
   if (since) {
@@ -68,13 +57,13 @@ function periodsOf(entry: EntryWords, to: Position, context: Context): readonly 
 const supersedes = (later: EntryWords, entry: EntryWords): boolean =>
   later.at.timeUs > entry.at.timeUs || (later.tone === 'stopped' && entry.tone !== 'stopped');
 
-export function withSpans(entries: readonly EntryWords[], context: Context): AccountEntry[] {
+export function withSpans(entries: readonly EntryWords[], facts: Facts): AccountEntry[] {
   return entries.map((entry, index) => {
     const next = entries.find(
       (each, k) => k > index && each.action?.status === 'applied' && supersedes(each, entry),
     )?.at;
     const to = next ? { timeUs: next.timeUs, n: 0 } : NEVER;
     const { since: _, ...words } = entry;
-    return { ...words, span: union(entry.at.timeUs, periodsOf(entry, to, context)) };
+    return { ...words, span: union(entry.at.timeUs, periodsOf(entry, to, facts)) };
   });
 }

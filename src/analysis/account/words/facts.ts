@@ -1,7 +1,7 @@
 import { bisector } from 'd3-array';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
-import { comparePositions, type Micros, type Position } from '../../../sim/engine/time.ts';
+import { comparePositions, type Position } from '../../../sim/engine/time.ts';
 import { capitalize } from '../../../text/format.ts';
 import type { AccountEntry, EntryClause } from '../account.ts';
 import type { ClientExperience, Stretch, WriteOutcomes } from '../clients/experience.ts';
@@ -9,18 +9,17 @@ import type { ClusterHistory } from '../cluster/cluster-history.ts';
 import type { ClusterState } from '../cluster/cluster-state.ts';
 import type { LockWait, Outage } from '../cluster/outages.ts';
 import type { TimedAct } from '../cluster/progress.ts';
-import type { ReplicaLag } from '../machines/machine.ts';
 
 /** Everything that the sentences of an account may draw on. */
-export interface Facts extends ClientExperience {
+export interface Facts
+  extends ClientExperience,
+    Pick<Account, 'machines' | 'replicas' | 'untilUs'> {
   readonly history: ClusterHistory;
   /** How far the player has gone or is going, if the account ends before that. */
   readonly playedTo: Position | undefined;
   readonly outages: readonly Outage[];
   readonly lockWaits: readonly LockWait[];
   readonly readStops: readonly Stretch[];
-  readonly replicas: readonly ReplicaLag[];
-  readonly untilUs: number;
   readonly config: ClusterConfig;
   commitsAt(at: Position): Pick<WriteOutcomes, 'lost' | 'keepsCommits'>;
 }
@@ -50,9 +49,6 @@ export interface PastAction {
 export const NEVER: Position = { timeUs: Number.POSITIVE_INFINITY, n: 0 };
 
 export const isBefore = (a: Position, b: Position): boolean => comparePositions(a, b) < 0;
-
-export const lengthOf = ({ fromUs, toUs }: Pick<Stretch, 'fromUs' | 'toUs'>): Micros =>
-  toUs - fromUs;
 
 export const countGroups = ({ config, history }: Facts): number =>
   config.groups + history.milestones.filter(({ kind }) => kind === 'grown').length;

@@ -3,13 +3,14 @@
 import { groups, sort, sum } from 'd3-array';
 import { type Condition, findCondition } from '../../../status/cluster/condition.ts';
 import { formatSpan } from '../../../text/time.ts';
+import { lengthOf } from '../../events/period.ts';
 import { nameGroups } from '../../wording/causes.ts';
 import { QUORUM_WAS_LOST } from '../../wording/counts.ts';
 import { type ClusterState, lacksInstance } from '../cluster/cluster-state.ts';
 import { causeKey, causesOf, type OutagePart } from '../cluster/outage-parts.ts';
 import { describeOpenRecovery, explainCause, isRecoveryStuck } from './causes.ts';
 import { describeCaveat, findNewWriter } from './caveats.ts';
-import { type Clauses, type Facts, lengthOf, NEVER } from './facts.ts';
+import { type Clauses, type Facts, NEVER } from './facts.ts';
 import { describeContinuity } from './read-routes.ts';
 import { describeReadOutlook, nameDirectReplicas } from './read-stops.ts';
 

@@ -8,8 +8,8 @@ import { INITIAL_WRITER_ID, isInstanceId } from '../../../sim/aurora/volume/topo
 import { endOfInstant, type Position } from '../../../sim/engine/time.ts';
 import { findCondition } from '../../../status/cluster/condition.ts';
 import { formatList, spellCount, spellNumber } from '../../../text/format.ts';
-import type { ClientExperience, Read, ReadRoutes, Stretch } from '../clients/experience.ts';
-import { countUntil, type Sample, valueAt } from '../clients/series.ts';
+import type { ClientExperience, ReadRoutes, Stretch } from '../clients/experience.ts';
+import { countUntil, firstSentAfter, type Sample, valueAt } from '../clients/series.ts';
 import { type ClusterState, isOut, lacksWriter } from '../cluster/cluster-state.ts';
 import { type Facts, isBefore, NEVER, outagesArising, type PastAction } from './facts.ts';
 
@@ -27,13 +27,6 @@ export const describeFailed = (count: number): string => `${spellCount(count, 'r
 
 const targetsAt = ({ targets }: ReadRoutes, at: Position): readonly string[] =>
   valueAt(targets, at) ?? [];
-
-/** Returns the first answer to a read that was sent after `at`. */
-function firstReadAfter({ answered }: ReadRoutes, at: Position): Read | undefined {
-  let index = countUntil(answered, at);
-  while ((answered.at(index)?.sentUs ?? Infinity) < at.timeUs) index++;
-  return answered.at(index);
-}
 
 const overlaps = (stops: readonly Stretch[], fromUs: number, toUs: number): boolean =>
   stops.some((stop) => stop.fromUs <= toUs && fromUs <= stop.toUs);
@@ -54,7 +47,7 @@ export function findFinalTargets(
   end: ClusterState,
 ): readonly string[] | null {
   const last = routes?.targets.last;
-  if (!routes || !last || !firstReadAfter(routes, last)) return null;
+  if (!routes || !last || !firstSentAfter(routes.answered, last)) return null;
   return (last.value.length > 0 ? last.value : [end.writer]).some((id) => isOut(end, id))
     ? null
     : last.value;
@@ -116,7 +109,7 @@ const listDepartures = memoize((facts: Facts): readonly Departure[] =>
 
 /** Returns where the reads went after `at`, or null if they stopped, or none has been answered. */
 function findDestination(at: Position, { readRoutes, readStops, history }: Facts) {
-  const read = readRoutes && firstReadAfter(readRoutes, at);
+  const read = readRoutes && firstSentAfter(readRoutes.answered, at);
   if (!read || overlaps(readStops, at.timeUs, read.timeUs)) return null;
   // The driver has yet to notice a replica that was killed in the meantime.
   const state = history.stateBefore(read);
@@ -273,7 +266,7 @@ export function describeContinuity(outages: readonly Stretch[], facts: Facts): s
   if (isStopping && outages.some(({ isOpen }) => isOpen)) return null;
   const hasAnswer = outages.some(
     ({ fromUs, toUs }) =>
-      (firstReadAfter(readRoutes, endOfInstant(fromUs))?.timeUs ?? Infinity) <= toUs,
+      (firstSentAfter(readRoutes.answered, endOfInstant(fromUs))?.timeUs ?? Infinity) <= toUs,
   );
   return hasAnswer ? READS_CONTINUED : null;
 }

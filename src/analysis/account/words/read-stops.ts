@@ -6,10 +6,11 @@ import { endOfInstant } from '../../../sim/engine/time.ts';
 import { findCondition } from '../../../status/cluster/condition.ts';
 import { spellCount } from '../../../text/format.ts';
 import { formatSpan } from '../../../text/time.ts';
+import { lengthOf } from '../../events/period.ts';
 import type { Detour, Stretch } from '../clients/experience.ts';
 import { type ClusterState, isOut, replicasOut } from '../cluster/cluster-state.ts';
 import { nameCause } from './causes.ts';
-import { type Clause, type Facts, lengthOf, type PastAction, stating } from './facts.ts';
+import { type Clause, type Facts, type PastAction, stating } from './facts.ts';
 import { nameReplicas, routedStopsAfter } from './read-routes.ts';
 
 const stateAt = ({ fromUs, evidentUs = fromUs }: Stretch, { history }: Facts): ClusterState =>
@@ -96,7 +97,7 @@ export function readStopsAfter(action: PastAction, facts: Facts): readonly Stret
 export function describeReadsReturn({ act, machine, at }: PastAction, facts: Facts): string | null {
   if (act.op !== 'restore' && (act.op !== 'isolate' || act.on)) return null;
   const [end] = facts.readStops
-    .flatMap((stop): readonly Pick<Stretch, 'fromUs' | 'toUs' | 'isOpen'>[] => {
+    .flatMap((stop): readonly Period[] => {
       if (stop.detours) return stop.detours.filter(({ replica }) => replica === machine);
       return !stop.isAbandoned && nameDirectReplicas([stop], facts) === machine ? [stop] : [];
     })

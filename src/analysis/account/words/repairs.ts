@@ -4,6 +4,7 @@ import { greatest, sort, sum } from 'd3-array';
 import { millis } from '../../../sim/engine/time.ts';
 import { formatList, plural, spellCount } from '../../../text/format.ts';
 import { formatSpan } from '../../../text/time.ts';
+import { lengthOf } from '../../events/period.ts';
 import { describePhases } from '../../failover/phases.ts';
 import { spellCopies } from '../../wording/causes.ts';
 import { describeLinkNeed } from '../../wording/link-need.ts';
@@ -24,15 +25,7 @@ import {
 } from '../cluster/repairs.ts';
 import { OUR_COPY_TIME } from '../stated-caveats.ts';
 import { detectionCaveat } from './caveats.ts';
-import {
-  asCaveat,
-  type Clauses,
-  consequenceOf,
-  type Facts,
-  isBefore,
-  lengthOf,
-  outageAt,
-} from './facts.ts';
+import { asCaveat, type Clauses, consequenceOf, type Facts, isBefore, outageAt } from './facts.ts';
 
 const MAX_NAMES = 3;
 

@@ -2,6 +2,7 @@
 
 import { sum } from 'd3-array';
 import { formatSpan } from '../../../text/time.ts';
+import { lengthOf } from '../../events/period.ts';
 import { isRequest } from '../actions/list-actions.ts';
 import { dragOf, hasQuorum, lacksWriter } from '../cluster/cluster-state.ts';
 import { causeKey, causesOf, haveSameDrag, type OutagePart } from '../cluster/outage-parts.ts';
@@ -16,7 +17,6 @@ import {
   type Clauses,
   type Facts,
   isBefore,
-  lengthOf,
   NEVER,
   outageAt,
   outagesArising,

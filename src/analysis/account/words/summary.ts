@@ -6,6 +6,7 @@ import { findCondition, findHoldUp } from '../../../status/cluster/condition.ts'
 import type { Claim } from '../../../text/caption.ts';
 import { formatList, plural, spellCount, spellNumber } from '../../../text/format.ts';
 import { formatSpan } from '../../../text/time.ts';
+import { lengthOf } from '../../events/period.ts';
 import { describePhases } from '../../failover/phases.ts';
 import { describeCause, nameGroups } from '../../wording/causes.ts';
 import { explainCount } from '../../wording/counts.ts';
@@ -31,7 +32,6 @@ import {
   detailOf,
   type EntryWords,
   type Facts,
-  lengthOf,
   NEVER,
   sentences,
   stretchesDuring,
@@ -105,10 +105,8 @@ function describeOutages(
   const [total, times] = [formatSpan(sum(outages, lengthOf)), formatTimes(outages.length)];
   const isSingle = outages.length === 1;
   if (last.isOpen && !isSingle) return [`writes stopped ${times}, and are still stopped`];
-  const caveats = listCaveats(
-    outages.flatMap(({ parts }) => parts),
-    facts,
-  );
+  const parts = outages.flatMap((each) => each.parts);
+  const caveats = listCaveats(parts, facts);
   const stops = isSingle
     ? `writes stopped for ${total}`
     : `writes stopped ${times}, for ${total} in all`;

@@ -82,24 +82,23 @@ function actionEntry(
   const machines = [...new Set(past.map((each) => each.machine))];
   const promoted = findCondition(before, 'recovering')?.instance;
   const shownAt = first.at.timeUs === at.timeUs ? at : first.at;
+  const acts = past.map((each) => each.act);
+  const writer = promoted === machine ? machine : before.writer;
+  const done = after && {
+    acts: past,
+    act,
+    actIndex,
+    machine,
+    from: first.at,
+    at,
+    to,
+    before,
+    after,
+  };
   return {
-    ...nameAction(
-      past.map((each) => each.act),
-      machines,
-      promoted === machine ? machine : before.writer,
-      false,
-      action.word,
-    ),
-    ...(after
-      ? withLoss(
-          describeAction(
-            { acts: past, act, actIndex, machine, from: first.at, at, to, before, after },
-            facts,
-          ),
-          first.at,
-          isRequest(act) ? first.at : after.at,
-          facts,
-        )
+    ...nameAction(acts, machines, writer, false, action.word),
+    ...(done
+      ? withLoss(describeAction(done, facts), first.at, isRequest(act) ? first.at : after.at, facts)
       : { ...consequenceOf('about to take effect'), tone: 'normal' }),
     ...(act.op === 'sql' && { answer: history.sqlResults.get(actIndex) ?? null }),
     key: keyOf(action),
@@ -172,6 +171,7 @@ export function tellRun(
     ...experience,
     history,
     playedTo,
+    machines,
     replicas,
     untilUs: until.timeUs,
     outages: explainOutages(experience.writes, history, commits),
@@ -207,7 +207,7 @@ export function tellRun(
       isRepairing(history) ||
       entries.some((entry) => entry.starts?.some(({ endUs }) => endUs === null)),
     untilUs: until.timeUs,
-    entries: withSpans(listed, { facts, machines, untilUs: until.timeUs }),
+    entries: withSpans(listed, facts),
     summary: since ? summarize(since, done, facts, hasGrowAct) : null,
   };
 }

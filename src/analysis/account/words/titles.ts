@@ -1,5 +1,6 @@
 /** Names an action in the list ("Killed zone C") and above the strip ("zone C killed"). */
 
+import { sum } from 'd3-array';
 import { type BurstAct, isBurst } from '../../../scenario/compare/burst.ts';
 import { keywordsOfStatement } from '../../../scenario/redaction/summarize-statement.ts';
 import { isSegment } from '../../../sim/aurora/cluster/cluster.ts';
@@ -172,7 +173,7 @@ const phraseOf = (act: Act, name: Noun, writer: string): Phrase =>
 
 const countRows = (act: Act): number =>
   act.op === 'sql'
-    ? act.statements.reduce((sum, each) => sum + (each.kind === 'insert' ? each.rows.length : 0), 0)
+    ? sum(act.statements, (each) => (each.kind === 'insert' ? each.rows.length : 0))
     : 0;
 
 /** Returns one phrase for each time that the action did something. */
@@ -181,10 +182,9 @@ function phrasesOf(
   machines: readonly string[],
   writer: string,
 ): readonly Phrase[] {
-  const total = (count: (act: Act) => number) => acts.reduce((sum, act) => sum + count(act), 0);
   if (acts.length > 1 && acts.some(isImportedRows))
-    return [['insert', formatCount(total(countRows), 'row')]];
-  const writes = total((act) => (act.op === 'write' && !isBurst(act) ? act.count : 0));
+    return [['insert', formatCount(sum(acts, countRows), 'row')]];
+  const writes = sum(acts, (act) => (act.op === 'write' && !isBurst(act) ? act.count : 0));
   if (writes > 0) return [phraseOf({ op: 'write', count: writes }, toNoun(''), writer)];
   if (acts.length > 1 && acts.every(({ op }) => op === 'add-instance'))
     return [['add', spellCount(acts.length, 'replica')]];

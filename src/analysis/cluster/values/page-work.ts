@@ -11,13 +11,13 @@ import { segmentPageView } from '../../../sim/aurora/view/view-segment-contents.
 import type { LogRecord } from '../../../sim/aurora/volume/record.ts';
 import { type RowAddress, valueInPage, valueInRecord } from '../../requests/row/row-value.ts';
 import type { Context } from '../context.ts';
-import type { CarriedRecord, PageCopy, PageMerge, TimeSpan } from '../value-model.ts';
+import type { CarriedRecord, PageCopy, PageMerge } from '../value-model.ts';
 
 /** The six nodes merge the same records within this time of each other. */
 export const MERGE_SPREAD_US = 5_000;
 const MAX_MERGE_EVENTS = 100;
 
-const spanOf = ({ sentUs, atUs }: World['pending'][number]): TimeSpan => ({
+const spanOf = ({ sentUs, atUs }: World['pending'][number]): TimeRange => ({
   fromUs: sentUs,
   toUs: atUs,
 });
@@ -28,7 +28,7 @@ const carried = (record: LogRecord, row: RowAddress): CarriedRecord => ({
 });
 
 /** Returns when a read loads its base page or applies its next record, or null while it is queued. */
-export function readSpan(world: World, { id, host }: Segment, read: PageRebuild): TimeSpan | null {
+export function readSpan(world: World, { id, host }: Segment, read: PageRebuild): TimeRange | null {
   const head = getStorageNode(world, host).context.queue[0]?.request;
   const isOnDisk = head?.segment === id && head.job.kind === 'read' && head.job.read === read.id;
   const timer = world.pending.find(({ to, message }) =>
@@ -39,7 +39,7 @@ export function readSpan(world: World, { id, host }: Segment, read: PageRebuild)
   return timer ? spanOf(timer) : null;
 }
 
-export const deriveLogWrite = ({ inspect }: Context, { id }: HostView): TimeSpan | null =>
+export const deriveLogWrite = ({ inspect }: Context, { id }: HostView): TimeRange | null =>
   inspect((world) => {
     const timer = world.pending.find(
       ({ to, message }) => to === id && message.type === 'DISK_READY',

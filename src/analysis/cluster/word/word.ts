@@ -12,7 +12,7 @@ import { groupOfPage, latestPages } from '../../requests/row/latest-page.ts';
 import { type RowChange, rowChangeOf } from '../../requests/row/row-change.ts';
 import { findLeafOf } from '../../requests/row/row-page.ts';
 import { valueInRow } from '../../requests/row/row-value.ts';
-import { fateOf, isKept, segmentsHolding, type WriteFate } from '../../writes/write-fate.ts';
+import { fateOf, isKept, isUnsettled, segmentsHolding } from '../../writes/write-fate.ts';
 import { healthOf } from '../machine.ts';
 import type { ClusterModel } from '../model.ts';
 import type { ClusterOptions, ClusterSource } from '../options.ts';
@@ -64,9 +64,6 @@ function holderOf(view: ClusterView, { id, host, state, simulated }: SegmentView
   return { node: host, segment: id, isDown: isDown || simulated === 'disk-failure' };
 }
 
-const mayBeStored = (fate: WriteFate): boolean =>
-  isKept(fate) || ['open', 'pending', 'undecided'].includes(fate.storage);
-
 /** Returns undefined until the writer has logged a word. */
 export function deriveWord(
   { view, writes, inspect }: ClusterSource,
@@ -80,7 +77,7 @@ export function deriveWord(
   const name = rowName(statement, change);
   return inspect((world) => {
     const fate = fateOf(write, world);
-    const isStored = mayBeStored(fate);
+    const isStored = isKept(fate) || isUnsettled(fate);
     const page = isStored ? currentPage(world, view, statement, change) : null;
     const [group, first] = [page, null].map((no) => groupOfPage({ view }, no ?? change.page));
     if (!group) return undefined;

@@ -6,13 +6,11 @@ import type { BarSpan, WriteBars } from './model.ts';
 import type { WordHop } from './mysql-course.ts';
 import type { RaceMoment } from './race-results.ts';
 
-type Interval = Pick<BarSpan, 'fromUs' | 'toUs'>;
-
 const ROUND_TRIP = ['one round trip', 'round trip', '1 trip'];
 const BINLOG = ['the chain again, for the binlog', 'again, for the binlog', 'binlog'];
 
 function spanOver(
-  hops: readonly Interval[],
+  hops: readonly TimeRange[],
   kind: BarSpan['kind'],
   wordings: BarSpan['wordings'],
 ): BarSpan[] {

@@ -18,21 +18,18 @@ export interface BothCaption {
   readonly isNews: boolean;
 }
 
-/** A detail that is only a string explains the headline, and claims nothing about the run. */
+const toClause = (each: BothClause | string) => (typeof each === 'string' ? clause(each) : each);
+
+/** A sentence that is only a string claims nothing about the run. */
 export function caption(
   id: string,
-  headline: BothClause,
+  headline: BothClause | string,
   detail: BothClause | string,
   isNews = true,
 ): BothCaption {
-  const { text, claim } = typeof detail === 'string' ? clause(detail) : detail;
-  return {
-    isNews,
-    id: `compare.${id}`,
-    headline: headline.text,
-    detail: text,
-    claim: { ...headline.claim, ...claim },
-  };
+  const [first, second] = [toClause(headline), toClause(detail)];
+  const claim = { ...first.claim, ...second.claim };
+  return { isNews, id: `compare.${id}`, headline: first.text, detail: second.text, claim };
 }
 
 /** Returns a caption's detail with the whole caption's claim, in order to join other sentences to it. */

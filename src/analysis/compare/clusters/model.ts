@@ -43,13 +43,11 @@ export interface MysqlZone {
 }
 
 /** A block on one hop of the chain, or the standby's ack for one. */
-export interface MysqlFlight {
+export interface MysqlFlight extends TimeRange {
   readonly id: number;
   readonly kind: BlockKind | 'ack';
   readonly from: string;
   readonly to: string;
-  readonly fromUs: Micros;
-  readonly toUs: Micros;
   /** The followed row's value, if the block has the row. */
   readonly value?: RowValue | undefined;
 }
@@ -128,11 +126,9 @@ export interface MysqlModel {
   readonly backlog: MysqlBacklog | null;
 }
 
-export interface BarSpan {
+export interface BarSpan extends TimeRange {
   readonly kind: 'redo' | 'binlog' | 'page' | 'wait';
   readonly wordings: Wordings;
-  readonly fromUs: Micros;
-  readonly toUs: Micros;
 }
 
 /** What one write took on each database, on one time axis. */

@@ -5,7 +5,7 @@ import { OUR_TIMEOUTS } from '../../../text/caveat-wordings.ts';
 import { spellNumber } from '../../../text/format.ts';
 import type { Note } from '../../cluster/model.ts';
 import { describeFate } from '../../wording/fate.ts';
-import { isKept, type WriteFate } from '../../writes/write-fate.ts';
+import { isKept, isUnsettled, type WriteFate } from '../../writes/write-fate.ts';
 import {
   type BothCaption,
   caption,
@@ -178,10 +178,8 @@ function chainCaption(
 /** Returns null while the write may yet be kept, or if it had nothing to change. */
 function verdictOf(fate: WriteFate): string | null {
   if (isKept(fate)) return 'has';
-  const isOpen = ['open', 'pending', 'undecided'].includes(fate.storage);
-  return isOpen || fate.client === 'waiting' || fate.client === 'uncommitted'
-    ? null
-    : 'does not have';
+  const isOpen = isUnsettled(fate) || fate.client === 'waiting' || fate.client === 'uncommitted';
+  return isOpen ? null : 'does not have';
 }
 
 function describeSurvivors(name: string, fates: Record<Side, WriteFate>): string {
@@ -294,7 +292,7 @@ function steadyCaption(mysql: MysqlModel): BothCaption {
   const canKillDisks = disksInUse(mysql).every(({ counterpart }) => counterpart);
   return caption(
     'steady',
-    clause('Aurora writes its copies at once. MySQL writes a chain.'),
+    'Aurora writes its copies at once. MySQL writes a chain.',
     `Both get the same writes. Choose ${canKillDisks ? 'a machine' : 'an instance'} to kill it on both sides.`,
     false,
   );
@@ -313,7 +311,7 @@ function raceToReplicasCaption(facts: BothFacts, race: RaceMoment): BothCaption 
 
 function unevenRaceCaption(facts: BothFacts): BothCaption | null {
   const why = describeUneven(facts);
-  return why && caption('uneven', clause('This race met a kill that hit different roles.'), why);
+  return why && caption('uneven', 'This race met a kill that hit different roles.', why);
 }
 
 function outageCaption(facts: BothFacts): BothCaption {
@@ -350,12 +348,7 @@ export function captionOf(facts: BothFacts): BothCaption {
 function calmCaption(facts: BothFacts): BothCaption {
   const { mysql, replicas } = facts;
   if (facts.isAuroraOnly)
-    return caption(
-      'aurora-only',
-      clause('The latest fault has no counterpart on MySQL.'),
-      '',
-      false,
-    );
+    return caption('aurora-only', 'The latest fault has no counterpart on MySQL.', '', false);
   const slow = disksInUse(mysql).find(({ condition }) => condition === 'slow');
   if (slow)
     return caption(

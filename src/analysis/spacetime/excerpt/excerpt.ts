@@ -32,7 +32,7 @@ export interface ShownCopy {
   readonly slot: string;
 }
 
-export interface Excerpt {
+export interface Excerpt extends TimeRange {
   readonly title: string;
   /** Names the entry, and says what became of its write. */
   readonly headline: string;
@@ -41,8 +41,6 @@ export interface Excerpt {
   readonly description: string;
   /** What the headline, the detail and `wordTexts` claim. */
   readonly claim: SpacetimeClaim;
-  readonly fromUs: Micros;
-  readonly toUs: Micros;
   readonly group: GroupId;
   readonly copies: readonly ShownCopy[];
   /** The instances that it is about, the main one first. Among many, only these get lanes. */

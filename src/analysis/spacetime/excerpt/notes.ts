@@ -9,8 +9,8 @@ import { capitalize, formatCount } from '../../../text/format.ts';
 import { formatSpan } from '../../../text/time.ts';
 import { quoteWord } from '../../../text/word.ts';
 import type { Stretch } from '../../account/clients/experience.ts';
-import type { MachineSpan } from '../../account/machines/machine.ts';
 import { stopCauseAt } from '../../account/stop-cause.ts';
+import { joinPeriods } from '../../events/period.ts';
 import { writtenValueOf } from '../../requests/row/written-value.ts';
 import { describeFate } from '../../wording/fate.ts';
 import {
@@ -106,13 +106,8 @@ function attemptNotes(attempt: ReadAttempt, sinceUs: Micros, copies: readonly Sh
   const fetch = describeFetch(attempt, copies);
   if (!fetch || !pages[0]) return notes;
   const texts = [fetch, fetch.replace(/ from .*/, '')];
-  return notes.concat({
-    kind: 'fetched',
-    actor: instance,
-    atUs: pages[0].atUs,
-    texts,
-    tone: 'good',
-  });
+  const { atUs } = pages[0];
+  return notes.concat({ kind: 'fetched', actor: instance, atUs, texts, tone: 'good' });
 }
 
 function readSentence({ attempts, last }: ReplicaRead, copies: readonly ShownCopy[]): Claimed {
@@ -139,13 +134,8 @@ function readSentence({ attempts, last }: ReplicaRead, copies: readonly ShownCop
 export function describeRead(read: ReplicaRead, copies: readonly ShownCopy[]) {
   const [{ session, sentUs }] = read.attempts;
   const texts = [`${ownerOf({ session })} SELECT`, 'SELECT'];
-  const request: LaneNote = {
-    kind: 'request',
-    actor: clientOfSession(session),
-    atUs: sentUs,
-    texts,
-    tone: 'plain',
-  };
+  const actor = clientOfSession(session);
+  const request: LaneNote = { kind: 'request', actor, atUs: sentUs, texts, tone: 'plain' };
   const notes: readonly LaneNote[] = [
     request,
     ...read.attempts
@@ -190,10 +180,8 @@ export function copyNotes(
   world: World,
 ): readonly LaneNote[] {
   const records = writes.flatMap((write) => {
-    const [progress, value] = [
-      write.groups.find(({ id }) => id === groupId),
-      writtenValueOf(write),
-    ];
+    const progress = write.groups.find(({ id }) => id === groupId);
+    const value = writtenValueOf(write);
     return value && progress ? { lsn: progress.lastLsn, value, ...fateOf(write, world) } : [];
   });
   const fillsByCopy = group(fills, ({ segment }): string => segment);
@@ -224,20 +212,11 @@ export function copyNotes(
 export const describeCopies = (notes: readonly LaneNote[], copies: readonly ShownCopy[]) =>
   notes.map(({ actor, texts }) => `${copies.find(({ id }) => id === actor)?.host} ${texts[0]}.`);
 
-/** Joins the spans that differ only in the machine's role. */
-function mergeRoles(spans: readonly MachineSpan[]): readonly MachineSpan[] {
-  const merged: MachineSpan[] = [];
-  for (const span of spans) {
-    const earlier = merged.at(-1)?.status.label === span.status.label ? merged.pop() : undefined;
-    merged.push({ ...span, fromUs: (earlier ?? span).fromUs });
-  }
-  return merged;
-}
-
 /** Names each state in which a machine was not healthy. */
 export const stateNotes = ({ account }: Scope, startUs: Micros): readonly LaneNote[] =>
   account.machines.flatMap(({ id, spans }) =>
-    mergeRoles(spans)
+    // A change of the machine's role does not end a state.
+    joinPeriods(spans, (earlier, later) => earlier.status.label === later.status.label)
       .filter(({ status, toUs, isOpen }) => status.name !== 'healthy' && (isOpen || toUs > startUs))
       .map(({ status, fromUs, toUs }) => ({
         kind: 'state',

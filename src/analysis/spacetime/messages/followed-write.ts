@@ -1,4 +1,5 @@
 /** Chooses the write that the diagram highlights, and finds its messages. */
+
 import { bisector } from 'd3-array';
 import type { GroupId } from '../../../sim/aurora/volume/record.ts';
 import type { TxnId } from '../../../sim/database/ids.ts';
@@ -7,6 +8,7 @@ import type { Micros } from '../../../sim/engine/time.ts';
 import { quoteWord } from '../../../text/word.ts';
 import { writtenValueOf } from '../../requests/row/written-value.ts';
 import type { CommitTiming } from '../../writes/commit-timing.ts';
+import { countQuorumAcks } from '../../writes/commit-timing.ts';
 import { fateOf } from '../../writes/write-fate.ts';
 import type { WriteRecord } from '../../writes/write-record.ts';
 import type { Claimed } from '../claim.ts';
@@ -25,13 +27,11 @@ export interface FollowedWrite extends WriteMessages {
 export type Copies = readonly { readonly id: string; readonly slot: string }[];
 
 /** What is in view, and what the user has chosen in it. */
-export interface CommitFocus {
+export interface CommitFocus extends TimeRange {
   readonly group: GroupId | 'all';
   readonly selected: { readonly kind: string; readonly id: string } | null;
   readonly selectedMark?: ActorLocalEvent | SentMessage | null;
   readonly cursor: object | null;
-  readonly fromUs: Micros;
-  readonly toUs: Micros;
   readonly marked?: { readonly txn: TxnId | null } | null;
 }
 
@@ -81,7 +81,7 @@ export function traceFollowedWrite(
   { messages, events }: { messages: readonly SentMessage[]; events: readonly ActorLocalEvent[] },
   copies: Copies,
 ): FollowedWrite {
-  const { lsn, txn, instance, closedUs, acks, quorumUs } = commit;
+  const { lsn, txn, instance, closedUs, acks } = commit;
   const first = sendTimeBisector.left(messages, closedUs);
   const laterMessages = messages.slice(first);
   const roundTrips = copies.flatMap(({ id, slot }): readonly SegmentRoundTrip[] => {
@@ -105,9 +105,7 @@ export function traceFollowedWrite(
   const isQuery = ({ kind, session, to }: SentMessage): boolean =>
     kind === 'query' && session === write.session && to === instance;
   const query = messages.findLast((message, i) => i < first && isQuery(message)) ?? null;
-  const ackCount =
-    acks.findIndex(({ completesQuorum }) => completesQuorum) + 1 ||
-    acks.filter(({ atUs }) => atUs <= (quorumUs ?? atUs)).length;
+  const ackCount = countQuorumAcks(commit);
   const value = writtenValueOf(write);
   const name = `${ownerOf(write)} ${value === null ? 'write' : quoteWord(value)}`;
   const found = { commit, ackCount, roundTrips, query, reply };

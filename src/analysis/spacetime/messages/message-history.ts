@@ -38,8 +38,6 @@ import { describeNoteAsLocalEvent } from './local-events.ts';
 import { MedianDelayTracker } from './median-delay.ts';
 import type { ActorLocalEvent, NodeOutage, SentMessage } from './message.ts';
 
-type MutableMessage = { -readonly [K in keyof SentMessage]: SentMessage[K] };
-
 /** Limits on the number of entries retained. The oldest are evicted first. */
 const MAX_MESSAGES = 3_000;
 /** An older write stays too, for as long as its messages do. */
@@ -55,9 +53,7 @@ const TRIM_FACTOR = 1.25;
 const LONG_TRANSIT_US = 5_000;
 
 /** An interval of simulated time that contains activity. */
-export interface ActivePeriod {
-  readonly fromUs: Micros;
-  readonly toUs: Micros;
+export interface ActivePeriod extends TimeRange {
   /** The groups whose segments were active. Null stands for activity that involves no segment. */
   readonly groups: Set<GroupId | null>;
 }
@@ -75,7 +71,7 @@ export function groupOfActors(...actors: readonly ActorId[]): GroupId | null {
  * run.
  */
 export class MessageHistory {
-  #messages: MutableMessage[] = [];
+  #messages: Mutable<SentMessage>[] = [];
   #events: ActorLocalEvent[] = [];
   readonly #outages = new SpanTracker<'down'>();
   #activePeriods: ActivePeriod[] = [];
@@ -85,7 +81,7 @@ export class MessageHistory {
   isComplete: boolean | null = null;
   /** The longest transit time of any message so far. */
   #maxTransitUs = 0;
-  readonly #inFlight = new Map<number, MutableMessage>();
+  readonly #inFlight = new Map<number, Mutable<SentMessage>>();
   readonly #index = new WriteIndex(MAX_WRITES);
   /** The writes that the last event has changed. */
   changedWrites: readonly IndexedWrite[] = [];
@@ -216,7 +212,7 @@ export class MessageHistory {
     const { order, from, to, sentUs, atUs, lost } = envelope;
     const content = messageContent(envelope.message, from);
     // The fields are listed because extending a spread object is several times slower.
-    const message: MutableMessage = {
+    const message: Mutable<SentMessage> = {
       group: content.group,
       first: content.first,
       last: content.last,

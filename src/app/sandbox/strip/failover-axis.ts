@@ -1,7 +1,7 @@
 /** Gives each failover and each repair a fixed part of the strip, in which time is to scale. */
 import { cumsum, pairs, sort, sum } from 'd3-array';
 import type { Account } from '../../../analysis/account/account.ts';
-import { type Period, type Phase, phasesOf } from '../../../analysis/failover/phases.ts';
+import { type Phase, phasesOf } from '../../../analysis/failover/phases.ts';
 import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
 import { promotionTimeUs } from '../../../sim/aurora/settings/promotion.ts';
 import type { Micros } from '../../../sim/engine/time.ts';

@@ -9,7 +9,6 @@ import { computeAccount } from '../../../analysis/account/compute-account.ts';
 import { mysqlAccountOf } from '../../../analysis/account/mysql/mysql-account.ts';
 import { MysqlRecording } from '../../../analysis/account/mysql/mysql-recording.ts';
 import { kill } from '../../../analysis/account/without/without.testkit.ts';
-import type { Period } from '../../../analysis/failover/phases.ts';
 import { accountFeedOf } from '../../../app/account/account-feed.ts';
 import { publishMysqlAccount } from '../../../app/account/mysql-account-feed.ts';
 import { mysqlAccountStoreOf } from '../../../app/account/mysql-account-store.ts';

@@ -3,11 +3,10 @@
 import type { Client, PendingStatement } from '../../../../sim/aurora/client/client-connection.ts';
 import type { QueryReply } from '../../../../sim/aurora/messages/messages.ts';
 import { CLUSTER_ENDPOINT, LOAD_GENERATOR_ID } from '../../../../sim/aurora/volume/topology.ts';
-import { isDdlStatement } from '../../../../sim/database/statements/definition.ts';
 import type { Statement } from '../../../../sim/database/statements/statement.ts';
 import type { Micros } from '../../../../sim/engine/time.ts';
 import { mayHaveRun } from '../../../writes/write-fate.ts';
-import { WRITE_STATEMENT_KINDS } from '../../../writes/write-record.ts';
+import { isWriteOrCommit, WRITE_STATEMENT_KINDS } from '../../../writes/write-record.ts';
 import { LOCK_WAIT } from '../outage-tracker.ts';
 import type { RequestLog } from '../request-log.ts';
 import { begunBy, findAbandonedWrite, type SourceContext } from './source.ts';
@@ -22,8 +21,7 @@ export interface ConnectionState {
 
 const changesRows = ({ kind }: Statement): boolean => WRITE_STATEMENT_KINDS.includes(kind);
 
-const isWrite = ({ statement }: PendingStatement): boolean =>
-  changesRows(statement) || statement.kind === 'commit' || isDdlStatement(statement);
+const isWrite = ({ statement }: PendingStatement): boolean => isWriteOrCommit(statement);
 
 /** A write of the workload also waits while it is queued behind a read or its own BEGIN. */
 const hasWrite = ({ current, queue, isApplication }: Client): boolean =>

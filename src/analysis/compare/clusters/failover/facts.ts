@@ -1,6 +1,8 @@
 /** Sets the two systems' failovers side by side, and finds what separates them. */
+
 import { greatest, sum } from 'd3-array';
 import { type Micros, millis } from '../../../../sim/engine/time.ts';
+import { lengthOf } from '../../../events/period.ts';
 import type { Failover, Phase, PhaseKind } from '../../../failover/phases.ts';
 import type { Side } from '../model.ts';
 import type { CrashBurst } from './crash-burst.ts';
@@ -35,7 +37,7 @@ export const pairOf = (aurora?: Failover, mysql?: Failover): FailoverPair | null
   aurora && mysql && aurora.fromUs === mysql.fromUs ? { aurora, mysql } : null;
 
 export const timeIn = ({ phases }: Failover, kind: PhaseKind): Micros =>
-  sum(phases, (each) => (each.kind === kind ? each.toUs - each.fromUs : 0));
+  sum(phases, (each) => (each.kind === kind ? lengthOf(each) : 0));
 
 /** A smaller difference is about 1% of a failover, and changes sides with a heartbeat's delay. */
 export const MAX_TIE_US = millis(200);

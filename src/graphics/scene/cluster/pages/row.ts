@@ -1,4 +1,3 @@
-import type { TimeSpan } from '../../../../analysis/cluster/value-model.ts';
 import type { Rect } from '../../drawing/display-list.ts';
 import { clamp } from '../../drawing/geometry.ts';
 import type { Axis } from '../columns/axis.ts';

@@ -2,8 +2,10 @@
  * The account of a run: its actions, what Aurora did by itself, and what clients experienced. The
  * list, the strip, a link's headline and the replay all show this one value. Times are simulated.
  */
+
 import type { Micros, Position } from '../../sim/engine/time.ts';
 import type { Caption } from '../../text/caption.ts';
+import type { Period } from '../events/period.ts';
 import type { Failover, Phase } from '../failover/phases.ts';
 import type { RunAction } from './actions/action.ts';
 import type { ClientExperience } from './clients/experience.ts';

@@ -1,8 +1,9 @@
 /** The plain data that the inside of an opened machine draws. The `inside` folder derives it. */
 
-import type { GroupId } from '../../sim/aurora/volume/record.ts';
+import type { GroupId, LsnRange } from '../../sim/aurora/volume/record.ts';
 import type { Lsn, PageNo } from '../../sim/database/ids.ts';
 import type { Micros } from '../../sim/engine/time.ts';
+import type { TimeRange } from '../events/period.ts';
 import type { RowValue } from '../requests/row/row-value.ts';
 
 /** A page with all its newer records spelled out, so that the reader can reconstruct it by hand. */
@@ -169,7 +170,6 @@ export interface PageImage {
 
 export interface InstanceRecord {
   readonly lsn: Lsn;
-  readonly page: PageNo;
   /** What it changes, such as "row" or "commit". */
   readonly name: string;
   /** The value that it writes to the followed row, if it writes that row. */

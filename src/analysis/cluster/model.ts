@@ -6,13 +6,14 @@
 
 import type { ClickAction } from '../../scenario/acts/click-action.ts';
 import type { FlightView, InstanceView } from '../../sim/aurora/view/view.ts';
-import type { GroupId } from '../../sim/aurora/volume/record.ts';
+import type { GroupId, LsnRange } from '../../sim/aurora/volume/record.ts';
 import type { Lsn, PageNo } from '../../sim/database/ids.ts';
 import type { Lag } from '../../sim/database/reads/replica-lag.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 import type { ComponentStatus } from '../../status/components/component-status.ts';
 import type { ValueChange } from '../../text/changed-part.ts';
 import type { Subject } from '../../text/subject.ts';
+import type { TimeRange } from '../events/period.ts';
 import type { RowValue } from '../requests/row/row-value.ts';
 import type { Interior } from './interior-model.ts';
 import type { LineEntry } from './tiles/line-model.ts';

@@ -101,18 +101,7 @@ const describedSegment = ({ group, hasRawRecords }: Context, segments: readonly 
   segments.findLast((segment) => segment.group === group.id) ??
   (hasRawRecords && segments.length === 1 ? segments[0] : undefined);
 
-type DiskContents = Pick<
-  NodeModel,
-  | 'marks'
-  | 'scl'
-  | 'segments'
-  | 'copied'
-  | 'diskValue'
-  | 'builtValue'
-  | 'stopped'
-  | 'diskNotice'
-  | 'condition'
->;
+type DiskContents = Pick<NodeModel, 'marks' | 'scl' | 'segments' | 'copied'> & Partial<NodeModel>;
 
 const EMPTY_DISK: DiskContents = { marks: null, scl: null, segments: [], copied: null };
 

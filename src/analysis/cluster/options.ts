@@ -1,12 +1,12 @@
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
-import type { ClusterView, GroupView } from '../../sim/aurora/view/view.ts';
-import type { World } from '../../sim/aurora/view/view-actors.ts';
+import type { GroupView } from '../../sim/aurora/view/view.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import type { PageNo } from '../../sim/database/ids.ts';
 import type { Statement } from '../../sim/database/statements/statement.ts';
 import type { Subject } from '../../text/subject.ts';
 import type { CatchUp } from '../healing/healing-history.ts';
 import type { PageReadLifecycle } from '../requests/read/page-read-lifecycle.ts';
+import type { Inspectable } from '../requests/row/latest-page.ts';
 import type { RowChange } from '../requests/row/row-change.ts';
 import type { RowRead } from '../requests/row/row-read.ts';
 import type { RowAddress } from '../requests/row/row-value.ts';
@@ -16,8 +16,7 @@ import type { ClusterModel, LogMarker, Note, RowSelection } from './model.ts';
 import type { MapNote } from './tiles/map-model.ts';
 
 /** One moment of a run. */
-export interface ClusterSource {
-  readonly view: ClusterView;
+export interface ClusterSource extends Inspectable {
   /** The protection group that the picture follows. */
   readonly group: GroupView;
   /** The write and the page read that the user follows, or else the latest ones. */
@@ -28,8 +27,6 @@ export interface ClusterSource {
   /** The index of writes at this moment. Without it, the picture does not mark the reader's word. */
   writes?(): WriteIndex;
   eventsNewestFirst(): Iterable<AuroraEvent>;
-  /** Calls `read` with the simulation's state. The view leaves out pages' contents. */
-  inspect<T>(read: (world: World) => T): T;
 }
 
 export interface KeptRequest {

@@ -93,12 +93,7 @@ export function deriveWithNodes(
   const vdl = durableLsn(context);
   const stored = storedLsn(context, vdl);
   const valueRecord = deriveValueRecord(context, stored);
-  const inputs = {
-    columns,
-    count: deriveCount(context),
-    vdl,
-    valueRecord,
-  };
+  const inputs = { columns, count: deriveCount(context), vdl, valueRecord };
   const { pinned = null } = options;
   const log = { ...deriveLog(context, columns), valueRecord, durableLsn: stored };
   const deriveLoad = createLoadDeriver(context);

@@ -51,13 +51,8 @@ function controlPlane(view: ClusterView): ServiceModel {
   return { id, state: 'busy', wordings: [...named, 'Control plane', ...activity] };
 }
 
-function objectStore({
-  store,
-  timeUs,
-  flights,
-  control,
-  volume,
-}: ClusterView): ServiceModel | null {
+function objectStore(view: ClusterView): ServiceModel | null {
+  const { store, timeUs, flights, control, volume } = view;
   if (!store) return null;
   const lagUs = timeUs - store.restorableToUs;
   // A backup waits for the writer's VDL, so the lag during a failover is normal too.

@@ -1,7 +1,9 @@
 /** The followed row's value in each place. Each is read from that component's own state. */
+
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import type { Lsn, PageNo } from '../../sim/database/ids.ts';
 import type { Micros } from '../../sim/engine/time.ts';
+import type { TimeRange } from '../events/period.ts';
 import type { RowValue } from '../requests/row/row-value.ts';
 import type { WriteFate } from '../writes/write-fate.ts';
 

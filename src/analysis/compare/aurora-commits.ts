@@ -1,4 +1,5 @@
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
+import type { NoteOf } from '../../sim/aurora/notes/notes.ts';
 import type { TxnId } from '../../sim/database/ids.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 import { type AckedCommit, AckedCommitHistory } from '../writes/acked-commits.ts';
@@ -15,17 +16,10 @@ export class AuroraCommitHistory {
   #startUs: Micros | null = null;
   #startedMidRun: boolean | null = null;
 
-  /**
-   * The most recent acknowledged commits (at least 1,000), in the order in which they were
-   * acknowledged.
-   */
   get all(): readonly AckedCommit[] {
     return this.#commits.all;
   }
-  /**
-   * True if `all` has every commit of the run: reading began at the first event, and nothing has
-   * been evicted.
-   */
+  /** True if reading began at the first event, and no commit has been evicted. */
   get isComplete(): boolean {
     return this.#startedMidRun !== true && this.#commits.fromUs === 0;
   }
@@ -34,10 +28,7 @@ export class AuroraCommitHistory {
     return this.#startUs ?? 0;
   }
 
-  /**
-   * Returns the key that identifies a transaction on both systems, or null if no client submitted
-   * it.
-   */
+  /** Returns a transaction's key on both systems, or null if no client submitted it. */
   keyOf(txn: TxnId): string | null {
     return this.#keys.get(txn) ?? null;
   }
@@ -48,13 +39,11 @@ export class AuroraCommitHistory {
     this.#startUs ??= timeUs;
     this.#submissions.read(event);
     this.#commits.read(event);
-    for (const note of notes) {
-      if (note.type === 'commit-queued')
-        this.#onCommitQueued(note.txn, this.#submissions.keyOf(note.session));
-    }
+    for (const note of notes) if (note.type === 'commit-queued') this.#onCommitQueued(note);
   }
 
-  #onCommitQueued(txn: TxnId, key: string | null): void {
+  #onCommitQueued({ txn, session }: NoteOf<'commit-queued'>): void {
+    const key = this.#submissions.keyOf(session);
     if (key !== null) this.#keys.set(txn, key);
     if (this.#keys.size <= 2 * MAX_KEYS) return;
     for (const old of [...this.#keys.keys()].slice(0, -MAX_KEYS)) this.#keys.delete(old);

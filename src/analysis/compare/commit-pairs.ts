@@ -25,11 +25,7 @@ interface CompletedCommitPair extends CommitPair {
   readonly mysql: MysqlCommit;
 }
 
-const returnTimeUs = ({ returned }: AckedCommit): Micros => returned.timeUs;
-
-/**
- * Returns the transactions that both systems have committed by `nowUs`, in MySQL's commit order.
- */
+/** Returns the transactions that both systems have committed by `nowUs`, in MySQL's order. */
 export function commitPairsUpTo(
   { aurora, mysql }: CommitHistories,
   nowUs: Micros,
@@ -39,7 +35,7 @@ export function commitPairsUpTo(
   for (const commit of mysql.all) {
     if (commit.returnedUs > nowUs) break;
     const other = commit.key === null ? undefined : byKey.get(commit.key);
-    if (other && returnTimeUs(other) <= nowUs) pairs.push({ aurora: other, mysql: commit });
+    if (other && other.returned.timeUs <= nowUs) pairs.push({ aurora: other, mysql: commit });
   }
   return pairs;
 }
@@ -54,9 +50,8 @@ export function commitPairAt(
   selectedTxn: TxnId | null,
 ): CommitPair | null {
   const { aurora, mysql } = histories;
-  const selected =
-    selectedTxn === null ? undefined : aurora.all.find(({ txn }) => txn === selectedTxn);
-  if (selected && returnTimeUs(selected) <= nowUs) {
+  const selected = aurora.all.find(({ txn }) => txn === selectedTxn);
+  if (selected && selected.returned.timeUs <= nowUs) {
     const key = aurora.keyOf(selected.txn);
     const mysqlCommit = key === null ? null : mysql.findByKey(key);
     return {

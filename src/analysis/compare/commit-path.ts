@@ -1,6 +1,7 @@
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 import type { WriteHop } from '../../sim/mysql/notes.ts';
+import type { TimeRange } from '../events/period.ts';
 import type { AckedCommit } from '../writes/acked-commits.ts';
 import { countQuorumAcks } from '../writes/commit-timing.ts';
 import type { MysqlCommit } from './mysql-commits.ts';

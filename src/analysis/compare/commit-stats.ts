@@ -2,7 +2,9 @@ import { quantile } from 'd3-array';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 import type { AckedCommit } from '../writes/acked-commits.ts';
+import type { Side } from './clusters/model.ts';
 import type { CommitHistories } from './commit-pairs.ts';
+import type { CumulativeWrites } from './mysql-commits.ts';
 import { type MysqlCommit, waitWithoutBinlogUs } from './mysql-commits.ts';
 
 /**
@@ -35,13 +37,10 @@ export interface CommitStats {
 }
 
 /** A commit in a form common to both systems. `ios`, `storedIos` and `bytes` are running totals. */
-interface CommitSample {
+interface CommitSample extends CumulativeWrites {
   readonly queuedUs: Micros;
   readonly waitedUs: Micros;
   readonly withoutBinlogUs: Micros;
-  readonly ios: number;
-  readonly storedIos: number;
-  readonly bytes: number;
 }
 
 const auroraSample = ({ queuedUs, waitedUs, sent, stored }: AckedCommit): CommitSample => ({
@@ -89,40 +88,31 @@ const latencyQuantile = (samples: readonly CommitSample[], p: number): Micros | 
 function averagePerCommit(
   samples: readonly CommitSample[],
   isComplete: boolean,
-  getTotal: (commit: CommitSample) => number,
+  total: keyof CumulativeWrites,
 ): number | null {
   const [first, last] = [samples[0], samples.at(-1)];
   if (!first || !last) return null;
-  if (isComplete) return getTotal(last) / samples.length;
-  return samples.length === 1 ? null : (getTotal(last) - getTotal(first)) / (samples.length - 1);
+  if (isComplete) return last[total] / samples.length;
+  return samples.length === 1 ? null : (last[total] - first[total]) / (samples.length - 1);
 }
 
-function computeStats(samples: readonly CommitSample[], isComplete: boolean) {
-  return {
-    ios: averagePerCommit(samples, isComplete, ({ ios }) => ios),
-    storedIos: averagePerCommit(samples, isComplete, ({ storedIos }) => storedIos),
-    bytes: averagePerCommit(samples, isComplete, ({ bytes }) => bytes),
-    p50Us: latencyQuantile(samples, 0.5),
-    p99Us: latencyQuantile(samples, 0.99),
-    p50WithoutBinlogUs: quantile(samples, 0.5, ({ withoutBinlogUs }) => withoutBinlogUs) ?? null,
-  };
-}
-
-/**
- * Returns the commit statistics of both systems up to `nowUs`, over the commits that their
- * histories retain.
- */
+/** Covers the commits up to `nowUs` that both histories retain. */
 export function commitStatsAt(
   histories: CommitHistories,
   nowUs: Micros,
-): Readonly<Record<'aurora' | 'mysql', CommitStats>> {
+): Readonly<Record<Side, CommitStats>> {
   const samples = samplesUpTo(histories, nowUs);
   const { fromUs, toUs, isPartial } = samples;
   // MySQL sends a commit's pages later, so its bytes are counted up to the period's end.
   const latest = samples.mysql.pop();
   if (latest) samples.mysql.push({ ...latest, bytes: histories.mysql.bytesSentBy(toUs) });
-  const statsFor = (side: 'aurora' | 'mysql'): CommitStats => ({
-    ...computeStats(samples[side], !isPartial),
+  const statsFor = (side: Side): CommitStats => ({
+    ios: averagePerCommit(samples[side], !isPartial, 'ios'),
+    storedIos: averagePerCommit(samples[side], !isPartial, 'storedIos'),
+    bytes: averagePerCommit(samples[side], !isPartial, 'bytes'),
+    p50Us: latencyQuantile(samples[side], 0.5),
+    p99Us: latencyQuantile(samples[side], 0.99),
+    p50WithoutBinlogUs: quantile(samples[side], 0.5, (each) => each.withoutBinlogUs) ?? null,
     commits: samples[side].length,
     toUs,
     isPartial,
@@ -136,7 +126,7 @@ export function lastRecoveriesAt(
   landmarks: readonly AuroraEvent[],
   { recoveries }: CommitHistories['mysql'],
   nowUs: Micros,
-): Readonly<Record<'aurora' | 'mysql', Micros | null>> {
+): Readonly<Record<Side, Micros | null>> {
   const notes = landmarks.flatMap((event) => (event.timeUs <= nowUs ? event.notes : []));
   return {
     aurora: notes.findLast((note) => note.type === 'volume-opened')?.tookUs ?? null,
@@ -144,34 +134,23 @@ export function lastRecoveriesAt(
   };
 }
 
-/**
- * The median commit latency before and after an intervention. A value is null if no commit started
- * in that period.
- */
+/** A value is null if no commit started in that period. */
 export interface MedianLatencyChange {
   readonly beforeUs: Micros | null;
   readonly afterUs: Micros | null;
 }
 
-/**
- * Returns each system's median commit latency before and after `interventionUs`, using commits up
- * to `nowUs`.
- */
+/** Returns each system's median commit latency before and after `interventionUs`. */
 export function latencyChangesAt(
   histories: CommitHistories,
   interventionUs: Micros,
   nowUs: Micros,
-): Readonly<Record<'aurora' | 'mysql', MedianLatencyChange>> {
+): Readonly<Record<Side, MedianLatencyChange>> {
   const { aurora, mysql } = samplesUpTo(histories, nowUs);
-  const changeOf = (samples: readonly CommitSample[]): MedianLatencyChange => ({
-    beforeUs: latencyQuantile(
-      samples.filter(({ queuedUs }) => queuedUs < interventionUs),
-      0.5,
-    ),
-    afterUs: latencyQuantile(
-      samples.filter(({ queuedUs }) => queuedUs >= interventionUs),
-      0.5,
-    ),
-  });
+  const changeOf = (samples: readonly CommitSample[]): MedianLatencyChange => {
+    const before = samples.filter(({ queuedUs }) => queuedUs < interventionUs);
+    const after = samples.filter(({ queuedUs }) => queuedUs >= interventionUs);
+    return { beforeUs: latencyQuantile(before, 0.5), afterUs: latencyQuantile(after, 0.5) };
+  };
   return { aurora: changeOf(aurora), mysql: changeOf(mysql) };
 }

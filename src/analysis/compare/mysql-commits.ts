@@ -72,13 +72,12 @@ export class MysqlCommitHistory {
   readonly #submissions = new SubmissionTracker();
   readonly #texts = new Map<SessionId, string>();
   #all: MysqlCommit[] = [];
-  #byKey = new Map<string, MysqlCommit>();
   #recoveries: readonly MysqlRecovery[];
   #written: CumulativeWrites = { ios: 0, storedIos: 0, bytes: 0 };
   #sentTotals: { readonly atUs: Micros; readonly bytes: number }[] = [];
-  #startedMidRun: boolean | null = null;
+  /** Null before the first event. */
+  #isComplete: boolean | null = null;
   #startUs: Micros | null = null;
-  #hasEvicted = false;
   #groupStartUs: Micros = 0;
   #path: readonly CommitPathWrite[] = [];
 
@@ -87,18 +86,13 @@ export class MysqlCommitHistory {
     this.#recoveries = recoveries;
   }
 
-  /**
-   * The most recent commits (at least `MAX_COMMITS`), in the order in which they were acknowledged.
-   */
+  /** At least the last `MAX_COMMITS`, in the order in which they were acknowledged. */
   get all(): readonly MysqlCommit[] {
     return this.#all;
   }
-  /**
-   * True if `all` has every commit of the run: reading began at the first event, and nothing has
-   * been evicted.
-   */
+  /** True if reading began at the first event, and no commit has been evicted. */
   get isComplete(): boolean {
-    return this.#startedMidRun !== true && !this.#hasEvicted;
+    return this.#isComplete ?? true;
   }
   /** The time of the first event that was read. */
   get startUs(): Micros {
@@ -110,7 +104,7 @@ export class MysqlCommitHistory {
   }
 
   findByKey(key: string): MysqlCommit | null {
-    return this.#byKey.get(key) ?? null;
+    return this.#all.findLast((commit) => commit.key === key) ?? null;
   }
 
   /** Unlike a commit's own total, this includes the pages that were flushed after the last commit. */
@@ -119,7 +113,7 @@ export class MysqlCommitHistory {
   }
 
   read(event: BaselineEvent): void {
-    this.#startedMidRun ??= event.count > 1;
+    this.#isComplete ??= event.count === 1;
     this.#startUs ??= event.timeUs;
     this.#submissions.read(event);
     for (const note of event.notes) this.#onNote(note, event);
@@ -137,16 +131,12 @@ export class MysqlCommitHistory {
       case 'statement':
         this.#texts.set(note.session, note.text);
         break;
-      case 'write-begun': {
-        const { ios } = this.#written;
-        this.#written = { ...this.#written, ios: ios + note.ios };
+      case 'write-begun':
+        this.#written = { ...this.#written, ios: this.#written.ios + note.ios };
         break;
-      }
-      case 'block-stored': {
-        const { storedIos } = this.#written;
-        this.#written = { ...this.#written, storedIos: storedIos + note.ios };
+      case 'block-stored':
+        this.#written = { ...this.#written, storedIos: this.#written.storedIos + note.ios };
         break;
-      }
       case 'group-begun':
         this.#groupStartUs = atUs;
         this.#path = [];
@@ -167,10 +157,9 @@ export class MysqlCommitHistory {
     { txn, session, waitedUs }: BaselineNoteOf<'commit-returned'>,
     returnedUs: Micros,
   ): void {
-    const key = this.#submissions.keyOf(session);
-    const commit: MysqlCommit = {
+    this.#all.push({
       txn,
-      key,
+      key: this.#submissions.keyOf(session),
       returnedUs,
       waitedUs,
       queuedUs: returnedUs - waitedUs,
@@ -178,16 +167,11 @@ export class MysqlCommitHistory {
       groupStartUs: this.#groupStartUs,
       path: this.#path,
       written: this.#written,
-    };
-    this.#all.push(commit);
-    if (key !== null) this.#byKey.set(key, commit);
+    });
     if (this.#all.length <= 2 * MAX_COMMITS) return;
-    this.#hasEvicted = true;
+    this.#isComplete = false;
     this.#all = this.#all.slice(-MAX_COMMITS);
     const oldestUs = this.#all[0]?.queuedUs ?? 0;
     this.#sentTotals = this.#sentTotals.filter(({ atUs }) => atUs >= oldestUs);
-    this.#byKey = new Map(
-      this.#all.flatMap((each) => (each.key === null ? [] : [[each.key, each]])),
-    );
   }
 }

@@ -1,6 +1,5 @@
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { QueryMessage } from '../../sim/aurora/messages/messages.ts';
-import type { NoteOf } from '../../sim/aurora/notes/notes.ts';
 import type { SessionId } from '../../sim/database/ids.ts';
 import type { Statement } from '../../sim/database/statements/statement.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
@@ -12,8 +11,6 @@ interface Submission {
   readonly key: string;
   readonly statements: readonly Statement[];
 }
-
-type SessionStatement = Pick<QueryMessage, 'session' | 'statement'>;
 
 /**
  * The statement most recently sent on a session, identified by its submission and its index there.
@@ -46,7 +43,7 @@ export class SubmissionTracker {
     for (const each of sent)
       if (each.type === 'QUERY' && each.from !== each.to)
         this.#onQuerySent(each.from, each.message);
-    for (const note of notes) if (note.type === 'statement') this.#onStatementStarted(note);
+    for (const note of notes) if (note.type === 'statement') this.#onStatementStarted(note.session);
   }
 
   /**
@@ -57,7 +54,7 @@ export class SubmissionTracker {
     return session === null ? null : (this.#keyBySession.get(session) ?? null);
   }
 
-  #onStatementStarted({ session }: Pick<NoteOf<'statement'>, 'session'>): void {
+  #onStatementStarted(session: SessionId): void {
     const inFlight = this.#inFlight.get(session);
     if (inFlight) this.#keyBySession.set(session, `${inFlight.submission.key} ${inFlight.index}`);
   }
@@ -75,7 +72,8 @@ export class SubmissionTracker {
    * Matches a sent statement to its submission. It is either the next statement of the current
    * submission, the first of a queued one, or a retry.
    */
-  #onQuerySent(from: ActorId, { session, statement }: SessionStatement): void {
+  #onQuerySent(from: ActorId, query: Pick<QueryMessage, 'session' | 'statement'>): void {
+    const { session, statement } = query;
     const current = this.#inFlight.get(session);
     if (current && isSameStatement(current.submission.statements[current.index + 1], statement)) {
       this.#inFlight.set(session, { submission: current.submission, index: current.index + 1 });

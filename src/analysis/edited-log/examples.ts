@@ -1,3 +1,4 @@
+import { sort } from 'd3-array';
 import { type EditedLog, NODES, type Segment } from './edited-log.ts';
 
 export interface Example {
@@ -15,7 +16,7 @@ export interface Example {
 type Row = readonly [lsn: number, groupNumber: number, cells: string, end?: 'end'];
 
 function logOf(rows: readonly Row[]): EditedLog {
-  const groupNumbers = [...new Set(rows.map(([, number]) => number))].sort((a, b) => a - b);
+  const groupNumbers = sort(new Set(rows.map(([, number]) => number)));
   const records = rows.map(([lsn, number, cells, end]) => ({
     lsn,
     group: groupNumbers.indexOf(number),

@@ -1,5 +1,7 @@
 /** Spans of simulated time. */
 
+import type { Micros } from '../../sim/engine/time.ts';
+
 export interface TimeRange {
   readonly fromUs: Micros;
   readonly toUs: Micros;

@@ -11,8 +11,6 @@ export interface Pile {
   readonly records: number;
   /** The records that a recovery has taken off the pile. They are not part of `records`. */
   readonly replayed: number;
-  /** The number of records at which writes must wait, or null if there is no such limit. */
-  readonly capacity: number | null;
 }
 
 export interface InstanceState {

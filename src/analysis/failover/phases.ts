@@ -9,6 +9,7 @@ import { isInstanceId } from '../../sim/aurora/volume/topology.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import { comparePositions, type Micros, type Position } from '../../sim/engine/time.ts';
 import { formatSpan } from '../../text/time.ts';
+import type { Period } from '../events/period.ts';
 import { lengthOf } from '../events/period.ts';
 import { positionOf } from '../events/step.ts';
 

@@ -1,7 +1,10 @@
 /** Reads from a simulation how much redo each disk has yet to turn into pages. */
+
 import { getSegment, getStorageNode, type World } from '../../sim/aurora/view/view-actors.ts';
 import type { HostId } from '../../sim/aurora/volume/topology.ts';
 import type { RecoveryView } from '../../sim/mysql/recovery-view.ts';
+import type { MysqlInstance } from '../../sim/mysql/server/mysql.ts';
+import type { BaselineKernel } from '../../sim/mysql/view.ts';
 import type { Pile } from './model.ts';
 
 /** Returns the records on a storage node that none of its stored pages includes. */
@@ -12,12 +15,15 @@ export function auroraPile(world: World, node: HostId): Pile {
     records += aboveGap.length;
     for (const { chainLength } of pages) records += chainLength;
   }
-  return { records, replayed: 0, capacity: null };
+  return { records, replayed: 0 };
 }
 
 /** Returns the log after MySQL's checkpoint, which is what its recovery must replay. */
-export const mysqlPile = ({ pile, recordsLeft, logCapacity }: RecoveryView): Pile => ({
+export const mysqlPile = ({ pile, recordsLeft }: RecoveryView): Pile => ({
   records: recordsLeft,
   replayed: pile.length - recordsLeft,
-  capacity: logCapacity,
 });
+
+/** An actor exists only once it has received a message. */
+export const instanceOf = (world: BaselineKernel, id: string) =>
+  world.actor(id)?.context as MysqlInstance | undefined;

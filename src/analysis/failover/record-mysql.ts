@@ -3,7 +3,6 @@ import type { BaselineEvent } from '../../sim/mysql/baseline-event.ts';
 import { BYTES_PER_MB, DEFAULT_LOG_MB, redoBytesOf } from '../../sim/mysql/config.ts';
 import type { BaselineNoteOf } from '../../sim/mysql/notes.ts';
 import { buildRecoveryView, type RecoveryView } from '../../sim/mysql/recovery-view.ts';
-import type { MysqlInstance } from '../../sim/mysql/server/mysql.ts';
 import { INSTANCE_IDS } from '../../sim/mysql/topology.ts';
 import type { BaselineKernel } from '../../sim/mysql/view.ts';
 import type {
@@ -14,7 +13,7 @@ import type {
   Recorder,
 } from './model.ts';
 import { readMysqlPhases, START_MYSQL_PHASES } from './mysql-phases.ts';
-import { mysqlPile } from './pile.ts';
+import { instanceOf, mysqlPile } from './pile.ts';
 import { CommitTally, failoverTimes, sampleStates } from './sampler.ts';
 
 const STATUS_BY_CHART_STATE: Readonly<Record<string, InstanceState['status']>> = {
@@ -25,11 +24,8 @@ const STATUS_BY_CHART_STATE: Readonly<Record<string, InstanceState['status']>> =
 
 type Recovery = Pick<FailoverResult, 'lostCommits' | 'replayedRecords'>;
 
-const memoryOf = (world: BaselineKernel, id: string) =>
-  world.actor(id)?.context as MysqlInstance | undefined;
-
 function statusOf(world: BaselineKernel, id: string): InstanceState['status'] {
-  if (memoryOf(world, id)?.recovery?.isStarting) return 'restarting';
+  if (instanceOf(world, id)?.recovery?.isStarting) return 'restarting';
   const state = world.actor(id)?.snapshot.value ?? (id === INSTANCE_IDS.A ? 'open' : '');
   return STATUS_BY_CHART_STATE[String(state)] ?? 'standby';
 }
@@ -37,7 +33,8 @@ function statusOf(world: BaselineKernel, id: string): InstanceState['status'] {
 function instanceState(world: BaselineKernel, id: string, view: RecoveryView): InstanceState {
   const status = statusOf(world, id);
   const replayedPages = status === 'recovering' ? view.replayedPages.length : 0;
-  const cachedPages = status === 'open' ? (memoryOf(world, id)?.db.cache.size ?? 0) : replayedPages;
+  const cachedPages =
+    status === 'open' ? (instanceOf(world, id)?.db.cache.size ?? 0) : replayedPages;
   return { id, status, cachedPages };
 }
 
@@ -49,7 +46,7 @@ function readState(
   const view = buildRecoveryView(world);
   // The replayed records stay in view, although the recovery's checkpoint removes them from the log.
   const replayed =
-    recovery?.replayedRecords ?? memoryOf(world, INSTANCE_IDS.B)?.recovery?.appliedCount ?? 0;
+    recovery?.replayedRecords ?? instanceOf(world, INSTANCE_IDS.B)?.recovery?.appliedCount ?? 0;
   return {
     writer: instanceState(world, INSTANCE_IDS.A, view),
     target: instanceState(world, INSTANCE_IDS.B, view),
@@ -65,7 +62,7 @@ function readRecovery(
   commits: CommitTally,
 ): Recovery {
   // The binlog that the recovery has rebuilt lists every commit that it kept.
-  const binlog = memoryOf(world, instance)?.binlog.slice(0) ?? [];
+  const binlog = instanceOf(world, instance)?.binlog.slice(0) ?? [];
   const kept = new Set(binlog.map(({ txn }) => txn));
   const lostCommits = commits.all.filter(({ txn }) => !kept.has(txn)).length;
   return { lostCommits, replayedRecords: records };
@@ -86,7 +83,7 @@ export function recordMysql(timeline: MysqlTimeline): Recorder<MysqlRecording> {
     commits.read(event);
     phases = readMysqlPhases(phases, event);
     if (event.envelope.type === 'CRASH') wasAtPeak = isCheckpointDue;
-    isCheckpointDue = memoryOf(world, INSTANCE_IDS.A)?.flush?.remainingWrites === 1;
+    isCheckpointDue = instanceOf(world, INSTANCE_IDS.A)?.flush?.remainingWrites === 1;
     for (const note of event.notes)
       if (note.type === 'recovered') recoveries.push(readRecovery(world, note, commits));
   }

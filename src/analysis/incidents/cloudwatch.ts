@@ -80,13 +80,12 @@ export class CloudWatchCollector {
 
   /** Returns a series for each metric and source that has reported at least one value. */
   series(): readonly MetricSeries[] {
-    const series: MetricSeries[] = [];
-    for (const name of METRIC_NAMES)
-      for (const [source, histories] of this.#values) {
+    return METRIC_NAMES.flatMap((name) =>
+      [...this.#values].flatMap(([source, histories]) => {
         const values = histories.get(name)?.slice();
-        if (values) series.push({ name, source, values });
-      }
-    return series;
+        return values ? { name, source, values } : [];
+      }),
+    );
   }
 
   #meterOf(id: ActorId): InstanceMeter {

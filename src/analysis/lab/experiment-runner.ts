@@ -120,11 +120,9 @@ export class ExperimentRunner<Setup, Batch, Result> {
     const onBatch = (from: number, to: number, batch: Batch): void => {
       outOfOrder.set(from, { batch, to });
       let isFinished = false;
-      for (
-        let ready = outOfOrder.get(completedCount + 1);
-        ready && !isFinished;
-        ready = outOfOrder.get(completedCount + 1)
-      ) {
+      while (!isFinished) {
+        const ready = outOfOrder.get(completedCount + 1);
+        if (!ready) break;
         outOfOrder.delete(completedCount + 1);
         result = experiment.merge(result, ready.batch);
         completedCount = ready.to;

@@ -18,14 +18,8 @@ function runOf({ cells, count, kind, own }: LogStretch, row: number, k: number):
   if (!state) return null;
   // An old absence is known only to the nearest commit.
   const hasMore = count === null || (kind === 'older' && state === 'fetched' && !own);
-  return {
-    from: k,
-    to: k,
-    state,
-    count: hasMore ? 0 : (cell[state] ?? 0),
-    hasMore,
-    isMixed: !!other,
-  };
+  const known = hasMore ? 0 : (cell[state] ?? 0);
+  return { from: k, to: k, state, count: known, hasMore, isMixed: !!other };
 }
 
 /** What a copy lacks is one run, also across a recovery. The reader's word stands apart wherever it is stored. */

@@ -21,6 +21,8 @@ function longWaitUs({ view, account }: LogSource, entry: RedoRecordHistory, isPe
 
 type States = (CopyState | null)[];
 
+const NO_RECORDS = { kind: 'records', count: 0, cells: [], waitUs: 0, own: undefined } as const;
+
 /** This runs in every frame for thousands of records, so it adds to the open stretch in place. */
 function recordStretches(source: LogSource, scope: StretchScope): readonly LogStretch[] {
   const { group, tracks, ownBlocks, durableLsn, cuts } = scope;
@@ -49,20 +51,7 @@ function recordStretches(source: LogSource, scope: StretchScope): readonly LogSt
       states.every((state, row) => !state || (last.states[row] ?? state) === state);
     const draft: (typeof drafts)[number] = isAlike
       ? last
-      : {
-          stretch: {
-            kind: 'records',
-            first: lsn,
-            last: lsn,
-            count: 0,
-            cells: [],
-            status,
-            waitUs,
-            own,
-          },
-          states,
-          counts: [],
-        };
+      : { stretch: { ...NO_RECORDS, first: lsn, last: lsn, status, own }, states, counts: [] };
     if (!isAlike) drafts.push(draft);
     const { stretch, counts } = draft;
     stretch.last = lsn;
@@ -84,9 +73,8 @@ function withSkippedLsns({ volume }: ClusterView, stretches: readonly LogStretch
   for (const { above, upTo: last } of volume.ranges) {
     const k = all.findLastIndex((each) => each.first <= last);
     const first = Math.max(above, all[k]?.last ?? 0) + 1;
-    const empty = { count: 0, cells: [], waitUs: 0, own: undefined };
     if (first <= last)
-      all.splice(k + 1, 0, { ...empty, kind: 'skipped', status: 'annulled', first, last });
+      all.splice(k + 1, 0, { ...NO_RECORDS, kind: 'skipped', status: 'annulled', first, last });
   }
   return all;
 }

@@ -14,6 +14,7 @@ import {
 import { sampleAt, valueAt } from '../account/clients/series.ts';
 import { periodAt } from '../account/machines/machine.ts';
 import { stopCauseAt } from '../account/stop-cause.ts';
+import type { Period } from '../events/period.ts';
 import { type Column, type PixelOf, toColumns } from './columns.ts';
 import { outagesOf } from './periods.ts';
 

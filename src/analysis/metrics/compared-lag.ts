@@ -1,12 +1,12 @@
 /** The lag of both systems' replicas, for Compare. Both are measured, traced and read in the same way. */
 
-import { greatest } from 'd3-array';
 import type { LagsByReplica } from '../../sim/database/reads/replica-lag.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 import { formatSpan } from '../../text/time.ts';
 import type { Account } from '../account/account.ts';
 import { periodAt } from '../account/machines/machine.ts';
 import type { MysqlAccount } from '../account/mysql/mysql-account.ts';
+import type { Period } from '../events/period.ts';
 import type { PixelOf } from './columns.ts';
 import { formatLag } from './moment.ts';
 import { labelPeriods, outagesOf } from './periods.ts';
@@ -156,17 +156,10 @@ export function readComparedLag(
 /** Says in words what the track draws. */
 export function describeComparedLag(sources: LagSources, readouts: readonly LagReadout[]): string {
   const { account, mysql, pairedId } = sources;
-  const highest = (replicas: readonly Parameters<typeof findMaxLag>[0][], untilUs: Micros) =>
-    greatest(replicas.flatMap((each) => findMaxLag(each, untilUs)?.lagUs ?? []));
+  const paired = account.replicas.find(({ id }) => id === pairedId);
   const peaks = [
-    [MYSQL, highest([mysqlLagOf(mysql)], mysql.untilUs)],
-    [
-      `Aurora’s ${pairedId}`,
-      highest(
-        account.replicas.filter(({ id }) => id === pairedId),
-        account.untilUs,
-      ),
-    ],
+    [MYSQL, findMaxLag(mysqlLagOf(mysql), mysql.untilUs)?.lagUs],
+    [`Aurora’s ${pairedId}`, paired && findMaxLag(paired, account.untilUs)?.lagUs],
   ] as const;
   const maxima = peaks.flatMap(([name, us]) =>
     us === undefined ? [] : `${name}: ${formatSpan(us)}`,

@@ -1,8 +1,10 @@
 /** The copies that the writer can reach in the group that is worst off, from the cluster's diagnoses. */
+
 import { memoize } from '../../base/memoize.ts';
 import { type CopyCount, worstCount } from '../../status/cluster/group-copies.ts';
 import type { Account } from '../account/account.ts';
 import type { ClusterState } from '../account/cluster/cluster-state.ts';
+import type { Period } from '../events/period.ts';
 
 export interface CopiesStep extends Period {
   readonly count: CopyCount;

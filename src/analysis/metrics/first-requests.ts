@@ -8,6 +8,7 @@ import { type Commit, wholeWaitUs } from '../account/clients/experience.ts';
 import { isRed, piecesOf } from '../account/clients/pieces.ts';
 import { firstSentAfter, sampleAt } from '../account/clients/series.ts';
 import type { MysqlAccount } from '../account/mysql/mysql-account.ts';
+import type { Period } from '../events/period.ts';
 
 /** It lasts from its last attempt until its answer. While it is open, it has none. */
 export interface FirstRequest extends Period {

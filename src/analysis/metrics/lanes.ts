@@ -1,10 +1,12 @@
 /** A lane for each machine that something happened to. Among many, a zone's nodes share one, as do added replicas. */
+
 import { groups, rollups, sort } from 'd3-array';
 import { memoize } from '../../base/memoize.ts';
 import { MAX_FEW_NODES_PER_ZONE } from '../../status/components/nodes.ts';
 import { formatCount, formatList } from '../../text/format.ts';
 import type { Account } from '../account/account.ts';
 import { type MachineHistory, type MachineState, periodAt } from '../account/machines/machine.ts';
+import type { Period } from '../events/period.ts';
 import { isFeatured } from './featured-instances.ts';
 import { edgesOf, labelPeriods } from './periods.ts';
 

@@ -3,6 +3,7 @@ import { memoize } from '../../base/memoize.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 import type { Account } from '../account/account.ts';
 import { isRed, type Piece, piecesOf } from '../account/clients/pieces.ts';
+import type { Period } from '../events/period.ts';
 
 /** Returns the times that the strip draws in red: writes had stopped, or none could have committed. */
 export const outagesOf = memoize(({ writes }: Pick<Account, 'writes'>): readonly Piece[] =>

@@ -1,4 +1,5 @@
 /** Each replica's lag over the run, and the reason wherever it has none. */
+
 import { greatest } from 'd3-array';
 import { type Lag, lagAt, OVERDUE_LAG_US } from '../../sim/database/reads/replica-lag.ts';
 import type { Micros } from '../../sim/engine/time.ts';
@@ -10,6 +11,7 @@ import {
   periodAt,
   type ReplicaLag,
 } from '../account/machines/machine.ts';
+import type { Period } from '../events/period.ts';
 import { type Column, type PixelOf, toColumns } from './columns.ts';
 import { isFeatured, nameRest } from './featured-instances.ts';
 import { edgesOf, labelPeriods, outagesOf } from './periods.ts';

@@ -8,6 +8,7 @@ import type { Micros } from '../../sim/engine/time.ts';
 import { formatSpan } from '../../text/time.ts';
 import type { Account } from '../account/account.ts';
 import type { Piece } from '../account/clients/pieces.ts';
+import type { Period } from '../events/period.ts';
 import { describePhase, PHASE_NAMES, phasesOf, withoutUnscaledTime } from '../failover/phases.ts';
 import type { PixelOf } from './columns.ts';
 import { buildCommitTrack, type CommitTrack } from './commit-time.ts';

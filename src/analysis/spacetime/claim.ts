@@ -2,8 +2,10 @@
  * What Space-time's captions and labels claim, as data. `tests/consistency/spacetime` compares it with
  * the run. Build each claim from the same values as its words.
  */
+
 import type { PageNo } from '../../sim/database/ids.ts';
 import type { Micros } from '../../sim/engine/time.ts';
+import type { TimeRange } from '../events/period.ts';
 import type { WriteFate } from '../writes/write-fate.ts';
 
 export interface SpacetimeClaim {

@@ -32,11 +32,10 @@ function wordsOf({ client, storage }: WriteFate): Words {
     case 'undecided':
       return ['undecided', 'waits for a recovery to keep or discard it', 'plain'];
     case 'durable':
-      return isTold ? UNLOGGED.committed : ['unconfirmed', `is durable, but ${untold}`, 'plain'];
-    case 'recovered':
-      return isTold
-        ? UNLOGGED.committed
-        : ['unconfirmed', `survived the recovery, but ${untold}`, 'plain'];
+    case 'recovered': {
+      const kept = storage === 'durable' ? 'is durable' : 'survived the recovery';
+      return isTold ? UNLOGGED.committed : ['unconfirmed', `${kept}, but ${untold}`, 'plain'];
+    }
     case 'rolled-back':
       return ['rolled back', 'was rolled back', 'plain'];
     case 'discarded':

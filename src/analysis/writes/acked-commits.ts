@@ -1,3 +1,4 @@
+import { sum } from 'd3-array';
 import type { AuroraEnvelope, AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { LogRecord } from '../../sim/aurora/volume/record.ts';
 import { recordBytes } from '../../sim/aurora/volume/record-bytes.ts';
@@ -21,9 +22,7 @@ export interface MessageTraffic {
   readonly bytes: number;
 }
 
-/**
- * A commit that has been acknowledged to its client. `acks` includes those that arrived later.
- */
+/** A commit that has been acknowledged to its client. `acks` includes later ones. */
 export interface AckedCommit extends CommitTiming {
   readonly returned: Position;
   readonly waitedUs: Micros;
@@ -115,7 +114,7 @@ function addTraffic(before: MessageTraffic, sent: readonly AuroraEnvelope[]): Me
     const { records } = message;
     if (records !== lastRecords) {
       lastRecords = records;
-      batchBytes = records.reduce((sum, record) => sum + recordBytes(record), 0);
+      batchBytes = sum(records, recordBytes);
     }
     after.bytes += batchBytes;
   }

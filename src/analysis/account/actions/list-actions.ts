@@ -8,6 +8,7 @@ import { burstLengthUs, isBurst } from '../../../scenario/compare/burst.ts';
 import type { Run } from '../../../scenario/run.ts';
 import type { Act, Intervention } from '../../../sim/aurora/intervention.ts';
 import { printStatement } from '../../../sim/database/statements/print-statement.ts';
+import type { ActorId } from '../../../sim/engine/effect.ts';
 import { comparePositions } from '../../../sim/engine/time.ts';
 import type { RunAction } from './action.ts';
 
@@ -136,9 +137,6 @@ export const listActions = memoize((run: Run): readonly RunAction[] => {
   return actions;
 });
 
-/** Returns the actions that are not left out, and that begin by `untilUs`. */
-export const appliedActions = (run: Run, untilUs = Infinity): readonly RunAction[] =>
-  listActions(run).filter(
-    ({ status, interventions }) =>
-      status === 'applied' && interventions.some(({ at }) => at.timeUs <= untilUs),
-  );
+/** Returns the actions that are not left out. */
+export const appliedActions = (run: Run): readonly RunAction[] =>
+  listActions(run).filter(({ status }) => status === 'applied');

@@ -1,6 +1,7 @@
 import type { Lsn, TxnId } from '../../../sim/database/ids.ts';
 import type { AppendLog } from '../../../sim/engine/containers/append-log.ts';
 import type { Micros, Position } from '../../../sim/engine/time.ts';
+import type { Period } from '../../events/period.ts';
 import type { Phase } from '../../failover/phases.ts';
 import type { WriteFate } from '../../writes/write-fate.ts';
 import type { Bucket } from './bucket.ts';

@@ -1,5 +1,6 @@
 import type { AppendLog } from '../../../sim/engine/containers/append-log.ts';
 import { comparePositions, type Position } from '../../../sim/engine/time.ts';
+import type { Success } from './experience.ts';
 
 export interface Sample<T> extends Position {
   readonly value: T;

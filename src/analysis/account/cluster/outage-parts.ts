@@ -1,6 +1,9 @@
 /** Divides an outage among its causes. Two causes that hold at once have parts that overlap. */
+
+import type { Mutable } from '../../../sim/engine/mutable.ts';
 import type { Micros, Position } from '../../../sim/engine/time.ts';
 import { type Condition, findCondition, findHoldUp } from '../../../status/cluster/condition.ts';
+import type { Period } from '../../events/period.ts';
 import type { Stretch } from '../clients/experience.ts';
 import type { ClusterHistory } from './cluster-history.ts';
 import {

@@ -8,6 +8,7 @@ import {
   type Position,
 } from '../../../sim/engine/time.ts';
 import { type Condition, findCondition } from '../../../status/cluster/condition.ts';
+import type { Period } from '../../events/period.ts';
 import { withPhases } from '../../failover/phases.ts';
 import type { Stretch } from '../clients/experience.ts';
 import { WRITE_LIMIT_US } from '../clients/request-log.ts';

@@ -10,7 +10,7 @@ import { isConsoleSession } from '../../../sim/database/statements/connections.t
 import { AppendLog } from '../../../sim/engine/containers/append-log.ts';
 import type { Micros, Position } from '../../../sim/engine/time.ts';
 import { oldestStartAt } from '../clients/bucket.ts';
-import { type Series, takeUntil, withSample } from '../clients/series.ts';
+import { countUntil, type Series, withSample } from '../clients/series.ts';
 import { ThinnedSeries } from '../clients/thinned-series.ts';
 import { isRunningReplica, type MachineHistory, type ReplicaLag } from './machine.ts';
 
@@ -53,8 +53,8 @@ export class LagRecorder {
       const lackedUs = lagFactsOf(this.#progress, id).behindSinceUs ?? Infinity;
       const sinceUs = Math.min(lackedUs, oldestStartAt(later, until.timeUs));
       const behindSinceUs = until.timeUs - sinceUs >= OVERDUE_LAG_US ? sinceUs : null;
-      const arrivals = [...takeUntil(this.#arrivals.get(id) ?? AppendLog.empty(), until)];
-      return { id, lags, behindSinceUs, arrivals };
+      const all = this.#arrivals.get(id);
+      return { id, lags, behindSinceUs, arrivals: all?.slice(0, countUntil(all, until)) ?? [] };
     });
   }
 

@@ -1,6 +1,7 @@
 import type { Az } from '../../../sim/aurora/volume/topology.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import type { ComponentStatus } from '../../../status/components/component-status.ts';
+import type { Period } from '../../events/period.ts';
 import type { Bucket, Duration } from '../clients/bucket.ts';
 
 export interface MachineState {

@@ -5,7 +5,9 @@ import { memoize } from '../../../base/memoize.ts';
 import { OVERDUE_LAG_US } from '../../../sim/database/reads/replica-lag.ts';
 import { endOfInstant } from '../../../sim/engine/time.ts';
 import { formatSpan } from '../../../text/time.ts';
+import type { Period } from '../../events/period.ts';
 import { lengthOf } from '../../events/period.ts';
+import type { Account } from '../account.ts';
 import type { ReadRoutes } from '../clients/experience.ts';
 import { countUntil } from '../clients/series.ts';
 

@@ -6,6 +6,7 @@ import type { Run } from '../../../scenario/run.ts';
 import type { AppendLog } from '../../../sim/engine/containers/append-log.ts';
 import { endOfInstant, type Micros, millis, type Position } from '../../../sim/engine/time.ts';
 import type { Caption } from '../../../text/caption.ts';
+import type { Period, TimeRange } from '../../events/period.ts';
 import { type Failover, failoversAt, withPhases } from '../../failover/phases.ts';
 import type { Account } from '../account.ts';
 import type { Stretch, Success } from '../clients/experience.ts';

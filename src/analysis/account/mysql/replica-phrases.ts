@@ -10,6 +10,7 @@ import { copyDurationUs } from '../../../sim/mysql/replica/copy.ts';
 import { isReplicaActor, REPLICA_IDS } from '../../../sim/mysql/topology.ts';
 import { formatCount } from '../../../text/format.ts';
 import { formatSpan } from '../../../text/time.ts';
+import type { TimeRange } from '../../events/period.ts';
 import type { Series } from '../clients/series.ts';
 import { valueAt } from '../clients/series.ts';
 import { firstLacked, type ReplicaHistory, type ReplicaStatus } from './replica-recorder.ts';

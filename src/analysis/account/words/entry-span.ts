@@ -2,6 +2,7 @@
 
 import { max, min } from 'd3-array';
 import type { Micros, Position } from '../../../sim/engine/time.ts';
+import type { Period } from '../../events/period.ts';
 import { joinPeriods } from '../../events/period.ts';
 import type { AccountEntry } from '../account.ts';
 import { firstSentAfter } from '../clients/series.ts';

@@ -3,7 +3,7 @@ import type { Act } from '../../../sim/aurora/intervention.ts';
 import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
 import { comparePositions, type Position } from '../../../sim/engine/time.ts';
 import { capitalize } from '../../../text/format.ts';
-import type { AccountEntry, EntryClause } from '../account.ts';
+import type { Account, AccountEntry, EntryClause } from '../account.ts';
 import type { ClientExperience, Stretch, WriteOutcomes } from '../clients/experience.ts';
 import type { ClusterHistory } from '../cluster/cluster-history.ts';
 import type { ClusterState } from '../cluster/cluster-state.ts';

@@ -6,6 +6,7 @@ import { endOfInstant } from '../../../sim/engine/time.ts';
 import { findCondition } from '../../../status/cluster/condition.ts';
 import { spellCount } from '../../../text/format.ts';
 import { formatSpan } from '../../../text/time.ts';
+import type { Period } from '../../events/period.ts';
 import { lengthOf } from '../../events/period.ts';
 import type { Detour, Stretch } from '../clients/experience.ts';
 import { type ClusterState, isOut, replicasOut } from '../cluster/cluster-state.ts';

@@ -1,4 +1,5 @@
 /** Shows a restarted segment's gap, and the records that a peer copies into it. */
+import { min } from 'd3-array';
 import { isRecordAnnulled } from '../../../sim/aurora/view/record-state.ts';
 import type { SegmentView } from '../../../sim/aurora/view/view.ts';
 import type { Lsn } from '../../../sim/database/ids.ts';
@@ -7,8 +8,7 @@ import type { NodeModel, Note } from '../model.ts';
 
 /** Returns the LSN at which the earliest gap ends, or null if no record has arrived beyond one. */
 export function firstGapEnd({ options: { catchUps = [] } }: Context): Lsn | null {
-  const ends = catchUps.flatMap(({ gapEnd }) => gapEnd ?? []);
-  return ends.length > 0 ? Math.min(...ends) : null;
+  return min(catchUps, ({ gapEnd }) => gapEnd) ?? null;
 }
 
 /**

@@ -15,14 +15,10 @@ import type { Followed } from './row-in-node.ts';
 
 const MAX_RECORDS = 6;
 
-const recordName = ({ kind, delta }: LogRecord): string =>
-  kind === 'clr'
-    ? 'rollback'
-    : kind !== 'data'
-      ? kind
-      : delta.kind.endsWith('row')
-        ? 'row'
-        : 'page';
+function recordName({ kind, delta }: LogRecord): string {
+  if (kind === 'data') return delta.kind.endsWith('row') ? 'row' : 'page';
+  return kind === 'clr' ? 'rollback' : kind;
+}
 
 /** Returns the records that a writer produced in an event, or that a replica received. */
 function recordsIn({ envelope, notes }: AuroraEvent, isWriter: boolean): readonly LogRecord[] {
@@ -103,14 +99,7 @@ export function deriveInstanceInterior(
       : (activity.outcomes.get(lsn) ?? { state: 'waiting', atUs });
     const isShown = record.page === no && (isWriter || outcome.state === 'applied');
     const lineId = isShown && delta.kind === 'put-row' ? rowLine(delta.row).id : null;
-    return {
-      lsn,
-      page: record.page,
-      name: recordName(record),
-      value: rowValueIn(record),
-      lineId,
-      ...outcome,
-    };
+    return { lsn, name: recordName(record), value: rowValueIn(record), lineId, ...outcome };
   });
   return {
     kind: 'instance',

@@ -1,4 +1,6 @@
+import { group, range } from 'd3-array';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
+import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
 import { isInRanges } from '../../../sim/aurora/volume/epochs.ts';
 import type { LogRecord } from '../../../sim/aurora/volume/record.ts';
 import type { PageNo } from '../../../sim/database/ids.ts';
@@ -53,9 +55,7 @@ export interface GroupPages {
   readonly free: readonly PageNo[];
 }
 
-interface PageLayout {
-  readonly pagesPerGroup: number;
-}
+type PageLayout = Pick<ClusterConfig, 'pagesPerGroup'>;
 
 /**
  * Maps each page of a volume to its owner at one point in time. Storage has no notion of databases
@@ -85,10 +85,10 @@ export class PageOwnerIndex {
     return this.#owners.get(page) ?? null;
   }
 
-  groupPages(group: number): GroupPages {
+  groupPages(id: number): GroupPages {
     const size = this.#pagesPerGroup;
-    const first = group * size;
-    const pages = Array.from({ length: size }, (_, i) => first + i);
+    const first = id * size;
+    const pages = range(first, first + size);
     const pagesOfKind = (kind: PageOwner['kind'] | null): readonly PageNo[] =>
       pages.filter((page) => (this.ownerOf(page)?.kind ?? null) === kind);
     return {
@@ -103,16 +103,13 @@ export class PageOwnerIndex {
   }
 
   #databasesOf(pages: readonly PageNo[]): readonly DatabasePages[] {
+    const byDatabase = group(pages, (page) => this.#owners.get(page)?.database);
     return this.#databaseNames.flatMap((database, index) => {
-      const databasePages = pages.filter((page) => this.#owners.get(page)?.database === database);
-      const names = new Set(databasePages.map((page) => this.#owners.get(page)?.table ?? ''));
-      const tables = [...names].map((table) => ({
-        table,
-        pages: databasePages.filter((page) => this.#owners.get(page)?.table === table),
-      }));
-      return databasePages.length > 0
-        ? [{ database, index, count: databasePages.length, tables }]
-        : [];
+      const own = byDatabase.get(database);
+      if (!own) return [];
+      const byTable = group(own, (page) => this.#owners.get(page)?.table ?? '');
+      const tables = Array.from(byTable, ([table, pages]) => ({ table, pages }));
+      return { database, index, count: own.length, tables };
     });
   }
 }
@@ -157,28 +154,15 @@ export function findPageOwners(getPage: (no: PageNo) => Page | undefined): Owner
  * because a split links the new page to its parent in the same mini-transaction that fills it.
  */
 function applyAllocation(owners: OwnerMap, page: PageNo, delta: PageAllocationDelta): void {
-  if (delta.kind === 'free-pages') {
-    for (const pageNo of pageIndexesInBitmap(delta.freed)) owners.delete(page + pageNo);
-    return;
-  }
-  const owner = newOwner(owners, page, delta);
-  if (owner !== undefined) for (const pageNo of assignedPages(delta)) owners.set(pageNo, owner);
-}
-
-type AssigningDelta = Exclude<PageAllocationDelta, { readonly kind: 'free-pages' }>;
-
-function newOwner(
-  owners: OwnerMap,
-  page: PageNo,
-  delta: AssigningDelta,
-): TablePageOwner | undefined {
-  if (delta.kind === 'add-table')
-    return { kind: 'table', database: delta.database, table: delta.table.name };
-  return owners.get(delta.kind === 'truncate-table' ? delta.root : page);
-}
-
-function assignedPages(delta: AssigningDelta): readonly PageNo[] {
-  if (delta.kind === 'add-table') return [delta.table.root];
-  if (delta.kind === 'truncate-table') return [delta.to];
-  return (delta.kind === 'add-child' ? [delta.child] : delta.children).map(({ page }) => page);
+  const inherit = (parent: PageNo, children: readonly { readonly page: PageNo }[]): void => {
+    const owner = owners.get(parent);
+    if (owner) for (const child of children) owners.set(child.page, owner);
+  };
+  if (delta.kind === 'free-pages')
+    for (const index of pageIndexesInBitmap(delta.freed)) owners.delete(page + index);
+  else if (delta.kind === 'add-table') {
+    const { database, table } = delta;
+    owners.set(table.root, { kind: 'table', database, table: table.name });
+  } else if (delta.kind === 'truncate-table') inherit(delta.root, [{ page: delta.to }]);
+  else inherit(page, delta.kind === 'add-child' ? [delta.child] : delta.children);
 }

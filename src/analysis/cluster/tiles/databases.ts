@@ -1,18 +1,15 @@
 /** Finds where the databases lie in the volume. */
+
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { getCurrentWriter, type World } from '../../../sim/aurora/view/view-actors.ts';
 import type { GroupId } from '../../../sim/aurora/volume/record.ts';
 import type { PageNo } from '../../../sim/database/ids.ts';
 import { CATALOG_PAGE, groupOf } from '../../../sim/database/pages/layout.ts';
 import { catalogBodyOf } from '../../../sim/database/pages/page.ts';
+import type { Inspectable } from '../../requests/row/latest-page.ts';
 import { latestPages } from '../../requests/row/latest-page.ts';
 import { findPageOwners, type TablePageOwner } from '../pages/page-owners.ts';
 import type { DatabaseLane } from './map-model.ts';
-
-interface Moment {
-  readonly view: ClusterView;
-  inspect<T>(read: (world: World) => T): T;
-}
 
 interface DatabasePlaces {
   readonly owners: ReadonlyMap<PageNo, TablePageOwner>;
@@ -33,7 +30,7 @@ function findPlaces(view: ClusterView, world: World): DatabasePlaces {
 /** Every change to a page passes through the writer's cache, so most frames reuse the last search. */
 const placesByCache = new WeakMap<object, DatabasePlaces>();
 
-export const locateDatabases = ({ view, inspect }: Moment): DatabasePlaces =>
+export const locateDatabases = ({ view, inspect }: Inspectable): DatabasePlaces =>
   inspect((world) => {
     const { cache } = getCurrentWriter(world).context.db;
     const places = placesByCache.get(cache) ?? findPlaces(view, world);
@@ -42,5 +39,5 @@ export const locateDatabases = ({ view, inspect }: Moment): DatabasePlaces =>
   });
 
 /** Returns the databases that have pages in a protection group, in the catalog's order. */
-export const databasesInGroup = (moment: Moment, id: GroupId): readonly string[] =>
+export const databasesInGroup = (moment: Inspectable, id: GroupId): readonly string[] =>
   locateDatabases(moment).lanes.flatMap(({ name, groups }) => (groups.includes(id) ? name : []));

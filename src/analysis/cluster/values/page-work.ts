@@ -9,6 +9,7 @@ import type { HostView } from '../../../sim/aurora/view/view.ts';
 import { getSegment, getStorageNode, type World } from '../../../sim/aurora/view/view-actors.ts';
 import { segmentPageView } from '../../../sim/aurora/view/view-segment-contents.ts';
 import type { LogRecord } from '../../../sim/aurora/volume/record.ts';
+import type { TimeRange } from '../../events/period.ts';
 import { type RowAddress, valueInPage, valueInRecord } from '../../requests/row/row-value.ts';
 import type { Context } from '../context.ts';
 import type { CarriedRecord, PageCopy, PageMerge } from '../value-model.ts';

@@ -1,5 +1,6 @@
 /** Reads the followed row from each copy of its page, on disk and in memory. */
 
+import { sum } from 'd3-array';
 import { bufferCacheOf } from '../../../sim/aurora/instance/surviving-cache.ts';
 import { isRecordAnnulled } from '../../../sim/aurora/view/record-state.ts';
 import type { InstanceView, SegmentView } from '../../../sim/aurora/view/view.ts';
@@ -92,7 +93,7 @@ function writeActivity({ write, group, hides, request: { change } }: Context): R
   const isSent = write.groups.some(({ id, isSent }) => id === group.id && isSent);
   if (!isSent || write.isDurable) return { kind: 'changed', before: change.before };
   const sent = write.logged.filter((record) => record.group === group.id);
-  const bytesPerNode = sent.reduce((sum, each) => sum + recordBytes(each), 0);
+  const bytesPerNode = sum(sent, recordBytes);
   return { kind: 'sent', bytesPerNode, pageBytes: PAGE_BYTES };
 }
 

@@ -76,13 +76,9 @@ function writeState({ view }: Context, segment: SegmentView, lsn: Lsn): CopyStat
 function createStateFinder(context: Context, repairs: readonly RepairModel[]) {
   const { view } = context;
   const sources = new Set(repairs.map(({ from }) => from.segment));
-  const failed = view.hosts.filter((host) => healthOf(host) !== 'up');
-  const faults = new Map(
-    failed.map(({ id, state }): [string, CopyState] => [
-      id,
-      state === 'lost' ? 'destroyed' : 'down',
-    ]),
-  );
+  const faults = new Map<string, CopyState>();
+  for (const host of view.hosts)
+    if (healthOf(host) !== 'up') faults.set(host.id, host.state === 'lost' ? 'destroyed' : 'down');
   const lsns = writtenLsns(context);
   const counts = countGroupCopies(view);
   const newGroups = newGroupsOf(context);

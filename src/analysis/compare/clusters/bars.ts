@@ -1,5 +1,7 @@
 /** Lists what one write waits for on each database. */
+
 import { locateActor, MIRROR_IDS } from '../../../sim/mysql/topology.ts';
+import type { TimeRange } from '../../events/period.ts';
 import type { ComparedTransaction } from '../comparison-moment.ts';
 import { nameWrite } from './caption.ts';
 import type { BarSpan, WriteBars } from './model.ts';

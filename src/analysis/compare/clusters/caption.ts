@@ -3,6 +3,7 @@
 import type { Micros } from '../../../sim/engine/time.ts';
 import { formatMillis, formatSpan } from '../../../text/time.ts';
 import { quoteWord } from '../../../text/word.ts';
+import type { Note, Wordings } from '../../cluster/model.ts';
 import type { RowValue } from '../../requests/row/row-value.ts';
 import { type BothClaim, type BothClause, clause } from './claim.ts';
 import type { MysqlModel } from './model.ts';
@@ -54,3 +55,7 @@ export const describeSent = ({ word, chosenRow }: RaceMoment): BothClause =>
 
 export const disksInUse = ({ zones }: MysqlModel) =>
   zones.flatMap(({ disks, isStale }) => (isStale ? [] : disks));
+
+export const warn = (...wordings: Wordings): Note => ({ wordings, tone: 'warn' });
+
+export const plain = (...wordings: Wordings): Note => ({ wordings, tone: 'plain' });

@@ -1,10 +1,12 @@
 /** The plain data of the picture of both databases, which `graphics/scene/compare/clusters` draws. */
+
 import type { ClickAction } from '../../../scenario/acts/click-action.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import type { BlockKind } from '../../../sim/mysql/blocks.ts';
 import type { Zone } from '../../../sim/mysql/topology.ts';
 import type { ClusterModel, LagNote, MachineModel, Note, Wordings } from '../../cluster/model.ts';
 import type { DiskValue, PageValue } from '../../cluster/value-model.ts';
+import type { TimeRange } from '../../events/period.ts';
 import type { Pile } from '../../failover/model.ts';
 import type { RowValue } from '../../requests/row/row-value.ts';
 

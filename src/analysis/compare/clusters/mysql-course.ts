@@ -16,6 +16,7 @@ import {
   type BaselineKernel,
   buildBaselineView,
 } from '../../../sim/mysql/view.ts';
+import type { TimeRange } from '../../events/period.ts';
 import { findVerdict, type MysqlVerdict } from '../../failover/mysql-verdict.ts';
 import type { RowAddress } from '../../requests/row/row-value.ts';
 import { eventsWithin } from './events-within.ts';
@@ -26,7 +27,7 @@ import { mysqlStage } from './replica-pair.ts';
 
 const MAX_EVENTS = 100_000;
 
-export interface WordHop extends Pick<MysqlFlight, 'id' | 'to' | 'fromUs' | 'toUs'> {
+export interface WordHop extends TimeRange, Pick<MysqlFlight, 'id' | 'to'> {
   readonly block: VolumeBlock['kind'];
   readonly isAck: boolean;
 }
@@ -160,14 +161,8 @@ class WordFollower implements MysqlCourse {
     return !!row && valueInBlock(block, row) === word;
   }
 
-  #readSent({
-    order: id,
-    from,
-    to,
-    sentUs: fromUs,
-    atUs: toUs,
-    message,
-  }: BaselineEvent['sent'][number]): void {
+  #readSent(envelope: BaselineEvent['sent'][number]): void {
+    const { order: id, from, to, sentUs: fromUs, atUs: toUs, message } = envelope;
     if (
       message.type === 'WRITE_BLOCK' &&
       from === this.#primary()?.setup.id &&
@@ -209,14 +204,9 @@ export function followWordOnMysql(
     hasJustOpened = event.notes.some(({ type }) => type === 'recovered');
     if (follower.reply && follower.endUs !== null) break;
   }
-  const { hops, reply, verdict, replica, endUs } = follower;
-  return {
-    hops,
-    reply,
-    verdict,
-    replica,
-    endUs: endUs && hasJustOpened ? findOutageEndUs(fork, endUs) : endUs,
-  };
+  const { hops, reply, verdict, replica, endUs: settledUs } = follower;
+  const endUs = settledUs && hasJustOpened ? findOutageEndUs(fork, settledUs) : settledUs;
+  return { hops, reply, verdict, replica, endUs };
 }
 
 export interface Resumption {

@@ -1,9 +1,8 @@
 /** Derives MySQL's half of the picture from the state of MySQL's own simulation. */
+
 import { type ClickAction, clickActionFor } from '../../../scenario/acts/click-action.ts';
 import { auroraCounterpartOf, whyMysqlOnly } from '../../../scenario/compare/fair-faults.ts';
 import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
-import type { ClusterView } from '../../../sim/aurora/view/view.ts';
-import type { Micros } from '../../../sim/engine/time.ts';
 import { buildRecoveryView } from '../../../sim/mysql/recovery-view.ts';
 import { buildReplicaView } from '../../../sim/mysql/replica-view.ts';
 import {
@@ -20,6 +19,7 @@ import { formatCount } from '../../../text/format.ts';
 import { formatRedo } from '../../../text/redo-size.ts';
 import type { Note, Wordings } from '../../cluster/model.ts';
 import { type RowAddress, valueInPage, valueInRecord } from '../../requests/row/row-value.ts';
+import { plain, warn } from './caption.ts';
 import type { FailoverFacts } from './failover/facts.ts';
 import type { MysqlDisk, MysqlFlight, MysqlMachine, MysqlModel, MysqlServer } from './model.ts';
 import type { MysqlCourse } from './mysql-course.ts';
@@ -29,18 +29,15 @@ import {
   contentsOf,
   instanceIn,
   locateOnMysql,
-  type NamedRow,
   pageInMemory,
   pageOnDisk,
   primaryZone,
   valueInBlock,
 } from './mysql-row.ts';
+import type { ReplicaSource } from './replica-model.ts';
 import { deriveReplica } from './replica-model.ts';
 
-export interface MysqlSource {
-  readonly world: BaselineKernel;
-  readonly aurora: ClusterView;
-  readonly followed: NamedRow | null;
+export interface MysqlSource extends ReplicaSource {
   /** The number of records that MySQL's latest recovery replayed. */
   readonly replayed: number | null;
   readonly config: ClusterConfig;
@@ -48,10 +45,7 @@ export interface MysqlSource {
   readonly pairedId: string | null;
   /** In a race, only the word's blocks are shown, because others would seem to be part of it. */
   readonly course: MysqlCourse | undefined;
-  readonly nowUs: Micros;
   readonly failover: Pick<FailoverFacts, 'phases' | 'burst'>;
-  /** The LSN of the latest commit. */
-  readonly committedLsn: number;
 }
 
 interface Context extends MysqlSource {
@@ -62,8 +56,6 @@ interface Context extends MysqlSource {
   readonly durableLsn: number;
   readonly recovery: MysqlModel['recovery'];
 }
-
-const REPLACED_NOTE: Note = { wordings: ['replaced'], tone: 'plain' };
 
 const disksIn = (az: Zone) => [VOLUME_IDS[az], MIRROR_IDS[az]] as const;
 const isDown = (world: BaselineKernel, id: string): boolean =>
@@ -92,53 +84,32 @@ function actionFor({ aurora, config, pairedId }: Context, id: string, isOff: boo
   return { act: null, on: isOff, reason: action.reason ?? reason };
 }
 
-function deriveMachine(
+function machineStatus({ world }: Context, id: string, note: Note | null) {
+  const repair = repairOf(world, id);
+  if (isDown(world, id)) {
+    const wordings =
+      repair === 'under way' ? ['down, being replaced', 'being replaced', 'replacing'] : ['down'];
+    return { repair, status: 'down', health: 'down', note: { wordings, tone: 'fail' } } as const;
+  }
+  if (world.network.slowActors.includes(id))
+    return { repair, status: 'slow', health: 'up', condition: 'slow', note: warn('slow') } as const;
+  const usual = repair === 'done' ? plain('replaced') : null;
+  return { repair, status: 'up', health: 'up', note: note ?? usual } as const;
+}
+
+const deriveMachine = (
   context: Context,
   id: string,
   names: Wordings,
   note: Note | null,
-): MysqlMachine {
-  const isOff = isDown(context.world, id);
-  const counterpart = auroraCounterpartOf(id, context.config, context.pairedId);
-  const repair = repairOf(context.world, id);
-  const machine = {
-    id,
-    names,
-    counterpart,
-    repair,
-    isDim: false,
-    action: actionFor(context, id, isOff),
-  };
-  if (isOff)
-    return {
-      ...machine,
-      status: 'down',
-      health: 'down',
-      note: {
-        wordings:
-          repair === 'under way'
-            ? ['down, being replaced', 'being replaced', 'replacing']
-            : ['down'],
-        tone: 'fail',
-      },
-    };
-  if (!context.world.network.slowActors.includes(id))
-    return {
-      ...machine,
-      status: 'up',
-      health: 'up',
-      note: note ?? (repair === 'done' ? REPLACED_NOTE : null),
-    };
-  return {
-    ...machine,
-    status: 'slow',
-    health: 'up',
-    condition: 'slow',
-    note: { wordings: ['slow'], tone: 'warn' },
-  };
-}
-
-const warn = (...wordings: Wordings): Note => ({ wordings, tone: 'warn' });
+): MysqlMachine => ({
+  id,
+  names,
+  counterpart: auroraCounterpartOf(id, context.config, context.pairedId),
+  isDim: false,
+  action: actionFor(context, id, isDown(context.world, id)),
+  ...machineStatus(context, id, note),
+});
 
 const startingNote = ({ primaryAz, recovery }: Context, az: Zone): Note =>
   az !== primaryAz && recovery.standby === 'missed commits'
@@ -150,8 +121,8 @@ function standbyNote({ world, written, primaryAz }: Context, az: Zone): Note {
   if (actorsInZone(primaryAz).some((id) => isDown(world, id)))
     return warn('waits to take over', 'waiting');
   return repairOf(world, INSTANCE_IDS[az]) === 'done'
-    ? { wordings: ['replaced, answers no queries', 'replaced'], tone: 'plain' }
-    : { wordings: ['answers no queries', 'no queries'], tone: 'plain' };
+    ? plain('replaced, answers no queries', 'replaced')
+    : plain('answers no queries', 'no queries');
 }
 
 function replayedNote(records: number, recordBytes: number | null): Note {
@@ -174,14 +145,10 @@ function serverNote(context: Context, az: Zone): Note {
   switch (stateOf(world, az)) {
     case 'open':
       if (buildBaselineView(world).isStopped) return warn('cannot commit', 'stalled');
-      if (replayed === null)
-        return {
-          wordings: pairedId
-            ? ['takes all writes', 'all writes']
-            : ['answers all queries', 'all queries'],
-          tone: 'plain',
-        };
-      return replayedNote(replayed, recordBytesOf(world));
+      if (replayed !== null) return replayedNote(replayed, recordBytesOf(world));
+      return pairedId
+        ? plain('takes all writes', 'all writes')
+        : plain('answers all queries', 'all queries');
     case 'recovering':
       return recoveryNote(context, az);
     case 'resyncing':
@@ -203,12 +170,8 @@ function serverNames({ world, primaryAz }: Context, az: Zone): Wordings {
 
 function deriveServer(context: Context, az: Zone): MysqlServer {
   const { world, row, durableLsn } = context;
-  const machine = deriveMachine(
-    context,
-    INSTANCE_IDS[az],
-    serverNames(context, az),
-    serverNote(context, az),
-  );
+  const [names, note] = [serverNames(context, az), serverNote(context, az)];
+  const machine = deriveMachine(context, INSTANCE_IDS[az], names, note);
   const page = row && stateOf(world, az) === 'open' && pageInMemory(world, az, row.page);
   if (!page) return { ...machine, page: null };
   const value = valueInPage(page, row);
@@ -258,13 +221,8 @@ function deriveFlights({ world, row, course }: Context): readonly MysqlFlight[] 
       const hop = { id, from, to, fromUs, toUs };
       if (message.type === 'STAGED') return [{ ...hop, kind: 'ack' }];
       if (!('block' in message)) return [];
-      return [
-        {
-          ...hop,
-          kind: message.block.kind,
-          value: row ? valueInBlock(message.block, row) : undefined,
-        },
-      ];
+      const { block } = message;
+      return [{ ...hop, kind: block.kind, value: row ? valueInBlock(block, row) : undefined }];
     })
     .sort((a, b) => a.id - b.id);
 }

@@ -7,9 +7,9 @@ import { get } from '../../../sim/database/sorted-map.ts';
 import type { Statement } from '../../../sim/database/statements/statement.ts';
 import type { BlockVolume } from '../../../sim/mysql/block-volume.ts';
 import type { VolumeBlock, VolumeContents } from '../../../sim/mysql/blocks.ts';
-import type { MysqlInstance } from '../../../sim/mysql/server/mysql.ts';
 import { INSTANCE_IDS, REPLICA_IDS, VOLUME_IDS, type Zone } from '../../../sim/mysql/topology.ts';
 import type { BaselineKernel } from '../../../sim/mysql/view.ts';
+import { instanceOf } from '../../failover/pile.ts';
 import { findLeafOf } from '../../requests/row/row-page.ts';
 import {
   type RowAddress,
@@ -27,9 +27,7 @@ export interface NamedRow {
   readonly written?: RowValue | undefined;
 }
 
-/** An actor exists only once it has received a message. */
-export const instanceIn = (world: BaselineKernel, az: Zone) =>
-  world.actor(INSTANCE_IDS[az])?.context as MysqlInstance | undefined;
+export const instanceIn = (world: BaselineKernel, az: Zone) => instanceOf(world, INSTANCE_IDS[az]);
 
 export const contentsOf = (world: BaselineKernel, disk: string): VolumeContents | undefined =>
   (world.actor(disk)?.context as BlockVolume | undefined)?.store;
@@ -54,7 +52,7 @@ function locateIn(
   instance: string,
   disk: string,
 ): RowAddress | null {
-  const server = world.actor(instance)?.context as MysqlInstance | undefined;
+  const server = instanceOf(world, instance);
   const getPage = (no: PageNo) =>
     (server && peekPage(server.db.cache, no)) ?? pageOnDisk(world, disk, no);
   if (!statement) {

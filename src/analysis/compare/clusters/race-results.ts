@@ -1,9 +1,11 @@
 /** What has become of the raced write on each side. Aurora's fate comes from the index of writes. */
+
 import type { Micros } from '../../../sim/engine/time.ts';
 import type { WriteLifecycle } from '../../requests/write/write-lifecycle.ts';
 import { isKept, type WriteFate } from '../../writes/write-fate.ts';
-import type { MysqlModel, Side } from './model.ts';
+import type { Side } from './model.ts';
 import type { WordRace } from './race.ts';
+import type { BothFacts } from './words.ts';
 
 export interface RaceMoment extends WordRace {
   /** The steps of Aurora's write up to the playhead, which the picture draws. */
@@ -22,12 +24,7 @@ export interface RaceResult {
   readonly waitedUs: Micros | undefined;
 }
 
-interface Moment {
-  readonly nowUs: Micros;
-  readonly mysql: MysqlModel;
-  /** When MySQL's latest recovery ended, or -1. */
-  readonly recoveredUs: Micros;
-}
+type Moment = Pick<BothFacts, 'nowUs' | 'mysql' | 'recoveredUs'>;
 
 function clientFateOnMysql(
   { mysql: { reply, hops } }: WordRace,

@@ -1,4 +1,5 @@
 /** Derives the picture of MySQL's read replica from the state of MySQL's own simulation. */
+
 import { clickActionFor } from '../../../scenario/acts/click-action.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { peekPage } from '../../../sim/database/pages/page-cache.ts';
@@ -15,11 +16,12 @@ import type { LagNote, Note, Wordings } from '../../cluster/model.ts';
 import { lagWordings } from '../../cluster/replicas/read-load.ts';
 import { isRowStatement } from '../../requests/row/locate-row.ts';
 import { type RowAddress, valueInPage, valueInRow } from '../../requests/row/row-value.ts';
+import { plain, warn } from './caption.ts';
 import type { MysqlDisk, MysqlFlight, MysqlMachine, MysqlReplica, ReplicaQueue } from './model.ts';
 import { locateOnReplica, type NamedRow } from './mysql-row.ts';
 import { hasCopy } from './replica-pair.ts';
 
-interface ReplicaSource {
+export interface ReplicaSource {
   readonly world: BaselineKernel;
   readonly aurora: ClusterView;
   readonly followed: NamedRow | null;
@@ -35,8 +37,6 @@ interface MachineDerivers {
 }
 
 const GB = 1e9;
-const warn = (...wordings: Wordings): Note => ({ wordings, tone: 'warn' });
-
 function activityOf({ state, copySource, copiedBytes, isRecopy }: ReplicaView): Wordings | null {
   if (state === 'launching') return ['is starting up', 'starting'];
   if (state === 'recovering') return ['replays its redo log', 'recovering'];
@@ -74,11 +74,9 @@ function noteOf(view: ReplicaView, lacksCommits: boolean): Note {
   const wait = `${applying.length} ${plural(applying.length, 'waits', 'wait')} for disk`;
   if (waiting.length > 0) return warn(`${queued}, ${wait}`, ...short);
   if (!source) return noBinlogNote(lacksCommits);
-  const wordings =
-    applying.length > 0
-      ? ['a write waits for its disk', 'waits for its disk', 'applying']
-      : ['answers read queries', 'answers reads'];
-  return { wordings, tone: 'plain' };
+  return applying.length > 0
+    ? plain('a write waits for its disk', 'waits for its disk', 'applying')
+    : plain('answers read queries', 'answers reads');
 }
 
 /** Without a primary, the last measurement is out of date. */

@@ -62,11 +62,8 @@ export function addOutputs(
   received: ReceivedOutputs,
   inputs: readonly Inventory[],
 ): Result<ReceivedOutputs> {
-  const add = (kind: OutputKind) =>
-    merge(
-      received[kind],
-      inputs.flatMap((input) => partOf(input, kind)),
-    );
+  const partsOf = (kind: OutputKind) => inputs.flatMap((input) => partOf(input, kind));
+  const add = (kind: OutputKind) => merge(received[kind], partsOf(kind));
   const next = { clusters: add('clusters'), instances: add('instances') };
   const [before, after] = [importReceived(received), importReceived(next)];
   const alone = importClusters(inputs);

@@ -53,10 +53,7 @@ export function sizeInstances(
     instances.flatMap((_, index) => (test(index) ? [instanceIdAt(index)] : []));
   const serverless = idsWhere((index) => isServerless[index]);
   const unknown = idsWhere((index) => known[index] === null && !isServerless[index]);
-  const assumptions = [
-    unknown.length > 0 &&
-      `The input has no known instance class for ${formatList(unknown.map(nameOf), 'disjunction')}. The drills assume ${fallback}, and no finding compares that size.`,
-  ];
+  const assumption = `The input has no known instance class for ${formatList(unknown.map(nameOf), 'disjunction')}. The drills assume ${fallback}, and no finding compares that size.`;
   return {
     sizes: known.map((size, index) => size ?? (isServerless[index] ? serverlessSize : fallback)),
     assumedIds: idsWhere((index) => known[index] === null),
@@ -64,6 +61,6 @@ export function sizeInstances(
       serverless.length > 0
         ? { ids: serverless, minAcus: minAcus ?? 0, maxAcus }
         : { ids: [], minAcus: 0, maxAcus: null },
-    assumptions: assumptions.filter((text) => text !== false),
+    assumptions: unknown.length > 0 ? [assumption] : [],
   };
 }

@@ -1,6 +1,7 @@
 import { describeAct, isFault, timelineFlagText } from '../../../scenario/acts/acts.ts';
 import type { Run } from '../../../scenario/run.ts';
 import type { Micros, Position } from '../../../sim/engine/time.ts';
+import { comparePositions } from '../../../sim/engine/time.ts';
 import { capitalize, spellCount } from '../../../text/format.ts';
 import { runSchedule, type ScheduleOutcome } from '../../../verify/fuzz/run-schedule.ts';
 import type { FuzzFailure } from '../../../verify/fuzz/shrink.ts';
@@ -67,7 +68,7 @@ export function buildCounterexample(failure: FuzzFailure): Counterexample {
     broken,
     whole: control,
     violation,
-    lines: lines.toSorted((x, y) => x.at.timeUs - y.at.timeUs || x.at.n - y.at.n),
+    lines: lines.toSorted((x, y) => comparePositions(x.at, y.at)),
     partedUs: findDivergenceUs(a, b) ?? endUs,
     link: encodeFailureLink(failure),
   };
@@ -139,14 +140,9 @@ function keyEventSteps(
   return (['both', 'broken', 'whole'] as const).flatMap((side) => {
     const { keyEvents } = side === 'whole' ? control : broken;
     const candidates = keyEvents.filter((event) => sideOf(event) === side);
-    return selectMostRelevant(candidates, evidence).map(({ at, sentence: says }) => ({
-      side,
-      kind: 'event',
-      at,
-      says,
-      flag: null,
-      isFault: false,
-    }));
+    const shared = { side, kind: 'event', flag: null, isFault: false } as const;
+    const chosen = selectMostRelevant(candidates, evidence);
+    return chosen.map(({ at, sentence }) => ({ ...shared, at, says: sentence }));
   });
 }
 
@@ -177,9 +173,6 @@ function relevanceScore(
     lsns.some((lsn) => first <= lsn && lsn <= last),
   );
   const involvesPages = refs.pages.some((page) => pages.includes(page));
-  return (
-    (DECISIVE_EVENT_KINDS.includes(beat) ? 2 : 0) +
-    (involvesRecords ? 1 : 0) +
-    (involvesPages ? 1 : 0)
-  );
+  const base = DECISIVE_EVENT_KINDS.includes(beat) ? 2 : 0;
+  return base + Number(involvesRecords) + Number(involvesPages);
 }

@@ -75,11 +75,7 @@ export function scheduleWithBrokenRule(
   );
 }
 
-const isSearchComplete = ({
-  events,
-  failed,
-  eventsToFirstFailure,
-}: ViolationSearchResult): boolean =>
+const isSearchComplete = ({ events, failed, eventsToFirstFailure }: ViolationSearchResult) =>
   failed.length === TARGET_FAILURE_COUNT ||
   events >= MAX_EVENTS ||
   (failed.length > 0 && events >= 2 * eventsToFirstFailure);

@@ -19,22 +19,12 @@ export interface NarratedKeyEvent extends NarrationLine {
   readonly at: Position;
 }
 
-/**
- * A summary of a simulation event, used to compare it with the corresponding event of another run.
- */
-interface EventFingerprint {
-  readonly atUs: Micros;
-  readonly fingerprint: string;
-}
-
 /** The narration of a run, plus the data needed to compare it with another run. */
 export interface NarratedRun {
   readonly keyEvents: readonly NarratedKeyEvent[];
-  readonly events: readonly EventFingerprint[];
-  /**
-   * Each instance that acted as the writer and the time at which it took over, in chronological
-   * order.
-   */
+  /** A summary of each event, by which it is compared with that of another run. */
+  readonly events: readonly { readonly atUs: Micros; readonly fingerprint: string }[];
+  /** Each instance that acted as the writer, in the order in which they took over. */
   readonly writers: readonly { readonly fromUs: Micros; readonly id: ActorId }[];
 }
 
@@ -48,7 +38,7 @@ export function narrateRun(run: Run, untilUs: Micros): NarratedRun {
   const lookups = { hostOf, groupOf: (page: PageNo) => groupOf(config, page) };
   const world = createWorld(run);
   const keyEvents: NarratedKeyEvent[] = [];
-  const events: EventFingerprint[] = [];
+  const events: NarratedRun['events'][number][] = [];
   const writers = [{ fromUs: 0, id: INITIAL_WRITER_ID as ActorId }];
   for (const event of world.runUntil(untilUs)) {
     const { timeUs, n } = event;

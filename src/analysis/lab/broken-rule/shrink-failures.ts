@@ -1,3 +1,4 @@
+import { sort } from 'd3-array';
 import { runSchedule } from '../../../verify/fuzz/run-schedule.ts';
 import { shrinkFailure } from '../../../verify/fuzz/shrink.ts';
 import type { Experiment } from '../experiment.ts';
@@ -27,15 +28,11 @@ export const SHRINK_FAILURES_EXPERIMENT: Experiment<
       return violation ? [buildCounterexample(shrinkFailure({ schedule, violation }))] : [];
     }),
   initialResult: () => null,
+  // The shortest has the fewest acts, and then the fewest events. Among equals, the first one stays.
   merge: (best, batch) =>
-    batch.reduce(
-      (shortest, next) => (shortest === null || isShorter(next, shortest) ? next : shortest),
-      best,
-    ),
+    sort(
+      best ? [best, ...batch] : batch,
+      ({ broken }) => broken.interventions.length,
+      ({ violation }) => violation.count,
+    )[0] ?? null,
 };
-
-/** True if `a` has fewer acts than `b`, or the same number of acts and fewer events. */
-function isShorter(a: Counterexample, b: Counterexample): boolean {
-  const extraActs = a.broken.interventions.length - b.broken.interventions.length;
-  return extraActs < 0 || (extraActs === 0 && a.violation.count < b.violation.count);
-}

@@ -68,16 +68,15 @@ function exposuresFromChain(
   );
   return Array.from({ length: zones + 1 }, (_, down) => {
     const timeFraction = (isLost: boolean): number =>
-      sum(
-        stationary.filter(
-          (_, i) => states[i]?.zonesDown === down && states[i]?.lost[loss] === isLost,
-        ),
+      sum(states, ({ zonesDown, lost }, i) =>
+        zonesDown === down && lost[loss] === isLost ? stationary[i] : 0,
       );
     const lossesPerYear = (cause: keyof AnnualFailureRates): number =>
       sum(
-        lossTransitions
-          .filter(({ from, rate }) => rate === cause && states[from]?.zonesDown === down)
-          .map(({ from, multiplicity: count }) => (stationary[from] ?? 0) * count * rates[cause]),
+        lossTransitions.filter(
+          ({ from, rate }) => rate === cause && states[from]?.zonesDown === down,
+        ),
+        ({ from, multiplicity }) => (stationary[from] ?? 0) * multiplicity * rates[cause],
       );
     return {
       well: timeFraction(false),

@@ -1,3 +1,4 @@
+import { min, range } from 'd3-array';
 import { dualQuorum, type Quorum, satisfiesQuorum } from '../../../sim/aurora/volume/quorum.ts';
 import {
   modelReadQuorum,
@@ -128,16 +129,9 @@ export function minNodeFailuresForLoss(
   zonesDown: number,
 ): number | null {
   const group = groupModelForRule(rule);
-  let min: number | null = null;
-  for (let down = 0; down < 2 ** group.zones; down++)
-    for (let destroyed = 0; destroyed < 2 ** group.segments.length; destroyed++) {
-      const nodes = countBits(destroyed);
-      if (
-        countBits(down) === zonesDown &&
-        nodes < (min ?? Infinity) &&
-        group.isLost(loss, down, destroyed)
-      )
-        min = nodes;
-    }
-  return min;
+  const canLose = (destroyed: number): boolean =>
+    range(2 ** group.zones).some(
+      (down) => countBits(down) === zonesDown && group.isLost(loss, down, destroyed),
+    );
+  return min(range(2 ** group.segments.length).filter(canLose), countBits) ?? null;
 }

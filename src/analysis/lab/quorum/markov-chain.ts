@@ -1,3 +1,4 @@
+import { groups } from 'd3-array';
 import type { QuorumRuleId } from '../rules/quorum-rule.ts';
 import type { AnnualFailureRates } from './failure-rates.ts';
 import {
@@ -22,10 +23,7 @@ interface Transition {
   readonly from: number;
   readonly to: number;
   readonly rate: keyof AnnualFailureRates;
-  /**
-   * The number of nodes, zones or segments that can trigger this transition. It multiplies the
-   * rate.
-   */
+  /** The number of nodes, zones or segments that can trigger it. It multiplies the rate. */
   readonly multiplicity: number;
 }
 
@@ -99,18 +97,13 @@ function buildChain(group: ProtectionGroupModel): FailureMarkovChain {
   // This is a breadth-first search: `indexOf` appends newly found states to the array during the
   // iteration.
   for (const [from, reached] of failureStates.entries()) {
-    const merged = new Map<string, Transition>();
-    for (const [rate, state] of successorsOf(group, reached)) {
-      const to = indexOf(state);
-      const transition = merged.get(`${rate} ${to}`);
-      merged.set(`${rate} ${to}`, {
-        from,
-        to,
-        rate,
-        multiplicity: (transition?.multiplicity ?? 0) + 1,
-      });
-    }
-    transitions.push(...merged.values());
+    const successors = successorsOf(group, reached).map(([rate, state]) => ({
+      from,
+      to: indexOf(state),
+      rate,
+    }));
+    for (const [, same] of groups(successors, ({ rate, to }) => `${rate} ${to}`))
+      if (same[0]) transitions.push({ ...same[0], multiplicity: same.length });
   }
   const states = failureStates.map(({ down, destroyed }) => ({
     zonesDown: countBits(down),

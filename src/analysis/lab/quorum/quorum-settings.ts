@@ -38,10 +38,7 @@ export function parseQuorumParams(settings: ReadonlyMap<string, string>): Quorum
 }
 
 /** Splits a duration such as `6h` into its count and unit. */
-export function parseDuration(text: string): {
-  readonly count: number;
-  readonly unit: DurationUnit;
-} {
+export function parseDuration(text: string) {
   const [, count = '0', unit = 's'] = /^(\d+)(\D+)$/.exec(text) ?? [];
   return { count: Number(count), unit: unit as DurationUnit };
 }
@@ -51,14 +48,11 @@ function parseDurationUs(text: string): Micros {
   return seconds(count * SECONDS_PER_UNIT[unit]);
 }
 
-export const failureTimesFromParams = ({
-  node,
-  zone,
-  down,
-  repair,
-}: Omit<QuorumExperimentParams, 'groups'>): MeanFailureTimes => ({
-  nodeEveryUs: parseDurationUs(node),
-  zoneEveryUs: parseDurationUs(zone),
-  zoneDownUs: parseDurationUs(down),
-  repairUs: parseDurationUs(repair),
+export const failureTimesFromParams = (
+  params: Omit<QuorumExperimentParams, 'groups'>,
+): MeanFailureTimes => ({
+  nodeEveryUs: parseDurationUs(params.node),
+  zoneEveryUs: parseDurationUs(params.zone),
+  zoneDownUs: parseDurationUs(params.down),
+  repairUs: parseDurationUs(params.repair),
 });

@@ -63,12 +63,7 @@ export function simulateGroupFailures(
   job: number,
   cycles: number,
 ): GroupObservations {
-  const simulation = new GroupSimulation(
-    groupModelForRule(rule),
-    rates,
-    hashText(`${rule} ${job}`),
-    emptyObservations(rule),
-  );
+  const simulation = new GroupSimulation(rule, rates, job);
   for (let cycle = 0; cycle < cycles; cycle++) simulation.runCycle();
   return simulation.observations;
 }
@@ -118,16 +113,12 @@ class GroupSimulation {
   #down = 0;
   #destroyed = 0;
 
-  constructor(
-    group: ProtectionGroupModel,
-    rates: AnnualFailureRates,
-    key: number,
-    observations: GroupObservations,
-  ) {
+  constructor(rule: QuorumRuleId, rates: AnnualFailureRates, job: number) {
+    const group = groupModelForRule(rule);
     this.#group = group;
     this.#rates = rates;
-    this.#key = key;
-    this.observations = observations;
+    this.#key = hashText(`${rule} ${job}`);
+    this.observations = emptyObservations(rule);
     this.#allZones = 2 ** group.zones - 1;
     this.#allSegments = 2 ** group.segments.length - 1;
   }

@@ -87,10 +87,8 @@ const CALCULATION_TEXT =
 const TOLERANCE_PERCENT = 30;
 
 function buildReport(params: RecoveryParams, points: RecoveryPoints): CurvesReport {
-  const [aurora, mysql] = [
-    buildCurve('aurora', params, points),
-    buildCurve('mysql', params, points),
-  ];
+  const aurora = buildCurve('aurora', params, points);
+  const mysql = buildCurve('mysql', params, points);
   const [first, last] = curveEndpoints(aurora);
   return {
     answer: `With ${last.x / first.x} times the ${params.over}, mirrored MySQL’s recovery takes ${describeGrowth(mysql)}. Aurora has nothing to replay, and takes ${describeGrowth(aurora)}.`,

@@ -105,11 +105,7 @@ export function measureAuroraRecovery(crash: CrashSetup): RecoveryMeasurement {
   const world = createWorld(createCrashRun(crash));
   const fromUs = crashTimeUs(crash);
   const pages = new Set<number>();
-  for (
-    let event = world.step();
-    event && event.timeUs < fromUs + RECOVERY_TIMEOUT_US;
-    event = world.step()
-  ) {
+  for (const event of world.runUntil(fromUs + RECOVERY_TIMEOUT_US)) {
     if (event.timeUs <= fromUs) continue;
     for (const { message } of event.sent) if (message.type === 'READ_PAGE') pages.add(message.page);
     const opened = event.notes.find((note) => note.type === 'volume-opened');
@@ -135,7 +131,7 @@ export function measureMysqlRecovery(crash: CrashSetup): RecoveryMeasurement {
   const stop = interventionAt(crashTimeUs(crash) + DOWNTIME_US, { op: 'workload', workload });
   const interventions = mysqlInterventions({ ...run, interventions: [...run.interventions, stop] });
   const world: BaselineKernel = new Kernel(model, run.seed, interventions);
-  for (let event = world.step(); event && event.timeUs < untilUs; event = world.step()) {
+  for (const event of world.runUntil(untilUs)) {
     const opened = event.notes.find((note) => note.type === 'recovered');
     if (opened) return { tookUs: opened.tookUs, records: opened.records, pages: opened.pages };
   }

@@ -1,3 +1,5 @@
+import { sort, sum } from 'd3-array';
+
 /**
  * Maps each bucket index to the number of values in it. A histogram is plain data, so it can be
  * passed between threads and merged.
@@ -36,12 +38,7 @@ export function mergeHistogram(histogram: Histogram, source: Histogram): void {
   for (const [bucket, count] of source) histogram.set(bucket, (histogram.get(bucket) ?? 0) + count);
 }
 
-/** Returns the number of values in the histogram. */
-export function histogramValueCount(histogram: Histogram): number {
-  let total = 0;
-  for (const count of histogram.values()) total += count;
-  return total;
-}
+export const histogramValueCount = (histogram: Histogram): number => sum(histogram.values());
 
 /**
  * Returns the midpoint and count of each bucket in ascending order. A midpoint is within 1/60 of
@@ -50,6 +47,4 @@ export function histogramValueCount(histogram: Histogram): number {
 export const histogramEntries = (
   histogram: Histogram,
 ): readonly (readonly [value: number, count: number])[] =>
-  [...histogram]
-    .toSorted(([a], [b]) => a - b)
-    .map(([bucket, count]) => [bucketMidpoint(bucket), count]);
+  sort(histogram, ([bucket]) => bucket).map(([bucket, count]) => [bucketMidpoint(bucket), count]);

@@ -26,12 +26,10 @@ export function measureMysqlOutcome(run: Run, untilUs: Micros): RunOutcome {
     readable.set(isReadable, event.timeUs);
     commits.push(...returnedCommits(event).filter(({ queuedUs }) => queuedUs <= untilUs));
   }
-  const pending = pendingCommitTimes(world, untilUs).map((queuedUs) => ({
-    queuedUs,
-    waitedUs: null,
-  }));
+  for (const queuedUs of pendingCommitTimes(world, untilUs))
+    commits.push({ queuedUs, waitedUs: null });
   return {
-    commits: [...commits, ...pending],
+    commits,
     writableUs: writable.totalUs(),
     firstOutageUs: writable.firstOutageUs,
     endsInOutage: writable.endsInOutage,

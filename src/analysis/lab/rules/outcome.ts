@@ -1,6 +1,5 @@
 import type { Micros } from '../../../sim/engine/time.ts';
 
-/** When a commit was queued, and how long it waited for its acknowledgment. */
 export interface CommitLatency {
   readonly queuedUs: Micros;
   /** Null if the commit was still unacknowledged when the run ended. */

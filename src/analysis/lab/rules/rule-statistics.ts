@@ -36,7 +36,7 @@ export interface RuleStatistics {
 
 /** Returns the standard error of a sum, given each term's difference from its expected value. */
 const standardErrorOfSum = (differences: readonly number[]): number => {
-  const squares = sum(differences.map((difference) => difference * difference));
+  const squares = sum(differences, (difference) => difference * difference);
   return Math.sqrt((squares * differences.length) / (differences.length - 1));
 };
 
@@ -73,9 +73,7 @@ function estimateLatencyQuantile(
   if (total === 0) return { value: null, low: null, high: null };
   const value = quantile(values, level * total);
   const counted = samples.map((sample) => {
-    const within = histogramEntries(sample.waits).filter(
-      ([wait]) => value === null || wait <= value,
-    );
+    const within = histogramEntries(sample.waits).filter(([wait]) => wait <= (value ?? Infinity));
     return { below: sum(within.map(([, count]) => count)), commits: countCommits(sample) };
   });
   const fraction = sum(counted.map(({ below }) => below)) / total;
@@ -101,12 +99,8 @@ function estimateTimeFraction(
 ): IntervalEstimate {
   const runs = sum(samples.map((sample) => sample.runs));
   const value = sum(samples.map(durationOf)) / (runs * untilUs);
-  const margin =
-    (STUDENT_T_95 *
-      standardErrorOfSum(
-        samples.map((sample) => durationOf(sample) / untilUs - value * sample.runs),
-      )) /
-    runs;
+  const differences = samples.map((sample) => durationOf(sample) / untilUs - value * sample.runs);
+  const margin = (STUDENT_T_95 * standardErrorOfSum(differences)) / runs;
   // Rule of three: an event seen in none of n runs may still have a probability of up to 3/n.
   const low = value === 1 ? 1 - Math.min(1, 3 / runs) : Math.max(0, value - margin);
   return { value, low, high: Math.min(1, value + margin) };
@@ -120,10 +114,8 @@ export function availabilityDiffersSignificantly(a: RuleStatistics, b: RuleStati
   const differences = a.writableIn.map((fraction, i) => fraction - (b.writableIn[i] ?? 0));
   const total = sum(differences);
   const meanDifference = total / differences.length;
-  return (
-    Math.abs(total) >
-    STUDENT_T_95 * standardErrorOfSum(differences.map((difference) => difference - meanDifference))
-  );
+  const error = standardErrorOfSum(differences.map((difference) => difference - meanDifference));
+  return Math.abs(total) > STUDENT_T_95 * error;
 }
 
 /** Summarizes the results of one rule. Returns null until every sample has at least one run. */

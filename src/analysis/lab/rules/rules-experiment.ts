@@ -6,6 +6,7 @@
  * availability with confidence intervals. `rules-check.ts` compares the availability with an
  * independent model.
  */
+
 import { runWithStallLink } from '../../../scenario/links/stall-link.ts';
 import type { Run } from '../../../scenario/run.ts';
 import type { Intervention } from '../../../sim/aurora/intervention.ts';
@@ -15,7 +16,7 @@ import { SAMPLE_COUNT } from '../samples.ts';
 import { measureAuroraOutcome } from './aurora-outcome.ts';
 import { addToHistogram, bucketIndex, type Histogram, mergeHistogram } from './histogram.ts';
 import { measureMysqlOutcome } from './mysql-outcome.ts';
-import type { RunOutcome } from './outcome.ts';
+import type { CommitLatency, RunOutcome } from './outcome.ts';
 import type { QuorumRuleId } from './quorum-rule.ts';
 import { generateRandomFailures } from './random-failures.ts';
 import {
@@ -26,11 +27,8 @@ import {
 } from './rules-settings.ts';
 
 /** An example commit, identified by its seed and queue time so that the user can open its run. */
-export interface SampledCommit {
+export interface SampledCommit extends CommitLatency {
   readonly seed: number;
-  readonly queuedUs: Micros;
-  /** Null if the commit was never acknowledged. */
-  readonly waitedUs: Micros | null;
 }
 
 /**
@@ -49,13 +47,10 @@ export interface WriteOutage extends Partial<Pick<RunOutcome, 'endsInOutage' | '
 /**
  * Totals over a subset of the runs. The variance between samples gives the confidence intervals.
  */
-export interface RuleSample {
+export interface RuleSample extends Pick<RunOutcome, 'writableUs' | 'readableUs' | 'lost'> {
   readonly runs: number;
   readonly waits: Histogram;
   readonly unanswered: number;
-  readonly writableUs: Micros;
-  readonly readableUs: Micros;
-  readonly lost: number;
   /** The number of runs that lost an acknowledged commit. */
   readonly lossy: number;
 }
@@ -130,8 +125,7 @@ function measureOutcome(conditions: RunConditions, rule: QuorumRuleId, seed: num
 
 const slowerCommit = (a: SampledCommit | null, b: SampledCommit | null): SampledCommit | null => {
   if (a === null || b === null) return a ?? b;
-  const [latencyA, latencyB] = [a, b].map(({ waitedUs }) => waitedUs ?? Number.POSITIVE_INFINITY);
-  return (latencyB ?? 0) > (latencyA ?? 0) ? b : a;
+  return (b.waitedUs ?? Infinity) > (a.waitedUs ?? Infinity) ? b : a;
 };
 
 function outageOf(
@@ -167,15 +161,8 @@ function addOutcome(
     if (waitedUs === null) unanswered++;
     else addToHistogram(waits, waitedUs);
   }
-  const sample: RuleSample = {
-    runs: 1,
-    waits,
-    unanswered,
-    writableUs,
-    readableUs,
-    lost,
-    lossy: lost > 0 ? 1 : 0,
-  };
+  const lossy = Number(lost > 0);
+  const sample: RuleSample = { runs: 1, waits, unanswered, writableUs, readableUs, lost, lossy };
   const index = seed % SAMPLE_COUNT;
   const samples = result.samples.map((each, i) =>
     i === index ? mergeSamples(each, sample) : each,

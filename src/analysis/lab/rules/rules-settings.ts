@@ -33,14 +33,8 @@ const MIN_HOSTS_PER_ZONE = 4;
 const DOWNTIME_US = millis(500);
 
 /** The experiment's settings, as shown in the Lab and stored in links. */
-export interface RulesExperimentParams {
+export interface RulesExperimentParams extends Readonly<Record<NumericSettingName, number>> {
   readonly rules: readonly QuorumRuleId[];
-  readonly runs: number;
-  readonly ms: number;
-  readonly after: number;
-  readonly load: number;
-  readonly node: number;
-  readonly zone: number;
   /** If true, a failed node loses its disk. */
   readonly losesDisk: boolean;
   /**

@@ -1,4 +1,5 @@
 /** Measures what one submission of SQL cost in storage, apart from the work of other sessions. */
+import { sort, sum } from 'd3-array';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import type { Instance } from '../../../sim/aurora/instance/instance.ts';
 import { bufferCacheOf } from '../../../sim/aurora/instance/surviving-cache.ts';
@@ -33,8 +34,7 @@ export interface InstanceChange {
 
 type PageSource = 'cache' | 'storage' | 'reconstructed' | 'created';
 
-const ascending = (values: Iterable<number>): readonly number[] =>
-  [...new Set(values)].sort((a, b) => a - b);
+const ascending = (values: Iterable<number>): readonly number[] => sort(new Set(values));
 
 /** Receives every event that reaches an instance while the submission runs. */
 export class CostMeter {
@@ -98,12 +98,9 @@ export class CostMeter {
       [...this.#pages.values()].filter((each) => each === source).length;
     return {
       records: records.length,
-      bytes: records.reduce((sum, record) => sum + recordBytes(record), 0),
+      bytes: sum(records, recordBytes),
       copies: ascending(sent.map(([, copies]) => copies)),
-      bytesOfAllCopies: sent.reduce(
-        (sum, [record, copies]) => sum + recordBytes(record) * copies,
-        0,
-      ),
+      bytesOfAllCopies: sum(sent, ([record, copies]) => recordBytes(record) * copies),
       groupsWritten: ascending(records.map(({ group }) => group)),
       groupsRead: ascending(this.#groupsRead),
       pagesFromCache: count('cache'),

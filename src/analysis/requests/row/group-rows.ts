@@ -1,20 +1,15 @@
 /** Lists the rows that a protection group holds, from the real pages of every table. */
 
-import type { ClusterView, GroupView } from '../../../sim/aurora/view/view.ts';
-import type { World } from '../../../sim/aurora/view/view-actors.ts';
+import type { GroupView } from '../../../sim/aurora/view/view.ts';
 import type { PageNo, Row } from '../../../sim/database/ids.ts';
 import { CATALOG_PAGE } from '../../../sim/database/pages/layout.ts';
 import { descendToLeaf } from '../../../sim/database/reads/tree.ts';
 import type { Statement } from '../../../sim/database/statements/statement.ts';
 import type { Table } from '../../../sim/database/statements/table.ts';
 import { toDisplayValue } from '../../../sim/database/statements/typed-value.ts';
+import type { Inspectable } from './latest-page.ts';
 import { groupOfPage, latestPages } from './latest-page.ts';
 import { locateRow } from './locate-row.ts';
-
-interface Moment {
-  readonly view: ClusterView;
-  inspect<T>(read: (world: World) => T): T;
-}
 
 export interface TableRow {
   readonly table: { readonly database: string; readonly table: string };
@@ -29,7 +24,7 @@ export const holdsPage = ({ firstPage, lastPage }: GroupView, page: PageNo | und
   page !== undefined && firstPage <= page && page <= lastPage;
 
 /** Returns the group of the row that a statement names, if it names one. */
-export function groupOfStatement(moment: Moment, statement: Statement): GroupView | undefined {
+export function groupOfStatement(moment: Inspectable, statement: Statement): GroupView | undefined {
   const row = moment.inspect((world) => locateRow(world, moment.view, statement));
   return row ? groupOfPage(moment, row.page) : undefined;
 }
@@ -48,7 +43,7 @@ function describeRow(database: string, { name, key, columns }: Table, row: Row):
 }
 
 /** Yields the rows in page order. It reads only the group's pages and the branches above them. */
-export function* rowsInGroup({ view, inspect }: Moment, id: number): Generator<TableRow> {
+export function* rowsInGroup({ view, inspect }: Inspectable, id: number): Generator<TableRow> {
   const getPage = inspect((world) => latestPages(view, world));
   const [group, catalog] = [view.groups[id], getPage(CATALOG_PAGE)?.body];
   if (!group || catalog?.kind !== 'catalogue') return;

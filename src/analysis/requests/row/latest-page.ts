@@ -5,6 +5,12 @@ import type { PageNo } from '../../../sim/database/ids.ts';
 import type { Page } from '../../../sim/database/pages/page.ts';
 import { peekPage } from '../../../sim/database/pages/page-cache.ts';
 
+export interface Inspectable {
+  readonly view: ClusterView;
+  /** Calls `read` with the simulation's state. The view leaves out pages' contents. */
+  inspect<T>(read: (world: World) => T): T;
+}
+
 /** Returns the protection group whose page range contains page `no`. */
 export const groupOfPage = ({ view }: { readonly view: ClusterView }, no: PageNo) =>
   view.groups.find(({ firstPage, lastPage }) => no >= firstPage && no <= lastPage);

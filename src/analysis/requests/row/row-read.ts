@@ -25,15 +25,9 @@ export interface RowRead {
 export function startRowRead({ envelope }: AuroraEvent): RowRead | null {
   if (envelope.type !== 'QUERY' || envelope.message.statement.kind !== 'select') return null;
   const { session, statement } = envelope.message;
-  const lastSent = lastSentOf(envelope.message, envelope.to);
-  return {
-    session,
-    statement,
-    lastSent,
-    instance: envelope.to,
-    sinceUs: envelope.sentUs,
-    reply: null,
-  };
+  const { to: instance, sentUs: sinceUs } = envelope;
+  const lastSent = lastSentOf(envelope.message, instance);
+  return { session, statement, lastSent, instance, sinceUs, reply: null };
 }
 
 /** Applies an event to one read. Returns the same object if the event does not concern it. */
@@ -50,7 +44,7 @@ export function followRowRead(read: RowRead, event: AuroraEvent): RowRead {
 }
 
 /** Returns the last column of the first row that the client received, or undefined without a result. */
-export function valueInReply(reply: RowRead['reply']): RowValue | undefined {
+export function valueInReply(reply: Pick<QueryReply, 'result'> | null): RowValue | undefined {
   if (reply?.result?.kind !== 'rows') return undefined;
   const [row] = reply.result.rows;
   return row ? formatValue(row.at(-1)) : null;

@@ -5,9 +5,11 @@
  * `replica-read.ts`. `message-picker.ts` keeps their messages, `copy-tally.ts` counts what each copy
  * missed and fetched, and `notes.ts` words the result.
  */
+
 import type { GroupId } from '../../../sim/aurora/volume/record.ts';
 import type { ActorId } from '../../../sim/engine/effect.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
+import type { TimeRange } from '../../events/period.ts';
 import type { CommitTiming } from '../../writes/commit-timing.ts';
 import type { SpacetimeClaim } from '../claim.ts';
 import type { MessageRecord } from '../messages/message-history.ts';

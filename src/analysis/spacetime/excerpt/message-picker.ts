@@ -94,11 +94,8 @@ export class MessagePicker {
 
   #considerEvent(event: ActorLocalEvent): void {
     const { action, actor, step, text } = event;
-    const key = [
-      actor,
-      action,
-      action === 'fill' || action === 'stall' ? '' : (step ?? text),
-    ].join();
+    const variant = action === 'fill' || action === 'stall' ? '' : (step ?? text);
+    const key = [actor, action, variant].join();
     if (KEPT_EVENTS.has(action) && this.#isInGroup(actor) && !this.#events.has(key))
       this.#events.set(key, event);
   }

@@ -40,9 +40,5 @@ export function recapRun(
   );
   const word = describeWord(latest?.word, latest && writes.find(latest.statement), world, view);
   if (!stop) return { ...word, stopTexts: [] };
-  return {
-    ...word,
-    stopTexts: recapStop(stop, view.timeUs),
-    claim: { ...word.claim, stop },
-  };
+  return { ...word, stopTexts: recapStop(stop, view.timeUs), claim: { ...word.claim, stop } };
 }

@@ -205,14 +205,10 @@ export function* recordExcerpt(
   const { headline, detail } = captionOf(scope, request?.text, stops[0]?.texts[0]);
   const value = latestWordEntry(scope)?.action?.word;
   const { wordTexts, claim } = describeWord(value, word, world, view);
+  const labels = [...describeCopies(ofCopies, copies), ...wordTexts.slice(0, 1)];
   return {
     title: `${entry.action ? `${entry.action.number}. ` : ''}${entry.title}`,
-    description: [
-      headline,
-      detail,
-      ...describeCopies(ofCopies, copies),
-      ...wordTexts.slice(0, 1),
-    ].join(' '),
+    description: [headline, detail, ...labels].join(' '),
     ...{ headline, detail, fromUs, toUs, group, copies, notes, wordTexts },
     claim: { ...claim, ...request?.claim, ...(request && stops[0]?.claim) },
     history: toRecord(picker, notes, hasLane),

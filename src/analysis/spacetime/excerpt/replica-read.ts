@@ -101,37 +101,26 @@ export function replicasOf(scope: Scope): readonly string[] {
 }
 
 /** Follows the reads at some replicas, until it has the first after a start, or the first that fails. */
-class ReadSearch {
-  #reads: ReplicaRead[] = [];
-  #isAvoided = false;
-  readonly #replicas: readonly string[];
-  readonly #actUs: Micros;
-  readonly #isStart: boolean;
-
-  constructor(replicas: readonly string[], actUs: Micros, isStart: boolean) {
-    this.#replicas = replicas;
-    this.#actUs = actUs;
-    this.#isStart = isStart;
-  }
-
-  get shown(): ReplicaRead | undefined {
-    return this.#reads.find(({ attempts }) => this.#isStart || attempts[0].end?.hasFailed);
-  }
-
-  /** Returns true once the search is over. */
-  read(event: AuroraEvent): boolean {
-    for (const read of this.#reads) read.read(event);
-    if (this.shown) return this.shown.isOverAt(event.timeUs);
+function* searchReads(scope: Scope, replicas: readonly string[], isStart: boolean) {
+  const actUs = scope.entry.at.timeUs;
+  let reads: ReplicaRead[] = [];
+  let isAvoided = false;
+  const findShown = () => reads.find(({ attempts }) => isStart || attempts[0].end?.hasFailed);
+  yield* replay(scope, actUs - (isStart ? 0 : LOOKBACK_US), (event) => {
+    for (const read of reads) read.read(event);
+    const shown = findShown();
+    if (shown) return shown.isOverAt(event.timeUs);
     // If the replica answers a later read, or the driver avoids it, the fault fails none.
-    if (this.#reads.some(({ last }) => last.end && last.sentUs > this.#actUs)) return true;
-    this.#reads = this.#reads.filter(({ last }) => !last.end);
-    for (const { statement, attempt, order } of readsSentIn(event))
-      if (this.#replicas.includes(attempt.instance))
-        this.#reads.push(new ReplicaRead(statement, attempt, order));
+    if (reads.some(({ last }) => last.end && last.sentUs > actUs)) return true;
+    const begun = readsSentIn(event)
+      .filter(({ attempt }) => replicas.includes(attempt.instance))
+      .map(({ statement, attempt, order }) => new ReplicaRead(statement, attempt, order));
+    reads = [...reads.filter(({ last }) => !last.end), ...begun];
     const targets = event.notes.findLast((note) => note.type === 'read-targets')?.replicas;
-    if (targets) this.#isAvoided = !targets.some((id) => this.#replicas.includes(id));
-    return this.#isAvoided && !this.#isStart && this.#reads.length === 0;
-  }
+    if (targets) isAvoided = !targets.some((id) => replicas.includes(id));
+    return isAvoided && !isStart && reads.length === 0;
+  });
+  return findShown();
 }
 
 export function* findReplicaRead(scope: Scope): Replay<ReplicaRead | undefined> {
@@ -142,7 +131,5 @@ export function* findReplicaRead(scope: Scope): Replay<ReplicaRead | undefined> 
   const { instances } = buildClusterView(yield* replay(scope, at.timeUs, () => true));
   if (!instances.some(({ id, readShare }) => readShare && (isStart || replicas.includes(id))))
     return undefined;
-  const search = new ReadSearch(replicas, at.timeUs, isStart);
-  yield* replay(scope, at.timeUs - (isStart ? 0 : LOOKBACK_US), (event) => search.read(event));
-  return search.shown;
+  return yield* searchReads(scope, replicas, isStart);
 }

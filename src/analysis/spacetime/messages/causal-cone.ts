@@ -30,18 +30,15 @@ function causalConeOfEvent(
   // the cone is then processed before the messages that the sender had received earlier.
   const arrived = messages
     .filter(({ arrivedN }) => arrivedN !== null && arrivedN <= n)
-    .sort((a, b) => arrivalEventNumber(b) - arrivalEventNumber(a));
+    .sort((a, b) => (b.arrivedN ?? 0) - (a.arrivedN ?? 0));
   for (const message of arrived) {
-    if (arrivalEventNumber(message) > (lastEvent.get(message.to) ?? -1)) continue;
+    if ((message.arrivedN ?? 0) > (lastEvent.get(message.to) ?? -1)) continue;
     included.add(message.order);
     lastEvent.set(message.from, Math.max(lastEvent.get(message.from) ?? -1, message.sentN));
     lastEventUs.set(message.from, Math.max(lastEventUs.get(message.from) ?? -1, message.sentUs));
   }
   return { lastEvent, lastEventUs, messages: included };
 }
-
-const arrivalEventNumber = ({ arrivedN }: SentMessage): number =>
-  arrivedN ?? Number.POSITIVE_INFINITY;
 
 /** A message's cone is that of its arrival, or of its sending if it has not arrived. */
 export function causalConeOf(

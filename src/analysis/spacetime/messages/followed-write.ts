@@ -6,6 +6,7 @@ import type { TxnId } from '../../../sim/database/ids.ts';
 import { isConsoleSession } from '../../../sim/database/statements/connections.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import { quoteWord } from '../../../text/word.ts';
+import type { TimeRange } from '../../events/period.ts';
 import { writtenValueOf } from '../../requests/row/written-value.ts';
 import type { CommitTiming } from '../../writes/commit-timing.ts';
 import { countQuorumAcks } from '../../writes/commit-timing.ts';
@@ -91,9 +92,7 @@ export function traceFollowedWrite(
     );
     const ack =
       ackMessages.find(({ dueUs }) => dueUs === receivedAck?.atUs) ?? ackMessages[0] ?? null;
-    const sent = laterMessages.filter(
-      (message) => message.to === id && carriesRecord(message, lsn),
-    );
+    const sent = laterMessages.filter((each) => each.to === id && carriesRecord(each, lsn));
     const delivered = sent.find(
       (each) => !each.isMissed && each.dueUs <= (ack?.sentUs ?? each.dueUs),
     );

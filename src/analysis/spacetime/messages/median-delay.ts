@@ -1,9 +1,7 @@
 import type { Micros } from '../../../sim/engine/time.ts';
 import type { SentMessage } from './message.ts';
 
-/**
- * A message is slow if it takes more than this multiple of the median for its kind and distance.
- */
+/** A message is slow beyond this multiple of the median for its kind and distance. */
 const SLOW_FACTOR = 3;
 /** With fewer samples than this, the median is not meaningful. */
 const MIN_SAMPLES = 8;

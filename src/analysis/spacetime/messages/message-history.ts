@@ -19,9 +19,10 @@ import type { GroupId } from '../../../sim/aurora/volume/record.ts';
 import { type InstancePlacement, parseSegmentId } from '../../../sim/aurora/volume/topology.ts';
 import type { TxnId } from '../../../sim/database/ids.ts';
 import type { ActorId } from '../../../sim/engine/effect.ts';
+import type { Mutable } from '../../../sim/engine/mutable.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import { isDownOrDestroyed, isUp, type WithNodeState } from '../../../status/components/nodes.ts';
-import { SpanTracker } from '../../events/spans.ts';
+import type { TimeRange } from '../../events/period.ts';
 import { type CommitTiming, commitsOf } from '../../writes/commit-timing.ts';
 import type { IndexedWrite } from '../../writes/indexed-write.ts';
 import { WriteIndex } from '../../writes/write-index.ts';
@@ -44,6 +45,7 @@ const MAX_MESSAGES = 3_000;
 const MAX_WRITES = 500;
 const MAX_EVENTS = 6_000;
 const MAX_ACTIVE_PERIODS = 2_000;
+const MAX_OUTAGES = 2_000;
 /** A list is trimmed in bulk once it exceeds its limit by this factor. */
 const TRIM_FACTOR = 1.25;
 /**
@@ -66,14 +68,10 @@ export function groupOfActors(...actors: readonly ActorId[]): GroupId | null {
   return segment === undefined ? null : parseSegmentId(segment).group;
 }
 
-/**
- * Records the messages between actors and each actor's local events, for the most recent part of a
- * run.
- */
 export class MessageHistory {
   #messages: Mutable<SentMessage>[] = [];
   #events: ActorLocalEvent[] = [];
-  readonly #outages = new SpanTracker<'down'>();
+  #outages: NodeOutage[] = [];
   #activePeriods: ActivePeriod[] = [];
   #periodsOfGroup = { group: -1, count: -1, periods: this.#activePeriods };
   #count = 0;
@@ -90,10 +88,7 @@ export class MessageHistory {
   /** Null after one of those writes has changed. */
   #commits: readonly CommitTiming[] | null = null;
   readonly #delays = new MedianDelayTracker();
-  /**
-   * Caches causal cones, because the diagram requests them on every frame and past events do not
-   * change.
-   */
+  /** The diagram requests these on every frame, and past events do not change. */
   readonly #cones = new WeakMap<ActorLocalEvent | SentMessage, CausalCone>();
   readonly #placement: InstancePlacement;
 
@@ -118,7 +113,7 @@ export class MessageHistory {
     return this.#commits;
   }
   get outages(): readonly NodeOutage[] {
-    return this.#outages.all;
+    return this.#outages;
   }
   /**
    * The periods with a local event or a message in flight, ignoring heartbeats. They are disjoint
@@ -145,10 +140,7 @@ export class MessageHistory {
     return this.#periodsOfGroup.periods;
   }
 
-  /**
-   * Returns the messages that are in flight at any time in the interval, in the order in which they
-   * were sent.
-   */
+  /** Returns the messages that are in flight at any time in the interval, in sending order. */
   inFlightBetween(fromUs: Micros, toUs: Micros): readonly SentMessage[] {
     const all = this.#messages;
     const first = all.findLastIndex(({ sentUs }) => sentUs < fromUs - this.#maxTransitUs) + 1;
@@ -164,7 +156,6 @@ export class MessageHistory {
     return write ? traceFollowedWrite(commit, write, this, copies) : null;
   }
 
-  /** True if the message takes more than three times the median for its kind and distance. */
   isSlow(message: SentMessage): boolean {
     return this.#delays.isSlow(message);
   }
@@ -176,11 +167,11 @@ export class MessageHistory {
   }
 
   read(event: AuroraEvent): void {
-    const { count, timeUs, envelope, accepted, notes, sent } = event;
+    const { count, timeUs, envelope, notes, sent } = event;
     this.#readWrites(event);
     this.#count = count;
     this.isComplete ??= count === 1;
-    this.#onTransitEnded(envelope, accepted, count);
+    this.#onTransitEnded(event);
     let i = 0;
     for (const note of notes) this.#onNote(note, envelope.to, timeUs, `${count}.${i++}`, count);
     for (const each of sent) this.#onSent(each, count);
@@ -275,11 +266,8 @@ export class MessageHistory {
     );
   }
 
-  #onTransitEnded(
-    { order, sentUs, atUs, lost }: AuroraEnvelope,
-    accepted: boolean,
-    n: number,
-  ): void {
+  #onTransitEnded({ envelope, accepted, count: n }: AuroraEvent): void {
+    const { order, sentUs, atUs, lost } = envelope;
     const message = this.#inFlight.get(order);
     if (message === undefined) return;
     this.#inFlight.delete(order);
@@ -314,7 +302,10 @@ export class MessageHistory {
   }
 
   #trackOutage(id: ActorId, node: WithNodeState, atUs: Micros): void {
-    if (isDownOrDestroyed(node)) this.#outages.begin('down', id, atUs);
-    if (isUp(node)) this.#outages.end('down', id, atUs);
+    const index = this.#outages.findLastIndex((each) => each.id === id && each.toUs === null);
+    const open = this.#outages[index];
+    if (open && isUp(node)) this.#outages[index] = { ...open, toUs: atUs };
+    if (!open && isDownOrDestroyed(node)) this.#outages.push({ id, fromUs: atUs, toUs: null });
+    if (this.#outages.length > MAX_OUTAGES) this.#outages = this.#outages.slice(-MAX_OUTAGES / 2);
   }
 }

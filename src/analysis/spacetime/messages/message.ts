@@ -2,12 +2,9 @@ import type { FlightView } from '../../../sim/aurora/view/view.ts';
 import type { Lsn, PageNo, SessionId } from '../../../sim/database/ids.ts';
 import type { ActorId } from '../../../sim/engine/effect.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
-import type { TimeSpan } from '../../events/spans.ts';
 import type { CommitTiming } from '../../writes/commit-timing.ts';
 
-/**
- * The class of network path between a sender and a receiver, which determines the typical delay.
- */
+/** The class of network path between a sender and a receiver. It determines the typical delay. */
 export type NetworkDistance = 'same zone' | 'across zones' | 'to a client' | 'to a service';
 
 /**
@@ -100,5 +97,9 @@ export interface WriteMessages {
   readonly reply: SentMessage | null;
 }
 
-/** A period during which a host or an instance was down. */
-export type NodeOutage = Omit<TimeSpan, 'kind'>;
+/** A period during which a host or an instance was down. `toUs` is null while it lasts. */
+export interface NodeOutage {
+  readonly id: string;
+  readonly fromUs: Micros;
+  readonly toUs: Micros | null;
+}

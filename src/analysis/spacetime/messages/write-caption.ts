@@ -1,5 +1,7 @@
 /** Says how far the followed write has come, and why. */
+
 import { capitalize, plural, spellCount, spellNumber, spellOrdinal } from '../../../text/format.ts';
+import { spellCopies } from '../../wording/causes.ts';
 import { describeFate } from '../../wording/fate.ts';
 import type { WriteFate } from '../../writes/write-fate.ts';
 import type { Claimed } from '../claim.ts';
@@ -15,10 +17,7 @@ function describeOtherCopies({ commit, roundTrips, ackCount }: WriteMessages) {
   const missedCopies = late.filter(({ redo }) => redo?.isMissed).length;
   if (gappedAcks > 0)
     return { text: `${spellCount(gappedAcks, 'ack')} did not count because of a gap.`, gappedAcks };
-  if (missedCopies > 0) {
-    const copies = `${spellNumber(missedCopies)} ${plural(missedCopies, 'copy', 'copies')}`;
-    return { text: `${copies} missed it.`, missedCopies };
-  }
+  if (missedCopies > 0) return { text: `${spellCopies(missedCopies)} missed it.`, missedCopies };
   const { length } = late;
   if (length === 0) return { text: '' };
   if (commit.acks.length === ackCount + length)

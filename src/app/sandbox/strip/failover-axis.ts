@@ -1,6 +1,8 @@
 /** Gives each failover and each repair a fixed part of the strip, in which time is to scale. */
+
 import { cumsum, pairs, sort, sum } from 'd3-array';
 import type { Account } from '../../../analysis/account/account.ts';
+import type { Period } from '../../../analysis/events/period.ts';
 import { type Phase, phasesOf } from '../../../analysis/failover/phases.ts';
 import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
 import { promotionTimeUs } from '../../../sim/aurora/settings/promotion.ts';

@@ -1,4 +1,5 @@
 /** Stacks the tracks over the time axis, which the host supplies with its place in the picture. */
+import type { Period } from '../../../analysis/events/period.ts';
 import type { FirstRequest } from '../../../analysis/metrics/first-requests.ts';
 import type { Rect } from '../drawing/display-list.ts';
 import { rect } from '../drawing/geometry.ts';

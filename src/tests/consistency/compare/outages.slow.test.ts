@@ -1,4 +1,5 @@
 /** Checks what Compare says of an outage: its phases, the roles that a kill hit, and a cut-off write. */
+
 import { range, sum } from 'd3-array';
 import { expect, it } from 'vitest';
 import {
@@ -9,6 +10,7 @@ import { computeAccount } from '../../../analysis/account/compute-account.ts';
 import { mysqlAccountOf } from '../../../analysis/account/mysql/mysql-account.ts';
 import { MysqlRecording } from '../../../analysis/account/mysql/mysql-recording.ts';
 import { kill } from '../../../analysis/account/without/without.testkit.ts';
+import type { Period } from '../../../analysis/events/period.ts';
 import { accountFeedOf } from '../../../app/account/account-feed.ts';
 import { publishMysqlAccount } from '../../../app/account/mysql-account-feed.ts';
 import { mysqlAccountStoreOf } from '../../../app/account/mysql-account-store.ts';

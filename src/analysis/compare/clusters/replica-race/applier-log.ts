@@ -2,6 +2,7 @@
  * Measures how many writes MySQL's appliers manage. While they wait for work, their rate is only that
  * of the load, so only the time in which every applier had a next write counts.
  */
+import { pairs, sum } from 'd3-array';
 import { type Micros, seconds } from '../../../../sim/engine/time.ts';
 import type { BaselineEvent } from '../../../../sim/mysql/baseline-event.ts';
 
@@ -46,15 +47,10 @@ export class ApplierLog {
   /** Returns null if no queue built up in that time. */
   paceBetween(fromUs: Micros, toUs: Micros, appliers: number): ApplierPace | null {
     const within = this.#applied.filter(({ timeUs }) => timeUs >= fromUs && timeUs <= toUs);
-    let [samples, busyUs, tookUs] = [0, 0, 0];
-    within.forEach((applied, k) => {
-      const before = within[k - 1];
-      if (!before || before.waiting < appliers) return;
-      samples++;
-      busyUs += applied.timeUs - before.timeUs;
-      tookUs += applied.tookUs;
-    });
-    if (samples < MIN_SAMPLES) return null;
-    return { perSecond: (samples * seconds(1)) / busyUs, commitUs: tookUs / samples };
+    const busy = pairs(within).filter(([before]) => before.waiting >= appliers);
+    if (busy.length < MIN_SAMPLES) return null;
+    const busyUs = sum(busy, ([before, applied]) => applied.timeUs - before.timeUs);
+    const tookUs = sum(busy, ([, applied]) => applied.tookUs);
+    return { perSecond: (busy.length * seconds(1)) / busyUs, commitUs: tookUs / busy.length };
   }
 }

@@ -21,6 +21,8 @@ const TERABYTE = 1e12;
 const formatSize = (bytes: number): string => `${formatNumber(bytes / GIGABYTE)}\u00a0GB`;
 const formatMinutes = (us: number): string => `${Math.round(us / seconds(60))}\u00a0minutes`;
 
+type Sentences = readonly [headline: string, detail: string];
+
 const describeQueue = (count: number): string =>
   count === 1 ? 'One write waits its turn.' : `${formatNumber(count)} writes wait their turn.`;
 
@@ -32,7 +34,7 @@ export const describeStaleness = (
     ? clause(`${subject} lacks confirmed commits, so its answers may be old.`, { lacksCommits })
     : null;
 
-function copyingCaption({ id, aurora, mysql }: ReplicaPair): readonly [string, string] {
+function copyingCaption({ id, aurora, mysql }: ReplicaPair): Sentences {
   const size = formatSize(mysql.totalBytes);
   const time = `That takes a calculated ${formatSpan(copyDurationUs(mysql.totalBytes))}, and 1\u00a0TB would take ${formatMinutes(copyDurationUs(TERABYTE))}.`;
   if (mysql.isRecopy)
@@ -51,7 +53,7 @@ function copyingCaption({ id, aurora, mysql }: ReplicaPair): readonly [string, s
       ];
 }
 
-function startingCaption({ id, aurora, mysql }: ReplicaPair): readonly [string, string] {
+function startingCaption({ id, aurora, mysql }: ReplicaPair): Sentences {
   if (hasCopy(mysql) || mysql.isRecopy)
     return [
       aurora === 'starting'
@@ -69,7 +71,7 @@ function startingCaption({ id, aurora, mysql }: ReplicaPair): readonly [string, 
   ];
 }
 
-function readyCaption({ id, aurora, mysql }: ReplicaPair): readonly [string, string] {
+function readyCaption({ id, aurora, mysql }: ReplicaPair): Sentences {
   if (aurora === 'promoted')
     return [
       `${id} is now Aurora’s writer.`,
@@ -82,10 +84,7 @@ function readyCaption({ id, aurora, mysql }: ReplicaPair): readonly [string, str
   ];
 }
 
-function blockedCaption(
-  { id, aurora, mysql }: ReplicaPair,
-  queue: string,
-): readonly [string, string] {
+function blockedCaption({ id, aurora, mysql }: ReplicaPair, queue: string): Sentences {
   const other = aurora === 'open' ? ` ${id} writes no disk, and stays open.` : '';
   return [
     `MySQL’s replica cannot write, because ${mysql.hasLostDisks ? 'both of its disks are' : 'one of its disks is'} down.`,
@@ -93,7 +92,7 @@ function blockedCaption(
   ];
 }
 
-function describeStage(pair: ReplicaPair, stage: MysqlStage): readonly [string, string] {
+function describeStage(pair: ReplicaPair, stage: MysqlStage): Sentences {
   const { id, aurora, mysql } = pair;
   const queue = mysql.waiting.length > 0 ? ` ${describeQueue(mysql.waiting.length)}` : '';
   switch (stage) {
@@ -136,12 +135,8 @@ export function pairCaption(facts: ReplicaFacts): BothCaption {
   };
   // A ready replica lacks each commit for a moment, so its caption says that at all times.
   const staleness = stage !== 'ready' && describeStaleness(facts, 'MySQL’s replica');
-  return caption(
-    id,
-    clause(headline, claim),
-    joinClauses(clause(detail), staleness),
-    facts.isSubject,
-  );
+  const explanation = joinClauses(clause(detail), staleness);
+  return caption(id, clause(headline, claim), explanation, facts.isSubject);
 }
 
 export const isAboutReplicas = ({ id }: BothCaption): boolean => id.startsWith('compare.replica-');

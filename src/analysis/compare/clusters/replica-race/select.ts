@@ -1,4 +1,5 @@
 /** Sends real SELECTs to both replicas. They run in copies of the simulations, and so change no run. */
+
 import type { Run } from '../../../../scenario/run.ts';
 import { getReplica, type World } from '../../../../sim/aurora/view/view-actors.ts';
 import type { SessionId } from '../../../../sim/database/ids.ts';
@@ -6,12 +7,13 @@ import { type PageCache, peekPage } from '../../../../sim/database/pages/page-ca
 import { advanceRead, startReplicaRead } from '../../../../sim/database/reads/read.ts';
 import type { ReadView } from '../../../../sim/database/reads/read-view.ts';
 import { FIRST_CONSOLE_SESSION } from '../../../../sim/database/statements/connections.ts';
-import type { QueryResult, Statement } from '../../../../sim/database/statements/statement.ts';
+import type { Statement } from '../../../../sim/database/statements/statement.ts';
 import { type Micros, millis, seconds } from '../../../../sim/engine/time.ts';
-import type { MysqlInstance } from '../../../../sim/mysql/server/mysql.ts';
 import { REPLICA_IDS } from '../../../../sim/mysql/topology.ts';
 import type { BaselineKernel } from '../../../../sim/mysql/view.ts';
-import { formatValue, type RowValue } from '../../../requests/row/row-value.ts';
+import { instanceOf } from '../../../failover/pile.ts';
+import { valueInReply } from '../../../requests/row/row-read.ts';
+import type { RowValue } from '../../../requests/row/row-value.ts';
 import { scaleToCluster } from '../../../requests/slowdown.ts';
 import type { Side } from '../model.ts';
 
@@ -22,6 +24,8 @@ const TIMEOUT_US = seconds(1);
 
 /** Undefined means that the replica could not answer. */
 export type ReplicaValues = Readonly<Record<Side, RowValue | undefined>>;
+
+type Worlds = { readonly aurora: World; readonly mysql: BaselineKernel };
 
 /** Returns the SELECT of the row and column that a statement is about, if it names them. */
 export function selectOf(statement: Statement): Statement | null {
@@ -40,58 +44,31 @@ const unusedSession = ({ interventions }: Run): SessionId =>
     ...interventions.map(({ act }) => (act.op === 'sql' ? act.session : 0)),
   );
 
-interface Reply {
-  readonly type: string;
-  readonly session?: SessionId | null;
-  readonly result?: QueryResult | null;
-}
-
-function resultValue(result: Reply['result']): RowValue | undefined {
-  if (result?.kind !== 'rows') return undefined;
-  const [row] = result.rows;
-  return row ? formatValue(row.at(-1)) : null;
-}
-
 function awaitValue(
-  fork: {
-    readonly position: { readonly timeUs: Micros };
-    runUntil(untilUs: Micros): Iterable<{ readonly envelope: { readonly message: Reply } }>;
-  },
+  fork: World | BaselineKernel,
   session: SessionId,
   timeoutUs: Micros,
 ): RowValue | undefined {
-  for (const { envelope } of fork.runUntil(fork.position.timeUs + timeoutUs)) {
-    const { type, session: to, result } = envelope.message;
-    if (type !== 'REPLY' || to !== session) continue;
-    return resultValue(result);
-  }
+  for (const { envelope } of fork.runUntil(fork.position.timeUs + timeoutUs))
+    if (envelope.type === 'REPLY' && envelope.message.session === session)
+      return valueInReply(envelope.message);
   return undefined;
 }
 
 /** Returns what each replica answers to a SELECT that a client sends now. */
 export function selectOnReplicas(
-  {
-    run,
-    aurora,
-    mysql,
-  }: { readonly run: Run; readonly aurora: World; readonly mysql: BaselineKernel },
+  { run, aurora, mysql }: Worlds & { readonly run: Run },
   replica: string,
   select: Statement,
 ): ReplicaValues {
   const session = unusedSession(run);
   const timeoutUs = TIMEOUT_US + scaleToCluster(aurora, SELECT_US);
   const act = { op: 'sql', session, statements: [select], text: '' } as const;
+  const onAurora = aurora.fork([{ at: aurora.position, act: { ...act, endpoint: replica } }]);
+  const onMysql = mysql.fork([{ at: mysql.position, act: { ...act, onReplica: true } }]);
   return {
-    aurora: awaitValue(
-      aurora.fork([{ at: aurora.position, act: { ...act, endpoint: replica } }]),
-      session,
-      timeoutUs,
-    ),
-    mysql: awaitValue(
-      mysql.fork([{ at: mysql.position, act: { ...act, onReplica: true } }]),
-      session,
-      timeoutUs,
-    ),
+    aurora: awaitValue(onAurora, session, timeoutUs),
+    mysql: awaitValue(onMysql, session, timeoutUs),
   };
 }
 
@@ -101,7 +78,7 @@ export function selectOnReplicas(
  * contradict the page on the replica's card.
  */
 export function selectFromCaches(
-  { aurora, mysql }: { readonly aurora: World; readonly mysql: BaselineKernel },
+  { aurora, mysql }: Worlds,
   replica: string,
   select: Statement,
 ): ReplicaValues {
@@ -110,9 +87,9 @@ export function selectFromCaches(
   const valueIn = (pages: PageCache, view: Omit<ReadView, 'ownTxn'>) => {
     const step =
       read.ok && advanceRead(read.value, (no) => peekPage(pages, no), { ...view, ownTxn: null });
-    return step && step.kind === 'done' ? resultValue(step.result) : undefined;
+    return step && step.kind === 'done' ? valueInReply(step) : undefined;
   };
-  const own = mysql.actor(REPLICA_IDS.instance)?.context as MysqlInstance | undefined;
+  const own = instanceOf(mysql, REPLICA_IDS.instance);
   return {
     aurora: role === 'replica' ? valueIn(cache, { lsn: vdl, history }) : undefined,
     mysql: own && valueIn(own.db.cache, { lsn: own.committedLsn, history: own.db.history }),

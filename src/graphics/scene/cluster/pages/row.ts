@@ -1,3 +1,4 @@
+import type { TimeRange } from '../../../../analysis/events/period.ts';
 import type { Rect } from '../../drawing/display-list.ts';
 import { clamp } from '../../drawing/geometry.ts';
 import type { Axis } from '../columns/axis.ts';
@@ -14,7 +15,7 @@ export interface PageRow {
 }
 
 /** Returns the share of `span` that has passed. With reduced motion, nothing leaves its start. */
-export const progressIn = (span: TimeSpan | null, display: FrameDisplay): number =>
+export const progressIn = (span: TimeRange | null, display: FrameDisplay): number =>
   span && span.toUs > span.fromUs && !display.reducedMotion
     ? clamp((display.shownUs - span.fromUs) / (span.toUs - span.fromUs), 0, 1)
     : 0;

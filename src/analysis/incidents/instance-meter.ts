@@ -6,7 +6,7 @@ import type { QueryReply } from '../../sim/aurora/messages/messages.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import type { Replica } from '../../sim/aurora/replica/replica.ts';
 import { listConnections } from '../../sim/aurora/system/connections.ts';
-import { historyListLength } from '../../sim/aurora/writer/history-list.ts';
+import { historyListLength } from '../../sim/aurora/writer/min-read-point.ts';
 import type { Lsn, SessionId } from '../../sim/database/ids.ts';
 import type { Statement } from '../../sim/database/statements/statement.ts';
 import { type Micros, millis, seconds } from '../../sim/engine/time.ts';

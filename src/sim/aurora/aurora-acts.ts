@@ -1,15 +1,10 @@
+import { withItem, withoutItem } from '../engine/containers/arrays.ts';
 import type { ActorId } from '../engine/effect.ts';
 import { deliverMessage, type ExternalMessage, type InterventionResult } from '../engine/model.ts';
 import { signal } from '../engine/signal.ts';
 import { commandMessage } from './aurora-commands.ts';
 import type { AuroraSystem } from './aurora-event.ts';
-import {
-  type BlockedLink,
-  type NetworkState,
-  reconnectHosts,
-  withItem,
-  withoutItem,
-} from './cluster/network.ts';
+import { type BlockedLink, type NetworkState, reconnectHosts } from './cluster/network.ts';
 import { POSSIBLE_INSTANCE_IDS } from './control/instance-specs.ts';
 import type { Act, DropAct } from './intervention.ts';
 import type { HostLostMessage } from './messages/messages-membership.ts';

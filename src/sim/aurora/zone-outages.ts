@@ -1,6 +1,7 @@
+import { withItem, withoutItem } from '../engine/containers/arrays.ts';
 import type { InterventionResult } from '../engine/model.ts';
 import type { AuroraSystem } from './aurora-event.ts';
-import { type NetworkState, withItem, withoutItem } from './cluster/network.ts';
+import type { NetworkState } from './cluster/network.ts';
 import { unavailableZones } from './cluster/zones.ts';
 import type { Act } from './intervention.ts';
 import type { ZoneStatusMessage } from './messages/recovery-messages.ts';

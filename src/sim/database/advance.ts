@@ -13,7 +13,7 @@ import { type ActiveStatement, type Session, type SessionWait, withWork } from '
 import { get, remove } from './sorted-map.ts';
 import { runStartPhase } from './start-statement.ts';
 import { isDurabilityWaitOver } from './transactions/durability-wait.ts';
-import { runCommit, runUndo } from './transactions/end-transaction.ts';
+import { runUndo, writeEndMark } from './transactions/end-transaction.ts';
 import { forgetRequest } from './transactions/lock-ledger.ts';
 import { armLockWaitTimeout, onLockWaitTimeout } from './transactions/lock-wait.ts';
 import { usesInnodbLocking, wakeSession } from './transactions/locks.ts';
@@ -166,7 +166,7 @@ function runPhase(
     case 'lookup':
       return scanForLookup(db, session, phase, getPage);
     case 'commit':
-      return runCommit(db, session, phase, getPage);
+      return writeEndMark(db, session, phase.nextPhase, 'committed', getPage);
     case 'undo':
       return runUndo(db, session, phase, getPage);
     case 'reply':
@@ -219,10 +219,7 @@ function progressWithDb(progress: StatementProgress, db: Database): StatementPro
       return { kind: 'mtr', db, drafts: progress.drafts };
     case 'done':
       return { kind: 'done', db, result: progress.result, commit: progress.commit };
-    case 'miss':
-    case 'wait':
-    case 'deadlock':
-    case 'failed':
+    default:
       return { ...progress, db };
   }
 }

@@ -8,8 +8,8 @@ import { type Page, undoBodyOf } from './pages/page.ts';
 import { evictToFit, peekPage, putPage } from './pages/page-cache.ts';
 import { overflowEntryCount } from './pages/undo-chain.ts';
 import { updateCommitHistory } from './reads/commit-history.ts';
-import { sessionWith, withWork } from './session.ts';
-import { releaseLocks } from './transactions/locks.ts';
+import { withWork } from './session.ts';
+import { endWaits, releaseLocks } from './transactions/locks.ts';
 import { isUndoPageFull, undoPagesToPurge } from './transactions/undo-space.ts';
 import { onDropOrTruncate } from './writes/after-drop.ts';
 import { onPagesFreed } from './writes/page-allocator.ts';
@@ -79,17 +79,11 @@ function onUndoPageEmptied(db: Database, before: Page, undo: Page): Database {
   const freed = overflowEntryCount(undoBodyOf(before)) - overflowEntryCount(undoBodyOf(undo));
   const { no } = undo;
   const group = groupOf(db.layout, no);
-  let next: Database = databaseWith(db, {
+  const next = databaseWith(db, {
     fullUndo: [...db.fullUndo.filter(({ page }) => page !== no), ...undoPagesToPurge(db, undo)],
     undoOverflow: db.undoOverflow - freed,
   });
-  for (const id of db.waiting) {
-    const session = sessionOf(next, id);
-    const { waiting } = session;
-    if (waiting?.wait.reason !== 'undo-full' || waiting.wait.group !== group) continue;
-    next = withSession(next, sessionWith(session, { waiting: { ...waiting, over: true } }));
-  }
-  return next;
+  return endWaits(next, (wait) => wait?.reason === 'undo-full' && wait.group === group);
 }
 
 /**

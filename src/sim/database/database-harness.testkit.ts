@@ -20,7 +20,7 @@ import { isSameName } from './statements/table.ts';
 import { closeSession } from './transactions/close-session.ts';
 import type { StatementProgress } from './transactions/mini-transaction.ts';
 import { bootstrapVolume, DEFAULT_VOLUME, type VolumeSpec } from './volume.ts';
-import { onVolumeGrown } from './writes/volume-growth.ts';
+import { onVolumeGrown } from './writes/page-allocator.ts';
 
 /** Recursively freezes a value, skipping objects that are already frozen. */
 function deepFreeze<T>(value: T): T {

@@ -289,6 +289,29 @@ export function submitStatement(
   return withSession(db, next);
 }
 
+export const newTransaction = (
+  age: number,
+  explicit: boolean,
+  isolation: IsolationLevel,
+): Transaction => ({
+  id: null,
+  age,
+  explicit,
+  isolation,
+  view: null,
+  home: null,
+  changes: 0,
+  undone: 0,
+  last: null,
+  locks: null,
+  ledger: null,
+  tables: EMPTY,
+  gaps: EMPTY,
+  hasRead: false,
+  savepoints: EMPTY,
+  readOnly: false,
+});
+
 /** Returns the session's open transaction, beginning a new one if there is none. */
 export function ensureTransaction(
   db: Database,
@@ -296,24 +319,7 @@ export function ensureTransaction(
   explicit: boolean,
 ): { readonly db: Database; readonly session: Session; readonly txn: Transaction } {
   if (session.txn !== null) return { db, session, txn: session.txn };
-  const txn: Transaction = {
-    id: null,
-    age: db.nextAge,
-    explicit,
-    isolation: session.isolation,
-    view: null,
-    home: null,
-    changes: 0,
-    undone: 0,
-    last: null,
-    locks: null,
-    ledger: null,
-    tables: EMPTY,
-    gaps: EMPTY,
-    hasRead: false,
-    savepoints: EMPTY,
-    readOnly: false,
-  };
+  const txn = newTransaction(db.nextAge, explicit, session.isolation);
   const opened = withTransaction(session, txn);
   const next = withSession(db, opened);
   next.nextAge++;

@@ -4,7 +4,7 @@ import { begin, DatabaseHarness, insert, rollback, select } from './database-har
 import { groupOf } from './pages/layout.ts';
 import type { Statement } from './statements/statement.ts';
 import { DEFAULT_VOLUME, type VolumeSpec } from './volume.ts';
-import { onVolumeGrown } from './writes/volume-growth.ts';
+import { onVolumeGrown } from './writes/page-allocator.ts';
 
 /**
  * Inserts ascending keys starting at `from` until a statement waits or fails. Returns the number of

@@ -1,5 +1,5 @@
 import { type Database, databaseWith, type FullUndoPage } from './database.ts';
-import { isSameUndoPointer, type Lsn, type PageNo, SYSTEM_TXN, type TxnId } from './ids.ts';
+import { isSameUndoPointer, type Lsn, type PageNo, type TxnId } from './ids.ts';
 import type { DraftRecord } from './pages/delta.ts';
 import { type UndoEntry, undoBodyOf } from './pages/page.ts';
 import { peekPage } from './pages/page-cache.ts';
@@ -8,6 +8,7 @@ import { commitLsnOf, pruneCommitHistory } from './reads/commit-history.ts';
 import { descendToLeaf, findRowInLeaf } from './reads/tree.ts';
 import { forEachEntry } from './sorted-map.ts';
 import { rememberRow } from './statements/stored-types.ts';
+import { systemDraft } from './writes/page-allocator.ts';
 import { reclaimDroppedTree } from './writes/reclaim.ts';
 
 export type PurgeProgress =
@@ -64,7 +65,7 @@ function purgeUndoPage(db: Database, { page: no }: FullUndoPage): PurgeProgress 
       drafts: [found],
     };
   }
-  const reset = { page: no, kind: 'data', txn: SYSTEM_TXN, delta: { kind: 'reset-undo' } } as const;
+  const reset = systemDraft(no, { kind: 'reset-undo' });
   return { kind: 'mtr', db: databaseWith(db, { purging: null }), drafts: [reset] };
 }
 
@@ -85,12 +86,7 @@ function planRowRemoval(
   // Check the row's transaction too. A dropped table's pages may have been reused by another table,
   // which may have a row with the same key and a stale undo pointer.
   if (row.txn !== txn) return null;
-  return {
-    page: path.leaf.no,
-    kind: 'data',
-    txn: SYSTEM_TXN,
-    delta: rememberRow({ kind: 'remove-row', key }, row.values),
-  };
+  return systemDraft(path.leaf.no, rememberRow({ kind: 'remove-row', key }, row.values));
 }
 
 /**

@@ -1,20 +1,21 @@
+import { listTables } from './constraints/requirements.ts';
 import {
   type Database,
   DEFAULT_ISOLATION,
   databaseWith,
+  newTransaction,
   openSession,
   sessionOf,
-  withSession,
 } from './database.ts';
 import type { PageNo, SessionId, TxnId } from './ids.ts';
 import { UNDO_PAGES_PER_GROUP, undoPageOf, type VolumeLayout } from './pages/layout.ts';
 import { catalogBodyOf, type Page, type UndoEntry, undoBodyOf } from './pages/page.ts';
 import { overflowEntryCount, undoChainPages } from './pages/undo-chain.ts';
 import { type CommitHistory, EMPTY_COMMIT_HISTORY, withActiveTxn } from './reads/commit-history.ts';
-import { type ActiveStatement, sessionWith, type Transaction } from './session.ts';
+import { transactionWith, withTransaction } from './session.ts';
 import type { Table } from './statements/table.ts';
+import { closeAfterRollback } from './transactions/close-session.ts';
 import { acquireRowLock } from './transactions/locks.ts';
-import { replyPhase } from './transactions/outcome.ts';
 import { undoPagesToPurge } from './transactions/undo-space.ts';
 
 /**
@@ -49,7 +50,7 @@ export function recoverOpenTransactions(
     undoOverflow: undoPages.reduce((sum, page) => sum + overflowEntryCount(undoBodyOf(page)), 0),
     dropped: catalogBodyOf(catalog).dropped ?? [],
   });
-  const tables = catalogBodyOf(catalog).databases.flatMap((database) => database.tables);
+  const tables = listTables(catalogBodyOf(catalog));
   const sessions: SessionId[] = [];
   for (const [txn, entries] of findUnfinishedTxns(undoPages)) {
     const id = -(sessions.length + 1);
@@ -107,45 +108,25 @@ function addRollbackSession(
 ): Database {
   const sorted = located.toSorted((a, b) => a.entry.nth - b.entry.nth);
   const last = sorted.at(-1) ?? null;
-  const transaction: Transaction = {
+  const transaction = transactionWith(newTransaction(start.nextAge, true, DEFAULT_ISOLATION), {
     id: txn,
-    age: start.nextAge,
-    explicit: true,
-    isolation: DEFAULT_ISOLATION,
-    view: null,
     home: last?.entry.home ?? null,
     changes: sorted.length,
-    undone: 0,
     last: last && { page: last.page, slot: last.slot },
-    locks: null,
-    ledger: null,
-    tables: [],
-    gaps: [],
-    hasRead: false,
-    savepoints: [],
-    readOnly: false,
-  };
-  let db = openSession(databaseWith(start, { nextAge: start.nextAge + 1 }), id);
-  const session = sessionWith(sessionOf(db, id), {
-    txn: transaction,
-    work: ROLLBACK_WORK,
-    closing: true,
   });
-  db = withSession(db, session);
+  let db = openSession(databaseWith(start, { nextAge: start.nextAge + 1 }), id);
+  const session = withTransaction(sessionOf(db, id), transaction);
+  db = closeAfterRollback(
+    db,
+    session,
+    'A transaction that was open during the crash was rolled back.',
+  );
   for (const { entry } of sorted) {
     const table = tables.find(({ root }) => root === entry.root);
     if (table !== undefined) db = acquireRowLock(db, sessionOf(db, id), table, entry.key);
   }
   return databaseWith(db, { history: withActiveTxn(db.history, txn) });
 }
-
-const ROLLBACK_REPLY = replyPhase('A transaction that was open during the crash was rolled back.');
-const ROLLBACK_WORK: ActiveStatement = {
-  statement: { kind: 'rollback' },
-  phase: { kind: 'undo', to: null, endsTransaction: true, nextPhase: ROLLBACK_REPLY },
-  savepoint: null,
-  commit: null,
-};
 
 /**
  * Builds the commit history needed to read a snapshot of pages. It marks the unfinished

@@ -1,4 +1,5 @@
 import type { Mutable } from '../engine/mutable.ts';
+import type { Micros } from '../engine/time.ts';
 import type { Key, Lsn, PageNo, Row, SessionId, TxnId, UndoPointer, Value } from './ids.ts';
 import type { ReadState } from './reads/read.ts';
 import type { ResultPlan, SortKey } from './reads/result-plan.ts';
@@ -87,8 +88,18 @@ export interface CommitRef {
   readonly lsn: Lsn;
 }
 
+/** A commit whose client gets no reply until it is durable (SIGMOD'17 §4.2.2). */
+export interface WaitingCommit extends CommitRef {
+  /** Null for a transaction of raw redo records, which has no connection. */
+  readonly session: SessionId | null;
+  readonly sinceUs: Micros;
+  readonly result: QueryResult | null;
+  /** See Aurora's `QueryReply.endsTransaction`. */
+  readonly endsTransaction?: boolean;
+}
+
 /** The phase in which an UPDATE or DELETE changes rows one at a time. */
-interface ChangePhase {
+export interface ChangePhase {
   readonly kind: 'change';
   readonly table: Table;
   readonly checks: readonly RowFilter[];
@@ -101,7 +112,7 @@ interface ChangePhase {
 }
 
 /** An UPDATE or DELETE with ORDER BY or LIMIT collects its rows before it changes them. */
-interface CollectPhase {
+export interface CollectPhase {
   readonly kind: 'collect';
   readonly order: readonly SortKey[];
   readonly limit: number | null;
@@ -111,7 +122,7 @@ interface CollectPhase {
 }
 
 /** A locking SELECT, which locks each row that it finds. */
-interface LockPhase {
+export interface LockPhase {
   readonly kind: 'lock';
   readonly table: Table;
   readonly checks: readonly RowFilter[];
@@ -228,6 +239,11 @@ export type StatementPhase =
     }
   | { readonly kind: 'reply'; readonly result: QueryResult }
   | { readonly kind: 'fail'; readonly problem: string; readonly code?: ErrorCode };
+
+export type PhaseOf<K extends StatementPhase['kind']> = Extract<
+  StatementPhase,
+  { readonly kind: K }
+>;
 
 export interface ActiveStatement {
   readonly statement: Statement;

@@ -110,46 +110,19 @@ function rebalance<K extends Key, V>(
   left: SortedMap<K, V>,
   right: SortedMap<K, V>,
 ): Node<K, V> {
-  if (left !== null && left.height > heightOf(right) + 1)
-    return fixLeftHeavy(key, value, left, right);
+  if (left !== null && left.height > heightOf(right) + 1) {
+    const inner = left.right;
+    if (inner === null || heightOf(left.left) >= inner.height)
+      return createNode(left.key, left.value, left.left, createNode(key, value, inner, right));
+    const lower = createNode(left.key, left.value, left.left, inner.left);
+    return createNode(inner.key, inner.value, lower, createNode(key, value, inner.right, right));
+  }
   if (right !== null && right.height > heightOf(left) + 1) {
-    return fixRightHeavy(key, value, left, right);
+    const inner = right.left;
+    if (inner === null || heightOf(right.right) >= inner.height)
+      return createNode(right.key, right.value, createNode(key, value, left, inner), right.right);
+    const upper = createNode(right.key, right.value, inner.right, right.right);
+    return createNode(inner.key, inner.value, createNode(key, value, left, inner.left), upper);
   }
   return createNode(key, value, left, right);
-}
-
-function fixLeftHeavy<K extends Key, V>(
-  key: K,
-  value: V,
-  left: Node<K, V>,
-  right: SortedMap<K, V>,
-): Node<K, V> {
-  const inner = left.right;
-  if (inner === null || heightOf(left.left) >= inner.height) {
-    return createNode(left.key, left.value, left.left, createNode(key, value, inner, right));
-  }
-  return createNode(
-    inner.key,
-    inner.value,
-    createNode(left.key, left.value, left.left, inner.left),
-    createNode(key, value, inner.right, right),
-  );
-}
-
-function fixRightHeavy<K extends Key, V>(
-  key: K,
-  value: V,
-  left: SortedMap<K, V>,
-  right: Node<K, V>,
-): Node<K, V> {
-  const inner = right.left;
-  if (inner === null || heightOf(right.right) >= inner.height) {
-    return createNode(right.key, right.value, createNode(key, value, left, inner), right.right);
-  }
-  return createNode(
-    inner.key,
-    inner.value,
-    createNode(key, value, left, inner.left),
-    createNode(right.key, right.value, inner.right, right.right),
-  );
 }

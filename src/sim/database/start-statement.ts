@@ -5,7 +5,7 @@ import { CATALOG_PAGE } from './pages/layout.ts';
 import { catalogBodyOf } from './pages/page.ts';
 import { findTable } from './reads/catalog-lookup.ts';
 import { planSetClause } from './reads/plan-set.ts';
-import { type GetPage, pageMiss } from './reads/read-view.ts';
+import type { GetPage } from './reads/read-view.ts';
 import { planOrderBy } from './reads/result-plan.ts';
 import type { EvalContext } from './reads/value-expr.ts';
 import { planRowSelection } from './reads/where.ts';
@@ -159,7 +159,7 @@ function startWrite(
 ): StatementStep {
   if (session.txn?.readOnly) return failStatement(db, session, READ_ONLY_TXN_ERROR);
   const page = getPage(CATALOG_PAGE);
-  if (page === undefined) return pageMissStep(db, pageMiss(CATALOG_PAGE));
+  if (page === undefined) return pageMissStep(db, CATALOG_PAGE);
   const catalog = catalogBodyOf(page);
   if (
     !db.hasConstraints &&

@@ -1,8 +1,9 @@
 import { buildVolumePages } from './build-volume.ts';
-import type { Lsn, Row, TxnId, Value } from './ids.ts';
+import type { Lsn, PageNo, Row, TxnId, Value } from './ids.ts';
 import DEFAULT_PAGES from './pages/first-pages.json' with { type: 'json' };
 import { loadPrebuiltPages, type PrebuiltPages } from './pages/first-pages.ts';
 import type { VolumeLayout } from './pages/layout.ts';
+import { CATALOG_PAGE, undoPageOf } from './pages/layout.ts';
 import type { Page } from './pages/page.ts';
 import type { CreateTable } from './statements/definition.ts';
 import type { Statement } from './statements/statement.ts';
@@ -203,4 +204,21 @@ function* statementsOf({ databases }: VolumeSpec): Generator<Statement> {
       }
     }
   }
+}
+
+/**
+ * Chooses the pages that start in the buffer cache: the catalog page, active undo pages, B-tree
+ * internal pages, and then leaves.
+ */
+export function selectWarmPages(
+  config: VolumeLayout & { readonly cachePages: number },
+  pages: readonly Page[],
+  pageAtStart: (no: PageNo) => Page,
+): readonly Page[] {
+  const inner = pages.filter(({ body }) => body.kind === 'branch');
+  const leaves = pages.filter(({ body }) => body.kind === 'leaf');
+  const fixed = [CATALOG_PAGE];
+  for (let group = 0; group < Math.min(config.groups, config.cachePages); group++)
+    fixed.push(undoPageOf(config, group, 0));
+  return [...fixed.map(pageAtStart), ...inner, ...leaves].slice(0, config.cachePages);
 }

@@ -76,7 +76,7 @@ export interface InterventionResult<S extends SystemTypes> {
 }
 
 /** Returns the result of an intervention that delivers one message and logs nothing. */
-export const deliverMessage = <N>(network: N, to: ActorId, message: Message) => ({
+export const deliverMessage = <N, M extends Message>(network: N, to: ActorId, message: M) => ({
   network,
   messages: [{ to, message }],
   notes: [],

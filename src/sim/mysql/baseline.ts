@@ -11,12 +11,12 @@
  */
 
 import { burstMessage, newLoadGenerator } from '../aurora/client/load-generator.ts';
+import type { SetWorkloadMessage } from '../aurora/messages/messages.ts';
 import { openDatabase } from '../database/database.ts';
 import type { PageNo } from '../database/ids.ts';
-import { CATALOG_PAGE, undoPageOf } from '../database/pages/layout.ts';
-import { emptyPage, type Page } from '../database/pages/page.ts';
+import { emptyPage } from '../database/pages/page.ts';
 import { clientOfSession, sessionOfClient } from '../database/statements/connections.ts';
-import { bootstrapVolume, type InitialVolume } from '../database/volume.ts';
+import { bootstrapVolume, type InitialVolume, selectWarmPages } from '../database/volume.ts';
 import type { ActorId } from '../engine/effect.ts';
 import {
   type ActorSpec,
@@ -32,15 +32,7 @@ import { emptyVolumeContents } from './blocks.ts';
 import { clientMachine, createMysqlClient } from './client.ts';
 import { type BaselineConfig, databaseOptions } from './config.ts';
 import { loadGeneratorMachine } from './load-generator.ts';
-import type {
-  AppliersMessage,
-  LaunchReplicaMessage,
-  LogSizeMessage,
-  ReadOnceMessage,
-  ReserveRowMessage,
-  SetWorkloadMessage,
-  SubmitStatementsMessage,
-} from './messages.ts';
+import type { AppliersMessage, LogSizeMessage } from './messages.ts';
 import { onMonitorReport } from './monitor/monitor.ts';
 import { withCrashed, withRestored } from './monitor/power.ts';
 import { INITIAL_MONITOR, type MonitorReport } from './monitor-reports.ts';
@@ -153,7 +145,8 @@ function initialInstanceState(
 ): MysqlInstance {
   const id = INSTANCE_IDS[zone];
   const lsn = boot.nextLsn - 1;
-  const pages = initialCachePages(config, boot.pages);
+  const pageAtStart = (no: PageNo) => boot.pages.find((page) => page.no === no) ?? emptyPage(no);
+  const pages = selectWarmPages(config, boot.pages, pageAtStart);
   const db = openDatabase(databaseOptions(config), { nextTxn: boot.nextTxn, vdl: lsn, pages });
   return {
     ...createInstanceMemory(db, lsn),
@@ -170,27 +163,15 @@ function initialInstanceState(
   };
 }
 
-/**
- * Returns the pages that are in the buffer cache at startup. As in the Aurora model, the catalog
- * and undo pages are loaded first, then branch pages, then leaf pages.
- */
-function initialCachePages(config: BaselineConfig, bootPages: readonly Page[]): readonly Page[] {
-  const pagesByNo = new Map(bootPages.map((page) => [page.no, page]));
-  const fixed: PageNo[] = [CATALOG_PAGE];
-  for (let group = 0; group < Math.min(config.groups, config.cachePages); group++)
-    fixed.push(undoPageOf(config, group, 0));
-  const ofKind = (kind: Page['body']['kind']) => bootPages.filter(({ body }) => body.kind === kind);
-  const first = fixed.map((no) => pagesByNo.get(no) ?? emptyPage(no));
-  return [...first, ...ofKind('branch'), ...ofKind('leaf')].slice(0, config.cachePages);
-}
+const deliver = deliverMessage<BaselineNetwork, BaselineSystem['message']>;
 
 /** Returns an act's immediate result: the new network state, and the messages and notes to emit. */
 function applyAct(network: BaselineNetwork, act: BaselineAct): InterventionResult<BaselineSystem> {
   switch (act.op) {
     case 'crash':
-      return deliverMessage(withCrashed(network, [act.target]), act.target, signal('CRASH'));
+      return deliver(withCrashed(network, [act.target]), act.target, signal('CRASH'));
     case 'restore':
-      return deliverMessage(withRestored(network, [act.target]), act.target, signal('RESTORE'));
+      return deliver(withRestored(network, [act.target]), act.target, signal('RESTORE'));
     case 'crash-zone':
     case 'restore-zone':
       return crashOrRestoreZone(network, act.az, act.op === 'crash-zone');
@@ -198,12 +179,16 @@ function applyAct(network: BaselineNetwork, act: BaselineAct): InterventionResul
       const others = network.slowActors.filter((id) => id !== act.target);
       const slowActors = act.on ? [...others, act.target] : others;
       const message = signal(act.on ? 'SLOW' : 'NORMAL');
-      return deliverMessage({ ...network, slowActors }, act.target, message);
+      return deliver({ ...network, slowActors }, act.target, message);
     }
     case 'sql': {
       const { session, statements, text, onReplica = false } = act;
-      const submit: SubmitStatementsMessage = { type: 'SUBMIT', statements, text, onReplica };
-      return deliverMessage(network, clientOfSession(session), submit);
+      return deliver(network, clientOfSession(session), {
+        type: 'SUBMIT',
+        statements,
+        text,
+        onReplica,
+      });
     }
     case 'write': {
       const burst = { to: LOAD_GENERATOR_ID, message: burstMessage(act) };
@@ -211,21 +196,14 @@ function applyAct(network: BaselineNetwork, act: BaselineAct): InterventionResul
     }
     case 'add-replica': {
       const { launchUs, bytes } = act;
-      const launch: LaunchReplicaMessage = { type: 'LAUNCH', launchUs, bytes };
-      return deliverMessage(network, REPLICA_IDS.instance, launch);
+      return deliver(network, REPLICA_IDS.instance, { type: 'LAUNCH', launchUs, bytes });
     }
-    case 'read': {
-      const read: ReadOnceMessage = { type: 'READ_ONCE', endpoint: INSTANCE_IDS.A };
-      return deliverMessage(network, LOAD_GENERATOR_ID, read);
-    }
-    case 'reserve-row': {
-      const reserve: ReserveRowMessage = { type: 'RESERVE_ROW', id: act.id };
-      return deliverMessage(network, LOAD_GENERATOR_ID, reserve);
-    }
-    case 'workload': {
-      const set: SetWorkloadMessage = { type: 'SET_WORKLOAD', workload: act.workload };
-      return deliverMessage(network, LOAD_GENERATOR_ID, set);
-    }
+    case 'read':
+      return deliver(network, LOAD_GENERATOR_ID, { type: 'READ_ONCE', endpoint: INSTANCE_IDS.A });
+    case 'reserve-row':
+      return deliver(network, LOAD_GENERATOR_ID, { type: 'RESERVE_ROW', id: act.id });
+    case 'workload':
+      return deliver(network, LOAD_GENERATOR_ID, { type: 'SET_WORKLOAD', workload: act.workload });
   }
 }
 

@@ -7,23 +7,21 @@ import type { Micros } from '../engine/time.ts';
 import type { BinlogEntry, LoggedRecord } from './binlog/entry.ts';
 import type { VolumeBlock, VolumeContents } from './blocks.ts';
 
+interface BlockRequest<Type extends string> {
+  readonly type: Type;
+  readonly io: number;
+  readonly block: VolumeBlock;
+}
+
 /**
  * Writes a block to the instance's own volume: step 1 of a mirrored write, or step 4 on the
  * standby.
  */
-export interface WriteBlockRequest {
-  readonly type: 'WRITE_BLOCK';
-  readonly io: number;
-  readonly block: VolumeBlock;
-}
+export type WriteBlockRequest = BlockRequest<'WRITE_BLOCK'>;
 /**
  * Copies a block from a volume to its mirror in the same zone: steps 2 and 5 of a mirrored write.
  */
-export interface MirrorBlockRequest {
-  readonly type: 'MIRROR_BLOCK';
-  readonly io: number;
-  readonly block: VolumeBlock;
-}
+export type MirrorBlockRequest = BlockRequest<'MIRROR_BLOCK'>;
 export interface MirrorBlockAck {
   readonly type: 'MIRRORED';
   readonly io: number;
@@ -36,11 +34,7 @@ export interface WriteBlockAck {
   readonly mirroredUs: Micros;
 }
 /** Sends a block to the standby in the other zone: step 3 of a mirrored write. */
-export interface StandbyWriteRequest {
-  readonly type: 'STAGE';
-  readonly io: number;
-  readonly block: VolumeBlock;
-}
+export type StandbyWriteRequest = BlockRequest<'STAGE'>;
 export interface StandbyWriteAck {
   readonly type: 'STAGED';
   readonly io: number;
@@ -180,10 +174,3 @@ export interface SubmitStatementsMessage {
   readonly text: string;
   readonly onReplica?: boolean;
 }
-
-export type {
-  RawWriteMessage,
-  ReadOnceMessage,
-  ReserveRowMessage,
-  SetWorkloadMessage,
-} from '../aurora/messages/messages.ts';

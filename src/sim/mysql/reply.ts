@@ -12,58 +12,35 @@ interface Server {
 export const connectionOf = ({ connections }: Server, session: SessionId): number =>
   get(connections, session) ?? 0;
 
+const sendReply = (reply: QueryReply): Effect => send(clientOfSession(reply.session), reply);
+
+const errorReply = (session: SessionId, problem: string, elsewhere: boolean): QueryReply => ({
+  type: 'REPLY',
+  session,
+  result: null,
+  problem,
+  elsewhere,
+});
+
 /** Returns an effect that sends a statement's result to the session's client. */
 export function sendResult(server: Server, session: SessionId, result: QueryResult): Effect {
   const connection = connectionOf(server, session);
-  const reply: QueryReply = {
-    type: 'REPLY',
-    session,
-    result,
-    problem: null,
-    elsewhere: false,
-    connection,
-  };
-  return send(clientOfSession(session), reply);
+  return sendReply({ type: 'REPLY', session, result, problem: null, elsewhere: false, connection });
 }
 
-/**
- * Returns an effect that sends an error message to the session's client. Set `elsewhere` if the
- * client should try the other instance.
- */
-export function sendError(
-  server: Server,
-  session: SessionId,
-  problem: string,
-  elsewhere = false,
-): Effect {
-  const connection = connectionOf(server, session);
-  const reply: QueryReply = {
-    type: 'REPLY',
-    session,
-    result: null,
-    problem,
-    elsewhere,
-    connection,
-  };
-  return send(clientOfSession(session), reply);
-}
+/** Sends an error to the session's client. Set `elsewhere` if it should try the other instance. */
+export const sendError = (server: Server, session: SessionId, problem: string, elsewhere = false) =>
+  sendReply({
+    ...errorReply(session, problem, elsewhere),
+    connection: connectionOf(server, session),
+  });
 
 /** Returns an effect that answers a query with an error, without running it. */
-export function sendRejection({ session }: QueryMessage, problem: string): Effect {
-  const reply: QueryReply = { type: 'REPLY', session, result: null, problem, elsewhere: false };
-  return send(clientOfSession(session), reply);
-}
+export const sendRejection = ({ session }: QueryMessage, problem: string): Effect =>
+  sendReply(errorReply(session, problem, false));
 
 /** Returns an effect that refuses a statement, because the instance is not open. */
 export function sendRefusal(session: SessionId): Effect {
   const problem = 'Cannot connect: this instance is down or still recovering.';
-  const reply: QueryReply = {
-    type: 'REPLY',
-    session,
-    result: null,
-    problem,
-    elsewhere: true,
-    refused: true,
-  };
-  return send(clientOfSession(session), reply);
+  return sendReply({ ...errorReply(session, problem, true), refused: true });
 }

@@ -33,6 +33,9 @@ export interface GroupRouting {
   readonly epochs: Epochs;
 }
 
+/** The part of a group's routing that a segment has too. */
+type KnownMembership = Pick<GroupRouting, 'membership' | 'epochs'>;
+
 /**
  * Returns the routing for a new membership, keeping the latency estimates of the members that
  * remain.
@@ -91,7 +94,7 @@ export function refreshMembershipOnRefusal(
  * Requests the group's membership from `peer` if the peer has a newer membership or geometry epoch.
  */
 export function requestMembershipIfStale(
-  { membership: { group }, epochs }: GroupRouting,
+  { membership: { group }, epochs }: KnownMembership,
   peer: ActorId,
   peerEpochs: Epochs,
 ): readonly Effect[] {
@@ -99,6 +102,12 @@ export function requestMembershipIfStale(
     return NO_EFFECTS;
   const request: MembershipRequest = { type: 'ASK_MEMBERSHIP', group };
   return [send(peer, request)];
+}
+
+export function sendKnownMembership({ membership, epochs }: KnownMembership, to: ActorId): Effect {
+  const { geometry, volume } = epochs;
+  const reply: MembershipMessage = { type: 'MEMBERSHIP', membership, geometry, volume };
+  return send(to, reply);
 }
 
 /** True if the message has a newer membership or geometry epoch than `routing`. */

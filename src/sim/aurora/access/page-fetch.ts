@@ -18,6 +18,7 @@ import type { ReadPageRequest } from '../messages/messages.ts';
 import { note } from '../notes/note.ts';
 import { type EngineVersion, engineHasRule } from '../settings/engine-version.ts';
 import type { Epochs, TruncationRange } from '../volume/epochs.ts';
+import { INITIAL_EPOCHS } from '../volume/epochs.ts';
 import type { GroupId } from '../volume/record.ts';
 import type { SegmentId } from '../volume/topology.ts';
 
@@ -63,51 +64,39 @@ export interface ReadCandidate {
   readonly latencyUs: Micros;
 }
 
-/** The epochs and truncation ranges that an instance sends with each read request. */
-export interface EpochsAndTruncations {
-  readonly epochs: Epochs;
+/** The parts of a writer or a replica that its read requests carry. */
+interface ReadingInstance {
+  readonly id: ActorId;
   readonly ranges: readonly TruncationRange[];
+  readonly groups: { at(group: GroupId): { readonly epochs: Epochs } | undefined };
 }
 
 /**
  * Sends a read to the fastest untried segment (occasionally to two) and arms the overdue timer
  * (SIGMOD'18 §3.1). Once every segment has been tried, the next round starts over with all of them.
+ * Returns the read's attempts so far.
  */
 export function sendPageRead(
-  instance: ActorId,
+  { id: instance, ranges, groups }: ReadingInstance,
   read: PendingPageRead,
   members: readonly ReadCandidate[],
   atUs: Micros,
-  volumeState: EpochsAndTruncations,
-): { readonly attempts: PendingPageRead['attempts']; readonly effects: readonly Effect[] } {
+  effects: Effect[],
+): PendingPageRead['attempts'] {
+  const { request, page, group, readPoint, tail } = read;
   const untried = members.filter(
     (m) => !read.attempts.some(({ segment }) => segment === m.segment),
   );
   const restartsRound = untried.length === 0 && members.length > 0 && read.attempts.length > 0;
   const byLatency = untried.toSorted((a, b) => a.latencyUs - b.latencyUs);
   const isFirstAttempt = read.attempts.length === 0;
-  const count = isFirstAttempt && read.request % PROBE_EVERY_N_READS === 0 ? 2 : 1;
+  const count = isFirstAttempt && request % PROBE_EVERY_N_READS === 0 ? 2 : 1;
   const targets = byLatency.slice(0, count);
   const waitUs = (targets[0]?.latencyUs ?? RETRY_US / HEDGE_FACTOR) * HEDGE_FACTOR;
-  const overdue: ReadOverdueMessage = { type: 'OVERDUE', request: read.request };
-  const effects = [arm(`overdue #${read.request}`, Math.floor(waitUs), overdue)];
-  targets.forEach(({ segment }, i) => {
-    effects.push(
-      ...readRequestEffects(instance, read, segment, i > 0 || !isFirstAttempt, volumeState),
-    );
-  });
-  const previous = restartsRound ? [] : read.attempts;
-  const attempts = [...previous, ...mapped(targets, ({ segment }) => ({ segment, atUs }))];
-  return { attempts, effects };
-}
+  const overdue: ReadOverdueMessage = { type: 'OVERDUE', request };
+  effects.push(arm(`overdue #${request}`, Math.floor(waitUs), overdue));
 
-function readRequestEffects(
-  instance: ActorId,
-  { request, page, group, readPoint, tail }: PendingPageRead,
-  segment: SegmentId,
-  hedged: boolean,
-  { epochs, ranges }: EpochsAndTruncations,
-): readonly Effect[] {
+  const epochs = groups.at(group)?.epochs ?? INITIAL_EPOCHS;
   const message: ReadPageRequest = {
     type: 'READ_PAGE',
     request,
@@ -117,10 +106,15 @@ function readRequestEffects(
     epochs,
     ranges,
   };
-  return [
-    send(segment, message),
-    note({ type: 'page-requested', instance, page, group, readPoint, segment, hedged }),
-  ];
+  targets.forEach(({ segment }, i) => {
+    const hedged = i > 0 || !isFirstAttempt;
+    effects.push(
+      send(segment, message),
+      note({ type: 'page-requested', instance, page, group, readPoint, segment, hedged }),
+    );
+  });
+  const previous = restartsRound ? [] : read.attempts;
+  return [...previous, ...mapped(targets, ({ segment }) => ({ segment, atUs }))];
 }
 
 /**

@@ -1,4 +1,5 @@
 import type { AnyStateMachine } from 'xstate';
+import { memoize } from '../../../base/memoize.ts';
 import { extendMachine } from '../../engine/charts/extend-machine.ts';
 import { ruleAction } from '../../engine/charts/rule-action.ts';
 import { type ActorId, type Delivery, type RuleResult, send } from '../../engine/effect.ts';
@@ -30,11 +31,12 @@ function describeCluster(
 const TRANSITIONS = { available: { DESCRIBE_CLUSTER: { actions: ruleAction(describeCluster) } } };
 
 /** Each machine is extended once, because the driver caches its transitions by machine. */
-const extendedMachines = new Map<AnyStateMachine, AnyStateMachine>();
+const describingMachine = memoize((machine: AnyStateMachine) =>
+  extendMachine(machine, TRANSITIONS),
+);
 
 /** Makes a control plane, with or without a deployment, answer DNS's `DESCRIBE_CLUSTER` requests. */
-export function withClusterDescription(spec: ActorSpec): ActorSpec {
-  const machine = extendedMachines.get(spec.machine) ?? extendMachine(spec.machine, TRANSITIONS);
-  extendedMachines.set(spec.machine, machine);
-  return { ...spec, machine };
-}
+export const withClusterDescription = (spec: ActorSpec): ActorSpec => ({
+  ...spec,
+  machine: describingMachine(spec.machine),
+});

@@ -3,9 +3,9 @@
  * is dead only when it uses it. No driver publishes one set of timings, so these are protocol
  * choices.
  */
+import { withItem } from '../../engine/containers/arrays.ts';
 import { type ActorId, arm, disarm, send } from '../../engine/effect.ts';
 import { type Micros, millis, seconds } from '../../engine/time.ts';
-import { withItem } from '../cluster/network.ts';
 import type { QueryReply } from '../messages/messages.ts';
 import type { ConnectionTimer, DnsAnswer, DnsQuery } from '../messages/messages-application.ts';
 import { note } from '../notes/note.ts';

@@ -4,14 +4,14 @@ import { CATALOG_PAGE } from '../../database/pages/layout.ts';
 import { emptyPage, type Page } from '../../database/pages/page.ts';
 import { advanceRead, startReplicaRead } from '../../database/reads/read.ts';
 import { commitHistoryFromUndo, listUndoPages } from '../../database/recovery.ts';
-import type { QueryResult } from '../../database/statements/statement.ts';
 import { protocolActions, ruleAction } from '../../engine/charts/rule-action.ts';
-import { arm, type Delivery, type Effect, type RuleResult } from '../../engine/effect.ts';
+import { arm, type Delivery, type Effect, type RuleResult, send } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import { type SignalDelivery, signal } from '../../engine/signal.ts';
+import { upsertById } from '../access/forwarding.ts';
 import type { QueryMessage } from '../messages/messages.ts';
 import type { RestoreDataMessage, RestoredGroup } from '../messages/messages-maintenance.ts';
-import { replyWithError, replyWithResult } from '../messages/reply.ts';
+import { failureEffects, replyWithError, resultEffects } from '../messages/reply.ts';
 import { note } from '../notes/note.ts';
 import {
   getRestoredPage,
@@ -117,7 +117,7 @@ function openVolume(volume: Mutable<RestoredVolume>, effects: Effect[]): void {
       records,
     }),
     // This signal moves the state machine to `ready`.
-    { kind: 'send', to: id, message: signal('READY') },
+    send(id, signal('READY')),
   );
 }
 
@@ -132,51 +132,22 @@ function onQuery(
   const existing = volume.sessions.find(({ id }) => id === session);
   const database = existing?.database ?? volume.firstDatabase;
   const statementNote = note({ type: 'statement', instance: volume.id, session, text });
+  const fail = (problem: string): RuleResult<RestoredVolume> => [
+    volume,
+    [statementNote, ...failureEffects(volume, session, problem)],
+  ];
   const started = startReplicaRead(statement, database, { atUs, lastId: 0 });
-  if (!started.ok)
-    return failStatement(
-      volume,
-      session,
-      statement.kind === 'system' ? started.problem : READ_ONLY_MESSAGE,
-      statementNote,
-    );
+  if (!started.ok) return fail(statement.kind === 'system' ? started.problem : READ_ONLY_MESSAGE);
   const view = { lsn: restorePointLsn(volume), ownTxn: null, history: volume.history };
   const read = advanceRead(started.value, (no) => getRestoredPage(volume, no), view);
-  if (read.kind !== 'done') {
-    const problem =
-      read.kind === 'failed'
-        ? read.problem
-        : 'A page is missing from the restored volume. Restore it again.';
-    return failStatement(volume, session, problem, statementNote);
-  }
-  const next = { ...volume };
+  if (read.kind === 'failed') return fail(read.problem);
+  if (read.kind === 'miss')
+    return fail('A page is missing from the restored volume. Restore it again.');
+
   const nextDatabase = statement.kind === 'use' ? statement.database : database;
-  next.sessions = [
-    ...volume.sessions.filter(({ id }) => id !== session),
-    { id: session, database: nextDatabase },
-  ];
-  const replied = { instance: volume.id, session, rows: rowCount(read.result) };
-  return [
-    next,
-    [statementNote, note({ type: 'replied', ...replied }), replyWithResult(session, read.result)],
-  ];
+  const sessions = upsertById(volume.sessions, { id: session, database: nextDatabase });
+  return [{ ...volume, sessions }, [statementNote, ...resultEffects(volume, session, read.result)]];
 }
-
-const rowCount = (result: QueryResult): number => (result.kind === 'rows' ? result.rows.length : 0);
-
-const failStatement = (
-  volume: RestoredVolume,
-  session: number,
-  problem: string,
-  statementNote: Effect,
-): RuleResult<RestoredVolume> => [
-  volume,
-  [
-    statementNote,
-    note({ type: 'statement-failed', instance: volume.id, session, problem }),
-    replyWithError(session, problem),
-  ],
-];
 
 const rejectQuery =
   (problem: string) =>

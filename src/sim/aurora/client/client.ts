@@ -20,6 +20,7 @@ import { protocolActions, ruleAction } from '../../engine/charts/rule-action.ts'
 import { mapped } from '../../engine/containers/arrays.ts';
 import {
   type ActorId,
+  affectNetwork,
   arm,
   type Delivery,
   type Effect,
@@ -45,7 +46,6 @@ import {
   newClient,
   type PendingStatement,
 } from './client-connection.ts';
-import { endInjectedFault } from './client-fault-injection.ts';
 import {
   dropLateReply,
   handOverReads,
@@ -222,6 +222,12 @@ function resendToResolvedWriter(
   const [next, sendEffects] = resendOnNewConnection(updated, delivery);
   return [next, [...lookupEffects, ...sendEffects]];
 }
+
+/** Deactivates a simulated fault when its duration has elapsed. */
+const endInjectedFault = (
+  client: Client,
+  { message }: Delivery<FaultSimulationMessage>,
+): RuleResult<Client> => [client, [affectNetwork(message)]];
 
 export type ClientEvent =
   | Delivery<SubmitStatementsMessage>

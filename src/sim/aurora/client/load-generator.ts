@@ -99,7 +99,7 @@ export const newLoadGenerator = (
 export const READ_RETRY_DELAY_US = 10_000;
 
 /** Starts, stops or reconfigures the workload. */
-export function setWorkload(
+function setWorkload(
   load: LoadGenerator,
   { message: { workload } }: Delivery<SetWorkloadMessage>,
 ): RuleResult<LoadGenerator> {
@@ -119,10 +119,7 @@ const setWorkloadWithNote: typeof setWorkload = (load, delivery) => {
 };
 
 /** Starts one transaction and schedules the next after a randomized delay. */
-export function tick(
-  load: LoadGenerator,
-  { random }: SignalDelivery<'TICK'>,
-): RuleResult<LoadGenerator> {
+function tick(load: LoadGenerator, { random }: SignalDelivery<'TICK'>): RuleResult<LoadGenerator> {
   const nextTick = arm('tick', nextTransactionDelay(load.workload), signal('TICK'));
   const next = addToCount(load, 1);
   if (load.source === 'records') {
@@ -172,7 +169,7 @@ function submitTo(
 }
 
 /** Submits `count` write transactions at once, spread over the connections. */
-export function burst(
+function burst(
   load: LoadGenerator,
   { message, random }: Delivery<WriteBurstMessage>,
 ): RuleResult<LoadGenerator> {
@@ -195,7 +192,7 @@ export const burstMessage = ({
   perSecond ? { type: 'PACED_WRITE', count, perSecond } : { type: 'BURST', count };
 
 /** Submits one write of a paced burst, and schedules the next. */
-export function pacedWrite(
+function pacedWrite(
   load: LoadGenerator,
   { message }: Delivery<PacedWriteMessage>,
 ): RuleResult<LoadGenerator> {
@@ -208,7 +205,7 @@ export function pacedWrite(
 }
 
 /** Submits a single-row read to the requested instance. */
-export function readOnce(
+function readOnce(
   load: LoadGenerator,
   { message, random }: Delivery<ReadOnceMessage>,
 ): RuleResult<LoadGenerator> {
@@ -217,13 +214,13 @@ export function readOnce(
   return [addToCount(load, 1), [submitTo(load, load.count, message.endpoint, statements)]];
 }
 
-export const reserveRow = (
+const reserveRow = (
   load: LoadGenerator,
   { message }: Delivery<ReserveRowMessage>,
 ): RuleResult<LoadGenerator> => [{ ...load, reservedId: message.id }, []];
 
 /** Records the new writer after the cluster endpoint changes. */
-export function onEndpointChanged(
+function onEndpointChanged(
   load: LoadGenerator,
   { message: { writer }, sentUs }: Delivery<EndpointMessage>,
 ): RuleResult<LoadGenerator> {
@@ -304,6 +301,17 @@ export type LoadGeneratorEvent =
   | Delivery<RetryReadTimer>
   | SignalDelivery<'TICK'>;
 
+/** The transitions that MySQL's load generator shares. */
+export const WORKLOAD_TRANSITIONS = {
+  SET_WORKLOAD: { actions: ruleAction(setWorkload) },
+  TICK: { actions: ruleAction(tick) },
+  BURST: { actions: ruleAction(burst) },
+  PACED_WRITE: { actions: ruleAction(pacedWrite) },
+  READ_ONCE: { actions: ruleAction(readOnce) },
+  RESERVE_ROW: { actions: ruleAction(reserveRow) },
+  ENDPOINT: { actions: ruleAction(onEndpointChanged) },
+} as const;
+
 /**
  * The load generator's state machine. One state is enough, because stopping the workload only
  * disarms the tick timer.
@@ -318,13 +326,8 @@ export const loadGeneratorMachine = setup({
   states: {
     ready: {
       on: {
+        ...WORKLOAD_TRANSITIONS,
         SET_WORKLOAD: { actions: ruleAction(setWorkloadWithNote) },
-        TICK: { actions: ruleAction(tick) },
-        BURST: { actions: ruleAction(burst) },
-        PACED_WRITE: { actions: ruleAction(pacedWrite) },
-        READ_ONCE: { actions: ruleAction(readOnce) },
-        RESERVE_ROW: { actions: ruleAction(reserveRow) },
-        ENDPOINT: { actions: ruleAction(onEndpointChanged) },
         RAW: { actions: ruleAction(forwardRawRecords) },
         REPLY: { actions: ruleAction(ignoreReply) },
         REPLICA_OPEN: { actions: ruleAction(onReplicaOpen) },

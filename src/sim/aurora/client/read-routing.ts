@@ -6,6 +6,7 @@
  * A replica joins the driver's list when it attaches to the writer. It leaves when it refuses a
  * read or is promoted, and is skipped while it is partitioned or owes a reply (protocol choice).
  */
+import { withoutItem } from '../../engine/containers/arrays.ts';
 import type { ActorId } from '../../engine/effect.ts';
 import { deriveRandom, randomIntBelow } from '../../engine/random/keyed-random.ts';
 import type { Micros } from '../../engine/time.ts';
@@ -49,7 +50,7 @@ export function routeRead(
   random: number,
   failedAt?: ActorId,
 ): readonly [ReadRouting, endpoint: ActorId] {
-  const others = failedAt ? without(targets, failedAt) : targets;
+  const others = failedAt ? withoutItem(targets, failedAt) : targets;
   const replica =
     newcomers.find((id) => id !== failedAt) ??
     others[randomIntBelow(deriveRandom(random, REPLICA_CHOICE_DRAW), others.length)];
@@ -58,14 +59,11 @@ export function routeRead(
   const next: ReadRouting = {
     known,
     targets,
-    newcomers: newcomers.length > 0 && replica ? without(newcomers, replica) : newcomers,
+    newcomers: newcomers.length > 0 && replica ? withoutItem(newcomers, replica) : newcomers,
     counts: isTarget ? counts.with(index, (counts[index] ?? 0) + 1) : counts,
   };
   return [next, replica ?? CLUSTER_ENDPOINT];
 }
-
-const without = (ids: readonly ActorId[], id: ActorId): readonly ActorId[] =>
-  ids.filter((each) => each !== id);
 
 /** Keeps the same `targets` array unless its contents change. */
 function withKnown(routing: ReadRouting, changes: Partial<KnownReplicas>): ReadRouting {
@@ -99,11 +97,11 @@ export function withFailedRead(
 ): ReadRouting {
   if (cause === 'disconnected') return routing;
   if (cause === 'refused') return withoutReplica(routing, instance, failedUs);
-  return withKnown(routing, { silent: [...without(routing.known.silent, instance), instance] });
+  return withKnown(routing, { silent: [...withoutItem(routing.known.silent, instance), instance] });
 }
 
 export const withResponse = (routing: ReadRouting, instance: ActorId): ReadRouting =>
-  withKnown(routing, { silent: without(routing.known.silent, instance) });
+  withKnown(routing, { silent: withoutItem(routing.known.silent, instance) });
 
 export const withPartitioned = (
   routing: ReadRouting,

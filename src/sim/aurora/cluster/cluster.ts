@@ -9,9 +9,8 @@
 
 import { memoize } from '../../../base/memoize.ts';
 import type { Lsn, PageNo } from '../../database/ids.ts';
-import { CATALOG_PAGE, undoPageOf } from '../../database/pages/layout.ts';
 import { emptyPage, type Page } from '../../database/pages/page.ts';
-import { bootstrapVolume, type InitialVolume } from '../../database/volume.ts';
+import { bootstrapVolume, type InitialVolume, selectWarmPages } from '../../database/volume.ts';
 import type { ActorId } from '../../engine/effect.ts';
 import type { ClusterConfig } from '../settings/config.ts';
 import { comparisonOptionsFor, initialVolumeSpec } from '../settings/instance-settings.ts';
@@ -91,23 +90,6 @@ export function buildCluster(config: ClusterConfig): Cluster {
     places: new Map(),
     placeOf,
   };
-}
-
-/**
- * Chooses the pages that start in the buffer cache: the catalog page, active undo pages, B-tree
- * internal pages, and then leaves.
- */
-function selectWarmPages(
-  config: ClusterConfig,
-  pages: readonly Page[],
-  pageAtStart: Cluster['initialPage'],
-): readonly Page[] {
-  const inner = pages.filter(({ body }) => body.kind === 'branch');
-  const leaves = pages.filter(({ body }) => body.kind === 'leaf');
-  const fixed = [CATALOG_PAGE];
-  for (let group = 0; group < Math.min(config.groups, config.cachePages); group++)
-    fixed.push(undoPageOf(config, group, 0));
-  return [...fixed.map(pageAtStart), ...inner, ...leaves].slice(0, config.cachePages);
 }
 
 /**

@@ -208,10 +208,3 @@ export function sampleWorkDurationUs(
     randomIntBelow(deriveRandom(random, TAIL_LATENCY_SALT), 1_000_000) < network.tailPpm;
   return hitsTail ? tookUs + network.tailUs : tookUs;
 }
-
-export const withoutItem = <T>(items: readonly T[], item: T): readonly T[] =>
-  items.filter((each) => each !== item);
-
-/** Appends `item` unless it is already present. */
-export const withItem = <T>(items: readonly T[], item: T): readonly T[] =>
-  items.includes(item) ? items : [...items, item];

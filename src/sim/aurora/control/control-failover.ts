@@ -48,7 +48,7 @@ import {
   withPhase,
 } from './failover/steps.ts';
 import { sortByFailoverPriority } from './failover-order.ts';
-import { POSSIBLE_INSTANCE_IDS } from './instance-specs.ts';
+import { POSSIBLE_INSTANCE_IDS, withNewInstance } from './instance-specs.ts';
 import { electByTier, promoteInDeployment } from './tier-election.ts';
 
 /** After this many takeover requests, the control plane tries another instance. */
@@ -233,12 +233,7 @@ function launchNewWriter(
   const target = newWriterId(control);
   if (target === undefined || !isZoneAvailableFor(control, target))
     return blockFailover(control, failover, atUs, effects);
-  const next: ControlPlaneState = {
-    ...control,
-    instances: [...control.instances, target],
-    lastHeartbeatUs: [...control.lastHeartbeatUs, atUs],
-  };
-  return launchTarget(next, failover, target, atUs, effects);
+  return launchTarget(withNewInstance(control, target, atUs), failover, target, atUs, effects);
 }
 
 /**

@@ -1,4 +1,5 @@
 import { emptyPage } from '../../database/pages/page.ts';
+import { withoutItem } from '../../engine/containers/arrays.ts';
 import {
   type ActorId,
   arm,
@@ -10,7 +11,6 @@ import {
 } from '../../engine/effect.ts';
 import { type Signal, signal } from '../../engine/signal.ts';
 import type { Micros } from '../../engine/time.ts';
-import { withoutItem } from '../cluster/network.ts';
 import type {
   GeometryMessage,
   GeometryRequest,

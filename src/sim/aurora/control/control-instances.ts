@@ -15,6 +15,7 @@ import { nextReplicaId } from '../volume/topology.ts';
 import { electFailoverTarget } from './control-failover.ts';
 import { type ControlPlaneState, recreationZoneOf } from './control-state.ts';
 import { instanceLaunchTimeUs } from './failover/steps.ts';
+import { withNewInstance } from './instance-specs.ts';
 
 /** Creates a replica. If a failover is waiting for an instance, the new one becomes its target. */
 export function onAddInstance(
@@ -29,9 +30,7 @@ export function onAddInstance(
   }
   const order: LaunchInstanceMessage = { type: 'LAUNCH', launchUs };
   const next: ControlPlaneState = {
-    ...control,
-    instances: [...control.instances, instance],
-    lastHeartbeatUs: [...control.lastHeartbeatUs, atUs],
+    ...withNewInstance(control, instance, atUs),
     launches: [...control.launches, { instance, readyUs: atUs + launchUs }],
   };
   const effects: Effect[] = [send(instance, order)];

@@ -14,6 +14,7 @@ import type { HostPatchedMessage } from '../messages/messages-membership.ts';
 import { note } from '../notes/note.ts';
 import { AZS, hostIds, zoneOfHost } from '../volume/topology.ts';
 import type { ControlPlaneState } from './control-state.ts';
+import type { RepairState } from './repair-state.ts';
 
 /** The delay before checking again whether the next host can be taken down. */
 const PATCH_RETRY_US = 500_000;
@@ -22,6 +23,16 @@ const PATCH_RETRY_US = 500_000;
  * normal repair.
  */
 const PATCH_TIMEOUT_US = 5_000_000;
+
+const withPatching = (control: ControlPlaneState, patching: RepairState['patching']) => ({
+  ...control,
+  repair: { ...control.repair, patching },
+});
+
+function clearCurrentHost(control: ControlPlaneState): ControlPlaneState {
+  const { patching } = control.repair;
+  return withPatching(control, patching && { ...patching, current: null });
+}
 
 /**
  * Queues a host, or all hosts in a zone, for patching. Hosts are patched one at a time, zone by
@@ -47,7 +58,7 @@ export function onPatchRequest(
     current: existing?.current ?? null,
     sinceUs: existing?.sinceUs ?? atUs,
   };
-  const next = { ...control, repair: { ...repair, patching } };
+  const next = withPatching(control, patching);
   return existing === null ? patchNextHost(next, atUs) : [next, NO_EFFECTS];
 }
 
@@ -57,20 +68,14 @@ function patchNextHost(
   atUs: Micros,
   effects: readonly Effect[] = [],
 ): RuleResult<ControlPlaneState> {
-  const { repair } = control;
-  const { patching, groupWork } = repair;
+  const { patching, groupWork } = control.repair;
   const host = patching?.queue[0];
-  if (patching === null || host === undefined)
-    return [{ ...control, repair: { ...repair, patching: null } }, effects];
+  if (patching === null || host === undefined) return [withPatching(control, null), effects];
   if (groupWork.length > 0)
     return [control, [...effects, arm('patch', PATCH_RETRY_US, signal('PATCH_NEXT'))]];
   const queue = patching.queue.slice(1);
-  const next = {
-    ...control,
-    repair: { ...repair, patching: { queue, current: host, sinceUs: atUs } },
-  };
   return [
-    next,
+    withPatching(control, { queue, current: host, sinceUs: atUs }),
     [
       ...effects,
       send(host, signal('TAKE_DOWN')),
@@ -100,11 +105,4 @@ export function onHostPatched(
   const tookUs = atUs - patching.sinceUs;
   const done = note({ type: 'patch', host, state: 'done', left: remaining, tookUs });
   return patchNextHost(clearCurrentHost(control), atUs, [disarm('patch'), done]);
-}
-
-function clearCurrentHost(control: ControlPlaneState): ControlPlaneState {
-  const { repair } = control;
-  const { patching } = repair;
-  if (patching === null) return control;
-  return { ...control, repair: { ...repair, patching: { ...patching, current: null } } };
 }

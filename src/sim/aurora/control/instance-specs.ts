@@ -3,7 +3,7 @@ import type { ActorId } from '../../engine/effect.ts';
 import type { Micros } from '../../engine/time.ts';
 import { DEFAULT_TIER, type DeploymentConfig, type InstanceSpec } from '../settings/deployment.ts';
 import { type Az, INITIAL_WRITER_ID, replicaId, zoneOfInstance } from '../volume/topology.ts';
-import type { DeployedControl, DeploymentState } from './control-state.ts';
+import type { ControlPlaneState, DeployedControl, DeploymentState } from './control-state.ts';
 
 /** Returns the zone, tier and size with which W or a replica starts a run. */
 export function initialSpecOf(deployment: DeploymentConfig, id: ActorId): InstanceSpec {
@@ -38,13 +38,12 @@ export const withSpec = (
   withDeployment(control, { specs: { ...control.deployment.specs, [id]: spec } });
 
 /** Adds an instance to the cluster's metadata. */
-export const withNewInstance = (
-  control: DeployedControl,
+export const withNewInstance = <C extends ControlPlaneState>(
+  control: C,
   id: ActorId,
-  spec: InstanceSpec,
   atUs: Micros,
-): DeployedControl => ({
-  ...withSpec(control, id, spec),
+): C => ({
+  ...control,
   instances: [...control.instances, id],
   lastHeartbeatUs: [...control.lastHeartbeatUs, atUs],
 });

@@ -24,7 +24,7 @@ import {
   newFailover,
 } from './failover/steps.ts';
 import { promotionOrder } from './failover-order.ts';
-import { specOf, unusedInstanceId, withNewInstance } from './instance-specs.ts';
+import { specOf, unusedInstanceId, withNewInstance, withSpec } from './instance-specs.ts';
 
 /** True if the instance is sending heartbeats or is due to start, and its zone is available. */
 export function isCandidate(control: DeployedControl, id: ActorId, atUs: Micros): boolean {
@@ -80,7 +80,7 @@ function recreateWriter(
   const target = unusedInstanceId(control.deployment, 'W', spec.az);
   if (target === undefined || !isZoneAvailableFor(control, target))
     return blockFailover(control, failover, atUs, effects);
-  const next = withNewInstance(control, target, spec, atUs);
+  const next = withNewInstance(withSpec(control, target, spec), target, atUs);
   return launchTarget(next, failover, target, atUs, effects);
 }
 

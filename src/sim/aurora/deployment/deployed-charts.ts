@@ -33,7 +33,7 @@ import { armDemotionTimer, onDemotionDue, onDeployedRegistration } from '../cont
 import { withInstanceChecks, withTargetOverride } from '../control/failover-progress.ts';
 import { initialSpecOf } from '../control/instance-specs.ts';
 import { onPlannedFailover } from '../control/tier-election.ts';
-import { asReplicaRule, type Instance } from '../instance/instance.ts';
+import { asReplicaRule, type Instance, replicaAction } from '../instance/instance.ts';
 import {
   ATTACHING_STATE,
   NEW_STREAM_TRANSITION,
@@ -81,8 +81,8 @@ const wasWriter = ({ context }: { readonly context: Instance }): boolean =>
   context.role === 'writer';
 
 const REPLAY = {
-  STREAM: [NEW_STREAM_TRANSITION, { actions: ruleAction(asReplicaRule(onCostlyRedoStream)) }],
-  REPLAY_DONE: { actions: ruleAction(asReplicaRule(onReplayDone)) },
+  STREAM: [NEW_STREAM_TRANSITION, { actions: replicaAction(onCostlyRedoStream) }],
+  REPLAY_DONE: { actions: replicaAction(onReplayDone) },
 };
 
 const INSTANCE_TRANSITIONS: TransitionsByState = {

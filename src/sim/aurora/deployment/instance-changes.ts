@@ -54,7 +54,7 @@ export function onAddDeployedInstance(
   const launchUs = message.launchUs ?? instanceLaunchTimeUs(control);
   const order: LaunchInstanceMessage = { type: 'LAUNCH', launchUs, size };
   const next: DeployedControl = {
-    ...withNewInstance(control, instance, { az, tier, size }, atUs),
+    ...withNewInstance(withSpec(control, instance, { az, tier, size }), instance, atUs),
     launches: [...control.launches, { instance, readyUs: atUs + launchUs }],
   };
   const effects = [send(instance, order)];

@@ -7,6 +7,7 @@
  * `replica-waits.ts` handles responses, retries and timeouts. `writer-requests.ts` is the writer's
  * side, which caches each session's last response so that retries are idempotent.
  */
+
 import type { SessionId } from '../../database/ids.ts';
 import { evaluateSelectValues } from '../../database/reads/values.ts';
 import type { ReadConsistency } from '../../database/statements/statement.ts';
@@ -17,14 +18,14 @@ import type { Micros } from '../../engine/time.ts';
 import { armForwardTimer, IDLE_TIMEOUT_ERROR } from '../access/forwarding.ts';
 import type { QueryMessage } from '../messages/messages.ts';
 import type { ForwardRequest } from '../messages/messages-forwarding.ts';
-import { replyWithResult } from '../messages/reply.ts';
+import { failureEffects, resultEffects } from '../messages/reply.ts';
 import { note } from '../notes/note.ts';
 import {
   abortForwardedTransaction,
   FORWARD_RETRY_US,
   findForwardingSession,
+  forwardRequest,
   lastWrittenLsn,
-  rejectStatement,
   replicaSessionOf,
   saveForwardingSession,
   updateReplicaSession,
@@ -90,27 +91,21 @@ function setConsistencyLevel(
 ): readonly Effect[] {
   const { txn, isolation } = replicaSessionOf(replica, id);
   if (!engineHasRule(replica.settings.engine, 'replicas forward writes'))
-    return rejectStatement(replica, id, ENGINE_TOO_OLD_ERROR);
-  if (txn !== null) return rejectStatement(replica, id, IN_TRANSACTION_ERROR);
+    return failureEffects(replica, id, ENGINE_TOO_OLD_ERROR);
+  if (txn !== null) return failureEffects(replica, id, IN_TRANSACTION_ERROR);
   if (level === '') {
     replica.forwardingSessions = replica.forwardingSessions.filter((each) => each.id !== id);
     return replyOk(replica, id, 'Write forwarding is off.');
   }
   if (isolation !== 'repeatable-read')
-    return rejectStatement(replica, id, REPEATABLE_READ_REQUIRED_ERROR);
+    return failureEffects(replica, id, REPEATABLE_READ_REQUIRED_ERROR);
   const fresh = { id, lastCommitLsn: 0, lastId: 0, readOnly: false, openTxn: null, pending: null };
   saveForwardingSession(replica, { ...(findForwardingSession(replica, id) ?? fresh), level });
   return replyOk(replica, id, `Write forwarding is on; ${CONSISTENCY_DESCRIPTIONS[level]}.`);
 }
 
-const replyOk = (
-  { id: instance }: Replica,
-  session: SessionId,
-  text: string,
-): readonly Effect[] => [
-  note({ type: 'replied', instance, session, rows: 0 }),
-  replyWithResult(session, messageResult(text)),
-];
+const replyOk = (replica: Replica, session: SessionId, text: string): readonly Effect[] =>
+  resultEffects(replica, session, messageResult(text));
 
 /** Routes a statement: runs it locally, forwards it to the writer, or rejects it. */
 export function dispatchStatement(
@@ -125,7 +120,7 @@ export function dispatchStatement(
   const route = routeStatement(query.message.statement, replicaSessionOf(replica, id), forwarder);
   switch (route.to) {
     case 'rejected':
-      return [replica, [...effects, ...rejectStatement(replica, id, route.problem)]];
+      return [replica, [...effects, ...failureEffects(replica, id, route.problem)]];
     case 'local':
       return runLocally(replica, forwarder, query, effects);
     case 'read':
@@ -150,18 +145,10 @@ function holdStatement(
   wants: ForwardRequest['wants'] | null,
 ): readonly Effect[] {
   const { session, text } = query.message;
-  const { epoch, writer } = replica;
+  const { writer } = replica;
   const askedUs = query.atUs;
   const begunUs = replicaSessionOf(replica, session).txn && (forwarder.openTxn?.begunUs ?? askedUs);
-  const request: ForwardRequest | null = wants && {
-    type: 'FORWARD',
-    session,
-    epoch,
-    askedUs,
-    begunUs,
-    wants,
-    text,
-  };
+  const request = wants && forwardRequest(replica, session, askedUs, begunUs, wants, text);
   saveForwardingSession(replica, {
     ...forwarder,
     pending: { query, request, requiredLsn: lastWrittenLsn(forwarder), lastProgressUs: askedUs },

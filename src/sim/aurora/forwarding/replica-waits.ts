@@ -8,13 +8,13 @@ import type {
   ForwardResponse,
   ForwardTimerMessage,
 } from '../messages/messages-forwarding.ts';
+import { failureEffects } from '../messages/reply.ts';
 import { note } from '../notes/note.ts';
 import {
   abortForwardedTransaction,
   FORWARD_RETRY_US,
   findForwardingSession,
   isReadReady,
-  rejectStatement,
   replicaSessionOf,
   saveForwardingSession,
   updateReplicaSession,
@@ -157,5 +157,5 @@ export function retryOrTimeOutStatement(
   if (request)
     return [replica, abortForwardedTransaction(replica, forwarder, WRITER_TIMEOUT_ERROR)];
   saveForwardingSession(replica, { ...forwarder, pending: null });
-  return [replica, rejectStatement(replica, session, CATCH_UP_TIMEOUT_ERROR)];
+  return [replica, failureEffects(replica, session, CATCH_UP_TIMEOUT_ERROR)];
 }

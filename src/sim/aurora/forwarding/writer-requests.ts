@@ -27,7 +27,7 @@ import {
   sendResult,
   WRITER_STOPPED,
 } from '../writer/forwarded-sessions.ts';
-import type { ForwardedSession } from '../writer/forwarded-state.ts';
+import type { ForwardedSession } from '../writer/writer.ts';
 import { cloneWriter, type Writer } from '../writer/writer.ts';
 import { startLocalStatement } from '../writer/writer-sessions.ts';
 

@@ -1,11 +1,12 @@
 /** How a failover restarts its target and the old writer. */
+
 import { type Delivery, disarm, type RuleResult } from '../../engine/effect.ts';
 import { note } from '../notes/note.ts';
 import type { NoteOf } from '../notes/notes.ts';
 import { demotionTimeUs, promotionTimeUs } from '../settings/promotion.ts';
 import { sendHeartbeat } from './heartbeat.ts';
 import type { Instance } from './instance.ts';
-import { clearVolatileState, crashInstance, startBoot, toReplica } from './instance-lifecycle.ts';
+import { clearVolatileState, startBoot, stopInstance, toReplica } from './instance-lifecycle.ts';
 import { withSurvivingCache } from './surviving-cache.ts';
 
 /**
@@ -26,19 +27,16 @@ export function restartForPromotion(target: Instance, { atUs }: Delivery): RuleR
 }
 
 /** Restarts a writer that a requested failover replaces. It loses its cache, and returns as a replica. */
-export function restartForDemotion(writer: Instance, order: Delivery): RuleResult<Instance> {
-  const [stopped, effects] = stopFor('demotion')(writer, order);
+export function restartForDemotion(writer: Instance): RuleResult<Instance> {
+  const [stopped, effects] = stopFor('demotion')(writer);
   return withCause('demotion', startBoot(stopped, demotionTimeUs(writer.settings), [...effects]));
 }
 
 /** Stops an instance. As in a crash, it loses its connections and its buffer cache. */
 export const stopFor =
   (cause: StopCause) =>
-  (instance: Instance, order: Delivery): RuleResult<Instance> =>
-    withCause(
-      cause,
-      crashInstance(instance, { ...order, type: 'CRASH', message: { type: 'CRASH' } }),
-    );
+  (instance: Instance): RuleResult<Instance> =>
+    withCause(cause, stopInstance(instance));
 
 type StopCause = NonNullable<NoteOf<'instance'>['cause']>;
 

@@ -8,6 +8,7 @@
  * (`instance-lifecycle.ts`), fencing (`instance-fence.ts`), claiming the volume
  * (`recovery-claim.ts`) and zero-downtime patching (`instance-patch.ts`).
  */
+
 import { setup } from 'xstate';
 import type { RunSessionTimer } from '../../database/schedule-session.ts';
 import { protocolActions, ruleAction } from '../../engine/charts/rule-action.ts';
@@ -59,7 +60,7 @@ import {
   onRecoveryPageResponse,
   onVolumeReadyAcked,
   openRecoveredVolume,
-  retryVolumeReady,
+  reportVolumeReady,
   startReadingUndoPages,
 } from '../recovery/recovery-open.ts';
 import {
@@ -124,7 +125,13 @@ import {
 } from '../writer/writer-suspects.ts';
 import { restartForDemotion, restartForPromotion } from './failover-restarts.ts';
 import { sendHeartbeat, sendOpenWriterHeartbeat } from './heartbeat.ts';
-import { asReplicaRule, asWriterRule, type Instance } from './instance.ts';
+import {
+  asReplicaRule,
+  asWriterRule,
+  type Instance,
+  replicaAction,
+  writerAction,
+} from './instance.ts';
 import {
   attachToEndpointWriter,
   attachToStreamSender,
@@ -152,12 +159,7 @@ import {
   retryPatchLater,
   withPatchHandling,
 } from './instance-patch.ts';
-import {
-  onVolumeOpened,
-  promoteToWriter,
-  recoverInPlace,
-  retryVolumeClaim,
-} from './recovery-claim.ts';
+import { claimVolume, onVolumeOpened, promoteToWriter, recoverInPlace } from './recovery-claim.ts';
 import { refuseQueryAndDisconnect, withConnectionCheck } from './replica-connections.ts';
 import { onReplicaPartitioned, onStreamResumed, restartLaggingReplica } from './replica-resume.ts';
 import { withQuit, withSystemStatements } from './system-statements.ts';
@@ -299,44 +301,42 @@ const DEMOTION_TRANSITION = {
 const OPEN_STATE = {
   on: {
     ...RUNNING_TRANSITIONS,
-    HEARTBEAT_DUE: { actions: ruleAction(asWriterRule(sendOpenWriterHeartbeat)) },
+    HEARTBEAT_DUE: { actions: writerAction(sendOpenWriterHeartbeat) },
     QUERY: { actions: ruleAction(withQuit(withSystemStatements(asWriterRule(startStatement)))) },
-    RUN: { actions: ruleAction(asWriterRule(resumeStatement)) },
-    RAW: { actions: ruleAction(asWriterRule(issueRawTransaction)) },
-    FLUSH: { actions: ruleAction(asWriterRule(flushBoxcar)) },
-    ACK: { actions: ruleAction(asWriterRule(onAck)) },
-    PAGE: { actions: ruleAction(asWriterRule(writer.onPageResponse)) },
-    READ_REFUSED: [FENCE_TRANSITION, { actions: ruleAction(asWriterRule(writer.retryPageRead)) }],
-    OVERDUE: { actions: ruleAction(asWriterRule(writer.retryPageRead)) },
-    SEND_STREAM: { actions: ruleAction(asWriterRule(sendStream)) },
-    PROBE: { actions: ruleAction(asWriterRule(probeReplicas)) },
-    FEEDBACK: { actions: ruleAction(asWriterRule(onReplicaFeedback)) },
-    ATTACH: { actions: ruleAction(asWriterRule(onReplicaAttach)) },
-    FORWARD: { actions: ruleAction(asWriterRule(onForwardRequest)) },
-    FORWARD_DUE: { actions: ruleAction(asWriterRule(expireIdleSession)) },
-    PURGE: { actions: ruleAction(asWriterRule(runPurgeStep)) },
-    RESEND: { actions: ruleAction(asWriterRule(resendOverdueRecords)) },
-    ASK_SILENT: { actions: ruleAction(asWriterRule(askSilentSegments)) },
-    WATCH: { actions: ruleAction(asWriterRule(reportSuspectSegments)) },
-    MEMBERSHIP: { actions: ruleAction(asWriterRule(adoptMembership)) },
-    ASK_MEMBERSHIP: { actions: ruleAction(asWriterRule(onMembershipRequest)) },
-    TELL_POINTS: { actions: ruleAction(asWriterRule(sendPointsToIdleGroups)) },
-    GEOMETRY: { actions: ruleAction(asWriterRule(adoptGeometry)) },
-    ASK_AGAIN_TO_GROW: {
-      actions: ruleAction(asWriterRule(retryVolumeGrowth)),
-    },
-    READY_AGAIN: { actions: ruleAction(asWriterRule(retryVolumeReady)) },
-    ENDPOINT: [FENCE_TRANSITION, { actions: ruleAction(asWriterRule(onVolumeReadyAcked)) }],
-    REFUSED: [FENCE_TRANSITION, { actions: ruleAction(asWriterRule(onWriteRefused)) }],
+    RUN: { actions: writerAction(resumeStatement) },
+    RAW: { actions: writerAction(issueRawTransaction) },
+    FLUSH: { actions: writerAction(flushBoxcar) },
+    ACK: { actions: writerAction(onAck) },
+    PAGE: { actions: writerAction(writer.onPageResponse) },
+    READ_REFUSED: [FENCE_TRANSITION, { actions: writerAction(writer.retryPageRead) }],
+    OVERDUE: { actions: writerAction(writer.retryPageRead) },
+    SEND_STREAM: { actions: writerAction(sendStream) },
+    PROBE: { actions: writerAction(probeReplicas) },
+    FEEDBACK: { actions: writerAction(onReplicaFeedback) },
+    ATTACH: { actions: writerAction(onReplicaAttach) },
+    FORWARD: { actions: writerAction(onForwardRequest) },
+    FORWARD_DUE: { actions: writerAction(expireIdleSession) },
+    PURGE: { actions: writerAction(runPurgeStep) },
+    RESEND: { actions: writerAction(resendOverdueRecords) },
+    ASK_SILENT: { actions: writerAction(askSilentSegments) },
+    WATCH: { actions: writerAction(reportSuspectSegments) },
+    MEMBERSHIP: { actions: writerAction(adoptMembership) },
+    ASK_MEMBERSHIP: { actions: writerAction(onMembershipRequest) },
+    TELL_POINTS: { actions: writerAction(sendPointsToIdleGroups) },
+    GEOMETRY: { actions: writerAction(adoptGeometry) },
+    ASK_AGAIN_TO_GROW: { actions: writerAction(retryVolumeGrowth) },
+    READY_AGAIN: { actions: writerAction(reportVolumeReady) },
+    ENDPOINT: [FENCE_TRANSITION, { actions: writerAction(onVolumeReadyAcked) }],
+    REFUSED: [FENCE_TRANSITION, { actions: writerAction(onWriteRefused) }],
     STREAM: FENCE_TRANSITION,
     SHUT_DOWN: DEMOTION_TRANSITION,
     PATCH: [
       {
         guard: isQuiescent,
         target: 'restarting',
-        actions: ruleAction(asWriterRule(restartForPatch)),
+        actions: writerAction(restartForPatch),
       },
-      { actions: ruleAction(asWriterRule(retryPatchLater)) },
+      { actions: writerAction(retryPatchLater) },
     ],
   },
 } as const;
@@ -350,9 +350,9 @@ const RECOVERING_STATE = {
   on: {
     ...RUNNING_TRANSITIONS,
     QUERY: { actions: ruleAction(withPatchHandling(refuseQuery)) },
-    REFUSED: [FENCE_TRANSITION, { actions: ruleAction(asWriterRule(onWriteRefused)) }],
-    MEMBERSHIP: { actions: ruleAction(asWriterRule(onRecoveryMembershipChange)) },
-    ASK_MEMBERSHIP: { actions: ruleAction(asWriterRule(onMembershipRequest)) },
+    REFUSED: [FENCE_TRANSITION, { actions: writerAction(onWriteRefused) }],
+    MEMBERSHIP: { actions: writerAction(onRecoveryMembershipChange) },
+    ASK_MEMBERSHIP: { actions: writerAction(onMembershipRequest) },
     SHUT_DOWN: DEMOTION_TRANSITION,
     VOLUME_REFUSED: {
       guard: isForThisBoot,
@@ -366,50 +366,44 @@ const RECOVERING_STATE = {
         VOLUME_OPENED: {
           guard: isForThisBoot,
           target: 'polling',
-          actions: ruleAction(asWriterRule(onVolumeOpened)),
+          actions: writerAction(onVolumeOpened),
         },
-        RECOVERY_AGAIN: { actions: ruleAction(asWriterRule(retryVolumeClaim)) },
+        RECOVERY_AGAIN: { actions: writerAction(claimVolume) },
       },
     },
     polling: {
       on: {
-        RECOVERY_STATE: { actions: ruleAction(asWriterRule(onRecoveryReadResponse)) },
-        RECOVERY_AGAIN: { actions: ruleAction(asWriterRule(retryRecoveryReads)) },
-        GRACE_OVER: {
-          target: 'truncating',
-          actions: ruleAction(asWriterRule(computeRecoveryPoints)),
-        },
+        RECOVERY_STATE: { actions: writerAction(onRecoveryReadResponse) },
+        RECOVERY_AGAIN: { actions: writerAction(retryRecoveryReads) },
+        GRACE_OVER: { target: 'truncating', actions: writerAction(computeRecoveryPoints) },
       },
     },
     truncating: {
       on: {
-        RANGE_RECORDED: { actions: ruleAction(asWriterRule(onTruncationRecorded)) },
-        TRUNCATED: { actions: ruleAction(asWriterRule(onTruncateResponse)) },
-        RECOVERY_AGAIN: { actions: ruleAction(asWriterRule(retryTruncation)) },
-        TRUNCATION_DONE: {
-          target: 'completing',
-          actions: ruleAction(asWriterRule(startReReplication)),
-        },
+        RANGE_RECORDED: { actions: writerAction(onTruncationRecorded) },
+        TRUNCATED: { actions: writerAction(onTruncateResponse) },
+        RECOVERY_AGAIN: { actions: writerAction(retryTruncation) },
+        TRUNCATION_DONE: { target: 'completing', actions: writerAction(startReReplication) },
       },
     },
     completing: {
       on: {
-        ACK: { actions: ruleAction(asWriterRule(onReReplicationAck)) },
-        TRUNCATED: { actions: ruleAction(asWriterRule(onLateTruncateResponse)) },
-        RECOVERY_AGAIN: { actions: ruleAction(asWriterRule(retryReReplication)) },
-        COMPLETED: { target: 'opening', actions: ruleAction(asWriterRule(startReadingUndoPages)) },
+        ACK: { actions: writerAction(onReReplicationAck) },
+        TRUNCATED: { actions: writerAction(onLateTruncateResponse) },
+        RECOVERY_AGAIN: { actions: writerAction(retryReReplication) },
+        COMPLETED: { target: 'opening', actions: writerAction(startReadingUndoPages) },
       },
     },
     opening: {
       on: {
-        PAGE: { actions: ruleAction(asWriterRule(onRecoveryPageResponse)) },
+        PAGE: { actions: writerAction(onRecoveryPageResponse) },
         // This phase only reads from storage, so a refused read is the only sign that the writer
         // has been replaced.
         READ_REFUSED: [
           { ...FENCE_TRANSITION, target: '#instance.fenced' },
-          { actions: ruleAction(asWriterRule(writer.retryPageRead)) },
+          { actions: writerAction(writer.retryPageRead) },
         ],
-        OVERDUE: { actions: ruleAction(asWriterRule(writer.retryPageRead)) },
+        OVERDUE: { actions: writerAction(writer.retryPageRead) },
         OPENED: {
           target: '#instance.open',
           actions: ruleAction(withPatchHandling(asWriterRule(openRecoveredVolume))),
@@ -423,21 +417,21 @@ const RECOVERING_STATE = {
 export const NEW_STREAM_TRANSITION = {
   guard: hasNewerEpoch,
   target: 'attaching',
-  actions: ruleAction(asReplicaRule(attachToStreamSender)),
+  actions: replicaAction(attachToStreamSender),
 } as const;
 
 /** A failover's target restarts first. Only runs of older engines promote it at once. */
 const PROMOTION_TRANSITIONS = [
   { guard: mustRestart, target: 'restarting', actions: ruleAction(restartForPromotion) },
-  { target: 'recovering', actions: ruleAction(asReplicaRule(promoteToWriter)) },
+  { target: 'recovering', actions: replicaAction(promoteToWriter) },
 ] as const;
 
 /** The state of a replica that is applying the writer's redo stream and serving reads. */
 const FOLLOWING_STATE = {
   on: {
     ...RUNNING_TRANSITIONS,
-    STREAM: [NEW_STREAM_TRANSITION, { actions: ruleAction(asReplicaRule(onRedoStream)) }],
-    REDO_APPLIED: { actions: ruleAction(asReplicaRule(onRedoApplied)) },
+    STREAM: [NEW_STREAM_TRANSITION, { actions: replicaAction(onRedoStream) }],
+    REDO_APPLIED: { actions: replicaAction(onRedoApplied) },
     QUERY: {
       actions: ruleAction(
         withQuit(
@@ -445,36 +439,33 @@ const FOLLOWING_STATE = {
         ),
       ),
     },
-    RUN: { actions: ruleAction(asReplicaRule(resumeReplicaStatement)) },
-    PAGE: { actions: ruleAction(asReplicaRule(onReplicaPageResponse)) },
+    RUN: { actions: replicaAction(resumeReplicaStatement) },
+    PAGE: { actions: replicaAction(onReplicaPageResponse) },
     READ_REFUSED: [
       {
         guard: isBelowFloor,
         target: 'attaching',
-        actions: ruleAction(asReplicaRule(interruptReadsAndReattach)),
+        actions: replicaAction(interruptReadsAndReattach),
       },
-      { actions: ruleAction(asReplicaRule(retryReplicaPageRead)) },
+      { actions: replicaAction(retryReplicaPageRead) },
     ],
-    OVERDUE: { actions: ruleAction(asReplicaRule(retryReplicaPageRead)) },
-    FEEDBACK_DUE: { actions: ruleAction(asReplicaRule(sendReplicaFeedback)) },
-    FORWARDED: { actions: ruleAction(asReplicaRule(onForwardResponse)) },
-    FORWARD_DUE: { actions: ruleAction(asReplicaRule(resumeHeldStatement)) },
-    MEMBERSHIP: { actions: ruleAction(asReplicaRule(updateReplicaMembership)) },
-    ASK_MEMBERSHIP: { actions: ruleAction(asReplicaRule(onMembershipRequest)) },
-    STREAM_GAP: {
-      target: 'attaching',
-      actions: ruleAction(asReplicaRule(interruptReadsAndReattach)),
-    },
-    PARTITIONED: { actions: ruleAction(asReplicaRule(onReplicaPartitioned)) },
+    OVERDUE: { actions: replicaAction(retryReplicaPageRead) },
+    FEEDBACK_DUE: { actions: replicaAction(sendReplicaFeedback) },
+    FORWARDED: { actions: replicaAction(onForwardResponse) },
+    FORWARD_DUE: { actions: replicaAction(resumeHeldStatement) },
+    MEMBERSHIP: { actions: replicaAction(updateReplicaMembership) },
+    ASK_MEMBERSHIP: { actions: replicaAction(onMembershipRequest) },
+    STREAM_GAP: { target: 'attaching', actions: replicaAction(interruptReadsAndReattach) },
+    PARTITIONED: { actions: replicaAction(onReplicaPartitioned) },
     FALLEN_BEHIND: {
       guard: getsNoRedo,
       target: 'restarting',
-      actions: ruleAction(asReplicaRule(restartLaggingReplica)),
+      actions: replicaAction(restartLaggingReplica),
     },
     ENDPOINT: {
       guard: hasNewerEpoch,
       target: 'attaching',
-      actions: ruleAction(asReplicaRule(attachToEndpointWriter)),
+      actions: replicaAction(attachToEndpointWriter),
     },
     TAKE_OVER: PROMOTION_TRANSITIONS,
   },
@@ -487,28 +478,28 @@ export const ATTACHING_STATE = {
     ATTACHED: {
       guard: hasCurrentEpoch,
       target: 'following',
-      actions: ruleAction(asReplicaRule(onAttachResponse)),
+      actions: replicaAction(onAttachResponse),
     },
     RESUMED: {
       guard: hasCurrentEpoch,
       target: 'following',
-      actions: ruleAction(asReplicaRule(onStreamResumed)),
+      actions: replicaAction(onStreamResumed),
     },
-    PARTITIONED: { actions: ruleAction(asReplicaRule(onReplicaPartitioned)) },
+    PARTITIONED: { actions: replicaAction(onReplicaPartitioned) },
     FALLEN_BEHIND: {
       guard: isResumeRefused,
       target: 'restarting',
-      actions: ruleAction(asReplicaRule(restartLaggingReplica)),
+      actions: replicaAction(restartLaggingReplica),
     },
-    STREAM: { actions: ruleAction(asReplicaRule(bufferEarlyStream)) },
+    STREAM: { actions: replicaAction(bufferEarlyStream) },
     QUERY: { actions: ruleAction(withQuit(asReplicaRule(refuseQueryAndDisconnect))) },
-    MEMBERSHIP: { actions: ruleAction(asReplicaRule(updateReplicaMembership)) },
-    ATTACH_AGAIN: { actions: ruleAction(asReplicaRule(requestStreamAttach)) },
-    FORWARDED: { actions: ruleAction(asReplicaRule(onForwardResponse)) },
-    FORWARD_DUE: { actions: ruleAction(asReplicaRule(retryOrTimeOutStatement)) },
+    MEMBERSHIP: { actions: replicaAction(updateReplicaMembership) },
+    ATTACH_AGAIN: { actions: replicaAction(requestStreamAttach) },
+    FORWARDED: { actions: replicaAction(onForwardResponse) },
+    FORWARD_DUE: { actions: replicaAction(retryOrTimeOutStatement) },
     ENDPOINT: {
       guard: pointsToOtherWriter,
-      actions: ruleAction(asReplicaRule(attachToEndpointWriter)),
+      actions: replicaAction(attachToEndpointWriter),
     },
     TAKE_OVER: PROMOTION_TRANSITIONS,
   },

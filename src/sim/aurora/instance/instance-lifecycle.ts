@@ -69,13 +69,13 @@ export const refuseQuery = (
  * (SIGMOD'18 §2.4), and waiting clients are disconnected. The buffer cache can survive if only the
  * database engine crashed.
  */
-export function crashInstance(
-  instance: Instance,
-  { message }: Delivery<CrashMessage>,
-): RuleResult<Instance> {
+export const crashInstance = (instance: Instance, { message }: Delivery<CrashMessage>) =>
+  stopInstance(instance, message.engineOnly);
+
+export function stopInstance(instance: Instance, engineOnly = false): RuleResult<Instance> {
   const [stopped, clientEffects] = clearVolatileState(instance);
-  const next = message.engineOnly ? withSurvivingCache(stopped, instance) : stopped;
-  const cacheInfo = message.engineOnly && { cachedPages: bufferCacheOf(next).size };
+  const next = engineOnly ? withSurvivingCache(stopped, instance) : stopped;
+  const cacheInfo = engineOnly && { cachedPages: bufferCacheOf(next).size };
   const down = note({ type: 'instance', instance: instance.id, state: 'down', ...cacheInfo });
   return [next, [disarm('*'), down, ...clientEffects]];
 }
@@ -230,9 +230,9 @@ export function becomeReplica(
 ): RuleResult<Instance> {
   const { writer, epoch } = message;
   const replica = toReplica(instance);
-  const effects: Effect[] = [disarm('boot')];
+
   const [next, attachEffects] = requestStreamAttach({ ...replica, writer, epoch });
-  return [next, [...effects, ...attachEffects]];
+  return [next, [disarm('boot'), ...attachEffects]];
 }
 
 export function toReplica(instance: Instance): Replica {

@@ -1,5 +1,9 @@
-import { type Delivery, NO_EFFECTS, type RuleResult, send } from '../../engine/effect.ts';
-import { applyMembershipUpdate, isNewerMembershipOrGeometry } from '../access/group-routing.ts';
+import { type Delivery, NO_EFFECTS, type RuleResult } from '../../engine/effect.ts';
+import {
+  applyMembershipUpdate,
+  isNewerMembershipOrGeometry,
+  sendKnownMembership,
+} from '../access/group-routing.ts';
 import type { MembershipMessage, MembershipRequest } from '../messages/messages-membership.ts';
 import { cloneReplica, newReplicaGroup, type Replica } from '../replica/replica.ts';
 import type { Instance } from './instance.ts';
@@ -36,9 +40,5 @@ export function onMembershipRequest<I extends Instance>(
   { message, from }: Delivery<MembershipRequest>,
 ): RuleResult<I> {
   const group = instance.groups.at(message.group);
-  if (group === undefined) return [instance, NO_EFFECTS];
-  const { membership, epochs } = group;
-  const { geometry, volume } = epochs;
-  const reply: MembershipMessage = { type: 'MEMBERSHIP', membership, geometry, volume };
-  return [instance, [send(from, reply)]];
+  return [instance, group ? [sendKnownMembership(group, from)] : NO_EFFECTS];
 }

@@ -2,7 +2,6 @@ import { databaseWith, openDatabase } from '../../database/database.ts';
 import { emptyCache, type PageCache } from '../../database/pages/page-cache.ts';
 import { Vector } from '../../engine/containers/vector.ts';
 import { type Delivery, disarm, type Effect, type RuleResult, send } from '../../engine/effect.ts';
-import type { Signal } from '../../engine/signal.ts';
 import type { Micros } from '../../engine/time.ts';
 import { createGroupRouting } from '../access/group-routing.ts';
 import type {
@@ -88,30 +87,15 @@ function startVolumeClaim(
   const next = { ...writer, recovery: newRecoveryState(expected, atUs, warm) };
   const effects: Effect[] = [disarm('*'), ...scheduleHeartbeat(next)];
   effects.push(note({ type: 'recovery', instance: writer.id, phase: 'claiming', epoch: expected }));
-  sendOpenVolume(next, effects);
-  return [next, effects];
+  return [next, [...effects, ...claimVolume(next)[1]]];
 }
 
-/** Resends the volume claim, in case the request or its response was lost. */
-export function retryVolumeClaim(
-  writer: Writer,
-  _: Delivery<Signal<'RECOVERY_AGAIN'>>,
-): RuleResult<Writer> {
-  const effects: Effect[] = [];
-  sendOpenVolume(writer, effects);
-  return [writer, effects];
-}
-
-function sendOpenVolume(writer: Writer, effects: Effect[]): void {
-  const { id, boot } = writer;
-  const { expectedEpoch } = requireRecoveryState(writer);
-  const message: OpenVolumeRequest = {
-    type: 'OPEN_VOLUME',
-    instance: id,
-    boot,
-    expected: expectedEpoch,
-  };
-  effects.push(send(CONTROL_PLANE_ID, message), armRecoveryRetry());
+/** Sends the volume claim, and repeats it in case the request or its response is lost. */
+export function claimVolume(writer: Writer): RuleResult<Writer> {
+  const { id: instance, boot } = writer;
+  const expected = requireRecoveryState(writer).expectedEpoch;
+  const message: OpenVolumeRequest = { type: 'OPEN_VOLUME', instance, boot, expected };
+  return [writer, [send(CONTROL_PLANE_ID, message), armRecoveryRetry()]];
 }
 
 /**

@@ -1,10 +1,14 @@
 import type { SessionId } from '../../database/ids.ts';
-import type { Delivery, Effect, Rule, RuleResult } from '../../engine/effect.ts';
+import { appended } from '../../engine/containers/arrays.ts';
+import type { Delivery, Rule, RuleResult } from '../../engine/effect.ts';
 import type { QueryMessage } from '../messages/messages.ts';
 import { replyWithRefusal } from '../messages/reply.ts';
-import { rollBackAtWriter } from '../replica/forwarding-session.ts';
+import {
+  findForwardingSession,
+  replicaSessionOf,
+  rollBackAtWriter,
+} from '../replica/forwarding-session.ts';
 import { cloneReplica, type Replica } from '../replica/replica.ts';
-import { newReplicaSession } from '../replica/replica-transactions.ts';
 import { engineHasRule } from '../settings/engine-version.ts';
 import { hasMutation } from '../settings/mutations.ts';
 import type { Instance } from './instance.ts';
@@ -59,28 +63,22 @@ export function refuseQueryAndDisconnect(
   return [closed, [...closing, ...refuseQuery(closed, query)[1]]];
 }
 
-function withNewSession(replica: Replica, id: SessionId): Replica {
-  const next = cloneReplica(replica);
-  next.sessions = [
-    ...replica.sessions,
-    newReplicaSession(id, replica.settings.defaultDatabase, replica.vdl),
-  ];
-  return next;
-}
-
 /**
  * Ends a closed connection's transaction on the replica, and on the writer if it forwarded writes.
  */
-function withoutTransaction(
-  replica: Replica,
-  id: SessionId,
-): readonly [Replica, readonly Effect[]] {
+function withoutTransaction(replica: Replica, id: SessionId): RuleResult<Replica> {
   const session = replica.sessions.find((each) => each.id === id);
   if (session === undefined || (session.txn === null && !session.txnLost)) return [replica, []];
   const next = cloneReplica(replica);
   next.sessions = replica.sessions.map((each) =>
     each === session ? { ...session, txn: null, txnLost: false } : each,
   );
-  const forwarder = replica.forwardingSessions.find((each) => each.id === id);
+  const forwarder = findForwardingSession(replica, id);
   return [next, forwarder ? rollBackAtWriter(next, forwarder) : []];
+}
+
+function withNewSession(replica: Replica, id: SessionId): Replica {
+  const next = cloneReplica(replica);
+  next.sessions = appended(replica.sessions, replicaSessionOf(replica, id));
+  return next;
 }

@@ -1,6 +1,5 @@
 import type { Lsn } from '../../database/ids.ts';
-import { applyDelta } from '../../database/pages/delta.ts';
-import type { Page } from '../../database/pages/page.ts';
+import { applyNewerRecords } from '../../database/pages/delta.ts';
 import { mapCachedPages, type PageCache } from '../../database/pages/page-cache.ts';
 import { type EngineVersion, engineHasRule } from '../settings/engine-version.ts';
 import { isInRanges, type TruncationRange } from '../volume/epochs.ts';
@@ -57,11 +56,4 @@ function recordsAbove({ tail, records }: GroupLogTail, above: Lsn): readonly Log
     lsn = record.prevSegmentLsn;
   }
   return chain.reverse();
-}
-
-function applyNewerRecords(page: Page, records: readonly LogRecord[]): Page {
-  let image = page;
-  for (const { page: no, lsn, delta } of records)
-    if (no === page.no && lsn > image.lsn) image = applyDelta(image, no, lsn, delta);
-  return image;
 }

@@ -186,8 +186,7 @@ export function openRecoveredVolume(
       attached: false,
     }),
   );
-  sendVolumeReady(next, effects);
-  effects.push(...sessions.map(scheduleSession));
+  effects.push(...reportVolumeReady(next)[1], ...sessions.map(scheduleSession));
   onVdlAdvanced(next, effects);
   next.groupsToNotify = [...next.groups].map((group) => group.id);
   next.pinnedGroups = [];
@@ -195,22 +194,15 @@ export function openRecoveredVolume(
   return otherInstances.length === 0 ? [next, effects] : streamToAllReplicas(next, atUs, effects);
 }
 
-function sendVolumeReady({ id, epoch }: Writer, effects: Effect[]): void {
-  const ready: VolumeReadyMessage = { type: 'VOLUME_READY', instance: id, epoch };
-  effects.push(
-    send(CONTROL_PLANE_ID, ready),
-    arm('ready', VOLUME_READY_RETRY_US, signal('READY_AGAIN')),
-  );
-}
-
-/** Resends `VOLUME_READY` because the control plane has not responded. */
-export function retryVolumeReady(
-  writer: Writer,
-  _: Delivery<Signal<'READY_AGAIN'>>,
-): RuleResult<Writer> {
-  const effects: Effect[] = [];
-  sendVolumeReady(writer, effects);
-  return [writer, effects];
+/** Reports to the control plane that the volume is open, and repeats that until it responds. */
+export function reportVolumeReady(writer: Writer): RuleResult<Writer> {
+  const ready: VolumeReadyMessage = {
+    type: 'VOLUME_READY',
+    instance: writer.id,
+    epoch: writer.epoch,
+  };
+  const retry = arm('ready', VOLUME_READY_RETRY_US, signal('READY_AGAIN'));
+  return [writer, [send(CONTROL_PLANE_ID, ready), retry]];
 }
 
 /** Stops resending `VOLUME_READY` once the control plane has responded. */

@@ -8,7 +8,7 @@
  * No redo is replayed. `RecoveryState` holds the progress, and `recovery-cache.ts` updates a
  * surviving buffer cache.
  */
-import type { Vector } from '../../engine/containers/vector.ts';
+
 import {
   arm,
   type Delivery,
@@ -33,6 +33,7 @@ import {
 import {
   armRecoveryRetry,
   eligibleResponses,
+  everyGroupSatisfies,
   hasReadQuorum,
   recountsQuorumsOnRetry,
   requireRecoveryState,
@@ -217,17 +218,6 @@ function withResponse(
     responses: [...responses.filter((each) => each.segment !== segment), response],
     truncated,
   };
-}
-
-function everyGroupSatisfies(
-  { groups }: Writer,
-  polls: Vector<GroupRecoveryPoll>,
-  predicate: (group: WriterGroup, poll: GroupRecoveryPoll) => boolean,
-): boolean {
-  return polls.every((each, id) => {
-    const group = groups.at(id);
-    return group === undefined || predicate(group, each);
-  });
 }
 
 /**

@@ -4,9 +4,9 @@ import type { WriteAckMessage, WriteBatchMessage } from '../messages/messages.ts
 import type { TruncateResponse } from '../messages/recovery-messages.ts';
 import { note } from '../notes/note.ts';
 import { hasMutation } from '../settings/mutations.ts';
+import { satisfiesQuorum } from '../volume/quorum.ts';
 import {
   armRecoveryRetry,
-  isWriteQuorum,
   recountsQuorumsOnRetry,
   requireRecoveredPoints,
 } from '../writer/recovery.ts';
@@ -34,11 +34,8 @@ const signalCompleted = (): Effect => arm('phase', 0, signal('COMPLETED'));
 
 const isReplicatedToQuorum = (writer: Writer): boolean =>
   hasMutation(writer.settings.mutations, 'no-completion-before-opening') ||
-  [...writer.groups].every((group) =>
-    isWriteQuorum(
-      group,
-      (memberIndex) => (group.points.scl[memberIndex] ?? 0) >= group.points.tail,
-    ),
+  [...writer.groups].every(({ quorum, points }) =>
+    satisfiesQuorum(quorum, (member) => (points.scl[member] ?? 0) >= points.tail),
   );
 
 /**

@@ -8,10 +8,11 @@ import type {
   TruncateResponse,
 } from '../messages/recovery-messages.ts';
 import { hasMutation } from '../settings/mutations.ts';
+import { satisfiesQuorum } from '../volume/quorum.ts';
 import { CONTROL_PLANE_ID, type SegmentId } from '../volume/topology.ts';
 import {
   armRecoveryRetry,
-  isWriteQuorum,
+  everyGroupSatisfies,
   recountsQuorumsOnRetry,
   requireRecoveredPoints,
   requireRecoveryState,
@@ -106,15 +107,12 @@ export function onTruncateResponse(
 const signalTruncationDone = (): Effect => arm('phase', 0, signal('TRUNCATION_DONE'));
 
 const isTruncatedOnQuorum = (writer: Writer): boolean =>
-  requireRecoveryState(writer).polls.every(({ truncated: members }, id) => {
-    const group = writer.groups.at(id);
-    return (
-      group === undefined ||
-      isWriteQuorum(group, (memberIndex) =>
-        members.some((member) => member === group.members[memberIndex]),
-      )
-    );
-  });
+  everyGroupSatisfies(
+    writer,
+    requireRecoveryState(writer).polls,
+    ({ quorum, members }, { truncated }) =>
+      satisfiesQuorum(quorum, (index) => truncated.some((member) => member === members[index])),
+  );
 
 /**
  * Returns the writer with the segment's confirmation and SCL recorded, or null if the response is

@@ -1,10 +1,10 @@
 import type { Lsn, SessionId } from '../../database/ids.ts';
 import { type Effect, send } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
+import type { Micros } from '../../engine/time.ts';
 import { armForwardTimer, disarmForwardTimer, upsertById } from '../access/forwarding.ts';
 import type { ForwardRequest } from '../messages/messages-forwarding.ts';
-import { replyWithDisconnect, replyWithError } from '../messages/reply.ts';
-import { note } from '../notes/note.ts';
+import { failureEffects, replyWithDisconnect } from '../messages/reply.ts';
 import type { ForwardingSession, HeldStatement } from './forwarding-session-state.ts';
 import type { Replica, ReplicaSession } from './replica.ts';
 import { newReplicaSession } from './replica-transactions.ts';
@@ -47,15 +47,14 @@ export function updateReplicaSession(
   replica.sessions = upsertById(replica.sessions, { ...replicaSessionOf(replica, id), ...changes });
 }
 
-/** Fails a statement without running it. An open transaction stays open. */
-export const rejectStatement = (
-  { id: instance }: Pick<Replica, 'id'>,
+export const forwardRequest = (
+  { epoch }: Replica,
   session: SessionId,
-  problem: string,
-): readonly Effect[] => [
-  note({ type: 'statement-failed', instance, session, problem }),
-  replyWithError(session, problem),
-];
+  askedUs: Micros,
+  begunUs: Micros | null,
+  wants: ForwardRequest['wants'],
+  text = '',
+): ForwardRequest => ({ type: 'FORWARD', session, epoch, askedUs, begunUs, wants, text });
 
 /**
  * Requests that the writer roll back the session's uncommitted work. If the request is lost, the
@@ -69,18 +68,8 @@ export function rollBackAtWriter(
   saveForwardingSession(replica, { ...forwarder, openTxn: null, pending: null });
   const askedUs = pending?.request?.askedUs ?? openTxn?.begunUs;
   if (askedUs === undefined) return [];
-  const { epoch, writer } = replica;
-  const begunUs = openTxn?.begunUs ?? null;
-  const end: ForwardRequest = {
-    type: 'FORWARD',
-    session,
-    epoch,
-    askedUs,
-    begunUs,
-    wants: 'end',
-    text: '',
-  };
-  return [send(writer, end)];
+  const end = forwardRequest(replica, session, askedUs, openTxn?.begunUs ?? null, 'end');
+  return [send(replica.writer, end)];
 }
 
 /** Fails the statement and ends its transaction on both the replica and the writer. */
@@ -97,8 +86,7 @@ export function abortForwardedTransaction(
   return [
     ...rollBackAtWriter(replica, forwarder),
     disarmForwardTimer(session),
-    note({ type: 'statement-failed', instance: replica.id, session, problem }),
-    replyWithDisconnect(session, problem),
+    ...failureEffects(replica, session, problem, replyWithDisconnect),
   ];
 }
 

@@ -1,24 +1,9 @@
-import type { SessionId } from '../../database/ids.ts';
 import { disarm, type Effect, type RuleResult } from '../../engine/effect.ts';
 import { statusQueryTimerName } from '../access/status-query.ts';
-import { replyWithError } from '../messages/reply.ts';
-import { note } from '../notes/note.ts';
+import { failureEffects } from '../messages/reply.ts';
 import { abortAllForwarding } from './forwarding-session.ts';
 import { cloneReplica, type Replica } from './replica.ts';
 import { abortedSessions, type SnapshotLossCause } from './replica-transactions.ts';
-
-export function failStatement(
-  replica: Replica,
-  session: SessionId,
-  problem: string,
-  effects: Effect[],
-): Replica {
-  effects.push(
-    note({ type: 'statement-failed', instance: replica.id, session, problem }),
-    replyWithError(session, problem),
-  );
-  return replica;
-}
 
 /** Aborts all transactions and fails all running statements with `problem`. */
 export function abortReplicaTransactions(
@@ -39,11 +24,12 @@ export function abortReplicaTransactions(
 export function failRunningStatements(replica: Replica, problem: string): RuleResult<Replica> {
   const effects: Effect[] = [];
   for (const { id, work } of replica.sessions)
-    if (work !== null) failStatement(replica, id, problem, effects);
-  for (const { session } of replica.statusQueries) {
-    effects.push(disarm(statusQueryTimerName(session)));
-    failStatement(replica, session, problem, effects);
-  }
+    if (work !== null) effects.push(...failureEffects(replica, id, problem));
+  for (const { session } of replica.statusQueries)
+    effects.push(
+      disarm(statusQueryTimerName(session)),
+      ...failureEffects(replica, session, problem),
+    );
   const next = cloneReplica(replica);
   next.statusQueries = [];
   next.sessions = replica.sessions.map((session) =>

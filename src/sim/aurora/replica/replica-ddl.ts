@@ -5,6 +5,7 @@
  * Two details are protocol choices. There is no grace period. An idle transaction that has read the
  * table counts as using it, because in MySQL that transaction would hold a metadata lock.
  */
+
 import type { PageNo } from '../../database/ids.ts';
 import type { PageDelta } from '../../database/pages/delta.ts';
 import { CATALOG_PAGE } from '../../database/pages/layout.ts';
@@ -13,10 +14,14 @@ import { peekPage } from '../../database/pages/page-cache.ts';
 import { findTable } from '../../database/reads/catalog-lookup.ts';
 import type { Effect } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
-import { replyWithDisconnect } from '../messages/reply.ts';
+import { failureEffects, replyWithDisconnect } from '../messages/reply.ts';
 import { note } from '../notes/note.ts';
 import { engineHasRule } from '../settings/engine-version.ts';
-import { abortForwardedTransaction, rollBackAtWriter } from './forwarding-session.ts';
+import {
+  abortForwardedTransaction,
+  findForwardingSession,
+  rollBackAtWriter,
+} from './forwarding-session.ts';
 import type { Replica, ReplicaSession } from './replica.ts';
 
 const DDL_BY_DELTA_KIND = {
@@ -61,7 +66,7 @@ export function disconnectSession(
   problem: string,
 ): readonly Effect[] {
   const { id, work } = session;
-  const forwarder = replica.forwardingSessions.find((each) => each.id === id);
+  const forwarder = findForwardingSession(replica, id);
   if (forwarder?.pending) return abortForwardedTransaction(replica, forwarder, problem);
   const txnLost = work === null && problem;
   replica.sessions = replica.sessions.map((each) =>
@@ -69,8 +74,7 @@ export function disconnectSession(
   );
   const rollback = forwarder ? rollBackAtWriter(replica, forwarder) : [];
   if (work === null) return rollback;
-  const failed = note({ type: 'statement-failed', instance: replica.id, session: id, problem });
-  return [...rollback, failed, replyWithDisconnect(id, problem)];
+  return [...rollback, ...failureEffects(replica, id, problem, replyWithDisconnect)];
 }
 
 /**

@@ -1,5 +1,5 @@
 import type { PageNo, SessionId } from '../../database/ids.ts';
-import { applyDelta } from '../../database/pages/delta.ts';
+import { applyNewerRecords } from '../../database/pages/delta.ts';
 import { groupOf } from '../../database/pages/layout.ts';
 import type { Page } from '../../database/pages/page.ts';
 import { evictToFit, peekPage, putPage, touchPages } from '../../database/pages/page-cache.ts';
@@ -22,18 +22,20 @@ import {
 import { reserveVcpu } from '../access/vcpus.ts';
 import type { QueryMessage, ReadPageResponse, ReadRefusedMessage } from '../messages/messages.ts';
 import {
+  failureEffects,
   replyWithDisconnect,
   replyWithError,
   replyWithRefusal,
   replyWithResult,
+  resultEffects,
 } from '../messages/reply.ts';
 import { note } from '../notes/note.ts';
 import { engineHasRule } from '../settings/engine-version.ts';
 import { hasMutation } from '../settings/mutations.ts';
-import { type Epochs, INITIAL_EPOCHS } from '../volume/epochs.ts';
 import { isFullSegment } from '../volume/membership.ts';
 import type { SegmentId } from '../volume/topology.ts';
 import { scheduleEviction } from './cache-pressure.ts';
+import { replicaSessionOf } from './forwarding-session.ts';
 import {
   cloneReplica,
   cloneReplicaSession,
@@ -43,13 +45,11 @@ import {
   type ReplicaPageRead,
   type ReplicaSession,
 } from './replica.ts';
-import { failStatement } from './replica-abort.ts';
 import { trackOpenedTable } from './replica-ddl.ts';
 import {
   assignReadView,
   executeTransactionControl,
   LOST_TRANSACTION_ERROR,
-  newReplicaSession,
 } from './replica-transactions.ts';
 
 const FORWARDING_HINT =
@@ -68,18 +68,13 @@ export function executeOnReplica(
   effects: Effect[],
 ): RuleResult<Replica> {
   const { session: id, statement } = message;
-  const { defaultDatabase } = replica.settings;
-  const existing = cloneReplicaSession(
-    replica.sessions.find((each) => each.id === id) ??
-      newReplicaSession(id, defaultDatabase, replica.vdl),
-  );
+  const existing = cloneReplicaSession(replicaSessionOf(replica, id));
   existing.statementUs = atUs;
   if (existing.txnLost) return reportLostTransaction(replica, existing, effects);
   const step = executeTransactionControl(existing, statement, replica);
   if (step !== null) {
-    effects.push(note({ type: 'replied', instance: replica.id, session: id, rows: 0 }));
     const { session, ...outcome } = step;
-    effects.push(replyWithResult(id, { kind: 'done', changed: 0, ...outcome }));
+    effects.push(...resultEffects(replica, id, { kind: 'done', changed: 0, ...outcome }));
     return [withSession(replica, session), effects];
   }
   const started = startReplicaRead(statement, existing.database, { atUs, lastId: 0 });
@@ -116,8 +111,7 @@ function reportLostTransaction(
   const problem = typeof txnLost === 'string' ? txnLost : LOST_TRANSACTION_ERROR;
   const closes = engineHasRule(replica.settings.engine, 'transactions belong to connections');
   effects.push(
-    note({ type: 'statement-failed', instance: replica.id, session: id, problem }),
-    (closes ? replyWithDisconnect : replyWithError)(id, problem),
+    ...failureEffects(replica, id, problem, closes ? replyWithDisconnect : replyWithError),
   );
   return [withSession(replica, { ...session, txnLost: false }), effects];
 }
@@ -175,12 +169,8 @@ function stepSelect(
         effects,
       );
     case 'failed':
-      return failStatement(
-        withSession(next, { ...session, work: null }),
-        session.id,
-        step.problem,
-        effects,
-      );
+      effects.push(...failureEffects(replica, session.id, step.problem));
+      return withSession(next, { ...session, work: null });
     case 'done': {
       const idle = cloneReplicaSession(session);
       idle.work = null;
@@ -234,8 +224,6 @@ function updatePendingRead(replica: Replica, read: ReplicaPageRead): Replica {
   return next;
 }
 
-const epochsOf = (group: ReplicaGroup | undefined): Epochs => group?.epochs ?? INITIAL_EPOCHS;
-
 /** Returns the group's full segments, which are those that store pages. */
 export function fullSegmentsOf(group: ReplicaGroup | undefined): readonly ReadCandidate[] {
   if (group === undefined) return [];
@@ -256,12 +244,8 @@ function sendReplicaPageRead(
   effects: Effect[],
 ): Replica {
   const group = replica.groups.at(read.group);
-  const sent = sendPageRead(replica.id, read, fullSegmentsOf(group), atUs, {
-    epochs: epochsOf(group),
-    ranges: replica.ranges,
-  });
-  effects.push(...sent.effects);
-  return updatePendingRead(replica, { ...read, attempts: sent.attempts });
+  const attempts = sendPageRead(replica, read, fullSegmentsOf(group), atUs, effects);
+  return updatePendingRead(replica, { ...read, attempts });
 }
 
 /** Sends a page read to another segment after a timeout or refusal. The first response wins. */
@@ -290,10 +274,7 @@ export function onReplicaPageResponse(
   const read = replica.reads.find(({ request }) => request === message.request);
   if (read === undefined) return [replica, []];
   const isIgnored = hasMutation(replica.settings.mutations, 'page-without-meanwhile');
-  const page = (isIgnored ? [] : read.redoSinceRequest).reduce(
-    (image, { lsn, delta }) => (lsn > image.lsn ? applyDelta(image, image.no, lsn, delta) : image),
-    message.page,
-  );
+  const page = isIgnored ? message.page : applyNewerRecords(message.page, read.redoSinceRequest);
   const effects = pageReadDoneEffects(replica.id, read, page, atUs);
   const updated = updateLatencyEstimate(replica, message.segment, read, atUs);
   updated.reads = replica.reads.filter(({ request }) => request !== read.request);

@@ -299,18 +299,6 @@ function withTail(groups: Vector<ReplicaGroup>, id: GroupId, tail: Lsn): Vector<
   return groups.with(id, newReplicaGroup(group, tail));
 }
 
-/** Sets the volume epoch that the replica sends with its reads from group `id`. */
-function withVolumeEpoch(
-  groups: Vector<ReplicaGroup>,
-  id: GroupId,
-  volume: number,
-): Vector<ReplicaGroup> {
-  const group = groups.at(id);
-  if (group === undefined) return groups;
-  const { membership, geometry } = group.epochs;
-  return groups.with(id, { ...group, epochs: { volume, membership, geometry } });
-}
-
 /**
  * Reports to the writer the oldest read point that this replica may still need (SIGMOD'17 §4.2.3).
  */
@@ -431,7 +419,10 @@ export function onAttachResponse(
   next.cache = cacheAfterAttach(replica, message);
   updateReplicaGeometry(next, message.geometry);
   message.tails.forEach((tail, id) => {
-    next.groups = withVolumeEpoch(withTail(next.groups, id, tail), id, message.epoch);
+    const group = next.groups.at(id);
+    if (group === undefined) return;
+    const epochs = { ...group.epochs, volume: message.epoch };
+    next.groups = next.groups.with(id, newReplicaGroup({ ...group, epochs }, tail));
   });
   next.sessions = abortedSessions(replica, 'stream-gap');
   next.history = message.history;

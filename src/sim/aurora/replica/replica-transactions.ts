@@ -45,10 +45,12 @@ export function executeTransactionControl(
       return { session: { ...session, txn: null }, says: `Transaction ${outcome}.` };
     }
     case 'set-isolation':
+      return setIsolation(session, statement.level, settings.engine);
     case 'set-read-committed':
+      return setReadCommitted(session, statement.on, settings.engine);
     case 'set-lock-wait':
     case 'set-foreign-key-checks':
-      return setVariable(session, statement, settings.engine);
+      return { session, says: WRITER_SETTING_MESSAGE };
     default:
       return null;
   }
@@ -122,6 +124,8 @@ const ISOLATION_IGNORED_MESSAGE =
 const VARIABLE_IGNORED_MESSAGE =
   'Ignored: this run uses an older version of the simulator, whose replicas allow READ COMMITTED without this variable.';
 
+const WRITER_SETTING_MESSAGE =
+  'This setting has no effect on a read replica. It applies only to the writer.';
 const READ_COMMITTED_ON_MESSAGE =
   'READ COMMITTED is allowed on this replica. Choose it with SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED.';
 
@@ -132,37 +136,6 @@ interface TransactionControlResult {
   readonly session: ReplicaSession;
   readonly says: string;
   readonly ignored?: true;
-}
-
-type SetStatement = Extract<
-  Statement,
-  {
-    readonly kind:
-      | 'set-isolation'
-      | 'set-read-committed'
-      | 'set-lock-wait'
-      | 'set-foreign-key-checks';
-  }
->;
-
-/** Executes a SET statement on a replica. Returns the updated session and the reply text. */
-function setVariable(
-  session: ReplicaSession,
-  statement: SetStatement,
-  engine: EngineVersion,
-): TransactionControlResult {
-  switch (statement.kind) {
-    case 'set-isolation':
-      return setIsolation(session, statement.level, engine);
-    case 'set-read-committed':
-      return setReadCommitted(session, statement.on, engine);
-    case 'set-lock-wait':
-    case 'set-foreign-key-checks':
-      return {
-        session,
-        says: 'This setting has no effect on a read replica. It applies only to the writer.',
-      };
-  }
 }
 
 function setIsolation(

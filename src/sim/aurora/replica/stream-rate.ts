@@ -23,18 +23,13 @@ export function updateStreamRate(
   stream: RedoStreamMessage,
   atUs: Micros,
 ): StreamRate {
-  const bytes = streamPartBytes(stream);
+  let bytes = 0;
+  for (const record of stream.records) bytes += recordBytes(record);
   const elapsedUs = atUs - rate.sinceUs;
   if (elapsedUs < RATE_WINDOW_US)
     return { sinceUs: rate.sinceUs, bytes: rate.bytes + bytes, kibPerSecond: rate.kibPerSecond };
   const kibPerSecond = Math.round((rate.bytes * 1_000_000) / elapsedUs / KIB);
   return { sinceUs: atUs, bytes, kibPerSecond };
-}
-
-function streamPartBytes({ records }: RedoStreamMessage): number {
-  let bytes = 0;
-  for (const record of records) bytes += recordBytes(record);
-  return bytes;
 }
 
 /** Returns the stream rate at `nowUs`, or 0 if no message has arrived recently. */

@@ -77,8 +77,7 @@ import {
   applyNextRecord,
   onBasePageRead,
   onReadPageRequest,
-  refuseReadWhileHydrating,
-  refuseReadWhileRetired,
+  refuseReadsAs,
 } from './segment-read.ts';
 import { onRecoveryReadRequest, onTruncateRequest } from './segment-recovery.ts';
 import { scrubSegment } from './segment-scrub.ts';
@@ -131,13 +130,8 @@ export type SegmentEvent =
  * fills, which depend on the segment's state.
  */
 const dispatchDiskDone =
-  (
-    onFill: (
-      segment: Segment,
-      delivery: Delivery<DiskDoneMessage>,
-    ) => ReturnType<typeof onWritePersisted>,
-  ) =>
-  (segment: Segment, delivery: Delivery<DiskDoneMessage>): ReturnType<typeof onWritePersisted> => {
+  (onFill: typeof onWritePersisted): typeof onWritePersisted =>
+  (segment, delivery) => {
     switch (delivery.message.job.kind) {
       case 'write':
         return onWritePersisted(segment, delivery);
@@ -232,7 +226,7 @@ const createSegmentMachine = (initial: 'complete' | 'absent') =>
           MEMBERSHIP: { actions: ruleAction(onSegmentMembership) },
           WRITE: { actions: ruleAction(onWriteBatch) },
           DISK_DONE: { actions: ruleAction(onWritePersisted) },
-          READ_PAGE: { actions: ruleAction(refuseReadWhileHydrating) },
+          READ_PAGE: { actions: ruleAction(refuseReadsAs('hydrating')) },
           JOIN: { actions: ruleAction(onRepeatedJoin) },
           POINTS: { actions: ruleAction(onPointsWhileHydrating) },
           COPY_PART: { actions: ruleAction(onCopyChunkResponse) },
@@ -265,7 +259,7 @@ const createSegmentMachine = (initial: 'complete' | 'absent') =>
         on: {
           ...commonTransitions,
           WRITE: { actions: ruleAction(refuseWrite) },
-          READ_PAGE: { actions: ruleAction(refuseReadWhileRetired) },
+          READ_PAGE: { actions: ruleAction(refuseReadsAs('stale-membership-epoch')) },
           GOSSIP: { actions: ruleAction(onGossipRequest) },
           RETIRE_AGAIN: { actions: ruleAction(retryEraseRequest) },
         },

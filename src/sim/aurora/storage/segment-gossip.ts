@@ -2,6 +2,7 @@ import type { Lsn } from '../../database/ids.ts';
 import { arm, type Delivery, type Effect, type RuleResult, send } from '../../engine/effect.ts';
 import { deriveRandom, randomIntBelow } from '../../engine/random/keyed-random.ts';
 import { type Signal, signal } from '../../engine/signal.ts';
+import { requestMembershipIfStale } from '../access/group-routing.ts';
 import type { DiskDoneMessage, GossipFillMessage, GossipMessage } from '../messages/messages.ts';
 import { note } from '../notes/note.ts';
 import { hasMutation } from '../settings/mutations.ts';
@@ -23,7 +24,7 @@ import {
   staleEpochNote,
   withoutAnnulledRecords,
 } from './segment-epochs.ts';
-import { hasBasePages, requestMembershipIfNewer } from './segment-membership.ts';
+import { hasBasePages } from './segment-membership.ts';
 import { storeRecords } from './segment-store-records.ts';
 import { newStoredPage } from './stored-page.ts';
 
@@ -121,7 +122,7 @@ export function onGossipRequest(
   const { segment: peer, epochs, scl } = message;
   const refusal = refuseStalePeer(segment, message);
   if (refusal !== null) return refusal;
-  const effects: Effect[] = [...requestMembershipIfNewer(segment, peer, epochs)];
+  const effects: Effect[] = [...requestMembershipIfStale(segment, peer, epochs)];
   const next = withPeerScl(adoptEpochAndTruncations(segment, message, effects), peer, scl);
   effects.push(send(peer, buildGossipFill(next, scl)));
   return [next, effects];
@@ -165,7 +166,7 @@ export function onGossipFill(
   const { segment: peer, epochs, scl } = message;
   const refusal = refuseStalePeer(segment, message);
   if (refusal !== null) return refusal;
-  const effects: Effect[] = [...requestMembershipIfNewer(segment, peer, epochs)];
+  const effects: Effect[] = [...requestMembershipIfStale(segment, peer, epochs)];
   const updated = withPeerScl(adoptEpochAndTruncations(segment, message, effects), peer, scl);
   const next = withPeerFloor(updated, message.folded);
   if (scl > next.scl) {

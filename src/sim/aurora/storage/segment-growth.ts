@@ -1,8 +1,7 @@
 import { type Delivery, type Effect, type RuleResult, send } from '../../engine/effect.ts';
 import type { InitSegmentMessage, SegmentHostedMessage } from '../messages/messages-growth.ts';
-import { note } from '../notes/note.ts';
 import { CONTROL_PLANE_ID } from '../volume/topology.ts';
-import { newSegment, type Segment } from './segment.ts';
+import { newSegment, type Segment, segmentStateNote } from './segment.ts';
 import { adoptEpochAndTruncations } from './segment-epochs.ts';
 
 /**
@@ -17,10 +16,7 @@ export function initializeSegment(
   const { id, host, writer, firstPage, pageCacheSize, mutations, maintenance } = segment;
   const input = { id, host, membership, writer, firstPage, pageCacheSize, mutations, maintenance };
   const next = { ...newSegment({ ...input, pages, lsn }), epochs, ranges };
-  return [
-    next,
-    [sendHosted(next), note({ type: 'segment-state', segment: id, state: 'complete' })],
-  ];
+  return [next, [sendHosted(next), segmentStateNote(segment, 'complete')]];
 }
 
 /**

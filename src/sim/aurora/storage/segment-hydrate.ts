@@ -18,7 +18,7 @@ import type {
 import { note } from '../notes/note.ts';
 import type { SegmentKind } from '../volume/quorum-model.ts';
 import { CONTROL_PLANE_ID } from '../volume/topology.ts';
-import { clearSegment, cloneSegment, peersOf, type Segment } from './segment.ts';
+import { clearSegment, cloneSegment, peersOf, type Segment, segmentStateNote } from './segment.ts';
 
 /**
  * The number of chunks in which a segment's pages are copied, so that an interrupted copy can
@@ -48,7 +48,7 @@ export function startHydration(
   next.epochs = { ...segment.epochs, membership: membership.epoch };
   const chunkUs = Math.ceil(copyUs / COPY_CHUNKS);
   next.hydration = { sources, chunk: 0, chunks, chunkUs, sinceUs: null };
-  const stateNote = note({ type: 'segment-state', segment: next.id, state: 'hydrating' });
+  const stateNote = segmentStateNote(segment, 'hydrating');
   return [next, [stateNote, sendJoined(next), ...requestChunk(next)]];
 }
 
@@ -157,7 +157,7 @@ export function finishHydration(
   next.hydratedUs = atUs;
   next.gossipArmed = true;
   const effects: Effect[] = [
-    note({ type: 'segment-state', segment: id, state: 'catching up' }),
+    segmentStateNote(segment, 'catching up'),
     arm('gossip', { fromUs: 20_000, toUs: 40_000 }, signal('GOSSIP_TICK')),
   ];
   const request: GossipMessage = { type: 'GOSSIP', segment: id, scl, epochs, ranges };
@@ -167,14 +167,11 @@ export function finishHydration(
 
 /** Resumes copying at the current chunk after the storage node restarts. */
 export function resumeHydration(segment: Segment): RuleResult<Segment> {
-  const { hydration, id } = segment;
+  const { hydration } = segment;
   if (hydration === null) return [segment, NO_EFFECTS];
   const next = cloneSegment(segment);
   next.hydration = { ...hydration, sinceUs: null };
-  return [
-    next,
-    [note({ type: 'segment-state', segment: id, state: 'hydrating' }), ...requestChunk(next)],
-  ];
+  return [next, [segmentStateNote(segment, 'hydrating'), ...requestChunk(next)]];
 }
 
 /** Returns hydration progress from 0 to 100, or null if the segment is not hydrating. */

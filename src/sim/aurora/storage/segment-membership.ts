@@ -9,20 +9,19 @@ import {
 } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import { signal } from '../../engine/signal.ts';
+import { requestMembershipIfStale, sendKnownMembership } from '../access/group-routing.ts';
 import type { StaleEpochRefusal } from '../messages/messages.ts';
 import type {
   MemberRetiringMessage,
   MembershipMessage,
   MembershipRecordedMessage,
-  MembershipRequest,
   SegmentErasedMessage,
 } from '../messages/messages-membership.ts';
 import { note } from '../notes/note.ts';
 import { engineHasRule } from '../settings/engine-version.ts';
-import type { Epochs } from '../volume/epochs.ts';
 import { findSlotAssignment, isNewerMembership, type Membership } from '../volume/membership.ts';
 import { CONTROL_PLANE_ID, type SegmentId } from '../volume/topology.ts';
-import { clearSegment, cloneSegment, peersOf, type Segment } from './segment.ts';
+import { clearSegment, cloneSegment, peersOf, type Segment, segmentStateNote } from './segment.ts';
 import { scheduleGossipIfNeeded } from './segment-background.ts';
 
 /** How often a retired segment asks the control plane for permission to erase its data. */
@@ -126,50 +125,26 @@ function onBecameMember(segment: Mutable<Segment>, effects: Effect[]): void {
   scheduleGossipIfNeeded(segment, effects);
 }
 
-/**
- * Requests the current membership from the sender if the sender presented a newer membership or
- * geometry epoch.
- */
-export function requestMembershipIfNewer(
-  { epochs, group }: Segment,
-  from: string,
-  presented: Epochs,
-): readonly Effect[] {
-  if (presented.membership <= epochs.membership && presented.geometry <= epochs.geometry)
-    return NO_EFFECTS;
-  const request: MembershipRequest = { type: 'ASK_MEMBERSHIP', group };
-  return [send(from, request)];
-}
-
 /** Requests the current membership from a peer that rejected this segment's epoch as stale. */
 export function onRefusedByPeer(
   segment: Segment,
   { message, from }: Delivery<StaleEpochRefusal>,
 ): RuleResult<Segment> {
-  return [segment, requestMembershipIfNewer(segment, from, message.epochs)];
+  return [segment, requestMembershipIfStale(segment, from, message.epochs)];
 }
 
 /** Replies with the membership and epochs that this segment has recorded. */
-export function replyWithMembership(
-  segment: Segment,
-  { from }: Delivery<MembershipRequest>,
-): RuleResult<Segment> {
-  const { membership, epochs } = segment;
-  const { geometry, volume } = epochs;
-  const reply: MembershipMessage = { type: 'MEMBERSHIP', membership, geometry, volume };
-  return [segment, [send(from, reply)]];
-}
+export const replyWithMembership = (segment: Segment, { from }: Delivery): RuleResult<Segment> => [
+  segment,
+  [sendKnownMembership(segment, from)],
+];
 
 /**
  * Retires a replaced segment. It stops serving requests and asks the control plane for permission
  * to erase its data (SIGMOD'18 §4.1).
  */
 export function retireSegment(segment: Segment): RuleResult<Segment> {
-  const { id } = segment;
-  return [
-    segment,
-    [note({ type: 'segment-state', segment: id, state: 'retired' }), ...requestErase(segment)],
-  ];
+  return [segment, [segmentStateNote(segment, 'retired'), ...requestErase(segment)]];
 }
 
 /** Asks again for permission to erase, after a timeout or a restart. */
@@ -192,9 +167,5 @@ export function eraseSegment(segment: Segment): RuleResult<Segment> {
 
 /** Discards all of the segment's data and timers, as when its disk is lost. */
 export function onSegmentLost(segment: Segment): RuleResult<Segment> {
-  const { id } = segment;
-  return [
-    clearSegment(segment),
-    [disarm('*'), note({ type: 'segment-state', segment: id, state: 'absent' })],
-  ];
+  return [clearSegment(segment), [disarm('*'), segmentStateNote(segment, 'absent')]];
 }

@@ -4,9 +4,11 @@ import { applyDelta } from '../../database/pages/delta.ts';
 import { describeDelta } from '../../database/pages/describe-delta.ts';
 import type { Page } from '../../database/pages/page.ts';
 import { appended, EMPTY, mapped } from '../../engine/containers/arrays.ts';
+import type { ActorId } from '../../engine/effect.ts';
 import { arm, type Delivery, type Effect, type RuleResult, send } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import type { Micros } from '../../engine/time.ts';
+import { requestMembershipIfStale } from '../access/group-routing.ts';
 import type {
   DiskDoneMessage,
   ReadPageRequest,
@@ -21,7 +23,6 @@ import { cloneSegment, isKnownBadBlock, type PageRebuild, type Segment } from '.
 import { diskRequestFor } from './segment-background.ts';
 import { startBlockRepair } from './segment-block-repair.ts';
 import { adoptEpochAndTruncations, findStaleEpochReason } from './segment-epochs.ts';
-import { requestMembershipIfNewer } from './segment-membership.ts';
 
 /**
  * The timer that applies the next redo record for a page read. Each read in progress has its own.
@@ -49,7 +50,7 @@ export function onReadPageRequest(
   const { message, from } = delivery;
   const reason = findStaleEpochReason(segment, message.epochs);
   if (reason !== null) return refuseRead(segment, message, from, reason);
-  const epochEffects: Effect[] = [...requestMembershipIfNewer(segment, from, message.epochs)];
+  const epochEffects: Effect[] = [...requestMembershipIfStale(segment, from, message.epochs)];
   const [next, effects] = startPageRebuild(
     adoptEpochAndTruncations(segment, message, epochEffects),
     delivery,
@@ -61,7 +62,7 @@ export function onReadPageRequest(
 function findReadRefusalReason(
   segment: Segment,
   { tail, readPoint }: ReadPageRequest,
-): ReadRefusedMessage['reason'] | null {
+): RefusalReason | null {
   if (segment.kind === 'tail') return 'tail';
   if (segment.scl < tail && !hasMutation(segment.mutations, 'answer-behind')) return 'behind';
   return readPoint < segment.floor ? 'below-floor' : null;
@@ -104,31 +105,22 @@ function startPageRebuild(
   return [next, [send(segment.host, diskRequestFor(segment, { kind: 'read', read: read.id }))]];
 }
 
-/** Rejects a read because this replacement segment has no pages yet. */
-export const refuseReadWhileHydrating = (
-  segment: Segment,
-  { message, from }: Delivery<ReadPageRequest>,
-): RuleResult<Segment> => refuseRead(segment, message, from, 'hydrating');
+type RefusalReason = ReadRefusedMessage['reason'];
 
-/** Rejects a read from an instance whose stale membership still includes this retired segment. */
-export const refuseReadWhileRetired = (
-  segment: Segment,
-  { message, from }: Delivery<ReadPageRequest>,
-): RuleResult<Segment> => refuseRead(segment, message, from, 'stale-membership-epoch');
+/** Returns the rule of a state in which the segment serves no reads. */
+export const refuseReadsAs =
+  (reason: RefusalReason) =>
+  (segment: Segment, { message, from }: Delivery<ReadPageRequest>): RuleResult<Segment> =>
+    refuseRead(segment, message, from, reason);
 
-const refuseRead = (
+function refuseRead(
   segment: Segment,
-  message: ReadPageRequest,
-  instance: string,
-  reason: ReadRefusedMessage['reason'],
-): RuleResult<Segment> => [segment, readRefusalEffects(segment, message, instance, reason)];
-
-function readRefusalEffects(
-  { id, epochs }: Segment,
   { request, page }: Pick<ReadPageRequest, 'request' | 'page'>,
-  instance: string,
-  reason: ReadRefusedMessage['reason'],
-): readonly Effect[] {
+  instance: ActorId,
+  reason: RefusalReason,
+  effects: Effect[] = [],
+): RuleResult<Segment> {
+  const { id, epochs } = segment;
   const refused: ReadRefusedMessage = {
     type: 'READ_REFUSED',
     request,
@@ -136,10 +128,11 @@ function readRefusalEffects(
     reason,
     epochs,
   };
-  return [
+  effects.push(
     send(instance, refused),
     note({ type: 'page-refused', segment: id, instance, page, reason }),
-  ];
+  );
+  return [segment, effects];
 }
 
 /**
@@ -155,8 +148,9 @@ export function onBasePageRead(
   if (read === undefined) return [segment, []];
   const isIntact = read.original === null || checksumMatches(read.base, read.original);
   if (!isIntact && !hasMutation(segment.mutations, 'no-checksum'))
-    return refuseCorruptBase(segment, read, atUs);
-  if (read.readPoint < segment.floor) return refuseBelowFloor(segment, read);
+    return abandonRebuild(segment, read, 'corrupt', atUs);
+  // The floor can pass a read point once the writer stops holding back garbage collection for it.
+  if (read.readPoint < segment.floor) return abandonRebuild(segment, read, 'below-floor', atUs);
   const applying = cloneRebuild(read);
   applying.phase = 'applying';
   return continueRebuild(updateRebuild(segment, applying), applying, [
@@ -164,25 +158,19 @@ export function onBasePageRead(
   ]);
 }
 
-function refuseCorruptBase(segment: Segment, read: PageRebuild, atUs: Micros): RuleResult<Segment> {
+/** Refuses a read that has waited for the disk, and starts repairing its base if that is corrupt. */
+function abandonRebuild(
+  segment: Segment,
+  { id, request, instance, base }: PageRebuild,
+  reason: 'corrupt' | 'below-floor',
+  atUs: Micros,
+): RuleResult<Segment> {
   const next = cloneSegment(segment);
-  next.reads = segment.reads.filter(({ id }) => id !== read.id);
+  next.reads = segment.reads.filter((read) => read.id !== id);
   const effects: Effect[] = [];
-  const index = read.base.no - segment.firstPage;
-  startBlockRepair(next, index, read.base.lsn, 'read', atUs, effects);
-  const request = { request: read.request, page: read.base.no };
-  return [next, [...effects, ...readRefusalEffects(segment, request, read.instance, 'corrupt')]];
-}
-
-/**
- * Rejects a read whose read point was garbage-collected while the read waited for the disk. This
- * happens when the writer has stopped holding back garbage collection for the reading instance.
- */
-function refuseBelowFloor(segment: Segment, read: PageRebuild): RuleResult<Segment> {
-  const next = cloneSegment(segment);
-  next.reads = segment.reads.filter(({ id }) => id !== read.id);
-  const request = { request: read.request, page: read.base.no };
-  return [next, readRefusalEffects(segment, request, read.instance, 'below-floor')];
+  if (reason === 'corrupt')
+    startBlockRepair(next, base.no - segment.firstPage, base.lsn, 'read', atUs, effects);
+  return refuseRead(next, { request, page: base.no }, instance, reason, effects);
 }
 
 const basePageNote = (segment: Segment, read: PageRebuild): Effect =>

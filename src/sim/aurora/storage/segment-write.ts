@@ -7,6 +7,7 @@ import {
   send,
 } from '../../engine/effect.ts';
 import { signal } from '../../engine/signal.ts';
+import { requestMembershipIfStale } from '../access/group-routing.ts';
 import type { DiskDoneMessage, WriteBatchMessage } from '../messages/messages.ts';
 import type { SegmentReadyMessage } from '../messages/messages-membership.ts';
 import { note } from '../notes/note.ts';
@@ -18,6 +19,7 @@ import {
   incrementStepCount,
   type Segment,
   STORAGE_STEP,
+  segmentStateNote,
 } from './segment.ts';
 import { createWriteAck, diskRequestFor, scheduleBackgroundWork } from './segment-background.ts';
 import { applyConsistencyPoints } from './segment-backup.ts';
@@ -26,7 +28,7 @@ import {
   findStaleEpochReason,
   refuseStaleRequest,
 } from './segment-epochs.ts';
-import { reportIfReplacement, requestMembershipIfNewer } from './segment-membership.ts';
+import { reportIfReplacement } from './segment-membership.ts';
 import { storeRecords } from './segment-store-records.ts';
 
 /**
@@ -40,7 +42,7 @@ export function onWriteBatch(
   const { records, epochs } = message;
   const reason = findStaleEpochReason(segment, epochs);
   if (reason !== null) return refuseStaleRequest(segment, { from, what: 'WRITE', reason, epochs });
-  const epochEffects: Effect[] = requestMembershipIfNewer(segment, from, epochs).slice();
+  const epochEffects: Effect[] = requestMembershipIfStale(segment, from, epochs).slice();
   const next = cloneSegment(adoptEpochAndTruncations(segment, message, epochEffects));
   next.writer = from;
   applyConsistencyPoints(next, message);
@@ -132,7 +134,7 @@ export function onHostDown(segment: Segment): RuleResult<Segment> {
   next.gcBlockedSinceUs = null;
   next.backup = backupWith(segment.backup, { armed: false });
   next.scrub = { armed: false, verifiedScl: 0, badBlocks: [] };
-  return [next, [disarm('*'), note({ type: 'segment-state', segment: segment.id, state: 'down' })]];
+  return [next, [disarm('*'), segmentStateNote(segment, 'down')]];
 }
 
 /**
@@ -141,7 +143,7 @@ export function onHostDown(segment: Segment): RuleResult<Segment> {
  */
 export function onHostUp(segment: Segment): RuleResult<Segment> {
   const effects: Effect[] = [
-    note({ type: 'segment-state', segment: segment.id, state: 'catching up' }),
+    segmentStateNote(segment, 'catching up'),
     arm('gossip', { fromUs: 1_000, toUs: 5_000 }, signal('GOSSIP_TICK')),
   ];
   const next = cloneSegment(segment);
@@ -156,7 +158,7 @@ export function onSegmentCaughtUp(segment: Segment): RuleResult<Segment> {
   return [
     segment,
     [
-      note({ type: 'segment-state', segment: id, state: 'complete' }),
+      segmentStateNote(segment, 'complete'),
       send(writer, createWriteAck(segment, [])),
       send(host, ready),
       ...reportIfReplacement(segment),

@@ -17,6 +17,8 @@ import type { ActorId } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { VdlTimestamp } from '../messages/messages-maintenance.ts';
+import { note } from '../notes/note.ts';
+import type { NoteOf } from '../notes/notes.ts';
 import type { EngineVersion } from '../settings/engine-version.ts';
 import type { MutationName } from '../settings/mutations.ts';
 import type { Epochs, TruncationRange } from '../volume/epochs.ts';
@@ -356,3 +358,6 @@ export const backupWith = (
   { upTo, armed, vdlTimestamps, blocksUpTo }: SegmentBackupState,
   changes: Partial<SegmentBackupState>,
 ): SegmentBackupState => Object.assign({ upTo, armed, vdlTimestamps, blocksUpTo }, changes);
+
+export const segmentStateNote = ({ id }: Segment, state: NoteOf<'segment-state'>['state']) =>
+  note({ type: 'segment-state', segment: id, state });

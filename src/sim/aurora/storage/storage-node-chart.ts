@@ -1,5 +1,6 @@
 import { setup } from 'xstate';
 import { protocolActions, ruleAction } from '../../engine/charts/rule-action.ts';
+import type { Effect } from '../../engine/effect.ts';
 import {
   arm,
   type Delivery,
@@ -20,6 +21,7 @@ import type {
 } from '../messages/messages-membership.ts';
 import type { HealthyMessage } from '../messages/recovery-messages.ts';
 import { note } from '../notes/note.ts';
+import type { NoteOf } from '../notes/notes.ts';
 import { CONTROL_PLANE_ID, type SegmentId } from '../volume/topology.ts';
 import { enqueueDiskJob, finishDiskJob, runBackgroundJob } from './storage-disk.ts';
 import {
@@ -31,6 +33,17 @@ import {
 
 /** The simulated time from power-on until the node serves requests. */
 const RESTART_US = 50_000;
+
+const armRestart = (): Effect => arm('restart', RESTART_US, signal('STARTED'));
+
+type NodeState = NoteOf<'node'>['state'];
+
+const nodeNote = ({ id }: StorageNode, state: NodeState) => note({ type: 'node', host: id, state });
+
+const stopSegments = ({ segments }: StorageNode, type: 'HOST_DOWN' | 'LOST'): readonly Effect[] => [
+  disarm('*'),
+  ...segments.map((segment) => send(segment, signal(type))),
+];
 
 /** Adds a segment of a new protection group to this node and initializes it. */
 function hostNewSegment(
@@ -46,24 +59,16 @@ function hostNewSegment(
  * Simulates a power failure. Queued jobs and other in-memory state are lost, but data on disk
  * survives.
  */
-function crashNode(node: StorageNode): RuleResult<StorageNode> {
-  const segmentSignals = node.segments.map((segment) => send(segment, signal('HOST_DOWN')));
-  return [
-    newStorageNode(node.id, node.segments),
-    [disarm('*'), ...segmentSignals, note({ type: 'node', host: node.id, state: 'down' })],
-  ];
-}
+const crashNode = (node: StorageNode): RuleResult<StorageNode> => [
+  newStorageNode(node.id, node.segments),
+  [...stopSegments(node, 'HOST_DOWN'), nodeNote(node, 'down')],
+];
 
 /** Starts the node's restart timer after power is restored. */
-function powerUp(node: StorageNode): RuleResult<StorageNode> {
-  return [
-    node,
-    [
-      arm('restart', RESTART_US, signal('STARTED')),
-      note({ type: 'node', host: node.id, state: 'restarting' }),
-    ],
-  ];
-}
+const powerUp = (node: StorageNode): RuleResult<StorageNode> => [
+  node,
+  [armRestart(), nodeNote(node, 'restarting')],
+];
 
 /** Adds a replacement segment to this node and starts its hydration. */
 function hostReplacementSegment(
@@ -90,30 +95,19 @@ function onSegmentErased(
 }
 
 /** Destroys the node permanently, along with all data on its disk. */
-function destroyNode(node: StorageNode): RuleResult<StorageNode> {
-  const segmentSignals = node.segments.map((segment) => send(segment, signal('LOST')));
-  return [
-    newStorageNode(node.id, []),
-    [disarm('*'), ...segmentSignals, note({ type: 'node', host: node.id, state: 'lost' })],
-  ];
-}
+const destroyNode = (node: StorageNode): RuleResult<StorageNode> => [
+  newStorageNode(node.id, []),
+  [...stopSegments(node, 'LOST'), nodeNote(node, 'lost')],
+];
 
 /**
  * Restarts the node for a patch. The node reports to the control plane once all of its segments
  * have caught up.
  */
-function restartForPatch(node: StorageNode): RuleResult<StorageNode> {
-  const segmentSignals = node.segments.map((segment) => send(segment, signal('HOST_DOWN')));
-  return [
-    { ...newStorageNode(node.id, node.segments), patching: node.segments },
-    [
-      disarm('*'),
-      ...segmentSignals,
-      arm('restart', RESTART_US, signal('STARTED')),
-      note({ type: 'node', host: node.id, state: 'patching' }),
-    ],
-  ];
-}
+const restartForPatch = (node: StorageNode): RuleResult<StorageNode> => [
+  { ...newStorageNode(node.id, node.segments), patching: node.segments },
+  [...stopSegments(node, 'HOST_DOWN'), armRestart(), nodeNote(node, 'patching')],
+];
 
 /**
  * Records that a segment has caught up. After a patch, the control plane waits for all of the
@@ -150,8 +144,7 @@ function onNodeStarted(node: StorageNode): RuleResult<StorageNode> {
   const next = cloneStorageNode(node);
   next.deferredSignals = [];
   const [last, patched] = finishPatchIfReady(next);
-  const up = note({ type: 'node', host: node.id, state: 'up' });
-  return [last, [...segmentSignals, up, ...changes, ...patched]];
+  return [last, [...segmentSignals, nodeNote(node, 'up'), ...changes, ...patched]];
 }
 
 const deferUntilUp = <T extends HostFaultSignal>(change: T) =>
@@ -168,13 +161,8 @@ function clearDeferredChanges(node: StorageNode): RuleResult<StorageNode> {
   return [next, NO_EFFECTS];
 }
 
-type NodeStateChange = 'slow' | 'normal speed' | 'isolated' | 'connected';
-
-const report = <T extends string>(state: NodeStateChange) =>
-  ruleAction<StorageNode, Delivery<Signal<T>>>((node) => [
-    node,
-    [note({ type: 'node', host: node.id, state })],
-  ]);
+const report = (state: NodeState) =>
+  ruleAction((node: StorageNode) => [node, [nodeNote(node, state)]]);
 
 export type StorageNodeEvent =
   | Delivery<DiskRequest>
@@ -228,13 +216,11 @@ export const storageNodeMachine = setup({
         speed: {
           initial: 'normal',
           states: {
-            normal: {
-              on: { SLOW: { target: 'slow', actions: report<'SLOW'>('slow') } },
-            },
+            normal: { on: { SLOW: { target: 'slow', actions: report('slow') } } },
             slow: {
               on: {
-                NORMAL: { target: 'normal', actions: report<'NORMAL'>('normal speed') },
-                RESTORE: { target: 'normal', actions: report<'RESTORE'>('normal speed') },
+                NORMAL: { target: 'normal', actions: report('normal speed') },
+                RESTORE: { target: 'normal', actions: report('normal speed') },
               },
             },
           },
@@ -242,15 +228,11 @@ export const storageNodeMachine = setup({
         link: {
           initial: 'connected',
           states: {
-            connected: {
-              on: {
-                ISOLATE: { target: 'isolated', actions: report<'ISOLATE'>('isolated') },
-              },
-            },
+            connected: { on: { ISOLATE: { target: 'isolated', actions: report('isolated') } } },
             isolated: {
               on: {
-                CONNECT: { target: 'connected', actions: report<'CONNECT'>('connected') },
-                RESTORE: { target: 'connected', actions: report<'RESTORE'>('connected') },
+                CONNECT: { target: 'connected', actions: report('connected') },
+                RESTORE: { target: 'connected', actions: report('connected') },
               },
             },
           },

@@ -13,7 +13,7 @@ import { millis, seconds } from '../../engine/time.ts';
 import { isSegment } from '../cluster/cluster.ts';
 import type { QueryReply } from '../messages/messages.ts';
 import type { CrashMessage, SimulatedFault } from '../messages/messages-faults.ts';
-import { EMPTY_REPLY, replyWithDisconnect } from '../messages/reply.ts';
+import { EMPTY_REPLY, replyWithDisconnect, replyWithResult } from '../messages/reply.ts';
 import { engineHasRule } from '../settings/engine-version.ts';
 import { hostIds, hostOfSegment, type SegmentId } from '../volume/topology.ts';
 import type { Server, SystemStatementOf } from './server.ts';
@@ -77,19 +77,16 @@ export function executeSimulateQuery(
     'disk-failure': `requests to ${targetsText} are blocked`,
     'disk-congestion': `requests to ${targetsText} take ${fromMs} to ${toMs} ms longer`,
   }[requested.is];
-  const reply: QueryReply =
-    ppm === 0
-      ? {
-          ...EMPTY_REPLY,
-          session,
-          result: messageResult('No fault was injected, because the failure rate is 0%.'),
-        }
-      : {
-          ...EMPTY_REPLY,
-          session,
-          result: messageResult(`For ${durationS} s, ${effectText}.`),
-          fault,
-        };
+  if (ppm === 0)
+    return ok([
+      replyWithResult(
+        session,
+        messageResult('No fault was injected, because the failure rate is 0%.'),
+      ),
+    ]);
+
+  const result = messageResult(`For ${durationS} s, ${effectText}.`);
+  const reply: QueryReply = { ...EMPTY_REPLY, session, result, fault };
   return ok([send(clientOfSession(session), reply)]);
 }
 

@@ -3,14 +3,14 @@
  * transaction. A running statement fails at once, and an idle client gets the error on its next
  * statement.
  */
+
 import { hasActiveStatement } from '../../database/database.ts';
 import type { SessionId } from '../../database/ids.ts';
 import { AppendLog } from '../../engine/containers/append-log.ts';
-import { disarm, type Effect, type RuleResult } from '../../engine/effect.ts';
+import { disarm, type RuleResult } from '../../engine/effect.ts';
 import { err, ok, type Result } from '../../engine/result.ts';
 import { statusQueryTimerName } from '../access/status-query.ts';
-import { replyWithDisconnect } from '../messages/reply.ts';
-import { note } from '../notes/note.ts';
+import { failureEffects, replyWithDisconnect } from '../messages/reply.ts';
 import { replicaSessionOf, updateReplicaSession } from '../replica/forwarding-session.ts';
 import { cloneReplica, type Replica } from '../replica/replica.ts';
 import { disconnectSession } from '../replica/replica-ddl.ts';
@@ -29,14 +29,8 @@ const ENGINE_TOO_OLD_ERROR =
   'This run uses an older version of the simulator, which cannot end a connection. Open a new scenario to use mysql.rds_kill.';
 
 /** Fails a session's statement because its connection was killed. */
-export const killedReply = (
-  { id: instance }: Server,
-  session: SessionId,
-  problem = KILLED_ERROR,
-): readonly Effect[] => [
-  note({ type: 'statement-failed', instance, session, problem }),
-  replyWithDisconnect(session, problem),
-];
+export const killedReply = (server: Server, session: SessionId, problem = KILLED_ERROR) =>
+  failureEffects(server, session, problem, replyWithDisconnect);
 
 /** Closes the connection `victim`. If that is the caller's own, the effects include its reply. */
 export function killConnection(

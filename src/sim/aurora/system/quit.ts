@@ -9,9 +9,12 @@ import { type Effect, type RuleResult, send } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import type { Micros } from '../../engine/time.ts';
 import { disarmForwardTimer } from '../access/forwarding.ts';
-import type { ForwardRequest } from '../messages/messages-forwarding.ts';
 import { QUIT, quitAfter } from '../messages/quit.ts';
-import { findForwardingSession, rollBackAtWriter } from '../replica/forwarding-session.ts';
+import {
+  findForwardingSession,
+  forwardRequest,
+  rollBackAtWriter,
+} from '../replica/forwarding-session.ts';
 import { cloneReplica, type Replica } from '../replica/replica.ts';
 import { cloneWriter, type Writer } from '../writer/writer.ts';
 import { onReadViewClosed, wakeSessions } from '../writer/writer-wake.ts';
@@ -60,14 +63,6 @@ function forgetReplicaSession(before: Replica, id: SessionId, atUs: Micros): Rul
   if (forwarder === undefined) return [replica, []];
   const rollback = rollBackAtWriter(replica, forwarder);
   replica.forwardingSessions = before.forwardingSessions.filter((each) => each !== forwarder);
-  const quit: ForwardRequest = {
-    type: 'FORWARD',
-    session: id,
-    epoch: replica.epoch,
-    askedUs: atUs,
-    begunUs: null,
-    wants: QUIT,
-    text: '',
-  };
+  const quit = forwardRequest(replica, id, atUs, null, QUIT);
   return [replica, [...rollback, send(replica.writer, quit)]];
 }

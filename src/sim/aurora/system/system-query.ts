@@ -2,8 +2,10 @@
  * Executes a query of the `information_schema` tables. Each expression is first compiled to a
  * function of a row, so that an unknown name is reported even if the tables are empty.
  */
+
 import type { Value } from '../../database/ids.ts';
 import { distinctBy } from '../../database/reads/order.ts';
+import { rejectionOf, rejectSql } from '../../database/refusal.ts';
 import { printOutput } from '../../database/statements/print-system-query.ts';
 import type { AggregateName } from '../../database/statements/select.ts';
 import type { QueryResult } from '../../database/statements/statement.ts';
@@ -48,9 +50,6 @@ interface Output {
   readonly of?: AggregateName | undefined;
 }
 
-/** An error in the user's query. It is thrown at any depth and caught in `executeSystemQuery`. */
-class QueryError extends Error {}
-
 export function executeSystemQuery(
   query: SystemQuery,
   context: SystemQueryContext,
@@ -58,8 +57,7 @@ export function executeSystemQuery(
   try {
     return ok({ kind: 'rows', ...runQuery(query, context) });
   } catch (error) {
-    if (error instanceof QueryError) return err(error.message);
-    throw error;
+    return err(rejectionOf(error));
   }
 }
 
@@ -115,7 +113,7 @@ const compileOutputs = (
 ): readonly Output[] =>
   columns.flatMap((output): readonly Output[] => {
     if ('all' in output) {
-      if (scope.length === 0) throw new QueryError('* needs a table: add a FROM clause.');
+      if (scope.length === 0) rejectSql('* needs a table: add a FROM clause.');
       return scope.map(({ name }, index) => ({ title: name, evaluate: columnAt(index) }));
     }
     const { value, of, as } = output;
@@ -126,7 +124,7 @@ const compileOutputs = (
 /** Returns the output that an ORDER BY item refers to by position or by title, if any. */
 function findOrderedOutput(by: SystemExpr, outputs: readonly Output[]): Output | undefined {
   if (typeof by === 'number' && outputs[by - 1] === undefined)
-    throw new QueryError(`ORDER BY ${by} does not refer to a column in the SELECT list.`);
+    rejectSql(`ORDER BY ${by} does not refer to a column in the SELECT list.`);
   if (typeof by === 'number') return outputs[by - 1];
   if (typeof by !== 'object' || by?.is !== 'column' || by.table !== undefined) return undefined;
   return outputs.find(({ title }) => isSameName(title, by.name));
@@ -137,7 +135,7 @@ function aggregate({ title, of, evaluate }: Output, rows: readonly Row[]): Value
   const sum = values.reduce<number>((total, value) => total + toNumber(value), 0);
   switch (of) {
     case undefined:
-      throw new QueryError(
+      return rejectSql(
         `Cannot select ${title} together with an aggregate: select one or the other.`,
       );
     case 'count':
@@ -157,13 +155,13 @@ function compile(expr: SystemExpr, scope: Scope, context: SystemQueryContext): E
       return columnAt(findColumn(expr, scope));
     case 'variable': {
       const value = context.variable(expr);
-      if (!value.ok) throw new QueryError(value.problem);
+      if (!value.ok) rejectSql(value.problem);
       return () => value.value;
     }
     case 'subquery': {
       const { columns, rows } = runQuery(expr.query, context);
       if (columns.length > 1 || rows.length > 1)
-        throw new QueryError('A subquery must return one column and at most one row.');
+        rejectSql('A subquery must return one column and at most one row.');
       return () => rows[0]?.[0] ?? null;
     }
     case 'call': {
@@ -189,11 +187,11 @@ function findColumn(
   const [match, another] = scope.filter(
     (each) => isSameName(each.name, name) && isSameName(each.table, table ?? each.table),
   );
-  if (another) throw new QueryError(`Column ${name} is ambiguous: prefix it with its table.`);
+  if (another) rejectSql(`Column ${name} is ambiguous: prefix it with its table.`);
   if (match) return scope.indexOf(match);
-  if (scope.length === 0) throw new QueryError('A column needs a table: add a FROM clause.');
+  if (scope.length === 0) rejectSql('A column needs a table: add a FROM clause.');
   const available = scope.map((each) => each.name).join(', ');
-  throw new QueryError(
+  return rejectSql(
     `Column ${table ? `${table}.` : ''}${name} is not simulated here. Available columns: ${available}.`,
   );
 }

@@ -8,6 +8,7 @@
  * `ALTER SYSTEM SIMULATE`. `system-query.ts` runs queries of the tables in `system-tables.ts`, and
  * `kill.ts` and `quit.ts` close connections.
  */
+
 import {
   hasActiveStatement,
   openSession,
@@ -25,9 +26,8 @@ import type { Delivery, Effect, RuleResult } from '../../engine/effect.ts';
 import { err, ok, type Result } from '../../engine/result.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { QueryMessage } from '../messages/messages.ts';
-import { replyWithResult } from '../messages/reply.ts';
+import { failureEffects, resultEffects } from '../messages/reply.ts';
 import { note } from '../notes/note.ts';
-import { rejectStatement } from '../replica/forwarding-session.ts';
 import { engineHasRule } from '../settings/engine-version.ts';
 import type { Writer } from '../writer/writer.ts';
 import { startStatement } from '../writer/writer-sessions.ts';
@@ -66,10 +66,7 @@ export function onSystemStatement(
   const pending = findPendingStatusQuery(server, query.message);
   return [
     pending ? removeStatusQuery(server, pending) : server,
-    [
-      startNote,
-      ...(effects.ok ? effects.value : rejectStatement(server, session, effects.problem)),
-    ],
+    [startNote, ...(effects.ok ? effects.value : failureEffects(server, session, effects.problem))],
   ];
 }
 
@@ -100,19 +97,11 @@ function withStatementTime(server: Server, id: SessionId, statementUs: Micros): 
 
 function executeKill(server: Server, victim: SessionId, caller: SessionId): RuleResult<Server> {
   const killed = killConnection(server, victim, caller);
-  if (!killed.ok) return [server, rejectStatement(server, caller, killed.problem)];
+  if (!killed.ok) return [server, failureEffects(server, caller, killed.problem)];
   if (victim === caller) return killed.value;
   const [next, effects] = killed.value;
   const result = messageResult(`Connection ${victim} ended.`);
   return [next, [...effects, ...resultEffects(server, caller, result)]];
-}
-
-function resultEffects(server: Server, session: SessionId, result: QueryResult): readonly Effect[] {
-  const rows = result.kind === 'rows' ? result.rows.length : 0;
-  return [
-    note({ type: 'replied', instance: server.id, session, rows }),
-    replyWithResult(session, result),
-  ];
 }
 
 function acceptConnection(server: Server, query: QueryMessage): Server | null {

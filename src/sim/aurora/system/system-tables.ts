@@ -1,4 +1,5 @@
 /** The rows of the `information_schema` tables, with only the columns that are simulated. */
+
 import type { Value } from '../../database/ids.ts';
 import { matchesLike } from '../../database/reads/like.ts';
 import { clientOfSession } from '../../database/statements/connections.ts';
@@ -15,7 +16,7 @@ import { isSameName } from '../../database/statements/table.ts';
 import type { Delivery } from '../../engine/effect.ts';
 import { seconds } from '../../engine/time.ts';
 import type { QueryMessage } from '../messages/messages.ts';
-import { historyListLength } from '../writer/history-list.ts';
+import { historyListLength } from '../writer/min-read-point.ts';
 import { type Connection, listConnections } from './connections.ts';
 import type { Server } from './server.ts';
 import { replicaHostStatusTable } from './status.ts';

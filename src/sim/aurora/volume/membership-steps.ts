@@ -33,15 +33,19 @@ export const reserveMemberName = (membership: Membership): Membership => ({
   named: membership.named + 1,
 });
 
-function updateSlot(
-  membership: Membership,
+const inNextEpoch = (membership: Membership, changes: Partial<Membership>): Membership => ({
+  ...membership,
+  epoch: membership.epoch + 1,
+  ...changes,
+});
+
+const updateSlot = (
+  { places }: Membership,
   slot: Slot,
-  change: (assignment: SlotAssignment) => SlotAssignment,
-): readonly SlotAssignment[] {
-  return membership.places.map((assignment) =>
-    assignment.slot === slot ? change(assignment) : assignment,
-  );
-}
+  change: (assignment: SlotAssignment) => Partial<SlotAssignment>,
+): Pick<Membership, 'places'> => ({
+  places: places.map((each) => (each.slot === slot ? { ...each, ...change(each) } : each)),
+});
 
 /**
  * Adds a replacement segment to a slot. Until the change ends, a write needs a quorum in both the
@@ -54,11 +58,10 @@ export function beginReplacement(
   reason: ReplaceReason,
 ): Membership {
   const replacement: Replacement = { segment, reason, joinedAt: null, hydrated: false };
-  return {
-    ...membership,
-    epoch: membership.epoch + 1,
-    places: updateSlot(membership, slot, (assignment) => ({ ...assignment, replacement })),
-  };
+  return inNextEpoch(
+    membership,
+    updateSlot(membership, slot, () => ({ replacement })),
+  );
 }
 
 /**
@@ -72,53 +75,39 @@ export function setHydrationProgress(
 ): Membership {
   return {
     ...membership,
-    places: updateSlot(membership, slot, (assignment) =>
-      assignment.replacement === null
-        ? assignment
-        : { ...assignment, replacement: { ...assignment.replacement, ...progress } },
-    ),
+    ...updateSlot(membership, slot, ({ replacement }) => ({
+      replacement: replacement && { ...replacement, ...progress },
+    })),
   };
 }
 
 /**
  * Completes a replacement: the new segment takes the slot, and the old segment leaves the group.
  */
-export const completeReplacement = (membership: Membership, slot: Slot): Membership => ({
-  ...membership,
-  epoch: membership.epoch + 1,
-  places: updateSlot(membership, slot, (assignment) => ({
-    ...assignment,
-    member: assignment.replacement?.segment ?? assignment.member,
-    replacement: null,
-  })),
-});
+export const completeReplacement = (membership: Membership, slot: Slot): Membership =>
+  inNextEpoch(
+    membership,
+    updateSlot(membership, slot, ({ member, replacement }) => ({
+      member: replacement?.segment ?? member,
+      replacement: null,
+    })),
+  );
 
 /** Cancels a replacement: the old segment keeps the slot. */
-export const cancelReplacement = (membership: Membership, slot: Slot): Membership => ({
-  ...membership,
-  epoch: membership.epoch + 1,
-  places: updateSlot(membership, slot, (assignment) => ({ ...assignment, replacement: null })),
-});
+export const cancelReplacement = (membership: Membership, slot: Slot): Membership =>
+  inNextEpoch(
+    membership,
+    updateSlot(membership, slot, () => ({ replacement: null })),
+  );
 
 /** Starts a change of quorum model. Until the change ends, writes must satisfy both models. */
-export const beginQuorumChange = (membership: Membership, towards: QuorumChange): Membership => ({
-  ...membership,
-  epoch: membership.epoch + 1,
-  towards,
-});
+export const beginQuorumChange = (membership: Membership, towards: QuorumChange): Membership =>
+  inNextEpoch(membership, { towards });
 
 /** Switches to the pending quorum model. */
-export const completeQuorumChange = (membership: Membership): Membership => ({
-  ...membership,
-  epoch: membership.epoch + 1,
-  model: membership.towards?.model ?? membership.model,
-  away: membership.towards?.away ?? membership.away,
-  towards: null,
-});
+export const completeQuorumChange = (membership: Membership): Membership =>
+  inNextEpoch(membership, { ...membership.towards, towards: null });
 
 /** Discards the pending quorum model and keeps the current one. */
-export const cancelQuorumChange = (membership: Membership): Membership => ({
-  ...membership,
-  epoch: membership.epoch + 1,
-  towards: null,
-});
+export const cancelQuorumChange = (membership: Membership): Membership =>
+  inNextEpoch(membership, { towards: null });

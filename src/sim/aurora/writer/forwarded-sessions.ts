@@ -9,7 +9,7 @@ import type { Micros } from '../../engine/time.ts';
 import { armForwardTimer, disarmForwardTimer, upsertById } from '../access/forwarding.ts';
 import type { QueryReply } from '../messages/messages.ts';
 import type { ForwardResponse } from '../messages/messages-forwarding.ts';
-import type { ForwardedSession } from './forwarded-state.ts';
+import type { ForwardedSession } from './writer.ts';
 import { cloneWriter, type Writer } from './writer.ts';
 export type ForwardResult = ForwardResponse['answer'];
 

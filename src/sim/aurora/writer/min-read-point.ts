@@ -1,5 +1,6 @@
 import type { Lsn } from '../../database/ids.ts';
 import { oldestReadPoint } from '../../database/purge.ts';
+import { pruneCommitHistory } from '../../database/reads/commit-history.ts';
 import { hasMutation } from '../settings/mutations.ts';
 import type { Writer } from './writer.ts';
 
@@ -15,3 +16,10 @@ export function minReadPoint(writer: Writer): Lsn {
   for (const { readPoint } of writer.reads) lowest = Math.min(lowest, readPoint);
   return lowest;
 }
+
+/**
+ * Returns the number of committed transactions whose undo cannot be purged yet, because a read view
+ * on some instance may need it.
+ */
+export const historyListLength = (writer: Writer): number =>
+  pruneCommitHistory(writer.db.history, minReadPoint(writer)).commits;

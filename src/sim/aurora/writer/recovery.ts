@@ -86,8 +86,13 @@ export const hasReadQuorum = (
     responses.some(({ segment }) => segment === member),
   );
 
-/** True if the members that satisfy `predicate` form a write quorum of the group. */
-export const isWriteQuorum = (
-  { quorum }: WriterGroup,
-  predicate: (member: number) => boolean,
-): boolean => satisfiesQuorum(quorum, predicate);
+export function everyGroupSatisfies(
+  { groups }: Writer,
+  polls: Vector<GroupRecoveryPoll>,
+  predicate: (group: WriterGroup, poll: GroupRecoveryPoll) => boolean,
+): boolean {
+  return polls.every((each, id) => {
+    const group = groups.at(id);
+    return group === undefined || predicate(group, each);
+  });
+}

@@ -1,5 +1,6 @@
 import type { Lsn } from '../../database/ids.ts';
-import { type Delivery, type Effect, type RuleResult, send } from '../../engine/effect.ts';
+import type { ActorId } from '../../engine/effect.ts';
+import { type Delivery, type RuleResult, send } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import type { Micros } from '../../engine/time.ts';
 import type {
@@ -88,23 +89,19 @@ function resendMissedParts(
     held: link.attached,
   };
   const next = cloneWriter(writer);
-  next.replicas = writer.replicas.map((each) =>
-    each === link ? reattachLink(link, volume.vdl) : each,
+  // The replica keeps its read point if it stayed attached, and otherwise starts at the VDL.
+  const reattached = attachedLink(
+    link.id,
+    link.attached ? link.readPoint : volume.vdl,
+    link.sequence,
   );
-  const effects: Effect[] = [send(link.id, resumed)];
-  return [next, effects];
+  next.replicas = writer.replicas.map((each) => (each === link ? reattached : each));
+  return [next, [send(link.id, resumed)]];
 }
 
-/**
- * Returns the link for a replica that has resumed. The replica keeps its read point if it stayed
- * attached, and otherwise starts at the VDL.
- */
-const reattachLink = (
-  { id, readPoint, sequence, attached }: ReplicaLink,
-  vdl: Lsn,
-): ReplicaLink => ({
+export const attachedLink = (id: ActorId, readPoint: Lsn, sequence: number): ReplicaLink => ({
   id,
-  readPoint: attached ? readPoint : vdl,
+  readPoint,
   sequence,
   silentSinceUs: null,
   attached: true,

@@ -1,4 +1,5 @@
 import type { Lsn } from '../../database/ids.ts';
+import type { WaitingCommit } from '../../database/session.ts';
 import { clientOfSession } from '../../database/statements/connections.ts';
 import { AppendLog } from '../../engine/containers/append-log.ts';
 import type { Vector } from '../../engine/containers/vector.ts';
@@ -26,7 +27,6 @@ import {
   cloneWriter,
   cloneWriterGroup,
   incrementCounter,
-  type WaitingCommit,
   type Writer,
   type WriterGroup,
 } from './writer.ts';

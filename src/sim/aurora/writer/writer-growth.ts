@@ -1,4 +1,4 @@
-import { onVolumeGrown } from '../../database/writes/volume-growth.ts';
+import { onVolumeGrown } from '../../database/writes/page-allocator.ts';
 import { Vector } from '../../engine/containers/vector.ts';
 import {
   arm,
@@ -45,7 +45,7 @@ function growthRequestEffects(writer: Writer): readonly Effect[] {
   return [requestGeometry(writer, true), arm('grow', GROWTH_RETRY_US, signal('ASK_AGAIN_TO_GROW'))];
 }
 
-function requestGeometry({ groups }: Writer, full: boolean): Effect {
+export function requestGeometry({ groups }: Writer, full: boolean): Effect {
   const request: GeometryRequest = { type: 'ASK_GEOMETRY', groups: groups.length, full };
   return send(CONTROL_PLANE_ID, request);
 }

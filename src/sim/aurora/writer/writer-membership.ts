@@ -1,18 +1,17 @@
-import { type Delivery, type Effect, type RuleResult, send } from '../../engine/effect.ts';
+import type { Delivery, Effect, RuleResult } from '../../engine/effect.ts';
 import {
   applyMembershipUpdate,
   isNewerMembershipOrGeometry,
   requestMembershipIfStale,
 } from '../access/group-routing.ts';
 import type { StaleEpochRefusal } from '../messages/messages.ts';
-import type { GeometryRequest } from '../messages/messages-growth.ts';
 import type { MembershipMessage } from '../messages/messages-membership.ts';
 import { note } from '../notes/note.ts';
 import { writeQuorumByIndex } from '../volume/membership.ts';
 import { remapGroupPoints } from '../volume/points.ts';
-import { CONTROL_PLANE_ID } from '../volume/topology.ts';
 import { cloneWriter, cloneWriterGroup, type Writer, type WriterGroup } from './writer.ts';
 import { advanceDurability } from './writer-acks.ts';
+import { requestGeometry } from './writer-growth.ts';
 import { requeueRecords } from './writer-issue.ts';
 import { sendConsistencyPoints } from './writer-points.ts';
 
@@ -28,9 +27,8 @@ export function adoptMembership(
   writer: Writer,
   { message, atUs }: Delivery<MembershipMessage>,
 ): RuleResult<Writer> {
-  const group = writer.groups.at(message.membership.group);
-  if (group === undefined || message.volume > writer.epoch) return [writer, []];
-  if (!isNewerMembershipOrGeometry(group, message)) return [writer, []];
+  const group = findOutdatedGroup(writer, message);
+  if (group === undefined) return [writer, []];
   const effects: Effect[] = [];
   const { membership } = message;
   if (membership.epoch > group.epochs.membership)
@@ -61,6 +59,13 @@ export function adoptMembership(
   return [next, effects];
 }
 
+function findOutdatedGroup({ groups, epoch }: Writer, message: MembershipMessage) {
+  const group = groups.at(message.membership.group);
+  return group && message.volume <= epoch && isNewerMembershipOrGeometry(group, message)
+    ? group
+    : undefined;
+}
+
 function applyMembership(
   { id, settings }: Writer,
   group: WriterGroup,
@@ -86,13 +91,8 @@ export function adoptMembershipInRecovery(
   writer: Writer,
   { message }: Delivery<MembershipMessage>,
 ): RuleResult<Writer> {
-  const group = writer.groups.at(message.membership.group);
-  if (
-    group === undefined ||
-    message.volume > writer.epoch ||
-    !isNewerMembershipOrGeometry(group, message)
-  )
-    return [writer, []];
+  const group = findOutdatedGroup(writer, message);
+  if (group === undefined) return [writer, []];
   const next = cloneWriter(writer);
   next.groups = writer.groups.with(group.id, applyMembership(writer, group, message));
   return [next, []];
@@ -112,10 +112,5 @@ export function onWriteRefused(
   if (message.epochs.geometry <= group.epochs.geometry) return [writer, requests];
   // A newer geometry may include groups that this writer lacks, and only the control plane has the
   // full list.
-  const geometryRequest: GeometryRequest = {
-    type: 'ASK_GEOMETRY',
-    groups: writer.groups.length,
-    full: false,
-  };
-  return [writer, [...requests, send(CONTROL_PLANE_ID, geometryRequest)]];
+  return [writer, [...requests, requestGeometry(writer, false)]];
 }

@@ -16,7 +16,6 @@ import {
 } from '../access/page-fetch.ts';
 import type { ReadPageResponse, ReadRefusedMessage } from '../messages/messages.ts';
 import { engineHasRule } from '../settings/engine-version.ts';
-import { INITIAL_EPOCHS } from '../volume/epochs.ts';
 import { isFullSegment } from '../volume/membership.ts';
 import type { SegmentId } from '../volume/topology.ts';
 import { cloneWriter, cloneWriterGroup, incrementCounter, type Writer } from './writer.ts';
@@ -67,13 +66,10 @@ function startPageRead(
   atUs: Micros,
   effects: Effect[],
 ): void {
-  const epochs = writer.groups.at(read.group)?.epochs ?? INITIAL_EPOCHS;
-  const fencing = { epochs, ranges: writer.ranges };
-  const sent = sendPageRead(writer.id, read, eligibleSegments(writer, read), atUs, fencing);
-  effects.push(...sent.effects);
+  const attempts = sendPageRead(writer, read, eligibleSegments(writer, read), atUs, effects);
   // Only `attempts` changes. The fields are listed instead of spread because this is a hot path.
   const { request, page, group, readPoint, tail, sinceUs, sessions } = read;
-  const { attempts } = sent;
+
   replaceRead(writer, { request, page, group, readPoint, tail, attempts, sinceUs, sessions });
 }
 

@@ -17,11 +17,11 @@ import {
   scheduleSession,
   scheduleSessionAfter,
 } from '../../database/schedule-session.ts';
-import type { SessionWait } from '../../database/session.ts';
+import type { SessionWait, WaitingCommit } from '../../database/session.ts';
 import { get } from '../../database/sorted-map.ts';
 import { FIRST_CONSOLE_SESSION } from '../../database/statements/connections.ts';
 import { isDdlStatement } from '../../database/statements/definition.ts';
-import type { StatementProgress } from '../../database/transactions/mini-transaction.ts';
+import type { ProgressOf } from '../../database/transactions/mini-transaction.ts';
 import { abortTransaction } from '../../database/transactions/outcome.ts';
 import { arm, type Delivery, type Effect, type RuleResult } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
@@ -40,15 +40,8 @@ import {
   openTransactionError,
   relayRepliesToReplicas,
 } from './forwarded-sessions.ts';
-import { historyListLength } from './history-list.ts';
-import { minReadPoint } from './min-read-point.ts';
-import {
-  cloneWriter,
-  incrementCounter,
-  maxAllocatableLsn,
-  type WaitingCommit,
-  type Writer,
-} from './writer.ts';
+import { historyListLength, minReadPoint } from './min-read-point.ts';
+import { cloneWriter, incrementCounter, maxAllocatableLsn, type Writer } from './writer.ts';
 import { commitReplyEffects } from './writer-acks.ts';
 import { evictionNotes } from './writer-cache.ts';
 import { requestVolumeGrowth } from './writer-growth.ts';
@@ -65,11 +58,6 @@ const BUSY_ERROR = 'This connection is still running an earlier statement. Try a
 
 const ABANDONED_TXN_ERROR =
   'The transaction of this session’s previous connection was rolled back. Run the statement again.';
-
-type ProgressOf<K extends StatementProgress['kind']> = Extract<
-  StatementProgress,
-  { readonly kind: K }
->;
 
 /**
  * Handles a statement sent by a client. Rejects it if the session has a forwarded statement or

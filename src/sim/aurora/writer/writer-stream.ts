@@ -21,7 +21,7 @@ import { note } from '../notes/note.ts';
 import { engineHasRule } from '../settings/engine-version.ts';
 import type { LogRecord } from '../volume/record.ts';
 import { compareInstanceIds } from '../volume/topology.ts';
-import { retainStreamMessage, tryResumeStream } from './stream-resume.ts';
+import { attachedLink, retainStreamMessage, tryResumeStream } from './stream-resume.ts';
 import { cloneWriter, type ReplicaLink, type Writer } from './writer.ts';
 import { onReadViewClosed } from './writer-wake.ts';
 
@@ -174,10 +174,9 @@ export function probeReplicas(
     silentSinceUs === null ? waiting : atUs - silentSinceUs >= FEEDBACK_TIMEOUT_US,
   );
   if (isSilent) {
-    const [after, effects] = sendStreamMessage(next, replicas, atUs);
-    const allEffects: Effect[] = [...effects];
-    onReadViewClosed(next, allEffects);
-    return [after, allEffects];
+    const effects = [...sendStreamMessage(next, replicas, atUs)[1]];
+    onReadViewClosed(next, effects);
+    return [next, effects];
   }
   next.probeArmed = true;
   return [next, [arm('probe', PROBE_INTERVAL_US, signal('PROBE'))]];
@@ -253,13 +252,7 @@ function attachAtVdl(
   { message }: Delivery<ReplicaAttachRequest>,
 ): RuleResult<Writer> {
   const { volume, groups, vdlAtUs, sequence, db, outbox, epoch, ranges } = writer;
-  const link: ReplicaLink = {
-    id: message.replica,
-    readPoint: volume.vdl,
-    sequence,
-    silentSinceUs: null,
-    attached: true,
-  };
+  const link = attachedLink(message.replica, volume.vdl, sequence);
   const firstUnsentLsn = outbox[0]?.lsn ?? Number.MAX_SAFE_INTEGER;
   const sent = volume.pending.slice(0).filter(({ lsn }) => lsn < firstUnsentLsn);
   const includesDurable = engineHasRule(

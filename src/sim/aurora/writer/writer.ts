@@ -11,8 +11,8 @@
  */
 
 import type { Database } from '../../database/database.ts';
-import type { Lsn, SessionId, TxnId } from '../../database/ids.ts';
-import type { QueryResult } from '../../database/statements/statement.ts';
+import type { Lsn, SessionId } from '../../database/ids.ts';
+import type { WaitingCommit } from '../../database/session.ts';
 import { AppendLog } from '../../engine/containers/append-log.ts';
 import { EMPTY, mapped } from '../../engine/containers/arrays.ts';
 import type { Vector } from '../../engine/containers/vector.ts';
@@ -25,6 +25,7 @@ import type { ReplicaStatusQuery } from '../access/status-query.ts';
 import { ZERO_CPU_USAGE } from '../access/vcpus.ts';
 import type { CpuReport, CpuUsage } from '../messages/cpu-usage.ts';
 import type { RedoStreamMessage } from '../messages/messages.ts';
+import type { ForwardResponse } from '../messages/messages-forwarding.ts';
 import { engineHasRule } from '../settings/engine-version.ts';
 import type { InstanceSettings } from '../settings/instance-settings.ts';
 import type { TruncationRange } from '../volume/epochs.ts';
@@ -38,7 +39,6 @@ import {
 import type { Quorum } from '../volume/quorum.ts';
 import type { GroupId, LogRecord } from '../volume/record.ts';
 import type { SegmentId } from '../volume/topology.ts';
-import type { ForwardedSession } from './forwarded-state.ts';
 import type { WriterPatchState } from './patch-state.ts';
 import type { RecoveryState } from './recovery-state.ts';
 
@@ -85,21 +85,6 @@ export interface WriterGroup extends GroupRouting {
   readonly expectedScl: Lsn;
 }
 
-/**
- * A commit that is waiting for the VDL to reach its LSN before the client gets a reply (SIGMOD'17
- * §4.2.2).
- */
-export interface WaitingCommit {
-  readonly lsn: Lsn;
-  readonly txn: TxnId;
-  /** Null for a transaction of raw redo records, which has no connection. */
-  readonly session: SessionId | null;
-  readonly sinceUs: Micros;
-  readonly result: QueryResult | null;
-  /** See `QueryReply.endsTransaction`. */
-  readonly endsTransaction?: boolean;
-}
-
 /** The writer's state for one replica that receives the redo stream. */
 export interface ReplicaLink {
   readonly id: ActorId;
@@ -129,6 +114,18 @@ export interface ReplicaLink {
         readonly atUs: Micros;
       }
     | undefined;
+}
+
+/**
+ * The last request that a replica forwarded for a session. The writer keeps it so that a retried
+ * request is not executed twice.
+ */
+export interface ForwardedSession {
+  readonly id: SessionId;
+  readonly replica: ActorId;
+  readonly requestedUs: Micros;
+  readonly startedUs: Micros | null;
+  readonly response: ForwardResponse['answer'];
 }
 
 export interface WriterCounters {

@@ -9,21 +9,17 @@ import { canSeekKey } from '../exact/keys.ts';
 import type { Key, Row, SessionId } from '../ids.ts';
 import { CATALOG_PAGE } from '../pages/layout.ts';
 import { catalogBodyOf } from '../pages/page.ts';
-import { type GetPage, pageMiss } from '../reads/read-view.ts';
-import {
-  type Lookup,
-  type Session,
-  type StatementPhase,
-  sessionWith,
-  type Violation,
-} from '../session.ts';
+import type { GetPage } from '../reads/read-view.ts';
+import { rangeOfKey } from '../reads/tree.ts';
+import type { PhaseOf } from '../session.ts';
+import { type Lookup, type Session, sessionWith, type Violation } from '../session.ts';
 import { primaryKeyOf, type Table } from '../statements/table.ts';
 import { waitForRowLock } from '../transactions/deadlock.ts';
 import { waitForEarlierCommits } from '../transactions/durability-wait.ts';
 import { requestLock } from '../transactions/lock-ledger.ts';
 import { findRowLockConflict } from '../transactions/locks.ts';
 import { enterPhase, pageMissStep, type StatementStep } from '../transactions/mini-transaction.ts';
-import { failStatement } from '../transactions/outcome.ts';
+import { failStatement, interruptStep } from '../transactions/outcome.ts';
 import { readForLookup } from '../transactions/scanned-rows.ts';
 import {
   findFailedCheck,
@@ -67,7 +63,7 @@ export function lookUp(
       kind: 'lookup',
       name,
       found: [],
-      rest: { from: key, fromOpen: false, to: key, toOpen: false, next: null },
+      rest: rangeOfKey(key),
       nextPhase: session.work?.phase ?? { kind: 'start' },
     })
   );
@@ -89,7 +85,7 @@ export function checkRow(
   const { checks } = sessionOf(db, id);
   if (!db.hasConstraints || checks === 'none') return { kind: 'verdict', db };
   const page = getPage(CATALOG_PAGE);
-  if (page === undefined) return pageMissStep(db, pageMiss(CATALOG_PAGE));
+  if (page === undefined) return pageMissStep(db, CATALOG_PAGE);
   const tables = listTables(catalogBodyOf(page));
   const table = tables.find((each) => each.root === root);
   if (!table) return { kind: 'verdict', db };
@@ -135,13 +131,12 @@ function runLookups(
 export function scanForLookup(
   db: Database,
   session: Session,
-  phase: Extract<StatementPhase, { readonly kind: 'lookup' }>,
+  phase: PhaseOf<'lookup'>,
   getPage: GetPage,
 ): StatementStep {
   const { table, name, except } = phase;
   const leaf = readForLookup(db, session, table, phase.rest, getPage);
-  if (leaf.kind === 'miss') return pageMissStep(db, leaf);
-  if (leaf.kind === 'corruption') return failStatement(db, session, leaf.problem);
+  if (leaf.kind !== 'rows') return interruptStep(db, session.id, leaf);
   // A rollback after a crash has a negative session ID. It holds its rows, but not their entries.
   for (const { key } of leaf.rows) {
     const wait = findRowLockConflict(db, session.id, table, key, true);

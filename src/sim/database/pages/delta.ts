@@ -1,3 +1,4 @@
+import { appended } from '../../engine/containers/arrays.ts';
 import { isKeyBefore, type Key, type Lsn, type PageNo, type Row, type TxnId } from '../ids.ts';
 import { padRowToSchema } from '../statements/pad-row.ts';
 import type { TableSchema } from '../statements/schema.ts';
@@ -117,13 +118,20 @@ function applyToBody(body: PageBody, lsn: Lsn, delta: PageDelta): PageBody {
   switch (delta.kind) {
     case 'put-row':
       return leafBody(upsertRow(rowsOf(body), delta.row), schemaOf(body));
-    case 'append-undo':
-      return appendUndoEntry(
-        delta.newPage ? extendUndoChain(asUndoBody(body)) : asUndoBody(body),
-        delta.entry,
+    case 'append-undo': {
+      const { entries, ends, overflow } = delta.newPage
+        ? extendUndoChain(asUndoBody(body))
+        : asUndoBody(body);
+      return undoBody(appended(entries, delta.entry), ends, overflow);
+    }
+    case 'end': {
+      const { entries, ends, overflow } = asUndoBody(body);
+      return undoBody(
+        entries,
+        appended(ends, { txn: delta.txn, lsn, outcome: delta.outcome }),
+        overflow,
       );
-    case 'end':
-      return appendEndMark(asUndoBody(body), { txn: delta.txn, lsn, outcome: delta.outcome });
+    }
     case 'format-leaf':
       return leafBody(delta.rows, delta.schema);
     case 'upgrade-leaf':
@@ -179,16 +187,6 @@ function upsertRow(rows: readonly Row[], row: Row): readonly Row[] {
   return rows.toSpliced(index, rows[index]?.key === row.key ? 1 : 0, row);
 }
 
-// `toSpliced` allocates an array of exactly the required length, whereas `push` reserves 50% spare
-// capacity.
-function appendUndoEntry({ entries, ends, overflow }: UndoBody, entry: UndoEntry): UndoBody {
-  return undoBody(entries.toSpliced(entries.length, 0, entry), ends, overflow);
-}
-
-function appendEndMark({ entries, ends, overflow }: UndoBody, mark: TxnEndMark): UndoBody {
-  return undoBody(entries, ends.toSpliced(ends.length, 0, mark), overflow);
-}
-
 const undoBody = (
   entries: UndoBody['entries'],
   ends: UndoBody['ends'],
@@ -213,4 +211,12 @@ function insertChild(body: PageBody, child: ChildPointer): PageBody {
     child.from !== null && (each.from === null || isKeyBefore(each.from, child.from));
   const index = children.filter(comesBefore).length;
   return { kind: 'branch', level, children: children.toSpliced(index, 0, child) };
+}
+
+/** Applies those of the records that are for this page and newer than it, in their order. */
+export function applyNewerRecords(page: Page, records: readonly RecordWithLsn[]): Page {
+  let image = page;
+  for (const { page: no, lsn, delta } of records)
+    if (no === page.no && lsn > image.lsn) image = applyDelta(image, no, lsn, delta);
+  return image;
 }

@@ -1,5 +1,5 @@
 import type { Lsn, PageNo } from '../ids.ts';
-import { forEachEntry, get, put, remove, type SortedMap } from '../sorted-map.ts';
+import { forEachEntry, get, put, remove, type SortedMap, valuesOf } from '../sorted-map.ts';
 import type { Page } from './page.ts';
 
 interface CacheEntry {
@@ -128,10 +128,5 @@ export function mapCachedPages(
 }
 
 /** Returns all cached pages, sorted by page number. */
-export function cachedPages(cache: PageCache): readonly Page[] {
-  const pages: Page[] = [];
-  forEachEntry(cache.pages, (_, { page }) => {
-    pages.push(page);
-  });
-  return pages;
-}
+export const cachedPages = (cache: PageCache): readonly Page[] =>
+  valuesOf(cache.pages).map(({ page }) => page);

@@ -2,6 +2,7 @@ import { isKeyBefore, type Key } from '../ids.ts';
 import type { ComparisonOperator, WhereCondition } from '../statements/select.ts';
 import { isSameName, type Table } from '../statements/table.ts';
 import type { KeyRange } from './tree.ts';
+import { rangeOfKey } from './tree.ts';
 
 /** A comparison that limits the range of a key. Every operator except `!=` does so. */
 export interface KeyBound {
@@ -9,7 +10,7 @@ export interface KeyBound {
   readonly value: Key;
 }
 
-const FULL_RANGE: KeyRange = { from: null, fromOpen: false, to: null, toOpen: false, next: null };
+const FULL_RANGE = rangeOfKey(null);
 
 /** Returns the key range that satisfies all bounds. The range may be empty. */
 export function rangeFromBounds(bounds: readonly KeyBound[]): KeyRange {

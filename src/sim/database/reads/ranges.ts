@@ -18,12 +18,11 @@ export const isKeyBound = (key: number, check: RowFilter): check is RowFilter & 
  * Returns the key ranges that can contain matching rows, as a linked list in ascending order, or
  * null if there are none.
  */
-export function scanRangeFor(key: number, checks: readonly RowFilter[]): KeyRange | null {
-  return disjointRangesFor(key, checks).reduceRight<KeyRange | null>(
-    (next, range) => ({ ...range, next }),
-    null,
-  );
-}
+export const scanRangeFor = (key: number, checks: readonly RowFilter[]): KeyRange | null =>
+  linkRanges(disjointRangesFor(key, checks));
+
+export const linkRanges = (ranges: readonly KeyRange[]): KeyRange | null =>
+  ranges.reduceRight<KeyRange | null>((next, range) => ({ ...range, next }), null);
 
 /**
  * Returns sorted, non-overlapping key ranges for the filters. If there is no OR filter, the result

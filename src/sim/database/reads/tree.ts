@@ -92,6 +92,15 @@ export interface KeyRange {
   readonly next: KeyRange | null;
 }
 
+/** Returns the range of one key, or of all keys if `key` is null. */
+export const rangeOfKey = (key: Key | null): KeyRange => ({
+  from: key,
+  fromOpen: false,
+  to: key,
+  toOpen: false,
+  next: null,
+});
+
 /** Returns the part of the range above `key`. */
 export const rangeAfterKey = ({ to, toOpen, next }: KeyRange, key: Key): KeyRange => ({
   from: key,

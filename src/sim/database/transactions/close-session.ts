@@ -1,5 +1,6 @@
 import { type Database, databaseWith, sessionOf, withSession } from '../database.ts';
 import type { SessionId } from '../ids.ts';
+import type { Session } from '../session.ts';
 import { type ActiveStatement, type StatementPhase, sessionWith } from '../session.ts';
 import { remove } from '../sorted-map.ts';
 import { releaseLocks, wakeSession } from './locks.ts';
@@ -17,7 +18,12 @@ export function closeSession(db: Database, id: SessionId): Database {
     const unlocked = releaseLocks(next, id);
     return databaseWith(unlocked, { sessions: remove(unlocked.sessions, id) });
   }
-  const nextPhase = replyPhase('Connection closed.');
+  return closeAfterRollback(next, session, 'Connection closed.');
+}
+
+/** Starts rolling back the session's transaction, after which the session is removed. */
+export function closeAfterRollback(db: Database, session: Session, message: string): Database {
+  const nextPhase = replyPhase(message);
   const phase: StatementPhase = { kind: 'undo', to: null, endsTransaction: true, nextPhase };
   const work: ActiveStatement = {
     statement: { kind: 'rollback' },
@@ -25,5 +31,5 @@ export function closeSession(db: Database, id: SessionId): Database {
     savepoint: null,
     commit: null,
   };
-  return withSession(next, sessionWith(session, { work, closing: true }));
+  return withSession(db, sessionWith(session, { work, closing: true }));
 }

@@ -5,8 +5,9 @@ import type { DraftRecord, PageDelta, RecordKind } from '../pages/delta.ts';
 import { type TxnEndMark, type UndoEntry, undoBodyOf } from '../pages/page.ts';
 import { undoEntryAt } from '../pages/undo-chain.ts';
 import { commitLsnOf } from '../reads/commit-history.ts';
-import { type GetPage, pageMiss } from '../reads/read-view.ts';
+import type { GetPage } from '../reads/read-view.ts';
 import { descendToLeaf, findRowInLeaf } from '../reads/tree.ts';
+import type { PhaseOf } from '../session.ts';
 import {
   type Session,
   type StatementPhase,
@@ -26,23 +27,6 @@ import {
 import { onChangeUndone } from './rollback-locks.ts';
 import { updateScans } from './scanned-rows.ts';
 
-type CommitPhase = Extract<StatementPhase, { readonly kind: 'commit' }>;
-type UndoPhase = Extract<StatementPhase, { readonly kind: 'undo' }>;
-
-/**
- * Writes the commit record as its own MTR. The record is therefore a CPL, and the test VDL ≥ commit
- * LSN is exact (SIGMOD'17 §4.2.2). This step does not wait for durability; only the reply to the
- * client does.
- */
-export function runCommit(
-  db: Database,
-  session: Session,
-  phase: CommitPhase,
-  getPage: GetPage,
-): StatementStep {
-  return writeEndMark(db, session, phase.nextPhase, 'committed', getPage);
-}
-
 /**
  * Reverts the transaction's latest remaining change with a compensation record. When a full
  * rollback has no changes left, marks the transaction as rolled back.
@@ -53,7 +37,7 @@ export function runCommit(
 export function runUndo(
   db: Database,
   session: Session,
-  phase: UndoPhase,
+  phase: PhaseOf<'undo'>,
   getPage: GetPage,
 ): StatementStep {
   const { txn } = session;
@@ -68,13 +52,13 @@ export function runUndo(
 function undoEntry(
   db: Database,
   session: Session,
-  phase: UndoPhase,
+  phase: PhaseOf<'undo'>,
   txn: Transaction,
   pointer: UndoPointer,
   getPage: GetPage,
 ): StatementStep {
   const page = getPage(pointer.page);
-  if (page === undefined) return pageMissStep(db, pageMiss(pointer.page));
+  if (page === undefined) return pageMissStep(db, pointer.page);
   const found = undoEntryAt(undoBodyOf(page), pointer.slot);
   const entry = found && db.checksUndoOrder && !isOlderEntry(found, phase) ? undefined : found;
   const undone = sessionWith(
@@ -86,7 +70,7 @@ function undoEntry(
   const next = withSession(db, undone);
   if (entry === undefined) return continueStep(next);
   const path = descendToLeaf(getPage, entry.root, entry.key);
-  if (path.kind === 'miss') return pageMissStep(db, path);
+  if (path.kind === 'miss') return pageMissStep(db, path.page);
   const row = path.kind === 'path' ? findRowInLeaf(path.leaf, entry.key) : undefined;
   if (path.kind === 'corruption' || row === undefined || !isSameUndoPointer(row.undo, pointer)) {
     return continueStep(next);
@@ -109,7 +93,7 @@ function undoEntry(
  * The order can break if a writer evicts an undo page before it is durable. That writer reads back
  * a stale copy and reuses its slots, so an entry can point to itself or to a newer entry.
  */
-const isOlderEntry = ({ nth }: UndoEntry, { lastNth }: UndoPhase): boolean =>
+const isOlderEntry = ({ nth }: UndoEntry, { lastNth }: PhaseOf<'undo'>): boolean =>
   lastNth === undefined || nth < lastNth;
 
 /**
@@ -125,7 +109,11 @@ function compensatingDelta(db: Database, { before, key }: UndoEntry, { values }:
     : { kind: 'put-row', row: before };
 }
 
-function writeEndMark(
+/**
+ * Writes the record that ends a transaction as its own MTR. A commit record is therefore a CPL, and
+ * the test VDL ≥ commit LSN is exact (SIGMOD'17 §4.2.2). Only the client's reply waits for that.
+ */
+export function writeEndMark(
   db: Database,
   session: Session,
   nextPhase: StatementPhase,
@@ -137,7 +125,7 @@ function writeEndMark(
     const next = releaseLocks(db, session.id);
     return enterPhase(next, sessionOf(next, session.id), nextPhase);
   }
-  if (getPage(txn.home) === undefined) return pageMissStep(db, pageMiss(txn.home));
+  if (getPage(txn.home) === undefined) return pageMissStep(db, txn.home);
   const kind: RecordKind = outcome === 'committed' ? 'commit' : 'clr';
   const delta: PageDelta = { kind: 'end', txn: txn.id, outcome };
   const next = withSession(db, withPhase(session, nextPhase));

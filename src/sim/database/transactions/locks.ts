@@ -173,6 +173,10 @@ export function endWait(db: Database, id: SessionId): Database {
   );
 }
 
+/** Lets every session resume whose wait satisfies `isOver`. */
+export const endWaits = (db: Database, isOver: (wait?: SessionWait) => boolean): Database =>
+  db.waiting.filter((id) => isOver(sessionOf(db, id).waiting?.wait)).reduce(endWait, db);
+
 /** Clears the session's transaction and releases its locks. */
 export function releaseLocks(db: Database, id: SessionId): Database {
   const session = sessionOf(db, id);

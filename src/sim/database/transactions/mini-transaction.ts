@@ -12,7 +12,6 @@ import { cloneDatabase, type Database, sessionOf, withPhase, withSession } from 
 import type { PageNo, SessionId } from '../ids.ts';
 import type { DraftRecord } from '../pages/delta.ts';
 import { evictToFit, peekPage } from '../pages/page-cache.ts';
-import type { PageMiss } from '../reads/read-view.ts';
 import type { CommitRef, Session, SessionWait, StatementPhase } from '../session.ts';
 import type { ErrorCode, QueryResult } from '../statements/statement.ts';
 import { suspendSession } from './locks.ts';
@@ -72,6 +71,11 @@ export type StatementProgress =
       readonly commit: CommitRef | null;
     };
 
+export type ProgressOf<K extends StatementProgress['kind']> = Extract<
+  StatementProgress,
+  { readonly kind: K }
+>;
+
 /**
  * The result of one execution step: `continue` if execution can continue at once, or an outcome
  * that the caller must handle.
@@ -86,7 +90,7 @@ export const enterPhase = (db: Database, session: Session, phase: StatementPhase
   continueStep(withSession(db, withPhase(session, phase)));
 
 /** Returns a step that requests an uncached page. */
-export const pageMissStep = (db: Database, { page }: PageMiss): StatementStep => ({
+export const pageMissStep = (db: Database, page: PageNo): StatementStep => ({
   kind: 'miss',
   db,
   page,

@@ -1,11 +1,12 @@
 import { formatCount } from '../../../text/format.ts';
 import { type Database, sessionOf, withPhase, withSession } from '../database.ts';
 import type { SessionId } from '../ids.ts';
+import type { PageMiss } from '../reads/read-view.ts';
 import type { Session, StatementPhase } from '../session.ts';
 import type { ErrorCode, QueryResult } from '../statements/statement.ts';
 import { waitForEarlierCommits } from './durability-wait.ts';
 import { wakeSession } from './locks.ts';
-import { continueStep, enterPhase, type StatementStep } from './mini-transaction.ts';
+import { continueStep, enterPhase, pageMissStep, type StatementStep } from './mini-transaction.ts';
 
 /**
  * Moves a successful statement to its reply phase. In autocommit mode, the transaction commits
@@ -49,6 +50,16 @@ export function failStatement(
   };
   return enterPhase(db, session, undo);
 }
+
+/** Requests the page that a step lacks, or fails the statement with the step's error. */
+export const interruptStep = (
+  db: Database,
+  id: SessionId,
+  cause: PageMiss | { readonly problem: string },
+): StatementStep =>
+  'page' in cause
+    ? pageMissStep(db, cause.page)
+    : failStatement(db, sessionOf(db, id), cause.problem);
 
 /**
  * Makes a session roll back its whole transaction and then fail its statement with the error

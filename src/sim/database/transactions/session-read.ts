@@ -5,9 +5,10 @@ import { type Database, withPhase, withSession } from '../database.ts';
 import type { Lsn } from '../ids.ts';
 import { refusesInexact } from '../mysql-semantics.ts';
 import { type ReadState, type ReadStatement, startRead, stepRead } from '../reads/read.ts';
-import { type GetPage, pageMiss, type ReadView } from '../reads/read-view.ts';
+import type { GetPage, ReadView } from '../reads/read-view.ts';
 import { visibleTable } from '../reads/visible-table.ts';
-import { type Session, type StatementPhase, sessionWith, transactionWith } from '../session.ts';
+import type { PhaseOf } from '../session.ts';
+import { type Session, sessionWith, transactionWith } from '../session.ts';
 import type { Table } from '../statements/table.ts';
 import { continueStep, pageMissStep, type StatementStep } from './mini-transaction.ts';
 import { failStatement, finishStatement } from './outcome.ts';
@@ -51,7 +52,7 @@ export function openTable(db: Database, session: Session, table: Table): Result<
 export function runRead(
   db: Database,
   session: Session,
-  phase: Extract<StatementPhase, { readonly kind: 'read' }>,
+  phase: PhaseOf<'read'>,
   getPage: GetPage,
 ): StatementStep {
   const progress = stepRead(phase.read, getPage, readViewOf(db, session, phase.lsn));
@@ -62,10 +63,7 @@ export function runRead(
       return continueStep(withReadPhase(db, reader, phase.lsn, progress.work));
     }
     case 'miss':
-      return pageMissStep(
-        withReadPhase(db, session, phase.lsn, progress.work),
-        pageMiss(progress.page),
-      );
+      return pageMissStep(withReadPhase(db, session, phase.lsn, progress.work), progress.page);
     case 'failed':
       return failStatement(db, session, progress.problem);
     case 'done': {

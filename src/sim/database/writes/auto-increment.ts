@@ -6,11 +6,10 @@
 
 import { listTables } from '../constraints/requirements.ts';
 import { type Database, withPhase, withSession } from '../database.ts';
-import { SYSTEM_TXN } from '../ids.ts';
 import { CATALOG_PAGE } from '../pages/layout.ts';
 import { catalogBodyOf } from '../pages/page.ts';
-import { type GetPage, pageMiss } from '../reads/read-view.ts';
-import type { Session, StatementPhase } from '../session.ts';
+import type { GetPage } from '../reads/read-view.ts';
+import type { PhaseOf, Session } from '../session.ts';
 import { toStoredValue } from '../statements/typed-value.ts';
 import {
   enterPhase,
@@ -20,8 +19,9 @@ import {
 } from '../transactions/mini-transaction.ts';
 import { failStatement } from '../transactions/outcome.ts';
 import { refuseLockedGap } from '../transactions/refused-waits.ts';
+import { systemDraft } from './page-allocator.ts';
 
-type InsertPhase = Extract<StatementPhase, { readonly kind: 'insert' }>;
+type InsertPhase = PhaseOf<'insert'>;
 
 /** Logs the counter outside the transaction, so that no value is reused after a rollback or crash. */
 export function logCounter(
@@ -33,10 +33,8 @@ export function logCounter(
   // A refused statement must not use up a value.
   const refusal = refuseLockedGap(db, session.id, phase.table, next - 1);
   if (refusal) return failStatement(db, session, refusal);
-  const delta = { kind: 'count-to', root: phase.table.root, next } as const;
-  return miniTransactionStep(db, withSession(db, withPhase(session, phase)), session, [
-    { page: CATALOG_PAGE, kind: 'data', txn: SYSTEM_TXN, delta },
-  ]);
+  const drafts = [systemDraft(CATALOG_PAGE, { kind: 'count-to', root: phase.table.root, next })];
+  return miniTransactionStep(db, withSession(db, withPhase(session, phase)), session, drafts);
 }
 
 /** Another session may have moved the counter since the statement began. */
@@ -57,7 +55,7 @@ export function assignKey(
   const { table, rows, next: at, ids } = phase;
   if (ids.next >= ids.end) {
     const next = readCounter(phase, getPage);
-    if (next === undefined) return pageMissStep(db, pageMiss(CATALOG_PAGE));
+    if (next === undefined) return pageMissStep(db, CATALOG_PAGE);
     const end = next + rows.length - ids.rowsTried;
     return logCounter(db, session, end, { ...phase, ids: { ...ids, next, end } });
   }
@@ -77,7 +75,7 @@ export function raiseCounter(db: Database, session: Session, phase: InsertPhase,
   const { table, rows, next: at, ids } = phase;
   if (!ids || ids.assignedAt === at) return null;
   const [key, next] = [Number(rows[at]?.[table.key]), readCounter(phase, getPage)];
-  if (next === undefined) return pageMissStep(db, pageMiss(CATALOG_PAGE));
+  if (next === undefined) return pageMissStep(db, CATALOG_PAGE);
   return key < next ? null : logCounter(db, session, key + 1, phase);
 }
 

@@ -1,4 +1,5 @@
 import { formatList } from '../../../text/format.ts';
+import { assert } from '../../engine/assert.ts';
 import { familyOf } from '../collation/families.ts';
 import { isCaseSensitive } from '../collation/sort-keys.ts';
 import { findColumnProblem } from '../constraints/check-columns.ts';
@@ -6,9 +7,9 @@ import { addConstraints } from '../constraints/check-ddl.ts';
 import { listTables } from '../constraints/requirements.ts';
 import { type Database, databaseWith, withPhase, withSession } from '../database.ts';
 import { resolveColumn } from '../exact/inherit.ts';
-import { SYSTEM_TXN } from '../ids.ts';
+import type { PageNo } from '../ids.ts';
 import { refusesInexact, usesMysqlSemantics } from '../mysql-semantics.ts';
-import type { DraftRecord } from '../pages/delta.ts';
+import type { DraftRecord, PageDelta } from '../pages/delta.ts';
 import { CATALOG_PAGE } from '../pages/layout.ts';
 import type { CatalogBody } from '../pages/page.ts';
 import { resolveDatabase } from '../reads/catalog-lookup.ts';
@@ -16,16 +17,12 @@ import type { GetPage } from '../reads/read-view.ts';
 import type { Session } from '../session.ts';
 import { isTextType } from '../statements/column-type.ts';
 import type { CreateDatabase, CreateTable } from '../statements/definition.ts';
+import type { TableSchema } from '../statements/schema.ts';
 import type { QueryResult } from '../statements/statement.ts';
 import { CATALOG_LIMITS, collationOf, isSameName, type Table } from '../statements/table.ts';
-import {
-  continueStep,
-  miniTransactionStep,
-  pageMissStep,
-  type StatementStep,
-} from '../transactions/mini-transaction.ts';
+import { miniTransactionStep, type StatementStep } from '../transactions/mini-transaction.ts';
 import { failStatement, finishStatement, messageResult } from '../transactions/outcome.ts';
-import { allocatePages, onVolumeFull } from './page-allocator.ts';
+import { allocatePages, systemDraft } from './page-allocator.ts';
 import { planCreateTable, validateName } from './plan-table.ts';
 
 /** Returns the result of a CREATE or ALTER, which repeats the statement's warnings. */
@@ -39,25 +36,49 @@ export const definedByField = (db: Database, { id }: Session): Pick<Table, 'defi
   refusesInexact(db, id) ? { definedBy: db.nextTxn } : {};
 
 /**
- * Commits a CREATE or ALTER as a single MTR, which makes it atomic without undo. The last record,
- * the catalog change, doubles as the commit record.
+ * Commits a definition as a single MTR, which makes it atomic without undo. The last record, a
+ * catalog change, doubles as the commit record.
  */
 export function commitDdl(
   db: Database,
   session: Session,
   drafts: readonly DraftRecord[],
-  catalogChange: DraftRecord['delta'],
+  catalogChange: PageDelta,
   result: QueryResult,
 ): StatementStep {
   const txn = db.nextTxn;
   const nextPhase = { kind: 'reply', result } as const;
-  // An ALTER TABLE that has checked rows must release its locks.
+  // A DROP, a TRUNCATE or an ALTER TABLE that has checked rows must release its locks.
   const done = withPhase(session, session.txn ? { kind: 'commit', nextPhase } : nextPhase);
   const next = databaseWith(withSession(db, done), { nextTxn: txn + 1 });
   return miniTransactionStep(db, next, session, [
     ...drafts,
     { page: CATALOG_PAGE, kind: 'commit', txn, delta: catalogChange },
   ]);
+}
+
+/** Allocates an empty leaf as a table's root, and commits the catalog change that points to it. */
+export function commitWithNewRoot(
+  db: Database,
+  session: Session,
+  getPage: GetPage,
+  schema: TableSchema | undefined,
+  result: QueryResult,
+  catalogChange: (root: PageNo) => PageDelta,
+): StatementStep {
+  const allocation = allocatePages(db, session, getPage, 1);
+  if (allocation.kind !== 'allocated') return allocation;
+
+  const [root] = allocation.pages;
+  assert(root !== undefined, 'an allocation has its page');
+  const leaf = systemDraft(root, { kind: 'format-leaf', rows: [], ...(schema && { schema }) });
+  return commitDdl(
+    allocation.db,
+    session,
+    [...allocation.drafts, leaf],
+    catalogChange(root),
+    result,
+  );
 }
 
 /** Runs CREATE DATABASE, which adds an entry to the catalog. */
@@ -166,13 +187,18 @@ function planAndAddTable(
   // An open read view may still refer to a dropped table with the same name, so the new table must
   // be hidden from older views.
   const since = catalog.dropped?.length ? { since: db.nextTxn } : {};
-  return addTableWithRoot(
+  const entry = { ...plan.value, ...since, ...constraints, ...(hasSortKeys && { hasSortKeys }) };
+  return commitWithNewRoot(
     db,
     session,
     getPage,
-    database,
-    { ...plan.value, ...since, ...constraints, ...(hasSortKeys && { hasSortKeys }) },
+    undefined,
     ddlResult(message, statement),
+    (root) => ({
+      kind: 'add-table',
+      database,
+      table: { ...entry, root, ...definedByField(db, session) },
+    }),
   );
 }
 
@@ -198,46 +224,15 @@ function ignoredOptionsWarning({ indexes = [], collate }: CreateTable): string {
   return `${indexes.length > 0 ? keysWarning : ''}${collate === undefined ? '' : collationWarning}`;
 }
 
-function addTableWithRoot(
-  db: Database,
-  session: Session,
-  getPage: GetPage,
-  database: string,
-  plan: Omit<Table, 'root'>,
-  result: QueryResult,
-): StatementStep {
-  const allocation = allocatePages(db, getPage, 1);
-  if (allocation.kind === 'miss') return pageMissStep(db, allocation);
-  if (allocation.kind === 'free-space-update')
-    return continueStep(databaseWith(db, { free: allocation.free }));
-  const [root] = allocation.kind === 'allocated' ? allocation.pages : [];
-  if (allocation.kind === 'full' || root === undefined) return onVolumeFull(db, session);
-  const leaf: DraftRecord = {
-    page: root,
-    kind: 'data',
-    txn: SYSTEM_TXN,
-    delta: { kind: 'format-leaf', rows: [] },
-  };
-  return commitDdl(
-    databaseWith(db, { free: allocation.free }),
-    session,
-    [...allocation.drafts, leaf],
-    { kind: 'add-table', database, table: { ...plan, root, ...definedByField(db, session) } },
-    result,
-  );
-}
-
 function validateCatalogCapacity(catalog: CatalogBody, { columns }: CreateTable): string | null {
-  const tables = catalog.databases.flatMap((database) => database.tables);
-  if (tables.length >= CATALOG_LIMITS.tables) {
+  if (listTables(catalog).length >= CATALOG_LIMITS.tables) {
     return `Too many tables: the limit is ${CATALOG_LIMITS.tables}.`;
   }
   return validateColumnCapacity(catalog, columns.length);
 }
 
 export function validateColumnCapacity(catalog: CatalogBody, count: number): string | null {
-  const tables = catalog.databases.flatMap((database) => database.tables);
-  const used = tables.reduce((sum, table) => sum + table.columns.length, 0);
+  const used = listTables(catalog).reduce((sum, table) => sum + table.columns.length, 0);
   if (used + count <= CATALOG_LIMITS.columns) return null;
   return `Too many columns across all tables: there is room for ${CATALOG_LIMITS.columns - used} more.`;
 }

@@ -1,15 +1,9 @@
+import { assert } from '../../engine/assert.ts';
 import { err, ok, type Result } from '../../engine/result.ts';
 import { findReferenceTo } from '../constraints/check-ddl.ts';
 import { listTables } from '../constraints/requirements.ts';
-import {
-  type Database,
-  databaseWith,
-  ensureTransaction,
-  withPhase,
-  withSession,
-} from '../database.ts';
-import { SYSTEM_TXN } from '../ids.ts';
-import type { DraftRecord, PageDelta } from '../pages/delta.ts';
+import { type Database, ensureTransaction } from '../database.ts';
+import type { PageDelta } from '../pages/delta.ts';
 import { CATALOG_PAGE } from '../pages/layout.ts';
 import type { CatalogBody } from '../pages/page.ts';
 import { findDatabase, findTable } from '../reads/catalog-lookup.ts';
@@ -18,21 +12,17 @@ import type { Session } from '../session.ts';
 import type { DropOrTruncate } from '../statements/definition.ts';
 import type { Table } from '../statements/table.ts';
 import { waitForTableLocks } from '../transactions/deadlock.ts';
-import {
-  continueStep,
-  miniTransactionStep,
-  pageMissStep,
-  type StatementStep,
-} from '../transactions/mini-transaction.ts';
+import type { StatementStep } from '../transactions/mini-transaction.ts';
 import { failStatement, finishStatement, messageResult } from '../transactions/outcome.ts';
 import { refuseTableInUse } from '../transactions/refused-waits.ts';
-import { allocatePages, onVolumeFull } from './page-allocator.ts';
+import { commitDdl, commitWithNewRoot } from './create.ts';
+import { systemDraft } from './page-allocator.ts';
 
 /** The objects that a DROP or TRUNCATE affects, and its result message. */
 interface RemovalPlan {
-  readonly tables: readonly Table[];
-  /** The database to drop along with its tables, or null if only tables are affected. */
-  readonly database: string | null;
+  readonly tables?: readonly Table[];
+  /** The database to drop along with its tables. */
+  readonly database?: string;
   readonly message: string;
 }
 
@@ -49,7 +39,7 @@ export function dropOrTruncate(
 ): StatementStep {
   const plan = planRemoval(catalog, statement, session.database);
   if (!plan.ok) return failStatement(before, session, plan.problem);
-  const { tables, database, message } = plan.value;
+  const { tables = [], database = null, message } = plan.value;
   if (tables.length === 0 && database === null)
     return finishStatement(before, session, messageResult(message));
   const isTruncate = statement.kind === 'truncate-table';
@@ -63,13 +53,29 @@ export function dropOrTruncate(
   if (wait !== null) return wait;
   const refusal = tables.map((each) => refuseTableInUse(db, session.id, each)).find(Boolean);
   if (refusal) return failStatement(db, txnSession, refusal);
-  if (isTruncate) return truncateTable(db, txnSession, tables, message, getPage);
-  const drops = tables.map(
-    ({ root, name }): PageDelta => ({ kind: 'drop-table', root, name, txn: db.nextTxn }),
+  const txn = db.nextTxn;
+  const result = messageResult(message);
+  const [table] = tables;
+  if (isTruncate && table) {
+    // The table gets a new, empty root page, and its old tree is dropped.
+    const { root, name, schema } = table;
+    return commitWithNewRoot(db, txnSession, getPage, schema, result, (to) => ({
+      kind: 'truncate-table',
+      root,
+      name,
+      to,
+      txn,
+    }));
+  }
+
+  const changes = tables.map(
+    ({ root, name }): PageDelta => ({ kind: 'drop-table', root, name, txn }),
   );
-  const last: readonly PageDelta[] =
-    database === null ? [] : [{ kind: 'drop-database', name: database }];
-  return commitRemoval(db, txnSession, [], [...drops, ...last], message);
+  const last =
+    database === null ? changes.pop() : ({ kind: 'drop-database', name: database } as const);
+  assert(last !== undefined, 'a DROP removes a table or a database');
+  const drafts = changes.map((delta) => systemDraft(CATALOG_PAGE, delta));
+  return commitDdl(db, txnSession, drafts, last, result);
 }
 
 function planRemoval(
@@ -81,11 +87,7 @@ function planRemoval(
     case 'truncate-table': {
       const table = findTable(catalog, statement.name, current);
       if (!table.ok) return table;
-      return ok({
-        tables: [table.value],
-        database: null,
-        message: `Table ${table.value.name} truncated.`,
-      });
+      return ok({ tables: [table.value], message: `Table ${table.value.name} truncated.` });
     }
     case 'drop-database': {
       const { name, ifThere } = statement;
@@ -93,8 +95,6 @@ function planRemoval(
       if (!found.ok) {
         return ifThere
           ? ok({
-              tables: [],
-              database: null,
               message: `Database ${name} does not exist, so it was skipped.`,
             })
           : found;
@@ -126,60 +126,5 @@ function planDrop(
     ...tables.map(({ name }) => `Table ${name} dropped.`),
     ...missing.map((name) => `Table ${name} does not exist, so it was skipped.`),
   ];
-  return ok({ tables, database: null, message: messages.join(' ') });
-}
-
-/** Gives the table a new, empty root page and drops the old tree. */
-function truncateTable(
-  db: Database,
-  session: Session,
-  tables: readonly Table[],
-  message: string,
-  getPage: GetPage,
-): StatementStep {
-  const allocation = allocatePages(db, getPage, 1);
-  if (allocation.kind === 'miss') return pageMissStep(db, allocation);
-  if (allocation.kind === 'free-space-update')
-    return continueStep(databaseWith(db, { free: allocation.free }));
-  const [to] = allocation.kind === 'allocated' ? allocation.pages : [];
-  if (allocation.kind === 'full' || to === undefined) return onVolumeFull(db, session);
-  const schema = tables[0]?.schema;
-  const leaf: DraftRecord = {
-    page: to,
-    kind: 'data',
-    txn: SYSTEM_TXN,
-    delta: { kind: 'format-leaf', rows: [], ...(schema && { schema }) },
-  };
-  const next = databaseWith(db, { free: allocation.free });
-  const changes = tables.map(
-    ({ root, name }): PageDelta => ({ kind: 'truncate-table', root, name, to, txn: db.nextTxn }),
-  );
-  return commitRemoval(next, session, [...allocation.drafts, leaf], changes, message);
-}
-
-/**
- * Writes the catalog changes as one MTR, with the last change as the commit record. The session
- * then enters its commit phase, which releases its locks.
- */
-function commitRemoval(
-  db: Database,
-  session: Session,
-  drafts: readonly DraftRecord[],
-  changes: readonly PageDelta[],
-  message: string,
-): StatementStep {
-  const txn = db.nextTxn;
-  const nextPhase = { kind: 'reply', result: messageResult(message) } as const;
-  const done = withPhase(session, { kind: 'commit', nextPhase });
-  const next = databaseWith(withSession(db, done), { nextTxn: txn + 1 });
-  const records = changes.map((delta, i): DraftRecord => {
-    const isLast = i === changes.length - 1;
-    return {
-      page: CATALOG_PAGE,
-      kind: isLast ? 'commit' : 'data',
-      txn: isLast ? txn : SYSTEM_TXN,
-      delta,
-    };
-  });
-  return miniTransactionStep(db, next, session, [...drafts, ...records]);
+  return ok({ tables, message: messages.join(' ') });
 }

@@ -8,24 +8,21 @@ import { MAX_LEAF_ROWS } from '../pages/page.ts';
 import { applySetClause } from '../reads/plan-set.ts';
 import type { GetPage } from '../reads/read-view.ts';
 import { descendToLeaf, findRowInLeaf, type TreePath } from '../reads/tree.ts';
-import { type Session, type StatementPhase, sessionWith, type Violation } from '../session.ts';
+import type { PhaseOf } from '../session.ts';
+import { type Session, sessionWith, type Violation } from '../session.ts';
 import { padRowToSchema } from '../statements/pad-row.ts';
 import { primaryKeyOf } from '../statements/table.ts';
 import { waitIfLocked } from '../transactions/deadlock.ts';
 import { waitForCommitOf } from '../transactions/durability-wait.ts';
 import { requestLock } from '../transactions/lock-ledger.ts';
 import { acquireRowLock, isPurgeable, usesInnodbLocking } from '../transactions/locks.ts';
-import {
-  continueStep,
-  enterPhase,
-  pageMissStep,
-  type StatementStep,
-} from '../transactions/mini-transaction.ts';
+import { continueStep, enterPhase, type StatementStep } from '../transactions/mini-transaction.ts';
 import {
   describeAffectedRows,
   describeUnchangedRows,
   failStatement,
   finishStatement,
+  interruptStep,
 } from '../transactions/outcome.ts';
 import { refuseLockedGap } from '../transactions/refused-waits.ts';
 import { assignKey, idsAfterRow, raiseCounter } from './auto-increment.ts';
@@ -33,13 +30,11 @@ import { lockForInsert } from './lock-insert.ts';
 import { splitForInsert } from './split.ts';
 import { writeRow } from './write-row.ts';
 
-type InsertPhase = Extract<StatementPhase, { readonly kind: 'insert' }>;
-
 /** Advances an INSERT by one row or one page split. */
 export function runInsert(
   before: Database,
   session: Session,
-  phase: InsertPhase,
+  phase: PhaseOf<'insert'>,
   getPage: GetPage,
 ): StatementStep {
   const values = phase.rows[phase.next];
@@ -68,15 +63,14 @@ export function runInsert(
 function insertAt(
   before: Database,
   id: SessionId,
-  phase: InsertPhase,
+  phase: PhaseOf<'insert'>,
   key: Key,
   values: Row['values'],
   getPage: GetPage,
 ): StatementStep {
   const { table } = phase;
   const path = descendToLeaf(getPage, table.root, key);
-  if (path.kind === 'miss') return pageMissStep(before, path);
-  if (path.kind === 'corruption') return failStatement(before, sessionOf(before, id), path.problem);
+  if (path.kind !== 'path') return interruptStep(before, id, path);
   const row = findRowInLeaf(path.leaf, key) ?? null;
   const refusal = (!row || isPurgeable(before, row)) && refuseLockedGap(before, id, table, key);
   if (refusal) return failStatement(before, sessionOf(before, id), refusal);
@@ -97,7 +91,7 @@ function onViolation(
   { db, key }: Verdict,
   violation: Violation,
   id: SessionId,
-  phase: InsertPhase,
+  phase: PhaseOf<'insert'>,
   values: Row['values'],
   getPage: GetPage,
 ): StatementStep {
@@ -110,7 +104,7 @@ function onViolation(
 }
 
 /** LAST_INSERT_ID() is the first generated value of a row that was inserted. */
-function skipRow(db: Database, session: Session, phase: InsertPhase): StatementStep {
+function skipRow(db: Database, session: Session, phase: PhaseOf<'insert'>): StatementStep {
   const { table, rows, next, firstId, skipped } = phase;
   const isFirst = !phase.ids && firstId !== null && rows[next]?.[table.key] === firstId;
   const moved = isFirst ? { ...phase, firstId: firstId + 1 } : phase;
@@ -121,7 +115,7 @@ function skipRow(db: Database, session: Session, phase: InsertPhase): StatementS
  * Finishes an INSERT. The result reports the row counts and the first AUTO_INCREMENT value
  * generated, if any.
  */
-function finishInsert(db: Database, session: Session, phase: InsertPhase): StatementStep {
+function finishInsert(db: Database, session: Session, phase: PhaseOf<'insert'>): StatementStep {
   const { rows, skipped, updated, onDuplicate: mode } = phase;
   const count = rows.length - skipped;
   const firstId = count > updated ? phase.firstId : null;
@@ -150,7 +144,7 @@ const describeAssignedIds = (first: number, rows: number): string =>
 function writeInsertedRow(
   db: Database,
   session: Session,
-  phase: InsertPhase,
+  phase: PhaseOf<'insert'>,
   { leaf }: TreePath,
   row: Row | null,
   values: Row['values'],
@@ -174,10 +168,10 @@ function writeInsertedRow(
 }
 
 const advanceToNextRow = (
-  phase: InsertPhase,
+  phase: PhaseOf<'insert'>,
   skipped: number,
   isInserted: boolean,
-): InsertPhase => ({
+): PhaseOf<'insert'> => ({
   ...phase,
   next: phase.next + 1,
   skipped,
@@ -187,7 +181,7 @@ const advanceToNextRow = (
 function replaceRow(
   before: Database,
   session: Session,
-  phase: InsertPhase,
+  phase: PhaseOf<'insert'>,
   path: TreePath,
   row: Row,
   getPage: GetPage,
@@ -210,7 +204,7 @@ function replaceRow(
 function onDuplicateKey(
   db: Database,
   session: Session,
-  phase: InsertPhase,
+  phase: PhaseOf<'insert'>,
   path: TreePath,
   row: Row,
   getPage: GetPage,

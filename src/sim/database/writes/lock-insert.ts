@@ -1,13 +1,13 @@
-import { type Database, sessionOf } from '../database.ts';
+import type { Database } from '../database.ts';
 import type { Key, SessionId } from '../ids.ts';
 import type { GetPage } from '../reads/read-view.ts';
 import { descendToLeaf, findRowInLeaf, successorOf } from '../reads/tree.ts';
-import type { StatementPhase } from '../session.ts';
+import type { PhaseOf } from '../session.ts';
 import { waitIfLocked } from '../transactions/deadlock.ts';
 import { addTableLock, requestLock, splitGap } from '../transactions/lock-ledger.ts';
 import { findRowLockConflict, isPurgeable } from '../transactions/locks.ts';
-import { pageMissStep, type StatementStep } from '../transactions/mini-transaction.ts';
-import { failStatement } from '../transactions/outcome.ts';
+import type { StatementStep } from '../transactions/mini-transaction.ts';
+import { interruptStep } from '../transactions/outcome.ts';
 
 /**
  * Takes the locks that an INSERT needs before it writes or rejects a row, or makes the session wait.
@@ -17,14 +17,13 @@ import { failStatement } from '../transactions/outcome.ts';
 export function lockForInsert(
   before: Database,
   id: SessionId,
-  { table, onDuplicate }: Extract<StatementPhase, { readonly kind: 'insert' }>,
+  { table, onDuplicate }: PhaseOf<'insert'>,
   key: Key,
   getPage: GetPage,
 ): StatementStep {
   const db = addTableLock(before, id, table, 'X');
   const path = descendToLeaf(getPage, table.root, key);
-  if (path.kind === 'miss') return pageMissStep(db, path);
-  if (path.kind === 'corruption') return failStatement(db, sessionOf(db, id), path.problem);
+  if (path.kind !== 'path') return interruptStep(db, id, path);
   const row = findRowInLeaf(path.leaf, key);
   if (row === undefined || isPurgeable(db, row))
     return waitIfLocked(splitGap(db, id, table, key, successorOf(path, key)), id, table, key);

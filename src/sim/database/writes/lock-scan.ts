@@ -9,8 +9,7 @@ import {
 } from '../database.ts';
 import type { Key, Row, SessionId } from '../ids.ts';
 import { applySetClause } from '../reads/plan-set.ts';
-import { type GetPage, type PageMiss, visibleVersion } from '../reads/read-view.ts';
-import { sortRows } from '../reads/result-plan.ts';
+import { type GetPage, visibleVersion } from '../reads/read-view.ts';
 import type { KeyRange, LeafPage, TreePath } from '../reads/tree.ts';
 import { isRowSelected, isRowSelectedForWrite } from '../reads/where.ts';
 import {
@@ -21,7 +20,6 @@ import {
   transactionWith,
 } from '../session.ts';
 import { padRowToSchema } from '../statements/pad-row.ts';
-import { primaryKeyOf } from '../statements/table.ts';
 import {
   addLock,
   addTableLock,
@@ -29,13 +27,15 @@ import {
   requestLock,
 } from '../transactions/lock-ledger.ts';
 import { findRowLockConflict, isPurgeable } from '../transactions/locks.ts';
+import { continueStep, type StatementStep } from '../transactions/mini-transaction.ts';
 import {
-  continueStep,
-  pageMissStep,
-  type StatementStep,
-} from '../transactions/mini-transaction.ts';
-import { describeAffectedRows, failStatement, finishStatement } from '../transactions/outcome.ts';
+  describeAffectedRows,
+  failStatement,
+  finishStatement,
+  interruptStep,
+} from '../transactions/outcome.ts';
 import { lockGapInLeaf } from '../transactions/refused-waits.ts';
+import { pickedRanges } from './pick-rows.ts';
 import { isAhead, readLeafAt, startOf } from './scan-cursor.ts';
 import { writeRow } from './write-row.ts';
 
@@ -79,21 +79,15 @@ export function runLockingScan(
 }
 
 function finishScan(db: Database, session: Session, scan: ScanPhase): StatementStep {
-  const { table, nextPhase: phase, isBlindWrite } = scan;
+  const { nextPhase: phase, isBlindWrite } = scan;
   if (phase.kind === 'collect') {
     // The rows are locked. A second scan now changes them in their sorted order.
-    const { found, order, limit, nextPhase } = phase;
-    const picked = sortRows(found, order).slice(0, limit ?? undefined);
-    const ranges = picked.map((values) => {
-      const key = primaryKeyOf(table, values);
-      return { from: key, fromOpen: false, to: key, toOpen: false, next: null };
-    });
     return enterPhase(db, session.id, {
       ...scan,
-      ranges,
+      ranges: pickedRanges(phase),
       cursor: null,
       remaining: null,
-      nextPhase: { ...nextPhase, rest: null },
+      nextPhase: { ...phase.nextPhase, rest: null },
     });
   }
   if (phase.kind === 'lock' || phase.same === 0 || !(isBlindWrite && session.txn?.explicit))
@@ -111,7 +105,7 @@ function readNextRow(before: Database, context: ScanContext): StatementStep {
     scan.cursor ?? startOf(range, descending),
     descending,
   );
-  if (found.kind !== 'rows') return interrupt(before, id, found);
+  if (found.kind !== 'rows') return interruptStep(before, id, found);
   const { leaf, upperBound } = found.path;
   const row = found.rows.find((each) => !isPurgeable(before, each));
   const crossed = lockGapsTo(before, context, found.path, row?.key);
@@ -182,7 +176,7 @@ function lockRow(db: Database, context: ScanContext, leaf: LeafPage, row: Row): 
     keep: isRepeatable || !isMatch.ok || isMatch.value || (scan.keepsUnmatched && !row.deleted),
   });
   if (locked.kind !== 'continue') return locked;
-  if (!isMatch.ok) return interrupt(locked.db, id, isMatch);
+  if (!isMatch.ok) return interruptStep(locked.db, id, isMatch);
   const next = afterRow(context, key, row);
   return isMatch.value
     ? takeRow(locked.db, { ...context, scan: next }, leaf, row)
@@ -205,9 +199,9 @@ function skipLockedRow(before: Database, context: ScanContext, row: Row): Statem
   const db = makeLockExplicit(before, scan.table, row.key);
   const latest = { lsn: Number.POSITIVE_INFINITY, ownTxn: null, history: db.history };
   const committed = visibleVersion(latest, row, getPage);
-  if (committed !== null && 'kind' in committed) return interrupt(db, id, committed);
+  if (committed !== null && 'kind' in committed) return interruptStep(db, id, committed);
   const isMatch = matches(context, committed);
-  if (!isMatch.ok) return interrupt(db, id, isMatch);
+  if (!isMatch.ok) return interruptStep(db, id, isMatch);
   return isMatch.value ? null : enterPhase(db, id, afterRow(context, row.key, committed));
 }
 
@@ -268,10 +262,3 @@ const inPhase = (db: Database, id: SessionId, phase: StatementPhase): Database =
 
 const enterPhase = (db: Database, id: SessionId, phase: StatementPhase): StatementStep =>
   continueStep(inPhase(db, id, phase));
-
-const interrupt = (
-  db: Database,
-  id: SessionId,
-  cause: PageMiss | { readonly problem: string },
-): StatementStep =>
-  'page' in cause ? pageMissStep(db, cause) : failStatement(db, sessionOf(db, id), cause.problem);

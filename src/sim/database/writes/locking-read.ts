@@ -4,21 +4,24 @@ import { usesMysqlSemantics } from '../mysql-semantics.ts';
 import { CATALOG_PAGE } from '../pages/layout.ts';
 import { catalogBodyOf } from '../pages/page.ts';
 import { findTable } from '../reads/catalog-lookup.ts';
-import { type GetPage, pageMiss } from '../reads/read-view.ts';
+import type { GetPage } from '../reads/read-view.ts';
 import { buildResult, planResult, scanRowLimit } from '../reads/result-plan.ts';
 import { matchesFilters } from '../reads/row-filter.ts';
 import { readLeafRows } from '../reads/tree.ts';
 import { planWhere } from '../reads/where.ts';
-import type { Session, StatementPhase } from '../session.ts';
+import type { LockPhase, Session } from '../session.ts';
 import type { Select } from '../statements/select.ts';
 import { waitForRowLock } from '../transactions/deadlock.ts';
 import { acquireRowLock, findRowLockConflict, usesInnodbLocking } from '../transactions/locks.ts';
 import { enterPhase, pageMissStep, type StatementStep } from '../transactions/mini-transaction.ts';
-import { failStatement, finishStatement, READ_ONLY_TXN_ERROR } from '../transactions/outcome.ts';
+import {
+  failStatement,
+  finishStatement,
+  interruptStep,
+  READ_ONLY_TXN_ERROR,
+} from '../transactions/outcome.ts';
 import { openTable } from '../transactions/session-read.ts';
 import { startLockingScan } from './plan-scan.ts';
-
-type LockPhase = Extract<StatementPhase, { readonly kind: 'lock' }>;
 
 /** Starts a SELECT … FOR UPDATE or LOCK IN SHARE MODE. */
 export function startLockingRead(
@@ -30,7 +33,7 @@ export function startLockingRead(
   if (select.lock === 'update' && session.txn?.readOnly && usesMysqlSemantics(db, session.id))
     return failStatement(db, session, READ_ONLY_TXN_ERROR);
   const page = getPage(CATALOG_PAGE);
-  if (page === undefined) return pageMissStep(db, pageMiss(CATALOG_PAGE));
+  if (page === undefined) return pageMissStep(db, CATALOG_PAGE);
   const table = findTable(catalogBodyOf(page), select.table, session.database);
   if (!table.ok) return failStatement(db, session, table.problem);
   const opened = openTable(db, session, table.value);
@@ -71,8 +74,7 @@ export function runLockingRead(
   const opened = ensureTransaction(before, session, false);
   const { id } = opened.session;
   const leaf = readLeafRows(getPage, table, rest);
-  if (leaf.kind === 'miss') return pageMissStep(opened.db, leaf);
-  if (leaf.kind === 'corruption') return failStatement(opened.db, opened.session, leaf.problem);
+  if (leaf.kind !== 'rows') return interruptStep(opened.db, id, leaf);
   let { db } = opened;
   const all: (readonly Value[])[] = [...found];
   for (const { key, values, deleted } of leaf.rows) {

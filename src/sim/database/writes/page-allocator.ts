@@ -1,7 +1,7 @@
 import { formatCount } from '../../../text/format.ts';
 import { type Database, databaseWith } from '../database.ts';
 import { type PageNo, SYSTEM_TXN } from '../ids.ts';
-import type { DraftRecord } from '../pages/delta.ts';
+import type { DraftRecord, PageDelta } from '../pages/delta.ts';
 import {
   CATALOG_PAGE,
   countFreePages,
@@ -14,9 +14,14 @@ import {
 import type { Page } from '../pages/page.ts';
 import { type GetPage, type PageMiss, pageMiss } from '../reads/read-view.ts';
 import type { Session } from '../session.ts';
-import { type StatementStep, waitStep } from '../transactions/mini-transaction.ts';
+import { endWaits } from '../transactions/locks.ts';
+import {
+  continueStep,
+  pageMissStep,
+  type StatementStep,
+  waitStep,
+} from '../transactions/mini-transaction.ts';
 import { failStatement } from '../transactions/outcome.ts';
-import { wakeFreePageWaiters } from './volume-growth.ts';
 
 /**
  * The minimum number of space maps that the allocator reads after a restart. Beyond this number, it
@@ -25,35 +30,28 @@ import { wakeFreePageWaiters } from './volume-growth.ts';
 const MIN_SPACE_MAPS_TO_READ = 16;
 const UNKNOWN = -1;
 
-/**
- * A successful allocation: the pages, the records that mark them as used, and the updated free page
- * count of each group.
- */
+/** Returns a record that belongs to no transaction, and so is never rolled back. */
+export const systemDraft = (page: PageNo, delta: PageDelta): DraftRecord => ({
+  page,
+  kind: 'data',
+  txn: SYSTEM_TXN,
+  delta,
+});
+
+/** A successful allocation: the pages, and the records that mark them as used. */
 export interface PageAllocation {
   readonly kind: 'allocated';
+  /** The state with each group's updated free page count. */
+  readonly db: Database;
   readonly pages: readonly PageNo[];
   readonly drafts: readonly DraftRecord[];
-  readonly free: readonly number[];
-}
-
-/**
- * The free page counts after the allocator has read one more space map. The caller stores them and
- * retries.
- */
-export interface FreeSpaceUpdate {
-  readonly kind: 'free-space-update';
-  readonly free: readonly number[];
-}
-
-export interface VolumeFull {
-  readonly kind: 'full';
 }
 
 /**
  * Handles a volume with no free pages. The session waits for the volume to grow (SIGMOD'17 §2.2),
  * or its statement fails if the volume is at its maximum size.
  */
-export function onVolumeFull(db: Database, session: Session): StatementStep {
+function onVolumeFull(db: Database, session: Session): StatementStep {
   const { layout, maxGroups } = db;
   if (layout.groups < maxGroups)
     return waitStep(db, session.id, { reason: 'volume-growth', groups: layout.groups });
@@ -74,30 +72,41 @@ export function onPagesFreed(db: Database, { no, body }: Page): Database {
   );
 }
 
+/**
+ * Records that the volume has grown to `groups` protection groups, and wakes the sessions that are
+ * waiting for a free page. Groups are only appended, so existing pages do not move.
+ */
+export function onVolumeGrown(db: Database, groups: number): Database {
+  if (groups <= db.layout.groups) return db;
+  const layout = { groups, pagesPerGroup: db.layout.pagesPerGroup };
+  return wakeFreePageWaiters(databaseWith(db, { layout }));
+}
+
+/** Wakes every session that is waiting for a free page. */
+const wakeFreePageWaiters = (db: Database): Database =>
+  endWaits(db, (wait) => wait?.reason === 'volume-growth');
+
 /** Returns the record that frees `pages`, which must all belong to one protection group. */
-export const draftFreePages = (layout: VolumeLayout, pages: readonly PageNo[]): DraftRecord => ({
-  page: spaceMapPageOf(layout, groupOf(layout, pages[0] ?? 0)),
-  kind: 'data',
-  txn: SYSTEM_TXN,
-  delta: {
+export const draftFreePages = (layout: VolumeLayout, pages: readonly PageNo[]): DraftRecord =>
+  systemDraft(spaceMapPageOf(layout, groupOf(layout, pages[0] ?? 0)), {
     kind: 'free-pages',
     freed: pages.reduce((bits, page) => bits | (1 << (page % layout.pagesPerGroup)), 0),
-  },
-});
+  });
 
 /**
  * Allocates `count` data pages. Each is the lowest free page of the group with the most free pages,
  * so a table's leaves spread across the groups. An unused group is opened if it has more free pages
- * than every open group.
+ * than every open group. If the allocation cannot finish yet, returns the step that must come first.
  */
 export function allocatePages(
   db: Database,
+  session: Session,
   getPage: GetPage,
   count: number,
-): PageAllocation | FreeSpaceUpdate | PageMiss | VolumeFull {
+): PageAllocation | StatementStep {
   const { layout } = db;
   const catalog = getPage(CATALOG_PAGE);
-  if (catalog === undefined) return pageMiss(CATALOG_PAGE);
+  if (catalog === undefined) return pageMissStep(db, CATALOG_PAGE);
   let openGroups = catalog.body.kind === 'catalogue' ? catalog.body.openGroups : 0;
   const unknown = nextUnreadSpaceMap(db, openGroups);
   if (unknown !== null) return readSpaceMap(db, getPage, unknown);
@@ -108,9 +117,11 @@ export function allocatePages(
   const used = new Map<number, number>();
   while (pages.length < count) {
     const group = emptiestGroup(layout, free, openGroups);
-    if (group === null) return { kind: 'full' };
-    const bits = used.get(group) ?? usedPageBitmap(getPage, layout, group, openGroups);
-    if (typeof bits !== 'number') return bits;
+    if (group === null) return onVolumeFull(db, session);
+    const bits =
+      used.get(group) ??
+      (group < openGroups ? usedPageBitmap(getPage, layout, group) : initialSpaceBitmap(group));
+    if (typeof bits !== 'number') return pageMissStep(db, bits.page);
     const index = firstFreePageIndex(layout, bits);
     drafts.push(...draftAllocation(layout, group, index, bits, group >= openGroups));
     used.set(group, bits | (1 << index));
@@ -119,7 +130,8 @@ export function allocatePages(
     pages.push(group * layout.pagesPerGroup + index);
   }
   const unread = pages.find((no) => mayBeReusedPage(db, catalog, no) && getPage(no) === undefined);
-  return unread === undefined ? { kind: 'allocated', pages, drafts, free } : pageMiss(unread);
+  if (unread !== undefined) return pageMissStep(db, unread);
+  return { kind: 'allocated', db: databaseWith(db, { free }), pages, drafts };
 }
 
 /**
@@ -147,14 +159,14 @@ function nextUnreadSpaceMap({ layout, free }: Database, openGroups: number): num
   return free.length < openGroups ? free.length : null;
 }
 
-function readSpaceMap(db: Database, getPage: GetPage, group: number): FreeSpaceUpdate | PageMiss {
-  const no = spaceMapPageOf(db.layout, group);
-  const page = getPage(no);
-  if (page === undefined) return pageMiss(no);
-  const used = page.body.kind === 'space' ? page.body.used : initialSpaceBitmap(group);
+/** Records a group's free page count. The statement then repeats its step. */
+function readSpaceMap(db: Database, getPage: GetPage, group: number): StatementStep {
+  const used = usedPageBitmap(getPage, db.layout, group);
+  if (typeof used !== 'number') return pageMissStep(db, used.page);
+
   const free = db.free.slice();
   free[group] = countFreePages(db.layout, used);
-  return { kind: 'free-space-update', free };
+  return continueStep(databaseWith(db, { free }));
 }
 
 /** Sets a group's free page count, padding the array with `UNKNOWN` as needed. */
@@ -180,13 +192,7 @@ function emptiestGroup(
   return best;
 }
 
-function usedPageBitmap(
-  getPage: GetPage,
-  layout: VolumeLayout,
-  group: number,
-  openGroups: number,
-): number | PageMiss {
-  if (group >= openGroups) return initialSpaceBitmap(group);
+function usedPageBitmap(getPage: GetPage, layout: VolumeLayout, group: number): number | PageMiss {
   const page = getPage(spaceMapPageOf(layout, group));
   if (page === undefined) return pageMiss(spaceMapPageOf(layout, group));
   return page.body.kind === 'space' ? page.body.used : initialSpaceBitmap(group);
@@ -199,10 +205,10 @@ function draftAllocation(
   bits: number,
   opensGroup: boolean,
 ): readonly DraftRecord[] {
-  const map = { page: spaceMapPageOf(layout, group), kind: 'data', txn: SYSTEM_TXN } as const;
-  if (!opensGroup) return [{ ...map, delta: { kind: 'use-page', index } }];
+  const map = spaceMapPageOf(layout, group);
+  if (!opensGroup) return [systemDraft(map, { kind: 'use-page', index })];
   return [
-    { ...map, page: CATALOG_PAGE, delta: { kind: 'open-group', group } },
-    { ...map, delta: { kind: 'format-space', used: bits | (1 << index) } },
+    systemDraft(CATALOG_PAGE, { kind: 'open-group', group }),
+    systemDraft(map, { kind: 'format-space', used: bits | (1 << index) }),
   ];
 }

@@ -1,33 +1,28 @@
 import { type Database, ensureTransaction } from '../database.ts';
+import { linkRanges } from '../reads/ranges.ts';
 import type { GetPage } from '../reads/read-view.ts';
 import { sortRows } from '../reads/result-plan.ts';
-import { type KeyRange, readLeafRows } from '../reads/tree.ts';
+import { type KeyRange, rangeOfKey, readLeafRows } from '../reads/tree.ts';
 import { isRowSelectedForWrite } from '../reads/where.ts';
-import type { Session, StatementPhase } from '../session.ts';
+import type { CollectPhase, Session } from '../session.ts';
 import { primaryKeyOf } from '../statements/table.ts';
 import { waitForRowLock } from '../transactions/deadlock.ts';
 import { findRowLockConflict } from '../transactions/locks.ts';
-import { enterPhase, pageMissStep, type StatementStep } from '../transactions/mini-transaction.ts';
-import { failStatement } from '../transactions/outcome.ts';
-
-type PickPhase = Extract<StatementPhase, { readonly kind: 'collect' }>;
+import { enterPhase, type StatementStep } from '../transactions/mini-transaction.ts';
+import { failStatement, interruptStep } from '../transactions/outcome.ts';
 
 /** True if the scan can stop. With ORDER BY, any later row could still sort first. */
-const isLimitReached = ({ order, limit }: PickPhase, count: number): boolean =>
+const isLimitReached = ({ order, limit }: CollectPhase, count: number): boolean =>
   order.length === 0 && limit !== null && count >= limit;
 
-const stopAtLimit = (phase: PickPhase): PickPhase =>
+const stopAtLimit = (phase: CollectPhase): CollectPhase =>
   isLimitReached(phase, phase.found.length) ? { ...phase, rest: null } : phase;
 
-/** Returns the phase that changes the selected rows, in their sorted order. */
-function changePhase({ nextPhase, order, limit, found }: PickPhase): StatementPhase {
-  const picked = sortRows(found, order).slice(0, limit ?? undefined);
-  const ranges = picked.reduceRight<KeyRange | null>((next, row) => {
-    const key = primaryKeyOf(nextPhase.table, row);
-    return { from: key, fromOpen: false, to: key, toOpen: false, next };
-  }, null);
-  return { ...nextPhase, rest: ranges };
-}
+/** Returns a range for each selected row, in their sorted order. */
+export const pickedRanges = ({ nextPhase, order, limit, found }: CollectPhase): KeyRange[] =>
+  sortRows(found, order)
+    .slice(0, limit ?? undefined)
+    .map((row) => rangeOfKey(primaryKeyOf(nextPhase.table, row)));
 
 /**
  * Scans one more leaf to select the rows of an UPDATE or DELETE that has ORDER BY or LIMIT. No row
@@ -37,16 +32,16 @@ function changePhase({ nextPhase, order, limit, found }: PickPhase): StatementPh
 export function pickRowsToChange(
   before: Database,
   session: Session,
-  phase: PickPhase,
+  phase: CollectPhase,
   getPage: GetPage,
 ): StatementStep {
   const { rest, nextPhase, found } = phase;
   const { table, checks } = nextPhase;
-  if (rest === null) return enterPhase(before, session, changePhase(phase));
+  if (rest === null)
+    return enterPhase(before, session, { ...nextPhase, rest: linkRanges(pickedRanges(phase)) });
   const { db, session: txnSession } = ensureTransaction(before, session, false);
   const leaf = readLeafRows(getPage, table, rest);
-  if (leaf.kind === 'miss') return pageMissStep(db, leaf);
-  if (leaf.kind === 'corruption') return failStatement(db, txnSession, leaf.problem);
+  if (leaf.kind !== 'rows') return interruptStep(db, session.id, leaf);
   const all = [...found];
   for (const row of leaf.rows) {
     const wait = findRowLockConflict(db, txnSession.id, table, row.key);

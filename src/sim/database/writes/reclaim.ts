@@ -1,9 +1,9 @@
-import { type PageNo, SYSTEM_TXN } from '../ids.ts';
+import type { PageNo } from '../ids.ts';
 import type { DraftRecord } from '../pages/delta.ts';
 import { CATALOG_PAGE, groupOf, spaceMapPageOf, type VolumeLayout } from '../pages/layout.ts';
 import type { Page } from '../pages/page.ts';
 import { type GetPage, type PageMiss, pageMiss } from '../reads/read-view.ts';
-import { draftFreePages } from './page-allocator.ts';
+import { draftFreePages, systemDraft } from './page-allocator.ts';
 
 interface ReclaimStep {
   readonly kind: 'drafts';
@@ -27,11 +27,10 @@ export function reclaimDroppedTree(
   const missing = groups.map((group) => spaceMapPageOf(layout, group)).find((map) => !getPage(map));
   if (missing !== undefined) return pageMiss(missing);
   if (branch === null && getPage(CATALOG_PAGE) === undefined) return pageMiss(CATALOG_PAGE);
-  const record = { kind: 'data', txn: SYSTEM_TXN } as const;
-  const last: DraftRecord =
+  const last =
     branch === null
-      ? { ...record, page: CATALOG_PAGE, delta: { kind: 'forget-tree', root } }
-      : { ...record, page: branch.page.no, delta: { kind: 'format-leaf', rows: [] } };
+      ? systemDraft(CATALOG_PAGE, { kind: 'forget-tree', root })
+      : systemDraft(branch.page.no, { kind: 'format-leaf', rows: [] });
   const freeing = groups.map((group) =>
     draftFreePages(
       layout,

@@ -1,33 +1,15 @@
-import { type Database, databaseWith, withSession } from '../database.ts';
-import { isKeyBefore, type Key, type PageNo, SYSTEM_TXN, type Value } from '../ids.ts';
+import { type Database, withSession } from '../database.ts';
+import { isKeyBefore, type Key, type Value } from '../ids.ts';
 import type { DraftRecord, PageDelta } from '../pages/delta.ts';
 import { MAX_BRANCH_CHILDREN, MAX_LEAF_ROWS } from '../pages/page.ts';
-import type { GetPage, PageMiss } from '../reads/read-view.ts';
+import type { GetPage } from '../reads/read-view.ts';
 import type { BranchPage, LeafPage, TreePath } from '../reads/tree.ts';
 import type { Session } from '../session.ts';
 import { rememberRow, rowOfKey } from '../statements/stored-types.ts';
-import {
-  continueStep,
-  miniTransactionStep,
-  pageMissStep,
-  type StatementStep,
-} from '../transactions/mini-transaction.ts';
-import {
-  allocatePages,
-  type FreeSpaceUpdate,
-  onVolumeFull,
-  type PageAllocation,
-  type VolumeFull,
-} from './page-allocator.ts';
+import { miniTransactionStep, type StatementStep } from '../transactions/mini-transaction.ts';
+import { allocatePages, type PageAllocation, systemDraft } from './page-allocator.ts';
 
 type TreePage = BranchPage | LeafPage;
-
-/** The redo records of one page split, and the updated free page count of each group. */
-interface Split {
-  readonly kind: 'split';
-  readonly drafts: readonly DraftRecord[];
-  readonly free: readonly number[];
-}
 
 const isFull = ({ body }: TreePage): boolean =>
   body.kind === 'leaf'
@@ -35,8 +17,11 @@ const isFull = ({ body }: TreePage): boolean =>
     : body.children.length >= MAX_BRANCH_CHILDREN;
 
 /**
- * Splits one page on the path to `key`, whose leaf is full. The insert may need several splits
- * before the leaf has space.
+ * Splits one page on the path to `key`, whose leaf is full: the lowest page whose parent is not
+ * full, or else the root. The insert repeats this until the leaf has space.
+ *
+ * A split is one MTR over several pages, often in several protection groups, and is atomic to
+ * readers (SIGMOD'18 §3.3).
  */
 export function splitForInsert(
   db: Database,
@@ -45,50 +30,21 @@ export function splitForInsert(
   key: Key,
   getPage: GetPage,
 ): StatementStep {
-  const plan = planSplit(db, getPage, path, key);
-  switch (plan.kind) {
-    case 'miss':
-      return pageMissStep(db, plan);
-    case 'full':
-      return onVolumeFull(db, session);
-    case 'free-space-update':
-      return continueStep(databaseWith(db, { free: plan.free }));
-    case 'split':
-      return miniTransactionStep(
-        db,
-        withSession(databaseWith(db, { free: plan.free }), session),
-        session,
-        plan.drafts,
-      );
-  }
-}
-
-/**
- * Plans the split of one page on the path to `key`: the lowest page whose parent is not full, or
- * else the root. The insert repeats this until the leaf has space.
- *
- * A split is one MTR over several pages, often in several protection groups, and is atomic to
- * readers (SIGMOD'18 §3.3).
- */
-function planSplit(
-  db: Database,
-  getPage: GetPage,
-  path: TreePath,
-  key: Key,
-): Split | FreeSpaceUpdate | PageMiss | VolumeFull {
   const pathPages: readonly TreePage[] = [...path.branches, path.leaf];
   let at = pathPages.length - 1;
   while (at > 0 && isFull(pathPages[at - 1] ?? path.leaf)) at--;
   const page = pathPages[at] ?? path.leaf;
   const parent = pathPages[at - 1];
-  const allocation = allocatePages(db, getPage, parent === undefined ? 2 : 1);
+  const allocation = allocatePages(db, session, getPage, parent === undefined ? 2 : 1);
   if (allocation.kind !== 'allocated') return allocation;
+
   const halves = splitHalves(page, splitPoint(path, page, key));
   const drafts =
     parent === undefined
       ? splitRoot(page, halves, allocation)
       : splitNonRoot(page, parent, halves, allocation);
-  return { kind: 'split', drafts: [...allocation.drafts, ...drafts], free: allocation.free };
+  const next = withSession(allocation.db, session);
+  return miniTransactionStep(db, next, session, [...allocation.drafts, ...drafts]);
 }
 
 /**
@@ -132,13 +88,6 @@ function splitHalves({ body }: TreePage, at: number): SplitHalves {
     level,
   };
 }
-
-const systemDraft = (page: PageNo, delta: PageDelta): DraftRecord => ({
-  page,
-  kind: 'data',
-  txn: SYSTEM_TXN,
-  delta,
-});
 
 function splitNonRoot(
   page: TreePage,

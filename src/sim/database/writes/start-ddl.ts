@@ -1,7 +1,7 @@
 import { type Database, databaseWith } from '../database.ts';
 import { CATALOG_PAGE } from '../pages/layout.ts';
 import { catalogBodyOf } from '../pages/page.ts';
-import { type GetPage, pageMiss } from '../reads/read-view.ts';
+import type { GetPage } from '../reads/read-view.ts';
 import type { Session } from '../session.ts';
 import type { DdlStatement } from '../statements/definition.ts';
 import {
@@ -22,7 +22,7 @@ export function startDdl(
   atUs: number,
 ): StatementStep {
   const page = getPage(CATALOG_PAGE);
-  if (page === undefined) return pageMissStep(db, pageMiss(CATALOG_PAGE));
+  if (page === undefined) return pageMissStep(db, CATALOG_PAGE);
   const catalog = catalogBodyOf(page);
   // The writes that are in progress must see a new constraint too.
   if ('constraints' in statement && !db.hasConstraints)

@@ -2,7 +2,7 @@ import { ok } from '../../engine/result.ts';
 import { findImpliedViolation } from '../constraints/requirements.ts';
 import type { Database } from '../database.ts';
 import { isOddKey } from '../exact/keys.ts';
-import { SYSTEM_TXN, type Value } from '../ids.ts';
+import type { Value } from '../ids.ts';
 import { CATALOG_PAGE } from '../pages/layout.ts';
 import { planSetClause } from '../reads/plan-set.ts';
 import type { EvalContext } from '../reads/value-expr.ts';
@@ -16,6 +16,7 @@ import {
 } from '../transactions/mini-transaction.ts';
 import { failStatement } from '../transactions/outcome.ts';
 import { logCounter } from './auto-increment.ts';
+import { systemDraft } from './page-allocator.ts';
 import { planInsert } from './plan-insert.ts';
 
 type Insert = Extract<Statement, { readonly kind: 'insert' }>;
@@ -65,9 +66,7 @@ export function startInsert(
   if (refusal) return fail(refusal);
   if (hasFirstOddKey(table, rows)) {
     const delta = { kind: 'mark-odd-keys', root: table.root } as const;
-    return miniTransactionStep(db, db, session, [
-      { page: CATALOG_PAGE, kind: 'data', txn: SYSTEM_TXN, delta },
-    ]);
+    return miniTransactionStep(db, db, session, [systemDraft(CATALOG_PAGE, delta)]);
   }
   const phase = {
     kind: 'insert',

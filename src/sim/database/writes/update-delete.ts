@@ -5,24 +5,18 @@ import { applySetClause } from '../reads/plan-set.ts';
 import type { GetPage } from '../reads/read-view.ts';
 import { type KeyRange, type LeafRows, rangeAfterKey, readLeafRows } from '../reads/tree.ts';
 import { isRowSelectedForWrite } from '../reads/where.ts';
-import type { Session, StatementPhase } from '../session.ts';
+import type { ChangePhase, Session } from '../session.ts';
 import { waitForRowLock } from '../transactions/deadlock.ts';
 import { acquireRowLock, findRowLockConflict } from '../transactions/locks.ts';
-import {
-  continueStep,
-  enterPhase,
-  pageMissStep,
-  type StatementStep,
-} from '../transactions/mini-transaction.ts';
+import { continueStep, enterPhase, type StatementStep } from '../transactions/mini-transaction.ts';
 import {
   describeAffectedRows,
   describeUnchangedRows,
   failStatement,
   finishStatement,
+  interruptStep,
 } from '../transactions/outcome.ts';
 import { writeRow } from './write-row.ts';
-
-type ChangePhase = Extract<StatementPhase, { readonly kind: 'change' }>;
 
 /**
  * Advances an UPDATE or DELETE by one row. It reads the newest row versions instead of a read view.
@@ -45,8 +39,7 @@ export function runUpdateOrDelete(
   }
   const { db, session: txnSession } = ensureTransaction(before, session, false);
   const leaf = readLeafRows(getPage, phase.table, phase.rest);
-  if (leaf.kind === 'miss') return pageMissStep(db, leaf);
-  if (leaf.kind === 'corruption') return failStatement(db, txnSession, leaf.problem);
+  if (leaf.kind !== 'rows') return interruptStep(db, session.id, leaf);
   for (const row of leaf.rows) {
     const wait = findRowLockConflict(db, txnSession.id, phase.table, row.key);
     if (wait !== null) return waitForRowLock(db, txnSession.id, wait);

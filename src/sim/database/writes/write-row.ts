@@ -90,7 +90,7 @@ function logRow(
 ): StatementStep {
   const group = groupOf(db.layout, change.leaf.no);
   const undoSpace = findUndoSpace(db, getPage, group);
-  if (undoSpace.kind === 'miss') return pageMissStep(db, undoSpace);
+  if (undoSpace.kind === 'miss') return pageMissStep(db, undoSpace.page);
   if (undoSpace.kind === 'full') {
     if (db.undoLimit > 0) return failStatement(db, session, UNDO_LIMIT_ERROR);
     return isUndoPinnedBy(db, group, [session.id, ...db.waiting])

@@ -27,3 +27,10 @@ export function mapped<T, U>(items: readonly T[], transform: (item: T, index: nu
  */
 export const appended = <T>(items: readonly T[], item: T): readonly T[] =>
   items.length === 0 ? [item] : items.toSpliced(items.length, 0, item);
+
+export const withoutItem = <T>(items: readonly T[], item: T): readonly T[] =>
+  items.filter((each) => each !== item);
+
+/** Appends `item` unless it is already present. */
+export const withItem = <T>(items: readonly T[], item: T): readonly T[] =>
+  items.includes(item) ? items : [...items, item];

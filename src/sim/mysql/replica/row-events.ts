@@ -1,4 +1,5 @@
 /** Turns a binlog entry's parts into work for a session of the replica's database. */
+
 import {
   type Database,
   ensureTransaction,
@@ -11,6 +12,7 @@ import {
 import type { SessionId } from '../../database/ids.ts';
 import type { CatalogBody } from '../../database/pages/page.ts';
 import { findTable } from '../../database/reads/catalog-lookup.ts';
+import { rangeOfKey } from '../../database/reads/tree.ts';
 import { type StatementPhase, sessionWith } from '../../database/session.ts';
 import { get } from '../../database/sorted-map.ts';
 import type { Table } from '../../database/statements/table.ts';
@@ -32,7 +34,7 @@ function phaseOf(table: Table, { key, row }: RowChange): StatementPhase {
     const counts = { next: 0, skipped: 0, updated: 0, firstId: null };
     return { kind: 'insert', table, rows: [row.values], onDuplicate: 'replace', ...counts };
   }
-  const rest = { from: key, fromOpen: false, to: key, toOpen: false, next: null };
+  const rest = rangeOfKey(key);
   return { kind: 'change', table, checks: [], set: null, rest, changed: 0, same: 0 };
 }
 

@@ -1,4 +1,5 @@
 import { setup } from 'xstate';
+import type { RawWriteMessage } from '../../aurora/messages/messages.ts';
 import type { RunSessionTimer } from '../../database/schedule-session.ts';
 import { protocolActions, ruleAction } from '../../engine/charts/rule-action.ts';
 import { type Delivery, disarm, type RuleResult } from '../../engine/effect.ts';
@@ -12,7 +13,6 @@ import type {
   PageReadReply,
   PrepareMessage,
   QueryMessage,
-  RawWriteMessage,
   ResyncMessage,
   ResyncStep,
   RoleReply,

@@ -8,10 +8,9 @@ import type { Mutable } from '../../engine/mutable.ts';
 import { signal } from '../../engine/signal.ts';
 import type { Micros } from '../../engine/time.ts';
 import { noteEffect } from '../notes.ts';
-import { type MysqlInstance, oldestUnflushedLsn } from './mysql.ts';
+import { type MysqlInstance, oldestUnflushedLsn, wakeSessions } from './mysql.ts';
 import { writeBlock } from './mysql-io.ts';
 import { hasLogSpace, markDirty, startGroupCommit } from './mysql-log.ts';
-import { wakeSessions } from './mysql-wake.ts';
 
 /** When redo log usage exceeds this share, dirty pages are flushed continuously, as in InnoDB. */
 const URGENT_LOG_USAGE_PERMILLE = 750;

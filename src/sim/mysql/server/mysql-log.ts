@@ -4,17 +4,19 @@ import type { PageNo } from '../../database/ids.ts';
 import type { DraftRecord, RecordWithLsn } from '../../database/pages/delta.ts';
 import { deltaBytes } from '../../database/pages/describe-delta.ts';
 import { peekPage } from '../../database/pages/page-cache.ts';
+import type { WaitingCommit } from '../../database/session.ts';
 import { get, put } from '../../database/sorted-map.ts';
 import type { Delivery, Effect, RuleResult } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import type { Micros } from '../../engine/time.ts';
 import { type BinlogEntry, entriesOf, type LoggedRecord } from '../binlog/entry.ts';
+import type { VolumeBlock } from '../blocks.ts';
 import { redoLogCapacityFor } from '../config.ts';
 import type { LogSizeMessage } from '../messages.ts';
 import { noteEffect } from '../notes.ts';
 import { sendResult } from '../reply.ts';
 import { isReplicaActor } from '../topology.ts';
-import type { CommitGroup, MysqlInstance, WaitingCommit } from './mysql.ts';
+import type { CommitGroup, MysqlInstance } from './mysql.ts';
 import { publishEntries } from './mysql-binlog.ts';
 import { writeBlock } from './mysql-io.ts';
 
@@ -172,32 +174,19 @@ export function advanceGroupCommit(
   if (group === null) return;
   mysql.loggedLsn = group.lastLsn;
   const { metadataFiles, commits, binlogBytes, lastLsn, isPrepare, entries } = group;
-  if (group.phase === 'redo' && metadataFiles > 0) {
-    mysql.group = {
-      phase: 'metadata',
-      lastLsn,
-      isPrepare,
-      commits,
-      metadataFiles,
-      binlogBytes,
-      entries,
-    };
-    writeBlock(mysql, { kind: 'metadata', files: metadataFiles }, atUs, effects);
-  } else if (group.phase !== 'binlog' && writesBinlog(mysql) && (isPrepare || commits.length > 0)) {
-    mysql.group = {
-      phase: 'binlog',
-      lastLsn,
-      isPrepare,
-      commits,
-      metadataFiles,
-      binlogBytes,
-      entries,
-    };
-    const transactions = commits.length;
-    writeBlock(mysql, { kind: 'binlog', transactions, bytes: binlogBytes, lastLsn }, atUs, effects);
-  } else {
+  const transactions = commits.length;
+  let block: VolumeBlock;
+  if (group.phase === 'redo' && metadataFiles > 0)
+    block = { kind: 'metadata', files: metadataFiles };
+  else if (group.phase !== 'binlog' && writesBinlog(mysql) && (isPrepare || transactions > 0))
+    block = { kind: 'binlog', transactions, bytes: binlogBytes, lastLsn };
+  else {
     finishGroupCommit(mysql, group, atUs, effects);
+    return;
   }
+  const phase = block.kind;
+  mysql.group = { phase, lastLsn, isPrepare, commits, metadataFiles, binlogBytes, entries };
+  writeBlock(mysql, block, atUs, effects);
 }
 
 function finishGroupCommit(

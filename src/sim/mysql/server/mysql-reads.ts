@@ -6,9 +6,8 @@ import { type Delivery, type Effect, type RuleResult, send } from '../../engine/
 import type { Mutable } from '../../engine/mutable.ts';
 import { signal } from '../../engine/signal.ts';
 import type { PageReadReply, VolumeReadRequest, VolumeReadTarget } from '../messages.ts';
-import { cloneInstance, type MysqlInstance } from './mysql.ts';
+import { cloneInstance, type MysqlInstance, wakeSessions } from './mysql.ts';
 import { scheduleFlush } from './mysql-flush.ts';
-import { wakeSessions } from './mysql-wake.ts';
 
 /** Returns an effect that reads from the instance's own volume. Mirrors never serve reads. */
 export function requestVolumeRead({ setup }: MysqlInstance, target: VolumeReadTarget): Effect {

@@ -1,3 +1,4 @@
+import type { RawWriteMessage } from '../../aurora/messages/messages.ts';
 import { advanceStatement, armLockWaitTimeoutIfEnabled } from '../../database/advance.ts';
 import {
   databaseWith,
@@ -10,26 +11,20 @@ import { peekPage } from '../../database/pages/page-cache.ts';
 import { oldestReadPoint, purgeStep } from '../../database/purge.ts';
 import { type RunSessionTimer, scheduleSession } from '../../database/schedule-session.ts';
 import { get, put } from '../../database/sorted-map.ts';
-import type { StatementProgress } from '../../database/transactions/mini-transaction.ts';
+import type { ProgressOf } from '../../database/transactions/mini-transaction.ts';
 import { RAW_RECORDS_PAGE } from '../../database/workload.ts';
 import { arm, type Delivery, type Effect, type RuleResult } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import { signal } from '../../engine/signal.ts';
 import type { Micros } from '../../engine/time.ts';
-import type { QueryMessage, RawWriteMessage } from '../messages.ts';
+import type { QueryMessage } from '../messages.ts';
 import { noteEffect } from '../notes.ts';
 import { connectionOf, sendError, sendRefusal, sendResult } from '../reply.ts';
-import { cloneInstance, isAwaitingReply, type MysqlInstance } from './mysql.ts';
+import { cloneInstance, isAwaitingReply, type MysqlInstance, wakeSessions } from './mysql.ts';
 import { trackChanges } from './mysql-binlog.ts';
 import { scheduleFlush } from './mysql-flush.ts';
 import { enqueueCommit, hasLogSpace, logAndApply } from './mysql-log.ts';
 import { fetchPage } from './mysql-reads.ts';
-import { wakeSessions } from './mysql-wake.ts';
-
-type ProgressOfKind<K extends StatementProgress['kind']> = Extract<
-  StatementProgress,
-  { readonly kind: K }
->;
 
 const PURGE_DELAY_US = 500;
 
@@ -132,7 +127,7 @@ function stepStatement(
  */
 function logMiniTransaction(
   mysql: Mutable<MysqlInstance>,
-  { db, drafts }: ProgressOfKind<'mtr'>,
+  { db, drafts }: ProgressOf<'mtr'>,
   session: SessionId,
   atUs: Micros,
   effects: Effect[],
@@ -159,7 +154,7 @@ function logMiniTransaction(
 function finishStatement(
   mysql: Mutable<MysqlInstance>,
   session: SessionId,
-  { result, commit }: ProgressOfKind<'done'>,
+  { result, commit }: ProgressOf<'done'>,
   atUs: Micros,
   effects: Effect[],
 ): void {
@@ -216,15 +211,12 @@ export function runPurgeStep(mysql: MysqlInstance): RuleResult<MysqlInstance> {
   const effects: Effect[] = [];
   const next = cloneInstance(mysql);
   next.isPurgeScheduled = false;
-  if (step.kind === 'idle') {
+  if (step.kind !== 'mtr') {
     next.db = step.db;
+    if (step.kind === 'miss') fetchPage(next, step.page, null, effects);
     return [next, effects];
   }
-  if (step.kind === 'miss') {
-    next.db = step.db;
-    fetchPage(next, step.page, null, effects);
-    return [next, effects];
-  }
+
   schedulePurge(next, effects);
   if (!hasLogSpace(mysql, step.drafts.length)) return [next, effects];
   logAndApply(next, step.db, step.drafts);

@@ -42,7 +42,7 @@ export function onStandbyWriteRequest(
 ): RuleResult<MysqlInstance> {
   const { io, block } = message;
   // Like Aurora's control plane, the standby counts only heartbeats. Older engines count writes too.
-  const effects = mysql.config.takeover ? [] : [...armFailoverTimer(mysql)];
+  const effects = mysql.config.takeover ? [] : [armFailoverTimer(mysql)];
   const next = cloneInstance(mysql);
   writeBlock(next, block, atUs, effects, io);
   return [next, effects];
@@ -76,12 +76,11 @@ function standbyAckFor(
 /** Restarts the standby's failover timeout, because the active instance is known to be alive. */
 export const resetFailoverTimer = (mysql: MysqlInstance): RuleResult<MysqlInstance> => [
   mysql,
-  armFailoverTimer(mysql),
+  [armFailoverTimer(mysql)],
 ];
 
-const armFailoverTimer = ({ config }: MysqlInstance): readonly Effect[] => [
-  arm('watch', takeoverTimesOf(config).silenceUs, signal('SILENCE')),
-];
+const armFailoverTimer = ({ config }: MysqlInstance): Effect =>
+  arm('watch', takeoverTimesOf(config).silenceUs, signal('SILENCE'));
 
 /**
  * Sends a periodic heartbeat, so that the standby does not mistake an idle instance for a failed
@@ -134,11 +133,10 @@ export function readmitStandby(
   mysql: MysqlInstance,
   delivery: Delivery<RoleRequest>,
 ): RuleResult<MysqlInstance> {
-  const [, effects] = replyToRoleRequest(mysql, delivery);
+  const effects = [...replyToRoleRequest(mysql, delivery)[1]];
   const next = cloneInstance(mysql);
-  const allEffects: Effect[] = [...effects];
-  restartResync(next, delivery.atUs, allEffects);
-  return [next, allEffects];
+  restartResync(next, delivery.atUs, effects);
+  return [next, effects];
 }
 
 /** Prepares the standby for a resync by erasing its stale volume before any new blocks arrive. */

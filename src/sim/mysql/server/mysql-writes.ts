@@ -10,7 +10,12 @@ import type { Signal } from '../../engine/signal.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { PrepareMessage, StandbyWriteAck, WriteBlockAck } from '../messages.ts';
 import { reportToMonitor } from '../monitor-reports.ts';
-import { cloneInstance, type MysqlInstance, type PendingBlockWrite } from './mysql.ts';
+import {
+  cloneInstance,
+  type MysqlInstance,
+  type PendingBlockWrite,
+  wakeSessions,
+} from './mysql.ts';
 import {
   completePageWrite,
   continueFlush,
@@ -25,7 +30,6 @@ import {
 } from './mysql-io.ts';
 import { advanceGroupCommit } from './mysql-log.ts';
 import { schedulePurge } from './mysql-sessions.ts';
-import { wakeSessions } from './mysql-wake.ts';
 
 /**
  * Handles the ack from the active instance's own volume, which completes steps 1 and 2 of a

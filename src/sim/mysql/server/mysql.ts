@@ -8,13 +8,16 @@
  * (`mysql-recovery.ts`), and heartbeats and standby resync (`mysql-standby.ts`). Every block goes
  * through the five-step mirrored write in `mysql-io.ts`.
  */
+
+import { runnableSessions } from '../../database/advance.ts';
 import { type Database, hasActiveStatement } from '../../database/database.ts';
 import type { Lsn, PageNo, SessionId, TxnId } from '../../database/ids.ts';
 import type { Page } from '../../database/pages/page.ts';
+import { scheduleSession } from '../../database/schedule-session.ts';
+import type { WaitingCommit } from '../../database/session.ts';
 import { forEachEntry, type SortedMap } from '../../database/sorted-map.ts';
-import type { QueryResult } from '../../database/statements/statement.ts';
 import { AppendLog } from '../../engine/containers/append-log.ts';
-import type { ActorId } from '../../engine/effect.ts';
+import type { ActorId, Effect } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { BinlogEntry, LoggedRecord, RowChange } from '../binlog/entry.ts';
@@ -33,16 +36,6 @@ export interface PendingBlockWrite {
    * 2 are done.
    */
   readonly local: { readonly persistedUs: Micros; readonly mirroredUs: Micros } | null;
-}
-
-/** A commit whose reply is held until its group's log writes are on all four volumes. */
-export interface WaitingCommit {
-  readonly lsn: Lsn;
-  readonly txn: TxnId;
-  /** Null for a raw record write, which has no client session. */
-  readonly session: SessionId | null;
-  readonly sinceUs: Micros;
-  readonly result: QueryResult | null;
 }
 
 /**
@@ -283,4 +276,9 @@ export function oldestUnflushedLsn({ dirty, flush, nextLsn }: InstanceMemory): L
     oldest = Math.min(oldest, dirtyLsn);
   });
   return Math.min(oldest, flush?.oldestLsn ?? oldest);
+}
+
+/** Schedules the sessions that are no longer blocked. */
+export function wakeSessions({ db, checkpoint }: MysqlInstance, effects: Effect[]): void {
+  for (const session of runnableSessions(db, checkpoint)) effects.push(scheduleSession(session));
 }

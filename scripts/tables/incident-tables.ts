@@ -41,6 +41,6 @@ console.log('| Incident | Fix | Resolved | Outcome |\n| --- | --- | --- | --- |'
 for (const [name, incident] of Object.entries(INCIDENTS)) {
   if (positionals.length > 0 && !positionals.includes(name)) continue;
   printRow(`\`${name}\` | None`, incident, incident.run, false);
-  for (const { label, apply, explanation } of incident.fixes)
-    printRow(`| ${label}`, incident, apply(incident.run), explanation.resolves);
+  for (const { label, apply, resolves } of incident.fixes)
+    printRow(`| ${label}`, incident, apply(incident.run), resolves);
 }

@@ -77,7 +77,7 @@ it('plays to the symptom, offers evidence, stacks the fixes, and restores them f
     ['short-dns', false],
     ['discard', true],
   ]);
-  expect(caption()?.detail).toBe(DISCARD.explanation.text);
+  expect(caption()?.detail).toBe(DISCARD.explanation);
   expect(store.getState().settings.seen).toEqual([]);
 
   controls.seek(seconds(25));

@@ -1,8 +1,8 @@
-import { withInterventions } from '../../lessons/adapters/incident/attempt-runs.ts';
 import type { AttemptStack } from '../../lessons/adapters/incident/attempts.ts';
 import { IncidentQuestion, playToEnd } from '../../lessons/adapters/incident/incident-question.ts';
 import { findMilestones } from '../../lessons/adapters/incident/milestones.ts';
 import type { Fix } from '../../lessons/incidents/incident.ts';
+import { withInterventions } from '../../lessons/incidents/incident-run.ts';
 import { MAX_INTERVENTIONS, type Run } from '../../scenario/run.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { endOfInstant, type Micros, START_POSITION } from '../../sim/engine/time.ts';

@@ -1,4 +1,5 @@
-import type { Chapter } from './model/step.ts';
+import { type Chapter, stepsWith } from './model/step.ts';
+import { COMMIT_RETURNED, COMMIT_WAIT } from './setup/commits.ts';
 import { insertOrder } from './setup/lesson-acts.ts';
 import { idleClusterOpening, openingAfterActs } from './setup/openings.ts';
 
@@ -10,7 +11,7 @@ export const SQL_TO_REDO_CHAPTER: Chapter = {
   // The commit record exists, and the batch has not left yet.
   opening: openingAfterActs(idleClusterOpening(), [insertOrder(7, 'tea')], 0.28),
   corrections: ['11', '20'],
-  steps: [
+  steps: stepsWith({ group: 1 }, [
     {
       id: 'change',
       title: 'Redo records',
@@ -26,7 +27,6 @@ export const SQL_TO_REDO_CHAPTER: Chapter = {
         claim: { batchesSent: 0, showsInside: true },
         more: 'The INSERT changed two [[pages|page]] in the writer’s memory: the page that receives the row, and an undo page. Each change, and then the commit, produced a record. A batch goes to the six [[segments|segment]] of one [[protection group|PG]], on six [[storage nodes|node]]. Each replies with an [[acknowledgment (ack)|acknowledgement]].',
       },
-      group: 1,
       picture: { opened: { id: 'W' }, follows: 'write', hide: ['count', 'durable line'] },
       prediction: {
         question: 'When does the writer send a batch?',
@@ -77,7 +77,6 @@ export const SQL_TO_REDO_CHAPTER: Chapter = {
         subject: { parts: ['logs'], label: 'logs, in LSN order', phrase: 'Each column' },
         more: 'The order does not depend on a record’s page, table, or protection group. In Redoscope an LSN counts records; in MySQL’s InnoDB it counts bytes of log.',
       },
-      group: 1,
       picture: {
         follows: 'write',
         show: ['axis', 'mtrs', 'all columns'],
@@ -114,10 +113,9 @@ export const SQL_TO_REDO_CHAPTER: Chapter = {
           phrase: 'LSN 1003',
         },
       },
-      group: 1,
       picture: { follows: 'write', show: ['axis', 'all columns'] },
       action: { label: 'Wait for the commit' },
-      until: { noted: { type: 'commit-returned' } },
+      until: { noted: COMMIT_RETURNED },
       outcome: {
         headline: 'After {waited}, the writer replies “committed”.',
         detail:
@@ -129,12 +127,10 @@ export const SQL_TO_REDO_CHAPTER: Chapter = {
         },
         more: 'A common misconception is that Aurora does not use write-ahead logging. In fact the log is written first, and no page has changed in storage yet (SIGMOD 2017, §3.2 and §4.2.2).',
       },
-      placeholders: {
-        waited: { of: { type: 'commit-returned' }, field: 'waitedUs', as: 'duration' },
-      },
+      placeholders: { waited: COMMIT_WAIT },
       claims: [{ noted: { type: 'vdl', to: 1003 } }, { not: { noted: { type: 'coalesced' } } }],
       presenterNotes:
         'Ask what is missing from the picture. Answer: the writer sends storage no pages, no checkpoints, and no double-writes.',
     },
-  ],
+  ]),
 };

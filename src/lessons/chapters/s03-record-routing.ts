@@ -1,6 +1,7 @@
 import { hostIds } from '../../sim/aurora/volume/topology.ts';
 import { partsOf } from '../../text/subject.ts';
 import type { Chapter } from './model/step.ts';
+import { COMMIT_RETURNED, COMMIT_WAIT } from './setup/commits.ts';
 import { insertOrder, insertOrdersInTransaction, USER_SESSION } from './setup/lesson-acts.ts';
 import { idleClusterOpening, openingAfterActs } from './setup/openings.ts';
 
@@ -50,7 +51,7 @@ export const RECORD_ROUTING_CHAPTER: Chapter = {
       until: {
         all: [
           { any: [0, 2, 3].map((group) => ({ noted: { type: 'batch-sent' as const, group } })) },
-          { noted: { type: 'commit-returned' } },
+          { noted: COMMIT_RETURNED },
         ],
       },
       outcome: {
@@ -115,9 +116,7 @@ export const RECORD_ROUTING_CHAPTER: Chapter = {
         },
         more: 'Four segments in each group acknowledged their own records. There was no voting, and no coordinator.',
       },
-      placeholders: {
-        waited: { of: { type: 'commit-returned' }, field: 'waitedUs', as: 'duration' },
-      },
+      placeholders: { waited: COMMIT_WAIT },
       claims: [
         { noted: { type: 'batch-sent', group: 0 } },
         { noted: { type: 'batch-sent', group: 1 } },

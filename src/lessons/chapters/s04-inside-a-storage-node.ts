@@ -1,6 +1,7 @@
 import type { ClusterOptions } from '../../analysis/cluster/options.ts';
 import { GAP_FILLED } from '../captions/library/gossip.ts';
-import type { Chapter } from './model/step.ts';
+import { type Chapter, stepsWith } from './model/step.ts';
+import { COMMIT_RETURNED } from './setup/commits.ts';
 import { insertOrder, insertOrders } from './setup/lesson-acts.ts';
 import { idleClusterOpening, openingAfterActs } from './setup/openings.ts';
 
@@ -12,6 +13,9 @@ const FREQUENT_MAINTENANCE = { backupEveryUs: 200_000, scrubEveryUs: 500_000 };
 
 /** Ten rows that land on the same page. */
 const TEN_ORDERS = Array.from({ length: 10 }, (_, i) => [20 + i, 'mug'] as const);
+
+const PERSISTED = { type: 'persisted', segment: '1/c' } as const;
+const COALESCED = { type: 'coalesced', segment: '1/c' } as const;
 
 /** Opens node B3, and labels only the given steps of its eight. */
 const insideB3 = (step: number, lastStep = step): ClusterOptions => ({
@@ -32,7 +36,7 @@ export const STORAGE_NODE_CHAPTER: Chapter = {
     0.35,
   ),
   corrections: ['6', '18'],
-  steps: [
+  steps: stepsWith({ group: 1 }, [
     {
       id: 'receive',
       title: '① Receive',
@@ -47,7 +51,6 @@ export const STORAGE_NODE_CHAPTER: Chapter = {
         },
         more: 'B3 holds a [[segment]], one of six copies, of [[protection group|PG]] 1. The numbers are those of Figure 4 in SIGMOD 2017.',
       },
-      group: 1,
       picture: insideB3(1),
       prediction: {
         question: 'How many of the eight steps does the client wait for?',
@@ -84,7 +87,7 @@ export const STORAGE_NODE_CHAPTER: Chapter = {
         more: 'The writer does not rely on a copy until it is acknowledged, so losing the queue would lose no commit.',
       },
       claims: [
-        { not: { noted: { type: 'persisted', segment: '1/c' } } },
+        { not: { noted: PERSISTED } },
         { noted: { type: 'persisted', host: 'A3' } },
         { noted: { type: 'persisted', host: 'A4' } },
       ],
@@ -104,10 +107,9 @@ export const STORAGE_NODE_CHAPTER: Chapter = {
         },
         more: 'The ack carries the [[segment complete LSN (SCL)|SCL]]: the log sequence number up to which this segment has every record of its protection group.',
       },
-      group: 1,
       picture: insideB3(2),
       action: { label: 'Write to disk' },
-      until: { noted: { type: 'commit-returned' } },
+      until: { noted: COMMIT_RETURNED },
       outcome: {
         headline: 'The writer replies “committed”, with six steps still to go.',
         detail:
@@ -120,15 +122,10 @@ export const STORAGE_NODE_CHAPTER: Chapter = {
         more: 'A common misconception is that a node applies a record to pages in memory first and writes to disk later. It persists the record first. Pages are updated in the background, if at all (SIGMOD 2017, §3.3).',
       },
       placeholders: {
-        disk: {
-          of: { type: 'persisted', segment: '1/c' },
-          which: 'first',
-          field: 'diskUs',
-          as: 'duration',
-        },
+        disk: { of: PERSISTED, which: 'first', field: 'diskUs', as: 'duration' },
       },
       claims: [
-        { noted: { type: 'persisted', segment: '1/c' } },
+        { noted: PERSISTED },
         { not: { noted: { type: 'coalesced' } } },
         { not: { noted: { type: 'staged' } } },
       ],
@@ -145,7 +142,6 @@ export const STORAGE_NODE_CHAPTER: Chapter = {
         subject: { parts: ['inside:log'], label: 'one lane per page', phrase: 'by page' },
         more: 'Every record carries a [[backlink|previous record]] to the previous record in its protection group. A backlink to a record that the node does not have reveals a loss.',
       },
-      group: 1,
       picture: insideB3(3, 4),
       action: {
         label: 'Lose a message',
@@ -182,7 +178,7 @@ export const STORAGE_NODE_CHAPTER: Chapter = {
       claims: [
         { noted: { type: 'gap-found', segment: '1/c' } },
         { noted: { type: 'gossip-filled', segment: '1/c' } },
-        { noted: { type: 'commit-returned' }, times: 2 },
+        { noted: COMMIT_RETURNED, times: 2 },
         { check: 'gap', segment: '1/c', open: false },
       ],
       presenterNotes:
@@ -202,10 +198,9 @@ export const STORAGE_NODE_CHAPTER: Chapter = {
         },
         more: 'Until then, the node serves a read by applying the newer records to its stored version. Ten more rows will land on the same page. Each also changes an undo page.',
       },
-      group: 1,
       picture: insideB3(5),
       action: { label: 'Write more rows', acts: [insertOrders(TEN_ORDERS)] },
-      until: { noted: { type: 'coalesced', segment: '1/c' } },
+      until: { noted: COALESCED },
       outcome: {
         headline: 'Step 5 merged {records} records into a new page version.',
         detail:
@@ -218,18 +213,8 @@ export const STORAGE_NODE_CHAPTER: Chapter = {
         more: 'A common misconception is that storage nodes flush modified pages in place. Either version can be reconstructed as long as the log is kept (SIGMOD 2018, §3.4; SIGMOD 2017, §3.2).',
       },
       placeholders: {
-        records: {
-          of: { type: 'coalesced', segment: '1/c' },
-          which: 'first',
-          field: 'records',
-          as: 'number',
-        },
-        page: {
-          of: { type: 'coalesced', segment: '1/c' },
-          which: 'first',
-          field: 'page',
-          as: 'name',
-        },
+        records: { of: COALESCED, which: 'first', field: 'records', as: 'number' },
+        page: { of: COALESCED, which: 'first', field: 'page', as: 'name' },
       },
       claims: [{ check: 'node', id: 'B3', is: 'up' }],
       presenterNotes:
@@ -249,7 +234,6 @@ export const STORAGE_NODE_CHAPTER: Chapter = {
         },
         more: 'The backup allows a [[point-in-time restore|PITR]] of the volume. The papers do not say how often these steps run, so the intervals are Redoscope’s own.',
       },
-      group: 1,
       picture: insideB3(6, 7),
       action: { label: 'Wait for the backup' },
       midpoint: {
@@ -296,7 +280,6 @@ export const STORAGE_NODE_CHAPTER: Chapter = {
         },
         more: 'The action corrupts page 21 on B3’s disk, and writes one more row.',
       },
-      group: 1,
       picture: insideB3(8),
       action: {
         label: 'Corrupt page 21',
@@ -334,5 +317,5 @@ export const STORAGE_NODE_CHAPTER: Chapter = {
       claims: [{ noted: { type: 'block-bad', segment: '1/c', found: 'scrub' } }],
       presenterNotes: 'Return to the audience’s vote from the start of the chapter.',
     },
-  ],
+  ]),
 };

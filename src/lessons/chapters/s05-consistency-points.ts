@@ -3,10 +3,11 @@ import {
   RAW_RECORDS_CONFIG,
   recordActs,
 } from '../../scenario/demonstrations/demonstrations-writes.ts';
+import { partitionAct } from '../../sim/aurora/script-builders.ts';
 import { hostIds } from '../../sim/aurora/volume/topology.ts';
+import { crashActs, dropNextMessageTo } from '../fault-acts.ts';
 import type { ChapterStep } from './model/step.ts';
-import { crashActs, dropNextMessageTo } from './setup/lesson-acts.ts';
-import { openingWithTimedActs } from './setup/openings.ts';
+import { openingWithTimedActs, scheduleAt } from './setup/openings.ts';
 
 const HOSTS = hostIds(4);
 const RECOVERY_POINTS = { type: 'recovery-points' } as const;
@@ -18,11 +19,11 @@ const RECOVERY_POINTS = { type: 'recovery-points' } as const;
 const RAGGED_LOGS = openingWithTimedActs(
   { ...RAW_RECORDS_CONFIG, groups: 2, pagesPerGroup: 31 },
   [
-    [0.5, { op: 'partition', from: HOSTS, to: HOSTS, on: true }],
+    [0.5, partitionAct(HOSTS, HOSTS)],
     ...recordActs(1, 0, 'xxxxxx'),
     ...recordActs(3, 0, 'xxxxx.'),
     ...recordActs(5, 0, 'xxxx.x'),
-    ...dropNextMessageTo('0/d', '0/e', '0/f').map((act) => [7, act] as const),
+    ...scheduleAt(7, dropNextMessageTo('0/d', '0/e', '0/f')),
     [7, { op: 'records', groups: [1, 0] }],
     ...recordActs(9, 1, 'xxxxxx'),
     ...recordActs(11, 0, 'x.....'),

@@ -1,18 +1,22 @@
 import { NO_FAILURE_DETECTION } from '../../scenario/demonstrations/demonstration.ts';
 import { QUORUM } from '../captions/library/write.ts';
+import { dropNextMessageTo } from '../fault-acts.ts';
 import type { Chapter } from './model/step.ts';
 import { CONSISTENCY_POINT_STEPS } from './s05-consistency-points.ts';
-import {
-  dropNextMessageTo,
-  insertOrder,
-  readOneOrder,
-  steadyLoadAct,
-  updateOrder,
-} from './setup/lesson-acts.ts';
+import { COMMIT_RETURNED, COMMIT_WAIT } from './setup/commits.ts';
+import { insertOrder, readOneOrder, steadyLoadAct, updateOrder } from './setup/lesson-acts.ts';
 import { idleClusterOpening, openingAfterActs } from './setup/openings.ts';
 
-const COMMIT_RETURNED = { type: 'commit-returned' } as const;
 const ACKED_BY_FOUR = { type: 'acked', copies: 4 } as const;
+
+const PERCENTILES = {
+  median: { of: COMMIT_RETURNED, rank: 0.5, field: 'waitedUs' },
+  most: { of: COMMIT_RETURNED, rank: 0.99, field: 'waitedUs' },
+};
+const USUAL_LATENCY = [
+  { quantile: 0.5, of: COMMIT_RETURNED, field: 'waitedUs', atMostUs: 1_150 },
+  { quantile: 0.99, of: COMMIT_RETURNED, field: 'waitedUs', atMostUs: 2_000 },
+];
 
 export const WRITE_QUORUM_CHAPTER: Chapter = {
   id: 's05',
@@ -67,7 +71,7 @@ export const WRITE_QUORUM_CHAPTER: Chapter = {
         subject: QUORUM.caption({ acked: ['A3', 'A4', 'B3', 'B4'], copies: 6 }).subject,
         more: 'The fourth ack made the transaction’s last record, its [[commit record]], durable. The write quorum of a [[protection group (PG)|PG]] is the number of segments that must store a record before it is durable.',
       },
-      placeholders: { waited: { of: COMMIT_RETURNED, field: 'waitedUs', as: 'duration' } },
+      placeholders: { waited: COMMIT_WAIT },
       claims: [
         { noted: ACKED_BY_FOUR },
         ...(['1/e', '1/f'] as const).map((segment) => ({
@@ -94,14 +98,8 @@ export const WRITE_QUORUM_CHAPTER: Chapter = {
           'And 99% finished within {most}: the [[99th percentile (p99)|p99]]. Each commit waited for its fourth ack, and not for the last two.',
         subject: { parts: ['count'], label: 'the latest commit’s acks', phrase: 'its fourth ack' },
       },
-      placeholders: {
-        median: { of: COMMIT_RETURNED, rank: 0.5, field: 'waitedUs' },
-        most: { of: COMMIT_RETURNED, rank: 0.99, field: 'waitedUs' },
-      },
-      claims: [
-        { quantile: 0.5, of: COMMIT_RETURNED, field: 'waitedUs', atMostUs: 1_150 },
-        { quantile: 0.99, of: COMMIT_RETURNED, field: 'waitedUs', atMostUs: 2_000 },
-      ],
+      placeholders: PERCENTILES,
+      claims: USUAL_LATENCY,
       presenterNotes: 'Write both numbers on the board, to compare with the next step.',
     },
     {
@@ -133,15 +131,8 @@ export const WRITE_QUORUM_CHAPTER: Chapter = {
         },
         more: 'A common misconception is that commits are fast because all nodes have the same data at the same time. They are fast because any four acks are enough (SIGMOD 2018, §2.3; SIGMOD 2017, §3.2).',
       },
-      placeholders: {
-        median: { of: COMMIT_RETURNED, rank: 0.5, field: 'waitedUs' },
-        most: { of: COMMIT_RETURNED, rank: 0.99, field: 'waitedUs' },
-      },
-      claims: [
-        { check: 'node', id: 'C1', is: 'slow' },
-        { quantile: 0.5, of: COMMIT_RETURNED, field: 'waitedUs', atMostUs: 1_150 },
-        { quantile: 0.99, of: COMMIT_RETURNED, field: 'waitedUs', atMostUs: 2_000 },
-      ],
+      placeholders: PERCENTILES,
+      claims: [{ check: 'node', id: 'C1', is: 'slow' }, ...USUAL_LATENCY],
       presenterNotes:
         'Ask what two slow nodes would do, and then three. The quorum hides two slow segments in a protection group, but not three.',
     },

@@ -1,11 +1,12 @@
 import { NO_FAILURE_DETECTION } from '../../scenario/demonstrations/demonstration.ts';
 import { SLOTS } from '../../sim/aurora/volume/topology.ts';
 import { GAP_FILLED } from '../captions/library/gossip.ts';
-import type { Chapter } from './model/step.ts';
-import { dropNextMessageTo, insertOrder, steadyLoadAct } from './setup/lesson-acts.ts';
+import { dropNextMessageTo } from '../fault-acts.ts';
+import { type Chapter, stepsWith } from './model/step.ts';
+import { COMMIT_RETURNED } from './setup/commits.ts';
+import { insertOrder, steadyLoadAct } from './setup/lesson-acts.ts';
 import { idleClusterOpening, openingAfterActs } from './setup/openings.ts';
 
-const COMMIT_RETURNED = { type: 'commit-returned' } as const;
 const GAP_FOUND = { type: 'gap-found' } as const;
 const GOSSIP_FILLED = { type: 'gossip-filled' } as const;
 const LOGS_PICTURE = { show: ['axis', 'scls', 'all columns'] } as const;
@@ -21,7 +22,7 @@ export const GAPS_AND_GOSSIP_CHAPTER: Chapter = {
     0.95,
   ),
   corrections: ['12'],
-  steps: [
+  steps: stepsWith({ group: 1, picture: LOGS_PICTURE }, [
     {
       id: 'lost',
       title: 'A message is lost',
@@ -31,7 +32,6 @@ export const GAPS_AND_GOSSIP_CHAPTER: Chapter = {
           'The other five [[segments|segment]] get the row’s [[redo records|redo record]]. Does the commit wait for C3? Does C3 notice?',
         subject: { parts: ['log:C3'], label: 'the log that misses it', phrase: 'node C3' },
       },
-      group: 1,
       picture: { show: ['axis', 'all columns'] },
       action: { label: 'Wait for the commit' },
       until: {
@@ -68,8 +68,6 @@ export const GAPS_AND_GOSSIP_CHAPTER: Chapter = {
           phrase: 'let the message arrive',
         },
       },
-      group: 1,
-      picture: LOGS_PICTURE,
       prediction: {
         question: 'C3 gets only the second row’s records. What is its SCL?',
         choices: [
@@ -124,8 +122,6 @@ export const GAPS_AND_GOSSIP_CHAPTER: Chapter = {
         },
         more: 'The writer resends only records that have not reached a write quorum.',
       },
-      group: 1,
-      picture: LOGS_PICTURE,
       action: { label: 'Let the nodes gossip' },
       until: { noted: GOSSIP_FILLED },
       outcome: {
@@ -155,7 +151,6 @@ export const GAPS_AND_GOSSIP_CHAPTER: Chapter = {
         detail: 'Kill it, then write two more rows while it is down.',
         subject: { parts: ['power:C3'], label: 'the next node to crash', phrase: 'Kill it' },
       },
-      group: 1,
       picture: { ...LOGS_PICTURE, hide: ['client'] },
       action: {
         label: 'Kill C3 and write',
@@ -190,8 +185,6 @@ export const GAPS_AND_GOSSIP_CHAPTER: Chapter = {
           phrase: 'A restarted node',
         },
       },
-      group: 1,
-      picture: LOGS_PICTURE,
       action: {
         label: 'Restart C3',
         acts: [{ op: 'restore', target: 'C3' }],
@@ -229,8 +222,6 @@ export const GAPS_AND_GOSSIP_CHAPTER: Chapter = {
           'The application will write 400 times per second. Each lost record leaves a gap in one of the logs. Will commits slow down?',
         subject: { parts: ['logs'], label: 'no gaps yet', phrase: 'the logs' },
       },
-      group: 1,
-      picture: LOGS_PICTURE,
       action: {
         label: 'Start losing messages',
         acts: [{ op: 'loss', ppm: 20_000 }, steadyLoadAct(400)],
@@ -263,5 +254,5 @@ export const GAPS_AND_GOSSIP_CHAPTER: Chapter = {
       ],
       presenterNotes: 'In the workbench, try 10% loss, where commits do have to wait for gossip.',
     },
-  ],
+  ]),
 };

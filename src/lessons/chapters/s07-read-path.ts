@@ -1,8 +1,9 @@
 import { NO_FAILURE_DETECTION } from '../../scenario/demonstrations/demonstration.ts';
 import { PAGE_BUILT } from '../captions/library/read.ts';
-import type { Chapter } from './model/step.ts';
+import { dropNextMessageTo } from '../fault-acts.ts';
+import { type Chapter, stepsWith } from './model/step.ts';
+import { COMMIT_RETURNED } from './setup/commits.ts';
 import {
-  dropNextMessageTo,
   readOneOrder,
   readOrderRange,
   updateEvictAndReread,
@@ -10,7 +11,6 @@ import {
 } from './setup/lesson-acts.ts';
 import { idleClusterOpening, openingAfterActs } from './setup/openings.ts';
 
-const COMMIT_RETURNED = { type: 'commit-returned' } as const;
 const PAGE_ADMITTED = { type: 'page-admitted' } as const;
 /** The leaf page that holds orders 1960 to 2010. */
 const UNCACHED_PAGE = 25;
@@ -36,7 +36,7 @@ export const READ_PATH_CHAPTER: Chapter = {
   question: 'What happens to a page between one read from storage and the next?',
   opening: openingAfterActs(OPENING, [readOneOrder(2000, 'W')], 0.852),
   corrections: ['8', '22'],
-  steps: [
+  steps: stepsWith({ group: 1 }, [
     {
       id: 'change',
       title: 'After a cache miss',
@@ -51,7 +51,6 @@ export const READ_PATH_CHAPTER: Chapter = {
         },
         more: 'A cache miss costs a round trip to one segment. Only cache hits return immediately (SIGMOD 2017, §4.2.3).',
       },
-      group: 1,
       picture: { opened: { id: 'W', page: UNCACHED_PAGE }, hide: ['durable line', 'client'] },
       action: {
         label: 'Update order 2000 twice',
@@ -85,7 +84,6 @@ export const READ_PATH_CHAPTER: Chapter = {
           'The writer has updated page 25 twice, so a traditional database would have to save it first. Push it out with other reads.',
         subject: { parts: ['inside:cache'], label: 'full: a page must go', phrase: 'is full' },
       },
-      group: 1,
       picture: { opened: { id: 'W' }, show: ['axis'], hide: ['client'] },
       action: {
         label: 'Read many other rows',
@@ -128,7 +126,6 @@ export const READ_PATH_CHAPTER: Chapter = {
           phrase: 'an old page',
         },
       },
-      group: 1,
       picture: {
         opened: { id: 'A3', page: UNCACHED_PAGE },
         follows: 'read',
@@ -177,7 +174,6 @@ export const READ_PATH_CHAPTER: Chapter = {
           phrase: 'A3 and A4',
         },
       },
-      group: 1,
       picture: { show: ['axis', 'scls'], follows: 'read' },
       opening: OPENING,
       prediction: {
@@ -232,5 +228,5 @@ export const READ_PATH_CHAPTER: Chapter = {
       ],
       presenterNotes: 'Ask what the writer must do when it crashes and loses this bookkeeping.',
     },
-  ],
+  ]),
 };

@@ -1,10 +1,10 @@
 import { NO_FAILURE_DETECTION } from '../../scenario/demonstrations/demonstration.ts';
 import { PUBLISHED_REPLICA_LAG_TEXT } from '../../scenario/published.ts';
-import type { Chapter } from './model/step.ts';
+import { type Chapter, stepsWith } from './model/step.ts';
+import { COMMIT_RETURNED } from './setup/commits.ts';
 import { insertOrder, readOneOrder, updateOrder } from './setup/lesson-acts.ts';
 import { idleClusterOpening, openingAfterActs } from './setup/openings.ts';
 
-const COMMIT_RETURNED = { type: 'commit-returned' } as const;
 const R1_REPLIED = { type: 'replied', instance: 'R1' } as const;
 const R1_READ_VIEW = { type: 'read-view', replica: 'R1' } as const;
 const R1_RECORD_APPLIED = { type: 'replica-applied', replica: 'R1' } as const;
@@ -28,7 +28,7 @@ export const REPLICAS_CHAPTER: Chapter = {
     1.032,
   ),
   corrections: ['7', '9', '10', '16'],
-  steps: [
+  steps: stepsWith({ group: 1 }, [
     {
       id: 'at-once',
       title: 'Read it immediately',
@@ -43,7 +43,6 @@ export const REPLICAS_CHAPTER: Chapter = {
         },
         more: 'Replicas read the same [[volume]] as the [[writer]], but never write to it. Commits never wait for the redo stream (SIGMOD 2017, §4.2.4).',
       },
-      group: 1,
       picture: { show: ['replica wires'] },
       prediction: {
         question: 'What does R1 return for order 7?',
@@ -99,7 +98,6 @@ export const REPLICAS_CHAPTER: Chapter = {
           phrase: 'now shows order 7',
         },
       },
-      group: 1,
       picture: { opened: { id: 'R1' } },
       action: { label: 'Write another row', acts: [insertOrder(8, 'pot')] },
       until: {
@@ -141,7 +139,6 @@ export const REPLICAS_CHAPTER: Chapter = {
           phrase: 'has not cached the page',
         },
       },
-      group: 1,
       picture: { opened: { id: 'R1' }, sharesStorage: ['R1'] },
       action: { label: 'Update order 2000', acts: [updateOrder(2000, 'pot')] },
       until: {
@@ -178,7 +175,6 @@ export const REPLICAS_CHAPTER: Chapter = {
           phrase: 'need that page',
         },
       },
-      group: 1,
       picture: { follows: 'read', show: ['replica wires'] },
       action: {
         label: 'Read order 2000 from R1',
@@ -211,5 +207,5 @@ export const REPLICAS_CHAPTER: Chapter = {
       presenterNotes:
         'A replica needs no copy of the data, so nothing is copied when a replica is added.',
     },
-  ],
+  ]),
 };

@@ -1,10 +1,10 @@
 import { NO_FAILURE_DETECTION } from '../../scenario/demonstrations/demonstration.ts';
-import type { Chapter } from './model/step.ts';
+import { type Chapter, stepsWith } from './model/step.ts';
+import { COMMIT_RETURNED } from './setup/commits.ts';
 import { insertOrder, updateOrder } from './setup/lesson-acts.ts';
 import { idleClusterOpening, openingAfterActs } from './setup/openings.ts';
 
 const GROUPS = [0, 1, 2, 3];
-const COMMIT_RETURNED = { type: 'commit-returned' } as const;
 const ALL_SEGMENTS = {
   show: ['all nodes', 'all segments'],
   hide: ['lsns', 'durable line', 'write parts', 'values'],
@@ -21,7 +21,7 @@ export const ZONE_FAILURE_CHAPTER: Chapter = {
     1.032,
   ),
   corrections: ['2', '13'],
-  steps: [
+  steps: stepsWith({ picture: ALL_SEGMENTS }, [
     {
       id: 'two-each',
       title: 'An AZ is down',
@@ -31,7 +31,6 @@ export const ZONE_FAILURE_CHAPTER: Chapter = {
           'Each node holds [[segments|segment]] of two [[protection groups|PG]], named in its row. Did some groups lose more than others?',
         subject: { parts: ['zone:C'], label: 'four nodes down', phrase: 'AZ C is down' },
       },
-      picture: ALL_SEGMENTS,
       action: { label: 'Compare the groups' },
       outcome: {
         headline: 'Every group lost two segments and keeps four.',
@@ -63,7 +62,6 @@ export const ZONE_FAILURE_CHAPTER: Chapter = {
           'Losing an AZ plus one more node is called [[AZ+1]]. A client will then update a row in PG 0.',
         subject: { parts: ['machine:B2'], label: 'the next node to fail', phrase: 'node B2' },
       },
-      picture: ALL_SEGMENTS,
       group: 0,
       prediction: {
         question: 'Without B2, which protection groups lose their write quorum?',
@@ -118,5 +116,5 @@ export const ZONE_FAILURE_CHAPTER: Chapter = {
       presenterNotes:
         'PG 1 and PG 3 still have four segments. Ask whether a commit there would return. It would not, because an earlier record is still waiting.',
     },
-  ],
+  ]),
 };

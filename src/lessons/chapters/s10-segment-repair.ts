@@ -1,4 +1,5 @@
-import type { Chapter } from './model/step.ts';
+import { type Chapter, stepsWith } from './model/step.ts';
+import { COMMIT_RETURNED, COMMIT_WAIT } from './setup/commits.ts';
 import { insertOrder } from './setup/lesson-acts.ts';
 import { idleClusterOpening, openingAfterActs } from './setup/openings.ts';
 
@@ -28,7 +29,7 @@ export const SEGMENT_REPAIR_CHAPTER: Chapter = {
     0,
   ),
   corrections: ['14'],
-  steps: [
+  steps: stepsWith({ group: 0 }, [
     {
       id: 'suspect',
       title: 'Detection',
@@ -39,7 +40,6 @@ export const SEGMENT_REPAIR_CHAPTER: Chapter = {
         subject: { parts: ['machine:B2'], label: 'destroyed, not yet replaced', phrase: 'Node B2' },
         more: 'A segment becomes suspect when the writer stops getting its acks, or when a monitoring agent cannot reach its node (SIGMOD 2018, §4.1).',
       },
-      group: 0,
       picture: PICTURE_BEFORE_PREDICTION,
       action: { label: 'Write one row', acts: [insertOrder(7, 'tea')] },
       until: {
@@ -63,7 +63,7 @@ export const SEGMENT_REPAIR_CHAPTER: Chapter = {
         silence: { from: { type: 'batch-sent' }, to: { type: 'suspected' } },
       },
       claims: [
-        { noted: { type: 'commit-returned' } },
+        { noted: COMMIT_RETURNED },
         { noted: { type: 'suspected', group: 0 } },
         { noted: { type: 'host-chosen', segment: '0/g@B3' } },
         { noted: { type: 'membership', epoch: 2, step: 'added' } },
@@ -85,7 +85,6 @@ export const SEGMENT_REPAIR_CHAPTER: Chapter = {
           phrase: 'two member lists',
         },
       },
-      group: 0,
       picture: ({ volume }) =>
         volume.allocated > FIRST_COMMIT_LSN ? REPAIR_PICTURE : PICTURE_BEFORE_PREDICTION,
       prediction: {
@@ -113,7 +112,7 @@ export const SEGMENT_REPAIR_CHAPTER: Chapter = {
         label: 'Write another row',
         acts: [insertOrder(8, 'milk')],
       },
-      until: { noted: { type: 'commit-returned' } },
+      until: { noted: COMMIT_RETURNED },
       outcome: {
         headline: 'The write reached four of each list, and committed.',
         detail:
@@ -121,9 +120,7 @@ export const SEGMENT_REPAIR_CHAPTER: Chapter = {
         subject: { parts: ['count'], label: 'a quorum of each list', phrase: 'four of each list' },
         more: 'In Redoscope, the new segment does not count toward a [[read quorum]] yet, because it lacks the older records.',
       },
-      placeholders: {
-        waited: { of: { type: 'commit-returned' }, field: 'waitedUs', as: 'duration' },
-      },
+      placeholders: { waited: COMMIT_WAIT },
       claims: [
         { not: { noted: { type: 'hydrated' } } },
         { not: { noted: { type: 'membership' } } },
@@ -145,7 +142,6 @@ export const SEGMENT_REPAIR_CHAPTER: Chapter = {
           phrase: 'from a peer',
         },
       },
-      group: 0,
       picture: REPAIR_PICTURE,
       action: { label: 'Finish the copy' },
       until: {
@@ -187,7 +183,6 @@ export const SEGMENT_REPAIR_CHAPTER: Chapter = {
           phrase: 'a node will crash',
         },
       },
-      group: 0,
       picture: REPAIR_PICTURE,
       action: {
         label: 'Kill C2 and write',
@@ -232,7 +227,6 @@ export const SEGMENT_REPAIR_CHAPTER: Chapter = {
           phrase: 'C2 returns',
         },
       },
-      group: 0,
       action: {
         label: 'Restart C2',
         acts: [{ op: 'restore', target: 'C2' }],
@@ -262,5 +256,5 @@ export const SEGMENT_REPAIR_CHAPTER: Chapter = {
       presenterNotes:
         'Compare this with a design that first declares a node dead and then moves its data. There, a wrong decision is expensive.',
     },
-  ],
+  ]),
 };

@@ -7,21 +7,15 @@ import {
   userSessionId,
 } from '../../scenario/demonstrations/demonstration.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
+import { partitionAct } from '../../sim/aurora/script-builders.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { Chapter } from './model/step.ts';
+import { COMMIT_RETURNED } from './setup/commits.ts';
 import { insertOrder } from './setup/lesson-acts.ts';
 import { idleClusterOpening, openingAfterActs } from './setup/openings.ts';
 
-/**
- * Returns an act that starts or ends a partition from the writer to the six nodes of protection
- * group 0.
- */
-const partitionWriterFromGroup0 = (on: boolean): Act => ({
-  op: 'partition',
-  from: ['W'],
-  to: ['A1', 'A2', 'B1', 'B2', 'C1', 'C2'],
-  on,
-});
+const partitionWriterFromGroup0 = (on: boolean): Act =>
+  partitionAct(['W'], ['A1', 'A2', 'B1', 'B2', 'C1', 'C2'], on);
 
 /** The records of the update that the partition keeps from storage. */
 const PARTITIONED_LSNS = [1003, 1004];
@@ -150,7 +144,7 @@ export const CRASH_RECOVERY_CHAPTER: Chapter = {
       },
       claims: [
         { not: { noted: { type: 'vdl' } } },
-        { not: { noted: { type: 'commit-returned' } } },
+        { not: { noted: COMMIT_RETURNED } },
         { not: { noted: { type: 'persisted', segment: '0/a' } } },
         { noted: { type: 'acked', copies: 4 } },
       ],
@@ -184,10 +178,7 @@ export const CRASH_RECOVERY_CHAPTER: Chapter = {
           phrase: 'is permanent',
         },
       },
-      claims: [
-        { check: 'instance', id: 'W', is: 'down' },
-        { not: { noted: { type: 'commit-returned' } } },
-      ],
+      claims: [{ check: 'instance', id: 'W', is: 'down' }, { not: { noted: COMMIT_RETURNED } }],
       presenterNotes:
         'Ask which parts of the lost state can be recomputed, and from what. The buffer cache is lost here because the whole host crashes. It lives in a separate process, so it survives a crash of the database engine alone: try ALTER SYSTEM CRASH INSTANCE.',
     },
@@ -301,7 +292,7 @@ export const CRASH_RECOVERY_CHAPTER: Chapter = {
       group: 0,
       picture: LOGS_PICTURE,
       action: { label: 'Write one row', acts: [insertOrder(7, 'milk')] },
-      until: { all: [{ noted: { type: 'commit-returned' } }, { check: 'undone', instance: 'W' }] },
+      until: { all: [{ noted: COMMIT_RETURNED }, { check: 'undone', instance: 'W' }] },
       outcome: {
         headline: 'The writer rolled back while it served the new client.',
         detail:
@@ -315,7 +306,7 @@ export const CRASH_RECOVERY_CHAPTER: Chapter = {
       },
       claims: [
         { noted: { type: 'rolled-back' } },
-        { noted: { type: 'commit-returned' } },
+        { noted: COMMIT_RETURNED },
         { not: { noted: { type: 'statement-failed' } } },
       ],
       presenterNotes:

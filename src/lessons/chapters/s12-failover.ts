@@ -4,9 +4,11 @@ import {
   sqlAct,
   userSessionId,
 } from '../../scenario/demonstrations/demonstration.ts';
+import { partitionAct } from '../../sim/aurora/script-builders.ts';
 import { DNS_DELAY_TEXT, PUBLISHED_FAILOVER } from '../../text/failover-time.ts';
 import { TAKEOVER, WRITER_DOWN } from '../captions/library/failover.ts';
 import type { Chapter } from './model/step.ts';
+import { COMMIT_RETURNED } from './setup/commits.ts';
 import { epochNotes } from './setup/epoch-notes.ts';
 import { insertOrder } from './setup/lesson-acts.ts';
 import { idleClusterOpening, openingAfterActs } from './setup/openings.ts';
@@ -147,7 +149,7 @@ export const FAILOVER_CHAPTER: Chapter = {
       picture: { show: ['services', 'dns'] },
       action: { label: 'Write one row', acts: [insertOrder(7, 'tea')] },
       until: {
-        all: [{ noted: { type: 'commit-returned' } }, { check: 'failover', inProgress: false }],
+        all: [{ noted: COMMIT_RETURNED }, { check: 'failover', inProgress: false }],
       },
       outcome: {
         headline: 'The row committed on R1, and the failover is complete.',
@@ -163,7 +165,7 @@ export const FAILOVER_CHAPTER: Chapter = {
         { check: 'instance', id: 'R1', is: 'writer' },
         { noted: { type: 'endpoint', writer: 'R1' } },
         { noted: { type: 'failover', step: 'done' } },
-        { noted: { type: 'commit-returned' } },
+        { noted: COMMIT_RETURNED },
         { not: { noted: { type: 'copied' } } },
       ],
       presenterNotes:
@@ -191,10 +193,7 @@ export const FAILOVER_CHAPTER: Chapter = {
       }),
       opening: openingAfterActs(
         idleClusterOpening(),
-        [
-          { op: 'partition', from: ['W'], to: ['control'], on: true },
-          { op: 'partition', from: ['control', 'R1', 'R2'], to: ['W'], on: true },
-        ],
+        [partitionAct(['W'], ['control']), partitionAct(['control', 'R1', 'R2'], ['W'])],
         18_100,
       ),
       action: {
@@ -219,7 +218,7 @@ export const FAILOVER_CHAPTER: Chapter = {
       },
       claims: [
         { noted: { type: 'refused', sender: 'W', reason: 'stale-volume-epoch' } },
-        { not: { noted: { type: 'commit-returned' } } },
+        { not: { noted: COMMIT_RETURNED } },
         { check: 'instance', id: 'W', is: 'replica' },
         { check: 'epoch', atLeast: 2 },
       ],

@@ -6,9 +6,11 @@ import {
   userSessionId,
 } from '../../scenario/demonstrations/demonstration.ts';
 import type { MutationName } from '../../sim/aurora/settings/mutations.ts';
-import type { Chapter } from './model/step.ts';
-import { crashActs, selectOrder } from './setup/lesson-acts.ts';
-import { openingWithTimedActs, SINGLE_GROUP_CONFIG } from './setup/openings.ts';
+import type { Statement } from '../../sim/database/statements/statement.ts';
+import { crashActs } from '../fault-acts.ts';
+import { type Chapter, stepsWith } from './model/step.ts';
+import { selectOrder, USER_SESSION } from './setup/lesson-acts.ts';
+import { openingWithTimedActs, SINGLE_GROUP_CONFIG, scheduleAt } from './setup/openings.ts';
 
 /** The page that holds order 1000. */
 const UPDATED_PAGE = 6;
@@ -22,13 +24,16 @@ const fullCacheOpening = (mutations: readonly MutationName[]) =>
     { ...SINGLE_GROUP_CONFIG, cachePages: 16, mutations },
     [
       [1, sqlAct(userSessionId(2), 'cluster', insertOrderStatement(7, 'pen'))],
-      ...crashActs(['B2', 'C1', 'C2']).map((act) => [20, act] as const),
+      ...scheduleAt(20, crashActs(['B2', 'C1', 'C2'])),
     ],
     25,
   );
 
 /** The opened page shows the row in question, which is not the one that is written last. */
 const WRITER_OPENED = { opened: { id: 'W', page: UPDATED_PAGE }, hide: ['values'] } as const;
+
+const runInSession = (...statements: readonly Statement[]) =>
+  sqlAct(USER_SESSION, 'cluster', ...statements);
 
 const uncommittedUpdates = [
   BEGIN,
@@ -43,7 +48,7 @@ export const EVICTION_RULE_CHAPTER: Chapter = {
   question: 'Which pages can safely be evicted from a full buffer cache?',
   opening: fullCacheOpening(['2017-eviction-as-printed']),
   corrections: [],
-  steps: [
+  steps: stepsWith({ picture: WRITER_OPENED }, [
     {
       id: 'change',
       title: 'Two updates',
@@ -59,11 +64,7 @@ export const EVICTION_RULE_CHAPTER: Chapter = {
         more: 'The writer changes their pages in its [[buffer cache]], sends the [[redo records|redo record]], and waits. A checker examines every event of the run, and reports any rule that is violated.',
       },
       group: 0,
-      picture: WRITER_OPENED,
-      action: {
-        label: 'Update two orders',
-        acts: [sqlAct(userSessionId(1), 'cluster', ...uncommittedUpdates)],
-      },
+      action: { label: 'Update two orders', acts: [runInSession(...uncommittedUpdates)] },
       until: { noted: { type: 'mtr-closed' }, times: 2 },
       outcome: {
         headline: 'Order 1000 says “tea”, but only on the writer’s page 6.',
@@ -96,7 +97,6 @@ export const EVICTION_RULE_CHAPTER: Chapter = {
         },
         more: 'The rule is in SIGMOD 2017, §4.2.3, which calls that LSN the page LSN. In this run, the writer follows it literally. The writer never writes pages, so it ought to evict only a page that storage can reconstruct.',
       },
-      picture: WRITER_OPENED,
       prediction: {
         question: 'Under the printed rule, which page is evicted first?',
         choices: [
@@ -118,10 +118,7 @@ export const EVICTION_RULE_CHAPTER: Chapter = {
           },
         ],
       },
-      action: {
-        label: 'Read order 2100',
-        acts: [sqlAct(userSessionId(1), 'cluster', selectOrder(2100))],
-      },
+      action: { label: 'Read order 2100', acts: [runInSession(selectOrder(2100))] },
       until: { violated: 'I18' },
       showsResult: true,
       outcome: {
@@ -152,11 +149,7 @@ export const EVICTION_RULE_CHAPTER: Chapter = {
         },
       },
       group: 0,
-      picture: WRITER_OPENED,
-      action: {
-        label: 'Read order 1000',
-        acts: [sqlAct(userSessionId(1), 'cluster', selectOrder(1000))],
-      },
+      action: { label: 'Read order 1000', acts: [runInSession(selectOrder(1000))] },
       until: { violated: 'I21' },
       showsResult: true,
       outcome: {
@@ -188,19 +181,10 @@ export const EVICTION_RULE_CHAPTER: Chapter = {
           phrase: 'the correct rule',
         },
       },
-      picture: WRITER_OPENED,
       opening: fullCacheOpening([]),
       action: {
         label: 'Repeat the updates and reads',
-        acts: [
-          sqlAct(
-            userSessionId(1),
-            'cluster',
-            ...uncommittedUpdates,
-            selectOrder(2100),
-            selectOrder(1000),
-          ),
-        ],
+        acts: [runInSession(...uncommittedUpdates, selectOrder(2100), selectOrder(1000))],
       },
       until: { noted: { type: 'replied' }, times: 5 },
       showsResult: true,
@@ -225,5 +209,5 @@ export const EVICTION_RULE_CHAPTER: Chapter = {
       presenterNotes:
         'Ask what happens when every cached page has a change above the VDL. Answer: the read has to wait.',
     },
-  ],
+  ]),
 };

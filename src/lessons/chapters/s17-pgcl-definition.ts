@@ -1,10 +1,12 @@
 import { IDLE_CONFIG } from '../../scenario/demonstrations/base-config.ts';
 import { WRITE_DEMO_SCRIPTS } from '../../scenario/demonstrations/demonstrations-writes.ts';
 import type { PositionedRun } from '../../scenario/preset-run.ts';
+import { partitionAct } from '../../sim/aurora/script-builders.ts';
 import type { MutationName } from '../../sim/aurora/settings/mutations.ts';
 import { hostIds } from '../../sim/aurora/volume/topology.ts';
-import type { Chapter } from './model/step.ts';
-import { crashActs } from './setup/lesson-acts.ts';
+import { crashActs, restartActs } from '../fault-acts.ts';
+import { type Chapter, stepsWith } from './model/step.ts';
+import { COMMIT_RETURNED, COMMIT_WAIT } from './setup/commits.ts';
 import { openingWithTimedActs } from './setup/openings.ts';
 
 const HOSTS_PER_ZONE = 4;
@@ -22,22 +24,21 @@ const FIRST_FIVE_RECORDS_SENT_MS = 14;
 function figure3Opening(mutations: readonly MutationName[], atMs: number): PositionedRun {
   const script = WRITE_DEMO_SCRIPTS.find(({ id }) => id === 'figure-3');
   const hosts = hostIds(HOSTS_PER_ZONE);
-  const isolateNodes = { op: 'partition', from: hosts, to: hosts, on: true } as const;
   const figureActs = (script?.acts ?? []).filter(([ms]) => ms < FIRST_FIVE_RECORDS_SENT_MS);
   return openingWithTimedActs(
     { ...script?.config?.(IDLE_CONFIG), mutations },
-    [[0.5, isolateNodes], ...figureActs],
+    [[0.5, partitionAct(hosts, hosts)], ...figureActs],
     atMs,
   );
 }
 
-/**
- * Crashes the writer and three of the six nodes of protection group 2, then restarts the writer.
- */
-const crashAndRestartWriter = [
-  ...crashActs(['W', 'A1', 'A2', 'C2']),
-  { op: 'restore', target: 'W' } as const,
-] as const;
+/** The nodes are three of the six of protection group 2. */
+const CRASH_AND_RECOVER = {
+  label: 'Kill all four, then recover',
+  acts: [...crashActs(['W', 'A1', 'A2', 'C2']), ...restartActs(['W'])],
+};
+
+const FIGURE_COMMIT = { ...COMMIT_RETURNED, lsn: FIGURE_RECORD_104_LSN };
 
 const FIGURE_PICTURE = {
   hide: ['services', 'mtrs'],
@@ -50,7 +51,7 @@ export const PGCL_DEFINITION_CHAPTER: Chapter = {
   question: 'Does a record that is stored after a gap count toward the write quorum?',
   opening: figure3Opening(['per-record-with-max-scl'], 15.8),
   corrections: [],
-  steps: [
+  steps: stepsWith({ group: 2, picture: FIGURE_PICTURE }, [
     {
       id: 'drawn',
       title: 'The figure as drawn',
@@ -61,7 +62,6 @@ export const PGCL_DEFINITION_CHAPTER: Chapter = {
         subject: { parts: ['logs'], label: 'the segments’ logs', phrase: 'per record' },
         more: 'Figure 3 of SIGMOD 2018 shows which [[segments|segment]] have which records, and this run reproduces its gaps. The figure counts each record separately: four [[acks|acknowledgement]] make it durable. PG 2 has LSNs 1001, 1003, and 1005, which are 100, 102, and 104 in the figure.',
       },
-      group: 2,
       // The writer's hexagon counts SCLs, which this run's commits ignore.
       picture: { ...FIGURE_PICTURE, hide: [...FIGURE_PICTURE.hide, 'count'] },
       prediction: {
@@ -86,7 +86,7 @@ export const PGCL_DEFINITION_CHAPTER: Chapter = {
         ],
       },
       action: { label: 'Deliver the acks' },
-      until: { noted: { type: 'commit-returned', lsn: FIGURE_RECORD_104_LSN } },
+      until: { noted: FIGURE_COMMIT },
       outcome: {
         headline: 'LSN 1005 got four acks, so its commit returned.',
         detail: 'But A2 and B2 hold it after a gap. Only two segments are complete up to 1005.',
@@ -97,13 +97,7 @@ export const PGCL_DEFINITION_CHAPTER: Chapter = {
         },
         more: 'The commit took {waited}. LSN 1005 became PG 2’s [[protection group complete LSN (PGCL)|PGCL]], the point up to which the group counts as durable. The paper reads its figure the same way, giving a PGCL of 104 (§2.3).',
       },
-      placeholders: {
-        waited: {
-          of: { type: 'commit-returned', lsn: FIGURE_RECORD_104_LSN },
-          field: 'waitedUs',
-          as: 'duration',
-        },
-      },
+      placeholders: { waited: { ...COMMIT_WAIT, of: FIGURE_COMMIT } },
       claims: [
         { noted: { type: 'pgcl', group: 2, to: FIGURE_RECORD_104_LSN } },
         { check: 'gap', segment: '2/b', open: true },
@@ -126,12 +120,7 @@ export const PGCL_DEFINITION_CHAPTER: Chapter = {
         },
         more: 'Three segments of PG 2 should be enough to find every commit. But in this run, commits count individual records, while recovery counts only gap-free logs. Are the two rules compatible?',
       },
-      group: 2,
-      picture: FIGURE_PICTURE,
-      action: {
-        label: 'Kill all four, then recover',
-        acts: crashAndRestartWriter,
-      },
+      action: CRASH_AND_RECOVER,
       until: { violated: 'I13' },
       outcome: {
         headline: 'Mixing the two rules lost the commit at 1005.',
@@ -163,8 +152,6 @@ export const PGCL_DEFINITION_CHAPTER: Chapter = {
         subject: { parts: ['logs'], label: 'only gap-free logs count', phrase: 'the correct rule' },
         more: 'The text defines the [[PGCL]] as the highest LSN that the SCLs of four segments have reached (SIGMOD 2018, §2.3). This run has the same records and gaps as before.',
       },
-      group: 2,
-      picture: FIGURE_PICTURE,
       opening: figure3Opening([], 0.8),
       action: { label: 'Repeat the writes' },
       until: {
@@ -187,7 +174,7 @@ export const PGCL_DEFINITION_CHAPTER: Chapter = {
       },
       claims: [
         { noted: { type: 'vcl', to: 1004 } },
-        { not: { noted: { type: 'commit-returned', lsn: FIGURE_RECORD_104_LSN } } },
+        { not: { noted: FIGURE_COMMIT } },
         { noted: { type: 'commit-returned', lsn: 1004 } },
       ],
       presenterNotes:
@@ -207,12 +194,7 @@ export const PGCL_DEFINITION_CHAPTER: Chapter = {
         },
         more: 'Redoscope’s recovery also merges the individual records that the three segments hold, which can only preserve more of the log.',
       },
-      group: 2,
-      picture: FIGURE_PICTURE,
-      action: {
-        label: 'Kill all four, then recover',
-        acts: crashAndRestartWriter,
-      },
+      action: CRASH_AND_RECOVER,
       until: { noted: { type: 'recovery-points' } },
       outcome: {
         headline: 'No acknowledged commit is lost.',
@@ -232,5 +214,5 @@ export const PGCL_DEFINITION_CHAPTER: Chapter = {
       presenterNotes:
         'A client that gets no reply to a commit does not know the outcome. Ask what it should do.',
     },
-  ],
+  ]),
 };

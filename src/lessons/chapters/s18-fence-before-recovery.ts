@@ -1,7 +1,8 @@
 import type { ClusterOptions } from '../../analysis/cluster/options.ts';
 import type { MutationName } from '../../sim/aurora/settings/mutations.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
-import type { Chapter } from './model/step.ts';
+import { type Chapter, stepsWith } from './model/step.ts';
+import { COMMIT_RETURNED, COMMIT_WAIT } from './setup/commits.ts';
 import { epochNotes } from './setup/epoch-notes.ts';
 import { insertOrder } from './setup/lesson-acts.ts';
 import { openingWithTimedActs, SINGLE_GROUP_CONFIG } from './setup/openings.ts';
@@ -33,7 +34,7 @@ export const FENCE_BEFORE_RECOVERY_CHAPTER: Chapter = {
   question: 'Should recovery fence the old writer before or after it queries the segments?',
   opening: slowPromotionOpening(['epoch-after-recovery-read'], 11_035),
   corrections: [],
-  steps: [
+  steps: stepsWith({ picture: epochsPicture }, [
     {
       id: 'ask',
       title: 'Query first, fence later',
@@ -48,7 +49,6 @@ export const FENCE_BEFORE_RECOVERY_CHAPTER: Chapter = {
         },
         more: 'R1 has restarted as the writer. Redoscope normally raises the epoch first. The 2018 paper (§2.4) describes another order: ask the segments how far the log is complete, truncate the rest, and only then raise the epoch. [[Replica|replica]] R1 is slowed down, so that you can act between those steps.',
       },
-      picture: epochsPicture,
       action: { label: 'Query the segments' },
       until: { noted: { type: 'recovery', phase: 'truncating' } },
       outcome: {
@@ -82,7 +82,6 @@ export const FENCE_BEFORE_RECOVERY_CHAPTER: Chapter = {
         },
       },
       group: 0,
-      picture: epochsPicture,
       prediction: {
         question: 'What happens to a row written on the old writer now?',
         choices: [
@@ -105,7 +104,7 @@ export const FENCE_BEFORE_RECOVERY_CHAPTER: Chapter = {
         ],
       },
       action: { label: 'Write on the old writer', acts: [insertOrder(7, 'tea')] },
-      until: { noted: { type: 'commit-returned' } },
+      until: { noted: COMMIT_RETURNED },
       outcome: {
         headline: 'The old writer got four acks and replied “committed”.',
         detail:
@@ -116,9 +115,7 @@ export const FENCE_BEFORE_RECOVERY_CHAPTER: Chapter = {
           phrase: 'replied “committed”',
         },
       },
-      placeholders: {
-        waited: { of: { type: 'commit-returned' }, field: 'waitedUs', as: 'duration' },
-      },
+      placeholders: { waited: COMMIT_WAIT },
       claims: [
         { noted: { type: 'acked', copies: 4 } },
         { not: { noted: { type: 'refused' } } },
@@ -141,7 +138,6 @@ export const FENCE_BEFORE_RECOVERY_CHAPTER: Chapter = {
         },
       },
       group: 0,
-      picture: epochsPicture,
       action: { label: 'Continue the recovery' },
       until: { violated: 'I13' },
       outcome: {
@@ -174,7 +170,6 @@ export const FENCE_BEFORE_RECOVERY_CHAPTER: Chapter = {
         more: 'This is the order that Redoscope normally uses. A segment rejects all older epochs from then on.',
       },
       group: 0,
-      picture: epochsPicture,
       opening: slowPromotionOpening([], 11_019),
       action: { label: 'Query the segments' },
       until: { noted: { type: 'recovery', phase: 'truncating' } },
@@ -205,7 +200,6 @@ export const FENCE_BEFORE_RECOVERY_CHAPTER: Chapter = {
         subject: { parts: ['machine:W'], label: 'the old writer', phrase: 'the same row' },
       },
       group: 0,
-      picture: epochsPicture,
       action: { label: 'Write on the old writer', acts: [insertOrder(7, 'tea')] },
       until: { noted: { type: 'fenced', instance: 'W' } },
       outcome: {
@@ -221,11 +215,11 @@ export const FENCE_BEFORE_RECOVERY_CHAPTER: Chapter = {
       },
       claims: [
         { noted: { type: 'refused', sender: 'W' } },
-        { not: { noted: { type: 'commit-returned' } } },
+        { not: { noted: COMMIT_RETURNED } },
         { not: { violated: 'I13' } },
       ],
       presenterNotes:
         'Getting no reply is not the same as getting an error: the client has to find out whether its write committed.',
     },
-  ],
+  ]),
 };

@@ -1,7 +1,10 @@
+import type { TimedActs } from '../../scenario/demonstrations/demonstration.ts';
 import type { MutationName } from '../../sim/aurora/settings/mutations.ts';
-import type { Chapter } from './model/step.ts';
-import { crashActs, insertOrder, partitionActs } from './setup/lesson-acts.ts';
-import { openingWithTimedActs, SINGLE_GROUP_CONFIG, type TimedActs } from './setup/openings.ts';
+import { crashActs, partitionActs } from '../fault-acts.ts';
+import { type Chapter, stepsWith } from './model/step.ts';
+import { COMMIT_RETURNED, COMMIT_WAIT } from './setup/commits.ts';
+import { insertOrder } from './setup/lesson-acts.ts';
+import { openingWithTimedActs, SINGLE_GROUP_CONFIG, scheduleAt } from './setup/openings.ts';
 
 /**
  * The two sides of the partition. The writer's side has four of the six segments. The isolated side
@@ -22,7 +25,7 @@ const partitionedOpening = (
 ) =>
   openingWithTimedActs(
     { ...SINGLE_GROUP_CONFIG, hostsPerZone: 3, copyMbps: 1_000_000, mutations },
-    [...partitionActs(WRITER_SIDE, ISOLATED_SIDE).map((act) => [1, act] as const), ...extraActs],
+    [...scheduleAt(1, partitionActs(WRITER_SIDE, ISOLATED_SIDE)), ...extraActs],
     atMs,
   );
 
@@ -44,7 +47,7 @@ export const HYDRATE_BEFORE_COUNTING_CHAPTER: Chapter = {
   question: 'When can a new segment count toward a read quorum?',
   opening: partitionedOpening(['count-empty-member'], [[1.5, insertOrder(7, 'tea')]], 2.1),
   corrections: [],
-  steps: [
+  steps: stepsWith({ picture: REPAIR_PICTURE }, [
     {
       id: 'write',
       title: 'A commit',
@@ -60,9 +63,8 @@ export const HYDRATE_BEFORE_COUNTING_CHAPTER: Chapter = {
         more: 'The writer can reach nodes A1, A2, B1, and C2. This run also counts a replacement segment too early, which will matter once a repair starts.',
       },
       group: 0,
-      picture: REPAIR_PICTURE,
       action: { label: 'Wait for the acks' },
-      until: { noted: { type: 'commit-returned' } },
+      until: { noted: COMMIT_RETURNED },
       outcome: {
         headline: 'The row committed on A1, A2, B1, and C2.',
         detail:
@@ -73,9 +75,7 @@ export const HYDRATE_BEFORE_COUNTING_CHAPTER: Chapter = {
           phrase: 'A1, A2, B1, and C2',
         },
       },
-      placeholders: {
-        waited: { of: { type: 'commit-returned' }, field: 'waitedUs', as: 'duration' },
-      },
+      placeholders: { waited: COMMIT_WAIT },
       claims: [
         { noted: { type: 'acked', copies: 4 } },
         { noted: { type: 'persisted', segment: '0/f' } },
@@ -160,7 +160,6 @@ export const HYDRATE_BEFORE_COUNTING_CHAPTER: Chapter = {
           phrase: 'the row’s four nodes',
         },
       },
-      picture: REPAIR_PICTURE,
       action: { label: 'Kill the writer’s side', acts: crashWriterSideAndRecover },
       until: { violated: 'I13' },
       outcome: {
@@ -201,7 +200,7 @@ export const HYDRATE_BEFORE_COUNTING_CHAPTER: Chapter = {
         [
           [2, insertOrder(7, 'tea')],
           [20, replaceSegment],
-          ...crashWriterSideAndRecover.map((act) => [320, act] as const),
+          ...scheduleAt(320, crashWriterSideAndRecover),
         ],
         321,
       ),
@@ -234,7 +233,6 @@ export const HYDRATE_BEFORE_COUNTING_CHAPTER: Chapter = {
         detail: 'Its reply would complete a [[read quorum]]: three of the old six.',
         subject: { parts: ['machine:A1'], label: 'down, but it has the row', phrase: 'A1' },
       },
-      picture: REPAIR_PICTURE,
       action: {
         label: 'Restart A1',
         acts: [{ op: 'restore', target: 'A1' }],
@@ -262,5 +260,5 @@ export const HYDRATE_BEFORE_COUNTING_CHAPTER: Chapter = {
       ],
       presenterNotes: 'Any one of the four nodes would have worked. Try another.',
     },
-  ],
+  ]),
 };

@@ -20,7 +20,7 @@ const importDrill = () => import('../adapters/incident/drill-question.ts');
 const importStep = async (name: LessonName) =>
   lessonKindOf(name) === 'puzzle'
     ? (await import('../adapters/puzzle/puzzle-question.ts')).findPuzzleQuestion
-    : (await import('../adapters/chapter/load-step.ts')).findStepQuestion;
+    : (await import('../adapters/chapter/step-question.ts')).findStepQuestion;
 
 /** Loads the code that `loadQuestion` needs, without creating the question. */
 export async function prefetchQuestion(name: LessonName, hasRun: boolean): Promise<void> {

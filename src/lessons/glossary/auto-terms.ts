@@ -19,7 +19,7 @@ const OTHER_SPELLINGS: Partial<Record<TermKey, RegExp>> = {
   recovery: /recovery/,
 };
 
-const escapeRegExp = (text: string): string => text.replace(/[$()*+.?[\\\]^{|}]/g, '\\$&');
+export const escapeRegExp = (text: string): string => text.replace(/[$()*+.?[\\\]^{|}]/g, '\\$&');
 
 const TERM_PATTERNS = (Object.keys(GLOSSARY) as readonly TermKey[]).map((key) => {
   const { term, acronym }: GlossaryEntry = GLOSSARY[key];

@@ -2,6 +2,7 @@
 import type { Run } from '../../scenario/run.ts';
 import { SIX_COPIES_PRESET } from '../../scenario/six-copies.ts';
 import type { Act, Intervention } from '../../sim/aurora/intervention.ts';
+import { interventionAt } from '../../sim/aurora/script-builders.ts';
 import {
   type ApplicationConfig,
   DEFAULT_APPLICATION,
@@ -28,10 +29,8 @@ export const instanceIn = (
   tier = DEFAULT_TIER,
 ): InstanceSpec => ({ az, tier, size });
 
-export const actAtSecond = (second: number, act: Act): Intervention => ({
-  at: { timeUs: seconds(second), n: 0 },
-  act,
-});
+export const actAtSecond = (second: number, act: Act): Intervention =>
+  interventionAt(seconds(second), act);
 
 export const sqlAct = (
   session: number,
@@ -108,11 +107,13 @@ export const changeInstance = (index: number, changes: Partial<InstanceSpec>): R
     instances.map((instance, i) => (i === index ? { ...instance, ...changes } : instance)),
   );
 
+/** Adds interventions to a run. Unlike an act in the player, they do not replace later ones. */
+export const withInterventions = (run: Run, added: readonly Intervention[]): Run => ({
+  ...run,
+  interventions: [...run.interventions, ...added].sort((a, b) => comparePositions(a.at, b.at)),
+});
+
 export const addIntervention =
   (intervention: Intervention): RunChange =>
-  (run) => ({
-    ...run,
-    interventions: [...run.interventions, intervention].sort((a, b) =>
-      comparePositions(a.at, b.at),
-    ),
-  });
+  (run) =>
+    withInterventions(run, [intervention]);

@@ -42,17 +42,15 @@ export interface CodeSample {
 export interface Fix {
   /** Identifies the fix in links and in the code samples. */
   readonly id: string;
-  /** The label of the fix's button. */
   readonly label: string;
-  /** A shorter label, for the fix's result. */
+  /** Labels the fix's result, which has less space than its button. */
   readonly shortLabel: string;
   /** Returns the same failure, with the same seed, with this fix in place. */
   apply(run: Run): Run;
-  /**
-   * Explains why this fix usually does or does not resolve the incident. It is shown only if the
-   * run's outcome agrees with `resolves` and the user has added no fault.
-   */
-  readonly explanation: { readonly resolves: boolean; readonly text: string };
+  /** Whether this fix usually resolves the incident. */
+  readonly resolves: boolean;
+  /** Says why. It is shown only if the run's outcome agrees and the user has added no fault. */
+  readonly explanation: string;
 }
 
 /** The result of one complete run of an incident. */

@@ -28,15 +28,15 @@ describe.each(Object.entries(INCIDENTS))('the incident %s', (_name, { run, fixes
     expect(assess(recordAndCheck(run), run).isResolved).toBe(false);
   });
 
-  it.each(fixes)('has the outcome that the fix $id explains', ({ apply, explanation }) => {
+  it.each(fixes)('has the outcome that the fix $id explains', ({ apply, resolves }) => {
     const fixed = apply(run);
     expect(fixed.seed).toBe(run.seed);
     expect(fixed.interventions).toEqual(expect.arrayContaining([...run.interventions]));
-    expect(assess(recordAndCheck(fixed), fixed).isResolved).toBe(explanation.resolves);
+    expect(assess(recordAndCheck(fixed), fixed).isResolved).toBe(resolves);
   });
 
   it('offers a fix that works and one that does not', () => {
-    expect(new Set(fixes.map(({ explanation }) => explanation.resolves)).size).toBe(2);
+    expect(new Set(fixes.map(({ resolves }) => resolves)).size).toBe(2);
   });
 
   it('survives a link with every fix', () => {
@@ -52,7 +52,7 @@ describe.each(Object.entries(INCIDENTS))('the incident %s', (_name, { run, fixes
 
 it('has code samples for every fix that works, and none for a fix that does not exist', () => {
   const fixes = Object.entries(INCIDENTS).flatMap(([name, incident]) =>
-    incident.fixes.map(({ id, explanation }) => ({ key: `${name}/${id}`, ...explanation })),
+    incident.fixes.map(({ id, resolves }) => ({ key: `${name}/${id}`, resolves })),
   );
   expect(fixes.filter(({ key, resolves }) => resolves && !CODE_SAMPLES[key])).toEqual([]);
   expect(fixes.map(({ key }) => key)).toEqual(expect.arrayContaining(Object.keys(CODE_SAMPLES)));

@@ -3,11 +3,11 @@ import { createLogScale } from '../../analysis/cluster/log-scale.ts';
 import type { ClusterModel } from '../../analysis/cluster/model.ts';
 import type { ClusterOptions, ClusterSource } from '../../analysis/cluster/options.ts';
 import { deepEqual } from '../../base/json-values.ts';
+import { createMemo } from '../../base/memoize.ts';
 import { createClusterRenderer } from '../../graphics/scene/cluster/cluster-picture.ts';
 import type { ClusterViewport } from '../../graphics/scene/cluster/display.ts';
 import { clusterViewportIn } from '../../graphics/scene/cluster/viewport.ts';
 import type { MeasureText } from '../../graphics/scene/drawing/display-list.ts';
-import type { QuestionViewport } from '../../graphics/scene/lesson-diagrams/question-viewport.ts';
 import type { QuestionMoment, QuestionRenderer } from './question.ts';
 
 /**
@@ -47,7 +47,7 @@ export function createQuestionRenderer(
     model: ClusterModel;
     labels: string;
   } | null = null;
-  let placed: { outer: QuestionViewport; viewport: ClusterViewport } | null = null;
+  const viewportMemo = createMemo<ClusterViewport>();
   return (moment, outer, display) => {
     const lsnsPerColumn = logScale(moment.view, display.rateUs, display.isPlaying);
     const { subject } = display;
@@ -70,9 +70,10 @@ export function createQuestionRenderer(
       );
       shown = { moment, subject, lsnsPerColumn, model, labels: describeLabels(model, chosen) };
     }
-    if (placed?.outer !== outer)
-      placed = { outer, viewport: clusterViewportIn(outer, outer.top, outer.bottomY) };
-    const { description, ...picture } = render(shown.model, placed.viewport, display);
+    const viewport = viewportMemo([outer], () =>
+      clusterViewportIn(outer, outer.top, outer.bottomY),
+    );
+    const { description, ...picture } = render(shown.model, viewport, display);
     const labeled = `${description}${shown.labels}`;
     // An opened group leaves out a subject that lies elsewhere, and no other label must stand in for it.
     const isLeftOut = subject && !shown.model.subject;

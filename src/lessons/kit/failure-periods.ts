@@ -1,5 +1,5 @@
 import type { Micros } from '../../sim/engine/time.ts';
-import { isNodeReachable } from '../../status/components/nodes.ts';
+import { isHostReachable } from '../../status/components/nodes.ts';
 import { isCrashAct, isRestartAct, pastInterventions } from './observations.ts';
 import type { QuestionMoment } from './question.ts';
 
@@ -34,6 +34,4 @@ export function failurePeriods(moment: QuestionMoment): readonly FailurePeriod[]
 
 /** Returns the running nodes to kill so that `count` are left. */
 export const victimsLeaving = ({ view }: QuestionMoment, count: number): readonly string[] =>
-  KILL_ORDER.filter((id) =>
-    view.hosts.some((host) => host.id === id && isNodeReachable(host)),
-  ).slice(0, -count);
+  KILL_ORDER.filter((id) => isHostReachable(view, id)).slice(0, -count);

@@ -5,9 +5,9 @@ import { millis } from '../../sim/engine/time.ts';
 import { classifyWriter } from '../../status/cluster/classify.ts';
 import { findFailoverTarget, isFailoverPending } from '../../status/cluster/failover-target.ts';
 import {
-  currentWriter,
   findRecoveringInstance,
   isNodeReachable,
+  reachableWriter,
 } from '../../status/components/nodes.ts';
 import { UNTIL_NEW_WRITER, untilCommits, untilNote, untilNotes } from './pause-conditions.ts';
 import type { PauseCondition } from './question.ts';
@@ -33,8 +33,8 @@ function untilRestarted(count: number): PauseCondition {
  * True if `act` kills the writer and a failover target can still reach at least four storage nodes.
  */
 function triggersFailover(view: ClusterView, act: Act): boolean {
-  const writer = currentWriter(view);
-  if (!writer || !isNodeReachable(writer)) return false;
+  const writer = reachableWriter(view);
+  if (!writer) return false;
   const az = act.op === 'crash-zone' ? act.az : null;
   const killsWriter = az === writer.az || (act.op === 'crash' && act.target === writer.id);
   const failoverTarget = findFailoverTarget(view, az);

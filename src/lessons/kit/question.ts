@@ -33,7 +33,6 @@ import type { StepName } from '../chapters/model/step-ref.ts';
 import type { TermKey } from '../glossary/glossary.ts';
 import type { LessonName } from '../names.ts';
 
-/** Specifies when automatic playback pauses. */
 export interface PauseCondition {
   /** Called with each new event, in order. Returns true to pause at that event. */
   readonly matches: (event: AuroraEvent) => boolean;
@@ -148,7 +147,7 @@ export interface CaptionText extends Caption {
 export interface QuestionCaption extends CaptionText {
   /** Other explanations of the same moment, which the reader steps through first. */
   readonly leadIn?: readonly CaptionText[];
-  readonly action?: QuestionAction;
+  readonly action?: QuestionAction | undefined;
   /**
    * Returns the action to take in place of the reader's act in the picture, if the caption invites that
    * act. Without it, only the last act of `action` counts as invited.
@@ -196,7 +195,6 @@ export interface QuestionMoment {
   readonly word?: string;
   /** The selected step index of each slider. */
   readonly sliderSteps: readonly number[];
-  /** Iterates over past simulation events, newest first. */
   eventsNewestFirst(): Iterable<AuroraEvent>;
   /** Returns the events from one position to another, both included, oldest first. */
   eventsBetween(from: Position, to: Position): readonly AuroraEvent[];
@@ -273,7 +271,6 @@ interface QuestionView {
   readonly group: number | null;
 }
 
-/** A question's run, captions, and picture. */
 export interface Question {
   /** The names in the step bar. The reader sees them from the start, so none may give an answer away. */
   readonly steps?: readonly string[];

@@ -54,7 +54,6 @@ export function* findUncachedRows(
   }
 }
 
-/** Returns the act that selects a table's matching rows on a replica. */
 export function selectAct(
   { table, where }: Pick<UpdateStatement, 'table' | 'where'>,
   replica: ActorId,

@@ -7,13 +7,13 @@ import { clusterSettingsOf } from '../../sim/aurora/settings/config.ts';
 import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { comparePositions, endOfInstant, type Position } from '../../sim/engine/time.ts';
-import { hasReachedPosition } from '../chapters/conditions/has-reached.ts';
+import { collectNotePatterns } from '../chapters/conditions/condition.ts';
 import {
   advancePatternWatch,
-  collectNotePatterns,
   createPatternWatch,
   evaluateCondition,
 } from '../chapters/conditions/watch.ts';
+import { hasReachedPosition } from '../chapters/model/step-range.ts';
 import { matchesFilter, type Operation, type OperationFilter, operationsOf } from './operations.ts';
 import type { Puzzle, PuzzleRule } from './puzzle.ts';
 
@@ -139,14 +139,14 @@ function startsFromPuzzleSetup({ opening }: Puzzle, run: Run): boolean {
     settings: clusterSettingsOf(scenario.config),
     interventions: interventions.slice(0, length),
   });
-  const userActs = run.interventions.slice(length);
   // Compare times rather than full positions, so that a user's act in the same microsecond as the
   // puzzle's start counts as coming after the setup.
-  const isAfterSetup = userActs.every(({ at }) => opening.at.timeUs <= at.timeUs);
+  const isAfterSetup = run.interventions
+    .slice(length)
+    .every(({ at }) => opening.at.timeUs <= at.timeUs);
   return isAfterSetup && deepEqual(setupOf(opening.run), setupOf(run));
 }
 
-/** Finds the user's earliest act that breaks a rule. */
 function findFirstForbiddenAct(
   puzzle: Puzzle,
   run: Run,

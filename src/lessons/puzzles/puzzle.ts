@@ -8,13 +8,13 @@
  * link is judged the same way everywhere.
  */
 
+import type { TimedActs } from '../../scenario/demonstrations/demonstration.ts';
 import type { PositionedRun } from '../../scenario/preset-run.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { Subject } from '../../text/subject.ts';
 import type { StepCondition } from '../chapters/conditions/condition.ts';
-import type { TimedActs } from '../chapters/setup/openings.ts';
 import type { OperationFilter } from './operations.ts';
 
 /** A constraint on how a puzzle may be solved. `message` states it to the user. */
@@ -29,6 +29,12 @@ export type PuzzleRule = { readonly id: string; readonly message: string } & (
   | { readonly atMost: number; readonly of: readonly OperationFilter[] }
 );
 
+export const forbid = (
+  id: string,
+  message: string,
+  ...of: readonly OperationFilter[]
+): PuzzleRule => ({ id, message, atMost: 0, of });
+
 /** What a click on a storage node or an instance does. */
 export type PuzzleTool = 'power' | 'slow' | 'drop' | 'replace';
 
@@ -40,10 +46,6 @@ export interface Attempt {
   readonly view: ClusterView;
 }
 
-/**
- * A challenge in which the user must bring the cluster to a goal state. The run alone determines
- * whether it is solved.
- */
 export interface Puzzle {
   /** Appears in links, so it must never change. */
   readonly id: string;
@@ -68,7 +70,7 @@ export interface Puzzle {
   readonly hints: readonly [string, string, string];
   /** Says why an attempt that broke no rule reached the goal, or missed it. */
   explain(attempt: Attempt, isSolved: boolean): string;
-  /** One valid solution, as a list of `Act`s, each with its time in milliseconds. */
+  /** One of the valid solutions. */
   readonly solution: TimedActs;
   /**
    * Plausible attempts that fail. `violates` is the id of the rule that an attempt breaks, or null

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import type { TimedActs } from '../../scenario/demonstrations/demonstration.ts';
 import { sqlAct } from '../../scenario/demonstrations/demonstration.ts';
 import { DEFAULT_LINK, decodeLink, encodeLink } from '../../scenario/links/link.ts';
 import type { Run } from '../../scenario/run.ts';
@@ -6,7 +7,6 @@ import type { Act } from '../../sim/aurora/intervention.ts';
 import type { FaultInjection } from '../../sim/database/statements/system.ts';
 import { endOfInstant, millis } from '../../sim/engine/time.ts';
 import { insertOrder, USER_SESSION } from '../chapters/setup/lesson-acts.ts';
-import type { TimedActs } from '../chapters/setup/openings.ts';
 import { wordCount } from '../glossary/prose.ts';
 import { judgePuzzleRun, type PuzzleVerdict } from './judge.ts';
 import type { Puzzle } from './puzzle.ts';

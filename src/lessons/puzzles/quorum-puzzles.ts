@@ -5,8 +5,13 @@ import {
 } from '../../scenario/demonstrations/demonstration.ts';
 import { formatList, plural } from '../../text/format.ts';
 import type { StepCondition } from '../chapters/conditions/condition.ts';
-import { crashActs, insertOrder } from '../chapters/setup/lesson-acts.ts';
-import { openingWithTimedActs, SINGLE_GROUP_CONFIG } from '../chapters/setup/openings.ts';
+import { insertOrder } from '../chapters/setup/lesson-acts.ts';
+import {
+  openingWithTimedActs,
+  SINGLE_GROUP_CONFIG,
+  scheduleAt,
+} from '../chapters/setup/openings.ts';
+import { crashActs, slowDownActs } from '../fault-acts.ts';
 import {
   explainCommitLatency,
   explainRestoredQuorum,
@@ -14,7 +19,6 @@ import {
   slowNodesOf,
 } from './explanations.ts';
 import type { Puzzle } from './puzzle.ts';
-import { scheduleAt, slowDownActs } from './puzzle-setup.ts';
 
 export const STOP_COMMITS: Puzzle = {
   id: 'stop-commits',

@@ -8,11 +8,22 @@ import {
   userSessionId,
 } from '../../scenario/demonstrations/demonstration.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
-import { crashActs, insertOrder, partitionActs } from '../chapters/setup/lesson-acts.ts';
-import { openingWithTimedActs, SINGLE_GROUP_CONFIG } from '../chapters/setup/openings.ts';
+import { SLOTS } from '../../sim/aurora/volume/topology.ts';
+import { insertOrder } from '../chapters/setup/lesson-acts.ts';
+import {
+  openingWithTimedActs,
+  SINGLE_GROUP_CONFIG,
+  scheduleAt,
+} from '../chapters/setup/openings.ts';
+import {
+  crashActs,
+  dropNextMessageTo,
+  partitionActs,
+  restartActs,
+  slowDownActs,
+} from '../fault-acts.ts';
 import { explainGossip, explainReplicaLag, explainTruncation } from './explanations.ts';
-import type { Puzzle } from './puzzle.ts';
-import { scheduleAt, slowDownActs } from './puzzle-setup.ts';
+import { forbid, type Puzzle } from './puzzle.ts';
 
 /** The operations of all acts that affect the network. */
 const NETWORK_OPS = Object.keys(NETWORK_ACTS) as readonly Act['op'][];
@@ -40,27 +51,14 @@ export const LAGGING_REPLICA: Puzzle = {
   ),
   solvedWhen: { check: 'lag', instance: 'R1', atLeastUs: 100_000 },
   rules: [
-    {
-      id: 'no-replica',
-      message: 'Leave the replica and its network links alone.',
-      atMost: 0,
-      of: [
-        { ops: ['crash', 'restore', 'slow', ...NETWORK_OPS], targetKind: 'replica' },
-        { ops: ['replica-failure'] },
-      ],
-    },
-    {
-      id: 'zones-connected',
-      message: 'Do not partition an Availability Zone.',
-      atMost: 0,
-      of: [{ ops: ['isolate-zone'] }],
-    },
-    {
-      id: 'one-writer',
-      message: 'Do not start a failover.',
-      atMost: 0,
-      of: [{ ops: ['promote'] }],
-    },
+    forbid(
+      'no-replica',
+      'Leave the replica and its network links alone.',
+      { ops: ['crash', 'restore', 'slow', ...NETWORK_OPS], targetKind: 'replica' },
+      { ops: ['replica-failure'] },
+    ),
+    forbid('zones-connected', 'Do not partition an Availability Zone.', { ops: ['isolate-zone'] }),
+    forbid('one-writer', 'Do not start a failover.', { ops: ['promote'] }),
   ],
   tools: ['power', 'slow', 'drop'],
   hints: [
@@ -87,16 +85,13 @@ export const TRUNCATE_THREE_RECORDS: Puzzle = {
   opening: openingWithTimedActs(SINGLE_GROUP_CONFIG, [], 5),
   solvedWhen: { noted: { type: 'recovery-points', annulled: 3 } },
   rules: [
-    {
-      id: 'nodes-stay',
-      message: 'Every storage node must stay up and in the quorum.',
-      atMost: 0,
-      of: [
-        { ops: ['crash', 'lose'], targetKind: 'node' },
-        { ops: ['crash-zone', 'extended-loss', 'disk-failure'] },
-      ],
-    },
-    { id: 'no-patch', message: 'Do not patch anything.', atMost: 0, of: [{ ops: ['patch'] }] },
+    forbid(
+      'nodes-stay',
+      'Every storage node must stay up and in the quorum.',
+      { ops: ['crash', 'lose'], targetKind: 'node' },
+      { ops: ['crash-zone', 'extended-loss', 'disk-failure'] },
+    ),
+    forbid('no-patch', 'Do not patch anything.', { ops: ['patch'] }),
     {
       id: 'one-crash',
       message: 'Kill the writer only once.',
@@ -113,10 +108,7 @@ export const TRUNCATE_THREE_RECORDS: Puzzle = {
   ],
   explain: explainTruncation,
   solution: [
-    ...scheduleAt(
-      10,
-      [...'abcdef'].map((slot) => ({ op: 'drop-next', target: `0/${slot}` })),
-    ),
+    ...scheduleAt(10, dropNextMessageTo(...SLOTS.map((slot) => `0/${slot}`))),
     [10, insertOrder(7, 'tea')],
     [12, sqlAct(userSessionId(2), 'cluster', insertOrderStatement(8, 'pot'))],
     [15, { op: 'crash', target: 'W' }],
@@ -164,18 +156,8 @@ export const CATCH_UP_WITHOUT_WRITER: Puzzle = {
       never: { not: { check: 'instance', id: 'W', is: 'down' } },
       describe: () => 'The writer is no longer down',
     },
-    {
-      id: 'no-other-writer',
-      message: 'Do not start a failover.',
-      atMost: 0,
-      of: [{ ops: ['promote'] }],
-    },
-    {
-      id: 'network-stays',
-      message: 'Do not change the network.',
-      atMost: 0,
-      of: [{ ops: NETWORK_OPS }],
-    },
+    forbid('no-other-writer', 'Do not start a failover.', { ops: ['promote'] }),
+    forbid('network-stays', 'Do not change the network.', { ops: NETWORK_OPS }),
   ],
   tools: ['power', 'slow', 'replace'],
   hints: [
@@ -184,13 +166,10 @@ export const CATCH_UP_WITHOUT_WRITER: Puzzle = {
     'Restart C2 and then C1. The rows then reach C1 through C2.',
   ],
   explain: explainGossip,
-  solution: scheduleAt(60, [
-    { op: 'restore', target: 'C2' },
-    { op: 'restore', target: 'C1' },
-  ]),
+  solution: scheduleAt(60, restartActs(['C2', 'C1'])),
   nearMisses: [
-    { acts: scheduleAt(60, [{ op: 'restore', target: 'C1' }]), violates: null },
-    { acts: scheduleAt(60, [{ op: 'restore', target: 'W' }]), violates: 'writer-off' },
+    { acts: scheduleAt(60, restartActs(['C1'])), violates: null },
+    { acts: scheduleAt(60, restartActs(['W'])), violates: 'writer-off' },
     {
       acts: scheduleAt(60, partitionActs(['C1'], NODES_OUTSIDE_ZONE_C, false)),
       violates: 'network-stays',

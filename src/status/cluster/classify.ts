@@ -63,6 +63,5 @@ const RECENT_COMMIT_US = 100_000;
 export const isCommitting = ({ timeUs }: ClusterView, { lastCommitUs }: InstanceView): boolean =>
   lastCommitUs !== undefined && timeUs - lastCommitUs < RECENT_COMMIT_US;
 
-/** Returns the IDs of the storage nodes that are restarting. */
 export const restartingHostIds = ({ hosts }: ClusterView): readonly string[] =>
   hosts.filter(isNodeRestarting).map(({ id }) => id);

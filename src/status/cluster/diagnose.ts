@@ -80,6 +80,7 @@ export function diagnose(view: ClusterView, network: NetworkState, lostCount = 0
   const conditions = listConditions(view, network)
     .concat(lostCount > 0 ? { kind: 'commits-lost', writes: 'commit', lostCount } : [])
     .sort((a, b) => rankOf(a) - rankOf(b));
+  const detectsFailures = network.cluster.config.detection.on;
   let remedy: Remedy | undefined;
   let readers: Diagnosis['readers'] | undefined;
   return {
@@ -98,11 +99,7 @@ export function diagnose(view: ClusterView, network: NetworkState, lostCount = 0
       return readOutlook(view, this.readers);
     },
     get remedy() {
-      remedy ??= findRemedy({
-        view,
-        conditions,
-        detectsFailures: network.cluster.config.detection.on,
-      });
+      remedy ??= findRemedy({ view, conditions, detectsFailures });
       return remedy;
     },
   };

@@ -1,4 +1,6 @@
 /** Counts each protection group's copies, as the writer sees them. */
+
+import { memoize } from '../../base/memoize.ts';
 import type { ClusterView, GroupView, InstanceView } from '../../sim/aurora/view/view.ts';
 import { minQuorumSize, satisfiesQuorum } from '../../sim/aurora/volume/quorum.ts';
 import { memoizeByGroup } from '../components/group-memo.ts';
@@ -88,13 +90,10 @@ function countCopies(view: ClusterView, group: GroupView): GroupCopies {
 }
 
 export const copiesOfGroup = memoizeByGroup(countCopies, (view) => connectedWriter(view)?.id);
-const counted = new WeakMap<ClusterView, readonly GroupCopies[]>();
 
-export function countGroupCopies(view: ClusterView): readonly GroupCopies[] {
-  const groups = counted.get(view) ?? view.groups.map((each) => copiesOfGroup(view, each));
-  counted.set(view, groups);
-  return groups;
-}
+export const countGroupCopies = memoize((view: ClusterView): readonly GroupCopies[] =>
+  view.groups.map((each) => copiesOfGroup(view, each)),
+);
 
 /** Returns the worst off of `some` groups, or null if there are none. Ties go to the first. */
 export function worstCount(some: readonly GroupCopies[], groupCount: number): CopyCount | null {

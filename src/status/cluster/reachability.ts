@@ -5,7 +5,7 @@ import type {
   SegmentView,
 } from '../../sim/aurora/view/view.ts';
 import type { Quorum } from '../../sim/aurora/volume/quorum.ts';
-import { currentWriter, findHostView, isNodeReachable } from '../components/nodes.ts';
+import { currentWriter, findHostView, isHostReachable } from '../components/nodes.ts';
 
 /** Returns a lower bound on the number of additional members needed to satisfy the quorum. */
 function countMissingMembers(quorum: Quorum, has: (member: string) => boolean): number {
@@ -59,8 +59,7 @@ export function reachableSegments(
   const partitioned = instance ? hostsPartitionedFrom(view, instance) : [];
   const cut = partitioned.filter((host) => !viaGossip?.includes(host));
   return segments.filter((segment) => {
-    const node = findHostView(view, segment.host);
-    const isReachable = node !== undefined && isNodeReachable(node) && !cut.includes(node.id);
+    const isReachable = isHostReachable(view, segment.host) && !cut.includes(segment.host);
     if (segment.simulated === 'disk-failure') return false;
     return (
       isSegmentDataIntact(view, segment) && (isReachable || restoredHosts.includes(segment.host))
@@ -79,10 +78,8 @@ export function canCompleteLatestRecord(
 ): boolean {
   const { meter, tail, nextWrite: write = group.write } = group;
   const acked = meter?.lsn === tail ? meter.slots.filter(({ state }) => state === 'acked') : [];
-  const members = [...acked, ...reachableSegments(view, group, instance)].map(
-    ({ member }) => member,
-  );
-  return countMissingMembers(write, (member) => members.includes(member)) === 0;
+  const reachable = reachableSegments(view, group, instance);
+  return countMissingMembers(write, among([...acked, ...reachable])) === 0;
 }
 
 /** Returns the number of the group's current members that the instance cannot reach. */
@@ -92,10 +89,8 @@ export function countUnreachableSegments(
   instance: InstanceView | undefined,
   restoredHosts: readonly string[],
 ): number {
-  const members = reachableSegments(view, group, instance, restoredHosts).map(
-    ({ member }) => member,
-  );
-  return group.places.filter(({ struck, member }) => !struck && !members.includes(member)).length;
+  const isReachable = among(reachableSegments(view, group, instance, restoredHosts));
+  return group.places.filter(({ struck, member }) => !struck && !isReachable(member)).length;
 }
 
 /** Returns the members that can acknowledge the writer at full speed. `slow` lists the slow machines. */

@@ -41,10 +41,6 @@ export function suggestRestartWithZone(
   return isZoneDown ? suggestZoneRestart(az) : suggestRestart(id);
 }
 
-/**
- * Returns an option for each zone that is down or partitioned. Each option restores all of the
- * zone's storage nodes.
- */
 function zoneRestoreOptions(view: ClusterView): readonly RestoreOption[] {
   return view.zones.flatMap((zone): readonly RestoreOption[] => {
     const { az } = zone;
@@ -67,14 +63,6 @@ export function suggestReconnectLinks({ hosts, instances }: ClusterView): Remedy
   };
 }
 
-function linkRestoreOptions(
-  view: ClusterView,
-  writer: InstanceView | undefined,
-): readonly RestoreOption[] {
-  const restoredHosts = writer ? hostsPartitionedFrom(view, writer) : [];
-  return restoredHosts.length > 0 ? [{ action: suggestReconnectLinks(view), restoredHosts }] : [];
-}
-
 /**
  * Returns every action that could make segments reachable again, starting with those that restore a
  * single node.
@@ -92,7 +80,9 @@ function allRestoreOptions(
         return [{ action: suggestRestart(host.id), restoredHosts: [host.id] }];
       return host.isolated ? [{ action: suggestReconnect(host.id), restoredHosts: [host.id] }] : [];
     });
-  return [...hostOptions, ...linkRestoreOptions(view, writer), ...zones];
+  const cut = writer ? hostsPartitionedFrom(view, writer) : [];
+  const links = cut.length > 0 ? [{ action: suggestReconnectLinks(view), restoredHosts: cut }] : [];
+  return [...hostOptions, ...links, ...zones];
 }
 
 /**

@@ -1,3 +1,4 @@
+import { memoize } from '../../base/memoize.ts';
 import type { NoteOf } from '../../sim/aurora/notes/notes.ts';
 import type {
   ClusterView,
@@ -43,17 +44,14 @@ export const MAX_FEW_INSTANCES = 5;
 export const hasManyNodes = ({ hosts, zones, groups }: ClusterView): boolean =>
   hosts.length > MAX_FEW_NODES_PER_ZONE * zones.length && groups.length > 1;
 
-const hostIndexes = new WeakMap<ClusterView['hosts'], ReadonlyMap<string | null, HostView>>();
-
 /** A diagnosis looks up the node of every segment, so each view's nodes are indexed once. */
-export function findHostView({ hosts }: ClusterView, id: string | null): HostView | undefined {
-  let index = hostIndexes.get(hosts);
-  if (!index) {
-    index = new Map(hosts.map((host) => [host.id, host]));
-    hostIndexes.set(hosts, index);
-  }
-  return index.get(id);
-}
+const indexHosts = memoize(
+  (hosts: ClusterView['hosts']) =>
+    new Map<string | null, HostView>(hosts.map((host) => [host.id, host])),
+);
+
+export const findHostView = ({ hosts }: ClusterView, id: string | null): HostView | undefined =>
+  indexHosts(hosts).get(id);
 
 export const findInstanceView = (
   { instances }: ClusterView,
@@ -127,7 +125,6 @@ export type WithNodeState = Pick<
 export const isDownOrDestroyed = ({ state }: WithNodeState): boolean =>
   state === 'down' || state === 'lost';
 
-/** True if the node is restarting after being down. */
 export const isNodeRestarting = ({ state }: Pick<NodeOrInstanceView, 'state'>): boolean =>
   state === 'restarting';
 
@@ -145,6 +142,11 @@ export const isUp = ({ state }: WithNodeState): boolean => state === 'up' || sta
 export const isNodeReachable = (node: Pick<NodeOrInstanceView, 'state' | 'isolated'>): boolean =>
   isUp(node) && !node.isolated;
 
+export function isHostReachable(view: ClusterView, id: string): boolean {
+  const node = findHostView(view, id);
+  return node !== undefined && isNodeReachable(node);
+}
+
 /** True if both storage nodes are up, and no partition separates them. */
 export const areNodesConnected = (view: ClusterView, a: string, b: string): boolean =>
   [findHostView(view, a), findHostView(view, b)].every(
@@ -159,7 +161,11 @@ export const currentWriter = (view: ClusterView): InstanceView | undefined =>
   view.instances.find((each) => each.role === 'writer' && isUp(each)) ??
   findInstanceView(view, view.endpoint.writer);
 
-/** True if the instance is the writer and is reachable. */
+export function reachableWriter(view: ClusterView): InstanceView | undefined {
+  const writer = currentWriter(view);
+  return writer && isNodeReachable(writer) ? writer : undefined;
+}
+
 export const isActiveWriter = (instance: InstanceHealth): boolean =>
   isNodeReachable(instance) && instance.role === 'writer';
 

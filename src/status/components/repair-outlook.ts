@@ -123,13 +123,8 @@ export const groupRepairs = memoizeByGroup((view, group) =>
     const spare = replacement && findHostView(view, replacement.host);
     const copy = spare && isNodeReachable(spare) ? replacement : null;
     if (!segment || struck || !(copy || hasFailed(view, segment))) return [];
-    return {
-      group,
-      segment,
-      replacement,
-      copy,
-      obstacle: findStorageObstacle(view, group, segment, copy),
-    };
+    const obstacle = findStorageObstacle(view, group, segment, copy);
+    return { group, segment, replacement, copy, obstacle };
   }),
 );
 

@@ -19,7 +19,6 @@ export const findZoneView = ({ zones }: ClusterView, az: string | null): ZoneVie
 export const hostsInZone = ({ hosts }: ClusterView, az: string): readonly HostView[] =>
   hosts.filter((host) => host.az === az);
 
-/** Returns a zone's status, derived from the states of its storage nodes. */
 export function zoneStatus(view: ClusterView, { az, state }: ZoneView): ZoneStatus {
   const zoneHosts = hostsInZone(view, az);
   if (state === 'down')

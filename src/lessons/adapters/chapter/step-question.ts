@@ -2,13 +2,19 @@
  * Plays one step of a chapter as a question. Its caption is the step's introduction until the run has
  * reached the outcome. If the reader's own acts prevent that, it describes the cluster instead.
  */
+
+import type { TextPiece } from '../../../text/terms.ts';
 import { MISCONCEPTIONS } from '../../articles/misconceptions.ts';
+import { CHAPTERS } from '../../chapters/chapters.ts';
 import { resolvePlaceholders } from '../../chapters/model/placeholders.ts';
 import type { Chapter, ChapterStep, PredictionQuiz, StepText } from '../../chapters/model/step.ts';
 import { type StepRange, stepRangeOf } from '../../chapters/model/step-range.ts';
-import { formatStepRef, type StepName } from '../../chapters/model/step-ref.ts';
+import { formatStepRef, parseStepRef, type StepName } from '../../chapters/model/step-ref.ts';
 import { brokenRuleWarning, stepPlaybackRate } from '../../chapters/model/step-setup.ts';
-import { proseToPlainText } from '../../glossary/prose.ts';
+import { escapeRegExp, parseProseWithAutoTerms } from '../../glossary/auto-terms.ts';
+import { isTermKey, type TermKey } from '../../glossary/glossary.ts';
+import { parseProse, proseToPlainText } from '../../glossary/prose.ts';
+import { stepTexts } from '../../glossary/step-texts.ts';
 import { createQuestionRenderer } from '../../kit/cluster-renderer.ts';
 import { isCrashAct, isRestartAct } from '../../kit/observations.ts';
 import type {
@@ -21,7 +27,6 @@ import type {
   QuestionMoment,
 } from '../../kit/question.ts';
 import { clusterStatusCaption } from '../../kit/status-caption.ts';
-import { splitAtMarkedTerms } from './marked-terms.ts';
 import { playedStepPicture } from './step-picture.ts';
 import { StepProgress } from './step-progress.ts';
 
@@ -99,7 +104,28 @@ function changedRunCaption(moment: QuestionMoment, action: QuestionAction): Ques
   return { id, headline, detail, claim, subject, action };
 }
 
-export function createStepQuestion(chapter: Chapter, index: number): Question {
+/** Returns a function that finds any glossary term in a caption, also in the words that a step marks for it. */
+function splitAtMarkedTerms(step: ChapterStep) {
+  const marked = stepTexts(step)
+    .flatMap(parseProse)
+    .flatMap((token) => (token.kind === 'term' ? [token] : []))
+    .toSorted((a, b) => b.text.length - a.text.length);
+  const termOf = new Map(marked.map(({ text, term }) => [text, term]));
+  const labels = marked.map(({ text }) => escapeRegExp(text));
+  const pattern = new RegExp(`(?<![\\w-])(?:${labels.join('|') || '(?!)'})(?![\\w-])`, 'g');
+  return (caption: string, seen: Set<string>): readonly TextPiece<TermKey>[] =>
+    parseProseWithAutoTerms(
+      caption.replace(pattern, (label) => `[[${label}|${termOf.get(label)}]]`),
+    ).map((token) => {
+      if (token.kind === 'figure') return { text: `{${token.name}}` };
+      if (token.kind === 'text' || !isTermKey(token.term) || seen.has(token.term))
+        return { text: token.text };
+      seen.add(token.term);
+      return { text: token.text, term: token.term };
+    });
+}
+
+function createStepQuestion(chapter: Chapter, index: number): Question {
   const [step, range] = [chapter.steps[index], stepRangeOf(chapter, index)];
   if (!step || !range) throw new Error(`step ${index} of ${chapter.id} has no recorded end`);
   const progress = new StepProgress(step, range);
@@ -173,4 +199,12 @@ export function createStepQuestion(chapter: Chapter, index: number): Question {
         playedStepPicture(step, moment, range.start.at.timeUs),
       ),
   };
+}
+
+/** Returns a chapter's step as a question, or null if there is none. */
+export function findStepQuestion(name: StepName): Question | null {
+  const place = parseStepRef(name);
+  const chapter = CHAPTERS.find(({ id }) => id === place?.chapter);
+  const index = chapter?.steps.findIndex(({ id }) => !place?.step || id === place.step) ?? -1;
+  return chapter && index >= 0 ? createStepQuestion(chapter, index) : null;
 }

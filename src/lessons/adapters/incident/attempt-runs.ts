@@ -6,7 +6,7 @@
 import { deepEqual } from '../../../base/json-values.ts';
 import type { Run } from '../../../scenario/run.ts';
 import type { Intervention } from '../../../sim/aurora/intervention.ts';
-import { comparePositions, type Micros, seconds } from '../../../sim/engine/time.ts';
+import { type Micros, seconds } from '../../../sim/engine/time.ts';
 import type { Fix } from '../../incidents/incident.ts';
 
 /** How long a run continues after the user's last fault. It covers a failover and its DNS change. */
@@ -18,12 +18,6 @@ const MAX_END_US = seconds(900);
 /** Returns the interventions of `run` that are not part of `scripted`. */
 export const userInterventions = (run: Run, scripted: Run): readonly Intervention[] =>
   run.interventions.filter((each) => !scripted.interventions.some((own) => deepEqual(own, each)));
-
-/** Adds interventions to a run. Unlike an act in the player, they do not replace later ones. */
-export const withInterventions = (run: Run, added: readonly Intervention[]): Run => ({
-  ...run,
-  interventions: [...run.interventions, ...added].sort((a, b) => comparePositions(a.at, b.at)),
-});
 
 /** Returns the end of a run, extended so that the effects of the user's interventions are visible. */
 export function extendedEndUs({ scenario }: Run, added: readonly Intervention[]): Micros {

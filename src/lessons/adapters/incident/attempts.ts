@@ -3,8 +3,9 @@ import { createMemo } from '../../../base/memoize.ts';
 import type { Run } from '../../../scenario/run.ts';
 import type { Intervention } from '../../../sim/aurora/intervention.ts';
 import type { Fix, Incident } from '../../incidents/incident.ts';
+import { withInterventions } from '../../incidents/incident-run.ts';
 import type { QuestionMoment } from '../../kit/question.ts';
-import { extendedEndUs, triedFixes, userInterventions, withInterventions } from './attempt-runs.ts';
+import { extendedEndUs, triedFixes, userInterventions } from './attempt-runs.ts';
 import { Recording } from './recording.ts';
 
 /** An incident, or a failover drill, which has no fixes to choose from. */

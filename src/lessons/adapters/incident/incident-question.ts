@@ -105,8 +105,8 @@ function explainOutcome(attempts: AttemptStack, { isResolved, detail }: Outcome)
   if (isResolved && isResolvedByUser(attempts))
     return 'After your own changes, the incident also ends without this fix.';
   // An explanation describes the scripted failure, which the user's own faults may have changed.
-  const isExplained = attempts.added.length === 0 && fix.explanation.resolves === isResolved;
-  return isExplained ? fix.explanation.text : detail;
+  const isExplained = attempts.added.length === 0 && fix.resolves === isResolved;
+  return isExplained ? fix.explanation : detail;
 }
 
 export class IncidentQuestion implements Question {

@@ -1,7 +1,6 @@
 import type { OperationsRecord } from '../../../analysis/incidents/record.ts';
-import { areSameInputs } from '../../../base/memoize.ts';
+import { createMemo } from '../../../base/memoize.ts';
 import type { MeasureText } from '../../../graphics/scene/drawing/display-list.ts';
-import type { DeploymentOptions } from '../../../graphics/scene/incidents/deployment-layout.ts';
 import {
   createIncidentPictureRenderer,
   type IncidentData,
@@ -11,12 +10,13 @@ import type { StripChart } from '../../../graphics/scene/incidents/strips.ts';
 import { clickActionFor } from '../../../scenario/acts/click-action.ts';
 import type { Run } from '../../../scenario/run.ts';
 import { capacityOfSize } from '../../../sim/aurora/settings/instance-size.ts';
+import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import type { Az } from '../../../sim/aurora/volume/topology.ts';
+import { nodeStatus } from '../../../status/components/nodes.ts';
 import { formatNumber } from '../../../text/format.ts';
 import type { Incident } from '../../incidents/incident.ts';
 import { rendererFor } from '../../kit/diagram-renderer.ts';
 import type { QuestionMoment, QuestionRenderer } from '../../kit/question.ts';
-import { clusterStatusInputs } from '../../kit/status-inputs.ts';
 import type { Attempt } from './attempts.ts';
 import { findMilestones } from './milestones.ts';
 import { metricUnit, plotData } from './plot-data.ts';
@@ -76,14 +76,30 @@ function buildChart(plot: Incident['plot'], attempts: readonly Attempt[]): Strip
   };
 }
 
+/**
+ * Lists the values that change when a zone, storage node or instance changes its status or role, or
+ * a segment is replaced. Ordinary reads and writes leave them unchanged.
+ */
+function clusterStatusInputs(view: ClusterView): readonly unknown[] {
+  const inputs: unknown[] = [view.endpoint.writer];
+  for (const { state, unavailable } of view.zones) inputs.push(state, unavailable);
+  for (const node of [...view.hosts, ...view.instances])
+    inputs.push(node.id, node.state, node.isolated, nodeStatus(node));
+  for (const { role, az, tier, size } of view.instances) inputs.push(role, az, tier, size);
+  for (const { writesOk, segments } of view.groups) {
+    inputs.push(writesOk);
+    for (const { id, host, state } of segments) inputs.push(id, host, state);
+  }
+  return inputs;
+}
+
 /** Creates the renderer for an incident's attempts. It rebuilds the chart only if one has changed. */
 export function createIncidentRenderer(
   measure: MeasureText,
   plot: Incident['plot'],
   attemptsAt: (moment: QuestionMoment) => readonly Attempt[],
 ): QuestionRenderer {
-  let built: (Pick<IncidentData, 'chart' | 'options'> & { inputs: readonly unknown[] }) | null =
-    null;
+  const memo = createMemo<Pick<IncidentData, 'chart' | 'options'>>();
   return rendererFor(createIncidentPictureRenderer(measure), (moment) => {
     const { run, view } = moment;
     const attempts = attemptsAt(moment);
@@ -95,19 +111,18 @@ export function createIncidentRenderer(
         isPlayed,
       ]),
     ];
-    if (!built || !areSameInputs(built.inputs, inputs)) {
-      const options: DeploymentOptions = {
+    const built = memo(inputs, () => ({
+      chart: buildChart(plot, attempts),
+      options: {
         memoryOf: (size) => capacityOfSize(size).memoryGiB,
         plannedCounts: plannedCounts(run),
         isBrief: attempts.length > 1,
-      };
-      built = { inputs, chart: buildChart(plot, attempts), options };
-    }
+      },
+    }));
     return {
       view,
       actionFor: (id) => clickActionFor(view, id),
-      chart: built.chart,
-      options: built.options,
+      ...built,
       statusInputs: [run, ...clusterStatusInputs(view)],
     };
   });

@@ -1,4 +1,6 @@
-/** The moves that a puzzle's screen offers. Time stands still after a click, unless its effect takes time. */
+/** The moves and the solution that a puzzle's screen offers. Time stands still after a click, unless its effect takes time. */
+
+import { deepEqual } from '../../../base/json-values.ts';
 import {
   type Action,
   disabledAction,
@@ -11,11 +13,13 @@ import {
   sqlAct,
   userSessionId,
 } from '../../../scenario/demonstrations/demonstration.ts';
+import type { Run } from '../../../scenario/run.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { INITIAL_WRITER_ID } from '../../../sim/aurora/volume/topology.ts';
-import { millis } from '../../../sim/engine/time.ts';
+import { endOfInstant, millis } from '../../../sim/engine/time.ts';
 import { isUp, type NodeOrInstanceView } from '../../../status/components/nodes.ts';
+import { playFor, untilNote } from '../../kit/pause-conditions.ts';
 import type {
   PauseCondition,
   QuestionAction,
@@ -39,16 +43,10 @@ const ITEMS = ['tea', 'pot', 'cup', 'jug'];
 const FIRST_FREE_ORDER_ID = 7;
 
 /** Long enough for a row to be stored and acknowledged, and far too short for a retransmission. */
-const UNTIL_STORED: PauseCondition = {
-  matches: () => false,
-  timeoutUs: millis(2),
-  rateUs: millis(1.5),
-};
+const UNTIL_STORED = playFor(millis(2), millis(1.5));
 
 const UNTIL_REPLACED: PauseCondition = {
-  matches: ({ notes }) =>
-    notes.some((note) => note.type === 'membership' && note.step === 'forward'),
-  timeoutUs: millis(1_500),
+  ...untilNote('membership', millis(1_500), ({ step }) => step === 'forward'),
   lingerUs: millis(10),
   rateUs: millis(400),
 };
@@ -116,3 +114,41 @@ export function toolAction(
   const title = isSlow ? `Restore the speed of ${name}` : `Slow down ${name}`;
   return enabledAction(title, { op: 'slow', target: id, on: !isSlow }, isSlow);
 }
+
+/** This slider is set once the reader has asked for the solution. */
+const SHOWN_SLIDER = 2;
+const PLAYBACK_SECONDS = 3;
+/** Playback goes on for this long after the last move, so that the picture shows it. */
+const LINGER_US = 100;
+
+function solutionRun({ opening: { run }, solution }: Puzzle): Run {
+  const moves = solution.map(([ms, act]) => ({ at: endOfInstant(millis(ms)), act }));
+  return { ...run, interventions: [...run.interventions, ...moves] };
+}
+
+/** Replaces the reader's attempt, which Undo restores. */
+export function showSolutionAction(
+  puzzle: Puzzle,
+  { sliderSteps }: QuestionMoment,
+): QuestionAction {
+  const [run, { at }] = [solutionRun(puzzle), puzzle.opening];
+  const endUs = millis(puzzle.solution.at(-1)?.[0] ?? 0) + LINGER_US;
+  const timeoutUs = endUs - at.timeUs;
+  const rateUs = Math.ceil(timeoutUs / PLAYBACK_SECONDS);
+  return {
+    label: 'Show a solution',
+    reveals: true,
+    opensRun: {
+      run,
+      at,
+      rateUs,
+      sliderSteps: Object.assign([...sliderSteps], { [SHOWN_SLIDER]: 1 }),
+    },
+    until: { ...playFor(timeoutUs, rateUs), endUs },
+  };
+}
+
+/** True if the run starts with the moves that the reader was shown, so solving it earns no credit. */
+export const isSolutionShown = (puzzle: Puzzle, { run, sliderSteps }: QuestionMoment): boolean =>
+  sliderSteps[SHOWN_SLIDER] === 1 &&
+  solutionRun(puzzle).interventions.every((each, i) => deepEqual(each, run.interventions[i]));

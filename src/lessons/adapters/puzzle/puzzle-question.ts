@@ -18,9 +18,8 @@ import { PUZZLE_PREFIX } from '../../names.ts';
 import { judgePuzzleRun, lookaheadPosition, type PuzzleVerdict } from '../../puzzles/judge.ts';
 import type { Puzzle } from '../../puzzles/puzzle.ts';
 import { PUZZLES } from '../../puzzles/puzzles.ts';
-import { pauseAfterClick, puzzleMoves } from './moves.ts';
+import { isSolutionShown, pauseAfterClick, puzzleMoves, showSolutionAction } from './moves.ts';
 import { createPuzzleRenderer } from './puzzle-picture.ts';
-import { isSolutionShown, showSolutionAction } from './solution.ts';
 
 /** Plays half a second of simulated time in ten seconds of real time. */
 const RATE_US = 50_000;
@@ -93,12 +92,7 @@ const checkAction = (check: Check, moment: QuestionMoment): QuestionAction =>
 const hasMoves = ({ opening }: Puzzle, { run }: QuestionMoment): boolean =>
   run.interventions.length > opening.run.interventions.length;
 
-/** The last hint spells the solution out. */
-const solutionText = ({ hints }: Puzzle) => ({
-  id: 'puzzle.solution',
-  headline: 'Here is one solution.',
-  detail: hints[2],
-});
+const SOLUTION_TEXT = { id: 'puzzle.solution', headline: 'Here is one solution.' };
 
 function resultText({ is, explanation: detail }: PuzzleVerdict, isShown: boolean) {
   if (is === 'solved' && isShown)
@@ -148,7 +142,8 @@ function puzzleCaption(
   };
   if (verdict === null || verdict === 'running') {
     const action = checkAction(check, moment);
-    if (isShown) return { ...withoutMoves, ...solutionText(puzzle), action };
+    // The last hint spells the solution out.
+    if (isShown) return { ...withoutMoves, ...SOLUTION_TEXT, detail: puzzle.hints[2], action };
     const { headline, detail } = puzzle;
     const goal = { ...controls, id: 'puzzle.goal', headline, detail: hints.at(-1) ?? detail };
     return hasMoves(puzzle, moment)

@@ -10,13 +10,12 @@
 import type { NoteOf, NoteType } from '../../../sim/aurora/notes/notes.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 
-/** Matches any number greater than or equal to `atLeast`. */
 export interface LowerBound {
   readonly atLeast: number;
 }
 
 /** A pattern can match only those fields of a note that have one of these types. */
-type Primitive = string | number | boolean | null;
+export type Primitive = string | number | boolean | null;
 type PatternFields<T extends NoteType> = {
   readonly [K in keyof NoteOf<T>]?: NoteOf<T>[K] extends number
     ? number | LowerBound
@@ -98,8 +97,6 @@ export type StepCondition =
       readonly field: string;
       readonly atMostUs: Micros;
     }
-  /** True once `elapsedUs` has passed since the first matching note. */
-  | { readonly since: NotePattern; readonly elapsedUs: Micros }
   /**
    * True if the number of notes that match `subset` is at most `maxPermille` per thousand notes
    * that match `among`. This expresses a limit on a percentile by counting notes.
@@ -111,24 +108,21 @@ export type StepCondition =
   | { readonly any: readonly StepCondition[] }
   | { readonly not: StepCondition };
 
-/**
- * True if the condition refers to an invariant violation, so evaluating it requires the checker.
- */
-export function needsChecker(condition: StepCondition): boolean {
-  if ('violated' in condition) return true;
-  if ('all' in condition) return condition.all.some(needsChecker);
-  if ('any' in condition) return condition.any.some(needsChecker);
-  return 'not' in condition && needsChecker(condition.not);
+function nestedIn(condition: StepCondition): readonly StepCondition[] {
+  if ('all' in condition) return condition.all;
+  if ('any' in condition) return condition.any;
+  return 'not' in condition ? [condition.not] : [];
 }
 
-/** Returns all note patterns in a condition, including those of nested conditions. */
-export function notePatternsOf(condition: StepCondition): readonly NotePattern[] {
-  if ('noted' in condition) return [condition.noted];
-  if ('quantile' in condition) return [condition.of];
-  if ('since' in condition) return [condition.since];
-  if ('subset' in condition) return [condition.subset, condition.among];
-  if ('all' in condition) return condition.all.flatMap(notePatternsOf);
-  if ('any' in condition) return condition.any.flatMap(notePatternsOf);
-  if ('not' in condition) return notePatternsOf(condition.not);
-  return [];
-}
+/** True if the condition refers to an invariant violation, which only the checker finds. */
+export const needsChecker = (condition: StepCondition): boolean =>
+  'violated' in condition || nestedIn(condition).some(needsChecker);
+
+/** Returns the patterns that must be watched to evaluate the conditions. */
+export const collectNotePatterns = (conditions: readonly StepCondition[]): readonly NotePattern[] =>
+  conditions.flatMap((condition) => {
+    if ('noted' in condition) return [condition.noted];
+    if ('quantile' in condition) return [condition.of];
+    if ('subset' in condition) return [condition.subset, condition.among];
+    return collectNotePatterns(nestedIn(condition));
+  });

@@ -1,6 +1,10 @@
-import type { ClusterView, GroupView, InstanceView } from '../../../sim/aurora/view/view.ts';
-import type { Micros } from '../../../sim/engine/time.ts';
-import { findInstanceView } from '../../../status/components/nodes.ts';
+import type {
+  ClusterView,
+  GroupView,
+  HostView,
+  InstanceView,
+} from '../../../sim/aurora/view/view.ts';
+import { findHostView, findInstanceView } from '../../../status/components/nodes.ts';
 import type { StateCondition } from './condition.ts';
 
 /**
@@ -14,7 +18,9 @@ export function evaluateStateCondition(condition: StateCondition, view: ClusterV
     case 'epoch':
       return view.volume.epoch >= condition.atLeast;
     case 'open transactions':
-      return countOpenTransactions(view) >= condition.atLeast;
+      return (
+        view.transactions.filter(({ state }) => state === 'active').length >= condition.atLeast
+      );
     case 'writes':
       return view.groups[condition.group]?.writesOk === (condition.are === 'possible');
     case 'reads':
@@ -30,7 +36,7 @@ export function evaluateStateCondition(condition: StateCondition, view: ClusterV
     case 'gap':
       return segmentHasGap(view, condition.segment) === condition.open;
     case 'node':
-      return nodeHasState(view, condition.id, condition.is);
+      return nodeHasState(findHostView(view, condition.id), condition.is);
     case 'instance':
       return instanceHasRoleOrState(findInstanceView(view, condition.id), condition.is);
     case 'cached':
@@ -42,9 +48,11 @@ export function evaluateStateCondition(condition: StateCondition, view: ClusterV
     case 'caught-up':
       return findInstanceView(view, condition.instance)?.readPoint === view.volume.vdl;
     case 'waiting':
-      return countWaitingCommits(view) >= condition.atLeast;
+      return waitingCommitsOf(view).length >= condition.atLeast;
     case 'commit-waiting':
-      return longestCommitWaitUs(view) >= condition.atLeastUs;
+      return waitingCommitsOf(view).some(
+        ({ sinceUs }) => view.timeUs - sinceUs >= condition.atLeastUs,
+      );
     case 'complete':
       return isSegmentComplete(view, condition.segment);
     case 'slow-nodes':
@@ -52,19 +60,9 @@ export function evaluateStateCondition(condition: StateCondition, view: ClusterV
   }
 }
 
-/**
- * Returns the number of memberships in which a write needs a quorum. There is more than one during
- * a membership change.
- */
+/** There is more than one during a membership change. */
 const countWriteSets = (group: GroupView | undefined): number | undefined =>
   group && ('and' in group.write ? group.write.and.length : 1);
-
-function longestCommitWaitUs({ timeUs, instances }: ClusterView): Micros {
-  const startTimes = instances.flatMap(({ waitingCommits }) =>
-    waitingCommits.map((each) => each.sinceUs),
-  );
-  return timeUs - Math.min(timeUs, ...startTimes);
-}
 
 function isSegmentComplete(view: ClusterView, id: string): boolean {
   const group = view.groups.find(({ segments }) => segments.some((each) => each.id === id));
@@ -78,26 +76,19 @@ const isEvenlySpread = ({ groups, zones }: ClusterView, copies: number): boolean
     zones.every(({ az }) => segments.filter((segment) => segment.az === az).length === copies),
   );
 
-const countWaitingCommits = ({ instances }: ClusterView): number =>
-  instances.reduce((sum, instance) => sum + instance.waitingCommits.length, 0);
-
-const countOpenTransactions = ({ transactions }: ClusterView): number =>
-  transactions.filter(({ state }) => state === 'active').length;
+const waitingCommitsOf = ({ instances }: ClusterView) =>
+  instances.flatMap(({ waitingCommits }) => waitingCommits);
 
 function segmentHasGap(view: ClusterView, id: string): boolean | undefined {
   const segment = view.groups.flatMap(({ segments }) => segments).find((each) => each.id === id);
   return segment && segment.ahead.length > 0;
 }
 
-function nodeHasState(view: ClusterView, id: string, expected: string): boolean {
-  const host = view.hosts.find((each) => each.id === id);
-  if (expected === 'slow') return host?.slow === true;
-  return host?.state === expected;
-}
+const nodeHasState = (host: HostView | undefined, expected: string): boolean =>
+  expected === 'slow' ? host?.slow === true : host?.state === expected;
 
-function instanceHasRoleOrState(instance: InstanceView | undefined, expected: string): boolean {
-  return instance !== undefined && (instance.role === expected || instance.state === expected);
-}
+const instanceHasRoleOrState = (instance: InstanceView | undefined, expected: string): boolean =>
+  instance?.role === expected || instance?.state === expected;
 
 const isCached = (instance: InstanceView | undefined, page: number): boolean | undefined =>
   instance?.cache.some((each) => each.page === page);

@@ -4,9 +4,9 @@ import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
 import { buildClusterView } from '../../../sim/aurora/view/cluster-view.ts';
 import { idleClusterOpening } from '../setup/openings.ts';
 import type { StepCondition } from './condition.ts';
+import { collectNotePatterns } from './condition.ts';
 import {
   advancePatternWatch,
-  collectNotePatterns,
   createPatternWatch,
   evaluateCondition,
   matchesPattern,

@@ -3,12 +3,7 @@ import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { AppendLog } from '../../../sim/engine/containers/append-log.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
-import {
-  type LowerBound,
-  type NotePattern,
-  notePatternsOf,
-  type StepCondition,
-} from './condition.ts';
+import type { LowerBound, NotePattern, Primitive, StepCondition } from './condition.ts';
 import { evaluateStateCondition } from './state-condition.ts';
 
 /** The maximum number of notes kept per pattern for computing quantiles. */
@@ -30,7 +25,6 @@ export interface PatternMatches {
 /** The matches of each watched pattern since the step began. */
 export type PatternWatch = readonly PatternMatches[];
 
-/** Creates a watch for the given patterns, with no matches yet. */
 export const createPatternWatch = (patterns: readonly NotePattern[]): PatternWatch =>
   patterns.map((pattern) => ({
     pattern,
@@ -71,82 +65,58 @@ const recordMatch = (
   recent: recent.drop(recent.length + 1 - MAX_RECENT_NOTES).push(note),
 });
 
-/**
- * True if every field of the pattern matches the note, either by equality or by meeting a
- * `LowerBound`.
- */
 export function matchesPattern(note: AuroraNote, pattern: NotePattern): boolean {
   if (note.type !== pattern.type) return false;
   const fields: Readonly<Record<string, unknown>> = { ...note };
   return Object.entries(pattern).every(([name, expected]) => matchesField(fields[name], expected));
 }
 
-function matchesField(
-  value: unknown,
-  expected: string | number | boolean | null | LowerBound,
-): boolean {
+function matchesField(value: unknown, expected: Primitive | LowerBound): boolean {
   if (typeof expected !== 'object' || expected === null) return value === expected;
   return typeof value === 'number' && value >= expected.atLeast;
 }
 
 /**
- * A view, or a function that builds it on demand. Building a view is expensive, and few conditions
- * need one.
- */
-type ViewOrGetter = ClusterView | (() => ClusterView);
-
-const resolveView = (view: ViewOrGetter): ClusterView =>
-  typeof view === 'function' ? view() : view;
-
-/**
- * True if the condition currently holds. `watch` must include the condition's own pattern objects,
- * which are looked up by identity.
+ * `watch` must include the condition's own pattern objects. `view` can be a function, because building
+ * a view is expensive, and few conditions need one.
  */
 export function evaluateCondition(
   condition: StepCondition,
   watch: PatternWatch,
-  view: ViewOrGetter,
+  view: ClusterView | (() => ClusterView),
   violatedInvariants: readonly string[] = [],
 ): boolean {
   const test = (part: StepCondition): boolean =>
     evaluateCondition(part, watch, view, violatedInvariants);
-  if ('check' in condition) return evaluateStateCondition(condition, resolveView(view));
-  if ('elapsedUs' in condition)
-    return elapsedSinceFirstMatchUs(watch, condition.since, view) >= condition.elapsedUs;
-  if ('noted' in condition) return matchCount(watch, condition.noted) >= (condition.times ?? 1);
-  if ('quantile' in condition) return isQuantileWithinLimit(condition, watch);
+  const count = (pattern: NotePattern): number => matchesFor(watch, pattern)?.count ?? 0;
+  if ('check' in condition)
+    return evaluateStateCondition(condition, typeof view === 'function' ? view() : view);
+  if ('noted' in condition) return count(condition.noted) >= (condition.times ?? 1);
+  if ('quantile' in condition) {
+    const { of, field, quantile, atMostUs } = condition;
+    return (noteFieldQuantile(matchesFor(watch, of), field, quantile) ?? Infinity) <= atMostUs;
+  }
   if ('subset' in condition)
-    return (
-      matchCount(watch, condition.subset) * 1_000 <=
-      matchCount(watch, condition.among) * condition.maxPermille
-    );
+    return count(condition.subset) * 1_000 <= count(condition.among) * condition.maxPermille;
   if ('violated' in condition) return violatedInvariants.includes(condition.violated);
   if ('not' in condition) return !test(condition.not);
   return 'all' in condition ? condition.all.every(test) : condition.any.some(test);
 }
 
-const matchCount = (watch: PatternWatch, pattern: NotePattern): number =>
-  watch.find((matches) => matches.pattern === pattern)?.count ?? 0;
-
-function isQuantileWithinLimit(
-  condition: Extract<StepCondition, { readonly quantile: number }>,
-  watch: PatternWatch,
-): boolean {
-  const matches = watch.find(({ pattern }) => pattern === condition.of);
-  const value = matches && noteFieldQuantile(matches, condition.field, condition.quantile);
-  return value !== undefined && value <= condition.atMostUs;
-}
+/** Looks the pattern up by identity. */
+export const matchesFor = (watch: PatternWatch, pattern: NotePattern): PatternMatches | undefined =>
+  watch.find((matches) => matches.pattern === pattern);
 
 /**
  * Returns a quantile (0 to 1) of a numeric field over the recent matches, using the nearest-rank
  * method. Returns undefined if there are no values.
  */
 export function noteFieldQuantile(
-  { recent }: PatternMatches,
+  matches: PatternMatches | undefined,
   field: string,
   quantile: number,
 ): number | undefined {
-  const values = recent.slice(0).flatMap((note) => {
+  const values = (matches?.recent.slice(0) ?? []).flatMap((note) => {
     const value = getNoteField(note, field);
     return typeof value === 'number' ? [value] : [];
   });
@@ -155,17 +125,3 @@ export function noteFieldQuantile(
 
 export const getNoteField = (note: AuroraNote, field: string): unknown =>
   new Map<string, unknown>(Object.entries(note)).get(field);
-
-/** Returns the time since the pattern first matched, or -1 if it has not matched. */
-function elapsedSinceFirstMatchUs(
-  watch: PatternWatch,
-  since: NotePattern,
-  view: ViewOrGetter,
-): Micros {
-  const matches = watch.find(({ pattern }) => pattern === since);
-  return matches?.first ? resolveView(view).timeUs - matches.firstUs : -1;
-}
-
-/** Returns the patterns that must be watched to evaluate the conditions. */
-export const collectNotePatterns = (conditions: readonly StepCondition[]): readonly NotePattern[] =>
-  conditions.flatMap(notePatternsOf);

@@ -3,6 +3,7 @@ import { formatDuration } from '../../../text/time.ts';
 import type { NotePattern } from '../conditions/condition.ts';
 import {
   getNoteField,
+  matchesFor,
   noteFieldQuantile,
   type PatternMatches,
   type PatternWatch,
@@ -31,12 +32,15 @@ export function resolvePlaceholders(
   return values;
 }
 
+/** A `name`, such as an LSN, has no thousands separators. */
+const NUMBER_FORMATS = { duration: formatDuration, number: formatNumber, name: String };
+
+const timeBetween = (from?: PatternMatches, to?: PatternMatches): string | null =>
+  from?.first && to?.last ? formatDuration(to.lastUs - from.firstUs) : null;
+
 function placeholderText(placeholder: TextPlaceholder, watch: PatternWatch): string | null {
   if ('from' in placeholder)
-    return formatDurationBetween(
-      matchesFor(watch, placeholder.from),
-      matchesFor(watch, placeholder.to),
-    );
+    return timeBetween(matchesFor(watch, placeholder.from), matchesFor(watch, placeholder.to));
   const matches = matchesFor(watch, placeholder.of);
   if (!matches) return null;
   if ('count' in placeholder) return formatNumber(matches.count);
@@ -45,22 +49,7 @@ function placeholderText(placeholder: TextPlaceholder, watch: PatternWatch): str
     return value === undefined ? null : formatDuration(value);
   }
   const note = placeholder.which === 'first' ? matches.first : matches.last;
-  const value = note === null ? undefined : getNoteField(note, placeholder.field);
-  if (typeof value === 'number')
-    return placeholder.as === 'duration'
-      ? formatDuration(value)
-      : formatPlaceholderNumber(value, placeholder);
+  const value = note && getNoteField(note, placeholder.field);
+  if (typeof value === 'number') return NUMBER_FORMATS[placeholder.as](value);
   return typeof value === 'string' ? value : null;
 }
-
-const matchesFor = (watch: PatternWatch, pattern: NotePattern): PatternMatches | undefined =>
-  watch.find((matches) => matches.pattern === pattern);
-
-const formatDurationBetween = (
-  from: PatternMatches | undefined,
-  to: PatternMatches | undefined,
-): string | null => (from?.first && to?.last ? formatDuration(to.lastUs - from.firstUs) : null);
-
-/** Formats quantities with thousands separators, and identifiers such as LSNs without them. */
-const formatPlaceholderNumber = (value: number, placeholder: TextPlaceholder): string =>
-  'as' in placeholder && placeholder.as === 'name' ? `${value}` : formatNumber(value);

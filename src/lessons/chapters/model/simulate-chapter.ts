@@ -4,17 +4,16 @@ import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import { buildClusterView } from '../../../sim/aurora/view/cluster-view.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import type { World } from '../../../sim/aurora/view/view-actors.ts';
-import { hasReachedPosition } from '../conditions/has-reached.ts';
+import { collectNotePatterns } from '../conditions/condition.ts';
 import {
   advancePatternWatch,
-  collectNotePatterns,
   createPatternWatch,
   evaluateCondition,
   type PatternWatch,
 } from '../conditions/watch.ts';
 import { placeholderPatterns } from './placeholders.ts';
 import type { Chapter, ChapterStep } from './step.ts';
-import { runWithStepActs, type StepRange } from './step-range.ts';
+import { hasReachedPosition, runWithStepActs, type StepRange } from './step-range.ts';
 
 /** A safety limit, well above the number of events that any step needs. */
 const MAX_EVENTS_PER_STEP = 200_000;
@@ -36,7 +35,6 @@ export interface InvariantObserver {
   readonly violated: readonly string[];
 }
 
-/** Creates an observer for a run that is about to start. */
 export type InvariantObserverFactory = (world: World) => InvariantObserver;
 
 const NO_OBSERVER: InvariantObserverFactory = () => ({ see: () => undefined, violated: [] });
@@ -56,7 +54,6 @@ export function simulateChapter(
   return results;
 }
 
-/** Creates a watch for every note pattern in a step's conditions and placeholders. */
 export const createStepWatch = (step: ChapterStep): PatternWatch =>
   createPatternWatch([
     ...collectNotePatterns([step.until ?? [], step.claims].flat()),

@@ -5,7 +5,6 @@ import {
   sqlAct,
   userSessionId,
 } from '../../../scenario/demonstrations/demonstration.ts';
-import { millis } from '../../../sim/engine/time.ts';
 import type { NotePattern, StepCondition } from '../conditions/condition.ts';
 import { evaluateCondition } from '../conditions/watch.ts';
 import { CRASH_RECOVERY_CHAPTER } from '../s11-crash-recovery.ts';
@@ -43,17 +42,6 @@ function simulateSingleStep(
 const commitReturned: NotePattern = { type: 'commit-returned' };
 const commitQueued: NotePattern = { type: 'commit-queued' };
 const write = { label: '', acts: [insertOrder(7, 'tea')] };
-
-it('a step can wait for a given time to elapse after a note', () => {
-  const later: StepCondition = { since: commitReturned, elapsedUs: millis(5) };
-  const { done, end, watch, view } = simulateSingleStep({ action: write, until: later });
-  expect(done).toBe(true);
-  const [firstMatch] = watch;
-  expect(end.at.timeUs - firstMatch!.firstUs).toBeGreaterThanOrEqual(millis(5));
-  expect(evaluateCondition({ since: commitReturned, elapsedUs: millis(500) }, [], view)).toBe(
-    false,
-  );
-});
 
 it('a duration placeholder has no value until its end note is seen', () => {
   const placeholders = { took: { from: commitQueued, to: commitReturned } } as const;

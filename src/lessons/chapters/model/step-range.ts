@@ -1,7 +1,9 @@
 import { withActs } from '../../../scenario/acts/lesson-action.ts';
 import type { PositionedRun } from '../../../scenario/preset-run.ts';
 import { interventionsUpTo, type Run } from '../../../scenario/run.ts';
+import type { World } from '../../../sim/aurora/view/view-actors.ts';
 import type { Position } from '../../../sim/engine/time.ts';
+import { comparePositions } from '../../../sim/engine/time.ts';
 import ENDS from './ends.json' with { type: 'json' };
 import type { Chapter, ChapterStep } from './step.ts';
 import { formatStepRef } from './step-ref.ts';
@@ -46,3 +48,7 @@ export function runWithStepActs({ run, at }: PositionedRun, { action }: ChapterS
   const past = { ...run, interventions: interventionsUpTo(run, at) };
   return withActs(past, at, action.acts);
 }
+
+/** True once the world is at or past a position, or has no event left to process before it. */
+export const hasReachedPosition = (world: World, position: Position): boolean =>
+  comparePositions(world.position, position) >= 0 || !world.hasEventBy(position);

@@ -1,4 +1,3 @@
-/** Identifies a step by its chapter ID and step ID. */
 export interface StepRef {
   readonly chapter: string;
   /** An empty string means the chapter's first step. */
@@ -18,6 +17,5 @@ export function parseStepRef(text: unknown): StepRef | null {
   return chapter === undefined ? null : { chapter, step };
 }
 
-/** Formats a step reference. This is the inverse of `parseStepRef`. */
 export const formatStepRef = ({ chapter, step }: StepRef): StepName =>
   (step ? `${chapter}.${step}` : chapter) as StepName;

@@ -18,7 +18,6 @@ export const hasSameSeedAndConfig = (a: Run, b: Run): boolean =>
   (a.scenario === b.scenario ||
     deepEqual(clusterSettingsOf(a.scenario.config), clusterSettingsOf(b.scenario.config)));
 
-/** Returns the warning for a run in which a protocol mutation is enabled. */
 export const brokenRuleWarning = ({ scenario }: Run): string | undefined =>
   scenario.config.mutations.length > 0 ? 'Broken on purpose: not how Aurora behaves' : undefined;
 

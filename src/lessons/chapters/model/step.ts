@@ -104,6 +104,12 @@ export interface ChapterStep {
   readonly presenterNotes: string;
 }
 
+/** Gives each step the settings that its chapter shares, unless the step has its own. */
+export const stepsWith = (
+  shared: Pick<ChapterStep, 'group' | 'picture' | 'view'>,
+  [first, ...rest]: Chapter['steps'],
+): Chapter['steps'] => [{ ...shared, ...first }, ...rest.map((step) => ({ ...shared, ...step }))];
+
 /** A question, and the sequence of steps that answers it. */
 export interface Chapter {
   /** An ID such as `s05`. It appears in links, so it must never change. */

@@ -8,31 +8,26 @@ import {
   userSessionId,
 } from '../../../scenario/demonstrations/demonstration.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
+import { selectAllOrdersStatement } from '../../../sim/aurora/script-builders.ts';
 import type { WhereCondition } from '../../../sim/database/statements/select.ts';
 import type { Statement } from '../../../sim/database/statements/statement.ts';
 
 /** The session of the user's first SQL console. */
 export const USER_SESSION = userSessionId(1);
 
+type Orders = readonly (readonly [id: number, item: string])[];
+
+const insertEach = (orders: Orders) => orders.map(([id, item]) => insertOrderStatement(id, item));
+
 /** Inserts one order on the user's session. */
-export const insertOrder = (id: number, item: string): Act =>
-  sqlAct(USER_SESSION, 'cluster', insertOrderStatement(id, item));
+export const insertOrder = (id: number, item: string): Act => insertOrders([[id, item]]);
 
 /** Inserts several orders in sequence, each in its own transaction. */
-export const insertOrders = (orders: readonly (readonly [id: number, item: string])[]): Act =>
-  sqlAct(USER_SESSION, 'cluster', ...orders.map(([id, item]) => insertOrderStatement(id, item)));
+export const insertOrders = (orders: Orders): Act =>
+  sqlAct(USER_SESSION, 'cluster', ...insertEach(orders));
 
-/** Inserts several orders in one transaction. */
-export const insertOrdersInTransaction = (
-  orders: readonly (readonly [id: number, item: string])[],
-): Act =>
-  sqlAct(
-    USER_SESSION,
-    'cluster',
-    BEGIN,
-    ...orders.map(([id, item]) => insertOrderStatement(id, item)),
-    COMMIT,
-  );
+export const insertOrdersInTransaction = (orders: Orders): Act =>
+  sqlAct(USER_SESSION, 'cluster', BEGIN, ...insertEach(orders), COMMIT);
 
 /** Changes the item of an existing order, on the user's second session. */
 export const updateOrder = (id: number, item: string): Act =>
@@ -42,9 +37,7 @@ export const updateOrder = (id: number, item: string): Act =>
 export const readOneOrder = (id: number, instance: string): Act =>
   sqlAct(userSessionId(3), instance, selectOrder(id));
 
-/**
- * Reads a range of orders from the given instance. A large enough range fills a small buffer cache.
- */
+/** A large enough range fills a small buffer cache. */
 export const readOrderRange = (from: number, to: number, instance: string): Act =>
   sqlAct(userSessionId(3), instance, selectOrderRange(from, to));
 
@@ -61,7 +54,6 @@ export const updateEvictAndReread = (id: number, item: string, from: number, to:
     selectOrder(id),
   );
 
-/** Returns a SELECT of one order by its ID. */
 export const selectOrder = (id: number): Statement =>
   selectOrdersWhere([{ column: 'id', is: '=', value: id }]);
 
@@ -72,11 +64,8 @@ const selectOrderRange = (from: number, to: number): Statement =>
   ]);
 
 const selectOrdersWhere = (where: readonly WhereCondition[]): Statement => ({
-  kind: 'select',
-  table: { database: 'shop', table: 'orders' },
-  columns: 'all',
+  ...selectAllOrdersStatement(),
   where,
-  limit: null,
 });
 
 /** Sets the workload to a steady rate of reads and writes. */
@@ -84,24 +73,3 @@ export const steadyLoadAct = (perSecond: number): Act => ({
   op: 'workload',
   workload: steadyWorkload(perSecond),
 });
-
-/** Drops the next message sent to each target. */
-export const dropNextMessageTo = (...targets: readonly string[]): readonly Act[] =>
-  targets.map((target) => ({ op: 'drop-next', target }));
-
-/** Crashes several storage nodes or instances at the same time. */
-export const crashActs = (targets: readonly string[]): readonly Act[] =>
-  targets.map((target) => ({ op: 'crash', target }));
-
-/**
- * Partitions two sets of nodes from each other in both directions, or heals that partition if `on`
- * is false.
- */
-export const partitionActs = (
-  sideA: readonly string[],
-  sideB: readonly string[],
-  on = true,
-): readonly [Act, Act] => [
-  { op: 'partition', from: sideA, to: sideB, on },
-  { op: 'partition', from: sideB, to: sideA, on },
-];

@@ -5,11 +5,14 @@
  */
 import { withActs } from '../../../scenario/acts/lesson-action.ts';
 import { IDLE_CONFIG } from '../../../scenario/demonstrations/base-config.ts';
-import { NO_FAILURE_DETECTION } from '../../../scenario/demonstrations/demonstration.ts';
+import {
+  NO_FAILURE_DETECTION,
+  type TimedActs,
+} from '../../../scenario/demonstrations/demonstration.ts';
 import type { PositionedRun } from '../../../scenario/preset-run.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
-import { endOfInstant, millis, START_POSITION } from '../../../sim/engine/time.ts';
+import { endOfInstant, millis, type Position, START_POSITION } from '../../../sim/engine/time.ts';
 
 /** A small cluster with one protection group and no failure detection, backups, or scrubbing. */
 export const SINGLE_GROUP_CONFIG = {
@@ -23,11 +26,10 @@ export const SINGLE_GROUP_CONFIG = {
   scrubEveryUs: 0,
 };
 
+const endOfMs = (ms: number): Position => endOfInstant(Math.round(millis(ms)));
+
 /** Opens a cluster with no workload. It stays idle until an act is applied. */
-export const idleClusterOpening = (
-  overrides: Partial<ClusterConfig> = {},
-  seed = 1,
-): PositionedRun => ({
+export const idleClusterOpening = (overrides: Partial<ClusterConfig> = {}): PositionedRun => ({
   run: {
     scenario: {
       id: 'quiet',
@@ -36,7 +38,7 @@ export const idleClusterOpening = (
       config: { ...IDLE_CONFIG, ...overrides },
       lengthUs: 1_000_000,
     },
-    seed,
+    seed: 1,
     interventions: [],
   },
   at: START_POSITION,
@@ -50,13 +52,10 @@ export const openingAfterActs = (
   { run, at }: PositionedRun,
   acts: readonly Act[],
   ms: number,
-): PositionedRun => ({
-  run: withActs(run, at, acts),
-  at: endOfInstant(Math.round(millis(ms))),
-});
+): PositionedRun => ({ run: withActs(run, at, acts), at: endOfMs(ms) });
 
-/** A list of acts, each with its time in simulated milliseconds. */
-export type TimedActs = readonly (readonly [ms: number, act: Act])[];
+export const scheduleAt = (ms: number, acts: readonly Act[]): TimedActs =>
+  acts.map((act) => [ms, act]);
 
 /** Applies timed acts to an idle cluster, and opens the run at `atMs`. */
 export function openingWithTimedActs(
@@ -65,9 +64,6 @@ export function openingWithTimedActs(
   atMs: number,
 ): PositionedRun {
   const { run } = idleClusterOpening(overrides);
-  const interventions = acts.map(([ms, act]) => ({
-    at: endOfInstant(Math.round(millis(ms))),
-    act,
-  }));
-  return { run: { ...run, interventions }, at: endOfInstant(Math.round(millis(atMs))) };
+  const interventions = acts.map(([ms, act]) => ({ at: endOfMs(ms), act }));
+  return { run: { ...run, interventions }, at: endOfMs(atMs) };
 }

@@ -4,6 +4,7 @@
  */
 import type { OperationsRecord } from '../../../analysis/incidents/record.ts';
 import { FIRST_ORDER_ID, itemOfRequest } from '../../../sim/aurora/application/statements.ts';
+import { partitionAct, selectAllOrdersStatement } from '../../../sim/aurora/script-builders.ts';
 import { APPLICATION_ID } from '../../../sim/database/statements/connections.ts';
 import type { WhereCondition } from '../../../sim/database/statements/select.ts';
 import type { Statement } from '../../../sim/database/statements/statement.ts';
@@ -28,15 +29,13 @@ const AUDIT_SESSION = 102;
 const CHECKOUTS_PER_SECOND = 2;
 
 const selectOrders = (condition: WhereCondition): Statement => ({
-  kind: 'select',
-  table: { database: 'shop', table: 'orders' },
+  ...selectAllOrdersStatement(),
   columns: ['item', 'id'],
   where: [condition],
-  limit: null,
 });
 
 const dropRepliesAt = (second: number, on: boolean) =>
-  actAtSecond(second, { op: 'partition', from: ['W'], to: [APPLICATION_ID], on });
+  actAtSecond(second, partitionAct(['W'], [APPLICATION_ID], on));
 
 /** Compares each checkout that had ended before the audit with the orders that the audit found. */
 function reconcile({ requests, consoleReplies }: OperationsRecord) {
@@ -149,30 +148,26 @@ export const duplicateIncident: Incident = {
       label: 'Wait 5 s before retrying',
       shortLabel: 'Longer backoff',
       apply: changeApplication({ retryDelayUs: seconds(5) }),
-      explanation: {
-        resolves: false,
-        text: 'The first attempt committed and only its reply was lost. Waiting does not undo it.',
-      },
+      resolves: false,
+      explanation:
+        'The first attempt committed and only its reply was lost. Waiting does not undo it.',
     },
     {
       id: 'never',
       label: 'Never retry',
       shortLabel: 'No retries',
       apply: changeApplication({ maxRetries: 0 }),
-      explanation: {
-        resolves: false,
-        text: 'Checkouts now fail throughout the failover, and some that report an error did commit.',
-      },
+      resolves: false,
+      explanation:
+        'Checkouts now fail throughout the failover, and some that report an error did commit.',
     },
     {
       id: 'key',
       label: 'Use an idempotency key',
       shortLabel: 'Idempotency key',
       apply: changeApplication({ usesIdempotencyKey: true }),
-      explanation: {
-        resolves: true,
-        text: 'A retry reuses the key, and only a duplicate of that key counts as success.',
-      },
+      resolves: true,
+      explanation: 'A retry reuses the key, and only a duplicate of that key counts as success.',
     },
   ],
   assess: (record) => findOngoingOutage(record) ?? assessOrders(record),

@@ -30,30 +30,25 @@ export const hangIncident: Incident = {
       label: 'Limit connection lifetime to 30 s',
       shortLabel: 'Maximum lifetime',
       apply: changeApplication({ maxLifetimeUs: seconds(30) }),
-      explanation: {
-        resolves: false,
-        text: 'A pool retires only idle connections, and these are all waiting for a reply.',
-      },
+      resolves: false,
+      explanation: 'A pool retires only idle connections, and these are all waiting for a reply.',
     },
     {
       id: 'read-timeout',
       label: 'Set a 10 s read timeout',
       shortLabel: 'Read timeout',
       apply: changeApplication({ readTimeoutUs: seconds(10) }),
-      explanation: {
-        resolves: true,
-        text: 'The timeout closes silent connections. Their statements may still have committed.',
-      },
+      resolves: true,
+      explanation:
+        'The timeout closes silent connections. Their statements may still have committed.',
     },
     {
       id: 'topology',
       label: 'Use a driver that probes its host',
       shortLabel: 'Host monitoring',
       apply: changeApplication({ driver: 'topology-aware' }),
-      explanation: {
-        resolves: true,
-        text: 'The driver probes the silent host, then disconnects.',
-      },
+      resolves: true,
+      explanation: 'The driver probes the silent host, then disconnects.',
     },
   ],
   assess: assessAvailability,

@@ -4,6 +4,7 @@
  */
 import { mean } from 'd3-array';
 import type { OperationsRecord, RequestRecord } from '../../../analysis/incidents/record.ts';
+import { selectAllOrdersStatement } from '../../../sim/aurora/script-builders.ts';
 import type { Statement } from '../../../sim/database/statements/statement.ts';
 import { millis, seconds } from '../../../sim/engine/time.ts';
 import { formatCount, formatNumber } from '../../../text/format.ts';
@@ -30,13 +31,7 @@ const MAX_HEALTHY_LENGTH = 80;
 
 const REPORT: readonly Statement[] = [
   { kind: 'begin' },
-  {
-    kind: 'select',
-    table: { database: 'shop', table: 'orders' },
-    columns: 'count',
-    where: [],
-    limit: null,
-  },
+  { ...selectAllOrdersStatement(), columns: 'count' },
 ];
 
 const USE_READ_COMMITTED: readonly Statement[] = [
@@ -77,19 +72,9 @@ function assessPurge(record: OperationsRecord): Outcome {
   const nowMs = meanLatencyMs(requests.filter(({ startUs }) => startUs >= untilUs - seconds(2)));
   const label = formatCount(length, 'entry', 'entries');
   const detail = `Updates take ${formatNumber(nowMs)} ms. At first they took ${formatNumber(beforeMs)} ms.`;
-  if (length > MAX_HEALTHY_LENGTH)
-    return {
-      isResolved: false,
-      label,
-      headline: `The history list has grown to ${label}.`,
-      detail,
-    };
-  return {
-    isResolved: true,
-    label: 'Purge keeps up',
-    headline: `The history list ends at ${label}.`,
-    detail,
-  };
+  const isResolved = length <= MAX_HEALTHY_LENGTH;
+  const headline = `The history list ${isResolved ? 'ends at' : 'has grown to'} ${label}.`;
+  return { isResolved, label: isResolved ? 'Purge keeps up' : label, headline, detail };
 }
 
 export const historyListIncident: Incident = {
@@ -112,10 +97,8 @@ export const historyListIncident: Incident = {
       label: 'Use a larger writer',
       shortLabel: 'Larger writer',
       apply: changeInstance(0, { size: 'r6g.8xlarge' }),
-      explanation: {
-        resolves: false,
-        text: 'Purge is not short of CPU. It is waiting for the replica’s open transaction.',
-      },
+      resolves: false,
+      explanation: 'Purge is not short of CPU. It is waiting for the replica’s open transaction.',
     },
     {
       id: 'kill',
@@ -124,20 +107,17 @@ export const historyListIncident: Incident = {
       apply: addIntervention(
         actAtSecond(REACTION_AT_S, sqlAct(OPERATOR_SESSION, 'R1', [KILL_REPORT])),
       ),
-      explanation: {
-        resolves: true,
-        text: 'With its read view gone, purge resumes.',
-      },
+      resolves: true,
+      explanation: 'With its read view gone, purge resumes.',
     },
     {
       id: 'read-committed',
       label: 'Run reports at READ COMMITTED',
       shortLabel: 'READ COMMITTED',
       apply: addIntervention(actAtSecond(1, sqlAct(REPORT_SESSION, 'R1', USE_READ_COMMITTED))),
-      explanation: {
-        resolves: true,
-        text: 'Each query releases its read view, so the report loses its consistent snapshot.',
-      },
+      resolves: true,
+      explanation:
+        'Each query releases its read view, so the report loses its consistent snapshot.',
     },
   ],
   assess: (record) => findOngoingOutage(record) ?? assessPurge(record),

@@ -82,30 +82,26 @@ export const oneReaderIncident: Incident = {
       label: 'Add a replica',
       shortLabel: 'Another replica',
       apply: addReplica(instanceIn('B', SIZE)),
-      explanation: {
-        resolves: false,
-        text: 'The reader endpoint balances connections, and the pool opened all of them from one DNS answer.',
-      },
+      resolves: false,
+      explanation:
+        'The reader endpoint balances connections, and the pool opened all of them from one DNS answer.',
     },
     {
       id: 'lifetime',
       label: 'Limit connection lifetime to 30 s',
       shortLabel: 'Maximum lifetime',
       apply: changeApplication({ maxLifetimeUs: seconds(30) }),
-      explanation: {
-        resolves: false,
-        text: 'Load evens out only on average. Connections that reopen together share a DNS answer, so the hot spot moves.',
-      },
+      resolves: false,
+      explanation:
+        'Load evens out only on average. Connections that reopen together share a DNS answer, so the hot spot moves.',
     },
     {
       id: 'topology',
       label: 'Use a round-robin driver',
       shortLabel: 'Round-robin driver',
       apply: changeApplication({ driver: 'topology-aware' }),
-      explanation: {
-        resolves: true,
-        text: 'The driver lists the replicas and connects to each in turn.',
-      },
+      resolves: true,
+      explanation: 'The driver lists the replicas and connects to each in turn.',
     },
   ],
   assess: (record, run) => findOngoingOutage(record) ?? assessBalance(record, run),

@@ -35,30 +35,25 @@ export const readOnlyIncident: Incident = {
       label: 'Shorten the DNS cache',
       shortLabel: 'Shorter DNS cache',
       apply: changeApplication({ dnsCacheUs: seconds(1) }),
-      explanation: {
-        resolves: false,
-        text: 'The pool reconnected before DNS changed, and open connections never look it up again.',
-      },
+      resolves: false,
+      explanation:
+        'The pool reconnected before DNS changed, and open connections never look it up again.',
     },
     {
       id: 'discard',
       label: 'Discard connections on read-only errors',
       shortLabel: 'Discard on error',
       apply: changeApplication({ onReadOnlyError: 'discard' }),
-      explanation: {
-        resolves: true,
-        text: 'Each error forces a reconnect, until DNS finds the writer.',
-      },
+      resolves: true,
+      explanation: 'Each error forces a reconnect, until DNS finds the writer.',
     },
     {
       id: 'topology',
       label: 'Use a topology-aware driver',
       shortLabel: 'Topology-aware driver',
       apply: changeApplication({ driver: 'topology-aware' }),
-      explanation: {
-        resolves: true,
-        text: 'The driver asks the instances which is the writer, bypassing DNS.',
-      },
+      resolves: true,
+      explanation: 'The driver asks the instances which is the writer, bypassing DNS.',
     },
   ],
   assess: assessAvailability,

@@ -3,6 +3,8 @@
  * milliseconds behind, and much further while it replays a batch job.
  */
 import type { OperationsRecord } from '../../../analysis/incidents/record.ts';
+import { selectReplicas } from '../../../sim/aurora/application/statements.ts';
+import { ORDERS_TABLE } from '../../../sim/aurora/script-builders.ts';
 import type { Statement } from '../../../sim/database/statements/statement.ts';
 import { millis } from '../../../sim/engine/time.ts';
 import { formatCount, formatNumber } from '../../../text/format.ts';
@@ -22,7 +24,7 @@ const BATCH_JOB_SESSION = 102;
 /** Updates the 60 rows that the application's requests do not use. */
 const markRows = (item: string): Statement => ({
   kind: 'update',
-  table: { database: 'shop', table: 'orders' },
+  table: ORDERS_TABLE,
   set: [{ column: 'item', value: item }],
   where: [{ column: 'id', is: '>=', value: 1_600 }],
 });
@@ -33,17 +35,7 @@ const batchJobAt = (second: number) =>
     sqlAct(BATCH_JOB_SESSION, 'cluster', [markRows('packed'), markRows('shipped')]),
   );
 
-const LAG_QUERY: Statement = {
-  kind: 'system',
-  does: 'select-replicas',
-  select: {
-    kind: 'select',
-    table: { database: 'information_schema', table: 'replica_host_status' },
-    columns: ['SERVER_ID', 'REPLICA_LAG_IN_MILLISECONDS'],
-    where: [],
-    limit: null,
-  },
-};
+const LAG_QUERY = selectReplicas(['SERVER_ID', 'REPLICA_LAG_IN_MILLISECONDS']);
 
 function assessReads(record: OperationsRecord): Outcome {
   const count = (outcome: string): number =>
@@ -87,30 +79,24 @@ export const staleReadIncident: Incident = {
       label: 'Sleep 100 ms before reading',
       shortLabel: 'Sleep first',
       apply: changeApplication({ readDelayUs: millis(100) }),
-      explanation: {
-        resolves: false,
-        text: 'Sleeping hides the usual replica lag, but not the lag during a batch job.',
-      },
+      resolves: false,
+      explanation: 'Sleeping hides the usual replica lag, but not the lag during a batch job.',
     },
     {
       id: 'writer',
       label: 'Read from the writer',
       shortLabel: 'Read from writer',
       apply: changeApplication({ readEndpoint: 'cluster' }),
-      explanation: {
-        resolves: true,
-        text: 'The writer has no lag, but now carries these reads too.',
-      },
+      resolves: true,
+      explanation: 'The writer has no lag, but now carries these reads too.',
     },
     {
       id: 'forward',
       label: 'Forward writes at SESSION consistency',
       shortLabel: 'Write forwarding',
       apply: changeApplication({ writeEndpoint: 'reader', forwardsWrites: true }),
-      explanation: {
-        resolves: true,
-        text: 'The replica holds each read until it has that connection’s write.',
-      },
+      resolves: true,
+      explanation: 'The replica holds each read until it has that connection’s write.',
     },
   ],
   assess: (record) => findOngoingOutage(record) ?? assessReads(record),

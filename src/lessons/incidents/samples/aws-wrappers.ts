@@ -10,22 +10,37 @@ const FAILOVER_WARNING = `// A failover fails the statement in progress.
 // It may have committed, so retry a write
 // only with an idempotency key.`;
 
-// From the versions named here, the default plugins check the role of each new connection.
-export const JDBC_WRAPPER: CodeSample = {
-  tool: 'Java · AWS JDBC Wrapper 3.0+',
-  code: `${FAILOVER_WARNING}
+const CLUSTER_ID_ADVICE = `// Give each cluster its own ID. The default,
+// "1", mixes up two clusters' instances.`;
 
-// Give each cluster its own ID. The default,
-// "1", mixes up two clusters' instances.
-props.setProperty("clusterId", "my-cluster");
-// Without these, a probe can hang too.
+const jdbcConnect = (endpoint: string): string => `// Without these, a probe can hang too.
 props.setProperty(
   "monitoring-connectTimeout", "10000");
 props.setProperty(
   "monitoring-socketTimeout", "10000");
 Connection conn = DriverManager.getConnection(
   "jdbc:aws-wrapper:mysql://"
-    + "my-cluster-endpoint/my-db", props);`,
+    + "${endpoint}/my-db", props);`;
+
+/** The end of the client's options, and the call that connects it. */
+const NODE_CONNECT = `  // By default, any query fails after 20 s.
+  // Allow more than your slowest one takes.
+  wrapperQueryTimeout: 120_000,
+  // Keep the monitors' timeouts short.
+  monitoring_wrapperQueryTimeout: 10_000,
+  topology_monitoring_wrapperQueryTimeout:
+    10_000,
+});
+await client.connect();`;
+
+// From the versions named here, the default plugins check the role of each new connection.
+export const JDBC_WRAPPER: CodeSample = {
+  tool: 'Java · AWS JDBC Wrapper 3.0+',
+  code: `${FAILOVER_WARNING}
+
+${CLUSTER_ID_ADVICE}
+props.setProperty("clusterId", "my-cluster");
+${jdbcConnect('my-cluster-endpoint')}`,
   source: `${JDBC_DOCS}/UsingTheJdbcDriver.md`,
 };
 
@@ -36,15 +51,7 @@ export const NODE_WRAPPER: CodeSample = {
 const client = new AwsMySQLClient({
   ...params,
   host: 'my-cluster-endpoint',
-  // By default, any query fails after 20 s.
-  // Allow more than your slowest one takes.
-  wrapperQueryTimeout: 120_000,
-  // Keep the monitors' timeouts short.
-  monitoring_wrapperQueryTimeout: 10_000,
-  topology_monitoring_wrapperQueryTimeout:
-    10_000,
-});
-await client.connect();`,
+${NODE_CONNECT}`,
   source:
     'https://github.com/aws/aws-advanced-nodejs-wrapper/blob/main/common/lib/wrapper_property.ts',
 };
@@ -53,8 +60,7 @@ export const PYTHON_WRAPPER: CodeSample = {
   tool: 'Python · AWS Python Wrapper 3.0+',
   code: `${FAILOVER_WARNING.replaceAll('//', '#')}
 
-# Give each cluster its own ID. The default,
-# "1", mixes up two clusters' instances.
+${CLUSTER_ID_ADVICE.replaceAll('//', '#')}
 conn = AwsWrapperConnection.connect(
     mysql.connector.Connect, **params,
     cluster_id="my-cluster")`,
@@ -66,8 +72,7 @@ export const GO_WRAPPER: CodeSample = {
   code: `${FAILOVER_WARNING}
 
 // Import the wrapper's mysql-driver package.
-// Give each cluster its own ID. The default,
-// "1", mixes up two clusters' instances.
+${CLUSTER_ID_ADVICE}
 db, err := sql.Open("awssql-mysql",
   user + ":" + password +
   "@tcp(my-cluster-endpoint:3306)/my-db" +
@@ -84,22 +89,14 @@ if err != nil {
 // Without the wait, a pool that fills at startup falls back to DNS and lands on one replica.
 export const JDBC_ROUND_ROBIN: CodeSample = {
   tool: 'Java · AWS JDBC Wrapper 4.1+',
-  code: `// Give each cluster its own ID. The default,
-// "1", mixes up two clusters' instances.
+  code: `${CLUSTER_ID_ADVICE}
 props.setProperty("clusterId", "my-cluster");
 props.setProperty(
   "initialConnectionHostSelectorStrategy",
   "roundRobin");
 props.setProperty(
   "waitForInitialTopologyMs", "30000");
-// Without these, a probe can hang too.
-props.setProperty(
-  "monitoring-connectTimeout", "10000");
-props.setProperty(
-  "monitoring-socketTimeout", "10000");
-Connection conn = DriverManager.getConnection(
-  "jdbc:aws-wrapper:mysql://"
-    + "my-reader-endpoint/my-db", props);`,
+${jdbcConnect('my-reader-endpoint')}`,
   source: `${JDBC_DOCS}/using-plugins/UsingTheAuroraInitialConnectionStrategyPlugin.md`,
 };
 
@@ -109,14 +106,6 @@ export const NODE_ROUND_ROBIN: CodeSample = {
   ...params,
   host: 'my-reader-endpoint',
   readerHostSelectorStrategy: 'roundRobin',
-  // By default, any query fails after 20 s.
-  // Allow more than your slowest one takes.
-  wrapperQueryTimeout: 120_000,
-  // Keep the monitors' timeouts short.
-  monitoring_wrapperQueryTimeout: 10_000,
-  topology_monitoring_wrapperQueryTimeout:
-    10_000,
-});
-await client.connect();`,
+${NODE_CONNECT}`,
   source: `${NODE_DOCS}/using-plugins/UsingTheAuroraInitialConnectionStrategyPlugin.md`,
 };

@@ -2,10 +2,11 @@ import { millis, seconds } from '../../../sim/engine/time.ts';
 import { isNodeReachable } from '../../../status/components/nodes.ts';
 import { spellCount, spellNumber } from '../../../text/format.ts';
 import { DEFAULT_WORD } from '../../../text/word.ts';
+import { restartActs } from '../../fault-acts.ts';
 import { isReadQuorumEvent, UNTIL_NEW_WRITER, untilNote } from '../../kit/pause-conditions.ts';
 import type { PauseCondition, QuestionAction, QuestionMoment } from '../../kit/question.ts';
 import {
-  crashActs,
+  failoverActs,
   NEW_WRITER,
   NODES,
   nodesExcept,
@@ -13,7 +14,6 @@ import {
   READ_QUORUM,
   READ_SESSION,
   readActs,
-  restartActs,
   type WriteQuorum,
   writeActs,
 } from './attempt-run.ts';
@@ -62,9 +62,7 @@ export const AWAIT_NEW_WRITER = {
  */
 export const UNTIL_READ: PauseCondition = {
   lingerUs: millis(150),
-  matches: ({ notes }) =>
-    notes.some((note) => note.type === 'replied' && note.session === READ_SESSION),
-  timeoutUs: seconds(5),
+  ...untilNote('replied', seconds(5), ({ session }) => session === READ_SESSION),
   rateUs: millis(150),
 };
 
@@ -88,7 +86,7 @@ export function crashAction(
   const best = [...nodesExcept(holders), ...holders.toReversed()].slice(0, READ_QUORUM);
   return {
     label: checked.length > 0 ? 'Crash the writer' : PICK_LABEL,
-    acts: crashActs(checked.length > 0 ? checked : best),
+    acts: failoverActs(checked.length > 0 ? checked : best),
     ...AWAIT_NEW_WRITER,
   };
 }

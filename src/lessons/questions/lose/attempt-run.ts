@@ -3,13 +3,16 @@
 import type { Run } from '../../../scenario/run.ts';
 import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
+import { partitionAct } from '../../../sim/aurora/script-builders.ts';
 import { CLUSTER_ENDPOINT } from '../../../sim/aurora/volume/topology.ts';
 import { FIRST_CONSOLE_SESSION } from '../../../sim/database/statements/connections.ts';
 import { endOfInstant, millis } from '../../../sim/engine/time.ts';
+import { orderRow } from '../../captions/stepper/word-acts.ts';
+import { crashActs, partitionActs, restartActs } from '../../fault-acts.ts';
 import type { QuestionOpening } from '../../kit/question.ts';
 import { sixCopiesRun } from '../../kit/six-copies-run.ts';
 import { selectAct } from '../../kit/uncached-rows.ts';
-import { bulkInsertAct, consoleInsertOrdersAct, ORDERS_TABLE } from '../../kit/write-acts.ts';
+import { insertOrdersAct } from '../../kit/write-acts.ts';
 
 export const NODES: readonly string[] = ['A1', 'A2', 'B1', 'B2', 'C1', 'C2'];
 export const NEW_WRITER = 'R1';
@@ -39,7 +42,7 @@ export function openingWithQuorum(writeQuorum: WriteQuorum): QuestionOpening {
         workload: { on: false },
       },
       114,
-      [{ at: endOfInstant(millis(1)), act: bulkInsertAct('W', ROW_ID - 3, 3, 1) }],
+      [{ at: endOfInstant(millis(1)), act: insertOrdersAct(ROW_ID - 3, ['tea', 'tea', 'tea']) }],
     ),
     at: endOfInstant(millis(12)),
     rateUs: 1_400,
@@ -58,35 +61,21 @@ export function insertedWord(act: Act): string | null {
  * must not put it in the replica's cache, which outlives a failover.
  */
 export function writeActs(nodes: readonly string[], word: string): readonly Act[] {
-  const [from, to] = [['W', ...nodes], nodesExcept(nodes)];
-  const cuts = [
-    { from: ['W'], to: [NEW_WRITER] },
-    ...(to.length > 0
-      ? [
-          { from, to },
-          { from: to, to: from },
-        ]
-      : []),
-  ];
+  const others = nodesExcept(nodes);
   return [
-    ...cuts.map((cut): Act => ({ op: 'partition', ...cut, on: true })),
-    consoleInsertOrdersAct('W', ROW_ID, [word]),
+    partitionAct(['W'], [NEW_WRITER]),
+    ...(others.length > 0 ? partitionActs(['W', ...nodes], others) : []),
+    insertOrdersAct(ROW_ID, [word]),
   ];
 }
 
 /** Crashes the writer and every node but `nodes`, and fails over without the wait for missed heartbeats. */
-export const crashActs = (nodes: readonly string[]): readonly Act[] => [
-  ...['W', ...nodesExcept(nodes)].map((target): Act => ({ op: 'crash', target })),
+export const failoverActs = (nodes: readonly string[]): readonly Act[] => [
+  ...crashActs(['W', ...nodesExcept(nodes)]),
   { op: 'promote', target: NEW_WRITER },
 ];
 
-export const restartActs = (nodes: readonly string[]): readonly Act[] =>
-  nodes.map((target) => ({ op: 'restore', target }));
-
-const SELECT_ROW = selectAct(
-  { table: ORDERS_TABLE, where: [{ column: 'id', is: '=', value: ROW_ID }] },
-  CLUSTER_ENDPOINT,
-);
+const SELECT_ROW = selectAct(orderRow(ROW_ID), CLUSTER_ENDPOINT);
 
 export const SELECT_TEXT = SELECT_ROW.text.replace(/;$/, '');
 

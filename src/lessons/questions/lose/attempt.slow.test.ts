@@ -7,7 +7,7 @@ import { endOfInstant, millis } from '../../../sim/engine/time.ts';
 import { UNTIL_WRITTEN } from './actions.ts';
 import { readAttempt } from './attempt.ts';
 import {
-  crashActs,
+  failoverActs,
   NODES,
   nodesExcept,
   openingWithQuorum,
@@ -32,7 +32,7 @@ function run(quorum: WriteQuorum, holders: string[], repliers: string[], reads =
   const interventions = [
     ...run.interventions,
     ...timed(at.timeUs, writeActs(holders, WORD)),
-    ...timed(crashUs, crashActs(repliers)),
+    ...timed(crashUs, failoverActs(repliers)),
     ...timed(decidedUs, reads ? readActs(nodesExcept(repliers)) : []),
   ];
   const world = createWorld({ ...run, interventions });

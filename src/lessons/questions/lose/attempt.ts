@@ -22,9 +22,9 @@ import {
   isNodeReachable,
 } from '../../../status/components/nodes.ts';
 import type { QuestionMoment } from '../../kit/question.ts';
-import { insertedWord, READ_QUORUM, READ_SESSION } from './attempt-run.ts';
+import { insertedWord, NODES, READ_QUORUM, READ_SESSION } from './attempt-run.ts';
 
-export interface Attempt {
+interface Attempt {
   readonly write: WriteLifecycle | null;
   /** True if the client has received its commit. */
   readonly isCommitted: boolean;
@@ -157,3 +157,15 @@ function computeStatus(moment: QuestionMoment): AttemptStatus {
 
 /** The caption and the picture share one reading of each moment. */
 export const attemptStatus = memoize(computeStatus);
+
+export const isChoosing = (stage: Stage): boolean => stage.startsWith('choosing');
+
+export const sliderOf = (stage: Stage, node: string): number =>
+  NODES.indexOf(node) + (stage === 'choosing repliers' ? NODES.length : 0);
+
+/**
+ * The nodes that the reader has checked but not yet submitted. Each checkbox is one of the
+ * question's sliders, so a link holds it: first the write's six, then recovery's six.
+ */
+export const checkedNodes = (stage: Stage, { sliderSteps }: QuestionMoment): readonly string[] =>
+  NODES.filter((node) => sliderSteps[sliderOf(stage, node)] === 1);

@@ -27,7 +27,7 @@ import {
   UNTIL_READ,
   UNTIL_WRITTEN,
 } from './actions.ts';
-import { type AttemptStatus, attemptStatus, type Stage } from './attempt.ts';
+import { type AttemptStatus, attemptStatus, checkedNodes, type Stage } from './attempt.ts';
 import {
   insertedWord,
   NEW_WRITER,
@@ -38,7 +38,6 @@ import {
   writeQuorumOf,
 } from './attempt-run.ts';
 import { createRenderer } from './picture.ts';
-import { checkedNodes } from './selection.ts';
 
 type StageCaption = (
   status: AttemptStatus,
@@ -147,11 +146,12 @@ const decided: StageCaption = (status, quorum, moment) => {
 };
 
 const read: StageCaption = ({ result, word }, quorum) => {
+  const row = { parts: ['client', 'records'], label: 'the row, read back' } as const;
   const [retry, other] = [retryAction(quorum), otherQuorumAction(quorum)];
   return result !== word
     ? {
         id: 'lose.lost',
-        subject: { parts: ['client', 'records'], label: 'the row, read back', phrase: 'You lost' },
+        subject: { ...row, phrase: 'You lost' },
         claim: { liveSegments: NODES.length, keepsCommits: false },
         step: 'Result',
         headline: 'You lost a committed write.',
@@ -162,11 +162,7 @@ const read: StageCaption = ({ result, word }, quorum) => {
       }
     : {
         id: 'lose.kept',
-        subject: {
-          parts: ['client', 'records'],
-          label: 'the row, read back',
-          phrase: 'still there',
-        },
+        subject: { ...row, phrase: 'still there' },
         claim: { liveSegments: NODES.length, hasReopened: true, keepsCommits: true },
         headline: 'The committed row is still there.',
         detail: `With all six nodes up, the new writer has reopened the volume. ${SELECT_TEXT} returns ${quoteWord(word)}.`,

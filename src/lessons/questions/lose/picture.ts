@@ -2,9 +2,14 @@ import type { Note, RowSelection } from '../../../analysis/cluster/model.ts';
 import type { ClusterTarget } from '../../../graphics/scene/cluster/display.ts';
 import { type ClusterChoice, createQuestionRenderer } from '../../kit/cluster-renderer.ts';
 import type { Question, QuestionMoment, QuestionPicture } from '../../kit/question.ts';
-import { type AttemptStatus, attemptStatus } from './attempt.ts';
+import {
+  type AttemptStatus,
+  attemptStatus,
+  checkedNodes,
+  isChoosing,
+  sliderOf,
+} from './attempt.ts';
 import { NEW_WRITER, NODES, writeQuorumOf } from './attempt-run.ts';
-import { checkedNodes, isChoosing, sliderOf } from './selection.ts';
 
 const note = (tone: Note['tone'], ...wordings: string[]): Note => ({ wordings, tone });
 

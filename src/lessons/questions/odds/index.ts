@@ -6,6 +6,7 @@
  * `risks.ts` maps the sliders to the lab's quorum calculation, and this file defines the captions.
  */
 
+import type { QuorumExperimentParams } from '../../../analysis/lab/quorum/quorum-settings.ts';
 import type { OddsData } from '../../../graphics/scene/lab/odds-renderer.ts';
 import { createOddsRenderer } from '../../../graphics/scene/lab/odds-renderer.ts';
 import {
@@ -17,13 +18,13 @@ import { START_POSITION } from '../../../sim/engine/time.ts';
 import { formatNumber } from '../../../text/format.ts';
 import { rendererFor } from '../../kit/diagram-renderer.ts';
 import type {
+  Prediction,
   Question,
   QuestionCaption,
   QuestionMoment,
   QuestionOpening,
 } from '../../kit/question.ts';
 import { sixCopiesRun } from '../../kit/six-copies-run.ts';
-import { prediction } from './prediction.ts';
 import {
   annualLossRatesFor,
   failureRateSliders,
@@ -55,12 +56,7 @@ const openingWithQuorum = (quorumModel: '2/3' | '4/6'): QuestionOpening => ({
   rateUs: 1_000,
 });
 
-/**
- * Describes the assumptions behind the loss rates, other than the failure rates that the sliders
- * set.
- */
-function describeAssumptions(sliderSteps: readonly number[]): string {
-  const { groups, down, repair } = quorumParamsFromSliders(sliderSteps);
+function describeAssumptions({ groups, down, repair }: QuorumExperimentParams): string {
   return [
     `These figures are computed, not measured, for ${formatNumber(Number(groups))} protection groups of 10 GB.`,
     `A failed node loses its segment, and the repair takes ${formatRiskSetting('repair', repair)} (SIGMOD 2017, §2.2).`,
@@ -79,26 +75,22 @@ function roundedSafetyFactor(sliderSteps: readonly number[]): number {
   return Math.floor(factor / magnitude) * magnitude;
 }
 
+const RISK_WITH_THREE = { parts: ['figure:2/3'], label: 'the risk with three' } as const;
+
 function caption(moment: QuestionMoment): QuestionCaption {
   const { sliderSteps } = moment;
-  const common = {
-    inputs: failureRateSliders(sliderSteps),
-    assumptions: describeAssumptions(sliderSteps),
-  };
+  const params = quorumParamsFromSliders(sliderSteps);
+  const common = { inputs: failureRateSliders(params), assumptions: describeAssumptions(params) };
   if (!hasSixCopies(moment)) {
     const { three } = annualLossRatesFor(sliderSteps);
-    const terabytes = Number(quorumParamsFromSliders(sliderSteps).groups) * GROUP_TB;
+    const terabytes = Number(params.groups) * GROUP_TB;
     return {
       ...common,
       id: 'odds.three',
       step: 'Three copies',
       headline: `With three copies, data is lost ${formatFrequency(three)}.`,
       detail: `For a ${formatNumber(terabytes)} TB volume, at these failure rates:`,
-      subject: {
-        parts: ['figure:2/3'],
-        label: 'the risk with three',
-        phrase: 'three copies',
-      },
+      subject: { ...RISK_WITH_THREE, phrase: 'three copies' },
       claim: { copies: 3, showsText: [formatShortFrequency({ perYear: three })] },
       action: { label: 'Add three copies', opensRun: openingWithQuorum('4/6') },
     };
@@ -109,7 +101,7 @@ function caption(moment: QuestionMoment): QuestionCaption {
     id: 'odds.six',
     step: 'Six copies',
     headline: `Six copies are over ${formatApproximate(safetyFactor)} times safer than three.`,
-    detail: `With independent failures, repaired in ${formatRiskSetting('repair', quorumParamsFromSliders(sliderSteps).repair)}.`,
+    detail: `With independent failures, repaired in ${formatRiskSetting('repair', params.repair)}.`,
     subject: {
       parts: ['figure:4/6'],
       label: 'the risk with six',
@@ -119,6 +111,31 @@ function caption(moment: QuestionMoment): QuestionCaption {
     isAnswered: true,
   };
 }
+
+const CHOICES = {
+  small: 'Under 10 times',
+  medium: '10 to 10,000 times',
+  large: 'Over 10,000 times',
+};
+
+const prediction: Prediction = {
+  prompt: {
+    id: 'odds.prompt',
+    step: 'Predict',
+    headline: 'How much safer are six copies than three?',
+    detail:
+      'Data is lost if too many copies fail before one is repaired. Assume that failures are independent.',
+    subject: { ...RISK_WITH_THREE, phrase: 'three' },
+    claim: {},
+  },
+  choices: Object.values(CHOICES),
+  observe(_notes, moment) {
+    if (!hasSixCopies(moment)) return null;
+    const factor = safetyFactorFor(moment.sliderSteps);
+    if (factor < 10) return CHOICES.small;
+    return factor <= 10_000 ? CHOICES.medium : CHOICES.large;
+  },
+};
 
 export const question: Question = {
   steps: ['Predict', 'Three copies', 'Six copies'],

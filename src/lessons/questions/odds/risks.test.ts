@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { annualLossRatesFor, failureRateSliders } from './risks.ts';
+import { annualLossRatesFor, failureRateSliders, quorumParamsFromSliders } from './risks.ts';
 
 const HOURS_PER_YEAR = 365.25 * 24;
 const REPAIRS_PER_YEAR = HOURS_PER_YEAR * 360;
@@ -87,7 +87,10 @@ describe('annual data loss rates', () => {
   });
 
   it('default to one failure per node per year and one per AZ every ten years', () => {
-    expect(failureRateSliders([])).toMatchObject([{ selectedIndex: 3 }, { selectedIndex: 4 }]);
+    expect(failureRateSliders(quorumParamsFromSliders([]))).toMatchObject([
+      { selectedIndex: 3 },
+      { selectedIndex: 4 },
+    ]);
     expect(annualLossRatesFor([])).toBe(annualLossRatesFor([3, 4]));
   });
 });

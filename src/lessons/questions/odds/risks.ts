@@ -16,10 +16,6 @@ export interface AnnualLossRates {
   readonly six: number;
 }
 
-/**
- * The sliders in display order. Each has a label and the name of the quorum experiment setting that
- * it controls.
- */
 const SLIDERS: readonly (readonly [label: string, setting: 'node' | 'zone'])[] = [
   ['Each node fails', 'node'],
   ['Each AZ fails', 'zone'],
@@ -37,12 +33,10 @@ export function quorumParamsFromSliders(sliderSteps: readonly number[]): QuorumE
   return parseQuorumParams(new Map(settings));
 }
 
-/** Formats a setting's duration for display. */
 export const formatRiskSetting = (name: QuorumSettingName, value: string): string =>
   formatSettingValue(name, parseDuration(value));
 
-export function failureRateSliders(sliderSteps: readonly number[]): readonly QuestionInput[] {
-  const params = quorumParamsFromSliders(sliderSteps);
+export function failureRateSliders(params: QuorumExperimentParams): readonly QuestionInput[] {
   return SLIDERS.map(([label, name]) => {
     const steps: readonly string[] = QUORUM_SETTING_CHOICES[name][0];
     return {
@@ -60,10 +54,7 @@ export const hasSixCopies = ({ run }: QuestionMoment): boolean =>
 
 const lossRateCache = new Map<string, AnnualLossRates>();
 
-/**
- * Returns the loss rates for the given slider positions. Results are cached, because computing them
- * takes much of a frame.
- */
+/** Results are cached, because computing them takes much of a frame. */
 export function annualLossRatesFor(sliderSteps: readonly number[]): AnnualLossRates {
   const params = quorumParamsFromSliders(sliderSteps);
   const key = `${params.node} ${params.zone}`;

@@ -8,6 +8,8 @@ import type { Act } from '../../../sim/aurora/intervention.ts';
 import type { InstanceView } from '../../../sim/aurora/view/view.ts';
 import { seconds } from '../../../sim/engine/time.ts';
 import { spellCount } from '../../../text/format.ts';
+import { crashActs, restartActs } from '../../fault-acts.ts';
+import { untilNote } from '../../kit/pause-conditions.ts';
 import type {
   CaptionText,
   PauseCondition,
@@ -18,15 +20,13 @@ import { untilResult } from '../../story/word-requests.ts';
 import type { UserRead } from './page-state.ts';
 
 export const untilRestarted = (id: string): PauseCondition => ({
-  matches: ({ notes }) =>
-    notes.some((note) => note.type === 'instance' && note.instance === id && note.state === 'up'),
-  timeoutUs: seconds(1),
+  ...untilNote('instance', seconds(1), ({ instance, state }) => instance === id && state === 'up'),
   rateUs: 40_000,
 });
 
-export const restartActs = (target: string): readonly Act[] => [
-  { op: 'crash', target },
-  { op: 'restore', target },
+export const rebootActs = (id: string): readonly Act[] => [
+  ...crashActs([id]),
+  ...restartActs([id]),
 ];
 
 /** True if the replica received the page, and has since restarted or evicted it. */
@@ -35,7 +35,7 @@ export const hasLostPage = ({ cache }: InstanceView, { page, stages }: UserRead)
 
 export const emptyCacheAction = ({ id }: InstanceView): QuestionAction => ({
   label: `Kill and restart ${id}`,
-  acts: restartActs(id),
+  acts: rebootActs(id),
   until: untilRestarted(id),
 });
 

@@ -12,18 +12,18 @@ import {
   type PageReadLifecycle,
 } from '../../../analysis/requests/read/page-read-lifecycle.ts';
 import { remedyButton } from '../../../analysis/wording/remedy.ts';
-import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
+import type { NoteOf } from '../../../sim/aurora/notes/notes.ts';
 import type { HostView, InstanceView } from '../../../sim/aurora/view/view.ts';
 import type { SegmentPageView } from '../../../sim/aurora/view/view-segment-contents.ts';
 import { type Micros, millis } from '../../../sim/engine/time.ts';
 import { suggestRestartWithZone } from '../../../status/cluster/suggested-actions.ts';
 import {
-  currentWriter,
   findHostView,
   findInstanceView,
   isDownOrDestroyed,
-  isNodeReachable,
+  isHostReachable,
   isUp,
+  reachableWriter,
 } from '../../../status/components/nodes.ts';
 import type { Caption } from '../../../text/caption.ts';
 import { capitalize, spellCount } from '../../../text/format.ts';
@@ -32,6 +32,7 @@ import { quoteWord } from '../../../text/word.ts';
 import { PAGE_BUILT, PAGE_REQUESTED, PAGE_RETURNED } from '../../captions/library/read.ts';
 import { type ClusterChoice, createQuestionRenderer } from '../../kit/cluster-renderer.ts';
 import { isSelectAct, pastInterventions } from '../../kit/observations.ts';
+import { hasNote, untilNote } from '../../kit/pause-conditions.ts';
 import type {
   PauseCondition,
   Question,
@@ -39,7 +40,7 @@ import type {
   QuestionCaption,
   QuestionMoment,
 } from '../../kit/question.ts';
-import { eventsSince, untilResult, valueRead } from '../../story/word-requests.ts';
+import { eventsSince, isResult, untilResult, valueRead } from '../../story/word-requests.ts';
 import { ORDER_ID, wordIn } from '../../story/word-run.ts';
 import {
   cacheHitCaption,
@@ -56,15 +57,18 @@ import { opening } from './runs.ts';
 /** The number of stages that a page read has completed once its page is reconstructed. */
 const STAGE_COUNT_WHEN_BUILT = PAGE_READ_STAGES.indexOf('built') + 1;
 
-/** Pauses at a stage of one instance's read of one page. Other reads can run concurrently. */
+type PageRequest = Pick<PageReadLifecycle, 'page' | 'instance'>;
+
+/** Other reads can run concurrently. */
+const isSameRead = (a: PageRequest, b: PageRequest): boolean =>
+  a.page === b.page && a.instance === b.instance;
+
 const untilPageNote = (
-  { page, instance }: Pick<PageReadLifecycle, 'page' | 'instance'>,
+  read: PageRequest,
   type: `page-${'answered' | 'admitted'}`,
   rateUs: Micros,
 ): PauseCondition => ({
-  matches: ({ notes }) =>
-    notes.some((note) => note.type === type && note.page === page && note.instance === instance),
-  timeoutUs: Math.min(millis(5), 8 * rateUs),
+  ...untilNote(type, Math.min(millis(5), 8 * rateUs), (note) => isSameRead(note, read)),
   rateUs,
 });
 
@@ -80,18 +84,11 @@ const PLAYBACK_RATE_US = { query: 1_000, request: 300, timeout: 1_000, response:
 const rebuildRateUs = (changes: number): Micros => 4 + 3 * changes;
 
 /** With no records to apply, there is no step between the request and the delivery. */
-function untilRebuildOrResult(
-  { page, instance }: Pick<PageReadLifecycle, 'page' | 'instance'>,
-  rateUs: Micros,
-): PauseCondition {
-  const startsRebuild = (note: AuroraNote): boolean =>
-    note.type === 'page-base' &&
-    note.page === page &&
-    note.instance === instance &&
-    note.records.length > 0;
-  const delivered = untilResult(rateUs);
+function untilRebuildOrResult(read: PageRequest, rateUs: Micros): PauseCondition {
+  const startsRebuild = (note: NoteOf<'page-base'>): boolean =>
+    isSameRead(note, read) && note.records.length > 0;
   return {
-    matches: (event) => event.notes.some(startsRebuild) || delivered.matches(event),
+    matches: (event) => hasNote(event, 'page-base', startsRebuild) || isResult(event),
     timeoutUs: millis(5),
     rateUs,
   };
@@ -111,30 +108,17 @@ function continueReadAction(read: PageReadLifecycle, isNodeDown: boolean): Quest
   return { label: 'Next step', until };
 }
 
-/**
- * Returns the action for the next read, or no action if the replica has cached every recently
- * changed page.
- */
-function nextReadAction({
-  nextRead,
-  lastRead,
-}: PageQuestionState): Pick<QuestionCaption, 'action'> {
-  if (!nextRead) return {};
-  const [row] = nextRead.where;
+/** Returns undefined if the replica has cached every recently changed page. */
+function nextReadAction({ nextRead, lastRead }: PageQuestionState): QuestionAction | undefined {
+  if (!nextRead) return undefined;
+  const { where, page, replica: instance, readAct } = nextRead;
+  const [row] = where;
   const label =
     !lastRead && row && 'value' in row
-      ? `Read row ${row.value} on ${nextRead.replica}`
+      ? `Read row ${row.value} on ${instance}`
       : 'Read another row';
-  return {
-    action: {
-      label,
-      acts: [nextRead.readAct],
-      until: untilRebuildOrResult(
-        { page: nextRead.page, instance: nextRead.replica },
-        PLAYBACK_RATE_US.request,
-      ),
-    },
-  };
+  const until = untilRebuildOrResult({ page, instance }, PLAYBACK_RATE_US.request);
+  return { label, acts: [readAct], until };
 }
 
 const machineSubject = (id: string, label: string): Subject => ({
@@ -143,7 +127,6 @@ const machineSubject = (id: string, label: string): Subject => ({
   phrase: id,
 });
 
-/** Returns the caption for a replica that is down or restarting, or null if it is up. */
 function replicaDownCaption(
   replica: InstanceView,
   { view }: QuestionMoment,
@@ -183,9 +166,8 @@ const countOtherServingSegments = (
   { focus, page }: PageQuestionState,
 ): number =>
   group.segments.filter(({ id, host, kind, scl }) => {
-    const node = findHostView(view, host);
     const isUpToDate = kind === 'full' && scl >= (page?.laterRecords.at(-1)?.lsn ?? 0);
-    return id !== focus.segment && isUpToDate && node !== undefined && isNodeReachable(node);
+    return id !== focus.segment && isUpToDate && isHostReachable(view, host);
   }).length;
 
 const describeOtherSegments = (count: number): string =>
@@ -227,10 +209,6 @@ function pendingReadCaption(
       };
 }
 
-/**
- * Returns the caption shown when the displayed storage node is down, so that reads must go to
- * another node.
- */
 function nodeDownCaption(
   { id, state }: HostView,
   others: number,
@@ -262,7 +240,6 @@ function nodeDownCaption(
       };
 }
 
-/** Returns the caption shown before the user's first read. */
 function beforeReadCaption({ page, focus }: PageQuestionState, host: string): QuestionCaption {
   const count = page?.laterRecords.length ?? 0;
   const cacheMissText = `Read replica ${focus.requesterId} has not cached this page, so it must ask a storage node.`;
@@ -344,11 +321,8 @@ const hasShownReconstruction = (moment: QuestionMoment, read: UserRead): boolean
   eventsSince(
     moment,
     pastInterventions(moment).find(({ act }) => isSelectAct(act))?.at.timeUs,
-  ).some(({ notes }) =>
-    notes.some(
-      (note) =>
-        note.type === 'page-answered' && note.instance === read.instance && note.applied > 0,
-    ),
+  ).some((event) =>
+    hasNote(event, 'page-answered', (note) => note.instance === read.instance && note.applied > 0),
   );
 
 /** Returns the caption for a page that has been served. The first one leads on to a cache hit. */
@@ -363,21 +337,21 @@ function servedCaption(
     ? cacheHitCaption(read, host)
     : afterReadCaption(read, state, host, valueRead(moment));
   const replica = findInstanceView(view, read.instance);
-  const writer = currentWriter(view);
+  const writer = reachableWriter(view);
   // A replica restarts only while there is a writer to attach to.
-  const canRestart = writer && writer !== replica && isNodeReachable(writer) && group.writesOk;
+  const canRestart = writer && writer !== replica && group.writesOk;
   if (!state.repeatableQuery || !replica || !canRestart)
-    return { ...text, isAnswered: hasShownReconstruction(moment, read), ...nextReadAction(state) };
+    return {
+      ...text,
+      isAnswered: hasShownReconstruction(moment, read),
+      action: nextReadAction(state),
+    };
   if (read.isUndelivered) return { ...text, action: repeatQueryAction(state.repeatableQuery) };
   return hasLostPage(replica, read)
     ? repeatQueryCaption(state.repeatableQuery, read, host)
     : { ...text, action: emptyCacheAction(replica) };
 }
 
-/**
- * Returns the caption for the displayed segment, according to its node's status and the progress of
- * the read.
- */
 function segmentCaption(
   moment: QuestionMoment,
   state: PageQuestionState,
@@ -387,13 +361,8 @@ function segmentCaption(
   const isPending = lastRead !== null && lastRead.stages.length < STAGE_COUNT_WHEN_BUILT;
   if (isDownOrDestroyed(node)) {
     const others = countOtherServingSegments(moment, state);
-    const action =
-      others === 0
-        ? {}
-        : isPending
-          ? { action: continueReadAction(lastRead, true) }
-          : nextReadAction(state);
-    return { ...nodeDownCaption(node, others, isPending), ...action };
+    const action = isPending ? continueReadAction(lastRead, true) : nextReadAction(state);
+    return { ...nodeDownCaption(node, others, isPending), ...(others > 0 && { action }) };
   }
   if (isPending)
     return {
@@ -402,7 +371,7 @@ function segmentCaption(
     };
   return lastRead
     ? servedCaption(moment, state, lastRead, node.id)
-    : { ...beforeReadCaption(state, node.id), ...nextReadAction(state) };
+    : { ...beforeReadCaption(state, node.id), action: nextReadAction(state) };
 }
 
 function caption(moment: QuestionMoment): QuestionCaption | null {

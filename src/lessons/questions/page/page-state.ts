@@ -1,3 +1,4 @@
+import { greatest } from 'd3-array';
 import {
   advancePageReadLifecycle,
   belongsToRead,
@@ -6,22 +7,25 @@ import {
 import { memoize } from '../../../base/memoize.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
-import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
+import type { NoteOf } from '../../../sim/aurora/notes/notes.ts';
+import { fullSegmentsOf } from '../../../sim/aurora/replica/replica-sessions.ts';
 import type { ClusterView, InstanceView } from '../../../sim/aurora/view/view.ts';
-import { getSegment } from '../../../sim/aurora/view/view-actors.ts';
+import { getReplica, getSegment, type World } from '../../../sim/aurora/view/view-actors.ts';
 import {
   type SegmentPageView,
   segmentPageView,
 } from '../../../sim/aurora/view/view-segment-contents.ts';
+import type { GroupId } from '../../../sim/aurora/volume/record.ts';
 import type { SegmentId } from '../../../sim/aurora/volume/topology.ts';
 import type { PageNo } from '../../../sim/database/ids.ts';
+import type { ActorId } from '../../../sim/engine/effect.ts';
 import { comparePositions } from '../../../sim/engine/time.ts';
 import { runningReplicas } from '../../../status/components/nodes.ts';
 import { isSelectAct, pastInterventions } from '../../kit/observations.ts';
+import { hasNote } from '../../kit/pause-conditions.ts';
 import type { QuestionMoment } from '../../kit/question.ts';
 import { findUncachedRows, type UncachedRow } from '../../kit/uncached-rows.ts';
 import { isResult } from '../../story/word-requests.ts';
-import { nearestSegment } from './nearest-segment.ts';
 
 /** The segment whose node is opened, its page to show, and the instance that needs that page. */
 interface SegmentFocus {
@@ -37,7 +41,6 @@ export interface UserRead extends PageReadLifecycle {
   readonly isUndelivered: boolean;
 }
 
-/** The state of the page question, derived from one moment of the run. */
 export interface PageQuestionState {
   /** The page read caused by the user's last query, or null if there is none. */
   readonly lastRead: UserRead | null;
@@ -56,7 +59,6 @@ export interface PageQuestionState {
   readonly page: SegmentPageView | null;
 }
 
-/** Returns the question's state for `moment`, computing it only once per moment. */
 export const getPageQuestionState = memoize(computeState);
 
 function computeState(moment: QuestionMoment): PageQuestionState {
@@ -64,7 +66,9 @@ function computeState(moment: QuestionMoment): PageQuestionState {
   const nextRead = findNextRead(moment);
   const focus = chooseFocus(moment, lastRead, nextRead);
   const repeatableQuery = findRepeatableQuery(moment, lastRead);
-  return { lastRead, repeatableQuery, nextRead, focus, page: focusedPage(moment, focus) };
+  const { segment, page: no } = focus;
+  const page = no === null ? null : moment.inspect((world) => segmentPageView(world, segment, no));
+  return { lastRead, repeatableQuery, nextRead, focus, page };
 }
 
 function findRepeatableQuery(moment: QuestionMoment, read: UserRead | null): Act | null {
@@ -79,25 +83,16 @@ const isInPageCache = (
 ): boolean =>
   inspect((world) => getSegment(world, segment).context).pageCache.some(({ no }) => no === page);
 
-const focusedPage = (
-  { inspect }: QuestionMoment,
-  { segment, page }: SegmentFocus,
-): SegmentPageView | null =>
-  page === null ? null : inspect((world) => segmentPageView(world, segment, page));
-
 /**
  * Returns the page read caused by the user's last query. Reads by other instances are ignored,
  * because the writer also fetches pages.
  */
 function findLastRead(moment: QuestionMoment): UserRead | null {
-  const { run, view, eventsNewestFirst } = moment;
-  const lastQuery = run.interventions.findLast(
-    ({ act, at }) => isSelectAct(act) && at.timeUs <= view.timeUs,
-  );
+  const lastQuery = pastInterventions(moment).findLast(({ act }) => isSelectAct(act));
   if (lastQuery?.act.op !== 'sql') return null;
   const { endpoint } = lastQuery.act;
   const laterEvents: AuroraEvent[] = [];
-  for (const event of eventsNewestFirst()) {
+  for (const event of moment.eventsNewestFirst()) {
     // The replica's restart can end in the same microsecond, just before the query.
     if (comparePositions(event, lastQuery.at) <= 0) break;
     laterEvents.push(event);
@@ -112,25 +107,23 @@ function findLastRead(moment: QuestionMoment): UserRead | null {
     return advancePageReadLifecycle(lifecycle, { ...at, notes: endpointNotes });
   }, null);
   if (!read) return null;
-  const endpointDid = (matches: (note: AuroraNote) => boolean): boolean =>
-    laterEvents.some(({ notes }) =>
-      notes.some((note) => 'instance' in note && note.instance === endpoint && matches(note)),
-    );
   const isUndelivered =
-    endpointDid((note) => note.type === 'instance' && note.state === 'up') &&
-    !endpointDid((note) => note.type === 'page-admitted' && note.page === read.page);
+    laterEvents.some((event) =>
+      hasNote(event, 'instance', (note) => note.instance === endpoint && note.state === 'up'),
+    ) &&
+    !laterEvents.some((event) =>
+      hasNote(
+        event,
+        'page-admitted',
+        (note) => note.instance === endpoint && note.page === read.page,
+      ),
+    );
   // An unanswered read does not survive a restart, so the reader has to send another. If that would
   // be a cache hit, this read is the only chance to show the reconstruction.
   if (isUndelivered && !(read.recordCount && isInPageCache(moment, read))) return null;
-  const isCacheHit = queryEvents.some(({ notes }) =>
-    notes.some(
-      (note) =>
-        belongsToRead(read, note) &&
-        note.type === 'page-base' &&
-        note.segment === read.segment &&
-        note.hit,
-    ),
-  );
+  const isHit = (note: NoteOf<'page-base'>): boolean =>
+    belongsToRead(read, note) && note.segment === read.segment && note.hit;
+  const isCacheHit = queryEvents.some((event) => hasNote(event, 'page-base', isHit));
   return { ...read, isCacheHit, isUndelivered };
 }
 
@@ -146,6 +139,15 @@ const countPendingRows = ({ laterRecords, materialized }: SegmentPageView): numb
 const pickReplica = (view: ClusterView): InstanceView | undefined =>
   runningReplicas(view)[0] ?? view.instances.find(({ role }) => role === 'replica');
 
+/**
+ * Returns the full segment with the lowest latency from a replica. The replica tries this segment
+ * first when it reads a page of the group.
+ */
+function nearestSegment(world: World, replica: ActorId, group: GroupId): SegmentId | null {
+  const holders = fullSegmentsOf(getReplica(world, replica).context.groups.at(group));
+  return holders.toSorted((a, b) => a.latencyUs - b.latencyUs)[0]?.segment ?? null;
+}
+
 function findNextRead(moment: QuestionMoment): UncachedRow | null {
   const { view, group, eventsNewestFirst, inspect } = moment;
   const replica = pickReplica(view);
@@ -155,15 +157,12 @@ function findNextRead(moment: QuestionMoment): UncachedRow | null {
   const rows = new Map(
     [...findUncachedRows(replica, eventsNewestFirst())].reverse().map((row) => [row.page, row]),
   );
-  let best: UncachedRow | null = null;
-  let maxPending = -1;
-  for (const row of rows.values()) {
-    if (row.page < group.firstPage || row.page > group.lastPage) continue;
-    const page = inspect((world) => segmentPageView(world, segment, row.page));
-    const count = countPendingRows(page);
-    if (count > maxPending) [best, maxPending] = [row, count];
-  }
-  return best;
+  const inGroup = [...rows.values()].filter(
+    ({ page }) => page >= group.firstPage && page <= group.lastPage,
+  );
+  const countPending = ({ page }: UncachedRow): number =>
+    countPendingRows(inspect((world) => segmentPageView(world, segment, page)));
+  return greatest(inGroup, countPending) ?? null;
 }
 
 function chooseFocus(

@@ -1,6 +1,6 @@
 import { isSelectAct, notesOfType, pastInterventions } from '../../kit/observations.ts';
 import type { Prediction } from '../../kit/question.ts';
-import { restartActs } from './cache-hit.ts';
+import { rebootActs } from './cache-hit.ts';
 
 const CHOICES = {
   rebuilt: 'An up-to-date page',
@@ -22,7 +22,7 @@ export const prediction: Prediction = {
     },
   },
   choices: Object.values(CHOICES),
-  plannedActs: restartActs('R1'),
+  plannedActs: rebootActs('R1'),
   observe(notes, moment) {
     const read = pastInterventions(moment).find(({ act }) => isSelectAct(act));
     if (read?.act.op !== 'sql') return null;

@@ -4,12 +4,19 @@ import {
   type GroupQuorumStatus,
   groupQuorumStatus,
 } from '../../../analysis/requests/write/group-status.ts';
+import { ORDERS_TABLE } from '../../../sim/aurora/script-builders.ts';
 import { millis, seconds } from '../../../sim/engine/time.ts';
 import { isNodeReachable } from '../../../status/components/nodes.ts';
 import { capitalize, spellCount } from '../../../text/format.ts';
 import type { ClusterChoice } from '../../kit/cluster-renderer.ts';
 import { isSelectAct, pastInterventions } from '../../kit/observations.ts';
-import { statefulMatcher, untilCommits } from '../../kit/pause-conditions.ts';
+import {
+  hasNote,
+  statefulMatcher,
+  untilCommits,
+  untilNote,
+  untilWriteStage,
+} from '../../kit/pause-conditions.ts';
 import type {
   CaptionText,
   PauseCondition,
@@ -18,25 +25,26 @@ import type {
   QuestionMoment,
 } from '../../kit/question.ts';
 import { selectAct } from '../../kit/uncached-rows.ts';
-import { ORDERS_TABLE } from '../../kit/write-acts.ts';
 
 /** Long enough for a read to be retried on other nodes. */
 const READ_TIMEOUT_US = millis(6);
 export const RATE_US = 700;
 
 /** Pauses when a newly sent write is one ack short of its quorum. */
-export function untilOneAckShort(): PauseCondition {
+function untilOneAckShort(): PauseCondition {
   const matcher = statefulMatcher(() => {
     let isSent = false;
-    return ({ notes }) => {
-      isSent ||= notes.some(({ type }) => type === 'batch-sent');
-      return (
-        isSent && notes.some((note) => note.type === 'acked' && note.copies === note.needed - 1)
-      );
+    return (event) => {
+      isSent ||= hasNote(event, 'batch-sent');
+      return isSent && hasNote(event, 'acked', ({ copies, needed }) => copies === needed - 1);
     };
   });
   return { ...matcher, timeoutUs: millis(3) };
 }
+
+/** Plays until a write commits or, with too few nodes `left`, until it stalls. */
+export const untilWriteEnds = (left: number, writeQuorum: number): PauseCondition =>
+  left < writeQuorum ? untilOneAckShort() : untilWriteStage('answered', null, millis(10));
 
 /**
  * Returns an action that reads the whole table. The table does not fit in the writer's buffer
@@ -46,12 +54,7 @@ export function readAllRowsAction(endpoint: string): QuestionAction {
   return {
     label: 'Read all rows',
     acts: [selectAct({ table: ORDERS_TABLE, where: [] }, endpoint)],
-    until: {
-      matches: ({ notes }) => notes.some(({ type }) => type === 'page-answered'),
-      lingerUs: 60,
-      timeoutUs: READ_TIMEOUT_US,
-      rateUs: 2 * RATE_US,
-    },
+    until: { ...untilNote('page-answered', READ_TIMEOUT_US), lingerUs: 60, rateUs: 2 * RATE_US },
   };
 }
 
@@ -66,9 +69,9 @@ export function servingHost(moment: QuestionMoment): string | undefined {
 
 /** Waits for the first commit after a recovery, because a kill tests nothing while no client writes. */
 export function reconnectingCaption(moment: QuestionMoment): QuestionCaption | null {
-  for (const { notes } of moment.eventsNewestFirst()) {
-    if (notes.some(({ type }) => type === 'commit-returned')) break;
-    if (notes.some(({ type }) => type === 'volume-opened'))
+  for (const event of moment.eventsNewestFirst()) {
+    if (hasNote(event, 'commit-returned')) break;
+    if (hasNote(event, 'volume-opened'))
       return {
         id: 'quorum.reconnecting',
         subject: {

@@ -7,11 +7,11 @@ import {
   type GroupQuorumStatus,
   groupQuorumStatus,
 } from '../../../analysis/requests/write/group-status.ts';
-import { millis } from '../../../sim/engine/time.ts';
 import {
-  currentWriter,
+  isHostReachable,
   isNodeReachable,
   isNodeRestarting,
+  reachableWriter,
 } from '../../../status/components/nodes.ts';
 import { capitalize, spellCount, spellNumber } from '../../../text/format.ts';
 import { partsOf } from '../../../text/subject.ts';
@@ -19,7 +19,7 @@ import { quoteWord } from '../../../text/word.ts';
 import { WRITES_CONTINUE, WRITES_STOP } from '../../captions/library/outage.ts';
 import { createQuestionRenderer } from '../../kit/cluster-renderer.ts';
 import { failurePeriods, KILL_ORDER } from '../../kit/failure-periods.ts';
-import { UNTIL_APPLIED, untilWriteStage } from '../../kit/pause-conditions.ts';
+import { UNTIL_APPLIED } from '../../kit/pause-conditions.ts';
 import type {
   CaptionText,
   PauseCondition,
@@ -36,7 +36,7 @@ import {
   readAllRowsAction,
   reconnectingCaption,
   servingHost,
-  untilOneAckShort,
+  untilWriteEnds,
 } from './failure-run.ts';
 import { followUp, prediction } from './prediction.ts';
 import {
@@ -50,8 +50,7 @@ import {
 } from './word-steps.ts';
 
 function killAction({ view }: QuestionMoment, until: PauseCondition): QuestionAction {
-  const isUp = (id: string) => view.hosts.some((host) => host.id === id && isNodeReachable(host));
-  const target = KILL_ORDER.find(isUp) ?? '';
+  const target = KILL_ORDER.find((id) => isHostReachable(view, id)) ?? '';
   return { label: `Kill ${target}`, acts: [{ op: 'crash', target }], until };
 }
 
@@ -82,17 +81,12 @@ const committedText = (moment: QuestionMoment, status: GroupQuorumStatus): Capti
 });
 
 function writingCaption(moment: QuestionMoment, status: GroupQuorumStatus): QuestionCaption {
-  const until =
-    status.reachable > status.writeQuorum
-      ? untilWriteStage('answered', null, millis(10))
-      : untilOneAckShort();
+  const until = untilWriteEnds(status.reachable - 1, status.writeQuorum);
   const isUnwritten = sentUs(moment, 'update') === undefined;
   const action = isUnwritten
     ? writeWordAction(moment, status.writeQuorum)
     : killAction(moment, until);
-  const text = hasJustCommitted(moment)
-    ? committedText(moment, status)
-    : writingText(moment, status);
+  const text = (hasJustCommitted(moment) ? committedText : writingText)(moment, status);
   return reconnectingCaption(moment) ?? { ...text, action };
 }
 
@@ -143,8 +137,8 @@ const hasExplainedQuorums = (
 
 function caption(moment: QuestionMoment): QuestionCaption | null {
   const { view, group, write } = moment;
-  const writer = currentWriter(view);
-  if (!writer || !isNodeReachable(writer) || view.hosts.some(isNodeRestarting)) return null;
+  const writer = reachableWriter(view);
+  if (!writer || view.hosts.some(isNodeRestarting)) return null;
   const status = groupQuorumStatus(view, group, write);
   const { reachable, writeQuorum, isWriteStalled } = status;
   if (reachable >= writeQuorum) return isWriteStalled ? null : writingCaption(moment, status);

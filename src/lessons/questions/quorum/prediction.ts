@@ -1,7 +1,7 @@
 import { groupQuorumStatus } from '../../../analysis/requests/write/group-status.ts';
 import { minQuorumSize } from '../../../sim/aurora/volume/quorum.ts';
-import { millis } from '../../../sim/engine/time.ts';
 import { spellOrdinal } from '../../../text/format.ts';
+import { crashActs } from '../../fault-acts.ts';
 import { failurePeriods, KILL_ORDER } from '../../kit/failure-periods.ts';
 import {
   commitsWithin,
@@ -9,9 +9,8 @@ import {
   notesOfType,
   pastInterventions,
 } from '../../kit/observations.ts';
-import { untilWriteStage } from '../../kit/pause-conditions.ts';
 import type { FollowUp, Prediction } from '../../kit/question.ts';
-import { untilOneAckShort } from './failure-run.ts';
+import { untilWriteEnds } from './failure-run.ts';
 import { canReadWord } from './word-steps.ts';
 
 export const prediction: Prediction = {
@@ -27,11 +26,9 @@ export const prediction: Prediction = {
     // After the reader's own kills, a write has to commit or stall before the caption says so.
     const { reachable, writeQuorum, copies } = groupQuorumStatus(view, group, write);
     if (reachable === copies) return undefined;
-    const until =
-      reachable < writeQuorum ? untilOneAckShort() : untilWriteStage('answered', null, millis(10));
-    return { label: 'Continue', until };
+    return { label: 'Continue', until: untilWriteEnds(reachable, writeQuorum) };
   },
-  plannedActs: KILL_ORDER.map((target) => ({ op: 'crash', target })),
+  plannedActs: crashActs(KILL_ORDER),
   observe(notes, moment) {
     const { group } = moment;
     const periods = failurePeriods(moment);

@@ -8,6 +8,7 @@ import type { Act } from '../../../sim/aurora/intervention.ts';
 import { isNodeReachable, isNodeRestarting } from '../../../status/components/nodes.ts';
 import { formatList } from '../../../text/format.ts';
 import { writeWordAct } from '../../captions/stepper/word-acts.ts';
+import { crashActs } from '../../fault-acts.ts';
 import type { ClusterChoice } from '../../kit/cluster-renderer.ts';
 import { victimsLeaving } from '../../kit/failure-periods.ts';
 import { pastInterventions } from '../../kit/observations.ts';
@@ -37,7 +38,7 @@ export const wordOpening = (): QuestionOpening => ({
 function killAndSend(victims: readonly string[], verb: string, statement: Act): QuestionAction {
   return {
     label: victims.length > 0 ? `Kill ${formatList(victims)}` : `${verb} your row`,
-    acts: [...victims.map((target): Act => ({ op: 'crash', target })), statement],
+    acts: [...crashActs(victims), statement],
     until: untilResult(RATE_US),
   };
 }

@@ -29,6 +29,5 @@ export const segmentsReachableFrom = (
  */
 export const writeQuorumSizeOf = ({ write }: GroupView): number => ('k' in write ? write.k : 0);
 
-/** True if any storage node is partitioned from another node or an instance. */
 export const isNetworkPartitioned = ({ view }: QuestionMoment): boolean =>
   view.hosts.some(({ cutFrom }) => cutFrom.length > 0);

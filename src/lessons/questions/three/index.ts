@@ -9,6 +9,7 @@
 
 import { instanceDisplayName } from '../../../analysis/wording/remedy.ts';
 import type { Act, Intervention } from '../../../sim/aurora/intervention.ts';
+import { isKeptByRecovery } from '../../../sim/aurora/view/record-state.ts';
 import { endOfInstant, millis, seconds } from '../../../sim/engine/time.ts';
 import { isFailoverPending } from '../../../status/cluster/failover-target.ts';
 import {
@@ -21,7 +22,9 @@ import { FAILOVER_DELAY_TEXT } from '../../../text/failover-time.ts';
 import { capitalize, spellCount, spellNumber } from '../../../text/format.ts';
 import { describeRecoveryQuorums, WRITER_DOWN } from '../../captions/library/failover.ts';
 import { WRITE_OUTCOME } from '../../captions/library/outcome.ts';
+import { crashActs, partitionActs } from '../../fault-acts.ts';
 import { createQuestionRenderer } from '../../kit/cluster-renderer.ts';
+import { notesOfType } from '../../kit/observations.ts';
 import {
   isReadQuorumEvent,
   UNTIL_NEW_WRITER,
@@ -30,6 +33,7 @@ import {
 } from '../../kit/pause-conditions.ts';
 import type {
   PauseCondition,
+  Prediction,
   Question,
   QuestionAction,
   QuestionCaption,
@@ -38,7 +42,7 @@ import type {
 } from '../../kit/question.ts';
 import { sixCopiesRun } from '../../kit/six-copies-run.ts';
 import { clusterStatusCaption } from '../../kit/status-caption.ts';
-import { consoleInsertOrdersAct } from '../../kit/write-acts.ts';
+import { insertOrdersAct } from '../../kit/write-acts.ts';
 import {
   isNetworkPartitioned,
   segmentsHoldingCommit,
@@ -46,28 +50,15 @@ import {
   writeQuorumSizeOf,
 } from './group-state.ts';
 import { chooseQuorumOfThreePicture } from './picture.ts';
-import { prediction } from './prediction.ts';
 
 const RATE_US = 500;
-/**
- * The two sides of the partition: the writer with three storage nodes, and a replica with the other
- * three.
- */
-const PARTITION_SIDES = [
-  ['W', 'A1', 'A2', 'B1'],
-  ['R1', 'B2', 'C1', 'C2'],
-] as const;
+const WRITER_SIDE = ['W', 'A1', 'A2', 'B1'];
+const REPLICA_SIDE = ['R1', 'B2', 'C1', 'C2'];
+const BOTH_SIDES = [...WRITER_SIDE, ...REPLICA_SIDE];
+const RECONNECT = partitionActs(WRITER_SIDE, REPLICA_SIDE, false);
 const PARTITION_AT_US = millis(1);
 const INSERT_AT_US = millis(2);
 const RECONNECT_AT_US = millis(4);
-
-const partitionActs = (on: boolean): readonly Act[] => {
-  const [from, to] = PARTITION_SIDES;
-  return [
-    { op: 'partition', from, to, on },
-    { op: 'partition', from: to, to: from, on },
-  ];
-};
 
 const interventionsAt = (timeUs: number, acts: readonly Act[]): readonly Intervention[] =>
   acts.map((act) => ({ at: endOfInstant(timeUs), act }));
@@ -82,9 +73,9 @@ const openingWithQuorum = (writeQuorum: 3 | 4): QuestionOpening => ({
     { mutations: writeQuorum === 3 ? ['three-writes'] : [], workload: { on: false } },
     114,
     [
-      ...interventionsAt(PARTITION_AT_US, partitionActs(true)),
-      ...interventionsAt(INSERT_AT_US, [consoleInsertOrdersAct('W', 7, ['tea'])]),
-      ...(writeQuorum === 3 ? [] : interventionsAt(RECONNECT_AT_US, partitionActs(false))),
+      ...interventionsAt(PARTITION_AT_US, partitionActs(WRITER_SIDE, REPLICA_SIDE)),
+      ...interventionsAt(INSERT_AT_US, [insertOrdersAct(7, ['tea'])]),
+      ...interventionsAt(RECONNECT_AT_US, writeQuorum === 3 ? [] : RECONNECT),
     ],
   ),
   at: endOfInstant(INSERT_AT_US),
@@ -92,10 +83,6 @@ const openingWithQuorum = (writeQuorum: 3 | 4): QuestionOpening => ({
   until: untilWriteStage(writeQuorum === 3 ? 'answered' : 'stored', null, seconds(1)),
 });
 
-const killWriter: Omit<QuestionAction, 'until'> = {
-  label: 'Kill the writer',
-  acts: [{ op: 'crash', target: 'W' }],
-};
 const untilVolumeOpens: PauseCondition = {
   ...untilNote('volume-opened', millis(120)),
   rateUs: millis(60),
@@ -113,16 +100,15 @@ const untilReadQuorum: PauseCondition = {
   },
 };
 
-/** Returns an action that ends the partition and plays until the given condition holds. */
 const reconnectAction = (until: PauseCondition): QuestionAction => ({
   label: 'Reconnect the network',
-  acts: [{ op: 'partition', from: PARTITION_SIDES.flat(), to: PARTITION_SIDES.flat(), on: false }],
+  acts: [{ op: 'partition', from: BOTH_SIDES, to: BOTH_SIDES, on: false }],
   until,
 });
 
 /** The caption for when the client has received its commit and no failover has happened yet. */
 function committedCaption(moment: QuestionMoment): QuestionCaption {
-  const action = { ...killWriter, until: untilReadQuorum };
+  const action = { label: 'Kill the writer', acts: crashActs(['W']), until: untilReadQuorum };
   const writeQuorum = writeQuorumSizeOf(moment.group);
   const claim = { writeQuorum, isCommitted: true, showsText: ['committed'] };
   if (isNetworkPartitioned(moment)) {
@@ -160,7 +146,6 @@ function committedCaption(moment: QuestionMoment): QuestionCaption {
  * partition.
  */
 function reachabilityCaption(
-  name: string,
   id: string,
   moment: QuestionMoment,
   until: PauseCondition,
@@ -178,7 +163,7 @@ function reachabilityCaption(
       : describeRecoveryQuorums({ readQuorum: 3, writeQuorum });
   return {
     id: 'three.reach',
-    headline: `${name} can reach ${spellCount(reachableCount, 'storage node')}.`,
+    headline: `${capitalize(instanceDisplayName(id))} can reach ${spellCount(reachableCount, 'storage node')}.`,
     detail:
       reachableCount < writeQuorum
         ? `${needs} Nothing commits until then.`
@@ -195,7 +180,6 @@ function reachabilityCaption(
   };
 }
 
-/** The caption for when a new writer has opened the volume. */
 function afterFailoverCaption(
   newWriter: string,
   { lostCommitCount, write, group }: QuestionMoment,
@@ -238,13 +222,7 @@ function afterFailoverCaption(
 function runCaption(moment: QuestionMoment): QuestionCaption | null {
   const { view, write } = moment;
   const recovering = findRecoveringInstance(view);
-  if (recovering)
-    return reachabilityCaption(
-      capitalize(instanceDisplayName(recovering.id)),
-      recovering.id,
-      moment,
-      untilVolumeOpens,
-    );
+  if (recovering) return reachabilityCaption(recovering.id, moment, untilVolumeOpens);
   const writer = currentWriter(view);
   if (!writer) return null;
   if (isDownOrDestroyed(writer)) {
@@ -261,12 +239,7 @@ function runCaption(moment: QuestionMoment): QuestionCaption | null {
   }
   if (writer.id !== 'W') return afterFailoverCaption(writer.id, moment);
   if (write?.stages.length === 5) return committedCaption(moment);
-  return reachabilityCaption(
-    'The writer',
-    'W',
-    moment,
-    untilWriteStage('answered', write, seconds(1)),
-  );
+  return reachabilityCaption('W', moment, untilWriteStage('answered', write, seconds(1)));
 }
 
 function caption(moment: QuestionMoment): QuestionCaption | null {
@@ -275,7 +248,38 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
   return text && { ...text, step };
 }
 
-/** The question "Why not a write quorum of three?" */
+const CHOICES = {
+  lost: 'Opens without the row',
+  found: 'Opens with the row',
+  refuses: 'Reports a damaged log',
+};
+
+const prediction: Prediction = {
+  prompt: {
+    id: 'three.prompt',
+    step: 'Predict',
+    headline: 'The writer crashes now. What does its successor do?',
+    detail:
+      'Here the write quorum is three. The network is partitioned, and a row has just committed on three storage nodes.',
+    subject: {
+      parts: ['machine:W', 'count', 'records'],
+      label: 'committed on three, then crashes',
+      phrase: 'crashes now',
+    },
+    claim: {},
+  },
+  choices: Object.values(CHOICES),
+  plannedActs: [{ op: 'crash', target: 'W' }],
+  observe(notes) {
+    const [commit] = notesOfType(notes, 'commit-returned');
+    if (!commit || notesOfType(notes, 'volume-opened', commit.timeUs).length === 0) return null;
+    const isKept = notesOfType(notes, 'recovery-points').every((each) =>
+      isKeptByRecovery(each, commit.lsn),
+    );
+    return isKept ? CHOICES.found : CHOICES.lost;
+  },
+};
+
 export const question: Question = {
   steps: ['Predict', 'Quorum of three', 'Quorum of four'],
   prediction,

@@ -1,5 +1,5 @@
 import type { LogMarker, Note } from '../../../analysis/cluster/model.ts';
-import { currentWriter, isNodeReachable, isUp } from '../../../status/components/nodes.ts';
+import { isUp, reachableWriter } from '../../../status/components/nodes.ts';
 import { formatList } from '../../../text/format.ts';
 import type { ClusterChoice } from '../../kit/cluster-renderer.ts';
 import type { QuestionMoment } from '../../kit/question.ts';
@@ -43,9 +43,8 @@ function instanceNotes(moment: QuestionMoment): readonly (readonly [string, Note
 
 /** Marks the row's commit record once a new writer has kept or lost it. */
 function outcomeMarkers({ view, write, lostCommitCount }: QuestionMoment): readonly LogMarker[] {
-  const writer = currentWriter(view);
-  const hasNewWriter = writer && writer.id !== 'W' && isNodeReachable(writer);
-  if (!hasNewWriter || !write?.commitLsn || write.stages.length < 5) return [];
+  const writer = reachableWriter(view);
+  if (!writer || writer.id === 'W' || !write?.commitLsn || write.stages.length < 5) return [];
   const [outcome, tone] =
     lostCommitCount > 0 ? (['lost', 'fail'] as const) : (['found', 'ack'] as const);
   const wordings = [`committed row: ${outcome}`, `row ${outcome}`];

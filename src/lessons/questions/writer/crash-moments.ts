@@ -5,7 +5,8 @@ import type { Act, Intervention } from '../../../sim/aurora/intervention.ts';
 import { promotionTimeUs } from '../../../sim/aurora/settings/promotion.ts';
 import { endOfInstant, type Micros, millis } from '../../../sim/engine/time.ts';
 import { writeWordAct } from '../../captions/stepper/word-acts.ts';
-import { UNTIL_APPLIED, untilNote } from '../../kit/pause-conditions.ts';
+import { crashActs, dropNextMessageTo } from '../../fault-acts.ts';
+import { playFor, untilNote } from '../../kit/pause-conditions.ts';
 import type {
   PauseCondition,
   QuestionAction,
@@ -21,7 +22,7 @@ import {
   wordFor,
 } from '../../story/word-run.ts';
 import { UNTIL_READ_QUORUM, UNTIL_VOLUME_OPENS } from './recovery-captions.ts';
-import { dropNextBatches, SETUP_ACTS, unblockGossip } from './uneven-logs.ts';
+import { SETUP_ACTS, unblockGossip } from './uneven-logs.ts';
 
 const RATE_US = 500;
 /** Just before the writer sends the write. The network decides a message's fate when it is sent. */
@@ -76,14 +77,10 @@ export const CRASH_MOMENTS: readonly CrashMoment[] = [
 const CRASH_WRITER: Act = { op: 'crash', target: 'W' };
 
 /** Every moment ends with the same three machines down, so the runs differ only in the write. */
-export const PLANNED_CRASHES: readonly Act[] = [
-  CRASH_WRITER,
-  { op: 'crash', target: 'A1' },
-  { op: 'crash', target: 'A2' },
-];
+export const PLANNED_CRASHES = crashActs(['W', 'A1', 'A2']);
 
 /** Plays on after a crash until the redo records in flight have reached the disks. */
-const UNTIL_LANDED: PauseCondition = { ...UNTIL_APPLIED, timeoutUs: millis(2), rateUs: millis(2) };
+const UNTIL_LANDED = playFor(millis(2), millis(2));
 
 export const KILL_WRITER: QuestionAction = {
   label: 'Kill the writer',
@@ -110,7 +107,7 @@ function runWith(
   const initial = initialRun(run);
   const interventions = [
     ...initial.interventions,
-    ...interventionsFrom(BEFORE_SEND_US, dropNextBatches(lostFor)),
+    ...interventionsFrom(BEFORE_SEND_US, dropNextMessageTo(...lostFor)),
     ...interventionsFrom(TIMES_US[time], acts),
     ...later,
   ];

@@ -19,6 +19,7 @@ import {
   isDownOrDestroyed,
   isNodeReachable,
   isNodeRestarting,
+  reachableWriter,
   runningReplicas,
 } from '../../../status/components/nodes.ts';
 import {
@@ -32,6 +33,7 @@ import { formatCount, formatList, plural, spellNumber } from '../../../text/form
 import { partsOf } from '../../../text/subject.ts';
 import { quoteWord } from '../../../text/word.ts';
 import { REOPENED, WRITER_DOWN } from '../../captions/library/failover.ts';
+import { crashActs } from '../../fault-acts.ts';
 import { createQuestionRenderer } from '../../kit/cluster-renderer.ts';
 import type { CaptionText, Question, QuestionCaption, QuestionMoment } from '../../kit/question.ts';
 import { clusterStatusCaption } from '../../kit/status-caption.ts';
@@ -45,9 +47,8 @@ import {
   opening,
   pauseAfterKill,
 } from './crash-moments.ts';
-import { awaitsReadBack, endingCaption } from './endings.ts';
+import { awaitsReadBack, endingCaption, prediction } from './endings.ts';
 import { chooseFailoverPicture } from './picture.ts';
-import { prediction } from './prediction.ts';
 import { recoveryCaption, UNTIL_READ_QUORUM } from './recovery-captions.ts';
 import {
   failoverDurationUs,
@@ -74,7 +75,7 @@ function momentCaption({ run }: QuestionMoment): QuestionCaption {
       phrase: 'a copy',
     },
     options,
-    ...(options[0] && { action: options[0] }),
+    action: options[0],
   };
 }
 
@@ -160,17 +161,13 @@ function openedCaption(
   };
   const ending = endingCaption(progress, moment);
   if (!ending) return { ...recovered, isAnswered: true };
+  if (!awaitsReadBack(moment)) return ending;
   const isPromoted = writer.id.startsWith('R') && writer.id !== progress.oldWriter;
   const [opened, promoted] = promotedTexts(writer, moment);
-  if (awaitsReadBack(moment)) {
-    const action = {
-      label: 'Read your row',
-      acts: [readWordAct(writer.id)],
-      until: untilResult(1_000),
-    };
-    return { ...(isPromoted ? { ...promoted, leadIn: [opened] } : recovered), action };
-  }
-  return ending;
+  return {
+    ...(isPromoted ? { ...promoted, leadIn: [opened] } : recovered),
+    action: { label: 'Read your row', acts: [readWordAct(writer.id)], until: untilResult(1_000) },
+  };
 }
 
 function writerDownCaption(progress: RecoveryProgress, moment: QuestionMoment): QuestionCaption {
@@ -202,7 +199,7 @@ function writerDownCaption(progress: RecoveryProgress, moment: QuestionMoment): 
     },
     action: {
       label: `Kill ${formatList(targets)}`,
-      acts: targets.map((target) => ({ op: 'crash', target })),
+      acts: crashActs(targets),
       until: UNTIL_READ_QUORUM,
     },
   };
@@ -230,8 +227,8 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
   const progress = recoveryProgressAt(moment);
   if (progress) return failoverCaption(progress, moment);
   const { view, group, run } = moment;
-  const writer = currentWriter(view);
-  if (!writer || !isNodeReachable(writer)) return null;
+  const writer = reachableWriter(view);
+  if (!writer) return null;
   const isDegraded = view.hosts.some((host) => isDownOrDestroyed(host) || isNodeRestarting(host));
   const hasJustWritten = group.writesOk && run.interventions.at(-1)?.act.op === 'sql';
   if (isDegraded && !hasJustWritten) return null;
@@ -253,7 +250,6 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
   };
 }
 
-/** The question "What if the writer crashes?" */
 export const question: Question = {
   steps: ['Predict', 'Crash', 'Recovery', 'Failover', 'Result'],
   prediction,

@@ -36,25 +36,14 @@ function highestScl({ replies }: RecoveryProgress, vcl: Lsn): ClusterChoice {
   return { hide: OWN_MARKERS, markers, notes };
 }
 
-function commitRecord(lsn: Lsn | null, vdl: Lsn): ClusterChoice {
+function commitMarkers(lsn: Lsn | null, vdl: Lsn): readonly LogMarker[] {
   const line: LogMarker = { id: 'vdl', lsn: vdl, wordings: [`new VDL: ${vdl}`], tone: 'ack' };
-  if (lsn === null) return { hide: OWN_MARKERS, markers: [line] };
-  const frame = { id: 'commit', lsn, isFrame: true };
+  if (lsn === null) return [line];
+  const frame = { id: 'commit', lsn, isFrame: true, tone: lsn <= vdl ? 'ack' : 'fail' } as const;
   // Two labels would not fit at one column.
-  const markers: readonly LogMarker[] =
-    lsn === vdl
-      ? [
-          {
-            ...frame,
-            wordings: [`commit record, kept by the new VDL: ${vdl}`, `new VDL: ${vdl}`],
-            tone: 'ack',
-          },
-        ]
-      : [
-          line,
-          { ...frame, wordings: ['commit record', 'commit'], tone: lsn < vdl ? 'ack' : 'fail' },
-        ];
-  return { hide: OWN_MARKERS, markers };
+  return lsn === vdl
+    ? [{ ...frame, wordings: [`commit record, kept by the new VDL: ${vdl}`, ...line.wordings] }]
+    : [line, { ...frame, wordings: ['commit record', 'commit'] }];
 }
 
 /** Follows the order of `recoveryCaption`'s lead-ins. */
@@ -62,7 +51,7 @@ function chooseRule(moment: QuestionMoment, progress: RecoveryProgress): Cluster
   const { points } = progress;
   if (!points || !findRecoveringInstance(moment.view) || !moment.group.writesOk) return {};
   if (moment.leadInIndex === 0) return highestScl(progress, points.vcl);
-  return commitRecord(lastCommit(moment)?.lsn ?? null, points.vdl);
+  return { hide: OWN_MARKERS, markers: commitMarkers(lastCommit(moment)?.lsn ?? null, points.vdl) };
 }
 
 /** The logs show the interrupted write. Once the volume is open, the client shows what became of it. */

@@ -3,11 +3,10 @@
 import { describeMergedReplies } from '../../../analysis/wording/recovery-lsns.ts';
 import { instanceDisplayName } from '../../../analysis/wording/remedy.ts';
 import type { Run } from '../../../scenario/run.ts';
-import type { InstanceView } from '../../../sim/aurora/view/view.ts';
+import type { InstanceView, SegmentView } from '../../../sim/aurora/view/view.ts';
 import type { Lsn } from '../../../sim/database/ids.ts';
 import { millis, seconds } from '../../../sim/engine/time.ts';
 import { capitalize, formatList, spellCount, spellNumber } from '../../../text/format.ts';
-import { partsOf } from '../../../text/subject.ts';
 import { describeRecoveryQuorums } from '../../captions/library/failover.ts';
 import { isReadQuorumEvent, UNTIL_NEW_WRITER, untilNote } from '../../kit/pause-conditions.ts';
 import type { CaptionText, PauseCondition, QuestionCaption } from '../../kit/question.ts';
@@ -27,6 +26,9 @@ export const UNTIL_VOLUME_OPENS: PauseCondition = {
   rateUs: RATE_US,
 };
 
+const logsOf = (segments: readonly SegmentView[]) =>
+  segments.map(({ host }) => `log:${host}` as const);
+
 function pollingCaption(id: string, progress: RecoveryProgress): QuestionCaption {
   const { readQuorum, hasReadQuorum } = progress;
   const replies = progress.replies.length;
@@ -39,13 +41,7 @@ function pollingCaption(id: string, progress: RecoveryProgress): QuestionCaption
     detail: `${count} Recovery needs ${spellNumber(readQuorum)} replies, a read quorum.`,
     more: [describeRecoveryQuorums(progress)],
     subject: {
-      parts: [
-        'count',
-        ...partsOf(
-          'log',
-          progress.replies.map(({ host }) => host),
-        ),
-      ],
+      parts: ['count', ...logsOf(progress.replies)],
       label: 'recovery’s count of replies',
       phrase: 'where the log ends',
     },
@@ -89,14 +85,7 @@ function highestSclText(progress: RecoveryProgress, vcl: Lsn): CaptionText {
     },
     headline: 'Recovery starts from the highest SCL among the replies.',
     subject: {
-      parts: [
-        'marker:vcl',
-        ...partsOf(
-          'log',
-          replies.slice(0, 1).map(({ host }) => host),
-        ),
-        'marker:fourth',
-      ],
+      parts: ['marker:vcl', ...logsOf(replies.slice(0, 1)), 'marker:fourth'],
       label: 'the highest reply counts',
       phrase: 'the highest SCL',
     },

@@ -16,6 +16,7 @@ import {
   findHostView,
   findRecoveringInstance,
 } from '../../../status/components/nodes.ts';
+import { hasNote } from '../../kit/pause-conditions.ts';
 import type { QuestionMoment } from '../../kit/question.ts';
 
 /** What recovery has found out about the followed protection group. */
@@ -81,9 +82,9 @@ export function failoverDurationUs(
   { run, view, eventsNewestFirst }: QuestionMoment,
   successor: string,
 ): Micros | null {
-  for (const { timeUs, notes } of eventsNewestFirst()) {
-    if (!notes.some((note) => note.type === 'volume-opened' && note.instance === successor))
-      continue;
+  for (const event of eventsNewestFirst()) {
+    if (!hasNote(event, 'volume-opened', ({ instance }) => instance === successor)) continue;
+    const { timeUs } = event;
     const crashes = run.interventions.filter(
       ({ at, act }) => act.op === 'crash' && at.timeUs < timeUs,
     );
@@ -104,7 +105,7 @@ export function lastCommitWrite({ eventsNewestFirst }: QuestionMoment): WriteLif
   const later: AuroraEvent[] = [];
   let hasCommit = false;
   for (const event of eventsNewestFirst()) {
-    hasCommit ||= event.notes.some(({ type }) => type === 'commit-queued');
+    hasCommit ||= hasNote(event, 'commit-queued');
     const write = hasCommit && startWrite(event);
     if (write) return later.reduceRight((each, next) => followWrite(each, next), write);
     later.push(event);

@@ -8,6 +8,7 @@ import type { Run } from '../../../scenario/run.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import type { Lsn } from '../../../sim/database/ids.ts';
 import { isNodeReachable } from '../../../status/components/nodes.ts';
+import { dropNextMessageTo } from '../../fault-acts.ts';
 import type { QuestionMoment } from '../../kit/question.ts';
 
 const NODES = ['A1', 'A2', 'B1', 'B2', 'C1', 'C2'];
@@ -15,10 +16,7 @@ const NODES = ['A1', 'A2', 'B1', 'B2', 'C1', 'C2'];
 /** Gossip would fill the gaps in the logs long before the failover starts. */
 const blockGossip = (on: boolean): Act => ({ op: 'partition', from: NODES, to: NODES, on });
 
-export const dropNextBatches = (nodes: readonly string[]): readonly Act[] =>
-  nodes.map((target) => ({ op: 'drop-next', target }));
-
-export const SETUP_ACTS: readonly Act[] = [blockGossip(true), ...dropNextBatches(['B2', 'C2'])];
+export const SETUP_ACTS: readonly Act[] = [blockGossip(true), ...dropNextMessageTo('B2', 'C2')];
 
 export const isGossipBlocked = ({ interventions }: Run): boolean =>
   deepEqual(interventions.findLast(({ act }) => act.op === 'partition')?.act, blockGossip(true));

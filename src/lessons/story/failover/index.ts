@@ -2,20 +2,32 @@
  * Crashes Aurora's writer and mirrored MySQL's primary during the same burst of writes. Both wait
  * equally long, and then only MySQL must replay its log before it opens (SIGMOD'17 §4.3).
  *
- * `run.ts` plans a run for each load, and `load.ts` is the slider that chooses one. `recordings.ts`
+ * `run.ts` plans a run for each load, and has the slider that chooses one. `recordings.ts`
  * simulates it on both databases for the picture, and `legs.ts` divides it into
  * the reader's steps. This file chooses the caption.
  */
+
+import { failoverModelAt } from '../../../analysis/failover/model-at.ts';
+import { createFailoverRenderer } from '../../../graphics/scene/failover/failover-renderer.ts';
 import type { Run } from '../../../scenario/run.ts';
+import type { Micros } from '../../../sim/engine/time.ts';
 import { millis } from '../../../sim/engine/time.ts';
 import type { Prediction, Question, QuestionCaption, QuestionMoment } from '../../kit/question.ts';
 import { wordIn } from '../word-run.ts';
 import { loadText, openedText, PENDING_TEXT, PROMPT } from './captions.ts';
 import { crashLeg, type Leg, legsOf, playLeg } from './legs.ts';
-import { chosenRun, LOAD_SLIDER, loadInput } from './load.ts';
-import { createRenderer } from './picture.ts';
 import { recordInAdvance, recordingsAt, resultsAt } from './recordings.ts';
-import { END_US, opening, openingAt, owns, planOf, runsByLoad } from './run.ts';
+import {
+  chosenRun,
+  END_US,
+  LOAD_SLIDER,
+  loadInput,
+  opening,
+  openingAt,
+  owns,
+  planOf,
+  runsByLoad,
+} from './run.ts';
 
 const CHOICES = { aurora: 'Aurora', mysql: 'MySQL', tie: 'They tie' };
 /** The picture shows tenths of a second. */
@@ -77,7 +89,20 @@ function caption(moment: QuestionMoment): QuestionCaption {
   return { ...leg.text(recordings, moment), inputs, action: playLeg(leg, nowUs) };
 }
 
-/** The question "Why is failover faster?" */
+/** Another load shows the end of its burst. The open run stays on screen while that is being simulated. */
+function modelAt(moment: QuestionMoment, shownUs: Micros) {
+  const run = chosenRun(moment);
+  const burst = run !== moment.run && recordingsAt(moment, run);
+  return burst
+    ? failoverModelAt(burst, planOf(run).crashUs - 1)
+    : failoverModelAt(recordingsAt(moment, moment.run), shownUs);
+}
+
+const createRenderer: Question['createRenderer'] = (measure) => {
+  const render = createFailoverRenderer(measure);
+  return (moment, viewport, display) => render(modelAt(moment, display.shownUs), viewport, display);
+};
+
 export const question: Question = {
   steps: ['Predict', 'Load', 'Crash', 'Recovery', 'Result'],
   prediction,

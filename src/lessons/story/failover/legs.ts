@@ -5,9 +5,9 @@
 import type { FailoverRecordings } from '../../../analysis/failover/model.ts';
 import { type Micros, millis } from '../../../sim/engine/time.ts';
 import type { ActionLine } from '../../../text/caption.ts';
+import { formatNumber } from '../../../text/format.ts';
 import type { CaptionText, QuestionAction, QuestionMoment } from '../../kit/question.ts';
 import { loadText, replayText, waitText } from './captions.ts';
-import { burstLine, LINES } from './lines.ts';
 import type { Results } from './recordings.ts';
 import { BURST_FROM_US, type Plan } from './run.ts';
 
@@ -33,6 +33,54 @@ const REPLAYED_SHARE = 0.3;
 const FIRST_READ_US = millis(20);
 /** Aurora's nodes still hold redo this soon, which shows that it need not apply that to open. */
 const MAX_REPLAYED_US = millis(900);
+
+const CLOSED = { isOpen: false };
+
+const burstLine = (writesPerSecond: number): ActionLine => ({
+  id: 'faster.to-load',
+  headline: `Both get ${formatNumber(writesPerSecond)} writes per second.`,
+  claim: { writer: 'W', mysql: { isOpen: true, writesPerSecond } },
+  subject: { parts: ['figure:aurora-piles', 'figure:mysql-pile'] },
+});
+
+const LINES = {
+  crash: {
+    id: 'faster.to-crash',
+    headline: 'Both writers crash.',
+    claim: { notDown: ['R1'], hasReopened: false },
+    subject: { parts: ['figure:aurora-piles', 'figure:mysql-pile'] },
+  },
+  wait: {
+    id: 'faster.to-wait',
+    headline: 'Both notice the silence, then restart.',
+    claim: { down: ['W'], mysql: CLOSED },
+    subject: { parts: ['figure:chart'] },
+  },
+  restart: {
+    id: 'faster.to-restarted',
+    headline: 'Both finish restarting.',
+    claim: { starting: ['R1'], mysql: CLOSED },
+    subject: { parts: ['figure:chart'] },
+  },
+  recovery: {
+    id: 'faster.to-recovered',
+    headline: 'Aurora asks storage where the log ends.',
+    claim: { notDown: ['R1'], mysql: CLOSED },
+    subject: { parts: ['figure:aurora-target'] },
+  },
+  replay: {
+    id: 'faster.to-replay',
+    headline: 'Aurora opens. MySQL must replay first.',
+    claim: { writer: 'R1', mysql: CLOSED },
+    subject: { parts: ['figure:aurora-target', 'figure:mysql-pile'] },
+  },
+  restOfReplay: {
+    id: 'faster.to-opened',
+    headline: 'The standby replays the rest.',
+    claim: { writer: 'R1' },
+    subject: { parts: ['figure:mysql-pile', 'figure:mysql-target'] },
+  },
+} as const satisfies Readonly<Record<string, ActionLine>>;
 
 export const crashLeg = ({ crashUs }: Plan): Leg => ({
   text: loadText,

@@ -8,8 +8,7 @@ import { createTimeline } from '../../../scenario/open.ts';
 import type { Run } from '../../../scenario/run.ts';
 import type { QuestionMoment } from '../../kit/question.ts';
 import { wordFor } from '../word-run.ts';
-import { chosenRun } from './load.ts';
-import { END_US, type Plan, planOf, runsByLoad } from './run.ts';
+import { chosenRun, END_US, type Plan, planOf, runsByLoad } from './run.ts';
 
 type Stage = 'burst' | 'whole';
 

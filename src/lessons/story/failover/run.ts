@@ -6,8 +6,9 @@ import { crashDuringBurst, isBurst, LOG_SIZES_MB } from '../../../scenario/compa
 import { type Run, withEngine } from '../../../scenario/run.ts';
 import { engineHasRule } from '../../../sim/aurora/settings/engine-version.ts';
 import { type Micros, millis, seconds } from '../../../sim/engine/time.ts';
+import { formatNumber } from '../../../text/format.ts';
 import { writeWordAct } from '../../captions/stepper/word-acts.ts';
-import type { QuestionOpening } from '../../kit/question.ts';
+import type { QuestionInput, QuestionMoment, QuestionOpening } from '../../kit/question.ts';
 import { readWordAct } from '../word-requests.ts';
 import { actAt, createWordRun, ORDER_ID, wordFor } from '../word-run.ts';
 
@@ -92,3 +93,16 @@ export const owns = memoize(
     engineHasRule(run.scenario.config.engine, 'MySQL replay takes time') &&
     deepEqual(run, withPlan(run, planOf(run))),
 );
+
+/** The slider changes only the picture, until the crash opens the chosen run. */
+export const LOAD_SLIDER = { key: 'load', values: PLANS.map(({ perSecond }) => perSecond) };
+
+export const chosenRun = ({ run, sliderSteps: [step = -1] }: QuestionMoment): Run =>
+  runsByLoad(run)[step] ?? run;
+
+export const loadInput = (moment: QuestionMoment): QuestionInput => ({
+  kind: 'slider',
+  label: 'Load',
+  steps: LOAD_SLIDER.values.map((perSecond) => `${formatNumber(perSecond)} writes per second`),
+  selectedIndex: runsByLoad(moment.run).indexOf(chosenRun(moment)),
+});

@@ -6,19 +6,61 @@ import { millis, seconds } from '../../../sim/engine/time.ts';
 import { suggestSegmentRestore } from '../../../status/cluster/suggested-actions.ts';
 import { currentWriter } from '../../../status/components/nodes.ts';
 import { hostsInZone } from '../../../status/components/zones.ts';
+import type { ActionLine } from '../../../text/caption.ts';
+import { capitalize } from '../../../text/format.ts';
+import type { PartId } from '../../../text/subject.ts';
 import { partsOf } from '../../../text/subject.ts';
 import { quoteWord } from '../../../text/word.ts';
 import { writeWordAct } from '../../captions/stepper/word-acts.ts';
-import { isRestartAct } from '../../kit/observations.ts';
+import { isCrashAct, isRestartAct } from '../../kit/observations.ts';
 import { RESTART_TIMING } from '../../kit/outcome.ts';
-import { UNTIL_NEW_WRITER, untilNote, untilNotes } from '../../kit/pause-conditions.ts';
+import { hasNote, UNTIL_NEW_WRITER, untilNote, untilNotes } from '../../kit/pause-conditions.ts';
 import type { QuestionAction, QuestionMoment } from '../../kit/question.ts';
-import { readWordAct, untilResult } from '../word-requests.ts';
+import { isResult, readWordAct, untilResult } from '../word-requests.ts';
 import { ORDER_ID } from '../word-run.ts';
-import { commitLine, killLine, nameOf, nodesOf, restartLine } from './lines.ts';
 import { progressOf, WRITE_TIMEOUT_US } from './progress.ts';
 
 export const RATE_US = 900;
+
+const targetOf = (act: Act): string => ('target' in act && act.target) || '';
+
+const nameOf = (act: Act): string => ('az' in act ? `zone ${act.az}` : targetOf(act));
+
+const partOf = (act: Act): PartId => ('az' in act ? `zone:${act.az}` : `machine:${targetOf(act)}`);
+
+/** Returns the storage nodes that an act kills or restarts. */
+const nodesOf = ({ view }: QuestionMoment, act: Act): readonly string[] =>
+  view.hosts.flatMap(({ id, az }) =>
+    ('az' in act ? act.az === az : targetOf(act) === id) ? id : [],
+  );
+
+const commitLine = (word: string): ActionLine => ({
+  id: 'failures.committing',
+  headline: `Can ${quoteWord(word)} commit now?`,
+  claim: { hasWriter: true },
+  subject: { parts: ['count', 'client'] },
+});
+
+/** `word` is the write that follows the kill, if any. */
+const killLine = (moment: QuestionMoment, kill: Act, word?: string): ActionLine => ({
+  id: 'failures.killed',
+  headline: `${capitalize(nameOf(kill))} is down.${word ? ` Can ${quoteWord(word)} commit?` : ''}`,
+  claim: { down: nodesOf(moment, kill) },
+  subject: { parts: [partOf(kill), 'client'] },
+});
+
+const restartLine = (moment: QuestionMoment, restart: Act): ActionLine => ({
+  id: 'failures.rebooting',
+  headline: `Power returns, and ${nameOf(restart)} reboots.`,
+  claim: { notDown: nodesOf(moment, restart) },
+  subject: { parts: [partOf(restart)] },
+});
+
+export function lineAfter(act: Act, moment: QuestionMoment): ActionLine | undefined {
+  if (nodesOf(moment, act).length === 0) return undefined;
+  if (isCrashAct(act)) return killLine(moment, act);
+  return isRestartAct(act) ? restartLine(moment, act) : undefined;
+}
 
 export function writeAction(moment: QuestionMoment): QuestionAction {
   const { nextWord, reachable, writeQuorum } = progressOf(moment);
@@ -107,9 +149,7 @@ export const catchUpAction = (nodes: readonly string[]): QuestionAction => ({
   },
   until: {
     // The writer's own retry can reach a restarted node before any peer's records do.
-    matches: (event) =>
-      event.notes.some(({ type }) => type === 'gossip-filled') ||
-      untilResult(RATE_US).matches(event),
+    matches: (event) => hasNote(event, 'gossip-filled') || isResult(event),
     timeoutUs: RESTART_TIMING.timeoutUs,
     rateUs: millis(5),
   },

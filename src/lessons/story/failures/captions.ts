@@ -1,8 +1,9 @@
 import {
-  currentWriter,
   findRecoveringInstance,
+  isDownOrDestroyed,
   isNodeReachable,
   isNodeRestarting,
+  reachableWriter,
   runningReplicas,
 } from '../../../status/components/nodes.ts';
 import { capitalize, plural, spellCount } from '../../../text/format.ts';
@@ -10,10 +11,13 @@ import { nameInRole } from '../../../text/instance-name.ts';
 import { formatNodesWithVerb } from '../../../text/node-names.ts';
 import { partsOf } from '../../../text/subject.ts';
 import { quoteWord } from '../../../text/word.ts';
+import { REOPENED } from '../../captions/library/failover.ts';
 import { GOSSIP_SENT } from '../../captions/library/gossip.ts';
 import { WRITES_CONTINUE, WRITES_STOP } from '../../captions/library/outage.ts';
 import { KILL_ORDER } from '../../kit/failure-periods.ts';
-import type { QuestionCaption, QuestionMoment } from '../../kit/question.ts';
+import { pastInterventions } from '../../kit/observations.ts';
+import { pauseConditionForAct } from '../../kit/outcome.ts';
+import type { CaptionText, QuestionCaption, QuestionMoment } from '../../kit/question.ts';
 import { clusterStatusCaption } from '../../kit/status-caption.ts';
 import { findWordRead, isReadUnderWay, valueRead } from '../word-requests.ts';
 import {
@@ -24,12 +28,44 @@ import {
   comeBackAction,
   commitAction,
   killAction,
+  RATE_US,
   readAction,
   writeAction,
 } from './actions.ts';
-import { instanceNews, reopened } from './instances.ts';
-import { hasJustRecovered, hostOf, overlapOf, progressOf } from './progress.ts';
+import { hasJustRecovered, hasRecoveredSince, hostOf, overlapOf, progressOf } from './progress.ts';
 import { repairCaption } from './repair.ts';
+
+/** The part is about storage nodes, so what the reader does to an instance gets an extra step. */
+const reopened = (writer: string): CaptionText => ({
+  ...REOPENED.caption({ writer, isRestart: writer === 'W' }),
+  claim: { writer },
+  detail: 'The storage nodes keep the data, so an instance can fail too.',
+});
+
+/** Answers a replica's kill or restart, if playback has paused without other news. */
+function replicaNews(moment: QuestionMoment, writer: string): CaptionText | null {
+  const { view, position } = moment;
+  const { act, at } = pastInterventions(moment).at(-1) ?? {};
+  if (!at || (act?.op !== 'crash' && act?.op !== 'restore')) return null;
+  const { target } = act;
+  const replica = view.instances.find(({ id }) => id === target && id !== writer);
+  if (!replica) return null;
+  if (position.timeUs - at.timeUs !== pauseConditionForAct(view, act, RATE_US).timeoutUs)
+    return null;
+  const isDown = isDownOrDestroyed(replica);
+  return {
+    id: isDown ? 'failures.replica-down' : 'failures.replica-back',
+    claim: isDown ? { down: [target] } : { notDown: [target] },
+    headline: `${target} is ${isDown ? 'down' : 'back'}, which changes nothing for writes.`,
+    detail: 'A read replica only caches pages. The quorum counts storage nodes.',
+    subject: { parts: [`machine:${target}`], label: 'not in the quorum', phrase: 'A read replica' },
+  };
+}
+
+const instanceNews = (moment: QuestionMoment, writer: string): CaptionText | null =>
+  hasRecoveredSince(moment, moment.position.timeUs)
+    ? reopened(writer)
+    : replicaNews(moment, writer);
 
 function unwritten(moment: QuestionMoment): QuestionCaption {
   const { down, reachable, nextWord, write } = progressOf(moment);
@@ -56,9 +92,8 @@ function unwritten(moment: QuestionMoment): QuestionCaption {
 function betweenWrites(moment: QuestionMoment, writer: string): QuestionCaption {
   const next = unwritten(moment);
   if (!hasJustRecovered(moment)) return next;
-  const { action } = next;
   const text = reopened(writer);
-  return { ...text, detail: `${text.detail} Now test the nodes.`, ...(action && { action }) };
+  return { ...text, detail: `${text.detail} Now test the nodes.`, action: next.action };
 }
 
 function committed(moment: QuestionMoment): QuestionCaption {
@@ -220,8 +255,8 @@ function running(moment: QuestionMoment, writer: string): QuestionCaption {
 }
 
 export function failuresCaption(moment: QuestionMoment): QuestionCaption | null {
-  const writer = currentWriter(moment.view);
-  if (!writer || !isNodeReachable(writer)) return recovering(moment);
+  const writer = reachableWriter(moment.view);
+  if (!writer) return recovering(moment);
   if (moment.view.hosts.some(isNodeRestarting)) return restarting(moment);
   const [caption, news] = [running(moment, writer.id), instanceNews(moment, writer.id)];
   if (!news || news.id === caption.id) return caption;

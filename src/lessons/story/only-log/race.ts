@@ -17,6 +17,7 @@ import type { SimEvent } from '../../../sim/engine/sim-event.ts';
 import { type Micros, millis } from '../../../sim/engine/time.ts';
 import type { Timeline } from '../../../sim/engine/timeline.ts';
 import type { WriteHop } from '../../../sim/mysql/notes.ts';
+import { pastInterventions } from '../../kit/observations.ts';
 import type { QuestionMoment } from '../../kit/question.ts';
 
 /**
@@ -62,16 +63,11 @@ export interface StartedCommitRace {
   readonly slowDisks: readonly string[];
 }
 
-/** Steps `timeline` forward and yields each event, stopping `MAX_RACE_US` after `fromUs`. */
 function* eventsUntilTimeout<S extends SystemTypes>(
   timeline: Timeline<S>,
   fromUs: Micros,
 ): Generator<SimEvent<S>> {
-  for (
-    let at = timeline.nextUs();
-    at !== null && at < fromUs + MAX_RACE_US;
-    at = timeline.nextUs()
-  ) {
+  while ((timeline.nextUs() ?? Infinity) < fromUs + MAX_RACE_US) {
     const event = timeline.stepForward();
     if (event === null) return;
     yield event;
@@ -129,14 +125,10 @@ export function commitRaceFor(run: Run, { at, act }: Intervention): CommitRace |
   return race;
 }
 
-/** Returns the most recent SQL intervention at or before the current time. */
-export const latestSqlIntervention = ({ run, view }: QuestionMoment): Intervention | undefined =>
-  run.interventions.findLast(({ at, act }) => act.op === 'sql' && at.timeUs <= view.timeUs);
+export const latestSqlIntervention = (moment: QuestionMoment): Intervention | undefined =>
+  pastInterventions(moment).findLast(({ act }) => act.op === 'sql');
 
-/**
- * Returns the race for the most recent write, or null if there is no write or either system fails
- * to commit it.
- */
+/** Returns null if there is no write, or either system fails to commit the latest. */
 export function currentCommitRace(moment: QuestionMoment): StartedCommitRace | null {
   const write = latestSqlIntervention(moment);
   const race = write ? commitRaceFor(moment.run, write) : null;

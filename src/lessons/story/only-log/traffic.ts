@@ -1,4 +1,6 @@
 /** Simulates the reader's UPDATE on both systems, and lists what they send to storage (SIGMOD'17 §3). */
+
+import { createMemo } from '../../../base/memoize.ts';
 import type {
   StorageWrite,
   Traffic,
@@ -70,13 +72,10 @@ export function simulateTraffic(word: string): Omit<TrafficData, 'hidden' | 'foc
   };
 }
 
-let latest: ReturnType<typeof simulateTraffic> | undefined;
+const latestTraffic = createMemo<ReturnType<typeof simulateTraffic>>();
 
-export function trafficAt(moment: QuestionMoment) {
-  const word = wordAt(moment);
-  if (latest?.word !== word) latest = simulateTraffic(word);
-  return latest;
-}
+export const trafficAt = (moment: QuestionMoment) =>
+  latestTraffic([wordAt(moment)], () => simulateTraffic(wordAt(moment)));
 
 export const TRAFFIC_DETAILS = [
   'In the cloud, the network between a database and its storage is the bottleneck (SIGMOD 2017, section 1).',

@@ -10,16 +10,20 @@
 import { PUBLISHED_REPLICA_LAG_TEXT } from '../../../scenario/published.ts';
 import type { Intervention } from '../../../sim/aurora/intervention.ts';
 import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
+import type { InstanceView } from '../../../sim/aurora/view/view.ts';
 import { millis } from '../../../sim/engine/time.ts';
 import {
-  currentWriter,
   isDownOrDestroyed,
   isNodeReachable,
   isNodeRestarting,
   isUp,
   nodeStatus,
+  reachableWriter,
 } from '../../../status/components/nodes.ts';
+import type { ActionLine } from '../../../text/caption.ts';
 import { formatMillis } from '../../../text/time.ts';
+import { restartActs } from '../../fault-acts.ts';
+import { pastInterventions } from '../../kit/observations.ts';
 import { untilNotes } from '../../kit/pause-conditions.ts';
 import type {
   PauseCondition,
@@ -31,18 +35,16 @@ import type {
 } from '../../kit/question.ts';
 import { createWordRun, isOrderAct, WHOLE_CACHE_PAGES, wordIn } from '../word-run.ts';
 import {
-  type CommitSample,
   HIGH_LAG_US,
-  medianUs,
+  isAsFast,
+  medianWaitUs,
   type ReplicaLagHistory,
   replicaLagHistory,
   replicaLagUs,
-  UNCHANGED_LATENCY_RATIO,
 } from './lag-history.ts';
-import { catchUpLine, readLine, restartLine, slowDownLine } from './lines.ts';
 import { createRenderer } from './picture.ts';
 import { prediction } from './prediction.ts';
-import { UNTIL_READ, wasRefused, withWordSteps } from './word-steps.ts';
+import { readLine, UNTIL_READ, wasRefused, withWordSteps } from './word-steps.ts';
 
 const RATE_US = 500;
 /**
@@ -71,10 +73,6 @@ const opening = (): QuestionOpening => ({
   until: { matches: () => false, timeoutUs: 1_800 },
 });
 
-/**
- * Pauses after replica `id` has advanced its read point `times` times with a lag that satisfies
- * `matchesLag`.
- */
 const untilReplicaAdvances = (
   id: string,
   matchesLag: (lagUs: number) => boolean,
@@ -85,16 +83,29 @@ const untilReplicaAdvances = (
   return { ...untilNotes(times, isAdvance, millis(9)), rateUs: FAST_RATE_US };
 };
 
+/** The replica, and the redo stream that it applies. */
+const streamParts = (id: string) => [`machine:${id}`, 'messages:stream'] as const;
+
 const slowDownAction = (id: string): QuestionAction => ({
   label: `Slow down ${id}`,
-  line: slowDownLine(id),
+  line: {
+    id: 'reader.slowing',
+    headline: `${id} now runs ten times slower.`,
+    claim: { slow: [id] },
+    subject: { parts: streamParts(id) },
+  },
   acts: [{ op: 'slow', target: id, on: true }],
   until: untilReplicaAdvances(id, (lagUs) => lagUs > HIGH_LAG_US, 2),
 });
 
 const catchUpAction = (id: string): QuestionAction => ({
   label: 'Let it catch up',
-  line: catchUpLine(id),
+  line: {
+    id: 'reader.speeding-up',
+    headline: `${id} is fast again, but delayed redo comes first.`,
+    claim: { notSlow: [id] },
+    subject: { parts: streamParts(id) },
+  },
   until: untilReplicaAdvances(id, (lagUs) => lagUs < LOW_LAG_US, 4),
 });
 
@@ -103,20 +114,11 @@ const restoreSpeedAction = (id: string): QuestionAction => ({
   acts: [{ op: 'slow', target: id, on: false }],
 });
 
-/**
- * Returns the most recent `slow` or `restore` intervention on `id`. Either one can change its
- * speed.
- */
-const lastSpeedChange = ({ run, view }: QuestionMoment, id: string): Intervention | undefined =>
-  run.interventions.findLast(
-    ({ at, act }) =>
-      at.timeUs <= view.timeUs && (act.op === 'slow' || act.op === 'restore') && act.target === id,
+/** A restart changes an instance's speed too. */
+const lastSpeedChange = (moment: QuestionMoment, id: string): Intervention | undefined =>
+  pastInterventions(moment).findLast(
+    ({ act }) => (act.op === 'slow' || act.op === 'restore') && act.target === id,
   );
-
-const medianCommitLatencyUs = (recentCommits: readonly CommitSample[]): number =>
-  medianUs(recentCommits.map(({ waitedUs }) => waitedUs));
-const formatMedianLatency = (recentCommits: readonly CommitSample[]): string =>
-  formatMillis(medianCommitLatencyUs(recentCommits), 1);
 
 /**
  * Returns the caption for a replica that has been running ten times slower than usual since
@@ -130,21 +132,19 @@ function slowReplicaCaption(
   const before = commits.filter(({ atUs }) => atUs <= sinceUs);
   const since = commits.filter(({ atUs }) => atUs > sinceUs);
   const staleText = `Only queries sent to ${replica.id} see stale rows.`;
-  const isLatencyUnchanged =
-    since.length > 0 &&
-    medianCommitLatencyUs(since) < UNCHANGED_LATENCY_RATIO * medianCommitLatencyUs(before);
+  const isLatencyUnchanged = since.length > 0 && isAsFast(since, before);
   return {
     id: 'reader.lagging',
     step: 'Write',
     subject: {
-      parts: [`machine:${replica.id}`, 'messages:stream'],
+      parts: streamParts(replica.id),
       label: `slow replica: ${lag} behind`,
       phrase: 'Replica lag grows',
     },
     claim: { canWrite: true, replica: replica.id },
     headline: 'Replica lag grows, and the writer does not wait.',
     detail: isLatencyUnchanged
-      ? `Commits still take ${formatMedianLatency(since)}. ${staleText}`
+      ? `Commits still take ${formatMillis(medianWaitUs(since), 1)}. ${staleText}`
       : staleText,
     action: restoreSpeedAction(replica.id),
   };
@@ -160,7 +160,7 @@ function runningReplicaCaption(
     return {
       id: 'reader.ready',
       subject: {
-        parts: [`machine:${id}`, 'messages:stream'],
+        parts: streamParts(id),
         label: 'replica: no storage of its own',
         phrase: 'shares the writer’s storage',
       },
@@ -179,7 +179,7 @@ function runningReplicaCaption(
     return {
       id: 'reader.catching-up',
       subject: {
-        parts: [`machine:${id}`, 'messages:stream'],
+        parts: streamParts(id),
         label: `replica: ${lag} behind`,
         phrase: 'catching up',
       },
@@ -198,54 +198,53 @@ function runningReplicaCaption(
   };
 }
 
+function absentReplicaCaption(replica: InstanceView): QuestionCaption {
+  const { id } = replica;
+  const line: ActionLine = {
+    id: 'reader.restarting',
+    headline: `${id} restarts, copying no data.`,
+    claim: { notDown: [id] },
+    subject: { parts: [`machine:${id}`] },
+  };
+  const until = {
+    ...untilReplicaAdvances(id, () => true, 3),
+    timeoutUs: millis(300),
+    rateUs: millis(40),
+  };
+  if (isDownOrDestroyed(replica))
+    return {
+      id: 'reader.down',
+      subject: {
+        parts: ['machine:W', `machine:${id}`],
+        label: 'writer: still committing',
+        phrase: 'Writes continue',
+      },
+      claim: { down: [id] },
+      headline: `${id} is down. Writes continue.`,
+      detail: 'A read replica holds only a cache, so no data is lost.',
+      action: { label: `Restart ${id}`, line, acts: restartActs([id]), until },
+    };
+  return {
+    id: 'reader.starting',
+    subject: { parts: [`machine:${id}`], label: 'replica: nothing to copy', phrase: id },
+    claim: { starting: [id] },
+    headline: `${id} is ${nodeStatus(replica).label}.`,
+    detail: 'No data has to be copied, because it shares the writer’s storage.',
+    action: { label: 'Continue', line, until },
+  };
+}
+
 function caption(moment: QuestionMoment): QuestionCaption | null {
   const { view, group } = moment;
-  const writer = currentWriter(view);
   const history = replicaLagHistory(moment);
-  if (!history || writer?.id !== 'W' || !isNodeReachable(writer) || !group.writesOk) return null;
+  if (!history || reachableWriter(view)?.id !== 'W' || !group.writesOk) return null;
   if (view.hosts.some((host) => isDownOrDestroyed(host) || isNodeRestarting(host))) return null;
   const { replica } = history;
   if (isNodeReachable(replica) || wasRefused(moment)) {
     const lag = runningReplicaCaption(moment, history);
     return withWordSteps(moment, history, lag, slowDownAction(replica.id));
   }
-  if (isUp(replica)) return null;
-  const until = {
-    ...untilReplicaAdvances(replica.id, () => true, 3),
-    timeoutUs: millis(300),
-    rateUs: millis(40),
-  };
-  if (isDownOrDestroyed(replica)) {
-    return {
-      id: 'reader.down',
-      subject: {
-        parts: ['machine:W', `machine:${replica.id}`],
-        label: 'writer: still committing',
-        phrase: 'Writes continue',
-      },
-      claim: { down: [replica.id] },
-      headline: `${replica.id} is down. Writes continue.`,
-      detail: 'A read replica holds only a cache, so no data is lost.',
-      action: {
-        label: `Restart ${replica.id}`,
-        line: restartLine(replica.id),
-        acts: [{ op: 'restore', target: replica.id }],
-        until,
-      },
-    };
-  }
-  return {
-    id: 'reader.starting',
-    subject: {
-      parts: [`machine:${replica.id}`],
-      label: 'replica: nothing to copy',
-      phrase: replica.id,
-    },
-    claim: { starting: [replica.id] },
-    headline: `${replica.id} is ${nodeStatus(replica).label}.`,
-    detail: 'No data has to be copied, because it shares the writer’s storage.',
-    action: { label: 'Continue', line: restartLine(replica.id), until },
-  };
+  return isUp(replica) ? null : absentReplicaCaption(replica);
 }
 
 /** After the reader's own kill, the test stops at the slowdown, so that a caption explains the kill. */

@@ -13,11 +13,8 @@ const LAG_SAMPLE_COUNT = 5;
 /** A healthy replica's lag stays below this threshold. */
 export const HIGH_LAG_US = 3_000;
 
-/** Commit latency counts as unchanged if it is below this multiple of its earlier value. */
-export const UNCHANGED_LATENCY_RATIO = 1.3;
-
 /** A commit and the latency that its client saw. */
-export interface CommitSample {
+interface CommitSample {
   readonly lsn: Lsn;
   readonly atUs: Micros;
   readonly waitedUs: Micros;
@@ -36,10 +33,6 @@ export interface ReplicaLagHistory {
   readonly advances: readonly ReadPointAdvance[];
 }
 
-/** Returns the first instance that is not the current writer. */
-const findReplica = ({ view }: QuestionMoment): InstanceView | undefined =>
-  view.instances.find((each) => each !== currentWriter(view));
-
 /** The last history of each run. Playback extends it instead of rereading thousands of events. */
 const latestHistories = new WeakMap<
   QuestionMoment['run'],
@@ -47,7 +40,7 @@ const latestHistories = new WeakMap<
 >();
 
 function readLagHistory(moment: QuestionMoment): ReplicaLagHistory | null {
-  const replica = findReplica(moment);
+  const replica = moment.view.instances.find((each) => each !== currentWriter(moment.view));
   if (!replica) return null;
   const commits: CommitSample[] = [];
   const advances: ReadPointAdvance[] = [];
@@ -81,30 +74,26 @@ function readLagHistory(moment: QuestionMoment): ReplicaLagHistory | null {
 export const replicaLagHistory = memoize(readLagHistory);
 
 /** Returns the median, or 0 if there are no samples. */
-export const medianUs = (samples: readonly Micros[]): Micros =>
+const medianUs = (samples: readonly Micros[]): Micros =>
   samples.toSorted((a, b) => a - b)[Math.floor(samples.length / 2)] ?? 0;
-
-/**
- * Returns the median of the most recent lag samples, or the replica's last measured lag if there
- * are none.
- */
-const typicalLagUs = (advances: readonly ReadPointAdvance[], { lagUs }: InstanceView): Micros =>
-  advances.length === 0
-    ? lagUs
-    : medianUs(advances.slice(0, LAG_SAMPLE_COUNT).map((advance) => advance.lagUs));
-
-/** Returns the age of the oldest commit with an LSN greater than `above`, or 0 if there is none. */
-function oldestUnappliedAgeUs({ commits }: ReplicaLagHistory, above: Lsn, nowUs: number): number {
-  const oldest = commits.findLast(({ lsn, atUs }) => lsn > above && atUs <= nowUs);
-  return oldest ? nowUs - oldest.atUs : 0;
-}
 
 /**
  * Returns the replica lag: the typical recent lag or the age of the oldest unapplied commit,
  * whichever is greater.
  */
-export const replicaLagUs = (history: ReplicaLagHistory, nowUs: number): number =>
-  Math.max(
-    typicalLagUs(history.advances, history.replica),
-    oldestUnappliedAgeUs(history, history.replica.readPoint, nowUs),
-  );
+type Commits = readonly Pick<CommitSample, 'waitedUs'>[];
+
+export const medianWaitUs = (commits: Commits): Micros =>
+  medianUs(commits.map(({ waitedUs }) => waitedUs));
+
+/** True if the median commit takes less than 30% longer than that of `baseline`. */
+export const isAsFast = (commits: Commits, baseline: Commits): boolean =>
+  medianWaitUs(commits) < 1.3 * medianWaitUs(baseline);
+
+/** Returns the typical recent lag or the age of the oldest unapplied commit, whichever is greater. */
+export function replicaLagUs({ replica, commits, advances }: ReplicaLagHistory, nowUs: Micros) {
+  const samples = advances.slice(0, LAG_SAMPLE_COUNT).map(({ lagUs }) => lagUs);
+  const oldest = commits.findLast(({ lsn, atUs }) => lsn > replica.readPoint && atUs <= nowUs);
+  const typicalUs = samples.length > 0 ? medianUs(samples) : replica.lagUs;
+  return Math.max(typicalUs, oldest ? nowUs - oldest.atUs : 0);
+}

@@ -9,7 +9,7 @@ import {
   withoutSlowdowns,
 } from '../../kit/observations.ts';
 import type { Prediction, TimedNote } from '../../kit/question.ts';
-import { medianUs, UNCHANGED_LATENCY_RATIO } from './lag-history.ts';
+import { isAsFast } from './lag-history.ts';
 
 const CHOICES = {
   slower: 'They slow down too',
@@ -65,10 +65,6 @@ export const prediction: Prediction = {
     if (control.length === 0) return null;
     const commits = commitsWithin(notes, slowUs, endUs);
     if (commits.length === 0) return CHOICES.stopped;
-    const latencyUs = (samples: typeof commits) =>
-      medianUs(samples.map(({ waitedUs }) => waitedUs));
-    return latencyUs(commits) < UNCHANGED_LATENCY_RATIO * latencyUs(control)
-      ? CHOICES.unchanged
-      : CHOICES.slower;
+    return isAsFast(commits, control) ? CHOICES.unchanged : CHOICES.slower;
   },
 };

@@ -4,6 +4,7 @@ import { hasCommitted } from '../../../analysis/requests/write/write-outcome.ts'
 import { PUBLISHED_REPLICA_LAG_TEXT } from '../../../scenario/published.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { isConsoleSession } from '../../../sim/database/statements/connections.ts';
+import type { ActionLine } from '../../../text/caption.ts';
 import { formatMillis } from '../../../text/time.ts';
 import { quoteWord } from '../../../text/word.ts';
 import { writeWordAct } from '../../captions/stepper/word-acts.ts';
@@ -26,7 +27,6 @@ import {
 } from '../word-requests.ts';
 import { isOrderAct, ORDER_ID, wordAt } from '../word-run.ts';
 import { type ReplicaLagHistory, replicaLagUs } from './lag-history.ts';
-import { readLine, writeLine } from './lines.ts';
 
 const UNTIL_WRITTEN = untilResult(1_000);
 /** A cache hit on a replica at full speed takes half a millisecond. */
@@ -43,6 +43,20 @@ export const UNTIL_READ: PauseCondition = {
 const readsQuickly = (moment: QuestionMoment, id: string): boolean =>
   !moment.inspect(({ network }) => network.slow.includes(id)) &&
   !pastInterventions(moment).some(({ act }) => isCrashAct(act));
+
+const writeLine = (id: string, word: string): ActionLine => ({
+  id: 'reader.writing',
+  headline: `You write ${quoteWord(word)} while ${id} lags.`,
+  claim: { replica: id, canWrite: true },
+  subject: { parts: ['client', 'page:W', `machine:${id}`, 'messages:stream'] },
+});
+
+export const readLine = (id: string): ActionLine => ({
+  id: 'reader.reading',
+  headline: `What does ${id} return now?`,
+  claim: { notDown: [id] },
+  subject: { parts: ['client', `machine:${id}`] },
+});
 
 const readAction = (moment: QuestionMoment, id: string): QuestionAction => ({
   label: `Read it on ${id}`,

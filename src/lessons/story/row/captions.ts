@@ -1,5 +1,5 @@
 import type { Act } from '../../../sim/aurora/intervention.ts';
-import { findInstanceView, isNodeReachable } from '../../../status/components/nodes.ts';
+import { findInstanceView, isHostReachable } from '../../../status/components/nodes.ts';
 import type { ActionLine } from '../../../text/caption.ts';
 import { capitalize, formatCount, plural, spellNumber } from '../../../text/format.ts';
 import { partsOf } from '../../../text/subject.ts';
@@ -105,9 +105,7 @@ function writtenText(moment: QuestionMoment, first: WrittenRow | undefined): Cap
     };
   const text = recipientsText(moment, row, quoteWord(row.word));
   if (moment.write?.groups.length !== 1) return text;
-  const down = hostsOf(row.group).filter((id) =>
-    moment.view.hosts.some((host) => host.id === id && !isNodeReachable(host)),
-  );
+  const down = hostsOf(row.group).filter((id) => !isHostReachable(moment.view, id));
   return {
     ...text,
     detail:

@@ -15,6 +15,7 @@ import {
   growingLine,
   grownCaption,
 } from '../../kit/growth-captions.ts';
+import { playFor } from '../../kit/pause-conditions.ts';
 import type {
   CaptionText,
   PauseCondition,
@@ -25,10 +26,8 @@ import type {
 import { START_WORKLOAD } from './run.ts';
 
 /** Each group has a second on screen. */
-const playFor = (timeoutUs: Micros): PauseCondition => ({
-  matches: () => false,
-  timeoutUs,
-  rateUs: GROW_SPACING_US,
+const playGrowth = (timeoutUs: Micros): PauseCondition => ({
+  ...playFor(timeoutUs, GROW_SPACING_US),
   playsIdleTime: true,
 });
 
@@ -49,7 +48,7 @@ export function growAction({ run, view, inspect }: QuestionMoment): QuestionActi
     label: GROW_LABEL,
     line: growingLine(view.groups.length, act.count, view),
     acts: inspect(workloadOf).on ? [act] : [START_WORKLOAD, act],
-    until: playFor(act.count * GROW_SPACING_US),
+    until: playGrowth(act.count * GROW_SPACING_US),
   };
 }
 
@@ -66,7 +65,7 @@ export function growingCaption(
   return {
     ...((span.hasLaterAct && describeKill(moment)) || { ...line, detail: GROWING_DETAIL }),
     step: 'Growth',
-    action: { label: 'Next step', line, until: playFor(leftUs) },
+    action: { label: 'Next step', line, until: playGrowth(leftUs) },
   };
 }
 

@@ -22,30 +22,7 @@ const OTHER_NODES_GET = {
   nothing: 'Nothing',
 };
 
-const otherNodes: Omit<Prediction, 'prompt'> = {
-  choices: Object.values(OTHER_NODES_GET),
-  explanations: [
-    'The writer has a map of which nodes hold each page, so it need not broadcast.',
-    'Each record names the previous one of its own group, so other groups leave no gap.',
-    'That is why more nodes can take more writes.',
-  ],
-  observe(notes, moment) {
-    const row = firstCommittedRow(notes, moment);
-    if (!row) return null;
-    const { commit, record, group } = row;
-    const others = moment.view.groups
-      .flatMap(({ segments }) => segments)
-      .filter(({ host }) => !hostsOf(group).includes(host));
-    const batches = notesOfType(notes, 'received', 0, commit.timeUs).filter(
-      ({ segment, last }) => last >= record.lsn && others.some(({ id }) => id === segment),
-    );
-    if (batches.length === 0) return OTHER_NODES_GET.nothing;
-    return batches.some(({ count }) => count > 0) ? OTHER_NODES_GET.record : OTHER_NODES_GET.lsn;
-  },
-};
-
 export const prediction: Prediction = {
-  ...otherNodes,
   leadIn: [
     {
       id: 'row.groups',
@@ -74,6 +51,25 @@ export const prediction: Prediction = {
       parts: ['nodes'],
       phrase: 'six nodes',
     },
+  },
+  choices: Object.values(OTHER_NODES_GET),
+  explanations: [
+    'The writer has a map of which nodes hold each page, so it need not broadcast.',
+    'Each record names the previous one of its own group, so other groups leave no gap.',
+    'That is why more nodes can take more writes.',
+  ],
+  observe(notes, moment) {
+    const row = firstCommittedRow(notes, moment);
+    if (!row) return null;
+    const { commit, record, group } = row;
+    const others = moment.view.groups
+      .flatMap(({ segments }) => segments)
+      .filter(({ host }) => !hostsOf(group).includes(host));
+    const batches = notesOfType(notes, 'received', 0, commit.timeUs).filter(
+      ({ segment, last }) => last >= record.lsn && others.some(({ id }) => id === segment),
+    );
+    if (batches.length === 0) return OTHER_NODES_GET.nothing;
+    return batches.some(({ count }) => count > 0) ? OTHER_NODES_GET.record : OTHER_NODES_GET.lsn;
   },
 };
 

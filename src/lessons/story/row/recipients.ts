@@ -3,6 +3,7 @@ import type { ClusterView, GroupView } from '../../../sim/aurora/view/view.ts';
 import { millis } from '../../../sim/engine/time.ts';
 import { findInstanceView, isDownOrDestroyed } from '../../../status/components/nodes.ts';
 import { capitalize, formatList, plural, spellCount, spellNumber } from '../../../text/format.ts';
+import { joinSentences } from '../../captions/cluster/caption-parts.ts';
 import { pastInterventions } from '../../kit/observations.ts';
 import { untilReplies } from '../../kit/pause-conditions.ts';
 import type { CaptionText, PauseCondition, QuestionMoment } from '../../kit/question.ts';
@@ -73,17 +74,17 @@ export function recipientsText(
     (write?.groups.length ?? 0) > 1
       ? `The row is on ${pageName(row)}, in ${groupName(row.group)}, but the write also changed pages in other groups.`
       : `They hold protection ${groupName(row.group)}, which has the row’s ${pageName(row)}.`;
-  const sentences = [
+  const detail = joinSentences(
     cause,
     idleCount > 0 && `The writer sends the other ${spellNumber(idleCount)} nothing.`,
     down.length > 0 && `${capitalize(nodeList(down))} ${plural(down.length, 'is', 'are')} down.`,
-  ];
+  );
   return {
     id: 'row.recipients',
     step: 'Your row',
     claim: { recipients: view.hosts.length - idleCount, storageNodes: view.hosts.length },
     headline: `${subject} goes to ${count} of the ${view.hosts.length} storage nodes.`,
-    detail: sentences.filter(Boolean).join(' '),
+    detail,
   };
 }
 

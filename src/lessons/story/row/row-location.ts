@@ -1,14 +1,11 @@
 /** Finds rows by searching the B+trees as the writer sees them. */
 
 import { groupOfPage, latestPages } from '../../../analysis/requests/row/latest-page.ts';
-import type { GroupView, SegmentView } from '../../../sim/aurora/view/view.ts';
+import type { GroupView } from '../../../sim/aurora/view/view.ts';
 import { CATALOG_PAGE } from '../../../sim/database/pages/layout.ts';
 import { catalogBodyOf } from '../../../sim/database/pages/page.ts';
-import type { GetPage } from '../../../sim/database/reads/read-view.ts';
 import { descendToLeaf, findRowInLeaf, type LeafPage } from '../../../sim/database/reads/tree.ts';
 import type { Statement } from '../../../sim/database/statements/statement.ts';
-import type { Micros } from '../../../sim/engine/time.ts';
-import { findHostView, isDownOrDestroyed } from '../../../status/components/nodes.ts';
 import { pastInterventions } from '../../kit/observations.ts';
 import type { QuestionMoment } from '../../kit/question.ts';
 
@@ -25,17 +22,9 @@ interface RowKey {
 
 interface RowWrite extends RowKey {
   readonly word: string;
-  readonly timeUs: Micros;
 }
 
-export interface WrittenRow extends RowWrite, KeyLocation {
-  /** The segments on running nodes that have every redo record of the page. */
-  readonly holders: readonly SegmentView[];
-}
-
-/** Calls `read` with a function that returns the latest version of a page. */
-const readPages = <T>(moment: QuestionMoment, read: (getPage: GetPage) => T): T =>
-  moment.inspect((world) => read(latestPages(moment.view, world)));
+export type WrittenRow = RowWrite & KeyLocation;
 
 /** Searches the first table of a database, whether or not it has a row with this key. */
 export const locateKey = (
@@ -43,7 +32,8 @@ export const locateKey = (
   database: string,
   key: number,
 ): KeyLocation | null =>
-  readPages(moment, (getPage) => {
+  moment.inspect((world) => {
+    const getPage = latestPages(moment.view, world);
     const catalog = getPage(CATALOG_PAGE);
     const entry = catalog && catalogBodyOf(catalog).databases.find(({ name }) => name === database);
     const root = entry?.tables[0]?.root;
@@ -62,25 +52,21 @@ function keyAndValue(statement: Extract<Statement, { kind: 'insert' | 'update' }
 
 /** Returns the user's inserts and updates so far, oldest first. */
 const pastRowWrites = (moment: QuestionMoment): readonly RowWrite[] =>
-  pastInterventions(moment).flatMap(({ at: { timeUs }, act }) => {
+  pastInterventions(moment).flatMap(({ act }) => {
     const statement = act.op === 'sql' ? act.statements[0] : undefined;
     if (statement?.kind !== 'insert' && statement?.kind !== 'update') return [];
     const [key, word] = keyAndValue(statement);
     const database =
       statement.table.database ?? moment.run.scenario.config.volume.databases[0]?.name;
     if (typeof key !== 'number' || database === undefined) return [];
-    return { database, key, word: typeof word === 'string' ? word : '', timeUs };
+    return { database, key, word: typeof word === 'string' ? word : '' };
   });
 
 /** Returns null unless the row's page has the written word. */
 function locateWrite(moment: QuestionMoment, write: RowWrite): WrittenRow | null {
   const found = locateKey(moment, write.database, write.key);
   if (!found || findRowInLeaf(found.leaf, write.key)?.values[1] !== write.word) return null;
-  const holders = found.group.segments.filter(({ scl, host }) => {
-    const node = findHostView(moment.view, host);
-    return scl >= found.leaf.lsn && node !== undefined && !isDownOrDestroyed(node);
-  });
-  return { ...write, ...found, holders };
+  return { ...write, ...found };
 }
 
 export function locateLastWrittenRow(moment: QuestionMoment): WrittenRow | null {

@@ -103,27 +103,18 @@ export function playToRead({ view }: QuestionMoment, state: CrashState): readonl
   const crashed = runWithFaults(baseline, faults, crashUs);
   const run = { ...crashed, interventions: [...crashed.interventions, trial.read] };
   const readUs = trial.read.at.timeUs;
-  const read = untilResult(millis(2));
-  const recovery = {
-    ...untilNote('volume-opened', readUs),
-    rateUs: millis(20),
-    next: read,
-  };
-  const failover: PauseCondition = {
-    matches: ({ timeUs }) => timeUs >= readUs - RECOVERY_US,
+  const playTo = (toUs: Micros, rateUs: Micros, next: PauseCondition): PauseCondition => ({
+    matches: ({ timeUs }) => timeUs >= toUs,
     timeoutUs: readUs,
-    rateUs: Math.round(readUs / OUTAGE_SECONDS),
-    next: recovery,
-  };
+    rateUs,
+    next,
+  });
+  const read = untilResult(millis(2));
+  const recovery = { ...untilNote('volume-opened', readUs), rateUs: millis(20), next: read };
+  const failover = playTo(readUs - RECOVERY_US, Math.round(readUs / OUTAGE_SECONDS), recovery);
   // The messages in flight land slowly, because they decide the ending.
   const landedUs = Math.max(...view.flights.map(({ dueUs }) => dueUs));
-  const landing: PauseCondition = {
-    matches: ({ timeUs }) => timeUs >= landedUs,
-    timeoutUs: readUs,
-    rateUs: RATE_US,
-    next: failover,
-  };
-  const until = landedUs > crashUs ? landing : failover;
+  const until = landedUs > crashUs ? playTo(landedUs, RATE_US, failover) : failover;
   const opensRun = { run, at: endOfInstant(crashUs), rateUs: RATE_US, until };
   const line = {
     id: 'sooner.to-read',

@@ -7,6 +7,7 @@ import type { Act, Intervention } from '../../../sim/aurora/intervention.ts';
 import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
 import { type Micros, millis } from '../../../sim/engine/time.ts';
 import { writeWordAct } from '../../captions/stepper/word-acts.ts';
+import { hasNote } from '../../kit/pause-conditions.ts';
 import { actAt, createWordRun, isOrderAct, ORDER_ID, WHOLE_CACHE_PAGES } from '../word-run.ts';
 
 export const UPDATE_US = millis(1);
@@ -43,16 +44,14 @@ export interface Baseline {
   readonly endUs: Micros;
 }
 
-const changesRow = ({ notes }: AuroraEvent): boolean =>
-  notes.some(
-    (note) =>
-      note.type === 'mtr-closed' && note.records.some(({ delta }) => delta.kind === 'put-row'),
+const changesRow = (event: AuroraEvent): boolean =>
+  hasNote(event, 'mtr-closed', ({ records }) =>
+    records.some(({ delta }) => delta.kind === 'put-row'),
   );
 
 function simulateBaseline(run: Run): Baseline | null {
   const events = [...createWorld(run).runUntil(UPDATE_US + MAX_WRITE_US)];
-  const timeOf = (type: AuroraNote['type']) =>
-    events.find(({ notes }) => notes.some((note) => note.type === type))?.timeUs;
+  const timeOf = (type: AuroraNote['type']) => events.find((event) => hasNote(event, type))?.timeUs;
   const [changedUs, sentUs] = [events.find(changesRow)?.timeUs, timeOf('batch-sent')];
   const [arrivedUs, committedUs] = [timeOf('received'), timeOf('commit-returned')];
   const answeredUs = events.find(({ envelope }) => envelope.type === 'REPLY')?.timeUs;

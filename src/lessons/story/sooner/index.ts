@@ -6,7 +6,7 @@
  * `crash-state.ts` relates the results to the run on screen. This file chooses the caption.
  */
 import { endOfInstant, millis } from '../../../sim/engine/time.ts';
-import { currentWriter, isNodeReachable } from '../../../status/components/nodes.ts';
+import { currentWriter, reachableWriter } from '../../../status/components/nodes.ts';
 import { pastInterventions } from '../../kit/observations.ts';
 import { untilStatusChanges } from '../../kit/outcome.ts';
 import { untilNote } from '../../kit/pause-conditions.ts';
@@ -47,7 +47,7 @@ function withEnding(text: QuestionCaption, word: string, ending: Ending): Questi
 /** Describes a run that the reader has paused or changed after the crash, and offers a way to its read. */
 function detourCaption(moment: QuestionMoment): QuestionCaption {
   const { view } = moment;
-  const writer = currentWriter(view);
+  const writer = reachableWriter(view);
   const { action: remedy, ...text } = clusterStatusCaption(moment) ?? {
     id: 'sooner.open',
     claim: { hasWriter: true },
@@ -55,10 +55,9 @@ function detourCaption(moment: QuestionMoment): QuestionCaption {
     detail: 'Read the row to see what became of the write.',
     subject: victimSubject(moment),
   };
-  const onward =
-    writer && isNodeReachable(writer)
-      ? { label: 'Read the row', acts: [readWordAct(writer.id)], until: untilResult(millis(1)) }
-      : { label: 'Play on', until: untilStatusChanges(view) };
+  const onward = writer
+    ? { label: 'Read the row', acts: [readWordAct(writer.id)], until: untilResult(millis(1)) }
+    : { label: 'Play on', until: untilStatusChanges(view) };
   return { subject: victimSubject(moment), ...text, otherActions: [remedy ?? onward] };
 }
 
@@ -92,7 +91,6 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
   return { ...text, detail, action };
 }
 
-/** The question "What if it crashes sooner?" */
 export const question: Question = {
   steps: ['Write', 'Early', 'Midway', 'Late'],
   isGuided: true,

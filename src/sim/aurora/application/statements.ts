@@ -66,14 +66,16 @@ export const selectVariable = (name: string): Statement => ({
 
 export const ENABLE_FORWARDING: Statement = { kind: 'set-consistency', level: 'session' };
 
-export const LIST_INSTANCES: Statement = {
+export const selectReplicas = (columns: readonly string[]): Statement => ({
   kind: 'system',
   does: 'select-replicas',
   select: {
     kind: 'select',
     table: { database: 'information_schema', table: 'replica_host_status' },
-    columns: ['SERVER_ID', 'SESSION_ID'],
+    columns,
     where: [],
     limit: null,
   },
-};
+});
+
+export const LIST_INSTANCES = selectReplicas(['SERVER_ID', 'SESSION_ID']);

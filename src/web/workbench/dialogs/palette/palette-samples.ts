@@ -13,7 +13,7 @@ const SAMPLE_WEIGHT = 0.9;
 /** The code samples of the fixes that work, which users find by their driver or a setting. */
 export const SAMPLE_DESTINATIONS: readonly PaletteEntry[] = INCIDENT_NAMES.flatMap((name) =>
   INCIDENTS[name].fixes
-    .filter(({ explanation }) => explanation.resolves)
+    .filter(({ resolves }) => resolves)
     .flatMap((fix) =>
       (CODE_SAMPLES[`${name}/${fix.id}`] ?? []).map(({ tool, code, note = '' }) => ({
         id: `sample ${name}/${fix.id} ${tool}`,

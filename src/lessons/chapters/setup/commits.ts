@@ -1,0 +1,6 @@
+/** What most chapters wait for and quote: a commit's return to its client. */
+
+export const COMMIT_RETURNED = { type: 'commit-returned' } as const;
+
+/** The placeholder for how long the latest commit waited. */
+export const COMMIT_WAIT = { of: COMMIT_RETURNED, field: 'waitedUs', as: 'duration' } as const;

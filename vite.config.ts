@@ -13,10 +13,8 @@ import { precacheManifestPlugin } from './scripts/build/precache-manifest.ts';
 import { standalonePagePlugin } from './scripts/build/standalone-page.ts';
 import { staticPagesPlugin } from './scripts/build/static-pages.ts';
 import { translatableReactPlugin } from './scripts/build/translatable-react.ts';
-import { bindImportsPlugin } from './scripts/test/bind-imports.ts';
 import { TEST_PROJECTS } from './scripts/test/projects.ts';
 import { ProjectOrderSequencer } from './scripts/test/sequencer.ts';
-import { shareTrialsPlugin } from './scripts/test/share-trials.ts';
 
 /**
  * Adapts index.html to the dev server. Removes the Content Security Policy, which would block the
@@ -29,7 +27,7 @@ const devHtmlPlugin: Plugin = {
   transformIndexHtml: (html) =>
     html
       .replace(/<meta\s+http-equiv="Content-Security-Policy"[^>]*>/, '')
-      .replace(/<article\s+class="unserved".*?<\/article>/s, ''),
+      .replace(/<article\s+class="file-notice".*?<\/article>/s, ''),
 };
 
 /**
@@ -80,8 +78,6 @@ export default defineConfig(({ isSsrBuild }) => ({
     standalonePagePlugin,
     elementIifePlugin,
     precacheManifestPlugin,
-    bindImportsPlugin,
-    shareTrialsPlugin,
   ],
   css: { postcss: { plugins: [omitSymbolFontsPlugin] } },
   // The Content Security Policy forbids data: URLs for fonts, so assets must not be inlined.

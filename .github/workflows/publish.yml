@@ -76,7 +76,7 @@ jobs:
           node-version-file: .nvmrc
           cache: npm
       - run: npm ci
-      - run: npm run test:slow:${{ matrix.set }}
+      - run: npm run test:slow -- ${{ matrix.set }}
 
   slow-browser:
     needs: build
@@ -104,7 +104,7 @@ jobs:
         with:
           name: tested-build
           path: dist
-      - run: npm run setup:browsers
+      - run: npm run test:slow -- browsers
       - run: npx playwright test --project=Chromium slow.spec --shard=${{ matrix.shard }}/${{ strategy.job-total }}
 
   # The tests drive Debian's builds of Firefox and WebKit, and would be skipped on Ubuntu.
@@ -132,7 +132,7 @@ jobs:
         with:
           name: tested-build
           path: dist
-      - run: npm run setup:browsers
+      - run: npm run test:slow -- browsers
       # Naming the projects makes the job fail if either browser is missing.
       - run: npx playwright test --project=Firefox --project=WebKit
 

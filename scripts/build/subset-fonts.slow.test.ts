@@ -9,6 +9,6 @@ it.each(SUBSET_FONT_NAMES)(
       readFile(subsetFontPath(name)),
       buildFontSubset(name),
     ]);
-    expect(checkedIn.equals(generated), 'run `npm run fix` to regenerate the subset').toBe(true);
+    expect(checkedIn.equals(generated), 'run `npm run regenerate` to regenerate the subset').toBe(true);
   },
 );

@@ -1,6 +1,6 @@
 /**
  * Writes font subsets that contain only the characters the UI uses, as listed by the Unicode ranges
- * in `src/web/workbench/fonts/fonts.css`. `npm run fix` runs this script.
+ * in `src/web/workbench/fonts/fonts.css`. `npm run regenerate` runs this script.
  */
 import { readFile, writeFile } from 'node:fs/promises';
 import subsetFont from 'subset-font';

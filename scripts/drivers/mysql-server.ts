@@ -58,14 +58,14 @@ async function findFreePort(): Promise<number> {
 }
 
 /** Returns the version of the `mysqld` on `PATH`, or exits with advice on installing one. */
-export function requireMysqlVersion(npmScript: string): string {
+export function requireMysqlVersion(): string {
   const banner =
     spawnSync('mysqld', ['--no-defaults', '--version'], { encoding: 'utf8' }).stdout ?? '';
   const version = /Ver ([\d.]+)/.exec(banner)?.[1];
   if (version && Number.parseInt(version, 10) >= 8 && !banner.includes('MariaDB')) return version;
   console.error(`These tests need mysqld from MySQL 8 or later (not MariaDB) on PATH. For example:
   micromamba create -p ~/mysql -c conda-forge mysql-server
-  PATH=~/mysql/bin:$PATH npm run ${npmScript}`);
+  export PATH=~/mysql/bin:$PATH`);
   process.exit(1);
 }
 

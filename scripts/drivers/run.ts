@@ -1,5 +1,5 @@
 /**
- * `npm run test:drivers`: runs the incidents' code samples with real drivers and a real MySQL.
+ * `node scripts/drivers/run.ts`: runs the incidents' code samples with real drivers and a real MySQL.
  *
  * All samples need `mysqld` 8 or later on `PATH`. Node's drivers install automatically. The others:
  * - Python: SQLAlchemy, PyMySQL, Django and mysqlclient.
@@ -16,7 +16,7 @@ import { requireMysqlVersion, startMysql } from './mysql-server.ts';
 import { startProxy } from './proxy.ts';
 import { Workspace } from './workspace.ts';
 
-const mysqlVersion = requireMysqlVersion('test:drivers');
+const mysqlVersion = requireMysqlVersion();
 
 const filter = (process.argv[2] ?? '').toLowerCase();
 const title = ({ sample, scenario }: DriverCase): string => `${sample.tool}: ${scenario.name}`;

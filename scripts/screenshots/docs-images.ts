@@ -1,5 +1,5 @@
 /**
- * Regenerates the images in `docs/images` from the built page: `npm run shots:docs -- [NAME...]`.
+ * Regenerates the images in `docs/images` from the built page: `npm run shots -- [NAME...]`.
  * Without names, it regenerates all of them. The README's animation is named `loop`.
  */
 

@@ -3,7 +3,7 @@
  * the last bit between platforms, so the tables are checked in and the simulation only interpolates
  * them.
  *
- * `node scripts/tables/latency-tables.ts && npm run fix`
+ * `node scripts/tables/latency-tables.ts && npm run regenerate`
  */
 import { writeFileSync } from 'node:fs';
 import {

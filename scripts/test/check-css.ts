@@ -1,4 +1,4 @@
-/** `npm run test:css [FOLDER]`: checks every style of a build against the supported browsers. */
+/** `node scripts/test/check-css.ts [FOLDER]`: checks every style of a build against the supported browsers. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { extractStyles, findUnsupportedCss } from './css-support.ts';

@@ -1,4 +1,4 @@
-/** Runs MySQL's fuzzer: `npm run fuzz:mysql -- --seed 1 --count 1000 --engine 12`. */
+/** Runs MySQL's fuzzer: `node scripts/test/fuzz.ts mysql --seed 1 --count 1000 --engine 12`. */
 import { parseArgs } from 'node:util';
 import { toMysqlConfig } from '../../src/scenario/compare/counterpart.ts';
 import { HOME_PRESET } from '../../src/scenario/home-run.ts';

@@ -1,5 +1,5 @@
 /**
- * Runs random sequences of user actions without a browser: `npm run fuzz:ui -- --seed 1 --count 1000`.
+ * Runs random sequences of user actions without a browser: `node scripts/test/fuzz.ts ui --seed 1 --count 1000`.
  * With `--modes`, they cross the modes.
  */
 import { setImmediate } from 'node:timers/promises';
@@ -39,7 +39,7 @@ for (let done = 1; done <= count; done++) {
     );
   }
 }
-const command = `npm run fuzz:ui --${values.modes ? ' --modes' : ''}`;
+const command = `node scripts/test/fuzz.ts ui${values.modes ? ' --modes' : ''}`;
 const report = await survey.report((seed) => `${command} --seed ${seed} --count 1`);
 console.log(report || 'No faults.');
 process.exitCode = report ? 1 : 0;

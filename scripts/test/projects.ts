@@ -7,7 +7,15 @@ const slowTests =
     ? []
     : ['{src,scripts}/**/*.slow.test.{ts,tsx}'];
 
-const inNode = { execArgv: NODE_V8_FLAGS };
+/** These replace or reload a module, which only Vitest's own module runner can do. */
+const MOCKING_TESTS = ['src/sw.test.ts', 'src/sql/text/markdown/load-markdown.test.ts'];
+
+const untuned = {
+  experimental: { viteModuleRunner: false, nodeLoader: false },
+  execArgv: ['--import', './scripts/test/node-hooks.ts'],
+};
+
+const inNode = { ...untuned, execArgv: [...untuned.execArgv, ...NODE_V8_FLAGS] };
 
 const inJsdom = {
   ...inNode,
@@ -22,17 +30,19 @@ const inJsdom = {
  * name has `.slow.test`. A `.test.tsx` file renders components. Without --project, all projects run.
  */
 export const TEST_PROJECTS = [
-  { name: 'hashes', include: HASH_TESTS, exclude: slowTests },
+  { name: 'hashes', include: HASH_TESTS, exclude: slowTests, ...untuned },
   { name: 'components', include: ['src/**/*.test.tsx'], exclude: slowTests, ...inJsdom },
   {
     name: 'fast',
     include: ['{src,scripts}/**/*.test.ts'],
-    exclude: [...slowTests, ...HASH_TESTS],
+    exclude: [...slowTests, ...HASH_TESTS, ...MOCKING_TESTS],
     ...inNode,
   },
+  { name: 'mocks', include: MOCKING_TESTS },
   {
     name: 'slow-hashes',
     include: HASH_TESTS.filter((path) => slowTests.length > 0 && path.includes('.slow.')),
+    ...untuned,
   },
   { name: 'slow', include: slowTests, exclude: ['**/*.tsx', ...HASH_TESTS], ...inNode },
   { name: 'slow-components', include: slowTests, exclude: ['**/*.ts'], ...inJsdom },

@@ -1,5 +1,5 @@
 /**
- * `npm run test:constraints`: runs the cases of UNIQUE, CHECK and FOREIGN KEY on a real MySQL, and
+ * `node scripts/drivers/constraints/run.ts`: runs the cases of UNIQUE, CHECK and FOREIGN KEY on a real MySQL, and
  * fails if a result differs from the table that the simulator is tested against. With `-- --write`,
  * it records the server's results in that table instead. It needs `mysqld` 8 or later on `PATH`.
  */
@@ -27,7 +27,7 @@ import {
 } from '../mysql-server.ts';
 import { Workspace } from '../workspace.ts';
 
-const version = requireMysqlVersion('test:constraints');
+const version = requireMysqlVersion();
 const workspace = new Workspace();
 await workspace.installClients();
 const server = await startMysql(workspace, 'server', [

@@ -24,7 +24,7 @@ const format = (value = Number.NaN): string =>
 const formatSpread = (values: readonly number[]): string =>
   `${format(median(values))} (${extent(values).map(format).join('–')})`;
 
-const version = requireMysqlVersion('test:recovery');
+const version = requireMysqlVersion();
 const loadBefore = loadavg()[0]?.toFixed(1);
 console.error(`Starting MySQL ${version} …`);
 const workspace = new Workspace();

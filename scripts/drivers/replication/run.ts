@@ -91,7 +91,7 @@ function printTable(setups: readonly Setup[]): void {
   );
 }
 
-const version = requireMysqlVersion('test:replication');
+const version = requireMysqlVersion();
 const loadBefore = loadavg()[0]?.toFixed(1);
 console.error(`Starting two sources and two replicas of MySQL ${version} …`);
 const workspace = new Workspace();

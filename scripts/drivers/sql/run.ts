@@ -28,7 +28,7 @@ const { values: options } = parseArgs({
   },
 });
 const [first = 1, last = first] = options.seeds.split('..').map(Number);
-const version = requireMysqlVersion('test:sql');
+const version = requireMysqlVersion();
 const workspace = new Workspace();
 await workspace.installClients();
 const server = await startMysql(workspace, 'server', [

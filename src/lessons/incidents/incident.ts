@@ -35,7 +35,7 @@ export interface CodeSample {
   readonly note?: string;
   /** The URL of the documentation or source file that the sample was checked against. */
   readonly source: string;
-  /** The driver and version with which `npm run test:drivers` ran this exact code, if it does. */
+  /** The driver and version with which `node scripts/drivers/run.ts` ran this exact code, if it does. */
   readonly runWith?: string;
 }
 

@@ -44,7 +44,7 @@ export function generateTokensCss(): string {
     ),
   ];
   return [
-    '/* Generated from src/graphics/scene/theme/tokens.ts and palettes.ts: change it there, then run `npm run fix`. */\n',
+    '/* Generated from src/graphics/scene/theme/tokens.ts and palettes.ts: change it there, then run `npm run regenerate`. */\n',
     '@layer tokens {\n',
     [
       cssRule(':root', declarations),

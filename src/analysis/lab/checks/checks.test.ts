@@ -1,15 +1,13 @@
+import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { estimateWriteAvailability } from './availability-model.ts';
 import { delayCdf, expectedMaxDelayUs, HOP_DELAYS } from './latency-model.ts';
 
 it('the cross-check calculations import only each other', () => {
-  const sources = import.meta.glob<string>(['./*.ts', '!./*.test.ts'], {
-    query: '?raw',
-    import: 'default',
-    eager: true,
-  });
-  expect(Object.keys(sources)).toContain('./availability-model.ts');
-  for (const text of Object.values(sources)) expect(text).not.toMatch(/from '(?!\.\/)/);
+  const files = readdirSync(import.meta.dirname).filter((name) => !name.includes('.test.'));
+  expect(files).toContain('availability-model.ts');
+  for (const name of files)
+    expect(readFileSync(`${import.meta.dirname}/${name}`, 'utf8')).not.toMatch(/from '(?!\.\/)/);
 });
 
 it('a hop delay has the expected median, p99 and mean', () => {

@@ -1,6 +1,6 @@
 /**
  * Every test that opens this question would simulate the same dozens of failovers again. Under Vitest,
- * `scripts/test/share-trials.ts` gives the question this module instead of `endings.ts`, so a worker
+ * `scripts/test/node-hooks.ts` gives the question this module instead of `endings.ts`, so a worker
  * simulates each distinct run once. The tests of `endings.ts` still call it directly.
  */
 import { runWithFaults } from './crash-run.ts';

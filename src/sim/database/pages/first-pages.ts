@@ -1,4 +1,4 @@
-/** A compact form of a volume's initial pages, without the rows. `npm run fix` generates its files. */
+/** A compact form of a volume's initial pages, without the rows. `npm run regenerate` generates its files. */
 import type { Lsn, PageNo, Row } from '../ids.ts';
 import { CATALOG_PAGE, spaceMapPageOf, undoPageOf, type VolumeLayout } from './layout.ts';
 import { EMPTY_UNDO_BODY, type Page, type PageBody } from './page.ts';

@@ -1,6 +1,6 @@
 /**
  * The cases of UNIQUE, CHECK and FOREIGN KEY, with MySQL's results. Each starts in the empty
- * database `shop`. `npm run test:constraints` runs them on a real server.
+ * database `shop`. `node scripts/drivers/constraints/run.ts` runs them on a real server.
  */
 import { readFileSync } from 'node:fs';
 import { parseRecordings } from '../locking/transcript.testkit.ts';

@@ -9,7 +9,7 @@ const SEQUENCE_COUNT = 12;
 
 const open = () => openAppDriver(() => vi.dynamicImportSettled(), '', true);
 const replayCommand = (seed: number): string =>
-  `npm run fuzz:ui -- --modes --seed ${seed} --count 1`;
+  `node scripts/test/fuzz.ts ui --modes --seed ${seed} --count 1`;
 
 it('keeps Next, the word and the experiments across modes', { timeout: 300_000 }, async () => {
   const survey = new Survey(open, modeSequence);

@@ -19,7 +19,7 @@ import { Survey } from './survey.testkit.ts';
 const SEQUENCE_COUNT = 60;
 
 const open = () => openAppDriver(() => vi.dynamicImportSettled());
-const replayCommand = (seed: number): string => `npm run fuzz:ui -- --seed ${seed} --count 1`;
+const replayCommand = (seed: number): string => `node scripts/test/fuzz.ts ui --seed ${seed} --count 1`;
 
 it('keeps every screen consistent under random user actions', { timeout: 300_000 }, async () => {
   const survey = new Survey(open);

@@ -1,7 +1,7 @@
 /**
  * The talk's script. It finds each moment in the current engine's runs, and takes the names and the
  * figures in its captions from there. A caption shows while playback is still on the way to its moment,
- * so it must be true there too. `npm run talk` stores the result.
+ * so it must be true there too. `npm run regenerate` stores the result.
  */
 import { expect } from 'vitest';
 import { HOME_FRAGMENT } from '../../../app/url/fragment.ts';

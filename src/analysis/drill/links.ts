@@ -18,10 +18,7 @@ export const CLUSTER_DESCRIPTION = {
 const toMask = <Item>(all: readonly Item[], chosen: readonly Item[]): number =>
   all.reduce((mask, item, bit) => (chosen.includes(item) ? mask | (1 << bit) : mask), 0);
 
-const fromMask = <Item>(all: readonly Item[], mask = 0): readonly Item[] =>
-  all.filter((_, bit) => mask & (1 << bit));
-
-/** Returns the numbers that `clusterFromLink` reads, without trailing zeros. Only append to them. */
+/** Returns the numbers that `restoreAssumedFacts` reads, without trailing zeros. Only append to them. */
 export function packAssumedFacts({
   topology,
   assumed,
@@ -33,8 +30,6 @@ export function packAssumedFacts({
     assumed.roles,
     assumed.zones,
     ...ids.map((id) => assumed.sizes.includes(id)),
-    // Older links lack the numbers from here on, which are then read as 0. In those links, `spread`
-    // equals `zones`, so this number records whether the two differ.
     assumed.spread !== assumed.zones,
     assumed.reader,
     toMask(INPUT_GAPS, assumed.gaps),
@@ -61,20 +56,11 @@ export function encodeReportLink(run: Run, assumedFlags: readonly number[]): str
 }
 
 /** Returns the cluster that a link describes. It has no names. */
-export function clusterFromLink(topology: Topology, flags: readonly number[]): ImportedCluster {
-  const [membership = false, roles = false, zones = false, ...sizeFlags] = flags.map(
-    (flag) => flag === 1,
-  );
-  const ids = topology.map((_, index) => instanceIdAt(index));
-  const sizes = ids.filter((_, index) => sizeFlags[index]);
-  const [spreadDiffers, reader, gaps, serverlessIds, minAcus = 0, maxAcus = 0] = flags.slice(
-    3 + ids.length,
-  );
-  const serverless = {
-    ids: fromMask(ids, serverlessIds),
-    minAcus: Math.max(minAcus, 0),
-    maxAcus: maxAcus > 0 ? maxAcus : null,
-  };
+export function clusterFromLink(
+  topology: Topology,
+  { assumed, serverless }: Pick<ImportedCluster, 'assumed' | 'serverless'>,
+): ImportedCluster {
+  const { membership, roles, zones, sizes } = assumed;
   const unsized = sizes.filter((id) => !serverless.ids.includes(id));
   const assumptions = [
     membership && 'The original input did not settle which instances the cluster has.',
@@ -90,15 +76,7 @@ export function clusterFromLink(topology: Topology, flags: readonly number[]): I
     writerSettings: {},
     engine: null,
     serverless,
-    assumed: {
-      membership,
-      roles,
-      zones,
-      sizes,
-      reader: reader === 1,
-      spread: zones !== (spreadDiffers === 1),
-      gaps: fromMask(INPUT_GAPS, gaps),
-    },
+    assumed,
     assumptions: assumptions.filter((text) => text !== false),
     missingCommands: [],
   };

@@ -1,5 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { restoreAssumedFacts } from '../../lessons/released/drill-facts.ts';
 import { type ImportedCluster, qualifiedName } from './cluster.ts';
 import { applyFix, listFindings } from './findings.ts';
 import {
@@ -157,7 +158,7 @@ describe('several inputs', () => {
 it('reads the flags of an older link', () => {
   const { topology } = importOne(textOf(PAIR));
   const verdicts = [[], [1], [0, 1], [0, 0, 1], [0, 0, 0, 0, 1]].map((flags) =>
-    verdictOf(clusterFromLink(topology, flags)).join(),
+    verdictOf(clusterFromLink(topology, restoreAssumedFacts(topology, flags))).join(),
   );
   expect(verdicts).toEqual([
     '',
@@ -230,7 +231,8 @@ describe('with information removed', () => {
             original,
             ...listFindings(original).map(({ fix }) => applyFix(original, fix)),
           ]) {
-            const linked = clusterFromLink(cluster.topology, packAssumedFacts(cluster));
+            const facts = restoreAssumedFacts(cluster.topology, packAssumedFacts(cluster));
+            const linked = clusterFromLink(cluster.topology, facts);
             expect(verdictOf(linked)).toEqual(verdictOf(cluster));
             expect(listUndecided(linked)).toEqual(listUndecided(cluster));
           }

@@ -1,6 +1,7 @@
 import type { StoreApi } from 'zustand/vanilla';
 import type { Question, QuestionAction } from '../../lessons/kit/question.ts';
 import { type LessonName, PUZZLE_PREFIX } from '../../lessons/names.ts';
+import { isFormerStepStart } from '../../lessons/released/link-keys.ts';
 import { isRunOutdated } from '../../lessons/released/outdated-runs.ts';
 import type { LinkUiSettings } from '../../scenario/links/payload.ts';
 import { formatPosition, parsePosition } from '../../scenario/position.ts';
@@ -43,15 +44,10 @@ function describeUnknown({ kind, lesson }: LessonScreen, question: Question | nu
   return `The course has no ${lesson.includes('.') ? 'step' : 'chapter'} “${lesson}”.`;
 }
 
-/** An earlier release's link to the start of a chapter's step has none of the guide's keys. */
-function guideStateOf({ screen, run, at, ui }: RunRoute, question: Question | null): GuideState {
-  const opening = screen.kind === 'chapter' ? question?.opening() : null;
-  const isAtStart =
-    opening &&
-    !['choice', 'leadIn', 'inspected'].some((key) => key in ui) &&
-    run.interventions.length === opening.run.interventions.length &&
-    at?.timeUs === opening.at.timeUs;
-  return isAtStart ? START_STATE : guideStateFromLink(ui, at ?? START_POSITION);
+function guideStateOf(route: RunRoute, question: Question | null): GuideState {
+  const opening = route.screen.kind === 'chapter' && question?.opening();
+  if (opening && isFormerStepStart(route, opening)) return START_STATE;
+  return guideStateFromLink(route.ui, route.at ?? START_POSITION);
 }
 
 /** A lesson that the `QuestionController` runs: a question, a chapter's step, a puzzle or an incident. */

@@ -10,6 +10,7 @@ import { selectAct } from '../../lessons/kit/uncached-rows.ts';
 import { MAX_INTERVENTIONS } from '../../scenario/run.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { Act, Intervention } from '../../sim/aurora/intervention.ts';
+import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import { comparePositions, type Micros, millis, seconds } from '../../sim/engine/time.ts';
 import {
   findInstanceView,
@@ -29,6 +30,9 @@ const MAX_WAIT_FOR_WRITE_US = seconds(2);
 const READ_SEARCH = { us: millis(15), transactions: 6 };
 /** Of 15 replicas that open together, the last waits about three seconds for a read. */
 const MAX_FIRST_READ_US = seconds(5);
+
+/** Even an idle cluster has an event this often. */
+export const MAX_IDLE_US = seconds(5);
 
 /** Scales a time limit to the speed of the cluster at the playhead. */
 export const scaled = (player: RunPlayer, limitUs: Micros): Micros =>
@@ -159,14 +163,17 @@ function findUpcomingRead(player: RunPlayer, from?: string): AuroraEvent | undef
   return undefined;
 }
 
-/** True if the instance would ask storage for a page as soon as the query arrives. */
-export function missesCache(player: RunPlayer, query: Act): boolean {
+/** Sends a query in a copy of the run, and returns the notes of the event in which it arrives. */
+export function notesOnArrival(player: RunPlayer, query: Act): readonly AuroraNote[] {
   const act = { ...query, session: idleSession(player) };
   for (const event of eventsAhead(player, player.inspect(maxDeliveryUs), act))
-    if (startRowRead(event)?.session === act.session)
-      return event.notes.some(({ type }) => type === 'page-requested');
-  return false;
+    if (startRowRead(event)?.session === act.session) return event.notes;
+  return [];
 }
+
+/** True if the instance would ask storage for a page as soon as the query arrives. */
+export const missesCache = (player: RunPlayer, query: Act): boolean =>
+  notesOnArrival(player, query).some(({ type }) => type === 'page-requested');
 
 /** The steps follow a read's first page, which is the row's only once the pages above it are cached. */
 async function awaitUpperPages(player: RunPlayer, id: string): Promise<SearchResult> {

@@ -5,7 +5,6 @@
  */
 
 import type { StoreApi } from 'zustand/vanilla';
-import type { FollowedSelect } from '../../analysis/requests/row/followed-select.ts';
 import { startWrite } from '../../analysis/requests/write/write-lifecycle.ts';
 import { findLostGroup } from '../../lessons/captions/stepper/disks.ts';
 import { actionAtEnd } from '../../lessons/captions/stepper/end-action.ts';
@@ -23,7 +22,7 @@ import type { Act, Intervention } from '../../sim/aurora/intervention.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import type { Statement } from '../../sim/database/statements/statement.ts';
 import { Emitter } from '../../sim/engine/emitter.ts';
-import { comparePositions, type Position, seconds } from '../../sim/engine/time.ts';
+import { comparePositions, type Position } from '../../sim/engine/time.ts';
 import type { ActionLine } from '../../text/caption.ts';
 import { DEFAULT_WORD } from '../../text/word.ts';
 import { arrive, travel } from '../director/traveler.ts';
@@ -32,6 +31,7 @@ import type { RunPlayer } from '../run/run-player.ts';
 import { statementIn } from '../tracing/find-statement.ts';
 import { createFollower, type Follower } from './create-follower.ts';
 import {
+  MAX_IDLE_US,
   recentWrites,
   type SearchResult,
   scaled,
@@ -40,13 +40,11 @@ import {
   sendQuery,
 } from './find-request.ts';
 import { formatRequests } from './format-requests.ts';
-import { findLatestRead } from './latest-read.ts';
 import { isTypedArrival, precedesActions } from './past-write.ts';
 import { isAtMinor, PlayThrough } from './play-through.ts';
-import { loneReadKind, seekToRead } from './read-word.ts';
-import { repeatAct } from './repeat-read.ts';
+import { seekToRead } from './read-word.ts';
+import { finishLatestRead, repeatAct } from './repeat-read.ts';
 import { RequestFollower } from './request-follower.ts';
-import { RequestHistory } from './request-history.ts';
 import { WRITE } from './request-kinds.ts';
 import { sendReadBack } from './send-read-back.ts';
 import { sendWord, wordInRun } from './send-word.ts';
@@ -62,9 +60,6 @@ import { undoAct, undoableAct } from './undo-act.ts';
 
 /** A message in flight belongs to one of the latest few writes, unless the cluster is very busy. */
 const MAX_WRITES_SEARCHED = 8;
-
-/** Even an idle cluster has an event this often. */
-const MAX_IDLE_US = seconds(5);
 
 export class Stepper {
   readonly #player: RunPlayer;
@@ -268,40 +263,18 @@ export class Stepper {
     });
   }
 
-  /** True at the end of a read, or of its page's coalescing, if the same read would hit the cache. */
-  canReadAgain = (): boolean => this.#repeatAct() !== null;
-
-  #repeatAct(): Act | null {
-    const moment = this.moment();
-    if (!moment || isWriteMoment(moment) || moment.isTyped) return null;
-    const isOver = ['coalesce', 'resume'].includes(this.nextAction().kind);
-    return isOver ? repeatAct(this.#player, moment.request.select) : null;
-  }
+  canReadAgain = (): boolean => repeatAct(this.#player, this) !== null;
 
   /** Takes the side path from a read: repeats it at once, and plays it to its result. */
   readAgain(): Promise<void> {
     return this.#enqueue(async () => {
-      if (!this.#follower) await this.#finishLatestRead();
-      const act = this.#repeatAct();
+      const count = this.#follower ? null : await finishLatestRead(this.#player);
+      if (count !== null) this.#follow('read', count);
+      const act = repeatAct(this.#player, this);
       if (!act || (await sendQuery(this.#player, act)) !== 'found') return;
       this.#follow('repeat');
       if (this.#follower) this.#playThrough.start(this.#follower, false);
     });
-  }
-
-  /** Follows the read that playback shows, and moves to its result, which may have passed. */
-  async #finishLatestRead(): Promise<void> {
-    const [player, count] = [this.#player, findLatestRead(this.#player)];
-    if (count === null) return;
-    const kind = loneReadKind(player);
-    const history = new RequestHistory(player, kind, count);
-    const isOver = (read: FollowedSelect | null): boolean => !read || kind.isFinished(read);
-    if (!isOver(history.current()))
-      await seekTo(player, scaled(player, MAX_IDLE_US), (event) => isOver(history.after(event)));
-    const end = history.current()?.steps.at(-1)?.at;
-    if (!end) return;
-    player.seek(end);
-    if (await player.settled()) this.#follow('read', count);
   }
 
   async #runAction(action: StepAction): Promise<boolean> {

@@ -2,6 +2,7 @@ import { openedGroupId } from '../../analysis/cluster/tiles/has-tiles.ts';
 import { parseZoomLevel } from '../../lessons/adapters/zoom/zoom-level.ts';
 import type { Question } from '../../lessons/kit/question.ts';
 import type { LessonName } from '../../lessons/names.ts';
+import { restoreZoom } from '../../lessons/released/link-keys.ts';
 import { parsePosition, TIME_LIMIT_WARNING } from '../../scenario/position.ts';
 import { endOfInstant, START_POSITION, seconds } from '../../sim/engine/time.ts';
 import { findNodeOrInstance } from '../../status/components/nodes.ts';
@@ -79,11 +80,12 @@ function dropUnknownChoices(player: RunPlayer, store: AppStore): void {
 
 /** “Try your own” once had zoom levels. The tools show the same groups, node or page. */
 function showZoomInTools({ screen, ui }: RunRoute, { player, store }: ShowRunDeps): void {
-  const zoom = isSqlScreen(screen) && parseZoomLevel(`${ui['zoom']}`, player.view());
-  if (!zoom) return;
+  if (!isSqlScreen(screen)) return;
+  const { zoom, opened } = restoreZoom(`${ui['zoom']}`, player.view());
+  const level = parseZoomLevel(zoom, player.view());
   const { setFocusGroup, setOpened } = store.getState();
-  setFocusGroup(zoom.level.kind === 'volume' ? 'all' : zoom.level.group);
-  if (zoom.opened) setOpened(zoom.opened);
+  if (level) setFocusGroup(level.kind === 'volume' ? 'all' : level.group);
+  if (opened) setOpened(opened);
 }
 
 function offerLesson(name: LessonName, { store, questions }: ShowRunDeps): void {

@@ -1,8 +1,11 @@
 /** Translates the view settings in an earlier release's link. `restore.ts` translates its lesson. */
 
-import type { LinkUiSettings } from '../../scenario/links/payload.ts';
+import type { Opened } from '../../analysis/cluster/options.ts';
+import type { LinkContent, LinkUiSettings } from '../../scenario/links/payload.ts';
 import type { Run } from '../../scenario/run.ts';
 import { SANDBOX_SIM_US_PER_SECOND } from '../../scenario/six-copies-run.ts';
+import type { ClusterView } from '../../sim/aurora/view/view.ts';
+import type { QuestionOpening } from '../kit/question.ts';
 
 /** Keys to set, or to remove with `undefined`. `notice` names a choice that no screen has any more. */
 interface Translation {
@@ -58,3 +61,29 @@ export function restoreLinkKeys(stored: LinkUiSettings, run: Run) {
     notice: translations.find(({ notice }) => notice)?.notice || undefined,
   };
 }
+
+/**
+ * Translates a link's `zoom`, which takes the run's cluster. Earlier releases also zoomed in on a
+ * segment (`segment:0/a`) or one of its pages (`page:0/a:7`), which its opened storage node now shows.
+ */
+export function restoreZoom(
+  zoom: string,
+  { groups }: ClusterView,
+): { zoom: string; opened?: Opened } {
+  const page = Number(/\d+$/.exec(zoom)?.[0]);
+  for (const { id, group, host } of groups.flatMap(({ segments }) => segments)) {
+    if (zoom === `segment:${id}`) return { zoom: `group:${group}`, opened: { id: host } };
+    if (zoom === `page:${id}:${page}`)
+      return { zoom: `group:${group}`, opened: { id: host, page } };
+  }
+  return { zoom };
+}
+
+/** True for an earlier release's link to the start of a chapter's step, which has none of the guide's keys. */
+export const isFormerStepStart = (
+  { run, at, ui }: Pick<LinkContent, 'run' | 'at' | 'ui'>,
+  opening: QuestionOpening,
+): boolean =>
+  !['choice', 'leadIn', 'inspected'].some((key) => key in ui) &&
+  run.interventions.length === opening.run.interventions.length &&
+  at?.timeUs === opening.at.timeUs;

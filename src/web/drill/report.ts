@@ -11,6 +11,7 @@ import { clusterFromLink, encodeReportLink, packAssumedFacts } from '../../analy
 import { listUndecided, type UndecidedCheck } from '../../analysis/drill/undecided.ts';
 import { EVENTS_PER_CLOCK_CHECK, type TimeSlice } from '../../app/clock/sliced-task.ts';
 import { deepEqual } from '../../base/json-values.ts';
+import { restoreAssumedFacts } from '../../lessons/released/drill-facts.ts';
 
 /** The findings and drills of one cluster. The drills advance only while the report is on screen. */
 export class Report {
@@ -74,7 +75,7 @@ export class ReportList {
 
   /** Returns the newest report that a link describes, or else a new, anonymous one. */
   find(topology: Topology, assumedFlags: readonly number[]): Report {
-    const linked = clusterFromLink(topology, assumedFlags);
+    const linked = clusterFromLink(topology, restoreAssumedFacts(topology, assumedFlags));
     const isLinked = ({ cluster }: Report): boolean =>
       deepEqual(cluster.topology, topology) &&
       deepEqual(packAssumedFacts(cluster), packAssumedFacts(linked));

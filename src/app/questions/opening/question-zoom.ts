@@ -5,6 +5,7 @@ import {
   type ZoomLevel,
 } from '../../../lessons/adapters/zoom/zoom-level.ts';
 import type { Question } from '../../../lessons/kit/question.ts';
+import { restoreZoom } from '../../../lessons/released/link-keys.ts';
 import type { RunPlayer } from '../../run/run-player.ts';
 import type { AppStore } from '../../store/app-store.ts';
 import type { QuestionMoments } from '../runner/question-moments.ts';
@@ -58,9 +59,11 @@ export class QuestionZoom {
   async loadLinked(name: string): Promise<() => void> {
     const show = await this.#load();
     return () => {
-      const parsed = parseZoomLevel(name, this.#deps.player.view());
-      if (parsed?.opened) this.#deps.store.getState().setOpened(parsed.opened);
-      if (parsed) show(parsed.level);
+      const view = this.#deps.player.view();
+      const { zoom, opened } = restoreZoom(name, view);
+      const level = parseZoomLevel(zoom, view);
+      if (opened) this.#deps.store.getState().setOpened(opened);
+      if (level) show(level);
     };
   }
 

@@ -1,3 +1,4 @@
+import { instanceName } from '../../../analysis/wording/act-result.ts';
 import type { Fact, HasFacts } from '../../../lessons/captions/cluster/facts.ts';
 import type { ActOf } from '../../../scenario/acts/act-families.ts';
 import type { NetworkState } from '../../../sim/aurora/cluster/network.ts';
@@ -5,7 +6,6 @@ import type { Act } from '../../../sim/aurora/intervention.ts';
 import type { ClusterView, GroupView } from '../../../sim/aurora/view/view.ts';
 import { CONTROL_PLANE_ID } from '../../../sim/aurora/volume/topology.ts';
 import { findLeastHealthyGroup } from '../../../status/components/groups.ts';
-import { currentWriter } from '../../../status/components/nodes.ts';
 import type { Claim } from '../../../text/caption.ts';
 import type { PartId } from '../../../text/subject.ts';
 
@@ -64,11 +64,8 @@ export const unchanged = (
   parts: [part],
 });
 
-export function nameOf(view: ClusterView, id: string): string {
-  if (id === CONTROL_PLANE_ID) return 'the control plane';
-  if (id !== 'W') return id;
-  return currentWriter(view)?.id === id ? 'the writer' : 'the old writer';
-}
+export const nameOf = (view: ClusterView, id: string): string =>
+  id === CONTROL_PLANE_ID ? 'the control plane' : instanceName(view, id);
 
 /** Returns the least healthy protection group that has a segment on the node. A spare has none. */
 export const groupOn = ({ groups }: ClusterView, node: string): GroupView | null =>
@@ -76,9 +73,9 @@ export const groupOn = ({ groups }: ClusterView, node: string): GroupView | null
     groups: groups.filter(({ segments }) => segments.some(({ host }) => host === node)),
   });
 
-export const spareAnswer = (node: string, state: string, claim: Claim): Answer => ({
+export const spareAnswer = (node: string, result: string, claim: Claim): Answer => ({
   id: 'spare',
-  result: `${node} is ${state}`,
+  result,
   effect: 'writes do not use it',
   detail: 'It holds none of the volume’s current copies.',
   claim: { ...claim, spares: [node] },

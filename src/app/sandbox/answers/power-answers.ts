@@ -1,5 +1,6 @@
 /** Answers the acts that take a machine or a zone out of service, or return it. */
 
+import { machineResult, zoneResult } from '../../../analysis/wording/act-result.ts';
 import type { ActOf } from '../../../scenario/acts/act-families.ts';
 import type { ClusterView, HostView, InstanceView } from '../../../sim/aurora/view/view.ts';
 import { isSegmentDataIntact } from '../../../status/cluster/reachability.ts';
@@ -9,10 +10,8 @@ import {
   findNodeOrInstance,
   hasManyNodes,
   isActiveWriter,
-  isComingOnline,
   isDownOrDestroyed,
   isNodeReachable,
-  type NodeOrInstanceView,
   nodeStatus,
 } from '../../../status/components/nodes.ts';
 import { hostsInZone } from '../../../status/components/zones.ts';
@@ -28,9 +27,6 @@ import {
 } from './answer.ts';
 import { promotedAnswer } from './instance-answers.ts';
 
-const stateOf = (machine: NodeOrInstanceView): string =>
-  isNodeReachable(machine) ? 'back' : nodeStatus(machine).label;
-
 function describeDisk(view: ClusterView, node: HostView): string {
   const writes = hasManyNodes(view)
     ? `the writes to its ${spellCount(node.segments.length, 'group')}`
@@ -41,16 +37,15 @@ function describeDisk(view: ClusterView, node: HostView): string {
     : `${node.id} asks its peers for any redo records that it missed.`;
 }
 
-function nodeAnswer(node: HostView, { view }: AnswerFacts): Answer {
+function nodeAnswer(node: HostView, result: string, { view }: AnswerFacts): Answer {
   const { id } = node;
   const [group, claim] = [groupOn(view, id), claimStates([node])];
-  if (!group) return spareAnswer(id, stateOf(node), claim);
-  const base = { concernsWrites: true, claim, parts: [`machine:${id}`] } as const;
+  if (!group) return spareAnswer(id, result, claim);
+  const base = { result, concernsWrites: true, claim, parts: [`machine:${id}`] } as const;
   if (node.state === 'lost')
     return {
       ...base,
       id: 'destroyed',
-      result: `${id}’s disk is destroyed`,
       detail: `A restart cannot bring its ${hasManyNodes(view) ? 'copies' : 'copy'} back. That takes a repair from other nodes.`,
       claim: { destroyed: [id] },
     };
@@ -58,7 +53,7 @@ function nodeAnswer(node: HostView, { view }: AnswerFacts): Answer {
     return {
       ...base,
       id: 'empty',
-      result: `${id} is ${stateOf(node)}, but empty`,
+      result: `${result}, but empty`,
       detail: 'Without a copy of the data, it does not count toward a quorum.',
     };
   // Among many nodes, the detail of several failures has more to explain.
@@ -69,12 +64,12 @@ function nodeAnswer(node: HostView, { view }: AnswerFacts): Answer {
     yieldsTo: ['all-nodes', `names ${id}`],
     // The detail says how a kill differs from a destroyed disk.
     continues: !isCrowded && 'spare-copy',
-    result: `${id} is ${stateOf(node)}`,
     detail: describeDisk(view, node),
   };
 }
 
-function instanceAnswer(instance: InstanceView, { view, before }: AnswerFacts): Answer {
+function instanceAnswer(instance: InstanceView, result: string, facts: AnswerFacts): Answer {
+  const { view, before } = facts;
   const { id } = instance;
   const writer = view.instances.find(isActiveWriter);
   if (writer && writer !== instance && currentWriter(before())?.id === id)
@@ -83,7 +78,7 @@ function instanceAnswer(instance: InstanceView, { view, before }: AnswerFacts): 
   return {
     id: isWriter ? 'writer' : 'replica',
     yieldsTo: isWriter ? ['writer-outage', `names ${id}`] : [`names ${id}`],
-    result: `${nameOf(view, id)} is ${stateOf(instance)}`,
+    result,
     concernsWrites: true,
     concernsReads: !isWriter,
     detail: isWriter
@@ -111,7 +106,8 @@ function machineAnswer(
       `machine:${target}`,
       { up: [target] },
     );
-  return 'role' in now ? instanceAnswer(now, facts) : nodeAnswer(now, facts);
+  const result = machineResult(facts.view, now, act);
+  return 'role' in now ? instanceAnswer(now, result, facts) : nodeAnswer(now, result, facts);
 }
 
 function zoneAnswer(
@@ -124,28 +120,25 @@ function zoneAnswer(
   const names = [...hosts, ...view.instances].flatMap((each) =>
     each.az === az ? (`names ${each.id}` as const) : [],
   );
-  const answer = (state: string, detail: string): Answer => ({
+  const answer = (detail: string): Answer => ({
     id: 'zone',
     yieldsTo: ['all-nodes', 'node-back', 'healing', `names ${az}`, ...names],
-    result: `AZ ${az} is ${state}`,
+    result: zoneResult(view, act),
     concernsWrites: true,
     concernsReads: view.instances.some((each) => each.az === az),
     detail,
     claim,
     parts: [part],
   });
-  if (act.op === 'crash-zone') return answer('down', 'Its storage nodes miss each new write.');
-  if ('on' in act && act.on)
-    return answer('partitioned', 'Its machines cannot reach the other AZs.');
+  if (act.op === 'crash-zone') return answer('Its storage nodes miss each new write.');
+  if ('on' in act && act.on) return answer('Its machines cannot reach the other AZs.');
   if (
     [...before().hosts, ...before().instances].every(
       (each) => each.az !== az || nodeStatus(each).name === 'healthy',
     )
   )
     return unchanged(`AZ ${az} is already up`, 'Its machines were running and connected.', part);
-  const restarted = hosts.some(isComingOnline) ? 'restarting' : 'back';
   return answer(
-    'on' in act ? 'reconnected' : restarted,
     'A node that has kept its copy asks its peers for the redo records that it missed.',
   );
 }

@@ -111,5 +111,7 @@ export function slowAnswer(act: ActOf<'slow'>, facts: AnswerFacts): Answer {
       claim,
     );
   const group = groupOn(view, target);
-  return group ? slowNodeAnswer(act, facts, group) : spareAnswer(target, state, claim);
+  return group
+    ? slowNodeAnswer(act, facts, group)
+    : spareAnswer(target, `${target} is ${state}`, claim);
 }

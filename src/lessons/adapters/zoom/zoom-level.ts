@@ -1,4 +1,3 @@
-import type { Opened } from '../../../analysis/cluster/options.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import type { GroupId } from '../../../sim/aurora/volume/record.ts';
 
@@ -10,23 +9,9 @@ export type ZoomLevel =
 export const formatZoomLevel = (level: ZoomLevel): string =>
   level.kind === 'volume' ? 'volume' : `group:${level.group}`;
 
-/**
- * The inverse of `formatZoomLevel`. Older links also name a segment (`segment:0/a`) or one of its
- * pages (`page:0/a:7`), which its storage node now shows. Returns null if the cluster has no such level.
- */
-export function parseZoomLevel(
-  text: string,
-  { groups }: ClusterView,
-): { readonly level: ZoomLevel; readonly opened?: Opened } | null {
-  if (text === 'volume') return { level: { kind: 'volume' } };
-  const page = Number(/\d+$/.exec(text)?.[0]);
-  for (const { id: group, segments } of groups) {
-    const level = { kind: 'group', group } as const;
-    if (text === formatZoomLevel(level)) return { level };
-    for (const { id, host } of segments) {
-      if (text === `segment:${id}`) return { level, opened: { id: host } };
-      if (text === `page:${id}:${page}`) return { level, opened: { id: host, page } };
-    }
-  }
-  return null;
+/** The inverse of `formatZoomLevel`. Returns null if the cluster has no such level. */
+export function parseZoomLevel(text: string, { groups }: ClusterView): ZoomLevel | null {
+  if (text === 'volume') return { kind: 'volume' };
+  const levels = groups.map(({ id }) => ({ kind: 'group', group: id }) as const);
+  return levels.find((level) => formatZoomLevel(level) === text) ?? null;
 }

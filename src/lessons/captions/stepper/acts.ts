@@ -1,8 +1,9 @@
+import { describeHosts, machineResult, zoneResult } from '../../../analysis/wording/act-result.ts';
 import { droppedMessageName } from '../../../analysis/wording/faults.ts';
-import { instanceDisplayName } from '../../../analysis/wording/remedy.ts';
 import type { ActOf, CommandOp, SlowdownOp } from '../../../scenario/acts/act-families.ts';
 import { type Act, isDropAct } from '../../../sim/aurora/intervention.ts';
-import type { ClusterView, HostView, InstanceView } from '../../../sim/aurora/view/view.ts';
+import type { ClusterView } from '../../../sim/aurora/view/view.ts';
+import type { NodeOrInstanceView } from '../../../status/components/nodes.ts';
 import {
   claimStates,
   findInstanceView,
@@ -10,13 +11,14 @@ import {
   isNodeReachable,
   nodeStatus,
 } from '../../../status/components/nodes.ts';
-import { findZoneView, zoneStatus } from '../../../status/components/zones.ts';
-import type { Clause } from '../../../text/caption.ts';
+import { hostsInZone } from '../../../status/components/zones.ts';
+import type { Claim, Clause } from '../../../text/caption.ts';
 import { capitalize } from '../../../text/format.ts';
 import { type PartId, partsOf, type Subject } from '../../../text/subject.ts';
 import type { StepCaption } from '../library/step.ts';
 import { claimDrop, droppedPart } from './latest-drop.ts';
-import { describeHosts, failedHosts, type StepMoment } from './step-moment.ts';
+import type { StepMoment } from './step-moment.ts';
+import { failedHosts } from './step-moment.ts';
 
 /** Classifies the acts that count as steps of their own. Returns null for all others. */
 export function stepActKind(act: Act): 'fault' | 'repair' | null {
@@ -53,39 +55,30 @@ export function stepActKind(act: Act): 'fault' | 'repair' | null {
 export const isInstanceAct = ({ view }: StepMoment<unknown>, act: Act): boolean =>
   act.op === 'add-instance' || ('target' in act && !!findInstanceView(view, act.target));
 
-function nodeResult(view: ClusterView, node: HostView | InstanceView): Clause {
-  const name = capitalize(instanceDisplayName(node.id));
-  const claim = claimStates([node]);
-  if (isNodeReachable(node)) return { text: `${name} is reconnected`, claim };
-  const { name: status, label } = nodeStatus(node);
-  if (!('role' in node)) {
-    const hosts = view.hosts.filter((host) => nodeStatus(host).name === status);
-    return { text: capitalize(describeHosts(hosts)), claim: claimStates(hosts) };
-  }
-  const isReplaced =
-    node.id === 'W' && (view.control.failover?.target ?? view.endpoint.writer) !== 'W';
-  return { text: `${isReplaced ? 'The old writer' : name} is ${label}`, claim };
+/** Several kills in one instant are one step, so the result lists the nodes that have failed alike. */
+function nodeResult(view: ClusterView, node: NodeOrInstanceView, act: Act): Clause {
+  const alike = view.hosts.filter((host) => nodeStatus(host).name === nodeStatus(node).name);
+  return 'role' in node || isNodeReachable(node) || alike.length === 1
+    ? { text: capitalize(machineResult(view, node, act)), claim: claimStates([node]) }
+    : { text: capitalize(describeHosts(alike)), claim: claimStates(alike) };
 }
 
 /** Returns the result of an act as a clause, such as "A1 and B1 are down". */
-export function actResult({ view }: StepMoment<unknown>, act: Act): Clause {
+function actResult({ view }: StepMoment<unknown>, act: Act): Clause {
   if (isDropAct(act))
     return { text: `${capitalize(droppedMessageName(act))} is lost`, claim: claimDrop(act) };
   if (act.op === 'add-instance')
     return { text: `A new instance is starting in AZ ${act.az}`, claim: {} };
-  const zone = 'az' in act && findZoneView(view, act.az);
-  if (zone) {
-    const claim =
-      act.op === 'crash-zone'
-        ? { zoneDown: zone.az }
-        : claimStates(view.hosts.filter(({ az }) => az === zone.az));
-    return { text: `AZ ${zone.az} is ${zoneStatus(view, zone).label}`, claim };
+  if ('az' in act) {
+    const isKill = act.op === 'crash-zone';
+    const claim = isKill ? { zoneDown: act.az } : claimStates(hostsInZone(view, act.az));
+    return { text: zoneResult(view, act), claim };
   }
   const node = findNodeOrInstance(view, 'target' in act ? act.target : null);
-  return node ? nodeResult(view, node) : { text: 'The cluster has changed', claim: {} };
+  return node ? nodeResult(view, node, act) : { text: 'The cluster has changed', claim: {} };
 }
 
-export const describeActResult = (moment: StepMoment<unknown>, act: Act): string =>
+const describeActResult = (moment: StepMoment<unknown>, act: Act): string =>
   actResult(moment, act).text;
 
 /** Puts the result of the user's latest act, if there is one, before `text`. */
@@ -137,11 +130,29 @@ function nameTarget(moment: StepMoment<unknown>, act: Act): string {
 }
 
 /** Points at the part that the user's act hit. */
-export const actSubject = (moment: StepMoment<unknown>, act: Act): Subject => ({
+const actSubject = (moment: StepMoment<unknown>, act: Act): Subject => ({
   parts: [...new Set([...partsOfAct(act), ...failedParts(moment)])],
   label: nameTarget(moment, act),
   phrase: describeActResult(moment, act),
 });
+
+export interface ActAnswer extends Pick<StepCaption, 'id' | 'detail'> {
+  /** A clause that follows the act's result in the headline. */
+  readonly effect?: string;
+  /** The default is the claim of the act's result. */
+  readonly claim?: Claim;
+}
+
+/** Returns a caption whose headline is the result of the act, and which points at what it hit. */
+export function actResultCaption(
+  moment: StepMoment<unknown>,
+  act: Act,
+  { id, effect, detail, claim }: ActAnswer,
+): StepCaption {
+  const result = actResult(moment, act);
+  const headline = effect ? `${result.text}: ${effect}.` : `${result.text}.`;
+  return { id, headline, detail, claim: claim ?? result.claim, subject: actSubject(moment, act) };
+}
 
 /** Points at the part that waits, and at the failed nodes that it waits for. */
 export const stuckSubject = (

@@ -1,5 +1,6 @@
 import { segmentsWithPage } from '../../../analysis/requests/row/coalescing.ts';
 import { valueInPage } from '../../../analysis/requests/row/row-value.ts';
+import { describeHosts } from '../../../analysis/wording/act-result.ts';
 import { describeRecovered } from '../../../analysis/wording/fate.ts';
 import { fateOf } from '../../../analysis/writes/write-fate.ts';
 import { recordState } from '../../../sim/aurora/view/record-state.ts';
@@ -10,9 +11,10 @@ import { capitalize, spellCount, spellNumber } from '../../../text/format.ts';
 import { WRITE_OUTCOME } from '../library/outcome.ts';
 import { COALESCED, describeRowValue } from '../library/read.ts';
 import type { StepCaption } from '../library/step.ts';
-import { actResult, actSubject, describeActResult, stuckSubject, withActResult } from './acts.ts';
+import { actResultCaption, stuckSubject, withActResult } from './acts.ts';
 import { describeDisksLeft } from './disks.ts';
-import { type CoalescingMoment, describeHosts, segmentsHoldingLog } from './step-moment.ts';
+import type { CoalescingMoment } from './step-moment.ts';
+import { segmentsHoldingLog } from './step-moment.ts';
 import { nameChange } from './value-text.ts';
 
 function waitingCaption({ request: { write, change }, group }: CoalescingMoment): StepCaption {
@@ -140,12 +142,9 @@ export function coalescingCaption(moment: CoalescingMoment): StepCaption {
   }
   const caption = stageCaption(moment);
   return act
-    ? {
+    ? actResultCaption(moment, act, {
         id: 'coalescing.after-act',
-        headline: `${describeActResult(moment, act)}.`,
         detail: describeDisksLeft(moment) || caption.headline,
-        claim: actResult(moment, act).claim,
-        subject: actSubject(moment, act),
-      }
+      })
     : caption;
 }

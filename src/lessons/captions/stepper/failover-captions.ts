@@ -8,6 +8,7 @@ import {
   responsibleInstance,
   type WriteLifecycle,
 } from '../../../analysis/requests/write/write-lifecycle.ts';
+import { describeHosts } from '../../../analysis/wording/act-result.ts';
 import { describeFate } from '../../../analysis/wording/fate.ts';
 import { describeMergedReplies } from '../../../analysis/wording/recovery-lsns.ts';
 import { fateOf, isKept } from '../../../analysis/writes/write-fate.ts';
@@ -31,17 +32,13 @@ import {
 } from '../library/failover.ts';
 import { WRITE_OUTCOME } from '../library/outcome.ts';
 import type { StepCaption } from '../library/step.ts';
-import {
-  actSubject,
-  describeActResult,
-  isInstanceAct,
-  stuckSubject,
-  withActResult,
-} from './acts.ts';
+import type { ActAnswer } from './acts.ts';
+import { actResultCaption, isInstanceAct, stuckSubject, withActResult } from './acts.ts';
 import { describeDisksLeft } from './disks.ts';
 import { describeReplies } from './loss-captions.ts';
 import { copiesOf, countUsableCopies, hasNoWriter, isCutOff, isHoldUp } from './obstacles.ts';
-import { describeHosts, failedHosts, type WriteMoment } from './step-moment.ts';
+import type { WriteMoment } from './step-moment.ts';
+import { failedHosts } from './step-moment.ts';
 import { describeUnchanged, nameChange } from './value-text.ts';
 import { isReadersWrite } from './word-acts.ts';
 import { progressInGroup } from './write-acks.ts';
@@ -227,75 +224,52 @@ function stuckCaption(moment: WriteMoment): StepCaption {
   };
 }
 
-/** Returns null if recovery waits for storage nodes, and not for an instance. */
-function instanceActCaption(
-  moment: WriteMoment,
-  act: Act,
-  hasEnoughNodes: boolean,
-): StepCaption | null {
+/** Says what an act on an instance means. Returns null if recovery waits for storage nodes instead. */
+function instanceActAnswer(moment: WriteMoment, hasEnoughNodes: boolean): ActAnswer | null {
   const { request: write } = moment;
-  const headline = `${describeActResult(moment, act)}.`;
   if (hasNoWriter(moment))
     return {
       id: 'failover.still-no-writer',
-      headline,
       detail: `${describeRecords(moment)} ${describeSuccessor(moment)}`,
       claim: { hasWriter: false },
-      subject: actSubject(moment, act),
     };
   const writer = responsibleInstance(write);
   if (findInstanceView(moment.view, writer)?.isolated)
     return {
       id: 'failover.partitioned',
-      headline,
       detail: `Recovery needs the storage nodes, and ${writer} cannot reach them.`,
       claim: { partitioned: [writer] },
-      subject: actSubject(moment, act),
     };
-  if (hasEnoughNodes)
-    return {
-      id: 'failover.continues',
-      headline,
-      detail: 'Recovery continues, because it needs only the storage nodes.',
-      claim: write.recovery ? { recovering: writer } : { hasWriter: false },
-      subject: actSubject(moment, act),
-    };
-  return null;
+  if (!hasEnoughNodes) return null;
+  return {
+    id: 'failover.continues',
+    detail: 'Recovery continues, because it needs only the storage nodes.',
+    claim: write.recovery ? { recovering: writer } : { hasWriter: false },
+  };
 }
 
-function actCaption(moment: WriteMoment, act: Act): StepCaption {
+function actAnswer(moment: WriteMoment, act: Act): ActAnswer {
   const { request: write } = moment;
-  const headline = `${describeActResult(moment, act)}.`;
   const outcome = write.steps.at(-1)?.kind === 'outcome' && outcomeCaption(moment);
   if (outcome)
     return {
       id: 'failover.act-after-outcome',
-      headline,
       detail: describeDisksLeft(moment) || outcome.headline,
       claim: outcome.claim,
-      subject: actSubject(moment, act),
     };
   if (isDropAct(act) && !write.recovery)
-    return {
-      id: 'failover.drop',
-      headline,
-      detail: describeRecords(moment),
-      claim: { hasWriter: false },
-      subject: actSubject(moment, act),
-    };
+    return { id: 'failover.drop', detail: describeRecords(moment), claim: { hasWriter: false } };
   const { readQuorum, writeQuorum, isAmongMany } = copiesOf(moment);
   // Recovery needs every group, and among many nodes an act seldom hits the write's own.
   const groups = isAmongMany ? moment.diagnosis.groups : [copiesOf(moment)];
   const left = Math.min(...groups.map((each) => countUsableCopies(moment, each)));
   const needed = Math.max(readQuorum, writeQuorum);
-  const ofInstance = isInstanceAct(moment, act) && instanceActCaption(moment, act, left >= needed);
+  const ofInstance = isInstanceAct(moment, act) && instanceActAnswer(moment, left >= needed);
   if (ofInstance) return ofInstance;
   return {
     id: 'failover.nodes-left',
-    headline,
     detail: `${describeRecoveryQuorums(copiesOf(moment))} ${isAmongMany ? 'The weakest group' : 'Recovery'} will have ${left === 0 ? 'none' : spellNumber(left)}.`,
     claim: isAmongMany ? { readQuorum, writeQuorum } : { liveSegments: { max: left } },
-    subject: actSubject(moment, act),
   };
 }
 
@@ -318,7 +292,8 @@ function stuckCaptionWithAct(moment: WriteMoment): StepCaption {
 export function failoverCaption(moment: WriteMoment): StepCaption {
   const { request: write, act, isStuck, view } = moment;
   if (isStuck) return stuckCaptionWithAct(moment);
-  if (act && !killedWriter(moment, act)) return actCaption(moment, act);
+  if (act && !killedWriter(moment, act))
+    return actResultCaption(moment, act, actAnswer(moment, act));
   const target = view.control.failover?.target;
   switch (mainStep(write)) {
     case 'refused':

@@ -1,6 +1,7 @@
 /** The captions of a write after the user has dropped one of its messages. */
 
 import type { LossStepKind } from '../../../analysis/requests/write/write-losses.ts';
+import { describeHosts } from '../../../analysis/wording/act-result.ts';
 import { hasLostWriter } from '../../../analysis/writes/write-progress.ts';
 import type { Act, DropAct } from '../../../sim/aurora/intervention.ts';
 import { minQuorumSize } from '../../../sim/aurora/volume/quorum.ts';
@@ -9,10 +10,11 @@ import { formatList, plural, spellCount, spellNumber } from '../../../text/forma
 import { partsOf } from '../../../text/subject.ts';
 import { GAP_FILLED } from '../library/gossip.ts';
 import type { StepCaption } from '../library/step.ts';
-import { actSubject, describeActResult } from './acts.ts';
+import { actResultCaption } from './acts.ts';
 import { describeDisksLeft, disksWith } from './disks.ts';
 import { claimDrop } from './latest-drop.ts';
-import { describeHosts, failedHosts, type WriteMoment } from './step-moment.ts';
+import type { WriteMoment } from './step-moment.ts';
+import { failedHosts } from './step-moment.ts';
 import {
   countAcks,
   formsWriteQuorum,
@@ -61,13 +63,12 @@ export function delayedCaption(moment: WriteMoment, act: Act): StepCaption {
   const count = expectedAcks(moment).length;
   const expected =
     count === 0 ? 'none is' : `only ${spellNumber(count)} ${plural(count, 'is', 'are')}`;
-  return {
+  return actResultCaption(moment, act, {
     id: 'drop.must-wait',
-    headline: `${describeActResult(moment, act)}: this write must wait.`,
+    effect: 'this write must wait',
     detail: `It needs ${spellCount(minQuorumSize(moment.group.write), 'ack')}, and ${expected} expected. A resend or gossip has to make up for the rest.`,
     claim: { acks: { max: count }, isDurable: false },
-    subject: actSubject(moment, act),
-  };
+  });
 }
 
 function describeDrop({ request, group }: WriteMoment, { op, target }: DropAct): string {
@@ -92,33 +93,28 @@ const isOwnDrop = ({ request, view }: WriteMoment, { op, target, sentUs }: DropA
 /** Says what a drop means for a write that its running writer can still commit, or has committed. */
 export function dropCaption(moment: WriteMoment, act: DropAct): StepCaption {
   const { request: write, group } = moment;
-  const result = describeActResult(moment, act);
   if (!isOwnDrop(moment, act))
-    return {
+    return actResultCaption(moment, act, {
       id: 'drop.unrelated',
-      headline: `${result}.`,
       detail: 'That message was about other redo records than this write’s.',
       claim: claimDrop(act),
-      subject: actSubject(moment, act),
-    };
+    });
   if (needsSecondTry(moment)) return delayedCaption(moment, act);
   const effect = describeDisksLeft(moment) || describeDrop(moment, act);
   const quorum = spellCount(minQuorumSize(group.write), 'ack');
   return write.isDurable
-    ? {
+    ? actResultCaption(moment, act, {
         id: 'drop.stays-durable',
-        headline: `${result}: this write stays ${write.reply ? 'committed' : 'durable'}.`,
+        effect: `this write stays ${write.reply ? 'committed' : 'durable'}`,
         detail: `${effect} The write already has its ${quorum}.`,
         claim: { isDurable: true },
-        subject: actSubject(moment, act),
-      }
-    : {
+      })
+    : actResultCaption(moment, act, {
         id: 'drop.can-commit',
-        headline: `${result}: this write can still commit.`,
+        effect: 'this write can still commit',
         detail: `${effect} The write needs ${quorum}, and can get ${spellNumber(expectedAcks(moment).length)}.`,
         claim: { isCommitted: false },
-        subject: actSubject(moment, act),
-      };
+      });
 }
 
 function filledCaption(moment: WriteMoment): StepCaption {

@@ -2,6 +2,7 @@ import type { FollowedRead } from '../../../analysis/requests/read/followed-read
 import type { PageReadLifecycle } from '../../../analysis/requests/read/page-read-lifecycle.ts';
 import { rowChangeOf } from '../../../analysis/requests/row/row-change.ts';
 import { valueInRow } from '../../../analysis/requests/row/row-value.ts';
+import { describeHosts } from '../../../analysis/wording/act-result.ts';
 import { showKey } from '../../../sim/database/statements/stored-types.ts';
 import { hostOf } from '../../../status/components/groups.ts';
 import {
@@ -20,16 +21,11 @@ import {
   READ_RETRIED,
 } from '../library/read.ts';
 import type { StepCaption } from '../library/step.ts';
-import { actResult, actSubject, describeActResult, stuckSubject, withActResult } from './acts.ts';
+import { actResultCaption, stuckSubject, withActResult } from './acts.ts';
 import { hasNewerPage } from './newer-write.ts';
 import { nameResult, resultCaption } from './result-caption.ts';
-import {
-  describeHosts,
-  failedHosts,
-  instanceOf,
-  isRepeatedHit,
-  type ReadMoment,
-} from './step-moment.ts';
+import type { ReadMoment } from './step-moment.ts';
+import { failedHosts, instanceOf, isRepeatedHit } from './step-moment.ts';
 import { withLostWord } from './word-result.ts';
 
 /**
@@ -221,12 +217,6 @@ export function readStepCaption(moment: ReadMoment): StepCaption {
   const { act, isStuck } = moment;
   if (isStuck) return withActResult(moment, withLostWord(moment, stuckCaption(moment)));
   return act
-    ? {
-        id: 'read.after-act',
-        headline: `${describeActResult(moment, act)}.`,
-        detail: describeActEffect(moment),
-        claim: actResult(moment, act).claim,
-        subject: actSubject(moment, act),
-      }
+    ? actResultCaption(moment, act, { id: 'read.after-act', detail: describeActEffect(moment) })
     : stageCaption(moment);
 }

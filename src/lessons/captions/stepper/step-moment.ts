@@ -20,9 +20,7 @@ import type {
 import { getClient, type World } from '../../../sim/aurora/view/view-actors.ts';
 import { clientOfSession } from '../../../sim/database/statements/connections.ts';
 import type { Diagnosis } from '../../../status/cluster/condition.ts';
-import { isNodeReachable, isNodeRestarting, nodeStatus } from '../../../status/components/nodes.ts';
-import { formatList } from '../../../text/format.ts';
-import { formatNodesWithVerb } from '../../../text/node-names.ts';
+import { isNodeReachable, isNodeRestarting } from '../../../status/components/nodes.ts';
 
 export interface StepMoment<Request> {
   readonly request: Request;
@@ -103,11 +101,3 @@ export const segmentsHoldingLog = (
       !recordState(moment.view, segment, moment.request.change.lsn).isAcked &&
       failedHosts(moment).some(({ id }) => id === segment.host),
   );
-
-/** Returns a phrase such as "A1 and B1 are down". */
-export function describeHosts(hosts: readonly HostView[]): string {
-  const [state, other] = new Set(hosts.map((host) => nodeStatus(host).label));
-  const names = hosts.map(({ id }) => id);
-  const subject = names.length === 3 ? `${formatList(names)} are` : formatNodesWithVerb(names);
-  return `${subject} ${other ? 'unreachable' : state}`;
-}

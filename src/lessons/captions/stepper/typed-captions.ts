@@ -12,7 +12,7 @@ import { spellCount, spellNumber } from '../../../text/format.ts';
 import { nameInRole } from '../../../text/instance-name.ts';
 import { markRowId, shorten } from '../../../text/word.ts';
 import type { StepCaption } from '../library/step.ts';
-import { actResult, actSubject, afterActResult, describeActResult, withActResult } from './acts.ts';
+import { actResultCaption, afterActResult, withActResult } from './acts.ts';
 import { readerName } from './read-captions.ts';
 import { explainResult, nameResult } from './result-caption.ts';
 import {
@@ -209,15 +209,12 @@ function uncertainCaption(moment: WriteMoment, act: Act): StepCaption | null {
   const isOpen = leavesTransactionOpen(moment);
   if (!isOpen && moment.request.txn !== null) return null;
   const acks = spellCount(minQuorumSize(moment.group.write), 'ack');
-  return {
+  return actResultCaption(moment, act, {
     id: 'typed.after-act',
-    headline: `${describeActResult(moment, act)}.`,
     detail: isOpen
       ? `Inside a transaction, only the COMMIT waits for a write quorum of ${acks}.`
       : `The statement has logged no change yet. A change needs a write quorum of ${acks}.`,
-    claim: actResult(moment, act).claim,
-    subject: actSubject(moment, act),
-  };
+  });
 }
 
 /** Returns the caption of a step that other requests do not have. */

@@ -1,4 +1,6 @@
 /** The captions of a write that is stuck, or during which the user has acted. */
+
+import { describeHosts } from '../../../../analysis/wording/act-result.ts';
 import { spellCopies, spellLeft } from '../../../../analysis/wording/causes.ts';
 import { type Act, isDropAct } from '../../../../sim/aurora/intervention.ts';
 import { minQuorumSize } from '../../../../sim/aurora/volume/quorum.ts';
@@ -14,13 +16,7 @@ import {
 } from '../../../../text/format.ts';
 import { holdUpCaption } from '../../cluster/condition-caption.ts';
 import type { StepCaption } from '../../library/step.ts';
-import {
-  actSubject,
-  describeActResult,
-  isInstanceAct,
-  stepActKind,
-  stuckSubject,
-} from '../acts.ts';
+import { actResultCaption, isInstanceAct, stepActKind, stuckSubject } from '../acts.ts';
 import { describeDisksLeft, disksWith } from '../disks.ts';
 import { delayedCaption, dropCaption, expectedAcks, needsSecondTry } from '../loss-captions.ts';
 import {
@@ -31,7 +27,8 @@ import {
   isCutOff,
   waitingSubject,
 } from '../obstacles.ts';
-import { describeHosts, failedHosts, type WriteMoment } from '../step-moment.ts';
+import type { WriteMoment } from '../step-moment.ts';
+import { failedHosts } from '../step-moment.ts';
 import {
   countAcks,
   formsWriteQuorum,
@@ -94,7 +91,7 @@ export function stuckCaption(moment: WriteMoment): StepCaption {
 }
 
 /** Says whether the write can still collect a quorum of acks. */
-function prospectsCaption(moment: WriteMoment, result: string, act: Act): StepCaption {
+function prospectsCaption(moment: WriteMoment, act: Act): StepCaption {
   const possible = possibleAcks(moment);
   const writeQuorum = minQuorumSize(moment.group.write);
   const { needs, here } = describeRule(moment);
@@ -106,64 +103,61 @@ function prospectsCaption(moment: WriteMoment, result: string, act: Act): StepCa
   const supply = ({ length }: readonly unknown[]): string =>
     `${spellNumber(length)} ${plural(length, 'is', 'are')} possible${here}.${counts}`;
   if (!formsWriteQuorum(moment, possible))
-    return {
+    return actResultCaption(moment, act, {
       id: 'step.will-stall',
-      headline: `${result}: this write will stall.`,
+      effect: 'this write will stall',
       detail: `${needs}, but ${possible.length === 0 ? `no node${here} can send one.` : `only ${supply(possible)}`}`,
       claim: { missingSegments: { min: 1 } },
-      subject: actSubject(moment, act),
-    };
+    });
   const other = explainOtherGroup(moment);
   if (other)
-    return {
+    return actResultCaption(moment, act, {
       id: 'step.will-stall',
-      headline: `${result}: this write will stall.`,
+      effect: 'this write will stall',
       detail: other,
       claim: { isDurable: false },
-      subject: actSubject(moment, act),
-    };
+    });
   if (needsSecondTry(moment)) return delayedCaption(moment, act);
   const verdict = stepActKind(act) === 'fault' ? 'can still commit' : 'can continue';
   // A later act must not seem to give back a dropped ack.
   const acks = expectedAcks(moment);
-  return withDisksLeft(moment, {
-    id: 'step.can-commit',
-    headline: `${result}: this write ${verdict}.`,
-    detail:
-      explainAwaitedNode(moment, act) ??
-      `${describeBystander(moment, act)}${needs}, and ${supply(acks)}`,
-    claim: { writeQuorum, isCommitted: false },
-    subject: actSubject(moment, act),
-  });
+  return withDisksLeft(
+    moment,
+    actResultCaption(moment, act, {
+      id: 'step.can-commit',
+      effect: `this write ${verdict}`,
+      detail:
+        explainAwaitedNode(moment, act) ??
+        `${describeBystander(moment, act)}${needs}, and ${supply(acks)}`,
+      claim: { writeQuorum, isCommitted: false },
+    }),
+  );
 }
 
 /** Says what the user's act means for this write. */
 export function actCaption(moment: WriteMoment, act: Act): StepCaption {
   const { request: write } = moment;
-  const result = describeActResult(moment, act);
   if (write.isDurable && write.groups.some(({ id }) => !moment.diagnosis.groups[id]?.isRecoverable))
-    return {
+    return actResultCaption(moment, act, {
       id: 'step.beyond-repair',
-      headline: `${result}: too few disks are left for a repair.`,
+      effect: 'too few disks are left for a repair',
       detail: `${describeDisksLeft(moment)} Repair and recovery both need a read quorum.`.trim(),
       claim: { isDurable: true },
-      subject: actSubject(moment, act),
-    };
+    });
   const canCommit = write.isDurable || formsWriteQuorum(moment, possibleAcks(moment));
   if (canCommit && isDropAct(act)) return dropCaption(moment, act);
   if (canCommit && isInstanceAct(moment, act))
-    return {
+    return actResultCaption(moment, act, {
       id: 'step.unaffected',
-      headline: `${result}: this write ${write.isDurable ? 'stays durable' : 'continues'}.`,
+      effect: `this write ${write.isDurable ? 'stays durable' : 'continues'}`,
       detail:
         'Only storage nodes count toward the write quorum. A commit never waits for a replica.',
       claim: { isCommitted: write.isConfirmed },
-      subject: actSubject(moment, act),
-    };
-  return (write.isDurable ? durableCaption : prospectsCaption)(moment, result, act);
+    });
+  return (write.isDurable ? durableCaption : prospectsCaption)(moment, act);
 }
 
-function durableCaption(moment: WriteMoment, result: string, act: Act): StepCaption {
+function durableCaption(moment: WriteMoment, act: Act): StepCaption {
   const { request: write, group } = moment;
   const copies = spellCount(
     disksWith(moment, progressInGroup(moment) ?? write.groups[0]).length,
@@ -173,13 +167,12 @@ function durableCaption(moment: WriteMoment, result: string, act: Act): StepCapt
   const keeps = copiesOf(moment).destroyed.length > 0 ? '' : ' A node that is down keeps its data.';
   const detail = describeDisksLeft(moment) || `Its redo records are already on ${copies}.${keeps}`;
   if (group.writesOk || stepActKind(act) === 'repair')
-    return {
+    return actResultCaption(moment, act, {
       id: 'step.stays-durable',
-      headline: `${result}: this write ${stays}.`,
+      effect: `this write ${stays}`,
       detail,
       claim: { isDurable: true },
-      subject: actSubject(moment, act),
-    };
+    });
   const left = capitalize(spellLeft({ ...copiesOf(moment), left: group.healthy }));
   return {
     id: 'step.last-durable',

@@ -15,13 +15,9 @@ import { DEFAULT_RUN } from '../scenario/presets.ts';
 import type { Intervention } from '../sim/aurora/intervention.ts';
 import { Emitter } from '../sim/engine/emitter.ts';
 import { ReplayThread, type ReplayWorker } from './background/replay-thread.ts';
-import { dismissStaleUndo } from './browser/dismiss-stale-undo.ts';
 import { focusStatusGroup } from './browser/group-focus.ts';
-import { openInspectorOnSelect } from './browser/inspect-selected.ts';
-import { openWorkbenchWhenNeeded } from './browser/needs-workbench.ts';
-import { resetOpenedWithScenario } from './browser/reset-opened.ts';
 import { hideStaleDescription } from './browser/scenario-description.ts';
-import { warnWhenSettingsNotSaved } from './browser/storage-warning.ts';
+import { connectStore } from './browser/store-reactions.ts';
 import type { FrameScheduler } from './clock/frame-scheduler.ts';
 import type { Command, CommandShell } from './commands/command.ts';
 import { createCommands } from './commands/commands.ts';
@@ -31,7 +27,6 @@ import {
   installConsoleApi,
 } from './console/console-api.ts';
 import { holdPlaybackUnderCourse } from './course/hold-playback.ts';
-import type { Director } from './director/director.ts';
 import { type AnnouncerInput, initialAnnouncerState, nextAnnouncement } from './feeds/announcer.ts';
 import { createFilterPredicate, isEmptyFilter } from './feeds/filter-match.ts';
 import { createPausePredicate } from './feeds/pause-on.ts';
@@ -48,15 +43,14 @@ import { isWorthSkippingAhead } from './player/guided-pace.ts';
 import { paceSkipsIdleTime } from './player/pace-mode.ts';
 import { isUserChosenRate } from './player/playback.ts';
 import { PracticeController } from './practice/practice-controller.ts';
-import type { LoadScreen } from './questions/opening/question-loader.ts';
 import { QuestionController } from './questions/question-controller.ts';
+import type { LoadScreen, QuestionServices } from './questions/runner/question-deps.ts';
 import type { Grain, RunPlayer } from './run/run-player.ts';
 import { BackgroundChecker } from './selectors/background-checker.ts';
 import type { CheckerVerdict } from './selectors/verdict.ts';
 import { type ParseSql, SqlRunner } from './sql-console/sql-runner.ts';
 import type { StatementStepsDeps } from './sql-console/statement-steps.ts';
 import { type AppStore, createAppStore } from './store/app-store.ts';
-import { leaveStatementWhenLive } from './store/own-statement-choice.ts';
 import { createSettingsStorage, type KeyValueStorage } from './store/storage.ts';
 import { TourDraft } from './tours/tour-draft.ts';
 import { frontEndOf } from './url/fragment.ts';
@@ -87,10 +81,9 @@ export interface Platform {
 }
 
 /** The services behind the UI, created once per page load. */
-export interface AppServices {
+export interface AppServices
+  extends Pick<PlayerHandle, 'player' | 'director' | 'frames' | 'reducedMotion'> {
   readonly playing: PlayerHandle;
-  readonly player: RunPlayer;
-  readonly director: Director;
   readonly store: AppStore;
   readonly commands: readonly Command[];
   readonly links: LinkSync;
@@ -109,16 +102,10 @@ export interface AppServices {
   readonly api: ConsoleApiHandle;
   /** Subscribes a display of the time to playback. Returns a function that unsubscribes. */
   onClockTick(listener: () => void): () => void;
-  /**
-   * The frame scheduler that all rendering code should use, so that its frames are counted in
-   * `frameStats()`.
-   */
-  readonly frames: FrameScheduler;
   /** Subscribes to screen reader announcements. Returns a function that unsubscribes. */
   onAnnouncement(listener: (sentence: string) => void): () => void;
   /** Sends a sentence to the page's status region, for screen readers. */
   announce(sentence: string): void;
-  reducedMotion(): boolean;
   /** Opens the link in the URL, if any. */
   start(): Promise<void>;
 }
@@ -147,26 +134,9 @@ function isGuided(store: AppStore, player: RunPlayer): boolean {
   return hasOnlyCutLinks || isWorthSkippingAhead(view);
 }
 
-const keepsRate = (store: AppStore, rateUs: number): boolean =>
-  isUserChosenRate(rateUs) || store.getState().settings.pace === 'constant';
-
 function isMotionReduced(store: AppStore, platform: Platform): boolean {
   const { motion } = store.getState().settings;
   return motion === 'system' ? platform.reducedMotion() : motion === 'reduced';
-}
-
-/** Creates the store and the subscriptions that react to its changes. */
-function createWiredStore(platform: Platform, playing: PlayerHandle): AppStore {
-  const { player } = playing;
-  const store = createAppStore(createSettingsStorage(platform.storage));
-  openWorkbenchWhenNeeded(store);
-  openInspectorOnSelect(store);
-  warnWhenSettingsNotSaved(store);
-  holdPlaybackUnderCourse(playing, store);
-  dismissStaleUndo(player, store);
-  leaveStatementWhenLive(player, store);
-  resetOpenedWithScenario(player, store);
-  return store;
 }
 
 function createKeptWork(platform: Platform, frames: FrameScheduler, store: AppStore): KeptWork {
@@ -200,8 +170,7 @@ const createChecker = (
 
 /** Practice and an edited log open like a question, so loading that question also loads their code. */
 function createLessons(
-  deps: ConstructorParameters<typeof QuestionController>[0] &
-    Pick<LessonDeps, 'stepper' | 'recordSelection' | 'director' | 'kept'>,
+  deps: QuestionServices & Pick<LessonDeps, 'stepper' | 'recordSelection' | 'director' | 'kept'>,
 ) {
   const loadScreen: LoadScreen = async (name, hasLesson) => {
     await Promise.all([
@@ -233,7 +202,8 @@ function keepStoreCurrent(
   services: Pick<AppServices, 'player' | 'store' | 'sqlRunner' | 'ownStatement'>,
 ): void {
   const { player, store, sqlRunner, ownStatement } = services;
-  feed.onRefresh(() => refreshSqlConsole(store, sqlRunner));
+  // Finding a reply replays the run, which would stall an incident, and its screen has no console.
+  feed.onRefresh(() => showsOperationsScreen(store) || sqlRunner.refresh());
   feed.onRefresh(() => focusStatusGroup(player, store, ownStatement));
   store.subscribe(({ tab }, before) => {
     if (tab !== before.tab) focusStatusGroup(player, store, ownStatement);
@@ -249,7 +219,7 @@ const playerHooks = (
 ): PlayerHooks => ({
   reducedMotion,
   pausePredicate: () => buildPausePredicate(player, store, feed),
-  keepsRate: (rateUs) => keepsRate(store, rateUs),
+  keepsRate: (rateUs) => isUserChosenRate(rateUs) || store.getState().settings.pace === 'constant',
   skipsIdleTime: () => !questions.playsIdleTime() && isGuided(store, player),
   describeAct: describeActWithTime,
   onNothingAhead: (grain) =>
@@ -267,7 +237,9 @@ export function createApp(
   playing = createPlayer(platform.frames, DEFAULT_RUN),
 ): AppServices {
   const { target, version, storage, addressBar: address } = platform;
-  const store = createWiredStore(platform, playing);
+  const store = createAppStore(createSettingsStorage(storage));
+  connectStore(playing.player, store);
+  holdPlaybackUnderCourse(playing, store);
   const { player, director, frames } = playing;
   const kept = createKeptWork(platform, frames, store);
   const core = { ...playing, store, kept };
@@ -290,7 +262,7 @@ export function createApp(
   const say = (sentence: string): void => {
     if (!lessons.questions.isSkipping()) announce(sentence);
   };
-  feed.onRefresh(createAnnouncer({ ...core, feed, say }));
+  feed.onRefresh(createAnnouncer({ ...core, feed }, say));
   let resolveLoaded = (): void => {};
   const loaded = new Promise<void>((resolve) => {
     resolveLoaded = resolve;
@@ -340,14 +312,6 @@ export function createApp(
   };
 }
 
-/**
- * Updates the console's replies, except on the operators' screens, which show no console. Finding a
- * reply replays the run, which would stall an incident's fast playback.
- */
-function refreshSqlConsole(store: AppStore, sqlRunner: SqlRunner): void {
-  if (!showsOperationsScreen(store)) sqlRunner.refresh();
-}
-
 function showsOperationsScreen(store: AppStore): boolean {
   const { hidesTools, lesson } = store.getState();
   return hidesTools && isOperationsScreen(lesson);
@@ -369,14 +333,10 @@ async function autoplayUnlessLinked(
  * so it must not delay startup.
  */
 async function startCheckerWhenReady(
-  {
-    api,
-    player,
-    store,
-    replayThread,
-  }: Pick<AppServices, 'api' | 'player' | 'store' | 'replayThread'>,
+  services: Pick<AppServices, 'api' | 'player' | 'store' | 'replayThread'>,
   checker: BackgroundChecker,
 ): Promise<void> {
+  const { api, player, store, replayThread } = services;
   await api.api.ready;
   const { ThreadedChecker } = await import('./background/threaded-checker.ts');
   const prefersThread = (): boolean =>
@@ -401,19 +361,14 @@ function buildPausePredicate(
   });
 }
 
-interface AnnouncerDeps {
-  readonly player: RunPlayer;
-  readonly store: AppStore;
-  readonly frames: FrameScheduler;
-  readonly feed: SummaryFeed;
-  say(sentence: string): void;
-}
-
 /**
  * Returns a callback to run on each summary refresh. The callback sends the next screen reader
  * announcement, if there is one.
  */
-function createAnnouncer({ player, store, frames, feed, say }: AnnouncerDeps): () => void {
+function createAnnouncer(
+  { player, store, frames, feed }: Omit<HookDeps, 'reducedMotion'> & Pick<AppServices, 'frames'>,
+  say: (sentence: string) => void,
+): () => void {
   const currentInput = (): AnnouncerInput => {
     const caption = feed.narrator.currentRow(player);
     return {

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { createAppStore } from '../store/app-store.ts';
 import { createSettingsStorage } from '../store/storage.ts';
-import { warnWhenSettingsNotSaved } from './storage-warning.ts';
+import { warnWhenSettingsNotSaved } from './store-reactions.ts';
 
 function toastsAfterTwoThemeChanges(setItem: () => void): readonly string[] {
   const store = createAppStore(createSettingsStorage(() => ({ getItem: () => null, setItem })));

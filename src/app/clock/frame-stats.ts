@@ -4,7 +4,6 @@ import type { FrameScheduler } from './frame-scheduler.ts';
 const MAX_SAMPLES = 600;
 
 export interface FrameReport {
-  /** The number of frames rendered since the page was opened. */
   readonly frames: number;
   /** The median script time of recent frames, in milliseconds. */
   readonly p50Ms: number;
@@ -12,7 +11,6 @@ export interface FrameReport {
   readonly requestedWhilePaused: number;
 }
 
-/** Counts animation frames and measures the script time of each. */
 export class FrameStats {
   #frames = 0;
   #requestedWhilePaused = 0;
@@ -40,10 +38,6 @@ export class FrameStats {
   }
 }
 
-/**
- * Wraps a scheduler so that every frame request and the duration of every frame callback are
- * recorded in `stats`.
- */
 export function withFrameStats(
   frames: FrameScheduler,
   stats: FrameStats,

@@ -29,8 +29,6 @@ export function parseLsn(text: string): number | null {
   return digits === undefined ? null : Number(digits);
 }
 
-const KIND_BY_KEYWORD = { transaction: 'transaction', txn: 'transaction', page: 'page' } as const;
-
 /**
  * Parses a reference such as `transaction 20`, `txn 20`, or `page 7`. Returns null for any other
  * text.
@@ -39,7 +37,5 @@ export function parseTxnOrPageRef(
   text: string,
 ): { readonly kind: 'transaction' | 'page'; readonly id: string } | null {
   const [, kind = '', id] = /^(transaction|txn|page)\s*#?(\d{1,12})$/i.exec(text.trim()) ?? [];
-  return id === undefined
-    ? null
-    : { kind: KIND_BY_KEYWORD[kind.toLowerCase() as keyof typeof KIND_BY_KEYWORD], id };
+  return id === undefined ? null : { kind: /^page/i.test(kind) ? 'page' : 'transaction', id };
 }

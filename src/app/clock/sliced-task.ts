@@ -1,4 +1,5 @@
 import type { FrameScheduler } from './frame-scheduler.ts';
+import { nextTask } from './next-task.ts';
 
 /**
  * The default time budget for computation in one frame, chosen so that the frame can still render
@@ -9,12 +10,10 @@ export const TIME_SLICE_MS = 8;
 /** The number of events to simulate between checks of the wall clock. */
 export const EVENTS_PER_CLOCK_CHECK = 128;
 
-/** Tracks a wall-clock deadline for the computation in one frame. */
 export class TimeSlice {
   readonly #now: () => number;
   #deadlineMs = 0;
 
-  /** `now` returns the wall-clock time in milliseconds. */
   constructor(now: () => number) {
     this.#now = now;
   }
@@ -65,9 +64,20 @@ export function runInSlices<T>(
   return () => cancel();
 }
 
-/** Runs a sliced task synchronously and returns its result. */
 export function runToCompletion<T>(task: SlicedTask<T>): T {
   let step = task.next();
   while (!step.done) step = task.next();
   return step.value;
+}
+
+/** Longer than a frame's slice, because only a progress bar moves during an import or an export. */
+const SLICE_MS = 30;
+
+/** Lets the page handle input if the time slice has expired. Throws if the user has canceled. */
+export async function yieldToPage(slice: TimeSlice, signal: AbortSignal): Promise<void> {
+  if (slice.isExpired()) {
+    await nextTask();
+    slice.start(SLICE_MS);
+  }
+  signal.throwIfAborted();
 }

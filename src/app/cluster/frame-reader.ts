@@ -1,6 +1,6 @@
 import { createLogScale } from '../../analysis/cluster/log-scale.ts';
 import type { ClusterModel } from '../../analysis/cluster/model.ts';
-import type { ClusterOptions, ClusterSource, Opened } from '../../analysis/cluster/options.ts';
+import type { ClusterOptions, Opened } from '../../analysis/cluster/options.ts';
 import { deriveWorkbenchModel } from '../../analysis/cluster/workbench-model.ts';
 import { areSameInputs } from '../../base/memoize.ts';
 import type { ClusterDisplay } from '../../graphics/scene/cluster/display.ts';
@@ -11,9 +11,9 @@ import type { Micros } from '../../sim/engine/time.ts';
 import { statusGroupId } from '../../status/cluster/status-group.ts';
 import { lastWrittenGroupId } from '../../status/components/groups.ts';
 import { MAX_FOLLOW_RATE_US } from '../browser/group-focus.ts';
-import { groupOfOwn, type OwnStatement, OwnStatementReader } from '../own-statement/reader.ts';
+import { groupOfOwn, OwnStatementReader } from '../own-statement/reader.ts';
 import type { RunPlayer } from '../run/run-player.ts';
-import { findSegment } from '../selectors/segments.ts';
+import { findSegment, playheadSource } from '../selectors/segments.ts';
 import { soleReadPath, transactionPath } from './followed-path.ts';
 import { chooseRings, type Ringed } from './rings.ts';
 
@@ -97,25 +97,6 @@ export class FrameReader {
     return content;
   }
 
-  #source(
-    view: ClusterView,
-    { focusGroup }: ClusterChoices,
-    own: OwnStatement | null,
-  ): ClusterSource {
-    const focus = focusGroup ?? groupOfOwn(view, own) ?? statusGroupId(view);
-    const group =
-      view.groups[focus === 'all' ? (lastWrittenGroupId(view) ?? 0) : focus] ?? view.groups[0];
-    if (!group) throw new Error('The volume has no protection group.');
-    return {
-      view,
-      group,
-      ...this.#player.lifecycles(),
-      writes: () => this.#player.writes(),
-      eventsNewestFirst: () => this.#player.eventsNewestFirst(),
-      inspect: (read) => this.#player.inspect(read),
-    };
-  }
-
   #derive(
     view: ClusterView,
     choices: ClusterChoices,
@@ -124,7 +105,9 @@ export class FrameReader {
   ): FrameContent {
     const { selection, followedTxn, opened, labels, captionMarks } = choices;
     const own = choices.followsOwn ? this.#own.current() : null;
-    const source = this.#source(view, choices, own);
+    const focus = choices.focusGroup ?? groupOfOwn(view, own) ?? statusGroupId(view);
+    const group = focus === 'all' ? lastWrittenGroupId(view) : focus;
+    const source = { ...playheadSource(this.#player, group), writes: () => this.#player.writes() };
     const readPath = () => (rateUs <= FOLLOW_READ_MAX_RATE_US && !own ? soleReadPath(view) : null);
     const path =
       followedTxn === null

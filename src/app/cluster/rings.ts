@@ -1,5 +1,6 @@
 /** Chooses what the Cluster view outlines. */
 import type { ClusterModel } from '../../analysis/cluster/model.ts';
+import { groupOfPage } from '../../analysis/requests/row/latest-page.ts';
 import type { Ring } from '../../graphics/scene/cluster/display.ts';
 import type { EntityRef } from '../../graphics/scene/drawing/picture.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
@@ -31,9 +32,7 @@ function entityParts(
     }
     case 'page':
       return [
-        ...segmentParts(
-          view.groups.find(({ firstPage, lastPage }) => firstPage <= number && number <= lastPage),
-        ),
+        ...segmentParts(groupOfPage({ view }, number)),
         ...view.instances.flatMap((each) =>
           each.cache.some(({ page }) => page === number) ? (`machine:${each.id}` as const) : [],
         ),

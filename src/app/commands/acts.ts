@@ -32,10 +32,6 @@ export function selectedNodeOrInstance(
   }
 }
 
-/**
- * Returns the selected Availability Zone, or the zone that contains the selected item. Returns null
- * if there is none.
- */
 export function selectedZone(selection: EntityRef | null, view: ClusterView): Az | null {
   if (selection?.kind === 'zone') return AZS.find((az) => az === selection.id) ?? null;
   const actorId = selectedNodeOrInstance(selection, view);

@@ -2,12 +2,12 @@ import { PALETTE_NAMES, paletteTitles } from '../../graphics/scene/theme/palette
 import { THEMES } from '../store/storage.ts';
 import type { CommandContext, CommandSpec } from './command.ts';
 
-/** Returns the commands that change the theme, the message labels, and the color palette. */
-export function appearanceCommands({ store }: CommandContext): readonly CommandSpec[] {
+export function appearanceCommands(context: CommandContext): readonly CommandSpec[] {
+  const { store } = context;
   return [
+    toggleToolsCommand(context),
     {
       id: 'theme',
-      group: 'Page',
       title: () => `Theme: ${store.getState().settings.theme}`,
       run: () => {
         const { updateSettings, settings } = store.getState();
@@ -17,7 +17,6 @@ export function appearanceCommands({ store }: CommandContext): readonly CommandS
     },
     {
       id: 'labels',
-      group: 'Page',
       title: () =>
         store.getState().settings.labels === 'few'
           ? 'Show more message labels'
@@ -31,7 +30,6 @@ export function appearanceCommands({ store }: CommandContext): readonly CommandS
     ...PALETTE_NAMES.map(
       (palette): CommandSpec => ({
         id: `colours-${palette}`,
-        group: 'Page',
         title: () => `Colors: ${paletteTitles[palette]}`,
         isPressed: () => store.getState().settings.palette === palette,
         run: () => store.getState().updateSettings({ palette }),
@@ -39,3 +37,16 @@ export function appearanceCommands({ store }: CommandContext): readonly CommandS
     ),
   ];
 }
+
+/** Adds or removes the tools, and saves the choice for the next visit. */
+const toggleToolsCommand = ({ store }: CommandContext): CommandSpec => ({
+  id: 'simple',
+  title: () => (store.getState().hidesTools ? 'Show all tools' : 'Show fewer tools'),
+  run: () => {
+    const { updateSettings, setPresenting, setHidesTools } = store.getState();
+    const simple = !store.getState().hidesTools;
+    setHidesTools(simple);
+    if (!simple) setPresenting(false);
+    updateSettings({ simple });
+  },
+});

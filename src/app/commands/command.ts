@@ -1,8 +1,7 @@
-import type { Director } from '../director/director.ts';
 import type { LessonPlayer } from '../lessons/lesson-player.ts';
 import type { SizeSwitcher } from '../lessons/size-switcher.ts';
+import type { PlayerHandle } from '../player/create-player.ts';
 import type { QuestionController } from '../questions/question-controller.ts';
-import type { RunPlayer } from '../run/run-player.ts';
 import type { LazyStepper } from '../stepper/lazy-stepper.ts';
 import type { AppStore, EntityRef } from '../store/app-store.ts';
 
@@ -39,8 +38,8 @@ export interface Command {
   run(): void | Promise<void>;
 }
 
-/** Defines a command. By default, it has no shortcut and is always enabled. */
-export type CommandSpec = Omit<Command, 'keys' | 'enabled'> & Partial<Command>;
+/** Defines a command. By default, it is in its list's group, has no shortcut and is always enabled. */
+export type CommandSpec = Omit<Command, 'group' | 'keys' | 'enabled'> & Partial<Command>;
 
 /** Operations that the UI provides to commands, which have no access to the DOM. */
 export interface CommandShell {
@@ -52,19 +51,14 @@ export interface CommandShell {
   focusedEntity(): EntityRef | null;
   /** Sends a message to screen readers immediately, through the page's status region. */
   announce(message: string): void;
-  /** Prints the current state of the simulation. */
   print(): void;
-  /** Reloads the page at its current URL. */
   reload(): void;
   /** Copies a link to the current position in the run, and reports the result to the user. */
   copyLink(): Promise<void>;
 }
 
-/** The dependencies shared by all commands. */
-export interface CommandContext {
+export interface CommandContext extends Pick<PlayerHandle, 'player' | 'director'> {
   readonly stepper: Pick<LazyStepper, 'isActive' | 'undo'>;
-  readonly director: Director;
-  readonly player: RunPlayer;
   readonly store: AppStore;
   readonly shell: CommandShell;
   readonly lessons: Pick<LessonPlayer, 'log'>;

@@ -10,7 +10,7 @@
 import type { PracticeController } from '../practice/practice-controller.ts';
 import type { AppStore } from '../store/app-store.ts';
 import { appearanceCommands } from './appearance.ts';
-import type { Command, CommandContext } from './command.ts';
+import type { Command, CommandContext, CommandGroup, CommandSpec } from './command.ts';
 import { faultCommands } from './fault.ts';
 import { adaptToLog, adaptToPractice } from './fixed-runs.ts';
 import { generalCommands } from './general.ts';
@@ -19,8 +19,13 @@ import { lessonCommands } from './lessons.ts';
 import { pageReconstructionCommand } from './page-reconstruction.ts';
 import { playbackOptionCommands } from './playback-options.ts';
 import { timeCommands } from './time.ts';
-import { toggleToolsCommand } from './toggle-tools.ts';
 import { workloadCommands } from './workload.ts';
+
+const inGroup = (
+  group: CommandGroup,
+  ...specs: (CommandSpec | readonly CommandSpec[])[]
+): readonly Command[] =>
+  specs.flat().map((spec) => ({ group, keys: [], enabled: () => true, ...spec }));
 
 /** Creates all commands, in the order in which the help dialog lists them. */
 export function createCommands(
@@ -28,26 +33,18 @@ export function createCommands(
   practice: PracticeController,
 ): readonly Command[] {
   const all = [
-    ...timeCommands(context),
-    ...playbackOptionCommands(context),
-    ...workloadCommands(context),
-    pageReconstructionCommand(context),
-    ...faultCommands(context),
-    ...inspectCommands(context),
-    ...lessonCommands(context),
-    ...generalCommands(context),
-    toggleToolsCommand(context),
-    ...appearanceCommands(context),
-  ].map((spec): Command => ({ keys: [], enabled: () => true, ...spec }));
+    ...inGroup('Time', timeCommands(context), playbackOptionCommands(context)),
+    ...inGroup('Workload', workloadCommands(context), pageReconstructionCommand(context)),
+    ...inGroup('Fault', faultCommands(context)),
+    ...inGroup('Inspect', inspectCommands(context)),
+    ...inGroup('Lessons', lessonCommands(context)),
+    ...inGroup('Page', generalCommands(context), appearanceCommands(context)),
+  ];
   return all.map((command) =>
     withEnabledCheck(adaptToPractice(adaptToLog(command, context), practice), context.store),
   );
 }
 
-/**
- * Wraps a command so that invoking it while it is disabled shows the reason in a toast instead of
- * running it.
- */
 const withEnabledCheck = (command: Command, store: AppStore): Command => ({
   ...command,
   run: () => {

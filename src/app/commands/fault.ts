@@ -9,9 +9,6 @@ import { showView } from '../store/covered-view.ts';
 import type { CommandContext, CommandSpec } from './command.ts';
 import { commandSubject, entityActionCommands } from './entity-actions.ts';
 
-/**
- * Returns the commands that inject and clear faults, along with undo, redo, and branch switching.
- */
 export function faultCommands(context: CommandContext): readonly CommandSpec[] {
   const commands = entityActionCommands(context, 'Fault');
   const prompt = killPrompt(context);
@@ -35,7 +32,6 @@ export function faultCommands(context: CommandContext): readonly CommandSpec[] {
 
 const killPrompt = ({ store, director }: CommandContext): CommandSpec => ({
   id: 'crash',
-  group: 'Fault',
   title: () => 'Kill a node',
   run: () => {
     const { setAsTable, toast } = store.getState();
@@ -50,7 +46,6 @@ const isOnSandbox = ({ screen }: AppState): boolean => screen.kind === 'first';
 const historyCommands = ({ player, store, stepper }: CommandContext): readonly CommandSpec[] => [
   {
     id: 'undo',
-    group: 'Fault',
     title: () => 'Undo last action',
     keywords: ['undo the last intervention'],
     keys: ['Ctrl+Z'],
@@ -65,7 +60,6 @@ const historyCommands = ({ player, store, stepper }: CommandContext): readonly C
   },
   {
     id: 'redo',
-    group: 'Fault',
     title: () => 'Redo',
     keys: ['Ctrl+Shift+Z', 'Ctrl+Y'],
     enabled: () => player.canRedo() || 'There is nothing to redo.',
@@ -84,7 +78,6 @@ const historyCommands = ({ player, store, stepper }: CommandContext): readonly C
   },
   {
     id: 'switch-back',
-    group: 'Fault',
     title: () => 'Switch back to the previous branch',
     enabled: () => player.branches().length > 0 || 'This run has no other branch.',
     run: () => {

@@ -4,12 +4,10 @@ import { diagnosePlayer } from '../selectors/diagnosis.ts';
 import type { DialogName } from '../store/app-store.ts';
 import type { CommandContext, CommandSpec } from './command.ts';
 
-/** Returns the commands for dialogs, sharing, status announcements, and keyboard focus. */
 export function generalCommands(context: CommandContext): readonly CommandSpec[] {
   const { shell, store } = context;
   const dialog = (id: DialogName, title: string, ...keys: string[]): CommandSpec => ({
     id,
-    group: 'Page',
     title: () => title,
     keys,
     run: () => store.getState().openDialog(id),
@@ -30,10 +28,14 @@ export function generalCommands(context: CommandContext): readonly CommandSpec[]
       run: () => shell.print(),
     },
     ...databaseSizeCommands(context),
-    announceStatusCommand(context),
+    {
+      id: 'say-status',
+      title: () => 'Announce status to screen reader',
+      keys: ['N'],
+      run: () => announceStatus(context),
+    },
     {
       id: 'filter',
-      group: 'Page',
       title: () => 'Filter events',
       keys: ['/'],
       run: () => shell.focusFilter(),
@@ -47,7 +49,6 @@ export function generalCommands(context: CommandContext): readonly CommandSpec[]
     dialog('about', 'About Redoscope'),
     {
       id: 'reload',
-      group: 'Page',
       title: () => 'Reload to update Redoscope',
       enabled: () => store.getState().updateAvailable || 'No newer version has been found.',
       run: () => shell.reload(),
@@ -55,45 +56,31 @@ export function generalCommands(context: CommandContext): readonly CommandSpec[]
   ];
 }
 
-const announceStatusCommand = ({ player, shell }: CommandContext): CommandSpec => ({
-  id: 'say-status',
-  group: 'Page',
-  title: () => 'Announce status to screen reader',
-  keys: ['N'],
-  run: () =>
-    shell.announce(
-      statusAnnouncement(
-        player.view(),
-        {
-          shownUs: player.shownUs(),
-          state: player.state(),
-          workload: currentWorkload(player),
-        },
-        diagnosePlayer(player),
-      ),
-    ),
-});
+function announceStatus({ player, shell }: CommandContext): void {
+  const playback = {
+    shownUs: player.shownUs(),
+    state: player.state(),
+    workload: currentWorkload(player),
+  };
+  shell.announce(statusAnnouncement(player.view(), playback, diagnosePlayer(player)));
+}
 
 const focusRegionCommand = ({ shell }: CommandContext, direction: 1 | -1): CommandSpec => ({
   id: direction === 1 ? 'next-region' : 'previous-region',
-  group: 'Page',
   title: () => (direction === 1 ? 'Focus next page region' : 'Focus previous page region'),
   keys: [direction === 1 ? 'F6' : 'Shift+F6'],
   run: () => shell.focusRegion(direction),
 });
 
-/** Returns the commands that open the sandbox's two clusters. */
 const databaseSizeCommands = ({ sizes }: CommandContext): readonly CommandSpec[] => [
   {
     id: 'terabyte',
-    group: 'Page',
     title: () => 'Open the 1 TB database',
     keywords: ['1 TB', 'terabyte', 'large database', 'whole volume', 'database size', '48 nodes'],
     run: () => sizes.open('1 TB'),
   },
   {
     id: 'ten-gigabytes',
-    group: 'Page',
     title: () => 'Open the 10 GB database',
     keywords: ['small database', 'database size'],
     run: () => sizes.open('10 GB'),

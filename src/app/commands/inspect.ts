@@ -1,25 +1,21 @@
 import type { TxnId } from '../../sim/database/ids.ts';
+import { activePanel } from '../store/active-panel.ts';
 import type { AppState, EntityRef } from '../store/app-store.ts';
 import { shownView, showView } from '../store/covered-view.ts';
+import type { PanelName } from '../store/storage.ts';
 import { isClusterDiagramVisible } from '../store/ui-state.ts';
 import { VIEW_TABS } from '../store/views.ts';
 import type { CommandContext, CommandSpec } from './command.ts';
-import { panelCommands } from './panels.ts';
 import { zoomCommands } from './zoom.ts';
 
 const GROUP_KEYS = [1, 2, 3, 4, 5, 6, 7, 8, 9] as const;
 
-/**
- * Returns the commands that control what is displayed: views, zoom, selection, protection groups,
- * and panels.
- */
 export function inspectCommands(context: CommandContext): readonly CommandSpec[] {
   const { store, director } = context;
   return [
     ...VIEW_TABS.map(
       (view, i): CommandSpec => ({
         id: `view-${view.id}`,
-        group: 'Inspect',
         title: () => `${view.title} view`,
         keys: [`${i + 1}`],
         isPressed: () => shownView(store, director) === view.id,
@@ -28,7 +24,6 @@ export function inspectCommands(context: CommandContext): readonly CommandSpec[]
     ),
     {
       id: 'as-table',
-      group: 'Inspect',
       title: () =>
         store.getState().asTable ? 'Show the view as a diagram' : 'Show the view as a table',
       keys: ['Shift+T'],
@@ -37,14 +32,12 @@ export function inspectCommands(context: CommandContext): readonly CommandSpec[]
     },
     {
       id: 'legend',
-      group: 'Inspect',
       title: () => (store.getState().legend ? 'Hide the legend' : 'Show the legend'),
       isPressed: () => store.getState().legend,
       run: () => store.getState().setLegend(!store.getState().legend),
     },
     {
       id: 'bill',
-      group: 'Inspect',
       title: () => 'Show estimated cost',
       run: () => {
         showView(store, director, 'metrics');
@@ -66,7 +59,6 @@ function focusGroupCommand({ player, store }: CommandContext, digit: number): Co
   const group = digit - 1;
   return {
     id: `focus-group-${group}`,
-    group: 'Inspect',
     title: () => `Show protection group ${group}`,
     keys: [`Shift+${digit}`],
     enabled: () =>
@@ -79,7 +71,6 @@ function focusGroupCommand({ player, store }: CommandContext, digit: number): Co
 /** Enter kills a machine, as a click does, so selecting one takes another key. */
 const selectCommand = ({ shell, store }: CommandContext): CommandSpec => ({
   id: 'select',
-  group: 'Inspect',
   title: () => 'Select the focused item',
   stageKeys: ['V'],
   enabled: () =>
@@ -93,7 +84,6 @@ function menuCommand({ shell, store }: CommandContext): CommandSpec {
   const subject = (): EntityRef | null => shell.focusedEntity() ?? store.getState().selection;
   return {
     id: 'menu',
-    group: 'Inspect',
     title: () =>
       shell.focusedEntity() ? 'Actions for the focused item' : 'Actions for the selected item',
     keys: ['M'],
@@ -118,7 +108,6 @@ function followWriteCommand({ store }: CommandContext): CommandSpec {
   };
   return {
     id: 'follow',
-    group: 'Inspect',
     title: () =>
       store.getState().followedTxn === null ? 'Follow one write' : 'Stop following the write',
     enabled: () =>
@@ -138,7 +127,6 @@ function followWriteCommand({ store }: CommandContext): CommandSpec {
  */
 const escapeCommand = (context: CommandContext): CommandSpec => ({
   id: 'escape',
-  group: 'Inspect',
   title: () => 'Close, or clear the selection',
   keys: ['Escape'],
   run: () => {
@@ -169,4 +157,45 @@ function closeOpened(state: AppState): boolean {
 function clearFollowedOrSelected(state: AppState): void {
   if (state.followedTxn === null) state.select(null);
   else state.followTxn(null);
+}
+
+const PANEL_TITLES: Readonly<Record<PanelName, readonly [title: string, ...others: string[]]>> = {
+  account: ['What happened', 'run history', 'history of this run', 'branches', 'without it'],
+  inspect: ['Inspect', 'inspector', 'details', 'properties'],
+  sql: ['SQL', 'console', 'sessions', 'traffic', 'workload'],
+  events: ['Events', 'event log', 'narration'],
+};
+
+/**
+ * Returns a command to open each side panel, and a toggle that closes the open panel or reopens the
+ * last one.
+ */
+function panelCommands({ store }: CommandContext): readonly CommandSpec[] {
+  let last: PanelName = 'account';
+  const currentPanel = (): PanelName | null => activePanel(store.getState());
+  return [
+    {
+      id: 'panel',
+      group: 'Page',
+      title: () => (currentPanel() ? 'Close the panel' : 'Open the panel'),
+      keys: ['T'],
+      isPressed: () => currentPanel() !== null,
+      run: () => {
+        const panel = currentPanel();
+        last = panel ?? last;
+        store.getState().openPanel(panel ? null : last);
+      },
+    },
+    ...Object.entries(PANEL_TITLES).map(([name, [title, ...keywords]]): CommandSpec => {
+      const panel = name as PanelName;
+      return {
+        id: `panel-${name}`,
+        group: 'Page',
+        title: () => `Open the ${title} panel`,
+        keywords,
+        isPressed: () => currentPanel() === panel,
+        run: () => store.getState().openPanel(panel),
+      };
+    }),
+  ];
 }

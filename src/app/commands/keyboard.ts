@@ -1,14 +1,10 @@
 import type { Command } from './command.ts';
 
-/** The fields of a keyboard event that are used to match shortcuts. */
-export interface KeyPress {
-  readonly key: string;
-  readonly code: string;
-  readonly ctrlKey: boolean;
-  readonly metaKey: boolean;
-  readonly altKey: boolean;
-  readonly shiftKey: boolean;
-  readonly repeat: boolean;
+export interface KeyPress
+  extends Pick<
+    KeyboardEvent,
+    'key' | 'code' | 'ctrlKey' | 'metaKey' | 'altKey' | 'shiftKey' | 'repeat'
+  > {
   /** True if AltGr is held. Some layouts need it to type `[ ] { } \`. */
   readonly altGraph: boolean;
 }
@@ -116,7 +112,6 @@ export function shortcutsForKey(press: KeyPress, isApple: boolean): readonly str
 const isSingleKeyShortcut = (keys: string): boolean =>
   !/^(?:Ctrl\+|(?:Shift\+)?F6$|F2$|Escape$)/.test(keys);
 
-/** Returns the command's shortcuts that are active in the given focus context. */
 function activeShortcuts(command: Command, focus: FocusContext): readonly string[] {
   switch (focus) {
     case 'text':
@@ -136,7 +131,6 @@ function activeShortcuts(command: Command, focus: FocusContext): readonly string
   }
 }
 
-/** Returns the command bound to a key press, or null if there is none. */
 export function findCommandForKey(
   press: KeyPress,
   focus: FocusContext,

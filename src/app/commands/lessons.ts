@@ -2,7 +2,6 @@ import { formatStepRef, parseStepRef } from '../../lessons/chapters/model/step-r
 import { canPresent } from '../store/navigation/screen.ts';
 import type { CommandContext, CommandSpec } from './command.ts';
 
-/** Returns the commands that open a chapter, step through it and present a lesson. */
 export function lessonCommands({
   store,
   director,
@@ -14,14 +13,12 @@ export function lessonCommands({
   return [
     {
       id: 'chapter',
-      group: 'Lessons',
       title: () => (lastStep() ? 'Continue the last chapter' : 'Start the first chapter'),
       keywords: ['story'],
       run: () => questions.open(formatStepRef(lastStep() ?? { chapter: 's02', step: '' })),
     },
     {
       id: 'chapter-next',
-      group: 'Lessons',
       title: () => 'Next step of the chapter',
       // This is not a global shortcut, because scrollable widgets need the key.
       stageKeys: ['PageDown'],
@@ -30,7 +27,6 @@ export function lessonCommands({
     },
     {
       id: 'chapter-back',
-      group: 'Lessons',
       title: () => 'Previous step of the chapter',
       stageKeys: ['PageUp'],
       enabled: requireChapter,
@@ -38,7 +34,6 @@ export function lessonCommands({
     },
     {
       id: 'presenting',
-      group: 'Lessons',
       title: () => (store.getState().presenting ? 'Exit presentation' : 'Present'),
       keys: ['P'],
       isPressed: () => store.getState().presenting,

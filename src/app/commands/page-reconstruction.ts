@@ -93,7 +93,6 @@ async function playPageReconstruction(player: RunPlayer): Promise<void> {
  */
 export const pageReconstructionCommand = ({ player, store }: CommandContext): CommandSpec => ({
   id: 'page-from-log',
-  group: 'Workload',
   title: () => 'Watch a page being reconstructed',
   enabled: () => checkUncachedPage(player),
   run: async () => {

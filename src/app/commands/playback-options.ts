@@ -1,37 +1,29 @@
 import { paceSkipsIdleTime } from '../player/pace-mode.ts';
 import type { LoopRange } from '../run/playback-bounds.ts';
 import type { RunPlayer } from '../run/run-player.ts';
-import type { AppStore } from '../store/app-store.ts';
 import type { CommandContext, CommandSpec } from './command.ts';
 
-/** Returns the commands for skipping idle time, the timeline scale and looping. */
 export function playbackOptionCommands({ player, store }: CommandContext): readonly CommandSpec[] {
-  return [skipIdleCommand(store, player), timeScaleCommand(store), ...loopCommands(player)];
-}
-
-function skipIdleCommand(store: AppStore, player: RunPlayer): CommandSpec {
   const isGuided = (): boolean => paceSkipsIdleTime(store.getState().settings.pace, player);
-  return {
-    id: 'guided-pace',
-    group: 'Time',
-    title: () => 'Skip idle time',
-    keywords: ['guided pace'],
-    isPressed: isGuided,
-    run: () => store.getState().updateSettings({ pace: isGuided() ? 'constant' : 'guided' }),
-  };
-}
-
-function timeScaleCommand(store: AppStore): CommandSpec {
   const isScaledByEvents = (): boolean => store.getState().settings.timeScale === 'beats';
-  return {
-    id: 'beats-scale',
-    group: 'Time',
-    title: () => 'Scale the timeline by events',
-    keywords: ['timeline in beats', 'timeline by key events'],
-    isPressed: isScaledByEvents,
-    run: () =>
-      store.getState().updateSettings({ timeScale: isScaledByEvents() ? 'time' : 'beats' }),
-  };
+  return [
+    {
+      id: 'guided-pace',
+      title: () => 'Skip idle time',
+      keywords: ['guided pace'],
+      isPressed: isGuided,
+      run: () => store.getState().updateSettings({ pace: isGuided() ? 'constant' : 'guided' }),
+    },
+    {
+      id: 'beats-scale',
+      title: () => 'Scale the timeline by events',
+      keywords: ['timeline in beats', 'timeline by key events'],
+      isPressed: isScaledByEvents,
+      run: () =>
+        store.getState().updateSettings({ timeScale: isScaledByEvents() ? 'time' : 'beats' }),
+    },
+    ...loopCommands(player),
+  ];
 }
 
 /**
@@ -56,7 +48,6 @@ function loopCommands(player: RunPlayer): readonly CommandSpec[] {
   return [
     {
       id: 'loop',
-      group: 'Time',
       title: () => (player.loop() ? 'Stop looping' : 'Loop around this moment'),
       keywords: ['repeat'],
       isPressed: () => player.loop() !== null,
@@ -64,13 +55,11 @@ function loopCommands(player: RunPlayer): readonly CommandSpec[] {
     },
     {
       id: 'loop-from',
-      group: 'Time',
       title: () => 'Set loop start here',
       run: () => player.setLoop(withLoopStart(player.shownUs(), currentLoop())),
     },
     {
       id: 'loop-to',
-      group: 'Time',
       title: () => 'Set loop end here',
       enabled: () => player.shownUs() > 0 || 'Already at the start of the run.',
       run: () => player.setLoop(withLoopEnd(player.shownUs(), currentLoop())),

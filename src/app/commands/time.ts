@@ -1,7 +1,8 @@
 import { explainObstacle } from '../../analysis/wording/repair.ts';
 import { isCommitEvent } from '../../sim/aurora/narration/key-events.ts';
-import { type Micros, START_POSITION } from '../../sim/engine/time.ts';
+import { START_POSITION } from '../../sim/engine/time.ts';
 import { canRepair, repairOutlook } from '../../status/components/repair-outlook.ts';
+import { capitalize } from '../../text/format.ts';
 import { DEFAULT_PLAYBACK_RATE, PLAYBACK_RATES } from '../player/playback.ts';
 import { currentRepairSettings, REPAIR_LABEL } from '../run/repair-settings.ts';
 import type { RunPlayer } from '../run/run-player.ts';
@@ -15,13 +16,11 @@ import { isSandboxScreen } from '../store/navigation/screen.ts';
 import type { CommandContext, CommandSpec } from './command.ts';
 import { STEP_KEYS } from './step-keys.ts';
 
-/** Returns the commands for play, pause, stepping, seeking, speed, and breakpoints. */
 export function timeCommands(context: CommandContext): readonly CommandSpec[] {
   const { player, store, director } = context;
   return [
     {
       id: 'play',
-      group: 'Time',
       title: () => {
         if (director.isMoving()) return 'Pause';
         return player.isAtScriptEnd() && !director.isReplaying() ? 'Replay' : 'Play';
@@ -53,7 +52,6 @@ const hasControlMessageInFlight = (player: RunPlayer): boolean =>
  */
 const skipCommand = (player: RunPlayer, store: AppStore): CommandSpec => ({
   id: 'skip',
-  group: 'Time',
   title: () => 'Skip to what happens next',
   keys: ['J'],
   keywords: ['fast forward', 'jump ahead', 'wait'],
@@ -87,7 +85,6 @@ const skipCommand = (player: RunPlayer, store: AppStore): CommandSpec => ({
 
 const repairCommand = ({ player, store, director }: CommandContext): CommandSpec => ({
   id: 'let-repair',
-  group: 'Time',
   title: () => REPAIR_LABEL,
   keywords: ['spare node'],
   enabled: () => {
@@ -106,7 +103,6 @@ const stepCommands = ({ player, director }: CommandContext): readonly CommandSpe
     ([0, 1] as const).map(
       (back): CommandSpec => ({
         id: ids[back],
-        group: 'Time',
         title: () => `${back ? 'Previous' : 'Next'} ${noun}`,
         keys: [keys[back]],
         timelineKeys: [timelineKeys[back]],
@@ -120,14 +116,12 @@ const stepCommands = ({ player, director }: CommandContext): readonly CommandSpe
 const jumpCommands = ({ player, director }: CommandContext): readonly CommandSpec[] => [
   {
     id: 'start',
-    group: 'Time',
     title: () => 'Go to the start of the run',
     timelineKeys: ['Home'],
     run: () => director.seek(START_POSITION),
   },
   {
     id: 'live',
-    group: 'Time',
     title: () => 'Go to the latest event',
     keys: ['L'],
     timelineKeys: ['End'],
@@ -135,30 +129,28 @@ const jumpCommands = ({ player, director }: CommandContext): readonly CommandSpe
   },
 ];
 
+function speedCommand(player: RunPlayer, direction: 1 | -1): CommandSpec {
+  const [id, key, limit] =
+    direction === 1 ? ['faster', '>', 'fastest'] : ['slower', '<', 'slowest'];
+  const nextRate = () =>
+    direction === 1
+      ? PLAYBACK_RATES.find((rate) => rate > player.rateUs())
+      : PLAYBACK_RATES.findLast((rate) => rate < player.rateUs());
+  return {
+    id,
+    title: () => capitalize(id),
+    keys: [key],
+    repeats: true,
+    enabled: () => nextRate() !== undefined || `Already at the ${limit} speed.`,
+    run: () => player.setRate(nextRate() ?? player.rateUs()),
+  };
+}
+
 const speedCommands = (player: RunPlayer): readonly CommandSpec[] => [
-  {
-    id: 'faster',
-    group: 'Time',
-    title: () => 'Faster',
-    keys: ['>'],
-    repeats: true,
-    enabled: () =>
-      nextPlaybackRate(player.rateUs(), 1) !== player.rateUs() || 'Already at the fastest speed.',
-    run: () => player.setRate(nextPlaybackRate(player.rateUs(), 1)),
-  },
-  {
-    id: 'slower',
-    group: 'Time',
-    title: () => 'Slower',
-    keys: ['<'],
-    repeats: true,
-    enabled: () =>
-      nextPlaybackRate(player.rateUs(), -1) !== player.rateUs() || 'Already at the slowest speed.',
-    run: () => player.setRate(nextPlaybackRate(player.rateUs(), -1)),
-  },
+  speedCommand(player, 1),
+  speedCommand(player, -1),
   {
     id: 'default-speed',
-    group: 'Time',
     title: () => 'Default speed',
     keys: ['\\'],
     run: () => player.setRate(DEFAULT_PLAYBACK_RATE),
@@ -179,17 +171,7 @@ export const PAUSE_REASON_LABELS: Readonly<Record<PauseReason, string>> = {
 const pauseOnCommands = (store: AppStore): readonly CommandSpec[] =>
   PAUSE_REASONS.map((reason) => ({
     id: `pause-on-${reason.replace(' ', '-')}`,
-    group: 'Time',
     title: () => `Pause on ${PAUSE_REASON_LABELS[reason]}`,
     isPressed: () => store.getState().pauseOn.includes(reason),
     run: () => store.getState().togglePauseOn(reason),
   }));
-
-/** Returns the next faster (1) or slower (-1) playback rate, or `rateUs` if there is none. */
-function nextPlaybackRate(rateUs: Micros, direction: 1 | -1): Micros {
-  const found =
-    direction === 1
-      ? PLAYBACK_RATES.find((rate) => rate > rateUs)
-      : PLAYBACK_RATES.findLast((rate) => rate < rateUs);
-  return found ?? rateUs;
-}

@@ -1,5 +1,5 @@
 import type { Zoomable } from '../store/ui-state.ts';
-import type { Command, CommandContext } from './command.ts';
+import type { CommandContext, CommandSpec } from './command.ts';
 
 /** On the first screen and in a question, zooming opens and closes a machine. */
 const LESSON_TITLES: Readonly<Record<string, string>> = {
@@ -8,7 +8,7 @@ const LESSON_TITLES: Readonly<Record<string, string>> = {
 };
 
 /** Returns the commands that zoom the visible view. */
-export function zoomCommands({ store }: CommandContext): readonly Command[] {
+export function zoomCommands({ store }: CommandContext): readonly CommandSpec[] {
   const zoomable = (): Zoomable | null => store.getState().zoomable;
   const enabled = (): true | string => zoomable() !== null || 'This view cannot be zoomed.';
   const command = (
@@ -16,9 +16,8 @@ export function zoomCommands({ store }: CommandContext): readonly Command[] {
     title: string,
     keys: readonly string[],
     run: (zoomable: Zoomable) => void,
-  ): Command => ({
+  ): CommandSpec => ({
     id,
-    group: 'Inspect',
     title: () => (store.getState().hidesTools ? (LESSON_TITLES[id] ?? title) : title),
     keys,
     repeats: true,
@@ -34,7 +33,6 @@ export function zoomCommands({ store }: CommandContext): readonly Command[] {
     command('zoom-fit', 'Zoom to fit', ['0'], (picture) => picture.fit()),
     {
       id: 'zoom-selection',
-      group: 'Inspect',
       title: () => 'Zoom to selection, or back out',
       keys: ['F'],
       enabled: () => {

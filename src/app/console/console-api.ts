@@ -5,17 +5,17 @@
  * Commands, such as `seek` and `intervene`, return promises that resolve once the change has taken
  * effect. Queries, such as `state` and `events`, return JSON copies synchronously.
  * `console-arguments.ts` validates simple arguments, and the lazily loaded `console-runs.ts`
- * validates runs and acts. `query-events.ts` and `console-events.ts` implement `events()`.
+ * validates runs and acts. `console-events.ts` implements `events()`.
  */
 
 import type { Run } from '../../scenario/run.ts';
 import { RunLimitError } from '../../sim/engine/run-limit.ts';
 import { type Position, START_POSITION } from '../../sim/engine/time.ts';
-import type { FrameReport, FrameStats } from '../clock/frame-stats.ts';
+import type { FrameReport } from '../clock/frame-stats.ts';
 import { nextTask } from '../clock/next-task.ts';
-import type { Director } from '../director/director.ts';
+import type { PlayerHandle } from '../player/create-player.ts';
 import { isLargeRun, OPENING_STOPPED_MESSAGE, prepareLargeRun } from '../run/large-run.ts';
-import type { Grain, PlayerState, RunPlayer } from '../run/run-player.ts';
+import type { Grain, RunPlayer } from '../run/run-player.ts';
 import type { CheckerVerdict } from '../selectors/verdict.ts';
 import type { LinkSync } from '../url/link-sync.ts';
 import { CallQueue } from './call-queue.ts';
@@ -26,9 +26,8 @@ import {
   parseStepArgs,
   unwrapOrThrow,
 } from './console-arguments.ts';
-import { type EventRow, jsonClone } from './console-events.ts';
+import { type EventRow, jsonClone, queryEvents } from './console-events.ts';
 import type { InterventionRequest } from './console-runs.ts';
-import { queryEvents } from './query-events.ts';
 
 /** The scripting API at `window.redoscope`, documented in docs/console.md. */
 export interface ConsoleApi {
@@ -53,11 +52,8 @@ export interface ConsoleApi {
   violations(): readonly object[];
 }
 
-export interface ConsoleApiDeps {
-  readonly player: RunPlayer;
-  readonly director: Director;
+export interface ConsoleApiDeps extends Pick<PlayerHandle, 'player' | 'director' | 'stats'> {
   readonly links: Pick<LinkSync, 'currentLink'>;
-  readonly stats: FrameStats;
   readonly version: string;
   /**
    * Resolves when the modules deferred until after the first paint have loaded and the initial seek
@@ -69,7 +65,6 @@ export interface ConsoleApiDeps {
 
 export type ConsoleCommandDeps = Pick<ConsoleApiDeps, 'player' | 'director'>;
 
-/** The console API, with the hooks that the UI calls to complete its setup. */
 export interface ConsoleApiHandle {
   readonly api: ConsoleApi;
   /**
@@ -84,11 +79,10 @@ export interface ConsoleApiHandle {
 }
 
 function snapshotState({ player, verdict }: ConsoleApiDeps): object {
-  const state: PlayerState = player.state();
   const fault = player.fault()?.message ?? null;
   const { invariantCount, upTo, violations, stopped } = verdict();
   return jsonClone({
-    state,
+    state: player.state(),
     position: player.position(),
     shownUs: player.shownUs(),
     edge: player.edge(),
@@ -194,28 +188,6 @@ const SEEK_INTERRUPTED_MESSAGE =
   'The action was not applied, because another request interrupted the seek to its time.';
 
 /**
- * Creates the read-only API methods. They are synchronous and return plain data that does not
- * change as the run advances.
- */
-function createConsoleQueries(deps: ConsoleApiDeps) {
-  const { player, links, stats, verdict } = deps;
-  return {
-    run: () => jsonClone(player.run()),
-    // Round down, because `seek` accepts only integers.
-    time: () => Math.floor(player.shownUs()),
-    position: () => player.position(),
-    state: () => snapshotState(deps),
-    events: (query?: unknown): readonly EventRow[] => [
-      ...queryEvents(player, unwrapOrThrow(parseEventQuery(query))),
-    ],
-    hash: () => player.hash(),
-    url: () => links.currentLink(),
-    frameStats: () => stats.report(),
-    violations: () => jsonClone(verdict().violations),
-  };
-}
-
-/**
  * Installs the API as `target.redoscope`. An existing placeholder object is extended in place, so
  * references that scripts obtained earlier stay valid.
  */
@@ -223,6 +195,7 @@ export function installConsoleApi(
   target: { redoscope?: ConsoleApi },
   deps: ConsoleApiDeps,
 ): ConsoleApiHandle {
+  const { player, links, stats, verdict } = deps;
   let getDisplayList: () => readonly unknown[] = () => [];
   let setReady = (): void => {};
   const firstPaint = new Promise<void>((resolve) => {
@@ -232,7 +205,16 @@ export function installConsoleApi(
     ready: Promise.all([firstPaint, deps.loaded]).then(() => {}),
     version: deps.version,
     ...createConsoleCommands(deps),
-    ...createConsoleQueries(deps),
+    run: () => jsonClone(player.run()),
+    // Round down, because `seek` accepts only integers.
+    time: () => Math.floor(player.shownUs()),
+    position: () => player.position(),
+    state: () => snapshotState(deps),
+    events: (query) => [...queryEvents(player, unwrapOrThrow(parseEventQuery(query)))],
+    hash: () => player.hash(),
+    url: () => links.currentLink(),
+    frameStats: () => stats.report(),
+    violations: () => jsonClone(verdict().violations),
     displayList: () => jsonClone(getDisplayList()),
   };
   target.redoscope = Object.assign(target.redoscope ?? {}, api);

@@ -10,7 +10,6 @@ import { endOfInstant, type Position } from '../../sim/engine/time.ts';
  * the first paint.
  */
 
-/** Returns the value of a successful result, or throws its error message as a `TypeError`. */
 export function unwrapOrThrow<T>(result: Result<T>): T {
   if (!result.ok) throw new TypeError(result.problem);
   return result.value;
@@ -37,7 +36,6 @@ export function parsePositionArg(at: unknown): Result<Position> {
   );
 }
 
-/** Parses a position that the run is to move to. */
 export function parseDestinationArg(at: unknown): Result<Position> {
   const position = parsePositionArg(at);
   const problem = position.ok ? findTimeLimitProblem(position.value) : null;

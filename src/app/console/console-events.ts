@@ -1,5 +1,8 @@
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { QueryResult } from '../../sim/database/statements/statement.ts';
+import { comparePositions } from '../../sim/engine/time.ts';
+import { findFirstEventAtOrAfter } from '../run/find-first-event.ts';
+import type { ReadonlyPlayer } from '../run/run-player.ts';
 import type { CheckedEventQuery } from './console-arguments.ts';
 
 /** One simulation event as plain data, as returned by `events()`. */
@@ -21,10 +24,9 @@ export interface EventRow {
   readonly sent: number;
 }
 
-/** Returns a deep copy made by a JSON round trip. */
 export const jsonClone = <T>(value: T): T => JSON.parse(JSON.stringify(value)) as T;
 
-export function toEventRow({ envelope, ...event }: AuroraEvent): EventRow {
+function toEventRow({ envelope, ...event }: AuroraEvent): EventRow {
   const { type, from, to, sentUs, timer, lost, message } = envelope;
   const { count, timeUs, n, accepted, notes, sent } = event;
   return jsonClone<EventRow>({
@@ -44,9 +46,31 @@ export function toEventRow({ envelope, ...event }: AuroraEvent): EventRow {
   });
 }
 
-export const matchesEventQuery = (
+const matchesEventQuery = (
   { envelope, notes }: AuroraEvent,
   { type, actor }: CheckedEventQuery,
 ): boolean =>
   (type === null || envelope.type === type || notes.some((note) => note.type === type)) &&
   (actor === null || envelope.from === actor || envelope.to === actor);
+
+/**
+ * Yields the events that match the query, oldest first. It is a generator because all events of a
+ * long run might not fit in memory.
+ */
+export function* queryEvents(
+  player: ReadonlyPlayer,
+  query: CheckedEventQuery,
+): Generator<EventRow> {
+  let remaining = query.limit;
+  for (
+    let count = query.from ? findFirstEventAtOrAfter(player, query.from) : 1;
+    remaining > 0;
+    count++
+  ) {
+    const event = player.eventAt(count);
+    if (event === null || comparePositions(event, query.to ?? event) > 0) return;
+    if (!matchesEventQuery(event, query)) continue;
+    yield toEventRow(event);
+    remaining--;
+  }
+}

@@ -10,7 +10,6 @@ import type { FrameScheduler } from '../clock/frame-scheduler.ts';
 import { afterSeek } from '../run/after-seek.ts';
 import type { PlayerState, RunPlayer } from '../run/run-player.ts';
 import { type Legs, travelerOf, type Wait } from './traveler.ts';
-import { afterVisible } from './visible-timer.ts';
 
 interface PlayerDeps {
   readonly player: RunPlayer;
@@ -33,6 +32,25 @@ export function setOff(player: RunPlayer, legs: Legs): Promise<void> {
   return afterSeek(player);
 }
 
+/** Like `frames.after`, but a hidden page stops the timer, and it starts over on the reader's return. */
+export function afterVisible(frames: FrameScheduler, ms: number, callback: () => void): () => void {
+  let cancelTimer = (): void => {};
+  const restart = (): void => {
+    cancelTimer();
+    if (!frames.isVisible()) return;
+    cancelTimer = frames.after(ms, () => {
+      unsubscribe();
+      callback();
+    });
+  };
+  const unsubscribe = frames.onVisibilityChange(restart);
+  restart();
+  return () => {
+    cancelTimer();
+    unsubscribe();
+  };
+}
+
 export const delay =
   (deps: TravelDeps, ms: number): Wait =>
   (done) =>
@@ -43,7 +61,6 @@ const endOfState =
   (done) =>
     player.subscribe(() => player.state() === state || done());
 
-/** Waits for the seek in progress. */
 export function* settle({ player }: PlayerDeps): Legs {
   while (player.state() === 'seeking') yield endOfState(player, 'seeking');
 }

@@ -19,6 +19,7 @@ import type { LogScreenName } from '../../lessons/names.ts';
 import { quoteValue } from '../../scenario/quote.ts';
 import { err, ok, type Result } from '../../sim/engine/result.ts';
 import { formatList } from '../../text/format.ts';
+import { formatParameters } from '../practice/practice-address.ts';
 
 type Parameters = Readonly<Partial<Record<string, string>>>;
 
@@ -71,14 +72,11 @@ export function parseLogAddress(name: LogScreenName, text: string): Result<LogSt
 /** The reader's own log is always spelled out, so that a link does not depend on the examples. */
 export function formatLogAddress({ log, silent, asked, answer, step }: LogState): string {
   const isInitial = deepEqual(log, initialLog(step)) && (step > 0 || !(silent || asked));
-  const values = {
+  return formatParameters({
     step: step > 1 ? step : null,
     log: isInitial ? null : formatLogText(log),
     silent: silent && formatSegments(silent, log).toLowerCase(),
     ask: asked?.toLowerCase() ?? null,
     answer,
-  };
-  return Object.entries(values)
-    .map(([name, value]) => (value === null ? '' : `&${name}=${value}`))
-    .join('');
+  });
 }

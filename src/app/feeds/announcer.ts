@@ -1,20 +1,23 @@
 import { groupStatusText } from '../../analysis/wording/group-status.ts';
 import { describeWrites } from '../../lessons/captions/cluster/condition-caption.ts';
-import type { ClusterView } from '../../sim/aurora/view/view.ts';
+import type { ClusterView, GroupView } from '../../sim/aurora/view/view.ts';
 import type { WorkloadConfig } from '../../sim/database/workload.ts';
 import type { Diagnosis } from '../../status/cluster/condition.ts';
 import { knownVdl } from '../../status/components/durable-lsn.ts';
 import { isNodeEmpty } from '../../status/components/empty-nodes.ts';
 import { findLeastHealthyGroup } from '../../status/components/groups.ts';
-import { isActiveWriter } from '../../status/components/nodes.ts';
-import { formatCount, formatList } from '../../text/format.ts';
-import { formatSpokenClockTime } from '../../text/time.ts';
-import type { PlayerState } from '../run/run-player.ts';
+import type { NodeOrInstanceView } from '../../status/components/nodes.ts';
 import {
-  describeReplicaLag,
-  downComponentNames,
-  segmentAvailabilityText,
-} from '../selectors/cluster-text.ts';
+  isActiveWriter,
+  isDownOrDestroyed,
+  isReplicaCutOff,
+  runningReplicas,
+} from '../../status/components/nodes.ts';
+import { zoneStatus } from '../../status/components/zones.ts';
+import { formatCount, formatList } from '../../text/format.ts';
+import { nameInRole } from '../../text/instance-name.ts';
+import { formatSpan, formatSpokenClockTime } from '../../text/time.ts';
+import type { PlayerState } from '../run/run-player.ts';
 import type { AnnouncementVerbosity } from '../store/app-store.ts';
 
 /** The minimum interval between announcements during playback. */
@@ -25,7 +28,6 @@ const PLAYING_INTERVAL_MS = 4_000;
  */
 const MIN_GAP_MS = 1_500;
 
-/** A snapshot of the player, from which the next screen reader announcement is computed. */
 export interface AnnouncerInput {
   readonly nowMs: number;
   readonly state: PlayerState;
@@ -36,7 +38,6 @@ export interface AnnouncerInput {
   readonly isKeyEvent: boolean;
 }
 
-/** The state that the announcer carries from one update to the next. */
 export interface AnnouncerState {
   readonly lastAnnouncedMs: number;
   readonly commits: number;
@@ -50,14 +51,45 @@ export interface AnnouncerResult {
   readonly message: string | null;
 }
 
+const segmentAvailabilityText = ({ id, healthy, copies }: GroupView): string =>
+  `Group ${id} has ${healthy} of ${copies} copies available`;
+
+const groupHealthText = (view: ClusterView, group: GroupView): string =>
+  `${segmentAvailabilityText(group)}: ${groupStatusText(view, group)}`;
+
+/** Describes the running replica that is worst off. Returns nothing if none is running. */
+function describeReplicaLag(view: ClusterView): readonly string[] {
+  const replicas = runningReplicas(view);
+  const cutOff = replicas.find((replica) => isReplicaCutOff(view, replica));
+  if (cutOff) return [`${nameInRole('Replica', cutOff.id)} receives no redo`];
+  const [slowest] = replicas.toSorted((a, b) => b.lagUs - a.lagUs);
+  return slowest ? [`Replica lag on ${slowest.id} is ${formatSpan(slowest.lagUs)}`] : [];
+}
+
+/**
+ * Returns the names of all components that are down. A failed Availability Zone is listed once, in
+ * place of its instances and nodes.
+ */
+export function downComponentNames(view: ClusterView): readonly string[] {
+  const zones = view.zones
+    .filter((zone) => zoneStatus(view, zone).name === 'down')
+    .map(({ az }) => az);
+  const isDownIndividually = (nodeOrInstance: NodeOrInstanceView): boolean =>
+    isDownOrDestroyed(nodeOrInstance) && !zones.includes(nodeOrInstance.az);
+  return [
+    ...zones.map((az) => `Availability Zone ${az}`),
+    ...view.instances
+      .filter(isDownIndividually)
+      .map(({ id, role }) => (role === 'writer' ? 'the writer' : id)),
+    ...view.hosts.filter(isDownIndividually).map(({ id }) => id),
+  ];
+}
+
 /** Summarizes cluster health as a string. A change in this string triggers an announcement. */
 function healthSummary(view: ClusterView): string {
   const group = findLeastHealthyGroup(view);
   const down = downComponentNames(view);
-  return [
-    ...(group ? [segmentAvailabilityText(group), groupStatusText(view, group)] : []),
-    ...(down.length > 0 ? [down.join(', ')] : []),
-  ].join('; ');
+  return [group && groupHealthText(view, group), ...down].join('; ');
 }
 
 export const initialAnnouncerState = ({
@@ -81,26 +113,14 @@ function playbackAnnouncement(previous: AnnouncerState, { view }: AnnouncerInput
   const commits = view.counters.commits - previous.commits;
   const changed = healthSummary(view) !== previous.health;
   if (commits <= 0 && !changed) return null;
+  const group = findLeastHealthyGroup(view);
+  // The consequence for writes is added only if health has changed and writes cannot proceed.
+  const hasStatus = changed && !(group?.writesOk && view.instances.some(isActiveWriter));
   return [
     ...(commits > 0 ? [formatCount(commits, 'commit')] : []),
-    ...healthSentences(view, changed),
+    ...(group ? [hasStatus ? groupHealthText(view, group) : segmentAvailabilityText(group)] : []),
     ...describeReplicaLag(view),
   ].join('. ');
-}
-
-/**
- * Describes the least healthy group. The consequence for writes is added only if health has changed
- * and writes cannot proceed.
- */
-function healthSentences(view: ClusterView, changed: boolean): readonly string[] {
-  const group = findLeastHealthyGroup(view);
-  if (!group) return [];
-  const includeStatus = changed && !(group.writesOk && view.instances.some(isActiveWriter));
-  return [
-    includeStatus
-      ? `${segmentAvailabilityText(group)}: ${groupStatusText(view, group)}`
-      : segmentAvailabilityText(group),
-  ];
 }
 
 /**
@@ -152,7 +172,6 @@ export function nextAnnouncement(
 const withPeriod = (sentence: string): string =>
   sentence.endsWith('.') ? sentence : `${sentence}.`;
 
-/** The playback details that a status announcement includes in addition to the cluster state. */
 export interface PlaybackStatus {
   readonly shownUs: number;
   readonly state: PlayerState;
@@ -182,7 +201,7 @@ export function statusAnnouncement(
       : 'Workload off',
     ...(view.application ? [view.application.problem ?? 'The application is running'] : []),
     vdl === null ? 'The VDL is unknown until recovery computes it' : `Durable up to LSN ${vdl}`,
-    ...(group ? [`${segmentAvailabilityText(group)}: ${groupStatusText(view, group)}`] : []),
+    ...(group ? [groupHealthText(view, group)] : []),
     ...(writes ? [writes] : []),
     down.length > 0 ? `Down: ${formatList(down)}` : 'Nothing is down',
     ...(empty.length > 0 ? [`Up, but empty: ${formatList(empty)}`] : []),

@@ -33,7 +33,6 @@ const READ_GLYPHS: readonly NarrationGlyph[] = ['page', 'page-request'];
 const containsLsn = (range: LsnRange, lsn: number): boolean =>
   range.first <= lsn && lsn <= range.last;
 
-/** True if the narration line refers to the entity. */
 export function refersToEntity(
   { refs }: NarrationLine,
   { kind, id }: EntityRef,
@@ -96,7 +95,6 @@ export const isEmptyFilter = ({ text, chips }: EventFilter): boolean =>
 export const searchTextOf = ({ text }: EventFilter): string =>
   toHalfWidth(text).trim().toLowerCase();
 
-/** Returns a predicate that is true for the narration lines that match the filter. */
 export function createFilterPredicate(
   filter: EventFilter,
   context: EventFilterContext,

@@ -2,14 +2,11 @@ import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import { isCommitEvent } from '../../sim/aurora/narration/key-events.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
-import { unreachable } from '../../sim/engine/assert.ts';
 import type { PauseReason } from '../store/app-store.ts';
 
-/** The state needed to evaluate "Pause on" breakpoints. */
 export interface PauseContext {
   /** Returns the cluster state just after the event being tested. */
   view(): ClusterView;
-  /** True if the event matches the filter of the Events panel. */
   passesFilter(event: AuroraEvent): boolean;
 }
 
@@ -53,23 +50,14 @@ export function createPausePredicate(
     wasBlocked = isBlocked;
     return lost;
   };
-  const matchesReason = (reason: PauseReason, event: AuroraEvent): boolean => {
-    switch (reason) {
-      case 'fourth ack':
-        return event.notes.some((note) => note.type === 'acked' && note.copies === note.needed);
-      case 'commit':
-        return isCommitEvent(event);
-      case 'quorum lost':
-        return losesQuorum(event);
-      case 'gap':
-        return event.notes.some(({ type }) => type === 'gap-found');
-      case 'failure':
-        return event.envelope.lost !== null || event.notes.some(isFailure);
-      case 'filter':
-        return context.passesFilter(event);
-      default:
-        return unreachable(reason);
-    }
+  const tests: Readonly<Record<PauseReason, (event: AuroraEvent) => boolean>> = {
+    'fourth ack': ({ notes }) =>
+      notes.some((note) => note.type === 'acked' && note.copies === note.needed),
+    commit: isCommitEvent,
+    'quorum lost': losesQuorum,
+    gap: ({ notes }) => notes.some(({ type }) => type === 'gap-found'),
+    failure: ({ envelope, notes }) => envelope.lost !== null || notes.some(isFailure),
+    filter: (event) => context.passesFilter(event),
   };
-  return (event) => reasons.some((reason) => matchesReason(reason, event));
+  return (event) => reasons.some((reason) => tests[reason](event));
 }

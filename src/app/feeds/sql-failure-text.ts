@@ -3,7 +3,6 @@ import type { QueryReply } from '../../sim/aurora/messages/messages.ts';
 import type { Statement } from '../../sim/database/statements/statement.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 
-/** The endpoint on which a transaction began, and the instance that served it. */
 export interface OpenTransactionRoute {
   readonly endpoint: ActorId;
   readonly instance: ActorId;
@@ -11,7 +10,6 @@ export interface OpenTransactionRoute {
 
 const ENDS_TRANSACTION_PATTERN = /^(?:commit|rollback)$|^(?:create|alter|drop|truncate)-/;
 
-/** Returns the session's open transaction after a reply, or null if there is none. */
 export function openTransactionAfterReply(
   open: OpenTransactionRoute | null,
   statement: Statement | undefined,

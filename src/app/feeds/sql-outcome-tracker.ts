@@ -32,7 +32,6 @@ interface Submission {
 
 type FinalSqlOutcome = Exclude<SqlOutcome, { readonly kind: 'waiting' }>;
 
-/** The client-side state of one SQL console connection. */
 interface Connection {
   readonly queue: Submission[];
   lastSent: LastSent;
@@ -76,7 +75,6 @@ export class SqlOutcomeTracker {
     });
   }
 
-  /** Returns the outcome of a submission, or null if it is still pending. */
   outcome(act: Act): FinalSqlOutcome | null {
     return this.#outcomes.get(act) ?? null;
   }
@@ -174,7 +172,6 @@ function successOutcome(
   return { kind: 'result', tables, response, pages: [] };
 }
 
-/** Converts a query result to a table, with a message such as "3 rows". */
 function toResultTable(result: QueryResult, isExplain: boolean): ResultTable {
   if (result.kind === 'done')
     return { columns: [], rows: [], message: result.says, warnings: result.warnings, isExplain };

@@ -2,23 +2,31 @@
  * The feeds derive UI data from the player.
  *
  * `SummaryFeed` copies a throttled `PlayerSummary` into the store for React to render. It gets the
- * event list from `event-narrator.ts` and `filter-match.ts`, and the cluster's status from
- * `current-status.ts`. The other files in this folder produce screen reader announcements
- * (`announcer.ts`), breakpoints (`pause-on.ts`), and SQL console results
+ * event list from `event-narrator.ts` and `filter-match.ts`. The other files in this folder produce
+ * screen reader announcements (`announcer.ts`), breakpoints (`pause-on.ts`), and SQL console results
  * (`sql-outcome-tracker.ts`).
  */
 
+import { remedyLabel } from '../../analysis/wording/remedy.ts';
+import { createMemo } from '../../base/memoize.ts';
 import type { NarrationLine } from '../../sim/aurora/narration/narration-line.ts';
 import { Emitter } from '../../sim/engine/emitter.ts';
 import { RunLimitError } from '../../sim/engine/run-limit.ts';
-import type { FrameScheduler } from '../clock/frame-scheduler.ts';
+import { currentWriter } from '../../status/components/nodes.ts';
 import { isSamePeriod, REFRESH_PERIOD_MS } from '../clock/refresh-period.ts';
+import type { PlayerHandle } from '../player/create-player.ts';
 import { describeEngineFault } from '../player/engine-fault-text.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { statusPeriodMs } from '../run/workload.ts';
+import { diagnosePlayer } from '../selectors/diagnosis.ts';
 import type { CheckerVerdict } from '../selectors/verdict.ts';
-import type { AppState, AppStore, EngineFault, PlayerSummary } from '../store/app-store.ts';
-import { createStatusSelector } from './current-status.ts';
+import type {
+  AppState,
+  AppStore,
+  EngineFault,
+  PlayerSummary,
+  StatusSummary,
+} from '../store/app-store.ts';
 import { EventNarrator, type NarrateEvent, type NarrationWindow } from './event-narrator.ts';
 import { createFilterPredicate } from './filter-match.ts';
 
@@ -36,10 +44,8 @@ const SANDBOX_PERIOD_MS = 1_000;
 const pinnedGroupOf = ({ focusGroup, focusPinned }: AppState) =>
   focusPinned && focusGroup !== 'all' ? focusGroup : null;
 
-export interface SummaryFeedDeps {
-  readonly player: RunPlayer;
+export interface SummaryFeedDeps extends Pick<PlayerHandle, 'player' | 'frames'> {
   readonly store: AppStore;
-  readonly frames: FrameScheduler;
   verdict(): CheckerVerdict;
 }
 
@@ -54,7 +60,7 @@ export class SummaryFeed {
   readonly onRefresh = this.#refreshes.subscribe;
   /** For displays of the time. It fires after each refresh, and ten times a second during playback. */
   readonly onTick = this.#ticks.subscribe;
-  readonly #selectStatus: ReturnType<typeof createStatusSelector>;
+  readonly #status = createMemo<StatusSummary>();
   /** Events have no rows until `loadNarration` has resolved. */
   #narrate: NarrateEvent = () => [];
   #narrator: EventNarrator;
@@ -67,7 +73,6 @@ export class SummaryFeed {
 
   constructor(deps: SummaryFeedDeps) {
     this.#deps = deps;
-    this.#selectStatus = createStatusSelector(deps.player);
     const { scenario } = deps.player.run();
     this.#scenario = scenario;
     this.#narrator = new EventNarrator(this.#narrate, deps.player);
@@ -169,7 +174,7 @@ export class SummaryFeed {
       seed,
       interventions,
       branches: player.branches(),
-      status: this.#selectStatus(),
+      status: this.#status([player.view()], () => computeStatus(player)),
       fault: engineFaultOf(player),
       ...captions,
       // These are getters so that events are narrated only when a component reads the rows.
@@ -215,5 +220,16 @@ function engineFaultOf(player: RunPlayer): EngineFault | null {
     message: describeEngineFault(fault),
     isLimit: fault instanceof RunLimitError,
     details: `${scenario.id}, seed ${seed}, event ${player.count()}\n${fault.stack ?? fault.message}`,
+  };
+}
+
+function computeStatus(player: RunPlayer): StatusSummary {
+  const view = player.view();
+  const { remedy, writes } = diagnosePlayer(player);
+  const { action, isAutomatic } = remedy;
+  return {
+    action: action && { ...action, label: remedyLabel(action, currentWriter(view)?.id) },
+    isAwaiting: isAutomatic,
+    awaited: (writes === 'wait' && action?.target) || null,
   };
 }

@@ -4,10 +4,11 @@
  * in the address bar, and the last fragment has first claim on session storage.
  */
 import * as v from 'valibot';
+import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
 import { formatList } from '../../text/format.ts';
 import type { FrameScheduler } from '../clock/frame-scheduler.ts';
 import type { AppStore } from '../store/app-store.ts';
-import { type KeptValue, WORK_SCHEMAS, type WorkKey } from './work-schemas.ts';
+import { historiesSchema, positionSchema } from './history-codec.ts';
 
 export interface Work {
   /** Any JSON value. */
@@ -15,6 +16,39 @@ export interface Work {
   /** Names the work if it cannot be kept. Null if its loss would cost the user nothing. */
   readonly label: string | null;
 }
+
+const entries = v.object({ ids: v.array(v.number()), histories: historiesSchema });
+const experiment = v.object({
+  histories: historiesSchema,
+  at: positionSchema,
+  rateUs: v.number(),
+  isLive: v.boolean(),
+});
+
+/** Each kind of kept work, by its key. If storage cannot hold everything, the earlier ones come first. */
+const WORK_SCHEMAS = {
+  sql: v.object({
+    sessions: v.array(v.object({ id: v.number(), endpoint: v.string(), draft: v.string() })),
+    activeSession: v.number(),
+    replacedDrafts: v.array(v.string()),
+  }),
+  preview: v.array(v.object({ id: v.string(), text: v.string() })),
+  branches: entries,
+  '10 GB': experiment,
+  '1 TB': experiment,
+  settings: v.object({
+    over: v.unknown(),
+    // It is used only over the same settings, so it has their shape. Applying it validates it.
+    config: v.custom<ClusterConfig>(() => true),
+    problems: v.array(v.tuple([v.string(), v.object({ text: v.string(), problem: v.string() })])),
+  }),
+  log: v.array(v.string()),
+  'log-table': v.object({ text: v.string(), over: v.unknown() }),
+  'earlier-branches': entries,
+};
+
+type WorkKey = keyof typeof WORK_SCHEMAS;
+type KeptValue<K extends WorkKey> = v.InferOutput<(typeof WORK_SCHEMAS)[K]>;
 
 type WorkSource = () => Work | null;
 

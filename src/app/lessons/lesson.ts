@@ -1,6 +1,7 @@
 import type { StoryPlace } from '../../lessons/course/story-place.ts';
 import type { LinkUiSettings } from '../../scenario/links/payload.ts';
 import type { Run } from '../../scenario/run.ts';
+import type { AppStore } from '../store/app-store.ts';
 import type { LessonRoute, ShowRoute } from '../url/open-route.ts';
 
 /**
@@ -39,15 +40,25 @@ export interface Lesson {
   open(route: LessonRoute): ShowRoute | Promise<ShowRoute>;
   /** Called once another screen has replaced the lesson's. */
   leave?(): void;
-  /** False if the lesson cannot describe `run`. */
-  owns(run: Run): boolean;
+  /** False if the lesson cannot describe `run`. The first screen can describe any. */
+  owns?(run: Run): boolean;
   /** Answers with the choice at `index`. Returns false if no such choice is on offer. */
-  choose(index: number): boolean;
+  choose?(index: number): boolean;
   progress(): LessonProgress;
   /** Null on a screen that is not stepped, such as the live sandbox. */
   place(): LessonPlace | null;
   /** True if the lesson is `asking` a second time, so the reader has already started it. */
   isAtFollowUp?(): boolean;
   /** What a link must hold, besides the run and the position, to return to the reader's place. */
-  linkKeys(): LinkUiSettings;
+  linkKeys?(): LinkUiSettings;
+}
+
+/** Applies what a link says about the page around a screen that ignores the link's run. */
+export function showLinkedPage(route: LessonRoute, store: AppStore): void {
+  const { select, setPresenting, setLinkTitle, openCourse } = store.getState();
+  select(null);
+  if (route.kind === 'run' ? route.ui['present'] : route.isPresenting) setPresenting(true);
+  if (route.kind !== 'run') return;
+  setLinkTitle(route.title);
+  if (route.course) openCourse(route.course);
 }

@@ -11,6 +11,7 @@ import type { LessonRoute, ShowRoute } from '../url/open-route.ts';
 import { formatRoute } from '../url/route.ts';
 import { showLinkProblem } from '../url/show-run.ts';
 import type { Lesson, LessonPlace, LessonProgress } from './lesson.ts';
+import { showLinkedPage } from './lesson.ts';
 import type { LessonDeps } from './question-lesson.ts';
 
 /** A long link limits the length of each value, so the address takes up to this many keys. */
@@ -55,7 +56,6 @@ export class LogLesson implements Lesson {
 
   ownEditor = (): LogEditor | null => this.#editors?.log ?? null;
 
-  /** Returns the editor on screen, or null on any other screen. */
   editor = (): LogEditor | null => {
     const { screen } = this.#deps.store.getState();
     const name = isLessonScreen(screen) ? screen.lesson : null;
@@ -74,14 +74,9 @@ export class LogLesson implements Lesson {
     );
     if (!state.ok) return () => showLinkProblem(state.problem, formatRoute(route), this.#deps);
     return () => {
-      const { select, setPresenting, setLinkTitle, openCourse } = store.getState();
       editor.open(state.value);
       void questions.start(name, null, true);
-      select(null);
-      if (isLong ? route.ui['present'] : route.isPresenting) setPresenting(true);
-      if (!isLong) return;
-      setLinkTitle(route.title);
-      if (route.course) openCourse(route.course);
+      showLinkedPage(route, store);
     };
   }
 

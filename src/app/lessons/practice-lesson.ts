@@ -13,6 +13,7 @@ import type { LessonRoute, ShowRoute } from '../url/open-route.ts';
 import { formatRoute } from '../url/route.ts';
 import { showLinkProblem } from '../url/show-run.ts';
 import type { Lesson, LessonPlace, LessonProgress } from './lesson.ts';
+import { showLinkedPage } from './lesson.ts';
 import type { LessonDeps } from './question-lesson.ts';
 
 /** A practice problem. Its steps are those of “Show me”. */
@@ -36,13 +37,8 @@ export class PracticeLesson implements Lesson {
     const attempt = address.ok ? practice.resolve(name, address.value) : address;
     if (!attempt.ok) return () => showLinkProblem(attempt.problem, formatRoute(route), this.#deps);
     return () => {
-      const { select, setPresenting, setLinkTitle, openCourse } = store.getState();
       practice.open(attempt.value);
-      select(null);
-      if (isLong ? route.ui['present'] : route.isPresenting) setPresenting(true);
-      if (!isLong) return;
-      setLinkTitle(route.title);
-      if (route.course) openCourse(route.course);
+      showLinkedPage(route, store);
     };
   }
 

@@ -1,4 +1,3 @@
-import type { StoreApi } from 'zustand/vanilla';
 import type { Question, QuestionAction } from '../../lessons/kit/question.ts';
 import { type LessonName, PUZZLE_PREFIX } from '../../lessons/names.ts';
 import { isFormerStepStart } from '../../lessons/released/link-keys.ts';
@@ -9,6 +8,7 @@ import type { Run } from '../../scenario/run.ts';
 import { START_POSITION } from '../../sim/engine/time.ts';
 import { cleanWord } from '../../text/word.ts';
 import type { KeptWork } from '../keep/kept-work.ts';
+import type { PlayerHandle } from '../player/create-player.ts';
 import type { PracticeController } from '../practice/practice-controller.ts';
 import {
   type GuideState,
@@ -18,7 +18,6 @@ import {
 } from '../questions/guide/guide-state.ts';
 import { actionOf } from '../questions/guide/guide-step.ts';
 import { unwrittenWord } from '../questions/opening/short-fragment.ts';
-import type { LazyStepper } from '../stepper/lazy-stepper.ts';
 import { type LessonScreen, plainScreenFor } from '../store/navigation/screen.ts';
 import { sliderStepsFromLink, sliderStepsToLink } from '../url/link-ui.ts';
 import type { LessonRoute, ShowRoute } from '../url/open-route.ts';
@@ -26,12 +25,11 @@ import { formatRoute, type RunRoute } from '../url/route.ts';
 import { resetViewFor, type ShowRunDeps, showLinkProblem, showRun } from '../url/show-run.ts';
 import type { Lesson, LessonPlace, LessonProgress } from './lesson.ts';
 
-export interface LessonDeps extends ShowRunDeps {
+export interface LessonDeps
+  extends ShowRunDeps,
+    Pick<PlayerHandle, 'stepper' | 'word' | 'reducedMotion'> {
   readonly kept: KeptWork;
   readonly practice: PracticeController;
-  readonly stepper: LazyStepper;
-  readonly word: StoreApi<string>;
-  reducedMotion(): boolean;
 }
 
 const JUST_SHOW_ME: QuestionAction = { label: 'Just show me', reveals: true };

@@ -128,10 +128,4 @@ export class YourWriteLesson implements Lesson {
       canGoBack: stepper.canGoBack(),
     };
   }
-
-  /** The first screen can describe any run. */
-  owns = (): boolean => true;
-  choose = (): boolean => false;
-  /** Every link to a run already holds the stepper's place. */
-  linkKeys = () => ({});
 }

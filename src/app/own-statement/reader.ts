@@ -22,7 +22,8 @@ import {
 } from '../../analysis/requests/row/typed-script.ts';
 import type { WriteLifecycle } from '../../analysis/requests/write/write-lifecycle.ts';
 import { fateOf, isKept } from '../../analysis/writes/write-fate.ts';
-import { createMemo } from '../../base/memoize.ts';
+import { createMemo, memoize } from '../../base/memoize.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
@@ -60,7 +61,9 @@ const MAX_SCRIPTS = 8;
 
 export class OwnStatementReader {
   readonly #player: RunPlayer;
-  readonly #histories = new WeakMap<object, RequestHistory<TypedScript>>();
+  readonly #historyFrom = memoize(
+    (start: AuroraEvent) => new RequestHistory(this.#player, TYPED_SCRIPT, start.count),
+  );
   readonly #memo = createMemo<OwnStatement | null>();
 
   constructor(player: RunPlayer) {
@@ -94,11 +97,7 @@ export class OwnStatementReader {
         ({ envelope }) =>
           envelope.type === 'INTERVENTION' && envelope.message.intervention.act === act,
       );
-    if (!start) return null;
-    const history =
-      this.#histories.get(start) ?? new RequestHistory(this.#player, TYPED_SCRIPT, start.count);
-    this.#histories.set(start, history);
-    return history;
+    return start ? this.#historyFrom(start) : null;
   }
 
   /** A page can split after the write, so the row is looked up again. */

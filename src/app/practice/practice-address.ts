@@ -45,15 +45,18 @@ export function parsePracticeAddress(name: PracticeName, text: string): Result<P
 const formatSeed = (seed: Seed): string =>
   widenDelimiters(`${seed}`).replaceAll('%', '％').replaceAll(' ', '+');
 
+/** Formats the values that are not null, as in "&seed=7&step=2". */
+export const formatParameters = (values: Readonly<Record<string, unknown>>): string =>
+  Object.entries(values)
+    .map(([name, value]) => (value === null ? '' : `&${name}=${value}`))
+    .join('');
+
 /** Characters outside ASCII are not escaped, so that the longest address fits in a link's key. */
 export function formatPracticeAddress({ seed, task, answer, step }: PracticeAddress): string {
-  const values = {
+  return formatParameters({
     seed: seed === null ? null : formatSeed(seed),
     task,
     answer,
     step: step || null,
-  };
-  return Object.entries(values)
-    .map(([name, value]) => (value === null ? '' : `&${name}=${value}`))
-    .join('');
+  });
 }

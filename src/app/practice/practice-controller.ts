@@ -1,12 +1,11 @@
 import type { ClusterModel } from '../../analysis/cluster/model.ts';
-import type { ClusterSource } from '../../analysis/cluster/options.ts';
+import { createMemo } from '../../base/memoize.ts';
 import type { FrameDisplay } from '../../graphics/scene/cluster/display.ts';
 import { isPracticeName, type PracticeName } from '../../lessons/names.ts';
 import { isSoundAnswer, type Problem, parseAnswer } from '../../lessons/practice/problem.ts';
 import type { createProblem } from '../../lessons/practice/problems.ts';
 import type { Task } from '../../lessons/practice/tasks.ts';
 import { quoteValue } from '../../scenario/quote.ts';
-import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { assert } from '../../sim/engine/assert.ts';
 import { Emitter } from '../../sim/engine/emitter.ts';
 import { err, ok, type Result } from '../../sim/engine/result.ts';
@@ -16,6 +15,7 @@ import { cut, play, settle, type TravelDeps } from '../director/legs.ts';
 import { type Legs, travelerOf } from '../director/traveler.ts';
 import { DEFAULT_PLAYBACK_RATE } from '../player/playback.ts';
 import type { QuestionController } from '../questions/question-controller.ts';
+import { playheadSource } from '../selectors/segments.ts';
 import type { AppStore } from '../store/app-store.ts';
 import type { PracticeAddress } from './practice-address.ts';
 import { nextSeed, randomSeed, type Seed, seedNumber } from './seed.ts';
@@ -55,7 +55,7 @@ export class PracticeController {
   readonly #attempts = new Map<PracticeName, Attempt>();
   #createProblem: typeof createProblem | null = null;
   #current: Attempt | null = null;
-  #drawn: { attempt: Attempt; view: ClusterView; model: ClusterModel } | null = null;
+  readonly #models = createMemo<ClusterModel>();
 
   constructor(deps: PracticeDeps) {
     this.#deps = deps;
@@ -69,7 +69,6 @@ export class PracticeController {
     this.#createProblem = (await import('../../lessons/practice/problems.ts')).createProblem;
   }
 
-  /** Returns the attempt on screen, or null on any other screen. */
   current = (): Attempt | null =>
     this.#current?.name === this.#screenName() ? this.#current : null;
 
@@ -139,29 +138,16 @@ export class PracticeController {
     const step = problem.steps[attempt.step - 1] ?? null;
     const isLive = step !== null && player.run() === problem.run;
     const view = isLive ? player.view() : problem.posed.view;
-    if (this.#drawn?.attempt !== attempt || this.#drawn.view !== view) {
-      const source = isLive ? this.#liveSource() : problem.posed;
-      this.#drawn = { attempt, view, model: problem.modelOf({ answer, step, source }) };
-    }
+    const model = this.#models([attempt, view], () =>
+      problem.modelOf({ answer, step, source: isLive ? playheadSource(player) : problem.posed }),
+    );
     const time = {
       shownUs: isLive ? player.shownUs() : view.timeUs,
       rateUs: player.rateUs(),
       isPlaying: isLive && player.isPlaying(),
       reducedMotion: reducedMotion(),
     };
-    return { model: this.#drawn.model, time };
-  }
-
-  #liveSource(): ClusterSource {
-    const { player } = this.#deps;
-    const view = player.view();
-    const [group] = view.groups;
-    assert(group, 'the volume has a protection group');
-    return {
-      ...{ view, group, ...this.#deps.player.lifecycles() },
-      eventsNewestFirst: () => this.#deps.player.eventsNewestFirst(),
-      inspect: player.inspect,
-    };
+    return { model, time };
   }
 
   #createAttempt(name: PracticeName, seed: Seed, task: Task | null = null): Attempt {

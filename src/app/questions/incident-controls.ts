@@ -8,18 +8,13 @@ import type { Act } from '../../sim/aurora/intervention.ts';
 import { endOfInstant, type Micros, START_POSITION } from '../../sim/engine/time.ts';
 import { RecordingScheduler } from '../background/recording-scheduler.ts';
 import type { ReplayThread } from '../background/replay-thread.ts';
-import type { FrameScheduler } from '../clock/frame-scheduler.ts';
 import { afterSeek } from '../run/after-seek.ts';
 import { interventionLimitMessage } from '../run/run-history.ts';
-import type { RunPlayer } from '../run/run-player.ts';
-import type { AppStore } from '../store/app-store.ts';
 import type { QuestionController } from './question-controller.ts';
+import type { QuestionServices } from './runner/question-deps.ts';
 
-interface IncidentControlsDeps {
-  readonly player: RunPlayer;
+interface IncidentControlsDeps extends Pick<QuestionServices, 'player' | 'store' | 'frames'> {
   readonly questions: QuestionController;
-  readonly store: AppStore;
-  readonly frames: FrameScheduler;
   readonly replayThread: ReplayThread;
 }
 

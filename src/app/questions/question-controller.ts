@@ -8,52 +8,68 @@
  * presents that to the reader one step at a time.
  */
 
-import type { StoreApi } from 'zustand/vanilla';
 import type { Depth } from '../../lessons/course/depths.ts';
 import { adjacentLesson } from '../../lessons/course/order.ts';
 import { findDepth } from '../../lessons/course/outline.ts';
 import { isStoryPart } from '../../lessons/course/story-place.ts';
 import type {
+  Prediction,
   Question,
   QuestionAction,
   QuestionCaption,
   QuestionMoment,
 } from '../../lessons/kit/question.ts';
 import { isStepName, type LessonName } from '../../lessons/names.ts';
+import type { Run } from '../../scenario/run.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { Emitter } from '../../sim/engine/emitter.ts';
-import type { FrameScheduler } from '../clock/frame-scheduler.ts';
-import type { RunPlayer } from '../run/run-player.ts';
 import { undoAndReturn } from '../run/undo-and-return.ts';
-import type { CheckerVerdict } from '../selectors/verdict.ts';
-import type { StepSelection } from '../stepper/step-selection.ts';
 import type { AppStore } from '../store/app-store.ts';
 import { isCourseScreen, isSqlScreen } from '../store/navigation/screen.ts';
 import { QuestionGuide } from './guide/question-guide.ts';
-import { recordFinished, recordVerdict } from './guide/record-progress.ts';
-import { type LoadScreen, QuestionLoader } from './opening/question-loader.ts';
+import type { Verdict } from './guide/verdict.ts';
+import { loadWithScreen, reportFailure } from './opening/question-loader.ts';
 import { QuestionOpener } from './opening/question-opener.ts';
 import { QuestionZoom } from './opening/question-zoom.ts';
 import { shortFragment } from './opening/short-fragment.ts';
-import { skipToCaption } from './opening/skip-to-caption.ts';
 import { QuestionActions } from './runner/question-actions.ts';
+import type { QuestionServices } from './runner/question-deps.ts';
 import { QuestionMoments } from './runner/question-moments.ts';
 import { QuestionPlayback } from './runner/question-playback.ts';
 
-interface QuestionControllerDeps {
-  readonly loadScreen?: LoadScreen | undefined;
-  readonly player: RunPlayer;
-  readonly store: AppStore;
-  readonly frames: FrameScheduler;
-  checkerVerdict(): CheckerVerdict;
-  reducedMotion(): boolean;
-  readonly stepSelection: StepSelection;
-  readonly word: StoreApi<string>;
+/** The ending revisits the questions' predictions, but not the chapters'. */
+function recordVerdict(
+  store: AppStore,
+  { prompt }: Prediction,
+  isFollowUp: boolean,
+  { kind, text }: Verdict,
+): void {
+  const { lesson, recordPrediction } = store.getState();
+  if (isStepName(lesson)) return;
+  recordPrediction(
+    { question: lesson, isFollowUp, prompt: prompt.headline, verdict: text },
+    kind === 'wrong',
+  );
+}
+
+/** A step takes two presses: one starts its animation, and one skips it. */
+const MAX_PRESSES = 10;
+
+/**
+ * Presses the main button until the caption with this ID is on screen. The result
+ * is an ordinary place in the question, so links and Previous need no special case. The caption must
+ * be in the question's first run, because another run would add an entry to the browser's history.
+ */
+async function skipToCaption(guide: QuestionGuide, id: string): Promise<void> {
+  for (let count = 0; count < MAX_PRESSES; count++) {
+    if (guide.step().caption?.id === id) return;
+    await guide.next(guide.mainAction());
+  }
 }
 
 /** Opens questions and drives the player for them. It does not depend on the DOM. */
 export class QuestionController {
-  readonly #deps: QuestionControllerDeps;
+  readonly #deps: QuestionServices;
   readonly guide: QuestionGuide;
   readonly #moments: QuestionMoments;
   readonly #playback: QuestionPlayback;
@@ -61,21 +77,17 @@ export class QuestionController {
   readonly #changes = new Emitter();
   /** Registers a listener for changes to the active question, its sliders, or the zoom level. */
   readonly subscribe = this.#changes.subscribe;
-  readonly #loader: QuestionLoader;
   readonly #opener: QuestionOpener;
   readonly zoom: QuestionZoom;
   #unzoomedQuestion: Question | null = null;
   #isSkipping = false;
 
-  constructor(deps: QuestionControllerDeps) {
+  constructor(deps: QuestionServices) {
     this.#deps = deps;
+    const common = { ...deps, question: () => this.question, refresh: () => this.refresh() };
     this.#playback = new QuestionPlayback(deps, () => this.#actions.baseRateUs);
-    const shared = { ...deps, playback: this.#playback, question: () => this.question };
-    this.#moments = new QuestionMoments({
-      ...shared,
-      readerPlace: () => this.guide.readerPlace(),
-      refresh: () => this.refresh(),
-    });
+    const shared = { ...common, playback: this.#playback };
+    this.#moments = new QuestionMoments({ ...shared, readerPlace: () => this.guide.readerPlace() });
     this.#actions = new QuestionActions({ ...shared, moments: this.#moments });
     this.guide = new QuestionGuide({
       ...shared,
@@ -84,15 +96,14 @@ export class QuestionController {
       onVerdict: (prediction, verdict) =>
         recordVerdict(deps.store, prediction, prediction === this.question?.followUp, verdict),
     });
-    this.#loader = new QuestionLoader(deps);
-    const parts = { ...shared, loader: this.#loader, moments: this.#moments };
+    const parts = { ...shared, moments: this.#moments };
     this.zoom = new QuestionZoom({ ...parts, onChange: () => this.#changes.emit() });
     this.#opener = new QuestionOpener({
       ...parts,
       guide: this.guide,
       actions: this.#actions,
+      load: this.load,
       setQuestion: (question) => this.#setQuestion(question),
-      refresh: () => this.refresh(),
     });
     deps.store.subscribe(({ opened }, before) => opened !== before.opened && this.refresh());
   }
@@ -118,9 +129,12 @@ export class QuestionController {
   start: QuestionOpener['start'] = (...args) => this.#opener.start(...args);
   show: QuestionOpener['show'] = (name) => this.#opener.show(name);
   resume: QuestionOpener['resume'] = (...args) => this.#opener.resume(...args);
-  load: QuestionLoader['load'] = (...args) => this.#loader.load(...args);
-  reportFailure: QuestionLoader['reportFailure'] = (code) => this.#loader.reportFailure(code);
-  preload: QuestionLoader['preload'] = (name) => this.#loader.preload(name);
+  load = (name: LessonName, linkedRun?: Run) =>
+    this.reportFailure(loadWithScreen(this.#deps, name, linkedRun));
+  reportFailure = <T>(loading: Promise<T>) => reportFailure(this.#deps, loading);
+  /** Loads a question that the user is likely to open next. Errors are ignored. */
+  preload = (name: LessonName): Promise<unknown> =>
+    loadWithScreen(this.#deps, name).catch(() => {});
 
   /** Opens a depth at its first new point. Previous still leads to the steps before it. */
   async openDepth({ name, opensAt }: Depth): Promise<void> {
@@ -163,7 +177,11 @@ export class QuestionController {
     await this.open(name, direction === 1 && (isStepName(name) || isStoryPart(name)));
   }
 
-  markFinished = (): void => recordFinished(this.#deps.store);
+  markFinished = (): void => {
+    const { lesson, markStepDone, markQuestionSeen } = this.#deps.store.getState();
+    if (isStepName(lesson)) markStepDone(lesson);
+    else markQuestionSeen(lesson);
+  };
 
   moment = (): QuestionMoment => this.#moments.moment();
 
@@ -201,10 +219,7 @@ export class QuestionController {
     if (action.looksAhead) return this.#moments.lookAhead(action.looksAhead());
     if (action.startsOver) return this.#opener.startOver(action.startsOver, this.question);
     if (action.opensLesson) await this.open(action.opensLesson, true);
-    if (action.sliderSteps) {
-      this.#deps.store.getState().setSliderSteps(action.sliderSteps);
-      return this.refresh();
-    }
+    if (action.sliderSteps) return this.choose(action.sliderSteps);
     if (action.opensLesson) return;
     if (action.resetsZoom) {
       this.zoom.clear();

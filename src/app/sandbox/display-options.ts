@@ -3,7 +3,6 @@ import type { AppState } from '../store/app-store.ts';
 import { canPresent } from '../store/navigation/screen.ts';
 import type { OpenedValue } from './opened-choice.ts';
 
-/** Display options that the rest of the app sets on the sandbox. */
 export interface PageDisplayOptions {
   /** True in presentation mode, which magnifies the page for an audience. */
   readonly isPresenting: boolean;

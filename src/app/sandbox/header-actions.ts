@@ -3,7 +3,6 @@ import type { EntityRef } from '../store/app-store.ts';
 
 /** Callbacks through which a screen opens other parts of the app. */
 export interface HeaderActions {
-  /** Opens the Share panel. */
   share(): void;
   /** Adds the tools, at the given view if there is one. Without a view, it removes tools that are shown. */
   openTools(view?: 'lab' | 'compare'): void;

@@ -1,9 +1,8 @@
 import { joinSentences } from '../../lessons/captions/cluster/caption-parts.ts';
 import type { ViewAction } from '../store/ui-state.ts';
 import { VIEW_TABS, type ViewTab } from '../store/views.ts';
-import type { CaptionLink } from './caption-link.ts';
 import type { Caption } from './sandbox-caption.ts';
-import type { SandboxScreen } from './sandbox-screen.ts';
+import type { CaptionLink, SandboxScreen } from './sandbox-screen.ts';
 
 /** What “All tools” adds to the caption while the user is not stepping. */
 export interface PageTools {

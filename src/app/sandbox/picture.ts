@@ -13,7 +13,6 @@ import type { MeasureText } from '../../graphics/scene/drawing/display-list.ts';
 import { loadedDetails } from './details/load-details.ts';
 import type { SandboxScreen } from './sandbox-screen.ts';
 
-/** Returns a function that renders a screen's picture. */
 export function createScreenPicture(measure: MeasureText) {
   const renderOutside = createRenderer(measure, null);
   let renderAll: ClusterRenderer | undefined;

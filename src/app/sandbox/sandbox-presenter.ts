@@ -20,21 +20,19 @@ import { isOpening, wasOpenedAfterActs, wasOpenedBeforeActs } from '../run/opene
 import type { PhaseSource } from '../run/run-player.ts';
 import { isUnderLoad, statusPeriodMs } from '../run/workload.ts';
 import { findLatestRead } from '../stepper/latest-read.ts';
-import { NoticeState } from './captions/notice-state.ts';
-import { NOT_LOADED_CAPTION } from './captions/notices.ts';
-import { reconstructionCaption } from './captions/reconstruction.ts';
+import { NOT_LOADED_CAPTION, NoticeState } from './captions/notice-state.ts';
+import { reconstructionCaption } from './captions/quiet-captions.ts';
 import { failedReadPhase } from './clock/failed-read.ts';
 import { pacedPhase } from './clock/pace.ts';
 import { slowMotion } from './clock/slow-motion.ts';
-import { DetailsLoader } from './details/details-loader.ts';
-import { loadedDetails } from './details/load-details.ts';
+import { DetailsLoader, loadedDetails } from './details/load-details.ts';
 import { liveScreen } from './live-screen.ts';
 import { OpenedChoice, type OpenedValue } from './opened-choice.ts';
 import { type AccountScreens, keepsLiveCaption, summaryScreen } from './replay/account-screens.ts';
 import type { Caption } from './sandbox-caption.ts';
 import { SandboxControls } from './sandbox-controls.ts';
 import type { SandboxScreen, ScreenContent } from './sandbox-screen.ts';
-import { SandboxStateCache } from './state-cache.ts';
+import { SandboxStateCache } from './sandbox-state.ts';
 
 function subjectOf(
   { caption, isQuiet, isSettled, steps }: ScreenContent,

@@ -3,7 +3,6 @@ import type { ClusterOptions, ClusterSource } from '../../analysis/cluster/optio
 import type { StoryPlace } from '../../lessons/course/story-place.ts';
 import { hasManyNodes, isDownOrDestroyed } from '../../status/components/nodes.ts';
 import type { StepAction, StepPlace } from '../stepper/step-place.ts';
-import type { CaptionLink } from './caption-link.ts';
 import type { Caption } from './sandbox-caption.ts';
 
 /** The state of the header and the bar while the user steps. */
@@ -23,6 +22,9 @@ export interface StepControls extends StepPlace {
   /** Null if the main button is the way out. */
   readonly exitLabel: string | null;
 }
+
+/** A link shown below the caption's text. */
+export type CaptionLink = readonly [label: string, onClick: () => void];
 
 /** The page supplies the label and the action of a link that is only named. */
 type ScreenLink = 'read again' | 'undo' | 'questions' | 'backup' | 'second replica' | CaptionLink;

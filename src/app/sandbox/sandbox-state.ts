@@ -2,6 +2,7 @@ import type { ClusterOptions, ClusterSource } from '../../analysis/cluster/optio
 import { hasTiles } from '../../analysis/cluster/tiles/has-tiles.ts';
 import { type HealingHistory, readHealingHistory } from '../../analysis/healing/healing-history.ts';
 import { UNEXPLAINED } from '../../lessons/captions/library/step.ts';
+import type { Run } from '../../scenario/run.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import type { Diagnosis } from '../../status/cluster/condition.ts';
 import { blockingGroupId, troubledGroupId } from '../../status/cluster/status-group.ts';
@@ -12,12 +13,13 @@ import { laggingSegments } from '../../status/components/segment-lag.ts';
 import { formatCount } from '../../text/format.ts';
 import { currentRepairSettings } from '../run/repair-settings.ts';
 import type { RunPlayer } from '../run/run-player.ts';
+import { statusPeriodMs } from '../run/workload.ts';
 import { diagnosePlayer } from '../selectors/diagnosis.ts';
+import { groupOrFirst } from '../selectors/segments.ts';
 import { type Aftermath, readAftermath } from './healing/aftermath.ts';
 import { currentPhase, type Phase } from './healing/healing-phase.ts';
 import { isRepairWait, type WaitContext } from './healing/long-wait.ts';
 
-/** The state that the sandbox renders, derived from the run at one position. */
 export interface SandboxState extends ClusterSource, Phase {
   readonly diagnosis: Diagnosis;
   readonly aftermath: Aftermath | null;
@@ -44,8 +46,7 @@ export function deriveSandboxState(
     ? view.volume.blockingRecord?.group
     : (blockingGroupId(view) ?? catchingUp?.id ?? troubledGroupId(view));
   const automatic = troubled ?? lastWrittenGroupId(view);
-  const group = view.groups[requestedGroup ?? automatic ?? 0] ?? view.groups[0];
-  if (!group) throw new Error('the volume has no protection group');
+  const group = groupOrFirst(view, requestedGroup ?? automatic);
   const { write: latest, page, lastAccepted } = player.lifecycles();
   // If the picture turned to a refused write's row, a failover would seem to erase the last value.
   const write = lastAccepted ?? latest;
@@ -73,6 +74,45 @@ export function deriveSandboxState(
     eventsNewestFirst: () => player.eventsNewestFirst(),
     inspect: (read) => player.inspect(read),
   };
+}
+
+/** The pacer and the picture both need the state after each event, so it is derived once. */
+export class SandboxStateCache {
+  readonly #player: RunPlayer;
+  #latest: {
+    readonly run: Run;
+    readonly group: GroupId | null;
+    readonly state: SandboxState;
+  } | null = null;
+
+  constructor(player: RunPlayer) {
+    this.#player = player;
+  }
+
+  read(group: GroupId | null): SandboxState {
+    const player = this.#player;
+    if (
+      this.#latest?.state.view !== player.view() ||
+      this.#latest.group !== group ||
+      this.#latest.state.waitContext.request !== player.skipRequest()
+    )
+      this.#latest = {
+        run: player.run(),
+        group,
+        state: deriveSandboxState(player, group),
+      };
+    return this.#latest.state;
+  }
+
+  /** True if nothing was under way at the last refresh, and the user has not acted or jumped since. */
+  wasJustSteady(): boolean {
+    const player = this.#player;
+    if (this.#latest?.run !== player.run()) return false;
+    const { view, healing, wait } = this.#latest.state;
+    const playedMs = (1_000 * (player.shownUs() - view.timeUs)) / player.rateUs();
+    const isRecent = playedMs >= 0 && playedMs < 2 * statusPeriodMs(player);
+    return isRecent && !healing && !wait && !view.volume.blockingRecord && !player.skipRequest();
+  }
 }
 
 /** Returns what the picture shows and hides while the user is not stepping. */

@@ -2,7 +2,6 @@ import type { PageTools } from './page-tools.ts';
 import type { Caption } from './sandbox-caption.ts';
 import type { SandboxScreen } from './sandbox-screen.ts';
 
-/** The plain data that the sandbox's components render. */
 export interface ShownState {
   /** Null until the sandbox has been shown. During playback, it changes with most frames. */
   readonly screen: SandboxScreen | null;

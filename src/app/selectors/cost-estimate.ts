@@ -21,12 +21,12 @@ export interface CostEstimate extends RunBill {
  * Returns a function that estimates the monthly cost of the player's run. Its `priceOverrides`
  * replace the published prices.
  */
-export function createCostEstimator(): (
-  player: ReadonlyPlayer,
-  priceOverrides: Readonly<Record<string, number>>,
-) => CostEstimate {
+export function createCostEstimator() {
   const reader = new IncrementalRunReader(() => new UsageMeter());
-  return (player, priceOverrides) => {
+  return (
+    player: ReadonlyPlayer,
+    priceOverrides: Readonly<Record<string, number>>,
+  ): CostEstimate => {
     const usage = reader.readToPlayhead(player);
     const untilUs = player.shownUs();
     const { config } = player.run().scenario;

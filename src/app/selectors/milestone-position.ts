@@ -1,3 +1,4 @@
+import { positionOf } from '../../analysis/events/step.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { Lsn, TxnId } from '../../sim/database/ids.ts';
 import type { Position } from '../../sim/engine/time.ts';
@@ -34,10 +35,7 @@ export function milestonePosition(player: EventSource, milestone: WriteMilestone
   const last = Math.min(player.cachedRange().to, startEvent.count + MAX_LOOKAHEAD_EVENTS);
   for (let count = startEvent.count; count <= last; count++) {
     const event = player.eventAt(count);
-    if (event && reachesMilestone(event, milestone)) {
-      const { timeUs, n } = event;
-      return { timeUs, n };
-    }
+    if (event && reachesMilestone(event, milestone)) return positionOf(event);
   }
   return null;
 }

@@ -6,7 +6,7 @@ import { millis, type Position } from '../../sim/engine/time.ts';
 import { INVARIANTS } from '../../verify/invariants/catalog.ts';
 import { createPausedTestApp } from '../app.testkit.ts';
 import { RunInvariantChecker } from './run-checker.ts';
-import { noViolationsText } from './verdict-text.ts';
+import { noViolationsText } from './verdict.ts';
 
 const at = (ms: number): Position => ({ timeUs: millis(ms), n: 1 });
 const withActs = (...acts: readonly (readonly [ms: number, act: Act])[]): Run => ({

@@ -1,7 +1,7 @@
 import { type Position, START_POSITION } from '../../sim/engine/time.ts';
+import { formatClockTime } from '../../text/time.ts';
 import type { Violation } from '../../verify/invariants/invariant.ts';
 
-/** The checker's results for the run so far. */
 export interface CheckerVerdict {
   /** The number of invariants being checked; 0 until the checker has loaded. */
   readonly invariantCount: number;
@@ -19,3 +19,8 @@ export const EMPTY_VERDICT: CheckerVerdict = {
   upTo: START_POSITION,
   stopped: false,
 };
+
+export const noViolationsText = ({ invariantCount, upTo, stopped }: CheckerVerdict): string =>
+  stopped
+    ? `All ${invariantCount} invariants held up to ${formatClockTime(upTo.timeUs)}, where checking stopped`
+    : `All ${invariantCount} invariants hold`;

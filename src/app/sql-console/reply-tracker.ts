@@ -4,11 +4,9 @@ import type { SubmitStatementsMessage } from '../../sim/aurora/messages/messages
 import type { ClientView, ClusterView } from '../../sim/aurora/view/view.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 
-/** True if the act sends a request to the database. */
 export const expectsReply = ({ op }: Act): boolean =>
   op === 'sql' || op === 'write' || op === 'read';
 
-/** Returns the number of the client's statements that are in progress or queued. */
 const pendingStatementCount = ({ waitingSinceUs, queued }: ClientView): number =>
   queued + (waitingSinceUs === null ? 0 : 1);
 
@@ -45,7 +43,6 @@ export class ReplyTracker {
     return this.#waitingClients.size === 0 && this.#requestsInFlight.size === 0;
   }
 
-  /** True if the client is still waiting for a reply to the act. */
   isWaiting = (client: ActorId): boolean => this.#waitingClients.has(client);
 
   onEvent(event: AuroraEvent): void {

@@ -14,17 +14,14 @@ import { FIRST_CONSOLE_SESSION } from '../../sim/database/statements/connections
 import type { Statement } from '../../sim/database/statements/statement.ts';
 import type { Result } from '../../sim/engine/result.ts';
 import { comparePositions, type Position } from '../../sim/engine/time.ts';
-import type { FrameScheduler } from '../clock/frame-scheduler.ts';
-import type { RunPlayer } from '../run/run-player.ts';
+import type { PlayerHandle } from '../player/create-player.ts';
 import type { AppStore, SqlOutcome, SqlSession } from '../store/app-store.ts';
 import { SqlOutcomes } from './sql-outcomes.ts';
 
 export type ParseSql = (text: string) => Promise<Result<readonly Statement[]>>;
 
-export interface SqlRunnerDeps {
-  readonly player: RunPlayer;
+export interface SqlRunnerDeps extends Pick<PlayerHandle, 'player' | 'frames'> {
   readonly store: AppStore;
-  readonly frames: FrameScheduler;
   /** Loads the parser on first use, because most visitors never run SQL. */
   readonly parse: ParseSql;
 }
@@ -47,10 +44,6 @@ const truncateForHistory = (text: string): string =>
 const wasTypedIn = ({ draft, history }: SqlSession): boolean =>
   draft !== '' || history.some(({ isExternal }) => !isExternal);
 
-/**
- * Runs SQL typed into the console: parses it, adds it to the run as an act, and copies the replies
- * into the session history.
- */
 export class SqlRunner {
   readonly #deps: SqlRunnerDeps;
   readonly #outcomes: SqlOutcomes;
@@ -84,28 +77,26 @@ export class SqlRunner {
       outcome: WAITING,
     });
     state.setDraft(id, '');
-    const statements = await this.parse(text);
-    if (!statements.ok) {
-      state.setEntryOutcome(id, entry, errorOutcome(statements.problem));
-      this.#restoreDraft(id, text);
+    const reject = (problem: string): false => {
+      state.setEntryOutcome(id, entry, errorOutcome(problem));
+      // The text returns to the input box for correction, unless the user has typed something else since.
+      if (store.getState().sessions.find((each) => each.id === id)?.draft === '')
+        state.setDraft(id, text);
       return false;
-    }
+    };
+    const statements = await this.parse(text);
+    if (!statements.ok) return reject(statements.problem);
     const act: Act = { op: 'sql', session: id, endpoint, statements: statements.value, text };
     beforeAct?.();
     const before = player.run();
     this.#actsInHistory.add(act);
     const sentence = player.intervene(act);
-    if (player.run() === before) {
-      state.setEntryOutcome(id, entry, errorOutcome(sentence));
-      this.#restoreDraft(id, text);
-      return false;
-    }
+    if (player.run() === before) return reject(sentence);
     this.#actsByEntry.set(entry, act);
     this.refresh();
     return true;
   }
 
-  /** Returns a history entry's act and position, or undefined if it is not part of the run. */
   interventionOf(entry: number): Intervention | undefined {
     const act = this.#actsByEntry.get(entry);
     return this.#deps.player.run().interventions.find((each) => each.act === act);
@@ -165,12 +156,8 @@ export class SqlRunner {
       if (comparePositions(at, now) > 0) break;
       this.#actsInHistory.add(act);
       const { session, text, endpoint } = act;
-      this.#actsByEntry.set(
-        store
-          .getState()
-          .addEntry(session, { text, endpoint, at, outcome: WAITING, isExternal: true }),
-        act,
-      );
+      const entry = { text, endpoint, at, outcome: WAITING, isExternal: true } as const;
+      this.#actsByEntry.set(store.getState().addEntry(session, entry), act);
       // A reload or a link continues in the latest session, which has its own database and transaction.
       if (!player.isPlaying() && !store.getState().sessions.some(wasTypedIn))
         store.getState().activateSession(session);
@@ -179,15 +166,6 @@ export class SqlRunner {
       if (act.statements.some(({ kind }) => kind === 'set-consistency'))
         store.getState().setEndpoint(session, endpoint);
     }
-  }
-
-  /**
-   * Puts rejected text back in the input box for correction, unless the user has typed something
-   * else since.
-   */
-  #restoreDraft(id: SessionId, text: string): void {
-    const { sessions, setDraft } = this.#deps.store.getState();
-    if (sessions.find((session) => session.id === id)?.draft === '') setDraft(id, text);
   }
 
   /** Parses text without running it. */

@@ -8,21 +8,18 @@ import type { Intervention } from '../../sim/aurora/intervention.ts';
 import { isConsoleSession } from '../../sim/database/statements/connections.ts';
 import type { Statement } from '../../sim/database/statements/statement.ts';
 import { comparePositions, endOfInstant, type Position } from '../../sim/engine/time.ts';
+import type { PlayerHandle } from '../player/create-player.ts';
 import type { RunPlayer } from '../run/run-player.ts';
-import { formatRequests } from '../stepper/format-requests.ts';
-import type { LazyStepper } from '../stepper/lazy-stepper.ts';
-import type { StepSelection } from '../stepper/step-selection.ts';
+import { formatRequests } from '../stepper/step-selection.ts';
 import { isSteppable } from '../stepper/steppable.ts';
 import type { AppStore } from '../store/app-store.ts';
 import { SQL_SCREEN } from '../store/navigation/screen.ts';
 import { findStatement, statementIn } from '../tracing/find-statement.ts';
 import { answerNow } from './answer-now.ts';
 
-export interface StatementStepsDeps {
-  readonly player: RunPlayer;
+export interface StatementStepsDeps
+  extends Pick<PlayerHandle, 'player' | 'stepSelection' | 'stepper'> {
   readonly store: AppStore;
-  readonly stepSelection: StepSelection;
-  readonly stepper: LazyStepper;
 }
 
 /** Where the user was before stepping. A link does not store this. */

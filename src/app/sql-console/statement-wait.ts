@@ -40,7 +40,6 @@ export const toleratedWaitUs = (wait: StatementWait | null, latencyPermille: num
 export const isBlocking = (wait: StatementWait | null): boolean =>
   wait !== null && wait.kind !== 'routine';
 
-/** True if the client has a statement in progress or queued. */
 export const isAwaitingReply = ({ waitingSinceUs, queued }: ClientView): boolean =>
   waitingSinceUs !== null || queued > 0;
 

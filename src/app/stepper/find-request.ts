@@ -107,7 +107,6 @@ function isWorthSkipping(player: RunPlayer): boolean {
 
 const MAX_SKIPPED_WRITES = 10;
 
-/** Moves to the start of the next write. */
 export async function seekToNextWrite(player: RunPlayer): Promise<SearchResult> {
   const spanUs = MAX_WAIT_FOR_WRITE_US + player.inspect(maxDeliveryUs);
   const seekToWrite = () => seekTo(player, spanUs, (event) => !!startWrite(event));

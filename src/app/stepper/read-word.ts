@@ -1,4 +1,4 @@
-/** Reads the row to which the reader wrote a word earlier in the run, or a row of the picked group. */
+/** Sends the reads that the steps follow: of the followed write's row, an earlier word's, or one of a group. */
 
 import { type FollowedSelect, startSelect } from '../../analysis/requests/row/followed-select.ts';
 import { groupOfStatement } from '../../analysis/requests/row/group-rows.ts';
@@ -6,12 +6,16 @@ import { rowChangeOf } from '../../analysis/requests/row/row-change.ts';
 import { startRowRead } from '../../analysis/requests/row/row-read.ts';
 import type { WriteLifecycle } from '../../analysis/requests/write/write-lifecycle.ts';
 import { finalFate } from '../../analysis/requests/write/write-outcome.ts';
+import { hasLostWriter } from '../../analysis/writes/write-progress.ts';
 import { deepEqual } from '../../base/json-values.ts';
-import { readRowAct } from '../../lessons/captions/stepper/word-acts.ts';
+import { readBackAct, readRowAct } from '../../lessons/captions/stepper/word-acts.ts';
 import { latestWord, type WrittenWord } from '../../scenario/acts/written-words.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
+import type { ClusterView, InstanceView } from '../../sim/aurora/view/view.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
+import { CLUSTER_ENDPOINT } from '../../sim/aurora/volume/topology.ts';
 import { comparePositions, millis } from '../../sim/engine/time.ts';
+import { currentWriter, isNodeReachable } from '../../status/components/nodes.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { findStatement } from '../tracing/find-statement.ts';
 import { chooseReplica } from './choose-replica.ts';
@@ -26,13 +30,48 @@ import {
 import { findEndUs } from './look-ahead.ts';
 import { RequestHistory } from './request-history.ts';
 import { type RequestKind, readKind, WRITE } from './request-kinds.ts';
-import { awaitReplica, writerEndpoint } from './send-read-back.ts';
 import { readableRows } from './word-rows.ts';
 
 /** The limit for a write whose end the look-ahead has not found, such as one still on its way. */
 const MAX_COMMIT_US = millis(100);
 /** A later eviction is not worth skipping that much of the run. */
 const MAX_EVICTION_US = millis(400);
+
+/** A healthy replica applies a commit well within this time, at the default speed. */
+const MAX_LAG_US = millis(20);
+
+/** The cluster endpoint still names the old writer for a moment after a recovery. */
+function writerEndpoint(view: ClusterView): string {
+  const writer = currentWriter(view);
+  return writer && isNodeReachable(writer) ? writer.id : CLUSTER_ENDPOINT;
+}
+
+/** Moves to where the replica has applied the write's commit, if that is soon. */
+async function awaitReplica(
+  player: RunPlayer,
+  { id, readPoint }: InstanceView,
+  { commitLsn }: WriteLifecycle,
+): Promise<SearchResult> {
+  if (commitLsn === null || readPoint >= commitLsn) return 'found';
+  return seekTo(player, scaled(player, MAX_LAG_US), ({ notes }) =>
+    notes.some((note) => note.type === 'read-view' && note.replica === id && note.to >= commitLsn),
+  );
+}
+
+/**
+ * Selects the written row, and moves to the statement's arrival. The read goes to a replica, which
+ * gets a moment to apply the commit. After a crash, or without a replica, it goes to the writer.
+ */
+export async function sendReadBack(
+  player: RunPlayer,
+  write: WriteLifecycle,
+): Promise<SearchResult> {
+  const replica = hasLostWriter(write) ? undefined : chooseReplica(player);
+  const act = readBackAct(write, replica?.id ?? writerEndpoint(player.view()));
+  if (!act) return 'none';
+  if (replica && (await awaitReplica(player, replica, write)) === 'canceled') return 'canceled';
+  return sendQuery(player, act);
+}
 
 /** Returns null until the word's UPDATE has reached an instance. */
 function historyOf(player: RunPlayer, { update }: WrittenWord) {

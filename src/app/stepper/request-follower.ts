@@ -29,6 +29,7 @@ import type { ActionLine } from '../../text/caption.ts';
 import { animate, settle } from '../director/legs.ts';
 import type { Legs } from '../director/traveler.ts';
 import type { RunPlayer } from '../run/run-player.ts';
+import { groupOrFirst } from '../selectors/segments.ts';
 import { type ActStep, actSteps } from './act-steps.ts';
 import { CourseSearch } from './find-course.ts';
 import { blocksFailover, findStall, lookAhead } from './look-ahead.ts';
@@ -124,8 +125,7 @@ export class RequestFollower<Request extends WithSteps> {
 
   #assess(request: Request, view: ClusterView) {
     const id = this.#kind.groupOf(request) ?? this.#groupOfRow(request, view);
-    const group = view.groups[id ?? lastWrittenGroupId(view) ?? 0] ?? view.groups[0];
-    if (!group) throw new Error('the volume has no protection group');
+    const group = groupOrFirst(view, id ?? lastWrittenGroupId(view));
     const diagnosis = this.#player.inspect(({ network }) => diagnose(view, network));
     const awaitsFailover = this.#kind.needsWriter(request) && isFailoverUnderWay(diagnosis);
     const knownStuck = this.#kind.isStuck?.({ request, view, group });

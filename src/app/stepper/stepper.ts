@@ -29,6 +29,7 @@ import { arrive, travel } from '../director/traveler.ts';
 import { afterSeek } from '../run/after-seek.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { statementIn } from '../tracing/find-statement.ts';
+import { undoAct, undoableAct } from './act-steps.ts';
 import { createFollower, type Follower } from './create-follower.ts';
 import {
   MAX_IDLE_US,
@@ -39,24 +40,22 @@ import {
   seekToNextWrite,
   sendQuery,
 } from './find-request.ts';
-import { formatRequests } from './format-requests.ts';
 import { isTypedArrival, precedesActions } from './past-write.ts';
 import { isAtMinor, PlayThrough } from './play-through.ts';
-import { seekToRead } from './read-word.ts';
+import { seekToRead, sendReadBack } from './read-word.ts';
 import { finishLatestRead, repeatAct } from './repeat-read.ts';
 import { RequestFollower } from './request-follower.ts';
 import { WRITE } from './request-kinds.ts';
-import { sendReadBack } from './send-read-back.ts';
 import { sendWord, wordInRun } from './send-word.ts';
 import { statementAfter } from './sessions.ts';
 import { type StepAction, type StepPlace, stepPlace } from './step-place.ts';
 import {
+  formatRequests,
   isTypedSelection,
   parseRequests,
   type RequestRef,
   type StepSelection,
 } from './step-selection.ts';
-import { undoAct, undoableAct } from './undo-act.ts';
 
 /** A message in flight belongs to one of the latest few writes, unless the cluster is very busy. */
 const MAX_WRITES_SEARCHED = 8;

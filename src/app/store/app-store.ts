@@ -8,13 +8,12 @@
  */
 
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import { type ConnectionSlice, connectionSlice } from './connection.ts';
 import { type EventFilterSlice, eventFilterSlice } from './event-filter.ts';
 import { type NavigationSlice, navigationSlice } from './navigation/navigation-slice.ts';
 import { type SettingsSlice, settingsSlice } from './settings.ts';
 import { type SqlSlice, sqlSlice } from './sql-sessions.ts';
 import type { SettingsStorage } from './storage.ts';
-import { type SummarySlice, summarySlice } from './summary.ts';
+import { summarySlice } from './summary.ts';
 import { type ToastSlice, toastSlice } from './toasts.ts';
 import { type UiSlice, uiSlice } from './ui-state.ts';
 
@@ -24,9 +23,8 @@ export type AppState = NavigationSlice &
   SettingsSlice &
   ToastSlice &
   SqlSlice &
-  ConnectionSlice &
   EventFilterSlice &
-  SummarySlice;
+  ReturnType<typeof summarySlice>;
 
 export type AppStore = StoreApi<AppState>;
 
@@ -34,12 +32,11 @@ export function createAppStore(storage: SettingsStorage): AppStore {
   return createStore<AppState>()((set, get) => ({
     ...navigationSlice(set, get),
     ...uiSlice(set, get),
-    ...settingsSlice(storage)(set, get),
+    ...settingsSlice(set, get, storage),
     ...toastSlice(set, get),
     ...sqlSlice(set, get),
-    ...connectionSlice(set, get),
     ...eventFilterSlice(set, get),
-    ...summarySlice(set, get),
+    ...summarySlice(set),
   }));
 }
 

@@ -1,9 +1,8 @@
 import type { NarrationLevel } from '../../sim/aurora/narration/key-events.ts';
-import type { SliceCreator } from './slice.ts';
+import type { SetState } from './slice.ts';
 
 export type FilterChip = 'selection' | 'transaction' | 'failures' | 'reads' | 'changes';
 
-/** Selects the rows that the Events panel shows. */
 export interface EventFilter {
   readonly level: NarrationLevel;
   readonly text: string;
@@ -21,13 +20,9 @@ export const PAUSE_REASONS = [
 ] as const;
 export type PauseReason = (typeof PAUSE_REASONS)[number];
 
-export interface EventFilterSlice {
+interface EventFilterState {
   readonly filter: EventFilter;
   readonly pauseOn: readonly PauseReason[];
-  setFilter(change: Partial<EventFilter>): void;
-  toggleChip(chip: FilterChip): void;
-  clearFilter(): void;
-  togglePauseOn(reason: PauseReason): void;
 }
 
 const DEFAULT_FILTER: EventFilter = { level: 'beat', text: '', chips: [] };
@@ -35,12 +30,14 @@ const DEFAULT_FILTER: EventFilter = { level: 'beat', text: '', chips: [] };
 const toggleItem = <T>(list: readonly T[], item: T): readonly T[] =>
   list.includes(item) ? list.filter((i) => i !== item) : [...list, item];
 
-export const eventFilterSlice: SliceCreator<EventFilterSlice> = (set, get) => ({
+export const eventFilterSlice = (set: SetState<EventFilterState>, get: () => EventFilterState) => ({
   filter: DEFAULT_FILTER,
-  pauseOn: [],
-  setFilter: (change) => set({ filter: { ...get().filter, ...change } }),
-  toggleChip: (chip) =>
+  pauseOn: [] as readonly PauseReason[],
+  setFilter: (change: Partial<EventFilter>) => set({ filter: { ...get().filter, ...change } }),
+  toggleChip: (chip: FilterChip) =>
     set({ filter: { ...get().filter, chips: toggleItem(get().filter.chips, chip) } }),
   clearFilter: () => set({ filter: { ...DEFAULT_FILTER, level: get().filter.level } }),
-  togglePauseOn: (reason) => set({ pauseOn: toggleItem(get().pauseOn, reason) }),
+  togglePauseOn: (reason: PauseReason) => set({ pauseOn: toggleItem(get().pauseOn, reason) }),
 });
+
+export type EventFilterSlice = Readonly<ReturnType<typeof eventFilterSlice>>;

@@ -1,2 +1,2 @@
-/** Creates one slice of the store from the store's `set` and `get` functions. */
-export type SliceCreator<S> = (set: (change: Partial<S>) => void, get: () => S) => S;
+/** The store's `set`, as one slice sees it. */
+export type SetState<State> = (change: Partial<State>) => void;

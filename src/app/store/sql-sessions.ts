@@ -9,9 +9,8 @@ import type { ErrorCode, Statement } from '../../sim/database/statements/stateme
 import type { ActorId } from '../../sim/engine/effect.ts';
 import type { Micros, Position } from '../../sim/engine/time.ts';
 import type { ImportProgress, ImportReport } from './file-import.ts';
-import type { SliceCreator } from './slice.ts';
+import type { SetState } from './slice.ts';
 
-/** The result of one SQL statement. */
 export interface ResultTable {
   readonly columns: readonly string[];
   readonly rows: readonly (readonly Value[])[];
@@ -19,7 +18,6 @@ export interface ResultTable {
   readonly message: string;
   /** Describes the parts of a definition that were adapted or ignored. */
   readonly warnings?: readonly string[] | undefined;
-  /** True if this is the result of an EXPLAIN. */
   readonly isExplain: boolean;
 }
 
@@ -31,9 +29,7 @@ export type ReplicaWait = NoteOf<'forward-answered' | 'read-admitted'> & {
   readonly kind: Statement['kind'];
 };
 
-/** Metadata about the reply to a SQL submission. */
 export interface SqlResponseInfo {
-  /** The actor that sent the reply. */
   readonly from: ActorId;
   /** The simulated time from submission to reply. */
   readonly latencyUs: Micros;
@@ -67,7 +63,6 @@ export type SqlOutcome =
       readonly cost?: StatementCost;
     };
 
-/** One console submission, with its original text and its outcome. */
 export interface SqlHistoryEntry {
   readonly id: number;
   readonly text: string;
@@ -100,31 +95,17 @@ export const sessionNumber = (id: SessionId): number => id - FIRST_CONSOLE_SESSI
 const MAX_HISTORY_ENTRIES = 200;
 
 /** The text that has not been run, and where it was typed. */
-interface SqlDrafts extends Pick<SqlSlice, 'activeSession' | 'replacedDrafts'> {
+interface SqlDrafts extends Pick<SqlState, 'activeSession' | 'replacedDrafts'> {
   readonly sessions: readonly Pick<SqlSession, 'id' | 'endpoint' | 'draft'>[];
 }
 
-/** The SQL console sessions that the user has opened. */
-export interface SqlSlice {
+interface SqlState {
   readonly sessions: readonly SqlSession[];
   readonly activeSession: SessionId;
   /** Typed text that `replaceDraft` or a closed session has displaced. The last is restored first. */
   readonly replacedDrafts: readonly string[];
   /** The progress of the file import, or null if none is running. */
   readonly importProgress: ImportProgress | null;
-  openSession(endpoint: ActorId): SessionId;
-  closeSession(id: SessionId): void;
-  activateSession(id: SessionId): void;
-  setEndpoint(id: SessionId, endpoint: ActorId): void;
-  setDraft(id: SessionId, draft: string): void;
-  /** Fills the field with text that the user did not just type, such as an example. */
-  replaceDraft(id: SessionId, draft: string): void;
-  restoreDrafts(drafts: SqlDrafts): void;
-  /** Appends a history entry and returns its ID. Creates the session if it does not exist. */
-  addEntry(id: SessionId, entry: Omit<SqlHistoryEntry, 'id'>): number;
-  setEntryOutcome(id: SessionId, entry: number, outcome: SqlOutcome): void;
-  setImportProgress(progress: ImportProgress | null): void;
-  setImportReport(id: SessionId, report: ImportReport): void;
 }
 
 const createSession = (id: SessionId, endpoint: ActorId): SqlSession => ({
@@ -134,15 +115,24 @@ const createSession = (id: SessionId, endpoint: ActorId): SqlSession => ({
   history: [],
 });
 
-export const sqlSlice: SliceCreator<SqlSlice> = (set, get) => {
+const INITIAL_STATE: SqlState = {
+  sessions: [createSession(FIRST_CONSOLE_SESSION, CLUSTER_ENDPOINT)],
+  activeSession: FIRST_CONSOLE_SESSION,
+  replacedDrafts: [],
+  importProgress: null,
+};
+
+export const sqlSlice = (set: SetState<SqlState>, get: () => SqlState) => {
   let nextEntry = 1;
   let nextSession = FIRST_CONSOLE_SESSION + 1;
   const edit = (id: SessionId, change: (session: SqlSession) => SqlSession): void =>
     set({ sessions: get().sessions.map((s) => (s.id === id ? change(s) : s)) });
   /** The user can get this text again the way they got it. */
   let offeredDraft: string | null = null;
-  const replaceDraft: SqlSlice['replaceDraft'] = (id, draft) => {
-    const { sessions, replacedDrafts, setDraft } = get();
+  const setDraft = (id: SessionId, draft: string) => edit(id, (s) => ({ ...s, draft }));
+  /** Fills the field with text that the user did not just type, such as an example. */
+  const replaceDraft = (id: SessionId, draft: string): void => {
+    const { sessions, replacedDrafts } = get();
     const { draft: old = '', history = [] } = sessions.find((s) => s.id === id) ?? {};
     const isTyped =
       old !== offeredDraft && !['', ...history.map(({ text }) => text)].includes(old.trim());
@@ -156,18 +146,16 @@ export const sqlSlice: SliceCreator<SqlSlice> = (set, get) => {
     setDraft(id, draft);
   };
   return {
-    sessions: [createSession(FIRST_CONSOLE_SESSION, CLUSTER_ENDPOINT)],
-    activeSession: FIRST_CONSOLE_SESSION,
-    replacedDrafts: [],
-    importProgress: null,
-    setImportProgress: (importProgress) => set({ importProgress }),
-    setImportReport: (id, importReport) => edit(id, (s) => ({ ...s, importReport })),
-    openSession: (endpoint) => {
+    ...INITIAL_STATE,
+    setImportProgress: (importProgress: ImportProgress | null) => set({ importProgress }),
+    setImportReport: (id: SessionId, importReport: ImportReport) =>
+      edit(id, (s) => ({ ...s, importReport })),
+    openSession: (endpoint: ActorId) => {
       const id: SessionId = nextSession++;
       set({ sessions: [...get().sessions, createSession(id, endpoint)], activeSession: id });
       return id;
     },
-    closeSession: (id) => {
+    closeSession: (id: SessionId) => {
       const sessions = get().sessions.filter((s) => s.id !== id);
       const [first] = sessions;
       // The last session cannot be closed, because the console always needs one.
@@ -176,17 +164,18 @@ export const sqlSlice: SliceCreator<SqlSlice> = (set, get) => {
       const activeSession = get().activeSession === id ? first.id : get().activeSession;
       set({ sessions, activeSession });
     },
-    activateSession: (activeSession) => set({ activeSession }),
-    setEndpoint: (id, endpoint) => edit(id, (s) => ({ ...s, endpoint })),
-    setDraft: (id, draft) => edit(id, (s) => ({ ...s, draft })),
+    activateSession: (activeSession: SessionId) => set({ activeSession }),
+    setEndpoint: (id: SessionId, endpoint: ActorId) => edit(id, (s) => ({ ...s, endpoint })),
+    setDraft,
     replaceDraft,
-    restoreDrafts: (drafts) => {
+    restoreDrafts: (drafts: SqlDrafts) => {
       const restored = drafts.sessions.map((each) => ({ ...each, history: [] }));
       const others = get().sessions.filter(({ id }) => restored.every((each) => each.id !== id));
       set({ ...drafts, sessions: [...others, ...restored] });
       nextSession = Math.max(nextSession, ...restored.map(({ id }) => id + 1));
     },
-    addEntry: (id, entry) => {
+    /** Appends a history entry and returns its ID. Creates the session if it does not exist. */
+    addEntry: (id: SessionId, entry: Omit<SqlHistoryEntry, 'id'>) => {
       const added: SqlHistoryEntry = { ...entry, id: nextEntry++ };
       if (!get().sessions.some((session) => session.id === id))
         set({
@@ -198,10 +187,12 @@ export const sqlSlice: SliceCreator<SqlSlice> = (set, get) => {
       edit(id, (s) => ({ ...s, history: [...s.history, added].slice(-MAX_HISTORY_ENTRIES) }));
       return added.id;
     },
-    setEntryOutcome: (id, entry, outcome) =>
+    setEntryOutcome: (id: SessionId, entry: number, outcome: SqlOutcome) =>
       edit(id, (s) => ({
         ...s,
         history: s.history.map((e) => (e.id === entry ? { ...e, outcome } : e)),
       })),
   };
 };
+
+export type SqlSlice = Readonly<ReturnType<typeof sqlSlice>>;

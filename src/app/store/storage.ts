@@ -9,11 +9,7 @@ import {
 import type { PaceMode } from '../player/pace-mode.ts';
 import { SETTINGS_STORAGE_KEY } from './raw-settings.ts';
 
-/** The subset of `localStorage` that the settings use. */
-export interface KeyValueStorage {
-  getItem(key: string): string | null;
-  setItem(key: string, value: string): void;
-}
+export type KeyValueStorage = Pick<Storage, 'getItem' | 'setItem'>;
 
 /** The side panels. At most one is open at a time. */
 export const PANEL_NAMES = ['inspect', 'sql', 'events', 'account'] as const;

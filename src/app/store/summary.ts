@@ -8,7 +8,7 @@ import type { LoopRange } from '../run/playback-bounds.ts';
 import type { RunBranch } from '../run/run-history.ts';
 import type { PlayerState, SkippedRange } from '../run/run-player.ts';
 import { type CheckerVerdict, EMPTY_VERDICT } from '../selectors/verdict.ts';
-import type { SliceCreator } from './slice.ts';
+import type { SetState } from './slice.ts';
 
 /** One row of the Events panel: a line of narration and its position in the run. */
 export interface EventListRow extends NarrationLine {
@@ -20,7 +20,6 @@ export interface EventListRow extends NarrationLine {
   readonly future: boolean;
 }
 
-/** An internal engine error, formatted for display. */
 export interface EngineFault {
   readonly message: string;
   readonly details: string;
@@ -39,12 +38,6 @@ export interface StatusSummary {
    */
   readonly awaited: string | null;
 }
-
-const EMPTY_STATUS: StatusSummary = {
-  action: null,
-  isAwaiting: false,
-  awaited: null,
-};
 
 /**
  * A snapshot of the player's state for React. It is updated at most ten times per second during
@@ -92,11 +85,6 @@ export interface PlayerSummary {
   readonly checker: CheckerVerdict;
 }
 
-export interface SummarySlice {
-  readonly summary: PlayerSummary;
-  setSummary(summary: PlayerSummary): void;
-}
-
 const EMPTY_SUMMARY: PlayerSummary = {
   state: 'paused',
   position: START_POSITION,
@@ -112,7 +100,7 @@ const EMPTY_SUMMARY: PlayerSummary = {
   seed: 0,
   interventions: [],
   branches: [],
-  status: EMPTY_STATUS,
+  status: { action: null, isAwaiting: false, awaited: null },
   caption: '',
   undoCaption: '',
   fault: null,
@@ -122,7 +110,7 @@ const EMPTY_SUMMARY: PlayerSummary = {
   checker: EMPTY_VERDICT,
 };
 
-export const summarySlice: SliceCreator<SummarySlice> = (set) => ({
+export const summarySlice = (set: SetState<{ summary: PlayerSummary }>) => ({
   summary: EMPTY_SUMMARY,
-  setSummary: (summary) => set({ summary }),
+  setSummary: (summary: PlayerSummary) => set({ summary }),
 });

@@ -1,6 +1,5 @@
-import type { SliceCreator } from './slice.ts';
+import type { SetState } from './slice.ts';
 
-/** The action that a toast's button performs. A toast has at most one. */
 /** A command, or a button of the toast's own. */
 type ToastAction = 'undo' | 'switch back' | 'save' | ToastButton;
 
@@ -35,22 +34,15 @@ const MAX_TOASTS = 3;
  * Brief notifications. The component that renders a toast dismisses it after
  * `TOAST_DURATION_SECONDS`.
  */
-export interface ToastSlice {
+interface ToastState {
   readonly toasts: readonly Toast[];
-  toast(text: string, options?: ToastOptions): void;
-  dismissToast(id: number): void;
-  /**
-   * Dismisses all toasts that offer an action. Call it when those actions become stale, as after a
-   * keyboard undo.
-   */
-  dismissActions(): void;
 }
 
-export const toastSlice: SliceCreator<ToastSlice> = (set, get) => {
+export const toastSlice = (set: SetState<ToastState>, get: () => ToastState) => {
   let nextId = 1;
   return {
-    toasts: [],
-    toast: (text, { tone = 'done', action = null, details = [] } = {}) => {
+    toasts: [] as readonly Toast[],
+    toast: (text: string, { tone = 'done', action = null, details = [] }: ToastOptions = {}) => {
       const toast: Toast = { id: nextId++, text, tone, action, details };
       // A new toast with an action replaces older toasts with actions, because "Undo" applies only
       // to the latest change. It also replaces error toasts that have no details, because the user
@@ -63,7 +55,10 @@ export const toastSlice: SliceCreator<ToastSlice> = (set, get) => {
       );
       set({ toasts: [...others, toast].slice(-MAX_TOASTS) });
     },
-    dismissToast: (id) => set({ toasts: get().toasts.filter((t) => t.id !== id) }),
+    dismissToast: (id: number) => set({ toasts: get().toasts.filter((t) => t.id !== id) }),
+    /** Call this when the toasts' actions become stale, as after a keyboard undo. */
     dismissActions: () => set({ toasts: get().toasts.filter((t) => t.action === null) }),
   };
 };
+
+export type ToastSlice = Readonly<ReturnType<typeof toastSlice>>;

@@ -6,7 +6,7 @@ import type { Scenario } from '../../scenario/run.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import type { TxnId } from '../../sim/database/ids.ts';
-import type { SliceCreator } from './slice.ts';
+import type { SetState } from './slice.ts';
 import type { ViewTab } from './views.ts';
 
 /** The zoom controls of a diagram. The active view registers its own with `setZoomable`. */
@@ -82,7 +82,7 @@ export const DEFAULT_VIEW_ZOOM: ViewZoom = { scale: null, x: null, y: null };
 /**
  * View state such as the selection and open dialogs. None of it affects the run.
  */
-export interface UiSlice {
+interface UiState {
   /** The step index of each of the question's sliders. A missing entry or -1 means the default. */
   readonly sliderSteps: readonly number[];
   readonly selection: EntityRef | null;
@@ -110,9 +110,7 @@ export interface UiSlice {
    * chosen.
    */
   readonly labQuery: string;
-  /** True if the view is shown as a data table instead of a diagram. */
   readonly asTable: boolean;
-  /** True if the view's legend is open. */
   readonly legend: boolean;
   /** True if the full cost breakdown is shown below the tracks. */
   readonly billOpen: boolean;
@@ -127,48 +125,17 @@ export interface UiSlice {
   /** The selection at the time the user opened the current view. */
   readonly selectionBeforeView: EntityRef | null;
   readonly dialog: DialogName | null;
-  /** The tab on which the Share dialog opens. */
   readonly shareTab: ShareTab;
-  /** The entity whose action menu is open, or null. */
   readonly menu: EntityRef | null;
-  /** The plain-text title of the link that opened the run, or an empty string. */
   readonly linkTitle: string;
   /** The scenario whose description is shown, until the user dismisses it or the run uses another one. */
   readonly describedScenario: Scenario | null;
-  setSliderSteps(steps: readonly number[]): void;
-  setSliderStep(slider: number, step: number): void;
-  select(selection: EntityRef | null): void;
-  /**
-   * Selects an entity and requests its statechart. Pass null to clear the request once the chart is
-   * shown.
-   */
-  requestChart(subject: EntityRef | null): void;
-  setHover(hover: EntityRef | null): void;
-  setOpened(opened: Opened | null | undefined): void;
-  /**
-   * Pins the focus to a protection group. Pass null to make the focus follow the status again.
-   */
-  setFocusGroup(group: GroupId | 'all' | null): void;
-  /** Moves the focus to a protection group, unless the user has pinned it. */
-  autoFocusGroup(group: GroupId): void;
-  followTxn(txn: TxnId | null): void;
-  leaveStatement(act: Act | null): void;
-  setViewZoom(change: Partial<ViewZoom>): void;
-  setLabQuery(query: string): void;
-  setAsTable(on: boolean): void;
-  setLegend(open: boolean): void;
-  setBillOpen(open: boolean): void;
-  setZoomable(picture: Zoomable | null): void;
-  setViewCaption(caption: ViewCaption | null): void;
-  setViewPanel(element: HTMLElement | null): void;
-  openDialog(dialog: DialogName | null): void;
-  openShareDialog(tab: ShareTab): void;
-  openMenu(subject: EntityRef | null): void;
-  setLinkTitle(title: string): void;
-  setDescribedScenario(scenario: Scenario | null): void;
+  readonly online: boolean;
+  /** True if a newer version of the app has been downloaded. It takes effect after a reload. */
+  readonly updateAvailable: boolean;
 }
 
-type ShownView = Pick<UiSlice, 'asTable'> & { readonly tab: ViewTab };
+type ShownView = Pick<UiState, 'asTable'> & { readonly tab: ViewTab };
 
 /** True if the cluster diagram is shown, so that its nodes can be clicked. */
 export const isClusterDiagramVisible = ({ tab, asTable }: ShownView): boolean =>
@@ -177,7 +144,7 @@ export const isClusterDiagramVisible = ({ tab, asTable }: ShownView): boolean =>
 const isSameSelection = (a: EntityRef | null, b: EntityRef | null): boolean =>
   a === b || (a !== null && b !== null && a.kind === b.kind && a.id === b.id);
 
-export const uiSlice: SliceCreator<UiSlice> = (set, get) => ({
+const INITIAL_STATE: UiState = {
   sliderSteps: [],
   selection: null,
   hover: null,
@@ -201,52 +168,69 @@ export const uiSlice: SliceCreator<UiSlice> = (set, get) => ({
   menu: null,
   linkTitle: '',
   describedScenario: null,
-  setSliderSteps: (sliderSteps) => set({ sliderSteps }),
-  setSliderStep: (slider, step) =>
-    set({ sliderSteps: Object.assign([...get().sliderSteps], { [slider]: step }) }),
-  select: (selection) => {
+  online: true,
+  updateAvailable: false,
+};
+
+export function uiSlice(set: SetState<UiState>, get: () => UiState) {
+  const select = (selection: EntityRef | null): void => {
     if (!isSameSelection(selection, get().selection)) set({ selection });
-  },
-  requestChart: (subject) => {
-    if (subject) get().select(subject);
-    set({ chartRequest: subject });
-  },
-  // Most pointer moves stay on the same entity, so notify subscribers only when it changes.
-  setHover: (hover) => {
-    if (!isSameSelection(hover, get().hover)) set({ hover });
-  },
-  setOpened: (opened) => {
+  };
+  const setOpened = (opened: Opened | null | undefined): void => {
     if (deepEqual(opened, get().opened)) return;
     // An opened group is also the picked one, and stays picked after it has closed.
     const group = openedGroupId(opened);
     set(group === null ? { opened } : { opened, focusGroup: group, focusPinned: true });
-  },
-  setFocusGroup: (group) => {
-    if (openedGroupId(get().opened) !== null)
-      get().setOpened(typeof group === 'number' ? openGroup(group) : undefined);
-    set(group === null ? { focusPinned: false } : { focusGroup: group, focusPinned: true });
-  },
-  autoFocusGroup: (focusGroup) => {
-    if (!get().focusPinned && get().focusGroup !== focusGroup) set({ focusGroup });
-  },
-  followTxn: (followedTxn) => set({ followedTxn }),
-  leaveStatement: (leftStatement) => {
-    if (leftStatement !== get().leftStatement) set({ leftStatement });
-  },
-  setViewZoom: (change) => {
-    const viewZoom = { ...get().viewZoom, ...change };
-    if (!deepEqual(viewZoom, get().viewZoom)) set({ viewZoom });
-  },
-  setLabQuery: (labQuery) => set({ labQuery }),
-  setAsTable: (asTable) => set({ asTable }),
-  setLegend: (legend) => set({ legend }),
-  setBillOpen: (billOpen) => set({ billOpen }),
-  setZoomable: (zoomable) => set({ zoomable }),
-  setViewCaption: (viewCaption) => set({ viewCaption }),
-  setViewPanel: (viewPanel) => set({ viewPanel }),
-  openDialog: (dialog) => set({ dialog, shareTab: 'link' }),
-  openShareDialog: (shareTab) => set({ dialog: 'share', shareTab }),
-  openMenu: (menu) => set({ menu }),
-  setLinkTitle: (linkTitle) => set({ linkTitle }),
-  setDescribedScenario: (describedScenario) => set({ describedScenario }),
-});
+  };
+  return {
+    ...INITIAL_STATE,
+    select,
+    setOpened,
+    setSliderSteps: (sliderSteps: readonly number[]) => set({ sliderSteps }),
+    setSliderStep: (slider: number, step: number) =>
+      set({ sliderSteps: Object.assign([...get().sliderSteps], { [slider]: step }) }),
+    /** Selects an entity and requests its statechart. Null clears the request once the chart is shown. */
+    requestChart: (subject: EntityRef | null) => {
+      if (subject) select(subject);
+      set({ chartRequest: subject });
+    },
+    // Most pointer moves stay on the same entity, so notify subscribers only when it changes.
+    setHover: (hover: EntityRef | null) => {
+      if (!isSameSelection(hover, get().hover)) set({ hover });
+    },
+    /** Pins the focus to a protection group. Null makes the focus follow the status again. */
+    setFocusGroup: (group: GroupId | 'all' | null) => {
+      if (openedGroupId(get().opened) !== null)
+        setOpened(typeof group === 'number' ? openGroup(group) : undefined);
+      set(group === null ? { focusPinned: false } : { focusGroup: group, focusPinned: true });
+    },
+    /** Moves the focus to a protection group, unless the user has pinned it. */
+    autoFocusGroup: (focusGroup: GroupId) => {
+      if (!get().focusPinned && get().focusGroup !== focusGroup) set({ focusGroup });
+    },
+    followTxn: (followedTxn: TxnId | null) => set({ followedTxn }),
+    leaveStatement: (leftStatement: Act | null) => {
+      if (leftStatement !== get().leftStatement) set({ leftStatement });
+    },
+    setViewZoom: (change: Partial<ViewZoom>) => {
+      const viewZoom = { ...get().viewZoom, ...change };
+      if (!deepEqual(viewZoom, get().viewZoom)) set({ viewZoom });
+    },
+    setLabQuery: (labQuery: string) => set({ labQuery }),
+    setAsTable: (asTable: boolean) => set({ asTable }),
+    setLegend: (legend: boolean) => set({ legend }),
+    setBillOpen: (billOpen: boolean) => set({ billOpen }),
+    setZoomable: (zoomable: Zoomable | null) => set({ zoomable }),
+    setViewCaption: (viewCaption: ViewCaption | null) => set({ viewCaption }),
+    setViewPanel: (viewPanel: HTMLElement | null) => set({ viewPanel }),
+    openDialog: (dialog: DialogName | null) => set({ dialog, shareTab: 'link' }),
+    openShareDialog: (shareTab: ShareTab) => set({ dialog: 'share', shareTab }),
+    openMenu: (menu: EntityRef | null) => set({ menu }),
+    setLinkTitle: (linkTitle: string) => set({ linkTitle }),
+    setDescribedScenario: (describedScenario: Scenario | null) => set({ describedScenario }),
+    setOnline: (online: boolean) => set({ online }),
+    setUpdateAvailable: (updateAvailable: boolean) => set({ updateAvailable }),
+  };
+}
+
+export type UiSlice = Readonly<ReturnType<typeof uiSlice>>;

@@ -21,9 +21,6 @@ interface ComparedEvent {
   readonly comparison: number;
 }
 
-/**
- * Returns the first event in the range for which `compare` is not null, with the comparison result.
- */
 function* findFirstComparable(
   player: EventLog,
   compare: EventComparator,

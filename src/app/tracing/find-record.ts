@@ -29,15 +29,11 @@ const txnsStartedBy = (note: AuroraNote): readonly TxnId[] => {
   return note.type === 'transaction-begun' || isBare ? [note.txn] : [];
 };
 
-/** Returns a comparator that finds the event in which the transaction was assigned its ID. */
 export const txnStartComparator =
   (txn: TxnId): EventComparator =>
   (event) =>
     compareToTarget(event.notes.flatMap(txnsStartedBy), txn);
 
-/**
- * Returns a comparator that finds the event in which the writer created the record with this LSN.
- */
 export const recordLsnComparator =
   (lsn: Lsn): EventComparator =>
   (event) =>
@@ -46,7 +42,6 @@ export const recordLsnComparator =
       lsn,
     );
 
-/** Looks up a redo record by LSN in the run's events, and caches the result. */
 export class LogRecordReader {
   readonly #player: ReadonlyPlayer;
   readonly #lsn: Lsn;

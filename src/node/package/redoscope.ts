@@ -13,13 +13,12 @@ import {
   parseStepArgs,
   unwrapOrThrow,
 } from '../../app/console/console-arguments.ts';
-import { type EventRow, jsonClone } from '../../app/console/console-events.ts';
+import { type EventRow, jsonClone, queryEvents } from '../../app/console/console-events.ts';
 import {
   type ParsedRunSource,
   parseInterventionArg,
   parseRunSource,
 } from '../../app/console/console-runs.ts';
-import { queryEvents } from '../../app/console/query-events.ts';
 import { EventNarrator } from '../../app/feeds/event-narrator.ts';
 import { interventionLimitMessage } from '../../app/run/run-history.ts';
 import type { Grain } from '../../app/run/run-player.ts';

@@ -1,9 +1,8 @@
 import { RunSource } from '../../analysis/cluster/run-source.testkit.ts';
 import { deriveWorkbenchModel } from '../../analysis/cluster/workbench-model.ts';
-import { statusAnnouncement } from '../../app/feeds/announcer.ts';
+import { downComponentNames, statusAnnouncement } from '../../app/feeds/announcer.ts';
 import { pictureOf } from '../../app/sandbox/picture.testkit.ts';
 import { sandboxCaption } from '../../app/sandbox/sandbox-caption.ts';
-import { downComponentNames } from '../../app/selectors/cluster-text.ts';
 import { findSegment } from '../../app/selectors/segments.ts';
 import type { EntityKind, EntityRef } from '../../app/store/app-store.ts';
 import { createClusterRenderer } from '../../graphics/scene/cluster/cluster-picture.ts';

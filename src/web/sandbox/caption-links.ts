@@ -2,11 +2,10 @@
 
 import { remedyLabel } from '../../analysis/wording/remedy.ts';
 import { isOpening } from '../../app/run/opened-after-acts.ts';
-import type { CaptionLink } from '../../app/sandbox/caption-link.ts';
 import type { HeaderActions } from '../../app/sandbox/header-actions.ts';
 import type { SandboxController } from '../../app/sandbox/sandbox-controller.ts';
 import type { SandboxPresenter } from '../../app/sandbox/sandbox-presenter.ts';
-import type { SandboxScreen } from '../../app/sandbox/sandbox-screen.ts';
+import type { CaptionLink, SandboxScreen } from '../../app/sandbox/sandbox-screen.ts';
 import type { ShownState } from '../../app/sandbox/shown-state.ts';
 import { questionFragment } from '../../app/store/navigation/question-fragment.ts';
 import { states } from '../../lessons/captions/cluster/facts.ts';

@@ -1,5 +1,5 @@
 import { onDroppedFiles } from '../../app/browser/dropped-files.ts';
-import { openStaticPage } from '../../app/browser/static-page.ts';
+import { openStaticPage } from '../../app/browser/site.ts';
 import { guardAgainstStrayKeys } from '../../app/browser/stray-keys.ts';
 import type { AppStore } from '../../app/store/app-store.ts';
 import { browserUrl } from '../../app/url/browser-url.ts';

@@ -4,9 +4,8 @@ import {
   type Micros,
   type Position,
 } from '../../../sim/engine/time.ts';
-import { animate, cut, delay, timeLapse } from '../../director/legs.ts';
+import { afterVisible, animate, cut, delay, timeLapse } from '../../director/legs.ts';
 import { type Legs, type Traveler, travelerOf } from '../../director/traveler.ts';
-import { afterVisible } from '../../director/visible-timer.ts';
 import type { PlayerHandle } from '../../player/create-player.ts';
 import type { Jump, PauseRequest } from '../../run/run-player.ts';
 import { findEffect } from './find-effect.ts';

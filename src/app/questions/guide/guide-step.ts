@@ -8,9 +8,9 @@ import type {
 import { clusterStatusCaption } from '../../../lessons/kit/status-caption.ts';
 import { captionOfLine } from '../../../text/action-line.ts';
 import type { ActionLine } from '../../../text/caption.ts';
+import type { PastStep } from './guide-state.ts';
 import type { Verdict } from './verdict.ts';
 
-/** What the reader sees. */
 export interface GuideStep {
   readonly moment: QuestionMoment;
   /** Null if the question has no caption of its own for `moment`. */
@@ -44,7 +44,7 @@ export const UNDO_OWN_ACTS: QuestionAction = { label: 'Undo and continue' };
 
 const SKIP_AHEAD: QuestionAction = { label: 'Skip ahead' };
 
-export const captionOrStatus = ({
+const captionOrStatus = ({
   caption,
   moment,
 }: Pick<GuideStep, 'caption' | 'moment'>): QuestionCaption | null =>
@@ -63,4 +63,31 @@ export function actionOf(
   if (!isGuided || caption?.action) return caption?.action;
   if (caption?.isWaiting) return { label: 'Continue', until: untilStatusChanges(moment.view) };
   return wayBack;
+}
+
+/** How the reader leaves a step. */
+export type StepExit = Pick<PastStep, 'leftRun' | 'hasStrayed' | 'waitedAt'>;
+
+type Shown = Pick<GuideStep, 'caption' | 'moment'>;
+
+/** After this many waits that change nothing, the main button offers the way back. */
+const MAX_FUTILE_WAITS = 3;
+
+export function exitBy(action: QuestionAction | undefined, step: Shown): StepExit {
+  if (action?.opensRun) return { leftRun: step.moment.run };
+  const waitedAt = !action?.acts?.length && captionOrStatus(step)?.headline;
+  return waitedAt ? { waitedAt } : {};
+}
+
+export const isStuckAt = (trail: readonly PastStep[], step: Shown): boolean =>
+  trail.length >= MAX_FUTILE_WAITS &&
+  trail
+    .slice(-MAX_FUTILE_WAITS)
+    .every(({ waitedAt }) => waitedAt && waitedAt === captionOrStatus(step)?.headline);
+
+/** Returns the trail up to the step at which the reader first strayed, if that was in the open run. */
+export function trailToFirstStray(trail: readonly PastStep[]): readonly PastStep[] | null {
+  const index = trail.findIndex(({ hasStrayed }) => hasStrayed);
+  const isInThisRun = index >= 0 && !trail.slice(index).some(({ leftRun }) => leftRun);
+  return isInThisRun ? trail.slice(0, index + 1) : null;
 }

@@ -15,10 +15,16 @@ import { undoAndReturn } from '../../run/undo-and-return.ts';
 import { countPresetInterventions } from '../runner/question-openings.ts';
 import { GuidePlace } from './guide-place.ts';
 import { type GuideState, type PastStep, START_STATE } from './guide-state.ts';
-import { actionOf, type GuideStep, UNDO_OWN_ACTS } from './guide-step.ts';
+import type { StepExit } from './guide-step.ts';
+import {
+  actionOf,
+  exitBy,
+  type GuideStep,
+  trailToFirstStray,
+  UNDO_OWN_ACTS,
+} from './guide-step.ts';
 import { type RewindDeps, reopen, replayFirstRun, replayStops, rewindTo } from './rewind.ts';
 import { StepReader } from './step-reader.ts';
-import { exitBy, type StepExit, trailToFirstStray } from './trail.ts';
 import type { Verdict } from './verdict.ts';
 
 interface QuestionGuideDeps extends RewindDeps {

@@ -1,21 +1,19 @@
 /** Puts the run back to a step that the reader has left. */
 
 import type {
-  Question,
   QuestionAction,
   QuestionCaption,
   QuestionMoment,
 } from '../../../lessons/kit/question.ts';
 import type { Run } from '../../../scenario/run.ts';
 import { comparePositions, type Position } from '../../../sim/engine/time.ts';
-import type { RunPlayer } from '../../run/run-player.ts';
 import type { QuestionActions } from '../runner/question-actions.ts';
+import type { QuestionDeps } from '../runner/question-deps.ts';
 import { countPresetInterventions } from '../runner/question-openings.ts';
 import type { QuestionPlayback } from '../runner/question-playback.ts';
 import type { PastStep } from './guide-state.ts';
 
-export interface RewindDeps {
-  readonly player: RunPlayer;
+export interface RewindDeps extends QuestionDeps {
   readonly playback: QuestionPlayback;
   readonly actions: QuestionActions;
   readonly runner: {
@@ -25,7 +23,6 @@ export interface RewindDeps {
     choose(sliderSteps: readonly number[]): void;
     refresh(): void;
   };
-  question(): Question | null;
 }
 
 /** More actions than any question suggests in one run. */

@@ -11,8 +11,8 @@ import { isGuided } from '../runner/question-openings.ts';
 import type { GuidePlace } from './guide-place.ts';
 import type { GuideState } from './guide-state.ts';
 import type { GuideStep } from './guide-step.ts';
+import { isStuckAt } from './guide-step.ts';
 import type { RewindDeps } from './rewind.ts';
-import { isStuckAt } from './trail.ts';
 import { isFollowUpDue, judge } from './verdict.ts';
 
 type StepReaderDeps = Pick<RewindDeps, 'player' | 'runner' | 'question'>;

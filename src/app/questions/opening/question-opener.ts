@@ -1,11 +1,7 @@
-import type { StoreApi } from 'zustand/vanilla';
 import type { Question, QuestionOpening } from '../../../lessons/kit/question.ts';
 import { isStepName, type LessonName } from '../../../lessons/names.ts';
 import { afterSeek } from '../../run/after-seek.ts';
 import type { RunHistory } from '../../run/run-history.ts';
-import type { RunPlayer } from '../../run/run-player.ts';
-import type { StepSelection } from '../../stepper/step-selection.ts';
-import type { AppStore } from '../../store/app-store.ts';
 import {
   isLessonScreen,
   isSqlScreen,
@@ -15,24 +11,18 @@ import {
 import { type GuideState, START_STATE, UNGUIDED_STATE } from '../guide/guide-state.ts';
 import type { QuestionGuide } from '../guide/question-guide.ts';
 import type { QuestionActions } from '../runner/question-actions.ts';
+import type { QuestionDeps } from '../runner/question-deps.ts';
 import type { QuestionMoments } from '../runner/question-moments.ts';
 import { countPresetInterventions, screenOpenings } from '../runner/question-openings.ts';
 import type { QuestionPlayback } from '../runner/question-playback.ts';
-import type { QuestionLoader } from './question-loader.ts';
 
-interface QuestionOpenerDeps {
-  readonly player: RunPlayer;
-  readonly store: AppStore;
-  readonly stepSelection: StepSelection;
-  readonly word: StoreApi<string>;
-  readonly loader: QuestionLoader;
+interface QuestionOpenerDeps extends QuestionDeps {
   readonly guide: QuestionGuide;
   readonly actions: QuestionActions;
   readonly moments: QuestionMoments;
   readonly playback: QuestionPlayback;
-  reducedMotion(): boolean;
+  load(name: LessonName): Promise<Question | null | undefined>;
   setQuestion(question: Question | null): void;
-  refresh(): void;
 }
 
 interface SavedState extends QuestionOpening {
@@ -57,7 +47,7 @@ export class QuestionOpener {
    * `restart` is true.
    */
   async open(name: LessonName, restart = false): Promise<void> {
-    const question = await this.#deps.store.getState().load(this.#deps.loader.load(name));
+    const question = await this.#deps.store.getState().load(this.#deps.load(name));
     if (question === null && isStepName(name)) this.#deps.store.getState().openCourse('chapters');
     else if (question !== undefined) await this.start(name, question, restart);
   }
@@ -109,7 +99,7 @@ export class QuestionOpener {
    */
   async show(name: LessonName): Promise<void> {
     const { player, store } = this.#deps;
-    const question = await store.getState().load(this.#deps.loader.load(name));
+    const question = await store.getState().load(this.#deps.load(name));
     if (question === undefined) return;
     const openings = this.#openingsOf(name, question);
     const isSame = store.getState().lesson === name;

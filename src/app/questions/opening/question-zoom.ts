@@ -6,15 +6,12 @@ import {
 } from '../../../lessons/adapters/zoom/zoom-level.ts';
 import type { Question } from '../../../lessons/kit/question.ts';
 import { restoreZoom } from '../../../lessons/released/link-keys.ts';
-import type { RunPlayer } from '../../run/run-player.ts';
-import type { AppStore } from '../../store/app-store.ts';
+import { SANDBOX_SCREEN } from '../../store/navigation/screen.ts';
+import type { QuestionDeps } from '../runner/question-deps.ts';
 import type { QuestionMoments } from '../runner/question-moments.ts';
-import type { QuestionLoader } from './question-loader.ts';
+import { reportFailure } from './question-loader.ts';
 
-interface QuestionZoomDeps {
-  readonly player: RunPlayer;
-  readonly store: AppStore;
-  readonly loader: QuestionLoader;
+interface QuestionZoomDeps extends QuestionDeps {
   readonly moments: QuestionMoments;
   onChange(): void;
 }
@@ -69,7 +66,13 @@ export class QuestionZoom {
 
   /** Loads the levels' code. Returns a function that shows a level. */
   async #load(): Promise<(level: ZoomLevel) => void> {
-    const questionForZoomLevel = await this.#deps.loader.loadZoom();
+    const loading = Promise.all([
+      import('../../../lessons/adapters/zoom/zoom-question.ts').then(
+        ({ questionForZoomLevel }) => questionForZoomLevel,
+      ),
+      this.#deps.loadScreen?.(SANDBOX_SCREEN.lesson, true),
+    ]);
+    const [questionForZoomLevel] = (await reportFailure(this.#deps, loading)) ?? [];
     return (level) => {
       const name = formatZoomLevel(level);
       if (!questionForZoomLevel || name === this.name) return;

@@ -1,20 +1,14 @@
-import type { StoreApi } from 'zustand/vanilla';
 import { deepEqual } from '../../../base/json-values.ts';
 import type { Question } from '../../../lessons/kit/question.ts';
 import { isOperationsScreen, TERABYTE_FRAGMENT } from '../../../lessons/names.ts';
 import { TERABYTE_OPENING } from '../../../lessons/story/your-write/openings.ts';
 import { DEFAULT_WORD } from '../../../text/word.ts';
-import type { RunPlayer } from '../../run/run-player.ts';
-import type { AppStore } from '../../store/app-store.ts';
 import { questionFragment } from '../../store/navigation/question-fragment.ts';
 import { isLessonScreen, SQL_SCREEN } from '../../store/navigation/screen.ts';
+import type { QuestionDeps } from '../runner/question-deps.ts';
 import { sqlOpening } from '../runner/question-openings.ts';
 
-interface ShortFragmentDeps {
-  readonly player: RunPlayer;
-  readonly store: AppStore;
-  readonly word: StoreApi<string>;
-}
+type ShortFragmentDeps = Pick<QuestionDeps, 'player' | 'store' | 'word'>;
 
 /** Returns the reader's word if the question uses it, and the run does not carry it yet. */
 export function unwrittenWord(

@@ -1,25 +1,38 @@
 import { deepEqual } from '../../../base/json-values.ts';
 import { pauseConditionForAct } from '../../../lessons/kit/outcome.ts';
 import type { Question, QuestionAction, QuestionOpening } from '../../../lessons/kit/question.ts';
+import { describeAct } from '../../../scenario/acts/acts.ts';
 import { type Act, isDropAct } from '../../../sim/aurora/intervention.ts';
+import type { ActorId } from '../../../sim/engine/effect.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import type { ActionLine } from '../../../text/caption.ts';
-import type { RunPlayer } from '../../run/run-player.ts';
-import type { AppStore } from '../../store/app-store.ts';
-import { lineOfAct, lineOfLabel } from './default-line.ts';
+import { capitalize } from '../../../text/format.ts';
+import type { QuestionDeps } from './question-deps.ts';
 import type { QuestionMoments } from './question-moments.ts';
 import { countPresetInterventions, isGuided } from './question-openings.ts';
 import type { QuestionPlayback } from './question-playback.ts';
 
-interface QuestionActionsDeps {
-  readonly player: RunPlayer;
-  readonly store: AppStore;
+interface QuestionActionsDeps extends QuestionDeps {
   readonly moments: QuestionMoments;
   readonly playback: QuestionPlayback;
-  question(): Question | null;
 }
 
-/** Applies a question's actions and the user's own acts to the player. */
+/** These labels say nothing about what plays. */
+const PLAIN_LABELS = ['Next step', 'Continue', 'Play on'];
+
+/** The line of an action that has none of its own. */
+const lineOfLabel = (label: string): ActionLine => ({
+  id: 'line.button',
+  headline: `${PLAIN_LABELS.includes(label) ? 'Time passes' : label}…`,
+  claim: {},
+});
+
+const lineOfAct = (act: Act, writer: ActorId): ActionLine => ({
+  id: 'line.act',
+  headline: `${capitalize(describeAct(act, writer))}…`,
+  claim: {},
+});
+
 export class QuestionActions {
   readonly #deps: QuestionActionsDeps;
   /** The question's default playback rate. A pause condition can override it. */

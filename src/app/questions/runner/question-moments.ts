@@ -1,4 +1,4 @@
-import type { StoreApi } from 'zustand/vanilla';
+import { createMemo } from '../../../base/memoize.ts';
 import { latestDropCaption } from '../../../lessons/captions/stepper/latest-drop.ts';
 import type {
   Question,
@@ -10,25 +10,15 @@ import { isOperationsScreen } from '../../../lessons/names.ts';
 import { comparePositions, type Position } from '../../../sim/engine/time.ts';
 import { lastWrittenGroupId } from '../../../status/components/groups.ts';
 import { DEFAULT_WORD } from '../../../text/word.ts';
-import type { FrameScheduler } from '../../clock/frame-scheduler.ts';
 import type { SlicedTask } from '../../clock/sliced-task.ts';
-import type { RunPlayer } from '../../run/run-player.ts';
-import type { CheckerVerdict } from '../../selectors/verdict.ts';
-import type { AppStore } from '../../store/app-store.ts';
+import { groupOrFirst } from '../../selectors/segments.ts';
 import { BackgroundTask } from './background-task.ts';
+import type { QuestionDeps } from './question-deps.ts';
 
-interface QuestionMomentsDeps {
-  readonly player: RunPlayer;
-  readonly store: AppStore;
-  readonly word: StoreApi<string>;
-  readonly frames: FrameScheduler;
-  checkerVerdict(): CheckerVerdict;
-  refresh(): void;
-  question(): Question | null;
+interface QuestionMomentsDeps extends QuestionDeps {
   readerPlace(): Pick<QuestionMoment, 'isPredicting' | 'leadInIndex'>;
 }
 
-/** True if the action only advances time. */
 const isWaitOnlyAction = (action: QuestionAction): boolean => {
   const { acts, opensRun, opensLesson, startsOver, resetsZoom, looksAhead } = action;
   return !(acts?.length || opensRun || opensLesson || startsOver || resetsZoom || looksAhead);
@@ -47,17 +37,12 @@ function captionOf(question: Question, moment: QuestionMoment): QuestionCaption 
   return { ...controls, ...dropped };
 }
 
-/** Computes and caches what a question shows at the playhead. */
 export class QuestionMoments {
   readonly #deps: QuestionMomentsDeps;
   readonly #background: BackgroundTask;
   readonly #lookahead: BackgroundTask;
   #moment: QuestionMoment | null = null;
-  #captionCache: {
-    readonly moment: QuestionMoment;
-    readonly question: Question | null;
-    readonly caption: QuestionCaption | null;
-  } | null = null;
+  readonly #captions = createMemo<QuestionCaption | null>();
 
   constructor(deps: QuestionMomentsDeps) {
     this.#deps = deps;
@@ -106,14 +91,12 @@ export class QuestionMoments {
       lifecycles ??= source?.lifecycles();
       return lifecycles;
     };
-    const group = view.groups[lastWrittenGroupId(view) ?? 0] ?? view.groups[0];
-    if (!group) throw new Error('the volume has no protection group');
     this.#moment = {
       run: player.run(),
       position: player.position(),
       isSeeking,
       view,
-      group,
+      group: groupOrFirst(view, lastWrittenGroupId(view)),
       get write() {
         return latest()?.write ?? null;
       },
@@ -154,10 +137,10 @@ export class QuestionMoments {
     const moment = this.moment();
     const question = this.#deps.question();
     // Cache the caption, because the state is unchanged in most frames.
-    if (this.#captionCache?.moment !== moment || this.#captionCache.question !== question) {
-      this.#captionCache = { moment, question, caption: question && captionOf(question, moment) };
-    }
-    const { caption } = this.#captionCache;
+    const caption = this.#captions(
+      [moment, question],
+      () => question && captionOf(question, moment),
+    );
     if (!caption?.action || !isWaitOnlyAction(caption.action) || !this.#deps.player.isPlaying())
       return caption;
     const { action: _, ...rest } = caption;

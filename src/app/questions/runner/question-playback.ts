@@ -7,14 +7,9 @@ import { readingMs } from '../../../text/action-line.ts';
 import type { ActionLine } from '../../../text/caption.ts';
 import { animate, cut, settle } from '../../director/legs.ts';
 import { arrive, type Legs, travelerOf } from '../../director/traveler.ts';
-import type { RunPlayer } from '../../run/run-player.ts';
 import { slowdownFor } from './line-pace.ts';
+import type { QuestionServices } from './question-deps.ts';
 import { StopConditionTracker } from './stop-condition-tracker.ts';
-
-interface QuestionPlaybackDeps {
-  readonly player: RunPlayer;
-  reducedMotion(): boolean;
-}
 
 /** The player abandons a step after twice this many events, so a longer jump takes several steps. */
 const MAX_STEP_EVENTS = 10_000;
@@ -44,9 +39,8 @@ function unskippedMs(
   return line ? readingMs(line.headline) : 0;
 }
 
-/** Plays the run until a question's pause condition is met. */
 export class QuestionPlayback {
-  readonly #deps: QuestionPlaybackDeps;
+  readonly #deps: QuestionServices;
   /**
    * Returns the question's default playback rate, which applies unless the pause condition sets its
    * own.
@@ -62,7 +56,7 @@ export class QuestionPlayback {
   /** The last opening's run, and the time at which it paused. The time is null until then. */
   #opening: { readonly run: Run; endUs: Micros | null } | null = null;
 
-  constructor(deps: QuestionPlaybackDeps, baseRateUs: () => Micros | null) {
+  constructor(deps: QuestionServices, baseRateUs: () => Micros | null) {
     this.#deps = deps;
     this.#baseRateUs = baseRateUs;
     deps.player.subscribe(() => this.#recordOpeningEnd());

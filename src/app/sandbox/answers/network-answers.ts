@@ -2,23 +2,40 @@
 
 import { describeCause } from '../../../analysis/wording/causes.ts';
 import { droppedMessageName } from '../../../analysis/wording/faults.ts';
-import { waitCaption } from '../../../lessons/captions/cluster/wait-captions.ts';
+import {
+  SLOW_WRITER_TEXT,
+  SLOWER,
+  waitCaption,
+} from '../../../lessons/captions/cluster/wait-captions.ts';
 import {
   describeDropRecovery,
   droppedPart,
 } from '../../../lessons/captions/stepper/latest-drop.ts';
 import type { ActOf } from '../../../scenario/acts/act-families.ts';
 import type { DropAct } from '../../../sim/aurora/intervention.ts';
-import { CONTROL_PLANE_ID } from '../../../sim/aurora/volume/topology.ts';
+import type { GroupView } from '../../../sim/aurora/view/view.ts';
+import { minQuorumSize } from '../../../sim/aurora/volume/quorum.ts';
+import { CONTROL_PLANE_ID, isInstanceId } from '../../../sim/aurora/volume/topology.ts';
+import { fastMembers, findSlowedGroup } from '../../../status/cluster/reachability.ts';
 import {
   currentWriter,
   findHostView,
   findNodeOrInstance,
+  isDownOrDestroyed,
 } from '../../../status/components/nodes.ts';
-import { formatList, spellCount } from '../../../text/format.ts';
+import { formatList, plural, spellCount, spellNumber } from '../../../text/format.ts';
+import { formatNodesWithVerb } from '../../../text/node-names.ts';
 import { type PartId, partsOf } from '../../../text/subject.ts';
-import { type Answer, type Answerers, type AnswerFacts, hostOfTarget, nameOf } from './answer.ts';
-import { slowAnswer } from './slow-answer.ts';
+import {
+  type Answer,
+  type Answerers,
+  type AnswerFacts,
+  groupOn,
+  hostOfTarget,
+  nameOf,
+  spareAnswer,
+  unchanged,
+} from './answer.ts';
 
 const TRAFFIC: readonly PartId[] = ['logs', 'wires', 'count', 'messages:redo', 'messages:ack'];
 
@@ -90,6 +107,100 @@ function lossAnswer({ ppm }: ActOf<'loss'>, { view }: AnswerFacts): Answer {
           detail: 'Gossip fills any gaps that remain in the logs.',
         };
   return { id: 'loss', yieldsTo: ['message-loss'], ...words, claim, parts: TRAFFIC };
+}
+
+function slowInstanceAnswer({ target, on }: ActOf<'slow'>, { view }: AnswerFacts): Answer {
+  const name = nameOf(view, target);
+  const parts = partsOf('machine', [target]);
+  if (!on)
+    return {
+      id: 'full-speed',
+      result: `${name} runs at full speed`,
+      detail: 'Its work and its messages take their usual time.',
+      claim: { notSlow: [target] },
+      parts,
+    };
+  const base = { result: `${name} is slow`, claim: { slow: [target] }, parts };
+  return currentWriter(view)?.id === target
+    ? {
+        ...base,
+        id: 'slow-writer',
+        explains: 'slow-writer',
+        effect: SLOWER,
+        detail: SLOW_WRITER_TEXT,
+      }
+    : {
+        ...base,
+        id: 'slow-replica',
+        effect: 'commits do not wait for it',
+        detail:
+          'Its lag rises, so its reads can see older rows. A replica is not part of the write quorum.',
+      };
+}
+
+function slowNodeAnswer({ target, on }: ActOf<'slow'>, facts: AnswerFacts, own: GroupView): Answer {
+  const slowed = findSlowedGroup(facts.view, facts.network.slow);
+  const group = slowed ?? own;
+  const fastCount = fastMembers(facts.view, group, facts.network.slow).length;
+  const fast = fastCount === 0 ? 'no node is' : spellCount(fastCount, 'node is', 'nodes are');
+  const write = facts.view.groups.length > 1 ? `A write to group ${group.id}` : 'A write';
+  const detail =
+    'k' in group.write
+      ? `${write} needs the first ${spellNumber(minQuorumSize(group.write))} acks, and ${fast} at full speed.`
+      : `The nodes at full speed ${slowed ? 'do not ' : ''}make a write quorum.`;
+  const hasFastQuorum = !slowed;
+  if (!on)
+    return {
+      id: 'full-speed',
+      explains: 'slow-quorum',
+      result: `${target} is fast again`,
+      effect: slowed ? 'commits still wait for others' : 'no node holds up commits',
+      detail,
+      claim: { notSlow: [target], hasFastQuorum },
+      parts: [`machine:${target}`, 'count'],
+    };
+  const slow = facts.view.hosts.flatMap((node) =>
+    node.slow && !isDownOrDestroyed(node) ? node.id : [],
+  );
+  return {
+    id: slowed ? 'slow-commits' : 'slow-node',
+    explains: 'slow-quorum',
+    result: `${formatNodesWithVerb(slow)} slow`,
+    effect: slowed ? SLOWER : `commits do not wait for ${plural(slow.length, 'it', 'them')}`,
+    detail,
+    claim: { slow, hasFastQuorum },
+    parts: [
+      ...partsOf('machine', [...new Set([target, ...slow])]),
+      'count',
+      'messages:redo',
+      'messages:ack',
+    ],
+  };
+}
+
+function slowAnswer(act: ActOf<'slow'>, facts: AnswerFacts): Answer {
+  const { target, on } = act;
+  const { view, before } = facts;
+  const [machine, part] = [findNodeOrInstance(view, target), `machine:${target}` as const];
+  if (machine && isDownOrDestroyed(machine))
+    return unchanged(`${nameOf(view, target)} is down`, 'It restarts at full speed.', part, {
+      down: [target],
+    });
+  if (isInstanceId(target)) return slowInstanceAnswer(act, facts);
+  const [state, claim] = on
+    ? ['slow', { slow: [target] }]
+    : ['at full speed', { notSlow: [target] }];
+  if (findHostView(before(), target)?.slow === on)
+    return unchanged(
+      `${target} is already ${state}`,
+      'A simulated node has only two speeds.',
+      part,
+      claim,
+    );
+  const group = groupOn(view, target);
+  return group
+    ? slowNodeAnswer(act, facts, group)
+    : spareAnswer(target, `${target} is ${state}`, claim);
 }
 
 export const NETWORK_ANSWERS = {

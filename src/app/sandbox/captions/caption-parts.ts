@@ -17,11 +17,9 @@ export interface Caption extends ConditionCaption {
   readonly minorAnswer?: string | undefined;
 }
 
-/** The inputs from which a caption is generated. */
 export interface CaptionContext extends Diagnosed {
   /** The protection group in the picture. */
   readonly group: GroupView;
-  /** The interventions applied up to the current position. */
   readonly interventions: readonly Intervention[];
   /** Without it, one caption covers all phases of a recovery or a catch-up. */
   readonly healing?: HealingPhase | null;

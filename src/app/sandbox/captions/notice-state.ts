@@ -1,6 +1,19 @@
 import type { RunPlayer } from '../../run/run-player.ts';
 import type { Caption } from './caption-parts.ts';
-import { refusalCaption } from './notices.ts';
+
+export const NOT_LOADED_CAPTION: Caption = {
+  id: 'notice.not-loaded',
+  headline: 'This part of Redoscope could not be loaded.',
+  detail: 'Check your connection, then reload the page.',
+  claim: {},
+};
+
+const refusalCaption = (reason: string): Caption => ({
+  id: 'notice.refused',
+  headline: reason,
+  detail: 'Nothing has changed.',
+  claim: {},
+});
 
 /** How long playback leaves a refusal on screen. */
 const REFUSAL_MS = 5_000;

@@ -1,4 +1,6 @@
 /** The captions of a cluster with a writer and all of its copies: the welcome, and what has healed. */
+
+import type { ClusterModel } from '../../../analysis/cluster/model.ts';
 import { pointAt } from '../../../lessons/captions/cluster/caption-parts.ts';
 import { withReaders } from '../../../lessons/captions/cluster/readers.ts';
 import { isCrashOrIsolation } from '../../../scenario/acts/takes-offline.ts';
@@ -106,5 +108,27 @@ export function quietCaption(context: CaptionContext): Caption {
         : `All ${spellNumber(group.copies)} nodes are up again.`,
     detail: 'They fetch any redo records they missed from their peers, by gossip.',
     claim: { liveSegments: group.copies },
+  };
+}
+
+/** During playback, replaces the welcome while the picture shows a read to which redo is applied. */
+export function reconstructionCaption({ zones, writerId }: ClusterModel): Caption | null {
+  const node = zones.flatMap(({ nodes }) => nodes).find(({ rebuild }) => rebuild);
+  if (!node?.rebuild) return null;
+  const { instance, applied, left, isCached } = node.rebuild;
+  const records = applied.length + left.length;
+  if (records === 0) return null;
+  const reader = instance === writerId ? 'the writer' : 'the replica';
+  return {
+    id: isCached ? 'cluster.reconstructing-from-memory' : 'cluster.reconstructing',
+    facts: ['welcome', 'reconstruction'],
+    headline: 'Old page + redo = current page.',
+    detail: isCached
+      ? `For ${reader}, ${node.id} starts from the copy in its memory, and applies only ${spellCount(records, 'newer record')}.`
+      : `For ${reader}, ${node.id} applies ${spellCount(records, 'record')} to a copy. The page on disk stays as it is.`,
+    claim:
+      applied.length > 0
+        ? { served: { node: node.id, records, fromCache: isCached } }
+        : { up: [node.id] },
   };
 }

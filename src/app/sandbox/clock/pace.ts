@@ -115,7 +115,6 @@ function watchForEnd(
   };
 }
 
-/** Returns the phase at the player's position, if anything is under way. */
 export function pacedPhase(player: RunPlayer, state: SandboxState): PacedPhase | null {
   const key = keyOf(state);
   if (!key) return null;

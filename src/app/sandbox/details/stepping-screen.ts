@@ -10,7 +10,7 @@ import { destroyedWriteCaption, findLostGroup } from '../../../lessons/captions/
 import { actionAtEnd } from '../../../lessons/captions/stepper/end-action.ts';
 import { reopenedCaption } from '../../../lessons/captions/stepper/failover-captions.ts';
 import { libraryStepAt } from '../../../lessons/captions/stepper/library-step.ts';
-import { gossipArrows } from '../../../lessons/captions/stepper/loss-picture.ts';
+import { gossipArrows } from '../../../lessons/captions/stepper/loss-captions.ts';
 import { readStepCaption } from '../../../lessons/captions/stepper/read-captions.ts';
 import {
   type AnyMoment,
@@ -28,6 +28,8 @@ import { storyPlace } from '../../../lessons/course/story-place.ts';
 import { isInvitedCrash, withCrashPrompt } from '../../../lessons/story/your-write/crash.ts';
 import { comparePositions } from '../../../sim/engine/time.ts';
 import { hostOf } from '../../../status/components/groups.ts';
+import { captionOfLine } from '../../../text/action-line.ts';
+import type { ActionLine } from '../../../text/caption.ts';
 import { inTransit } from '../../../text/subject.ts';
 import { quoteWord } from '../../../text/word.ts';
 import type { LazyStepper } from '../../stepper/lazy-stepper.ts';
@@ -180,4 +182,23 @@ export function steppingScreen(
   const again = stepper.canReadAgain() ? (['read again'] as const) : [];
   const links = [...again, ...linksFor(stepper, step, action)];
   return { ...content, options, caption, links, steps };
+}
+
+/**
+ * Returns the screen on the way to a step. The picture moves under the line, while the controls
+ * stay as they were at the press, so that none changes under the pointer.
+ */
+export function playingScreen(
+  current: ScreenContent,
+  previous: ScreenContent | null,
+  line: ActionLine | null,
+): ScreenContent {
+  const { links, steps } = previous?.steps ? previous : current;
+  const { caption } = current;
+  return {
+    ...current,
+    links,
+    steps,
+    caption: line ? captionOfLine(line, caption.subject) : caption,
+  };
 }

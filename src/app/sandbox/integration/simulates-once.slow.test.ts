@@ -9,11 +9,11 @@ import { createTestApp } from '../../app.testkit.ts';
 import { ThreadedChecker } from '../../background/threaded-checker.ts';
 import { createWorker } from '../../background/worker.testkit.ts';
 import { MAX_HOLD_MS } from '../../player/seek-pacing.ts';
-import type { CaptionLink } from '../caption-link.ts';
 import { loadDetails } from '../details/load-details.ts';
 import { AccountPresenter } from '../replay/account-presenter.ts';
 import { linkTo, type Script, scriptedRun } from '../replay/replay.testkit.ts';
 import { SandboxPresenter } from '../sandbox-presenter.ts';
+import type { CaptionLink } from '../sandbox-screen.ts';
 
 const MAX_RATIO = 1.15;
 

@@ -1,12 +1,14 @@
 /** Follows the replica that the latest act has added through its first two reads. */
 
+import { memoize } from '../../../base/memoize.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import { engineHasRule } from '../../../sim/aurora/settings/engine-version.ts';
 import type { InstanceView } from '../../../sim/aurora/view/view.ts';
 import { compareInstanceIds } from '../../../sim/aurora/volume/topology.ts';
+import { seconds } from '../../../sim/engine/time.ts';
 import { blocksWrites } from '../../../status/cluster/condition.ts';
 import { findInstanceView } from '../../../status/components/nodes.ts';
-import type { RunPlayer } from '../../run/run-player.ts';
+import type { PacedPhase, RunPlayer } from '../../run/run-player.ts';
 import type { SandboxState } from '../sandbox-state.ts';
 
 /**
@@ -28,7 +30,7 @@ export interface NewReplica {
 /** A read reaches each of 15 replicas well within this many events, unless the load has few reads. */
 const MAX_EVENTS = 50_000;
 
-export function nextStage(stage: Stage, id: string, { envelope, sent, notes }: AuroraEvent): Stage {
+function nextStage(stage: Stage, id: string, { envelope, sent, notes }: AuroraEvent): Stage {
   const has = (type: 'replied' | 'evicted' | 'page-requested'): boolean =>
     notes.some((note) => note.type === type && note.instance === id);
   if (stage === 'empty' && sent.some(({ type, to }) => type === 'QUERY' && to === id))
@@ -41,14 +43,13 @@ export function nextStage(stage: Stage, id: string, { envelope, sent, notes }: A
 }
 
 /** The stages that have been found after each opening, so that a frame reads only its own events. */
-const progressByOpening = new WeakMap<
-  AuroraEvent,
-  { readCount: number; readonly starts: (readonly [count: number, stage: Stage])[] }
->();
+const progressOf = memoize((opening: AuroraEvent) => ({
+  readCount: opening.count,
+  starts: [] as (readonly [count: number, stage: Stage])[],
+}));
 
 function stageAt(player: RunPlayer, id: string, opening: AuroraEvent): Stage {
-  const progress = progressByOpening.get(opening) ?? { readCount: opening.count, starts: [] };
-  progressByOpening.set(opening, progress);
+  const progress = progressOf(opening);
   const [{ starts }, count] = [progress, player.count()];
   if (count > opening.count + MAX_EVENTS) return 'serving';
   let stage = starts.at(-1)?.[1] ?? 'empty';
@@ -84,4 +85,22 @@ export function findNewReplica(player: RunPlayer, state: SandboxState): NewRepli
   // A link to a later moment need not simulate the first reads again.
   const isPast = aftermath.hasLaterRequest || (replica.readShare?.reads ?? 0) > 2;
   return { replica, stage: isPast ? 'serving' : stageAt(player, replica.id, opening) };
+}
+
+/** The first read fetches several pages, one after another. */
+const SECONDS = { empty: 3.5, fetching: 6, cached: 3.5, answering: 3.5 };
+
+/** Holds each of a new replica's first moments on screen. They are far apart, and each is brief. */
+export function newReplicaPhase(player: RunPlayer, state: SandboxState): PacedPhase | null {
+  const found = findNewReplica(player, state);
+  if (!found?.stage || found.stage === 'serving' || found.stage === 'idle') return null;
+  const { replica, stage } = found;
+  return {
+    key: `${replica.id} ${stage}`,
+    seconds: SECONDS[stage],
+    // One of 15 replicas waits three seconds for a read, on average.
+    timeoutUs: seconds(20),
+    needsRequest: false,
+    watchForEnd: () => (event) => nextStage(stage, replica.id, event) !== stage,
+  };
 }

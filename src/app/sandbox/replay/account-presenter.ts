@@ -18,8 +18,12 @@ import type { Caption } from '../sandbox-caption.ts';
 import type { ScreenContent } from '../sandbox-screen.ts';
 import { type AccountScreens, summaryScreen } from './account-screens.ts';
 import { trackReadBack } from './read-back-offer.ts';
-import { findAddedAct, isEditOf, trackReplacedActions } from './replaced-actions.ts';
-import { trackReplacedWhileStepping } from './replaced-while-stepping.ts';
+import {
+  findAddedAct,
+  isEditOf,
+  trackReplacedActions,
+  trackReplacedWhileStepping,
+} from './replaced-actions.ts';
 import { replayScreen } from './replay-screen.ts';
 
 /** A stop stays this much longer than its words take to read, for a look at the picture. */

@@ -3,6 +3,7 @@ import { allActsOf } from '../../../scenario/acts/left-out.ts';
 import { trailingGrowth } from '../../../scenario/acts/spaced-growth.ts';
 import type { Run } from '../../../scenario/run.ts';
 import { spellCount } from '../../../text/format.ts';
+import type { PlayerHandle } from '../../player/create-player.ts';
 import type { RunPlayer } from '../../run/run-player.ts';
 import type { ScreenContent } from '../sandbox-screen.ts';
 
@@ -18,7 +19,7 @@ export function findAddedAct(before: Run, after: Run) {
   return after.interventions.find(({ act }) => !known.has(act));
 }
 
-export function countReplaced(before: Run, after: Run): number {
+function countReplaced(before: Run, after: Run): number {
   const kept = actsOf(after);
   return listActions(before).filter(
     ({ status, interventions }) =>
@@ -57,5 +58,29 @@ export function trackReplacedActions(player: RunPlayer, onChange: () => void) {
     const note = notes.get(player.run());
     if (!note || !live.links.includes('undo')) return live;
     return { ...live, caption: { ...live.caption, detail: `${live.caption.detail} ${note}` } };
+  };
+}
+
+/**
+ * An act during the steps of an earlier write replaces the run's later actions, while their list is
+ * hidden. Returns a function that says so in the caption of the first step after that act.
+ */
+export function trackReplacedWhileStepping({ player, stepper }: PlayerHandle) {
+  let before = player.run();
+  let shownAtCount: number | undefined;
+  player.subscribe(() => {
+    if (stepper.isActive() && !player.lastJump().openedAt) return;
+    [before, shownAtCount] = [player.run(), undefined];
+  });
+  return (step: ScreenContent): ScreenContent => {
+    if (!step.steps) return step;
+    const run = player.run();
+    const isBranch =
+      findAddedAct(before, run) && player.branches().some((each) => each.run === before);
+    const count = isBranch ? countReplaced(before, run) : 0;
+    shownAtCount = count > 0 ? (shownAtCount ?? player.count()) : undefined;
+    if (shownAtCount !== player.count()) return step;
+    const note = `This replaced ${spellCount(count, 'later action')}, kept as a branch.`;
+    return { ...step, caption: { ...step.caption, detail: `${step.caption.detail} ${note}` } };
   };
 }

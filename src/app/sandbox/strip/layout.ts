@@ -188,13 +188,16 @@ const joinStretches = (a: Piece, b: Piece): Piece | null =>
     ? { ...b, fromUs: a.fromUs }
     : null;
 
-function labelPlaces(space: StripSpace, box: StretchBox, requests: Requests): readonly Box[] {
-  const text = inOneLine(stretchLabels(box.stretch, requests).at(-2) ?? '');
-  const widthPx = widthOf(space, `${text} →`) + 2 * GAP_PX;
-  const kind = 'outage-label';
+/** Returns the places for a label with an arrow, before and after a box. */
+export function labelPlaces(
+  space: StripSpace,
+  { left, right }: Box,
+  text: string,
+): readonly [before: Box, after: Box] {
+  const px = widthOf(space, `${text} →`) + 2 * GAP_PX;
   return [
-    { kind, left: box.left - widthPx, right: box.left, text: `${text} →` },
-    { kind, left: box.right, right: box.right + widthPx, text: `← ${text}` },
+    { kind: 'outage-label', left: left - px, right: left, text: `${text} →` },
+    { kind: 'outage-label', left: right, right: right + px, text: `← ${text}` },
   ];
 }
 
@@ -208,7 +211,8 @@ function placeSideLabels(
   const outages = all.filter(({ stretch }) => isOutage(stretch));
   const byLength = sort(outages, ({ stretch }) => stretch.fromUs - stretch.toUs);
   for (const box of byLength.filter(({ text, stretch }) => !text && !hasPhases(stretch, options))) {
-    const places = labelPlaces(space, box, options.requests);
+    const text = inOneLine(stretchLabels(box.stretch, options.requests).at(-2) ?? '');
+    const places = labelPlaces(space, box, text);
     const taken = [...outages.filter((each) => each !== box), ...labels];
     const label =
       places.find((place) => isFree(space, place, taken)) ??

@@ -13,6 +13,7 @@ import {
   type Box,
   firstThatFits,
   isFree,
+  labelPlaces,
   type StripSpace,
   textBoxOf,
   widthOf,
@@ -21,7 +22,6 @@ import {
 
 /** A recovery of a few milliseconds must show beside the handle. */
 const MIN_PHASE_PX = 6;
-const PADDING_PX = 8;
 
 interface PhaseBox extends Box {
   readonly phase: Phase;
@@ -45,18 +45,8 @@ function phaseBox(space: StripSpace, phase: Phase, untilUs: Micros): PhaseBox {
   return { kind, left, right: left + px, text: firstThatFits(space, texts, px), phase };
 }
 
-/** Returns the places before and after a bar. */
-function labelPlaces(space: StripSpace, { phase, left, right }: PhaseBox, text: string) {
-  const px = widthOf(space, `${text} →`) + PADDING_PX;
-  const label = { kind: 'outage-label', phase } as const;
-  return [
-    { ...label, left: left - px, right: left, text: `${text} →` },
-    { ...label, left: right, right: right + px, text: `← ${text}` },
-  ] as const;
-}
-
 /** The time after a phase that still runs is empty, but that after a failover has its commits. */
-function sideLabel(space: StripSpace, bar: PhaseBox, taken: readonly Box[]): PhaseBox | undefined {
+function sideLabel(space: StripSpace, bar: PhaseBox, taken: readonly Box[]): Box | undefined {
   const [[longBefore, longAfter], [before, after]] = [
     labelPlaces(space, bar, describePhase(bar.phase)),
     labelPlaces(space, bar, figureOf(bar.phase)),
@@ -99,7 +89,7 @@ export function layOutPhases(
   const labels: PhaseBox[] = [];
   for (const bar of unlabeled.toReversed()) {
     const label = sideLabel(space, bar, [...taken, ...labels]);
-    if (label) labels.push(label);
+    if (label) labels.push({ ...label, phase: bar.phase });
   }
   return [...sort(bars, ({ left, right }) => left - right), ...labels];
 }

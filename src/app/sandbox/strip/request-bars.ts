@@ -7,16 +7,11 @@ import type { WidenedSpan } from './widen-writes.ts';
 /** An answered request's bar encloses its dot. */
 const DOT_PX = 5;
 
-const kindOf = ({ isRead, isOpen, isHeld }: FirstRequest): Box['kind'] =>
-  isRead
-    ? isOpen
-      ? 'open-read'
-      : 'read'
-    : isOpen
-      ? 'open-write'
-      : isHeld
-        ? 'held-write'
-        : 'write';
+function kindOf({ isRead, isOpen, isHeld }: FirstRequest): Box['kind'] {
+  if (isRead) return isOpen ? 'open-read' : 'read';
+  if (isOpen) return 'open-write';
+  return isHeld ? 'held-write' : 'write';
+}
 
 /** A bar yields to the lane's own labels, which fill the span as well. */
 export function layOutBars(

@@ -52,7 +52,6 @@ function describeStretch(stretch: Piece, requests: Requests): string | undefined
 export const describeCommit = (commit: Commit): string =>
   `a write, committed in ${formatSpan(wholeWaitUs(commit))}`;
 
-/** Describes the bar at a time, if there is one. */
 export function describeBar(requests: readonly FirstRequest[], us: Micros): string {
   const request = requests.find(({ fromUs, toUs }) => fromUs <= us && us <= toUs);
   if (!request) return '';

@@ -9,8 +9,8 @@ import {
 import { GROW_SPACING_US } from '../../../sim/aurora/control/control-growth.ts';
 import { millis, seconds } from '../../../sim/engine/time.ts';
 import type { PacedPhase, RunPlayer } from '../../run/run-player.ts';
-import type { CaptionLink } from '../caption-link.ts';
 import type { Offer } from '../captions/choose-caption.ts';
+import type { CaptionLink } from '../sandbox-screen.ts';
 
 /** After the growth, its picture stays for this much of the run, and its caption for longer. */
 const RESULT_US = { picture: millis(10), caption: seconds(1) };

@@ -1,11 +1,15 @@
 /** The captions of a volume on many nodes that has nothing to report: the welcome, and one group. */
 
 import { workloadOf } from '../../../analysis/cluster/context.ts';
+import type { ClusterSource } from '../../../analysis/cluster/options.ts';
 import { databasesInGroup } from '../../../analysis/cluster/tiles/databases.ts';
 import { rowsInGroup, type TableRow } from '../../../analysis/requests/row/group-rows.ts';
+import { latestPages } from '../../../analysis/requests/row/latest-page.ts';
 import { spellCopies } from '../../../analysis/wording/causes.ts';
 import { joinSentences, sentence } from '../../../lessons/captions/cluster/caption-parts.ts';
 import type { GroupId } from '../../../sim/aurora/volume/record.ts';
+import { CATALOG_PAGE } from '../../../sim/database/pages/layout.ts';
+import { catalogBodyOf, emptyPage } from '../../../sim/database/pages/page.ts';
 import type { GroupCopies } from '../../../status/cluster/group-copies.ts';
 import {
   capitalize,
@@ -21,8 +25,12 @@ import type { Caption, CaptionContext } from '../captions/caption-parts.ts';
 import type { Candidate } from '../captions/choose-caption.ts';
 import { clickVerb } from '../captions/prompts.ts';
 import type { SandboxState } from '../sandbox-state.ts';
-import { readCatalog } from './read-catalog.ts';
 import { writeShare } from './write-share.ts';
+
+const readCatalog = ({ view, inspect }: ClusterSource) =>
+  catalogBodyOf(
+    inspect((world) => latestPages(view, world)(CATALOG_PAGE)) ?? emptyPage(CATALOG_PAGE),
+  );
 
 export function welcomeCaption(context: CaptionContext & SandboxState): Caption {
   const { view, group, isHome } = context;

@@ -9,7 +9,7 @@ import type { RunPlayer } from '../../run/run-player.ts';
 import { wordInRun } from '../../stepper/send-word.ts';
 import { idleSession } from '../../stepper/sessions.ts';
 import { writableRows } from '../../stepper/word-rows.ts';
-import type { CaptionLink } from '../caption-link.ts';
+import type { CaptionLink } from '../sandbox-screen.ts';
 import type { SandboxState } from '../sandbox-state.ts';
 import { growLinks } from './growing-volume.ts';
 

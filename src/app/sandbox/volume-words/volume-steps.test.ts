@@ -3,7 +3,7 @@ import { writeWordAct } from '../../../lessons/captions/stepper/word-acts.ts';
 import { wordOfAct } from '../../../scenario/acts/written-words.ts';
 import { createTerabyteRun, TERABYTE_START_POSITION } from '../../../scenario/terabyte-run.ts';
 import { seconds } from '../../../sim/engine/time.ts';
-import type { CaptionLink } from '../caption-link.ts';
+import type { CaptionLink } from '../sandbox-screen.ts';
 import { driveSandbox } from '../stepping.testkit.ts';
 
 const openVolume = () => driveSandbox(createTerabyteRun(), TERABYTE_START_POSITION);

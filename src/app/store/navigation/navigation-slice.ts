@@ -1,6 +1,7 @@
 import { createActor } from 'xstate';
 import { deepEqual } from '../../../base/json-values.ts';
 import type { LessonName } from '../../../lessons/names.ts';
+import type { SetState } from '../slice.ts';
 import { DEFAULT_VIEW_ZOOM, type UiSlice } from '../ui-state.ts';
 import type { ViewTab } from '../views.ts';
 import {
@@ -24,25 +25,12 @@ interface NavigationState {
 }
 
 /** The course covers the screen without replacing it. Every other action sends an event to the navigation machine. */
-export interface NavigationSlice extends NavigationState {
+interface State extends NavigationState, UiSlice {
   /** Null while the course is closed. Otherwise its expanded rows, as `expanded-rows.ts` encodes them. */
   readonly course: string | null;
   /** True in presentation mode, which magnifies a lesson and gives its keys to a remote. */
   readonly presenting: boolean;
-  openCourse(expanded?: string): void;
-  closeCourse(): void;
-  setPresenting(on: boolean): void;
-  navigate(event: NavigationEvent): void;
-  /** Waits for the next screen's code. Resolves to undefined if the user moves on first. */
-  load<T>(promise: Promise<T>): Promise<T | undefined>;
-  cancelLoad(): void;
-  /** Reports whether a `load` is pending. It is not part of the state, because no link or component needs it. */
-  watchLoading(listener: (isLoading: boolean) => void): void;
-  setHidesTools(on: boolean): void;
-  setTab(tab: ViewTab): void;
 }
-
-type State = NavigationSlice & UiSlice;
 
 function mirror(snapshot: NavigationSnapshot, previous?: Screen): NavigationState {
   const screen = screenOf(snapshot);
@@ -55,10 +43,7 @@ function mirror(snapshot: NavigationSnapshot, previous?: Screen): NavigationStat
   };
 }
 
-export function navigationSlice(
-  set: (change: Partial<State>) => void,
-  get: () => State,
-): NavigationSlice {
+export function navigationSlice(set: SetState<State>, get: () => State) {
   const actor = createActor(navigationMachine).start();
   const navigate = (event: NavigationEvent): void => {
     actor.send(event);
@@ -80,7 +65,7 @@ export function navigationSlice(
   };
   return {
     ...mirror(actor.getSnapshot()),
-    course: null,
+    course: null as State['course'],
     presenting: false,
     openCourse: (expanded = 'course') => {
       // An invalid link's address could not record that the course is open.
@@ -88,16 +73,21 @@ export function navigationSlice(
       setCourse(expanded);
     },
     closeCourse: () => setCourse(null),
-    setPresenting: (presenting) => set({ presenting }),
+    setPresenting: (presenting: boolean) => set({ presenting }),
     navigate,
-    load: (promise) =>
+    /** Waits for the next screen's code. Resolves to undefined if the user moves on first. */
+    load: <T>(promise: Promise<T>): Promise<T | undefined> =>
       new Promise((resolve) => {
         const onEnd = (isCurrent: boolean): void => resolve(isCurrent ? promise : undefined);
         actor.send({ type: 'LOAD', load: { promise, onEnd } });
       }),
     cancelLoad,
-    watchLoading: (listener) => actor.subscribe(({ value }) => listener(value.loading === 'busy')),
-    setHidesTools: (on) => navigate({ type: on ? 'SHOW_SIMPLE' : 'SHOW_TOOLS' }),
-    setTab: (view) => navigate({ type: 'SHOW_VIEW', view }),
+    /** Reports whether a `load` is pending. It is not part of the state, because no link or component needs it. */
+    watchLoading: (listener: (isLoading: boolean) => void): void =>
+      void actor.subscribe(({ value }) => listener(value.loading === 'busy')),
+    setHidesTools: (on: boolean) => navigate({ type: on ? 'SHOW_SIMPLE' : 'SHOW_TOOLS' }),
+    setTab: (view: ViewTab) => navigate({ type: 'SHOW_VIEW', view }),
   };
 }
+
+export type NavigationSlice = Readonly<ReturnType<typeof navigationSlice>>;

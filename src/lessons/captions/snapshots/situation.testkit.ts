@@ -7,7 +7,7 @@ import {
 } from '../../../app/sandbox/stepping.testkit.ts';
 import { TrackFeed } from '../../../app/sandbox/track/track-feed.ts';
 import { seekTo } from '../../../app/stepper/find-request.ts';
-import { formatRequests } from '../../../app/stepper/format-requests.ts';
+import { formatRequests } from '../../../app/stepper/step-selection.ts';
 import { statementIn } from '../../../app/tracing/find-statement.ts';
 import { createHomeRun, HOME_START_POSITION } from '../../../scenario/home-run.ts';
 import { findPresetRun } from '../../../scenario/preset-run.ts';

@@ -124,7 +124,6 @@ function stageCaption(moment: CoalescingMoment): StepCaption {
       };
 }
 
-/** Returns the caption for the current step of a row's way into a page on disk. */
 export function coalescingCaption(moment: CoalescingMoment): StepCaption {
   const { act, isStuck, request, view } = moment;
   const hasJustCoalesced =

@@ -215,3 +215,11 @@ export function describeReplies(moment: WriteMoment): string | null {
     ? null
     : `${replied} This write is only on ${nameNodes(holders)}, so recovery does not find it.`;
 }
+
+/** Returns the arrow of the gossip that has just filled a gap, whose message has already arrived. */
+export function gossipArrows({ request, group }: WriteMoment) {
+  const cause = request.losses?.cause;
+  return request.steps.at(-1)?.kind === 'filled' && cause?.type === 'gossip-filled'
+    ? [{ from: hostOf(group, cause.peer), to: hostOf(group, cause.segment), label: 'redo records' }]
+    : [];
+}

@@ -22,11 +22,9 @@ import {
 } from '../library/read.ts';
 import type { StepCaption } from '../library/step.ts';
 import { actResultCaption, stuckSubject, withActResult } from './acts.ts';
-import { hasNewerPage } from './newer-write.ts';
-import { nameResult, resultCaption } from './result-caption.ts';
+import { hasNewerPage, nameResult, resultCaption, withLostWord } from './result-caption.ts';
 import type { ReadMoment } from './step-moment.ts';
 import { failedHosts, instanceOf, isRepeatedHit } from './step-moment.ts';
-import { withLostWord } from './word-result.ts';
 
 /**
  * Describes the applied records. Several records may change one row, so the text counts both
@@ -212,7 +210,6 @@ function stuckCaption(moment: ReadMoment): StepCaption {
   };
 }
 
-/** Returns the caption for the followed read's current step. */
 export function readStepCaption(moment: ReadMoment): StepCaption {
   const { act, isStuck } = moment;
   if (isStuck) return withActResult(moment, withLostWord(moment, stuckCaption(moment)));

@@ -1,17 +1,112 @@
+/** Words the result of a read, and explains a value that is not the expected one. */
+
+import { locateRow } from '../../../analysis/requests/row/locate-row.ts';
 import { valueInReply } from '../../../analysis/requests/row/row-read.ts';
-import { describeRecovered } from '../../../analysis/wording/fate.ts';
+import type { RowValue } from '../../../analysis/requests/row/row-value.ts';
+import { valueInRow } from '../../../analysis/requests/row/row-value.ts';
+import type { WriteLifecycle } from '../../../analysis/requests/write/write-lifecycle.ts';
+import { describeFate, describeRecovered } from '../../../analysis/wording/fate.ts';
+import { fateOf } from '../../../analysis/writes/write-fate.ts';
 import { hasLostWriter } from '../../../analysis/writes/write-progress.ts';
+import { wordOfStatement } from '../../../scenario/acts/written-words.ts';
+import { getCurrentWriter } from '../../../sim/aurora/view/view-actors.ts';
+import type { PageNo } from '../../../sim/database/ids.ts';
+import { peekPage } from '../../../sim/database/pages/page-cache.ts';
 import { hostOf } from '../../../status/components/groups.ts';
 import type { Clause } from '../../../text/caption.ts';
 import { formatCount, spellCount } from '../../../text/format.ts';
 import { quoteRowValue } from '../../../text/word.ts';
 import { VALUE_READ } from '../library/read.ts';
 import type { StepCaption } from '../library/step.ts';
-import { explainOlderValue, hasNewerPage } from './newer-write.ts';
-import { readVerdict } from './read-verdict.ts';
+import { nameWord } from '../library/write.ts';
+import { findLostGroup } from './disks.ts';
+import { hasNoteSince, readVerdict, wasLagging } from './read-verdict.ts';
 import type { ReadMoment } from './step-moment.ts';
 import { nameChange } from './value-text.ts';
-import { withWordResult } from './word-result.ts';
+
+const writersPage = ({ inspect }: ReadMoment, no: PageNo) =>
+  inspect((world) => peekPage(getCurrentWriter(world).context.db.cache, no));
+
+/** True if the writer has changed the requested page beyond the read point. */
+export function hasNewerPage(moment: ReadMoment): boolean {
+  const read = moment.request.page?.shown;
+  return !!read && (writersPage(moment, read.page)?.lsn ?? 0) > read.readPoint;
+}
+
+/** Returns null unless the writer has another value in the row than the one that was read. */
+function explainOlderValue(moment: ReadMoment, value: RowValue): string | null {
+  const { view, request, inspect, isTyped } = moment;
+  const { select } = request;
+  const address = select && inspect((world) => locateRow(world, view, select.statement));
+  const body = address && writersPage(moment, address.page)?.body;
+  const row = body?.kind === 'leaf' && body.rows.find(({ key }) => key === address?.key);
+  if (!select || !address || !row) return null;
+  const newer = valueInRow(row, address);
+  if (newer === value) return null;
+  const cameFirst =
+    view.transactions.some(({ txn }) => txn === row.txn) ||
+    hasNoteSince(
+      moment,
+      select.sinceUs,
+      (note) => note.type === 'commit-returned' && note.txn === row.txn,
+    );
+  if (cameFirst) return `The read came first: ${nameWord(newer)} was not committed when it began.`;
+  // A typed SELECT may filter the row out, or read from its transaction's snapshot.
+  return isTyped || select.instance === view.endpoint.writer
+    ? null
+    : `${select.instance} had not applied ${nameWord(newer)} yet. That is replica lag.`;
+}
+
+function explainAbsence(moment: ReadMoment, write: WriteLifecycle): string {
+  const fate = moment.inspect((world) => fateOf(write, world));
+  if (fate.storage === 'discarded') return `Your write ${describeFate(fate).predicate}.`;
+  if (!write.isRecovered && !write.isConfirmed)
+    return 'The writer had not confirmed your write when this read began.';
+  return wasLagging(moment, write)
+    ? 'The replica had not applied your write yet. That is replica lag.'
+    : 'A later write has changed your row.';
+}
+
+/** Returns `stuck` itself, unless the read waits for a word that no restart can bring back. */
+export function withLostWord(moment: ReadMoment, stuck: StepCaption): StepCaption {
+  const { wordWrite } = moment.request;
+  if (!wordWrite || !findLostGroup(moment, wordWrite)) return stuck;
+  const { label } = describeFate(moment.inspect((world) => fateOf(wordWrite, world)));
+  return {
+    ...stuck,
+    id: 'read.word-lost',
+    headline: `This read is stuck: ${quoteRowValue(wordOfStatement(wordWrite.statement))} is ${label}.`,
+    detail: 'Every disk that had your word is destroyed, so no restart can bring it back.',
+  };
+}
+
+/** Returns `plain` itself for a read of any other row. */
+function withWordResult(moment: ReadMoment, plain: StepCaption): StepCaption {
+  const { wordWrite, select } = moment.request;
+  if (!wordWrite) return plain;
+  const value = valueInReply(select?.reply ?? null) ?? null;
+  const isWord = value === wordOfStatement(wordWrite.statement);
+  if (isWord && findLostGroup(moment, wordWrite))
+    return {
+      ...plain,
+      id: 'result.word-in-memory',
+      headline: `The client reads ${quoteRowValue(value)}, but no disk has it.`,
+      detail: `It came from ${select?.instance}’s memory. Every disk that had your word is destroyed.`,
+    };
+  return isWord
+    ? {
+        ...plain,
+        id: 'result.word',
+        headline: `The client reads your word, ${quoteRowValue(value)}.`,
+        detail: `${plain.detail} We keep the workload off your row.`,
+      }
+    : {
+        ...plain,
+        id: 'result.not-word',
+        headline: `The client reads ${quoteRowValue(value)}, not your word.`,
+        detail: explainAbsence(moment, wordWrite),
+      };
+}
 
 /** Says where the page came from. */
 function describeSource(moment: ReadMoment): Clause {
@@ -58,7 +153,6 @@ function plainCaption(moment: ReadMoment): StepCaption {
   };
 }
 
-/** Returns the caption for a result that has reached the client. */
 export function resultCaption(moment: ReadMoment): StepCaption {
   const { write, select } = moment.request;
   const verdict = readVerdict(moment);

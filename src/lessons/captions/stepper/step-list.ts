@@ -32,7 +32,6 @@ import {
 } from './step-moment.ts';
 import { isReadersWrite, readBackAct } from './word-acts.ts';
 
-/** One entry in the list of steps below the picture. */
 export interface StepListItem {
   readonly label: string;
   readonly state: 'reached' | 'failure' | 'stuck' | 'ahead';

@@ -70,7 +70,6 @@ export const requestOf = (moment: AnyMoment) =>
 export const keywordOf = (moment: AnyMoment): string =>
   requestOf(moment)?.statement.kind.toUpperCase() ?? 'statement';
 
-/** Returns the instance that answers the read. */
 export const instanceOf = ({ request: { select, page } }: ReadMoment): string =>
   select?.instance ?? page?.shown.instance ?? '';
 

@@ -39,7 +39,6 @@ export const statementAct = (statement: Statement, endpoint: ActorId): SqlAct =>
   text: printStatement(statement),
 });
 
-/** Returns the act that sets a row's text to the word. */
 export const writeRowAct = (
   { table, where, text }: WordRow,
   word: string,
@@ -50,7 +49,6 @@ export const writeRowAct = (
     endpoint,
   );
 
-/** Returns the act that sets an order's item to the word. */
 export const writeWordAct = (id: number, word: string, endpoint?: ActorId): SqlAct =>
   writeRowAct(orderRow(id), word, endpoint);
 
@@ -71,7 +69,6 @@ export function readRowAct(
   return statementAct({ kind: 'select', table, where, columns, limit: null }, endpoint);
 }
 
-/** Returns the act that selects an order. */
 export const readOrderAct = (id: number, endpoint?: ActorId): SqlAct =>
   readRowAct(orderRow(id), endpoint);
 

@@ -4,7 +4,6 @@ import { satisfiesQuorum } from '../../../sim/aurora/volume/quorum.ts';
 import { isSegmentDataIntact } from '../../../status/cluster/reachability.ts';
 import { failedHosts, type WriteMoment } from './step-moment.ts';
 
-/** Returns the write's progress in the protection group on screen. */
 export const progressInGroup = ({ request, group }: WriteMoment): GroupProgress | undefined =>
   request.groups.find(({ id }) => id === group.id);
 

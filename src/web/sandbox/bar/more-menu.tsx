@@ -1,6 +1,6 @@
 import type { MouseEvent } from 'react';
 import { liveLabels } from '../../../app/sandbox/bar-model.ts';
-import { NOT_LOADED_CAPTION } from '../../../app/sandbox/captions/notices.ts';
+import { NOT_LOADED_CAPTION } from '../../../app/sandbox/captions/notice-state.ts';
 import {
   matchesQuorum,
   QUORUM_OPTIONS,

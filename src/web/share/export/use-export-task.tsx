@@ -1,6 +1,5 @@
 import { useRef, useState } from 'react';
-import { TimeSlice } from '../../../app/clock/sliced-task.ts';
-import { yieldToPage } from '../../../app/clock/yield-to-page.ts';
+import { TimeSlice, yieldToPage } from '../../../app/clock/sliced-task.ts';
 import { Button } from '../../kit/button.tsx';
 import { usePage } from '../../kit/hooks/page.ts';
 import styles from '../share.module.css';

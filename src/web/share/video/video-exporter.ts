@@ -8,8 +8,7 @@
 
 import { createStore } from 'zustand/vanilla';
 import { shallow } from 'zustand/vanilla/shallow';
-import { TimeSlice } from '../../../app/clock/sliced-task.ts';
-import { yieldToPage } from '../../../app/clock/yield-to-page.ts';
+import { TimeSlice, yieldToPage } from '../../../app/clock/sliced-task.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import { loadDetails } from '../../../app/sandbox/details/load-details.ts';
 import { createCanvasSurface } from '../../../graphics/render/surface.ts';

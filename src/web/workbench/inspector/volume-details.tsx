@@ -1,4 +1,4 @@
-import { noViolationsText } from '../../../app/selectors/verdict-text.ts';
+import { noViolationsText } from '../../../app/selectors/verdict.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { useRunSummary } from '../../kit/hooks/page.ts';
 import { FactList } from './facts/fact-list.tsx';

@@ -1,6 +1,5 @@
 import type { AppServices } from '../../../app/app.ts';
-import { TimeSlice } from '../../../app/clock/sliced-task.ts';
-import { yieldToPage } from '../../../app/clock/yield-to-page.ts';
+import { TimeSlice, yieldToPage } from '../../../app/clock/sliced-task.ts';
 import { SqlOutcomeTracker } from '../../../app/feeds/sql-outcome-tracker.ts';
 import { interventionLimitMessage } from '../../../app/run/run-history.ts';
 import type { ResultTable } from '../../../app/store/app-store.ts';

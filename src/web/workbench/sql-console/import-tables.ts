@@ -7,8 +7,7 @@
  */
 import { sum } from 'd3-array';
 import type { AppServices } from '../../../app/app.ts';
-import { TimeSlice } from '../../../app/clock/sliced-task.ts';
-import { yieldToPage } from '../../../app/clock/yield-to-page.ts';
+import { TimeSlice, yieldToPage } from '../../../app/clock/sliced-task.ts';
 import type { ImportReport } from '../../../app/store/file-import.ts';
 import type { Intervention } from '../../../sim/aurora/intervention.ts';
 import { CLUSTER_ENDPOINT } from '../../../sim/aurora/volume/topology.ts';

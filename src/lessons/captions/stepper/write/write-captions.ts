@@ -10,7 +10,6 @@ import type { WriteMoment } from '../step-moment.ts';
 import { actCaption, stuckCaption } from './fault-captions.ts';
 import { stageCaption } from './stage-captions.ts';
 
-/** Returns the caption for the followed write's current step. */
 export function writeStepCaption(moment: WriteMoment): StepCaption {
   const { request: write } = moment;
   const fate = finalFate(write);

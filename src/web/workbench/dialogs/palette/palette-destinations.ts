@@ -1,4 +1,4 @@
-import { openStaticPage } from '../../../../app/browser/static-page.ts';
+import { openStaticPage } from '../../../../app/browser/site.ts';
 import { CHAPTERS } from '../../../../lessons/chapters/chapters.ts';
 import type { Chapter } from '../../../../lessons/chapters/model/step.ts';
 import { formatStepRef } from '../../../../lessons/chapters/model/step-ref.ts';

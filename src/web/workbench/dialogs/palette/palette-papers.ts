@@ -1,4 +1,4 @@
-import { openStaticPage } from '../../../../app/browser/static-page.ts';
+import { openStaticPage } from '../../../../app/browser/site.ts';
 import { RELATED_SYSTEM_COMPARISONS } from '../../../../lessons/papers/comparisons.ts';
 import { PAPER_GUIDE, type PaperGuideRow } from '../../../../lessons/papers/guide.ts';
 import { PAPERS } from '../../../../lessons/papers/papers.ts';

@@ -1,11 +1,11 @@
-import { openScenario } from '../../../../app/browser/open-scenario.ts';
+import { openScenario } from '../../../../app/browser/scenario-description.ts';
 import {
   parseLsn,
   parseTimeUs,
   parseTxnOrPageRef,
 } from '../../../../app/clock/parse-destination.ts';
 import type { CheckerVerdict } from '../../../../app/selectors/verdict.ts';
-import { noViolationsText } from '../../../../app/selectors/verdict-text.ts';
+import { noViolationsText } from '../../../../app/selectors/verdict.ts';
 import type { EntityRef, EventListRow, PlayerSummary } from '../../../../app/store/app-store.ts';
 import { GLOSSARY } from '../../../../lessons/glossary/glossary.ts';
 import { PRESETS } from '../../../../scenario/presets.ts';

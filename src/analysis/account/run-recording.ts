@@ -80,7 +80,6 @@ export class RunRecording {
     return recording;
   }
 
-  /** The number of events read. */
   get count(): number {
     return this.#head.count;
   }

@@ -12,7 +12,6 @@ import type { ClusterModel } from './model.ts';
 import type { ClusterOptions, ClusterSource } from './options.ts';
 import { deriveOutside } from './outside.ts';
 import { hasTiles } from './tiles/has-tiles.ts';
-import { deriveElapsed } from './values/elapsed.ts';
 import { withLine } from './volume/line.ts';
 import { deriveOpenedGroup } from './volume/opened-group.ts';
 import { openedGroup } from './volume/shown-group.ts';
@@ -42,6 +41,19 @@ function ownChange({ write }: ClusterSource, { keeps }: ClusterOptions): ValueCh
 function hasEarlierAcks({ write, group }: ClusterSource, { keeps }: ClusterOptions): boolean {
   const isKept = !!write && write.statement === keeps?.write?.statement;
   return isKept && hasChangedNothing(write) && !!group.meter?.durable;
+}
+
+/** A step of 2 ms and one of 7 s take equally long on screen, so a stopwatch times a followed write. */
+/** A step of 2 ms and one of 7 s take equally long on screen, so a stopwatch times a followed write. */
+function deriveElapsed(
+  { write }: ClusterSource,
+  { follows, hide }: ClusterOptions,
+): ClusterModel['elapsed'] {
+  if (!write || follows !== 'write' || hide?.includes('elapsed time')) return null;
+  const failure = write.steps.findLast(({ kind }) => kind === 'writer-down');
+  return failure
+    ? { fromUs: failure.at.timeUs, since: 'since the writer failed' }
+    : { fromUs: write.sinceUs, since: `since the ${write.statement.kind.toUpperCase()}` };
 }
 
 export function deriveClusterModel(

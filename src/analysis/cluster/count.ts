@@ -25,6 +25,9 @@ const operandsOf = (quorum: Quorum): readonly Quorum[] =>
 const membersOf = (quorum: Quorum): readonly string[] =>
   'k' in quorum ? quorum.of : operandsOf(quorum).flatMap(membersOf);
 
+const meetsQuorum = ({ segments }: GroupView, quorum: Quorum, counts: Tally['counts']): boolean =>
+  satisfiesQuorum(quorum, (id) => segments.some((each) => each.member === id && counts(each)));
+
 function setName({ places, segments }: GroupView, members: readonly string[]): string {
   const replacements = places.flatMap(({ replacement }) => replacement?.member ?? []);
   if (replacements[0]) return members.includes(replacements[0]) ? 'new' : 'old';
@@ -80,10 +83,7 @@ function replyTally({ group, attempt, writer, isFollowingWrite }: Context): Tall
     writer?.recovery?.groups.find(({ id }) => id === group.id)?.answered;
   const counts = ({ id }: SegmentView): boolean => replied?.includes(id) ?? false;
   const tally = { unit: 'replies', result: null, counts } as const;
-  const isMet = (quorum: Quorum): boolean =>
-    satisfiesQuorum(quorum, (id) =>
-      group.segments.some((each) => each.member === id && counts(each)),
-    );
+  const isMet = (quorum: Quorum): boolean => meetsQuorum(group, quorum, counts);
   const isBlocked = isFollowingWrite && writer?.state === 'recovering' && !group.writesOk;
   return isBlocked && isMet(group.read) && !isMet(group.write)
     ? { ...tally, quorum: group.write, awaitsWriteQuorum: true }
@@ -168,11 +168,8 @@ function latestTally(context: Context): Tally | null {
   if (blockingRecord?.lsn === lsn && blockingRecord.acked > segments.filter(counts).length)
     return null;
   if (lsn > pgcl) return { ...acks, lsn, result: null, counts };
-  const hasQuorum = satisfiesQuorum(group.write, (member) =>
-    segments.some((segment) => segment.member === member && counts(segment)),
-  );
   // The acks that made the record durable may have come from segments that were since replaced.
-  if (!hasQuorum) return null;
+  if (!meetsQuorum(group, group.write, counts)) return null;
   return { ...acks, lsn, result: lsn <= view.volume.vdl ? 'durable' : 'quorum', counts };
 }
 

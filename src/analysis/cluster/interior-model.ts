@@ -15,7 +15,6 @@ export interface RecordListInterior extends Pick<OpenedPage, 'stored' | 'built'>
 
 export type Interior = NodeInterior | InstanceInterior | RecordListInterior;
 
-/** The records and versions of one page. */
 export interface PageLane {
   readonly page: PageNo;
   readonly kind: string;
@@ -159,7 +158,6 @@ export interface PageLine {
   readonly text: string;
 }
 
-/** One version of a page. */
 export interface PageImage {
   readonly no: PageNo;
   readonly lsn: Lsn;

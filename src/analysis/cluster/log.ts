@@ -1,5 +1,6 @@
 /** Chooses the columns of the logs, and the lines and brackets that go with them. */
 
+import { range } from 'd3-array';
 import { hasLiveRecord, isRecordAnnulled } from '../../sim/aurora/view/record-state.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { TruncationRangeView } from '../../sim/aurora/volume/control-views.ts';
@@ -11,7 +12,7 @@ import { findHostView, isUp } from '../../status/components/nodes.ts';
 import { findMergedReplies } from '../recovery/merged-replies.ts';
 import { intactSegments, recoverableLsn } from '../writes/disks.ts';
 import type { Context } from './context.ts';
-import { firstGapEnd, lastMissedLsns } from './healing/catch-up.ts';
+import { firstGapEnd } from './healing/catch-up.ts';
 import type { LogColumn, LogMarker, LogModel, LogSpan, Wordings } from './model.ts';
 import { hasTiles } from './tiles/has-tiles.ts';
 import {
@@ -72,20 +73,26 @@ function rangeColumns({ view, firstLsn }: Context, step: number): readonly Colum
 const writeInView = ({ write, isFollowingWrite, request, options }: Context) =>
   isFollowingWrite || (request.read && request.change && !options.keeps) ? write : null;
 
-/** Returns the number of records that fill the columns. */
 const recordsInView = (context: Context): number =>
   MAX_COLUMNS * (marksWrites(context) ? RECORDS_PER_WRITE : 1);
 
-/**
- * The records before an old write have left the recent events, and would seem to have been deleted.
- * In a volume with one protection group, their LSNs are enough to draw them.
- */
-function lsnsBeforeWrite(context: Context): readonly Lsn[] {
+/** In a volume with one protection group, the LSNs of old records are enough to draw them. */
+function lsnsUpTo(context: Context, last: Lsn): readonly Lsn[] {
   const { view, firstLsn } = context;
-  const first = writeInView(context)?.records[0];
-  if (first === undefined || view.groups.length > 1) return [];
-  const lsns = Array.from({ length: recordsInView(context) }, (_, k) => first - 1 - k);
+  const lsns = view.groups.length > 1 ? [] : range(last, last - recordsInView(context), -1);
   return lsns.filter((lsn) => lsn > firstLsn && !isRecordAnnulled(view, lsn));
+}
+
+/** The end of a restarted segment's gap may be older than the recent events. */
+function lastMissedLsns(context: Context): readonly Lsn[] {
+  const end = firstGapEnd(context);
+  return end === null || context.hasRawRecords ? [] : lsnsUpTo(context, end);
+}
+
+/** The records before an old write have left the recent events, and would seem to have been deleted. */
+function lsnsBeforeWrite(context: Context): readonly Lsn[] {
+  const first = writeInView(context)?.records[0];
+  return first === undefined ? [] : lsnsUpTo(context, first - 1);
 }
 
 /** A dead node's log stands still, and must not seem to be the only one with the user's record. */
@@ -118,7 +125,7 @@ function knownRecords(context: Context): readonly KnownRecord[] {
   const followed = writeInView(context)?.groups ?? [];
   const all: readonly KnownRecord[] = [
     ...segments.flatMap(({ group, recent }) => unseen(group, recent)),
-    ...unseen(context.group.id, lastMissedLsns(context, recordsInView(context))),
+    ...unseen(context.group.id, lastMissedLsns(context)),
     ...unseen(context.group.id, lsnsBeforeWrite(context)),
     ...unseen(context.group.id, keptLsns(context)).filter(({ contents }) => contents),
     ...followed.flatMap((group) => unseen(group.id, group.records)),

@@ -15,9 +15,7 @@ import type { WriteIndex } from '../writes/write-index.ts';
 import type { ClusterModel, LogMarker, Note, RowSelection } from './model.ts';
 import type { MapNote } from './tiles/map-model.ts';
 
-/** One moment of a run. */
 export interface ClusterSource extends Inspectable {
-  /** The protection group that the picture follows. */
   readonly group: GroupView;
   /** The write and the page read that the user follows, or else the latest ones. */
   readonly write: WriteLifecycle | null;
@@ -118,7 +116,6 @@ export type ClusterPart =
   | 'write parts'
   /** The notes on each node's progress toward its ack, such as "writing its log" and "1st ack". */
   | 'ack order'
-  /** The stopwatch. */
   | 'elapsed time'
   | 'services';
 
@@ -170,7 +167,6 @@ export interface ClusterOptions {
   readonly selections?: Readonly<Record<string, RowSelection>>;
   /** What the stopwatch measures, unless a write is followed. */
   readonly stopwatch?: ClusterModel['elapsed'];
-  /** Further lines through the logs. */
   readonly markers?: readonly LogMarker[];
   /** Further arrows between storage nodes, such as for a transfer that has ended. */
   readonly copies?: ClusterModel['copies'];

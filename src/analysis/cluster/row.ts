@@ -1,12 +1,12 @@
 /** Chooses the one request, and the one row, whose values the picture shows. */
+
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { GroupView } from '../../sim/aurora/view/view.ts';
 import type { Statement } from '../../sim/database/statements/statement.ts';
 import { currentWriter, isNodeReachable, isUp } from '../../status/components/nodes.ts';
 import { groupOfPage } from '../requests/row/latest-page.ts';
-import { locateRow } from '../requests/row/locate-row.ts';
+import { findRowPage, locateRow } from '../requests/row/locate-row.ts';
 import { type RowChange, rowChangeOf } from '../requests/row/row-change.ts';
-import { findRowPage } from '../requests/row/row-page.ts';
 import { followRowRead, type RowRead, startRowRead } from '../requests/row/row-read.ts';
 import type { RowAddress } from '../requests/row/row-value.ts';
 import type { ClusterOptions, ClusterSource } from './options.ts';

@@ -19,12 +19,10 @@ export interface RowModel {
   readonly durableNotices: readonly number[];
 }
 
-/** The row in one copy of its page. */
 export interface PageValue {
   readonly value: RowValue;
   /** True if the followed record has been applied to this copy. */
   readonly isChanged: boolean;
-  /** True if that record is durable. */
   readonly isDurable: boolean;
 }
 

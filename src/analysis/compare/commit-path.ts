@@ -32,7 +32,6 @@ interface LogShare {
   readonly tookUs: Micros;
 }
 
-/** What one commit waited for. */
 export interface CommitPath {
   readonly steps: readonly CommitStep[];
   readonly waitedUs: Micros;

@@ -1,5 +1,6 @@
 import type { TxnId } from '../../sim/database/ids.ts';
 import type { BaselineView } from '../../sim/mysql/view.ts';
+import type { Side } from './clusters/model.ts';
 import type { CommitPath, MysqlCommitPath } from './commit-path.ts';
 
 /** The transaction being compared, with its commit path on each system. */
@@ -13,20 +14,15 @@ export interface ComparedTransaction {
 /** The state of the comparison at one simulated instant. */
 export interface ComparisonMoment {
   /** Whether writes have stopped on each system, or null if that is unknown. */
-  readonly stopped: Readonly<Record<'aurora' | 'mysql', boolean | null>>;
+  readonly stopped: Readonly<Record<Side, boolean | null>>;
   /** Says why an outage does not compare the systems. Neither then gets credit for continuing. */
   readonly unevenOutage: string | null;
   /** True if the MySQL simulation has not caught up to this instant yet. */
   readonly isBehind: boolean;
   readonly transaction: ComparedTransaction | null;
-  /** The text to show when there is no transaction. */
   readonly emptyText: string;
 }
 
-/**
- * Returns whether each system is currently unable to commit writes. The result for MySQL is null if
- * its view is not available.
- */
 export const findStoppedSystems = (
   isAuroraStopped: boolean,
   mysql: BaselineView | null,

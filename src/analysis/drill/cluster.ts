@@ -16,7 +16,6 @@ import type { ActorId } from '../../sim/engine/effect.ts';
 /** The zone, tier and size of each instance, in the order W, R1, R2 and so on. */
 export type Topology = readonly InstanceSpec[];
 
-/** Returns the ID of the instance at `index` of a topology. */
 export const instanceIdAt = (index: number): ActorId =>
   index === 0 ? INITIAL_WRITER_ID : replicaId(index - 1);
 
@@ -94,7 +93,6 @@ interface AssumedFacts {
 export interface ImportedCluster {
   readonly topology: Topology;
   readonly names: ClusterNames;
-  /** The writer's settings that the input gives. */
   readonly writerSettings: InstanceSettings;
   /** Null if the input does not name the engine. */
   readonly engine: 'aurora' | 'aurora-mysql' | 'aurora-postgresql' | null;

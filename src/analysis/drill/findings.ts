@@ -48,7 +48,6 @@ export interface Finding {
   readonly headline: string;
   /** The cause and its consequence. */
   readonly detail: string;
-  /** The instances that the finding is about. */
   readonly instances: readonly ActorId[];
   readonly fix: FindingFix;
 }
@@ -199,7 +198,6 @@ export function listFindings(cluster: ImportedCluster, nameOf = nameById): reado
   );
 }
 
-/** Returns the cluster as it would be after a fix. */
 export function applyFix(cluster: ImportedCluster, fix: FindingFix): ImportedCluster {
   const topology = fix.apply(cluster.topology);
   const instances = { ...cluster.names.instances };

@@ -1,6 +1,7 @@
 /** Spans of simulated time. */
 
 import type { Micros } from '../../sim/engine/time.ts';
+import { formatSpan } from '../../text/time.ts';
 
 export interface TimeRange {
   readonly fromUs: Micros;
@@ -13,6 +14,10 @@ export interface Period extends TimeRange {
 }
 
 export const lengthOf = ({ fromUs, toUs }: TimeRange): Micros => toUs - fromUs;
+
+/** Such as "6.6 s", or "6.6 s so far". */
+export const formatLength = (period: Period): string =>
+  `${formatSpan(lengthOf(period))}${period.isOpen ? ' so far' : ''}`;
 
 /** Joins each period to the one before it if `continues` holds. The later one supplies the other fields. */
 export function joinPeriods<T extends TimeRange>(

@@ -22,7 +22,6 @@ export interface InstanceState {
 
 export interface SideState {
   readonly writer: InstanceState;
-  /** The instance that takes over. */
   readonly target: InstanceState;
   /** The commits from the start of the burst until now, or until the crash. */
   readonly commits: number;
@@ -39,7 +38,6 @@ export interface MysqlState extends SideState {
   readonly isFlushing: boolean;
 }
 
-/** What a failover came to. */
 export interface FailoverResult {
   readonly crashUs: Micros;
   /** The ends of the three phases: noticing, restarting and recovery. */

@@ -1,4 +1,5 @@
 /** What the recordings of Aurora and of MySQL have in common. */
+
 import { deepEqual } from '../../base/json-values.ts';
 import type { AuroraSystem } from '../../sim/aurora/aurora-event.ts';
 import type { Lsn, TxnId } from '../../sim/database/ids.ts';
@@ -6,7 +7,7 @@ import type { SimEvent } from '../../sim/engine/sim-event.ts';
 import type { Micros, Position } from '../../sim/engine/time.ts';
 import type { Timeline } from '../../sim/engine/timeline.ts';
 import type { BaselineSystem } from '../../sim/mysql/baseline-event.ts';
-import type { InstanceState, Recorder, Sample, SideState } from './model.ts';
+import type { InstanceState, Recorder, Recording, Sample, SideState } from './model.ts';
 import { failoversAt, type PhaseKind, type PhaseLog } from './phases.ts';
 
 /** A frame of the burst covers more time than this, which is enough for some 100 events. */
@@ -51,7 +52,7 @@ interface StateSource<S extends System, State> {
 export function sampleStates<S extends System, State extends SideState>(
   timeline: Timeline<S>,
   source: StateSource<S, State>,
-): Recorder<readonly [Sample<State>, ...Sample<State>[]]> {
+): Recorder<Recording<State>['samples']> {
   let latest = source.state();
   const samples: [Sample<State>, ...Sample<State>[]] = [{ timeUs: 0, state: latest }];
   const nextUs = (): Micros => timeline.nextUs() ?? Infinity;

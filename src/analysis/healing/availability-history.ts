@@ -49,12 +49,6 @@ function changedGroupOf(note: AuroraNote, world: World): GroupId | null {
 const isCurrentWriter = (world: World, actor: string): boolean =>
   !isSegment(actor) && getCurrentWriter(world).context.id === actor;
 
-/** False if the event cannot have changed the volume's availability. */
-export const affectsAvailability = ({ envelope, notes }: AuroraEvent, world: World): boolean =>
-  envelope.type === 'INTERVENTION' ||
-  envelope.type === 'MEMBERSHIP' ||
-  notes.some((note) => CLUSTER_NOTES.has(note.type) || changedGroupOf(note, world) !== null);
-
 export function availabilityOf(world: World, view = buildHealthView(world)): VolumeAvailability {
   const { stuckGroups } = getCurrentWriter(world).context;
   const lacksAcks = stuckGroups.some(({ writeLossReported }) => writeLossReported);
@@ -82,16 +76,23 @@ export class AvailabilitySampler {
     return this.#view === null || this.#staleGroups.size > 0;
   }
 
-  /** Takes every event since the last sample, with the world just after it. */
-  observe({ envelope, notes }: AuroraEvent, world: World): void {
+  /**
+   * Takes every event since the last sample, with the world just after it. Returns false if the event
+   * cannot have changed the volume's availability.
+   */
+  observe({ envelope, notes }: AuroraEvent, world: World): boolean {
     if (envelope.type === 'INTERVENTION') this.#view = null;
     if (envelope.type === 'MEMBERSHIP' && isCurrentWriter(world, envelope.to))
       this.#staleGroups.add(envelope.message.membership.group);
+    let mayAffect = envelope.type === 'INTERVENTION' || envelope.type === 'MEMBERSHIP';
     for (const note of notes) {
-      if (CLUSTER_NOTES.has(note.type)) this.#view = null;
+      const affectsAll = CLUSTER_NOTES.has(note.type);
       const group = changedGroupOf(note, world);
+      if (affectsAll) this.#view = null;
       if (group !== null) this.#staleGroups.add(group);
+      mayAffect ||= affectsAll || group !== null;
     }
+    return mayAffect;
   }
 
   sample(world: World): VolumeAvailability {

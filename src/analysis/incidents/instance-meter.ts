@@ -56,7 +56,6 @@ export class InstanceMeter {
   #startedUs: Micros = 0;
   #stalledSinceUs: Micros | null = null;
 
-  /** Records an event that the instance handled. */
   observe({ envelope, accepted, notes, sent, timeUs }: AuroraEvent): void {
     if (envelope.type === 'ROLE' && accepted) this.#startedUs = timeUs;
     for (const note of notes) this.#observeNote(note, envelope, timeUs);

@@ -8,7 +8,6 @@ import type { QueryResult } from '../../sim/database/statements/statement.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 
-/** One request of the application. */
 export interface RequestRecord {
   /** The request's number, which is also its index in `OperationsRecord.requests`. */
   readonly id: number;

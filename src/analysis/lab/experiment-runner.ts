@@ -20,7 +20,6 @@ const TARGET_BATCH_MS = 250;
 const INITIAL_BATCH_SIZE = 4;
 const WORKER_FAILED_MESSAGE = 'This could not be computed because a worker thread failed.';
 
-/** The progress of an experiment and its result so far. */
 export interface ExperimentState<Setup, Result> {
   readonly isRunning: boolean;
   /**
@@ -42,7 +41,6 @@ export interface ExperimentState<Setup, Result> {
    */
   readonly elapsedMs: number;
   readonly remainingMs: number | null;
-  /** The error message if the experiment failed; otherwise null. */
   readonly error: string | null;
   /** Set if the experiment failed because a run stopped making progress. */
   readonly stall?: StallReport;
@@ -59,9 +57,7 @@ const INITIAL_STATE: ExperimentState<never, never> = {
   error: null,
 };
 
-/**
- * Runs an experiment and resolves with its final state. Calls `onProgress` on every state change.
- */
+/** Resolves with the final state, and calls `onProgress` on every change of the state. */
 export function runExperiment<Setup, Batch, Result>(
   experiment: Experiment<Setup, Batch, Result>,
   setup: Setup,
@@ -183,10 +179,7 @@ export class ExperimentRunner<Setup, Batch, Result> {
     }
   }
 
-  /**
-   * Returns the previous result and its job count if they are valid for `setup`, and an empty
-   * result otherwise.
-   */
+  /** Returns the previous result, if it is valid for `setup`. */
   #resumePoint(setup: Setup): { readonly result: Result | null; readonly completedCount: number } {
     const { setup: previous, result, completedCount } = this.#state;
     const canResume = previous !== null && (this.#experiment.canResume?.(previous, setup) ?? false);

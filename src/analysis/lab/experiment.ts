@@ -1,11 +1,3 @@
-/**
- * The Lab's experiments, each of which answers a question by aggregating many simulation runs. This
- * file defines the `Experiment` interface and the protocol for worker threads.
- * `experiment-runner.ts` distributes batches of jobs to the threads and merges their results,
- * `experiments.ts` executes a batch inside a thread, and `experiment-query.ts` parses the settings
- * used in links and on the command line. Most subfolders implement one experiment; `checks` holds
- * the independent calculations that their results are compared with.
- */
 import type { StallReport } from '../../scenario/links/stall-link.ts';
 
 /**
@@ -37,7 +29,7 @@ export interface Experiment<Setup, Batch, Result> {
   canStopEarly?(result: Result): boolean;
 }
 
-/** A message that requests jobs `from` through `to` of an experiment from a worker thread. */
+/** Asks a worker thread for jobs `from` through `to`. */
 export interface BatchRequest {
   readonly experiment: string;
   readonly setup: unknown;
@@ -57,7 +49,6 @@ export interface WorkerThread {
 export interface ThreadProvider {
   /** Starts a worker thread. Throws if threads are unavailable. */
   spawn(): WorkerThread;
-  /** The maximum number of threads to run at once. */
   readonly maxThreads: number;
   /** Returns the wall-clock time in milliseconds. */
   now(): number;

@@ -36,7 +36,6 @@ export interface RedoRecordHistory
   readonly hasQuorum: boolean;
   /** When the VDL reached the record, or null until then. */
   readonly volumeDurableUs: Micros | null;
-  /** True if a crash recovery annulled the record. */
   readonly annulled: boolean;
   /** Set on the last record that the latest recovery kept, if merging the replies kept more. */
   readonly merge?: MergedReplies | null;

@@ -31,7 +31,6 @@ export interface LogSource extends OwnWrites {
  */
 export type CopyState = 'stored' | 'fetched' | 'arriving' | 'missed' | 'lost' | 'annulled';
 
-/** The number of one row's records in each state. */
 export type CopyCounts = Partial<Record<CopyState, number>>;
 
 /** Records of one of the reader's writes that are neighbors in the log. */

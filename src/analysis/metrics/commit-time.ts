@@ -1,6 +1,6 @@
 /** Commit times as the client sees them: from a write's first attempt until its answer. */
 
-import { greatest, range } from 'd3-array';
+import { greatest } from 'd3-array';
 import { memoize } from '../../base/memoize.ts';
 import { endOfInstant, type Micros } from '../../sim/engine/time.ts';
 import type { Account } from '../account/account.ts';
@@ -11,7 +11,7 @@ import {
   type WriteOutcome,
   wholeWaitUs,
 } from '../account/clients/experience.ts';
-import { sampleAt, valueAt } from '../account/clients/series.ts';
+import { medianOf, sampleAt, valueAt } from '../account/clients/series.ts';
 import { periodAt } from '../account/machines/machine.ts';
 import { stopCauseAt } from '../account/stop-cause.ts';
 import type { Period } from '../events/period.ts';
@@ -19,9 +19,6 @@ import { type Column, type PixelOf, toColumns } from './columns.ts';
 import { outagesOf } from './periods.ts';
 
 const OUTCOMES = ['committed', 'failed', 'unknown', 'answered'] as const;
-/** A longer run takes its median from this many evenly spaced commits. */
-const MAX_MEDIAN_SAMPLES = 2_000;
-
 /** A write that waited far longer than a healthy one. */
 export interface HeldWrite extends Period {
   readonly outcome: WaitEnding | 'waiting';
@@ -132,9 +129,6 @@ export function findLongestWait(account: Account) {
   return greatest(candidates, ({ waitUs }) => waitUs) ?? null;
 }
 
-/** Of two middle values this takes the higher, as the strip does. */
-export const medianCommitUs = memoize(({ commits }: Account): Micros | null => {
-  const stride = Math.max(1, Math.ceil(commits.length / MAX_MEDIAN_SAMPLES));
-  const sample = range(0, commits.length, stride).flatMap((index) => commits.at(index) ?? []);
-  return Float64Array.from(sample, wholeWaitUs).sort()[sample.length >> 1] ?? null;
-});
+export const medianCommitUs = memoize(({ commits }: Account): Micros | null =>
+  medianOf({ waits: commits, start: 0, end: commits.length, heldUs: 0 }, wholeWaitUs),
+);

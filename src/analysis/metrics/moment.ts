@@ -31,7 +31,6 @@ export interface Moment {
   readonly lanes: readonly { readonly name: string; readonly label: string }[];
 }
 
-/** An account, and the time at which to read it. */
 export interface AccountAt {
   readonly account: Account;
   readonly us: Micros;

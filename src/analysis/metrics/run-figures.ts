@@ -6,7 +6,7 @@ import { capitalize, formatNumber } from '../../text/format.ts';
 import { formatSpan } from '../../text/time.ts';
 import type { Account } from '../account/account.ts';
 import type { ReplicaLag } from '../account/machines/machine.ts';
-import { lengthOf } from '../events/period.ts';
+import { formatLength, lengthOf } from '../events/period.ts';
 import { describePhases } from '../failover/phases.ts';
 import { describeFate } from '../wording/fate.ts';
 import { isUnsettled } from '../writes/write-fate.ts';
@@ -75,10 +75,9 @@ export function summarizeWaits(account: Account): string {
   const stops = account.writes.filter(({ kind }) => kind === 'stopped');
   const stop = greatest(stops, lengthOf);
   if (stop) {
-    const length = `${formatSpan(stop.toUs - stop.fromUs)}${stop.isOpen ? ' so far' : ''}`;
     const times = stops.length > 1 ? `${stops.length} times, at most ` : '';
     const phases = stop.phases ? ` ${capitalize(describePhases(stop.phases))}.` : '';
-    return `Writes stopped ${times}for ${length}${stop.caveat ? `, ${stop.caveat}` : ''}.${phases}`;
+    return `Writes stopped ${times}for ${formatLength(stop)}${stop.caveat ? `, ${stop.caveat}` : ''}.${phases}`;
   }
   const [medianUs, longest] = [medianCommitUs(account), findLongestWait(account)];
   if (medianUs === null || !longest) return 'No commits yet.';

@@ -79,7 +79,6 @@ export class RecentLogCollector {
     if (event.count % RESULT_SPACING === 0) this.#cacheResultAt(event);
   }
 
-  /** Returns a collector that has observed the same events, up to number `count`. */
   copyUpTo(count: number): RecentLogCollector {
     const copy = new RecentLogCollector();
     copy.#events = this.#events;

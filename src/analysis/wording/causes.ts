@@ -34,8 +34,7 @@ export const inGroups = (count: CopyCount): string =>
 export const isOneSubject = ({ groups, groupCount }: Groups): boolean =>
   groups.length === 1 || groups.length === groupCount;
 
-export const nodesLeft = (left: number): string =>
-  `${left === 0 ? 'no nodes' : spellCount(left, 'node')} left`;
+export const nodesLeft = (left: number): string => `${spellCount(left, 'node')} left`;
 
 export const spellCopies = (count: number): string => spellCount(count, 'copy', 'copies');
 

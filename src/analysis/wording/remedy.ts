@@ -1,3 +1,4 @@
+import type { Act } from '../../sim/aurora/intervention.ts';
 import type { RemedyAction } from '../../status/cluster/condition.ts';
 
 /** Names an instance in a sentence: "the writer" for the initial writer, and otherwise its ID. */
@@ -6,36 +7,25 @@ export const instanceDisplayName = (id: string): string => (id === 'W' ? 'the wr
 /** Returns the label of a remedy's button. `writer` is the instance that has that role now. */
 export function remedyLabel({ act, target }: RemedyAction, writer = 'W'): string {
   const name = target === 'W' && writer !== 'W' ? 'the old writer' : instanceDisplayName(target);
-  switch (act.op) {
-    case 'restore':
-      return `Restart ${name}`;
-    case 'crash':
-      return 'Kill the writer';
-    case 'isolate':
-      return `Reconnect ${name}`;
-    case 'restore-zone':
-      return `Restart AZ ${act.az}`;
-    case 'isolate-zone':
-      return `Reconnect AZ ${act.az}`;
-    case 'partition':
-      return 'Reconnect all links';
-    case 'loss':
-      return 'End the message loss';
-    case 'control':
-      return 'Restart the control plane';
-    case 'promote':
-      return 'Fail over';
-    case 'add-instance':
-      return `Create an instance in AZ ${act.az}`;
-    case 'replace':
-      return `Replace the copy on ${target}`;
-    case 'patch':
-      return 'Patch again';
-    case 'restore-volume':
-      return 'Restore from backup';
-    default:
-      throw new Error(`No remedy applies the act "${act.op}".`);
-  }
+  const zone = 'az' in act ? `AZ ${act.az}` : '';
+  const labels: Partial<Record<Act['op'], string>> = {
+    restore: `Restart ${name}`,
+    crash: 'Kill the writer',
+    isolate: `Reconnect ${name}`,
+    'restore-zone': `Restart ${zone}`,
+    'isolate-zone': `Reconnect ${zone}`,
+    partition: 'Reconnect all links',
+    loss: 'End the message loss',
+    control: 'Restart the control plane',
+    promote: 'Fail over',
+    'add-instance': `Create an instance in ${zone}`,
+    replace: `Replace the copy on ${target}`,
+    patch: 'Patch again',
+    'restore-volume': 'Restore from backup',
+  };
+  const label = labels[act.op];
+  if (!label) throw new Error(`No remedy applies the act "${act.op}".`);
+  return label;
 }
 
 /** Returns a remedy as the action of a lesson or a step. */

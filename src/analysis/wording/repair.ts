@@ -3,24 +3,17 @@ import type { RepairObstacle } from '../../status/components/repair-outlook.ts';
 import { capitalize } from '../../text/format.ts';
 
 export function describeObstacle(obstacle: RepairObstacle): string {
-  switch (obstacle.kind) {
-    case 'no-control-plane':
-      return 'the control plane, which replaces nodes, is down';
-    case 'no-read-quorum':
-      return 'repair needs a read quorum';
-    case 'unseen-commits':
-      return 'the failed nodes are a write quorum, so they alone could hold a commit';
-    case 'cut-links':
-      return 'a partition separates the spare node from every copy';
-    case 'zone-unavailable':
-      return `a copy stays in its zone, and AZ ${obstacle.az} is unavailable`;
-    case 'no-spare':
-      return `a copy stays in its zone, and AZ ${obstacle.az} has no spare node`;
-    case 'detection-off':
-      return 'this scenario has failure detection turned off';
-    case 'unnoticed':
-      return 'the writer notices a failed node by its missing acks';
-  }
+  const inZone = `a copy stays in its zone, and AZ ${'az' in obstacle ? obstacle.az : ''}`;
+  return {
+    'no-control-plane': 'the control plane, which replaces nodes, is down',
+    'no-read-quorum': 'repair needs a read quorum',
+    'unseen-commits': 'the failed nodes are a write quorum, so they alone could hold a commit',
+    'cut-links': 'a partition separates the spare node from every copy',
+    'zone-unavailable': `${inZone} is unavailable`,
+    'no-spare': `${inZone} has no spare node`,
+    'detection-off': 'this scenario has failure detection turned off',
+    unnoticed: 'the writer notices a failed node by its missing acks',
+  }[obstacle.kind];
 }
 
 const SEQUELS: Partial<Record<RepairObstacle['kind'], string>> = {

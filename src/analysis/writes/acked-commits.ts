@@ -102,7 +102,6 @@ const COUNTER_BY_MESSAGE_TYPE: Readonly<Record<string, 'writes' | 'acks' | 'stre
   STREAM: 'streams',
 };
 
-/** Returns `before` with the messages in `sent` added. */
 function addTraffic(before: MessageTraffic, sent: readonly AuroraEnvelope[]): MessageTraffic {
   const after = { ...before };
   // All copies of a batch share one array of records, so compute its size only once.

@@ -17,7 +17,6 @@ interface RecordAck {
   readonly host: HostId;
   readonly at: Position;
   readonly atUs: Micros;
-  /** True if this ack completed the write quorum. */
   readonly completesQuorum: boolean;
 }
 
@@ -31,7 +30,6 @@ export interface CommitTiming {
   readonly lsn: Lsn;
   readonly group: GroupId;
   readonly instance: ActorId;
-  /** When the record was logged. */
   readonly closedUs: Micros;
   readonly queuedUs: Micros;
   /** The acks in order of arrival, including those after the quorum. */

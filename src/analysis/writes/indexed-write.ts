@@ -8,7 +8,6 @@ import type { Micros, Position } from '../../sim/engine/time.ts';
 import { hasLostWriter } from './write-progress.ts';
 import type { WriteRecord } from './write-record.ts';
 
-/** The position and the number of an event. */
 type EventPlace = Position & { readonly count: number };
 
 /** The arrival of one of a write's statements at an instance, or of its retry. */

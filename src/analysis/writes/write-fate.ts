@@ -1,7 +1,9 @@
 /** The one place that decides what has become of a write. `wording/fate.ts` words the result. */
 
+import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import { NO_WRITER_MESSAGE } from '../../sim/aurora/client/client-reconnect.ts';
 import type { QueryReply } from '../../sim/aurora/messages/messages.ts';
+import type { NoteType } from '../../sim/aurora/notes/notes.ts';
 import { segmentsStoring, truncationsOf } from '../../sim/aurora/view/record-state.ts';
 import type { ClusterView, SegmentView } from '../../sim/aurora/view/view.ts';
 import { getControlPlane, type World } from '../../sim/aurora/view/view-actors.ts';
@@ -128,3 +130,9 @@ export function segmentsHolding(write: WriteRecord, view: ClusterView): readonly
       record.lsn > floor || (kind === 'full' && !damage.some(({ page }) => page === record.page)),
   );
 }
+
+const LOSS_NOTES: readonly NoteType[] = ['segment-state', 'membership', 'range-recorded'];
+
+/** True if a write may have lost its copies in this event, or was annulled, long after its reply. */
+export const mayChangeFates = ({ notes }: AuroraEvent): boolean =>
+  notes.some(({ type }) => LOSS_NOTES.includes(type));

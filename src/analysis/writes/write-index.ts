@@ -57,7 +57,6 @@ function addTo<Key>(lists: Map<Key, Slot[]>, key: Key, slot: Slot): void {
 export class WriteIndex {
   /** Remembers every confirmed commit of the run, also after its record has been dropped. */
   lostCommits = new LostCommitCounter();
-  /** The writes that the last event has changed. */
   #changed = new Set<Slot>();
   #slots: Slot[] = [];
   #trimLength = 0;

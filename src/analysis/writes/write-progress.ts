@@ -43,7 +43,6 @@ interface RecoveryProgress {
 export interface WriteProgress {
   /** Null until the statement has begun a transaction. */
   readonly txn: TxnId | null;
-  /** The instance that runs the transaction. */
   readonly instance: ActorId;
   /** The LSNs of the redo records, oldest first. */
   readonly records: readonly Lsn[];
@@ -100,13 +99,10 @@ type Change = Partial<WriteProgress> | null;
 function onRecordsLogged(write: WriteProgress, { records }: NoteOf<'mtr-closed'>): Change {
   const groups = new Map(write.groups.map((group) => [group.id, group]));
   const unsent = { isSent: false, stored: [], gossiped: [], acked: [], hasQuorum: false };
-  for (const { group: id, lsn } of records)
-    groups.set(id, {
-      id,
-      records: [...(groups.get(id)?.records ?? []), lsn],
-      lastLsn: lsn,
-      ...unsent,
-    });
+  for (const { group: id, lsn } of records) {
+    const earlier = groups.get(id)?.records ?? [];
+    groups.set(id, { id, records: [...earlier, lsn], lastLsn: lsn, ...unsent });
+  }
   return {
     records: [...write.records, ...records.map(({ lsn }) => lsn)],
     logged: [...write.logged, ...records],

@@ -6,9 +6,8 @@
 
 import type { KeptRequest } from '../../analysis/cluster/options.ts';
 import { groupOfPage, latestPages } from '../../analysis/requests/row/latest-page.ts';
-import { isRowStatement, locateRow } from '../../analysis/requests/row/locate-row.ts';
+import { findRowPage, isRowStatement, locateRow } from '../../analysis/requests/row/locate-row.ts';
 import { type RowChange, rowChangeOf } from '../../analysis/requests/row/row-change.ts';
-import { findRowPage } from '../../analysis/requests/row/row-page.ts';
 import {
   type RowAddress,
   type RowValue,

@@ -137,6 +137,5 @@ export const listActions = memoize((run: Run): readonly RunAction[] => {
   return actions;
 });
 
-/** Returns the actions that are not left out. */
 export const appliedActions = (run: Run): readonly RunAction[] =>
   listActions(run).filter(({ status }) => status === 'applied');

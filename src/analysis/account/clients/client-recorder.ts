@@ -25,10 +25,11 @@ import type { ActorId } from '../../../sim/engine/effect.ts';
 import { type Micros, START_POSITION } from '../../../sim/engine/time.ts';
 import type { VolumeAvailability } from '../../../status/cluster/availability.ts';
 import { keepsOldWriter } from '../../../status/cluster/classify.ts';
-import { AvailabilitySampler, affectsAvailability } from '../../healing/availability-history.ts';
+import { AvailabilitySampler } from '../../healing/availability-history.ts';
+import { isOwnWrite } from '../../writes/indexed-write.ts';
 import type { WriteIndex } from '../../writes/write-index.ts';
+import { WRITE_STATEMENT_KINDS } from '../../writes/write-record.ts';
 import { CommitCheck } from './commit-check.ts';
-import { confirmedCommit } from './confirmed-commit.ts';
 import type { Commit } from './experience.ts';
 import { findHeadGroup, lacksAcks } from './log-head.ts';
 import { RequestLog } from './request-log.ts';
@@ -45,6 +46,29 @@ function isBlockedBy(writes: VolumeAvailability['writes'], world: World): boolea
     (id) => instanceHealthView(world, id).role === 'zombie',
   );
   return !(hasZombie && keepsOldWriter(buildClusterView(world)));
+}
+
+/**
+ * Returns the commit that a reply confirms. The workload's transaction counts from its last change of a
+ * row, like the picture's. The user may pause within a transaction, so a typed one counts from its COMMIT.
+ */
+function confirmedCommit(event: AuroraEvent, writes: WriteIndex): Commit | undefined {
+  const { envelope, timeUs, n } = event;
+  const commit = envelope.type === 'REPLY' ? envelope.message.commit : null;
+  const write = commit && writes.changed.find(({ commitLsn }) => commitLsn === commit.lsn);
+  if (!write) return undefined;
+  const value = write.waitedUs;
+  const attempt = write.attempts
+    .slice(0)
+    .findLast(
+      ({ query }) => isOwnWrite(write) || WRITE_STATEMENT_KINDS.includes(query.statement.kind),
+    );
+  const kind = attempt?.query.statement.kind;
+  const hasSteps = kind && (kind === 'commit' || WRITE_STATEMENT_KINDS.includes(kind));
+  const sentUs = attempt?.sentUs ?? envelope.sentUs - value;
+  const arrivalCount = hasSteps ? attempt.count : null;
+  const { txn, lsn } = commit;
+  return { timeUs, n, value, sentUs, arrivalCount, txn, lsn, beganUs: sentUs };
 }
 
 export class ClientRecorder {
@@ -76,13 +100,13 @@ export class ClientRecorder {
 
   /** Takes the run's events in order, with the world and the index just after it. */
   read(event: AuroraEvent, world: World, writes: WriteIndex): void {
-    this.#sampler.observe(event, world);
+    const affectsAvailability = this.#sampler.observe(event, world);
     this.sampleIfDue(event, world);
     if (event.envelope.type === 'INTERVENTION') this.log.waits.startSection();
     for (const note of event.notes) this.#readNote(note, event, world, writes);
     this.#readDelivery(event, world, writes);
     this.log.unanswered.read(event, world, writes);
-    if (affectsAvailability(event, world)) this.#changedUs = event.timeUs;
+    if (affectsAvailability) this.#changedUs = event.timeUs;
     if (event.notes.length > 0) this.commitCheck.read(event, world, writes.lostCommits);
   }
 

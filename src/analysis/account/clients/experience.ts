@@ -45,7 +45,6 @@ export interface WriteWaits extends Readonly<Record<WaitEnding, readonly Bucket[
 export const roundTripUs = ({ timeUs, sentUs }: Success): Micros => timeUs - sentUs;
 
 export interface Read extends Success {
-  /** The instance that answered it. */
   readonly instance: string;
 }
 
@@ -107,7 +106,6 @@ export interface Stretch extends Period {
   readonly caveat?: string;
 }
 
-/** What became of the clients' writes. */
 export interface WriteOutcomes {
   readonly committed: number;
   /** Answered with an error that says that the write did not happen. */

@@ -5,9 +5,10 @@
  */
 
 import { areSameInputs } from '../../../base/memoize.ts';
-import type { AppendLog } from '../../../sim/engine/containers/append-log.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import { roundTripUs, type Stretch, type Success } from './experience.ts';
+import type { Requests } from './series.ts';
+import { medianOf } from './series.ts';
 
 /** These are multiples of the usual wait. A slowdown ends well below where it begins. */
 const SLOW_FACTOR = 2;
@@ -15,16 +16,6 @@ export const RECOVERED_FACTOR = 1.6;
 const FIRST_LEAD = 3;
 /** The lead that starts a new part. It doubles each time, so erratic waits make few parts. */
 const CHANGE_LEAD = 8;
-/** A longer part takes its median from this many evenly spaced requests. */
-const MAX_MEDIAN_SAMPLES = 2_000;
-
-/** The requests from index `start` up to `end`. An outage held up those that began before `heldUs`. */
-export interface Requests {
-  readonly waits: AppendLog<Success>;
-  readonly start: number;
-  readonly end: number;
-  readonly heldUs: Micros;
-}
 
 interface Verdict {
   readonly start: number;
@@ -38,20 +29,6 @@ type Part = Verdict &
   };
 
 const beganUs = ({ timeUs, value }: Success): Micros => timeUs - value;
-
-/** Of two middle values this takes the higher, so the result is a wait that really occurred. */
-function medianOf(
-  { waits, start, end, heldUs }: Requests,
-  waitOf: (sample: Success) => Micros,
-): Micros | null {
-  const values: Micros[] = [];
-  const stride = Math.ceil((end - start) / MAX_MEDIAN_SAMPLES);
-  for (let index = start; index < end; index += stride) {
-    const sample = waits.at(index);
-    if (sample && sample.sentUs >= heldUs) values.push(waitOf(sample));
-  }
-  return Float64Array.from(values).sort()[values.length >> 1] ?? null;
-}
 
 /**
  * Counts the votes from `start` until `isDecided`, and returns the index of the deciding one, or null.

@@ -1,4 +1,5 @@
 import type { AppendLog } from '../../../sim/engine/containers/append-log.ts';
+import type { Micros } from '../../../sim/engine/time.ts';
 import { comparePositions, type Position } from '../../../sim/engine/time.ts';
 import type { Success } from './experience.ts';
 
@@ -22,7 +23,6 @@ export const countUntil = <T>(series: Series<T>, until: Position): number =>
 export const valueAt = <T>(series: Series<T>, until: Position): T | undefined =>
   series.at(countUntil(series, until) - 1)?.value;
 
-/** Returns the samples that were known at `until`. */
 export const takeUntil = <T extends Sample<unknown>>(series: AppendLog<T>, until: Position) =>
   series.take(countUntil(series, until));
 
@@ -34,4 +34,29 @@ export function firstSentAfter<T extends Success>(successes: AppendLog<T>, at: P
   let index = countUntil(successes, at);
   while ((successes.at(index)?.sentUs ?? Infinity) < at.timeUs) index++;
   return successes.at(index);
+}
+
+/** The requests from index `start` up to `end`. An outage held up those that began before `heldUs`. */
+export interface Requests<T extends Success = Success> {
+  readonly waits: AppendLog<T>;
+  readonly start: number;
+  readonly end: number;
+  readonly heldUs: Micros;
+}
+
+/** A longer run of requests takes its median from this many evenly spaced ones. */
+const MAX_MEDIAN_SAMPLES = 2_000;
+
+/** Of two middle values this takes the higher, so the result is a wait that really occurred. */
+export function medianOf<T extends Success>(
+  { waits, start, end, heldUs }: Requests<T>,
+  waitOf: (sample: T) => Micros,
+): Micros | null {
+  const values: Micros[] = [];
+  const stride = Math.ceil((end - start) / MAX_MEDIAN_SAMPLES);
+  for (let index = start; index < end; index += stride) {
+    const sample = waits.at(index);
+    if (sample && sample.sentUs >= heldUs) values.push(waitOf(sample));
+  }
+  return Float64Array.from(values).sort()[values.length >> 1] ?? null;
 }

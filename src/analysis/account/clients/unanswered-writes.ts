@@ -1,11 +1,11 @@
 /** Follows the writes whose clients got no answer, until storage has decided them. */
+
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import type { World } from '../../../sim/aurora/view/view-actors.ts';
 import { AppendLog } from '../../../sim/engine/containers/append-log.ts';
 import type { Position } from '../../../sim/engine/time.ts';
-import { mayChangeFates } from '../../writes/fate-events.ts';
 import type { IndexedWrite } from '../../writes/indexed-write.ts';
-import { fateOf, type WriteFate } from '../../writes/write-fate.ts';
+import { fateOf, mayChangeFates, type WriteFate } from '../../writes/write-fate.ts';
 import type { WriteIndex } from '../../writes/write-index.ts';
 import { hasLostWriter } from '../../writes/write-progress.ts';
 import { countUntil, type Series, withSample } from './series.ts';

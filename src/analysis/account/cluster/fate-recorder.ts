@@ -3,9 +3,8 @@ import type { World } from '../../../sim/aurora/view/view-actors.ts';
 import { AppendLog } from '../../../sim/engine/containers/append-log.ts';
 import type { Position } from '../../../sim/engine/time.ts';
 import { positionOf } from '../../events/step.ts';
-import { mayChangeFates } from '../../writes/fate-events.ts';
 import type { IndexedWrite } from '../../writes/indexed-write.ts';
-import { fateOf, type WriteFate } from '../../writes/write-fate.ts';
+import { fateOf, mayChangeFates, type WriteFate } from '../../writes/write-fate.ts';
 import type { WriteIndex } from '../../writes/write-index.ts';
 
 /** The fate, from `at` on, of the write with which an act's SQL ended. */

@@ -36,7 +36,6 @@ export function findRoleHolder(
 export interface MysqlRoles {
   /** A dead primary keeps its role until the standby begins to take over. */
   readonly primary: ActorId;
-  /** The instances that are down. */
   readonly down: readonly ActorId[];
 }
 

@@ -16,6 +16,7 @@ import {
 import type { BaselineAct } from '../../../sim/mysql/act.ts';
 import { isReplicaActor, locateActor } from '../../../sim/mysql/topology.ts';
 import { formatSpan } from '../../../text/time.ts';
+import { formatLength } from '../../events/period.ts';
 import { findVerdict, type MysqlVerdict } from '../../failover/mysql-verdict.ts';
 import { describePhases } from '../../failover/phases.ts';
 import { isWriteOrCommit } from '../../writes/write-record.ts';
@@ -202,18 +203,16 @@ const causeOf = ({ series }: Facts, { evidentUs }: Stretch): Position | null | u
 
 function describeOutage(facts: Facts, outage: Stretch, nextUs: Micros): MysqlPhrase {
   const { series, failover } = facts;
-  const { fromUs, toUs, isOpen, caveat } = outage;
+  const { fromUs, toUs, isOpen, caveat, phases = [] } = outage;
   if (isOpen && facts.isFarBehind)
     return stopped(`stopped for at least ${formatSpan(toUs - fromUs)}, and still being simulated`);
   const last = series.crashes.at(series.crashes.firstIndex(({ timeUs }) => timeUs >= toUs) - 1);
   const isShared = last && last.timeUs >= nextUs && last !== causeOf(facts, outage);
-  const length = `stopped for ${formatSpan(toUs - fromUs)}${isOpen ? ' so far' : ''}`;
   const isUnequal = outage === failover && !hasEqualWaits(facts.run.scenario.config.engine);
   const caveats = [isUnequal && UNEQUAL_TIMERS_CAVEAT, caveat && CAVEATS[caveat]];
   const replaced = replacementEnding(series, outage);
-  const { phases = [] } = outage;
   const parts = [
-    length,
+    `stopped for ${formatLength(outage)}`,
     isShared && 'together with a later fault',
     replaced &&
       (locateActor(replaced).role === 'volume' ? 'until a disk was replaced' : HOST_REPLACED),

@@ -151,7 +151,6 @@ function describeMachine(action: PastAction, facts: Facts): Clause | null {
 interface NewInstance {
   readonly id: string;
   readonly at: Position;
-  /** How its start ended, if it has. */
   readonly end: Milestone | undefined;
   /** How far it has got as the next writer, if its start has not ended. */
   readonly recovery: string | null;

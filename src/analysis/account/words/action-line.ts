@@ -307,7 +307,6 @@ const withReadStops = (stopped: Line, action: PastAction, facts: Facts): Line =>
       describeContinuityAfter(action, facts),
   );
 
-/** Returns the machines that an action restarted or reconnected. */
 function listRevived({ act, machine, before }: PastAction): readonly string[] {
   const isCut = 'on' in act && act.on;
   if (isCut || !['restore', 'restore-zone', 'isolate', 'isolate-zone'].includes(act.op)) return [];

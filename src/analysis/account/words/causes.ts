@@ -2,6 +2,7 @@
 
 import { sum } from 'd3-array';
 import type { Position } from '../../../sim/engine/time.ts';
+import type { ConditionKind } from '../../../status/cluster/condition.ts';
 import { type Condition, findCondition } from '../../../status/cluster/condition.ts';
 import { formatSpan } from '../../../text/time.ts';
 import { lengthOf } from '../../events/period.ts';
@@ -96,4 +97,29 @@ export function describeResumption(
   const when =
     since.timeUs < fromUs ? `after a stop of ${formatSpan(toUs - fromUs)}` : `${span} later`;
   return stating(`writes resumed ${when}`, 'resumed', when);
+}
+
+const LABELS: Partial<Record<ConditionKind | Extract<OutagePart['cause'], string>, string>> = {
+  'no-writer': 'no writer',
+  recovering: 'no writer',
+  reconnecting: 'no writer',
+  'endpoint-unknown': 'no writer',
+  patch: 'a patch',
+  'all-down': 'everything down',
+  'no-quorum': 'no write quorum',
+  'beyond-repair': 'no write quorum',
+  'stale-nodes': 'nodes catching up',
+  'catching-up': 'nodes catching up',
+  'message-loss': 'lost messages',
+  drop: 'a dropped message',
+  'new-members': 'a membership change',
+  'row-lock': 'a row lock',
+};
+
+/** Names an outage's causes in a few words, for a chart's gap. Empty if they are unknown. */
+export function labelCauses(parts: readonly OutagePart[]): string {
+  const labels = parts.flatMap(
+    ({ cause }) => LABELS[typeof cause === 'string' ? cause : cause.kind] ?? [],
+  );
+  return [...new Set(labels)].slice(0, 2).join(', ');
 }

@@ -2,7 +2,7 @@ import { bisector } from 'd3-array';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
 import { comparePositions, type Position } from '../../../sim/engine/time.ts';
-import { capitalize } from '../../../text/format.ts';
+import { capitalize, spellCount } from '../../../text/format.ts';
 import type { Account, AccountEntry, EntryClause } from '../account.ts';
 import type { ClientExperience, Stretch, WriteOutcomes } from '../clients/experience.ts';
 import type { ClusterHistory } from '../cluster/cluster-history.ts';
@@ -122,3 +122,6 @@ export function outageAt({ outages, history }: Facts, at: Position): Outage | un
   const isAhead = at.timeUs <= outage.fromUs && history.stateBefore(at).writes === 'would-block';
   return isAhead ? undefined : outage;
 }
+
+export const formatTimes = (count: number): string =>
+  count === 2 ? 'twice' : spellCount(count, 'time');

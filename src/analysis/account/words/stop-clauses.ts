@@ -10,12 +10,12 @@ import type { Outage } from '../cluster/outages.ts';
 import { copiesGained, describeNoReplica } from './action-effects.ts';
 import { describeArrival, describeBlockers, nameCause } from './causes.ts';
 import { listCaveats } from './caveats.ts';
-import { formatTimes } from './duration.ts';
 import {
   because,
   type Clause,
   type Clauses,
   type Facts,
+  formatTimes,
   isBefore,
   NEVER,
   outageAt,

@@ -25,13 +25,13 @@ import { describeStaleReads } from '../machines/stale-reads.ts';
 import { spanBetween } from './action-effects.ts';
 import { describeLockWaits, describeOutlook, explainCause, nameCause } from './causes.ts';
 import { failoverCaveat, listCaveats, realFailover } from './caveats.ts';
-import { formatTimes } from './duration.ts';
 import {
   type Clauses,
   countGroups,
   detailOf,
   type EntryWords,
   type Facts,
+  formatTimes,
   NEVER,
   sentences,
   stretchesDuring,

@@ -21,7 +21,7 @@ import type { LagRecorder } from '../machines/lag-recorder.ts';
 import type { MachineRecorder } from '../machines/machine-recorder.ts';
 import { describeAction } from './action-line.ts';
 import { foldAuroraEntries, listAuroraEntries } from './aurora-entries.ts';
-import { labelCauses } from './cause-label.ts';
+import { labelCauses } from './causes.ts';
 import { describeCaveat } from './caveats.ts';
 import { withSpans } from './entry-span.ts';
 import { consequenceOf, type EntryWords, type Facts, isBefore, NEVER } from './facts.ts';

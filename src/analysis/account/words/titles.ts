@@ -26,7 +26,7 @@ import { formatSpan } from '../../../text/time.ts';
 import { quoteWord } from '../../../text/word.ts';
 import type { AccountEntry } from '../account.ts';
 import { isImportedRows } from '../actions/list-actions.ts';
-import { formatTimes } from './duration.ts';
+import { formatTimes } from './facts.ts';
 
 /** A label above the strip has room only for the `short` form. */
 interface Noun {

@@ -1,6 +1,5 @@
 /** Shows a restarted segment's gap, and the records that a peer copies into it. */
 import { min } from 'd3-array';
-import { isRecordAnnulled } from '../../../sim/aurora/view/record-state.ts';
 import type { SegmentView } from '../../../sim/aurora/view/view.ts';
 import type { Lsn } from '../../../sim/database/ids.ts';
 import type { Context } from '../context.ts';
@@ -9,18 +8,6 @@ import type { NodeModel, Note } from '../model.ts';
 /** Returns the LSN at which the earliest gap ends, or null if no record has arrived beyond one. */
 export function firstGapEnd({ options: { catchUps = [] } }: Context): Lsn | null {
   return min(catchUps, ({ gapEnd }) => gapEnd) ?? null;
-}
-
-/**
- * Returns the LSNs at the end of that gap, which may be older than the recent events. They are known
- * without those only if all LSNs belong to one protection group.
- */
-export function lastMissedLsns(context: Context, count: number): readonly Lsn[] {
-  const { view, firstLsn, hasRawRecords } = context;
-  const end = firstGapEnd(context);
-  if (end === null || view.groups.length > 1 || hasRawRecords) return [];
-  const lsns = Array.from({ length: count }, (_, k) => end - k);
-  return lsns.filter((lsn) => lsn > firstLsn && !isRecordAnnulled(view, lsn));
 }
 
 export const isCatchingUp = ({ options }: Context, id: string): boolean =>

@@ -12,7 +12,6 @@ import type { RowInNode, RowRecord } from '../interior-model.ts';
 /** The row of a write also has the LSN and the value of that write's record. */
 type FollowedRow = RowAddress & { readonly lsn?: Lsn; readonly after?: RowRecord['value'] };
 
-/** The page read and the row that the picture follows. */
 export interface Followed {
   readonly read: PageReadLifecycle | null;
   readonly row: FollowedRow | null;

@@ -127,18 +127,12 @@ describe('PageOwnerIndex', () => {
     const owners = expectAgreement([]);
     expect(owners.ownerOf(CATALOG_PAGE)).toEqual({ kind: 'catalogue' });
     for (let group = 0; group < IDLE_CONFIG.groups; group++) {
-      const {
-        first,
-        size,
-        databases,
-        undo,
-        catalogue: catalog,
-        map,
-        free,
-      } = owners.groupPages(group);
+      const { databases, free } = owners.groupPages(group);
+      const size = IDLE_CONFIG.pagesPerGroup;
+      const pages = Array.from({ length: size }, (_, i) => group * size + i);
+      const own = pages.filter((page) => (owners.ownerOf(page)?.kind ?? 'table') !== 'table');
       const data = databases.flatMap(({ tables }) => tables.flatMap(({ pages }) => pages));
-      const all = [...data, ...undo, ...catalog, ...map, ...free].toSorted((a, b) => a - b);
-      expect(all).toEqual(Array.from({ length: size }, (_, i) => first + i));
+      expect([...data, ...own, ...free].toSorted((a, b) => a - b)).toEqual(pages);
       expect(databases.map(({ database }) => database)).toEqual(['shop']);
     }
   });
@@ -155,10 +149,7 @@ describe('PageOwnerIndex', () => {
     expect(pagesOf('shop')).toBeGreaterThan(17);
     // Databases share the groups; none has a group to itself.
     for (const { databases } of groups.slice(0, IDLE_CONFIG.groups))
-      expect(databases.map(({ database, index }) => [database, index])).toEqual([
-        ['shop', 0],
-        ['crm', 1],
-      ]);
+      expect(databases.map(({ database }) => database)).toEqual(['shop', 'crm']);
   });
 
   it('matches after every event that changes ownership', async () => {

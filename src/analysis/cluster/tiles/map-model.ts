@@ -5,7 +5,6 @@ import type { GroupCopies } from '../../../status/cluster/group-copies.ts';
 
 export interface DatabaseLane {
   readonly name: string;
-  /** The groups in which the database has pages. */
   readonly groups: readonly GroupId[];
 }
 
@@ -53,7 +52,6 @@ export interface VolumeMapModel {
   readonly isAdding: boolean;
   /** True if the picture is about `newGroups`, instead of a request. */
   readonly showsGrowth: boolean;
-  /** The groups without a write quorum. */
   readonly stopped: readonly GroupId[];
   /** The groups that have lost copies, and that one more kill could leave without a write quorum. */
   readonly endangered: readonly GroupId[];

@@ -58,7 +58,6 @@ interface FailoverFacts {
   recoveryUs: Micros;
 }
 
-/** Facts about the raced write. */
 interface RaceFacts {
   word: RowValue;
   /** True once the client has been told that it has committed. */

@@ -58,7 +58,6 @@ export interface MysqlFlight extends TimeRange {
 export interface ReplicaQueue {
   readonly waiting: number;
   readonly appliers: number;
-  /** The number of appliers that are busy. */
   readonly applying: number;
   /** The followed row's latest entry, and how many wait before it. `ahead` is null once an applier has it. */
   readonly marked: { readonly value: RowValue; readonly ahead: number | null } | null;

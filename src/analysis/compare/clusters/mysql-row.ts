@@ -10,7 +10,7 @@ import type { VolumeBlock, VolumeContents } from '../../../sim/mysql/blocks.ts';
 import { INSTANCE_IDS, REPLICA_IDS, VOLUME_IDS, type Zone } from '../../../sim/mysql/topology.ts';
 import type { BaselineKernel } from '../../../sim/mysql/view.ts';
 import { instanceOf } from '../../failover/pile.ts';
-import { findLeafOf } from '../../requests/row/row-page.ts';
+import { findLeafOf } from '../../requests/row/locate-row.ts';
 import {
   type RowAddress,
   type RowValue,

@@ -7,7 +7,6 @@ import { buildReplicaView, type ReplicaView } from '../../../sim/mysql/replica-v
 import type { BaselineKernel } from '../../../sim/mysql/view.ts';
 
 export interface ReplicaPair {
-  /** The ID of Aurora's replica. */
   readonly id: string;
   readonly aurora: 'starting' | 'open' | 'down' | 'promoted';
   readonly mysql: ReplicaView;

@@ -29,7 +29,6 @@ import {
 import { placeInstances } from './place-instances.ts';
 import { provisionedSizeOf, sizeInstances } from './size-instances.ts';
 
-/** A database in the input that cannot be drilled. */
 export interface SkippedDatabase {
   readonly identifier: string | null;
   /** One sentence. */

@@ -1,6 +1,7 @@
 /** Joins the entries of several inventories by their identifiers and regions. */
 
 import { group as groupBy } from 'd3-array';
+import type { Scope } from './entries.ts';
 import { type ClusterEntry, type InstanceEntry, mayShareRegion } from './entries.ts';
 import { agreedSettings } from './instance-settings.ts';
 import type { Inventory } from './inventory.ts';
@@ -168,14 +169,10 @@ export function joinEntries(inventories: readonly Inventory[]): readonly JoinedC
     const [own, members] = [clusters.get(name) ?? [], instances.get(name) ?? []];
     const regions = new Set([...own, ...members].map(({ region }) => region));
     if (regions.has(null)) return [mergeCluster(name, own, members, inventories)];
-    return [...regions].sort().map((region) =>
-      mergeCluster(
-        name,
-        own.filter((each) => each.region === region),
-        members.filter((each) => each.region === region),
-        inventories,
-      ),
-    );
+    return [...regions].sort().map((region) => {
+      const isInRegion = (each: Scope): boolean => each.region === region;
+      return mergeCluster(name, own.filter(isInRegion), members.filter(isInRegion), inventories);
+    });
   };
   const standalone = groupBy(allEntries.filter(isStandalone), ({ identifier }) => identifier);
   return [

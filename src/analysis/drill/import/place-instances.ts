@@ -6,7 +6,6 @@ import type { InstanceEntry } from './entries.ts';
 import type { JoinedCluster } from './join-entries.ts';
 
 interface Placement {
-  /** The zone of each instance. */
   readonly azs: readonly Az[];
   readonly names: ClusterNames['zones'];
   readonly assumptions: readonly string[];

@@ -11,9 +11,7 @@ import type { InstanceEntry } from './entries.ts';
 import type { JoinedCluster } from './join-entries.ts';
 
 interface Sizing {
-  /** The size of each instance. */
   readonly sizes: readonly string[];
-  /** The instances whose size was assumed. */
   readonly assumedIds: readonly ActorId[];
   readonly serverless: ServerlessInstances;
   readonly assumptions: readonly string[];

@@ -16,6 +16,5 @@ export class TableError extends Error {
 
 const MAX_QUOTED_LENGTH = 24;
 
-/** Quotes a cell for a message. */
 export const quote = (text: string): string =>
   `“${text.length > MAX_QUOTED_LENGTH ? `${text.slice(0, MAX_QUOTED_LENGTH)}…` : text}”`;

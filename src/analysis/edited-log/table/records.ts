@@ -1,4 +1,3 @@
-/** Turns the cells of all the tables into a log. */
 import { formatList } from '../../../text/format.ts';
 import { type EditedLog, MAX_GROUPS, MAX_RECORDS, NODES, type NodeName } from '../edited-log.ts';
 import type { WrittenRecord } from './grid.ts';

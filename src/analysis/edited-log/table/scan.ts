@@ -75,10 +75,8 @@ function readListRow(
   row: Cell,
   above: Label,
 ): List[] | null {
-  const {
-    cells: [first = '', ...cells],
-    isPlaced,
-  } = columns.split(row);
+  const { cells: all, isPlaced } = columns.split(row);
+  const [first = '', ...cells] = all;
   const rowLabel = labels ? {} : parseLabel({ ...row, text: first });
   if (!rowLabel || first === '' || !cells.every((cell) => /^($|\d|none$|-$)/i.test(cell)))
     return null;
@@ -205,12 +203,9 @@ export function scan(lines: readonly Cell[]): Parts {
     legend: new Map(),
     titles: [],
   };
-  lines.reduce<Context>(
-    (context, cell, index) => addLine(cell, lines[index + 1] ?? cell, context, parts),
-    {
-      above: {},
-    },
-  );
+  let context: Context = { above: {} };
+  for (const [index, cell] of lines.entries())
+    context = addLine(cell, lines[index + 1] ?? cell, context, parts);
   const grids = parts.grids.filter(({ rows }) => rows.length > 0);
   if (grids.length + parts.lists.length === 0) return parts;
   // A title such as “Records on each of the six nodes” looks like a header, but no row follows it.

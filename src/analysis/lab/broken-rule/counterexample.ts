@@ -39,7 +39,6 @@ export interface Counterexample {
   readonly broken: Run;
   readonly whole: Run;
   readonly violation: Violation;
-  /** The steps in chronological order. */
   readonly lines: readonly CounterexampleStep[];
   /** The time at which the two runs first diverge. */
   readonly partedUs: Micros;

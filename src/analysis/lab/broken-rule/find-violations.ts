@@ -21,14 +21,12 @@ import { STALL_VIOLATION_ID } from '../../../verify/stall-violation.ts';
 import type { Experiment } from '../experiment.ts';
 import { encodeFailureLink } from './failure-run.ts';
 
-/** Selects the protocol rule to break. */
 export interface BrokenRuleSetup {
   readonly rule: MutationName;
   /** The engine version of the run that is open in the app. Defaults to the current version. */
   readonly engine?: EngineVersion;
 }
 
-/** The result of fuzzing one seed. */
 interface SeedOutcome {
   readonly seed: number;
   readonly events: number;

@@ -3,9 +3,6 @@ import { MUTATION_NAMES } from '../../../sim/aurora/settings/mutation-names.ts';
 
 const DEFAULT_MUTATION_ID = 'three-writes';
 
-/**
- * Returns the mutation named by the query's `rule` setting, or the default if the setting is
- * missing or unknown.
- */
+/** A missing or unknown `rule` falls back to the default. */
 export const mutationFromSettings = (settings: ReadonlyMap<string, string>): ProtocolMutation =>
   getMutation(MUTATION_NAMES.find((id) => id === settings.get('rule')) ?? DEFAULT_MUTATION_ID);

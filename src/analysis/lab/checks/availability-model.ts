@@ -65,7 +65,6 @@ interface Segment {
   repair: { readonly node: StorageNode; readonly doneMs: number } | null;
 }
 
-/** Simulates one run of the model. */
 class AvailabilityModel {
   readonly #params: AvailabilityModelParams;
   readonly #rng: Rng;

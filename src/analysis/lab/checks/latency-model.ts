@@ -3,7 +3,6 @@
  * independent, this file imports nothing and repeats the hop latencies from `docs/model.md`.
  */
 
-/** A log-normally distributed delay. */
 export interface LogNormalDelay {
   readonly meanUs: number;
   readonly variance: number;

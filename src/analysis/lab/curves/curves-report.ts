@@ -1,7 +1,6 @@
 import { formatNumber } from '../../../text/format.ts';
 import type { CrossCheck } from '../checks/cross-check.ts';
 
-/** A value from the SIGMOD'17 paper. */
 export interface PublishedValue {
   readonly value: number;
   /** True if the value is derived from the paper's text rather than stated in it. */
@@ -64,10 +63,7 @@ export function curveEndpoints({ name, points }: Curve): readonly [CurvePoint, C
   return [first, last];
 }
 
-/**
- * Compares simulated points with their calculated values. The verdict depends on the point with the
- * largest relative error.
- */
+/** The verdict depends on the point that differs most from its calculated value. */
 export function crossCheckCurves(
   curves: readonly Curve[],
   methodText: string,

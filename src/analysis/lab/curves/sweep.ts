@@ -14,7 +14,6 @@ type SweepChoices = Readonly<Record<string, SettingValues>> & { readonly seeds: 
 
 export type SweepParams<C extends SweepChoices> = { readonly [Name in keyof C]: C[Name][number] };
 
-/** The measurements at one point of a sweep, one per seed. */
 export interface PointMeasurements<Measured> {
   readonly x: number;
   readonly runs: readonly Measured[];
@@ -31,17 +30,11 @@ interface SweepDefinition<C extends SweepChoices, Measured> {
 type SweepSettings = Readonly<Record<string, string>>;
 export type SweepMeasurements = readonly { readonly x: number; readonly measured: unknown }[];
 
-/**
- * An experiment that takes the same measurement at several values of one setting. Each job is one
- * point on one seed.
- */
+/** Each job is one point on one seed. */
 export interface SweepExperiment
   extends Experiment<SweepSettings, SweepMeasurements, SweepMeasurements> {
   readonly choices: SweepChoices;
-  /**
-   * Parses the settings of an experiment query. Missing or invalid values fall back to their
-   * defaults.
-   */
+  /** Missing or invalid values fall back to their defaults. */
   parseSettings(settings: ReadonlyMap<string, string>): SweepSettings;
   /** Returns null until every point has at least one measurement. */
   report(params: SweepSettings, runs: SweepMeasurements): CurvesReport | null;

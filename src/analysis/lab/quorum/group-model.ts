@@ -41,12 +41,7 @@ interface ModelSegment {
 export interface ProtectionGroupModel {
   readonly segments: readonly ModelSegment[];
   readonly zones: number;
-  /** Returns the bitmask of the segments in the given zones. */
   segmentsInZones(zones: number): number;
-  /**
-   * True if the group suffers `loss` while the given zones are down and the given segments are
-   * destroyed.
-   */
   isLost(loss: LossKind, downZones: number, destroyed: number): boolean;
 }
 

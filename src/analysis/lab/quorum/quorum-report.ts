@@ -5,10 +5,7 @@ import type { MeanFailureTimes } from './failure-rates.ts';
 import { type LossKind, mapLossKinds } from './group-model.ts';
 import type { QuorumSamples } from './quorum-experiment.ts';
 
-/**
- * The loss risks of one quorum rule: the calculated values, plus the simulated estimates that are
- * available so far.
- */
+/** The calculated values, with the simulated estimates that are available so far. */
 export interface QuorumRuleRisks {
   readonly rule: QuorumRuleId;
   readonly risks: Readonly<
@@ -16,7 +13,6 @@ export interface QuorumRuleRisks {
   >;
 }
 
-/** Returns the loss risks of every quorum rule for a fleet of `groups` protection groups. */
 export function buildQuorumReport(
   failures: MeanFailureTimes,
   groups: number,

@@ -44,9 +44,7 @@ export interface CrashSetup {
 /** Measurements of one recovery, from the instance's restart until the database is open. */
 export interface RecoveryMeasurement {
   readonly tookUs: Micros;
-  /** The number of redo records replayed. */
   readonly records: number;
-  /** The number of pages read. */
   readonly pages: number;
 }
 

@@ -69,7 +69,6 @@ interface PendingCommit {
   readonly writer: ActorId;
 }
 
-/** Tracks the commits that clients submit and the acknowledgments that they receive. */
 class ClientCommitTracker {
   readonly #untilUs: Micros;
   readonly #pending = new Map<Lsn, PendingCommit>();

@@ -53,7 +53,6 @@ const returnedCommits = ({ timeUs, notes }: BaselineEvent): readonly CommitLaten
       : [],
   );
 
-/** Returns the queue times of the pending commits that were queued by `untilUs`. */
 const pendingCommitTimes = (world: BaselineKernel, untilUs: Micros): readonly Micros[] =>
   openInstances(world).flatMap(([, { commits, group }]) =>
     [...commits, ...(group?.commits ?? [])]

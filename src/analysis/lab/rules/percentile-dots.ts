@@ -6,7 +6,6 @@ import {
   UNACKED_COMMIT_BUCKET,
 } from './rules-experiment.ts';
 
-/** A sampled commit that represents one percent of all commits. */
 export interface PercentileDot extends SampledCommit {
   /** The percentage of commits that had a lower latency. */
   readonly percentile: number;

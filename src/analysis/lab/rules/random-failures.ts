@@ -64,7 +64,6 @@ function generateOutages(
   return outages;
 }
 
-/** Merges overlapping or adjacent outages. */
 function mergeOutages(outages: readonly OutageInterval[]): readonly OutageInterval[] {
   const merged: OutageInterval[] = [];
   for (const [fromUs, toUs] of outages.toSorted(([a], [b]) => a - b)) {

@@ -4,7 +4,6 @@ import { STUDENT_T_95 } from '../samples.ts';
 import { histogramEntries, histogramValueCount } from './histogram.ts';
 import { mergeSamples, type QuorumRuleResult, type RuleSample } from './rules-experiment.ts';
 
-/** An estimate with its 95% confidence interval. */
 export interface IntervalEstimate {
   /**
    * Null if there were no commits, or if the quantile falls among commits that were never
@@ -88,10 +87,7 @@ function estimateLatencyQuantile(
   };
 }
 
-/**
- * Estimates the duration that `durationOf` returns as a fraction of the total run time, with its
- * confidence interval.
- */
+/** Estimates a duration as a fraction of the total run time. */
 function estimateTimeFraction(
   samples: readonly RuleSample[],
   untilUs: Micros,

@@ -55,7 +55,6 @@ export interface RuleSample extends Pick<RunOutcome, 'writableUs' | 'readableUs'
   readonly lossy: number;
 }
 
-/** The aggregated results of all runs under one rule. */
 export interface QuorumRuleResult {
   /** The runs are divided among these samples by seed, so that each gives an independent estimate. */
   readonly samples: readonly RuleSample[];
@@ -138,10 +137,7 @@ function outageOf(
   return failures ? outage : { ...outage, endsInOutage, lacksOnlyWriter };
 }
 
-/**
- * Adds one run's outcome to a rule's result. A latency bucket keeps the first example commit that
- * it received.
- */
+/** A latency bucket keeps the first example commit that it received. */
 function addOutcome(
   result: QuorumRuleResult,
   outcome: RunOutcome,
@@ -193,10 +189,7 @@ const mergeResults = (a: QuorumRuleResult, b: QuorumRuleResult): QuorumRuleResul
   standstills: [...a.standstills, ...b.standstills],
 });
 
-/**
- * Measures commit latency, availability and data loss for the same workload under each selected
- * rule. Each job is one seed.
- */
+/** Each job is one seed. */
 export const QUORUM_RULES_EXPERIMENT: Experiment<
   RulesExperimentSetup,
   ResultsByRule,

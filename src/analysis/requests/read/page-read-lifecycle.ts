@@ -28,14 +28,7 @@ export interface PageReadLifecycle {
   readonly stages: readonly Position[];
 }
 
-/** Returns the rows that a record inserted or modified. */
-const changedRows = (before: readonly Row[], after: readonly Row[]): readonly Row[] =>
-  after.filter((row) => !before.includes(row));
-
-type PageReadNote = Extract<
-  AuroraNote,
-  { readonly type: 'page-base' | 'record-applied' | 'page-admitted' }
->;
+type PageReadNote = NoteOf<'page-base' | 'record-applied' | 'page-admitted'>;
 
 export const belongsToRead = (
   { page, instance }: PageReadLifecycle,
@@ -52,10 +45,6 @@ export function newPageRead(
   const initial = { rows: [], recordCount: null, lsnByKey: new Map() };
   return { page, instance, segment, readPoint, ...initial, stages: [positionOf(at)] };
 }
-
-/** A hedged request repeats an existing read on a second segment, so it starts no lifecycle. */
-const startLifecycle = (note: AuroraNote, at: Position): PageReadLifecycle | null =>
-  note.type === 'page-requested' && !note.hedged ? newPageRead(note, at) : null;
 
 export function applyPageReadNote(
   lifecycle: PageReadLifecycle,
@@ -76,7 +65,7 @@ export function applyPageReadNote(
     }
     case 'record-applied': {
       const lsnByKey = new Map(lifecycle.lsnByKey);
-      for (const { key } of changedRows(note.before, note.after)) lsnByKey.set(key, note.lsn);
+      for (const row of note.after) if (!note.before.includes(row)) lsnByKey.set(row.key, note.lsn);
       return {
         ...lifecycle,
         rows: note.after,
@@ -97,19 +86,13 @@ const isOnCurrentAttempt = (read: PageReadLifecycle, note: AuroraNote): note is 
     ? read.stages.length < 3
     : !('segment' in note) || note.segment === read.segment);
 
-/**
- * Returns the lifecycle of the latest page read after applying `event`. Returns null until the
- * first read.
- */
-export const advancePageReadLifecycle = (
-  lifecycle: PageReadLifecycle | null,
-  event: AuroraEvent,
-): PageReadLifecycle | null =>
-  event.notes.reduce<PageReadLifecycle | null>(
-    (current, note) =>
-      startLifecycle(note, event) ??
-      (current && isOnCurrentAttempt(current, note)
-        ? applyPageReadNote(current, note, event)
-        : current),
-    lifecycle,
-  );
+/** Returns the lifecycle of the latest page read, or null until the first read. */
+export function advancePageReadLifecycle(lifecycle: PageReadLifecycle | null, event: AuroraEvent) {
+  let read = lifecycle;
+  for (const note of event.notes) {
+    // A hedged request repeats an existing read on a second segment, so it starts no lifecycle.
+    if (note.type === 'page-requested' && !note.hedged) read = newPageRead(note, event);
+    else if (read && isOnCurrentAttempt(read, note)) read = applyPageReadNote(read, note, event);
+  }
+  return read;
+}

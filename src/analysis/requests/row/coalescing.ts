@@ -56,10 +56,8 @@ export function startCoalescing(
   if (!write || !change || group === undefined) return null;
   const steps = [{ kind: 'waiting', at: positionOf(event) }] as const;
   const deadlineUs = event.timeUs + TIMEOUT_US;
-  return followCoalescing(
-    { write, select, change, group, segment: null, steps, deadlineUs },
-    event,
-  );
+  const waiting = { write, select, change, group, segment: null, steps, deadlineUs };
+  return followCoalescing(waiting, event);
 }
 
 function applyNote(before: Coalescing, note: AuroraNote, at: Position): Coalescing {

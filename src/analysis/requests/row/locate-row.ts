@@ -70,3 +70,21 @@ export function locateRow(
     ? { page: path.leaf.no, key, column: column.value, shownKey: showKey(key, [], table), table }
     : null;
 }
+
+/** Returns the page that now holds a key of the statement's table. */
+export function findLeafOf(
+  getPage: ReturnType<typeof latestPages>,
+  statement: Statement,
+  key: RowAddress['key'],
+): RowAddress['page'] | null {
+  const table = tableOf(getPage, statement);
+  const path = table && descendToLeaf(getPage, table.root, key);
+  return path?.kind === 'path' ? path.leaf.no : null;
+}
+
+export const findRowPage = (
+  world: World,
+  view: ClusterView,
+  statement: Statement,
+  key: RowAddress['key'],
+) => findLeafOf(latestPages(view, world), statement, key);

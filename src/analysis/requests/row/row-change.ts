@@ -1,10 +1,9 @@
-import type { LogRecord } from '../../../sim/aurora/volume/record.ts';
 import type { Lsn, Row } from '../../../sim/database/ids.ts';
 import { showKey, tableOfValues } from '../../../sim/database/statements/stored-types.ts';
+import type { WriteProgress } from '../../writes/write-progress.ts';
 import { type RowAddress, type RowValue, valueInRow } from './row-value.ts';
 
 export interface RowChange extends RowAddress {
-  /** The LSN of the record that writes the row. */
   readonly lsn: Lsn;
   readonly before: RowValue;
   readonly after: RowValue;
@@ -18,11 +17,7 @@ function shownColumn(before: Row | null, values: Row['values'], keyColumn = 0): 
 }
 
 /** Returns the first row that a write has changed, or null if it has logged no change yet. */
-export function rowChangeOf({
-  logged,
-}: {
-  readonly logged: readonly LogRecord[];
-}): RowChange | null {
+export function rowChangeOf({ logged }: Pick<WriteProgress, 'logged'>): RowChange | null {
   let before: Row | null = null;
   for (const { delta, page, lsn } of logged) {
     if (delta.kind === 'append-undo') before = delta.entry.before;

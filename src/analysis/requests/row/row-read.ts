@@ -21,7 +21,6 @@ export interface RowRead {
   readonly reply: Pick<QueryReply, 'result' | 'problem' | 'refused' | 'lost'> | null;
 }
 
-/** Returns the read whose statement arrives in this event, if there is one. */
 export function startRowRead({ envelope }: AuroraEvent): RowRead | null {
   if (envelope.type !== 'QUERY' || envelope.message.statement.kind !== 'select') return null;
   const { session, statement } = envelope.message;

@@ -47,7 +47,6 @@ export const isTypedScript = (act: Act): act is SqlAct =>
 export const hasChangedNothing = ({ reply, isConfirmed }: WriteLifecycle): boolean =>
   !!reply && !reply.lost && !isConfirmed;
 
-/** Returns the script that the user submits in this event, if there is one. */
 export function startTypedScript({ envelope }: AuroraEvent): TypedScript | null {
   if (envelope.type !== 'INTERVENTION') return null;
   const { act } = envelope.message.intervention;

@@ -47,14 +47,6 @@ export function groupQuorumStatus(
   const isInFlight = write !== null && write.stages.length > 1 && write.stages.length < 4;
   const isWriteStalled =
     isInFlight && meter !== null && !meter.durable && countExpectedAcks(view, meter) < minAcks;
-  const readQuorum = minQuorumSize(group.read);
-  return {
-    reachable,
-    copies,
-    writeQuorum,
-    readQuorum,
-    readsOk: canGroupServeReads(view, group),
-    writesOk,
-    isWriteStalled,
-  };
+  const [readQuorum, readsOk] = [minQuorumSize(group.read), canGroupServeReads(view, group)];
+  return { reachable, copies, writeQuorum, readQuorum, readsOk, writesOk, isWriteStalled };
 }

@@ -175,10 +175,7 @@ export function followWrite(write: WriteLifecycle, event: AuroraEvent): WriteLif
   return isFirstChange ? withLateChange(next, positionOf(event)) : next;
 }
 
-/**
- * Returns the lifecycle of the latest write after applying `event`. Returns null until the first
- * write.
- */
+/** Returns the lifecycle of the latest write, or null until the first write. */
 export function advanceWriteLifecycle(
   lifecycle: WriteLifecycle | null,
   event: AuroraEvent,

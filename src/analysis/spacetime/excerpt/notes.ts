@@ -10,7 +10,7 @@ import { formatSpan } from '../../../text/time.ts';
 import { quoteWord } from '../../../text/word.ts';
 import type { Stretch } from '../../account/clients/experience.ts';
 import { stopCauseAt } from '../../account/stop-cause.ts';
-import { joinPeriods } from '../../events/period.ts';
+import { formatLength, joinPeriods } from '../../events/period.ts';
 import { writtenValueOf } from '../../requests/row/written-value.ts';
 import { describeFate } from '../../wording/fate.ts';
 import {
@@ -29,12 +29,8 @@ import type { ReadAttempt, ReplicaRead } from './replica-read.ts';
 import { type Scope, sqlOf, stopsSince } from './scope.ts';
 import { endUsOf, type FoundWrite, showsNextWrite } from './subject.ts';
 
-export function describeStop(
-  { fromUs, toUs, isOpen, caveat }: Stretch,
-  cause?: string,
-): readonly string[] {
-  const length = `${formatSpan(toUs - fromUs)}${isOpen ? ' so far' : ''}`;
-  const text = `writes stopped for ${length}${caveat ? `, ${caveat}` : ''}`;
+export function describeStop(stop: Stretch, cause?: string): readonly string[] {
+  const text = `writes stopped for ${formatLength(stop)}${stop.caveat ? `, ${stop.caveat}` : ''}`;
   return [...(cause ? [`${cause}: ${text}`] : []), text, 'writes stopped'];
 }
 

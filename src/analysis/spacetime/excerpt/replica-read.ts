@@ -28,7 +28,6 @@ export interface ReadAttempt {
 export class ReplicaRead {
   readonly #statement: Statement;
   readonly attempts: [ReadAttempt, ...ReadAttempt[]];
-  /** The `order` of each of its messages. */
   readonly orders = new Set<number>();
 
   constructor(statement: Statement, attempt: ReadAttempt, order: number) {

@@ -81,7 +81,6 @@ export class MessageHistory {
   #maxTransitUs = 0;
   readonly #inFlight = new Map<number, Mutable<SentMessage>>();
   readonly #index = new WriteIndex(MAX_WRITES);
-  /** The writes that the last event has changed. */
   changedWrites: readonly IndexedWrite[] = [];
   /** The writes with a commit record, by their IDs. */
   readonly #writes = new Map<number, IndexedWrite>();

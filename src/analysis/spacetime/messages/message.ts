@@ -17,7 +17,6 @@ export interface SentMessage extends Omit<FlightView, 'id' | 'fromHost' | 'toHos
   readonly sentN: number;
   /** Set for a statement and its reply. */
   readonly session: SessionId | null;
-  /** True for a reply that reports an error. */
   readonly isError: boolean;
   /** Null while the message is in flight, and permanently if it is lost. */
   readonly arrivedN: number | null;

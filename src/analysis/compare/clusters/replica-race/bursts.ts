@@ -14,7 +14,6 @@ export interface BurstChoice {
 
 export interface Burst extends BurstChoice {
   readonly at: Position;
-  /** The index of its act in the run. */
   readonly index: number;
   /** The word that follows it, unless another action has replaced that. */
   readonly word: Pick<RacedWrite, 'word' | 'update' | 'statement'> | null;

@@ -2,7 +2,6 @@ import { quantile } from 'd3-array';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 import type { AckedCommit } from '../writes/acked-commits.ts';
-import type { Side } from './clusters/model.ts';
 import type { CommitHistories } from './commit-pairs.ts';
 import type { CumulativeWrites } from './mysql-commits.ts';
 import { type MysqlCommit, waitWithoutBinlogUs } from './mysql-commits.ts';
@@ -100,13 +99,13 @@ function averagePerCommit(
 export function commitStatsAt(
   histories: CommitHistories,
   nowUs: Micros,
-): Readonly<Record<Side, CommitStats>> {
+): Readonly<Record<'aurora' | 'mysql', CommitStats>> {
   const samples = samplesUpTo(histories, nowUs);
   const { fromUs, toUs, isPartial } = samples;
   // MySQL sends a commit's pages later, so its bytes are counted up to the period's end.
   const latest = samples.mysql.pop();
   if (latest) samples.mysql.push({ ...latest, bytes: histories.mysql.bytesSentBy(toUs) });
-  const statsFor = (side: Side): CommitStats => ({
+  const statsFor = (side: 'aurora' | 'mysql'): CommitStats => ({
     ios: averagePerCommit(samples[side], !isPartial, 'ios'),
     storedIos: averagePerCommit(samples[side], !isPartial, 'storedIos'),
     bytes: averagePerCommit(samples[side], !isPartial, 'bytes'),
@@ -126,7 +125,7 @@ export function lastRecoveriesAt(
   landmarks: readonly AuroraEvent[],
   { recoveries }: CommitHistories['mysql'],
   nowUs: Micros,
-): Readonly<Record<Side, Micros | null>> {
+): Readonly<Record<'aurora' | 'mysql', Micros | null>> {
   const notes = landmarks.flatMap((event) => (event.timeUs <= nowUs ? event.notes : []));
   return {
     aurora: notes.findLast((note) => note.type === 'volume-opened')?.tookUs ?? null,
@@ -145,7 +144,7 @@ export function latencyChangesAt(
   histories: CommitHistories,
   interventionUs: Micros,
   nowUs: Micros,
-): Readonly<Record<Side, MedianLatencyChange>> {
+): Readonly<Record<'aurora' | 'mysql', MedianLatencyChange>> {
   const { aurora, mysql } = samplesUpTo(histories, nowUs);
   const changeOf = (samples: readonly CommitSample[]): MedianLatencyChange => {
     const before = samples.filter(({ queuedUs }) => queuedUs < interventionUs);

@@ -1,6 +1,5 @@
 import type { TxnId } from '../../sim/database/ids.ts';
 import type { BaselineView } from '../../sim/mysql/view.ts';
-import type { Side } from './clusters/model.ts';
 import type { CommitPath, MysqlCommitPath } from './commit-path.ts';
 
 /** The transaction being compared, with its commit path on each system. */
@@ -14,7 +13,7 @@ export interface ComparedTransaction {
 /** The state of the comparison at one simulated instant. */
 export interface ComparisonMoment {
   /** Whether writes have stopped on each system, or null if that is unknown. */
-  readonly stopped: Readonly<Record<Side, boolean | null>>;
+  readonly stopped: Readonly<Record<'aurora' | 'mysql', boolean | null>>;
   /** Says why an outage does not compare the systems. Neither then gets credit for continuing. */
   readonly unevenOutage: string | null;
   /** True if the MySQL simulation has not caught up to this instant yet. */

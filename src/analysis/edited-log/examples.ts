@@ -1,4 +1,3 @@
-import { sort } from 'd3-array';
 import { type EditedLog, NODES, type Segment } from './edited-log.ts';
 
 export interface Example {
@@ -16,7 +15,7 @@ export interface Example {
 type Row = readonly [lsn: number, groupNumber: number, cells: string, end?: 'end'];
 
 function logOf(rows: readonly Row[]): EditedLog {
-  const groupNumbers = sort(new Set(rows.map(([, number]) => number)));
+  const groupNumbers = [...new Set(rows.map(([, number]) => number))].sort((a, b) => a - b);
   const records = rows.map(([lsn, number, cells, end]) => ({
     lsn,
     group: groupNumbers.indexOf(number),

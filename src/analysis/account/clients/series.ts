@@ -1,7 +1,6 @@
 import type { AppendLog } from '../../../sim/engine/containers/append-log.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import { comparePositions, type Position } from '../../../sim/engine/time.ts';
-import type { Success } from './experience.ts';
 
 export interface Sample<T> extends Position {
   readonly value: T;
@@ -29,15 +28,18 @@ export const takeUntil = <T extends Sample<unknown>>(series: AppendLog<T>, until
 export const sampleAt = <T extends Sample<unknown>>(series: AppendLog<T>, until: Position) =>
   series.at(countUntil(series, until) - 1);
 
+/** A request, at the position of its answer. */
+type Answered = Sample<Micros> & { readonly sentUs: Micros };
+
 /** Returns the first success after `at` whose request was not sent before it. */
-export function firstSentAfter<T extends Success>(successes: AppendLog<T>, at: Position) {
+export function firstSentAfter<T extends Answered>(successes: AppendLog<T>, at: Position) {
   let index = countUntil(successes, at);
   while ((successes.at(index)?.sentUs ?? Infinity) < at.timeUs) index++;
   return successes.at(index);
 }
 
 /** The requests from index `start` up to `end`. An outage held up those that began before `heldUs`. */
-export interface Requests<T extends Success = Success> {
+export interface Requests<T extends Answered = Answered> {
   readonly waits: AppendLog<T>;
   readonly start: number;
   readonly end: number;
@@ -48,7 +50,7 @@ export interface Requests<T extends Success = Success> {
 const MAX_MEDIAN_SAMPLES = 2_000;
 
 /** Of two middle values this takes the higher, so the result is a wait that really occurred. */
-export function medianOf<T extends Success>(
+export function medianOf<T extends Answered>(
   { waits, start, end, heldUs }: Requests<T>,
   waitOf: (sample: T) => Micros,
 ): Micros | null {

@@ -3,15 +3,20 @@
 import { greatest } from 'd3-array';
 import { memoize } from '../../../base/memoize.ts';
 import { OVERDUE_LAG_US } from '../../../sim/database/reads/replica-lag.ts';
+import type { Micros } from '../../../sim/engine/time.ts';
 import { endOfInstant } from '../../../sim/engine/time.ts';
 import { formatSpan } from '../../../text/time.ts';
 import type { Period } from '../../events/period.ts';
 import { lengthOf } from '../../events/period.ts';
-import type { Account } from '../account.ts';
 import type { ReadRoutes } from '../clients/experience.ts';
 import { countUntil } from '../clients/series.ts';
+import type { ReplicaLag } from './machine.ts';
 
-type Facts = Pick<Account, 'replicas' | 'readRoutes' | 'untilUs'>;
+interface Facts {
+  readonly replicas: readonly ReplicaLag[];
+  readonly readRoutes: ReadRoutes | null;
+  readonly untilUs: Micros;
+}
 
 /** It begins when the oldest redo that the replica lacked became durable, so its length is the lag. */
 interface StalePeriod extends Period {

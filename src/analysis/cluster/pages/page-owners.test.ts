@@ -127,12 +127,18 @@ describe('PageOwnerIndex', () => {
     const owners = expectAgreement([]);
     expect(owners.ownerOf(CATALOG_PAGE)).toEqual({ kind: 'catalogue' });
     for (let group = 0; group < IDLE_CONFIG.groups; group++) {
-      const { databases, free } = owners.groupPages(group);
-      const size = IDLE_CONFIG.pagesPerGroup;
-      const pages = Array.from({ length: size }, (_, i) => group * size + i);
-      const own = pages.filter((page) => (owners.ownerOf(page)?.kind ?? 'table') !== 'table');
+      const {
+        first,
+        size,
+        databases,
+        undo,
+        catalogue: catalog,
+        map,
+        free,
+      } = owners.groupPages(group);
       const data = databases.flatMap(({ tables }) => tables.flatMap(({ pages }) => pages));
-      expect([...data, ...own, ...free].toSorted((a, b) => a - b)).toEqual(pages);
+      const all = [...data, ...undo, ...catalog, ...map, ...free].toSorted((a, b) => a - b);
+      expect(all).toEqual(Array.from({ length: size }, (_, i) => first + i));
       expect(databases.map(({ database }) => database)).toEqual(['shop']);
     }
   });
@@ -149,7 +155,10 @@ describe('PageOwnerIndex', () => {
     expect(pagesOf('shop')).toBeGreaterThan(17);
     // Databases share the groups; none has a group to itself.
     for (const { databases } of groups.slice(0, IDLE_CONFIG.groups))
-      expect(databases.map(({ database }) => database)).toEqual(['shop', 'crm']);
+      expect(databases.map(({ database, index }) => [database, index])).toEqual([
+        ['shop', 0],
+        ['crm', 1],
+      ]);
   });
 
   it('matches after every event that changes ownership', async () => {

@@ -13,6 +13,7 @@ import { catalogBodyOf, type Page } from '../../../sim/database/pages/page.ts';
 import type { InitialVolume } from '../../../sim/database/volume.ts';
 import { isPageAllocationDelta, type PageAllocationDelta } from './page-allocation.ts';
 
+/** The table that owns a page. */
 export interface TablePageOwner {
   readonly kind: 'table';
   readonly database: string;
@@ -32,14 +33,25 @@ interface TablePages {
 
 interface DatabasePages {
   readonly database: string;
+  /**
+   * The database's position among all databases that own pages, oldest first. It is the same in
+   * every group.
+   */
+  readonly index: number;
   /** The number of pages that the database's tables have in this group. */
   readonly count: number;
   readonly tables: readonly TablePages[];
 }
 
-/** The pages of one protection group, apart from those of the engine's own structures. */
+/** The pages of one protection group, grouped by owner. Each page appears in exactly one list. */
 export interface GroupPages {
+  readonly first: PageNo;
+  readonly size: number;
+  /** The databases that have pages in this group. */
   readonly databases: readonly DatabasePages[];
+  readonly undo: readonly PageNo[];
+  readonly catalogue: readonly PageNo[];
+  readonly map: readonly PageNo[];
   readonly free: readonly PageNo[];
 }
 
@@ -63,6 +75,7 @@ export class PageOwnerIndex {
     this.#pagesPerGroup = pagesPerGroup;
   }
 
+  /** Returns the owner of a page, or null if the page is free. */
   ownerOf(page: PageNo): PageOwner | null {
     // Every group starts with its space map page, followed by its undo pages.
     const offset = page % this.#pagesPerGroup;
@@ -73,20 +86,30 @@ export class PageOwnerIndex {
   }
 
   groupPages(id: number): GroupPages {
-    const pages = range(id * this.#pagesPerGroup, (id + 1) * this.#pagesPerGroup);
-    const used = pages.filter((page) => this.ownerOf(page)?.kind === 'table');
-    const free = pages.filter((page) => !this.ownerOf(page));
-    return { databases: this.#databasesOf(used), free };
+    const size = this.#pagesPerGroup;
+    const first = id * size;
+    const pages = range(first, first + size);
+    const pagesOfKind = (kind: PageOwner['kind'] | null): readonly PageNo[] =>
+      pages.filter((page) => (this.ownerOf(page)?.kind ?? null) === kind);
+    return {
+      first,
+      size,
+      databases: this.#databasesOf(pagesOfKind('table')),
+      undo: pagesOfKind('undo'),
+      catalogue: pagesOfKind('catalogue'),
+      map: pagesOfKind('map'),
+      free: pagesOfKind(null),
+    };
   }
 
   #databasesOf(pages: readonly PageNo[]): readonly DatabasePages[] {
     const byDatabase = group(pages, (page) => this.#owners.get(page)?.database);
-    return this.#databaseNames.flatMap((database) => {
+    return this.#databaseNames.flatMap((database, index) => {
       const own = byDatabase.get(database);
       if (!own) return [];
       const byTable = group(own, (page) => this.#owners.get(page)?.table ?? '');
       const tables = Array.from(byTable, ([table, pages]) => ({ table, pages }));
-      return { database, count: own.length, tables };
+      return { database, index, count: own.length, tables };
     });
   }
 }

@@ -3,9 +3,8 @@
 import type { Micros } from '../../../sim/engine/time.ts';
 import type { WriteLifecycle } from '../../requests/write/write-lifecycle.ts';
 import { isKept, type WriteFate } from '../../writes/write-fate.ts';
-import type { Side } from './model.ts';
+import type { MysqlModel, Side } from './model.ts';
 import type { WordRace } from './race.ts';
-import type { BothFacts } from './words.ts';
 
 export interface RaceMoment extends WordRace {
   /** The steps of Aurora's write up to the playhead, which the picture draws. */
@@ -24,7 +23,12 @@ export interface RaceResult {
   readonly waitedUs: Micros | undefined;
 }
 
-type Moment = Pick<BothFacts, 'nowUs' | 'mysql' | 'recoveredUs'>;
+interface Moment {
+  readonly nowUs: Micros;
+  readonly mysql: MysqlModel;
+  /** When MySQL's latest recovery ended, or -1. */
+  readonly recoveredUs: Micros;
+}
 
 function clientFateOnMysql(
   { mysql: { reply, hops } }: WordRace,

@@ -1,5 +1,4 @@
 /** Works out which records each node holds, from its lists of held or missing LSNs, or its SCL. */
-import { group as groupBy } from 'd3-array';
 import { MAX_RECORDS, NODES } from '../edited-log.ts';
 import type { WrittenTable } from './grid.ts';
 import type { Kind, Label } from './labels.ts';
@@ -191,7 +190,12 @@ export function readLists(lists: readonly List[], cpls: readonly Cell[]): readon
   const numberOf = ({ group }: List) => group && readGroup(group);
   const numbers = new Set(lists.filter(({ node, group }) => node ?? group).map(numberOf));
   // With one group, the line of its records may stand above its heading.
-  const groups = numbers.size === 1 ? [lists] : [...groupBy(lists, numberOf).values()];
+  const groups =
+    numbers.size === 1
+      ? [lists]
+      : [...new Set(lists.map(numberOf))].map((number) =>
+          lists.filter((list) => numberOf(list) === number),
+        );
   const tables = groups.map((group) => readOneGroup(group, groups.length === 1 ? cpls : null));
   const lsns = tables.map(({ records }) => records.map(({ lsn }) => readLsn(lsn)));
   for (const [index, group] of groups.entries())

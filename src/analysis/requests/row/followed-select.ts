@@ -77,7 +77,14 @@ export function startSelect(
 ): FollowedSelect | null {
   const select = startRowRead(event);
   if (!select && !startRead(event)) return null;
-  const read = { select, page: null, write, wordWrite, isAnswered: false, steps: [] };
+  const read: FollowedSelect = {
+    select,
+    page: null,
+    write,
+    wordWrite,
+    isAnswered: false,
+    steps: [],
+  };
   return !select || hasOwnNote(read, event, 'statement')
     ? accept(read, event)
     : withStep(read, 'refused', positionOf(event));

@@ -18,8 +18,8 @@ import type { MysqlModel, Side } from '../model.ts';
 import { formatLog } from '../mysql-log.ts';
 import { describeRecovery, type OutageFacts } from '../outage-words.ts';
 import { mysqlStage } from '../replica-pair.ts';
+import type { ReplicaFacts } from '../replica-race/facts.ts';
 import { describeStaleness, describeWithoutSource } from '../replica-race/pair-words.ts';
-import type { BothFacts } from '../words.ts';
 import type { CrashBurst } from './crash-burst.ts';
 import {
   type Difference,
@@ -30,7 +30,10 @@ import {
   timeIn,
 } from './facts.ts';
 
-type Facts = OutageFacts & Pick<BothFacts, 'failover' | 'replicas'>;
+interface Facts extends OutageFacts {
+  readonly failover: FailoverFacts;
+  readonly replicas?: ReplicaFacts | null;
+}
 
 /** Below this share of Aurora's commits, MySQL's need an explanation. */
 const MIN_EVEN_SHARE = 0.9;

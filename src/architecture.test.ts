@@ -226,7 +226,7 @@ const layers: Readonly<Record<string, Layer>> = {
   'analysis/healing': subjectLayer('analysis/requests'),
   'analysis/compare': {
     ...subjectLayer('analysis/writes'),
-    types: ['sim/mysql'],
+    types: ['sim/mysql', 'analysis/events'],
     // These two files measure MySQL's messages, and load none of its state machines.
     files: ['sim/mysql/blocks.ts', 'sim/mysql/disk-traffic.ts'],
   },
@@ -271,7 +271,10 @@ const layers: Readonly<Record<string, Layer>> = {
       ...['analysis/failover', ...model, 'd3-array'],
     ],
   },
-  'analysis/metrics': subjectLayer('analysis/account', 'analysis/failover'),
+  'analysis/metrics': {
+    ...subjectLayer('analysis/account', 'analysis/failover'),
+    files: ['analysis/events/period.ts'],
+  },
   'analysis/spacetime': {
     ...subjectLayer(...subjects),
     types: ['analysis/account', 'scenario'],

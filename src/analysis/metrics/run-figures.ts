@@ -9,7 +9,6 @@ import type { ReplicaLag } from '../account/machines/machine.ts';
 import { formatLength, lengthOf } from '../events/period.ts';
 import { describePhases } from '../failover/phases.ts';
 import { describeFate } from '../wording/fate.ts';
-import { isUnsettled } from '../writes/write-fate.ts';
 import { findLongestWait, medianCommitUs, readCommitTime } from './commit-time.ts';
 import { copiesStepsOf } from './copies.ts';
 import { isFeatured, nameRest } from './featured-instances.ts';
@@ -41,7 +40,7 @@ function waitFigures(account: Account): readonly RunFigure[] {
 
 /** A client that got no answer never learns its write's fate, but storage settles it. */
 function labelUnanswered(fate: Account['unanswered'][number]): string {
-  if (isUnsettled(fate)) return 'Outcome unknown';
+  if (['open', 'pending', 'undecided'].includes(fate.storage)) return 'Outcome unknown';
   const { label } = describeFate(fate);
   return `Writes ${label === 'unconfirmed' ? 'kept, but ' : ''}${label}`;
 }

@@ -1,5 +1,6 @@
 import { existsSync, readFileSync, realpathSync, renameSync, writeFileSync } from 'node:fs';
-import { isRecord } from '../../base/json-values.ts';
+import { max, min } from 'd3-array';
+import * as v from 'valibot';
 import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
 import { err, ok, type Result } from '../../sim/engine/result.ts';
 import type { FuzzTask } from '../../verify/fuzz/batch.ts';
@@ -13,12 +14,24 @@ export interface FuzzProgress {
 }
 
 interface FuzzLogContents extends FuzzProgress {
-  readonly engine?: number;
+  /** The engine of the release that wrote the log. */
+  readonly engine: number;
   /** The options that the log was written with. Its totals are valid only for these. */
-  readonly asked?: FuzzTask;
+  readonly asked: FuzzTask;
 }
 
-const NO_PROGRESS: FuzzProgress = { totals: EMPTY_FUZZ_TOTALS, done: [] };
+type StoredLog = FuzzLogContents | (FuzzProgress & { readonly asked?: undefined });
+
+const storedLogSchema = v.looseObject({
+  asked: v.optional(v.looseObject({ from: v.number(), to: v.number() })),
+  totals: v.looseObject({ runs: v.number(), thousands: v.array(v.number()) }),
+  done: v.array(v.number()),
+});
+
+/** Logs of this engine and earlier ones may lack `engine` and `asked`. */
+const LAST_ENGINE_WITH_BARE_LOGS = 3;
+
+export const NO_PROGRESS: FuzzProgress = { totals: EMPTY_FUZZ_TOTALS, done: [] };
 
 /**
  * Error codes for a full disk. After one of these, writing in place could replace a good log with a
@@ -45,9 +58,26 @@ export class FuzzProgressLog {
     this.#batchSize = batchSize;
   }
 
+  /** Gives a log without options the current ones, except where its progress contradicts them. */
+  #migrate(log: StoredLog): FuzzLogContents {
+    if (log.asked) return log;
+    const { totals, done } = log;
+    const { engine = ENGINE_VERSION, ...current } = this.#params;
+    const first = min(done) ?? current.from;
+    const isAligned = first >= current.from && (first - current.from) % this.#batchSize === 0;
+    // Only the last batch of a range can be partial.
+    const shortBy = done.length * this.#batchSize - totals.runs;
+    const lastSeed = (max(done) ?? -Infinity) + this.#batchSize - 1 - shortBy;
+    const asked = {
+      ...current,
+      from: isAligned ? current.from : first,
+      to: shortBy > 0 ? lastSeed : Math.max(lastSeed, current.to),
+      faults: current.faults === 'all' ? 'all' : (totals.first?.profile ?? current.faults),
+    };
+    return { engine: Math.min(engine, LAST_ENGINE_WITH_BARE_LOGS), asked, totals, done };
+  }
+
   #canResume({ engine, asked: params }: FuzzLogContents): boolean {
-    // Logs from older releases do not record their options, so they are accepted unchecked.
-    if (params === undefined) return true;
     const current = this.#params;
     const isSame = optionsKey(params, engine) === optionsKey(current, ENGINE_VERSION);
     const extendsRange =
@@ -66,7 +96,7 @@ export class FuzzProgressLog {
     }
     const log = tryParseLog(text);
     if (log === null) return err(`${path} is not a fuzz log: remove it, or choose another file.`);
-    if (this.#canResume(log)) return ok({ totals: log.totals, done: log.done });
+    if (this.#canResume(this.#migrate(log))) return ok({ totals: log.totals, done: log.done });
     return err(
       `${path} was written with different options or by another version of Redoscope: choose another file.`,
     );
@@ -86,7 +116,7 @@ export class FuzzProgressLog {
 }
 
 /** Options that name no engine use the one of their release, so `--engine` resumes an older release's log. */
-const optionsKey = ({ engine, ...options }: FuzzTask, defaultEngine?: number): string =>
+const optionsKey = ({ engine, ...options }: FuzzTask, defaultEngine: number): string =>
   JSON.stringify({ ...options, to: 0, engine: engine ?? defaultEngine });
 
 function replaceFile(path: string, text: string): void {
@@ -101,11 +131,10 @@ function replaceFile(path: string, text: string): void {
   }
 }
 
-function tryParseLog(text: string): FuzzLogContents | null {
+function tryParseLog(text: string): StoredLog | null {
   try {
     const log: unknown = JSON.parse(text);
-    const isLog = isRecord(log) && isRecord(log['totals']) && Array.isArray(log['done']);
-    return isLog ? (log as unknown as FuzzLogContents) : null;
+    return v.is(storedLogSchema, log) ? (log as unknown as StoredLog) : null;
   } catch {
     return null;
   }

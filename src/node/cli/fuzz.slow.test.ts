@@ -54,9 +54,6 @@ it('resumes a log only with the same options or an extended seed range', () => {
   // Seeds 41 to 50 are a partial batch, so this range cannot be extended.
   expect(log(50).write(progress)).toBeNull();
   expect(log(80).read()).toMatchObject(rejected);
-  // Logs from older releases do not record their options.
-  writeFileSync(path, JSON.stringify(progress));
-  expect(log(80).read()).toEqual(resumed);
   writeFileSync(path, '{}');
   expect(log(80).read()).toMatchObject({ problem: expect.stringMatching(/is not a fuzz log/) });
   rmSync(folder, { recursive: true });

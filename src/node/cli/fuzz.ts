@@ -14,10 +14,9 @@ import {
 import { STALL_VIOLATION_ID } from '../../verify/stall-violation.ts';
 import { STATUS_VIOLATION_ID } from '../../verify/status-check/check-status.ts';
 import { shrinkStatusFailure } from '../../verify/status-check/fuzz-status.ts';
-import { type FuzzProgress, FuzzProgressLog } from './fuzz-log.ts';
+import { FuzzProgressLog, NO_PROGRESS } from './fuzz-log.ts';
 import {
   addBatchToTotals,
-  EMPTY_FUZZ_TOTALS,
   FUZZ_EXPERIMENT,
   type FuzzTotals,
   formatCoverageTable,
@@ -41,7 +40,7 @@ export async function executeFuzzCommand(command: FuzzCommand) {
   const startMs = performance.now();
   const task = toFuzzTask(command);
   const log = command.log === null ? null : new FuzzProgressLog(command.log, task, SEEDS_PER_BATCH);
-  const saved = log?.read() ?? ok<FuzzProgress>({ totals: EMPTY_FUZZ_TOTALS, done: [] });
+  const saved = log?.read() ?? ok(NO_PROGRESS);
   if (!saved.ok) return saved;
   let { totals } = saved.value;
   const done = new Set(saved.value.done);

@@ -26,12 +26,14 @@ import { ClientHistory } from './client-history/client-history.ts';
 import { NewConnections } from './client-history/new-connections.ts';
 import { HISTORY_RULES, type HistoryAnomaly } from './client-history/rules.ts';
 import { INVARIANTS } from './invariants/catalog.ts';
-import type {
-  Breach,
-  Invariant,
-  InvariantChecks,
-  LivenessProperty,
-  Violation,
+import {
+  type Breach,
+  createBreach,
+  type Invariant,
+  type InvariantChecks,
+  type LivenessProperty,
+  type Rule,
+  type Violation,
 } from './invariants/invariant.ts';
 import { LIVENESS_AFTER_HEALING } from './invariants/liveness.ts';
 import { isQuit } from './ledger/application-tracker.ts';
@@ -62,7 +64,7 @@ export class InvariantChecker {
   readonly #ledgerUpdater: LedgerUpdater;
   readonly #history: ClientHistory;
   readonly #newConnections = new NewConnections();
-  readonly #violationsById = new Map<string, Violation>();
+  #violationsById = new Map<string, Violation>();
   #eventCount = 0;
 
   constructor(world: World) {
@@ -82,7 +84,6 @@ export class InvariantChecker {
     return this.#violationsById.size === 0 ? NO_VIOLATIONS : [...this.#violationsById.values()];
   }
 
-  /** The number of invariants that are checked. */
   readonly invariantCount: number = INVARIANTS.length;
 
   /** Checks one event. `world` is the simulation state after the event. */
@@ -92,12 +93,12 @@ export class InvariantChecker {
     const { envelope, accepted } = event;
     this.#ledgerUpdater.beforeChecks(event);
     for (const note of event.notes) {
-      this.#runChecksIfAny(NOTE_CHECKS.get(note.type), note);
+      this.#runChecks(NOTE_CHECKS.get(note.type), note);
       this.#ledgerUpdater.recordNote(note);
     }
-    if (accepted) this.#runChecksIfAny(ARRIVAL_CHECKS.get(envelope.type), envelope);
+    if (accepted) this.#runChecks(ARRIVAL_CHECKS.get(envelope.type), envelope);
     this.#checkActor(envelope, accepted);
-    for (const sent of event.sent) this.#runChecksIfAny(SEND_CHECKS.get(sent.type), sent);
+    for (const sent of event.sent) this.#runChecks(SEND_CHECKS.get(sent.type), sent);
     this.#ledgerUpdater.afterChecks(event);
     this.#checkClientHistory(event);
     this.#reportAnomaly(
@@ -109,14 +110,20 @@ export class InvariantChecker {
 
   /** Runs the expensive checks immediately, for example at the end of a run. */
   runPeriodicChecks(): void {
-    this.#checkNewMemberships();
+    for (const change of this.#ledger.takeMembershipChanges())
+      this.#runChecks(MEMBERSHIP_CHECKS, change);
     for (const [invariant, check] of PERIODIC_CHECKS) this.#report(invariant, check(this.#ledger));
   }
 
-  /** Checks the protection group memberships that have appeared since the last call. */
-  #checkNewMemberships(): void {
-    for (const configuration of this.#ledger.takeMembershipChanges())
-      this.#runChecks(MEMBERSHIP_CHECKS, configuration);
+  /** Returns the violations as if the run ended here. It does not affect later results. */
+  violationsIfEnded(): readonly Violation[] {
+    const [found, restoreLedger] = [this.#violationsById, this.#ledger.markPeriodicState()];
+    this.#violationsById = new Map(found);
+    this.runPeriodicChecks();
+    const { violations } = this;
+    this.#violationsById = found;
+    restoreLedger();
+    return violations;
   }
 
   /**
@@ -132,14 +139,9 @@ export class InvariantChecker {
     });
   }
 
-  /** Records a failed internal assertion of the simulation engine as a violation. */
   reportAssertionFailure(says: string): void {
-    const evidence = {};
-    const title = 'An internal assertion failed';
-    this.#violationsById.set(
-      'engine',
-      this.#toViolation({ id: 'engine', title }, { says, evidence }),
-    );
+    const rule = { id: 'engine', title: 'An internal assertion failed' };
+    this.#violationsById.set(rule.id, this.#toViolation(rule, createBreach(says)));
   }
 
   /** Records a violation because the kernel cannot get past the next event. */
@@ -147,7 +149,6 @@ export class InvariantChecker {
     this.#violationsById.set(STALL_VIOLATION_ID, stallToViolation(error, this.#ledger.world.count));
   }
 
-  /** Records a violation for each liveness property that is not satisfied. */
   requireLiveness(properties: readonly LivenessProperty[] = LIVENESS_AFTER_HEALING): void {
     for (const violation of this.unmetLiveness(properties))
       this.#violationsById.set(violation.invariant, violation);
@@ -159,12 +160,8 @@ export class InvariantChecker {
    */
   #checkClientHistory({ envelope, accepted, sent }: AuroraEvent): void {
     if (accepted && envelope.type === 'REPLY') {
-      const anomaly = this.#history.onReply(
-        historyClient(envelope.to, envelope.message),
-        envelope.from,
-        envelope.message,
-      );
-      this.#reportAnomaly(anomaly);
+      const { from, to, message } = envelope;
+      this.#reportAnomaly(this.#history.onReply(historyClient(to, message), from, message));
     }
     for (const each of sent) {
       if (each.type === 'ENDPOINT' && each.to === LOAD_GENERATOR_ID)
@@ -179,7 +176,7 @@ export class InvariantChecker {
   #reportAnomaly(anomaly: HistoryAnomaly | null): void {
     if (anomaly === null) return;
     const { rule: id, says } = anomaly;
-    this.#report({ id, ...HISTORY_RULES[id], checks: {} }, { says, evidence: {} });
+    this.#report({ id, ...HISTORY_RULES[id] }, createBreach(says));
   }
 
   #onClientQuery({ from, to, message }: Envelope<QueryMessage>): void {
@@ -215,28 +212,20 @@ export class InvariantChecker {
         this.#report(invariant, check(writer, incarnation, ledger));
     const replica = ledger.replicaState(id);
     // Skip a replica that is not attached to the writer, because its state is stale.
-    if (replica !== null && ledger.isFollowing(id))
-      for (const [invariant, check] of REPLICA_CHECKS)
-        this.#report(invariant, check(replica, ledger));
+    if (replica !== null && ledger.isFollowing(id)) this.#runChecks(REPLICA_CHECKS, replica);
   }
 
-  #runChecks<S>(checks: readonly Check<S>[], subject: S): void {
+  #runChecks<S>(checks: readonly Check<S>[] | undefined, subject: S): void {
+    if (checks === undefined) return;
     for (const [invariant, check] of checks) this.#report(invariant, check(subject, this.#ledger));
   }
 
-  #runChecksIfAny<S>(checks: readonly Check<S>[] | undefined, subject: S): void {
-    if (checks !== undefined) this.#runChecks(checks, subject);
-  }
-
-  #report(invariant: Invariant, breach: Breach | null): void {
+  #report(invariant: Rule, breach: Breach | null): void {
     if (breach === null || this.#violationsById.has(invariant.id)) return;
     this.#violationsById.set(invariant.id, this.#toViolation(invariant, breach));
   }
 
-  #toViolation(
-    { id, title }: { readonly id: string; readonly title: string },
-    breach: Breach,
-  ): Violation {
+  #toViolation({ id, title }: Pick<Rule, 'id' | 'title'>, breach: Breach): Violation {
     const { timeUs, n } = this.#ledger.world.position;
     return { ...breach, invariant: id, title, at: { timeUs, n }, count: this.#ledger.world.count };
   }
@@ -246,7 +235,6 @@ export class InvariantChecker {
 const historyClient = (actor: ActorId, { session }: QueryMessage | QueryReply): string =>
   actor === APPLICATION_ID ? `${actor} ${session}` : actor;
 
-/** Returns the checks of one kind, each paired with its invariant. */
 function checksOfKind<K extends keyof InvariantChecks>(
   kind: K,
 ): readonly (readonly [Invariant, NonNullable<InvariantChecks[K]>])[] {
@@ -269,11 +257,8 @@ const PERIODIC_CHECKS = checksOfKind('periodic');
 function checksByType<S>(kind: 'notes' | 'arrived' | 'sent'): ChecksByType<S> {
   const table = new Map<string, Check<S>[]>();
   for (const invariant of INVARIANTS)
-    for (const [name, check] of Object.entries(invariant.checks[kind] ?? {})) {
-      const list = table.get(name) ?? [];
-      list.push([invariant, check as Check<S>[1]]);
-      table.set(name, list);
-    }
+    for (const [name, check] of Object.entries(invariant.checks[kind] ?? {}))
+      table.set(name, [...(table.get(name) ?? []), [invariant, check as Check<S>[1]]]);
   return table;
 }
 

@@ -11,10 +11,6 @@ import {
   toRowConstraint,
 } from './snapshot-search.ts';
 
-/**
- * The constraints that client history places on the snapshot of one read, or of all reads in a
- * transaction.
- */
 export interface ClientSnapshot {
   readonly instance: ActorId;
   readonly requestedAt: LogicalTime;

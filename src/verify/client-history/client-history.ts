@@ -34,12 +34,13 @@ import type { QueryMessage, QueryReply } from '../../sim/aurora/messages/message
 import type { Statement } from '../../sim/database/statements/statement.ts';
 import type { VolumeSpec } from '../../sim/database/volume.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
+import { insert } from '../oracle/maps.ts';
 import type { ClientSnapshot } from './check-read.ts';
 import { CommitTracker, confirmCommitted, type InDoubtTransaction } from './commit-tracker.ts';
 import { ConnectionState } from './connection-state.ts';
 import type { LogicalTime } from './row-history.ts';
 import type { HistoryAnomaly } from './rules.ts';
-import { checkSelect, snapshotForStatement, takeSnapshotAtBegin } from './session-reads.ts';
+import { checkSelect, snapshotForStatement } from './session-reads.ts';
 import { TableRegistry } from './table-model.ts';
 import { type DmlStatement, isDml, type ModeledWrite, modelWrites } from './writes.ts';
 
@@ -118,10 +119,8 @@ export class ClientHistory {
   }
 
   #connectionFor(client: ActorId, instance: ActorId): ConnectionState {
-    const byInstance = this.#connections.get(client) ?? new Map<ActorId, ConnectionState>();
-    const connection = byInstance.get(instance) ?? new ConnectionState(instance);
-    this.#connections.set(client, byInstance.set(instance, connection));
-    return connection;
+    const open = this.#connections.get(client) ?? insert(this.#connections, client, new Map());
+    return open.get(instance) ?? insert(open, instance, new ConnectionState(instance));
   }
 
   #committableWrites(
@@ -171,7 +170,9 @@ export class ClientHistory {
       ? this.#onTransactionEnd(request, lsn)
       : null;
     connection.onSuccess(statement, result);
-    if (snapshot) takeSnapshotAtBegin(connection, snapshot, this.#now);
+    // START TRANSACTION WITH CONSISTENT SNAPSHOT has taken its snapshot by now.
+    if (snapshot && connection.transaction)
+      connection.transaction.snapshot = { ...snapshot, takenAt: this.#now };
     return anomaly;
   }
 

@@ -1,5 +1,6 @@
 import type { Lsn } from '../../sim/database/ids.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
+import { raiseTo } from '../oracle/maps.ts';
 import type { LogicalTime } from './row-history.ts';
 import type { ModeledWrite } from './writes.ts';
 
@@ -69,7 +70,7 @@ export class CommitTracker {
   /** Records that a reply from `instance` carried the commit LSN `lsn`. */
   acknowledge(instance: ActorId, lsn: Lsn, mayBeForwarded: boolean): void {
     this.#latestLsn = Math.max(this.#latestLsn, lsn);
-    raiseFloor(mayBeForwarded ? this.#forwardedFloors : this.#writerFloors, instance, lsn);
+    raiseTo(mayBeForwarded ? this.#forwardedFloors : this.#writerFloors, instance, lsn);
     const term = this.#terms.at(-1) as WriterTerm;
     if (mayBeForwarded || lsn < term.lastLsn) return;
     if (instance === this.#termWriter) term.lastLsn = lsn;
@@ -82,7 +83,7 @@ export class CommitTracker {
    * far.
    */
   moveEndpoint(writer: ActorId, now: LogicalTime): void {
-    raiseFloor(this.#writerFloors, writer, this.#latestLsn);
+    raiseTo(this.#writerFloors, writer, this.#latestLsn);
     if (writer !== this.#termWriter) this.#termWriter = null;
     for (const transaction of this.inDoubt)
       if (transaction.committedAt < now) confirmCommitted(transaction, writer, now);
@@ -115,8 +116,4 @@ export function confirmCommitted(
   transaction.committedAt = Math.min(transaction.committedAt, now);
   if (instance !== null && !transaction.visibleSince.has(instance))
     transaction.visibleSince.set(instance, now);
-}
-
-function raiseFloor(floors: Map<ActorId, Lsn>, instance: ActorId, lsn: Lsn): void {
-  if (lsn > (floors.get(instance) ?? 0)) floors.set(instance, lsn);
 }

@@ -1,5 +1,6 @@
 import type { Key } from '../../sim/database/ids.ts';
-import type { ComparisonOperator, WhereCondition } from '../../sim/database/statements/select.ts';
+import type { WhereCondition } from '../../sim/database/statements/select.ts';
+import { satisfiesOperator } from '../oracle/conditions.ts';
 import { hasKey, type KeySet, type TableModel } from './table-model.ts';
 
 /**
@@ -13,15 +14,6 @@ export interface KeyFilter {
 
 export const ALL_KEYS: KeySet = () => true;
 const UNMODELED_FILTER: KeyFilter = { keys: ALL_KEYS, isExact: false };
-
-const COMPARATORS: Readonly<Record<Exclude<ComparisonOperator, '='>, (a: Key, b: Key) => boolean>> =
-  {
-    '!=': (a, b) => a !== b,
-    '<': (a, b) => a < b,
-    '<=': (a, b) => a <= b,
-    '>': (a, b) => a > b,
-    '>=': (a, b) => a >= b,
-  };
 
 /**
  * Returns the keys that a WHERE clause can match. Only comparisons on the primary key are
@@ -50,9 +42,11 @@ function keyFilterForCondition(table: TableModel, condition: WhereCondition): Ke
   const bound = table.keyOf(condition.value);
   if (bound === undefined) return UNMODELED_FILTER;
   if (is === '=') return { keys: [bound], isExact: true };
-  if (!(is in COMPARATORS)) return UNMODELED_FILTER;
-  const compare = COMPARATORS[is as keyof typeof COMPARATORS];
-  return { keys: (key) => compare(table.comparable(key), table.comparable(bound)), isExact: true };
+  if (is === 'like' || is === 'not-like') return UNMODELED_FILTER;
+  const order = (a: Key, b: Key): number => Number(a > b) - Number(a < b);
+  const keys = (key: Key) =>
+    satisfiesOperator(order(table.comparable(key), table.comparable(bound)), is);
+  return { keys, isExact: true };
 }
 
 function unionFilters(filters: readonly KeyFilter[]): KeyFilter {

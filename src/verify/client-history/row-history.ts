@@ -1,4 +1,5 @@
 import type { Key, Lsn, Value } from '../../sim/database/ids.ts';
+import { countUpTo } from '../oracle/chain.ts';
 
 /** A column's value, or undefined if it is unknown. */
 export type ModelCell = Value | undefined;
@@ -15,7 +16,6 @@ export type RowChange = (before: RowState) => RowState;
 /** A counter that orders the requests and replies of all clients. */
 export type LogicalTime = number;
 
-/** A change to one row, made by an acknowledged transaction. */
 export interface CommittedChange {
   readonly lsn: Lsn;
   /** When the client requested the commit. A snapshot taken earlier cannot contain the change. */
@@ -52,7 +52,7 @@ export class RowHistory {
    */
   add({ lsn, sentAt, change }: CommittedChange): void {
     const versions = this.#versions;
-    const index = this.#indexAt(lsn) + 1;
+    const index = countUpTo(versions, lsn);
     versions.splice(index, 0, { lsn, sentAt, change, row: undefined });
     for (let i = index; i < versions.length; i++) {
       const version = versions[i] as CommittedVersion;
@@ -62,16 +62,6 @@ export class RowHistory {
 
   /** Returns the newest version at or below `lsn`. */
   versionAt(lsn: Lsn): CommittedVersion {
-    return this.#versions[this.#indexAt(lsn)] as CommittedVersion;
-  }
-
-  #indexAt(lsn: Lsn): number {
-    let [low, high] = [0, this.#versions.length - 1];
-    while (low < high) {
-      const middle = (low + high + 1) >> 1;
-      if ((this.#versions[middle] as CommittedVersion).lsn <= lsn) low = middle;
-      else high = middle - 1;
-    }
-    return low;
+    return this.#versions[Math.max(0, countUpTo(this.#versions, lsn) - 1)] as CommittedVersion;
   }
 }

@@ -53,7 +53,6 @@ export const RULES_REQUIRING_DURABILITY: readonly HistoryRuleId[] = [
   'H8',
 ];
 
-/** A violation of a history rule. `says` describes it in one sentence. */
 export interface HistoryAnomaly {
   readonly rule: HistoryRuleId;
   readonly says: string;

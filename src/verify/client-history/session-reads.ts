@@ -22,18 +22,13 @@ export function snapshotForStatement(
 ): ClientSnapshot | null {
   const { instance, transaction } = connection;
   if (statement.kind === 'begin' && statement.snapshot)
-    return createSnapshot(commits, connection, connection.isolation === 'repeatable-read', now);
+    return createSnapshot(commits, connection, connection.isolation, now);
   // Locking reads are not checked, because they see the newest row versions, even those that are
   // not yet durable.
   if (statement.kind !== 'select' || statement.lock) return null;
-  if (transaction === null) return createSnapshot(commits, connection, false, now);
+  if (transaction === null) return createSnapshot(commits, connection, null, now);
   const { isolation, mayHaveEnded } = transaction;
-  transaction.snapshot ??= createSnapshot(
-    commits,
-    connection,
-    isolation === 'repeatable-read',
-    now,
-  );
+  transaction.snapshot ??= createSnapshot(commits, connection, isolation, now);
   const first = transaction.snapshot;
   if (isolation === 'read-committed') return { ...first, minLsn: commits.minSnapshotLsn(instance) };
   return mayHaveEnded ? { ...first, earlierReads: null } : first;
@@ -42,7 +37,7 @@ export function snapshotForStatement(
 function createSnapshot(
   commits: CommitTracker,
   { instance, consistency, lastCommitLsn }: ConnectionState,
-  isRepeatable: boolean,
+  isolation: ConnectionState['isolation'] | null,
   requestedAt: LogicalTime,
 ): ClientSnapshot {
   const minLsn = commits.minSnapshotLsn(instance);
@@ -52,17 +47,8 @@ function createSnapshot(
       : consistency === 'session'
         ? lastCommitLsn
         : 0;
-  const earlierReads = isRepeatable ? new Map() : null;
+  const earlierReads = isolation === 'repeatable-read' ? new Map() : null;
   return { instance, requestedAt, minLsn, consistencyMinLsn, takenAt: Infinity, earlierReads };
-}
-
-/** Sets the transaction's snapshot after START TRANSACTION WITH CONSISTENT SNAPSHOT succeeds. */
-export function takeSnapshotAtBegin(
-  { transaction }: ConnectionState,
-  snapshot: ClientSnapshot,
-  now: LogicalTime,
-): void {
-  if (transaction) transaction.snapshot = { ...snapshot, takenAt: now };
 }
 
 interface CompletedSelect {

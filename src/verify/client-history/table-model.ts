@@ -36,7 +36,6 @@ const cellIfExact = (
 const addsUniqueKey = ({ constraints = [] }: CreateTable | AlterTable): boolean =>
   constraints.some(({ kind }) => kind === 'unique');
 
-/** A set of primary keys, given as a list or as a predicate. */
 export type KeySet = readonly Key[] | ((key: Key) => boolean);
 
 export const hasKey = (keys: KeySet, key: Key): boolean =>

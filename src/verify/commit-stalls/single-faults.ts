@@ -33,22 +33,16 @@ const COUNT_ORDERS: Statement = { ...selectAllOrdersStatement(), columns: 'count
 const faultAct = (op: 'crash' | 'lose' | 'slow' | 'isolate', target: ActorId): Act =>
   op === 'slow' || op === 'isolate' ? { op, target, on: true } : { op, target };
 
-const nodeFaults = (node: ActorId): readonly SingleFault[] =>
-  (['crash', 'lose', 'slow', 'isolate'] as const).map((op) => ({
-    kind: `${op} node`,
-    name: `${op} ${node}`,
-    acts: [faultAct(op, node)],
-    silencedNodes: op === 'slow' ? [] : [node],
-  }));
-
-/** Returns the faults of one replica. There is no `lose` fault, because a replica has no disk. */
-const replicaFaults = (replica: ActorId): readonly SingleFault[] =>
-  (['crash', 'slow', 'isolate'] as const).map((op) => ({
-    kind: `${op} replica`,
-    name: `${op} ${replica}`,
-    acts: [faultAct(op, replica)],
-    silencedNodes: [],
-  }));
+/** A replica has no `lose` fault, because it has no disk. */
+const machineFaults = (machine: 'node' | 'replica', target: ActorId): readonly SingleFault[] =>
+  (['crash', 'lose', 'slow', 'isolate'] as const)
+    .filter((op) => machine === 'node' || op !== 'lose')
+    .map((op) => ({
+      kind: `${op} ${machine}`,
+      name: `${op} ${target}`,
+      acts: [faultAct(op, target)],
+      silencedNodes: machine === 'node' && op !== 'slow' ? [target] : [],
+    }));
 
 function zoneFaults(
   az: Az,
@@ -99,8 +93,8 @@ export function listSingleFaults(config: ClusterConfig): readonly SingleFault[] 
     untargetedFault('no fault'),
     untargetedFault('control plane down', { op: 'control', on: false }),
     ...[INITIAL_WRITER_ID, ...replicas].map(longReadFault),
-    ...replicas.flatMap(replicaFaults),
-    ...nodes.flatMap(nodeFaults),
+    ...replicas.flatMap((id) => machineFaults('replica', id)),
+    ...nodes.flatMap((id) => machineFaults('node', id)),
     ...zones.flatMap((az) => zoneFaults(az, nodes, replicas, config)),
   ];
 }

@@ -12,7 +12,6 @@ import { type Micros, millis, seconds } from '../../sim/engine/time.ts';
 import type { Violation } from '../invariants/invariant.ts';
 import type { CommitStall } from './stall-meter.ts';
 
-/** The value of `Violation.invariant` for a commit stall that exceeds its bound. */
 export const COMMIT_STALL_INVARIANT_ID = 'commit-stall';
 
 /**

@@ -4,6 +4,7 @@ import type { SessionId } from '../../sim/database/ids.ts';
 import { APPLICATION_ID, isApplicationClient } from '../../sim/database/statements/connections.ts';
 import type { Statement } from '../../sim/database/statements/statement.ts';
 import type { Micros } from '../../sim/engine/time.ts';
+import { isDml } from '../client-history/writes.ts';
 
 /** An interval during which the workload was waiting for a write to complete. */
 export interface CommitStall {
@@ -13,8 +14,7 @@ export interface CommitStall {
   readonly includesGrowth: boolean;
 }
 
-const isWrite = ({ kind }: Statement): boolean =>
-  kind === 'insert' || kind === 'update' || kind === 'delete' || kind === 'commit';
+const isWrite = (statement: Statement): boolean => isDml(statement) || statement.kind === 'commit';
 
 /**
  * Measures commit stalls from the workload's requests and replies alone. A stall is the longer of

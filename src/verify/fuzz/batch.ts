@@ -97,7 +97,6 @@ export function runFuzzBatch(task: FuzzTask, stopAtFirst = false): FuzzBatchResu
   return { runs: events.length, full, events, commits, failed, counts: coverage.counts };
 }
 
-/** Shrinks the schedule of a failed seed to a smaller one that violates the same invariant. */
 export const shrinkFailedSeed = (
   task: Omit<FuzzTask, 'from' | 'to'>,
   { seed, violation }: FailedSeed,

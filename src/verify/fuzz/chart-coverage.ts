@@ -5,6 +5,7 @@ import type { World } from '../../sim/aurora/view/view-actors.ts';
 import { activeStatePaths } from '../../sim/engine/charts/chart.ts';
 import { startMachine } from '../../sim/engine/charts/driver.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
+import { insert } from '../oracle/maps.ts';
 
 interface StateNodeConfig {
   readonly states?: Readonly<Record<string, StateNodeConfig>>;
@@ -138,16 +139,12 @@ export class ChartCoverage {
    * that transitions that are never taken are still reported.
    */
   #transitionsOf(machine: AnyStateMachine): ReadonlyMap<string, readonly ChartTransition[]> {
-    let byType = this.#transitions.get(machine);
-    if (byType === undefined) {
-      const all = listTransitions(machine.id, machine.config as StateNodeConfig, '');
-      for (const { name } of all) this.#counts.set(name, this.#counts.get(name) ?? 0);
-      byType = new Map(
-        all.map(({ type }) => [type, all.filter((transition) => transition.type === type)]),
-      );
-      this.#transitions.set(machine, byType);
-    }
-    return byType;
+    const known = this.#transitions.get(machine);
+    if (known) return known;
+    const all = listTransitions(machine.id, machine.config as StateNodeConfig, '');
+    for (const { name } of all) this.#increment(name, 0);
+    const ofType = (type: string) => all.filter((transition) => transition.type === type);
+    return insert(this.#transitions, machine, new Map(all.map(({ type }) => [type, ofType(type)])));
   }
 }
 

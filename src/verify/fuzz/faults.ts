@@ -127,7 +127,6 @@ export const partitionWriter: FaultGenerator = (rng, cluster) => {
   return partitionActs(rng, [target], rng.sample(hosts, rng.between(1, hosts.length)));
 };
 
-/** Partitions the application from one instance, in one or both directions. */
 export const partitionApplication: FaultGenerator = (rng, cluster) =>
   partitionActs(rng, [APPLICATION_ID], rng.sample(allInstanceIds(cluster), 1));
 
@@ -202,6 +201,9 @@ export const patchHostOrZone: FaultGenerator = (rng, cluster) => {
   const target = rng.pick([...storageHostIds(cluster), ...AZS]);
   return target === undefined ? [] : [{ op: 'patch', target }];
 };
+/** Sends the request to every instance, because any of them may be the writer after a failover. */
+export const patchWriter: FaultGenerator = (_, cluster) =>
+  allInstanceIds(cluster).map((target) => ({ op: 'patch', target }));
 export const toggleExtendedZoneLoss: FaultGenerator = (rng) => [
   { op: 'extended-loss', az: rng.pick(AZS) ?? 'C', on: rng.chancePermille(700) },
 ];

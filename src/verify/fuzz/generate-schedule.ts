@@ -73,7 +73,7 @@ export function generateSchedule(
   engine = ENGINE_VERSION,
 ): FuzzSchedule {
   const rng = new SeededRng(seed);
-  const cluster = { ...randomSmallCluster(rng, profile.overrides(rng)), mutations, engine };
+  const cluster = { ...randomSmallCluster(rng, profile.overrides?.(rng) ?? {}), mutations, engine };
   const { baseUs, restartUs, lengthUs } = chooseLength(profile, rng, cluster);
   const kinds =
     profile.id === 'swarm'
@@ -83,7 +83,9 @@ export function generateSchedule(
   const generated = [
     ...permanent.map((act) => interventionAt(rng.below(lengthUs), act)),
     ...(profile.scriptOnly ? [] : initialMessageLoss(rng)),
-    ...scriptedInterventions(profile, rng, cluster, baseUs, restartUs),
+    ...(profile.script?.(rng, cluster, Math.floor((1_000 * restartUs) / baseUs)) ?? []).map(
+      ({ atPermille, act }) => interventionAt(Math.floor((baseUs * atPermille) / 1_000), act),
+    ),
     ...randomFaults(rng, cluster, lengthUs, kinds, profile.faultCount),
     ...(profile.scriptOnly ? [] : backgroundLoad(rng, cluster, lengthUs)),
   ];
@@ -140,17 +142,6 @@ const initialMessageLoss = (rng: SeededRng): readonly Intervention[] => [
   }),
 ];
 
-const scriptedInterventions = (
-  { script }: FaultProfile,
-  rng: SeededRng,
-  cluster: ClusterConfig,
-  baseUs: Micros,
-  restartUs: Micros,
-): readonly Intervention[] =>
-  (script?.(rng, cluster, Math.floor((1_000 * restartUs) / baseUs)) ?? []).map(
-    ({ atPermille, act }) => interventionAt(Math.floor((baseUs * atPermille) / 1_000), act),
-  );
-
 function randomFaults(
   rng: SeededRng,
   cluster: ClusterConfig,
@@ -164,30 +155,16 @@ function randomFaults(
   }).flat();
 }
 
-/** Generates the client requests that run alongside the faults. */
-const backgroundLoad = (
-  rng: SeededRng,
-  cluster: ClusterConfig,
-  lengthUs: Micros,
-): readonly Intervention[] => [
-  ...randomRequests(rng, cluster, lengthUs),
-  ...(cluster.workload.on ? [] : randomBursts(rng, lengthUs)),
-];
-
-const randomRequests = (
-  rng: SeededRng,
-  cluster: ClusterConfig,
-  lengthUs: Micros,
-): readonly Intervention[] =>
-  Array.from({ length: rng.below(MAX_REQUESTS + 1) }, () =>
-    interventionAt(rng.below(lengthUs), randomRequest(rng, cluster)),
-  );
-
-/** Generates bursts of writes at random times. */
-const randomBursts = (rng: SeededRng, lengthUs: Micros): readonly Intervention[] =>
-  Array.from({ length: BURST_COUNT }, () =>
-    interventionAt(rng.below(lengthUs), { op: 'write', count: rng.between(2, 6) }),
-  );
+/** Generates the client requests that run alongside the faults. An idle cluster also gets bursts. */
+function backgroundLoad(rng: SeededRng, cluster: ClusterConfig, lengthUs: Micros): Intervention[] {
+  const atRandomTimes = (length: number, act: () => Act) =>
+    Array.from({ length }, () => interventionAt(rng.below(lengthUs), act()));
+  const burstCount = cluster.workload.on ? 0 : BURST_COUNT;
+  return [
+    ...atRandomTimes(rng.below(MAX_REQUESTS + 1), () => randomRequest(rng, cluster)),
+    ...atRandomTimes(burstCount, () => ({ op: 'write', count: rng.between(2, 6) })),
+  ];
+}
 
 /**
  * True if a healing act would restart or reconnect a node or instance that a permanent fault took

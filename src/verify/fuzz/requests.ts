@@ -1,5 +1,9 @@
 import type { Act } from '../../sim/aurora/intervention.ts';
-import { insertOrdersStatement } from '../../sim/aurora/script-builders.ts';
+import {
+  insertOrdersStatement,
+  sqlAct,
+  ORDERS_TABLE as table,
+} from '../../sim/aurora/script-builders.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
 import {
   INITIAL_WRITER_ID,
@@ -10,7 +14,6 @@ import type { Statement } from '../../sim/database/statements/statement.ts';
 import { replicaIds } from './faults.ts';
 import type { SeededRng } from './seeded-rng.ts';
 
-const table = { database: 'shop', table: 'orders' };
 const begin: Statement = { kind: 'begin' };
 const ITEMS = ['anvil', 'bell', 'comb', 'drum'] as const;
 
@@ -75,11 +78,8 @@ export function randomRequest(rng: SeededRng, cluster: ClusterConfig): Act {
   const statements = Array.from({ length: rng.between(1, 4) }, () => randomStatement(rng));
   const end = rng.pick<Statement | null>([{ kind: 'commit' }, { kind: 'rollback' }, null]);
   const session = rng.between(101, 104);
-  const transaction = rng.chancePermille(700)
-    ? [begin, ...statements, ...(end === null ? [] : [end])]
-    : [];
-  const sent = transaction.length > 0 ? transaction : statements;
-  return { op: 'sql', session, endpoint: INITIAL_WRITER_ID, statements: sent, text: '' };
+  const sent = rng.chancePermille(700) ? [begin, ...statements, ...(end ? [end] : [])] : statements;
+  return sqlAct(session, INITIAL_WRITER_ID, ...sent);
 }
 
 /**

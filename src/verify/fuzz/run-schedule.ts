@@ -28,13 +28,12 @@ export interface ScheduleOutcome {
   readonly faults: number;
 }
 
-/** The number of events between liveness checks. */
 const LIVENESS_CHECK_EVERY_EVENTS = 128;
 
 /** Shared by all runs, so that each statechart transition is resolved only once. */
 const driver = createCompiledDriver();
 
-const createWorld = ({ config, seed, interventions }: FuzzSchedule): World =>
+export const createWorld = ({ config, seed, interventions }: FuzzSchedule): World =>
   new Kernel(createAuroraModel(config), seed, interventions, driver);
 
 /**
@@ -115,13 +114,9 @@ function runFinalChecks(schedule: FuzzSchedule, checker: InvariantChecker): void
   if (schedule.healedUs !== null) checker.requireLiveness(livenessPropertiesFor(schedule));
 }
 
-function unexpectedViolations(
-  checker: InvariantChecker,
-  { ignoredInvariants }: FuzzSchedule,
-): readonly Violation[] {
-  const { violations } = checker;
+function unexpectedViolations({ violations }: InvariantChecker, schedule: FuzzSchedule) {
   if (violations.length === 0) return violations;
-  return violations.filter(({ invariant }) => !ignoredInvariants.includes(invariant));
+  return violations.filter(({ invariant }) => !schedule.ignoredInvariants.includes(invariant));
 }
 
 const FAULT_STATES = ['down', 'isolated', 'slow', 'cut'];

@@ -20,7 +20,6 @@ export class SeededRng {
     return from + this.below(to - from + 1);
   }
 
-  /** Returns true with a probability of `permille` / 1,000. */
   chancePermille(permille: number): boolean {
     return this.below(1_000) < permille;
   }

@@ -6,7 +6,6 @@ import { STALL_VIOLATION_ID } from '../stall-violation.ts';
 import { runSchedule } from './run-schedule.ts';
 import type { FuzzSchedule } from './schedule.ts';
 
-/** A failing schedule and the violation that it produces. */
 export interface FuzzFailure {
   readonly schedule: FuzzSchedule;
   readonly violation: Violation;
@@ -143,7 +142,8 @@ class Shrinker {
     for (let size = this.#droppable().length; size >= 1; size = Math.floor(size / 2))
       for (let from = 0; from < this.#droppable().length;) {
         const removed = this.#droppable().slice(from, from + size);
-        if (!this.attempt(withoutInterventions(removed))) from += size;
+        const interventions = this.best.schedule.interventions.filter((i) => !removed.includes(i));
+        if (!this.attempt((schedule) => ({ ...schedule, interventions }))) from += size;
       }
   }
 
@@ -160,20 +160,10 @@ class Shrinker {
   makeEarlier(): void {
     const count = this.#droppable().length;
     for (let i = 0; i < count; i++)
-      for (const quarters of [1, 2, 3]) {
-        const moved = (schedule: FuzzSchedule): FuzzSchedule | null =>
-          moveInterventionEarlier(schedule, i, quarters);
-        if (this.attempt(moved)) break;
-      }
+      for (const quarters of [1, 2, 3])
+        if (this.attempt((schedule) => moveInterventionEarlier(schedule, i, quarters))) break;
   }
 }
-
-const withoutInterventions =
-  (removed: readonly Intervention[]): ShrinkStep =>
-  (schedule) =>
-    removed.length === 0
-      ? null
-      : { ...schedule, interventions: schedule.interventions.filter((i) => !removed.includes(i)) };
 
 /**
  * Moves an intervention earlier, so that its delay after the previous one is `quarters` / 4 of the

@@ -1,7 +1,9 @@
 /** The invariants and liveness properties of the application and of DNS. */
+
 import type { QueryReply } from '../../sim/aurora/messages/messages.ts';
 import type { DnsAnswer, DnsRecords } from '../../sim/aurora/messages/messages-application.ts';
 import type { NoteOf } from '../../sim/aurora/notes/notes.ts';
+import { selectAllOrdersStatement } from '../../sim/aurora/script-builders.ts';
 import type { ApplicationConfig } from '../../sim/aurora/settings/application-config.ts';
 import { DEFAULT_DEPLOYMENT_TUNING } from '../../sim/aurora/settings/deployment.ts';
 import { CLUSTER_ENDPOINT } from '../../sim/aurora/volume/topology.ts';
@@ -20,10 +22,9 @@ const READER_ENDPOINT = 'reader';
 
 /** Returns the `item` of each durable order that meets the conditions, according to the redo log. */
 function durableItems(where: Select['where'], { latestIncarnation }: Ledger): readonly unknown[] {
-  const table = { database: 'shop', table: 'orders' };
   const result = expectedSelectResult(
     latestIncarnation.timeline,
-    { kind: 'select', table, columns: ['item'], where, limit: null },
+    { ...selectAllOrdersStatement(), columns: ['item'], where },
     { lsn: latestIncarnation.vdl, ownTxn: null, database: null },
   );
   return result?.kind === 'rows' ? result.rows.flat() : [];

@@ -41,11 +41,15 @@ export interface Violation extends Breach {
   readonly count: number;
 }
 
-/** A property that must become true within a time limit after faults stop occurring. */
-export interface LivenessProperty {
+export interface Rule {
   readonly id: string;
   readonly title: string;
+  /** A description of the property in plain English. */
   readonly says: string;
+}
+
+/** A property that must become true within a time limit after faults stop occurring. */
+export interface LivenessProperty extends Rule {
   /** Returns a description of the work that is still unfinished, or null if the property holds. */
   readonly check: (ledger: Ledger) => Breach | null;
 }
@@ -87,17 +91,12 @@ export interface InvariantChecks {
 }
 
 /** A property of the protocol that must hold at every point of every run. */
-export interface Invariant {
-  readonly id: string;
-  readonly title: string;
-  /** A description of the property in plain English. */
-  readonly says: string;
+export interface Invariant extends Rule {
   readonly checks: InvariantChecks;
 }
 
 export const createBreach = (says: string, evidence: Evidence = {}): Breach => ({ says, evidence });
 
-/** Returns the first breach that `check` reports for `items`, or null if there is none. */
 export function findFirstBreach<T>(
   items: Iterable<T>,
   check: (item: T) => CheckResult,

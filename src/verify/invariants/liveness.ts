@@ -10,7 +10,7 @@ import {
   getStorageNode,
   instanceIds,
 } from '../../sim/aurora/view/view-actors.ts';
-import { type Membership, membersOf } from '../../sim/aurora/volume/membership.ts';
+import { membersOf } from '../../sim/aurora/volume/membership.ts';
 import { CLUSTER_ENDPOINT } from '../../sim/aurora/volume/topology.ts';
 import type { Writer } from '../../sim/aurora/writer/writer.ts';
 import { get } from '../../sim/database/sorted-map.ts';
@@ -21,7 +21,7 @@ import { formatDuration } from '../../text/time.ts';
 import type { Ledger } from '../ledger/ledger.ts';
 import { APPLICATION_LIVENESS, APPLICATION_RECOVERY } from './application.ts';
 import { hasBlockedLink, isInService, isProgressPossible } from './availability.ts';
-import { type Breach, createBreach, type LivenessProperty } from './invariant.ts';
+import { type Breach, createBreach, findFirstBreach, type LivenessProperty } from './invariant.ts';
 
 const PROMPT_FAILOVER: LivenessProperty = {
   id: 'L9',
@@ -120,20 +120,21 @@ export const LIVENESS_AFTER_HEALING: readonly LivenessProperty[] = [
     check(ledger) {
       const writer = findOpenWriter(ledger);
       if (writer === null) return createBreach('No instance is open for writing.');
-      for (const id of ledger.instances) {
+      return findFirstBreach(ledger.instances, (id) => {
         const problem =
           describeStuckReads(ledger, writer, id) ?? describeStuckForwarding(ledger, writer, id);
-        if (problem !== null) return createBreach(problem, { instances: [id] });
-      }
-      return null;
+        return problem === null ? null : createBreach(problem, { instances: [id] });
+      });
     },
   },
   {
     id: 'L4',
     title: 'Membership changes finish',
     says: 'While enough segments are healthy, every membership change either completes or is rolled back.',
-    check(ledger) {
-      const membership = findUnfinishedMembershipChange(ledger);
+    check({ world }) {
+      const membership = currentMemberships(getControlPlane(world).context.repair).find(
+        ({ places, towards }) => towards !== null || places.some((each) => each.replacement),
+      );
       if (membership === undefined) return null;
       const { group, epoch } = membership;
       return createBreach(
@@ -227,17 +228,6 @@ function checkProgress(ledger: Ledger): Breach | null {
 const isWaitingForWriter = ({ current }: Client, { db }: Writer): boolean =>
   current?.endpoint === CLUSTER_ENDPOINT &&
   !db.waiting.some((id) => get(db.sessions, id)?.waiting?.wait.reason === 'row-lock');
-
-/**
- * Returns the membership of a protection group that is still replacing a segment or changing its
- * quorum model.
- */
-function findUnfinishedMembershipChange({ world }: Ledger): Membership | undefined {
-  return currentMemberships(getControlPlane(world).context.repair).find(
-    ({ places, towards }) =>
-      towards !== null || places.some(({ replacement }) => replacement !== null),
-  );
-}
 
 /** Returns the writer of the newest epoch, or null if it does not have the volume open. */
 function findOpenWriter(ledger: Ledger): Writer | null {

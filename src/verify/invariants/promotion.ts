@@ -4,8 +4,8 @@ import { capacityOfSize } from '../../sim/aurora/settings/instance-size.ts';
 import { promotionTimeUs } from '../../sim/aurora/settings/promotion.ts';
 import { getControlPlane } from '../../sim/aurora/view/view-actors.ts';
 import { formatSpan } from '../../text/time.ts';
+import type { PromotionCandidate } from '../ledger/failover-trackers.ts';
 import type { Ledger } from '../ledger/ledger.ts';
-import type { PromotionCandidate } from '../ledger/promotion-candidates.ts';
 import { type Breach, createBreach, type Invariant } from './invariant.ts';
 
 /** Restates the documented order, so that a bug in the control plane's comparison cannot hide. */

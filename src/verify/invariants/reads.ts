@@ -38,7 +38,7 @@ export const READ_INVARIANTS: readonly Invariant[] = [
           );
         },
       },
-      periodic: (ledger) => checkStoredPage(ledger),
+      periodic: checkStoredPage,
     },
   },
   {
@@ -88,7 +88,11 @@ export const READ_INVARIANTS: readonly Invariant[] = [
     says: 'A page cached by the writer has all of its redo records applied. A page cached by a read replica has exactly those at or below the replica’s VDL. A cache that survives a restart has only durable changes.',
     checks: {
       notes: {
-        'page-admitted': ({ instance, page }, ledger) => checkAdmittedPage(ledger, instance, page),
+        'page-admitted'({ instance, page: no }, ledger) {
+          const cache = ledger.cacheOf(instance);
+          const page = cache && peekPage(cache, no);
+          return page ? checkCachedPage(ledger, instance, page) : null;
+        },
         instance: ({ instance, cachedPages }, ledger) =>
           cachedPages ? checkCacheCurrent(ledger, instance) : null,
         // A restarted writer must have refreshed its surviving cache before the first statement.
@@ -105,10 +109,8 @@ export const READ_INVARIANTS: readonly Invariant[] = [
     says: 'Every read point and read view is a consistency point, so it includes either all or none of each mini-transaction.',
     checks: {
       sent: {
-        READ_PAGE({ from, message }, ledger) {
-          const { readPoint } = message;
-          return checkReadAtConsistencyPoint(ledger, from, readPoint);
-        },
+        READ_PAGE: ({ from, message }, ledger) =>
+          checkReadAtConsistencyPoint(ledger, from, message.readPoint),
       },
       notes: {
         'read-view': ({ replica, to }, ledger) => checkReadAtConsistencyPoint(ledger, replica, to),
@@ -171,13 +173,6 @@ function checkReadAtConsistencyPoint(ledger: Ledger, instance: string, lsn: numb
     instances: [instance],
     lsns: [lsn],
   });
-}
-
-/** Checks that a page just fetched from storage is up to date for the instance that cached it. */
-function checkAdmittedPage(ledger: Ledger, instance: string, pageNo: number): Breach | null {
-  const cache = ledger.cacheOf(instance);
-  const page = cache && peekPage(cache, pageNo);
-  return page === undefined || page === null ? null : checkCachedPage(ledger, instance, page);
 }
 
 function checkCachedPage(ledger: Ledger, instance: string, page: Page): Breach | null {

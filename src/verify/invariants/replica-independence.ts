@@ -1,5 +1,6 @@
 import { createAuroraModel } from '../../sim/aurora/aurora.ts';
 import type { Intervention } from '../../sim/aurora/intervention.ts';
+import { interventionAt, partitionAct } from '../../sim/aurora/script-builders.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
 import { INITIAL_WRITER_ID, replicaId } from '../../sim/aurora/volume/topology.ts';
 import { Kernel } from '../../sim/engine/kernel/kernel.ts';
@@ -20,10 +21,7 @@ export function checkCommitsIndependentOfReplicas(
   untilUs: Micros,
 ): Breach | null {
   const replicas = Array.from({ length: config.replicas }, (_, i) => replicaId(i));
-  const partition: Intervention = {
-    at: { timeUs: 0, n: 0 },
-    act: { op: 'partition', from: [INITIAL_WRITER_ID], to: replicas, on: true },
-  };
+  const partition = interventionAt(0, partitionAct([INITIAL_WRITER_ID], replicas));
   const baseline = measureCommitTimes(config, seed, [], untilUs);
   const partitioned = measureCommitTimes(config, seed, [partition], untilUs);
   for (const [lsn, atUs] of baseline)

@@ -1,4 +1,4 @@
-import type { Lsn, PageNo } from '../../sim/database/ids.ts';
+import type { NoteOf } from '../../sim/aurora/notes/notes.ts';
 import { cachedPages } from '../../sim/database/pages/page-cache.ts';
 import type { Ledger } from '../ledger/ledger.ts';
 import { type Breach, createBreach, type Invariant } from './invariant.ts';
@@ -11,10 +11,8 @@ export const REPLICA_INVARIANTS: readonly Invariant[] = [
     says: 'A read replica applies redo records in LSN order, in whole mini-transactions, and its VDL never exceeds the writer’s.',
     checks: {
       notes: {
-        'replica-applied': ({ replica, lsn, page }, ledger) =>
-          checkAppliedInOrder(ledger, replica, lsn, page),
-        'replica-skipped': ({ replica, lsn, page }, ledger) =>
-          checkAppliedInOrder(ledger, replica, lsn, page),
+        'replica-applied': checkAppliedInOrder,
+        'replica-skipped': checkAppliedInOrder,
         'read-view'({ replica, from, to }, ledger) {
           const { vdl, lastRecordLsn } = ledger.replicaProgress(replica);
           if (from === vdl && to === lastRecordLsn) return null;
@@ -78,10 +76,8 @@ export const REPLICA_INVARIANTS: readonly Invariant[] = [
  * Checks that the record that a replica applied or skipped is the next one in its timeline's log.
  */
 function checkAppliedInOrder(
+  { replica, lsn, page }: NoteOf<'replica-applied' | 'replica-skipped'>,
   ledger: Ledger,
-  replica: string,
-  lsn: Lsn,
-  page: PageNo,
 ): Breach | null {
   const timeline = ledger.timelineOf(replica);
   const { lastRecordLsn } = ledger.replicaProgress(replica);

@@ -98,7 +98,6 @@ export class ApplicationTracker {
     if (state !== 'retrying') this.requests.delete(id);
   }
 
-  /** Records the statements that the application sent in an event. */
   onSent({ envelope, sent }: AuroraEvent, world: World): void {
     if (envelope.to !== APPLICATION_ID) return;
     for (const each of sent) if (each.type === 'QUERY') this.#onQuery(each.message, world);

@@ -1,7 +1,7 @@
+import type { TruncationRange } from '../../sim/aurora/volume/epochs.ts';
 import type { Membership } from '../../sim/aurora/volume/membership.ts';
 import type { LogRecord } from '../../sim/aurora/volume/record.ts';
 import type { Lsn } from '../../sim/database/ids.ts';
-import type { VolumeTimeline } from '../oracle/volume-timeline.ts';
 import type { WriterIncarnation } from './incarnation.ts';
 
 /**
@@ -21,16 +21,8 @@ export interface IssuedRecord {
   readonly writer: WriterIncarnation;
 }
 
-/**
- * A log truncation by crash recovery, with the timelines before and after it. Records in (`above`,
- * `upTo`] are annulled.
- */
-export interface LogTruncation {
-  readonly epoch: number;
-  readonly above: Lsn;
-  readonly upTo: Lsn;
+/** A log truncation by crash recovery. Records in (`above`, `upTo`] are annulled. */
+export interface LogTruncation extends TruncationRange {
   /** The last record that recovery kept. Up to engine 8, records below `above` can be missing. */
   readonly lastKept: Lsn;
-  readonly before: VolumeTimeline;
-  readonly after: VolumeTimeline;
 }

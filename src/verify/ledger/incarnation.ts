@@ -38,12 +38,9 @@ export class WriterIncarnation {
    */
   advance(pgclOf: (group: GroupId) => Lsn): void {
     const { log } = this.timeline;
-    for (
-      let next = log.at(this.#completeCount);
-      next !== undefined;
-      next = log.at(this.#completeCount)
-    ) {
-      if (next.lsn > pgclOf(next.group)) return;
+    for (;;) {
+      const next = log.at(this.#completeCount);
+      if (next === undefined || next.lsn > pgclOf(next.group)) return;
       this.#completeCount++;
       this.vcl = next.lsn;
       if (next.cpl) this.vdl = next.lsn;

@@ -10,10 +10,10 @@ import type {
 import type { AuroraNote, NoteOf } from '../../sim/aurora/notes/notes.ts';
 import { getControlPlane } from '../../sim/aurora/view/view-actors.ts';
 import type { TruncationRange } from '../../sim/aurora/volume/epochs.ts';
-import type { SegmentId } from '../../sim/aurora/volume/topology.ts';
-import { zoneOfHost } from '../../sim/aurora/volume/topology.ts';
+import { type SegmentId, zoneOfHost } from '../../sim/aurora/volume/topology.ts';
 import { minReadPoint } from '../../sim/aurora/writer/min-read-point.ts';
 import type { Envelope } from '../../sim/engine/sim-event.ts';
+import { raiseTo } from '../oracle/maps.ts';
 import type { IssuedRecord, LogTruncation } from './entries.ts';
 import type { WriterIncarnation } from './incarnation.ts';
 import type { Ledger } from './ledger.ts';
@@ -24,10 +24,7 @@ import {
   recordSnapshotOnReadAdmitted,
 } from './snapshots.ts';
 
-/**
- * Callbacks that let the checker run invariant checks at specific points while the ledger is
- * updated.
- */
+/** Lets the checker run its checks in the middle of an update. */
 export interface LedgerHooks {
   onIssue(issue: IssuedRecord): void;
   onTruncation(truncation: LogTruncation): void;
@@ -40,7 +37,6 @@ function affectedGroup(message: AuroraMessage): number {
   return message.type === 'MEMBERSHIP' ? message.membership.group : -1;
 }
 
-/** Updates the ledger from each simulation event. */
 export class LedgerUpdater {
   readonly #ledger: Ledger;
   readonly #hooks: LedgerHooks;
@@ -182,16 +178,8 @@ export class LedgerUpdater {
   #recordTruncation(range: TruncationRange, lastKept = range.above): void {
     const ledger = this.#ledger;
     if (ledger.timelineForEpoch(range.epoch) !== undefined) return;
-    const { epoch, above, upTo } = range;
-    const before = ledger.timeline;
-    this.#hooks.onTruncation({
-      epoch,
-      above,
-      upTo,
-      lastKept,
-      before,
-      after: ledger.forkTimeline(range),
-    });
+    ledger.forkTimeline(range);
+    this.#hooks.onTruncation({ ...range, lastKept });
   }
 
   /** Starts a new writer incarnation if the instance has just opened the volume in a new epoch. */
@@ -240,7 +228,8 @@ export class LedgerUpdater {
     const { blocks } = job.fill;
     // A full segment can adopt a peer's garbage collection point only if the peer also sent its
     // base pages. A tail segment needs no pages.
-    const usable = blocks !== null && (blocks.pages.length > 0 || this.#isTail(id));
+    const isTail = this.#ledger.segmentState(id)?.kind === 'tail';
+    const usable = blocks !== null && (blocks.pages.length > 0 || isTail);
     if (usable) disk.rebase(blocks.floor);
     disk.store(job.fill.records);
   }
@@ -254,10 +243,6 @@ export class LedgerUpdater {
     if (state === 'absent') disk.wipe();
     else if (state === 'hydrating') disk.isWiped = false;
     else if (state === 'complete' && disk.isWiped) disk.onGroupCreated();
-  }
-
-  #isTail(id: SegmentId): boolean {
-    return this.#ledger.segmentState(id)?.kind === 'tail';
   }
 
   /**
@@ -288,12 +273,7 @@ export class LedgerUpdater {
     disk.epochs = segment.epochs;
     if (disk.floor === segment.floor) return;
     disk.setGcFloor(segment.floor);
-    const { coalescedLsn } = this.#ledger;
-    if (segment.kind === 'full')
-      coalescedLsn.set(
-        segment.group,
-        Math.max(coalescedLsn.get(segment.group) ?? 0, segment.floor),
-      );
+    if (segment.kind === 'full') raiseTo(this.#ledger.coalescedLsn, segment.group, segment.floor);
   }
 
   /** Records the writer's PGMRPL and PGCL, so that later events can be checked for decreases. */

@@ -27,21 +27,21 @@ import {
   SLOTS,
 } from '../../sim/aurora/volume/topology.ts';
 import type { Writer } from '../../sim/aurora/writer/writer.ts';
-import type { Lsn, SessionId, TxnId } from '../../sim/database/ids.ts';
+import type { Lsn, SessionId } from '../../sim/database/ids.ts';
 import type { Page } from '../../sim/database/pages/page.ts';
 import type { PageCache } from '../../sim/database/pages/page-cache.ts';
-import type { Statement } from '../../sim/database/statements/statement.ts';
+import type { Select } from '../../sim/database/statements/select.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 import { isPageBodyEqual } from '../oracle/apply-redo.ts';
+import { insert } from '../oracle/maps.ts';
+import type { ReadSnapshot } from '../oracle/select.ts';
 import { VolumeTimeline } from '../oracle/volume-timeline.ts';
 import { ApplicationTracker } from './application-tracker.ts';
 import type { ObservedMembershipChange } from './entries.ts';
-import { IdleCandidates } from './idle-candidates.ts';
+import { IdleCandidates, PendingPromotion, PromotionCandidates } from './failover-trackers.ts';
 import { WriterIncarnation } from './incarnation.ts';
 import { MembershipHistory } from './membership-history.ts';
-import { PendingPromotion } from './pending-promotion.ts';
-import { PromotionCandidates } from './promotion-candidates.ts';
 import { SessionConsistencyTracker } from './session-tracker.ts';
 import { ShadowSegmentDisk } from './shadow-disk.ts';
 import { UnansweredReads } from './unanswered-reads.ts';
@@ -58,14 +58,8 @@ interface ReplicaProgress {
   lastRecordLsn: Lsn;
 }
 
-type Select = Extract<Statement, { readonly kind: 'select' }>;
-
-/** A running SELECT and the snapshot that it reads from. */
-export interface PendingSelect {
+export interface PendingSelect extends ReadSnapshot {
   readonly statement: Select;
-  readonly lsn: Lsn;
-  readonly ownTxn: TxnId | null;
-  readonly database: string | null;
   /**
    * True if the statement is waiting for a vCPU on the writer and has not taken its snapshot yet.
    */
@@ -83,9 +77,9 @@ export class Ledger {
   readonly #firstTimeline: VolumeTimeline;
   /** One timeline per volume epoch, oldest first. */
   readonly #timelines: VolumeTimeline[];
-  readonly #disks = new Map<SegmentId, ShadowSegmentDisk>();
+  #disks = new Map<SegmentId, ShadowSegmentDisk>();
   /** The initial writer and one incarnation per crash recovery, oldest first. */
-  readonly #incarnations: WriterIncarnation[];
+  readonly incarnations: WriterIncarnation[];
   /** For each value that the VDL has had, the time at which it was reached. */
   readonly vdlReachedUs = new Map<Lsn, Micros>();
   /**
@@ -93,7 +87,7 @@ export class Ledger {
    * records into base pages.
    */
   readonly coalescedLsn = new Map<GroupId, Lsn>();
-  readonly #memberships = new Map<GroupId, Membership>();
+  #memberships = new Map<GroupId, Membership>();
   readonly membershipHistory: MembershipHistory;
   /** The Availability Zones that are currently down, and when each outage began. */
   readonly outages = new Map<string, Micros>();
@@ -144,18 +138,14 @@ export class Ledger {
     this.instances = new Set([INITIAL_WRITER_ID, ...cluster.replicas]);
     this.#firstTimeline = new VolumeTimeline(cluster, 1, [firstLsn]);
     this.#timelines = [this.#firstTimeline];
-    this.#incarnations = [new WriterIncarnation(INITIAL_WRITER_ID, this.#firstTimeline, firstLsn)];
+    this.incarnations = [new WriterIncarnation(INITIAL_WRITER_ID, this.#firstTimeline, firstLsn)];
     this.vdlReachedUs.set(firstLsn, 0);
     this.maxAckedLsn = firstLsn;
     this.maxReadLsn = firstLsn;
   }
 
-  get incarnations(): readonly WriterIncarnation[] {
-    return this.#incarnations;
-  }
-  /** The most recent writer incarnation. */
   get latestIncarnation(): WriterIncarnation {
-    return this.#incarnations[this.#incarnations.length - 1] as WriterIncarnation;
+    return this.incarnations[this.incarnations.length - 1] as WriterIncarnation;
   }
   /** The current timeline, created by the most recent crash recovery if there has been one. */
   get timeline(): VolumeTimeline {
@@ -165,9 +155,8 @@ export class Ledger {
     return this.#timelines.findLast((timeline) => timeline.epoch === epoch);
   }
 
-  /** Returns the writer incarnation that appends to `timeline`. */
   incarnationOfTimeline(timeline: VolumeTimeline): WriterIncarnation | undefined {
-    return this.#incarnations.find((each) => each.timeline === timeline);
+    return this.incarnations.find((each) => each.timeline === timeline);
   }
 
   /**
@@ -178,8 +167,8 @@ export class Ledger {
     const writer = this.writerState(instance);
     // During crash recovery, any previous incarnation has ended and the next has not started.
     if (writer === null || writer.recovery !== null) return undefined;
-    for (let i = this.#incarnations.length - 1; i >= 0; i--) {
-      const each = this.#incarnations[i];
+    for (let i = this.incarnations.length - 1; i >= 0; i--) {
+      const each = this.incarnations[i];
       if (each?.epoch === writer.epoch && each.instance === instance) return each;
     }
     return undefined;
@@ -190,7 +179,7 @@ export class Ledger {
    * may since have been annulled.
    */
   maxPgcl(group: GroupId): Lsn {
-    return this.#incarnations.reduce(
+    return this.incarnations.reduce(
       (durable, { pgcl }) => Math.max(durable, pgcl.get(group) ?? 0),
       this.cluster.firstLsn,
     );
@@ -208,7 +197,6 @@ export class Ledger {
     return this.world.actor(instance)?.snapshot.value === 'following';
   }
 
-  /** Adds an incarnation for a writer that has opened the volume in a new epoch. */
   addIncarnation(writer: Writer): WriterIncarnation {
     const { id, epoch, volume } = writer;
     // If no truncation range was recorded for this epoch, treat the writer's VDL as the end of the
@@ -217,7 +205,7 @@ export class Ledger {
       this.timelineForEpoch(epoch) ??
       this.forkTimeline({ epoch, above: volume.vdl, upTo: volume.vdl });
     const incarnation = new WriterIncarnation(id, timeline, Math.max(...timeline.declaredPoints));
-    this.#incarnations.push(incarnation);
+    this.incarnations.push(incarnation);
     return incarnation;
   }
 
@@ -240,15 +228,13 @@ export class Ledger {
   }
 
   disk(id: SegmentId): ShadowSegmentDisk {
-    let disk = this.#disks.get(id);
-    if (disk === undefined) {
-      const { group, member } = parseSegmentId(id);
-      // Segments that are added after the start of the run begin without base pages.
-      const isInitialMember = SLOTS.some((slot) => slot === member);
-      disk = new ShadowSegmentDisk(id, group, this.#firstTimeline, isInitialMember);
-      this.#disks.set(id, disk);
-    }
-    return disk;
+    const known = this.#disks.get(id);
+    if (known) return known;
+    const { group, member } = parseSegmentId(id);
+    // Segments that are added after the start of the run begin without base pages.
+    const isInitial = SLOTS.some((slot) => slot === member);
+    const disk = new ShadowSegmentDisk(id, group, this.#firstTimeline, isInitial);
+    return insert(this.#disks, id, disk);
   }
 
   /**
@@ -263,23 +249,24 @@ export class Ledger {
   }
 
   replicaProgress(id: ActorId): ReplicaProgress {
-    let progress = this.#replicas.get(id);
-    if (progress === undefined) {
-      const { firstLsn } = this.cluster;
-      progress = { timeline: this.#firstTimeline, vdl: firstLsn, lastRecordLsn: firstLsn };
-      this.#replicas.set(id, progress);
-    }
-    return progress;
+    const { firstLsn: vdl } = this.cluster;
+    return (
+      this.#replicas.get(id) ??
+      insert(this.#replicas, id, { timeline: this.#firstTimeline, vdl, lastRecordLsn: vdl })
+    );
   }
 
-  /** Returns the running SELECTs on an instance, keyed by session. */
   pendingSelects(instance: ActorId): Map<SessionId, PendingSelect> {
-    let selects = this.#pendingSelects.get(instance);
-    if (selects === undefined) {
-      selects = new Map();
-      this.#pendingSelects.set(instance, selects);
-    }
-    return selects;
+    return this.#pendingSelects.get(instance) ?? insert(this.#pendingSelects, instance, new Map());
+  }
+
+  /** Returns a function that undoes what the periodic checks change in the ledger from now on. */
+  markPeriodicState(): () => void {
+    const [cursor, disks, memberships] = [this.#diskCursor, this.#disks, this.#memberships];
+    [this.#disks, this.#memberships] = [new Map(disks), new Map(memberships)];
+    return () => {
+      [this.#diskCursor, this.#disks, this.#memberships] = [cursor, disks, memberships];
+    };
   }
 
   /** Returns the memberships that writers have adopted since the previous call. */

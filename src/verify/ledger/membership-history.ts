@@ -7,6 +7,7 @@ import { satisfiesQuorum } from '../../sim/aurora/volume/quorum.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import { parseSegmentId, type SegmentId, SLOTS } from '../../sim/aurora/volume/topology.ts';
 import type { Lsn } from '../../sim/database/ids.ts';
+import { raiseTo } from '../oracle/maps.ts';
 
 /**
  * The LSN that a new segment must catch up to, and whether a writer has adopted a membership that
@@ -22,7 +23,6 @@ interface JoiningMember {
  * segments have recorded them.
  */
 export class MembershipHistory {
-  /** The number of protection groups in the volume. */
   groupCount: number;
   geometryEpoch = 1;
   readonly #decided = new Map<GroupId, Membership[]>();
@@ -67,7 +67,7 @@ export class MembershipHistory {
   }
 
   onRecorded(segment: SegmentId, epoch: number): void {
-    this.#recordedEpochs.set(segment, Math.max(epoch, this.#recordedEpochs.get(segment) ?? 0));
+    raiseTo(this.#recordedEpochs, segment, epoch);
   }
 
   /**

@@ -10,7 +10,6 @@ import { isQuit } from './application-tracker.ts';
  */
 interface TrackedSession {
   level: ReadConsistency | '';
-  /** The session's most recent query. */
   query: QueryMessage;
   /** The LSN of the session's last commit through this replica. */
   ownCommitLsn: Lsn;

@@ -7,7 +7,6 @@ import type { GroupId, LogRecord } from '../../sim/aurora/volume/record.ts';
 import type { SegmentId } from '../../sim/aurora/volume/topology.ts';
 import type { Lsn } from '../../sim/database/ids.ts';
 import type { VolumeTimeline } from '../oracle/volume-timeline.ts';
-import { isAnnulled } from './annulled.ts';
 
 /**
  * Tracks which records one segment has on disk, based on its completed disk writes. This gives the
@@ -22,11 +21,10 @@ export class ShadowSegmentDisk {
   readonly #aboveGapBeforeWipe = new Set<Lsn>();
   #timeline: VolumeTimeline;
   /** The index of the first missing record in the protection group's record chain. */
-  #nextIndex: number;
+  #nextIndex = 0;
   #floor: Lsn;
   /** The index of the first record above the garbage collection point, `#floor`. */
-  #floorIndex: number;
-  /** The truncation ranges that the segment has received. */
+  #floorIndex = 0;
   ranges: readonly TruncationRange[] = [];
   epochs: Epochs = INITIAL_EPOCHS;
   /** The segment's PGMRPL after its most recent event. */
@@ -49,9 +47,7 @@ export class ShadowSegmentDisk {
     this.id = id;
     this.group = group;
     this.#timeline = timeline;
-    this.#nextIndex = 0;
     this.#floor = firstLsn;
-    this.#floorIndex = 0;
     this.pgmrpl = firstLsn;
     this.#hasBasePages = hasBasePages;
   }
@@ -162,13 +158,17 @@ export class ShadowSegmentDisk {
   #advanceScl(): void {
     if (this.#aboveGap.size === 0 || !this.#hasBasePages) return;
     const chain = this.#timeline.chain(this.group);
-    for (
-      let next = chain.at(this.#nextIndex);
-      next !== undefined;
-      next = chain.at(this.#nextIndex)
-    ) {
-      if (!this.#aboveGap.delete(next.lsn)) return;
-      this.#nextIndex++;
-    }
+    while (this.#aboveGap.delete(chain.at(this.#nextIndex)?.lsn ?? -1)) this.#nextIndex++;
   }
 }
+
+/**
+ * True if a record was annulled: it lies in one of the truncation ranges and was written in an
+ * epoch before that range's.
+ */
+export const isAnnulled = (
+  ranges: readonly TruncationRange[],
+  { lsn, epoch }: LogRecord,
+): boolean =>
+  ranges.length > 0 &&
+  ranges.some((range) => epoch < range.epoch && lsn > range.above && lsn <= range.upTo);

@@ -27,21 +27,9 @@ export class RecordChain {
     return this.#records[this.#records.length - 1]?.lsn ?? this.#firstLsn;
   }
 
-  /**
-   * Returns the index of the first record above `lsn`. Lookups at the end of the chain are the most
-   * common, and skip the binary search.
-   */
+  /** Returns the index of the first record above `lsn`. */
   indexAbove(lsn: Lsn): number {
-    const records = this.#records;
-    let high = records.length;
-    if (this.lastLsn <= lsn) return high;
-    let low = 0;
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if ((records[middle]?.lsn ?? 0) > lsn) high = middle;
-      else low = middle + 1;
-    }
-    return low;
+    return countUpTo(this.#records, lsn);
   }
 
   /**
@@ -55,4 +43,20 @@ export class RecordChain {
   recordsUpTo(lsn: Lsn): readonly LogRecord[] {
     return this.#records.slice(0, this.indexAbove(lsn));
   }
+}
+
+/**
+ * Returns the number of records at or below `lsn`. Lookups of the newest record are the most
+ * common, and skip the binary search.
+ */
+export function countUpTo(records: readonly { readonly lsn: Lsn }[], lsn: Lsn): number {
+  let high = records.length;
+  if ((records[high - 1]?.lsn ?? 0) <= lsn) return high;
+  let low = 0;
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if ((records[middle]?.lsn ?? 0) <= lsn) low = middle + 1;
+    else high = middle;
+  }
+  return low;
 }

@@ -128,7 +128,7 @@ function meetsComparison(
   return ('order' in sides ? sides.order === 0 : sides.nulls === 2) === (op === '<=>');
 }
 
-function satisfiesOperator(order: number, operator: string): boolean {
+export function satisfiesOperator(order: number, operator: string): boolean {
   switch (operator) {
     case '=':
       return order === 0;

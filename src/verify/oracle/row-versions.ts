@@ -2,6 +2,7 @@ import type { LogRecord } from '../../sim/aurora/volume/record.ts';
 import type { Key, Lsn, PageNo, Row, TxnId, Value } from '../../sim/database/ids.ts';
 import type { Page, UndoEntry } from '../../sim/database/pages/page.ts';
 import { isKeyLess } from './apply-redo.ts';
+import { insert } from './maps.ts';
 
 /**
  * One version of a row and the transaction that wrote it. `values` is null if the row is deleted.
@@ -103,23 +104,16 @@ export class RowVersionStore {
   }
 
   #table(root: PageNo): VersionedTable {
-    let table = this.#tables.get(root);
-    if (table === undefined) {
-      table = { chains: new Map(), sorted: null };
-      this.#tables.set(root, table);
-    }
-    return table;
+    const tables = this.#tables;
+    return tables.get(root) ?? insert(tables, root, { chains: new Map(), sorted: null });
   }
 
   #versionChain(root: PageNo, key: Key): VersionChain {
     const table = this.#table(root);
-    let chain = table.chains.get(key);
-    if (chain === undefined) {
-      chain = { key, base: null, versions: [] };
-      table.chains.set(key, chain);
-      table.sorted = null;
-    }
-    return chain;
+    const chain = table.chains.get(key);
+    if (chain) return chain;
+    table.sorted = null;
+    return insert(table.chains, key, { key, base: null, versions: [] });
   }
 
   /**
@@ -131,12 +125,9 @@ export class RowVersionStore {
     table.sorted ??= [...table.chains.values()].toSorted((a, b) =>
       isKeyLess(a.key, b.key) ? -1 : 1,
     );
-    const rows: (readonly Value[])[] = [];
-    for (const chain of table.sorted) {
-      const values = this.#visibleValues(chain, lsn, ownTxn);
-      if (values !== null) rows.push(values);
-    }
-    return rows;
+    return table.sorted
+      .map((chain) => this.#visibleValues(chain, lsn, ownTxn))
+      .filter((values) => values !== null);
   }
 
   #visibleValues(

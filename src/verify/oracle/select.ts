@@ -1,13 +1,12 @@
 import type { Lsn, TxnId } from '../../sim/database/ids.ts';
 import type { CatalogBody } from '../../sim/database/pages/page.ts';
-import type { QueryResult, Statement } from '../../sim/database/statements/statement.ts';
+import type { Select } from '../../sim/database/statements/select.ts';
+import type { QueryResult } from '../../sim/database/statements/statement.ts';
 import type { Table } from '../../sim/database/statements/table.ts';
 import { padToSchema } from './apply-redo.ts';
 import { equalsIgnoreCase, meetsCondition } from './conditions.ts';
 import { buildSelectResult } from './select-result.ts';
 import type { VolumeTimeline } from './volume-timeline.ts';
-
-type Select = Extract<Statement, { readonly kind: 'select' }>;
 
 /** The snapshot and session context in which a statement reads. */
 export interface ReadSnapshot {
@@ -51,15 +50,14 @@ function findTable(
   if (catalog === null || name === null) return null;
   const found = catalog.databases.find((each) => equalsIgnoreCase(each.name, name));
   const table = found?.tables.find((each) => equalsIgnoreCase(each.name, tableName.table));
+  if (!table) return null;
   const { collated, exactTimes, exact } = catalog;
-  return table
-    ? {
-        ...table,
-        ...(collated && { collated }),
-        ...(exactTimes && { exactTimes }),
-        ...(exact && { exact }),
-      }
-    : null;
+  return {
+    ...table,
+    ...(collated && { collated }),
+    ...(exactTimes && { exactTimes }),
+    ...(exact && { exact }),
+  };
 }
 
 /** Returns the catalog as of `lsn`. A volume has exactly one catalog page. */

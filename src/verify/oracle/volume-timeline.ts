@@ -8,14 +8,15 @@
  * tracks row versions in a `RowVersionStore`. `select.ts` evaluates a SELECT against those
  * versions.
  */
+
 import type { GroupId, LogRecord } from '../../sim/aurora/volume/record.ts';
 import type { Lsn, PageNo } from '../../sim/database/ids.ts';
 import type { Page } from '../../sim/database/pages/page.ts';
 import { applyRedo } from './apply-redo.ts';
-import { RecordChain } from './chain.ts';
+import { countUpTo, RecordChain } from './chain.ts';
+import { insert } from './maps.ts';
 import { RowVersionStore } from './row-versions.ts';
 
-/** The volume's starting LSN and pages. */
 export interface InitialVolume {
   readonly firstLsn: Lsn;
   readonly pages: ReadonlyMap<PageNo, Page>;
@@ -43,7 +44,6 @@ const IMAGE_CHECKPOINT_INTERVAL = 16;
  * in LSN order. Crash recovery forks a new timeline from the surviving records.
  */
 export class VolumeTimeline {
-  /** The volume epoch whose writer appends to this timeline. */
   readonly epoch: number;
   readonly initial: InitialVolume;
   /**
@@ -77,15 +77,10 @@ export class VolumeTimeline {
   }
 
   chain(group: GroupId): RecordChain {
-    let chain = this.#chains.get(group);
-    if (chain === undefined) {
-      chain = new RecordChain(this.initial.firstLsn);
-      this.#chains.set(group, chain);
-    }
-    return chain;
+    const chains = this.#chains;
+    return chains.get(group) ?? insert(chains, group, new RecordChain(this.initial.firstLsn));
   }
 
-  /** Returns the LSN of a protection group's last record at or below `lsn`. */
   lastGroupLsnUpTo(group: GroupId, lsn: Lsn): Lsn {
     return this.chain(group).lastLsnUpTo(lsn);
   }
@@ -119,7 +114,13 @@ export class VolumeTimeline {
       const old = i - RECENT_IMAGES_CACHED;
       if (old >= 0 && old % IMAGE_CHECKPOINT_INTERVAL !== 0) images[old] = null;
     }
-    return reconstructPage(history, no, recordCount);
+    // An evicted image is rebuilt from the nearest earlier one.
+    let from = recordCount;
+    while (from > 0 && images[from - 1] === null) from--;
+    let page = images[from - 1] ?? history.base;
+    for (const record of records.slice(from, recordCount))
+      page = applyRedo(page, no, record.lsn, record.delta);
+    return page;
   }
 
   /** Returns the numbers of the initial pages and of all pages touched since. */
@@ -132,7 +133,6 @@ export class VolumeTimeline {
     return this.declaredPoints.includes(lsn) || this.record(lsn)?.cpl === true;
   }
 
-  /** Returns the last consistency point at or below `lsn`. */
   lastConsistencyPoint(lsn: Lsn): Lsn {
     for (let i = this.log.indexAbove(lsn) - 1; ; i--) {
       const record = this.log.at(i);
@@ -152,44 +152,9 @@ export class VolumeTimeline {
   }
 
   #pageHistory(no: PageNo): PageHistory {
-    let history = this.#pageHistories.get(no);
-    if (history === undefined) {
-      const base = this.initial.pages.get(no) ?? { no, lsn: 0, body: { kind: 'free' } };
-      history = { base, records: [], images: [] };
-      this.#pageHistories.set(no, history);
-    }
-    return history;
+    const history = this.#pageHistories.get(no);
+    if (history) return history;
+    const base = this.initial.pages.get(no) ?? { no, lsn: 0, body: { kind: 'free' } };
+    return insert(this.#pageHistories, no, { base, records: [], images: [] });
   }
-}
-
-/**
- * Rebuilds a page after its first `recordCount` records, starting from the nearest cached image.
- */
-function reconstructPage(
-  { base, records, images }: PageHistory,
-  no: PageNo,
-  recordCount: number,
-): Page {
-  let from = recordCount;
-  while (from > 0 && images[from - 1] === null) from--;
-  let page = images[from - 1] ?? base;
-  for (const { lsn, delta } of records.slice(from, recordCount))
-    page = applyRedo(page, no, lsn, delta);
-  return page;
-}
-
-/**
- * Returns the number of records at or below `lsn`. Lookups of the newest record are the most
- * common, and skip the binary search.
- */
-function countUpTo(records: readonly LogRecord[], lsn: Lsn): number {
-  let high = records.length;
-  if ((records[high - 1]?.lsn ?? 0) <= lsn) return high;
-  let low = 0;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if ((records[middle]?.lsn ?? 0) <= lsn) low = middle + 1;
-    else high = middle;
-  }
-  return low;
 }

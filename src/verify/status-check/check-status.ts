@@ -4,7 +4,6 @@
  * Reads and an application's stalls are ignored.
  */
 
-import { createAuroraModel } from '../../sim/aurora/aurora.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { QueryReply } from '../../sim/aurora/messages/messages.ts';
 import { buildClusterView, type World } from '../../sim/aurora/view/cluster-view.ts';
@@ -13,9 +12,8 @@ import {
   isApplicationClient,
   isConsoleSession,
 } from '../../sim/database/statements/connections.ts';
-import { createCompiledDriver } from '../../sim/engine/charts/driver.ts';
-import { Kernel } from '../../sim/engine/kernel/kernel.ts';
 import { type Micros, millis } from '../../sim/engine/time.ts';
+import { createWorld } from '../fuzz/run-schedule.ts';
 import type { FuzzSchedule } from '../fuzz/schedule.ts';
 import type { Violation } from '../invariants/invariant.ts';
 
@@ -30,8 +28,6 @@ export type DescribeStatus = (
 const SAMPLE_EVERY_US = millis(100);
 /** The status must report a workload that has not committed anything for this long. */
 const MAX_UNREPORTED_US = millis(1_000);
-
-const driver = createCompiledDriver();
 
 /** True if the writer ran a write, but the user had deleted its row or dropped its table. */
 const hadNothingToWrite = ({ result, problem }: QueryReply): boolean =>
@@ -95,10 +91,11 @@ class StatusMonitor {
 
 /** Runs a schedule, and returns the first contradiction between its status and its commits, if any. */
 export function findStatusViolations(
-  { config, seed, interventions, endUs }: FuzzSchedule,
+  schedule: FuzzSchedule,
   describeStatus: DescribeStatus,
 ): readonly Violation[] {
-  const world: World = new Kernel(createAuroraModel(config), seed, interventions, driver);
+  const { interventions, endUs } = schedule;
+  const world = createWorld(schedule);
   const monitor = new StatusMonitor(() => describeStatus(buildClusterView(world), world.network));
   const fromUs = interventions.at(-1)?.at.timeUs ?? 0;
   for (const event of world.runUntil(endUs)) {

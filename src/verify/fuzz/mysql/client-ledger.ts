@@ -1,21 +1,22 @@
 /** Records what MySQL's clients were told, and judges each SELECT by that alone. */
+import {
+  insertOrdersStatement,
+  selectAllOrdersStatement,
+} from '../../../sim/aurora/script-builders.ts';
 import type { SessionId } from '../../../sim/database/ids.ts';
 import type { QueryResult, Statement } from '../../../sim/database/statements/statement.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 
-const TABLE = { database: 'shop', table: 'orders' } as const;
 /** The workload's rows have IDs from here up. */
 const FIRST_WORKLOAD_ID = 1_000;
 
-export const SELECT_INSERTED: Extract<Statement, { kind: 'select' }> = {
-  kind: 'select',
-  table: TABLE,
+export const SELECT_ALL = selectAllOrdersStatement();
+
+export const SELECT_INSERTED: typeof SELECT_ALL = {
+  ...SELECT_ALL,
   columns: ['id'],
   where: [{ column: 'id', is: '<', value: FIRST_WORKLOAD_ID }],
-  limit: null,
 };
-
-export const SELECT_ALL: Statement = { ...SELECT_INSERTED, columns: 'all', where: [] };
 
 export interface Answer {
   readonly isFromReplica: boolean;
@@ -42,8 +43,7 @@ export class ClientLedger {
 
   /** Returns an INSERT of a row that no other statement writes. */
   nextInsert(): Statement {
-    const rows = [[this.#nextId++, 'x']];
-    return { kind: 'insert', table: TABLE, columns: null, rows, onDuplicate: [] };
+    return insertOrdersStatement([[this.#nextId++, 'x']]);
   }
 
   /** Returns the committed rows that an answer of the primary lacks. */

@@ -1,4 +1,5 @@
 /** Runs MySQL with acts that are chosen on the way, and checks its safety after every event. */
+
 import type { SessionId } from '../../../sim/database/ids.ts';
 import type { QueryResult, Statement } from '../../../sim/database/statements/statement.ts';
 import type { ActorId } from '../../../sim/engine/effect.ts';
@@ -13,7 +14,6 @@ import { INSTANCE_IDS, REPLICA_IDS } from '../../../sim/mysql/topology.ts';
 import type { BaselineKernel } from '../../../sim/mysql/view.ts';
 import { BinlogLedger } from './binlog-ledger.ts';
 import { type Answer, ClientLedger, idsIn, insertedId, SELECT_INSERTED } from './client-ledger.ts';
-import { StartLedger } from './start-ledger.ts';
 
 export type MysqlRule =
   | 'one primary'
@@ -149,5 +149,28 @@ export class ObservedRun {
     if (query?.message.type !== 'QUERY') return;
     const isFromReplica = query.to === REPLICA_IDS.instance;
     this.#sent.set(to, { statement: query.message.statement, sentUs: atUs, isFromReplica });
+  }
+}
+
+/** Records how long each instance has spent starting its server since a primary last opened. */
+class StartLedger {
+  #primary: ActorId = INSTANCE_IDS.A;
+  readonly #sinceUs = new Map<ActorId, Micros>();
+  /** Only starts that no kill interrupted. */
+  readonly #tookUs = new Map<ActorId, Micros>();
+
+  /** Returns the length of a promoted standby's start as it opens, and null for any other event. */
+  read({ envelope: { type, to }, notes, timeUs }: BaselineEvent): Micros | null {
+    if (type === 'CRASH') this.#sinceUs.delete(to);
+    const phase = notes.find((note) => note.type === 'recovery-phase')?.phase;
+    const sinceUs = this.#sinceUs.get(to);
+    if (phase === 'starting') this.#sinceUs.set(to, timeUs);
+    else if (phase && sinceUs !== undefined) this.#tookUs.set(to, timeUs - sinceUs);
+    if (!notes.some((note) => note.type === 'recovered')) return null;
+    const tookUs = to === this.#primary ? null : (this.#tookUs.get(to) ?? 0);
+    this.#primary = to;
+    this.#sinceUs.clear();
+    this.#tookUs.clear();
+    return tookUs;
   }
 }

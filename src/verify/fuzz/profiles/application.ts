@@ -6,7 +6,7 @@ import { millis, seconds } from '../../../sim/engine/time.ts';
 import type { ClusterOverrides } from '../cluster.ts';
 import * as f from '../faults.ts';
 import type { SeededRng } from '../seeded-rng.ts';
-import { DEPLOYMENT_PROFILE } from './deployment.ts';
+import { DEPLOYMENT_PROFILE, randomDeployment } from './deployment.ts';
 import type { FaultProfile } from './profile.ts';
 import { actsAtPermille } from './profile-helpers.ts';
 
@@ -38,7 +38,7 @@ function randomApplication(rng: SeededRng): ApplicationConfig {
 
 /** The application's timers run for seconds, so the cluster's do too, unlike in other profiles. */
 function randomCluster(rng: SeededRng): ClusterOverrides {
-  const { deployment } = DEPLOYMENT_PROFILE.overrides(rng);
+  const { deployment } = randomDeployment(rng);
   const { detection, backupEveryUs, scrubEveryUs } = DEFAULT_CLUSTER_TUNING;
   const application = randomApplication(rng);
   const timing = {

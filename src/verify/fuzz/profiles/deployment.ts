@@ -22,7 +22,7 @@ const randomSpec = (rng: SeededRng): InstanceSpec => ({
   size: rng.pick(SIZES),
 });
 
-function randomDeployment(rng: SeededRng): ClusterOverrides {
+export function randomDeployment(rng: SeededRng): ClusterOverrides {
   const replicas = rng.pick([0, 1, 2, 2, 3, 5]);
   const sharedZone = rng.chancePermille(250) ? rng.pick(AZS) : undefined;
   // The list may be shorter or longer than the number of instances.

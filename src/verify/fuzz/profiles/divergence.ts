@@ -1,6 +1,5 @@
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { SIX_NODE_VOLUME } from '../../../sim/aurora/script-builders.ts';
-import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
 import {
   AZS,
   INITIAL_WRITER_ID,
@@ -12,7 +11,7 @@ import {
 } from '../../../sim/aurora/volume/topology.ts';
 import type { ClusterOverrides } from '../cluster.ts';
 import type { SeededRng } from '../seeded-rng.ts';
-import type { FaultProfile, PermilleTimedActs } from './profile.ts';
+import type { FaultProfile, PermilleTimedActs, Script } from './profile.ts';
 import { actsAtPermille, crashActs } from './profile-helpers.ts';
 
 const REPLICA = replicaId(0);
@@ -115,8 +114,8 @@ type BeforeCrashActs = (rng: SeededRng, complete: readonly string[]) => readonly
  * have every write. In some runs, the next writer crashes too.
  */
 const divergenceScript =
-  (beforeCrash: BeforeCrashActs = () => []) =>
-  (rng: SeededRng, cluster: ClusterConfig, restartPermille: number): PermilleTimedActs => {
+  (beforeCrash: BeforeCrashActs = () => []): Script =>
+  (rng, cluster, restartPermille) => {
     const hosts = SLOTS.map((slot) => initialHostOf(cluster, 0, slot));
     const script = new ScriptBuilder(rng).wait(5, 20);
     script.maybeAdd(700, { op: 'partition', from: hosts, to: hosts, on: true });

@@ -1,11 +1,12 @@
 /** Profiles in which a failover itself meets a fault. */
+
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { selectAllOrdersStatement, sqlAct } from '../../../sim/aurora/script-builders.ts';
 import { CLUSTER_ENDPOINT, INITIAL_WRITER_ID } from '../../../sim/aurora/volume/topology.ts';
 import { millis } from '../../../sim/engine/time.ts';
 import * as f from '../faults.ts';
 import { APPLICATION_PROFILE } from './application.ts';
-import { DEPLOYMENT_PROFILE } from './deployment.ts';
+import { randomDeployment } from './deployment.ts';
 import { addInstance, failInstance, failZone } from './permanent.ts';
 import type { FaultProfile } from './profile.ts';
 
@@ -20,8 +21,7 @@ const cutFromStorage: f.FaultGenerator = (rng, cluster) => {
 /** Sessions that the background requests do not use, so that each opens a new connection. */
 const NEW_SESSIONS = [105, 106, 107];
 
-const readAtClusterEndpoint = (session: number): Act =>
-  sqlAct(session, CLUSTER_ENDPOINT, { ...selectAllOrdersStatement(), limit: 1 });
+const READ_ONE_ROW = { ...selectAllOrdersStatement(), limit: 1 };
 
 const killAndRestart: f.FaultGenerator = (rng, cluster) =>
   rng.sample([...f.allInstanceIds(cluster), 'W2'], 1).flatMap((target): Act[] => [
@@ -46,7 +46,7 @@ export const FAILOVER_PROFILES: readonly FaultProfile[] = [
     matrixRows: ['F4', 'F9', 'F10', 'F11'],
     overrides: (rng) => ({
       ...(rng.chancePermille(400)
-        ? DEPLOYMENT_PROFILE.overrides(rng)
+        ? randomDeployment(rng)
         : { replicas: rng.pick([0, 1, 1, 2, 3]) }),
       detectsFailures: true,
       source: 'sql',
@@ -56,7 +56,7 @@ export const FAILOVER_PROFILES: readonly FaultProfile[] = [
     script: (rng) =>
       NEW_SESSIONS.map((session) => ({
         atPermille: rng.below(1_000),
-        act: readAtClusterEndpoint(session),
+        act: sqlAct(session, CLUSTER_ENDPOINT, READ_ONE_ROW),
       })),
     permanentFaults: (rng, cluster) =>
       rng
@@ -89,7 +89,7 @@ export const FAILOVER_PROFILES: readonly FaultProfile[] = [
     says: 'Instances are killed and restarted during a failover, with or without a deployment. No promotion may take less than its restart.',
     matrixRows: ['F9'],
     overrides: (rng) => {
-      const { deployment } = DEPLOYMENT_PROFILE.overrides(rng);
+      const { deployment } = randomDeployment(rng);
       const times = { promotionUs: millis(550), demotionUs: millis(rng.pick([200, 700])) };
       return {
         ...(deployment && rng.chancePermille(400) && { deployment: { ...deployment, ...times } }),

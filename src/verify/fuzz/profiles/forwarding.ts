@@ -3,14 +3,14 @@ import {
   insertOrdersStatement,
   selectAllOrdersStatement,
   sqlAct,
+  ORDERS_TABLE as table,
 } from '../../../sim/aurora/script-builders.ts';
 import type { Statement } from '../../../sim/database/statements/statement.ts';
 import { seconds } from '../../../sim/engine/time.ts';
 import * as f from '../faults.ts';
 import type { SeededRng } from '../seeded-rng.ts';
 import type { FaultProfile } from './profile.ts';
-
-const table = { database: 'shop', table: 'orders' } as const;
+import { actsAtPermille } from './profile-helpers.ts';
 
 /**
  * The range of keys that the sessions write. It is small so that the sessions conflict. The keys
@@ -69,10 +69,9 @@ export const FORWARDING_PROFILE: FaultProfile = {
     detectsFailures: rng.chancePermille(300),
   }),
   script: (rng, { replicas }) =>
-    Array.from({ length: 10 }, () => {
-      const atPermille = rng.below(1_000);
-      return forwardingSessionActs(rng, replicas).map((act) => ({ atPermille, act }));
-    }).flat(),
+    Array.from({ length: 10 }, () =>
+      actsAtPermille(rng.below(1_000), forwardingSessionActs(rng, replicas)),
+    ).flat(),
   faults: [
     dropAtInstance,
     dropAtInstance,

@@ -1,5 +1,5 @@
 import type { Act } from '../../../sim/aurora/intervention.ts';
-import { sqlAct } from '../../../sim/aurora/script-builders.ts';
+import { selectAllOrdersStatement, sqlAct } from '../../../sim/aurora/script-builders.ts';
 import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
 import { INITIAL_WRITER_ID } from '../../../sim/aurora/volume/topology.ts';
 import type { Statement } from '../../../sim/database/statements/statement.ts';
@@ -12,7 +12,7 @@ import type { FaultProfile } from './profile.ts';
  * Sends one statement to a random instance. It uses dedicated session IDs, because other sessions
  * may be blocked on a row lock.
  */
-export const statementActs = (
+const statementActs = (
   rng: SeededRng,
   cluster: ClusterConfig,
   statement: Statement,
@@ -47,10 +47,13 @@ const crashQuery: f.FaultGenerator = (rng, cluster) => {
   return statementActs(rng, cluster, { kind: 'system', does: 'crash', what });
 };
 
-const replicaStatusQuery: f.FaultGenerator = (rng, cluster) => {
-  const table = { database: 'information_schema', table: 'replica_host_status' };
-  const select = { kind: 'select', table, columns: 'all', where: [], limit: null } as const;
-  return statementActs(rng, cluster, { kind: 'system', does: 'select-replicas', select });
+export const REPLICA_STATUS_QUERY: Statement = {
+  kind: 'system',
+  does: 'select-replicas',
+  select: {
+    ...selectAllOrdersStatement(),
+    table: { database: 'information_schema', table: 'replica_host_status' },
+  },
 };
 
 export const FAULT_INJECTION_PROFILE: FaultProfile = {
@@ -64,10 +67,27 @@ export const FAULT_INJECTION_PROFILE: FaultProfile = {
     simulateFailureQuery,
     crashQuery,
     crashQuery,
-    replicaStatusQuery,
+    (rng, cluster) => statementActs(rng, cluster, REPLICA_STATUS_QUERY),
     f.crashHost,
     f.replaceSegment,
     f.promoteReplica,
   ],
   faultCount: [1, 6],
+};
+
+const crashEngine: f.FaultGenerator = (rng, cluster) =>
+  statementActs(rng, cluster, { kind: 'system', does: 'crash', what: 'instance' });
+
+export const ENGINE_RESTARTS_PROFILE: FaultProfile = {
+  id: 'engine-restarts',
+  title: 'Engines restart with their caches',
+  says: 'Database engines crash under load and keep their buffer caches, while redo records are lost, read replicas are partitioned, and failovers happen.',
+  overrides: (rng) => ({ source: 'sql', detectsFailures: rng.chancePermille(500), perSecond: 300 }),
+  // Long enough to cover a restart, which takes 100 ms.
+  lengthMs: [200, 500],
+  faults: [
+    ...[crashEngine, crashEngine, crashEngine, crashEngine, f.promoteReplica, f.setMessageLoss],
+    ...[f.toggleIsolation(f.allInstanceIds), ...f.INSTANCE_RESTARTS],
+  ],
+  faultCount: [3, 9],
 };

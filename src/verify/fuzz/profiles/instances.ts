@@ -2,11 +2,11 @@ import type { Act } from '../../../sim/aurora/intervention.ts';
 import { partitionAct, SIX_NODE_VOLUME } from '../../../sim/aurora/script-builders.ts';
 import { INITIAL_WRITER_ID } from '../../../sim/aurora/volume/topology.ts';
 import * as f from '../faults.ts';
-import type { FaultProfile, PermilleTimedActs } from './profile.ts';
-import { actsAtPermille, crashActs, failSegmentHosts, NO_OVERRIDES } from './profile-helpers.ts';
+import type { FaultProfile, PermilleTimedActs, Script } from './profile.ts';
+import { actsAtPermille, crashActs, failSegmentHosts } from './profile-helpers.ts';
 
 /** A recovery is too short for random faults to hit after a restart, so some runs aim at it. */
-const writerCrashScript: NonNullable<FaultProfile['script']> = (rng, cluster, restartPermille) => {
+const writerCrashScript: Script = (rng, cluster, restartPermille) => {
   const atPermille = rng.between(150, 500);
   const crash = actsAtPermille(atPermille, crashActs([INITIAL_WRITER_ID]));
   const [target] = f.replicaIds(cluster);
@@ -113,7 +113,6 @@ export const INSTANCE_PROFILES: readonly FaultProfile[] = [
     title: 'A partitioned writer keeps running',
     says: 'The writer cannot reach some or all storage nodes, and keeps running during a failover.',
     matrixRows: ['F10'],
-    overrides: NO_OVERRIDES,
     failovers: 1,
     script: (rng, cluster) =>
       actsAtPermille(rng.between(150, 500), f.partitionWriter(rng, cluster)),

@@ -1,7 +1,7 @@
 import { millis } from '../../../sim/engine/time.ts';
 import * as f from '../faults.ts';
 import type { FaultProfile } from './profile.ts';
-import { actsAtPermille, NO_OVERRIDES } from './profile-helpers.ts';
+import { actsAtPermille } from './profile-helpers.ts';
 
 /**
  * Profiles for faults during volume maintenance: page corruption, garbage collection, control plane
@@ -50,7 +50,6 @@ export const MAINTENANCE_PROFILES: readonly FaultProfile[] = [
     title: 'The control plane is down',
     says: 'An open volume keeps working, but crash recovery, membership changes, and volume growth must wait.',
     matrixRows: ['F15'],
-    overrides: NO_OVERRIDES,
     failovers: 1,
     script: (rng) => [{ atPermille: rng.between(50, 500), act: { op: 'control', on: false } }],
     faults: [

@@ -2,12 +2,6 @@ import { INITIAL_WRITER_ID } from '../../../sim/aurora/volume/topology.ts';
 import * as f from '../faults.ts';
 import type { FaultProfile } from './profile.ts';
 
-/**
- * Sends a patch request to every instance, because any of them may be the writer after a failover.
- */
-const patchWriter: f.FaultGenerator = (_, cluster) =>
-  [INITIAL_WRITER_ID, ...f.replicaIds(cluster)].map((target) => ({ op: 'patch', target }));
-
 export const WRITER_PATCH_PROFILE: FaultProfile = {
   id: 'writer-patch',
   title: 'The writer is patched',
@@ -22,8 +16,8 @@ export const WRITER_PATCH_PROFILE: FaultProfile = {
     { atPermille: rng.between(20, 300), act: { op: 'patch', target: INITIAL_WRITER_ID } },
   ],
   faults: [
-    patchWriter,
-    patchWriter,
+    f.patchWriter,
+    f.patchWriter,
     ...f.INSTANCE_RESTARTS,
     f.promoteReplica,
     f.toggleControlPlane,

@@ -14,7 +14,6 @@ const fastRepairOverrides = (rng: SeededRng): ClusterOverrides => ({
   perSecond: rng.pick([100, 400]),
 });
 
-/** Crashes, destroys or partitions one storage node. */
 const failNode: f.FaultGenerator = (rng, cluster) => {
   const target = rng.pick(f.storageHostIds(cluster)) ?? 'A1';
   return [

@@ -1,6 +1,6 @@
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
-import { AZS, initialHostOf, SLOTS, type Slot } from '../../../sim/aurora/volume/topology.ts';
+import { AZS, initialHostOf, SLOTS } from '../../../sim/aurora/volume/topology.ts';
 import type { ActorId } from '../../../sim/engine/effect.ts';
 import * as f from '../faults.ts';
 import type { SeededRng } from '../seeded-rng.ts';
@@ -8,23 +8,12 @@ import type { PermilleTimedActs } from './profile.ts';
 
 type Script = (rng: SeededRng, cluster: ClusterConfig) => PermilleTimedActs;
 
-/** Returns the storage nodes that initially hold the given slots of a random protection group. */
-function hostsOfSlots(
-  rng: SeededRng,
-  cluster: ClusterConfig,
-  slots: readonly Slot[],
-): readonly ActorId[] {
-  const group = rng.below(cluster.groups);
-  return slots.map((slot) => initialHostOf(cluster, group, slot));
-}
-
 export const actsAtPermille = (atPermille: number, acts: readonly Act[]): PermilleTimedActs =>
   acts.map((act) => ({ atPermille, act }));
 
 export const crashActs = (targets: readonly ActorId[]): readonly Act[] =>
   targets.map((target) => ({ op: 'crash', target }));
 
-/** Returns a script that crashes one zone plus `extraHosts` storage nodes in other zones. */
 export function crashZonePlusHosts(extraHosts: number): Script {
   return (rng, cluster) => {
     const az = rng.pick(AZS) ?? 'C';
@@ -43,7 +32,9 @@ export function crashZonePlusHosts(extraHosts: number): Script {
  */
 export function failSegmentHosts(count: number, op: 'crash' | 'lose' | 'isolate'): Script {
   return (rng, cluster) => {
-    const targets = hostsOfSlots(rng, cluster, rng.sample(SLOTS, count));
+    const slots = rng.sample(SLOTS, count);
+    const group = rng.below(cluster.groups);
+    const targets = slots.map((slot) => initialHostOf(cluster, group, slot));
     const atPermille = op === 'lose' ? rng.between(500, 800) : rng.between(200, 600);
     return actsAtPermille(
       atPermille,
@@ -51,5 +42,3 @@ export function failSegmentHosts(count: number, op: 'crash' | 'lose' | 'isolate'
     );
   };
 }
-
-export const NO_OVERRIDES = (): object => ({});

@@ -21,6 +21,16 @@ export const INVARIANTS_BROKEN_BY_DATA_LOSS: readonly string[] = [
 export type PermilleTimedActs = readonly { readonly atPermille: number; readonly act: Act }[];
 
 /**
+ * `atPermille` is an act's time, in thousandths of the profile's `lengthMs`. `restartPermille` is
+ * what one failover adds to that length, or 0 before engine 14.
+ */
+export type Script = (
+  rng: SeededRng,
+  cluster: ClusterConfig,
+  restartPermille: number,
+) => PermilleTimedActs;
+
+/**
  * A class of fuzz schedules: the cluster settings, the faults to inject, and the guarantees that
  * must still hold.
  */
@@ -32,27 +42,18 @@ export interface FaultProfile {
    * The rows of the fault matrix (see docs/verification.md) that this profile covers, such as `F9`.
    */
   readonly matrixRows?: readonly string[];
-  readonly overrides: (rng: SeededRng) => ClusterOverrides;
+  readonly overrides?: (rng: SeededRng) => ClusterOverrides;
   /** The faults to pick from at random. Listing a fault more than once increases its weight. */
   readonly faults: readonly FaultGenerator[];
-  /** The range for the number of random faults in a schedule. */
   readonly faultCount: readonly [min: number, max: number];
-  /** The range for the length of the fault phase, in milliseconds. */
   readonly lengthMs?: readonly [min: number, max: number];
   /**
    * The number of failovers in a row that the faults must outlast. From engine 14, each adds its
    * target's restart to the fault phase.
    */
   readonly failovers?: number;
-  /**
-   * Generates acts that every schedule includes. `atPermille` is an act's time, in thousandths of
-   * `lengthMs`. `restartPermille` is what one failover adds to that length, or 0 before engine 14.
-   */
-  readonly script?: (
-    rng: SeededRng,
-    cluster: ClusterConfig,
-    restartPermille: number,
-  ) => PermilleTimedActs;
+  /** Generates acts that every schedule includes. */
+  readonly script?: Script;
   /**
    * Generates faults that are never healed. If set, liveness property L6 is required instead of L1
    * to L5.

@@ -8,12 +8,15 @@
  * feature, such as write forwarding or patching.
  */
 
+import { millis } from '../../../sim/engine/time.ts';
+import type { ClusterOverrides } from '../cluster.ts';
 import * as f from '../faults.ts';
+import type { SeededRng } from '../seeded-rng.ts';
 import { APPLICATION_PROFILE } from './application.ts';
 import { DEPLOYMENT_PROFILE } from './deployment.ts';
 import { FAILOVER_PROFILES } from './failovers.ts';
 import { FORWARDING_PROFILE } from './forwarding.ts';
-import { FAULT_INJECTION_PROFILE } from './injection.ts';
+import { ENGINE_RESTARTS_PROFILE, FAULT_INJECTION_PROFILE } from './injection.ts';
 import { INSTANCE_PROFILES } from './instances.ts';
 import { MAINTENANCE_PROFILES } from './maintenance.ts';
 import { MANY_REPLICAS_PROFILE } from './many-replicas.ts';
@@ -22,8 +25,6 @@ import { NO_HEALING_PROFILE, PERMANENT_FAULT_PROFILES } from './permanent.ts';
 import type { FaultProfile } from './profile.ts';
 import { RARE_FAULT_PROFILES } from './rare.ts';
 import { REPLICA_SESSIONS_PROFILE } from './replica-sessions.ts';
-import { ENGINE_RESTARTS_PROFILE } from './restarts.ts';
-import { onScatteredVolume } from './scattered.ts';
 import { SCHEMA_CHANGE_PROFILE } from './schemas.ts';
 import { SINGLE_FAULT_PROFILE } from './single-fault.ts';
 import { STORAGE_PROFILES } from './storage.ts';
@@ -70,7 +71,7 @@ const OVERLOAD_PROFILE: FaultProfile = {
   title: 'Overloaded instances',
   says: 'Statements queue for a single vCPU and redo batches queue to be sent, while instances fail and are patched.',
   overrides: (rng) => ({
-    ...FORWARDING_PROFILE.overrides(rng),
+    ...FORWARDING_PROFILE.overrides?.(rng),
     vcpus: 1,
     undoEntries: rng.pick([32, 64]),
     connections: 16,
@@ -89,6 +90,27 @@ export const ROUND_ROBIN_PROFILES: readonly FaultProfile[] = [
   ...RARE_FAULT_PROFILES,
   SWARM_PROFILE,
 ];
+
+/** Includes odd numbers of nodes, and zones without a spare. */
+const scatteredOverrides = (rng: SeededRng): ClusterOverrides => ({
+  placement: 'scattered',
+  checksNodes: true,
+  groups: rng.pick([3, 5, 8]),
+  pagesPerGroup: 16,
+  hostsPerZone: rng.pick([2, 3, 4, 5, 6]),
+  repairRoundUs: millis(rng.pick([5, 20])),
+});
+
+const onScatteredVolume = (
+  base: FaultProfile,
+  text: Pick<FaultProfile, 'id' | 'title' | 'says'>,
+): FaultProfile => ({
+  ...base,
+  ...text,
+  overrides: (rng) => ({ ...base.overrides?.(rng), ...scatteredOverrides(rng) }),
+  // A node is replaced after 15 or 40 ms of silence, and should often return during its repair.
+  lengthMs: [40, 120],
+});
 
 /** All profiles that can be selected by ID. */
 export const FAULT_PROFILES: readonly FaultProfile[] = [

@@ -135,10 +135,8 @@ function isolatedReplicaScript(rng: SeededRng, cluster: ClusterConfig): Permille
     CONTROL_PLANE_ID,
     ...f.replicaIds(cluster).filter((id) => id !== replicaId(0)),
   ];
-  const reads = Array.from(
-    { length: 6 },
-    (): PermilleTimedActs =>
-      actsAtPermille(rng.between(700, 1_000), [{ op: 'read', target: replicaId(0) }]),
+  const reads = Array.from({ length: 6 }, () =>
+    actsAtPermille(rng.between(700, 1_000), [{ op: 'read', target: replicaId(0) }]),
   );
   return [...actsAtPermille(20, partitionBothWays(others, [replicaId(0)])), ...reads.flat()];
 }

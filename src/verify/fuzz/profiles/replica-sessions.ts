@@ -1,57 +1,50 @@
-import type { Act } from '../../../sim/aurora/intervention.ts';
-import { insertOrdersStatement, sqlAct } from '../../../sim/aurora/script-builders.ts';
-import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
+import {
+  insertOrdersStatement,
+  selectAllOrdersStatement,
+  sqlAct,
+  ORDERS_TABLE as table,
+} from '../../../sim/aurora/script-builders.ts';
 import { CLUSTER_ENDPOINT } from '../../../sim/aurora/volume/topology.ts';
 import type { Statement } from '../../../sim/database/statements/statement.ts';
 import { seconds } from '../../../sim/engine/time.ts';
 import * as f from '../faults.ts';
 import type { SeededRng } from '../seeded-rng.ts';
+import { REPLICA_STATUS_QUERY } from './injection.ts';
 import type { FaultProfile } from './profile.ts';
 
-/** The table that the built-in workload uses. */
-const table = { database: 'shop', table: 'orders' };
-const SCAN: Statement = { kind: 'select', table, columns: 'all', where: [], limit: null };
-const REPLICA_STATUS_QUERY: Statement = {
-  kind: 'system',
-  does: 'select-replicas',
-  select: { ...SCAN, table: { database: 'information_schema', table: 'replica_host_status' } },
-};
+const SCAN = selectAllOrdersStatement();
 
 /**
  * Sends statements on one of three sessions. Each session always uses the same replica, so that its
  * transaction can span several faults.
  */
-function replicaSessionActs(
-  rng: SeededRng,
-  cluster: ClusterConfig,
-  statements: readonly Statement[],
-): Act[] {
-  const replicas = f.replicaIds(cluster);
-  const index = rng.below(3);
-  const endpoint = replicas[index % replicas.length] ?? CLUSTER_ENDPOINT;
-  return [sqlAct(140 + index, endpoint, ...statements)];
-}
+const inReplicaSession =
+  (generate: (rng: SeededRng) => readonly Statement[]): f.FaultGenerator =>
+  (rng, cluster) => {
+    const statements = generate(rng);
+    const replicas = f.replicaIds(cluster);
+    const index = rng.below(3);
+    const endpoint = replicas[index % replicas.length] ?? CLUSTER_ENDPOINT;
+    return [sqlAct(140 + index, endpoint, ...statements)];
+  };
 
-const beginReading: f.FaultGenerator = (rng, cluster) =>
-  replicaSessionActs(rng, cluster, [
-    { kind: 'set-read-committed', on: rng.chancePermille(600) },
-    { kind: 'set-isolation', level: rng.pick(['repeatable-read', 'read-committed'] as const) },
-    { kind: 'begin' },
-    SCAN,
-  ]);
+const beginReading = inReplicaSession((rng) => [
+  { kind: 'set-read-committed', on: rng.chancePermille(600) },
+  { kind: 'set-isolation', level: rng.pick(['repeatable-read', 'read-committed'] as const) },
+  { kind: 'begin' },
+  SCAN,
+]);
 
-const beginForwarding: f.FaultGenerator = (rng, cluster) =>
-  replicaSessionActs(rng, cluster, [
-    { kind: 'set-consistency', level: 'session' },
-    { kind: 'begin' },
-    SCAN,
-    insertOrdersStatement([[rng.below(9), 'knot']], 'replace'),
-  ]);
+const beginForwarding = inReplicaSession((rng) => [
+  { kind: 'set-consistency', level: 'session' },
+  { kind: 'begin' },
+  SCAN,
+  insertOrdersStatement([[rng.below(9), 'knot']], 'replace'),
+]);
 
-const continueTransaction: f.FaultGenerator = (rng, cluster) =>
-  replicaSessionActs(rng, cluster, [
-    rng.pick<Statement>([SCAN, SCAN, REPLICA_STATUS_QUERY, { kind: 'commit' }]),
-  ]);
+const continueTransaction = inReplicaSession((rng) => [
+  rng.pick<Statement>([SCAN, SCAN, REPLICA_STATUS_QUERY, { kind: 'commit' }]),
+]);
 
 const randomDdl: f.FaultGenerator = (rng) => {
   const column = { name: `c${rng.below(1_000)}`, type: { kind: 'int' }, notNull: false } as const;

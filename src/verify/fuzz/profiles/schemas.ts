@@ -1,12 +1,14 @@
-import { selectAllOrdersStatement, sqlAct } from '../../../sim/aurora/script-builders.ts';
+import {
+  selectAllOrdersStatement,
+  sqlAct,
+  ORDERS_TABLE as table,
+} from '../../../sim/aurora/script-builders.ts';
 import { CLUSTER_ENDPOINT } from '../../../sim/aurora/volume/topology.ts';
 import type { Statement } from '../../../sim/database/statements/statement.ts';
 import * as f from '../faults.ts';
 import type { SeededRng } from '../seeded-rng.ts';
 import type { FaultProfile } from './profile.ts';
 
-/** The table that the built-in workload uses. */
-const table = { database: 'shop', table: 'orders' };
 /** The list is short so that statements often refer to a column that already exists. */
 const COLUMNS = ['a', 'b', 'c', 'd'] as const;
 

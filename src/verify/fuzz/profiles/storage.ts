@@ -1,6 +1,6 @@
 import * as f from '../faults.ts';
 import { type FaultProfile, INVARIANTS_BROKEN_BY_DATA_LOSS } from './profile.ts';
-import { crashZonePlusHosts, failSegmentHosts, NO_OVERRIDES } from './profile-helpers.ts';
+import { crashZonePlusHosts, failSegmentHosts } from './profile-helpers.ts';
 
 /** Profiles for storage and network failures (rows F1 to F8 of the fault matrix, in order). */
 export const STORAGE_PROFILES: readonly FaultProfile[] = [
@@ -30,7 +30,6 @@ export const STORAGE_PROFILES: readonly FaultProfile[] = [
     title: 'Storage nodes crash and restart',
     says: 'Storage nodes lose the contents of memory but keep their disks.',
     matrixRows: ['F2'],
-    overrides: NO_OVERRIDES,
     faults: [f.crashHost, f.crashHost, f.restoreHost, f.toggleSlowNode, f.dropNextMessage],
     faultCount: [4, 14],
   },
@@ -49,7 +48,6 @@ export const STORAGE_PROFILES: readonly FaultProfile[] = [
     title: 'One Availability Zone is down',
     says: 'Two of six segments and every instance in the AZ go down. Writes continue with the other four segments.',
     matrixRows: ['F4'],
-    overrides: NO_OVERRIDES,
     script: crashZonePlusHosts(0),
     faults: [f.restoreZone, f.dropNextMessage, f.toggleSlowNode, f.setMessageLoss],
     faultCount: [1, 6],
@@ -59,7 +57,6 @@ export const STORAGE_PROFILES: readonly FaultProfile[] = [
     title: 'AZ+1 failure',
     says: 'Three of six segments go down. Writes stop until repair, and reads continue.',
     matrixRows: ['F5'],
-    overrides: NO_OVERRIDES,
     script: crashZonePlusHosts(1),
     faults: [f.restoreHost, f.restoreZone, f.dropNextMessage, f.toggleSlowNode],
     faultCount: [1, 6],
@@ -82,7 +79,6 @@ export const STORAGE_PROFILES: readonly FaultProfile[] = [
     title: 'Four segments are destroyed',
     says: 'A protection group loses its read quorum permanently, so only the backup is sure to have the data.',
     matrixRows: ['F7'],
-    overrides: NO_OVERRIDES,
     lengthMs: [80, 130],
     script: failSegmentHosts(4, 'lose'),
     faults: [f.dropNextMessage, f.toggleSlowNode],
@@ -95,7 +91,6 @@ export const STORAGE_PROFILES: readonly FaultProfile[] = [
     title: 'Four or more segments are temporarily unreachable',
     says: 'Writes and crash recovery are blocked, and no query may return a wrong result.',
     matrixRows: ['F8'],
-    overrides: NO_OVERRIDES,
     script: (rng, cluster) =>
       failSegmentHosts(rng.between(4, 6), rng.pick(['crash', 'isolate']))(rng, cluster),
     faults: [f.restoreHost, f.dropNextMessage, f.toggleIsolation(f.storageHostIds), f.crashWriter],

@@ -6,6 +6,8 @@ import * as f from '../faults.ts';
 import type { SeededRng } from '../seeded-rng.ts';
 import type { FaultProfile } from './profile.ts';
 
+const shop = (table: string) => ({ database: 'shop', table });
+
 const TABLE_NAMES = ['orders', 'left', 'right'] as const;
 
 /**
@@ -14,7 +16,7 @@ const TABLE_NAMES = ['orders', 'left', 'right'] as const;
  */
 const createTable = (table: string): Statement => ({
   kind: 'create-table',
-  name: { database: 'shop', table },
+  name: shop(table),
   columns: [
     { name: 'id', type: { kind: 'bigint' }, notNull: true },
     { name: 'item', type: { kind: 'varchar', length: 40 }, notNull: false },
@@ -24,7 +26,7 @@ const createTable = (table: string): Statement => ({
 });
 
 function randomStatement(rng: SeededRng): Statement {
-  const name = { database: 'shop', table: rng.pick(TABLE_NAMES) };
+  const name = shop(rng.pick(TABLE_NAMES));
   switch (rng.below(6)) {
     case 0:
       return { kind: 'drop-table', names: [name], ifThere: true };
@@ -62,7 +64,6 @@ const churnTables: f.FaultGenerator = (rng, cluster) => {
   ];
 };
 
-const shop = (table: string) => ({ database: 'shop', table });
 const intColumn = (name: string) => ({ name, type: { kind: 'int' }, notNull: false }) as const;
 const uniqueKey = (name: string, ...columns: readonly string[]) =>
   ({ kind: 'unique', name, sql: `UNIQUE (${columns})`, columns }) as const;

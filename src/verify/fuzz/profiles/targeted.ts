@@ -24,7 +24,7 @@ import {
   SCRIPT_ONLY_DEFAULTS,
   writerPartitionActs,
 } from './divergence.ts';
-import type { FaultProfile, PermilleTimedActs } from './profile.ts';
+import type { FaultProfile, PermilleTimedActs, Script } from './profile.ts';
 import { actsAtPermille } from './profile-helpers.ts';
 
 /** Drops the next message to some segments, then writes. The fault needs no healing. */
@@ -37,11 +37,7 @@ function dropOneMessageScript(rng: SeededRng): PermilleTimedActs {
   ];
 }
 
-function oldWriterScript(
-  rng: SeededRng,
-  _: ClusterConfig,
-  restartPermille: number,
-): PermilleTimedActs {
+const oldWriterScript: Script = (rng, _, restartPermille) => {
   const writes = Array.from({ length: rng.between(2, 6) }, () =>
     actsAtPermille(restartPermille + rng.between(60, 320), [
       { op: 'write', count: rng.between(1, 3) },
@@ -51,16 +47,14 @@ function oldWriterScript(
     ...actsAtPermille(rng.between(5, 20), [partitionAct([INITIAL_WRITER_ID], [CONTROL_PLANE_ID])]),
     ...writes.flat(),
   ];
-}
+};
 
 function blackoutScript(rng: SeededRng): PermilleTimedActs {
   const atPermille = rng.between(10, 60);
-  return AZS.flatMap(
-    (az): PermilleTimedActs => [
-      { atPermille, act: { op: 'crash-zone', az } },
-      { atPermille: atPermille + 5, act: { op: 'restore-zone', az } },
-    ],
-  );
+  return AZS.flatMap((az) => [
+    ...actsAtPermille(atPermille, [{ op: 'crash-zone', az }]),
+    ...actsAtPermille(atPermille + 5, [{ op: 'restore-zone', az }]),
+  ]);
 }
 
 /**

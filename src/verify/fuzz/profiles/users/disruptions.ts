@@ -29,11 +29,12 @@ const isolateAndReconnect = (target: ActorId): ReturnType<Disruption> => ({
   end: [{ op: 'isolate', target, on: false }],
 });
 
-export const failOverToReplica: Disruption = (rng, cluster) => ({
-  start: f.promoteReplica(rng, cluster),
-  end: [],
-});
+const withoutRepair =
+  (fault: f.FaultGenerator): Disruption =>
+  (rng, cluster) => ({ start: fault(rng, cluster), end: [] });
 
+export const failOverToReplica = withoutRepair(f.promoteReplica);
+export const patchWriter = withoutRepair(f.patchWriter);
 export const crashAndRestoreWriter: Disruption = () => crashAndRestore(INITIAL_WRITER_ID);
 export const crashAndRestoreReplica: Disruption = (rng, cluster) =>
   crashAndRestore(randomReplica(rng, cluster));
@@ -78,12 +79,6 @@ export const killConnections: Disruption = (rng, cluster) => {
     );
   return { start, end: [] };
 };
-
-/** Sends a patch request to every instance. Only the current writer accepts it. */
-export const patchWriter: Disruption = (_, cluster) => ({
-  start: f.allInstanceIds(cluster).map((target) => ({ op: 'patch', target })),
-  end: [],
-});
 
 /**
  * Blocks messages from the writer to the replicas, so forwarded statements execute but their

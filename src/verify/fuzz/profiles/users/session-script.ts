@@ -1,8 +1,9 @@
-import { selectAllOrdersStatement } from '../../../../sim/aurora/script-builders.ts';
+import {
+  selectAllOrdersStatement,
+  ORDERS_TABLE as table,
+} from '../../../../sim/aurora/script-builders.ts';
 import type { Statement } from '../../../../sim/database/statements/statement.ts';
 import type { SeededRng } from '../../seeded-rng.ts';
-
-const table = { database: 'shop', table: 'orders' } as const;
 
 /**
  * Sessions use keys from 1 to this value, below the built-in workload's keys. The range is small so

@@ -1,6 +1,5 @@
 import * as v from 'valibot';
 import type { Act } from '../sim/aurora/intervention.ts';
-import { MAX_TIER } from '../sim/aurora/settings/deployment.ts';
 import { AZS } from '../sim/aurora/volume/topology.ts';
 import type { ActFieldSpec } from './acts/act-definition.ts';
 import { actFieldSpecs } from './acts/acts.ts';
@@ -11,18 +10,10 @@ import { integerBetween } from './statements/value-schema.ts';
 
 const nameSchema = v.pipe(v.string(), v.minLength(1), v.maxLength(16));
 
-const MAX_DURATION_US = 3_600_000_000;
-
 const FIELD_SCHEMAS = {
   zone: v.picklist(AZS),
-  'optional tier': v.exactOptional(integerBetween(0, MAX_TIER)),
   'optional size': v.exactOptional(instanceSizeSchema),
-  'optional duration': v.exactOptional(integerBetween(0, MAX_DURATION_US)),
   'optional flag': v.exactOptional(v.literal(true)),
-  'optional rate': v.exactOptional(integerBetween(1, 10_000)),
-  'optional appliers': v.exactOptional(integerBetween(1, 4)),
-  'optional megabytes': v.exactOptional(integerBetween(1, 10_000)),
-  'optional count': v.exactOptional(integerBetween(1, 1_000)),
   boolean: v.boolean(),
   names: v.pipe(v.array(nameSchema), v.minLength(1), v.maxLength(64)),
   groups: v.pipe(v.array(integerBetween(0, 1_000_000)), v.minLength(1), v.maxLength(500)),
@@ -34,8 +25,9 @@ const FIELD_SCHEMAS = {
 
 function fieldSchema(field: ActFieldSpec): v.GenericSchema {
   if (typeof field === 'string') return FIELD_SCHEMAS[field];
-  if ('min' in field) return integerBetween(field.min, field.max);
-  return field.includes('nullable') ? v.nullable(nameSchema) : nameSchema;
+  if (!('min' in field)) return field.includes('nullable') ? v.nullable(nameSchema) : nameSchema;
+  const integer = integerBetween(field.min, field.max);
+  return field.isOptional ? v.exactOptional(integer) : integer;
 }
 
 /**

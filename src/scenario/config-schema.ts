@@ -17,7 +17,6 @@ import { clampedInteger } from './validation.ts';
 
 const ppm = clampedInteger(0, 1_000_000);
 
-/** The settings of the built-in workload. */
 export const workloadSchema = v.strictObject({
   on: v.boolean(),
   perSecond: clampedInteger(1, 100_000),

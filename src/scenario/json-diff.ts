@@ -7,7 +7,6 @@ import { deepEqual, isRecord } from '../base/json-values.ts';
  */
 const MAX_DEPTH = 40;
 
-/** True if arrays and objects are nested beyond `MAX_DEPTH`. */
 export function isNestedTooDeeply(value: unknown): boolean {
   let level: object[] = [{ value }];
   for (let depth = 0; depth < MAX_DEPTH && level.length > 0; depth++) {

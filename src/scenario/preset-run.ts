@@ -3,7 +3,6 @@ import { DEMONSTRATIONS } from './demonstrations/demonstrations.ts';
 import { DEFAULT_RUN, findPreset } from './presets.ts';
 import type { Run } from './run.ts';
 
-/** A run and a position in it. */
 export interface PositionedRun {
   readonly run: Run;
   readonly at: Position;

@@ -18,7 +18,6 @@ function stringify(value: unknown): string {
 
 const MAX_NAMES = 16;
 
-/** Joins names with commas, listing at most `MAX_NAMES` of them. */
 export const formatTruncatedList = (names: readonly string[]): string =>
   names.length <= MAX_NAMES
     ? names.join(', ')

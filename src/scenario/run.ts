@@ -48,7 +48,6 @@ export const MAX_INTERVENTIONS = 2_000;
 export const hasActs = ({ interventions, leftOut }: Run): boolean =>
   interventions.length > 0 || leftOut !== undefined;
 
-/** Returns the interventions at or before a position. */
 export const interventionsUpTo = (run: Run, to: Position): readonly Intervention[] =>
   run.interventions.filter(({ at }) => comparePositions(at, to) <= 0);
 
@@ -58,7 +57,6 @@ export const interventionsUpTo = (run: Run, to: Position): readonly Intervention
  */
 export const endComparison = ({ leftOut: _, ...run }: Run): Run => run;
 
-/** Returns the same run with a different engine version. */
 export const withEngine = (run: Run, engine: ClusterConfig['engine']): Run => ({
   ...endComparison(run),
   scenario: { ...run.scenario, config: { ...run.scenario.config, engine } },

@@ -52,6 +52,14 @@ export interface RawRun {
   readonly interventions: readonly RawIntervention[];
 }
 
+export interface LoadedRun {
+  readonly run: Run;
+  /** Warnings about values that were adjusted or dropped, one message each. */
+  readonly adjusted: readonly string[];
+  /** The engine version that the run was created with. */
+  readonly madeWith: number;
+}
+
 export interface RawIntervention {
   readonly at: Position;
   readonly act: unknown;
@@ -168,9 +176,8 @@ const reusePresetVolume = (preset: ClusterConfig, config: ClusterConfig): Cluste
  * requires building the volume, so it is skipped if the volume is the same as the preset's.
  */
 function findVolumeError(preset: ClusterConfig, config: ClusterConfig): string | null {
-  const shape = ({ volume, groups, pagesPerGroup }: ClusterConfig) =>
-    ({ volume, groups, pagesPerGroup }) as const;
-  if (deepDiff(shape(preset), shape(config)) === undefined) return null;
+  const keys = ['volume', 'groups', 'pagesPerGroup'] as const;
+  if (keys.every((key) => deepDiff(preset[key], config[key]) === undefined)) return null;
   try {
     bootstrapVolume(config.volume, config, comparisonOptionsFor(config.engine));
     return null;

@@ -27,10 +27,8 @@ export function validateWithSchema<T>(
   // Only the first issue is reported, and a large input could have millions.
   const result = v.safeParse(schema, value, { abortEarly: true });
   if (!result.success) return err(describeIssue(result.issues[0], label));
-  return ok({
-    value: result.output,
-    adjustments: describeAdjustments(value, result.output, label),
-  });
+  const changes = describeChanges(value, deepDiff(value, result.output), '');
+  return ok({ value: result.output, adjustments: changes.map((each) => `${label}: ${each}.`) });
 }
 
 function describeIssue(issue: v.BaseIssue<unknown>, label: string): string {
@@ -67,31 +65,19 @@ function describeExpected({ type, expected }: v.BaseIssue<unknown>): string {
   );
 }
 
-/** Returns one sentence for each value that validation changed. */
-function describeAdjustments(input: unknown, output: unknown, label: string): readonly string[] {
-  return changedLeaves(input, deepDiff(input, output), '').map(
-    ({ path, from, to }) =>
-      `${label}: ${path} was adjusted from ${truncateForQuote(`${from}`)} to ${to}.`,
-  );
-}
-
-interface ChangedLeaf {
-  readonly path: string;
-  readonly from: unknown;
-  readonly to: unknown;
-}
-
-function changedLeaves(input: unknown, change: unknown, path: string): readonly ChangedLeaf[] {
+/** Describes each value that validation changed. */
+function describeChanges(input: unknown, change: unknown, path: string): readonly string[] {
   // A default that was filled in for a missing field is not an adjustment.
   if (input === undefined || change === undefined) return [];
   // `deepDiff` returns a changed list as a whole.
   if (Array.isArray(input) && Array.isArray(change))
     return change.flatMap((each, i) =>
-      changedLeaves(input[i], deepDiff(input[i], each), `${path}.${i}`),
+      describeChanges(input[i], deepDiff(input[i], each), `${path}.${i}`),
     );
-  if (!isRecord(input) || !isRecord(change)) return [{ path, from: input, to: change }];
+  if (!isRecord(input) || !isRecord(change))
+    return [`${path} was adjusted from ${truncateForQuote(`${input}`)} to ${change}`];
   return Object.keys(change).flatMap((key) =>
-    changedLeaves(input[key], change[key], path === '' ? key : `${path}.${key}`),
+    describeChanges(input[key], change[key], path === '' ? key : `${path}.${key}`),
   );
 }
 

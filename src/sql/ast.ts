@@ -50,6 +50,5 @@ export const operatorName = (node: AstNode): string =>
     ? (stringField(node, 'operator')?.toUpperCase() ?? '')
     : '';
 
-/** Returns the arguments of a function call. */
 export const callArguments = (node: AstNode): readonly AstNode[] =>
   isAstNode(node['args']) ? childNodes(node['args'], 'value') : [];

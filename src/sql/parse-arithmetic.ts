@@ -19,10 +19,6 @@ function arithmeticOperatorOf(node: AstNode): ArithmeticOperator | undefined {
 
 export const isArithmetic = (node: AstNode): boolean => arithmeticOperatorOf(node) !== undefined;
 
-/**
- * Converts an arithmetic expression to an `ArithmeticExpr` tree, using `parseOperand` for the
- * leaves.
- */
 export function parseArithmetic(
   node: AstNode,
   parseOperand: (node: AstNode) => ArithmeticExpr,

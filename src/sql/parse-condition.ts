@@ -18,7 +18,6 @@ import { isArithmetic } from './parse-arithmetic.ts';
 import { isColumnRef, parseColumnRef, parseLiteral } from './parse-primitives.ts';
 import { isPlaceholder, NULL_SAFE_EQUAL_PLACEHOLDER } from './rewrite.ts';
 
-/** Maps each comparison operator to its logical negation. */
 const NEGATED_OPERATOR: Readonly<Record<ComparisonOperator, ComparisonOperator>> = {
   '=': '!=',
   '!=': '=',

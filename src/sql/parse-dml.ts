@@ -1,9 +1,9 @@
+import { MAX_ROWS } from '../scenario/statements/value-schema.ts';
 import { rejectSql, rejectUnsupported } from '../sim/database/refusal.ts';
 import { printTableName } from '../sim/database/statements/print-tokens.ts';
 import type { ArithmeticExpr, RowSelection } from '../sim/database/statements/select.ts';
 import type { Assignment, Statement } from '../sim/database/statements/statement.ts';
-import type { TableName } from '../sim/database/statements/table.ts';
-import { isSameName, MAX_TABLE_COLUMNS } from '../sim/database/statements/table.ts';
+import { isSameName, MAX_TABLE_COLUMNS, type TableName } from '../sim/database/statements/table.ts';
 import {
   type AstNode,
   callArguments,
@@ -13,6 +13,7 @@ import {
   requireChild,
   withFields,
 } from './ast.ts';
+import { isConstant } from './expressions/comparison.ts';
 import { isArithmetic, parseArithmetic } from './parse-arithmetic.ts';
 import { parseLimit, parseOrderByItem } from './parse-order-limit.ts';
 import {
@@ -22,12 +23,10 @@ import {
   parseName,
   parseTableName,
   parseTableWithAlias,
+  parseValueExpr,
 } from './parse-primitives.ts';
-import { parseValueExpr } from './parse-value-expr.ts';
 import { parseWhere } from './parse-where.ts';
 import { DEFAULT_PLACEHOLDER } from './rewrite.ts';
-
-const MAX_ROWS_PER_INSERT = 200;
 
 export function parseInsert(node: AstNode): Statement {
   const table = parseTableName(node, 'table');
@@ -59,10 +58,6 @@ function parseInsertedData(
   return { columns, rows, ...(columns === null && !isEmpty && { isComplete: true }) };
 }
 
-/**
- * Parses how an INSERT handles duplicate keys: REPLACE, IGNORE, or the assignments of ON DUPLICATE
- * KEY UPDATE.
- */
 function parseOnDuplicate(node: AstNode, table: TableName): Insert['onDuplicate'] {
   const hasIgnore = String(node['prefix']).startsWith('ignore');
   if (node['type'] === 'replace')
@@ -73,17 +68,13 @@ function parseOnDuplicate(node: AstNode, table: TableName): Insert['onDuplicate'
   return parseSetClause(update, table);
 }
 
-function parseColumnList(columns: unknown): readonly string[] | null {
-  if (!Array.isArray(columns)) return null;
-  if (columns.length > MAX_TABLE_COLUMNS)
-    return rejectSql(`Too many columns: the limit is ${MAX_TABLE_COLUMNS}.`);
-  return columns.map((column) => parseName(column, 'column'));
-}
+const parseColumnList = (names: unknown): readonly string[] | null =>
+  Array.isArray(names) ? withinColumnLimit(names).map((name) => parseName(name, 'column')) : null;
 
 function parseRows(lists: readonly AstNode[]): Insert['rows'] {
-  if (lists.length > MAX_ROWS_PER_INSERT) {
+  if (lists.length > MAX_ROWS) {
     return rejectSql(
-      `Too many rows: the limit is ${MAX_ROWS_PER_INSERT} per INSERT. Split it into several statements.`,
+      `Too many rows: the limit is ${MAX_ROWS} per INSERT. Split it into several statements.`,
     );
   }
   return lists.map((list) => {
@@ -129,12 +120,12 @@ function parseRowSelection(node: AstNode, scope: TableName): Omit<RowSelection, 
   };
 }
 
-function assignmentsOf(node: AstNode): readonly AstNode[] {
-  const assignments = childNodes(node, 'set');
-  if (assignments.length > MAX_TABLE_COLUMNS)
-    return rejectSql(`Too many columns: the limit is ${MAX_TABLE_COLUMNS}.`);
-  return assignments;
+function withinColumnLimit<T>(columns: readonly T[]): readonly T[] {
+  if (columns.length <= MAX_TABLE_COLUMNS) return columns;
+  return rejectSql(`Too many columns: the limit is ${MAX_TABLE_COLUMNS}.`);
 }
+
+const assignmentsOf = (node: AstNode) => withinColumnLimit(childNodes(node, 'set'));
 
 const parseSetClause = (node: AstNode, table: TableName): readonly Assignment[] =>
   assignmentsOf(node).map((each) => parseAssignment(each, table));
@@ -168,18 +159,12 @@ const isNumber = (term: ArithmeticExpr): term is number | string =>
  * dedicated forms. Any other assignment keeps its expression tree.
  */
 function simplifyAssignment(column: string, term: ArithmeticExpr): Assignment {
-  if (typeof term !== 'object' || term === null) return { column, value: term };
+  if (isConstant(term)) return { column, value: term };
   if ('inserted' in term) return { column, ...term };
   if (!('op' in term) || (term.op !== '+' && term.op !== '-')) return { column, term };
   const { op, left, right } = term;
   const [base, amount] = op === '+' && isNumber(left) ? [right, left] : [left, right];
-  if (
-    typeof base !== 'object' ||
-    base === null ||
-    !('of' in base) ||
-    !isNumber(amount) ||
-    amount === 0
-  )
+  if (isConstant(base) || !('of' in base) || !isNumber(amount) || amount === 0)
     return { column, term };
   return { column, of: base.of, plus: op === '-' ? negate(amount) : amount };
 }

@@ -12,8 +12,8 @@ import {
   parseIdentifier,
   parseLiteral,
   parseName,
+  parseValueExpr,
 } from './parse-primitives.ts';
-import { parseValueExpr } from './parse-value-expr.ts';
 
 type ValueColumn = SelectValues['columns'][number];
 interface ResultColumn {

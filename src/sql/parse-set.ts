@@ -41,14 +41,9 @@ export function parseSetStatement(sql: string): Statement {
   const on = foreignKeyChecksOf(sql);
   if (on !== null) return { kind: 'set-foreign-key-checks', on };
   const [, scope, level, mode] = SET_TRANSACTION.exec(sql) ?? [];
-  if (mode)
+  if (mode || level?.includes(','))
     return rejectUnsupported(
-      `SET TRANSACTION ${mode.toUpperCase()}`,
-      'use START TRANSACTION with READ ONLY or READ WRITE',
-    );
-  if (level?.includes(','))
-    return rejectUnsupported(
-      'An access mode in SET TRANSACTION',
+      mode ? `SET TRANSACTION ${mode.toUpperCase()}` : 'An access mode in SET TRANSACTION',
       'use START TRANSACTION with READ ONLY or READ WRITE',
     );
   if (level)
@@ -63,22 +58,14 @@ export function parseSetStatement(sql: string): Statement {
     : rejectUnsupported(`SET ${sql.split(' ', 1)[0]?.toUpperCase()}`, SETTABLE_VARIABLES_HINT);
 }
 
-/** The value that each variable takes when it is set to DEFAULT. */
 const VARIABLE_DEFAULTS: Readonly<Record<string, string>> = {
   transaction_isolation: DEFAULT_ISOLATION,
   innodb_lock_wait_timeout: String(DEFAULT_LOCK_WAIT_TIMEOUT_S),
   aurora_read_replica_read_committed: 'off',
 };
 
-function parseVariableAssignment([
-  ,
-  atPrefix,
-  scope = '',
-  rawName = '',
-  ,
-  quoted,
-  bare = '',
-]: readonly string[]): Statement {
+function parseVariableAssignment(match: readonly string[]): Statement {
+  const [, atPrefix, scope = '', rawName = '', , quoted, bare = ''] = match;
   const name = rawName.toLowerCase().replace(/^tx_/, 'transaction_');
   const isGlobal = /global|persist/i.test(scope);
   const value = /^default$/i.test(bare)

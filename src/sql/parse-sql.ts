@@ -3,7 +3,7 @@
  * executes.
  *
  * `parseSql` normalizes the text (`text/`) and parses it with the node-sql-parser library. Syntax
- * that the library lacks is rewritten first (`rewrite.ts`, `explain.ts`) or parsed directly
+ * that the library lacks is rewritten first (`rewrite.ts`) or parsed directly
  * (`parse-by-regex.ts`, `definition/`). `parse-statement.ts` then passes each syntax tree to the
  * converter for its statement type, which must read all of it (`tree/read-whole-tree.ts`).
  * Unsupported features are rejected by name, with a suggested alternative.
@@ -17,7 +17,6 @@ import { isAstNode } from './ast.ts';
 import { compileChecks } from './definition/enforce.ts';
 import { isDefinition, parseDefinition } from './definition/parse-definition.ts';
 import { UnexpectedTokenError } from './definition/token-reader.ts';
-import { stripExplainPrefix, wrapInExplainNode } from './explain.ts';
 import { isHandledByRegex } from './parse-by-regex.ts';
 import { astToStatement } from './parse-statement.ts';
 import { markLongDecimals, rewriteForParser } from './rewrite.ts';
@@ -49,7 +48,7 @@ interface SqlParser {
 }
 
 /** Kept because an import parses hundreds of statements, and each dynamic import has a cost. */
-let loadedParser: SqlParser | undefined;
+let parser: SqlParser;
 
 /**
  * Loads the MySQL-only build of the parser library (about 53 kB gzipped). It is fetched when the
@@ -61,6 +60,9 @@ async function loadParser(): Promise<SqlParser> {
   const { Parser } = module as { readonly Parser: new () => SqlParser };
   return new Parser();
 }
+
+/** The syntax tree of each statement. */
+type Trees = Result<readonly unknown[]>;
 
 /**
  * Parses one or more SQL statements separated by semicolons. Invalid input never causes an
@@ -77,7 +79,7 @@ export async function parseSql(
       `This SQL is too long (${formatNumber(text.length)} characters; the limit is ${formatNumber(MAX_SQL_LENGTH)}). Split it, or drop it on the page as a .sql file.`,
     );
   }
-  loadedParser ??= await loadParser();
+  parser ??= await loadParser();
   if (!(await loadMarkdownFor(text))) return err(MARKDOWN_LOAD_ERROR);
   const reading = await toPlainSql(text);
   const unconfirmed = findPreviewProblem(reading);
@@ -87,8 +89,8 @@ export async function parseSql(
   if (messages.length > 0 && splitStatements(sql).length === 0)
     return err(`Nothing was run. ${messages.join(' ')}`);
   const normalized = normalizeLiterals(sql);
-  const parsed = parseText(loadedParser, normalized, style);
-  const statements = parsed.ok ? toStatements(loadedParser, parsed.value, style) : parsed;
+  const parsed = parseText(normalized, style);
+  const statements = parsed.ok ? toStatements(parsed.value, style) : parsed;
   if (statements.ok) {
     const misread =
       findMisreadFeature(normalized) ?? findZeroKeyProblem(normalized, statements.value);
@@ -111,34 +113,26 @@ export async function toPlainSql(text: string, instance?: string): Promise<SqlRe
   const statementsOf = ({ sql }: SqlReading) =>
     splitStatements(sql).map(({ normalized }) => normalized);
   const unaffected = new Set(statementsOf(standard));
-  loadedParser ??= await loadParser();
+  parser ??= await loadParser();
   for (const sql of statementsOf(mysql)) {
     if (unaffected.has(sql)) continue;
     const canCalculate = /^(?:select|insert|replace|update|delete|explain|desc)/i.test(sql);
     if (!canCalculate || sql.length > MAX_SQL_LENGTH) return standard;
-    if (!parseText(loadedParser, normalizeLiterals(sql), 'without position').ok) return standard;
+    if (!parseText(normalizeLiterals(sql), 'without position').ok) return standard;
   }
   return mysql;
 }
 
-const parseText = (
-  parser: SqlParser,
-  text: string,
-  style: ErrorStyle,
-): Result<readonly unknown[]> =>
-  parseSeparately(parser, text, style) ?? parseWithFallbacks(parser, text, style);
+const parseText = (text: string, style: ErrorStyle): Trees =>
+  parseSeparately(text, style) ?? parseWithFallbacks(text, style);
 
-function parseWithFallbacks(
-  parser: SqlParser,
-  text: string,
-  style: ErrorStyle,
-): Result<readonly unknown[]> {
+function parseWithFallbacks(text: string, style: ErrorStyle): Trees {
   try {
-    return ok(parseToAsts(parser, text));
+    return ok(parseToAsts(text));
   } catch (error) {
     return (
-      parseExplainedDml(parser, text, style) ??
-      parseRewritten(parser, text, style) ??
+      parseExplainedDml(text, style) ??
+      parseRewritten(text, style) ??
       err(describeSyntaxError(text, error, style))
     );
   }
@@ -148,11 +142,7 @@ function parseWithFallbacks(
  * Parses the statements one at a time, which is necessary if any is a no-op, a definition, or
  * handled by `parseByRegex`. Returns null if the text can be parsed as a whole.
  */
-function parseSeparately(
-  parser: SqlParser,
-  text: string,
-  style: ErrorStyle,
-): Result<readonly unknown[]> | null {
+function parseSeparately(text: string, style: ErrorStyle): Trees | null {
   const all = splitStatements(text);
   const pieces = all.filter((piece) => !isNoOpStatement(piece, all));
   const needsSeparateParse = ({ normalized }: StatementText) =>
@@ -172,14 +162,14 @@ function parseSeparately(
     }
     const parsed = isHandledByRegex(piece.normalized)
       ? ok([{ type: 'unparsed', text: piece.normalized }])
-      : parseWithFallbacks(parser, piece.text, style);
+      : parseWithFallbacks(piece.text, style);
     if (!parsed.ok) return parsed;
     trees.push(...parsed.value);
   }
   return ok(trees);
 }
 
-function parseToAsts(parser: SqlParser, text: string): readonly unknown[] {
+function parseToAsts(text: string): readonly unknown[] {
   const marked = markLongDecimals(text);
   const parsed = parser.astify(marked, { database: 'mysql' });
   const tree = hasMarkedNumber(marked) ? restoreNumbers(parsed) : parsed;
@@ -188,18 +178,18 @@ function parseToAsts(parser: SqlParser, text: string): readonly unknown[] {
 }
 
 /**
- * Parses text that starts with EXPLAIN UPDATE or EXPLAIN DELETE. Returns null for any other text.
+ * Parses text that starts with EXPLAIN UPDATE or EXPLAIN DELETE, which the parser library lacks.
+ * Returns null for any other text.
  */
-function parseExplainedDml(
-  parser: SqlParser,
-  text: string,
-  style: ErrorStyle,
-): Result<readonly unknown[]> | null {
-  const dml = stripExplainPrefix(text);
+function parseExplainedDml(text: string, style: ErrorStyle): Trees | null {
+  // The spaces preserve the positions of errors.
+  const dml = text.replace(/^\s*explain(?=\s+(update|delete)\b)/i, ({ length }) =>
+    ' '.repeat(length),
+  );
   if (dml === text) return null;
-  const parsed = parseWithFallbacks(parser, dml, style);
+  const parsed = parseWithFallbacks(dml, style);
   return parsed.ok
-    ? ok(parsed.value.map((tree, i) => (i === 0 ? wrapInExplainNode(tree) : tree)))
+    ? ok(parsed.value.map((tree, i) => (i === 0 ? { type: 'explain', expr: tree } : tree)))
     : parsed;
 }
 
@@ -207,25 +197,17 @@ function parseExplainedDml(
  * Parses the text after rewriting the MySQL syntax that the parser library does not support.
  * Returns null if there is nothing to rewrite.
  */
-function parseRewritten(
-  parser: SqlParser,
-  text: string,
-  style: ErrorStyle,
-): Result<readonly unknown[]> | null {
+function parseRewritten(text: string, style: ErrorStyle): Trees | null {
   const rewrittenSql = rewriteForParser(text);
   if (rewrittenSql === text) return null;
   try {
-    return ok(parseToAsts(parser, rewrittenSql));
+    return ok(parseToAsts(rewrittenSql));
   } catch (error) {
     return err(describeSyntaxError(text, error, style, rewrittenSql));
   }
 }
 
-function toStatements(
-  parser: SqlParser,
-  trees: readonly unknown[],
-  style: ErrorStyle,
-): Result<readonly Statement[]> {
+function toStatements(trees: readonly unknown[], style: ErrorStyle): Result<readonly Statement[]> {
   if (trees.length === 0)
     return err("No SQL statement found. Try INSERT INTO orders VALUES (123, 'tea').");
   const count = trees.filter((tree) => tree !== SKIPPED_STATEMENT).length;
@@ -235,7 +217,7 @@ function toStatements(
   const statements: Statement[] = [];
   for (const [i, tree] of trees.entries()) {
     if (tree === SKIPPED_STATEMENT) continue;
-    const statement = tryToStatement(parser, tree, style);
+    const statement = tryToStatement(tree, style);
     if (!statement.ok) {
       return trees.length === 1 ? statement : err(`Statement ${i + 1}: ${statement.problem}`);
     }
@@ -244,10 +226,10 @@ function toStatements(
   return ok(statements);
 }
 
-function tryToStatement(parser: SqlParser, tree: unknown, style: ErrorStyle): Result<Statement> {
+function tryToStatement(tree: unknown, style: ErrorStyle): Result<Statement> {
   const parseCheck = (sql: string) => {
-    const parsed = parseWithFallbacks(parser, sql, 'without position');
-    const statements = parsed.ok ? toStatements(parser, parsed.value, 'without position') : parsed;
+    const parsed = parseWithFallbacks(sql, 'without position');
+    const statements = parsed.ok ? toStatements(parsed.value, 'without position') : parsed;
     const problem = statements.ok ? findMisreadFeature(sql) : findUnsupportedFeature(sql);
     return problem === null ? statements : err(problem);
   };

@@ -1,16 +1,13 @@
 import { rejectSql, rejectUnsupported } from '../sim/database/refusal.ts';
 import type { Statement } from '../sim/database/statements/statement.ts';
 import type { TableName } from '../sim/database/statements/table.ts';
-import { type AstNode, isAstNode, requireChild, stringField } from './ast.ts';
-import { toExplainStatement } from './explain.ts';
+import { type AstNode, childNodes, isAstNode, requireChild, stringField } from './ast.ts';
 import { parseByRegex } from './parse-by-regex.ts';
 import { parseDelete, parseInsert, parseUpdate } from './parse-dml.ts';
-import { parseDrop } from './parse-drop.ts';
-import { parseName, parseTableName } from './parse-primitives.ts';
+import { parseIdentifier, parseName, parseTableName } from './parse-primitives.ts';
 import { parseSelect } from './parse-select.ts';
 import { readWholeTree } from './tree/read-whole-tree.ts';
 
-/** The list of supported statements, for use in error messages. */
 export const SUPPORTED_STATEMENTS_TEXT =
   'SELECT, INSERT, UPDATE, DELETE, EXPLAIN, BEGIN, COMMIT, ROLLBACK, SET, CREATE, ALTER, DROP, TRUNCATE, DESCRIBE, USE, or SHOW';
 
@@ -98,3 +95,36 @@ function parseShow(node: AstNode): Statement {
 }
 
 const describeTableStatement = (table: TableName): Statement => ({ kind: 'describe', table });
+
+const MAX_TABLES_PER_DROP = 32;
+
+function parseDrop(node: AstNode): Statement {
+  const ifThere = Boolean(node['prefix']);
+  const objectType = stringField(node, 'keyword')?.toUpperCase() ?? '';
+  switch (objectType) {
+    case 'DATABASE':
+    case 'SCHEMA':
+      return { kind: 'drop-database', name: parseIdentifier(node['name'], 'database'), ifThere };
+    case 'TABLE': {
+      const tables = childNodes(node, 'name');
+      if (tables.length > MAX_TABLES_PER_DROP) {
+        return rejectSql(
+          `Too many tables: the limit is ${MAX_TABLES_PER_DROP} per DROP. Split it into several statements.`,
+        );
+      }
+      const names = tables.map((table) => parseTableName({ name: [table] }, 'name'));
+      return { kind: 'drop-table', names, ifThere };
+    }
+    default:
+      return rejectUnsupported(
+        `DROP ${objectType}`.trim(),
+        'only tables and databases can be dropped',
+      );
+  }
+}
+
+function toExplainStatement(statement: Statement): Statement {
+  if (statement.kind === 'select' || statement.kind === 'update' || statement.kind === 'delete')
+    return { kind: 'explain', of: statement };
+  return rejectUnsupported('EXPLAIN for this statement', 'use it with SELECT, UPDATE, or DELETE');
+}

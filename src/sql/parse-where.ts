@@ -98,7 +98,6 @@ function flattenLogic(node: AstNode): readonly LogicToken[] {
 const flattenUnlessParenthesized = (node: AstNode): readonly LogicToken[] =>
   node['parentheses'] ? [{ node, isNegated: false }] : flattenLogic(node);
 
-/** True if the node is an AND, an OR or a NOT. */
 export const isLogicalExpr = (node: AstNode): boolean =>
   isAndOr(node) || negatedOperand(node) !== null;
 

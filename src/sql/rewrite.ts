@@ -21,7 +21,6 @@ export const DEFAULT_PLACEHOLDER = '=dflt';
  */
 export const DISTINCT_PLACEHOLDER = '=dst';
 
-/** True if the node is the given placeholder column. */
 export const isPlaceholder = (node: unknown, placeholder: string): boolean =>
   isAstNode(node) && node['type'] === 'column_ref' && node['column'] === placeholder;
 

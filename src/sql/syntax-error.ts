@@ -100,7 +100,6 @@ function describeUnlocatedError(error: unknown): string {
     : 'This statement could not be parsed. Simplify it.';
 }
 
-/** Returns the first word of the statement that contains `offset`. */
 function statementVerbAt(text: string, offset: number): string {
   const statement = text.slice(WHOLE_STATEMENTS.exec(text.slice(0, offset))?.[0].length);
   return /^\s*([a-z_]+)/i.exec(statement)?.[1] ?? '';

@@ -1,4 +1,3 @@
-import { IDLE_CONFIG } from '../../scenario/demonstrations/base-config.ts';
 import { WRITE_DEMO_SCRIPTS } from '../../scenario/demonstrations/demonstrations-writes.ts';
 import type { PositionedRun } from '../../scenario/preset-run.ts';
 import { partitionAct } from '../../sim/aurora/script-builders.ts';
@@ -26,7 +25,7 @@ function figure3Opening(mutations: readonly MutationName[], atMs: number): Posit
   const hosts = hostIds(HOSTS_PER_ZONE);
   const figureActs = (script?.acts ?? []).filter(([ms]) => ms < FIRST_FIVE_RECORDS_SENT_MS);
   return openingWithTimedActs(
-    { ...script?.config?.(IDLE_CONFIG), mutations },
+    { ...script?.config, mutations },
     [[0.5, partitionAct(hosts, hosts)], ...figureActs],
     atMs,
   );

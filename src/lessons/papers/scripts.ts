@@ -1,4 +1,3 @@
-import { IDLE_CONFIG } from '../../scenario/demonstrations/base-config.ts';
 import {
   buildDemonstration,
   type DemonstrationScript,
@@ -18,7 +17,7 @@ import { seconds } from '../../sim/engine/time.ts';
  * script.
  */
 function runFromScript(script: DemonstrationScript): PositionedRun {
-  const { at, ...run } = buildDemonstration(IDLE_CONFIG, script);
+  const { at, ...run } = buildDemonstration(script);
   return { run, at };
 }
 
@@ -26,7 +25,7 @@ export const ONLINE_DDL_RUN = runFromScript({
   id: 'online-ddl',
   title: 'Online schema change',
   says: 'ALTER TABLE adds a column without rewriting the table. An UPDATE then upgrades only the page it writes.',
-  config: () => NO_FAILURE_DETECTION,
+  config: NO_FAILURE_DETECTION,
   acts: [
     [
       1,
@@ -49,7 +48,7 @@ export const ZERO_DOWNTIME_PATCH_RUN = runFromScript({
   id: 'zero-downtime-patch',
   title: 'Zero-downtime patching',
   says: 'The writer waits until no transaction is open, then restarts with new software. Clients stay connected.',
-  config: () => ({ ...NO_FAILURE_DETECTION, workload: steadyWorkload(200) }),
+  config: { ...NO_FAILURE_DETECTION, workload: steadyWorkload(200) },
   acts: [[50, { op: 'patch', target: 'W' }]],
   openAtMs: 50,
   lengthUs: seconds(1),

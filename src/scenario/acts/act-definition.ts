@@ -17,16 +17,10 @@ export type ActTargetType = 'host' | 'instance' | 'segment' | 'zone' | 'endpoint
  */
 export type ActFieldSpec =
   | readonly ActTargetType[]
-  | { readonly min: number; readonly max: number }
+  | { readonly min: number; readonly max: number; readonly isOptional?: true }
   | 'zone'
-  | 'optional tier'
   | 'optional size'
-  | 'optional duration'
   | 'optional flag'
-  | 'optional rate'
-  | 'optional appliers'
-  | 'optional megabytes'
-  | 'optional count'
   | 'boolean'
   | 'names'
   | 'groups'
@@ -36,7 +30,7 @@ export type ActFieldSpec =
   | 'workload';
 
 export const isOptionalField = (spec: ActFieldSpec): boolean =>
-  typeof spec === 'string' && spec.startsWith('optional ');
+  typeof spec === 'string' ? spec.startsWith('optional ') : 'isOptional' in spec;
 
 /**
  * An action offered in the UI. If it is enabled, `act` is the act to apply. If it is disabled,
@@ -113,7 +107,6 @@ export type ActDefinitions = {
     Required<Pick<ActDefinition<ActOf<O>>, RequiredTraits<O>>>;
 };
 
-/** Returns the reason why an action is disabled for a node or instance that is not running. */
 export const notRunningReason = (view: ClusterView, node: NodeOrInstanceView): string =>
   `${currentDisplayName(view, node.id)} is ${nodeStatus(node).label}.`;
 

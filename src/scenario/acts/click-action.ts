@@ -26,13 +26,11 @@ const inProgressAction = (name: string): ClickAction => ({
   on: true,
 });
 
-/** Returns why an instance cannot restart, or null if it can. */
 export function whyCannotRestart(view: ClusterView, id: string): string | null {
   const az = findOutageZone(view, id);
   return az && `${id} cannot start until you restart Availability Zone ${az}.`;
 }
 
-/** Returns the action that crashes a running node or instance, or restarts one that is down. */
 export function powerClickAction(view: ClusterView, node: NodeOrInstanceView): ClickAction {
   const { id: target } = node;
   // A failover's target restarts for long enough to be killed meanwhile.

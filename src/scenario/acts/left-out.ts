@@ -17,7 +17,6 @@ export function allActsOf({ interventions, leftOut = [] }: Run): readonly Marked
   return all;
 }
 
-/** Divides the acts into `interventions` and `leftOut`. */
 export function withMarkedActs(
   { scenario, seed }: Pick<Run, 'scenario' | 'seed'>,
   acts: readonly MarkedAct[],

@@ -15,7 +15,6 @@ export interface LessonAction {
   readonly acts?: readonly Act[];
 }
 
-/** Returns the run with `acts` appended as interventions at the given position. */
 export const withActs = (run: Run, at: Position, acts: readonly Act[]): Run => ({
   ...run,
   interventions: [...run.interventions, ...acts.map((act) => ({ at, act }))],

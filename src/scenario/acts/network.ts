@@ -113,7 +113,6 @@ const DROP_IN_FLIGHT = {
   isFault: () => true,
 } as const;
 
-/** Acts that drop, duplicate or block network messages. */
 export const NETWORK_ACTS = {
   'drop-next': {
     fields: { target: ['host', 'instance', 'segment'] },

@@ -1,3 +1,4 @@
+import { MAX_TIER } from '../../sim/aurora/settings/deployment.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import {
@@ -226,9 +227,9 @@ export const POWER_ACTS = {
   'add-instance': {
     fields: {
       az: 'zone',
-      tier: 'optional tier',
+      tier: { min: 0, max: MAX_TIER, isOptional: true },
       size: 'optional size',
-      launchUs: 'optional duration',
+      launchUs: { min: 0, max: 3_600_000_000, isOptional: true },
       mysqlReplica: 'optional flag',
     },
     describe: ({ az, tier, size }) =>

@@ -12,7 +12,6 @@ import {
 } from '../../status/components/nodes.ts';
 import { isControlPlaneUp } from '../../status/components/services.ts';
 import { findZoneView } from '../../status/components/zones.ts';
-
 import type { ActOf, CommandOp, SlowdownOp } from './act-families.ts';
 import { whyCannotRestart } from './click-action.ts';
 import { currentDisplayName } from './current-name.ts';
@@ -97,7 +96,6 @@ export function whyCannotPatchInstance(view: ClusterView, id: string): string | 
   return instance.role === 'writer' && isUp(instance) ? null : `${id} is not a running writer.`;
 }
 
-/** Returns why an instance cannot be created in an Availability Zone, or null if it can. */
 export function whyCannotAddInstance(view: ClusterView, az: Az): string | null {
   if (findZoneView(view, az)?.unavailable) return `Availability Zone ${az} is unavailable.`;
   if (findZoneView(view, az)?.isFull)
@@ -107,7 +105,6 @@ export function whyCannotAddInstance(view: ClusterView, az: Az): string | null {
   return controlPlaneDownReason(view);
 }
 
-/** Returns why an instance cannot be deleted, or null if it can. */
 export function whyCannotRemoveInstance(view: ClusterView, id: string): string | null {
   const { failover } = view.control;
   if (!findInstanceView(view, id)) return `${id} is not in this cluster.`;
@@ -123,10 +120,6 @@ export function whyCannotRemoveInstance(view: ClusterView, id: string): string |
   return controlPlaneDownReason(view);
 }
 
-/**
- * Returns the reason to disable an action that needs the control plane, or null if the control
- * plane is up.
- */
 export const controlPlaneDownReason = (view: ClusterView): string | null =>
   isControlPlaneUp(view) ? null : 'This needs the control plane, which is down.';
 

@@ -6,6 +6,5 @@ const TAKES_OFFLINE: ActTable<
   CommandOp | SlowdownOp | MessageFaultOp | 'lose' | 'partition' | 'control' | 'corrupt'
 > = { crash: true, 'crash-zone': true, isolate: true, 'isolate-zone': true };
 
-/** True if an act crashes or isolates a node, an instance or a zone. */
 export const isCrashOrIsolation = (act: Act): boolean =>
   TAKES_OFFLINE[act.op] === true && (!('on' in act) || act.on);

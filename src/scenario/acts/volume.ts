@@ -1,13 +1,7 @@
 import type { ClusterView, SegmentView } from '../../sim/aurora/view/view.ts';
 import { formatNumber } from '../../text/format.ts';
 import { formatClockTime } from '../../text/time.ts';
-import {
-  type ActDefinitions,
-  type Action,
-  createAction,
-  disabledAction,
-  enabledAction,
-} from './act-definition.ts';
+import { type ActDefinitions, type Action, createAction, enabledAction } from './act-definition.ts';
 import {
   controlPlaneDownReason,
   whyActIsNoOp,
@@ -25,22 +19,16 @@ function corruptPageAction(view: ClusterView, targetId: string): Action | null {
   const { id, group, host, pages } = segment;
   const title = 'Corrupt a page';
   const page = pages[0]?.page;
-  const action =
-    page === undefined
-      ? disabledAction(title, 'This copy has no stored pages yet.')
-      : enabledAction(`Corrupt page ${page} of group ${group} on ${host}`, {
-          op: 'corrupt',
-          target: id,
-          page,
-        });
-  const description =
-    'The stored page stops matching its checksum. The next scrub or read detects this.';
-  return { ...action, shortTitle: title, description };
+  return createAction({
+    title: page === undefined ? title : `Corrupt page ${page} of group ${group} on ${host}`,
+    act: page === undefined ? null : { op: 'corrupt', target: id, page },
+    reason: page === undefined ? 'This copy has no stored pages yet.' : null,
+    shortTitle: title,
+    description:
+      'The stored page stops matching its checksum. The next scrub or read detects this.',
+  });
 }
 
-/**
- * Returns the reason to disable a replacement if the node holds no segments, and null otherwise.
- */
 const noSegmentsReason = ({ hosts }: ClusterView, id: string): string | null =>
   hosts.some((host) => host.id === id && host.segments.length === 0)
     ? `${id} holds no copies.`
@@ -210,7 +198,7 @@ export const VOLUME_ACTS = {
     providers: [{ id: 'lose', group: 'Fault', targets: ['node'], action: destroyNodeAction }],
   },
   grow: {
-    fields: { count: 'optional count' },
+    fields: { count: { min: 1, max: 1_000, isOptional: true } },
     describe: ({ count = 1 }) =>
       `${count > 1 ? `${formatNumber(count)} new protection groups` : 'New protection group'} requested`,
     flagText: () => 'grow volume',

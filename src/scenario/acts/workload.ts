@@ -7,6 +7,7 @@ import {
   type ActDefinitions,
   type Action,
   type ActTargetType,
+  createAction,
   disabledAction,
   enabledAction,
   notRunningReason,
@@ -37,10 +38,8 @@ function readAction(view: ClusterView, selected: ActorId | null): Action {
 function writeAction(view: ClusterView, count: number): Action {
   const title = `Write ${spellCount(count, 'transaction')}`;
   const up = view.instances.some((each) => each.role === 'writer' && isUp(each));
-  const action = up
-    ? enabledAction(title, { op: 'write', count })
-    : disabledAction(title, 'The writer is down.');
-  return { ...action, shortTitle: 'Write' };
+  const reason = up ? null : 'The writer is down.';
+  return createAction({ title, act: { op: 'write', count }, reason, shortTitle: 'Write' });
 }
 
 /** Returns the name of a request's recipient, to follow the words "sent to". */
@@ -51,14 +50,13 @@ function describeRecipient(target: ActorId, nameOf: (actor: ActorId) => string):
 
 const countLabel = (n: number, noun: string): string => (n > 1 ? formatCount(n, noun) : noun);
 
-/** Acts that send reads and writes to the database. */
 export const WORKLOAD_ACTS = {
   write: {
     fields: {
       count: { min: 1, max: 10_000 },
-      perSecond: 'optional rate',
-      appliers: 'optional appliers',
-      logMb: 'optional megabytes',
+      perSecond: { min: 1, max: 10_000, isOptional: true },
+      appliers: { min: 1, max: 4, isOptional: true },
+      logMb: { min: 1, max: 10_000, isOptional: true },
     },
     describe: ({ count }) => `${capitalize(spellCount(count, 'write'))} sent`,
     flagText: ({ count }) => countLabel(count, 'write'),

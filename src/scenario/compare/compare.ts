@@ -6,10 +6,11 @@
  * the MySQL timeline from them. This file measures both runs. `caveats.ts` explains which figures
  * are calibrated and which are results.
  */
+
 import type { AuroraMessage } from '../../sim/aurora/aurora-event.ts';
-import { recordBytes } from '../../sim/aurora/volume/record-bytes.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 import type { BaselineNote } from '../../sim/mysql/notes.ts';
+import { totalRecordBytes } from '../cost/usage.ts';
 import { createWorld } from '../open.ts';
 import type { Run } from '../run.ts';
 import { createMysqlTimeline } from './mirrored.ts';
@@ -24,7 +25,6 @@ interface WriteStats {
   readonly bytes: number;
 }
 
-/** The measurements of one of the two systems. */
 interface SystemStats {
   readonly transactions: number;
   /** The total number of write I/Os that the database instance issued. */
@@ -44,12 +44,7 @@ interface SystemStats {
   readonly recoveryUs: readonly Micros[];
 }
 
-interface Percentiles {
-  readonly p50: Micros;
-  readonly p90: Micros;
-  readonly p99: Micros;
-  readonly p999: Micros;
-}
+type Percentiles = Readonly<Record<'p50' | 'p90' | 'p99' | 'p999', Micros>>;
 
 export interface SystemComparison {
   readonly aurora: SystemStats;
@@ -57,19 +52,13 @@ export interface SystemComparison {
 }
 
 /** Counters accumulated during a run. */
-interface Tally {
-  readonly writesByKind: Map<string, WriteStats>;
-  readonly commitsUs: number[];
-  readonly recoveryUs: number[];
-  reads: number;
-}
-
-const newTally = (): Tally => ({
-  writesByKind: new Map(),
-  commitsUs: [],
-  recoveryUs: [],
+const newTally = () => ({
+  writesByKind: new Map<string, WriteStats>(),
+  commitsUs: [] as Micros[],
+  recoveryUs: [] as Micros[],
   reads: 0,
 });
+type Tally = ReturnType<typeof newTally>;
 
 function addWrite({ writesByKind }: Tally, kind: string, ios: number, bytes: number): void {
   const previous = writesByKind.get(kind) ?? { writes: 0, ios: 0, bytes: 0 };
@@ -129,13 +118,7 @@ const AURORA_HOPS = 2;
 
 function countMessage(tally: Tally, message: AuroraMessage): void {
   if (message.type === 'READ_PAGE') tally.reads++;
-  if (message.type !== 'WRITE') return;
-  addWrite(
-    tally,
-    'redo',
-    1,
-    message.records.reduce((sum, record) => sum + recordBytes(record), 0),
-  );
+  if (message.type === 'WRITE') addWrite(tally, 'redo', 1, totalRecordBytes(message.records));
 }
 
 /**

@@ -121,13 +121,10 @@ function mysqlTargetFor(target: string): string | null {
 export function toMysqlAct(act: Act): BaselineAct | null {
   switch (act.op) {
     case 'crash':
-    case 'restore': {
-      const target = mysqlTargetFor(act.target);
-      return target === null ? null : { op: act.op, target };
-    }
+    case 'restore':
     case 'slow': {
       const target = mysqlTargetFor(act.target);
-      return target === null ? null : { op: 'slow', target, on: act.on };
+      return target === null ? null : { ...act, target };
     }
     case 'crash-zone':
     case 'restore-zone':

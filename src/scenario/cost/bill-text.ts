@@ -15,18 +15,13 @@ const formatRoundedDollars = (amount: number): string =>
     ? formatExactDollars(amount)
     : formatNumber(amount, { ...USD_FORMAT, maximumFractionDigits: 0 });
 
-/** Returns a sentence that compares the monthly costs of Aurora Standard and I/O-Optimized. */
 export function describeCostComparison({ standard, optimized }: MonthlyCost): string {
-  const [standardText, optimizedText] = [
-    formatRoundedDollars(standard),
-    formatRoundedDollars(optimized),
-  ];
-  const period = 'per month';
+  const [standardText, optimizedText] = [standard, optimized].map(formatRoundedDollars);
   if (standardText === optimizedText)
-    return `Aurora Standard and I/O-Optimized both cost ${standardText} ${period}`;
+    return `Aurora Standard and I/O-Optimized both cost ${standardText} per month`;
   return standard < optimized
-    ? `Aurora Standard is cheaper for this load: ${standardText} versus ${optimizedText} ${period}`
-    : `I/O-Optimized is cheaper for this load: ${optimizedText} versus ${standardText} ${period}`;
+    ? `Aurora Standard is cheaper for this load: ${standardText} versus ${optimizedText} per month`
+    : `I/O-Optimized is cheaper for this load: ${optimizedText} versus ${standardText} per month`;
 }
 
 /** The line items of a bill, in display order. */

@@ -10,7 +10,6 @@ import type { Micros } from '../../sim/engine/time.ts';
 import type { Prices } from './prices.ts';
 import type { UsageMeter } from './usage.ts';
 
-/** The usage and size of a cluster, from which its bill is computed. */
 export interface BillingInput {
   readonly usage: Pick<UsageMeter, 'fromUs' | 'writeIos' | 'readIos' | 'logBytes'>;
   /** The simulated time up to which usage was counted. */
@@ -45,7 +44,6 @@ const DAY_US = 24 * HOUR_US;
 const GIGABYTE = 1_000_000_000;
 const MILLION = 1_000_000;
 
-/** Extrapolates a run's usage to a month and applies the prices. */
 export function estimateMonthlyBill(
   { usage, untilUs, volumeBytes, instances }: BillingInput,
   prices: Prices,

@@ -36,7 +36,6 @@ const SIZES = [
   LARGEST_SIZE,
 ];
 
-/** The instances that a bill prices. */
 export interface BilledInstances {
   /** The class of each instance, such as `db.r6g.large`. */
   readonly classes: readonly string[];

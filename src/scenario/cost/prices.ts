@@ -11,7 +11,6 @@ export interface Prices {
   readonly optimizedInstance: number;
   /** The price per GB-month of backup beyond the free allowance. */
   readonly backup: number;
-  /** The backup retention period. */
   readonly backupDays: number;
 }
 
@@ -92,7 +91,6 @@ const PRICES_AS_OF = '2026-12-21';
 
 export const PRICE_NAMES = Object.keys(PUBLISHED_PRICES) as readonly PriceName[];
 
-/** True if `value` is within the range allowed for this price. */
 export const isValidPrice = (name: PriceName, value: number | undefined): value is number =>
   value !== undefined && value >= PUBLISHED_PRICES[name].min && value <= PUBLISHED_PRICES[name].max;
 

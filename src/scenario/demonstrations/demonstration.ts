@@ -6,7 +6,8 @@
  * The scripts are grouped by topic, one file each, and `demonstrations.ts` lists them all. Each
  * file's tests check that its runs show what their descriptions claim.
  */
-import type { Act, Intervention } from '../../sim/aurora/intervention.ts';
+
+import type { Act } from '../../sim/aurora/intervention.ts';
 import {
   insertOrdersStatement,
   ORDERS_TABLE,
@@ -16,18 +17,15 @@ import {
 import { type ClusterConfig, DEFAULT_CLUSTER_TUNING } from '../../sim/aurora/settings/config.ts';
 import type { Statement } from '../../sim/database/statements/statement.ts';
 import type { WorkloadConfig } from '../../sim/database/workload.ts';
-import { endOfInstant, type Micros, millis, type Position } from '../../sim/engine/time.ts';
-import type { Scenario } from '../run.ts';
-import { LIGHT_WORKLOAD } from './base-config.ts';
+import { endOfInstant, millis, type Position, seconds } from '../../sim/engine/time.ts';
+import type { Run, Scenario } from '../run.ts';
+import { IDLE_CONFIG, LIGHT_WORKLOAD } from './base-config.ts';
 
 /**
  * A scenario with a fixed seed, scripted interventions and an opening position. Only the inputs are
  * scripted: everything on screen still comes from the simulation.
  */
-export interface Demonstration {
-  readonly scenario: Scenario;
-  readonly seed: number;
-  readonly interventions: readonly Intervention[];
+export interface Demonstration extends Omit<Run, 'leftOut'> {
   readonly at: Position;
   /**
    * Set if `at` is the moment that the description is about. Otherwise, `at` comes before that
@@ -38,31 +36,22 @@ export interface Demonstration {
 
 export type TimedActs = readonly (readonly [ms: number, act: Act])[];
 
-/**
- * The source of a demonstration. `config` returns the settings that differ from an idle cluster's.
- */
-export interface DemonstrationScript {
-  readonly id: string;
-  readonly title: string;
-  readonly says: string;
-  readonly config?: (idleConfig: ClusterConfig) => Partial<ClusterConfig>;
+/** The source of a demonstration. `config` has the settings that differ from an idle cluster's. */
+export interface DemonstrationScript extends Omit<Scenario, 'config' | 'lengthUs'> {
+  /** The default is one second, as for a preset. */
+  readonly lengthUs?: number;
+  readonly config: Partial<ClusterConfig>;
   readonly seed?: number;
   readonly acts: TimedActs;
   /** The opening position, in simulated milliseconds. */
   readonly openAtMs: number;
   readonly opensAtResult?: true;
-  readonly lengthUs: Micros;
 }
 
-/** Builds a demonstration from a script, applying the script's settings on top of `idleConfig`. */
-export function buildDemonstration(
-  idleConfig: ClusterConfig,
-  script: DemonstrationScript,
-): Demonstration {
-  const { id, title, says, config, seed = 1, acts, openAtMs, lengthUs } = script;
-  const overrides = config?.(idleConfig) ?? {};
+export function buildDemonstration(script: DemonstrationScript): Demonstration {
+  const { id, title, says, config, seed = 1, acts, openAtMs, lengthUs = seconds(1) } = script;
   return {
-    scenario: { id, title, says, config: { ...idleConfig, ...overrides }, lengthUs },
+    scenario: { id, title, says, config: { ...IDLE_CONFIG, ...config }, lengthUs },
     seed,
     interventions: acts.map(([ms, act]) => ({ at: endOfInstant(millis(ms)), act })),
     at: endOfInstant(millis(openAtMs)),

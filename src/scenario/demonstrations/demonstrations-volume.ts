@@ -18,7 +18,6 @@ const tableSpec = (database: string, table: string, rows: number) => ({
   rows: Array.from({ length: rows }, (_, i) => [1000 + 10 * i, orderItemName(i)] as const),
 });
 
-/** Three databases that share the protection groups of one volume. */
 const THREE_DATABASE_VOLUME: VolumeSpec = {
   databases: [
     { name: 'shop', tables: [tableSpec('shop', 'orders', 24)] },
@@ -54,14 +53,14 @@ export const VOLUME_DEMO_SCRIPTS: readonly DemonstrationScript[] = [
     id: 'growth',
     title: 'The volume grows',
     says: 'Inserts into three databases fill a small volume. Watch the control plane add protection groups while writes continue.',
-    config: () => ({
+    config: {
       ...NO_FAILURE_DETECTION,
       groups: 2,
       pagesPerGroup: 12,
       maxGroups: 16,
       volume: THREE_DATABASE_VOLUME,
       cachePages: 48,
-    }),
+    },
     acts: [20, 300, 600, 900].flatMap(
       (ms, i): TimedActs => [
         [ms, insertRowsAct(userSessionId(1), 'shop', 'orders', 5_000 + 100 * i)],
@@ -76,13 +75,13 @@ export const VOLUME_DEMO_SCRIPTS: readonly DemonstrationScript[] = [
     id: 'damaged-page',
     title: 'A corrupt page',
     says: 'A page is corrupted on the disk of one storage node. Watch the node detect the checksum mismatch and fetch a good copy from a peer.',
-    config: () => ({
+    config: {
       ...NO_FAILURE_DETECTION,
       ...SIX_NODE_VOLUME,
       maxGroups: 1,
       scrubEveryUs: 500_000,
       workload: steadyWorkload(100),
-    }),
+    },
     acts: [[200, { op: 'corrupt', target: '0/c', page: 4 }]],
     openAtMs: 200,
     lengthUs: seconds(3),
@@ -91,12 +90,12 @@ export const VOLUME_DEMO_SCRIPTS: readonly DemonstrationScript[] = [
     id: 'restore',
     title: 'Point-in-time restore',
     says: 'An unwanted INSERT commits at 1 s. A new volume is then restored from the continuous backup as of 0.9 s, and a query shows that the new volume does not contain the row.',
-    config: () => ({
+    config: {
       ...NO_FAILURE_DETECTION,
       backupEveryUs: 200_000,
       copyMbps: 100_000,
       workload: steadyWorkload(200),
-    }),
+    },
     acts: [
       [1_000, sqlAct(userSessionId(1), 'cluster', insertOrderStatement(7, 'regretted'))],
       [2_000, { op: 'restore-volume', toUs: 900_000 }],

@@ -2,7 +2,6 @@ import type { Act } from '../../sim/aurora/intervention.ts';
 import { insertOrdersStatement, SIX_NODE_VOLUME } from '../../sim/aurora/script-builders.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
 import { DEFAULT_KEYS } from '../../sim/database/volume.ts';
-import { seconds } from '../../sim/engine/time.ts';
 import {
   BEGIN,
   COMMIT,
@@ -103,7 +102,7 @@ export const WRITE_DEMO_SCRIPTS: readonly DemonstrationScript[] = [
     id: 'two-groups',
     title: 'One transaction, two protection groups',
     says: 'A transaction changes pages in two protection groups. Its commit waits for a write quorum (4 of 6) in both.',
-    config: () => NO_FAILURE_DETECTION,
+    config: NO_FAILURE_DETECTION,
     acts: [
       [
         1,
@@ -118,46 +117,42 @@ export const WRITE_DEMO_SCRIPTS: readonly DemonstrationScript[] = [
       ],
     ],
     openAtMs: 1,
-    lengthUs: seconds(1),
   },
   {
     id: 'lost-packet',
     title: 'A lost packet',
     says: 'One segment misses a redo record. The other segments still form a write quorum, so the commit is not delayed, and gossip fills the gap later.',
-    config: () => NO_FAILURE_DETECTION,
+    config: NO_FAILURE_DETECTION,
     acts: [
       [1, { op: 'drop-next', target: '1/c' }],
       [1, sqlAct(userSessionId(1), 'cluster', insertOrderStatement(5, 'tea'))],
       [20, sqlAct(userSessionId(1), 'cluster', insertOrderStatement(6, 'pot'))],
     ],
     openAtMs: 1,
-    lengthUs: seconds(1),
   },
   {
     id: 'figure-3',
     title: 'Figure 3 of the 2018 paper',
     says: 'Eight redo records reach the segments with the gaps shown in the figure. As in the paper’s text, a segment counts toward a quorum only up to its first gap, at its segment complete LSN (SCL).',
-    config: () => RAW_RECORDS_CONFIG,
+    config: RAW_RECORDS_CONFIG,
     acts: FIGURE_3,
     openAtMs: 30,
     opensAtResult: true,
-    lengthUs: seconds(1),
   },
   {
     id: 'figure-3-counted',
     title: 'Figure 3, counted per record',
     says: 'The same gaps as in Figure 3 of the 2018 paper, counted as the figure shows: any redo record with four acks counts, even past a gap. The volume complete LSN (VCL) ends up one higher.',
-    config: () => ({ ...RAW_RECORDS_CONFIG, pgclRule: 'perRecord' }),
+    config: { ...RAW_RECORDS_CONFIG, pgclRule: 'perRecord' },
     acts: FIGURE_3,
     openAtMs: 30,
     opensAtResult: true,
-    lengthUs: seconds(1),
   },
   {
     id: 'complete-not-durable',
     title: 'Complete to LSN 1007, durable to 1000',
     says: 'Only the first seven redo records of a mini-transaction reach a write quorum. The volume complete LSN (VCL) advances to 1007, but the durable LSN (VDL) stays at 1000.',
-    config: () => RAW_RECORDS_CONFIG,
+    config: RAW_RECORDS_CONFIG,
     // The VDL starts at 1000 and the mini-transaction ends at 1100, as in the example in the 2017
     // paper.
     acts: [
@@ -166,47 +161,43 @@ export const WRITE_DEMO_SCRIPTS: readonly DemonstrationScript[] = [
     ],
     openAtMs: 20,
     opensAtResult: true,
-    lengthUs: seconds(1),
   },
   {
     id: 'slow-node',
     title: 'A slow storage node',
     says: 'Storage node B2 becomes ten times slower. Commit latency barely changes, because a write quorum needs only the fastest 4 of 6 acks.',
-    config: () => ({ ...NO_FAILURE_DETECTION, workload: steadyWorkload(400) }),
+    config: { ...NO_FAILURE_DETECTION, workload: steadyWorkload(400) },
     acts: [[100, { op: 'slow', target: 'B2', on: true }]],
     openAtMs: 100,
-    lengthUs: seconds(1),
   },
   {
     id: 'allocation-limit',
     title: 'Back-pressure stalls the writer',
     says: 'Three storage nodes are partitioned, so the durable LSN (VDL) stops advancing. The writer may run only 20 LSNs ahead of the VDL, so it soon stalls. It resumes when the nodes reconnect.',
-    config: () => ({
+    config: {
       ...NO_FAILURE_DETECTION,
       allocationLimit: 20,
       connections: 16,
       ...SIX_NODE_VOLUME,
-    }),
+    },
     acts: [
       ...isolateHalfActs(10, true),
       [10, { op: 'workload', workload: steadyWorkload(400) }],
       ...isolateHalfActs(400, false),
     ],
     openAtMs: 10,
-    lengthUs: seconds(1),
   },
   {
     id: 'many-pages',
     title: 'Many pages per transaction',
     says: 'Four concurrent transactions change four pages each. Open Compare to see Aurora send only redo records, while MySQL writes both its log and the pages.',
-    config: () => ({
+    config: {
       ...NO_FAILURE_DETECTION,
       ...SIX_NODE_VOLUME,
       cachePages: 31,
-    }),
+    },
     acts: multiPageWrites,
     openAtMs: 1 + (MULTI_PAGE_WORKLOAD.rounds - 1) * MULTI_PAGE_WORKLOAD.everyMs,
     opensAtResult: true,
-    lengthUs: seconds(1),
   },
 ];

@@ -1,6 +1,4 @@
-import { IDLE_CONFIG } from './base-config.ts';
 import { buildDemonstration, type Demonstration } from './demonstration.ts';
-import { REPLICA_DEMO_SCRIPTS } from './demonstrations-replicas.ts';
 import { SEGMENT_DEMO_SCRIPTS } from './demonstrations-segments.ts';
 import { VOLUME_DEMO_SCRIPTS } from './demonstrations-volume.ts';
 import { INSTANCE_DEMO_SCRIPTS } from './demonstrations-writers.ts';
@@ -10,7 +8,6 @@ import { WRITE_DEMO_SCRIPTS } from './demonstrations-writes.ts';
 export const DEMONSTRATIONS: readonly Demonstration[] = [
   ...WRITE_DEMO_SCRIPTS,
   ...INSTANCE_DEMO_SCRIPTS,
-  ...REPLICA_DEMO_SCRIPTS,
   ...SEGMENT_DEMO_SCRIPTS,
   ...VOLUME_DEMO_SCRIPTS,
-].map((script) => buildDemonstration(IDLE_CONFIG, script));
+].map(buildDemonstration);

@@ -1,6 +1,5 @@
 import type { Scenario } from '../run.ts';
 
-/** The IDs of the scripted scenarios, by topic. */
 const TOPICS: Readonly<Record<string, readonly string[]>> = {
   'Writes and quorums': [
     'slow-node',

@@ -29,7 +29,7 @@ import {
 import { checkFormatVersion, FORMAT_VERSION } from '../links/versions.ts';
 import { findOpening, formatPosition, parsePosition } from '../position.ts';
 import type { Run } from '../run.ts';
-import { type RawIntervention, validateRun } from '../validate-run.ts';
+import { type LoadedRun, type RawIntervention, validateRun } from '../validate-run.ts';
 import { validateWithSchema } from '../validation.ts';
 import { MAX_FILE_BYTES } from './file-size.ts';
 import { parseJsonFile } from './lenient-json.ts';
@@ -43,7 +43,6 @@ export const SCENARIO_FILE_FORMAT = 'redoscope-scenario';
 const MAX_SCENARIO_BYTES = 64_000_000;
 const MAX_PRETTY_CHARACTERS = 1024 * 1024;
 
-/** The playback state that is saved along with a run. */
 export interface SavedViewState {
   /** The position to open at, or null for the start of the run. */
   readonly at: Position | null;
@@ -57,11 +56,7 @@ export interface SavedViewState {
 
 const NO_VIEW_STATE: SavedViewState = { at: null, rateUs: null, page: null };
 
-export interface ParsedScenarioFile extends SavedViewState {
-  readonly run: Run;
-  readonly adjusted: readonly string[];
-  /** The engine version that the file was created with. */
-  readonly madeWith: number;
+export interface ParsedScenarioFile extends LoadedRun, SavedViewState {
   /** The Lab experiment query saved with the run, or an empty string if there is none. */
   readonly lab: string;
 }
@@ -109,32 +104,30 @@ export function serializeScenarioFile(
 ): string {
   const { scenario, seed } = run;
   const base = basePresetOf(scenario);
-  const file: v.InferInput<typeof fileSchema> = {
+  // JSON leaves out the fields that are undefined.
+  const file: Record<keyof v.InferInput<typeof fileSchema>, unknown> = {
     format: SCENARIO_FILE_FORMAT,
     version: FORMAT_VERSION,
     engine: scenario.config.engine,
     preset: base.id,
-    ...optionalField('about', deepDiff(scenarioMetadata(base), scenarioMetadata(scenario))),
+    about: deepDiff(scenarioMetadata(base), scenarioMetadata(scenario)),
     seed,
-    ...optionalField('config', configDiffFromPreset(base, scenario.config)),
+    config: configDiffFromPreset(base, scenario.config),
     interventions: allActsOf(run).map(({ at, act, reason }) => ({
       at: formatPosition(at),
       ...act,
-      ...optionalField('leftOut', reason),
+      leftOut: reason,
     })),
-    ...(lab === '' ? {} : { lab }),
-    ...(at === null ? {} : { at: formatPosition(at) }),
-    ...(rateUs === null ? {} : { rateUs }),
-    ...(page === null ? {} : { page }),
-    ...optionalField('step', step),
+    lab: lab || undefined,
+    at: at ? formatPosition(at) : undefined,
+    rateUs: rateUs ?? undefined,
+    page: page ?? undefined,
+    step,
   };
   const text = JSON.stringify(file, null, 2);
   // Indenting a run with many rows would multiply its size.
   return `${text.length < MAX_PRETTY_CHARACTERS ? text : JSON.stringify(file)}\n`;
 }
-
-const optionalField = (name: string, value: unknown): object =>
-  value === undefined ? {} : { [name]: value };
 
 /**
  * Parses a run from a scenario file, a standalone HTML page, an export or any text with a link.
@@ -241,7 +234,6 @@ export function buildStandalonePage(
   return opened.ok ? ok(page) : opened;
 }
 
-/** Parses a scenario file's JSON and checks its format version. */
 function parseFileJson(text: string): Result<unknown> {
   const parsed = parseJsonFile(text, SCENARIO_FILE_FORMAT);
   if (!parsed.ok && text.includes(SCENARIO_FILE_FORMAT))

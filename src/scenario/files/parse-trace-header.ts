@@ -1,13 +1,11 @@
 import * as v from 'valibot';
 import { ok, type Result } from '../../sim/engine/result.ts';
 import { DEFAULT_RUN, findPreset } from '../presets.ts';
-import type { Run } from '../run.ts';
-import { validateRun } from '../validate-run.ts';
+import { nonNegativeInteger } from '../statements/value-schema.ts';
+import { type LoadedRun, validateRun } from '../validate-run.ts';
 import { validateWithSchema } from '../validation.ts';
 import { parseLenientJson } from './lenient-json.ts';
 import { TRACE_FORMAT } from './trace.ts';
-
-const nonNegativeInteger = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 
 const headerSchema = v.object({
   engine: nonNegativeInteger,
@@ -21,14 +19,8 @@ const headerSchema = v.object({
   ),
 });
 
-interface ParsedTraceHeader {
-  readonly run: Run;
-  readonly adjusted: readonly string[];
-  readonly madeWith: number;
-}
-
 /** Parses the run from the first line of a trace. Returns null if the text is not a trace. */
-export function parseTraceHeader(text: string): Result<ParsedTraceHeader> | null {
+export function parseTraceHeader(text: string): Result<LoadedRun> | null {
   const [line = ''] = text.trimStart().split('\n', 1);
   const data = line.includes(`"${TRACE_FORMAT}"`) ? parseLenientJson(line) : null;
   if (!data?.ok) return null;

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { err, ok, type Result } from '../../sim/engine/result.ts';
+import { err, mapResults, ok, type Result } from '../../sim/engine/result.ts';
 import { checkFormatVersion, FORMAT_VERSION } from '../links/versions.ts';
 import type { Tour } from '../tours/tour.ts';
 import { validateWithSchema } from '../validation.ts';
@@ -34,11 +34,9 @@ export function parseTourFile(text: string): Result<Tour> {
   const version = checkFormatVersion('tour', Number(Object(json.value).version));
   const file = version.ok ? validateWithSchema(fileSchema, json.value, 'The tour') : version;
   if (!file.ok) return file;
-  const moments = [];
-  for (const [index, each] of file.value.value.moments.entries()) {
-    const moment = validateWithSchema(momentSchema, each, `Moment ${index + 1}`);
-    if (!moment.ok) return moment;
-    moments.push(moment.value.value);
-  }
-  return ok({ title: file.value.value.title, moments });
+  const { title, moments } = file.value.value;
+  const checked = mapResults(moments, (each, index) =>
+    validateWithSchema(momentSchema, each, `Moment ${index + 1}`),
+  );
+  return checked.ok ? ok({ title, moments: checked.value.map(({ value }) => value) }) : checked;
 }

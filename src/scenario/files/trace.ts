@@ -34,8 +34,8 @@ export function formatTraceLine(event: AuroraEvent): string {
     from: envelope.from,
     to: envelope.to,
     sentAt: envelope.sentUs,
-    ...(envelope.timer === null ? {} : { timer: envelope.timer }),
-    ...(envelope.lost === null ? {} : { lost: envelope.lost }),
+    timer: envelope.timer ?? undefined,
+    lost: envelope.lost ?? undefined,
     accepted,
     carries: summarizePayload(envelope),
     notes,
@@ -53,7 +53,7 @@ const sentMessageEntry = (envelope: AuroraEnvelope): object => ({
   type: envelope.type,
   to: envelope.to,
   at: envelope.atUs,
-  ...(envelope.lost === null ? {} : { lost: envelope.lost }),
+  lost: envelope.lost ?? undefined,
   carries: summarizePayload(envelope),
 });
 
@@ -63,21 +63,17 @@ const sentMessageEntry = (envelope: AuroraEnvelope): object => ({
  * the `mtr-closed` note that issued it.
  */
 function summarizePayload({ message }: AuroraEnvelope): object {
-  const fields: Readonly<Record<string, unknown>> = { ...message };
-  const entries = Object.entries(fields).flatMap(([name, value]) => {
-    if (name === 'type') return [];
-    const projection = Array.isArray(value) ? LIST_PROJECTIONS[name] : undefined;
-    if (projection !== undefined && Array.isArray(value))
-      return [
-        [
-          projection.as,
-          value.map((each) => (isRecord(each) ? each[projection.field] : null)),
-        ] as const,
-      ];
-    if (VERBATIM_FIELDS.includes(name)) return [[name, value] as const];
-    return isRecord(value) ? [] : [[name, value] as const];
-  });
-  return Object.fromEntries(entries);
+  const summary: Record<string, unknown> = {};
+  for (const [name, value] of Object.entries(message)) {
+    const projection = LIST_PROJECTIONS[name];
+    if (projection && Array.isArray(value))
+      summary[projection.as] = value.map((each) =>
+        isRecord(each) ? each[projection.field] : null,
+      );
+    else if (name !== 'type' && (!isRecord(value) || VERBATIM_FIELDS.includes(name)))
+      summary[name] = value;
+  }
+  return summary;
 }
 
 /** Fields that are copied in full, because no note contains all of their data. */

@@ -10,7 +10,6 @@
 
 import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
 import { err, ok, type Result } from '../../sim/engine/result.ts';
-import type { Position } from '../../sim/engine/time.ts';
 import {
   LINK_DAMAGED_MESSAGE,
   LINK_TOO_LARGE_MESSAGE,
@@ -20,17 +19,14 @@ import {
 import { findOpening, formatPosition, parsePosition } from '../position.ts';
 import { DEFAULT_RUN } from '../presets.ts';
 import { endComparison, type Run } from '../run.ts';
+import type { LoadedRun } from '../validate-run.ts';
 import { findLinkCandidates, MAX_LINK_TEXT_LENGTH } from './extract-links.ts';
 import { decodePayload } from './link-body.ts';
 import { basePresetOf, type LinkContent, parseLinkPayload, toLinkPayload } from './payload.ts';
 import { FORMAT_VERSION } from './versions.ts';
 
-export interface DecodedLink {
+export interface DecodedLink extends Omit<LoadedRun, 'run'> {
   readonly link: LinkContent;
-  /** Warnings about values that were adjusted or dropped during decoding, one message each. */
-  readonly adjusted: readonly string[];
-  /** The engine version that created the link. */
-  readonly madeWith: number;
 }
 
 /** The content used when the URL has no fragment. */
@@ -64,13 +60,11 @@ export const isPartialLink = (link: string): boolean => link.includes(`&${PARTIA
  */
 export function encodeLink(link: LinkContent): string {
   let included = link;
-  let packed = packLinkText(JSON.stringify(toLinkPayload(included)));
-  while (packed === null) {
-    included = {
-      ...included,
-      run: included.run.leftOut ? endComparison(included.run) : halveRun(included.run),
-    };
-    packed = packLinkText(JSON.stringify(toLinkPayload(included)));
+  const pack = () => packLinkText(JSON.stringify(toLinkPayload(included)));
+  let packed = pack();
+  for (; packed === null; packed = pack()) {
+    const { run } = included;
+    included = { ...link, run: run.leftOut ? endComparison(run) : halveRun(run) };
   }
   return [
     `#v${FORMAT_VERSION}.${packed}`,
@@ -125,7 +119,6 @@ const failedAttempt = (problem: string): DecodeAttempt => ({
   isFinal: problem !== LINK_TRUNCATED_MESSAGE && problem !== LINK_DAMAGED_MESSAGE,
 });
 
-/** Decodes one canonical fragment returned by `findLinkCandidates`. */
 function decodeFragment(fragment: string): DecodeAttempt {
   const [body = '', ...parameters] = fragment.slice(1).split('&');
   if (/^(ch|q)=/.test(body)) return failedAttempt(BROWSER_ONLY_MESSAGE);
@@ -160,10 +153,7 @@ export function newerEngineWarning(madeWith: number): string | null {
 }
 
 /** Returns a link's length and advice on sharing it, since some apps truncate long links. */
-export function rateLinkLength(link: string): {
-  readonly characters: number;
-  readonly advice: string;
-} {
+export function rateLinkLength(link: string) {
   const characters = link.length;
   if (characters <= 2_000) return { characters, advice: 'Short enough to paste anywhere.' };
   if (characters <= MAX_SHAREABLE_LINK_LENGTH)
@@ -171,14 +161,7 @@ export function rateLinkLength(link: string): {
   return { characters, advice: 'Too long for many apps: share a file instead.' };
 }
 
-interface PlaybackParams {
-  readonly at: Position | null;
-  readonly play: boolean;
-  readonly adjusted: readonly string[];
-}
-
-/** Parses the `t` (start position) and `play` (autoplay) parameters. */
-function parsePlaybackParams(parameters: readonly string[]): PlaybackParams {
+function parsePlaybackParams(parameters: readonly string[]) {
   const t = parameters.find((each) => each.startsWith('t='))?.slice('t='.length);
   const play = parameters.includes('play=1');
   if (t === undefined) return { at: null, play, adjusted: [] };

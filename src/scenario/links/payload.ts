@@ -2,7 +2,7 @@ import * as v from 'valibot';
 import { deepEqual } from '../../base/json-values.ts';
 import type { Act, Intervention } from '../../sim/aurora/intervention.ts';
 import { type ClusterConfig, clusterSettingsOf } from '../../sim/aurora/settings/config.ts';
-import { err, ok, type Result } from '../../sim/engine/result.ts';
+import { err, mapResults, ok, type Result } from '../../sim/engine/result.ts';
 import { endOfInstant, type Position } from '../../sim/engine/time.ts';
 import { formatCount } from '../../text/format.ts';
 import { isOptionalField } from '../acts/act-definition.ts';
@@ -11,7 +11,8 @@ import { allActsOf } from '../acts/left-out.ts';
 import { applyDiff, deepDiff } from '../json-diff.ts';
 import { DEFAULT_RUN, findPreset } from '../presets.ts';
 import type { Run, Scenario } from '../run.ts';
-import { type RawIntervention, validateRun } from '../validate-run.ts';
+import { nonNegativeInteger } from '../statements/value-schema.ts';
+import { type LoadedRun, type RawIntervention, validateRun } from '../validate-run.ts';
 import { validateWithSchema } from '../validation.ts';
 
 /** Small UI settings stored in a link. They are opaque here and are interpreted by the app. */
@@ -35,7 +36,6 @@ const MAX_TITLE_LENGTH = 60;
 /** Large enough to hold a Lab experiment with all of its settings. */
 export const MAX_UI_VALUE_LENGTH = 200;
 
-const nonNegativeInteger = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 const ordinalSchema = v.pipe(v.number(), v.safeInteger(), v.minValue(AFTER_ALL));
 const uiValueSchema = v.union([
   v.pipe(v.string(), v.maxLength(MAX_UI_VALUE_LENGTH)),
@@ -74,15 +74,8 @@ type Payload = v.InferInput<typeof payloadSchema>;
 type InterventionTuple = NonNullable<Payload['iv']>[number];
 
 /** A validated payload. It excludes the playback position, which is a separate URL parameter. */
-export interface ParsedLinkPayload {
-  readonly run: Run;
-  readonly title: string;
-  readonly ui: LinkUiSettings;
-  readonly adjusted: readonly string[];
-  readonly madeWith: number;
-}
+type ParsedLinkPayload = LoadedRun & Pick<LinkContent, 'title' | 'ui'>;
 
-/** Returns a scenario without its cluster configuration. */
 export const scenarioMetadata = ({ config: _, ...about }: Scenario): Omit<Scenario, 'config'> =>
   about;
 
@@ -96,7 +89,6 @@ export function basePresetOf({ id, config }: Scenario): Scenario {
   return hasAllSettings ? preset : DEFAULT_RUN.scenario;
 }
 
-/** Returns the settings in `config` that differ from the preset `base`. */
 export const configDiffFromPreset = (base: Scenario, config: ClusterConfig): unknown =>
   deepDiff(clusterSettingsOf(base.config), clusterSettingsOf(config));
 
@@ -122,29 +114,16 @@ export function toLinkPayload({ run, title, ui }: LinkContent): object {
 export function parseLinkPayload(payload: unknown): Result<ParsedLinkPayload> {
   const shape = validateWithSchema(payloadSchema, payload, 'The link');
   if (!shape.ok) return shape;
-  const {
-    sc,
-    own: metadata,
-    seed,
-    cfg,
-    iv = [],
-    out = [],
-    ev,
-    title = '',
-    ui = {},
-  } = shape.value.value;
-  const acts = iv.map(parseInterventionTuple);
-  const invalid = acts.find((act) => !act.ok);
-  if (invalid !== undefined && !invalid.ok) return invalid;
+  const { sc, own, seed, cfg, iv = [], out = [], ev, title = '', ui = {} } = shape.value.value;
+  const acts = mapResults(iv, parseInterventionTuple);
+  if (!acts.ok) return acts;
   if (out.some(([index]) => index >= iv.length))
     return err('The link leaves out an action that it does not contain.');
   const reasons = new Map(out);
-  const interventions = acts.flatMap((act, index) =>
-    act.ok ? { ...act.value, reason: reasons.get(index) } : [],
-  );
+  const interventions = acts.value.map((act, index) => ({ ...act, reason: reasons.get(index) }));
   const run = validateRun({
     preset: sc,
-    metadata,
+    metadata: own,
     seed,
     changes: cfg,
     engineVersion: ev,

@@ -29,17 +29,9 @@ export const createStallReport = ({ message, at }: StallError, run: Run): StallR
   link: encodeLink({ run, at, play: false, title: '', ui: {} }),
 });
 
-/**
- * Converts a `StallError` to a `StalledRunError` with the run's link. Returns any other error
- * unchanged.
- */
 export const withStallLink = (error: unknown, run: Run): unknown =>
   error instanceof StallError ? new StalledRunError(createStallReport(error, run)) : error;
 
-/**
- * Calls `simulate`, which executes `run`. If the run stalls, rethrows the error with the run's
- * link.
- */
 export function runWithStallLink<T>(run: Run, simulate: () => T): T {
   try {
     return simulate();

@@ -1,6 +1,5 @@
 import { err, ok, type Result } from '../../sim/engine/result.ts';
 
-/** The version of the formats of links, scenario files and tours. */
 export const FORMAT_VERSION = 1;
 
 /** Returns an error if this release cannot read that version of a format. */

@@ -9,14 +9,9 @@ import { err, ok, type Result } from '../../sim/engine/result.ts';
 import { fromBase64Url, toBase64Url } from './base64url.ts';
 import { DEFLATE_DICTIONARY } from './dictionary.ts';
 
-/**
- * The codec of a packed link: "j" for uncompressed JSON, "z" for DEFLATE, "d" for DEFLATE with the
- * preset dictionary.
- */
-type CodecId = 'j' | 'z' | 'd';
-
 interface Codec {
-  readonly id: CodecId;
+  /** "j" is uncompressed JSON, "z" is DEFLATE, and "d" is DEFLATE with the preset dictionary. */
+  readonly id: 'j' | 'z' | 'd';
   pack(bytes: Uint8Array): Uint8Array;
   unpack(bytes: Uint8Array): Result<Uint8Array>;
 }

@@ -16,7 +16,6 @@ import { messageDisplayName } from '../../text/message-names.ts';
 /** An arrow has no room for more, and a whole INSERT would list all its rows. */
 const MAX_SQL_LENGTH = 100;
 
-/** A message drawn as an arrow in the diagram. */
 export interface MessageArrow {
   readonly envelope: AuroraEnvelope;
   readonly from: string;
@@ -56,7 +55,6 @@ const LOST_ARROWHEAD = '-x';
 export const arrowheadOf = ({ kind, lossReason }: MessageArrow): string =>
   lossReason === null ? (ARROWHEADS[kind] ?? REQUEST_ARROWHEAD) : LOST_ARROWHEAD;
 
-/** Returns an arrow's label, followed by the loss reason if the message was lost. */
 export const arrowLabel = (arrow: MessageArrow): string =>
   arrow.lossReason === null
     ? contentText(arrow.envelope)

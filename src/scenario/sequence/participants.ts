@@ -1,5 +1,4 @@
 import type { SegmentPlacement } from '../../sim/aurora/volume/placement.ts';
-import type { InstancePlacement } from '../../sim/aurora/volume/topology.ts';
 import {
   AZS,
   type Az,
@@ -7,6 +6,7 @@ import {
   CONTROL_PLANE_ID,
   DNS_ID,
   hostOfSegment,
+  type InstancePlacement,
   isInstanceId,
   isReplicaId,
   OBJECT_STORE_ID,
@@ -40,7 +40,6 @@ export const isClient = (id: string): boolean =>
 export const nodeOfActor = (placement: SegmentPlacement, id: ActorId): string =>
   id.includes('/') ? hostOfSegment(placement, id as SegmentId) : id;
 
-/** The mapping from nodes to the diagram's lifelines. */
 export interface Lifelines {
   /** Returns the name of a node's lifeline, or null if the node was omitted for lack of space. */
   nameOf(node: string): string | null;

@@ -45,7 +45,6 @@ export type SequenceDiagramScope =
 
 /** Mermaid's default maxTextSize setting. Mermaid refuses to render longer diagrams. */
 export const MAX_DIAGRAM_CHARACTERS = 50_000;
-/** Space reserved for the note that reports truncation. */
 const TRUNCATION_NOTE_CHARACTERS = 600;
 const MAX_LINK_LENGTH = 8_000;
 
@@ -108,14 +107,10 @@ function printDiagram(
   filter: DiagramFilter,
 ) {
   const { config } = subject.run.scenario;
-  const { pgclRule } = config;
   const selected = buildDiagramSteps(events, filter, (id) => nodeOfActor(config, id));
   const lifelines = assignLifelines(selected.steps.flatMap(participantsOf));
-  const printer = new MermaidStepPrinter(
-    lifelines,
-    filter.footprint?.lastLsnByGroup ?? null,
-    pgclRule,
-  );
+  const lastLsnByGroup = filter.footprint?.lastLsnByGroup ?? null;
+  const printer = new MermaidStepPrinter(lifelines, lastLsnByGroup, config.pgclRule);
   const printed = selected.steps.flatMap((step) => printer.print(step) ?? []);
   const drawn = printed.reduce((sum, { messageCount }) => sum + messageCount, 0);
   const header = printHeader(subject, lifelines, selected, filter.omittedKinds, drawn);
@@ -140,22 +135,16 @@ function printHeader(
   const comments = [
     `Redoscope: ${name}, seed ${seed}, all times simulated`,
     title,
-    ...(link === null
-      ? []
-      : [link.length > MAX_LINK_LENGTH ? 'The link to the run is too long to include here' : link]),
+    link !== null &&
+      (link.length > MAX_LINK_LENGTH ? 'The link to the run is too long to include here' : link),
     'Redo records are ordered by send time, all other messages by arrival time',
-    ...(omittedCount > 0
-      ? [`Omitted: ${formatCount(omittedCount, 'message')} (${omittedKinds.join(', ')})`]
-      : []),
-    ...(lifelines.mergedClients.length > 0
-      ? [`Merged into one participant: ${formatTruncatedList(lifelines.mergedClients)}`]
-      : []),
-    ...(lifelines.omitted.length > 0
-      ? [
-          `Too many participants to show ${formatTruncatedList(lifelines.omitted)}: ${formatCount(selected - drawn, 'message')} omitted`,
-        ]
-      : []),
-  ];
+    omittedCount > 0 &&
+      `Omitted: ${formatCount(omittedCount, 'message')} (${omittedKinds.join(', ')})`,
+    lifelines.mergedClients.length > 0 &&
+      `Merged into one participant: ${formatTruncatedList(lifelines.mergedClients)}`,
+    lifelines.omitted.length > 0 &&
+      `Too many participants to show ${formatTruncatedList(lifelines.omitted)}: ${formatCount(selected - drawn, 'message')} omitted`,
+  ].filter((comment) => comment !== false);
   return [
     ...comments.map(mermaidComment),
     'sequenceDiagram',
@@ -197,12 +186,6 @@ const messageCountOf = (step: DiagramStep): number =>
   step.kind === 'fan' ? step.arrows.length : Number(step.kind === 'arrow');
 
 function participantsOf(step: DiagramStep): readonly string[] {
-  switch (step.kind) {
-    case 'arrow':
-      return [step.arrow.from, step.arrow.to];
-    case 'fan':
-      return step.arrows.flatMap(({ from, to }) => [from, to]);
-    default:
-      return [step.over];
-  }
+  if (step.kind === 'arrow') return [step.arrow.from, step.arrow.to];
+  return step.kind === 'fan' ? step.arrows.flatMap(({ from, to }) => [from, to]) : [step.over];
 }

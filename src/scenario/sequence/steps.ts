@@ -8,7 +8,6 @@ import type { Micros } from '../../sim/engine/time.ts';
 import { arrowKindOf, formatLsnSpan, type MessageArrow } from './arrows.ts';
 import type { TransactionFootprint } from './transaction-messages.ts';
 
-/** One element of a diagram, with its simulated time. */
 export type DiagramStep = { readonly atUs: Micros } & (
   | { readonly kind: 'arrow'; readonly arrow: MessageArrow }
   /** One redo batch sent to the segments of a protection group in parallel. */
@@ -18,7 +17,6 @@ export type DiagramStep = { readonly atUs: Micros } & (
   | { readonly kind: 'wait'; readonly over: string; readonly on: boolean }
 );
 
-/** Selects the messages and notes to draw. */
 export interface DiagramFilter {
   readonly footprint: TransactionFootprint | null;
   /** The `order` values of the envelopes to draw, or null to draw all of them. */
@@ -134,13 +132,11 @@ function fanOutSteps(
     const arrows = groups.get(group) ?? [];
     groups.set(group, [...arrows, arrow]);
   }
-  return [...groups].flatMap(([group, arrows]): readonly DiagramStep[] => {
-    const [arrow] = arrows;
-    if (arrow === undefined) return [];
-    return arrows.length === 1
-      ? [{ kind: 'arrow', atUs, arrow }]
-      : [{ kind: 'fan', atUs, group, arrows }];
-  });
+  return [...groups].map(([group, arrows]) =>
+    arrows[0] && arrows.length === 1
+      ? { kind: 'arrow', atUs, arrow: arrows[0] }
+      : { kind: 'fan', atUs, group, arrows },
+  );
 }
 
 /**

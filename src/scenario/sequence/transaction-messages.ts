@@ -5,7 +5,6 @@ import type {
   WriteAckMessage,
   WriteBatchMessage,
 } from '../../sim/aurora/messages/messages.ts';
-import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import type { GroupId, LogRecord } from '../../sim/aurora/volume/record.ts';
 import type { Lsn, SessionId, TxnId } from '../../sim/database/ids.ts';
 import type { Envelope } from '../../sim/engine/sim-event.ts';
@@ -29,15 +28,12 @@ export interface TransactionFootprint {
   readonly replyEvent: number | null;
 }
 
-/** A note, with the sequence number of the event that emitted it. */
-type NumberedNote = { readonly count: number; readonly note: AuroraNote };
-
 /** Returns a transaction's footprint, or null if it wrote no redo in these events. */
 export function findTransactionFootprint(
   txn: TxnId,
   events: readonly AuroraEvent[],
 ): TransactionFootprint | null {
-  const txnNotes = events.flatMap(({ count, notes }): readonly NumberedNote[] =>
+  const txnNotes = events.flatMap(({ count, notes }) =>
     notes.filter((note) => 'txn' in note && note.txn === txn).map((note) => ({ count, note })),
   );
   const first = txnNotes.find(({ note }) => START_NOTE_TYPES.includes(note.type));

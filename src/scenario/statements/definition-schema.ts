@@ -13,6 +13,7 @@ import {
   integerSchema,
   literalSchema,
   MAX_COLUMNS,
+  objectOfKind,
   optionalTrue,
   stringSchema,
   tableNameSchema,
@@ -27,9 +28,8 @@ const columnTypeSchema = v.variant('kind', [
     zerofill: v.exactOptional(integerBetween(1, 255)),
   }),
   v.strictObject({ kind: v.picklist(['boolean', 'date']) }),
-  v.strictObject({ kind: v.literal('text'), isTiny: optionalTrue }),
-  v.strictObject({
-    kind: v.literal('double'),
+  objectOfKind('text', { isTiny: optionalTrue }),
+  objectOfKind('double', {
     single: optionalTrue,
     digits: v.exactOptional(integerBetween(1, 255)),
     scale: v.exactOptional(integerBetween(0, 30)),
@@ -39,8 +39,7 @@ const columnTypeSchema = v.variant('kind', [
     length: integerBetween(1, 65_535),
     members: v.exactOptional(boundedArray(stringSchema, 2_000)),
   }),
-  v.strictObject({
-    kind: v.literal('decimal'),
+  objectOfKind('decimal', {
     digits: integerBetween(1, TYPE_LIMITS.decimal),
     scale: integerBetween(0, TYPE_LIMITS.decimal),
   }),
@@ -77,8 +76,7 @@ const constraintSchema = v.variant('kind', [
     isStorageKey: optionalTrue,
     prefixLengths: v.exactOptional(boundedArray(integerBetween(0, 65_535), MAX_COLUMNS)),
   }),
-  v.strictObject({
-    kind: v.literal('check'),
+  objectOfKind('check', {
     ...named,
     violatedIf: whereSchema,
     refusal,
@@ -86,8 +84,7 @@ const constraintSchema = v.variant('kind', [
     on: v.exactOptional(v.picklist(['insert', 'update', 'delete'])),
     isImplied: optionalTrue,
   }),
-  v.strictObject({
-    kind: v.literal('foreign-key'),
+  objectOfKind('foreign-key', {
     ...named,
     parent: tableNameSchema,
     parentColumns: identifierListSchema,
@@ -97,8 +94,7 @@ const constraintSchema = v.variant('kind', [
 ]);
 const constraints = v.exactOptional(boundedArray(constraintSchema, 500));
 
-export const createDatabaseSchema = v.strictObject({
-  kind: v.literal('create-database'),
+export const createDatabaseSchema = objectOfKind('create-database', {
   name: identifierSchema,
   ifMissing: v.boolean(),
   collation: v.exactOptional(identifierSchema),
@@ -108,8 +104,7 @@ export const createDatabaseSchema = v.strictObject({
 /**
  * The schema of CREATE TABLE. It also validates the table definitions in a volume's initial data.
  */
-export const createTableSchema = v.strictObject({
-  kind: v.literal('create-table'),
+export const createTableSchema = objectOfKind('create-table', {
   name: tableNameSchema,
   columns: v.pipe(v.array(columnSchema), v.minLength(1), v.maxLength(MAX_COLUMNS)),
   primaryKey: identifierSchema,
@@ -128,8 +123,7 @@ const addedColumnSchema = v.strictObject({
   after: v.exactOptional(identifierSchema),
 });
 
-export const alterTableSchema = v.strictObject({
-  kind: v.literal('alter-table'),
+export const alterTableSchema = objectOfKind('alter-table', {
   name: tableNameSchema,
   add: v.pipe(v.array(addedColumnSchema), v.maxLength(MAX_COLUMNS)),
   keyColumns: v.exactOptional(identifierListSchema),
@@ -147,25 +141,21 @@ export const alterTableSchema = v.strictObject({
 });
 
 export const dropAndTruncateSchemas = [
-  v.strictObject({
-    kind: v.literal('drop-database'),
+  objectOfKind('drop-database', {
     name: identifierSchema,
     ifThere: v.boolean(),
   }),
-  v.strictObject({
-    kind: v.literal('drop-table'),
+  objectOfKind('drop-table', {
     names: v.pipe(v.array(tableNameSchema), v.minLength(1), v.maxLength(MAX_COLUMNS)),
     ifThere: v.boolean(),
   }),
-  v.strictObject({ kind: v.literal('truncate-table'), name: tableNameSchema }),
+  objectOfKind('truncate-table', { name: tableNameSchema }),
 ] as const;
 
 const like = v.exactOptional(stringSchema);
-/** The schemas of SHOW and DESCRIBE statements. */
 export const showSchemas = [
-  v.strictObject({ kind: v.literal('show-databases'), like }),
-  v.strictObject({
-    kind: v.literal('show-tables'),
+  objectOfKind('show-databases', { like }),
+  objectOfKind('show-tables', {
     database: v.exactOptional(identifierSchema),
     like,
   }),

@@ -10,12 +10,14 @@ import {
   MAX_COLUMNS,
   MAX_CONDITION_DEPTH,
   MAX_CONDITIONS,
+  nonNegativeInteger,
+  objectOfKind,
   optionalTrue,
   stringSchema,
   tableNameSchema,
 } from './value-schema.ts';
 
-const COMPARISONS = ['=', '!=', '<', '<=', '>', '>='] as const;
+export const COMPARISONS = ['=', '!=', '<', '<=', '>', '>='] as const;
 
 const simpleConditions = [
   v.strictObject({
@@ -73,7 +75,6 @@ const outputColumnSchema = v.union([
 ]);
 
 const columnList = <T>(item: v.GenericSchema<unknown, T>) => boundedArray(item, MAX_COLUMNS);
-const rowCountSchema = v.pipe(integerSchema, v.minValue(0));
 
 const orderBySchema = v.exactOptional(
   columnList(v.strictObject({ by: identifierSchema, descending: v.boolean() })),
@@ -84,7 +85,7 @@ export const rowSelectionFields = {
   table: tableNameSchema,
   where: whereSchema,
   order: orderBySchema,
-  limit: v.exactOptional(rowCountSchema),
+  limit: v.exactOptional(nonNegativeInteger),
 };
 
 export const valueColumnSchema = v.strictObject({
@@ -96,18 +97,16 @@ export const valueColumnSchema = v.strictObject({
   as: identifierSchema,
 });
 
-export const selectWithoutTableSchema = v.strictObject({
-  kind: v.literal('values'),
+export const selectWithoutTableSchema = objectOfKind('values', {
   columns: columnList(valueColumnSchema),
 });
 
-export const selectSchema = v.strictObject({
-  kind: v.literal('select'),
+export const selectSchema = objectOfKind('select', {
   table: tableNameSchema,
   columns: v.union([columnList(outputColumnSchema), v.picklist(['all', 'count'])]),
   where: whereSchema,
-  limit: v.nullable(rowCountSchema),
-  offset: v.exactOptional(rowCountSchema),
+  limit: v.nullable(nonNegativeInteger),
+  offset: v.exactOptional(nonNegativeInteger),
   order: orderBySchema,
   distinct: optionalTrue,
   lock: v.exactOptional(v.picklist(['update', 'share'])),

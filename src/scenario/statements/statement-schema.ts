@@ -29,6 +29,7 @@ import {
   MAX_COLUMNS,
   MAX_LOCK_WAIT_S,
   MAX_ROWS,
+  objectOfKind,
   optionalTrue,
   tableNameSchema,
 } from './value-schema.ts';
@@ -44,12 +45,11 @@ const assignment = v.union([
   v.strictObject({ column: identifierSchema, term: arithmeticSchema }),
 ]);
 const assignments = v.pipe(v.array(assignment), v.maxLength(MAX_COLUMNS));
-const updateSchema = v.strictObject({
-  kind: v.literal('update'),
+const updateSchema = objectOfKind('update', {
   set: assignments,
   ...rowSelectionFields,
 });
-const deleteSchema = v.strictObject({ kind: v.literal('delete'), ...rowSelectionFields });
+const deleteSchema = objectOfKind('delete', { ...rowSelectionFields });
 
 /**
  * The schema of a statement tree. It rejects unknown fields and limits the length of every list and
@@ -57,10 +57,9 @@ const deleteSchema = v.strictObject({ kind: v.literal('delete'), ...rowSelection
  */
 export const statementSchema: v.GenericSchema<unknown, Statement> = v.variant('kind', [
   createDatabaseSchema,
-  v.strictObject({ kind: v.literal('use'), database: identifierSchema }),
+  objectOfKind('use', { database: identifierSchema }),
   createTableSchema,
-  v.strictObject({
-    kind: v.literal('insert'),
+  objectOfKind('insert', {
     table: tableNameSchema,
     columns: v.nullable(identifierListSchema),
     rows: v.pipe(v.array(inputRowSchema), v.maxLength(MAX_ROWS)),
@@ -71,38 +70,33 @@ export const statementSchema: v.GenericSchema<unknown, Statement> = v.variant('k
   updateSchema,
   deleteSchema,
   selectSchema,
-  v.strictObject({
-    kind: v.literal('explain'),
+  objectOfKind('explain', {
     of: v.variant('kind', [selectSchema, updateSchema, deleteSchema]),
   }),
   alterTableSchema,
   ...dropAndTruncateSchemas,
   ...showSchemas,
   selectWithoutTableSchema,
-  v.strictObject({ kind: v.literal('begin'), readOnly: optionalTrue, snapshot: optionalTrue }),
+  objectOfKind('begin', { readOnly: optionalTrue, snapshot: optionalTrue }),
   v.strictObject({
     kind: v.picklist(['savepoint', 'rollback-to', 'release-savepoint']),
     name: identifierSchema,
   }),
-  v.strictObject({
-    kind: v.literal('set-isolation'),
+  objectOfKind('set-isolation', {
     level: v.picklist(['repeatable-read', 'read-committed']),
   }),
-  v.strictObject({
-    kind: v.literal('set-consistency'),
+  objectOfKind('set-consistency', {
     level: v.picklist(['', 'eventual', 'session', 'global']),
   }),
-  v.strictObject({
-    kind: v.literal('set-lock-wait'),
+  objectOfKind('set-lock-wait', {
     seconds: v.pipe(integerSchema, v.minValue(1), v.maxValue(MAX_LOCK_WAIT_S)),
   }),
-  v.strictObject({ kind: v.literal('set-read-committed'), on: v.boolean() }),
-  v.strictObject({
-    kind: v.literal('set-foreign-key-checks'),
+  objectOfKind('set-read-committed', { on: v.boolean() }),
+  objectOfKind('set-foreign-key-checks', {
     on: v.boolean(),
     isImport: optionalTrue,
   }),
   systemStatementSchema,
-  v.strictObject({ kind: v.literal('commit') }),
-  v.strictObject({ kind: v.literal('rollback') }),
+  objectOfKind('commit', {}),
+  objectOfKind('rollback', {}),
 ]);

@@ -12,12 +12,13 @@ import {
   type SystemTableName,
   type TimeUnit,
 } from '../../sim/database/statements/system-query.ts';
+import { COMPARISONS } from './select-schema.ts';
 import {
   boundedArray,
   identifierSchema,
-  integerSchema,
   literalSchema,
   MAX_COLUMNS,
+  nonNegativeInteger,
   optionalTrue,
 } from './value-schema.ts';
 
@@ -29,12 +30,7 @@ export const SYSTEM_TABLE_NAMES: readonly SystemTableName[] = [
 ];
 
 export const BINARY_OPERATORS: readonly BinaryOperator[] = [
-  '=',
-  '!=',
-  '<',
-  '<=',
-  '>',
-  '>=',
+  ...COMPARISONS,
   '+',
   '-',
   '*',
@@ -62,7 +58,6 @@ const ARITIES: Readonly<Record<string, Arity>> = {
   ...Object.fromEntries(BINARY_OPERATORS.map((name) => [name, [2, 2]])),
 };
 
-/** True if the function or operator accepts this many arguments. */
 export function acceptsArgumentCount(name: OperationName, count: number): boolean {
   const [min = 0, max = 0] = ARITIES[name] ?? [];
   const hasWholeBranches = !name.startsWith('CASE') || (count - min) % 2 === 0;
@@ -70,7 +65,7 @@ export function acceptsArgumentCount(name: OperationName, count: number): boolea
 }
 
 const alias = v.exactOptional(identifierSchema);
-const rowCount = v.exactOptional(v.pipe(integerSchema, v.minValue(0)));
+const rowCount = v.exactOptional(nonNegativeInteger);
 
 export const systemVariableSchema = v.strictObject({
   is: v.literal('variable'),
@@ -79,14 +74,13 @@ export const systemVariableSchema = v.strictObject({
 });
 const column = v.strictObject({ is: v.literal('column'), name: identifierSchema, table: alias });
 
+const systemTable = v.strictObject({ table: v.picklist(SYSTEM_TABLE_NAMES), as: alias });
+
 type ExprSchema = v.GenericSchema<unknown, SystemExpr>;
 
 const querySchema = (expr: ExprSchema): v.GenericSchema<unknown, SystemQuery> =>
   v.strictObject({
-    from: v.pipe(
-      v.array(v.strictObject({ table: v.picklist(SYSTEM_TABLE_NAMES), as: alias })),
-      v.maxLength(MAX_JOINED_TABLES),
-    ),
+    from: boundedArray(systemTable, MAX_JOINED_TABLES),
     columns: v.pipe(
       v.array(
         v.union([

@@ -4,21 +4,22 @@ import { systemQuerySchema, systemVariableSchema } from './system-query-schema.t
 import {
   identifierSchema,
   integerBetween,
-  integerSchema,
   MAX_COLUMNS,
+  nonNegativeInteger,
+  objectOfKind,
+  optionalTrue,
   stringSchema,
 } from './value-schema.ts';
 
 export const MAX_FAULT_DURATION_S = 86_400;
 export const MAX_DISK_DELAY_MS = 600_000;
 
-const global = v.exactOptional(v.literal(true));
 const variable = v.strictObject({
   value: systemVariableSchema,
   as: identifierSchema,
 });
 const disks = v.nullable(
-  v.strictObject({ of: v.picklist(['disk', 'node']), index: v.pipe(integerSchema, v.minValue(0)) }),
+  v.strictObject({ of: v.picklist(['disk', 'node']), index: nonNegativeInteger }),
 );
 const delay = integerBetween(0, MAX_DISK_DELAY_MS);
 const fault = v.pipe(
@@ -33,7 +34,7 @@ const fault = v.pipe(
 const systemCommandSchema = <const D extends string, const E extends v.ObjectEntries>(
   does: D,
   entries: E,
-) => v.strictObject({ kind: v.literal('system'), does: v.literal(does), ...entries });
+) => objectOfKind('system', { does: v.literal(does), ...entries });
 
 /**
  * The schema of statements that query an instance's variables and status, or inject faults into it.
@@ -42,11 +43,11 @@ export const systemStatementSchema = v.variant('does', [
   systemCommandSchema('select-variables', {
     columns: v.pipe(v.array(v.union([variable, valueColumnSchema])), v.maxLength(MAX_COLUMNS)),
   }),
-  systemCommandSchema('show-variables', { like: stringSchema, global }),
+  systemCommandSchema('show-variables', { like: stringSchema, global: optionalTrue }),
   systemCommandSchema('show-volume-status', {}),
   systemCommandSchema('select-replicas', { select: selectSchema }),
   systemCommandSchema('query', { query: systemQuerySchema }),
-  systemCommandSchema('kill', { connection: v.pipe(integerSchema, v.minValue(0)) }),
+  systemCommandSchema('kill', { connection: nonNegativeInteger }),
   systemCommandSchema('crash', { what: v.picklist(['instance', 'dispatcher', 'node']) }),
   systemCommandSchema('simulate', {
     fault,

@@ -10,7 +10,6 @@ export const MAX_COLUMNS = 32;
 export const MAX_CONDITIONS = 200;
 /** The maximum nesting depth of parentheses in a WHERE clause. */
 export const MAX_CONDITION_DEPTH = 5;
-/** The maximum nesting depth of an arithmetic expression. */
 export const MAX_EXPRESSION_DEPTH = 24;
 export const MAX_LOCK_WAIT_S = 1_073_741_824;
 export const MAX_IDENTIFIER_LENGTH = 64;
@@ -18,6 +17,10 @@ export const MAX_STRING_LENGTH = 2_000;
 
 export const boundedArray = <S extends v.GenericSchema>(item: S, maxLength: number) =>
   v.pipe(v.array(item), v.maxLength(maxLength));
+export const objectOfKind = <const K extends string, const E extends v.ObjectEntries>(
+  kind: K,
+  entries: E,
+) => v.strictObject({ kind: v.literal(kind), ...entries });
 export const optionalTrue = v.exactOptional(v.literal(true));
 
 /** The name of a database, table or column. */
@@ -28,6 +31,7 @@ export const identifierSchema = v.pipe(
 );
 export const stringSchema = v.pipe(v.string(), v.maxLength(MAX_STRING_LENGTH));
 export const integerSchema = v.pipe(v.number(), v.safeInteger());
+export const nonNegativeInteger = v.pipe(integerSchema, v.minValue(0));
 export const integerBetween = (min: number, max: number) =>
   v.pipe(integerSchema, v.minValue(min), v.maxValue(max));
 export const literalSchema = v.union([integerSchema, stringSchema, v.null()]);
@@ -73,5 +77,4 @@ function expressionSchema(depth: number): v.GenericSchema<unknown, ArithmeticExp
   return v.union([...operands, v.strictObject({ op, left: operand, right: operand })]);
 }
 
-/** An arithmetic expression in a SET or WHERE clause. */
 export const arithmeticSchema = expressionSchema(MAX_EXPRESSION_DEPTH);

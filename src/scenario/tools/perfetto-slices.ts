@@ -67,7 +67,7 @@ function ensureInstantLine(lines: readonly EventDescription[]): readonly EventDe
 
 /** Returns counter samples for the number of records above the VDL and for each replica's lag. */
 export function toLagSamples(events: readonly NodeEvent[]): readonly CounterSample[] {
-  const lags = new Map<string, DurableLagTracker>();
+  const positions = new Map<string, LogPositions>();
   return events.flatMap(({ event: { timeUs, notes }, node }) =>
     notes.flatMap((note): readonly CounterSample[] => {
       const base = { node, atNs: timeUs * NS_PER_US };
@@ -75,39 +75,25 @@ export function toLagSamples(events: readonly NodeEvent[]): readonly CounterSamp
         return [{ ...base, name: 'replica lag', unit: 'µs', value: note.lagUs }];
       // Track each node separately, because a replaced writer keeps running for a while with its
       // own LSNs.
-      const lag = lags.get(node) ?? new DurableLagTracker();
-      lags.set(node, lag);
-      const value = lag.update(note);
-      return value === null
-        ? []
-        : [{ ...base, name: 'records not yet durable', unit: 'records', value }];
+      const after = positionsAfter(positions.get(node) ?? {}, note);
+      if (after) positions.set(node, after);
+      if (after?.latestLsn === undefined || after.vdl === undefined) return [];
+      const value = after.latestLsn - after.vdl;
+      return [{ ...base, name: 'records not yet durable', unit: 'records', value }];
     }),
   );
 }
 
-/**
- * Tracks the number of records above the VDL. A trace can start mid-run, so `update` returns null
- * until it has seen both the latest LSN and the VDL.
- */
-class DurableLagTracker {
-  #latestLsn: number | null = null;
-  #vdl: number | null = null;
+/** A trace can start mid-run, so a node's positions are unknown until it has logged them. */
+interface LogPositions {
+  readonly latestLsn?: number | undefined;
+  readonly vdl?: number;
+}
 
-  update(note: AuroraNote): number | null {
-    switch (note.type) {
-      case 'mtr-closed':
-        this.#latestLsn = note.records.at(-1)?.lsn ?? this.#latestLsn;
-        break;
-      case 'vdl':
-        this.#vdl = note.to;
-        break;
-      case 'volume-opened':
-        this.#latestLsn = note.vdl;
-        this.#vdl = note.vdl;
-        break;
-      default:
-        return null;
-    }
-    return this.#latestLsn === null || this.#vdl === null ? null : this.#latestLsn - this.#vdl;
-  }
+/** Returns null for a note that moves neither position. */
+function positionsAfter(before: LogPositions, note: AuroraNote): LogPositions | null {
+  if (note.type === 'mtr-closed')
+    return { ...before, latestLsn: note.records.at(-1)?.lsn ?? before.latestLsn };
+  if (note.type === 'vdl') return { ...before, vdl: note.to };
+  return note.type === 'volume-opened' ? { latestLsn: note.vdl, vdl: note.vdl } : null;
 }

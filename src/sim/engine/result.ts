@@ -13,3 +13,17 @@ export const err = (problem: string): { readonly ok: false; readonly problem: st
   ok: false,
   problem,
 });
+
+/** Converts the items in order, and stops at the first one that fails. */
+export function mapResults<T, U>(
+  items: readonly T[],
+  convert: (item: T, index: number) => Result<U>,
+): Result<U[]> {
+  const values: U[] = [];
+  for (const [index, item] of items.entries()) {
+    const result = convert(item, index);
+    if (!result.ok) return result;
+    values.push(result.value);
+  }
+  return ok(values);
+}

@@ -38,7 +38,6 @@ export interface ParsedColumn {
 /** Another database's collation, such as NOCASE, is ignored. */
 export const MYSQL_COLLATION = /^(?:[a-z]\w*_(?:ci|bin|cs|cs_ks)|binary)$/i;
 
-/** Returns the default collation of a character set. */
 export function collationOfCharset(charset: string): string {
   const name = charset.toLowerCase();
   if (name === 'binary') return name;

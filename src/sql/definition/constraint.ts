@@ -94,7 +94,6 @@ export function skipIndexOptions(reader: TokenReader): void {
   }
 }
 
-/** Reads the REFERENCES clause of a foreign key. */
 export function readReferences(reader: TokenReader): References {
   reader.expect('REFERENCES');
   const parent = reader.tableName();

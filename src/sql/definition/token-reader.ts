@@ -165,7 +165,6 @@ export class TokenReader {
       : { database: null, table: first };
   }
 
-  /** Reads items that are separated by commas. */
   list<Item>(readItem: () => Item): Item[] {
     const items = [readItem()];
     while (this.accept(',')) items.push(readItem());
@@ -200,7 +199,6 @@ export class TokenReader {
     return this.parenthesized(() => this.item()).join(', ');
   }
 
-  /** Consumes the rest of the statement, and returns its text. */
   rest(): string {
     const { from } = this.next;
     this.next = tokenAt(this.#text, this.#text.length);

@@ -1,7 +1,6 @@
 import { type AstNode, operatorName, requireChild } from '../ast.ts';
 import { DISTINCT_PLACEHOLDER, isPlaceholder } from '../rewrite.ts';
 
-/** Returns the argument of an aggregate function, and whether DISTINCT precedes it. */
 export function aggregateArgument(call: AstNode): {
   readonly argument: AstNode;
   readonly isDistinct: boolean;

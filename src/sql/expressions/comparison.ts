@@ -23,7 +23,6 @@ import {
   parseLiteral,
 } from '../parse-primitives.ts';
 
-/** One side of a comparison. */
 export interface Operand {
   readonly term: ArithmeticExpr;
   /** True for quoted text, which `term` does not distinguish from a decimal number. */
@@ -34,7 +33,6 @@ export interface Operand {
 export const NULL_OPERAND: Operand = { term: null, isText: false };
 export const ZERO_OPERAND: Operand = { term: 0, isText: false };
 
-/** Maps each comparison operator to its equivalent when the operands are swapped. */
 const SWAPPED_OPERATOR: Readonly<Record<ComparisonOperator, ComparisonOperator>> = {
   '=': '=',
   '!=': '!=',

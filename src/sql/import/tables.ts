@@ -31,7 +31,6 @@ export interface SourceTable {
 
 /** A table whose definition is valid. `rows` holds only the rows that are within the row limit. */
 export interface PlannedTable extends SourceTable {
-  /** The number of rows that the file has for this table. */
   readonly rowsInFile: number;
   /** Empty if the file does not create the table. */
   readonly columns: readonly ColumnReading[];
@@ -55,7 +54,6 @@ export const MAX_IMPORT_ROWS = 600;
 /** Slightly less than the limit of `parseSql`, whose message is meant for typed SQL. */
 export const MAX_STATEMENT_LENGTH = 3_900;
 
-/** Parses a table definition or the INSERT statement of one row. */
 export async function parseImportedSql(sql: string): Promise<Result<readonly Statement[]>> {
   if (sql.length > MAX_STATEMENT_LENGTH)
     return err(`It is longer than ${formatNumber(MAX_STATEMENT_LENGTH)} characters.`);

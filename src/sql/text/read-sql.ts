@@ -16,7 +16,6 @@ import type { SqlReading } from './sql-reading.ts';
 
 /** The limit for the SQL of one submission. A dropped file can be longer. */
 export const MAX_SQL_LENGTH = 4_000;
-/** The limit for a paste with its prose and comments. */
 export const MAX_PASTE_LENGTH = 100_000;
 
 /**

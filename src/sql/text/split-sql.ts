@@ -4,7 +4,6 @@
 export const QUOTED = String.raw`'[^'\\]*(?:\\[^][^'\\]*)*'|"[^"\\]*(?:\\[^][^"\\]*)*"|\x60[^\x60]*\x60`;
 const TOKEN = new RegExp(`${QUOTED}|[^'"\`;]+|.`, 'g');
 
-/** True if the text has an opening quote without a closing one. */
 export const hasUnclosedQuote = (text: string): boolean =>
   (text.match(TOKEN) ?? []).some((token) => /^['"`]$/.test(token));
 
@@ -49,7 +48,6 @@ function commaSeparatedSpans(mask: string, [from, to]: TextSpan): readonly TextS
 export const splitAtTopLevelCommas = (list: string): readonly string[] =>
   commaSeparatedSpans(maskQuotes(list), [0, list.length]).map((span) => list.slice(...span).trim());
 
-/** One statement of a SQL script. */
 export interface StatementText {
   /**
    * The statement's source, with the preceding text replaced by spaces so that error positions

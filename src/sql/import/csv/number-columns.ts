@@ -26,7 +26,6 @@ const SERIAL_RANGE = { min: 20_000, max: 60_000 };
 const unitOf = (numbers: readonly ParsedNumber[]): string =>
   numbers.find(({ unit }) => unit !== '')?.unit ?? '';
 
-/** Returns the reason why values that parse as numbers must stay text, or null. */
 function findReasonForText(column: SourceColumn, numbers: readonly ParsedNumber[]): string | null {
   const unit = unitOf(numbers);
   const isAddresses = column.values.every(({ text }) => IP_ADDRESS.test(text));
@@ -51,7 +50,6 @@ function findReasonForText(column: SourceColumn, numbers: readonly ParsedNumber[
   return null;
 }
 
-/** Offers to read the numbers as a spreadsheet's serial dates, if the column's name suggests it. */
 function chooseSerialDates(column: SourceColumn, texts: readonly string[], report: Report) {
   const { name, values } = column;
   const isInRange = (text: string) => +text >= SERIAL_RANGE.min && +text <= SERIAL_RANGE.max;

@@ -38,7 +38,6 @@ function createFitTest(data: readonly CsvRecord[], header: CsvRecord | null) {
     });
 }
 
-/** Offers to skip or import the suspects, and returns those to skip. */
 function chooseSkipped(suspects: Suspects, report: Report): readonly CsvRecord[] {
   const { id, description, rows, isLikelyData, isCertain } = suspects;
   if (rows[0] === undefined) return [];
@@ -57,7 +56,6 @@ function chooseSkipped(suspects: Suspects, report: Report): readonly CsvRecord[]
   return skipped;
 }
 
-/** Returns the rows to import, and reports each decision about a suspect. */
 export function dropSuspects(
   rows: readonly CsvRecord[],
   header: CsvRecord | null,

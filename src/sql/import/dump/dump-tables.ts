@@ -67,11 +67,7 @@ export class DumpTables {
   }
 
   /** Returns a table. One that the file has not named before is assumed to exist already. */
-  get(name: TableName): DumpTable {
-    return this.#entry(name);
-  }
-
-  #entry(name: TableName): Entry {
+  get(name: TableName): Entry {
     const key = this.#key(name);
     const existing = this.#entries.get(key);
     if (existing) return existing;
@@ -103,7 +99,7 @@ export class DumpTables {
   }
 
   create(definition: ParsedTable): void {
-    const table = this.#entry(definition.name);
+    const table = this.get(definition.name);
     if (table.definition && definition.ifMissing) return;
     if (table.definition)
       this.warnings.add(
@@ -117,7 +113,7 @@ export class DumpTables {
   }
 
   drop(name: TableName): void {
-    const table = this.#entry(name);
+    const table = this.get(name);
     // A table of another database must not replace one in the database that is imported into.
     table.dropsExisting ||= table.definition === null && this.#databaseKey(name.database) === '';
     Object.assign(table, { definition: null, steps: [] });
@@ -130,8 +126,8 @@ export class DumpTables {
   }
 
   rename(from: TableName, to: TableName): void {
-    const table = this.#entry(from);
-    const target = this.#entry(to);
+    const table = this.get(from);
+    const target = this.get(to);
     if (table.definition === null || target.definition !== null) {
       this.warnings.add(`${table.name}: RENAME was skipped.`);
       return;

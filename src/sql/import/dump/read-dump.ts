@@ -127,7 +127,6 @@ class Transactions {
     if (!this.#isAutocommit) this.#save('', tables);
   }
 
-  /** True if a table has steps that are neither committed nor rolled back. */
   hasUncommittedSteps({ all }: DumpTables): boolean {
     const counts = this.#savepoints.get('');
     return !!counts && all.some((table) => table.steps.length > (counts.get(table) ?? 0));
@@ -225,7 +224,6 @@ async function readStatements(text: string, pause?: () => Promise<void>): Promis
   return tables;
 }
 
-/** Plans the import of a SQL file. */
 export async function importSqlDump(
   text: string,
   pause?: () => Promise<void>,

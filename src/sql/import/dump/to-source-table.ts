@@ -14,7 +14,6 @@ import { fitColumn } from './fit-column.ts';
 
 export interface ConvertedTable {
   readonly source: SourceTable;
-  /** The columns, each with a note on how it was adapted. */
   readonly columns: readonly ColumnReading[];
   /** Describes the adaptations that concern the whole table. */
   readonly warnings: readonly string[];

@@ -97,7 +97,6 @@ function findOwnPrompt(line: string): string | undefined {
   return ANY_VERB.test(line.slice(prompt.length).trim()) ? prompt : undefined;
 }
 
-/** True if the line starts with a prompt or with the verb of a statement. */
 export const startsLikeInput = (line: string): boolean =>
   PROMPT.test(line) || ANY_VERB.test(line) || findOwnPrompt(line) !== undefined;
 
@@ -154,7 +153,6 @@ export class Transcript {
     return { length: line.length, endsStatement: true, dropped };
   }
 
-  /** Returns the client's output that starts on this line, or null if there is none. */
   #skipOutput(line: string, words: string, at: number): Skip | null {
     const length = this.#longReplyLength(words, at) || line.length;
     const reply = { line: words, isError: ERROR.test(words) || OTHER_ERROR.test(words) };

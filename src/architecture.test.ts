@@ -9,6 +9,7 @@
  * - Lessons do not draw. They choose the data of a picture that the scene draws.
  * - React builds the page's elements, except in the places that `ELEMENT_BUILDERS` lists.
  * - Screens, the console and commands move time through the director, except for `TIME_MOVERS`.
+ * - Only the command line may use `NODE_ONLY_API`, which the oldest supported browsers lack.
  * - Sibling files and folders may not import each other in a cycle.
  *
  * This test parses the sources itself because import-lint plugins do not support the TypeScript
@@ -475,6 +476,7 @@ const layers: Readonly<Record<string, Layer>> = {
       'verify',
       ...model,
       'd3-array',
+      'valibot',
       'node:',
       '@commander-js/extra-typings',
       '@exodus/bytes',
@@ -687,6 +689,15 @@ const movesTime = (path: string, source: string): boolean =>
     (method) => !TIME_MOVERS.some((each) => `${path} ${method}`.startsWith(each)),
   );
 
+/**
+ * All that `lib` in tsconfig.json adds to ES2023. These are static methods, so their names identify
+ * them. Iterator helpers and Set methods stay out of `lib`, because only their types would.
+ */
+const NODE_ONLY_API = /\b((Object|Map)\s*\.groupBy|withResolvers|RegExp\s*\.escape)\b/;
+
+const usesNodeOnlyApi = (path: string, source: string): boolean =>
+  !path.startsWith('node/cli/') && NODE_ONLY_API.test(source);
+
 /** Returns a message for each layering violation in a file. `path` is relative to `src`. */
 function violations(path: string, source: string): readonly string[] {
   if (isTest(path) || path.endsWith('.d.ts')) return [];
@@ -701,6 +712,7 @@ function violations(path: string, source: string): readonly string[] {
     ...importNodes.flatMap((node) => importViolations(path, name, layer, node)),
     ...(buildsElements(path, source) ? ['only React may build elements here'] : []),
     ...(movesTime(path, source) ? ['only the director may move time'] : []),
+    ...(usesNodeOnlyApi(path, source) ? ['only the command line may use this API'] : []),
     ...banned.filter((use) => used.has(use)).map((use) => `${name} may not use ${use}`),
   ];
   return [...new Set(found)].map((violation) => `src/${path}: ${violation}`);
@@ -804,6 +816,9 @@ describe('the architecture checker', () => {
     ['web/sandbox/a.ts', 'const a = { stop: sandbox.playing.player.pause };'],
     ['app/commands/a.ts', "player.requestSkip('repair');"],
     ['app/console/console-api.ts', 'player.play();'],
+    ['app/a.ts', 'const a = Object.groupBy(b, c);'],
+    ['web/kit/a.ts', 'const { promise } = Promise.withResolvers();'],
+    ['node/package/a.ts', 'const a = RegExp.escape(b);'],
     ['elsewhere/a.ts', ''],
     ['stray.ts', ''],
     ['sim/engine/a.ts', 'const a = Math.random();'],
@@ -867,6 +882,7 @@ describe('the architecture checker', () => {
     ['graphics/render/a.ts', "import { zoom } from 'd3-zoom'; document.title = 'a';"],
     ['web/workbench/a.ts', 'director.seek(player.seekProgress());'],
     ['web/share/video/a.ts', 'player.seek(at);'],
+    ['node/cli/a.ts', 'const a = RegExp.escape(b);'],
     ['app/a.ts', "import { createStore } from 'zustand/vanilla';"],
     ['web/workbench/a.tsx', "import { createRoot } from 'react-dom/client'; import './a.css';"],
     [

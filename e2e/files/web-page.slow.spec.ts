@@ -47,7 +47,7 @@ async function openOffline(
 
 /** Returns the page that the CLI's `html` command generates, and also writes it to `out`. */
 function runHtmlCommand(input: string, out: string | null = null) {
-  const result = executeHtmlCommand({ name: 'html', input, seed: null, at: null, out });
+  const result = executeHtmlCommand({ name: 'html', input, ...(out && { out }) });
   if (!result.ok) throw new Error(result.problem);
   return result.value.file;
 }

@@ -2,7 +2,7 @@
  * Captures every view of the built app into `shots/`, at three sizes and in both themes.
  * `node scripts/screenshots/views.ts [part of a name]`
  */
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempDisposableSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type Browser, chromium, type Page } from '@playwright/test';
@@ -109,7 +109,8 @@ async function main(): Promise<void> {
   mkdirSync(OUTPUT_DIR, { recursive: true });
   // Screenshots are generated output and are not checked in.
   writeFileSync(join(OUTPUT_DIR, '.gitignore'), '*\n');
-  const outDir = mkdtempSync(join(tmpdir(), 'redoscope-shots-'));
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'redoscope-shots-'));
+  const outDir = folder.path;
   await build({ logLevel: 'error', build: { outDir, emptyOutDir: true } });
   const server = await preview({ logLevel: 'error', build: { outDir }, preview: { port: 4_190 } });
   const executablePath = findBrowser();
@@ -124,7 +125,6 @@ async function main(): Promise<void> {
   } finally {
     await browser.close();
     await server.close();
-    rmSync(outDir, { recursive: true });
   }
 }
 

@@ -17,16 +17,13 @@ const { values, positionals } = parseArgs({
 });
 const seeds = range(1, Number(values.seeds) + 1);
 
+const NUMBER = /\d[\d,]*/;
+
 /** Merges labels that differ only in their number, as in "Recovered in 24–29 s". */
 function summarizeLabels(outcomes: readonly Outcome[]): string {
-  const numbersByForm = new Map<string, number[]>();
-  for (const { label } of outcomes) {
-    const [digits = ''] = /\d[\d,]*/.exec(label) ?? [];
-    const form = digits === '' ? label : label.replace(digits, '#');
-    numbersByForm.set(form, [...(numbersByForm.get(form) ?? []), Number(digits.replace(',', ''))]);
-  }
-  return [...numbersByForm]
-    .map(([form, numbers]) => form.replace('#', [...new Set(extent(numbers))].join('–')))
+  const numberIn = ({ label }: Outcome) => Number(NUMBER.exec(label)?.[0].replace(',', ''));
+  return [...Map.groupBy(outcomes, ({ label }) => label.replace(NUMBER, '#'))]
+    .map(([form, alike]) => form.replace('#', [...new Set(extent(alike, numberIn))].join('–')))
     .join('; ');
 }
 

@@ -7,7 +7,7 @@ import type { Act } from '../../sim/aurora/intervention.ts';
 import { endOfInstant, millis } from '../../sim/engine/time.ts';
 import { formatSpan } from '../../text/time.ts';
 import { scheduleForSeed } from '../../verify/fuzz/batch.ts';
-import { statusScheduleOf } from '../../verify/status-check/status-schedule.ts';
+import { statusScheduleOf } from '../../verify/status-check/fuzz-status.ts';
 import { presetWith, type TimedActs } from './clients/record-clients.testkit.ts';
 import { computeAccount } from './compute-account.ts';
 import { kill, restart } from './without/without.testkit.ts';

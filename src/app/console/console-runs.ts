@@ -12,11 +12,11 @@ import { findPresetRun } from '../../scenario/preset-run.ts';
 import { DEFAULT_RUN, findPreset, PRESETS } from '../../scenario/presets.ts';
 import { formatTruncatedList, quoteValue } from '../../scenario/quote.ts';
 import { interventionsUpTo, type Run } from '../../scenario/run.ts';
-import { type RawRun, validateRun } from '../../scenario/validate-run.ts';
+import { type RawIntervention, type RawRun, validateRun } from '../../scenario/validate-run.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { RUN_LIMITS } from '../../sim/aurora/run-limits.ts';
 import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
-import { err, ok, type Result } from '../../sim/engine/result.ts';
+import { err, mapResults, ok, type Result } from '../../sim/engine/result.ts';
 import { endOfInstant, type Position } from '../../sim/engine/time.ts';
 import { parseDestinationArg, parsePositionArg } from './console-arguments.ts';
 
@@ -90,12 +90,9 @@ function parseRunText(text: string): Result<ParsedRunSource> {
   }
   const link = decodeLink(text);
   if (!link.ok) return link;
-  const { run, at } = link.value.link;
-  return ok({
-    run,
-    at,
-    remarks: collectLoadWarnings(run, link.value.adjusted, link.value.madeWith),
-  });
+  const { link: content, adjusted, madeWith } = link.value;
+  const { run, at } = content;
+  return ok({ run, at, remarks: collectLoadWarnings(run, adjusted, madeWith) });
 }
 
 /** Converts the result of `run()`, or a subset of its fields, to a `RawRun` for validation. */
@@ -106,7 +103,7 @@ function toRawRun(source: { readonly [key: string]: unknown }): Result<RawRun> {
   const input = isRecord(scenario) ? scenario : { id: scenario };
   const { config, id, ...metadata } = input;
   const { engineVersion, changes } = splitEngineVersion(config, source['engine']);
-  const kept = toRawInterventions(interventions);
+  const kept = mapResults(interventions, toRawIntervention);
   const acts = kept.ok ? insertLeftOut(kept.value, leftOut) : kept;
   if (!acts.ok) return acts;
   const scenarioId = typeof id === 'string' ? id : '';
@@ -133,16 +130,6 @@ function splitEngineVersion(
     : { engineVersion: ENGINE_VERSION, changes: config };
 }
 
-function toRawInterventions(input: readonly unknown[]): Result<RawRun['interventions']> {
-  const acts: RawRun['interventions'][number][] = [];
-  for (const act of input) {
-    const intervention = toRawIntervention(act);
-    if (!intervention.ok) return intervention;
-    acts.push(intervention.value);
-  }
-  return ok(acts);
-}
-
 function insertLeftOut(
   kept: RawRun['interventions'],
   leftOut: unknown,
@@ -159,7 +146,7 @@ function insertLeftOut(
   return ok(acts);
 }
 
-function toRawIntervention(input: unknown): Result<RawRun['interventions'][number]> {
+function toRawIntervention(input: unknown): Result<RawIntervention> {
   if (!isRecord(input))
     return err(`${quoteValue(input)} is not a valid intervention. Pass {at, act}.`);
   const position = parsePositionArg(input['at']);

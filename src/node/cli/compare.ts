@@ -26,24 +26,23 @@ export function executeCompareCommand(command: CommandNamed<'compare'>) {
   const input = loadScenarioInput(command);
   if (!input.ok) return input;
   const { run, remarks } = input.value;
-  const untilUs = command.untilUs ?? run.scenario.lengthUs;
-  const { id: scenario } = run.scenario;
-  const { seed } = run;
+  const { id: scenario, lengthUs, config } = run.scenario;
+  const untilUs = command.until ?? lengthUs;
   const reportProgress = createProgressReporter(() => untilUs);
   const report = {
     decides: KEY_DIFFERENCE_TEXT,
     scenario,
-    seed,
+    seed: run.seed,
     untilUs,
     ...runWithStallLink(run, () => compareWithMysql(run, untilUs, reportProgress)),
     published: PUBLISHED_IO_RESULTS,
-    aboutIos: ioComparisonCaveats(run.scenario.config.engine),
-    calibration: calibrationCaveats(run.scenario.config.engine),
+    aboutIos: ioComparisonCaveats(config.engine),
+    calibration: calibrationCaveats(config.engine),
   };
-  const warnings = run.scenario.config.application ? [APPLICATION_WARNING] : [];
+  const warnings = config.application ? [APPLICATION_WARNING] : [];
   const unfair = findUnfairMatch(run, untilUs);
   if (unfair) warnings.push(unfairMatchRemark(unfair));
   if (report.aurora.recoveryUs.length + report.mysql.recoveryUs.length > 0)
-    warnings.push(failoverTimesCaveat(run.scenario.config.engine), UNSCALED_RECOVERY);
+    warnings.push(failoverTimesCaveat(config.engine), UNSCALED_RECOVERY);
   return ok({ report, remarks: [...remarks, ...warnings] });
 }

@@ -2,10 +2,9 @@ import { writeFileSync } from 'node:fs';
 import { encodeLink } from '../../scenario/links/link.ts';
 import { formatPosition } from '../../scenario/position.ts';
 import { redactEvents } from '../../scenario/redaction/redactor.ts';
-import type { Run } from '../../scenario/run.ts';
 import { type NodeEvent, toNodeEvents } from '../../scenario/tools/node-events.ts';
 import { err, ok, type Result } from '../../sim/engine/result.ts';
-import { endOfInstant, type Micros } from '../../sim/engine/time.ts';
+import { endOfInstant } from '../../sim/engine/time.ts';
 import { formatCount } from '../../text/format.ts';
 import { loadScenarioInput } from './input.ts';
 import type { CommandNamed } from './program.ts';
@@ -22,16 +21,16 @@ export interface ExportOutput {
  * Simulates a run and exports the events in a time range in the format of an external trace viewer.
  */
 export function executeExportCommand(command: CommandNamed<'export'>): Result<ExportOutput> {
-  const { tool, out } = command;
   const loaded = loadScenarioInput(command);
   if (!loaded.ok) return loaded;
   const { run } = loaded.value;
-  const fromUs = command.fromUs ?? 0;
-  const toUs = command.toUs ?? run.scenario.lengthUs;
+  const { tool, out, from: fromUs = 0, to: toUs = run.scenario.lengthUs } = command;
   if (toUs < fromUs) return err('The time range ends before it begins.');
   const leftOut = whyLinkIsLeftOut(run, command);
   const hasLink = leftOut.length === 0;
-  const { events, truncatedAt } = collectEvents(run, hasLink, fromUs, toUs, tool.maxEvents);
+  const simulated = simulateUntil(run, () => toUs);
+  const all = toNodeEvents(redactEvents(simulated, run, hasLink), run.scenario, fromUs);
+  const { events, truncatedAt } = collectEvents(all, tool.maxEvents);
   if (events.length === 0) return err('There are no events in that time range.');
   const link = encodeLink({ run, at: endOfInstant(fromUs), play: false, title: '', ui: {} });
   const file = tool.write(events, run, hasLink ? link : null);
@@ -48,20 +47,9 @@ export function executeExportCommand(command: CommandNamed<'export'>): Result<Ex
  * Collects up to `maxEvents` events. `truncatedAt` is the time of the first event that did not fit,
  * or null if all fit.
  */
-function collectEvents(
-  run: Run,
-  hasLink: boolean,
-  fromUs: Micros,
-  toUs: Micros,
-  maxEvents: number,
-): { readonly events: readonly NodeEvent[]; readonly truncatedAt: string | null } {
+function collectEvents(all: Iterable<NodeEvent>, maxEvents: number) {
   const events: NodeEvent[] = [];
-  const simEvents = redactEvents(
-    simulateUntil(run, () => toUs),
-    run,
-    hasLink,
-  );
-  for (const event of toNodeEvents(simEvents, run.scenario, fromUs)) {
+  for (const event of all) {
     if (events.length === maxEvents)
       return { events, truncatedAt: formatPosition(endOfInstant(event.event.timeUs)) };
     events.push(event);
@@ -69,12 +57,10 @@ function collectEvents(
   return { events, truncatedAt: null };
 }
 
-/**
- * Writes the export to the file `out`, unless that is null. Returns `output` unchanged on success.
- */
-export function writeExportFile(output: ExportOutput, out: string | null): Result<ExportOutput> {
+/** Writes the export to the file `out`, if there is one. Returns `output` unchanged on success. */
+export function writeExportFile(output: ExportOutput, out?: string): Result<ExportOutput> {
   try {
-    if (out !== null) writeFileSync(out, output.file);
+    if (out !== undefined) writeFileSync(out, output.file);
     return ok(output);
   } catch {
     return err(`The file "${out}" cannot be written.`);

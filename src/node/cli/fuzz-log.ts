@@ -6,7 +6,6 @@ import { err, ok, type Result } from '../../sim/engine/result.ts';
 import type { FuzzTask } from '../../verify/fuzz/batch.ts';
 import { EMPTY_FUZZ_TOTALS, type FuzzTotals } from './fuzz-report.ts';
 
-/** The saved progress of a `fuzz` command. */
 export interface FuzzProgress {
   readonly totals: FuzzTotals;
   /** The first seed of each completed batch. */

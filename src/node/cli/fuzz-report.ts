@@ -1,4 +1,4 @@
-import { sum } from 'd3-array';
+import { cumsum, least, sum } from 'd3-array';
 import type { Experiment } from '../../analysis/lab/experiment.ts';
 import { describeClusterStatus } from '../../lessons/captions/cluster/cluster-status.ts';
 import {
@@ -43,7 +43,6 @@ export const EMPTY_FUZZ_TOTALS: FuzzTotals = {
   counts: {},
 };
 
-/** Returns new totals that include `batch`. */
 export function addBatchToTotals(totals: FuzzTotals, batch: FuzzBatchResult): FuzzTotals {
   const thousands = [...totals.thousands];
   for (const events of batch.events) {
@@ -60,14 +59,9 @@ export function addBatchToTotals(totals: FuzzTotals, batch: FuzzBatchResult): Fu
     commits: totals.commits + sum(batch.commits),
     thousands,
     violations: totals.violations + batch.failed.length,
-    first: lowerSeedFailure(totals.first, batch.failed[0] ?? null),
+    first: least([totals.first ?? [], batch.failed].flat(), ({ seed }) => seed) ?? null,
     counts,
   };
-}
-
-function lowerSeedFailure(a: FailedSeed | null, b: FailedSeed | null): FailedSeed | null {
-  if (a === null || b === null) return a ?? b;
-  return a.seed <= b.seed ? a : b;
 }
 
 /** Adapts fuzzing to the `Experiment` interface, with one job per seed. */
@@ -84,14 +78,7 @@ export const FUZZ_EXPERIMENT: Experiment<FuzzTask, FuzzBatchResult, FuzzTotals> 
 
 /** Returns the median number of events per run, in thousands, rounded down. */
 export function medianEventsInThousands({ thousands, runs }: FuzzTotals): number {
-  let below = 0;
-  return Math.max(
-    0,
-    thousands.findIndex((count) => {
-      below += count;
-      return below * 2 >= runs;
-    }),
-  );
+  return cumsum(thousands).findIndex((below) => below * 2 >= runs);
 }
 
 /** Returns the statechart transitions and refusal reasons that no run covered. */

@@ -72,7 +72,7 @@ it('sums totals across batches', () => {
 });
 
 it.each([
-  ['fuzz', { from: 1, to: 1_000, faults: 'all', mutations: [], log: null, table: false }],
+  ['fuzz', { from: 1, to: 1_000, faults: 'all', mutations: [] }],
   ['fuzz --seeds 5', { from: 5, to: 5 }],
   ['fuzz --endless --faults swarm --table', { to: 4_294_967_295, faults: 'swarm', table: true }],
   ['fuzz --endless --seeds 1..9 --log a.json', { to: 9, log: 'a.json' }],

@@ -39,7 +39,8 @@ const SEEDS_PER_BATCH = 40;
 export async function executeFuzzCommand(command: FuzzCommand) {
   const startMs = performance.now();
   const task = toFuzzTask(command);
-  const log = command.log === null ? null : new FuzzProgressLog(command.log, task, SEEDS_PER_BATCH);
+  const log =
+    command.log === undefined ? null : new FuzzProgressLog(command.log, task, SEEDS_PER_BATCH);
   const saved = log?.read() ?? ok(NO_PROGRESS);
   if (!saved.ok) return saved;
   let { totals } = saved.value;

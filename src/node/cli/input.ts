@@ -23,7 +23,7 @@ export interface ScenarioInput extends SavedViewState {
 
 interface ScenarioArguments {
   readonly input: string;
-  readonly seed?: number | null;
+  readonly seed?: number;
   readonly encoding?: string | undefined;
 }
 
@@ -37,14 +37,10 @@ export const withEncodingHint = (decoded: DecodedFile): Result<string> =>
  * Loads a run from a command-line argument, which may be a preset name, a link, or the path of a
  * scenario file. A `seed` replaces the run's own.
  */
-export function loadScenarioInput({
-  input: source,
-  seed = null,
-  encoding,
-}: ScenarioArguments): Result<ScenarioInput> {
+export function loadScenarioInput({ input: source, seed, encoding }: ScenarioArguments) {
   const input = loadFromSource(source, encoding);
-  if (!input.ok || seed === null) return input;
-  return ok({ ...input.value, run: { ...endComparison(input.value.run), seed } });
+  if (!input.ok || seed === undefined) return input;
+  return ok<ScenarioInput>({ ...input.value, run: { ...endComparison(input.value.run), seed } });
 }
 
 function loadFromSource(source: string, encoding?: string): Result<ScenarioInput> {

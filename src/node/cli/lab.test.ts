@@ -13,7 +13,7 @@ import { createResultsHeader, formatResultsLine } from './shards/results-file.ts
 import { SINGLE_SHARD, shardPieces } from './shards/shard.ts';
 
 const runLab = (input: string, query: string) =>
-  executeLabCommand({ name: 'lab', input, ask: query, workers: null, share: null });
+  executeLabCommand({ name: 'lab', input, ask: query, share: null });
 
 it.each(['which', 'constructor', 'toString'])(
   'rejects the unknown experiment "%s"',
@@ -77,7 +77,7 @@ it.each([
     .spyOn(console, 'error')
     .mockClear()
     .mockImplementation(() => {});
-  createLabJob({ name: 'lab', input, ask: `rules?${settings}`, workers: null, share: null });
+  createLabJob({ name: 'lab', input, ask: `rules?${settings}`, share: null });
   expect(print.mock.calls).toEqual(remarks.map((text) => [expect.stringContaining(text)]));
   print.mockRestore();
 });

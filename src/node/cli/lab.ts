@@ -102,19 +102,15 @@ function findSpec(
 async function runOnWorkers<Setup, Batch, Result>(
   experiment: Experiment<Setup, Batch, Result>,
   setup: Setup,
-  workers: number | null,
+  workers?: number,
 ): Promise<Result | null> {
-  const { result, stall } = await runExperiment(
-    experiment,
-    setup,
-    childProcessThreads(workers),
-    printProgress,
-  );
+  const threads = childProcessThreads(workers);
+  const { result, stall } = await runExperiment(experiment, setup, threads, printProgress);
   if (stall) throw new StalledRunError(stall);
   return result;
 }
 
-async function findCounterexample(run: Run, { settings }: ExperimentQuery, workers: number | null) {
+async function findCounterexample(run: Run, { settings }: ExperimentQuery, workers?: number) {
   const { engine } = run.scenario.config;
   const { id: rule } = mutationFromSettings(settings);
   const search = await runOnWorkers(FIND_VIOLATIONS_EXPERIMENT, { rule, engine }, workers);

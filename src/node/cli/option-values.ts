@@ -118,12 +118,7 @@ export const parseExportFormat = (text: string | undefined): TraceViewer =>
   Object.entries(TRACE_VIEWERS).find(([id]) => id === text)?.[1] ??
   throwUsageError('Specify a format: --as perfetto or --as shiviz.');
 
-export function parseSequenceScope(options: {
-  txn?: number;
-  from?: Micros;
-  to?: Micros;
-}): SequenceDiagramScope {
-  const { txn, from, to } = options;
+export function parseSequenceScope(txn?: number, from?: Micros, to?: Micros): SequenceDiagramScope {
   if (txn !== undefined) {
     if (from === undefined && to === undefined) return { kind: 'transaction', txn };
     throwUsageError(

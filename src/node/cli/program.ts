@@ -1,10 +1,11 @@
 /** The commands and options of the CLI, with their help text. */
+
 import { Command, type OptionValues } from '@commander-js/extra-typings';
 import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
 import * as values from './option-values.ts';
 import { WORKER_COMMAND } from './shards/workers.ts';
 
-/** A parsed and validated command line. An option that was not given is usually null. */
+/** A parsed and validated command line. An option that was not given is undefined. */
 export type CliCommand =
   | ReturnType<(typeof CLI_COMMANDS)[number]['read']>
   | { readonly name: 'help'; readonly topic: string | undefined }
@@ -79,7 +80,7 @@ export const CLI_COMMANDS = [
         values.parsePort,
       ),
     '--port 8080',
-    ({ port = null }) => ({ name: 'open', port }),
+    (options) => ({ name: 'open', ...options }),
   ),
   defineCommand(
     new Command('run')
@@ -101,9 +102,7 @@ export const CLI_COMMANDS = [
       .option(...INCLUDE_LINK_OPTION)
       .option(...ENCODING_OPTION),
     'first-write --until 20ms',
-    ({ until: untilUs = null, seed = null, trace = null, engineOnly = false, ...given }, input) => {
-      return { name: 'run', input, untilUs, seed, trace, engineOnly, ...given };
-    },
+    (options, input) => ({ name: 'run', input, ...options }),
   ),
   defineCommand(
     new Command('drill')
@@ -116,13 +115,7 @@ export const CLI_COMMANDS = [
       .option('--table', 'print a table instead of JSON')
       .option(...ENCODING_OPTION),
     'clusters.json instances.json --table',
-    ({ cluster = null, table = false, ...given }, files) => ({
-      name: 'drill',
-      files,
-      cluster,
-      table,
-      ...given,
-    }),
+    (options, files) => ({ name: 'drill', files, ...options }),
   ),
   defineCommand(
     new Command('compare')
@@ -133,13 +126,7 @@ export const CLI_COMMANDS = [
       .option(...INCLUDE_LINK_OPTION)
       .option(...ENCODING_OPTION),
     'first-write --until 100ms',
-    ({ until = null, seed = null, ...given }, input) => ({
-      name: 'compare',
-      input,
-      untilUs: until,
-      seed,
-      ...given,
-    }),
+    (options, input) => ({ name: 'compare', input, ...options }),
   ),
   defineCommand(
     new Command('sequence')
@@ -156,16 +143,9 @@ export const CLI_COMMANDS = [
       .option(...INCLUDE_LINK_OPTION)
       .option(...ENCODING_OPTION),
     'first-write --txn 9',
-    ({ seed = null, includeLink, encoding, ...options }, input) => {
-      const subject = values.parseSequenceScope(options);
-      return {
-        name: 'sequence',
-        input,
-        seed,
-        subject,
-        ...(encoding && { encoding }),
-        ...(includeLink && { includeLink }),
-      };
+    ({ txn, from, to, ...options }, input) => {
+      const subject = values.parseSequenceScope(txn, from, to);
+      return { name: 'sequence', input, subject, ...options };
     },
   ),
   defineCommand(
@@ -184,17 +164,8 @@ export const CLI_COMMANDS = [
       .option(...INCLUDE_LINK_OPTION)
       .option(...ENCODING_OPTION),
     'first-write --as shiviz --to 20ms',
-    ({ as, seed = null, from = null, to = null, out = null, ...given }, input) => {
-      return {
-        name: 'export',
-        input,
-        tool: values.parseExportFormat(as),
-        seed,
-        fromUs: from,
-        toUs: to,
-        out,
-        ...given,
-      };
+    ({ as, ...options }, input) => {
+      return { name: 'export', input, tool: values.parseExportFormat(as), ...options };
     },
   ),
   defineCommand(
@@ -210,14 +181,7 @@ export const CLI_COMMANDS = [
       .option(...SEED_OPTION)
       .option(...ENCODING_OPTION),
     'failover --at 205ms --out failover.html',
-    ({ seed = null, at = null, out = null, ...given }, input) => ({
-      name: 'html',
-      input,
-      seed,
-      at,
-      out,
-      ...given,
-    }),
+    (options, input) => ({ name: 'html', input, ...options }),
   ),
   defineCommand(
     new Command('lab')
@@ -233,17 +197,8 @@ export const CLI_COMMANDS = [
       .option(...INCLUDE_LINK_OPTION)
       .option(...ENCODING_OPTION),
     'first-write --ask "rules?of=4/6,2/3&runs=20&ms=50"',
-    ({ ask = null, workers = null, includeLink, encoding, ...options }, input) => {
-      const share = values.parseShardAssignment(options);
-      return {
-        name: 'lab',
-        input,
-        ask,
-        workers,
-        share,
-        ...(encoding && { encoding }),
-        ...(includeLink && { includeLink }),
-      };
+    (options, input) => {
+      return { name: 'lab', input, share: values.parseShardAssignment(options), ...options };
     },
   ),
   defineCommand(
@@ -281,9 +236,7 @@ export const CLI_COMMANDS = [
       ...(seeds ?? { from: 1, to: endless ? values.MAX_SEED : 1_000 }),
       ...values.resolveFuzzTarget(faults, mutation),
       ...(engine !== ENGINE_VERSION && { engine }),
-      log: options.log ?? null,
-      table: options.table ?? false,
-      workers: options.workers ?? null,
+      ...options,
       share: values.parseShardAssignment(options),
     }),
   ),
@@ -293,7 +246,7 @@ export const CLI_COMMANDS = [
       .argument('<files...>', 'the files written by --results')
       .option(...INCLUDE_LINK_OPTION),
     'results/*.jsonl',
-    (given, files) => ({ name: 'join', files, ...given }),
+    (options, files) => ({ name: 'join', files, ...options }),
   ),
   defineCommand(
     new Command('list').description('List the presets, fault profiles, mutations, and invariants.'),

@@ -1,83 +1,41 @@
+import { closeSync, openSync, writeFileSync } from 'node:fs';
 import { deepEqual } from '../../base/json-values.ts';
-import type { MonthlyCost } from '../../scenario/cost/bill.ts';
 import { billRun } from '../../scenario/cost/run-bill.ts';
 import { UsageMeter } from '../../scenario/cost/usage.ts';
+import { formatTraceHeader, formatTraceLine } from '../../scenario/files/trace.ts';
 import { OLDER_ENGINE_REMARK } from '../../scenario/links/load-warnings.ts';
 import { createStallReport } from '../../scenario/links/stall-link.ts';
 import { createWorld } from '../../scenario/open.ts';
 import { createRedactor } from '../../scenario/redaction/redactor.ts';
 import { type Run, withEngine } from '../../scenario/run.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
-import { ok, type Result } from '../../sim/engine/result.ts';
+import { err, ok, type Result } from '../../sim/engine/result.ts';
 import { StallError } from '../../sim/engine/stall.ts';
 import { InvariantChecker } from '../../verify/checker.ts';
-import type { Violation } from '../../verify/invariants/invariant.ts';
 import { stallToViolation } from '../../verify/stall-violation.ts';
 import { loadScenarioInput } from './input.ts';
 import { createProgressReporter } from './long-running/progress.ts';
 import type { CommandNamed } from './program.ts';
-import { openTraceFile, type TraceFileWriter } from './trace-file.ts';
 import { describeRunFile, stallLinkOrReason } from './user-data/exported-link.ts';
 
-/** The JSON report that the `run` command prints. */
-export interface RunReport {
-  readonly scenario: string;
-  readonly seed: number;
-  readonly untilUs: number;
-  readonly events: number;
-  readonly messages: number;
-  readonly commits: number;
-  readonly vcl: number;
-  readonly vdl: number;
-  readonly volumeEpoch: number;
-  readonly hash: string;
-  /**
-   * The I/Os that AWS would bill for, and the cost of a month at this rate in US dollars, at
-   * published prices.
-   */
-  readonly billed: {
-    readonly writeIos: number;
-    readonly readIos: number;
-    readonly monthInDollars: MonthlyCost;
-    /** The priced class of each instance, such as `db.r6g.large`. */
-    readonly instanceClasses: readonly string[];
-    /** The vCPUs that the busiest instance uses on average, or null if a deployment sets the classes. */
-    readonly vcpusNeeded: number | null;
-  };
-  /**
-   * The first violation of each invariant. Empty if all invariants hold or `--engine-only` skipped
-   * the checks.
-   */
-  readonly violations: readonly Violation[];
-  readonly wallMs: number;
-  readonly eventsPerSecond: number;
-}
-
-/** The report, and any warnings to print to standard error. */
-export interface RunCommandOutput {
-  readonly report: RunReport;
-  readonly remarks: readonly string[];
-}
+/** The JSON report that the `run` command prints. Its keys are public. */
+export type RunReport = ReturnType<typeof simulateRun>['report'];
 
 const VIOLATION_DETAILS_REMARK =
   'The details of the violations may quote your rows. Add them with --include-link.';
 
-/** Simulates a run from the start and returns its report. */
-export function executeRunCommand(command: CommandNamed<'run'>): Result<RunCommandOutput> {
+export function executeRunCommand(command: CommandNamed<'run'>) {
   const input = loadScenarioInput(command);
   if (!input.ok) return input;
   const { run: inputRun } = input.value;
   const run = command.engine === undefined ? inputRun : withEngine(inputRun, command.engine);
-  const untilUs = command.untilUs ?? run.scenario.lengthUs;
-  const trace = command.trace === null ? ok(null) : openTraceFile(command.trace, run);
+  const untilUs = command.until ?? run.scenario.lengthUs;
+  const trace = command.trace === undefined ? ok(null) : openTraceFile(command.trace, run);
   if (!trace.ok) return trace;
-  const { stall, billWarning, ...result } = simulateRun(
-    run,
-    untilUs,
-    trace.value,
-    command.engineOnly,
-  );
+  const result = simulateRun(run, untilUs, trace.value, command.engineOnly);
+  const { stall, billWarning } = result;
   // A violation may quote the rows that a client read.
   const { message: redact } = createRedactor(run, command.includeLink === true);
   const violations = result.report.violations.map((each) => ({ ...each, says: redact(each.says) }));
@@ -95,12 +53,7 @@ export function executeRunCommand(command: CommandNamed<'run'>): Result<RunComma
   return ok({ report, remarks: [...remarks, message, stallLinkOrReason(link, command)] });
 }
 
-function simulateRun(
-  run: Run,
-  untilUs: number,
-  trace: TraceFileWriter | null,
-  engineOnly: boolean,
-) {
+function simulateRun(run: Run, untilUs: number, trace: TraceFileWriter | null, engineOnly = false) {
   const startMs = performance.now();
   const world = createWorld(run);
   const checker = engineOnly ? null : new InvariantChecker(world);
@@ -133,7 +86,7 @@ function simulateRun(
   const { bill, instances } = billRun(usage, untilUs, view, run.scenario.config);
   const { standard, optimized } = bill.total;
   const stalls = stall === null ? [] : [stallToViolation(stall, world.count)];
-  const report: RunReport = {
+  const report = {
     scenario: run.scenario.id,
     seed: run.seed,
     untilUs,
@@ -147,6 +100,7 @@ function simulateRun(
     billed: {
       writeIos: usage.writeIos,
       readIos: usage.readIos,
+      // A month at this rate, at published prices.
       monthInDollars: { standard: roundToCents(standard), optimized: roundToCents(optimized) },
       instanceClasses: instances.classes,
       vcpusNeeded: instances.vcpusNeeded && Math.ceil(instances.vcpusNeeded * 100) / 100,
@@ -162,3 +116,40 @@ const countCommits = (notes: readonly AuroraNote[]): number =>
   notes.filter(({ type }) => type === 'commit-returned').length;
 
 const roundToCents = (dollars: number): number => Math.round(dollars * 100) / 100;
+
+/**
+ * The number of lines to buffer between writes. One system call per line would dominate the run
+ * time.
+ */
+const MAX_BUFFERED_LINES = 1_000;
+
+interface TraceFileWriter {
+  add(event: AuroraEvent): void;
+  close(): void;
+}
+
+/** Opens a trace file for writing, replacing any existing file. */
+function openTraceFile(path: string, run: Run): Result<TraceFileWriter> {
+  let file: number;
+  try {
+    file = openSync(path, 'w');
+  } catch {
+    return err(`The trace file "${path}" cannot be written.`);
+  }
+  let lines = [formatTraceHeader(run)];
+  const flush = (): void => {
+    // `writeFileSync` retries partial writes until the whole buffer is written.
+    if (lines.length > 0) writeFileSync(file, `${lines.join('\n')}\n`);
+    lines = [];
+  };
+  return ok({
+    add(event) {
+      lines.push(formatTraceLine(event));
+      if (lines.length >= MAX_BUFFERED_LINES) flush();
+    },
+    close() {
+      flush();
+      closeSync(file);
+    },
+  });
+}

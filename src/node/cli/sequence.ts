@@ -6,7 +6,7 @@ import {
 } from '../../scenario/sequence/sequence.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import { ok } from '../../sim/engine/result.ts';
-import { endOfInstant, millis, type Position, START_POSITION } from '../../sim/engine/time.ts';
+import { endOfInstant, millis, START_POSITION } from '../../sim/engine/time.ts';
 import { formatNumber } from '../../text/format.ts';
 import { loadScenarioInput } from './input.ts';
 import { throwUsageError } from './option-values.ts';
@@ -39,13 +39,8 @@ export function executeSequenceCommand(command: CommandNamed<'sequence'>) {
   return diagram.ok ? ok({ diagram: diagram.value, remarks: [...remarks, ...leftOut] }) : diagram;
 }
 
-/** The events from which a diagram is built, and the position at which the diagram's link opens. */
-interface DiagramEvents {
-  readonly events: readonly AuroraEvent[];
-  readonly at: Position;
-}
-
-function collectDiagramEvents(run: Run, subject: SequenceDiagramScope): DiagramEvents {
+/** Also returns the position at which the diagram's link opens. */
+function collectDiagramEvents(run: Run, subject: SequenceDiagramScope) {
   const events: AuroraEvent[] = [];
   const keep = (event: AuroraEvent): void => {
     if (events.push(event) <= MAX_EVENTS) return;

@@ -123,7 +123,7 @@ describe('command-line parsing', () => {
     expect(parseLine('run quiet --until 50ms --seed 9 --trace out.jsonl --engine-only')).toEqual({
       name: 'run',
       input: 'quiet',
-      untilUs: millis(50),
+      until: millis(50),
       seed: 9,
       trace: 'out.jsonl',
       engineOnly: true,
@@ -131,7 +131,7 @@ describe('command-line parsing', () => {
     expect(parseLine('compare busy --until 1s --seed 3')).toEqual({
       name: 'compare',
       input: 'busy',
-      untilUs: seconds(1),
+      until: seconds(1),
       seed: 3,
     });
     expect(parseLine('sequence busy --from 1ms --to 2ms --seed 3')).toEqual({
@@ -151,13 +151,13 @@ describe('command-line parsing', () => {
       /not accept --engine-only\. It accepts --until, --seed, --include-link, and --encoding/,
     );
     expect(parseLine('list')).toEqual({ name: 'list' });
-    expect(parseLine('open')).toEqual({ name: 'open', port: null });
+    expect(parseLine('open')).toEqual({ name: 'open' });
     expect(parseLine('open --port 8080')).toEqual({ name: 'open', port: 8080 });
     expect(parseLine('--help')).toEqual({ name: 'help' });
   });
 
   it.each([
-    ['--seed 3 run --until=5ms quiet', { name: 'run', input: 'quiet', seed: 3, untilUs: 5_000 }],
+    ['--seed 3 run --until=5ms quiet', { name: 'run', input: 'quiet', seed: 3, until: 5_000 }],
     ['--trace list run quiet', { name: 'run', trace: 'list' }],
     ['run quiet --seed wrong --seed 0', { seed: 0 }],
     ['run quiet --trace=-a=b', { trace: '-a=b' }],
@@ -178,7 +178,7 @@ describe('command-line parsing', () => {
 
   it('does not carry options over from the previous command line', () => {
     expect(parseLine('run quiet --seed 3')).toMatchObject({ seed: 3 });
-    expect(parseLine('run quiet')).toMatchObject({ seed: null });
+    expect(parseLine('run quiet')).not.toHaveProperty('seed');
   });
 
   it.each([undefined, ...createProgram().commands.map((command) => command.name())])(
@@ -274,8 +274,7 @@ describe('the compare command', () => {
     const compared = executeCompareCommand({
       name: 'compare',
       input: 'first-write',
-      untilUs: millis(100),
-      seed: null,
+      until: millis(100),
     });
     expect(compared).toMatchObject({
       ok: true,
@@ -300,8 +299,6 @@ describe('the compare command', () => {
     const compared = executeCompareCommand({
       name: 'compare',
       input: 'no-such',
-      untilUs: null,
-      seed: null,
     });
     expect(compared).toMatchObject({ ok: false, problem: expect.stringContaining('no-such') });
   });
@@ -313,7 +310,7 @@ describe('the compare command', () => {
     const interventions = [{ at: { timeUs: 1_000, n: 0 }, act: { op: 'crash', target } } as const];
     const run = { ...createHomeRun(), interventions };
     const input = encodeLink({ run, at: null, play: false, title: '', ui: {} });
-    const compared = executeCompareCommand({ name: 'compare', input, untilUs: 5_000, seed: null });
+    const compared = executeCompareCommand({ name: 'compare', input, until: 5_000 });
     expect(compared).toMatchObject({
       value: { remarks: Array(count).fill(expect.stringContaining('MySQL')) },
     });
@@ -322,7 +319,7 @@ describe('the compare command', () => {
 
 describe('the sequence command', () => {
   const draw = (input: string, subject: SequenceDiagramScope) =>
-    executeSequenceCommand({ name: 'sequence', input, seed: null, subject });
+    executeSequenceCommand({ name: 'sequence', input, subject });
 
   it('draws a transaction, with a link to the position of its commit', () => {
     const drawn = draw('first-write', { kind: 'transaction', txn: 9 });

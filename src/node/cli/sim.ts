@@ -16,7 +16,7 @@ import { executeCompareCommand } from './compare.ts';
 import { jobFromArgv, jobFromCommand } from './create-job.ts';
 import { executeDrillCommand } from './drill/drill.ts';
 import { formatDrillTable } from './drill/table.ts';
-import { executeExportCommand } from './export.ts';
+import { type ExportOutput, executeExportCommand } from './export.ts';
 import { executeFuzzCommand } from './fuzz.ts';
 import { executeLabCommand } from './lab.ts';
 import { executeListCommand } from './list.ts';
@@ -138,9 +138,9 @@ async function dispatchCommand(command: CliCommand): Promise<number> {
  * Prints an export's warnings, then writes the export to standard output unless it was already
  * written to `out`.
  */
-function printExport(result: ReturnType<typeof executeExportCommand>, out: string | null): number {
+function printExport(result: Result<ExportOutput>, out?: string): number {
   const { file } = printRemarks(result);
-  if (out !== null) return EXIT_OK;
+  if (out !== undefined) return EXIT_OK;
   if (typeof file !== 'string' && process.stdout.isTTY)
     return reportError('The output is binary: write it to a file with --out.');
   process.stdout.write(file);

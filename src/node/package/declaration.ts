@@ -169,7 +169,6 @@ function generateDeclarationFile(
 
 const oneOf = (names: readonly string[]): string => names.map((name) => `'${name}'`).join(' | ');
 
-/** Returns the text of the package's `redoscope.d.ts`. */
 export const generatePackageDeclaration = (): string =>
   generateDeclarationFile('src/node/package/redoscope.ts', {
     MutationName: oneOf(PROTOCOL_MUTATIONS.map(({ id }) => id)),

@@ -151,6 +151,23 @@ describe('an open run', () => {
       expect(() => run.narrate(invalidEvent as never)).toThrow(/^.{1,70} is not an event\./);
   });
 
+  it('reports the same violations whatever earlier calls have checked', () => {
+    const source = { id: 'busy', config: { mutations: ['commit-at-four-acks'] } };
+    const run = open(source);
+    const expectAsIfFirstCall = () => {
+      const fresh = open(run.run());
+      fresh.seek(run.position());
+      expect(run.violations()).toEqual(fresh.violations());
+    };
+    for (const timeUs of [10_000, 22_000, 23_000, 20_000]) {
+      run.seek(timeUs);
+      expectAsIfFirstCall();
+    }
+    run.intervene({ op: 'crash', target: 'W' });
+    run.seek(23_000);
+    expectAsIfFirstCall();
+  });
+
   it('reports invariant violations', () => {
     const run = open({ id: 'busy', config: { mutations: ['commit-at-four-acks'] } });
     run.seek(10_000);

@@ -3,10 +3,10 @@
  * and returns a `Redoscope` handle that can seek, apply faults and inspect the cluster. Documented
  * in docs/console.md.
  *
- * `headless.ts` drives the web app's player without a UI. Packing generates `redoscope.d.ts`
- * from the exports of this file, with `declaration.ts`.
+ * Packing generates `redoscope.d.ts` from the exports of this file, with `declaration.ts`.
  */
 
+import type { FrameScheduler } from '../../app/clock/frame-scheduler.ts';
 import {
   parseDestinationArg,
   parseEventQuery,
@@ -20,23 +20,26 @@ import {
   parseRunSource,
 } from '../../app/console/console-runs.ts';
 import { EventNarrator } from '../../app/feeds/event-narrator.ts';
+import { createPlayer } from '../../app/player/create-player.ts';
 import { interventionLimitMessage } from '../../app/run/run-history.ts';
-import type { Grain } from '../../app/run/run-player.ts';
+import type { Grain, RunPlayer } from '../../app/run/run-player.ts';
 import { isRecord } from '../../base/json-values.ts';
+import { describeActWithTime } from '../../scenario/acts/acts.ts';
 import { findEncodingProblem } from '../../scenario/files/file-text.ts';
 import { decodeRunFile } from '../../scenario/files/run-file-text.ts';
 import { encodeLink } from '../../scenario/links/link.ts';
 import { withStallLink } from '../../scenario/links/stall-link.ts';
+import { createWorld } from '../../scenario/open.ts';
 import { quoteValue } from '../../scenario/quote.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { Act, Intervention } from '../../sim/aurora/intervention.ts';
 import { narrateEvent } from '../../sim/aurora/narration/narrate.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
+import type { World } from '../../sim/aurora/view/view-actors.ts';
 import { RunLimitError } from '../../sim/engine/run-limit.ts';
-import type { Position } from '../../sim/engine/time.ts';
+import { comparePositions, type Position } from '../../sim/engine/time.ts';
+import { InvariantChecker } from '../../verify/checker.ts';
 import type { Violation } from '../../verify/invariants/invariant.ts';
-import { checkInvariantsUpTo } from './check-invariants.ts';
-import { createHeadlessPlayer } from './headless.ts';
 
 /**
  * A filter for `events()`. `from` and `to` are inclusive. A plain number is a time in microseconds,
@@ -94,8 +97,8 @@ export interface Redoscope {
   /** Returns a plain-English explanation of an event returned by `events()`. */
   narrate(event: Pick<EventRow, 'count'>): readonly Sentence[];
   /**
-   * Returns the first violation of each invariant up to the current position. Each call replays the
-   * run from the start.
+   * Returns the first violation of each invariant up to the current position. A call replays the
+   * run from the previous call's position or, after an intervention or a backward move, from its start.
    */
   violations(): readonly Violation[];
   /**
@@ -140,6 +143,7 @@ export function open(source: string | Uint8Array | object, options?: OpenOptions
   if (limit instanceof RunLimitError) remarks.push(limit.message);
   else withFaultCheck(() => {});
   const narrator = new EventNarrator(narrateEvent, player);
+  const checkInvariantsUpTo = createInvariantCheck();
   const redoscope: Redoscope = {
     remarks,
     run: () => jsonClone(player.run()),
@@ -197,5 +201,43 @@ function loadRunSource(source: string | Uint8Array | object, encoding = 'utf-8')
     );
   return unwrapOrThrow(parseRunSource(unwrapOrThrow(text)));
 }
+
+/** Returns a function that checks a run up to a position. It continues its last replay if it can. */
+function createInvariantCheck(): (run: Run, to: Position) => readonly Violation[] {
+  let replay: { run: Run; world: World; checker: InvariantChecker } | undefined;
+  return (run, to) => {
+    if (replay?.run !== run || comparePositions(replay.world.position, to) > 0) {
+      const world = createWorld(run);
+      replay = { run, world, checker: new InvariantChecker(world) };
+    }
+    const { world, checker } = replay;
+    while (world.hasEventBy(to)) {
+      const event = world.step();
+      if (event === null) break;
+      checker.observe(event, world);
+    }
+    return checker.violationsIfEnded();
+  };
+}
+
+/**
+ * A clock that never advances. No operation ever exceeds its frame budget, so the player completes
+ * each one synchronously.
+ */
+const FROZEN_FRAME_CLOCK: FrameScheduler = {
+  now: () => 0,
+  request: () => 0,
+  cancel: () => {},
+  after: () => () => {},
+  isVisible: () => true,
+  onVisibilityChange: () => () => {},
+};
+
+/** Creates the same player that the web app uses, without a UI. */
+const createHeadlessPlayer = (run: Run): RunPlayer =>
+  createPlayer(FROZEN_FRAME_CLOCK, run, {
+    reducedMotion: () => true,
+    describeAct: describeActWithTime,
+  }).player;
 
 export type { Act, ClusterView, EventRow, Grain, Intervention, Position, Run, Violation };

@@ -11,7 +11,7 @@ import {
   type DescribeStatus,
   findStatusViolations,
 } from '../../verify/status-check/check-status.ts';
-import { statusScheduleOf } from '../../verify/status-check/status-schedule.ts';
+import { statusScheduleOf } from '../../verify/status-check/fuzz-status.ts';
 import { StatusTestCluster } from './status-cluster.testkit.ts';
 
 const base = SIX_COPIES_PRESET.config;

@@ -95,7 +95,7 @@ describe('the input of a drill', () => {
     [folder, null, 'directory'],
   ])('is refused with its cause (%#)', async (file, cluster, cause) => {
     expect(
-      await executeDrillCommand({ name: 'drill', files: [file], cluster, table: false }),
+      await executeDrillCommand({ name: 'drill', files: [file], ...(cluster && { cluster }) }),
     ).toEqual({
       ok: false,
       problem: expect.stringContaining(cause),

@@ -15,8 +15,6 @@ import type { CommandNamed } from '../program.ts';
 import { createDrillReport, type DrillReport } from './report.ts';
 import { printable } from './table.ts';
 
-type DrillCommand = CommandNamed<'drill'>;
-
 const STANDARD_INPUT = '-';
 
 /** Stops at the size limit, because the path could be an endless pipe. */
@@ -52,13 +50,13 @@ async function readInventory(path: string, encoding?: string): Promise<Result<In
 
 function chooseCluster(
   { clusters, skipped }: ClusterImport,
-  wanted: string | null,
+  wanted: string | undefined,
 ): Result<ImportedCluster> {
-  if (wanted === null && clusters.length === 1) return ok(clusters[0]);
+  if (wanted === undefined && clusters.length === 1) return ok(clusters[0]);
   const choices = formatTruncatedList(
     clusters.map(({ names }) => printable(qualifiedName(names) ?? '(unnamed)')),
   );
-  if (wanted === null)
+  if (wanted === undefined)
     return err(
       `The input describes ${clusters.length} Aurora clusters. Choose one with --cluster ID: ${choices}.`,
     );
@@ -78,7 +76,9 @@ function chooseCluster(
 }
 
 /** Imports a cluster from the AWS CLI's output, and runs its drills. */
-export async function executeDrillCommand(command: DrillCommand): Promise<Result<DrillReport>> {
+export async function executeDrillCommand(
+  command: CommandNamed<'drill'>,
+): Promise<Result<DrillReport>> {
   const inventories: Inventory[] = [];
   for (const path of new Set(command.files)) {
     const inventory = await readInventory(path, command.encoding);
@@ -90,6 +90,6 @@ export async function executeDrillCommand(command: DrillCommand): Promise<Result
   if (!imported.ok) return imported;
   const cluster = chooseCluster(imported.value, command.cluster);
   if (!cluster.ok) return cluster;
-  const skipped = command.cluster === null ? imported.value.skipped : [];
+  const skipped = command.cluster === undefined ? imported.value.skipped : [];
   return ok(createDrillReport(cluster.value, skipped));
 }

@@ -6,11 +6,6 @@ const TERMINAL_INTERVAL_MS = 1_000;
 const LOG_INTERVAL_MS = 3_000;
 const EVENTS_PER_CLOCK_CHECK = 256;
 
-interface EventProgress {
-  readonly count: number;
-  readonly timeUs: Micros;
-}
-
 /**
  * Returns a function that prints how much of a job is done to standard error. It prints only at
  * intervals, so a short job prints nothing.
@@ -27,9 +22,9 @@ export function createProgressPrinter(): (fraction: number, detail?: string) => 
 }
 
 /** Returns a callback that prints a run's progress. Call it with every event. */
-export function createProgressReporter(untilUs: () => Micros): (progress: EventProgress) => void {
+export function createProgressReporter(untilUs: () => Micros) {
   const print = createProgressPrinter();
-  return ({ count, timeUs }) => {
+  return ({ count, timeUs }: { readonly count: number; readonly timeUs: Micros }): void => {
     if (count % EVENTS_PER_CLOCK_CHECK === 0)
       print(timeUs / Math.max(1, untilUs()), `, ${formatCount(count, 'event')}`);
   };

@@ -7,17 +7,11 @@ import { setTimeout } from 'node:timers/promises';
  */
 const DUPLICATE_SIGINT_WINDOW_MS = 200;
 
-interface StopListener {
-  /** Aborted on Ctrl+C, or when the pipe for standard error is closed. */
-  readonly signal: AbortSignal;
-  /** Restores the default signal handling, so that another Ctrl+C ends the process immediately. */
-  release(): Promise<void>;
-}
-
 /**
  * Turns Ctrl+C into a request to stop, so that the command can still report its partial results.
+ * The signal is also aborted when the pipe for standard error is closed.
  */
-export function listenForStop(): StopListener {
+export function listenForStop() {
   const controller = new AbortController();
   const { signal } = controller;
   // Each worker adds an abort listener, so lift the limit on listeners.
@@ -32,6 +26,7 @@ export function listenForStop(): StopListener {
   process.stderr.on('error', stop);
   return {
     signal,
+    /** Restores the default signal handling, so that another Ctrl+C ends the process immediately. */
     async release() {
       if (signal.aborted) await setTimeout(DUPLICATE_SIGINT_WINDOW_MS);
       process.off('SIGINT', onSigint);

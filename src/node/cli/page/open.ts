@@ -1,12 +1,10 @@
 import { readdirSync, readFileSync } from 'node:fs';
-import { createServer, type RequestListener, type Server } from 'node:http';
+import type { RequestListener, Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { extname, join } from 'node:path';
 import { err, ok, type Result } from '../../../sim/engine/result.ts';
 import type { CommandNamed } from '../program.ts';
 import { findDistFolder } from './dist-folder.ts';
-
-type OpenCommand = CommandNamed<'open'>;
 
 /** The default port is fixed because browsers keep local storage per origin. */
 const DEFAULT_PORT = 4173;
@@ -23,13 +21,15 @@ const MIME_TYPES: Readonly<Record<string, string>> = {
 };
 
 /** Serves the built web app on localhost until the process is stopped. Returns the URL. */
-export async function executeOpenCommand({ port }: OpenCommand): Promise<Result<string>> {
+export async function executeOpenCommand({ port }: CommandNamed<'open'>): Promise<Result<string>> {
   const folder = findDistFolder();
   if (!folder.ok) return folder;
+  // Importing this module also loads Node's HTTP client, which would slow every command's start.
+  const { createServer } = await import('node:http');
   const server = createServer(createStaticFileHandler(folder.value));
   const boundPort =
     (await tryListen(server, port ?? DEFAULT_PORT)) ??
-    (port === null && (await tryListen(server, 0)));
+    (port === undefined && (await tryListen(server, 0)));
   return boundPort
     ? ok(`http://${HOST}:${boundPort}/`)
     : err(`Port ${port ?? DEFAULT_PORT} cannot be used: choose another one with --port.`);

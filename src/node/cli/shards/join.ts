@@ -1,6 +1,7 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
+import { sum } from 'd3-array';
 import {
   ENGINE_VERSION,
   type EngineVersion,
@@ -26,18 +27,6 @@ import {
 } from './shard.ts';
 import type { ShardedJob } from './sharded-job.ts';
 
-interface JoinOutput {
-  /** The same report that a single machine would have produced from the same pieces. */
-  readonly report: unknown;
-  /**
-   * Messages for standard error: failures, CPU time, and the commands that produce any missing
-   * results.
-   */
-  readonly remarks: readonly string[];
-  readonly isComplete: boolean;
-}
-
-/** A results file and one of its headers. */
 interface ResultsSource {
   readonly path: string;
   readonly header: ResultsHeader;
@@ -64,13 +53,13 @@ interface MergedResults {
 }
 
 /**
- * Combines the results files of several shards into one report. The order of the files does not
- * matter.
+ * Combines the results files of several shards, in any order, into the report that a single machine
+ * would have produced from the same pieces.
  */
 export async function executeJoinCommand(
   paths: readonly string[],
   createJob: (argv: readonly string[], olderEngine?: EngineVersion) => Result<ShardedJob>,
-): Promise<Result<JoinOutput>> {
+) {
   const merged = await mergeResultsFiles(paths);
   if (!merged.ok) return merged;
   const { first, lines } = merged.value;
@@ -130,9 +119,8 @@ async function mergeResultsFiles(paths: readonly string[]): Promise<Result<Merge
 function expandGlob(path: string): readonly string[] {
   const folder = dirname(path);
   if (!path.includes('*') || existsSync(path) || !existsSync(folder)) return [path];
-  const parts = basename(path).split('*');
-  const pattern = parts.map((part) => part.replace(/[^\w ]/g, '\\$&')).join('.*');
-  const names = readdirSync(folder).filter((name) => new RegExp(`^${pattern}$`).test(name));
+  const pattern = new RegExp(`^${basename(path).split('*').map(RegExp.escape).join('.*')}$`);
+  const names = readdirSync(folder).filter((name) => pattern.test(name));
   return names.length > 0 ? names.map((name) => join(folder, name)) : [path];
 }
 
@@ -189,7 +177,7 @@ export function quoteForShell(arg: string, platform: string = process.platform):
 const MS_PER_HOUR = 3_600_000;
 
 function formatCpuSummary(lines: readonly ResultsLine[], size: number): string {
-  const hours = lines.reduce((sum, { cpuMs }) => sum + cpuMs, 0) / MS_PER_HOUR;
+  const hours = sum(lines, ({ cpuMs }) => cpuMs) / MS_PER_HOUR;
   const hoursText = formatNumber(hours, { maximumSignificantDigits: 3 });
   return `${countParts(lines)} of ${size} done in ${hoursText} CPU hours`;
 }

@@ -7,7 +7,6 @@ import { countParts, type JobRange, type Shard, shardPieces } from './shard.ts';
 import type { ShardedJob } from './sharded-job.ts';
 import { childProcessThreads, runBatchesInParallel } from './workers.ts';
 
-/** The shard of a job to run, and the path of its results file. */
 export interface ShardAssignment {
   readonly shard: Shard;
   readonly results: string;
@@ -20,7 +19,7 @@ export interface ShardAssignment {
 export async function runShard(
   job: ShardedJob,
   { shard, results }: ShardAssignment,
-  workers: number | null,
+  workers?: number,
 ): Promise<Result<null>> {
   const completed = await openResultsFile(
     results,

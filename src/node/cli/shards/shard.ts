@@ -1,3 +1,4 @@
+import { sum } from 'd3-array';
 import { err, ok, type Result } from '../../../sim/engine/result.ts';
 
 /**
@@ -54,8 +55,5 @@ export function* shardPieces(
     yield { from: i * pieceSize + 1, to: Math.min(size, (i + 1) * pieceSize) };
 }
 
-export function countParts(pieces: Iterable<JobRange>): number {
-  let parts = 0;
-  for (const { from, to } of pieces) parts += to - from + 1;
-  return parts;
-}
+export const countParts = (pieces: Iterable<JobRange>): number =>
+  sum(pieces, ({ from, to }) => to - from + 1);

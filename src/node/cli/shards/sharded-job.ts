@@ -20,7 +20,6 @@ export interface ShardedJob {
    * local file.
    */
   readonly argv: readonly string[];
-  /** The number of parts. */
   readonly size: number;
   requestFor(piece: JobRange): BatchRequest;
   /** Returns the messages to print as soon as a batch completes, such as its failures. */
@@ -31,9 +30,6 @@ export interface ShardedJob {
   buildReport(batches: Iterable<unknown>): unknown;
 }
 
-/**
- * An experiment with its setup, and the functions that turn its results into a report and messages.
- */
 export interface ExperimentSpec<Setup, Batch, Result> {
   readonly experiment: Experiment<Setup, Batch, Result>;
   readonly setup: Setup;

@@ -46,11 +46,8 @@ export function runBatchInProcess(request: BatchRequest): WorkerResult {
   return { data, cpuMs: Math.round((user + system) / 1_000) };
 }
 
-/**
- * Returns a `ThreadProvider` backed by up to `count` child processes, or one per core if `count` is
- * null.
- */
-export const childProcessThreads = (count: number | null = null): ThreadProvider => ({
+/** Returns a `ThreadProvider` backed by up to `count` child processes. */
+export const childProcessThreads = (count = availableParallelism()): ThreadProvider => ({
   spawn: () => {
     // Advanced serialization preserves `Map` objects, which JSON would not.
     const child = fork(process.argv[1] ?? '', [WORKER_COMMAND], { serialization: 'advanced' });
@@ -72,7 +69,7 @@ export const childProcessThreads = (count: number | null = null): ThreadProvider
     });
     return thread;
   },
-  maxThreads: count ?? availableParallelism(),
+  maxThreads: count,
   now: () => performance.now(),
 });
 
@@ -112,19 +109,12 @@ export async function runBatchesInParallel(
  * Sends a request to a worker and resolves to its result, or to null if the worker dies or `stop`
  * is aborted first.
  */
-const sendRequest = (
-  thread: WorkerThread,
-  request: BatchRequest,
-  stop?: AbortSignal,
-): Promise<WorkerResult | null> =>
-  new Promise((resolve) => {
-    const finish = (result: WorkerResult | null): void => {
-      stop?.removeEventListener('abort', abandon);
-      resolve(result);
-    };
-    const abandon = (): void => finish(null);
-    stop?.addEventListener('abort', abandon);
-    thread.onerror = abandon;
-    thread.onmessage = (event) => finish(event as WorkerResult);
-    thread.postMessage(request);
-  });
+function sendRequest(thread: WorkerThread, request: BatchRequest, stop?: AbortSignal) {
+  const { promise, resolve } = Promise.withResolvers<WorkerResult | null>();
+  const abandon = (): void => resolve(null);
+  stop?.addEventListener('abort', abandon);
+  thread.onerror = abandon;
+  thread.onmessage = (event) => resolve(event as WorkerResult);
+  thread.postMessage(request);
+  return promise.finally(() => stop?.removeEventListener('abort', abandon));
+}

@@ -147,7 +147,7 @@ const createUserProfile = ({
   ...text
 }: UserProfileSpec): FaultProfile => ({
   ...text,
-  overrides: (rng) => ({ ...QUIET_CLUSTER, ...overrides(rng) }),
+  overrides: (rng) => ({ ...QUIET_CLUSTER, ...overrides?.(rng) }),
   scriptOnly: true,
   lengthMs: [LENGTH_MS, LENGTH_MS],
   faults: [],

@@ -7,3 +7,10 @@ export const wheelScrollsPage = ({ deltaX, deltaY, ctrlKey, metaKey }: WheelEven
   Math.abs(deltaY) > Math.abs(deltaX) &&
   // Both heights are rounded, so they can differ by a pixel on a page that fits.
   document.documentElement.scrollHeight > innerHeight + 1;
+
+/** True if the page continues in the key's direction, as it does in a zoomed window. */
+export function canScroll(key: string): boolean {
+  const { scrollTop, scrollHeight, clientHeight } =
+    document.activeElement?.closest('[data-scrolls]') ?? document.documentElement;
+  return (key === 'PageUp' ? scrollTop : scrollHeight - clientHeight - scrollTop) > 1;
+}

@@ -6,7 +6,7 @@
  * ratio, the theme and font loading. `HitTargetButtons` overlays an accessible button on each hit
  * target, and `MessageAim` finds the message in flight that a click is meant for.
  * `SceneTransition` animates a machine that opens or closes. The other files provide theme
- * detection, the error alert and small DOM helpers.
+ * detection and small DOM helpers.
  */
 import { type CanvasSurface, createCanvasSurface } from '../render/surface.ts';
 import type { DisplayItem, Point, Scene } from '../scene/drawing/display-list.ts';
@@ -20,7 +20,7 @@ import {
 } from '../scene/drawing/picture.ts';
 import type { Theme } from '../scene/theme/palettes.ts';
 import { currentTheme, watchTheme } from './current-theme.ts';
-import { createElement, setText } from './dom.ts';
+import { createButton, createElement, setText } from './dom.ts';
 import { HitTargetButtons, type HitTargetHandlers } from './hit-target-buttons.ts';
 import { showMarkTooltips } from './mark-tooltip.ts';
 import { MessageAim } from './message-aim.ts';
@@ -29,7 +29,6 @@ import { findCloseTarget, findZoomOutTarget } from './opening-targets.ts';
 import styles from './picture.module.css';
 import { frameScale, watchPixelRatio } from './pixel-ratio.ts';
 import { isPrinting } from './printing.ts';
-import { createRenderErrorAlert } from './render-error.ts';
 import { SceneTransition, type SceneTween } from './scene-transition.ts';
 import { markTouchUse } from './touch-use.ts';
 
@@ -63,7 +62,7 @@ export class PictureHost<S extends HitTarget> {
     ariaLive: 'polite',
   });
   readonly #aim = new MessageAim<S>();
-  readonly #isMoving: () => boolean;
+  readonly #handlers: PictureHostHandlers<S>;
   readonly #abort = new AbortController();
   readonly #resizeObserver: ResizeObserver;
   #surface: CanvasSurface | null = null;
@@ -76,8 +75,6 @@ export class PictureHost<S extends HitTarget> {
    */
   #isStale = true;
   readonly #transition = new SceneTransition(() => this.#guard(() => this.#paintCanvas()));
-  readonly #allowsMotion: () => boolean;
-  readonly #tween: () => SceneTween | undefined;
   readonly #updateTooltip: () => void;
   #containerHeightPx = 0;
   #errorAlert: HTMLElement | null = null;
@@ -90,9 +87,7 @@ export class PictureHost<S extends HitTarget> {
   };
 
   constructor(container: HTMLElement, handlers: PictureHostHandlers<S>) {
-    this.#allowsMotion = () => handlers.reducedMotion?.() === false;
-    this.#tween = () => handlers.tween?.();
-    this.#isMoving = () => handlers.isMoving?.() ?? false;
+    this.#handlers = handlers;
     this.buttons = new HitTargetButtons(container, handlers);
     container.append(this.drawing, this.buttons.root, this.#announcer);
     this.drawing.role = 'img';
@@ -189,7 +184,7 @@ export class PictureHost<S extends HitTarget> {
       this.drawing.ariaLabel = picture.description ?? '';
     const { hitTargets, messageTargets } = picture;
     this.#aim.onFrame(messageTargets);
-    const messages = (!this.#isMoving() && messageTargets?.()) || [];
+    const messages = (!this.#handlers.isMoving?.() && messageTargets?.()) || [];
     this.buttons.show(messages.length > 0 ? [...hitTargets, ...messages] : hitTargets);
     if (hitTargets !== this.hitTargets()) this.#followOpened(picture);
     this.#picture = picture;
@@ -206,7 +201,7 @@ export class PictureHost<S extends HitTarget> {
       setText(this.#announcer, openedDescription?.() ?? '');
     const hasOpenedOrClosed = findCloseTarget(before)?.id !== findCloseTarget(now)?.id;
     if (hasOpenedOrClosed && (!this.#isStale || this.#transition.isRunning))
-      this.animateFrom(this.shownScene(), this.#tween());
+      this.animateFrom(this.shownScene(), this.#handlers.tween?.());
     // The buttons are already in their new places, where the canvas still shows other nodes.
     if (this.#transition.isRunning && hasGrid(before) !== hasGrid(now))
       this.buttons.setMoving(true);
@@ -242,7 +237,7 @@ export class PictureHost<S extends HitTarget> {
 
   /** Reaches the next picture through a transition from `scene`, unless motion is reduced. */
   animateFrom(scene: Scene | null, tween: SceneTween | undefined): void {
-    if (!scene || !tween || !this.#allowsMotion()) return;
+    if (!scene || !tween || this.#handlers.reducedMotion?.() !== false) return;
     this.#transition.start(scene, tween);
     this.#isStale = true;
   }
@@ -284,4 +279,20 @@ export class PictureHost<S extends HitTarget> {
     const { ground, actors, front } = this.#picture.scene;
     return [...ground, ...actors, ...front];
   }
+}
+
+/** Creates the alert that replaces a picture that could not be drawn. */
+function createRenderErrorAlert(onRetry: () => void): HTMLElement {
+  const notice = createElement(
+    'div',
+    styles['error'],
+    createElement(
+      'p',
+      undefined,
+      'This frame could not be drawn because of a bug in Redoscope. The simulation is not affected.',
+    ),
+    createButton('link', onRetry, 'Try again'),
+  );
+  notice.role = 'alert';
+  return notice;
 }

@@ -1,7 +1,7 @@
 /** Gives the tiles' buttons the roles and the single tab stop of the ARIA grid pattern. */
 import { createMemo } from '../../base/memoize.ts';
 import type { Point, Rect } from '../scene/drawing/display-list.ts';
-import { bottom, rect, right } from '../scene/drawing/geometry.ts';
+import { unionOf } from '../scene/drawing/geometry.ts';
 import type { HitTarget } from '../scene/drawing/picture.ts';
 import { createElement } from './dom.ts';
 import type { HitTargetButtons } from './hit-target-buttons.ts';
@@ -12,14 +12,6 @@ const tileIdOf = (target: HitTarget): string => (target.menuOf ?? target).id;
 
 const createPart = (role: string, ...children: readonly HTMLElement[]): HTMLElement =>
   Object.assign(createElement('div', undefined, ...children), { role });
-
-function boxAround(tiles: readonly Rect[]): Rect {
-  const [x, y] = [
-    Math.min(...tiles.map((each) => each.x)),
-    Math.min(...tiles.map((each) => each.y)),
-  ];
-  return rect(x, y, Math.max(...tiles.map(right)) - x, Math.max(...tiles.map(bottom)) - y);
-}
 
 /** WebKit has hidden grids without a size from VoiceOver, so each part covers its tiles. */
 function place(part: HTMLElement, { x, y, w, h }: Rect, parent: Point): HTMLElement {
@@ -62,10 +54,10 @@ export function addTileGrid<S extends HitTarget>(buttons: HitTargetButtons<S>): 
       grid.remove();
       return;
     }
-    const gridBox = boxAround(tiles);
+    const gridBox = unionOf(tiles);
     const rows = [...new Set(tiles.map(({ y }) => y))].map((top) => {
       const row = tiles.filter(({ y }) => y === top);
-      const box = boxAround(row);
+      const box = unionOf(row);
       const cells = row.map((tile) => place(createCell(tile), tile, box));
       return place(createPart('row', ...cells), box, gridBox);
     });

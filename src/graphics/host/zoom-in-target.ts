@@ -1,13 +1,10 @@
 import type { ClusterTarget } from '../scene/cluster/display.ts';
-import type { Point, Rect } from '../scene/drawing/display-list.ts';
-import { bottom, right } from '../scene/drawing/geometry.ts';
+import type { Point } from '../scene/drawing/display-list.ts';
+import { distanceToRect } from '../scene/drawing/geometry.ts';
 import { findCloseTarget, isMagnifier, MAGNIFIER_PREFIX } from './opening-targets.ts';
 
-const distanceTo = (box: Rect, { x, y }: Point): number =>
-  Math.hypot(Math.max(box.x - x, 0, x - right(box)), Math.max(box.y - y, 0, y - bottom(box)));
-
 const nearest = (targets: readonly ClusterTarget[], at: Point): ClusterTarget | undefined =>
-  targets.toSorted((a, b) => distanceTo(a, at) - distanceTo(b, at))[0];
+  targets.toSorted((a, b) => distanceToRect(a, at) - distanceToRect(b, at))[0];
 
 /** In a small machine, the menu has displaced the magnifier. A zoom still opens that machine. */
 function standInFor(target: ClusterTarget, targets: readonly ClusterTarget[]): ClusterTarget | [] {
@@ -36,7 +33,9 @@ export function findZoomInTarget(
     );
   const closed = targets.filter(magnifierOf);
   const pages = targets.filter(({ opens }) => opens?.page !== undefined);
-  const pointed = at ? [...closed, ...pages].findLast((each) => !distanceTo(each, at)) : focused;
+  const pointed = at
+    ? [...closed, ...pages].findLast((each) => !distanceToRect(each, at))
+    : focused;
   if (pointed && pages.includes(pointed)) return pointed;
   if (pointed && closed.includes(pointed)) return magnifierOf(pointed);
   if (findCloseTarget(targets)) return at ? nearest(pages, at) : pages[0];

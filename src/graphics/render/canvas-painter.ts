@@ -119,12 +119,12 @@ function paintPoly(context: CanvasContext, item: PolyItem): void {
   } else fillAndStroke(context, item);
 }
 
-function paintTrail(context: CanvasContext, item: TrailItem, alpha: number): void {
+function paintTrail(context: CanvasContext, item: TrailItem): void {
   context.fillStyle = item.stroke;
   for (const { lengthRatio, opacity } of TRAIL_TAPERS) {
     const outline = taperedOutline(item.points, item.width, lengthRatio);
     if (outline.length === 0) return;
-    context.globalAlpha = alpha * opacity;
+    context.globalAlpha = (item.alpha ?? 1) * opacity;
     tracePolyline(context, outline);
     context.fill();
   }
@@ -215,38 +215,28 @@ function paintText(context: CanvasContext, item: TextItem): void {
   context.fillText(item.text, item.x, item.y);
 }
 
-function paintItem(context: CanvasContext, item: DisplayItem, sprites: SpriteCache): void {
+function paintItem(context: CanvasContext, item: DisplayItem, sprites: SpriteCache) {
   switch (item.kind) {
     case 'rect':
-      paintRect(context, item);
-      break;
+      return paintRect(context, item);
     case 'circle':
-      paintCircle(context, item);
-      break;
+      return paintCircle(context, item);
     case 'path':
-      paintPath(context, item);
-      break;
+      return paintPath(context, item);
     case 'lines':
-      paintLines(context, item);
-      break;
+      return paintLines(context, item);
     case 'poly':
-      paintPoly(context, item);
-      break;
+      return paintPoly(context, item);
     case 'tail':
-      paintTrail(context, item, item.alpha ?? 1);
-      break;
+      return paintTrail(context, item);
     case 'hatch':
-      paintHatch(context, item);
-      break;
+      return paintHatch(context, item);
     case 'weave':
-      paintPattern(context, item);
-      break;
+      return paintPattern(context, item);
     case 'sprite':
-      paintSprite(context, item, sprites);
-      break;
+      return paintSprite(context, item, sprites);
     case 'text':
-      paintText(context, item);
-      break;
+      return paintText(context, item);
   }
 }
 

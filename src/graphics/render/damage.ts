@@ -4,7 +4,7 @@
  */
 import { deepEqual } from '../../base/json-values.ts';
 import type { DisplayItem, PathItem, Rect } from '../scene/drawing/display-list.ts';
-import { overlaps } from '../scene/drawing/geometry.ts';
+import { ALIGN_SHARES, overlaps, pointBounds } from '../scene/drawing/geometry.ts';
 
 /** Covers antialiasing and the default stroke width. */
 const MARGIN_PX = 2;
@@ -28,7 +28,7 @@ function findPathExtent(d: string): readonly number[] {
 
 function pathBounds({ d, x, y, scale }: PathItem, pad: number): Rect {
   if (pathExtents.size > MAX_CACHED_PATHS) pathExtents.clear();
-  const box = pathExtents.get(d) ?? pointBounds(findPathExtent(d), 0);
+  const box = pathExtents.get(d) ?? pointBounds(findPathExtent(d));
   pathExtents.set(d, box);
   return padded(x + box.x * scale, y + box.y * scale, box.w * scale, box.h * scale, pad);
 }
@@ -40,32 +40,16 @@ const padded = (x: number, y: number, w: number, h: number, pad: number): Rect =
   h: Math.abs(h) + 2 * pad,
 });
 
-function pointBounds(points: readonly number[], pad: number): Rect {
-  let left = points[0] ?? 0;
-  let top = points[1] ?? 0;
-  let right = left;
-  let bottom = top;
-  for (let k = 2; k < points.length; k += 2) {
-    const x = points[k] ?? 0;
-    const y = points[k + 1] ?? 0;
-    left = Math.min(left, x);
-    right = Math.max(right, x);
-    top = Math.min(top, y);
-    bottom = Math.max(bottom, y);
-  }
-  return padded(left, top, right - left, bottom - top, pad);
-}
-
-const ALIGN_OFFSETS = { left: 0, center: 0.5, right: 1 };
-
 /** Returns a rectangle that contains everything the item paints. */
 export function itemBounds(item: DisplayItem): Rect {
   const pad = MARGIN_PX + ('width' in item ? (item.width ?? 0) / 2 : 0);
   switch (item.kind) {
     case 'lines':
     case 'poly':
-    case 'tail':
-      return pointBounds(item.points, pad);
+    case 'tail': {
+      const { x, y, w, h } = pointBounds(item.points);
+      return padded(x, y, w, h, pad);
+    }
     case 'circle':
       return padded(item.x, item.y, 0, 0, item.r + pad);
     case 'path':
@@ -73,7 +57,7 @@ export function itemBounds(item: DisplayItem): Rect {
     case 'text': {
       // Accents, descenders and overhangs extend beyond the em box.
       const { x, y, w, size, align } = item;
-      return padded(x - w * ALIGN_OFFSETS[align], y - size, w, size, size / 2 + pad);
+      return padded(x - w * ALIGN_SHARES[align], y - size, w, size, size / 2 + pad);
     }
     case 'sprite': {
       const { x, y, w, h } = item.items.map(itemBounds).reduce(union);

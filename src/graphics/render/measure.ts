@@ -1,25 +1,18 @@
-import type { MeasureText } from '../scene/drawing/display-list.ts';
-
 /** The cache is cleared when it exceeds this size, since most entries are never reused. */
 const MAX_CACHED_WIDTHS = 4_000;
-
-interface TextMeasurer {
-  readonly measure: MeasureText;
-  /** Call after a font loads, to discard widths that were measured with a fallback font. */
-  clearCache(): void;
-}
 
 /**
  * Creates a text measurer that caches widths, because the same labels and numbers are measured
  * after every event.
  */
-export function createTextMeasurer(): TextMeasurer {
+export function createTextMeasurer() {
   const context = document.createElement('canvas').getContext('2d');
   if (!context) throw new Error('This browser cannot measure text.');
   // Nested maps avoid building and hashing a combined key on every call.
   const widthsByFont = new Map<string, Map<string, number>>();
   let cachedCount = 0;
   let currentFont = '';
+  /** Call after a font loads, to discard widths that were measured with a fallback font. */
   const clearCache = (): void => {
     widthsByFont.clear();
     cachedCount = 0;

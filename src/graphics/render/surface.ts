@@ -15,25 +15,7 @@ import {
 } from './layer-compositor.ts';
 import { createTextMeasurer } from './measure.ts';
 
-export interface CanvasSurface {
-  /** The visible canvas. It keeps its pixels if it is moved to another container. */
-  readonly canvas: HTMLCanvasElement;
-  /**
-   * Paints a scene. If `dirty` is given, only those layers are assumed to have changed since the
-   * last paint.
-   */
-  paint(scene: Scene, dirty?: DirtyLayers): void;
-  /**
-   * Sets the size in CSS pixels. The caller must then paint all layers.
-   * `cssScale` is the factor by which CSS scales the canvas on the page.
-   */
-  resize(widthPx: number, heightPx: number, cssScale: number): void;
-  /** Returns the width of a text in a CSS font, in pixels. */
-  measure(text: string, font: string): number;
-  /** Clears the cached text widths and repaints. Call it after a font loads. */
-  fontsChanged(): void;
-  destroy(): void;
-}
+export type CanvasSurface = ReturnType<typeof createCanvasSurface>;
 
 const ALL_DIRTY: DirtyLayers = { ground: true, actors: true, front: true };
 /**
@@ -62,7 +44,7 @@ function createScreenBuffer(container: HTMLElement): CanvasBuffer<HTMLCanvasElem
  * Creates a canvas that fills the container. It repaints automatically when a lost context is
  * restored.
  */
-export function createCanvasSurface(container: HTMLElement): CanvasSurface {
+export function createCanvasSurface(container: HTMLElement) {
   const screen = createScreenBuffer(container);
   const layers = new LayerCompositor(screen);
   const { measure, clearCache } = createTextMeasurer();
@@ -75,13 +57,19 @@ export function createCanvasSurface(container: HTMLElement): CanvasSurface {
   layers.onContextRestored(repaint, listeners.signal);
 
   return {
+    /** The visible canvas. It keeps its pixels if it is moved to another container. */
     canvas: screen.canvas,
-    paint(scene, dirty = ALL_DIRTY) {
+    /** Only the `dirty` layers are assumed to have changed since the last paint. */
+    paint(scene: Scene, dirty = ALL_DIRTY) {
       lastScene = scene;
       layers.paint(scene, dirty);
     },
     measure,
-    resize(widthPx, heightPx, cssScale) {
+    /**
+     * Sets the size in CSS pixels. The caller must then paint all layers.
+     * `cssScale` is the factor by which CSS scales the canvas on the page.
+     */
+    resize(widthPx: number, heightPx: number, cssScale: number) {
       const pixelRatio = Math.min(maxPixelRatio(), (window.devicePixelRatio || 1) * cssScale);
       const width = Math.max(1, Math.round(widthPx * pixelRatio));
       const height = Math.max(1, Math.round(heightPx * pixelRatio));

@@ -1,5 +1,4 @@
 import type {
-  CircleItem,
   DisplayItem,
   HatchItem,
   LinesItem,
@@ -7,7 +6,7 @@ import type {
   PathItem,
   PatternItem,
   PolyItem,
-  RectItem,
+  Rect,
   Scene,
   TextItem,
   TrailItem,
@@ -41,14 +40,7 @@ const paintAttributes = ({ fill, stroke, width, dash, alpha }: Paint): Attribute
   opacity: alpha,
 });
 
-function rectSvg(item: RectItem): string {
-  const { x, y, w, h, r } = item;
-  return xmlElement('rect', { x, y, width: w, height: h, rx: r, ...paintAttributes(item) });
-}
-
-function circleSvg(item: CircleItem): string {
-  return xmlElement('circle', { cx: item.x, cy: item.y, r: item.r, ...paintAttributes(item) });
-}
+const boxAttributes = ({ x, y, w, h }: Rect): Attributes => ({ x, y, width: w, height: h });
 
 function pathSvg(item: PathItem): string {
   const transform = `translate(${formatNumber(item.x)} ${formatNumber(item.y)}) scale(${formatNumber(item.scale)})`;
@@ -103,7 +95,7 @@ function trailSvg(item: TrailItem): string {
 }
 
 function hatchSvg(item: HatchItem, definitions: SvgDefinitions): string {
-  const { x, y, w, h, r, pitch, stroke, width } = item;
+  const { r, pitch, stroke, width } = item;
   const line = xmlElement('line', {
     x1: 0,
     y1: 0,
@@ -114,17 +106,17 @@ function hatchSvg(item: HatchItem, definitions: SvgDefinitions): string {
   });
   const tile = { width: pitch, height: pitch, patternTransform: 'rotate(45)' };
   const fill = definitions.fill('pattern', tile, line);
-  return xmlElement('rect', { x, y, width: w, height: h, rx: r, fill, opacity: item.alpha });
+  return xmlElement('rect', { ...boxAttributes(item), rx: r, fill, opacity: item.alpha });
 }
 
 function patternSvg(item: PatternItem, definitions: SvgDefinitions): string {
-  const { x, y, w, h, at, tileW, tileH, parts } = item;
+  const { at, tileW, tileH, parts } = item;
   const markup = parts
     .map(({ d, ...style }) => xmlElement('path', { d, ...paintAttributes(style) }))
     .join('');
   const tile = { x: at.x, y: at.y, width: tileW, height: tileH };
   const fill = definitions.fill('pattern', tile, markup);
-  return xmlElement('rect', { x, y, width: w, height: h, fill, opacity: item.alpha });
+  return xmlElement('rect', { ...boxAttributes(item), fill, opacity: item.alpha });
 }
 
 const TEXT_ANCHORS = { left: 'start', center: 'middle', right: 'end' } as const;
@@ -175,9 +167,9 @@ export class SvgDefinitions {
 function itemSvg(item: DisplayItem, definitions: SvgDefinitions): string {
   switch (item.kind) {
     case 'rect':
-      return rectSvg(item);
+      return xmlElement('rect', { ...boxAttributes(item), rx: item.r, ...paintAttributes(item) });
     case 'circle':
-      return circleSvg(item);
+      return xmlElement('circle', { cx: item.x, cy: item.y, r: item.r, ...paintAttributes(item) });
     case 'path':
       return pathSvg(item);
     case 'lines':
@@ -241,27 +233,23 @@ export function renderFigureSvg(
     const fillsFigure = w === width && h === height;
     return fillsFigure ? body : xmlElement('svg', { x, y, width: w, height: h }, body);
   });
-  const titleTag = title ? xmlElement('title', {}, escapeXml(title)) : '';
-  const descTag = description ? xmlElement('desc', {}, escapeXml(description)) : '';
-  const metadataTag = source ? xmlElement('metadata', {}, sourceXml(source)) : '';
-  const backgroundRect = background ? xmlElement('rect', { width, height, fill: background }) : '';
-  return xmlElement(
-    'svg',
-    {
-      xmlns: 'http://www.w3.org/2000/svg',
-      width,
-      height,
-      viewBox: `0 0 ${width} ${height}`,
-      'stroke-linecap': 'round',
-      'stroke-linejoin': 'round',
-    },
-    titleTag +
-      descTag +
-      metadataTag +
-      (shared ? '' : String(definitions)) +
-      backgroundRect +
-      parts.join(''),
-  );
+  const content = [
+    title && xmlElement('title', {}, escapeXml(title)),
+    description && xmlElement('desc', {}, escapeXml(description)),
+    source && xmlElement('metadata', {}, sourceXml(source)),
+    !shared && String(definitions),
+    background && xmlElement('rect', { width, height, fill: background }),
+    ...parts,
+  ];
+  const attributes = {
+    xmlns: 'http://www.w3.org/2000/svg',
+    width,
+    height,
+    viewBox: `0 0 ${width} ${height}`,
+    'stroke-linecap': 'round',
+    'stroke-linejoin': 'round',
+  };
+  return xmlElement('svg', attributes, content.filter(Boolean).join(''));
 }
 
 /**

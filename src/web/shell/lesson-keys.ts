@@ -1,7 +1,7 @@
 import type { AppServices } from '../../app/app.ts';
 import { belongsToControl } from '../../app/browser/key-owner.ts';
 import { canPresent } from '../../app/store/navigation/screen.ts';
-import { canScroll } from '../../graphics/host/can-scroll.ts';
+import { canScroll } from '../../graphics/host/page-scroll.ts';
 import { hasBrowserModifier } from '../kit/modifiers.ts';
 import { REMOTE_KEYS } from '../tours/tour-keys.ts';
 

@@ -1,6 +1,6 @@
 import { belongsToControl } from '../../app/browser/key-owner.ts';
 import type { SandboxController } from '../../app/sandbox/sandbox-controller.ts';
-import { canScroll } from '../../graphics/host/can-scroll.ts';
+import { canScroll } from '../../graphics/host/page-scroll.ts';
 
 /** Returns the selector of the elements that have their own use for a key. */
 const ownersOf = (key: string): string =>

@@ -46,7 +46,7 @@ export function recordTargets(
       const newestFirst = log.columns
         .flatMap(({ lsn }, k) =>
           k >= axis.first && ON_DISK.includes(marks?.[k] ?? 'none')
-            ? { lsn, at: recordAt(place, axis, layout, k) }
+            ? { lsn, at: recordAt({ place, axis, layout }, k) }
             : [],
         )
         .reverse();

@@ -29,23 +29,19 @@ export function drawBaseline(pen: Pen, area: Rect, faint?: string): void {
 export function drawYAxis(pen: Pen, area: PlotArea, ticks: readonly Tick[]): void {
   const last = ticks.length - 1;
   const shown = area.h < last * LABEL_HEIGHT_PX ? ticks.filter((_, i) => i % last === 0) : ticks;
-  const style = { face: 'figure', fill: pen.colors.muted, align: 'right' } as const;
+  const style = { face: 'figure', align: 'right' } as const;
   drawGrid(pen, area, shown);
   for (const [value, label] of shown)
     pen.text(`y ${value}`, label, area.x - 8, area.yOf(value) + BASELINE_OFFSET_PX, style);
 }
 
 /** Labels each grid line above its left end. A `backing` color hides the marks behind the label. */
-export function drawInnerYLabels(
-  pen: Pen,
-  { x, yOf }: PlotArea,
-  ticks: readonly Tick[],
-  backing?: string,
-): void {
+export function drawInnerYLabels(pen: Pen, area: PlotArea, ticks: readonly Tick[], backing = '') {
+  const { x, yOf } = area;
   for (const [value, label] of ticks) {
-    const box = rect(x - 2, yOf(value) - 18, pen.measure(label, canvasFonts.figure.font) + 6, 17);
+    const box = rect(x - 2, yOf(value) - 18, pen.widthOf(label, 'figure') + 6, 17);
     if (backing) pen.rect(`y ${value} backing`, 'label', box, 2, { fill: backing });
-    pen.text(`y ${value}`, label, x, yOf(value) - 5, { face: 'figure', fill: pen.colors.muted });
+    pen.text(`y ${value}`, label, x, yOf(value) - 5, { face: 'figure' });
   }
 }
 
@@ -59,7 +55,7 @@ export function drawXLabels(
 ): void {
   const y = bottom(bounds);
   for (const [value, label] of ticks) {
-    const [x, halfPx] = [Math.round(xOf(value)), pen.measure(label, face.font) / 2];
+    const [x, halfPx] = [Math.round(xOf(value)), pen.widthOf(label, face) / 2];
     if (markPx)
       pen.lines(`tick ${value}`, 'ruler', [x, y, x, y + markPx], { stroke: fill, width: 1.5 });
     const centerX = clamp(x, bounds.x + halfPx, right(bounds) - halfPx);

@@ -1,10 +1,11 @@
 import type { ClientModel } from '../../../analysis/cluster/model.ts';
 import type { Point, Rect } from '../drawing/display-list.ts';
 import { bottom, rect } from '../drawing/geometry.ts';
-import type { Pen } from '../drawing/pen.ts';
+import { baselineAt, font, type Pen } from '../drawing/pen.ts';
+import type { CanvasFont } from '../theme/fonts.ts';
 import { CLIENT, clientPoint, routeBetween } from './layout/routes.ts';
 import type { ClusterLayout } from './layout/types.ts';
-import { baselineAt, DASH, fitText, font, textColor } from './marks.ts';
+import { DASH, textColor } from './marks.ts';
 
 const LINE_PX = 17;
 export const CHECK_PATH = 'M-3.6 0.2 -1 2.9 3.8 -2.6';
@@ -25,14 +26,9 @@ export function clientBox({ instanceId }: ClientModel, layout: ClusterLayout): R
 const splitFirstWord = (text: string): readonly string[] => text.split(/ (.*)/s, 2);
 
 /** Splits a text into at most two lines. Returns no line if it does not fit. */
-function wrap(
-  pen: Pen,
-  text: string,
-  face: ReturnType<typeof font>,
-  maxWidth: number,
-): readonly string[] {
+function wrap(pen: Pen, text: string, face: CanvasFont, maxWidth: number): readonly string[] {
   const options = [[text], splitFirstWord(text)];
-  return options.find((lines) => lines.every((line) => fitText(pen, [line], face, maxWidth))) ?? [];
+  return options.find((lines) => lines.every((line) => pen.fit([line], face, maxWidth))) ?? [];
 }
 
 /** A result is the point of a read, so it is set in bold, and cut instead of left out. */
@@ -49,12 +45,8 @@ const dnsStyle = ({ colors }: Pen, { isStale }: DnsRecord, sizePx: number) => ({
 });
 
 /** The card stands above the client or, if the client is in the first zone, at the bottom of the margin. */
-function drawDnsCard(
-  pen: Pen,
-  dns: DnsRecord,
-  { x, y }: Point,
-  { area, bands }: ClusterLayout,
-): void {
+function drawDnsCard(pen: Pen, dns: DnsRecord, { x, y }: Point, layout: ClusterLayout): void {
+  const { area, bands } = layout;
   const { colors } = pen;
   const [w, nameY] = [bands.x - area.x - 6, y - 38];
   const top = nameY - DNS_CARD.gap - DNS_CARD.h;
@@ -62,17 +54,10 @@ function drawDnsCard(
   const outline = { stroke: colors.lineStrong, width: 1.25 };
   if (box.y === top) pen.lines('dns-wire', 'edge', [x, bottom(box), x, nameY], outline);
   pen.rect('dns-card', 'frame', box, 6, { fill: colors.card, ...outline });
-  pen.text('dns-name', 'DNS', x, box.y + 17, {
-    face: font(12),
-    fill: colors.muted,
-    align: 'center',
-  });
+  pen.text('dns-name', 'DNS', x, box.y + 17, { align: 'center' });
   const style = dnsStyle(pen, dns, w < 96 ? 12 : 13);
-  const record = pen.pickFittingText(
-    [`cluster → ${dns.target}`, `→ ${dns.target}`],
-    style.face,
-    w - 6,
-  );
+  const texts = [`cluster → ${dns.target}`, `→ ${dns.target}`];
+  const record = pen.pickFittingText(texts, style.face, w - 6);
   pen.text('dns-record', record, x, box.y + 35, { ...style, align: 'center' });
 }
 
@@ -90,10 +75,8 @@ function drawNarrowLabels(pen: Pen, client: ClientModel, layout: ClusterLayout):
   const { x, y } = clientPoint(layout, instanceId);
   const [nameFace, face] = [font(13, 650), statusFont(client, 12)];
   const baseline = baselineAt(y, nameFace);
-  const textX =
-    x +
-    20 +
-    pen.text('client-name', name, x + 14, baseline, { face: nameFace, fill: pen.colors.text });
+  const nameStyle = { face: nameFace, fill: pen.colors.text };
+  const textX = x + 20 + pen.text('client-name', name, x + 14, baseline, nameStyle);
   const maxWidth = nodeX - textX - 6;
   if (dns && !hasUpperLine) {
     drawDnsLine(pen, dns, { x: textX, y: baseline }, maxWidth);
@@ -102,17 +85,12 @@ function drawNarrowLabels(pen: Pen, client: ClientModel, layout: ClusterLayout):
   const fill = textColor(pen.colors, TONES[state]);
   const written = hasUpperLine ? undefined : request.written;
   const texts = written ? [`${written} ${wordings.at(-1)}`, ...wordings] : wordings;
-  pen.text('news', pen.pickFittingText(texts, face, maxWidth), textX, baseline, {
-    face,
-    fill,
-    maxWidth,
-  });
+  pen.text('news', texts, textX, baseline, { face, fill, maxWidth });
   if (dns) drawDnsLine(pen, dns, { x: bands.x, y: baseline - 17 }, nodeX - bands.x - 8);
   if (dns || !hasUpperLine || request.lines.length === 0) return;
-  const style = { face: font(12), fill: pen.colors.text, maxWidth: nodeX - bands.x - 8 };
+  const style = { fill: pen.colors.text, maxWidth: nodeX - bands.x - 8 };
   const full = request.lines.join(' ');
-  const text = pen.pickFittingText([full, request.short ?? full], style.face, style.maxWidth);
-  pen.text('request-0', text, bands.x, baseline - 17, style);
+  pen.text('request-0', [full, request.short ?? full], bands.x, baseline - 17, style);
 }
 
 function drawWideLabels(pen: Pen, client: ClientModel, layout: ClusterLayout): void {
@@ -129,7 +107,7 @@ function drawWideLabels(pen: Pen, client: ClientModel, layout: ClusterLayout): v
       .map((each) => wrap(pen, each, statusFace, maxWidth))
       .find((lines) => lines.length > 0) ?? splitFirstWord(wordings.at(-1) ?? '');
   const asked = request.lines.flatMap(
-    (line) => fitText(pen, [line], face, maxWidth) || splitFirstWord(line),
+    (line) => pen.fit([line], face, maxWidth) || splitFirstWord(line),
   );
   const spareLines = Math.floor((area.y + area.h - y - 18) / LINE_PX) - status.length;
   const lines = asked.length <= spareLines ? asked : [];

@@ -17,11 +17,10 @@ import {
   sectorCenter,
   sectorPath,
 } from '../drawing/hexagon.ts';
-import type { Pen } from '../drawing/pen.ts';
+import { font, type Pen } from '../drawing/pen.ts';
 import { sectorHatchPath } from '../drawing/sector-hatch.ts';
 import type { FrameDisplay } from './display.ts';
 import type { InstancePlace } from './layout/types.ts';
-import { baselineAt, fitText, font } from './marks.ts';
 
 /** From these radii, the hexagon holds its number, then also its unit, then the nodes' names. */
 const MIN_RADIUS_PX = { number: 14, unit: 52, names: 68 };
@@ -47,12 +46,8 @@ function placeDial(area: Rect, line?: Rect): Dial {
   const above = radiusIn(area.w, area.h - UNIT_LINE_PX);
   if (above >= MIN_RADIUS_PX.number || (area.w < 70 && above >= 8)) {
     const top = y - above - UNIT_LINE_PX / 2;
-    return {
-      x,
-      y: top + above,
-      r: above,
-      label: rect(area.x, top + 2 * above + 1, area.w, UNIT_LINE_PX),
-    };
+    const label = rect(area.x, top + 2 * above + 1, area.w, UNIT_LINE_PX);
+    return { x, y: top + above, r: above, label };
   }
   const w = 2 * r * HEXAGON_ASPECT;
   return { x: area.x + area.w - w / 2, y, r, label: rect(area.x, y - 8, area.w - w - 4, 16) };
@@ -85,34 +80,24 @@ function drawSector(
   const { colors } = pen;
   const { slot, host, isCounted, isDown } = sector;
   const at = [dial.x, dial.y, 1] as const;
-  const { fill, stroke, ink, downInk, downWidth } =
-    isCounted && !isLate
-      ? { fill: counted, stroke: counted, ink: colors.onAck, downInk: colors.onAck, downWidth: 2 }
-      : {
-          fill: colors.raised,
-          stroke: colors.ghost,
-          ink: colors.muted,
-          downInk: colors.failText,
-          downWidth: 1.25,
-        };
+  const isFilled = isCounted && !isLate;
+  const [fill, stroke] = isFilled ? [counted, counted] : [colors.raised, colors.ghost];
+  const ink = isFilled ? colors.onAck : isDown ? colors.failText : colors.muted;
   const edge = isDown
-    ? { stroke: colors.failStroke, width: downWidth, dash: [3, 3] }
+    ? { stroke: colors.failStroke, width: isFilled ? 2 : 1.25, dash: [3, 3] }
     : { stroke, width: 1 };
   pen.path('sector', 'sector', sectorPath(slot, shape), at, { fill, ...edge });
-  if (isLate) pen.path('late', 'state', sectorPath(slot, shape), at, { fill: counted }, 0.25);
+  if (isLate)
+    pen.path('late', 'state', sectorPath(slot, shape), at, { fill: counted, alpha: 0.25 });
   if (isDown && dial.r >= MIN_RADIUS_PX.number)
-    pen.path(
-      'hatch',
-      'state',
-      sectorHatchPath(slot, shape, 7),
-      at,
-      { stroke: downInk, width: 1 },
-      0.35,
-    );
+    pen.path('hatch', 'state', sectorHatchPath(slot, shape, 7), at, {
+      stroke: ink,
+      width: 1,
+      alpha: 0.35,
+    });
   if (dial.r < MIN_RADIUS_PX.names) return;
   const [face, { x, y }] = [font(12, 650), sectorCenter(slot, shape)];
-  const style = { face, fill: isDown ? downInk : ink, align: 'center' } as const;
-  pen.text('name', host, dial.x + x, baselineAt(dial.y + y, face), style);
+  pen.label('name', host, dial.x + x, dial.y + y, { face, fill: ink, align: 'center' });
 }
 
 /** The sectors are thinner where the center must hold more. */
@@ -149,27 +134,19 @@ function drawReading(pen: Pen, count: QuorumCount, set: QuorumSetCount, value: n
   const [strong, plain] = isReached(count, set) ? [ackText, ackText] : [text, muted];
   const small = font(r >= 84 ? 13 : 12, 600);
   const put = (name: string, words: string, at: Point, face = small, fill = plain) =>
-    pen.text(name, words, at.x, baselineAt(at.y, face), { face, fill, align: 'center' });
+    pen.label(name, words, at.x, at.y, { face, fill, align: 'center' });
   const large = font(Math.max(13, Math.round(r * (label ? 0.62 : 0.5))), 750);
   if (label) {
     if (r >= MIN_RADIUS_PX.number) put('count', `${value}`, dial, large, strong);
-    put(
-      'needed',
-      fitText(pen, lineWordings(count, set, value, dial), small, label.w),
-      center(label),
-    );
+    const wordings = lineWordings(count, set, value, dial);
+    put('needed', pen.fit(wordings, small, label.w), center(label));
     return;
   }
   const { nouns, goal = '' } = readingOf(count, set, value);
   const unitY = y + (goal ? 4 : 13);
   put('count', `${value}`, { x, y: unitY - 6 - large.size / 2 }, large, strong);
-  put(
-    'needed',
-    fitText(pen, nouns, small, r * shapeFor(r).hole * 1.5),
-    { x, y: unitY },
-    small,
-    strong,
-  );
+  const noun = pen.fit(nouns, small, r * shapeFor(r).hole * 1.5);
+  put('needed', noun, { x, y: unitY }, small, strong);
   put('goal', goal, { x, y: unitY + 14 });
 }
 
@@ -199,26 +176,19 @@ export function drawCount(pen: Pen, count: QuorumCount, place: InstancePlace): v
   const { sets, operator } = count;
   const { count: area, countLine } = place;
   if (!area) return;
-  const { colors } = pen;
   const { y: top, h } = area;
   const cellW = area.w / sets.length;
   sets.forEach((set, k) => {
     const cell = rect(area.x + k * cellW, top, cellW - (sets.length - 1) * 2, h);
     const lineW = (countLine?.w ?? 0) / sets.length;
-    const dial = placeDial(
-      cell,
-      countLine && { ...countLine, x: countLine.x + k * lineW, w: lineW },
-    );
+    const line = countLine && { ...countLine, x: countLine.x + k * lineW, w: lineW };
+    const dial = placeDial(cell, line);
     pen.withOwner(k === 0 ? 'seat:' : `seat${k}:`, 1, () => drawSet(pen, count, set, dial));
   });
   const face = font(12, 600);
   const { y, r } = placeDial(rect(area.x, top, cellW - 2, h));
   if (sets.length === 2 && r >= 24)
-    pen.text('joiner', operator, center(area).x - 1, y - r + 4, {
-      face,
-      fill: colors.muted,
-      align: 'center',
-    });
+    pen.text('joiner', operator, center(area).x - 1, y - r + 4, { face, align: 'center' });
 }
 
 /**

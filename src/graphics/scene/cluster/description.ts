@@ -13,16 +13,8 @@ import { nameInRole } from '../../../text/instance-name.ts';
 import { describeSubject } from '../../../text/subject.ts';
 import { describeValues } from './values/describe.ts';
 
-function describeCount({
-  unit,
-  sets,
-  operator,
-  result,
-  group,
-  ackOrder,
-  awaitsWriteQuorum,
-  hasEmptyNode,
-}: QuorumCount): string {
+function describeCount(count: QuorumCount): string {
+  const { unit, sets, operator, result, group, ackOrder, awaitsWriteQuorum, hasEmptyNode } = count;
   const where = group === null ? '' : ` in group ${group}`;
   const counts = sets.map(({ value, needed, name }) =>
     [needed === null ? value : `${value} of ${needed}`, name].join(' ').trim(),

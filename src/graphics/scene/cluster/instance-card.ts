@@ -5,11 +5,11 @@ import type {
   Wordings,
 } from '../../../analysis/cluster/model.ts';
 import type { Rect } from '../drawing/display-list.ts';
-import { bottom, center, clamp, overlaps, rect, right } from '../drawing/geometry.ts';
+import { bottom, center, elapsedShare, overlaps, rect, right } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { ClusterLayout, InstancePlace } from './layout/types.ts';
 import { cardRadius, drawCard, drawLabels } from './machine.ts';
-import { baselineAt, drawPageIcon, fitText, font, PAGE_ASPECT } from './marks.ts';
+import { drawPageIcon, PAGE_ASPECT } from './marks.ts';
 import { drawFigures } from './replicas/figures.ts';
 import { activityLines, drawMemory, KEPT } from './values/memory.ts';
 
@@ -21,7 +21,7 @@ function drawCachedPages(
   label: Wordings,
 ): void {
   const { colors } = pen;
-  const [face, { y }] = [font(12), center(area)];
+  const { y } = center(area);
   const pitch = area.h * PAGE_ASPECT + 5;
   const shown = pages.slice(Math.max(0, pages.length - Math.floor(area.w / pitch)));
   shown.forEach(({ state }, k) => {
@@ -37,8 +37,7 @@ function drawCachedPages(
   const [x, labelY] = hasLabelBelow
     ? [area.x, bottom(area) + 11]
     : [area.x + shown.length * pitch + 4, y + area.h / 7];
-  const text = fitText(pen, label, face, right(area) - x);
-  pen.text('memory', text, x, baselineAt(labelY, face), { face, fill: colors.muted });
+  pen.label('memory', label, x, labelY, { fitWidth: right(area) - x });
 }
 
 type Card = Omit<InstanceModel, 'stream' | 'reads'>;
@@ -98,7 +97,7 @@ export function drawRestartProgress(
     if (!place) continue;
     const [track, { sinceUs, untilUs }] = [progressTrack(place), promotion];
     const { h } = track;
-    const share = clamp((shownUs - sinceUs) / Math.max(1, untilUs - sinceUs), 0, 1);
+    const share = elapsedShare(sinceUs, untilUs, shownUs);
     const { card, text, lineStrong } = pen.colors;
     pen.withOwner(id, 1, () => {
       pen.rect('restart', 'mark', track, h / 2, { fill: card, stroke: lineStrong, width: 1 });

@@ -1,20 +1,14 @@
 /** Draws a node's segments as separate logs, one below the other. */
 import type { SegmentLane } from '../../../analysis/cluster/model.ts';
-import type { Pen } from '../drawing/pen.ts';
-import type { Axis } from './columns/axis.ts';
-import type { ClusterLayout, NodePlace } from './layout/types.ts';
-import { baselineAt, fitText, font, textColor } from './marks.ts';
+import { font, type Pen } from '../drawing/pen.ts';
+import type { LogRow } from './columns/axis.ts';
+import { textColor } from './marks.ts';
 import { drawRecords } from './records.ts';
 
 const NAME_PX = 26;
 
-export function drawLanes(
-  pen: Pen,
-  lanes: readonly SegmentLane[],
-  place: NodePlace,
-  axis: Axis,
-  layout: ClusterLayout,
-): void {
+export function drawLanes(pen: Pen, lanes: readonly SegmentLane[], row: LogRow): void {
+  const { place, layout } = row;
   const { left, right } = layout.columns;
   const h = (place.box.h - 3) / lanes.length;
   const recordH = Math.round(Math.min(h * 0.6, h - 7));
@@ -24,21 +18,20 @@ export function drawLanes(
     const box = { ...place.box, y: place.box.y + 3 + k * h, h: h + 2 };
     const logY = Math.round(box.y + h / 2 - 2);
     const face = font(12, note.tone === 'plain' ? 500 : 650);
-    const text = fitText(pen, note.wordings, face, left - 4 - place.name.x - NAME_PX);
-    const style = { face, fill: textColor(pen.colors, note.tone), align: 'right' } as const;
-    pen.withOwner(`${pen.owner}.lane-${k}`, 1, () => {
-      pen.text('note', text, left - 4, baselineAt(logY, face), style);
-    });
+    const fitWidth = left - 4 - place.name.x - NAME_PX;
+    const style = {
+      face,
+      fill: textColor(pen.colors, note.tone),
+      fitWidth,
+      align: 'right',
+    } as const;
+    pen.withOwner(`${pen.owner}.lane-${k}`, 1, () =>
+      pen.label('note', note.wordings, left - 4, logY, style),
+    );
     pen.withOwner(`${pen.owner}.lane-${k}`, isDim ? 0.35 : 1, () => {
       const line = [left + 2, logY, right - 2, logY];
       pen.lines('log', 'ruler', line, { stroke: pen.colors.line, width: 1.5 });
-      drawRecords(
-        pen,
-        { marks, scl, rebuild: null },
-        { ...place, box, logY, record },
-        axis,
-        layout,
-      );
+      drawRecords(pen, { marks, scl }, { ...row, place: { ...place, box, logY, record } });
     });
   });
 }

@@ -1,9 +1,8 @@
-import type { RecordMark } from '../../../analysis/cluster/model.ts';
 import type { LegendEntry } from '../drawing/legend.ts';
-import { DASH, drawRecordMark, drawSclMark } from './marks.ts';
+import { DASH, type DrawnMark, drawRecordMark, drawSclMark } from './marks.ts';
 import { badgeBox, drawBadge } from './word/mark.ts';
 
-export const recordEntry = (mark: RecordMark, name: string, description: string): LegendEntry => ({
+export const recordEntry = (mark: DrawnMark, name: string, description: string): LegendEntry => ({
   name,
   description,
   draw: (pen, center) => drawRecordMark(pen, 'record', mark, { ...center, w: 12, h: 18 }),

@@ -5,21 +5,12 @@ import { interpolateNumber } from 'd3-interpolate';
 import type { LogMarker, LogModel, LogSpan } from '../../../analysis/cluster/model.ts';
 import type { Rect } from '../drawing/display-list.ts';
 import { bottom, center, clamp, insetRect, overlaps, rect, right } from '../drawing/geometry.ts';
-import type { Pen } from '../drawing/pen.ts';
+import { font, type Pen } from '../drawing/pen.ts';
 import { createCanvasFont } from '../theme/fonts.ts';
 import { type Axis, boundaryX, columnOpacity, progressSince } from './columns/axis.ts';
 import type { FrameDisplay } from './display.ts';
 import type { ClusterLayout, MachinePlace } from './layout/types.ts';
-import {
-  DASH,
-  drawMtrEnd,
-  drawTag,
-  fitText,
-  font,
-  TAG_HEIGHT_PX,
-  tagWidth,
-  textColor,
-} from './marks.ts';
+import { DASH, drawMtrEnd, drawTag, TAG_HEIGHT_PX, tagWidth, textColor } from './marks.ts';
 
 const SLIDE_SECONDS = 0.3;
 const MAX_FULLY_LABELED_COLUMNS = 16;
@@ -27,12 +18,8 @@ const MAX_FULLY_LABELED_COLUMNS = 16;
 export const isSliding = ({ markers }: LogModel, display: FrameDisplay): boolean =>
   markers.some(({ moved }) => moved && progressSince(moved.atUs, SLIDE_SECONDS, display) < 1);
 
-function drawSpan(
-  pen: Pen,
-  { first, last, isClosed, name }: LogSpan,
-  axis: Axis,
-  layout: ClusterLayout,
-): void {
+function drawSpan(pen: Pen, span: LogSpan, axis: Axis, layout: ClusterLayout): void {
+  const { first, last, isClosed, name } = span;
   const { colors } = pen;
   const { bands, columns } = layout;
   const y = bands.y - 28;
@@ -40,7 +27,7 @@ function drawSpan(
   const [start = 0, end = 0] = [first, last].map((lsn) => axis.xs[axis.lsns.indexOf(lsn)]);
   if (columnOpacity(axis, layout, axis.lsns.indexOf(last)) < 1) return;
   const x = Math.max(columns.left, start);
-  const text = fitText(pen, name ? [name] : [], face, end - x + columns.pitch - 12);
+  const text = pen.fit(name ? [name] : [], face, end - x + columns.pitch - 12);
   const textW = pen.text(`span-${last}-name`, text, x - 6, y + 4, { face, fill: colors.text });
   const bracket = text ? [Math.min(end, x + textW - 2), y, end, y] : [x, y + 5, x, y, end, y];
   pen.poly(`span-${last}`, 'ruler', bracket, { stroke: colors.lineStrong, width: 1.25 });
@@ -107,15 +94,9 @@ const markerTagChoices = (
     const w = tagWidth(pen, text);
     // Right of its line, “durable” would stand under records that are not.
     const lefts = [id === 'vdl' ? x - w + 2 : x - w / 2, x - w + 8, x - w / 2, x - 8, x - w];
-    return lefts.map((left) => ({
-      text,
-      box: rect(
-        Math.round(clamp(left, bands.x, right(bands) - w)),
-        bottom(bands) + 4,
-        w,
-        TAG_HEIGHT_PX,
-      ),
-    }));
+    return lefts
+      .map((left) => Math.round(clamp(left, bands.x, right(bands) - w)))
+      .map((left) => ({ text, box: rect(left, bottom(bands) + 4, w, TAG_HEIGHT_PX) }));
   });
 
 /** Chooses labels that do not overlap. If not all fit, the later ones are left out. */
@@ -175,7 +156,7 @@ export function drawMarkers(
       const style = isDashed ? { width: 1.5, dash: DASH } : { width: 2.5 };
       // The column is tinted instead of outlined, because on a phone an outline would cross the
       // labels.
-      if (frame) pen.rect('frame', 'mark', frame, 6, { fill: stroke }, 0.16);
+      if (frame) pen.rect('frame', 'mark', frame, 6, { fill: stroke, alpha: 0.16 });
       else if (hasLogSpace(layout))
         pen.lines('line', 'mark', linePieces(x, layout, stoppedIds), {
           stroke,

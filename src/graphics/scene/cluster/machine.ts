@@ -9,10 +9,10 @@ import type {
 import type { PaintStyle } from '../drawing/display-list.ts';
 import { center } from '../drawing/geometry.ts';
 import { drawIcon, LENS_PATH } from '../drawing/icons.ts';
-import type { Pen } from '../drawing/pen.ts';
+import { font, type Pen } from '../drawing/pen.ts';
 import type { SceneColors } from '../theme/scene-colors.ts';
 import type { MachinePlace } from './layout/types.ts';
-import { baselineAt, DASH, fitText, font, textColor } from './marks.ts';
+import { DASH, textColor } from './marks.ts';
 
 export const cardRadius = ({ box, kind }: Pick<MachinePlace, 'box' | 'kind'>): number =>
   Math.min(11, box.h / 4, kind === 'node' ? box.w / 10 : Infinity);
@@ -44,13 +44,8 @@ export function drawCard(
     : { stroke: colors.lineStrong, width: 1.25 };
   const style = { fill: colors.card, ...edge, ...cardStyle(colors, machine) };
   // The small labels inside an opened machine need a plain ground.
-  pen.rect(
-    'plate',
-    'frame',
-    place.box,
-    cardRadius(place),
-    place.isOpen ? { ...style, fill: colors.card } : style,
-  );
+  if (place.isOpen) style.fill = colors.card;
+  pen.rect('plate', 'frame', place.box, cardRadius(place), style);
   if (machine.health !== 'down') return;
   // The fill of a destroyed or a replaced node says more than its hatching.
   const opacity = (colors.dark ? 0.3 : 0.17) * (machine.condition ? 0.4 : 1);
@@ -66,28 +61,17 @@ function fitName(pen: Pen, names: Wordings, { name, namePx }: MachinePlace) {
   for (const text of names)
     for (const size of [namePx, 17, 14, text === names.at(-2) ? 12 : 14]) {
       const face = font(Math.min(namePx, size), 700);
-      if (pen.measure(text, face.font) <= name.w) return { text, face };
+      if (pen.widthOf(text, face) <= name.w) return { text, face };
     }
   return { text: names.at(-1) ?? '', face: font(12, 700) };
 }
 
 /** Returns the width drawn, which is 0 if no wording fits. */
-function drawNote(
-  pen: Pen,
-  { wordings, tone }: Note,
-  { box, note }: MachinePlace,
-  name = 'state',
-): number {
+function drawNote(pen: Pen, { wordings, tone }: Note, { box, note }: MachinePlace): number {
   if (!note) return 0;
   const face = font(box.h < 56 || note.w < 110 ? 12 : 13, tone === 'plain' ? 500 : 600);
-  const style = { face, fill: textColor(pen.colors, tone) };
-  return pen.text(
-    name,
-    fitText(pen, wordings, face, note.w),
-    note.x,
-    baselineAt(center(note).y, face),
-    style,
-  );
+  const style = { face, fill: textColor(pen.colors, tone), fitWidth: note.w };
+  return pen.label('state', wordings, note.x, center(note).y, style);
 }
 
 /** Draws an alias below the title, or else adds it to the title's longer wordings. Returns those. */
@@ -95,9 +79,7 @@ function withAlias(pen: Pen, names: Wordings, alias: Wordings | undefined, place
   if (!alias) return names;
   const line = place.alias;
   if (!line) return [...names.slice(0, -1).map((name) => `${name} (${alias.at(-1)})`), ...names];
-  const face = font(12);
-  const y = baselineAt(center(line).y, face);
-  pen.text('alias', fitText(pen, alias, face, line.w), line.x, y, { face, fill: pen.colors.muted });
+  pen.label('alias', alias, line.x, center(line).y, { fitWidth: line.w });
   return names;
 }
 
@@ -117,7 +99,7 @@ export function drawLabels(
     ? [colors.failText, colors.failText]
     : [colors.text, colors.faint];
   const { text, face } = fitName(pen, withAlias(pen, names, machine.alias, place), place);
-  pen.text('name', text, name.x, baselineAt(center(name).y, face), { face, fill });
+  pen.label('name', text, name.x, center(name).y, { face, fill });
   const notePx = note ? drawNote(pen, note, place) : 0;
   const sizePx = place.namePx > 15 ? 18 : Math.min(14, box.h - 3);
   const isLive = hasControls && action !== null;

@@ -1,21 +1,17 @@
 /** The marks that the cluster picture, the inside of its machines and the Log view share. */
 import { pointRadial } from 'd3-shape';
-import type { LogModel, RecordMark, Tone, Wordings } from '../../../analysis/cluster/model.ts';
+import type { LogModel, RecordMark, Tone } from '../../../analysis/cluster/model.ts';
 import type { ItemRole, PaintStyle, Point, Rect } from '../drawing/display-list.ts';
-import { center, rect } from '../drawing/geometry.ts';
-import type { Pen } from '../drawing/pen.ts';
-import { type CanvasFont, createCanvasFont } from '../theme/fonts.ts';
+import {
+  center,
+  crossLines,
+  diamondCorners,
+  type LineEnds,
+  rect,
+  rectAround,
+} from '../drawing/geometry.ts';
+import { font, type LineStyle, type Pen } from '../drawing/pen.ts';
 import type { SceneColors } from '../theme/scene-colors.ts';
-
-export const font = (size: number, weight = 500): CanvasFont =>
-  createCanvasFont('ui', size, weight);
-
-/** Returns the baseline that centers a line of text on `y`. */
-export const baselineAt = (y: number, { size }: CanvasFont): number => Math.round(y + size * 0.35);
-
-/** Returns the longest wording that fits, or an empty string if none does. */
-export const fitText = (pen: Pen, wordings: Wordings, face: CanvasFont, maxWidth: number): string =>
-  wordings.find((each) => pen.measure(each, face.font) <= maxWidth) ?? '';
 
 const TEXT_COLORS = {
   plain: 'muted',
@@ -60,20 +56,16 @@ export function drawChevron(
   const { x, y, w, h } = box;
   const [tip, middle] = [recordTipPx(box), y + h / 2];
   const front = [x + w - tip, y, x + w, middle, x + w - tip, y + h];
-  pen.poly(name, role, [x, y, ...front, x, y + h, x + tip, middle], style, true);
+  pen.polygon(name, role, [x, y, ...front, x, y + h, x + tip, middle], style);
 }
 
+export type DrawnMark = RecordMark | 'gossiped' | 'applied';
+
 /** Draws one record of a log, centered on a point. `w` and `h` are the size of a followed record. */
-export function drawRecordMark(
-  pen: Pen,
-  name: string,
-  mark: RecordMark | 'gossiped' | 'applied',
-  { x, y, w, h }: Rect,
-) {
+export function drawRecordMark(pen: Pen, name: string, mark: DrawnMark, { x, y, w, h }: Rect) {
   const { colors } = pen;
   const box = (scale: number, style: PaintStyle): void => {
-    const bounds = rect(x - (w * scale) / 2, y - (h * scale) / 2, w * scale, h * scale);
-    drawChevron(pen, name, bounds, style);
+    drawChevron(pen, name, rectAround({ x, y }, w * scale, h * scale), style);
   };
   const hollow = { fill: colors.card, width: 1.25 };
   switch (mark) {
@@ -98,8 +90,7 @@ export function drawRecordMark(
     case 'copied':
       return box(1, { ...hollow, stroke: colors.ackStroke, width: 2, dash: [3, 2] });
     case 'missing': {
-      const r = Math.min(4.5, w / 2, h / 3);
-      const cross = [x - r, y - r, x + r, y + r, x + r, y - r, x - r, y + r];
+      const cross = crossLines(x, y, Math.min(4.5, w / 2, h / 3));
       return pen.lines(`${name}-missing`, 'mark', cross, { stroke: colors.failText, width: 1.75 });
     }
     case 'annulled':
@@ -115,12 +106,12 @@ export function drawRecordMark(
 /** Draws the triangle that marks an SCL, with its tip at `x`, `y`. */
 export function drawSclMark(pen: Pen, x: number, y: number, size: number): void {
   const corners = [x, y, x + size * 0.7, y + size, x - size * 0.7, y + size];
-  pen.poly('scl-mark', 'mark', corners, { fill: pen.colors.text }, true);
+  pen.polygon('scl-mark', 'mark', corners, { fill: pen.colors.text });
 }
 
 /** Draws the diamond that ends a mini-transaction's bracket. */
 export function drawMtrEnd(pen: Pen, name: string, x: number, y: number): void {
-  pen.poly(name, 'mark', [x, y - 5, x + 5, y, x, y + 5, x - 5, y], { fill: pen.colors.text }, true);
+  pen.polygon(name, 'mark', diamondCorners(x, y, 5), { fill: pen.colors.text });
 }
 
 export interface PageStyle {
@@ -149,13 +140,13 @@ export function drawPageIcon(pen: Pen, name: string, at: Point, h: number, style
   const [x, y] = [at.x - w / 2, at.y - h / 2];
   const outline = pageOutline(rect(x, y, w, h));
   const edge = { stroke, width: h > 24 ? 1.5 : 1.1, ...(isAwaited && { dash: [3, 3] }) };
-  pen.poly(name, 'chip', outline, { fill: isSolid ? stroke : pen.colors.card, ...edge }, true);
+  pen.polygon(name, 'chip', outline, { fill: isSolid ? stroke : pen.colors.card, ...edge });
   if (isAwaited) return;
   const row = (k: number) => {
     const rowY = y + h * (0.4 + k * 0.19);
     return [x + w * 0.22, rowY, x + w * 0.78, rowY];
   };
-  if (h > 20) pen.lines(`${name}-rows`, 'detail', [0, 1, 2].flatMap(row), { stroke }, 0.6);
+  if (h > 20) pen.lines(`${name}-rows`, 'detail', [0, 1, 2].flatMap(row), { stroke, alpha: 0.6 });
   if (isChanged)
     pen.lines(`${name}-changed`, 'mark', row(1), { stroke: pen.colors.redo, width: h / 8 });
 }
@@ -163,7 +154,7 @@ export function drawPageIcon(pen: Pen, name: string, at: Point, h: number, style
 export const TAG_FONT = font(13, 600);
 export const TAG_HEIGHT_PX = 22;
 
-export const tagWidth = (pen: Pen, text: string): number => pen.measure(text, TAG_FONT.font) + 14;
+export const tagWidth = (pen: Pen, text: string): number => pen.widthOf(text, TAG_FONT) + 14;
 
 /** Draws a label on a tinted plate, which keeps it legible over wires. */
 export function drawTag(pen: Pen, text: string, box: Rect, tone: Tone): void {
@@ -171,8 +162,11 @@ export function drawTag(pen: Pen, text: string, box: Rect, tone: Tone): void {
   const fill = textColor(colors, tone);
   const { x, y } = center(box);
   pen.rect('tag', 'label', box, 6, { fill: colors.surface });
-  pen.rect('tag-tint', 'label', box, 6, { fill: tone === 'redo' ? colors.redo : fill }, 0.16);
-  pen.text('tag-text', text, x, baselineAt(y, TAG_FONT), { face: TAG_FONT, fill, align: 'center' });
+  pen.rect('tag-tint', 'label', box, 6, {
+    fill: tone === 'redo' ? colors.redo : fill,
+    alpha: 0.16,
+  });
+  pen.label('tag-text', text, x, y, { face: TAG_FONT, fill, align: 'center' });
 }
 
 /** Draws an arrowhead at `tip` that points away from `from`. */
@@ -184,4 +178,23 @@ export function drawArrowhead(pen: Pen, from: Point, tip: Point, stroke: string,
     return [tip.x + dx, tip.y + dy];
   };
   pen.poly('arrow', 'mark', [...wing(0.6), tip.x, tip.y, ...wing(-0.6)], { stroke, width });
+}
+
+/** Draws a straight arrow. */
+export function drawArrowLine(
+  pen: Pen,
+  [from, to]: LineEnds,
+  style: LineStyle & { stroke: string },
+) {
+  pen.lines('wire', 'edge', [from.x, from.y, to.x, to.y], style);
+  drawArrowhead(pen, from, to, style.stroke, style.width);
+}
+
+/** Draws the two arrows on a slider's handle, with their tips `reachPx` from its middle. */
+export function drawGripArrows(pen: Pen, { x, y }: Point, reachPx: number, arm: number): void {
+  for (const side of [-1, 1]) {
+    const tip = x + side * reachPx;
+    const points = [tip - side * arm, y - arm, tip, y, tip - side * arm, y + arm];
+    pen.poly(`arrow${side}`, 'icon', points, { stroke: pen.colors.stage, width: 1.75 });
+  }
 }

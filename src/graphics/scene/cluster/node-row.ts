@@ -1,20 +1,16 @@
 /** Draws a storage node's row, apart from the records of its log, which scroll (`log.ts`). */
 import type { ClusterModel, NodeModel, RowSelection } from '../../../analysis/cluster/model.ts';
 import type { Rect } from '../drawing/display-list.ts';
-import { bottom, center, insetRect, rect } from '../drawing/geometry.ts';
+import { bottom, center, insetRect, rect, rectAround } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { hasWordLane, MEMORY_GAP_PX } from './layout/nodes.ts';
 import type { LogColumns, NodePlace } from './layout/types.ts';
 import { cardRadius, drawCard, drawLabels } from './machine.ts';
-import { drawPageIcon, drawTag, fitText, TAG_FONT, tagWidth } from './marks.ts';
+import { drawPageIcon, drawTag, TAG_FONT, tagWidth } from './marks.ts';
 import { drawSegments } from './segments/chips.ts';
 import { drawBuiltPage, drawValuePage } from './values/word.ts';
 
-function drawPages(
-  pen: Pen,
-  { segments, rebuild, copied }: Pick<NodeModel, 'segments' | 'rebuild' | 'copied'>,
-  disk: Rect,
-): void {
+function drawPages(pen: Pen, { segments, rebuild, copied }: RowNode, disk: Rect): void {
   const { colors } = pen;
   if (segments.every(({ isTail }) => isTail) || disk.h < 10) return;
   const h = Math.min(36, disk.h - (disk.h > 30 ? 10 : 2));
@@ -27,12 +23,7 @@ function drawPages(
   });
 }
 
-function drawDisk(
-  pen: Pen,
-  node: Pick<NodeModel, 'segments' | 'rebuild' | 'copied' | 'diskValue' | 'merge' | 'diskNotice'>,
-  place: NodePlace,
-  disk: ClusterModel['disk'],
-): void {
+function drawDisk(pen: Pen, node: RowNode, place: NodePlace, disk: ClusterModel['disk']): void {
   const stroke = pen.colors[node.rebuild?.isCached === false ? 'pageStroke' : 'lineStrong'];
   // A page that absorbs its records changes between events.
   if (node.merge && node.diskValue && place.valuePage) return;
@@ -55,11 +46,11 @@ export function drawSelection(pen: Pen, selection: RowSelection, place: NodePlac
     const { x, y } = power;
     const r = Math.min(box.h < 40 ? 7 : 9, box.h / 2 - 2);
     const [fill, stroke] = isSelected ? [selected, selected] : [card, lineStrong];
-    pen.rect('checkbox', 'mark', rect(x - r, y - r, 2 * r, 2 * r), 4, { fill, stroke, width: 2 });
+    pen.rect('checkbox', 'mark', rectAround(power, 2 * r), 4, { fill, stroke, width: 2 });
     const check = [x - r / 2, y, x - r / 8, y + r * 0.4, x + r / 2, y - r * 0.4];
     if (isSelected) pen.poly('check', 'mark', check, { stroke: card, width: 2.25 });
   }
-  const text = fitText(pen, tag, TAG_FONT, box.w / 2);
+  const text = pen.fit(tag, TAG_FONT, box.w / 2);
   const w = tagWidth(pen, text);
   if (text) drawTag(pen, text, rect(center(box).x - w / 2, box.y - 12, w, 20), 'page');
 }
@@ -108,13 +99,8 @@ export function drawNodeRow(
     place.note && !node.hasLog && !isOpen && !place.valuePage
       ? { ...place.note, w: right - place.note.x }
       : place.note;
-  drawLabels(
-    pen,
-    isNoteCovered(node, place) ? { ...node, note: null } : node,
-    [node.id],
-    { ...place, note },
-    hasControls,
-  );
+  const labeled = isNoteCovered(node, place) ? { ...node, note: null } : node;
+  drawLabels(pen, labeled, [node.id], { ...place, note }, hasControls);
   if (isOpen) return;
   if (node.hasLog)
     pen.lines('log', 'ruler', [left + 2, logY, right - 2, logY], {
@@ -123,7 +109,7 @@ export function drawNodeRow(
     });
   if (node.copied !== null) {
     const track = rect(left, bottom(box) - (box.h < 40 ? 4 : 8), right - left, 3);
-    pen.rect('copy-track', 'ruler', track, 1.5, { fill: colors.gossip }, 0.18);
+    pen.rect('copy-track', 'ruler', track, 1.5, { fill: colors.gossip, alpha: 0.18 });
     pen.rect('copied', 'ruler', { ...track, w: track.w * node.copied }, 1.5, {
       fill: colors.gossip,
     });

@@ -10,7 +10,6 @@ import type { ClusterModel } from '../../../analysis/cluster/model.ts';
 import { deepEqual } from '../../../base/json-values.ts';
 import { createMemo } from '../../../base/memoize.ts';
 import type { DirtyLayers, MeasureText, Point, Rect, Scene } from '../drawing/display-list.ts';
-import { clamp } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { Explanation, Picture } from '../drawing/picture.ts';
 import { sceneColors } from '../theme/scene-colors.ts';
@@ -19,7 +18,7 @@ import { drawQuorumRipple } from './count.ts';
 import type { ClusterDisplay, ClusterTarget, ClusterViewport } from './display.ts';
 import { drawRestartProgress } from './instance-card.ts';
 import { layoutCluster, shapeOf } from './layout/layout.ts';
-import { magnifyRect } from './layout/magnify.ts';
+import { magnificationFor, magnifyRect } from './layout/magnify.ts';
 import { cropToGroup } from './layout/omit.ts';
 import type { ClusterLayout, ClusterShape } from './layout/types.ts';
 import { isSliding } from './log.ts';
@@ -31,7 +30,7 @@ import { Streams } from './messages/streams.ts';
 import { drawMessageTags } from './messages/tags.ts';
 import { drawPageWork } from './pages/page-work.ts';
 import { PartCache } from './part-cache.ts';
-import { logParts, machineParts, markerPart, type Part } from './parts.ts';
+import { logParts, machineParts, markerPart, type Part, part } from './parts.ts';
 import { type InsideDrawer, prepare, type TileDrawing } from './prepare.ts';
 import { explainFigures } from './replicas/figures.ts';
 import { drawElapsed } from './services.ts';
@@ -44,7 +43,6 @@ import { drawBand, groupNameBox } from './zones.ts';
 
 /** A larger area magnifies the picture. A presented one is magnified from a smaller size. */
 const DESIGN_SIZES = { usual: { w: 1_040, h: 600 }, presented: { w: 780, h: 400 } };
-const MAX_SCALE = 2.5;
 
 const styleKey = ({ theme, moreContrast, hasMenus, offersReplica }: ClusterDisplay): string =>
   `${theme} ${moreContrast} ${hasMenus} ${offersReplica}`;
@@ -53,9 +51,8 @@ const shapeFor = (model: ClusterModel, { hasMenus, offersReplica }: ClusterDispl
   shapeOf(model, hasMenus && offersReplica);
 
 export function scaleFor({ area, isPresenting, scale }: ClusterViewport): number {
-  const { w, h } = DESIGN_SIZES[isPresenting ? 'presented' : 'usual'];
-  // Steps of an eighth keep the number of distinct fonts small.
-  return scale ?? clamp(Math.floor(Math.min(area.w / w, area.h / h) * 8) / 8, 1, MAX_SCALE);
+  const design = DESIGN_SIZES[isPresenting ? 'presented' : 'usual'];
+  return scale ?? magnificationFor(area.w, area.h, design);
 }
 
 export interface ClusterPicture extends Picture<ClusterTarget> {
@@ -107,13 +104,8 @@ function stillParts(prepared: Prepared, motion: Motion, display: ClusterDisplay)
   const parts = [...machineParts(model, layout, hasControls), ...(tiles?.parts ?? [])];
   parts.push(...(prepared.line?.parts ?? []));
   if (motion.scroll === 0) parts.push(...logParts(model, layout, axis));
-  if (interior)
-    parts.push({
-      key: 'inside',
-      owner: 'inside',
-      data: [model.opened, model.log, model.zones, prepared.word?.headerPx],
-      draw: interior.draw,
-    });
+  const insideData = [model.opened, model.log, model.zones, prepared.word?.headerPx];
+  if (interior) parts.push(part('inside', insideData, interior.draw));
   parts.push(...(prepared.word?.parts ?? []));
   if (!motion.isMarkerMoving) parts.push(markerPart(model, layout, axis, display));
   return parts;
@@ -167,8 +159,7 @@ class LayoutPainter {
   readonly #streams = new Streams();
   readonly #wireLabels = createMemo<readonly WireLabel[]>();
   #prepared: Prepared;
-  #stillKey: readonly unknown[] = [];
-  #still: Pick<Scene, 'ground' | 'actors'> = { ground: [], actors: [] };
+  readonly #still = createMemo<Pick<Scene, 'ground' | 'actors'>>();
   #shown: Scene | null = null;
 
   constructor(
@@ -211,19 +202,17 @@ class LayoutPainter {
     return model === this.#prepared.model || deepEqual(shapeFor(model, display), this.#shape);
   }
 
-  #updateStill(motion: Motion, display: ClusterDisplay, labels: readonly WireLabel[]): void {
+  #stillLayers(motion: Motion, display: ClusterDisplay, labels: readonly WireLabel[]) {
     const prepared = this.#prepared;
-    const key = [prepared, motion.scroll > 0, motion.isMarkerMoving, labels.length, ...labels];
-    if (key.some((each, k) => each !== this.#stillKey[k])) {
+    return this.#still([prepared, motion.scroll > 0, motion.isMarkerMoving, ...labels], () => {
       const ground = this.#cache.cached(groundPart(prepared));
       const draw = (pen: Pen): void => drawWireLabels(pen, labels);
       const parts = [
         ...stillParts(prepared, motion, display),
-        { key: 'wire labels', owner: '', data: labels, draw },
+        part('', labels, draw, false, 'wire labels'),
       ];
-      this.#still = { ground, actors: this.#cache.actors(parts) };
-      this.#stillKey = key;
-    }
+      return { ground, actors: this.#cache.actors(parts) };
+    });
   }
 
   frame(model: ClusterModel, display: ClusterDisplay): ClusterPicture {
@@ -250,10 +239,10 @@ class LayoutPainter {
       const candidates = this.#wireLabels([model], () => placeWireLabels(pen, model, layout));
       labels = freeWireLabels(candidates, taken);
     }).flatMap((part) => this.#cache.draw(part));
-    this.#updateStill(motion, display, labels);
+    const still = this.#stillLayers(motion, display, labels);
     const { widthPx: width, heightPx: height } = this.#viewport;
     const { shown, ...layers } = this.#subject.frame(
-      { ...this.#still, front, model, layout, boxes: scaledBoxes },
+      { ...still, front, model, layout, boxes: scaledBoxes },
       display,
     );
     const { ground, actors } = this.#shown ?? {};
@@ -289,18 +278,15 @@ class LayoutPainter {
 /** Without `inside`, the renderer draws only models of rows in which no machine is opened. */
 export function createRenderer(measure: MeasureText, inside: InsideDrawer | null): ClusterRenderer {
   let painter: LayoutPainter | null = null;
-  let cropped: { whole: ClusterModel; viewport: ClusterViewport; model: ClusterModel } | undefined;
+  // The painter caches by identity, so the same input must give the same cropped model.
+  const cropped = createMemo<ClusterModel>();
   return (whole, viewport, display) => {
-    // The painter caches by identity, so the same input must give the same cropped model.
-    if (cropped?.whole !== whole || cropped.viewport !== viewport) {
+    const model = cropped([whole, viewport], () => {
       const area = magnifyRect(viewport.area, 1 / scaleFor(viewport));
-      const model =
-        whole.opened && inside
-          ? inside.crop(whole, whole.opened.id, area)
-          : cropToGroup(whole, area);
-      cropped = { whole, viewport, model };
-    }
-    const { model } = cropped;
+      return whole.opened && inside
+        ? inside.crop(whole, whole.opened.id, area)
+        : cropToGroup(whole, area);
+    });
     if (!painter?.fits(model, viewport, display))
       painter = new LayoutPainter(measure, inside, model, viewport, display).continueFrom(painter);
     return painter.frame(model, display);

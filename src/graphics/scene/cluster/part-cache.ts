@@ -1,4 +1,5 @@
 import { deepEqual } from '../../../base/json-values.ts';
+import { areSameInputs } from '../../../base/memoize.ts';
 import type { DisplayItem, MeasureText } from '../drawing/display-list.ts';
 import { Pen, type Truncate } from '../drawing/pen.ts';
 import { type SceneColors, sceneColors } from '../theme/scene-colors.ts';
@@ -49,8 +50,7 @@ export class PartCache {
   /** Returns the same array as before if no part has changed. */
   actors(parts: readonly Part[]): readonly DisplayItem[] {
     const lists = parts.map((part) => this.cached(part));
-    if (lists.length !== this.#lists.length || lists.some((list, k) => list !== this.#lists[k]))
-      this.#actors = lists.flat();
+    if (!areSameInputs(lists, this.#lists)) this.#actors = lists.flat();
     this.#lists = lists;
     return this.#actors;
   }

@@ -4,7 +4,6 @@ import type { ClusterModel, LogModel, NodeModel } from '../../../analysis/cluste
 import type { Pen } from '../drawing/pen.ts';
 import { drawClient } from './client.ts';
 import type { Axis } from './columns/axis.ts';
-import { drawDiskNotice } from './columns/disk-notice.ts';
 import { drawHeadings, headingsOf } from './columns/headings.ts';
 import { drawCount } from './count.ts';
 import type { ClusterDisplay } from './display.ts';
@@ -12,15 +11,20 @@ import { drawInstanceCard } from './instance-card.ts';
 import { drawLanes } from './lanes.ts';
 import type { ClusterLayout } from './layout/types.ts';
 import { drawAxis, drawMarkers, hasLogSpace } from './log.ts';
-import { drawReplicaSlot } from './menus/marks.ts';
 import { drawNodeRow, drawSelection } from './node-row.ts';
 import { isLogCovered } from './pages/reconstruction.ts';
 import { drawRecords } from './records.ts';
 import { drawReadWires, readWiresOf } from './replicas/read-wires.ts';
 import { drawOmitted, drawService, drawWayBack } from './services.ts';
-import { drawStoppedLog } from './stopped-log.ts';
+import { drawDiskNotice, drawStoppedLog } from './stopped-log.ts';
 import { drawCopyLabel, drawWire, wiresOf } from './wires.ts';
-import { drawGroupName, drawOverflowChip, drawZoneLabel, groupNameBox } from './zones.ts';
+import {
+  drawGroupName,
+  drawOverflowChip,
+  drawReplicaSlot,
+  drawZoneLabel,
+  groupNameBox,
+} from './zones.ts';
 
 /** Something that is redrawn only when its `data` differs from the previous frame's. */
 export interface Part {
@@ -50,18 +54,10 @@ function nodeParts(
   const row = nodes.get(id);
   if (!row) return [];
   const node = { ...rest, hasLog: marks !== null };
-  const card = part(
-    id,
-    node,
-    (pen) => drawNodeRow(pen, node, row, columns, disk, hasControls),
-    isDim,
-  );
-  return [
-    card,
-    selection
-      ? part(`selection:${id}`, selection, (pen) => drawSelection(pen, selection, row))
-      : [],
-  ].flat();
+  const draw = (pen: Pen) => drawNodeRow(pen, node, row, columns, disk, hasControls);
+  const card = part(id, node, draw, isDim);
+  if (!selection) return [card];
+  return [card, part(`selection:${id}`, selection, (pen) => drawSelection(pen, selection, row))];
 }
 
 function zoneParts(
@@ -87,21 +83,10 @@ function zoneParts(
         // The card does not show page numbers, so they are left out of `data`. Otherwise, every
         // cache hit would redraw the card.
         const data = [rest, card?.note, pages.map(({ state }) => state)];
-        return card
-          ? part(
-              rest.id,
-              data,
-              (pen) =>
-                drawInstanceCard(
-                  pen,
-                  { ...rest, pages },
-                  card,
-                  hasControls,
-                  layout.instances.size > 2,
-                ),
-              rest.isDim,
-            )
-          : [];
+        if (!card) return [];
+        const draw = (pen: Pen) =>
+          drawInstanceCard(pen, { ...rest, pages }, card, hasControls, layout.instances.size > 2);
+        return part(rest.id, data, draw, rest.isDim);
       }),
       model.volume ? [] : zone.nodes.flatMap((node) => nodeParts(node, model, layout, hasControls)),
     ].flat();
@@ -111,13 +96,8 @@ function zoneParts(
 function groupNamePart(model: ClusterModel, layout: ClusterLayout): Part | [] {
   const [group, box] = [model.count?.group, groupNameBox(model, layout)];
   if (group == null || !box) return [];
-  return part(
-    'group',
-    group,
-    (pen) => drawGroupName(pen, group, box, !!model.map && layout.isNarrow),
-    false,
-    'group name',
-  );
+  const draw = (pen: Pen) => drawGroupName(pen, group, box, !!model.map && layout.isNarrow);
+  return { key: 'group name', owner: 'group', data: group, draw };
 }
 
 export function machineParts(
@@ -162,12 +142,12 @@ function logPart(model: NodeModel, log: LogModel, layout: ClusterLayout, axis: A
   const place = layout.nodes.get(id);
   const node = { marks, scl, rebuild, gossip, diskValue, merge, note };
   if (!place || place.isOpen || !hasLogSpace(layout) || isLogCovered(model, place)) return [];
+  const row = { place, axis, layout };
   const draw = (pen: Pen): void => {
-    if (lanes) drawLanes(pen, lanes, place, axis, layout);
-    else if (diskNotice) drawDiskNotice(pen, diskNotice, place, layout);
-    else if (stopped)
-      drawStoppedLog(pen, { marks, stopped, diskValue, note }, place, log, axis, layout);
-    else drawRecords(pen, node, place, axis, layout);
+    if (lanes) drawLanes(pen, lanes, row);
+    else if (diskNotice) drawDiskNotice(pen, diskNotice, row);
+    else if (stopped) drawStoppedLog(pen, { marks, stopped, diskValue, note }, log, row);
+    else drawRecords(pen, node, row);
   };
   const data = [node, lanes, axis, diskNotice, stopped && [stopped, log.valueRecord]];
   return part(id, data, draw, isDim, `log:${id}`);

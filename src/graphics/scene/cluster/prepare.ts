@@ -1,6 +1,6 @@
 import type { ClusterModel, NodeModel } from '../../../analysis/cluster/model.ts';
 import type { Point, Rect } from '../drawing/display-list.ts';
-import { bottom, contains, insetRect, rect, right } from '../drawing/geometry.ts';
+import { after, bottom, contains, insetRect, rect, right } from '../drawing/geometry.ts';
 import type { Truncate } from '../drawing/pen.ts';
 import type { Explanation } from '../drawing/picture.ts';
 import { type Axis, columnOpacity, placeAxis } from './columns/axis.ts';
@@ -72,8 +72,6 @@ function openedFrame(model: ClusterModel, layout: ClusterLayout, axis: Axis): In
   };
 }
 
-const withoutStart = (box: Rect, px = 0): Rect => ({ ...box, x: box.x + px, w: box.w - px });
-
 /** Computes what depends on the model and the layout, but not on the time. */
 export function prepare(
   model: ClusterModel,
@@ -86,8 +84,7 @@ export function prepare(
   const frame = openedFrame(model, layout, axis);
   const word = inside?.drawWordMarks(model, layout, axis, frame?.header);
   const interior =
-    frame &&
-    inside?.layout(model, { ...frame, header: withoutStart(frame.header, word?.headerPx) });
+    frame && inside?.layout(model, { ...frame, header: after(frame.header, word?.headerPx ?? 0) });
   const tiles = inside?.drawTiles(model, layout);
   const line = inside?.drawLine(model, layout);
   const openedId = model.opened?.id ?? '';

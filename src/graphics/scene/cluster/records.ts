@@ -3,34 +3,26 @@
 import type { NodeModel, RecordMark } from '../../../analysis/cluster/model.ts';
 import type { PageMerge } from '../../../analysis/cluster/value-model.ts';
 import type { Rect } from '../drawing/display-list.ts';
-import { bottom, center, clamp, rect } from '../drawing/geometry.ts';
-import type { Pen } from '../drawing/pen.ts';
-import { type Axis, boundaryX, columnOpacity, extraWidthPx, wordAt } from './columns/axis.ts';
-import { drawGossipFrame } from './columns/gossip.ts';
+import { bottom, center, clamp, rect, rectAround } from '../drawing/geometry.ts';
+import { font, type Pen } from '../drawing/pen.ts';
+import {
+  type Axis,
+  boundaryX,
+  columnOpacity,
+  extraWidthPx,
+  type LogRow,
+  wordAt,
+} from './columns/axis.ts';
 import type { Word } from './columns/widths.ts';
 import { hasWordLane } from './layout/nodes.ts';
-import type { ClusterLayout, NodePlace } from './layout/types.ts';
-import {
-  baselineAt,
-  drawChevron,
-  drawRecordMark,
-  drawSclMark,
-  fitText,
-  font,
-  recordTipPx,
-  redoPen,
-} from './marks.ts';
+import { drawChevron, drawRecordMark, drawSclMark, recordTipPx, redoPen } from './marks.ts';
 import { drawValueRecord, recordLine } from './values/word.ts';
 
 const ON_DISK: readonly RecordMark[] = ['earlier', 'durable', 'collected'];
 
 /** Returns the center and the size of the record in column `k`. */
-export function recordAt(
-  { logY, record, box }: NodePlace,
-  axis: Axis,
-  layout: ClusterLayout,
-  k: number,
-): Rect {
+export function recordAt({ place, axis, layout }: LogRow, k: number): Rect {
+  const { logY, record, box } = place;
   const x = axis.xs[k] ?? 0;
   const word = wordAt(axis, k);
   if (!word && k !== axis.countIndex) return { x, y: logY, ...record };
@@ -45,37 +37,34 @@ export const isMerging = ({ records }: PageMerge, { lsns, countIndex }: Axis, k:
   records.some(({ lsn }) => (k === countIndex ? lsn <= (lsns[k] ?? 0) : lsn === lsns[k]));
 
 /** Names the crosses at the end of a log, if there is space after them. */
-function drawMissingLabel(
-  pen: Pen,
-  { marks }: Pick<NodeModel, 'marks'>,
-  { logY, box }: NodePlace,
-  axis: Axis,
-  layout: ClusterLayout,
-): void {
+function drawMissingLabel(pen: Pen, { marks }: LogNode, { place, axis, layout }: LogRow): void {
+  const { logY, box } = place;
   const { columns, hasStackedRows } = layout;
   if (marks?.at(-1) !== 'missing' || box.h < (hasStackedRows ? 46 : 32)) return;
-  const [face, x] = [font(12), boundaryX(axis, layout, Infinity) + 5];
-  const text = fitText(pen, ['missing'], face, columns.right - x);
-  pen.text('missing', text, x, logY - 4, { face, fill: pen.colors.failText });
+  const x = boundaryX(axis, layout, Infinity) + 5;
+  pen.text('missing', 'missing', x, logY - 4, {
+    fill: pen.colors.failText,
+    fitWidth: columns.right - x,
+  });
 }
 
 /** A write's other records are small beside its value, so that it looks smaller than its page. */
 const besideValue = (at: Rect, mark: RecordMark, { wide }: Axis): Rect =>
   wide && (mark === 'pending' || mark === 'durable') ? { ...at, w: at.w * 0.7, h: at.h * 0.7 } : at;
 
-type LogNode = Pick<NodeModel, 'marks' | 'scl' | 'rebuild' | 'gossip' | 'diskValue' | 'merge'> &
-  Partial<Pick<NodeModel, 'note'>>;
+type LogNode = Pick<NodeModel, 'marks'> &
+  Partial<Pick<NodeModel, 'scl' | 'rebuild' | 'gossip' | 'diskValue' | 'merge' | 'note'>>;
 
 /** Draws the records that are too old to fit as one. Returns true if their number fits in it. */
 export function drawOlderRecords(pen: Pen, count: number, at: Rect, isApplied: boolean): boolean {
   const { ackTint, card, ackText, pageText } = pen.colors;
-  const box = rect(at.x - at.w / 2, at.y - at.h / 2, at.w, at.h);
+  const box = rectAround(at, at.w, at.h);
   if (isApplied) drawRecordMark(pen, 'record-older', 'applied', at);
   else drawChevron(pen, 'record-older', box, { fill: ackTint, stroke: card });
   const [face, line] = [font(12), recordLine(box)];
-  const text = at.h < 12 ? '' : fitText(pen, [`${count} more`, '…'], face, line.w + 2);
-  const style = { face, fill: isApplied ? pageText : ackText, align: 'center' } as const;
-  pen.text('record-older-count', text, center(line).x, baselineAt(at.y, face), style);
+  const text = at.h < 12 ? '' : pen.fit([`${count} more`, '…'], face, line.w + 2);
+  const style = { fill: isApplied ? pageText : ackText, align: 'center' } as const;
+  pen.label('record-older-count', text, center(line).x, at.y, style);
   return text.length > 1;
 }
 
@@ -88,7 +77,7 @@ function drawAbsorbed(pen: Pen, name: string, { diskValue }: LogNode, at: Rect):
   if (diskValue?.waitingLsns[0] !== undefined) drawValueRecord(pen, name, 'absorbed', null, at);
 }
 
-function drawCount(pen: Pen, node: LogNode, place: NodePlace, axis: Axis, at: Rect): void {
+function drawCount(pen: Pen, node: LogNode, { place, axis }: LogRow, at: Rect): void {
   const lsns = countedLsns(node, axis, axis.countIndex ?? 0);
   const isApplied = lsns.some((lsn) => node.rebuild?.applied.includes(lsn));
   if (lsns.length === 0) {
@@ -99,11 +88,7 @@ function drawCount(pen: Pen, node: LogNode, place: NodePlace, axis: Axis, at: Re
   // A bare number would read as one of the row's values, so on a phone the words stand above.
   const { note: line, valuePage } = place;
   if (isNamed || node.note || !line || line.x < (valuePage?.x ?? Infinity)) return;
-  const face = font(12);
-  pen.text('record-older-label', `${lsns.length} more`, line.x, baselineAt(center(line).y, face), {
-    face,
-    fill: pen.colors.muted,
-  });
+  pen.label('record-older-label', `${lsns.length} more`, line.x, center(line).y);
 }
 
 const isGossiped = ({ gossip }: LogNode, lsn: number): boolean =>
@@ -115,14 +100,7 @@ function drawPlainRecord(pen: Pen, node: LogNode, lsn: number, mark: RecordMark,
   drawRecordMark(pen, `record-${lsn}`, shown, at);
 }
 
-function drawWordRecord(
-  pen: Pen,
-  node: LogNode,
-  place: NodePlace,
-  axis: Axis,
-  word: Word,
-  at: Rect,
-) {
+function drawWordRecord(pen: Pen, node: LogNode, { place, axis }: LogRow, word: Word, at: Rect) {
   const [lsn, mark] = [axis.lsns[word.index] ?? 0, node.marks?.[word.index] ?? 'none'];
   const name = `record-${lsn}`;
   const isInPage =
@@ -134,36 +112,41 @@ function drawWordRecord(
   else drawValueRecord(pen, name, mark, word.value, at);
 }
 
-export function drawRecords(
-  pen: Pen,
-  node: LogNode,
-  place: NodePlace,
-  axis: Axis,
-  layout: ClusterLayout,
-): void {
-  const { marks, scl, gossip, merge } = node;
+export function drawRecords(pen: Pen, node: LogNode, row: LogRow): void {
+  const { place, axis, layout } = row;
+  const { marks, scl = null, gossip, merge } = node;
   const { logY, record, box } = place;
-  if (gossip) drawGossipFrame(pen, gossip, place, axis, layout);
+  if (gossip) drawGossipFrame(pen, gossip, row);
   marks?.forEach((mark, k) => {
-    const [lsn, at] = [axis.lsns[k] ?? 0, recordAt(place, axis, layout, k)];
+    const [lsn, at] = [axis.lsns[k] ?? 0, recordAt(row, k)];
     const opacity = columnOpacity(axis, layout, k);
     if (mark === 'none' || opacity === 0) return;
-    const ink = redoPen(
-      pen,
-      k < (axis.durableCount ?? 0) && (mark === 'queued' || mark === 'beyond gap'),
-    );
+    const isUnacked = mark === 'queued' || mark === 'beyond gap';
+    const ink = redoPen(pen, isUnacked && k < (axis.durableCount ?? 0));
     const word = wordAt(axis, k);
-    const isMoving = place.valuePage && merge && isMerging(merge, axis, k);
+    if (place.valuePage && merge && isMerging(merge, axis, k)) return;
     ink.withOwner(pen.owner, opacity, () => {
-      if (isMoving) return;
-      if (k === axis.countIndex) drawCount(ink, node, place, axis, at);
-      else if (word) drawWordRecord(ink, node, place, axis, word, at);
+      if (k === axis.countIndex) drawCount(ink, node, row, at);
+      else if (word) drawWordRecord(ink, node, row, word, at);
       else drawPlainRecord(ink, node, lsn, mark, besideValue({ ...at, ...record }, mark, axis));
     });
   });
-  drawMissingLabel(pen, node, place, axis, layout);
+  drawMissingLabel(pen, node, row);
   if (scl === null) return;
   const size = clamp(bottom(box) - logY - record.h / 2 - 3, 3, 8);
   const x = Math.max(layout.columns.left, boundaryX(axis, layout, scl) - layout.columns.pitch / 2);
   drawSclMark(pen, x, logY + record.h / 2 + 1, size);
+}
+
+type Gossip = NonNullable<NodeModel['gossip']>;
+
+/** Frames the columns that gossip copies, in the log of its sender and of its receiver. */
+function drawGossipFrame(pen: Pen, { first, last }: Gossip, row: LogRow): void {
+  const { place, axis, layout } = row;
+  const { logY, record } = place;
+  const [left, right] = [boundaryX(axis, layout, first - 1), boundaryX(axis, layout, last)];
+  if (right - left < record.w) return;
+  const box = rect(left, logY - record.h / 2 - 2, right - left, record.h + 4);
+  pen.rect('gossip-tint', 'mark', box, 5, { fill: pen.colors.gossip, alpha: 0.12 });
+  pen.rect('gossip-frame', 'mark', box, 5, { stroke: pen.colors.gossipStroke, width: 1.5 });
 }

@@ -3,10 +3,9 @@ import { formatMillis, formatSeconds } from '../../../text/time.ts';
 import type { Rect } from '../drawing/display-list.ts';
 import { bottom, center, rect, right } from '../drawing/geometry.ts';
 import { drawIcon } from '../drawing/icons.ts';
-import type { Pen } from '../drawing/pen.ts';
+import { baselineAt, font, type Pen } from '../drawing/pen.ts';
 import type { Micros } from '../drawing/view-types.ts';
 import type { ClusterLayout } from './layout/types.ts';
-import { baselineAt, fitText, font } from './marks.ts';
 
 const ICON_PATHS: Readonly<Record<string, string>> = {
   control:
@@ -26,11 +25,7 @@ export function drawService(pen: Pen, { id, wordings, state }: ServiceModel, box
   drawIcon(pen, [id, ICON_PATHS[id] ?? ''], x, y, 17, fill);
   if (state === 'down')
     pen.lines('off', 'state', [x - 8, y + 8, x + 8, y - 8], { stroke: fill, width: 2 });
-  pen.text('state', fitText(pen, wordings, face, box.w - 24), x + side * 14, baselineAt(y, face), {
-    face,
-    fill,
-    align,
-  });
+  pen.label('state', wordings, x + side * 14, y, { face, fill, align, fitWidth: box.w - 24 });
 }
 
 const STOPWATCH = 'M12 22a8 8 0 1 0 0-16a8 8 0 0 0 0 16M12 14l3-3M9 2h6M12 2v4';
@@ -49,26 +44,22 @@ export function elapsedBox(model: ClusterModel, layout: ClusterLayout): Rect | n
 export const formatElapsed = (us: Micros): string =>
   us < 1e6 ? formatMillis(us, us < 1e5 ? 1 : 0) : formatSeconds(us, 1);
 
-export function drawElapsed(
-  pen: Pen,
-  model: ClusterModel,
-  layout: ClusterLayout,
-  shownUs: Micros,
-): void {
+export function drawElapsed(pen: Pen, model: ClusterModel, layout: ClusterLayout, shownUs: Micros) {
   const box = elapsedBox(model, layout);
   if (!box || !model.elapsed) return;
   const { fromUs, since } = model.elapsed;
   const time = formatElapsed(Math.max(0, shownUs - fromUs));
-  const [strong, face, { y }] = [font(layout.isNarrow ? 13 : 15, 700), font(12), center(box)];
+  const [strong, { y }] = [font(layout.isNarrow ? 13 : 15, 700), center(box)];
   const { text, muted } = pen.colors;
   const baseline = baselineAt(y, strong);
   pen.withOwner('elapsed', 1, () => {
     drawIcon(pen, ['stopwatch', STOPWATCH], box.x + 10, y, 16, muted);
     pen.text('time', time, box.x + 24, baseline, { face: strong, fill: text });
     // Digits differ in width, and the words must not shake while the time runs.
-    const x = box.x + 29 + pen.measure(time.replace(/\d/g, '0'), strong.font);
-    const words = fitText(pen, [`${since} (simulated)`, 'simulated'], face, right(box) - x);
-    pen.text('since', words, x, baseline, { face, fill: muted });
+    const x = box.x + 29 + pen.widthOf(time.replace(/\d/g, '0'), strong);
+    pen.text('since', [`${since} (simulated)`, 'simulated'], x, baseline, {
+      fitWidth: right(box) - x,
+    });
   });
 }
 
@@ -80,19 +71,11 @@ export function drawWayBack(pen: Pen, wordings: Wordings, layout: ClusterLayout)
   const [box, face, fill] = [wayBackBox(layout), font(14, 650), pen.colors.selected];
   const { y } = center(box);
   drawIcon(pen, 'undo', box.x + 12, y, 16, fill);
-  const text = fitText(pen, wordings, face, box.w - 28);
-  pen.text('name', text, box.x + 26, baselineAt(y, face), { face, fill });
+  pen.label('name', wordings, box.x + 26, y, { face, fill, fitWidth: box.w - 28 });
 }
 
 export function drawOmitted(pen: Pen, wordings: Wordings, { services }: ClusterLayout): void {
-  const [box, face] = [services.get('control'), font(12)];
+  const box = services.get('control');
   if (!box) return;
-  const style = { face, fill: pen.colors.muted };
-  pen.text(
-    'note',
-    fitText(pen, wordings, face, box.w),
-    box.x + 2,
-    baselineAt(center(box).y, face),
-    style,
-  );
+  pen.label('note', wordings, box.x + 2, center(box).y, { fitWidth: box.w });
 }

@@ -12,8 +12,8 @@ import { bottom, rect, right } from '../drawing/geometry.ts';
 import type { EntityRef } from '../drawing/picture.ts';
 import { clientBox } from './client.ts';
 import type { ClusterTarget } from './display.ts';
+import { zonePowerPoint } from './layout/frame.ts';
 import type { ClusterLayout, InstancePlace, MachinePlace, ZonePlace } from './layout/types.ts';
-import { zonePowerPoint } from './layout/zone-label.ts';
 import { iconBox, MIN_TARGET_PX, magnifierBeside, TOUCH_PX, withIconAt } from './menus/boxes.ts';
 import { segmentChips } from './segments/chips.ts';
 import { wayBackBox } from './services.ts';
@@ -174,12 +174,8 @@ function nodeBoxes(
   if (!place) return [];
   const { box, disk, logY, record, isOpen } = place;
   const top = Math.max(box.y, logY - record.h / 2 - 3);
-  const log = rect(
-    columns.left,
-    top,
-    columns.right - columns.left,
-    Math.min(record.h + 6, bottom(box) - top),
-  );
+  const h = Math.min(record.h + 6, bottom(box) - top);
+  const log = rect(columns.left, top, columns.right - columns.left, h);
   const chips = disk && model.disk !== 'pages' ? segmentChips(segments, disk, model.disk) : [];
   return [
     [id, box] as const,

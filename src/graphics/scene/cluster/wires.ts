@@ -1,23 +1,19 @@
 /** Draws the standing wires. Any other route appears only while a message is on it. */
 
-import type { ClusterModel, InstanceModel, WireState } from '../../../analysis/cluster/model.ts';
+import type {
+  ClusterModel,
+  InstanceModel,
+  NodeModel,
+  WireState,
+} from '../../../analysis/cluster/model.ts';
 import type { Rect, StrokeStyle } from '../drawing/display-list.ts';
 import { bottom, center, overlaps, rect, right } from '../drawing/geometry.ts';
-import type { Pen } from '../drawing/pen.ts';
+import { baselineAt, font, type Pen } from '../drawing/pen.ts';
 import type { Route } from '../drawing/route.ts';
+import { lastIconX } from './layout/frame.ts';
 import { routeBetween } from './layout/routes.ts';
 import type { ClusterLayout } from './layout/types.ts';
-import { lastIconX } from './layout/zone-label.ts';
-import {
-  baselineAt,
-  DASH,
-  drawArrowhead,
-  drawTag,
-  fitText,
-  font,
-  TAG_HEIGHT_PX,
-  tagWidth,
-} from './marks.ts';
+import { DASH, drawArrowhead, drawTag, TAG_HEIGHT_PX, tagWidth } from './marks.ts';
 
 export interface Wire {
   readonly from: string;
@@ -37,6 +33,7 @@ function instanceWires(
 ): readonly Wire[] {
   const { id, stream, reads, isDim, hasWireLabels: isLabeled = false } = instance;
   const wires: Wire[] = [];
+  const common = { isDim, isLabeled };
   if (stream)
     wires.push({
       from: writerId,
@@ -50,8 +47,7 @@ function instanceWires(
       from: id,
       to: reads.from,
       state: reads.isActive ? 'read' : 'last read',
-      isDim,
-      isLabeled,
+      ...common,
     });
   return wires;
 }
@@ -68,41 +64,22 @@ const sharedWires = (
         : [],
   );
 
-export function wiresOf({
-  zones,
-  writerId,
-  copies,
-  hasOwnStreamLabel,
-}: ClusterModel): readonly Wire[] {
+export function wiresOf(model: ClusterModel): readonly Wire[] {
+  const { zones, writerId, copies, hasOwnStreamLabel } = model;
   const from = writerId ?? '';
   const instances = zones.flatMap((zone) => zone.instances);
   // A lesson that hides the logs has not introduced redo yet.
   const hasLogs = zones.some(({ nodes }) => nodes.some(({ marks }) => marks));
   const activity = instances.find(({ id }) => id === from)?.memory?.activity;
   const readHost = activity && 'host' in activity && activity.host;
-  const firstFed =
-    hasLogs && !hasOwnStreamLabel && instances.find(({ stream }) => stream === 'idle');
+  const namesStream = hasLogs && !hasOwnStreamLabel && instances.length <= MAX_LABELED_INSTANCES;
+  const named = namesStream && instances.find(({ stream }) => stream === 'idle');
+  const nodeWire = ({ id: to, wire, isDim }: NodeModel): Wire | [] =>
+    wire ? { from, to, state: wire === 'idle' && to === readHost ? 'read' : wire, isDim } : [];
   return [
     ...instances.flatMap((instance) => sharedWires(instance, zones)),
-    ...zones.flatMap(({ nodes }) =>
-      nodes.flatMap(({ id: to, wire, isDim }) =>
-        wire
-          ? {
-              from,
-              to,
-              state: wire === 'idle' && to === readHost ? ('read' as const) : wire,
-              isDim,
-            }
-          : [],
-      ),
-    ),
-    ...instances.flatMap((instance) =>
-      instanceWires(
-        instance,
-        from,
-        instance === firstFed && instances.length <= MAX_LABELED_INSTANCES,
-      ),
-    ),
+    ...zones.flatMap(({ nodes }) => nodes.flatMap(nodeWire)),
+    ...instances.flatMap((instance) => instanceWires(instance, from, instance === named)),
     ...copies.map((copy) => ({ ...copy, state: 'copy', isDim: false }) as const),
   ];
 }
@@ -115,8 +92,8 @@ function streamLabel(pen: Pen, cards: readonly Rect[], layout: ClusterLayout) {
   const zone = layout.zones.find(({ label }) => Math.abs(bottom(label) - top) < 3);
   if (!zone) return null;
   const end = right(zone.label) - layout.lanePx / 2 - (layout.isNarrow ? 5 : 10);
-  const text = fitText(pen, ['redo stream', 'redo'], LABEL_FONT, end - lastIconX(zone) - 10);
-  const x = end - pen.measure(text, LABEL_FONT.font);
+  const text = pen.fit(['redo stream', 'redo'], LABEL_FONT, end - lastIconX(zone) - 10);
+  const x = end - pen.widthOf(text, LABEL_FONT);
   return { text, x, y: baselineAt(center(zone.label).y, LABEL_FONT), fill: pen.colors.muted };
 }
 
@@ -129,26 +106,15 @@ function wireLabel(pen: Pen, { from, to }: Wire, layout: ClusterLayout) {
   return { text: 'page reads', x: right(sender) + 6, y: bottom(sender) + 8, fill };
 }
 
-export interface WireLabel {
-  readonly owner: string;
-  readonly text: string;
-  readonly x: number;
-  readonly y: number;
-  readonly fill: string;
-  readonly box: Rect;
-}
+export type WireLabel = ReturnType<typeof placeWireLabels>[number];
 
 /** Returns the labels of the replicas' wires for which the layout has space. */
-export const placeWireLabels = (
-  pen: Pen,
-  model: ClusterModel,
-  layout: ClusterLayout,
-): readonly WireLabel[] =>
+export const placeWireLabels = (pen: Pen, model: ClusterModel, layout: ClusterLayout) =>
   wiresOf(model).flatMap((wire) => {
     // A read in progress labels its own messages.
     const label = wire.isLabeled && wire.state !== 'read' && wireLabel(pen, wire, layout);
     if (!label) return [];
-    const box = rect(label.x, label.y - 12, pen.measure(label.text, LABEL_FONT.font), 16);
+    const box = rect(label.x, label.y - 12, pen.widthOf(label.text, LABEL_FONT), 16);
     return { ...label, box, owner: `wire:${wire.from}-${wire.to}` };
   });
 

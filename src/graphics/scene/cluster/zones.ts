@@ -1,18 +1,18 @@
 /** Draws what frames the machines: the zones' bands and labels. */
-import type { ClusterModel, ZoneModel } from '../../../analysis/cluster/model.ts';
+import type { ClusterModel, ReplicaOffer, ZoneModel } from '../../../analysis/cluster/model.ts';
 import type { Rect } from '../drawing/display-list.ts';
 import { bottom, center, contains, rect, right } from '../drawing/geometry.ts';
 import { drawIcon } from '../drawing/icons.ts';
-import type { Pen } from '../drawing/pen.ts';
+import { baselineAt, font, type Pen } from '../drawing/pen.ts';
+import { LONG_LABEL_PX, lastIconX, zonePowerPoint } from './layout/frame.ts';
 import type { ClusterLayout, ZonePlace } from './layout/types.ts';
-import { LONG_LABEL_PX, lastIconX, zonePowerPoint } from './layout/zone-label.ts';
-import { baselineAt, DASH, fitText, font } from './marks.ts';
+import { DASH } from './marks.ts';
 
 export function drawBand(pen: Pen, { band }: ZonePlace, isDown: boolean): void {
   const { colors } = pen;
   const radius = Math.min(12, band.h / 5);
   pen.rect('band', 'band', band, radius, { fill: colors.zone });
-  if (isDown) pen.rect('down', 'band', band, radius, { fill: colors.fail }, 0.09);
+  if (isDown) pen.rect('down', 'band', band, radius, { fill: colors.fail, alpha: 0.09 });
 }
 
 const GROUP_NAME_PX = 144;
@@ -28,7 +28,7 @@ function drawZonePower(pen: Pen, place: ZonePlace, hasFailed: boolean): void {
 
 export function drawZoneLabel(
   pen: Pen,
-  { az, failure, action }: ZoneModel,
+  { az, failure, action }: Pick<ZoneModel, 'az' | 'failure' | 'action'>,
   place: ZonePlace,
   hasPower: boolean,
 ): void {
@@ -47,13 +47,7 @@ export function drawZoneLabel(
   if (!failure) return;
   const spacePx = label.w >= LONG_LABEL_PX ? 80 : right(label) - power.x - 12;
   const style = { face: font(12, 600), fill };
-  pen.text(
-    'state',
-    fitText(pen, [failure.label], style.face, spacePx),
-    lastIconX(place) + 12,
-    y,
-    style,
-  );
+  pen.text('state', failure.label, lastIconX(place) + 12, y, { ...style, fitWidth: spacePx });
 }
 
 /** Returns the space for the counted protection group's name, in the line of the writer's zone label. */
@@ -81,10 +75,10 @@ export function groupNameBox(
 export function drawGroupName(pen: Pen, group: number, box: Rect, isTight: boolean): void {
   const face = isTight ? font(12, 500) : font(13, 650);
   const wordings = ['protection group', 'group', 'PG'].map((name) => `${name} ${group}`);
-  const text = fitText(pen, wordings, face, box.w);
-  pen.text('group-name', text, box.x, baselineAt(center(box).y, face), {
+  pen.label('group-name', wordings, box.x, center(box).y, {
     face,
     fill: pen.colors.text,
+    fitWidth: box.w,
   });
 }
 
@@ -92,9 +86,29 @@ export function drawOverflowChip(pen: Pen, { box, ids }: NonNullable<ZonePlace['
   const { colors } = pen;
   const [face, { x, y }] = [font(13, 650), center(box)];
   pen.rect('plate', 'frame', box, 7, { stroke: colors.ghost, width: 1.25, dash: DASH });
-  pen.text('name', `+${ids.length}`, x, baselineAt(y, face), {
+  pen.label('name', `+${ids.length}`, x, y, { face, align: 'center' });
+}
+
+/** The count stands under the offer or, in a low button, after it. */
+export function drawReplicaSlot(pen: Pen, { count, action }: ReplicaOffer, box: Rect): void {
+  const { colors } = pen;
+  const { x, y } = center(box);
+  const edge = { stroke: colors.ghost, width: 1.25, dash: DASH };
+  pen.rect('slot', 'band', box, Math.min(11, box.h / 4), { ...edge, alpha: 0.6 });
+  const isStacked = box.h >= 34;
+  const [face, small] = [
+    font(box.w < 160 ? (isStacked ? 13 : 12) : isStacked ? 15 : 13, 600),
+    font(12),
+  ];
+  const countPx = isStacked ? 0 : pen.widthOf(count, small) + 5;
+  const text = pen.pickFittingText(
+    ['+ Add a replica', '+ Replica', '+'],
     face,
-    fill: colors.muted,
-    align: 'center',
-  });
+    box.w - countPx - 4,
+  );
+  const [textPx, dy] = [isStacked ? 0 : pen.widthOf(text, face) + 5, isStacked ? 8 : 0];
+  const fill = action.act ? colors.selected : colors.muted;
+  const style = { face: small, fill: colors.muted, align: 'center' } as const;
+  pen.label('name', text, x - countPx / 2, y - dy, { ...style, face, fill });
+  pen.text('count', count, x + textPx / 2, baselineAt(y + dy, face), style);
 }

@@ -6,11 +6,10 @@
 import type { CommitStep } from '../../../analysis/compare/commit-path.ts';
 import type { ComparisonMoment } from '../../../analysis/compare/comparison-moment.ts';
 import { formatLatency } from '../../../text/time.ts';
-import { font } from '../cluster/marks.ts';
 import { rect } from '../drawing/geometry.ts';
 import { createSceneLayers } from '../drawing/layers.ts';
+import { font } from '../drawing/pen.ts';
 import type { Picture, Viewport } from '../drawing/picture.ts';
-import { comparisonHeadline } from './headline.ts';
 import {
   arcPoints,
   COMPARED_SYSTEMS,
@@ -66,4 +65,20 @@ export function buildComparisonPicture(
     .toSorted((a, b) => b.w - a.w)
     .map((arc) => ({ ...arc, name: describeCommitStep(arc), entity }));
   return { scene, moment, hitTargets, description: comparisonHeadline(moment) };
+}
+
+function comparisonHeadline(moment: ComparisonMoment): string {
+  const { stopped, unevenOutage, transaction, emptyText } = moment;
+  if (stopped.aurora && stopped.mysql) return 'Writes have stopped on both systems.';
+  if (unevenOutage) return unevenOutage;
+  if (stopped.mysql) return 'Writes have stopped on MySQL, but continue on Aurora.';
+  if (stopped.aurora)
+    return stopped.mysql === null
+      ? 'Writes have stopped on Aurora. MySQL is still being simulated.'
+      : 'Writes have stopped on Aurora, but continue on MySQL.';
+  if (!transaction) return emptyText;
+  if (!transaction.mysql) return 'Aurora has committed. MySQL is still waiting.';
+  const { hops, logs } = transaction.mysql;
+  const binlog = logs.binlog.hops;
+  return `One round trip versus ${hops - binlog} sequential hops${binlog > 0 ? `, plus ${binlog} for MySQL’s binlog` : ''}.`;
 }

@@ -1,10 +1,10 @@
 /** Draws the disks of a race: Aurora's side by side above it, and MySQL's as a chain below it. */
 import type { ClusterTarget } from '../cluster/display.ts';
-import { baselineAt, drawArrowhead, fitText, font } from '../cluster/marks.ts';
+import { drawArrowhead } from '../cluster/marks.ts';
 import type { Rect } from '../drawing/display-list.ts';
 import { center, insetRect, rect, right } from '../drawing/geometry.ts';
 import { DISK_PATH, drawIcon } from '../drawing/icons.ts';
-import type { Pen } from '../drawing/pen.ts';
+import { font, type Pen } from '../drawing/pen.ts';
 import type { ComparedSystem } from './race.ts';
 
 export interface RaceDisk {
@@ -38,8 +38,7 @@ export function drawDisks(
   const { card, lineStrong, text, muted, fail, onFail } = pen.colors;
   const face = font(Math.max(12, Math.round(area.h * 0.29)), 600);
   const { y } = center(area);
-  const title = fitText(pen, TITLES[system], face, titlePx - 4);
-  pen.text(`${system} disks`, title, area.x, baselineAt(y, face), { face, fill: muted });
+  pen.label(`${system} disks`, TITLES[system], area.x, y, { face, fitWidth: titlePx - 4 });
   const slow = { plate: { fill: fail }, icon: 'hourglass', fill: onFail } as const;
   const healthy = {
     plate: areButtons ? { fill: card, stroke: lineStrong } : { fill: pen.colors.band },
@@ -52,7 +51,7 @@ export function drawDisks(
       const { plate, icon, fill } = isSlow ? slow : healthy;
       pen.rect('plate', 'frame', insetRect(box, box.w / 24, 5), 8, plate);
       drawIcon(pen, icon, x - face.size * 0.75, y, face.size * 1.2, fill);
-      pen.text('name', id, x + 1, baselineAt(y, face), { face, fill });
+      pen.label('name', id, x + 1, y, { face, fill });
       if (system === 'aurora' || !next) return;
       pen.lines('link', 'edge', [right(box), y, next.box.x, y], { stroke: muted, width: 1.5 });
       drawArrowhead(pen, { x, y }, { x: next.box.x, y }, muted, 1.5);

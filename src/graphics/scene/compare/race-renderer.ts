@@ -1,9 +1,7 @@
-import { max, min } from 'd3-array';
 import { formatMillis } from '../../../text/time.ts';
-import { font } from '../cluster/marks.ts';
 import type { MeasureText, Rect } from '../drawing/display-list.ts';
-import { bottom, clamp, rect, right } from '../drawing/geometry.ts';
-import type { Pen } from '../drawing/pen.ts';
+import { bottom, clamp, rect, unionOf } from '../drawing/geometry.ts';
+import { font, type Pen } from '../drawing/pen.ts';
 import type { DiagramRenderer } from '../lesson-diagrams/diagram.ts';
 import { createLayeredRenderer } from '../lesson-diagrams/layered-renderer.ts';
 import type { QuestionViewport } from '../lesson-diagrams/question-viewport.ts';
@@ -43,14 +41,9 @@ function drawPreview(pen: Pen, layout: RaceLayout): void {
 }
 
 function drawSource(pen: Pen, { area, endX, face }: RaceLayout): void {
-  const style = { face: font(face.size - 1), fill: pen.colors.muted, align: 'right' } as const;
-  pen.text(
-    'source',
-    'wait for storage, simulated',
-    endX,
-    area.y + area.h * 0.2 + face.size + area.h / 30,
-    style,
-  );
+  const style = { face: font(face.size - 1), align: 'right' } as const;
+  const y = area.y + area.h * 0.2 + face.size + area.h / 30;
+  pen.text('source', 'wait for storage, simulated', endX, y, style);
 }
 
 function drawFinishedSteps(pen: Pen, layout: RaceLayout, nowUs: number): void {
@@ -89,11 +82,7 @@ function layoutPicture(
 
 /** The height of the brackets and names of MySQL's logs. */
 const BRACKETS_PX = 36;
-
-function boundsOf(arcs: readonly Rect[], belowPx = 0): Rect {
-  const [x = 0, y = 0] = [min(arcs, (arc) => arc.x), min(arcs, (arc) => arc.y)];
-  return rect(x, y, (max(arcs, right) ?? 0) - x, (max(arcs, bottom) ?? 0) - y + belowPx);
-}
+const withBrackets = (box: Rect): Rect => ({ ...box, h: box.h + BRACKETS_PX });
 
 /**
  * Creates a renderer that plays a race in simulated time. Its boxes are Aurora's `trips`, MySQL's
@@ -105,11 +94,8 @@ export const createRaceRenderer = (measure: MeasureText): DiagramRenderer<RaceDa
     hitTargets: ({ rows }, { controls }) =>
       controls ? rows.flatMap((row) => diskTargets(row, controls.reason)) : [],
     boxes: ({ arcs, rows }) => ({
-      trips: boundsOf(arcs.filter(({ system, kind }) => system === 'aurora' && kind !== 'late')),
-      hops: boundsOf(
-        arcs.filter(({ system }) => system === 'mysql'),
-        BRACKETS_PX,
-      ),
+      trips: unionOf(arcs.filter(({ system, kind }) => system === 'aurora' && kind !== 'late')),
+      hops: withBrackets(unionOf(arcs.filter(({ system }) => system === 'mysql'))),
       ...Object.fromEntries(rows[0].disks.map(({ id, box }) => [`disk ${id}`, box])),
     }),
     drawGround(pen, layout) {

@@ -13,11 +13,10 @@ import type {
   MysqlLog,
 } from '../../../analysis/compare/commit-path.ts';
 import { formatMillis, formatShortDuration } from '../../../text/time.ts';
-import { fitText, font } from '../cluster/marks.ts';
 import type { PaintStyle, Rect } from '../drawing/display-list.ts';
 import { bottom, clamp, right } from '../drawing/geometry.ts';
 import { drawGlyph } from '../drawing/glyphs.ts';
-import type { Pen } from '../drawing/pen.ts';
+import { font, type Pen } from '../drawing/pen.ts';
 import { drawQuorumBadge } from '../drawing/quorum-badge.ts';
 
 export const COMPARED_SYSTEMS = ['aurora', 'mysql'] as const;
@@ -64,7 +63,7 @@ export type RaceLayout = ReturnType<typeof layoutRace>;
 /** Draws the time axis. Ticks are labeled where no round trip covers them. */
 export function drawRaceAxis(pen: Pen, layout: RaceLayout, hasTicks: boolean, marginPx = 0): void {
   const { area, arcs, xAt, axisY: y, face } = layout;
-  const { text, muted } = pen.colors;
+  const { text } = pen.colors;
   const ticks = hasTicks ? xAt.ticks(Math.max(3, area.w / 300)).slice(1) : [];
   const marks = ticks.flatMap((us) => [xAt(us), y, xAt(us), y - 7]);
   pen.lines('clock', 'ruler', [marginPx, y, area.w - marginPx, y, ...marks], {
@@ -72,7 +71,7 @@ export function drawRaceAxis(pen: Pen, layout: RaceLayout, hasTicks: boolean, ma
     width: 2,
   });
   const ends = arcs.filter(({ system }) => system === 'aurora').map(right);
-  const style = { face: font(face.size), fill: muted, align: 'center' } as const;
+  const style = { face: font(face.size), align: 'center' } as const;
   for (const us of ticks)
     if (ends.every((x) => Math.abs(x - xAt(us)) > 44) && xAt(us) < area.w - 28)
       pen.text(`time ${us}`, formatShortDuration(us), xAt(us), y - 14, style);
@@ -120,9 +119,8 @@ export function drawRaceArc(pen: Pen, layout: RaceLayout, arc: RaceArc, nowUs = 
     ...(usual.fill && { fill: pen.colors.fail }),
   };
   const { fill, ...stroke } = arc.isSlow ? { ...usual, ...slow } : usual;
-  if (fraction === 1 && fill)
-    pen.withOwner(id, 0.15, () => pen.poly('area', 'light', points, { fill }));
   pen.withOwner(id, 1, () => {
+    if (fraction === 1 && fill) pen.poly('area', 'light', points, { fill, alpha: 0.15 });
     pen.poly('line', 'edge', points, stroke);
     drawArcLabel(pen, layout, arc);
     if (fraction === 1 || kind === 'wait') return;
@@ -139,12 +137,12 @@ export function drawArcLabel(pen: Pen, { face }: RaceLayout, arc: RaceArc): void
   const wordings =
     kind === 'wait' ? ['queued behind earlier commits', 'queued'] : [isSlow ? 'slow' : name];
   const baseline = y + face.size * (kind === 'wait' ? 2.3 : 1.4);
-  const style = {
+  pen.text('name', wordings, x + w / 2, baseline, {
     face,
     fill: isSlow ? pen.colors.failText : logColors(pen, arc.log).text,
     align: 'center',
-  } as const;
-  pen.text('name', fitText(pen, wordings, face, w - 8), x + w / 2, baseline, style);
+    fitWidth: w - 8,
+  });
 }
 
 /** A log gets its figures once all its hops have been drawn. A preview has none. */
@@ -164,7 +162,7 @@ export function drawLogBrackets(pen: Pen, layout: RaceLayout, arcs = layout.arcs
   for (const [log, hops] of groups(arcs, (arc) => arc.log)) {
     if (!log) continue;
     const [from, to] = [(hops[0]?.x ?? 0) + 2, (max(hops, right) ?? 0) - 2];
-    const text = fitText(pen, logWordings(layout, log, hops), face, to - from);
+    const text = pen.fit(logWordings(layout, log, hops), face, to - from);
     if (!text) continue;
     const { stroke, text: fill } = logColors(pen, log);
     const bracket = [from, y - 6, from, y, to, y, to, y - 6];
@@ -181,12 +179,8 @@ export function drawLogBrackets(pen: Pen, layout: RaceLayout, arcs = layout.arcs
 export function drawRaceQuorum(pen: Pen, { race, xAt, axisY, latencyPx }: RaceLayout): void {
   if (!race.aurora) return;
   const r = Math.max(12, Math.round(latencyPx / 3.4));
-  drawQuorumBadge(
-    pen,
-    { x: xAt(race.aurora.waitedUs), y: axisY - r - 2 },
-    r,
-    race.aurora.quorumSlots,
-  );
+  const { waitedUs, quorumSlots } = race.aurora;
+  drawQuorumBadge(pen, { x: xAt(waitedUs), y: axisY - r - 2 }, r, quorumSlots);
 }
 
 /** Draws a system's name and its latency, by default in the color of its arcs. */
@@ -200,7 +194,7 @@ export function drawRaceLatency(
   const [name, y] =
     system === 'aurora' ? ['Aurora', area.y + area.h * 0.2] : ['MySQL', area.y + area.h * 0.95];
   const w = pen.text(name, text, endX, y, { face: font(latencyPx, 700), fill, align: 'right' });
-  const style = { face: font(face.size + 3, 600), fill: pen.colors.muted, align: 'right' } as const;
+  const style = { face: font(face.size + 3, 600), align: 'right' } as const;
   pen.text(`${name}.name`, name, endX - w - (w && face.size), y, style);
 }
 

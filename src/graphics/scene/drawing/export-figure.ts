@@ -1,7 +1,9 @@
+import { range } from 'd3-array';
 import { type CanvasFontName, canvasFonts } from '../theme/fonts.ts';
 import type { Theme } from '../theme/palettes.ts';
 import { sceneColors } from '../theme/scene-colors.ts';
 import type { DisplayItem, MeasureText, Rect, Scene } from './display-list.ts';
+import { ALIGN_SHARES, rect } from './geometry.ts';
 import { LEGEND_SYMBOL_SIZE, type LegendEntry } from './legend.ts';
 import { Pen } from './pen.ts';
 
@@ -70,20 +72,11 @@ export function buildExportFigure(
   if (text.link) drawLink(footer, text.link);
   const top = MARGIN_PX + header.y + GAP_PX;
   const below = top + picture.height + GAP_PX;
-  const backgroundRect: DisplayItem = {
-    kind: 'rect',
-    id: 'ground',
-    role: 'frame',
-    x: 0,
-    y: 0,
-    r: 4,
-    w,
-    h: picture.height,
-    fill: picture.background,
-  };
+  const ground = new Pen(header.pen.colors, measure);
+  ground.rect('ground', 'frame', rect(0, 0, w, picture.height), 4, { fill: picture.background });
   const { actors, front } = picture;
   const drawn = [...picture.ground, ...actors, ...front].filter((item) => !isHidden(item, picture));
-  const items = transparent ? drawn : [backgroundRect, ...drawn];
+  const items = transparent ? drawn : [...ground.items, ...drawn];
   return {
     width,
     height: Math.ceil(below + footer.y + MARGIN_PX),
@@ -95,8 +88,6 @@ export function buildExportFigure(
     ],
   };
 }
-
-const ALIGN_SHARES = { left: 0, center: 0.5, right: 1 } as const;
 
 /** True for text that is transparent or outside the picture, which an SVG file would still hold. */
 function isHidden(item: DisplayItem, { width, height }: Scene): boolean {
@@ -121,15 +112,18 @@ function drawHeader(block: TextBlock, { title, caption, facts }: FigureText): vo
 
 function drawLink(block: TextBlock, link: string): void {
   const { faint } = block.pen.colors;
-  const { font } = canvasFonts.microMono;
-  const lines = wrapMonospace(link, font, block.width, block.pen.measure);
+  // The font is monospaced, so the link breaks into lines of equal length.
+  const length = Math.max(
+    8,
+    Math.floor(block.width / Math.max(1, block.pen.widthOf('0', 'microMono'))),
+  );
+  const lines = range(0, link.length, length).map((at) => link.slice(at, at + length));
   const visibleLines = lines.slice(0, MAX_LINK_LINES);
   if (lines.length > MAX_LINK_LINES) {
     visibleLines[MAX_LINK_LINES - 1] = `${(visibleLines.at(-1) ?? '').slice(0, -1)}…`;
   }
   block.y += GAP_PX;
-  for (const line of visibleLines)
-    writeLine(block, line, { face: 'microMono', fill: faint, lineHeight: 15 });
+  writeLines(block, visibleLines, { face: 'microMono', fill: faint, lineHeight: 15 });
 }
 
 interface LineStyle {
@@ -140,21 +134,19 @@ interface LineStyle {
   readonly maxWidth?: number;
 }
 
-/** Draws text, wrapping it onto as many lines as needed. */
 function writeParagraph(block: TextBlock, text: string, style: LineStyle): void {
   const maxWidth = style.maxWidth ?? block.width;
   const lines = wrapText(text, canvasFonts[style.face].font, maxWidth, block.pen.measure);
-  for (const line of lines) writeLine(block, line, style);
+  writeLines(block, lines, style);
 }
 
-function writeLine(
-  block: TextBlock,
-  text: string,
-  { face, fill, lineHeight, x = 0 }: LineStyle,
-): void {
+function writeLines(block: TextBlock, lines: readonly string[], style: LineStyle): void {
   const { pen } = block;
-  pen.text(`line ${pen.items.length}`, text, x, block.y + lineHeight * 0.75, { face, fill });
-  block.y += lineHeight;
+  const { face, fill, lineHeight, x = 0 } = style;
+  for (const line of lines) {
+    pen.text(`line ${pen.items.length}`, line, x, block.y + lineHeight * 0.75, { face, fill });
+    block.y += lineHeight;
+  }
 }
 
 /** Draws the legend in as many columns as fit the width, filling one column after another. */
@@ -211,19 +203,5 @@ export function wrapText(
     if (line === undefined || measure(longer, font) > maxWidth) lines.push(word);
     else lines[lines.length - 1] = longer;
   }
-  return lines;
-}
-
-/** Breaks text into lines of equal length, ignoring word boundaries. Assumes a monospace font. */
-function wrapMonospace(
-  text: string,
-  font: string,
-  maxWidth: number,
-  measure: MeasureText,
-): string[] {
-  const charsPerLine = Math.max(8, Math.floor(maxWidth / Math.max(1, measure('0', font))));
-  const lines: string[] = [];
-  for (let at = 0; at < text.length; at += charsPerLine)
-    lines.push(text.slice(at, at + charsPerLine));
   return lines;
 }

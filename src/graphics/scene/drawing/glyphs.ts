@@ -1,6 +1,6 @@
 import type { FlightKind, FlightView } from '../../../sim/aurora/view/view.ts';
 import type { SceneColors } from '../theme/scene-colors.ts';
-import { rect } from './geometry.ts';
+import { crossLines, diamondCorners, rect } from './geometry.ts';
 import { hexagonPath } from './hexagon.ts';
 import type { Pen } from './pen.ts';
 
@@ -97,7 +97,7 @@ export function drawGlyph(
     case 'tag': {
       // Redo that undoes a change points to the left.
       const tag = [x - r - 3, y, x - 1, y - r, x + r + 1, y - r, x + r + 1, y + r, x - 1, y + r];
-      pen.poly('glyph', 'flight', tag, body, true);
+      pen.polygon('glyph', 'flight', tag, body);
       break;
     }
     case 'square':
@@ -113,7 +113,7 @@ export function drawGlyph(
       pen.path('glyph', 'flight', PAGE_PATH, [x, y, scale], { ...body, fill: colors.stage });
       break;
     case 'diamond':
-      pen.poly('glyph', 'flight', [x, y - r, x + r, y, x, y + r, x - r, y], body, true);
+      pen.polygon('glyph', 'flight', diamondCorners(x, y, r), body);
       break;
     case 'pill':
       pen.rect('glyph', 'flight', rect(x - r, y - 2.5, 2 * r, 5), 2.5, { fill });
@@ -146,16 +146,6 @@ export function drawGlyph(
 }
 
 /** Draws a cross where a message was lost. */
-export function drawLostMessageMark(pen: Pen, x: number, y: number, alpha: number): void {
-  const s = 5.5;
-  pen.lines(
-    'cross',
-    'mark',
-    [x - s, y - s, x + s, y + s, x + s, y - s, x - s, y + s],
-    {
-      stroke: pen.colors.failText,
-      width: 2.25,
-    },
-    alpha,
-  );
+export function drawLostMessageMark(pen: Pen, x: number, y: number): void {
+  pen.lines('cross', 'mark', crossLines(x, y, 5.5), { stroke: pen.colors.failText, width: 2.25 });
 }

@@ -112,15 +112,8 @@ export function sectorCenter(slot: string, { r, hole }: HexagonShape): Point {
   return translate(CENTER, pointRadial(radians(facing), distance));
 }
 
-export interface LogoPaths {
-  /** The value for the SVG `viewBox` attribute. */
-  readonly viewBox: string;
-  readonly lit: readonly string[];
-  readonly unlit: readonly string[];
-}
-
-/** Returns the logo's sector paths, split into the slots listed in `lit` and the rest. */
-export function hexagonLogoPaths(lit: readonly string[]): LogoPaths {
+/** Returns the logo's SVG `viewBox` and its sector paths, split into the slots in `lit` and the rest. */
+export function hexagonLogoPaths(lit: readonly string[]) {
   const path = (slot: string): string => sectorPath(slot, LOGO_SHAPE);
   const slots = [...SLOT_ORDER];
   return {

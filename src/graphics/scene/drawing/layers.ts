@@ -9,11 +9,8 @@ export const NARROW_VIEWPORT_PX = 560;
 /** Creates a scene that fills the viewport, and a pen for each of its three layers. */
 export function createSceneLayers({ theme, measure, widthPx, heightPx }: Viewport) {
   const colors = sceneColors(theme);
-  const [ground, actors, front] = [
-    new Pen(colors, measure),
-    new Pen(colors, measure),
-    new Pen(colors, measure),
-  ];
+  const createPen = () => new Pen(colors, measure);
+  const [ground, actors, front] = [createPen(), createPen(), createPen()];
   const scene: Scene = {
     width: widthPx,
     height: heightPx,

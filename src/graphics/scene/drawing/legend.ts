@@ -1,6 +1,6 @@
 import type { Theme } from '../theme/palettes.ts';
 import { sceneColors } from '../theme/scene-colors.ts';
-import type { MeasureText, Scene } from './display-list.ts';
+import type { MeasureText, Point, Scene } from './display-list.ts';
 import { Pen } from './pen.ts';
 
 /** One entry in a view's legend. Its symbol is drawn by the same code that draws it in the view. */
@@ -8,7 +8,7 @@ export interface LegendEntry {
   readonly name: string;
   readonly description: string;
   /** Draws the symbol centered on `center`. */
-  draw(pen: Pen, center: { readonly x: number; readonly y: number }): void;
+  draw(pen: Pen, center: Point): void;
 }
 
 /** The size of a legend symbol, in CSS pixels. */

@@ -1,6 +1,7 @@
 import type { Action } from '../../../scenario/acts/act-definition.ts';
 import type { Theme } from '../theme/palettes.ts';
 import type { DirtyLayers, MeasureText, Point, Rect, Scene } from './display-list.ts';
+import { contains } from './geometry.ts';
 
 export type EntityKind =
   | 'node'
@@ -120,5 +121,5 @@ export const hitTargetAt = <S extends HitTarget>(
   py: number,
 ): S | null =>
   picture.hitTest?.(px, py) ??
-  picture.hitTargets.findLast(({ x, y, w, h }) => px >= x && px < x + w && py >= y && py < y + h) ??
+  picture.hitTargets.findLast((target) => contains(target, { x: px, y: py })) ??
   null;

@@ -1,3 +1,4 @@
+import { least } from 'd3-array';
 import type { Rect } from './display-list.ts';
 
 type Axis = 'x' | 'y';
@@ -40,10 +41,9 @@ export function findNearestInDirection<T>(
   key: string,
   rectOf: (item: T) => Rect,
 ): T | undefined {
-  let [best, bestPx]: [T | undefined, number] = [undefined, Number.POSITIVE_INFINITY];
-  for (const item of items) {
-    const px = directionalDistance(from, rectOf(item), key);
-    if (px < bestPx) [best, bestPx] = [item, px];
-  }
-  return best;
+  const distanceTo = (item: T): number => directionalDistance(from, rectOf(item), key);
+  return least(
+    items.filter((item) => distanceTo(item) < Infinity),
+    distanceTo,
+  );
 }

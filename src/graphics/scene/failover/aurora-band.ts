@@ -6,29 +6,30 @@ import type {
   Side,
 } from '../../../analysis/failover/model.ts';
 import { formatRedo } from '../../../text/redo-size.ts';
-import { after, drawLabel } from '../compare/clusters/label.ts';
 import { drawMark, drawPile } from '../compare/clusters/pile.ts';
-import { bottom, center, clamp, interpolatePoint, right } from '../drawing/geometry.ts';
+import {
+  after,
+  bottom,
+  center,
+  clamp,
+  interpolatePoint,
+  type LineEnds,
+  right,
+} from '../drawing/geometry.ts';
 import { drawGlyph } from '../drawing/glyphs.ts';
 import type { Pen } from '../drawing/pen.ts';
+import { flattenPoints } from '../drawing/route.ts';
 import { drawBand, drawPlate, drawStoredPage } from './band.ts';
 import { type FailoverLayout, markCount, type RowLayout } from './layout.ts';
 import { auroraText } from './side-text.ts';
-import {
-  BURST_TRIP_US,
-  drawWire,
-  flightGrid,
-  flowPoints,
-  type Wire,
-  wireBetween,
-} from './wires.ts';
+import { BURST_TRIP_US, drawWire, flightGrid, flowPoints, wireBetween } from './wires.ts';
 
 /** Recovery is a few round trips to storage. */
 const RECOVERY_TRIP_US = 1_500;
 
 type NodeState = AuroraState['nodes'][number];
 
-function redoWire({ aurora }: FailoverLayout, { box }: RowLayout): Wire {
+function redoWire({ aurora }: FailoverLayout, { box }: RowLayout): LineEnds {
   const { y } = center(box);
   const middleY = center(aurora.writer).y;
   return [
@@ -48,12 +49,9 @@ function drawNode(
   const { colors } = pen;
   const { face } = layout;
   const { box, name, log } = place;
-  drawPlate(
-    served ? pen.recolored({ lineStrong: colors.pageStroke, card: colors.chipFocus }) : pen,
-    box,
-    'node',
-  );
-  drawLabel(pen, 'name', [id], name, { face: face(14, 700), fill: colors.text });
+  const serving = { lineStrong: colors.pageStroke, card: colors.chipFocus };
+  drawPlate(served ? pen.recolored(serving) : pen, box, 'node');
+  pen.labelIn('name', id, name, { face: face(14, 700), fill: colors.text });
   drawStoredPage(pen, layout, place, served !== null);
   const grid = { ...layout.grid, markPx: Math.min(layout.grid.markPx, box.h - 3) };
   const bytes = pile.records * recordBytes;
@@ -67,25 +65,21 @@ function drawNode(
       `builds page ${served.page}`,
       'builds a page',
     ];
-    drawLabel(pen, 'served', wordings, line, { ...style, fill: colors.pageText });
+    pen.labelIn('served', wordings, line, { ...style, fill: colors.pageText });
   } else if (bytes > 0)
-    drawLabel(pen, 'size', [formatRedo(bytes)], line, { ...style, fill: colors.ackText });
+    pen.labelIn('size', formatRedo(bytes), line, { ...style, fill: colors.ackText });
 }
 
 /** The new writer asks all nodes, which a bracket joins. */
-function recoveryWire({ aurora: { storage, target }, px }: FailoverLayout): Wire {
+function recoveryWire({ aurora: { storage, target }, px }: FailoverLayout): LineEnds {
   return wireBetween(target, { ...storage, w: storage.w + px(7) }, center(storage).y);
 }
 
 function drawRecovery(pen: Pen, layout: FailoverLayout): void {
   const { text, muted } = pen.colors;
   const [{ storage }, wire] = [layout.aurora, recoveryWire(layout)];
-  const [x, tipX, top, end] = [
-    wire[1].x - 1,
-    right(storage) + 2,
-    storage.y + 1,
-    bottom(storage) - 1,
-  ];
+  const [x, tipX] = [wire[1].x - 1, right(storage) + 2];
+  const [top, end] = [storage.y + 1, bottom(storage) - 1];
   pen.poly('all-nodes', 'edge', [tipX, top, x, top, x, end, tipX, end], {
     stroke: muted,
     width: 1.25,
@@ -110,9 +104,7 @@ export function drawAurora(
 ): void {
   const { nodes, writer, target } = side.state;
   const { ackStroke, wire } = pen.colors;
-  const wires = layout.nodes.flatMap((place) =>
-    redoWire(layout, place).flatMap(({ x, y }) => [x, y]),
-  );
+  const wires = flattenPoints(layout.nodes.flatMap((place) => redoWire(layout, place)));
   const wireStyle =
     writer.status === 'open' ? { stroke: ackStroke } : { stroke: wire, dash: [3, 4] };
   pen.lines('redo', 'edge', wires, { ...wireStyle, width: 1.25 });

@@ -2,11 +2,10 @@
 import type { MachineModel, Note } from '../../../analysis/cluster/model.ts';
 import type { InstanceState, SideState } from '../../../analysis/failover/model.ts';
 import { drawCard } from '../cluster/machine.ts';
-import { drawPageIcon, font, textColor } from '../cluster/marks.ts';
-import { after, drawLabel } from '../compare/clusters/label.ts';
+import { drawPageIcon, textColor } from '../cluster/marks.ts';
 import type { Rect } from '../drawing/display-list.ts';
-import { bottom, center, clamp, insetRect, rect } from '../drawing/geometry.ts';
-import type { Pen } from '../drawing/pen.ts';
+import { after, bottom, center, clamp, insetRect, rect } from '../drawing/geometry.ts';
+import { font, type Pen } from '../drawing/pen.ts';
 import type { BandLayout, FailoverLayout, Metrics, RowLayout } from './layout.ts';
 import type { CardText, SideText } from './side-text.ts';
 
@@ -53,7 +52,7 @@ function placeLines(box: Rect, { isNarrow, px, face }: Metrics) {
 export function drawFigure(pen: Pen, card: Rect, { wordings, tone }: Note, metrics: Metrics): void {
   const { figure } = placeLines(card, metrics);
   const size = clamp(Math.floor(Math.min(figure.h * 0.9, figure.w / 3.2)), 12, metrics.px(54));
-  drawLabel(pen, 'figure', wordings, figure, {
+  pen.labelIn('figure', wordings, figure, {
     face: font(size, 700),
     fill: textColor(pen.colors, tone),
   });
@@ -69,14 +68,14 @@ function drawInstance(
   const [{ colors }, { face }] = [pen, metrics];
   const { name, notes } = placeLines(box, metrics);
   drawPlate(pen, box, 'instance', status);
-  drawLabel(pen, 'name', text.names, name, {
+  pen.labelIn('name', text.names, name, {
     face: face(18, 700),
     fill: status === 'down' ? colors.failText : colors.text,
   });
   if (text.figure) drawFigure(pen, box, text.figure, metrics);
   text.notes.forEach(({ wordings, tone }, k) => {
     const style = { face: face(15, tone === 'plain' ? 500 : 650), fill: textColor(colors, tone) };
-    if (notes[k]) drawLabel(pen, `note-${k}`, wordings, notes[k], style);
+    if (notes[k]) pen.labelIn(`note-${k}`, wordings, notes[k], style);
   });
 }
 
@@ -93,15 +92,15 @@ export function drawBand(
 ): void {
   const { face, px, isNarrow } = metrics;
   const [name, remark] = text.title;
-  const namePx = drawLabel(pen, 'title', [name], band.title, {
+  const namePx = pen.labelIn('title', name, band.title, {
     face: face(21, 700),
     fill: pen.colors.text,
   });
   const corner = isNarrow ? [...text.corner, ...remark] : text.corner;
   if (!isNarrow)
-    drawLabel(pen, 'remark', remark, after(band.title, namePx + px(8)), { face: face(14) });
-  drawLabel(pen, 'heading', text.heading, band.heading, { face: face(16) });
-  drawLabel(pen, 'corner', corner, band.corner, { face: face(13), align: 'right' });
+    pen.labelIn('remark', remark, after(band.title, namePx + px(8)), { face: face(14) });
+  pen.labelIn('heading', text.heading, band.heading, { face: face(16) });
+  pen.labelIn('corner', corner, band.corner, { face: face(13), align: 'right' });
   pen.withOwner(writer.id, 1, () => drawInstance(pen, band.writer, writer, text.writer, metrics));
   pen.withOwner(target.id, 1, () => drawInstance(pen, band.target, target, text.target, metrics));
 }

@@ -3,7 +3,16 @@
  * storage and the instance that takes over. Storage shows a page, and then the redo that it lacks.
  * After the crash, a clock counts MySQL's replay, and a chart shows both outages.
  */
-import type { FailoverModel, ServedPage } from '../../../analysis/failover/model.ts';
+
+import { max } from 'd3-array';
+import type {
+  AuroraRecording,
+  FailoverModel,
+  MysqlRecording,
+  ServedPage,
+  Side,
+} from '../../../analysis/failover/model.ts';
+import { formatCount } from '../../../text/format.ts';
 import { formatRedo } from '../../../text/redo-size.ts';
 import type { MeasureText, Rect } from '../drawing/display-list.ts';
 import type { Pen } from '../drawing/pen.ts';
@@ -11,10 +20,10 @@ import type { DiagramRenderer } from '../lesson-diagrams/diagram.ts';
 import { createLayeredRenderer } from '../lesson-diagrams/layered-renderer.ts';
 import { drawAurora, drawAuroraFlow, drawRecoveryFlow } from './aurora-band.ts';
 import { drawBandGround } from './band.ts';
-import { describeFailover } from './description.ts';
 import { type FailoverLayout, layOutFailover, MARK_BYTES } from './layout.ts';
 import { drawLogSpace, drawMysql, drawMysqlFlow, drawReplayClock } from './mysql-band.ts';
 import { drawOutages, drawParagraph, PUBLISHED_TIMES } from './outage-chart.ts';
+import { auroraText, mysqlText, type SideText } from './side-text.ts';
 
 const KEY = [
   `Each mark stands for ${formatRedo(MARK_BYTES)} of redo, on both sides. Our half-second burst of commits stands for minutes of load.`,
@@ -112,3 +121,29 @@ export const createFailoverRenderer = (measure: MeasureText): DiagramRenderer<Fa
     boxes: ({ layout }, model) => boxesOf(layout, model),
     describe: (model) => describeFailover(model, pageServedBy(model)),
   });
+
+function describeInstances(
+  { state }: Side<AuroraRecording> | Side<MysqlRecording>,
+  { title, writer, target }: SideText,
+): string {
+  const status = state.writer.status === 'down' ? 'is down after' : 'has made';
+  const facts = [target.figure ?? [], target.notes].flat().map(({ wordings }) => wordings[0]);
+  return `${title[0]}’s ${writer.names.at(-1)?.toLowerCase()} ${status} ${formatCount(state.commits, 'commit')}. ${target.names[0]}: ${target.description ?? facts.join(', ')}.`;
+}
+
+/** Describes the picture for screen readers. */
+function describeFailover({ aurora, mysql }: FailoverModel, served: ServedPage | null): string {
+  if (!aurora || !mysql) return 'Aurora and MySQL are being simulated.';
+  const { logBytes, recordBytes } = mysql.recording;
+  const format = (records = 0) => formatRedo(records * recordBytes);
+  return [
+    describeInstances(aurora, auroraText(aurora)),
+    `Each storage node has up to ${format(max(aurora.state.nodes, ({ pile }) => pile.records))} of redo that no page has yet, and applies it when a page is read.`,
+    served ? `${served.node} builds page ${served.page} on request.` : [],
+    describeInstances(mysql, mysqlText(mysql)),
+    `Its RDS Multi-AZ disks cannot build pages, and its ${formatRedo(logBytes)} log has a backlog of ${format(mysql.state.pile.records)}.`,
+    mysql.state.writer.status === 'down' ? PUBLISHED_TIMES[0] : [],
+  ]
+    .flat()
+    .join(' ');
+}

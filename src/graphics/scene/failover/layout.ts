@@ -1,8 +1,9 @@
 /** Places two bands with the same columns, Aurora's above MySQL's, and the outages below them. */
-import { font } from '../cluster/marks.ts';
-import type { MarkGrid } from '../compare/clusters/pile.ts';
+
+import { sum } from 'd3-array';
 import type { Rect } from '../drawing/display-list.ts';
 import { bottom, clamp, insetRect, rect, right } from '../drawing/geometry.ts';
+import { font } from '../drawing/pen.ts';
 import type { QuestionViewport } from '../lesson-diagrams/question-viewport.ts';
 import type { CanvasFont } from '../theme/fonts.ts';
 
@@ -13,16 +14,7 @@ export interface Metrics {
   face(designPx: number, weight?: number): CanvasFont;
 }
 
-export interface BandLayout {
-  readonly box: Rect;
-  /** The three parts of the header. */
-  readonly title: Rect;
-  readonly heading: Rect;
-  readonly corner: Rect;
-  readonly writer: Rect;
-  readonly storage: Rect;
-  readonly target: Rect;
-}
+export type BandLayout = ReturnType<typeof placeBand>;
 
 /** A storage node, or the first line of MySQL's disk. It reads from left to right. */
 export interface RowLayout {
@@ -32,17 +24,7 @@ export interface RowLayout {
   readonly log: Rect;
 }
 
-export interface FailoverLayout extends Metrics {
-  readonly aurora: BandLayout;
-  readonly mysql: BandLayout;
-  readonly nodes: readonly RowLayout[];
-  readonly disk: RowLayout & { readonly figure: Rect };
-  readonly grid: MarkGrid;
-  /** A phone has no line for it, so it gives way to the chart. */
-  readonly key: Rect;
-  readonly chart: Rect;
-  readonly source: Rect;
-}
+export type FailoverLayout = ReturnType<typeof layOutFailover>;
 
 const DESIGN = { w: 1_160, h: 620 };
 const MIN_TEXT_PX = 12;
@@ -68,13 +50,12 @@ function metricsFor({ widthPx, bottomY, narrow }: QuestionViewport): Metrics {
   };
 }
 
-function placeBand(box: Rect, { isNarrow, px }: Metrics): BandLayout {
+function placeBand(box: Rect, { isNarrow, px }: Metrics) {
   const padPx = isNarrow ? 5 : px(12);
   const inner = insetRect(box, padPx, 0);
   const headerPx = clamp(Math.round(box.h * 0.17), 18, px(40));
   const shares = isNarrow ? NARROW_COLUMNS : WIDE_COLUMNS;
-  const edge = (k: number): number =>
-    Math.round(inner.x + inner.w * shares.slice(0, k).reduce((sum, share) => sum + share, 0));
+  const edge = (k: number): number => Math.round(inner.x + inner.w * sum(shares.slice(0, k)));
   const body = (k: number): Rect =>
     rect(edge(k), box.y + headerPx, edge(k + 1) - edge(k), box.h - headerPx - padPx);
   const card = (k: number): Rect => insetRect(body(k), 0, Math.max(0, (body(k).h - px(156)) / 2));
@@ -126,7 +107,7 @@ function placeDisk(storage: Rect, metrics: Metrics) {
   return { disk: { ...row, figure }, grid: { columns, pitchX, pitchY, markPx } };
 }
 
-export function layOutFailover(viewport: QuestionViewport): FailoverLayout {
+export function layOutFailover(viewport: QuestionViewport) {
   const metrics = metricsFor(viewport);
   const { isNarrow, px, face } = metrics;
   const { widthPx, top, bottomY } = viewport;
@@ -149,6 +130,7 @@ export function layOutFailover(viewport: QuestionViewport): FailoverLayout {
     aurora,
     mysql,
     nodes: placeNodes(aurora.storage, metrics),
+    /** A phone has no line for it, so it gives way to the chart. */
     key: isNarrow ? chart : line(bottom(mysql.box), keyPx),
     chart,
     source: line(bottom(chart) + gapPx / 2, sourcePx - gapPx / 2),

@@ -3,10 +3,10 @@ import type { MysqlRecording, MysqlState, Side } from '../../../analysis/failove
 import { formatRedo } from '../../../text/redo-size.ts';
 import { formatSeconds } from '../../../text/time.ts';
 import { textColor } from '../cluster/marks.ts';
-import { drawLabel } from '../compare/clusters/label.ts';
 import { drawMark, drawMarks, drawPile } from '../compare/clusters/pile.ts';
 import { center } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
+import { flattenPoints } from '../drawing/route.ts';
 import { blend } from '../theme/color.ts';
 import { drawBand, drawFigure, drawPlate, drawStoredPage } from './band.ts';
 import { type FailoverLayout, markCount } from './layout.ts';
@@ -25,10 +25,8 @@ function wiresOf({ mysql: { writer, storage, target }, disk }: FailoverLayout) {
   };
 }
 
-function describeBacklog({
-  state: { pile, writer, target },
-  recording,
-}: Side<MysqlRecording>): Note {
+function describeBacklog({ state, recording }: Side<MysqlRecording>): Note {
+  const { pile, writer, target } = state;
   const [left, all] = [pile.records, pile.records + pile.replayed].map((records) =>
     formatRedo(records * recording.recordBytes),
   );
@@ -48,7 +46,7 @@ export function drawLogSpace(pen: Pen, layout: FailoverLayout, logBytes: number)
   drawMarks(pen, 'space', grid, disk.log, [0, markCount(logBytes)], blend(card, line, 0.35));
   const [size, w] = [formatRedo(logBytes), disk.figure.w * LOG_NAME_SHARE];
   const box = { ...disk.figure, x: disk.figure.x + disk.figure.w - w, w };
-  drawLabel(pen, 'log', [`the log holds ${size}`, `${size} log`], box, {
+  pen.labelIn('log', [`the log holds ${size}`, `${size} log`], box, {
     face: face(14),
     align: 'right',
   });
@@ -65,13 +63,8 @@ function drawDisk(pen: Pen, layout: FailoverLayout, side: Side<MysqlRecording>):
     face: face(layout.isNarrow || disk.figure.h < 24 ? 12 : 22, 700),
     fill: textColor(pen.colors, tone),
   };
-  drawLabel(
-    pen,
-    'backlog',
-    wordings,
-    { ...disk.figure, w: disk.figure.w * (1 - LOG_NAME_SHARE) - 2 },
-    style,
-  );
+  const box = { ...disk.figure, w: disk.figure.w * (1 - LOG_NAME_SHARE) - 2 };
+  pen.labelIn('backlog', wordings, box, style);
 }
 
 function drawWires(
@@ -87,7 +80,7 @@ function drawWires(
     drawWire(pen, layout, 'flush', wires.flush, { ...pages, width: isFlushing ? 3 : 1.25 });
     drawWire(pen, layout, 'redo', wires.redo, redo);
   } else {
-    const points = [...wires.flush, ...wires.redo].flatMap(({ x, y }) => [x, y]);
+    const points = flattenPoints([...wires.flush, ...wires.redo]);
     pen.lines('broken', 'edge', points, { stroke: colors.wire, width: 1.25, dash: [3, 4] });
   }
   if (target.status === 'recovering') drawWire(pen, layout, 'replay', wires.replay, redo);

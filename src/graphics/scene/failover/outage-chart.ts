@@ -4,10 +4,9 @@ import { scaleLinear } from 'd3-scale';
 import type { Wordings } from '../../../analysis/cluster/model.ts';
 import type { FailoverModel, FailoverResult } from '../../../analysis/failover/model.ts';
 import { formatSeconds } from '../../../text/time.ts';
-import { after, drawLabel } from '../compare/clusters/label.ts';
 import type { Rect } from '../drawing/display-list.ts';
 import { wrapText } from '../drawing/export-figure.ts';
-import { insetRect, rect, right } from '../drawing/geometry.ts';
+import { after, insetRect, rect, right } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { blend } from '../theme/color.ts';
 import type { FailoverLayout } from './layout.ts';
@@ -44,7 +43,7 @@ export function drawParagraph(
       .find(({ length }) => length * linePx <= box.h) ?? [];
   const top = box.y + (box.h - lines.length * linePx) / 2;
   lines.forEach((line, k) => {
-    drawLabel(pen, `${name}-${k}`, [line], rect(box.x, top + k * linePx, box.w, linePx), {
+    pen.labelIn(`${name}-${k}`, line, rect(box.x, top + k * linePx, box.w, linePx), {
       face: face(14),
     });
   });
@@ -70,10 +69,7 @@ function drawOutage(
     return bar;
   };
   const label = (name: string, wordings: Wordings, box: Rect, fill: string): number =>
-    drawLabel(pen, `${name}-label`, wordings, insetRect(box, px(8), 0), {
-      face: face(14, 600),
-      fill,
-    });
+    pen.labelIn(`${name}-label`, wordings, insetRect(box, px(8), 0), { face: face(14, 600), fill });
   const length = formatSeconds(Math.min(restartedUs, timeUs) - crashUs, 1);
   const waits = [
     `noticing the crash and restarting: ${length}, which we set equal`,
@@ -81,12 +77,13 @@ function drawOutage(
     `waits, set equal: ${length}`,
     'waits, set equal',
   ];
-  label(
+  const waitsBar = drawBar(
     'waits',
-    waits,
-    drawBar('waits', crashUs, restartedUs, blend(colors.surface, colors.muted, 0.25)),
-    colors.text,
+    crashUs,
+    restartedUs,
+    blend(colors.surface, colors.muted, 0.25),
   );
+  label('waits', waits, waitsBar, colors.text);
   if (timeUs < restartedUs) return;
   const hasReplay = replayedRecords > 0;
   const bar = drawBar('recovery', restartedUs, openUs, hasReplay ? colors.fail : colors.ack);
@@ -109,7 +106,7 @@ export function drawOutages(
   Object.entries({ Aurora: aurora, MySQL: mysql }).forEach(([name, side], k) => {
     const line = { ...chart, y: chart.y + k * (h + gapPx), h };
     const result = side?.recording.result;
-    drawLabel(pen, name, [name], line, { face: face(15, 650), fill: pen.colors.text });
+    pen.labelIn(name, name, line, { face: face(15, 650), fill: pen.colors.text });
     if (result)
       pen.withOwner(name, 1, () =>
         drawOutage(pen, layout, after(line, Math.max(48, px(66))), result, timeUs),

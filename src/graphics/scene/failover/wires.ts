@@ -1,29 +1,18 @@
 /** The arrows between cards, and the marks that travel along them. */
 import type { Wordings } from '../../../analysis/cluster/model.ts';
-import { drawArrowhead } from '../cluster/marks.ts';
-import { drawLabel } from '../compare/clusters/label.ts';
+import { drawArrowLine } from '../cluster/marks.ts';
 import type { MarkGrid } from '../compare/clusters/pile.ts';
 import type { Point, Rect } from '../drawing/display-list.ts';
-import { interpolatePoint, rect, right } from '../drawing/geometry.ts';
+import { interpolatePoint, type LineEnds, levelLine, rect, right } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { FailoverLayout } from './layout.ts';
-
-export type Wire = readonly [from: Point, to: Point];
 
 /** The simulated time in which a mark crosses a wire during the burst. It shows a flow, not a latency. */
 export const BURST_TRIP_US = 50_000;
 
 /** Returns a level wire between the facing edges of two cards. */
-export const wireBetween = (from: Rect, to: Rect, y: number): Wire =>
-  from.x < to.x
-    ? [
-        { x: right(from), y },
-        { x: to.x - 1, y },
-      ]
-    : [
-        { x: from.x, y },
-        { x: right(to) + 1, y },
-      ];
+export const wireBetween = (from: Rect, to: Rect, y: number): LineEnds =>
+  from.x < to.x ? levelLine(right(from), to.x - 1, y) : levelLine(from.x, right(to) + 1, y);
 
 export interface WireStyle {
   readonly stroke: string;
@@ -37,20 +26,15 @@ export function drawWire(
   pen: Pen,
   { face, px }: FailoverLayout,
   name: string,
-  [from, to]: Wire,
+  [from, to]: LineEnds,
   { stroke, width = 2, below = [], fill = pen.colors.muted }: WireStyle,
 ): void {
   const style = { face: face(13, 600), fill, align: 'center' } as const;
-  const line = rect(
-    Math.min(from.x, to.x) + 3,
-    from.y + px(9),
-    Math.abs(to.x - from.x) - 6,
-    style.face.size + 2,
-  );
+  const x = Math.min(from.x, to.x) + 3;
+  const line = rect(x, from.y + px(9), Math.abs(to.x - from.x) - 6, style.face.size + 2);
   pen.withOwner(name, 1, () => {
-    pen.lines('wire', 'edge', [from.x, from.y, to.x, to.y], { stroke, width });
-    drawArrowhead(pen, from, to, stroke, width);
-    drawLabel(pen, 'below', below, line, style);
+    drawArrowLine(pen, [from, to], { stroke, width });
+    pen.labelIn('below', below, line, style);
   });
 }
 
@@ -62,7 +46,11 @@ export const flightGrid = ({ grid }: FailoverLayout): MarkGrid => ({
 });
 
 /** Returns where evenly spaced marks are on a wire, after a number of trips that need not be whole. */
-export function flowPoints([from, to]: Wire, trips: number, spacingPx: number): readonly Point[] {
+export function flowPoints(
+  [from, to]: LineEnds,
+  trips: number,
+  spacingPx: number,
+): readonly Point[] {
   const lengthPx = Math.abs(to.x - from.x);
   const count = Math.max(1, Math.floor(lengthPx / spacingPx));
   const margin = Math.min(0.3, 6 / lengthPx);

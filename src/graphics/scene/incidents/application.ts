@@ -110,12 +110,11 @@ function drawDns(pen: Pen, { dns, dnsTtlUs }: ApplicationView, box: Rect, isBrie
   const [inset, face] = box.w < 160 ? [8, FONTS.tinyStrong] : [12, FONTS.smallStrong];
   const [x, maxWidth] = [box.x + inset, box.w - inset - 4];
   const title = isBrief ? 'DNS' : `DNS · TTL ${formatSeconds(dnsTtlUs)}`;
-  pen.text('title', title, x, box.y + 19, { face: FONTS.tiny, fill: colors.muted });
+  pen.text('title', title, x, box.y + 19);
   dns.forEach((record, i) => {
     const isStale = record.cached !== null && !record.instances.includes(record.cached);
-    const text = pen.pickFittingText(recordTexts(record), face, maxWidth);
     const fill = isStale ? colors.failText : colors.text;
-    pen.text(`record-${i}`, text, x, box.y + 21 + (i + 1) * LABEL_LINE_PX, {
+    pen.text(`record-${i}`, recordTexts(record), x, box.y + 21 + (i + 1) * LABEL_LINE_PX, {
       face,
       fill,
       maxWidth,
@@ -149,7 +148,7 @@ export function drawApplicationNote(
       face: layout.isNarrow ? FONTS.tiny : FONTS.label,
       fill: damage ? pen.colors.failText : pen.colors.muted,
       align: 'right',
-      maxWidth: box.w - 2 * inset - pen.measure(APPLICATION_TITLE, face.font) - 8,
+      maxWidth: box.w - 2 * inset - pen.widthOf(APPLICATION_TITLE, face) - 8,
     }),
   );
 }

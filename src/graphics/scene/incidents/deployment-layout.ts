@@ -165,12 +165,8 @@ export function layoutDeployment(
       const share = size ? Math.sqrt(memoryOf(size) / maxMemory) : 1;
       const w = interpolateNumber(minWidth, fullWidth)(Math.max(0, 2 * share - 1));
       const cardY = cardsTop + Math.floor(k / columnCount) * (cardHeight + rowGap);
-      instances[id] = rect(
-        x + ((k % columnCount) + 0.5) * columnWidth - w / 2,
-        cardY,
-        w,
-        cardHeight,
-      );
+      const cardX = x + ((k % columnCount) + 0.5) * columnWidth - w / 2;
+      instances[id] = rect(cardX, cardY, w, cardHeight);
     });
     Object.assign(nodes, layoutNodes(view, az, box, storageY, hasSmallNodes));
     // The application's wires cross the top of a zone, so the label then goes to the bottom.

@@ -5,6 +5,8 @@
  * `layoutDeployment` positions the parts, and `drawDeployment` draws them. `incident-layout.ts` adds
  * the strips (`strips.ts`), which plot each attempt over time.
  */
+
+import { groups } from 'd3-array';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { findHostView, isNodeReachable } from '../../../status/components/nodes.ts';
 import { hasRunningInstance, isZoneDown } from '../../../status/components/zones.ts';
@@ -23,12 +25,9 @@ const isHostUp = (view: ClusterView, id: string): boolean => {
   return host !== undefined && isNodeReachable(host);
 };
 
-function drawZone(
-  pen: Pen,
-  { az, box, label }: ZoneLayout,
-  isDown: boolean,
-  isNarrow: boolean,
-): void {
+function drawZone(pen: Pen, view: ClusterView, zone: ZoneLayout, isNarrow: boolean): void {
+  const { az, box, label } = zone;
+  const isDown = isZoneDown(view, az) && !hasRunningInstance(view, az);
   const { colors } = pen;
   pen.rect('band', 'band', box, 10, { fill: isDown ? colors.bandDown : colors.band });
   if (isDown) pen.hatch('down', box, 10, colors.fail, 0.12, 8);
@@ -86,14 +85,7 @@ export function drawDeployment(
 ): void {
   const isBrief = options.isBrief ?? false;
   for (const zone of layout.zones)
-    pen.withOwner(zone.az, 1, () =>
-      drawZone(
-        pen,
-        zone,
-        isZoneDown(view, zone.az) && !hasRunningInstance(view, zone.az),
-        layout.isNarrow,
-      ),
-    );
+    pen.withOwner(zone.az, 1, () => drawZone(pen, view, zone, layout.isNarrow));
   drawStorage(pen, view, layout, isBrief);
   if (view.application) drawConnections(pen, view.application, layout);
   drawInstances(pen, view, layout, options);
@@ -109,9 +101,9 @@ export function describeDeployment(
   const connections = view.application?.connections ?? [];
   const instances = view.instances.map((instance) => {
     const { id, az, tier, size } = instance;
-    const states = connections.flatMap((each) => (each.instance === id ? each.state : []));
-    const counts = [...new Set(states)].map((state) =>
-      formatCount(states.filter((each) => each === state).length, `${state} connection`),
+    const own = connections.filter((each) => each.instance === id);
+    const counts = groups(own, ({ state }) => state).map(([state, { length }]) =>
+      formatCount(length, `${state} connection`),
     );
     const facts = [
       extraLabels?.[id],

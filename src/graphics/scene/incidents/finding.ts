@@ -1,5 +1,5 @@
 /** Marks the requests that wrote a row twice, and shows the rows of the first of them. */
-import { rollups } from 'd3-array';
+import { groups } from 'd3-array';
 import { formatList } from '../../../text/format.ts';
 import type { PlotArea } from '../chart-kit/plot-area.ts';
 import type { Rect } from '../drawing/display-list.ts';
@@ -33,7 +33,7 @@ function drawRows(pen: Pen, finding: Finding, plot: Rect, fromX: number): void {
   const lines = linesOf(finding, plot);
   const isTable = lines.length > 1;
   const face = isTable ? FONTS.strong : FONTS.tinyStrong;
-  const w = Math.max(...lines.map((line) => pen.measure(line, face.font))) + 2 * PADDING_PX;
+  const w = Math.max(...lines.map((line) => pen.widthOf(line, face))) + 2 * PADDING_PX;
   const h = isTable ? ROW_PX * lines.length + PADDING_PX : ROW_PX - 4;
   const { y } = center(plot);
   const card = rect(Math.min(fromX + GAP_PX, right(plot) - w), y - h / 2, w, h);
@@ -48,13 +48,9 @@ function drawRows(pen: Pen, finding: Finding, plot: Rect, fromX: number): void {
 }
 
 export function drawFinding(pen: Pen, finding: Finding, plot: PlotArea): void {
-  const counts = rollups(
-    finding.startSeconds,
-    (each) => each.length,
-    (second) => second,
-  );
+  const bySecond = groups(finding.startSeconds, (second) => second);
   const xAt = (second: number): number => Math.round(plot.xOf(second));
-  for (const [second, count] of counts) {
+  for (const [second, { length: count }] of bySecond) {
     const top = plot.yOf(count);
     const bar = rect(xAt(second), top, xAt(second + 1) - xAt(second), bottom(plot) - top);
     pen.rect(`second-${second}`, 'mark', bar, 0, { fill: pen.colors.fail });

@@ -42,9 +42,9 @@ function drawStackedLabels(pen: Pen, box: Rect, labels: CardLabels): void {
   const role = roles.at(-1) ?? '';
   const maxWidth = box.w - 14;
   const spec = pen.pickFittingText(specs, FONTS.tiny, maxWidth);
-  const specLines = pen.measure(spec, FONTS.tiny.font) > maxWidth ? spec.split(' · ') : [spec];
-  const nameWidth = pen.measure(`${name} `, FONTS.smallTitle.font);
-  const roleWidth = pen.measure(role, FONTS.tinyStrong.font);
+  const specLines = pen.widthOf(spec, FONTS.tiny) > maxWidth ? spec.split(' · ') : [spec];
+  const nameWidth = pen.widthOf(`${name} `, FONTS.smallTitle);
+  const roleWidth = pen.widthOf(role, FONTS.tinyStrong);
   const isRoleInline = nameWidth + roleWidth <= maxWidth;
   // A status that needs its own line takes the place of the tier and size.
   const lines = [...(isRoleInline ? specLines : [role]), extra].filter(Boolean);
@@ -70,8 +70,7 @@ function drawSideLabels(pen: Pen, box: Rect, labels: CardLabels): void {
   const maxWidth = right(box) - x - 10;
   const lines = [pen.pickFittingText(specs, FONTS.small, maxWidth), extra].filter(Boolean);
   const firstY = y + 5 - lines.length * 9;
-  const role = pen.pickFittingText(roles, FONTS.strong, maxWidth);
-  pen.text('role', role, x, firstY, { face: FONTS.strong, fill: roleFill, maxWidth });
+  pen.text('role', roles, x, firstY, { face: FONTS.strong, fill: roleFill, maxWidth });
   lines.forEach((line, i) => {
     const style = { face: FONTS.small, fill: specFill, maxWidth };
     pen.text(`line-${i}`, line, x, firstY + (i + 1) * 18, style);
@@ -135,12 +134,8 @@ function drawFirstInLine(
     const path = rect(Math.min(fromX, toX), y, Math.abs(toX - fromX), 1);
     if (path.w > 96 && !all.some((box) => overlaps(box, path))) {
       const headX = toX - direction * 8;
-      pen.lines(
-        'arrow',
-        'edge',
-        [fromX, y, toX, y, headX, y - 7, toX, y, headX, y + 7, toX, y],
-        stroke,
-      );
+      const head = [headX, y - 7, toX, y, headX, y + 7, toX, y];
+      pen.lines('arrow', 'edge', [fromX, y, toX, y, ...head], stroke);
       pen.text('first-in-line', label, center(path).x, y - 10, style);
       return;
     }

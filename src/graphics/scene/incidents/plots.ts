@@ -88,14 +88,8 @@ function requestSpans(
   seconds.slice(0, Math.ceil(untilSeconds)).forEach((counts, second) => {
     const to = Math.round(plot.xOf(Math.min(second + 1, untilSeconds)));
     const last = spans.at(-1);
-    const { succeeded, failed, hanging } = last?.counts ?? {};
-    if (
-      last &&
-      succeeded === counts.succeeded &&
-      failed === counts.failed &&
-      hanging === counts.hanging
-    )
-      last.to = to;
+    const isSame = (key: keyof RequestCounts): boolean => last?.counts[key] === counts[key];
+    if (last && isSame('succeeded') && isSame('failed') && isSame('hanging')) last.to = to;
     else spans.push({ from: last?.to ?? Math.round(plot.x), to, counts });
   });
   return spans;
@@ -164,7 +158,7 @@ function drawRequestOutlines(pen: Pen, spans: readonly RequestSpan[], plot: Plot
   }
   pen.lines('failed', 'mark', failedEdges, { stroke: colors.failStroke, width: 1.25 });
   const outline = [...edge, endX, y(0), Math.round(plot.x), y(0)];
-  pen.poly('succeeded', 'mark', outline, { fill: blend(colors.stage, colors.ack, 0.2) }, true);
+  pen.polygon('succeeded', 'mark', outline, { fill: blend(colors.stage, colors.ack, 0.2) });
   pen.poly('succeeded-edge', 'mark', edge, { stroke: colors.ackStroke, width: 1.75 });
 }
 

@@ -60,12 +60,12 @@ function drawLabels(
     const y = row.y + 17;
     const style = { face: FONTS.smallStrong, fill, align: 'right' } as const;
     const maxWidth = plot.w - 8 - pen.text('outcome', label, right(plot), y, style);
-    pen.text('name', name, plot.x, y, { face: FONTS.small, fill: colors.muted, maxWidth });
+    pen.text('name', name, plot.x, y, { face: FONTS.small, maxWidth });
     return;
   }
   const [x, y, maxWidth] = [row.x + 16, center(row).y, plot.x - row.x - 24];
-  pen.text('name', name, x, y - 4, { face: FONTS.small, fill: colors.muted, maxWidth });
-  const face = pen.measure(label, FONTS.strong.font) > maxWidth ? FONTS.tinyStrong : FONTS.strong;
+  pen.text('name', name, x, y - 4, { face: FONTS.small, maxWidth });
+  const face = pen.widthOf(label, FONTS.strong) > maxWidth ? FONTS.tinyStrong : FONTS.strong;
   pen.text('outcome', label, x, y + 15, { face, fill, maxWidth });
 }
 
@@ -96,7 +96,7 @@ function drawMarkerLabels(
     pen.circle(`pin-${i}`, 'mark', x, y - 4, 2.5, { fill: colors.lineStrong });
     pen.lines(`stem-${i}`, 'mark', [x, y - 4, x, y + 14], { stroke: colors.lineStrong, width: 1 });
     const isNew = markers.findIndex((each) => each.label === label) === i;
-    const width = pen.measure(label, style.face.font) + 12;
+    const width = pen.widthOf(label, style.face) + 12;
     const fitsRight = isNew && x + width <= (xs[i + 1] ?? right(plot) + 8);
     if (fitsRight) pen.text(`marker-${i}`, label, x + 8, y, style);
     else if (isNew && x - width >= freeX)
@@ -123,7 +123,7 @@ function drawAxis(pen: Pen, { scale, title, notes }: StripChart, layout: Inciden
     return;
   }
   const line = [title, ...notes].join(' · ');
-  if (pen.measure(line, style.face.font) < plot.w - 112) {
+  if (pen.widthOf(line, style.face) < plot.w - 112) {
     drawTimes([0, '0'], end);
     pen.text('title', line, center(plot).x, y, { ...style, align: 'center' });
     return;
@@ -172,13 +172,16 @@ export const earlierStripsInputs = (
 const visibleMarkers = ({ markers, outcome }: Strip, seconds: number): readonly StripMarker[] =>
   markers.filter((each) => outcome || each.seconds <= seconds);
 
+/** Draws one layer of the current attempt up to the playhead, which is at `seconds`. */
+type DrawCurrent = (pen: Pen, chart: StripChart, layout: IncidentLayout, seconds: number) => void;
+
 /** Draws the parts of the current attempt that rarely change, which lie below `drawCurrentStrip`. */
-export function drawCurrentStripBackground(
-  pen: Pen,
-  { strips, scale }: StripChart,
-  layout: IncidentLayout,
-  seconds: number,
-): void {
+export const drawCurrentStripBackground: DrawCurrent = (
+  pen,
+  { strips, scale },
+  layout,
+  seconds,
+) => {
   const [strip, place] = [strips.at(-1), layout.strips.at(-1)];
   if (!strip || !place) return;
   const plot = plotAreaOf(place.plot, scale);
@@ -188,15 +191,9 @@ export function drawCurrentStripBackground(
     drawPlotBackground(pen, strip.data, plot, Math.min(seconds, scale.lengthSeconds));
     drawMarkerLabels(pen, visibleMarkers(strip, seconds), plot, layout.markerY);
   });
-}
+};
 
-/** Draws the current attempt up to the playhead, which is at `seconds`. */
-export function drawCurrentStrip(
-  pen: Pen,
-  { strips, scale }: StripChart,
-  layout: IncidentLayout,
-  seconds: number,
-): void {
+export const drawCurrentStrip: DrawCurrent = (pen, { strips, scale }, layout, seconds) => {
   const [strip, place] = [strips.at(-1), layout.strips.at(-1)];
   if (!strip || !place) return;
   const { colors } = pen;
@@ -212,7 +209,7 @@ export function drawCurrentStrip(
   const stroke = { stroke: colors.primary, width: 2.5 };
   pen.lines('playhead', 'mark', [x, plot.y - 4, x, bottom(plot)], stroke);
   pen.circle('playhead-knob', 'mark', x, bottom(plot), 5.5, { ...stroke, fill: colors.surface });
-}
+};
 
 /** Describes the strips for screen readers. */
 export const describeStrips = ({ strips, title, notes }: StripChart): string =>

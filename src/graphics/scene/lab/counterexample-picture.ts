@@ -5,13 +5,12 @@ import type {
   CounterexampleStep,
 } from '../../../analysis/lab/broken-rule/counterexample.ts';
 import type { Point } from '../drawing/display-list.ts';
-import { clamp, rect } from '../drawing/geometry.ts';
+import { clamp, rect, rectAround } from '../drawing/geometry.ts';
 import { hexagonPath } from '../drawing/hexagon.ts';
 import { drawIcon } from '../drawing/icons.ts';
 import { createSceneLayers } from '../drawing/layers.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { HitTarget, Picture, Viewport } from '../drawing/picture.ts';
-import { canvasFonts } from '../theme/fonts.ts';
 
 /** The hit target of one step on a track. */
 export interface StepHitTarget extends HitTarget {
@@ -159,14 +158,15 @@ function drawAct(
     const face = isCrowded ? 'caption' : 'name';
     const maxWidth = (isCrowded ? 2 : 1) * stepPx - 6;
     const flag = step.flag ?? '';
-    const half = Math.min(maxWidth, pen.measure(flag, canvasFonts[face].font)) / 2 + 2;
-    pen.text(
-      'flag',
-      flag,
-      clamp(x, half, widthPx - half),
-      y + r + 20 + (isCrowded ? (index % 2) * 16 : 0),
-      { face, fill: step.isFault ? failText : muted, align: 'center', maxWidth },
-    );
+    const half = Math.min(maxWidth, pen.widthOf(flag, face)) / 2 + 2;
+    const baseline = y + r + 20 + (isCrowded ? (index % 2) * 16 : 0);
+    const style = {
+      face,
+      fill: step.isFault ? failText : muted,
+      align: 'center',
+      maxWidth,
+    } as const;
+    pen.text('flag', flag, clamp(x, half, widthPx - half), baseline, style);
   });
   return target;
 }
@@ -226,13 +226,8 @@ function drawOutcome(
     fill: isBroken ? failText : ackText,
     align: 'right',
   } as const;
-  pen.text(
-    `${run} name`,
-    isBroken ? 'rule broken' : 'rule in place',
-    x + r,
-    y + Math.max(r + 26, 70),
-    style,
-  );
+  const name = isBroken ? 'rule broken' : 'rule in place';
+  pen.text(`${run} name`, name, x + r, y + Math.max(r + 26, 70), style);
   return stepHitTarget(step, { x, y }, run, r);
 }
 
@@ -242,14 +237,7 @@ function stepHitTarget(
   run: StepHitTarget['run'],
   r: number,
 ): StepHitTarget {
-  const half = Math.max(14, r + 4);
+  const box = rectAround({ x, y }, 2 * Math.max(14, r + 4));
   const id = `${run} ${step.at.timeUs} ${step.says}`;
-  return {
-    id,
-    name: step.says,
-    entity: null,
-    step,
-    run,
-    ...rect(x - half, y - half, 2 * half, 2 * half),
-  };
+  return { id, name: step.says, entity: null, step, run, ...box };
 }

@@ -8,7 +8,7 @@ import { formatNumber } from '../../../text/format.ts';
 import { drawBaseline, drawXLabels, drawYAxis } from '../chart-kit/axes.ts';
 import { createPlotArea, type PlotArea } from '../chart-kit/plot-area.ts';
 import { axisFromZero, type Tick } from '../chart-kit/ticks.ts';
-import { rect } from '../drawing/geometry.ts';
+import { rect, rectAround } from '../drawing/geometry.ts';
 import { createSceneLayers, NARROW_VIEWPORT_PX } from '../drawing/layers.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { HitTarget, Picture, Viewport } from '../drawing/picture.ts';
@@ -56,7 +56,7 @@ export function buildCurvesPicture(
   const { widthPx, heightPx } = viewport;
   ground.rect('ground', 'band', rect(0, 0, widthPx, heightPx), 0, { fill: pen.colors.band });
   if (report === null) {
-    const style = { face: 'dense', fill: pen.colors.muted, align: 'center' } as const;
+    const style = { face: 'dense', align: 'center' } as const;
     pen.text('empty', 'The curves appear when the runs finish.', widthPx / 2, heightPx / 2, style);
     return { scene, hitTargets: [] };
   }
@@ -101,13 +101,8 @@ function drawAxes(pen: Pen, report: CurvesReport, right: number, bottom: number)
   drawXLabels(pen, area, area.xOf, steps.map(numberTick));
   const faint = { face: 'dense', fill: pen.colors.muted } as const;
   pen.text('x unit', report.xLabel, (left + right) / 2, bottom + 38, { ...faint, align: 'center' });
-  pen.text(
-    'y unit',
-    report.yLabel + (isLog ? ' (log scale)' : ''),
-    MARGIN_PX,
-    HEADER_PX - 26,
-    faint,
-  );
+  const yLabel = report.yLabel + (isLog ? ' (log scale)' : '');
+  pen.text('y unit', yLabel, MARGIN_PX, HEADER_PX - 26, faint);
   return area;
 }
 
@@ -151,7 +146,7 @@ function drawCurve(
       drawPublishedMarker(pen, `${id} paper`, published.isDerived, px, yOf(published.value));
     drawMarker(pen, id, index, px, py);
     drawValueLabels(chart, id, point);
-    const box = rect(px - HIT_TARGET_PX / 2, py - HIT_TARGET_PX / 2, HIT_TARGET_PX, HIT_TARGET_PX);
+    const box = rectAround({ x: px, y: py }, HIT_TARGET_PX);
     return { id, name: describeCurvePoint(report, name, point), entity: null, ...box };
   });
 }
@@ -168,12 +163,12 @@ function drawValueLabels(
 ): void {
   const { simulated, published } = point;
   // Curves rise to the right, so a label above a point is shifted left to stay clear of the line.
-  const [belowPx, offsetPx] = isLarge ? [32, 12] : [25, 12];
+  const [belowPx, offsetPx] = [isLarge ? 32 : 25, 12];
   const face = isLarge ? 'cardTitle' : 'name';
   const drawValue = (name: string, value: number, isBelow: boolean, fill: string): void => {
     const text = formatCurveValue(value);
     // Keep the first point's label clear of the axis labels.
-    const minX = x + pen.measure(text, canvasFonts[face].font) / 2;
+    const minX = x + pen.widthOf(text, face) / 2;
     const px = Math.max(minX, xOf(point.x) - (isBelow ? 0 : offsetPx));
     pen.text(`${id} ${name}`, text, px, yOf(value) + (isBelow ? belowPx : -18), {
       face,

@@ -83,25 +83,21 @@ export function buildDurationBars(row: RuleColumn, metric: DurationMetric, maxPo
   const byPosition = groups(outages, ({ seed }) =>
     Math.min(positionCount - 1, Math.floor(((seed - 1) / runs) * positionCount)),
   );
-  const outageBars = byPosition.flatMap(([at, all]): readonly DurationBar[] => {
+  const outageBars = byPosition.flatMap(([at, all]): DurationBar | [] => {
     const run = greatest(
       all,
       (a: WriteOutage, b: WriteOutage) =>
         Math.sign(a.lost) - Math.sign(b.lost) || a.lengthUs - b.lengthUs,
     );
     if (!run) return [];
-    const { seed, fromUs: queuedUs, lengthUs, lost } = run;
-    const description = describeWriteOutage(name, run);
-    return [
-      {
-        position: (at + 0.5) / positionCount,
-        lengthUs,
-        isFailure: lost > 0,
-        isOpenEnded: run.endsInOutage ?? false,
-        description,
-        example: { seed, queuedUs },
-      },
-    ];
+    return {
+      position: (at + 0.5) / positionCount,
+      lengthUs: run.lengthUs,
+      isFailure: run.lost > 0,
+      isOpenEnded: run.endsInOutage ?? false,
+      description: describeWriteOutage(name, run),
+      example: { seed: run.seed, queuedUs: run.fromUs },
+    };
   });
   return { positionCount, bars: outageBars.sort((a, b) => a.position - b.position) };
 }

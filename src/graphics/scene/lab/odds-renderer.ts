@@ -1,7 +1,6 @@
-import { fitText, font } from '../cluster/marks.ts';
 import type { MeasureText } from '../drawing/display-list.ts';
-import { rect } from '../drawing/geometry.ts';
-import type { Pen } from '../drawing/pen.ts';
+import { rect, rectAround } from '../drawing/geometry.ts';
+import { font, type Pen } from '../drawing/pen.ts';
 import type { DiagramRenderer } from '../lesson-diagrams/diagram.ts';
 import { createLayeredRenderer } from '../lesson-diagrams/layered-renderer.ts';
 import type { RiskChartLayout, RiskMarker } from './quorum-picture.ts';
@@ -38,8 +37,13 @@ function drawLossTicks(pen: Pen, { markers: [three, six], xOf, y, gapPx }: RiskC
   }
   pen.lines('losses', 'mark', strokes, { stroke: pen.colors.fail, width: 1.75 });
   const style = { face: font(13, 600), fill: pen.colors.failText, align: 'center' } as const;
-  const label = fitText(pen, ['losses with 3 copies', 'losses'], style.face, six.x - three.x - 16);
-  pen.text('losses.name', label, (three.x + six.x) / 2, y - gapPx / 2 - 6, style);
+  pen.text(
+    'losses.name',
+    ['losses with 3 copies', 'losses'],
+    (three.x + six.x) / 2,
+    y - gapPx / 2 - 6,
+    { ...style, fitWidth: six.x - three.x - 16 },
+  );
 }
 
 /** Creates a renderer of the Lab's risk chart for the question that compares three copies with six. */
@@ -56,7 +60,7 @@ export const createOddsRenderer = (measure: MeasureText): DiagramRenderer<OddsDa
       drawRiskMarkers(pen, layout);
     },
     boxes: ({ markers, r }) =>
-      Object.fromEntries(markers.map(({ id, x, y }) => [id, rect(x - r, y - r, 2 * r, 2 * r)])),
+      Object.fromEntries(markers.map(({ id, x, y }) => [id, rectAround({ x, y }, 2 * r)])),
     describe: ({ rules }) =>
       rules
         .map(({ name, perYear }) => `With ${name}, data is lost ${formatFrequency(perYear)}.`)

@@ -2,11 +2,10 @@ import { scaleLog } from 'd3-scale';
 import type { LossKind } from '../../../analysis/lab/quorum/group-model.ts';
 import { drawBaseline, drawXLabels } from '../chart-kit/axes.ts';
 import type { Tick } from '../chart-kit/ticks.ts';
-import { font } from '../cluster/marks.ts';
 import type { Point, Rect } from '../drawing/display-list.ts';
 import { bottom, clamp, rect } from '../drawing/geometry.ts';
 import { createSceneLayers } from '../drawing/layers.ts';
-import type { Pen } from '../drawing/pen.ts';
+import { font, type Pen } from '../drawing/pen.ts';
 import type { HitTarget, Picture, Viewport } from '../drawing/picture.ts';
 import { canvasFonts } from '../theme/fonts.ts';
 import type { LossRisk } from './quorum-text.ts';
@@ -85,29 +84,17 @@ export function buildQuorumRiskPicture(
   const { ground, actors: pen, scene } = createSceneLayers(viewport);
   // In a short chart, the axis title takes the landmarks' line.
   const hasLandmarks = viewport.heightPx >= MIN_LANDMARKS_HEIGHT_PX;
-  const area = rect(
-    0,
-    0,
-    viewport.widthPx,
-    viewport.heightPx + (hasLandmarks ? -AXIS_TITLE_PX : 10),
-  );
+  const heightPx = viewport.heightPx + (hasLandmarks ? -AXIS_TITLE_PX : 10);
+  const area = rect(0, 0, viewport.widthPx, heightPx);
   const layout = layoutRiskChart(
     rows.map((row) => ({ ...row, ...row.risks[loss] })),
     area,
   );
   const { markers, r, stepPx } = layout;
   drawYearAxis(ground, layout, viewport.heightPx, true, hasLandmarks);
-  ground.text(
-    'title',
-    'Expected time until this loss (log scale)',
-    area.w / 2,
-    viewport.heightPx - 8,
-    {
-      face: 'name',
-      fill: pen.colors.text,
-      align: 'center',
-    },
-  );
+  const title = 'Expected time until this loss (log scale)';
+  const style = { face: 'name', fill: pen.colors.text, align: 'center' } as const;
+  ground.text('title', title, area.w / 2, viewport.heightPx - 8, style);
   drawRiskMarkers(pen, layout);
   const hitTargets = markers.map((marker): HitTarget => {
     const { id, name, x, y } = marker;
@@ -126,14 +113,14 @@ export function drawYearAxis(
   hasTicks: boolean,
   hasLandmarks = true,
 ): void {
-  const { text, muted, band } = pen.colors;
+  const { text, band } = pen.colors;
   const isNarrow = widthPx < 760;
   pen.rect('ground', 'band', rect(0, 0, widthPx, heightPx), 0, { fill: band });
   const face = isNarrow ? canvasFonts.dense : canvasFonts.client;
   const area = rect(0, 0, widthPx, y);
   drawBaseline(pen, area);
   if (!hasTicks) {
-    const style = { face, fill: muted, align: 'center' } as const;
+    const style = { face, align: 'center' } as const;
     pen.text('title', 'expected time until data is lost', widthPx / 2, y + 28, style);
     return;
   }
@@ -178,7 +165,7 @@ function drawRule(
   rule: RiskMarker & Point,
   { r, stepPx, widthPx }: RiskChartLayout,
 ): void {
-  const { text, muted, ackText, band } = pen.colors;
+  const { text, ackText, band } = pen.colors;
   if (rule.slots.length === 0) pen.circle('behind', 'mark', rule.x, rule.y, r, { fill: band });
   drawQuorumRuleIcon(pen, rule.slots, rule, r);
   // A short row has space for only one line of text.
@@ -186,7 +173,7 @@ function drawRule(
   const large = font(Math.max(13, Math.round(Math.min(r * 0.56, widthPx / 22))), 700);
   const small = font(Math.max(13, Math.round(r * 0.3)));
   const years = frequencyLabel(rule, isCompact);
-  const w = Math.max(pen.measure(years, large.font), pen.measure(rule.name, small.font));
+  const w = Math.max(pen.widthOf(years, large), pen.widthOf(rule.name, small));
   const isLeft = rule.x - r - 10 - w > 4 || rule.x > widthPx / 2;
   const x = isLeft ? rule.x - r - 10 : rule.x + r + 10;
   const [align, maxWidth] = isLeft ? (['right', x] as const) : (['left', widthPx - x] as const);
@@ -195,7 +182,7 @@ function drawRule(
     x - 2,
     y - large.size,
     w + 4,
-    isCompact ? large.size + 4 : large.size + small.size + 8,
+    large.size + (isCompact ? 4 : small.size + 8),
   );
   if (!isLeft) pen.rect('paper', 'label', backdrop, 2, { fill: band });
   pen.text('years', w > maxWidth ? frequencyLabel(withShortName(rule), isCompact) : years, x, y, {
@@ -205,9 +192,5 @@ function drawRule(
     align,
   });
   if (!isCompact)
-    pen.text('name', rule.name, x, y + small.size + large.size * 0.3, {
-      face: small,
-      fill: muted,
-      align,
-    });
+    pen.text('name', rule.name, x, y + small.size + large.size * 0.3, { face: small, align });
 }

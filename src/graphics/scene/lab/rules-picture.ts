@@ -9,13 +9,14 @@
  */
 
 import { least, max, range, ticks } from 'd3-array';
+import type { Wordings } from '../../../analysis/cluster/model.ts';
 import { formatCount } from '../../../text/format.ts';
 import { formatShortDuration } from '../../../text/time.ts';
 import { drawBaseline, drawGrid, drawInnerYLabels } from '../chart-kit/axes.ts';
 import { createPlotArea, type PlotArea } from '../chart-kit/plot-area.ts';
 import type { Tick } from '../chart-kit/ticks.ts';
 import type { Rect } from '../drawing/display-list.ts';
-import { bottom, clamp, rect } from '../drawing/geometry.ts';
+import { bottom, clamp, distanceToRect, rect } from '../drawing/geometry.ts';
 import { createSceneLayers } from '../drawing/layers.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { HitTarget, Picture, Viewport } from '../drawing/picture.ts';
@@ -131,26 +132,16 @@ export function buildRuleComparisonPicture(
       };
     });
   });
-  const hitTest = (px: number, py: number): DurationBarHitTarget | null => {
-    const nearest = least(hitTargets, (target) => distanceToRect(target, px, py));
-    return nearest && distanceToRect(nearest, px, py) < HIT_RADIUS_PX ? nearest : null;
+  const hitTest = (x: number, y: number): DurationBarHitTarget | null => {
+    const nearest = least(hitTargets, (target) => distanceToRect(target, { x, y }));
+    return nearest && distanceToRect(nearest, { x, y }) < HIT_RADIUS_PX ? nearest : null;
   };
   return { scene, hitTargets, hitTest };
 }
 
-/** Returns the distance from a point to a rectangle, or 0 if the point is inside it. */
-const distanceToRect = ({ x, y, w, h }: Rect, px: number, py: number): number =>
-  Math.hypot(Math.max(x - px, 0, px - x - w), Math.max(y - py, 0, py - y - h));
-
-function drawCenteredNote(
-  pen: Pen,
-  id: string,
-  wordings: readonly string[],
-  { x, w }: Rect,
-  y: number,
-): void {
+function drawCenteredNote(pen: Pen, id: string, wordings: Wordings, { x, w }: Rect, y: number) {
   const text = pen.pickFittingText(wordings, 'dense', w);
-  pen.text(id, text, x + w / 2, y, { face: 'dense', fill: pen.colors.muted, align: 'center' });
+  pen.text(id, text, x + w / 2, y, { face: 'dense', align: 'center' });
 }
 
 /** Marks each run without an outage, and leaves a ring for each run that has not finished. */
@@ -204,7 +195,7 @@ function figureWordings(rule: QuorumRuleOutcomeRow, metric: DurationMetric): rea
  * lost commits.
  */
 function drawFooter(pen: Pen, rule: RuleColumn, metric: DurationMetric, inside: Rect): void {
-  const { text, muted, failText } = pen.colors;
+  const { text, failText } = pen.colors;
   const hasIcon = inside.h === FOOTER_PX.tall;
   const isNarrow = !hasIcon || inside.w < NARROW_COLUMN_PX;
   const top = inside.y;
@@ -226,17 +217,11 @@ function drawFooter(pen: Pen, rule: RuleColumn, metric: DurationMetric, inside: 
   });
   if (!rule.stats) return;
   const { lossyRuns } = rule.stats;
-  const alternatives = figureWordings(rule, metric);
-  pen.text('figure', pen.pickFittingText(alternatives, face, maxWidth), x, y + pitch, {
-    ...style,
-    face,
-    fill: muted,
-  });
+  pen.text('figure', figureWordings(rule, metric), x, y + pitch, { ...style, face });
   if (lossyRuns === 0) return;
-  const lost = pen.pickFittingText(
-    [`× ${formatCount(lossyRuns, 'run')} lost commits`, `× ${formatCount(lossyRuns, 'run')}`],
-    face,
-    maxWidth,
-  );
+  const lost = [
+    `× ${formatCount(lossyRuns, 'run')} lost commits`,
+    `× ${formatCount(lossyRuns, 'run')}`,
+  ];
   pen.text('lost', lost, x, y + 2 * pitch, { ...style, face, fill: failText });
 }

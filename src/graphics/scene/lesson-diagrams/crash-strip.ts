@@ -2,13 +2,13 @@
 
 import { scaleLinear } from 'd3-scale';
 import { createMemo } from '../../../base/memoize.ts';
+import { drawGripArrows } from '../cluster/marks.ts';
 import { clusterViewportIn } from '../cluster/viewport.ts';
 import type { MeasureText, Rect } from '../drawing/display-list.ts';
 import { bottom, center, clamp, rect, right } from '../drawing/geometry.ts';
-import { Pen } from '../drawing/pen.ts';
+import { font, Pen } from '../drawing/pen.ts';
 import type { Micros } from '../drawing/view-types.ts';
 import { blend } from '../theme/color.ts';
-import { createCanvasFont } from '../theme/fonts.ts';
 import { sceneColors } from '../theme/scene-colors.ts';
 import type { DiagramRenderer } from './diagram.ts';
 import type { QuestionViewport } from './question-viewport.ts';
@@ -73,42 +73,28 @@ function drawStretch(pen: Pen, stretch: Stretch, box: Rect, isChosen: boolean, {
   pen.rect('box', 'band', box, 2, { fill: isChosen ? color : blend(stage, color, 0.09) });
   const { x, y } = center(box);
   const lines = [
-    ['title', stretch.titles, createCanvasFont('ui', size.title, 650), y - size.title * 0.2],
-    ['detail', stretch.details, createCanvasFont('ui', size.text, 500), y + size.text * 1.05],
+    ['title', stretch.titles, font(size.title, 650), y - size.title * 0.2],
+    ['detail', stretch.details, font(size.text), y + size.text * 1.05],
   ] as const;
   const style = { fill: isChosen ? stage : color, align: 'center', maxWidth: box.w - 6 } as const;
   for (const [name, wordings, face, baseline] of lines)
-    pen.text(name, pen.pickFittingText(wordings, face, style.maxWidth), x, baseline, {
-      ...style,
-      face,
-    });
+    pen.text(name, wordings, x, baseline, { ...style, face });
 }
 
 /** Returns the box of the handle's grip. */
 function drawHandle(pen: Pen, label: string, x: number, { size, box, band }: Layout): Rect {
   const { primary, stage } = pen.colors;
-  const face = createCanvasFont('ui', size.text, 650);
+  const face = font(size.text, 650);
   // The width ignores which digits are shown, so that the grip does not jitter.
-  const w = pen.measure(label.replace(/\d/g, '0'), face.font) + size.handle * 1.7;
+  const w = pen.widthOf(label.replace(/\d/g, '0'), face) + size.handle * 1.7;
   const grip = rect(clamp(x - w / 2, box.x - 4, right(box) + 4 - w), box.y, w, size.handle);
   const [middle, base] = [center(grip), bottom(grip) - 6];
   const [from, to] = [Math.max(grip.x, x - 9), Math.min(right(grip), x + 9)];
   const tip = [from, base, to, base, x, band.y + 3];
-  pen.poly('tip', 'mark', tip, { fill: primary, stroke: stage, width: 1 }, true);
+  pen.polygon('tip', 'mark', tip, { fill: primary, stroke: stage, width: 1 });
   pen.rect('grip', 'chip', grip, 6, { fill: primary });
   const arm = size.handle / 6;
-  for (const side of [-1, 1]) {
-    const end = middle.x + side * (w / 2 - 2 * arm);
-    const points = [
-      end - side * arm,
-      middle.y - arm,
-      end,
-      middle.y,
-      end - side * arm,
-      middle.y + arm,
-    ];
-    pen.poly(`arrow${side}`, 'icon', points, { stroke: stage, width: 1.75 });
-  }
+  drawGripArrows(pen, middle, w / 2 - 2 * arm, arm);
   const baseline = middle.y + face.size * 0.36;
   pen.text('label', label, middle.x, baseline, { face, fill: stage, align: 'center' });
   return grip;
@@ -116,26 +102,22 @@ function drawHandle(pen: Pen, label: string, x: number, { size, box, band }: Lay
 
 /** A milestone's label gives way to the handle. */
 function drawAxis(pen: Pen, strip: CrashStrip, xOf: Scale, { size, box, band }: Layout): void {
-  const { muted, tick } = pen.colors;
-  const ticks = strip.milestones
-    .slice(1, -1)
-    .flatMap(({ timeUs }) => [xOf(timeUs), band.y - size.stem, xOf(timeUs), band.y]);
-  pen.lines('ticks', 'ruler', ticks, { stroke: tick, width: 1 });
-  const events = strip.stopsUs
-    .slice(1, -1)
-    .flatMap((timeUs) => [xOf(timeUs), band.y - 3, xOf(timeUs), band.y]);
-  pen.lines('events', 'ruler', [box.x, band.y, right(box), band.y, ...events], {
-    stroke: tick,
-    width: 1,
-  });
+  const { tick } = pen.colors;
+  const ticksAt = (times: readonly Micros[], heightPx: number) =>
+    times.slice(1, -1).flatMap((timeUs) => [xOf(timeUs), band.y - heightPx, xOf(timeUs), band.y]);
+  const style = { stroke: tick, width: 1 };
+  const milestonesUs = strip.milestones.map(({ timeUs }) => timeUs);
+  pen.lines('ticks', 'ruler', ticksAt(milestonesUs, size.stem), style);
+  const edge = [box.x, band.y, right(box), band.y];
+  pen.lines('events', 'ruler', [...edge, ...ticksAt(strip.stopsUs, 3)], style);
   const grip = drawHandle(pen, strip.handleLabel, xOf(strip.handleUs), { size, box, band });
-  const face = createCanvasFont('ui', size.text, 500);
+  const face = font(size.text);
   let freeX = -Infinity;
   for (const { timeUs, label } of strip.milestones) {
-    const w = pen.measure(label, face.font);
+    const w = pen.widthOf(label, face);
     const x = clamp(xOf(timeUs) - w / 2, box.x, right(box) - w);
     if (x < freeX || (x + w + GAP_PX > grip.x && x - GAP_PX < right(grip))) continue;
-    pen.text(label, label, x, band.y - size.stem - 4, { face, fill: muted });
+    pen.text(label, label, x, band.y - size.stem - 4, { face });
     freeX = x + w + 2 * GAP_PX;
   }
 }

@@ -3,9 +3,8 @@
  * questions. AZ A is on the left, B at the bottom, and C on the right.
  */
 import { groups } from 'd3-array';
-import { baselineAt, fitText, font } from '../cluster/marks.ts';
 import type { PaintStyle, Point, Rect } from '../drawing/display-list.ts';
-import { clamp } from '../drawing/geometry.ts';
+import { clamp, pointBounds, rectAround } from '../drawing/geometry.ts';
 import type { HexagonShape } from '../drawing/hexagon.ts';
 import {
   HEXAGON_ASPECT,
@@ -14,7 +13,8 @@ import {
   sectorCorners,
   sectorPath,
 } from '../drawing/hexagon.ts';
-import type { Pen } from '../drawing/pen.ts';
+import { baselineAt, font, type Pen } from '../drawing/pen.ts';
+import { flattenPoints } from '../drawing/route.ts';
 import { sectorHatchPath } from '../drawing/sector-hatch.ts';
 import { blend } from '../theme/color.ts';
 import type { SceneColors } from '../theme/scene-colors.ts';
@@ -78,7 +78,7 @@ function drawSectors(pen: Pen, hexagon: Hexagon, sectors: readonly SegmentSector
   if (hexagon.r < MIN_DETAILED_RADIUS_PX && !owner) return;
   if (appearance === 'dead') {
     const d = slots.map((slot) => sectorHatchPath(slot, SHAPE, Math.ceil(7 / at[2]))).join('');
-    pen.path('hatch', 'state', d, at, { stroke: colors.failStroke, width: 1 }, 0.35);
+    pen.path('hatch', 'state', d, at, { stroke: colors.failStroke, width: 1, alpha: 0.35 });
   }
   for (const sector of sectors) drawSectorLabel(pen, hexagon, sector, text);
 }
@@ -94,8 +94,7 @@ function drawSectorLabel(
   const [face, maxWidth] = [font(Math.max(12, Math.round(r * 0.1)), 650), 0.36 * r];
   // The width is estimated, so that names of equal length are either all drawn or all omitted.
   if (name.length * face.size * 0.68 > maxWidth) return;
-  const baseline = baselineAt(y + at.y, face);
-  pen.text(`name ${slot}`, name, x + at.x, baseline, { face, fill, align: 'center' });
+  pen.label(`name ${slot}`, name, x + at.x, y + at.y, { face, fill, align: 'center' });
 }
 
 /** Draws a group. If it cannot accept writes, it is tinted red and its outline is broken. */
@@ -130,25 +129,20 @@ export function drawHexagonLabel(
 ): void {
   const face = font(Math.max(12, Math.round(r * (value.length > 2 ? 0.27 : 0.42))), 700);
   const small = font(Math.max(12, Math.round(r * 0.115)), 600);
-  const below = fitText(pen, [caption], small, 1.9 * hexagonHolePx(r));
+  const below = pen.fit([caption], small, 1.9 * hexagonHolePx(r));
   const baseline = baselineAt(y - (below ? small.size * 0.7 : 0), face);
   pen.text('count', value, x, baseline, { face, fill: pen.colors.text, align: 'center' });
-  const style = { face: small, fill: pen.colors.muted, align: 'center' } as const;
+  const style = { face: small, align: 'center' } as const;
   pen.text('counted', below, x, baseline + small.size + face.size * 0.2, style);
 }
 
 /** Returns the bounding box of one segment's sector. */
 export function segmentSectorRect({ x, y, r }: Hexagon, slot: string): Rect {
   const corners = sectorCorners(slot, { ...SHAPE, r: (SHAPE.r * r) / UNIT_RADIUS });
-  const [xs, ys] = [corners.map((corner) => corner.x), corners.map((corner) => corner.y)];
-  const [left, top] = [Math.min(...xs), Math.min(...ys)];
-  return { x: x + left, y: y + top, w: Math.max(...xs) - left, h: Math.max(...ys) - top };
+  const box = pointBounds(flattenPoints(corners));
+  return { ...box, x: x + box.x, y: y + box.y };
 }
 
 /** Returns the bounding box of a hexagon. */
-export const hexagonRect = ({ x, y, r }: Hexagon): Rect => ({
-  x: x - r * 0.866,
-  y: y - r,
-  w: 2 * r * 0.866,
-  h: 2 * r,
-});
+export const hexagonRect = (hexagon: Hexagon): Rect =>
+  rectAround(hexagon, 2 * hexagon.r * HEXAGON_ASPECT, 2 * hexagon.r);

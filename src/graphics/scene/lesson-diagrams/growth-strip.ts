@@ -6,10 +6,9 @@ import type { Growth } from '../../../analysis/cluster/volume/growth.ts';
 import { createMemo } from '../../../base/memoize.ts';
 import { formatCount } from '../../../text/format.ts';
 import { formatMillis } from '../../../text/time.ts';
-import { fitText, font } from '../cluster/marks.ts';
 import type { MeasureText } from '../drawing/display-list.ts';
 import { rect } from '../drawing/geometry.ts';
-import { Pen } from '../drawing/pen.ts';
+import { font, Pen } from '../drawing/pen.ts';
 import { sceneColors } from '../theme/scene-colors.ts';
 import type { DiagramRenderer } from './diagram.ts';
 import type { QuestionViewport } from './question-viewport.ts';
@@ -36,28 +35,34 @@ function summaryWordings({ writes }: Growth): readonly string[] {
 
 function drawStrip(pen: Pen, growth: Growth, viewport: QuestionViewport): void {
   const { fromUs, endUs, untilUs, addedUs, writes } = growth;
-  const { muted, text, raised, ackTint, ack, warnText } = pen.colors;
+  const { text, raised, ackTint, ack, warnText } = pen.colors;
   const { widthPx, bottomY, narrow } = viewport;
   const face = font(narrow ? 12 : 13, 600);
   const [left, right] = narrow ? [48, widthPx - 76] : [96, widthPx - Math.min(320, 0.3 * widthPx)];
   const h = heightOf(viewport) - 20;
   const [y, x] = [bottomY - h - 1, scaleLinear([fromUs, endUs], [left + DOT_PX, right - DOT_PX])];
   const baseline = y + h / 2 + 4;
-  pen.text('name', 'Writes', left - 6, baseline, { face, fill: muted, align: 'right' });
+  pen.text('name', 'Writes', left - 6, baseline, { face, align: 'right' });
   pen.rect('lane', 'slot', rect(left, y, right - left, h), 3, { fill: raised });
   pen.rect('past', 'slot', rect(left, y, x(untilUs) + DOT_PX - left, h), 3, { fill: ackTint });
   for (const [k, us] of addedUs.entries()) {
     pen.lines(`added-${k}`, 'mark', [x(us), y - 14, x(us), y + h], { stroke: text, width: 1 });
-    const label = fitText(pen, ['+10 GB', '+1'], face, (right - left) / growth.requestedCount - 6);
-    pen.text(`added-${k}-name`, label, x(us) + 4, y - 4, { face, fill: text });
+    pen.text(`added-${k}-name`, ['+10 GB', '+1'], x(us) + 4, y - 4, {
+      face,
+      fill: text,
+      fitWidth: (right - left) / growth.requestedCount - 6,
+    });
   }
   for (const [k, write] of writes.entries()) {
     const [start, end] = [x(write.sentUs) - DOT_PX / 2, x(write.untilUs) + DOT_PX / 2];
     const box = rect(start, y + (h - DOT_PX) / 2, end - start, DOT_PX);
     pen.rect(`write-${k}`, 'mark', box, DOT_PX / 2, { fill: write.hasWaited ? warnText : ack });
   }
-  const summary = fitText(pen, summaryWordings(growth), face, widthPx - right - 8);
-  pen.text('summary', summary, right + 6, baseline, { face, fill: text });
+  pen.text('summary', summaryWordings(growth), right + 6, baseline, {
+    face,
+    fill: text,
+    fitWidth: widthPx - right - 8,
+  });
 }
 
 /** Draws the strip below `render`'s picture, whenever `growthOf` returns a growth. */

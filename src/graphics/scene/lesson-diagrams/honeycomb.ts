@@ -1,5 +1,5 @@
 import { range, sort } from 'd3-array';
-import type { PaintStyle, Rect } from '../drawing/display-list.ts';
+import type { Rect } from '../drawing/display-list.ts';
 import { center, polygonPath } from '../drawing/geometry.ts';
 import { hexagonCorners } from '../drawing/hexagon.ts';
 import type { Pen } from '../drawing/pen.ts';
@@ -38,14 +38,14 @@ export function layoutHoneycomb(area: Rect, maxR: number, count: number): readon
 }
 
 /** Tiles `area` with the honeycomb that contains `cell`, using a single repeating pattern. */
-export function drawHoneycombPattern(pen: Pen, area: Rect, cell: Hexagon, style: PaintStyle): void {
+export function drawHoneycombPattern(pen: Pen, area: Rect, cell: Hexagon, fill: string): void {
   const { r } = cell;
   const [tileW, tileH] = [SQRT_3 * r, 3 * r];
   // A tile contains one whole hexagon and parts of four others.
   const corners = [0, tileW].flatMap((x) => [-0.5 * r, 2.5 * r].map((y) => ({ x, y })));
   const d = [{ x: tileW / 2, y: r }, ...corners]
-    .map((at) => polygonPath(hexagonCorners(style.fill ? r * CELL_FILL_RATIO : r, at), 3))
+    .map((at) => polygonPath(hexagonCorners(r * CELL_FILL_RATIO, at), 3))
     .join('');
   const at = { x: cell.x - tileW / 2, y: cell.y - r };
-  pen.pattern('honeycomb', 'band', area, { at, tileW, tileH, parts: [{ d, ...style }] });
+  pen.pattern('honeycomb', 'band', area, { at, tileW, tileH, parts: [{ d, fill }] });
 }

@@ -2,7 +2,9 @@ import type { ClickAction } from '../../../scenario/acts/click-action.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { currentWriter, findHostView, findInstanceView } from '../../../status/components/nodes.ts';
 import { findZoneView } from '../../../status/components/zones.ts';
+import { TOUCH_PX } from '../cluster/menus/boxes.ts';
 import type { Rect } from '../drawing/display-list.ts';
+import { expandRect } from '../drawing/geometry.ts';
 import type { EntityKind, HitTarget } from '../drawing/picture.ts';
 
 export interface KillableCluster {
@@ -10,17 +12,6 @@ export interface KillableCluster {
   /** Returns what a click on an AZ, an instance or a storage node does. */
   actionFor(id: string): ClickAction;
 }
-
-/** The minimum width and height of a target that a finger can tap reliably. */
-const MIN_TOUCH_TARGET_PX = 44;
-
-const expandToTouchSize = ({ x, y, w, h }: Rect): Rect => {
-  const [dx, dy] = [
-    Math.max(0, MIN_TOUCH_TARGET_PX - w) / 2,
-    Math.max(0, MIN_TOUCH_TARGET_PX - h) / 2,
-  ];
-  return { x: x - dx, y: y - dy, w: w + 2 * dx, h: h + 2 * dy };
-};
 
 /**
  * Returns whether `id` is an AZ, an instance, or a storage node. Returns null for anything else,
@@ -49,6 +40,6 @@ export const powerHitTargets = (
     const action = actionFor(id);
     const name = `${action.on ? 'Restart' : 'Kill'} ${entityLabel(view, kind, id)}`;
     return [
-      { id, name, entity: { kind, id }, action, isDeferred: true, ...expandToTouchSize(rect) },
+      { id, name, entity: { kind, id }, action, isDeferred: true, ...expandRect(rect, TOUCH_PX) },
     ];
   });

@@ -3,12 +3,12 @@ import { least } from 'd3-array';
 import type { ClusterModel } from '../../../analysis/cluster/model.ts';
 import type { ClusterViewport } from '../cluster/display.ts';
 import { cropToGroup } from '../cluster/layout/omit.ts';
+import { drawGripArrows } from '../cluster/marks.ts';
 import { formatElapsed } from '../cluster/services.ts';
 import type { Rect } from '../drawing/display-list.ts';
-import { bottom, clamp, rect, right } from '../drawing/geometry.ts';
-import type { Pen } from '../drawing/pen.ts';
+import { bottom, clamp, rect, rectAround, right } from '../drawing/geometry.ts';
+import { font, type Pen } from '../drawing/pen.ts';
 import type { Micros } from '../drawing/view-types.ts';
-import { createCanvasFont } from '../theme/fonts.ts';
 import type { PictureSlider } from './diagram.ts';
 
 /** Each `share` is a place on the track, from 0 to 1. */
@@ -46,13 +46,8 @@ function sizeFor({ area: { w, h }, isPresenting }: ClusterViewport) {
 
 /** A small picture gives the row below its zones to the track, unless a note, a link or an LSN may need it. */
 export function canTakeFoot(model: ClusterModel, viewport: ClusterViewport): boolean {
-  if (
-    sizeFor(viewport).h >= SIZES.usual.h ||
-    model.opened ||
-    model.wayBack ||
-    model.log.markers.length > 0
-  )
-    return false;
+  const needsFoot = model.opened || model.wayBack || model.log.markers.length > 0;
+  if (needsFoot || sizeFor(viewport).h >= SIZES.usual.h) return false;
   return !cropToGroup(model, layOutTrack(viewport, true).above.area).omitted;
 }
 
@@ -79,34 +74,28 @@ const labelBaseline = ({ row, size }: TrackLayout): number =>
 
 function drawClock(pen: Pen, { elapsedUs, origin }: StepTrack, layout: TrackLayout): void {
   const { row, rail, size } = layout;
-  const [strong, face] = [
-    createCanvasFont('ui', size.text * 1.25, 700),
-    createCanvasFont('ui', size.text, 500),
-  ];
+  const [strong, face] = [font(size.text * 1.25, 700), font(size.text)];
   const baseline = rail.y + strong.size * 0.36;
   pen.text('time', formatElapsed(elapsedUs), row.x, baseline, {
     face: strong,
     fill: pen.colors.text,
   });
-  const words = pen.pickFittingText(
-    [`since ${origin} (simulated)`, 'simulated'],
-    face,
-    size.clockW,
-  );
+  const wordings = [`since ${origin} (simulated)`, 'simulated'];
+  const words = pen.pickFittingText(wordings, face, size.clockW);
   const [x, y] = size === SIZES.low ? [row.x + 54, baseline] : [row.x, labelBaseline(layout)];
-  pen.text('since', words, x, y, { face, fill: pen.colors.muted });
+  pen.text('since', words, x, y, { face });
 }
 
 /** Where not all labels fit, the nearest step's comes first, and then the outcome's. */
 function drawLabels(pen: Pen, { steps, share }: StepTrack, layout: TrackLayout): void {
   const { box, rail, size } = layout;
   const { text, muted, failText } = pen.colors;
-  const face = createCanvasFont('ui', size.text, 500);
+  const face = font(size.text);
   const nearest = least(steps, (step) => Math.abs(step.share - share));
   const taken: (readonly [number, number])[] = [];
   for (const step of new Set([nearest, ...steps.toReversed()])) {
     if (!step) continue;
-    const w = pen.measure(step.label, face.font);
+    const w = pen.widthOf(step.label, face);
     const x = clamp(xOf(rail, step.share) - w / 2, box.x, right(box) - w);
     if (taken.some(([from, to]) => x < to + LABEL_GAP_PX && from < x + w + LABEL_GAP_PX)) continue;
     taken.push([x, x + w]);
@@ -152,16 +141,10 @@ function drawActs(pen: Pen, { acts }: StepTrack, { rail, size }: TrackLayout): v
 function drawHandle(pen: Pen, share: number, { rail, size, above }: TrackLayout): void {
   const { primary, stage } = pen.colors;
   const [x, { y }, { grip, gripW }] = [xOf(rail, share), rail, size];
-  pen.rect('handle', 'chip', rect(x - gripW / 2, y - grip / 2, gripW, grip), grip / 2, {
-    fill: primary,
-  });
+  pen.rect('handle', 'chip', rectAround({ x, y }, gripW, grip), grip / 2, { fill: primary });
   const arm = grip / 6;
-  for (const side of [-1, 1]) {
-    const tip = x + side * (gripW / 2 - 2.2 * arm);
-    const points = [tip - side * arm, y - arm, tip, y, tip - side * arm, y + arm];
-    pen.poly(`arrow${side}`, 'icon', points, { stroke: stage, width: 1.75 });
-  }
-  const face = createCanvasFont('ui', size.text, 650);
+  drawGripArrows(pen, { x, y }, gripW / 2 - 2.2 * arm, arm);
+  const face = font(size.text, 650);
   // An audience has nothing to drag.
   if (gripW > 2 * grip && !above.isPresenting)
     pen.text('hint', 'drag', x, y + face.size * 0.3, { face, fill: stage, align: 'center' });

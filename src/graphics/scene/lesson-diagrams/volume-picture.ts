@@ -1,9 +1,8 @@
 import type { GroupView } from '../../../sim/aurora/view/view.ts';
 import { findHostView, isDownOrDestroyed } from '../../../status/components/nodes.ts';
 import { formatCount, formatNumber } from '../../../text/format.ts';
-import { unionOf } from '../cluster/subject/bounds.ts';
 import type { MeasureText, Rect } from '../drawing/display-list.ts';
-import { rect } from '../drawing/geometry.ts';
+import { rect, unionOf } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { HitTarget } from '../drawing/picture.ts';
 import type { DiagramRenderer } from './diagram.ts';
@@ -113,11 +112,7 @@ const describeVolume = ({ view: { groups }, maxGroups }: VolumeData): string =>
 export const createHoneycombRenderer = (measure: MeasureText): DiagramRenderer<VolumeData> =>
   createLayeredRenderer(measure, {
     layout: layoutVolume,
-    drawGround(pen, { area, middle }) {
-      drawHoneycombPattern(pen, area, middle, {
-        fill: pen.colors.band,
-      });
-    },
+    drawGround: (pen, { area, middle }) => drawHoneycombPattern(pen, area, middle, pen.colors.band),
     drawActors: drawVolume,
     boxes: volumeBoxes,
     hitTargets: volumeHitTargets,

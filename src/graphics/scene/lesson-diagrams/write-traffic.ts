@@ -6,11 +6,11 @@
 import { greatest, range, sum } from 'd3-array';
 import { formatCount } from '../../../text/format.ts';
 import { bareWord, quoteWord } from '../../../text/word.ts';
-import { baselineAt, DASH, fitText, font, pageOutline } from '../cluster/marks.ts';
+import { DASH, pageOutline } from '../cluster/marks.ts';
 import type { MeasureText, Rect } from '../drawing/display-list.ts';
 import { bottom, center, clamp, rect, right } from '../drawing/geometry.ts';
 import { DISK_PATH, drawIcon } from '../drawing/icons.ts';
-import type { Pen } from '../drawing/pen.ts';
+import { font, type Pen } from '../drawing/pen.ts';
 import { formatKilobytes } from '../drawing/quantity-text.ts';
 import type { DiagramRenderer } from './diagram.ts';
 import { createLayeredRenderer } from './layered-renderer.ts';
@@ -92,26 +92,14 @@ function drawPages(pen: Pen, layout: Layout, system: System, data: TrafficData):
   const { x, y } = layout[system].after;
   const face = font(Math.round(clamp(pagePx / 5, 12, em)), 600);
   for (const [k, { kind }] of pagesIn(data[system]).entries()) {
-    const box = rect(
-      x + (k % columns) * pitch,
-      y + Math.floor(k / columns) * pitch,
-      pagePx,
-      pagePx,
-    );
+    const [column, row] = [k % columns, Math.floor(k / columns)];
+    const box = rect(x + column * pitch, y + row * pitch, pagePx, pagePx);
     const [outline, at] = [pageOutline(box), center(box)];
-    pen.withOwner(system, 0.2, () =>
-      pen.poly(`tint-${k}`, 'chip', outline, { fill: pageStroke }, true),
-    );
-    pen.poly(`page-${k}`, 'chip', outline, { stroke: pageStroke, width: 1.5 }, true);
-    const text =
-      kind === 'row page'
-        ? fitText(pen, [quoteWord(data.word), bareWord(data.word), 'row'], face, pagePx - 2)
-        : '';
-    pen.text(`word-${k}`, text, at.x, baselineAt(at.y, face), {
-      face,
-      fill: pageText,
-      align: 'center',
-    });
+    pen.polygon(`tint-${k}`, 'chip', outline, { fill: pageStroke, alpha: 0.2 });
+    pen.polygon(`page-${k}`, 'chip', outline, { stroke: pageStroke, width: 1.5 });
+    const words = kind === 'row page' ? [quoteWord(data.word), bareWord(data.word), 'row'] : [];
+    const style = { face, fill: pageText, align: 'center', fitWidth: pagePx - 2 } as const;
+    pen.label(`word-${k}`, words, at.x, at.y, style);
   }
 }
 
@@ -133,17 +121,9 @@ function drawUnknown(pen: Pen, area: Rect, copies: number): void {
   for (const k of range(copies)) {
     const [x, y] = [area.x + (k + 0.5) * sizePx, center(area).y];
     drawIcon(pen, [`disk-${k}`, DISK_PATH], x, y, sizePx, muted);
-    const name = {
-      face: font(Math.max(12, Math.round(sizePx / 10))),
-      fill: muted,
-      align: 'center',
-    } as const;
-    if (sizePx >= 64) pen.text(`name-${k}`, 'disk', x, baselineAt(y - sizePx / 4, name.face), name);
-    pen.text(`unknown-${k}`, '?', x, baselineAt(y + sizePx / 8, face), {
-      face,
-      fill: muted,
-      align: 'center',
-    });
+    const name = { face: font(Math.max(12, Math.round(sizePx / 10))), align: 'center' } as const;
+    if (sizePx >= 64) pen.label(`name-${k}`, 'disk', x, y - sizePx / 4, name);
+    pen.label(`unknown-${k}`, '?', x, y + sizePx / 8, { face, align: 'center' });
   }
 }
 
@@ -159,7 +139,7 @@ function laterText(traffic: Traffic): string {
 function drawPanel(pen: Pen, layout: Layout, system: System, data: TrafficData): void {
   const { em, commitX } = layout;
   const { box, before, after, unknown } = layout[system];
-  const { text: fill, zone, muted, pageText, redoText, lineStrong } = pen.colors;
+  const { text: fill, zone, pageText, redoText, lineStrong } = pen.colors;
   const [traffic, isHidden] = [data[system], data.hidden === system];
   pen.rect('band', 'band', box, 12, { fill: zone });
   const title = `${NAMES[system]} sends ${isHidden ? '?\u00a0KB' : formatTraffic(traffic)}`;
@@ -175,10 +155,7 @@ function drawPanel(pen: Pen, layout: Layout, system: System, data: TrafficData):
     return;
   }
   const drawPhase = (name: string, { x, y }: Rect, text: string, color: string): void => {
-    pen.text(name, `${name} the commit`, x, y - 2 * em, {
-      face: font(Math.max(12, em - 3)),
-      fill: muted,
-    });
+    pen.text(name, `${name} the commit`, x, y - 2 * em, { face: font(Math.max(12, em - 3)) });
     pen.text(`${name}-size`, text, x, y - 0.7 * em, { face: font(em, 650), fill: color });
   };
   drawPhase('before', before, earlierText(traffic), redoText);
@@ -196,8 +173,7 @@ const notesFor = ({ hidden }: TrafficData): readonly string[] =>
 function drawNote(pen: Pen, { em, area }: Layout, data: TrafficData): void {
   const face = font(Math.max(12, em - 4));
   const note = pen.pickFittingText(notesFor(data), face, area.w);
-  const y = baselineAt(bottom(area) + 0.9 * em, face);
-  pen.text('note', note, center(area).x, y, { face, fill: pen.colors.muted, align: 'center' });
+  pen.label('note', note, center(area).x, bottom(area) + 0.9 * em, { face, align: 'center' });
 }
 
 function describeSystem(data: TrafficData, system: System): string {

@@ -4,10 +4,10 @@ import type { OwnWrite } from '../../../analysis/log/model.ts';
 import { describeFate } from '../../../analysis/wording/fate.ts';
 import { knownVdl } from '../../../status/components/durable-lsn.ts';
 import { runningReplicas } from '../../../status/components/nodes.ts';
-import { baselineAt, DASH, font, textColor } from '../cluster/marks.ts';
+import { DASH, textColor } from '../cluster/marks.ts';
 import type { Rect } from '../drawing/display-list.ts';
 import { center, clamp, insetRect, overlaps, rect } from '../drawing/geometry.ts';
-import type { Pen } from '../drawing/pen.ts';
+import { font, type Pen } from '../drawing/pen.ts';
 import type { HitTarget } from '../drawing/picture.ts';
 import { TAG_LINE_PX } from './log-frame.ts';
 import { type LogLayout, lsnX, visibleLsnX } from './log-layout.ts';
@@ -51,7 +51,7 @@ const drawStops = (pen: Pen, layout: LogLayout): readonly Tag[] =>
     if (span.w === 0 && visibleLsnX(layout, stop.afterLsn) === null) return [];
     const w = stop.lastLsn === Infinity ? layout.right - span.x : span.w;
     const box = w > 0 ? { ...span, w } : { ...span, x: span.x - 3, w: 6 };
-    pen.rect(id, 'band', box, 0, { fill: pen.colors.fail }, w > 0 ? 0.11 : 0.6);
+    pen.rect(id, 'band', box, 0, { fill: pen.colors.fail, alpha: w > 0 ? 0.11 : 0.6 });
     pen.rect(`${id}-bar`, 'mark', { ...box, y: layout.bottom - 3, h: 3 }, 0, {
       fill: pen.colors.fail,
     });
@@ -129,7 +129,7 @@ function placeTags(pen: Pen, tags: readonly Tag[], layout: LogLayout, skipped: n
   const placed: (Tag & { readonly text: string; readonly box: Rect })[] = [];
   function* choicesOf({ x, wordings }: Tag) {
     for (const text of wordings.slice(Math.min(skipped, wordings.length - 1))) {
-      const w = pen.measure(text, tagFont(layout).font) + 12;
+      const w = pen.widthOf(text, tagFont(layout)) + 12;
       const covered = (left: number) => tags.filter((t) => left < t.x && t.x < left + w).length;
       // A tag should not cover the way from another one to its mark.
       const lefts = [x - w / 2, x - w + 8, x - 8]
@@ -168,7 +168,7 @@ function drawTags(pen: Pen, tags: readonly Tag[], layout: LogLayout): readonly H
     const style = isSolid ? { fill: color } : { fill: colors.card, stroke: color, width: 1 };
     pen.rect(`${id}.tag`, 'label', box, 5, style);
     const fill = isSolid ? colors.onFail : color;
-    pen.text(`${id}.text`, text, x, baselineAt(y, face), { face, fill, align: 'center' });
+    pen.label(`${id}.text`, text, x, y, { face, fill, align: 'center' });
     return { ...box, id, name: wordings[0] ?? text, entity: null };
   });
 }

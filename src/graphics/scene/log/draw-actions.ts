@@ -1,8 +1,7 @@
 import { groups } from 'd3-array';
 import type { LogAction } from '../../../analysis/log/model.ts';
-import { fitText, font } from '../cluster/marks.ts';
 import { rect } from '../drawing/geometry.ts';
-import type { Pen } from '../drawing/pen.ts';
+import { font, type Pen } from '../drawing/pen.ts';
 import type { HitTarget } from '../drawing/picture.ts';
 import { type LogLayout, visibleLsnX } from './log-layout.ts';
 
@@ -25,12 +24,16 @@ export function drawActions(pen: Pen, layout: LogLayout): readonly HitTarget[] {
   const { text, stage, lineStrong } = pen.colors;
   const face = font(12, 600);
   const widthOf = (actions: readonly LogAction[]): number =>
-    Math.max(BADGE_PX, pen.measure(numbersOf(actions), face.font) + 8);
+    Math.max(BADGE_PX, pen.widthOf(numbersOf(actions), face) + 8);
   const badges: { readonly x: number; readonly actions: LogAction[] }[] = [];
   for (const [x, actions] of groups(layout.actions, (each) => visibleLsnX(layout, each.afterLsn))) {
     if (x === null) continue;
     const line = [x, layout.isFitted ? BADGE_PX : layout.top - 4, x, layout.bottom];
-    pen.lines(`action-${actions[0]?.number}`, 'ruler', line, { stroke: lineStrong, width: 1 }, 0.7);
+    pen.lines(`action-${actions[0]?.number}`, 'ruler', line, {
+      stroke: lineStrong,
+      width: 1,
+      alpha: 0.7,
+    });
     const last = badges.at(-1);
     if (last && x - last.x < widthOf(last.actions) + 2) last.actions.push(...actions);
     else badges.push({ x, actions });
@@ -47,7 +50,7 @@ export function drawActions(pen: Pen, layout: LogLayout): readonly HitTarget[] {
     // The fitted log has no brackets, so a label can take their line too.
     const words = label.split(' ');
     const heads = words.map((_, cut) => words.slice(0, words.length - cut).join(' '));
-    const head = fitText(pen, layout.isFitted ? heads : [label], face, spacePx);
+    const head = pen.fit(layout.isFitted ? heads : [label], face, spacePx);
     const style = { face, fill: text, maxWidth: spacePx + w - 6 };
     pen.text(`${id} label`, head, box.x + w + 3, 16, style);
     if (head) pen.text(`${id} more`, label.slice(head.length + 1), x + 4, 32, style);

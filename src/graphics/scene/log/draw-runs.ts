@@ -1,13 +1,13 @@
 /** Draws a row of the fitted log: one labeled block for each run of records. */
 
+import type { Wordings } from '../../../analysis/cluster/model.ts';
 import type { CopyRun, LogStretch } from '../../../analysis/log/model.ts';
 import { formatRecordCount } from '../../../analysis/wording/record-count.ts';
 import { formatCount, formatNumber } from '../../../text/format.ts';
-import { baselineAt, fitText, font } from '../cluster/marks.ts';
 import { truncateAround } from '../cluster/values/truncate.ts';
 import type { Rect } from '../drawing/display-list.ts';
 import { center, clamp, rect, right } from '../drawing/geometry.ts';
-import type { Pen } from '../drawing/pen.ts';
+import { font, type Pen } from '../drawing/pen.ts';
 import { type Block, blockStyle, drawBlock } from './blocks.ts';
 import { type LogLayout, lsnX } from './log-layout.ts';
 
@@ -75,20 +75,15 @@ export function drawRuns(pen: Pen, layout: LogLayout, row: number): void {
 function drawLabel(
   pen: Pen,
   name: string,
-  wordings: readonly string[],
+  wordings: Wordings,
   box: Rect,
   fill: string,
   mayTruncate: boolean,
 ): void {
   if (box.h < 11) return;
-  const [face, maxWidth, { x, y }] = [font(box.h < 24 ? 12 : 13, 600), box.w - 3, center(box)];
-  const text = fitText(pen, wordings, face, maxWidth) || (mayTruncate && wordings.at(-1)) || '';
-  pen.text(`${name}-label`, text, x, baselineAt(y, face), {
-    face,
-    fill,
-    maxWidth,
-    align: 'center',
-  });
+  const [face, { x, y }] = [font(box.h < 24 ? 12 : 13, 600), center(box)];
+  const limit = mayTruncate ? { maxWidth: box.w - 3 } : { fitWidth: box.w - 3 };
+  pen.label(`${name}-label`, wordings, x, y, { face, fill, align: 'center', ...limit });
 }
 
 /** Among single records, says above each run what the copy has missed or fetched. */
@@ -108,7 +103,13 @@ export function drawRunLabels(pen: Pen, layout: LogLayout, row: number): void {
     if (!first || !last || run.isMixed || !fill) continue;
     const x = lsnX(layout, first.first - 1);
     if (x < freeX || x === lsnX(layout, last.last)) continue;
-    const text = fitText(pen, wordingsOf(run, first), face, right(place.box) - x - 6);
-    freeX = x + 8 + pen.text(`${run.state}-${first.first}-label`, text, x + 4, y, { face, fill });
+    freeX =
+      x +
+      8 +
+      pen.text(`${run.state}-${first.first}-label`, wordingsOf(run, first), x + 4, y, {
+        face,
+        fill,
+        fitWidth: right(place.box) - x - 6,
+      });
   }
 }

@@ -1,7 +1,7 @@
 import { recordEntry } from '../cluster/legend.ts';
 import { drawMtrEnd, drawRecordMark, drawSclMark } from '../cluster/marks.ts';
 import type { LegendEntry } from '../drawing/legend.ts';
-import { drawAckBadge } from './record-marks.ts';
+import { drawAckBadge } from './draw-track.ts';
 
 export const LOG_LEGEND: readonly LegendEntry[] = [
   recordEntry('pending', 'Stored', 'on this node’s disk, but not durable yet'),
@@ -34,11 +34,11 @@ export const LOG_LEGEND: readonly LegendEntry[] = [
     'After a gap',
     'stored, but does not count toward the write quorum until the gap is filled',
   ),
-  {
-    name: 'Fetched by gossip',
-    description: 'the record came from another node, not from the writer',
-    draw: (pen, { x, y }) => drawRecordMark(pen, 'record', 'gossiped', { x, y, w: 12, h: 18 }),
-  },
+  recordEntry(
+    'gossiped',
+    'Fetched by gossip',
+    'the record came from another node, not from the writer',
+  ),
   recordEntry(
     'truncated',
     'Annulled',

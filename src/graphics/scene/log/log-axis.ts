@@ -2,8 +2,7 @@
 import type { LogModel, LogSpan } from '../../../analysis/cluster/model.ts';
 import type { Axis } from '../cluster/columns/axis.ts';
 import { drawAxis } from '../cluster/log.ts';
-import { fitText, font } from '../cluster/marks.ts';
-import type { Pen } from '../drawing/pen.ts';
+import { font, type Pen } from '../drawing/pen.ts';
 import type { LogColumn } from './columns.ts';
 import { type LogLayout, lastLsnOf } from './log-layout.ts';
 import { formatLsns } from './log-text.ts';
@@ -45,17 +44,13 @@ function drawRecordAxis(pen: Pen, layout: LogLayout, axis: Axis): void {
 
 export function drawLogHeadings(pen: Pen, layout: LogLayout, axis: Axis): void {
   const { view, group, stretches, left, top, legend, xOf, isPhone, isFitted } = layout;
-  const [face, fill, spacePx] = [font(12), pen.colors.muted, left - 10 - legend.x];
+  const spacePx = left - 10 - legend.x;
   const names = group === 'all' ? ['All groups'] : [`Copies of group ${group}`, `Group ${group}`];
   const strong = { face: font(isPhone ? 13 : 15, 650), fill: pen.colors.text };
   const titles = view.groups.length > 1 ? names : ['Each node’s redo log', 'Redo logs'];
-  pen.text('title', fitText(pen, titles, strong.face, spacePx), legend.x, 16, strong);
+  pen.text('title', titles, legend.x, 16, { ...strong, fitWidth: spacePx });
   const heading = (name: string, wordings: readonly string[], y: number): number =>
-    pen.text(name, fitText(pen, wordings, face, spacePx), left - 10, y, {
-      face,
-      fill,
-      align: 'right',
-    });
+    pen.text(name, wordings, left - 10, y, { align: 'right', fitWidth: spacePx });
   const isCut = !isFitted && layout.from === 0 && stretches.some(({ kind }) => kind === 'older');
   heading('lsn', isCut ? ['older records are gone · LSN', 'older: gone'] : ['LSN'], top - 8);
   if (!isFitted) {
@@ -64,16 +59,8 @@ export function drawLogHeadings(pen: Pen, layout: LogLayout, axis: Axis): void {
     return;
   }
   stretches.forEach((stretch, k) => {
-    const text = fitText(
-      pen,
-      [formatLsns(stretch), `${stretch.first}–`],
-      face,
-      xOf(k + 1) - xOf(k) - 4,
-    );
-    pen.text(`lsns-${stretch.first}`, text, (xOf(k) + xOf(k + 1)) / 2, top - 6, {
-      face,
-      fill,
-      align: 'center',
-    });
+    const [x, fitWidth] = [(xOf(k) + xOf(k + 1)) / 2, xOf(k + 1) - xOf(k) - 4];
+    const wordings = [formatLsns(stretch), `${stretch.first}–`];
+    pen.text(`lsns-${stretch.first}`, wordings, x, top - 6, { align: 'center', fitWidth });
   });
 }

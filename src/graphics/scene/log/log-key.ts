@@ -1,14 +1,13 @@
 /** Names the kinds of marks that are in view, below the picture. */
 
 import type { LogMark } from '../../../analysis/log/model.ts';
-import { drawMtrEnd, drawRecordMark, drawSclMark } from '../cluster/marks.ts';
 import { rect } from '../drawing/geometry.ts';
 import { type Block, drawBlock } from './blocks.ts';
 import { blockOf } from './draw-runs.ts';
+import { drawAckBadge } from './draw-track.ts';
 import type { LogLayout } from './log-layout.ts';
 import { stopFootnotes } from './log-text.ts';
-import type { KeyEntry } from './mark-legend.ts';
-import { drawAckBadge } from './record-marks.ts';
+import { hatchKey, type KeyEntry, MTR_END_KEY, recordKey, sclKey } from './mark-legend.ts';
 
 const BLOCK_NAMES: readonly (readonly [Block, string, string?])[] = [
   ['older', 'older records: details gone', 'older: no details'],
@@ -32,11 +31,7 @@ export function fittedKey({ runs, stretches, isPhone }: LogLayout): readonly Key
     }),
   );
   if (stretches.some(({ kind }) => kind === 'skipped'))
-    entries.push({
-      name: 'skipped, in case the old writer used them',
-      draw: (pen, { x, y }) =>
-        pen.hatch('mark', rect(x - 7, y - 5, 14, 10), 0, pen.colors.fail, 0.6, 4),
-    });
+    entries.push(hatchKey('skipped, in case the old writer used them', 10, 0));
   return entries;
 }
 
@@ -66,16 +61,10 @@ export function recordsKey(
     draw: (pen, { x, y }) => drawAckBadge(pen, 'mark', x, y, 4),
   };
   return [
-    {
-      name: isPhone ? 'SCL' : 'no gap up to here (SCL)',
-      draw: (pen, { x, y }) => drawSclMark(pen, x, y - 4, 8),
-    },
-    { name: 'mini-transaction end', draw: (pen, { x, y }) => drawMtrEnd(pen, 'mark', x, y) },
-    ...MARK_NAMES.filter(([mark]) => has(mark)).map(
-      ([mark, name]): KeyEntry => ({
-        name,
-        draw: (pen, { x, y }) => drawRecordMark(pen, 'mark', mark, rect(x, y, 10, 14)),
-      }),
+    sclKey(isPhone ? 'SCL' : 'no gap up to here (SCL)'),
+    MTR_END_KEY,
+    ...MARK_NAMES.filter(([mark]) => has(mark)).map(([mark, name]) =>
+      recordKey(mark, name, 10, 14),
     ),
     ...(has('pending') ? [ack] : []),
   ];

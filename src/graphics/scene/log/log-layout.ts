@@ -1,3 +1,4 @@
+import { cumsum, range, sum } from 'd3-array';
 import type { LogCopies } from '../../../analysis/log/model.ts';
 import { clamp } from '../drawing/geometry.ts';
 import type { PictureSize } from '../drawing/picture.ts';
@@ -55,14 +56,10 @@ export function planLogLayout(
   const common = { ...copies, ...frame, options, isFitted, columnPx };
   if (!isFitted) return layoutRecords(common);
   const xs = fitStretches(copies, frame.right - frame.left, frame.isPhone);
-  const columns = copies.stretches.map(
-    (stretch): LogColumn => ({
-      kind: 'stretch',
-      stretch,
-      first: stretch.first,
-      last: stretch.last,
-    }),
-  );
+  const columns = copies.stretches.map((stretch): LogColumn => {
+    const { first, last } = stretch;
+    return { kind: 'stretch', stretch, first, last };
+  });
   const xOf = (column: number): number => Math.round(frame.left + (xs[column] ?? 0));
   return { ...common, columns, from: 0, to: columns.length, xOf };
 }
@@ -96,7 +93,7 @@ const spanOf = (column: LogColumn | undefined): number =>
 
 /** Returns a column width that shows the whole log with labels, or null if the log is too long. */
 function spreadColumnPx(columns: readonly LogColumn[], availablePx: number): number | null {
-  const px = Math.floor(availablePx / columns.reduce((sum, column) => sum + spanOf(column), 0));
+  const px = Math.floor(availablePx / sum(columns, spanOf));
   return px < NUMBERED_COLUMN_PX.min ? null : Math.min(px, NUMBERED_COLUMN_PX.max);
 }
 
@@ -116,9 +113,7 @@ function fitColumns(
   for (; from > 0 && usedPx + widthOf(from - 1) <= availablePx; from--) usedPx += widthOf(from - 1);
   for (; from === 0 && to < count && usedPx + widthOf(to) <= availablePx; to++)
     usedPx += widthOf(to);
-  const xs = [0];
-  for (let index = from; index < to; index++) xs.push((xs.at(-1) ?? 0) + widthOf(index));
-  return { from, to, xs };
+  return { from, to, xs: [0, ...cumsum(range(from, to), widthOf)] };
 }
 
 export const lastLsnOf = (column: LogColumn): Lsn =>

@@ -5,22 +5,21 @@
  */
 
 import type { LogCopies } from '../../../analysis/log/model.ts';
-import { baselineAt, font } from '../cluster/marks.ts';
+import { TOUCH_PX } from '../cluster/menus/boxes.ts';
 import { drawBand, drawZoneLabel } from '../cluster/zones.ts';
 import { rect } from '../drawing/geometry.ts';
 import { createSceneLayers } from '../drawing/layers.ts';
-import type { Pen } from '../drawing/pen.ts';
+import { font, type Pen } from '../drawing/pen.ts';
 import type { HitTarget, Picture, Viewport } from '../drawing/picture.ts';
 import { drawCrossings } from './crossings.ts';
 import { drawActions } from './draw-actions.ts';
 import { drawRunLabels, drawRuns } from './draw-runs.ts';
-import { drawTrackCard, drawTrackRecords, restartAction } from './draw-track.ts';
+import { buildRecordMarks, drawTrackCard, drawTrackRecords, restartAction } from './draw-track.ts';
 import { buildLogAxis, drawLogHeadings } from './log-axis.ts';
 import { fittedKey, footnoteKey, recordsKey } from './log-key.ts';
 import { findColumn, type LogDisplayOptions, type LogLayout, planLogLayout } from './log-layout.ts';
 import { describeLog, describeLogCursor, describeRecord } from './log-text.ts';
 import { drawKey } from './mark-legend.ts';
-import { buildRecordMarks } from './record-marks.ts';
 
 /** A click on a stretch opens the records from `opensLsn` on. */
 export interface LogTarget extends HitTarget {
@@ -76,7 +75,7 @@ export function renderLogPicture(
 function drawZones(pen: Pen, { cluster, isPhone }: LogLayout): void {
   for (const place of cluster.zones) {
     const { az } = place;
-    const zone = { az, failure: null, action: null, instances: [], nodes: [] };
+    const zone = { az, failure: null, action: null };
     pen.withOwner(`zone:${az}`, 1, () => {
       drawBand(pen, place, false);
       if (!isPhone) drawZoneLabel(pen, zone, place, false);
@@ -116,13 +115,12 @@ function drawEmptyState(pen: Pen, { stretches, groups, left, right, rows, top }:
   lines.forEach((text, row) => {
     const textStyle = {
       face: font(right - left < 300 ? 12 : 14),
-      fill: pen.colors.muted,
       align: 'center',
       maxWidth: right - left,
     } as const;
     const place = rows[row];
     const y = place ? place.logY : top + 20 * (row + 1);
-    pen.text(`empty ${row}`, text, (left + right) / 2, baselineAt(y, textStyle.face), textStyle);
+    pen.label(`empty ${row}`, text, (left + right) / 2, y, textStyle);
   });
 }
 
@@ -156,8 +154,6 @@ const stretchTargets = (layout: LogLayout): readonly LogTarget[] =>
     })),
   );
 
-const TOUCH_TARGET_PX = 44;
-
 /**
  * Returns the rows' hit targets. Clicking a row's name selects its segment or node, and clicking
  * the power button of a node that is down restarts it.
@@ -178,7 +174,7 @@ const trackTargets = ({ tracks, rows, left }: LogLayout): readonly HitTarget[] =
       : { ...box, id: host.id, name: `Storage node ${host.id}`, entity: node };
     const action = restartAction(host);
     if (!action || !place.power) return [label];
-    const power = { ...box, x: place.power.x - TOUCH_TARGET_PX / 2, w: TOUCH_TARGET_PX };
+    const power = { ...box, x: place.power.x - TOUCH_PX / 2, w: TOUCH_PX };
     return [
       label,
       { ...power, id: `power ${label.id}`, name: `Restart ${host.id}`, entity: node, action },

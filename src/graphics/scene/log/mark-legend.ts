@@ -1,11 +1,11 @@
 /** A legend of the marks in a model's logs, for a screen that has no other place to explain them. */
 import { sum } from 'd3-array';
 import type { ClusterModel, RecordMark } from '../../../analysis/cluster/model.ts';
-import { baselineAt, drawMtrEnd, drawRecordMark, drawSclMark, font } from '../cluster/marks.ts';
+import { type DrawnMark, drawMtrEnd, drawRecordMark, drawSclMark } from '../cluster/marks.ts';
 import type { DisplayItem, Rect } from '../drawing/display-list.ts';
-import { center, rect } from '../drawing/geometry.ts';
+import { center, rect, rectAround } from '../drawing/geometry.ts';
 import type { LegendEntry } from '../drawing/legend.ts';
-import { Pen } from '../drawing/pen.ts';
+import { font, Pen } from '../drawing/pen.ts';
 import type { Viewport } from '../drawing/picture.ts';
 import { sceneColors } from '../theme/scene-colors.ts';
 
@@ -22,6 +22,26 @@ const MARK_NAMES: readonly (readonly [RecordMark, string])[] = [
 const SYMBOL_PX = 16;
 const LINE_PX = 18;
 
+export const recordKey = (mark: DrawnMark, name: string, w: number, h: number): KeyEntry => ({
+  name,
+  draw: (pen, { x, y }) => drawRecordMark(pen, 'mark', mark, rect(x, y, w, h)),
+});
+
+export const hatchKey = (name: string, h: number, r: number): KeyEntry => ({
+  name,
+  draw: (pen, at) => pen.hatch('mark', rectAround(at, 14, h), r, pen.colors.fail, 0.6, 4),
+});
+
+export const sclKey = (name: string): KeyEntry => ({
+  name,
+  draw: (pen, { x, y }) => drawSclMark(pen, x, y - 4, 8),
+});
+
+export const MTR_END_KEY: KeyEntry = {
+  name: 'mini-transaction end',
+  draw: (pen, { x, y }) => drawMtrEnd(pen, 'mark', x, y),
+};
+
 /** A narrow legend takes two lines. */
 export const markLegendHeight = (widthPx: number): number => LINE_PX * (widthPx < 760 ? 2 : 1);
 
@@ -30,27 +50,12 @@ function entriesOf({ zones, log }: ClusterModel): readonly KeyEntry[] {
   const logs = nodes.flatMap((node): Pick<typeof node, 'marks' | 'scl'>[] => [
     ...(node.lanes ?? [node]),
   ]);
-  const entries = MARK_NAMES.filter(([mark]) =>
-    logs.some(({ marks }) => marks?.includes(mark)),
-  ).map(
-    ([mark, name]): KeyEntry => ({
-      name,
-      draw: (pen, { x, y }) => drawRecordMark(pen, 'mark', mark, rect(x, y, 9, 13)),
-    }),
-  );
+  const used = MARK_NAMES.filter(([mark]) => logs.some(({ marks }) => marks?.includes(mark)));
+  const entries = used.map(([mark, name]) => recordKey(mark, name, 9, 13));
   if (nodes.some(({ health, marks, lanes }) => health === 'down' && !marks && !lanes))
-    entries.push({
-      name: 'no reply',
-      draw: (pen, { x, y }) =>
-        pen.hatch('mark', rect(x - 7, y - 6, 14, 12), 2, pen.colors.fail, 0.6, 4),
-    });
-  if (log.spans)
-    entries.push({
-      name: 'mini-transaction end',
-      draw: (pen, { x, y }) => drawMtrEnd(pen, 'mark', x, y),
-    });
-  if (logs.some(({ scl }) => scl !== null))
-    entries.push({ name: 'SCL', draw: (pen, { x, y }) => drawSclMark(pen, x, y - 4, 8) });
+    entries.push(hatchKey('no reply', 12, 2));
+  if (log.spans) entries.push(MTR_END_KEY);
+  if (logs.some(({ scl }) => scl !== null)) entries.push(sclKey('SCL'));
   return entries;
 }
 
@@ -73,7 +78,7 @@ export function drawKey(
   isCentered: boolean,
 ): void {
   const [face, gapPx] = box.h > LINE_PX || !isCentered ? [font(12), 12] : [font(13), 22];
-  const widthOf = ({ name }: KeyEntry): number => SYMBOL_PX + pen.measure(name, face.font) + gapPx;
+  const widthOf = ({ name }: KeyEntry): number => SYMBOL_PX + pen.widthOf(name, face) + gapPx;
   const lines: KeyEntry[][] = [];
   for (const entry of entries) {
     const line = lines.at(-1);
@@ -87,8 +92,7 @@ export function drawKey(
     for (const entry of line) {
       pen.withOwner(`legend:${entry.name}`, 1, () => {
         entry.draw?.(pen, { x: x + 6, y });
-        const style = { face, fill: pen.colors.muted };
-        pen.text('name', entry.name, entry.draw ? x + SYMBOL_PX : x, baselineAt(y, face), style);
+        pen.label('name', entry.name, entry.draw ? x + SYMBOL_PX : x, y, { face });
       });
       x += widthOf(entry);
     }

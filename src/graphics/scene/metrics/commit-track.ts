@@ -1,6 +1,6 @@
 /** Draws each write at the time of its answer, as high as its whole wait. A held write also spans that wait. */
 
-import { max, min, sort } from 'd3-array';
+import { cross, max, min, sort } from 'd3-array';
 import type { Column } from '../../../analysis/metrics/columns.ts';
 import type { HeldWrite } from '../../../analysis/metrics/commit-time.ts';
 import type { Tracks } from '../../../analysis/metrics/tracks.ts';
@@ -42,13 +42,18 @@ function drawCommits(pen: Pen, columns: readonly Column[], layout: TracksLayout,
   const spreads = columns
     .filter(({ count }) => count > 1)
     .flatMap((each) => [x(each), y(each.medianUs), x(each), y(each.maxUs) - 1]);
-  pen.lines('maxima', 'mark', spreads, { stroke: pen.colors.ack, width: 1, cap: 'butt' }, 0.5);
+  pen.lines('maxima', 'mark', spreads, {
+    stroke: pen.colors.ack,
+    width: 1,
+    cap: 'butt',
+    alpha: 0.5,
+  });
   // Where the axis is stretched, a wait would otherwise look like a gap.
   const waits = columns.flatMap((each) => {
     const [fromX, height] = [layout.xOf(each.timeUs - each.maxUs), y(each.maxUs)];
     return x(each) - fromX >= WIDENED_PX ? [fromX, height, x(each), height] : [];
   });
-  pen.lines('waits', 'mark', waits, { stroke: pen.colors.ack, width: 1, cap: 'butt' }, 0.5);
+  pen.lines('waits', 'mark', waits, { stroke: pen.colors.ack, width: 1, cap: 'butt', alpha: 0.5 });
   const dots = columns.map((each) => [x(each), y(each.medianUs)] as const);
   const size = columns.length * ROOMY_PX > layout.commit.w ? 3 : 5;
   drawDots(pen, 'commits', dots, pen.colors.ack, size);
@@ -70,22 +75,8 @@ function drawUncommitted(
   const diamonds = unknown
     .map(at)
     .flatMap(([x, y]) => [
-      x - 4,
-      y,
-      x,
-      y - 4,
-      x,
-      y - 4,
-      x + 4,
-      y,
-      x + 4,
-      y,
-      x,
-      y + 4,
-      x,
-      y + 4,
-      x - 4,
-      y,
+      ...[x - 4, y, x, y - 4, x, y - 4, x + 4, y],
+      ...[x + 4, y, x, y + 4, x, y + 4, x - 4, y],
     ]);
   pen.lines('unknown', 'mark', diamonds, { stroke, width: 1.5, cap: 'butt' });
   for (const [text, [first]] of [
@@ -95,12 +86,7 @@ function drawUncommitted(
     if (!first) continue;
     const [x, y] = at(first);
     const before = x - labels.widthOf(text) - 8;
-    labels.put(text, stroke, [
-      [x + 8, y - 7],
-      [x + 8, y + 15],
-      [before, y - 7],
-      [before, y + 15],
-    ]);
+    labels.put(text, stroke, cross([x + 8, before], [y - 7, y + 15]));
   }
 }
 
@@ -110,7 +96,7 @@ function labelHeldWrite(labels: TrackLabels, write: HeldWrite, box: Rect, y: num
   const waited = isOpen ? `waiting for ${time}` : `waited ${time}`;
   const baselines = [y + 15, y - 6];
   if (cause && labels.putWithin([`${waited}: ${cause}`], fill, box, baselines)) return;
-  const beside = [right(box) + 8, box.x - labels.widthOf(time) - 6].map((x) => [x, y + 4] as const);
+  const beside = cross([right(box) + 8, box.x - labels.widthOf(time) - 6], [y + 4]);
   if (!labels.putWithin([waited, time], fill, box, baselines)) labels.put(time, fill, beside);
   else if (cause) labels.putWithin([cause], fill, box, [y + 29, y + 15]);
 }
@@ -164,17 +150,10 @@ function drawOutageLabels(pen: Pen, labels: TrackLabels, tracks: Tracks, layout:
   const borders = phases.flatMap(({ box: { x } }) => [x, y - 12, x, bottom(track)]);
   pen.lines('phases', 'mark', borders, { stroke, width: 1, cap: 'butt' });
   const narrow = phases.filter((each) => !labels.putWithin(each.labels, stroke, each.box, [y]));
-  for (const {
-    labels: [text],
-    box,
-  } of narrow.toReversed()) {
+  for (const { labels: texts, box } of narrow.toReversed()) {
+    const [text] = texts;
     const before = box.x - labels.widthOf(`${text} →`) - 4;
-    if (
-      !labels.put(`${text} →`, stroke, [
-        [before, y],
-        [before, y - 14],
-      ])
-    )
+    if (!labels.put(`${text} →`, stroke, cross([before], [y, y - 14])))
       labels.put(`← ${text}`, stroke, [[right(box) + 4, y - 14]]);
   }
   for (const outage of tracks.outages) {

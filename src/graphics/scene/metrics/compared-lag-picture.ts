@@ -1,8 +1,8 @@
 /** Draws both systems' replica lag as one track. Its lines change with the run, its labels with the playhead. */
-import { sum } from 'd3-array';
+import { cross, sum } from 'd3-array';
 import type { ComparedLag, LagReadout } from '../../../analysis/metrics/compared-lag.ts';
 import type { Rect } from '../drawing/display-list.ts';
-import { bottom, rect, right } from '../drawing/geometry.ts';
+import { bottom, clamp, rect, right } from '../drawing/geometry.ts';
 import { createSceneLayers, NARROW_VIEWPORT_PX } from '../drawing/layers.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { Picture, Viewport } from '../drawing/picture.ts';
@@ -35,7 +35,7 @@ function drawReadouts(
   y: DurationScale,
 ): void {
   const [top, low] = [area.y + ROW_PX - 2, bottom(area) - 3];
-  const clamp = (baseline: number): number => Math.max(top, Math.min(low, baseline));
+  const within = (baseline: number): number => clamp(baseline, top, low);
   const widthPx = Math.max(...readouts.map(({ text }) => labels.widthOf(text)));
   const isAfter = playheadX + widthPx + 2 * CLEARANCE_PX <= right(area);
   for (const { side, text, lagUs } of readouts.toReversed()) {
@@ -43,7 +43,7 @@ function drawReadouts(
     const wanted = lagUs === null ? idle : y(Math.max(1, lagUs)) + (isAfter ? 4 : -CLEARANCE_PX);
     const x = isAfter ? playheadX + CLEARANCE_PX : playheadX - CLEARANCE_PX - labels.widthOf(text);
     const offsets = [0, -4, -8, -ROW_PX, -ROW_PX - 4, ROW_PX, 2 * ROW_PX];
-    const places = offsets.map((offset) => [x, clamp(clamp(wanted) + offset)] as const);
+    const places = offsets.map((offset) => [x, within(within(wanted) + offset)] as const);
     labels.put(text, inkOf(pen, side), places, pen.colors.band);
   }
 }
@@ -58,8 +58,9 @@ function drawReadoutRow(
   let x = right(track) + CLEARANCE_PX - 3;
   for (const { side, text } of readouts.toReversed()) {
     x -= labels.widthOf(text) + CLEARANCE_PX;
-    const places = [1, 2].map(
-      (row) => [Math.max(x, track.x + 2), track.y + row * ROW_PX - 2] as const,
+    const places = cross(
+      [Math.max(x, track.x + 2)],
+      [track.y + ROW_PX - 2, track.y + 2 * ROW_PX - 2],
     );
     labels.put(text, inkOf(pen, side), places, pen.colors.band);
   }

@@ -1,4 +1,4 @@
-import { max } from 'd3-array';
+import { cross, max } from 'd3-array';
 import { scaleLinear } from 'd3-scale';
 import type { CopiesStep } from '../../../analysis/metrics/copies.ts';
 import type { Tracks } from '../../../analysis/metrics/tracks.ts';
@@ -67,15 +67,8 @@ export function drawCopiesTrack(
   drawSteps(pen, steps, layout, y);
   for (const value of spaceOut([high, low, needed, ...lefts], y))
     drawTick(pen, layout.copies, String(value), y(value));
-  labels.put(
-    `writes need ${needed}`,
-    failText,
-    [
-      [track.x + 4, y(needed) + 13],
-      [track.x + 4, y(needed) - 3],
-    ],
-    pen.colors.band,
-  );
+  const places = cross([track.x + 4], [y(needed) + 13, y(needed) - 3]);
+  labels.put(`writes need ${needed}`, failText, places, pen.colors.band);
   for (const step of steps) {
     const { left, copies, writeQuorum, shortfall } = step.count;
     // A label keeps off the hatching and the quorum's line.

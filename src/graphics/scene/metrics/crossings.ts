@@ -34,15 +34,8 @@ export function drawBands(pen: Pen, { outages }: Tracks, layout: TracksLayout): 
     pen.rect(`track ${k}`, 'band', track, 0, { fill: pen.colors.band });
     if (track !== layout.lanes) tintWidenedRequests(pen, `track ${k}`, layout, track);
     for (const [i, outage] of outages.entries()) {
-      const alpha = outage.kind === 'stopped' ? 1 : 0.5;
-      pen.rect(
-        `outage ${k} ${i}`,
-        'band',
-        layout.boxOf(outage, track),
-        0,
-        { fill: pen.colors.cardDown },
-        alpha,
-      );
+      const style = { fill: pen.colors.cardDown, alpha: outage.kind === 'stopped' ? 1 : 0.5 };
+      pen.rect(`outage ${k} ${i}`, 'band', layout.boxOf(outage, track), 0, style);
     }
   }
 }
@@ -60,40 +53,27 @@ export function drawMarks(pen: Pen, marks: readonly AxisMark[], layout: TracksLa
   const lines = marks.flatMap(({ timesUs, isAbsent }) =>
     isAbsent ? [] : timesUs.flatMap((us) => lineAcross(layout, us)),
   );
-  pen.lines('actions', 'ruler', lines, { stroke: lineStrong, width: 1, cap: 'butt' }, 0.7);
+  pen.lines('actions', 'ruler', lines, { stroke: lineStrong, width: 1, cap: 'butt', alpha: 0.7 });
   for (const [k, mark] of marks.entries()) {
     const widthPx = (mark.right - mark.left) * w;
-    const box = rect(
-      Math.min(x + mark.left * w, x + w + BADGE_PX / 2 - widthPx),
-      BADGE_Y,
-      widthPx,
-      BADGE_PX,
-    );
+    const left = Math.min(x + mark.left * w, x + w + BADGE_PX / 2 - widthPx);
+    const box = rect(left, BADGE_Y, widthPx, BADGE_PX);
     const [cx, cy] = [box.x + box.w / 2, BADGE_Y + BADGE_PX / 2];
     if (mark.text) {
       const style = mark.isAbsent ? { stroke: muted, width: 1 } : { fill: text };
       pen.rect(`mark ${k}`, 'mark', box, BADGE_PX / 2, style);
       pen.text(`mark ${k} number`, mark.text, cx, cy + 4, {
-        face: 'caption',
         fill: mark.isAbsent ? muted : stage,
         align: 'center',
       });
-    } else
-      pen.poly(
-        `mark ${k}`,
-        'mark',
-        [cx - 6, cy, cx, cy - 6, cx + 6, cy, cx, cy + 6],
-        { stroke: text, width: 1.5 },
-        true,
-      );
+    } else {
+      const corners = [cx - 6, cy, cx, cy - 6, cx + 6, cy, cx, cy + 6];
+      pen.polygon(`mark ${k}`, 'mark', corners, { stroke: text, width: 1.5 });
+    }
     const roomPx = ((marks[k + 1]?.left ?? 1) - mark.right) * w - 8;
     const time = formatSpan(mark.timesUs[0] ?? 0);
-    const label = [`${mark.label} at ${time}`, mark.label, `at ${time}`, time, ''];
-    const fitting = pen.pickFittingText(label, 'caption', roomPx);
-    pen.text(`mark ${k} label`, fitting, box.x + box.w + 4, cy + 4, {
-      face: 'caption',
-      fill: text,
-    });
+    const label = [`${mark.label} at ${time}`, mark.label, `at ${time}`, time];
+    pen.text(`mark ${k} label`, label, right(box) + 4, cy + 4, { fill: text, fitWidth: roomPx });
   }
 }
 

@@ -48,7 +48,7 @@ export function drawLine(
     .flat()
     .filter(({ count }) => count > 1)
     .flatMap(({ timeUs, minUs, maxUs }) => [x(timeUs), y(minUs), x(timeUs), y(maxUs)]);
-  pen.lines(`${id} range`, 'mark', spreads, { stroke, width: 1, cap: 'butt' }, 0.4);
+  pen.lines(`${id} range`, 'mark', spreads, { stroke, width: 1, cap: 'butt', alpha: 0.4 });
   const dots: [number, number][] = [];
   for (const [k, piece] of pieces.entries()) {
     const points = piece.map(({ timeUs, maxUs }): [number, number] => [x(timeUs), y(maxUs)]);
@@ -124,14 +124,10 @@ export function drawLagTrack(pen: Pen, { lag }: Tracks, layout: TracksLayout) {
     });
   for (const line of lines) drawClimbs(canvas, line);
   const baselines = [bottom(track) - 5, track.y + 14];
+  const { muted, band } = pen.colors;
+  const backing = lines.length > 1 ? band : undefined;
   for (const gap of gaps)
-    canvas.labels.putWithin(
-      [gap.label],
-      pen.colors.muted,
-      layout.boxOf(gap, track),
-      baselines,
-      lines.length > 1 ? pen.colors.band : undefined,
-    );
+    canvas.labels.putWithin([gap.label], muted, layout.boxOf(gap, track), baselines, backing);
   // In a crowd, a line stands out only after the reader's act, so its name starts from the end.
   for (const line of featured) nameLine(canvas, line, line.id, rest.length > 0);
   const newest = rest.findLast(({ pieces }) => pieces.length > 0);

@@ -2,7 +2,7 @@
 import type { Period } from '../../../analysis/events/period.ts';
 import type { FirstRequest } from '../../../analysis/metrics/first-requests.ts';
 import type { Rect } from '../drawing/display-list.ts';
-import { rect } from '../drawing/geometry.ts';
+import { clamp, rect } from '../drawing/geometry.ts';
 import type { PictureSize } from '../drawing/picture.ts';
 
 export interface TimeAxis {
@@ -70,7 +70,7 @@ export function layOutTracks(
   const readouts = readoutsPx >= MIN_READOUT_PX ? { x: readoutsX, w: readoutsPx } : null;
   const freePx = heightPx - MARKS_PX - 3 * HEADING_PX - GAP_PX - NOTE_PX - MIN_TRACKS_PX;
   const sharedLanePx = Math.floor((0.45 * freePx) / Math.max(1, laneCount));
-  const laneHeightPx = Math.max(LANE_PX.min, Math.min(LANE_PX.max, sharedLanePx));
+  const laneHeightPx = clamp(sharedLanePx, LANE_PX.min, LANE_PX.max);
   const sparePx = Math.max(0, freePx - laneCount * laneHeightPx);
   let y = MARKS_PX;
   const [commit, copies, lag] = TRACK_IDS.map((id) => {

@@ -5,7 +5,6 @@ import { formatSpan } from '../../../text/time.ts';
 import type { PaintStyle, Rect } from '../drawing/display-list.ts';
 import { bottom, rect } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
-import { canvasFonts } from '../theme/fonts.ts';
 import type { SceneColors } from '../theme/scene-colors.ts';
 import type { TracksLayout } from './layout.ts';
 
@@ -61,12 +60,10 @@ function labelSpans(pen: Pen, lane: Lane, row: Rect, layout: TracksLayout, until
   let hidden: string[] = [];
   for (const [k, span] of lane.spans.entries()) {
     const box = layout.boxOf(span, row);
-    const text = labelsOf(span, hidden, untilUs).find(
-      (each) => pen.measure(each, canvasFonts.caption.font) + 2 * PADDING_PX <= box.w,
-    );
+    const text = pen.fit(labelsOf(span, hidden, untilUs), 'caption', box.w - 2 * PADDING_PX);
     hidden = !text && isTrouble(span) ? [...hidden, span.label] : [];
-    const style = { face: 'caption', fill: looks[span.look].ink } as const;
-    pen.text(`${lane.name} label ${k}`, text ?? '', box.x + PADDING_PX, baselineOf(row), style);
+    const style = { fill: looks[span.look].ink } as const;
+    pen.text(`${lane.name} label ${k}`, text, box.x + PADDING_PX, baselineOf(row), style);
   }
 }
 
@@ -80,8 +77,6 @@ function drawLane(pen: Pen, lane: Lane, row: Rect, layout: TracksLayout, untilUs
 export function drawLanes(pen: Pen, { lanes, untouched, untilUs }: Tracks, layout: TracksLayout) {
   for (const [k, lane] of lanes.entries()) drawLane(pen, lane, laneRow(layout, k), layout, untilUs);
   pen.text('untouched', untouched, layout.lanes.x + PADDING_PX, bottom(layout.lanes) - 5, {
-    face: 'caption',
-    fill: pen.colors.muted,
     maxWidth: layout.lanes.w,
   });
 }

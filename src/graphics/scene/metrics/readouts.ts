@@ -4,7 +4,6 @@ import type { Tracks } from '../../../analysis/metrics/tracks.ts';
 import type { Rect } from '../drawing/display-list.ts';
 import { bottom, rect, right } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
-import { canvasFonts } from '../theme/fonts.ts';
 import { MARKS_PX, TRACK_IDS, type TrackId, type TracksLayout } from './layout.ts';
 import { baselineOf, laneRow } from './machine-lanes.ts';
 
@@ -19,7 +18,7 @@ const inkOf = ({ colors }: Pen, { isFault }: Readout): string =>
 /** Returns where the title ends. It hides the lines of any actions behind it. */
 function drawTitle(pen: Pen, id: TrackId, name: string, track: Rect): number {
   const x = Math.max(2, track.x - TITLE_INDENT_PX);
-  const box = rect(x, track.y - 16, pen.measure(name, canvasFonts.name.font), 15);
+  const box = rect(x, track.y - 16, pen.widthOf(name, 'name'), 15);
   pen.rect(`${id} name backing`, 'label', box, 0, { fill: pen.colors.stage });
   pen.text(`${id} name`, name, x, track.y - 4, { face: 'name', fill: pen.colors.text });
   return right(box);
@@ -28,13 +27,8 @@ function drawTitle(pen: Pen, id: TrackId, name: string, track: Rect): number {
 function drawAbove(pen: Pen, id: TrackId, readout: Readout, track: Rect, x: number): void {
   const maxWidth = right(track) - x - 4;
   const { value, detail } = readout;
-  const text = pen.pickFittingText(
-    [detail ? `${value} (${detail})` : value, value],
-    'caption',
-    maxWidth,
-  );
-  const style = { face: 'caption', fill: inkOf(pen, readout), maxWidth } as const;
-  pen.text(`${id} value`, text, x, track.y - 4, style);
+  const text = [detail ? `${value} (${detail})` : value, value];
+  pen.text(`${id} value`, text, x, track.y - 4, { fill: inkOf(pen, readout), maxWidth });
 }
 
 function drawBeside(pen: Pen, id: TrackId, readout: Readout, track: Rect, { x, w }: Column) {
@@ -44,11 +38,7 @@ function drawBeside(pen: Pen, id: TrackId, readout: Readout, track: Rect, { x, w
     fill: inkOf(pen, readout),
     maxWidth: w,
   });
-  pen.text(`${id} detail`, readout.detail, x, y + 18, {
-    face: 'dense',
-    fill: pen.colors.muted,
-    maxWidth: w,
-  });
+  pen.text(`${id} detail`, readout.detail, x, y + 18, { face: 'dense', maxWidth: w });
 }
 
 function drawCommitKey(
@@ -63,18 +53,14 @@ function drawCommitKey(
     'A dot is a write’s whole wait, for its client.',
     ...(hasBar ? ['A bar is one write, magnified in time.'] : []),
     ...(isCrowded ? ['In a crowd: the median, with a line up to the longest.'] : []),
-  ].filter((line) => pen.measure(line, canvasFonts.caption.font) <= w);
+  ].filter((line) => pen.widthOf(line, 'caption') <= w);
   if (track.h < 40 + 16 * lines.length) return;
   for (const [k, line] of lines.toReversed().entries())
-    pen.text(`key ${k}`, line, x, bottom(track) - 5 - 16 * k, {
-      face: 'caption',
-      fill: pen.colors.muted,
-    });
+    pen.text(`key ${k}`, line, x, bottom(track) - 5 - 16 * k);
 }
 
 export function drawReadouts(pen: Pen, tracks: Tracks, moment: Moment, layout: TracksLayout): void {
   const { readouts } = layout;
-  const { muted } = pen.colors;
   for (const id of TRACK_IDS) {
     const endX = drawTitle(pen, id, tracks.names[id], layout[id]);
     if (readouts) drawBeside(pen, id, moment[id], layout[id], readouts);
@@ -82,10 +68,7 @@ export function drawReadouts(pen: Pen, tracks: Tracks, moment: Moment, layout: T
   }
   if (!readouts) return;
   const { x, w: maxWidth } = readouts;
-  pen.text('clock', `At ${moment.clock}, simulated`, x, MARKS_PX - 7, {
-    face: 'dense',
-    fill: muted,
-  });
+  pen.text('clock', `At ${moment.clock}, simulated`, x, MARKS_PX - 7, { face: 'dense' });
   drawCommitKey(pen, tracks, layout, readouts);
   for (const [k, { name, label }] of moment.lanes.entries())
     if (label)

@@ -1,12 +1,11 @@
 /** What the tracks share: a logarithmic value axis, dots, and labels that avoid each other. */
 
-import { range } from 'd3-array';
+import { cross, range } from 'd3-array';
 import { type ScaleLogarithmic, scaleLog } from 'd3-scale';
 import { formatMillis, formatSeconds } from '../../../text/time.ts';
 import type { Rect } from '../drawing/display-list.ts';
 import { bottom, encloses, overlaps, rect, right } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
-import { canvasFonts } from '../theme/fonts.ts';
 
 export type DurationScale = ScaleLogarithmic<number, number>;
 
@@ -34,7 +33,7 @@ export class TrackLabels {
   }
 
   widthOf(text: string): number {
-    return this.#pen.measure(text, canvasFonts.caption.font);
+    return this.#pen.widthOf(text);
   }
 
   /**
@@ -52,7 +51,8 @@ export class TrackLabels {
       const box = rect(x - 2, y - LABEL_PX + 3, w + 4, LABEL_PX);
       if (!encloses(this.#track, box) || this.#taken.some((each) => overlaps(each, box))) continue;
       const name = `label ${this.#taken.push(box)}`;
-      if (backing) this.#pen.rect(`${name} backing`, 'label', box, 2, { fill: backing }, 0.85);
+      if (backing)
+        this.#pen.rect(`${name} backing`, 'label', box, 2, { fill: backing, alpha: 0.85 });
       this.#pen.text(name, text, x, y, { face: 'caption', fill });
       return true;
     }
@@ -63,9 +63,9 @@ export class TrackLabels {
   putTitle(text: string): number {
     const { x, y } = this.#track;
     const { band, text: fill } = this.#pen.colors;
-    const box = rect(x, y + 2, this.#pen.measure(text, canvasFonts.name.font) + 6, LABEL_PX);
+    const box = rect(x, y + 2, this.#pen.widthOf(text, 'name') + 6, LABEL_PX);
     this.#taken.push(box);
-    this.#pen.rect('title backing', 'label', box, 2, { fill: band }, 0.85);
+    this.#pen.rect('title backing', 'label', box, 2, { fill: band, alpha: 0.85 });
     this.#pen.text('title', text, x + 4, y + LABEL_PX - 1, { face: 'name', fill });
     return right(box);
   }
@@ -81,22 +81,13 @@ export class TrackLabels {
     const text = texts.find((each) => each && this.widthOf(each) + 6 <= box.w);
     if (!text) return false;
     const x = Math.round(box.x + (box.w - this.widthOf(text)) / 2);
-    return this.put(
-      text,
-      fill,
-      baselines.map((y) => [x, y]),
-      backing,
-    );
+    return this.put(text, fill, cross([x], baselines), backing);
   }
 }
 
 /** Labels a value to the left of its track. */
 export function drawTick(pen: Pen, { x }: Rect, text: string, y: number): void {
-  pen.text(`tick ${text}`, text, x - 5, y + 4, {
-    face: 'caption',
-    fill: pen.colors.muted,
-    align: 'right',
-  });
+  pen.text(`tick ${text}`, text, x - 5, y + 4, { align: 'right' });
 }
 
 export function drawDecades(pen: Pen, track: Rect, scale: DurationScale): void {

@@ -35,7 +35,7 @@ export function tintWidenedRequests(
 ): void {
   for (const [k, { request, box }] of boxesOf(layout, track).entries()) {
     const { fill } = colorsOf(pen, request);
-    pen.rect(`${name} widened ${k}`, 'band', box, 0, { fill }, BAND_ALPHA);
+    pen.rect(`${name} widened ${k}`, 'band', box, 0, { fill, alpha: BAND_ALPHA });
   }
 }
 

@@ -29,16 +29,11 @@ export const findLane = ({ lanes }: SpacetimeLayout, name: string): Lane | null 
 export function cursorStopsOnLane(layout: SpacetimeLayout, lane: string): readonly CursorStop[] {
   const { history, lanes } = layout;
   const stops = history.messages.flatMap((message) => messageStopsOnLane(layout, message, lane));
-  for (const event of history.events)
-    if (lanes.forActor(event.actor)?.id === lane)
-      stops.push({
-        markId: `e${event.id}`,
-        lane,
-        n: event.n,
-        atUs: event.atUs,
-        message: null,
-        event,
-      });
+  for (const event of history.events) {
+    const { id, actor, n, atUs } = event;
+    if (lanes.forActor(actor)?.id === lane)
+      stops.push({ markId: `e${id}`, lane, n, atUs, message: null, event });
+  }
   return stops.sort((a, b) => a.n - b.n);
 }
 

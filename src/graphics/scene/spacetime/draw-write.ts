@@ -4,7 +4,7 @@ import type {
   SentMessage,
 } from '../../../analysis/spacetime/messages/message.ts';
 import type { Rect } from '../drawing/display-list.ts';
-import { clamp, rect } from '../drawing/geometry.ts';
+import { clamp, rect, rectAround } from '../drawing/geometry.ts';
 import { drawLostMessageMark } from '../drawing/glyphs.ts';
 import type { LineStyle, Pen } from '../drawing/pen.ts';
 import { drawQuorumBadge } from '../drawing/quorum-badge.ts';
@@ -32,7 +32,7 @@ export const quorumBadgeRadiusPx = (lanes: LaneLayout): number => 3.6 * markSize
 export function quorumBadgeBoxes({ write, lanes, xOf }: SpacetimeLayout): readonly Rect[] {
   if (!write || write.commit.durableUs === null) return [];
   const [r, y] = [quorumBadgeRadiusPx(lanes), lanes.forActor(write.commit.instance)?.y ?? 0];
-  return [rect(xOf(write.commit.durableUs) - r, y - r, 2 * r, 2 * r)];
+  return [rectAround({ x: xOf(write.commit.durableUs), y }, 2 * r)];
 }
 
 /**
@@ -43,20 +43,11 @@ export function drawRoundTripAreas(pen: Pen, layout: SpacetimeLayout): void {
   for (const { redo, ack, role } of layout.write?.roundTrips ?? []) {
     const [outbound, inbound] = [lineUnlessLost(layout, redo), lineUnlessLost(layout, ack)];
     if (!outbound || inbound?.state !== 'arrived' || role === 'late') continue;
-    const corners = [
-      outbound.x0,
-      outbound.y0,
-      outbound.x1,
-      outbound.y1,
-      inbound.x0,
-      inbound.y0,
-      inbound.x1,
-      inbound.y1,
-    ];
+    const corners = [...lineCoords(outbound), ...lineCoords(inbound)];
     const gradient = { fill: pen.colors.redo, fade: pen.colors.ack };
     const opacity = role === 'completes-quorum' ? 2 * ROUND_TRIP_OPACITY : ROUND_TRIP_OPACITY;
     pen.withOwner(`sail ${redo?.to}`, opacity, () =>
-      pen.poly('cloth', 'edge', corners, gradient, true),
+      pen.polygon('cloth', 'edge', corners, gradient),
     );
   }
 }
@@ -106,12 +97,8 @@ function drawRoundTrip(
   if (outbound) pen.lines('there', 'flight', lineCoords(outbound), line(colors.redoStroke));
   if (outbound && ack && outbound.state === 'arrived') {
     const disk = { stroke: isLate ? colors.lineStrong : colors.text, width: half * 0.9 };
-    pen.lines(
-      'disk',
-      'mark',
-      [outbound.x1, outbound.y1, layout.xOf(ack.sentUs), outbound.y1],
-      disk,
-    );
+    const { x1, y1 } = outbound;
+    pen.lines('disk', 'mark', [x1, y1, layout.xOf(ack.sentUs), y1], disk);
   }
   if (inbound) {
     pen.lines('back', 'flight', lineCoords(inbound), line(colors.ackStroke));
@@ -120,13 +107,7 @@ function drawRoundTrip(
   }
   if (!outbound) return;
   const square = isLate ? hollow : { fill: colors.redo, stroke: colors.redoStroke, width: 1.25 };
-  pen.rect(
-    'change',
-    'flight',
-    rect(outbound.x1 - half, outbound.y1 - half, 2 * half, 2 * half),
-    2,
-    square,
-  );
+  pen.rect('change', 'flight', rectAround({ x: outbound.x1, y: outbound.y1 }, 2 * half), 2, square);
 }
 
 /**
@@ -160,31 +141,20 @@ function drawClientAndCommit(
     pen.circle('answered', 'mark', x, top, size * 1.35, { fill: colors.ack });
     pen.poly('tick', 'mark', checkMark, { stroke: colors.onAck, width: 2 });
   }
-  if (interruptedUs !== null) drawLostMessageMark(pen, layout.xOf(interruptedUs), y, 1);
+  if (interruptedUs !== null) drawLostMessageMark(pen, layout.xOf(interruptedUs), y);
   if (durableUs === null) return;
   const counted = write.roundTrips.filter(({ role }) => role !== 'late').map(({ slot }) => slot);
   drawQuorumBadge(pen, { x: layout.xOf(durableUs), y }, quorumBadgeRadiusPx(layout.lanes), counted);
 }
 
-/** Draws a bar over the interval for which a replica delayed a read. */
-function drawDelayedRead(pen: Pen, fromX: number, toX: number, y: number): void {
-  const box = rect(fromX, y - 4, Math.max(2, toX - fromX), 8);
-  pen.rect(
-    'held',
-    'edge',
-    box,
-    2,
-    { fill: pen.colors.page, stroke: pen.colors.pageStroke, width: 1 },
-    0.7,
-  );
-}
-
+/** Draws a bar over each interval for which a replica delayed a read. */
 export function drawDelayedReads(pen: Pen, { events, xOf }: SpacetimeLayout): void {
+  const style = { fill: pen.colors.page, stroke: pen.colors.pageStroke, width: 1 };
   for (const { event, lane } of events) {
     const { id, atUs, waitedUs } = event;
-    if (waitedUs !== undefined)
-      pen.withOwner(`held ${id}`, 1, () =>
-        drawDelayedRead(pen, xOf(atUs - waitedUs), xOf(atUs), lane.y),
-      );
+    if (waitedUs === undefined) continue;
+    const x = xOf(atUs - waitedUs);
+    const box = rect(x, lane.y - 4, Math.max(2, xOf(atUs) - x), 8);
+    pen.withOwner(`held ${id}`, 0.7, () => pen.rect('held', 'edge', box, 2, style));
   }
 }

@@ -4,10 +4,9 @@ import type {
   LocalEventKind,
 } from '../../../analysis/spacetime/messages/message.ts';
 import type { Rect } from '../drawing/display-list.ts';
-import { overlaps, rect } from '../drawing/geometry.ts';
+import { crossLines, diamondCorners, overlaps, rect, rectAround } from '../drawing/geometry.ts';
 import { glyphColors } from '../drawing/glyphs.ts';
 import type { Pen } from '../drawing/pen.ts';
-import { canvasFonts } from '../theme/fonts.ts';
 import type { SceneColors } from '../theme/scene-colors.ts';
 import { eventOpacity, isRoutineMark } from './emphasis.ts';
 import { EVENT_STYLES, eventKindLabel } from './event-styles.ts';
@@ -134,7 +133,7 @@ function drawPill(
   const { colors } = pen;
   const [x0, x1] = [xOf(events[0]?.atUs ?? 0), xOf(events.at(-1)?.atUs ?? 0)];
   const text = `${eventKindLabel(kind)} ×${events.length}`;
-  const w = pen.measure(text, canvasFonts.dense.font) + 14;
+  const w = pen.widthOf(text, 'dense') + 14;
   const x = Math.max(leftPx, Math.min((x0 + x1 - w) / 2, widthPx - w));
   const box = rect(x, y - 7 - PILL_HEIGHT_PX, w, PILL_HEIGHT_PX);
   if (others.some((other) => overlaps(other.box, box))) return null;
@@ -150,35 +149,27 @@ const drawEventMark = (pen: Pen, { xOf }: SpacetimeLayout, { event, lane }: Visi
   drawEventShape(pen, `mark ${event.id}`, event.action, xOf(event.atUs), lane.y);
 
 /** Draws the shape for a kind of event, centered on (x, y). */
-function drawEventShape(pen: Pen, name: string, kind: LocalEventKind, x: number, y: number): void {
+function drawEventShape(pen: Pen, name: string, kind: LocalEventKind, x: number, y: number) {
   const stroke = eventColor(pen.colors, kind);
   const line = { stroke, width: 1.5 };
   switch (EVENT_STYLES[kind].shape) {
     case 'dot':
-      pen.circle(name, 'mark', x, y, 2.25, { fill: stroke });
-      break;
+      return pen.circle(name, 'mark', x, y, 2.25, { fill: stroke });
     case 'ring':
-      pen.circle(name, 'mark', x, y, 4, { fill: pen.colors.stage, ...line });
-      break;
+      return pen.circle(name, 'mark', x, y, 4, { fill: pen.colors.stage, ...line });
     case 'tick':
-      pen.lines(name, 'mark', [x, y - 4, x, y + 4], line);
-      break;
+      return pen.lines(name, 'mark', [x, y - 4, x, y + 4], line);
     case 'bar':
-      pen.lines(name, 'mark', [x, y - 12, x, y + 12], { stroke, width: 3 });
-      break;
+      return pen.lines(name, 'mark', [x, y - 12, x, y + 12], { stroke, width: 3 });
     case 'cross':
-      pen.lines(name, 'mark', [x - 4, y - 4, x + 4, y + 4, x + 4, y - 4, x - 4, y + 4], {
-        stroke,
-        width: 2.25,
-      });
-      break;
+      return pen.lines(name, 'mark', crossLines(x, y, 4), { stroke, width: 2.25 });
     case 'notch':
-      pen.poly(name, 'mark', [x - 5, y - 5, x + 5, y - 5, x, y + 3], { fill: stroke }, true);
-      break;
+      return pen.polygon(name, 'mark', [x - 5, y - 5, x + 5, y - 5, x, y + 3], { fill: stroke });
     case 'diamond':
-      pen.poly(name, 'mark', [x, y - 5, x + 5, y, x, y + 5, x - 5, y], { fill: stroke }, true);
-      break;
+      return pen.polygon(name, 'mark', diamondCorners(x, y, 5), { fill: stroke });
     case 'square':
-      pen.rect(name, 'mark', rect(x - 2.5, y - 2.5, 5, 5), 1, { fill: stroke });
+      return pen.rect(name, 'mark', rectAround({ x, y }, 5), 1, { fill: stroke });
+    case undefined:
+      return;
   }
 }

@@ -2,7 +2,6 @@ import { formatMillis } from '../../../text/time.ts';
 import { clamp, contains, rect } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { HitTarget } from '../drawing/picture.ts';
-import { canvasFonts } from '../theme/fonts.ts';
 import type { StreakPill } from './event-marks.ts';
 import { describeEventStreak } from './message-text.ts';
 import type { SpacetimeLayout } from './spacetime-types.ts';
@@ -52,10 +51,7 @@ export function drawExpandedPill(
     .map(({ atUs, text }) => `${formatMillis(atUs, 3)}  ${text}`);
   if (events.length > MAX_ROWS) rows.push(`and ${events.length - MAX_ROWS} more`);
   const maxWidth = layout.widthPx - layout.leftPx - 2 * PAD_PX - 8;
-  const textWidth = Math.min(
-    maxWidth,
-    Math.max(...rows.map((row) => pen.measure(row, canvasFonts.dense.font))),
-  );
+  const textWidth = Math.min(maxWidth, Math.max(...rows.map((row) => pen.widthOf(row, 'dense'))));
   const [w, h] = [textWidth + 2 * PAD_PX, rows.length * ROW_PX + 2 * PAD_PX - 4];
   const x = clamp(pill.box.x, layout.leftPx + 4, layout.widthPx - w - 4);
   const y = clamp(pill.box.y + pill.box.h + 4, 4, Math.max(4, layout.heightPx - h - 4));

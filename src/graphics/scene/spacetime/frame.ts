@@ -23,12 +23,7 @@ export function drawLaneBackground(pen: Pen, layout: SpacetimeLayout): void {
     pen.lines(`${name} line`, 'state', [x, y, x + w, y], dashed);
   }
   if (history.activePeriods.length > 0 || layout.options.excerpt) return;
-  const textStyle = {
-    face: 'client',
-    fill: colors.muted,
-    align: 'center',
-    maxWidth: widthPx - leftPx,
-  } as const;
+  const textStyle = { face: 'client', align: 'center', maxWidth: widthPx - leftPx } as const;
   pen.text('nothing', 'Press W to write a row.', (leftPx + widthPx) / 2, bottomPx / 2, textStyle);
 }
 
@@ -111,10 +106,7 @@ export function drawLaneNames(pen: Pen, layout: SpacetimeLayout): void {
     if (hasRoom || lane.id === lanes.writerId) drawLaneName(pen, layout, lane);
   // With too many lanes to name, their zones are named instead.
   for (const { zone, y } of hasRoom ? [] : lanes.bands)
-    pen.text(`zone name ${zone}`, `AZ ${zone}`, layout.narrow ? 8 : 24, y + 14, {
-      face: 'dense',
-      fill: pen.colors.muted,
-    });
+    pen.text(`zone name ${zone}`, `AZ ${zone}`, layout.narrow ? 8 : 24, y + 14, { face: 'dense' });
 }
 
 function drawLaneName(pen: Pen, layout: SpacetimeLayout, lane: Lane): void {
@@ -132,7 +124,7 @@ function drawLaneName(pen: Pen, layout: SpacetimeLayout, lane: Lane): void {
     fill: actors.includes(options.selected?.id ?? '') ? colors.selected : fill,
   });
   if (id === lanes.writerId && name === id && lanes.stepPx >= 32)
-    pen.text('role', 'writer', x, y + 18, { face: 'caption', fill: colors.muted });
+    pen.text('role', 'writer', x, y + 18);
 }
 
 const TICK_SPACING_PX = 160;
@@ -147,17 +139,13 @@ export function drawTimeAxis(pen: Pen, layout: SpacetimeLayout): void {
   const texts = [
     // The longest pauses get their labels first.
     ...sort(visibleCollapsedIntervals(layout), ({ fromUs, toUs }) => fromUs - toUs).map(
-      ({ x, fromUs, toUs }) => ({
-        x,
-        text: `+${formatShortDuration(toUs - fromUs)}`,
-        us: null,
-      }),
+      ({ x, fromUs, toUs }) => ({ x, text: `+${formatShortDuration(toUs - fromUs)}`, us: null }),
     ),
     ...ticks.map((us) => ({ x: xOf(us), text: formatMillis(us, digits), us })),
   ];
   const occupied: (readonly [number, number])[] = [];
   for (const { x, text, us } of texts) {
-    const half = pen.measure(text, canvasFonts.figure.font) / 2 + 5;
+    const half = pen.widthOf(text, 'figure') / 2 + 5;
     const isOutside = x - half + 5 < leftPx || x + half > widthPx;
     if (isOutside || occupied.some(([from, to]) => x + half > from && x - half < to)) continue;
     occupied.push([x - half, x + half]);

@@ -1,5 +1,5 @@
 import type { ActorLocalEvent, SentMessage } from '../../../analysis/spacetime/messages/message.ts';
-import { rect } from '../drawing/geometry.ts';
+import { clamp, rect } from '../drawing/geometry.ts';
 import type { HitTarget } from '../drawing/picture.ts';
 import { groupEventStreaks, MIN_PILL_EVENTS } from './event-marks.ts';
 import { type MessageLine, messageLineOf } from './message-lines.ts';
@@ -87,27 +87,16 @@ function hitTestMessages(layout: SpacetimeLayout, px: number, py: number): HitTa
     nearestPx = distancePx;
     nearest = visible.message;
   }
-  return nearest === null ? null : messageHitTarget(layout, nearest, px, py);
-}
-
-function messageHitTarget(
-  { view, options, history }: SpacetimeLayout,
-  message: SentMessage,
-  px: number,
-  py: number,
-): HitTarget {
-  return {
-    id: `m${message.order}`,
-    name: describeMessage(view, message, options.nowUs, history.isSlow(message)),
-    entity: entityOfMessage(message),
-    ...rect(px, py, 1, 1),
-  };
+  if (nearest === null) return null;
+  const { view, options, history } = layout;
+  const name = describeMessage(view, nearest, options.nowUs, history.isSlow(nearest));
+  return { id: `m${nearest.order}`, name, entity: entityOfMessage(nearest), ...rect(px, py, 1, 1) };
 }
 
 /** Returns the distance from a point to a line segment. */
 function distanceToLinePx({ x0, y0, x1, y1 }: MessageLine, px: number, py: number): number {
   const [dx, dy] = [x1 - x0, y1 - y0];
   const along = ((px - x0) * dx + (py - y0) * dy) / Math.max(1, dx * dx + dy * dy);
-  const fraction = Math.max(0, Math.min(1, along));
+  const fraction = clamp(along, 0, 1);
   return Math.hypot(px - (x0 + fraction * dx), py - (y0 + fraction * dy));
 }

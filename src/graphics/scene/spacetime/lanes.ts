@@ -91,15 +91,9 @@ export function layoutLanes(
 function zoneBand(zone: string, lanes: readonly Lane[], stepPx: number): readonly ZoneBand[] {
   const zoneLanes = lanes.filter((lane) => lane.zone === zone);
   const [first] = zoneLanes;
-  return first
-    ? [
-        {
-          zone,
-          y: Math.round(first.y - 0.6 * stepPx),
-          h: Math.round(zoneLanes.length * stepPx - Math.min(ZONE_GAP_PX, stepPx / 4)),
-        },
-      ]
-    : [];
+  if (!first) return [];
+  const h = Math.round(zoneLanes.length * stepPx - Math.min(ZONE_GAP_PX, stepPx / 4));
+  return [{ zone, y: Math.round(first.y - 0.6 * stepPx), h }];
 }
 
 function instanceLanes(
@@ -129,7 +123,7 @@ const instanceLane = ({ id, role }: InstanceView, isWriter: boolean): UnplacedLa
   actors: [id],
 });
 
-const copyLane = ({ id, host, az }: ShownCopy): UnplacedLane => ({
+const copyLane = ({ id, host, az }: Pick<ShownCopy, 'id' | 'host' | 'az'>): UnplacedLane => ({
   id,
   name: host,
   nameSuffix: '',
@@ -141,11 +135,6 @@ const copyLane = ({ id, host, az }: ShownCopy): UnplacedLane => ({
 
 const hostLanes = ({ hosts }: ClusterView): readonly UnplacedLane[] =>
   hosts.map(({ id, az, segments }) => ({
-    id,
-    name: id,
-    nameSuffix: '',
-    kind: 'member',
-    zone: az,
-    entity: { kind: 'node', id },
+    ...copyLane({ id, host: id, az }),
     actors: [id, ...segments],
   }));

@@ -42,7 +42,7 @@ export const SPACETIME_LEGEND: readonly DiagramEntry[] = [
     description: 'shaded if it counted toward the write quorum, gray and dashed if it ended later',
     draw: (pen, { x, y }) => {
       const gradient = { fill: pen.colors.redo, fade: pen.colors.ack };
-      pen.poly('sail', 'edge', [x - 16, y + 8, x + 4, y - 8, x + 16, y + 8], gradient, true);
+      pen.polygon('sail', 'edge', [x - 16, y + 8, x + 4, y - 8, x + 16, y + 8], gradient);
     },
   },
   {
@@ -67,7 +67,7 @@ export const SPACETIME_LEGEND: readonly DiagramEntry[] = [
     name: 'Lost message',
     isDrawn: ({ messages }) => messages.some(({ message }) => message.isMissed),
     description: 'the cross marks where it was dropped, or the machine that could not take it',
-    draw: (pen, { x, y }) => drawLostMessageMark(pen, x, y, 1),
+    draw: (pen, { x, y }) => drawLostMessageMark(pen, x, y),
   },
   {
     name: 'Delayed read',
@@ -75,7 +75,11 @@ export const SPACETIME_LEGEND: readonly DiagramEntry[] = [
     description:
       'a replica held a read until it had caught up with the writes that the session must see',
     draw: (pen, { x, y }) =>
-      pen.lines('held', 'edge', [x - 14, y, x + 14, y], { stroke: pen.colors.page, width: 8 }, 0.7),
+      pen.lines('held', 'edge', [x - 14, y, x + 14, y], {
+        stroke: pen.colors.page,
+        width: 8,
+        alpha: 0.7,
+      }),
   },
   {
     name: 'Down',

@@ -1,8 +1,8 @@
 import { interpolateNumber } from 'd3-interpolate';
 import type { SentMessage } from '../../../analysis/spacetime/messages/message.ts';
 import { boundsOf } from '../cluster/subject/bounds.ts';
-import { drawMarkLabel } from '../cluster/subject/mark-label.ts';
-import { rect } from '../drawing/geometry.ts';
+import { drawMarkLabel } from '../cluster/subject/callout.ts';
+import { rect, rectAround } from '../drawing/geometry.ts';
 import { drawGlyph, drawLostMessageMark, glyphColors, MESSAGE_GLYPHS } from '../drawing/glyphs.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { isRoutineMark, messageOpacity } from './emphasis.ts';
@@ -64,17 +64,13 @@ export function drawMessageLines(pen: Pen, layout: SpacetimeLayout): void {
       continue;
     }
     const { x0, y0, x1, y1 } = messageLineOf(layout, visible);
-    strokes[cone?.messages.has(message.order) ? 'cone' : strokeGroupOf(visible)].push(
-      x0,
-      y0,
-      x1,
-      y1,
-    );
+    const group = cone?.messages.has(message.order) ? 'cone' : strokeGroupOf(visible);
+    strokes[group].push(x0, y0, x1, y1);
   }
   const { ghost, muted } = pen.colors;
-  pen.lines('aside', 'flight', strokes.aside, { stroke: ghost, width: 1 }, 0.35);
-  pen.lines('plain', 'flight', strokes.plain, { stroke: ghost, width: 1 }, 0.8);
-  pen.lines('cone', 'flight', strokes.cone, { stroke: muted, width: 1 }, 0.8);
+  pen.lines('aside', 'flight', strokes.aside, { stroke: ghost, width: 1, alpha: 0.35 });
+  pen.lines('plain', 'flight', strokes.plain, { stroke: ghost, width: 1, alpha: 0.8 });
+  pen.lines('cone', 'flight', strokes.cone, { stroke: muted, width: 1, alpha: 0.8 });
   for (const visible of highlighted)
     pen.withOwner(
       `m${visible.message.order}`,
@@ -97,8 +93,8 @@ function drawMessage(pen: Pen, layout: SpacetimeLayout, visible: VisibleMessage)
   const kind = message.isError ? 'refusal' : message.kind;
   const { stroke } = glyphColors(pen.colors, MESSAGE_GLYPHS[kind].color);
   const style = { stroke, width: 1.5, ...dashOf(message, layout.history.isSlow(message)) };
-  pen.lines('line', 'flight', [x0, y0, x1, y1], style, message.ignored ? 0.5 : 1);
-  if (state === 'lost' || message.ignored) drawLostMessageMark(pen, x1, y1, 1);
+  pen.lines('line', 'flight', [x0, y0, x1, y1], { ...style, alpha: message.ignored ? 0.5 : 1 });
+  if (state === 'lost' || message.ignored) drawLostMessageMark(pen, x1, y1);
   else
     drawGlyph(pen, kind, x1, y1, {
       isUndo: message.undoes > 0 && message.undoes === message.count,
@@ -132,7 +128,7 @@ export function drawMarkedStatement(pen: Pen, layout: SpacetimeLayout): void {
   });
   const end = ends.find(({ x }) => x >= leftPx && x <= widthPx);
   if (!end) return;
-  const anchor = rect(end.x - DOT_PX, end.y - DOT_PX, 2 * DOT_PX, 2 * DOT_PX);
+  const anchor = rectAround(end, 2 * DOT_PX);
   const texts = pen.items.flatMap((item) => (item.kind === 'text' ? boundsOf(item) : []));
   drawMarkLabel(pen, marked.label, anchor, texts, rect(leftPx, 0, widthPx - leftPx, bottomPx));
 }

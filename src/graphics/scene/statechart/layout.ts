@@ -9,6 +9,7 @@
 import { sum } from 'd3-array';
 import { path as createPath } from 'd3-path';
 import type { ChartView } from '../../../sim/aurora/view/view-chart.ts';
+import type { Point, Rect } from '../drawing/display-list.ts';
 import {
   buildStateTree,
   type ChartDetail,
@@ -21,26 +22,17 @@ export type { ChartDetail, TakenTransition } from './tree.ts';
 
 /** The positioned rectangle of one state, with its name and internal events. */
 export interface StateBox
-  extends Pick<StateTreeNode, 'path' | 'name' | 'isActive' | 'initial' | 'hiddenCount'> {
-  readonly x: number;
-  readonly y: number;
-  readonly w: number;
-  readonly h: number;
+  extends Rect,
+    Pick<StateTreeNode, 'path' | 'name' | 'isActive' | 'initial' | 'hiddenCount'> {
   readonly depth: number;
-  readonly internalEvents: readonly {
-    readonly text: string;
-    readonly x: number;
-    readonly y: number;
-  }[];
+  readonly internalEvents: readonly (Point & { readonly text: string })[];
 }
 
 /**
  * The event label at the start of an arrow. `x` is its left edge, and `y` is the middle of its
  * first line.
  */
-interface TransitionLabel extends TransitionGroup {
-  readonly x: number;
-  readonly y: number;
+interface TransitionLabel extends TransitionGroup, Point {
   readonly w: number;
   readonly isActive: boolean;
 }
@@ -105,11 +97,14 @@ export function layoutStatechart(
   taken: TakenTransition | null = null,
 ): StatechartLayout {
   const root = buildStateTree(view, detail, taken);
-  const visiblePaths = new Set(collectPaths(root));
-  const transitions = collectTransitions(root).map((transition) => ({
-    ...transition,
-    to: nearestVisibleState(transition.to, visiblePaths),
-  }));
+  const states = flattenTree(root);
+  const visiblePaths = new Set(states.map(({ path }) => path));
+  const transitions = states
+    .flatMap((state) => state.transitions)
+    .map((transition) => ({
+      ...transition,
+      to: nearestVisibleState(transition.to, visiblePaths),
+    }));
   const measured = measureState(root, transitions);
   const widthPx = Math.max(minWidthPx, measured.w);
   const builder = new LayoutBuilder();
@@ -119,17 +114,9 @@ export function layoutStatechart(
   return { widthPx, heightPx: measured.h, boxes, labels, arrows };
 }
 
-const collectPaths = ({ path, children }: StateTreeNode): readonly string[] => [
-  path,
-  ...children.flatMap(collectPaths),
-];
-
-const collectTransitions = ({
-  transitions,
-  children,
-}: StateTreeNode): readonly TransitionGroup[] => [
-  ...transitions,
-  ...children.flatMap(collectTransitions),
+const flattenTree = (node: StateTreeNode): readonly StateTreeNode[] => [
+  node,
+  ...node.children.flatMap(flattenTree),
 ];
 
 /** Returns `path` if that state is visible, or else its nearest visible ancestor. */
@@ -189,13 +176,8 @@ const transitionLabelHeight = ({ lines }: TransitionGroup): number =>
 const maxLineLength = (lines: readonly string[]): number =>
   Math.max(0, ...lines.map(({ length }) => length));
 
-function headerWidth({
-  path,
-  name,
-  hiddenCount,
-  transitions,
-  internalEvents,
-}: StateTreeNode): number {
+function headerWidth(node: StateTreeNode): number {
+  const { path, name, hiddenCount, transitions, internalEvents } = node;
   if (path === '') return 0;
   const title = (name.length + (hiddenCount > 0 ? 12 : 0)) * NAME_CHAR_WIDTH_PX + 30;
   const maxChars = maxLineLength([...transitions.flatMap(({ lines }) => lines), ...internalEvents]);
@@ -260,32 +242,19 @@ class LayoutBuilder {
     const left = x + pad + gutterWidth(lanes, 'left');
     const right = x + w - pad - gutterWidth(lanes, 'right');
     this.gutters.set(node.path, { lanes, left, right });
-    const top = y + headerHeight(node);
-    if (node.isParallel) this.#placeHorizontally(children, { left, right, top, depth });
-    else this.#placeVertically(children, { left, right, top, depth });
-  }
-
-  #placeVertically(children: readonly MeasuredState[], at: ContentBounds): void {
-    let y = at.top;
+    let at = { x: left, y: y + headerHeight(node) };
+    // Parallel regions share the spare width equally, and all take the height of the tallest.
+    const requiredWidth = sum(children, ({ w }) => w) + GAP_PX * (children.length - 1);
+    const extraWidth = Math.max(0, right - left - requiredWidth) / Math.max(1, children.length);
+    const maxHeight = Math.max(0, ...children.map((child) => child.h));
     for (const child of children) {
-      this.place({ ...child, w: at.right - at.left }, at.left, y, at.depth + 1);
-      y += child.h + GAP_PX;
-    }
-  }
-
-  /**
-   * Places parallel regions side by side. They share the spare width equally and all take the
-   * height of the tallest.
-   */
-  #placeHorizontally(children: readonly MeasuredState[], at: ContentBounds): void {
-    const requiredWidth = sum(children.map(({ w }) => w)) + GAP_PX * (children.length - 1);
-    const extraWidth =
-      Math.max(0, at.right - at.left - requiredWidth) / Math.max(1, children.length);
-    const h = Math.max(0, ...children.map((child) => child.h));
-    let x = at.left;
-    for (const child of children) {
-      this.place({ ...child, w: child.w + extraWidth, h }, x, at.top, at.depth + 1);
-      x += child.w + extraWidth + GAP_PX;
+      const size = node.isParallel
+        ? { w: child.w + extraWidth, h: maxHeight }
+        : { w: right - left, h: child.h };
+      this.place({ ...child, ...size }, at.x, at.y, depth + 1);
+      at = node.isParallel
+        ? { ...at, x: at.x + (size.w + GAP_PX) }
+        : { ...at, y: at.y + (size.h + GAP_PX) };
     }
   }
 
@@ -318,13 +287,6 @@ class LayoutBuilder {
       top += transitionLabelHeight(transition);
     }
   }
-}
-
-interface ContentBounds {
-  readonly left: number;
-  readonly right: number;
-  readonly top: number;
-  readonly depth: number;
 }
 
 function routeArrow(

@@ -1,3 +1,4 @@
+import { groups } from 'd3-array';
 import type {
   ChartState,
   ChartTransition,
@@ -106,22 +107,13 @@ function groupTransitions(
   bothSides: boolean,
   isForward: (from: string, to: string) => boolean,
 ): readonly TransitionGroup[] {
-  const events = new Map<string, string[]>();
-  for (const { event, to } of transitions) {
-    if (to === null) continue;
-    const existing = events.get(to) ?? [];
-    if (!existing.includes(event)) events.set(to, [...existing, event]);
-  }
-  return [...events].map(([to, eventNames]) => ({
-    from: path,
-    to,
-    events: eventNames,
-    lines: formatEventLines(
-      eventNames,
-      path.split('.').length > 2 ? REGION_LINE_CHARS : TRANSITION_LINE_CHARS,
-    ),
-    side: bothSides && !isForward(path, to) ? 'left' : 'right',
-  }));
+  const lineChars = path.split('.').length > 2 ? REGION_LINE_CHARS : TRANSITION_LINE_CHARS;
+  return groups(transitions, ({ to }) => to).flatMap(([to, alike]): TransitionGroup | [] => {
+    if (to === null) return [];
+    const events = [...new Set(alike.map(({ event }) => event))];
+    const side = bothSides && !isForward(path, to) ? 'left' : 'right';
+    return { from: path, to, events, lines: formatEventLines(events, lineChars), side };
+  });
 }
 
 /** Splits a name that is too long for one line at the last space that fits. */

@@ -11,7 +11,7 @@ const message = (glyph: keyof typeof GLYPHS, name: string, description: string):
   draw(pen, { x, y }) {
     const { d, stroke, fill, fillOpacity, ...line }: Glyph = GLYPHS[glyph];
     const at = [x - GLYPH_PX / 2, y - GLYPH_PX / 2, 1] as const;
-    if (fill) pen.path('fill', 'icon', d, at, { fill: pen.colors[fill] }, fillOpacity);
+    if (fill) pen.path('fill', 'icon', d, at, { fill: pen.colors[fill], alpha: fillOpacity ?? 1 });
     const outline = { width: GLYPH_STROKE_PX, ...line, stroke: pen.colors[stroke] };
     pen.path('outline', 'icon', d, at, outline);
   },

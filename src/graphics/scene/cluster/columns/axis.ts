@@ -1,12 +1,12 @@
 /** Places the LSN columns, which scroll. A record that shows a value is wider. */
 
-import { sum } from 'd3-array';
+import { cumsum, sum } from 'd3-array';
 import { easeCubicInOut } from 'd3-ease';
 import type { LogModel } from '../../../../analysis/cluster/model.ts';
 import { clamp } from '../../drawing/geometry.ts';
 import type { Lsn, Micros } from '../../drawing/view-types.ts';
 import type { FrameDisplay } from '../display.ts';
-import type { ClusterLayout } from '../layout/types.ts';
+import type { ClusterLayout, NodePlace } from '../layout/types.ts';
 import { isDurableIn } from '../marks.ts';
 import { measureColumns, type Word } from './widths.ts';
 
@@ -28,6 +28,13 @@ export interface Axis {
   readonly countIndex?: number | undefined;
   /** The followed record, if it keeps its value after a page has absorbed it. */
   readonly stayingLsn?: Lsn | undefined;
+}
+
+/** The log of one node, on the columns that all logs share. */
+export interface LogRow {
+  readonly place: NodePlace;
+  readonly axis: Axis;
+  readonly layout: ClusterLayout;
 }
 
 /** Returns how far a short animation has come. `seconds` is its duration in wall-clock time. */
@@ -63,8 +70,7 @@ export function placeAxis(
   const widths = measured.map((width, k) =>
     Math.min(count, k === retired?.index ? width + retired.width * keptShare : width),
   );
-  const starts = [0];
-  for (const [k, width] of widths.entries()) starts.push((starts[k] ?? 0) + width);
+  const starts = [0, ...cumsum(widths)];
   const startOf = (k = 0): number => starts[k] ?? 0;
   const wide = words.find(({ index }) => columns[index]?.lsn === valueRecord?.lsn);
   const newest = startOf(columns.length) - count - scroll;

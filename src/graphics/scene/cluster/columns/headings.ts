@@ -2,17 +2,10 @@
 
 import type { ClusterModel, Wordings } from '../../../../analysis/cluster/model.ts';
 import { right } from '../../drawing/geometry.ts';
-import type { Pen } from '../../drawing/pen.ts';
+import { font, type Pen } from '../../drawing/pen.ts';
 import type { ClusterLayout } from '../layout/types.ts';
-import { fitText, font } from '../marks.ts';
 
-export const headingsOf = ({
-  disk,
-  log,
-  zones,
-  client,
-  row,
-}: Pick<ClusterModel, 'disk' | 'log' | 'zones' | 'client' | 'row'>) => ({
+export const headingsOf = ({ disk, log, zones, client, row }: ClusterModel) => ({
   disk,
   hasAxis: log.hasAxis,
   lsnsPerColumn: log.lsnsPerColumn,
@@ -39,8 +32,8 @@ export function storageTitle(pen: Pen, { hasAxis }: Headings, layout: ClusterLay
   const nextX = wordColumn?.x ?? page?.x ?? columns.left - (hasAxis ? 32 : 0);
   const limitX = Math.max(nextX, hasAxis || page ? 0 : nodeX + 70) - 8;
   const minX = nodeX + 2 - (page ? TITLE_OVERHANG_PX : 0);
-  const text = fitText(pen, ['Storage nodes', 'Storage'], face, limitX - minX);
-  const w = pen.measure(text, face.font);
+  const text = pen.fit(['Storage nodes', 'Storage'], face, limitX - minX);
+  const w = pen.widthOf(text, face);
   const x = Math.min(nodeX + 2, limitX - w);
   return { text, x, endX: x + w };
 }
@@ -87,20 +80,15 @@ function diskWordings(headings: Headings, { isNarrow, nodes, columns }: ClusterL
 /** Names the pages and the logs. The LSN axis takes the place of the logs' heading. */
 function drawDiskHeading(pen: Pen, headings: Headings, layout: ClusterLayout, minX: number): void {
   const { bands, columns, nodeX, nodeW, isNarrow, wordColumn } = layout;
-  const [y, fill, face] = [bands.y - 8, pen.colors.muted, plainFont(layout)];
+  const [y, face] = [bands.y - 8, plainFont(layout)];
   const hasAxis = headings.hasAxis && headings.hasLogs;
   // The heading of the reader's word can be wider than its column.
   const x = Math.max(minX, columns.page?.x ?? columns.left + (wordColumn ? 32 : 0));
   const logEnd = isNarrow ? nodeX + nodeW + 6 : columns.right + 8;
-  const text = fitText(
-    pen,
-    diskWordings(headings, layout),
-    face,
-    (hasAxis ? columns.left - 60 : logEnd) - x,
-  );
-  pen.text('log', text, x, y, { face, fill });
+  const fitWidth = (hasAxis ? columns.left - 60 : logEnd) - x;
+  pen.text('log', diskWordings(headings, layout), x, y, { face, fitWidth });
   if (hasAxis && columns.left - 34 >= Math.max(nodeX, minX - 6))
-    pen.text('lsn', 'LSN', columns.left - 10, y, { face: font(12, 600), fill, align: 'right' });
+    pen.text('lsn', 'LSN', columns.left - 10, y, { face: font(12, 600), align: 'right' });
 }
 
 /** Names the column after the logs. */
@@ -116,17 +104,25 @@ function drawLastHeading(pen: Pen, { disk, hasRow }: Headings, layout: ClusterLa
   const wordings =
     columns.memory && hasRow ? ['in memory'] : disk.endsWith('segments') ? copies : [];
   if (!isNarrow)
-    pen.text('disk', fitText(pen, wordings, style.face, right(bands) - x), x, bands.y - 8, style);
+    pen.text('disk', wordings, x, bands.y - 8, { ...style, fitWidth: right(bands) - x });
+}
+
+export const titleStyle = (pen: Pen, layout: ClusterLayout) => ({
+  face: titleFont(layout),
+  fill: pen.colors.text,
+});
+
+export function drawInstancesHeading(pen: Pen, hasClient: boolean, layout: ClusterLayout): void {
+  const { bands, instanceX, isNarrow, instances } = layout;
+  const title = isNarrow ? 'Instances' : 'Database instances';
+  if (instances.size > 0 && !(isNarrow && hasClient))
+    pen.text('instances', title, instanceX + 2, bands.y - 8, titleStyle(pen, layout));
 }
 
 export function drawHeadings(pen: Pen, headings: Headings, layout: ClusterLayout): void {
-  const { bands, instanceX, isNarrow, instances } = layout;
-  const strong = { face: titleFont(layout), fill: pen.colors.text };
-  const title = isNarrow ? 'Instances' : 'Database instances';
-  if (instances.size > 0 && !(isNarrow && headings.hasClient))
-    pen.text('instances', title, instanceX + 2, bands.y - 8, strong);
+  drawInstancesHeading(pen, headings.hasClient, layout);
   const { text, x, endX } = storageTitle(pen, headings, layout);
-  pen.text('storage', text, x, bands.y - 8, strong);
+  pen.text('storage', text, x, layout.bands.y - 8, titleStyle(pen, layout));
   drawDiskHeading(pen, headings, layout, endX + 6);
   drawLastHeading(pen, headings, layout);
 }

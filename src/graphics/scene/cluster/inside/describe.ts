@@ -24,15 +24,8 @@ const describeLane = ({ page, versions, waitingCount, isCorrupt }: PageLane): st
 
 const describeValue = (value: RowValue): string => (value === null ? 'absent' : quoteWord(value));
 
-function describeRow({
-  key,
-  page,
-  queued,
-  logged,
-  stored,
-  cached,
-  discardedLsn,
-}: RowInNode): string {
+function describeRow(row: RowInNode): string {
+  const { key, page, queued, logged, stored, cached, discardedLsn } = row;
   const places = [
     [queued?.value, 'in the queue'],
     [logged?.value, 'in the log'],

@@ -4,9 +4,9 @@ import type { InstanceInterior } from '../../../../analysis/cluster/interior-mod
 import type { LogModel } from '../../../../analysis/cluster/model.ts';
 import { isolateWord, SQL_STRING } from '../../../../text/word.ts';
 import { bottom, center, clamp, rect, right } from '../../drawing/geometry.ts';
-import { type Pen, truncateToWidth } from '../../drawing/pen.ts';
+import { font, type Pen, truncateToWidth } from '../../drawing/pen.ts';
 import type { FrameDisplay } from '../display.ts';
-import { baselineAt, drawPageIcon, drawRecordMark, font, isDurableIn, redoPen } from '../marks.ts';
+import { drawPageIcon, drawRecordMark, isDurableIn, redoPen } from '../marks.ts';
 import { drawValueRecord } from '../values/word.ts';
 import { describeInstance } from './describe.ts';
 import type { InteriorDrawing, InteriorFrame } from './frame.ts';
@@ -105,10 +105,9 @@ function layoutInstance(instance: InstanceInterior, frame: InteriorFrame, log: L
 
 type InstanceLayout = ReturnType<typeof layoutInstance>;
 
-function recordWordings(
-  { lsn, name, state, value, hasLsn }: InstanceLayout['placed'][number],
-  isWriter: boolean,
-) {
+type PlacedRecord = InstanceLayout['placed'][number];
+
+function recordWordings({ lsn, name, state, value, hasLsn }: PlacedRecord, isWriter: boolean) {
   if (isWriter && !hasLsn) return [name];
   if (value !== undefined) return isWriter ? [`${lsn} ${name}`, `${lsn}`, name] : [state];
   if (isWriter) return [`${lsn} ${name}`, name];
@@ -117,31 +116,16 @@ function recordWordings(
 }
 
 /** Returns the width that the record takes. */
-function drawRecord(
-  pen: Pen,
-  { lsn, x, y, state, value }: InstanceLayout['placed'][number],
-  wordW: number,
-): number {
+function drawRecord(pen: Pen, { lsn, x, y, state, value }: PlacedRecord, wordW: number): number {
   const w = value === undefined ? 10 : wordW;
-  const at = rect(x - 5 + w / 2, y, w, 17);
-  if (value === undefined) drawRecordMark(pen, `record-${lsn}`, MARKS[state], at);
-  else
-    drawValueRecord(
-      pen,
-      `record-${lsn}`,
-      state === 'skipped' ? 'earlier' : MARKS[state],
-      value,
-      at,
-    );
+  const [name, at] = [`record-${lsn}`, rect(x - 5 + w / 2, y, w, 17)];
+  if (value === undefined) drawRecordMark(pen, name, MARKS[state], at);
+  else drawValueRecord(pen, name, state === 'skipped' ? 'earlier' : MARKS[state], value, at);
   return w;
 }
 
-function drawRecords(
-  pen: Pen,
-  labels: Labels,
-  layout: InstanceLayout,
-  { isWriter }: InstanceInterior,
-) {
+function drawRecords(labels: Labels, layout: InstanceLayout, { isWriter }: InstanceInterior) {
+  const { pen } = labels;
   const { colors } = pen;
   const { area, placed, sheet } = layout;
   const titles = isWriter
@@ -214,21 +198,16 @@ function drawCache(pen: Pen, labels: Labels, layout: InstanceLayout, instance: I
   labels.put(wordings, footer.x + 12, footer.y, style);
 }
 
-function drawInstance(
-  pen: Pen,
-  layout: InstanceLayout,
-  instance: InstanceInterior,
-  frame: InteriorFrame,
-) {
+function drawInstance(labels: Labels, layout: InstanceLayout, instance: InstanceInterior) {
   const { memory, headY } = layout;
+  const { pen, frame } = labels;
   const { header } = frame;
-  const labels = new Labels(pen, frame);
   drawTier(pen, 'memory', memory, !instance.hasCache);
   const names =
     instance.hasCache && !instance.isRunning
       ? ['buffer cache: survives the restart', 'keeps its cache', 'kept']
       : ['buffer cache: in memory only', 'cache: in memory only', 'in memory', 'memory'];
-  labelTier(pen, labels, 'memory', { x: memory.x + 15, y: headY }, names, memory);
+  labelTier(labels, 'memory', memory, headY, names);
   if (!instance.hasCache) {
     const { x, y } = center(memory);
     const style = { fill: pen.colors.failText, align: 'center', within: memory } as const;
@@ -236,20 +215,14 @@ function drawInstance(
     return;
   }
   drawCache(pen, labels, layout, instance);
-  drawRecords(pen, labels, layout, instance);
-  if (instance.isPageChosen) drawBackButton(pen, labels, frame);
+  drawRecords(labels, layout, instance);
+  if (instance.isPageChosen) drawBackButton(labels);
   else if (instance.statement) {
     const face = mono(12);
-    const style = { face, fill: pen.colors.muted };
     const sql = instance.statement.replace(SQL_STRING, (_, text) => `'${isolateWord(text)}'`);
-    pen.text(
-      'statement',
-      // A statement keeps its beginning, although it contains the changed value.
-      truncateToWidth(sql, face.font, header.w - 12, pen.measure),
-      header.x + 4,
-      baselineAt(center(header).y, face),
-      style,
-    );
+    // A statement keeps its beginning, although it contains the changed value.
+    const text = truncateToWidth(sql, face.font, header.w - 12, pen.measure);
+    pen.label('statement', text, header.x + 4, center(header).y, { face });
   }
 }
 
@@ -281,7 +254,7 @@ export function layoutInstanceInterior(
   const layout = layoutInstance(instance, frame, log);
   const { page, isPageChosen } = instance;
   return {
-    draw: (pen) => drawInstance(pen, layout, instance, frame),
+    draw: (pen) => drawInstance(new Labels(pen, frame), layout, instance),
     drawMotion: (pen, display) => drawMotion(pen, display, layout, instance),
     targets: [
       ...(isPageChosen ? [backTarget(id, frame)] : []),

@@ -1,6 +1,10 @@
-import type { Rect } from '../../drawing/display-list.ts';
-import { clamp } from '../../drawing/geometry.ts';
+import type { NodeInterior } from '../../../../analysis/cluster/interior-model.ts';
+import type { NodeModel, RecordMark } from '../../../../analysis/cluster/model.ts';
+import { formatCount } from '../../../../text/format.ts';
+import type { Point, Rect } from '../../drawing/display-list.ts';
+import { clamp, rect } from '../../drawing/geometry.ts';
 import type { InteriorFrame } from './frame.ts';
+import { type Labels, SMALL_FONT } from './parts.ts';
 
 const OWN_PITCH_PX = { min: 20, max: 40 };
 
@@ -42,5 +46,40 @@ export function placeColumns(
     const x = isAligned ? columnXs[k] : end - (count - 1 - k) * pitch - shift;
     const margin = k === wordColumn ? half - CLEARANCE_PX : 0;
     return x != null && x - margin >= span.x ? x : null;
+  });
+}
+
+const STORED: readonly RecordMark[] = ['earlier', 'pending', 'durable', 'beyond gap', 'annulled'];
+
+/** `xs` has the x coordinate of each column, or null for one that is out of view. */
+export function countInView(node: NodeInterior, row: NodeModel, xs: readonly (number | null)[]) {
+  return {
+    shown: xs.filter((x, k) => x !== null && STORED.includes(row.marks?.[k] ?? 'none')).length,
+    earlier: node.earlierCounts[xs.findIndex((x) => x !== null)] ?? node.recordCount,
+  };
+}
+
+/**
+ * A node that gets no new records would seem to lose its old ones as the columns move on. Their
+ * number goes on the log if that is empty, or else beside it.
+ */
+export function drawEarlierRecords(
+  labels: Labels,
+  node: NodeInterior,
+  row: NodeModel,
+  xs: readonly (number | null)[],
+  places: { readonly onLog: Point; readonly besideLog: Point },
+): void {
+  const { pen } = labels;
+  const { shown, earlier } = countInView(node, row, xs);
+  if (earlier === 0 || (shown > 0 && node.state === 'running')) return;
+  const { x, y } = shown === 0 ? places.onLog : places.besideLog;
+  const wordings = [formatCount(earlier, 'earlier record'), `${earlier} earlier`];
+  const chip = { fill: pen.colors.card, stroke: pen.colors.record, width: 1.25 };
+  labels.put(wordings, x + 7, y, {
+    face: SMALL_FONT,
+    fill: pen.colors.text,
+    drawBacking: ({ w }) =>
+      pen.rect('earlier-records', 'chip', rect(x, y - 8, w + 10, 16), 4, chip),
   });
 }

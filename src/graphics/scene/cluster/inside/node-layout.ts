@@ -2,11 +2,13 @@
 
 import { interpolateRound } from 'd3-interpolate';
 import type { NodeInterior, PageLane } from '../../../../analysis/cluster/interior-model.ts';
-import type { LogModel } from '../../../../analysis/cluster/model.ts';
+import type { LogModel, NodeModel } from '../../../../analysis/cluster/model.ts';
 import type { Point, Rect } from '../../drawing/display-list.ts';
 import { bottom, center, clamp, rect, right } from '../../drawing/geometry.ts';
+import type { Pen } from '../../drawing/pen.ts';
 import type { InteriorFrame } from './frame.ts';
 import { placeColumns, widthBetween, wordWidth } from './log-columns.ts';
+import type { Labels } from './parts.ts';
 
 export interface LaneLayout extends PageLane {
   readonly box: Rect;
@@ -38,6 +40,15 @@ export interface NodeLayout {
   readonly isCrowded: boolean;
   /** The center of each step's marker, and the side on which its label goes. */
   readonly steps: readonly (Point & { readonly side: -1 | 1 })[];
+}
+
+/** What drawing an opened node needs. */
+export interface NodeDrawing extends NodeLayout {
+  readonly pen: Pen;
+  readonly labels: Labels;
+  readonly node: NodeInterior;
+  readonly row: NodeModel;
+  readonly log: LogModel;
 }
 
 /** The followed row's record stays at the start of the log once its column has left the view. */

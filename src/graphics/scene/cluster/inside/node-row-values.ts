@@ -3,12 +3,12 @@ import { interpolateNumber } from 'd3-interpolate';
 import type { NodeInterior, RowInNode } from '../../../../analysis/cluster/interior-model.ts';
 import type { RecordMark } from '../../../../analysis/cluster/model.ts';
 import type { Rect } from '../../drawing/display-list.ts';
-import { center, rect, right } from '../../drawing/geometry.ts';
+import { center, rect, rectAround, right } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';
 import type { FrameDisplay } from '../display.ts';
 import { drawValuePage, drawValueRecord } from '../values/word.ts';
-import type { LaneLayout, NodeLayout } from './node-layout.ts';
-import { type Labels, progressSince, SMALL_FONT } from './parts.ts';
+import type { LaneLayout, NodeDrawing, NodeLayout } from './node-layout.ts';
+import { progressSince, SMALL_FONT } from './parts.ts';
 
 /** A record with any other mark is not the followed write's, or its column is out of view. */
 const FULL_MARKS: readonly RecordMark[] = [
@@ -20,35 +20,26 @@ const FULL_MARKS: readonly RecordMark[] = [
 ];
 
 /** Draws the record in the queue or in the log, or the place from which it was discarded. */
-export function drawRowRecord(
-  pen: Pen,
-  labels: Labels,
-  { word, memory, logY, markH }: NodeLayout,
-  { queued, logged }: RowInNode,
-  mark: RecordMark | undefined,
-): void {
+export function drawRowRecord(pen: Pen, drawing: NodeDrawing, { queued, logged }: RowInNode): void {
+  const { labels, row, word, memory, logY, markH } = drawing;
   if (!word) return;
   const { x, w } = word;
   const at = rect(x, queued ? center(memory).y : logY, w, markH);
-  const shown = FULL_MARKS.find((each) => each === mark) ?? 'earlier';
+  const shown = FULL_MARKS.find((each) => each === row.marks?.[word.column]) ?? 'earlier';
   if (queued) drawValueRecord(pen, 'queued-row', 'pending', queued.value, at);
   else drawValueRecord(pen, 'logged-row', logged ? shown : 'collected', logged?.value ?? null, at);
-  labels.reserve({ ...at, x: x - w / 2, y: at.y - markH / 2 });
+  labels.reserve(rectAround(at, w, markH));
 }
 
 const storedBox = ({ pagesX, pageH, wordPageW }: NodeLayout, lane: LaneLayout) =>
   rect(pagesX, center(lane.box).y - pageH / 2, wordPageW, pageH);
 
 /** Draws the page's newest version, with any older ones stacked behind it. */
-export function drawRowPage(
-  pen: Pen,
-  labels: Labels,
-  layout: NodeLayout,
-  lane: LaneLayout,
-  { stored, isUpToDate }: RowInNode,
-): void {
+export function drawRowPage(drawing: NodeDrawing, lane: LaneLayout, row: RowInNode): void {
+  const { pen, labels } = drawing;
   const { colors } = pen;
-  const box = storedBox(layout, lane);
+  const { stored, isUpToDate } = row;
+  const box = storedBox(drawing, lane);
   const value = stored.at(-1) ?? null;
   const isWritten = isUpToDate?.stored ?? false;
   if (stored.length > 1) {

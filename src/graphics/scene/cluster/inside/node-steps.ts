@@ -3,11 +3,11 @@ import type { NodeInterior } from '../../../../analysis/cluster/interior-model.t
 import type { LogModel } from '../../../../analysis/cluster/model.ts';
 import type { Point } from '../../drawing/display-list.ts';
 import { center, rect } from '../../drawing/geometry.ts';
-import type { Pen } from '../../drawing/pen.ts';
+import { font, type Pen } from '../../drawing/pen.ts';
 import type { FrameDisplay } from '../display.ts';
-import { baselineAt, drawRecordMark, font, isDurableIn, textColor } from '../marks.ts';
-import type { NodeLayout } from './node-layout.ts';
-import { drawPulse, type Labels, progressSince, STRONG_FONT } from './parts.ts';
+import { drawRecordMark, isDurableIn, textColor } from '../marks.ts';
+import type { NodeDrawing, NodeLayout } from './node-layout.ts';
+import { drawPulse, progressSince, STRONG_FONT } from './parts.ts';
 
 /** The last wording of each step is its short name. */
 const STEPS = [
@@ -42,16 +42,16 @@ function drawBadge(pen: Pen, { x, y }: Point, step: number, isLit: boolean): voi
   });
   const face = font(12, 700);
   const style = { face, fill: isLit ? card : muted, align: 'center' } as const;
-  pen.text(`step-${step}-number`, `${step}`, x, baselineAt(y, face), style);
+  pen.label(`step-${step}-number`, `${step}`, x, y, style);
 }
 
 /** A lesson's steps have the paper's numbers, and are labeled before they run. */
-export function drawSteps(pen: Pen, labels: Labels, node: NodeInterior, layout: NodeLayout): void {
+export function drawSteps({ pen, labels, node, steps, isCrowded }: NodeDrawing): void {
   const { labeledSteps, litSteps } = node;
   const r = labeledSteps ? BADGE_RADIUS_PX : DOT_RADIUS_PX;
   const isShown = (step: number): boolean =>
     labeledSteps ? labeledSteps[0] <= step && step <= labeledSteps[1] : litSteps.includes(step);
-  const shown = layout.steps
+  const shown = steps
     .map((at, k) => ({ ...at, step: k + 1 }))
     .filter(({ step }) => hasStep(node, step) && isShown(step));
   for (const { x, y, step } of shown) {
@@ -59,7 +59,7 @@ export function drawSteps(pen: Pen, labels: Labels, node: NodeInterior, layout: 
     else pen.circle(`step-${step}`, 'state', x, y, r, { fill: stepColor(pen, step) });
     labels.reserve(rect(x - r, y - r + 1, 2 * r, 2 * r - 2));
   }
-  const firstWording = layout.isCrowded && shown.length > 2 ? -1 : 0;
+  const firstWording = isCrowded && shown.length > 2 ? -1 : 0;
   for (const { x, y, side, step } of shown)
     labels.put(STEPS[step - 1]?.wordings.slice(firstWording) ?? [], x + side * (r + 5), y, {
       face: STRONG_FONT,
@@ -79,10 +79,8 @@ export function drawStepMotion(
   const { lastRun } = node;
   const t = lastRun && progressSince(lastRun.atUs, display);
   if (!lastRun || t === null) return;
-  const {
-    steps: [step = 0],
-    lsns,
-  } = lastRun;
+  const { steps, lsns } = lastRun;
+  const [step = 0] = steps;
   const at = layout.steps[step - 1];
   if (at && hasStep(node, step)) drawPulse(pen, 'step-pulse', at, t, stepColor(pen, step));
   if (step !== 2 || !lsns) return;
@@ -91,13 +89,9 @@ export function drawStepMotion(
   pen.withOwner(pen.owner, 1 - t, () =>
     log.columns.forEach(({ lsn }, k) => {
       const x = xs[k];
-      if (x != null && lsns.first <= lsn && lsn <= lsns.last)
-        drawRecordMark(
-          pen,
-          `written-${k}`,
-          isDurableIn(log, lsn) ? 'durable' : 'pending',
-          rect(x, y, markH / 2, markH),
-        );
+      if (x == null || lsn < lsns.first || lsn > lsns.last) return;
+      const mark = isDurableIn(log, lsn) ? 'durable' : 'pending';
+      drawRecordMark(pen, `written-${k}`, mark, rect(x, y, markH / 2, markH));
     }),
   );
 }

@@ -3,7 +3,7 @@
 import type { NodeInterior } from '../../../../analysis/cluster/interior-model.ts';
 import type { LogModel, NodeModel } from '../../../../analysis/cluster/model.ts';
 import { formatCount } from '../../../../text/format.ts';
-import { bottom, center, rect, right } from '../../drawing/geometry.ts';
+import { bottom, center, rect, rectAround, right } from '../../drawing/geometry.ts';
 import { drawIcon } from '../../drawing/icons.ts';
 import type { Pen } from '../../drawing/pen.ts';
 import {
@@ -16,9 +16,9 @@ import {
 } from '../marks.ts';
 import { drawValuePage } from '../values/word.ts';
 import { describeNode } from './describe.ts';
-import { countInView, drawEarlierRecords } from './earlier-records.ts';
 import type { InteriorDrawing, InteriorFrame } from './frame.ts';
-import { type LaneLayout, layoutNode, type NodeLayout } from './node-layout.ts';
+import { countInView, drawEarlierRecords } from './log-columns.ts';
+import { type LaneLayout, layoutNode, type NodeDrawing, type NodeLayout } from './node-layout.ts';
 import { drawCoalescing, drawRowPage, drawRowRecord } from './node-row-values.ts';
 import { drawStepMotion, drawSteps, stepColor } from './node-steps.ts';
 import {
@@ -33,19 +33,11 @@ import {
   STRONG_FONT,
 } from './parts.ts';
 
-interface Drawing extends NodeLayout {
-  readonly pen: Pen;
-  readonly labels: Labels;
-  readonly node: NodeInterior;
-  readonly row: NodeModel;
-  readonly log: LogModel;
-}
-
 /** Returns the pen for the record in a column. The followed row's record may be in none. */
-const columnPen = ({ pen, log, node: { row } }: Drawing, k: number): Pen =>
+const columnPen = ({ pen, log, node: { row } }: NodeDrawing, k: number): Pen =>
   redoPen(pen, isDurableIn(log, (log.columns[k] ?? row?.queued ?? row?.logged)?.lsn));
 
-function drawMemory(drawing: Drawing): void {
+function drawMemory(drawing: NodeDrawing): void {
   const { pen, labels, node, memory, xs, word, markH, endX, logY } = drawing;
   const { y } = center(memory);
   const path = [Math.min(memory.x + 104, endX), y, endX, y, endX, logY];
@@ -53,13 +45,9 @@ function drawMemory(drawing: Drawing): void {
   const h = Math.min(markH, memory.h - 10);
   const queued = xs.filter((x, k): x is number => x !== null && node.queuedColumns.includes(k));
   for (const x of queued.filter((each) => each !== word?.x)) {
-    drawRecordMark(
-      columnPen(drawing, xs.indexOf(x)),
-      `queued-${x}`,
-      'pending',
-      rect(x, y, h / 2, h),
-    );
-    labels.reserve(rect(x - h / 4, y - h / 2, h / 2, h));
+    const ink = columnPen(drawing, xs.indexOf(x));
+    drawRecordMark(ink, `queued-${x}`, 'pending', rect(x, y, h / 2, h));
+    labels.reserve(rectAround({ x, y }, h / 2, h));
   }
   if (queued.length === 0 && !node.row?.queued && node.queuedCount > 0) {
     const count = [formatCount(node.queuedCount, 'record'), `${node.queuedCount}`];
@@ -83,25 +71,20 @@ function cacheSlots({ cache, row }: NodeInterior, { memory, endX, wordPageW }: N
   });
 }
 
-function drawCache(drawing: Drawing): void {
+function drawCache(drawing: NodeDrawing): void {
   const { pen, labels, node } = drawing;
   const { row } = node;
   const stroke = pen.colors.pageStroke;
   for (const { page, box } of cacheSlots(node, drawing)) {
-    if (page === row?.page && row.cached !== undefined)
-      drawValuePage(
-        pen,
-        'cached-row',
-        { value: row.cached, isChanged: !!row.isUpToDate?.cached, isDurable: true },
-        box,
-        stroke,
-      );
-    else drawPageIcon(pen, `cached-${page}`, center(box), box.h, { stroke });
+    if (page === row?.page && row.cached !== undefined) {
+      const cached = { value: row.cached, isChanged: !!row.isUpToDate?.cached, isDurable: true };
+      drawValuePage(pen, 'cached-row', cached, box, stroke);
+    } else drawPageIcon(pen, `cached-${page}`, center(box), box.h, { stroke });
     labels.reserve(box);
   }
 }
 
-function labelCache(drawing: Drawing): void {
+function labelCache(drawing: NodeDrawing): void {
   const { labels, node, memory, endX } = drawing;
   const slots = cacheSlots(node, drawing);
   const isOld = node.row?.cached !== undefined && node.row.isUpToDate?.cached === false;
@@ -116,15 +99,15 @@ function labelCache(drawing: Drawing): void {
 }
 
 /** A cached value keeps its label, or else it would seem to be in the queue. */
-function labelStepsAndCache(drawing: Drawing): void {
-  const { pen, labels, node } = drawing;
+function labelStepsAndCache(drawing: NodeDrawing): void {
+  const { node } = drawing;
   const isCacheFirst = node.row?.cached !== undefined && !node.labeledSteps;
   if (isCacheFirst) labelCache(drawing);
-  drawSteps(pen, labels, node, drawing);
+  drawSteps(drawing);
   if (!isCacheFirst && !node.segment?.isTail) labelCache(drawing);
 }
 
-function drawLog(drawing: Drawing): void {
+function drawLog(drawing: NodeDrawing): void {
   const { pen, labels, node, row, log, xs, word, startX, endX, logY, markH } = drawing;
   pen.lines('log', 'ruler', [startX, logY, endX, logY], { stroke: pen.colors.line, width: 1.5 });
   const { lsns, steps: [step = 0] = [] } = node.lastRun ?? {};
@@ -135,32 +118,21 @@ function drawLog(drawing: Drawing): void {
   const [from, to] = [worked[0], worked.at(-1)];
   if (from !== undefined && to !== undefined) {
     const box = rect(from - 11, logY - markH / 2 - 3, to - from + 22, markH + 6);
-    pen.rect('worked-on', 'state', box, 6, { fill: stepColor(pen, step) }, 0.13);
+    pen.rect('worked-on', 'state', box, 6, { fill: stepColor(pen, step), alpha: 0.13 });
   }
   xs.forEach((x, k) => {
     const mark = row.marks?.[k] ?? 'none';
-    if (k === word?.column) return;
-    if (x !== null && mark !== 'queued' && (mark !== 'missing' || !node.queuedColumns.includes(k)))
-      drawRecordMark(
-        columnPen(drawing, k),
-        `record-${k}`,
-        mark,
-        rect(x, logY, Math.min(14, markH * 0.6), markH),
-      );
+    if (x === null || k === word?.column || mark === 'queued') return;
+    if (mark === 'missing' && node.queuedColumns.includes(k)) return;
+    const at = rect(x, logY, Math.min(14, markH * 0.6), markH);
+    drawRecordMark(columnPen(drawing, k), `record-${k}`, mark, at);
   });
   labels.put(['redo log', 'log'], startX - 6, logY, { align: 'right' });
-  if (node.row)
-    drawRowRecord(
-      columnPen(drawing, -1),
-      labels,
-      drawing,
-      node.row,
-      row.marks?.[word?.column ?? -1],
-    );
+  if (node.row) drawRowRecord(columnPen(drawing, -1), drawing, node.row);
 }
 
 /** Says what the followed write's records are, above the one with its value or after the log. */
-function labelRoles({ labels, log, word, headY, logY, endX, disk }: Drawing): void {
+function labelRoles({ labels, log, word, headY, logY, endX, disk }: NodeDrawing): void {
   const roles = log.valueRecord?.roles ?? [];
   if (!word || roles.length < 2 || log.columns[word.column]?.lsn !== log.valueRecord?.lsn) return;
   const text = roles.length > 3 ? `${roles.length} records` : roles.join(' + ');
@@ -169,7 +141,10 @@ function labelRoles({ labels, log, word, headY, logY, endX, disk }: Drawing): vo
     labels.put([text], endX + 8, logY, style);
 }
 
-function drawVersions({ pen, labels, node, pagesX, pageH, disk }: Drawing, lane: LaneLayout): void {
+function drawVersions(
+  { pen, labels, node, pagesX, pageH, disk }: NodeDrawing,
+  lane: LaneLayout,
+): void {
   const { colors } = pen;
   const { y } = center(lane.box);
   const { page, versions, isCorrupt } = lane;
@@ -179,17 +154,9 @@ function drawVersions({ pen, labels, node, pagesX, pageH, disk }: Drawing, lane:
   shown.forEach((lsn, k) => {
     const isNewest = k === shown.length - 1;
     const intact = isNewest && node.lastRun?.page === page ? colors.pageStroke : colors.lineStrong;
-    const style = {
-      stroke: isCorrupt ? colors.failStroke : intact,
-      isChanged: isNewest && isNew,
-    };
-    drawPageIcon(
-      redoPen(pen, true),
-      `version-${page}-${lsn}`,
-      { x: pagesX + (k + 0.5) * pitch, y },
-      pageH,
-      style,
-    );
+    const style = { stroke: isCorrupt ? colors.failStroke : intact, isChanged: isNewest && isNew };
+    const at = { x: pagesX + (k + 0.5) * pitch, y };
+    drawPageIcon(redoPen(pen, true), `version-${page}-${lsn}`, at, pageH, style);
   });
   const x = pagesX + shown.length * pitch + 2;
   const style = { face: SMALL_FONT, within: disk };
@@ -198,7 +165,7 @@ function drawVersions({ pen, labels, node, pagesX, pageH, disk }: Drawing, lane:
   else if (versions.length > 2) labels.put([`+${versions.length - 2}`], x, y, style);
 }
 
-function drawLaneRecords(drawing: Drawing, lane: LaneLayout, stroke: string): void {
+function drawLaneRecords(drawing: NodeDrawing, lane: LaneLayout, stroke: string): void {
   const { pen, labels, node, xs, word, logY, markH } = drawing;
   const { colors } = pen;
   const { page, isFocus } = lane;
@@ -212,7 +179,7 @@ function drawLaneRecords(drawing: Drawing, lane: LaneLayout, stroke: string): vo
     const { redo, redoStroke } = columnPen(drawing, column).colors;
     const [color, outline] = isFocus ? [redo, redoStroke] : [colors.record, colors.record];
     const name = `lane-${page}-${column}`;
-    pen.lines(`${name}-drop`, 'edge', [x, logY + markH / 2, x, y], { stroke }, 0.7);
+    pen.lines(`${name}-drop`, 'edge', [x, logY + markH / 2, x, y], { stroke, alpha: 0.7 });
     const style = isMerged
       ? { fill: colors.card, stroke: color }
       : { fill: color, stroke: outline };
@@ -221,7 +188,7 @@ function drawLaneRecords(drawing: Drawing, lane: LaneLayout, stroke: string): vo
   }
 }
 
-function drawLane(drawing: Drawing, lane: LaneLayout): void {
+function drawLane(drawing: NodeDrawing, lane: LaneLayout): void {
   const { pen, labels, node, startX, endX, pagesX, disk } = drawing;
   const { colors } = pen;
   const { page, isFocus, waitingCount } = lane;
@@ -235,14 +202,14 @@ function drawLane(drawing: Drawing, lane: LaneLayout): void {
     align: 'right',
     within: disk,
   });
-  if (node.row?.page === page && !lane.isCorrupt) drawRowPage(pen, labels, drawing, lane, node.row);
+  if (node.row?.page === page && !lane.isCorrupt) drawRowPage(drawing, lane, node.row);
   else drawVersions(drawing, lane);
   if (waitingCount > 0)
     labels.put([`${waitingCount} to apply`], endX + 8, y, { face: SMALL_FONT, within: disk });
 }
 
 /** The log shows the records of all the node's segments, but the pages are those of one. */
-function drawSegments({ pen, labels, node, row, log, xs, disk, footerY }: Drawing): void {
+function drawSegments({ pen, labels, node, row, log, xs, disk, footerY }: NodeDrawing): void {
   const { segment, recordCount } = node;
   if (footerY === null || !segment) return;
   const groups = row.segments.map(({ group }) => group);
@@ -262,14 +229,14 @@ function drawSegments({ pen, labels, node, row, log, xs, disk, footerY }: Drawin
   labels.put([`pages of group ${segment.group}`], right(disk) - 10, footerY, style);
 }
 
-function drawNode(drawing: Drawing, frame: InteriorFrame): void {
+function drawNode(drawing: NodeDrawing): void {
   const { pen, labels, node, memory, disk, headY, logY } = drawing;
   const { state, segment, lastRun } = node;
   const failure = { fill: pen.colors.failText, align: 'center' } as const;
   drawTier(pen, 'memory', memory, state !== 'running');
   drawTier(pen, 'disk', disk, state === 'destroyed');
-  labelTier(pen, labels, 'memory', { x: memory.x + 15, y: center(memory).y });
-  labelTier(pen, labels, 'disk', { x: disk.x + 15, y: headY });
+  labelTier(labels, 'memory', memory, center(memory).y);
+  labelTier(labels, 'disk', disk, headY);
   const { x, y } = center(disk);
   if (state !== 'running')
     labels.put(['everything here was lost', 'lost'], x + 30, center(memory).y, failure);
@@ -288,14 +255,14 @@ function drawNode(drawing: Drawing, frame: InteriorFrame): void {
     const wordings = ['A tail segment stores the log, but no pages.', 'log only: no pages'];
     labels.put(wordings, x, (logY + bottom(disk)) / 2 + 8, { align: 'center' });
   }
-  drawEarlierRecords(pen, labels, node, drawing.row, drawing.xs, {
+  drawEarlierRecords(labels, node, drawing.row, drawing.xs, {
     onLog: { x: drawing.startX + (drawing.word ? drawing.word.w + 8 : 0), y: logY },
     besideLog: { x: Math.max(drawing.startX, disk.x + 86), y: headY },
   });
   drawSegments(drawing);
   labelRoles(drawing);
   if (lastRun)
-    putHeadline(labels, frame, lastRun.wordings, { fill: stepColor(pen, lastRun.steps[0] ?? 0) });
+    putHeadline(labels, lastRun.wordings, { fill: stepColor(pen, lastRun.steps[0] ?? 0) });
 }
 
 export function layoutNodeInterior(
@@ -306,8 +273,7 @@ export function layoutNodeInterior(
 ): InteriorDrawing {
   const layout = layoutNode(node, frame, log);
   return {
-    draw: (pen) =>
-      drawNode({ ...layout, pen, labels: new Labels(pen, frame), node, row, log }, frame),
+    draw: (pen) => drawNode({ ...layout, pen, labels: new Labels(pen, frame), node, row, log }),
     drawMotion: (pen, display) => {
       drawStepMotion(pen, display, node, layout, log);
       drawCoalescing(pen, display, node, layout);

@@ -8,10 +8,10 @@ import type { OpenedPage, PageRecord } from '../../../../analysis/cluster/interi
 import type { LogModel } from '../../../../analysis/cluster/model.ts';
 import { formatCount } from '../../../../text/format.ts';
 import type { Point, Rect } from '../../drawing/display-list.ts';
-import { bottom, center, rect, right } from '../../drawing/geometry.ts';
-import type { Pen } from '../../drawing/pen.ts';
+import { bottom, center, levelLine, rect, right } from '../../drawing/geometry.ts';
+import { font, type Pen } from '../../drawing/pen.ts';
 import { flattenPoints } from '../../drawing/route.ts';
-import { baselineAt, drawChevron, drawRecordMark, font, isDurableIn, redoPen } from '../marks.ts';
+import { drawChevron, drawRecordMark, isDurableIn, redoPen } from '../marks.ts';
 import { changeText, drawArrow, type Labels, mono, rowBox, type Sheet } from './parts.ts';
 
 const MAX_RIBBONS = 6;
@@ -74,10 +74,8 @@ export function layoutChain(
 
 function drawEntry(pen: Pen, name: string, entry: ChainEntry, isSolid: boolean): void {
   const { box, label, text, state, isDurable } = entry;
-  const { redo, redoStroke, redoText, onRedo, card, ackTint, muted } = redoPen(
-    pen,
-    isDurable,
-  ).colors;
+  const { redo, redoStroke, redoText, onRedo } = redoPen(pen, isDurable).colors;
+  const { card, ackTint, muted } = pen.colors;
   const styles = {
     applied: { fill: ackTint },
     merged: { fill: ackTint },
@@ -88,13 +86,8 @@ function drawEntry(pen: Pen, name: string, entry: ChainEntry, isSolid: boolean):
   const face = mono(box.h >= 20 && box.w >= 180 ? 13 : 12, 700);
   const maxWidth = box.w - 13;
   const wordings = [changeText(entry), text].map((change) => `${label}: ${change}`);
-  const fitting = pen.pickFittingText(wordings, face, maxWidth);
   const fill = isSolid ? onRedo : state === 'later' ? muted : redoText;
-  pen.text(`${name}-change`, fitting, box.x + 9, baselineAt(center(box).y, face), {
-    face,
-    fill,
-    maxWidth,
-  });
+  pen.label(`${name}-change`, wordings, box.x + 9, center(box).y, { face, fill, maxWidth });
 }
 
 function heading({ appliedCount, neededCount, built }: OpenedPage): readonly string[] {
@@ -110,13 +103,8 @@ function pathToRow({ area, entries, current }: Chain): readonly Point[] {
   // From the first of two columns, the path runs between two lines of the second.
   const isInner = entries.some((other) => other.box.x > box.x);
   const y = isInner ? bottom(box) + 1 : center(box).y;
-  const [x, toY] = [right(area) + 4, center(row).y];
-  return [
-    { x: right(box), y },
-    { x, y },
-    { x, y: toY },
-    { x: row.x - 3, y: toY },
-  ];
+  const x = right(area) + 4;
+  return [...levelLine(right(box), x, y), ...levelLine(x, row.x - 3, center(row).y)];
 }
 
 export function drawChain(pen: Pen, labels: Labels, page: OpenedPage, chain: Chain): void {

@@ -40,12 +40,10 @@ function placeRecords(
     const extra = wordAt < 0 ? 0 : wordPx / 2 - 8;
     const used = count * pitch + 2 * extra + 10 * Math.sign(count);
     const lastEarlier = earlier.at(-1)?.lsn ?? 0;
-    const xs = placeColumns(
-      frame,
-      lsns.length,
-      { x: span.x + used, w: span.w - used },
-      wordColumn,
-    ).map((x, k) => ((lsns[k] ?? 0) > lastEarlier ? x : null));
+    const free = { x: span.x + used, w: span.w - used };
+    const xs = placeColumns(frame, lsns.length, free, wordColumn).map((x, k) =>
+      (lsns[k] ?? 0) > lastEarlier ? x : null,
+    );
     const columnX = (lsn: number) => xs[lsns.indexOf(lsn)] ?? null;
     if (shown.slice(count).some(({ lsn }) => columnX(lsn) === null)) continue;
     const placed = shown.map((record, k) => ({
@@ -89,12 +87,8 @@ export function layoutPage(page: OpenedPage, log: LogModel, frame: InteriorFrame
   const sheetH = logY - markH / 2 - (body.h < 210 ? 2 : 26) - body.y - headH;
   // A narrow disk has room for the title of the stored version, and for a pinned row.
   const hasStoredRows = disk.w >= sheetW + 190;
-  const { built, stored } = layoutVersions(
-    page,
-    rect(memory.x + 8, body.y + headH, sheetW, sheetH),
-    disk,
-    hasStoredRows,
-  );
+  const area = rect(memory.x + 8, body.y + headH, sheetW, sheetH);
+  const { built, stored } = layoutVersions(page, area, disk, hasStoredRows);
   const startX = hasStoredRows ? right(stored.box) + 8 : disk.x + 10;
   const span = rect(startX + 14, logY, right(disk) - startX - (hasStoredRows ? 36 : 50), 0);
   const { xs, placed, wordW, breakX } = placeRecords(page, log, frame, span);

@@ -13,12 +13,8 @@ import type { Link, PageLayout } from './page-layout.ts';
 import { drawSheet, Labels } from './parts.ts';
 
 /** Draws a ribbon from the top of a record to its row. `progress` is the fraction that it covers. */
-export function drawRibbon(
-  pen: Pen,
-  { logY, markH }: PageLayout,
-  { lsn, x, row, isDurable }: Link,
-  progress = 1,
-) {
+export function drawRibbon(pen: Pen, { logY, markH }: PageLayout, link: Link, progress = 1): void {
+  const { lsn, x, row, isDurable } = link;
   if (!row) return;
   const [half, top] = [markH / 4, logY - markH / 2];
   const [rise, run] = [top - bottom(row), row.x - x - half];
@@ -35,14 +31,8 @@ export function drawRibbon(
     path.arcTo(x + half, bottom(row), x + half, top, bend);
     path.lineTo(x + half, top);
   }
-  pen.path(
-    `ribbon-${lsn}`,
-    'tail',
-    `${path}Z`,
-    [0, 0, 1],
-    { fill: redoPen(pen, isDurable).colors.redo },
-    0.28,
-  );
+  const style = { fill: redoPen(pen, isDurable).colors.redo, alpha: 0.28 };
+  pen.path(`ribbon-${lsn}`, 'tail', `${path}Z`, [0, 0, 1], style);
 }
 
 /** Draws a copy of the record at the tip of its ribbon. The record itself stays in the log. */

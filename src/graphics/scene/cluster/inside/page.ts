@@ -7,14 +7,13 @@ import type { NodeInterior, OpenedPage } from '../../../../analysis/cluster/inte
 import type { LogModel, NodeModel } from '../../../../analysis/cluster/model.ts';
 import type { Rect } from '../../drawing/display-list.ts';
 import { bottom, center, clamp, rect, right } from '../../drawing/geometry.ts';
-import type { Pen } from '../../drawing/pen.ts';
+import { font, type Pen } from '../../drawing/pen.ts';
 import type { ClusterTarget } from '../display.ts';
-import { DASH, drawRecordMark, font, redoPen } from '../marks.ts';
+import { DASH, drawRecordMark, redoPen } from '../marks.ts';
 import { drawValueRecord } from '../values/word.ts';
 import { describeOpenedPage } from './describe.ts';
-import { drawEarlierRecords } from './earlier-records.ts';
 import type { InteriorDrawing, InteriorFrame } from './frame.ts';
-import { widthBetween } from './log-columns.ts';
+import { drawEarlierRecords, widthBetween } from './log-columns.ts';
 import { drawChain } from './page-chain.ts';
 import { type Link, layoutPage, type PageLayout } from './page-layout.ts';
 import { drawReconstruction, drawRibbon } from './page-motion.ts';
@@ -34,11 +33,20 @@ import {
   STRONG_FONT,
 } from './parts.ts';
 
-function drawChanges(pen: Pen, labels: Labels, layout: PageLayout): void {
-  const { links, logY } = layout;
+interface Drawing extends PageLayout {
+  readonly pen: Pen;
+  readonly labels: Labels;
+  readonly node: NodeInterior;
+  readonly page: OpenedPage;
+  readonly row: NodeModel;
+  readonly log: LogModel;
+}
+
+function drawChanges(drawing: Drawing): void {
+  const { pen, links, logY } = drawing;
   const applied = links.filter(({ state }) => state === 'applied');
   const waiting = links.filter(({ state }) => state === 'waiting');
-  for (const link of applied) drawRibbon(pen, layout, link);
+  for (const link of applied) drawRibbon(pen, drawing, link);
   for (const { lsn, x, row, isDurable } of waiting) {
     if (!row) continue;
     const { colors } = redoPen(pen, isDurable);
@@ -50,7 +58,7 @@ function drawChanges(pen: Pen, labels: Labels, layout: PageLayout): void {
     });
     pen.circle(`stem-${lsn}-end`, 'mark', x, y, 3, { fill: colors.redo });
   }
-  labelChanges(pen, labels, layout, [...applied.toReversed(), ...waiting]);
+  labelChanges(drawing, [...applied.toReversed(), ...waiting]);
 }
 
 const LINE_PX = 17;
@@ -62,15 +70,11 @@ const shortChangeText = (oldText: string | undefined, text: string): string =>
  * Labels a record with its change, beside the vertical line that rises from it. The label is level
  * with the changed row or, if it does not fit there, on one of `spareLines` lines below.
  */
-function labelChange(
-  pen: Pen,
-  labels: Labels,
-  { disk, stored, links, logY, markH }: PageLayout,
-  { lsn, x, row, oldText, text, state }: Link,
-  { prefix, spareLines }: { prefix: string; spareLines: number },
-): void {
+function labelChange(drawing: Drawing, link: Link, prefix: string, spareLines: number): void {
+  const { pen, labels, disk, stored, links, logY, markH } = drawing;
+  const { lsn, x, row, oldText, text, state } = link;
   if (!row) return;
-  const { colors } = pen;
+  const { colors } = redoPen(pen, link.isDurable);
   const [minX, maxX] = [
     (row.y < bottom(stored.box) && stored.ids.length > 0 ? right(stored.box) : disk.x) + 6,
     right(disk) - 4,
@@ -80,7 +84,7 @@ function labelChange(
   const face = mono(row.h >= 20 ? 13 : 12, isApplied ? 700 : 500);
   const full = changeText({ oldText, text });
   const wordings = [prefix + full, prefix + shortChangeText(oldText, text)];
-  const w = pen.measure(prefix + full, face.font);
+  const w = pen.widthOf(prefix + full, face);
   const sides = [x + 12, x - 12 - w].filter((left) => left >= minX && left + w <= maxX);
   const isClear = (left: number): boolean =>
     !links.some(
@@ -103,31 +107,23 @@ function labelChange(
 }
 
 /** Changes to the same row start with their LSNs. The first of them in `links` goes on the row. */
-function labelChanges(pen: Pen, labels: Labels, layout: PageLayout, links: readonly Link[]): void {
+function labelChanges(drawing: Drawing, links: readonly Link[]): void {
   const onRowOf = (link: Link) => links.filter(({ lineId }) => lineId === link.lineId);
   const rank = (link: Link): number => onRowOf(link).indexOf(link);
   for (const link of links.toSorted((a, b) => rank(a) - rank(b))) {
-    const prefix = layout.hasLsns && onRowOf(link).length > 1 ? `${link.lsn}: ` : '';
-    labelChange(redoPen(pen, link.isDurable), labels, layout, link, {
-      prefix,
-      spareLines: rank(link),
-    });
+    const prefix = drawing.hasLsns && onRowOf(link).length > 1 ? `${link.lsn}: ` : '';
+    labelChange(drawing, link, prefix, rank(link));
   }
 }
 
-function drawLog(
-  pen: Pen,
-  labels: Labels,
-  layout: PageLayout,
-  row: NodeModel,
-  discardedColumn: number,
-) {
+function drawLog(drawing: Drawing): void {
+  const { pen, labels, page, row, log, disk, logY, markH, xs, links, breakX, startX } = drawing;
   const { colors } = pen;
-  const { disk, logY, markH, xs, links, breakX, startX } = layout;
+  const discardedColumn = log.columns.findIndex(({ lsn }) => lsn === page.discardedLsn);
   const endX =
     Math.max(
       ...xs.map((x) => x ?? 0),
-      ...links.map(({ x, value }) => (value === undefined ? x : x + layout.wordW / 2)),
+      ...links.map(({ x, value }) => (value === undefined ? x : x + drawing.wordW / 2)),
       startX + 50,
     ) + 14;
   pen.lines('log', 'ruler', [startX, logY, endX, logY], { stroke: colors.line, width: 1.5 });
@@ -157,8 +153,8 @@ function drawLog(
         ? [`skipped-${lsn}`, 'beyond gap' as const]
         : [`lsn-${lsn}`, 'pending' as const];
     if (value === undefined) drawRecordMark(ink, name, mark, size(x));
-    else drawValueRecord(ink, name, mark, value, { ...size(x), w: layout.wordW });
-    if (layout.hasLsns) labels.put([`${lsn}`], x, labelY, { ...below, fill: ink.colors.redoText });
+    else drawValueRecord(ink, name, mark, value, { ...size(x), w: drawing.wordW });
+    if (drawing.hasLsns) labels.put([`${lsn}`], x, labelY, { ...below, fill: ink.colors.redoText });
   }
   const wordings = ['redo log', 'log'];
   if (!labels.put(wordings, startX - 6, logY, { align: 'right', within: disk }))
@@ -166,18 +162,12 @@ function drawLog(
 }
 
 /** Marks the read point on the log. Its label moves to the top of the disk if it has no room there. */
-function drawReadPoint(
-  pen: Pen,
-  labels: Labels,
-  layout: PageLayout,
-  log: LogModel,
-  readPoint: number,
-): void {
-  const { disk, headY, logY, markH, xs } = layout;
+function drawReadPoint(drawing: Drawing, readPoint: number): void {
+  const { pen, labels, log, chain, disk, headY, logY, markH, xs } = drawing;
   const wordings = [`read point ${readPoint}`];
   const style = { face: font(12, 600), fill: pen.colors.pageText, within: disk };
   const columnX = xs[log.columns.findLastIndex(({ lsn }) => lsn <= readPoint)];
-  if (columnX != null && !layout.chain) {
+  if (columnX != null && !chain) {
     const x = columnX + 10;
     const line = [x, logY - markH / 2 - 3, x, logY + markH / 2 + 3];
     pen.lines('read-point', 'mark', line, { stroke: pen.colors.pageStroke, width: 2 });
@@ -186,11 +176,7 @@ function drawReadPoint(
   labels.put(wordings, right(disk) - 10, headY, { ...style, align: 'right' });
 }
 
-function sheetTitles(
-  { stored, built, applying }: OpenedPage,
-  { hasLsns }: PageLayout,
-  isOld: boolean,
-) {
+function sheetTitles({ stored, built, applying }: OpenedPage, hasLsns: boolean, isOld: boolean) {
   const versionAt = (lsn = 0) => [`at LSN ${lsn}`, `LSN ${lsn}`];
   if (hasLsns)
     return {
@@ -203,21 +189,14 @@ function sheetTitles(
   };
 }
 
-function drawPages(
-  pen: Pen,
-  labels: Labels,
-  layout: PageLayout,
-  node: NodeInterior,
-  page: OpenedPage,
-) {
+function drawPages(pen: Pen, { labels, node, page, built, stored, hasLsns }: Drawing): void {
   const { colors } = pen;
-  const { built, stored } = layout;
   const pinnedId = page.pinnedLineId;
   const row = node.row?.key === pinnedId ? node.row : null;
   const isAhead = page.records.some(
     ({ lineId, state }) => lineId === pinnedId && state !== 'merged',
   );
-  const titles = sheetTitles(page, layout, isAhead);
+  const titles = sheetTitles(page, hasLsns, isAhead);
   if (page.versionCount > 1) {
     const older = { ...stored.box, x: stored.box.x + 4, y: stored.box.y + 4 };
     pen.rect('other-version', 'chip', older, 0, { stroke: colors.nodeLine });
@@ -241,40 +220,22 @@ function drawPages(
 }
 
 /** Shows where the page in memory came from: the page cache, or the version on disk. */
-function drawSource(pen: Pen, labels: Labels, layout: PageLayout, page: OpenedPage): void {
+function drawSource({ pen, labels, page, built, stored, memory, disk, logY }: Drawing): void {
   const { colors } = pen;
-  const { built, stored, memory, logY } = layout;
+  const style = { face: STRONG_FONT, fill: colors.pageText, align: 'center' } as const;
   if (page.cacheHitLsn !== null) {
-    const style = { face: STRONG_FONT, fill: colors.pageText, align: 'center' } as const;
     labels.put(['page cache hit', 'cache hit'], center(memory).x, logY, style);
     return;
   }
-  if (page.sentTo) {
-    const style = {
-      face: STRONG_FONT,
-      fill: colors.pageText,
-      align: 'center',
-      within: memory,
-    } as const;
-    labels.put([`← sent to ${page.sentTo}`], center(memory).x, logY, style);
-  }
+  if (page.sentTo)
+    labels.put([`← sent to ${page.sentTo}`], center(memory).x, logY, { ...style, within: memory });
   if (!page.isLoading && (page.built?.lsn ?? -1) < page.stored.lsn) return;
   const y = built.box.y + built.titleH / 2 + 2;
-  const [from, tip] = [
-    { x: right(stored.box) + 6, y },
-    { x: built.box.x - 4, y },
-  ];
-  const stroke = colors.pageStroke;
-  drawArrow(pen, 'base', [from.x, y, tip.x, y], {
-    stroke,
-    width: 2,
-    dash: page.isLoading ? DASH : [],
-  });
-  const within = rect(from.x, y - 20, right(layout.disk) - from.x, 20);
-  labels.put(['start from a copy of this page', 'start from this'], from.x + 4, y - 9, {
-    face: SMALL_FONT,
-    within,
-  });
+  const x = right(stored.box) + 6;
+  const arrow = { stroke: colors.pageStroke, width: 2, dash: page.isLoading ? DASH : [] };
+  drawArrow(pen, 'base', [x, y, built.box.x - 4, y], arrow);
+  const note = { face: SMALL_FONT, within: rect(x, y - 20, right(disk) - x, 20) };
+  labels.put(['start from a copy of this page', 'start from this'], x + 4, y - 9, note);
 }
 
 function rowTargets({ links }: PageLayout, { built }: OpenedPage): ClusterTarget[] {
@@ -308,33 +269,32 @@ export function layoutPageInterior(
   const { memory, disk, headY } = layout;
   const draw = (pen: Pen): void => {
     const labels = new Labels(pen, frame);
+    const drawing = { ...layout, pen, labels, node, page, row, log };
     drawTier(pen, 'memory', memory, node.state !== 'running');
-    drawTier(pen, 'disk', disk, false);
-    labelTier(pen, labels, 'memory', { x: memory.x + 15, y: headY });
-    labelTier(pen, labels, 'disk', { x: disk.x + 15, y: headY });
-    if (node.isPageChosen) drawBackButton(pen, labels, frame);
-    putHeadline(labels, frame, pageName(page.stored), {
+    drawTier(pen, 'disk', disk);
+    labelTier(labels, 'memory', memory, headY);
+    labelTier(labels, 'disk', disk, headY);
+    if (node.isPageChosen) drawBackButton(labels);
+    putHeadline(labels, pageName(page.stored), {
       face: STRONG_FONT,
       fill: pen.colors.pageText,
     });
     if (layout.chain) drawChain(pen, labels, page, layout.chain);
     else {
-      const discardedColumn = log.columns.findIndex(({ lsn }) => lsn === page.discardedLsn);
-      drawChanges(pen, labels, layout);
-      drawLog(pen, labels, layout, row, discardedColumn);
+      drawChanges(drawing);
+      drawLog(drawing);
     }
-    if (page.readPoint !== null && layout.hasLsns)
-      drawReadPoint(pen, labels, layout, log, page.readPoint);
+    if (page.readPoint !== null && layout.hasLsns) drawReadPoint(drawing, page.readPoint);
     if (page.versionCount > 1)
       labels.put([`${page.versionCount} versions`], right(disk) - 10, headY, {
         face: SMALL_FONT,
         align: 'right',
       });
     // A node applies only durable redo to a page.
-    drawPages(redoPen(pen, true), labels, layout, node, page);
-    drawSource(pen, labels, layout, page);
+    drawPages(redoPen(pen, true), drawing);
+    drawSource(drawing);
     if (layout.chain) return;
-    drawEarlierRecords(pen, labels, node, row, layout.xs, {
+    drawEarlierRecords(labels, node, row, layout.xs, {
       onLog: { x: layout.breakX ? layout.breakX + 10 : layout.startX, y: layout.logY },
       besideLog: { x: disk.x + 84, y: headY },
     });

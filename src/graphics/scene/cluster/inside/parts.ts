@@ -8,13 +8,21 @@ import type {
 import type { Wordings } from '../../../../analysis/cluster/model.ts';
 import { markRowId } from '../../../../text/word.ts';
 import type { Point, Rect, StrokeStyle } from '../../drawing/display-list.ts';
-import { center, encloses, overlaps, rect, right } from '../../drawing/geometry.ts';
+import {
+  ALIGN_SHARES,
+  center,
+  encloses,
+  overlaps,
+  rect,
+  rectAround,
+  right,
+} from '../../drawing/geometry.ts';
 import { type CustomIcon, drawIcon } from '../../drawing/icons.ts';
-import type { Pen } from '../../drawing/pen.ts';
+import { font, type Pen } from '../../drawing/pen.ts';
 import type { Micros } from '../../drawing/view-types.ts';
 import { type CanvasFont, createCanvasFont } from '../../theme/fonts.ts';
 import type { ClusterTarget, FrameDisplay } from '../display.ts';
-import { baselineAt, font, pageOutline } from '../marks.ts';
+import { pageOutline } from '../marks.ts';
 import type { InteriorFrame } from './frame.ts';
 
 export const SMALL_FONT = font(12);
@@ -33,14 +41,14 @@ interface LabelStyle {
 
 /** Draws labels in order of importance, and leaves out those that have no room. */
 export class Labels {
-  readonly #pen: Pen;
-  readonly #bounds: Rect;
+  readonly pen: Pen;
+  readonly frame: InteriorFrame;
   readonly #taken: Rect[] = [];
 
-  constructor(pen: Pen, { box, countBox }: InteriorFrame) {
-    this.#pen = pen;
-    this.#bounds = box;
-    if (countBox) this.reserve(countBox);
+  constructor(pen: Pen, frame: InteriorFrame) {
+    this.pen = pen;
+    this.frame = frame;
+    if (frame.countBox) this.reserve(frame.countBox);
   }
 
   reserve(box: Rect): void {
@@ -49,20 +57,16 @@ export class Labels {
 
   /** Draws the first wording that fits, vertically centered on `y`, and returns its bounds. */
   put(wordings: Wordings, x: number, y: number, style: LabelStyle = {}): Rect | null {
-    const pen = this.#pen;
+    const { pen } = this;
     const { face = font(13), fill = pen.colors.muted, align = 'left' } = style;
     for (const text of wordings) {
-      const w = pen.measure(text, face.font);
-      const left = x - { left: 0, center: w / 2, right: w }[align];
+      const w = pen.widthOf(text, face);
+      const left = x - w * ALIGN_SHARES[align];
       const box = rect(left - 2, y - face.size / 2, w + 4, face.size);
-      if (!encloses(style.within ?? this.#bounds, box)) continue;
+      if (!encloses(style.within ?? this.frame.box, box)) continue;
       if (this.#taken.some((each) => overlaps(each, box))) continue;
       style.drawBacking?.(box);
-      pen.text(`label-${this.#taken.push(box)}`, text, x, baselineAt(y, face), {
-        face,
-        fill,
-        align,
-      });
+      pen.label(`label-${this.#taken.push(box)}`, text, x, y, { face, fill, align });
       return box;
     }
     return null;
@@ -77,13 +81,15 @@ export function drawArrow(pen: Pen, name: string, points: readonly number[], sty
   pen.poly(`${name}-head`, 'edge', [back, y - 4, x, y, back, y + 4], { ...style, dash: [] });
 }
 
-const TIER_ICONS: Readonly<Record<'memory' | 'disk', CustomIcon>> = {
+type Tier = 'memory' | 'disk';
+
+const TIER_ICONS: Readonly<Record<Tier, CustomIcon>> = {
   memory: ['memory', 'M6 6h12v12H6zM10 2v4M14 2v4M10 18v4M14 18v4M2 10h4M2 14h4M18 10h4M18 14h4'],
   disk: ['disk', 'M4 6a8 3 0 0 0 16 0A8 3 0 0 0 4 6v12a8 3 0 0 0 16 0V6M4 12a8 3 0 0 0 16 0'],
 };
 
 /** Draws the area of a machine's memory or disk. Memory is tinted, and a disk is outlined. */
-export function drawTier(pen: Pen, tier: 'memory' | 'disk', box: Rect, isLost: boolean): void {
+export function drawTier(pen: Pen, tier: Tier, box: Rect, isLost = false): void {
   const { dark, card, raised, chipFocus, nodeLine, failStroke } = pen.colors;
   const intact =
     tier === 'memory'
@@ -92,19 +98,13 @@ export function drawTier(pen: Pen, tier: 'memory' | 'disk', box: Rect, isLost: b
   pen.rect(tier, 'band', box, 8, isLost ? { stroke: failStroke, dash: [3, 4] } : intact);
 }
 
-/** Names a tier, with its icon at `at`. */
-export function labelTier(
-  pen: Pen,
-  labels: Labels,
-  tier: 'memory' | 'disk',
-  { x, y }: Point,
-  wordings: Wordings = [tier === 'memory' ? 'in memory' : 'on disk'],
-  within?: Rect,
-): void {
-  const fill = pen.colors.text;
+/** Names a tier at its left edge. Other `wordings` than the usual one must fit within the tier. */
+export function labelTier(labels: Labels, tier: Tier, box: Rect, y: number, wordings?: Wordings) {
+  const [{ pen }, x] = [labels, box.x + 15];
+  const style = { face: STRONG_FONT, fill: pen.colors.text, ...(wordings && { within: box }) };
   drawIcon(pen, TIER_ICONS[tier], x, y, 14, pen.colors.muted);
-  labels.reserve(rect(x - 7, y - 7, 14, 14));
-  labels.put(wordings, x + 12, y, { face: STRONG_FONT, fill, ...(within && { within }) });
+  labels.reserve(rectAround({ x, y }, 14));
+  labels.put(wordings ?? [tier === 'memory' ? 'in memory' : 'on disk'], x + 12, y, style);
 }
 
 /** A page that is opened to its lines. */
@@ -161,8 +161,9 @@ function drawLine(
 ): void {
   const { colors } = pen;
   if (isChanged)
-    pen.rect(`${name}-tint`, 'state', row, 0, { fill: colors.redo }, isPinned ? 1 : 0.28);
-  else if (isPinned) pen.rect(`${name}-tint`, 'state', row, 0, { fill: colors.record }, 0.35);
+    pen.rect(`${name}-tint`, 'state', row, 0, { fill: colors.redo, alpha: isPinned ? 1 : 0.28 });
+  else if (isPinned)
+    pen.rect(`${name}-tint`, 'state', row, 0, { fill: colors.record, alpha: 0.35 });
   const face = mono(row.h >= 20 && row.w >= 138 ? 14 : 12, isChanged || isPinned ? 700 : 500);
   const [plain, changed] = isPinned
     ? [colors.text, colors.onRedo]
@@ -170,16 +171,10 @@ function drawLine(
   const maxWidth = row.w - 14;
   // The key is left out if it would crowd out the values.
   const hasKey = isPinned
-    ? pen.measure(`${key} ${text}`, face.font) <= maxWidth
-    : pen.measure(key, face.font) < row.w / 2;
+    ? pen.widthOf(`${key} ${text}`, face) <= maxWidth
+    : pen.widthOf(key, face) < row.w / 2;
   const style = { face, fill: isChanged ? changed : plain, maxWidth };
-  pen.text(
-    name,
-    hasKey ? `${key} ${text}` : text,
-    row.x + 9,
-    baselineAt(center(row).y, face),
-    style,
-  );
+  pen.label(name, hasKey ? `${key} ${text}` : text, row.x + 9, center(row).y, style);
 }
 
 /** Draws a page with its lines, or a dashed outline if there is no page. */
@@ -195,7 +190,7 @@ export function drawSheet(
   const { box, titleH } = sheet;
   const { x, y } = box;
   const edge = page ? { fill: colors.card, width: 1.5 } : { dash: [4, 4] };
-  pen.poly(name, 'chip', pageOutline(box), { stroke, ...edge }, true);
+  pen.polygon(name, 'chip', pageOutline(box), { stroke, ...edge });
   const heading = { face: font(12, 650), fill: stroke, within: { ...box, w: box.w - 8 } };
   labels.put(title, x + 10, y + titleH / 2 + 1, heading);
   for (const line of page?.lines ?? []) {
@@ -235,23 +230,19 @@ export const backTarget = (id: string, { header }: InteriorFrame): ClusterTarget
   opens: { id },
 });
 
-export function drawBackButton(pen: Pen, labels: Labels, { header }: InteriorFrame): void {
+export function drawBackButton(labels: Labels): void {
+  const { pen, frame } = labels;
+  const { header } = frame;
   const style = { face: STRONG_FONT, fill: pen.colors.primary, within: header };
   labels.put(['‹ all pages', '‹ back', '‹'], header.x + 4, center(header).y, style);
 }
 
 /** Writes a status line at the right end of the header. */
-export const putHeadline = (
-  labels: Labels,
-  { header }: InteriorFrame,
-  wordings: Wordings,
-  style: LabelStyle = {},
-) =>
-  labels.put(wordings, right(header) - 6, center(header).y, {
-    ...style,
-    align: 'right',
-    within: header,
-  });
+export function putHeadline(labels: Labels, wordings: Wordings, style: LabelStyle): void {
+  const { header } = labels.frame;
+  const place = { align: 'right', within: header } as const;
+  labels.put(wordings, right(header) - 6, center(header).y, { ...style, ...place });
+}
 
 const ANIMATION_SECONDS = 0.6;
 
@@ -262,15 +253,9 @@ export function progressSince(atUs: Micros, display: FrameDisplay): number | nul
 }
 
 /** Draws a ring that widens and fades, to mark what has just happened. */
-export function drawPulse(
-  pen: Pen,
-  name: string,
-  { x, y }: Point,
-  t: number,
-  stroke: string,
-): void {
+export function drawPulse(pen: Pen, name: string, at: Point, t: number, stroke: string): void {
   pen.withOwner(pen.owner, 1 - t, () =>
-    pen.circle(name, 'light', x, y, 9 + 10 * t, { stroke, width: 2 }),
+    pen.circle(name, 'light', at.x, at.y, 9 + 10 * t, { stroke, width: 2 }),
   );
 }
 

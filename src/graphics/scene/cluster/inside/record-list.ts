@@ -3,7 +3,7 @@ import type { RecordListInterior } from '../../../../analysis/cluster/interior-m
 import type { Rect } from '../../drawing/display-list.ts';
 import { bottom, center, clamp, rect, right } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';
-import { baselineAt, drawRecordMark, redoPen } from '../marks.ts';
+import { drawRecordMark, redoPen } from '../marks.ts';
 import type { InteriorDrawing, InteriorFrame } from './frame.ts';
 import {
   changeText,
@@ -31,11 +31,11 @@ function drawList(pen: Pen, { records }: RecordListInterior, box: Rect): void {
     const row = rect(box.x, box.y + k * rowPx, box.w, rowPx);
     const { y } = center(row);
     if (state === 'applied')
-      pen.rect(`applied-${lsn}`, 'state', row, 0, { fill: colors.redo }, 0.2);
+      pen.rect(`applied-${lsn}`, 'state', row, 0, { fill: colors.redo, alpha: 0.2 });
     const mark = state === 'later' ? 'beyond gap' : 'pending';
     drawRecordMark(pen, `lsn-${lsn}`, mark, rect(row.x + 9, y, markH * 0.6, markH));
     const fill = state === 'later' ? colors.muted : colors.text;
-    pen.text(`change-${lsn}`, `${lsn}: ${text}`, row.x + 21, baselineAt(y, face), { face, fill });
+    pen.label(`change-${lsn}`, `${lsn}: ${text}`, row.x + 21, y, { face, fill });
   });
   const laterAt = records.findIndex(({ state }) => state === 'later');
   if (laterAt < 0) return;
@@ -64,11 +64,11 @@ function draw(pen: Pen, list: RecordListInterior, frame: InteriorFrame): void {
   const hasMemory = hasBoth || built !== null;
   const disk = hasMemory ? { ...body, w: body.w - memory.w - 6 } : body;
   const headY = body.y + HEAD_PX / 2 + 1;
-  drawTier(pen, 'disk', disk, false);
-  labelTier(pen, labels, 'disk', { x: disk.x + 15, y: headY });
+  drawTier(pen, 'disk', disk);
+  labelTier(labels, 'disk', disk, headY);
   if (hasMemory) {
-    drawTier(pen, 'memory', memory, false);
-    labelTier(pen, labels, 'memory', { x: memory.x + 15, y: headY });
+    drawTier(pen, 'memory', memory);
+    labelTier(labels, 'memory', memory, headY);
     drawSheet(pen, labels, 'built', sheetAt(memory.x), built, {
       title: [built ? `at LSN ${built.lsn}` : 'not built yet'],
       stroke: built ? colors.pageText : colors.muted,
@@ -86,7 +86,7 @@ function draw(pen: Pen, list: RecordListInterior, frame: InteriorFrame): void {
   labels.put(['redo records, by LSN', 'redo records'], right(box), headY, { align: 'right' });
   drawList(pen, list, box);
   const point = `read point ${readPoint}`;
-  putHeadline(labels, frame, [`${pageName(stored)[0]}, ${point}`, point], {
+  putHeadline(labels, [`${pageName(stored)[0]}, ${point}`, point], {
     face: STRONG_FONT,
     fill: colors.pageText,
   });

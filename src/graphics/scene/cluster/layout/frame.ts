@@ -1,7 +1,6 @@
-import type { Rect } from '../../drawing/display-list.ts';
-import { bottom, clamp, rect, right } from '../../drawing/geometry.ts';
-import type { ClusterShape, Frame } from './types.ts';
-import { LONG_LABEL_PX } from './zone-label.ts';
+import type { Point, Rect } from '../../drawing/display-list.ts';
+import { bottom, center, clamp, rect, right } from '../../drawing/geometry.ts';
+import type { ClusterShape, Frame, ZonePlace } from './types.ts';
 
 export const NARROW_PX = 740;
 /** In a taller picture, brackets above the logs always have space, so that adding them moves nothing. */
@@ -100,3 +99,15 @@ export function layoutServices(
     ['S3', rect(right(bands) - storeW, y, storeW, 24)],
   ]);
 }
+
+/** A wider label spells out "Availability Zone". */
+export const LONG_LABEL_PX = 250;
+
+/** The power icon has a fixed place, so that its button does not move when the zone fails. */
+export const zonePowerPoint = ({ label }: ZonePlace): Point => ({
+  x: label.x + (label.w >= LONG_LABEL_PX ? 146 : label.w < 56 ? 25 : 48),
+  y: center(label).y,
+});
+
+/** Returns the center of the last icon in a zone's label. */
+export const lastIconX = (place: ZonePlace): number => (place.menu ?? zonePowerPoint(place)).x;

@@ -2,8 +2,10 @@
  * The wires between machines. Each joins a sender to a receiver, and passes through nothing else,
  * because Aurora has no router between the writer and storage.
  */
+
+import { memoize } from '../../../../base/memoize.ts';
 import type { Point, Rect } from '../../drawing/display-list.ts';
-import { bottom, center, right } from '../../drawing/geometry.ts';
+import { bottom, center, levelLine, right, uprightLine } from '../../drawing/geometry.ts';
 import { PathBuilder, type Route, reverseRoute } from '../../drawing/route.ts';
 import type { ClusterLayout, MachinePlace, NodePlace } from './types.ts';
 
@@ -90,17 +92,9 @@ function streamRoute(layout: ClusterLayout, a: Rect, b: Rect): Route {
   const ends = (box: Rect, leavesDown: boolean): readonly Point[] => {
     if (right(box) > laneX) return [{ x: laneX, y: leavesDown ? bottom(box) : box.y }];
     const y = box.y + Math.min(22, box.h / 2);
-    if (!isShielded(layout, box, 1))
-      return [
-        { x: right(box), y },
-        { x: laneX, y },
-      ];
+    if (!isShielded(layout, box, 1)) return levelLine(right(box), laneX, y);
     const { x } = center(box);
-    return [
-      { x, y: box.y },
-      { x, y: box.y - GAP_TRACK_PX },
-      { x: laneX, y: box.y - GAP_TRACK_PX },
-    ];
+    return [{ x, y: box.y }, ...levelLine(x, laneX, box.y - GAP_TRACK_PX)];
   };
   return elbowRoute([...ends(a, isAbove), ...ends(b, !isAbove).toReversed()]);
 }
@@ -109,13 +103,8 @@ function streamRoute(layout: ClusterLayout, a: Rect, b: Rect): Route {
 function marginRoute({ bands }: ClusterLayout, a: Rect, b: Rect, isStore: boolean): Route {
   const x = (right(a) + right(bands)) / 2;
   const [fromY, toY] = [bottom(a) - Math.min(40, a.h / 2), b.y + Math.min(40, b.h / 2)];
-  const end = isStore
-    ? [{ x, y: b.y }]
-    : [
-        { x, y: toY },
-        { x: right(b), y: toY },
-      ];
-  return elbowRoute([{ x: right(a), y: fromY }, { x, y: fromY }, ...end], false);
+  const end = isStore ? [{ x, y: b.y }] : levelLine(x, right(b), toY);
+  return elbowRoute([...levelLine(right(a), x, fromY), ...end], false);
 }
 
 /** A wire enters an instance at its middle, or below the zone's label if that is beside it. */
@@ -135,18 +124,10 @@ function sideRoute(layout: ClusterLayout, from: Point, box: Rect): Route {
   const isInner = isShielded(layout, box, -1);
   const x = layout.bands.x + (layout.isNarrow ? 2 : 3);
   const y = isInner ? bottom(box) + GAP_TRACK_PX : entryY(layout, box);
-  const corners =
-    from.y === y
-      ? []
-      : [
-          { x, y: from.y },
-          { x, y },
-        ];
+  const corners = from.y === y ? [] : uprightLine(x, from.y, y);
   // On a wide screen, the wire starts at the edge of the client's dot.
   const start = from.x < x - CLIENT_RADIUS_PX ? { ...from, x: from.x + CLIENT_RADIUS_PX } : from;
-  const end = isInner
-    ? [y, bottom(box)].map((endY) => ({ x: box.x + 14, y: endY }))
-    : [{ x: box.x, y }];
+  const end = isInner ? uprightLine(box.x + 14, y, bottom(box)) : [{ x: box.x, y }];
   return elbowRoute([start, ...corners, ...end]);
 }
 
@@ -189,7 +170,7 @@ export function fromMemory(wire: Route, { memory, lane }: Partial<NodePlace> = {
   return path.toRoute();
 }
 
-const routesByLayout = new WeakMap<ClusterLayout, Map<string, Route | null>>();
+const routesOf = memoize((_: ClusterLayout) => new Map<string, Route | null>());
 
 /**
  * Returns the route between two machines, services or the `CLIENT`, or null if one of them is not
@@ -201,8 +182,7 @@ export function routeBetween(
   to: string,
   clientOf = '',
 ): Route | null {
-  const routes = routesByLayout.get(layout) ?? new Map<string, Route | null>();
-  routesByLayout.set(layout, routes);
+  const routes = routesOf(layout);
   const key = `${from} ${to} ${clientOf}`;
   const cached = routes.get(key);
   if (cached !== undefined) return cached;

@@ -4,10 +4,10 @@ import type { ClusterModel } from '../../../../analysis/cluster/model.ts';
 import type { LineEntry } from '../../../../analysis/cluster/tiles/line-model.ts';
 import type { Rect } from '../../drawing/display-list.ts';
 import { bottom, center, clamp, rect, right } from '../../drawing/geometry.ts';
-import type { Pen } from '../../drawing/pen.ts';
+import { baselineAt, font, type Pen } from '../../drawing/pen.ts';
 import { clientPoint } from '../layout/routes.ts';
 import type { ClusterLayout } from '../layout/types.ts';
-import { baselineAt, drawArrowhead, fitText, font } from '../marks.ts';
+import { drawArrowhead } from '../marks.ts';
 import { part } from '../parts.ts';
 import type { LineDrawing } from '../prepare.ts';
 import { drawWord } from '../values/word.ts';
@@ -88,7 +88,7 @@ function drawOneLine(pen: Pen, [first, ...later]: readonly LineEntry[], space: R
   if (!first) return;
   const { text, failText } = pen.colors;
   const label = `group ${first.group}: ${formatAcks(first)}`;
-  const box = { ...space, w: pen.measure(label, STRONG.font) + 10 };
+  const box = { ...space, w: pen.widthOf(label, STRONG) + 10 };
   const [x, { y }] = [right(box) + 19, center(box)];
   const baseline = baselineAt(y, PLAIN);
   drawPlate(pen, first, box);
@@ -96,8 +96,7 @@ function drawOneLine(pen: Pen, [first, ...later]: readonly LineEntry[], space: R
   if (later.length === 0) return;
   drawArrowhead(pen, { x, y }, { x: x - 16, y }, text, 1.5);
   pen.lines('shaft', 'mark', [x - 16, y, x - 3, y], { stroke: text, width: 1.5 });
-  const summary = fitText(pen, laterWordings(later), PLAIN, right(space) - x);
-  pen.text('later', summary, x, baseline, { face: PLAIN, fill: text });
+  pen.text('later', laterWordings(later), x, baseline, { fill: text, fitWidth: right(space) - x });
 }
 
 export function drawLine({ client }: ClusterModel, layout: ClusterLayout): LineDrawing | null {

@@ -1,13 +1,14 @@
 /** Draws the map's columns: the databases' pages, the lit cells and the lost copies. */
 import { greatest, range, rollup, ticks } from 'd3-array';
+import { interpolateNumber } from 'd3-interpolate';
 import type { LitCell, VolumeMapModel } from '../../../../analysis/cluster/tiles/map-model.ts';
 import type { GroupId } from '../../../../sim/aurora/volume/record.ts';
 import type { PaintStyle, Rect } from '../../drawing/display-list.ts';
 import { bottom, center, insetRect, rect } from '../../drawing/geometry.ts';
-import type { Pen } from '../../drawing/pen.ts';
+import { font, type Pen } from '../../drawing/pen.ts';
+import { PathBuilder } from '../../drawing/route.ts';
 import { blend } from '../../theme/color.ts';
 import type { SceneColors } from '../../theme/scene-colors.ts';
-import { font } from '../marks.ts';
 import { cellOf, columnOf, LANE_PX, type MapLayout, THIN_FOOT_PX } from './layout.ts';
 
 /** A narrower column shows its lost copies as the length of a bar. */
@@ -39,7 +40,12 @@ export function drawColumns(pen: Pen, { groups, lanes }: VolumeMapModel, layout:
   drawBars(pen, 'pages', cells, styles.pages.fill);
   const { x, y, w, h } = layout.lanes;
   const dividers = range(y + LANE_PX, y + h, LANE_PX).flatMap((at) => [x, at, x + w, at]);
-  pen.lines('dividers', 'slot', dividers, { stroke: pen.colors.stage, width: 1, cap: 'butt' }, 0.6);
+  pen.lines('dividers', 'slot', dividers, {
+    stroke: pen.colors.stage,
+    width: 1,
+    cap: 'butt',
+    alpha: 0.6,
+  });
 }
 
 export function drawLitCells(pen: Pen, { cells, lanes }: VolumeMapModel, layout: MapLayout): void {
@@ -47,13 +53,8 @@ export function drawLitCells(pen: Pen, { cells, lanes }: VolumeMapModel, layout:
   for (const { group, database, state } of cells) {
     const lane = lanes.findIndex(({ name }) => name === database);
     const box = lane < 0 ? columnOf(layout, group) : cellOf(layout, group, lane);
-    pen.rect(
-      `cell-${group}-${lane}-${state}`,
-      'light',
-      insetRect(box, box.w < 5 ? -1 : 0, 0),
-      1,
-      styles[state],
-    );
+    const lit = insetRect(box, box.w < 5 ? -1 : 0, 0);
+    pen.rect(`cell-${group}-${lane}-${state}`, 'light', lit, 1, styles[state]);
   }
 }
 
@@ -69,15 +70,11 @@ export function drawGroupNumbers(
   layout: MapLayout,
 ): void {
   if (layout.foot.h <= THIN_FOOT_PX) return;
-  const style = { face: font(12), fill: pen.colors.muted, align: 'center' } as const;
   const xOf = (id: GroupId): number => center(columnOf(layout, id)).x;
-  for (const id of ticks(
-    0,
-    groupCount - 1,
-    Math.min(layout.isNarrow ? 5 : 10, groupCount - 1) || 1,
-  ))
+  const count = Math.min(layout.isNarrow ? 5 : 10, groupCount - 1) || 1;
+  for (const id of ticks(0, groupCount - 1, count))
     if (labeled === undefined || Math.abs(xOf(id) - xOf(labeled)) > 12)
-      pen.text(`number-${id}`, String(id), xOf(id), layout.foot.y + 12, style);
+      pen.text(`number-${id}`, String(id), xOf(id), layout.foot.y + 12, { align: 'center' });
 }
 
 export interface Loss {
@@ -103,31 +100,14 @@ function drawLoss(pen: Pen, { group, count, risk }: Loss, layout: MapLayout): vo
   const { foot, pitchPx, isNarrow } = layout;
   const column = columnOf(layout, group);
   const hasDigit = pitchPx >= DIGIT_PITCH_PX && !isNarrow;
-  const box = rect(
-    column.x,
-    foot.y + 1,
-    column.w,
-    (foot.h - 1) * (hasDigit ? 1 : Math.min(1, count / 3)),
-  );
+  const share = hasDigit ? 1 : Math.min(1, count / 3);
+  const box = rect(column.x, foot.y + 1, column.w, (foot.h - 1) * share);
   const isSolid = risk === 'stopped' || !hasDigit;
-  if (risk !== 'safe')
-    pen.rect(
-      `${risk}-${group}`,
-      'state',
-      column,
-      0,
-      { fill: failStroke },
-      risk === 'stopped' ? 0.7 : 0.25,
-    );
-  pen.rect(
-    `lost-${group}`,
-    'state',
-    box,
-    1,
-    // An outline keeps two neighbors' digits from reading as one number.
-    isSolid ? { fill: failText } : { fill: cardDown, stroke: failText, width: 0.75 },
-    risk === 'safe' ? 0.6 : 1,
-  );
+  const tint = { fill: failStroke, alpha: risk === 'stopped' ? 0.7 : 0.25 };
+  if (risk !== 'safe') pen.rect(`${risk}-${group}`, 'state', column, 0, tint);
+  // An outline keeps two neighbors' digits from reading as one number.
+  const look = isSolid ? { fill: failText } : { fill: cardDown, stroke: failText, width: 0.75 };
+  pen.rect(`lost-${group}`, 'state', box, 1, { ...look, alpha: risk === 'safe' ? 0.6 : 1 });
   if (!hasDigit) return;
   const style = {
     face: font(12, risk === 'safe' ? 450 : 700),
@@ -140,7 +120,7 @@ function drawLoss(pen: Pen, { group, count, risk }: Loss, layout: MapLayout): vo
 /** Counts each column's lost copies below it. A shared column stands for its worst group. */
 export function drawLosses(pen: Pen, losses: readonly Loss[], layout: MapLayout): void {
   const { foot, isNarrow } = layout;
-  const style = { face: font(12), fill: pen.colors.failText, align: 'right' } as const;
+  const style = { fill: pen.colors.failText, align: 'right' } as const;
   if (foot.h > THIN_FOOT_PX)
     pen.text('lost-name', isNarrow ? 'down' : 'copies down', foot.x - 6, bottom(foot) - 2, style);
   const worstByColumn = rollup(
@@ -149,4 +129,26 @@ export function drawLosses(pen: Pen, losses: readonly Loss[], layout: MapLayout)
     ({ group }) => columnOf(layout, group).x,
   );
   for (const loss of worstByColumn.values()) if (loss) drawLoss(pen, loss, layout);
+}
+
+/** A new column is only outlined, because it has no pages yet. */
+export function drawNewColumns(
+  pen: Pen,
+  { groups, newGroups, isAdding }: VolumeMapModel,
+  layout: MapLayout,
+): void {
+  const style = { stroke: pen.colors.text, width: layout.pitchPx < 6 ? 1 : 1.5 };
+  const boxOf = (id: number): Rect => insetRect(columnOf(layout, id), style.width / 2);
+  for (const id of newGroups) pen.rect(`new-${id}`, 'mark', boxOf(id), 1, style);
+  if (isAdding) pen.rect('adding', 'mark', boxOf(groups.length), 1, { ...style, dash: [3, 2] });
+}
+
+export function drawLanding(pen: Pen, column: Rect, copies: readonly Rect[]): void {
+  const from = { x: center(column).x, y: bottom(column) };
+  const style = { stroke: pen.colors.text, width: 1.25 };
+  for (const [k, to] of copies.map(center).entries()) {
+    const bend = { x: from.x, y: interpolateNumber(from.y, to.y)(0.7) };
+    const path = new PathBuilder().lineTo(from.x, from.y).curveTo(bend, bend, to.x, to.y);
+    pen.poly(`landing-${k}`, 'mark', path.toRoute().samples, style);
+  }
 }

@@ -4,8 +4,7 @@ import type { Wordings } from '../../../../analysis/cluster/model.ts';
 import type { VolumeMapModel } from '../../../../analysis/cluster/tiles/map-model.ts';
 import type { GroupId } from '../../../../sim/aurora/volume/record.ts';
 import { bottom, center, clamp, rect, right } from '../../drawing/geometry.ts';
-import type { Pen } from '../../drawing/pen.ts';
-import { fitText, font } from '../marks.ts';
+import { font, type Pen } from '../../drawing/pen.ts';
 import { type CellLook, cellStyles, outlineColumn } from './columns.ts';
 import { columnOf, LANE_PX, type MapLayout } from './layout.ts';
 
@@ -31,29 +30,25 @@ export interface MapTitle {
 }
 
 function drawKey(pen: Pen, entries: readonly KeyEntry[], startX: number, y: number): void {
-  const style = { face: font(13), fill: pen.colors.muted };
   let x = startX;
   for (const [look, text] of entries) {
     pen.rect(`key-${look}`, 'light', rect(x + 16, y - 10, 8, 11), 1, cellStyles(pen.colors)[look]);
-    x += KEY_GAP_PX + pen.text(`key-${look}-name`, text, x + KEY_GAP_PX, y, style);
+    x += KEY_GAP_PX + pen.text(`key-${look}-name`, text, x + KEY_GAP_PX, y, { face: font(13) });
   }
 }
 
-export function drawTitle(
-  pen: Pen,
-  { wordings, losses, isOpen, widthPx }: MapTitle,
-  layout: MapLayout,
-): void {
+export function drawTitle(pen: Pen, heading: MapTitle, layout: MapLayout): void {
+  const { wordings, losses, isOpen, widthPx } = heading;
   const { title, isNarrow, namedLaneCount } = layout;
   const [face, y] = [font(isNarrow ? 12 : 14, 650), title.y + 16];
-  const loss = fitText(pen, losses, face, widthPx);
+  const loss = pen.fit(losses, face, widthPx);
   const hasKey = !loss && !isNarrow && namedLaneCount > 0;
   const key = hasKey ? (isOpen ? WRITES_KEY : PAGES_KEY) : [];
   const takenPx = loss
-    ? pen.measure(loss, face.font) + 16
-    : sum(key, ([, text]) => pen.measure(text, font(13).font) + KEY_GAP_PX);
+    ? pen.widthOf(loss, face) + 16
+    : sum(key, ([, text]) => pen.widthOf(text, font(13)) + KEY_GAP_PX);
   // Two counts of groups on a phone's line would be confused.
-  const text = loss && isNarrow ? '' : fitText(pen, wordings, face, widthPx - takenPx);
+  const text = loss && isNarrow ? '' : pen.fit(wordings, face, widthPx - takenPx);
   const x = title.x + pen.text('title', text, title.x, y, { face, fill: pen.colors.text });
   pen.text('losses', loss, text ? x + 16 : x, y, { face, fill: pen.colors.failText });
   drawKey(pen, key, x, y);
@@ -72,7 +67,6 @@ export function drawLaneNames(
     names[namedLaneCount - 1] = `${lanes.length - namedLaneCount + 1} more`;
   for (const [k, name] of names.entries())
     pen.text(`lane-${k}`, name, area.x - 6, area.y + k * LANE_PX + 10, {
-      face: font(12),
       fill: strong.includes(name) ? pen.colors.text : pen.colors.muted,
       align: 'right',
       maxWidth: area.x - box.x - 2,
@@ -98,8 +92,8 @@ export function drawRoute(
   outlineColumn(pen, 'route-column', column, { stroke, width: 1.75 });
   if (!routeLine) return;
   const face = font(isNarrow ? 12 : 13, 600);
-  const text = fitText(pen, wordings, face, routeLine.w);
-  const [widthPx, { x }] = [pen.measure(text, face.font), center(column)];
+  const text = pen.fit(wordings, face, routeLine.w);
+  const [widthPx, { x }] = [pen.widthOf(text, face), center(column)];
   const startX = clamp(
     x - (isBeside ? widthPx + 8 : widthPx / 2),
     routeLine.x,

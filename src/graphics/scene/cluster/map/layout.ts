@@ -81,12 +81,8 @@ export function layoutMap(
 
 export function columnOf({ lanes, pitchPx, groupsPerColumn }: MapLayout, group: GroupId): Rect {
   const gapPx = pitchPx >= 6 ? 2 : pitchPx / 4;
-  return rect(
-    lanes.x + Math.floor(group / groupsPerColumn) * pitchPx,
-    lanes.y,
-    pitchPx - gapPx,
-    lanes.h,
-  );
+  const x = lanes.x + Math.floor(group / groupsPerColumn) * pitchPx;
+  return rect(x, lanes.y, pitchPx - gapPx, lanes.h);
 }
 
 /** The databases that have no lane of their own share the last. */

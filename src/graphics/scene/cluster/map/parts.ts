@@ -5,12 +5,13 @@ import { type Part, part } from '../parts.ts';
 import {
   drawColumns,
   drawGroupNumbers,
+  drawLanding,
   drawLitCells,
   drawLosses,
+  drawNewColumns,
   listLosses,
   outlineColumn,
 } from './columns.ts';
-import { drawLanding, drawNewColumns } from './growth.ts';
 import { drawLaneNames, drawRoute, drawTitle } from './labels.ts';
 import { columnOf, type MapLayout } from './layout.ts';
 import {

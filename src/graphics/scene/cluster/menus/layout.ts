@@ -4,6 +4,7 @@
  */
 import type { Rect } from '../../drawing/display-list.ts';
 import { center, right } from '../../drawing/geometry.ts';
+import { zonePowerPoint } from '../layout/frame.ts';
 import type {
   ClusterLayout,
   ClusterShape,
@@ -12,7 +13,6 @@ import type {
   NodePlace,
   ZonePlace,
 } from '../layout/types.ts';
-import { zonePowerPoint } from '../layout/zone-label.ts';
 
 const ICON_PITCH_PX = 26;
 /** The width of a name such as “Writer”. */

@@ -1,12 +1,12 @@
 import { droppedMessageName } from '../../../../analysis/wording/faults.ts';
 import { dropActFor } from '../../../../status/components/droppable.ts';
 import type { Rect } from '../../drawing/display-list.ts';
-import { insetRect, rect } from '../../drawing/geometry.ts';
+import { expandRect, rectAround } from '../../drawing/geometry.ts';
 import type { ClusterTarget } from '../display.ts';
 import { magnifyRect } from '../layout/magnify.ts';
+import { TOUCH_PX } from '../menus/boxes.ts';
 import type { PlacedFlight } from './flights.ts';
 
-const TOUCH_PX = 44;
 const GLYPH_PX = 14;
 
 /** A message, and its bounds in the picture's pixels. */
@@ -21,13 +21,13 @@ export const drawnMessages = (
 ): readonly DrawnMessage[] =>
   flights.map(({ flight, x, y, valueBox }) => ({
     flight,
-    drawn: magnifyRect(valueBox ?? insetRect(rect(x, y, 0, 0), -GLYPH_PX / 2), scale),
+    drawn: magnifyRect(valueBox ?? rectAround({ x, y }, GLYPH_PX), scale),
   }));
 
 /** Returns a button's bounds around a message, at least `minPx` wide and high. */
 export const messageBounds = (drawn: Rect, minPx: number) => ({
   drawn,
-  ...insetRect(drawn, Math.min(0, drawn.w - minPx) / 2, Math.min(0, drawn.h - minPx) / 2),
+  ...expandRect(drawn, minPx),
 });
 
 /** Returns a button around each message that can be dropped. */

@@ -8,7 +8,6 @@ import type { ClusterModel } from '../../../../analysis/cluster/model.ts';
 import type { PageValue } from '../../../../analysis/cluster/value-model.ts';
 import type { FlightView } from '../../../../sim/aurora/view/view.ts';
 import type { Point, Rect } from '../../drawing/display-list.ts';
-import { flightPathFraction } from '../../drawing/flight-progress.ts';
 import { clamp, rect } from '../../drawing/geometry.ts';
 import {
   drawGlyph,
@@ -26,7 +25,7 @@ import { drawChevron, drawPageIcon, isDurableIn, redoPen } from '../marks.ts';
 import { readWiresOf } from '../replicas/read-wires.ts';
 import { drawValueMessage } from '../values/message.ts';
 import { wiresOf } from '../wires.ts';
-import { type Progress, progressOf } from './progress.ts';
+import { flightPathFraction, type Progress, progressOf } from './progress.ts';
 
 export interface RoutedFlight {
   readonly flight: FlightView;
@@ -113,20 +112,19 @@ export function routeFlights(model: ClusterModel, layout: ClusterLayout): readon
     const wire = routeBetween(layout, ...ends, clientOf);
     const route =
       wire && flight.kind === 'page' ? fromMemory(wire, layout.nodes.get(ends[0])) : wire;
-    return route
-      ? {
-          flight,
-          route,
-          hasWire:
-            wired.has(ends.join(' ')) || ends.includes((clientOf && client?.queriedId) ?? clientOf),
-          isRebuilt: rebuilding.includes(flight.fromHost),
-          hasWireLabel,
-          isDurable: carriesDurable(model, flight),
-          carries: carriedValue(model, flight),
-          isDurableNotice: !!model.row?.durableNotices.includes(flight.id),
-          progress: progressOf(flight, route, layout, !!model.hasHeadStart),
-        }
-      : [];
+    if (!route) return [];
+    return {
+      flight,
+      route,
+      hasWire:
+        wired.has(ends.join(' ')) || ends.includes((clientOf && client?.queriedId) ?? clientOf),
+      isRebuilt: rebuilding.includes(flight.fromHost),
+      hasWireLabel,
+      isDurable: carriesDurable(model, flight),
+      carries: carriedValue(model, flight),
+      isDurableNotice: !!model.row?.durableNotices.includes(flight.id),
+      progress: progressOf(flight, route, layout, !!model.hasHeadStart),
+    };
   });
 }
 
@@ -199,9 +197,7 @@ function drawRoute(pen: Pen, { flight, route }: PlacedFlight): void {
     line === 'dotted'
       ? { stroke: glyphColors(pen.colors, color).stroke, dash: [2, 4] }
       : { stroke: pen.colors.ghost };
-  pen.withOwner(pen.owner, 0.55, () =>
-    pen.poly('way', 'edge', route.samples, { ...style, width: 1.25 }),
-  );
+  pen.poly('way', 'edge', route.samples, { ...style, width: 1.25, alpha: 0.55 });
 }
 
 /** Messages are larger where the wires have more space. */
@@ -232,7 +228,7 @@ function drawMessage(
       stroke: pen.colors.failStroke,
       width: 1.5,
     });
-    drawLostMessageMark(pen, x, y, 1);
+    drawLostMessageMark(pen, x, y);
     return;
   }
   if (hasTrail && isMain) drawTrail(pen, placed, fill, 7 * scale, isUncovered);

@@ -7,7 +7,9 @@
 import { easeSinOut } from 'd3-ease';
 import { interpolateNumber } from 'd3-interpolate';
 import type { FlightView } from '../../../../sim/aurora/view/view.ts';
+import { clamp } from '../../drawing/geometry.ts';
 import type { Route } from '../../drawing/route.ts';
+import type { Micros } from '../../drawing/view-types.ts';
 import { wireColumnPx } from '../layout/routes.ts';
 import type { ClusterLayout } from '../layout/types.ts';
 
@@ -44,3 +46,16 @@ export function progressOf(
   const fanOut = interpolateNumber(start, fan);
   return (share) => fanOut(easeSinOut(Math.min(1, share * speed))) + (1 - fan) * share;
 }
+
+/** Returns the fraction of the message's flight time that has elapsed, from 0 to 1. */
+const flightTimeFraction = ({ sentUs, dueUs }: FlightView, atUs: Micros): number =>
+  dueUs <= sentUs ? 1 : clamp((atUs - sentUs) / (dueUs - sentUs), 0, 1);
+
+/**
+ * Returns the fraction of its route that the message has traveled. A lost message stops partway, at
+ * `reach`.
+ */
+export const flightPathFraction = (flight: FlightView, atUs: Micros): number =>
+  flight.droppedUs === undefined
+    ? flightTimeFraction(flight, atUs) * (flight.lost === null ? 1 : flight.reach)
+    : flight.reach;

@@ -1,4 +1,5 @@
 import type { ClusterModel, Tone, Wordings } from '../../../../analysis/cluster/model.ts';
+import { memoize } from '../../../../base/memoize.ts';
 import type { FlightView } from '../../../../sim/aurora/view/view.ts';
 import { dropActFor } from '../../../../status/components/droppable.ts';
 import type { Rect } from '../../drawing/display-list.ts';
@@ -10,6 +11,7 @@ import {
   insetRect,
   overlaps,
   rect,
+  rectAround,
   right,
 } from '../../drawing/geometry.ts';
 import { glyphKindOf, MESSAGE_GLYPHS } from '../../drawing/glyphs.ts';
@@ -57,26 +59,19 @@ function wordingsOf(
   return mode === 'contents' ? [...contentsOf(flight), ...namesOf(flight)] : namesOf(flight);
 }
 
-const obstaclesByLayout = new WeakMap<ClusterLayout, readonly Rect[]>();
+const obstaclesOf = memoize((layout: ClusterLayout): readonly Rect[] => [
+  ...[...layout.nodes.values()].map(({ box }) => box),
+  ...[...layout.instances.values()].flatMap(({ box, count }) => [
+    box,
+    // A replica has no count, but the label of its redo stream must stay uncovered.
+    count ?? rect(box.x + box.w - 70, box.y - 20, 82, 20),
+  ]),
+  ...layout.zones.flatMap(({ label, overflow, replicaSlot }) =>
+    [{ ...label, w: Math.min(label.w, 236) }, replicaSlot ?? [], overflow?.box ?? []].flat(),
+  ),
+]);
 
-function obstaclesOf(layout: ClusterLayout): readonly Rect[] {
-  const obstacles = obstaclesByLayout.get(layout) ?? [
-    ...[...layout.nodes.values()].map(({ box }) => box),
-    ...[...layout.instances.values()].flatMap(({ box, count }) => [
-      box,
-      // A replica has no count, but the label of its redo stream must stay uncovered.
-      count ?? rect(box.x + box.w - 70, box.y - 20, 82, 20),
-    ]),
-    ...layout.zones.flatMap(({ label, overflow, replicaSlot }) =>
-      [{ ...label, w: Math.min(label.w, 236) }, replicaSlot ?? [], overflow?.box ?? []].flat(),
-    ),
-  ];
-  obstaclesByLayout.set(layout, obstacles);
-  return obstacles;
-}
-
-const messageBox = ({ x, y, valueBox }: PlacedFlight): Rect =>
-  valueBox ?? rect(x - 9, y - 9, 18, 18);
+const messageBox = ({ x, y, valueBox }: PlacedFlight): Rect => valueBox ?? rectAround({ x, y }, 18);
 
 /** Says how to drop a message. The hint stands still, beside the wires or above them. */
 function hintPlaces(pen: Pen, name: string, layout: ClusterLayout) {

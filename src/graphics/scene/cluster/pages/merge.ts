@@ -28,10 +28,10 @@ function drawOutside(
 }
 
 export function drawMerge(pen: Pen, merge: PageMerge, diskValue: StoredValue, row: PageRow): void {
-  const { place, page, axis, layout, display } = row;
+  const { page, axis, layout, display } = row;
   const moving = axis.lsns.flatMap((lsn, k) =>
     isMerging(merge, axis, k) && columnOpacity(axis, layout, k) > 0
-      ? { k, lsn, at: recordAt(place, axis, layout, k) }
+      ? { k, lsn, at: recordAt(row, k) }
       : [],
   );
   const lengthPx = max(moving, ({ at }) => at.x + at.w / 2 - right(page)) ?? 0;

@@ -11,7 +11,7 @@ import type { NodeModel, Rebuild, Wordings } from '../../../../analysis/cluster/
 import type { BuiltValue, PageCopy } from '../../../../analysis/cluster/value-model.ts';
 import type { RowValue } from '../../../../analysis/requests/row/row-value.ts';
 import type { DisplayItem, Rect } from '../../drawing/display-list.ts';
-import { center, clamp, overlaps, right } from '../../drawing/geometry.ts';
+import { center, clamp, overlaps, rectAround, right } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';
 import { boundaryX, columnOpacity, wordAt } from '../columns/axis.ts';
 import type { NodePlace } from '../layout/types.ts';
@@ -82,16 +82,16 @@ function drawMovingCopy(pen: Pen, { applied, left }: Rebuild, copy: PageCopy, ro
 }
 
 function drawKeptCopy(pen: Pen, { value, next, span }: PageCopy, row: PageRow): void {
-  const { place, axis, layout, display } = row;
+  const { axis, display } = row;
   const box = restingBox(row);
   const t = progressIn(span, display) / TRAVEL_SHARE;
   const k = next ? columnOf(row, next.lsn) : -1;
   if (k >= 0 && t > 0 && t <= 1) {
-    const from = recordAt(place, axis, layout, k);
+    const from = recordAt(row, k);
     const endX = Math.max(from.x, box.x - from.w / 2);
     const at = { ...from, x: interpolateNumber(from.x, endX)(easeSinInOut(t)) };
     const word = wordAt(axis, k);
-    clearTextsUnder(pen, { ...at, x: at.x - at.w / 2, y: at.y - at.h / 2 });
+    clearTextsUnder(pen, rectAround(at, at.w, at.h));
     if (word) drawValueRecord(pen, 'copy-record', 'applied', word.value, at);
     else drawRecordMark(pen, 'copy-record', 'applied', at);
   }

@@ -1,16 +1,12 @@
 import type { TimeRange } from '../../../../analysis/events/period.ts';
 import type { Rect } from '../../drawing/display-list.ts';
 import { clamp } from '../../drawing/geometry.ts';
-import type { Axis } from '../columns/axis.ts';
+import type { LogRow } from '../columns/axis.ts';
 import type { FrameDisplay } from '../display.ts';
-import type { ClusterLayout, NodePlace } from '../layout/types.ts';
 
 /** A closed node whose row shows its page on disk, in one frame. */
-export interface PageRow {
-  readonly place: NodePlace;
+export interface PageRow extends LogRow {
   readonly page: Rect;
-  readonly axis: Axis;
-  readonly layout: ClusterLayout;
   readonly display: FrameDisplay;
 }
 

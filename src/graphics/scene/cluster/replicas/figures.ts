@@ -2,9 +2,9 @@
 import type { ClusterModel, Note, ReadLoad } from '../../../../analysis/cluster/model.ts';
 import type { Point, Rect } from '../../drawing/display-list.ts';
 import { center, contains, right } from '../../drawing/geometry.ts';
-import type { Pen } from '../../drawing/pen.ts';
+import { baselineAt, font, type Pen } from '../../drawing/pen.ts';
 import type { Explanation } from '../../drawing/picture.ts';
-import { baselineAt, font, textColor } from '../marks.ts';
+import { textColor } from '../marks.ts';
 
 const GAP_PX = 7;
 /** A dot in this space keeps the note and the share from reading as one phrase. */
@@ -46,8 +46,8 @@ export function drawFigures(pen: Pen, load: ReadLoad, line: Rect, notePx: number
   const x = line.x + (notePx && notePx + AFTER_NOTE_PX);
   const [shareFace, lagFace] = [faceOf(share), faceOf(lag)];
   // The wording must not change with the digits, or neighbors would differ and a card would flicker.
-  const sharePx = (text: string) => pen.measure(text.replace(/\d+/g, '00'), shareFace.font);
-  const lagPx = (text: string) => pen.measure(text.replace(/\d/g, '0'), lagFace.font);
+  const sharePx = (text: string) => pen.widthOf(text.replace(/\d+/g, '00'), shareFace);
+  const lagPx = (text: string) => pen.widthOf(text.replace(/\d/g, '0'), lagFace);
   const [first = '', second = ''] =
     candidates(load).find(
       ([a, b]) => sharePx(a) + (a && b ? GAP_PX : 0) + lagPx(b) <= right(line) - x,

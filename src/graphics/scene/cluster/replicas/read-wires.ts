@@ -41,8 +41,8 @@ export function drawReadWires(
       const dash = stroke === failStroke && { dash: DASH };
       pen.poly('wire', 'edge', route.samples, { stroke, width: 1.25, ...dash });
       if (state === 'open' && x === layout.instanceX)
-        pen.poly('arrow', 'mark', [x - 6, y - 4, x, y, x - 6, y + 4], { fill: stroke }, true);
-      if (state === 'failed') drawLostMessageMark(pen, x - 7, y, 1);
+        pen.polygon('arrow', 'mark', [x - 6, y - 4, x, y, x - 6, y + 4], { fill: stroke });
+      if (state === 'failed') drawLostMessageMark(pen, x - 7, y);
     });
   }
 }

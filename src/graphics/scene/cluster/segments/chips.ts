@@ -1,10 +1,10 @@
 /** Draws a storage node's segments, each as a chip with the name of its protection group. */
 import type { ClusterModel, SegmentModel } from '../../../../analysis/cluster/model.ts';
 import type { Rect } from '../../drawing/display-list.ts';
-import { center, clamp, rect } from '../../drawing/geometry.ts';
+import { center, clamp, rect, right } from '../../drawing/geometry.ts';
 import { drawIcon } from '../../drawing/icons.ts';
-import type { Pen } from '../../drawing/pen.ts';
-import { baselineAt, fitText, font, textColor } from '../marks.ts';
+import { font, type Pen } from '../../drawing/pen.ts';
+import { textColor } from '../marks.ts';
 
 const CHIP_PX = 46;
 /** “PG” can be read as “page”, so a name of this width says “group”. */
@@ -33,11 +33,8 @@ export function segmentChips(
 }
 
 /** A tail segment has no pages, so its chip is only an outline. */
-function drawSegment(
-  pen: Pen,
-  { id, group, isFollowed, isTail, problem }: SegmentModel,
-  box: Rect,
-): void {
+function drawSegment(pen: Pen, segment: SegmentModel, box: Rect): void {
+  const { id, group, isFollowed, isTail, problem } = segment;
   const { colors } = pen;
   const [face, tint, ink] = isFollowed
     ? [font(12, 700), colors.selected, colors.text]
@@ -45,18 +42,18 @@ function drawSegment(
   const { x, y } = center(box);
   const fill = problem ? textColor(colors, problem.tone === 'fail' ? 'fail' : 'warn') : ink;
   if (isTail) pen.rect(`segment-${id}`, 'chip', box, 5, { stroke: colors.ghost, dash: [2, 3] });
-  else pen.rect(`segment-${id}`, 'chip', box, 5, { fill: tint }, 0.24);
+  else pen.rect(`segment-${id}`, 'chip', box, 5, { fill: tint, alpha: 0.24 });
   const iconPx = problem?.icon ? 14 : 0;
   if (problem?.icon) drawIcon(pen, problem.icon, box.x + 9, y, 12, fill);
   // Only the chip's width decides which prefix is shown. Measuring the text would label equal chips
   // differently, because digits differ in width.
   const prefix = box.w - iconPx < SPELLED_NAME_PX ? 'PG' : 'group';
   const prefixed = box.w < MIN_PREFIXED_CHIP_PX ? [] : [`${prefix} ${group}`];
-  const text = fitText(pen, [...prefixed, `${group}`], face, box.w - iconPx - 2);
-  pen.text(`segment-${id}-name`, text, x + iconPx / 2, baselineAt(y, face), {
+  pen.label(`segment-${id}-name`, [...prefixed, `${group}`], x + iconPx / 2, y, {
     face,
     fill,
     align: 'center',
+    fitWidth: box.w - iconPx - 2,
   });
 }
 
@@ -69,12 +66,8 @@ export function drawSegments(
   if (disk.h < 9) return;
   const chips = segmentChips(segments, disk, mode);
   for (const { segment, box } of chips) drawSegment(pen, segment, box);
-  const face = font(12);
   const more = segments.length - chips.length;
   const x = Math.max(disk.x, ...chips.map(({ box }) => box.x + box.w)) + 4;
-  const text = more > 0 ? fitText(pen, [`+${more}`], face, disk.x + disk.w - x) : '';
-  pen.text('more-segments', text, x, baselineAt(center(disk).y, face), {
-    face,
-    fill: pen.colors.muted,
-  });
+  if (more > 0)
+    pen.label('more-segments', `+${more}`, x, center(disk).y, { fitWidth: right(disk) - x });
 }

@@ -1,17 +1,5 @@
-import { extent } from 'd3-array';
 import type { DisplayItem, Rect } from '../../drawing/display-list.ts';
-import { bottom, rect, right } from '../../drawing/geometry.ts';
-
-const ALIGN_SHARES = { left: 0, center: 0.5, right: 1 };
-
-function pointBounds(points: readonly number[]): Rect {
-  const [x = 0, endX = 0] = extent(points.filter((_, k) => k % 2 === 0));
-  const [y = 0, endY = 0] = extent(points.filter((_, k) => k % 2 === 1));
-  return rect(x, y, endX - x, endY - y);
-}
-
-export const unionOf = (boxes: readonly Rect[]): Rect =>
-  pointBounds(boxes.flatMap((box) => [box.x, box.y, right(box), bottom(box)]));
+import { ALIGN_SHARES, pointBounds, rect, rectAround, unionOf } from '../../drawing/geometry.ts';
 
 /** Returns the tight bounds of an item. Any path but an icon or a hexagon counts as a small glyph. */
 export function boundsOf(item: DisplayItem): Rect {
@@ -21,7 +9,7 @@ export function boundsOf(item: DisplayItem): Rect {
     case 'tail':
       return pointBounds(item.points);
     case 'circle':
-      return rect(item.x - item.r, item.y - item.r, 2 * item.r, 2 * item.r);
+      return rectAround(item, 2 * item.r);
     case 'text': {
       const { x, y, w, size, align } = item;
       return rect(x - w * ALIGN_SHARES[align], y - size * 0.8, w, size);

@@ -13,9 +13,8 @@ import {
   rect,
   right,
 } from '../../drawing/geometry.ts';
-import type { Pen } from '../../drawing/pen.ts';
+import { font, type Pen } from '../../drawing/pen.ts';
 import type { CanvasFont } from '../../theme/fonts.ts';
-import { baselineAt, font } from '../marks.ts';
 import { boundsOf } from './bounds.ts';
 import { COSTS, type Obstacle } from './obstacles.ts';
 
@@ -220,7 +219,7 @@ export function drawCallout(pen: Pen, { box, base, tip, lines, face }: Callout):
   pen.withOwner('subject', 1, () => {
     pen.rect('plate', 'label', box, half, { fill });
     const corners = [...at(-1, -half), ...at(hasStem ? half : length, 0), ...at(-1, half)];
-    pen.poly('pointer', 'label', corners, { fill }, true);
+    pen.polygon('pointer', 'label', corners, { fill });
     if (hasStem) {
       pen.poly('stem', 'label', [base.x, base.y, base.x, tip.y, tip.x, tip.y], {
         stroke: fill,
@@ -230,8 +229,11 @@ export function drawCallout(pen: Pen, { box, base, tip, lines, face }: Callout):
     }
     const { x, y } = center(box);
     lines.forEach((line, k) => {
-      const baseline = baselineAt(y + (k - (lines.length - 1) / 2) * face.size * LINE_HEIGHT, face);
-      pen.text(`line-${k}`, line, x, baseline, { face, fill: stage, align: 'center' });
+      pen.label(`line-${k}`, line, x, y + (k - (lines.length - 1) / 2) * face.size * LINE_HEIGHT, {
+        face,
+        fill: stage,
+        align: 'center',
+      });
     });
   });
 }
@@ -250,4 +252,21 @@ export function withoutCovered(items: readonly DisplayItem[], callout: Callout |
     (item) =>
       !covered.some((each) => (each.kind === 'text' ? each === item : item.id.startsWith(each.id))),
   );
+}
+
+/** Labels one mark of a view that keeps its own colors, and avoids covering the `avoided` boxes. */
+export function drawMarkLabel(
+  pen: Pen,
+  label: string,
+  anchor: Rect,
+  avoided: readonly Rect[],
+  area: Rect,
+): void {
+  const obstacles = [
+    ...avoided.map((box) => ({ box, cost: COSTS.name })),
+    { box: anchor, cost: COSTS.subject },
+  ];
+  const request = { label, anchors: [anchor], obstacles, area, fontPx: 13 };
+  const callout = placeCallout(request, pen.measure);
+  if (callout) drawCallout(pen, callout);
 }

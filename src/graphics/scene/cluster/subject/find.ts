@@ -3,8 +3,8 @@ import { group } from 'd3-array';
 import type { ClusterModel } from '../../../../analysis/cluster/model.ts';
 import { type PartId, splitPart } from '../../../../text/subject.ts';
 import type { DisplayItem, Rect } from '../../drawing/display-list.ts';
-import { encloses, insetRect, rect } from '../../drawing/geometry.ts';
-import { boundsOf, unionOf } from './bounds.ts';
+import { encloses, insetRect, rect, unionOf } from '../../drawing/geometry.ts';
+import { boundsOf } from './bounds.ts';
 import { nameOf, ownerOf, type Selector, selectorsOf } from './selectors.ts';
 
 /** Where a picture has drawn its subject. */

@@ -2,12 +2,12 @@
 
 import type { ClusterModel } from '../../../../analysis/cluster/model.ts';
 import type { DisplayItem, ItemRole, Rect, TextItem } from '../../drawing/display-list.ts';
-import { insetRect, rect } from '../../drawing/geometry.ts';
+import { insetRect, rect, unionOf } from '../../drawing/geometry.ts';
 import { magnifyRect } from '../layout/magnify.ts';
 import { routeBetween, wireColumnPx } from '../layout/routes.ts';
 import type { ClusterLayout } from '../layout/types.ts';
 import { wiresOf } from '../wires.ts';
-import { boundsOf, unionOf } from './bounds.ts';
+import { boundsOf } from './bounds.ts';
 
 export interface Obstacle {
   readonly box: Rect;

@@ -7,8 +7,9 @@ import type { ClusterModel } from '../../../../analysis/cluster/model.ts';
 import { deepEqual } from '../../../../base/json-values.ts';
 import { createMemo } from '../../../../base/memoize.ts';
 import type { Subject } from '../../../../text/subject.ts';
+import { splitPart } from '../../../../text/subject.ts';
 import type { DisplayItem, MeasureText, Rect, Scene } from '../../drawing/display-list.ts';
-import { clamp, encloses, rect } from '../../drawing/geometry.ts';
+import { clamp, encloses, insetRect, rect } from '../../drawing/geometry.ts';
 import { Pen } from '../../drawing/pen.ts';
 import { type SceneColors, sceneColors } from '../../theme/scene-colors.ts';
 import type { ClusterDisplay, ClusterViewport, Ring } from '../display.ts';
@@ -30,7 +31,6 @@ import {
 } from './find.ts';
 import { COSTS, type Obstacle, obstaclesOf, trafficObstacles } from './obstacles.ts';
 import { quiet, strong } from './palette.ts';
-import { drawRing } from './rings.ts';
 
 type Layers = Pick<Scene, 'ground' | 'actors' | 'front'>;
 type Items = readonly DisplayItem[];
@@ -229,4 +229,24 @@ export class SubjectPainter {
       shown,
     };
   }
+}
+
+const STYLES = {
+  selected: ['selected', 3],
+  hover: ['selected', 1.5],
+  changed: ['text', 1.5],
+  awaited: ['text', 2],
+} as const;
+
+/** Outlines a part. A power icon gets a circle, unless the picture has no such icons. */
+function drawRing(pen: Pen, { part, kind }: Ring, box: Rect | undefined, scale: number) {
+  const isRound = kind === 'awaited';
+  if (!box || (isRound && Math.abs(box.w - box.h) > 1)) return;
+  const [color, width] = STYLES[kind];
+  const radius = isRound ? box.h / 2 - 1 : Math.min(12 * scale, box.h / 4 + 1);
+  const style = { stroke: pen.colors[color], width: width * scale };
+  const name = `${kind}-${splitPart(part)[1] || part}`;
+  pen.withOwner('frames', 1, () =>
+    pen.rect(name, 'mark', insetRect(box, isRound ? 1 : -1), radius, style),
+  );
 }

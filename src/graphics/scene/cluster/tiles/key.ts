@@ -4,9 +4,9 @@ import type { Wordings } from '../../../../analysis/cluster/model.ts';
 import type { CopyState, VolumeModel } from '../../../../analysis/cluster/tiles/volume-model.ts';
 import { formatNumber } from '../../../../text/format.ts';
 import { rect } from '../../drawing/geometry.ts';
-import type { Pen } from '../../drawing/pen.ts';
+import { font, type Pen } from '../../drawing/pen.ts';
+import { drawInstancesHeading, titleStyle } from '../columns/headings.ts';
 import type { ClusterLayout } from '../layout/types.ts';
-import { fitText, font } from '../marks.ts';
 import { drawPicked, drawSquare } from './squares.ts';
 
 interface KeyEntry {
@@ -47,12 +47,8 @@ const WRITE_ENTRIES: readonly KeyEntry[] = [
   { mark: 'durable', wordings: ['durable'] },
 ];
 
-export function keyEntries({
-  copies,
-  pickedGroup,
-  writtenGroup,
-  landedGroup,
-}: VolumeModel): readonly KeyEntry[] {
+export function keyEntries(volume: VolumeModel): readonly KeyEntry[] {
+  const { copies, pickedGroup, writtenGroup, landedGroup } = volume;
   const states = new Set<KeyEntry['mark']>();
   for (const list of copies.values()) for (const { state } of list) states.add(state);
   const entries: KeyEntry[] = STATE_WORDINGS.flatMap(([mark, wordings]) =>
@@ -71,7 +67,7 @@ export function keyEntries({
 /** Draws as many entries as fit between `x` and `endX`. The first gives up words for the others. */
 function drawEntries(pen: Pen, all: readonly KeyEntry[], x: number, endX: number, y: number) {
   const face = font(endX - x < 300 ? 12 : 13);
-  const shortestPx = ({ wordings }: KeyEntry) => pen.measure(wordings.at(-1) ?? '', face.font) + 26;
+  const shortestPx = ({ wordings }: KeyEntry) => pen.widthOf(wordings.at(-1) ?? '', face) + 26;
   // The last entry needs no gap after it.
   const isCrowded = sum(all, shortestPx) - 12 > endX - x;
   const entries = isCrowded
@@ -79,13 +75,13 @@ function drawEntries(pen: Pen, all: readonly KeyEntry[], x: number, endX: number
     : all;
   for (const [k, { mark, wordings }] of entries.entries()) {
     const laterPx = isCrowded ? 0 : sum(entries.slice(k + 1), shortestPx);
-    const text = fitText(pen, wordings, face, endX - x - 14 - laterPx);
+    const text = pen.fit(wordings, face, endX - x - 14 - laterPx);
     if (!text) return;
     const box = rect(x, y - 9, 9, 9);
     if (mark === 'picked') drawPicked(pen, 'key-picked', box, 'idle');
     else if (mark) drawSquare(pen, `key-${mark}`, mark, box);
     else x -= 20;
-    x += 26 + pen.text(`key-${mark}-name`, text, x + 14, y, { face, fill: pen.colors.muted });
+    x += 26 + pen.text(`key-${mark}-name`, text, x + 14, y, { face });
   }
 }
 
@@ -95,16 +91,14 @@ export function drawKey(
   layout: ClusterLayout,
   { hasClient, isCounted }: { readonly hasClient: boolean; readonly isCounted: boolean },
 ): void {
-  const { bands, instanceX, nodeX, nodeW, isNarrow, hasUpperLine, nodes, instances } = layout;
-  const strong = { face: font(isNarrow ? 13 : 15, 650), fill: pen.colors.text };
+  const { bands, nodeX, nodeW, isNarrow, hasUpperLine, nodes } = layout;
   const [y, endX] = [bands.y - 8, nodeX + nodeW];
-  if (instances.size > 0 && !(isNarrow && hasClient))
-    pen.text('instances', isNarrow ? 'Instances' : 'Database instances', instanceX + 2, y, strong);
+  drawInstancesHeading(pen, hasClient, layout);
   // On a phone, the client's statement and status take the left of both lines.
   const hasTwoLines = isNarrow && hasUpperLine;
   const titleY = hasTwoLines ? y - 16 : y;
   const title = `${formatNumber(nodes.size)} ${isNarrow ? 'nodes' : 'storage nodes'}`;
-  const x = nodeX + 14 + pen.text('storage', title, nodeX + 2, titleY, strong);
+  const x = nodeX + 14 + pen.text('storage', title, nodeX + 2, titleY, titleStyle(pen, layout));
   const first = isCounted ? COUNT_ENTRY : COPY_ENTRY;
   drawEntries(pen, hasTwoLines ? [first] : [first, ...entries], x, endX, titleY);
   if (hasTwoLines) drawEntries(pen, entries, nodeX + 2, endX, y);

@@ -21,14 +21,10 @@ function fitSquares({ w, h }: Rect, count: number, minPitchPx: number): SquareAt
     const rows = Math.ceil(capacity / Math.floor((w + gapPx) / pitch));
     // Rows of equal length give a tile and its row the same arrangement more often.
     const columns = Math.ceil(capacity / rows);
+    const side = pitch - gapPx;
     if (rows > 0 && rows * pitch <= h + gapPx)
       return ({ x, y }, k) =>
-        rect(
-          x + (k % columns) * pitch,
-          y + Math.floor(k / columns) * pitch,
-          pitch - gapPx,
-          pitch - gapPx,
-        );
+        rect(x + (k % columns) * pitch, y + Math.floor(k / columns) * pitch, side, side);
   }
   return null;
 }

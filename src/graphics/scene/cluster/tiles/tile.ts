@@ -5,10 +5,10 @@ import { formatCount, formatNumber } from '../../../../text/format.ts';
 import type { Rect } from '../../drawing/display-list.ts';
 import { center, clamp, rect, right } from '../../drawing/geometry.ts';
 import { drawIcon } from '../../drawing/icons.ts';
-import type { Pen } from '../../drawing/pen.ts';
+import { font, type Pen } from '../../drawing/pen.ts';
 import type { NodePlace } from '../layout/types.ts';
 import { cardRadius, drawCard, looksFailed } from '../machine.ts';
-import { baselineAt, fitText, font, textColor } from '../marks.ts';
+import { textColor } from '../marks.ts';
 import { drawPicked, drawSquare, fitsNumber, isOfWrite, type SquareAt } from './squares.ts';
 
 export interface Tile {
@@ -36,12 +36,9 @@ function drawCounted(pen: Pen, copies: readonly CopyModel[], area: Rect): void {
   const { min, max } = COUNTED_SQUARE_PX;
   const number = formatNumber(copies.length);
   const text =
-    fitText(pen, [formatCount(copies.length, 'copy', 'copies')], face, area.w - max - 1) ||
-    fitText(pen, [number], face, area.w - (marked && !isStacked ? min : 0));
-  const style = { face, fill: pen.colors.muted };
-  const textPx = fitsNumber(area)
-    ? pen.text('copies', text, area.x, baselineAt(y, face), style)
-    : 0;
+    pen.fit([formatCount(copies.length, 'copy', 'copies')], face, area.w - max - 1) ||
+    pen.fit([number], face, area.w - (marked && !isStacked ? min : 0));
+  const textPx = fitsNumber(area) ? pen.label('copies', text, area.x, y) : 0;
   if (!marked) return;
   const sidePx = clamp(Math.min(area.h, area.w - (isStacked ? 0 : textPx + 1)), min, max);
   const box = rect(right(area) - sidePx, isStacked ? y + 6 : y - sidePx / 2, sidePx, sidePx);
@@ -69,8 +66,12 @@ function drawName(pen: Pen, { machine, isWritten }: Tile, { name, namePx }: Node
   const face = font(namePx, isStrong ? 700 : 550);
   const fill = looksFailed(machine) ? failText : isStrong ? strong : muted;
   // A narrow tile leaves its zone's letter to the band.
-  const text = name.h < 11 ? '' : fitText(pen, [id, id.slice(1)], face, name.w + 2);
-  pen.text('name', text, name.x, baselineAt(center(name).y, face), { face, fill });
+  if (name.h >= 11)
+    pen.label('name', [id, id.slice(1)], name.x, center(name).y, {
+      face,
+      fill,
+      fitWidth: name.w + 2,
+    });
 }
 
 /** The power and menu icons are not on the canvas, because their buttons show them only when wanted. */
@@ -87,11 +88,9 @@ export function drawTile(pen: Pen, tile: Tile, place: NodePlace, squareAt: Squar
     drawIcon(pen, note.icon, power.x, power.y, 13, textColor(pen.colors, note.tone));
   if (!disk) return;
   if (copies.length === 0) {
-    const face = font(12);
-    const style = { face, fill: pen.colors.muted };
     const wordings = [machine.condition === 'replaced' ? 'replaced' : 'no copies', '0'];
-    const text = fitsNumber(disk) ? fitText(pen, wordings, face, disk.w) : '';
-    pen.text('copies', text, disk.x, baselineAt(center(disk).y, face), style);
+    if (fitsNumber(disk))
+      pen.label('copies', wordings, disk.x, center(disk).y, { fitWidth: disk.w });
   } else if (squareAt) drawCopies(pen, copies, disk, squareAt);
   else drawCounted(pen, copies, disk);
 }

@@ -1,16 +1,16 @@
 /** Draws the storage nodes as tiles, and the repairs between them. */
-import type { ClusterModel } from '../../../../analysis/cluster/model.ts';
+import type { ClusterModel, NodeModel } from '../../../../analysis/cluster/model.ts';
 import type { CopyAddress, VolumeModel } from '../../../../analysis/cluster/tiles/volume-model.ts';
 import type { Point, Rect } from '../../drawing/display-list.ts';
-import { center, contains, insetRect } from '../../drawing/geometry.ts';
+import { bottom, center, contains, insetRect, rect, right } from '../../drawing/geometry.ts';
+import type { Pen } from '../../drawing/pen.ts';
 import type { Explanation } from '../../drawing/picture.ts';
-import type { ClusterLayout } from '../layout/types.ts';
+import type { ClusterLayout, NodePlace } from '../layout/types.ts';
 import { part } from '../parts.ts';
 import type { TileDrawing } from '../prepare.ts';
 import { describeSquare, describeTiles, nodesOfGroup } from './describe.ts';
 import { drawKey, keyEntries } from './key.ts';
 import { drawTraveler, drawWay } from './repairs.ts';
-import { placeRowSquares } from './row-squares.ts';
 import { createSquareFitter, fitsNumber } from './squares.ts';
 import { tileTargets } from './targets.ts';
 import { drawCopies, drawTile } from './tile.ts';
@@ -53,24 +53,21 @@ function locateCopies(
 /** An opened group's rows keep their tiles' squares, which show that a node also serves other groups. */
 function drawRowSquares(
   volume: VolumeModel,
-  zones: ClusterModel['zones'],
+  nodes: readonly NodeModel[],
   layout: ClusterLayout,
 ): TileDrawing {
-  const rows = placeRowSquares(
-    volume,
-    zones.flatMap(({ nodes }) => nodes),
-    layout,
-  );
+  const counts = nodes.map(({ id }) => volume.copies.get(id)?.length ?? 0);
+  const rows = nodes.flatMap((node) => {
+    const [place, copies = []] = [layout.nodes.get(node.id), volume.copies.get(node.id)];
+    const area = place && areaIn(place, node);
+    const squareAt = area && createSquareFitter(area, counts)(copies.length);
+    return area && squareAt ? { node, copies, area, squareAt } : [];
+  });
   return {
     parts: rows.map(({ node: { id, isDim }, copies, area, squareAt }) => {
       const data = [copies, squareAt(area, copies.length)];
-      return part(
-        id,
-        data,
-        (pen) => drawCopies(pen, copies, area, squareAt),
-        isDim,
-        `copies:${id}`,
-      );
+      const draw = (pen: Pen) => drawCopies(pen, copies, area, squareAt);
+      return part(id, data, draw, isDim, `copies:${id}`);
     }),
     drawMotion() {},
     ...locateCopies(volume, layout, (id, k) => {
@@ -83,11 +80,11 @@ function drawRowSquares(
 /** Returns null for a picture without squares. */
 export function drawTiles(model: ClusterModel, layout: ClusterLayout): TileDrawing | null {
   const { volume, openedVolume, zones, client } = model;
-  if (openedVolume) return drawRowSquares(openedVolume, zones, layout);
+  const nodes = zones.flatMap((zone) => zone.nodes);
+  if (openedVolume) return drawRowSquares(openedVolume, nodes, layout);
   const [first] = layout.nodes.values();
   if (!volume || !first?.disk) return null;
   const { repairs, writtenGroup, landedGroup } = volume;
-  const nodes = zones.flatMap((zone) => zone.nodes);
   const copiesOf = (node: string) => volume.copies.get(node) ?? [];
   const squaresFor = createSquareFitter(
     first.disk,
@@ -142,4 +139,13 @@ export function drawTiles(model: ClusterModel, layout: ClusterLayout): TileDrawi
     },
     ...locateCopies(volume, layout, boxOf),
   };
+}
+
+/** The squares take the line of the row's note. In a tall row, a note moves them up beside the name. */
+function areaIn({ box, name, note, power }: NodePlace, node: NodeModel): Rect | null {
+  // A page that is being reconstructed, and its records, pass through this space.
+  if (!note || !power || node.rebuild?.copy) return null;
+  if (note.y < bottom(name)) return node.note ? null : insetRect(note, 3, (note.h - 13) / 2);
+  if (!node.note) return rect(note.x, note.y + 3, note.w - 8, bottom(box) - note.y - 7);
+  return rect(power.x + 14, name.y + 1, right(note) - power.x - 18, name.h - 2);
 }

@@ -1,5 +1,6 @@
 /** Says where the followed row has which value, for screen readers. */
 
+import { groups } from 'd3-array';
 import type { ClusterModel, InstanceModel, NodeModel } from '../../../../analysis/cluster/model.ts';
 import { formatCount, formatList } from '../../../../text/format.ts';
 import { nameInRole } from '../../../../text/instance-name.ts';
@@ -18,11 +19,8 @@ function describeMemory({ role, id, memory }: InstanceModel): string {
 
 /** Returns one sentence for each distinct fact, which ends with the nodes that it holds for. */
 function listByFact(nodes: readonly NodeModel[], factOf: (node: NodeModel) => string | undefined) {
-  const facts = nodes.map(factOf);
-  return [...new Set(facts)].flatMap((fact) =>
-    fact
-      ? `${fact} ${formatList(nodes.filter((_, k) => facts[k] === fact).map(({ id }) => id))}`
-      : [],
+  return groups(nodes, factOf).flatMap(([fact, alike]) =>
+    fact ? `${fact} ${formatList(alike.map(({ id }) => id))}` : [],
   );
 }
 

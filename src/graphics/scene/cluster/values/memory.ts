@@ -9,10 +9,10 @@ import { formatCount } from '../../../../text/format.ts';
 import { isolateWord, quoteRowValue } from '../../../../text/word.ts';
 import type { Rect } from '../../drawing/display-list.ts';
 import { bottom, center, overlaps, rect } from '../../drawing/geometry.ts';
-import type { Pen } from '../../drawing/pen.ts';
+import { font, type Pen } from '../../drawing/pen.ts';
 import type { InstancePlace } from '../layout/types.ts';
 import { recordSlot } from '../layout/value-page.ts';
-import { baselineAt, fitText, font, textColor } from '../marks.ts';
+import { textColor } from '../marks.ts';
 import { drawValuePage } from './word.ts';
 
 const LINE_PX = 15;
@@ -41,13 +41,8 @@ export function activityLines(activity: RowActivity | null): readonly Line[] {
     case 'changed': {
       const { before } = activity;
       if (before === null) return [{ wordings: ['new row'], tone: 'plain' }];
-      return [
-        {
-          wordings: [`was ${quoteRowValue(before)}`],
-          tone: 'plain',
-          uncut: `was “${isolateWord(before)}”`,
-        },
-      ];
+      const uncut = `was “${isolateWord(before)}”`;
+      return [{ wordings: [`was ${quoteRowValue(before)}`], tone: 'plain', uncut }];
     }
     case 'sent': {
       const { bytesPerNode: bytes, pageBytes } = activity;
@@ -111,13 +106,13 @@ function drawLines(pen: Pen, all: readonly Line[], area: Rect, page: Rect): void
     const side = Math.sqrt(page.w * page.h * pageShare);
     // A large write's square would cover the other lines, and a smaller one would not be to scale.
     const indent = side > 0 && side < LINE_PX ? side + 4 : 0;
-    const text = fitText(pen, wordings, face, area.w - indent) || cutIfWide(uncut, area);
+    const text = pen.fit(wordings, face, area.w - indent) || cutIfWide(uncut, area);
     if (text && indent)
       pen.rect('bytes', 'mark', rect(area.x, y - side / 2, side, side), 0, {
         fill: pen.colors.redoStroke,
       });
     const fill = textColor(pen.colors, tone);
-    pen.text(`activity-${isPlace ? 'place' : k}`, text, area.x + indent, baselineAt(y, face), {
+    pen.label(`activity-${isPlace ? 'place' : k}`, text, area.x + indent, y, {
       face,
       fill,
       maxWidth: area.w,
@@ -142,11 +137,10 @@ function drawEviction(pen: Pen, page: Rect): void {
   const [face, { x, y }] = [font(12), center(page)];
   const fits = (lines: Wordings): boolean =>
     lines.length * face.size <= page.h &&
-    lines.every((line) => pen.measure(line, face.font) < page.w - 1);
+    lines.every((line) => pen.widthOf(line, face) < page.w - 1);
   EVICTED.find(fits)?.forEach((line, k, { length }) => {
     const lineY = y + (k - (length - 1) / 2) * Math.min(LINE_PX - 1, page.h / length);
-    const style = { face, fill: pen.colors.text, align: 'center' } as const;
-    pen.text(`page-evicted-${k}`, line, x, baselineAt(lineY, face), style);
+    pen.label(`page-evicted-${k}`, line, x, lineY, { fill: pen.colors.text, align: 'center' });
   });
 }
 

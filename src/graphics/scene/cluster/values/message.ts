@@ -1,24 +1,19 @@
 /** Draws a message that carries the followed row: a batch of redo records, or a page. */
 
-import type { PageValue } from '../../../../analysis/cluster/value-model.ts';
-import type { FlightView } from '../../../../sim/aurora/view/view.ts';
 import type { Point, Rect } from '../../drawing/display-list.ts';
 import { bottom, center, clamp, insetRect, overlaps, rect, right } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';
-import type { Route } from '../../drawing/route.ts';
 import type { ClusterLayout } from '../layout/types.ts';
 import { drawChevron } from '../marks.ts';
+import type { PlacedFlight } from '../messages/flights.ts';
 import { spreadBoxes } from './spread.ts';
 import { drawValuePage, drawWord, recordLine, recordWidth, recordWordings } from './word.ts';
 
-interface Message extends Point {
-  readonly flight: FlightView;
-  readonly carries?: PageValue | undefined;
-  readonly isDurableNotice?: boolean;
-  readonly hasWireLabel?: boolean;
-  readonly route: Route;
-  readonly isLost: boolean;
-}
+type Message = Point &
+  Pick<
+    PlacedFlight,
+    'flight' | 'carries' | 'isDurableNotice' | 'hasWireLabel' | 'route' | 'isLost'
+  >;
 
 /** The length of the tip that shows which way a message travels. */
 const TIP_PX = 7;
@@ -130,14 +125,14 @@ export function drawValueMessage(pen: Pen, message: Message, box: Rect): void {
   const { flight, carries } = message;
   if (!carries) {
     const style = { fill: colors.card, stroke: colors.ackStroke, width: 1.5 };
-    pen.poly('tip', 'mark', tipOf(message, box), { fill: colors.ackStroke }, true);
+    pen.polygon('tip', 'mark', tipOf(message, box), { fill: colors.ackStroke });
     pen.rect('glyph', 'flight', box, box.h / 2, style);
     drawWord(pen, 'notice', [DURABLE_NOTICE], insetRect(box, 3, 0), colors.ackText);
     return;
   }
   if (flight.kind === 'page') {
     drawValuePage(pen, 'glyph', carries, box, colors.pageStroke);
-    pen.poly('tip', 'mark', tipOf(message, box), { fill: colors.pageStroke }, true);
+    pen.polygon('tip', 'mark', tipOf(message, box), { fill: colors.pageStroke });
     return;
   }
   const [fill, stroke, ink] =

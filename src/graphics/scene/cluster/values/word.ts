@@ -4,18 +4,9 @@ import type { DiskValue, PageValue } from '../../../../analysis/cluster/value-mo
 import type { RowValue } from '../../../../analysis/requests/row/row-value.ts';
 import { bareWord, NO_ROW, quoteWord } from '../../../../text/word.ts';
 import type { Rect } from '../../drawing/display-list.ts';
-import { bottom, center, clamp, rect, right } from '../../drawing/geometry.ts';
-import type { Pen } from '../../drawing/pen.ts';
-import {
-  baselineAt,
-  drawChevron,
-  drawRecordMark,
-  fitText,
-  font,
-  pageOutline,
-  recordTipPx,
-  redoPen,
-} from '../marks.ts';
+import { bottom, center, clamp, rect, rectAround, right } from '../../drawing/geometry.ts';
+import { font, type Pen } from '../../drawing/pen.ts';
+import { drawChevron, drawRecordMark, pageOutline, recordTipPx, redoPen } from '../marks.ts';
 
 /** A log shows at most this many of the row's values. */
 export const MAX_WORDS = 3;
@@ -37,29 +28,18 @@ export const recordWordings = (value: RowValue): Wordings =>
 
 /** Returns the width of a record that holds `value` in type of this size. */
 export const recordWidth = (pen: Pen, value: RowValue, sizePx: number): number =>
-  Math.ceil(pen.measure(recordWordings(value)[0] ?? '', font(sizePx, WEIGHT).font)) + 16;
+  Math.ceil(pen.widthOf(recordWordings(value)[0] ?? '', font(sizePx, WEIGHT))) + 16;
 
 /** Centers text in a box. Text that is too long gets smaller type, a shorter wording, or is cut. */
-export function drawWord(
-  pen: Pen,
-  name: string,
-  wordings: Wordings,
-  box: Rect,
-  fill: string,
-): void {
+export function drawWord(pen: Pen, name: string, wordings: Wordings, box: Rect, fill: string) {
   if (box.h < MIN_FONT_PX) return;
   const maxWidth = box.w - 2;
   const text = pen.pickFittingText(wordings, font(MIN_FONT_PX, WEIGHT), maxWidth);
   const fits = (px: number) =>
-    px + 4 <= box.h && pen.measure(text, font(px, WEIGHT).font) < maxWidth - 3;
+    px + 4 <= box.h && pen.widthOf(text, font(px, WEIGHT)) < maxWidth - 3;
   const face = font([16, 14, 13].find(fits) ?? MIN_FONT_PX, WEIGHT);
   const { x, y } = center(box);
-  pen.text(`${name}-value`, text, x, baselineAt(y, face), {
-    face,
-    fill,
-    align: 'center',
-    maxWidth,
-  });
+  pen.label(`${name}-value`, text, x, y, { face, fill, align: 'center', maxWidth });
 }
 
 /** A read has `applied` the record to a copy of its page, or the page on disk has `absorbed` it. */
@@ -96,19 +76,14 @@ export function drawValueRecord(
   at: Rect,
 ): void {
   const { colors } = pen;
-  const box = rect(at.x - at.w / 2, at.y - at.h / 2, at.w, at.h);
+  const box = rectAround(at, at.w, at.h);
   if (mark === 'earlier')
     drawChevron(pen, name, box, { fill: colors.ackTint, stroke: colors.card });
   else if (mark === 'collected' || mark === 'absorbed') {
     drawChevron(pen, name, box, { fill: colors.card, stroke: colors.record, dash: [3, 3] });
-    const face = font(MIN_FONT_PX);
     const wordings = ['cleaned up', 'in page'].slice(mark === 'collected' ? 0 : 1);
-    const text = box.h < MIN_FONT_PX ? '' : fitText(pen, wordings, face, at.w - 6);
-    pen.text(`${name}-gone`, text, at.x, baselineAt(at.y, face), {
-      face,
-      fill: colors.muted,
-      align: 'center',
-    });
+    if (box.h >= MIN_FONT_PX)
+      pen.label(`${name}-gone`, wordings, at.x, at.y, { align: 'center', fitWidth: at.w - 6 });
   } else drawRecordMark(pen, name, mark, at);
   if (mark === 'missing')
     drawChevron(pen, `${name}-gap`, box, { stroke: colors.failText, dash: [4, 3] }, 'mark');
@@ -131,19 +106,16 @@ function drawOtherRows(
 ) {
   const [above, below] = [(box.y + row.y) / 2 + 0.5, (bottom(box) + bottom(row)) / 2 - 1];
   const face = font(MIN_FONT_PX, 650);
-  const id = row.y - box.y < MIN_FONT_PX ? '' : fitText(pen, [rowId], face, box.w - 12);
-  pen.text(`${name}-key`, id, box.x + 5, baselineAt(above + 0.5, face), {
-    face,
-    fill: pen.colors.pageText,
-  });
+  const id = row.y - box.y < MIN_FONT_PX ? '' : pen.fit([rowId], face, box.w - 12);
+  pen.label(`${name}-key`, id, box.x + 5, above + 0.5, { face, fill: pen.colors.pageText });
   const ys = row.y - box.y < 6 ? [] : [id ? [] : above, isOld ? [] : below].flat();
   const points = ys.flatMap((y) => [box.x + 7, y, right(box) - 16, y]);
-  pen.lines(`${name}-rows`, 'detail', points, { stroke }, 0.4);
+  pen.lines(`${name}-rows`, 'detail', points, { stroke, alpha: 0.4 });
   const style = { face: font(MIN_FONT_PX, 600), fill: pen.colors.text, align: 'center' } as const;
   if (!isOld) return;
   const band = rect(box.x + 1, bottom(row), box.w - 2, bottom(box) - bottom(row) - 1);
-  pen.rect(`${name}-old`, 'state', band, 0, { fill: stroke }, 0.18);
-  pen.text('old', 'old', center(box).x, baselineAt(below + 0.5, style.face), style);
+  pen.rect(`${name}-old`, 'state', band, 0, { fill: stroke, alpha: 0.18 });
+  pen.label('old', 'old', center(box).x, below + 0.5, style);
 }
 
 /** Draws a page with the followed row in its middle, or only its dashed outline if it is absent. */
@@ -156,7 +128,7 @@ export function drawValuePage(
 ): void {
   const { x, y, w, h } = box;
   const style = page ? { fill: pen.colors.card } : { dash: [3, 3] };
-  pen.poly(name, 'chip', pageOutline(box), { ...style, stroke, width: 1.5 }, true);
+  pen.polygon(name, 'chip', pageOutline(box), { ...style, stroke, width: 1.5 });
   if (!page) return;
   const { value, isChanged, isDurable } = page;
   const { redo, onRedo, muted } = redoPen(pen, isDurable).colors;
@@ -176,15 +148,10 @@ export function drawValuePage(
 /** Draws a page in a storage node's memory. It is blue, because green would call a half-built page current. */
 export function drawBuiltPage(pen: Pen, name: string, value: RowValue, box: Rect, tags: Wordings) {
   const { pageTint, pageStroke, pageText } = pen.colors;
-  pen.poly(
-    name,
-    'chip',
-    pageOutline(box),
-    { fill: pageTint, stroke: pageStroke, width: 1.75 },
-    true,
-  );
+  const style = { fill: pageTint, stroke: pageStroke, width: 1.75 };
+  pen.polygon(name, 'chip', pageOutline(box), style);
   const face = font(MIN_FONT_PX, 600);
-  const tag = box.h < MIN_OLD_PAGE_PX ? '' : fitText(pen, tags, face, box.w - 2);
+  const tag = box.h < MIN_OLD_PAGE_PX ? '' : pen.fit(tags, face, box.w - 2);
   drawWord(pen, name, pageWordings(value), { ...box, h: box.h - (tag ? 13 : 0) }, pageText);
   pen.text(`${name}-tag`, tag, center(box).x, bottom(box) - 4, {
     face,

@@ -4,11 +4,11 @@ import type { WordModel } from '../../../../analysis/cluster/value-model.ts';
 import { describeFate } from '../../../../analysis/wording/fate.ts';
 import { quoteWord } from '../../../../text/word.ts';
 import { bottom, right } from '../../drawing/geometry.ts';
-import type { Pen } from '../../drawing/pen.ts';
+import { baselineAt, font, type Pen } from '../../drawing/pen.ts';
 import { type Axis, boundaryX } from '../columns/axis.ts';
 import { type Headings, storageTitle } from '../columns/headings.ts';
 import type { ClusterLayout } from '../layout/types.ts';
-import { baselineAt, fitText, font, tagWidth } from '../marks.ts';
+import { tagWidth } from '../marks.ts';
 import { elapsedBox } from '../services.ts';
 import { badgeBox, drawBadge, drawPill, wordState } from './mark.ts';
 
@@ -27,11 +27,11 @@ function drawRowNames(pen: Pen, names: NonNullable<RowNames>, x: number, layout:
   const style = { face: font(12), fill: pen.colors.muted, align: 'center' } as const;
   const left = Math.max(
     page?.x ?? columns.left + 2,
-    x + pen.measure(names.own, style.face.font) / 2 + 10,
+    x + pen.widthOf(names.own, style.face) / 2 + 10,
   );
   const [end, y] = [memory ? memory.x + memory.w : columns.right, bands.y - 28];
   const baseline = baselineAt(y, style.face);
-  const text = fitText(pen, [names.other], style.face, end - left - 32);
+  const text = pen.fit([names.other], style.face, end - left - 32);
   if (!text) return;
   pen.text('own-row', names.own, x, baseline, style);
   const middle = (left + end) / 2;
@@ -50,7 +50,7 @@ export function drawWordHeading(
   const { wordColumn, bands, columns, hasUpperLine } = layout;
   if (!wordColumn) return;
   const [text, face] = ['your word', font(13, 600)];
-  const w = pen.measure(text, face.font);
+  const w = pen.widthOf(text, face);
   const centered = wordColumn.x + (wordColumn.w - w) / 2;
   const x = Math.max(centered, storageTitle(pen, headings, layout).endX + 8);
   const style = { face, fill: pen.colors.ackText };
@@ -120,14 +120,14 @@ function freeSpan(pen: Pen, footer: Footer, layout: ClusterLayout): readonly [nu
   const starts = [hasLeftLabel ? nodeX : bands.x];
   const ends = [right(bands), ...markers.map(({ x, text }) => x - tagWidth(pen, text) - 4)];
   if (stopwatch) {
-    const wordsPx = pen.measure(`${since} (simulated)`, font(12).font);
+    const wordsPx = pen.widthOf(`${since} (simulated)`, font(12));
     const px = STOPWATCH_PX[isNarrow ? 'narrow' : 'wide'] + wordsPx;
     starts.push(stopwatch.x + Math.min(stopwatch.w + 8, px));
   }
   for (const { id, wordings } of services) {
     const [box, face] = [layout.services.get(id), font(13, 600)];
     if (!box) continue;
-    const px = 32 + pen.measure(fitText(pen, wordings, face, box.w - 24), face.font);
+    const px = 32 + pen.widthOf(pen.fit(wordings, face, box.w - 24), face);
     if (id === 'S3') ends.push(right(box) - px);
     else starts.push(box.x + px);
   }
@@ -150,9 +150,9 @@ export function drawWordKey(
   const wordings = keyWordings(word, sample);
   // The tags of the logs' lines come and go, and the key must not change with them.
   const stable = footer.markers.length > 0 ? wordings.slice(-2) : wordings;
-  const text = fitText(pen, stable, face, end - start - samplePx);
+  const text = pen.fit(stable, face, end - start - samplePx);
   if (!text) return;
-  const w = samplePx + pen.measure(text, face.font);
+  const w = samplePx + pen.widthOf(text, face);
   const x =
     footer.markers.length > 0 && isNarrow ? start : Math.max(start, Math.min(nodeX, end - w));
   const y = bottom(bands) + 14;
@@ -162,8 +162,5 @@ export function drawWordKey(
     drawBadge(pen, 'key.tag-sample', wordState(word), badgeBox({ x: x + 8, y }, 7));
   if (sample === 'pill')
     drawPill(pen, 'key.tag-sample', '', wordState(word), { x, y: y - 5.5, w: 20, h: 11 });
-  pen.text('key.tag-text', text, x + samplePx, baselineAt(y, face), {
-    face,
-    fill: pen.colors.muted,
-  });
+  pen.label('key.tag-text', text, x + samplePx, y, { face });
 }

@@ -1,7 +1,7 @@
 /** Draws the mark of a node that holds the reader's word: a pill with the word, or a small badge. */
 import type { WordHolder, WordModel } from '../../../../analysis/cluster/value-model.ts';
 import type { Point, Rect } from '../../drawing/display-list.ts';
-import { center, insetRect, rect } from '../../drawing/geometry.ts';
+import { center, insetRect, rectAround } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';
 import type { SceneColors } from '../../theme/scene-colors.ts';
 import { drawWord, pageWordings } from '../values/word.ts';
@@ -32,7 +32,7 @@ export function drawPill(pen: Pen, name: string, word: string, state: MarkState,
   drawWord(pen, name, pageWordings(word), line, ink);
 }
 
-export const badgeBox = ({ x, y }: Point, r: number): Rect => rect(x - r, y - r, 2 * r, 2 * r);
+export const badgeBox = (at: Point, r: number): Rect => rectAround(at, 2 * r);
 
 /** An opening quotation mark, in a circle of radius 6. */
 const QUOTE_PATH =

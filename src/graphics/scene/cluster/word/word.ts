@@ -1,5 +1,9 @@
 /** Marks each storage node that holds the reader's word. */
 import type { ClusterModel } from '../../../../analysis/cluster/model.ts';
+import type { WordHolder, WordModel } from '../../../../analysis/cluster/value-model.ts';
+import { describeFate } from '../../../../analysis/wording/fate.ts';
+import { formatList, plural } from '../../../../text/format.ts';
+import { quoteWord } from '../../../../text/word.ts';
 import type { Rect } from '../../drawing/display-list.ts';
 import { bottom, center, contains, insetRect, right } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';
@@ -9,7 +13,6 @@ import type { ClusterLayout, NodePlace } from '../layout/types.ts';
 import { part } from '../parts.ts';
 import type { WordDrawing } from '../prepare.ts';
 import { GAP_PX, pillInHeader, pillInRow } from './column.ts';
-import { describeHolder, describeWord, explainHolder } from './describe.ts';
 import { drawWordHeading, drawWordKey, footerOf, type KeySample, rowNamesOf } from './labels.ts';
 import { badgeBox, drawBadge, drawPill, holderState } from './mark.ts';
 
@@ -91,4 +94,27 @@ export function drawWordMarks(
       return mark ? { text: explainHolder(word, mark.holder), box: mark.box } : null;
     },
   };
+}
+
+/** Completes a sentence whose subject is the node. */
+function describeHolder({ text, fate, isKept }: WordModel, { isDown }: WordHolder): string {
+  const state = isKept ? '' : ` (${describeFate(fate).label})`;
+  return `holds your word ${quoteWord(text)}${state}${isDown ? ' out of reach' : ''}`;
+}
+
+const explainHolder = (word: WordModel, holder: WordHolder): string =>
+  `${holder.node} ${describeHolder(word, holder)}, in its log or in a page. The word is in ${word.rowName}, which the workload leaves alone.`;
+
+function describeWord({ text, rowName, fate, isOverwritten, holders }: WordModel): string {
+  const subject = `Your word ${quoteWord(text)}`;
+  if (isOverwritten) return `${subject} is gone, because ${rowName} was changed or deleted.`;
+  const nodes = (list: readonly WordHolder[]) => formatList(list.map(({ node }) => node));
+  const down = holders.filter(({ isDown }) => isDown);
+  return [
+    `${subject}, in ${rowName}, ${describeFate(fate).predicate}.`,
+    holders.length > 0 && `${nodes(holders)} ${plural(holders.length, 'holds', 'hold')} it.`,
+    down.length > 0 && `${nodes(down)} ${plural(down.length, 'is', 'are')} out of reach.`,
+  ]
+    .filter(Boolean)
+    .join(' ');
 }

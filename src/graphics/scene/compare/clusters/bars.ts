@@ -1,14 +1,12 @@
 /** Draws one write as a bar for each database, on one time axis. */
 
-import { cumsum, pairs } from 'd3-array';
+import { cumsum, pairs, sum } from 'd3-array';
 import { scaleLinear } from 'd3-scale';
 import type { BarSpan, Side, WriteBars } from '../../../../analysis/compare/clusters/model.ts';
 import { formatMillis, formatSpan } from '../../../../text/time.ts';
-import { font } from '../../cluster/marks.ts';
 import type { Rect } from '../../drawing/display-list.ts';
-import { bottom, center, insetRect, rect, right } from '../../drawing/geometry.ts';
-import type { Pen } from '../../drawing/pen.ts';
-import { after, drawLabel } from './label.ts';
+import { after, bottom, center, insetRect, rect, right } from '../../drawing/geometry.ts';
+import { font, type Pen } from '../../drawing/pen.ts';
 import { SIDE_NAMES, SIDES } from './layout.ts';
 
 /** A longer interval would leave the hops no width, so the axis is cut there, and gives its length. */
@@ -29,10 +27,7 @@ export function layoutBars(bars: WriteBars, foot: Rect) {
     const isBusy = spans.some((span) => span.fromUs <= fromUs && toUs <= span.toUs);
     return { fromUs, toUs, isCut: toUs - fromUs > MAX_TO_SCALE_US[isBusy ? 'busy' : 'idle'] };
   });
-  const toScaleUs = pieces.reduce(
-    (sum, { fromUs, toUs, isCut }) => sum + (isCut ? 0 : toUs - fromUs),
-    1,
-  );
+  const toScaleUs = 1 + sum(pieces, ({ fromUs, toUs, isCut }) => (isCut ? 0 : toUs - fromUs));
   const ends = [
     0,
     ...cumsum(pieces, ({ fromUs, toUs, isCut }) => (isCut ? toScaleUs * CUT_SHARE : toUs - fromUs)),
@@ -58,13 +53,8 @@ export function layoutBars(bars: WriteBars, foot: Rect) {
 
 export type BarsLayout = ReturnType<typeof layoutBars>;
 
-function drawSpan(
-  pen: Pen,
-  name: string,
-  { kind, wordings }: BarSpan,
-  box: Rect,
-  hasBegun: boolean,
-): void {
+function drawSpan(pen: Pen, name: string, span: BarSpan, box: Rect, hasBegun: boolean): void {
+  const { kind, wordings } = span;
   const { colors } = pen;
   const fill = {
     redo: colors.redo,
@@ -73,45 +63,33 @@ function drawSpan(
     wait: colors.line,
   }[kind];
   const isSolid = kind === 'redo' && hasBegun;
-  pen.rect(name, 'chip', box, 2, { fill }, isSolid ? 1 : hasBegun ? 0.4 : 0.18);
-  drawLabel(pen, `${name}-label`, wordings, box, {
+  pen.rect(name, 'chip', box, 2, { fill, alpha: isSolid ? 1 : hasBegun ? 0.4 : 0.18 });
+  pen.labelIn(`${name}-label`, wordings, box, {
     face: font(12, 600),
     fill: isSolid ? colors.onRedo : colors.text,
     align: 'center',
   });
 }
 
-function drawRow(
-  pen: Pen,
-  side: Side,
-  { bars, foot, area, toX, cuts }: BarsLayout,
-  nowUs: number,
-): void {
+const spanIn = (
+  row: Rect,
+  { fromUs, toUs }: Pick<BarSpan, 'fromUs' | 'toUs'>,
+  toX: BarsLayout['toX'],
+): Rect => rect(toX(fromUs), row.y, toX(toUs) - toX(fromUs), row.h);
+
+function drawRow(pen: Pen, side: Side, layout: BarsLayout, nowUs: number): void {
+  const { bars, foot, area, toX, cuts } = layout;
   const { colors } = pen;
   const { spans, committedUs } = bars.rows[side];
   const row = rect(area.x, area.y + (SIDES.indexOf(side) * area.h) / 2, area.w, area.h / 2 - 2);
-  drawLabel(
-    pen,
-    side,
-    [SIDE_NAMES[side]],
-    { ...row, x: foot.x, w: NAME_PX - 6 },
-    { face: font(12, 600), align: 'right' },
-  );
+  const name = { ...row, x: foot.x, w: NAME_PX - 6 };
+  pen.labelIn(side, SIDE_NAMES[side], name, { face: font(12, 600), align: 'right' });
   pen.rect(`${side}-track`, 'band', row, 3, { fill: colors.zone });
   for (const [n, span] of spans.entries()) {
-    const box = insetRect(
-      { ...row, x: toX(span.fromUs), w: toX(span.toUs) - toX(span.fromUs) },
-      0.5,
-      0,
-    );
+    const box = insetRect(spanIn(row, span, toX), 0.5, 0);
     const isCut = cuts.some(({ fromUs }) => span.fromUs <= fromUs && fromUs < span.toUs);
-    drawSpan(
-      pen,
-      `${side}-${n}`,
-      isCut ? { ...span, wordings: [] } : span,
-      box,
-      !bars.isRace || span.fromUs <= nowUs,
-    );
+    const hasBegun = !bars.isRace || span.fromUs <= nowUs;
+    drawSpan(pen, `${side}-${n}`, isCut ? { ...span, wordings: [] } : span, box, hasBegun);
   }
   if (committedUs === null) return;
   const x = toX(committedUs);
@@ -122,8 +100,7 @@ function drawRow(
     width: 1.5,
   });
   if (!bars.isRace)
-    drawLabel(
-      pen,
+    pen.labelIn(
       `${side}-time`,
       [formatMillis(committedUs, 1), formatSpan(committedUs)],
       { ...row, x: x + 9, w: right(foot) - x - 9 },
@@ -138,21 +115,14 @@ export function drawBars(pen: Pen, layout: BarsLayout, nowUs: number): void {
   const title = bars.isRace
     ? `What ${bars.title} waits for, until each commit (●)`
     : `${bars.title}: what its commit (●) waited for, timed at the server`;
-  drawLabel(pen, 'title', [title, bars.title], after(top, NAME_PX));
+  pen.labelIn('title', [title, bars.title], after(top, NAME_PX));
   for (const side of SIDES) drawRow(pen, side, layout, nowUs);
   for (const [k, { fromUs, toUs }] of cuts.entries()) {
-    const box = insetRect({ ...area, x: toX(fromUs), w: toX(toUs) - toX(fromUs) }, 7, 0);
+    const box = insetRect(spanIn(area, { fromUs, toUs }, toX), 7, 0);
     const span = formatSpan(toUs - fromUs);
     pen.rect(`cut-${k}`, 'band', box, 0, { fill: colors.stage });
-    drawLabel(
-      pen,
-      `cut-${k}-label`,
-      [`… ${span} pass …`, `+${span}`, '…'],
-      { ...insetRect(box, -5, 0), h: box.h / 2 },
-      {
-        align: 'center',
-      },
-    );
+    const line = { ...insetRect(box, -5, 0), h: box.h / 2 };
+    pen.labelIn(`cut-${k}-label`, [`… ${span} pass …`, `+${span}`, '…'], line, { align: 'center' });
   }
 }
 

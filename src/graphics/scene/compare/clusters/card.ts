@@ -1,26 +1,19 @@
 /** What MySQL's machines share in every layout: a card's places, a disk's contents, and a hop's wire. */
-import type { Note } from '../../../../analysis/cluster/model.ts';
+import type { Note, Wordings } from '../../../../analysis/cluster/model.ts';
+import type { PageValue } from '../../../../analysis/cluster/value-model.ts';
 import type { MysqlBacklog, MysqlDisk } from '../../../../analysis/compare/clusters/model.ts';
 import { formatCount } from '../../../../text/format.ts';
 import type { MachinePlace } from '../../cluster/layout/types.ts';
-import {
-  DASH,
-  drawArrowhead,
-  drawChevron,
-  drawPageIcon,
-  font,
-  textColor,
-} from '../../cluster/marks.ts';
+import { DASH, drawArrowLine, drawChevron, drawPageIcon, textColor } from '../../cluster/marks.ts';
 import {
   drawValuePage,
   drawValueRecord,
   drawWord,
   recordWordings,
 } from '../../cluster/values/word.ts';
-import type { Point, Rect } from '../../drawing/display-list.ts';
-import { bottom, center, clamp, rect, right } from '../../drawing/geometry.ts';
-import type { Pen } from '../../drawing/pen.ts';
-import { drawLabel } from './label.ts';
+import type { Rect } from '../../drawing/display-list.ts';
+import { bottom, center, clamp, type LineEnds, rect, right } from '../../drawing/geometry.ts';
+import { font, type Pen } from '../../drawing/pen.ts';
 import { drawPile } from './pile.ts';
 
 export interface CardPlace extends MachinePlace {
@@ -74,25 +67,16 @@ export function placeCard(id: string, kind: MachinePlace['kind'], box: Rect): Ca
   };
 }
 
-function drawLog(
-  pen: Pen,
-  { record, recordCount, page }: MysqlDisk,
-  place: CardPlace,
-  isStale: boolean,
-): void {
+function drawLog(pen: Pen, disk: MysqlDisk, place: CardPlace, isStale: boolean): void {
+  const { record, recordCount, page } = disk;
   const { colors } = pen;
   const contents = page ? 'other rows' : formatCount(recordCount, 'record');
-  const [busy, idle] =
-    place.record.x > place.name.x
-      ? [[contents, '…'], ['empty']]
-      : [
-          [contents, 'log'],
-          ['empty log', 'log'],
-        ];
-  const size = recordCount > 0 ? busy : idle;
+  const isNamed = place.record.x > place.name.x;
+  const empty = isNamed ? ['empty'] : ['empty log', 'log'];
+  const size = recordCount > 0 ? [contents, isNamed ? '…' : 'log'] : empty;
   // A checkpoint drops a record once its page is on disk.
   const summary = page?.isChanged ? ['now in page', 'in page', '…'] : size;
-  if (!record) drawLabel(pen, 'log-size', summary, place.record, { align: 'center' });
+  if (!record) pen.labelIn('log-size', summary, place.record, { align: 'center' });
   else if (isStale) {
     // The primary may never have had this record, so it is neither durable nor on its way to that.
     drawChevron(pen, 'record', place.record, { fill: colors.line });
@@ -107,7 +91,7 @@ function drawLog(
 function drawState(pen: Pen, { wordings, tone }: Note, tag: Rect): void {
   const fill = textColor(pen.colors, tone);
   pen.rect('state-plate', 'label', tag, 4, { fill: pen.colors.card, stroke: fill });
-  drawLabel(pen, 'state', wordings, tag, { face: font(12, 600), fill, align: 'center' });
+  pen.labelIn('state', wordings, tag, { face: font(12, 600), fill, align: 'center' });
 }
 
 const tagWidthPx = ({ repair }: MysqlDisk): number =>
@@ -118,19 +102,16 @@ export function drawDisk(pen: Pen, disk: MysqlDisk, place: CardPlace, isStale: b
   const { box, name, record } = place;
   const stroke = pen.colors.lineStrong;
   const leftOf = (line: Rect) => ({ ...line, x: name.x, w: record.x - name.x });
-  drawLabel(pen, 'log-label', ['log'], leftOf(record));
+  pen.labelIn('log-label', 'log', leftOf(record));
   drawLog(pen, disk, place, isStale);
   // A small card has space for either its page or its state, and only a problem matters more.
   const isSmall = box.h < 64 || box.w < 70;
   if (isSmall && note && note.tone !== 'plain') {
-    drawState(
-      pen,
-      note,
-      rect(name.x, place.page.y, right(record) - name.x, clamp(place.page.h, 12, 18)),
-    );
+    const h = clamp(place.page.h, 12, 18);
+    drawState(pen, note, rect(name.x, place.page.y, right(record) - name.x, h));
     return;
   }
-  drawLabel(pen, 'page-label', ['page'], leftOf(place.page));
+  pen.labelIn('page-label', 'page', leftOf(place.page));
   if (page) drawValuePage(pen, 'page', page, place.page, stroke);
   else drawPageIcon(pen, 'page', center(place.page), Math.min(place.page.h, 30), { stroke });
   if (note && !isSmall)
@@ -156,13 +137,18 @@ export function drawBacklog(pen: Pen, { pile, maxRecords }: MysqlBacklog, place:
 
 export type HopState = 'idle' | 'done' | 'broken';
 
-export function drawHopWire(pen: Pen, [from, to]: readonly [Point, Point], state: HopState): void {
+export function drawHopWire(pen: Pen, wire: LineEnds, state: HopState): void {
   const { colors } = pen;
   const style = {
     idle: { stroke: colors.lineStrong, width: 1.5 },
     done: { stroke: colors.ackStroke, width: 2.5 },
     broken: { stroke: colors.failStroke, width: 1.5, dash: DASH },
   }[state];
-  pen.lines('wire', 'edge', [from.x, from.y, to.x, to.y], style);
-  drawArrowhead(pen, from, to, style.stroke, style.width);
+  drawArrowLine(pen, wire, style);
+}
+
+/** Draws an instance's page in memory, or else an outline that says what is `absent`. */
+export function drawCachedPage(pen: Pen, page: PageValue | null, box: Rect, absent: Wordings) {
+  drawValuePage(pen, 'page', page, box, page ? pen.colors.pageStroke : pen.colors.lineStrong);
+  if (!page) pen.labelIn('no-page', absent, box, { align: 'center' });
 }

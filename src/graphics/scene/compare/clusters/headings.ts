@@ -1,11 +1,12 @@
 /** Draws each side's name, result and method. In a narrow picture, they form a switch. */
+
+import type { Note } from '../../../../analysis/cluster/model.ts';
 import type { Side, TwoClustersModel } from '../../../../analysis/compare/clusters/model.ts';
-import { font, textColor } from '../../cluster/marks.ts';
+import { textColor } from '../../cluster/marks.ts';
 import { type Part, part } from '../../cluster/parts.ts';
 import type { Rect } from '../../drawing/display-list.ts';
-import { insetRect } from '../../drawing/geometry.ts';
-import type { Pen } from '../../drawing/pen.ts';
-import { after, drawLabel } from './label.ts';
+import { after, insetRect } from '../../drawing/geometry.ts';
+import { font, type Pen } from '../../drawing/pen.ts';
 import { type NarrowView, SIDES, type SidesLayout } from './layout.ts';
 
 const TITLES = { aurora: 'Aurora', mysql: 'Mirrored MySQL' } as const;
@@ -35,88 +36,53 @@ function drawHeading(
 ): void {
   const { colors } = pen;
   const line = { ...box, y: box.y + 1, h: 24 };
-  const rest = after(
-    line,
-    10 + drawLabel(pen, 'title', [TITLES[side]], line, { face: font(19, 700), fill: colors.text }),
-  );
+  const titlePx = pen.labelIn('title', TITLES[side], line, {
+    face: font(19, 700),
+    fill: colors.text,
+  });
+  const rest = after(line, 10 + titlePx);
   const { wordings, tone } = results[side];
-  const resultPx = drawLabel(pen, 'result', wordings, rest, {
+  const resultPx = pen.labelIn('result', wordings, rest, {
     face: font(15, 700),
     fill: textColor(colors, tone),
     align: 'right',
   });
   if (side === 'mysql')
-    drawLabel(pen, 'source', ['as in the 2017 paper', 'of 2017'], {
+    pen.labelIn('source', ['as in the 2017 paper', 'of 2017'], {
       ...rest,
       y: rest.y + 2,
       w: rest.w - resultPx - 8,
     });
   if (!hasMethod) return;
-  drawLabel(
-    pen,
-    'method',
-    mysql.replica ? REPLICA_METHODS[side] : side === 'mysql' ? MYSQL_METHOD : auroraMethod,
-    { ...box, y: box.y + 25, h: 18 },
-    { face: font(13) },
-  );
+  const own = side === 'mysql' ? MYSQL_METHOD : auroraMethod;
+  const method = mysql.replica ? REPLICA_METHODS[side] : own;
+  pen.labelIn('method', method, { ...box, y: box.y + 25, h: 18 }, { face: font(13) });
 }
 
-/** Draws one part of the switch, and returns its first line. */
-function drawSwitchPlate(pen: Pen, head: Rect, isShown: boolean): Rect {
-  const { colors } = pen;
+/** Draws one part of the switch, and returns its two lines and the style of its title. */
+function drawSwitchPlate(pen: Pen, head: Rect, isShown: boolean) {
+  const { card, text, zone, line, selected } = pen.colors;
   const box = insetRect(head, 2, 3);
-  pen.rect(
-    'plate',
-    'frame',
-    box,
-    10,
-    isShown
-      ? { fill: colors.card, stroke: colors.text, width: 2 }
-      : { fill: colors.zone, stroke: colors.line },
-  );
-  return { ...insetRect(box, 4, 2), h: 18 };
+  const plate = isShown ? { fill: card, stroke: text, width: 2 } : { fill: zone, stroke: line };
+  pen.rect('plate', 'frame', box, 10, plate);
+  const first = { ...insetRect(box, 4, 2), h: 18 };
+  const style = { face: font(13, 700), fill: isShown ? text : selected, align: 'center' } as const;
+  return { first, second: { ...first, y: first.y + 17 }, style };
 }
 
 function drawReplicasSwitch(pen: Pen, head: Rect, isShown: boolean): void {
-  const line = drawSwitchPlate(pen, head, isShown);
-  for (const [k, word] of ['Both', 'replicas'].entries())
-    drawLabel(
-      pen,
-      `title-${k}`,
-      [word],
-      { ...line, y: line.y + 17 * k },
-      {
-        face: font(13, 700),
-        fill: isShown ? pen.colors.text : pen.colors.selected,
-        align: 'center',
-      },
-    );
+  const { first, second, style } = drawSwitchPlate(pen, head, isShown);
+  pen.labelIn('title-0', 'Both', first, style);
+  pen.labelIn('title-1', 'replicas', second, style);
 }
 
-function drawSwitch(
-  pen: Pen,
-  side: Side,
-  { results }: TwoClustersModel,
-  head: Rect,
-  isShown: boolean,
-): void {
-  const { colors } = pen;
-  const line = drawSwitchPlate(pen, head, isShown);
+function drawSwitch(pen: Pen, side: Side, result: Note, head: Rect, isShown: boolean): void {
+  const { first, second, style } = drawSwitchPlate(pen, head, isShown);
   const names =
     side === 'mysql' ? ['MySQL, as in the 2017 paper', 'MySQL (2017 paper)', 'MySQL'] : ['Aurora'];
-  drawLabel(pen, 'title', names, line, {
-    face: font(13, 700),
-    fill: isShown ? colors.text : colors.selected,
-    align: 'center',
-  });
-  const { wordings, tone } = results[side];
-  drawLabel(
-    pen,
-    'result',
-    wordings,
-    { ...line, y: line.y + 17 },
-    { face: font(13, 600), fill: textColor(colors, tone), align: 'center' },
-  );
+  pen.labelIn('title', names, first, style);
+  const fill = textColor(pen.colors, result.tone);
+  pen.labelIn('result', result.wordings, second, { ...style, face: font(13, 600), fill });
 }
 
 export const headingParts = (
@@ -127,7 +93,7 @@ export const headingParts = (
   ...SIDES.map((side) =>
     part(`side:${side}`, [model.results[side], model.auroraMethod], (pen) =>
       isNarrow
-        ? drawSwitch(pen, side, model, heads[side], side === shown)
+        ? drawSwitch(pen, side, model.results[side], heads[side], side === shown)
         : drawHeading(pen, side, model, heads[side], hasSmallPrint),
     ),
   ),

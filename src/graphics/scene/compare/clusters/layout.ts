@@ -1,8 +1,18 @@
 /** Places the two halves, and MySQL's machines. All lengths are before magnification. */
 import type { MysqlModel, Side } from '../../../../analysis/compare/clusters/model.ts';
+import { magnificationFor } from '../../cluster/layout/magnify.ts';
 import type { ZonePlace } from '../../cluster/layout/types.ts';
-import type { Point, Rect } from '../../drawing/display-list.ts';
-import { bottom, center, clamp, rect, right } from '../../drawing/geometry.ts';
+import type { Rect } from '../../drawing/display-list.ts';
+import {
+  bottom,
+  center,
+  clamp,
+  type LineEnds,
+  levelLine,
+  rect,
+  right,
+  uprightLine,
+} from '../../drawing/geometry.ts';
 import type { PictureSize } from '../../drawing/picture.ts';
 import { type CardPlace, placeCard } from './card.ts';
 import { placeReplicaRow, type ReplicaLayout, routeToReplica } from './replicas/layout.ts';
@@ -57,11 +67,7 @@ export function layoutSides(
   hasCaveat: boolean,
 ): SidesLayout {
   const design = DESIGN_SIZES[isPresenting ? 'presented' : 'usual'];
-  const scale = clamp(
-    Math.floor(Math.min(widthPx / design.w, heightPx / design.h) * 8) / 8,
-    1,
-    2.5,
-  );
+  const scale = magnificationFor(widthPx, heightPx, design);
   const [w, h] = [Math.floor(widthPx / scale), Math.floor(heightPx / scale)];
   const isNarrow = isNarrowPicture({ widthPx, heightPx });
   const [margin, gap] = isNarrow ? [4, hasReplica ? REPLICAS_SWITCH_PX : 0] : [8, 20];
@@ -157,26 +163,10 @@ export function layoutMysql(
 }
 
 /** Returns the ends of the straight wire between two neighbors. */
-export function wireBetween(
-  { cards }: MysqlLayout,
-  from: string,
-  to: string,
-): readonly [Point, Point] | null {
+export function wireBetween({ cards }: MysqlLayout, from: string, to: string): LineEnds | null {
   const [a, b] = [cards.get(from)?.box, cards.get(to)?.box];
   if (!a || !b) return null;
   const [x, { y }] = [right(a) - 24, center(a)];
-  if (a.y === b.y)
-    return [
-      { x: right(a), y },
-      { x: b.x, y },
-    ];
-  return a.y < b.y
-    ? [
-        { x, y: bottom(a) },
-        { x, y: b.y },
-      ]
-    : [
-        { x, y: a.y },
-        { x, y: bottom(b) },
-      ];
+  if (a.y === b.y) return levelLine(right(a), b.x, y);
+  return a.y < b.y ? uprightLine(x, bottom(a), b.y) : uprightLine(x, a.y, bottom(b));
 }

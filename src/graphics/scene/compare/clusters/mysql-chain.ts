@@ -2,14 +2,22 @@
 import type { Note, Wordings } from '../../../../analysis/cluster/model.ts';
 import type { MysqlFlight, MysqlModel } from '../../../../analysis/compare/clusters/model.ts';
 import { CHECK_PATH } from '../../cluster/client.ts';
-import { DASH, drawPageIcon, drawRecordMark, font, textColor } from '../../cluster/marks.ts';
-import type { Part } from '../../cluster/parts.ts';
+import { DASH, drawPageIcon, drawRecordMark, textColor } from '../../cluster/marks.ts';
+import { type Part, part } from '../../cluster/parts.ts';
 import { drawValuePage, drawValueRecord, recordWidth } from '../../cluster/values/word.ts';
 import type { Point } from '../../drawing/display-list.ts';
-import { bottom, center, clamp, interpolatePoint, rect } from '../../drawing/geometry.ts';
-import type { Pen } from '../../drawing/pen.ts';
+import {
+  after,
+  bottom,
+  center,
+  elapsedShare,
+  interpolatePoint,
+  type LineEnds,
+  rect,
+  rectAround,
+} from '../../drawing/geometry.ts';
+import { font, type Pen } from '../../drawing/pen.ts';
 import { drawHopWire, type HopState } from './card.ts';
-import { after, drawLabel } from './label.ts';
 import { type MysqlLayout, wireBetween } from './layout.ts';
 
 const ACTIVITIES: Partial<Record<MysqlFlight['kind'], Note>> = {
@@ -38,17 +46,12 @@ const leadingFlight = ({ flights, hasRow }: MysqlModel): MysqlFlight | undefined
   flights.find(({ value }) => value !== undefined) ??
   flights.find(({ kind }) => hasRow && ['redo', 'binlog', 'ack'].includes(kind));
 
-function drawHop(
-  pen: Pen,
-  [from, to]: readonly [Point, Point],
-  step: number,
-  state: HopState,
-): void {
+function drawHop(pen: Pen, [from, to]: LineEnds, step: number, state: HopState): void {
   const { colors } = pen;
   drawHopWire(pen, [from, to], state);
   const { x, y } = interpolatePoint(from, to)(0.5);
   const box = from.x === to.x ? rect(x + 6, y - 8, 16, 16) : rect(x - 8, y + 12, 16, 16);
-  drawLabel(pen, 'step', [`${step}`], box, {
+  pen.labelIn('step', `${step}`, box, {
     face: font(13, 650),
     align: 'center',
     fill: state === 'done' ? colors.ackText : colors.muted,
@@ -79,14 +82,12 @@ function drawClient(
   if (hasCheck)
     pen.path('check', 'mark', CHECK_PATH, [x + 5, y, 0.95], { stroke: colors.onAck, width: 2.25 });
   let rest = after(top, 22);
-  rest = after(
-    rest,
-    6 + drawLabel(pen, 'name', [name], rest, { face: font(13, 650), fill: colors.text }),
-  );
+  const namePx = pen.labelIn('name', name, rest, { face: font(13, 650), fill: colors.text });
+  rest = after(rest, 6 + namePx);
   const status = model.isOpen ? (state === 'waiting' ? state : '') : 'no connection';
-  rest = after(rest, 8 + drawLabel(pen, 'state', [status], rest));
+  rest = after(rest, 8 + pen.labelIn('state', status, rest));
   if (activity)
-    drawLabel(pen, 'activity', activity.wordings, rest, {
+    pen.labelIn('activity', activity.wordings, rest, {
       face: font(12, 600),
       fill: textColor(colors, activity.tone),
       align: 'right',
@@ -116,43 +117,32 @@ export function chainParts(
           ? 'done'
           : 'idle';
       const wire = wireBetween(layout, ...ends);
-      return {
-        key: `hop ${k}`,
-        owner: `hop:${k + 1}`,
-        data: [ends, state],
-        draw: (pen) => wire && drawHop(pen, wire, k + 1, state),
-      };
+      const draw = (pen: Pen) => wire && drawHop(pen, wire, k + 1, state);
+      return part(`hop:${k + 1}`, [ends, state], draw);
     }),
-    {
-      key: 'client',
-      owner: 'mysql:client',
-      data: [isOpen, primaryAz, client, activity],
-      draw: (pen) => drawClient(pen, model, layout, activity),
-    },
+    part('mysql:client', [isOpen, primaryAz, client, activity], (pen) =>
+      drawClient(pen, model, layout, activity),
+    ),
   ];
 }
 
 function drawBlock(pen: Pen, { kind, value }: MysqlFlight, at: Point): void {
   const { colors } = pen;
-  const around = (w: number, h: number) => rect(at.x - w / 2, at.y - h / 2, w, h);
   if (kind === 'ack') pen.circle(kind, 'flight', at.x, at.y, 6, { fill: colors.ack });
   else if (kind === 'binlog') {
-    pen.rect(kind, 'flight', around(50, 20), 3, { fill: colors.line, stroke: colors.lineStrong });
-    drawLabel(pen, 'binlog-label', [kind], around(50, 20), {
+    pen.rect(kind, 'flight', rectAround(at, 50, 20), 3, {
+      fill: colors.line,
+      stroke: colors.lineStrong,
+    });
+    pen.labelIn('binlog-label', kind, rectAround(at, 50, 20), {
       face: font(12, 650),
       fill: colors.text,
       align: 'center',
     });
   } else if (kind === 'page' || kind === 'double-write') {
-    if (value === undefined) drawPageIcon(pen, kind, at, 22, { stroke: colors.pageStroke });
-    else
-      drawValuePage(
-        pen,
-        kind,
-        { value, isChanged: true, isDurable: true },
-        around(66, 56),
-        colors.pageStroke,
-      );
+    const [stroke, state] = [colors.pageStroke, { isChanged: true, isDurable: true }];
+    if (value === undefined) drawPageIcon(pen, kind, at, 22, { stroke });
+    else drawValuePage(pen, kind, { value, ...state }, rectAround(at, 66, 56), stroke);
   } else if (value === undefined)
     drawRecordMark(pen, kind, kind === 'redo' ? 'pending' : 'earlier', { ...at, w: 12, h: 14 });
   else
@@ -178,7 +168,7 @@ export function drawMysqlFlights(
   )) {
     const { id, kind, from, to, fromUs, toUs } = flight;
     const wire = wireBetween(layout, from, to);
-    const progress = clamp((nowUs - fromUs) / Math.max(1, toUs - fromUs), 0, 1);
+    const progress = elapsedShare(fromUs, toUs, nowUs);
     const card = layout.cards.get(to)?.box;
     if (!wire || !card || nowUs > toUs) continue;
     const [start, end] = wire;

@@ -7,15 +7,13 @@ import type {
 } from '../../../../analysis/compare/clusters/model.ts';
 import type { ZonePlace } from '../../cluster/layout/types.ts';
 import { drawCard, drawLabels } from '../../cluster/machine.ts';
-import { drawRecordMark, font, textColor } from '../../cluster/marks.ts';
-import type { Part } from '../../cluster/parts.ts';
-import { drawValuePage } from '../../cluster/values/word.ts';
+import { drawRecordMark, textColor } from '../../cluster/marks.ts';
+import { type Part, part } from '../../cluster/parts.ts';
 import { drawBand, drawZoneLabel } from '../../cluster/zones.ts';
 import type { Rect } from '../../drawing/display-list.ts';
-import { center, rect, right } from '../../drawing/geometry.ts';
-import type { Pen } from '../../drawing/pen.ts';
-import { type CardPlace, drawBacklog, drawDisk } from './card.ts';
-import { after, drawLabel } from './label.ts';
+import { after, center, rect, right } from '../../drawing/geometry.ts';
+import { font, type Pen } from '../../drawing/pen.ts';
+import { type CardPlace, drawBacklog, drawCachedPage, drawDisk } from './card.ts';
 import type { MysqlLayout } from './layout.ts';
 
 function drawServer(
@@ -26,19 +24,12 @@ function drawServer(
   isStandby: boolean,
 ): void {
   if (server.health === 'down') return;
-  const { pageStroke, lineStrong } = pen.colors;
-  drawValuePage(pen, 'page', server.page, page, server.page ? pageStroke : lineStrong);
-  if (!server.page) drawLabel(pen, 'no-page', [contents, '…'], page, { align: 'center' });
+  drawCachedPage(pen, server.page, page, [contents, '…']);
   const place = server.page ? ['page in', 'memory'] : ['in', 'memory'];
-  for (const [k, line] of (isStandby ? ['only for', 'failover'] : place).entries()) {
-    const beside = rect(
-      right(page) + 6,
-      center(page).y - 14 + 14 * k,
-      right(box) - right(page) - 8,
-      14,
-    );
-    if (beside.w >= 48 && page.h >= 26) drawLabel(pen, `place-${k}`, [line], beside);
-  }
+  const [x, w] = [right(page) + 6, right(box) - right(page) - 8];
+  if (w < 48 || page.h < 26) return;
+  for (const [k, line] of (isStandby ? ['only for', 'failover'] : place).entries())
+    pen.labelIn(`place-${k}`, line, rect(x, center(page).y - 14 + 14 * k, w, 14));
 }
 
 function drawDisksLabel(pen: Pen, zone: MysqlZone, isPrimary: boolean, line: Rect): void {
@@ -48,7 +39,7 @@ function drawDisksLabel(pen: Pen, zone: MysqlZone, isPrimary: boolean, line: Rec
     ? ['these disks get no more writes', 'no more writes']
     : [`the ${owner}’s own disks`, `${owner}’s disks`];
   const fill = textColor(pen.colors, isStale ? 'warn' : 'plain');
-  drawLabel(pen, 'disks', isResyncing ? ['these disks await a resync', 'resyncing'] : text, line, {
+  pen.labelIn('disks', isResyncing ? ['these disks await a resync', 'resyncing'] : text, line, {
     align: 'center',
     fill,
   });
@@ -70,14 +61,14 @@ function zoneParts(
   const contents = isServing ? cached : 'no page';
   const drawZone = (pen: Pen): void => {
     drawBand(pen, place, isDown);
-    drawZoneLabel(pen, { az, action, failure: null, instances: [], nodes: [] }, place, hasControls);
+    drawZoneLabel(pen, { az, action, failure: null }, place, hasControls);
     // The replica's copy comes down between the two disks.
     const x = model.replica?.copy
       ? (cards.get(disks[1].id)?.box.x ?? 0) - 12
       : (cards.get(disks[0].id)?.box.x ?? 0);
     const line = { ...place.label, x, w: right(place.band) - x - 8 };
     if (backlog)
-      drawLabel(pen, 'disks', backlog.wordings, line, {
+      pen.labelIn('disks', backlog.wordings, line, {
         face: font(13, 700),
         fill: textColor(pen.colors, 'fail'),
       });
@@ -90,33 +81,25 @@ function zoneParts(
     else if ('record' in machine) drawDisk(pen, machine, card, isStale);
     else drawServer(pen, machine, card, contents, !isPrimary && !isStale);
   };
-  return [
-    {
-      key: az,
-      owner: `mysql:${az}`,
-      data: [isDown, isStale, isResyncing, isPrimary, !model.replica?.copy, backlog?.wordings],
-      draw: drawZone,
-    },
-    ...machines.map((machine) => ({
-      key: machine.id,
-      owner: machine.id,
-      data: [
-        machine,
-        isServing,
-        isPrimary,
-        isStale,
-        model.hasRow,
-        machine === piled && backlog?.pile,
-      ],
-      draw(pen: Pen): void {
-        const card = cards.get(machine.id);
-        if (!card) return;
-        drawCard(pen, machine, card, isServing && machine === server);
-        drawLabels(pen, machine, machine.names, card, hasControls && machine.counterpart !== null);
-        drawContents(pen, machine, card);
-      },
-    })),
+  const zoneData = [
+    isDown,
+    isStale,
+    isResyncing,
+    isPrimary,
+    !model.replica?.copy,
+    backlog?.wordings,
   ];
+  const machinePart = (machine: MysqlServer | MysqlDisk): Part => {
+    const pile = machine === piled && backlog?.pile;
+    return part(machine.id, [machine, isServing, isPrimary, isStale, model.hasRow, pile], (pen) => {
+      const card = cards.get(machine.id);
+      if (!card) return;
+      drawCard(pen, machine, card, isServing && machine === server);
+      drawLabels(pen, machine, machine.names, card, hasControls && machine.counterpart !== null);
+      drawContents(pen, machine, card);
+    });
+  };
+  return [part(`mysql:${az}`, zoneData, drawZone), ...machines.map(machinePart)];
 }
 
 const KEY = [
@@ -128,15 +111,10 @@ function drawKey(pen: Pen, line: Rect): void {
   let rest = after(line, 10);
   for (const [mark, text] of KEY) {
     drawRecordMark(pen, mark, mark, rect(rest.x + 8, center(rest).y, 16, 11));
-    rest = after(rest, 36 + drawLabel(pen, `${mark}-label`, [text], after(rest, 22)));
+    rest = after(rest, 36 + pen.labelIn(`${mark}-label`, text, after(rest, 22)));
   }
-  drawLabel(
-    pen,
-    'order',
-    ['Each numbered hop waits for the one before.', 'Hops go in order.'],
-    rest,
-    { align: 'right' },
-  );
+  const order = ['Each numbered hop waits for the one before.', 'Hops go in order.'];
+  pen.labelIn('order', order, rest, { align: 'right' });
 }
 
 export function mysqlMachineParts(
@@ -150,11 +128,6 @@ export function mysqlMachineParts(
       const place = layout.zones[k];
       return place ? zoneParts(zone, place, model, layout, hasControls) : [];
     }),
-    {
-      key: 'key',
-      owner: 'mysql:key',
-      data: hasKey,
-      draw: (pen) => hasKey && layout.key && drawKey(pen, layout.key),
-    },
+    part('mysql:key', hasKey, (pen) => hasKey && layout.key && drawKey(pen, layout.key)),
   ];
 }

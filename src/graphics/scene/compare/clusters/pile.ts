@@ -1,7 +1,7 @@
 /** Draws a backlog of redo as rows of chevrons, each of which can stand for several records. */
 import { drawChevron, recordTipPx } from '../../cluster/marks.ts';
 import type { Point, Rect } from '../../drawing/display-list.ts';
-import { center, rect } from '../../drawing/geometry.ts';
+import { center, rectAround } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';
 import { blend } from '../../theme/color.ts';
 
@@ -13,16 +13,11 @@ export interface MarkGrid {
   readonly markPx: number;
 }
 
-export function drawMark(
-  pen: Pen,
-  name: string,
-  { pitchX, markPx: h }: MarkGrid,
-  at: Point,
-  fill: string,
-) {
+export function drawMark(pen: Pen, name: string, grid: MarkGrid, at: Point, fill: string): void {
+  const { pitchX, markPx: h } = grid;
   // Each tip reaches into the next mark's notch.
   const w = pitchX + recordTipPx({ w: pitchX, h }) - Math.max(1.5, pitchX * 0.16);
-  drawChevron(pen, name, rect(at.x - w / 2, at.y - h / 2, w, h), { fill });
+  drawChevron(pen, name, rectAround(at, w, h), { fill });
 }
 
 /** Marks run like text, oldest first. `firstLine` holds the first row of them. */

@@ -1,14 +1,13 @@
 /** Marks what Aurora's replicas live on: one shared volume for pages, and the writer's redo for their caches. */
 import type { ClusterModel } from '../../../../analysis/cluster/model.ts';
+import { lastIconX } from '../../cluster/layout/frame.ts';
 import { routeBetween } from '../../cluster/layout/routes.ts';
 import type { ClusterLayout, InstancePlace } from '../../cluster/layout/types.ts';
-import { lastIconX } from '../../cluster/layout/zone-label.ts';
-import { drawArrowhead, fitText, font } from '../../cluster/marks.ts';
+import { drawArrowLine } from '../../cluster/marks.ts';
 import { type Part, part } from '../../cluster/parts.ts';
 import { drawValuePage } from '../../cluster/values/word.ts';
 import { bottom, center, overlaps, rect, right } from '../../drawing/geometry.ts';
-import type { Pen } from '../../drawing/pen.ts';
-import { drawLabel } from './label.ts';
+import { font, type Pen } from '../../drawing/pen.ts';
 
 const SHARED_STORAGE = [
   'one volume, shared by the writer and replicas',
@@ -21,12 +20,11 @@ const LABEL_FONT = font(12, 600);
 function drawReads(pen: Pen, { box }: InstancePlace, fromX: number, hasLabel: boolean): void {
   const { pageStroke, pageText, zone } = pen.colors;
   const tip = { x: right(box) + 1, y: bottom(box) - Math.min(12, box.h / 4) };
-  pen.lines('wire', 'edge', [fromX, tip.y, tip.x, tip.y], { stroke: pageStroke, width: 1.5 });
-  drawArrowhead(pen, { ...tip, x: fromX }, tip, pageStroke, 1.5);
+  drawArrowLine(pen, [{ ...tip, x: fromX }, tip], { stroke: pageStroke, width: 1.5 });
   const label = rect(tip.x + 3, tip.y - 21, 38, 15);
   if (!hasLabel || box.h <= 40 || right(label) > fromX + 6) return;
   pen.rect('label-plate', 'label', label, 3, { fill: zone });
-  drawLabel(pen, 'label', ['pages'], label, { face: LABEL_FONT, fill: pageText, align: 'center' });
+  pen.labelIn('label', 'pages', label, { face: LABEL_FONT, fill: pageText, align: 'center' });
 }
 
 /** The label is a tag on the wire, in its color, so that it does not read as a part of the zone's name. */
@@ -40,11 +38,11 @@ function drawStream(pen: Pen, fedIds: readonly string[], layout: ClusterLayout):
   for (const zone of layout.zones) {
     const { y } = center(zone.label);
     const isCrossed = Math.min(...ys) < y && y < Math.max(...ys);
-    const text = isCrossed && fitText(pen, ['redo'], LABEL_FONT, x - lastIconX(zone) - 4);
+    const text = isCrossed && pen.fit(['redo'], LABEL_FONT, x - lastIconX(zone) - 4);
     const tag = rect(x - 19, y - 9, 38, 15);
     if (!text || [...layout.instances.values()].some(({ box }) => overlaps(box, tag))) continue;
     pen.rect(`tag-${zone.az}`, 'label', tag, 7, { fill: card, stroke: redoStroke });
-    drawLabel(pen, `name-${zone.az}`, [text], tag, {
+    pen.labelIn(`name-${zone.az}`, text, tag, {
       face: LABEL_FONT,
       fill: redoText,
       align: 'center',
@@ -56,7 +54,7 @@ function drawStream(pen: Pen, fedIds: readonly string[], layout: ClusterLayout):
 function drawPages(pen: Pen, { value, note }: InstancePlace): void {
   if (!value || value.page.y === note?.y) return;
   drawValuePage(pen, 'page', null, value.page, pen.colors.lineStrong);
-  drawLabel(pen, 'pages', ['pages'], value.page, { align: 'center' });
+  pen.labelIn('pages', 'pages', value.page, { align: 'center' });
 }
 
 /** Stands where MySQL's replica has its queue and its disks. A wide card's own label has the middle line. */
@@ -66,10 +64,10 @@ function drawNoDisk(pen: Pen, { value, box }: InstancePlace): void {
   const line = rect(right(page) + 6, center(page).y - 14, right(box) - right(page) - 9, 14);
   if (text.x > page.x) {
     if (page.h >= 42)
-      drawLabel(pen, 'no-disk', ['writes no disk'], { ...line, x: text.x, y: line.y + 21 });
+      pen.labelIn('no-disk', 'writes no disk', { ...line, x: text.x, y: line.y + 21 });
   } else if (line.w >= 42)
     for (const [k, words] of ['writes', 'no disk'].entries())
-      drawLabel(pen, `no-disk-${k}`, [words], { ...line, y: line.y + 14 * k });
+      pen.labelIn(`no-disk-${k}`, words, { ...line, y: line.y + 14 * k });
 }
 
 export function sharedStorageParts(
@@ -100,22 +98,17 @@ export function sharedStorageParts(
   const draw = (pen: Pen): void => {
     const { pageStroke, pageText, redoText } = pen.colors;
     const footer = { ...volume, y: bottom(volume), h: 20 };
-    pen.rect('outline', 'edge', volume, 12, { stroke: pageStroke, width: 1.25 }, 0.7);
-    drawLabel(pen, 'name', SHARED_STORAGE, footer, {
+    pen.rect('outline', 'edge', volume, 12, { stroke: pageStroke, width: 1.25, alpha: 0.7 });
+    pen.labelIn('name', SHARED_STORAGE, footer, {
       face: LABEL_FONT,
       fill: pageText,
       align: 'center',
     });
+    const footnote = { ...footer, x: instanceX, w: volume.x - instanceX };
     if (hasFootnote)
-      drawLabel(
-        pen,
-        'caches',
-        CACHE_ONLY,
-        { ...footer, x: instanceX, w: volume.x - instanceX },
-        { face: LABEL_FONT, fill: redoText },
-      );
+      pen.labelIn('caches', CACHE_ONLY, footnote, { face: LABEL_FONT, fill: redoText });
     for (const [k, page] of emptyPages.entries())
-      drawLabel(pen, `no-page-${k}`, ['not cached', 'no page'], page, { align: 'center' });
+      pen.labelIn(`no-page-${k}`, ['not cached', 'no page'], page, { align: 'center' });
     pen.withOwner('shared:redo', 1, () => drawStream(pen, fedIds, layout));
     for (const place of places)
       pen.withOwner(`shared:${place.id}`, 1, () => {
@@ -125,11 +118,6 @@ export function sharedStorageParts(
       });
   };
   const writer = layout.instances.get(layout.writerId ?? '')?.box;
-  return [
-    part(
-      'shared',
-      [volume, writer, places, fedIds, emptyPages, rowless, pairedId, hasFootnote],
-      draw,
-    ),
-  ];
+  const data = [volume, writer, places, fedIds, emptyPages, rowless, pairedId, hasFootnote];
+  return [part('shared', data, draw)];
 }

@@ -1,5 +1,6 @@
 /** Composes Aurora's cluster picture and mirrored MySQL's into one picture. */
 
+import { sum } from 'd3-array';
 import type { ClusterModel } from '../../../../analysis/cluster/model.ts';
 import type { TwoClustersModel } from '../../../../analysis/compare/clusters/model.ts';
 import { deepEqual } from '../../../../base/json-values.ts';
@@ -21,14 +22,12 @@ import type { Picture, Viewport } from '../../drawing/picture.ts';
 import { sceneColors } from '../../theme/scene-colors.ts';
 import { type BarsLayout, drawBars, drawBarsPlayhead, layoutBars } from './bars.ts';
 import { headingParts } from './headings.ts';
-import { drawLabel } from './label.ts';
 import {
   isNarrowPicture,
   layoutMysql,
   layoutSides,
   type MysqlLayout,
   type NarrowView,
-  SIDES,
   type SidesLayout,
   type SidesSize,
 } from './layout.ts';
@@ -63,14 +62,9 @@ function footPart(
   nowUs: number,
 ): Part {
   // The bars change only when the playhead reaches a span or a commit.
-  const reached = SIDES.map((side) => {
-    const row = bars?.bars.rows[side];
-    return (
-      row &&
-      [row.committedUs ?? 0, ...row.spans.map(({ fromUs }) => fromUs)].filter((us) => us <= nowUs)
-        .length
-    );
-  });
+  const reached = Object.values(bars?.bars.rows ?? {}).map(({ committedUs, spans }) =>
+    sum([committedUs ?? 0, ...spans.map(({ fromUs }) => fromUs)], (us) => Number(us <= nowUs)),
+  );
   const linePx = clamp(foot.h / 2, 12, 18);
   // The first line is the caveat itself, and the second only adds to it.
   const lines = caveat?.slice(0, foot.h < 20 || !hasSmallPrint ? 1 : 2) ?? [];
@@ -81,14 +75,10 @@ function footPart(
   );
   const draw = (pen: Pen): void => {
     if (bars) drawBars(pen, bars, nowUs);
-    for (const [k, line] of lines.entries())
-      drawLabel(
-        pen,
-        `caveat-${k}`,
-        line,
-        { ...foot, y: topPx + k * linePx, h: linePx },
-        { align: 'center' },
-      );
+    for (const [k, line] of lines.entries()) {
+      const box = { ...foot, y: topPx + k * linePx, h: linePx };
+      pen.labelIn(`caveat-${k}`, line, box, { align: 'center' });
+    }
   };
   return { key: 'foot', owner: 'foot', data: [bars?.bars, caveat, reached], draw };
 }

@@ -5,14 +5,11 @@ import type {
   TwoClustersModel,
 } from '../../../../analysis/compare/clusters/model.ts';
 import type { ZonePlace } from '../../cluster/layout/types.ts';
-import { font } from '../../cluster/marks.ts';
-import { drawReplicaSlot } from '../../cluster/menus/marks.ts';
 import { type Part, part } from '../../cluster/parts.ts';
-import { drawBand, drawZoneLabel } from '../../cluster/zones.ts';
+import { drawBand, drawReplicaSlot, drawZoneLabel } from '../../cluster/zones.ts';
 import type { Rect } from '../../drawing/display-list.ts';
-import { bottom, center, rect, right } from '../../drawing/geometry.ts';
-import type { Pen } from '../../drawing/pen.ts';
-import { after, drawLabel } from './label.ts';
+import { after, bottom, center, rect, right } from '../../drawing/geometry.ts';
+import { font, type Pen } from '../../drawing/pen.ts';
 import type { MysqlLayout } from './layout.ts';
 
 const LOW_BAND_PX = 70;
@@ -29,15 +26,8 @@ export function offerBox({ band, label }: ZonePlace): Rect {
 }
 
 function drawZone(pen: Pen, place: ZonePlace, replica: MysqlReplica | null, hasPower: boolean) {
-  const zone = {
-    az: 'C',
-    action: replica?.action ?? null,
-    failure: null,
-    instances: [],
-    nodes: [],
-  };
   drawBand(pen, place, !!replica?.isDown);
-  drawZoneLabel(pen, zone, place, hasPower);
+  drawZoneLabel(pen, { az: 'C', action: replica?.action ?? null, failure: null }, place, hasPower);
 }
 
 function drawVacancy(
@@ -62,7 +52,7 @@ function drawVacancy(
     .slice(isLow ? -1 : 0);
   for (const [k, line] of lines.entries()) {
     const y = center(band).y + (k - lines.length / 2) * 22;
-    drawLabel(pen, `line-${k}`, line, rect(area.x, y, area.w - 6, 22), {
+    pen.labelIn(`line-${k}`, line, rect(area.x, y, area.w - 6, 22), {
       face: font(isLow ? 12 : 13),
       fill: line === auroraOnly ? warnText : muted,
       align: 'center',
@@ -77,13 +67,9 @@ function drawOwnDisks(pen: Pen, { size, copy }: MysqlReplica, { zoneC, replica }
     ? [`a full copy of all ${size}`, 'a full copy']
     : ['the replica’s own disks', 'its own disks'];
   const text = copy ? wordings : [`its own disks, with a ${size} copy`, `its own ${size}`];
-  drawLabel(
-    pen,
-    'disks',
-    text,
-    rect(x, label.y, right(band) - x - 8, label.h),
-    copy?.source ? { face: font(12, 600), fill: pen.colors.gossipText } : { align: 'center' },
-  );
+  const copying = { face: font(12, 600), fill: pen.colors.gossipText };
+  const line = rect(x, label.y, right(band) - x - 8, label.h);
+  pen.labelIn('disks', text, line, copy?.source ? copying : { align: 'center' });
 }
 
 export function zoneCPart(

@@ -1,4 +1,4 @@
-import { bisector, tickStep } from 'd3-array';
+import { bisector, range, tickStep } from 'd3-array';
 import type { Micros } from '../../drawing/view-types.ts';
 
 interface TimeSpan {
@@ -95,12 +95,7 @@ function stablePrefixFor(
   return base;
 }
 
-function appendInterval(
-  builder: AxisBuilder,
-  untilUs: Micros,
-  idle: boolean,
-  pxPerUs: number,
-): void {
+function appendInterval(builder: AxisBuilder, untilUs: Micros, idle: boolean, pxPerUs: number) {
   const { startUs, startPx, gapPx } = builder;
   if (untilUs <= startUs) return;
   const fullPx = (untilUs - startUs) * pxPerUs;
@@ -161,22 +156,12 @@ export function buildTimeAxis(
     lengthPx,
     pxPerUs,
     pxOf: (us) => {
-      const interval =
-        us > toUs ? beyond : (findInterval(intervals, timeBisector.right, us) ?? beyond);
-      return (
-        interval.fromPx +
-        ((us - interval.fromUs) * (interval.toPx - interval.fromPx)) /
-          (interval.toUs - interval.fromUs)
-      );
+      const at = us > toUs ? beyond : (findInterval(intervals, timeBisector.right, us) ?? beyond);
+      return at.fromPx + ((us - at.fromUs) * (at.toPx - at.fromPx)) / (at.toUs - at.fromUs);
     },
     usAt: (px) => {
-      const interval =
-        px > lengthPx ? beyond : (findInterval(intervals, pxBisector.right, px) ?? beyond);
-      return (
-        interval.fromUs +
-        ((px - interval.fromPx) * (interval.toUs - interval.fromUs)) /
-          (interval.toPx - interval.fromPx)
-      );
+      const at = px > lengthPx ? beyond : (findInterval(intervals, pxBisector.right, px) ?? beyond);
+      return at.fromUs + ((px - at.fromPx) * (at.toUs - at.fromUs)) / (at.toPx - at.fromPx);
     },
   };
 }
@@ -223,12 +208,7 @@ export function axisIntervalsBetween(
 ): readonly AxisInterval[] {
   const first = Math.max(0, countIntervalsUpTo(axis, pxBisector.right, fromPx) - 1);
   const last = countIntervalsUpTo(axis, pxBisector.right, toPx);
-  const intervals: AxisInterval[] = [];
-  for (let index = first; index < last; index++) {
-    const interval = intervalAtIndex(axis, index);
-    if (interval) intervals.push(interval);
-  }
-  return intervals;
+  return range(first, last).flatMap((index) => intervalAtIndex(axis, index) ?? []);
 }
 
 export const axisStartUs = (axis: TimeAxis): Micros => intervalAtIndex(axis, 0)?.fromUs ?? 0;

@@ -43,8 +43,11 @@ function drawTitle(
   }
   if (!recap?.stopTexts.length) return 0;
   const maxWidth = fullPx * (narrow || recap.wordTexts.length === 0 ? 1 : STOP_SHARE);
-  const text = pen.pickFittingText(recap.stopTexts, 'name', maxWidth);
-  return pen.text('title', text, x, y, { face: 'name', fill: pen.colors.failText, maxWidth });
+  return pen.text('title', recap.stopTexts, x, y, {
+    face: 'name',
+    fill: pen.colors.failText,
+    maxWidth,
+  });
 }
 
 export function drawHeading(pen: Pen, layout: SpacetimeLayout): void {
@@ -69,9 +72,12 @@ export function drawStops(pen: Pen, layout: SpacetimeLayout): void {
     const x = Math.max(leftPx, xOf(atUs));
     const w = Math.min(widthPx, xOf(untilUs)) - x;
     if (w <= 0) continue;
-    pen.rect(`stop ${atUs}`, 'state', rect(x, y, w, ROW_PX - 1), 3, { fill: failStroke }, 0.14);
+    pen.rect(`stop ${atUs}`, 'state', rect(x, y, w, ROW_PX - 1), 3, {
+      fill: failStroke,
+      alpha: 0.14,
+    });
     const style = { face: 'name', fill: failText, align: 'center', maxWidth: w } as const;
-    pen.text(`stop text ${atUs}`, pen.pickFittingText(texts, 'name', w), x + w / 2, y + 14, style);
+    pen.text(`stop text ${atUs}`, texts, x + w / 2, y + 14, style);
   }
 }
 

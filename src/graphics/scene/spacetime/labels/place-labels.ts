@@ -2,7 +2,6 @@
 import type { Rect } from '../../drawing/display-list.ts';
 import { clamp, overlaps, rect } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';
-import { canvasFonts } from '../../theme/fonts.ts';
 import type { SpacetimeLayout } from '../spacetime-types.ts';
 
 export interface LaneLabel {
@@ -63,11 +62,11 @@ export function drawLaneLabels(
     const { id, fill, texts } = label;
     const face = label.isBold ? 'name' : 'dense';
     for (const text of narrow ? texts.slice(-1) : texts) {
-      const w = pen.measure(text, canvasFonts[face].font) + 2 * PADDING_PX;
+      const w = pen.widthOf(text, face) + 2 * PADDING_PX;
       const box = findPlace(label, w, layout, occupied);
       if (!box) continue;
       occupied.push(box);
-      pen.rect(`paper ${id}`, 'label', box, 0, { fill: pen.colors.band }, 0.85);
+      pen.rect(`paper ${id}`, 'label', box, 0, { fill: pen.colors.band, alpha: 0.85 });
       pen.text(`label ${id}`, text, box.x + PADDING_PX, box.y + 12, { face, fill });
       break;
     }

@@ -6,39 +6,27 @@ import type {
   MysqlZone,
 } from '../../../../../analysis/compare/clusters/model.ts';
 import { drawCard, drawLabels } from '../../../cluster/machine.ts';
-import {
-  drawArrowhead,
-  drawPageIcon,
-  drawRecordMark,
-  font,
-  textColor,
-} from '../../../cluster/marks.ts';
+import { drawArrowLine, drawPageIcon, drawRecordMark, textColor } from '../../../cluster/marks.ts';
 import { type Part, part } from '../../../cluster/parts.ts';
 import { drawValuePage } from '../../../cluster/values/word.ts';
-import type { Point, Rect } from '../../../drawing/display-list.ts';
+import type { Rect } from '../../../drawing/display-list.ts';
 import {
+  after,
   bottom,
   center,
-  clamp,
+  elapsedShare,
   insetRect,
   interpolatePoint,
+  type LineEnds,
+  levelLine,
   rect,
   right,
 } from '../../../drawing/geometry.ts';
-import type { Pen } from '../../../drawing/pen.ts';
-import { type CardPlace, drawHopWire, placeCard } from '../card.ts';
-import { after, drawLabel } from '../label.ts';
-import { placeReplicaRow, type ReplicaLayout, routeThrough } from './layout.ts';
+import { font, type Pen } from '../../../drawing/pen.ts';
+import { type CardPlace, drawCachedPage, drawHopWire, placeCard } from '../card.ts';
+import { placeReplicaRow, routeThrough } from './layout.ts';
 
-export interface BothReplicasLayout {
-  readonly bands: readonly [aurora: Rect, mysql: Rect];
-  readonly writer: CardPlace;
-  readonly reader: CardPlace;
-  readonly storage: Rect;
-  readonly primary: CardPlace;
-  readonly primaryDisk: CardPlace;
-  readonly replica: ReplicaLayout;
-}
+export type BothReplicasLayout = ReturnType<typeof layoutBothReplicas>;
 
 const TITLE_PX = 19;
 const PAD_PX = 5;
@@ -52,11 +40,7 @@ function placeStrip(id: string, kind: CardPlace['kind'], box: Rect): CardPlace {
   return { ...placeCard(id, kind, box), name, page, power, note: null };
 }
 
-export function layoutBothReplicas(
-  area: Rect,
-  replica: MysqlReplica,
-  zones: readonly MysqlZone[],
-): BothReplicasLayout {
+export function layoutBothReplicas(area: Rect, replica: MysqlReplica, zones: readonly MysqlZone[]) {
   const upper = { ...area, h: Math.round(area.h * 0.38) };
   const lower = rect(area.x, bottom(upper) + 4, area.w, area.h - upper.h - 6);
   const [top, low] = [upper, lower].map(({ x, y, w, h }) =>
@@ -106,21 +90,14 @@ export function bothReplicasMachines(aurora: ClusterModel, mysql: MysqlModel) {
   };
 }
 
-const wireOf = (from: Rect, to: Rect): readonly [Point, Point] => [
-  { x: from.x < to.x ? right(from) : from.x, y: center(to).y },
-  { x: from.x < to.x ? to.x : right(to), y: center(to).y },
-];
+const wireOf = (from: Rect, to: Rect): LineEnds =>
+  from.x < to.x
+    ? levelLine(right(from), to.x, center(to).y)
+    : levelLine(from.x, right(to), center(to).y);
 
-function drawNamedWire(
-  pen: Pen,
-  name: string,
-  [from, to]: readonly [Point, Point],
-  tone: 'redo' | 'page',
-) {
-  const stroke = pen.colors[`${tone}Stroke`];
-  pen.lines('wire', 'edge', [from.x, from.y, to.x, to.y], { stroke, width: 2 });
-  drawArrowhead(pen, from, to, stroke);
-  drawLabel(pen, 'name', [name], rect(Math.min(from.x, to.x), from.y - 24, WIRE_PX, 16), {
+function drawNamedWire(pen: Pen, name: string, [from, to]: LineEnds, tone: 'redo' | 'page') {
+  drawArrowLine(pen, [from, to], { stroke: pen.colors[`${tone}Stroke`], width: 2 });
+  pen.labelIn('name', name, rect(Math.min(from.x, to.x), from.y - 24, WIRE_PX, 16), {
     face: font(12, 600),
     fill: textColor(pen.colors, tone),
     align: 'center',
@@ -129,41 +106,30 @@ function drawNamedWire(
 
 function drawInstance(pen: Pen, instance: InstanceModel, card: CardPlace, hasControls: boolean) {
   const { names, memory, load, health, role } = instance;
-  const { pageStroke, lineStrong } = pen.colors;
   drawCard(pen, instance, card, role === 'Writer' || role === 'New writer');
   drawLabels(pen, instance, names, card, hasControls);
   if (health !== 'up') return;
   const page = { ...card.page, w: Math.min(card.page.w, card.box.w < 116 ? 72 : 58) };
-  const cached = memory?.cached ?? null;
-  drawValuePage(pen, 'page', cached, page, cached ? pageStroke : lineStrong);
-  if (!cached)
-    drawLabel(pen, 'no-page', memory ? ['no page'] : ['pages'], page, { align: 'center' });
+  drawCachedPage(pen, memory?.cached ?? null, page, memory ? ['no page'] : ['pages']);
   if (role !== 'Read replica') return;
   const beside = rect(right(page) + 4, center(page).y - 14, right(card.box) - right(page) - 6, 14);
   if (load?.lag)
-    drawLabel(pen, 'lag', load.lag.wordings, beside, {
+    pen.labelIn('lag', load.lag.wordings, beside, {
       face: font(12, 650),
       fill: textColor(pen.colors, load.lag.tone),
     });
-  drawLabel(pen, 'no-disk', ['writes no disk', 'no disk'], { ...beside, y: bottom(beside) });
+  pen.labelIn('no-disk', ['writes no disk', 'no disk'], { ...beside, y: bottom(beside) });
 }
 
 function drawStorage(pen: Pen, box: Rect, down: number): void {
   const { card, pageStroke, pageText, failText } = pen.colors;
   pen.rect('plate', 'frame', box, 11, { fill: card, stroke: pageStroke, width: 1.25 });
   const lines = ['shared', 'storage', ...(down > 0 ? [`${down} down`] : [])];
-  for (const [k, line] of lines.entries())
-    drawLabel(
-      pen,
-      `line-${k}`,
-      [line],
-      { ...box, y: center(box).y + (k - lines.length / 2) * 15, h: 15 },
-      {
-        face: font(12, 600),
-        fill: k < 2 ? pageText : failText,
-        align: 'center',
-      },
-    );
+  for (const [k, text] of lines.entries()) {
+    const line = { ...box, y: center(box).y + (k - lines.length / 2) * 15, h: 15 };
+    const fill = k < 2 ? pageText : failText;
+    pen.labelIn(`line-${k}`, text, line, { face: font(12, 600), fill, align: 'center' });
+  }
 }
 
 const TITLES = [
@@ -177,8 +143,8 @@ function drawBands(pen: Pen, { bands }: BothReplicasLayout): void {
     const line = { ...insetRect(band, PAD_PX + 3, 1), h: TITLE_PX - 1 };
     pen.rect(name, 'band', band, 12, { fill: pen.colors.zone });
     const style = { face: font(13, 700), fill: pen.colors.text };
-    const px = drawLabel(pen, `${name}-name`, [name], line, style);
-    drawLabel(pen, `${name}-method`, method, after(line, px + 8));
+    const px = pen.labelIn(`${name}-name`, name, line, style);
+    pen.labelIn(`${name}-method`, method, after(line, px + 8));
   }
 }
 
@@ -195,6 +161,21 @@ export function bothReplicasParts(
   const isBroken = [primary, primaryDisk].some((each) => each?.health === 'down');
   const label = (box: Rect, px: number) =>
     rect(box.x + px, bottom(box), box.w - px, layout.replica.server.box.y - bottom(box));
+  const instancePart = (instance: InstanceModel | undefined, card: CardPlace): Part | [] => {
+    if (!instance) return [];
+    const draw = (pen: Pen) => drawInstance(pen, instance, card, hasControls);
+    return part(instance.id, instance, draw, false, card.id);
+  };
+  const stripPart = (machine: typeof primary | typeof primaryDisk, card: CardPlace): Part | [] => {
+    if (!machine) return [];
+    return part(machine.id, machine, (pen) => {
+      drawCard(pen, machine, card, machine === primary && mysql.isOpen);
+      drawLabels(pen, machine, machine.names, card, hasControls);
+      if (machine === primary && machine.page)
+        drawValuePage(pen, 'page', machine.page, card.page, pen.colors.pageStroke);
+    });
+  };
+  const hop = wireOf(layout.primary.box, layout.primaryDisk.box);
   return [
     part('both', null, (pen) => drawBands(pen, layout)),
     part('both:redo', [reader?.stream, reader?.role], (pen) => {
@@ -207,59 +188,21 @@ export function bothReplicasParts(
         drawNamedWire(pen, 'pages', wireOf(layout.storage, layout.reader.box), 'page');
     }),
     part('both:storage', down, (pen) => drawStorage(pen, layout.storage, down)),
-    ...(
-      [
-        [writer, layout.writer],
-        [reader, layout.reader],
-      ] as const
-    ).flatMap(([instance, card]) =>
-      instance
-        ? part(
-            instance.id,
-            instance,
-            (pen) => drawInstance(pen, instance, card, hasControls),
-            false,
-            card.id,
-          )
-        : [],
-    ),
-    part('both:hop', isBroken, (pen) =>
-      drawHopWire(
-        pen,
-        wireOf(layout.primary.box, layout.primaryDisk.box),
-        isBroken ? 'broken' : 'idle',
-      ),
-    ),
-    ...(
-      [
-        [primary, layout.primary],
-        [primaryDisk, layout.primaryDisk],
-      ] as const
-    ).flatMap(([machine, card]) => {
-      if (!machine) return [];
-      return part(machine.id, machine, (pen) => {
-        drawCard(pen, machine, card, machine === primary && mysql.isOpen);
-        drawLabels(pen, machine, machine.names, card, hasControls);
-        if (machine === primary && machine.page)
-          drawValuePage(pen, 'page', machine.page, card.page, pen.colors.pageStroke);
-      });
-    }),
+    instancePart(writer, layout.writer),
+    instancePart(reader, layout.reader),
+    part('both:hop', isBroken, (pen) => drawHopWire(pen, hop, isBroken ? 'broken' : 'idle')),
+    stripPart(primary, layout.primary),
+    stripPart(primaryDisk, layout.primaryDisk),
     part('both:feeds', [!!mysql.replica?.source, isCopying], (pen) => {
       const { redoText, gossipText } = pen.colors;
       const face = font(12, 600);
-      if (mysql.replica?.source)
-        drawLabel(
-          pen,
-          'binlog',
-          ['binlog, after each commit', 'binlog'],
-          label(layout.primary.box, 30),
-          { face, fill: redoText },
-        );
+      const binlog = mysql.replica?.source ? ['binlog, after each commit', 'binlog'] : [];
+      pen.labelIn('binlog', binlog, label(layout.primary.box, 30), { face, fill: redoText });
       const own = isCopying ? { face, fill: gossipText } : {};
       const words = isCopying ? ['a full copy'] : ['replica’s own disks', 'its own disks'];
-      drawLabel(pen, 'disks', words, label(layout.primaryDisk.box, isCopying ? 24 : 4), own);
+      pen.labelIn('disks', words, label(layout.primaryDisk.box, isCopying ? 24 : 4), own);
     }),
-  ];
+  ].flat();
 }
 
 /** Draws the redo and the pages that are on their way to Aurora's replica. */
@@ -273,7 +216,7 @@ export function drawFeedFlights(
   for (const { id, kind, to, last, lost, sentUs, dueUs } of flights) {
     const isRedo = kind === 'stream' && last !== null;
     if (to !== readerId || lost !== null || nowUs > dueUs || !(isRedo || kind === 'page')) continue;
-    const progress = clamp((nowUs - sentUs) / Math.max(1, dueUs - sentUs), 0, 1);
+    const progress = elapsedShare(sentUs, dueUs, nowUs);
     const at = interpolatePoint(...wireOf(isRedo ? writer.box : storage, reader.box))(progress);
     pen.withOwner(`flight:${id}`, 1, () =>
       isRedo

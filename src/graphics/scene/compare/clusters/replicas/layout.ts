@@ -1,7 +1,7 @@
 /** Places MySQL's replica, its two disks, and the wires that feed them. */
 import type { MysqlReplica } from '../../../../../analysis/compare/clusters/model.ts';
 import type { Point, Rect } from '../../../drawing/display-list.ts';
-import { bottom, clamp, rect, right } from '../../../drawing/geometry.ts';
+import { bottom, clamp, levelLine, rect, right } from '../../../drawing/geometry.ts';
 import { PathBuilder, type Route } from '../../../drawing/route.ts';
 import { type CardPlace, placeCard } from '../card.ts';
 
@@ -81,17 +81,8 @@ export function routeToReplica(
     const y = bottom(from) - 10;
     const points =
       kind === 'instance'
-        ? [
-            { x: from.x, y },
-            { x: laneX, y },
-            { x: laneX, y: entryY },
-            { x: box.x, y: entryY },
-          ]
-        : [
-            { x: from.x < copyX ? right(from) : from.x, y },
-            { x: copyX, y },
-            { x: copyX, y: disk.y },
-          ];
+        ? [...levelLine(from.x, laneX, y), ...levelLine(laneX, box.x, entryY)]
+        : [...levelLine(from.x < copyX ? right(from) : from.x, copyX, y), { x: copyX, y: disk.y }];
     return [id, routeThrough(...points)] as const;
   });
   return { ...row, routes: new Map(routes) };

@@ -12,17 +12,24 @@ import {
   drawArrowhead,
   drawPageIcon,
   drawRecordMark,
-  font,
   textColor,
 } from '../../../cluster/marks.ts';
 import { type Part, part } from '../../../cluster/parts.ts';
-import { drawValuePage } from '../../../cluster/values/word.ts';
-import type { Point, Rect } from '../../../drawing/display-list.ts';
-import { bottom, center, clamp, interpolatePoint, rect, right } from '../../../drawing/geometry.ts';
-import type { Pen } from '../../../drawing/pen.ts';
+import type { Rect } from '../../../drawing/display-list.ts';
+import {
+  after,
+  bottom,
+  center,
+  elapsedShare,
+  interpolatePoint,
+  type LineEnds,
+  levelLine,
+  rect,
+  right,
+} from '../../../drawing/geometry.ts';
+import { font, type Pen } from '../../../drawing/pen.ts';
 import type { Route } from '../../../drawing/route.ts';
-import { type CardPlace, drawDisk, drawHopWire } from '../card.ts';
-import { after, drawLabel } from '../label.ts';
+import { type CardPlace, drawCachedPage, drawDisk, drawHopWire } from '../card.ts';
 import { answerNote } from './answer.ts';
 import type { ReplicaCard, ReplicaLayout } from './layout.ts';
 import { drawApplying, drawClosed } from './queue.ts';
@@ -34,7 +41,7 @@ const ANSWER_PX = 104;
 
 function drawNote(pen: Pen, name: string, note: Note | null | undefined, box: Rect, size = 12) {
   if (!note) return 0;
-  return drawLabel(pen, name, note.wordings, box, {
+  return pen.labelIn(name, note.wordings, box, {
     face: font(size, note.tone === 'plain' ? 500 : 650),
     fill: textColor(pen.colors, note.tone),
     align: name === 'state' ? 'left' : 'right',
@@ -42,10 +49,8 @@ function drawNote(pen: Pen, name: string, note: Note | null | undefined, box: Re
 }
 
 function drawPage(pen: Pen, { server: { page }, disks, activity }: MysqlReplica, box: Rect): void {
-  drawValuePage(pen, 'page', page, box, page ? pen.colors.pageStroke : pen.colors.lineStrong);
   const cached = disks[0].page ? ['not cached', 'no page'] : ['pages'];
-  const contents = activity ? ['no page'] : cached;
-  if (!page) drawLabel(pen, 'no-page', contents, box, { align: 'center' });
+  drawCachedPage(pen, page, box, activity ? ['no page'] : cached);
 }
 
 function drawServer(
@@ -84,8 +89,8 @@ function drawCopyProgress(
     pen.rect('copied', 'mark', { ...record, w: record.w * share }, 3, { fill: gossip });
   const style = { face: font(12, 650), fill: gossipText, align: 'center' } as const;
   const line = rect(page.x - 4, page.y, page.w + 8, Math.min(page.h, 16));
-  drawLabel(pen, 'copy-size', wordings, line, style);
-  if (page.h >= 30) drawLabel(pen, 'copy-unit', ['copied'], { ...line, y: bottom(line) }, style);
+  pen.labelIn('copy-size', wordings, line, style);
+  if (page.h >= 30) pen.labelIn('copy-unit', 'copied', { ...line, y: bottom(line) }, style);
 }
 
 function drawOwnDisk(
@@ -107,15 +112,8 @@ function drawRoute(pen: Pen, { samples, pointAt, length }: Route, stroke: string
 }
 
 /** Returns the ends of the wire into each of the replica's disks. */
-function diskWires({ server, disks }: ReplicaLayout): readonly (readonly [Point, Point])[] {
-  return disks.map(({ box }, k) => {
-    const { y } = center(box);
-    return [
-      { x: right((disks[k - 1] ?? server).box), y },
-      { x: box.x, y },
-    ];
-  });
-}
+const diskWires = ({ server, disks }: ReplicaLayout): readonly LineEnds[] =>
+  disks.map(({ box }, k) => levelLine(right((disks[k - 1] ?? server).box), box.x, center(box).y));
 
 export function replicaParts(
   replica: MysqlReplica,
@@ -172,7 +170,7 @@ export function drawReplicaFlights(
   }
   const wires = diskWires(layout);
   for (const { id, kind, from, to, fromUs, toUs } of flights) {
-    const progress = clamp((nowUs - fromUs) / Math.max(1, toUs - fromUs), 0, 1);
+    const progress = elapsedShare(fromUs, toUs, nowUs);
     const wire = wires[disks.findIndex((disk) => disk.id === to)];
     const at =
       to === server.id

@@ -6,10 +6,9 @@ import { formatCount } from '../../../../../text/format.ts';
 import { DASH } from '../../../cluster/marks.ts';
 import { drawValueRecord, recordWidth } from '../../../cluster/values/word.ts';
 import type { Rect } from '../../../drawing/display-list.ts';
-import { center, clamp, insetRect, right } from '../../../drawing/geometry.ts';
+import { center, clamp, insetRect, levelLine, right } from '../../../drawing/geometry.ts';
 import type { Pen } from '../../../drawing/pen.ts';
 import { drawHopWire } from '../card.ts';
-import { drawLabel } from '../label.ts';
 import type { ReplicaCard } from './layout.ts';
 
 const BINLOG = ['binlog: writes to repeat', 'binlog to repeat', 'binlog'];
@@ -31,7 +30,7 @@ function drawMarks(pen: Pen, name: string, count: number, x: number, lane: Rect,
 function drawQueue(pen: Pen, { waiting, marked }: MysqlReplica['queue'], box: Rect): void {
   const { colors } = pen;
   pen.rect('queue', 'band', box, 4, { fill: colors.zone });
-  if (waiting === 0) drawLabel(pen, 'queue-empty', ['no queue'], box, { align: 'center' });
+  if (waiting === 0) pen.labelIn('queue-empty', 'no queue', box, { align: 'center' });
   const lane = insetRect(box, 3, Math.max(1, (box.h - CHIP_PX) / 2));
   const word = marked && marked.ahead !== null ? { ...marked, ahead: marked.ahead } : null;
   const chipPx = word ? Math.min(recordWidth(pen, word.value, 13), lane.w * 0.7) + 4 : 0;
@@ -51,14 +50,11 @@ function drawAppliers(pen: Pen, { appliers, applying, marked }: MysqlReplica['qu
   const { redo, redoStroke, lineStrong } = pen.colors;
   const pitch = Math.min(box.h / appliers, 12);
   const top = center(box).y - (pitch * appliers) / 2;
-  for (const k of range(appliers))
-    pen.rect(
-      `applier-${k}`,
-      'pip',
-      { ...box, y: top + k * pitch + 1, h: Math.max(2, pitch - 2) },
-      2,
-      k < applying ? { fill: redo, stroke: redoStroke } : { stroke: lineStrong },
-    );
+  for (const k of range(appliers)) {
+    const slot = { ...box, y: top + k * pitch + 1, h: Math.max(2, pitch - 2) };
+    const style = k < applying ? { fill: redo, stroke: redoStroke } : { stroke: lineStrong };
+    pen.rect(`applier-${k}`, 'pip', slot, 2, style);
+  }
   if (marked?.ahead !== null || !marked) return;
   const w = Math.min(recordWidth(pen, marked.value, 13), 64);
   const at = { x: Math.min(center(box).x, right(box) + 8 - w / 2), y: center(box).y };
@@ -69,26 +65,17 @@ export function drawApplying(pen: Pen, queue: MysqlReplica['queue'], card: Repli
   const { captions, appliers, page } = card;
   const { y } = center(appliers);
   const steps = [
-    [right(card.queue), appliers.x - 1],
-    [right(appliers), page.x - 1],
-  ] as const;
-  for (const [k, [from, to]] of steps.entries())
-    pen.withOwner(`${card.id}:step-${k}`, 1, () =>
-      drawHopWire(
-        pen,
-        [
-          { x: from, y },
-          { x: to, y },
-        ],
-        'idle',
-      ),
-    );
+    levelLine(right(card.queue), appliers.x - 1, y),
+    levelLine(right(appliers), page.x - 1, y),
+  ];
+  for (const [k, wire] of steps.entries())
+    pen.withOwner(`${card.id}:step-${k}`, 1, () => drawHopWire(pen, wire, 'idle'));
   drawQueue(pen, queue, card.queue);
   drawAppliers(pen, queue, appliers);
   if (!captions) return;
   const names = [formatCount(queue.appliers, 'applier')];
-  const px = drawLabel(pen, 'appliers', names, captions, { align: 'right' });
-  drawLabel(pen, 'binlog', BINLOG, { ...captions, w: captions.w - px - 8 });
+  const px = pen.labelIn('appliers', names, captions, { align: 'right' });
+  pen.labelIn('binlog', BINLOG, { ...captions, w: captions.w - px - 8 });
 }
 
 /** Until the replica opens, the queue's place says what it is waiting for. */
@@ -96,5 +83,5 @@ export function drawClosed(pen: Pen, activity: Wordings, card: ReplicaCard): voi
   const { queue, page } = card;
   const box = { ...page, x: queue.x, w: page.x - queue.x - 8 };
   pen.rect('queue', 'band', box, 4, { stroke: pen.colors.ghost, dash: DASH });
-  drawLabel(pen, 'activity', activity, insetRect(box, 3, 0), { align: 'center' });
+  pen.labelIn('activity', activity, insetRect(box, 3, 0), { align: 'center' });
 }

@@ -60,18 +60,11 @@ const renderedTexts = new WeakMap<Element, string>();
  */
 export const getText = (element: Element): string => renderedTexts.get(element) ?? '';
 
-/**
- * Shows `text` in an element, marked up as `content`. Unchanged text is not written again, because
- * that would discard its translation.
- */
-export function setText(
-  element: Element,
-  text: string,
-  content: readonly Content[] = [text],
-): void {
+/** Unchanged text is not written again, because that would discard its translation. */
+export function setText(element: Element, text: string): void {
   if (getText(element) === text) return;
   renderedTexts.set(element, text);
-  element.replaceChildren(...content);
+  element.replaceChildren(text);
 }
 
 /**
@@ -87,7 +80,6 @@ export function setTickingText(element: Element, text: string): void {
   } else setText(element, text);
 }
 
-/** Creates a button with a click handler. The content can be an icon, text or both. */
 export function createButton(
   className: string | undefined,
   onClick: (event: MouseEvent) => void,

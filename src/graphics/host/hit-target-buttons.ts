@@ -24,7 +24,6 @@ import { hasTouchScreen } from './touch-use.ts';
 export interface HitTargetHandlers<S extends HitTarget> {
   /** Called when an enabled target is clicked. */
   activate(hitTarget: S): void;
-  /** Opens the action menu for an entity. */
   openMenu(entity: EntityRef): void;
 }
 

@@ -1,6 +1,6 @@
 import type { Point, Rect } from '../scene/drawing/display-list.ts';
 import type { Explanation } from '../scene/drawing/picture.ts';
-import { createElement, getText, setText } from './dom.ts';
+import { createElement, setText } from './dom.ts';
 import { pointIn } from './message-clicks.ts';
 import styles from './picture.module.css';
 
@@ -32,7 +32,7 @@ export function showMarkTooltips(
     }
     const { x, y, w, h } = found.box;
     const isAbove = y > drawing.clientHeight / 2;
-    if (getText(tooltip) !== found.text) setText(tooltip, found.text);
+    setText(tooltip, found.text);
     tooltip.style.cssText = `--x:${x + w / 2}px;top:${isAbove ? y - 6 : y + h + 6}px;translate:-50% ${isAbove ? -100 : 0}%`;
     outlines.replaceChildren(...(found.related ?? []).map(createOutline));
     if (!tooltip.isConnected) container.append(outlines, tooltip);

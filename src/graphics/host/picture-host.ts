@@ -120,7 +120,6 @@ export class PictureHost<S extends HitTarget> {
     });
   }
 
-  /** Removes the host's elements and listeners. */
   destroy(): void {
     this.#abort.abort();
     this.#transition.stop();
@@ -281,7 +280,6 @@ export class PictureHost<S extends HitTarget> {
   }
 }
 
-/** Creates the alert that replaces a picture that could not be drawn. */
 function createRenderErrorAlert(onRetry: () => void): HTMLElement {
   const notice = createElement(
     'div',

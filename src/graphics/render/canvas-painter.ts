@@ -15,7 +15,6 @@ import type {
 import type { SpriteCache } from './sprites.ts';
 import { numberAt, TRAIL_TAPERS, taperedOutline } from './taper.ts';
 
-/** The 2D context of a regular or offscreen canvas. */
 export type CanvasContext = CanvasRenderingContext2D | OffscreenCanvasRenderingContext2D;
 
 const NO_DASH: number[] = [];

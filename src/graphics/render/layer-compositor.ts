@@ -5,7 +5,6 @@ import { type CanvasContext, paintItems } from './canvas-painter.ts';
 import { changedItems, coveringRegions, itemBounds } from './damage.ts';
 import { createSpriteCache } from './sprites.ts';
 
-/** A canvas and its 2D context. */
 export interface CanvasBuffer<Canvas = HTMLCanvasElement | OffscreenCanvas> {
   readonly canvas: Canvas;
   readonly context: CanvasContext;
@@ -26,7 +25,6 @@ export function resizeCanvasBuffer({ canvas }: CanvasBuffer, width: number, heig
   canvas.height = height;
 }
 
-/** Copies a rectangle of pixels from one buffer to the same place in another. */
 function blit(from: CanvasBuffer, { context }: CanvasBuffer, { x, y, w, h }: Rect): void {
   context.resetTransform();
   context.drawImage(from.canvas, x, y, w, h, x, y, w, h);
@@ -136,9 +134,6 @@ export class LayerCompositor {
     paintItems(context, items, this.#sprites);
   }
 
-  /**
-   * Resizes the buffer to match the screen, and paints the background color and the `ground` layer.
-   */
   #paintBackground(buffer: CanvasBuffer, scene: Scene): void {
     const { width, height } = this.#screen.canvas;
     const { context } = buffer;
@@ -168,7 +163,6 @@ export class LayerCompositor {
     return regions;
   }
 
-  /** Calls the listener when the browser restores the lost context of any of the canvases. */
   onContextRestored(listener: () => void, signal: AbortSignal): void {
     for (const { canvas } of [this.#screen, this.#staticCache, this.#backgroundCache])
       canvas.addEventListener('contextrestored', listener, { signal });

@@ -193,9 +193,6 @@ function itemSvg(item: DisplayItem, definitions: SvgDefinitions): string {
   }
 }
 
-/**
- * Metadata and embedding options for an SVG. The title and description provide its accessible text.
- */
 interface SvgOptions {
   readonly title?: string;
   readonly description?: string;
@@ -219,7 +216,6 @@ export interface SharedSvgContent {
   addFragment(markup: string): string;
 }
 
-/** Renders a figure, which is a set of positioned display lists, as a standalone SVG. */
 export function renderFigureSvg(
   figure: ExportFigure,
   { title, description, source, prefix = '', shared }: SvgOptions = {},
@@ -275,7 +271,6 @@ function sharedFragmentsSvg(items: readonly DisplayItem[], shared: SharedSvgCont
 const sourceXml = (source: string): string =>
   xmlElement('dc:source', { 'xmlns:dc': 'http://purl.org/dc/elements/1.1/' }, escapeXml(source));
 
-/** Renders a scene as a standalone SVG. */
 export function renderSceneSvg(
   { width, height, background, ...scene }: Scene,
   options: Pick<SvgOptions, 'title' | 'prefix' | 'shared'> = {},

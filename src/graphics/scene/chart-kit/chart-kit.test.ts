@@ -7,7 +7,7 @@ import { findIllegibleTexts, testViewport, textBounds } from '../texts.testkit.t
 import { canvasFonts } from '../theme/fonts.ts';
 import { drawSeriesLabels, drawXLabels, drawYAxis } from './axes.ts';
 import { createPlotArea } from './plot-area.ts';
-import { axisFromZero, labelTicks } from './ticks.ts';
+import { axisFromZero, type Tick } from './ticks.ts';
 
 const areaOfHeight = (h: number) => createPlotArea(rect(60, 40, 200, h), [0, 100], [0, 1.5]);
 
@@ -24,14 +24,6 @@ describe('ticks', () => {
     expect(axisFromZero([1.21], 0.5, 4)).toEqual({ domain: [0, 1.5], ticks: [0, 0.5, 1, 1.5] });
     expect(axisFromZero([], 4, 2)).toEqual({ domain: [0, 4], ticks: [0, 2, 4] });
   });
-
-  it.each([
-    [[320_000, 340_000], 'ms', 1e3, ['320', '340 ms']],
-    [[800_000, 1_000_000, 1_200_000], 's', 1e6, ['0.8', '1.0', '1.2 s']],
-    [[1_000], '', 1, ['1000']],
-  ])('%j get the digits that distinguish them, and one unit', (values, unit, perUnit, labels) => {
-    expect(labelTicks(values, unit, perUnit).map(([, label]) => label)).toEqual(labels);
-  });
 });
 
 describe('axes', () => {
@@ -39,14 +31,18 @@ describe('axes', () => {
     [100, ['0.0', '0.5', '1.0', '1.5 ms']],
     [30, ['0.0', '1.5 ms']],
   ])('label the values that fit in %i px', (h, labels) => {
-    const ticks = labelTicks([0, 0.5, 1, 1.5], 'ms');
+    const ticks = ['0.0', '0.5', '1.0', '1.5 ms'].map((label, k): Tick => [k / 2, label]);
     const texts = drawnTexts((pen) => drawYAxis(pen, areaOfHeight(h), ticks));
     expect(texts.map(({ text }) => text)).toEqual(labels);
   });
 
   it('keep the labels at both ends within the bounds', () => {
     const area = areaOfHeight(100);
-    const texts = drawnTexts((pen) => drawXLabels(pen, area, area.xOf, labelTicks([0, 100], 's')));
+    const ticks: Tick[] = [
+      [0, '0'],
+      [100, '100 s'],
+    ];
+    const texts = drawnTexts((pen) => drawXLabels(pen, area, area.xOf, ticks));
     const [first, last] = texts.map(textBounds);
     expect(first!.x).toBeCloseTo(area.x);
     expect(right(last!)).toBeCloseTo(right(area));

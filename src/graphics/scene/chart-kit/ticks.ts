@@ -20,13 +20,3 @@ export function axisFromZero(values: Iterable<number>, minTop: number, maxTicks:
   const count = Math.ceil(highest / step - 1e-9);
   return { domain: [0, count * step], ticks: range(count + 1).map((i) => i * step) };
 }
-
-/** Labels evenly spaced ticks in a unit, which only the last label shows: `20`, `40`, `60 ms`. */
-export function labelTicks(values: readonly number[], unit: string, perUnit = 1): readonly Tick[] {
-  const [first = 0, second = first + perUnit] = values;
-  const digits = Math.max(0, Math.ceil(-Math.log10((second - first) / perUnit) - 1e-9));
-  return values.map((value) => [
-    value,
-    `${(value / perUnit).toFixed(digits)} ${value === values.at(-1) ? unit : ''}`.trimEnd(),
-  ]);
-}

@@ -3,7 +3,9 @@ import { pointRadial } from 'd3-shape';
 import type { LogModel, RecordMark, Tone } from '../../../analysis/cluster/model.ts';
 import type { ItemRole, PaintStyle, Point, Rect } from '../drawing/display-list.ts';
 import {
+  bottom,
   center,
+  clamp,
   crossLines,
   diamondCorners,
   type LineEnds,
@@ -12,6 +14,7 @@ import {
 } from '../drawing/geometry.ts';
 import { font, type LineStyle, type Pen } from '../drawing/pen.ts';
 import type { SceneColors } from '../theme/scene-colors.ts';
+import type { NodePlace } from './layout/types.ts';
 
 const TEXT_COLORS = {
   plain: 'muted',
@@ -109,6 +112,12 @@ export function drawSclMark(pen: Pen, x: number, y: number, size: number): void 
   pen.polygon('scl-mark', 'mark', corners, { fill: pen.colors.text });
 }
 
+/** Marks an SCL between a node's log and the bottom of its row. */
+export function drawSclUnderLog(pen: Pen, x: number, { box, logY, record }: NodePlace): void {
+  const size = clamp(bottom(box) - logY - record.h / 2 - 3, 3, 8);
+  drawSclMark(pen, x, logY + record.h / 2 + 1, size);
+}
+
 /** Draws the diamond that ends a mini-transaction's bracket. */
 export function drawMtrEnd(pen: Pen, name: string, x: number, y: number): void {
   pen.polygon(name, 'mark', diamondCorners(x, y, 5), { fill: pen.colors.text });
@@ -180,7 +189,6 @@ export function drawArrowhead(pen: Pen, from: Point, tip: Point, stroke: string,
   pen.poly('arrow', 'mark', [...wing(0.6), tip.x, tip.y, ...wing(-0.6)], { stroke, width });
 }
 
-/** Draws a straight arrow. */
 export function drawArrowLine(
   pen: Pen,
   [from, to]: LineEnds,

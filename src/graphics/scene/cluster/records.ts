@@ -3,7 +3,7 @@
 import type { NodeModel, RecordMark } from '../../../analysis/cluster/model.ts';
 import type { PageMerge } from '../../../analysis/cluster/value-model.ts';
 import type { Rect } from '../drawing/display-list.ts';
-import { bottom, center, clamp, rect, rectAround } from '../drawing/geometry.ts';
+import { center, rect, rectAround } from '../drawing/geometry.ts';
 import { font, type Pen } from '../drawing/pen.ts';
 import {
   type Axis,
@@ -15,7 +15,7 @@ import {
 } from './columns/axis.ts';
 import type { Word } from './columns/widths.ts';
 import { hasWordLane } from './layout/nodes.ts';
-import { drawChevron, drawRecordMark, drawSclMark, recordTipPx, redoPen } from './marks.ts';
+import { drawChevron, drawRecordMark, drawSclUnderLog, recordTipPx, redoPen } from './marks.ts';
 import { drawValueRecord, recordLine } from './values/word.ts';
 
 const ON_DISK: readonly RecordMark[] = ['earlier', 'durable', 'collected'];
@@ -115,7 +115,7 @@ function drawWordRecord(pen: Pen, node: LogNode, { place, axis }: LogRow, word: 
 export function drawRecords(pen: Pen, node: LogNode, row: LogRow): void {
   const { place, axis, layout } = row;
   const { marks, scl = null, gossip, merge } = node;
-  const { logY, record, box } = place;
+  const { record } = place;
   if (gossip) drawGossipFrame(pen, gossip, row);
   marks?.forEach((mark, k) => {
     const [lsn, at] = [axis.lsns[k] ?? 0, recordAt(row, k)];
@@ -133,9 +133,8 @@ export function drawRecords(pen: Pen, node: LogNode, row: LogRow): void {
   });
   drawMissingLabel(pen, node, row);
   if (scl === null) return;
-  const size = clamp(bottom(box) - logY - record.h / 2 - 3, 3, 8);
   const x = Math.max(layout.columns.left, boundaryX(axis, layout, scl) - layout.columns.pitch / 2);
-  drawSclMark(pen, x, logY + record.h / 2 + 1, size);
+  drawSclUnderLog(pen, x, place);
 }
 
 type Gossip = NonNullable<NodeModel['gossip']>;

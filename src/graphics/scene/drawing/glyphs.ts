@@ -59,7 +59,6 @@ const GLYPH_COLORS = {
   plain: ['muted', 'muted'],
 } as const;
 
-/** Resolves a glyph's color name to theme colors. */
 export function glyphColors(colors: SceneColors, color: MessageGlyphStyle['color']) {
   const [fill, stroke] = GLYPH_COLORS[color];
   return { fill: colors[fill], stroke: colors[stroke] };
@@ -80,7 +79,7 @@ interface GlyphOptions {
   readonly isUndo?: boolean;
 }
 
-/** Draws the glyph for a kind of message, centered on a point. */
+/** Draws the glyph centered on a point. */
 export function drawGlyph(
   pen: Pen,
   kind: FlightKind,
@@ -145,7 +144,6 @@ export function drawGlyph(
   }
 }
 
-/** Draws a cross where a message was lost. */
 export function drawLostMessageMark(pen: Pen, x: number, y: number): void {
   pen.lines('cross', 'mark', crossLines(x, y, 5.5), { stroke: pen.colors.failText, width: 2.25 });
 }

@@ -14,7 +14,6 @@ export interface LegendEntry {
 /** The size of a legend symbol, in CSS pixels. */
 export const LEGEND_SYMBOL_SIZE = { width: 36, height: 22 } as const;
 
-/** Builds a small scene that contains only the entry's symbol. */
 export function buildLegendSymbolScene(
   entry: LegendEntry,
   theme: Theme,

@@ -34,7 +34,6 @@ function directionalDistance(from: Rect, to: Rect, key: string): number {
   return along < MIN_ADVANCE_PX ? Number.POSITIVE_INFINITY : along + CROSS_AXIS_WEIGHT * gap;
 }
 
-/** Returns the nearest item in the direction of an arrow key. */
 export function findNearestInDirection<T>(
   items: readonly T[],
   from: Rect,

@@ -131,7 +131,6 @@ function describeInstances(
   return `${title[0]}’s ${writer.names.at(-1)?.toLowerCase()} ${status} ${formatCount(state.commits, 'commit')}. ${target.names[0]}: ${target.description ?? facts.join(', ')}.`;
 }
 
-/** Describes the picture for screen readers. */
 function describeFailover({ aurora, mysql }: FailoverModel, served: ServedPage | null): string {
   if (!aurora || !mysql) return 'Aurora and MySQL are being simulated.';
   const { logBytes, recordBytes } = mysql.recording;

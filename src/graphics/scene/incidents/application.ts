@@ -163,7 +163,6 @@ export function applicationInputs(application: ApplicationView): readonly unknow
   return inputs;
 }
 
-/** Draws the application with the state of each pooled connection, and the DNS records. */
 export function drawApplication(
   pen: Pen,
   application: ApplicationView,

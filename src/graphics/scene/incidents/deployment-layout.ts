@@ -40,19 +40,7 @@ export interface ZoneLayout {
   readonly label: Point;
 }
 
-export interface DeploymentLayout {
-  readonly isNarrow: boolean;
-  /** Null if the view has no application. */
-  readonly application: { readonly box: Rect; readonly dns: Rect } | null;
-  readonly zones: readonly ZoneLayout[];
-  readonly instances: Readonly<Record<string, Rect>>;
-  /** True if an instance's name is above its other labels instead of beside them. */
-  readonly hasStackedLabels: boolean;
-  /** The storage nodes that hold the first protection group. */
-  readonly nodes: Readonly<Record<string, Rect>>;
-  readonly hexagon: Point & { readonly r: number };
-  readonly bottom: number;
-}
+export type DeploymentLayout = ReturnType<typeof layoutDeployment>;
 
 const NARROW_WIDTH_PX = 640;
 const MAX_CARD_WIDTH_PX = 248;
@@ -114,12 +102,11 @@ function layoutNodes(view: ClusterView, az: Az, zone: Rect, y: number, isSmall: 
   );
 }
 
-/** Lays out the application, the three zones, their instances and the storage nodes. */
 export function layoutDeployment(
   view: ClusterView,
   area: DeploymentArea,
   { memoryOf, plannedCounts, firstInLine, extraLabels }: DeploymentOptions,
-): DeploymentLayout {
+) {
   const isNarrow = area.w < NARROW_WIDTH_PX;
   const spaced = (min: number, max: number): number => interpolateRound(min, max)(area.spacing);
   const application = layoutApplication(view, area);
@@ -177,10 +164,13 @@ export function layoutDeployment(
   const r = Math.min(hexagonRadius, middle.w / 2 - 24);
   return {
     isNarrow,
+    /** Null if the view has no application. */
     application,
     zones,
     instances,
+    /** True if an instance's name is above its other labels instead of beside them. */
     hasStackedLabels,
+    /** The storage nodes that hold the first protection group. */
     nodes,
     hexagon: { x: center(middle).x, y: storageY, r: Math.max(8, r) },
     bottom: zonesBottom,

@@ -92,7 +92,6 @@ export function drawDeployment(
   if (view.application) drawApplication(pen, view.application, layout, isBrief);
 }
 
-/** Describes the picture for screen readers. */
 export function describeDeployment(
   view: ClusterView,
   { nodes }: DeploymentLayout,

@@ -4,7 +4,6 @@ import { clamp, rect } from '../drawing/geometry.ts';
 import type { PictureSize } from '../drawing/picture.ts';
 import {
   type DeploymentArea,
-  type DeploymentLayout,
   type DeploymentOptions,
   layoutDeployment,
 } from './deployment-layout.ts';
@@ -15,18 +14,7 @@ export interface StripLayout {
   readonly plot: Rect;
 }
 
-export interface IncidentLayout {
-  readonly deployment: DeploymentLayout;
-  readonly strips: readonly StripLayout[];
-  /** True if each strip's labels are above its plot instead of beside it. */
-  readonly hasLabelsAbove: boolean;
-  /** The baseline of the markers' labels. */
-  readonly markerY: number;
-  /** The space beside the strips that is left for the page's panel, if the screen is wide enough. */
-  readonly panel: Rect | null;
-  /** The height of the picture, which is less than the window's. */
-  readonly heightPx: number;
-}
+export type IncidentLayout = ReturnType<typeof layoutIncident>;
 
 const MAX_CONTENT_WIDTH_PX = 1_440;
 /** From this width, the strips get a panel. */
@@ -69,7 +57,7 @@ export function layoutIncident(
   size: PictureSize,
   { stripCount, noteCount }: { readonly stripCount: number; readonly noteCount: number },
   options: DeploymentOptions,
-): IncidentLayout {
+) {
   const [isNarrow, isWide] = [size.widthPx < NARROW_WIDTH_PX, size.widthPx >= WIDE_WIDTH_PX];
   const area = deploymentArea(size);
   const { x, w, spacing } = area;
@@ -91,11 +79,15 @@ export function layoutIncident(
   return {
     deployment,
     strips,
+    /** True if each strip's labels are above its plot instead of beside it. */
     hasLabelsAbove: isNarrow,
+    /** The baseline of the markers' labels. */
     markerY,
+    /** The space beside the strips that is left for the page's panel, if the screen is wide enough. */
     panel: hasPanel
       ? rect(x + w - panelWidth, markerY - 16, panelWidth, endY - markerY + 12)
       : null,
+    /** The height of the picture, which is less than the window's. */
     heightPx: endY,
   };
 }

@@ -18,13 +18,12 @@ export function instanceRole(instance: InstanceView): string {
   return instance.role === 'writer' ? 'writer' : 'reader';
 }
 
-/** Returns the ways to write an instance's tier and size, longest first. */
+/** Longest first. */
 const specTexts = ({ tier }: InstanceView, size: string | undefined): readonly string[] =>
   size === undefined
     ? ['']
     : [`tier ${tier} · ${size}`, `tier ${tier} · ${size.replace(/.*\./, '')}`];
 
-/** The text on an instance's card. */
 interface CardLabels {
   readonly name: string;
   /** The ways to write the role, longest first. */
@@ -77,7 +76,6 @@ function drawSideLabels(pen: Pen, box: Rect, labels: CardLabels): void {
   });
 }
 
-/** Draws a card's outline: heavy for the writer, and dashed while the instance is not running. */
 function drawCard(
   pen: Pen,
   instance: InstanceView,

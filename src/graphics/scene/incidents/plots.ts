@@ -202,7 +202,6 @@ export const drawPlotForeground: DrawPlot = (pen, data, plot, untilSeconds) => {
   } else drawLines(pen, data.lines, plot, untilSeconds);
 };
 
-/** Draws the plot of a whole run. */
 export function drawPlot(pen: Pen, data: PlotData, box: Rect, scale: PlotScale): void {
   for (const draw of [drawPlotBackground, drawPlotForeground])
     draw(pen, data, plotAreaOf(box, scale), scale.lengthSeconds);

@@ -211,7 +211,6 @@ export const drawCurrentStrip: DrawCurrent = (pen, { strips, scale }, layout, se
   pen.circle('playhead-knob', 'mark', x, bottom(plot), 5.5, { ...stroke, fill: colors.surface });
 };
 
-/** Describes the strips for screen readers. */
 export const describeStrips = ({ strips, title, notes }: StripChart): string =>
   [
     title,

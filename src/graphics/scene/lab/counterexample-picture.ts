@@ -12,7 +12,6 @@ import { createSceneLayers } from '../drawing/layers.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { HitTarget, Picture, Viewport } from '../drawing/picture.ts';
 
-/** The hit target of one step on a track. */
 export interface StepHitTarget extends HitTarget {
   readonly step: CounterexampleStep;
   /**
@@ -129,10 +128,6 @@ function drawSteps(
   ];
 }
 
-/**
- * Draws an act's marker and label. If the acts are close together, their labels alternate between
- * two rows.
- */
 function drawAct(
   pen: Pen,
   { step, x }: PlacedStep,
@@ -199,10 +194,6 @@ function drawPin(
   return target;
 }
 
-/**
- * Draws a run's outcome: a cross for the run that lost data, and a check mark for the run that did
- * not.
- */
 function drawOutcome(
   pen: Pen,
   { step, x }: PlacedStep,

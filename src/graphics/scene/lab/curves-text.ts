@@ -15,7 +15,6 @@ export const provenanceLabel = ({ isDerived }: PublishedValue): string =>
 export const curvePointId = ({ xLabel }: CurvesReport, curve: string, { x }: CurvePoint): string =>
   `${curve}, ${formatNumber(x)} ${xLabel}`;
 
-/** Describes a point: its simulated, calculated and published values, and their explanation. */
 export function describeCurvePoint(report: CurvesReport, curve: string, point: CurvePoint): string {
   const { simulated, calculated, published, why } = point;
   const paper = published

@@ -8,10 +8,6 @@ import {
   type QuorumRuleOutcome,
 } from './rules-text.ts';
 
-/**
- * The results of one quorum rule, including the runs that had write outages and a percentile sample
- * of its commits.
- */
 export interface QuorumRuleOutcomeRow extends QuorumRuleOutcome {
   readonly id: string;
   /** The letters of the slots that hold a segment under this rule. Empty for mirrored MySQL. */
@@ -29,7 +25,6 @@ interface PendingRule extends Omit<QuorumRuleOutcomeRow, 'stats'> {
   readonly minRuns: number;
 }
 
-/** A rule in the chart. */
 export type RuleColumn = QuorumRuleOutcomeRow | PendingRule;
 
 /**

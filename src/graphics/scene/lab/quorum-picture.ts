@@ -37,7 +37,6 @@ interface RiskChartOptions {
   readonly cursor: string | null;
 }
 
-/** A quorum rule, and how often it suffers a loss. */
 export interface RiskMarker
   extends Pick<RuleRiskRow, 'id' | 'name' | 'slots'>,
     Pick<LossRisk, 'perYear' | 'simulated'> {}
@@ -75,7 +74,6 @@ export function drawRiskMarkers(pen: Pen, layout: RiskChartLayout): void {
       pen.withOwner(marker.id, 1, () => draw(pen, marker, layout));
 }
 
-/** Builds the Lab's chart of the expected time to a loss under each quorum rule. */
 export function buildQuorumRiskPicture(
   rows: readonly RuleRiskRow[],
   { loss, cursor }: RiskChartOptions,

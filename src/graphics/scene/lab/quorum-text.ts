@@ -19,7 +19,6 @@ export interface LossRisk {
   readonly simulated: ConfidenceInterval | null;
 }
 
-/** A quorum rule and its risk for each kind of loss. */
 export interface RuleRiskRow {
   readonly id: string;
   readonly name: string;
@@ -102,7 +101,6 @@ export function formatSignificantDigits(value: number): string {
   return value.toExponential(2).replace('-', '−');
 }
 
-/** Describes one rule's risk: its calculated frequency and duration, and the simulated interval. */
 export function describeRisk(name: string, loss: LossKind, risk: LossRisk): string {
   const { perYear, lastsYears, simulated } = risk;
   const duration =
@@ -113,10 +111,6 @@ export function describeRisk(name: string, loss: LossKind, risk: LossRisk): stri
   return `${name}: ${LOSS_DESCRIPTIONS[loss]} ${formatFrequency(perYear)}${duration} (calculated).${interval}`;
 }
 
-/**
- * Returns a sentence that compares how often a loss occurs under the 2 of 3 rule and under the
- * first rule in the list.
- */
 export function summarizeRisks([first, ...others]: readonly RuleRiskRow[], loss: LossKind): string {
   const weak = others.find(({ id }) => id === '2/3');
   if (!first || !weak || weak.nodesBeyondZone === null) return '';

@@ -190,10 +190,6 @@ function figureWordings(rule: QuorumRuleOutcomeRow, metric: DurationMetric): rea
     : [`writable ${share}`, share];
 }
 
-/**
- * Draws the rule's icon and name, its availability or median latency, and the number of runs that
- * lost commits.
- */
 function drawFooter(pen: Pen, rule: RuleColumn, metric: DurationMetric, inside: Rect): void {
   const { text, failText } = pen.colors;
   const hasIcon = inside.h === FOOTER_PX.tall;

@@ -7,7 +7,6 @@ import type { WriteOutage } from '../../../analysis/lab/rules/rules-experiment.t
 import { formatCount, formatList, formatNumber } from '../../../text/format.ts';
 import { formatLatency } from '../../../text/time.ts';
 
-/** A quorum rule's name and the statistics that clients observed under it. */
 export interface QuorumRuleOutcome {
   readonly name: string;
   readonly stats: RuleStatistics;

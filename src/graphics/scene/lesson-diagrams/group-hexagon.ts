@@ -19,7 +19,6 @@ import { sectorHatchPath } from '../drawing/sector-hatch.ts';
 import { blend } from '../theme/color.ts';
 import type { SceneColors } from '../theme/scene-colors.ts';
 
-/** The center and radius of a protection group's hexagon. */
 export interface Hexagon extends Point {
   readonly r: number;
 }
@@ -120,29 +119,22 @@ export function drawGroupHexagon(
     pen.withOwner(owner, 1, () => drawSectors(pen, hexagon, alike));
 }
 
-/** Draws a short value in the middle of a hexagon and, below it, a caption if it fits. */
-export function drawHexagonLabel(
-  pen: Pen,
-  { x, y, r }: Hexagon,
-  value: string,
-  caption: string,
-): void {
-  const face = font(Math.max(12, Math.round(r * (value.length > 2 ? 0.27 : 0.42))), 700);
+/** Draws a group's size in the middle of its hexagon and, below it, the unit if it fits. */
+export function drawGroupSize(pen: Pen, { x, y, r }: Hexagon): void {
+  const face = font(Math.max(12, Math.round(r * 0.42)), 700);
   const small = font(Math.max(12, Math.round(r * 0.115)), 600);
-  const below = pen.fit([caption], small, 1.9 * hexagonHolePx(r));
+  const below = pen.fit(['GB'], small, 1.9 * hexagonHolePx(r));
   const baseline = baselineAt(y - (below ? small.size * 0.7 : 0), face);
-  pen.text('count', value, x, baseline, { face, fill: pen.colors.text, align: 'center' });
+  pen.text('count', '10', x, baseline, { face, fill: pen.colors.text, align: 'center' });
   const style = { face: small, align: 'center' } as const;
   pen.text('counted', below, x, baseline + small.size + face.size * 0.2, style);
 }
 
-/** Returns the bounding box of one segment's sector. */
 export function segmentSectorRect({ x, y, r }: Hexagon, slot: string): Rect {
   const corners = sectorCorners(slot, { ...SHAPE, r: (SHAPE.r * r) / UNIT_RADIUS });
   const box = pointBounds(flattenPoints(corners));
   return { ...box, x: x + box.x, y: y + box.y };
 }
 
-/** Returns the bounding box of a hexagon. */
 export const hexagonRect = (hexagon: Hexagon): Rect =>
   rectAround(hexagon, 2 * hexagon.r * HEXAGON_ASPECT, 2 * hexagon.r);

@@ -13,7 +13,6 @@ import type { QuestionViewport } from './question-viewport.ts';
  * the others run only when the data, viewport, or theme changes.
  */
 interface LayerCallbacks<Data, Layout> {
-  /** Computes the layout that is passed to the other callbacks. */
   layout(data: Data, viewport: QuestionViewport): Layout;
   /** Draws the background layer, which changes only when the layout does. */
   drawGround?(pen: Pen, layout: Layout, viewport: QuestionViewport): void;
@@ -28,7 +27,6 @@ interface LayerCallbacks<Data, Layout> {
   drawFront?(pen: Pen, layout: Layout, data: Data, display: FrameDisplay): void;
   hitTargets?(layout: Layout, data: Data): readonly HitTarget[];
   boxes?(layout: Layout, data: Data): Readonly<Record<string, Rect>>;
-  /** Returns a description of the picture for screen readers. */
   describe(data: Data, layout: Layout): string;
   /**
    * Lists everything that `drawGround` depends on, apart from the viewport and the theme. It is then
@@ -44,10 +42,7 @@ interface LayerCallbacks<Data, Layout> {
 type Layer = readonly DisplayItem[];
 type Actors = Pick<DiagramPicture, 'hitTargets' | 'boxes'> & { items: Layer; description: string };
 
-/**
- * Creates a renderer that draws a picture in three layers (`ground`, `actors`, and `front`) and
- * caches the lower two.
- */
+/** The renderer caches the `ground` and `actors` layers. */
 export function createLayeredRenderer<Data, Layout>(
   measure: MeasureText,
   callbacks: LayerCallbacks<Data, Layout>,

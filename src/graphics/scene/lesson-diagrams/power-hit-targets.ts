@@ -13,10 +13,6 @@ export interface KillableCluster {
   actionFor(id: string): ClickAction;
 }
 
-/**
- * Returns whether `id` is an AZ, an instance, or a storage node. Returns null for anything else,
- * which cannot be killed.
- */
 function killableKindOf(view: ClusterView, id: string): EntityKind | null {
   if (findZoneView(view, id)) return 'zone';
   if (findInstanceView(view, id)) return 'instance';
@@ -29,7 +25,6 @@ function entityLabel(view: ClusterView, kind: EntityKind, id: string): string {
   return currentWriter(view)?.id === id ? 'the writer' : 'the old writer';
 }
 
-/** Returns a hit target that kills or restarts each AZ, instance, and storage node in `boxes`. */
 export const powerHitTargets = (
   { view, actionFor }: KillableCluster,
   boxes: Readonly<Record<string, Rect>>,

@@ -6,13 +6,14 @@ import { rect, unionOf } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { HitTarget } from '../drawing/picture.ts';
 import type { DiagramRenderer } from './diagram.ts';
-import type { SegmentAppearance, SegmentSector } from './group-hexagon.ts';
 import {
   drawGroupHexagon,
-  drawHexagonLabel,
+  drawGroupSize,
   drawHexagonPath,
   hexagonRect,
   MIN_DETAILED_RADIUS_PX,
+  type SegmentAppearance,
+  type SegmentSector,
   sectorStyles,
   segmentSectorRect,
 } from './group-hexagon.ts';
@@ -72,7 +73,7 @@ function drawGroup(pen: Pen, hexagon: VolumeLayout['groups'][number], data: Volu
     };
   });
   drawGroupHexagon(pen, hexagon, sectors, group.writesOk);
-  if (r >= MIN_DETAILED_RADIUS_PX) drawHexagonLabel(pen, hexagon, '10', 'GB');
+  if (r >= MIN_DETAILED_RADIUS_PX) drawGroupSize(pen, hexagon);
 }
 
 function drawVolume(pen: Pen, { groups, next }: VolumeLayout, data: VolumeData): void {
@@ -108,7 +109,6 @@ const volumeHitTargets = (layout: VolumeLayout, data: VolumeData): readonly HitT
 const describeVolume = ({ view: { groups }, maxGroups }: VolumeData): string =>
   `A volume of ${formatCount(groups.length, 'protection group')}, with room for ${formatNumber(maxGroups - groups.length)} more.`;
 
-/** Creates a renderer for the whole volume as a honeycomb of protection groups. */
 export const createHoneycombRenderer = (measure: MeasureText): DiagramRenderer<VolumeData> =>
   createLayeredRenderer(measure, {
     layout: layoutVolume,

@@ -4,7 +4,6 @@ import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 
 type Lsn = RedoRecordHistory['lsn'];
 
-/** The content of one column of the log view. */
 export type LogColumn =
   /** A column of the fitted log. */
   | {

@@ -8,9 +8,8 @@ import { isNodeEmpty, nodeStatusInCluster } from '../../../status/components/emp
 import { isDownOrDestroyed, isNodeReachable } from '../../../status/components/nodes.ts';
 import { segmentStatus } from '../../../status/components/segments.ts';
 import type { Axis } from '../cluster/columns/axis.ts';
-import { drawRecordMark, drawSclMark } from '../cluster/marks.ts';
+import { drawRecordMark, drawSclUnderLog } from '../cluster/marks.ts';
 import { drawNodeRow } from '../cluster/node-row.ts';
-import { bottom, clamp } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { type LogLayout, visibleLsnX } from './log-layout.ts';
 
@@ -49,7 +48,6 @@ function machineOf(layout: LogLayout, track: LogTrack): MachineModel {
 const hasDisk = ({ view }: LogLayout, { host }: LogTrack): boolean =>
   !host || (host.state !== 'lost' && !isNodeEmpty(view, host));
 
-/** Draws a row's card, name and status. */
 export function drawTrackCard(pen: Pen, layout: LogLayout, row: number): void {
   const [track, place] = [layout.tracks[row], layout.rows[row]];
   if (!track || !place) return;
@@ -79,7 +77,7 @@ export function drawTrackRecords(
   const { columns, from, cells, left, columnPx } = layout;
   const [track, place] = [layout.tracks[row], layout.rows[row]];
   if (!track || !place || !hasDisk(layout, track)) return;
-  const { logY: y, record, box } = place;
+  const { logY: y, record } = place;
   marks.forEach((mark, k) => {
     const [column, x = 0] = [columns[from + k], xs[k]];
     const segment = column?.kind === 'record' && track.segmentOf(column.entry.group);
@@ -90,9 +88,7 @@ export function drawTrackRecords(
       drawAckBadge(pen, `ack-${entry.lsn}`, x, y, Math.max(2.5, record.w * 0.3));
   });
   const sclX = track.segment && marks.length > 0 ? visibleLsnX(layout, track.segment.scl) : null;
-  if (sclX === null) return;
-  const size = clamp(bottom(box) - y - record.h / 2 - 3, 3, 8);
-  drawSclMark(pen, Math.max(left, sclX - columnPx / 2), y + record.h / 2 + 1, size);
+  if (sclX !== null) drawSclUnderLog(pen, Math.max(left, sclX - columnPx / 2), place);
 }
 
 /** Returns the marks of the visible columns, for each row. */

@@ -30,7 +30,6 @@ export const END_SPACE_PX = 8;
 const ANNULLED_RANGE_COLUMNS = 3;
 const NUMBERED_COLUMN_PX = { min: 34, max: 72 };
 
-/** The layout of the log view, along with the data that it shows. */
 export interface LogLayout extends LogCopies, LogFrame {
   readonly options: LogDisplayOptions;
   /** True if the columns are the stretches of the whole log, instead of single records. */

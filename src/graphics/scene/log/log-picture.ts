@@ -31,7 +31,6 @@ export interface LogPicture extends Picture<LogTarget> {
   readonly description: string;
 }
 
-/** Builds the log view, with one row per storage node and a vertical line across them at the VDL. */
 export function renderLogPicture(
   copies: LogCopies,
   options: LogDisplayOptions,
@@ -102,7 +101,6 @@ function drawCursor(pen: Pen, layout: LogLayout): void {
   pen.rect('cursor', 'frame', box, 4, { stroke: colors.focus, width: 2 });
 }
 
-/** If there are no records, draws a message that says which writes will appear here. */
 function drawEmptyState(pen: Pen, { stretches, groups, left, right, rows, top }: LogLayout): void {
   if (stretches.some(({ kind }) => kind !== 'skipped')) return;
   const [group] = groups.length === 1 ? groups : [];

@@ -92,7 +92,6 @@ export function describeCell({ cells, kind }: LogStretch, row: number): string {
   return parts.join(', ') || 'none';
 }
 
-/** Describes a record: how many segments store it, and whether it is durable. */
 export function describeRecord(
   entry: RedoRecordHistory,
   { view, durableLsn, cells }: LogCopies,
@@ -110,7 +109,6 @@ export function describeRecord(
   return `${prefix}: stored on ${cells.countCopies(entry)} of ${segments.length} copies, ${durable}.`;
 }
 
-/** Describes the cell under the keyboard cursor. */
 export function describeLogCursor(layout: LogLayout, row: number, column: number): string {
   const current = layout.columns[column];
   if (current === undefined) return '';

@@ -37,10 +37,6 @@ export function cursorStopsOnLane(layout: SpacetimeLayout, lane: string): readon
   return stops.sort((a, b) => a.n - b.n);
 }
 
-/**
- * Returns the stop for a message's send or arrival if it is on the lane, or an empty list
- * otherwise.
- */
 function messageStopsOnLane(
   { lanes, options }: Pick<SpacetimeLayout, 'lanes' | 'options'>,
   message: SentMessage,
@@ -56,7 +52,6 @@ function messageStopsOnLane(
   return hasArrived ? [{ ...stop, n: arrivedN, atUs: dueUs }] : [];
 }
 
-/** Returns a sentence that describes the message or event at a cursor stop. */
 export function describeCursorStop(
   { view, options, history }: SpacetimeLayout,
   { message, event }: CursorStop,
@@ -65,13 +60,11 @@ export function describeCursorStop(
   return event ? describeLaneEvent(view, event) : '';
 }
 
-/** Returns the entity to select when the user activates a cursor stop. */
 export function cursorStopEntity({ message, event }: CursorStop): HitTarget['entity'] {
   if (message) return entityOfMessage(message);
   return event ? entityOfEvent(event) : null;
 }
 
-/** Draws a ring at the keyboard cursor's position. */
 export function drawLaneCursor(pen: Pen, layout: SpacetimeLayout): void {
   const { cursor } = layout.options;
   const lane = cursor && findLane(layout, cursor.lane);

@@ -110,9 +110,6 @@ function drawRoundTrip(
   pen.rect('change', 'flight', rectAround({ x: outbound.x1, y: outbound.y1 }, 2 * half), 2, square);
 }
 
-/**
- * Draws the client's query and reply, and a quorum badge at the time when the write became durable.
- */
 function drawClientAndCommit(
   pen: Pen,
   layout: SpacetimeLayout,

@@ -28,17 +28,14 @@ export const isRoutineMark = (mark: ActorLocalEvent | SentMessage): boolean =>
     ? EVENT_STYLES[mark.action].shape === undefined
     : ROUTINE_MESSAGE_KINDS.includes(mark.kind) && mark.lost === null && !mark.isError;
 
-/** Returns a message's opacity, which is reduced if the message is outside the causal cone. */
 export const messageOpacity = ({ cone }: SpacetimeLayout, { message }: VisibleMessage): number =>
   cone === null || cone.messages.has(message.order) ? 1 : OUTSIDE_CONE_OPACITY;
 
-/** Returns a local event's opacity, which is reduced if the event is outside the causal cone. */
 export const eventOpacity = ({ cone }: SpacetimeLayout, { n, actor }: ActorLocalEvent): number =>
   cone === null || n <= (cone.lastEvent.get(actor) ?? -1) ? 1 : OUTSIDE_CONE_OPACITY;
 
 type VisibleMarks = Pick<SpacetimeLayout, 'messages' | 'events'>;
 
-/** Returns the visible message or event with the given mark ID, or null if there is none. */
 export function findMarkById(
   { messages, events }: VisibleMarks,
   markId: string | null,

@@ -83,7 +83,6 @@ function messageOrdinalsByLane(
 const eventColor = (colors: SceneColors, kind: LocalEventKind): string =>
   glyphColors(colors, EVENT_STYLES[kind].color ?? 'plain').stroke;
 
-/** A streak that is drawn as a pill, and the pill's bounds. */
 export interface StreakPill {
   readonly streak: EventStreak;
   readonly box: Rect;
@@ -148,7 +147,6 @@ function drawPill(
 const drawEventMark = (pen: Pen, { xOf }: SpacetimeLayout, { event, lane }: VisibleEvent): void =>
   drawEventShape(pen, `mark ${event.id}`, event.action, xOf(event.atUs), lane.y);
 
-/** Draws the shape for a kind of event, centered on (x, y). */
 function drawEventShape(pen: Pen, name: string, kind: LocalEventKind, x: number, y: number) {
   const stroke = eventColor(pen.colors, kind);
   const line = { stroke, width: 1.5 };

@@ -6,7 +6,6 @@ import type { StreakPill } from './event-marks.ts';
 import { describeEventStreak } from './message-text.ts';
 import type { SpacetimeLayout } from './spacetime-types.ts';
 
-/** Returns the ID of a pill's event streak, which is the ID of the streak's first event. */
 const streakIdOf = ({ streak }: StreakPill): string => streak.events[0]?.id ?? '';
 
 const PILL_ID_PREFIX = 'pill ';
@@ -15,10 +14,6 @@ const PILL_ID_PREFIX = 'pill ';
 export const streakIdOfTarget = ({ id }: HitTarget): string | null =>
   id.startsWith(PILL_ID_PREFIX) ? id.slice(PILL_ID_PREFIX.length) : null;
 
-/**
- * Returns the hit target of the pill at a point, or null if there is none. Clicking a pill expands
- * or collapses its list of events.
- */
 export function hitTestPills(
   layout: SpacetimeLayout,
   pills: readonly StreakPill[],

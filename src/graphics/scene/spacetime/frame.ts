@@ -9,7 +9,6 @@ import { axisIntervalsBetween, axisStartUs, timeAxisTicks } from './axis/time-ax
 import type { Lane } from './lanes.ts';
 import type { SpacetimeLayout } from './spacetime-types.ts';
 
-/** Draws the zone bands, the lanes and the outages. */
 export function drawLaneBackground(pen: Pen, layout: SpacetimeLayout): void {
   const { colors } = pen;
   const { lanes, widthPx, leftPx, bottomPx, history } = layout;
@@ -32,10 +31,6 @@ function drawZoneBands(pen: Pen, { lanes }: SpacetimeLayout, name: string, w: nu
     pen.rect(`${name} ${zone}`, 'band', rect(0, y, w, h), 0, { fill: pen.colors.band });
 }
 
-/**
- * Returns the time of the lane's last event in the causal cone, or undefined if the lane has no
- * event in the cone.
- */
 const causalPastEndUs = ({ cone }: SpacetimeLayout, { actors }: Lane): number | undefined =>
   max(actors, (actor) => cone?.lastEventUs.get(actor));
 
@@ -79,9 +74,6 @@ function unrecordedOutages({ view, history, axis }: SpacetimeLayout): readonly N
   return down.map(({ id }) => ({ id, fromUs, toUs: null }));
 }
 
-/**
- * Returns the visible intervals of collapsed idle time, each with the x coordinate of its center.
- */
 const visibleCollapsedIntervals = ({ axis, scrollPx, widthPx, leftPx }: SpacetimeLayout) =>
   axisIntervalsBetween(axis, scrollPx, scrollPx + widthPx - leftPx)
     .filter(({ collapsed }) => collapsed)

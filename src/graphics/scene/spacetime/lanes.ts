@@ -34,7 +34,6 @@ interface ZoneBand {
 export interface LaneLayout {
   readonly all: readonly Lane[];
   readonly bands: readonly ZoneBand[];
-  /** The ID of the writer's lane. */
   readonly writerId: string;
   /** The vertical distance between adjacent lanes. */
   readonly stepPx: number;

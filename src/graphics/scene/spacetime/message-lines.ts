@@ -79,10 +79,6 @@ export function drawMessageLines(pen: Pen, layout: SpacetimeLayout): void {
     );
 }
 
-/**
- * Returns `aside`, the faintest style, for the replicas' redo stream and for traffic to or from the
- * `others` lane.
- */
 const strokeGroupOf = ({ message, from, to }: VisibleMessage): 'plain' | 'aside' =>
   message.kind === 'stream' || from.kind === 'others' || to.kind === 'others' ? 'aside' : 'plain';
 

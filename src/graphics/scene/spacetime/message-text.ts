@@ -53,10 +53,6 @@ const recordsText = (first: number | null, last: number | null, count: number): 
     ? formatCount(count, 'record')
     : `LSN ${formatLsnRangeWithCount(first, last, count)}`;
 
-/**
- * Returns a short description of a message's payload, or an empty string if there is nothing useful
- * to show.
- */
 export function describePayload(message: SentMessage): string {
   const { kind, first, last, count, page, label } = message;
   if (message.isError) return 'error';
@@ -84,7 +80,6 @@ export function deliveryStatusOf(
   return slow ? 'slow' : 'arrived';
 }
 
-/** Returns a sentence that gives a message's payload, sender, receiver, send time and outcome. */
 export function describeMessage(
   view: Actors,
   message: SentMessage,
@@ -106,11 +101,9 @@ export function describeMessage(
   return `${subject} from ${route}: sent at ${formatMillis(sentUs, 3)}, ${outcome}.`;
 }
 
-/** Returns a sentence that gives an event's time, actor and action. */
 export const describeLaneEvent = (view: Actors, { actor, text, atUs }: ActorLocalEvent): string =>
   `At ${formatMillis(atUs, 3)}, ${spacetimeActorName(view, actor)} ${text}.`;
 
-/** Describes a streak by its event count, its duration and its last event. */
 export function describeEventStreak(view: Actors, events: readonly ActorLocalEvent[]): string {
   const [first] = events;
   const last = events.at(-1);

@@ -81,7 +81,6 @@ export interface SpacetimeLayout extends PictureSize {
    * Marks outside the cone are dimmed.
    */
   readonly cone: CausalCone | null;
-  /** Returns the x coordinate of a simulated time. */
   xOf(us: Micros): number;
 }
 

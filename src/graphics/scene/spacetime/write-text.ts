@@ -6,10 +6,6 @@ import { isRoutineMark } from './emphasis.ts';
 import { messageKindLabel, spacetimeActorName } from './message-text.ts';
 import type { SpacetimeLayout } from './spacetime-types.ts';
 
-/**
- * Returns the diagram's caption. It describes the followed write, or else the selected mark, or
- * else the last visible event that is not routine.
- */
 export function spacetimeCaption(layout: SpacetimeLayout): string {
   const { write, selectedMark, events, messages, history } = layout;
   if (layout.options.excerpt) return layout.options.excerpt.description;

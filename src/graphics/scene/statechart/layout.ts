@@ -20,7 +20,6 @@ import {
 
 export type { ChartDetail, TakenTransition } from './tree.ts';
 
-/** The positioned rectangle of one state, with its name and internal events. */
 export interface StateBox
   extends Rect,
     Pick<StateTreeNode, 'path' | 'name' | 'isActive' | 'initial' | 'hiddenCount'> {
@@ -37,9 +36,6 @@ interface TransitionLabel extends TransitionGroup, Point {
   readonly isActive: boolean;
 }
 
-/**
- * A transition arrow, routed from the source state's edge through a gutter to the target's edge.
- */
 export interface ChartArrow extends TransitionGroup {
   readonly points: readonly (readonly [x: number, y: number])[];
   readonly isActive: boolean;
@@ -86,10 +82,6 @@ interface MeasuredState {
   readonly lanes: readonly Lane[];
 }
 
-/**
- * Lays out a statechart, with states stacked vertically, parallel regions side by side, and arrows
- * in the side gutters.
- */
 export function layoutStatechart(
   view: ChartView,
   detail: ChartDetail,
@@ -315,7 +307,6 @@ function routeArrow(
 
 const CORNER_RADIUS_PX = 6;
 
-/** Returns SVG path data for an arrow with rounded corners. */
 export function roundedArrowPath({ points }: Pick<ChartArrow, 'points'>): string {
   const [a, b, c, d] = points;
   if (!a || !b || !c || !d) return '';

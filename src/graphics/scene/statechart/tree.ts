@@ -27,7 +27,6 @@ export interface TransitionGroup {
   readonly side: 'left' | 'right';
 }
 
-/** A state with its visible children and transitions. */
 export interface StateTreeNode {
   readonly path: string;
   readonly name: string;

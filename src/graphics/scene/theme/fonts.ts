@@ -41,7 +41,6 @@ export const canvasFonts = {
   countLarge: createCanvasFont('ui', scale.hero.size, 700),
   cardTitle: createCanvasFont('ui', 20, 650),
   client: createCanvasFont('ui', 15, 500),
-  clientName: createCanvasFont('ui', 15, 650),
 } as const;
 
 export type CanvasFontName = keyof typeof canvasFonts;

@@ -17,7 +17,6 @@ type AlternatePaletteName = Exclude<PaletteName, 'aurora'>;
  */
 export type Theme = ColorScheme | `${ColorScheme} ${AlternatePaletteName}`;
 
-/** The display name of each palette. */
 export const paletteTitles: Readonly<Record<PaletteName, string>> = {
   aurora: 'Aurora',
   'okabe-ito': 'Okabe–Ito',

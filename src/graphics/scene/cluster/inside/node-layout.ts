@@ -3,7 +3,7 @@
 import { interpolateRound } from 'd3-interpolate';
 import type { NodeInterior, PageLane } from '../../../../analysis/cluster/interior-model.ts';
 import type { LogModel, NodeModel } from '../../../../analysis/cluster/model.ts';
-import type { Point, Rect } from '../../drawing/display-list.ts';
+import type { Rect } from '../../drawing/display-list.ts';
 import { bottom, center, clamp, rect, right } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';
 import type { InteriorFrame } from './frame.ts';
@@ -16,31 +16,7 @@ export interface LaneLayout extends PageLane {
   readonly isFocus: boolean;
 }
 
-export interface NodeLayout {
-  readonly memory: Rect;
-  readonly disk: Rect;
-  readonly xs: readonly (number | null)[];
-  /** The center and greatest width of the followed row's record. Its column is -1 if that is out of view. */
-  readonly word: { readonly x: number; readonly w: number; readonly column: number } | null;
-  /** The width of a page that shows the row's value. */
-  readonly wordPageW: number;
-  /** The left and right ends of the log. */
-  readonly startX: number;
-  readonly endX: number;
-  readonly headY: number;
-  readonly logY: number;
-  readonly markH: number;
-  readonly lanes: readonly LaneLayout[];
-  /** The left edge of the pages. */
-  readonly pagesX: number;
-  readonly pageH: number;
-  /** The row that lists the node's segments, if there is room for it. */
-  readonly footerY: number | null;
-  /** True if the steps have room only for their short names. */
-  readonly isCrowded: boolean;
-  /** The center of each step's marker, and the side on which its label goes. */
-  readonly steps: readonly (Point & { readonly side: -1 | 1 })[];
-}
+export type NodeLayout = ReturnType<typeof layoutNode>;
 
 /** What drawing an opened node needs. */
 export interface NodeDrawing extends NodeLayout {
@@ -71,7 +47,7 @@ function placeLog(
   };
 }
 
-export function layoutNode(node: NodeInterior, frame: InteriorFrame, log: LogModel): NodeLayout {
+export function layoutNode(node: NodeInterior, frame: InteriorFrame, log: LogModel) {
   const { body, isNarrow } = frame;
   /** Scales a length between the smallest body and a tall one. */
   const grow = (min: number, max: number) =>
@@ -117,18 +93,25 @@ export function layoutNode(node: NodeInterior, frame: InteriorFrame, log: LogMod
     memory,
     disk,
     xs,
+    /** The center and greatest width of the followed row's record. Its column is -1 if that is out of view. */
     word,
+    /** The width of a page that shows the row's value. */
     wordPageW,
+    /** The left and right ends of the log. */
     startX,
     endX,
     headY,
     logY,
     markH: grow(14, 28),
     lanes,
+    /** The left edge of the pages. */
     pagesX,
     pageH: Math.min(34, laneH - 4),
+    /** The row that lists the node's segments, if there is room for it. */
     footerY: footerH ? bottom(disk) - footerH / 2 - 2 : null,
+    /** True if the steps have room only for their short names. */
     isCrowded: !isWide || body.h < 140,
+    /** The center of each step's marker, and the side on which its label goes. */
     steps: [
       { x: endX, y: center(memory).y, side: 1 },
       { x: endX, y: headY, side: -1 },

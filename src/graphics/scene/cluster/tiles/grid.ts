@@ -16,14 +16,7 @@ const MIN_NAMED_PX = 16;
 const MIN_STACKED_PX = 19;
 const MAX_ROWS = 10;
 
-export interface Grid {
-  readonly columns: number;
-  readonly rows: number;
-  readonly w: number;
-  readonly h: number;
-  readonly gapPx: number;
-  readonly aislePx: number;
-}
+export type Grid = ReturnType<typeof gridOf>;
 
 type TileParts = Pick<NodePlace, 'name' | 'namePx' | 'power'> &
   Required<Pick<NodePlace, 'menu'>> & { readonly disk: Rect };
@@ -54,7 +47,7 @@ export function divideTile({ x, y, w, h }: Rect): TileParts {
 }
 
 /** `aisleShare` is the share of the height that the wires get. */
-function gridOf(count: number, rows: number, w: number, h: number, aisleShare: number): Grid {
+function gridOf(count: number, rows: number, w: number, h: number, aisleShare: number) {
   const columns = Math.ceil(count / rows);
   const gapPx = clamp(Math.round(w / columns / 16), 1.5, 8);
   const pairs = Math.ceil(rows / 2);

@@ -41,11 +41,14 @@ export function layoutBars(bars: WriteBars, foot: Rect) {
   );
   const xs = ends.map((end) => area.x + (area.w * end) / (ends.at(-1) || 1));
   const toX = pieces.length > 0 ? scaleLinear(knots, xs).clamp(true) : () => area.x;
+  const boxOf = ({ fromUs, toUs }: Pick<BarSpan, 'fromUs' | 'toUs'>, { y, h }: Rect): Rect =>
+    rect(toX(fromUs), y, toX(toUs) - toX(fromUs), h);
   return {
     bars,
     foot,
     area,
     toX,
+    boxOf,
     endUs: knots.at(-1) ?? 0,
     cuts: pieces.filter(({ isCut }) => isCut),
   };
@@ -71,14 +74,8 @@ function drawSpan(pen: Pen, name: string, span: BarSpan, box: Rect, hasBegun: bo
   });
 }
 
-const spanIn = (
-  row: Rect,
-  { fromUs, toUs }: Pick<BarSpan, 'fromUs' | 'toUs'>,
-  toX: BarsLayout['toX'],
-): Rect => rect(toX(fromUs), row.y, toX(toUs) - toX(fromUs), row.h);
-
 function drawRow(pen: Pen, side: Side, layout: BarsLayout, nowUs: number): void {
-  const { bars, foot, area, toX, cuts } = layout;
+  const { bars, foot, area, toX, boxOf, cuts } = layout;
   const { colors } = pen;
   const { spans, committedUs } = bars.rows[side];
   const row = rect(area.x, area.y + (SIDES.indexOf(side) * area.h) / 2, area.w, area.h / 2 - 2);
@@ -86,7 +83,7 @@ function drawRow(pen: Pen, side: Side, layout: BarsLayout, nowUs: number): void 
   pen.labelIn(side, SIDE_NAMES[side], name, { face: font(12, 600), align: 'right' });
   pen.rect(`${side}-track`, 'band', row, 3, { fill: colors.zone });
   for (const [n, span] of spans.entries()) {
-    const box = insetRect(spanIn(row, span, toX), 0.5, 0);
+    const box = insetRect(boxOf(span, row), 0.5, 0);
     const isCut = cuts.some(({ fromUs }) => span.fromUs <= fromUs && fromUs < span.toUs);
     const hasBegun = !bars.isRace || span.fromUs <= nowUs;
     drawSpan(pen, `${side}-${n}`, isCut ? { ...span, wordings: [] } : span, box, hasBegun);
@@ -109,7 +106,7 @@ function drawRow(pen: Pen, side: Side, layout: BarsLayout, nowUs: number): void 
 }
 
 export function drawBars(pen: Pen, layout: BarsLayout, nowUs: number): void {
-  const { bars, foot, area, toX, cuts } = layout;
+  const { bars, foot, area, boxOf, cuts } = layout;
   const { colors } = pen;
   const top = { ...foot, h: area.y - foot.y };
   const title = bars.isRace
@@ -118,7 +115,7 @@ export function drawBars(pen: Pen, layout: BarsLayout, nowUs: number): void {
   pen.labelIn('title', [title, bars.title], after(top, NAME_PX));
   for (const side of SIDES) drawRow(pen, side, layout, nowUs);
   for (const [k, { fromUs, toUs }] of cuts.entries()) {
-    const box = insetRect(spanIn(area, { fromUs, toUs }, toX), 7, 0);
+    const box = insetRect(boxOf({ fromUs, toUs }, area), 7, 0);
     const span = formatSpan(toUs - fromUs);
     pen.rect(`cut-${k}`, 'band', box, 0, { fill: colors.stage });
     const line = { ...insetRect(box, -5, 0), h: box.h / 2 };

@@ -14,8 +14,8 @@ import {
   uprightLine,
 } from '../../drawing/geometry.ts';
 import type { PictureSize } from '../../drawing/picture.ts';
-import { type CardPlace, placeCard } from './card.ts';
-import { placeReplicaRow, type ReplicaLayout, routeToReplica } from './replicas/layout.ts';
+import { placeCard } from './card.ts';
+import { placeReplicaRow, routeToReplica } from './replicas/layout.ts';
 
 export const SIDES = ['aurora', 'mysql'] as const satisfies readonly Side[];
 export const SIDE_NAMES = { aurora: 'Aurora', mysql: 'MySQL' } as const;
@@ -37,19 +37,7 @@ export interface SidesSize extends PictureSize {
   readonly isPresenting?: boolean;
 }
 
-export interface SidesLayout {
-  readonly scale: number;
-  /** True if only one side is shown, and the headings switch between the sides. */
-  readonly isNarrow: boolean;
-  /** False without the headings' second lines, MySQL's key and a caveat's second line. */
-  readonly hasSmallPrint: boolean;
-  readonly heads: Readonly<Record<Side, Rect>>;
-  /** The part of the switch that shows both replicas, between the two headings. */
-  readonly replicasHead: Rect | null;
-  readonly bodies: Readonly<Record<Side, Rect>>;
-  /** Null if the machines need the whole height. */
-  readonly foot: Rect | null;
-}
+export type SidesLayout = ReturnType<typeof layoutSides>;
 
 /** Only a picture that is wider than this limit is magnified. */
 export const isNarrowPicture = ({ widthPx }: PictureSize): boolean => widthPx < MIN_TWO_SIDED_PX;
@@ -65,7 +53,7 @@ export function layoutSides(
   { widthPx, heightPx, isPresenting }: SidesSize,
   hasReplica: boolean,
   hasCaveat: boolean,
-): SidesLayout {
+) {
   const design = DESIGN_SIZES[isPresenting ? 'presented' : 'usual'];
   const scale = magnificationFor(widthPx, heightPx, design);
   const [w, h] = [Math.floor(widthPx / scale), Math.floor(heightPx / scale)];
@@ -83,25 +71,20 @@ export function layoutSides(
   const bodyOf = (side: Side) => (isNarrow ? whole : { ...whole, x: heads[side].x, w: halfPx });
   return {
     scale,
+    /** True if only one side is shown, and the headings switch between the sides. */
     isNarrow,
+    /** False without the headings' second lines, MySQL's key and a caveat's second line. */
     hasSmallPrint: !isPresenting,
     heads,
+    /** The part of the switch that shows both replicas, between the two headings. */
     replicasHead: isNarrow && hasReplica ? rect(margin + halfPx, 0, gap, HEAD_PX) : null,
     bodies: { aurora: bodyOf('aurora'), mysql: bodyOf('mysql') },
+    /** Null if the machines need the whole height. */
     foot: footPx > 0 ? { ...whole, y: bottom(whole), h: footPx } : null,
   };
 }
 
-export interface MysqlLayout {
-  /** The line for the client, and for what is on its way. */
-  readonly top: Rect;
-  readonly zones: readonly ZonePlace[];
-  /** Without a replica, a low picture gives zone C only a line. */
-  readonly zoneC: ZonePlace;
-  readonly replica: ReplicaLayout | null;
-  readonly key: Rect | null;
-  readonly cards: ReadonlyMap<string, CardPlace>;
-}
+export type MysqlLayout = ReturnType<typeof layoutMysql>;
 
 const ZONE_GAP_PX = 6;
 /** From this width, the binlog has a lane of its own beside the client's wire. */
@@ -114,11 +97,7 @@ function bandHeight(bandsPx: number, hasReplica: boolean, hasOffer: boolean): nu
   return Math.floor(clamp((bandsPx - zoneCPx) / 2, 0, Math.max(122, bandsPx / 3)));
 }
 
-export function layoutMysql(
-  area: Rect,
-  { zones, replica }: MysqlModel,
-  hasOffer: boolean,
-): MysqlLayout {
+export function layoutMysql(area: Rect, { zones, replica }: MysqlModel, hasOffer: boolean) {
   // With enough height, the bands start and end where Aurora's do.
   const [topPx, keyPx] = area.h < MIN_KEYED_PX ? [22, 0] : [36, 25];
   const gapPx = replica && area.h < 280 ? 3 : ZONE_GAP_PX;
@@ -153,8 +132,10 @@ export function layoutMysql(
     replica &&
     placeReplicaRow(replica, { ...rowOf(2), w: diskX(1) + w - rowOf(2).x }, diskX(0) + w - 2);
   return {
+    /** The line for the client, and for what is on its way. */
     top: rect(area.x, area.y + topPx - 22, area.w, 20),
     zones: zones.map(({ az }, k) => zoneAt(az, k)),
+    /** Without a replica, a low picture gives zone C only a line. */
     zoneC: zoneAt('C', 2, Math.max(0, bandsPx - 2 * bandPx)),
     replica: row && routeToReplica(row, cards, area.x + Math.max(2, indentPx - 12)),
     key: keyPx > 0 ? rect(area.x, bottom(area) - keyPx + 2, area.w, keyPx - 2) : null,

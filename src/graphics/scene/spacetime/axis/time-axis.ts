@@ -200,7 +200,6 @@ const findInterval = (
 const timeBisector = bisector((interval: AxisInterval) => interval.fromUs);
 const pxBisector = bisector((interval: AxisInterval) => interval.fromPx);
 
-/** Returns the intervals that overlap a pixel range. */
 export function axisIntervalsBetween(
   axis: TimeAxis,
   fromPx: number,

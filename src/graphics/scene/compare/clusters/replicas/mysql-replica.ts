@@ -111,7 +111,6 @@ function drawRoute(pen: Pen, { samples, pointAt, length }: Route, stroke: string
   drawArrowhead(pen, pointAt(1 - 2 / length), pointAt(1), stroke, 2);
 }
 
-/** Returns the ends of the wire into each of the replica's disks. */
 const diskWires = ({ server, disks }: ReplicaLayout): readonly LineEnds[] =>
   disks.map(({ box }, k) => levelLine(right((disks[k - 1] ?? server).box), box.x, center(box).y));
 

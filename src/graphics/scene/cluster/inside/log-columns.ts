@@ -51,7 +51,7 @@ export function placeColumns(
 
 const STORED: readonly RecordMark[] = ['earlier', 'pending', 'durable', 'beyond gap', 'annulled'];
 
-/** `xs` has the x coordinate of each column, or null for one that is out of view. */
+/** Counts the records on disk that are in view, and the older ones. `xs` is from `placeColumns`. */
 export function countInView(node: NodeInterior, row: NodeModel, xs: readonly (number | null)[]) {
   return {
     shown: xs.filter((x, k) => x !== null && STORED.includes(row.marks?.[k] ?? 'none')).length,

@@ -143,6 +143,7 @@ export function drawNewColumns(
   if (isAdding) pen.rect('adding', 'mark', boxOf(groups.length), 1, { ...style, dash: [3, 2] });
 }
 
+/** Joins the volume's latest group to the places of its copies. */
 export function drawLanding(pen: Pen, column: Rect, copies: readonly Rect[]): void {
   const from = { x: center(column).x, y: bottom(column) };
   const style = { stroke: pen.colors.text, width: 1.25 };

@@ -58,6 +58,7 @@ function drawArrival(pen: Pen, { index, value }: Word, lane: Rect, row: PageRow,
   else drawRecordMark(pen, `${name}-moving`, 'pending', at);
 }
 
+/** A write passes the page by in the lane, and joins the end of the log once it is on disk. */
 function drawArrivals(pen: Pen, node: NodeModel, row: PageRow): void {
   const { marks, note, logWrite = null } = node;
   const { place, axis, layout, display } = row;

@@ -192,6 +192,7 @@ export type RecordMark =
 
 /** How a node's row shows that it belongs to a set of nodes. */
 export interface RowSelection {
+  /** Outlines the row. */
   readonly isSelected: boolean;
   /** Draws a checkbox in the place of the power icon. */
   readonly hasCheckbox?: boolean;
@@ -238,6 +239,7 @@ export interface NodeModel extends MachineModel {
 /** The page that a node is reconstructing or has just sent, and the records that it applies. */
 export interface Rebuild {
   readonly page: PageNo;
+  /** The instance that asked for the page. */
   readonly instance: string;
   /** True if the base page came from the node's cache, and not from its disk. */
   readonly isCached: boolean;
@@ -335,6 +337,7 @@ export interface QuorumCount {
   readonly ackOrder?: readonly string[];
   /** True if recovery has its read quorum, and the replies now count toward a write quorum. */
   readonly awaitsWriteQuorum?: true;
+  /** When the result was reached, if that is known. */
   readonly reachedUs: Micros | null;
   /** The protection group, or null if the volume has only one. */
   readonly group: GroupId | null;

@@ -19,7 +19,9 @@ const EXPERIMENTS: readonly Pick<Experiment<never, unknown, unknown>, 'id' | 'ru
   THROUGHPUT_EXPERIMENT,
 ];
 
-/** Runs inside a worker thread. Returns a `StalledBatch` if a run stops making progress. */
+/**
+ * Runs one batch inside a worker thread. Returns a `StalledBatch` if a run stops making progress.
+ */
 export function runExperimentBatch({ experiment: id, setup, from, to }: BatchRequest): unknown {
   const experiment = EXPERIMENTS.find((each) => each.id === id);
   if (experiment === undefined) throw new Error(`there is no experiment "${id}"`);

@@ -63,7 +63,10 @@ const VALIDATORS_BY_EXPERIMENT = new Map<string, Readonly<Record<string, Setting
   ),
 ]);
 
-/** Returns an error message for each invalid part of the query. */
+/**
+ * Returns an error message for each invalid part of an experiment query. The list is empty if the
+ * query is valid.
+ */
 export function validateExperimentQuery(text: string): readonly string[] {
   const { experiment, settings } = parseExperimentQuery(text);
   const validators = VALIDATORS_BY_EXPERIMENT.get(experiment);

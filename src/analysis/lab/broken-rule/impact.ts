@@ -52,6 +52,10 @@ const IMPACT_CATEGORIES: readonly ImpactCategory[] = [
   },
 ];
 
+/**
+ * Returns a plain-language description of an invariant violation, falling back to the invariant's
+ * title.
+ */
 export const describeViolationImpact = (invariant: string, title: string): string =>
   IMPACT_CATEGORIES.map(({ descriptions }) => descriptions[invariant]).find(
     (description) => description !== undefined,

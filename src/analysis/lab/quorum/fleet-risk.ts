@@ -33,6 +33,9 @@ export interface LossFrequency {
   readonly lastsYears: number;
 }
 
+/**
+ * Scales the exposures of one group to the loss frequency of a fleet of `groups` identical groups.
+ */
 export function fleetLossFrequency(
   exposures: readonly GroupLossExposure[],
   rates: AnnualFailureRates,

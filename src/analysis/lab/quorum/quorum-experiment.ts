@@ -17,6 +17,7 @@ import {
   simulateGroupFailures,
 } from './simulation.ts';
 
+/** The simulated observations of one group under each quorum rule. */
 type QuorumSample = Readonly<Record<QuorumRuleId, GroupObservations>>;
 
 /**
@@ -38,6 +39,10 @@ const createSample = (observe: (rule: QuorumRuleId) => GroupObservations): Quoru
     GroupObservations
   >;
 
+/**
+ * Simulates node and zone failures in a protection group to estimate how often each rule loses its
+ * quorum.
+ */
 export const QUORUM_EXPERIMENT: Experiment<
   MeanFailureTimes,
   readonly (readonly [job: number, QuorumSample])[],

@@ -19,7 +19,10 @@ export type QuorumSettingName = keyof typeof QUORUM_SETTING_CHOICES;
 /** The experiment's settings, as written in a link. */
 export type QuorumExperimentParams = Readonly<Record<QuorumSettingName, string>>;
 
-/** Missing or invalid values fall back to their defaults. */
+/**
+ * Parses the settings of an experiment query. Missing or invalid values fall back to their
+ * defaults.
+ */
 export function parseQuorumParams(settings: ReadonlyMap<string, string>): QuorumExperimentParams {
   const value = (name: QuorumSettingName): string => {
     const [choices, defaultValue] = QUORUM_SETTING_CHOICES[name];

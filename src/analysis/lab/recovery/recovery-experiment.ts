@@ -104,6 +104,9 @@ function buildReport(params: RecoveryParams, points: RecoveryPoints): CurvesRepo
   };
 }
 
+/**
+ * Measures how long the writer takes to reopen after a crash, as the redo log or the volume grows.
+ */
 export const RECOVERY_EXPERIMENT = defineSweep({
   id: 'recovery',
   choices: CHOICES,

@@ -51,31 +51,38 @@ function unsupportedReason(setup: RulesExperimentSetup): string | null {
 function estimateForRule(setup: RulesExperimentSetup, rule: QuorumRuleId) {
   const { config } = runConditionsFor(setup).run.scenario;
   const { groups, hostsPerZone, detection, workload } = config;
-  const { ms, node, zone, losesDisk, load } = setup.asked;
+  const { ms: durationMs, node: nodeMtbfMs, zone: zoneMtbfMs, losesDisk, load } = setup.asked;
+  const writesPerSecond = load * (1 - workload.readPermille / 1_000);
   const params = {
     rule,
     groups,
     hostsPerZone,
     hostIndexOf: (group: number, slot: number) => initialHostIndex(config, group, slot),
     checksNodes: detection.checksNodes ?? false,
-    durationMs: ms,
-    nodeMtbfMs: node,
-    zoneMtbfMs: zone,
+    durationMs,
+    nodeMtbfMs,
+    zoneMtbfMs,
     losesDisk,
-    writesPerSecond: load * (1 - workload.readPermille / 1_000),
+    writesPerSecond,
   };
   return { rule, ...estimateWriteAvailability(params, modelRunCount(setup)) };
 }
 
 type AvailabilityEstimates = readonly ReturnType<typeof estimateForRule>[];
 
-/** The list is empty if the availability model does not cover the setup. */
+/**
+ * Returns the availability model's estimate for each rule, or an empty list if the model does not
+ * cover the setup.
+ */
 export const estimateAvailabilityByRule = (setup: RulesExperimentSetup): AvailabilityEstimates =>
   unsupportedReason(setup) === null
     ? setup.asked.rules.map((rule) => estimateForRule(setup, rule))
     : [];
 
-/** The estimate takes longer than an animation frame, so it runs on a worker thread. */
+/**
+ * Runs `estimateAvailabilityByRule` on a worker thread, because it takes longer than an animation
+ * frame.
+ */
 export const AVAILABILITY_ESTIMATE_EXPERIMENT: Experiment<
   RulesExperimentSetup,
   AvailabilityEstimates,

@@ -55,6 +55,7 @@ export interface RuleSample extends Pick<RunOutcome, 'writableUs' | 'readableUs'
   readonly lossy: number;
 }
 
+/** The aggregated results of all runs under one rule. */
 export interface QuorumRuleResult {
   /** The runs are divided among these samples by seed, so that each gives an independent estimate. */
   readonly samples: readonly RuleSample[];
@@ -137,7 +138,10 @@ function outageOf(
   return failures ? outage : { ...outage, endsInOutage, lacksOnlyWriter };
 }
 
-/** A latency bucket keeps the first example commit that it received. */
+/**
+ * Adds one run's outcome to a rule's result. A latency bucket keeps the first example commit that
+ * it received.
+ */
 function addOutcome(
   result: QuorumRuleResult,
   outcome: RunOutcome,
@@ -189,7 +193,10 @@ const mergeResults = (a: QuorumRuleResult, b: QuorumRuleResult): QuorumRuleResul
   standstills: [...a.standstills, ...b.standstills],
 });
 
-/** Each job is one seed. */
+/**
+ * Measures commit latency, availability and data loss for the same workload under each selected
+ * rule. Each job is one seed.
+ */
 export const QUORUM_RULES_EXPERIMENT: Experiment<
   RulesExperimentSetup,
   ResultsByRule,

@@ -4,16 +4,20 @@ import { computeRuleStatistics, type RuleStatistics } from './rule-statistics.ts
 import { createRunForRule, type ResultsByRule, type SampledCommit } from './rules-experiment.ts';
 import { type RulesExperimentSetup, runConditionsFor } from './rules-settings.ts';
 
+/** A commit with a link to the moment at which it was queued. */
 interface LinkedCommit extends SampledCommit {
   readonly link: string | null;
 }
 
+/** The statistics of one rule, with its slowest commit. */
 interface RuleReport extends RuleStatistics {
   readonly rule: QuorumRuleId;
   readonly worst: LinkedCommit | null;
 }
 
-/** Omits the rules that have too few runs. */
+/**
+ * Returns the experiment's results in machine-readable form. Omits rules that have too few runs.
+ */
 export function buildRulesReport(
   setup: RulesExperimentSetup,
   result: ResultsByRule,

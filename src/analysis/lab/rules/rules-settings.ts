@@ -35,6 +35,7 @@ const DOWNTIME_US = millis(500);
 /** The experiment's settings, as shown in the Lab and stored in links. */
 export interface RulesExperimentParams extends Readonly<Record<NumericSettingName, number>> {
   readonly rules: readonly QuorumRuleId[];
+  /** If true, a failed node loses its disk. */
   readonly losesDisk: boolean;
   /**
    * If true, the experiment uses the run's own interventions and workload instead of random
@@ -43,7 +44,10 @@ export interface RulesExperimentParams extends Readonly<Record<NumericSettingNam
   readonly byHand: boolean;
 }
 
-/** Invalid values fall back to their defaults, and numbers are clamped to their ranges. */
+/**
+ * Parses the settings of an experiment query. Invalid values fall back to their defaults, and
+ * numbers are clamped to their ranges.
+ */
 export function parseRulesParams(settings: ReadonlyMap<string, string>): RulesExperimentParams {
   const number = (name: NumericSettingName): number => {
     const [min, defaultValue, max] = NUMERIC_SETTING_RANGES[name];
@@ -69,6 +73,7 @@ export function parseRulesParams(settings: ReadonlyMap<string, string>): RulesEx
 export const isSameExceptRunCount = (a: RulesExperimentParams, b: RulesExperimentParams): boolean =>
   JSON.stringify({ ...a, runs: 0 }) === JSON.stringify({ ...b, runs: 0 });
 
+/** The run that the experiment is based on, and the experiment's settings. */
 export interface RulesExperimentSetup {
   readonly run: Run;
   /** The experiment's parameters. The CLI's JSON report uses the same key. */

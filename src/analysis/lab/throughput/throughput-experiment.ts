@@ -145,6 +145,7 @@ function buildReport(
   };
 }
 
+/** Measures statements per second as the instance size or the number of connections grows. */
 export const THROUGHPUT_EXPERIMENT = defineSweep({
   id: 'throughput',
   choices: CHOICES,

@@ -9,7 +9,6 @@ export const MISCONCEPTION_TOPICS = [
   'Reads and replicas',
 ] as const;
 
-/** A common misconception about Aurora, and its correction. */
 export interface Misconception {
   /** Chapters refer to the misconception by this number, so it must not change. */
   readonly id: string;

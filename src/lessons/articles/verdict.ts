@@ -1,4 +1,3 @@
-/** Whether a misconception is partly true or false. */
 export type MisconceptionVerdict = 'true with a nuance' | 'corrected';
 
 export const VERDICT_LABELS: Readonly<Record<MisconceptionVerdict, string>> = {

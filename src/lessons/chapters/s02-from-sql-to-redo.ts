@@ -1,4 +1,4 @@
-import { type Chapter, stepsWith } from './model/step.ts';
+import { type Chapter, quiz, stepsWith } from './model/step.ts';
 import { COMMIT_RETURNED, COMMIT_WAIT } from './setup/commits.ts';
 import { insertOrder } from './setup/lesson-acts.ts';
 import { idleClusterOpening, openingAfterActs } from './setup/openings.ts';
@@ -28,27 +28,19 @@ export const SQL_TO_REDO_CHAPTER: Chapter = {
         more: 'The INSERT changed two [[pages|page]] in the writer’s memory: the page that receives the row, and an undo page. Each change, and then the commit, produced a record. A batch goes to the six [[segments|segment]] of one [[protection group|PG]], on six [[storage nodes|node]]. Each replies with an [[acknowledgment (ack)|acknowledgement]].',
       },
       picture: { opened: { id: 'W' }, follows: 'write', hide: ['count', 'durable line'] },
-      prediction: {
+      prediction: quiz({
         question: 'When does the writer send a batch?',
         claim: { batchesSent: 0 },
-        choices: [
-          {
-            text: 'When it is full',
-            feedback:
-              'Full batches would save messages, but on a quiet database a commit could wait indefinitely.',
-          },
-          {
-            text: 'When a fixed timer expires',
-            feedback: 'A timer would add its delay to every commit on a quiet database.',
-          },
-          {
-            text: 'As soon as the network is ready',
-            correct: true,
-            feedback:
-              'The first record starts the send, and later records join the batch until it leaves (SIGMOD 2018, §2.2).',
-          },
-        ],
-      },
+        choices: {
+          'When it is full':
+            'Full batches would save messages, but on a quiet database a commit could wait indefinitely.',
+          'When a fixed timer expires':
+            'A timer would add its delay to every commit on a quiet database.',
+          'As soon as the network is ready':
+            'The first record starts the send, and later records join the batch until it leaves (SIGMOD 2018, §2.2).',
+        },
+        answer: 'As soon as the network is ready',
+      }),
       action: { label: 'Send the batch' },
       until: { noted: { type: 'persisted' }, times: 5 },
       outcome: {

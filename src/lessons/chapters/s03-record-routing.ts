@@ -1,6 +1,6 @@
 import { hostIds } from '../../sim/aurora/volume/topology.ts';
 import { partsOf } from '../../text/subject.ts';
-import type { Chapter } from './model/step.ts';
+import { type Chapter, quiz } from './model/step.ts';
 import { COMMIT_RETURNED, COMMIT_WAIT } from './setup/commits.ts';
 import { insertOrder, insertOrdersInTransaction, USER_SESSION } from './setup/lesson-acts.ts';
 import { idleClusterOpening, openingAfterActs } from './setup/openings.ts';
@@ -23,37 +23,26 @@ export const RECORD_ROUTING_CHAPTER: Chapter = {
         subject: { parts: ['nodes'], label: 'the first row’s nodes', phrase: 'these six nodes' },
       },
       picture: { follows: 'write', show: ['all segments'], hide: ['durable line', 'client'] },
-      prediction: {
+      prediction: quiz({
         question: 'Which nodes receive the second row’s redo records?',
-        choices: [
-          {
-            text: 'The same six: it’s the same table',
-            feedback:
-              'Storage deals in page numbers, not tables. One table can span many protection groups.',
-          },
-          {
-            text: 'The six that store its page',
-            correct: true,
-            feedback:
-              'Only the nodes of the page’s protection group receive the records (SIGMOD 2017, §3.2).',
-          },
-          {
-            text: 'All 12, and six ignore them',
-            feedback:
-              'A broadcast would work, but half of the traffic would be wasted. The writer knows which nodes store each page.',
-          },
-        ],
-      },
+        choices: {
+          'The same six: it’s the same table':
+            'Storage deals in page numbers, not tables. One table can span many protection groups.',
+          'The six that store its page':
+            'Only the nodes of the page’s protection group receive the records (SIGMOD 2017, §3.2).',
+          'All 12, and six ignore them':
+            'A broadcast would work, but half of the traffic would be wasted. The writer knows which nodes store each page.',
+        },
+        answer: 'The six that store its page',
+      }),
       action: {
         label: 'Write the second row',
         acts: [insertOrder(2195, 'pot')],
       },
-      until: {
-        all: [
-          { any: [0, 2, 3].map((group) => ({ noted: { type: 'batch-sent' as const, group } })) },
-          { noted: COMMIT_RETURNED },
-        ],
-      },
+      until: [
+        { any: [0, 2, 3].map((group) => ({ noted: { type: 'batch-sent' as const, group } })) },
+        { noted: COMMIT_RETURNED },
+      ],
       outcome: {
         headline: 'This row went to PG {group}, on the other six nodes.',
         detail:
@@ -98,13 +87,11 @@ export const RECORD_ROUTING_CHAPTER: Chapter = {
           ]),
         ],
       },
-      until: {
-        all: [
-          { noted: { type: 'pgcl', group: 0 } },
-          { noted: { type: 'pgcl', group: 1 } },
-          { noted: { type: 'commit-returned', session: USER_SESSION } },
-        ],
-      },
+      until: [
+        { noted: { type: 'pgcl', group: 0 } },
+        { noted: { type: 'pgcl', group: 1 } },
+        { noted: { type: 'commit-returned', session: USER_SESSION } },
+      ],
       outcome: {
         headline: 'It committed after {waited}, with no two-phase commit.',
         detail:

@@ -1,6 +1,6 @@
 import type { ClusterOptions } from '../../analysis/cluster/options.ts';
 import { GAP_FILLED } from '../captions/library/gossip.ts';
-import { type Chapter, stepsWith } from './model/step.ts';
+import { type Chapter, quiz, stepsWith } from './model/step.ts';
 import { COMMIT_RETURNED } from './setup/commits.ts';
 import { insertOrder, insertOrders } from './setup/lesson-acts.ts';
 import { idleClusterOpening, openingAfterActs } from './setup/openings.ts';
@@ -52,27 +52,18 @@ export const STORAGE_NODE_CHAPTER: Chapter = {
         more: 'B3 holds a [[segment]], one of six copies, of [[protection group|PG]] 1. The numbers are those of Figure 4 in SIGMOD 2017.',
       },
       picture: insideB3(1),
-      prediction: {
+      prediction: quiz({
         question: 'How many of the eight steps does the client wait for?',
-        choices: [
-          {
-            text: 'Two: receive, and write to disk',
-            correct: true,
-            feedback:
-              'Once a record is on disk, it survives a crash. The remaining steps can run later, and can be repeated if necessary (SIGMOD 2017, §3.3).',
-          },
-          {
-            text: 'Five: until the page is updated',
-            feedback:
-              'Queries do read pages. But a page can be reconstructed from the log at any time, so a commit does not need to wait for it.',
-          },
-          {
-            text: 'All eight',
-            feedback:
-              'That would be safe but slow. The copies on other nodes already protect the record, so the rest can wait.',
-          },
-        ],
-      },
+        choices: {
+          'Two: receive, and write to disk':
+            'Once a record is on disk, it survives a crash. The remaining steps can run later, and can be repeated if necessary (SIGMOD 2017, §3.3).',
+          'Five: until the page is updated':
+            'Queries do read pages. But a page can be reconstructed from the log at any time, so a commit does not need to wait for it.',
+          'All eight':
+            'That would be safe but slow. The copies on other nodes already protect the record, so the rest can wait.',
+        },
+        answer: 'Two: receive, and write to disk',
+      }),
       action: { label: 'Deliver the records' },
       until: { noted: { type: 'received', segment: '1/c' } },
       outcome: {
@@ -250,9 +241,7 @@ export const STORAGE_NODE_CHAPTER: Chapter = {
         },
         label: 'Collect the garbage',
       },
-      until: {
-        all: [{ noted: { type: 'backed-up' } }, { noted: { type: 'collected', segment: '1/c' } }],
-      },
+      until: [{ noted: { type: 'backed-up' } }, { noted: { type: 'collected', segment: '1/c' } }],
       outcome: {
         headline: 'Step 7: B3 cleaned up {records} records from its log.',
         detail: 'Their changes live on in the pages and in the backup.',

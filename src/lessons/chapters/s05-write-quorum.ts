@@ -1,7 +1,7 @@
 import { NO_FAILURE_DETECTION } from '../../scenario/demonstrations/demonstration.ts';
 import { QUORUM } from '../captions/library/write.ts';
 import { dropNextMessageTo } from '../fault-acts.ts';
-import type { Chapter } from './model/step.ts';
+import { type Chapter, quiz } from './model/step.ts';
 import { CONSISTENCY_POINT_STEPS } from './s05-consistency-points.ts';
 import { COMMIT_RETURNED, COMMIT_WAIT } from './setup/commits.ts';
 import { insertOrder, readOneOrder, steadyLoadAct, updateOrder } from './setup/lesson-acts.ts';
@@ -42,26 +42,18 @@ export const WRITE_QUORUM_CHAPTER: Chapter = {
       },
       group: 1,
       picture: { follows: 'write' },
-      prediction: {
+      prediction: quiz({
         question: 'AZ A has acked twice. Which other acks are needed?',
-        choices: [
-          {
-            text: 'One each from AZs B and C',
-            feedback:
-              'A common misconception is that every AZ must acknowledge. Then losing an AZ would stop all writes (SIGMOD 2017, §2.1).',
-          },
-          {
-            text: 'Any two, even from the same AZ',
-            correct: true,
-            feedback:
-              'Any four of the six segments overlap with any three. So whichever three are asked later, at least one has the record.',
-          },
-          {
-            text: 'Two chosen in advance',
-            feedback: 'Then one slow disk among the chosen segments would delay every commit.',
-          },
-        ],
-      },
+        choices: {
+          'One each from AZs B and C':
+            'A common misconception is that every AZ must acknowledge. Then losing an AZ would stop all writes (SIGMOD 2017, §2.1).',
+          'Any two, even from the same AZ':
+            'Any four of the six segments overlap with any three. So whichever three are asked later, at least one has the record.',
+          'Two chosen in advance':
+            'Then one slow disk among the chosen segments would delay every commit.',
+        },
+        answer: 'Any two, even from the same AZ',
+      }),
       action: { label: 'Wait for more acks' },
       until: { noted: COMMIT_RETURNED },
       outcome: {
@@ -117,9 +109,7 @@ export const WRITE_QUORUM_CHAPTER: Chapter = {
         label: 'Slow down node C1',
         acts: [{ op: 'slow', target: 'C1', on: true }],
       },
-      until: {
-        all: [{ noted: { type: 'node', state: 'slow' } }, { noted: COMMIT_RETURNED, times: 200 }],
-      },
+      until: [{ noted: { type: 'node', state: 'slow' } }, { noted: COMMIT_RETURNED, times: 200 }],
       outcome: {
         headline: 'Almost no change: median {median}, p99 {most}.',
         detail:
@@ -157,13 +147,11 @@ export const WRITE_QUORUM_CHAPTER: Chapter = {
         label: 'Write a row',
         acts: [...dropNextMessageTo('1/b', '1/d', '1/f'), insertOrder(7, 'tea')],
       },
-      until: {
-        all: [
-          { noted: { type: 'drop-armed' }, times: 3 },
-          { noted: { type: 'acked', copies: 3 } },
-          { check: 'waiting', atLeast: 1 },
-        ],
-      },
+      until: [
+        { noted: { type: 'drop-armed' }, times: 3 },
+        { noted: { type: 'acked', copies: 3 } },
+        { check: 'waiting', atLeast: 1 },
+      ],
       outcome: {
         headline: 'LSN {lsn} has only three acks, so the client waits.',
         detail:
@@ -200,13 +188,11 @@ export const WRITE_QUORUM_CHAPTER: Chapter = {
         label: 'Write to PG 0',
         acts: [updateOrder(1500, 'pot'), readOneOrder(1500, 'W')],
       },
-      until: {
-        all: [
-          { noted: ACKED_BY_FOUR },
-          { check: 'waiting', atLeast: 2 },
-          { noted: { type: 'replied' } },
-        ],
-      },
+      until: [
+        { noted: ACKED_BY_FOUR },
+        { check: 'waiting', atLeast: 2 },
+        { noted: { type: 'replied' } },
+      ],
       outcome: {
         headline: 'LSN {lsn} has four acks, but its commit waits too.',
         detail:

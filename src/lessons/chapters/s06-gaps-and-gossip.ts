@@ -2,7 +2,7 @@ import { NO_FAILURE_DETECTION } from '../../scenario/demonstrations/demonstratio
 import { SLOTS } from '../../sim/aurora/volume/topology.ts';
 import { GAP_FILLED } from '../captions/library/gossip.ts';
 import { dropNextMessageTo } from '../fault-acts.ts';
-import { type Chapter, stepsWith } from './model/step.ts';
+import { type Chapter, quiz, stepsWith } from './model/step.ts';
 import { COMMIT_RETURNED } from './setup/commits.ts';
 import { insertOrder, steadyLoadAct } from './setup/lesson-acts.ts';
 import { idleClusterOpening, openingAfterActs } from './setup/openings.ts';
@@ -34,9 +34,7 @@ export const GAPS_AND_GOSSIP_CHAPTER: Chapter = {
       },
       picture: { show: ['axis', 'all columns'] },
       action: { label: 'Wait for the commit' },
-      until: {
-        all: [{ noted: COMMIT_RETURNED }, { noted: { type: 'acked', copies: 5 } }],
-      },
+      until: [{ noted: COMMIT_RETURNED }, { noted: { type: 'acked', copies: 5 } }],
       outcome: {
         headline: 'The commit returned without waiting for C3.',
         detail:
@@ -68,27 +66,18 @@ export const GAPS_AND_GOSSIP_CHAPTER: Chapter = {
           phrase: 'let the message arrive',
         },
       },
-      prediction: {
+      prediction: quiz({
         question: 'C3 gets only the second row’s records. What is its SCL?',
-        choices: [
-          {
-            text: 'The newest LSN on its disk',
-            feedback:
-              'That record is on disk, but earlier ones are missing. A page reconstructed from this log would skip a change.',
-          },
-          {
-            text: 'The last LSN before the loss',
-            correct: true,
-            feedback:
-              'The SCL means that nothing is missing up to this point. That one number also tells C3’s peers which records to send it.',
-          },
-          {
-            text: 'None: it rejects the new records',
-            feedback:
-              'That would be simple, but every rejected record would have to be sent again. Storing out-of-order records avoids that.',
-          },
-        ],
-      },
+        choices: {
+          'The newest LSN on its disk':
+            'That record is on disk, but earlier ones are missing. A page reconstructed from this log would skip a change.',
+          'The last LSN before the loss':
+            'The SCL means that nothing is missing up to this point. That one number also tells C3’s peers which records to send it.',
+          'None: it rejects the new records':
+            'That would be simple, but every rejected record would have to be sent again. Storing out-of-order records avoids that.',
+        },
+        answer: 'The last LSN before the loss',
+      }),
       action: { label: 'Write another row', acts: [insertOrder(6, 'pot')] },
       until: { noted: GAP_FOUND },
       outcome: {
@@ -156,9 +145,7 @@ export const GAPS_AND_GOSSIP_CHAPTER: Chapter = {
         label: 'Kill C3 and write',
         acts: [{ op: 'crash', target: 'C3' }, insertOrder(8, 'cup'), insertOrder(9, 'jar')],
       },
-      until: {
-        all: [{ noted: { type: 'node', state: 'down' } }, { noted: COMMIT_RETURNED, times: 2 }],
-      },
+      until: [{ noted: { type: 'node', state: 'down' } }, { noted: COMMIT_RETURNED, times: 2 }],
       outcome: {
         headline: 'Both commits returned, and C3 fell behind.',
         detail:
@@ -189,13 +176,11 @@ export const GAPS_AND_GOSSIP_CHAPTER: Chapter = {
         label: 'Restart C3',
         acts: [{ op: 'restore', target: 'C3' }],
       },
-      until: {
-        all: [
-          { noted: { type: 'node', state: 'up' } },
-          { noted: { type: 'segment-state', state: 'complete' } },
-          { noted: GOSSIP_FILLED },
-        ],
-      },
+      until: [
+        { noted: { type: 'node', state: 'up' } },
+        { noted: { type: 'segment-state', state: 'complete' } },
+        { noted: GOSSIP_FILLED },
+      ],
       outcome: {
         headline: 'C3 fetched {count} records, and its SCL is now {to}.',
         detail:
@@ -226,7 +211,7 @@ export const GAPS_AND_GOSSIP_CHAPTER: Chapter = {
         label: 'Start losing messages',
         acts: [{ op: 'loss', ppm: 20_000 }, steadyLoadAct(400)],
       },
-      until: { all: [{ noted: { type: 'loss-rate' } }, { noted: COMMIT_RETURNED, times: 100 }] },
+      until: [{ noted: { type: 'loss-rate' } }, { noted: COMMIT_RETURNED, times: 100 }],
       outcome: {
         headline: '{commits} commits returned, and the median took only {median}.',
         detail:

@@ -1,7 +1,7 @@
 import { NO_FAILURE_DETECTION } from '../../scenario/demonstrations/demonstration.ts';
 import { PAGE_BUILT } from '../captions/library/read.ts';
 import { dropNextMessageTo } from '../fault-acts.ts';
-import { type Chapter, stepsWith } from './model/step.ts';
+import { type Chapter, quiz, stepsWith } from './model/step.ts';
 import { COMMIT_RETURNED } from './setup/commits.ts';
 import {
   readOneOrder,
@@ -135,9 +135,7 @@ export const READ_PATH_CHAPTER: Chapter = {
         label: 'Read order 2000 again',
         acts: [readOneOrder(2000, 'W')],
       },
-      until: {
-        all: [{ noted: RECORD_APPLIED }, { noted: { ...PAGE_ADMITTED, page: UNCACHED_PAGE } }],
-      },
+      until: [{ noted: RECORD_APPLIED }, { noted: { ...PAGE_ADMITTED, page: UNCACHED_PAGE } }],
       showsResult: true,
       outcome: {
         headline: 'Both updates are back, although the writer never saved the page.',
@@ -176,38 +174,27 @@ export const READ_PATH_CHAPTER: Chapter = {
       },
       picture: { show: ['axis', 'scls'], follows: 'read' },
       opening: OPENING,
-      prediction: {
+      prediction: quiz({
         question: 'Which segments does the writer ask for the page?',
-        choices: [
-          {
-            text: 'The nearest first, then another',
-            feedback:
-              'That would work, but it wastes a round trip. The writer has received no ack from the nearest two.',
-          },
-          {
-            text: 'Three: a read quorum',
-            feedback:
-              'An instance with no other information would need three. But the writer has tracked every ack.',
-          },
-          {
-            text: 'Only one, in another AZ',
-            correct: true,
-            feedback:
-              'The acks show which segments are up to date. Any one of those is enough (SIGMOD 2018, §3.1).',
-          },
-        ],
-      },
+        choices: {
+          'The nearest first, then another':
+            'That would work, but it wastes a round trip. The writer has received no ack from the nearest two.',
+          'Three: a read quorum':
+            'An instance with no other information would need three. But the writer has tracked every ack.',
+          'Only one, in another AZ':
+            'The acks show which segments are up to date. Any one of those is enough (SIGMOD 2018, §3.1).',
+        },
+        answer: 'Only one, in another AZ',
+      }),
       action: {
         label: 'Update, evict, and read',
         acts: [...dropNextMessageTo('1/a', '1/b'), updateEvictAndReread(1000, 'jar', 1200, 1990)],
       },
-      until: {
-        all: [
-          { noted: { type: 'drop-armed' }, times: 2 },
-          { noted: UPDATED_PAGE_EVICTED },
-          { noted: UPDATED_PAGE_ANSWERED },
-        ],
-      },
+      until: [
+        { noted: { type: 'drop-armed' }, times: 2 },
+        { noted: UPDATED_PAGE_EVICTED },
+        { noted: UPDATED_PAGE_ANSWERED },
+      ],
       showsResult: true,
       outcome: {
         headline: 'The writer asked one up-to-date segment, in another AZ.',

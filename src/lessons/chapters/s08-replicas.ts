@@ -1,6 +1,6 @@
 import { NO_FAILURE_DETECTION } from '../../scenario/demonstrations/demonstration.ts';
 import { PUBLISHED_REPLICA_LAG_TEXT } from '../../scenario/published.ts';
-import { type Chapter, stepsWith } from './model/step.ts';
+import { type Chapter, quiz, stepsWith } from './model/step.ts';
 import { COMMIT_RETURNED } from './setup/commits.ts';
 import { insertOrder, readOneOrder, updateOrder } from './setup/lesson-acts.ts';
 import { idleClusterOpening, openingAfterActs } from './setup/openings.ts';
@@ -44,29 +44,20 @@ export const REPLICAS_CHAPTER: Chapter = {
         more: 'Replicas read the same [[volume]] as the [[writer]], but never write to it. Commits never wait for the redo stream (SIGMOD 2017, §4.2.4).',
       },
       picture: { show: ['replica wires'] },
-      prediction: {
+      prediction: quiz({
         question: 'What does R1 return for order 7?',
-        choices: [
-          {
-            text: 'The new row: the volume is shared',
-            feedback:
-              'The volume is shared, but a replica shows only changes that it knows are durable. That notice was still in flight.',
-          },
-          {
-            text: 'No row yet',
-            correct: true,
-            feedback:
-              'R1 had the redo records, but had not yet learned that they were durable and committed.',
-          },
-          {
-            text: 'Nothing until it has caught up',
-            feedback:
-              'A read on a replica never waits for the writer. The replica answers from its own, slightly older, snapshot.',
-          },
-        ],
-      },
+        choices: {
+          'The new row: the volume is shared':
+            'The volume is shared, but a replica shows only changes that it knows are durable. That notice was still in flight.',
+          'No row yet':
+            'R1 had the redo records, but had not yet learned that they were durable and committed.',
+          'Nothing until it has caught up':
+            'A read on a replica never waits for the writer. The replica answers from its own, slightly older, snapshot.',
+        },
+        answer: 'No row yet',
+      }),
       action: { label: 'Read order 7 from R1', acts: [readOneOrder(7, 'R1')] },
-      until: { all: [{ noted: R1_REPLIED }, { check: 'caught-up', instance: 'R1' }] },
+      until: [{ noted: R1_REPLIED }, { check: 'caught-up', instance: 'R1' }],
       showsResult: true,
       outcome: {
         headline: 'R1 found {rows} rows, because it runs slightly behind.',
@@ -100,13 +91,11 @@ export const REPLICAS_CHAPTER: Chapter = {
       },
       picture: { opened: { id: 'R1' } },
       action: { label: 'Write another row', acts: [insertOrder(8, 'pot')] },
-      until: {
-        all: [
-          { noted: COMMIT_RETURNED },
-          { noted: R1_READ_VIEW },
-          { check: 'caught-up', instance: 'R1' },
-        ],
-      },
+      until: [
+        { noted: COMMIT_RETURNED },
+        { noted: R1_READ_VIEW },
+        { check: 'caught-up', instance: 'R1' },
+      ],
       outcome: {
         headline: 'R1 showed order 8 after a lag of {lag}.',
         detail:
@@ -141,9 +130,7 @@ export const REPLICAS_CHAPTER: Chapter = {
       },
       picture: { opened: { id: 'R1' }, sharesStorage: ['R1'] },
       action: { label: 'Update order 2000', acts: [updateOrder(2000, 'pot')] },
-      until: {
-        all: [{ noted: R1_RECORD_SKIPPED }, { noted: { type: 'commit-noticed', replica: 'R1' } }],
-      },
+      until: [{ noted: R1_RECORD_SKIPPED }, { noted: { type: 'commit-noticed', replica: 'R1' } }],
       outcome: {
         headline: 'R1 skips the record for page {page}, which it lacks.',
         detail:
@@ -180,9 +167,7 @@ export const REPLICAS_CHAPTER: Chapter = {
         label: 'Read order 2000 from R1',
         acts: [readOneOrder(2000, 'R1')],
       },
-      until: {
-        all: [{ noted: R1_PAGE_REQUESTED }, { noted: R1_PAGE_ADMITTED }, { noted: R1_REPLIED }],
-      },
+      until: [{ noted: R1_PAGE_REQUESTED }, { noted: R1_PAGE_ADMITTED }, { noted: R1_REPLIED }],
       showsResult: true,
       outcome: {
         headline: 'R1 read the page from one segment, as the writer does.',

@@ -1,5 +1,5 @@
 import { NO_FAILURE_DETECTION } from '../../scenario/demonstrations/demonstration.ts';
-import { type Chapter, stepsWith } from './model/step.ts';
+import { type Chapter, quiz, stepsWith } from './model/step.ts';
 import { COMMIT_RETURNED } from './setup/commits.ts';
 import { insertOrder, updateOrder } from './setup/lesson-acts.ts';
 import { idleClusterOpening, openingAfterActs } from './setup/openings.ts';
@@ -63,38 +63,28 @@ export const ZONE_FAILURE_CHAPTER: Chapter = {
         subject: { parts: ['machine:B2'], label: 'the next node to fail', phrase: 'node B2' },
       },
       group: 0,
-      prediction: {
+      prediction: quiz({
         question: 'Without B2, which protection groups lose their write quorum?',
-        choices: [
-          {
-            text: 'None: seven of 12 nodes are up',
-            feedback:
-              'A quorum is counted among the six segments of one group, not among all nodes.',
-          },
-          {
-            text: 'Those with a segment on B2',
-            correct: true,
-            feedback: 'PG 0 and PG 2 are down to three segments. PG 1 and PG 3 still have four.',
-          },
-          {
-            text: 'All four',
-            feedback:
-              'PG 1 and PG 3 have no segment on B2, so they keep four. Their commits can still wait behind another group’s earlier record.',
-          },
-        ],
-      },
+        choices: {
+          'None: seven of 12 nodes are up':
+            'A quorum is counted among the six segments of one group, not among all nodes.',
+          'Those with a segment on B2':
+            'PG 0 and PG 2 are down to three segments. PG 1 and PG 3 still have four.',
+          'All four':
+            'PG 1 and PG 3 have no segment on B2, so they keep four. Their commits can still wait behind another group’s earlier record.',
+        },
+        answer: 'Those with a segment on B2',
+      }),
       action: {
         label: 'Kill B2 and write',
         acts: [{ op: 'crash', target: 'B2' }, updateOrder(1400, 'pot')],
       },
-      until: {
-        all: [
-          { noted: { type: 'node', state: 'down' } },
-          { noted: { type: 'acked', copies: 3 } },
-          { check: 'waiting', atLeast: 1 },
-          { any: GROUPS.map((group) => ({ check: 'writes', group, are: 'waiting' })) },
-        ],
-      },
+      until: [
+        { noted: { type: 'node', state: 'down' } },
+        { noted: { type: 'acked', copies: 3 } },
+        { check: 'waiting', atLeast: 1 },
+        { any: GROUPS.map((group) => ({ check: 'writes', group, are: 'waiting' })) },
+      ],
       outcome: {
         headline: 'PG 0 and PG 2 have lost their write quorum.',
         detail:

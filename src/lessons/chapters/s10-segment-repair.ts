@@ -1,4 +1,4 @@
-import { type Chapter, stepsWith } from './model/step.ts';
+import { type Chapter, quiz, stepsWith } from './model/step.ts';
 import { COMMIT_RETURNED, COMMIT_WAIT } from './setup/commits.ts';
 import { insertOrder } from './setup/lesson-acts.ts';
 import { idleClusterOpening, openingAfterActs } from './setup/openings.ts';
@@ -42,12 +42,10 @@ export const SEGMENT_REPAIR_CHAPTER: Chapter = {
       },
       picture: PICTURE_BEFORE_PREDICTION,
       action: { label: 'Write one row', acts: [insertOrder(7, 'tea')] },
-      until: {
-        all: [
-          { noted: { type: 'membership', step: 'added' } },
-          { check: 'write sets', group: 0, count: 2 },
-        ],
-      },
+      until: [
+        { noted: { type: 'membership', step: 'added' } },
+        { check: 'write sets', group: 0, count: 2 },
+      ],
       outcome: {
         headline: 'After {silence} without an ack, B2’s segment is suspect.',
         detail:
@@ -87,27 +85,18 @@ export const SEGMENT_REPAIR_CHAPTER: Chapter = {
       },
       picture: ({ volume }) =>
         volume.allocated > FIRST_COMMIT_LSN ? REPAIR_PICTURE : PICTURE_BEFORE_PREDICTION,
-      prediction: {
+      prediction: quiz({
         question: 'What does a write need while B3 is being filled?',
-        choices: [
-          {
-            text: 'Four of the old six, as before',
-            feedback:
-              'Then only three of the new six might have the write: too few once the old list is dropped.',
-          },
-          {
-            text: 'Four of each list of six',
-            correct: true,
-            feedback:
-              'Whichever list is kept, it has every write. Any four of the five segments on both lists satisfy both quorums.',
-          },
-          {
-            text: 'It must wait for the repair',
-            feedback:
-              'Then every repair would stop the database. In Aurora, writes never wait for a membership change.',
-          },
-        ],
-      },
+        choices: {
+          'Four of the old six, as before':
+            'Then only three of the new six might have the write: too few once the old list is dropped.',
+          'Four of each list of six':
+            'Whichever list is kept, it has every write. Any four of the five segments on both lists satisfy both quorums.',
+          'It must wait for the repair':
+            'Then every repair would stop the database. In Aurora, writes never wait for a membership change.',
+        },
+        answer: 'Four of each list of six',
+      }),
       action: {
         label: 'Write another row',
         acts: [insertOrder(8, 'milk')],
@@ -144,12 +133,10 @@ export const SEGMENT_REPAIR_CHAPTER: Chapter = {
       },
       picture: REPAIR_PICTURE,
       action: { label: 'Finish the copy' },
-      until: {
-        all: [
-          { check: 'write sets', group: 0, count: 1 },
-          { check: 'healthy', group: 0, copies: 6 },
-        ],
-      },
+      until: [
+        { check: 'write sets', group: 0, count: 1 },
+        { check: 'healthy', group: 0, copies: 6 },
+      ],
       outcome: {
         headline: 'B3 has caught up, so the old list is dropped.',
         detail:
@@ -188,12 +175,10 @@ export const SEGMENT_REPAIR_CHAPTER: Chapter = {
         label: 'Kill C2 and write',
         acts: [{ op: 'crash', target: 'C2' }, insertOrder(9, 'salt')],
       },
-      until: {
-        all: [
-          { noted: { type: 'membership', step: 'added' } },
-          { check: 'write sets', group: 0, count: 2 },
-        ],
-      },
+      until: [
+        { noted: { type: 'membership', step: 'added' } },
+        { check: 'write sets', group: 0, count: 2 },
+      ],
       outcome: {
         headline: 'C2’s segment is being replaced too, on C3.',
         detail:
@@ -231,12 +216,10 @@ export const SEGMENT_REPAIR_CHAPTER: Chapter = {
         label: 'Restart C2',
         acts: [{ op: 'restore', target: 'C2' }],
       },
-      until: {
-        all: [
-          { noted: { type: 'membership', step: 'back' } },
-          { check: 'write sets', group: 0, count: 1 },
-        ],
-      },
+      until: [
+        { noted: { type: 'membership', step: 'back' } },
+        { check: 'write sets', group: 0, count: 1 },
+      ],
       outcome: {
         headline: 'C2 keeps its segment, and C3’s partial copy is erased.',
         detail:

@@ -9,7 +9,7 @@ import {
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { partitionAct } from '../../sim/aurora/script-builders.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
-import type { Chapter } from './model/step.ts';
+import { type Chapter, quiz } from './model/step.ts';
 import { COMMIT_RETURNED } from './setup/commits.ts';
 import { insertOrder } from './setup/lesson-acts.ts';
 import { idleClusterOpening, openingAfterActs } from './setup/openings.ts';
@@ -64,7 +64,7 @@ export const CRASH_RECOVERY_CHAPTER: Chapter = {
       group: 0,
       picture: LOGS_PICTURE,
       action: { label: 'Wait for the acks' },
-      until: { all: [{ noted: { type: 'vdl' } }, { check: 'open transactions', atLeast: 1 }] },
+      until: [{ noted: { type: 'vdl' } }, { check: 'open transactions', atLeast: 1 }],
       outcome: {
         headline: 'The update is durable, but not committed.',
         detail:
@@ -99,27 +99,18 @@ export const CRASH_RECOVERY_CHAPTER: Chapter = {
       },
       group: 1,
       picture: gapPicture,
-      prediction: {
+      prediction: quiz({
         question: 'If the writer crashes after both writes, which records survive?',
-        choices: [
-          {
-            text: 'Every record on some node’s disk',
-            feedback:
-              'PG 1’s records follow a gap that no segment can fill. Keeping them would apply later changes without the earlier ones.',
-          },
-          {
-            text: 'The records up to the VDL',
-            correct: true,
-            feedback:
-              'Up to the VDL, nothing is missing. Recovery can keep later records until it finds a gap, but here the gap comes first.',
-          },
-          {
-            text: 'Only those of committed transactions',
-            feedback:
-              'The open transaction’s first update is durable, so its records survive. Rolling it back is a separate, later step.',
-          },
-        ],
-      },
+        choices: {
+          'Every record on some node’s disk':
+            'PG 1’s records follow a gap that no segment can fill. Keeping them would apply later changes without the earlier ones.',
+          'The records up to the VDL':
+            'Up to the VDL, nothing is missing. Recovery can keep later records until it finds a gap, but here the gap comes first.',
+          'Only those of committed transactions':
+            'The open transaction’s first update is durable, so its records survive. Rolling it back is a separate, later step.',
+        },
+        answer: 'The records up to the VDL',
+      }),
       action: {
         label: 'Partition and write twice',
         acts: [
@@ -128,9 +119,7 @@ export const CRASH_RECOVERY_CHAPTER: Chapter = {
           insertOrder(6, 'tea'),
         ],
       },
-      until: {
-        all: [{ noted: { type: 'commit-queued' } }, { noted: { type: 'acked', copies: 4 } }],
-      },
+      until: [{ noted: { type: 'commit-queued' } }, { noted: { type: 'acked', copies: 4 } }],
       outcome: {
         headline: 'The insert has four acks, yet its commit waits.',
         detail:
@@ -246,12 +235,10 @@ export const CRASH_RECOVERY_CHAPTER: Chapter = {
       group: 1,
       picture: RECOVERY_PICTURE,
       action: { label: 'Finish the recovery' },
-      until: {
-        all: [
-          { check: 'instance', id: 'W', is: 'open' },
-          { check: 'epoch', atLeast: 2 },
-        ],
-      },
+      until: [
+        { check: 'instance', id: 'W', is: 'open' },
+        { check: 'epoch', atLeast: 2 },
+      ],
       outcome: {
         headline: 'The volume opened after {took}, with no log replay.',
         detail:
@@ -292,7 +279,7 @@ export const CRASH_RECOVERY_CHAPTER: Chapter = {
       group: 0,
       picture: LOGS_PICTURE,
       action: { label: 'Write one row', acts: [insertOrder(7, 'milk')] },
-      until: { all: [{ noted: COMMIT_RETURNED }, { check: 'undone', instance: 'W' }] },
+      until: [{ noted: COMMIT_RETURNED }, { check: 'undone', instance: 'W' }],
       outcome: {
         headline: 'The writer rolled back while it served the new client.',
         detail:

@@ -7,7 +7,7 @@ import {
 import { partitionAct } from '../../sim/aurora/script-builders.ts';
 import { DNS_DELAY_TEXT, PUBLISHED_FAILOVER } from '../../text/failover-time.ts';
 import { TAKEOVER, WRITER_DOWN } from '../captions/library/failover.ts';
-import type { Chapter } from './model/step.ts';
+import { type Chapter, quiz } from './model/step.ts';
 import { COMMIT_RETURNED } from './setup/commits.ts';
 import { epochNotes } from './setup/epoch-notes.ts';
 import { insertOrder } from './setup/lesson-acts.ts';
@@ -82,34 +82,23 @@ export const FAILOVER_CHAPTER: Chapter = {
         more: 'R1 raises the [[epoch]], queries a [[read quorum]] (3 of 6 segments) in every protection group, and computes the [[volume durable LSN (VDL)|VDL]]. Then it truncates the log above the VDL and opens the volume.',
       },
       picture: { opened: { id: 'R1' } },
-      prediction: {
+      prediction: quiz({
         question: 'What must be copied before R1 can accept writes?',
-        choices: [
-          {
-            text: 'The whole database',
-            feedback:
-              'That applies when each server has its own disk. Aurora has one shared volume, and R1 already has it open.',
-          },
-          {
-            text: 'The pages that R1 has not cached',
-            feedback:
-              'An uncached page is read when a query needs it. A writer can start with a cold cache; it is only slower at first.',
-          },
-          {
-            text: 'Nothing',
-            correct: true,
-            feedback:
-              'The volume is shared. R1 only has to run crash recovery and open the volume for writing.',
-          },
-        ],
-      },
+        choices: {
+          'The whole database':
+            'That applies when each server has its own disk. Aurora has one shared volume, and R1 already has it open.',
+          'The pages that R1 has not cached':
+            'An uncached page is read when a query needs it. A writer can start with a cold cache; it is only slower at first.',
+          Nothing:
+            'The volume is shared. R1 only has to run crash recovery and open the volume for writing.',
+        },
+        answer: 'Nothing',
+      }),
       action: { label: 'Run recovery' },
-      until: {
-        all: [
-          { check: 'instance', id: 'R1', is: 'writer' },
-          { check: 'instance', id: 'R1', is: 'open' },
-        ],
-      },
+      until: [
+        { check: 'instance', id: 'R1', is: 'writer' },
+        { check: 'instance', id: 'R1', is: 'open' },
+      ],
       outcome: {
         headline: 'Nothing was copied, and R1 kept its cached pages.',
         detail: 'Recovery took {took}. It read only a few pages that list the open transactions.',
@@ -148,9 +137,7 @@ export const FAILOVER_CHAPTER: Chapter = {
       },
       picture: { show: ['services', 'dns'] },
       action: { label: 'Write one row', acts: [insertOrder(7, 'tea')] },
-      until: {
-        all: [{ noted: COMMIT_RETURNED }, { check: 'failover', inProgress: false }],
-      },
+      until: [{ noted: COMMIT_RETURNED }, { check: 'failover', inProgress: false }],
       outcome: {
         headline: 'The row committed on R1, and the failover is complete.',
         detail: `Real failovers are ${PUBLISHED_FAILOVER.range}. None of that time is spent loading data, because the volume is shared.`,

@@ -1,4 +1,4 @@
-import { type Chapter, stepsWith } from './model/step.ts';
+import { type Chapter, quiz, stepsWith } from './model/step.ts';
 import { COMMIT_RETURNED } from './setup/commits.ts';
 import { insertOrder, steadyLoadAct } from './setup/lesson-acts.ts';
 import { idleClusterOpening, openingAfterActs } from './setup/openings.ts';
@@ -40,26 +40,18 @@ export const MYSQL_COMPARISON_CHAPTER: Chapter = {
         detail:
           'Aurora will lose a replica and two of its six segments. MySQL will lose its standby and the standby’s two disks.',
       },
-      prediction: {
+      prediction: quiz({
         question: 'Which system keeps committing without a pause?',
-        choices: [
-          {
-            text: 'Both: neither lost its writer',
-            feedback: 'MySQL’s standby is synchronous, so it is part of every commit.',
-          },
-          {
-            text: 'Only Aurora',
-            correct: true,
-            feedback:
-              'Aurora needs four of six segments. In effect, MySQL’s write quorum is four of four disks.',
-          },
-          {
-            text: 'Neither: both must first detect the failure',
-            feedback:
-              'Aurora has nothing to detect. The writer counts the first four acks, as always.',
-          },
-        ],
-      },
+        choices: {
+          'Both: neither lost its writer':
+            'MySQL’s standby is synchronous, so it is part of every commit.',
+          'Only Aurora':
+            'Aurora needs four of six segments. In effect, MySQL’s write quorum is four of four disks.',
+          'Neither: both must first detect the failure':
+            'Aurora has nothing to detect. The writer counts the first four acks, as always.',
+        },
+        answer: 'Only Aurora',
+      }),
       action: {
         label: 'Kill AZ B',
         acts: [{ op: 'crash-zone', az: 'B' }],

@@ -8,7 +8,7 @@ import {
 import type { MutationName } from '../../sim/aurora/settings/mutations.ts';
 import type { Statement } from '../../sim/database/statements/statement.ts';
 import { crashActs } from '../fault-acts.ts';
-import { type Chapter, stepsWith } from './model/step.ts';
+import { type Chapter, quiz, stepsWith } from './model/step.ts';
 import { selectOrder, USER_SESSION } from './setup/lesson-acts.ts';
 import { openingWithTimedActs, SINGLE_GROUP_CONFIG, scheduleAt } from './setup/openings.ts';
 
@@ -97,27 +97,18 @@ export const EVICTION_RULE_CHAPTER: Chapter = {
         },
         more: 'The rule is in SIGMOD 2017, §4.2.3, which calls that LSN the page LSN. In this run, the writer follows it literally. The writer never writes pages, so it ought to evict only a page that storage can reconstruct.',
       },
-      prediction: {
+      prediction: quiz({
         question: 'Under the printed rule, which page is evicted first?',
-        choices: [
-          {
-            text: 'The least recently used page',
-            feedback:
-              'Most caches would choose it, but this rule forbids that. Its changes are durable, so its LSN is below the VDL.',
-          },
-          {
-            text: 'The page whose change is not durable',
-            correct: true,
-            feedback:
-              'Its LSN is above the VDL. The rule selects exactly the pages that storage cannot reconstruct yet.',
-          },
-          {
-            text: 'None: the read waits',
-            feedback:
-              'The read would wait only if no page could be evicted. This rule allows any page with a change above the VDL.',
-          },
-        ],
-      },
+        choices: {
+          'The least recently used page':
+            'Most caches would choose it, but this rule forbids that. Its changes are durable, so its LSN is below the VDL.',
+          'The page whose change is not durable':
+            'Its LSN is above the VDL. The rule selects exactly the pages that storage cannot reconstruct yet.',
+          'None: the read waits':
+            'The read would wait only if no page could be evicted. This rule allows any page with a change above the VDL.',
+        },
+        answer: 'The page whose change is not durable',
+      }),
       action: { label: 'Read order 2100', acts: [runInSession(selectOrder(2100))] },
       until: { violated: 'I18' },
       showsResult: true,

@@ -4,7 +4,7 @@ import { partitionAct } from '../../sim/aurora/script-builders.ts';
 import type { MutationName } from '../../sim/aurora/settings/mutations.ts';
 import { hostIds } from '../../sim/aurora/volume/topology.ts';
 import { crashActs, restartActs } from '../fault-acts.ts';
-import { type Chapter, stepsWith } from './model/step.ts';
+import { type Chapter, quiz, stepsWith } from './model/step.ts';
 import { COMMIT_RETURNED, COMMIT_WAIT } from './setup/commits.ts';
 import { openingWithTimedActs } from './setup/openings.ts';
 
@@ -63,27 +63,18 @@ export const PGCL_DEFINITION_CHAPTER: Chapter = {
       },
       // The writer's hexagon counts SCLs, which this run's commits ignore.
       picture: { ...FIGURE_PICTURE, hide: [...FIGURE_PICTURE.hide, 'count'] },
-      prediction: {
+      prediction: quiz({
         question: 'Counting per record, when does the commit at 1005 return?',
-        choices: [
-          {
-            text: 'When A2 and B2 have received 1003',
-            feedback:
-              'That would give four gap-free logs, as the paper’s text requires (§2.3). The figure does not ask for them.',
-          },
-          {
-            text: 'When the acks in flight arrive',
-            correct: true,
-            feedback:
-              'Four segments have 1003, and a different four have 1005. Only two have both.',
-          },
-          {
-            text: 'When B1 and C1 have received 1005',
-            feedback:
-              'Four other segments already have it, and the figure counts them even after a gap.',
-          },
-        ],
-      },
+        choices: {
+          'When A2 and B2 have received 1003':
+            'That would give four gap-free logs, as the paper’s text requires (§2.3). The figure does not ask for them.',
+          'When the acks in flight arrive':
+            'Four segments have 1003, and a different four have 1005. Only two have both.',
+          'When B1 and C1 have received 1005':
+            'Four other segments already have it, and the figure counts them even after a gap.',
+        },
+        answer: 'When the acks in flight arrive',
+      }),
       action: { label: 'Deliver the acks' },
       until: { noted: FIGURE_COMMIT },
       outcome: {
@@ -153,14 +144,12 @@ export const PGCL_DEFINITION_CHAPTER: Chapter = {
       },
       opening: figure3Opening([], 0.8),
       action: { label: 'Repeat the writes' },
-      until: {
-        all: [
-          { noted: { type: 'pgcl', group: 2, to: 1003 } },
-          { check: 'gap', segment: '2/b', open: true },
-          { check: 'gap', segment: '2/d', open: true },
-          { check: 'clock', atLeastUs: 16_000 },
-        ],
-      },
+      until: [
+        { noted: { type: 'pgcl', group: 2, to: 1003 } },
+        { check: 'gap', segment: '2/b', open: true },
+        { check: 'gap', segment: '2/d', open: true },
+        { check: 'clock', atLeastUs: 16_000 },
+      ],
       outcome: {
         headline: 'Four segments have 1005, but its commit waits.',
         detail: 'Only two of them have no gap before it. It must wait until gossip fills the gaps.',

@@ -1,7 +1,7 @@
 import type { ClusterOptions } from '../../analysis/cluster/options.ts';
 import type { MutationName } from '../../sim/aurora/settings/mutations.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
-import { type Chapter, stepsWith } from './model/step.ts';
+import { type Chapter, quiz, stepsWith } from './model/step.ts';
 import { COMMIT_RETURNED, COMMIT_WAIT } from './setup/commits.ts';
 import { epochNotes } from './setup/epoch-notes.ts';
 import { insertOrder } from './setup/lesson-acts.ts';
@@ -82,27 +82,18 @@ export const FENCE_BEFORE_RECOVERY_CHAPTER: Chapter = {
         },
       },
       group: 0,
-      prediction: {
+      prediction: quiz({
         question: 'What happens to a row written on the old writer now?',
-        choices: [
-          {
-            text: 'Storage rejects it',
-            feedback:
-              'Storage would reject it if it had the new epoch. In this order, R1 has not sent it yet.',
-          },
-          {
-            text: 'It is committed and then lost',
-            correct: true,
-            feedback:
-              'Four segments acknowledge it, and the old writer replies “committed”. But R1 has already decided to truncate the log below it.',
-          },
-          {
-            text: 'It is committed, and R1 finds it',
-            feedback:
-              'R1 has already queried the segments and will not do so again. The row arrived too late for that.',
-          },
-        ],
-      },
+        choices: {
+          'Storage rejects it':
+            'Storage would reject it if it had the new epoch. In this order, R1 has not sent it yet.',
+          'It is committed and then lost':
+            'Four segments acknowledge it, and the old writer replies “committed”. But R1 has already decided to truncate the log below it.',
+          'It is committed, and R1 finds it':
+            'R1 has already queried the segments and will not do so again. The row arrived too late for that.',
+        },
+        answer: 'It is committed and then lost',
+      }),
       action: { label: 'Write on the old writer', acts: [insertOrder(7, 'tea')] },
       until: { noted: COMMIT_RETURNED },
       outcome: {

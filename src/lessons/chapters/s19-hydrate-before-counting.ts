@@ -1,7 +1,7 @@
 import type { TimedActs } from '../../scenario/demonstrations/demonstration.ts';
 import type { MutationName } from '../../sim/aurora/settings/mutations.ts';
 import { crashActs, partitionActs } from '../fault-acts.ts';
-import { type Chapter, stepsWith } from './model/step.ts';
+import { type Chapter, quiz, stepsWith } from './model/step.ts';
 import { COMMIT_RETURNED, COMMIT_WAIT } from './setup/commits.ts';
 import { insertOrder } from './setup/lesson-acts.ts';
 import { openingWithTimedActs, SINGLE_GROUP_CONFIG, scheduleAt } from './setup/openings.ts';
@@ -101,34 +101,23 @@ export const HYDRATE_BEFORE_COUNTING_CHAPTER: Chapter = {
           ? [{ from: 'B2', to: 'C3' }]
           : [],
       }),
-      prediction: {
+      prediction: quiz({
         question: 'When can recovery safely count the new segment’s reply?',
-        choices: [
-          {
-            text: 'As soon as it is a member',
-            feedback:
-              'That is what the quorum set says, taken literally. But then one of the three segments may be empty.',
-          },
-          {
-            text: 'Once it has every earlier durable record',
-            correct: true,
-            feedback:
-              'With everything that was durable when it joined, it can stand in for the old segment. Any three again include every durable record.',
-          },
-          {
-            text: 'Once its pages have been copied',
-            feedback:
-              'If the source segment lacks the row, the copied pages lack it too. What matters is how far the log is complete.',
-          },
-        ],
-      },
+        choices: {
+          'As soon as it is a member':
+            'That is what the quorum set says, taken literally. But then one of the three segments may be empty.',
+          'Once it has every earlier durable record':
+            'With everything that was durable when it joined, it can stand in for the old segment. Any three again include every durable record.',
+          'Once its pages have been copied':
+            'If the source segment lacks the row, the copied pages lack it too. What matters is how far the log is complete.',
+        },
+        answer: 'Once it has every earlier durable record',
+      }),
       action: { label: 'Replace C2’s segment', acts: [replaceSegment] },
-      until: {
-        all: [
-          { violated: 'I29' },
-          { noted: { type: 'segment-state', segment: NEW_SEGMENT, state: 'complete' } },
-        ],
-      },
+      until: [
+        { violated: 'I29' },
+        { noted: { type: 'segment-state', segment: NEW_SEGMENT, state: 'complete' } },
+      ],
       outcome: {
         headline: 'C3 counts toward a read quorum without having the row.',
         detail:
@@ -237,12 +226,10 @@ export const HYDRATE_BEFORE_COUNTING_CHAPTER: Chapter = {
         label: 'Restart A1',
         acts: [{ op: 'restore', target: 'A1' }],
       },
-      until: {
-        all: [
-          { noted: { type: 'recovery-points' } },
-          { noted: { type: 'hydrated', segment: NEW_SEGMENT } },
-        ],
-      },
+      until: [
+        { noted: { type: 'recovery-points' } },
+        { noted: { type: 'hydrated', segment: NEW_SEGMENT } },
+      ],
       outcome: {
         headline: 'Recovery found the row on A1 and kept it.',
         detail:

@@ -9,7 +9,6 @@ export const PUZZLES_CHAPTER = {
   question: 'Can you break the cluster, or fix it, on your own?',
 } as const;
 
-/** The titles of the appendixes that follow the chapters. */
 export const APPENDIX_TITLES = {
   read: 'Common misconceptions',
   papers: 'Guide to the papers',

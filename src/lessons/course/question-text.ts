@@ -6,7 +6,6 @@ import { findDepth } from './outline.ts';
 export const questionRowOf = (name: LessonName): QuestionRow | undefined =>
   QUESTIONS.find((row) => row.name === name);
 
-/** Returns the title used to label links to a screen. */
 export function questionScreenTitle(name: LessonName): string {
   if (name === 'answers') return 'The answers';
   if (name === 'log') return 'Your own log';

@@ -1,6 +1,5 @@
 import { citeSigmod2017, citeSigmod2018, type GlossaryEntry } from './entry.ts';
 
-/** Glossary entries for the redo log, quorums and consistency points. */
 export const LOG_TERMS = {
   'redo record': {
     term: 'Redo record',

@@ -1,6 +1,5 @@
 import type { GlossaryEntry } from './entry.ts';
 
-/** Glossary entries for Redoscope's metrics and checks. */
 export const MEASUREMENT_TERMS = {
   p50: {
     term: 'Median',

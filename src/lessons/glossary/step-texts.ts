@@ -20,6 +20,5 @@ export const stepTexts = ({
   ...paragraphsOf(outcome),
 ];
 
-/** Returns the glossary terms that the author marked explicitly in a text. */
 export const markedTermsIn = (text: string): readonly string[] =>
   parseProse(text).flatMap((piece) => (piece.kind === 'term' ? [piece.term] : []));

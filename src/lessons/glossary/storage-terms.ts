@@ -1,6 +1,5 @@
 import { citeSigmod2017, citeSigmod2018, citeUserGuide, type GlossaryEntry } from './entry.ts';
 
-/** Glossary entries for the storage tier. */
 export const STORAGE_TERMS = {
   node: {
     term: 'Storage node',

@@ -100,7 +100,6 @@ export interface QuestionOption extends QuestionAction {
   readonly isDone?: boolean;
 }
 
-/** The moves that a puzzle offers. */
 export interface QuestionMoves {
   /** What a click on a machine can do. The slider with the index `slider` stores the choice. */
   readonly tools: readonly string[];

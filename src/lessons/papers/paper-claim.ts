@@ -29,7 +29,6 @@ export type GuideGlyphName =
   | ('tiers' | 'bars' | 'curve' | 'batch' | 'acks' | 'gap')
   | ('fence' | 'one' | 'rebuilt' | 'tails' | 'versions');
 
-/** A claim of one paper, and the run that shows it. */
 export interface PaperClaim {
   /** The section number in the paper, such as `3.2`. */
   readonly section: string;

@@ -75,10 +75,8 @@ export function explainCommitLatency(attempt: Attempt): string {
   const waits = notesOf(attempt, 'commit-returned').map(({ waitedUs }) => waitedUs);
   const p99Us = waits.sort((a, b) => a - b)[Math.ceil(0.99 * waits.length) - 1];
   if (p99Us === undefined) return 'No commit has returned.';
-  const isFast = (id: string): boolean => {
-    const host = findHostView(view, id);
-    return host !== undefined && isUp(host) && !host.slow;
-  };
+  const isFast = (id: string): boolean =>
+    view.hosts.some((host) => host.id === id && isUp(host) && !host.slow);
   const slowed = view.groups.filter(
     ({ segments }) => segments.filter(({ host }) => isFast(host)).length < WRITE_QUORUM,
   );
@@ -92,8 +90,8 @@ export function explainCommitLatency(attempt: Attempt): string {
 /** Explains how the segment on C1 caught up. */
 export function explainGossip(attempt: Attempt, isSolved: boolean): string {
   const { view } = attempt;
-  const isRunning = (id: string): boolean => findHostView(view, id)?.state === 'up';
-  if (!isSolved && !isRunning('C1')) return 'C1 is down, so it receives nothing.';
+  if (!isSolved && findHostView(view, 'C1')?.state !== 'up')
+    return 'C1 is down, so it receives nothing.';
   if (!isSolved) return 'C1 is running, but no peer that it can reach has sent it the rows.';
   const sourceOf = (host: string): string | undefined =>
     notesOf(attempt, 'gossip-filled')

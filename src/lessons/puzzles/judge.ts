@@ -71,7 +71,6 @@ const brokenRule = ({ id, message }: PuzzleRule, cause: string): PuzzleVerdict =
   explanation: `${cause}. ${message}`,
 });
 
-/** Simulates `run` until `upTo`, checking the goal and the `never` rules. */
 function* simulateUntilVerdict(
   puzzle: Puzzle,
   run: Run,

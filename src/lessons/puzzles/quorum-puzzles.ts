@@ -81,9 +81,10 @@ export const RECOVER_FROM_AZ_PLUS_ONE: Puzzle = {
     ],
     150,
   ),
-  solvedWhen: {
-    all: [{ noted: { type: 'commit-returned' } }, { check: 'writes', group: 0, are: 'possible' }],
-  },
+  solvedWhen: [
+    { noted: { type: 'commit-returned' } },
+    { check: 'writes', group: 0, are: 'possible' },
+  ],
   rules: [
     {
       id: 'zone-stays-down',
@@ -125,9 +126,7 @@ export const RECOVER_FROM_AZ_PLUS_ONE: Puzzle = {
 const FEWER_THAN_TWO_SLOW: StepCondition = {
   any: [
     { not: { check: 'slow-nodes', atLeast: 2 } },
-    {
-      all: [{ check: 'node', id: 'C1', is: 'slow' }, { not: { check: 'slow-nodes', atLeast: 3 } }],
-    },
+    [{ check: 'node', id: 'C1', is: 'slow' }, { not: { check: 'slow-nodes', atLeast: 3 } }],
   ],
 };
 
@@ -142,16 +141,14 @@ export const TWO_SLOW_NODES: Puzzle = {
     scheduleAt(10, crashActs(['C1'])),
     50,
   ),
-  solvedWhen: {
-    all: [
-      { noted: { type: 'commit-returned' }, times: 300 },
-      {
-        subset: { type: 'commit-returned', waitedUs: { atLeast: 5_000 } },
-        among: { type: 'commit-returned' },
-        maxPermille: 10,
-      },
-    ],
-  },
+  solvedWhen: [
+    { noted: { type: 'commit-returned' }, times: 300 },
+    {
+      subset: { type: 'commit-returned', waitedUs: { atLeast: 5_000 } },
+      among: { type: 'commit-returned' },
+      maxPermille: 10,
+    },
+  ],
   rules: [
     {
       id: 'slow-only',
@@ -161,9 +158,7 @@ export const TWO_SLOW_NODES: Puzzle = {
     {
       id: 'two-slow',
       message: 'Slow down two nodes within the first 50 ms, and keep them slow.',
-      never: {
-        all: [{ check: 'clock', atLeastUs: 100_000 }, FEWER_THAN_TWO_SLOW],
-      },
+      never: [{ check: 'clock', atLeastUs: 100_000 }, FEWER_THAN_TWO_SLOW],
       describe: (view) => {
         const [slow] = slowNodesOf(view);
         return slow ? `Only ${slow} is slow` : 'No running node is slow';

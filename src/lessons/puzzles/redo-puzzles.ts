@@ -25,7 +25,6 @@ import {
 import { explainGossip, explainReplicaLag, explainTruncation } from './explanations.ts';
 import { forbid, type Puzzle } from './puzzle.ts';
 
-/** The operations of all acts that affect the network. */
 const NETWORK_OPS = Object.keys(NETWORK_ACTS) as readonly Act['op'][];
 
 export const LAGGING_REPLICA: Puzzle = {

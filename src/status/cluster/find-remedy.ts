@@ -2,17 +2,28 @@
 
 import type { ClusterView, InstanceView } from '../../sim/aurora/view/view.ts';
 import {
+  currentWriter,
   findInstanceView,
+  isActiveWriter,
   isComingOnline,
   isDownOrDestroyed,
+  isNodeReachable,
   isNodeRestarting,
+  isUp,
   runningReplicas,
 } from '../components/nodes.ts';
+import { groupRepairs } from '../components/repair-outlook.ts';
+import { isControlPlaneUp } from '../components/services.ts';
 import { type Condition, findCondition, type Remedy, type RemedyAction } from './condition.ts';
 import { findFailoverTarget } from './failover-target.ts';
-import { connectedWriter, countGroupCopies } from './group-copies.ts';
+import { connectedWriter, countGroupCopies, type GroupCopies } from './group-copies.ts';
 import { reachableSegments } from './reachability.ts';
-import { type RemedyContext, storageRemedy } from './storage-remedy.ts';
+import {
+  repairProgressPercent,
+  replaceableSegments,
+  suggestBackupRestore,
+  suggestSegmentReplacement,
+} from './repair.ts';
 import {
   RESTART_CONTROL_PLANE_ACTION,
   suggestReconnect,
@@ -21,6 +32,12 @@ import {
   suggestSegmentRestore,
 } from './suggested-actions.ts';
 import { findCandidate } from './writer-conditions.ts';
+
+interface RemedyContext {
+  readonly view: ClusterView;
+  readonly conditions: readonly Condition[];
+  readonly detectsFailures: boolean;
+}
 
 const NONE: Remedy = { action: null, isAutomatic: false };
 const WAIT: Remedy = { action: null, isAutomatic: true };
@@ -95,6 +112,59 @@ function recoveryRemedy(
     return canRecoveryProgress(view, findInstanceView(view, instance)) ? WAIT : NONE;
   // A lagging node fetches records from its peers, so a cut between nodes can stall a recovery.
   return hasCutLinks(view.hosts) ? manual(suggestReconnectLinks(view)) : WAIT;
+}
+
+/**
+ * True if the cluster is already recovering without intervention: a node is restarting, a replica
+ * is attaching, or a segment is being repaired.
+ */
+function isSelfHealing(view: ClusterView): boolean {
+  const { hosts, instances, groups } = view;
+  if (hosts.some(isNodeRestarting)) return true;
+  if (!isControlPlaneUp(view)) return false;
+  const writer = currentWriter(view);
+  const reachesWriter = ({ id, cutFrom }: InstanceView): boolean =>
+    writer !== undefined &&
+    isActiveWriter(writer) &&
+    !cutFrom.includes(writer.id) &&
+    !writer.cutFrom.includes(id);
+  const isComingUp = (each: InstanceView): boolean =>
+    !each.isolated &&
+    (isNodeRestarting(each) || (each.state === 'attaching' && reachesWriter(each)));
+  return (
+    instances.some(isComingUp) ||
+    groups.some((group) => repairProgressPercent(view, group) !== null)
+  );
+}
+
+function restartOrRepair({ id }: GroupCopies, { view, detectsFailures }: RemedyContext): Remedy {
+  const group = view.groups[id];
+  const action = suggestSegmentRestore(view, connectedWriter(view));
+  const isAutomatic = isSelfHealing(view);
+  if (action || isAutomatic || !group) return { action, isAutomatic };
+  if (groupRepairs(view, group).some(({ obstacle }) => obstacle?.kind === 'cut-links'))
+    return { action: suggestReconnectLinks(view), isAutomatic };
+  const [lost] = replaceableSegments(view, group);
+  if (!lost && repairProgressPercent(view, group) === null) return { action, isAutomatic };
+  if (!isControlPlaneUp(view)) return { action: RESTART_CONTROL_PLANE_ACTION, isAutomatic };
+  return { action: lost ? suggestSegmentReplacement(lost) : null, isAutomatic: detectsFailures };
+}
+
+/** A failed node without a copy of the group can take a replacement, even if it restarts empty. */
+function suggestSpare({ nodes, destroyed }: GroupCopies, view: ClusterView): RemedyAction | null {
+  const zones = view.hosts.flatMap(({ id, az }) => (destroyed.includes(id) ? az : []));
+  const spare = view.hosts.find(
+    (each) => zones.includes(each.az) && !nodes.includes(each.id) && !isNodeReachable(each),
+  );
+  if (!spare) return null;
+  return isUp(spare) ? suggestReconnect(spare.id) : suggestRestartWithZone(view, spare);
+}
+
+function storageRemedy(group: GroupCopies, context: RemedyContext): Remedy {
+  const remedy = group.isRecoverable && restartOrRepair(group, context);
+  if (remedy && (remedy.action || remedy.isAutomatic || group.shortfall === 0)) return remedy;
+  const spare = group.isRecoverable ? suggestSpare(group, context.view) : null;
+  return { action: spare ?? suggestBackupRestore(context.view), isAutomatic: false };
 }
 
 /** No writer can open the volume without a quorum, so storage comes first. */

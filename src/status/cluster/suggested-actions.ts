@@ -53,7 +53,6 @@ function zoneRestoreOptions(view: ClusterView): readonly RestoreOption[] {
   });
 }
 
-/** Suggests healing every partitioned link between nodes. */
 export function suggestReconnectLinks({ hosts, instances }: ClusterView): RemedyAction {
   const cut = [...hosts, ...instances].filter((node) => node.cutFrom.length > 0);
   const endpoints = [...new Set(cut.flatMap(({ id, cutFrom: peers }) => [id, ...peers]))];

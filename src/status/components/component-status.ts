@@ -6,7 +6,6 @@
  * `groups.ts` summarizes the health of protection groups.
  */
 
-/** The name of the icon drawn beside a status label. */
 type StatusIcon =
   | 'cross'
   | 'ban'
@@ -37,7 +36,6 @@ type StatusDefinition = readonly [
   label: string,
 ];
 
-/** Builds a table of statuses, keyed by name. */
 export function defineStatusTable<Name extends string>(
   definitions: Readonly<Record<Name, StatusDefinition>>,
 ): { readonly [N in Name]: ComponentStatus<N> } {

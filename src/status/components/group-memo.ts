@@ -1,13 +1,10 @@
+import { memoize } from '../../base/memoize.ts';
 import type { ClusterView, GroupView } from '../../sim/aurora/view/view.ts';
 
-const machineKeys = new WeakMap<ClusterView, string>();
 let latestKey = '';
 
 /** Sums up what decides whether the machines run, and which of them reach each other. */
-function machineKeyOf(view: ClusterView): string {
-  const { hosts, instances, zones } = view;
-  const cached = machineKeys.get(view);
-  if (cached) return cached;
+const machineKeyOf = memoize(({ hosts, instances, zones }: ClusterView): string => {
   const key = [
     ...[...hosts, ...instances].map((each) => `${each.state} ${each.isolated} ${each.cutFrom}`),
     ...hosts.map(({ patching }) => patching),
@@ -15,9 +12,8 @@ function machineKeyOf(view: ClusterView): string {
   ].join(';');
   // Views share one string, which then compares without being read.
   if (key !== latestKey) latestKey = key;
-  machineKeys.set(view, latestKey);
   return latestKey;
-}
+});
 
 /**
  * Caches a fact about a protection group. An event changes few groups of a large volume, and the

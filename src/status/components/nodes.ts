@@ -138,7 +138,6 @@ export const isComingOnline = ({ state }: Pick<NodeOrInstanceView, 'state'>): bo
 /** True if the component is running, even if it is partitioned. */
 export const isUp = ({ state }: WithNodeState): boolean => state === 'up' || state === 'open';
 
-/** True if the node is running and not isolated from the network. */
 export const isNodeReachable = (node: Pick<NodeOrInstanceView, 'state' | 'isolated'>): boolean =>
   isUp(node) && !node.isolated;
 
@@ -147,7 +146,6 @@ export function isHostReachable(view: ClusterView, id: string): boolean {
   return node !== undefined && isNodeReachable(node);
 }
 
-/** True if both storage nodes are up, and no partition separates them. */
 export const areNodesConnected = (view: ClusterView, a: string, b: string): boolean =>
   [findHostView(view, a), findHostView(view, b)].every(
     (node) => node && isNodeReachable(node) && !node.cutFrom.includes(node.id === a ? b : a),

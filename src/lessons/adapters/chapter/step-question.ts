@@ -201,7 +201,6 @@ function createStepQuestion(chapter: Chapter, index: number): Question {
   };
 }
 
-/** Returns a chapter's step as a question, or null if there is none. */
 export function findStepQuestion(name: StepName): Question | null {
   const place = parseStepRef(name);
   const chapter = CHAPTERS.find(({ id }) => id === place?.chapter);

@@ -15,7 +15,6 @@ const END_STEP_US = seconds(10);
 /** A run is not extended beyond this time, because every attempt must be simulated to its end. */
 const MAX_END_US = seconds(900);
 
-/** Returns the interventions of `run` that are not part of `scripted`. */
 export const userInterventions = (run: Run, scripted: Run): readonly Intervention[] =>
   run.interventions.filter((each) => !scripted.interventions.some((own) => deepEqual(own, each)));
 

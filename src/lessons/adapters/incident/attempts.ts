@@ -32,7 +32,6 @@ export interface AttemptStack {
 export const isResolvedByUser = ({ all: [unfixed], added }: AttemptStack): boolean =>
   added.length > 0 && unfixed?.recording.outcome?.isResolved === true;
 
-/** The part of a moment that the attempts depend on. */
 export interface AttemptsMoment extends Pick<QuestionMoment, 'run' | 'sliderSteps'> {
   readonly view: Pick<QuestionMoment['view'], 'timeUs'>;
 }

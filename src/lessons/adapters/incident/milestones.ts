@@ -59,14 +59,10 @@ export function findMilestones(run: Run, record: OperationsRecord | null): reado
     const [label, headline] = describeAct(act) ?? [];
     return label && headline ? [{ atUs: at.timeUs, label, headline }] : [];
   });
-  const failovers = (record?.failovers ?? []).flatMap(({ to, openedUs }) =>
-    openedUs === null
+  const failovers = (record?.failovers ?? []).flatMap(({ to, openedUs: atUs }) =>
+    atUs === null
       ? []
-      : {
-          atUs: openedUs,
-          label: 'promoted',
-          headline: `Failover: ${to} is now the writer.`,
-        },
+      : { atUs, label: 'promoted', headline: `Failover: ${to} is now the writer.` },
   );
   return [...acts, ...failovers].sort((a, b) => a.atUs - b.atUs);
 }

@@ -18,6 +18,8 @@ export interface ConditionCaption extends Caption, HasFacts {
 
 export const sentence = (clause: string): string => `${capitalize(clause)}.`;
 
+export const causeSentence = (condition: Condition): string => sentence(describeCause(condition));
+
 export const causeAndEffect = (cause: string, effect: string) => ({
   cause: sentence(cause),
   headline: sentence(`${cause}: ${effect}`),
@@ -31,3 +33,6 @@ export const joinSentences = (...all: readonly (string | false | null | undefine
   all.filter(Boolean).join(' ');
 
 export const pointAt = (label: string, ...parts: readonly PartId[]) => ({ label, parts });
+
+/** A write on its way to a quorum. */
+export const WRITE_TRAFFIC = ['count', 'messages:redo', 'messages:ack'] as const;

@@ -16,11 +16,13 @@ import {
 } from '../../../status/components/nodes.ts';
 import {
   type ConditionCaption,
+  causeSentence,
   type Diagnosed,
   headlineOf,
   joinSentences,
   pointAt,
   sentence,
+  WRITE_TRAFFIC,
 } from './caption-parts.ts';
 import { beyondRepairCaption, noQuorumCaption } from './quorum-captions.ts';
 import { degradedCaption, restartingCaption } from './storage-captions.ts';
@@ -53,7 +55,7 @@ function lostCommitsCaption(
   const cause = explainLoss(cluster, condition.lostCount > 1 ? 'them' : 'it');
   return {
     id: 'cluster.commit-lost',
-    headline: sentence(describeCause(condition)),
+    headline: causeSentence(condition),
     detail: joinSentences(cause, holdUpCaption(cluster)?.headline),
     claim: { keepsCommits: false },
     subject: pointAt('a commit is missing', 'logs'),
@@ -85,7 +87,7 @@ function captionOfCondition(cluster: Diagnosed, condition: Condition): Condition
     case 'failover-stuck':
       return {
         id: 'cluster.failover-stuck',
-        headline: sentence(describeCause(condition)),
+        headline: causeSentence(condition),
         detail: `Too few storage nodes have the new epoch to fence ${condition.writer}, so writes continue.`,
         claim: { notDown: [condition.writer] },
         subject: pointAt('still writes', `machine:${condition.writer}`),
@@ -99,7 +101,7 @@ function captionOfCondition(cluster: Diagnosed, condition: Condition): Condition
     case 'application-failing':
       return {
         id: 'cluster.application-failing',
-        headline: view.application?.problem ?? sentence(describeCause(condition)),
+        headline: view.application?.problem ?? causeSentence(condition),
         detail: 'Storage has a write quorum.',
         claim: { hasApplicationProblem: true, missingSegments: 0 },
         subject: pointAt(describeCause(condition), 'client'),
@@ -107,7 +109,7 @@ function captionOfCondition(cluster: Diagnosed, condition: Condition): Condition
     case 'workload-failing':
       return {
         id: 'cluster.workload-failing',
-        headline: sentence(describeCause(condition)),
+        headline: causeSentence(condition),
         detail: condition.problem,
         claim: {},
         subject: pointAt('writes fail', 'client'),
@@ -122,13 +124,7 @@ function captionOfCondition(cluster: Diagnosed, condition: Condition): Condition
         ...headlineOf(condition),
         detail: CONTROL_PLANE_ROLE_TEXT,
         claim: { isControlPlaneUp: false },
-        subject: pointAt(
-          'not needed for a commit',
-          'service:control',
-          'count',
-          'messages:redo',
-          'messages:ack',
-        ),
+        subject: pointAt('not needed for a commit', 'service:control', ...WRITE_TRAFFIC),
       };
     case 'replica-away': {
       const replica = findInstanceView(view, condition.replicas[0] ?? null);
@@ -140,7 +136,6 @@ function captionOfCondition(cluster: Diagnosed, condition: Condition): Condition
   }
 }
 
-/** Returns the caption of what holds up writes, or null if nothing does. */
 export function holdUpCaption(cluster: Diagnosed): ConditionCaption | null {
   const holdUp = findHoldUp(cluster.diagnosis);
   return holdUp ? captionOfCondition(cluster, holdUp) : null;
@@ -162,6 +157,6 @@ export function conditionCaption(cluster: Diagnosed): ConditionCaption | null {
   const caption = captionOfCondition(cluster, gravest);
   const degraded = findCondition(cluster.diagnosis, 'degraded');
   return degraded && WORSE_WITH_FEWER_NODES.includes(gravest.kind)
-    ? { ...caption, detail: `${caption.detail} ${sentence(describeCause(degraded))}` }
+    ? { ...caption, detail: `${caption.detail} ${causeSentence(degraded)}` }
     : caption;
 }

@@ -55,7 +55,6 @@ export interface HasFacts {
   readonly facts?: readonly Fact[] | undefined;
 }
 
-/** True if the caption states any of these facts. */
 export const states = ({ facts }: HasFacts, ...any: readonly Fact[]): boolean =>
   any.some((fact) => facts?.includes(fact));
 

@@ -1,6 +1,6 @@
 /** The captions of a protection group that has lost its write quorum, or its data. */
 
-import { describeCause, inGroups } from '../../../analysis/wording/causes.ts';
+import { inGroups } from '../../../analysis/wording/causes.ts';
 import { type Condition, findCondition } from '../../../status/cluster/condition.ts';
 import { type CopyCount, canQuorumsBeDisjoint } from '../../../status/cluster/group-copies.ts';
 import { repairProgressPercent } from '../../../status/cluster/repair.ts';
@@ -10,6 +10,7 @@ import { RECOVERY_BLOCKED } from '../library/failover.ts';
 import { WRITES_STOP } from '../library/outage.ts';
 import {
   type ConditionCaption,
+  causeSentence,
   type Diagnosed,
   headlineOf,
   joinSentences,
@@ -56,14 +57,14 @@ function recoveryBlockedCaption(cluster: Diagnosed, condition: NoQuorum): Condit
   const missing = findCondition(diagnosis, 'no-writer');
   const writer = missing?.zone
     ? `The writer was in AZ ${missing.zone}.`
-    : missing && sentence(describeCause(missing));
+    : missing && causeSentence(missing);
   return {
     id: 'cluster.recovery-blocked',
     ...headlineOf(condition, isWholeVolume ? 'a new writer cannot start' : 'no writer can start'),
     detail: joinSentences(
       writer,
       detail,
-      restarting && sentence(describeCause(restarting)),
+      restarting && causeSentence(restarting),
       describeRepairNeed(cluster, count),
     ),
     claim: {
@@ -219,9 +220,9 @@ export function beyondRepairCaption(
   const { id, isWholeVolume } = condition.count;
   return {
     id: 'cluster.destroyed',
-    ...(isWholeVolume ? headlineOf(condition) : { headline: sentence(describeCause(condition)) }),
+    ...(isWholeVolume ? headlineOf(condition) : { headline: causeSentence(condition) }),
     detail: joinSentences(
-      lost && sentence(describeCause(lost)),
+      lost && causeSentence(lost),
       'A repair needs a read quorum to copy from.',
       view.store
         ? 'Only the backup can help, and it may lack the latest commits.'

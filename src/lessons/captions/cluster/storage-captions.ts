@@ -1,7 +1,6 @@
 /** The captions of storage nodes that are out of service while writes continue. */
 
 import {
-  describeCause,
   describeCopies,
   inGroups,
   spellCopies,
@@ -33,6 +32,7 @@ import { WRITES_CONTINUE } from '../library/outage.ts';
 import {
   type ConditionCaption,
   causeAndEffect,
+  causeSentence,
   headlineOf,
   joinSentences,
   pointAt,
@@ -200,7 +200,7 @@ export const restartingCaption = (
 ): ConditionCaption => ({
   id: 'cluster.restarting',
   facts: ['nodes-rejoin'],
-  headline: sentence(describeCause(condition)),
+  headline: causeSentence(condition),
   detail: writeStatus,
   claim: { restartingNodes: condition.nodes },
   subject: pointAt('restarting', ...partsOf('machine', condition.nodes)),

@@ -22,6 +22,7 @@ import { nameAll } from '../library/repair.ts';
 import {
   type ConditionCaption,
   causeAndEffect,
+  causeSentence,
   type Diagnosed,
   joinSentences,
   pointAt,
@@ -46,7 +47,7 @@ export const controlPlaneCaption = (
 
 const replacingCaption = (view: ClusterView, condition: Condition): ConditionCaption => ({
   id: 'cluster.replacing-writer',
-  headline: sentence(describeCause(condition)),
+  headline: causeSentence(condition),
   detail: 'The old writer can commit only until storage refuses its records.',
   claim: { hasWriter: false },
   subject: pointAt('being replaced', `machine:${view.endpoint.writer}`),
@@ -102,7 +103,7 @@ export function recoveryCaption(
   const isPartitioned = obstacle === 'partition';
   return {
     id: 'cluster.recovery-cut-off',
-    headline: sentence(describeCause(condition)),
+    headline: causeSentence(condition),
     detail: isPartitioned ? 'A new writer must ask storage where the log ends.' : sequel,
     claim: isPartitioned ? { partitioned: [instance] } : { recovering: instance },
     subject: pointAt('cannot reach enough nodes', `machine:${instance}`),
@@ -136,7 +137,7 @@ function writerAwayCaption({ view, diagnosis }: Diagnosed, condition: NoWriter):
   const instances = view.instances.filter(({ id }) => id === writer);
   return {
     id: 'cluster.writer-away',
-    headline: state === 'down' ? down.headline : sentence(describeCause(condition)),
+    headline: state === 'down' ? down.headline : causeSentence(condition),
     detail: describeSuccession(
       view,
       condition,
@@ -198,7 +199,7 @@ export function patchCaption(condition: Condition<'patch'>): ConditionCaption {
   };
   return {
     id: 'cluster.patching',
-    headline: sentence(describeCause(condition)),
+    headline: causeSentence(condition),
     detail: capitalize(details[phase]),
     claim: phase === 'restarting' ? { unreachable: [writer] } : { writer },
     subject: pointAt('sessions stay connected', `machine:${writer}`),

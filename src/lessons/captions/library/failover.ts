@@ -137,7 +137,6 @@ export const RECOVERY_BLOCKED: Step<
   'no-quorum'
 > = {
   stop: 'no-quorum',
-  picture: WRITE_PICTURE,
   caption: ({ failed, hasReadQuorum, readQuorum, writeQuorum, isAmongMany = false }) => ({
     id: hasReadQuorum ? 'failover.no-write-quorum' : 'failover.no-read-quorum',
     headline: `Recovery cannot ${hasReadQuorum ? 'reopen for writes' : 'find every commit'}.`,

@@ -3,13 +3,10 @@
 import { capitalize, plural } from '../../../text/format.ts';
 import { formatNodesWithVerb } from '../../../text/node-names.ts';
 import { partsOf } from '../../../text/subject.ts';
-import { type Step, UNEXPLAINED } from './step.ts';
-
-const picture = { hide: UNEXPLAINED };
+import type { Step } from './step.ts';
 
 export const CATCHING_UP: Step<{ nodes: readonly string[] }, 'gaps'> = {
   stop: 'gaps',
-  picture,
   caption: ({ nodes }) => ({
     id: 'cluster.catching-up',
     headline: `${capitalize(formatNodesWithVerb(nodes))} catching up by gossip.`,
@@ -25,7 +22,6 @@ export const CATCHING_UP: Step<{ nodes: readonly string[] }, 'gaps'> = {
 
 export const GOSSIP_SENT: Step<{ from: string; to: string; hasPages?: boolean }, 'filling'> = {
   stop: 'filling',
-  picture,
   caption: ({ from, to, hasPages }) => ({
     id: 'cluster.gossip-sent',
     headline: `${from} sends ${to} the ${hasPages ? 'changes' : 'redo records'} that it missed.`,
@@ -43,7 +39,6 @@ export const GOSSIP_SENT: Step<{ from: string; to: string; hasPages?: boolean },
 
 export const GAP_FILLED: Step<{ nodes: readonly string[] }, 'filled'> = {
   stop: 'filled',
-  picture,
   caption: ({ nodes }) => ({
     id: 'cluster.gap-filled',
     headline: 'Gossip has filled the gap.',

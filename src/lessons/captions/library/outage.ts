@@ -3,7 +3,7 @@
 import { nodesLeft, WRITE_EFFECTS } from '../../../analysis/wording/causes.ts';
 import { capitalize } from '../../../text/format.ts';
 import { partsOf } from '../../../text/subject.ts';
-import { type Step, UNEXPLAINED } from './step.ts';
+import type { Step } from './step.ts';
 
 interface Outage {
   readonly failed: readonly string[];
@@ -11,15 +11,12 @@ interface Outage {
   readonly copies: number;
 }
 
-const picture = { hide: UNEXPLAINED };
-
 /** `zone` is set if the failed nodes are those of one Availability Zone. */
 export const WRITES_CONTINUE: Step<
   Outage & { writeQuorum: number; zone?: string | null },
   'degraded'
 > = {
   stop: 'degraded',
-  picture,
   caption: ({ failed, left, copies, writeQuorum, zone }) => ({
     id: zone ? 'cluster.zone-down' : 'cluster.nodes-down',
     headline: `${zone ? `Availability Zone ${zone} is down` : capitalize(nodesLeft(left))}: ${WRITE_EFFECTS.commit}.`,
@@ -43,7 +40,6 @@ export const WRITES_CONTINUE: Step<
 /** The detail and its claim hold while a read quorum is left. */
 export const WRITES_STOP: Step<Outage & { readQuorum: number }, 'no-quorum'> = {
   stop: 'no-quorum',
-  picture,
   caption: ({ failed, left, copies, readQuorum }) => ({
     id: 'cluster.writes-stop',
     headline: `${capitalize(nodesLeft(left))}: ${WRITE_EFFECTS.wait}.`,
@@ -59,7 +55,6 @@ export const WRITES_STOP: Step<Outage & { readQuorum: number }, 'no-quorum'> = {
 
 export const WRITES_RESUME: Step<void, 'resumed'> = {
   stop: 'resumed',
-  picture,
   caption: () => ({
     id: 'cluster.writes-resume',
     headline: 'The write quorum is back: writes resume.',

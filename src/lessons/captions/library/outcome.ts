@@ -1,6 +1,6 @@
 import { describeRecovered, type FateWords } from '../../../analysis/wording/fate.ts';
 import { capitalize } from '../../../text/format.ts';
-import { type Step, WRITE_PICTURE } from './step.ts';
+import type { Step } from './step.ts';
 import { nameWord, type Written } from './write.ts';
 
 interface Outcome extends Written {
@@ -18,7 +18,6 @@ export const ROW_UNCHANGED = 'the row keeps its old value';
 /** What recovery has made of a write whose writer failed. */
 export const WRITE_OUTCOME: Step<Outcome, 'outcome'> = {
   stop: 'outcome',
-  picture: WRITE_PICTURE,
   caption: ({ word, isKept, isConfirmed, unchanged = ROW_UNCHANGED, words }) => {
     const { label, predicate } = words ?? describeRecovered(isKept, isConfirmed);
     const subject = {

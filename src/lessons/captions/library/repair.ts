@@ -4,12 +4,11 @@ import { REPAIR_START } from '../../../text/caveat-wordings.ts';
 import { capitalize, formatList, plural, spellCount } from '../../../text/format.ts';
 import { partsOf } from '../../../text/subject.ts';
 import { formatSeconds } from '../../../text/time.ts';
-import { type Step, UNEXPLAINED } from './step.ts';
+import type { Step } from './step.ts';
 
 /** Each segment moves from a failed node to a spare one. */
 type Repairs = readonly { readonly from: string; readonly to: string }[];
 
-const picture = { hide: UNEXPLAINED };
 const MAX_NAMES = 3;
 
 export const nameAll = (ids: readonly string[], noun = 'node'): string =>
@@ -41,7 +40,6 @@ export const SUSPECTING: Step<
   'suspecting'
 > = {
   stop: 'suspecting',
-  picture,
   caption: ({ nodes, intervalUs, checksNodes }) => ({
     id: 'repair.waiting',
     headline: `Aurora waits to be sure that ${nameAll(nodes)} ${plural(nodes.length, 'is', 'are')} gone.`,
@@ -53,7 +51,6 @@ export const SUSPECTING: Step<
 
 export const COPYING: Step<{ repairs: Repairs; isSingle: boolean }, 'copying'> = {
   stop: 'copying',
-  picture,
   caption({ repairs, isSingle }) {
     const { spares } = nodesOfRepairs(repairs);
     return {
@@ -68,7 +65,6 @@ export const COPYING: Step<{ repairs: Repairs; isSingle: boolean }, 'copying'> =
 
 export const REPLACED: Step<{ repairs: Repairs; left: number; writesOk: boolean }, 'replaced'> = {
   stop: 'replaced',
-  picture,
   caption: ({ repairs, left, writesOk }) => ({
     id: 'repair.done',
     headline: `${capitalize(describeReplaced(repairs))}.`,

@@ -19,8 +19,8 @@ export interface Step<Facts = never, Stop extends string = string> {
   readonly stop: Stop;
   /** The story plays through a minor step without stopping. */
   readonly isMinor?: true;
-  /** It hides the marks that no step so far has explained. */
-  readonly picture: ClusterOptions;
+  /** For the steps of a followed request. It hides the marks that no step so far has explained. */
+  readonly picture?: ClusterOptions;
   caption(facts: Facts): StepCaption;
 }
 

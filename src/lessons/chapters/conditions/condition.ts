@@ -104,12 +104,13 @@ export type StepCondition =
   | { readonly subset: NotePattern; readonly among: NotePattern; readonly maxPermille: number }
   /** True if the checker has reported a violation of the invariant with this ID. */
   | { readonly violated: string }
-  | { readonly all: readonly StepCondition[] }
+  /** True if all of them are, like a step's `claims`. */
+  | readonly StepCondition[]
   | { readonly any: readonly StepCondition[] }
   | { readonly not: StepCondition };
 
 function nestedIn(condition: StepCondition): readonly StepCondition[] {
-  if ('all' in condition) return condition.all;
+  if ('length' in condition) return condition;
   if ('any' in condition) return condition.any;
   return 'not' in condition ? [condition.not] : [];
 }

@@ -1,80 +1,61 @@
-import type {
-  ClusterView,
-  GroupView,
-  HostView,
-  InstanceView,
-} from '../../../sim/aurora/view/view.ts';
+import type { ClusterView, GroupView } from '../../../sim/aurora/view/view.ts';
 import { findHostView, findInstanceView } from '../../../status/components/nodes.ts';
 import type { StateCondition } from './condition.ts';
 
-/**
- * Evaluates a state condition against a view. A condition on a group, segment, node or instance
- * that does not exist is false.
- */
-export function evaluateStateCondition(condition: StateCondition, view: ClusterView): boolean {
-  switch (condition.check) {
-    case 'clock':
-      return view.timeUs >= condition.atLeastUs;
-    case 'epoch':
-      return view.volume.epoch >= condition.atLeast;
-    case 'open transactions':
-      return (
-        view.transactions.filter(({ state }) => state === 'active').length >= condition.atLeast
-      );
-    case 'writes':
-      return view.groups[condition.group]?.writesOk === (condition.are === 'possible');
-    case 'reads':
-      return view.groups[condition.group]?.readsOk === (condition.are === 'possible');
-    case 'healthy':
-      return view.groups[condition.group]?.healthy === condition.copies;
-    case 'undone':
-      return findInstanceView(view, condition.instance)?.undoLeft === 0;
-    case 'failover':
-      return (view.control.failover !== null) === condition.inProgress;
-    case 'write sets':
-      return countWriteSets(view.groups[condition.group]) === condition.count;
-    case 'gap':
-      return segmentHasGap(view, condition.segment) === condition.open;
-    case 'node':
-      return nodeHasState(findHostView(view, condition.id), condition.is);
-    case 'instance':
-      return instanceHasRoleOrState(findInstanceView(view, condition.id), condition.is);
-    case 'cached':
-      return isCached(findInstanceView(view, condition.instance), condition.page) === condition.is;
-    case 'lag':
-      return (findInstanceView(view, condition.instance)?.lagUs ?? 0) >= condition.atLeastUs;
-    case 'spread':
-      return isEvenlySpread(view, condition.copies);
-    case 'caught-up':
-      return findInstanceView(view, condition.instance)?.readPoint === view.volume.vdl;
-    case 'waiting':
-      return waitingCommitsOf(view).length >= condition.atLeast;
-    case 'commit-waiting':
-      return waitingCommitsOf(view).some(
-        ({ sinceUs }) => view.timeUs - sinceUs >= condition.atLeastUs,
-      );
-    case 'complete':
-      return isSegmentComplete(view, condition.segment);
-    case 'slow-nodes':
-      return view.hosts.filter(({ slow }) => slow).length >= condition.atLeast;
-  }
-}
+type Check = StateCondition['check'];
+type Conditions = { [C in Check]: Extract<StateCondition, { check: C }> };
+
+const CHECKS: { [C in Check]: (view: ClusterView, condition: Conditions[C]) => boolean } = {
+  clock: ({ timeUs }, { atLeastUs }) => timeUs >= atLeastUs,
+  epoch: ({ volume }, { atLeast }) => volume.epoch >= atLeast,
+  'open transactions': ({ transactions }, { atLeast }) =>
+    transactions.filter(({ state }) => state === 'active').length >= atLeast,
+  writes: ({ groups }, { group, are }) => groups[group]?.writesOk === (are === 'possible'),
+  reads: ({ groups }, { group, are }) => groups[group]?.readsOk === (are === 'possible'),
+  healthy: ({ groups }, { group, copies }) => groups[group]?.healthy === copies,
+  undone: (view, { instance }) => findInstanceView(view, instance)?.undoLeft === 0,
+  failover: ({ control }, { inProgress }) => (control.failover !== null) === inProgress,
+  'write sets': ({ groups }, { group, count }) => countWriteSets(groups[group]) === count,
+  gap: (view, { segment, open }) => segmentHasGap(view, segment) === open,
+  node(view, { id, is }) {
+    const host = findHostView(view, id);
+    return is === 'slow' ? host?.slow === true : host?.state === is;
+  },
+  instance(view, { id, is }) {
+    const instance = findInstanceView(view, id);
+    return instance?.role === is || instance?.state === is;
+  },
+  cached: (view, { instance, page, is }) =>
+    findInstanceView(view, instance)?.cache.some((each) => each.page === page) === is,
+  lag: (view, { instance, atLeastUs }) =>
+    (findInstanceView(view, instance)?.lagUs ?? 0) >= atLeastUs,
+  spread: ({ groups, zones }, { copies }) =>
+    groups.every(({ segments }) =>
+      zones.every(({ az }) => segments.filter((segment) => segment.az === az).length === copies),
+    ),
+  'caught-up': (view, { instance }) =>
+    findInstanceView(view, instance)?.readPoint === view.volume.vdl,
+  waiting: (view, { atLeast }) => waitingCommitsOf(view).length >= atLeast,
+  'commit-waiting': (view, { atLeastUs }) =>
+    waitingCommitsOf(view).some(({ sinceUs }) => view.timeUs - sinceUs >= atLeastUs),
+  complete: ({ groups }, { segment }) => groups.some((group) => isCompleteIn(group, segment)),
+  'slow-nodes': ({ hosts }, { atLeast }) => hosts.filter(({ slow }) => slow).length >= atLeast,
+};
+
+/** A condition on a group, segment, node or instance that does not exist is false. */
+export const evaluateStateCondition = <C extends Check>(
+  condition: Conditions[C] & { readonly check: C },
+  view: ClusterView,
+): boolean => CHECKS[condition.check as C](view, condition);
 
 /** There is more than one during a membership change. */
 const countWriteSets = (group: GroupView | undefined): number | undefined =>
   group && ('and' in group.write ? group.write.and.length : 1);
 
-function isSegmentComplete(view: ClusterView, id: string): boolean {
-  const group = view.groups.find(({ segments }) => segments.some((each) => each.id === id));
-  const segment = group?.segments.find((each) => each.id === id);
-  if (group === undefined || segment === undefined || segment.state !== 'complete') return false;
-  return group.segments.every(({ highest }) => segment.scl >= highest);
+function isCompleteIn({ segments }: GroupView, id: string): boolean {
+  const segment = segments.find((each) => each.id === id);
+  return segment?.state === 'complete' && segments.every(({ highest }) => segment.scl >= highest);
 }
-
-const isEvenlySpread = ({ groups, zones }: ClusterView, copies: number): boolean =>
-  groups.every(({ segments }) =>
-    zones.every(({ az }) => segments.filter((segment) => segment.az === az).length === copies),
-  );
 
 const waitingCommitsOf = ({ instances }: ClusterView) =>
   instances.flatMap(({ waitingCommits }) => waitingCommits);
@@ -83,12 +64,3 @@ function segmentHasGap(view: ClusterView, id: string): boolean | undefined {
   const segment = view.groups.flatMap(({ segments }) => segments).find((each) => each.id === id);
   return segment && segment.ahead.length > 0;
 }
-
-const nodeHasState = (host: HostView | undefined, expected: string): boolean =>
-  expected === 'slow' ? host?.slow === true : host?.state === expected;
-
-const instanceHasRoleOrState = (instance: InstanceView | undefined, expected: string): boolean =>
-  instance?.role === expected || instance?.state === expected;
-
-const isCached = (instance: InstanceView | undefined, page: number): boolean | undefined =>
-  instance?.cache.some((each) => each.page === page);

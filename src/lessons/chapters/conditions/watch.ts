@@ -100,7 +100,7 @@ export function evaluateCondition(
     return count(condition.subset) * 1_000 <= count(condition.among) * condition.maxPermille;
   if ('violated' in condition) return violatedInvariants.includes(condition.violated);
   if ('not' in condition) return !test(condition.not);
-  return 'all' in condition ? condition.all.every(test) : condition.any.some(test);
+  return 'any' in condition ? condition.any.some(test) : condition.every(test);
 }
 
 /** Looks the pattern up by identity. */

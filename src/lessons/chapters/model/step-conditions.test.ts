@@ -77,9 +77,7 @@ it('a transaction counts as open if it has written but not committed', () => {
     ...write,
     acts: [sqlAct(userSessionId(1), 'cluster', BEGIN, insertOrderStatement(5, 'tea'))],
   };
-  expect(
-    simulateSingleStep({ action: uncommittedWrite, until: { all: [replied, open] } }).done,
-  ).toBe(true);
+  expect(simulateSingleStep({ action: uncommittedWrite, until: [replied, open] }).done).toBe(true);
   const committed = simulateSingleStep({ action: write, until: { noted: commitReturned } });
   expect(evaluateCondition(open, committed.watch, committed.view)).toBe(false);
 });

@@ -23,10 +23,6 @@ export interface StepRange {
  */
 const STEP_END_POSITIONS: Readonly<Record<string, Position>> = ENDS;
 
-/**
- * Returns the range of the step at `stepIndex`, or null if the step does not exist or has no
- * recorded end.
- */
 export function stepRangeOf(chapter: Chapter, stepIndex: number): StepRange | null {
   if (!chapter.steps[stepIndex]) return null;
   let range: StepRange | null = null;

@@ -33,6 +33,21 @@ export interface PredictionQuiz {
   }[];
 }
 
+interface QuizTable<Choice extends string> extends Omit<PredictionQuiz, 'choices'> {
+  /** Each choice with its feedback. Links store a choice's position, so no key may be an integer. */
+  readonly choices: Readonly<Record<Choice, string>>;
+  readonly answer: NoInfer<Choice>;
+}
+
+export function quiz<Choice extends string>({ choices, answer, ...rest }: QuizTable<Choice>) {
+  const listed = Object.entries<string>(choices).map(([text, feedback]) => ({
+    text,
+    feedback,
+    ...(text === answer && { correct: true as const }),
+  }));
+  return { ...rest, choices: listed };
+}
+
 /** One screen of a step. */
 export interface StepText {
   /** One short sentence. */

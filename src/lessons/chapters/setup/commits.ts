@@ -2,5 +2,4 @@
 
 export const COMMIT_RETURNED = { type: 'commit-returned' } as const;
 
-/** The placeholder for how long the latest commit waited. */
 export const COMMIT_WAIT = { of: COMMIT_RETURNED, field: 'waitedUs', as: 'duration' } as const;

@@ -65,7 +65,6 @@ export function annualLossRatesFor(sliderSteps: readonly number[]): AnnualLossRa
   return risks;
 }
 
-/** Returns how many times safer six copies are than three. */
 export function safetyFactorFor(sliderSteps: readonly number[]): number {
   const { three, six } = annualLossRatesFor(sliderSteps);
   return Math.min(1 / six, MAX_REPORTED_YEARS) * three;

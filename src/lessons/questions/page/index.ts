@@ -157,10 +157,6 @@ function replicaDownCaption(
   };
 }
 
-/**
- * Counts the other segments that could reconstruct the page: reachable full segments that have all
- * of its redo records.
- */
 const countOtherServingSegments = (
   { view, group }: QuestionMoment,
   { focus, page }: PageQuestionState,

@@ -127,7 +127,6 @@ function findLastRead(moment: QuestionMoment): UserRead | null {
   return { ...read, isCacheHit, isUndelivered };
 }
 
-/** Counts the rows that have redo records not yet applied to the page. */
 const countPendingRows = ({ laterRecords, materialized }: SegmentPageView): number =>
   new Set(
     laterRecords.flatMap(({ lsn, delta }) =>
@@ -135,7 +134,6 @@ const countPendingRows = ({ laterRecords, materialized }: SegmentPageView): numb
     ),
   ).size;
 
-/** Returns a running replica if there is one, or else any replica. */
 const pickReplica = (view: ClusterView): InstanceView | undefined =>
   runningReplicas(view)[0] ?? view.instances.find(({ role }) => role === 'replica');
 

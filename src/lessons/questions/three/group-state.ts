@@ -3,7 +3,6 @@ import type { GroupView, SegmentView } from '../../../sim/aurora/view/view.ts';
 import { findHostView, isNodeReachable } from '../../../status/components/nodes.ts';
 import type { QuestionMoment } from '../../kit/question.ts';
 
-/** Returns the segments that hold the commit record of the new row. */
 export const segmentsHoldingCommit = ({
   view,
   group,
@@ -11,9 +10,6 @@ export const segmentsHoldingCommit = ({
 }: QuestionMoment): readonly SegmentView[] =>
   write?.commitLsn ? segmentsStoring(view, group, write.commitLsn) : [];
 
-/**
- * Returns the segments whose storage node is reachable and not partitioned from the given instance.
- */
 export const segmentsReachableFrom = (
   instanceId: string,
   { view, group }: QuestionMoment,

@@ -79,7 +79,6 @@ function momentCaption({ run }: QuestionMoment): QuestionCaption {
   };
 }
 
-/** The caption shown while the original writer is still running. */
 function healthyWriterCaption({ view }: QuestionMoment): QuestionCaption {
   const replicas = runningReplicas(view).map(({ id }) => id);
   return {

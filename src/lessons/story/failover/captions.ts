@@ -16,13 +16,6 @@ export const PROMPT: CaptionText = {
   subject: { parts: ['figure:aurora-target', 'figure:mysql-target'], phrase: 'Which database' },
 };
 
-export const PENDING_TEXT: CaptionText = {
-  id: 'faster.pending',
-  claim: { copies: 6 },
-  headline: 'Simulating both databases…',
-  detail: '',
-};
-
 const LOAD_DETAILS = [
   'Every commit is durable, because its redo is on disk. Only the pages lag behind.',
   'MySQL writes changed pages in the background. A checkpoint then records that the log before it is no longer needed, so the backlog rises and falls. The log’s size only caps it: if the log fills up, writes wait.',

@@ -14,7 +14,7 @@ import type { Micros } from '../../../sim/engine/time.ts';
 import { millis } from '../../../sim/engine/time.ts';
 import type { Prediction, Question, QuestionCaption, QuestionMoment } from '../../kit/question.ts';
 import { wordIn } from '../word-run.ts';
-import { loadText, openedText, PENDING_TEXT, PROMPT } from './captions.ts';
+import { loadText, openedText, PROMPT } from './captions.ts';
 import { crashLeg, type Leg, legsOf, playLeg } from './legs.ts';
 import { recordInAdvance, recordingsAt, resultsAt } from './recordings.ts';
 import {
@@ -61,7 +61,10 @@ const underWayCaption = (leg: Leg, { position }: QuestionMoment): QuestionCaptio
 });
 
 const PENDING: QuestionCaption = {
-  ...PENDING_TEXT,
+  id: 'faster.pending',
+  claim: { copies: 6 },
+  headline: 'Simulating both databases…',
+  detail: '',
   isPending: true,
   action: { label: 'Continue' },
 };

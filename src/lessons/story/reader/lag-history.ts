@@ -13,7 +13,6 @@ const LAG_SAMPLE_COUNT = 5;
 /** A healthy replica's lag stays below this threshold. */
 export const HIGH_LAG_US = 3_000;
 
-/** A commit and the latency that its client saw. */
 interface CommitSample {
   readonly lsn: Lsn;
   readonly atUs: Micros;
@@ -77,10 +76,6 @@ export const replicaLagHistory = memoize(readLagHistory);
 const medianUs = (samples: readonly Micros[]): Micros =>
   samples.toSorted((a, b) => a - b)[Math.floor(samples.length / 2)] ?? 0;
 
-/**
- * Returns the replica lag: the typical recent lag or the age of the oldest unapplied commit,
- * whichever is greater.
- */
 type Commits = readonly Pick<CommitSample, 'waitedUs'>[];
 
 export const medianWaitUs = (commits: Commits): Micros =>

@@ -9,7 +9,6 @@ import type { Statement } from '../../../sim/database/statements/statement.ts';
 import { pastInterventions } from '../../kit/observations.ts';
 import type { QuestionMoment } from '../../kit/question.ts';
 
-/** The leaf page and protection group that a key belongs to. */
 interface KeyLocation {
   readonly leaf: LeafPage;
   readonly group: GroupView;

@@ -180,7 +180,6 @@ export const crashCaption = (
   more: MORE,
 });
 
-/** Describes the result of the reader's own SELECT. */
 export function readCaption(word: string, value: string, isConfirmed: boolean): CaptionText {
   const quoted = quoteWord(value);
   const fate = value === word ? 'kept' : describeRecovered(false, isConfirmed).label;

@@ -15,7 +15,6 @@ export const HOME_OPENING: QuestionOpening = {
   isLive: true,
 };
 
-/** The first screen at 1 TB. */
 export const TERABYTE_OPENING: QuestionOpening = {
   ...HOME_OPENING,
   run: createTerabyteRun(),

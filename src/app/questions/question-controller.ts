@@ -202,7 +202,7 @@ export class QuestionController {
     this.refresh();
   }
 
-  /** Applies an option of the caption's row of choices. */
+  /** Sets all the sliders. It adds no step to return to. */
   choose(sliderSteps: readonly number[]): void {
     this.#deps.store.getState().setSliderSteps(sliderSteps);
     this.refresh();

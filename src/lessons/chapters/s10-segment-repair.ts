@@ -18,6 +18,11 @@ const PICTURE_BEFORE_PREDICTION = { hide: ['idle spares', 'count'] } as const;
 /** The LSN of the first row's commit record. */
 const FIRST_COMMIT_LSN = 1003;
 
+const REPAIR_STARTED = [
+  { noted: { type: 'membership', step: 'added' } },
+  { check: 'write sets', group: 0, count: 2 },
+] as const;
+
 export const SEGMENT_REPAIR_CHAPTER: Chapter = {
   id: 's10',
   title: 'Repairing a segment',
@@ -42,10 +47,7 @@ export const SEGMENT_REPAIR_CHAPTER: Chapter = {
       },
       picture: PICTURE_BEFORE_PREDICTION,
       action: { label: 'Write one row', acts: [insertOrder(7, 'tea')] },
-      until: [
-        { noted: { type: 'membership', step: 'added' } },
-        { check: 'write sets', group: 0, count: 2 },
-      ],
+      until: REPAIR_STARTED,
       outcome: {
         headline: 'After {silence} without an ack, B2’s segment is suspect.',
         detail:
@@ -175,10 +177,7 @@ export const SEGMENT_REPAIR_CHAPTER: Chapter = {
         label: 'Kill C2 and write',
         acts: [{ op: 'crash', target: 'C2' }, insertOrder(9, 'salt')],
       },
-      until: [
-        { noted: { type: 'membership', step: 'added' } },
-        { check: 'write sets', group: 0, count: 2 },
-      ],
+      until: REPAIR_STARTED,
       outcome: {
         headline: 'C2’s segment is being replaced too, on C3.',
         detail:

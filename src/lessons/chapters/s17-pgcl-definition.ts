@@ -3,6 +3,7 @@ import type { PositionedRun } from '../../scenario/preset-run.ts';
 import { partitionAct } from '../../sim/aurora/script-builders.ts';
 import type { MutationName } from '../../sim/aurora/settings/mutations.ts';
 import { hostIds } from '../../sim/aurora/volume/topology.ts';
+import { partsOf } from '../../text/subject.ts';
 import { crashActs, restartActs } from '../fault-acts.ts';
 import { type Chapter, quiz, stepsWith } from './model/step.ts';
 import { COMMIT_RETURNED, COMMIT_WAIT } from './setup/commits.ts';
@@ -32,9 +33,11 @@ function figure3Opening(mutations: readonly MutationName[], atMs: number): Posit
 }
 
 /** The nodes are three of the six of protection group 2. */
+const VICTIMS = ['W', 'A1', 'A2', 'C2'];
+const ABOUT_TO_CRASH = { parts: partsOf('machine', VICTIMS), label: 'these four crash next' };
 const CRASH_AND_RECOVER = {
   label: 'Kill all four, then recover',
-  acts: [...crashActs(['W', 'A1', 'A2', 'C2']), ...restartActs(['W'])],
+  acts: [...crashActs(VICTIMS), ...restartActs(['W'])],
 };
 
 const FIGURE_COMMIT = { ...COMMIT_RETURNED, lsn: FIGURE_RECORD_104_LSN };
@@ -103,11 +106,7 @@ export const PGCL_DEFINITION_CHAPTER: Chapter = {
         headline: 'Next, the writer and nodes A1, A2, and C2 will crash.',
         detail:
           'The restarted writer must find the log’s end: [[crash recovery|recovery]]. Here it takes the highest [[segment complete LSN (SCL)|SCL]] of the remaining three.',
-        subject: {
-          parts: ['machine:W', 'machine:A1', 'machine:A2', 'machine:C2'],
-          label: 'these four crash next',
-          phrase: 'will crash',
-        },
+        subject: { ...ABOUT_TO_CRASH, phrase: 'will crash' },
         more: 'Three segments of PG 2 should be enough to find every commit. But in this run, commits count individual records, while recovery counts only gap-free logs. Are the two rules compatible?',
       },
       action: CRASH_AND_RECOVER,
@@ -175,11 +174,7 @@ export const PGCL_DEFINITION_CHAPTER: Chapter = {
         headline: 'The writer and the same three nodes will crash again.',
         detail:
           'Any three segments include one of the four complete ones. So their highest [[SCL]] is never below an acknowledged commit.',
-        subject: {
-          parts: ['machine:W', 'machine:A1', 'machine:A2', 'machine:C2'],
-          label: 'these four crash next',
-          phrase: 'crash again',
-        },
+        subject: { ...ABOUT_TO_CRASH, phrase: 'crash again' },
         more: 'Redoscope’s recovery also merges the individual records that the three segments hold, which can only preserve more of the log.',
       },
       action: CRASH_AND_RECOVER,

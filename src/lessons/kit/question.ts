@@ -108,32 +108,12 @@ export interface QuestionMoves {
   readonly actions: readonly QuestionAction[];
 }
 
-/** A slider, a row of radio buttons or a text field shown with a caption. */
-export type QuestionInput =
-  | {
-      readonly kind: 'choice';
-      readonly label: string;
-      /** Choosing an option stores its slider steps. It adds no step to return to. */
-      readonly options: readonly {
-        readonly label: string;
-        readonly isSelected: boolean;
-        readonly sliderSteps: readonly number[];
-      }[];
-    }
-  | {
-      readonly kind: 'slider';
-      readonly label: string;
-      readonly steps: readonly string[];
-      readonly selectedIndex: number;
-    }
-  | {
-      readonly kind: 'text';
-      readonly label: string;
-      /** The sample text shown before the user types. */
-      readonly example: string;
-      /** Returns the action to run for the text that the user typed. */
-      actionFor(input: string): QuestionAction;
-    };
+/** A slider shown with a caption. */
+export interface QuestionInput {
+  readonly label: string;
+  readonly steps: readonly string[];
+  readonly selectedIndex: number;
+}
 
 export interface CaptionText extends Caption {
   /** Paragraphs of further detail and sources, shown on request. */

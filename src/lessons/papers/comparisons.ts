@@ -1,7 +1,4 @@
-interface SourceLink {
-  readonly label: string;
-  readonly url: string;
-}
+import type { SourceCitation } from '../glossary/entry.ts';
 
 /** How Aurora differs from another system. None of these systems is simulated. */
 export interface RelatedSystemComparison {
@@ -10,7 +7,7 @@ export interface RelatedSystemComparison {
   readonly title: string;
   readonly text: string;
   /** Sources for the other system. Statements about Aurora come from the two Aurora papers. */
-  readonly sources: readonly SourceLink[];
+  readonly sources: readonly Required<SourceCitation>[];
 }
 
 export const RELATED_SYSTEM_COMPARISONS: readonly RelatedSystemComparison[] = [

@@ -6,7 +6,7 @@ import type { Lsn, Row } from '../../sim/database/ids.ts';
 import { assert } from '../../sim/engine/assert.ts';
 import { segmentsOf } from './logs.ts';
 import type { Problem, ProblemScene, SolutionStep } from './problem.ts';
-import { type Recording, recordRun, type TimedNote } from './recording.ts';
+import { type Recording, recordRun } from './recording.ts';
 import { readRowOnReplica, Script, SETTLE_US, updateRow } from './script.ts';
 
 /** The first keys of the pages that the replica has not cached. */
@@ -37,19 +37,9 @@ function scriptPage(seed: number) {
 
 const rowOf = ({ values: [key, item] }: Row) => ({ key: `${key}`, item: `${item}` });
 
-interface RowChange extends ReturnType<typeof rowOf> {
-  readonly lsn: Lsn;
-}
+type PageCase = ReturnType<typeof readCase>;
 
-interface PageCase {
-  readonly key: string;
-  readonly solution: string;
-  readonly base: TimedNote<'page-base'>;
-  readonly applied: readonly TimedNote<'record-applied'>[];
-  readonly changes: readonly RowChange[];
-}
-
-function readCase({ notes, returnedRows: [row] }: Recording, key: string): PageCase {
+function readCase({ notes, returnedRows: [row] }: Recording, key: string) {
   const base = notes('page-base').find(({ instance }) => instance === 'R1');
   assert(base && row, 'the replica reads the page from storage');
   const applied = notes('record-applied').filter(

@@ -1,4 +1,4 @@
-import { type FormEvent, useLayoutEffect } from 'react';
+import type { FormEvent } from 'react';
 import { lessonKindOf } from '../../lessons/names.ts';
 import { LoseLink, QuestionLessons, StartLink } from '../course/question-lessons.tsx';
 import { focusMainButton } from '../frame/bar.ts';
@@ -15,7 +15,6 @@ import { CaptionDetails } from './caption-details.tsx';
 import styles from './questions.module.css';
 import { Moves } from './steps/moves.tsx';
 import { Choices, Options, VerdictLine } from './steps/prediction.tsx';
-import { RadioRow } from './steps/radio-row.tsx';
 import { shownStep } from './steps/shown-step.ts';
 import type { QuestionContent } from './use-question-content.ts';
 
@@ -80,27 +79,9 @@ export function Caption({ content }: ContentProps) {
   );
 }
 
-/** The main button uses what the reader types here, or else the example. */
-function TextField({ label, example }: { readonly label: string; readonly example: string }) {
-  const { guide } = usePage().questions;
-  useLayoutEffect(() => () => guide.setTypedText(null), [guide]);
-  return (
-    <input
-      className={styles['input']}
-      aria-label={label}
-      placeholder={example}
-      dir="auto"
-      maxLength={40}
-      spellCheck={false}
-      autoComplete="off"
-      onChange={({ target }) => guide.setTypedText(target.value || null)}
-    />
-  );
-}
-
 function Actions({ content }: ContentProps) {
   const { questions } = usePage();
-  const { name, textField, actionLabel, isAnswered } = content;
+  const { name, actionLabel, isAnswered } = content;
   const mainLabel = useStepBarModel()?.mainLabel;
   // If the focused choice or link disappears, the main button gets the focus, so Enter continues.
   const form = useFocusFallback<HTMLFormElement>(focusMainButton);
@@ -115,18 +96,7 @@ function Actions({ content }: ContentProps) {
       {content.choices ? <Choices choices={content.choices} /> : null}
       <Options options={content.options} mainLabel={mainLabel} />
       <div className={captionStyles['links']}>
-        {content.choiceInputs.map(({ label, options }) => (
-          <RadioRow
-            key={label}
-            label={label}
-            options={options.map(({ sliderSteps, ...option }) => ({
-              ...option,
-              select: () => questions.choose(sliderSteps),
-            }))}
-          />
-        ))}
         {content.moves ? <Moves moves={content.moves} /> : null}
-        {textField ? <TextField key={textField.example} {...textField} /> : null}
         {actionLabel && hasOwnAction ? (
           <LinkButton type="submit" data-is="action">
             {actionLabel}

@@ -32,7 +32,6 @@ function readContent({ player, questions, store }: Services) {
   const { action, options, otherActions = [], inputs = [], moves } = step;
   const { id, headline, detail, more, assumptions, choices, verdict } = step;
   const { isAnswered } = step;
-  const textField = inputs.find((input) => input.kind === 'text');
   return {
     ...{ id, headline, detail, more, assumptions, choices, verdict, isAnswered },
     isBusy: step.isHeld ?? step.isPending,
@@ -46,9 +45,7 @@ function readContent({ player, questions, store }: Services) {
     otherLabels: otherActions.map(({ label }) => label),
     options: options?.map(({ label, isDone }) => ({ label, isDone })),
     actionLabel: action?.label,
-    choiceInputs: inputs.filter((input) => input.kind === 'choice'),
-    sliders: inputs.filter((input) => input.kind === 'slider'),
-    textField: textField && { label: textField.label, example: textField.example },
+    sliders: inputs,
   };
 }
 

@@ -71,11 +71,9 @@ function paragraphsHtml(
     warning ? `<p class="warning">${escapeXml(warning)}.</p>` : '',
     `<p><b>${html(headline)}</b> ${html(detail)}</p>`,
     caption.sql ? `<p><code translate="no">${escapeXml(caption.sql)}</code></p>` : '',
-    ...inputs
-      .filter((input) => input.kind === 'slider')
-      .map(
-        ({ label, steps, selectedIndex }) => `<p>${html(`${label} ${steps[selectedIndex]}.`)}</p>`,
-      ),
+    ...inputs.map(
+      ({ label, steps, selectedIndex }) => `<p>${html(`${label} ${steps[selectedIndex]}.`)}</p>`,
+    ),
     ...more.concat(assumptions).map((text) => `<p class="more">${html(text)}</p>`),
   ];
 }

@@ -38,7 +38,6 @@ export class QuestionGuide {
   readonly #steps: StepReader;
   /** The reader's choices that await a verdict. A link's or a tour's choice is not among them. */
   readonly #ownChoices = new Map<Prediction, number | null>();
-  #typedText: string | null = null;
 
   constructor(deps: QuestionGuideDeps) {
     this.#deps = deps;
@@ -74,17 +73,8 @@ export class QuestionGuide {
     this.isGuiding() &&
     (!this.isAtStart() || this.#steps.leadInIndex() > 0 || this.#deps.player.canUndo());
 
-  /** Keeps the content of the caption's text field, for the main button. Null forgets it. */
-  setTypedText(text: string | null): void {
-    this.#typedText = text;
-  }
-
   mainAction(): QuestionAction | undefined {
-    const step = this.step();
-    const field = step.caption?.inputs?.find((input) => input.kind === 'text');
-    return field && this.#typedText !== null
-      ? field.actionFor(this.#typedText)
-      : actionOf(step, this.isGuiding());
+    return actionOf(this.step(), this.isGuiding());
   }
 
   #reportVerdict(): void {

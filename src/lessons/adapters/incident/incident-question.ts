@@ -161,11 +161,10 @@ export class IncidentQuestion implements Question {
     const lostQuorum = describeLostQuorum(view);
     const { run, outcome } = recording;
     if (outcome && view.timeUs >= run.scenario.lengthUs) {
-      const detail = lostQuorum ?? explainOutcome(attempts, outcome);
       return {
         id: outcome.isResolved ? 'incident.resolved' : 'incident.unresolved',
         headline: outcome.headline,
-        detail,
+        detail: lostQuorum ?? explainOutcome(attempts, outcome),
         claim: {},
         isAnswered: true,
       };

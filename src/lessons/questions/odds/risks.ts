@@ -40,7 +40,6 @@ export function failureRateSliders(params: QuorumExperimentParams): readonly Que
   return SLIDERS.map(([label, name]) => {
     const steps: readonly string[] = QUORUM_SETTING_CHOICES[name][0];
     return {
-      kind: 'slider',
       label,
       steps: steps.map((step) => formatRiskSetting(name, step)),
       selectedIndex: steps.indexOf(params[name]),

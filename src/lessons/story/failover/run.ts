@@ -101,7 +101,6 @@ export const chosenRun = ({ run, sliderSteps: [step = -1] }: QuestionMoment): Ru
   runsByLoad(run)[step] ?? run;
 
 export const loadInput = (moment: QuestionMoment): QuestionInput => ({
-  kind: 'slider',
   label: 'Load',
   steps: LOAD_SLIDER.values.map((perSecond) => `${formatNumber(perSecond)} writes per second`),
   selectedIndex: runsByLoad(moment.run).indexOf(chosenRun(moment)),

@@ -66,7 +66,8 @@ const finishedRepairs = (moment: QuestionMoment, notes: readonly AuroraNote[]) =
 
 export const progressOf = memoize((moment: QuestionMoment) => {
   const { view, group } = moment;
-  const acts = pastInterventions(moment).map(({ act }) => act);
+  const past = pastInterventions(moment);
+  const acts = past.map(({ act }) => act);
   const words = acts.flatMap((act) => wordOfAct(act) ?? []);
   const write = findWordWrite(moment);
   const [fromUs = 0, toUs = 0] = [write?.sinceUs, write?.stages.at(-1)?.timeUs];
@@ -97,9 +98,9 @@ export const progressOf = memoize((moment: QuestionMoment) => {
     isRepairing: isPastOutage && !isPending && writeAgeUs > WRITE_TIMEOUT_US,
     repairs,
     gossip: latestGossip(moment),
-    lastKillUs: pastInterventions(moment).findLast(({ act }) => isCrashAct(act))?.at.timeUs ?? 0,
+    lastKillUs: past.findLast(({ act }) => isCrashAct(act))?.at.timeUs ?? 0,
     /** True if the reader restarted a machine while the write was under way. */
-    hasWaited: pastInterventions(moment).some(
+    hasWaited: past.some(
       ({ at, act }) => isRestartAct(act) && at.timeUs > fromUs && at.timeUs < toUs,
     ),
     isWriteLatest: acts.slice(-1).some((act) => wordOfAct(act) !== null),

@@ -2,12 +2,17 @@
  * Compares the reader's write with the same write on mirrored MySQL (SIGMOD'17 §3.1 and §3.2): first
  * the bytes that each sends, and then the race to commit, in which the reader can slow any disk.
  */
+
+import type { CommitPath, CommitStep } from '../../../analysis/compare/commit-path.ts';
+import { createRaceRenderer } from '../../../graphics/scene/compare/race-renderer.ts';
+import type { MeasureText } from '../../../graphics/scene/drawing/display-list.ts';
 import {
   createTrafficRenderer,
   formatTraffic,
   totalBytes,
   trafficIn,
 } from '../../../graphics/scene/lesson-diagrams/write-traffic.ts';
+import { formatMillis } from '../../../text/time.ts';
 import { rendererFor, switchingRenderer } from '../../kit/diagram-renderer.ts';
 import { UNTIL_APPLIED } from '../../kit/pause-conditions.ts';
 import type {
@@ -17,10 +22,19 @@ import type {
   QuestionAction,
   QuestionCaption,
   QuestionMoment,
+  QuestionRenderer,
 } from '../../kit/question.ts';
 import { wordAt, wordIn } from '../word-run.ts';
-import { createRacePicture } from './picture.ts';
-import { currentCommitRace, latestSqlIntervention, SLOW_NODE_ID, slowDisksAfter } from './race.ts';
+import {
+  type CommitRace,
+  currentCommitRace,
+  isMysqlDisk,
+  latestSqlIntervention,
+  MYSQL_HOPS_AT,
+  previewRace,
+  SLOW_NODE_ID,
+  slowDisksAfter,
+} from './race.ts';
 import { healthyRaceText, raceLine, slowRaceText } from './race-text.ts';
 import { opening, playRace, RACE_FROM_US, raceLengthUs, replayRace, writeAct } from './run.ts';
 import { TRAFFIC_DETAILS, trafficAt } from './traffic.ts';
@@ -129,6 +143,51 @@ function caption(moment: QuestionMoment): QuestionCaption {
     action: raceAction(moment, `Slow down ${SLOW_NODE_ID}`, [SLOW_NODE_ID]),
   };
 }
+
+const describeRace = (race: CommitRace | undefined): string =>
+  race
+    ? `The same write on one timeline. Aurora makes six parallel round trips and gets its fourth ack after ${formatMillis(race.aurora.waitedUs, 1)}. MySQL makes ${race.mysql.hops} sequential hops, which take ${formatMillis(race.mysql.waitedUs, 1)}. Of these, ${race.mysql.logs.binlog.hops} are its binlog, which this Aurora does not write.`
+    : 'One timeline for both. Aurora writes to six storage nodes in parallel. Mirrored MySQL writes to one disk after another.';
+
+/** A hop's ID is its log, followed by its place in the chain. */
+const passesThrough = ({ id, name }: CommitStep, disk: string): boolean =>
+  name === disk || (MYSQL_HOPS_AT[disk]?.some((hop) => hop === id.replace(/^\w+ /, '')) ?? false);
+
+const markSlowSteps = <Path extends CommitPath>(
+  path: Path,
+  slowDisks: readonly string[],
+): Path => ({
+  ...path,
+  steps: path.steps.map((step) => ({
+    ...step,
+    isSlow: slowDisks.some((disk) => passesThrough(step, disk)),
+  })),
+});
+
+/** Draws the race of the latest write. A click slows a disk down. */
+const createRacePicture = (
+  measure: MeasureText,
+  controlsAt: (moment: QuestionMoment) => { readonly reason: string | null },
+): QuestionRenderer =>
+  rendererFor(createRaceRenderer(measure), (moment) => {
+    const { race, startUs = null, slowDisks = [] } = currentCommitRace(moment) ?? {};
+    return {
+      race: race
+        ? {
+            aurora: markSlowSteps(race.aurora, slowDisks),
+            mysql: markSlowSteps(race.mysql, slowDisks),
+          }
+        : previewRace(),
+      startUs,
+      disks: moment.view.hosts.map(({ id }) => ({
+        id,
+        isSlow: slowDisks.includes(id),
+        isInMysql: isMysqlDisk(id),
+      })),
+      controls: controlsAt(moment),
+      description: [describeRace(race), ...slowDisks.map((id) => `${id} is slow.`)].join(' '),
+    };
+  });
 
 export const question: Question = {
   steps: ['Predict', 'Bytes', 'Race', 'Slow disk'],

@@ -5,8 +5,18 @@
  * `crash-run.ts` builds those runs, `endings.ts` plays them through to a SELECT, and
  * `crash-state.ts` relates the results to the run on screen. This file chooses the caption.
  */
+
+import { ADVANCED_MARKS } from '../../../analysis/cluster/options.ts';
+import { describeRecovered } from '../../../analysis/wording/fate.ts';
+import {
+  type CrashStrip,
+  type Stretch,
+  withCrashStrip,
+} from '../../../graphics/scene/lesson-diagrams/crash-strip.ts';
 import { endOfInstant, millis } from '../../../sim/engine/time.ts';
 import { currentWriter, reachableWriter } from '../../../status/components/nodes.ts';
+import { quoteWord } from '../../../text/word.ts';
+import { type ClusterChoice, createQuestionRenderer } from '../../kit/cluster-renderer.ts';
 import { pastInterventions } from '../../kit/observations.ts';
 import { untilStatusChanges } from '../../kit/outcome.ts';
 import { untilNote } from '../../kit/pause-conditions.ts';
@@ -17,7 +27,13 @@ import type {
   QuestionMoment,
 } from '../../kit/question.ts';
 import { clusterStatusCaption } from '../../kit/status-caption.ts';
-import { readWordAct, untilResult, valueRead } from '../word-requests.ts';
+import {
+  findWordRead,
+  findWordWrite,
+  readWordAct,
+  untilResult,
+  valueRead,
+} from '../word-requests.ts';
 import { isOrderAct, wordAt, wordFor, wordIn } from '../word-run.ts';
 import { dragTo, dropAllRedo, playToRead, RATE_US, visitNextStretch } from './actions.ts';
 import {
@@ -28,9 +44,8 @@ import {
   victimSubject,
 } from './captions.ts';
 import { createWriteRun, findBaseline, UPDATE_US } from './crash-run.ts';
-import { type CrashState, crashStateAt, isPlainCrash } from './crash-state.ts';
-import { type Ending, isConfirmation } from './endings.ts';
-import { createRenderer } from './picture.ts';
+import { type CrashState, crashStateAt, formatMoment, isPlainCrash } from './crash-state.ts';
+import { type Ending, isConfirmation, stretchesOf, type Trial } from './endings.ts';
 
 const OPEN_INCIDENT: QuestionAction = {
   label: 'See an INSERT write twice',
@@ -90,6 +105,68 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
     : `${text.detail} The main button undoes your changes.`;
   return { ...text, detail, action };
 }
+
+function chooseCluster(moment: QuestionMoment): ClusterChoice {
+  // Until the failover, the handle shows the time.
+  const atCrash =
+    moment.view.timeUs <= (findBaseline(moment.run)?.endUs ?? 0) ? (['elapsed time'] as const) : [];
+  const hide = [
+    ...ADVANCED_MARKS,
+    'recovery details',
+    'replica stream',
+    'services',
+    'count',
+    ...atCrash,
+  ] as const;
+  const [write, select] = [findWordWrite(moment), findWordRead(moment)];
+  return select
+    ? { follows: 'read', write, select, hide: [...hide, 'elapsed time'] }
+    : { follows: 'write', write, hide, show: ['head start'] };
+}
+
+function describeStretch({ fromUs, value, isConfirmed, obstacle }: Trial, word: string): Stretch {
+  const details = isConfirmed ? ['confirmed'] : ['never confirmed', 'unconfirmed'];
+  if (value === null)
+    return {
+      fromUs,
+      tone: 'plain',
+      titles: obstacle ? ['cannot be read', 'closed'] : ['no result yet', 'unknown'],
+      details,
+    };
+  const fate = value === word ? 'kept' : describeRecovered(false, isConfirmed).label;
+  const quoted = quoteWord(value);
+  const keptTone = isConfirmed ? 'ack' : 'plain';
+  return {
+    fromUs,
+    tone: value === word ? keptTone : 'fail',
+    titles: [`${fate}: SELECT returns ${quoted}`, `${fate}: reads ${quoted}`, fate],
+    details,
+  };
+}
+
+function stripAt(moment: QuestionMoment, shownUs: number, isDragged: boolean): CrashStrip | null {
+  if (!findBaseline(moment.run)) return null;
+  const { baseline, crashUs, trials = [], trial } = crashStateAt(moment);
+  const { changedUs, sentUs, committedUs, endUs, instantsUs } = baseline;
+  const handleUs = isDragged ? shownUs : Math.min(Math.max(shownUs, changedUs), crashUs ?? endUs);
+  return {
+    // To scale, the time before the redo is sent would be too narrow to label or to touch.
+    milestones: [
+      { timeUs: changedUs, share: 0, label: 'in memory' },
+      { timeUs: sentUs, share: 0.29, label: 'redo sent' },
+      { timeUs: committedUs, share: 0.71, label: 'answer sent' },
+      { timeUs: endUs, share: 1, label: 'simulated' },
+    ],
+    stopsUs: [...instantsUs, endUs],
+    stretches: stretchesOf(trials).map((each) => describeStretch(each, wordAt(moment))),
+    handleUs,
+    handleLabel: crashUs === null ? 'drag the crash' : `crash at ${formatMoment(handleUs)}`,
+    isChosen: trial !== undefined,
+  };
+}
+
+const createRenderer: Question['createRenderer'] = (measure) =>
+  withCrashStrip(measure, createQuestionRenderer(measure, chooseCluster), stripAt);
 
 export const question: Question = {
   steps: ['Write', 'Early', 'Midway', 'Late'],

@@ -17,7 +17,7 @@ const falseClaims = ({ step, app }: Reader) =>
   findRunMismatches(step.claim, app.questions.moment());
 
 function shownLoad({ step }: Reader) {
-  const slider = step.inputs?.find((input) => input.kind === 'slider');
+  const slider = step.inputs?.[0];
   return slider?.steps[slider.selectedIndex];
 }
 

@@ -37,13 +37,8 @@ function drawLossTicks(pen: Pen, { markers: [three, six], xOf, y, gapPx }: RiskC
   }
   pen.lines('losses', 'mark', strokes, { stroke: pen.colors.fail, width: 1.75 });
   const style = { face: font(13, 600), fill: pen.colors.failText, align: 'center' } as const;
-  pen.text(
-    'losses.name',
-    ['losses with 3 copies', 'losses'],
-    (three.x + six.x) / 2,
-    y - gapPx / 2 - 6,
-    { ...style, fitWidth: six.x - three.x - 16 },
-  );
+  const label = pen.fit(['losses with 3 copies', 'losses'], style.face, six.x - three.x - 16);
+  pen.text('losses.name', label, (three.x + six.x) / 2, y - gapPx / 2 - 6, style);
 }
 
 /** Creates a renderer of the Lab's risk chart for the question that compares three copies with six. */

@@ -1,6 +1,6 @@
 /** Draws each write at the time of its answer, as high as its whole wait. A held write also spans that wait. */
 
-import { cross, max, min, sort } from 'd3-array';
+import { cross, max, min, pairs, sort, zip } from 'd3-array';
 import type { Column } from '../../../analysis/metrics/columns.ts';
 import type { HeldWrite } from '../../../analysis/metrics/commit-time.ts';
 import type { Tracks } from '../../../analysis/metrics/tracks.ts';
@@ -42,18 +42,14 @@ function drawCommits(pen: Pen, columns: readonly Column[], layout: TracksLayout,
   const spreads = columns
     .filter(({ count }) => count > 1)
     .flatMap((each) => [x(each), y(each.medianUs), x(each), y(each.maxUs) - 1]);
-  pen.lines('maxima', 'mark', spreads, {
-    stroke: pen.colors.ack,
-    width: 1,
-    cap: 'butt',
-    alpha: 0.5,
-  });
+  const faint = { stroke: pen.colors.ack, width: 1, cap: 'butt', alpha: 0.5 } as const;
+  pen.lines('maxima', 'mark', spreads, faint);
   // Where the axis is stretched, a wait would otherwise look like a gap.
   const waits = columns.flatMap((each) => {
     const [fromX, height] = [layout.xOf(each.timeUs - each.maxUs), y(each.maxUs)];
     return x(each) - fromX >= WIDENED_PX ? [fromX, height, x(each), height] : [];
   });
-  pen.lines('waits', 'mark', waits, { stroke: pen.colors.ack, width: 1, cap: 'butt', alpha: 0.5 });
+  pen.lines('waits', 'mark', waits, faint);
   const dots = columns.map((each) => [x(each), y(each.medianUs)] as const);
   const size = columns.length * ROOMY_PX > layout.commit.w ? 3 : 5;
   drawDots(pen, 'commits', dots, pen.colors.ack, size);
@@ -72,12 +68,10 @@ function drawUncommitted(
     .map(at)
     .flatMap(([x, y]) => [x - 3, y - 3, x + 3, y + 3, x - 3, y + 3, x + 3, y - 3]);
   pen.lines('failed', 'mark', crosses, { stroke, width: 1.5, cap: 'butt' });
-  const diamonds = unknown
-    .map(at)
-    .flatMap(([x, y]) => [
-      ...[x - 4, y, x, y - 4, x, y - 4, x + 4, y],
-      ...[x + 4, y, x, y + 4, x, y + 4, x - 4, y],
-    ]);
+  const diamonds = unknown.map(at).flatMap(([x, y]) => {
+    const corners = zip([x - 4, x, x + 4, x, x - 4], [y, y - 4, y, y + 4, y]);
+    return pairs(corners).flat(2);
+  });
   pen.lines('unknown', 'mark', diamonds, { stroke, width: 1.5, cap: 'butt' });
   for (const [text, [first]] of [
     ['failed', failed],

@@ -1,19 +1,24 @@
 /** Draws a message that carries the followed row: a batch of redo records, or a page. */
 
+import type { PageValue } from '../../../../analysis/cluster/value-model.ts';
+import type { FlightView } from '../../../../sim/aurora/view/view.ts';
 import type { Point, Rect } from '../../drawing/display-list.ts';
 import { bottom, center, clamp, insetRect, overlaps, rect, right } from '../../drawing/geometry.ts';
 import type { Pen } from '../../drawing/pen.ts';
+import type { Route } from '../../drawing/route.ts';
 import type { ClusterLayout } from '../layout/types.ts';
 import { drawChevron } from '../marks.ts';
-import type { PlacedFlight } from '../messages/flights.ts';
 import { spreadBoxes } from './spread.ts';
 import { drawValuePage, drawWord, recordLine, recordWidth, recordWordings } from './word.ts';
 
-type Message = Point &
-  Pick<
-    PlacedFlight,
-    'flight' | 'carries' | 'isDurableNotice' | 'hasWireLabel' | 'route' | 'isLost'
-  >;
+interface Message extends Point {
+  readonly flight: FlightView;
+  readonly carries?: PageValue | undefined;
+  readonly isDurableNotice?: boolean;
+  readonly hasWireLabel?: boolean;
+  readonly route: Route;
+  readonly isLost: boolean;
+}
 
 /** The length of the tip that shows which way a message travels. */
 const TIP_PX = 7;

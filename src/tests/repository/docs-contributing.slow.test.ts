@@ -127,13 +127,15 @@ it('the compiler asks for each trait of a new act', () => {
   expect(stdout).toMatch(/'isFault' is missing/);
 }, 300_000);
 
-it('the example fault passes the tests that the guide says to run', () => {
-  expect(testExamples(argumentsInGuide('slow-zone'))).toMatch(/✓.*slow-zone.test.ts/);
+it('the example control and fault pass the tests that the guide says to run', () => {
+  const report = testExamples(['skip-button', 'slow-zone'].flatMap(argumentsInGuide));
+  expect(report).toMatch(/✓.*skip-button.test.tsx/);
+  expect(report).toMatch(/✓.*slow-zone.test.ts/);
 }, 300_000);
 
 // Loading the app takes most of the time, so these two examples share a process.
 it('the example question passes its tests, and the changed step those of the story’s captions', () => {
-  const storyFiles = argumentsInGuide('story/').filter((text) => text !== '-u');
+  const storyFiles = argumentsInGuide('story/').filter((text) => text !== '--update=true');
   const storyTests = ['keeps each caption short', 'gives every step a subject'];
   const question = argumentsInGuide('questions/steps');
   const namePattern = [question.at(-1), ...storyTests].join('|');

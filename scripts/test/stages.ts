@@ -34,7 +34,7 @@ if (stages.length === 0 || unknown) {
 }
 
 const chosen = stages.filter(({ name }) => names.length === 0 || names.includes(name));
-const lanes = Map.groupBy(chosen, ({ name }) => name === 'fuzz').values();
+const lanes = [...Map.groupBy(chosen, ({ name }) => name === 'fuzz').values()];
 const results = await Promise.allSettled(
   lanes.map((lane) => concurrently(lane, { maxProcesses: 1, prefix: 'none', timings: true }).result),
 );

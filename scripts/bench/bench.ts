@@ -35,6 +35,7 @@ import { TERABYTE_BENCHMARKS } from './terabyte.ts';
 import { VIEW_BENCHMARKS } from './views.ts';
 import { BURST_BENCHMARKS } from './waits/burst.ts';
 import { LONG_RUN_BENCHMARKS } from './waits/long-runs.ts';
+import { PICTURE_BENCHMARKS } from './waits/pictures.ts';
 import { TOOL_BENCHMARKS } from './waits/tools.ts';
 import { WAIT_BENCHMARKS } from './waits/waits.ts';
 import { WORKBENCH_BENCHMARKS } from './workbench.ts';
@@ -74,6 +75,7 @@ const allBenchmarks = [
   DRIVERS_BENCHMARK,
   ACCOUNT_BENCHMARK,
   ...TERABYTE_BENCHMARKS,
+  ...PICTURE_BENCHMARKS,
   ...WAIT_BENCHMARKS,
   ...PASS_BENCHMARKS,
   ...LONG_RUN_BENCHMARKS,

@@ -9,7 +9,7 @@ import { type BenchPage, withPage } from './bench-page.ts';
 import type { Benchmark, Build } from './benchmark.ts';
 
 const BYTES_PER_SECOND = 9_000_000 / 8;
-const LATENCY_MS = 100;
+export const LATENCY_MS = 100;
 
 /** The first screen's run, with node B2 killed. */
 const RUN_LINK = '#v1.d.g6opzqzQTc4vyAS2OOBKDIGNMogjjExMDXSA7sfiEHOY7RB_mgIbnLUA&t=2.450ms.3';

@@ -55,12 +55,13 @@ async function whenPictureShows(): Promise<number> {
   while (!window.redoscope) await delay(100);
   const { redoscope, benchPaints: paints = [] } = window;
   await redoscope.ready;
-  const isBusy = () => document.querySelector('[role=progressbar], [data-caption$=".behind"]');
+  const arrival = () => paints.find(({ simulatedUs }) => simulatedUs === redoscope.time());
+  const isBusy = () => !arrival() || document.querySelector('progress');
   for (let count = -1; count < paints.length || isBusy(); await delay(1_000)) count = paints.length;
-  const timesOf = (label: string) => paints.find(({ labels }) => labels.has(label))?.shownMs ?? 0;
-  const labels = redoscope.displayList().map((shape) => String(Object(shape).text));
-  const arrival = paints.find(({ simulatedUs }) => simulatedUs === redoscope.time());
-  return Math.max(arrival?.shownMs ?? Number.NaN, ...labels.map(timesOf));
+  const firstPaintOf = (shape: unknown) =>
+    paints.find(({ labels }) => labels.has(Object(shape).text));
+  const needed = [arrival(), ...redoscope.displayList().map(firstPaintOf)];
+  return Math.max(...needed.map((paint) => paint?.shownMs ?? 0));
 }
 
 async function prepare(benchPage: BenchPage): Promise<void> {

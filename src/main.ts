@@ -48,6 +48,13 @@ window.redoscope = {
   },
 } as ConsoleApi;
 
+async function loadApp() {
+  const { prefetchRoute } = await import('./web/shell/prefetch.ts');
+  const headStart = prefetchRoute(location.href);
+  const { startAppAtLink } = await import('./web/shell/start.ts');
+  return startAppAtLink(await headStart);
+}
+
 async function start(): Promise<void> {
   const frontEnd = frontEndOf(location.href);
   if (frontEnd === 'embed') {
@@ -67,12 +74,9 @@ async function start(): Promise<void> {
     ]);
     await startSandbox(playing, readyRequested);
   } else {
-    const route = import('./web/shell/prefetch.ts').then(({ prefetchRoute }) =>
-      prefetchRoute(location.href),
-    );
-    const app = import('./web/shell/start.ts').then(({ startApp }) => startApp());
+    const app = loadApp();
     onDroppedFiles((files) => void app.then(({ openFiles }) => openFiles(files)));
-    await Promise.all([route, app]);
+    await app;
   }
   // Skip the service worker in development, where it would serve stale code.
   if (import.meta.env.PROD && isSaveDataOn()) whenIdleAfterPaint(() => void cacheUsedFiles());

@@ -23,12 +23,22 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     // `route` shares these with the simulator, and must not wait for it.
     ...['sim/engine/assert.ts', 'sim/engine/result.ts'],
     // It shares this with `player`, which must not wait for it.
-    'web/shell/screen-modules.ts',
+    'web/shell/module-of.ts',
   ],
   route: ['web/shell/prefetch.ts'],
   database: ['sim/database/advance.ts', 'sim/engine/kernel/kernel.ts'],
   simulator: ['scenario/open.ts'],
-  playback: ['app/sandbox/sandbox-player.ts'],
+  playback: [
+    'app/sandbox/sandbox-player.ts',
+    // A link's head start shares these with `player`, and must not wait for it.
+    ...['diagnose', 'condition', 'wait-conditions'].map((name) => `status/cluster/${name}.ts`),
+    ...['status/components/repair-outlook.ts', 'status/components/empty-nodes.ts'],
+    ...['analysis/wording/causes.ts', 'analysis/wording/repair.ts'],
+    ...['text/subject.ts', 'text/time.ts', '../node_modules/zustand/esm/vanilla/shallow.mjs'],
+    ...['locate-row', 'row-change', 'row-read'].map((name) => `analysis/requests/row/${name}.ts`),
+    ...['app/run/opened-after-acts.ts', 'app/store/navigation/question-fragment.ts'],
+    ...['app/url/browser-url.ts', '../node_modules/d3-array/dist'],
+  ],
   player: ['web/shell/start-sandbox.ts'],
   // What the account of a run shares with the app, so that a first kill does not need it.
   presets: [
@@ -41,7 +51,13 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     'app/director/legs.ts',
     // The sandbox's menus share this with the workbench, and must not load it.
     'web/kit/safe-area.ts',
-    '../node_modules/zustand/esm/vanilla/shallow.mjs',
+    // The stepper shares this with the head start of a link to the story.
+    'lessons/captions/stepper/word-acts.ts',
+  ],
+  // Reads a link and simulates its run, before React has arrived.
+  'head-start': [
+    'app/ahead/head-start.ts',
+    ...['lessons/story/word-run.ts', 'lessons/story/word-requests.ts'],
   ],
   // What the views and Share need to read an account, without the code that records one.
   'account-data': [
@@ -59,7 +75,7 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
   inside: [
     ...['graphics/scene/cluster/cluster-picture.ts', 'analysis/cluster/cluster-model.ts'],
     ...['app/stepper/request-follower.ts', 'app/stepper/request-kinds.ts'],
-    ...['lessons/captions/stepper/word-acts.ts', 'app/tracing/find-statement.ts'],
+    'app/tracing/find-statement.ts',
     ...['web/picture/picture-slider.ts', 'graphics/host/tile-grid.ts'],
     'graphics/host/scene-tween.ts',
     'lessons/kit/uncached-rows.ts',
@@ -71,6 +87,8 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
   figures: [
     ...['analysis/requests/row/describe-record.ts', 'analysis/wording/recovery-lsns.ts'],
     ...['web/picture/map-controls.ts', 'graphics/scene/drawing/quantity-text.ts'],
+    // A lesson shares this with `tools`.
+    'graphics/scene/drawing/wrap-text.ts',
   ],
   // What the sandbox loads when the user first steps or opens a machine.
   details: [
@@ -80,13 +98,13 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
   ],
   // What embeds share with the app.
   links: [
-    ...['app/url/tour-route.ts', 'app/tours/tour-player.ts', 'web/tours'],
+    ...['app/tours/tour-player.ts', 'web/tours'],
     ...['app/tours/tour-controls.ts', 'app/url/left-moment.ts'],
     'app/console/console-api.ts',
     ...['app/run/current-engine.ts', 'app/store/parse-opened.ts'],
     'scenario/links/engine-notice.ts',
     'scenario/files/reach.ts',
-    'web/frame/terms/term-popover.ts',
+    ...['web/frame/terms/term-popover.ts', 'web/frame/seek-progress.ts'],
   ],
   // An embed of the SQL panel shares these with embeds of plain runs, which must not load the workbench.
   'embed-parts': ['web/embed/embedded-sandbox.tsx', 'web/embed/embed-chrome.tsx'],
@@ -148,7 +166,7 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
   'commit-dots': ['app/sandbox/strip/commit-dots.ts', 'analysis/account/words/read-stops.ts'],
   'account-feed': [
     ...['app/account/account-feed.ts', 'app/account/replay/summary-choice.ts'],
-    'analysis/account/without/act-effect.ts',
+    ...['analysis/account/without/act-effect.ts', 'app/ahead/prepared-run.ts'],
   ],
   'account-parts': ['web/sandbox/account/account-parts.ts'],
 };

@@ -15,7 +15,12 @@ import { comparePositions, type Position, START_POSITION } from '../../sim/engin
 import { EVENTS_PER_CLOCK_CHECK } from '../clock/sliced-task.ts';
 import type { PlayerHandle } from '../player/create-player.ts';
 import { isOpening } from '../run/opened-after-acts.ts';
-import { type Accounts, PlayerRecordings, SHORT_GAP_EVENTS } from './player-recordings.ts';
+import {
+  type Accounts,
+  forkFurthest,
+  PlayerRecordings,
+  SHORT_GAP_EVENTS,
+} from './player-recordings.ts';
 import { type ProgressTask, TaskQueue } from './task-queue.ts';
 
 /** During playback, a costly account is published less often, to stay within its share of the time. */
@@ -55,6 +60,7 @@ export class AccountFeed {
   #playerSubscriptions: readonly (() => void)[] = [];
   #run: Run | null = null;
   #recordings: PlayerRecordings | null = null;
+  #offered: readonly RunRecording[] = [];
   #catchUp: ProgressTask<unknown> | null = null;
   #isStopped = false;
   #fault: Error | null = null;
@@ -109,12 +115,12 @@ export class AccountFeed {
 
   /** Starts to record a run that differs from the player's only in its acts. */
   forkFor(run: Run): RunRecording | null {
-    return this.#withRecordings((recordings) => recordings.forkFor(run)) ?? null;
+    return this.#withRecordings(({ all }) => forkFurthest(all, run)) ?? null;
   }
 
   /** Takes a recording of the run that the player is about to show. */
   offer(recording: RunRecording): void {
-    if (this.#recordings) this.#recordings.next = recording;
+    this.#offered = [recording];
   }
 
   /** Takes a recording of the player's run, in place of the events that the player is about to skip. */
@@ -165,7 +171,9 @@ export class AccountFeed {
         this.#fault = null;
         this.#isStopped = false;
         this.#tasks.cancel(this.#catchUp);
-        this.#recordings = new PlayerRecordings(player, this.#recordings);
+        const known = [...(this.#recordings?.all ?? []), ...this.#offered];
+        this.#offered = [];
+        this.#recordings = new PlayerRecordings(player, known);
       }
       return this.#recordings && work(this.#recordings);
     } catch (error) {

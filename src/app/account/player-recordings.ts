@@ -1,3 +1,4 @@
+import { greatest } from 'd3-array';
 import type { Account } from '../../analysis/account/account.ts';
 import { earliest, RunRecording } from '../../analysis/account/run-recording.ts';
 import { withAllActions } from '../../scenario/acts/left-out.ts';
@@ -32,51 +33,47 @@ function lastWholeInstant(reached: Position): Position {
   return reached.timeUs > 0 ? endOfInstant(reached.timeUs - 1) : START_POSITION;
 }
 
+/** Returns a recording of `run` with the longest past that is known, if any is. */
+export const forkFurthest = (known: readonly RunRecording[], run: Run): RunRecording | undefined =>
+  greatest(
+    known.filter((each) => hasSameScenarioAndSeed(each.run, run)).map((each) => each.forkFor(run)),
+    ({ count }) => count,
+  );
+
 /**
  * The recordings of the player's present run, and of that run with all its actions. The two number
  * their events differently, so the original always goes to the end of a microsecond.
  */
 export class PlayerRecordings {
   readonly #player: RunPlayer;
-  readonly #all: [shown: RunRecording, ...original: RunRecording[]];
-  /** A recording of the run that the player is about to show. */
-  next: RunRecording | undefined;
+  readonly all: [shown: RunRecording, ...original: RunRecording[]];
   #latest: { readonly key: string; readonly accounts: Accounts } | null = null;
 
-  /** Reuses what it can of `previous`, so leaving an action out simulates only the new run. */
-  constructor(player: RunPlayer, previous: PlayerRecordings | null) {
+  /** Reuses what it can of `known`, so leaving an action out simulates only the new run. */
+  constructor(player: RunPlayer, known: readonly RunRecording[]) {
     const recordingOf = (run: Run): RunRecording =>
-      previous?.forkFor(run) ?? RunRecording.start(run, player.forkBeforeAct(-1));
+      forkFurthest(known, run) ?? RunRecording.start(run, player.forkBeforeAct(-1));
     const run = player.run();
     this.#player = player;
-    this.#all = [
+    this.all = [
       recordingOf(run),
       ...(run.leftOut?.length ? [recordingOf(withAllActions(run))] : []),
     ];
   }
 
   get shown(): RunRecording {
-    return this.#all[0];
-  }
-
-  /** Returns a recording of `run` with the longest past that is known, if any is. */
-  forkFor(run: Run): RunRecording | undefined {
-    return this.#all
-      .concat(this.next ?? [])
-      .filter((each) => hasSameScenarioAndSeed(each.run, run))
-      .map((each) => each.forkFor(run))
-      .sort((a, b) => b.count - a.count)[0];
+    return this.all[0];
   }
 
   /** Continues from another recording of the shown run, if that one has got further. */
   continueFrom(recording: RunRecording): void {
-    if (recording.count > this.shown.count) this.#all[0] = recording.forkFor(this.shown.run);
+    if (recording.count > this.shown.count) this.all[0] = recording.forkFor(this.shown.run);
   }
 
   /** Takes an event that the player has simulated for the first time. */
   read(event: AuroraEvent, isStopped: boolean): void {
     const world = this.#player.inspect(itself);
-    const shown = this.#all[0];
+    const shown = this.all[0];
     const missed = event.count - 1 - shown.count;
     if (missed > 0 && missed <= SHORT_GAP_EVENTS) shown.advanceTo(world.position, missed);
     else if (missed > 0 && !isStopped && this.#player.state() === 'seeking')
@@ -86,7 +83,7 @@ export class PlayerRecordings {
 
   /** Returns `to`, or the earlier position at which a recording ends. */
   reachedBy(to: Position): Position {
-    const [shown, original] = this.#all;
+    const [shown, original] = this.all;
     if (shown.count >= this.#player.cachedRange().to) shown.markReached(this.#player.edge());
     return earliest([to, shown.reached, original ? lastWholeInstant(original.reached) : to]);
   }
@@ -98,7 +95,7 @@ export class PlayerRecordings {
   /** Records at most `maxEvents` more events of each run. Returns true once both cover `to`. */
   advanceTo(to: Position, maxEvents: number): boolean {
     if (this.covers(to)) return true;
-    const [shown, original] = this.#all;
+    const [shown, original] = this.all;
     shown.advanceTo(to, maxEvents);
     original?.advanceTo(endOfInstant(to.timeUs), maxEvents);
     return this.covers(to);
@@ -107,7 +104,7 @@ export class PlayerRecordings {
   accountsAt(until: Position, playedTo?: Position): Accounts {
     const key = [until.timeUs, until.n, playedTo?.timeUs, playedTo?.n].join();
     if (this.#latest?.key !== key) {
-      const [shown, original] = this.#all;
+      const [shown, original] = this.all;
       const accounts = {
         account: shown.accountAt(until, playedTo),
         original: original?.accountAt(endOfInstant(until.timeUs), playedTo) ?? null,

@@ -7,6 +7,7 @@ import type { SlicedTask } from '../clock/sliced-task.ts';
 import { openTimeline, type PlayerHandle } from '../player/create-player.ts';
 import { hasSameScenarioAndSeed, positionOfDivergence } from '../run/run-history.ts';
 import type { RunTimeline } from '../run/run-timeline.ts';
+import type { LinkRecorder } from './head-start.ts';
 import type { Place } from './stops.ts';
 
 /** Fewer than the player's own, so that a slice ends on time on a slow device too. */
@@ -27,6 +28,13 @@ const countUpTo = (to: Position, { timeline }: PreparedRun): number => timeline.
 
 const closestTo = (to: Position, all: readonly PreparedRun[]): PreparedRun | undefined =>
   all.toSorted((a, b) => countUpTo(to, b) - countUpTo(to, a))[0];
+
+/** Records the account of a link's head start. */
+export const recordAccount: LinkRecorder = (run, timeline) => {
+  const recording = RunRecording.start(run, timeline.forkBeforeIntervention(-1));
+  timeline.listener = (event) => recording.read(event, timeline.kernel, timeline.writes());
+  return { onTake: (handle) => accountFeedOf(handle).offer(recording) };
+};
 
 /** Returns what the player has simulated so far. */
 function copyPlayed(handle: PlayerHandle, hasAccount: boolean): PreparedRun {

@@ -92,7 +92,10 @@ interface Readers {
 }
 
 /** For the copy of a timeline, `source` has the readers of the original. */
-function withReaders(timeline: Timeline<AuroraSystem>, source?: Readers): RunTimeline {
+function withReaders(
+  timeline: Timeline<AuroraSystem>,
+  source?: Readers,
+): RunTimeline & typeof timeline {
   const writes = new ReaderHistory(timeline, new WriteIndex(), source?.writes);
   // Among tiles, each write has its own nodes, so the picture must not turn away from one too soon.
   const reader = new LifecycleReader(hasTiles(timeline.kernel.network.cluster.config));
@@ -119,14 +122,14 @@ function withReaders(timeline: Timeline<AuroraSystem>, source?: Readers): RunTim
   return extended;
 }
 
-export const openTimeline: TimelineFactory = (run) => withReaders(createTimeline(run, isLandmark));
+export const openTimeline = (run: Run) => withReaders(createTimeline(run, isLandmark));
 
 /** Creates a player for the run, backed by the Aurora simulation. */
 export function createPlayer(
   browserFrames: FrameScheduler,
   run: Run,
   hooks: Partial<PlayerHooks> = {},
-  open = openTimeline,
+  open: TimelineFactory = openTimeline,
 ): PlayerHandle {
   const stats = new FrameStats();
   const frames = withFrameStats(browserFrames, stats, () => player.state() === 'paused');

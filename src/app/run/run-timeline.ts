@@ -52,7 +52,7 @@ export function toRunTimeline(
   timeline: Timeline<AuroraSystem>,
   view: (world: World) => ClusterView,
   histories: Pick<RunTimeline, 'writes' | 'lifecycles' | 'copyBeforeAct' | 'copyUntil'>,
-): RunTimeline {
+): RunTimeline & Timeline<AuroraSystem> {
   const { kernel } = timeline;
   return Object.assign(timeline, {
     ...histories,

@@ -22,9 +22,9 @@ import { fragmentOf, frontEndOf, HOME_FRAGMENT } from './fragment.ts';
 import { hasLeftMoment } from './left-moment.ts';
 import { loadRoute, type RouteDeps, type ShowRoute } from './open-route.ts';
 import { loadTourRoute } from './open-tour.ts';
-import { formatRoute, parseRoute, type Route } from './route.ts';
+import { formatRoute, type Route } from './route.ts';
 import type { HistoryEntry, UrlAdapter } from './session-history.ts';
-import { type PageRoute, parseTourRoute } from './tour-route.ts';
+import { type PageRoute, parseFirstRoute, parsePageRoute } from './tour-route.ts';
 
 export interface RouterDeps extends RouteDeps {
   readonly stepper: LazyStepper;
@@ -117,7 +117,7 @@ export class Router {
    * returns false. A fragment that is not the app's, such as "#top", is ignored.
    */
   open(text: string): boolean {
-    const route = this.#parse(text);
+    const route = parsePageRoute(text, this.#deps.address);
     // An open tour stays open when the reader follows a link, so that they can return to it. Only
     // the logo's link to the first screen ends the tour.
     if (route) void this.#show(this.#load(route), text === HOME_FRAGMENT);
@@ -127,9 +127,6 @@ export class Router {
   openRoute(route: PageRoute): void {
     void this.#show(this.#load(route), false);
   }
-
-  #parse = (text: string): PageRoute | null =>
-    parseTourRoute(text, this.#deps.address) ?? parseRoute(text);
 
   #load = (route: PageRoute): ShowRoute | Promise<ShowRoute> =>
     route.kind === 'tour' ? loadTourRoute(route, this, this.#deps) : loadRoute(route, this.#deps);
@@ -159,7 +156,11 @@ export class Router {
     this.#isFirstEntry = false;
     // Without a link, the page has already started its default run.
     if (isFirstEntry && fragmentOf(fragment) === '') return undefined;
-    const route = this.#parse(fragment === '' && hidesTools ? HOME_FRAGMENT : fragment);
+    const parse = isFirstEntry ? parseFirstRoute : parsePageRoute;
+    const route = parse(
+      fragment === '' && hidesTools ? HOME_FRAGMENT : fragment,
+      this.#deps.address,
+    );
     if (!route) return undefined;
     this.#prepareFor(route, fragment, isFirstEntry);
     if (isSameVisit && this.#showViewOf(route)) return undefined;

@@ -1,4 +1,5 @@
 /** A tour's route wraps the route of its current moment, so a tour can show any screen. */
+import { createMemo } from '../../base/memoize.ts';
 import { hasPresentFlag } from '../../lessons/released/present-flag.ts';
 import { parseTourFile, serializeTourFile } from '../../scenario/files/tour-file.ts';
 import { findLinkCandidates } from '../../scenario/links/extract-links.ts';
@@ -118,6 +119,15 @@ export function parseTourRoute(text: string, tab: UrlAdapter): ParsedTour | null
   const tours = routes.filter((route) => route.kind === 'tour');
   return tours.find(({ warning }) => !warning) ?? tours[0] ?? routes[0] ?? null;
 }
+
+export const parsePageRoute = (text: string, tab: UrlAdapter): PageRoute | null =>
+  parseTourRoute(text, tab) ?? parseRoute(text);
+
+const firstRoute = createMemo<PageRoute | null>();
+
+/** The head start and the router both parse the page's first link, and must get the same run. */
+export const parseFirstRoute = (text: string, tab: UrlAdapter): PageRoute | null =>
+  firstRoute([text, tab], () => parsePageRoute(text, tab));
 
 export function formatPageRoute(route: PageRoute): string {
   if (route.kind !== 'tour') return formatRoute(route);

@@ -1,6 +1,8 @@
 import { hasTiles } from '../../analysis/cluster/tiles/has-tiles.ts';
 import type { AppServices } from '../../app/app.ts';
+import { nextTask } from '../../app/clock/next-task.ts';
 import { NEW_BRANCH_NOTICE, performActWithToast } from '../../app/commands/acts.ts';
+import { isOpening, wasOpenedAfterActs } from '../../app/run/opened-after-acts.ts';
 import { loadDetails } from '../../app/sandbox/details/load-details.ts';
 import { displayOptionsOf } from '../../app/sandbox/display-options.ts';
 import type { HeaderActions } from '../../app/sandbox/header-actions.ts';
@@ -15,7 +17,8 @@ import { ViewExportRegistry } from '../kit/hooks/view-export.ts';
 import { focusWhenMounted } from '../kit/regions.ts';
 import { loadAccount } from '../sandbox/account-loader.ts';
 import { renderApp } from './app.tsx';
-import { loadScreen, moduleOf } from './screen-modules.ts';
+import { moduleOf } from './module-of.ts';
+import { loadScreen } from './screen-modules.ts';
 
 /** The store keeps what the sandbox's picture has opened and picked. */
 function followStore({ store }: AppServices, sandbox: SandboxController): void {
@@ -24,6 +27,16 @@ function followStore({ store }: AppServices, sandbox: SandboxController): void {
   const show = (): void => sandbox.setDisplayOptions(displayOptionsOf(store.getState()));
   show();
   store.subscribe(show);
+}
+
+/** The picture of a link that has arrived is painted before its account is worded. */
+async function loadAccountAfterPaint(sandbox: SandboxController): Promise<boolean> {
+  const { player } = sandbox.playing;
+  if (!document.hidden && wasOpenedAfterActs(player) && !isOpening(player)) {
+    await new Promise(requestAnimationFrame);
+    await nextTask();
+  }
+  return loadAccount(sandbox);
 }
 
 async function compareReplicas(app: AppServices): Promise<void> {
@@ -73,7 +86,9 @@ export function createPageServices(
     openSize: (size) => void started.then(() => app.sizes.open(size)),
     openLink: (fragment) => void started.then(() => links.open(fragment)),
   };
-  const sandbox = shown ?? new SandboxController(app.playing, { app: headerActions, loadAccount });
+  const sandbox =
+    shown ??
+    new SandboxController(app.playing, { app: headerActions, loadAccount: loadAccountAfterPaint });
   // The caller reports a failure to start.
   const follow = (): void => followStore(app, sandbox);
   started.then(follow, follow);

@@ -1,5 +1,4 @@
 import type { ComponentType } from 'react';
-import type { Screen } from '../../app/store/navigation/screen.ts';
 
 const LOADERS = {
   // `App` renders the sandbox itself.
@@ -19,17 +18,6 @@ const LOADERS = {
 
 /** Names the component that renders a screen. */
 export type ScreenModule = keyof typeof LOADERS;
-
-/**
- * Returns the module that renders a screen. `hasLesson` is true if a drill is being played instead
- * of showing its report, or if the first screen is zoomed to another level.
- */
-export function moduleOf(screen: Screen, hasLesson: boolean): ScreenModule {
-  const { kind } = screen;
-  if (kind === 'first' && hasLesson) return 'question';
-  if (kind === 'drill' && hasLesson) return 'incident';
-  return kind === 'puzzle' ? 'chapter' : kind;
-}
 
 const components = new Map<ScreenModule, ComponentType>();
 

@@ -28,8 +28,9 @@ import { listenForTourKeys } from '../tours/tour-keys.ts';
 import { EmbeddedApp } from './embedded-app.tsx';
 import { followTours } from './follow-tours.ts';
 import { listenForShortcuts } from './keyboard-shortcuts.ts';
+import { moduleOf } from './module-of.ts';
 import { createPageServices } from './page.ts';
-import { loadScreen, moduleOf } from './screen-modules.ts';
+import { loadScreen } from './screen-modules.ts';
 import { renderPage } from './shell.tsx';
 
 const ignore = (): void => {};

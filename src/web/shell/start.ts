@@ -3,6 +3,7 @@
  * component, and `screen-modules.ts` lists the screens.
  */
 
+import type { HeadStart } from '../../app/ahead/head-start.ts';
 import { type AppServices, createApp, type Platform } from '../../app/app.ts';
 import {
   browserFrameScheduler,
@@ -11,7 +12,7 @@ import {
 } from '../../app/browser/browser.ts';
 import { APP_VERSION } from '../../app/console/version.ts';
 import { browserReplayWorker } from '../../app/lab/threads.ts';
-import { createPlayer, type PlayerHandle } from '../../app/player/create-player.ts';
+import { createPlayer, openTimeline, type PlayerHandle } from '../../app/player/create-player.ts';
 import type { HeaderActions } from '../../app/sandbox/header-actions.ts';
 import type { SandboxController } from '../../app/sandbox/sandbox-controller.ts';
 import { screenNamed } from '../../app/store/navigation/screen.ts';
@@ -20,6 +21,7 @@ import { browserUrl } from '../../app/url/browser-url.ts';
 import { frontEndOf } from '../../app/url/fragment.ts';
 import { previewLink } from '../../app/url/screen-keys.ts';
 import { createHomeRun, HOME_START_POSITION } from '../../scenario/home-run.ts';
+import type { Run } from '../../scenario/run.ts';
 import { showLoadFailure } from '../frame/load-failure.ts';
 import { mountOpeningProgress } from '../frame/seek-progress.ts';
 import { installTermPopover } from '../frame/terms/term-popover.ts';
@@ -30,15 +32,21 @@ import { followTours } from './follow-tours.ts';
 import { listenForShortcuts } from './keyboard-shortcuts.ts';
 import { listenForLessonKeys } from './lesson-keys.ts';
 import { listenForLongPresses } from './long-presses.ts';
+import { moduleOf } from './module-of.ts';
 import { createPageServices, showPage } from './page.ts';
 import { listenForPastedLinks } from './pasted-links.ts';
 import { showPoster } from './poster.tsx';
 import { preparePrint } from './prepare-print.ts';
-import { loadScreen, moduleOf } from './screen-modules.ts';
+import { loadScreen } from './screen-modules.ts';
+
+/** The poster stays this long for a head start. After that, the link's screen shows its progress. */
+const MAX_HEAD_START_WAIT_MS = 1_000;
 
 /** Creates a player with the sandbox's run. A link will replace that run, so it needs no seek. */
-function createInitialPlayer(href: string): PlayerHandle {
-  const handle = createPlayer(browserFrameScheduler, createHomeRun());
+function createInitialPlayer(href: string, headStart?: HeadStart): PlayerHandle {
+  const home = createHomeRun();
+  const open = (run: Run) => (run !== home && headStart?.take(run, handle)) || openTimeline(run);
+  const handle: PlayerHandle = createPlayer(browserFrameScheduler, home, {}, open);
   if (frontEndOf(href) === 'default') handle.director.seek(HOME_START_POSITION);
   return handle;
 }
@@ -63,20 +71,31 @@ export interface AppHandle extends HeaderActions, Pick<AppServices, 'store'> {
   openFiles(files: readonly File[]): Promise<void>;
 }
 
+/** Starts the app in a page that shows only its poster. */
+export async function startAppAtLink(headStart?: HeadStart): Promise<AppHandle> {
+  prefetchAccount(location.href);
+  if (headStart)
+    await Promise.race([
+      headStart.finished,
+      new Promise((resolve) => setTimeout(resolve, MAX_HEAD_START_WAIT_MS)),
+    ]);
+  return startApp(undefined, headStart);
+}
+
 /** Starts the app. If the sandbox is already showing, its run continues. */
-export function startApp(sandbox?: SandboxController): AppHandle {
-  // Opening a link's run is a long task, so the request must go out before it.
-  if (!sandbox) {
-    prefetchAccount(location.href);
-    showPoster();
-  }
-  const { page, started } = startServices(sandbox);
+export function startApp(sandbox?: SandboxController, headStart?: HeadStart): AppHandle {
+  if (!sandbox) showPoster();
+  const { page, started } = startServices(sandbox, {}, headStart);
   started.then(() => showPage(page, !!sandbox)).catch(showLoadFailure);
   return { ...page.headerActions, openFiles: page.openFiles, store: page.store };
 }
 
 /** Creates the services and connects them to the window. `started` resolves once the link is open. */
-export function startServices(sandbox?: SandboxController, overrides?: Partial<Platform>) {
+export function startServices(
+  sandbox?: SandboxController,
+  overrides?: Partial<Platform>,
+  headStart?: HeadStart,
+) {
   let isStarting = sandbox === undefined;
   const platform: Platform = {
     frames: browserFrameScheduler,
@@ -107,7 +126,7 @@ export function startServices(sandbox?: SandboxController, overrides?: Partial<P
   };
   const app = createApp(
     platform,
-    sandbox?.playing ?? createInitialPlayer(platform.addressBar.href()),
+    sandbox?.playing ?? createInitialPlayer(platform.addressBar.href(), headStart),
   );
   const hidesTools = sandbox !== undefined || frontEndOf(platform.addressBar.href()) === 'simple';
   // `setHidesTools` ends stepping, as any change of screen does. Here it only tells the store which

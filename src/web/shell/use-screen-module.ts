@@ -1,7 +1,8 @@
 import { useContext } from 'react';
 import { PageContext } from '../kit/hooks/page.ts';
 import { useFollowed } from '../kit/hooks/use-followed.ts';
-import { moduleOf, type ScreenModule } from './screen-modules.ts';
+import { moduleOf } from './module-of.ts';
+import type { ScreenModule } from './screen-modules.ts';
 
 const SILENT = { subscribe: () => () => {} };
 

@@ -1,12 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { estimateTextWidth } from '../measure.testkit.ts';
 import type { Scene, TextItem } from './display-list.ts';
-import {
-  buildExportFigure,
-  type ExportFigure,
-  type FigureText,
-  wrapText,
-} from './export-figure.ts';
+import { buildExportFigure, type ExportFigure, type FigureText } from './export-figure.ts';
+import { wrapText } from './wrap-text.ts';
 
 const PICTURE: Scene = {
   width: 600,

@@ -6,6 +6,7 @@ import type { DisplayItem, MeasureText, Rect, Scene } from './display-list.ts';
 import { ALIGN_SHARES, rect } from './geometry.ts';
 import { LEGEND_SYMBOL_SIZE, type LegendEntry } from './legend.ts';
 import { Pen } from './pen.ts';
+import { wrapText } from './wrap-text.ts';
 
 /** One row of a legend: an optional symbol, a name and a description. */
 export interface LegendRow {
@@ -185,23 +186,4 @@ function drawLegendRow(block: TextBlock, row: LegendRow, x: number, maxWidth: nu
   if (name) writeParagraph(block, name, { face: 'name', fill: text, lineHeight: 18, ...at });
   writeParagraph(block, description, { face: 'caption', fill: muted, lineHeight: 16, ...at });
   block.y += 6;
-}
-
-/**
- * Breaks text at spaces into lines of at most `maxWidth` pixels. A longer word gets its own line.
- */
-export function wrapText(
-  text: string,
-  font: string,
-  maxWidth: number,
-  measure: MeasureText,
-): readonly string[] {
-  const lines: string[] = [];
-  for (const word of text.split(' ')) {
-    const line = lines.at(-1);
-    const longer = line === undefined ? word : `${line} ${word}`;
-    if (line === undefined || measure(longer, font) > maxWidth) lines.push(word);
-    else lines[lines.length - 1] = longer;
-  }
-  return lines;
 }

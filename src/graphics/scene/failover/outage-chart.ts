@@ -5,9 +5,9 @@ import type { Wordings } from '../../../analysis/cluster/model.ts';
 import type { FailoverModel, FailoverResult } from '../../../analysis/failover/model.ts';
 import { formatSeconds } from '../../../text/time.ts';
 import type { Rect } from '../drawing/display-list.ts';
-import { wrapText } from '../drawing/export-figure.ts';
 import { after, insetRect, rect, right } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
+import { wrapText } from '../drawing/wrap-text.ts';
 import { blend } from '../theme/color.ts';
 import type { FailoverLayout } from './layout.ts';
 

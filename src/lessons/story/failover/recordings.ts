@@ -6,9 +6,11 @@ import { createMemo, memoize } from '../../../base/memoize.ts';
 import { createComparedTimeline } from '../../../scenario/compare/fair-faults.ts';
 import { createTimeline } from '../../../scenario/open.ts';
 import type { Run } from '../../../scenario/run.ts';
+import type { AuroraSystem } from '../../../sim/aurora/aurora-event.ts';
+import type { Timeline } from '../../../sim/engine/timeline.ts';
 import type { QuestionMoment } from '../../kit/question.ts';
 import { wordFor } from '../word-run.ts';
-import { chosenRun, END_US, type Plan, planOf, runsByLoad } from './run.ts';
+import { chosenRun, END_US, owns, type Plan, planOf, runsByLoad } from './run.ts';
 
 type Stage = 'burst' | 'whole';
 
@@ -17,9 +19,9 @@ interface Job extends Partial<Record<Stage, FailoverRecordings>> {
   readonly task: Generator<void, void, void>;
 }
 
-function createJob(run: Run): Job {
+function createJob(run: Run, timeline?: Timeline<AuroraSystem>): Job {
   function* task() {
-    const aurora = recordAurora(createTimeline(run));
+    const aurora = recordAurora(timeline ?? createTimeline(run));
     const mysql = recordMysql(createComparedTimeline(run));
     const { crashUs } = planOf(run);
     job.burst = { aurora: yield* aurora(crashUs), mysql: yield* mysql(crashUs) };
@@ -32,16 +34,23 @@ function createJob(run: Run): Job {
 
 const latestJobs = createMemo<Map<Plan, Job>>();
 
-const jobOf = memoize((run: Run): Job => {
+function findJob(run: Run, timeline?: Timeline<AuroraSystem>): Job {
   const jobs = latestJobs([wordFor(run), run.seed, run.scenario.config.engine], () => new Map());
-  const job = jobs.get(planOf(run)) ?? createJob(run);
+  const job = jobs.get(planOf(run)) ?? createJob(run, timeline);
   jobs.set(planOf(run), job);
   return job;
-});
+}
+
+const jobOf = memoize(findJob);
 
 function* record(job: Job, stage: Stage) {
   while (!job[stage] && !job.task.next().done) yield;
 }
+
+/** Records a link's run on the timeline that the player will copy, so Aurora is simulated once. */
+export const recordLink = (run: Run, timeline: Timeline<AuroraSystem>) => ({
+  task: owns(run) ? record(findJob(run, timeline), 'whole') : undefined,
+});
 
 /** Records all that the steps and the slider need, so that neither waits. */
 export function* recordInAdvance(run: Run) {

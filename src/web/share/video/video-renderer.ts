@@ -1,7 +1,7 @@
 import type { CanvasSurface } from '../../../graphics/render/surface.ts';
 import type { DisplayItem } from '../../../graphics/scene/drawing/display-list.ts';
-import { wrapText } from '../../../graphics/scene/drawing/export-figure.ts';
 import { Pen } from '../../../graphics/scene/drawing/pen.ts';
+import { wrapText } from '../../../graphics/scene/drawing/wrap-text.ts';
 import { canvasFonts } from '../../../graphics/scene/theme/fonts.ts';
 import { sceneColors } from '../../../graphics/scene/theme/scene-colors.ts';
 import { createRedactor, type Redactor } from '../../../scenario/redaction/redactor.ts';

@@ -185,6 +185,10 @@ for (const [screen, suffix] of [
     page,
   }) => {
     await page.addInitScript(holdTimers, 'never');
+    // A head start would record the link by itself, and a reloaded page has none.
+    await page.addInitScript(() =>
+      Object.defineProperty(PerformanceNavigationTiming.prototype, 'type', { value: 'reload' }),
+    );
     const account = new Promise<Route>((resolve) => void page.route(/account-parts.*js/, resolve));
     await page.goto(failoverLink(21_000_000) + suffix, { waitUntil: 'commit' });
     // The announcement comes after a second, in which the seek could have gone far.

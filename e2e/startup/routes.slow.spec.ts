@@ -25,7 +25,7 @@ const ROUTES = [
   ['a first-screen link', SANDBOX_LINK, 'app'],
   ['a first-screen link with an opened node', `${runLink({ open: 'B1' })}&simple=1`, 'details'],
   ['the talk beside MySQL', '#q=talk&m=14', 'failover'],
-  ['the talk at 1 TB', '#q=talk&m=17', 'account-parts'],
+  ['the talk at 1 TB', '#q=talk&m=17', 'account-feed'],
   ['a question', '#q=page', 'page'],
   ['a link to a run in a question', `${runLink({ q: 'three' })}&simple=1`, 'three'],
   ['a chapter', '#ch=s04', 'chapters'],
@@ -58,6 +58,18 @@ for (const [name, fragment, ownChunk] of ROUTES)
     release();
     await expect(page.locator('canvas[data-surface]').first()).toBeVisible();
     await expect(page.getByText('Loading…')).toBeHidden();
+  });
+
+for (const [name, fragment] of [
+  ['a first-screen link', SANDBOX_LINK.replace('t=3ms', 't=2000ms')],
+  ['the talk beside MySQL', '#q=talk&m=14'],
+])
+  test(`${name} is simulated before React has arrived`, async ({ page }) => {
+    const release = await holdRequests(page, '**/assets/player-*.js');
+    await page.goto(`./${fragment}`, { waitUntil: 'commit' });
+    await page.waitForFunction(() => performance.getEntriesByName('redoscope:head-start').length);
+    release();
+    await expect(page.locator('canvas[data-surface]').first()).toBeVisible();
   });
 
 test('a link shows its picture before its account has loaded', async ({ page }) => {

@@ -35,11 +35,11 @@ function* advance(timeline: RunTimeline, to: Position): SlicedTask {
   while (!timeline.advanceTo(to, EVENTS_PER_CLOCK_CHECK)) yield;
 }
 
-export function startAhead(recorder: Promise<LinkRecorder>): HeadStart {
+export function startAhead(recorder: Promise<LinkRecorder>, tab = browserUrl): HeadStart {
   let isTaken = false;
   let handOver: HeadStart['take'] | undefined;
   async function simulate(): Promise<void> {
-    const page = parseFirstRoute(fragmentOf(browserUrl.href()), browserUrl);
+    const page = parseFirstRoute(fragmentOf(tab.href()), tab);
     const route = page?.kind === 'tour' ? (page.own ?? sharedRouteOf(page)) : page;
     const record = await recorder;
     if (isTaken || route?.kind !== 'run' || !route.at || isLargeRun(route.run)) return;

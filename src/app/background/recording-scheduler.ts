@@ -42,7 +42,7 @@ export class RecordingScheduler {
     if (current && needsMainThread && player.state() === 'playing' && player.shownUs() > 0) {
       this.#loadWorker();
       // Timers starve while frames are slow, so playback itself keeps the recording ahead of it.
-      this.#record(current, player.shownUs() + LEAD_US);
+      runSlice(this.#deps.frames, this.#recordUpTo(current, player.shownUs() + LEAD_US));
     }
     this.#scheduleSlice();
   }
@@ -75,7 +75,7 @@ export class RecordingScheduler {
       frames.after(0, () => {
         this.#isSlicePending = false;
         const next = this.#nextRecording();
-        if (next) this.#record(next, Number.POSITIVE_INFINITY);
+        if (next) runSlice(frames, this.#recordUpTo(next, Number.POSITIVE_INFINITY));
         this.#scheduleSlice();
       });
   }
@@ -98,11 +98,6 @@ export class RecordingScheduler {
       );
     if (recording.outcome) onComplete();
     this.#scheduleSlice();
-  }
-
-  /** Advances a recording toward `toUs` on the main thread, for at most one time slice. */
-  #record(recording: Recording, toUs: Micros): void {
-    runSlice(this.#deps.frames, this.#recordUpTo(recording, toUs));
   }
 
   *#recordUpTo(recording: Recording, toUs: Micros): SlicedTask {

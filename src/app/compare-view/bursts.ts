@@ -10,7 +10,7 @@ import { timeLapse } from '../director/legs.ts';
 import { travel } from '../director/traveler.ts';
 import { interventionLimitMessage, undoHistory } from '../run/run-history.ts';
 
-type Services = Pick<AppServices, 'player' | 'playing' | 'store'>;
+export type Services = Pick<AppServices, 'player' | 'playing' | 'store'>;
 
 const BURST_JUMPS = 5;
 const JUMP_MS = 400;

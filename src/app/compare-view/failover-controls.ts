@@ -6,16 +6,13 @@ import { justAfter } from '../../analysis/compare/clusters/race.ts';
 import type { PhaseKind } from '../../analysis/failover/phases.ts';
 import { crashAtBacklogPeak } from '../../scenario/compare/backlog-peak.ts';
 import { endOfInstant, type Micros, millis, seconds } from '../../sim/engine/time.ts';
-import type { AppServices } from '../app.ts';
 import { mirroredRunOf } from '../compare/mysql-run.ts';
 import { animate, cut, settle } from '../director/legs.ts';
 import type { Legs } from '../director/traveler.ts';
 import type { PacedPhase } from '../run/run-player.ts';
-import { addActs, returnToStart, settleBoth, timeLapseBurst } from './bursts.ts';
+import { addActs, returnToStart, type Services, settleBoth, timeLapseBurst } from './bursts.ts';
 import { phaseChangesOf } from './failover-reader.ts';
 import type { BothClusters } from './reader.ts';
-
-type Services = Pick<AppServices, 'player' | 'playing' | 'store'>;
 
 /** Changes of phase that follow each other this closely share a stop, which comes this long after the last. */
 const SETTLE_US = millis(100);

@@ -1,8 +1,7 @@
 /** The actions beside the two clusters. Each only adds to the run or moves the playhead. */
 
 import { max } from 'd3-array';
-import type { Resumption } from '../../analysis/compare/clusters/mysql-course.ts';
-import { findIdleUs } from '../../analysis/compare/clusters/mysql-course.ts';
+import { findIdleUs, type Resumption } from '../../analysis/compare/clusters/mysql-course.ts';
 import { justAfter, RUN_UP_US } from '../../analysis/compare/clusters/race.ts';
 import type { RaceMoment } from '../../analysis/compare/clusters/race-results.ts';
 import { awaitedStage } from '../../analysis/compare/clusters/replica-pair.ts';
@@ -33,11 +32,11 @@ import {
 import type { BothClusters } from './reader.ts';
 import {
   burstChoice,
-  killZonesAAndB,
   playBurst,
   raceAfterBurst,
   restartZonesAAndB,
   skipReplicaWait,
+  switchZonesAAndB,
 } from './replica-controls.ts';
 import { findStepStart, takeStep } from './taken-steps.ts';
 
@@ -183,7 +182,7 @@ function replicaActions(services: Services, both: BothClusters): readonly ViewAc
   if (waitAction(services, both)) return [raceAction(services, both)];
   const hasRaced = both.race?.mysql.replica || latestBurst(player.run(), player.position());
   if (!hasRaced || !both.canRaceToReplicas) return [];
-  return [{ label: 'Kill zones A and B', run: () => killZonesAAndB(services) }];
+  return [{ label: 'Kill zones A and B', run: () => switchZonesAAndB(services, 'crash-zone') }];
 }
 
 function outageActions(services: Services, both: BothClusters): readonly (ViewAction | null)[] {

@@ -18,7 +18,6 @@ import { copyDurationUs } from '../../sim/mysql/replica/copy.ts';
 import { DEFAULT_APPLIERS } from '../../sim/mysql/replica/replica.ts';
 import { buildReplicaView, type ReplicaView } from '../../sim/mysql/replica-view.ts';
 import { blocksWrites } from '../../status/cluster/condition.ts';
-import type { AppServices } from '../app.ts';
 import { mirroredRunOf } from '../compare/mysql-run.ts';
 import { cut, settle, waitFor } from '../director/legs.ts';
 import { type Legs, travel } from '../director/traveler.ts';
@@ -27,9 +26,7 @@ import { diagnosePlayer } from '../selectors/diagnosis.ts';
 import { seekTo } from '../stepper/find-request.ts';
 import { chooseWordActs } from '../stepper/send-word.ts';
 import { idleSession } from '../stepper/sessions.ts';
-import { addActs, returnToStart, settleBoth, timeLapseBurst } from './bursts.ts';
-
-type Services = Pick<AppServices, 'player' | 'playing' | 'store'>;
+import { addActs, returnToStart, type Services, settleBoth, timeLapseBurst } from './bursts.ts';
 
 /** Where the end of a wait cannot be calculated, the run advances by this much and looks again. */
 const STRIDE_US = millis(200);
@@ -164,15 +161,11 @@ export async function raceAfterBurst(
   return true;
 }
 
-const switchZonesAAndB = (services: Services, op: 'crash-zone' | 'restore-zone'): boolean =>
+export const switchZonesAAndB = (services: Services, op: 'crash-zone' | 'restore-zone'): boolean =>
   addActs(
     services,
     (['A', 'B'] as const).map((az) => ({ at: services.player.position(), act: { op, az } })),
   );
-
-export function killZonesAAndB(services: Services): void {
-  switchZonesAAndB(services, 'crash-zone');
-}
 
 /** While playback is paused, this also goes on until both databases write again. */
 export async function restartZonesAAndB(services: Services): Promise<void> {

@@ -43,9 +43,9 @@ it('computes only while it has a subscriber', () => {
   expect(mirrored.isCaughtUp).toBe(true);
   expect(mirrored.timeUs).toBe(player.shownUs());
   unsubscribe();
-  const before = mirrored.version();
+  const before = mirrored.timeUs;
   seek(80);
-  expect(mirrored.version()).toBe(before);
+  expect(mirrored.timeUs).toBe(before);
   expect(frames.pendingCount).toBe(0);
 });
 

@@ -48,7 +48,6 @@ export class MirroredMysqlRun {
   #ahead: ReturnType<BaselineKernel['save']> | null = null;
   #wanted: { readonly run: Run; readonly timeUs: Micros } | null = null;
   #readCount = 0;
-  #version = 0;
   #view: BaselineView | null = null;
   #isCaughtUp = false;
   /** While the simulation has work left and the player is not playing, subscribers are next called then. */
@@ -69,9 +68,6 @@ export class MirroredMysqlRun {
   get clients(): MysqlClientRecorder | null {
     return this.#run === this.#deps.player.run() ? (this.#recording?.clients ?? null) : null;
   }
-
-  /** Returns a counter that increases on every update, for change detection. */
-  readonly version = (): number => this.#version;
 
   /** True if this simulation has reached the player's current time. */
   get isCaughtUp(): boolean {
@@ -166,7 +162,6 @@ export class MirroredMysqlRun {
     const nowMs = this.#deps.frames.now();
     if (hasMore && canWait && nowMs < this.#progressDueMs) return;
     this.#progressDueMs = hasMore ? nowMs + PROGRESS_INTERVAL_MS : 0;
-    this.#version++;
     this.#changes.emit();
   }
 

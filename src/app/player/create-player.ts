@@ -31,10 +31,7 @@ import { type PlayerDeps, TimelinePlayer } from './player.ts';
 /** The callbacks that the app supplies to the player. */
 export type PlayerHooks = Omit<PlayerDeps, 'open' | 'frames' | 'eventClassifier'>;
 
-/**
- * A player with its frame scheduler and statistics. It can run before the rest of the app has been
- * created.
- */
+/** A player with its frame scheduler and statistics. It can run without the rest of the app. */
 export interface PlayerHandle {
   readonly player: RunPlayer;
   readonly director: Director;

@@ -147,7 +147,6 @@ export class PlaybackController {
     this.#bounds.setLoop(loop);
   }
 
-  /** Resets the playback bounds and state for a newly opened run. */
   onRunOpened(run: Run, at: Position, endUs: Micros | null): void {
     this.#bounds.onRunOpened(run, at, endUs);
     this.onScenarioChanged();
@@ -163,7 +162,6 @@ export class PlaybackController {
     this.onJump();
   }
 
-  /** Clears the skipped range and any wait conditions after a seek or step. */
   onJump(): void {
     this.resetPacing();
     this.#skipped = null;

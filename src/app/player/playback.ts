@@ -28,14 +28,9 @@ const MAX_FRAME_MS = 100;
 const MIN_STEP_MS = 120;
 const MAX_STEP_MS = 900;
 
-/** Returns the simulated time to advance for a frame that took `wallMs`. */
 export const simulatedUsPerFrame = (wallMs: number, rateUs: Micros): number =>
   (Math.min(Math.max(wallMs, 0), MAX_FRAME_MS) * rateUs) / 1_000;
 
-/**
- * Returns the wall-clock duration of the animation for a step that covers `spanUs` of simulated
- * time.
- */
 export const stepAnimationMs = (spanUs: number, rateUs: Micros): number =>
   Math.min(MAX_STEP_MS, Math.max(MIN_STEP_MS, (spanUs / rateUs) * 1_000));
 

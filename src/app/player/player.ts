@@ -18,7 +18,6 @@ import type { World } from '../../sim/aurora/view/view-actors.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import { Emitter } from '../../sim/engine/emitter.ts';
 import { endOfInstant, type Micros, type Position, START_POSITION } from '../../sim/engine/time.ts';
-import type { FrameScheduler } from '../clock/frame-scheduler.ts';
 import { type SlicedTask, TIME_SLICE_MS, TimeSlice } from '../clock/sliced-task.ts';
 import type { LoopRange } from '../run/playback-bounds.ts';
 import type { RunBranch } from '../run/run-history.ts';
@@ -51,25 +50,17 @@ import type {
   StepDirection,
   WaitCondition,
 } from '../run/run-player.ts';
-import type {
-  PreparedTimelines,
-  RunFork,
-  RunTimeline,
-  TimelineFactory,
-} from '../run/run-timeline.ts';
+import type { RunFork, RunTimeline } from '../run/run-timeline.ts';
 import { ChangeNotifier } from './change-notifier.ts';
 import { FrameLoop, type TickKind } from './frame-loop.ts';
 import { PlaybackController, type PlaybackHooks } from './playback-controller.ts';
 import { playerMachine } from './player-machine.ts';
-import { Playhead } from './playhead.ts';
+import { Playhead, type PlayheadDeps } from './playhead.ts';
 import { SeekPacing } from './seek-pacing.ts';
 import type { StepGoal } from './step-target.ts';
 import { TaskRunner } from './task-runner.ts';
 
-export interface PlayerDeps extends PlaybackHooks {
-  readonly open: TimelineFactory;
-  readonly frames: FrameScheduler;
-  readonly prepared?: PreparedTimelines | undefined;
+export interface PlayerDeps extends PlaybackHooks, PlayheadDeps {
   reducedMotion(): boolean;
   /** Describes an act for the user. `writer` is the instance that was the writer at `atUs`. */
   describeAct(act: Act, atUs: Micros, writer: ActorId): string;
@@ -118,7 +109,7 @@ export class TimelinePlayer implements RunPlayer {
       frame: (nowMs, wallMs) => {
         this.#runSilently(() => this.#onFrame(nowMs, wallMs));
         // The first slice of a skip is not worth a picture.
-        if (!this.#tasks.busy) this.#notifier.notify();
+        if (!this.#tasks.current) this.#notifier.notify();
       },
       still: () =>
         this.#runGuarded(() =>
@@ -191,7 +182,7 @@ export class TimelinePlayer implements RunPlayer {
   }
 
   holdSeekUntil(loading: Promise<unknown>): void {
-    if (this.#tasks.busy)
+    if (this.#tasks.current)
       this.#seekPacing.holdUntil(loading, () => this.#frameLoop.schedule(this.#nextTickKind()));
   }
 
@@ -254,7 +245,7 @@ export class TimelinePlayer implements RunPlayer {
     if (this.#fault !== null) return;
     this.#arrival = null;
     this.#runGuarded(() => {
-      if (this.#tasks.busy) this.#tasks.playWhenDone();
+      if (this.#tasks.current) this.#tasks.current.playsAfter = true;
       else this.#chart.send({ type: 'PLAY' });
     });
   }
@@ -263,7 +254,7 @@ export class TimelinePlayer implements RunPlayer {
   #shouldKeepPlaying = (): boolean =>
     (this.isPlaying() && !this.isWaiting()) || this.isAtScriptEnd();
 
-  isPlaying = (): boolean => this.state() === 'playing' || this.#tasks.playsAfter;
+  isPlaying = (): boolean => this.state() === 'playing' || !!this.#tasks.current?.playsAfter;
 
   replaceRun(run: Run, from: Position = START_POSITION, draft?: RunTimeline): void {
     if (draft) this.#playhead.adopt(draft);
@@ -307,7 +298,7 @@ export class TimelinePlayer implements RunPlayer {
   /** Completes any step animation in progress, then calls `step`. */
   #startStep(step: (wasStepping: boolean) => void): void {
     // Ignore repeated steps from a held key while the search for a step target is still running.
-    if (this.#tasks.isStep) return;
+    if (this.#tasks.current?.isStep) return;
     this.#runGuarded(() => {
       const wasStepping = this.#playhead.isStepping;
       this.#playhead.finishStep();
@@ -534,15 +525,14 @@ export class TimelinePlayer implements RunPlayer {
    */
   #startTask(task: SlicedTask<unknown>, { plays: playsAfter = false, isStep = false } = {}): void {
     this.#hasStepped = isStep;
-    this.#tasks.start(task, { playsAfter, isStep });
+    this.#tasks.start({ work: task, playsAfter, isStep });
     this.#runSlice();
-    if (this.#tasks.busy) this.#seekPacing.onSeekStart();
+    if (this.#tasks.current) this.#seekPacing.onSeekStart();
   }
 
-  /** Runs one time slice of the current task. */
   #runSlice(): void {
     this.#slice.start(this.#isSlicing ? TIME_SLICE_MS : Infinity);
-    const { playsAfter } = this.#tasks;
+    const playsAfter = this.#tasks.current?.playsAfter;
     const done = this.#tasks.runSlice();
     if (done) {
       if (this.state() === 'seeking') this.#chart.send({ type: playsAfter ? 'PLAY' : 'FOUND' });
@@ -581,10 +571,9 @@ export class TimelinePlayer implements RunPlayer {
     this.#frameLoop.schedule(this.#nextTickKind());
   }
 
-  /** Returns the kind of tick to schedule next, or null if no tick is needed. */
   #nextTickKind(): TickKind | null {
     const chart = this.#chart.getSnapshot();
-    const { busy } = this.#tasks;
+    const busy = this.#tasks.current !== null;
     // Playback stops while the page is hidden, but a task continues because a caller may be
     // awaiting it.
     if (!chart.hasTag('moving') || !(chart.hasTag('seen') || busy)) return null;
@@ -608,6 +597,6 @@ export class TimelinePlayer implements RunPlayer {
    */
   #nextSlice(): void {
     this.#runSilently(() => this.#runSlice());
-    this.#seekPacing.showIfDue(!this.#tasks.busy, () => this.#notifier.notify());
+    this.#seekPacing.showIfDue(!this.#tasks.current, () => this.#notifier.notify());
   }
 }

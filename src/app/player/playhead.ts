@@ -13,7 +13,7 @@ import {
 } from '../../sim/engine/time.ts';
 import type { FrameScheduler } from '../clock/frame-scheduler.ts';
 import { EVENTS_PER_CLOCK_CHECK, type SlicedTask, type TimeSlice } from '../clock/sliced-task.ts';
-import type { Grain } from '../run/run-player.ts';
+import type { Grain, SkippedRange } from '../run/run-player.ts';
 import type { PreparedTimelines, RunTimeline, TimelineFactory } from '../run/run-timeline.ts';
 import { SlowdownMeter, stepAnimationMs } from './playback.ts';
 import {
@@ -72,15 +72,12 @@ interface SkipLimits {
   readonly limitUs: number;
 }
 
-/** The range of simulated time that was skipped. */
-interface SkipResult {
-  readonly fromUs: number;
-  readonly toUs: number;
+interface SkipResult extends SkippedRange {
   /** True if the skip ended early at an event that matched the stop predicate. */
   readonly stopped: boolean;
 }
 
-interface PlayheadDeps {
+export interface PlayheadDeps {
   readonly open: TimelineFactory;
   readonly eventClassifier: EventClassifier;
   readonly frames: FrameScheduler;
@@ -167,8 +164,8 @@ export class Playhead {
     return this.#timeline.eventsBetween({ timeUs: from.timeUs, n: from.n - 1 }, end);
   }
 
-  *eventsNewestFirst(from = this.#timeline.count): Iterable<AuroraEvent> {
-    for (let count = from; count > 0; count--) {
+  *eventsNewestFirst(): Iterable<AuroraEvent> {
+    for (let count = this.#timeline.count; count > 0; count--) {
       const event = this.#timeline.eventAt(count);
       if (event === null) return;
       yield event;
@@ -444,34 +441,17 @@ export class Playhead {
   }
 
   #advanceTo(toUs: number, shouldStop: StopPredicate): 'arrived' | 'late' | 'stopped' {
-    return shouldStop ? this.#advanceUntilStop(toUs, shouldStop) : this.#advanceUnchecked(toUs);
-  }
-
-  #advanceUnchecked(toUs: number): 'arrived' | 'late' {
-    const to = endOfInstant(Math.floor(toUs));
-    while (!this.#timeline.advanceTo(to, EVENTS_PER_CLOCK_CHECK)) {
-      if (this.#slice.isExpired()) return 'late';
-    }
-    return 'arrived';
-  }
-
-  #advanceUntilStop(
-    toUs: number,
-    shouldStop: (event: AuroraEvent) => boolean,
-  ): 'arrived' | 'late' | 'stopped' {
     for (let steps = 1; ; steps++) {
       const next = this.#timeline.nextUs();
       if (next === null || next > toUs) break;
       const event = this.#timeline.stepForward();
-      if (event !== null && shouldStop(event)) return 'stopped';
-      if (steps % EVENTS_PER_CLOCK_CHECK > 0) continue;
-      if (this.#slice.isExpired()) return 'late';
+      if (event !== null && shouldStop?.(event)) return 'stopped';
+      if (steps % EVENTS_PER_CLOCK_CHECK === 0 && this.#slice.isExpired()) return 'late';
     }
     this.#timeline.advanceTo(endOfInstant(Math.floor(toUs)), EVENTS_PER_CLOCK_CHECK);
     return 'arrived';
   }
 
-  /** Sets the displayed time to the time of the current position. */
   syncShownTime(): void {
     this.#shownUs = this.#timeline.position.timeUs;
     this.#updateEdge();

@@ -23,20 +23,8 @@ export type StepGoal = Grain | Position | ((event: AuroraEvent) => boolean);
  */
 export const MAX_LOOKAHEAD_EVENTS = 20_000;
 
-const goalPredicate = (
-  classifier: EventClassifier,
-  goal: Exclude<StepGoal, Position>,
-): ((event: AuroraEvent) => boolean) => {
-  if (typeof goal === 'function') return goal;
-  switch (goal) {
-    case 'event':
-      return () => true;
-    case 'beat':
-      return (event) => classifier.isKeyEvent(event);
-    case 'commit':
-      return (event) => classifier.isCommit(event);
-  }
-};
+const grainPredicate = ({ isKeyEvent, isCommit }: EventClassifier, grain: 'beat' | 'commit') =>
+  grain === 'beat' ? isKeyEvent : isCommit;
 
 /**
  * Returns the position at which a forward step ends, or null if there is no matching event ahead.
@@ -51,7 +39,8 @@ export function* findNextStepTarget(
   if (typeof goal === 'object') return goal;
   if (goal === 'event') return nextEventPosition(timeline);
   const restore = timeline.checkpoint();
-  const target = yield* lookAhead(timeline, goalPredicate(classifier, goal), slice, restore);
+  const isTarget = typeof goal === 'function' ? goal : grainPredicate(classifier, goal);
+  const target = yield* lookAhead(timeline, isTarget, slice, restore);
   restore();
   return target;
 }
@@ -89,18 +78,13 @@ function* lookAhead(
 export function* findPreviousStepTarget(
   timeline: RunTimeline,
   classifier: EventClassifier,
-  grain: Grain,
+  grain: 'beat' | 'commit',
   slice: TimeSlice,
 ): SlicedTask<Position> {
-  const isTarget = goalPredicate(classifier, grain);
-  let oldest: Position = START_POSITION;
+  const isTarget = grainPredicate(classifier, grain);
   for (let count = timeline.count - 1; count > 0; count--) {
     const event = timeline.eventAt(count);
-    // Older events have been evicted from the cache, so stop at the oldest cached event rather than
-    // at the start of the run.
-    if (event === null) return oldest;
-    oldest = positionOf(event);
-    if (isTarget(event)) return oldest;
+    if (event && isTarget(event)) return positionOf(event);
     if (slice.isExpired()) yield;
   }
   return START_POSITION;

@@ -51,11 +51,9 @@ export const createRunHistory = (run: Run, lockedActs: number): RunHistory => ({
 export const hasEdits = ({ past, future, branches }: RunHistory): boolean =>
   past.length + future.length + branches.length > 0;
 
-/** The information needed to save a run as a branch. */
 interface BranchContext {
   /** The furthest position computed in the run. */
   readonly edge: Position;
-  /** Returns a label for an intervention. */
   readonly describe: (intervention: Intervention) => string;
 }
 
@@ -136,7 +134,6 @@ export function replaceRun(history: RunHistory, run: Run): RunHistory {
   return { ...history, run, past, future: [], branches };
 }
 
-/** True if the runs have the same scenario and seed. Their interventions may differ. */
 export const hasSameScenarioAndSeed = (a: Run, b: Run): boolean =>
   a.scenario === b.scenario && a.seed === b.seed;
 

@@ -367,5 +367,4 @@ export interface Jump {
 
 export type PauseRequest = 'pause' | 'suspend' | 'resume';
 
-/** The current state of the player's state machine. */
 export type PlayerState = 'paused' | 'playing' | 'stepping' | 'seeking';

@@ -3,28 +3,19 @@ import { TERABYTE_FRAGMENT } from '../../lessons/names.ts';
 import { TERABYTE_OPENING } from '../../lessons/story/your-write/openings.ts';
 import { isPartialLink } from '../../scenario/links/link.ts';
 import type { Run } from '../../scenario/run.ts';
-import type { FrameScheduler } from '../clock/frame-scheduler.ts';
-import type { Director } from '../director/director.ts';
 import type { EntryHistories } from '../keep/entry-histories.ts';
+import type { PlayerHandle } from '../player/create-player.ts';
 import { hasEdits, type RunHistory } from '../run/run-history.ts';
-import type { RunPlayer } from '../run/run-player.ts';
-import type { LazyStepper } from '../stepper/lazy-stepper.ts';
-import type { StepSelection } from '../stepper/step-selection.ts';
 import type { AppStore } from '../store/app-store.ts';
 import type { Screen } from '../store/navigation/screen.ts';
 import { HOME_FRAGMENT } from './fragment.ts';
 import { type HistoryEntry, SessionHistory, type UrlAdapter } from './session-history.ts';
-import type { PageRoute } from './tour-route.ts';
-import { formatPageRoute } from './tour-route.ts';
+import { formatPageRoute, type PageRoute } from './tour-route.ts';
 import { WriteBudget } from './write-budget.ts';
 
-interface AddressBarDeps {
-  readonly player: RunPlayer;
-  readonly director: Director;
+interface AddressBarDeps
+  extends Pick<PlayerHandle, 'player' | 'director' | 'stepper' | 'stepSelection' | 'frames'> {
   readonly store: AppStore;
-  readonly stepper: LazyStepper;
-  readonly stepSelection: StepSelection;
-  readonly frames: FrameScheduler;
   readonly address: UrlAdapter;
   readonly histories: EntryHistories;
   currentRoute(): PageRoute;

@@ -2,11 +2,10 @@ import { deepEqual } from '../../base/json-values.ts';
 import { isPartialLink } from '../../scenario/links/link.ts';
 import { toLinkPayload } from '../../scenario/links/payload.ts';
 import type { Run } from '../../scenario/run.ts';
-import type { FrameScheduler } from '../clock/frame-scheduler.ts';
 import { EntryHistories } from '../keep/entry-histories.ts';
 import type { KeptWork } from '../keep/kept-work.ts';
+import type { PlayerHandle } from '../player/create-player.ts';
 import type { RunHistory } from '../run/run-history.ts';
-import type { LazyStepper } from '../stepper/lazy-stepper.ts';
 import { SANDBOX_SCREEN } from '../store/navigation/screen.ts';
 import type { KeyValueStorage } from '../store/storage.ts';
 import { Homework } from '../tours/homework.ts';
@@ -26,13 +25,12 @@ import { formatRoute, type Route } from './route.ts';
 import type { HistoryEntry, UrlAdapter } from './session-history.ts';
 import { type PageRoute, parseFirstRoute, parsePageRoute } from './tour-route.ts';
 
-export interface RouterDeps extends RouteDeps {
-  readonly stepper: LazyStepper;
-  readonly frames: FrameScheduler;
+export interface RouterDeps
+  extends RouteDeps,
+    Pick<PlayerHandle, 'stepper' | 'frames' | 'reducedMotion'> {
   readonly address: UrlAdapter;
   readonly kept: KeptWork;
   readonly storage: () => KeyValueStorage | null;
-  reducedMotion(): boolean;
 }
 
 /** Replaces a link's partial run with the whole one from its history entry, if that is valid. */

@@ -7,22 +7,17 @@ import { parsePosition, TIME_LIMIT_WARNING } from '../../scenario/position.ts';
 import { endOfInstant, START_POSITION, seconds } from '../../sim/engine/time.ts';
 import { findNodeOrInstance } from '../../status/components/nodes.ts';
 import { showScenarioDescription } from '../browser/scenario-description.ts';
-import type { Director } from '../director/director.ts';
+import type { PlayerHandle } from '../player/create-player.ts';
 import type { GuideState } from '../questions/guide/guide-state.ts';
 import type { QuestionController } from '../questions/question-controller.ts';
 import type { RunPlayer } from '../run/run-player.ts';
-import type { RecordSelection } from '../stepper/record-selection.ts';
-import type { StepSelection } from '../stepper/step-selection.ts';
 import type { AppStore } from '../store/app-store.ts';
 import { isSqlScreen } from '../store/navigation/screen.ts';
 import { applyLinkUi } from './link-ui.ts';
 import type { Route, RunRoute } from './route.ts';
 
-export interface ShowRunDeps {
-  readonly player: RunPlayer;
-  readonly director: Director;
-  readonly stepSelection: StepSelection;
-  readonly recordSelection: RecordSelection;
+export interface ShowRunDeps
+  extends Pick<PlayerHandle, 'player' | 'director' | 'stepSelection' | 'recordSelection'> {
   readonly store: AppStore;
   readonly questions: QuestionController;
 }

@@ -8,20 +8,13 @@ import { unwrapOrThrow } from '../../app/console/console-arguments.ts';
 import { parseInterventionArg } from '../../app/console/console-runs.ts';
 import { quoteValue } from '../../scenario/quote.ts';
 import { formatList } from '../../text/format.ts';
+import type { EmbedNotifier } from './embed-notifier.ts';
 import { EMBED_PROTOCOL_VERSION, type EmbedRequests } from './messages.ts';
 
 /** The handler for each type of request. Each resolves to a status message for the response. */
 export type EmbedCommands = {
   readonly [Type in keyof EmbedRequests]: (request: EmbedRequests[Type]) => Promise<string>;
 };
-
-/** The part of `EmbedNotifier` that the commands use to send events to the parent page. */
-interface Notifier {
-  readonly ready: Promise<void>;
-  announceReady(): void;
-  flush(): void;
-  caption(): string;
-}
 
 /**
  * Creates the handlers for the parent page's requests. Each starts synchronously, so requests take
@@ -30,7 +23,7 @@ interface Notifier {
  */
 export function createEmbedCommands(
   deps: ConsoleCommandDeps,
-  notifier: Notifier,
+  notifier: Pick<EmbedNotifier, 'ready' | 'announceReady' | 'flush' | 'caption'>,
   prepare = (): void => {},
 ): EmbedCommands {
   const { player } = deps;

@@ -37,7 +37,6 @@ const normalizeBoolean = (value: string): string =>
 export type EmbedDisplayMode = (typeof PARAM_VALUES.show)[number];
 export type EmbedTheme = (typeof PARAM_VALUES.theme)[number];
 
-const TIME_PARAMS = ['t', 'until'] as const;
 /** The parameters that are documented for embedding, and suggested in error messages. */
 const DOCUMENTED_PARAMS = ['show', 'theme', 't', 'until', 'autoplay'];
 
@@ -64,11 +63,10 @@ export interface EmbedParams {
 }
 
 const isEnumParam = (name: string): name is EnumParam => Object.hasOwn(PARAM_VALUES, name);
-const isTimeParam = (name: string): boolean => TIME_PARAMS.some((each) => each === name);
 
 /** Returns an error message for an invalid parameter, or null if it is valid. */
 function validateParam(name: string, value: string): string | null {
-  if (isTimeParam(name)) {
+  if (name === 't' || name === 'until') {
     const position = parsePosition(value);
     return position.ok ? null : `${name}: ${position.problem}`;
   }
@@ -80,16 +78,11 @@ function validateParam(name: string, value: string): string | null {
   return `${name}: ${quoteValue(value)} is not a valid value. Use ${formatList(values, 'disjunction')}.`;
 }
 
-interface ValidatedParams {
-  readonly values: ReadonlyMap<string, string>;
-  readonly problems: readonly string[];
-}
-
 /**
  * Returns the valid parameters and an error message for each invalid one. If a name occurs twice,
  * the last value is used.
  */
-function validateParams(parameters: string): ValidatedParams {
+function validateParams(parameters: string) {
   const values = new Map(
     [...new URLSearchParams(parameters)].map(([name, value]) => [name, normalizeBoolean(value)]),
   );

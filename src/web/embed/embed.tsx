@@ -10,7 +10,6 @@
  */
 
 import { hasTiles } from '../../analysis/cluster/tiles/has-tiles.ts';
-import { browserFrameScheduler } from '../../app/browser/browser.ts';
 import { createPlayer, type PlayerHandle } from '../../app/player/create-player.ts';
 import { isWorthSkippingAhead } from '../../app/player/guided-pace.ts';
 import { MAX_PACED_RATE } from '../../app/player/playback.ts';
@@ -36,14 +35,14 @@ import { showLinkView, withShownView } from './link-view.ts';
 import { emitEmbedEvent, listenForEmbedRequests } from './parent-messaging.ts';
 import { listenForSelections } from './selections.ts';
 import { timelineMarksOf } from './timeline-marks.ts';
-import { pauseWhenOffscreen } from './visibility.ts';
+import { createEmbedScheduler } from './visibility.ts';
 
 const LESSON_LOAD_ERROR = 'This lesson could not be loaded. Check your connection and reload.';
 
 /** Opens the run at the start of its time range. */
 function openRun(link: RunRoute, params: EmbedParams, reducedMotion: () => boolean): PlayerHandle {
   const { run, at, step } = link;
-  const playerHandle: PlayerHandle = createPlayer(pauseWhenOffscreen(browserFrameScheduler), run, {
+  const playerHandle: PlayerHandle = createPlayer(createEmbedScheduler(), run, {
     reducedMotion,
     skipsIdleTime: () => isWorthSkippingAhead(playerHandle.player.view()),
     // The reader cannot change the link's speed, and “Skip the wait” may be hidden with the caption.

@@ -1,5 +1,6 @@
 import type { EntityRef } from '../../app/store/app-store.ts';
 import type { Intervention } from '../../sim/aurora/intervention.ts';
+import type { Position } from '../../sim/engine/time.ts';
 
 /**
  * The version of the message protocol between an embed and its parent page, documented in
@@ -9,35 +10,15 @@ import type { Intervention } from '../../sim/aurora/intervention.ts';
 
 export const EMBED_PROTOCOL_VERSION = 1;
 
-/** The current position in the run, and whether it is playing. */
-interface PositionEvent {
-  readonly timeUs: number;
-  readonly n: number;
-  readonly playing: boolean;
-}
-
-/**
- * The current caption, and the stages that the latest write and the latest page read have reached.
- */
-interface StepEvent {
-  readonly says: string;
-  readonly write: string | null;
-  readonly page: string | null;
-}
-
-/** Reports that an act was applied to the cluster, or undone. */
-interface ActEvent extends Intervention {
-  readonly says: string;
-  readonly undone: boolean;
-}
-
 /** The events that an embed sends to its parent page, by message type. */
 export interface EmbedEvents {
   /** The embed is ready for requests. `problems` lists any errors in the embed URL. */
   readonly ready: { readonly problems: readonly string[] };
-  readonly at: PositionEvent;
-  readonly step: StepEvent;
-  readonly act: ActEvent;
+  readonly at: Position & { readonly playing: boolean };
+  /** The caption, and the stages that the latest write and the latest page read have reached. */
+  readonly step: Readonly<{ says: string; write: string | null; page: string | null }>;
+  /** An act was applied to the cluster, or undone. */
+  readonly act: Intervention & { readonly says: string; readonly undone: boolean };
   readonly select: EntityRef;
   /**
    * A navigation key that the embed did not handle, forwarded so that the parent page can change

@@ -1,3 +1,4 @@
+import { browserFrameScheduler } from '../../app/browser/browser.ts';
 import type { FrameScheduler } from '../../app/clock/frame-scheduler.ts';
 import { Emitter } from '../../sim/engine/emitter.ts';
 
@@ -8,11 +9,8 @@ export function onVisibilityChange(listener: (isVisible: boolean) => void): void
   );
 }
 
-/**
- * Wraps a frame scheduler so that an embed that is scrolled out of view is treated like a hidden
- * tab and stops rendering.
- */
-export function pauseWhenOffscreen(frames: FrameScheduler): FrameScheduler {
+/** Treats an embed that is scrolled out of view like a hidden tab, so that it stops rendering. */
+export function createEmbedScheduler(): FrameScheduler {
   const changes = new Emitter();
   let isVisible = false;
   onVisibilityChange((isIntersecting) => {
@@ -21,14 +19,11 @@ export function pauseWhenOffscreen(frames: FrameScheduler): FrameScheduler {
     changes.emit();
   });
   return {
-    now: () => frames.now(),
-    request: (callback) => frames.request(callback),
-    cancel: (request) => frames.cancel(request),
-    after: (ms, callback) => frames.after(ms, callback),
-    isVisible: () => isVisible && frames.isVisible(),
+    ...browserFrameScheduler,
+    isVisible: () => isVisible && browserFrameScheduler.isVisible(),
     onVisibilityChange: (listener) => {
       const stopListening = changes.subscribe(listener);
-      const unsubscribe = frames.onVisibilityChange(listener);
+      const unsubscribe = browserFrameScheduler.onVisibilityChange(listener);
       return () => {
         stopListening();
         unsubscribe();

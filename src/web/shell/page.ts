@@ -53,6 +53,7 @@ export function createPageServices(
   shown?: SandboxController,
 ): PageServices {
   const { store, commands, links, director } = app;
+  const toggleTools = () => commands.find(({ id }) => id === 'simple')?.run();
   const headerActions: HeaderActions = {
     share: () => void started.then(() => store.getState().openDialog('share')),
     openMenu: (subject) => store.getState().openMenu(subject),
@@ -63,7 +64,7 @@ export function createPageServices(
         director.endReplay();
         if (director.hasSteps()) void director.leave(false);
         const { hidesTools } = store.getState();
-        if (hidesTools) commands.find(({ id }) => id === 'simple')?.run();
+        if (hidesTools) toggleTools();
         store.getState().select(subject);
         store.getState().showPanel('inspect');
         // The tools replace the picture's buttons, one of which had the focus.
@@ -74,8 +75,7 @@ export function createPageServices(
     openTools: (view) =>
       void started.then(() => {
         const { hidesTools, course } = store.getState();
-        if (hidesTools || (course === null && !view))
-          commands.find(({ id }) => id === 'simple')?.run();
+        if (hidesTools || (course === null && !view)) toggleTools();
         else store.getState().closeCourse();
         if (view) showView(store, director, view);
       }),

@@ -4,7 +4,6 @@
  * panel.
  */
 import { type AppServices, createApp, type Platform } from '../../app/app.ts';
-import { browserFrameScheduler } from '../../app/browser/browser.ts';
 import { APP_VERSION } from '../../app/console/version.ts';
 import { browserReplayWorker } from '../../app/lab/threads.ts';
 import { loadDetails } from '../../app/sandbox/details/load-details.ts';
@@ -19,7 +18,7 @@ import { type EmbeddedLesson, isSizedForRun } from '../embed/embed-route.ts';
 import { currentAppLink, needsApp, prepareForHost, stepAlone } from '../embed/lesson-controls.ts';
 import { listenForEmbedRequests } from '../embed/parent-messaging.ts';
 import { reportSelection } from '../embed/selections.ts';
-import { pauseWhenOffscreen } from '../embed/visibility.ts';
+import { createEmbedScheduler } from '../embed/visibility.ts';
 import { mountSeekProgress } from '../frame/seek-progress.ts';
 import { installTermPopover } from '../frame/terms/term-popover.ts';
 import type { PageServices } from '../kit/hooks/page.ts';
@@ -37,7 +36,7 @@ const ignore = (): void => {};
 
 function createEmbedPlatform(fragment: string, reducedMotion: () => boolean): Platform {
   return {
-    frames: pauseWhenOffscreen(browserFrameScheduler),
+    frames: createEmbedScheduler(),
     addressBar: {
       ...browserUrl,
       href: () => browserUrl.base() + fragment,

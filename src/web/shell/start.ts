@@ -40,7 +40,7 @@ import { preparePrint } from './prepare-print.ts';
 import { loadScreen } from './screen-modules.ts';
 
 /** The poster stays this long for a head start. After that, the link's screen shows its progress. */
-const MAX_HEAD_START_WAIT_MS = 1_000;
+const MAX_HEAD_START_WAIT_MS = 2_000;
 
 /** Creates a player with the sandbox's run. A link will replace that run, so it needs no seek. */
 function createInitialPlayer(href: string, headStart?: HeadStart): PlayerHandle {
@@ -74,11 +74,8 @@ export interface AppHandle extends HeaderActions, Pick<AppServices, 'store'> {
 /** Starts the app in a page that shows only its poster. */
 export async function startAppAtLink(headStart?: HeadStart): Promise<AppHandle> {
   prefetchAccount(location.href);
-  if (headStart)
-    await Promise.race([
-      headStart.finished,
-      new Promise((resolve) => setTimeout(resolve, MAX_HEAD_START_WAIT_MS)),
-    ]);
+  const timeout = new Promise((resolve) => setTimeout(resolve, MAX_HEAD_START_WAIT_MS));
+  await Promise.race([headStart?.finished, timeout]);
   return startApp(undefined, headStart);
 }
 

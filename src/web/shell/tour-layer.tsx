@@ -54,7 +54,7 @@ function OpenTour({ state }: { readonly state: TourBarState }) {
       quoteRole={quoteRole}
       isPending={isPending}
       headline={() => headlineOnScreen(page)}
-      links={page.EmbedHeader ? null : <TourLinks state={state} isPresenting={isPresenting} />}
+      links={page.EmbedHeader ? null : <TourLinks state={state} />}
     >
       {isPresenting && state.isOnDetour ? <AskedClaim className={tourStyles['claim']} /> : null}
       <Homework />
@@ -62,14 +62,9 @@ function OpenTour({ state }: { readonly state: TourBarState }) {
   );
 }
 
-function TourLinks({
-  state,
-  isPresenting,
-}: {
-  readonly state: TourBarState;
-  readonly isPresenting: boolean;
-}) {
+function TourLinks({ state }: { readonly state: TourBarState }) {
   const page = usePage();
+  const isPresenting = useAppState(({ presenting }) => presenting);
   const { store, links, tourDraft } = page;
   const isOwnTour = useStore(tourDraft.state, () => tourDraft.equals(state.place.tour));
   const present = (): void => {

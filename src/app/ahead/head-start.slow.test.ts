@@ -53,7 +53,7 @@ function open(run: Run, headStart?: HeadStart) {
   const { player } = handle;
   player.open(run, AT);
   const shown = { hash: player.hash(), edge: player.edge(), view: player.view() };
-  const account = feed.accountAt(AT)?.account;
+  const account = feed.accountAt(player.position())?.account;
   return { shown, account, events };
 }
 

@@ -8,13 +8,20 @@ import { unwrapOrThrow } from '../../app/console/console-arguments.ts';
 import { parseInterventionArg } from '../../app/console/console-runs.ts';
 import { quoteValue } from '../../scenario/quote.ts';
 import { formatList } from '../../text/format.ts';
-import type { EmbedNotifier } from './embed-notifier.ts';
 import { EMBED_PROTOCOL_VERSION, type EmbedRequests } from './messages.ts';
 
 /** The handler for each type of request. Each resolves to a status message for the response. */
 export type EmbedCommands = {
   readonly [Type in keyof EmbedRequests]: (request: EmbedRequests[Type]) => Promise<string>;
 };
+
+/** The part of `EmbedNotifier` that the commands use to send events to the parent page. */
+interface Notifier {
+  readonly ready: Promise<void>;
+  announceReady(): void;
+  flush(): void;
+  caption(): string;
+}
 
 /**
  * Creates the handlers for the parent page's requests. Each starts synchronously, so requests take
@@ -23,7 +30,7 @@ export type EmbedCommands = {
  */
 export function createEmbedCommands(
   deps: ConsoleCommandDeps,
-  notifier: Pick<EmbedNotifier, 'ready' | 'announceReady' | 'flush' | 'caption'>,
+  notifier: Notifier,
   prepare = (): void => {},
 ): EmbedCommands {
   const { player } = deps;

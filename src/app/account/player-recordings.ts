@@ -1,4 +1,3 @@
-import { greatest } from 'd3-array';
 import type { Account } from '../../analysis/account/account.ts';
 import { earliest, RunRecording } from '../../analysis/account/run-recording.ts';
 import { withAllActions } from '../../scenario/acts/left-out.ts';
@@ -35,10 +34,10 @@ function lastWholeInstant(reached: Position): Position {
 
 /** Returns a recording of `run` with the longest past that is known, if any is. */
 export const forkFurthest = (known: readonly RunRecording[], run: Run): RunRecording | undefined =>
-  greatest(
-    known.filter((each) => hasSameScenarioAndSeed(each.run, run)).map((each) => each.forkFor(run)),
-    ({ count }) => count,
-  );
+  known
+    .filter((each) => hasSameScenarioAndSeed(each.run, run))
+    .map((each) => each.forkFor(run))
+    .sort((a, b) => b.count - a.count)[0];
 
 /**
  * The recordings of the player's present run, and of that run with all its actions. The two number

@@ -36,7 +36,6 @@ import { moduleOf } from './module-of.ts';
 import { createPageServices, showPage } from './page.ts';
 import { listenForPastedLinks } from './pasted-links.ts';
 import { showPoster } from './poster.tsx';
-import { preparePrint } from './prepare-print.ts';
 import { loadScreen } from './screen-modules.ts';
 
 /** The poster stays this long for a head start. After that, the link's screen shows its progress. */
@@ -152,6 +151,20 @@ export function startServices(
   followTours(page);
   listenForLessonKeys(app);
   return { page, started };
+}
+
+/** Pauses, and takes the run out of the address until the print ends, because browsers print it in the margin. */
+function preparePrint({ director, links }: AppServices): void {
+  director.pause();
+  const { href, hash } = location;
+  if (!/^#(v\d|tour=)/.test(hash)) return;
+  const resume = links.suspendUrlUpdates();
+  history.replaceState(history.state, '', browserUrl.base());
+  const restore = (): void => {
+    history.replaceState(history.state, '', href);
+    resume();
+  };
+  addEventListener('afterprint', restore, { once: true });
 }
 
 /** Opens a table of redo records that is pasted outside a text field as the reader's own log. */

@@ -82,19 +82,18 @@ function TourLinks({ state }: { readonly state: TourBarState }) {
   };
   return (
     <>
-      {isPresenting ? null : (
-        <TourLink data-present="" onClick={present}>
-          Present
-        </TourLink>
-      )}
-      {isPresenting ? null : (
-        <TourLink onClick={edit}>{isOwnTour ? 'Edit tour' : 'Edit a copy'}</TourLink>
-      )}
       {isPresenting ? (
         <TourLink aria-haspopup="dialog" onClick={() => store.getState().openDialog('palette')}>
           Questions
         </TourLink>
-      ) : null}
+      ) : (
+        <>
+          <TourLink data-present="" onClick={present}>
+            Present
+          </TourLink>
+          <TourLink onClick={edit}>{isOwnTour ? 'Edit tour' : 'Edit a copy'}</TourLink>
+        </>
+      )}
       <TourLink onClick={leave}>Leave tour</TourLink>
       {isPresenting ? <ExitButton exit={() => exitPresentation(page)} /> : null}
     </>

@@ -4,10 +4,8 @@ import styles from './button.module.css';
 import { classNames } from './class-names.ts';
 import { formatShortcut } from './key-press.ts';
 
-type ButtonKind = 'plain' | 'primary' | 'danger' | 'quiet';
-
 interface ButtonProps extends Omit<ComponentProps<'button'>, 'type'> {
-  readonly kind?: ButtonKind;
+  readonly kind?: 'plain' | 'primary' | 'danger' | 'quiet';
   readonly icon?: LucideIcon;
   /** A keyboard hint shown after the label. It is not part of the accessible name. */
   readonly shortcut?: string | undefined;
@@ -19,7 +17,6 @@ const MemoizedIcon = memo(function ButtonIcon({ icon: Icon }: { readonly icon: L
   return <Icon className="icon" aria-hidden="true" />;
 });
 
-/** A button with a text label. */
 export function Button(props: ButtonProps) {
   const { kind = 'plain', icon, shortcut, isSubmit, className, children, ...rest } = props;
   return (
@@ -41,11 +38,9 @@ export function Button(props: ButtonProps) {
   );
 }
 
-interface IconButtonProps extends Omit<ComponentProps<'button'>, 'type' | 'children'> {
+interface IconButtonProps extends Omit<ButtonProps, 'isSubmit' | 'children'> {
   readonly label: string;
   readonly icon: LucideIcon;
-  readonly kind?: ButtonKind;
-  readonly shortcut?: string | undefined;
 }
 
 /** An icon-only button. `label` is its accessible name and its tooltip. */

@@ -8,13 +8,8 @@ import { BLOCKED_TEXT, useClipboard } from './hooks/use-clipboard.ts';
  * A button that copies `text`. If the browser denies clipboard access, shows the text selected so
  * that the user can copy it manually.
  */
-export function CopyTextButton({
-  text,
-  label = 'Copy details',
-}: {
-  readonly text: string;
-  readonly label?: string;
-}) {
+export function CopyTextButton(props: { readonly text: string; readonly label?: string }) {
+  const { text, label = 'Copy details' } = props;
   const field = useRef<HTMLTextAreaElement>(null);
   const { copy, copiedText, isBlocked } = useClipboard(() => field.current?.select());
   return (

@@ -8,7 +8,6 @@ import { usePage } from './hooks/page.ts';
 
 interface FrameProps {
   readonly className: string | undefined;
-  /** The class name for the backdrop. */
   readonly overlayClassName: string | undefined;
   /** The ID of an element that takes the focus on close, if it exists, instead of the opener. */
   readonly returnFocusId?: string | undefined;
@@ -62,7 +61,6 @@ export function DialogFrame(props: FrameProps) {
   );
 }
 
-/** A button that closes the enclosing dialog. */
 export const DialogClose = Radix.Close;
 
 interface DialogProps extends Pick<FrameProps, 'returnFocusId' | 'holdsEdits' | 'onClose'> {

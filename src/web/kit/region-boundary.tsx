@@ -1,27 +1,22 @@
 import { RotateCcw } from 'lucide-react';
-import type { ReactNode } from 'react';
+import type { PropsWithChildren } from 'react';
 import { ErrorBoundary, type FallbackProps } from 'react-error-boundary';
 import { Button } from './button.tsx';
 import { useAppState, useCommand, usePage } from './hooks/page.ts';
 import styles from './region-boundary.module.css';
 
-interface RegionErrorBoundaryProps {
+interface Region {
   readonly name: string;
-  readonly children: ReactNode;
 }
 
 /** Contains a render error to one region, so that the rest of the page keeps working. */
-export const RegionErrorBoundary = ({ name, children }: RegionErrorBoundaryProps) => (
+export const RegionErrorBoundary = ({ name, children }: PropsWithChildren<Region>) => (
   <ErrorBoundary fallbackRender={(props) => <ErrorCard name={name} {...props} />}>
     {children}
   </ErrorBoundary>
 );
 
-export function ErrorCard({
-  name,
-  error,
-  resetErrorBoundary,
-}: FallbackProps & { readonly name: string }) {
+export function ErrorCard({ name, error, resetErrorBoundary }: FallbackProps & Region) {
   const { director } = usePage();
   const reload = useCommand('reload');
   // A newer build has replaced the code that the region needs to load.

@@ -22,6 +22,12 @@ export function focusAdjacentRegion(direction: 1 | -1): void {
 /** How long to wait for an element to mount or unmount before giving up on moving focus. */
 const FOCUS_TIMEOUT_MS = 3_000;
 
+function watchUntil(root: Node, isDone: () => boolean): void {
+  const observer = new MutationObserver(() => isDone() && observer.disconnect());
+  observer.observe(root, { childList: true, subtree: true });
+  setTimeout(() => observer.disconnect(), FOCUS_TIMEOUT_MS);
+}
+
 /**
  * Focuses the element with this ID, waiting for it to mount if necessary. Use it when the focused
  * element is being replaced, so that focus is not lost.
@@ -32,10 +38,7 @@ export function focusWhenMounted(id: string): void {
     element?.focus();
     return element !== null;
   };
-  if (focus()) return;
-  const observer = new MutationObserver(() => focus() && observer.disconnect());
-  observer.observe(document.body, { childList: true, subtree: true });
-  setTimeout(() => observer.disconnect(), FOCUS_TIMEOUT_MS);
+  if (!focus()) watchUntil(document.body, focus);
 }
 
 /**
@@ -46,13 +49,11 @@ export function keepFocusInRegion(): void {
   const previous = document.activeElement;
   const region = previous?.closest<HTMLElement>(REGIONS.map((id) => `#${id}`).join());
   if (!previous || !region) return;
-  const observer = new MutationObserver(() => {
-    if (previous.isConnected) return;
-    observer.disconnect();
+  watchUntil(region, () => {
+    if (previous.isConnected) return false;
     if (document.activeElement === document.body) focusRegion(region, { preventScroll: true });
+    return true;
   });
-  observer.observe(region, { childList: true, subtree: true });
-  setTimeout(() => observer.disconnect(), FOCUS_TIMEOUT_MS);
 }
 
 const FOCUSABLE_KINDS: readonly EntityKind[] = [

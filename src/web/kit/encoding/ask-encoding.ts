@@ -3,6 +3,7 @@ import { createStore } from 'zustand/vanilla';
 import type { AppStore } from '../../../app/store/app-store.ts';
 import type { DecodedFile } from '../../../scenario/files/file-text.ts';
 import type { Result } from '../../../sim/engine/result.ts';
+import { onDialogClosed } from '../on-dialog-closed.ts';
 
 export interface EncodingQuestion {
   readonly fileName: string;
@@ -37,13 +38,11 @@ export async function decodeOrAsk(
     true,
   );
   openDialog('encoding');
-  await new Promise<void>((resolve) => {
-    const unsubscribe = store.subscribe(({ dialog }) => {
-      if (dialog === 'encoding') return;
-      unsubscribe();
+  await new Promise<void>((resolve) =>
+    onDialogClosed(store, 'encoding', () => {
       encodingQuestion.setState(null);
       resolve();
-    });
-  });
+    }),
+  );
   return answers.has(file) ? decode(answers.get(file)) : null;
 }

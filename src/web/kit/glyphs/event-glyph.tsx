@@ -67,17 +67,13 @@ function Shape({ d, stroke, width = GLYPH_STROKE_PX, dash, fill, fillOpacity }: 
   );
 }
 
-interface EventGlyphProps {
-  readonly name: string;
-  readonly beat?: string | null;
-}
-
 /**
  * The icon before an event's text. Uses the diagram's glyph for the event if there is one, and
  * otherwise a generic icon.
  */
-export const EventGlyph = memo(function EventGlyph({ name, beat = null }: EventGlyphProps) {
-  const keyEventIcon = beat === null ? undefined : KEY_EVENT_ICONS[beat];
+export const EventGlyph = memo(function EventGlyph(props: { name: string; beat?: string | null }) {
+  const { name, beat } = props;
+  const keyEventIcon = beat ? KEY_EVENT_ICONS[beat] : undefined;
   const shape = SHAPES[name];
   if (!keyEventIcon && shape) return <Shape {...shape} />;
   const [Icon, color] = keyEventIcon ?? ICONS[name] ?? [Settings2, 'muted'];

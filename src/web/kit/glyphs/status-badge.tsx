@@ -2,12 +2,12 @@ import { ICON_PATHS } from '../../../graphics/scene/drawing/icons.ts';
 import type { ComponentStatus } from '../../../status/components/component-status.ts';
 import styles from './status-badge.module.css';
 
-/** Shows a status label with the icon that the diagram uses for it. */
-export const StatusBadge = ({
-  status: { icon, tone, label },
-}: {
+interface StatusProps {
   readonly status: ComponentStatus;
-}) => (
+}
+
+/** Shows a status label with the icon that the diagram uses for it. */
+export const StatusBadge = ({ status: { icon, tone, label } }: StatusProps) => (
   <span className={styles['badge']} data-tone={tone}>
     {icon ? (
       <svg className="icon" viewBox="0 0 24 24" aria-hidden="true">
@@ -18,6 +18,6 @@ export const StatusBadge = ({
   </span>
 );
 
-/** Shows a `StatusBadge` only for a status that has an icon. Healthy statuses have none. */
-export const UnhealthyStatusBadge = ({ status }: { readonly status: ComponentStatus }) =>
+/** A healthy status has no icon. */
+export const UnhealthyStatusBadge = ({ status }: StatusProps) =>
   status.icon ? <StatusBadge status={status} /> : null;

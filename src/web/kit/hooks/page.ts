@@ -37,7 +37,6 @@ export interface PageServices extends Omit<AppServices, 'player'> {
   act(act: Act): void;
   /** Opens runs, tours, tables or the AWS CLI's output. */
   openFiles(files: readonly File[]): Promise<void>;
-  /** Gives exports access to the current view's content. */
   readonly viewExports: ViewExportRegistry;
 }
 
@@ -52,7 +51,6 @@ export function usePage(): PageServices {
 /** An embed shows one lesson, without the controls that lead to the rest of the course. */
 export const useIsEmbedded = (): boolean => usePage().EmbedHeader !== undefined;
 
-/** Selects a value from the store and re-renders when it changes. */
 export const useAppState = <T>(select: (state: AppState) => T): T =>
   useStore(usePage().store, select);
 
@@ -86,7 +84,6 @@ export function useClusterValue<T>(compute: (view: ClusterView) => T): T | null 
   return useRunSummary(({ view }) => view && memo([view], () => compute(view)));
 }
 
-/** Returns the registered command with this ID. Throws if there is none. */
 export function useCommand(id: string): Command {
   const command = usePage().commands.find((each) => each.id === id);
   if (!command) throw new Error(`Unknown command: ${id}`);

@@ -1,5 +1,6 @@
 import { useCallback, useRef, useSyncExternalStore } from 'react';
 import { shallow } from 'zustand/vanilla/shallow';
+import { stopAll } from '../stop-all.ts';
 
 interface Source {
   subscribe(listener: () => void): () => void;
@@ -21,12 +22,10 @@ export function useFollowed<T>(
       changeCount.current++;
       listener();
     };
-    const stops = sources.map((source) => source.subscribe(onChange));
+    const stop = stopAll(sources.map((source) => source.subscribe(onChange)));
     // A source may have changed since the render.
     changeCount.current++;
-    return () => {
-      for (const stop of stops) stop();
-    };
+    return stop;
     // biome-ignore lint/correctness/useExhaustiveDependencies: each source is a dependency.
   }, sources);
   // React expects the same value until a source changes, but the account computes whenever it is read.

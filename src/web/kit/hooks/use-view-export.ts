@@ -2,12 +2,10 @@ import { useEffect, useRef } from 'react';
 import { usePage } from './page.ts';
 import type { SceneSnapshotFn } from './view-export.ts';
 
-const alwaysReady = (): boolean => true;
-
 /** Registers the view's snapshot function for export and printing while the view is mounted. */
 export function useViewExport(
   snapshot: SceneSnapshotFn,
-  isReady: () => boolean = alwaysReady,
+  isReady: () => boolean = () => true,
   headline?: () => string,
 ): void {
   const { viewExports, store } = usePage();

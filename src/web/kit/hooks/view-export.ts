@@ -10,7 +10,6 @@ import type { Run } from '../../../scenario/run.ts';
  */
 export type SceneSnapshotFn = (theme: Theme) => DescribedScene | null;
 
-/** The interface through which a view supplies its content for export. */
 export interface ViewExportSource {
   readonly view: ViewTab;
   readonly snapshot: SceneSnapshotFn;
@@ -47,9 +46,6 @@ export class ViewExportRegistry {
   #source: ViewExportSource | null = null;
   /** Returns the Lab view's current results as a table. Null if there are no results. */
   answer: (() => ExportableTable | null) | null = null;
-  /**
-   * Returns the Lab view's question and result as text, with a note on what the result is based on.
-   */
   verdict: (() => LabConclusion) | null = null;
 
   /** Replaces the registered view with `source`. Returns a function that unregisters it. */
@@ -76,7 +72,6 @@ export class ViewExportRegistry {
     return this.#source?.overrides;
   }
 
-  /** Returns the current view as a scene, or null if it has no image to export. */
   snapshot(theme: Theme): DescribedScene | null {
     return this.#source?.snapshot(theme) ?? null;
   }

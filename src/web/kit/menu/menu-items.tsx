@@ -70,7 +70,6 @@ interface CommandItemProps {
   readonly keepsOpen?: boolean;
 }
 
-/** A menu item for a registered command. */
 export function CommandItem({ id, isToggle = false, keepsOpen = false }: CommandItemProps) {
   const { title, keys, disabledReason, isPressed = false, run } = useCommandState(id);
   return (

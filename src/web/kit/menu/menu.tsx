@@ -14,7 +14,6 @@ interface MenuProps {
   readonly children: ReactNode;
 }
 
-/** A button with a drop-down menu. */
 export function Menu({ trigger, region, children }: MenuProps) {
   const [isOpen, setOpen] = useState(false);
   const isBelow = region === 'header';

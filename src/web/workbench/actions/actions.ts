@@ -11,42 +11,27 @@ import type { EntityRef } from '../../../app/store/app-store.ts';
 import type { ActionTargetKind } from '../../../scenario/acts/act-definition.ts';
 import { actionsFor } from '../../../scenario/acts/acts.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
-import { findHostView } from '../../../status/components/nodes.ts';
+import { findHostView, findInstanceView } from '../../../status/components/nodes.ts';
 import { type MenuAction, powerMenuAction, toMenuAction } from './power-action.ts';
 
+function inspectAction(id: string, label: string, effect: MenuAction['effect']): MenuAction {
+  return { id, group: 'Inspect', label, effect };
+}
+
 const selectAction = (kind: EntityRef['kind'], id: string | number, name: string): MenuAction => ({
-  id: `select ${kind}`,
-  group: 'Inspect',
-  label: `Select ${name}`,
+  ...inspectAction(`select ${kind}`, `Select ${name}`, { select: { kind, id: String(id) } }),
   shortLabel: name,
-  effect: { select: { kind, id: String(id) } },
 });
 
-const openAction = (id: string): MenuAction => ({
-  id: 'open',
-  group: 'Inspect',
-  label: 'Look inside',
-  effect: { open: id },
-});
+const openAction = (id: string) => inspectAction('open', 'Look inside', { open: id });
 
-const goToAction = (label: string, goTo: WriteMilestone): MenuAction => ({
-  id: `go to ${goTo.kind}`,
-  group: 'Inspect',
-  label,
-  effect: { goTo },
-});
+const goToAction = (label: string, goTo: WriteMilestone) =>
+  inspectAction(`go to ${goTo.kind}`, label, { goTo });
 
-const actionsForKinds = (
-  view: ClusterView,
-  id: string,
-  ...kinds: readonly ActionTargetKind[]
-): readonly MenuAction[] =>
+const actionsForKinds = (view: ClusterView, id: string, ...kinds: readonly ActionTargetKind[]) =>
   actionsFor(view, id, kinds).map(({ provider, action }) => toMenuAction(provider, action));
 
-/**
- * The IDs of the actions to list first, by entity kind. The remaining actions keep their default
- * order.
- */
+/** The actions to list first. The rest keep their default order. */
 const PRIORITY_ACTION_IDS: Readonly<Partial<Record<EntityRef['kind'], readonly string[]>>> = {
   node: ['crash', 'slow', 'isolate'],
   instance: ['crash', 'fail-over', 'promote', 'isolate'],
@@ -88,7 +73,7 @@ function unsortedActionsFor(view: ClusterView, { kind, id }: EntityRef): readonl
       ];
     }
     case 'instance': {
-      const instance = view.instances.find((each) => each.id === id);
+      const instance = findInstanceView(view, id);
       if (!instance) return [];
       const { az, role } = instance;
       return [
@@ -103,12 +88,7 @@ function unsortedActionsFor(view: ClusterView, { kind, id }: EntityRef): readonl
       return groupActions(view, Number(id));
     case 'transaction':
       return [
-        {
-          id: 'follow',
-          group: 'Inspect',
-          label: 'Follow this write',
-          effect: { follow: Number(id) },
-        },
+        inspectAction('follow', 'Follow this write', { follow: Number(id) }),
         goToAction('Go to the client’s reply', { kind: 'reply', txn: Number(id) }),
       ];
     case 'record':
@@ -174,7 +154,7 @@ function groupActions(view: ClusterView, id: number): readonly MenuAction[] {
     id: `power ${host}`,
   }));
   return [
-    { id: 'focus', group: 'Inspect', label: 'Show in the diagram', effect: { focusGroup: id } },
+    inspectAction('focus', 'Show in the diagram', { focusGroup: id }),
     ...actionsForKinds(view, String(id), 'group'),
     // Offer one node to restore and one to kill.
     ...(['Heal', 'Fault'] as const).flatMap(

@@ -15,10 +15,6 @@ const SIMPLIFICATIONS: readonly string[] = [
   'Only a small subset of MySQL’s SQL is supported: one table per statement, with no joins.',
 ];
 
-/**
- * The About dialog. Describes Redoscope, lists its simplifications, and states that it is
- * not affiliated with AWS.
- */
 export function AboutDialog() {
   return (
     <Dialog title="About Redoscope">

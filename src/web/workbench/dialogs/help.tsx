@@ -16,10 +16,7 @@ const GROUPS: readonly (readonly [CommandGroup, heading: string])[] = [
   ['Page', 'General'],
 ];
 
-/**
- * Lists all keyboard shortcuts. The list comes from the same command registry that handles the
- * keys.
- */
+/** The list comes from the command registry that also handles the keys. */
 export function HelpDialog() {
   const { commands } = usePage();
   const singleKeys = useAppState((state) => state.settings.singleKeys);
@@ -34,11 +31,15 @@ export function HelpDialog() {
       <ReferenceLinks />
       <div className={styles['groups']}>
         {GROUPS.map(([group, heading]) => (
-          <ShortcutGroup
-            key={group}
-            name={heading}
-            commands={commands.filter((c) => c.group === group)}
-          />
+          <section key={group} className={styles['group']}>
+            <h3>{heading}</h3>
+            <dl>
+              {listedCommands(commands).map(
+                (command) =>
+                  command.group === group && <Shortcuts key={command.id} command={command} />,
+              )}
+            </dl>
+          </section>
         ))}
       </div>
       <p className={styles['note']}>
@@ -50,41 +51,26 @@ export function HelpDialog() {
   );
 }
 
-interface ShortcutGroupProps {
-  readonly name: string;
-  readonly commands: readonly Command[];
-}
-
-function ShortcutGroup({ name, commands }: ShortcutGroupProps) {
+function Shortcuts({ command }: { readonly command: Command }) {
+  const { stageKeys = [], timelineKeys = [] } = command;
   return (
-    <section className={styles['group']}>
-      <h3>{name}</h3>
-      <dl>
-        {listedCommands(commands).map((command) => (
-          <div key={command.id}>
-            <dt>{command.title()}</dt>
-            <dd>
-              {[...command.keys, ...(command.stageKeys ?? [])].map((keys) => (
-                <kbd translate="no" key={keys}>
-                  {formatShortcut(keys)}
-                </kbd>
-              ))}
-              {hasKeys(command) ? null : <span>via Search</span>}
-              {(command.timelineKeys ?? []).filter(isTimelineOnly(command)).map((keys) => (
-                <span key={keys}>
-                  <kbd translate="no">{keys.replace('Arrow', '')}</kbd> on the timeline
-                </span>
-              ))}
-            </dd>
-          </div>
+    <div>
+      <dt>{command.title()}</dt>
+      <dd>
+        {[...command.keys, ...stageKeys].map((keys) => (
+          <kbd translate="no" key={keys}>
+            {formatShortcut(keys)}
+          </kbd>
         ))}
-      </dl>
-    </section>
+        {hasKeys(command) ? null : <span>via Search</span>}
+        {timelineKeys
+          .filter((keys) => !stageKeys.includes(keys))
+          .map((keys) => (
+            <span key={keys}>
+              <kbd translate="no">{keys.replace('Arrow', '')}</kbd> on the timeline
+            </span>
+          ))}
+      </dd>
+    </div>
   );
 }
-
-/** Filters out timeline keys that are also stage keys, so that each key is listed once. */
-const isTimelineOnly =
-  ({ stageKeys = [] }: Command) =>
-  (key: string): boolean =>
-    !stageKeys.includes(key);

@@ -9,13 +9,18 @@ import { Dialog } from '../../kit/dialog.tsx';
 import { useAppState, usePage } from '../../kit/hooks/page.ts';
 import styles from './settings.module.css';
 
-type Options<K extends keyof UserSettings> = readonly (readonly [UserSettings[K], label: string])[];
+interface Choice<K extends keyof UserSettings> {
+  readonly name: string;
+  readonly setting: K;
+  readonly options: readonly (readonly [UserSettings[K], label: string])[];
+}
 
-const THEMES: Options<'theme'> = [
+const THEMES = [
   ['system', 'Match system setting'],
   ['light', 'Light'],
   ['dark', 'Dark'],
-];
+] as const;
+
 const PALETTE_DESCRIPTIONS: Readonly<Record<PaletteName, string>> = {
   aurora: 'the default, colorblind-safe',
   'okabe-ito': 'common in scientific figures',
@@ -29,16 +34,16 @@ const LABELS = [
   ['usual', 'As many as fit'],
   ['few', 'Only lost, slow, quorum-completing, and selected messages'],
 ] as const;
-const MOTIONS: Options<'motion'> = [
+const MOTIONS = [
   ['system', 'Match system setting'],
   ['full', 'Full'],
   ['reduced', 'Reduced: no animation, one key event at a time'],
-];
-const VERBOSITIES: Options<'verbosity'> = [
+] as const;
+const VERBOSITIES = [
   ['milestones', 'Major events only'],
   ['every step', 'Every step'],
   ['off', 'Off'],
-];
+] as const;
 
 const PACES = [
   ['auto', 'Skip idle time in slow motion'],
@@ -89,13 +94,7 @@ export function SettingsDialog() {
   );
 }
 
-interface RadioGroupProps<K extends keyof UserSettings> {
-  readonly name: string;
-  readonly setting: K;
-  readonly options: Options<K>;
-}
-
-function RadioGroup<K extends keyof UserSettings>({ name, setting, options }: RadioGroupProps<K>) {
+function RadioGroup<K extends keyof UserSettings>({ name, setting, options }: Choice<K>) {
   const value = useAppState(({ settings }) => settings[setting]);
   const updateSettings = useAppState((state) => state.updateSettings);
   return (

@@ -43,37 +43,41 @@ export function EventFilterBar() {
         <span aria-hidden="true">/</span>
       </label>
       <div className={styles['choices']}>
-        <LevelPicker level={level} />
-        <div role="group" aria-label="Filter by category">
-          {CHIPS.map(([chip, label]) => (
-            <button
-              key={chip}
-              type="button"
-              aria-pressed={chips.includes(chip)}
-              onClick={() => store.getState().toggleChip(chip)}
-            >
-              {label}
-            </button>
-          ))}
-        </div>
+        <Toggles
+          label="Level of detail"
+          options={LEVELS}
+          pressed={[level]}
+          onPress={(name) => store.getState().setFilter({ level: name })}
+        />
+        <Toggles
+          label="Filter by category"
+          options={CHIPS}
+          pressed={chips}
+          onPress={store.getState().toggleChip}
+        />
       </div>
     </div>
   );
 }
 
-/** Selects the level of detail: key events, all events or the full trace. */
-function LevelPicker({ level }: { readonly level: NarrationLevel }) {
-  const { store } = usePage();
+interface TogglesProps<T> {
+  readonly label: string;
+  readonly options: readonly (readonly [T, string])[];
+  readonly pressed: readonly T[];
+  onPress(option: T): void;
+}
+
+function Toggles<T>({ label, options, pressed, onPress }: TogglesProps<T>) {
   return (
-    <div role="group" aria-label="Level of detail">
-      {LEVELS.map(([name, label]) => (
+    <div role="group" aria-label={label}>
+      {options.map(([option, text]) => (
         <button
-          key={name}
+          key={text}
           type="button"
-          aria-pressed={name === level}
-          onClick={() => store.getState().setFilter({ level: name })}
+          aria-pressed={pressed.includes(option)}
+          onClick={() => onPress(option)}
         >
-          {label}
+          {text}
         </button>
       ))}
     </div>

@@ -21,7 +21,7 @@ export function EventList({ rows }: { readonly rows: readonly EventListRow[] }) 
   const [open, setOpen] = useState<string | null>(null);
   const currentKey = events.findLast((event) => !event.future)?.key ?? '';
   // Suspend auto-scroll while a row is expanded, so that the user can read its details.
-  const { isScrolledAway, checkScroll, resumeAutoScroll } = useAutoScroll(
+  const { isScrolledAway, checkScroll, resume } = useAutoScroll(
     scroller,
     currentKey,
     open !== null,
@@ -64,7 +64,7 @@ export function EventList({ rows }: { readonly rows: readonly EventListRow[] }) 
         </ol>
       </div>
       {isScrolledAway ? (
-        <Button className={styles['resume']} icon={ArrowDownToLine} onClick={resumeAutoScroll}>
+        <Button className={styles['resume']} icon={ArrowDownToLine} onClick={resume}>
           Jump to current event
         </Button>
       ) : null}
@@ -72,9 +72,6 @@ export function EventList({ rows }: { readonly rows: readonly EventListRow[] }) 
   );
 }
 
-/**
- * Handles the arrow keys, Home and End by moving focus to the corresponding button of another row.
- */
 function moveRowFocus(event: React.KeyboardEvent<HTMLElement>): void {
   const { target, currentTarget, key } = event;
   if (!(target instanceof HTMLButtonElement) || hasBrowserModifier(event)) return;
@@ -84,10 +81,7 @@ function moveRowFocus(event: React.KeyboardEvent<HTMLElement>): void {
   const rows = [...currentTarget.querySelectorAll<HTMLElement>('li[data-key]')];
   const at = rows.indexOf(row);
   const targetIndex = { ArrowDown: at + 1, ArrowUp: at - 1, Home: 0, End: rows.length - 1 }[key];
-  const next =
-    targetIndex === undefined
-      ? undefined
-      : rows[targetIndex]?.querySelectorAll('button')[buttonIndex];
+  const next = rows[targetIndex ?? -1]?.querySelectorAll('button')[buttonIndex];
   if (!next || buttonIndex > 1) return;
   event.preventDefault();
   next.focus();
@@ -137,11 +131,9 @@ function useAutoScroll(
   }, [currentKey, isScrolledAway, isPaused]);
 
   const checkScroll = (): void => {
-    const [box, row] = [
-      scroller.current?.getBoundingClientRect(),
-      currentRow()?.getBoundingClientRect(),
-    ];
+    const box = scroller.current?.getBoundingClientRect();
+    const row = currentRow()?.getBoundingClientRect();
     if (box && row) setScrolledAway(row.bottom < box.top || row.top > box.bottom);
   };
-  return { isScrolledAway, checkScroll, resumeAutoScroll: () => setScrolledAway(false) };
+  return { isScrolledAway, checkScroll, resume: () => setScrolledAway(false) };
 }

@@ -1,11 +1,13 @@
-import { Copy, Link } from 'lucide-react';
-import { memo, useEffect, useRef } from 'react';
+import { Copy } from 'lucide-react';
+import { memo } from 'react';
 import type { EventListRow } from '../../../app/store/app-store.ts';
 import { formatClockTime } from '../../../text/time.ts';
 import { Button } from '../../kit/button.tsx';
 import { EventGlyph } from '../../kit/glyphs/event-glyph.tsx';
-import { useCommand, usePage } from '../../kit/hooks/page.ts';
+import { usePage } from '../../kit/hooks/page.ts';
+import { revealOnMount } from '../../kit/mount-refs.ts';
 import { Prose } from '../../kit/translation/prose.tsx';
+import { CopyMomentButton } from '../copy-moment-button.tsx';
 import styles from './events.module.css';
 
 interface EventRowProps {
@@ -70,17 +72,9 @@ export const EventListItem = memo(function EventItem(props: EventRowProps) {
   );
 });
 
-/** Shows an event's cause, protocol rule and source, with buttons to copy its link or text. */
 function EventDetails({ event }: { readonly event: EventListRow }) {
-  const { director, store } = usePage();
-  const copyLink = useCommand('copy-link');
+  const { store } = usePage();
   const { key, sentence, why, rule, source, position } = event;
-  const box = useRef<HTMLDivElement>(null);
-  useEffect(() => {
-    // Keep the braces: `scrollIntoView` returns a promise in newer browsers, which React would
-    // treat as a cleanup function.
-    box.current?.scrollIntoView({ block: 'nearest' });
-  }, []);
   const copySentence = async (): Promise<void> => {
     const { toast } = store.getState();
     try {
@@ -91,7 +85,7 @@ function EventDetails({ event }: { readonly event: EventListRow }) {
     }
   };
   return (
-    <div ref={box} className={styles['details']} id={`why-${key}`}>
+    <div ref={revealOnMount} className={styles['details']} id={`why-${key}`}>
       <dl>
         <dt>Why</dt>
         <dd>{why}</dd>
@@ -101,15 +95,7 @@ function EventDetails({ event }: { readonly event: EventListRow }) {
         <dd>{source}</dd>
       </dl>
       <div className={styles['actions']}>
-        <Button
-          icon={Link}
-          onClick={() => {
-            director.seek(position);
-            void copyLink.run();
-          }}
-        >
-          Copy link to this moment
-        </Button>
+        <CopyMomentButton at={position}>Copy link to this moment</CopyMomentButton>
         <Button icon={Copy} onClick={() => void copySentence()}>
           Copy text
         </Button>

@@ -29,10 +29,7 @@ function MatchingEvents() {
   return rows.length > 0 ? <EventList rows={rows} /> : <EmptyState />;
 }
 
-/**
- * A text button for a registered command. Renders nothing if the command is a toggle that is
- * already on.
- */
+/** Renders nothing if the command is a toggle that is already on. */
 function CommandButton({ id }: { readonly id: string }) {
   const { title, keys, isPressed, run } = useCommandState(id);
   return isPressed ? null : (

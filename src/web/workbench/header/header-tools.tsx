@@ -1,27 +1,54 @@
 /**
  * The tools add the view tabs and Search to the header, and the scenario picker to the caption. In
- * a small window, the tabs and the picker collapse into `views-menu.tsx`.
+ * a small window, the tabs and the picker collapse into a menu.
  */
 import { ChevronDown, Search } from 'lucide-react';
-import { VIEW_TABS, type ViewTab, viewName } from '../../../app/store/views.ts';
+import { DropdownMenu, Popover } from 'radix-ui';
+import { useState } from 'react';
+import { DATABASE_SIZES, databaseSizeOf } from '../../../app/run/database-size.ts';
+import { showView } from '../../../app/store/covered-view.ts';
+import { isViewTab, VIEW_TABS, type ViewTab, viewName } from '../../../app/store/views.ts';
 import { IconButton } from '../../kit/button.tsx';
 import { useAppState, useCommand, usePage, useRunSummary } from '../../kit/hooks/page.ts';
 import { useMediaQuery } from '../../kit/hooks/use-media.ts';
+import { Menu } from '../../kit/menu/menu.tsx';
+import { MenuItem, MenuRadioItem, MenuSeparator } from '../../kit/menu/menu-items.tsx';
+import { popoverMargins } from '../../kit/safe-area.ts';
 import { TabList, tabPanelProps } from '../../kit/tabs.tsx';
 import { useLayoutMode } from '../hooks/use-layout-mode.ts';
 import styles from './header-tools.module.css';
-import { ScenarioPopover } from './scenario-popover.tsx';
-import { useChooseView } from './use-choose-view.ts';
-import { ViewsMenu } from './views-menu.tsx';
+import { ScenarioList } from './scenario-list.tsx';
 
 export function HeaderTools({ isStepping }: { readonly isStepping: boolean }) {
   const isWide = useLayoutMode() === 'wide';
   const fitsTabs = useMediaQuery('(min-width: 62.5em)') && isWide;
   const view = useAppState(({ tab }) => (isStepping ? 'cluster' : tab));
   const palette = useCommand('palette');
+  const { store, director } = usePage();
+  // A view comes with its panels, so choosing Cluster leaves the steps too.
+  const chooseView = (chosen: ViewTab): void => {
+    const { tab, setTab } = store.getState();
+    if (chosen !== 'cluster') showView(store, director, chosen);
+    else if (chosen === tab && director.hasSteps()) void director.leave(false);
+    else setTab(chosen);
+  };
   return (
     <div className={styles['tools']}>
-      {fitsTabs ? <ViewTabs view={view} isStepping={isStepping} /> : <ViewButton view={view} />}
+      <div className={styles['views']}>
+        {fitsTabs ? (
+          <TabList
+            label="Views"
+            group="views"
+            tabs={VIEW_TABS}
+            selected={view}
+            hasPanel={!isStepping}
+            onSelect={chooseView}
+            onReselect={() => chooseView(view)}
+          />
+        ) : (
+          <ViewsMenu selected={view} chooseView={chooseView} />
+        )}
+      </div>
       <IconButton
         id="search"
         label="Search"
@@ -34,14 +61,16 @@ export function HeaderTools({ isStepping }: { readonly isStepping: boolean }) {
 }
 
 /** Shows the current scenario's title and opens the scenario picker. */
-export function ScenarioButton() {
+export const ScenarioButton = () => (useLayoutMode() === 'wide' ? <ScenarioPicker /> : null);
+
+function ScenarioPicker() {
   const { player } = usePage();
+  const [isOpen, setOpen] = useState(false);
   useRunSummary((summary) => summary.scenarioId);
-  if (useLayoutMode() !== 'wide') return null;
   const { title, says } = player.run().scenario;
   return (
-    <ScenarioPopover
-      trigger={
+    <Popover.Root open={isOpen} onOpenChange={setOpen}>
+      <Popover.Trigger asChild>
         <button
           type="button"
           className={styles['picker']}
@@ -51,47 +80,70 @@ export function ScenarioButton() {
           <span>{title}</span>
           <ChevronDown aria-hidden="true" />
         </button>
-      }
-    />
+      </Popover.Trigger>
+      <Popover.Portal container={document.getElementById('header')}>
+        <Popover.Content
+          className={styles['scenarios']}
+          align="start"
+          collisionPadding={isOpen ? popoverMargins() : 0}
+          aria-label="Scenarios"
+        >
+          <ScenarioList close={() => setOpen(false)} />
+        </Popover.Content>
+      </Popover.Portal>
+    </Popover.Root>
   );
 }
 
-function ViewTabs({ view, isStepping }: { readonly view: ViewTab; readonly isStepping: boolean }) {
-  const chooseView = useChooseView();
-  return (
-    <div className={styles['views']}>
-      <TabList
-        label="Views"
-        group="views"
-        tabs={VIEW_TABS}
-        selected={view}
-        hasPanel={!isStepping}
-        onSelect={chooseView}
-        onReselect={() => chooseView(view)}
-      />
-    </div>
-  );
+interface ViewsMenuProps {
+  readonly selected: ViewTab;
+  chooseView(view: ViewTab): void;
 }
 
-/** Opens a menu of views. Replaces the view tabs on narrow screens. */
-function ViewButton({ view }: { readonly view: ViewTab }) {
+/** The menu of views. On a phone it also leads to the other database size and to the scenario list. */
+function ViewsMenu({ selected, chooseView }: ViewsMenuProps) {
+  const { player, store, sizes } = usePage();
+  useRunSummary((summary) => summary.scenarioId);
+  const size = databaseSizeOf(player.run());
+  const otherSize = size && DATABASE_SIZES.find((each) => each !== size);
+  const isPhone = useLayoutMode() !== 'wide';
+  const { openDialog } = store.getState();
+  const name = viewName(selected);
+  const trigger = (
+    <button type="button" className={styles['picker']} data-view aria-label={`View: ${name}`}>
+      {/* In place of a tab, this gives the view its accessible name. */}
+      <span id={tabPanelProps('views', selected)['aria-labelledby']}>{name}</span>
+      <ChevronDown aria-hidden="true" />
+    </button>
+  );
   return (
-    <div className={styles['views']}>
-      <ViewsMenu
-        selected={view}
-        trigger={
-          <button
-            type="button"
-            className={styles['picker']}
-            data-view
-            aria-label={`View: ${viewName(view)}`}
-          >
-            {/* In place of a tab, this gives the view its accessible name. */}
-            <span id={tabPanelProps('views', view)['aria-labelledby']}>{viewName(view)}</span>
-            <ChevronDown aria-hidden="true" />
-          </button>
-        }
-      />
-    </div>
+    <Menu trigger={trigger} region="header">
+      <DropdownMenu.RadioGroup
+        value={selected}
+        onValueChange={(view) => isViewTab(view) && chooseView(view)}
+      >
+        {VIEW_TABS.map(({ id, title }, i) => (
+          <MenuRadioItem key={id} value={id} keys={String(i + 1)}>
+            {title}
+          </MenuRadioItem>
+        ))}
+      </DropdownMenu.RadioGroup>
+      {isPhone ? (
+        <>
+          <MenuSeparator />
+          {otherSize ? (
+            <MenuItem
+              onSelect={() => void sizes.open(otherSize)}
+            >{`Switch to the ${otherSize} database`}</MenuItem>
+          ) : null}
+          <MenuItem onSelect={() => openDialog('scenarios')}>
+            <span>
+              Scenario
+              <small>{player.run().scenario.title}</small>
+            </span>
+          </MenuItem>
+        </>
+      ) : null}
+    </Menu>
   );
 }

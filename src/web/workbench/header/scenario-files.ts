@@ -196,10 +196,8 @@ async function importTableFile(
   text: string,
 ): Promise<void> {
   if (file.size >= MAX_FILE_BYTES) {
-    page.store
-      .getState()
-      .toast('This file is too large to import (the limit is 4 MB).', { tone: 'problem' });
-    return;
+    const problem = 'This file is too large to import (the limit is 4 MB).';
+    return page.store.getState().toast(problem, { tone: 'problem' });
   }
   if (format === 'csv' && (await openLog(page, text, true))) return;
   const { importTables } = await import('../sql-console/import-tables.ts');

@@ -3,25 +3,17 @@ import type { Experiment } from '../../../analysis/lab/experiment.ts';
 import { ExperimentRunner, type ExperimentState } from '../../../analysis/lab/experiment-runner.ts';
 import { browserWorkerThreads } from '../../../app/lab/threads.ts';
 import type { ReadonlyPlayer } from '../../../app/run/run-player.ts';
+import { memoize } from '../../../sim/engine/memoize.ts';
 import { usePage } from '../../kit/hooks/page.ts';
 
-/**
- * Runners are stored outside React because an experiment's chart and table share one runner, which
- * must survive when either unmounts.
- */
-const runnersByPlayer = new WeakMap<ReadonlyPlayer, Map<string, unknown>>();
+/** An experiment's chart and table share one runner, which must survive when either unmounts. */
+const runnersOf = memoize((_player: ReadonlyPlayer) => new Map<string, unknown>());
 
-/**
- * Returns the state of an experiment and its shared runner. Calls `onCreate` if the runner has to
- * be created.
- */
 export function useExperimentRunner<S, B, R>(
   experiment: Experiment<S, B, R>,
   onCreate?: (runner: ExperimentRunner<S, B, R>) => void,
 ): readonly [state: ExperimentState<S, R>, runner: ExperimentRunner<S, B, R>] {
-  const { player } = usePage();
-  const runners = runnersByPlayer.get(player) ?? new Map<string, unknown>();
-  runnersByPlayer.set(player, runners);
+  const runners = runnersOf(usePage().player);
   let runner = runners.get(experiment.id) as ExperimentRunner<S, B, R> | undefined;
   if (runner === undefined) {
     runner = new ExperimentRunner(experiment, browserWorkerThreads());

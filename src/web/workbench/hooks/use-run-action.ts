@@ -15,20 +15,10 @@ export function useApplyAct(): (act: Act) => void {
   return useCallback((act) => performActWithToast(player, store, act), [player, store]);
 }
 
-/** Performs a menu action, or shows an error toast if the action is disabled. */
 export function runMenuAction(page: PageServices, { effect, disabledReason }: MenuAction): void {
-  if (disabledReason) page.store.getState().toast(disabledReason, { tone: 'problem' });
-  else runEffect(page, effect);
-}
-
-export function useRunMenuAction(): (action: MenuAction) => void {
-  const page = usePage();
-  return useCallback((action) => runMenuAction(page, action), [page]);
-}
-
-function runEffect(page: PageServices, effect: MenuAction['effect']): void {
-  const { select, setFocusGroup, followTxn, setOpened } = page.store.getState();
-  if ('select' in effect) select(effect.select);
+  const { toast, select, setFocusGroup, followTxn, setOpened } = page.store.getState();
+  if (disabledReason) toast(disabledReason, { tone: 'problem' });
+  else if ('select' in effect) select(effect.select);
   else if ('focusGroup' in effect) setFocusGroup(effect.focusGroup);
   else if ('follow' in effect) followTxn(effect.follow);
   else if ('goTo' in effect) seekToMilestone(page, effect.goTo);
@@ -38,16 +28,9 @@ function runEffect(page: PageServices, effect: MenuAction['effect']): void {
   } else if (effect.act) performActWithToast(page.app.player, page.store, effect.act);
 }
 
-function seekToMilestone(
-  { player, director, store }: PageServices,
-  milestone: WriteMilestone,
-): void {
-  const at = milestonePosition(player, milestone);
+function seekToMilestone({ player, director, store }: PageServices, goal: WriteMilestone): void {
+  const at = milestonePosition(player, goal);
+  const problem = 'That event happened before this run started, or has not happened yet.';
   if (at) director.seek(at);
-  else
-    store
-      .getState()
-      .toast('That event happened before this run started, or has not happened yet.', {
-        tone: 'problem',
-      });
+  else store.getState().toast(problem, { tone: 'problem' });
 }

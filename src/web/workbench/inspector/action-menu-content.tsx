@@ -9,7 +9,7 @@ import { popoverMargins } from '../../kit/safe-area.ts';
 import { hasStatechart, menuActionsFor } from '../actions/actions.ts';
 import type { MenuAction, MenuActionGroup } from '../actions/power-action.ts';
 import { useOpenPanel } from '../hooks/use-panel.ts';
-import { useRunMenuAction } from '../hooks/use-run-action.ts';
+import { runMenuAction } from '../hooks/use-run-action.ts';
 
 /**
  * The action groups in each section of the menu. Faults and their repairs share a section, so that
@@ -30,9 +30,7 @@ interface ActionMenuContentProps extends DropdownMenu.DropdownMenuContentProps {
 
 /** The content of an open action menu. It must be inside a `DropdownMenu.Root`. */
 export function ActionMenuContent({ subject, omit, ...rest }: ActionMenuContentProps) {
-  const { store } = usePage();
   const view = useClusterView();
-  const perform = useRunMenuAction();
   const menu = useFocusFallback<HTMLDivElement>((): void => menu.current?.focus());
   const hasFocusedItem = useRef(false);
   if (!view) return null;
@@ -43,10 +41,6 @@ export function ActionMenuContent({ subject, omit, ...rest }: ActionMenuContentP
     else if (hasFocusedItem.current) event.preventDefault();
   };
   const actions = menuActionsFor(view, subject).filter((action, i) => !omit?.(action, i));
-  const onChoose = (action: MenuAction): void => {
-    store.getState().select(subject);
-    perform(action);
-  };
   return (
     <DropdownMenu.Portal container={document.getElementById('stage')}>
       <DropdownMenu.Content
@@ -65,7 +59,7 @@ export function ActionMenuContent({ subject, omit, ...rest }: ActionMenuContentP
           return sectionActions.length === 0 ? null : (
             <Fragment key={kinds.join()}>
               {sectionActions.map((action) => (
-                <ActionMenuItem key={`${action.id} ${action.label}`} {...{ action, onChoose }} />
+                <ActionMenuItem key={`${action.id} ${action.label}`} {...{ action, subject }} />
               ))}
               {kinds.includes('Inspect') ? null : <MenuSeparator />}
             </Fragment>
@@ -77,7 +71,6 @@ export function ActionMenuContent({ subject, omit, ...rest }: ActionMenuContentP
   );
 }
 
-/** Menu items that inspect the entity, show its statechart, or copy a link to it. */
 function InspectMenuItems({ subject }: { readonly subject: EntityRef }) {
   const { store } = usePage();
   const copyLink = useCommand('copy-link');
@@ -112,13 +105,9 @@ function InspectMenuItems({ subject }: { readonly subject: EntityRef }) {
   );
 }
 
-interface ActionMenuItemProps {
-  readonly action: MenuAction;
-  onChoose(action: MenuAction): void;
-}
-
 /** One action in the menu. A disabled action stays focusable and shows why it is disabled. */
-function ActionMenuItem({ action, onChoose }: ActionMenuItemProps) {
+function ActionMenuItem({ action, subject }: { action: MenuAction; subject: EntityRef }) {
+  const page = usePage();
   const { label, keys, disabledReason, description } = action;
   const hint = disabledReason ?? description;
   return (
@@ -126,8 +115,9 @@ function ActionMenuItem({ action, onChoose }: ActionMenuItemProps) {
       keys={keys}
       aria-disabled={disabledReason !== undefined}
       onSelect={(event) => {
-        if (disabledReason) event.preventDefault();
-        else onChoose(action);
+        if (disabledReason) return event.preventDefault();
+        page.store.getState().select(subject);
+        runMenuAction(page, action);
       }}
     >
       <span>

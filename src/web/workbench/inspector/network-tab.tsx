@@ -5,8 +5,10 @@ import { dropActFor } from '../../../status/components/droppable.ts';
 import { formatCount } from '../../../text/format.ts';
 import { formatClockTime } from '../../../text/time.ts';
 import { Button } from '../../kit/button.tsx';
+import { ColumnHeads } from '../../kit/column-heads.tsx';
 import { EventGlyph } from '../../kit/glyphs/event-glyph.tsx';
 import { useApplyAct } from '../hooks/use-run-action.ts';
+import type { SelectionProps } from './facts/fact.ts';
 import tableStyles from './facts/fact-list.module.css';
 import styles from './network-tab.module.css';
 
@@ -60,10 +62,7 @@ function describeContents({ first, last, page }: FlightView): string {
   return page === null ? '–' : `page ${page}`;
 }
 
-/**
- * The button that drops a message. It stays mounted after the drop, so that it keeps the keyboard
- * focus.
- */
+/** It stays mounted after the drop, so that it keeps the keyboard focus. */
 function DropButton({ flight }: { readonly flight: FlightView }) {
   const applyAct = useApplyAct();
   const act = dropActFor({ ...flight, lost: null });
@@ -85,13 +84,8 @@ function DropButton({ flight }: { readonly flight: FlightView }) {
  * Offers to drop each message that carries or acknowledges a record, because a click on a message
  * selects its record. Like `DropButton`, these stay mounted after a drop.
  */
-export function RecordDropButtons({
-  view,
-  lsn,
-}: {
-  readonly view: ClusterView;
-  readonly lsn: number;
-}) {
+export function RecordDropButtons({ view, selection }: SelectionProps) {
+  const lsn = Number(selection.id);
   const applyAct = useApplyAct();
   const buttons = view.flights.flatMap((flight) => {
     const { id, first, last, lost } = flight;
@@ -111,23 +105,12 @@ export function RecordDropButtons({
   );
 }
 
-/**
- * Lists the in-flight messages that involve the selection. These are the messages that the diagram
- * animates.
- */
-export function NetworkTab(props: { readonly view: ClusterView; readonly selection: EntityRef }) {
-  const flights = props.view.flights.filter((f) => involvesEntity(f, props.selection, props.view));
+export function NetworkTab({ view, selection }: SelectionProps) {
+  const flights = view.flights.filter((flight) => involvesEntity(flight, selection, view));
   return (
     <table className={tableStyles['table']}>
       <caption>{formatCount(flights.length, 'message')} in flight</caption>
-      <thead>
-        <tr>
-          <th scope="col">Message</th>
-          <th scope="col">Route</th>
-          <th scope="col">Contents</th>
-          <th scope="col">Arrival</th>
-        </tr>
-      </thead>
+      <ColumnHeads names={['Message', 'Route', 'Contents', 'Arrival']} />
       <tbody>
         {flights.slice(0, MAX_ROWS).map((flight) => (
           <tr key={flight.id}>

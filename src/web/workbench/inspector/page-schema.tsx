@@ -2,7 +2,7 @@ import type { PageNo } from '../../../sim/database/ids.ts';
 import { schemaVersionOf } from '../../../sim/database/statements/schema.ts';
 import { formatList } from '../../../text/format.ts';
 import { useLeafSchemas } from '../hooks/use-leaf-schemas.ts';
-import { KeyFigures } from './facts/key-figures.tsx';
+import { KeyFigures } from './facts/fact-list.tsx';
 import styles from './inspector.module.css';
 
 /**

@@ -1,5 +1,6 @@
 import { ChevronDown, ChevronUp, X } from 'lucide-react';
 import { type PropsWithChildren, useEffect, useRef, useState } from 'react';
+import { PageOwnersReader } from '../../../app/selectors/page-owners-reader.ts';
 import { findSegment } from '../../../app/selectors/segments.ts';
 import type { EntityRef } from '../../../app/store/app-store.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
@@ -9,12 +10,12 @@ import { StatusBadge } from '../../kit/glyphs/status-badge.tsx';
 import { useAppState, usePage } from '../../kit/hooks/page.ts';
 import { TermText } from '../../kit/term-text.tsx';
 import { useAccountAt } from '../hooks/use-account.ts';
-import { usePageOwners } from '../hooks/use-page-owners.ts';
 import { RedoRecordOrigin } from '../lineage/redo-record-origin.tsx';
 import { TransactionTimeline } from '../lineage/transaction-timeline.tsx';
 import { entityDetails } from './facts/entity-details.ts';
 import type { EntityDetails } from './facts/fact.ts';
-import { KeyFigures } from './facts/key-figures.tsx';
+import { fact } from './facts/fact.ts';
+import { KeyFigures } from './facts/fact-list.tsx';
 import styles from './inspector.module.css';
 import { RecordDropButtons } from './network-tab.tsx';
 import { PageSchemaVersion } from './page-schema.tsx';
@@ -24,14 +25,7 @@ import { RestoreForm } from './restore-form.tsx';
 import { type InspectorTabName, InspectorTabs } from './tabs.tsx';
 import { VolumeSummary } from './volume-summary.tsx';
 
-interface SelectionProps {
-  readonly view: ClusterView;
-  readonly selection: EntityRef;
-}
-
-/**
- * Shows the selected entity, or the volume summary if the entity does not exist at the playhead.
- */
+/** Shows the volume summary instead, if the entity does not exist at the playhead. */
 export function SelectionInspector({ view, selection }: SelectionProps) {
   const facts = useEntityDetails(view, selection);
   const top = useRef<HTMLDivElement>(null);
@@ -81,15 +75,24 @@ export function FoldedSelection({ view, selection }: SelectionProps) {
 const keyOf = ({ kind, id }: EntityRef): string => `${kind} ${id}`;
 
 function useEntityDetails(view: ClusterView, selection: EntityRef) {
-  const owners = usePageOwners();
+  const { player } = usePage();
+  const [owners] = useState(() => new PageOwnersReader());
   const at = useAccountAt(view.timeUs);
-  return entityDetails(view, selection, (group) => owners().groupPages(group), at);
+  return entityDetails(view, selection, (group) => owners.current(player).groupPages(group), at);
 }
 
 function EntityBody(props: EntityOverviewProps) {
   // Keep the same tab open when the selection changes.
   const [tab, setTab] = useState<InspectorTabName | null>(null);
-  useChartRequest(props.selection, () => setTab('Statechart'));
+  const requestChart = useAppState((state) => state.requestChart);
+  const isChartRequested = useAppState(
+    ({ chartRequest }) => chartRequest !== null && keyOf(chartRequest) === keyOf(props.selection),
+  );
+  useEffect(() => {
+    if (!isChartRequested) return;
+    setTab('Statechart');
+    requestChart(null);
+  });
   return (
     <>
       <EntityOverview key={keyOf(props.selection)} {...props} />
@@ -98,23 +101,6 @@ function EntityBody(props: EntityOverviewProps) {
   );
 }
 
-/**
- * Calls `show` when the store has a request to open the selection's statechart, then clears the
- * request.
- */
-function useChartRequest({ kind, id }: EntityRef, show: () => void): void {
-  const { store } = usePage();
-  const isRequested = useAppState(
-    ({ chartRequest }) => chartRequest?.kind === kind && chartRequest.id === id,
-  );
-  useEffect(() => {
-    if (!isRequested) return;
-    show();
-    store.getState().requestChart(null);
-  });
-}
-
-/** Shows the entity's name, location, kind and status. */
 function EntityHeader({ facts, children }: PropsWithChildren<{ readonly facts: EntityDetails }>) {
   const { store } = usePage();
   return (
@@ -145,8 +131,7 @@ function EntityOverview({ view, selection, facts }: EntityOverviewProps) {
   const { player } = usePage();
   const host = selection.kind === 'node' ? selection.id : findSegment(view, selection.id)?.host;
   const diskUs = host ? lastDiskWriteLatencyUs(player, host) : null;
-  const disk =
-    diskUs === null ? [] : [{ label: 'Last disk write time', value: formatShortDuration(diskUs) }];
+  const disk = diskUs === null ? [] : [fact('Last disk write time', formatShortDuration(diskUs))];
   return (
     <>
       <QuickActions view={view} selection={selection} />
@@ -155,14 +140,11 @@ function EntityOverview({ view, selection, facts }: EntityOverviewProps) {
       </div>
       {selection.kind === 'page' ? <PageSchemaVersion page={Number(selection.id)} /> : null}
       <KeyFigures facts={[...disk, ...(facts.keyFacts ?? [])]} />
-      {selection.kind === 'record' ? (
-        <RecordDropButtons view={view} lsn={Number(selection.id)} />
-      ) : null}
+      {selection.kind === 'record' ? <RecordDropButtons {...{ view, selection }} /> : null}
     </>
   );
 }
 
-/** Shows a transaction's timeline, a record's origin, or any other entity's description. */
 function EntityExplanation({ view, selection: { kind, id }, facts }: EntityOverviewProps) {
   if (kind === 'transaction') return <TransactionTimeline txn={Number(id)} />;
   if (kind === 'record') return <RedoRecordOrigin lsn={Number(id)} />;

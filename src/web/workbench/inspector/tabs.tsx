@@ -1,9 +1,7 @@
 import { useEffect, useRef } from 'react';
-import type { EntityRef } from '../../../app/store/app-store.ts';
-import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { TabList, tabPanelProps } from '../../kit/tabs.tsx';
 import { hasStatechart } from '../actions/actions.ts';
-import type { EntityDetails } from './facts/fact.ts';
+import type { EntityDetails, SelectionProps } from './facts/fact.ts';
 import { FactList } from './facts/fact-list.tsx';
 import styles from './inspector.module.css';
 import { NetworkTab } from './network-tab.tsx';
@@ -12,9 +10,7 @@ import { ChartTab } from './statechart/chart-tab.tsx';
 const TABS = ['Details', 'Statechart', 'Network'] as const;
 export type InspectorTabName = (typeof TABS)[number];
 
-interface InspectorTabsProps {
-  readonly view: ClusterView;
-  readonly selection: EntityRef;
+interface InspectorTabsProps extends SelectionProps {
   readonly facts: EntityDetails;
   readonly tab: InspectorTabName | null;
   onSelect(tab: InspectorTabName | null): void;

@@ -1,12 +1,13 @@
 import { type PropsWithChildren, useState } from 'react';
 import { describeAnnulledLsns } from '../../../analysis/wording/recovery-lsns.ts';
+import { noViolationsText } from '../../../app/selectors/verdict.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
+import { useRunSummary } from '../../kit/hooks/page.ts';
 import { TermText } from '../../kit/term-text.tsx';
 import { useAccountAt } from '../hooks/use-account.ts';
-import { KeyFigures } from './facts/key-figures.tsx';
-import { volumeSummaryFacts } from './facts/volume-facts.ts';
+import { FactList, KeyFigures } from './facts/fact-list.tsx';
+import { volumeDetailFacts, volumeSummaryFacts } from './facts/volume-facts.ts';
 import styles from './inspector.module.css';
-import { VolumeDetails } from './volume-details.tsx';
 
 /** Summarizes the cluster volume. Shown while nothing is selected. */
 export function VolumeSummary({
@@ -33,6 +34,23 @@ export function VolumeSummary({
         <summary>More</summary>
         {open ? <VolumeDetails view={view} /> : null}
       </details>
+    </div>
+  );
+}
+
+function VolumeDetails({ view }: { readonly view: ClusterView }) {
+  const verdict = useRunSummary((summary) => summary.checker);
+  const { invariantCount, violations } = verdict;
+  return (
+    <div className={styles['expanded']}>
+      <FactList facts={volumeDetailFacts(view)} />
+      {invariantCount > 0 ? (
+        <p>
+          {violations.length === 0
+            ? noViolationsText(verdict)
+            : `${violations.length} of ${invariantCount} invariants violated`}
+        </p>
+      ) : null}
     </div>
   );
 }

@@ -1,6 +1,7 @@
 import { type KeyboardEvent, useCallback } from 'react';
 import { PANEL_PERCENT_RANGE } from '../../../app/store/storage.ts';
 import { bindDrag } from '../../../graphics/host/drag.ts';
+import { clamp } from '../../../graphics/scene/drawing/geometry.ts';
 import { useAppState, useCommand, usePage } from '../../kit/hooks/page.ts';
 import { hasBrowserModifier } from '../../kit/modifiers.ts';
 import styles from './splitter.module.css';
@@ -20,7 +21,7 @@ export function PanelSplitter() {
   const close = useCommand('panel');
   const value = useAppState((state) => state.settings.panel.size);
   const resize = useCallback(
-    (to: number): void => store.getState().setPanelSize(Math.min(max, Math.max(min, to))),
+    (to: number): void => store.getState().setPanelSize(clamp(to, min, max)),
     [store],
   );
 

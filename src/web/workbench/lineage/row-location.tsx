@@ -1,4 +1,3 @@
-import { useEffect, useRef } from 'react';
 import { groupOfPage } from '../../../analysis/requests/row/latest-page.ts';
 import type { ClusterView, GroupView, HostView } from '../../../sim/aurora/view/view.ts';
 import type { Value } from '../../../sim/database/ids.ts';
@@ -8,20 +7,20 @@ import { schemaVersionOf } from '../../../sim/database/statements/schema.ts';
 import { nodeStatusWithSegments } from '../../../status/components/node-with-segments.ts';
 import { findHostView } from '../../../status/components/nodes.ts';
 import { formatCount } from '../../../text/format.ts';
+import { ColumnHeads } from '../../kit/column-heads.tsx';
 import { UnhealthyStatusBadge } from '../../kit/glyphs/status-badge.tsx';
 import { useClusterView } from '../../kit/hooks/page.ts';
+import { revealOnMount } from '../../kit/mount-refs.ts';
 import { useLeafSchemas } from '../hooks/use-leaf-schemas.ts';
 import styles from './step-list.module.css';
 import { EntityLink, StepList, StepListItem } from './step-list.tsx';
 
-/** Returns the storage nodes that host a protection group's segments. */
 const hostsOf = (view: ClusterView, { segments }: GroupView): readonly HostView[] =>
   segments.flatMap(({ host }) => findHostView(view, host) ?? []);
 
 const instancesCaching = ({ instances }: ClusterView, page: number): readonly string[] =>
   instances.filter(({ cache }) => cache.some((cached) => cached.page === page)).map(({ id }) => id);
 
-/** Shows the row location from the result of an EXPLAIN statement. */
 export const ExplainRowLocation = ({ rows }: { readonly rows: readonly (readonly Value[])[] }) => (
   <RowLocation pages={parseExplainRows(rows)} />
 );
@@ -32,19 +31,13 @@ export const ExplainRowLocation = ({ rows }: { readonly rows: readonly (readonly
  */
 export function RowLocation({ pages }: { readonly pages: readonly VisitedPage[] }) {
   const view = useClusterView();
-  const container = useRef<HTMLDivElement>(null);
-  // Expanding a result can push its details out of view.
-  useEffect(() => {
-    // Keep the braces: `scrollIntoView` returns a promise in some browsers, which React would treat
-    // as a cleanup function.
-    container.current?.scrollIntoView({ block: 'nearest' });
-  }, []);
   const leaves = pages.filter(({ kind }) => kind === 'leaf');
   const [leaf, secondLeaf] = leaves;
   if (!view || !leaf) return null;
   const branches = pages.filter(({ kind }) => kind === 'branch');
   return (
-    <div ref={container}>
+    // Expanding a result can push its details out of view.
+    <div ref={revealOnMount}>
       {secondLeaf ? (
         <PageLocationTable leaves={leaves} view={view} />
       ) : (
@@ -121,12 +114,13 @@ const LeafRowSummary = ({ leaf: { rows, transaction } }: Pick<SinglePageLocation
     </p>
   );
 
-interface PageLocationTableProps {
-  readonly leaves: readonly VisitedPage[];
-  readonly view: ClusterView;
-}
-
-function PageLocationTable({ leaves, view }: PageLocationTableProps) {
+function PageLocationTable({
+  leaves,
+  view,
+}: {
+  leaves: readonly VisitedPage[];
+  view: ClusterView;
+}) {
   const schemas = new Map(useLeafSchemas().map((each) => [each.page, each]));
   const [leafSchema] = leaves.flatMap(({ page }) => schemas.get(page) ?? []);
   return (
@@ -134,15 +128,7 @@ function PageLocationTable({ leaves, view }: PageLocationTableProps) {
       {leafSchema ? (
         <caption>The latest schema version is v{schemaVersionOf(leafSchema.table.schema)}.</caption>
       ) : null}
-      <thead>
-        <tr>
-          <th scope="col">{formatCount(leaves.length, 'page')}</th>
-          <th scope="col">Rows</th>
-
-          <th scope="col">Group</th>
-          <th scope="col">Cached on</th>
-        </tr>
-      </thead>
+      <ColumnHeads names={[formatCount(leaves.length, 'page'), 'Rows', 'Group', 'Cached on']} />
       <tbody>
         {leaves.map(({ page, rows }) => (
           <tr key={page}>

@@ -7,20 +7,14 @@
  * a row is stored.
  */
 
-import type { MouseEvent, ReactNode } from 'react';
+import type { MouseEvent, PropsWithChildren, ReactNode } from 'react';
 import type { EntityRef } from '../../../app/store/app-store.ts';
 import type { Position } from '../../../sim/engine/time.ts';
 import { formatClockTime, formatShortDuration } from '../../../text/time.ts';
 import { usePage } from '../../kit/hooks/page.ts';
 import styles from './step-list.module.css';
 
-interface StepListProps {
-  readonly label: string;
-  readonly children: ReactNode;
-}
-
-/** A vertical list of connected steps. */
-export const StepList = ({ label, children }: StepListProps) => (
+export const StepList = ({ label, children }: PropsWithChildren<{ readonly label: string }>) => (
   <ol className={styles['steps']} aria-label={label}>
     {children}
   </ol>

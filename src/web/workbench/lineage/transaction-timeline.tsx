@@ -40,77 +40,49 @@ export function TransactionTimeline({ txn }: { readonly txn: TxnId }) {
 }
 
 function TimelineStages({ trace }: { readonly trace: TransactionTrace }) {
-  const { txn, session, records, acks, statements, doneAt, failure } = trace;
+  const { txn, session, records, stages, statements, doneAt, failure } = trace;
   const groups = [...new Set(records.map(({ group }) => group))];
-  const startUs = doneAt.statement?.timeUs ?? null;
+  /** Omits a stage that the transaction will never reach. */
+  const stage = (kind: TraceStageKind, content?: ReactNode) => {
+    const at = doneAt[kind];
+    const sinceUs = kind === 'statement' ? null : (doneAt.statement?.timeUs ?? null);
+    const time = at && <TimestampLink at={at} sinceUs={sinceUs} />;
+    return stages.includes(kind) ? (
+      <StepListItem title={TRACE_STAGE_TITLES[kind]} completed={!!at} time={time}>
+        {content}
+      </StepListItem>
+    ) : null;
+  };
   return (
     <StepList label={`Timeline of transaction ${txn}`}>
-      <TimelineStage kind="statement" trace={trace}>
-        <code translate="no">{statements.join('; ')}</code>
-      </TimelineStage>
-      <TimelineStage kind="records" trace={trace}>
-        <RedoRecordTable records={records} />
-      </TimelineStage>
-      <TimelineStage kind="acknowledged" trace={trace}>
-        {groups.map((group) => (
-          <GroupAcks
-            key={group}
-            group={group}
-            acks={acks.filter(({ segment }) => parseSegmentId(segment).group === group)}
-            startUs={startUs}
-          />
-        ))}
-      </TimelineStage>
-      <TimelineStage kind="durable" trace={trace} />
-      <TimelineStage kind="returned" trace={trace}>
-        {session === null ? null : <p>to {clientOfSession(session)}</p>}
-      </TimelineStage>
-      <TimelineStage kind="replicas" trace={trace} />
+      {stage('statement', <code translate="no">{statements.join('; ')}</code>)}
+      {stage('records', <RedoRecordTable records={records} />)}
+      {stage(
+        'acknowledged',
+        groups.map((group) => <GroupAcks key={group} {...{ group, trace }} />),
+      )}
+      {stage('durable')}
+      {stage('returned', session === null ? null : <p>to {clientOfSession(session)}</p>)}
+      {stage('replicas')}
       {failure ? <StepListItem title={failure} failed /> : null}
     </StepList>
   );
 }
 
-interface TimelineStageProps {
-  readonly kind: TraceStageKind;
-  readonly trace: TransactionTrace;
-  readonly children?: ReactNode;
-}
-
-/** Renders one stage of the timeline, unless the transaction will never reach it. */
-function TimelineStage({ kind, trace: { doneAt, stages }, children }: TimelineStageProps) {
-  const at = doneAt[kind] ?? null;
-  if (!stages.includes(kind)) return null;
-  const sinceUs = kind === 'statement' ? null : (doneAt.statement?.timeUs ?? null);
-  return (
-    <StepListItem
-      title={TRACE_STAGE_TITLES[kind]}
-      completed={at !== null}
-      time={at ? <TimestampLink at={at} sinceUs={sinceUs} /> : null}
-    >
-      {children}
-    </StepListItem>
-  );
-}
-
-interface GroupAcksProps {
-  readonly group: GroupId;
-  readonly acks: TransactionTrace['acks'];
-  readonly startUs: number | null;
-}
-
 /** Lists a protection group's acks in order of arrival, with the node and time of each. */
-const GroupAcks = ({ group, acks, startUs }: GroupAcksProps) => (
+const GroupAcks = ({ group, trace }: { group: GroupId; trace: TransactionTrace }) => (
   <div className={styles['group']}>
     <EntityLink kind="group" id={group} />
     <ol className={styles['acks']}>
-      {acks.map(({ segment, host, at, completesQuorum }) => (
-        <li key={segment} data-completes-quorum={completesQuorum || undefined}>
-          <EntityLink kind="node" id={host} />
-          <TimestampLink at={at} sinceUs={startUs} />
-          {completesQuorum ? <Check role="img" aria-label="completes the write quorum" /> : null}
-        </li>
-      ))}
+      {trace.acks
+        .filter(({ segment }) => parseSegmentId(segment).group === group)
+        .map(({ segment, host, at, completesQuorum }) => (
+          <li key={segment} data-completes-quorum={completesQuorum || undefined}>
+            <EntityLink kind="node" id={host} />
+            <TimestampLink at={at} sinceUs={trace.doneAt.statement?.timeUs ?? null} />
+            {completesQuorum ? <Check role="img" aria-label="completes the write quorum" /> : null}
+          </li>
+        ))}
     </ol>
   </div>
 );

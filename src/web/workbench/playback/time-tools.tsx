@@ -1,17 +1,26 @@
 /** The tools add the clock's menu, Step, Skip and the speed to the strip below the picture. */
 
+import { Command as Menu } from 'cmdk';
+import { range } from 'd3-array';
 import { ChevronDown } from 'lucide-react';
+import { DropdownMenu } from 'radix-ui';
 import { useMemo, useRef } from 'react';
+import { PLAYBACK_RATES } from '../../../app/player/playback.ts';
 import { setTickingText } from '../../../graphics/host/dom.ts';
 import { formatClockTime, formatShortDuration } from '../../../text/time.ts';
 import { formatPlaybackRate, formatRateDuration } from '../../kit/format.ts';
 import { useAppState, useClockEffect, usePage, useRunSummary } from '../../kit/hooks/page.ts';
 import { useCommandState } from '../../kit/hooks/use-command-state.ts';
+import {
+  CommandItem,
+  MenuLabel,
+  MenuRadioItem,
+  MenuSeparator,
+} from '../../kit/menu/menu-items.tsx';
 import type { StripTools } from '../../sandbox/strip/strip-controller.ts';
 import { useLayoutMode } from '../hooks/use-layout-mode.ts';
-import { SpeedMenu } from './speed-menu.tsx';
 import styles from './time-tools.module.css';
-import { TimeToolsMenu } from './time-tools-menu.tsx';
+import { TimeToolItems } from './time-tools-menu.tsx';
 
 export function TimeTools() {
   return (
@@ -43,13 +52,7 @@ export function useStripTools(): StripTools {
   );
 }
 
-interface CommandLinkProps {
-  readonly id: string;
-  readonly label: string;
-  readonly name?: string;
-}
-
-function CommandLink({ id, label, name }: CommandLinkProps) {
+function CommandLink({ id, label, name }: { id: string; label: string; name?: string }) {
   const { title, keys, disabledReason, run } = useCommandState(id);
   return (
     <button
@@ -71,34 +74,33 @@ function PauseOnDots() {
   const count = useAppState((state) => state.pauseOn.length);
   return (
     <span className={styles['marks']} aria-hidden="true">
-      {Array.from({ length: count }, (_, index) => (
-        // biome-ignore lint/suspicious/noArrayIndexKey: the dots are identical except for their position.
+      {range(count).map((index) => (
         <i key={index} />
       ))}
     </span>
   );
 }
 
-/** Shows the simulated time, and opens the time tools menu when clicked. */
 function ClockButton() {
+  const trigger = (
+    <button
+      data-printed
+      type="button"
+      className={styles['clock']}
+      aria-label="Simulated time tools"
+    >
+      <span>
+        <ClockDigits />
+        <small>simulated</small>
+      </span>
+      <PauseOnDots />
+      <ChevronDown className="icon" aria-hidden="true" />
+    </button>
+  );
   return (
-    <TimeToolsMenu
-      trigger={
-        <button
-          data-printed
-          type="button"
-          className={styles['clock']}
-          aria-label="Simulated time tools"
-        >
-          <span>
-            <ClockDigits />
-            <small>simulated</small>
-          </span>
-          <PauseOnDots />
-          <ChevronDown className="icon" aria-hidden="true" />
-        </button>
-      }
-    />
+    <Menu trigger={trigger} region="playback">
+      <TimeToolItems />
+    </Menu>
   );
 }
 
@@ -113,32 +115,48 @@ function ClockDigits() {
 }
 
 function SpeedButton() {
+  const { player } = usePage().app;
   const rateUs = useRunSummary((summary) => summary.rateUs);
   const slowBy = useRunSummary((summary) => summary.slowBy);
   const skipped = useRunSummary((summary) => summary.skipped);
   const isNarrow = useLayoutMode() !== 'wide';
   const label = isNarrow ? `${formatRateDuration(rateUs)}/s` : formatPlaybackRate(rateUs);
   const isSlow = slowBy >= 1.5;
+  const trigger = (
+    <button
+      type="button"
+      className={styles['speed']}
+      aria-label={`Speed: ${label}`}
+      data-slow={isSlow || undefined}
+    >
+      <span>
+        {label}
+        {skipped ? (
+          <small>{`${isNarrow ? '' : '» '}skipped ${formatShortDuration(skipped.toUs - skipped.fromUs)}`}</small>
+        ) : isSlow ? (
+          <small>{`${Math.round(slowBy)}× slower${isNarrow ? '' : ' than set'}`}</small>
+        ) : null}
+      </span>
+      <ChevronDown className="icon" aria-hidden="true" />
+    </button>
+  );
+  const keys = { [PLAYBACK_RATES[0] ?? 0]: '<', [PLAYBACK_RATES.at(-1) ?? 0]: '>' };
   return (
-    <SpeedMenu
-      trigger={
-        <button
-          type="button"
-          className={styles['speed']}
-          aria-label={`Speed: ${label}`}
-          data-slow={isSlow || undefined}
-        >
-          <span>
-            {label}
-            {skipped ? (
-              <small>{`${isNarrow ? '' : '» '}skipped ${formatShortDuration(skipped.toUs - skipped.fromUs)}`}</small>
-            ) : isSlow ? (
-              <small>{`${Math.round(slowBy)}× slower${isNarrow ? '' : ' than set'}`}</small>
-            ) : null}
-          </span>
-          <ChevronDown className="icon" aria-hidden="true" />
-        </button>
-      }
-    />
+    <Menu trigger={trigger} region="playback">
+      <MenuLabel>Simulated time per second</MenuLabel>
+      <DropdownMenu.RadioGroup
+        value={String(rateUs)}
+        onValueChange={(rate) => player.setRate(Number(rate))}
+      >
+        {PLAYBACK_RATES.map((rate) => (
+          <MenuRadioItem key={rate} value={String(rate)} keys={keys[rate]}>
+            {formatRateDuration(rate)}
+          </MenuRadioItem>
+        ))}
+      </DropdownMenu.RadioGroup>
+      <MenuSeparator />
+      <CommandItem id="guided-pace" isToggle />
+      {isSlow ? <MenuLabel>Running {Math.round(slowBy)}× slower than selected</MenuLabel> : null}
+    </Menu>
   );
 }

@@ -1,8 +1,13 @@
-import { useId } from 'react';
+import { type ReactNode, useId } from 'react';
 import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
+import {
+  PROTOCOL_MUTATIONS,
+  type ProtocolMutation,
+} from '../../../sim/aurora/settings/mutation-list.ts';
+import { formatList } from '../../../text/format.ts';
 import { useDraftInput } from '../hooks/use-draft-input.ts';
 import styles from './fields.module.css';
-import { OptionField } from './option-field.tsx';
+import { OptionField } from './fields.tsx';
 import type {
   AnySetting,
   ChoiceSetting,
@@ -26,7 +31,6 @@ interface SettingFieldProps<S extends AnySetting> {
   onText(setting: NumberSetting, text: string): void;
 }
 
-/** Renders the input and description for one setting, according to its kind. */
 export function SettingField({ setting, ...props }: SettingFieldProps<AnySetting>) {
   switch (setting.kind) {
     case 'number':
@@ -106,5 +110,64 @@ function ChoiceField({ setting, draft, preset, onChange }: SettingFieldProps<Cho
         </OptionField>
       ))}
     </fieldset>
+  );
+}
+
+interface OptionFieldProps {
+  readonly label: string;
+  /** Makes the option a radio button in the group of this name. */
+  readonly radioGroup?: string;
+  readonly checked: boolean;
+  readonly children: ReactNode;
+  onChange(on: boolean): void;
+}
+
+export function OptionField({ label, radioGroup, checked, children, onChange }: OptionFieldProps) {
+  const id = useId();
+  return (
+    <div className={styles['option']}>
+      <input
+        id={id}
+        type={radioGroup ? 'radio' : 'checkbox'}
+        name={radioGroup}
+        checked={checked}
+        aria-describedby={`${id}-says`}
+        onChange={({ target }) => onChange(target.checked)}
+      />
+      <label htmlFor={id}>{label}</label>
+      <p id={`${id}-says`} className={styles['description']}>
+        {children}
+      </p>
+    </div>
+  );
+}
+
+type MutationOptionsProps = Pick<SettingFieldProps<AnySetting>, 'draft' | 'onChange'>;
+
+const ALL_MUTATIONS: readonly ProtocolMutation[] = PROTOCOL_MUTATIONS;
+
+export function ProtocolMutationOptions({ draft, onChange }: MutationOptionsProps) {
+  const { config } = draft;
+  const set = (id: ProtocolMutation['id'], on: boolean): void => {
+    const others = config.mutations.filter((each) => each !== id);
+    onChange({ ...config, mutations: on ? [...others, id] : others });
+  };
+  return (
+    <>
+      <p className={styles['description']}>
+        Each option introduces a deliberate protocol bug. The invariant checker watches the run and
+        reports any invariant that is violated.
+      </p>
+      {ALL_MUTATIONS.map(({ id, title, says, caughtBy }) => (
+        <OptionField
+          key={id}
+          label={title}
+          checked={config.mutations.includes(id)}
+          onChange={(on) => set(id, on)}
+        >
+          {says} Detected by invariant {formatList(caughtBy, 'disjunction')}.
+        </OptionField>
+      ))}
+    </>
   );
 }

@@ -1,8 +1,8 @@
 /**
  * The scenario settings dialog, which edits a draft of the run's `ClusterConfig`.
  * `setting-definitions.ts` defines the kinds of setting (number, toggle and choice) and converts
- * between stored and displayed units. `setting-groups.ts` lists the settings, `fields.tsx` renders
- * them, and `mutation-options.tsx` adds the deliberate protocol bugs.
+ * between stored and displayed units. `setting-groups.ts` lists the settings, and `fields.tsx`
+ * renders them and the deliberate protocol bugs.
  */
 
 import { type ReactNode, type SyntheticEvent, useRef, useState } from 'react';
@@ -16,17 +16,13 @@ import { formatCount } from '../../../text/format.ts';
 import { Button } from '../../kit/button.tsx';
 import { Dialog } from '../../kit/dialog.tsx';
 import { usePage } from '../../kit/hooks/page.ts';
-import { SettingField, type SettingsDraft } from './fields.tsx';
-import { ProtocolMutationOptions } from './mutation-options.tsx';
+import { ProtocolMutationOptions, SettingField, type SettingsDraft } from './fields.tsx';
 import styles from './scenario-settings.module.css';
 import { type AnySetting, type NumberSetting, parseNumberSetting } from './setting-definitions.ts';
 import { SETTING_GROUPS } from './setting-groups.ts';
 import { unchangedDraft, useSettingsDraft } from './use-settings-draft.ts';
 
-/**
- * The dialog for editing the scenario's settings. Applying them restarts the run with the same seed
- * and interventions.
- */
+/** Applying the settings restarts the run with the same seed and interventions. */
 export function ScenarioSettingsDialog() {
   const { player, director, store } = usePage().app;
   const form = useRef<HTMLFormElement>(null);
@@ -37,23 +33,19 @@ export function ScenarioSettingsDialog() {
   const onText = (setting: NumberSetting, text: string): void =>
     setDraft((old) => applyTextInput(old, setting, text));
 
+  const isChanged = ({ id, read }: AnySetting): boolean =>
+    read(draft.config) !== read(preset) || draft.problems.has(id);
   const apply = (event: SyntheticEvent): void => {
     event.preventDefault();
     const [invalidId] = draft.problems.keys();
-    if (invalidId !== undefined) {
-      setError('One of the values is invalid.');
-      focusField(form.current, invalidId);
-      return;
-    }
-    restartWith(draft.config);
+    if (invalidId === undefined) return restartWith(draft.config);
+    setError('One of the values is invalid.');
+    focusField(form.current, invalidId);
   };
 
   const restartWith = (config: ClusterConfig): void => {
     const result = reconfigureRun(player.run(), config);
-    if (!result.ok) {
-      setError(result.problem);
-      return;
-    }
+    if (!result.ok) return setError(result.problem);
     const run = result.value.value;
     const wasPlaying = player.state() === 'playing';
     store.getState().openDialog(null);
@@ -102,7 +94,7 @@ export function ScenarioSettingsDialog() {
           <Group
             key={title}
             title={title}
-            changed={countChanged(settings, draft, preset)}
+            changed={settings.filter(isChanged).length}
             open={index === 0}
           >
             {settings.map((setting) => (
@@ -115,11 +107,7 @@ export function ScenarioSettingsDialog() {
             ))}
           </Group>
         ))}
-        <Group
-          title="Deliberately break a protocol rule"
-          changed={draft.config.mutations.length}
-          open={false}
-        >
+        <Group title="Deliberately break a protocol rule" changed={draft.config.mutations.length}>
           <ProtocolMutationOptions draft={draft} onChange={write} />
         </Group>
         <Actions error={error} onReset={() => setDraft(unchangedDraft(preset))} />
@@ -128,10 +116,6 @@ export function ScenarioSettingsDialog() {
   );
 }
 
-/**
- * Returns the draft updated with the parsed value, or with an error recorded if the text is
- * invalid.
- */
 function applyTextInput(
   { config, problems }: SettingsDraft,
   setting: NumberSetting,
@@ -152,20 +136,11 @@ function focusField(form: HTMLFormElement | null, id: string): void {
   field?.focus();
 }
 
-const countChanged = (
-  settings: readonly AnySetting[],
-  { config, problems }: SettingsDraft,
-  preset: ClusterConfig,
-): number =>
-  settings.filter(
-    (setting) => setting.read(config) !== setting.read(preset) || problems.has(setting.id),
-  ).length;
-
 interface GroupProps {
   readonly title: string;
   readonly changed: number;
   /** True if the group starts expanded. */
-  readonly open: boolean;
+  readonly open?: boolean;
   readonly children: ReactNode;
 }
 

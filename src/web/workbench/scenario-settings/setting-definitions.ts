@@ -4,7 +4,6 @@ import { formatNumber } from '../../../text/format.ts';
 interface SettingDefinition<T> {
   readonly id: string;
   readonly label: string;
-  /** The help text shown next to the input. */
   readonly description: string;
   read(config: ClusterConfig): T;
   write(config: ClusterConfig, value: T): ClusterConfig;
@@ -29,18 +28,11 @@ export interface ToggleSetting extends SettingDefinition<boolean> {
 
 export interface ChoiceSetting extends SettingDefinition<string> {
   readonly kind: 'choice';
-  readonly options: readonly ChoiceOption[];
-}
-
-interface ChoiceOption {
-  readonly value: string;
-  readonly label: string;
-  readonly description: string;
+  readonly options: readonly Readonly<Record<'value' | 'label' | 'description', string>>[];
 }
 
 export type AnySetting = NumberSetting | ToggleSetting | ChoiceSetting;
 
-/** Related settings shown under one heading. */
 export interface SettingGroup {
   readonly title: string;
   readonly settings: readonly AnySetting[];
@@ -66,11 +58,18 @@ export function configField<T>(id: ConfigPath<T>) {
   };
 }
 
+/** A setting that older runs lack is off. */
+export function toggleSetting(
+  path: ConfigPath<boolean | undefined>,
+  display: Pick<ToggleSetting, 'label' | 'description'>,
+): ToggleSetting {
+  const field = configField<boolean | undefined>(path);
+  return { kind: 'toggle', ...field, ...display, read: (config) => field.read(config) ?? false };
+}
+
 interface DisplayUnit {
   readonly unit: string;
-  /**
-   * The number of stored units per display unit, for example 1,000 microseconds per millisecond.
-   */
+  /** The stored units in one display unit, such as 1,000 microseconds in a millisecond. */
   readonly per: number;
   readonly digits: number;
 }
@@ -81,10 +80,7 @@ export const PERMILLE_AS_PERCENT: DisplayUnit = { unit: '%', per: 10, digits: 1 
 export const MILLISECONDS: DisplayUnit = { unit: 'ms', per: 1_000, digits: 3 };
 export const GIGABYTES: DisplayUnit = { unit: 'GB', per: 1_000_000_000, digits: 6 };
 
-/**
- * Defines a numeric setting. `min` and `max` are given in the configuration's stored unit, not the
- * display unit.
- */
+/** `min` and `max` are in the stored unit, not the display unit. */
 export function numberSetting(
   path: ConfigPath<number | undefined>,
   [min, max]: readonly [number, number],
@@ -105,10 +101,7 @@ export function numberSetting(
   };
 }
 
-/**
- * Parses the input text for a numeric setting. Returns the value, or an error message that states
- * the valid range.
- */
+/** Returns the value, or an error message that states the valid range. */
 export function parseNumberSetting(
   { min, max, digits, unit }: Pick<NumberSetting, 'min' | 'max' | 'digits' | 'unit'>,
   text: string,

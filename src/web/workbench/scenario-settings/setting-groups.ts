@@ -9,6 +9,7 @@ import {
   PERMILLE_AS_PERCENT,
   PPM_AS_PERCENT,
   type SettingGroup,
+  toggleSetting,
 } from './setting-definitions.ts';
 
 const DAY_US = 86_400_000_000;
@@ -145,14 +146,10 @@ export const SETTING_GROUPS: readonly SettingGroup[] = [
           'Stands in for other queries that compete for the cache. At 0, only a full cache evicts.',
         unit: MILLISECONDS,
       }),
-      {
-        kind: 'toggle',
-        id: 'replicasStartCold',
-        read: ({ replicasStartCold }) => replicasStartCold ?? false,
-        write: (config, replicasStartCold) => ({ ...config, replicasStartCold }),
+      toggleSetting('replicasStartCold', {
         label: 'Replicas start cold',
         description: 'They start with no rows cached, so their first reads go to storage.',
-      },
+      }),
       numberSetting('builtPages', [1, 1_024], {
         label: 'Materialized pages per copy',
         description: 'Other pages are reconstructed from the redo log on demand.',
@@ -225,12 +222,10 @@ export const SETTING_GROUPS: readonly SettingGroup[] = [
   {
     title: 'Failure detection',
     settings: [
-      {
-        kind: 'toggle',
-        ...configField<boolean>('detection.on'),
+      toggleSetting('detection.on', {
         label: 'Detect failures automatically',
         description: 'When this is off, repair and failover happen only when you start them.',
-      },
+      }),
       numberSetting('detection.heartbeatUs', [1_000, 60_000_000], {
         label: 'Heartbeat interval',
         description: 'How often each instance sends a heartbeat to the control plane.',
@@ -247,18 +242,11 @@ export const SETTING_GROUPS: readonly SettingGroup[] = [
           'A copy is suspected of failure after leaving a write unacknowledged for this long. The value is our choice, not a figure from AWS.',
         unit: MILLISECONDS,
       }),
-      {
-        kind: 'toggle',
-        id: 'detection.checksNodes',
-        read: ({ detection }) => detection.checksNodes ?? false,
-        write: (config, checksNodes) => ({
-          ...config,
-          detection: { ...config.detection, checksNodes },
-        }),
+      toggleSetting('detection.checksNodes', {
         label: 'Check every storage node',
         description:
           'A node that is silent for the storage timeout has all of its copies replaced, even those that get no writes.',
-      },
+      }),
       numberSetting('repairRoundUs', [2_000, 10_000_000], {
         label: 'Repair retry interval',
         description: 'After five attempts with no reply, the repair tries another storage node.',
@@ -297,12 +285,10 @@ export const SETTING_GROUPS: readonly SettingGroup[] = [
   {
     title: 'Workload',
     settings: [
-      {
-        kind: 'toggle',
-        ...configField<boolean>('workload.on'),
+      toggleSetting('workload.on', {
         label: 'Run the built-in workload',
         description: 'When this is off, the cluster is idle until you send a write or a read.',
-      },
+      }),
       workloadSource,
       numberSetting('connections', [1, 64], {
         label: 'Connections',

@@ -16,11 +16,7 @@ const DML_PATTERN = /^(insert|replace|update|delete)\b/i;
  * Shows how long a statement waited on a replica that uses write forwarding, with buttons to retry
  * at other consistency levels. For a write that the replica rejected, offers to forward it.
  */
-export function WriteForwardingDetails({
-  entry: { text, outcome },
-}: {
-  readonly entry: SqlHistoryEntry;
-}) {
+export function WriteForwardingDetails({ text, outcome }: SqlHistoryEntry) {
   const waits = outcome.kind === 'result' ? outcome.response.waits : undefined;
   if (!waits && !DML_PATTERN.test(text)) return null;
   return (
@@ -40,24 +36,14 @@ export function WriteForwardingDetails({
  * True for a read with eventual consistency that follows a forwarded write and happened to see that
  * write without waiting.
  */
-const sawOwnWriteByChance = (
-  wait: ReplicaWait,
-  index: number,
-  all: readonly ReplicaWait[],
-): boolean =>
+const sawOwnWriteByChance = (wait: ReplicaWait, index: number, all: readonly ReplicaWait[]) =>
   wait.type === 'read-admitted' &&
   wait.level === 'eventual' &&
   wait.written > 0 &&
   wait.written <= wait.vdl &&
   all[index - 1]?.type === 'forward-answered';
 
-function ReplicaWaitList({
-  waits,
-  text,
-}: {
-  readonly waits: readonly ReplicaWait[];
-  readonly text: string;
-}) {
+function ReplicaWaitList({ waits, text }: { waits: readonly ReplicaWait[]; text: string }) {
   // A full-width bar represents at least 2.5 ms (a round trip plus a commit), so that bars are
   // comparable across results.
   const fullUs = Math.max(2_500, ...waits.map(({ waitedUs }) => waitedUs));
@@ -120,18 +106,13 @@ interface RetryAtLevelButtonProps {
   readonly children: ReactNode;
 }
 
-/**
- * A button that copies the statements back into the editor, prefixed with a SET for the given
- * consistency level.
- */
+/** Copies the statements back into the editor, after a SET for the consistency level. */
 function RetryAtLevelButton({ text, level, children }: RetryAtLevelButtonProps) {
   const { store } = usePage();
   const fillDraft = (): void => {
     const { activeSession, replaceDraft } = store.getState();
-    replaceDraft(
-      activeSession,
-      `${printStatement({ kind: 'set-consistency', level })};\n${text.replace(SET_CONSISTENCY_PATTERN, '')}`,
-    );
+    const set = printStatement({ kind: 'set-consistency', level });
+    replaceDraft(activeSession, `${set};\n${text.replace(SET_CONSISTENCY_PATTERN, '')}`);
     document.getElementById('sql')?.focus();
   };
   return (

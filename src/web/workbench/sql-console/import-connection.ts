@@ -9,6 +9,7 @@ import { getCurrentWriter, type World } from '../../../sim/aurora/view/view-acto
 import { CLUSTER_ENDPOINT } from '../../../sim/aurora/volume/topology.ts';
 import type { SessionId } from '../../../sim/database/ids.ts';
 import type { Statement } from '../../../sim/database/statements/statement.ts';
+import { err } from '../../../sim/engine/result.ts';
 import { type Position, seconds } from '../../../sim/engine/time.ts';
 
 /** How long to wait for a script, in simulated time, before assuming that it is blocked. */
@@ -20,7 +21,7 @@ interface ImportFailure {
   readonly ok: false;
   readonly problem: string;
   /** True if the database gave no answer, so sending other statements is pointless. */
-  readonly isBlocked: boolean;
+  readonly isBlocked?: boolean;
   readonly isVolumeFull?: boolean;
 }
 
@@ -128,12 +129,7 @@ export class ImportConnection {
       const outcome = this.#tracker.outcome(act);
       if (outcome?.kind === 'result') return { ok: true, value: outcome.tables };
       if (outcome?.kind === 'problem')
-        return {
-          ok: false,
-          problem: outcome.message,
-          isBlocked: false,
-          isVolumeFull: outcome.code === 'volume-full',
-        };
+        return { ...err(outcome.message), isVolumeFull: outcome.code === 'volume-full' };
       if (this.#slice.isExpired()) await this.yieldToPage();
     }
     return blocked(

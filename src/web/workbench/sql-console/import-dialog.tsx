@@ -2,6 +2,7 @@ import type { ImportProgress } from '../../../app/store/file-import.ts';
 import { Button } from '../../kit/button.tsx';
 import { Dialog, DialogClose } from '../../kit/dialog.tsx';
 import { useAppState } from '../../kit/hooks/page.ts';
+import { focusOnMount } from '../../kit/mount-refs.ts';
 import { ExperimentProgress } from '../../kit/progress.tsx';
 import styles from './import-dialog.module.css';
 import { FileTextPattern, fileTextPattern } from './import-message.tsx';
@@ -31,9 +32,6 @@ export function ImportDialog() {
   );
 }
 
-/** Otherwise the dialog would focus “Close”, and a stray Enter would cancel the import. */
-const takeFocus = (element: HTMLElement | null): void => element?.focus();
-
 function Progress({ fileName, completedRows, totalRows }: ImportProgress) {
   const state = { completedCount: completedRows, totalCount: totalRows ?? 0, remainingMs: null };
   const phase = totalRows === null ? 'Reading the file' : 'Adding the tables to the run';
@@ -43,7 +41,8 @@ function Progress({ fileName, completedRows, totalRows }: ImportProgress) {
       role="group"
       aria-label={fileName}
       tabIndex={-1}
-      ref={takeFocus}
+      // Otherwise the dialog would focus “Close”, and a stray Enter would cancel the import.
+      ref={focusOnMount}
     >
       <p translate="no">{fileName}</p>
       {completedRows < state.totalCount ? (

@@ -1,7 +1,7 @@
 import type { ImportedTable } from '../../../app/store/file-import.ts';
 import type { Statement } from '../../../sim/database/statements/statement.ts';
 import { isSameName } from '../../../sim/database/statements/table.ts';
-import { ok, type Result } from '../../../sim/engine/result.ts';
+import { err, ok, type Result } from '../../../sim/engine/result.ts';
 import { quoteName } from '../../../sql/definition/token-reader.ts';
 import { MAX_IMPORT_ROWS, type PlannedTable } from '../../../sql/import/tables.ts';
 import { parseSql } from '../../../sql/parse-sql.ts';
@@ -21,7 +21,7 @@ export interface LoadedTables {
 async function sendSql(connection: ImportConnection, sql: string): Promise<ImportReply> {
   await connection.yieldToPage();
   const parsed = await parseSql(sql);
-  return parsed.ok ? connection.send(parsed.value, sql) : { ...parsed, isBlocked: false };
+  return parsed.ok ? connection.send(parsed.value, sql) : parsed;
 }
 
 /**
@@ -90,14 +90,14 @@ async function defineTable(
 ): Promise<ImportReply> {
   const drop = dropsExisting && hasTable(name) && `DROP TABLE ${quoteName(name)}`;
   if (!create && rowsInFile > 0 && (drop || !hasTable(name)))
-    return { ok: false, problem: `It does not exist in database ${database}.`, isBlocked: false };
+    return err(`It does not exist in database ${database}.`);
   const rewind = connection.checkpoint();
   if (drop) {
     const reply = await sendSql(connection, drop);
     if (!reply.ok) return reply;
     await connection.waitForPurge();
   }
-  const reply: ImportReply = create ? await sendSql(connection, create) : { ok: true, value: [] };
+  const reply = create ? await sendSql(connection, create) : ok([]);
   // Keep the existing table if its replacement cannot be created.
   if (!reply.ok) rewind();
   return reply;

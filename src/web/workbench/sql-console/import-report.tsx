@@ -4,6 +4,7 @@ import type { ImportedTable, ImportReport, SkippedRow } from '../../../app/store
 import { quoteName } from '../../../sql/definition/token-reader.ts';
 import { formatCount, formatList, plural } from '../../../text/format.ts';
 import { Button } from '../../kit/button.tsx';
+import { ColumnHeads } from '../../kit/column-heads.tsx';
 import { DialogClose } from '../../kit/dialog.tsx';
 import { usePage } from '../../kit/hooks/page.ts';
 import { downloadRunFile } from '../../share/run-file.ts';
@@ -50,7 +51,7 @@ export function ImportReportView({ report }: { readonly report: ImportReport }) 
         ])}
       </dl>
       {tables.map((table) => (
-        <Table key={table.name} table={table} />
+        <Table key={table.name} {...table} />
       ))}
       <Footer />
     </div>
@@ -84,11 +85,7 @@ function Choices({ report: { choices, importAgain } }: { readonly report: Import
 /** Matches a name that SQL would read as several words, or as a number. */
 const NEEDS_BACKTICKS = /[^\p{L}\d_$]|^\d+$/u;
 
-function Table({
-  table: { name, rows, columns, notice, skipped },
-}: {
-  readonly table: ImportedTable;
-}) {
+function Table({ name, rows, columns, notice, skipped }: ImportedTable) {
   const oddColumn = columns.find((column) => NEEDS_BACKTICKS.test(column.name));
   return (
     <section>
@@ -100,12 +97,7 @@ function Table({
       {skipped.length > 0 ? <SkippedRows rows={skipped} /> : null}
       {columns.length > 0 ? (
         <table>
-          <thead>
-            <tr>
-              <th scope="col">Column</th>
-              <th scope="col">Type</th>
-            </tr>
-          </thead>
+          <ColumnHeads names={['Column', 'Type']} />
           <tbody>
             {columns.map(({ name: column, type, note }) => (
               <tr key={column}>

@@ -1,5 +1,6 @@
 import type { SkippedRow } from '../../../app/store/file-import.ts';
 import type { Statement } from '../../../sim/database/statements/statement.ts';
+import { err } from '../../../sim/engine/result.ts';
 import { type PlannedTable, parseImportedSql } from '../../../sql/import/tables.ts';
 import type { ImportConnection, ImportReply } from './import-connection.ts';
 import { distinctRowCounter } from './import-keys.ts';
@@ -87,7 +88,7 @@ async function sendRows(
   if (!reply.ok || (before !== null && (await countDistinct()) === before + rows.length))
     return reply;
   rewind();
-  return { ok: false, problem: 'Two rows may be duplicates.', isBlocked: false };
+  return err('Two rows may be duplicates.');
 }
 
 /** Inserts the rows. If the database rejects the script, bisects it to find the rows at fault. */
@@ -119,9 +120,7 @@ async function runChanges(
   for (const { sql } of changesAfter(table, count)) {
     if (loaded.fatalProblem !== null) return;
     const parsed = await parseImportedSql(sql);
-    const reply = parsed.ok
-      ? await connection.send(parsed.value, sql)
-      : { ...parsed, isBlocked: false };
+    const reply: ImportReply = parsed.ok ? await connection.send(parsed.value, sql) : parsed;
     if (reply.ok) continue;
     if (reply.isBlocked) loaded.fatalProblem = reply.problem;
     else loaded.warnings.push(`Skipped ${excerptOf(sql)}: ${reply.problem}`);

@@ -21,6 +21,7 @@ import type { ImportPlan } from '../../../sql/import/tables.ts';
 import { toPlainSql } from '../../../sql/parse-sql.ts';
 import { findPreviewProblem } from '../../../sql/text/preview.ts';
 import type { SqlReading } from '../../../sql/text/sql-reading.ts';
+import { onDialogClosed } from '../../kit/on-dialog-closed.ts';
 import { ImportConnection } from './import-connection.ts';
 import { findDatabaseFor, type LoadedTables, loadTables } from './import-load.ts';
 import { openPreview } from './preview/open-preview.ts';
@@ -76,6 +77,7 @@ function buildReport(
   firstIntervention: Intervention | undefined,
 ): ImportReport {
   const drops = dropped.map((name) => `The existing table ${name} was dropped, as the file says.`);
+  const earlier = { session, database, firstIntervention };
   return {
     fileName: file.name,
     database,
@@ -83,13 +85,7 @@ function buildReport(
     facts: plan.reading?.facts ?? [],
     choices: plan.reading?.choices ?? [],
     warnings: [...warnings, ...(isReplacement ? [] : drops), ...plan.warnings],
-    importAgain: (answers) =>
-      importTables(
-        page,
-        file,
-        { ...options, ...answers },
-        { session, database, firstIntervention },
-      ),
+    importAgain: (answers) => importTables(page, file, { ...options, ...answers }, earlier),
   };
 }
 
@@ -109,13 +105,8 @@ async function runImport(
   const connection = new ImportConnection(page, session, signal);
   const database =
     plan.database ?? (await findDatabaseFor(connection, plan.tables, nameFromFile(file.name)));
-  const loaded = await loadTables(
-    connection,
-    database,
-    plan.tables,
-    file.format === 'sql',
-    showProgress,
-  );
+  const isDump = file.format === 'sql';
+  const loaded = await loadTables(connection, database, plan.tables, isDump, showProgress);
   signal.throwIfAborted();
   if (!loaded.ok) return loaded;
   const { tables, dropped, warnings } = loaded.value;
@@ -134,7 +125,7 @@ async function runInDialog<T>(
 ): Promise<Result<T> | null> {
   const controller = new AbortController();
   store.getState().openDialog('import');
-  const unsubscribe = store.subscribe(({ dialog }) => dialog === 'import' || controller.abort());
+  const unsubscribe = onDialogClosed(store, 'import', () => controller.abort());
   const result = await work(controller.signal).catch((error: unknown) =>
     controller.signal.aborted ? null : err(`An internal error stopped the import. ${error}`),
   );
@@ -177,10 +168,8 @@ function replacing(
   earlier: EarlierImport | null,
 ): ImportJob {
   if (!earlier) return job;
-  const applied = player.run().interventions.slice(
-    0,
-    player.inspect((world) => world.applied),
-  );
+  const appliedCount = player.inspect((world) => world.applied);
+  const applied = player.run().interventions.slice(0, appliedCount);
   if (!applied.some((each) => each === earlier.firstIntervention)) return job;
   const tables = job.plan.tables.map((table) => ({ ...table, dropsExisting: true }));
   return { ...job, plan: { ...job.plan, database: earlier.database, tables }, isReplacement: true };
@@ -224,16 +213,6 @@ export async function importTables(
   const plan = await readFile(page, file, options);
   if (!plan) return page.store.getState().toast(CANCELED_MESSAGE);
   if (plan.toPreview) return previewAndImport(page, file, plan.toPreview);
-  await importPlan(page, file, options, plan, earlier);
-}
-
-async function importPlan(
-  page: ImportContext,
-  file: TableFile,
-  options: ReadingOptions,
-  plan: ImportPlan,
-  earlier: EarlierImport | null,
-): Promise<void> {
   const { director, store } = page;
   const state = store.getState();
   const refuse = (reason: string): void =>

@@ -23,7 +23,6 @@ const TPS_OPTIONS = [20, 100, 400, 1_000, 4_000];
 /** The maximum number of SQL sessions. More would be too many to follow. */
 const MAX_SESSIONS = 4;
 
-/** The menu for choosing the endpoint, generating load, and opening another session. */
 export function LoadOptionsMenu({ session }: { readonly session: SqlSession }) {
   const { store } = usePage();
   const canOpen = useAppState(({ sessions }) => sessions.length < MAX_SESSIONS);

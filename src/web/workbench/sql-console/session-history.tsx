@@ -26,7 +26,6 @@ const EXAMPLES: readonly (readonly [label: string, sql: string])[] = [
 const isListed = ({ isExternal, outcome }: SqlHistoryEntry): boolean =>
   !isExternal || outcome !== UNDONE_OUTCOME;
 
-/** Lists the session's statements and their results, oldest first. */
 export function SessionHistory({ session }: { readonly session: SqlSession }) {
   const box = useRef<HTMLDivElement>(null);
   const history = useMemo(() => session.history.filter(isListed), [session.history]);
@@ -89,7 +88,6 @@ const involvesForwarding = ({ outcome }: SqlHistoryEntry): boolean =>
     ? 'waits' in outcome.response
     : outcome.kind === 'problem' && outcome.canForward === true;
 
-/** Lists example statements. Clicking an example copies it into the editor. */
 function Examples({ session }: { readonly session: SqlSession }) {
   const { store } = usePage();
   return (
@@ -153,7 +151,7 @@ function Entry({ entry, session, isQueued }: EntryProps) {
       )}
       <SkippedStatements entry={entry} session={session} />
       {isQueued && isWaiting(entry) ? null : <ResultFooter entry={entry} />}
-      {involvesForwarding(entry) ? <WriteForwardingDetails entry={entry} /> : null}
+      {involvesForwarding(entry) ? <WriteForwardingDetails {...entry} /> : null}
     </article>
   );
 }
@@ -191,13 +189,8 @@ function QueryResponse({ endpoint, result }: ResultSummaryProps) {
   );
 }
 
-interface ResultProps {
-  readonly table: ResultTable;
-  /** True for the last table of a response, whose message is shown by `ResultSummary` instead. */
-  readonly isLast: boolean;
-}
-
-function Result({ table, isLast }: ResultProps) {
+/** `ResultSummary` shows the message of a response's last table. */
+function Result({ table, isLast }: { readonly table: ResultTable; readonly isLast: boolean }) {
   const { columns, message, warnings } = table;
   return (
     <>

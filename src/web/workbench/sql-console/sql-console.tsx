@@ -15,11 +15,11 @@ import { SessionHistory } from './session-history.tsx';
 import styles from './sql-console.module.css';
 import { SqlEditor } from './sql-editor.tsx';
 
-/** Renders the active session's history and editor, with tabs if several sessions are open. */
 export function SqlConsole() {
   const active = useAppState((state) => state.activeSession);
   const session = useAppState(({ sessions }) => sessions.find(({ id }) => id === active));
   const hasTabs = useAppState(({ sessions }) => sessions.length > 1);
+  const openDialog = useAppState((state) => state.openDialog);
   if (!session) return null;
   return (
     <div className={styles['console']}>
@@ -27,25 +27,20 @@ export function SqlConsole() {
       {hasTabs ? <SessionTabs /> : null}
       <div className={styles['session']} {...(hasTabs && tabPanelProps('sessions', active))}>
         <SessionHistory session={session} />
-        {session.importReport ? <ImportReportButton /> : null}
+        {session.importReport ? (
+          <Button
+            id="show-import-report"
+            kind="quiet"
+            className={styles['report']}
+            onClick={() => openDialog('import')}
+          >
+            Show import report
+          </Button>
+        ) : null}
         <RestoreDraftButton session={active} />
         <SqlEditor key={active} session={session} />
       </div>
     </div>
-  );
-}
-
-function ImportReportButton() {
-  const { store } = usePage();
-  return (
-    <Button
-      id="show-import-report"
-      kind="quiet"
-      className={styles['report']}
-      onClick={() => store.getState().openDialog('import')}
-    >
-      Show import report
-    </Button>
   );
 }
 

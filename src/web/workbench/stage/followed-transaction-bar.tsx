@@ -3,9 +3,9 @@ import {
   TRACE_STAGE_TITLES,
   TRACE_STAGES,
   type TraceStageKind,
+  type TransactionTrace,
 } from '../../../app/tracing/transaction-trace.ts';
 import type { TxnId } from '../../../sim/database/ids.ts';
-import type { Position } from '../../../sim/engine/time.ts';
 import { formatClockTime, formatShortDuration } from '../../../text/time.ts';
 import stepStyles from '../../frame/step-bar.module.css';
 import { IconButton } from '../../kit/button.tsx';
@@ -27,16 +27,11 @@ const SHORT_STAGE_LABELS: Readonly<Record<TraceStageKind, string>> = {
   stragglers: 'Last acks',
 };
 
-/**
- * Shows the progress of the followed transaction through the stages of a write, with the time at
- * which each stage completed.
- */
 export function FollowedTransactionBar({ txn }: { readonly txn: TxnId }) {
   const { store } = usePage();
   const lookup = useTransactionHistory(txn);
   const { doneAt, failure, stages = TRACE_STAGES } = lookup?.kind === 'found' ? lookup.trace : {};
   const currentStage = doneAt && stages.find((kind) => !doneAt[kind]);
-  const startUs = doneAt?.statement?.timeUs ?? null;
   return (
     <section className={styles['strip']} aria-label={`Following transaction ${txn}`}>
       <p className={styles['title']}>
@@ -50,13 +45,7 @@ export function FollowedTransactionBar({ txn }: { readonly txn: TxnId }) {
       </p>
       <ol className={classNames(stepStyles['steps'], styles['stages'])}>
         {stages.map((kind) => (
-          <StageButton
-            key={kind}
-            kind={kind}
-            doneAt={doneAt?.[kind] ?? null}
-            isCurrent={kind === currentStage}
-            startUs={startUs}
-          />
+          <StageButton key={kind} kind={kind} times={doneAt} isCurrent={kind === currentStage} />
         ))}
       </ol>
       {failure ? <p className={styles['outcome']}>{failure}</p> : null}
@@ -71,12 +60,12 @@ export function FollowedTransactionBar({ txn }: { readonly txn: TxnId }) {
 
 interface StageButtonProps {
   readonly kind: TraceStageKind;
-  readonly doneAt: Position | null;
+  readonly times: TransactionTrace['doneAt'] | undefined;
   readonly isCurrent: boolean;
-  readonly startUs: number | null;
 }
 
-function StageButton({ kind, doneAt, isCurrent, startUs }: StageButtonProps) {
+function StageButton({ kind, times, isCurrent }: StageButtonProps) {
+  const [doneAt, startUs] = [times?.[kind] ?? null, times?.statement?.timeUs ?? null];
   const { director } = usePage();
   const title = TRACE_STAGE_TITLES[kind];
   const clock = doneAt ? formatStageTime(doneAt.timeUs, startUs) : isCurrent ? 'now' : '';

@@ -12,7 +12,6 @@ import { useAppState, usePage } from '../../kit/hooks/page.ts';
 import { useTheme } from '../../kit/hooks/use-theme.ts';
 import styles from './legend.module.css';
 
-/** The legend of the current view: each symbol with its name and meaning. */
 export function Legend() {
   const { store } = usePage();
   const view = useAppState((state) => state.tab);

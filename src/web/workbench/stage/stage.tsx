@@ -17,40 +17,28 @@ import { Legend } from './legend.tsx';
 import styles from './stage.module.css';
 import { SubjectBar } from './subject-bar.tsx';
 
-/**
- * Renders the selected view, along with the followed transaction bar and the legend.
- */
 export function ClusterStage() {
   // Building a view can be slow, so defer it and let the clicked tab highlight immediately.
   const selectedTab = useAppState((state) => state.tab);
   const tab = useValueAfterPaint(selectedTab);
   const legend = useAppState((state) => state.legend);
+  const isDiagram = useAppState(({ asTable }) => isClusterDiagramVisible({ tab, asTable }));
+  const txn = useAppState((state) => state.followedTxn);
   return (
     <div
       className={styles['stage']}
       {...tabPanelProps('views', tab)}
       aria-busy={tab !== selectedTab}
     >
-      <CurrentView tab={tab} />
-      <SubjectBarSlot tab={tab} />
-      <FollowedTransactionSlot />
+      <CurrentView tab={tab} isDiagram={isDiagram} />
+      {isDiagram ? <SubjectBar /> : null}
+      {txn === null ? null : <FollowedTransactionBar key={txn} txn={txn} />}
       {legend ? <Legend /> : null}
     </div>
   );
 }
 
 /** Memoized because a view redraws on every render, which is wasted on a view that is closing. */
-const CurrentView = memo(function View({ tab }: { readonly tab: ViewTab }) {
-  const asTable = useAppState((state) => state.asTable);
-  return isClusterDiagramVisible({ tab, asTable }) ? <ClusterDiagram /> : <ViewContent tab={tab} />;
+const CurrentView = memo(function View({ tab, isDiagram }: { tab: ViewTab; isDiagram: boolean }) {
+  return isDiagram ? <ClusterDiagram /> : <ViewContent tab={tab} />;
 });
-
-function SubjectBarSlot({ tab }: { readonly tab: ViewTab }) {
-  const asTable = useAppState((state) => state.asTable);
-  return isClusterDiagramVisible({ tab, asTable }) ? <SubjectBar /> : null;
-}
-
-function FollowedTransactionSlot() {
-  const txn = useAppState((state) => state.followedTxn);
-  return txn === null ? null : <FollowedTransactionBar key={txn} txn={txn} />;
-}

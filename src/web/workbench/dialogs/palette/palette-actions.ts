@@ -13,11 +13,6 @@ interface PaletteAction {
   readonly action: MenuAction;
 }
 
-interface PaletteActionContext {
-  readonly selection: EntityRef | null;
-  readonly commands: readonly Command[];
-}
-
 const actionsOn = (view: ClusterView, entity: EntityRef): readonly PaletteAction[] =>
   menuActionsFor(view, entity).map((action) => ({
     id: `${entity.id} ${action.id}`.toLowerCase(),
@@ -39,7 +34,7 @@ function additions(view: ClusterView): readonly PaletteAction[] {
 export function findPaletteActions(
   view: ClusterView,
   query: string,
-  { selection, commands }: PaletteActionContext,
+  { selection, commands }: { selection: EntityRef | null; commands: readonly Command[] },
 ): readonly PaletteAction[] {
   const target = findEntityInQuery(view, query) ?? selection;
   const titles = new Set(commands.map(({ title }) => title()));
@@ -58,10 +53,7 @@ export function findPaletteActions(
   );
 }
 
-/**
- * Returns the targets for a query that names no entity: one of each kind, using a healthy AZ and
- * node where possible.
- */
+/** For a query that names no entity: one of each kind, with a healthy AZ and node if possible. */
 function defaultTargets(view: ClusterView, query: string): readonly EntityRef[] {
   if (query.trim() === '') return [];
   const { hosts, instances, zones } = view;
@@ -80,7 +72,6 @@ function defaultTargets(view: ClusterView, query: string): readonly EntityRef[] 
   ];
 }
 
-/** Returns the node, instance or Availability Zone that the query names, or null. */
 export function findEntityInQuery(
   { hosts, instances, zones }: ClusterView,
   query: string,

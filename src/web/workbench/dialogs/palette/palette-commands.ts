@@ -3,7 +3,6 @@ import { ACTION_PROVIDERS } from '../../../../scenario/acts/acts.ts';
 import type { PaletteEntry } from './palette-entries.ts';
 import { COMMAND_KEYWORDS } from './palette-keywords.ts';
 
-/** Returns a palette entry for each searchable command. */
 export const commandEntries = (commands: readonly Command[]): readonly PaletteEntry[] =>
   commands.filter(isSearchable).map(commandEntry);
 
@@ -41,10 +40,6 @@ export const searchKeywordsFor = (id: string): readonly string[] => [
   ...(ACT_KEYWORDS.get(id) ?? []),
 ];
 
-/**
- * Excludes the palette's own command, the command that cycles through themes, and commands for
- * protection groups that do not exist.
- */
 const isSearchable = ({ id, enabled }: Command): boolean =>
   !['palette', 'theme'].includes(id) && (!id.startsWith('focus-group-') || enabled() === true);
 

@@ -40,19 +40,17 @@ const chapterDestination = (chapter: Chapter): PaletteEntry => {
   };
 };
 
-const PUZZLES_DESTINATION: PaletteEntry = {
-  id: `chapter ${PUZZLES_CHAPTER.id}`,
-  name: PUZZLES_CHAPTER.title,
-  category: 'course',
-  description: PUZZLES_CHAPTER.question,
-  keywords: ['exercises', 'challenges', 'quiz'],
-  onSelect: ({ store }) => store.getState().openCourse('puzzles'),
-};
-
 /** The chapters, the puzzles and the glossary page. */
 const CHAPTER_DESTINATIONS: readonly PaletteEntry[] = [
   ...CHAPTERS.map(chapterDestination),
-  PUZZLES_DESTINATION,
+  {
+    id: `chapter ${PUZZLES_CHAPTER.id}`,
+    name: PUZZLES_CHAPTER.title,
+    category: 'course',
+    description: PUZZLES_CHAPTER.question,
+    keywords: ['exercises', 'challenges', 'quiz'],
+    onSelect: ({ store }) => store.getState().openCourse('puzzles'),
+  },
   ...PUZZLES.map(
     (puzzle, i): PaletteEntry => ({
       id: `puzzle ${puzzle.id}`,
@@ -93,17 +91,21 @@ const openScreen =
   ({ questions }) =>
     void questions.open(name, true);
 
-/** The course's questions. Choosing one opens it from the beginning. */
-export const QUESTION_DESTINATIONS: readonly PaletteEntry[] = QUESTIONS.map(({ name }) => ({
-  id: `question ${name}`,
+/** Choosing a lesson opens it from the beginning. */
+const lessonEntry = (id: string, name: LessonName) => ({
+  id,
   name: questionScreenTitle(name),
   category: categoryOf(name),
+  onSelect: openScreen(name),
+});
+
+export const QUESTION_DESTINATIONS: readonly PaletteEntry[] = QUESTIONS.map(({ name }) => ({
+  ...lessonEntry(`question ${name}`, name),
   keywords: [
     questionRowOf(name)?.question ?? name,
     `question ${name}`,
     ...(QUESTION_KEYWORDS[name] ?? []),
   ],
-  onSelect: openScreen(name),
 }));
 
 /** The course, and what it links to besides questions, chapters and puzzles. */
@@ -126,36 +128,25 @@ const COURSE_DESTINATIONS: readonly PaletteEntry[] = [
     onSelect: openScreen('course'),
   },
   {
-    id: 'lose',
-    name: questionScreenTitle('lose'),
-    category: categoryOf('lose'),
+    ...lessonEntry('lose', 'lose'),
     description: 'Pick the nodes that get a write, and those that reply after a crash.',
     keywords: ['lose a commit', 'lost write', 'overlap', 'challenge', 'game'],
-    onSelect: openScreen('lose'),
   },
   {
-    id: 'vdl',
-    name: questionScreenTitle('vdl'),
-    category: categoryOf('vdl'),
+    ...lessonEntry('vdl', 'vdl'),
     description: 'Four rules, each on a small log that you change.',
     keywords: ['How much is durable?', 'VDL lesson', 'gaps in the log'],
-    onSelect: openScreen('vdl'),
   },
   {
-    id: 'own log',
-    name: questionScreenTitle('log'),
-    category: categoryOf('log'),
+    ...lessonEntry('own log', 'log'),
     description: 'Enter the logs of an exercise, and see what is durable and what recovery keeps.',
     keywords: ['edit a log', 'paste a log', 'exercise', 'calculator', 'PGCL', 'PGCLs'],
-    onSelect: openScreen('log'),
   },
   ...PRACTICE_NAMES.map((name) => ({
-    id: name,
+    ...lessonEntry(name, name),
     name: `Practice: ${PRACTICE_TITLES[name]}`,
-    category: categoryOf(name),
     description: 'Solve as many problems as you like. The simulator sets and grades them.',
     keywords: [name.replace('-', ' '), 'homework', 'problems'],
-    onSelect: openScreen(name),
   })),
   {
     id: 'list misconceptions',

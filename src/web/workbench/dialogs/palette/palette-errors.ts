@@ -94,11 +94,8 @@ export function findErrorEntry(
   entries: readonly PaletteEntry[],
 ): PaletteEntry | undefined {
   const text = query.replace(/\s+/g, ' ');
-  return findEntry(
-    entries,
-    ERROR_TOPICS.find(([, phrase]) => phrase.test(text))?.[0],
-    ERROR_REASON,
-  );
+  const [entryId] = ERROR_TOPICS.find(([, phrase]) => phrase.test(text)) ?? [];
+  return findEntry(entries, entryId, ERROR_REASON);
 }
 
 /** Guesses which tool printed a query that looks like a message. Any sentence may look like one. */

@@ -4,7 +4,7 @@
  */
 import { GLOSSARY, isTermKey, type TermKey } from '../../../../lessons/glossary/glossary.ts';
 import type { PracticeName } from '../../../../lessons/names.ts';
-import { type PaletteEntry, uniqueEntries } from './palette-entries.ts';
+import { findEntry, type PaletteEntry, uniqueEntries } from './palette-entries.ts';
 import { findMentions, type Mention } from './palette-score.ts';
 
 /** Only entries that explain something are offered, because a sentence is not a command. */
@@ -51,13 +51,8 @@ const toEntry = ({ item, phrase }: Mention<PaletteEntry>): PaletteEntry => ({
 /** A long exercise has many terms, which must not push its lessons out of sight. */
 const MAX_LEADING_MENTIONS = 3;
 
-interface Mentions {
-  /** The specific terms of the sentence, then the practice and the lessons for them. */
-  readonly main: readonly PaletteEntry[];
-  readonly others: readonly PaletteEntry[];
-}
-
-export function findMentionedEntries(query: string, entries: readonly PaletteEntry[]): Mentions {
+/** `main` has the specific terms of the sentence, then the practice and the lessons for them. */
+export function findMentionedEntries(query: string, entries: readonly PaletteEntry[]) {
   const explanations = entries.filter(({ id }) => EXPLANATION_ID.test(id));
   // The definitions come before the lessons that have the same terms as keywords.
   const mentions = findMentions(explanations, query).toSorted(
@@ -69,16 +64,15 @@ export function findMentionedEntries(query: string, entries: readonly PaletteEnt
     .filter(({ start, isWeak }) => !isWeak && !common.includes(start))
     .map(toEntry);
   const leading = uniqueEntries(specific).slice(0, MAX_LEADING_MENTIONS);
-  const withReason = (id: string | undefined, matchReason: string): readonly PaletteEntry[] =>
-    entries.filter((entry) => entry.id === id).map((entry) => ({ ...entry, matchReason }));
   const lessonsOf = (terms: readonly PaletteEntry[]): readonly PaletteEntry[] =>
     terms.flatMap((entry) => {
       const term = termOf(entry);
-      return term ? withReason(lessonIdOf(term), `Explains: ${entry.name}`) : [];
+      return (term && findEntry(entries, lessonIdOf(term), `Explains: ${entry.name}`)) ?? [];
     });
   const [practice] = EXERCISES.find(([, ...each]) => each.every((one) => one.test(query))) ?? [];
+  const problems = findEntry(entries, practice, 'Problems of this kind');
   return {
-    main: [...leading, ...withReason(practice, 'Problems of this kind'), ...lessonsOf(leading)],
+    main: [...leading, problems, ...lessonsOf(leading)],
     others: [...specific, ...all, ...lessonsOf(all)],
   };
 }

@@ -1,10 +1,25 @@
 /** Decides what a query is: a name, an error message, a SQL statement or a sentence about Aurora. */
+
+import { readSql } from '../../../../sql/text/read-sql.ts';
+import { maskQuotes } from '../../../../sql/text/split-sql.ts';
+import { startsWithVerb } from '../../../../sql/text/verb-spelling.ts';
 import { type PaletteEntry, rankEntries, uniqueEntries } from './palette-entries.ts';
 import { findErrorEntry, findSimilarIncidents, guessErrorSource } from './palette-errors.ts';
 import { findMentionedEntries, findSimilarLessons } from './palette-mentions.ts';
 import { isDescriptionMatch, isDirectMatch } from './palette-score.ts';
-import { isSqlStatement } from './palette-sql.ts';
 import { findTopicEntry } from './palette-topics.ts';
+
+/** Recognizes a SQL statement in a query, even with a typo. Exercises start with the same verbs. */
+
+const PROSE = /\b(?:the|an|that|why|how|what|which|whether|each|every|your)\b/i;
+const SYNTAX =
+  /\*|@@|[=;]|\w\(|^\w+ \d+$|\b(?:from|form|into|values|where|tables?|databases|index|transaction)\b/i;
+
+function isSqlStatement(query: string): boolean {
+  // One line holds no code block, so the Markdown reader is not needed.
+  const text = maskQuotes(readSql(query.replace(/[`~]{2,}/g, ' '), 'mysql').sql).trim();
+  return startsWithVerb(text) && SYNTAX.test(text) && !PROSE.test(text);
+}
 
 /** Matches a sentence that sets a task or asks a question, which an error message does not. */
 const EXERCISE =

@@ -3,6 +3,7 @@ import { nextTask } from '../../../../app/clock/next-task.ts';
 import { switchExperiment } from '../../../../app/lab/switch-experiment.ts';
 import { startOver } from '../../../../app/run/start-over.ts';
 import { sessionNumber } from '../../../../app/store/sql-sessions.ts';
+import type { ShareTab } from '../../../../app/store/ui-state.ts';
 import { listRunUserData } from '../../../../app/user-data/route-user-data.ts';
 import { describeUserData } from '../../../../scenario/files/user-data.ts';
 import { TALK_FRAGMENT } from '../../../../scenario/tours/talk.ts';
@@ -25,7 +26,10 @@ export const pageCommandEntries = (): readonly PaletteEntry[] => [
     name: 'Start this run over',
     category: 'command',
     keywords: ['reset', 'restart', 'start over', 'begin anew', 'clear'],
-    onSelect: restartRun,
+    onSelect: ({ app, store }) => {
+      startOver(app.player);
+      store.getState().toast('The run started over', { action: 'undo' });
+    },
   },
   ...SQL_COMMANDS.map((entry) => ({ ...entry, category: 'command', needsWorkbench: true })),
   ...(isSaveDataOn() ? [DOWNLOAD_APP_ENTRY] : []),
@@ -79,7 +83,10 @@ export const pageCommandEntries = (): readonly PaletteEntry[] => [
     category: 'Lab',
     keywords,
     needsWorkbench: true,
-    onSelect: (page: PageServices) => openExperiment(page, experiment),
+    onSelect: ({ store }: PageServices) => {
+      switchExperiment(store, experiment);
+      store.getState().setTab('lab');
+    },
   })),
   ...THEMES.map(({ theme, name, keywords }) => ({
     id: `page theme ${theme}`,
@@ -90,6 +97,14 @@ export const pageCommandEntries = (): readonly PaletteEntry[] => [
   })),
   ...FILE_ENTRIES,
 ];
+
+const shareEntry = (id: string, name: string, tab: ShareTab, keywords: string[]): PaletteEntry => ({
+  id: `page ${id}`,
+  name,
+  category: 'share',
+  keywords,
+  onSelect: ({ store }) => store.getState().openShareDialog(tab),
+});
 
 const FILE_ENTRIES: readonly PaletteEntry[] = [
   {
@@ -111,34 +126,18 @@ const FILE_ENTRIES: readonly PaletteEntry[] = [
     onSelect: (page) =>
       page.store.getState().openShareDialog(page.links.tours.state.getState() ? 'link' : 'tour'),
   },
-  {
-    id: 'page picture',
-    name: 'Save an image',
-    category: 'share',
-    keywords: ['screenshot', 'image', 'picture', 'png', 'svg'],
-    onSelect: (page) => page.store.getState().openShareDialog('image'),
-  },
-  {
-    id: 'page data',
-    name: 'Export data for a spreadsheet',
-    category: 'share',
-    keywords: ['csv', 'excel', 'data'],
-    onSelect: (page) => page.store.getState().openShareDialog('data'),
-  },
-  {
-    id: 'page trace',
-    name: 'Export a trace',
-    category: 'share',
-    keywords: ['Perfetto', 'ShiViz', 'Mermaid'],
-    onSelect: (page) => page.store.getState().openShareDialog('data'),
-  },
-  {
-    id: 'page video',
-    name: 'Record a video',
-    category: 'share',
-    keywords: ['video', 'make a video', 'film', 'movie', 'record', 'mp4', 'gif'],
-    onSelect: (page) => page.store.getState().openShareDialog('video'),
-  },
+  shareEntry('picture', 'Save an image', 'image', ['screenshot', 'image', 'picture', 'png', 'svg']),
+  shareEntry('data', 'Export data for a spreadsheet', 'data', ['csv', 'excel', 'data']),
+  shareEntry('trace', 'Export a trace', 'data', ['Perfetto', 'ShiViz', 'Mermaid']),
+  shareEntry('video', 'Record a video', 'video', [
+    'video',
+    'make a video',
+    'film',
+    'movie',
+    'record',
+    'mp4',
+    'gif',
+  ]),
   {
     id: 'page web',
     name: 'Save as a web page',
@@ -149,13 +148,13 @@ const FILE_ENTRIES: readonly PaletteEntry[] = [
       void saveStandalonePage(page.app, tour && { tour });
     },
   },
-  {
-    id: 'page embed',
-    name: 'Embed this run in a page',
-    category: 'share',
-    keywords: ['embed', 'iframe', 'article', 'blog', 'slide'],
-    onSelect: (page) => page.store.getState().openShareDialog('embed'),
-  },
+  shareEntry('embed', 'Embed this run in a page', 'embed', [
+    'embed',
+    'iframe',
+    'article',
+    'blog',
+    'slide',
+  ]),
   {
     id: 'page open',
     name: 'Open a scenario file',
@@ -284,12 +283,8 @@ SELECT * FROM orders WHERE id = 902; ROLLBACK`;
 function prepareReadOwnWriteDemo({ player, store }: Pick<PageServices, 'player' | 'store'>): void {
   const { sessions, openSession, activateSession, setEndpoint, toast } = store.getState();
   const replica = player.view().instances.find((each) => each.role === 'replica' && isUp(each));
-  if (!replica) {
-    toast('No read replica is running. Restart one, or open a scenario that has one.', {
-      tone: 'problem',
-    });
-    return;
-  }
+  const problem = 'No read replica is running. Restart one, or open a scenario that has one.';
+  if (!replica) return toast(problem, { tone: 'problem' });
   const unusedSession = sessions.find(
     ({ draft, history, endpoint }) =>
       ['', READ_OWN_WRITE_SQL].includes(draft) && (history.length === 0 || endpoint === replica.id),
@@ -325,7 +320,6 @@ function fullScreenEntry(): PaletteEntry {
 
 const FULL_SCREEN_DENIED_TEXT = 'This browser does not allow full screen here.';
 
-/** The experiments in the Lab view. */
 const EXPERIMENTS = [
   {
     experiment: 'rules',
@@ -354,11 +348,6 @@ const EXPERIMENTS = [
   },
 ] as const;
 
-function openExperiment({ store }: Pick<PageServices, 'store'>, experiment: string): void {
-  switchExperiment(store, experiment);
-  store.getState().setTab('lab');
-}
-
 function showStatechart({ player, store, headerActions }: PageServices): void {
   const { selection, requestChart } = store.getState();
   const { instances } = player.view();
@@ -367,9 +356,4 @@ function showStatechart({ player, store, headerActions }: PageServices): void {
     selection && hasStatechart(selection) ? selection : ({ kind: 'instance', id } as const);
   requestChart(subject);
   headerActions.inspect(subject);
-}
-
-function restartRun({ app: { player, store } }: Pick<PageServices, 'app'>): void {
-  startOver(player);
-  store.getState().toast('The run started over', { action: 'undo' });
 }

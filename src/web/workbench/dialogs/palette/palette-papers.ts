@@ -98,10 +98,6 @@ function claimEntry(row: PaperGuideRow): PaletteEntry {
   };
 }
 
-/**
- * Entries for the guide to the papers: the guide itself, the run for each claim, and the
- * comparisons with other systems.
- */
 export const PAPER_GUIDE_ENTRIES: readonly PaletteEntry[] = [
   {
     id: 'paper guide',

@@ -67,7 +67,6 @@ const DEFAULT_ENTRY_IDS = [
   ...['page open', 'page save', 'do about'],
 ];
 
-/** Returns the ranked entries for a query. */
 export function useSearchResults(query: string): readonly PaletteEntry[] {
   const summary = useRunSummary((each) => each);
   const jumpEntries = useJumpEntries(query);
@@ -129,7 +128,6 @@ export function allPaletteEntries(
   ];
 }
 
-/** Returns the entry that selects an entity. */
 const entryFor = (kind: EntityRef['kind'], id: string, category: string): PaletteEntry => ({
   id: `see ${kind} ${id}`,
   name: id,
@@ -201,31 +199,23 @@ function invariantEntries(verdict: CheckerVerdict): readonly PaletteEntry[] {
   ];
 }
 
-/** Entries that choose which protection groups the diagram shows. */
+const groupFocusEntry = (focus: 'all' | null, name: string): PaletteEntry => ({
+  id: `groups ${focus ?? 'newest'}`,
+  name,
+  category: 'command',
+  needsWorkbench: true,
+  onSelect: ({ store }) => store.getState().setFocusGroup(focus),
+});
+
 const GROUP_FOCUS_ENTRIES: readonly PaletteEntry[] = [
-  {
-    id: 'groups all',
-    name: 'Show all protection groups',
-    category: 'command',
-    needsWorkbench: true,
-    onSelect: ({ store }) => store.getState().setFocusGroup('all'),
-  },
-  {
-    id: 'groups newest',
-    name: 'Show the protection group of the latest write or failure',
-    category: 'command',
-    needsWorkbench: true,
-    onSelect: ({ store }) => store.getState().setFocusGroup(null),
-  },
+  groupFocusEntry('all', 'Show all protection groups'),
+  groupFocusEntry(null, 'Show the protection group of the latest write or failure'),
 ];
 
 const MAX_EVENT_RESULTS = 3;
 /** Past events rank below commands and entities. */
 const EVENT_WEIGHT = 0.7;
 
-/**
- * Returns entries for the most recent listed events whose text contains every word of the query.
- */
 function eventEntries(events: readonly EventListRow[], query: string): readonly PaletteEntry[] {
   const words = query.toLowerCase().split(/\s+/);
   return events

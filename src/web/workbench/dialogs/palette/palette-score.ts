@@ -92,7 +92,6 @@ function similarity(phrase: Phrase, query: Phrase): number {
   return phrase.normalized.startsWith(query.normalized) ? 0.9 : 0.8;
 }
 
-/** The searchable text of an item. */
 export interface SearchableItem {
   readonly name: string;
   readonly keywords?: readonly string[] | undefined;
@@ -118,10 +117,6 @@ export function matchesWholeWords({ name, keywords = [] }: SearchableItem, input
 
 const sentencesOf = (text = ''): readonly string[] => text.split(/(?<=[.?!]) (?=\p{Lu})/u);
 
-/**
- * Matches the query against the name and keywords, and falls back to the individual sentences of
- * the description.
- */
 function matchPhrase(
   { name, keywords = [], description }: SearchableItem,
   query: Phrase,

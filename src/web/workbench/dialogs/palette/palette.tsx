@@ -14,15 +14,13 @@ import { toHalfWidth } from '../../../../text/half-width.ts';
 import dialogStyles from '../../../kit/dialog.module.css';
 import { DialogClose, DialogFrame, DialogTitle } from '../../../kit/dialog.tsx';
 import { usePage } from '../../../kit/hooks/page.ts';
+import { focusOnMount } from '../../../kit/mount-refs.ts';
 import styles from './palette.module.css';
 import type { PaletteEntry } from './palette-entries.ts';
 import { PaletteItem } from './palette-item.tsx';
 import { takesQuestions } from './palette-questions.ts';
 import { useSearchResults } from './palette-results.ts';
 import { typedAhead } from './type-ahead.ts';
-
-/** Focuses the input on mount, before the dialog picks an element to focus. */
-const focusOnMount = (input: HTMLInputElement | null): void => input?.focus();
 
 /**
  * Searches commands and destinations in one list, because users type the same words for both. cmdk
@@ -43,6 +41,7 @@ export function PaletteDialog() {
         <div className={styles['field']}>
           <Search aria-hidden="true" />
           <Menu.Input
+            // The input takes the focus before the dialog picks an element.
             ref={focusOnMount}
             value={typed}
             onValueChange={setTyped}

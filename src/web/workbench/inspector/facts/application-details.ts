@@ -1,7 +1,7 @@
 import type { ApplicationView } from '../../../../sim/aurora/view/application-view.ts';
-import { formatNumber } from '../../../../text/format.ts';
 import { formatShortDuration } from '../../../../text/time.ts';
 import type { EntityDetails, FactTable } from './fact.ts';
+import { countFact } from './fact.ts';
 
 const dnsTable = ({ dns }: ApplicationView): FactTable => ({
   caption: 'DNS records',
@@ -16,9 +16,9 @@ export function applicationDetails(application: ApplicationView): EntityDetails 
     name: 'Application',
     description: `Its pooled connections lead to ${[...targets].join(', ') || 'no instance'}.`,
     keyFacts: [
-      { label: 'Requests succeeded', value: formatNumber(endedRequests.succeeded) },
-      { label: 'Failed or stale', value: formatNumber(endedRequests.failed + endedRequests.stale) },
-      { label: 'Waiting for a connection', value: formatNumber(waitingRequests) },
+      countFact('Requests succeeded', endedRequests.succeeded),
+      countFact('Failed or stale', endedRequests.failed + endedRequests.stale),
+      countFact('Waiting for a connection', waitingRequests),
     ],
     tables: [
       {

@@ -11,6 +11,7 @@ import { formatNumber } from '../../../../text/format.ts';
 import { formatShortDuration } from '../../../../text/time.ts';
 import { formatLsn } from '../../../kit/format.ts';
 import type { EntityDetails } from './fact.ts';
+import { countFact, fact, lsnFact } from './fact.ts';
 import { consistencyPointFacts } from './volume-facts.ts';
 
 export function clientDetails(view: ClusterView, id: string): EntityDetails | null {
@@ -21,12 +22,12 @@ export function clientDetails(view: ClusterView, id: string): EntityDetails | nu
     kind: client.kind === 'console' ? 'Console session' : 'Application connection',
     name: client.id,
     keyFacts: [
-      {
-        label: 'Connected to',
-        value: client.endpoint === view.endpoint.writer ? 'the writer' : client.endpoint,
-      },
-      { label: 'Current wait', value: waitUs === null ? 'none' : formatShortDuration(waitUs) },
-      { label: 'Queued requests', value: formatNumber(client.queued) },
+      fact(
+        'Connected to',
+        client.endpoint === view.endpoint.writer ? 'the writer' : client.endpoint,
+      ),
+      fact('Current wait', waitUs === null ? 'none' : formatShortDuration(waitUs)),
+      countFact('Queued requests', client.queued),
     ],
   };
 }
@@ -45,8 +46,8 @@ export function recordDetails(view: ClusterView, lsn: number): EntityDetails {
     name: `LSN ${lsn}`,
     location: group ? `group ${group.id}` : '',
     keyFacts: [
-      { label: 'Durable', term: 'VDL', value: isDurable ? 'yes' : notDurable },
-      ...(holders ? [{ label: 'Copies that have it', value: holders }] : []),
+      fact('Durable', isDurable ? 'yes' : notDurable, 'VDL'),
+      ...(holders ? [fact('Copies that have it', holders)] : []),
     ],
     facts: consistencyPointFacts(view),
     tables: group ? [recordTable(view, group, lsn)] : [],
@@ -84,9 +85,9 @@ export function pageDetails(view: ClusterView, page: number): EntityDetails {
     location: group ? `group ${group.id}` : '',
     description: group ? '' : 'This page is not part of the volume.',
     keyFacts: [
-      { label: 'Cached on', term: 'buffer cache', value: instances || 'none' },
-      { label: 'Page LSN', term: 'page version', value: formatLsn(newestLsn) },
-      { label: 'Materialized on', term: 'coalescing', value: hosts || 'none' },
+      fact('Cached on', instances || 'none', 'buffer cache'),
+      lsnFact('Page LSN', newestLsn, 'page version'),
+      fact('Materialized on', hosts || 'none', 'coalescing'),
     ],
     tables: [
       {

@@ -1,8 +1,9 @@
+import { ColumnHeads } from '../../../kit/column-heads.tsx';
 import { Term } from '../../../kit/term.tsx';
 import type { EntityDetails, FactTable, InspectorFact } from './fact.ts';
 import styles from './fact-list.module.css';
+import figureStyles from './key-figures.module.css';
 
-/** Shows the facts and tables of the Details tab. */
 export function FactList({ facts = [], tables = [] }: Pick<EntityDetails, 'facts' | 'tables'>) {
   return (
     <div className={styles['stack']}>
@@ -36,15 +37,7 @@ function SmallTable({ table: { caption, columns, rows } }: { readonly table: Fac
   return (
     <table className={styles['table']}>
       <caption>{caption}</caption>
-      <thead>
-        <tr>
-          {columns.map((column) => (
-            <th key={column} scope="col">
-              {column}
-            </th>
-          ))}
-        </tr>
-      </thead>
+      <ColumnHeads names={columns} />
       <tbody>
         {rows.map((row) => (
           <tr key={row.join(' ')}>
@@ -62,3 +55,8 @@ function SmallTable({ table: { caption, columns, rows } }: { readonly table: Fac
     </table>
   );
 }
+
+/** Shows a few key facts in large type. */
+export const KeyFigures = ({ facts }: { readonly facts: readonly InspectorFact[] }) => (
+  <FactDefinitionList facts={facts} className={figureStyles['figures']} />
+);

@@ -1,12 +1,30 @@
+import type { EntityRef } from '../../../../app/store/app-store.ts';
 import type { TermKey } from '../../../../lessons/glossary/glossary.ts';
+import type { ClusterView } from '../../../../sim/aurora/view/view.ts';
 import type { ComponentStatus } from '../../../../status/components/component-status.ts';
+import { formatNumber } from '../../../../text/format.ts';
+import { formatLsn } from '../../../kit/format.ts';
 
-/** A labeled value in the inspector. */
 export interface InspectorFact {
   readonly label: string;
   /** The glossary entry that explains the label. */
-  readonly term?: TermKey;
+  readonly term?: TermKey | undefined;
   readonly value: string;
+}
+
+export function fact(label: string, value: string, term?: TermKey): InspectorFact {
+  return { label, value, term };
+}
+
+export const countFact = (label: string, count: number, term?: TermKey) =>
+  fact(label, formatNumber(count), term);
+
+export const lsnFact = (label: string, lsn: number, term?: TermKey) =>
+  fact(label, formatLsn(lsn), term);
+
+export interface SelectionProps {
+  readonly view: ClusterView;
+  readonly selection: EntityRef;
 }
 
 /** A fact, or a falsy value where the fact does not apply. */
@@ -19,14 +37,12 @@ export interface FactTable {
   readonly rows: readonly (readonly string[])[];
 }
 
-/** The inspector's content for one entity at one point in time. */
 export interface EntityDetails {
   /** The entity's type, for display. Absent if the name already includes it, as in "Page 24". */
   readonly kind?: string | undefined;
   readonly name: string;
   /** The location shown next to the name, such as an AZ. */
   readonly location?: string;
-  /** The entity's health, if it has a status. */
   readonly status?: ComponentStatus;
   /** One or two sentences of explanation, if the facts are not enough. */
   readonly description?: string;

@@ -10,6 +10,7 @@ import { formatCount, formatNumber } from '../../../../text/format.ts';
 import { formatShortDuration } from '../../../../text/time.ts';
 import { formatLsn } from '../../../kit/format.ts';
 import type { EntityDetails, InspectorFact, OptionalFact } from './fact.ts';
+import { countFact, fact, lsnFact } from './fact.ts';
 import { durableLsnFact, latestLsnFact, truncationFact } from './volume-facts.ts';
 
 const ROLE_LABELS: Readonly<Record<InstanceView['role'], string>> = {
@@ -62,14 +63,14 @@ function instanceKeyFacts(
   const lag = at && readLags(at.account, at.us).find((each) => each.id === id);
   if (role === 'replica')
     return [
-      { label: 'Replica lag', term: 'replica lag', value: lag ? formatLag(lag) : '–' },
-      { label: 'Read point LSN', term: 'read point', value: formatLsn(readPoint) },
+      fact('Replica lag', lag ? formatLag(lag) : '–', 'replica lag'),
+      lsnFact('Read point LSN', readPoint, 'read point'),
       cachedPagesFact(instance),
     ];
   return [
     durableLsnFact(view),
     latestLsnFact(view),
-    { label: 'Commits waiting', term: 'commit queue', value: formatNumber(waitingCommits.length) },
+    countFact('Commits waiting', waitingCommits.length, 'commit queue'),
     cachedPagesFact(instance),
   ];
 }
@@ -102,31 +103,28 @@ const RECOVERY_PHASE_TEXT: Readonly<Record<RecoveryPhase, string>> = {
 
 /** Among many replicas, the picture has no space for this. */
 const readShareFact = ({ readShare }: InstanceView): OptionalFact =>
-  readShare && {
-    label: 'Share of the workload’s reads',
-    value:
-      readShare.total > 0
-        ? `${formatNumber(readShare.reads)} of ${formatNumber(readShare.total)}`
-        : 'no reads yet',
-  };
+  readShare &&
+  fact(
+    'Share of the workload’s reads',
+    readShare.total > 0
+      ? `${formatNumber(readShare.reads)} of ${formatNumber(readShare.total)}`
+      : 'no reads yet',
+  );
 
 function deploymentFacts({ size, tier }: InstanceView): readonly InspectorFact[] {
   if (size === undefined) return [];
   return [
-    {
-      label: 'Instance class',
-      value: `db.${size}, ${formatCount(capacityOfSize(size).vcpus, 'vCPU')}`,
-    },
-    { label: 'Promotion tier', term: 'tier', value: String(tier) },
+    fact('Instance class', `db.${size}, ${formatCount(capacityOfSize(size).vcpus, 'vCPU')}`),
+    fact('Promotion tier', String(tier), 'tier'),
   ];
 }
 
 function recoveryKeyFacts({ epoch, groups, vcl }: RecoveryView): readonly InspectorFact[] {
   const replies = groups.map(({ answered, needed }) => `${answered.length} of ${needed}`);
   return [
-    { label: 'New epoch', term: 'epoch', value: formatNumber(epoch) },
-    { label: 'Read quorum replies', term: 'read quorum', value: replies.join(', ') || 'none yet' },
-    { label: 'Complete LSN (VCL)', term: 'VCL', value: formatLsn(vcl ?? 0) },
+    countFact('New epoch', epoch, 'epoch'),
+    fact('Read quorum replies', replies.join(', ') || 'none yet', 'read quorum'),
+    lsnFact('Complete LSN (VCL)', vcl ?? 0, 'VCL'),
   ];
 }
 
@@ -134,7 +132,7 @@ function recoveryFacts({ recovery }: InstanceView): readonly OptionalFact[] {
   if (!recovery) return [];
   const { vdl, range } = recovery;
   return [
-    { label: 'Recovered VDL', term: 'VDL', value: vdl === null ? 'not known yet' : formatLsn(vdl) },
+    fact('Recovered VDL', vdl === null ? 'not known yet' : formatLsn(vdl), 'VDL'),
     range && { ...truncationFact(range), label: 'LSNs to truncate' },
   ];
 }
@@ -150,10 +148,7 @@ const recoveryRepliesTable = ({ groups }: RecoveryView) => ({
   ]),
 });
 
-/**
- * Returns a table of the storage nodes that the writer sends redo records to, by page range. No
- * other nodes receive those records.
- */
+/** No other nodes receive a page's redo records. */
 const driverTable = ({ groups }: ClusterView) => ({
   caption: 'Where the storage driver sends redo records',
   columns: ['Pages', 'Group', 'Storage nodes'],
@@ -167,37 +162,29 @@ const driverTable = ({ groups }: ClusterView) => ({
 function writerFacts({ volume }: ClusterView, instance: InstanceView): readonly OptionalFact[] {
   const { epoch, undoLeft, undoOverflow } = instance;
   return [
-    { label: 'Next LSN', term: 'LSN', value: String(volume.allocated + 1) },
-    { label: 'Volume complete LSN (VCL)', term: 'VCL', value: formatLsn(volume.vcl) },
-    {
-      label: 'Records not yet durable',
-      value: formatNumber(countIssuedLsns(volume.ranges, volume.vdl, volume.allocated)),
-    },
-    {
-      label: 'LSN allocation limit',
-      term: 'LAL',
-      value: formatLsn(volume.allocationLimit),
-    },
-    { label: 'Volume epoch', term: 'epoch', value: formatNumber(epoch) },
-    undoLeft > 0 && {
-      label: 'Transactions to roll back',
-      term: 'undo',
-      value: formatNumber(undoLeft),
-    },
-    { label: 'Min read point (PGMRPL)', term: 'PGMRPL', value: formatLsn(volume.pgmrpl) },
-    undoOverflow && { label: 'Undo overflow entries', value: formatNumber(undoOverflow.entries) },
+    fact('Next LSN', `${volume.allocated + 1}`, 'LSN'),
+    lsnFact('Volume complete LSN (VCL)', volume.vcl, 'VCL'),
+    countFact(
+      'Records not yet durable',
+      countIssuedLsns(volume.ranges, volume.vdl, volume.allocated),
+    ),
+    lsnFact('LSN allocation limit', volume.allocationLimit, 'LAL'),
+    countFact('Volume epoch', epoch, 'epoch'),
+    undoLeft > 0 && countFact('Transactions to roll back', undoLeft, 'undo'),
+    lsnFact('Min read point (PGMRPL)', volume.pgmrpl, 'PGMRPL'),
+    undoOverflow && countFact('Undo overflow entries', undoOverflow.entries),
     ...volume.ranges.map(truncationFact),
   ];
 }
 
 function replicaFacts(instance: InstanceView): readonly InspectorFact[] {
   return [
-    { label: 'Oldest read view LSN', value: formatLsn(instance.oldestReadView) },
-    { label: 'Highest LSN received', value: formatLsn(instance.highestReceived) },
+    lsnFact('Oldest read view LSN', instance.oldestReadView),
+    lsnFact('Highest LSN received', instance.highestReceived),
     ...statusFacts(instance.status),
-    { label: 'Records applied to cache', value: formatNumber(instance.applied) },
-    { label: 'Records skipped (page not cached)', value: formatNumber(instance.skipped) },
-    { label: 'Cache hit rate', value: hitRateText(instance) },
+    countFact('Records applied to cache', instance.applied),
+    countFact('Records skipped (page not cached)', instance.skipped),
+    fact('Cache hit rate', hitRateText(instance)),
   ];
 }
 
@@ -205,23 +192,16 @@ function replicaFacts(instance: InstanceView): readonly InspectorFact[] {
 function statusFacts(status: InstanceView['status']): readonly InspectorFact[] {
   if (status === null) return [];
   return [
-    { label: 'Last VDL received', term: 'VDL', value: formatLsn(status.durableLsn) },
-    { label: 'Replay latency', value: formatShortDuration(status.replayUs) },
-    {
-      label: 'Redo stream rate',
-      term: 'log stream',
-      value: `${formatNumber(status.streamKibPerSecond)} KiB/s`,
-    },
-    { label: 'Pending page reads', value: formatNumber(status.pendingReads) },
-    { label: 'Active transactions', value: formatNumber(status.activeTransactions) },
+    lsnFact('Last VDL received', status.durableLsn, 'VDL'),
+    fact('Replay latency', formatShortDuration(status.replayUs)),
+    fact('Redo stream rate', `${formatNumber(status.streamKibPerSecond)} KiB/s`, 'log stream'),
+    countFact('Pending page reads', status.pendingReads),
+    countFact('Active transactions', status.activeTransactions),
   ];
 }
 
-const cachedPagesFact = ({ cache, cacheCapacity }: InstanceView): InspectorFact => ({
-  label: 'Cached pages',
-  term: 'buffer cache',
-  value: `${cache.length} of ${cacheCapacity}`,
-});
+const cachedPagesFact = ({ cache, cacheCapacity }: InstanceView): InspectorFact =>
+  fact('Cached pages', `${cache.length} of ${cacheCapacity}`, 'buffer cache');
 
 function hitRateText({ hits, misses }: InstanceView): string {
   const all = hits + misses;

@@ -2,21 +2,16 @@ import type { ClusterView } from '../../../../sim/aurora/view/view.ts';
 import { countRecordsNotBackedUp } from '../../../../status/cluster/repair.ts';
 import { serviceStatus } from '../../../../status/components/service-status.ts';
 import { isControlPlaneUp } from '../../../../status/components/services.ts';
-import { formatNumber } from '../../../../text/format.ts';
 import { formatClockTime } from '../../../../text/time.ts';
 import { formatLsn } from '../../../kit/format.ts';
 import type { EntityDetails, FactTable } from './fact.ts';
+import { countFact, fact, lsnFact } from './fact.ts';
 import { durableLsnFact } from './volume-facts.ts';
 
-/** Returns the details of a service: the control plane, the object store or a restored volume. */
 export function serviceDetails(view: ClusterView, id: string): EntityDetails | null {
   const status = serviceStatus(view, id);
-  const facts =
-    id === 'control'
-      ? controlPlaneDetails(view)
-      : id === 'S3'
-        ? objectStoreDetails(view)
-        : restoredVolumeDetails(view);
+  const detailsOf = { control: controlPlaneDetails, S3: objectStoreDetails }[id];
+  const facts = (detailsOf ?? restoredVolumeDetails)(view);
   return status && facts && { ...facts, status };
 }
 
@@ -29,28 +24,19 @@ function controlPlaneDetails(view: ClusterView): EntityDetails {
       ? 'The control plane tracks epochs and group membership, monitors instances, and replaces failed copies.'
       : 'Reads and writes do not need the control plane, but failover, repair, and volume growth have to wait for it.',
     keyFacts: [
-      { label: 'Volume epoch', term: 'epoch', value: formatNumber(volume.epoch) },
-      { label: 'Suspected failures', value: control.suspects.join(', ') || 'none' },
-      { label: 'Failover', term: 'failover', value: failover?.phase ?? 'none' },
+      countFact('Volume epoch', volume.epoch, 'epoch'),
+      fact('Suspected failures', control.suspects.join(', ') || 'none'),
+      fact('Failover', failover?.phase ?? 'none', 'failover'),
     ],
     facts: [
-      {
-        label: 'Geometry epoch',
-        term: 'geometry epoch',
-        value: formatNumber(volume.geometryEpoch),
-      },
-      { label: 'Quorum model', value: volume.model },
-      { label: 'Cluster endpoint points to', term: 'endpoint', value: endpoint.writer },
-      failover && {
-        label: 'Old and new writer',
-        value: `${failover.from} → ${failover.target ?? 'not chosen yet'}`,
-      },
-      growing && {
-        label: 'Adding',
-        value: `group ${growing.group}, geometry epoch ${growing.epoch}`,
-      },
-      patching.length > 0 && { label: 'Patching', value: patching.join(', ') },
-      withoutZone && { label: 'Removed from quorums', value: `AZ ${withoutZone}` },
+      countFact('Geometry epoch', volume.geometryEpoch, 'geometry epoch'),
+      fact('Quorum model', volume.model),
+      fact('Cluster endpoint points to', endpoint.writer, 'endpoint'),
+      failover &&
+        fact('Old and new writer', `${failover.from} → ${failover.target ?? 'not chosen yet'}`),
+      growing && fact('Adding', `group ${growing.group}, geometry epoch ${growing.epoch}`),
+      patching.length > 0 && fact('Patching', patching.join(', ')),
+      withoutZone && fact('Removed from quorums', `AZ ${withoutZone}`),
     ],
     tables: [repairTable(view)],
   };
@@ -77,19 +63,12 @@ function objectStoreDetails(view: ClusterView): EntityDetails | null {
     description:
       'Storage nodes continuously back up redo records and pages here. Instances are not involved.',
     keyFacts: [
-      { label: 'Backed up to LSN', term: 'backup', value: formatLsn(store.backedUpTo) },
-      {
-        label: 'Records not backed up',
-        value: formatNumber(countRecordsNotBackedUp(view)),
-      },
+      lsnFact('Backed up to LSN', store.backedUpTo, 'backup'),
+      countFact('Records not backed up', countRecordsNotBackedUp(view)),
     ],
     facts: [
       durableLsnFact(view),
-      {
-        label: 'Latest restorable time',
-        term: 'PITR',
-        value: formatClockTime(store.restorableToUs),
-      },
+      fact('Latest restorable time', formatClockTime(store.restorableToUs), 'PITR'),
     ],
   };
 }
@@ -103,13 +82,9 @@ function restoredVolumeDetails({ restored }: ClusterView): EntityDetails | null 
     description:
       'This is a new volume, restored from the backup. You can query it once the restore finishes. The original volume is unaffected.',
     keyFacts: [
-      { label: 'Restore point', term: 'PITR', value: formatClockTime(asOfUs) },
-      {
-        label: 'Durable LSN (VDL)',
-        term: 'VDL',
-        value: vdl === null ? 'not known yet' : formatLsn(vdl),
-      },
-      { label: 'Progress', value: `${percent}%` },
+      fact('Restore point', formatClockTime(asOfUs), 'PITR'),
+      fact('Durable LSN (VDL)', vdl === null ? 'not known yet' : formatLsn(vdl), 'VDL'),
+      fact('Progress', `${percent}%`),
     ],
   };
 }

@@ -16,6 +16,7 @@ import { findZoneView, hostsInZone, zoneStatus } from '../../../../status/compon
 import { formatCount, formatNumber } from '../../../../text/format.ts';
 import { formatLsn } from '../../../kit/format.ts';
 import type { EntityDetails, FactTable, InspectorFact, OptionalFact } from './fact.ts';
+import { countFact, fact, lsnFact } from './fact.ts';
 import { truncationFact } from './volume-facts.ts';
 
 export function storageNodeDetails(view: ClusterView, id: string): EntityDetails | null {
@@ -27,18 +28,12 @@ export function storageNodeDetails(view: ClusterView, id: string): EntityDetails
     name: host.id,
     location: `AZ ${host.az}, ${groupsText(segments)}`,
     status: nodeStatusWithSegments(view, host),
-    keyFacts: [
-      { label: 'Disk queue depth', value: formatNumber(host.diskQueue) },
-      ...logFacts(segments),
-    ],
+    keyFacts: [countFact('Disk queue depth', host.diskQueue), ...logFacts(segments)],
     facts: [
-      { label: 'Disk', value: host.slow ? '10× slower' : 'normal' },
-      { label: 'Network', value: host.isolated ? 'partitioned' : 'connected' },
-      {
-        label: 'Next incoming message',
-        value: host.dropNext ? 'will be dropped' : 'will be delivered',
-      },
-      host.cutFrom.length > 0 && { label: 'Cannot reach', value: host.cutFrom.join(', ') },
+      fact('Disk', host.slow ? '10× slower' : 'normal'),
+      fact('Network', host.isolated ? 'partitioned' : 'connected'),
+      fact('Next incoming message', host.dropNext ? 'will be dropped' : 'will be delivered'),
+      host.cutFrom.length > 0 && fact('Cannot reach', host.cutFrom.join(', ')),
     ],
     tables: [
       {
@@ -66,8 +61,8 @@ function logFacts(segments: readonly SegmentView[]): readonly InspectorFact[] {
   const gaps = sum(segments, ({ ahead }) => ahead.length);
   const pending = sum(segments, ({ pages }) => pages.filter(({ chain }) => chain > 0).length);
   return [
-    { label: 'Gaps in log', term: 'gap', value: gaps > 0 ? formatNumber(gaps) : 'none' },
-    { label: 'Pages with pending redo', term: 'coalescing', value: formatNumber(pending) },
+    fact('Gaps in log', gaps > 0 ? formatNumber(gaps) : 'none', 'gap'),
+    countFact('Pages with pending redo', pending, 'coalescing'),
   ];
 }
 
@@ -85,25 +80,17 @@ export function groupDetails(
     location: `pages ${group.firstPage}–${group.lastPage}`,
     description: `${countGroupCopies(view)[id]?.left} of ${group.copies} copies up: ${groupStatusText(view, group)}.`,
     keyFacts: [
-      { label: 'Complete LSN (PGCL)', term: 'PGCL', value: formatLsn(group.pgcl) },
-      { label: 'Latest LSN', term: 'LSN', value: formatLsn(group.tail) },
+      lsnFact('Complete LSN (PGCL)', group.pgcl, 'PGCL'),
+      lsnFact('Latest LSN', group.tail, 'LSN'),
     ],
     facts: [
-      { label: 'Write quorum', term: 'write quorum', value: group.writeText },
-      { label: 'Read quorum (for recovery)', term: 'read quorum', value: group.readText },
-      { label: 'Writes', value: group.writesOk ? 'possible' : 'blocked: no write quorum' },
-      {
-        label: 'Crash recovery',
-        term: 'recovery',
-        value: group.readsOk ? 'possible' : 'blocked: no read quorum',
-      },
-      {
-        label: 'Membership epoch',
-        term: 'membership epoch',
-        value: formatNumber(group.membershipEpoch),
-      },
+      fact('Write quorum', group.writeText, 'write quorum'),
+      fact('Read quorum (for recovery)', group.readText, 'read quorum'),
+      fact('Writes', group.writesOk ? 'possible' : 'blocked: no write quorum'),
+      fact('Crash recovery', group.readsOk ? 'possible' : 'blocked: no read quorum', 'recovery'),
+      countFact('Membership epoch', group.membershipEpoch, 'membership epoch'),
       ...group.places.map(replacementFact),
-      { label: 'Pages', value: `${group.firstPage}–${group.lastPage} (representing 10 GB)` },
+      fact('Pages', `${group.firstPage}–${group.lastPage} (representing 10 GB)`),
     ],
     tables: [segmentsTable(view, group), pages && ownersTable(pages)],
   };
@@ -120,10 +107,6 @@ const segmentsTable = (view: ClusterView, group: GroupView) => ({
   ]),
 });
 
-/**
- * Returns a table of a protection group's pages by owner: user tables first, then system pages,
- * then free pages.
- */
 const ownersTable = (group: GroupPages): FactTable => ({
   caption: 'Pages by owner (storage nodes do not track ownership)',
   columns: ['Owner', 'Contents', 'Count', 'Pages'],
@@ -161,17 +144,15 @@ function formatPageRanges(pages: readonly number[]): string {
   return parts.join(', ') || 'none';
 }
 
-/**
- * Returns a fact with the progress of the segment that is replacing this member, if there is one.
- */
 const replacementFact = ({ member, replacement }: QuorumSlotView): OptionalFact =>
-  replacement && {
-    label: `Replacing copy ${member} with ${replacement.member}`,
-    term: 'hydration',
-    value: replacement.hydrated
+  replacement &&
+  fact(
+    `Replacing copy ${member} with ${replacement.member}`,
+    replacement.hydrated
       ? `fully copied to ${replacement.host}`
       : `${replacement.percent}% copied to ${replacement.host}`,
-  };
+    'hydration',
+  );
 
 const STORAGE_STEP_LABELS = [
   'Receive redo records',
@@ -195,50 +176,26 @@ export function segmentDetails(view: ClusterView, id: string): EntityDetails | n
     description: describeSegment(view, segment),
     keyFacts: [
       ...logFacts([segment]),
-      {
-        label: 'Redo records in log',
-        term: 'redo record',
-        value: formatNumber(segment.hotRecords),
-      },
+      countFact('Redo records in log', segment.hotRecords, 'redo record'),
     ],
     facts: [
-      { label: 'Segment complete LSN (SCL)', term: 'SCL', value: formatLsn(segment.scl) },
-      { label: 'Slot in protection group', value: segment.slot },
-      { label: 'Highest LSN stored', value: formatLsn(segment.highest) },
-      {
-        label: 'SCL acked to the writer',
-        term: 'acknowledgement',
-        value: formatLsn(segment.ackedScl),
-      },
-      { label: 'Garbage collected to LSN', value: formatLsn(segment.floor) },
-      { label: 'Min read point (PGMRPL)', term: 'PGMRPL', value: formatLsn(segment.pgmrpl) },
-      { label: 'Backed up to LSN', term: 'backup', value: formatLsn(segment.backedUpTo) },
-      {
-        label: 'Type',
-        term: 'F/T',
-        value: segment.kind === 'full' ? 'full (log and pages)' : 'tail (log only)',
-      },
-      { label: 'Volume epoch', term: 'epoch', value: formatNumber(segment.epochs.volume) },
-      {
-        label: 'Membership epoch',
-        term: 'membership epoch',
-        value: formatNumber(segment.epochs.membership),
-      },
-      {
-        label: 'Geometry epoch',
-        term: 'geometry epoch',
-        value: formatNumber(segment.epochs.geometry),
-      },
+      lsnFact('Segment complete LSN (SCL)', segment.scl, 'SCL'),
+      fact('Slot in protection group', segment.slot),
+      lsnFact('Highest LSN stored', segment.highest),
+      lsnFact('SCL acked to the writer', segment.ackedScl, 'acknowledgement'),
+      lsnFact('Garbage collected to LSN', segment.floor),
+      lsnFact('Min read point (PGMRPL)', segment.pgmrpl, 'PGMRPL'),
+      lsnFact('Backed up to LSN', segment.backedUpTo, 'backup'),
+      fact('Type', segment.kind === 'full' ? 'full (log and pages)' : 'tail (log only)', 'F/T'),
+      countFact('Volume epoch', segment.epochs.volume, 'epoch'),
+      countFact('Membership epoch', segment.epochs.membership, 'membership epoch'),
+      countFact('Geometry epoch', segment.epochs.geometry, 'geometry epoch'),
       ...segment.ranges.map(truncationFact),
-      ...segment.damage.map(({ page, state }) => ({
-        label: `Corruption in page ${page}`,
-        term: 'scrub' as const,
-        value: state,
-      })),
+      ...segment.damage.map(({ page, state }) =>
+        fact(`Corruption in page ${page}`, state, 'scrub'),
+      ),
       ...segment.steps.flatMap((times, index) =>
-        times > 0
-          ? [{ label: STORAGE_STEP_LABELS[index] ?? '', value: formatCount(times, 'time') }]
-          : [],
+        times > 0 ? [fact(STORAGE_STEP_LABELS[index] ?? '', formatCount(times, 'time'))] : [],
       ),
     ],
     tables: [
@@ -317,13 +274,13 @@ export function zoneDetails(view: ClusterView, az: string): EntityDetails | null
     name: `AZ ${az}`,
     status: zoneStatus(view, zone),
     keyFacts: [
-      { label: 'Storage nodes up', term: 'node', value: `${upCount} of ${hosts.length}` },
-      { label: 'Copies', term: 'segment', value: formatNumber(segments.length) },
-      { label: 'Instances', value: instances.map(({ id }) => id).join(', ') || 'none' },
+      fact('Storage nodes up', `${upCount} of ${hosts.length}`, 'node'),
+      countFact('Copies', segments.length, 'segment'),
+      fact('Instances', instances.map(({ id }) => id).join(', ') || 'none'),
     ],
     facts: [
-      { label: 'Volume data in this AZ', value: completenessText(view, az) },
-      { label: 'Copies down', value: formatNumber(segments.filter(isDownOrDestroyed).length) },
+      fact('Volume data in this AZ', completenessText(view, az)),
+      countFact('Copies down', segments.filter(isDownOrDestroyed).length),
     ],
     tables: [
       {

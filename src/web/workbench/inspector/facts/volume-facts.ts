@@ -8,15 +8,12 @@ import { formatNumber } from '../../../../text/format.ts';
 import { formatSpan } from '../../../../text/time.ts';
 import { formatLsn } from '../../../kit/format.ts';
 import type { InspectorFact } from './fact.ts';
+import { countFact, fact, lsnFact } from './fact.ts';
 
 /** A client wait above this threshold is longer than any healthy write takes. */
 const LONG_WAIT_US = 100_000;
 const GROUP_GB = 10;
 
-/**
- * Returns the longest client wait if it exceeds `LONG_WAIT_US`, and otherwise the maximum replica
- * lag.
- */
 function waitOrLagFact(view: ClusterView, at: AccountAt | null): InspectorFact {
   const write = at && readCommitTime(at.account, at.us);
   const waits = view.clients.map(({ waitingSinceUs }) =>
@@ -24,12 +21,8 @@ function waitOrLagFact(view: ClusterView, at: AccountAt | null): InspectorFact {
   );
   // The account has a write's whole wait, and the view adds the reads.
   const longest = Math.max(write?.kind === 'waiting' ? write.waitUs : 0, ...waits);
-  if (longest > LONG_WAIT_US) return { label: 'Max client wait', value: formatSpan(longest) };
-  return {
-    label: 'Max replica lag',
-    term: 'replica lag',
-    value: at ? lagReadout(at.account, at.us).value : '–',
-  };
+  if (longest > LONG_WAIT_US) return fact('Max client wait', formatSpan(longest));
+  return fact('Max replica lag', at ? lagReadout(at.account, at.us).value : '–', 'replica lag');
 }
 
 /**
@@ -50,11 +43,11 @@ function formatVolumeLsn(
 
 /** Returns the VCL and the VDL under their full names. */
 export const consistencyPointFacts = (view: ClusterView): readonly InspectorFact[] => [
-  {
-    label: 'Volume complete LSN (VCL)',
-    term: 'VCL',
-    value: formatVolumeLsn(view, ({ vcl }) => vcl),
-  },
+  fact(
+    'Volume complete LSN (VCL)',
+    formatVolumeLsn(view, ({ vcl }) => vcl),
+    'VCL',
+  ),
   { ...durableLsnFact(view), label: 'Volume durable LSN (VDL)' },
 ];
 
@@ -65,29 +58,27 @@ export function describeConsistencyPoints(view: ClusterView): string {
   return `The VCL is ${vcl} and the VDL is ${vdl}.`;
 }
 
-export const durableLsnFact = (view: ClusterView): InspectorFact => ({
-  label: 'Durable LSN (VDL)',
-  term: 'VDL',
-  value: formatVolumeLsn(view, ({ vdl }) => vdl),
-});
+export const durableLsnFact = (view: ClusterView): InspectorFact =>
+  fact(
+    'Durable LSN (VDL)',
+    formatVolumeLsn(view, ({ vdl }) => vdl),
+    'VDL',
+  );
 
 /**
  * The higher of the last allocated LSN and the VDL. The VDL can be the higher one because crash
  * recovery skips a range of LSNs.
  */
-export const latestLsnFact = (view: ClusterView): InspectorFact => ({
-  label: 'Latest LSN',
-  term: 'LSN',
-  value: formatVolumeLsn(view, ({ allocated = 0, vdl }) => Math.max(allocated, vdl)),
-});
+export const latestLsnFact = (view: ClusterView): InspectorFact =>
+  fact(
+    'Latest LSN',
+    formatVolumeLsn(view, ({ allocated = 0, vdl }) => Math.max(allocated, vdl)),
+    'LSN',
+  );
 
-export const truncationFact = (range: ClusterView['volume']['ranges'][number]): InspectorFact => ({
-  label: `LSNs annulled in epoch ${range.epoch}`,
-  term: 'truncated',
-  value: `${range.above + 1}–${range.upTo}`,
-});
+export const truncationFact = (range: ClusterView['volume']['ranges'][number]): InspectorFact =>
+  fact(`LSNs annulled in epoch ${range.epoch}`, `${range.above + 1}–${range.upTo}`, 'truncated');
 
-/** Returns the six facts that summarize the volume. */
 export function volumeSummaryFacts(
   view: ClusterView,
   at: AccountAt | null = null,
@@ -96,12 +87,12 @@ export function volumeSummaryFacts(
   const total = (count: 'left' | 'copies'): string =>
     formatNumber(countGroupCopies(view).reduce((sum, group) => sum + group[count], 0));
   return [
-    { label: 'Commits', value: formatNumber(counters.commits) },
+    countFact('Commits', counters.commits),
     durableLsnFact(view),
     latestLsnFact(view),
-    { label: 'Copies up', term: 'segment', value: `${total('left')} of ${total('copies')}` },
+    fact('Copies up', `${total('left')} of ${total('copies')}`, 'segment'),
     waitOrLagFact(view, at),
-    { label: 'Size', value: `${formatNumber(GROUP_GB * groups.length)} GB` },
+    fact('Size', `${formatNumber(GROUP_GB * groups.length)} GB`),
   ];
 }
 
@@ -109,11 +100,11 @@ export function volumeSummaryFacts(
 export function volumeDetailFacts(view: ClusterView): readonly InspectorFact[] {
   const { volume, counters } = view;
   return [
-    { label: 'Last allocated LSN', term: 'LSN', value: formatLsn(volume.allocated) },
+    lsnFact('Last allocated LSN', volume.allocated, 'LSN'),
     ...consistencyPointFacts(view),
-    { label: 'Volume epoch', term: 'epoch', value: formatNumber(volume.epoch) },
-    { label: 'Geometry epoch', term: 'geometry epoch', value: formatNumber(volume.geometryEpoch) },
-    { label: 'Messages in flight', value: formatNumber(counters.messages) },
-    { label: 'Messages that will be lost', value: formatNumber(counters.lost) },
+    countFact('Volume epoch', volume.epoch, 'epoch'),
+    countFact('Geometry epoch', volume.geometryEpoch, 'geometry epoch'),
+    countFact('Messages in flight', counters.messages),
+    countFact('Messages that will be lost', counters.lost),
   ];
 }

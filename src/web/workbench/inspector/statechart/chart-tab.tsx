@@ -21,7 +21,6 @@ export interface ChartTabProps {
   readonly name: string;
 }
 
-/** Shows the selection's statechart, its last event and the events that it accepts. */
 export function ChartTab({ selection, name }: ChartTabProps) {
   const { store, player } = usePage();
   const container = useRef<HTMLDivElement>(null);

@@ -26,8 +26,9 @@ interface ChartDiagramProps {
  * Draws a statechart as boxes and arrows. The states also form an ARIA tree for keyboard
  * navigation.
  */
-export function ChartDiagram({ chart, detail, label, minWidthPx = 0, taken }: ChartDiagramProps) {
-  const layout = useLayout(chart, detail, minWidthPx, taken);
+export function ChartDiagram(props: ChartDiagramProps) {
+  const { chart, label, taken } = props;
+  const layout = useLayout(props);
   const [focusedPath, setFocusedPath] = useState<string | null>(null);
   const tree = useRef<HTMLDivElement>(null);
   const { boxes, widthPx, heightPx } = layout;
@@ -89,12 +90,7 @@ export function ChartDiagram({ chart, detail, label, minWidthPx = 0, taken }: Ch
 }
 
 /** Returns the chart's layout, memoized so that it is not recomputed on every clock update. */
-function useLayout(
-  chart: ChartView,
-  detail: ChartDetail,
-  minWidthPx: number,
-  taken: TakenTransition | null,
-): StatechartLayout {
+function useLayout({ chart, detail, minWidthPx = 0, taken }: ChartDiagramProps): StatechartLayout {
   const [from, to] = [taken?.from, taken?.to];
   const stateKey = chart.active.join(' ');
   // biome-ignore lint/correctness/useExhaustiveDependencies: `stateKey`, `from` and `to` compare `chart` and `taken` by value.
@@ -121,28 +117,17 @@ function StateHeader({ box: { name, hiddenCount, initial } }: { readonly box: St
   );
 }
 
-/**
- * Returns the state that a navigation key moves to. Up and Down go to the adjacent state, Left to
- * the parent, and Right to the first child.
- */
+/** Left leads to the parent, and Right to the first child. */
 function boxForKey(boxes: readonly StateBox[], at: number, key: string): StateBox | undefined {
-  const current = boxes[at];
-  switch (key) {
-    case 'ArrowDown':
-      return boxes[at + 1];
-    case 'ArrowUp':
-      return boxes[at - 1];
-    case 'Home':
-      return boxes[0];
-    case 'End':
-      return boxes.at(-1);
-    case 'ArrowLeft':
-      return boxes.findLast(({ path }) => current?.path.startsWith(`${path}.`));
-    case 'ArrowRight':
-      return boxes.find(({ path }) => current && path.startsWith(`${current.path}.`));
-    default:
-      return;
-  }
+  const current = boxes[at]?.path;
+  return {
+    ArrowDown: boxes[at + 1],
+    ArrowUp: boxes[at - 1],
+    Home: boxes[0],
+    End: boxes.at(-1),
+    ArrowLeft: boxes.findLast(({ path }) => current?.startsWith(`${path}.`)),
+    ArrowRight: boxes.find(({ path }) => path.startsWith(`${current}.`)),
+  }[key];
 }
 
 interface ArrowsProps {

@@ -12,7 +12,6 @@ import type { LastActorEvent } from './use-chart.ts';
 
 const stateName = (path: string): string => stateLabel(path.slice(path.lastIndexOf('.') + 1));
 
-/** Lists the events that the active states accept. */
 export function describeAcceptedEvents({ chart, active }: ChartView): string {
   const names = flattenChartStates(chart)
     .filter(({ path }) => active.includes(path))
@@ -47,7 +46,6 @@ function describeTransitions({ transitions: moves, states }: ChartState): string
   ].join('; ');
 }
 
-/** Describes an actor's last event: its type, sender and time, and any state change. */
 export function describeLastEvent(
   { simEvent, transition }: LastActorEvent,
   writer: string,

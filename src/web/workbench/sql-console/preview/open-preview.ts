@@ -1,6 +1,7 @@
 /** Opens the preview of a pasted text or a dropped file. `preview-dialog.tsx` renders it. */
 import { createStore } from 'zustand/vanilla';
 import type { AppStore } from '../../../../app/store/app-store.ts';
+import { onDialogClosed } from '../../../kit/on-dialog-closed.ts';
 
 export interface SqlPreview {
   readonly text: string;
@@ -40,9 +41,7 @@ export function openPreview(store: AppStore, preview: SqlPreview): Promise<strin
     };
     previewStore.setState(opened, true);
     openDialog('sql-preview');
-    const unsubscribe = store.subscribe(({ dialog }) => {
-      if (dialog === 'sql-preview') return;
-      unsubscribe();
+    onDialogClosed(store, 'sql-preview', () => {
       previewStore.setState(null);
       resolve(confirmed);
     });

@@ -1,13 +1,14 @@
 import { useState } from 'react';
+import { hasSteps } from '../../../../app/stepper/steppable.ts';
 import type { SqlHistoryEntry, SqlOutcome } from '../../../../app/store/app-store.ts';
-import type { Act } from '../../../../sim/aurora/intervention.ts';
+import type { Act, Intervention } from '../../../../sim/aurora/intervention.ts';
 import { usePage, useRunSummary } from '../../../kit/hooks/page.ts';
 import { LinkButton } from '../../../kit/link-button.tsx';
 import { TermText } from '../../../kit/term-text.tsx';
 import styles from '../sql-console.module.css';
 import { briefCostText, costText, mysqlDifferenceText } from './cost-text.ts';
 import { ResultDetails } from './result-details.tsx';
-import { StepButton } from './step-button.tsx';
+import { useIsHeldUp } from './statement-wait.tsx';
 
 /** Kept outside React, so that details stay open when the user follows a link to another tab and returns. */
 const expanded = new WeakSet<SqlOutcome>();
@@ -53,5 +54,25 @@ export function ResultFooter({ entry }: { readonly entry: SqlHistoryEntry }) {
       </div>
       {isOpen && outcome.kind === 'result' ? <ResultDetails result={outcome} /> : null}
     </>
+  );
+}
+
+/** Opens a typed statement in the stepper. */
+function StepButton({
+  entry,
+  intervention,
+}: {
+  entry: SqlHistoryEntry;
+  intervention: Intervention;
+}) {
+  const { stepThrough } = usePage();
+  const { act } = intervention;
+  const isHeldUp = useIsHeldUp(act.op === 'sql' ? act.session : 0);
+  const isShown = (entry.outcome.kind !== 'waiting' || isHeldUp) && hasSteps(act);
+  if (!isShown) return null;
+  return (
+    <LinkButton id={`step-through-${entry.id}`} onClick={() => void stepThrough(intervention)}>
+      Step through it
+    </LinkButton>
   );
 }

@@ -1,20 +1,11 @@
 import type { ResultTable } from '../../../../app/store/app-store.ts';
+import { ColumnHeads } from '../../../kit/column-heads.tsx';
 import styles from './result-rows.module.css';
 
-/** The rows that a query returned. */
 export const ResultRows = ({ table: { columns, rows } }: { readonly table: ResultTable }) => (
   <div className={styles['result']}>
     <table translate="no">
-      <thead>
-        <tr>
-          {columns.map((column, index) => (
-            // biome-ignore lint/suspicious/noArrayIndexKey: column names need not be unique.
-            <th key={index} scope="col">
-              {column}
-            </th>
-          ))}
-        </tr>
-      </thead>
+      <ColumnHeads names={columns} />
       <tbody>
         {rows.map((row, rowIndex) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: results are immutable, and rows need not be unique.

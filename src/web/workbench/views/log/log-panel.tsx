@@ -8,7 +8,7 @@ import { formatLsn } from '../../../kit/format.ts';
 import { usePage } from '../../../kit/hooks/page.ts';
 import { useSuggestedAction } from '../../hooks/use-suggested-action.ts';
 import type { InspectorFact } from '../../inspector/facts/fact.ts';
-import { KeyFigures } from '../../inspector/facts/key-figures.tsx';
+import { KeyFigures } from '../../inspector/facts/fact-list.tsx';
 import { durableLsnFact, latestLsnFact } from '../../inspector/facts/volume-facts.ts';
 import { ProtectionGroupSelect } from '../frame/group-select.tsx';
 import { CollapsibleSection, PanelTitle, ViewPanel } from '../frame/panel.tsx';

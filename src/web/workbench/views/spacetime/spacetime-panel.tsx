@@ -15,7 +15,7 @@ import { formatNumber } from '../../../../text/format.ts';
 import { Button } from '../../../kit/button.tsx';
 import { usePage, useRunSummary } from '../../../kit/hooks/page.ts';
 import { useSuggestedAction } from '../../hooks/use-suggested-action.ts';
-import { KeyFigures } from '../../inspector/facts/key-figures.tsx';
+import { KeyFigures } from '../../inspector/facts/fact-list.tsx';
 import { ProtectionGroupSelect } from '../frame/group-select.tsx';
 import {
   ButtonGroup,

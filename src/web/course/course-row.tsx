@@ -66,12 +66,7 @@ export function CourseRow({ row }: { readonly row: PartDepths }) {
   );
 }
 
-interface LessonsProps {
-  readonly heading: string;
-  readonly lessons: readonly CourseLink[];
-}
-
-const Lessons = ({ heading, lessons }: LessonsProps) =>
+const Lessons = ({ heading, lessons }: { heading: string; lessons: readonly CourseLink[] }) =>
   lessons.length === 0 ? null : (
     <div>
       <h3>{heading}</h3>

@@ -4,7 +4,7 @@ import { questionRowOf } from '../../lessons/course/question-text.ts';
 import type { LessonName } from '../../lessons/names.ts';
 import { hasJustArrived, START_LINK_LABEL } from '../frame/arrival.ts';
 import { COMPARE_REPLICAS_LABEL } from '../frame/header.tsx';
-import { useIsEmbedded, usePage } from '../kit/hooks/page.ts';
+import { type PageServices, useIsEmbedded, usePage } from '../kit/hooks/page.ts';
 import { LinkButton } from '../kit/link-button.tsx';
 
 /** Leads from a shared step to the first screen, unless the reader has already finished that part. */
@@ -31,48 +31,30 @@ export function LoseLink({ from }: { readonly from: LessonName }) {
   );
 }
 
-/** Leads from the story's protection groups to a volume that has a hundred of them. */
-function TerabyteLink() {
-  const { sizes } = usePage();
-  return <LinkButton onClick={() => void sizes.open('1 TB')}>Break this cluster</LinkButton>;
-}
-
 /** Leads from the story's race to the same two databases in the reader's own experiment. */
-function CompareLink() {
-  const { sizes, store, headerActions } = usePage();
-  const open = async (): Promise<void> => {
-    await sizes.open('10 GB');
-    if (isSandboxScreen(store.getState().screen)) headerActions.openTools('compare');
-  };
-  return <LinkButton onClick={() => void open()}>Compare with MySQL</LinkButton>;
+async function openCompare({ sizes, store, headerActions }: PageServices): Promise<void> {
+  await sizes.open('10 GB');
+  if (isSandboxScreen(store.getState().screen)) headerActions.openTools('compare');
 }
 
-/** Leads from Aurora's replica to the ordinary one beside it. */
-function ReplicasLink() {
-  const { leadTo } = usePage().headerActions;
-  return <LinkButton onClick={() => leadTo('replicas')}>{COMPARE_REPLICAS_LABEL}</LinkButton>;
-}
-
-/** Offers a finished part's first depth, or a finished depth's practice. */
+/** Offers a finished lesson's experiment, and its first depth or its practice. */
 export function QuestionLessons({ name }: { readonly name: LessonName }) {
-  const { questions } = usePage();
+  const page = usePage();
+  const { questions, sizes, headerActions } = page;
   if (useIsEmbedded()) return null;
+  const link = (label: string, open: () => unknown) => (
+    <LinkButton onClick={open}>{label}</LinkButton>
+  );
   const depth = depthOf(name);
   const practice = findDepth(name)?.practice;
   return (
     <>
       {name === 'failures' ? <LoseLink from="quorum" /> : null}
-      {name === 'only-log' ? <CompareLink /> : null}
-      {name === 'row' ? <TerabyteLink /> : null}
-      {name === 'reader' ? <ReplicasLink /> : null}
-      {depth ? (
-        <LinkButton onClick={() => void questions.openDepth(depth)}>
-          {depthLinkLabel(depth)}
-        </LinkButton>
-      ) : null}
-      {practice ? (
-        <LinkButton onClick={() => void questions.open(practice)}>Practice</LinkButton>
-      ) : null}
+      {name === 'only-log' && link('Compare with MySQL', () => openCompare(page))}
+      {name === 'row' && link('Break this cluster', () => sizes.open('1 TB'))}
+      {name === 'reader' && link(COMPARE_REPLICAS_LABEL, () => headerActions.leadTo('replicas'))}
+      {depth && link(depthLinkLabel(depth), () => questions.openDepth(depth))}
+      {practice && link('Practice', () => questions.open(practice))}
     </>
   );
 }

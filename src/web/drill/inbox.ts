@@ -79,10 +79,9 @@ function update(received: ReceivedOutputs, problems: readonly Problem[] = []): v
 
 /** Reads files or pasted text. An input that is refused leaves the earlier ones in place. */
 export async function receiveInputs(store: AppStore, inputs: readonly DrillInput[]): Promise<void> {
-  const problems: Problem[] =
-    inputs.length > MAX_FILES
-      ? [createProblem(`Only the first ${MAX_FILES} files were read.`)]
-      : [];
+  const problems: Problem[] = [];
+  if (inputs.length > MAX_FILES)
+    problems.push(createProblem(`Only the first ${MAX_FILES} files were read.`));
   const inventories: Inventory[] = [];
   for (const input of inputs.slice(0, MAX_FILES)) {
     const result = await readInput(store, input);

@@ -29,13 +29,7 @@ const STEPS = {
 const MAX_CHIPS = 3;
 
 /** Shows the first few instances, with the facts that one command provides. */
-function Chips({
-  kind,
-  cluster,
-}: {
-  readonly kind: OutputKind;
-  readonly cluster: ImportedCluster;
-}) {
+function Chips({ kind, cluster }: { kind: OutputKind; cluster: ImportedCluster }) {
   const { topology, assumed } = cluster;
   return (
     <ul className={styles['chips']}>
@@ -88,14 +82,6 @@ function takeText(
   field.value = '';
 }
 
-function takeFiles(
-  store: AppStore,
-  { currentTarget: picker }: SyntheticEvent<HTMLInputElement>,
-): void {
-  void receiveInputs(store, [...(picker.files ?? [])]);
-  picker.value = '';
-}
-
 /** One of the two commands, and a box that shows whether its output has arrived. It accepts either. */
 export function OutputBox({ kind }: { readonly kind: OutputKind }) {
   const { command, ordinal, purpose } = STEPS[kind];
@@ -146,7 +132,10 @@ export function OutputBox({ kind }: { readonly kind: OutputKind }) {
           type="file"
           multiple
           hidden
-          onChange={(event) => takeFiles(store, event)}
+          onChange={({ currentTarget }) => {
+            void receiveInputs(store, [...(currentTarget.files ?? [])]);
+            currentTarget.value = '';
+          }}
         />
       </div>
     </li>

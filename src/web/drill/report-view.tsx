@@ -14,6 +14,7 @@ import { formatList } from '../../text/format.ts';
 import { IncidentText } from '../incidents/incident-text.tsx';
 import { LargeButton } from '../incidents/operations-frame.tsx';
 import { classNames } from '../kit/class-names.ts';
+import { errorMessage } from '../kit/error-message.ts';
 import { useCommand, usePage } from '../kit/hooks/page.ts';
 import { Icon } from '../kit/icon.tsx';
 import drillStyles from './drill.module.css';
@@ -55,7 +56,7 @@ function Drills({ report }: { readonly report: Report }) {
         await nextTask();
       }
     };
-    simulate().catch((error) => setFailure(error instanceof Error ? error.message : `${error}`));
+    simulate().catch((error) => setFailure(errorMessage(error)));
     return () => {
       isActive = false;
     };

@@ -20,6 +20,7 @@ import { createWorld } from '../../scenario/open.ts';
 import { capacityOfSize } from '../../sim/aurora/settings/instance-size.ts';
 import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
+import { stillPicture } from '../incidents/small-picture.tsx';
 import { usePictureHost } from '../screen/use-picture-host.ts';
 import { useScreenExport } from '../screen/use-screen-export.ts';
 import styles from './report.module.css';
@@ -62,13 +63,7 @@ function drawTopology(
   });
   const pen = new Pen(sceneColors(theme), measure);
   drawDeployment(pen, view, layout, { ...options, extraLabels: Object.fromEntries(shortNames) });
-  const size = { width: widthPx, height: layout.bottom };
-  const layers = { ground: pen.items, actors: [], front: [] };
-  return {
-    scene: { ...size, background: pen.colors.stage, ...layers },
-    hitTargets: [],
-    description: describeDeployment(view, layout, options),
-  };
+  return stillPicture(pen, widthPx, layout.bottom, describeDeployment(view, layout, options));
 }
 
 interface TopologyPictureProps {
@@ -94,8 +89,10 @@ export function TopologyPicture({ cluster, headline }: TopologyPictureProps) {
   // The host's snapshot and display list contain the user's names, so exports draw without them.
   useScreenExport(() => ({
     says: headline,
-    snapshot: (theme) =>
-      picture && describedScene(drawTopology(view, cluster, null, { ...picture.viewport, theme })),
+    picture: picture && {
+      snapshot: (theme) =>
+        describedScene(drawTopology(view, cluster, null, { ...picture.viewport, theme })),
+    },
   }));
   return <div ref={root} className={styles['picture']} translate="no" />;
 }

@@ -3,19 +3,13 @@ import { MAX_GROUPS, MAX_RECORDS } from '../../analysis/edited-log/edited-log.ts
 import { EXAMPLES } from '../../analysis/edited-log/examples.ts';
 import { findAnswers, isTooLarge, TOO_LARGE } from '../../analysis/edited-log/table.ts';
 import type { LogEditor } from '../../app/edited-log/log-editor.ts';
-import { buttonClass } from '../frame/button-class.ts';
+import { FrameButton } from '../frame/frame-button.tsx';
 import { Modal } from '../kit/modal.tsx';
 import styles from './log.module.css';
 import type { Draft } from './table-store.ts';
 import type { TableInput } from './use-table-input.ts';
 
-export function TableDialog({
-  input,
-  draft,
-}: {
-  readonly input: TableInput;
-  readonly draft: Draft;
-}) {
+export function TableDialog({ input, draft }: { input: TableInput; draft: Draft }) {
   const [helpId, problemId] = [useId(), useId()];
   const submit = (event: FormEvent): void => {
     event.preventDefault();
@@ -55,31 +49,20 @@ export function TableDialog({
         </p>
         <div className={styles['answers']}>
           {(draft.problem ? findAnswers(draft.text) : []).map(([line, text]) => (
-            <button
-              key={line}
-              type="button"
-              className={buttonClass('line')}
-              onClick={() => input.take(text)}
-            >
+            <FrameButton key={line} onClick={() => input.take(text)}>
               {line}
-            </button>
+            </FrameButton>
           ))}
-          <button type="submit" className={buttonClass('filled')}>
+          <FrameButton type="submit" kind="filled">
             Use this log
-          </button>
+          </FrameButton>
         </div>
       </form>
     </Modal>
   );
 }
 
-export const ExamplesDialog = ({
-  editor,
-  onClose,
-}: {
-  readonly editor: LogEditor;
-  onClose(): void;
-}) => (
+export const ExamplesDialog = ({ editor, onClose }: { editor: LogEditor; onClose(): void }) => (
   <Modal className={styles['dialog']} title="Examples" onClose={onClose}>
     <ul>
       {EXAMPLES.map(({ id, title, note, log, silent }) => (

@@ -56,11 +56,7 @@ export function LogPicture({ content, editor }: EditorProps) {
   useLayoutEffect(() => {
     if (columnCount > 0) showVdl();
   }, [columnCount]);
-  useScreenExport(() => ({
-    says: content.caption.headline,
-    displayList: () => picture?.host.displayList() ?? [],
-    snapshot: (theme) => picture?.host.snapshot(theme) ?? null,
-  }));
+  useScreenExport(() => ({ says: content.caption.headline, picture: picture?.host }));
   return (
     <Picture
       ref={scroller}

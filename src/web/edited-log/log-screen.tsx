@@ -1,27 +1,26 @@
 /** Shows a log that the reader edits: their own, or a step of the lesson on the VDL. */
 
 import { useMemo, useRef, useSyncExternalStore } from 'react';
+import { useStore } from 'zustand';
 import type { LogEditor } from '../../app/edited-log/log-editor.ts';
 import { questionScreenTitle } from '../../lessons/course/question-text.ts';
 import { listPoints, logContent } from '../../lessons/edited-log/log-content.ts';
-import captionStyles from '../frame/caption.module.css';
-import { Progress } from '../frame/progress.tsx';
 import { Stage } from '../frame/screen.tsx';
 import { classNames } from '../kit/class-names.ts';
 import { useAppState, useIsEmbedded, usePage } from '../kit/hooks/page.ts';
 import { useFocusFallback } from '../kit/hooks/use-focus-fallback.ts';
 import { LinkButton } from '../kit/link-button.tsx';
-import { TermText } from '../kit/term-text.tsx';
 import problemStyles from '../practice/practice.module.css';
 import { LessonBar } from '../screen/lesson-bar.tsx';
 import { lessonPlace } from '../screen/lesson-place.ts';
-import { ScreenCaption } from '../screen/screen-caption.tsx';
+import { LessonText, ScreenCaption } from '../screen/screen-caption.tsx';
 import { PictureFrame } from '../screen/screen-frame.tsx';
+import type { EditorProps } from './editor-props.ts';
 import styles from './log.module.css';
 import { OwnLogBar } from './log-bar.tsx';
 import { LogPicture } from './log-picture.tsx';
 import { LogTools } from './log-tools.tsx';
-import { TableSummary } from './table-summary.tsx';
+import { readingOf, tableStore } from './table-store.ts';
 import { useTableInput } from './use-table-input.ts';
 
 export function LogScreen() {
@@ -59,25 +58,17 @@ function Editor({ editor }: { readonly editor: LogEditor }) {
             </p>
           )}
           <div className={styles['text']} aria-live="polite" aria-atomic>
-            <h2
+            <LessonText
               ref={heading}
-              id="headline"
-              className={captionStyles['headline']}
-              tabIndex={-1}
+              {...{ headline, detail }}
               data-initial-focus={!isLesson || undefined}
-            >
-              <TermText text={headline} />
-            </h2>
-            <Progress />
-            <p id="detail" className={captionStyles['detail']}>
-              <TermText text={detail} precedingText={headline} />
-            </p>
+            />
             {notes.map((note) => (
               <p key={note} className={styles['note']}>
                 {note}
               </p>
             ))}
-            {isLesson ? null : <TableSummary editor={editor} log={state.log} />}
+            {isLesson ? null : <TableSummary {...{ content, editor }} />}
           </div>
           {isLesson && editor.progress() === 'finished' ? <Sequels /> : null}
           {isLesson ? null : <LogTools content={content} editor={editor} />}
@@ -100,5 +91,20 @@ function Sequels() {
       {linkTo('log', questionScreenTitle('log'))}
       {useIsEmbedded() ? null : linkTo('practice-vdl', 'Practice')}
     </div>
+  );
+}
+
+/** Says how the user's table was read, until they change the log. */
+function TableSummary({ content, editor }: EditorProps) {
+  const reading = readingOf(useStore(tableStore), content.state.log);
+  if (!reading) return null;
+  const { summary, swapped } = reading;
+  return (
+    <p id="table-summary" className={styles['note']}>
+      {summary}{' '}
+      {swapped ? (
+        <LinkButton onClick={() => editor.edit(swapped)}>Swap the marks</LinkButton>
+      ) : null}
+    </p>
   );
 }

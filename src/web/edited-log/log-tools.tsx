@@ -3,7 +3,7 @@ import { MAX_GROUPS, MAX_RECORDS, NODES } from '../../analysis/edited-log/edited
 import { addRecord, removeLastRecord, setGroupCount } from '../../analysis/edited-log/edits.ts';
 import { answerChoices, includesSegment, NO_RECORD } from '../../lessons/edited-log/log-state.ts';
 import { formatPoint, groupName } from '../../lessons/practice/log-facts.ts';
-import { buttonClass } from '../frame/button-class.ts';
+import { FrameButton } from '../frame/frame-button.tsx';
 import { classNames } from '../kit/class-names.ts';
 import { usePage } from '../kit/hooks/page.ts';
 import { LinkButton } from '../kit/link-button.tsx';
@@ -30,14 +30,9 @@ const Choices = ({ content, editor }: EditorProps) => (
   <>
     <form className={problemStyles['choices']} aria-label="Your answer">
       {answerChoices(content.log).map((choice, index) => (
-        <button
-          key={choice}
-          type="button"
-          className={buttonClass('line')}
-          onClick={() => editor.choose(index)}
-        >
+        <FrameButton key={choice} onClick={() => editor.choose(index)}>
           {choice === NO_RECORD ? formatPoint(content.log, null) : choice}
-        </button>
+        </FrameButton>
       ))}
     </form>
     <AskOther {...{ content, editor }} />

@@ -10,19 +10,7 @@ import { decodeOrAsk } from '../kit/encoding/ask-encoding.ts';
 import { usePage } from '../kit/hooks/page.ts';
 import { type Draft, showDraft, tableStore, takeTable } from './table-store.ts';
 
-export interface TableInput {
-  /** Null while the dialog is closed. */
-  readonly draft: Draft | null;
-  open(): void;
-  close(): void;
-  type(text: string): void;
-  /** Shows the table as the log. If it is refused, the dialog shows its text and the reason. */
-  take(text: string): void;
-  /** Shows a problem in the dialog, and leaves its text as it is. */
-  refuse(problem: string): void;
-  /** Says where an example comes from. */
-  noteOn(log: EditedLog): string | undefined;
-}
+export type TableInput = ReturnType<typeof useTableInput>;
 
 /** The app opens these itself: scenarios, tours, traces and SQL dumps. */
 const APP_FILE = /\.(jsonl?|sql|html?)$/i;
@@ -69,11 +57,12 @@ function useKeptText(): (log: EditedLog) => Partial<Draft> {
   };
 }
 
-export function useTableInput(editor: LogEditor, isOn: boolean): TableInput {
+export function useTableInput(editor: LogEditor, isOn: boolean) {
   const { store } = usePage();
   const state = useStore(tableStore);
   const keptTextOver = useKeptText();
   const take = (text: string): void => takeTable(editor, text);
+  /** Shows a problem in the dialog, and leaves its text as it is. */
   const refuse = (problem: string): void => showDraft(editor, { problem });
   const takeFile = async (file: File): Promise<void> => {
     const buffer = await file.arrayBuffer().catch(() => null);
@@ -93,10 +82,11 @@ export function useTableInput(editor: LogEditor, isOn: boolean): TableInput {
     draft: state.isOpen && state.typed?.over === editor.state().log ? state.typed : null,
     open: () => showDraft(editor, keptTextOver(editor.state().log)),
     close: () => tableStore.setState({ isOpen: false }),
-    type: (text) => showDraft(editor, { text }),
+    type: (text: string) => showDraft(editor, { text }),
     take,
     refuse,
-    noteOn: (shown) =>
+    /** Says where an example comes from. */
+    noteOn: (shown: EditedLog) =>
       EXAMPLES.find((each) => each !== DEFAULT_EXAMPLE && deepEqual(each.log, shown))?.note,
   };
 }

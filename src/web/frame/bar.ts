@@ -5,6 +5,12 @@ export const MAIN_BUTTON_ID = 'main-button';
 
 export const focusMainButton = (): void => document.getElementById(MAIN_BUTTON_ID)?.focus();
 
+/** Wraps the action of a control that the action removes. */
+export const withFocusOnMain = (action: () => unknown) => (): void => {
+  focusMainButton();
+  action();
+};
+
 /** As an element's ref, gives the focus to the main button if it is inside when the element goes. */
 export const passFocusToMain = (element: HTMLElement | null) => (): void => {
   if (element?.contains(document.activeElement)) focusMainButton();

@@ -4,7 +4,7 @@ import { TermText } from '../kit/term-text.tsx';
 import styles from './caption.module.css';
 import { splitAtPhrase } from './caption.ts';
 import { formatPlace, type Place } from './place.ts';
-import { CaptionContext } from './progress.tsx';
+import { CaptionContext, Progress } from './progress.tsx';
 
 export interface CaptionProps extends Omit<ComponentProps<'section'>, 'ref'> {
   readonly ref?: RefObject<HTMLElement | null>;
@@ -40,6 +40,14 @@ export const Eyebrow = ({ place }: { readonly place: Place }) => (
   <p className={styles['eyebrow']} data-in-header>
     {formatPlace(place)}
   </p>
+);
+
+/** The progress of long work follows the headline. */
+export const Headline = (props: ComponentProps<'h2'>) => (
+  <>
+    <h2 id="headline" className={styles['headline']} tabIndex={-1} {...props} />
+    <Progress />
+  </>
 );
 
 interface CaptionLineProps extends ComponentProps<typeof TermText> {

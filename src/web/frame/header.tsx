@@ -5,7 +5,7 @@ import type { DomIconName } from '../../graphics/host/dom.ts';
 import { hexagonLogoPaths } from '../../graphics/scene/drawing/hexagon.ts';
 import { Icon } from '../kit/icon.tsx';
 import { MAIN_BUTTON_ID } from './bar.ts';
-import { buttonClass } from './button-class.ts';
+import { FrameButton } from './frame-button.tsx';
 import styles from './header.module.css';
 import type { Place } from './place.ts';
 
@@ -55,18 +55,11 @@ interface ItemProps extends ComponentProps<'button'> {
 
 /** An item has an `aria-label` because its visible label is hidden on phones. */
 const Item = ({ label, icon, ...rest }: ItemProps) => (
-  <button
-    type="button"
-    className={buttonClass('plain', styles['item'])}
-    aria-label={label}
-    {...rest}
-  >
+  <FrameButton kind="plain" className={styles['item']} aria-label={label} {...rest}>
     <Icon name={icon} />
     <span>{label}</span>
-  </button>
+  </FrameButton>
 );
-
-const ContentsItem = (props: ItemProps) => <Item data-questions {...props} />;
 
 const ShareItem = ({ actions }: { readonly actions: HeaderActions }) => (
   <Item label="Share" icon="share" aria-haspopup="dialog" onClick={() => actions.share()} />
@@ -80,9 +73,9 @@ function SkipButton() {
       .find((element) => element?.offsetHeight)
       ?.focus();
   return (
-    <button type="button" className={buttonClass('line', styles['skip'])} data-skip onClick={skip}>
+    <FrameButton className={styles['skip']} data-skip onClick={skip}>
       Skip to the controls
-    </button>
+    </FrameButton>
   );
 }
 
@@ -101,20 +94,15 @@ interface HeaderProps {
   readonly children?: ReactNode;
 }
 
-export const Header = ({
-  place,
-  actions,
-  views,
-  toolsLabel = 'All tools',
-  children,
-}: HeaderProps) => (
+export const Header = ({ place, actions, views, toolsLabel, children }: HeaderProps) => (
   <HeaderRegion className={styles['header']}>
     <SkipButton />
     <HomeLink actions={actions} />
     {views}
     <PlaceName {...place} />
     {children}
-    <ContentsItem
+    <Item
+      data-questions
       label="Contents"
       icon="list"
       aria-haspopup="dialog"
@@ -123,7 +111,7 @@ export const Header = ({
     <ShareItem actions={actions} />
     <Item
       id={ALL_TOOLS_BUTTON_ID}
-      label={toolsLabel}
+      label={toolsLabel ?? 'All tools'}
       icon="tools"
       onClick={() => actions.openTools()}
     />
@@ -134,11 +122,14 @@ export const Header = ({
 export const ContentsHeader = ({
   actions,
   onClose,
-}: Pick<HeaderProps, 'actions'> & { onClose(): void }) => (
+}: {
+  actions: HeaderActions;
+  onClose(): void;
+}) => (
   <div className={styles['header']} data-frame="header">
     <HomeLink actions={actions} />
     <PlaceName title="Contents" />
-    <ContentsItem label="Close" icon="close" onClick={() => onClose()} />
+    <Item data-questions label="Close" icon="close" onClick={() => onClose()} />
     <ShareItem actions={actions} />
     <Item label="All tools" icon="tools" onClick={() => actions.openTools()} />
   </div>

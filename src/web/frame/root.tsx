@@ -8,15 +8,13 @@ import { overlays } from './overlays.ts';
 import { LooseProgress } from './progress.tsx';
 
 /** Adds what can appear on any screen, and before there is one. */
-export function Root({ children }: PropsWithChildren) {
-  return (
-    <>
-      {children}
-      <LooseProgress />
-      <Overlays />
-    </>
-  );
-}
+export const Root = ({ children }: PropsWithChildren) => (
+  <>
+    {children}
+    <LooseProgress />
+    <Overlays />
+  </>
+);
 
 const Overlays = () =>
   Object.entries(useStore(overlays)).map(([name, overlay]) => (

@@ -50,16 +50,8 @@ export function StepBar({ round, main, others, choices, end, children, ...rest }
   );
 }
 
-function MainButton({
-  label,
-  isQuiet,
-  isDisabled,
-  hasPowerIcon,
-  isFault,
-  isOneShot,
-  data,
-  press,
-}: MainAction) {
+function MainButton(action: MainAction) {
+  const { label, isQuiet, isDisabled, hasPowerIcon, isFault, isOneShot, data, press } = action;
   return (
     <button
       type="button"

@@ -1,7 +1,7 @@
 import { useEffect, useRef } from 'react';
 import type { AttemptStack } from '../../lessons/adapters/incident/attempts.ts';
 import captionStyles from '../frame/caption.module.css';
-import { Progress } from '../frame/progress.tsx';
+import { Headline } from '../frame/caption-cell.tsx';
 import { usePage } from '../kit/hooks/page.ts';
 import { useFocusFallback } from '../kit/hooks/use-focus-fallback.ts';
 import { LinkButton } from '../kit/link-button.tsx';
@@ -57,18 +57,14 @@ export function IncidentCaption({ attempts, isRetrying }: IncidentCaptionProps) 
   const politeness = isAnswered || isPaused ? 'polite' : 'off';
   return (
     <div ref={root} className={styles['caption']}>
-      <h2
+      <Headline
         ref={heading}
-        id="headline"
-        tabIndex={-1}
-        className={captionStyles['headline']}
         aria-live={politeness}
         aria-atomic="true"
         aria-busy={(isPaused && isProvisional) || undefined}
       >
         <IncidentText text={headline} />
-      </h2>
-      <Progress />
+      </Headline>
       <p ref={detailLine} className={captionStyles['detail']}>
         <span aria-live={politeness} aria-atomic>
           <IncidentText text={detail} precedingText={headline} />

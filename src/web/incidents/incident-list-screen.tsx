@@ -8,7 +8,7 @@ import { Stage } from '../frame/screen.tsx';
 import { Icon } from '../kit/icon.tsx';
 import { useScreenExport } from '../screen/use-screen-export.ts';
 import styles from './incident-list.module.css';
-import { LargeLink, OperationsFrame } from './operations-frame.tsx';
+import { OperationsFrame, PrimaryLink } from './operations-frame.tsx';
 import { SmallPicture } from './small-picture.tsx';
 
 const HEADLINE = 'What’s wrong with your cluster?';
@@ -73,10 +73,10 @@ export function IncidentListScreen() {
             <h3>How would your cluster handle a failover?</h3>
             <p>Paste the output of two AWS CLI commands. Nothing leaves your browser.</p>
           </div>
-          <LargeLink isPrimary href={questionFragment('drill')}>
+          <PrimaryLink href={questionFragment('drill')}>
             Drill your own cluster
             <Icon name="next" />
-          </LargeLink>
+          </PrimaryLink>
         </div>
       </Stage>
     </OperationsFrame>

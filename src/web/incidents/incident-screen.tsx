@@ -23,8 +23,7 @@ import styles from './incident.module.css';
 import { IncidentCaption } from './incident-caption.tsx';
 import { IncidentStage } from './incident-stage.tsx';
 import { useScrollKeys } from './operations-frame.tsx';
-import { useIncident, useIncidentControls } from './use-incident.ts';
-import { useIncidentTimeline } from './use-incident-timeline.ts';
+import { useIncident, useIncidentControls, useIncidentTimeline } from './use-incident.ts';
 
 function readIncident(controls: IncidentControls) {
   const [question, attempts] = [controls.question, controls.attempts()];

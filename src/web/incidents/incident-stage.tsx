@@ -11,7 +11,9 @@ import type { Rect } from '../../graphics/scene/drawing/display-list.ts';
 import type { Viewport } from '../../graphics/scene/drawing/picture.ts';
 import { createQuestionViewport } from '../../graphics/scene/lesson-diagrams/question-viewport.ts';
 import type { IncidentQuestion } from '../../lessons/adapters/incident/incident-question.ts';
+import { FIRST_AID } from '../../lessons/incidents/first-aid.ts';
 import type { QuestionPicture } from '../../lessons/kit/question.ts';
+import { isIncidentName } from '../../lessons/names.ts';
 import { TimeSlider } from '../frame/playback.tsx';
 import type { Timeline } from '../frame/playback-controls.ts';
 import { Picture, Stage } from '../frame/screen.tsx';
@@ -21,7 +23,6 @@ import { followPlayback } from '../screen/follow-playback.ts';
 import { ScreenCaption } from '../screen/screen-caption.tsx';
 import { usePictureHost } from '../screen/use-picture-host.ts';
 import { useScreenExport } from '../screen/use-screen-export.ts';
-import { FirstAidNote } from './first-aid-note.tsx';
 import styles from './incident.module.css';
 import { useIncidentControls } from './use-incident.ts';
 
@@ -77,8 +78,7 @@ function usePainting(
   }, [page, controls, picture, question, heightPx]);
   useScreenExport(() => ({
     says: page.questions.caption()?.headline ?? '',
-    snapshot: (theme) => picture?.host.snapshot(theme) ?? null,
-    displayList: () => picture?.host.displayList() ?? [],
+    picture: picture?.host,
   }));
   return boxes;
 }
@@ -126,5 +126,20 @@ export function IncidentStage({ question, timeline, frame, caption, children }: 
         </div>
       </Picture>
     </Stage>
+  );
+}
+
+/** Says what to do at once about the open incident. A drill has no such advice. */
+function FirstAidNote() {
+  const name = useAppState((state) => state.lesson);
+  if (!isIncidentName(name)) return null;
+  const { advice, source } = FIRST_AID[name];
+  return (
+    <p role="note" className={styles['advice']}>
+      <b>Right now:</b> {advice}{' '}
+      <a href={source} target="_blank" rel="noopener noreferrer">
+        {source.includes('//dev.mysql.com/') ? 'MySQL docs' : 'AWS docs'}
+      </a>
+    </p>
   );
 }

@@ -1,7 +1,7 @@
 /** The frame and the buttons that the list of incidents, an incident and the drill share. */
 import { type ComponentProps, useEffect } from 'react';
 import { buttonClass } from '../frame/button-class.ts';
-import { classNames } from '../kit/class-names.ts';
+import { FrameButton } from '../frame/frame-button.tsx';
 import { focusRegion } from '../kit/focus-region.ts';
 import { ScreenFrame } from '../screen/screen-frame.tsx';
 import styles from './operations-frame.module.css';
@@ -27,17 +27,12 @@ export function OperationsFrame(props: ComponentProps<typeof ScreenFrame>) {
 }
 
 /** A screen has at most one primary control. */
-type LargeProps<Tag extends 'a' | 'button'> = ComponentProps<Tag> & {
-  readonly isPrimary?: boolean;
-};
+type LargeButtonProps = ComponentProps<'button'> & { readonly isPrimary?: boolean };
 
-const largeClass = (isPrimary = false): string =>
-  buttonClass(isPrimary ? 'filled' : 'line', styles['large']);
-
-export const LargeButton = ({ isPrimary, className, ...rest }: LargeProps<'button'>) => (
-  <button type="button" className={classNames(largeClass(isPrimary), className)} {...rest} />
+export const LargeButton = ({ isPrimary, ...rest }: LargeButtonProps) => (
+  <FrameButton kind={isPrimary ? 'filled' : 'line'} className={styles['large']} {...rest} />
 );
 
-export const LargeLink = ({ isPrimary, ...rest }: LargeProps<'a'>) => (
-  <a className={largeClass(isPrimary)} {...rest} />
+export const PrimaryLink = (props: ComponentProps<'a'>) => (
+  <a className={buttonClass('filled', styles['large'])} {...props} />
 );

@@ -4,6 +4,12 @@ import type { PictureSize } from '../../graphics/scene/drawing/picture.ts';
 import { sceneColors } from '../../graphics/scene/theme/scene-colors.ts';
 import { usePictureHost } from '../screen/use-picture-host.ts';
 
+export function stillPicture(pen: Pen, width: number, height: number, description: string) {
+  const layers = { ground: pen.items, actors: [], front: [] };
+  const scene = { width, height, background: pen.colors.stage, ...layers };
+  return { scene, hitTargets: [], description };
+}
+
 interface SmallPictureProps {
   /** Must give the element a size and a position. */
   readonly className: string | undefined;
@@ -21,10 +27,7 @@ export function SmallPicture({ className, description = '', draw }: SmallPicture
     picture.host.show((viewport) => {
       const pen = new Pen(sceneColors(viewport.theme), viewport.measure);
       draw(pen, viewport);
-      const size = { width: viewport.widthPx, height: viewport.heightPx };
-      const layers = { ground: pen.items, actors: [], front: [] };
-      const scene = { ...size, background: pen.colors.stage, ...layers };
-      return { scene, hitTargets: [], description };
+      return stillPicture(pen, viewport.widthPx, viewport.heightPx, description);
     });
   }, [picture, description, draw]);
   return <div ref={root} className={className} aria-hidden={!description || undefined} />;

@@ -2,6 +2,7 @@ import { RotateCcw } from 'lucide-react';
 import type { PropsWithChildren } from 'react';
 import { ErrorBoundary, type FallbackProps } from 'react-error-boundary';
 import { Button } from './button.tsx';
+import { errorMessage } from './error-message.ts';
 import { useAppState, useCommand, usePage } from './hooks/page.ts';
 import styles from './region-boundary.module.css';
 
@@ -37,7 +38,7 @@ export function ErrorCard({ name, error, resetErrorBoundary }: FallbackProps & R
   return (
     <div className={styles['card']} role="alert">
       <b>{name} could not be displayed. This is a bug in Redoscope.</b>
-      <code>{error instanceof Error ? error.message : String(error)}</code>
+      <code>{errorMessage(error)}</code>
       <div className="button-row">
         <Button icon={RotateCcw} onClick={resetErrorBoundary}>
           Try again

@@ -1,4 +1,4 @@
-import { RotateCcw, StepBack } from 'lucide-react';
+import { RotateCcw, Share2, StepBack } from 'lucide-react';
 import type { EngineFault } from '../../app/store/app-store.ts';
 import { listScreenUserData } from '../../app/user-data/route-user-data.ts';
 import { Button } from '../kit/button.tsx';
@@ -8,19 +8,14 @@ import styles from './live-regions.module.css';
 
 const LINK_LEFT_OUT_TEXT = 'The link is left out, because it holds your data. Share has it.';
 
-interface EngineFaultCardProps {
-  readonly fault: EngineFault;
-}
-
-/**
- * Shown when the engine hits an internal error: the message, a report to copy, and buttons to step
- * back or reset the run.
- */
-export function EngineFaultCard({ fault }: EngineFaultCardProps) {
-  const { player, director, links, questions } = usePage().app;
-  const isPrivate = listScreenUserData({ links, questions }).length > 0;
-  const link = isPrivate ? LINK_LEFT_OUT_TEXT : links.currentLink();
-  const report = `${fault.message}\n${link}\nState hash ${player.hash()}\n${fault.details}`;
+/** Shown while the run has stopped at one of its limits, or at an internal error of the engine. */
+export function FaultCard({ fault }: { readonly fault: EngineFault }) {
+  const { player, director, links, questions, store } = usePage().app;
+  const report = (): string => {
+    const isPrivate = listScreenUserData({ links, questions }).length > 0;
+    const link = isPrivate ? LINK_LEFT_OUT_TEXT : links.currentLink();
+    return `${fault.message}\n${link}\nState hash ${player.hash()}\n${fault.details}`;
+  };
   const reset = (): void => {
     const { scenario, seed } = player.run();
     player.open({ scenario, seed, interventions: [] });
@@ -29,13 +24,21 @@ export function EngineFaultCard({ fault }: EngineFaultCardProps) {
     <>
       <p>{fault.message}</p>
       <div className={styles['actions']}>
-        <CopyTextButton label="Copy report" text={report} />
+        {fault.isLimit ? (
+          <Button icon={Share2} onClick={() => store.getState().openDialog('share')}>
+            Save the run…
+          </Button>
+        ) : (
+          <CopyTextButton label="Copy report" text={report()} />
+        )}
         <Button icon={StepBack} onClick={() => director.step('event', -1)}>
           Step back
         </Button>
-        <Button icon={RotateCcw} onClick={reset}>
-          Reset
-        </Button>
+        {fault.isLimit ? null : (
+          <Button icon={RotateCcw} onClick={reset}>
+            Reset
+          </Button>
+        )}
       </div>
     </>
   );

@@ -14,10 +14,7 @@ const UPDATE_ADVICE = {
   possible: 'The link may need a newer version of Redoscope. Reload to get the latest one.',
 };
 
-/**
- * The error page for a link that could not be opened. Explains the problem and offers ways to
- * continue.
- */
+/** Explains why a link could not be opened, and offers ways to continue. */
 export function LinkErrorPage() {
   const { store, links } = usePage();
   const problem = useAppState((state) => state.linkProblem);

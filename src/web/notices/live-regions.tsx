@@ -1,7 +1,6 @@
 import { useEffect, useState } from 'react';
 import { usePage, useRunSummary } from '../kit/hooks/page.ts';
-import { EngineFaultCard } from './fault-card.tsx';
-import { RunLimitCard } from './limit-card.tsx';
+import { FaultCard } from './fault-card.tsx';
 import styles from './live-regions.module.css';
 
 /**
@@ -36,12 +35,7 @@ export function LiveRegions() {
         {announcement}
       </p>
       <div role="alert" className={fault ? styles['fault'] : 'visually-hidden'}>
-        {fault &&
-          (fault.isLimit ? (
-            <RunLimitCard message={fault.message} />
-          ) : (
-            <EngineFaultCard fault={fault} />
-          ))}
+        {fault && <FaultCard fault={fault} />}
       </div>
     </>
   );

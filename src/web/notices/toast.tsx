@@ -2,8 +2,9 @@ import { X } from 'lucide-react';
 import { type PointerEvent, useEffect, useState } from 'react';
 import type { Toast } from '../../app/store/app-store.ts';
 import { TOAST_DURATION_SECONDS, type ToastButton } from '../../app/store/toasts.ts';
+import type { Command } from '../drill/elements.tsx';
 import { Button, IconButton } from '../kit/button.tsx';
-import { useCommand, usePage } from '../kit/hooks/page.ts';
+import { usePage } from '../kit/hooks/page.ts';
 import styles from './toasts.module.css';
 
 const ACTIONS = {
@@ -40,15 +41,15 @@ function useToastAutoDismiss(id: number) {
   };
 }
 
-/** Renders one toast, with its optional details and action button. */
-export function ToastNotice({
-  toast: { id, text, tone, action, details },
-}: {
-  readonly toast: Toast;
-}) {
-  const { store } = usePage();
+export function ToastNotice({ id, text, tone, action, details }: Toast) {
+  const { store, commands } = usePage();
+  const button = typeof action === 'string' ? commandButton(commands, action) : action;
   const pauseHandlers = useToastAutoDismiss(id);
   const dismiss = (): void => store.getState().dismissToast(id);
+  const press = (): void => {
+    button?.run();
+    dismiss();
+  };
   return (
     <div
       className={styles['toast']}
@@ -68,36 +69,13 @@ export function ToastNotice({
           </ul>
         </details>
       )}
-      {typeof action === 'string' ? (
-        <CommandButton action={action} onDone={dismiss} />
-      ) : (
-        action && <ActionButton {...action} onDone={dismiss} />
-      )}
+      {button ? <Button onClick={press}>{button.label}</Button> : null}
       <IconButton label="Dismiss" icon={X} onClick={dismiss} />
     </div>
   );
 }
 
-interface CommandButtonProps {
-  readonly action: keyof typeof ACTIONS;
-  onDone(): void;
-}
-
-function CommandButton({ action, onDone }: CommandButtonProps) {
+function commandButton(commands: readonly Command[], action: keyof typeof ACTIONS): ToastButton {
   const [id, label] = ACTIONS[action];
-  const command = useCommand(id);
-  return <ActionButton label={label} run={() => command.run()} onDone={onDone} />;
-}
-
-function ActionButton({ label, run, onDone }: ToastButton & { onDone(): void }) {
-  return (
-    <Button
-      onClick={() => {
-        run();
-        onDone();
-      }}
-    >
-      {label}
-    </Button>
-  );
+  return { label, run: () => commands.find((each) => each.id === id)?.run() };
 }

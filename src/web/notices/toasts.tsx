@@ -40,7 +40,7 @@ export function Toasts() {
         </LastingNotice>
       ) : null}
       {toasts.map((toast) => (
-        <ToastNotice key={toast.id} toast={toast} />
+        <ToastNotice key={toast.id} {...toast} />
       ))}
       {hasUpdate ? (
         <LastingNotice role="status">

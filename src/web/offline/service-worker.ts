@@ -8,10 +8,7 @@ import type { AppStore } from '../../app/store/app-store.ts';
 import { askWorker } from './ask-worker.ts';
 import { currentBuildVersion, registerWorker } from './registration.ts';
 
-/**
- * Keeps the store's online flag in sync with the browser. Returns a function that removes the
- * listeners.
- */
+/** Keeps the store's online flag in sync with the browser, until the returned function is called. */
 export function watchConnection(store: AppStore): () => void {
   const update = (): void => store.getState().setOnline(navigator.onLine);
   update();

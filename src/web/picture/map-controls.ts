@@ -178,10 +178,7 @@ export class MapControls {
   show(map: DrawnMap | undefined, drawing: HTMLElement): void {
     if (map === this.#map) return;
     this.#map = map;
-    if (!map) {
-      this.#root.remove();
-      return;
-    }
+    if (!map) return void this.#root.remove();
     if (!this.#root.parentNode) drawing.after(this.#root);
     const { model, layout } = map;
     const valueText =

@@ -1,6 +1,7 @@
 import type { FormEvent } from 'react';
 import { formatAnswer, type Problem } from '../../lessons/practice/problem.ts';
 import { buttonClass } from '../frame/button-class.ts';
+import { FrameButton } from '../frame/frame-button.tsx';
 import { usePage } from '../kit/hooks/page.ts';
 import styles from './practice.module.css';
 
@@ -26,22 +27,20 @@ export function AnswerForm({ problem: { choices, isMultiple } }: { readonly prob
             {choice}
           </label>
         ) : (
-          <button
+          <FrameButton
             key={choice}
-            type="button"
-            className={buttonClass('line')}
             // The choices must match the picture, which a browser cannot translate.
             translate="no"
             onClick={() => practice.answer(formatAnswer([choice]))}
           >
             {choice}
-          </button>
+          </FrameButton>
         ),
       )}
       {isMultiple ? (
-        <button type="submit" className={buttonClass('filled')}>
+        <FrameButton type="submit" kind="filled">
           Check
-        </button>
+        </FrameButton>
       ) : null}
     </form>
   );

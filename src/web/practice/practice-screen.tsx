@@ -4,13 +4,11 @@ import { type PropsWithChildren, useEffect, useRef, useState, useSyncExternalSto
 import { isSoundAnswer } from '../../lessons/practice/problem.ts';
 import { PRACTICE_TITLES } from '../../lessons/practice/titles.ts';
 import captionStyles from '../frame/caption.module.css';
-import { Progress } from '../frame/progress.tsx';
 import { Stage } from '../frame/screen.tsx';
 import { useAppState, usePage } from '../kit/hooks/page.ts';
 import { LinkButton } from '../kit/link-button.tsx';
-import { TermText } from '../kit/term-text.tsx';
 import { LessonBar } from '../screen/lesson-bar.tsx';
-import { ScreenCaption } from '../screen/screen-caption.tsx';
+import { LessonText, ScreenCaption } from '../screen/screen-caption.tsx';
 import { PictureFrame } from '../screen/screen-frame.tsx';
 import { AnswerForm } from './answer-form.tsx';
 import styles from './practice.module.css';
@@ -97,20 +95,12 @@ function Caption({ attempt, children }: PropsWithChildren<AttemptProps>) {
         </b>
         {isAsking ? null : <span>{problem.prompt.headline}</span>}
       </div>
-      <h2
+      <LessonText
         ref={heading}
-        id="headline"
-        className={captionStyles['headline']}
-        tabIndex={-1}
+        {...{ headline, detail }}
         aria-describedby="verdict detail"
         data-initial-focus
-      >
-        <TermText text={headline} />
-      </h2>
-      <Progress />
-      <p id="detail" className={captionStyles['detail']}>
-        <TermText text={detail} precedingText={headline} />
-      </p>
+      />
       {children}
     </ScreenCaption>
   );

@@ -20,20 +20,13 @@ export function ProblemPicture({ attempt }: AttemptProps) {
     const paint = (): void =>
       picture.host.show(({ theme }) => {
         const { model, time } = practice.frameOf(attempt);
-        return {
-          scene: render(model, { ...time, theme }).scene,
-          hitTargets: [],
-          description: DESCRIPTION,
-        };
+        const { scene } = render(model, { ...time, theme });
+        return { scene, hitTargets: [], description: DESCRIPTION };
       });
     paint();
     return attempt.step > 0 ? player.subscribe(paint) : undefined;
   }, [picture, attempt, practice, player]);
-  useScreenExport(() => ({
-    says: practiceContent(attempt).headline,
-    displayList: () => picture?.host.displayList() ?? [],
-    snapshot: (theme) => picture?.host.snapshot(theme) ?? null,
-  }));
+  useScreenExport(() => ({ says: practiceContent(attempt).headline, picture: picture?.host }));
   return (
     <>
       <Picture className={styles['picture']}>

@@ -2,7 +2,7 @@ import { type FormEvent, useEffect, useId, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { MAX_SEED_CHARACTERS, parseSeed } from '../../app/practice/seed.ts';
 import { TASKS, tasksOf } from '../../lessons/practice/tasks.ts';
-import { buttonClass } from '../frame/button-class.ts';
+import { FrameButton } from '../frame/frame-button.tsx';
 import { useAppState, usePage } from '../kit/hooks/page.ts';
 import { LinkButton } from '../kit/link-button.tsx';
 import styles from './practice.module.css';
@@ -72,9 +72,9 @@ export function SeedForm({ attempt, takesFocus, onClose }: SeedFormProps) {
         />
       </label>
       {tasks.length > 0 ? <TaskField attempt={attempt} /> : null}
-      <button type="submit" className={buttonClass('filled')}>
+      <FrameButton type="submit" kind="filled">
         {student.isPersonal ? 'Get my problems' : 'Open problem'}
-      </button>
+      </FrameButton>
       {student.isMissing ? (
         <LinkButton onClick={() => links.homework.setSeed(attempt.seed)}>Skip</LinkButton>
       ) : null}

@@ -3,8 +3,7 @@ import { lessonKindOf } from '../../lessons/names.ts';
 import { LoseLink, QuestionLessons, StartLink } from '../course/question-lessons.tsx';
 import { focusMainButton } from '../frame/bar.ts';
 import captionStyles from '../frame/caption.module.css';
-import { CaptionLine } from '../frame/caption-cell.tsx';
-import { Progress } from '../frame/progress.tsx';
+import { CaptionLine, Headline } from '../frame/caption-cell.tsx';
 import { useAppState, usePage } from '../kit/hooks/page.ts';
 import { useFocusFallback } from '../kit/hooks/use-focus-fallback.ts';
 import { LinkButton } from '../kit/link-button.tsx';
@@ -38,12 +37,9 @@ export function Caption({ content }: ContentProps) {
       {isPresenting ? null : <AskedClaim className={styles['claim']} />}
       <div className={styles['overline']}>
         {content.warning ? <p className={styles['warning']}>{content.warning}</p> : null}
-        <VerdictLine verdict={content.verdict} pendingChoice={content.pendingChoice} />
+        <VerdictLine {...content} />
       </div>
-      <h2
-        id="headline"
-        className={captionStyles['headline']}
-        tabIndex={-1}
+      <Headline
         aria-live="polite"
         aria-atomic
         data-caption={content.id}
@@ -51,8 +47,7 @@ export function Caption({ content }: ContentProps) {
         aria-busy={content.isBusy}
       >
         <CaptionLine split={split} text={headline} phrase={phrase} />
-      </h2>
-      <Progress />
+      </Headline>
       <p className={captionStyles['detail']} aria-live="polite" aria-atomic>
         <CaptionLine split={split} text={detail} precedingText={headline} phrase={phrase} />
       </p>

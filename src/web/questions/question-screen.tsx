@@ -6,8 +6,6 @@
 
 import { type ReactNode, useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
-import type { PictureHost } from '../../graphics/host/picture-host.ts';
-import type { ClusterTarget } from '../../graphics/scene/cluster/display.ts';
 import { questionScreenTitle } from '../../lessons/course/question-text.ts';
 import { type LessonName, lessonKindOf } from '../../lessons/names.ts';
 import { HOME_PLACE } from '../frame/place.ts';
@@ -16,7 +14,7 @@ import { useAppState, usePage } from '../kit/hooks/page.ts';
 import { LessonBar } from '../screen/lesson-bar.tsx';
 import { lessonPlace } from '../screen/lesson-place.ts';
 import { PictureFrame } from '../screen/screen-frame.tsx';
-import { useScreenExport } from '../screen/use-screen-export.ts';
+import { type ScreenContent, useScreenExport } from '../screen/use-screen-export.ts';
 import { usePreloadNext } from './navigation.ts';
 import { Caption } from './question-caption.tsx';
 import styles from './questions.module.css';
@@ -66,7 +64,7 @@ export function QuestionScreen({ view }: { readonly view?: ReactNode }) {
               {view}
             </div>
           ) : (
-            <PictureExport host={host} says={content.headline} />
+            <PictureExport picture={host} says={content.headline} />
           )}
         </Picture>
         <Caption content={content} />
@@ -88,17 +86,8 @@ function usePageTitle(title: string | null): void {
   }, [title]);
 }
 
-interface PictureExportProps {
-  readonly host: PictureHost<ClusterTarget> | undefined;
-  readonly says: string;
-}
-
 /** Offers the picture to Share and to the console API. A view offers its own. */
-function PictureExport({ host, says }: PictureExportProps) {
-  useScreenExport(() => ({
-    says,
-    displayList: () => host?.displayList() ?? [],
-    snapshot: (theme) => host?.snapshot(theme) ?? null,
-  }));
+function PictureExport(content: ScreenContent) {
+  useScreenExport(() => content);
   return null;
 }

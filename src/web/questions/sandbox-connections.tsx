@@ -19,11 +19,7 @@ export function SandboxConnections(): null {
     const stage = host?.drawing.parentElement;
     return host && stage ? connectZoom({ store, questions }, stage, host) : undefined;
   }, [host, questions, store]);
-  useScreenExport(() => ({
-    says: headlineWithCaveat(sandbox.state.getState()),
-    displayList: () => host?.displayList() ?? [],
-    snapshot: (theme) => host?.snapshot(theme) ?? null,
-  }));
+  useScreenExport(() => ({ says: headlineWithCaveat(sandbox.state.getState()), picture: host }));
   // The picture has a transition from any question, and to the story's second part.
   useLayoutEffect(() => {
     let lastScene: Scene | null = null;

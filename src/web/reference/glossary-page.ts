@@ -5,8 +5,7 @@ import {
   glossaryAnchor,
   isTermKey,
 } from '../../lessons/glossary/glossary.ts';
-import { wrapInPageLayout } from './page-layout.ts';
-import { sourceLinkHtml } from './source-link.ts';
+import { sourceLinkHtml, wrapInPageLayout } from './page-layout.ts';
 
 const ENTRIES: readonly (GlossaryEntry & { readonly anchor: string })[] = Object.keys(GLOSSARY)
   .filter(isTermKey)

@@ -4,7 +4,10 @@
  * glossary. This file provides their shared header and footer. The glossary and misconception lists
  * are also used by the transcript.
  */
+
+import { escapeXml } from '../../graphics/render/escape-xml.ts';
 import { APPENDIX_TITLES } from '../../lessons/course/contents.ts';
+import type { SourceCitation } from '../../lessons/glossary/entry.ts';
 
 const PAGES = [
   ['papers.html', APPENDIX_TITLES.papers],
@@ -30,9 +33,9 @@ const FOOTER_HTML = `<footer>
 </footer>`;
 
 /** Wraps a reference page's content in the shared header and footer. */
-export const wrapInPageLayout = (
-  current: PageFile,
-  content: string,
-): { readonly body: string } => ({
+export const wrapInPageLayout = (current: PageFile, content: string) => ({
   body: `${headerHtml(current)}\n<main>\n${content}\n</main>\n${FOOTER_HTML}`,
 });
+
+export const sourceLinkHtml = ({ label, url }: SourceCitation): string =>
+  url ? `<a href="${escapeXml(url)}">${escapeXml(label)}</a>` : escapeXml(label);

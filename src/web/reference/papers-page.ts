@@ -1,5 +1,6 @@
 import { escapeXml } from '../../graphics/render/escape-xml.ts';
 import { APPENDIX_TITLES, MISCONCEPTIONS_INTRO } from '../../lessons/course/contents.ts';
+import { GLOSSARY, glossaryAnchor } from '../../lessons/glossary/glossary.ts';
 import { isStepName } from '../../lessons/names.ts';
 import {
   RELATED_SYSTEM_COMPARISONS,
@@ -8,11 +9,10 @@ import {
 import { PAPER_GUIDE, type PaperGuideRow } from '../../lessons/papers/guide.ts';
 import { PAPERS, type PaperYear } from '../../lessons/papers/papers.ts';
 import { plural } from '../../text/format.ts';
+import { type CaptionTerm, splitAtTerms } from '../../text/terms.ts';
 import { glyphSvg } from './glyphs.ts';
 import { misconceptionListHtml } from './misconceptions.ts';
-import { wrapInPageLayout } from './page-layout.ts';
-import { sourceLinkHtml } from './source-link.ts';
-import { createTermLinker } from './term-links.ts';
+import { sourceLinkHtml, wrapInPageLayout } from './page-layout.ts';
 
 const COMPARISONS_TITLE = 'Aurora compared with other systems';
 
@@ -72,3 +72,16 @@ ${RELATED_SYSTEM_COMPARISONS.map(comparisonHtml).join('\n')}
 </div>
 </section>`,
   );
+
+/** Returns a function that converts text to HTML, and links each term's first use to the glossary. */
+function createTermLinker(): (text: string) => string {
+  const seen = new Set<CaptionTerm>();
+  return (fullText) =>
+    splitAtTerms(fullText, seen)
+      .map(({ text, term }) =>
+        term
+          ? `<a class="term" href="./glossary.html#${glossaryAnchor(term)}" title="${escapeXml(GLOSSARY[term].definition)}">${escapeXml(text)}</a>`
+          : escapeXml(text),
+      )
+      .join('');
+}

@@ -1,8 +1,7 @@
 import { Fragment, type PropsWithChildren, type ReactNode, useRef } from 'react';
 import { SQL_STRING } from '../../text/word.ts';
 import styles from '../frame/caption.module.css';
-import { Caption, CaptionLine } from '../frame/caption-cell.tsx';
-import { Progress } from '../frame/progress.tsx';
+import { Caption, CaptionLine, Headline } from '../frame/caption-cell.tsx';
 import { flag } from '../kit/class-names.ts';
 import { useSandbox, useSandboxState } from '../kit/hooks/sandbox.ts';
 import { useFocusFallback } from '../kit/hooks/use-focus-fallback.ts';
@@ -58,11 +57,8 @@ export function SandboxCaption({ top, children }: PropsWithChildren<{ readonly t
       scrollKey={headline}
     >
       {top}
-      <h2
+      <Headline
         ref={heading}
-        id="headline"
-        className={styles['headline']}
-        tabIndex={-1}
         aria-live={mode.isTicking ? 'off' : 'polite'}
         aria-busy={mode.isBusy || undefined}
         data-caption={id || undefined}
@@ -70,8 +66,7 @@ export function SandboxCaption({ top, children }: PropsWithChildren<{ readonly t
       >
         {/* A new line gets new text nodes, or a screen reader may announce only the edited characters. */}
         <CaptionLine key={headline} text={headline} phrase={phrase} />
-      </h2>
-      <Progress />
+      </Headline>
       {answer ? <output>{answer}</output> : null}
       <p className={styles['detail']}>
         {/* During playback, the second line changes too often to be read aloud. */}

@@ -21,10 +21,7 @@ import { MaplessGroupPicker } from './volume/group-picker.tsx';
 import { SizeSwitch } from './volume/size-switch.tsx';
 
 /** The children can reach the picture's host. */
-export function Sandbox({
-  actions,
-  children,
-}: PropsWithChildren<{ readonly actions: HeaderActions }>) {
+export function Sandbox({ actions, children }: PropsWithChildren<{ actions: HeaderActions }>) {
   const place = usePlace();
   return (
     <SandboxFrame>

@@ -15,13 +15,12 @@ function closeOnEscape(event: KeyboardEvent<HTMLDetailsElement>): void {
 
 interface DisclosureProps {
   readonly label: string;
-  readonly className?: string | undefined;
   readonly children: ReactNode;
 }
 
 /** A link that opens a card. The card covers the screen, so it closes when the focus moves on. */
-export const Disclosure = ({ label, className, children }: DisclosureProps) => (
-  <details className={className} onBlur={closeOnBlur} onKeyDown={closeOnEscape}>
+export const Disclosure = ({ label, children }: DisclosureProps) => (
+  <details onBlur={closeOnBlur} onKeyDown={closeOnEscape}>
     <summary className="link">{label}</summary>
     {children}
   </details>

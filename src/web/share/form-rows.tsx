@@ -1,5 +1,5 @@
 import { ChevronDown } from 'lucide-react';
-import { type ReactNode, useState } from 'react';
+import { type ComponentProps, type ReactNode, useState } from 'react';
 import styles from './form-rows.module.css';
 
 interface SelectRowProps<T> {
@@ -9,7 +9,6 @@ interface SelectRowProps<T> {
   onChange(option: T): void;
 }
 
-/** A labeled row with a drop-down list. */
 export function SelectRow<T>({ label, options, selected, onChange }: SelectRowProps<T>) {
   return (
     <label className={styles['row']}>
@@ -32,15 +31,12 @@ export function SelectRow<T>({ label, options, selected, onChange }: SelectRowPr
   );
 }
 
-interface TextInputRowProps {
+interface TextInputRowProps
+  extends Pick<ComponentProps<'input'>, 'value' | 'maxLength' | 'placeholder'> {
   readonly label: string;
-  readonly value: string;
-  readonly maxLength?: number;
-  readonly placeholder?: string;
   onChange(value: string): void;
 }
 
-/** A labeled row with a text input. */
 export function TextInputRow({ label, onChange, ...field }: TextInputRowProps) {
   return (
     <label className={styles['row']}>
@@ -87,7 +83,6 @@ interface CheckboxGroupRowProps<K extends string> {
   onChange(chosen: CheckedOptions<K>): void;
 }
 
-/** An expandable row with a group of checkboxes. */
 export function CheckboxGroupRow<K extends string>(props: CheckboxGroupRowProps<K>) {
   const { label, options, selected, emptyText, children, onChange } = props;
   const checkedLabels = options.filter(([option]) => selected[option]).map(([, each]) => each);

@@ -1,11 +1,12 @@
-import { Check, Copy, QrCode, Share2 } from 'lucide-react';
-import { type ReactNode, useState } from 'react';
+import { Check, Copy, Download, QrCode as QrCodeIcon, Share2 } from 'lucide-react';
+import { type ReactNode, useEffect, useEffectEvent, useState } from 'react';
 import { reachOf } from '../../scenario/files/reach.ts';
 import { Button } from '../kit/button.tsx';
-import { useAppState } from '../kit/hooks/page.ts';
+import { useAppState, usePage } from '../kit/hooks/page.ts';
+import { isShortcut } from '../kit/key-press.ts';
+import { fitsInQrCode, QrCode } from '../kit/qr-code.tsx';
 import { useCopyField } from './clipboard.tsx';
-import { LinkQrCode, useQrCodeShortcut } from './link-qr-code.tsx';
-import { LocalLinkNotice } from './local-link-notice.tsx';
+import { saveStandalonePage } from './export/save-page.ts';
 import type { PageSubject } from './outputs/saved-screen.ts';
 import { SummaryPreview } from './outputs/summary-preview.tsx';
 import styles from './share.module.css';
@@ -30,6 +31,7 @@ export function LinkActions(props: LinkActionsProps) {
   const { link, subject, title, description, includes, isShort, moreButtons, children } = props;
   const { field, copy, isCopied } = useCopyField('Link', link);
   const [showsQrCode, setShowsQrCode] = useState(false);
+  const isOnline = useAppState((state) => state.online);
   const reachesOthers = reachOf(link) !== 'computer';
   const toggleQrCode = (): void => setShowsQrCode(reachesOthers && !showsQrCode);
   useQrCodeShortcut(toggleQrCode);
@@ -51,7 +53,7 @@ export function LinkActions(props: LinkActionsProps) {
         {reachesOthers ? (
           <>
             <Button
-              icon={QrCode}
+              icon={QrCodeIcon}
               title="QR code (S)"
               aria-pressed={showsQrCode}
               onClick={toggleQrCode}
@@ -64,14 +66,14 @@ export function LinkActions(props: LinkActionsProps) {
         {showsQrCode ? null : moreButtons}
       </div>
       {subject === 'screen' && !showsQrCode ? <SummaryPreview link={link} /> : null}
-      {showsQrCode ? null : (
-        <LocalLinkNotice link={link} subject={subject}>
-          {/* A short link leaves out the run behind the screen, but the page has it. */}
-          {isShort ? <ScreenUserData /> : null}
-        </LocalLinkNotice>
-      )}
+      {showsQrCode ? null : <LocalLinkNotice {...props} />}
       {showsQrCode ? null : children}
-      {reachesOthers ? <OfflineNotice /> : null}
+      {reachesOthers && !isOnline ? (
+        <p className={styles['note']}>
+          <strong>Offline.</strong> You can still copy the link. It opens on any device that is
+          online or has visited Redoscope before.
+        </p>
+      ) : null}
     </div>
   );
 }
@@ -80,9 +82,7 @@ export function LinkActions(props: LinkActionsProps) {
 export const isPanelOpening = (): boolean =>
   !document.activeElement?.closest('[role=dialog]:not(#course)');
 
-/**
- * Opens the operating system's share sheet. Renders nothing if the Web Share API is unavailable.
- */
+/** Opens the operating system's share sheet. */
 function NativeShareButton({ title, link }: { readonly title: string; readonly link: string }) {
   if (typeof navigator.share !== 'function') return null;
   const send = (): void => {
@@ -96,15 +96,63 @@ function NativeShareButton({ title, link }: { readonly title: string; readonly l
   );
 }
 
-/**
- * Explains that sharing still works offline. Only the recipient needs to be able to load the app.
- */
-function OfflineNotice() {
-  const online = useAppState((state) => state.online);
-  return online ? null : (
-    <p className={styles['note']}>
-      <strong>Offline.</strong> You can still copy the link. It opens on any device that is online
-      or has visited Redoscope before.
-    </p>
+/** Returns null if anyone can open the link. */
+export function describeReach(link: string): string | null {
+  if (link.startsWith('#')) return 'This link has no web address.';
+  return {
+    public: null,
+    network: 'Only devices on your network can open this link.',
+    computer: 'Only this computer can open this link.',
+  }[reachOf(link)];
+}
+
+/** Says who can open a link that is not public, and offers a file that anyone can open. */
+function LocalLinkNotice({ link, subject, isShort }: LinkActionsProps) {
+  const page = usePage();
+  const reach = describeReach(link);
+  if (reach === null) return null;
+  return (
+    <div className={styles['local']}>
+      <p>
+        <strong>{reach}</strong> Send others a web page, or have them paste the link into their own
+        Redoscope.
+      </p>
+      {/* A short link leaves out the run behind the screen, but the page has it. */}
+      {isShort ? <ScreenUserData /> : null}
+      <Button icon={Download} onClick={() => void saveStandalonePage(page.app, subject)}>
+        Save as a web page
+      </Button>
+    </div>
   );
+}
+
+function LinkQrCode({ link }: { readonly link: string }) {
+  return (
+    <>
+      <div className={styles['qr']} role="img" aria-label="QR code of the link">
+        <QrCode text={link} />
+      </div>
+      {fitsInQrCode(link) ? null : (
+        <p className={styles['note']}>This link is too long for a QR code.</p>
+      )}
+    </>
+  );
+}
+
+/** Calls `toggle` when the user presses S, the same key that opens the Share dialog. */
+function useQrCodeShortcut(toggle: () => void): void {
+  const singleKeys = useAppState((state) => state.settings.singleKeys);
+  const onKeyDown = useEffectEvent((event: KeyboardEvent): void => {
+    const { target, repeat } = event;
+    const isTyping = target instanceof Element && target.matches(':read-write');
+    if (isTyping || repeat || !(isShortcut(event, 'S') || isShortcut(event, 'Shift+S'))) return;
+    event.preventDefault();
+    toggle();
+  });
+  useEffect(() => {
+    if (!singleKeys) return;
+    const listener = (event: KeyboardEvent): void => onKeyDown(event);
+    document.addEventListener('keydown', listener);
+    return () => document.removeEventListener('keydown', listener);
+  }, [singleKeys]);
 }

@@ -32,9 +32,7 @@ interface LinkExtrasRowsProps {
 
 /** Lets the user choose what the link includes besides the run. */
 function LinkExtrasRows({ link, start, extras, onChange }: LinkExtrasRowsProps) {
-  const { player } = usePage();
   const at = useRunSummary((summary) => summary.position);
-  const title = extras.title.trim();
   return (
     <>
       <TextInputRow
@@ -53,8 +51,7 @@ function LinkExtrasRows({ link, start, extras, onChange }: LinkExtrasRowsProps) 
       >
         <LinkContents
           link={link}
-          run={player.run()}
-          title={title}
+          title={extras.title.trim()}
           at={start === 'beginning' ? null : at}
           extras={INCLUDE_OPTIONS.filter(([part]) => extras[part]).map(([, label]) => label)}
         />

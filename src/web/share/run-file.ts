@@ -12,11 +12,8 @@ export function downloadRunFile(
   const run = player.run();
   const name = `${run.scenario.id}-${run.seed}.json`;
   const { tab, labQuery, toast } = store.getState();
-  const file = serializeScenarioFile(run, tab === 'lab' ? labQuery : '', {
-    at,
-    rateUs: null,
-    page: null,
-  });
+  const viewState = { at, rateUs: null, page: null };
+  const file = serializeScenarioFile(run, tab === 'lab' ? labQuery : '', viewState);
   downloadText(name, file, 'application/json');
   const parsed = parseScenarioFile(file);
   if (!parsed.ok)

@@ -1,13 +1,10 @@
 import { type ReactNode, useMemo } from 'react';
-import type { Account } from '../../analysis/account/account.ts';
 import { accountFeedOf } from '../../app/account/account-feed.ts';
-import type { ReadonlyPlayer } from '../../app/run/run-player.ts';
-import type { UserSettings } from '../../app/store/storage.ts';
 import { browserUrl } from '../../app/url/browser-url.ts';
 import { listUserData } from '../../scenario/files/user-data.ts';
 import { encodeLink } from '../../scenario/links/link.ts';
 import type { TraceViewerId } from '../../scenario/tools/tools.ts';
-import { usePage, useRunSummary } from '../kit/hooks/page.ts';
+import { type PageServices, usePage, useRunSummary } from '../kit/hooks/page.ts';
 import type { ExportableTable } from '../kit/hooks/view-export.ts';
 import { buildCommitsTable } from './export/commits-table.ts';
 import { buildCostTable } from './export/cost-table.ts';
@@ -23,10 +20,8 @@ import styles from './share.module.css';
 import { RunUserData, useExportLink } from './user-data.tsx';
 
 type TableBuilder = (
-  player: ReadonlyPlayer,
+  page: PageServices,
   link: string | null,
-  typedPrices: UserSettings['prices'],
-  account: Account | null,
   report: ReportProgress,
 ) => ExportedTable | Promise<ExportedTable>;
 
@@ -34,20 +29,30 @@ const TABLES: readonly (readonly [title: string, says: string, build: TableBuild
   [
     'Events',
     'One row per event so far, with its cause, its source, and the redo records and segments involved.',
-    (player, link, _prices, _account, report) => buildEventsTable(player, link, report),
+    ({ player }, link, report) => buildEventsTable(player, link, report),
   ],
   [
     'Metrics',
     'One row per commit, with its time for the client and the time of each acknowledgment.',
-    (player, link, _, account) => buildCommitsTable(player, link, account),
+    ({ player, playing }, link) =>
+      buildCommitsTable(
+        player,
+        link,
+        accountFeedOf(playing).accountAt(player.position())?.account ?? null,
+      ),
   ],
-  ['Cost', 'The usage so far, and the AWS cost per month at the same rate.', buildCostTable],
+  [
+    'Cost',
+    'The usage so far, and the AWS cost per month at the same rate.',
+    ({ player, store }, link) => buildCostTable(player, link, store.getState().settings.prices),
+  ],
 ];
 
 const FORMATS = [
   ['CSV', toCsv, 'text/csv'],
   ['JSON', toJson, 'application/json'],
-] as const satisfies readonly (readonly [string, (table: ExportedTable) => string, string])[];
+] as const;
+type Format = (typeof FORMATS)[number];
 
 /** Returns the table export for the results of the Lab view's current experiment. */
 const labResultsTable = (
@@ -56,7 +61,7 @@ const labResultsTable = (
 ): (typeof TABLES)[number] => [
   'Lab results',
   'The numbers behind the current experiment.',
-  (player, currentLink) => {
+  ({ player }, currentLink) => {
     const sourceRun = run ?? player.run();
     const { scenario, seed } = sourceRun;
     const linkData = { run: sourceRun, at: null, play: false, title: '', ui: { view: 'lab', lab } };
@@ -86,23 +91,13 @@ export function ShareDataTab() {
   const tables = labRows
     ? [labResultsTable(labRows, store.getState().labQuery), ...TABLES]
     : TABLES;
-  const save = async (
-    title: string,
-    build: TableBuilder,
-    [format, serialize, type]: (typeof FORMATS)[number],
-    report: ReportProgress,
-  ): Promise<void> => {
-    const table = await build(
-      player,
-      link(),
-      store.getState().settings.prices,
-      accountFeedOf(page.playing).accountAt(player.position())?.account ?? null,
-      report,
-    );
-    const name = exportFileName(player.run().scenario.id, table.seed, table.name);
-    downloadText(`${name}.${format.toLowerCase()}`, serialize(table), type);
-    store.getState().toast(`${title} saved. ${table.range}`);
-  };
+  const save = (title: string, build: TableBuilder, [format, serialize, type]: Format) =>
+    task.start(async (report) => {
+      const table = await build(page, link(), report);
+      const name = exportFileName(player.run().scenario.id, table.seed, table.name);
+      downloadText(`${name}.${format.toLowerCase()}`, serialize(table), type);
+      store.getState().toast(`${title} saved. ${table.range}`);
+    });
   return (
     <>
       <dl className={styles['files']}>
@@ -110,31 +105,16 @@ export function ShareDataTab() {
           title="This run"
           description="The scenario, seed and actions. Drop the file on this page to open it."
         >
-          <button
-            type="button"
-            className="button"
-            aria-label="Save this run as a file"
-            onClick={() => downloadRunFile(page.app)}
-          >
-            Save
-          </button>
+          {fileButton('Save', 'Save this run as a file', () => downloadRunFile(page.app))}
         </ExportRow>
       </dl>
       <RunUserData />
       <dl className={styles['files']}>
         {tables.map(([title, description, build]) => (
           <ExportRow key={title} title={title} description={description}>
-            {FORMATS.map((format) => (
-              <button
-                type="button"
-                className="button"
-                key={format[0]}
-                aria-label={`${title} as ${format[0]}`}
-                onClick={() => void task.start((report) => save(title, build, format, report))}
-              >
-                {format[0]}
-              </button>
-            ))}
+            {FORMATS.map((format) =>
+              fileButton(format[0], `${title} as ${format[0]}`, () => save(title, build, format)),
+            )}
           </ExportRow>
         ))}
         <SequenceDiagramExport link={link()} />
@@ -155,6 +135,12 @@ export function ShareDataTab() {
     </>
   );
 }
+
+const fileButton = (text: string, label: string, run: () => unknown) => (
+  <button key={text} type="button" className="button" aria-label={label} onClick={run}>
+    {text}
+  </button>
+);
 
 interface ExportRowProps {
   readonly title: string;
@@ -192,22 +178,8 @@ function SequenceDiagramExport({ link }: { readonly link: string | null }) {
       title="Sequence diagram"
       description={`The messages between nodes, in Mermaid syntax. ${description}`}
     >
-      <button
-        type="button"
-        className="button"
-        aria-label="Copy sequence diagram"
-        onClick={() => void copy()}
-      >
-        Copy
-      </button>
-      <button
-        type="button"
-        className="button"
-        aria-label="Sequence diagram for Mermaid"
-        onClick={save}
-      >
-        Mermaid
-      </button>
+      {fileButton('Copy', 'Copy sequence diagram', copy)}
+      {fileButton('Mermaid', 'Sequence diagram for Mermaid', save)}
     </ExportRow>
   );
 }
@@ -235,22 +207,8 @@ function TraceExport({ link, start }: TraceExportProps) {
       title="Trace"
       description="Each node’s events and messages, to open in Perfetto (ui.perfetto.dev) or ShiViz (bestchai.bitbucket.io/shiviz)."
     >
-      <button
-        type="button"
-        className="button"
-        aria-label="Trace for Perfetto"
-        onClick={() => void save('perfetto')}
-      >
-        Perfetto
-      </button>
-      <button
-        type="button"
-        className="button"
-        aria-label="Log for ShiViz"
-        onClick={() => void save('shiviz')}
-      >
-        ShiViz
-      </button>
+      {fileButton('Perfetto', 'Trace for Perfetto', () => save('perfetto'))}
+      {fileButton('ShiViz', 'Log for ShiViz', () => save('shiviz'))}
     </ExportRow>
   );
 }

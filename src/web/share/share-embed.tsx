@@ -17,7 +17,7 @@ import { Button } from '../kit/button.tsx';
 import { useAppState, usePage, useRunSummary } from '../kit/hooks/page.ts';
 import { useCopyField } from './clipboard.tsx';
 import { DisclosureRow, SelectRow } from './form-rows.tsx';
-import { describeReach } from './local-link-notice.tsx';
+import { describeReach } from './link-actions.tsx';
 import { embedLinks } from './outputs/embed-links.ts';
 import styles from './share.module.css';
 import { LinkTooLargeNotice, type ShareLinkTabProps } from './share-link.tsx';
@@ -141,12 +141,17 @@ function EmbedForm({ link, isRun, heightPx, includes, children }: EmbedFormProps
   // The page may frame only its own site.
   const frameUrl = iframeUrl(withoutFragment(location.href) + fragmentOf(link), options);
   const reach = describeReach(link);
-  const copy = (snippetKind: keyof typeof SNIPPET_BUILDERS): void => {
-    setKind(snippetKind);
-    void clipboard.copy(SNIPPET_BUILDERS[snippetKind](link, options));
+  const copyButton = (own: typeof kind, label: string) => {
+    const copy = (): void => {
+      setKind(own);
+      void clipboard.copy(SNIPPET_BUILDERS[own](link, options));
+    };
+    return (
+      <Button kind={own === 'element' ? 'primary' : 'plain'} onClick={copy}>
+        {clipboard.isCopied && kind === own ? 'Copied' : label}
+      </Button>
+    );
   };
-  const buttonLabel = (snippetKind: keyof typeof SNIPPET_BUILDERS, defaultLabel: string): string =>
-    clipboard.isCopied && kind === snippetKind ? 'Copied' : defaultLabel;
   return (
     <>
       {clipboard.field}
@@ -181,10 +186,8 @@ function EmbedForm({ link, isRun, heightPx, includes, children }: EmbedFormProps
       </DisclosureRow>
       {includes}
       <div className={styles['actions']}>
-        <Button kind="primary" onClick={() => copy('element')}>
-          {buttonLabel('element', 'Copy code')}
-        </Button>
-        <Button onClick={() => copy('frame')}>{buttonLabel('frame', 'Copy as iframe')}</Button>
+        {copyButton('element', 'Copy code')}
+        {copyButton('frame', 'Copy as iframe')}
       </div>
       {reach ? (
         <p className={styles['note']}>

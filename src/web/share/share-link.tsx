@@ -1,6 +1,8 @@
 import { Download } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
+import { useStore } from 'zustand';
 import type { AppServices } from '../../app/app.ts';
+import { fragmentOf } from '../../app/url/fragment.ts';
 import { isPartialLink, rateLinkLength } from '../../scenario/links/link.ts';
 import { findLimitProblem } from '../../scenario/tours/tour.ts';
 import { formatCount } from '../../text/format.ts';
@@ -125,6 +127,28 @@ function TourLink({ tour, link, children }: SharedTour & { readonly children: Re
       description={description}
       includes={<TourUserData tour={tour} />}
       moreButtons={buttons}
+    />
+  );
+}
+
+/** The one link that hands in all of a tour's answers. */
+export function AnswersLink() {
+  const { links } = usePage();
+  const status = useStore(links.homework.state);
+  const link = links.answersLink();
+  const tour = useStore(links.tours.state)?.tour;
+  if (!status || !link || !tour) return null;
+  const { sheet, problems } = status;
+  const count = `${Object.keys(sheet.answers).length} of ${formatCount(problems.length, 'problem')}`;
+  const seed = sheet.seed === null ? '' : ` It includes your seed, “${sheet.seed}”.`;
+  return (
+    <LinkActions
+      link={link}
+      subject={{ link: fragmentOf(link) }}
+      title="My answers"
+      description={`This link opens your answers to ${count}, and checks them again.${seed}`}
+      includes={<TourUserData tour={tour} />}
+      moreButtons={null}
     />
   );
 }

@@ -4,9 +4,14 @@ import { composeTheme, isDarkTheme } from '../../graphics/scene/theme/palettes.t
 import { formatCount, formatList } from '../../text/format.ts';
 import { formatClockTime } from '../../text/time.ts';
 import { Button } from '../kit/button.tsx';
+import { errorMessage } from '../kit/error-message.ts';
 import { type PageServices, useAppState, usePage } from '../kit/hooks/page.ts';
 import { useTheme } from '../kit/hooks/use-theme.ts';
-import { exportAllViews, type ViewsExportOptions } from './export/all-views.ts';
+import {
+  exportAllViews,
+  type PictureEncoder,
+  type ViewsExportOptions,
+} from './export/all-views.ts';
 import { downloadBlob, downloadText, exportFileName } from './export/download.ts';
 import { currentExportCaption } from './export/export-caption.ts';
 import { captureCurrentPicture, type ExportedPicture } from './export/picture.ts';
@@ -63,8 +68,8 @@ export function SharePictureTab() {
           export tables, use the Data tab.
         </p>
       )}
-      {picture ? <CurrentViewExport page={page} picture={picture} scale={scale} /> : null}
-      {all ? <AllViewsExport page={page} options={options} scale={scale} /> : null}
+      {picture ? <CurrentViewExport picture={picture} scale={scale} /> : null}
+      {all ? <AllViewsExport options={options} scale={scale} /> : null}
     </>
   );
 }
@@ -74,32 +79,15 @@ const sizeText = (picture: ExportedPicture | null, scale: Scale): string =>
     ? `${Math.round(picture.width * scale)} × ${Math.round(picture.height * scale)}`
     : `${scale}×`;
 
-interface PictureExportProps {
-  readonly page: PageServices;
-  readonly scale: Scale;
-}
-
 /** Returns the file name for an image, which includes the scenario ID and the simulated time. */
-const pictureFileName = (
-  { player, links }: PageServices,
-  suffix: string,
-  extension: string,
-): string => {
+function pictureFileName({ player, links }: PageServices, suffix: string, extension: string) {
   if (links.currentRoute().screen.kind === 'log') return `${exportFileName('log')}.${extension}`;
   const moment = formatClockTime(player.position().timeUs);
   return `${exportFileName(player.run().scenario.id, suffix, moment)}.${extension}`;
-};
+}
 
-const errorMessage = (error: unknown): string =>
-  error instanceof Error ? error.message : String(error);
-
-function CurrentViewExport({
-  page,
-  picture,
-  scale,
-}: PictureExportProps & {
-  readonly picture: ExportedPicture;
-}) {
+function CurrentViewExport({ picture, scale }: { picture: ExportedPicture; scale: Scale }) {
+  const page = usePage();
   const { tab } = currentExportCaption(page);
   const { toast } = page.store.getState();
   const savePng = async (): Promise<void> => {
@@ -109,6 +97,8 @@ function CurrentViewExport({
       toast(`${errorMessage(error)} Try SVG, which has no size limit.`, { tone: 'problem' });
     }
   };
+  const saveSvg = (): void =>
+    downloadText(pictureFileName(page, tab, 'svg'), picture.svg(), 'image/svg+xml');
   const copy = async (): Promise<void> => {
     try {
       await navigator.clipboard.write([new ClipboardItem({ 'image/png': picture.png(scale) })]);
@@ -127,42 +117,24 @@ function CurrentViewExport({
           Copy picture
         </Button>
         <Button onClick={() => void savePng()}>PNG</Button>
-        <Button
-          onClick={() =>
-            downloadText(pictureFileName(page, tab, 'svg'), picture.svg(), 'image/svg+xml')
-          }
-        >
-          SVG
-        </Button>
+        <Button onClick={saveSvg}>SVG</Button>
       </div>
     </>
   );
 }
 
 /** Exports an image of every view at the current time as one ZIP file. */
-function AllViewsExport({
-  page,
-  options,
-  scale,
-}: PictureExportProps & {
-  readonly options: ViewsExportOptions;
-}) {
+function AllViewsExport({ options, scale }: { options: ViewsExportOptions; scale: Scale }) {
+  const page = usePage();
   const { start, progress } = useExportTask();
   const isBusy = progress !== false;
-  const save = (
-    suffix: string,
-    extension: string,
-    encode: (picture: ExportedPicture) => Promise<Blob>,
-  ) =>
+  const save = (suffix: string, extension: string, encode: PictureEncoder) =>
     start(async (report) => {
       const { zip, missing } = await exportAllViews(page, options, extension, encode, report);
       downloadBlob(pictureFileName(page, `all-views-${suffix}`, 'zip'), zip);
       const skippedText = missing.length > 0 ? ` ${formatList(missing)} could not be drawn.` : '';
-      page.store
-        .getState()
-        .toast(
-          `${formatCount(VIEW_TABS.length - missing.length, 'picture')} saved in one ZIP file.${skippedText}`,
-        );
+      const count = formatCount(VIEW_TABS.length - missing.length, 'picture');
+      page.store.getState().toast(`${count} saved in one ZIP file.${skippedText}`);
     });
   return (
     <>

@@ -1,9 +1,12 @@
 import { useEffect, useState } from 'react';
 import { PLAYBACK_RATES } from '../../app/player/playback.ts';
+import type { RunPlayer } from '../../app/run/run-player.ts';
+import { memoize } from '../../base/memoize.ts';
 import { composeTheme, isDarkTheme } from '../../graphics/scene/theme/palettes.ts';
 import { ok } from '../../sim/engine/result.ts';
+import { errorMessage } from '../kit/error-message.ts';
 import { formatRateDuration } from '../kit/format.ts';
-import { type PageServices, useAppState, usePage } from '../kit/hooks/page.ts';
+import { useAppState, usePage } from '../kit/hooks/page.ts';
 import { useTheme } from '../kit/hooks/use-theme.ts';
 import { CheckboxGroupRow, DisclosureRow, SelectRow, TextInputRow } from './form-rows.tsx';
 import styles from './share.module.css';
@@ -33,22 +36,13 @@ const SUBJECTS = [
 
 const CAPTIONS_OPTION = ['words', 'captions'] as const;
 
-/**
- * One exporter per player. It lives outside the component so that an export continues after the
- * dialog closes.
- */
-const exporters = new WeakMap<PageServices['player'], VideoExporter>();
-
-function exporterFor({ app: { player } }: PageServices): VideoExporter {
-  const exporter = exporters.get(player) ?? new VideoExporter(player);
-  exporters.set(player, exporter);
-  return exporter;
-}
+/** It lives outside the component, so that an export continues after the dialog closes. */
+const exporterOf = memoize((player: RunPlayer) => new VideoExporter(player));
 
 /** The Video tab. Renders a time range of the run as a video, frame by frame. */
 export function ShareVideoTab() {
   const page = usePage();
-  const exporter = exporterFor(page);
+  const exporter = exporterOf(page.app.player);
   // If the dialog is reopened during an export, show the time range being exported.
   const [rangeInput, setRangeInput] = useState(
     exporter.progress() ? exporter.lastRangeInput : null,
@@ -69,21 +63,20 @@ export function ShareVideoTab() {
             to: formatTimeInput(toUs),
             rateUs: player.rateUs(),
           }),
-        (error: unknown) => setProblem(error instanceof Error ? error.message : String(error)),
+        (error: unknown) => setProblem(errorMessage(error)),
       );
   }, [page, exporter]);
-  if (rangeInput)
-    return <VideoOptionsForm page={page} exporter={exporter} initialRange={rangeInput} />;
+  if (rangeInput) return <VideoOptionsForm exporter={exporter} initialRange={rangeInput} />;
   return <p role="status">{problem ?? 'Preparing the video…'}</p>;
 }
 
 interface VideoOptionsFormProps {
-  readonly page: PageServices;
   readonly exporter: VideoExporter;
   readonly initialRange: TimeRangeInput;
 }
 
-function VideoOptionsForm({ page, exporter, initialRange }: VideoOptionsFormProps) {
+function VideoOptionsForm({ exporter, initialRange }: VideoOptionsFormProps) {
+  const { app } = usePage();
   const [rangeInput, setRangeInput] = useState(initialRange);
   const [size, setFrameSize] = useState(VIDEO_SIZES[0]);
   const [include, setInclude] = useState({ words: true, light: false });
@@ -109,7 +102,7 @@ function VideoOptionsForm({ page, exporter, initialRange }: VideoOptionsFormProp
           theme,
           burnInCaptions: include.words,
           hasLink: exportLink.link() !== null,
-          ...currentViewOptions(page.app),
+          ...currentViewOptions(app),
         }
       : null;
   return (
@@ -144,10 +137,10 @@ function VideoOptionsForm({ page, exporter, initialRange }: VideoOptionsFormProp
       />
       {/* Keep the row mounted, and therefore open, while a partly typed time is invalid. */}
       <DisclosureRow label="Preview">
-        {spec ? <FirstFramePreview page={page} exporter={exporter} spec={spec} /> : null}
+        {spec ? <FirstFramePreview exporter={exporter} spec={spec} /> : null}
       </DisclosureRow>
       {spec ? (
-        <VideoExportControls page={page} exporter={exporter} spec={spec} {...exportLink} />
+        <VideoExportControls exporter={exporter} spec={spec} {...exportLink} />
       ) : range.ok ? null : (
         <p role="alert" className={styles['note']}>
           {range.problem}

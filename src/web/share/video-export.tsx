@@ -1,7 +1,10 @@
-import { useEffect, useRef, useState, useSyncExternalStore } from 'react';
+import { useEffect, useRef, useSyncExternalStore } from 'react';
 import { formatClockTime, formatShortDuration } from '../../text/time.ts';
 import { Button } from '../kit/button.tsx';
+import { errorMessage } from '../kit/error-message.ts';
 import type { PageServices } from '../kit/hooks/page.ts';
+import { useAppState, usePage } from '../kit/hooks/page.ts';
+import { useResolved } from '../kit/hooks/use-resolved.ts';
 import { ExperimentProgress } from '../kit/progress.tsx';
 import { downloadBlob, downloadText, exportFileName } from './export/download.ts';
 import styles from './share.module.css';
@@ -13,25 +16,26 @@ import { outputPixelSize } from './video/video-options.ts';
 import { type VideoSpec, videoDurationS } from './video/video-renderer.ts';
 
 interface VideoExportProps {
-  readonly page: PageServices;
   readonly exporter: VideoExporter;
   readonly spec: VideoSpec;
 }
 
 /** Shows the buttons that create the video and subtitles, or the progress of the current export. */
-export function VideoExportControls({
-  page,
-  exporter,
-  spec,
-  link,
-  checkbox,
-}: VideoExportProps & ExportLink) {
+export function VideoExportControls(props: VideoExportProps & ExportLink) {
+  const { exporter, spec, link, checkbox } = props;
+  const page = usePage();
   const progress = useSyncExternalStore(exporter.subscribe, exporter.progress);
   const format = useVideoFormat(spec);
   return (
     <>
       {checkbox}
-      {format === null ? <EncodingUnsupportedNotice /> : null}
+      {format === null ? (
+        <p className={styles['note']}>
+          This browser cannot create videos here. Video export needs a recent Chrome, Edge, Firefox
+          or Safari, and a page served over HTTPS or from localhost. You can still share a link or a
+          picture.
+        </p>
+      ) : null}
       {progress ? (
         <div className={styles['progress']}>
           <ExperimentProgress unit="frame" verb="Rendering" state={progress} />
@@ -40,16 +44,11 @@ export function VideoExportControls({
       ) : (
         <div className={styles['actions']}>
           {format ? (
-            <Button
-              kind="primary"
-              onClick={() => void saveVideo(page, exporter, spec, format, link())}
-            >
+            <Button kind="primary" onClick={() => void saveVideo(page, props, format, link())}>
               Create video ({formatShortDuration(videoDurationS(spec) * 1e6)})
             </Button>
           ) : null}
-          <Button onClick={() => void saveSubtitles(page, exporter, spec, link())}>
-            Save subtitles
-          </Button>
+          <Button onClick={() => void saveSubtitles(page, props, link())}>Save subtitles</Button>
         </div>
       )}
       <p role="status" className={progress ? styles['note'] : 'visually-hidden'}>
@@ -60,29 +59,20 @@ export function VideoExportControls({
 }
 
 /** Shows the video's first frame and its estimated file size. */
-export function FirstFramePreview({ page, exporter, spec }: VideoExportProps) {
-  const { store } = page;
+export function FirstFramePreview({ exporter, spec }: VideoExportProps) {
+  const toast = useAppState((state) => state.toast);
   const format = useVideoFormat(spec);
   const preview = useRef<HTMLDivElement>(null);
   useEffect(() => {
     preview.current?.append(exporter.previewElement);
   }, [exporter]);
   const specKey = JSON.stringify(spec);
-  const [renderedKey, setRenderedKey] = useState('');
-  useEffect(() => {
-    let isCurrent = true;
-    const { toast } = store.getState();
-    exporter
-      .preview(JSON.parse(specKey), () => isCurrent)
-      .then(
-        () => setRenderedKey(specKey),
-        (error: unknown) =>
-          toast(`The preview could not be rendered. ${error}`, { tone: 'problem' }),
-      );
-    return () => {
-      isCurrent = false;
-    };
-  }, [exporter, store, specKey]);
+  const render = (isWanted: () => boolean) =>
+    exporter.preview(JSON.parse(specKey), isWanted).then(
+      () => specKey,
+      (error: unknown) => toast(`The preview could not be rendered. ${error}`, { tone: 'problem' }),
+    );
+  const renderedKey = useResolved(render, [exporter, specKey]);
   return (
     <>
       <div
@@ -97,10 +87,7 @@ export function FirstFramePreview({ page, exporter, spec }: VideoExportProps) {
   );
 }
 
-/**
- * Returns the progress text for screen readers. The text changes only at 25%, 50% and 75%, not on
- * every frame.
- */
+/** The text for screen readers changes only at each quarter, not on every frame. */
 const progressAnnouncement = ({ completedCount, totalCount }: VideoExportProgress): string =>
   ['You can close this dialog while you wait.', '25% done.', '50% done.', '75% done.'][
     Math.min(3, Math.floor((4 * completedCount) / totalCount))
@@ -117,50 +104,15 @@ function sizeText(spec: VideoSpec, { extension }: VideoFormat): string {
  * while the check is pending.
  */
 function useVideoFormat({ size }: VideoSpec): VideoFormat | null | undefined {
-  const [format, setFormat] = useState<VideoFormat | null>();
-  useEffect(() => {
-    let isCanceled = false;
-    findSupportedVideoFormat(outputPixelSize(size)).then(
-      (supported) => {
-        if (!isCanceled) setFormat(supported);
-      },
-      // The encoder library failed to load. Throw during render so that the dialog's error boundary
-      // reports it.
-      (error: unknown) =>
-        setFormat(() => {
-          throw error;
-        }),
-    );
-    return () => {
-      isCanceled = true;
-    };
-  }, [size]);
-  return format;
+  return useResolved(() => findSupportedVideoFormat(outputPixelSize(size)), [size]);
 }
 
-function EncodingUnsupportedNotice() {
-  return (
-    <p className={styles['note']}>
-      This browser cannot create videos here. Video export needs a recent Chrome, Edge, Firefox or
-      Safari, and a page served over HTTPS or from localhost. You can still share a link or a
-      picture.
-    </p>
-  );
-}
-
-const videoFileName = (
-  { player }: PageServices,
-  { fromUs }: VideoSpec,
-  extension: string,
-): string => `${exportFileName(player.run().scenario.id, formatClockTime(fromUs))}.${extension}`;
-
-const errorMessage = (error: unknown): string =>
-  error instanceof Error ? error.message : String(error);
+const videoFileName = ({ player }: PageServices, { fromUs }: VideoSpec, extension: string) =>
+  `${exportFileName(player.run().scenario.id, formatClockTime(fromUs))}.${extension}`;
 
 async function saveVideo(
   page: PageServices,
-  exporter: VideoExporter,
-  spec: VideoSpec,
+  { exporter, spec }: VideoExportProps,
   format: VideoFormat,
   link: string | null,
 ): Promise<void> {
@@ -185,8 +137,7 @@ async function saveVideo(
 
 async function saveSubtitles(
   page: PageServices,
-  exporter: VideoExporter,
-  spec: VideoSpec,
+  { exporter, spec }: VideoExportProps,
   link: string | null,
 ): Promise<void> {
   const { toast } = page.store.getState();

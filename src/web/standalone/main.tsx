@@ -9,7 +9,6 @@ import { prefersReducedMotion } from '../../app/browser/browser.ts';
 import { guardAgainstStrayKeys } from '../../app/browser/stray-keys.ts';
 import { installConsoleApi } from '../../app/console/console-api.ts';
 import { APP_VERSION } from '../../app/console/version.ts';
-import type { PlayerHandle } from '../../app/player/create-player.ts';
 import { OPENING_STOPPED_MESSAGE, openWhenPrepared } from '../../app/run/large-run.ts';
 import { loadDetails } from '../../app/sandbox/details/load-details.ts';
 import { SandboxController } from '../../app/sandbox/sandbox-controller.ts';
@@ -21,7 +20,6 @@ import { followForcedDarkMode } from '../../graphics/host/forced-dark.ts';
 import type { DisplayItem } from '../../graphics/scene/drawing/display-list.ts';
 import { describeActWithTime } from '../../scenario/acts/acts.ts';
 import { type ParsedScenarioFile, parseScenarioFile } from '../../scenario/files/file.ts';
-import type { LinkUiSettings } from '../../scenario/links/payload.ts';
 import { createSixCopiesRun, SIX_COPIES_START_POSITION } from '../../scenario/six-copies-run.ts';
 import { START_POSITION } from '../../sim/engine/time.ts';
 import { guardAgainstStrayClicks } from '../frame/double-click.ts';
@@ -40,24 +38,16 @@ import { listenForStepKeys } from './step-keys.ts';
  */
 const isSandboxedFrame = (): boolean => origin === 'null' && parent !== window;
 
-/**
- * Returns a link to the current position in the run. If `appUrl` is null, returns only the URL
- * fragment.
- */
-function buildCurrentLink(
-  { player, stepSelection }: PlayerHandle,
-  appUrl: string | null,
-  settings: LinkUiSettings,
-): string {
-  const ui = { rate: player.rateUs(), ...settings };
+/** Without `appUrl`, the link is only a fragment. */
+function buildCurrentLink({ playing, choices }: SandboxController, appUrl: string | null): string {
+  const { player, stepSelection } = playing;
+  const ui = { rate: player.rateUs(), ...choices.linkUi };
   const step = stepSelection.getState();
   const link = { run: player.run(), at: player.position(), play: false, title: '', ui };
   return (appUrl ?? '') + formatRoute({ ...link, kind: 'run', screen: SANDBOX_SCREEN, step });
 }
 
-/**
- * Shows the saved run. If the page contains no run, plays the run of `#q=1`.
- */
+/** If the page contains no run, plays the run of `#q=1`. */
 function showRun(
   sandbox: SandboxController,
   saved: ParsedScenarioFile | null,
@@ -75,7 +65,7 @@ function showRun(
     playing.stepSelection.setState(saved.step ?? null);
   } else if (!prefersReducedMotion()) director.play();
   const hasApp = appUrl !== null && !isSandboxedFrame();
-  const getLink = (): string => buildCurrentLink(playing, appUrl, sandbox.choices.linkUi);
+  const getLink = (): string => buildCurrentLink(sandbox, appUrl);
   renderRoot(
     <SandboxContext value={sandbox}>
       <SavedRun getLink={hasApp ? getLink : null} setDisplayList={setDisplayList} />
@@ -109,8 +99,7 @@ function mountStandalone(saved: ParsedScenarioFile | null): void {
       }),
     () => showProblem(OPENING_STOPPED_MESSAGE),
   );
-  const currentLink = (): string =>
-    buildCurrentLink(playing, saved?.page ?? null, sandbox.choices.linkUi);
+  const currentLink = (): string => buildCurrentLink(sandbox, saved?.page ?? null);
   const console = installConsoleApi(window, {
     ...playing,
     links: { currentLink },

@@ -28,13 +28,11 @@ function summaryOf({ problems, sheet, isSubmission, isSaved }: HomeworkStatus): 
 }
 
 function Answer({
-  problem,
+  index,
+  answer,
+  isRight,
   tours,
-}: {
-  readonly problem: AnsweredProblem;
-  readonly tours: TourPlayer;
-}) {
-  const { index, answer, isRight } = problem;
+}: AnsweredProblem & Pick<HomeworkRowProps, 'tours'>) {
   const verdict = answer === null ? 'not answered' : isRight ? 'right' : 'wrong';
   const given = answer?.replaceAll('-', ', ');
   return (
@@ -85,7 +83,7 @@ export function HomeworkRow({ homework, status, detour, tours, onShare }: Homewo
           )}
           <div className={styles['answers']}>
             {problems.map((each) => (
-              <Answer key={each.index} problem={each} tours={tours} />
+              <Answer key={each.index} {...each} tours={tours} />
             ))}
           </div>
           {reset}

@@ -24,6 +24,7 @@ import { TALK_BODY } from '../../scenario/tours/talk.ts';
 import { formatClockTime } from '../../text/time.ts';
 import { buttonClass } from '../frame/button-class.ts';
 import { eventTimelineOf } from '../frame/event-timeline.ts';
+import { FrameButton } from '../frame/frame-button.tsx';
 import { PlayButton } from '../frame/playback.tsx';
 import stepStyles from '../frame/step-bar.module.css';
 import { flag } from '../kit/class-names.ts';
@@ -100,9 +101,7 @@ export function TourBar({
     >
       <Quote place={place} isHidden={quoteRole === 'none'} isPending={isPending} />
       <div className={styles['steps']}>
-        <button
-          type="button"
-          className={buttonClass('line')}
+        <FrameButton
           aria-label="Previous moment"
           data-counts-presses
           title="Previous moment"
@@ -110,11 +109,10 @@ export function TourBar({
           onClick={() => controls.step(-1)}
         >
           <Icon name="back" />
-        </button>
-        <button
+        </FrameButton>
+        <FrameButton
           ref={next}
-          type="button"
-          className={buttonClass('filled')}
+          kind="filled"
           aria-disabled={isEnd}
           data-next=""
           data-counts-presses
@@ -128,25 +126,21 @@ export function TourBar({
               <Icon name="next" />
             </>
           )}
-        </button>
+        </FrameButton>
         {replacesControls ? (
           <PlayButton timeline={eventTimelineOf(player)} className={buttonClass('line')} />
         ) : null}
       </div>
       <div className={styles['progress']}>
-        <Marks place={place} go={(index) => controls.tours.go(index)} />
+        <Marks place={place} controls={controls} />
         <span className={styles['count']}>{countOf(place)}</span>
         {replacesControls ? <Clock /> : null}
       </div>
       <div className={styles['explore']}>
         {replacesControls || hasLeft ? (
-          <button
-            type="button"
-            className={buttonClass('line')}
-            onClick={() => controls.toggleExploring()}
-          >
+          <FrameButton onClick={() => controls.toggleExploring()}>
             {hasLeft ? returnLabelOf(place) : 'Explore from here'}
-          </button>
+          </FrameButton>
         ) : null}
       </div>
       <div className={styles['links']}>{links}</div>
@@ -227,13 +221,8 @@ function Quote({ place, isHidden, isPending }: QuoteProps) {
 }
 
 /** Shows a mark for each moment or, in a long tour, for those near the current one. */
-function Marks({
-  place: { tour, index: current },
-  go,
-}: {
-  readonly place: TourState;
-  go(index: number): void;
-}) {
+function Marks({ place, controls }: { place: TourState; controls: TourControls }) {
+  const { tour, index: current } = place;
   const total = tour.moments.length;
   const length = Math.min(total, MAX_MARKS);
   const first = Math.max(0, Math.min(current - MAX_MARKS / 2, total - length));
@@ -245,10 +234,8 @@ function Marks({
   return (
     <ol ref={list} className={`${stepStyles['steps']} ${styles['marks']}`}>
       {range(first, first + length).map((index) => {
-        const [label, step] = [
-          `Moment ${index + 1}`,
-          index === current ? ('step' as const) : undefined,
-        ];
+        const label = `Moment ${index + 1}`;
+        const step = index === current ? 'step' : undefined;
         // The arrow keys move between moments, so one tab stop is enough.
         return (
           <li key={index} data-state={index <= current ? 'reached' : 'ahead'} aria-current={step}>
@@ -258,7 +245,7 @@ function Marks({
               title={label}
               aria-current={step}
               tabIndex={step ? 0 : -1}
-              onClick={() => go(index)}
+              onClick={() => controls.tours.go(index)}
             />
           </li>
         );

@@ -1,4 +1,9 @@
+import { deriveClusterModel } from '../../analysis/cluster/cluster-model.ts';
 import { escapeXml } from '../../graphics/render/escape-xml.ts';
+import { createClusterRenderer } from '../../graphics/scene/cluster/cluster-picture.ts';
+import { clusterViewportIn } from '../../graphics/scene/cluster/viewport.ts';
+import type { ColorScheme } from '../../graphics/scene/theme/tokens.ts';
+import { playedStepPicture, stepPicture } from '../../lessons/adapters/chapter/step-picture.ts';
 import { MISCONCEPTIONS, type Misconception } from '../../lessons/articles/misconceptions.ts';
 import { VERDICT_LABELS } from '../../lessons/articles/verdict.ts';
 import { resolvePlaceholders } from '../../lessons/chapters/model/placeholders.ts';
@@ -8,11 +13,16 @@ import { brokenRuleWarning } from '../../lessons/chapters/model/step-setup.ts';
 import { paragraphsOf } from '../../lessons/glossary/step-texts.ts';
 import { formatCount } from '../../text/format.ts';
 import { formatClockTime } from '../../text/time.ts';
-import { type FigureRenderContext, figureHtml } from './figure.ts';
+import {
+  FIGURE_WIDTH_PX,
+  type FigurePicture,
+  type FigureRenderContext,
+  figureHtml,
+} from './figure.ts';
+import { estimateTextWidth } from './font-metrics.ts';
 import { proseHtml } from './prose-markup.ts';
 import { type RecordedStep, recordChapter } from './recorder.ts';
 import { formerAnchorsHtml, sectionHtml } from './section.ts';
-import { drawStep } from './step-figure.ts';
 
 /** Returns the URL that opens a chapter's step in the app. */
 const stepUrl = (chapter: string, step: string): string =>
@@ -73,10 +83,6 @@ const figureCaptionHtml = (chapter: string, { step, view }: RecordedStep): strin
   `<span>At <time translate="no">${formatClockTime(view.timeUs)}</time> <small>simulated</small></span>
 <a href="${stepUrl(chapter, step.id)}" aria-label="Open this step: ${escapeXml(step.title)}">Open this step</a>`;
 
-/**
- * Returns a paragraph for each misconception that the step addresses, with a link to its full
- * explanation.
- */
 const misconceptionLinksHtml = (related: readonly Misconception[]): string =>
   related
     .map(
@@ -84,3 +90,23 @@ const misconceptionLinksHtml = (related: readonly Misconception[]): string =>
         `<p class="misconception" data-verdict="${verdict}">Common misconception: “${escapeXml(claim)}” <a href="#read-${id}">${VERDICT_LABELS[verdict]}: see why</a></p>`,
     )
     .join('\n');
+
+const HEIGHT_PX = { cluster: 400, opened: 600 };
+
+/** Draws the end of a chapter's step. A comparison with MySQL shows Aurora's cluster. */
+function drawStep(
+  { step, start, view, recorder }: RecordedStep,
+  theme: ColorScheme,
+): FigurePicture {
+  const source = recorder.clusterSource(view, 0);
+  const choice = playedStepPicture(step, source, start.at.timeUs);
+  const model = deriveClusterModel(
+    { ...source, ...choice },
+    { showsSpares: true, ...choice, subject: step.outcome.subject },
+  );
+  const heightPx = HEIGHT_PX[stepPicture(step, view).opened ? 'opened' : 'cluster'];
+  const viewport = clusterViewportIn({ widthPx: FIGURE_WIDTH_PX, heightPx, isReadOnly: true });
+  // The rate matters only while a picture plays.
+  const display = { theme, shownUs: view.timeUs, rateUs: 1, reducedMotion: false };
+  return createClusterRenderer(estimateTextWidth)(model, viewport, display);
+}

@@ -18,8 +18,7 @@ import {
 } from './figure.ts';
 import { estimateTextWidth } from './font-metrics.ts';
 import { captionHtml } from './prose-markup.ts';
-import { readFirstPart } from './read-first-part.ts';
-import { readQuestion } from './read-question.ts';
+import { readFirstPart, readQuestion } from './read-question.ts';
 import { formerAnchorsHtml, sectionHtml } from './section.ts';
 
 const VIEWPORT = { ...createQuestionViewport(FIGURE_WIDTH_PX, 460), isReadOnly: true };

@@ -3,6 +3,8 @@ import type { FrameScheduler } from '../../app/clock/frame-scheduler.ts';
 import { createPlayer } from '../../app/player/create-player.ts';
 import { actionOf, type GuideStep } from '../../app/questions/guide/guide-step.ts';
 import { QuestionController } from '../../app/questions/question-controller.ts';
+import { SandboxPresenter } from '../../app/sandbox/sandbox-presenter.ts';
+import type { SandboxScreen } from '../../app/sandbox/sandbox-screen.ts';
 import { EMPTY_VERDICT } from '../../app/selectors/verdict.ts';
 import { loadStepper } from '../../app/stepper/lazy-stepper.ts';
 import { createAppStore } from '../../app/store/app-store.ts';
@@ -10,14 +12,14 @@ import { createSettingsStorage } from '../../app/store/storage.ts';
 import { loadQuestion } from '../../lessons/course/load.ts';
 import type { Question, QuestionCaption } from '../../lessons/kit/question.ts';
 import type { LessonName } from '../../lessons/names.ts';
-import { createHomeRun } from '../../scenario/home-run.ts';
+import { createHomeRun, HOME_START_POSITION } from '../../scenario/home-run.ts';
 
-export const MAX_SCREENS = 30;
+const MAX_SCREENS = 30;
 
 const ignore = (): void => {};
 
 /** While this clock stands still, no time slice expires, so every seek and task ends at once. */
-export const STOPPED_CLOCK: FrameScheduler = {
+const STOPPED_CLOCK: FrameScheduler = {
   now: () => 0,
   request: () => 0,
   cancel: ignore,
@@ -52,4 +54,19 @@ export async function* readQuestion(name: LessonName): AsyncGenerator<QuestionSc
     await questions.guide.next(actionOf(step, true));
   }
   throw new Error(`The question “${name}” has no answer after ${MAX_SCREENS} screens.`);
+}
+
+/** Steps through the story's first part with the first screen's own presenter. */
+
+export async function* readFirstPart(): AsyncGenerator<SandboxScreen> {
+  const handle = createPlayer(STOPPED_CLOCK, createHomeRun(), { reducedMotion: () => true });
+  handle.player.seek(HOME_START_POSITION);
+  const presenter = new SandboxPresenter(handle);
+  for (let count = 0; count < MAX_SCREENS; count++) {
+    await presenter.controls.forward();
+    const screen = presenter.screen();
+    yield screen;
+    if (screen.steps?.asksForWord) return;
+  }
+  throw new Error(`The first part has no end after ${MAX_SCREENS} screens.`);
 }

@@ -9,29 +9,24 @@
 
 import { CHAPTERS } from '../../lessons/chapters/chapters.ts';
 import { parseStepRef } from '../../lessons/chapters/model/step-ref.ts';
+import { APPENDIX_TITLES, MISCONCEPTIONS_INTRO } from '../../lessons/course/contents.ts';
 import { PART_DEPTHS } from '../../lessons/course/depths.ts';
 import { DEPTHS } from '../../lessons/course/outline.ts';
 import { questionRowOf, questionScreenTitle } from '../../lessons/course/question-text.ts';
-import { appendixSectionsHtml } from './appendices.ts';
+import { glossaryListHtml } from '../reference/glossary-page.ts';
+import { misconceptionListHtml } from '../reference/misconceptions.ts';
 import { chapterHtml } from './chapter.ts';
-import { tableOfContentsHtml } from './contents.ts';
+import { lessonUrl, tableOfContentsHtml } from './contents.ts';
 import { puzzlesChapterHtml } from './puzzles.ts';
 import { questionHtml } from './question.ts';
+import { formerAnchorsHtml, sectionHtml } from './section.ts';
 import { SvgFragmentPool } from './svg-fragment-pool.ts';
 import { ThemeVariables } from './theme-variables.ts';
 
 const LESSONS = [...PART_DEPTHS.map(({ part }) => part), ...DEPTHS.map(({ name }) => name)];
 
-/** The generated markup and styles of the transcript page. */
-interface Transcript {
-  /** The CSS variable declarations that the figures use. */
-  readonly css: string;
-  /** The shared SVG definitions, followed by the page content. */
-  readonly body: string;
-}
-
-/** Plays the course and returns the transcript. The output is deterministic. */
-export async function transcript(): Promise<Transcript> {
+/** Plays the course, and returns the figures' CSS variables and the page's content. The output is deterministic. */
+export async function transcript() {
   const variables = new ThemeVariables();
   const shared = new SvgFragmentPool();
   const lessons: string[] = [];
@@ -54,3 +49,16 @@ export async function transcript(): Promise<Transcript> {
     body: `<svg class="shared" aria-hidden="true" width="0" height="0" stroke-linecap="round" stroke-linejoin="round">${shared}</svg>\n${html}`,
   };
 }
+
+const guideLinkHtml = (): string =>
+  `${formerAnchorsHtml('papers')}
+<p>The <a href="./papers.html">guide to the papers</a> lists the sections, figures and tables of the two Aurora papers, each with a link to its run. It also compares Aurora with Raft, Spanner, Socrates, Neon and Aurora DSQL.</p>`;
+
+const misconceptionsHtml = (): string =>
+  `<p>${MISCONCEPTIONS_INTRO}</p>\n${misconceptionListHtml(({ shownIn }) => lessonUrl(shownIn))}`;
+
+const appendixSectionsHtml = (): readonly string[] => [
+  sectionHtml('read', APPENDIX_TITLES.read, misconceptionsHtml()),
+  sectionHtml('papers', APPENDIX_TITLES.papers, guideLinkHtml()),
+  sectionHtml('glossary', APPENDIX_TITLES.glossary, glossaryListHtml()),
+];

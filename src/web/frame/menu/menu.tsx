@@ -38,17 +38,15 @@ interface MenuProps {
 
 const prevent = (event: { preventDefault(): void }): void => event.preventDefault();
 
-function Menu(props: MenuProps) {
-  return (
-    <DropdownMenu.Root open modal={false}>
-      {/* The subject's button belongs to the picture, so Radix gets a stand-in. */}
-      <DropdownMenu.Trigger hidden />
-      <DropdownMenu.Portal container={document.getElementById('stage')}>
-        <MenuList {...props} />
-      </DropdownMenu.Portal>
-    </DropdownMenu.Root>
-  );
-}
+const Menu = (props: MenuProps) => (
+  <DropdownMenu.Root open modal={false}>
+    {/* The subject's button belongs to the picture, so Radix gets a stand-in. */}
+    <DropdownMenu.Trigger hidden />
+    <DropdownMenu.Portal container={document.getElementById('stage')}>
+      <MenuList {...props} />
+    </DropdownMenu.Portal>
+  </DropdownMenu.Root>
+);
 
 const isSameText = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
 
@@ -131,12 +129,7 @@ function MenuList({ player, anchor, contentOf }: MenuProps) {
   );
 }
 
-interface ItemProps {
-  readonly entry: Entry;
-  choose(label: string): void;
-}
-
-function Item({ entry, choose }: ItemProps) {
+function Item({ entry, choose }: { readonly entry: Entry; choose(label: string): void }) {
   const { label, description, disabledReason, turns, isChecked, run } = entry;
   const hint = disabledReason ?? description;
   return (

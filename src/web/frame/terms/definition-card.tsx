@@ -44,14 +44,9 @@ function DefinitionCard({ name, anchor, appUrl, opensNewTab }: CardProps) {
     const card = root.current;
     if (!card) return;
     card.showPopover();
-    const { left, top, height } = placeCard(
-      card.getBoundingClientRect(),
-      anchor.getBoundingClientRect(),
-      Array.from(document.querySelectorAll(PLAYBACK_CONTROLS), (each) =>
-        each.getBoundingClientRect(),
-      ),
-      popoverBounds(),
-    );
+    const boxOf = (element: Element): DOMRect => element.getBoundingClientRect();
+    const controls = Array.from(document.querySelectorAll(PLAYBACK_CONTROLS), boxOf);
+    const { left, top, height } = placeCard(boxOf(card), boxOf(anchor), controls, popoverBounds());
     Object.assign(card.style, {
       left: `${left}px`,
       top: `${top}px`,

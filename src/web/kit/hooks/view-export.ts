@@ -33,7 +33,7 @@ export interface ExportableTable {
 }
 
 /** The question and result of a Lab experiment, used to caption its exported image. */
-export interface LabConclusion {
+interface LabConclusion {
   readonly summary: string;
   readonly note: string;
 }

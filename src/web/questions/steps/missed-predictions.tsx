@@ -1,5 +1,5 @@
 import { QUESTIONS } from '../../../lessons/course/order.ts';
-import { buttonClass } from '../../frame/button-class.ts';
+import { FrameButton } from '../../frame/frame-button.tsx';
 import { useAppState, usePage } from '../../kit/hooks/page.ts';
 import styles from './missed-predictions.module.css';
 
@@ -21,14 +21,12 @@ export function MissedPredictions() {
         <div key={`${name} ${prompt}`}>
           <h3>{prompt}</h3>
           <p>{verdict}</p>
-          <button
-            type="button"
-            className={buttonClass('line')}
+          <FrameButton
             aria-label={`Try again: ${title}`}
             onClick={() => void questions.open(name, true)}
           >
             Try again
-          </button>
+          </FrameButton>
         </div>
       ))}
     </section>

@@ -1,5 +1,5 @@
 import type { QuestionMoves } from '../../../lessons/kit/question.ts';
-import { buttonClass } from '../../frame/button-class.ts';
+import { FrameButton } from '../../frame/frame-button.tsx';
 import { usePage } from '../../kit/hooks/page.ts';
 import styles from './moves.module.css';
 import { RadioRow } from './radio-row.tsx';
@@ -23,14 +23,13 @@ export function Moves({ moves }: { readonly moves: QuestionMoves }) {
         />
       ) : null}
       {actions.map((action, i) => (
-        <button
+        <FrameButton
           key={action.label}
-          type="button"
-          className={buttonClass('line', styles['move'])}
+          className={styles['move']}
           onClick={() => void questions.guide.next(shownStep(questions).moves?.actions[i])}
         >
           {action.label}
-        </button>
+        </FrameButton>
       ))}
     </>
   );

@@ -1,6 +1,6 @@
-import type { Verdict } from '../../../app/questions/guide/verdict.ts';
-import { buttonClass } from '../../frame/button-class.ts';
+import { FrameButton } from '../../frame/frame-button.tsx';
 import { usePage } from '../../kit/hooks/page.ts';
+import type { QuestionContent } from '../use-question-content.ts';
 import styles from './prediction.module.css';
 
 export function Choices({ choices }: { readonly choices: readonly string[] }) {
@@ -12,24 +12,16 @@ export function Choices({ choices }: { readonly choices: readonly string[] }) {
       aria-describedby="headline"
     >
       {choices.map((choice, i) => (
-        <button
-          key={choice}
-          type="button"
-          className={buttonClass('line')}
-          data-is="choice"
-          onClick={() => void guide.choose(i)}
-        >
+        <FrameButton key={choice} data-is="choice" onClick={() => void guide.choose(i)}>
           {choice}
-        </button>
+        </FrameButton>
       ))}
     </fieldset>
   );
 }
 
 interface OptionsProps {
-  readonly options:
-    | readonly { readonly label: string; readonly isDone: boolean | undefined }[]
-    | undefined;
+  readonly options: QuestionContent['options'];
   /** The label of the option that the bar's main button offers. */
   readonly mainLabel: string | undefined;
 }
@@ -41,28 +33,21 @@ export function Options({ options, mainLabel }: OptionsProps) {
   return (
     <fieldset className={styles['choices']} aria-labelledby="headline">
       {options.map(({ label, isDone }, i) => (
-        <button
+        <FrameButton
           key={label}
-          type="button"
-          className={buttonClass('line')}
           data-main={label === mainLabel || undefined}
           data-done={isDone || undefined}
           onClick={() => lessons.choose(i)}
         >
           {label}
-        </button>
+        </FrameButton>
       ))}
     </fieldset>
   );
 }
 
-interface VerdictLineProps {
-  readonly verdict: Verdict | null | undefined;
-  readonly pendingChoice?: string | undefined;
-}
-
 /** The element is always present, so that screen readers announce its text. */
-export function VerdictLine({ verdict, pendingChoice }: VerdictLineProps) {
+export function VerdictLine({ verdict, pendingChoice }: QuestionContent) {
   const text = verdict?.text ?? (pendingChoice && `Your prediction: “${pendingChoice}”`);
   return (
     <p className={styles['verdict']} aria-live="polite" data-verdict={verdict?.kind}>

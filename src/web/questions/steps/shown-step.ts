@@ -9,14 +9,6 @@ export function shownStep({ guide }: QuestionController) {
   const caption = step.caption ?? fallbackCaption(moment);
   const action = actionOf(step, guide.isGuiding());
   const options = isHeld ? undefined : step.caption?.options;
-  return {
-    ...caption,
-    action,
-    options,
-    choices: prediction?.choices,
-    verdict,
-    pendingChoice,
-    isHeld,
-    isLine,
-  };
+  const choices = prediction?.choices;
+  return { ...caption, action, options, choices, verdict, pendingChoice, isHeld, isLine };
 }

@@ -2,6 +2,7 @@ import { accountFeedOf } from '../../../app/account/account-feed.ts';
 import { hasStartedOver } from '../../../app/run/start-over.ts';
 import { AccountPresenter } from '../../../app/sandbox/replay/account-presenter.ts';
 import type { SandboxController } from '../../../app/sandbox/sandbox-controller.ts';
+import { stopAll } from '../../kit/stop-all.ts';
 import styles from '../strip/strip.module.css';
 import { StripDrawing } from '../strip/strip-drawing.tsx';
 import { ListOpener, PlacedList } from './account-list.tsx';
@@ -28,11 +29,11 @@ function followHistory({ state, playing }: SandboxController): () => void {
       entriesOf(playing).length > 0 || player.branches().length > 0 || hasStartedOver(player);
     if (hasHistory !== state.getState().hasHistory) state.setState({ hasHistory });
   };
-  const stops = [state, accountFeedOf(playing).state].map((source) => source.subscribe(update));
+  const stop = stopAll(
+    [state, accountFeedOf(playing).state].map((source) => source.subscribe(update)),
+  );
   update();
-  return () => {
-    for (const stop of stops) stop();
-  };
+  return stop;
 }
 
 function connect(sandbox: SandboxController): void {

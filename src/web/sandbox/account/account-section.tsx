@@ -20,6 +20,8 @@ import type { SandboxController } from '../../../app/sandbox/sandbox-controller.
 import { captionText } from '../../../app/sandbox/shown-state.ts';
 import { questionFragment } from '../../../app/store/navigation/question-fragment.ts';
 import { comparePositions } from '../../../sim/engine/time.ts';
+import { formatCount } from '../../../text/format.ts';
+import { formatClockTime } from '../../../text/time.ts';
 import { passFocusToMain } from '../../frame/bar.ts';
 import { flag } from '../../kit/class-names.ts';
 import { useSandbox } from '../../kit/hooks/sandbox.ts';
@@ -27,7 +29,6 @@ import { useFollowed } from '../../kit/hooks/use-followed.ts';
 import { useListeners } from '../../kit/hooks/use-listeners.ts';
 import { LinkButton } from '../../kit/link-button.tsx';
 import styles from './account.module.css';
-import { BranchList } from './branch-list.tsx';
 import { type EntryActions, EntryList } from './entry-list.tsx';
 import { LINKS } from './links.ts';
 import { ListAnchor } from './list-anchor.ts';
@@ -50,20 +51,13 @@ function currentIndex({ state, playing }: SandboxController): number {
 function useAccount(sandbox: SandboxController) {
   const { state, playing } = sandbox;
   const { player } = playing;
-  const [feed, mysql, caveats] = [
-    accountFeedOf(playing).state,
-    mysqlAccountStoreOf(player),
-    shownCaveatsOf(player),
-  ];
+  const feed = accountFeedOf(playing).state;
+  const [mysql, caveats] = [mysqlAccountStoreOf(player), shownCaveatsOf(player)];
   const sources = [state, feed, mysql, caveats, entryViewerOf(player)];
   const links = useFollowed(sources, () => {
     const { steps, offersReplay = false, isSummary = false } = state.getState().screen ?? {};
-    const list = {
-      player,
-      isEmpty: entriesOf(playing).length === 0,
-      hasReplayButton: offersReplay,
-      isSummary,
-    };
+    const isEmpty = entriesOf(playing).length === 0;
+    const list = { player, isEmpty, hasReplayButton: offersReplay, isSummary };
     return steps ? [] : LINKS.filter(({ isOffered }) => isOffered(list));
   });
   const account = useFollowed(sources, () => {
@@ -174,10 +168,31 @@ export function AccountSection({ onChoose, lastLink, children, ...rest }: Accoun
             {label}
           </LinkButton>
         ))}
-        <BranchList branches={branches} switchTo={switchTo} />
+        {branchList(branches, switchTo)}
         {lastLink}
       </div>
       {children}
     </section>
   );
 }
+
+/** Lists the runs that the user left by acting in their past. */
+export const branchList = (
+  branches: readonly RunBranch[],
+  switchTo: (branch: RunBranch) => void,
+) =>
+  branches.length === 0 ? null : (
+    <details className={styles['branches']}>
+      <summary className="link">
+        {formatCount(branches.length, 'other branch', 'other branches')}
+      </summary>
+      <ul>
+        {branches.map((branch) => (
+          <li key={branch.id}>
+            <LinkButton onClick={() => switchTo(branch)}>{`Switch to: ${branch.title}`}</LinkButton>
+            {` left at ${formatClockTime(branch.leftAt.timeUs)}`}
+          </li>
+        ))}
+      </ul>
+    </details>
+  );

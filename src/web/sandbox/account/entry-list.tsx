@@ -47,15 +47,8 @@ interface RowProps extends Pick<AccountEntry, 'title' | 'tone' | 'isAhead'> {
   readonly actions: EntryActions;
 }
 
-const Row = memo(function EntryRow({
-  id,
-  title,
-  status,
-  isAhead,
-  tabIndex,
-  actions,
-  ...row
-}: RowProps) {
+const Row = memo(function EntryRow(row: RowProps) {
+  const { id, title, status, isAhead, tabIndex, actions } = row;
   const label = TOGGLE_LABELS[status] ?? '';
   return (
     <li

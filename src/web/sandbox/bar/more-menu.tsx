@@ -8,7 +8,7 @@ import {
 } from '../../../app/sandbox/quorum/quorum-rules.ts';
 import type { SandboxController } from '../../../app/sandbox/sandbox-controller.ts';
 import { questionFragment } from '../../../app/store/navigation/question-fragment.ts';
-import { buttonClass } from '../../frame/button-class.ts';
+import { FrameButton } from '../../frame/frame-button.tsx';
 import type { MenuItem } from '../../frame/menu/menu.tsx';
 import { useSandbox } from '../../kit/hooks/sandbox.ts';
 import { Icon } from '../../kit/icon.tsx';
@@ -44,15 +44,15 @@ export function MoreMenu() {
     );
   };
   return (
-    <button
-      type="button"
-      className={buttonClass('filled', styles['menu'])}
+    <FrameButton
+      kind="filled"
+      className={styles['menu']}
       aria-label="Other things to try"
       aria-haspopup="menu"
       aria-expanded="false"
       onClick={open}
     >
       <Icon name="next" />
-    </button>
+    </FrameButton>
   );
 }

@@ -7,7 +7,12 @@ import {
   WRITE_LABEL,
 } from '../../../app/sandbox/bar-model.ts';
 import type { SandboxController } from '../../../app/sandbox/sandbox-controller.ts';
-import { barButtonClass, focusMainButton, passFocusToMain } from '../../frame/bar.ts';
+import {
+  barButtonClass,
+  focusMainButton,
+  passFocusToMain,
+  withFocusOnMain,
+} from '../../frame/bar.ts';
 import { eventTimelineOf } from '../../frame/event-timeline.ts';
 import { PlayButton } from '../../frame/playback.tsx';
 import { BackButton, BarButton, StepBar, Steps } from '../../frame/step-bar.tsx';
@@ -32,12 +37,6 @@ function pressMain(sandbox: SandboxController): void {
   void sandbox.playing.director.main();
 }
 
-/** Wraps the action of a control that the action removes. */
-const withFocusOnMain = (action: () => unknown) => (): void => {
-  focusMainButton();
-  action();
-};
-
 /** Starts the read, or the write while the read is the main action. */
 export function startOther({ state, presenter: { controls } }: SandboxController): void {
   focusMainButton();
@@ -45,11 +44,7 @@ export function startOther({ state, presenter: { controls } }: SandboxController
 }
 
 /** Offers the action of `startOther` while the run plays freely. */
-export function OtherLink({
-  className = styles['read'],
-}: {
-  readonly className?: string | undefined;
-}) {
+export function OtherLink({ className = styles['read'] }: { className?: string | undefined }) {
   const sandbox = useSandbox();
   const label = useSandboxState(
     (state) => !state.screen?.steps && !state.tools && liveLabels(state)[1],
@@ -88,10 +83,7 @@ interface SandboxBarProps extends PropsWithChildren {
 /** Shows Play and the reader's word, or the steps. A tour has its own controls instead. */
 export function SandboxBar({ menu, other, children }: SandboxBarProps) {
   const sandbox = useSandbox();
-  const {
-    playing,
-    presenter: { controls },
-  } = sandbox;
+  const { playing, presenter } = sandbox;
   const { director } = playing;
   // Without the app, the word's last step leads back to its field.
   const leadOn = (direction: 1 | -1) => direction === 1 && (askForWord(sandbox) ?? true);
@@ -102,7 +94,7 @@ export function SandboxBar({ menu, other, children }: SandboxBarProps) {
   }));
   // Escape and the browser's Back also switch between the two.
   const root = useFocusFallback<HTMLElement>(focusMainButton);
-  const startWrite = withFocusOnMain(() => controls.forward());
+  const startWrite = withFocusOnMain(() => presenter.controls.forward());
   return (
     <StepBar
       ref={root}
@@ -127,7 +119,7 @@ export function SandboxBar({ menu, other, children }: SandboxBarProps) {
       }}
       others={
         <>
-          {write === 'field' ? <WordField word={playing.word} submit={startWrite} /> : null}
+          {write === 'field' ? <WordField submit={startWrite} /> : null}
           {write === 'link' ? (
             <BarButton place="exit" data-secondary="" onClick={startWrite}>
               {WRITE_LABEL}

@@ -1,6 +1,6 @@
 import { type KeyboardEvent, type MouseEvent, useLayoutEffect, useRef } from 'react';
-import type { PlayerHandle } from '../../../app/player/create-player.ts';
 import { cleanWord, DEFAULT_WORD, limitEdit, MAX_WORD_LENGTH } from '../../../text/word.ts';
+import { useSandbox } from '../../kit/hooks/sandbox.ts';
 import styles from '../sandbox.module.css';
 
 /** WebKit would replace the selection that the focus makes by a caret, when the button is released. */
@@ -14,13 +14,8 @@ function keepSelection({ currentTarget: input }: MouseEvent<HTMLInputElement>): 
 }
 
 /** The field in which the reader types a word. Enter or Page Down calls `submit`. */
-export function WordField({
-  word,
-  submit,
-}: {
-  readonly word: PlayerHandle['word'];
-  submit(): void;
-}) {
+export function WordField({ submit }: { submit(): void }) {
+  const { word } = useSandbox().playing;
   const field = useRef<HTMLInputElement>(null);
   useLayoutEffect(() => {
     const show = (value: string): void => {

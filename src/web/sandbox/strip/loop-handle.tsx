@@ -1,4 +1,4 @@
-import { type KeyboardEvent, type RefObject, useLayoutEffect, useRef } from 'react';
+import { type KeyboardEvent, useLayoutEffect, useRef } from 'react';
 import type { LoopRange } from '../../../app/run/playback-bounds.ts';
 import { percent } from '../../../app/sandbox/strip/lanes.ts';
 import { sharedAxisOf } from '../../../app/sandbox/strip/shared-axis.ts';
@@ -8,8 +8,8 @@ import { useSandbox } from '../../kit/hooks/sandbox.ts';
 import { useFollowed } from '../../kit/hooks/use-followed.ts';
 import { useListeners } from '../../kit/hooks/use-listeners.ts';
 import { SLIDER_STEPS } from './scrubbing.ts';
+import type { StripPartProps } from './step-button.tsx';
 import styles from './strip.module.css';
-import type { StripController } from './strip-controller.ts';
 
 /** How far each key moves a handle, as a fraction of the strip. */
 const KEY_DELTAS: Readonly<Record<string, number>> = {
@@ -23,14 +23,12 @@ const KEY_DELTAS: Readonly<Record<string, number>> = {
   End: 1,
 };
 
-interface LoopHandleProps {
-  readonly end: keyof LoopRange;
-  readonly strip: StripController;
-  readonly slider: RefObject<HTMLElement | null>;
-}
-
 /** The bracket at one end of the loop. Delete clears the loop. */
-export function LoopHandle({ end, strip, slider }: LoopHandleProps) {
+export function LoopHandle({
+  end,
+  strip,
+  slider,
+}: StripPartProps & { readonly end: keyof LoopRange }) {
   const sandbox = useSandbox();
   const { player } = sandbox.playing;
   const shared = sharedAxisOf(sandbox);

@@ -7,7 +7,7 @@ import { useListeners } from '../../kit/hooks/use-listeners.ts';
 import styles from './strip.module.css';
 import type { StripController } from './strip-controller.ts';
 
-interface StepButtonProps {
+export interface StripPartProps {
   readonly strip: StripController;
   readonly slider: RefObject<HTMLElement | null>;
 }
@@ -16,7 +16,7 @@ interface StepButtonProps {
  * Offers to step through the write at the handle. It covers a little of the picture, so it shows only
  * while the user works with the strip.
  */
-export function StepButton({ strip, slider }: StepButtonProps) {
+export function StepButton({ strip, slider }: StripPartProps) {
   const { controls } = useSandbox().presenter;
   const offer = useStore(strip.view, (view) => view.offer);
   const [isInUse, setInUse] = useState(false);

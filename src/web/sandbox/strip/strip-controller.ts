@@ -56,6 +56,7 @@ import {
 } from '../../../sim/engine/time.ts';
 import { formatClockTime, formatSpokenClockTime } from '../../../text/time.ts';
 import { holdsSpokenValue, TIME_REFRESH_MS } from '../../frame/playback-controls.ts';
+import { stopAll } from '../../kit/stop-all.ts';
 import { bindKeys, bindScrubbing, SLIDER_STEPS } from './scrubbing.ts';
 
 /** The layout's pixels are those of this font size, and grow with the user's text size. */
@@ -119,13 +120,7 @@ export class StripController {
   #elements: StripElements | undefined;
   #tools: StripTools | undefined;
   #stripAxis: StripAxis = timeAxis([], 0, 0);
-  #drawn:
-    | {
-        readonly space: StripSpace;
-        readonly lanes: readonly Lane[];
-        readonly marks: readonly Mark[];
-      }
-    | undefined;
+  #drawn: { space: StripSpace; lanes: readonly Lane[]; marks: readonly Mark[] } | undefined;
   #widthPx = 0;
   #axisWidthPx = 0;
   #drawnInputs: readonly unknown[] = [];
@@ -165,10 +160,7 @@ export class StripController {
       resize();
     };
     document.fonts.addEventListener('loadingdone', onFontsLoaded, { signal });
-    const stops = [...this.#followRun(), () => observer.disconnect()];
-    signal.addEventListener('abort', () => {
-      for (const stop of stops) stop();
-    });
+    signal.addEventListener('abort', stopAll([...this.#followRun(), () => observer.disconnect()]));
   }
 
   #followRun(): readonly (() => void)[] {
@@ -292,20 +284,12 @@ export class StripController {
     const hasNames = this.#hasNames() || lanes.length > 1;
     const drawn = lanes.map((lane, key) => {
       const { name, requests, isTall } = lane;
-      return {
-        key,
-        name: hasNames ? name : '',
-        requests,
-        isTall,
-        boxes: layOutRow(space, lane, untilUs),
-      };
+      const boxes = layOutRow(space, lane, untilUs);
+      return { key, name: hasNames ? name : '', requests, isTall, boxes };
     });
     const above = layOutMarks(space, marks, selected);
-    const phaseNames = layOutPhaseNames(
-      space,
-      drawn.flatMap(({ boxes }) => boxes),
-      above,
-    );
+    const laneBoxes = drawn.flatMap(({ boxes }) => boxes);
+    const phaseNames = layOutPhaseNames(space, laneBoxes, above);
     this.#show('rows', { marks: [...above, ...phaseNames], lanes: drawn, widthPx: space.widthPx });
     this.#drawn = { space, lanes, marks };
   }
@@ -348,15 +332,10 @@ export class StripController {
       .closest('section')
       ?.style.setProperty('--names-width', `${namesPx / FONT_PX}em`);
     this.#axisWidthPx = (this.#widthPx || HIDDEN_WIDTH_PX) - namesPx;
+    const failoverUs = expectedFailoverUs(this.#player.run().scenario.config);
     const plain = tools?.spacesEventsEvenly
       ? eventAxis(this.#player, edgeUs)
-      : timeAxis(
-          accounts,
-          edgeUs,
-          this.#axisWidthPx,
-          this.#mysql,
-          expectedFailoverUs(this.#player.run().scenario.config),
-        );
+      : timeAxis(accounts, edgeUs, this.#axisWidthPx, this.#mysql, failoverUs);
     // With the tools, the user chooses between time and events.
     this.#stripAxis =
       accounts[0] && !tools

@@ -12,7 +12,7 @@ import { flag } from '../../kit/class-names.ts';
 import { useSandbox } from '../../kit/hooks/sandbox.ts';
 import { useListeners } from '../../kit/hooks/use-listeners.ts';
 import { LoopHandle } from './loop-handle.tsx';
-import { StepButton } from './step-button.tsx';
+import { StepButton, type StripPartProps } from './step-button.tsx';
 import styles from './strip.module.css';
 import { StripController, type StripTools } from './strip-controller.ts';
 
@@ -22,9 +22,7 @@ interface StripDrawingProps {
   readonly tools: StripTools | undefined;
 }
 
-interface PartProps {
-  readonly strip: StripController;
-}
+type PartProps = Pick<StripPartProps, 'strip'>;
 
 export function StripDrawing({ slider, digits, tools }: StripDrawingProps) {
   const sandbox = useSandbox();

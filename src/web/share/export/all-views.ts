@@ -21,15 +21,8 @@ export interface ViewsExportOptions {
   link(): string | null;
 }
 
-/** A ZIP archive with an image of every view at one moment. */
-export interface ViewsArchive {
-  readonly zip: Blob;
-  /** The titles of the views that were skipped because they drew no picture in time. */
-  readonly missing: readonly string[];
-}
-
 /** Encodes an image as the contents of a file. */
-type PictureEncoder = (picture: ExportedPicture) => Promise<Blob>;
+export type PictureEncoder = (picture: ExportedPicture) => Promise<Blob>;
 
 /**
  * Exports an image of every view as a ZIP archive. A view can be captured only while it is
@@ -42,11 +35,12 @@ export async function exportAllViews(
   extension: string,
   encode: PictureEncoder,
   report: ReportProgress,
-): Promise<ViewsArchive> {
+) {
   const { store, links } = page;
   const { hidesTools, tab, asTable, setHidesTools, setTab, setAsTable } = store.getState();
   const release = links.suspendUrlUpdates();
   const files: Record<string, Uint8Array<ArrayBuffer>> = {};
+  /** The titles of the views that drew no picture in time. */
   const missing: string[] = [];
   let last = tab;
   try {

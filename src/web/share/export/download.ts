@@ -1,4 +1,3 @@
-/** Makes the browser download `content` as a file. */
 export function downloadBlob(name: string, content: Blob): void {
   const url = URL.createObjectURL(content);
   const link = document.createElement('a');
@@ -9,7 +8,6 @@ export function downloadBlob(name: string, content: Blob): void {
   setTimeout(() => URL.revokeObjectURL(url), 10_000);
 }
 
-/** Makes the browser download `text` as a UTF-8 file. */
 export const downloadText = (name: string, text: string, type: string): void =>
   downloadBlob(name, new Blob([text], { type: `${type};charset=utf-8` }));
 

@@ -4,6 +4,9 @@ import { capitalize, formatCount } from '../../../text/format.ts';
 import { formatClockTime } from '../../../text/time.ts';
 import type { PageServices } from '../../kit/hooks/page.ts';
 
+type CaptionSource = Pick<PageServices, 'player' | 'links' | 'viewExports'>;
+
+/** What accompanies the current view in an exported image. */
 interface ExportCaption {
   readonly tab: ViewTab;
   /** A short name for the image, as its alternative text. */
@@ -17,14 +20,7 @@ interface ExportCaption {
   readonly factsText?: string;
 }
 
-/**
- * Returns the title, caption and details that accompany the current view in an exported image.
- */
-export function currentExportCaption({
-  player,
-  links,
-  viewExports,
-}: Pick<PageServices, 'player' | 'links' | 'viewExports'>): ExportCaption {
+export function currentExportCaption({ player, links, viewExports }: CaptionSource): ExportCaption {
   const { screen } = links.currentRoute();
   // Steps show the cluster, whichever view they cover.
   const tab = screen.kind === 'workbench' && !viewExports.overrides ? screen.view : 'cluster';

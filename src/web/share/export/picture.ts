@@ -49,25 +49,16 @@ function viewLegend(view: ViewTab, names?: readonly string[]): readonly LegendRo
   return note ? [...entries, { name: '', description: note }] : entries;
 }
 
-/**
- * Captures the current view with its title, caption and legend. Returns null if the view has no
- * image to export.
- */
+/** Returns null if the view has no image to export. */
 export function captureCurrentPicture(
   page: PageServices,
   { theme, transparent, link }: PictureExportOptions,
 ): ExportedPicture | null {
   const scene = page.viewExports.snapshot(theme);
   if (!scene) return null;
-  const {
-    tab,
-    label,
-    title,
-    caption: shownCaption,
-    facts,
-    factsText = `${facts.join(', ')}.`,
-  } = currentExportCaption(page);
-  const caption = createRedactor(page.player.run(), link !== null).caption(shownCaption);
+  const shown = currentExportCaption(page);
+  const { tab, label, title, facts, factsText = `${facts.join(', ')}.` } = shown;
+  const caption = createRedactor(page.player.run(), link !== null).caption(shown.caption);
   const legend = page.viewExports.overrides ? LESSON_LEGEND : viewLegend(tab, scene.legendNames);
   const figure = buildExportFigure(
     scene,

@@ -50,10 +50,7 @@ export async function saveStandalonePage(
     fillIn,
     () => err(LOAD_FAILED_TEXT),
   );
-  if (!page.ok) {
-    toast(page.problem, { tone: 'problem' });
-    return;
-  }
+  if (!page.ok) return toast(page.problem, { tone: 'problem' });
   downloadText(`${name}.html`, page.value, 'text/html');
   toast('Web page saved. Open the file in a browser to play it.');
 }

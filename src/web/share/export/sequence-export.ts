@@ -50,14 +50,12 @@ export interface SequenceDiagramSources {
  * is no such transaction or its events are unavailable, the diagram covers the loop range, or else
  * the last few milliseconds.
  */
-export function exportSequenceDiagram({
-  player,
-  store,
-  link,
-}: SequenceDiagramSources): SequenceDiagramFile {
+export function exportSequenceDiagram(sources: SequenceDiagramSources): SequenceDiagramFile {
+  const { player, store, link } = sources;
   const draw = (subject: SequenceDiagramScope, { events }: EventWindow) =>
     buildSequenceDiagram(events, player.run(), link, subject);
-  const txn = selectedTxn(store);
+  const { followedTxn, selection } = store.getState();
+  const txn = followedTxn ?? (selection?.kind === 'transaction' ? Number(selection.id) : null);
   const txnEvents = txn === null ? EMPTY_WINDOW : readEventsAroundTxn(player, txn);
   const txnDiagram = txn === null ? null : draw({ kind: 'transaction', txn }, txnEvents);
   if (txnDiagram?.ok) {
@@ -70,10 +68,8 @@ export function exportSequenceDiagram({
   const loop = player.loop();
   const endUs = Math.min(nowUs, loop?.toUs ?? nowUs);
   const fromUs = Math.min(endUs, loop?.fromUs ?? Math.max(0, nowUs - DEFAULT_RANGE_US));
-  const rangeEvents = readEventsFrom(
-    player,
-    findFirstEventAtOrAfter(player, { timeUs: fromUs, n: 0 }),
-  );
+  const first = findFirstEventAtOrAfter(player, { timeUs: fromUs, n: 0 });
+  const rangeEvents = readEventsFrom(player, first);
   const toUs = Math.min(endUs, rangeEvents.truncatedAtUs ?? endUs);
   const rangeDiagram = draw({ kind: 'range', fromUs, toUs }, rangeEvents);
   const description = `The diagram shows all messages from ${formatClockTime(fromUs)} to ${formatClockTime(toUs)}.`;
@@ -111,9 +107,3 @@ function readEventsAroundTxn(player: SequenceDiagramSources['player'], txn: numb
 }
 
 const SELECT_TXN_HINT = 'To diagram a single transaction, select it or follow a write first.';
-
-function selectedTxn(store: SequenceDiagramSources['store']): number | null {
-  const { followedTxn, selection } = store.getState();
-  if (followedTxn !== null) return followedTxn;
-  return selection?.kind === 'transaction' ? Number(selection.id) : null;
-}

@@ -2,6 +2,7 @@ import { useRef, useState } from 'react';
 import { TimeSlice, yieldToPage } from '../../../app/clock/sliced-task.ts';
 import { Button } from '../../kit/button.tsx';
 import { usePage } from '../../kit/hooks/page.ts';
+import { onDialogClosed } from '../../kit/on-dialog-closed.ts';
 import styles from '../share.module.css';
 
 /** An export awaits this between its steps, with the fraction that is done. It throws on cancel. */
@@ -23,7 +24,7 @@ export function useExportTask() {
     const controller = new AbortController();
     running.current = controller;
     const trigger = document.activeElement as HTMLElement;
-    const unsubscribe = store.subscribe(({ dialog }) => dialog === 'share' || controller.abort());
+    const unsubscribe = onDialogClosed(store, 'share', () => controller.abort());
     const slice = new TimeSlice(() => frames.now());
     let shownMs = frames.now();
     try {

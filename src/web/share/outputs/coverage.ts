@@ -118,10 +118,7 @@ const OMISSIONS: Readonly<Record<Addition, Partial<Record<Output, string>>>> = {
   },
 };
 
-export function additionsOnScreen({
-  links,
-  playing,
-}: Pick<AppServices, 'links' | 'playing'>): readonly Addition[] {
+export function additionsOnScreen({ links, playing }: Pick<AppServices, 'links' | 'playing'>) {
   const route = links.currentRoute();
   const isInTour = links.tours.state.getState() !== null;
   return [

@@ -1,5 +1,5 @@
 import { ArrowDown, ArrowUp, Play, Replace, X } from 'lucide-react';
-import { useId, useMemo } from 'react';
+import { useEffect, useId, useMemo, useReducer } from 'react';
 import { randomSeed, seedNumber } from '../../../app/practice/seed.ts';
 import { parseProblemLink, problemLink } from '../../../app/tours/homework-problems.ts';
 import type { DraftMoment } from '../../../app/tours/tour-draft.ts';
@@ -10,7 +10,6 @@ import { IconButton } from '../../kit/button.tsx';
 import { usePage } from '../../kit/hooks/page.ts';
 import { describeMoment } from './moments.ts';
 import styles from './tour.module.css';
-import { useMomentHeadline } from './use-moment-headline.ts';
 
 interface MomentRowProps {
   readonly moment: DraftMoment;
@@ -112,4 +111,27 @@ function Thumbnail({ slots }: { readonly slots: readonly string[] }) {
       <path d={unlit.join('')} />
     </svg>
   );
+}
+
+const headlinesByLink = new Map<string, string>();
+/** Each moment replays its run, so only one is opened at a time. */
+let queue = Promise.resolve();
+
+/** Returns the headline that a moment opens with, or '' until it is known. */
+function useMomentHeadline(link: string, isNeeded: boolean): string {
+  const [, rerender] = useReducer((count: number) => count + 1, 0);
+  useEffect(() => {
+    if (!isNeeded || headlinesByLink.has(link)) return;
+    const controller = new AbortController();
+    const find = async (): Promise<void> => {
+      const { findMomentHeadline } = await import('./moment-headline.ts');
+      headlinesByLink.set(link, await findMomentHeadline(link, controller.signal));
+      rerender();
+    };
+    queue = queue.then(find).catch((error) => {
+      if (!controller.signal.aborted) reportError(error);
+    });
+    return () => controller.abort();
+  }, [link, isNeeded]);
+  return headlinesByLink.get(link) ?? '';
 }

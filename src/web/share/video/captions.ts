@@ -13,7 +13,7 @@ const MIN_CUE_DURATION_S = 1.2;
  * start and end during that hold are skipped.
  */
 export class CaptionTrack {
-  readonly #cues: CaptionCue[] = [];
+  readonly #cues: Omit<CaptionCue, 'toS'>[] = [];
 
   /**
    * Returns the caption to display at `timeS`, given the run's current caption `sentence`. Calls
@@ -21,21 +21,16 @@ export class CaptionTrack {
    */
   textAt(timeS: number, sentence: string): string {
     const last = this.#cues.at(-1);
-    if (
-      last === undefined ||
-      (last.text !== sentence && timeS - last.fromS >= MIN_CUE_DURATION_S)
-    ) {
-      if (last !== undefined) this.#cues[this.#cues.length - 1] = { ...last, toS: timeS };
-      this.#cues.push({ fromS: timeS, toS: timeS, text: sentence });
-      return sentence;
-    }
-    return last.text;
+    if (last && (last.text === sentence || timeS - last.fromS < MIN_CUE_DURATION_S))
+      return last.text;
+    this.#cues.push({ fromS: timeS, text: sentence });
+    return sentence;
   }
 
   /** Returns all non-empty cues, with the last cue extended to `endS`. */
   cues(endS: number): readonly CaptionCue[] {
     return this.#cues
-      .map((cue, i) => (i === this.#cues.length - 1 ? { ...cue, toS: endS } : cue))
+      .map((cue, i) => ({ ...cue, toS: this.#cues[i + 1]?.fromS ?? endS }))
       .filter(({ text }) => text !== '');
   }
 }

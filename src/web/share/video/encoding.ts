@@ -23,14 +23,8 @@ const BITS_PER_PIXEL = 0.04;
 export const bitrateFor = ({ width, height }: ElementSize): number =>
   Math.round(width * height * FRAMES_PER_SECOND * BITS_PER_PIXEL);
 
-/**
- * Returns the first preferred format that this browser can encode at the given size, or null if
- * there is none.
- */
-export async function findSupportedVideoFormat({
-  width,
-  height,
-}: ElementSize): Promise<VideoFormat | null> {
+/** Returns the first preferred format that this browser can encode at this size. */
+export async function findSupportedVideoFormat(size: ElementSize): Promise<VideoFormat | null> {
   // Browsers expose `VideoEncoder` only in secure contexts.
   if (typeof VideoEncoder === 'undefined') return null;
   // WebKit on Linux crashes if encoder support is queried before its media library is initialized,
@@ -39,10 +33,10 @@ export async function findSupportedVideoFormat({
   // Let Mediabunny choose: it avoids profiles that stall certain browsers, and runs a test encode
   // where reported support is unreliable.
   const { getFirstEncodableVideoCodec, Quality } = await import('mediabunny');
-  const quality = new Quality({ bitrate: bitrateFor({ width, height }) });
+  const quality = new Quality({ bitrate: bitrateFor(size) });
   const found = await getFirstEncodableVideoCodec(
     PREFERRED_FORMATS.map(({ codec }) => codec),
-    { width, height, quality, frameRate: FRAMES_PER_SECOND },
+    { ...size, quality, frameRate: FRAMES_PER_SECOND },
   );
   return PREFERRED_FORMATS.find(({ codec }) => codec === found) ?? null;
 }

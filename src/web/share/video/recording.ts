@@ -21,23 +21,13 @@ export interface VideoMetadata {
   readonly comment?: string;
 }
 
-/**
- * A video file being recorded from a canvas. Pending operations reject if the export is aborted or
- * the encoder stalls.
- */
-export interface VideoRecording {
-  /** Appends the canvas's current contents as the next frame. */
-  addFrame(): Promise<void>;
-  finish(): Promise<Blob>;
-  cancel(): Promise<void>;
-}
-
+/** Records a canvas as a video file. Pending operations reject if the export is aborted or the encoder stalls. */
 export async function startRecording(
   canvas: HTMLCanvasElement,
   { extension, codec }: VideoFormat,
   metadata: VideoMetadata,
   signal: AbortSignal,
-): Promise<VideoRecording> {
+) {
   const { BufferTarget, CanvasSource, Mp4OutputFormat, Output, Quality, WebMOutputFormat } =
     await import('mediabunny');
   const target = new BufferTarget();
@@ -58,6 +48,7 @@ export async function startRecording(
   await output.start();
   let frame = 0;
   return {
+    /** Appends the canvas's current contents as the next frame. */
     addFrame: async () => {
       await watchdog.guard(source.add(frame++ / FRAMES_PER_SECOND, 1 / FRAMES_PER_SECOND));
       await watchdog.waitForFrames(frame - MAX_PENDING_FRAMES);

@@ -36,6 +36,7 @@ export interface VideoSpec extends FrameSpec {
   readonly hasLink: boolean;
 }
 
+type Surface = Pick<CanvasSurface, 'measure' | 'paint'>;
 type VideoTiming = Pick<VideoSpec, 'fromUs' | 'toUs' | 'rateUs' | 'steps'>;
 
 export const videoDurationS = ({ fromUs, toUs, rateUs, steps }: VideoTiming): number =>
@@ -44,13 +45,8 @@ export const videoDurationS = ({ fromUs, toUs, rateUs, steps }: VideoTiming): nu
 function frameAt({ fromUs, rateUs, steps }: VideoTiming, timeS: number) {
   if (steps?.length) return stepFrameAt(steps, timeS);
   const shownUs = fromUs + timeS * rateUs;
-  return {
-    at: endOfInstant(Math.floor(shownUs)),
-    shownUs,
-    isPlaying: true,
-    selection: null,
-    headline: null,
-  };
+  const at = endOfInstant(Math.floor(shownUs));
+  return { at, shownUs, isPlaying: true, selection: null, headline: null };
 }
 
 export const videoFrameCount = (spec: VideoTiming): number =>
@@ -67,13 +63,9 @@ export class VideoRenderer {
   readonly #captions = new CaptionTrack();
   readonly #redactor: Redactor;
   readonly #latestCaption: () => string;
-  readonly #surface: Pick<CanvasSurface, 'measure' | 'paint'>;
+  readonly #surface: Surface;
 
-  constructor(
-    offscreen: OffscreenPlayer,
-    spec: VideoSpec,
-    surface: Pick<CanvasSurface, 'measure' | 'paint'>,
-  ) {
+  constructor(offscreen: OffscreenPlayer, spec: VideoSpec, surface: Surface) {
     this.#offscreen = offscreen;
     this.#spec = spec;
     this.#surface = surface;

@@ -1,6 +1,6 @@
 /** The tools have no caption of their own. They add a view's words and a stepped event to the sandbox's. */
 
-import { useLayoutEffect } from 'react';
+import { useEffect, useLayoutEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { isStatedIn, splitSentences } from '../../../analysis/account/stated-caveats.ts';
 import { mysqlAccountStoreOf } from '../../../app/account/mysql-account-store.ts';
@@ -13,11 +13,10 @@ import type { ViewTab } from '../../../app/store/views.ts';
 import type { Caption } from '../../../text/caption.ts';
 import { FAILOVER_TIME_CAVEAT } from '../../../text/failover-time.ts';
 import { COMPARE_REPLICAS_LABEL } from '../../frame/header.tsx';
-import { useAppState } from '../../kit/hooks/page.ts';
+import { useAppState, usePage, useRunSummary } from '../../kit/hooks/page.ts';
 import { useSandbox, useSandboxState } from '../../kit/hooks/sandbox.ts';
 import { SECOND_REPLICA_LABEL } from '../../sandbox/caption-links.ts';
 import { useSuggestedAction } from '../hooks/use-suggested-action.ts';
-import { useSteppedEvent } from './use-stepped-event.ts';
 
 /** A notice, such as the reason why an action was refused, is never replaced. Nor is a replay's line between two stops. */
 function leadingCaption(
@@ -90,4 +89,25 @@ export function CaptionAdditions(): null {
   });
   useLayoutEffect(() => () => sandbox.setTools(null), [sandbox]);
   return null;
+}
+
+/** How long the “Stepped back over” notice replaces the event. */
+const STEP_BACK_NOTICE_MS = 2_500;
+
+/** Describes the event to which the user has stepped. Returns an empty string after any other move. */
+function useSteppedEvent(): string {
+  const count = useRunSummary((summary) => (summary.state === 'playing' ? null : summary.count));
+  const { player } = usePage();
+  const event = useRunSummary(({ caption }) => (player.hasStepped() ? caption : ''));
+  const undone = useRunSummary(({ undoCaption }) => undoCaption);
+  const [expiredAtCount, setExpiredAtCount] = useState<number | null>(null);
+  useEffect(() => {
+    if (undone === '') return;
+    const timer = setTimeout(() => setExpiredAtCount(count), STEP_BACK_NOTICE_MS);
+    return () => {
+      clearTimeout(timer);
+      setExpiredAtCount(null);
+    };
+  }, [undone, count]);
+  return undone !== '' && expiredAtCount !== count ? `Stepped back over: ${undone}` : event;
 }

@@ -1,16 +1,17 @@
 import { Check } from 'lucide-react';
 import type { ReactNode } from 'react';
+import { useState } from 'react';
+import { describeRecord } from '../../../analysis/requests/row/describe-record.ts';
 import {
   TRACE_STAGE_TITLES,
   type TraceStageKind,
   type TransactionTrace,
 } from '../../../app/tracing/transaction-trace.ts';
-import type { GroupId } from '../../../sim/aurora/volume/record.ts';
+import type { GroupId, LogRecord } from '../../../sim/aurora/volume/record.ts';
 import { parseSegmentId } from '../../../sim/aurora/volume/topology.ts';
 import type { TxnId } from '../../../sim/database/ids.ts';
 import { clientOfSession } from '../../../sim/database/statements/connections.ts';
 import { useTransactionHistory } from '../hooks/use-transaction.ts';
-import { RedoRecordTable } from './redo-record-table.tsx';
 import styles from './step-list.module.css';
 import { EntityLink, StepList, StepListItem, TimestampLink } from './step-list.tsx';
 
@@ -86,3 +87,36 @@ const GroupAcks = ({ group, trace }: { group: GroupId; trace: TransactionTrace }
     </ol>
   </div>
 );
+
+/** The number of rows shown until the user clicks "Show more". */
+const INITIAL_ROW_COUNT = 8;
+
+/** Lists redo records with the change that each makes and the page it applies to. */
+function RedoRecordTable({ records }: { readonly records: readonly LogRecord[] }) {
+  const [showsAll, setShowsAll] = useState(false);
+  const visible = showsAll ? records : records.slice(0, INITIAL_ROW_COUNT);
+  return (
+    <>
+      <table className={styles['rows']}>
+        <tbody>
+          {visible.map(({ lsn, page, delta }) => (
+            <tr key={lsn}>
+              <td>
+                <EntityLink kind="record" id={lsn} />
+              </td>
+              <td>{describeRecord(delta)}</td>
+              <td>
+                <EntityLink kind="page" id={page} />
+              </td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      {visible.length < records.length ? (
+        <button type="button" className={styles['link']} onClick={() => setShowsAll(true)}>
+          Show {records.length - visible.length} more
+        </button>
+      ) : null}
+    </>
+  );
+}

@@ -122,6 +122,10 @@ function SpeedButton() {
   const isNarrow = useLayoutMode() !== 'wide';
   const label = isNarrow ? `${formatRateDuration(rateUs)}/s` : formatPlaybackRate(rateUs);
   const isSlow = slowBy >= 1.5;
+  const slowNote = isSlow && `${Math.round(slowBy)}× slower${isNarrow ? '' : ' than set'}`;
+  const note = skipped
+    ? `${isNarrow ? '' : '» '}skipped ${formatShortDuration(skipped.toUs - skipped.fromUs)}`
+    : slowNote;
   const trigger = (
     <button
       type="button"
@@ -131,11 +135,7 @@ function SpeedButton() {
     >
       <span>
         {label}
-        {skipped ? (
-          <small>{`${isNarrow ? '' : '» '}skipped ${formatShortDuration(skipped.toUs - skipped.fromUs)}`}</small>
-        ) : isSlow ? (
-          <small>{`${Math.round(slowBy)}× slower${isNarrow ? '' : ' than set'}`}</small>
-        ) : null}
+        {note ? <small>{note}</small> : null}
       </span>
       <ChevronDown className="icon" aria-hidden="true" />
     </button>

@@ -7,7 +7,6 @@ import {
 import { formatList } from '../../../text/format.ts';
 import { useDraftInput } from '../hooks/use-draft-input.ts';
 import styles from './fields.module.css';
-import { OptionField } from './fields.tsx';
 import type {
   AnySetting,
   ChoiceSetting,
@@ -122,7 +121,7 @@ interface OptionFieldProps {
   onChange(on: boolean): void;
 }
 
-export function OptionField({ label, radioGroup, checked, children, onChange }: OptionFieldProps) {
+function OptionField({ label, radioGroup, checked, children, onChange }: OptionFieldProps) {
   const id = useId();
   return (
     <div className={styles['option']}>

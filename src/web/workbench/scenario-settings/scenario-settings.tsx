@@ -38,14 +38,14 @@ export function ScenarioSettingsDialog() {
   const apply = (event: SyntheticEvent): void => {
     event.preventDefault();
     const [invalidId] = draft.problems.keys();
-    if (invalidId === undefined) return restartWith(draft.config);
+    if (invalidId === undefined) return void restartWith(draft.config);
     setError('One of the values is invalid.');
     focusField(form.current, invalidId);
   };
 
   const restartWith = (config: ClusterConfig): void => {
     const result = reconfigureRun(player.run(), config);
-    if (!result.ok) return setError(result.problem);
+    if (!result.ok) return void setError(result.problem);
     const run = result.value.value;
     const wasPlaying = player.state() === 'playing';
     store.getState().openDialog(null);

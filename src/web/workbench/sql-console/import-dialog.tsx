@@ -5,7 +5,6 @@ import { useAppState } from '../../kit/hooks/page.ts';
 import { focusOnMount } from '../../kit/mount-refs.ts';
 import { ExperimentProgress } from '../../kit/progress.tsx';
 import styles from './import-dialog.module.css';
-import { FileTextPattern, fileTextPattern } from './import-message.tsx';
 import { ImportReportView } from './import-report.tsx';
 
 /**
@@ -19,15 +18,7 @@ export function ImportDialog() {
   );
   return (
     <Dialog title={progress ? 'Importing' : 'Import report'} returnFocusId="show-import-report">
-      {progress ? (
-        <Progress {...progress} />
-      ) : (
-        report && (
-          <FileTextPattern value={fileTextPattern(report)}>
-            <ImportReportView report={report} />
-          </FileTextPattern>
-        )
-      )}
+      {progress ? <Progress {...progress} /> : report && <ImportReportView report={report} />}
     </Dialog>
   );
 }

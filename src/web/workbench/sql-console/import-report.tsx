@@ -1,5 +1,5 @@
 import { groups, sum } from 'd3-array';
-import { useEffect, useRef, useState } from 'react';
+import { createContext, useContext, useEffect, useRef, useState } from 'react';
 import type { ImportedTable, ImportReport, SkippedRow } from '../../../app/store/file-import.ts';
 import { quoteName } from '../../../sql/definition/token-reader.ts';
 import { formatCount, formatList, plural } from '../../../text/format.ts';
@@ -9,7 +9,6 @@ import { DialogClose } from '../../kit/dialog.tsx';
 import { usePage } from '../../kit/hooks/page.ts';
 import { downloadRunFile } from '../../share/run-file.ts';
 import styles from './import-dialog.module.css';
-import { Message } from './import-message.tsx';
 
 /** Shows how a file was read and what was imported. What needs the user's attention comes first. */
 export function ImportReportView({ report }: { readonly report: ImportReport }) {
@@ -20,41 +19,43 @@ export function ImportReportView({ report }: { readonly report: ImportReport }) 
   const rows = sum(tables, (table) => table.rows);
   const isIncomplete = tables.some(({ notice, skipped }) => notice !== null || skipped.length > 0);
   return (
-    <div className={styles['report']}>
-      <p ref={summary} tabIndex={-1} className={styles['summary']}>
-        <span translate="no">{fileName}</span>
-        <span>
-          {`: imported ${formatCount(tables.length, 'table')} with ${formatCount(rows, 'row')}.${isIncomplete ? ' Some rows were left out.' : ''}`}
-        </span>
-      </p>
-      <Choices report={report} />
-      {warnings.length > 0 ? (
-        <section>
-          <h3>Changed or skipped</h3>
-          <ul className={styles['warnings']}>
-            {[...new Set(warnings)].map((warning) => (
-              <li key={warning}>
-                <Message text={warning} />
-              </li>
-            ))}
-          </ul>
-        </section>
-      ) : null}
-      <dl>
-        <dt>Database</dt>
-        <dd translate="no">{database}</dd>
-        {facts.flatMap(({ label, value }) => [
-          <dt key={`${label} ${value} term`}>{label}</dt>,
-          <dd key={`${label} ${value}`}>
-            <Message text={value} />
-          </dd>,
-        ])}
-      </dl>
-      {tables.map((table) => (
-        <Table key={table.name} {...table} />
-      ))}
-      <Footer />
-    </div>
+    <FileTextPattern value={fileTextPattern(report)}>
+      <div className={styles['report']}>
+        <p ref={summary} tabIndex={-1} className={styles['summary']}>
+          <span translate="no">{fileName}</span>
+          <span>
+            {`: imported ${formatCount(tables.length, 'table')} with ${formatCount(rows, 'row')}.${isIncomplete ? ' Some rows were left out.' : ''}`}
+          </span>
+        </p>
+        <Choices report={report} />
+        {warnings.length > 0 ? (
+          <section>
+            <h3>Changed or skipped</h3>
+            <ul className={styles['warnings']}>
+              {[...new Set(warnings)].map((warning) => (
+                <li key={warning}>
+                  <Message text={warning} />
+                </li>
+              ))}
+            </ul>
+          </section>
+        ) : null}
+        <dl>
+          <dt>Database</dt>
+          <dd translate="no">{database}</dd>
+          {facts.flatMap(({ label, value }) => [
+            <dt key={`${label} ${value} term`}>{label}</dt>,
+            <dd key={`${label} ${value}`}>
+              <Message text={value} />
+            </dd>,
+          ])}
+        </dl>
+        {tables.map((table) => (
+          <Table key={table.name} {...table} />
+        ))}
+        <Footer />
+      </div>
+    </FileTextPattern>
   );
 }
 
@@ -162,5 +163,36 @@ function Footer() {
         <Button kind="primary">Done</Button>
       </DialogClose>
     </div>
+  );
+}
+
+const QUOTATION = /“[^”]*”|(?<!\w)'[^']*'/;
+
+/**
+ * Returns a pattern with one group, which matches the parts of a report's messages that come from
+ * the file: quotations, and names after the word "table" or "column" or at the start of a message.
+ */
+function fileTextPattern({ tables }: ImportReport): RegExp {
+  const names = tables
+    .flatMap(({ name, columns }) => [name, ...columns.map((column) => column.name)])
+    .sort((a, b) => b.length - a.length)
+    .map((name) => name.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&'));
+  const name = `(?<=^|[Tt]able |[Cc]olumn )(?:${names.join('|')})(?!\\w)`;
+  return new RegExp(`(${QUOTATION.source}|${name})`);
+}
+
+const FileTextPattern = createContext(new RegExp(`(${QUOTATION.source})`));
+
+/** Renders a message of the report, and excludes the file's own text from page translation. */
+function Message({ text }: { readonly text: string }) {
+  return text.split(useContext(FileTextPattern)).map((part, i) =>
+    i % 2 === 0 ? (
+      part
+    ) : (
+      // biome-ignore lint/suspicious/noArrayIndexKey: the parts of a message are never reordered.
+      <bdi key={i} translate="no">
+        {part}
+      </bdi>
+    ),
   );
 }

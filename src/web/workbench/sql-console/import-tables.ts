@@ -234,8 +234,8 @@ export async function importTables(
   else {
     if (!earlier) state.closeSession(session);
     state.activateSession(state.activeSession);
-    if (result) refuse(result.problem);
-    else state.toast(CANCELED_MESSAGE);
   }
+  if (!result) state.toast(CANCELED_MESSAGE);
+  else if (!result.ok) refuse(result.problem);
   state.setImportProgress(null);
 }

@@ -34,18 +34,12 @@ const LAZY_VIEWS = {
   lab: lazyView(VIEW_MODULES.lab),
 } as const;
 
-/**
- * Starts loading a view's code immediately. React would start only after rendering the newly
- * selected tab.
- */
+/** React would start to load the view's code only after rendering the newly selected tab. */
 export function prefetchView(tab: ViewTab): void {
   if (tab !== 'cluster') void LAZY_VIEWS[tab].preload();
 }
 
-/**
- * Loads the code of every view, one view per idle period. Returns a function that cancels the
- * remaining loads.
- */
+/** Loads one view in each idle period. Returns a function that cancels the remaining loads. */
 export function preloadViewsWhenIdle(): () => void {
   let isCanceled = false;
   const preloadAll = async (): Promise<void> => {
@@ -62,10 +56,6 @@ export function preloadViewsWhenIdle(): () => void {
   };
 }
 
-/**
- * Renders a view as a picture or a table, inside an error boundary so that a failure does not
- * affect the rest of the page.
- */
 export function ViewContent({ tab }: { readonly tab: ViewTab }) {
   const { api } = usePage();
   const asTable = useAppState((state) => state.asTable);

@@ -284,7 +284,7 @@ function prepareReadOwnWriteDemo({ player, store }: Pick<PageServices, 'player' 
   const { sessions, openSession, activateSession, setEndpoint, toast } = store.getState();
   const replica = player.view().instances.find((each) => each.role === 'replica' && isUp(each));
   const problem = 'No read replica is running. Restart one, or open a scenario that has one.';
-  if (!replica) return toast(problem, { tone: 'problem' });
+  if (!replica) return void toast(problem, { tone: 'problem' });
   const unusedSession = sessions.find(
     ({ draft, history, endpoint }) =>
       ['', READ_OWN_WRITE_SQL].includes(draft) && (history.length === 0 || endpoint === replica.id),

@@ -1,11 +1,4 @@
-import {
-  type RefObject,
-  type SyntheticEvent,
-  useEffect,
-  useLayoutEffect,
-  useRef,
-  useState,
-} from 'react';
+import { type RefObject, type SyntheticEvent, useLayoutEffect, useRef, useState } from 'react';
 import { FrameReader } from '../../../../app/cluster/frame-reader.ts';
 import { headlineWithCaveat } from '../../../../app/sandbox/shown-state.ts';
 import { findSegment } from '../../../../app/selectors/segments.ts';
@@ -14,6 +7,7 @@ import type { ClusterTarget } from '../../../../graphics/scene/cluster/display.t
 import type { ClusterView } from '../../../../sim/aurora/view/view.ts';
 import { findHostView } from '../../../../status/components/nodes.ts';
 import { type PageServices, usePage } from '../../../kit/hooks/page.ts';
+import { useListeners } from '../../../kit/hooks/use-listeners.ts';
 import { useMediaQuery } from '../../../kit/hooks/use-media.ts';
 import { useViewExport } from '../../../kit/hooks/use-view-export.ts';
 import { activateTarget } from '../../../picture/activate-target.ts';
@@ -35,7 +29,13 @@ export function ClusterDiagram() {
   const { store } = usePage();
   const element = useRef<HTMLDivElement>(null);
   const { host, viewport } = useClusterPicture(element) ?? {};
-  const isContextLost = useCanvasContextLost(element);
+  // A browser that is low on memory can take the canvas's context. These events do not bubble.
+  const [isContextLost, setContextLost] = useState(false);
+  useListeners(element, (container, signal) => {
+    const options = { capture: true, signal };
+    container.addEventListener('contextlost', () => setContextLost(true), options);
+    container.addEventListener('contextrestored', () => setContextLost(false), options);
+  });
   const entityOf = ({ target }: SyntheticEvent) => host?.buttons.entityOf(target) ?? null;
   const { setHover } = store.getState();
   return (
@@ -112,25 +112,4 @@ function useClusterPicture(element: RefObject<HTMLElement | null>) {
     () => headlineWithCaveat(sandbox.state.getState()),
   );
   return picture;
-}
-
-/**
- * Returns true while the canvas context is lost, which can happen when the browser is low on
- * memory.
- */
-function useCanvasContextLost(container: RefObject<HTMLElement | null>): boolean {
-  const [lost, setLost] = useState(false);
-  useEffect(() => {
-    const element = container.current;
-    const onLost = (): void => setLost(true);
-    const onRestored = (): void => setLost(false);
-    // These events do not bubble, so listen in the capture phase.
-    element?.addEventListener('contextlost', onLost, true);
-    element?.addEventListener('contextrestored', onRestored, true);
-    return () => {
-      element?.removeEventListener('contextlost', onLost, true);
-      element?.removeEventListener('contextrestored', onRestored, true);
-    };
-  }, [container]);
-  return lost;
 }

@@ -2,7 +2,7 @@ import type { CommitHistories } from '../../../../analysis/compare/commit-pairs.
 import type { ComparedTransaction } from '../../../../analysis/compare/comparison-moment.ts';
 import { PAPER_LOAD_DEMO } from '../../../../scenario/compare/paper-load.ts';
 import { usePage, useRunSummary } from '../../../kit/hooks/page.ts';
-import { CollapsibleSection, ViewPanel } from '../frame/panel.tsx';
+import { CollapsibleSection } from '../frame/panel.tsx';
 import { CompareStatsTable, LatencySinceFaultNote } from './compare-stats.tsx';
 import { AuroraOnlyNote, AuroraOnlySettingsNote, CompareFaultButtons } from './faults.tsx';
 import { PublishedResults } from './published-results.tsx';
@@ -11,7 +11,7 @@ interface TransactionSelectProps {
   getCommits(): CommitHistories;
   /** The transaction to keep showing, or null to follow the latest. */
   readonly pinnedTxn: number | null;
-  setPinnedTxn(txn: number | null): void;
+  pinTransaction(txn: number | null): void;
 }
 
 interface ComparePanelProps extends TransactionSelectProps {
@@ -20,15 +20,9 @@ interface ComparePanelProps extends TransactionSelectProps {
 
 /**
  * The side panel of the compare view: statistics for both systems, fault buttons and the published
- * results. While it is folded, it reads no commits.
+ * results. It belongs in a `ViewPanel`, so that it reads no commits while it is folded.
  */
-export const ComparePanel = (props: ComparePanelProps) => (
-  <ViewPanel>
-    <PanelContent {...props} />
-  </ViewPanel>
-);
-
-function PanelContent(props: ComparePanelProps) {
+export function ComparePanel(props: ComparePanelProps) {
   const { getTransaction, getCommits } = props;
   const { player } = usePage();
   useRunSummary((summary) => summary);
@@ -55,7 +49,7 @@ function PanelContent(props: ComparePanelProps) {
 
 const MAX_LISTED_TRANSACTIONS = 20;
 
-function TransactionSelect({ getCommits, pinnedTxn, setPinnedTxn }: TransactionSelectProps) {
+function TransactionSelect({ getCommits, pinnedTxn, pinTransaction }: TransactionSelectProps) {
   const nowUs = usePage().player.shownUs();
   const newest = getCommits()
     .aurora.all.filter(({ returned }) => returned.timeUs <= nowUs)
@@ -66,7 +60,7 @@ function TransactionSelect({ getCommits, pinnedTxn, setPinnedTxn }: TransactionS
     <select
       aria-label="Transaction shown"
       value={pinnedTxn ?? ''}
-      onChange={({ target: { value } }) => setPinnedTxn(value === '' ? null : Number(value))}
+      onChange={({ target: { value } }) => pinTransaction(value === '' ? null : Number(value))}
     >
       <option value="">Latest</option>
       {[...listed].map((txn) => (

@@ -13,11 +13,10 @@ import { whyInterventionIsAuroraOnly } from '../../../../scenario/compare/fair-f
 import type { Micros } from '../../../../sim/engine/time.ts';
 import { formatNumber } from '../../../../text/format.ts';
 import { formatClockTime, formatLatency } from '../../../../text/time.ts';
+import { ColumnHeads } from '../../../kit/column-heads.tsx';
 import { usePage, useRunSummary } from '../../../kit/hooks/page.ts';
-import { CommitLatencyNote } from '../frame/commit-latency-note.tsx';
-import { LessonFigures } from '../frame/lesson-figures.tsx';
-import { PanelNote } from '../frame/panel.tsx';
-import { PeriodNote } from '../frame/period-note.tsx';
+import panelStyles from '../frame/panel.module.css';
+import { PanelNote, PeriodNote } from '../frame/panel.tsx';
 import styles from './compare.module.css';
 
 export const formatOrDash = (value: number | null, format: (value: number) => string): string =>
@@ -35,13 +34,9 @@ interface SideBySideTableProps {
 export function SideBySideTable({ name, rows, children }: SideBySideTableProps) {
   return (
     <table className={styles['side-by-side']} aria-label={name}>
-      <thead>
-        <tr>
-          <td>{children}</td>
-          <th scope="col">Aurora</th>
-          <th scope="col">MySQL</th>
-        </tr>
-      </thead>
+      <ColumnHeads names={['Aurora', 'MySQL']}>
+        <td>{children}</td>
+      </ColumnHeads>
       <tbody>
         {rows.map(([label, textOf]) => (
           <tr key={label}>
@@ -61,9 +56,6 @@ interface CompareStatsTableProps extends Pick<SideBySideTableProps, 'children'> 
   readonly transaction: Race | null;
 }
 
-/**
- * Compares both systems' commit statistics over the run so far, with the most important rows first.
- */
 export function CompareStatsTable({ getCommits, transaction, children }: CompareStatsTableProps) {
   const nowUs = useRunSummary((summary) => summary.shownUs);
   const stats = commitStatsAt(getCommits(), nowUs);
@@ -91,7 +83,10 @@ export function CompareStatsTable({ getCommits, transaction, children }: Compare
         {children}
       </SideBySideTable>
       <CoverageNote {...{ fromUs, toUs, nowUs }} />
-      <CommitLatencyNote />
+      <PanelNote>
+        Latency is the writer’s wait for a commit to become durable. A client’s “committed in” time
+        adds the statement and its round trip.
+      </PanelNote>
       <PanelNote>
         MySQL is mirrored {MYSQL_DESIGN_LABEL}. Its hops count both logs and their acks. Bytes count
         every copy. MySQL sends its pages later, and commits can share one. Offered load limits the
@@ -124,19 +119,21 @@ function CoverageNote({ fromUs, toUs, nowUs }: CoverageProps) {
   );
 }
 
-/** Shows a chapter's reader how much each system has sent to storage. */
+/** A chapter has no side panel, so the figures that its text refers to go under the picture. */
 export function BytesPerCommit({ getCommits }: Pick<CompareStatsTableProps, 'getCommits'>) {
   const nowUs = useRunSummary(({ shownUs }) => shownUs);
   const stats = commitStatsAt(getCommits(), nowUs);
   const bytesOf = (side: ComparedSystem) =>
     `${formatOrDash(stats[side].bytes, formatByteSize)} per commit`;
   return (
-    <LessonFigures
-      rows={[
-        ['Aurora sends', bytesOf('aurora')],
-        ['MySQL sends', bytesOf('mysql')],
-      ]}
-    />
+    <ul className={panelStyles['figures']} data-lesson-figures>
+      <li>
+        Aurora sends: <b>{bytesOf('aurora')}</b>
+      </li>
+      <li>
+        MySQL sends: <b>{bytesOf('mysql')}</b>
+      </li>
+    </ul>
   );
 }
 

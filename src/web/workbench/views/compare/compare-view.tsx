@@ -20,6 +20,7 @@ import {
 } from '../../../../graphics/scene/compare/picture.ts';
 import { pairedReplicaOf } from '../../../../scenario/compare/fair-faults.ts';
 import { useAppState, usePage, useRunSummary } from '../../../kit/hooks/page.ts';
+import { ViewPanel } from '../frame/panel.tsx';
 import { PublishCaption } from '../frame/publish-caption.ts';
 import { ViewCanvas } from '../frame/view-canvas.tsx';
 import { HistoryLoader } from '../frame/view-history.tsx';
@@ -29,9 +30,9 @@ import { ComparePanel } from './compare-panel.tsx';
 import { BytesPerCommit } from './compare-stats.tsx';
 import { CompareTable } from './compare-table.tsx';
 import { selectedTxnId, useComparedMoment } from './compared-moment.ts';
+import { useFaultAction } from './faults.tsx';
 import { LagTrack } from './lag-track.tsx';
 import { COMMIT_HISTORY, useComparedRuns, useHasMysqlStarted } from './use-compared-runs.ts';
-import { useFaultAction } from './use-fault-action.ts';
 
 const KEYBOARD_HINT = 'Arrow keys move between hops; Page Up and Page Down change the transaction.';
 
@@ -52,14 +53,14 @@ function ComparedCommit() {
   const { player, store } = usePage();
   const runs = useComparedRuns();
   const { mirrored, getCommits } = runs;
-  const selected = useAppState((state) => selectedTxnId(state.selection));
+  const pinnedTxn = useAppState((state) => selectedTxnId(state.selection));
   const isInChapter = useAppState((state) => state.screen.kind === 'chapter');
   const needsArcs = useRunSummary(() => hasNoWriteToFollow(player)) || isInChapter;
   const faultAction = useFaultAction();
   const [cursor, setCursor] = useState<RaceCursor | null>(null);
-  const showsArcs = needsArcs || selected !== null || cursor !== null;
+  const showsArcs = needsArcs || pinnedTxn !== null || cursor !== null;
   useFocusAcross(showsArcs);
-  const getMoment = useComparedMoment(runs, selected);
+  const getMoment = useComparedMoment(runs, pinnedTxn);
   const getTransaction = () => getMoment().transaction;
   const transaction = useShownTransaction(getMoment, showsArcs);
 
@@ -96,7 +97,7 @@ function ComparedCommit() {
   };
   const showClusters = { label: 'Show both clusters', run: () => pinTransaction(null) };
   const action = needsArcs ? faultAction : showClusters;
-  const isTransient = !needsArcs && selected === null;
+  const isTransient = !needsArcs && pinnedTxn === null;
   return (
     <>
       {showsArcs ? (
@@ -119,11 +120,9 @@ function ComparedCommit() {
         />
       )}
       {showsArcs ? null : <LagTrack />}
-      <ComparePanel
-        {...{ getTransaction, getCommits }}
-        pinnedTxn={selected}
-        setPinnedTxn={pinTransaction}
-      />
+      <ViewPanel>
+        <ComparePanel {...{ getTransaction, getCommits, pinnedTxn, pinTransaction }} />
+      </ViewPanel>
       {isInChapter ? <BytesPerCommit getCommits={getCommits} /> : null}
     </>
   );

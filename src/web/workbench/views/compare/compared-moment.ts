@@ -18,7 +18,6 @@ import type { ClusterView } from '../../../../sim/aurora/view/view.ts';
 import { usePage } from '../../../kit/hooks/page.ts';
 import type { ComparedRuns } from './use-compared-runs.ts';
 
-/** Returns the ID of the selected transaction, or null if the selection is not a transaction. */
 export const selectedTxnId = (selection: EntityRef | null): number | null =>
   selection?.kind === 'transaction' ? Number(selection.id) : null;
 
@@ -32,7 +31,6 @@ export const compareCommits = (
   mysql: mysql && mysqlCommitPath(mysql),
 });
 
-/** Returns the message that explains why there is no transaction to compare. */
 function emptyStateText({ scenario }: Run, { aurora }: CommitHistories, nowUs: number): string {
   if (scenario.config.source === 'records') return 'This scenario has no transactions to compare.';
   if (aurora.isComplete) return 'No transaction has committed on both systems yet.';
@@ -50,16 +48,8 @@ export function useComparedMoment(
   requestedTxn: number | null,
 ): () => ComparisonMoment {
   const { player, frames, playing: handle } = usePage();
-  const displayed = useRef<{
-    readonly pair: CommitPair;
-    readonly run: unknown;
-    readonly sinceMs: number;
-  }>(null);
-  const currentPair = (
-    commits: CommitHistories,
-    nowUs: number,
-    txn: number | null,
-  ): CommitPair | null => {
+  const displayed = useRef<{ pair: CommitPair; run: Run; sinceMs: number }>(null);
+  const currentPair = (commits: CommitHistories, nowUs: number, txn: number | null) => {
     const last = displayed.current;
     const playing = player.state() === 'playing';
     const now = frames.now();
@@ -79,11 +69,8 @@ export function useComparedMoment(
     );
     // If MySQL has stopped, its last commit is stale, so show Aurora's latest transaction instead.
     const newest = commits.aurora.all.findLast(({ returned }) => returned.timeUs <= nowUs);
-    const pair = currentPair(
-      commits,
-      nowUs,
-      requestedTxn ?? (stopped.mysql ? (newest?.txn ?? null) : null),
-    );
+    const txn = requestedTxn ?? (stopped.mysql ? (newest?.txn ?? null) : null);
+    const pair = currentPair(commits, nowUs, txn);
     const isBehind = !mirrored.isCaughtUp && player.state() !== 'playing';
     return {
       stopped,

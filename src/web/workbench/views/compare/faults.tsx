@@ -1,5 +1,6 @@
 import { withoutBookkeeping } from '../../../../analysis/account/actions/list-actions.ts';
 import { performActWithToast } from '../../../../app/commands/acts.ts';
+import type { ViewAction } from '../../../../app/store/ui-state.ts';
 import type { Action } from '../../../../scenario/acts/act-definition.ts';
 import { describeActWithTime } from '../../../../scenario/acts/acts.ts';
 import {
@@ -23,17 +24,14 @@ import {
 import { formatCount } from '../../../../text/format.ts';
 import { Button } from '../../../kit/button.tsx';
 import { useClusterView, usePage, useRunSummary } from '../../../kit/hooks/page.ts';
+import { useApplyAct } from '../../hooks/use-run-action.ts';
+import { useSuggestedAction } from '../../hooks/use-suggested-action.ts';
 import { ButtonGroup, PanelNote } from '../frame/panel.tsx';
 
-/**
- * The storage node that the slow disk fault targets. On MySQL, the fault applies to the standby's
- * EBS volume.
- */
-export const SLOW_DISK_NODE = 'B1';
+/** On MySQL, the same fault slows the standby's EBS volume. */
+const SLOW_DISK_NODE = 'B1';
 
-/**
- * Toggle buttons for faults that apply to both systems. Clicking a button again reverts its fault.
- */
+/** Clicking a button again reverts its fault. */
 export function CompareFaultButtons() {
   const { player, store } = usePage().app;
   const view = useClusterView();
@@ -123,4 +121,21 @@ export function AuroraOnlyNote() {
       {others}. MySQL has no equivalent: {whyInterventionIsAuroraOnly(player.run(), last)}.
     </PanelNote>
   );
+}
+
+/** Returns the remedy for a blocked cluster, or else a fault that both systems can have. */
+export function useFaultAction(): ViewAction | null {
+  const { player } = usePage();
+  const suggestedAction = useSuggestedAction();
+  const intervene = useApplyAct();
+  const choose = () => {
+    const view = player.view();
+    // Among many nodes, a zone is the smallest storage fault that both systems can have.
+    const [{ act, on }, start, end] = hasManyNodes(view)
+      ? [killOrRestartZoneAction(view, 'B'), 'Kill AZ B', 'Restart AZ B']
+      : [toggleSlowAction(view, SLOW_DISK_NODE), 'Slow down a disk', 'Restore disk speed'];
+    return act && { label: on ? end : start, run: () => intervene(act) };
+  };
+  useRunSummary(() => choose()?.label);
+  return suggestedAction ?? choose();
 }

@@ -7,6 +7,7 @@ import { IncrementalRunReader } from '../../../../app/selectors/run-reader.ts';
 import { endOfInstant } from '../../../../sim/engine/time.ts';
 import { formatSecondsOf, ProgressLine } from '../../../frame/seek-progress.ts';
 import { type PageServices, useAppState, usePage } from '../../../kit/hooks/page.ts';
+import { stopAll } from '../../../kit/stop-all.ts';
 import { useViewHistory, type ViewHistory } from '../frame/view-history.tsx';
 
 /** Aurora's commits, up to the furthest position computed. */
@@ -32,12 +33,8 @@ function mountCatchUpProgress(
   });
   const follow = (): void =>
     player.state() === 'paused' && !mirrored.isCaughtUp ? line.show() : line.hide();
-  const subscriptions = [mirrored.subscribe(follow), player.subscribe(follow)];
   follow();
-  return () => {
-    for (const unsubscribe of subscriptions) unsubscribe();
-    line.hide();
-  };
+  return stopAll([mirrored.subscribe(follow), player.subscribe(follow), () => line.hide()]);
 }
 
 /**
@@ -64,18 +61,13 @@ export function useMysqlAccount(): void {
   useEffect(() => (isInChapter ? undefined : publishMysqlAccount(playing)), [playing, isInChapter]);
 }
 
-/** The same run simulated on both Aurora and mirrored MySQL. */
-export interface ComparedRuns {
-  readonly mirrored: MirroredMysqlRun;
-  /** Returns both systems' commits, up to the latest simulated time. */
-  getCommits(): CommitHistories;
-}
+export type ComparedRuns = ReturnType<typeof useComparedRuns>;
 
 /**
  * Returns the run on both systems. Re-renders the component when the MySQL simulation makes
  * progress while playback is paused.
  */
-export function useComparedRuns(): ComparedRuns {
+export function useComparedRuns() {
   const page = usePage();
   const { player } = page;
   const mirrored = mirroredRunOf(page);
@@ -92,7 +84,8 @@ export function useComparedRuns(): ComparedRuns {
   );
   return {
     mirrored,
-    getCommits: () => ({
+    /** Returns both systems' commits, up to the latest simulated time. */
+    getCommits: (): CommitHistories => ({
       aurora: getAuroraCommits(),
       mysql: mirrored.commits,
       mysqlReachedUs: mirrored.timeline?.edge.timeUs ?? 0,

@@ -1,3 +1,4 @@
+import { ColumnHeads } from '../../../kit/column-heads.tsx';
 import { TermText } from '../../../kit/term-text.tsx';
 import styles from './data-table.module.css';
 
@@ -21,15 +22,7 @@ export function DataTable({ name = 'Data table', caption, headers, rows }: DataT
             <TermText text={caption} />
           </span>
         </caption>
-        <thead>
-          <tr>
-            {headers.map((header) => (
-              <th key={header} scope="col">
-                {header}
-              </th>
-            ))}
-          </tr>
-        </thead>
+        <ColumnHeads names={headers} />
         <tbody>
           {rows.map(([name, ...cells]) => (
             <tr key={name}>

@@ -1,7 +1,8 @@
-import { type RefObject, useEffect, useRef } from 'react';
+import { type RefObject, useEffect, useEffectEvent, useRef } from 'react';
 import { flushSync } from 'react-dom';
 import { wheelScrollsPage } from '../../../../graphics/host/page-scroll.ts';
 import { listenForZoomSteps, type ZoomStep } from '../../../../graphics/render/zoom-gestures.ts';
+import { stopAll } from '../../../kit/stop-all.ts';
 
 const WHEEL_LINE_HEIGHT_PX = 16;
 
@@ -13,15 +14,13 @@ export function useHorizontalPanZoom(
   frame: RefObject<HTMLElement | null>,
   onStep: ((step: ZoomStep) => void) | undefined,
 ): void {
-  const latest = useRef(onStep);
-  latest.current = onStep;
+  // Each step is relative to the picture on screen, so it must be drawn before the next one.
+  const apply = useEffectEvent((step: ZoomStep): void => flushSync(() => onStep?.(step)));
   const isEnabled = onStep !== undefined;
   useEffect(() => {
     const element = frame.current;
     if (!element || !isEnabled) return;
-    // Each step is relative to the picture on screen, so it must be drawn before the next one.
-    const apply = (step: ZoomStep): void => flushSync(() => latest.current?.(step));
-    const stopListening = listenForZoomSteps(element, apply);
+    const stopListening = listenForZoomSteps(element, (step) => apply(step));
     const onWheel = (event: WheelEvent): void => {
       if (event.defaultPrevented || wheelScrollsPage(event)) return;
       event.preventDefault();
@@ -29,10 +28,7 @@ export function useHorizontalPanZoom(
     };
     // React's wheel listener is passive, so it cannot prevent the page from scrolling.
     element.addEventListener('wheel', onWheel, { passive: false });
-    return () => {
-      stopListening();
-      element.removeEventListener('wheel', onWheel);
-    };
+    return stopAll([stopListening, () => element.removeEventListener('wheel', onWheel)]);
   }, [frame, isEnabled]);
 }
 

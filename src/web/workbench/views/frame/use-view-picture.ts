@@ -1,4 +1,4 @@
-import { type RefObject, useLayoutEffect, useRef, useState } from 'react';
+import { type RefObject, useLayoutEffect, useState } from 'react';
 import type { PictureHost } from '../../../../graphics/host/picture-host.ts';
 import {
   describedScene,
@@ -13,25 +13,17 @@ import { usePictureHost } from '../../../screen/use-picture-host.ts';
 import { useApplyAct } from '../../hooks/use-run-action.ts';
 import { findDirtyLayers } from './dirty-layers.ts';
 
-/** Describes how a view draws its picture. */
 export interface ViewDrawingProps<P extends Picture> {
   /** The picture's accessible name. */
   readonly label: string;
-  /** Draws the current state. */
   draw(viewport: Viewport): P;
   /** Draws the picture for export, if that shows more than the on-screen version. */
   print?(viewport: Viewport): Picture;
-  /**
-   * Returns true once the view's data has caught up with the run's position. If omitted, the view
-   * is always ready.
-   */
+  /** False until the view's data has caught up with the run's position. */
   isReady?(): boolean;
   /** Returns a value that changes whenever the picture must be redrawn without a React render. */
   revision?(): unknown;
-  /**
-   * Called when a hit target is clicked. Return true to prevent the default behavior of selecting
-   * its entity.
-   */
+  /** Returns true to keep a click from selecting the target's entity. */
   onClick?(hitTarget: HitTarget): boolean;
 }
 
@@ -53,19 +45,12 @@ export function useViewPicture<P extends Picture>(
 ): HostedPicture<P> {
   const { player, store } = usePage();
   const intervene = useApplyAct();
-  const latest = useRef(drawing);
-  latest.current = drawing;
-  const [hosted] = useState<HostedPicture<P>>({
-    host: null,
-    picture: null,
-    onRedraw() {},
-  });
+  const [hosted] = useState<HostedPicture<P>>({ host: null, picture: null, onRedraw() {} });
   const shown = usePictureHost(frame, (hitTarget) => {
     if (hitTarget.action?.act) intervene(hitTarget.action.act);
     else if (!drawing.onClick?.(hitTarget) && hitTarget.entity)
       store.getState().select(hitTarget.entity);
   });
-  const size = shown?.viewport ?? null;
   useLayoutEffect(() => {
     hosted.host = shown?.host ?? null;
     return () => {
@@ -73,7 +58,7 @@ export function useViewPicture<P extends Picture>(
     };
   }, [hosted, shown]);
   useLayoutEffect(() => {
-    if (!size) return;
+    if (!shown) return;
     let revision = drawing.revision?.();
     paint(hosted, drawing);
     hosted.onRedraw();
@@ -83,14 +68,11 @@ export function useViewPicture<P extends Picture>(
       revision = nextRevision;
     });
   });
-  useViewExport(
-    (theme) => {
-      if (!hosted.host || !hosted.picture) return null;
-      const { draw, print = draw } = latest.current;
-      return describedScene(print({ ...hosted.host.viewport, theme }));
-    },
-    () => latest.current.isReady?.() ?? true,
-  );
+  useViewExport((theme) => {
+    if (!hosted.host || !hosted.picture) return null;
+    const { draw, print = draw } = drawing;
+    return describedScene(print({ ...hosted.host.viewport, theme }));
+  }, drawing.isReady);
   return hosted;
 }
 

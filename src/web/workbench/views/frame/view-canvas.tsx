@@ -53,10 +53,7 @@ function hidesTarget({ y, h }: HitTarget, { scene }: Picture): boolean {
   return y + h < READOUT_HEIGHT_PX[scene.width < NARROW_PX ? 'narrow' : 'wide'];
 }
 
-/**
- * Renders a view's picture. Hovering over an element shows its description, and clicking selects
- * it.
- */
+/** Hovering over an element shows its description, and clicking selects it. */
 export function ViewCanvas<P extends Picture>(props: ViewCanvasProps<P>) {
   const { store } = usePage();
   const frame = useRef<HTMLDivElement>(null);

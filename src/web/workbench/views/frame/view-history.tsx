@@ -2,11 +2,12 @@
  * A view's history is built from up to tens of thousands of events. To keep the page responsive
  * when a view opens, the history is read in time slices, and is cached until it opens again.
  */
-import { type ReactNode, useEffect, useState } from 'react';
+import { type PropsWithChildren, useEffect, useState } from 'react';
 import { nextTask } from '../../../../app/clock/next-task.ts';
 import { TIME_SLICE_MS } from '../../../../app/clock/sliced-task.ts';
 import type { ReadonlyPlayer } from '../../../../app/run/run-player.ts';
 import type { EventConsumer, IncrementalRunReader } from '../../../../app/selectors/run-reader.ts';
+import { memoize } from '../../../../base/memoize.ts';
 import { usePage } from '../../../kit/hooks/page.ts';
 import { ViewPlaceholder } from './view-placeholder.tsx';
 
@@ -18,17 +19,14 @@ export interface ViewHistory<R extends EventConsumer = EventConsumer> {
   readonly skipsAhead?: true;
 }
 
-const cachedReaders = new WeakMap<
-  ReadonlyPlayer,
-  Map<ViewHistory, IncrementalRunReader<EventConsumer>>
->();
+const readersOf = memoize((_player: ReadonlyPlayer) =>
+  memoize((history: ViewHistory) => history.createReader()),
+);
 
 function useReader<R extends EventConsumer>(history: ViewHistory<R>): IncrementalRunReader<R> {
   const { player } = usePage();
   const [reader] = useState(() => {
-    const readers = cachedReaders.get(player) ?? new Map();
-    const cached: IncrementalRunReader<R> = readers.get(history) ?? history.createReader();
-    cachedReaders.set(player, readers.set(history, cached));
+    const cached = readersOf(player)(history) as IncrementalRunReader<R>;
     cached.resetIfFarBehind(player);
     return cached;
   });
@@ -45,13 +43,8 @@ export function useViewHistory<R extends EventConsumer>(history: ViewHistory<R>)
   };
 }
 
-interface HistoryLoaderProps {
-  readonly history: ViewHistory;
-  readonly children: ReactNode;
-}
-
 /** Reads a history in time slices, and then renders its children. */
-export function HistoryLoader({ history, children }: HistoryLoaderProps) {
+export function HistoryLoader({ history, children }: PropsWithChildren<{ history: ViewHistory }>) {
   const { player, frames } = usePage();
   const reader = useReader(history);
   const readSlice = (): { readonly isRead: boolean } => {

@@ -7,9 +7,8 @@ import { ExperimentProgress } from '../../../kit/progress.tsx';
 import { TermText } from '../../../kit/term-text.tsx';
 import { CollapsibleSection, PanelNote, ViewPanel } from '../frame/panel.tsx';
 import { PublishCaption } from '../frame/publish-caption.ts';
-import { StalledRunLink } from '../frame/stalled-run-link.tsx';
 import styles from './lab.module.css';
-import { useExportableConclusion } from './use-export.ts';
+import { useExportProvider } from './use-export.ts';
 
 export interface ExperimentProps {
   /** True to show the results as a table instead of a chart. */
@@ -50,12 +49,12 @@ const CROSS_CHECK_LABELS: Readonly<Record<CrossCheck['verdict'], string>> = {
  * and the settings in the side panel.
  */
 export function ExperimentLayout(props: ExperimentLayoutProps) {
-  const { question, isPending = false, progress, problem, sampleText, check } = props;
+  const { question, isPending = false, progress, sampleText, check } = props;
   const { action, assumptions = '' } = props;
   const answer =
     props.answer ??
     (isPending ? 'Running the experiment…' : 'The experiment was stopped before it had a result.');
-  useExportableConclusion(() => ({
+  useExportProvider('verdict', () => ({
     summary: `${question} ${answer}`,
     note: `${sampleText} ${assumptions}`.trim(),
   }));
@@ -66,11 +65,7 @@ export function ExperimentLayout(props: ExperimentLayoutProps) {
           <TermText text={question} />
         </h2>
         {progress ?? <p>{sampleText}</p>}
-        {problem === null ? null : (
-          <p role="alert">
-            {problem} <StalledRunLink stall={props.stall} />
-          </p>
-        )}
+        <Problem {...props} />
       </header>
       {props.children}
       <PublishCaption text={answer} action={action} />
@@ -87,6 +82,13 @@ export function ExperimentLayout(props: ExperimentLayoutProps) {
   );
 }
 
+const Problem = ({ problem, stall }: ExperimentLayoutProps) =>
+  problem === null ? null : (
+    <p role="alert">
+      {problem} {stall ? <a href={stall.link}>Open the stalled run</a> : null}
+    </p>
+  );
+
 interface ExperimentControls {
   readonly state: ExperimentState<unknown, unknown>;
   /** The label of the start button, or null if there is nothing left to run. */
@@ -95,18 +97,11 @@ interface ExperimentControls {
   stop(): void;
 }
 
-/**
- * Returns the `ExperimentLayout` props for an experiment's start or stop button, its progress and
- * its error.
- */
+/** Returns the layout's props for an experiment's start or stop button, its progress and its error. */
 export function experimentStatusProps({ state, startLabel, start, stop }: ExperimentControls) {
   const { isRunning, error, stall } = state;
-  if (!isRunning)
-    return {
-      action: startLabel === null ? null : { label: startLabel, run: start },
-      problem: error,
-      stall,
-    };
+  const action = startLabel === null ? null : { label: startLabel, run: start };
+  if (!isRunning) return { action, problem: error, stall };
   const progress = (
     <p>
       <ExperimentProgress unit="run" state={state} />

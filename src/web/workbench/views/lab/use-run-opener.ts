@@ -9,23 +9,14 @@ import { usePage } from '../../../kit/hooks/page.ts';
  */
 const runsOpenedFromLab = new WeakSet<Run>();
 
-interface RunOpener {
-  /** True if the current run was opened from the lab and has not been modified since. */
-  readonly isLabRunOpen: boolean;
-  /** Opens a run at a position in another view. Undo returns to the previous run. */
-  open(
-    run: Run,
-    at: Position,
-    options: { readonly tab: ViewTab; readonly toastText: string },
-  ): void;
-}
-
 /** Lets the user jump from an experiment's result to the run and position that produced it. */
-export function useRunOpener(): RunOpener {
+export function useRunOpener() {
   const { player, director, store } = usePage().app;
   return {
+    /** True if the current run was opened from the lab and has not been modified since. */
     isLabRunOpen: runsOpenedFromLab.has(player.run()),
-    open: (run, at, { tab, toastText }) => {
+    /** Undo returns to the previous run. */
+    open(run: Run, at: Position, tab: ViewTab, toastText: string): void {
       runsOpenedFromLab.add(run);
       director.pause();
       if (player.run() === run) director.seek(at);

@@ -4,22 +4,23 @@ import type { LogSource } from '../../../../analysis/log/model.ts';
 import { dropNextWrite } from '../../../../app/commands/drop-write.ts';
 import type { LogLayout } from '../../../../graphics/scene/log/log-layout.ts';
 import { runningReplicas } from '../../../../status/components/nodes.ts';
-import { formatLsn } from '../../../kit/format.ts';
 import { usePage } from '../../../kit/hooks/page.ts';
 import { useSuggestedAction } from '../../hooks/use-suggested-action.ts';
 import type { InspectorFact } from '../../inspector/facts/fact.ts';
+import { fact, lsnFact } from '../../inspector/facts/fact.ts';
 import { KeyFigures } from '../../inspector/facts/fact-list.tsx';
-import { durableLsnFact, latestLsnFact } from '../../inspector/facts/volume-facts.ts';
+import {
+  durableLsnFact,
+  latestLsnFact,
+  truncationFact,
+} from '../../inspector/facts/volume-facts.ts';
 import { ProtectionGroupSelect } from '../frame/group-select.tsx';
-import { CollapsibleSection, PanelTitle, ViewPanel } from '../frame/panel.tsx';
-import { PeriodNote } from '../frame/period-note.tsx';
+import { CollapsibleSection, PanelTitle, PeriodNote, ViewPanel } from '../frame/panel.tsx';
 import { PublishCaption } from '../frame/publish-caption.ts';
 import { ZoomButtons } from '../frame/zoom-buttons.tsx';
 import { useLogSource } from './use-log-copies.ts';
 
-/**
- * The number of replica read points shown by default. The rest are in the collapsed "More" section.
- */
+/** The other replicas' read points are under “More”. */
 const MAX_LISTED_REPLICAS = 2;
 
 /** The word's group can be healthy while another one has lost copies. */
@@ -32,13 +33,7 @@ function useGroupAction({ groups }: LogLayout, source: LogSource) {
 }
 
 /** The side panel of the log view, which lists the key LSNs. It also sets the caption. */
-export function LogViewPanel({
-  layout,
-  onFit,
-}: {
-  readonly layout: LogLayout;
-  readonly onFit: (() => void) | null;
-}) {
+export function LogViewPanel({ layout, onFit }: { layout: LogLayout; onFit: (() => void) | null }) {
   const suggestedAction = useSuggestedAction();
   const source = useLogSource()();
   const { entries, isComplete } = source.history;
@@ -50,24 +45,20 @@ export function LogViewPanel({
     lsnFact(`${id} read point`, readPoint),
   );
   const range = view.volume.ranges.at(-1);
-  const annulled = range
-    ? [{ label: 'Annulled LSNs', value: `${range.above + 1}–${range.upTo}` }]
-    : [];
+  const annulled = range ? [fact('Annulled LSNs', truncationFact(range).value)] : [];
   // Suggest dropping a message, because that creates a gap in the log, which this view shows well.
   const dropTarget = layout.tracks
     .flatMap(({ segmentOf }) => segmentOf(layout.groups[0]?.id ?? 0) ?? [])
     .at(-2);
-  const dropAction = dropTarget
-    ? {
-        label: `Drop a message to ${dropTarget.host}`,
-        run: () => dropNextWrite(playing, store, dropTarget),
-      }
-    : null;
+  const dropAction = dropTarget && {
+    label: `Drop a message to ${dropTarget.host}`,
+    run: () => dropNextWrite(playing, store, dropTarget),
+  };
   return (
     <>
       <PublishCaption
         text={layout.caption.text}
-        action={fitAction ?? groupAction ?? suggestedAction ?? dropAction}
+        action={fitAction ?? groupAction ?? suggestedAction ?? dropAction ?? null}
       />
       <ViewPanel>
         <PanelTitle>Redo log</PanelTitle>
@@ -82,10 +73,7 @@ export function LogViewPanel({
         <ProtectionGroupSelect />
         <PeriodNote subject="The records" fromUs={isComplete ? undefined : entries[0]?.issuedUs} />
         <CollapsibleSection name="More">
-          <AdditionalLsnFacts
-            plan={layout}
-            replicaFacts={replicaFacts.slice(MAX_LISTED_REPLICAS)}
-          />
+          <KeyFigures facts={[...replicaFacts.slice(MAX_LISTED_REPLICAS), ...moreFacts(layout)]} />
           <ZoomButtons />
         </CollapsibleSection>
       </ViewPanel>
@@ -93,31 +81,14 @@ export function LogViewPanel({
   );
 }
 
-const lsnFact = (label: string, lsn: number): InspectorFact => ({ label, value: formatLsn(lsn) });
-
-function AdditionalLsnFacts({
-  plan,
-  replicaFacts,
-}: {
-  readonly plan: LogLayout;
-  readonly replicaFacts: readonly InspectorFact[];
-}) {
-  const { groups, view } = plan;
-  const [onlyGroup] = groups.length === 1 ? groups : [];
+function moreFacts({ groups, view }: LogLayout): readonly InspectorFact[] {
   const floor = min(groups, ({ segments }) => min(segments, (segment) => segment.floor));
-  const facts = [
-    ...replicaFacts,
-    ...(onlyGroup
-      ? [
-          {
-            ...lsnFact(`Group ${onlyGroup.id} complete LSN (PGCL)`, onlyGroup.pgcl),
-            term: 'PGCL' as const,
-          },
-        ]
-      : []),
-    { ...lsnFact('Volume complete LSN (VCL)', view.volume.vcl), term: 'VCL' as const },
-    { ...lsnFact('Min read point (PGMRPL)', view.volume.pgmrpl), term: 'PGMRPL' as const },
+  return [
+    ...(groups.length === 1 ? groups : []).map(({ id, pgcl }) =>
+      lsnFact(`Group ${id} complete LSN (PGCL)`, pgcl, 'PGCL'),
+    ),
+    lsnFact('Volume complete LSN (VCL)', view.volume.vcl, 'VCL'),
+    lsnFact('Min read point (PGMRPL)', view.volume.pgmrpl, 'PGMRPL'),
     lsnFact('Garbage-collected up to', floor ?? 0),
   ];
-  return <KeyFigures facts={facts} />;
 }

@@ -13,7 +13,6 @@ import {
 } from '../../../../graphics/scene/log/log-layout.ts';
 import { useAppState, usePage } from '../../../kit/hooks/page.ts';
 import { useRegisterZoomTarget } from '../../hooks/use-zoom-target.ts';
-import { scrollColumnsAfter } from './log-zoom.ts';
 
 const ZOOM_FACTOR = 1.25;
 /** This width exceeds that of the columns of a spread-out log. */
@@ -109,4 +108,25 @@ export function useLogCamera() {
       }
     },
   };
+}
+
+/**
+ * Returns the number of columns to hide past the right edge after a gesture that changes the column
+ * width to `nextColumnPx`. The result is fractional, so that small movements add up.
+ */
+function scrollColumnsAfter(
+  layout: LogLayout,
+  scrollColumns: number,
+  step: ZoomStep,
+  nextColumnPx: number,
+): number {
+  const { columns, columnPx, from, to, left, right, xOf } = layout;
+  const endX = right - END_SPACE_PX;
+  // An annulled range is several columns wide.
+  const length = columns.length - (to - from) + Math.round((xOf(to) - xOf(from)) / columnPx);
+  // This is negative for a log that does not fill the picture.
+  const overflowAt = (px: number): number => length - Math.floor((endX - left) / px);
+  const anchor = Math.min(scrollColumns, overflowAt(columnPx)) + (endX - step.from.x) / columnPx;
+  const maxColumns = Math.max(0, overflowAt(nextColumnPx));
+  return clamp(anchor - (endX - step.to.x) / nextColumnPx, 0, maxColumns);
 }

@@ -11,6 +11,7 @@ import {
 } from '../../../../scenario/cost/instance-classes.ts';
 import { formatNumber } from '../../../../text/format.ts';
 import { formatClockTime, formatShortDuration } from '../../../../text/time.ts';
+import { ColumnHeads } from '../../../kit/column-heads.tsx';
 import { useAppState, usePage } from '../../../kit/hooks/page.ts';
 import { useThrottledSummary } from '../../hooks/use-throttled-summary.ts';
 import styles from './bill.module.css';
@@ -78,16 +79,9 @@ function CostTable({ usage, measuredUs, bill, instances }: CostEstimate) {
         Usage in {formatShortDuration(measuredUs)} of simulated time{since}, counted as AWS bills it
         and projected to a 730-hour month. {describeSizing(instances.vcpusNeeded)}
       </caption>
-      <thead>
-        <tr>
-          <td />
-          {['So far', 'Per month', 'Standard', 'I/O-Optimized'].map((header) => (
-            <th key={header} scope="col">
-              {header}
-            </th>
-          ))}
-        </tr>
-      </thead>
+      <ColumnHeads names={['So far', 'Per month', 'Standard', 'I/O-Optimized']}>
+        <td />
+      </ColumnHeads>
       <tbody>
         {BILL_LINE_ITEMS.map(([part, name, unit]) => {
           const { amount, standard, optimized } = bill.lines[part];

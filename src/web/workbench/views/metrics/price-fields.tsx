@@ -42,12 +42,7 @@ function instanceTitle({ classes }: BilledInstances): string {
   return `Instance, ${others.length > 0 ? 'mean of all classes' : name}`;
 }
 
-interface PriceFieldProps {
-  readonly name: PriceName;
-  readonly instances: BilledInstances;
-}
-
-function PriceField({ name, instances }: PriceFieldProps) {
+function PriceField({ name, instances }: { name: PriceName; instances: BilledInstances }) {
   const { store } = usePage();
   const id = useId();
   const overrides = useAppState((state) => state.settings.prices);

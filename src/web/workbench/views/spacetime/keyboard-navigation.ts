@@ -31,10 +31,7 @@ export function moveLaneCursor(
   return moveAcrossLanes(layout, current, key === 'ArrowUp' ? -1 : 1);
 }
 
-export const findCursorStop = (
-  layout: SpacetimeLayout,
-  { lane, markId }: LaneCursor,
-): CursorStop | null =>
+export const findCursorStop = (layout: SpacetimeLayout, { lane, markId }: LaneCursor) =>
   cursorStopsOnLane(layout, findLane(layout, lane)?.id ?? lane).find(
     (each) => each.markId === markId,
   ) ?? null;
@@ -45,29 +42,18 @@ function initialStop(layout: SpacetimeLayout): CursorStop | null {
   return stops[byTime.right(stops, layout.toUs) - 1] ?? null;
 }
 
-function moveAlongLane(
-  layout: SpacetimeLayout,
-  current: CursorStop,
-  direction: 1 | -1,
-): CursorStop {
+function moveAlongLane(layout: SpacetimeLayout, current: CursorStop, direction: 1 | -1) {
   const stops = cursorStopsOnLane(layout, current.lane);
   const index = stops.findIndex(({ markId }) => markId === current.markId);
   return stops[index + direction] ?? current;
 }
 
 /** Moves to the closest event in time on the next non-empty lane in the given direction. */
-function moveAcrossLanes(
-  layout: SpacetimeLayout,
-  current: CursorStop,
-  direction: 1 | -1,
-): CursorStop {
+function moveAcrossLanes(layout: SpacetimeLayout, current: CursorStop, direction: 1 | -1) {
   const { all } = layout.lanes;
-  for (
-    let i = all.findIndex(({ id }) => id === current.lane) + direction;
-    i >= 0 && i < all.length;
-    i += direction
-  ) {
-    const stops = cursorStopsOnLane(layout, all[i]?.id ?? '');
+  const lanes = direction === 1 ? all : all.toReversed();
+  for (const lane of lanes.slice(lanes.findIndex(({ id }) => id === current.lane) + 1)) {
+    const stops = cursorStopsOnLane(layout, lane.id);
     const found = stops[byTime.center(stops, current.atUs)];
     if (found) return found;
   }

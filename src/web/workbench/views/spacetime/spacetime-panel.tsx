@@ -13,7 +13,7 @@ import {
 } from '../../../../graphics/scene/spacetime/write-text.ts';
 import { formatNumber } from '../../../../text/format.ts';
 import { Button } from '../../../kit/button.tsx';
-import { usePage, useRunSummary } from '../../../kit/hooks/page.ts';
+import { useAppState, usePage, useRunSummary } from '../../../kit/hooks/page.ts';
 import { useSuggestedAction } from '../../hooks/use-suggested-action.ts';
 import { KeyFigures } from '../../inspector/facts/fact-list.tsx';
 import { ProtectionGroupSelect } from '../frame/group-select.tsx';
@@ -22,9 +22,9 @@ import {
   CollapsibleSection,
   PanelNote,
   PanelTitle,
+  PeriodNote,
   ViewPanel,
 } from '../frame/panel.tsx';
-import { PeriodNote } from '../frame/period-note.tsx';
 import { PublishCaption } from '../frame/publish-caption.ts';
 import { ZoomButtons } from '../frame/zoom-buttons.tsx';
 import { useAccountFeed, useShowEntry } from './use-excerpt.ts';
@@ -33,7 +33,6 @@ import type { FindMessagePattern } from './use-find-pattern.ts';
 interface SpacetimePanelProps {
   readonly diagram: SpacetimeDiagram;
   readonly findPattern: FindMessagePattern;
-  onCompressIdleChange(compressIdle: boolean): void;
 }
 
 /** Offers the latest entry's messages, or the way back from them. */
@@ -53,11 +52,8 @@ function useEntryAction(isShown: boolean): ViewAction | null {
  * The side panel of the space-time view: buttons that jump to message patterns, and the latency
  * breakdown of the displayed write. It also sets the caption.
  */
-export function SpacetimePanel({
-  diagram: { layout },
-  findPattern,
-  onCompressIdleChange,
-}: SpacetimePanelProps) {
+export function SpacetimePanel({ diagram: { layout }, findPattern }: SpacetimePanelProps) {
+  const setViewZoom = useAppState((state) => state.setViewZoom);
   const [pattern, setPattern] = useState<MessagePattern>('Quorum write');
   const suggestedAction = useSuggestedAction();
   const isBlocked = useRunSummary(({ status }) => status.awaited !== null);
@@ -91,7 +87,10 @@ export function SpacetimePanel({
               data-counts-presses
               onClick={() => findPattern(pattern, -1)}
             >{`Previous: ${pattern}`}</Button>
-            <Button aria-pressed={collapseIdle} onClick={() => onCompressIdleChange(!collapseIdle)}>
+            <Button
+              aria-pressed={collapseIdle}
+              onClick={() => setViewZoom({ y: collapseIdle ? 1 : null })}
+            >
               Compress idle time
             </Button>
           </ButtonGroup>
@@ -99,7 +98,7 @@ export function SpacetimePanel({
         </CollapsibleSection>
       </>
     ),
-    [pattern, collapseIdle, findNext, findPattern, onCompressIdleChange],
+    [pattern, collapseIdle, findNext, findPattern, setViewZoom],
   );
   const parts = write ? commitLatencyBreakdown(write) : [];
   return (

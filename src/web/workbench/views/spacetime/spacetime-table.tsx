@@ -7,9 +7,10 @@ import {
 import { formatCount } from '../../../../text/format.ts';
 import { useClusterView } from '../../../kit/hooks/page.ts';
 import { DataTable } from '../frame/data-table.tsx';
+import { useViewHistory } from '../frame/view-history.tsx';
 import { ViewPlaceholder } from '../frame/view-placeholder.tsx';
 import { useExcerpt } from './use-excerpt.ts';
-import { useMessageHistory } from './use-message-history.ts';
+import { MESSAGE_HISTORY } from './use-message-history.ts';
 
 const MAX_ROWS = 200;
 
@@ -18,7 +19,7 @@ const formatMillis = (us: number): string => (us / 1_000).toFixed(3);
 /** The table version of the space-time view, with one row per message, newest first. */
 export function SpacetimeTable() {
   const view = useClusterView();
-  const latest = useMessageHistory();
+  const latest = useViewHistory(MESSAGE_HISTORY);
   const { excerpt, isLoading } = useExcerpt();
   if (!view || isLoading) return <ViewPlaceholder />;
   const history = excerpt?.history ?? latest();

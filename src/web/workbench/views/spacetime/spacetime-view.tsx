@@ -39,14 +39,14 @@ import { useAppState, usePage, useRunSummary } from '../../../kit/hooks/page.ts'
 import { useOwnStatement } from '../../hooks/use-own-statement.ts';
 import { useRegisterZoomTarget } from '../../hooks/use-zoom-target.ts';
 import { ViewCanvas } from '../frame/view-canvas.tsx';
-import { HistoryLoader } from '../frame/view-history.tsx';
+import { HistoryLoader, useViewHistory } from '../frame/view-history.tsx';
 import { ViewPlaceholder } from '../frame/view-placeholder.tsx';
 import { findCursorStop, moveLaneCursor } from './keyboard-navigation.ts';
 import { SpacetimePanel } from './spacetime-panel.tsx';
 import { SpacetimeTable } from './spacetime-table.tsx';
 import { type ShownExcerpt, useExcerpt } from './use-excerpt.ts';
 import { type SpacetimeReadout, useFindMessagePattern } from './use-find-pattern.ts';
-import { MESSAGE_HISTORY, useMessageHistory } from './use-message-history.ts';
+import { MESSAGE_HISTORY } from './use-message-history.ts';
 import { useRecap } from './use-recap.ts';
 
 const KEYBOARD_HINT =
@@ -79,7 +79,7 @@ export const components = { Picture: SpacetimeView, Table: SpacetimeTable };
 /** Draws the run as a space-time diagram. Follows the current time until the user scrolls back. */
 function MessageDiagram({ excerpt, entryKey, isLoading }: ShownExcerpt) {
   const { player } = usePage();
-  const latest = useMessageHistory();
+  const latest = useViewHistory(MESSAGE_HISTORY);
   const history = () => excerpt?.history ?? latest();
   const drawFrame = useFrames(entryKey, isLoading);
   const [readOwn, readRecap] = [useOwnStatement(), useRecap()];
@@ -88,16 +88,14 @@ function MessageDiagram({ excerpt, entryKey, isLoading }: ShownExcerpt) {
   );
   const selected = useAppState((state) => state.hover ?? state.selection);
   const labels = useAppState((state) => state.settings.labels);
-  const [collapseIdle, setCompressIdle] = useIdleCompression();
+  // This changes the time axis, so it is stored with the zoom, whose `y` is 1 for idle time in full.
+  const collapseIdle = useAppState((state) => state.viewZoom.y !== 1);
   const [hoveredMarkId, setHovered] = useState<string | null>(null);
   const [expandedStreak, setExpanded] = useState<string | null>(null);
   const { endUs, setEndUs, readout, onKey, scroll, findPattern } = useDiagramNavigation();
-  const { pxPerMs, renderedScale, zoomBy } = useTimeScale(() => setEndUs(null));
+  const { pxPerMs, renderedScale, zoomBy } = useTimeScale();
   const onPanZoom = ({ factor, from, to }: ZoomStep, diagram: SpacetimeDiagram): void => {
-    if (factor === 1) {
-      scroll(from.x - to.x, diagram);
-      return;
-    }
+    if (factor === 1) return void scroll(from.x - to.x, diagram);
     const { layout } = diagram;
     const options = { ...layout.options, pxPerMs: zoomBy(factor) };
     // Zooming during playback keeps following the current time.
@@ -149,9 +147,7 @@ function MessageDiagram({ excerpt, entryKey, isLoading }: ShownExcerpt) {
       isReady={() => !isLoading}
       print={(viewport) => withLegend(render(viewport))}
     >
-      {(diagram) => (
-        <SpacetimePanel {...{ diagram, findPattern }} onCompressIdleChange={setCompressIdle} />
-      )}
+      {(diagram) => <SpacetimePanel {...{ diagram, findPattern }} />}
     </ViewCanvas>
   );
 }
@@ -194,13 +190,8 @@ function useDiagramNavigation() {
     setEndUs(endUsAfterScroll(layout, dxPx));
   const goTo = (stop: CursorStop, diagram: SpacetimeDiagram): void => {
     director.pause();
-    const text = describeCursorStop(diagram.layout, stop);
-    setLastReadout({
-      cursor: stop,
-      text,
-      group: readout?.group ?? null,
-      eventCount: player.count(),
-    });
+    const [text, group] = [describeCursorStop(diagram.layout, stop), readout?.group ?? null];
+    setLastReadout({ cursor: stop, text, group, eventCount: player.count() });
     scroll(scrollToRevealPx(diagram.layout, stop.atUs), diagram);
   };
   const selectAtCursor = ({ layout }: SpacetimeDiagram): void => {
@@ -221,45 +212,29 @@ function useDiagramNavigation() {
 }
 
 /**
- * Compressing idle time changes the time axis, so the choice is stored with the zoom. The zoom's
- * `y` is 1 while idle time is shown in full.
- */
-function useIdleCompression() {
-  const { setViewZoom } = usePage().store.getState();
-  const isCompressed = useAppState((state) => state.viewZoom.y !== 1);
-  return [isCompressed, (on: boolean): void => setViewZoom({ y: on ? null : 1 })] as const;
-}
-
-/**
  * Manages the time scale. `pxPerMs` is the user's zoom level, or null for automatic scaling;
  * `renderedScale` is the scale actually in use.
  */
-function useTimeScale(onFit: () => void) {
+function useTimeScale() {
   const { setViewZoom } = usePage().store.getState();
   const pxPerMs = useAppState(({ viewZoom: { scale } }) =>
     scale === null ? null : clamp(scale, MIN_PX_PER_MS, MAX_PX_PER_MS),
   );
-  const setPxPerMs = (scale: number | null): void => setViewZoom({ scale });
   const renderedScale = useRef(0);
   const zoomBy = (factor: number): number => {
     const scale = clamp(renderedScale.current * factor, MIN_PX_PER_MS, MAX_PX_PER_MS);
-    setPxPerMs(scale);
+    setViewZoom({ scale });
     return scale;
   };
   useRegisterZoomTarget({
     zoomIn: () => zoomBy(ZOOM_FACTOR),
     zoomOut: () => zoomBy(1 / ZOOM_FACTOR),
-    fit: () => {
-      setPxPerMs(null);
-      onFit();
-    },
+    fit: () => setViewZoom({ scale: null, x: null }),
   });
   return { pxPerMs, renderedScale, zoomBy };
 }
 
-/**
- * Returns the time at the right edge after scrolling, or null at the end of the diagram.
- */
+/** Returns null at the end of the diagram. */
 function endUsAfterScroll(
   { axis, scrollPx, widthPx, leftPx }: SpacetimeLayout,
   dxPx: number,

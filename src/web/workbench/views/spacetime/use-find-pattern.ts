@@ -49,10 +49,7 @@ export function useFindMessagePattern(
     notFoundText: string,
     suffix = '',
   ): void => {
-    if (found && 'span' in found) {
-      void showEntry(found);
-      return;
-    }
+    if (found && 'span' in found) return void showEntry(found);
     const end = found && describePatternEnd(pattern, found);
     if (!found || !end) {
       const text = `${pattern}: ${notFoundText} in the recorded history. To cause one, ${PATTERN_TRIGGER_HINTS[pattern]}.`;
@@ -110,10 +107,6 @@ async function searchAhead(
   return found && !didSettle ? undefined : found;
 }
 
-/**
- * Returns the actor that completes a pattern, a description, and the ID of the corresponding mark
- * in the diagram.
- */
 function describePatternEnd(pattern: MessagePattern, event: AuroraEvent) {
   const note = findPatternEndNote(pattern, event);
   const description = note && describeNoteAsLocalEvent(note);

@@ -1,11 +1,8 @@
 import { MessageHistory } from '../../../../analysis/spacetime/messages/message-history.ts';
 import { IncrementalRunReader } from '../../../../app/selectors/run-reader.ts';
-import { useViewHistory, type ViewHistory } from '../frame/view-history.tsx';
+import type { ViewHistory } from '../frame/view-history.tsx';
 
-/**
- * The maximum number of past events to read. Reading more would be wasted work, because the history
- * cannot retain that many messages.
- */
+/** The history cannot retain the messages of more events than this. */
 const MAX_LOOKBACK_EVENTS = 10_000;
 
 /** The message history up to the current position. */
@@ -18,5 +15,3 @@ export const MESSAGE_HISTORY: ViewHistory<MessageHistory> = {
   read: 'readToPlayhead',
   skipsAhead: true,
 };
-
-export const useMessageHistory = (): (() => MessageHistory) => useViewHistory(MESSAGE_HISTORY);

@@ -26,23 +26,22 @@ interface Segment {
 }
 
 const RATES = BURST_RATES.map((value) => ({ value, text: formatNumber(value), unit: 'writes/s' }));
-const APPLIERS = APPLIER_CHOICES.map((value) =>
-  value === 1
-    ? {
-        value,
-        text: 'one',
-        unit: 'applier',
-        note: 'in 2017',
-        title: 'MySQL’s replica repeats one write at a time, as in the paper',
-      }
-    : {
-        value,
-        text: 'four',
-        unit: 'appliers',
-        note: 'today',
-        title: 'MySQL’s replica repeats four writes at once, which is today’s default',
-      },
-);
+const ONE_APPLIER = {
+  text: 'one',
+  unit: 'applier',
+  note: 'in 2017',
+  title: 'MySQL’s replica repeats one write at a time, as in the paper',
+};
+const FOUR_APPLIERS = {
+  text: 'four',
+  unit: 'appliers',
+  note: 'today',
+  title: 'MySQL’s replica repeats four writes at once, which is today’s default',
+};
+const APPLIERS = APPLIER_CHOICES.map((value) => ({
+  value,
+  ...(value === 1 ? ONE_APPLIER : FOUR_APPLIERS),
+}));
 
 const LOG_SIZES = LOG_SIZES_MB.map((value) => ({
   value,
@@ -55,12 +54,12 @@ interface SegmentedProps {
   readonly label: string;
   readonly segments: readonly Segment[];
   readonly value: number;
-  readonly isDisabled: boolean;
+  readonly isDisabled?: boolean;
   onChoose(value: number): void;
 }
 
 /** These are buttons, not radio buttons, because each starts a race, which an arrow key should not. */
-function Segmented({ label, segments, value, isDisabled, onChoose }: SegmentedProps) {
+function Segmented({ label, segments, value, isDisabled = false, onChoose }: SegmentedProps) {
   const id = useId();
   return (
     <div className={styles['control']} role="group" aria-labelledby={id}>
@@ -99,21 +98,10 @@ function Controls({ children }: { readonly children: ReactNode }) {
   return cell ? createPortal(controls, cell) : null;
 }
 
-interface LogSizeControlProps {
-  readonly logMb: number;
-  onChoose(logMb: number): void;
-}
-
 /** Each choice repeats “Crash during a burst”. */
-export const LogSizeControl = ({ logMb, onChoose }: LogSizeControlProps) => (
+export const LogSizeControl = (props: Pick<SegmentedProps, 'value' | 'onChoose'>) => (
   <Controls>
-    <Segmented
-      label="Crash again, with this size of MySQL’s log"
-      segments={LOG_SIZES}
-      value={logMb}
-      isDisabled={false}
-      onChoose={onChoose}
-    />
+    <Segmented label="Crash again, with this size of MySQL’s log" segments={LOG_SIZES} {...props} />
   </Controls>
 );
 
@@ -125,10 +113,7 @@ export function BurstControls({ obstacle }: { readonly obstacle: string | null }
   const [pending, setPending] = useState<BurstChoice | null>(null);
   const choice = pending ?? burstChoice(page.app);
   const choose = async (next: BurstChoice): Promise<void> => {
-    if (!canRace) {
-      page.store.getState().toast(obstacle, { tone: 'problem' });
-      return;
-    }
+    if (!canRace) return page.store.getState().toast(obstacle, { tone: 'problem' });
     setPending(next);
     await startBurstRace(page.app, next);
     setPending((latest) => (latest === next ? null : latest));

@@ -28,6 +28,7 @@ import { useAppState, usePage } from '../../../../kit/hooks/page.ts';
 import { useSandboxState } from '../../../../kit/hooks/sandbox.ts';
 import { useViewExport } from '../../../../kit/hooks/use-view-export.ts';
 import { hasBrowserModifier } from '../../../../kit/modifiers.ts';
+import { stopAll } from '../../../../kit/stop-all.ts';
 import { usePictureHost } from '../../../../screen/use-picture-host.ts';
 import { usePictureCaveats } from '../../frame/picture-caveats.ts';
 import { PublishCaption } from '../../frame/publish-caption.ts';
@@ -86,7 +87,7 @@ function useLogSize(both: BothClusters) {
     await startCrashBurst(page.app, both, chosen);
     setPending((latest) => (latest === choice ? null : latest));
   };
-  return logMb === undefined ? null : { logMb, onChoose };
+  return logMb === undefined ? null : { value: logMb, onChoose };
 }
 
 function whyNoBurst({ canRaceToReplicas, replicas }: BothClusters): string | null {
@@ -96,10 +97,7 @@ function whyNoBurst({ canRaceToReplicas, replicas }: BothClusters): string | nul
     : 'A race needs both replicas open, and both databases writing.';
 }
 
-function CaptionAndControls({
-  both,
-  action,
-}: Pick<TwoClustersViewProps, 'action'> & { readonly both: BothClusters }) {
+function CaptionAndControls({ both, action }: { both: BothClusters; action: ViewAction | null }) {
   const page = usePage();
   const { caption, model, race, replicas } = both;
   usePacing(both);
@@ -126,14 +124,8 @@ function CaptionAndControls({
   );
 }
 
-export function TwoClustersView({
-  label,
-  hint,
-  mirrored,
-  latest,
-  action,
-  onKey,
-}: TwoClustersViewProps) {
+export function TwoClustersView(props: TwoClustersViewProps) {
+  const { label, hint, mirrored, latest, action, onKey } = props;
   const page = usePage();
   const { player, store, api } = page;
   const frame = useRef<HTMLDivElement>(null);
@@ -176,14 +168,11 @@ export function TwoClustersView({
     // Playback paints every frame anyway. MySQL must follow an act first, or its half would be stale.
     const paintIfPaused = () =>
       isMounted && player.state() === 'paused' && mirrored.isCaughtUp && paint();
-    const subscriptions = [
+    return stopAll([
+      () => (isMounted = false),
       mirrored.subscribe(paint),
       accountFeedOf(page.playing).state.subscribe(() => queueMicrotask(paintIfPaused)),
-    ];
-    return () => {
-      isMounted = false;
-      for (const unsubscribe of subscriptions) unsubscribe();
-    };
+    ]);
   });
 
   useViewExport(

@@ -7,18 +7,19 @@
  */
 import { useEffect } from 'react';
 import { BROKEN_RULE_CROSS_CHECK } from '../../../../../analysis/lab/broken-rule/counterexample-report.ts';
+import { MUTATIONS_BY_IMPACT } from '../../../../../analysis/lab/broken-rule/impact.ts';
 import type { ViewAction } from '../../../../../app/store/ui-state.ts';
 import {
   buildCounterexamplePicture,
   type StepHitTarget,
 } from '../../../../../graphics/scene/lab/counterexample-picture.ts';
+import { PROTOCOL_MUTATIONS } from '../../../../../sim/aurora/settings/mutation-list.ts';
 import { Button } from '../../../../kit/button.tsx';
 import { usePage } from '../../../../kit/hooks/page.ts';
-import { ButtonGroup, CollapsibleSection } from '../../frame/panel.tsx';
+import { ButtonGroup, CollapsibleSection, SettingRow } from '../../frame/panel.tsx';
 import { ExperimentChart } from '../experiment-chart.tsx';
 import type { ExperimentProps } from '../experiment-layout.tsx';
 import { ExperimentLayout } from '../experiment-layout.tsx';
-import { BrokenRuleSelect } from './broken-rule-select.tsx';
 import { describeCounterexample, describeSearchEffort } from './broken-rule-text.ts';
 import { CounterexampleSteps, CounterexampleTable } from './counterexample-steps.tsx';
 import type { BrokenRuleState } from './use-broken-rule-experiment.ts';
@@ -28,8 +29,7 @@ import { useBrokenRuleExperiment } from './use-broken-rule-experiment.ts';
 export function BrokenRuleExperiment({ isTable }: ExperimentProps) {
   const { links } = usePage();
   const experiment = useBrokenRuleExperiment();
-  const { rule, search, minimization, counterexample } = experiment;
-  const isCurrentRule = search.setup?.rule === rule.id;
+  const { rule, isCurrentRule, search, minimization, counterexample } = experiment;
   const Results = isTable ? CounterexampleTable : CounterexampleChart;
   const { completedCount, totalCount } = minimization;
   const stall = isCurrentRule ? search.result?.stall : undefined;
@@ -61,7 +61,7 @@ export function BrokenRuleExperiment({ isTable }: ExperimentProps) {
       check={counterexample && BROKEN_RULE_CROSS_CHECK}
       settings={
         <>
-          <BrokenRuleSelect />
+          <BrokenRuleSelect {...experiment} />
           {counterexample ? (
             <>
               <ButtonGroup name="Failing run">
@@ -88,12 +88,12 @@ const CounterexampleChart = ({ counterexample, open }: BrokenRuleState) =>
       label="The same actions with the rule broken and in place"
       hint="Arrow keys move between steps; Enter opens the run at that step."
       draw={(cursor, viewport) => buildCounterexamplePicture(counterexample, cursor, viewport)}
-      open={({ run, step }) => open(run, step)}
+      open={({ run, step }) => open(run, step.at)}
     />
   );
 
-function searchStatusText({ rule, search, minimization }: BrokenRuleState): string {
-  if (search.setup?.rule !== rule.id || search.isRunning)
+function searchStatusText({ isCurrentRule, search, minimization }: BrokenRuleState): string {
+  if (!isCurrentRule || search.isRunning)
     return 'Searching for a run that fails without this rule.';
   if (minimization.isRunning) return 'Found a failing run. Reducing it to the fewest actions.';
   if (search.result === null) return 'What would go wrong without this rule?';
@@ -102,14 +102,33 @@ function searchStatusText({ rule, search, minimization }: BrokenRuleState): stri
   return 'No run has failed so far.';
 }
 
-/**
- * Returns the main button's action: start the search, stop it, or play the failure that it found.
- */
 function primaryAction(experiment: BrokenRuleState): ViewAction {
-  const { rule, search, minimization, counterexample, start, stop, play } = experiment;
-  const isCurrentRule = search.setup?.rule === rule.id;
+  const { rule, isCurrentRule, search, minimization, counterexample, start, stop } = experiment;
   if (isCurrentRule && (search.isRunning || minimization.isRunning))
     return { label: 'Stop', run: stop };
-  if (isCurrentRule && counterexample !== null) return { label: 'Play the failure', run: play };
+  if (counterexample) return { label: 'Play the failure', run: experiment.play };
   return { label: 'Break the rule', run: () => start(rule) };
+}
+
+/** Selecting a rule starts the search for it. */
+function BrokenRuleSelect({ rule, start }: BrokenRuleState) {
+  const choose = (id: string): void => {
+    const selected = PROTOCOL_MUTATIONS.find((each) => each.id === id);
+    if (selected) start(selected);
+  };
+  return (
+    <SettingRow name="Rule">
+      <select value={rule.id} onChange={({ target }) => choose(target.value)}>
+        {MUTATIONS_BY_IMPACT.map(({ title, rules }) => (
+          <optgroup key={title} label={title}>
+            {rules.map(({ id, title: name }) => (
+              <option key={id} value={id}>
+                {name}
+              </option>
+            ))}
+          </optgroup>
+        ))}
+      </select>
+    </SettingRow>
+  );
 }

@@ -8,16 +8,13 @@ import type { ExperimentState } from '../../../../../analysis/lab/experiment-run
 import { formatCount, formatNumber } from '../../../../../text/format.ts';
 
 /** Describes the counterexample's impact and the number of actions needed to cause it. */
-export function describeCounterexample({
-  broken,
-  violation: { invariant, title },
-}: Counterexample): string {
+export function describeCounterexample({ broken, violation }: Counterexample): string {
   const actionCount = broken.interventions.length;
   const causeText =
     actionCount === 0
       ? 'Normal load is enough to cause it.'
       : `It takes ${formatCount(actionCount, 'action')}.`;
-  return `${describeViolationImpact(invariant, title)} ${causeText}`;
+  return `${describeViolationImpact(violation.invariant, violation.title)} ${causeText}`;
 }
 
 /** Describes how many runs and events were searched, and how quickly. */

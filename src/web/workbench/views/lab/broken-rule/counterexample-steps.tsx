@@ -19,7 +19,7 @@ export function CounterexampleSteps({ counterexample, open }: BrokenRuleState) {
         <li key={i} data-side={line.side}>
           <button
             type="button"
-            onClick={() => open(line.side === 'whole' ? 'whole' : 'broken', line)}
+            onClick={() => open(line.side === 'whole' ? 'whole' : 'broken', line.at)}
           >
             <time>{formatClockTime(line.at.timeUs)}</time>
             {line.side === 'both' ? null : <b>{RUN_VARIANT_LABELS[line.side]}: </b>}

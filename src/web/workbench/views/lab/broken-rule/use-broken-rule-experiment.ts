@@ -1,18 +1,6 @@
-import type {
-  Counterexample,
-  CounterexampleStep,
-} from '../../../../../analysis/lab/broken-rule/counterexample.ts';
-import {
-  type BrokenRuleSetup,
-  FIND_VIOLATIONS_EXPERIMENT,
-  type ViolationSearchResult,
-} from '../../../../../analysis/lab/broken-rule/find-violations.ts';
+import { FIND_VIOLATIONS_EXPERIMENT } from '../../../../../analysis/lab/broken-rule/find-violations.ts';
 import { mutationFromSettings } from '../../../../../analysis/lab/broken-rule/mutation-setting.ts';
-import {
-  SHRINK_FAILURES_EXPERIMENT,
-  type ShrinkFailuresSetup,
-} from '../../../../../analysis/lab/broken-rule/shrink-failures.ts';
-import type { ExperimentState } from '../../../../../analysis/lab/experiment-runner.ts';
+import { SHRINK_FAILURES_EXPERIMENT } from '../../../../../analysis/lab/broken-rule/shrink-failures.ts';
 import { playToViolation } from '../../../../../app/lab/play-to-violation.ts';
 import type { ProtocolMutation } from '../../../../../sim/aurora/settings/mutation-list.ts';
 import { type Position, START_POSITION } from '../../../../../sim/engine/time.ts';
@@ -22,24 +10,10 @@ import { useExperimentSettings } from '../use-experiment-settings.ts';
 import { useRunOpener } from '../use-run-opener.ts';
 import { describeCounterexample } from './broken-rule-text.ts';
 
-export interface BrokenRuleState {
-  /** The selected rule to break. */
-  readonly rule: ProtocolMutation;
-  readonly search: ExperimentState<BrokenRuleSetup, ViolationSearchResult>;
-  readonly minimization: ExperimentState<ShrinkFailuresSetup, Counterexample | null>;
-  /** The minimized failing run for this rule, or null if none has been found. */
-  readonly counterexample: Counterexample | null;
-  /** Starts searching for a run that fails with the given rule broken. */
-  start(rule: ProtocolMutation): void;
-  stop(): void;
-  /** Plays the failing run from its first action to the invariant violation. */
-  play(): void;
-  /** Opens the run with the rule broken (`'broken'`) or in place (`'whole'`) at the given step. */
-  open(run: 'broken' | 'whole', line: CounterexampleStep): void;
-}
+export type BrokenRuleState = ReturnType<typeof useBrokenRuleExperiment>;
 
 /** Runs the search for a counterexample and then minimizes it. */
-export function useBrokenRuleExperiment(): BrokenRuleState {
+export function useBrokenRuleExperiment() {
   const { player, announce } = usePage().app;
   const runOpener = useRunOpener();
   const { settings, update } = useExperimentSettings('broken');
@@ -56,19 +30,23 @@ export function useBrokenRuleExperiment(): BrokenRuleState {
     }),
   );
   const rule = mutationFromSettings(settings);
-  const counterexample = search.setup?.rule === rule.id ? minimization.result : null;
+  const isCurrentRule = search.setup?.rule === rule.id;
+  const counterexample = isCurrentRule ? minimization.result : null;
+  /** Opens the run with the rule broken, or `whole` with the rule in place. */
   const open = (run: 'broken' | 'whole', at: Position): void => {
     if (counterexample === null) return;
     const toastText =
       run === 'broken' ? `Rule broken: ${rule.title}.` : 'The same actions with the rule in place.';
-    runOpener.open(counterexample[run], at, { tab: 'cluster', toastText });
+    runOpener.open(counterexample[run], at, 'cluster', toastText);
   };
   return {
     rule,
+    isCurrentRule,
     search,
     minimization,
     counterexample,
-    start: ({ id }) => {
+    open,
+    start: ({ id }: ProtocolMutation) => {
       update({ rule: id });
       minimizer.reset();
       searcher.start({ rule: id, engine: player.run().scenario.config.engine });
@@ -77,12 +55,12 @@ export function useBrokenRuleExperiment(): BrokenRuleState {
       minimizer.stop();
       searcher.stop();
     },
+    /** Plays the failing run from its first action to the invariant violation. */
     play: () => {
       if (counterexample === null) return;
       const from = counterexample.broken.interventions[0]?.at ?? START_POSITION;
       open('broken', from);
       playToViolation(player, from, counterexample);
     },
-    open: (run, { at }) => open(run, at),
   };
 }

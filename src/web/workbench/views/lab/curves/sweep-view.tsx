@@ -14,9 +14,8 @@ import type { ExperimentProps } from '../experiment-layout.tsx';
 import { ExperimentLayout, experimentStatusProps } from '../experiment-layout.tsx';
 import { SelectField } from '../select-field.tsx';
 import { useExperimentSettings } from '../use-experiment-settings.ts';
-import { useExportableRows } from '../use-export.ts';
-import { curvesExportRows } from './curves-rows.ts';
-import { SweepTable } from './sweep-table.tsx';
+import { useExportProvider } from '../use-export.ts';
+import { curvesExportRows, SweepTable } from './sweep-table.tsx';
 import { SWEEP_SETTING_LABELS, SWEEP_VALUE_LABELS, type SweepTab } from './sweep-tabs.ts';
 
 /** Starts the sweep automatically whenever its settings change. */
@@ -38,7 +37,7 @@ export function SweepView({ sweep, title, question, isTable }: SweepTab & Experi
     () => (isCurrent && setup && result ? sweep.report(setup, result) : null),
     [sweep, isCurrent, setup, result],
   );
-  useExportableRows(() => report && curvesExportRows(report));
+  useExportProvider('answer', () => report && curvesExportRows(report));
   const isPending = report === null && (isRunning || !isCurrent);
   const size = sweep.jobCount(params);
   // The setting being swept has no fixed value, so it gets no field.

@@ -25,10 +25,7 @@ export const describeQuorumSettings = (params: QuorumExperimentParams): string =
   `${SETTING_LABELS.map(([name, label]) => `${label}: ${formatOptionValue(name, params[name])}`).join('; ')}.`;
 
 /** Sliders for the failure rates, the repair times and the number of protection groups. */
-export function QuorumSettingsForm({
-  params,
-  update,
-}: Pick<QuorumExperimentState, 'params' | 'update'>) {
+export function QuorumSettingsForm({ params, update }: QuorumExperimentState) {
   return SETTING_LABELS.map(([name, label]) => {
     const [steps, defaultValue]: readonly [readonly string[], string] =
       QUORUM_SETTING_CHOICES[name];

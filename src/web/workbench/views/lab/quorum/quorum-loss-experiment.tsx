@@ -6,21 +6,19 @@ import { ExperimentChart } from '../experiment-chart.tsx';
 import type { ExperimentProps } from '../experiment-layout.tsx';
 import { ExperimentLayout } from '../experiment-layout.tsx';
 import { SelectField } from '../select-field.tsx';
-import { useExperimentSettings } from '../use-experiment-settings.ts';
-import { useExportableRows } from '../use-export.ts';
+import { useExportProvider } from '../use-export.ts';
 import { describeQuorumSettings, QuorumSettingsForm } from './quorum-form.tsx';
-import { QuorumLossTable } from './quorum-loss-table.tsx';
-import { quorumExportRows } from './quorum-rows.ts';
+import { QuorumLossTable, quorumExportRows } from './quorum-loss-table.tsx';
 import { useQuorumExperiment } from './use-quorum-experiment.ts';
 
 const MONTHLY_FAILURE_INTERVAL = '30d';
 const LOSS_LABELS = { writes: 'write quorum', reads: 'read quorum', data: 'data' } as const;
 
 export function QuorumLossExperiment({ isTable }: ExperimentProps) {
-  const { params, rows, state, update } = useQuorumExperiment();
-  const { settings } = useExperimentSettings('quorum');
+  const experiment = useQuorumExperiment();
+  const { params, rows, state, settings, update } = experiment;
   const loss = LOSS_KINDS.find((each) => each === settings.get('show')) ?? 'reads';
-  useExportableRows(() => quorumExportRows(rows, describeQuorumSettings(params)));
+  useExportProvider('answer', () => quorumExportRows(rows, describeQuorumSettings(params)));
   const isMonthly = params.node === MONTHLY_FAILURE_INTERVAL;
   return (
     <ExperimentLayout
@@ -44,7 +42,7 @@ export function QuorumLossExperiment({ isTable }: ExperimentProps) {
             formatOption={(each) => LOSS_LABELS[each]}
             onChange={(show) => update({ show: show === 'reads' ? null : show })}
           />
-          <QuorumSettingsForm params={params} update={update} />
+          <QuorumSettingsForm {...experiment} />
         </>
       }
     >

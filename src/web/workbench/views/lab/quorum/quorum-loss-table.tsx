@@ -6,9 +6,9 @@ import {
   formatSignificantDigits,
   LOSS_DESCRIPTIONS,
 } from '../../../../../graphics/scene/lab/quorum-text.ts';
+import type { ExportableTable } from '../../../../kit/hooks/view-export.ts';
 import { DataTable } from '../../frame/data-table.tsx';
 
-/** Lists the loss rates for each quorum rule as a table. */
 export const QuorumLossTable = ({ rows }: { readonly rows: readonly RuleRiskRow[] }) => (
   <DataTable
     caption="How often each loss occurs anywhere in the fleet, under each quorum rule. The rate of data loss is an upper bound."
@@ -39,3 +39,29 @@ export const QuorumLossTable = ({ rows }: { readonly rows: readonly RuleRiskRow[
     )}
   />
 );
+
+const COLUMNS: ExportableTable['columns'] = [
+  { key: 'rule', heading: 'Rule' },
+  { key: 'what', heading: 'What happens' },
+  { key: 'perYear', heading: 'How often (a year, computed)' },
+  { key: 'simulated', heading: 'How often (a year, simulated)' },
+  { key: 'simulatedLow', heading: 'How often, at least (a year, simulated)' },
+  { key: 'simulatedHigh', heading: 'How often, at most (a year, simulated)' },
+  { key: 'chance', heading: 'Chance within a year (part of 1, computed)' },
+  { key: 'timesPerYear', heading: 'Every single loss (a year, computed)' },
+];
+
+/** The simulated columns are null where the simulation observed too few losses. */
+export const quorumExportRows = (rows: readonly RuleRiskRow[], range: string): ExportableTable => ({
+  columns: COLUMNS,
+  rows: rows.flatMap(({ name, risks }) =>
+    LOSS_KINDS.map((loss) => {
+      const { perYear, simulated, chance, timesPerYear } = risks[loss];
+      const estimate = simulated
+        ? [simulated.value, simulated.low, simulated.high]
+        : [null, null, null];
+      return [name, LOSS_DESCRIPTIONS[loss], perYear, ...estimate, chance, timesPerYear];
+    }),
+  ),
+  range,
+});

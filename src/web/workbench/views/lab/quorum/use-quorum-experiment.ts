@@ -1,16 +1,10 @@
 import { useEffect, useMemo } from 'react';
-import type { ExperimentState } from '../../../../../analysis/lab/experiment-runner.ts';
-import type { MeanFailureTimes } from '../../../../../analysis/lab/quorum/failure-rates.ts';
 import { minNodeFailuresForLoss } from '../../../../../analysis/lab/quorum/group-model.ts';
-import {
-  QUORUM_EXPERIMENT,
-  type QuorumSamples,
-} from '../../../../../analysis/lab/quorum/quorum-experiment.ts';
+import { QUORUM_EXPERIMENT } from '../../../../../analysis/lab/quorum/quorum-experiment.ts';
 import { buildQuorumReport } from '../../../../../analysis/lab/quorum/quorum-report.ts';
 import {
   failureTimesFromParams,
   parseQuorumParams,
-  type QuorumExperimentParams,
 } from '../../../../../analysis/lab/quorum/quorum-settings.ts';
 import { findQuorumRule, slotsForRule } from '../../../../../analysis/lab/rules/quorum-rule.ts';
 import { deepEqual } from '../../../../../base/json-values.ts';
@@ -21,18 +15,10 @@ import { useExperimentSettings } from '../use-experiment-settings.ts';
 /** How long the sliders must be idle before the simulation starts. */
 const DEBOUNCE_MS = 400;
 
-export interface QuorumExperimentState {
-  readonly params: QuorumExperimentParams;
-  readonly rows: readonly RuleRiskRow[];
-  readonly state: ExperimentState<MeanFailureTimes, QuorumSamples>;
-  update(changes: Readonly<Record<string, string | null>>): void;
-}
+export type QuorumExperimentState = ReturnType<typeof useQuorumExperiment>;
 
-/**
- * Returns the loss rates for each quorum rule. Calculated rates are available immediately, and
- * simulated rates follow.
- */
-export function useQuorumExperiment(): QuorumExperimentState {
+/** Each rule's calculated loss rates are available at once, and the simulated rates follow. */
+export function useQuorumExperiment() {
   const { settings, update } = useExperimentSettings('quorum');
   const [state, runner] = useExperimentRunner(QUORUM_EXPERIMENT);
   const params = parseQuorumParams(settings);
@@ -62,5 +48,5 @@ export function useQuorumExperiment(): QuorumExperimentState {
       ),
     [samples, failures, groups],
   );
-  return { params, rows, state, update };
+  return { params, rows, state, settings, update };
 }

@@ -1,3 +1,9 @@
+import { useEffect, useMemo } from 'react';
+import type { CrossCheck } from '../../../../../analysis/lab/checks/cross-check.ts';
+import {
+  AVAILABILITY_ESTIMATE_EXPERIMENT,
+  crossCheckAvailability,
+} from '../../../../../analysis/lab/rules/rules-check.ts';
 import {
   MAX_RUNS,
   NUMERIC_SETTING_RANGES,
@@ -13,21 +19,18 @@ import {
 } from '../../../../../graphics/scene/lab/rules-picture.ts';
 import { formatCount } from '../../../../../text/format.ts';
 import { formatShortDuration } from '../../../../../text/time.ts';
+import { useExperimentRunner } from '../../../hooks/use-experiment-runner.ts';
 import { ExperimentChart } from '../experiment-chart.tsx';
 import type { ExperimentProps } from '../experiment-layout.tsx';
 import { ExperimentLayout, experimentStatusProps } from '../experiment-layout.tsx';
 import { SelectField } from '../select-field.tsx';
-import { useExperimentSettings } from '../use-experiment-settings.ts';
-import { useExportableRows } from '../use-export.ts';
-import { QuorumRulesTable } from './quorum-rules-table.tsx';
+import { useExportProvider } from '../use-export.ts';
+import { QuorumRulesTable, rulesExportRows } from './quorum-rules-table.tsx';
 import { RulesSettingsForm } from './rules-form.tsx';
-import { rulesExportRows } from './rules-rows.ts';
 import { judgeRules } from './rules-verdict.ts';
-import { useRulesCrossCheck } from './use-rules-cross-check.ts';
 import {
   RANDOM_FAILURES,
   type RulesExperimentState,
-  useAutoStartExperiment,
   useRulesExperiment,
 } from './use-rules-experiment.ts';
 
@@ -65,18 +68,17 @@ function nextStep(
 
 export function QuorumRulesExperiment({ isTable }: ExperimentProps) {
   const experiment = useRulesExperiment();
-  const { params, state, rows, run, update, stop, open } = experiment;
+  const { params, state, rows, run, settings, update, stop, open } = experiment;
   const { answer, isUndecidable, columns, caveats } = judgeRules(experiment);
-  const { settings } = useExperimentSettings('rules');
   const metric =
     CHART_METRICS.find((each) => each === settings.get('show')) ??
     defaultMetric({ ...experiment, columns });
-  useAutoStartExperiment(experiment);
-  useExportableRows(() => {
+  useExportProvider('answer', () => {
     const table = rulesExportRows(rows, caveats);
     return table && { ...table, run: state.setup?.run ?? run };
   });
   const check = useRulesCrossCheck(experiment);
+  const finishedRuns = state.completedCount;
   const isStale = state.setup !== null && state.setup.run !== run;
   // The first runs start automatically after mount, so a null setup also counts as pending.
   const isPending = rows.length === 0 && (state.isRunning || state.setup === null);
@@ -116,11 +118,7 @@ export function QuorumRulesExperiment({ isTable }: ExperimentProps) {
           hint={`${METRIC_HINTS[metric]} Arrow keys move between bars; Enter opens the run.`}
           isReady={rows.length > 0}
           draw={(cursor, viewport) =>
-            buildRuleComparisonPicture(
-              columns,
-              { metric, cursor, finishedRuns: state.completedCount },
-              viewport,
-            )
+            buildRuleComparisonPicture(columns, { metric, cursor, finishedRuns }, viewport)
           }
           open={({ rule, example }) => open(rule, example)}
         />
@@ -133,3 +131,19 @@ const describeSampleSize = ({ setup, completedCount }: RulesExperimentState['sta
   setup
     ? `Simulated: ${formatCount(completedCount, 'run')} of ${formatShortDuration(runConditionsFor(setup).untilUs)}.`
     : '';
+
+/** The cross-check starts only after the first results arrive, so that it does not delay them. */
+function useRulesCrossCheck({ rows, state }: RulesExperimentState): CrossCheck | null {
+  const { setup, result } = state;
+  const [checkState, runner] = useExperimentRunner(AVAILABILITY_ESTIMATE_EXPERIMENT);
+  const resultSetup = rows.length > 0 ? setup : null;
+  useEffect(() => {
+    if (resultSetup && checkState.setup !== resultSetup) runner.start(resultSetup);
+  }, [resultSetup, checkState.setup, runner]);
+  return useMemo(() => {
+    if (!resultSetup || !result) return null;
+    if (checkState.setup === resultSetup && checkState.result)
+      return crossCheckAvailability(resultSetup, result, checkState.result);
+    return { verdict: 'none', says: checkState.error ?? 'The cross-check is still running.' };
+  }, [resultSetup, result, checkState]);
+}

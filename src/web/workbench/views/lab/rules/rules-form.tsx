@@ -16,15 +16,21 @@ const formatFailureInterval = (ms: number): string =>
 const FAILURE_SOURCES = ['random', 'by-hand'] as const;
 const DISK_OUTCOMES = ['gone', 'kept'] as const;
 
-type RulesSettingsProps = Pick<RulesExperimentState, 'params' | 'update'>;
+const NUMBER_FIELDS = {
+  node: ['Each node fails', [0, 3_000, 10_000, 30_000, 100_000], formatFailureInterval],
+  zone: ['Each AZ fails', [0, 10_000, 30_000, 100_000], formatFailureInterval],
+  load: ['Load', [10, 40, 400], (load: number) => `${load} transactions/s`],
+  runs: ['Runs', [300, 1_000, 3_000, 10_000], (runs: number) => formatNumber(runs)],
+} as const;
 
 /** The settings for the experiment: the quorum rules, the load and the failures. */
-export function RulesSettingsForm({
-  params,
-  run,
-  update,
-  children,
-}: PropsWithChildren<Pick<RulesExperimentState, 'params' | 'run' | 'update'>>) {
+export function RulesSettingsForm(props: PropsWithChildren<RulesExperimentState>) {
+  const { params, run, update, children } = props;
+  const numberField = (name: keyof typeof NUMBER_FIELDS) => {
+    const [label, options, formatOption] = NUMBER_FIELDS[name];
+    const onChange = (value: number): void => update({ [name]: String(value) });
+    return <SelectField value={params[name]} {...{ label, options, formatOption, onChange }} />;
+  };
   const actionCount = appliedActions(run).length;
   return (
     <>
@@ -39,63 +45,33 @@ export function RulesSettingsForm({
           update(source === 'random' ? { fails: null, after: null } : replaySettings(run))
         }
       />
-      {params.byHand ? null : (
-        <SelectField
-          label="Each node fails"
-          value={params.node}
-          options={[0, 3_000, 10_000, 30_000, 100_000]}
-          formatOption={formatFailureInterval}
-          onChange={(node) => update({ node: String(node) })}
-        />
-      )}
+      {params.byHand ? null : numberField('node')}
       <CollapsibleSection name="Rules">
-        <RuleButtons {...{ params, update }} />
+        <RuleButtons {...props} />
       </CollapsibleSection>
       <CollapsibleSection name="More">
-        {params.byHand ? null : <RandomFailureFields {...{ params, update }} />}
-        <SelectField
-          label="Runs"
-          value={params.runs}
-          options={[300, 1_000, 3_000, 10_000]}
-          formatOption={(runs) => formatNumber(runs)}
-          onChange={(runs) => update({ runs: String(runs) })}
-        />
+        {params.byHand ? null : (
+          <>
+            <SelectField
+              label="A failed node’s disk"
+              value={params.losesDisk ? 'gone' : 'kept'}
+              options={DISK_OUTCOMES}
+              formatOption={(disk) => (disk === 'gone' ? 'is destroyed' : 'survives')}
+              onChange={(disk) => update({ disk: disk === 'gone' ? null : disk })}
+            />
+            {numberField('zone')}
+            {numberField('load')}
+          </>
+        )}
+        {numberField('runs')}
         {children}
       </CollapsibleSection>
     </>
   );
 }
 
-function RandomFailureFields({ params, update }: RulesSettingsProps) {
-  return (
-    <>
-      <SelectField
-        label="A failed node’s disk"
-        value={params.losesDisk ? 'gone' : 'kept'}
-        options={DISK_OUTCOMES}
-        formatOption={(disk) => (disk === 'gone' ? 'is destroyed' : 'survives')}
-        onChange={(disk) => update({ disk: disk === 'gone' ? null : disk })}
-      />
-      <SelectField
-        label="Each AZ fails"
-        value={params.zone}
-        options={[0, 10_000, 30_000, 100_000]}
-        formatOption={formatFailureInterval}
-        onChange={(zone) => update({ zone: String(zone) })}
-      />
-      <SelectField
-        label="Load"
-        value={params.load}
-        options={[10, 40, 400]}
-        formatOption={(load) => `${load} transactions/s`}
-        onChange={(load) => update({ load: String(load) })}
-      />
-    </>
-  );
-}
-
 /** Toggle buttons for the rules to compare. At least one and at most four can be selected. */
-function RuleButtons({ params: { rules }, update }: RulesSettingsProps) {
+function RuleButtons({ params: { rules }, update }: RulesExperimentState) {
   return (
     <ButtonGroup name="Rules">
       {QUORUM_RULES.map(({ id, name, description }) => {

@@ -1,5 +1,4 @@
 import { useEffect, useMemo } from 'react';
-import type { ExperimentState } from '../../../../../analysis/lab/experiment-runner.ts';
 import { latencyPercentileDots } from '../../../../../analysis/lab/rules/percentile-dots.ts';
 import {
   findQuorumRule,
@@ -16,7 +15,6 @@ import {
 } from '../../../../../analysis/lab/rules/rules-experiment.ts';
 import {
   parseRulesParams,
-  type RulesExperimentParams,
   type RulesExperimentSetup,
   runConditionsFor,
 } from '../../../../../analysis/lab/rules/rules-settings.ts';
@@ -25,27 +23,12 @@ import type {
   QuorumRuleOutcomeRow,
   RuleColumn,
 } from '../../../../../graphics/scene/lab/duration-bars.ts';
-import type { Run } from '../../../../../scenario/run.ts';
 import { useAppState, usePage, useRunSummary } from '../../../../kit/hooks/page.ts';
 import { onExperimentEnd, useExperimentRunner } from '../../../hooks/use-experiment-runner.ts';
 import { useExperimentSettings } from '../use-experiment-settings.ts';
 import { useRunOpener } from '../use-run-opener.ts';
 
-export interface RulesExperimentState {
-  readonly params: RulesExperimentParams;
-  readonly state: ExperimentState<RulesExperimentSetup, ResultsByRule>;
-  /** The results so far, one row per quorum rule. Empty until there is enough data. */
-  readonly rows: readonly QuorumRuleOutcomeRow[];
-  /** What the chart draws. Every rule has a column from the start, which fills as runs finish. */
-  readonly columns: readonly RuleColumn[];
-  /** The run that the experiment is based on. */
-  readonly run: Run;
-  update(changes: Readonly<Record<string, string | null>>): void;
-  start(runs: number): void;
-  stop(): void;
-  /** Opens the sampled run for a rule at the time that the example commit started waiting. */
-  open(rule: string, example: Pick<SampledCommit, 'seed' | 'queuedUs'>): void;
-}
+export type RulesExperimentState = ReturnType<typeof useRulesExperiment>;
 
 /** The number of runs started automatically, which is enough for a first answer. */
 const INITIAL_RUN_COUNT = 20;
@@ -57,9 +40,9 @@ const INITIAL_RUN_COUNT = 20;
 export const RANDOM_FAILURES = { fails: null, after: null, node: '3000' };
 
 /** Returns the state of the quorum rule comparison, which the chart and the table share. */
-export function useRulesExperiment(): RulesExperimentState {
+export function useRulesExperiment() {
   const { player, announce } = usePage();
-  const { settings, update } = useExperimentSettings('rules');
+  const { settings, update: merge } = useExperimentSettings('rules');
   const { isLabRunOpen, open } = useRunOpener();
   const [state, runner] = useExperimentRunner(QUORUM_RULES_EXPERIMENT, (created) =>
     onExperimentEnd(created, ({ completedCount }) => {
@@ -71,47 +54,16 @@ export function useRulesExperiment(): RulesExperimentState {
   useRunSummary((summary) => summary.view);
   const { setup, result } = state;
   const run = isLabRunOpen && setup ? setup.run : player.run();
+  // Every rule has a column from the start, but a row only once there is enough data.
   const columns = useMemo(() => buildRuleColumns(setup, result), [setup, result]);
   const rows = useMemo(() => columns.filter(hasStatistics), [columns]);
-  return {
-    params,
-    state,
-    rows,
-    columns,
-    run,
-    // Other settings are another experiment, which starts with a quick first answer.
-    update: (changes) => update('show' in changes ? changes : { runs: null, ...changes }),
-    start: (runs) => runner.start({ run, asked: { ...params, runs } }),
-    stop: () => {
-      const { completedCount: runs } = runner.state();
-      if (setup === null || runs < SAMPLE_COUNT) return runner.stop();
-      // The experiment ends with the runs that it has, so that its link gives this result.
-      runner.start({ ...setup, asked: { ...setup.asked, runs } });
-      update({ runs: String(runs) });
-    },
-    open: (rule, { seed, queuedUs }) => {
-      if (setup === null) return;
-      const tab = rule === 'mysql' ? 'compare' : 'cluster';
-      const toastText = `Opened seed ${seed} with ${findQuorumRule(rule)?.name ?? rule}.`;
-      const at = { timeUs: queuedUs, n: 0 };
-      open(createRunForRule(runConditionsFor(setup), rule as QuorumRuleId, seed), at, {
-        tab,
-        toastText,
-      });
-    },
-  };
-}
+  // Other settings are another experiment, which starts with a quick first answer.
+  const update: typeof merge = (changes) =>
+    merge('show' in changes ? changes : { runs: null, ...changes });
+  const start = (runs: number): void => runner.start({ run, asked: { ...params, runs } });
 
-/**
- * Starts the experiment whenever its settings change, but not when a different run is opened. It has
- * the number of runs that the settings name, so that a link gives its sender's result, or else a few.
- */
-export function useAutoStartExperiment({
-  params,
-  state: { setup },
-  update,
-  start,
-}: RulesExperimentState): void {
+  // New settings start the experiment, but another run does not. It has the number of runs that the
+  // settings name, so that a link gives its sender's result, or else a few.
   const hasNoSettings = useAppState(({ labQuery }) => labQuery === '');
   const paramsKey = JSON.stringify(params);
   const paramsChanged = JSON.stringify(setup?.asked) !== paramsKey;
@@ -120,6 +72,32 @@ export function useAutoStartExperiment({
     if (setup === null && hasNoSettings) update(RANDOM_FAILURES);
     else if (paramsChanged) start(params.runs);
   }, [paramsChanged, paramsKey]);
+
+  return {
+    params,
+    settings,
+    state,
+    rows,
+    columns,
+    run,
+    update,
+    start,
+    stop: () => {
+      const { completedCount: runs } = runner.state();
+      if (setup === null || runs < SAMPLE_COUNT) return runner.stop();
+      // The experiment ends with the runs that it has, so that its link gives this result.
+      runner.start({ ...setup, asked: { ...setup.asked, runs } });
+      merge({ runs: String(runs) });
+    },
+    /** Opens the sampled run for a rule at the time that the example commit started waiting. */
+    open(rule: string, { seed, queuedUs }: Pick<SampledCommit, 'seed' | 'queuedUs'>): void {
+      if (setup === null) return;
+      const tab = rule === 'mysql' ? 'compare' : 'cluster';
+      const toastText = `Opened seed ${seed} with ${findQuorumRule(rule)?.name ?? rule}.`;
+      const sampled = createRunForRule(runConditionsFor(setup), rule as QuorumRuleId, seed);
+      open(sampled, { timeUs: queuedUs, n: 0 }, tab, toastText);
+    },
+  };
 }
 
 const hasStatistics = (column: RuleColumn): column is QuorumRuleOutcomeRow => column.stats !== null;

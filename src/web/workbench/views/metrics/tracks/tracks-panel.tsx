@@ -1,26 +1,25 @@
 import type { Account } from '../../../../../analysis/account/account.ts';
+import { timeForWritesUs } from '../../../../../analysis/lab/write-rate.ts';
 import { outagesOf } from '../../../../../analysis/metrics/periods.ts';
 import { runFiguresOf, summarizeWaits } from '../../../../../analysis/metrics/run-figures.ts';
-import { formatSpan } from '../../../../../text/time.ts';
+import type { ViewAction } from '../../../../../app/store/ui-state.ts';
+import { formatShortDuration, formatSpan } from '../../../../../text/time.ts';
 import { Button } from '../../../../kit/button.tsx';
-import { useCommand } from '../../../../kit/hooks/page.ts';
+import { useCommand, usePage, useRunSummary } from '../../../../kit/hooks/page.ts';
 import { useSandboxState } from '../../../../kit/hooks/sandbox.ts';
 import { useApplyAct } from '../../../hooks/use-run-action.ts';
 import { useSuggestedAction } from '../../../hooks/use-suggested-action.ts';
 import { FactDefinitionList } from '../../../inspector/facts/fact-list.tsx';
 import { ButtonGroup, PanelNote, PanelTitle, ViewPanel } from '../../frame/panel.tsx';
 import { PublishCaption } from '../../frame/publish-caption.ts';
-import { useSkipToMoreCommits } from '../use-skip-action.ts';
 import styles from './tracks.module.css';
 
 /** The answer to an action, or a link's summary, already says what happened, and keeps the caption. */
 function TracksCaption({ account }: { readonly account: Account }) {
   const isQuiet = useSandboxState(({ screen }) => screen?.isQuiet);
-  const [suggested, skip, intervene] = [
-    useSuggestedAction(),
-    useSkipToMoreCommits(),
-    useApplyAct(),
-  ];
+  const suggested = useSuggestedAction();
+  const skip = useSkipToMoreCommits();
+  const intervene = useApplyAct();
   const write = { label: 'Write one row', run: () => intervene({ op: 'write', count: 1 }) };
   const isStopped = outagesOf(account).some(({ isOpen }) => isOpen);
   const next = account.waitingCounts.length === 0 ? (skip ?? write) : (suggested ?? skip);
@@ -49,4 +48,19 @@ export function TracksPanel({ account }: { readonly account: Account | null }) {
       </ViewPanel>
     </>
   );
+}
+
+/** About as many commits as it takes to see their usual time. */
+const ENOUGH_COMMITS = 32;
+
+/** In slow motion, the view would take minutes to fill. Returns null once it has enough commits. */
+function useSkipToMoreCommits(): ViewAction | null {
+  const { player, director } = usePage();
+  const hasFew = useRunSummary(() => player.view().counters.commits < ENOUGH_COMMITS / 2);
+  const skipUs = hasFew ? timeForWritesUs(player.run(), ENOUGH_COMMITS) : null;
+  if (skipUs === null) return null;
+  return {
+    label: `Skip ${formatShortDuration(skipUs)} for more commits`,
+    run: () => director.seekUntil(Math.ceil(player.shownUs()) + skipUs),
+  };
 }

@@ -11,6 +11,7 @@ import type { Viewport } from '../../../../../graphics/scene/drawing/picture.ts'
 import type { AxisMark } from '../../../../../graphics/scene/metrics/crossings.ts';
 import { minTracksHeightPx } from '../../../../../graphics/scene/metrics/layout.ts';
 import { renderTracks } from '../../../../../graphics/scene/metrics/tracks-picture.ts';
+import { holdsSpokenValue } from '../../../../frame/playback-controls.ts';
 import { useAppState, usePage } from '../../../../kit/hooks/page.ts';
 import { readableTime } from '../../../hooks/use-account.ts';
 import { useThrottledSummary } from '../../../hooks/use-throttled-summary.ts';
@@ -21,9 +22,8 @@ import { Bill } from '../bill.tsx';
 import { Playhead } from './playhead.tsx';
 import styles from './tracks.module.css';
 import { TracksPanel } from './tracks-panel.tsx';
-import { useAxisDrawing, useAxisPlace } from './use-axis.ts';
+import { type AxisPlace, useAxisDrawing, useAxisPlace } from './use-axis.ts';
 import { useCursor } from './use-cursor.ts';
-import { useSliderRole } from './use-slider-role.ts';
 
 const KEYBOARD_HINT =
   'Arrow keys move between commits, and Page Up and Page Down between changes. Enter jumps to that time.';
@@ -67,35 +67,33 @@ function useSelectedCommit(account: Account) {
   }, [account, txn]);
 }
 
-function TracksCanvas({
-  drawing,
-  account,
-}: {
-  readonly drawing: AxisDrawing;
-  readonly account: Account;
-}) {
+function layOutTracks(drawing: AxisDrawing, account: Account, place: AxisPlace) {
+  const axis = { ...place, scale: drawing.axis, widened: drawing.widened };
+  const pixelOf = (us: number): number => Math.round(drawing.axis(us) * place.widthPx);
+  const tracks = buildTracks(account, drawing.untilUs, pixelOf);
+  const input = { tracks, axis, marks: marksOf(drawing) };
+  return { axis, tracks, drawOn: memoize((viewport: Viewport) => renderTracks(input, viewport)) };
+}
+
+function TracksCanvas({ drawing, account }: { drawing: AxisDrawing; account: Account }) {
   const { player } = usePage();
   const frame = useRef<HTMLDivElement>(null);
   const place = useAxisPlace(frame);
-  const { axis, tracks, drawOn } = useMemo(() => {
-    const axis = { ...place, scale: drawing.axis, widened: drawing.widened };
-    const pixelOf = (us: number): number => Math.round(drawing.axis(us) * place.widthPx);
-    const tracks = buildTracks(account, drawing.untilUs, pixelOf);
-    const input = { tracks, axis, marks: marksOf(drawing) };
-    return { axis, tracks, drawOn: memoize((viewport: Viewport) => renderTracks(input, viewport)) };
-  }, [drawing, account, place]);
+  const { axis, tracks, drawOn } = useMemo(
+    () => layOutTracks(drawing, account, place),
+    [drawing, account, place],
+  );
   const { cursor, hasUsedKeys, handlers } = useCursor(frame, account, axis);
   useThrottledSummary(READOUT_REFRESH_MS);
   const playheadUs = readableTime(drawing, Math.floor(player.shownUs()));
   const moment = readMoment(account, cursor?.timeUs ?? playheadUs, cursor?.commit);
   const selected = useSelectedCommit(account);
   const label = 'Metrics: the whole run';
-  const role = useSliderRole(frame, label, {
-    timeUs: moment.timeUs,
-    untilUs: account.untilUs,
-    text: describeMoment(moment),
-    hasCursor: cursor !== null,
-  });
+  // A screen reader speaks each change of the focused slider, so playback must not change its value.
+  const reading = { timeUs: moment.timeUs, untilUs: account.untilUs, text: describeMoment(moment) };
+  const spoken = useRef(reading);
+  if (cursor || !frame.current || !holdsSpokenValue(frame.current, player))
+    spoken.current = reading;
   useViewPicture(frame, {
     label,
     draw: (viewport) => drawOn(viewport)({ moment, hasLine: cursor !== null, selected }),
@@ -112,7 +110,13 @@ function TracksCanvas({
         <div
           ref={frame}
           className={`${canvasStyles['frame']} ${styles['frame']}`}
-          {...role}
+          // A slider gets a screen reader's arrow keys. Its children are not read, so its description follows it.
+          role="slider"
+          aria-label={label}
+          aria-valuemin={0}
+          aria-valuemax={Math.max(spoken.current.timeUs, spoken.current.untilUs) / 1_000}
+          aria-valuenow={spoken.current.timeUs / 1_000}
+          aria-valuetext={spoken.current.text}
           aria-describedby="view-readout"
           data-keys="stage"
           tabIndex={0}

@@ -2,6 +2,7 @@ import { type RefObject, useLayoutEffect, useState } from 'react';
 import type { AxisDrawing } from '../../../../../app/sandbox/strip/shared-axis.ts';
 import type { TimeAxis } from '../../../../../graphics/scene/metrics/layout.ts';
 import { usePage } from '../../../../kit/hooks/page.ts';
+import { stopAll } from '../../../../kit/stop-all.ts';
 import { useSharedAxis } from '../../../hooks/use-account.ts';
 
 /** During playback, the tracks are drawn again this often, or as soon as the axis moves. */
@@ -30,13 +31,10 @@ export function useAxisDrawing(): AxisDrawing | null {
       setDrawing(next);
     };
     update();
-    const subscriptions = [
+    return stopAll([
       shared.subscribe(update),
       player.subscribe(() => player.isPlaying() || update()),
-    ];
-    return () => {
-      for (const unsubscribe of subscriptions) unsubscribe();
-    };
+    ]);
   }, [shared, player]);
   return drawing;
 }

@@ -46,12 +46,8 @@ export function useCursor(
     const fraction = fractionOf(event);
     if (Math.abs(fraction - 0.5) > 0.5 + REACH_PX / axis.widthPx) return null;
     const timeUs = Math.round(axis.scale.invert(fraction));
-    const commit = commitNear(
-      { axis: axis.scale, widthPx: axis.widthPx },
-      account.commits,
-      timeUs,
-      3,
-    );
+    const space = { axis: axis.scale, widthPx: axis.widthPx };
+    const commit = commitNear(space, account.commits, timeUs, 3);
     return { timeUs: commit?.timeUs ?? timeUs, commit };
   };
   const goTo = ({ timeUs, commit }: Cursor): void => {

@@ -1,8 +1,8 @@
 import { X } from 'lucide-react';
 import { type PointerEvent, useEffect, useState } from 'react';
+import type { Command } from '../../app/commands/command.ts';
 import type { Toast } from '../../app/store/app-store.ts';
 import { TOAST_DURATION_SECONDS, type ToastButton } from '../../app/store/toasts.ts';
-import type { Command } from '../drill/elements.tsx';
 import { Button, IconButton } from '../kit/button.tsx';
 import { usePage } from '../kit/hooks/page.ts';
 import styles from './toasts.module.css';

@@ -2,6 +2,7 @@ import type { RunAction } from '../../analysis/account/actions/action.ts';
 import { appliedActions } from '../../analysis/account/actions/list-actions.ts';
 import { describeActWithTime } from '../../scenario/acts/acts.ts';
 import { rateLinkLength } from '../../scenario/links/link.ts';
+import type { Run } from '../../scenario/run.ts';
 import type { Position } from '../../sim/engine/time.ts';
 import { formatCount, formatList, formatNumber } from '../../text/format.ts';
 import { formatClockTime } from '../../text/time.ts';
@@ -12,6 +13,7 @@ const MAX_LISTED_ACTS = 12;
 
 interface LinkContentsProps {
   readonly link: string;
+  readonly run: Run;
   readonly title: string;
   readonly at: Position | null;
   /** Labels for the optional state that the link includes, such as "speed". */
@@ -19,10 +21,10 @@ interface LinkContentsProps {
 }
 
 /** Shows what a link contains, as a sentence and as JSON. */
-export function LinkContents({ link, title, at, extras }: LinkContentsProps) {
+export function LinkContents({ link, run, title, at, extras }: LinkContentsProps) {
   const { player } = usePage();
-  const { scenario, seed, interventions } = player.run();
-  const actions = appliedActions(player.run());
+  const { scenario, seed, interventions } = run;
+  const actions = appliedActions(run);
   const describeAction = ({ interventions: [first, ...rest] }: RunAction) =>
     first &&
     describeActWithTime(first.act, first.at.timeUs, player.writerAt(first.at)) +

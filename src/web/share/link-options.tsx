@@ -32,7 +32,9 @@ interface LinkExtrasRowsProps {
 
 /** Lets the user choose what the link includes besides the run. */
 function LinkExtrasRows({ link, start, extras, onChange }: LinkExtrasRowsProps) {
+  const { player } = usePage();
   const at = useRunSummary((summary) => summary.position);
+  const title = extras.title.trim();
   return (
     <>
       <TextInputRow
@@ -51,7 +53,8 @@ function LinkExtrasRows({ link, start, extras, onChange }: LinkExtrasRowsProps) 
       >
         <LinkContents
           link={link}
-          title={extras.title.trim()}
+          run={player.run()}
+          title={title}
           at={start === 'beginning' ? null : at}
           extras={INCLUDE_OPTIONS.filter(([part]) => extras[part]).map(([, label]) => label)}
         />

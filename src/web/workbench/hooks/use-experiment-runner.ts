@@ -3,7 +3,7 @@ import type { Experiment } from '../../../analysis/lab/experiment.ts';
 import { ExperimentRunner, type ExperimentState } from '../../../analysis/lab/experiment-runner.ts';
 import { browserWorkerThreads } from '../../../app/lab/threads.ts';
 import type { ReadonlyPlayer } from '../../../app/run/run-player.ts';
-import { memoize } from '../../../sim/engine/memoize.ts';
+import { memoize } from '../../../base/memoize.ts';
 import { usePage } from '../../kit/hooks/page.ts';
 
 /** An experiment's chart and table share one runner, which must survive when either unmounts. */

@@ -14,7 +14,7 @@ import { RedoRecordOrigin } from '../lineage/redo-record-origin.tsx';
 import { TransactionTimeline } from '../lineage/transaction-timeline.tsx';
 import { entityDetails } from './facts/entity-details.ts';
 import type { EntityDetails } from './facts/fact.ts';
-import { fact } from './facts/fact.ts';
+import { fact, type SelectionProps } from './facts/fact.ts';
 import { KeyFigures } from './facts/fact-list.tsx';
 import styles from './inspector.module.css';
 import { RecordDropButtons } from './network-tab.tsx';

@@ -1,6 +1,5 @@
 /** The tools add the clock's menu, Step, Skip and the speed to the strip below the picture. */
 
-import { Command as Menu } from 'cmdk';
 import { range } from 'd3-array';
 import { ChevronDown } from 'lucide-react';
 import { DropdownMenu } from 'radix-ui';
@@ -11,6 +10,7 @@ import { formatClockTime, formatShortDuration } from '../../../text/time.ts';
 import { formatPlaybackRate, formatRateDuration } from '../../kit/format.ts';
 import { useAppState, useClockEffect, usePage, useRunSummary } from '../../kit/hooks/page.ts';
 import { useCommandState } from '../../kit/hooks/use-command-state.ts';
+import { Menu } from '../../kit/menu/menu.tsx';
 import {
   CommandItem,
   MenuLabel,

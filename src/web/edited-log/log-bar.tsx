@@ -1,21 +1,14 @@
 import { useState } from 'react';
 import type { LogEditor } from '../../app/edited-log/log-editor.ts';
-import type { LogState } from '../../lessons/edited-log/log-state.ts';
 import { BarButton, StepBar } from '../frame/step-bar.tsx';
 import { useIsEmbedded, usePage } from '../kit/hooks/page.ts';
 import { Icon } from '../kit/icon.tsx';
 import { ExamplesDialog, TableDialog } from './log-dialogs.tsx';
 import type { TableInput } from './use-table-input.ts';
 
-interface BarProps {
-  readonly state: LogState;
-  readonly editor: LogEditor;
-  readonly input: TableInput;
-}
-
-export function OwnLogBar({ state, editor, input }: BarProps) {
+export function OwnLogBar({ editor, input }: { editor: LogEditor; input: TableInput }) {
   const { headerActions } = usePage();
-  const { silent, asked } = state;
+  const { silent, asked } = editor.state();
   const [showsExamples, setShowsExamples] = useState(false);
   return (
     <StepBar

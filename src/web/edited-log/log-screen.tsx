@@ -75,7 +75,7 @@ function Editor({ editor }: { readonly editor: LogEditor }) {
         </ScreenCaption>
         <LogPicture content={content} editor={editor} />
       </Stage>
-      {isLesson ? <LessonBar /> : <OwnLogBar state={state} editor={editor} input={input} />}
+      {isLesson ? <LessonBar /> : <OwnLogBar editor={editor} input={input} />}
     </PictureFrame>
   );
 }

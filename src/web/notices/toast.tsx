@@ -13,10 +13,7 @@ const ACTIONS = {
   save: ['share', 'Save'],
 } as const;
 
-/**
- * Dismisses a toast after `TOAST_DURATION_SECONDS`, unless it is hovered or focused. Returns the
- * event handlers to spread onto the toast's element.
- */
+/** Returns the handlers that keep the toast open while it is hovered or focused. */
 function useToastAutoDismiss(id: number) {
   const { store } = usePage();
   const [paused, setPaused] = useState(false);

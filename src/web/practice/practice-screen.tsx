@@ -1,19 +1,20 @@
 /** Shows one practice problem. The problems are in `src/lessons/practice`, and `PracticeController` runs them. */
 
 import { type PropsWithChildren, useEffect, useRef, useState, useSyncExternalStore } from 'react';
+import { depthsOfPractice } from '../../lessons/course/outline.ts';
 import { isSoundAnswer } from '../../lessons/practice/problem.ts';
 import { PRACTICE_TITLES } from '../../lessons/practice/titles.ts';
 import captionStyles from '../frame/caption.module.css';
 import { Stage } from '../frame/screen.tsx';
-import { useAppState, usePage } from '../kit/hooks/page.ts';
+import { useAppState, useIsEmbedded, usePage } from '../kit/hooks/page.ts';
 import { LinkButton } from '../kit/link-button.tsx';
-import { LessonBar } from '../screen/lesson-bar.tsx';
+import { Disclosure } from '../screen/disclosure.tsx';
+import { LessonBar, useStepBarModel } from '../screen/lesson-bar.tsx';
 import { LessonText, ScreenCaption } from '../screen/screen-caption.tsx';
 import { PictureFrame } from '../screen/screen-frame.tsx';
 import { AnswerForm } from './answer-form.tsx';
 import styles from './practice.module.css';
 import { type AttemptProps, practiceContent } from './practice-content.ts';
-import { PracticeLinks } from './practice-links.tsx';
 import { ProblemPicture } from './problem-picture.tsx';
 import { SeedForm, useStudentSeed } from './seed-form.tsx';
 
@@ -139,5 +140,46 @@ function Answer({ attempt }: AttemptProps) {
         <p className={styles['title']}>{`Step ${step} of ${problem.steps.length}`}</p>
       ) : null}
     </div>
+  );
+}
+
+const TRY_ANOTHER = 'Try another';
+
+/** The rule, and another problem unless the main button already offers one. */
+function PracticeLinks({ attempt }: AttemptProps) {
+  const { practice } = usePage();
+  const mainLabel = useStepBarModel()?.mainLabel;
+  return (
+    <>
+      <LinkButton
+        data-another
+        hidden={mainLabel === TRY_ANOTHER}
+        onClick={() => practice.tryAnother()}
+      >
+        {TRY_ANOTHER}
+      </LinkButton>
+      <Rule key={`${attempt.name} ${attempt.seed}`} attempt={attempt} />
+    </>
+  );
+}
+
+function Rule({ attempt: { name, problem } }: AttemptProps) {
+  const page = usePage();
+  const isEmbedded = useIsEmbedded();
+  return (
+    <Disclosure label="The rule">
+      <div className={styles['rule']} tabIndex={-1}>
+        <p>{problem.rule}</p>
+        {depthsOfPractice(name).map((depth) => (
+          <LinkButton
+            key={depth.name}
+            hidden={isEmbedded}
+            onClick={() => void page.questions.openDepth(depth)}
+          >
+            {depth.title}
+          </LinkButton>
+        ))}
+      </div>
+    </Disclosure>
   );
 }

@@ -23,10 +23,7 @@ function entryHtml({ anchor, term, acronym, definition, source, demoLink }: Entr
 </div>`;
 }
 
-/**
- * Returns the HTML list of all glossary entries in alphabetical order. The transcript includes the
- * same list.
- */
+/** The transcript includes the same list. */
 export const glossaryListHtml = (): string =>
   `<dl class="glossary">\n${ENTRIES.map(entryHtml).join('\n')}\n</dl>`;
 
@@ -39,10 +36,7 @@ function letterIndexHtml(): string {
   return firsts.map((entry) => entryLinkHtml(entry, entry.term.charAt(0))).join(' ');
 }
 
-/**
- * Returns an index of abbreviations. Entries are listed by full name, but readers of the papers
- * look up terms such as "VDL".
- */
+/** Entries are listed by full name, but readers of the papers look up terms such as "VDL". */
 const abbreviationIndexHtml = (): string =>
   ENTRIES.flatMap((entry) => (entry.acronym ? [{ entry, acronym: entry.acronym }] : []))
     .toSorted((a, b) => a.acronym.localeCompare(b.acronym, 'en'))

@@ -2,10 +2,7 @@ import { escapeXml } from '../../graphics/render/escape-xml.ts';
 import { MISCONCEPTIONS, type Misconception } from '../../lessons/articles/misconceptions.ts';
 import { VERDICT_LABELS } from '../../lessons/articles/verdict.ts';
 
-/**
- * Returns the HTML list of common misconceptions. `hrefOf` returns the URL of the lesson that
- * demonstrates each one.
- */
+/** `hrefOf` returns the URL of the lesson that demonstrates a misconception. */
 export function misconceptionListHtml(hrefOf: (misconception: Misconception) => string): string {
   const items = MISCONCEPTIONS.map((misconception) => {
     const { id, claim, verdict, correction: correctionText, source } = misconception;

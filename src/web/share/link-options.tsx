@@ -23,15 +23,16 @@ export interface LinkExtras extends LinkIncludeFlags {
 
 const MAX_TITLE_LENGTH = 60;
 
-interface LinkExtrasRowsProps {
+interface LinkOptionsProps {
   readonly link: string;
   readonly start: LinkStart;
   readonly extras: LinkExtras;
   onChange(extras: LinkExtras): void;
+  onStartChange(start: LinkStart): void;
 }
 
 /** Lets the user choose what the link includes besides the run. */
-function LinkExtrasRows({ link, start, extras, onChange }: LinkExtrasRowsProps) {
+function LinkExtrasRows({ link, start, extras, onChange }: LinkOptionsProps) {
   const { player } = usePage();
   const at = useRunSummary((summary) => summary.position);
   const title = extras.title.trim();
@@ -63,20 +64,17 @@ function LinkExtrasRows({ link, start, extras, onChange }: LinkExtrasRowsProps) 
   );
 }
 
-interface LinkOptionsProps extends LinkExtrasRowsProps {
-  onStartChange(start: LinkStart): void;
-}
-
 /** The link's start and extras. A short link cannot hold any extras. */
-export function LinkOptions({ onStartChange, ...props }: LinkOptionsProps) {
+export function LinkOptions(props: LinkOptionsProps) {
+  const { start, onStartChange } = props;
   const page = usePage();
   if (page.practice.current() || page.lessons.log.editor()) return null;
   const screenOption = ['screen', describeScreen(page.app)] as const;
   const options = page.questions.shortUrlHash() ? [screenOption, ...START_OPTIONS] : START_OPTIONS;
   return (
     <div className={styles['options']}>
-      <SelectRow label="Opens" options={options} selected={props.start} onChange={onStartChange} />
-      {props.start === 'screen' ? null : <LinkExtrasRows {...props} />}
+      <SelectRow label="Opens" options={options} selected={start} onChange={onStartChange} />
+      {start === 'screen' ? null : <LinkExtrasRows {...props} />}
     </div>
   );
 }

@@ -54,7 +54,6 @@ const FORMATS = [
 ] as const;
 type Format = (typeof FORMATS)[number];
 
-/** Returns the table export for the results of the Lab view's current experiment. */
 const labResultsTable = (
   { run, ...labRows }: ExportableTable,
   lab: string,

@@ -1,9 +1,6 @@
 import { type SharedSvgContent, SvgDefinitions } from '../../graphics/render/svg-painter.ts';
 
-/**
- * Fragments of at most this many characters are always inlined, because sharing them would save no
- * space.
- */
+/** Sharing a shorter fragment would save no space. */
 const MIN_SHARED_LENGTH = 40;
 const USE_TAG_PATTERN = /<use href="#k(\d+)"\/>/g;
 

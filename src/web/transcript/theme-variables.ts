@@ -1,6 +1,5 @@
 import type { DisplayItem, PaintStyle, Scene } from '../../graphics/scene/drawing/display-list.ts';
 
-/** A color's values in the light and dark themes. */
 type LightDarkPair = readonly [light: string, dark: string];
 
 const COLOR_KEYS = ['fill', 'stroke', 'fade'] as const;
@@ -14,10 +13,6 @@ export class ThemeVariables {
   readonly #namesByValue = new Map<string, string>();
   readonly #lightColors = new Map<string, string>();
 
-  /**
-   * Merges the light and dark renderings of a scene into one scene whose colors and fonts are CSS
-   * variables.
-   */
   mergeThemes(light: Scene, dark: Scene): Scene {
     return {
       ...light,

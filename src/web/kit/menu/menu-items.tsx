@@ -1,6 +1,6 @@
 import { Check } from 'lucide-react';
 import { DropdownMenu } from 'radix-ui';
-import type { PropsWithChildren } from 'react';
+import type { AriaAttributes, PropsWithChildren } from 'react';
 import { useCommandState } from '../hooks/use-command-state.ts';
 import { formatShortcut } from '../key-press.ts';
 import styles from './menu.module.css';
@@ -54,15 +54,33 @@ export function MenuItem({ keys, checked, keepsOpen, onSelect, children, ...rest
   );
 }
 
-type MenuRadioItemProps = PropsWithChildren<ShortcutProps & { readonly value: string }>;
+interface MenuChoiceProps<Id> extends PropsWithChildren, AriaAttributes {
+  readonly options: readonly (ShortcutProps & { readonly id: Id; readonly label: string })[];
+  readonly selected: Id;
+  onChoose(id: Id): void;
+}
 
-export const MenuRadioItem = ({ value, keys, children }: MenuRadioItemProps) => (
-  <DropdownMenu.RadioItem value={value} className={styles['item']}>
-    {children}
-    <CheckMark />
-    <Shortcut keys={keys} />
-  </DropdownMenu.RadioItem>
-);
+/** A group of items of which one is chosen. The children precede them. */
+export function MenuChoice<Id extends string | number>(props: MenuChoiceProps<Id>) {
+  const { options, selected, onChoose, children, ...rest } = props;
+  return (
+    <DropdownMenu.RadioGroup value={`${selected}`} {...rest}>
+      {children}
+      {options.map(({ id, label, keys }) => (
+        <DropdownMenu.RadioItem
+          key={id}
+          value={`${id}`}
+          className={styles['item']}
+          onSelect={() => onChoose(id)}
+        >
+          {label}
+          <CheckMark />
+          <Shortcut keys={keys} />
+        </DropdownMenu.RadioItem>
+      ))}
+    </DropdownMenu.RadioGroup>
+  );
+}
 
 interface CommandItemProps {
   readonly id: string;

@@ -1,6 +1,6 @@
+import type { GuideStep } from '../../../app/questions/guide/guide-step.ts';
 import { FrameButton } from '../../frame/frame-button.tsx';
 import { usePage } from '../../kit/hooks/page.ts';
-import type { QuestionContent } from '../use-question-content.ts';
 import styles from './prediction.module.css';
 
 export function Choices({ choices }: { readonly choices: readonly string[] }) {
@@ -21,7 +21,7 @@ export function Choices({ choices }: { readonly choices: readonly string[] }) {
 }
 
 interface OptionsProps {
-  readonly options: QuestionContent['options'];
+  readonly options: readonly { label: string; isDone: boolean | undefined }[] | undefined;
   /** The label of the option that the bar's main button offers. */
   readonly mainLabel: string | undefined;
 }
@@ -47,7 +47,10 @@ export function Options({ options, mainLabel }: OptionsProps) {
 }
 
 /** The element is always present, so that screen readers announce its text. */
-export function VerdictLine({ verdict, pendingChoice }: QuestionContent) {
+export function VerdictLine({
+  verdict,
+  pendingChoice,
+}: Pick<GuideStep, 'verdict' | 'pendingChoice'>) {
   const text = verdict?.text ?? (pendingChoice && `Your prediction: “${pendingChoice}”`);
   return (
     <p className={styles['verdict']} aria-live="polite" data-verdict={verdict?.kind}>

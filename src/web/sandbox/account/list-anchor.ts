@@ -3,25 +3,15 @@
  * change their heights. The layout catches up when the mouse leaves the list.
  */
 
-interface Parts {
-  readonly list: HTMLElement;
-  /** The caveats between the list and the links. */
-  readonly note: HTMLElement;
-  /** The row of links below the list. */
-  readonly links: HTMLElement;
-  /** The caption above the list. */
-  readonly caption: HTMLElement | null;
-}
-
 const topOf = (element: Element): number => element.getBoundingClientRect().top;
 
 export class ListAnchor {
-  readonly #parts: Parts;
+  readonly #parts;
   #anchor: { readonly row: Element; readonly topPx: number } | null = null;
   /** The part of the correction that the list could not make by scrolling. */
   #shiftPx = 0;
 
-  /** The note and the links follow the list. The listeners last until `signal` aborts. */
+  /** The note on caveats and the row of links follow the list. The listeners last until `signal` aborts. */
   constructor(list: HTMLElement, signal: AbortSignal) {
     const note = list.nextElementSibling as HTMLElement;
     const links = note.nextElementSibling as HTMLElement;

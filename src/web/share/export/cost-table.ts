@@ -17,10 +17,6 @@ const costColumns = (prices: string): ExportedTable['columns'] => [
   { key: 'optimized', heading: `I/O-Optimized ($ a month; ${prices})` },
 ];
 
-/**
- * Builds a table of the run's usage up to the playhead and its projected monthly cost, with one row
- * per billing line item.
- */
 export function buildCostTable(
   player: ReadonlyPlayer,
   link: string | null,

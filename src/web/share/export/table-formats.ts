@@ -48,9 +48,6 @@ export function toCsv({ columns, rows, link }: ExportedTable): string {
   return NOT_ASCII.test(text) ? BYTE_ORDER_MARK + text : text;
 }
 
-/**
- * Serializes a table as JSON: the run's metadata, the column headings, and then one object per row.
- */
 export function toJson({ name, columns, rows, ...metadata }: ExportedTable): string {
   const { link, scenario, seed, range } = metadata;
   const headersByKey = Object.fromEntries(columns.map(({ key, heading }) => [key, heading]));

@@ -12,14 +12,6 @@ type TraceSource = Pick<
   'run' | 'count' | 'cachedRange' | 'eventAt' | 'loop' | 'position' | 'writerAt'
 >;
 
-/** A run exported in the format of a trace viewer. */
-interface TraceFile {
-  readonly extension: string;
-  readonly content: Uint8Array<ArrayBuffer> | string;
-  /** A sentence that says what the file contains. */
-  readonly description: string;
-}
-
 /**
  * Exports the events in the loop range, or else up to the playhead. Keeps only the most recent
  * events if there are more than the viewer accepts. Returns null if there are no events.
@@ -29,7 +21,7 @@ export async function buildTraceFile(
   link: string | null,
   id: TraceViewerId,
   report?: ReportProgress,
-): Promise<TraceFile | null> {
+) {
   const { name, extension, maxEvents, write } = TRACE_VIEWERS[id];
   const run = player.run();
   const [first, last] = rangeToExport(player, maxEvents);

@@ -3,21 +3,22 @@
  * a small window, the tabs and the picker collapse into a menu.
  */
 import { ChevronDown, Search } from 'lucide-react';
-import { DropdownMenu, Popover } from 'radix-ui';
+import { Popover } from 'radix-ui';
 import { useState } from 'react';
 import { DATABASE_SIZES, databaseSizeOf } from '../../../app/run/database-size.ts';
 import { showView } from '../../../app/store/covered-view.ts';
-import { isViewTab, VIEW_TABS, type ViewTab, viewName } from '../../../app/store/views.ts';
+import { VIEW_TABS, type ViewTab, viewName } from '../../../app/store/views.ts';
 import { IconButton } from '../../kit/button.tsx';
 import { useAppState, useCommand, usePage, useRunSummary } from '../../kit/hooks/page.ts';
 import { useMediaQuery } from '../../kit/hooks/use-media.ts';
 import { Menu } from '../../kit/menu/menu.tsx';
-import { MenuItem, MenuRadioItem, MenuSeparator } from '../../kit/menu/menu-items.tsx';
+import { MenuChoice, MenuItem, MenuSeparator } from '../../kit/menu/menu-items.tsx';
 import { popoverMargins } from '../../kit/safe-area.ts';
 import { TabList, tabPanelProps } from '../../kit/tabs.tsx';
 import { useLayoutMode } from '../hooks/use-layout-mode.ts';
 import styles from './header-tools.module.css';
 import { ScenarioList } from './scenario-list.tsx';
+import scenarioStyles from './scenarios.module.css';
 
 export function HeaderTools({ isStepping }: { readonly isStepping: boolean }) {
   const isWide = useLayoutMode() === 'wide';
@@ -83,7 +84,7 @@ function ScenarioPicker() {
       </Popover.Trigger>
       <Popover.Portal container={document.getElementById('header')}>
         <Popover.Content
-          className={styles['scenarios']}
+          className={scenarioStyles['scenarios']}
           align="start"
           collisionPadding={isOpen ? popoverMargins() : 0}
           aria-label="Scenarios"
@@ -94,6 +95,8 @@ function ScenarioPicker() {
     </Popover.Root>
   );
 }
+
+const VIEW_OPTIONS = VIEW_TABS.map(({ id, title }, i) => ({ id, label: title, keys: `${i + 1}` }));
 
 interface ViewsMenuProps {
   readonly selected: ViewTab;
@@ -118,16 +121,7 @@ function ViewsMenu({ selected, chooseView }: ViewsMenuProps) {
   );
   return (
     <Menu trigger={trigger} region="header">
-      <DropdownMenu.RadioGroup
-        value={selected}
-        onValueChange={(view) => isViewTab(view) && chooseView(view)}
-      >
-        {VIEW_TABS.map(({ id, title }, i) => (
-          <MenuRadioItem key={id} value={id} keys={String(i + 1)}>
-            {title}
-          </MenuRadioItem>
-        ))}
-      </DropdownMenu.RadioGroup>
+      <MenuChoice options={VIEW_OPTIONS} selected={selected} onChoose={chooseView} />
       {isPhone ? (
         <>
           <MenuSeparator />

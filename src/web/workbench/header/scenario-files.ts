@@ -42,23 +42,25 @@ const isForDrill = (name: string, text: string): boolean =>
   AWS_OUTPUT_PATTERN.test(text) ||
   (nameOtherFormat(text) !== null && guessTableFormat(name, text) === null);
 
+const refuse = ({ store }: FileOpenContext, problem: string): void =>
+  store.getState().toast(problem, { tone: 'problem' });
+
 function decoderFor(name: string): typeof decodeFileText {
   if (/\.(?:sql|txt)$/i.test(name)) return decodeDump;
   return formatFromFileName(name) ? decodeFileText : decodeRunFile;
 }
 
 /** Returns the file's text, up to its size limit. Returns null after a refusal or a cancellation. */
-async function readText({ store }: FileOpenContext, file: File): Promise<string | null> {
+async function readText(page: FileOpenContext, file: File): Promise<string | null> {
   const read = async (maxBytes: number) =>
     new Uint8Array(await file.slice(0, maxBytes).arrayBuffer());
   const start = await read(MAX_FILE_BYTES);
   const bytes = file.size > MAX_FILE_BYTES ? await read(maxBytesAfter(start)) : start;
-  const text = await decodeOrAsk(store, file, (encoding) =>
+  const text = await decodeOrAsk(page.store, file, (encoding) =>
     decoderFor(file.name)(bytes, { encoding, isPartial: bytes.length < file.size }),
   );
   if (text?.ok) return text.value;
-  if (text)
-    store.getState().toast(`${file.name} was not opened. ${text.problem}`, { tone: 'problem' });
+  if (text) refuse(page, `${file.name} was not opened. ${text.problem}`);
   return null;
 }
 
@@ -70,14 +72,14 @@ async function readText({ store }: FileOpenContext, file: File): Promise<string 
 export async function openUserFiles(page: FileOpenContext, files: readonly File[]): Promise<void> {
   const [file] = files;
   if (!file) return;
-  const { toast } = page.store.getState();
   const text = await readText(page, file);
   if (text === null) return;
   const reportIgnoredFiles = (): void => {
     if (files.length > 1)
-      toast(`Only the first of ${files.length} files was read. Drop the others one at a time.`, {
-        tone: 'problem',
-      });
+      refuse(
+        page,
+        `Only the first of ${files.length} files was read. Drop the others one at a time.`,
+      );
   };
   // A CSV file exported by Redoscope contains a link to its run, so open the run instead of
   // importing the rows.
@@ -96,9 +98,8 @@ export async function openUserFiles(page: FileOpenContext, files: readonly File[
     reportIgnoredFiles();
     return openTour(page, file, text);
   }
-  if (parsed.problem === NO_LINK_IN_FILE_MESSAGE)
-    return void toast(parsed.problem, { tone: 'problem' });
-  if (!(await loadMarkdownFor(text))) return void toast(MARKDOWN_LOAD_ERROR, { tone: 'problem' });
+  if (parsed.problem === NO_LINK_IN_FILE_MESSAGE) return refuse(page, parsed.problem);
+  if (!(await loadMarkdownFor(text))) return refuse(page, MARKDOWN_LOAD_ERROR);
   if (isForDrill(file.name, text))
     return (await import('../../drill/inbox.ts')).sendToDrill(page, files);
   reportIgnoredFiles();
@@ -115,8 +116,7 @@ async function openOtherText(
   const format = guessTableFormat(file.name, text);
   if (format) return importTableFile(page, file, format, text);
   if (await openLog(page, text, false)) return;
-  const message = isTutorial(file.name, text) ? NO_TABLES_IN_MARKDOWN : problem;
-  page.store.getState().toast(message, { tone: 'problem' });
+  refuse(page, isTutorial(file.name, text) ? NO_TABLES_IN_MARKDOWN : problem);
 }
 
 /** True if the text was meant as a scenario or a link, even if it is damaged. */
@@ -195,10 +195,8 @@ async function importTableFile(
   format: TableFileFormat,
   text: string,
 ): Promise<void> {
-  if (file.size >= MAX_FILE_BYTES) {
-    const problem = 'This file is too large to import (the limit is 4 MB).';
-    return page.store.getState().toast(problem, { tone: 'problem' });
-  }
+  if (file.size >= MAX_FILE_BYTES)
+    return refuse(page, 'This file is too large to import (the limit is 4 MB).');
   if (format === 'csv' && (await openLog(page, text, true))) return;
   const { importTables } = await import('../sql-console/import-tables.ts');
   await importTables(page, { name: file.name, format, text });

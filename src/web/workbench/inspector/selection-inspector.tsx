@@ -22,7 +22,7 @@ import { PageSchemaVersion } from './page-schema.tsx';
 import { QuickActions } from './quick-actions.tsx';
 import { lastDiskWriteLatencyUs } from './recent-events.ts';
 import { RestoreForm } from './restore-form.tsx';
-import { type InspectorTabName, InspectorTabs } from './tabs.tsx';
+import { InspectorTabs } from './tabs.tsx';
 import { VolumeSummary } from './volume-summary.tsx';
 
 /** Shows the volume summary instead, if the entity does not exist at the playhead. */
@@ -82,21 +82,10 @@ function useEntityDetails(view: ClusterView, selection: EntityRef) {
 }
 
 function EntityBody(props: EntityOverviewProps) {
-  // Keep the same tab open when the selection changes.
-  const [tab, setTab] = useState<InspectorTabName | null>(null);
-  const requestChart = useAppState((state) => state.requestChart);
-  const isChartRequested = useAppState(
-    ({ chartRequest }) => chartRequest !== null && keyOf(chartRequest) === keyOf(props.selection),
-  );
-  useEffect(() => {
-    if (!isChartRequested) return;
-    setTab('Statechart');
-    requestChart(null);
-  });
   return (
     <>
       <EntityOverview key={keyOf(props.selection)} {...props} />
-      <InspectorTabs {...props} tab={tab} onSelect={setTab} />
+      <InspectorTabs {...props} />
     </>
   );
 }

@@ -1,4 +1,5 @@
-import { useEffect, useRef } from 'react';
+import { useEffect, useRef, useState } from 'react';
+import { useAppState } from '../../kit/hooks/page.ts';
 import { TabList, tabPanelProps } from '../../kit/tabs.tsx';
 import { hasStatechart } from '../actions/actions.ts';
 import type { EntityDetails, SelectionProps } from './facts/fact.ts';
@@ -8,16 +9,21 @@ import { NetworkTab } from './network-tab.tsx';
 import { ChartTab } from './statechart/chart-tab.tsx';
 
 const TABS = ['Details', 'Statechart', 'Network'] as const;
-export type InspectorTabName = (typeof TABS)[number];
-
-interface InspectorTabsProps extends SelectionProps {
-  readonly facts: EntityDetails;
-  readonly tab: InspectorTabName | null;
-  onSelect(tab: InspectorTabName | null): void;
-}
+type InspectorTabsProps = SelectionProps & { readonly facts: EntityDetails };
 
 /** The tabs with further details about the selection. All are closed until the user opens one. */
-export function InspectorTabs({ view, selection, facts, tab, onSelect }: InspectorTabsProps) {
+export function InspectorTabs({ view, selection, facts }: InspectorTabsProps) {
+  // The same tab stays open when the selection changes.
+  const [tab, setTab] = useState<(typeof TABS)[number] | null>(null);
+  const requestChart = useAppState((state) => state.requestChart);
+  const isChartRequested = useAppState(
+    ({ chartRequest }) => chartRequest?.kind === selection.kind && chartRequest.id === selection.id,
+  );
+  useEffect(() => {
+    if (!isChartRequested) return;
+    setTab('Statechart');
+    requestChart(null);
+  });
   const top = useRef<HTMLDivElement>(null);
   const names = TABS.filter((name) => {
     if (name === 'Statechart') return hasStatechart(selection);
@@ -35,8 +41,8 @@ export function InspectorTabs({ view, selection, facts, tab, onSelect }: Inspect
         group="inspector"
         tabs={names.map((name) => ({ id: name, title: name }))}
         selected={open}
-        onSelect={onSelect}
-        onReselect={() => onSelect(null)}
+        onSelect={setTab}
+        onReselect={() => setTab(null)}
       />
       {open ? (
         <div

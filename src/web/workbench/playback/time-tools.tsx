@@ -2,7 +2,6 @@
 
 import { range } from 'd3-array';
 import { ChevronDown } from 'lucide-react';
-import { DropdownMenu } from 'radix-ui';
 import { useMemo, useRef } from 'react';
 import { PLAYBACK_RATES } from '../../../app/player/playback.ts';
 import { setTickingText } from '../../../graphics/host/dom.ts';
@@ -11,12 +10,7 @@ import { formatPlaybackRate, formatRateDuration } from '../../kit/format.ts';
 import { useAppState, useClockEffect, usePage, useRunSummary } from '../../kit/hooks/page.ts';
 import { useCommandState } from '../../kit/hooks/use-command-state.ts';
 import { Menu } from '../../kit/menu/menu.tsx';
-import {
-  CommandItem,
-  MenuLabel,
-  MenuRadioItem,
-  MenuSeparator,
-} from '../../kit/menu/menu-items.tsx';
+import { CommandItem, MenuChoice, MenuLabel, MenuSeparator } from '../../kit/menu/menu-items.tsx';
 import type { StripTools } from '../../sandbox/strip/strip-controller.ts';
 import { useLayoutMode } from '../hooks/use-layout-mode.ts';
 import styles from './time-tools.module.css';
@@ -114,6 +108,12 @@ function ClockDigits() {
   return <span ref={digits} className={styles['digits']} />;
 }
 
+const RATE_OPTIONS = PLAYBACK_RATES.map((id, i) => ({
+  id,
+  label: formatRateDuration(id),
+  keys: { 0: '<', [PLAYBACK_RATES.length - 1]: '>' }[i],
+}));
+
 function SpeedButton() {
   const { player } = usePage().app;
   const rateUs = useRunSummary((summary) => summary.rateUs);
@@ -140,20 +140,10 @@ function SpeedButton() {
       <ChevronDown className="icon" aria-hidden="true" />
     </button>
   );
-  const keys = { [PLAYBACK_RATES[0] ?? 0]: '<', [PLAYBACK_RATES.at(-1) ?? 0]: '>' };
   return (
     <Menu trigger={trigger} region="playback">
       <MenuLabel>Simulated time per second</MenuLabel>
-      <DropdownMenu.RadioGroup
-        value={String(rateUs)}
-        onValueChange={(rate) => player.setRate(Number(rate))}
-      >
-        {PLAYBACK_RATES.map((rate) => (
-          <MenuRadioItem key={rate} value={String(rate)} keys={keys[rate]}>
-            {formatRateDuration(rate)}
-          </MenuRadioItem>
-        ))}
-      </DropdownMenu.RadioGroup>
+      <MenuChoice options={RATE_OPTIONS} selected={rateUs} onChoose={(us) => player.setRate(us)} />
       <MenuSeparator />
       <CommandItem id="guided-pace" isToggle />
       {isSlow ? <MenuLabel>Running {Math.round(slowBy)}× slower than selected</MenuLabel> : null}

@@ -1,12 +1,11 @@
 import { ChevronDown } from 'lucide-react';
-import { DropdownMenu } from 'radix-ui';
 import type { SqlSession } from '../../../app/store/app-store.ts';
 import type { InstanceView } from '../../../sim/aurora/view/view.ts';
 import { CLUSTER_ENDPOINT, RESTORED_INSTANCE_ID } from '../../../sim/aurora/volume/topology.ts';
 import { nodeStatus } from '../../../status/components/nodes.ts';
 import { nameInRole } from '../../../text/instance-name.ts';
 import { useClusterView, usePage } from '../../kit/hooks/page.ts';
-import { MenuLabel, MenuRadioItem } from '../../kit/menu/menu-items.tsx';
+import { MenuChoice, MenuLabel } from '../../kit/menu/menu-items.tsx';
 import styles from './sql-console.module.css';
 
 /** Returns the instance that an endpoint names. The writer endpoint names none. */
@@ -56,13 +55,13 @@ export function EndpointSelect({ session }: { readonly session: SqlSession }) {
 export function EndpointItems({ session }: { readonly session: SqlSession }) {
   const { endpoints, choose } = useEndpoints(session);
   return (
-    <DropdownMenu.RadioGroup aria-label="Send to" value={session.endpoint} onValueChange={choose}>
+    <MenuChoice
+      aria-label="Send to"
+      options={endpoints}
+      selected={session.endpoint}
+      onChoose={choose}
+    >
       <MenuLabel>Send to</MenuLabel>
-      {endpoints.map(({ id, label }) => (
-        <MenuRadioItem key={id} value={id}>
-          {label}
-        </MenuRadioItem>
-      ))}
-    </DropdownMenu.RadioGroup>
+    </MenuChoice>
   );
 }

@@ -1,5 +1,4 @@
 import { Ellipsis } from 'lucide-react';
-import { DropdownMenu } from 'radix-ui';
 import { currentWorkload } from '../../../app/run/workload.ts';
 import type { SqlSession } from '../../../app/store/app-store.ts';
 import { CLUSTER_ENDPOINT } from '../../../sim/aurora/volume/topology.ts';
@@ -9,9 +8,9 @@ import { useAppState, usePage, useRunSummary } from '../../kit/hooks/page.ts';
 import { Menu } from '../../kit/menu/menu.tsx';
 import {
   CommandItem,
+  MenuChoice,
   MenuItem,
   MenuLabel,
-  MenuRadioItem,
   MenuSeparator,
 } from '../../kit/menu/menu-items.tsx';
 import { useApplyAct } from '../hooks/use-run-action.ts';
@@ -54,21 +53,15 @@ function WorkloadRateItems() {
   useRunSummary((summary) => summary.interventions);
   const workload = currentWorkload(player);
   const { perSecond } = workload;
-  const options = TPS_OPTIONS.includes(perSecond) ? TPS_OPTIONS : [perSecond, ...TPS_OPTIONS];
+  const rates = TPS_OPTIONS.includes(perSecond) ? TPS_OPTIONS : [perSecond, ...TPS_OPTIONS];
   return (
-    <DropdownMenu.RadioGroup
+    <MenuChoice
       aria-label="Transactions per second"
-      value={String(perSecond)}
-      onValueChange={(rate) =>
-        intervene({ op: 'workload', workload: { ...workload, perSecond: Number(rate) } })
-      }
+      options={rates.map((id) => ({ id, label: `${formatNumber(id)} transactions per second` }))}
+      selected={perSecond}
+      onChoose={(rate) => intervene({ op: 'workload', workload: { ...workload, perSecond: rate } })}
     >
       <MenuLabel>Steady load</MenuLabel>
-      {options.map((rate) => (
-        <MenuRadioItem key={rate} value={String(rate)}>
-          {formatNumber(rate)} transactions per second
-        </MenuRadioItem>
-      ))}
-    </DropdownMenu.RadioGroup>
+    </MenuChoice>
   );
 }

@@ -85,9 +85,7 @@ function StageButton({ kind, times, isCurrent }: StageButtonProps) {
   );
 }
 
-/**
- * Formats the first stage's time as an absolute time, and later stages' times as offsets from it.
- */
+/** The later stages' times are offsets from the first one's. */
 const formatStageTime = (timeUs: number, startUs: number | null): string =>
   startUs === null || timeUs === startUs
     ? formatClockTime(timeUs)

@@ -7,7 +7,6 @@ import { zoneStatus } from '../../../../status/components/zones.ts';
 import { menuActionsFor } from '../../actions/actions.ts';
 import type { MenuAction } from '../../actions/power-action.ts';
 
-/** An action on one entity, with its palette entry ID. */
 interface PaletteAction {
   readonly id: string;
   readonly action: MenuAction;

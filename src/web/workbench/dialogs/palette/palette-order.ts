@@ -9,12 +9,11 @@ import { findMentionedEntries, findSimilarLessons } from './palette-mentions.ts'
 import { isDescriptionMatch, isDirectMatch } from './palette-score.ts';
 import { findTopicEntry } from './palette-topics.ts';
 
-/** Recognizes a SQL statement in a query, even with a typo. Exercises start with the same verbs. */
-
 const PROSE = /\b(?:the|an|that|why|how|what|which|whether|each|every|your)\b/i;
 const SYNTAX =
   /\*|@@|[=;]|\w\(|^\w+ \d+$|\b(?:from|form|into|values|where|tables?|databases|index|transaction)\b/i;
 
+/** Recognizes a SQL statement in a query, even with a typo. Exercises start with the same verbs. */
 function isSqlStatement(query: string): boolean {
   // One line holds no code block, so the Markdown reader is not needed.
   const text = maskQuotes(readSql(query.replace(/[`~]{2,}/g, ' '), 'mysql').sql).trim();

@@ -30,9 +30,6 @@ import { PAPER_GUIDE_ENTRIES } from './palette-papers.ts';
 import { MISCONCEPTION_ENTRIES, STORY_QUESTIONS, takesQuestions } from './palette-questions.ts';
 import { SAMPLE_DESTINATIONS } from './palette-samples.ts';
 
-/**
- * Returns entries that jump to the time, redo record, transaction or page that the query names.
- */
 function useJumpEntries(query: string): readonly PaletteEntry[] {
   const allocated = useRunSummary((summary) => summary.view?.volume.allocated ?? 0);
   const timeUs = parseTimeUs(query);

@@ -10,9 +10,13 @@ import { durableLsnFact } from './volume-facts.ts';
 
 export function serviceDetails(view: ClusterView, id: string): EntityDetails | null {
   const status = serviceStatus(view, id);
-  const detailsOf = { control: controlPlaneDetails, S3: objectStoreDetails }[id];
-  const facts = (detailsOf ?? restoredVolumeDetails)(view);
+  const facts = detailsOf(view, id);
   return status && facts && { ...facts, status };
+}
+
+function detailsOf(view: ClusterView, id: string): EntityDetails | null {
+  if (id === 'control') return controlPlaneDetails(view);
+  return id === 'S3' ? objectStoreDetails(view) : restoredVolumeDetails(view);
 }
 
 function controlPlaneDetails(view: ClusterView): EntityDetails {

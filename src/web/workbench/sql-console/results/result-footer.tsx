@@ -1,13 +1,18 @@
 import { useState } from 'react';
+import { groupOfPage } from '../../../../analysis/requests/row/latest-page.ts';
 import { hasSteps } from '../../../../app/stepper/steppable.ts';
 import type { SqlHistoryEntry, SqlOutcome } from '../../../../app/store/app-store.ts';
 import type { Act, Intervention } from '../../../../sim/aurora/intervention.ts';
-import { usePage, useRunSummary } from '../../../kit/hooks/page.ts';
+import type { ClusterView } from '../../../../sim/aurora/view/view.ts';
+import { formatCount, plural } from '../../../../text/format.ts';
+import { useClusterView, useIsEmbedded, usePage, useRunSummary } from '../../../kit/hooks/page.ts';
 import { LinkButton } from '../../../kit/link-button.tsx';
 import { TermText } from '../../../kit/term-text.tsx';
+import { RowLocation } from '../../lineage/row-location.tsx';
+import { EntityLink } from '../../lineage/step-list.tsx';
 import styles from '../sql-console.module.css';
 import { briefCostText, costText, mysqlDifferenceText } from './cost-text.ts';
-import { ResultDetails } from './result-details.tsx';
+import type { SqlResultOutcome } from './result-summary.tsx';
 import { useIsHeldUp } from './statement-wait.tsx';
 
 /** Kept outside React, so that details stay open when the user follows a link to another tab and returns. */
@@ -75,4 +80,35 @@ function StepButton({
       Step through it
     </LinkButton>
   );
+}
+
+/** Leads from a result to its transaction and its pages. An embed has no inspector to show them in. */
+function ResultDetails({ result }: { readonly result: SqlResultOutcome }) {
+  const view = useClusterView();
+  const hasInspector = !useIsEmbedded();
+  const { txn } = result.response;
+  // An EXPLAIN shows its pages as its result.
+  const location = view && !result.tables.at(-1)?.isExplain && rowLocationText(result, view);
+  return (
+    <>
+      {txn !== null && hasInspector ? (
+        <p className={styles['summary']}>
+          Committed as <EntityLink kind="transaction" id={txn} />.
+        </p>
+      ) : null}
+      {location ? <p className={styles['summary']}>{location}</p> : null}
+      {location && hasInspector ? <RowLocation pages={result.pages} /> : null}
+    </>
+  );
+}
+
+function rowLocationText({ pages, tables }: SqlResultOutcome, view: ClusterView): string | null {
+  const leaves = pages.filter(({ kind }) => kind === 'leaf');
+  const [leaf, other] = leaves;
+  if (!leaf) return null;
+  if (other) return `Matching rows can be on ${formatCount(leaves.length, 'page')}.`;
+  const group = groupOfPage({ view }, leaf.page);
+  const locationText = `on page ${leaf.page}${group ? `, in protection group ${group.id}` : ''}.`;
+  if (leaf.transaction === null) return `A matching row would be ${locationText}`;
+  return `${plural(Math.max(1, tables[0]?.rows.length ?? 0), 'The row is', 'The rows are')} ${locationText}`;
 }

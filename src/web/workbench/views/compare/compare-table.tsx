@@ -12,10 +12,6 @@ import { useComparedRuns, useMysqlAccount } from './use-compared-runs.ts';
 
 const MAX_ROWS = 100;
 
-/**
- * The table version of the compare view: the same statistics, and the transactions committed on
- * both systems, newest first.
- */
 export function CompareTable() {
   const { getCommits } = useComparedRuns();
   useMysqlAccount();

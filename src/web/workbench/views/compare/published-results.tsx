@@ -14,10 +14,6 @@ import { useCommand, usePage, useRunSummary } from '../../../kit/hooks/page.ts';
 import { ButtonGroup, PanelNote } from '../frame/panel.tsx';
 import { formatOrDash, SideBySideTable } from './compare-stats.tsx';
 
-/**
- * Shows the paper's measurements next to the simulated ones, with notes on what is calibrated and
- * why they differ.
- */
 export function PublishedResults({ getCommits }: { getCommits(): CommitHistories }) {
   const { player } = usePage().app;
   const costCommand = useCommand('bill');

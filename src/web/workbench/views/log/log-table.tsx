@@ -16,10 +16,7 @@ import { useLogCopies } from './use-log-copies.ts';
 
 const MAX_ROWS = 200;
 
-function durabilityText(
-  { annulled, lsn, hasQuorum }: RedoRecordHistory,
-  durableLsn: number,
-): string {
+function durabilityText({ annulled, lsn, hasQuorum }: RedoRecordHistory, durableLsn: number) {
   if (annulled) return 'annulled';
   if (lsn <= durableLsn) return 'yes';
   return hasQuorum ? 'waiting for earlier records' : 'no';

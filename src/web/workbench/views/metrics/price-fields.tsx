@@ -13,9 +13,6 @@ import { useDraftInput } from '../../hooks/use-draft-input.ts';
 import { parseNumberSetting } from '../../scenario-settings/setting-definitions.ts';
 import styles from './bill.module.css';
 
-/**
- * An editable field for each price, with a link to its source. Overrides are saved in this browser.
- */
 export function PriceFields({ instances }: { readonly instances: BilledInstances }) {
   const { store } = usePage();
   const overrides = useAppState((state) => state.settings.prices);

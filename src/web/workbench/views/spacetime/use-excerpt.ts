@@ -29,10 +29,14 @@ export function useExcerpt() {
   const key = useSyncExternalStore(player.subscribe, () => shownEntryKey(player, chosen));
   const run = useSyncExternalStore(player.subscribe, player.run);
   const request = `${chosen} ${group}`;
-  const load = async (isWanted: () => boolean) =>
+  const load = (isWanted: () => boolean) =>
     key === undefined
       ? undefined
-      : { run, request, excerpt: await loadExcerpt(player, feed, { key, group }, isWanted) };
+      : loadExcerpt(player, feed, { key, group }, isWanted).then((excerpt) => ({
+          run,
+          request,
+          excerpt,
+        }));
   const loaded = useResolved(load, [player, feed, run, key, group, request]);
   useEffect(() => {
     const show = (entry: AccountEntry): boolean => {

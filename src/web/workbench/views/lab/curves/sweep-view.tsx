@@ -1,10 +1,13 @@
 /**
  * The sweep experiments, which show how a metric such as recovery time or throughput changes with
- * one setting. `sweep-tabs.ts` lists the sweeps. `SweepView` runs a sweep and passes
+ * one setting. `SweepView` runs a sweep and passes
  * its `CurvesReport` to the chart or the table. Each point has a simulated value and, where
  * available, a calculated value and the paper's value.
  */
 import { useEffect, useMemo } from 'react';
+import type { SweepExperiment } from '../../../../../analysis/lab/curves/sweep.ts';
+import { RECOVERY_EXPERIMENT } from '../../../../../analysis/lab/recovery/recovery-experiment.ts';
+import { THROUGHPUT_EXPERIMENT } from '../../../../../analysis/lab/throughput/throughput-experiment.ts';
 import { buildCurvesPicture } from '../../../../../graphics/scene/lab/curves-picture.ts';
 import { formatCount } from '../../../../../text/format.ts';
 import { usePage } from '../../../../kit/hooks/page.ts';
@@ -16,7 +19,35 @@ import { SelectField } from '../select-field.tsx';
 import { useExperimentSettings } from '../use-experiment-settings.ts';
 import { useExportProvider } from '../use-export.ts';
 import { curvesExportRows, SweepTable } from './sweep-table.tsx';
-import { SWEEP_SETTING_LABELS, SWEEP_VALUE_LABELS, type SweepTab } from './sweep-tabs.ts';
+
+interface SweepTab {
+  readonly sweep: SweepExperiment;
+  readonly title: string;
+  readonly question: string;
+}
+
+export const SWEEP_TABS: readonly SweepTab[] = [
+  { sweep: RECOVERY_EXPERIMENT, title: 'Recovery', question: 'How long does recovery take?' },
+  {
+    sweep: THROUGHPUT_EXPERIMENT,
+    title: 'Throughput',
+    question: 'How much load can one instance handle?',
+  },
+];
+
+const SWEEP_SETTING_LABELS: Readonly<Record<string, string>> = {
+  nodes: 'Storage nodes',
+  load: 'Load',
+  connections: 'Connections',
+  seeds: 'Seeds',
+};
+
+/** Labels for the setting values that are not self-explanatory. */
+const SWEEP_VALUE_LABELS: Readonly<Record<string, string>> = {
+  log: 'redo log length',
+  volume: 'volume size',
+  size: 'instance size',
+};
 
 /** Starts the sweep automatically whenever its settings change. */
 export function SweepView({ sweep, title, question, isTable }: SweepTab & ExperimentProps) {

@@ -6,7 +6,6 @@ import { reachOf } from '../../scenario/files/reach.ts';
 import { spellNumber } from '../../text/format.ts';
 import { AfterTheStory } from '../course/activities.tsx';
 import { QuestionGlyph } from '../course/question-glyph.tsx';
-import { FrameButton } from '../frame/frame-button.tsx';
 import { Stage } from '../frame/screen.tsx';
 import { useAppState, useCommand, usePage } from '../kit/hooks/page.ts';
 import { useDriver } from '../kit/hooks/use-driver.ts';
@@ -19,6 +18,7 @@ import { ScreenFrame } from '../screen/screen-frame.tsx';
 import { useScreenExport } from '../screen/use-screen-export.ts';
 import styles from './answers-screen.module.css';
 import questionStyles from './questions.module.css';
+import { MissedPredictions } from './steps/missed-predictions.tsx';
 
 const TITLE = 'How Amazon Aurora stores your data';
 const NO_STEPS = { steps: [], index: 0, reveals: false, canGoBack: true };
@@ -124,35 +124,5 @@ function SiteAddress() {
       </p>
       <QrCode text={link} />
     </>
-  );
-}
-
-/** The predictions that the reader got wrong, in the order of the course. A right retry removes one. */
-function MissedPredictions() {
-  const { questions } = usePage();
-  const misses = useAppState((state) => state.settings.misses);
-  const rows = QUESTIONS.flatMap(({ name, question: title }) =>
-    misses
-      .filter(({ question }) => question === name)
-      .toSorted((a, b) => Number(a.isFollowUp) - Number(b.isFollowUp))
-      .map((miss) => ({ ...miss, name, title })),
-  );
-  if (rows.length === 0) return null;
-  return (
-    <section className={styles['misses']} aria-labelledby="misses">
-      <h2 id="misses">Where the simulation surprised you</h2>
-      {rows.map(({ name, title, prompt, verdict }) => (
-        <div key={`${name} ${prompt}`}>
-          <h3>{prompt}</h3>
-          <p>{verdict}</p>
-          <FrameButton
-            aria-label={`Try again: ${title}`}
-            onClick={() => void questions.open(name, true)}
-          >
-            Try again
-          </FrameButton>
-        </div>
-      ))}
-    </section>
   );
 }

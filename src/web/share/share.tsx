@@ -24,7 +24,8 @@ import { ShareEmbedTab } from './share-embed.tsx';
 import { AnswersLink, ShareLinkTab, type ShareLinkTabProps } from './share-link.tsx';
 import { ShareWebPageTab } from './share-page.tsx';
 import { SharePictureTab } from './share-picture.tsx';
-import { CopyQuestion, SubjectChoice, useShareSubject } from './tours/share-subject.tsx';
+import { CopyQuestion } from './tours/copy-question.tsx';
+import { SubjectChoice, useShareSubject } from './tours/share-subject.tsx';
 import { TourEditor } from './tours/tour-editor.tsx';
 
 interface FormatTab {
@@ -79,6 +80,7 @@ function OutputForm({ id, Panel, ...props }: ShareLinkTabProps & Omit<FormatTab,
   );
 }
 
+/** Shares the screen as a link, an image, data, a video, an embed or a standalone web page. */
 export function ShareDialog() {
   const page = usePage();
   const { director, store } = page;

@@ -1,4 +1,4 @@
-import type { GuideStep } from '../../../app/questions/guide/guide-step.ts';
+import type { Verdict } from '../../../app/questions/guide/verdict.ts';
 import { FrameButton } from '../../frame/frame-button.tsx';
 import { usePage } from '../../kit/hooks/page.ts';
 import styles from './prediction.module.css';
@@ -46,11 +46,13 @@ export function Options({ options, mainLabel }: OptionsProps) {
   );
 }
 
+interface VerdictLineProps {
+  readonly verdict: Verdict | null | undefined;
+  readonly pendingChoice?: string | undefined;
+}
+
 /** The element is always present, so that screen readers announce its text. */
-export function VerdictLine({
-  verdict,
-  pendingChoice,
-}: Pick<GuideStep, 'verdict' | 'pendingChoice'>) {
+export function VerdictLine({ verdict, pendingChoice }: VerdictLineProps) {
   const text = verdict?.text ?? (pendingChoice && `Your prediction: “${pendingChoice}”`);
   return (
     <p className={styles['verdict']} aria-live="polite" data-verdict={verdict?.kind}>

@@ -2,8 +2,7 @@ import { Children, type PropsWithChildren, useState } from 'react';
 import { createPortal } from 'react-dom';
 import type { Micros } from '../../../../sim/engine/time.ts';
 import { formatClockTime } from '../../../../text/time.ts';
-import { Button } from '../../../kit/button.tsx';
-import { useAppState, useCommand } from '../../../kit/hooks/page.ts';
+import { useAppState } from '../../../kit/hooks/page.ts';
 import { TermText } from '../../../kit/term-text.tsx';
 import inspectorStyles from '../../inspector/inspector.module.css';
 import styles from './panel.module.css';
@@ -81,17 +80,3 @@ export const PeriodNote = ({ subject, fromUs }: PeriodNoteProps) =>
   fromUs === undefined ? null : (
     <PanelNote>{`${subject} cover the time since ${formatClockTime(fromUs)}.`}</PanelNote>
   );
-
-/** Zoom controls for users who have neither a mouse wheel nor a keyboard. */
-export function ZoomButtons() {
-  const commands = [useCommand('zoom-in'), useCommand('zoom-out'), useCommand('zoom-fit')];
-  return (
-    <ButtonGroup name="Zoom">
-      {commands.map((command) => (
-        <Button key={command.id} data-counts-presses onClick={() => void command.run()}>
-          {command.title()}
-        </Button>
-      ))}
-    </ButtonGroup>
-  );
-}

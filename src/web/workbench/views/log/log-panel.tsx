@@ -15,14 +15,9 @@ import {
   truncationFact,
 } from '../../inspector/facts/volume-facts.ts';
 import { ProtectionGroupSelect } from '../frame/group-select.tsx';
-import {
-  CollapsibleSection,
-  PanelTitle,
-  PeriodNote,
-  ViewPanel,
-  ZoomButtons,
-} from '../frame/panel.tsx';
+import { CollapsibleSection, PanelTitle, PeriodNote, ViewPanel } from '../frame/panel.tsx';
 import { PublishCaption } from '../frame/publish-caption.ts';
+import { ZoomButtons } from '../frame/zoom-buttons.tsx';
 import { useLogSource } from './use-log-copies.ts';
 
 /** The other replicas' read points are under “More”. */

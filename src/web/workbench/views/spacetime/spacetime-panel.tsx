@@ -24,9 +24,9 @@ import {
   PanelTitle,
   PeriodNote,
   ViewPanel,
-  ZoomButtons,
 } from '../frame/panel.tsx';
 import { PublishCaption } from '../frame/publish-caption.ts';
+import { ZoomButtons } from '../frame/zoom-buttons.tsx';
 import { useAccountFeed, useShowEntry } from './use-excerpt.ts';
 import type { FindMessagePattern } from './use-find-pattern.ts';
 

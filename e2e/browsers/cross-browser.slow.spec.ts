@@ -275,6 +275,34 @@ test('the talk draws a failover beside MySQL’s, and a repair at 1 TB', async (
   await visitor.expectCaption('repair.copying');
 });
 
+test('a question during the talk is a detour, which leads back', async ({ visitor, site }) => {
+  await visitor.open(`${site.url}#q=talk&m=3`);
+  await visitor.click('Questions');
+  await expectPoll(() => visitor.count('[role=option]')).toBeGreaterThan(20);
+  await visitor.tab.click('mouse', () => document.querySelector('[role=option]')!, null);
+  await expectPoll(() => visitor.count('[role=option]')).toBe(0);
+  await visitor.expectText('#headline', /\?$/);
+  await visitor.click('Back to the talk');
+  await visitor.expectText('#tour blockquote', /\w/);
+  expect(await visitor.evaluate(() => location.hash)).toBe('#q=talk&m=3');
+});
+
+test('the load changes with its slider, beside MySQL’s backlog', async ({ visitor, site }) => {
+  await visitor.open(`${site.url}#q=talk&m=13`);
+  await visitor.expectCaption('faster.load');
+  await visitor.tab.drag(await visitor.pointsAlong(sliderNamed('Load'), [0.95, 0.5, 0.02]), () =>
+    visitor.waitUntilSettled(),
+  );
+  await expectPoll(() => visitor.count('[aria-valuetext="150 writes per second"]')).toBe(1);
+  expect(await countCanvasColors(visitor)).toBeGreaterThan(50);
+});
+
+test('a second read is a cache hit', async ({ visitor, site }) => {
+  await visitor.open(site.url);
+  await visitor.click('Read it again');
+  await visitor.expectCaption('result.cache-hit');
+});
+
 test('the volume grows by eight groups', async ({ visitor, site }) => {
   await visitor.open(`${site.url}#q=terabyte`);
   await visitor.pauseAt(TERABYTE_START_POSITION);

@@ -1,6 +1,6 @@
 import { withItem, withoutItem } from '../engine/containers/arrays.ts';
 import type { ActorId } from '../engine/effect.ts';
-import { deliverMessage, type ExternalMessage, type InterventionResult } from '../engine/model.ts';
+import { deliverMessage, type InterventionResult, resultWithMessages } from '../engine/model.ts';
 import { signal } from '../engine/signal.ts';
 import { commandMessage } from './aurora-commands.ts';
 import type { AuroraSystem } from './aurora-event.ts';
@@ -52,8 +52,7 @@ function applyActDirectly(
       return applyZonePower(network, act.az, 'RESTORE', actorExists);
     case 'slow': {
       const slow = (act.on ? withItem : withoutItem)(network.slow, act.target);
-      const message = signal(act.on ? 'SLOW' : 'NORMAL');
-      return resultWithMessages({ ...network, slow }, [{ to: act.target, message }]);
+      return deliverMessage({ ...network, slow }, act.target, signal(act.on ? 'SLOW' : 'NORMAL'));
     }
     case 'isolate': {
       const next = act.on
@@ -121,15 +120,6 @@ function clearHostFaults(network: NetworkState, hosts: readonly ActorId[]): Netw
   const slow = network.slow.filter((id) => !hosts.includes(id));
   return reconnectHosts({ ...network, slow }, hosts);
 }
-
-const resultWithMessages = (
-  network: NetworkState,
-  messages: readonly ExternalMessage[],
-): InterventionResult<AuroraSystem> => ({
-  network,
-  messages,
-  notes: [],
-});
 
 const resultWithNote = (
   network: NetworkState,

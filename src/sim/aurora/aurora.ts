@@ -12,6 +12,7 @@
 import { packed } from '../engine/containers/arrays.ts';
 import type { ActorId } from '../engine/effect.ts';
 import type { ActorSpec, ExternalMessage, SystemModel } from '../engine/model.ts';
+import { deliverMessage, resultWithMessages } from '../engine/model.ts';
 import { signal } from '../engine/signal.ts';
 import { applicationActorSpec, withApplication } from './application/application-model.ts';
 import { withClusterDescription } from './application/cluster-description.ts';
@@ -67,7 +68,6 @@ import {
   type SegmentId,
 } from './volume/topology.ts';
 
-/** Creates the engine's model of an Aurora cluster with the given configuration. */
 export function createAuroraModel(config: ClusterConfig): SystemModel<AuroraSystem> {
   const cluster = buildCluster(config);
   const network: NetworkState = {
@@ -102,14 +102,10 @@ export function createAuroraModel(config: ClusterConfig): SystemModel<AuroraSyst
     applyIntervention: (state, { act }, actorExists, pending) =>
       isDropAct(act) ? applyDrop(state, act, pending()) : applyAct(state, act, actorExists),
     affect: (state, message) => {
-      if (message.type === 'ENDPOINT') {
-        const endpoint = (message as EndpointMessage).writer;
-        return { network: { ...state, endpoint }, messages: [], notes: [] };
-      }
-      if (message.type === 'TERMINATE') {
-        const to = (message as TerminateMessage).instance;
-        return { network: state, messages: [{ to, message }], notes: [] };
-      }
+      if (message.type === 'ENDPOINT')
+        return resultWithMessages({ ...state, endpoint: (message as EndpointMessage).writer });
+      if (message.type === 'TERMINATE')
+        return deliverMessage(state, (message as TerminateMessage).instance, message);
       const [injectedFaults, note] = updateActiveFaults(
         state.injectedFaults,
         message as FaultSimulationMessage,

@@ -20,7 +20,6 @@ import { initialMembership } from './volume/membership.ts';
 import { type Az, INITIAL_WRITER_ID, zoneOfInstance } from './volume/topology.ts';
 import { newWriterGroup, type WriterInput } from './writer/writer.ts';
 
-/** Returns an instance's state machine and the input for its initial context. */
 export function instanceActorSpec(cluster: Cluster, id: ActorId): ActorSpec {
   if (id === INITIAL_WRITER_ID) return { machine: writerMachine, input: writerInput(cluster) };
   const machine = cluster.replicas.includes(id) ? replicaMachine : unlaunchedInstanceMachine;

@@ -212,7 +212,6 @@ function finalizeProgress(
   return progressWithDb(progress, db);
 }
 
-/** Returns a copy of `progress` with `db` replaced. */
 function progressWithDb(progress: StatementProgress, db: Database): StatementProgress {
   switch (progress.kind) {
     case 'mtr':

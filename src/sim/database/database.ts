@@ -189,7 +189,6 @@ export const DEFAULT_ISOLATION: IsolationLevel = 'repeatable-read';
 
 const START_PHASE: StatementPhase = { kind: 'start' };
 
-/** Opens a session with `database` as its current database. */
 export function openSession(db: Database, id: SessionId, database: string | null = null): Database {
   assert(get(db.sessions, id) === undefined, `session ${id} is already open`);
   return withSession(db, {
@@ -326,7 +325,6 @@ export function ensureTransaction(
   return { db: next, session: opened, txn };
 }
 
-/** Returns the session with its active statement moved to `phase`. */
 export function withPhase(session: Session, phase: StatementPhase): Session {
   if (session.work === null) throw new InvariantError(`session ${session.id} is idle`);
   const { statement, savepoint, commit } = session.work;

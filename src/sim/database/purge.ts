@@ -35,7 +35,6 @@ export function purgeStep(start: Database, oldestReadPoint: Lsn, vdl: Lsn): Purg
   return dropped === undefined ? { kind: 'idle', db } : purgeDroppedTree(db, dropped.root);
 }
 
-/** Runs one step of freeing a dropped table's pages. */
 function purgeDroppedTree(db: Database, root: PageNo): PurgeProgress {
   const step = reclaimDroppedTree(db.layout, (no) => peekPage(db.cache, no), root);
   return step.kind === 'miss'

@@ -14,7 +14,6 @@ export function rejectSql(message: string): never {
 export const rejectUnsupported = (feature: string, suggestion: string): never =>
   rejectSql(`${feature} is not supported in Redoscope: ${suggestion}.`);
 
-/** Returns the message of a rejection, and throws any other error again. */
 export function rejectionOf(error: unknown): string {
   if (error instanceof SqlRejectionError) return error.message;
   throw error;

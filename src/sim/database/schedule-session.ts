@@ -2,7 +2,6 @@ import { arm, type Effect } from '../engine/effect.ts';
 import type { Micros } from '../engine/time.ts';
 import type { SessionId } from './ids.ts';
 
-/** The timer that resumes a session's statement. */
 export interface RunSessionTimer {
   readonly type: 'RUN';
   readonly session: SessionId;

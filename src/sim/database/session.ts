@@ -256,7 +256,6 @@ export interface ActiveStatement {
   readonly commit: CommitRef | null;
 }
 
-/** The reason that a session is blocked. */
 export type SessionWait =
   | {
       readonly reason: 'row-lock';

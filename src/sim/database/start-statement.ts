@@ -127,7 +127,6 @@ export function runStartPhase(
   }
 }
 
-/** Returns the reply text for a statement that sets the isolation level. */
 export const isolationSetMessage = (level: IsolationLevel): string =>
   `Isolation level set to ${printIsolationLevel(level)}, starting with the next transaction.`;
 

@@ -77,7 +77,6 @@ const RANDOM_STREAM = {
 /** The page that is changed when the workload issues raw redo records instead of SQL. */
 export const RAW_RECORDS_PAGE = 1;
 
-/** The delay between enabling the workload and its first transaction. */
 export const FIRST_TRANSACTION_DELAY_US = 300;
 
 /** Returns the range for the delay before the next transaction: the mean interval ± 50%. */

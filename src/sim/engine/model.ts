@@ -4,7 +4,6 @@ import type { RunLimits } from './run-limit.ts';
 import type { Envelope, SimEvent } from './sim-event.ts';
 import type { Micros, Position } from './time.ts';
 
-/** An actor's state machine and the input for its initial context. */
 export interface ActorSpec {
   readonly machine: AnyStateMachine;
   readonly input: unknown;
@@ -75,14 +74,16 @@ export interface InterventionResult<S extends SystemTypes> {
   readonly dropped?: { readonly orders: readonly number[]; readonly reason: string };
 }
 
-/** Returns the result of an intervention that delivers one message and logs nothing. */
-export const deliverMessage = <N, M extends Message>(network: N, to: ActorId, message: M) => ({
+/** Returns the result of an intervention that logs nothing. */
+export const resultWithMessages = <N>(network: N, messages: readonly ExternalMessage[] = []) => ({
   network,
-  messages: [{ to, message }],
+  messages,
   notes: [],
 });
 
-/** An actor's state, as an observer sees it. */
+export const deliverMessage = <N, M extends Message>(network: N, to: ActorId, message: M) =>
+  resultWithMessages(network, [{ to, message }]);
+
 export interface ObservedActor {
   readonly snapshot: AnyMachineSnapshot;
   readonly context: unknown;

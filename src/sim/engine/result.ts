@@ -5,7 +5,6 @@
 export type Result<T> =
   { readonly ok: true; readonly value: T } | { readonly ok: false; readonly problem: string };
 
-/** Returns a successful `Result`. */
 export const ok = <T>(value: T): Result<T> => ({ ok: true, value });
 
 /** Returns a failed `Result`. `problem` should be a message that the user can act on. */

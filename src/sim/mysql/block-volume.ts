@@ -3,6 +3,7 @@ import type { PageNo } from '../database/ids.ts';
 import { emptyPage, type Page } from '../database/pages/page.ts';
 import { forEachEntry, get, put, remove, type SortedMap } from '../database/sorted-map.ts';
 import { protocolActions, ruleAction } from '../engine/charts/rule-action.ts';
+import type { Message, Rule } from '../engine/effect.ts';
 import {
   type ActorId,
   arm,
@@ -82,6 +83,8 @@ export interface BlockVolume {
   >;
 }
 
+type VolumeRule<M extends Message = Message> = Rule<BlockVolume, Delivery<M>>;
+
 export type BlockVolumeInput = Omit<
   BlockVolume,
   'firstIo' | 'queue' | 'busyUntilUs' | 'unmirrored'
@@ -134,10 +137,7 @@ function submitJob(volume: BlockVolume, job: IoJob, atUs: Micros): RuleResult<Bl
 }
 
 /** Runs the first queued job when the volume becomes idle, and arms a timer for the next job. */
-function runNextJob(
-  volume: BlockVolume,
-  { atUs }: Delivery<Signal<'BANDWIDTH'>>,
-): RuleResult<BlockVolume> {
+const runNextJob: VolumeRule<Signal<'BANDWIDTH'>> = (volume, { atUs }) => {
   const [job, ...queue] = volume.queue;
   if (job === undefined) return [volume, NO_EFFECTS];
   const { store, busyUntilUs, unmirrored } = volume;
@@ -146,7 +146,7 @@ function runNextJob(
   if (queue.length === 0) return [after, effects];
   const timer = arm(BANDWIDTH_TIMER, after.busyUntilUs - atUs, signal('BANDWIDTH'));
   return [after, [...effects, timer]];
-}
+};
 
 function withFence(volume: BlockVolume, job: IoJob): BlockVolume {
   if (volume.firstIo === Infinity && job.kind === 'write' && job.block.kind === 'copy')
@@ -209,40 +209,29 @@ const storedPage = (
   no: PageNo,
 ): Page => get(pages, no) ?? initial.get(no) ?? emptyPage(no);
 
-const onWrite = (
-  volume: BlockVolume,
-  { message, atUs }: Delivery<WriteBlockRequest | MirrorBlockRequest>,
-): RuleResult<BlockVolume> =>
+const onWrite: VolumeRule<WriteBlockRequest | MirrorBlockRequest> = (volume, { message, atUs }) =>
   submitJob(volume, { kind: 'write', io: message.io, block: message.block }, atUs);
 
-const onRead = (
-  volume: BlockVolume,
-  { message, atUs }: Delivery<VolumeReadRequest>,
-): RuleResult<BlockVolume> => submitJob(volume, { kind: 'read', request: message.what }, atUs);
+const onRead: VolumeRule<VolumeReadRequest> = (volume, { message, atUs }) =>
+  submitJob(volume, { kind: 'read', request: message.what }, atUs);
 
 /** Sends a part of a new replica's copy. Like a snapshot of EBS, it does not delay the volume's I/O. */
-function onSnapshotRead(
-  volume: BlockVolume,
-  { message }: Delivery<SnapshotRequest>,
-): RuleResult<BlockVolume> {
+const onSnapshotRead: VolumeRule<SnapshotRequest> = (volume, { message }) => {
   const store = snapshotAt(volume.store, message.lsn);
   const part: SnapshotPart = { type: 'SNAPSHOT_PART', source: volume.id, store };
   return [volume, [send(REPLICA_IDS.mirror, part)]];
-}
+};
 
-const onSnapshotPart = (
-  volume: BlockVolume,
-  { message }: Delivery<SnapshotPart>,
-): RuleResult<BlockVolume> => [volume, [send(volume.owner, message)]];
+const onSnapshotPart: VolumeRule<SnapshotPart> = (volume, { message }) => [
+  volume,
+  [send(volume.owner, message)],
+];
 
 /**
  * Handles the mirror's ack by acknowledging the write to the instance. This completes steps 1 and 2
  * (SIGMOD'17 §3.1).
  */
-function onMirrored(
-  volume: BlockVolume,
-  { message, atUs }: Delivery<MirrorBlockAck>,
-): RuleResult<BlockVolume> {
+const onMirrored: VolumeRule<MirrorBlockAck> = (volume, { message, atUs }) => {
   const { io } = message;
   const waiting = get(volume.unmirrored, io);
   if (waiting === undefined) return [volume, NO_EFFECTS];
@@ -255,34 +244,31 @@ function onMirrored(
   };
   const after = volumeWith(volume, store, queue, busyUntilUs, remove(unmirrored, io));
   return [after, [send(volume.owner, ack)]];
-}
+};
 
 /** Handles a power failure: queued I/Os are lost, and stored data survives. */
-function onCrash(volume: BlockVolume, { atUs }: Delivery): RuleResult<BlockVolume> {
+const onCrash: VolumeRule = (volume, { atUs }) => {
   const { store, unmirrored } = volume;
   const monitor = watchDeadMachine(atUs, volume.failoverTimeoutUs);
   return [volumeWith(volume, store, [], 0, unmirrored), [disarm('*'), monitor]];
-}
+};
 
-const onStillDown = (
-  volume: BlockVolume,
-  timer: Delivery<StillDownTimer>,
-): RuleResult<BlockVolume> => [volume, reportStillDown(volume.id, timer)];
+const onStillDown: VolumeRule<StillDownTimer> = (volume, timer) => [
+  volume,
+  reportStillDown(volume.id, timer),
+];
 
 /**
  * Handles a restart. Notifies the owner, which resends its unacknowledged I/Os, and resends
  * unacknowledged blocks to the mirror.
  */
-function onRestore(
-  old: BlockVolume,
-  { message }: Delivery<RestoreDiskMessage>,
-): RuleResult<BlockVolume> {
+const onRestore: VolumeRule<RestoreDiskMessage> = (old, { message }) => {
   const volume = message.isBlank
     ? { ...old, store: emptyVolumeContents(0), unmirrored: null, firstIo: Infinity }
     : old;
   const notice = send(volume.owner, signal('VOLUME_UP'));
   return [volume, [disarm(MONITOR_TIMER), notice, ...resendUnmirrored(volume)]];
-}
+};
 
 /** Resends the unacknowledged blocks to a mirror that has restarted. */
 const onMirrorUp = (volume: BlockVolume): RuleResult<BlockVolume> => [

@@ -43,7 +43,6 @@ export interface StandbyWriteAck {
   readonly mirroredUs: Micros;
 }
 
-/** A request from an instance to read from its own volume. */
 export interface VolumeReadRequest {
   readonly type: 'READ_VOLUME';
   readonly what: VolumeReadTarget;

@@ -22,7 +22,6 @@ const errorReply = (session: SessionId, problem: string, elsewhere: boolean): Qu
   elsewhere,
 });
 
-/** Returns an effect that sends a statement's result to the session's client. */
 export function sendResult(server: Server, session: SessionId, result: QueryResult): Effect {
   const connection = connectionOf(server, session);
   return sendReply({ type: 'REPLY', session, result, problem: null, elsewhere: false, connection });

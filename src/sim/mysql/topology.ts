@@ -28,7 +28,6 @@ export interface ActorLocation {
   readonly role: ActorRole;
 }
 
-/** Returns an actor's zone and role, derived from its ID. */
 export function locateActor(id: ActorId): ActorLocation {
   for (const zone of ZONES) {
     if (id === INSTANCE_IDS[zone]) return { zone, role: 'instance' };
@@ -38,10 +37,8 @@ export function locateActor(id: ActorId): ActorLocation {
   return { zone: null, role: isReplicaActor(id) ? 'volume' : 'client' };
 }
 
-/** Returns the IDs of the instance, volume and mirror in a zone. */
 export const actorsInZone = (zone: Zone | 'C'): readonly ActorId[] =>
   zone === 'C' ? REPLICA_ACTORS : [INSTANCE_IDS[zone], VOLUME_IDS[zone], MIRROR_IDS[zone]];
 
-/** Returns the ID of the other instance in the pair. */
 export const peerInstanceOf = (id: ActorId): ActorId =>
   id === INSTANCE_IDS.A ? INSTANCE_IDS.B : INSTANCE_IDS.A;

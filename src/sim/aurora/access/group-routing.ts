@@ -90,9 +90,6 @@ export function refreshMembershipOnRefusal(
   return requestMembershipIfStale(routing, message.segment, message.epochs);
 }
 
-/**
- * Requests the group's membership from `peer` if the peer has a newer membership or geometry epoch.
- */
 export function requestMembershipIfStale(
   { membership: { group }, epochs }: KnownMembership,
   peer: ActorId,
@@ -110,7 +107,6 @@ export function sendKnownMembership({ membership, epochs }: KnownMembership, to:
   return send(to, reply);
 }
 
-/** True if the message has a newer membership or geometry epoch than `routing`. */
 export const isNewerMembershipOrGeometry = (
   routing: GroupRouting,
   { membership, geometry }: MembershipMessage,

@@ -12,5 +12,4 @@ export interface ReplicaStatusQuery {
   readonly sequence: number;
 }
 
-/** Returns the name of the timer that retries a session's status query. */
 export const statusQueryTimerName = (session: SessionId): string => `status ${session}`;

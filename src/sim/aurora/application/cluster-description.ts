@@ -2,17 +2,14 @@ import type { AnyStateMachine } from 'xstate';
 import { memoize } from '../../../base/memoize.ts';
 import { extendMachine } from '../../engine/charts/extend-machine.ts';
 import { ruleAction } from '../../engine/charts/rule-action.ts';
-import { type ActorId, type Delivery, type RuleResult, send } from '../../engine/effect.ts';
+import { type ActorId, send } from '../../engine/effect.ts';
 import type { ActorSpec } from '../../engine/model.ts';
 import type { Signal } from '../../engine/signal.ts';
-import type { ControlPlaneState } from '../control/control-state.ts';
+import type { ControlRule } from '../control/control-state.ts';
 import type { ClusterDescription } from '../messages/messages-application.ts';
 
 /** Tells DNS which instance is the writer, and which readers still send heartbeats. */
-function describeCluster(
-  control: ControlPlaneState,
-  { from, atUs }: Delivery<Signal<'DESCRIBE_CLUSTER'>>,
-): RuleResult<ControlPlaneState> {
+const describeCluster: ControlRule<Signal<'DESCRIBE_CLUSTER'>> = (control, { from, atUs }) => {
   const { writer, instances, lastHeartbeatUs, launches, detection, failover } = control;
   const isAvailableReader = (id: ActorId, index: number): boolean =>
     id !== writer &&
@@ -26,7 +23,7 @@ function describeCluster(
     readers: instances.filter(isAvailableReader),
   };
   return [control, [send(from, description)]];
-}
+};
 
 const TRANSITIONS = { available: { DESCRIBE_CLUSTER: { actions: ruleAction(describeCluster) } } };
 

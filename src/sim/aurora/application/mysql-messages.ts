@@ -9,5 +9,4 @@ const MESSAGES: Readonly<Record<number, string>> = {
   [MYSQL_ERROR.connectionLost]: 'Lost connection to MySQL server during query',
 };
 
-/** Returns MySQL's message for an error number. */
 export const mysqlErrorMessage = (error: number): string => MESSAGES[error] ?? 'Unknown error';

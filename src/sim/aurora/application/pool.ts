@@ -51,7 +51,6 @@ export function armReplyTimeout(
     );
 }
 
-/** Starts to fill an empty slot. */
 export function fillSlot(step: Step, connection: Connection): void {
   const { endpoint } = connection;
   const usesDns = step.app.config.driver === 'plain';

@@ -105,7 +105,6 @@ function statementFor({ app }: Step, { id, stage }: Request): Statement {
   return insertStatement(id, app.config.usesIdempotencyKey ? id : app.insertCount++);
 }
 
-/** Handles the reply to a request's statement. */
 export function onStatementReply(step: Step, connection: Connection, reply: QueryReply): void {
   const { request, socket } = connection;
   if (request === null || socket === null) return;

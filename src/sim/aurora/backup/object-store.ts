@@ -61,11 +61,9 @@ export interface ObjectStore {
   readonly pagesPerGroup: number;
 }
 
-export interface ObjectStoreInput {
-  readonly id: ActorId;
-  readonly pagesPerGroup: number;
+export interface ObjectStoreInput
+  extends Pick<ObjectStore, 'id' | 'pagesPerGroup' | 'initialPages'> {
   readonly lsn: Lsn;
-  readonly initialPages: ReadonlyMap<PageNo, Page>;
 }
 
 /** Creates an object store in which the volume's initial contents are already backed up. */

@@ -6,7 +6,6 @@ import type { ActorId } from '../../engine/effect.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { RestoredGroup, VdlTimestamp } from '../messages/messages-maintenance.ts';
 
-/** A session on the restored volume, with its current database. */
 interface RestoredSession {
   readonly id: SessionId;
   readonly database: string | null;

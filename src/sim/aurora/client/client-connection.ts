@@ -5,14 +5,13 @@ import {
   sessionOfClient,
 } from '../../database/statements/connections.ts';
 import { EMPTY } from '../../engine/containers/arrays.ts';
-import type { ActorId } from '../../engine/effect.ts';
+import type { ActorId, Delivery, Message, Rule } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { QueryReply } from '../messages/messages.ts';
 import type { EngineVersion } from '../settings/engine-version.ts';
 import { INITIAL_WRITER_ID } from '../volume/topology.ts';
 
-/** A queued statement and its destination. */
 export interface PendingStatement extends QueuedStatement {
   /** An instance ID, or the cluster endpoint. */
   readonly endpoint: ActorId;
@@ -53,9 +52,10 @@ export interface Client {
   readonly replyTimeoutUs: Micros;
 }
 
+export type ClientRule<M extends Message = Message> = Rule<Client, Delivery<M>>;
+
 export type ClientInput = Pick<Client, 'id' | 'engine' | 'replyTimeoutUs'>;
 
-/** Creates an unused connection. */
 export const newClient = ({ id, engine, replyTimeoutUs }: ClientInput): Client => ({
   id,
   session: sessionOfClient(id),

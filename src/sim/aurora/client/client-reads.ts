@@ -4,6 +4,7 @@
  * (`read-routing.ts`), as does one that fails. The reads behind a stalled statement at the writer
  * move to spare connections. Console sessions keep waiting, as a MySQL client does.
  */
+
 import {
   clientOfSession,
   REPLICA_READ_SESSION,
@@ -26,6 +27,7 @@ import type { InstanceRespondsMessage, ReadFailedMessage } from '../messages/mes
 import { EMPTY_REPLY } from '../messages/reply.ts';
 import { engineHasRule } from '../settings/engine-version.ts';
 import { CLUSTER_ENDPOINT, LOAD_GENERATOR_ID } from '../volume/topology.ts';
+import type { ClientRule } from './client-connection.ts';
 import { type Client, cloneClient, type PendingStatement } from './client-connection.ts';
 
 /**
@@ -78,7 +80,7 @@ export function withReadTimer(outcome: RuleResult<Client>): RuleResult<Client> {
  * Fails the current read, and marks the replica as unresponsive. Without a driver, the queued reads
  * go to the writer.
  */
-export function timeOutRead(client: Client, { atUs }: Delivery): RuleResult<Client> {
+export const timeOutRead: ClientRule = (client, { atUs }) => {
   const { id, session, endpoint, unresponsive, queue } = client;
   const next = cloneClient(client);
   next.unresponsive = [...unresponsive, endpoint];
@@ -93,7 +95,7 @@ export function timeOutRead(client: Client, { atUs }: Delivery): RuleResult<Clie
   next.hasReadTimer = false;
   const report = reportFailedRead(client, endpoint, 'timeout', atUs);
   return [next, [disarm(READ_TIMER_NAME), ...report, send(id, reply)]];
-}
+};
 
 /** Returns the current read to the driver, with the rest of its batch. */
 export function reportFailedRead(
@@ -158,10 +160,10 @@ export const rerouteIfUnresponsive = (
     : pending;
 
 /** Discards the reply to an abandoned statement, and marks its sender as responsive again. */
-export function dropLateReply(client: Client, { from }: Delivery<QueryReply>): RuleResult<Client> {
+export const dropLateReply: ClientRule<QueryReply> = (client, { from }) => {
   if (!client.unresponsive.includes(from)) return [client, []];
   const next = cloneClient(client);
   next.unresponsive = client.unresponsive.filter((replica) => replica !== from);
   const responds: InstanceRespondsMessage = { type: 'INSTANCE_RESPONDS', instance: from };
   return [next, hasDriver(client) ? [send(LOAD_GENERATOR_ID, responds)] : []];
-}
+};

@@ -1,12 +1,5 @@
 import { CONNECT_TIMEOUT_US } from '../../database/statements/connections.ts';
-import {
-  type ActorId,
-  arm,
-  type Delivery,
-  type Effect,
-  type RuleResult,
-  send,
-} from '../../engine/effect.ts';
+import { type ActorId, arm, type Effect, type RuleResult, send } from '../../engine/effect.ts';
 import { type Signal, signal } from '../../engine/signal.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { QueryReply } from '../messages/messages.ts';
@@ -15,6 +8,7 @@ import { EMPTY_REPLY } from '../messages/reply.ts';
 import { note } from '../notes/note.ts';
 import { engineHasRule } from '../settings/engine-version.ts';
 import { CLUSTER_ENDPOINT, CONTROL_PLANE_ID } from '../volume/topology.ts';
+import type { ClientRule } from './client-connection.ts';
 import { type Client, type ClientStatementState, cloneClient } from './client-connection.ts';
 
 /** The range of delays between cluster endpoint lookups (protocol choice). */
@@ -83,10 +77,7 @@ function resolveEndpoint(): Effect {
  * Handles the reply timer. If the reply is overdue, looks up the cluster endpoint again, since the
  * writer may have been partitioned and replaced.
  */
-export function onReplyTimeout(
-  client: Client,
-  { atUs }: Delivery<Signal<'PATIENCE_OVER'>>,
-): RuleResult<Client> {
+export const onReplyTimeout: ClientRule<Signal<'PATIENCE_OVER'>> = (client, { atUs }) => {
   const { current, sinceUs, replyTimeoutUs } = client;
   const next = cloneClient(client);
   next.hasReplyTimer = current !== null;
@@ -95,29 +86,23 @@ export function onReplyTimeout(
   const isLate = sinceUs !== null && atUs - sinceUs >= replyTimeoutUs;
   if (isLate && current?.endpoint === CLUSTER_ENDPOINT) effects.push(resolveEndpoint());
   return [next, effects];
-}
+};
 
 /** Caches the writer that the cluster endpoint resolved to. */
-export function updateWriterAddress(
-  client: Client,
-  { message }: Delivery<EndpointMessage>,
-): RuleResult<Client> {
+export const updateWriterAddress: ClientRule<EndpointMessage> = (client, { message }) => {
   const next = cloneClient(client);
   next.resolved = message.writer;
   if (message.writer === client.writer) return [next, []];
   next.writer = message.writer;
   const { session } = client;
   return [next, [note({ type: 'reconnect', session, endpoint: message.writer, state: 'found' })]];
-}
+};
 
 /**
  * Handles an endpoint lookup while a statement is in flight. If the statement went to an instance
  * that is no longer the writer, the client abandons it and reports its outcome as unknown.
  */
-export function onEndpointResolved(
-  client: Client,
-  delivery: Delivery<EndpointMessage>,
-): RuleResult<Client> {
+export const onEndpointResolved: ClientRule<EndpointMessage> = (client, delivery) => {
   const { id, engine, current, endpoint, retries } = client;
   const [next, effects] = updateWriterAddress(client, delivery);
   const isAbandoned =
@@ -131,7 +116,7 @@ export function onEndpointResolved(
     { ...next, unresponsive: [...next.unresponsive, ...newlyUnresponsive] },
     [...effects, send(id, connectionLostReply(client, WRITER_REPLACED_MESSAGE))],
   ];
-}
+};
 
 const WRITER_REPLACED_MESSAGE =
   'The writer stopped responding and was replaced. If a commit was in progress, its outcome is unknown.';

@@ -38,6 +38,7 @@ import type { EndpointMessage } from '../messages/recovery-messages.ts';
 import { replyWithError } from '../messages/reply.ts';
 import { engineHasRule } from '../settings/engine-version.ts';
 import { CLUSTER_ENDPOINT } from '../volume/topology.ts';
+import type { ClientRule } from './client-connection.ts';
 import {
   type Client,
   type ClientInput,
@@ -71,7 +72,7 @@ import {
 } from './client-reconnect.ts';
 
 /** Queues the submitted statements. If the connection is idle, sends the first one immediately. */
-function submit(client: Client, delivery: Delivery<SubmitStatementsMessage>): RuleResult<Client> {
+const submit: ClientRule<SubmitStatementsMessage> = (client, delivery) => {
   const { message, atUs } = delivery;
   const { current, isApplication, queue, session } = client;
   const isFull = isApplication && queue.length >= MAX_QUEUED_STATEMENTS;
@@ -83,7 +84,7 @@ function submit(client: Client, delivery: Delivery<SubmitStatementsMessage>): Ru
   // A read leaves the queue again at once, so it needs no room there.
   const isRead = message.statements[0]?.kind === 'select';
   return handOverReads(isFull && isRead ? enqueue(client, message) : queued);
-}
+};
 
 function enqueue(client: Client, message: SubmitStatementsMessage): Client {
   const batch = client.batchCount + 1;
@@ -177,7 +178,7 @@ const replyPendingError = ({ session }: Client, instance: ActorId): Effect =>
   );
 
 /** Handles a reply and sends the next queued statement, if any. */
-function onReply(client: Client, delivery: Delivery<QueryReply>): RuleResult<Client> {
+const onReply: ClientRule<QueryReply> = (client, delivery) => {
   const { message, atUs } = delivery;
   const updated = cloneClient(client);
   updated.queue = queueAfterReply(client, message);
@@ -188,7 +189,7 @@ function onReply(client: Client, delivery: Delivery<QueryReply>): RuleResult<Cli
   if (message.fault) return [next, [...startInjectedFault(message.fault, atUs), ...sendEffects]];
   if (!message.lost) return withReadTimer(sent);
   return withReadTimer([next, [...reportLostRead(client, delivery), ...sendEffects]]);
-}
+};
 
 /**
  * Returns the queue after a reply. An error discards the rest of the statement's batch. If that
@@ -205,29 +206,25 @@ function queueAfterReply(
   return rollsBack ? [{ endpoint, ...queuedRollback(batch) }, ...rest] : rest;
 }
 
-/** Resends the current statement on a new connection. */
-function resendOnNewConnection(client: Client, { atUs }: Delivery): RuleResult<Client> {
+const resendOnNewConnection: ClientRule = (client, { atUs }) => {
   if (client.current === null) return [client, NO_EFFECTS];
   const next = cloneClient(client);
   next.connectedTo = null;
   return sendStatement(next, client.current, atUs);
-}
+};
 
 /** Resends the current statement to the writer returned by an endpoint lookup. */
-function resendToResolvedWriter(
-  client: Client,
-  delivery: Delivery<EndpointMessage>,
-): RuleResult<Client> {
+const resendToResolvedWriter: ClientRule<EndpointMessage> = (client, delivery) => {
   const [updated, lookupEffects] = updateWriterAddress(client, delivery);
   const [next, sendEffects] = resendOnNewConnection(updated, delivery);
   return [next, [...lookupEffects, ...sendEffects]];
-}
+};
 
 /** Deactivates a simulated fault when its duration has elapsed. */
-const endInjectedFault = (
-  client: Client,
-  { message }: Delivery<FaultSimulationMessage>,
-): RuleResult<Client> => [client, [affectNetwork(message)]];
+const endInjectedFault: ClientRule<FaultSimulationMessage> = (client, { message }) => [
+  client,
+  [affectNetwork(message)],
+];
 
 export type ClientEvent =
   | Delivery<SubmitStatementsMessage>

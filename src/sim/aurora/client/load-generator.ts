@@ -12,6 +12,7 @@ import {
   type WorkloadConfig,
 } from '../../database/workload.ts';
 import { protocolActions, ruleAction } from '../../engine/charts/rule-action.ts';
+import type { Message, Rule } from '../../engine/effect.ts';
 import {
   type ActorId,
   arm,
@@ -22,6 +23,7 @@ import {
   send,
 } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
+import type { Signal } from '../../engine/signal.ts';
 import { type SignalDelivery, signal } from '../../engine/signal.ts';
 import type {
   PacedWriteMessage,
@@ -77,6 +79,8 @@ export interface LoadGenerator {
   readonly reservedId?: number | undefined;
 }
 
+export type LoadRule<M extends Message> = Rule<LoadGenerator, Delivery<M>>;
+
 /** Returns a generator that is stopped until it receives `SET_WORKLOAD`. */
 export const newLoadGenerator = (
   { workload, source, connections }: Pick<ClusterConfig, 'workload' | 'source' | 'connections'>,
@@ -99,17 +103,14 @@ export const newLoadGenerator = (
 export const READ_RETRY_DELAY_US = 10_000;
 
 /** Starts, stops or reconfigures the workload. */
-function setWorkload(
-  load: LoadGenerator,
-  { message: { workload } }: Delivery<SetWorkloadMessage>,
-): RuleResult<LoadGenerator> {
+const setWorkload: LoadRule<SetWorkloadMessage> = (load, { message: { workload } }) => {
   const effects: Effect[] = [disarm('tick')];
   if (workload.on && workload.perSecond > 0)
     effects.push(arm('tick', FIRST_TRANSACTION_DELAY_US, signal('TICK')));
   const next = addToCount(load, 0);
   next.workload = workload;
   return [next, effects];
-}
+};
 
 const setWorkloadWithNote: typeof setWorkload = (load, delivery) => {
   const [next, effects] = setWorkload(load, delivery);
@@ -119,7 +120,7 @@ const setWorkloadWithNote: typeof setWorkload = (load, delivery) => {
 };
 
 /** Starts one transaction and schedules the next after a randomized delay. */
-function tick(load: LoadGenerator, { random }: SignalDelivery<'TICK'>): RuleResult<LoadGenerator> {
+const tick: LoadRule<Signal<'TICK'>> = (load, { random }) => {
   const nextTick = arm('tick', nextTransactionDelay(load.workload), signal('TICK'));
   const next = addToCount(load, 1);
   if (load.source === 'records') {
@@ -132,7 +133,7 @@ function tick(load: LoadGenerator, { random }: SignalDelivery<'TICK'>): RuleResu
   if (statements.every(({ kind }) => kind === 'select'))
     [next.routing, endpoint] = routeRead(load.routing, random);
   return [next, [nextTick, submitTo(load, load.count, endpoint, statements)]];
-}
+};
 
 /**
  * Returns a copy with a higher transaction count. The fields are listed because an object spread is
@@ -169,17 +170,14 @@ function submitTo(
 }
 
 /** Submits `count` write transactions at once, spread over the connections. */
-function burst(
-  load: LoadGenerator,
-  { message, random }: Delivery<WriteBurstMessage>,
-): RuleResult<LoadGenerator> {
+const burst: LoadRule<WriteBurstMessage> = (load, { message, random }) => {
   const { workload, count, writesPrices } = load;
   const transactions = generateWriteBurst(workload, message.count, random, count, writesPrices);
   const effects = transactions.map((statements, i) =>
     submitTo(load, load.count + i, CLUSTER_ENDPOINT, statements),
   );
   return [addToCount(load, message.count), effects];
-}
+};
 
 /** Returns the message that starts the writes of a `write` act. */
 export const burstMessage = ({
@@ -192,43 +190,34 @@ export const burstMessage = ({
   perSecond ? { type: 'PACED_WRITE', count, perSecond } : { type: 'BURST', count };
 
 /** Submits one write of a paced burst, and schedules the next. */
-function pacedWrite(
-  load: LoadGenerator,
-  { message }: Delivery<PacedWriteMessage>,
-): RuleResult<LoadGenerator> {
+const pacedWrite: LoadRule<PacedWriteMessage> = (load, { message }) => {
   const { count, perSecond } = message;
   const statements = [generatePacedWrite(count, load.reservedId)];
   const effects = [submitTo(load, count, CLUSTER_ENDPOINT, statements, PACED_CONNECTIONS)];
   const next: PacedWriteMessage = { ...message, count: count - 1 };
   if (count > 1) effects.push(arm(`burst ${perSecond}`, Math.round(1_000_000 / perSecond), next));
   return [load, effects];
-}
+};
 
 /** Submits a single-row read to the requested instance. */
-function readOnce(
-  load: LoadGenerator,
-  { message, random }: Delivery<ReadOnceMessage>,
-): RuleResult<LoadGenerator> {
+const readOnce: LoadRule<ReadOnceMessage> = (load, { message, random }) => {
   const options = { ...load.workload, readPermille: 1000 };
   const statements = generateTransaction(options, random);
   return [addToCount(load, 1), [submitTo(load, load.count, message.endpoint, statements)]];
-}
+};
 
-const reserveRow = (
-  load: LoadGenerator,
-  { message }: Delivery<ReserveRowMessage>,
-): RuleResult<LoadGenerator> => [{ ...load, reservedId: message.id }, []];
+const reserveRow: LoadRule<ReserveRowMessage> = (load, { message }) => [
+  { ...load, reservedId: message.id },
+  [],
+];
 
 /** Records the new writer after the cluster endpoint changes. */
-function onEndpointChanged(
-  load: LoadGenerator,
-  { message: { writer }, sentUs }: Delivery<EndpointMessage>,
-): RuleResult<LoadGenerator> {
+const onEndpointChanged: LoadRule<EndpointMessage> = (load, { message: { writer }, sentUs }) => {
   const routing = load.followsReplicas
     ? withoutReplica(load.routing, writer, sentUs)
     : load.routing;
   return withRouting({ ...load, writer }, routing);
-}
+};
 
 /** Adopts the driver's new state, and logs any change to the replicas that get the reads. */
 export function withRouting(load: LoadGenerator, routing: ReadRouting): RuleResult<LoadGenerator> {
@@ -246,10 +235,7 @@ const onInstanceResponds = (load: LoadGenerator, { message }: Delivery<InstanceR
 const onPartitioned = (load: LoadGenerator, { message }: Delivery<PartitionedInstancesMessage>) =>
   withRouting(load, withPartitioned(load.routing, message.instances));
 
-function onReadFailed(
-  load: LoadGenerator,
-  { message }: Delivery<ReadFailedMessage>,
-): RuleResult<LoadGenerator> {
+const onReadFailed: LoadRule<ReadFailedMessage> = (load, { message }) => {
   const { instance, statements } = message;
   const failedReads = load.failedReads + 1;
   const [next, notes] = withRouting(
@@ -259,31 +245,28 @@ function onReadFailed(
   const retry: RetryReadTimer = { type: 'RETRY_READ', failedAt: instance, statements };
   const timer = arm(`retry #${failedReads}`, READ_RETRY_DELAY_US, retry);
   return [next, [note({ type: 'read-failed', instance }), ...notes, timer]];
-}
+};
 
 /** Sends a failed read to another instance. If there is none, the read stays failed. */
-function retryRead(
-  load: LoadGenerator,
-  { message: { failedAt, statements }, random }: Delivery<RetryReadTimer>,
-): RuleResult<LoadGenerator> {
+const retryRead: LoadRule<RetryReadTimer> = (
+  load,
+  { message: { failedAt, statements }, random },
+) => {
   const [routing, endpoint] = routeRead(load.routing, random, failedAt);
   const to = endpoint === CLUSTER_ENDPOINT ? load.writer : endpoint;
   if (to === failedAt) return [load, []];
   const retried = note({ type: 'read-retried', from: failedAt, to });
   return [{ ...load, routing }, [retried, submitTo(load, load.count, endpoint, statements)]];
-}
+};
 
 /** Forwards the user's raw redo records to the current writer. */
-const forwardRawRecords = (
-  load: LoadGenerator,
-  { message }: Delivery<RawWriteMessage>,
-): RuleResult<LoadGenerator> => [load, [send(load.writer, message)]];
+const forwardRawRecords: LoadRule<RawWriteMessage> = (load, { message }) => [
+  load,
+  [send(load.writer, message)],
+];
 
 /** Ignores the writer's reply to a raw log write, because nothing waits for that reply. */
-const ignoreReply = (load: LoadGenerator, _: Delivery<QueryReply>): RuleResult<LoadGenerator> => [
-  load,
-  [],
-];
+const ignoreReply: LoadRule<QueryReply> = (load) => [load, []];
 
 export type LoadGeneratorEvent =
   | Delivery<EndpointMessage>

@@ -1,10 +1,11 @@
-import { type ActorId, type Delivery, type RuleResult, send } from '../../engine/effect.ts';
+import { type ActorId, type Delivery, send } from '../../engine/effect.ts';
 import type {
   EndpointMessage,
   RegisterInstanceRequest,
   ResolveEndpointRequest,
   RoleAssignmentMessage,
 } from '../messages/recovery-messages.ts';
+import type { ControlRule } from './control-state.ts';
 import { type ControlPlaneState, isZoneAvailableFor } from './control-state.ts';
 import { isAwaitingCreation, prefersLiveInstances } from './failover/candidates.ts';
 import { targetRestartUs, withoutTried } from './failover/steps.ts';
@@ -24,10 +25,10 @@ export const endpointMessageOf = ({
 });
 
 /** Replies to a cluster endpoint lookup. */
-export const onResolveEndpoint = (
-  control: ControlPlaneState,
-  { from }: Delivery<ResolveEndpointRequest>,
-): RuleResult<ControlPlaneState> => [control, [send(from, endpointMessageOf(control))]];
+export const onResolveEndpoint: ControlRule<ResolveEndpointRequest> = (control, { from }) => [
+  control,
+  [send(from, endpointMessageOf(control))],
+];
 
 /**
  * True for a failover's target that has not had a whole restart since it was chosen, because it was
@@ -50,10 +51,7 @@ function lacksRestart(
  * Replies to a starting instance with the current writer and volume epoch, since the writer may
  * have changed while the instance was down.
  */
-export function onRegisterInstance(
-  control: ControlPlaneState,
-  request: Delivery<RegisterInstanceRequest>,
-): RuleResult<ControlPlaneState> {
+export const onRegisterInstance: ControlRule<RegisterInstanceRequest> = (control, request) => {
   const { message, from } = request;
   // The instance's launch request was in flight when its zone failed. Ignore it: the instance
   // retries until the zone recovers.
@@ -76,4 +74,4 @@ export function onRegisterInstance(
   // The target must not time out during the restart that begins only now.
   if (mustRestart && next.failover) next.failover = { ...next.failover, attempts: 0 };
   return [next, [send(from, role)]];
-}
+};

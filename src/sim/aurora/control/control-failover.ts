@@ -19,6 +19,7 @@ import {
   zoneOfInstance,
 } from '../volume/topology.ts';
 import { endpointMessageOf } from './control-endpoint.ts';
+import type { ControlRule } from './control-state.ts';
 import {
   type ControlPlaneState,
   type DeployedControl,
@@ -58,10 +59,7 @@ const MAX_TAKEOVER_ATTEMPTS = 10;
  * volume epoch, replies with the ID of the current writer. A heartbeat from the writer that was
  * presumed dead cancels the failover, unless a target has already been chosen.
  */
-export function onHeartbeat(
-  control: ControlPlaneState,
-  { message, atUs }: Delivery<HeartbeatMessage>,
-): RuleResult<ControlPlaneState> {
+export const onHeartbeat: ControlRule<HeartbeatMessage> = (control, { message, atUs }) => {
   const { instance, role, epoch } = message;
   const index = control.instances.indexOf(instance);
   if (index < 0) return [control, []];
@@ -78,7 +76,7 @@ export function onHeartbeat(
   if (!hasStaleEpoch || (role === 'writer' && instance === control.writer))
     return [updated, notifyFallenBehind(control, message, atUs)];
   return [updated, [send(instance, endpointMessageOf(control))]];
-}
+};
 
 /** Passes the writer's report on to the live replicas that it names, which it may be unable to reach. */
 const notifyFallenBehind = (
@@ -94,10 +92,7 @@ const notifyFallenBehind = (
     });
 
 /** Checks periodically for missed heartbeats, and starts or advances a failover accordingly. */
-export function checkHeartbeats(
-  control: ControlPlaneState,
-  { atUs }: Delivery<Signal<'WATCH'>>,
-): RuleResult<ControlPlaneState> {
+export const checkHeartbeats: ControlRule<Signal<'WATCH'>> = (control, { atUs }) => {
   const { detection, failover } = control;
   const effects: Effect[] = [arm('watch', detection.heartbeatUs, signal('WATCH'))];
   const hasTimedOut = (id: ActorId): boolean =>
@@ -120,16 +115,13 @@ export function checkHeartbeats(
   const { target, bootDeadlineUs } = failover;
   if (target === null || atUs < bootDeadlineUs || !hasTimedOut(target)) return [control, effects];
   return electNextTarget(control, failover, atUs, effects);
-}
+};
 
 /**
  * Starts a manual failover, regardless of the current writer's health. Without failure detection, no
  * agent runs on the instances to shut the writer down, so only the new epoch stops it.
  */
-export function onPromoteRequest(
-  control: ControlPlaneState,
-  { message, atUs }: Delivery<PromoteRequest>,
-): RuleResult<ControlPlaneState> {
+export const onPromoteRequest: ControlRule<PromoteRequest> = (control, { message, atUs }) => {
   const { target } = message;
   const { failover, writer, detection } = control;
   const isBusy = failover !== null && failover.target !== null && failover.phase === 'recovering';
@@ -143,7 +135,7 @@ export function onPromoteRequest(
     next.failover?.phase === 'recovering' &&
     !isAwaitingCreation(next);
   return [next, stopsWriter ? [...effects, send(writer, signal('SHUT_DOWN'))] : effects];
-}
+};
 
 function startRequestedFailover(
   control: ControlPlaneState,
@@ -240,10 +232,7 @@ function launchNewWriter(
  * Resends the takeover request, which may have been lost. After too many attempts, chooses another
  * target.
  */
-export function retryTakeover(
-  control: ControlPlaneState,
-  { atUs }: Delivery<Signal<'ASK_AGAIN'>>,
-): RuleResult<ControlPlaneState> {
+export const retryTakeover: ControlRule<Signal<'ASK_AGAIN'>> = (control, { atUs }) => {
   const { failover } = control;
   if (failover === null || failover.target === null || failover.claimed) return [control, []];
   // The target cannot respond until it has restarted.
@@ -253,7 +242,7 @@ export function retryTakeover(
   if (canRetry && isZoneAvailableFor(control, failover.target))
     return sendTakeover(control, failover, []);
   return electNextTarget(control, failover, atUs, []);
-}
+};
 
 /** Updates a failover in progress after `instance` has claimed the volume. */
 export function recordVolumeClaim(

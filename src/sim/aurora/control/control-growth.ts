@@ -3,7 +3,6 @@ import { withoutItem } from '../../engine/containers/arrays.ts';
 import {
   type ActorId,
   arm,
-  type Delivery,
   disarm,
   type Effect,
   type RuleResult,
@@ -32,6 +31,7 @@ import { satisfiesQuorum } from '../volume/quorum.ts';
 import { type HostId, parseSegmentId, type SegmentId, zoneOfHost } from '../volume/topology.ts';
 import { chooseHostForSlot } from './control-hosts.ts';
 import { applyQuorumChangeToNewGroup } from './control-quorum-change.ts';
+import type { ControlRule } from './control-state.ts';
 import {
   type ControlPlaneState,
   canCreateGroupOnQuorum,
@@ -56,21 +56,15 @@ export const GROW_SPACING_US = 100_000;
  * Sends an instance the protection groups that it is missing, or grows the volume if the instance
  * has filled all existing groups.
  */
-export function onGeometryRequest(
-  control: ControlPlaneState,
-  { message, from }: Delivery<GeometryRequest>,
-): RuleResult<ControlPlaneState> {
+export const onGeometryRequest: ControlRule<GeometryRequest> = (control, { message, from }) => {
   const { groups } = control.repair;
   if (message.groups < groups) return [control, [sendGeometry(control, from, message.groups)]];
   if (!message.full || control.growth !== null) return [control, []];
   return startGrowth(control, from);
-}
+};
 
 /** Handles a user's request to add a protection group, or to queue several. */
-export function onGrowRequest(
-  control: ControlPlaneState,
-  delivery: Delivery<GrowRequest>,
-): RuleResult<ControlPlaneState> {
+export const onGrowRequest: ControlRule<GrowRequest> = (control, delivery) => {
   const { count } = delivery.message;
   if (!count) return control.growth === null ? startGrowth(control, null) : [control, []];
   const { groups, nextUs } = control.growthQueue;
@@ -78,20 +72,17 @@ export function onGrowRequest(
   return groups > 0
     ? [{ ...control, growthQueue }, []]
     : startQueuedGroup({ ...control, growthQueue }, delivery);
-}
+};
 
 /** Starts the next queued group. If another one is being created, its commit rearms the timer. */
-export function startQueuedGroup(
-  control: ControlPlaneState,
-  { atUs }: Delivery,
-): RuleResult<ControlPlaneState> {
+export const startQueuedGroup: ControlRule = (control, { atUs }) => {
   const { groups } = control.growthQueue;
   if (groups === 0 || control.growth !== null) return [control, []];
   const [next, effects] = startGrowth(control, null);
   const isRefused = next.growth === null;
   const growthQueue = { groups: isRefused ? 0 : groups - 1, nextUs: atUs + GROW_SPACING_US };
   return [{ ...next, growthQueue }, effects];
-}
+};
 
 const armNextGroup = ({ growthQueue }: ControlPlaneState, atUs: Micros): readonly Effect[] =>
   growthQueue.groups > 0
@@ -236,10 +227,7 @@ function retryLateMembers(control: ControlPlaneState): RuleResult<ControlPlaneSt
  * segments exist. Confirmations from an older volume epoch are ignored: the old writer could
  * otherwise make records durable in a group that recovery never reads (protocol choice).
  */
-export function onSegmentHosted(
-  control: ControlPlaneState,
-  { message, atUs }: Delivery<SegmentHostedMessage>,
-): RuleResult<ControlPlaneState> {
+export const onSegmentHosted: ControlRule<SegmentHostedMessage> = (control, { message, atUs }) => {
   const { growth } = control;
   const { segment, volume } = message;
   if (control.lateMembers.includes(segment))
@@ -255,17 +243,14 @@ export function onSegmentHosted(
       control.unavailableZones.includes(zoneOfHost(host)),
     );
   return isEnough ? commitNewGroup(control, next, atUs) : [{ ...control, growth: next }, []];
-}
+};
 
 /**
  * Handles the growth timeout by moving unconfirmed segments to other hosts in their zones. When no
  * hosts are left to try, creates the group with only a write quorum, so that writes survive the
  * loss of a zone. Engine versions before 7 wait for all members.
  */
-export function retryGrowth(
-  control: ControlPlaneState,
-  { atUs }: Delivery<Signal<'GROW_AGAIN'>>,
-): RuleResult<ControlPlaneState> {
+export const retryGrowth: ControlRule<Signal<'GROW_AGAIN'>> = (control, { atUs }) => {
   const { growth } = control;
   if (growth === null) return retryLateMembers(control);
   const isHosted = (id: SegmentId): boolean => growth.hosted.includes(id);
@@ -276,7 +261,7 @@ export function retryGrowth(
   if (shouldCreateOnQuorum(control, next, (host) => tried.includes(host)))
     return commitNewGroup(control, growth, atUs);
   return [{ ...control, growth: next }, requestMissingSegments(control, next)];
-}
+};
 
 /**
  * Commits the new group's membership to the metadata under the next geometry epoch, and notifies

@@ -105,7 +105,6 @@ function countPerHost(
   return counts;
 }
 
-/** Returns the segments on a host, according to the current memberships. */
 export const currentSegmentsOnHost = (repair: RepairState, host: HostId): readonly SegmentId[] =>
   currentMemberships(repair)
     .flatMap(membersOf)

@@ -1,10 +1,4 @@
-import {
-  type Delivery,
-  type Effect,
-  NO_EFFECTS,
-  type RuleResult,
-  send,
-} from '../../engine/effect.ts';
+import { type Effect, NO_EFFECTS, send } from '../../engine/effect.ts';
 import type {
   AddInstanceRequest,
   LaunchInstanceMessage,
@@ -13,15 +7,13 @@ import type {
 import { note } from '../notes/note.ts';
 import { nextReplicaId } from '../volume/topology.ts';
 import { electFailoverTarget } from './control-failover.ts';
+import type { ControlRule } from './control-state.ts';
 import { type ControlPlaneState, recreationZoneOf } from './control-state.ts';
 import { instanceLaunchTimeUs } from './failover/steps.ts';
 import { withNewInstance } from './instance-specs.ts';
 
 /** Creates a replica. If a failover is waiting for an instance, the new one becomes its target. */
-export function onAddInstance(
-  control: ControlPlaneState,
-  { message, atUs }: Delivery<AddInstanceRequest>,
-): RuleResult<ControlPlaneState> {
+export const onAddInstance: ControlRule<AddInstanceRequest> = (control, { message, atUs }) => {
   const { az, launchUs = instanceLaunchTimeUs(control) } = message;
   const instance = nextReplicaId(control.instances, az);
   if (instance === null || control.unavailableZones.includes(az)) {
@@ -37,16 +29,13 @@ export function onAddInstance(
   return next.failover?.isBlocked
     ? electFailoverTarget(next, next.failover, atUs, effects)
     : [next, effects];
-}
+};
 
 /**
  * Records which Availability Zones are unavailable, and unblocks a failover that was waiting for
  * the writer's zone.
  */
-export function onZoneStatus(
-  control: ControlPlaneState,
-  { message, atUs }: Delivery<ZoneStatusMessage>,
-): RuleResult<ControlPlaneState> {
+export const onZoneStatus: ControlRule<ZoneStatusMessage> = (control, { message, atUs }) => {
   const next: ControlPlaneState = { ...control, unavailableZones: message.unavailable };
   const { failover, detection, instances, lastHeartbeatUs } = next;
   const isZoneLost = message.unavailable.includes(recreationZoneOf(next));
@@ -61,4 +50,4 @@ export function onZoneStatus(
     },
     NO_EFFECTS,
   ];
-}
+};

@@ -1,10 +1,4 @@
-import {
-  type ActorId,
-  type Delivery,
-  type Effect,
-  type RuleResult,
-  send,
-} from '../../engine/effect.ts';
+import { type ActorId, type Effect, type RuleResult, send } from '../../engine/effect.ts';
 import type {
   EraseSegmentMessage,
   MemberJoinedMessage,
@@ -22,7 +16,7 @@ import type { GroupId } from '../volume/record.ts';
 import { parseSegmentId, type SegmentId } from '../volume/topology.ts';
 import { advanceQuorumChange } from './control-quorum-change.ts';
 import { advanceCandidateSearch } from './control-repair-hosts.ts';
-import type { ControlPlaneState } from './control-state.ts';
+import type { ControlPlaneState, ControlRule } from './control-state.ts';
 import { checkEpochRecorded, nextMembershipStep } from './control-steps.ts';
 import {
   currentMembership,
@@ -43,10 +37,7 @@ import {
  * replacement segments, and asks members to record the current epoch and report their SCL. Each
  * round resends these requests, which covers lost messages.
  */
-export function runRepairRound(
-  control: ControlPlaneState,
-  { message }: Delivery<RepairRoundMessage>,
-): RuleResult<ControlPlaneState> {
+export const runRepairRound: ControlRule<RepairRoundMessage> = (control, { message }) => {
   const { group } = message;
   const work = findRepairWork(control.repair, group);
   if (work === undefined) return [control, []];
@@ -57,7 +48,7 @@ export function runRepairRound(
   const membership = currentMembership(repair, group);
   effects.push(...sendMembership(membersOf(membership), membership, control));
   return advanceMembershipChange({ ...control, repair }, group, effects, true);
-}
+};
 
 const sendMembership = (
   to: readonly ActorId[],
@@ -72,10 +63,7 @@ const sendMembership = (
  * Handles a replacement segment's report that it has started copying, which allows it to be added
  * to the membership.
  */
-export function onMemberJoined(
-  control: ControlPlaneState,
-  { message }: Delivery<MemberJoinedMessage>,
-): RuleResult<ControlPlaneState> {
+export const onMemberJoined: ControlRule<MemberJoinedMessage> = (control, { message }) => {
   const { group, segment } = message;
   const { repair } = control;
   const work = findRepairWork(repair, group);
@@ -93,7 +81,7 @@ export function onMemberJoined(
   }
   const next = withPendingReplacement(repair, work, { ...pending, joined: true, silentRounds: 0 });
   return advanceMembershipChange({ ...control, repair: next }, group, [], false);
-}
+};
 
 const sendErase = (segment: SegmentId): Effect => {
   const message: EraseSegmentMessage = { type: 'ERASE', group: parseSegmentId(segment).group };
@@ -104,10 +92,10 @@ const sendErase = (segment: SegmentId): Effect => {
  * Handles a member's report that it has recorded the current epoch. Repeated reports update its
  * SCL.
  */
-export function onMembershipRecorded(
-  control: ControlPlaneState,
-  { message }: Delivery<MembershipRecordedMessage>,
-): RuleResult<ControlPlaneState> {
+export const onMembershipRecorded: ControlRule<MembershipRecordedMessage> = (
+  control,
+  { message },
+) => {
   const { group, segment, epoch, scl, highest, based: hasBasePages } = message;
   const { repair } = control;
   const work = findRepairWork(repair, group);
@@ -128,16 +116,16 @@ export function onMembershipRecorded(
     [],
     false,
   );
-}
+};
 
 /**
  * Handles a suspected member that is acknowledging again. Its replacement is rolled back unless it
  * has already completed.
  */
-export function onSuspectResponding(
-  control: ControlPlaneState,
-  { message }: Delivery<SuspectRespondingMessage>,
-): RuleResult<ControlPlaneState> {
+export const onSuspectResponding: ControlRule<SuspectRespondingMessage> = (
+  control,
+  { message },
+) => {
   const { group, segment } = message;
   const work = findRepairWork(control.repair, group);
   const pending = work?.replacements.find((each) => each.segment === segment);
@@ -145,19 +133,16 @@ export function onSuspectResponding(
     return [control, []];
   const repair = withPendingReplacement(control.repair, work, { ...pending, isResponding: true });
   return advanceMembershipChange({ ...control, repair }, group, [], false);
-}
+};
 
 /**
  * Handles a replaced member's request to erase its data, which is granted only once other members
  * are certain to have that data.
  */
-export function onMemberRetiring(
-  control: ControlPlaneState,
-  { message }: Delivery<MemberRetiringMessage>,
-): RuleResult<ControlPlaneState> {
+export const onMemberRetiring: ControlRule<MemberRetiringMessage> = (control, { message }) => {
   const { segment, group } = message;
   return [control, mustRetainSegment(control.repair, group, segment) ? [] : [sendErase(segment)]];
-}
+};
 
 /**
  * True if the segment is a member, or is a former member whose removal a write quorum has not

@@ -1,6 +1,5 @@
 import {
   arm,
-  type Delivery,
   disarm,
   type Effect,
   NO_EFFECTS,
@@ -13,7 +12,7 @@ import type { PatchRequest } from '../messages/messages.ts';
 import type { HostPatchedMessage } from '../messages/messages-membership.ts';
 import { note } from '../notes/note.ts';
 import { AZS, hostIds, zoneOfHost } from '../volume/topology.ts';
-import type { ControlPlaneState } from './control-state.ts';
+import type { ControlPlaneState, ControlRule } from './control-state.ts';
 import type { RepairState } from './repair-state.ts';
 
 /** The delay before checking again whether the next host can be taken down. */
@@ -39,10 +38,7 @@ function clearCurrentHost(control: ControlPlaneState): ControlPlaneState {
  * zone, so that at most one member of a group is down (SIGMOD'17 §2.3). Segments are not replaced,
  * because the host is expected to return.
  */
-export function onPatchRequest(
-  control: ControlPlaneState,
-  { message, atUs }: Delivery<PatchRequest>,
-): RuleResult<ControlPlaneState> {
+export const onPatchRequest: ControlRule<PatchRequest> = (control, { message, atUs }) => {
   const { repair } = control;
   const { target } = message;
   const all = hostIds(repair.settings.hostsPerZone);
@@ -60,7 +56,7 @@ export function onPatchRequest(
   };
   const next = withPatching(control, patching);
   return existing === null ? patchNextHost(next, atUs) : [next, NO_EFFECTS];
-}
+};
 
 /** Takes down the next queued host, or waits if any group is being repaired. */
 function patchNextHost(
@@ -88,16 +84,11 @@ function patchNextHost(
 /**
  * Continues patching after a wait for repairs, or after the current host failed to return in time.
  */
-export const onPatchTimer = (
-  control: ControlPlaneState,
-  { atUs }: Delivery<Signal<'PATCH_NEXT'>>,
-): RuleResult<ControlPlaneState> => patchNextHost(clearCurrentHost(control), atUs);
+export const onPatchTimer: ControlRule<Signal<'PATCH_NEXT'>> = (control, { atUs }) =>
+  patchNextHost(clearCurrentHost(control), atUs);
 
 /** Moves on to the next host once the patched host is back and its segments have caught up. */
-export function onHostPatched(
-  control: ControlPlaneState,
-  { message, atUs }: Delivery<HostPatchedMessage>,
-): RuleResult<ControlPlaneState> {
+export const onHostPatched: ControlRule<HostPatchedMessage> = (control, { message, atUs }) => {
   const { patching } = control.repair;
   if (patching === null || patching.current !== message.host) return [control, NO_EFFECTS];
   const { host } = message;
@@ -105,4 +96,4 @@ export function onHostPatched(
   const tookUs = atUs - patching.sinceUs;
   const done = note({ type: 'patch', host, state: 'done', left: remaining, tookUs });
   return patchNextHost(clearCurrentHost(control), atUs, [disarm('patch'), done]);
-}
+};

@@ -1,4 +1,4 @@
-import { type Delivery, type Effect, NO_EFFECTS, type RuleResult } from '../../engine/effect.ts';
+import { type Effect, NO_EFFECTS } from '../../engine/effect.ts';
 import type { ExtendedZoneLossMessage } from '../messages/messages.ts';
 import { note } from '../notes/note.ts';
 import type { QuorumChange } from '../volume/membership.ts';
@@ -9,7 +9,7 @@ import {
 } from '../volume/quorum-model.ts';
 import type { GroupId } from '../volume/record.ts';
 import { type Az, azOfSlot } from '../volume/topology.ts';
-import type { ControlPlaneState } from './control-state.ts';
+import type { ControlPlaneState, ControlRule } from './control-state.ts';
 import { isReadyForQuorumChange } from './control-steps.ts';
 import {
   currentMembership,
@@ -29,10 +29,7 @@ import {
  * Each group first requires both the old and the new quorum, until its remaining members have
  * caught up. Then the geometry changes for all groups at once. This order is a protocol choice.
  */
-export function onExtendedZoneLoss(
-  control: ControlPlaneState,
-  { message }: Delivery<ExtendedZoneLossMessage>,
-): RuleResult<ControlPlaneState> {
+export const onExtendedZoneLoss: ControlRule<ExtendedZoneLossMessage> = (control, { message }) => {
   const { az, on } = message;
   const { repair } = control;
   const { quorumModel, mutations } = repair.settings;
@@ -46,7 +43,7 @@ export function onExtendedZoneLoss(
     { ...control, repair: setTargetQuorum(repair, quorumChange, target) },
     scheduleAllRounds(repair.groups),
   ];
-}
+};
 
 const quorumWithoutZone = (model: EffectiveQuorumModel, az: Az): QuorumChange => ({
   model: '3/4',

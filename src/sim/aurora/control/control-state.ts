@@ -1,5 +1,5 @@
 import type { Lsn } from '../../database/ids.ts';
-import type { ActorId } from '../../engine/effect.ts';
+import type { ActorId, Delivery, Message, Rule } from '../../engine/effect.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { ClusterConfig, FailureDetectionConfig } from '../settings/config.ts';
 import type { DeploymentConfig, InstanceSpec } from '../settings/deployment.ts';
@@ -18,7 +18,6 @@ import {
 } from '../volume/topology.ts';
 import type { RepairState } from './repair-state.ts';
 
-/** The settings that the control plane needs to grow the volume. */
 interface GrowthSettings extends Pick<ClusterConfig, 'pagesPerGroup' | 'maxGroups'> {
   /** The volume's initial LSN, which is also the initial SCL of every new group. */
   readonly firstLsn: Lsn;
@@ -150,6 +149,8 @@ export interface ControlPlaneState {
   readonly deployment?: DeploymentState;
 }
 
+export type ControlRule<M extends Message = Message> = Rule<ControlPlaneState, Delivery<M>>;
+
 export const placementOf = ({ repair, deployment }: ControlPlaneState): InstancePlacement => ({
   engine: repair.settings.engine,
   deployment,
@@ -168,7 +169,6 @@ export function recreationZoneOf(control: ControlPlaneState): Az {
 export const canCreateGroupOnQuorum = ({ repair }: ControlPlaneState): boolean =>
   engineHasRule(repair.settings.engine, 'a write quorum can create a group');
 
-/** The state of a control plane whose scenario has a deployment. */
 export interface DeployedControl extends ControlPlaneState {
   readonly deployment: DeploymentState;
 }

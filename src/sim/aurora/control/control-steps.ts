@@ -33,7 +33,6 @@ import {
  */
 const MAX_CONCURRENT_REPLACEMENTS = 2;
 
-/** The result of one step of a membership change. */
 interface ChangeStep {
   readonly membership: Membership;
   readonly work: GroupRepairWork;

@@ -1,7 +1,6 @@
 import {
   type ActorId,
   arm,
-  type Delivery,
   type Effect,
   NO_EFFECTS,
   type RuleResult,
@@ -21,7 +20,7 @@ import {
 import { forgetLostHost, removeHostFromGrowth } from './control-growth.ts';
 import { currentSegmentsOnHost } from './control-hosts.ts';
 import { advanceCandidateSearch } from './control-repair-hosts.ts';
-import type { ControlPlaneState } from './control-state.ts';
+import type { ControlPlaneState, ControlRule } from './control-state.ts';
 import {
   currentMembership,
   findRepairWork,
@@ -36,30 +35,27 @@ import {
 } from './repair-state.ts';
 
 /** Handles a user's request to replace a segment, or all segments on a host (SIGMOD'17 §2.3). */
-export function onReplaceRequest(
-  control: ControlPlaneState,
-  { message, from }: Delivery<ReplaceSegmentsRequest>,
-): RuleResult<ControlPlaneState> {
+export const onReplaceRequest: ControlRule<ReplaceSegmentsRequest> = (
+  control,
+  { message, from },
+) => {
   const { target, reason } = message;
   const segments = isSegment(target) ? [target] : currentSegmentsOnHost(control.repair, target);
   return requestReplacements(control, segments, reason, from);
-}
+};
 
 /**
  * Handles a monitoring agent's report that a host is permanently lost (SIGMOD'18 §4.1). Its
  * segments are replaced after the usual failure detection timeout.
  */
-export function onHostLost(
-  before: ControlPlaneState,
-  { message }: Delivery<HostLostMessage>,
-): RuleResult<ControlPlaneState> {
+export const onHostLost: ControlRule<HostLostMessage> = (before, { message }) => {
   const { repair, detection } = before;
   const { host } = message;
   const control = forgetLostHost(before, host);
   if (!detection.on) return [control, NO_EFFECTS];
   const lostHosts = [...repair.lostHosts.filter((each) => each !== host), host];
   return [{ ...control, repair: { ...repair, lostHosts } }, [armLostHostTimer(control, host)]];
-}
+};
 
 function armLostHostTimer({ detection }: ControlPlaneState, host: HostId): Effect {
   const missed: LostHostTimeoutMessage = { type: 'HOST_MISSED', host };
@@ -67,10 +63,7 @@ function armLostHostTimer({ detection }: ControlPlaneState, host: HostId): Effec
 }
 
 /** Starts replacing every segment on a lost host once the detection timeout has expired. */
-export function onLostHostTimeout(
-  control: ControlPlaneState,
-  { message }: Delivery<LostHostTimeoutMessage>,
-): RuleResult<ControlPlaneState> {
+export const onLostHostTimeout: ControlRule<LostHostTimeoutMessage> = (control, { message }) => {
   const { repair } = control;
   const { host } = message;
   const lostHosts = repair.lostHosts.filter((each) => each !== host);
@@ -82,7 +75,7 @@ export function onLostHostTimeout(
     'suspected',
     CONTROL_PLANE_ID,
   );
-}
+};
 
 /** Restarts the detection timers of lost hosts after a control plane outage. */
 export const rearmLostHostTimers = (control: ControlPlaneState): readonly Effect[] =>

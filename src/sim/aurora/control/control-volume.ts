@@ -1,7 +1,6 @@
 import {
   type ActorId,
   affectNetwork,
-  type Delivery,
   type Effect,
   type RuleResult,
   send,
@@ -19,7 +18,7 @@ import { LOAD_GENERATOR_ID } from '../volume/topology.ts';
 import { designatedWriter, endpointMessageOf } from './control-endpoint.ts';
 import { enterReconnectingPhase, recordVolumeClaim } from './control-failover.ts';
 import { restartGrowthInNewEpoch } from './control-growth.ts';
-import type { ControlPlaneState } from './control-state.ts';
+import type { ControlPlaneState, ControlRule } from './control-state.ts';
 import { currentMemberships } from './repair-state.ts';
 
 /**
@@ -27,10 +26,7 @@ import { currentMemberships } from './repair-state.ts';
  * §2.4), so only one of two competing instances succeeds. The request is idempotent, so it can be
  * retried if the response is lost.
  */
-export function onOpenVolume(
-  control: ControlPlaneState,
-  { message, atUs }: Delivery<OpenVolumeRequest>,
-): RuleResult<ControlPlaneState> {
+export const onOpenVolume: ControlRule<OpenVolumeRequest> = (control, { message, atUs }) => {
   const { instance, boot, expected } = message;
   const { claim } = control;
   const isRepeated =
@@ -60,7 +56,7 @@ export function onOpenVolume(
       ...growthEffects,
     ],
   ];
-}
+};
 
 function sendVolumeOpened(control: ControlPlaneState, instance: ActorId, boot: number): Effect {
   const { volumeEpoch, geometryEpoch, ranges, instances, repair } = control;
@@ -97,10 +93,10 @@ export function refuseVolumeClaim(
  * every range that a segment may have applied. This is a protocol choice; SIGMOD'17 §4.3 versions
  * the ranges with epochs for the same purpose.
  */
-export function recordTruncationRange(
-  control: ControlPlaneState,
-  { message }: Delivery<RecordTruncationRequest>,
-): RuleResult<ControlPlaneState> {
+export const recordTruncationRange: ControlRule<RecordTruncationRequest> = (
+  control,
+  { message },
+) => {
   const { instance, boot, range, tails } = message;
   if (range.epoch !== control.volumeEpoch)
     return refuseVolumeClaim(control, {
@@ -116,16 +112,13 @@ export function recordTruncationRange(
   const effects: Effect[] = [send(instance, reply)];
   if (!isRecorded) effects.push(note({ type: 'range-recorded', ...range, tails }));
   return [{ ...control, ranges, groupTails }, effects];
-}
+};
 
 /**
  * Points the cluster endpoint at the instance that has finished opening the volume, and notifies
  * all instances.
  */
-export function onVolumeReady(
-  control: ControlPlaneState,
-  { message, atUs }: Delivery<VolumeReadyMessage>,
-): RuleResult<ControlPlaneState> {
+export const onVolumeReady: ControlRule<VolumeReadyMessage> = (control, { message, atUs }) => {
   const { instance, epoch } = message;
   if (epoch !== control.volumeEpoch) return [control, []];
   const reply = endpointMessageOf({ ...control, writer: instance });
@@ -143,4 +136,4 @@ export function onVolumeReady(
     note({ type: 'endpoint', writer: instance, epoch }),
   ];
   return enterReconnectingPhase(moved, instance, atUs, effects);
-}
+};

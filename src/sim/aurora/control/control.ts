@@ -8,10 +8,11 @@
  * segment replacement through membership changes (SIGMOD'18 §4.1; `control-membership.ts`,
  * `control-steps.ts` and `repair-state.ts`).
  */
+
 import { setup } from 'xstate';
 import { protocolActions, ruleAction } from '../../engine/charts/rule-action.ts';
 import { type Delivery, disarm, NO_EFFECTS, type RuleResult } from '../../engine/effect.ts';
-import type { SignalDelivery } from '../../engine/signal.ts';
+import type { Signal, SignalDelivery } from '../../engine/signal.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type {
   ExtendedZoneLossMessage,
@@ -75,7 +76,7 @@ import {
 } from './control-membership.ts';
 import { onHostPatched, onPatchRequest, onPatchTimer } from './control-patch.ts';
 import { onExtendedZoneLoss } from './control-quorum-change.ts';
-import type { ControlPlaneState } from './control-state.ts';
+import type { ControlPlaneState, ControlRule } from './control-state.ts';
 import {
   onHostLost,
   onLostHostTimeout,
@@ -129,19 +130,16 @@ const onControlDown = (control: ControlPlaneState): RuleResult<ControlPlaneState
  * Records a lost host while the control plane is down, since host monitoring runs independently.
  * The repair timer is armed on recovery.
  */
-const recordLostHost = (
-  control: ControlPlaneState,
-  delivery: Delivery<HostLostMessage>,
-): RuleResult<ControlPlaneState> => [onHostLost(control, delivery)[0], NO_EFFECTS];
+const recordLostHost: ControlRule<HostLostMessage> = (control, delivery) => [
+  onHostLost(control, delivery)[0],
+  NO_EFFECTS,
+];
 
 /**
  * Resumes all unfinished work after an outage. The control plane's state survives because it is
  * kept in a durable metadata service (SIGMOD'17 §5).
  */
-export function onControlUp(
-  control: ControlPlaneState,
-  { atUs }: Delivery,
-): RuleResult<ControlPlaneState> {
+export const onControlUp: ControlRule = (control, { atUs }) => {
   const [next, effects] = resumeFailoverTimers(control, atUs);
   const upNote = note({ type: 'control', state: 'up' });
   return [
@@ -154,18 +152,13 @@ export function onControlUp(
       ...rearmLostHostTimers(next),
     ],
   ];
-}
+};
 
-const checkInstancesAndStorage = (
-  control: ControlPlaneState,
-  tick: SignalDelivery<'WATCH'>,
-): RuleResult<ControlPlaneState> =>
+const checkInstancesAndStorage: ControlRule<Signal<'WATCH'>> = (control, tick) =>
   withHealthChecks(preferLiveInstance(checkHeartbeats(control, tick), tick.atUs));
 
-const updateZonesAndCheckStorage = (
-  control: ControlPlaneState,
-  status: Delivery<ZoneStatusMessage>,
-): RuleResult<ControlPlaneState> => withHealthChecks(onZoneStatus(control, status));
+const updateZonesAndCheckStorage: ControlRule<ZoneStatusMessage> = (control, status) =>
+  withHealthChecks(onZoneStatus(control, status));
 
 export type ControlEvent =
   | Delivery<AddInstanceRequest>

@@ -15,7 +15,6 @@ export function initialSpecOf(deployment: DeploymentConfig, id: ActorId): Instan
   );
 }
 
-/** Returns the current zone, tier and size of an instance. */
 export function specOf({ deployment }: DeployedControl, id: ActorId): InstanceSpec {
   const spec = deployment.specs[id];
   assert(spec !== undefined, 'every instance must have a zone, a tier and a size');

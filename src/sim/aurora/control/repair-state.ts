@@ -148,7 +148,6 @@ export const currentMembership = (
   group: GroupId,
 ): Membership => memberships.get(group) ?? initialMembership(settings, group);
 
-/** Returns the current membership of every group, in group order. */
 export const currentMemberships = (repair: RepairState): readonly Membership[] =>
   Array.from({ length: repair.groups }, (_, group) => currentMembership(repair, group));
 
@@ -175,7 +174,6 @@ export const newRepairWork = (group: GroupId): GroupRepairWork => ({
   retired: [],
 });
 
-/** Returns the state with a group's repair work added or replaced. */
 export function withRepairWork(repair: RepairState, work: GroupRepairWork): RepairState {
   const index = repair.groupWork.findIndex(({ group }) => group === work.group);
   const groupWork = repair.groupWork.slice();
@@ -220,7 +218,6 @@ export const updatePendingReplacements = (
 ): readonly PendingReplacement[] =>
   replacements.map((each) => (each.slot === updated.slot ? updated : each));
 
-/** Returns the state with one of a group's pending replacements updated. */
 export const withPendingReplacement = (
   repair: RepairState,
   work: GroupRepairWork,
@@ -233,7 +230,6 @@ export const withoutRepairWork = (repair: RepairState, group: GroupId): RepairSt
   groupWork: repair.groupWork.filter((work) => work.group !== group),
 });
 
-/** Returns the state with `membership` as its group's current membership. */
 export function withMembership(repair: RepairState, membership: Membership): RepairState {
   const { group } = membership;
   const membersPerHost = new Map(repair.membersPerHost);

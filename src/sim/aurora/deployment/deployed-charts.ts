@@ -14,7 +14,8 @@ import { extendMachine, type TransitionsByState } from '../../engine/charts/exte
 import { ruleAction } from '../../engine/charts/rule-action.ts';
 import type { Delivery, RuleResult } from '../../engine/effect.ts';
 import type { ActorSpec } from '../../engine/model.ts';
-import { type LoadGenerator, loadGeneratorMachine, withRouting } from '../client/load-generator.ts';
+import type { LoadRule } from '../client/load-generator.ts';
+import { loadGeneratorMachine, withRouting } from '../client/load-generator.ts';
 import { withoutReplica } from '../client/read-routing.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import {
@@ -120,10 +121,7 @@ function extendInstanceMachine(machine: AnyStateMachine): AnyStateMachine {
   });
 }
 
-const stopReadingFromReplica = (
-  load: LoadGenerator,
-  { message }: Delivery<ReplicaRemovedMessage>,
-): RuleResult<LoadGenerator> =>
+const stopReadingFromReplica: LoadRule<ReplicaRemovedMessage> = (load, { message }) =>
   withRouting(load, withoutReplica(load.routing, message.instance, Infinity));
 
 const extendLoadMachine = (machine: AnyStateMachine): AnyStateMachine =>

@@ -1,14 +1,16 @@
 /** How an instance of a deployment is launched, demoted and deleted. */
-import { type Delivery, type Effect, type RuleResult, send } from '../../engine/effect.ts';
+
+import { type Effect, send } from '../../engine/effect.ts';
 import { stopFor } from '../instance/failover-restarts.ts';
-import type { Instance } from '../instance/instance.ts';
+import type { InstanceRule } from '../instance/instance.ts';
 import { launchInstance } from '../instance/instance-lifecycle.ts';
 import type { ReplicaRemovedMessage } from '../messages/messages-deployment.ts';
 import type { LaunchInstanceMessage, TakeoverRequest } from '../messages/recovery-messages.ts';
 import { engineHasRule } from '../settings/engine-version.ts';
 import type { InstanceSettings } from '../settings/instance-settings.ts';
 import { capacityOfSize } from '../settings/instance-size.ts';
-import { cloneWriter, type Writer } from '../writer/writer.ts';
+import type { WriterRule } from '../writer/writer.ts';
+import { cloneWriter } from '../writer/writer.ts';
 import { onReadViewClosed } from '../writer/writer-wake.ts';
 
 /** Gives an instance, or the input that creates one, the vCPUs of an instance class. */
@@ -20,13 +22,13 @@ export const withSize = <T extends { readonly settings: InstanceSettings }>(
   settings: { ...instance.settings, vcpus: capacityOfSize(size, instance.settings.engine).vcpus },
 });
 
-export function launchWithSize(
-  instance: Instance,
-  order: Delivery<TakeoverRequest | LaunchInstanceMessage>,
-): RuleResult<Instance> {
+export const launchWithSize: InstanceRule<TakeoverRequest | LaunchInstanceMessage> = (
+  instance,
+  order,
+) => {
   const { size } = order.message;
   return launchInstance(size === undefined ? instance : withSize(instance, size), order);
-}
+};
 
 export const shutDownWriter = stopFor('demotion');
 export const terminateInstance = stopFor('removal');
@@ -36,20 +38,17 @@ export const terminateInstance = stopFor('removal');
  * The control plane announces a deletion only once, so a writer that was partitioned or recovering
  * at that time would otherwise list the replica forever.
  */
-export function refuseStream(instance: Instance, { from }: Delivery): RuleResult<Instance> {
+export const refuseStream: InstanceRule = (instance, { from }) => {
   const removed: ReplicaRemovedMessage = { type: 'REPLICA_REMOVED', instance: instance.id };
   const refuses = engineHasRule(instance.settings.engine, 'deleted replicas refuse the stream');
   return [instance, refuses ? [send(from, removed)] : []];
-}
+};
 
 /** Stops streaming to a deleted replica, and releases the read point that it held. */
-export function dropReplicaLink(
-  writer: Writer,
-  { message }: Delivery<ReplicaRemovedMessage>,
-): RuleResult<Writer> {
+export const dropReplicaLink: WriterRule<ReplicaRemovedMessage> = (writer, { message }) => {
   const next = cloneWriter(writer);
   next.replicas = writer.replicas.filter(({ id }) => id !== message.instance);
   const effects: Effect[] = [];
   onReadViewClosed(next, effects);
   return [next, effects];
-}
+};

@@ -3,11 +3,13 @@
  * Replication). A replica still receives the stream at once, but applies it in order and only after
  * `replayCostUs` for each record.
  */
+
 import type { Lsn } from '../../database/ids.ts';
-import { arm, type Delivery, type Effect, type RuleResult } from '../../engine/effect.ts';
+import { arm, type Effect } from '../../engine/effect.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { RedoStreamMessage } from '../messages/messages.ts';
-import { cloneReplica, type Replica } from '../replica/replica.ts';
+import type { ReplicaRule } from '../replica/replica.ts';
+import { cloneReplica } from '../replica/replica.ts';
 import { applyDurableRedo, onRedoStream, scheduleFeedback } from '../replica/replica-stream.ts';
 
 interface ReplayDoneTimer {
@@ -18,10 +20,7 @@ interface ReplayDoneTimer {
 }
 
 /** Accepts a stream message, but holds back its VDL until its records have been paid for. */
-export function onCostlyRedoStream(
-  replica: Replica,
-  delivery: Delivery<RedoStreamMessage>,
-): RuleResult<Replica> {
+export const onCostlyRedoStream: ReplicaRule<RedoStreamMessage> = (replica, delivery) => {
   const { message, atUs } = delivery;
   const costUs = replica.settings.deployment?.replayCostUs ?? 0;
   if (costUs === 0 || message.epoch < replica.epoch) return onRedoStream(replica, delivery);
@@ -37,12 +36,9 @@ export function onCostlyRedoStream(
   next.replayFreeUs = atUs + backlogUs + records.length * costUs;
   const timer: ReplayDoneTimer = { type: 'REPLAY_DONE', epoch, vdl, vdlAtUs };
   return [next, [...effects, arm(`replay ${sequence}`, next.replayFreeUs - atUs, timer)]];
-}
+};
 
-export function onReplayDone(
-  replica: Replica,
-  { message, atUs }: Delivery<ReplayDoneTimer>,
-): RuleResult<Replica> {
+export const onReplayDone: ReplicaRule<ReplayDoneTimer> = (replica, { message, atUs }) => {
   if (message.epoch !== replica.epoch || message.vdl <= replica.writerVdl) return [replica, []];
   const effects: Effect[] = [];
   const next = cloneReplica(replica);
@@ -51,4 +47,4 @@ export function onReplayDone(
   applyDurableRedo(next, atUs, effects);
   scheduleFeedback(next, effects);
   return [next, effects];
-}
+};

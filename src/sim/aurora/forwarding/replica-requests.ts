@@ -31,6 +31,7 @@ import {
   updateReplicaSession,
 } from '../replica/forwarding-session.ts';
 import type { ForwardingSession } from '../replica/forwarding-session-state.ts';
+import type { ReplicaRule } from '../replica/replica.ts';
 import { cloneReplica, type Replica } from '../replica/replica.ts';
 import { executeOnReplica } from '../replica/replica-sessions.ts';
 import { executeTransactionControl } from '../replica/replica-transactions.ts';
@@ -51,10 +52,7 @@ const CONSISTENCY_DESCRIPTIONS: Readonly<Record<ReadConsistency, string>> = {
 };
 
 /** Handles a query sent to a replica. It runs locally unless its session uses write forwarding. */
-export function onReplicaQuery(
-  before: Replica,
-  query: Delivery<QueryMessage>,
-): RuleResult<Replica> {
+export const onReplicaQuery: ReplicaRule<QueryMessage> = (before, query) => {
   const { session: id, statement, text } = query.message;
   const effects: Effect[] = [note({ type: 'statement', instance: before.id, session: id, text })];
   if (before.forwardingSessions.length === 0 && statement.kind !== 'set-consistency')
@@ -68,7 +66,7 @@ export function onReplicaQuery(
   else if (forwarder) return dispatchStatement(replica, forwarder, query, effects);
   else return executeOnReplica(before, query, effects);
   return [replica, effects];
-}
+};
 
 /**
  * Returns the reason that a session's transaction must abort, or null if it can continue or there

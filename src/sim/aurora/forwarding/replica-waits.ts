@@ -1,5 +1,5 @@
 import { clientOfSession } from '../../database/statements/connections.ts';
-import { type Delivery, type RuleResult, send } from '../../engine/effect.ts';
+import { type RuleResult, send } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import type { Micros } from '../../engine/time.ts';
 import { armForwardTimer, disarmForwardTimer } from '../access/forwarding.ts';
@@ -21,6 +21,7 @@ import {
   wakeReadyReads,
 } from '../replica/forwarding-session.ts';
 import type { ForwardingSession, HeldStatement } from '../replica/forwarding-session-state.ts';
+import type { ReplicaRule } from '../replica/replica.ts';
 import { cloneReplica, type Replica } from '../replica/replica.ts';
 import { engineHasRule } from '../settings/engine-version.ts';
 import { admitRead, dispatchStatement, findAbortReason } from './replica-requests.ts';
@@ -47,10 +48,7 @@ const WRITER_TIMEOUT_ERROR =
 const CATCH_UP_TIMEOUT_ERROR =
   'The read timed out after 5 s, waiting for the replica to catch up. Run it again, or send it to the writer.';
 /** Handles the writer's response to a forwarded request. Ignores responses to earlier requests. */
-export function onForwardResponse(
-  before: Replica,
-  { message, atUs }: Delivery<ForwardResponse>,
-): RuleResult<Replica> {
+export const onForwardResponse: ReplicaRule<ForwardResponse> = (before, { message, atUs }) => {
   const { session, askedUs, answer } = message;
   const forwarder = findForwardingSession(before, session);
   const held = forwarder?.pending;
@@ -78,7 +76,7 @@ export function onForwardResponse(
     case 'ran':
       return relayReplyToClient(replica, forwarder, held, answer, atUs);
   }
-}
+};
 
 function relayReplyToClient(
   replica: Mutable<Replica>,
@@ -118,10 +116,7 @@ function relayReplyToClient(
  * Handles a session's timer on a replica that is serving queries. Starts a held read if it is
  * ready, and otherwise retries or times out.
  */
-export function resumeHeldStatement(
-  before: Replica,
-  due: Delivery<ForwardTimerMessage>,
-): RuleResult<Replica> {
+export const resumeHeldStatement: ReplicaRule<ForwardTimerMessage> = (before, due) => {
   const forwarder = findForwardingSession(before, due.message.session);
   if (!forwarder?.pending || !isReadReady(before, forwarder.pending))
     return retryOrTimeOutStatement(before, due);
@@ -129,16 +124,16 @@ export function resumeHeldStatement(
   const abortReason = findAbortReason(replica, forwarder, due.atUs);
   if (abortReason) return [replica, abortForwardedTransaction(replica, forwarder, abortReason)];
   return admitRead(replica, forwarder, forwarder.pending.query, due.atUs, []);
-}
+};
 
 /**
  * Resends the request of a statement that is still waiting, or fails the statement if it has timed
  * out.
  */
-export function retryOrTimeOutStatement(
-  before: Replica,
-  { message, atUs }: Delivery<ForwardTimerMessage>,
-): RuleResult<Replica> {
+export const retryOrTimeOutStatement: ReplicaRule<ForwardTimerMessage> = (
+  before,
+  { message, atUs },
+) => {
   const { session } = message;
   const forwarder = findForwardingSession(before, session);
   if (!forwarder?.pending) return [before, []];
@@ -158,4 +153,4 @@ export function retryOrTimeOutStatement(
     return [replica, abortForwardedTransaction(replica, forwarder, WRITER_TIMEOUT_ERROR)];
   saveForwardingSession(replica, { ...forwarder, pending: null });
   return [replica, failureEffects(replica, session, CATCH_UP_TIMEOUT_ERROR)];
-}
+};

@@ -27,7 +27,7 @@ import {
   sendResult,
   WRITER_STOPPED,
 } from '../writer/forwarded-sessions.ts';
-import type { ForwardedSession } from '../writer/writer.ts';
+import type { ForwardedSession, WriterRule } from '../writer/writer.ts';
 import { cloneWriter, type Writer } from '../writer/writer.ts';
 import { startLocalStatement } from '../writer/writer-sessions.ts';
 
@@ -43,10 +43,7 @@ const ROLLED_BACK_ERROR = 'The writer rolled back the forwarded transaction. Sta
  * Handles a request forwarded by a replica. A retried request gets the cached response instead of
  * running again.
  */
-export function onForwardRequest(
-  writer: Writer,
-  delivery: Delivery<ForwardRequest>,
-): RuleResult<Writer> {
+export const onForwardRequest: WriterRule<ForwardRequest> = (writer, delivery) => {
   const { session: id, epoch, askedUs: requestedUs, begunUs: startedUs, wants } = delivery.message;
   const request = { id, replica: delivery.from, requestedUs, startedUs, response: IN_PROGRESS };
   if (wants === 'end') return onEndRequest(writer, request);
@@ -67,7 +64,7 @@ export function onForwardRequest(
   const idleTimer =
     existing.response.kind === 'working' ? [armForwardTimer(id, IDLE_TIMEOUT_US)] : [];
   return [writer, [sendResult(existing, existing.response), ...idleTimer]];
-}
+};
 
 /**
  * Checks a new request against the session's state on the writer. Returns null if it can run, or
@@ -143,15 +140,12 @@ function onEndRequest(writer: Writer, request: ForwardedSession): RuleResult<Wri
 }
 
 /** Rolls back a forwarded session's transaction when its idle timeout expires. */
-export function expireIdleSession(
-  writer: Writer,
-  { message }: Delivery<ForwardTimerMessage>,
-): RuleResult<Writer> {
+export const expireIdleSession: WriterRule<ForwardTimerMessage> = (writer, { message }) => {
   const existing = findForwardedSession(writer, message.session);
   return existing && isForwardingInUse(existing)
     ? cancelForwardedTransaction(writer, existing, 'idle')
     : [writer, []];
-}
+};
 
 /**
  * Rolls back a forwarded transaction and releases its locks, unless its commit is already in the

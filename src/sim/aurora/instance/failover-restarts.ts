@@ -1,11 +1,11 @@
 /** How a failover restarts its target and the old writer. */
 
-import { type Delivery, disarm, type RuleResult } from '../../engine/effect.ts';
+import { disarm, type RuleResult } from '../../engine/effect.ts';
 import { note } from '../notes/note.ts';
 import type { NoteOf } from '../notes/notes.ts';
 import { demotionTimeUs, promotionTimeUs } from '../settings/promotion.ts';
 import { sendHeartbeat } from './heartbeat.ts';
-import type { Instance } from './instance.ts';
+import type { Instance, InstanceRule } from './instance.ts';
 import { clearVolatileState, startBoot, stopInstance, toReplica } from './instance-lifecycle.ts';
 import { withSurvivingCache } from './surviving-cache.ts';
 
@@ -14,7 +14,7 @@ import { withSurvivingCache } from './surviving-cache.ts';
  * (AWS documentation: Survivable page cache). It then asks the control plane for its role, as after
  * any restart, so a target that has been replaced in the meantime becomes a reader again.
  */
-export function restartForPromotion(target: Instance, { atUs }: Delivery): RuleResult<Instance> {
+export const restartForPromotion: InstanceRule = (target, { atUs }) => {
   const replica = toReplica(target);
   const { settings } = replica;
   const [stopped, disconnects] = clearVolatileState(replica);
@@ -24,7 +24,7 @@ export function restartForPromotion(target: Instance, { atUs }: Delivery): RuleR
   const promotion = { boot: replica.boot + 1, sinceUs: atUs };
   const next = { ...withSurvivingCache(stopped, replica), promotion };
   return withCause('promotion', startBoot(next, promotionTimeUs(settings), effects));
-}
+};
 
 /** Restarts a writer that a requested failover replaces. It loses its cache, and returns as a replica. */
 export function restartForDemotion(writer: Instance): RuleResult<Instance> {

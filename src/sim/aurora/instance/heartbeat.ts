@@ -7,7 +7,6 @@ import { findFallenBehind } from '../writer/stream-resume.ts';
 import type { Writer } from '../writer/writer.ts';
 import type { Instance } from './instance.ts';
 
-/** Schedules the next heartbeat, if failure detection is enabled. */
 export const scheduleHeartbeat = ({ settings }: Instance): readonly Effect[] =>
   settings.detection.on
     ? [arm('heartbeat', settings.detection.heartbeatUs, signal('HEARTBEAT_DUE'))]

@@ -7,7 +7,7 @@ import type {
 } from '../messages/messages.ts';
 import type { EndpointMessage } from '../messages/recovery-messages.ts';
 import { note } from '../notes/note.ts';
-import type { Replica } from '../replica/replica.ts';
+import type { Replica, ReplicaRule } from '../replica/replica.ts';
 import { abortReplicaTransactions, failRunningStatements } from '../replica/replica-abort.ts';
 import { requestStreamAttach } from '../replica/replica-stream.ts';
 import { scheduleHeartbeat } from './heartbeat.ts';
@@ -46,17 +46,11 @@ export function fenceWriter(instance: Instance, delivery: DeliveryWithEpoch): Ru
   return [next, effects];
 }
 
-/** Attaches the replica to the sender of a redo stream from a newer epoch. */
-export const attachToStreamSender = (
-  replica: Replica,
-  delivery: Delivery<RedoStreamMessage>,
-): RuleResult<Replica> => attachToWriter(replica, delivery.from, delivery.message.epoch);
+export const attachToStreamSender: ReplicaRule<RedoStreamMessage> = (replica, delivery) =>
+  attachToWriter(replica, delivery.from, delivery.message.epoch);
 
-/** Attaches the replica to the new writer that the cluster endpoint points to. */
-export const attachToEndpointWriter = (
-  replica: Replica,
-  { message }: Delivery<EndpointMessage>,
-): RuleResult<Replica> => attachToWriter(replica, message.writer, message.epoch);
+export const attachToEndpointWriter: ReplicaRule<EndpointMessage> = (replica, { message }) =>
+  attachToWriter(replica, message.writer, message.epoch);
 
 function attachToWriter(replica: Replica, writer: string, epoch: number): RuleResult<Replica> {
   const cause = writer === replica.writer ? 'writer-restart' : 'failover';
@@ -90,11 +84,7 @@ export function interruptReadsAndReattach(replica: Replica): RuleResult<Replica>
  * Buffers stream messages that arrive before the writer's attach response. Drops those from an
  * older epoch.
  */
-export function bufferEarlyStream(
-  replica: Replica,
-  { message }: Delivery<RedoStreamMessage>,
-): RuleResult<Replica> {
-  return message.epoch < replica.epoch
+export const bufferEarlyStream: ReplicaRule<RedoStreamMessage> = (replica, { message }) =>
+  message.epoch < replica.epoch
     ? [replica, []]
     : [{ ...replica, outOfOrder: [...replica.outOfOrder, message] }, []];
-}

@@ -31,7 +31,7 @@ import { CONTROL_PLANE_ID } from '../volume/topology.ts';
 import { notifyReplicasOfStop } from '../writer/forwarded-sessions.ts';
 import type { Writer } from '../writer/writer.ts';
 import { scheduleHeartbeat } from './heartbeat.ts';
-import type { Instance } from './instance.ts';
+import type { Instance, InstanceRule } from './instance.ts';
 import { bufferCacheOf, cacheSurvivesRestart, withSurvivingCache } from './surviving-cache.ts';
 
 const WRITER_LOST_ERROR =
@@ -50,10 +50,7 @@ const REGISTER_RETRY_US = 500_000;
 export type RegisterTimer = Signal<'REGISTER_DUE'> & Pick<RegisterInstanceRequest, 'startingUs'>;
 
 /** Refuses a statement, without running it, because the instance is not serving queries. */
-export const refuseQuery = (
-  instance: Instance,
-  { message }: Delivery<QueryMessage>,
-): RuleResult<Instance> => [
+export const refuseQuery: InstanceRule<QueryMessage> = (instance, { message }) => [
   instance,
   [
     replyWithRefusal(
@@ -154,20 +151,20 @@ export const creationLeftUs = (instance: Instance, atUs: Micros): Micros =>
   instance.role === 'replica' ? instance.createdUs - atUs : 0;
 
 /** Starts booting a killed instance, which lasts at least until its creation would have ended. */
-export const restoreInstance = (instance: Instance, { atUs }: Delivery): RuleResult<Instance> =>
+export const restoreInstance: InstanceRule = (instance, { atUs }) =>
   startBoot(instance, Math.max(BOOT_US, creationLeftUs(instance, atUs)), []);
 
 const skipsNoRestart = ({ settings }: Instance): boolean =>
   engineHasRule(settings.engine, 'no promotion skips its restart');
 
 /** Boots a newly created instance, which takes much longer than a restart. */
-export function launchInstance(
-  instance: Instance,
-  { message: { launchUs }, atUs }: Delivery<TakeoverRequest | LaunchInstanceMessage>,
-): RuleResult<Instance> {
+export const launchInstance: InstanceRule<TakeoverRequest | LaunchInstanceMessage> = (
+  instance,
+  { message: { launchUs }, atUs },
+) => {
   const next = { ...instance, ...(skipsNoRestart(instance) && { createdUs: atUs + launchUs }) };
   return startBoot(next, launchUs, []);
-}
+};
 
 function armRegistration(instance: Instance, delayUs: Micros, elapsedUs = 0): Effect {
   const timer: RegisterTimer = {
@@ -208,10 +205,10 @@ export function startBoot(
  * Asks the control plane which instance is the writer, since that may have changed while this one
  * was down. Retries until it gets a response.
  */
-export function registerWithControlPlane(
-  instance: Instance,
-  { message: timer }: Delivery<RegisterTimer>,
-): RuleResult<Instance> {
+export const registerWithControlPlane: InstanceRule<RegisterTimer> = (
+  instance,
+  { message: timer },
+) => {
   const { id, boot } = instance;
   const message: RegisterInstanceRequest = { ...timer, type: 'REGISTER', instance: id, boot };
   return [
@@ -221,19 +218,16 @@ export function registerWithControlPlane(
       armRegistration(instance, REGISTER_RETRY_US, timer.startingUs),
     ],
   ];
-}
+};
 
 /** Makes the instance a replica of the given writer, regardless of its previous role. */
-export function becomeReplica(
-  instance: Instance,
-  { message }: Delivery<RoleAssignmentMessage>,
-): RuleResult<Instance> {
+export const becomeReplica: InstanceRule<RoleAssignmentMessage> = (instance, { message }) => {
   const { writer, epoch } = message;
   const replica = toReplica(instance);
 
   const [next, attachEffects] = requestStreamAttach({ ...replica, writer, epoch });
   return [next, [disarm('boot'), ...attachEffects]];
-}
+};
 
 export function toReplica(instance: Instance): Replica {
   if (instance.role === 'replica') return instance;

@@ -5,17 +5,15 @@ import {
   sendKnownMembership,
 } from '../access/group-routing.ts';
 import type { MembershipMessage, MembershipRequest } from '../messages/messages-membership.ts';
-import { cloneReplica, newReplicaGroup, type Replica } from '../replica/replica.ts';
+import type { ReplicaRule } from '../replica/replica.ts';
+import { cloneReplica, newReplicaGroup } from '../replica/replica.ts';
 import type { Instance } from './instance.ts';
 
 /**
  * Updates a group's membership on a replica, so that page reads go to the current members
  * (SIGMOD'18 §4.1).
  */
-export function updateReplicaMembership(
-  replica: Replica,
-  { message }: Delivery<MembershipMessage>,
-): RuleResult<Replica> {
+export const updateReplicaMembership: ReplicaRule<MembershipMessage> = (replica, { message }) => {
   const { group: id } = message.membership;
   const group = replica.groups.at(id);
   if (group === undefined || !isNewerMembershipOrGeometry(group, message))
@@ -29,7 +27,7 @@ export function updateReplicaMembership(
     ),
   );
   return [next, NO_EFFECTS];
-}
+};
 
 /**
  * Replies to a segment's request for its group's membership. The segment sends that request after

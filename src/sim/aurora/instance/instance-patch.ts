@@ -3,6 +3,7 @@
  * transactions, saves its sessions, and restarts the engine. It then recovers the volume as after a
  * crash and restores the sessions.
  */
+
 import { withSession } from '../../database/database.ts';
 import type { SessionId } from '../../database/ids.ts';
 import type { Session } from '../../database/session.ts';
@@ -25,7 +26,7 @@ import { note } from '../notes/note.ts';
 import type { NoteOf } from '../notes/notes.ts';
 import { hasMutation } from '../settings/mutations.ts';
 import type { PatchView, SpooledSessions } from '../writer/patch-state.ts';
-import type { Writer } from '../writer/writer.ts';
+import type { Writer, WriterRule } from '../writer/writer.ts';
 import { sendHeartbeat } from './heartbeat.ts';
 import type { Instance } from './instance.ts';
 import { clearVolatileState, restartInstance } from './instance-lifecycle.ts';
@@ -75,7 +76,7 @@ const waitedUs = ({ patch }: Writer, atUs: Micros): Micros =>
  * Polls again for a quiescent instant, or gives up after the timeout. New statements are not held
  * back, so under heavy load such an instant may never occur.
  */
-export function retryPatchLater(writer: Writer, { atUs }: Delivery): RuleResult<Writer> {
+export const retryPatchLater: WriterRule = (writer, { atUs }) => {
   const retryTimer = arm('patch', POLL_INTERVAL_US, signal('PATCH'));
   const elapsedUs = waitedUs(writer, atUs);
   const isWaiting = writer.patch?.phase === 'waiting';
@@ -88,7 +89,7 @@ export function retryPatchLater(writer: Writer, { atUs }: Delivery): RuleResult<
       patchNote(writer, phase, blockingSessions(writer).length, elapsedUs),
     ],
   ];
-}
+};
 
 /** Restarts a quiescent writer's engine. Only the sessions and the buffer cache survive. */
 export function restartForPatch(writer: Writer, { atUs }: Delivery): RuleResult<Instance> {

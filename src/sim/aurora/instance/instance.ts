@@ -1,5 +1,5 @@
 import { ruleAction } from '../../engine/charts/rule-action.ts';
-import type { Delivery, Rule, RuleResult } from '../../engine/effect.ts';
+import type { Delivery, Message, Rule, RuleResult } from '../../engine/effect.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { Writer } from '../writer/writer.ts';
 
@@ -8,6 +8,8 @@ import type { Writer } from '../writer/writer.ts';
  * writer becomes a replica (SIGMOD'18 §3.2).
  */
 export type Instance = Writer | Replica;
+
+export type InstanceRule<M extends Message = Message> = Rule<Instance, Delivery<M>>;
 
 /** A rule for one role, which may change that role. */
 type RoleRule<Role, D> = (instance: Role, delivery: D) => RuleResult<Instance>;

@@ -16,9 +16,10 @@ import type { Replica } from '../replica/replica.ts';
 import { abortReplicaTransactions } from '../replica/replica-abort.ts';
 import { CONTROL_PLANE_ID } from '../volume/topology.ts';
 import { armRecoveryRetry, newRecoveryState, requireRecoveryState } from '../writer/recovery.ts';
+import type { WriterRule } from '../writer/writer.ts';
 import { cloneWriter, newWriter, newWriterGroup, type Writer } from '../writer/writer.ts';
 import { scheduleHeartbeat } from './heartbeat.ts';
-import type { Instance } from './instance.ts';
+import type { Instance, InstanceRule } from './instance.ts';
 import { bufferCacheOf, cacheSnapshotPoint, cacheSurvivesRestart } from './surviving-cache.ts';
 
 const PROMOTION_ERROR = 'This replica is being promoted to writer. Run the statement again.';
@@ -40,14 +41,14 @@ export function promoteToWriter(
  * Starts crash recovery on a restarted instance that is still the writer, reusing any buffer cache
  * that survived.
  */
-export function recoverInPlace(
-  instance: Instance,
-  { message, atUs }: Delivery<RoleAssignmentMessage>,
-): RuleResult<Instance> {
+export const recoverInPlace: InstanceRule<RoleAssignmentMessage> = (
+  instance,
+  { message, atUs },
+) => {
   const cache = bufferCacheOf(instance);
   const isWarm = cacheSurvivesRestart(instance) && cache.size > 0;
   return startVolumeClaim(instance, isWarm ? cache : null, message.epoch, atUs);
-}
+};
 
 /**
  * Creates a blank writer state for recovery. The instance's previous sessions, transactions and
@@ -102,10 +103,7 @@ export function claimVolume(writer: Writer): RuleResult<Writer> {
  * Handles a successful volume claim. The instance now owns the new epoch, and starts polling the
  * segments for their state.
  */
-export function onVolumeOpened(
-  writer: Writer,
-  { message }: Delivery<VolumeOpenedMessage>,
-): RuleResult<Writer> {
+export const onVolumeOpened: WriterRule<VolumeOpenedMessage> = (writer, { message }) => {
   const { epoch, geometry, memberships, ranges, instances } = message;
   const { id, settings } = writer;
   const groups = memberships.map((membership) => {
@@ -125,4 +123,4 @@ export function onVolumeOpened(
   const effects: Effect[] = [note({ type: 'recovery', instance: id, phase: 'polling', epoch })];
   sendRecoveryReads(next, effects);
   return [next, effects];
-}
+};

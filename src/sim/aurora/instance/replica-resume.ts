@@ -4,6 +4,7 @@ import { arm, type Delivery, disarm, type Effect, type RuleResult } from '../../
 import type { FallenBehindMessage, StreamResumedMessage } from '../messages/messages.ts';
 import type { PartitionedInstancesMessage } from '../messages/messages-reads.ts';
 import { note } from '../notes/note.ts';
+import type { ReplicaRule } from '../replica/replica.ts';
 import { cloneReplica, type Replica } from '../replica/replica.ts';
 import { abortReplicaTransactions } from '../replica/replica-abort.ts';
 import { announceOpen, replayMissedStream } from '../replica/replica-stream.ts';
@@ -19,10 +20,7 @@ const FELL_BEHIND_ERROR =
  * Replays the missed part of the redo stream, so that the replica keeps its buffer cache. Open
  * transactions are aborted unless the writer has retained what their read views need.
  */
-export function onStreamResumed(
-  replica: Replica,
-  { message, atUs }: Delivery<StreamResumedMessage>,
-): RuleResult<Replica> {
+export const onStreamResumed: ReplicaRule<StreamResumedMessage> = (replica, { message, atUs }) => {
   const effects: Effect[] = [disarm('attach')];
   const next = cloneReplica(replica);
   if (!message.held) next.sessions = abortedSessions(replica, 'stream-gap');
@@ -38,19 +36,19 @@ export function onStreamResumed(
   );
   replayMissedStream(next, missed, message, atUs, effects);
   return [next, effects];
-}
+};
 
 /** No notice can reach a partitioned replica, so it sets a timer to restart itself (protocol choice). */
-export function onReplicaPartitioned(
-  replica: Replica,
-  { message }: Delivery<PartitionedInstancesMessage>,
-): RuleResult<Replica> {
+export const onReplicaPartitioned: ReplicaRule<PartitionedInstancesMessage> = (
+  replica,
+  { message },
+) => {
   const { id, epoch, settings } = replica;
   if (!message.instances.includes(id)) return [replica, [disarm('cut-off')]];
   const lagUs = settings.replicaBehindUs;
   const notice: FallenBehindMessage = { type: 'FALLEN_BEHIND', epoch, lagUs };
   return [replica, settings.detection.on ? [arm('cut-off', lagUs, notice)] : []];
-}
+};
 
 /** Restarts the engine of a replica that has fallen too far behind to catch up. */
 export function restartLaggingReplica(

@@ -25,7 +25,6 @@ export interface FaultSimulationMessage {
   readonly on: boolean;
 }
 
-/** Crashes an instance. */
 export interface CrashMessage {
   readonly type: 'CRASH';
   /** Only the database engine crashes; the host and the buffer cache stay up. */

@@ -38,7 +38,6 @@ export interface ForwardedTransaction {
   readonly expiresUs: Micros;
 }
 
-/** The outcome of a forwarded statement on the writer. */
 export interface ForwardedStatementResult {
   readonly kind: 'ran';
   readonly reply: QueryReply;

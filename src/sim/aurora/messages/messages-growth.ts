@@ -49,7 +49,6 @@ export interface HostSegmentRequest {
   readonly founding: InitialSegmentState;
 }
 
-/** The initial state of a segment in a new protection group. */
 interface InitialSegmentState extends NewGroupSpec {
   readonly epochs: Epochs;
   readonly ranges: readonly TruncationRange[];

@@ -17,20 +17,29 @@ export interface VdlTimestamp {
   readonly atUs: Micros;
 }
 
+/** What the writer sends to a group's segments with every batch. */
+export interface ConsistencyPoints {
+  readonly group: GroupId;
+  readonly epochs: Epochs;
+  /** The truncation ranges of past recoveries, included for segments that missed them. */
+  readonly ranges: readonly TruncationRange[];
+  /** The writer's VDL. Segments store it as a lower bound for a later recovery. */
+  readonly vdl: Lsn;
+  /** The time at which the writer reached `vdl`. */
+  readonly vdlAtUs: Micros;
+  /** The protection group minimum read point: no future read will use a lower LSN. */
+  readonly pgmrpl: Lsn;
+  /** Every segment in the group is complete up to this LSN, so no gossip is needed below it. */
+  readonly allCompleteTo: Lsn;
+}
+
 /**
  * Carries the writer's consistency points without any records. It is sent to the segments of an
  * idle group, which would otherwise not find out that their last records became durable (protocol
  * choice).
  */
-export interface ConsistencyPointsMessage {
+export interface ConsistencyPointsMessage extends ConsistencyPoints {
   readonly type: 'POINTS';
-  readonly group: GroupId;
-  readonly vdl: Lsn;
-  readonly vdlAtUs: Micros;
-  readonly pgmrpl: Lsn;
-  readonly allCompleteTo: Lsn;
-  readonly epochs: Epochs;
-  readonly ranges: readonly TruncationRange[];
   /** Set if the writer is about to suspect the segment, unless it replies with its SCL. */
   readonly needsAck?: true;
 }
@@ -105,7 +114,6 @@ export interface RestoreDataMessage {
   readonly groups: readonly RestoredGroup[];
 }
 
-/** The restore data of one protection group. */
 export interface RestoredGroup {
   readonly group: GroupId;
   readonly pages: readonly Page[];

@@ -19,28 +19,13 @@ import type { Az, SegmentId } from '../volume/topology.ts';
 import type { CpuReport } from './cpu-usage.ts';
 import type { SimulatedFault } from './messages-faults.ts';
 import type { GeometryMessage } from './messages-growth.ts';
-import type { BackgroundStep } from './messages-maintenance.ts';
+import type { BackgroundStep, ConsistencyPoints } from './messages-maintenance.ts';
 
 /** A batch (boxcar) of redo records for one segment, ordered by LSN (SIGMOD'17 §3.2). */
-export interface WriteBatchMessage {
+export interface WriteBatchMessage extends ConsistencyPoints {
   readonly type: 'WRITE';
-  readonly group: GroupId;
   readonly batch: number;
   readonly records: readonly LogRecord[];
-  readonly epochs: Epochs;
-  /** The truncation ranges of past recoveries, included for segments that missed them. */
-  readonly ranges: readonly TruncationRange[];
-  /** The writer's VDL. Segments store it as a lower bound for a later recovery. */
-  readonly vdl: Lsn;
-  /** The time at which the writer reached `vdl`. */
-  readonly vdlAtUs: Micros;
-  /** The protection group minimum read point: no future read will use a lower LSN. */
-  readonly pgmrpl: Lsn;
-  /**
-   * Every segment in the group is known to be complete up to this LSN, so no gossip is needed below
-   * it.
-   */
-  readonly allCompleteTo: Lsn;
 }
 
 /** Acknowledges that a segment has persisted a batch, and reports the segment's SCL. */
@@ -85,7 +70,6 @@ export interface ReadRefusedMessage {
   readonly epochs: Epochs;
 }
 
-/** Identifies which of the sender's epochs is stale. */
 export type StaleEpochReason =
   'stale-volume-epoch' | 'stale-membership-epoch' | 'stale-geometry-epoch';
 

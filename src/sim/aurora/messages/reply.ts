@@ -71,13 +71,8 @@ export function replyWithError(
   endsTransaction = false,
   code?: ErrorCode,
 ): Effect {
-  return send(
-    clientOfSession(session),
-    withTransactionStatus(
-      { ...EMPTY_REPLY, session, problem, ...(code && { code }) },
-      endsTransaction,
-    ),
-  );
+  const reply: QueryReply = { ...EMPTY_REPLY, session, problem, ...(code && { code }) };
+  return send(clientOfSession(session), withTransactionStatus(reply, endsTransaction));
 }
 
 /** Logs that a statement has failed on an instance, and sends the error to its client. */

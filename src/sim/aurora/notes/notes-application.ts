@@ -5,7 +5,6 @@ import type { Endpoint } from '../settings/application-config.ts';
 /** Why the pool closed a connection. */
 export type CloseReason = 'broken' | 'timed-out' | 'read-only' | 'expired' | 'replaced';
 
-/** Notes about the application's requests, its connections and DNS. */
 export type ApplicationNote =
   | {
       readonly type: 'request';

@@ -3,7 +3,6 @@ import type { ReadConsistency } from '../../database/statements/statement.ts';
 import type { ActorId } from '../../engine/effect.ts';
 import type { Micros } from '../../engine/time.ts';
 
-/** Notes about write forwarding and about the read consistency of forwarding sessions. */
 export type ForwardingNote = { readonly replica: ActorId; readonly session: SessionId } & (
   | { readonly type: 'forwarded'; readonly writer: ActorId }
   | { readonly type: 'forward-answered'; readonly waitedUs: Micros }

@@ -1,7 +1,6 @@
 import type { SessionId, TxnId } from '../../database/ids.ts';
 import type { ActorId } from '../../engine/effect.ts';
 
-/** Notes about SQL statements and transactions on an instance. */
 export type SqlNote =
   | {
       readonly type: 'statement';

@@ -6,14 +6,7 @@ import type { Page } from '../../database/pages/page.ts';
 import { peekPage } from '../../database/pages/page-cache.ts';
 import { listUndoPages, recoverOpenTransactions } from '../../database/recovery.ts';
 import { scheduleSession } from '../../database/schedule-session.ts';
-import {
-  arm,
-  type Delivery,
-  disarm,
-  type Effect,
-  type RuleResult,
-  send,
-} from '../../engine/effect.ts';
+import { arm, disarm, type Effect, type RuleResult, send } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import { type Signal, signal } from '../../engine/signal.ts';
 import type { Micros } from '../../engine/time.ts';
@@ -27,6 +20,7 @@ import { hasMutation } from '../settings/mutations.ts';
 import { newVolumePoints } from '../volume/points.ts';
 import { CONTROL_PLANE_ID } from '../volume/topology.ts';
 import { requireRecoveredPoints, requireRecoveryState } from '../writer/recovery.ts';
+import type { WriterRule } from '../writer/writer.ts';
 import { cloneWriter, type ReplicaLink, type Writer } from '../writer/writer.ts';
 import { fetchPage } from '../writer/writer-reads.ts';
 import { streamToAllReplicas } from '../writer/writer-stream.ts';
@@ -47,10 +41,7 @@ const VOLUME_READY_RETRY_US = 500_000;
  * The volume's backlink chain continues from the last surviving record, which may be below the end
  * of an earlier recovery's range.
  */
-export function startReadingUndoPages(
-  writer: Writer,
-  { atUs }: Delivery<Signal<'COMPLETED'>>,
-): RuleResult<Writer> {
+export const startReadingUndoPages: WriterRule<Signal<'COMPLETED'>> = (writer, { atUs }) => {
   const { id, epoch, settings } = writer;
   const { vdl, annulled, groups: recoveredGroups } = requireRecoveredPoints(writer);
   const { range } = requireRecoveryState(writer);
@@ -70,7 +61,7 @@ export function startReadingUndoPages(
   ];
   requestRecoveryPages(next, [CATALOG_PAGE], atUs, effects);
   return [next, effects];
-}
+};
 
 /**
  * Returns the database state at the recovered VDL. Everything starts empty except for the cached
@@ -129,10 +120,7 @@ const findPage = (pages: readonly Page[], no: PageNo): Page | undefined =>
   pages.find((page) => page.no === no);
 
 /** Handles a page that recovery requested as of the recovered VDL. */
-export function onRecoveryPageResponse(
-  writer: Writer,
-  { message, atUs }: Delivery<ReadPageResponse>,
-): RuleResult<Writer> {
+export const onRecoveryPageResponse: WriterRule<ReadPageResponse> = (writer, { message, atUs }) => {
   const read = writer.reads.find(({ request }) => request === message.request);
   const recovery = requireRecoveryState(writer);
   if (read === undefined || findPage(recovery.pages, read.page) !== undefined) return [writer, []];
@@ -143,7 +131,7 @@ export function onRecoveryPageResponse(
   const effects = pageReadDoneEffects(writer.id, read, message.page, atUs);
   continueReadingUndo(next, atUs, effects);
   return [next, effects];
-}
+};
 
 /**
  * Opens the volume to clients without replaying redo. Interrupted transactions reacquire their
@@ -151,10 +139,7 @@ export function onRecoveryPageResponse(
  * The writer announces the new epoch to the replicas and reports to the control plane that it is
  * ready.
  */
-export function openRecoveredVolume(
-  writer: Writer,
-  { atUs }: Delivery<Signal<'OPENED'>>,
-): RuleResult<Writer> {
+export const openRecoveredVolume: WriterRule<Signal<'OPENED'>> = (writer, { atUs }) => {
   const { id, epoch, volume, nextLsn } = writer;
   const { pages, otherInstances, sinceUs } = requireRecoveryState(writer);
   const catalog = findPage(pages, CATALOG_PAGE);
@@ -192,7 +177,7 @@ export function openRecoveredVolume(
   next.pinnedGroups = [];
   effects.push(arm('points', POINTS_UPDATE_DELAY_US, signal('TELL_POINTS')));
   return otherInstances.length === 0 ? [next, effects] : streamToAllReplicas(next, atUs, effects);
-}
+};
 
 /** Reports to the control plane that the volume is open, and repeats that until it responds. */
 export function reportVolumeReady(writer: Writer): RuleResult<Writer> {

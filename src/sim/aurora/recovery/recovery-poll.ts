@@ -9,14 +9,7 @@
  * surviving buffer cache.
  */
 
-import {
-  arm,
-  type Delivery,
-  disarm,
-  type Effect,
-  type RuleResult,
-  send,
-} from '../../engine/effect.ts';
+import { arm, disarm, type Effect, type RuleResult, send } from '../../engine/effect.ts';
 import { type Signal, signal } from '../../engine/signal.ts';
 import type { MembershipMessage } from '../messages/messages-membership.ts';
 import type { RecoveryReadRequest, RecoveryReadResponse } from '../messages/recovery-messages.ts';
@@ -39,6 +32,7 @@ import {
   requireRecoveryState,
 } from '../writer/recovery.ts';
 import type { GroupRecoveryPoll, SegmentRecoveryResponse } from '../writer/recovery-state.ts';
+import type { WriterRule } from '../writer/writer.ts';
 import { cloneWriter, cloneWriterGroup, type Writer, type WriterGroup } from '../writer/writer.ts';
 import { adoptMembershipInRecovery } from '../writer/writer-membership.ts';
 import { persistTruncationRange } from './recovery-truncate.ts';
@@ -79,10 +73,7 @@ export function sendRecoveryReads(writer: Writer, effects: Effect[]): void {
  * Retries the segments that have not responded. It also rechecks the read quorums, because a
  * membership change may have made the existing responses sufficient.
  */
-export function retryRecoveryReads(
-  writer: Writer,
-  _: Delivery<Signal<'RECOVERY_AGAIN'>>,
-): RuleResult<Writer> {
+export const retryRecoveryReads: WriterRule<Signal<'RECOVERY_AGAIN'>> = (writer) => {
   const effects: Effect[] = [];
   sendRecoveryReads(writer, effects);
   const recovery = requireRecoveryState(writer);
@@ -95,16 +86,16 @@ export function retryRecoveryReads(
   const next = cloneWriter(writer);
   next.recovery = { ...recovery, hasReadQuorums: true };
   return [next, [...effects, arm('grace', GRACE_PERIOD_US, signal('GRACE_OVER'))]];
-}
+};
 
 /**
  * Records a segment's response. Once every group has a read quorum, it schedules the computation of
  * the VCL and VDL.
  */
-export function onRecoveryReadResponse(
-  writer: Writer,
-  { message, atUs }: Delivery<RecoveryReadResponse>,
-): RuleResult<Writer> {
+export const onRecoveryReadResponse: WriterRule<RecoveryReadResponse> = (
+  writer,
+  { message, atUs },
+) => {
   const recovery = requireRecoveryState(writer);
   const group = writer.groups.at(message.group);
   const before = recovery.polls.at(message.group);
@@ -144,23 +135,20 @@ export function onRecoveryReadResponse(
   next.recovery = { ...recovery, polls, hasReadQuorums };
   next.vdlAtUs = atUs;
   return [next, effects];
-}
+};
 
 /**
  * Handles a membership change during recovery. Responses from removed segments no longer count. If
  * the remaining ones are not a read quorum, recovery waits for the new segments to respond.
  */
-export function onRecoveryMembershipChange(
-  writer: Writer,
-  delivery: Delivery<MembershipMessage>,
-): RuleResult<Writer> {
+export const onRecoveryMembershipChange: WriterRule<MembershipMessage> = (writer, delivery) => {
   const [adopted] = adoptMembershipInRecovery(writer, delivery);
   if (adopted === writer || !recountsQuorumsOnRetry(writer)) return pollIfQuorumLost(adopted);
   const [next, effects] = pollIfQuorumLost(
     withoutEarlyReplies(writer, adopted, delivery.message.membership.group),
   );
   return [next, [...effects, arm('recovery', 0, signal('RECOVERY_AGAIN'))]];
-}
+};
 
 /**
  * False for a delayed response that was sent under an earlier membership, or before its segment was
@@ -232,10 +220,7 @@ const withHintFromPages = (response: SegmentRecoveryResponse): SegmentRecoveryRe
  * Computes the VCL and VDL from the responses (SIGMOD'17 §4.3), and starts truncating all records
  * above the VDL.
  */
-export function computeRecoveryPoints(
-  writer: Writer,
-  _: Delivery<Signal<'GRACE_OVER'>>,
-): RuleResult<Writer> {
+export const computeRecoveryPoints: WriterRule<Signal<'GRACE_OVER'>> = (writer) => {
   const recovery = requireRecoveryState(writer);
   const { epoch, ranges, settings } = writer;
   const { mutations, allocationLimit } = settings;
@@ -278,7 +263,7 @@ export function computeRecoveryPoints(
   next.recovery = { ...recovery, points, range };
   persistTruncationRange(next, effects);
   return [next, effects];
-}
+};
 
 /**
  * Returns the group with its log ending at `tail`. Each segment's SCL is taken from its recovery

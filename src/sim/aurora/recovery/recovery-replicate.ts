@@ -1,4 +1,4 @@
-import { arm, type Delivery, type Effect, type RuleResult, send } from '../../engine/effect.ts';
+import { arm, type Effect, send } from '../../engine/effect.ts';
 import { type Signal, signal } from '../../engine/signal.ts';
 import type { WriteAckMessage, WriteBatchMessage } from '../messages/messages.ts';
 import type { TruncateResponse } from '../messages/recovery-messages.ts';
@@ -10,6 +10,7 @@ import {
   recountsQuorumsOnRetry,
   requireRecoveredPoints,
 } from '../writer/recovery.ts';
+import type { WriterRule } from '../writer/writer.ts';
 import { cloneWriter, type Writer } from '../writer/writer.ts';
 import { advanceMemberScl, applyTruncateResponse } from './recovery-truncate.ts';
 
@@ -19,16 +20,13 @@ import { advanceMemberScl, applyTruncateResponse } from './recovery-truncate.ts'
  * it in the next failure (protocol choice; the 2018 paper rebuilds segments when a group has no
  * write quorum, §2.4).
  */
-export function startReReplication(
-  writer: Writer,
-  _: Delivery<Signal<'TRUNCATION_DONE'>>,
-): RuleResult<Writer> {
+export const startReReplication: WriterRule<Signal<'TRUNCATION_DONE'>> = (writer) => {
   const { id, epoch } = writer;
   const effects: Effect[] = [note({ type: 'recovery', instance: id, phase: 'completing', epoch })];
   if (isReplicatedToQuorum(writer)) effects.push(signalCompleted());
   else sendSurvivingRecords(writer, effects);
   return [writer, effects];
-}
+};
 
 const signalCompleted = (): Effect => arm('phase', 0, signal('COMPLETED'));
 
@@ -65,25 +63,19 @@ function sendSurvivingRecords(writer: Writer, effects: Effect[]): void {
 }
 
 /** Resends the surviving records to the segments that are not yet known to be complete. */
-export function retryReReplication(
-  writer: Writer,
-  _: Delivery<Signal<'RECOVERY_AGAIN'>>,
-): RuleResult<Writer> {
+export const retryReReplication: WriterRule<Signal<'RECOVERY_AGAIN'>> = (writer) => {
   if (recountsQuorumsOnRetry(writer) && isReplicatedToQuorum(writer))
     return [writer, [signalCompleted()]];
   const effects: Effect[] = [];
   sendSurvivingRecords(writer, effects);
   return [writer, effects];
-}
+};
 
 /**
  * Updates a segment's SCL from its ack, and ends the phase once every group is complete on a write
  * quorum.
  */
-export function onReReplicationAck(
-  writer: Writer,
-  { message }: Delivery<WriteAckMessage>,
-): RuleResult<Writer> {
+export const onReReplicationAck: WriterRule<WriteAckMessage> = (writer, { message }) => {
   const group = writer.groups.at(message.group);
   if (group === undefined || message.epochs.volume !== writer.epoch) return [writer, []];
   const next = cloneWriter(writer);
@@ -92,18 +84,15 @@ export function onReReplicationAck(
     advanceMemberScl(group, message.segment, message.scl),
   );
   return [next, isReplicatedToQuorum(next) ? [signalCompleted()] : []];
-}
+};
 
 /**
  * Handles a truncation response that arrives during re-replication. Like an ack, it reports the
  * segment's SCL.
  */
-export function onLateTruncateResponse(
-  writer: Writer,
-  { message }: Delivery<TruncateResponse>,
-): RuleResult<Writer> {
+export const onLateTruncateResponse: WriterRule<TruncateResponse> = (writer, { message }) => {
   const next = applyTruncateResponse(writer, message);
   return next === null
     ? [writer, []]
     : [next, isReplicatedToQuorum(next) ? [signalCompleted()] : []];
-}
+};

@@ -1,4 +1,4 @@
-import { arm, type Delivery, type Effect, type RuleResult, send } from '../../engine/effect.ts';
+import { arm, type Effect, send } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import { type Signal, signal } from '../../engine/signal.ts';
 import type {
@@ -18,6 +18,7 @@ import {
   requireRecoveryState,
 } from '../writer/recovery.ts';
 import type { GroupRecoveryPoll } from '../writer/recovery-state.ts';
+import type { WriterRule } from '../writer/writer.ts';
 import { cloneWriter, cloneWriterGroup, type Writer, type WriterGroup } from '../writer/writer.ts';
 
 /**
@@ -45,10 +46,7 @@ export function persistTruncationRange(writer: Mutable<Writer>, effects: Effect[
 }
 
 /** Sends the truncation range to the segments once the control plane has recorded it. */
-export function onTruncationRecorded(
-  writer: Writer,
-  { message }: Delivery<RecordTruncationResponse>,
-): RuleResult<Writer> {
+export const onTruncationRecorded: WriterRule<RecordTruncationResponse> = (writer, { message }) => {
   if (message.epoch !== writer.epoch) return [writer, []];
   const recovery = requireRecoveryState(writer);
   const range = message.ranges.find(({ epoch }) => epoch === writer.epoch) ?? recovery.range;
@@ -58,7 +56,7 @@ export function onTruncationRecorded(
   const effects: Effect[] = [];
   sendTruncateRequests(next, effects);
   return [next, effects];
-}
+};
 
 function sendTruncateRequests(writer: Writer, effects: Effect[]): void {
   const { polls } = requireRecoveryState(writer);
@@ -77,10 +75,7 @@ function sendTruncateRequests(writer: Writer, effects: Effect[]): void {
  * Retries the segments that have not confirmed the truncation. If a membership change has turned
  * the existing confirmations into a write quorum, it ends the phase instead.
  */
-export function retryTruncation(
-  writer: Writer,
-  _: Delivery<Signal<'RECOVERY_AGAIN'>>,
-): RuleResult<Writer> {
+export const retryTruncation: WriterRule<Signal<'RECOVERY_AGAIN'>> = (writer) => {
   if (recountsQuorumsOnRetry(writer) && isTruncatedOnQuorum(writer))
     return [writer, [signalTruncationDone()]];
   const effects: Effect[] = [];
@@ -88,21 +83,18 @@ export function retryTruncation(
   if (requireRecoveryState(writer).isRangeRecorded) sendTruncateRequests(next, effects);
   else persistTruncationRange(next, effects);
   return [next, effects];
-}
+};
 
 /**
  * Handles a segment's confirmation that it recorded the new epoch and the truncation range. Once a
  * write quorum of every group has confirmed, an older writer cannot make anything durable, no
  * matter which segments responded to the recovery read (SIGMOD'18 §2.4).
  */
-export function onTruncateResponse(
-  writer: Writer,
-  delivery: Delivery<TruncateResponse>,
-): RuleResult<Writer> {
+export const onTruncateResponse: WriterRule<TruncateResponse> = (writer, delivery) => {
   const next = applyTruncateResponse(writer, delivery.message);
   if (next === null) return [writer, []];
   return [next, isTruncatedOnQuorum(next) ? [signalTruncationDone()] : []];
-}
+};
 
 const signalTruncationDone = (): Effect => arm('phase', 0, signal('TRUNCATION_DONE'));
 

@@ -5,7 +5,6 @@ import { abortAllForwarding } from './forwarding-session.ts';
 import { cloneReplica, type Replica } from './replica.ts';
 import { abortedSessions, type SnapshotLossCause } from './replica-transactions.ts';
 
-/** Aborts all transactions and fails all running statements with `problem`. */
 export function abortReplicaTransactions(
   replica: Replica,
   problem: string,

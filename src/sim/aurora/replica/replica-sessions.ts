@@ -36,6 +36,7 @@ import { isFullSegment } from '../volume/membership.ts';
 import type { SegmentId } from '../volume/topology.ts';
 import { scheduleEviction } from './cache-pressure.ts';
 import { replicaSessionOf } from './forwarding-session.ts';
+import type { ReplicaRule } from './replica.ts';
 import {
   cloneReplica,
   cloneReplicaSession,
@@ -117,14 +118,14 @@ function reportLostTransaction(
 }
 
 /** Resumes a statement that was waiting for a vCPU. */
-export function resumeReplicaStatement(
-  replica: Replica,
-  { message, atUs }: Delivery<RunSessionTimer>,
-): RuleResult<Replica> {
+export const resumeReplicaStatement: ReplicaRule<RunSessionTimer> = (
+  replica,
+  { message, atUs },
+) => {
   const session = replica.sessions.find(({ id }) => id === message.session);
   const effects: Effect[] = [];
   return [session === undefined ? replica : stepSelect(replica, session, atUs, effects), effects];
-}
+};
 
 function withSession(replica: Replica, session: ReplicaSession): Mutable<Replica> {
   const others = replica.sessions.filter(({ id }) => id !== session.id);
@@ -249,10 +250,10 @@ function sendReplicaPageRead(
 }
 
 /** Sends a page read to another segment after a timeout or refusal. The first response wins. */
-export function retryReplicaPageRead(
-  replica: Replica,
-  { message, atUs }: Delivery<ReadOverdueMessage> | Delivery<ReadRefusedMessage>,
-): RuleResult<Replica> {
+export const retryReplicaPageRead: ReplicaRule<ReadOverdueMessage | ReadRefusedMessage> = (
+  replica,
+  { message, atUs },
+) => {
   const read = replica.reads.find(({ request }) => request === message.request);
   if (read === undefined) return [replica, []];
   const effects: Effect[] = [...refreshMembershipOnRefusal(replica.groups.at(read.group), message)];
@@ -260,17 +261,17 @@ export function retryReplicaPageRead(
   for (const segment of timedOutSegments(read, message, replica.settings.engine))
     next = updateLatencyEstimate(next, segment, read, atUs);
   return [sendReplicaPageRead(next, read, atUs, effects), effects];
-}
+};
 
 /**
  * Handles a page returned as of its read point. Records that the replica applied during the read
  * are replayed on the page before it is cached, so that no cached page lags behind the replica's
  * VDL.
  */
-export function onReplicaPageResponse(
-  replica: Replica,
-  { message, atUs }: Delivery<ReadPageResponse>,
-): RuleResult<Replica> {
+export const onReplicaPageResponse: ReplicaRule<ReadPageResponse> = (
+  replica,
+  { message, atUs },
+) => {
   const read = replica.reads.find(({ request }) => request === message.request);
   if (read === undefined) return [replica, []];
   const isIgnored = hasMutation(replica.settings.mutations, 'page-without-meanwhile');
@@ -285,7 +286,7 @@ export function onReplicaPageResponse(
     if (session !== undefined) next = stepSelect(next, session, atUs, effects);
   }
   return [next, effects];
-}
+};
 
 /**
  * Adds a page to the cache. Every page on a replica is durable, so the least recently used page can

@@ -6,14 +6,7 @@ import { pruneCommitHistory, updateCommitHistory } from '../../database/reads/co
 import { AppendLog } from '../../engine/containers/append-log.ts';
 import { mapped } from '../../engine/containers/arrays.ts';
 import type { Vector } from '../../engine/containers/vector.ts';
-import {
-  arm,
-  type Delivery,
-  disarm,
-  type Effect,
-  type RuleResult,
-  send,
-} from '../../engine/effect.ts';
+import { arm, disarm, type Effect, type RuleResult, send } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import { signal } from '../../engine/signal.ts';
 import type { Micros } from '../../engine/time.ts';
@@ -33,6 +26,7 @@ import type { GroupId, LogRecord } from '../volume/record.ts';
 import { CONTROL_PLANE_ID, LOAD_GENERATOR_ID } from '../volume/topology.ts';
 import { evictDuePages } from './cache-pressure.ts';
 import { wakeReadyReads } from './forwarding-session.ts';
+import type { ReplicaRule } from './replica.ts';
 import {
   cloneReplica,
   NO_STREAM_EPOCH,
@@ -59,10 +53,7 @@ const ATTACH_RETRY_US = 1_000_000;
  * Handles a redo stream message. Out-of-order messages are buffered and processed by sequence
  * number, as on a TCP connection.
  */
-export function onRedoStream(
-  replica: Replica,
-  { message, atUs }: Delivery<RedoStreamMessage>,
-): RuleResult<Replica> {
+export const onRedoStream: ReplicaRule<RedoStreamMessage> = (replica, { message, atUs }) => {
   if (message.epoch < replica.epoch || message.sequence <= replica.sequence) return [replica, []];
   const effects: Effect[] = [];
   const next = cloneReplica(replica);
@@ -81,7 +72,7 @@ export function onRedoStream(
   scheduleFeedback(next, effects);
   if (message.asks) effects.push(arm('feedback', 0, signal('FEEDBACK_DUE')));
   return [next, effects];
-}
+};
 
 const toleratesDelays = ({ settings }: Replica): boolean =>
   engineHasRule(settings.engine, 'delayed redo is not lost redo');
@@ -173,10 +164,7 @@ export function applyDurableRedo(replica: Mutable<Replica>, atUs: Micros, effect
   }
 }
 
-export function onRedoApplied(
-  replica: Replica,
-  { message, atUs }: Delivery<RedoAppliedTimer>,
-): RuleResult<Replica> {
+export const onRedoApplied: ReplicaRule<RedoAppliedTimer> = (replica, { message, atUs }) => {
   const effects: Effect[] = [];
   const next = cloneReplica(replica);
   next.isApplying = false;
@@ -184,7 +172,7 @@ export function onRedoApplied(
   applyDurableRedo(next, atUs, effects);
   scheduleFeedback(next, effects);
   return [next, effects];
-}
+};
 
 /**
  * Applies queued mini-transactions atomically and in order, up to a VDL received from the writer
@@ -407,10 +395,10 @@ function cacheAfterAttach(
  * Attaches the replica at the writer's VDL and follows the redo stream from there. No pages are
  * copied: the replica keeps only the cached pages that it can bring up to date.
  */
-export function onAttachResponse(
-  replica: Replica,
-  { message, atUs }: Delivery<ReplicaAttachResponse>,
-): RuleResult<Replica> {
+export const onAttachResponse: ReplicaRule<ReplicaAttachResponse> = (
+  replica,
+  { message, atUs },
+) => {
   const effects: Effect[] = [disarm('attach')];
   const next = cloneReplica(replica);
   next.epoch = message.epoch;
@@ -447,7 +435,7 @@ export function onAttachResponse(
   }
   if (next.outOfOrder.length > 0) effects.push(armGapTimer(replica));
   return [next, effects];
-}
+};
 
 /** Until its feedback has arrived, even a healthy replica seems behind to the writer. */
 export const isStreamSilent = ({ lastContactUs, settings }: Replica, atUs: Micros): boolean =>

@@ -6,7 +6,6 @@ import type { Mutable } from '../../engine/mutable.ts';
 import { type EngineVersion, engineHasRule } from '../settings/engine-version.ts';
 import { cloneReplicaSession, type Replica, type ReplicaSession } from './replica.ts';
 
-/** Returns a new session with default settings and no transaction. */
 export const newReplicaSession = (
   id: number,
   database: string | null,

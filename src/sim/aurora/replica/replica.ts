@@ -16,7 +16,7 @@ import type { IsolationLevel } from '../../database/statements/statement.ts';
 import { AppendLog } from '../../engine/containers/append-log.ts';
 import { EMPTY } from '../../engine/containers/arrays.ts';
 import { Vector } from '../../engine/containers/vector.ts';
-import type { ActorId } from '../../engine/effect.ts';
+import type { ActorId, Delivery, Message, Rule } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { GroupRouting } from '../access/group-routing.ts';
@@ -158,19 +158,16 @@ export interface Replica {
   readonly commits: number;
 }
 
-export interface ReplicaInput {
-  readonly role: 'replica';
-  readonly id: ActorId;
-  readonly writer: ActorId;
+export type ReplicaRule<M extends Message = Message> = Rule<Replica, Delivery<M>>;
+
+export interface ReplicaInput extends Pick<Replica, 'role' | 'id' | 'writer' | 'settings'> {
   readonly lsn: Lsn;
-  readonly settings: InstanceSettings;
   /** The pages that are initially cached, as of `lsn`. */
   readonly warmPages: readonly Page[];
   /** The routing information of each protection group, indexed by group ID. */
   readonly groups: readonly GroupRouting[];
 }
 
-/** Returns a replica attached to the volume at `lsn`, with `warmPages` in its cache. */
 export function newReplica(input: ReplicaInput): Replica {
   const { id, writer, lsn, settings, groups } = input;
   const { cachePages } = settings;

@@ -24,7 +24,6 @@ export const GC_INTERVAL_US = 1_000_000;
 /** The gossip interval: 100 ms ± 50% (protocol choice: Aurora's interval is not published). */
 export const GOSSIP_PERIOD = { fromUs: 50_000, toUs: 150_000 };
 
-/** Wraps a job as a request to the disk of the segment's storage node. */
 export const diskRequestFor = (segment: Segment, job: DiskJob): DiskRequest => ({
   type: 'DISK',
   segment: segment.id,

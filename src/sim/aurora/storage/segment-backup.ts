@@ -1,17 +1,19 @@
 import type { Page } from '../../database/pages/page.ts';
 import { appended } from '../../engine/containers/arrays.ts';
-import { type Delivery, type Effect, type RuleResult, send } from '../../engine/effect.ts';
+import { type Effect, send } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import type { DiskDoneMessage } from '../messages/messages.ts';
 import type {
   BackupUploadAck,
   BackupUploadRequest,
+  ConsistencyPoints,
   ConsistencyPointsMessage,
   VdlTimestamp,
 } from '../messages/messages-maintenance.ts';
 import { note } from '../notes/note.ts';
 import { OBJECT_STORE_ID } from '../volume/topology.ts';
 import { isVersionIntact } from './rebuild-page.ts';
+import type { SegmentRule } from './segment.ts';
 import {
   backupWith,
   cloneSegment,
@@ -40,10 +42,7 @@ const MAX_VDL_TIMESTAMPS = 256;
  * involving any instance (SIGMOD'17 §3.3). Records above the VDL are held back because they could
  * still be annulled.
  */
-export function backUpSegment(
-  segment: Segment,
-  { atUs }: Delivery<DiskDoneMessage>,
-): RuleResult<Segment> {
+export const backUpSegment: SegmentRule<DiskDoneMessage> = (segment, { atUs }) => {
   const { id, group, log, backup } = segment;
   const next = cloneSegment(segment);
   const effects: Effect[] = [];
@@ -84,7 +83,7 @@ export function backUpSegment(
   next.backup = backupWith(next.backup, { blocksUpTo: last.lsn });
   next.stepCounts = incrementStepCount(segment.stepCounts, STORAGE_STEP.backUp);
   return scheduleBackgroundWork(next, effects);
-}
+};
 
 /**
  * Returns the newest version of each page written since the last backup. A corrupted version is
@@ -111,26 +110,20 @@ function blocksToBackUp(
  * Records how much of the group's log the object store has, so that the segment does not upload it
  * again.
  */
-export function onBackupAck(
-  segment: Segment,
-  { message }: Delivery<BackupUploadAck>,
-): RuleResult<Segment> {
+export const onBackupAck: SegmentRule<BackupUploadAck> = (segment, { message }) => {
   if (message.upTo <= segment.backup.upTo) return [segment, []];
   const next = cloneSegment(segment);
   const vdlTimestamps = segment.backup.vdlTimestamps.filter(({ vdl }) => vdl > message.upTo);
   next.backup = backupWith(segment.backup, { upTo: message.upTo, vdlTimestamps });
   return [next, []];
-}
+};
 
 /**
  * Applies consistency points that the writer sent without records. If the sender is a new writer or
  * asks for an ack, the segment replies with its SCL, so that the writer does not consider the segment
  * unresponsive (protocol choice).
  */
-export function onConsistencyPoints(
-  segment: Segment,
-  delivery: Delivery<ConsistencyPointsMessage>,
-): RuleResult<Segment> {
+export const onConsistencyPoints: SegmentRule<ConsistencyPointsMessage> = (segment, delivery) => {
   const { message, from } = delivery;
   return withWriterEpochCheck(segment, delivery, (next, effects) => {
     applyConsistencyPoints(next, message);
@@ -138,16 +131,13 @@ export function onConsistencyPoints(
       effects.push(send(from, createWriteAck(next, [])));
     return scheduleBackgroundWork(next, effects);
   });
-}
+};
 
 /**
  * Handles consistency points during hydration. The segment adopts the sender's epoch and records
  * the sender as its writer, but ignores the points themselves.
  */
-export const onPointsWhileHydrating = (
-  segment: Segment,
-  delivery: Delivery<ConsistencyPointsMessage>,
-): RuleResult<Segment> =>
+export const onPointsWhileHydrating: SegmentRule<ConsistencyPointsMessage> = (segment, delivery) =>
   withWriterEpochCheck(segment, delivery, (next, effects) => [next, effects]);
 
 /**
@@ -156,12 +146,7 @@ export const onPointsWhileHydrating = (
  */
 export function applyConsistencyPoints(
   segment: Mutable<Segment>,
-  {
-    vdl,
-    vdlAtUs,
-    pgmrpl,
-    allCompleteTo,
-  }: Pick<ConsistencyPointsMessage, 'vdl' | 'vdlAtUs' | 'pgmrpl' | 'allCompleteTo'>,
+  { vdl, vdlAtUs, pgmrpl, allCompleteTo }: ConsistencyPoints,
 ): void {
   segment.pgmrpl = Math.max(segment.pgmrpl, pgmrpl);
   segment.allCompleteTo = Math.max(segment.allCompleteTo, allCompleteTo);

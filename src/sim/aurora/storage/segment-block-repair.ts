@@ -1,12 +1,5 @@
 import type { Page } from '../../database/pages/page.ts';
-import {
-  arm,
-  type Delivery,
-  disarm,
-  type Effect,
-  type RuleResult,
-  send,
-} from '../../engine/effect.ts';
+import { arm, disarm, type Effect, send } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import { type Signal, signal } from '../../engine/signal.ts';
 import type { Micros } from '../../engine/time.ts';
@@ -16,6 +9,7 @@ import { note } from '../notes/note.ts';
 import type { NoteOf } from '../notes/notes.ts';
 import { pageChecksum, withFlippedBit } from './block-checksum.ts';
 import { countPageRecordsAbove, materializePage, versionIndexAt } from './rebuild-page.ts';
+import type { SegmentRule } from './segment.ts';
 import { type BadBlock, cloneSegment, isKnownBadBlock, type Segment } from './segment.ts';
 import { scheduleBackgroundWork } from './segment-background.ts';
 import type { StoredPage } from './stored-page.ts';
@@ -29,10 +23,7 @@ type DetectionSource = NoteOf<'block-bad'>['found'];
  * Silently corrupts the newest version of a page on this segment's disk. Only the checksum reveals
  * the corruption.
  */
-export function corruptStoredPage(
-  segment: Segment,
-  { message }: Delivery<CorruptPageMessage>,
-): RuleResult<Segment> {
+export const corruptStoredPage: SegmentRule<CorruptPageMessage> = (segment, { message }) => {
   const index = message.page - segment.firstPage;
   const stored = segment.pages[index];
   const newest = stored?.versions.at(-1);
@@ -45,19 +36,16 @@ export function corruptStoredPage(
   const { id, firstPage } = segment;
   const details = { segment: id, page: firstPage + index, lsn: newest.lsn } as const;
   return [next, [note({ type: 'block-damaged', ...details })]];
-}
+};
 
 /**
  * Like `corruptStoredPage`, but for a running storage node. It also schedules a scrub, which will
  * find the corruption.
  */
-export function corruptPageWhileUp(
-  segment: Segment,
-  delivery: Delivery<CorruptPageMessage>,
-): RuleResult<Segment> {
+export const corruptPageWhileUp: SegmentRule<CorruptPageMessage> = (segment, delivery) => {
   const [next, effects] = corruptStoredPage(segment, delivery);
   return scheduleBackgroundWork(cloneSegment(next), [...effects]);
-}
+};
 
 /**
  * Marks a page version that failed its checksum as bad, so that it is never used or returned, and
@@ -107,10 +95,7 @@ function requestBlockFromPeer(
 }
 
 /** Requests each unrepaired page from the next peer. Retries continue indefinitely. */
-export function retryBlockRepair(
-  segment: Segment,
-  _: Delivery<Signal<'REPAIR_AGAIN'>>,
-): RuleResult<Segment> {
+export const retryBlockRepair: SegmentRule<Signal<'REPAIR_AGAIN'>> = (segment) => {
   const badBlocks = segment.scrub.badBlocks
     .filter((each) => isStillStored(segment, each))
     .map((each) => ({ ...each, attempts: each.attempts + 1 }));
@@ -121,7 +106,7 @@ export function retryBlockRepair(
     next,
     [...badBlocks.flatMap((each) => requestBlockFromPeer(segment, each)), armRepairRetry()],
   ];
-}
+};
 
 /**
  * True if the bad version is still stored. It may have been superseded by newer versions and
@@ -134,10 +119,7 @@ const isStillStored = ({ pages, firstPage }: Segment, { page, lsn }: BadBlock): 
  * Sends a peer the requested page as of the requested LSN, or as of this segment's floor if that is
  * higher. A tail segment stores no pages, so it returns null (SIGMOD'18 §4.2).
  */
-export function onFetchBlockRequest(
-  segment: Segment,
-  { message }: Delivery<FetchBlockRequest>,
-): RuleResult<Segment> {
+export const onFetchBlockRequest: SegmentRule<FetchBlockRequest> = (segment, { message }) => {
   const { page, lsn } = message;
   const index = page - segment.firstPage;
   const oldest = segment.pages[index]?.versions[0];
@@ -147,15 +129,15 @@ export function onFetchBlockRequest(
   const { id, epochs } = segment;
   const block: FetchBlockResponse = { type: 'BLOCK', segment: id, page, lsn, image, epochs };
   return [segment, [send(message.segment, block)]];
-}
+};
 
 /**
  * Replaces a bad page version with the peer's copy, so that the segment can serve the page again.
  */
-export function onFetchBlockResponse(
-  segment: Segment,
-  { message, atUs }: Delivery<FetchBlockResponse>,
-): RuleResult<Segment> {
+export const onFetchBlockResponse: SegmentRule<FetchBlockResponse> = (
+  segment,
+  { message, atUs },
+) => {
   const { page, lsn, image, epochs } = message;
   // A peer that missed the latest recovery may still hold changes that the recovery annulled.
   if (epochs.volume < segment.epochs.volume) return [segment, []];
@@ -174,7 +156,7 @@ export function onFetchBlockResponse(
   const effects: Effect[] = [note({ type: 'block-repaired', ...details })];
   if (remaining.length === 0) effects.push(disarm('repair'));
   return [next, effects];
-}
+};
 
 /**
  * Replaces the bad version at `lsn` with `image`. If the image is newer than `lsn`, it replaces all

@@ -1,5 +1,5 @@
 import type { Lsn } from '../../database/ids.ts';
-import { arm, type Delivery, type Effect, type RuleResult } from '../../engine/effect.ts';
+import { arm, type Effect } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import { deriveRandom, randomIntBelow } from '../../engine/random/keyed-random.ts';
 import { signal } from '../../engine/signal.ts';
@@ -15,6 +15,7 @@ import {
   hasOnlyNewerVersions,
   materializePage,
 } from './rebuild-page.ts';
+import type { SegmentRule } from './segment.ts';
 import { cloneSegment, incrementStepCount, type Segment, STORAGE_STEP } from './segment.ts';
 import { GC_INTERVAL_US } from './segment-background.ts';
 import { startBlockRepair } from './segment-block-repair.ts';
@@ -37,10 +38,7 @@ const MAX_VERSIONS = 256;
  * Storage step 5: writes a new version, out of place, of the next page that has many unapplied
  * records (SIGMOD'17 §3.2). The log and the old versions remain until no read can need them.
  */
-export function coalesceNextPage(
-  segment: Segment,
-  { atUs }: Delivery<DiskDoneMessage>,
-): RuleResult<Segment> {
+export const coalesceNextPage: SegmentRule<DiskDoneMessage> = (segment, { atUs }) => {
   const index = segment.coalesceQueue[0];
   const rest = segment.coalesceQueue.slice(1);
   const effects: Effect[] =
@@ -71,7 +69,7 @@ export function coalesceNextPage(
   );
   next.stepCounts = incrementStepCount(segment.stepCounts, STORAGE_STEP.coalesce);
   return [next, effects];
-}
+};
 
 /**
  * Drops every second version of a page once it has `MAX_VERSIONS`, as happens while an old read
@@ -99,10 +97,7 @@ function thinOutVersions({ maintenance }: Segment, stored: StoredPage): StoredPa
  * (SIGMOD'18 §3.4). Only records that are backed up are discarded (§2.1). Records that a peer may
  * still need are retained for up to a minute.
  */
-export function collectGarbage(
-  segment: Segment,
-  { atUs, random }: Delivery<DiskDoneMessage>,
-): RuleResult<Segment> {
+export const collectGarbage: SegmentRule<DiskDoneMessage> = (segment, { atUs, random }) => {
   const collectableLsn = maxCollectableLsn(segment);
   const heldSinceUs =
     collectableLsn > segment.allCompleteTo ? (segment.gcBlockedSinceUs ?? atUs) : null;
@@ -124,7 +119,7 @@ export function collectGarbage(
   if (hasLogLeft) effects.push(arm('collect', GC_INTERVAL_US, signal('COLLECT')));
   next.gcArmed = hasLogLeft;
   return [next, effects];
-}
+};
 
 /**
  * Returns the highest LSN that may be garbage-collected. It is limited by the minimum read point,

@@ -89,7 +89,6 @@ interface RefusalDetails {
   readonly epochs: Epochs;
 }
 
-/** Returns the note for a rejected request, with the sender's epoch and the segment's epoch. */
 export const staleEpochNote = ({ segment, from, what, reason, epochs }: RefusalDetails): Effect =>
   note({
     type: 'refused',

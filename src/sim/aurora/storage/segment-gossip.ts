@@ -1,13 +1,15 @@
 import type { Lsn } from '../../database/ids.ts';
-import { arm, type Delivery, type Effect, type RuleResult, send } from '../../engine/effect.ts';
+import { arm, type Effect, type RuleResult, send } from '../../engine/effect.ts';
 import { deriveRandom, randomIntBelow } from '../../engine/random/keyed-random.ts';
-import { type Signal, signal } from '../../engine/signal.ts';
+import type { SignalDelivery } from '../../engine/signal.ts';
+import { signal } from '../../engine/signal.ts';
 import { requestMembershipIfStale } from '../access/group-routing.ts';
 import type { DiskDoneMessage, GossipFillMessage, GossipMessage } from '../messages/messages.ts';
 import { note } from '../notes/note.ts';
 import { hasMutation } from '../settings/mutations.ts';
 import type { SegmentId } from '../volume/topology.ts';
 import { intactVersionAt } from './rebuild-page.ts';
+import type { SegmentRule } from './segment.ts';
 import { cloneSegment, incrementStepCount, type Segment, STORAGE_STEP } from './segment.ts';
 import {
   createWriteAck,
@@ -38,31 +40,14 @@ const BACKOFF_PERIOD = { fromUs: 500_000, toUs: 1_500_000 };
 const PEER_CHOICE_SALT = 7;
 
 /**
- * Runs one round of gossip (SIGMOD'17 §4.1). A segment with a gap contacts a random peer. A segment
- * without a gap contacts a peer that may be behind (see `laggingPeers`).
+ * Runs one round of gossip (SIGMOD'17 §4.1). A segment with a gap contacts a random peer, as does one
+ * that is catching up and so cannot determine what it missed. Any other contacts a peer that may be
+ * behind (see `laggingPeers`).
  */
 export function onGossipTick(
   segment: Segment,
-  { random }: Delivery<Signal<'GOSSIP_TICK'>>,
-): RuleResult<Segment> {
-  return runGossipRound(segment, random, false);
-}
-
-/**
- * Runs one round of gossip while catching up. The segment cannot determine what it missed, so it
- * always contacts a peer.
- */
-export function onCatchUpGossipTick(
-  segment: Segment,
-  { random }: Delivery<Signal<'GOSSIP_TICK'>>,
-): RuleResult<Segment> {
-  return runGossipRound(segment, random, true);
-}
-
-function runGossipRound(
-  segment: Segment,
-  random: number,
-  isCatchingUp: boolean,
+  { random }: SignalDelivery<'GOSSIP_TICK'>,
+  isCatchingUp = false,
 ): RuleResult<Segment> {
   const next = cloneSegment(segment);
   if (
@@ -87,6 +72,9 @@ function runGossipRound(
     next.stepCounts = incrementStepCount(segment.stepCounts, STORAGE_STEP.gossip);
   return [next, effects];
 }
+
+export const onCatchUpGossipTick: typeof onGossipTick = (segment, tick) =>
+  onGossipTick(segment, tick, true);
 
 /**
  * Returns the peers that are not known to have every record that this segment had at the previous
@@ -115,10 +103,7 @@ export function sendGossipRequest(segment: Segment, peer: SegmentId): readonly E
  * peer with a stale epoch is refused and sent the current epochs, because it must first drop any
  * annulled records.
  */
-export function onGossipRequest(
-  segment: Segment,
-  { message }: Delivery<GossipMessage>,
-): RuleResult<Segment> {
+export const onGossipRequest: SegmentRule<GossipMessage> = (segment, { message }) => {
   const { segment: peer, epochs, scl } = message;
   const refusal = refuseStalePeer(segment, message);
   if (refusal !== null) return refusal;
@@ -126,7 +111,7 @@ export function onGossipRequest(
   const next = withPeerScl(adoptEpochAndTruncations(segment, message, effects), peer, scl);
   effects.push(send(peer, buildGossipFill(next, scl)));
   return [next, effects];
-}
+};
 
 /**
  * Returns the records above the peer's SCL. If some of them were garbage-collected, it returns base
@@ -159,10 +144,7 @@ function contentMissingAt(
  * Handles a gossip response. New records are written to disk first, like any other write. If the
  * peer is the one that is behind, the segment sends it the missing records.
  */
-export function onGossipFill(
-  segment: Segment,
-  { message }: Delivery<GossipFillMessage>,
-): RuleResult<Segment> {
+export const onGossipFill: SegmentRule<GossipFillMessage> = (segment, { message }) => {
   const { segment: peer, epochs, scl } = message;
   const refusal = refuseStalePeer(segment, message);
   if (refusal !== null) return refusal;
@@ -174,7 +156,7 @@ export function onGossipFill(
     effects.push(send(segment.host, diskRequestFor(segment, job)));
   } else if (scl < next.scl) effects.push(send(peer, buildGossipFill(next, scl)));
   return [next, effects];
-}
+};
 
 /**
  * Records a full peer's garbage collection floor on a tail segment, which may then discard its log
@@ -192,10 +174,7 @@ function withPeerFloor(segment: Segment, floor: Lsn): Segment {
  * caught up. The exception is a replacement segment that has no base pages yet, because its peer
  * may also be an empty replacement.
  */
-export function onCatchUpGossipFill(
-  segment: Segment,
-  delivery: Delivery<GossipFillMessage>,
-): RuleResult<Segment> {
+export const onCatchUpGossipFill: SegmentRule<GossipFillMessage> = (segment, delivery) => {
   const [next, effects] = onGossipFill(segment, delivery);
   const { message } = delivery;
   const isStale = findStaleEpochReason(segment, message.epochs) !== null;
@@ -203,16 +182,13 @@ export function onCatchUpGossipFill(
   if (lacksBasePages || message.scl > next.scl || isStale || isSenderOutOfDate(message, segment))
     return [next, effects];
   return [next, [...effects, send(segment.id, signal('CAUGHT_UP'))]];
-}
+};
 
 /**
  * Stores records from gossip once they are on disk, and sends the writer an ack if the SCL
  * advanced.
  */
-export function onGossipFillPersisted(
-  segment: Segment,
-  { message }: Delivery<DiskDoneMessage>,
-): RuleResult<Segment> {
+export const onGossipFillPersisted: SegmentRule<DiskDoneMessage> = (segment, { message }) => {
   if (message.job.kind !== 'fill') return [segment, []];
   const { fill } = message.job;
   const records = withoutAnnulledRecords(segment, fill.records);
@@ -236,17 +212,14 @@ export function onGossipFillPersisted(
   ];
   next.idleTicks = 0;
   return scheduleBackgroundWork(next, effects);
-}
+};
 
 /** Stores records from gossip while catching up, then immediately asks the same peer for more. */
-export function onCatchUpFillPersisted(
-  segment: Segment,
-  delivery: Delivery<DiskDoneMessage>,
-): RuleResult<Segment> {
+export const onCatchUpFillPersisted: SegmentRule<DiskDoneMessage> = (segment, delivery) => {
   const [next, effects] = onGossipFillPersisted(segment, delivery);
   if (delivery.message.job.kind !== 'fill' || next.scl === segment.scl) return [next, effects];
   return [next, [...effects, ...sendGossipRequest(next, delivery.message.job.fill.segment)]];
-}
+};
 
 /** Adopts a peer's base pages if this segment's SCL is below the peer's floor. */
 function adoptBasePages(segment: Segment, { blocks }: GossipFillMessage): Segment {

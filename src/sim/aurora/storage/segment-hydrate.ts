@@ -1,12 +1,6 @@
-import {
-  arm,
-  type Delivery,
-  type Effect,
-  NO_EFFECTS,
-  type RuleResult,
-  send,
-} from '../../engine/effect.ts';
-import { type SignalDelivery, signal } from '../../engine/signal.ts';
+import { arm, type Effect, NO_EFFECTS, type RuleResult, send } from '../../engine/effect.ts';
+import type { Signal } from '../../engine/signal.ts';
+import { signal } from '../../engine/signal.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { GossipMessage } from '../messages/messages.ts';
 import type {
@@ -18,6 +12,7 @@ import type {
 import { note } from '../notes/note.ts';
 import type { SegmentKind } from '../volume/quorum-model.ts';
 import { CONTROL_PLANE_ID } from '../volume/topology.ts';
+import type { SegmentRule } from './segment.ts';
 import { clearSegment, cloneSegment, peersOf, type Segment, segmentStateNote } from './segment.ts';
 
 /**
@@ -34,10 +29,7 @@ const chunksToCopy = (kind: SegmentKind): number => (kind === 'full' ? COPY_CHUN
  * pages from a peer, but its SCL is meaningful only once the copy is done (SIGMOD'18 §4.1, §4.2;
  * copying in chunks is a protocol choice).
  */
-export function startHydration(
-  segment: Segment,
-  { message }: Delivery<JoinGroupMessage>,
-): RuleResult<Segment> {
+export const startHydration: SegmentRule<JoinGroupMessage> = (segment, { message }) => {
   const { membership, kind, sources, copyUs } = message.order;
   const chunks = chunksToCopy(kind);
   const next = cloneSegment(clearSegment(segment));
@@ -50,7 +42,7 @@ export function startHydration(
   next.hydration = { sources, chunk: 0, chunks, chunkUs, sinceUs: null };
   const stateNote = segmentStateNote(segment, 'hydrating');
   return [next, [stateNote, sendJoined(next), ...requestChunk(next)]];
-}
+};
 
 /** Handles a retried join request by confirming again that hydration has started. */
 export const onRepeatedJoin = (segment: Segment): RuleResult<Segment> => [
@@ -81,30 +73,24 @@ function requestChunk({ id, epochs, hydration, maintenance }: Segment): readonly
  * Agrees to send the requested chunk. The copy runs in the background alongside the segment's other
  * work.
  */
-export function onCopyChunkRequest(
-  segment: Segment,
-  { message }: Delivery<CopyChunkRequest>,
-): RuleResult<Segment> {
+export const onCopyChunkRequest: SegmentRule<CopyChunkRequest> = (segment, { message }) => {
   const { part } = message;
   const response: CopyChunkResponse = { type: 'COPY_PART', segment: segment.id, part };
   return [segment, [send(message.segment, response)]];
-}
+};
 
 /**
  * Starts the timer that simulates the transfer of one chunk, which takes its share of the total
  * copy time.
  */
-export function onCopyChunkResponse(
-  segment: Segment,
-  { message, atUs }: Delivery<CopyChunkResponse>,
-): RuleResult<Segment> {
+export const onCopyChunkResponse: SegmentRule<CopyChunkResponse> = (segment, { message, atUs }) => {
   const { hydration } = segment;
   if (hydration === null || hydration.sinceUs !== null || message.part !== hydration.chunk)
     return [segment, NO_EFFECTS];
   const next = cloneSegment(segment);
   next.hydration = { ...hydration, sinceUs: atUs };
   return [next, [arm('copy', hydration.chunkUs, signal('PART_DONE'))]];
-}
+};
 
 /**
  * Records a copied chunk and requests the next one. After the last chunk, the segment fetches the
@@ -146,10 +132,7 @@ export function retryCopyFromNextPeer(segment: Segment): RuleResult<Segment> {
  * Ends the timed copy and starts catching up. The chunks only simulate transfer time: the actual
  * pages and the log arrive in one gossip exchange with the source.
  */
-export function finishHydration(
-  segment: Segment,
-  { atUs }: SignalDelivery<'COPIED'>,
-): RuleResult<Segment> {
+export const finishHydration: SegmentRule<Signal<'COPIED'>> = (segment, { atUs }) => {
   const { id, hydration, epochs, ranges, scl } = segment;
   const source = hydration?.sources[0];
   const next = cloneSegment(segment);
@@ -163,7 +146,7 @@ export function finishHydration(
   const request: GossipMessage = { type: 'GOSSIP', segment: id, scl, epochs, ranges };
   if (source !== undefined) effects.push(send(source, request));
   return [next, effects];
-}
+};
 
 /** Resumes copying at the current chunk after the storage node restarts. */
 export function resumeHydration(segment: Segment): RuleResult<Segment> {

@@ -1,6 +1,5 @@
 import {
   arm,
-  type Delivery,
   disarm,
   type Effect,
   NO_EFFECTS,
@@ -21,6 +20,7 @@ import { note } from '../notes/note.ts';
 import { engineHasRule } from '../settings/engine-version.ts';
 import { findSlotAssignment, isNewerMembership, type Membership } from '../volume/membership.ts';
 import { CONTROL_PLANE_ID, type SegmentId } from '../volume/topology.ts';
+import type { SegmentRule } from './segment.ts';
 import { clearSegment, cloneSegment, peersOf, type Segment, segmentStateNote } from './segment.ts';
 import { scheduleGossipIfNeeded } from './segment-background.ts';
 
@@ -41,15 +41,12 @@ export const hasBasePages = ({ hydration, scl }: Segment): boolean => hydration 
  * The segment also adopts the accompanying volume epoch, as in recovery, so that a replaced writer
  * cannot use a membership decided after its replacement (protocol choice).
  */
-export function onSegmentMembership(
-  segment: Segment,
-  { message, from }: Delivery<MembershipMessage>,
-): RuleResult<Segment> {
+export const onSegmentMembership: SegmentRule<MembershipMessage> = (segment, { message, from }) => {
   const effects: Effect[] = [];
   const next = applyMembership(segment, message, effects);
   if (from === CONTROL_PLANE_ID) effects.push(send(CONTROL_PLANE_ID, membershipReportOf(next)));
   return [next, effects];
-}
+};
 
 /**
  * Sends the segment's SCL to the control plane if it is a replacement that has caught up. Without
@@ -126,15 +123,13 @@ function onBecameMember(segment: Mutable<Segment>, effects: Effect[]): void {
 }
 
 /** Requests the current membership from a peer that rejected this segment's epoch as stale. */
-export function onRefusedByPeer(
-  segment: Segment,
-  { message, from }: Delivery<StaleEpochRefusal>,
-): RuleResult<Segment> {
-  return [segment, requestMembershipIfStale(segment, from, message.epochs)];
-}
+export const onRefusedByPeer: SegmentRule<StaleEpochRefusal> = (segment, { message, from }) => [
+  segment,
+  requestMembershipIfStale(segment, from, message.epochs),
+];
 
 /** Replies with the membership and epochs that this segment has recorded. */
-export const replyWithMembership = (segment: Segment, { from }: Delivery): RuleResult<Segment> => [
+export const replyWithMembership: SegmentRule = (segment, { from }) => [
   segment,
   [sendKnownMembership(segment, from)],
 ];

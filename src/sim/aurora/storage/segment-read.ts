@@ -19,6 +19,7 @@ import { note } from '../notes/note.ts';
 import { hasMutation } from '../settings/mutations.ts';
 import { checksumMatches } from './block-checksum.ts';
 import { pageRecordsBetween, pageVersionAt, versionIndexAt } from './rebuild-page.ts';
+import type { SegmentRule } from './segment.ts';
 import { cloneSegment, isKnownBadBlock, type PageRebuild, type Segment } from './segment.ts';
 import { diskRequestFor } from './segment-background.ts';
 import { startBlockRepair } from './segment-block-repair.ts';
@@ -43,10 +44,7 @@ export const leafRowsOf = ({ body }: Page): readonly Row[] =>
  * The segment's SCL must reach the group's last record at or below the read point. It need not
  * reach the read point itself, so that an idle group can still be read.
  */
-export function onReadPageRequest(
-  segment: Segment,
-  delivery: Delivery<ReadPageRequest>,
-): RuleResult<Segment> {
+export const onReadPageRequest: SegmentRule<ReadPageRequest> = (segment, delivery) => {
   const { message, from } = delivery;
   const reason = findStaleEpochReason(segment, message.epochs);
   if (reason !== null) return refuseRead(segment, message, from, reason);
@@ -56,7 +54,7 @@ export function onReadPageRequest(
     delivery,
   );
   return [next, epochEffects.length > 0 ? [...epochEffects, ...effects] : effects];
-}
+};
 
 /** Returns the reason that the segment cannot serve a read with valid epochs, or null if it can. */
 function findReadRefusalReason(
@@ -68,10 +66,7 @@ function findReadRefusalReason(
   return readPoint < segment.floor ? 'below-floor' : null;
 }
 
-function startPageRebuild(
-  segment: Segment,
-  { message, from, atUs }: Delivery<ReadPageRequest>,
-): RuleResult<Segment> {
+const startPageRebuild: SegmentRule<ReadPageRequest> = (segment, { message, from, atUs }) => {
   const { request, page, readPoint } = message;
   const reason = findReadRefusalReason(segment, message);
   if (reason !== null) return refuseRead(segment, message, from, reason);
@@ -103,7 +98,7 @@ function startPageRebuild(
   next.reads = appended(segment.reads, read);
   if (hit) return continueRebuild(next, read, [basePageNote(next, read)]);
   return [next, [send(segment.host, diskRequestFor(segment, { kind: 'read', read: read.id }))]];
-}
+};
 
 type RefusalReason = ReadRefusedMessage['reason'];
 
@@ -139,10 +134,7 @@ function refuseRead(
  * Verifies the checksum of a base version read from disk, then starts applying records to it. A
  * corrupted page is never returned (SIGMOD'17 §3.3).
  */
-export function onBasePageRead(
-  segment: Segment,
-  { message, atUs }: Delivery<DiskDoneMessage>,
-): RuleResult<Segment> {
+export const onBasePageRead: SegmentRule<DiskDoneMessage> = (segment, { message, atUs }) => {
   const { job } = message;
   const read = job.kind === 'read' ? segment.reads.find(({ id }) => id === job.read) : undefined;
   if (read === undefined) return [segment, []];
@@ -156,7 +148,7 @@ export function onBasePageRead(
   return continueRebuild(updateRebuild(segment, applying), applying, [
     basePageNote(segment, applying),
   ]);
-}
+};
 
 /** Refuses a read that has waited for the disk, and starts repairing its base if that is corrupt. */
 function abandonRebuild(
@@ -190,10 +182,7 @@ const basePageNote = (segment: Segment, read: PageRebuild): Effect =>
  * Applies one record to the page being rebuilt. Each record is a separate event so that the user
  * can step through the rebuild.
  */
-export function applyNextRecord(
-  segment: Segment,
-  { message }: Delivery<ApplyNextRecordTimer>,
-): RuleResult<Segment> {
+export const applyNextRecord: SegmentRule<ApplyNextRecordTimer> = (segment, { message }) => {
   const read = segment.reads.find(({ id }) => id === message.read);
   const record = read?.remaining[0];
   if (read === undefined || record === undefined) return [segment, []];
@@ -214,7 +203,7 @@ export function applyNextRecord(
     left: applied.remaining.length,
   });
   return continueRebuild(updateRebuild(segment, applied), applied, [appliedNote]);
-}
+};
 
 function updateRebuild(segment: Segment, read: PageRebuild): Mutable<Segment> {
   const next = cloneSegment(segment);

@@ -1,11 +1,11 @@
-import { type Delivery, type RuleResult, send } from '../../engine/effect.ts';
+import { send } from '../../engine/effect.ts';
 import type {
   RecoveryReadRequest,
   RecoveryReadResponse,
   TruncateRequest,
   TruncateResponse,
 } from '../messages/recovery-messages.ts';
-import type { Segment } from './segment.ts';
+import type { Segment, SegmentRule } from './segment.ts';
 import { scheduleBackgroundWork } from './segment-background.ts';
 import { withWriterEpochCheck } from './segment-epochs.ts';
 
@@ -14,16 +14,13 @@ import { withWriterEpochCheck } from './segment-epochs.ts';
  * it replies, and rejects older epochs afterward (protocol choice). This ensures that the segment
  * cannot later acknowledge an old writer's record that is missing from the reply.
  */
-export function onRecoveryReadRequest(
-  segment: Segment,
-  delivery: Delivery<RecoveryReadRequest>,
-): RuleResult<Segment> {
+export const onRecoveryReadRequest: SegmentRule<RecoveryReadRequest> = (segment, delivery) => {
   const { message, from } = delivery;
   return withWriterEpochCheck(segment, delivery, (next, effects) => {
     effects.push(send(from, buildRecoveryResponse(next, message.epochs, message.above)));
     return scheduleBackgroundWork(next, effects);
   });
-}
+};
 
 function buildRecoveryResponse(
   segment: Segment,
@@ -51,14 +48,11 @@ function buildRecoveryResponse(
  * Records a recovery's truncation range, drops the annulled records and confirms to the writer
  * (SIGMOD'18 §2.4).
  */
-export function onTruncateRequest(
-  segment: Segment,
-  delivery: Delivery<TruncateRequest>,
-): RuleResult<Segment> {
+export const onTruncateRequest: SegmentRule<TruncateRequest> = (segment, delivery) => {
   return withWriterEpochCheck(segment, delivery, (next, effects) => {
     const { id, group, scl, epochs } = next;
     const response: TruncateResponse = { type: 'TRUNCATED', segment: id, group, epochs, scl };
     effects.push(send(delivery.from, response));
     return scheduleBackgroundWork(next, effects);
   });
-}
+};

@@ -1,8 +1,9 @@
-import type { Delivery, Effect, RuleResult } from '../../engine/effect.ts';
+import type { Effect } from '../../engine/effect.ts';
 import type { DiskDoneMessage } from '../messages/messages.ts';
 import { note } from '../notes/note.ts';
 import { isVersionIntact } from './rebuild-page.ts';
-import { cloneSegment, incrementStepCount, type Segment, STORAGE_STEP } from './segment.ts';
+import type { SegmentRule } from './segment.ts';
+import { cloneSegment, incrementStepCount, STORAGE_STEP } from './segment.ts';
 import { scheduleBackgroundWork } from './segment-background.ts';
 import { startBlockRepair } from './segment-block-repair.ts';
 
@@ -10,10 +11,7 @@ import { startBlockRepair } from './segment-block-repair.ts';
  * Storage step 8: verifies the checksum of every stored page version, and starts repairing any that
  * fail (SIGMOD'17 §3.3).
  */
-export function scrubSegment(
-  segment: Segment,
-  { atUs }: Delivery<DiskDoneMessage>,
-): RuleResult<Segment> {
+export const scrubSegment: SegmentRule<DiskDoneMessage> = (segment, { atUs }) => {
   const next = cloneSegment(segment);
   const effects: Effect[] = [];
   let blocks = 0;
@@ -34,4 +32,4 @@ export function scrubSegment(
   };
   effects.push(note({ type: 'scrubbed', segment: segment.id, blocks, bad }));
   return scheduleBackgroundWork(next, effects);
-}
+};

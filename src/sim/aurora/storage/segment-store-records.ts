@@ -9,7 +9,6 @@ export type SegmentLog = Mutable<
   Pick<Segment, 'scl' | 'log' | 'aboveGap' | 'firstPage' | 'mutations'>
 >;
 
-/** Returns the segment with the records added. */
 export function storeRecords(segment: Segment, records: readonly LogRecord[]): Mutable<Segment> {
   const next = cloneSegment(segment);
   const pages = segment.pages.slice();

@@ -1,11 +1,4 @@
-import {
-  arm,
-  type Delivery,
-  disarm,
-  type Effect,
-  type RuleResult,
-  send,
-} from '../../engine/effect.ts';
+import { arm, disarm, type Effect, type RuleResult, send } from '../../engine/effect.ts';
 import { signal } from '../../engine/signal.ts';
 import { requestMembershipIfStale } from '../access/group-routing.ts';
 import type { DiskDoneMessage, WriteBatchMessage } from '../messages/messages.ts';
@@ -13,6 +6,7 @@ import type { SegmentReadyMessage } from '../messages/messages-membership.ts';
 import { note } from '../notes/note.ts';
 import { hasMutation } from '../settings/mutations.ts';
 import type { LogRecord } from '../volume/record.ts';
+import type { SegmentRule } from './segment.ts';
 import {
   backupWith,
   cloneSegment,
@@ -35,10 +29,7 @@ import { storeRecords } from './segment-store-records.ts';
  * Storage step 1: queues a batch in memory and requests a disk write (SIGMOD'17 §3.3). A batch from
  * a replaced writer is rejected (SIGMOD'18 §2.4).
  */
-export function onWriteBatch(
-  segment: Segment,
-  { message, from }: Delivery<WriteBatchMessage>,
-): RuleResult<Segment> {
+export const onWriteBatch: SegmentRule<WriteBatchMessage> = (segment, { message, from }) => {
   const { records, epochs } = message;
   const reason = findStaleEpochReason(segment, epochs);
   if (reason !== null) return refuseStaleRequest(segment, { from, what: 'WRITE', reason, epochs });
@@ -62,13 +53,10 @@ export function onWriteBatch(
   if (hasMutation(segment.mutations, 'ack-before-persist'))
     effects.splice(1, 0, send(from, createWriteAck(storeRecords(segment, records), records)));
   return [next, epochEffects.length > 0 ? [...epochEffects, ...effects] : effects];
-}
+};
 
 /** Rejects a write sent to a retired segment, because the sender must have a stale membership. */
-export const refuseWrite = (
-  segment: Segment,
-  { message, from }: Delivery<WriteBatchMessage>,
-): RuleResult<Segment> => {
+export const refuseWrite: SegmentRule<WriteBatchMessage> = (segment, { message, from }) => {
   const { epochs } = message;
   const reason = findStaleEpochReason(segment, epochs) ?? 'stale-membership-epoch';
   return refuseStaleRequest(segment, { from, what: 'WRITE', reason, epochs });
@@ -79,10 +67,7 @@ export const refuseWrite = (
  * acknowledges it with the SCL (SIGMOD'17 §4.2.1) and schedules background work. The batch is
  * rejected instead if the segment adopted a newer epoch while the batch waited for the disk.
  */
-export function onWritePersisted(
-  segment: Segment,
-  delivery: Delivery<DiskDoneMessage>,
-): RuleResult<Segment> {
+export const onWritePersisted: SegmentRule<DiskDoneMessage> = (segment, delivery) => {
   const { job, tookUs } = delivery.message;
   if (job.kind !== 'write') return [segment, []];
   const { records, epochs } = job.write;
@@ -107,7 +92,7 @@ export function onWritePersisted(
   const gap = findNewGap(segment, next);
   if (gap !== null) effects.push(note({ type: 'gap-found', segment: segment.id, ...gap }));
   return scheduleBackgroundWork(next, effects);
-}
+};
 
 /** Returns the gap below the first record in `aboveGap`, or null if there is no new gap. */
 function findNewGap(before: Segment, after: Segment): { after: number; before: number } | null {

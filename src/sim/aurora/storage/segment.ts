@@ -13,7 +13,7 @@ import type { Lsn, PageNo } from '../../database/ids.ts';
 import type { Page } from '../../database/pages/page.ts';
 import { AppendLog } from '../../engine/containers/append-log.ts';
 import { EMPTY } from '../../engine/containers/arrays.ts';
-import type { ActorId } from '../../engine/effect.ts';
+import type { ActorId, Delivery, Message, Rule } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { VdlTimestamp } from '../messages/messages-maintenance.ts';
@@ -203,6 +203,8 @@ export interface Segment {
   readonly stepCounts: readonly number[];
 }
 
+export type SegmentRule<M extends Message = Message> = Rule<Segment, Delivery<M>>;
+
 export interface SegmentInput {
   readonly id: SegmentId;
   readonly host: HostId;
@@ -338,7 +340,6 @@ export const STORAGE_STEP = {
   scrub: 7,
 } as const;
 
-/** Returns a copy of the step counts with the count for `step` incremented. */
 export function incrementStepCount(steps: readonly number[], step: number): readonly number[] {
   const next = steps.slice();
   next[step] = (next[step] ?? 0) + 1;

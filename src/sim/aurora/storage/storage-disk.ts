@@ -1,17 +1,11 @@
 import { appended, EMPTY } from '../../engine/containers/arrays.ts';
-import {
-  arm,
-  type Delivery,
-  type Effect,
-  NO_EFFECTS,
-  type RuleResult,
-  send,
-} from '../../engine/effect.ts';
+import { arm, type Effect, NO_EFFECTS, send } from '../../engine/effect.ts';
 import { type Signal, signal } from '../../engine/signal.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { DiskDoneMessage, DiskRequest } from '../messages/messages.ts';
 import { note } from '../notes/note.ts';
-import { cloneStorageNode, type QueuedDiskJob, type StorageNode } from './storage-node.ts';
+import type { NodeRule } from './storage-node.ts';
+import { cloneStorageNode, type QueuedDiskJob } from './storage-node.ts';
 
 const DISK_TIMER = 'disk';
 const BACKGROUND_TIMER = 'background';
@@ -32,10 +26,7 @@ const THROTTLE_DELAY_US = 2_000;
  * Queues a job for the disk, which for a write is the start of storage step 2. Only the job at the
  * head of a queue has a timer.
  */
-export function enqueueDiskJob(
-  node: StorageNode,
-  { message, atUs }: Delivery<DiskRequest>,
-): RuleResult<StorageNode> {
+export const enqueueDiskJob: NodeRule<DiskRequest> = (node, { message, atUs }) => {
   const next = cloneStorageNode(node);
   const waiting: QueuedDiskJob = { request: message, sinceUs: atUs };
   if (message.job.kind === 'background') {
@@ -44,7 +35,7 @@ export function enqueueDiskJob(
   }
   next.queue = appended(node.queue, waiting);
   return [next, node.queue.length === 0 ? [armDiskTimer(message, node.throttling)] : NO_EFFECTS];
-}
+};
 
 const armBackgroundTimer = (): Effect =>
   arm(BACKGROUND_TIMER, { table: 'persist' }, signal('BACKGROUND_READY'));
@@ -56,10 +47,7 @@ function armDiskTimer({ job }: DiskRequest, throttled: boolean): Effect {
 }
 
 /** Completes the job at the head of the queue, notifies its segment and starts the next job. */
-export function finishDiskJob(
-  node: StorageNode,
-  { atUs }: Delivery<Signal<'DISK_READY'>>,
-): RuleResult<StorageNode> {
+export const finishDiskJob: NodeRule<Signal<'DISK_READY'>> = (node, { atUs }) => {
   const head = node.queue[0];
   const following = node.queue[1];
   if (head === undefined) return [node, NO_EFFECTS];
@@ -67,7 +55,7 @@ export function finishDiskJob(
   next.queue = following === undefined ? EMPTY : node.queue.slice(1);
   if (following === undefined) return [next, [sendDiskDone(head, atUs)]];
   return [next, [sendDiskDone(head, atUs), armDiskTimer(following.request, node.throttling)]];
-}
+};
 
 function sendDiskDone({ request, sinceUs }: QueuedDiskJob, atUs: Micros): Effect {
   const message: DiskDoneMessage = { type: 'DISK_DONE', job: request.job, tookUs: atUs - sinceUs };
@@ -79,10 +67,7 @@ function sendDiskDone({ request, sinceUs }: QueuedDiskJob, atUs: Micros): Effect
  * is overdue, the node throttles reads and writes until the backlog is cleared. To the writer, the
  * node then looks like one slow segment out of six (SIGMOD'17 §3.3).
  */
-export function runBackgroundJob(
-  node: StorageNode,
-  { atUs }: Delivery<Signal<'BACKGROUND_READY'>>,
-): RuleResult<StorageNode> {
+export const runBackgroundJob: NodeRule<Signal<'BACKGROUND_READY'>> = (node, { atUs }) => {
   const { id: host, queue, background } = node;
   const head = background[0];
   if (head === undefined) return [node, NO_EFFECTS];
@@ -105,4 +90,4 @@ export function runBackgroundJob(
   effects.push(sendDiskDone(head, atUs));
   if (next.background.length > 0) effects.push(armBackgroundTimer());
   return [next, effects];
-}
+};

@@ -24,6 +24,7 @@ import { note } from '../notes/note.ts';
 import type { NoteOf } from '../notes/notes.ts';
 import { CONTROL_PLANE_ID, type SegmentId } from '../volume/topology.ts';
 import { enqueueDiskJob, finishDiskJob, runBackgroundJob } from './storage-disk.ts';
+import type { NodeRule } from './storage-node.ts';
 import {
   cloneStorageNode,
   type HostFaultSignal,
@@ -46,14 +47,11 @@ const stopSegments = ({ segments }: StorageNode, type: 'HOST_DOWN' | 'LOST'): re
 ];
 
 /** Adds a segment of a new protection group to this node and initializes it. */
-function hostNewSegment(
-  node: StorageNode,
-  { message }: Delivery<HostSegmentRequest>,
-): RuleResult<StorageNode> {
+const hostNewSegment: NodeRule<HostSegmentRequest> = (node, { message }) => {
   const { segment, founding } = message;
   const init: InitSegmentMessage = { type: 'FOUND', founding };
   return [withSegment(node, segment), [send(segment, init)]];
-}
+};
 
 /**
  * Simulates a power failure. Queued jobs and other in-memory state are lost, but data on disk
@@ -71,28 +69,21 @@ const powerUp = (node: StorageNode): RuleResult<StorageNode> => [
 ];
 
 /** Adds a replacement segment to this node and starts its hydration. */
-function hostReplacementSegment(
-  node: StorageNode,
-  { message }: Delivery<HostReplacementRequest>,
-): RuleResult<StorageNode> {
+const hostReplacementSegment: NodeRule<HostReplacementRequest> = (node, { message }) => {
   const { segment, order } = message;
   const join: JoinGroupMessage = { type: 'JOIN', order };
   return [withSegment(node, segment), [send(segment, join)]];
-}
+};
 
 function withSegment(node: StorageNode, segment: SegmentId): StorageNode {
   const { segments } = node;
   return segments.includes(segment) ? node : { ...node, segments: [...segments, segment] };
 }
 
-/** Removes an erased segment from this node. */
-function onSegmentErased(
-  node: StorageNode,
-  { message }: Delivery<SegmentErasedMessage>,
-): RuleResult<StorageNode> {
+const onSegmentErased: NodeRule<SegmentErasedMessage> = (node, { message }) => {
   const segments = node.segments.filter((id) => id !== message.segment);
   return [{ ...node, segments }, NO_EFFECTS];
-}
+};
 
 /** Destroys the node permanently, along with all data on its disk. */
 const destroyNode = (node: StorageNode): RuleResult<StorageNode> => [
@@ -113,15 +104,12 @@ const restartForPatch = (node: StorageNode): RuleResult<StorageNode> => [
  * Records that a segment has caught up. After a patch, the control plane waits for all of the
  * node's segments to do so.
  */
-function onSegmentReady(
-  node: StorageNode,
-  { message }: Delivery<SegmentReadyMessage>,
-): RuleResult<StorageNode> {
+const onSegmentReady: NodeRule<SegmentReadyMessage> = (node, { message }) => {
   const { patching } = node;
   if (patching === null) return [node, NO_EFFECTS];
   const remaining = patching.filter((each) => each !== message.segment);
   return finishPatchIfReady({ ...node, patching: remaining });
-}
+};
 
 function finishPatchIfReady(node: StorageNode): RuleResult<StorageNode> {
   if (node.patching === null || node.patching.length > 0) return [node, NO_EFFECTS];

@@ -1,4 +1,5 @@
 import { EMPTY } from '../../engine/containers/arrays.ts';
+import type { Delivery, Message, Rule } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { DiskRequest } from '../messages/messages.ts';
@@ -32,9 +33,10 @@ export interface StorageNode {
   readonly patching: readonly SegmentId[] | null;
 }
 
+export type NodeRule<M extends Message> = Rule<StorageNode, Delivery<M>>;
+
 export type HostFaultSignal = 'SLOW' | 'NORMAL' | 'ISOLATE' | 'CONNECT';
 
-/** Returns an idle storage node. */
 export const newStorageNode = (id: HostId, segments: readonly SegmentId[]): StorageNode => ({
   id,
   segments,

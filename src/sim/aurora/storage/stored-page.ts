@@ -3,7 +3,6 @@ import type { Lsn } from '../../database/ids.ts';
 import type { Page } from '../../database/pages/page.ts';
 import { mapped } from '../../engine/containers/arrays.ts';
 
-/** Returns a stored page whose only version is `page`. */
 export function newStoredPage(page: Page): StoredPage {
   const versions = [page];
   return { versions, originals: versions, headLsn: page.lsn, chainLength: 0 };

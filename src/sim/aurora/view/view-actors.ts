@@ -49,11 +49,12 @@ const initialStatesOf = memoize((_: Cluster) => new Map<ActorId, ActorState<unkn
  * Returns an actor's state. Actors are created lazily, so this returns the initial state of an
  * actor that does not exist yet.
  */
-export function getActorState(world: World, id: ActorId): ActorState<unknown> {
+export function getActorState<C = unknown>(world: World, id: ActorId): ActorState<C> {
   const actor = world.actor(id);
-  return actor === undefined
-    ? getInitialState(world.network.cluster, id)
-    : toActorState(actor.snapshot.value, actor.context);
+  const state = actor
+    ? toActorState(actor.snapshot.value, actor.context)
+    : getInitialState(world.network.cluster, id);
+  return state as ActorState<C>;
 }
 
 function getInitialState(cluster: Cluster, id: ActorId): ActorState<unknown> {
@@ -105,8 +106,7 @@ export function instanceIds(world: World): readonly ActorId[] {
 }
 
 /** Returns an instance in its current role, writer or replica. */
-export const getInstance = (world: World, id: ActorId): ActorState<Instance> =>
-  getActorState(world, id) as ActorState<Instance>;
+export const getInstance = getActorState<Instance>;
 
 /**
  * Returns the writer with the highest volume epoch, in whatever state it is. Use `getInstance` for
@@ -155,18 +155,14 @@ const isWriter = (found: ActorState<Instance>): found is ActorState<Writer> =>
   found.context.role === 'writer';
 
 /** Returns an instance as a replica, without checking its role. */
-export const getReplica = (world: World, id: ActorId): ActorState<Replica> =>
-  getActorState(world, id) as ActorState<Replica>;
-export const getControlPlane = (world: World): ActorState<ControlPlaneState> =>
-  getActorState(world, CONTROL_PLANE_ID) as ActorState<ControlPlaneState>;
-export const getObjectStore = (world: World): ActorState<ObjectStore> =>
-  getActorState(world, OBJECT_STORE_ID) as ActorState<ObjectStore>;
-export const getRestoredVolume = (world: World): ActorState<RestoredVolume> =>
-  getActorState(world, RESTORED_INSTANCE_ID) as ActorState<RestoredVolume>;
-export const getStorageNode = (world: World, id: ActorId): ActorState<StorageNode> =>
-  getActorState(world, id) as ActorState<StorageNode>;
-export const getSegment = (world: World, id: SegmentId): ActorState<Segment> =>
-  getActorState(world, id) as ActorState<Segment>;
+export const getReplica = getActorState<Replica>;
+export const getControlPlane = (world: World) =>
+  getActorState<ControlPlaneState>(world, CONTROL_PLANE_ID);
+export const getObjectStore = (world: World) => getActorState<ObjectStore>(world, OBJECT_STORE_ID);
+export const getRestoredVolume = (world: World) =>
+  getActorState<RestoredVolume>(world, RESTORED_INSTANCE_ID);
+export const getStorageNode = getActorState<StorageNode>;
+export const getSegment = (world: World, id: SegmentId) => getActorState<Segment>(world, id);
 
 /** A segment without its identity. Its `pages` are good only for finding those that have changed. */
 export type SegmentTraits = Omit<Segment, 'id' | 'group' | 'host' | 'membership' | 'peers'>;
@@ -184,9 +180,8 @@ export function getSegmentTraits(world: World, id: SegmentId): ActorState<Segmen
 const FIRST_GROUP_IDS = Object.fromEntries(SLOTS.map((slot) => [slot, segmentId(0, slot)]));
 
 export const getLoadGenerator = (world: World): LoadGenerator =>
-  getActorState(world, LOAD_GENERATOR_ID).context as LoadGenerator;
-export const getClient = (world: World, id: ActorId): ActorState<Client> =>
-  getActorState(world, id) as ActorState<Client>;
+  getActorState<LoadGenerator>(world, LOAD_GENERATOR_ID).context;
+export const getClient = getActorState<Client>;
 
 /**
  * Returns the IDs of all clients created so far, with application clients before console clients.

@@ -5,7 +5,7 @@ import { type Application, type Connection, endpointsOf } from '../application/a
 import { type Dns, instancesOfEndpoint } from '../application/dns.ts';
 import { DNS_ID } from '../volume/topology.ts';
 import type { ApplicationView, PooledConnectionView } from './application-view.ts';
-import { type ActorState, getActorState, type World } from './view-actors.ts';
+import { getActorState, type World } from './view-actors.ts';
 
 /** A statement or request that has had no response for this long counts as hanging. */
 export const HANGING_AFTER_US = seconds(1);
@@ -34,8 +34,8 @@ function describeProblem({ connections, lastProblem }: Application, nowUs: Micro
 }
 
 export function applicationView(world: World): ApplicationView {
-  const { context: app, chart } = getActorState(world, APPLICATION_ID) as ActorState<Application>;
-  const { context: dns } = getActorState(world, DNS_ID) as ActorState<Dns>;
+  const { context: app, chart } = getActorState<Application>(world, APPLICATION_ID);
+  const { context: dns } = getActorState<Dns>(world, DNS_ID);
   const { timeUs } = world.position;
   return {
     chart,

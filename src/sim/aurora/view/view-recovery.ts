@@ -28,7 +28,6 @@ const PHASES: readonly RecoveryPhase[] = [
   'opening',
 ];
 
-/** The recovery phases that wait for a quorum of responses. */
 const QUORUM_WAIT_PHASES: readonly RecoveryPhase[] = ['polling', 'truncating', 'completing'];
 
 /** True if the instance has a pending timer that will advance its recovery. */
@@ -78,7 +77,6 @@ function recoveryGroupView(
   };
 }
 
-/** Returns the segments that have responded in the current recovery phase. */
 function respondersInPhase(
   { members, points }: WriterGroup,
   { responses, truncated }: GroupRecoveryPoll,

@@ -5,7 +5,6 @@ import type { LogRecord } from '../volume/record.ts';
 import type { SegmentId } from '../volume/topology.ts';
 import { getSegment, type World } from './view-actors.ts';
 
-/** A page as stored on one segment. */
 export interface SegmentPageView {
   readonly no: PageNo;
   /** The latest version on the segment's disk. */

@@ -43,7 +43,6 @@ const HOST_STATES: Readonly<Record<string, HostView['state']>> = {
   lost: 'lost',
 };
 
-/** Builds the view of a storage node: its state, its faults and its disk queue. */
 export function hostView(world: World, id: HostId): HostView {
   const { context, chart, state } = getStorageNode(world, id);
   const { isolated, slow, dropNext, blocked, injectedFaults } = world.network;

@@ -162,7 +162,6 @@ export interface ObjectStoreView {
   readonly behind: number;
 }
 
-/** A volume restored from the backup. */
 export interface RestoredVolumeView {
   readonly state: 'copying' | 'replaying' | 'open';
   readonly asOfUs: Micros;
@@ -171,7 +170,6 @@ export interface RestoredVolumeView {
   readonly percent: number;
 }
 
-/** A stored page that fails its checksum, and the state of its repair. */
 export interface CorruptPageView {
   readonly page: PageNo;
   readonly state: 'unnoticed' | 'found' | 'repairing';

@@ -32,7 +32,6 @@ export const newGroupPoints = (lsn: Lsn, members: number): GroupPoints => ({
   recordAcks: [],
 });
 
-/** Returns the group's points after a record with the given LSN is issued. */
 export function trackIssuedRecord(points: GroupPoints, lsn: Lsn, rule: PgclRule): GroupPoints {
   const { scl, pgcl } = points;
   const recordAcks =

@@ -26,7 +26,6 @@ export interface RecoveryResponse {
  */
 export type RecoveryRule = 'union' | 'max-scl';
 
-/** The result of recovery for one protection group. */
 interface RecoveredGroup {
   /** The LSN up to which the responding segments together hold all of the group's records. */
   readonly completeLsn: Lsn;
@@ -121,7 +120,6 @@ export const combinedCompleteLsn = (logs: readonly StoredLog[]): Lsn =>
 
 const byLsn = (a: LogRecord, b: LogRecord): number => a.lsn - b.lsn;
 
-/** Returns the union of the records in the responses, in LSN order. */
 function mergeRecords(responses: readonly StoredLog[]): readonly LogRecord[] {
   const found = new Map<Lsn, LogRecord>();
   for (const { records } of responses) for (const record of records) found.set(record.lsn, record);

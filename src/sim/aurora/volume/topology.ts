@@ -40,7 +40,6 @@ export const azOfSlot = (slot: Slot): Az => AZS[SLOTS.indexOf(slot) >> 1] ?? 'A'
  */
 export type SegmentId = `${number}/${string}`;
 
-/** Returns the ID of a group's initial segment in a slot. */
 export const segmentId = (group: GroupId, slot: Slot): SegmentId => `${group}/${slot}`;
 
 /**
@@ -69,7 +68,6 @@ export const RESTORED_INSTANCE_ID = 'restored';
 export const nextWriterId = (instances: readonly string[]): string =>
   `${INITIAL_WRITER_ID}${instances.filter((id) => /^W\d*$/.test(id)).length + 1}`;
 
-/** True if the ID belongs to a database instance. */
 export const isInstanceId = (id: string): boolean => /^[WR]\d*$/.test(id);
 
 /** Orders instances by number, so that W precedes R1, and R2 precedes R10. */
@@ -82,7 +80,6 @@ export const replicaId = (index: number): string => `R${index + 1}`;
 /** A cluster has at most this many replicas (AWS documentation: Replication). */
 export const MAX_REPLICAS = 15;
 
-/** All possible replica IDs. */
 export const REPLICA_IDS: readonly string[] = Array.from({ length: MAX_REPLICAS }, (_, i) =>
   replicaId(i),
 );
@@ -150,7 +147,6 @@ const hostCacheOf = memoize(({ hostsPerZone }: SegmentPlacement) => ({
   byGroup: [] as (readonly HostId[])[],
 }));
 
-/** Returns the host of a group's initial segment. */
 export function initialHostOf(placement: SegmentPlacement, group: GroupId, slot: Slot): HostId {
   const { ids, byGroup } = hostCacheOf(placement);
   byGroup[group] ??= SLOTS.map(

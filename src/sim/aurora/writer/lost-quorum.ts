@@ -83,7 +83,6 @@ function checkStuckGroup(
   };
 }
 
-/** Returns a "quorum regained" note for each quorum that was reported as lost. */
 function quorumRegainedNotes(stuck: GroupWithoutQuorum, atUs: Micros): readonly Effect[] {
   const { group, sinceUs, responders, writeLossReported, readLossReported } = stuck;
   const effects: Effect[] = [];

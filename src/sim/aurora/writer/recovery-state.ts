@@ -7,12 +7,10 @@ import type { TruncationRange } from '../volume/epochs.ts';
 import type { RecoveredPoints, RecoveryResponse } from '../volume/recovery-points.ts';
 import type { SegmentId } from '../volume/topology.ts';
 
-/** One segment's response to a recovery read. */
 export interface SegmentRecoveryResponse extends RecoveryResponse {
   readonly segment: SegmentId;
 }
 
-/** The responses that recovery has received from one protection group. */
 export interface GroupRecoveryPoll {
   readonly responses: readonly SegmentRecoveryResponse[];
   /** Members that have recorded the truncation range. */

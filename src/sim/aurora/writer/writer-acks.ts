@@ -3,13 +3,7 @@ import type { WaitingCommit } from '../../database/session.ts';
 import { clientOfSession } from '../../database/statements/connections.ts';
 import { AppendLog } from '../../engine/containers/append-log.ts';
 import type { Vector } from '../../engine/containers/vector.ts';
-import {
-  type Delivery,
-  type Effect,
-  NO_EFFECTS,
-  type RuleResult,
-  send,
-} from '../../engine/effect.ts';
+import { type Effect, NO_EFFECTS, send } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import type { Micros } from '../../engine/time.ts';
 import { requestMembershipIfStale } from '../access/group-routing.ts';
@@ -23,6 +17,7 @@ import type { GroupId } from '../volume/record.ts';
 import { LOAD_GENERATOR_ID } from '../volume/topology.ts';
 import { relayRepliesToReplicas } from './forwarded-sessions.ts';
 import { trackStuckGroupAck } from './lost-quorum.ts';
+import type { WriterRule } from './writer.ts';
 import {
   cloneWriter,
   cloneWriterGroup,
@@ -41,10 +36,7 @@ import { onVdlAdvanced } from './writer-wake.ts';
  * An ack from another volume epoch is ignored. An ack with a newer membership epoch is not counted;
  * the writer requests that membership instead.
  */
-export function onAck(
-  writer: Writer,
-  { message, atUs }: Delivery<WriteAckMessage>,
-): RuleResult<Writer> {
+export const onAck: WriterRule<WriteAckMessage> = (writer, { message, atUs }) => {
   const group = writer.groups.at(message.group);
   if (group === undefined || isFromOtherEpoch(writer, message)) return [writer, NO_EFFECTS];
   if (message.epochs.membership > group.epochs.membership)
@@ -73,7 +65,7 @@ export function onAck(
   if (hasMutation(writer.settings.mutations, 'commit-at-four-acks'))
     replyToAckedCommits(next, atUs, effects);
   return [next, effects];
-}
+};
 
 const isFromOtherEpoch = ({ epoch, settings }: Writer, { epochs }: WriteAckMessage): boolean =>
   epochs.volume !== epoch && !hasMutation(settings.mutations, 'no-volume-epoch-check');

@@ -1,13 +1,6 @@
 import { onVolumeGrown } from '../../database/writes/page-allocator.ts';
 import { Vector } from '../../engine/containers/vector.ts';
-import {
-  arm,
-  type Delivery,
-  disarm,
-  type Effect,
-  type RuleResult,
-  send,
-} from '../../engine/effect.ts';
+import { arm, disarm, type Effect, send } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import { type Signal, signal } from '../../engine/signal.ts';
 import { createGroupRouting } from '../access/group-routing.ts';
@@ -15,6 +8,7 @@ import type { GeometryMessage, GeometryRequest } from '../messages/messages-grow
 import { note } from '../notes/note.ts';
 import { engineHasRule } from '../settings/engine-version.ts';
 import { CONTROL_PLANE_ID } from '../volume/topology.ts';
+import type { WriterRule } from './writer.ts';
 import {
   cloneWriter,
   cloneWriterGroup,
@@ -51,20 +45,17 @@ export function requestGeometry({ groups }: Writer, full: boolean): Effect {
 }
 
 /** Resends a growth request that the control plane has not answered. */
-export const retryVolumeGrowth = (
-  writer: Writer,
-  _: Delivery<Signal<'ASK_AGAIN_TO_GROW'>>,
-): RuleResult<Writer> => [writer, growthRequestEffects(writer)];
+export const retryVolumeGrowth: WriterRule<Signal<'ASK_AGAIN_TO_GROW'>> = (writer) => [
+  writer,
+  growthRequestEffects(writer),
+];
 
 /**
  * Adopts the protection groups that were added to the volume. All later requests carry the new
  * geometry epoch (SIGMOD'18 §4.1), and the segments of existing groups adopt that epoch from their
  * next request.
  */
-export function adoptGeometry(
-  writer: Writer,
-  { message }: Delivery<GeometryMessage>,
-): RuleResult<Writer> {
+export const adoptGeometry: WriterRule<GeometryMessage> = (writer, { message }) => {
   const { epoch, groups: appended } = message;
   const newGroups = appended.filter(({ membership }) => membership.group >= writer.groups.length);
   if (newGroups.length === 0) return [writer, []];
@@ -89,7 +80,7 @@ export function adoptGeometry(
   // an earlier wake-up.
   wakeSessions(next, effects);
   return [next, effects];
-}
+};
 
 function withGeometryEpoch(group: WriterGroup, volume: number, geometry: number): WriterGroup {
   const next = cloneWriterGroup(group);

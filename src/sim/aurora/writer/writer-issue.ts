@@ -3,7 +3,7 @@ import type { DraftRecord } from '../../database/pages/delta.ts';
 import { groupOf } from '../../database/pages/layout.ts';
 import { peekPage } from '../../database/pages/page-cache.ts';
 import { appended, EMPTY, mapped, newArray } from '../../engine/containers/arrays.ts';
-import { type Delivery, type Effect, type RuleResult, send } from '../../engine/effect.ts';
+import { type Effect, send } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { WriteBatchMessage } from '../messages/messages.ts';
@@ -13,6 +13,7 @@ import { trackIssuedRecord } from '../volume/points.ts';
 import type { GroupId, LogRecord } from '../volume/record.ts';
 import { recordBytes } from '../volume/record-bytes.ts';
 import { minReadPoint } from './min-read-point.ts';
+import type { WriterRule } from './writer.ts';
 import {
   cloneWriter,
   cloneWriterGroup,
@@ -128,10 +129,7 @@ export function requeueRecords(
  * Sends a group's queued records as one batch, only to the segments of that group (SIGMOD'17 §3.2,
  * §5).
  */
-export function flushBoxcar(
-  writer: Writer,
-  { message, atUs }: Delivery<FlushTimer>,
-): RuleResult<Writer> {
+export const flushBoxcar: WriterRule<FlushTimer> = (writer, { message, atUs }) => {
   const group = writer.groups.at(message.group);
   if (group === undefined || group.boxcar.length === 0) return [writer, []];
   const { boxcar } = group;
@@ -169,4 +167,4 @@ export function flushBoxcar(
   incrementCounter(next, 'batches', 1);
   schedulePointsUpdate(next, group.id, effects);
   return [next, effects];
-}
+};

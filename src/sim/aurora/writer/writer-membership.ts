@@ -1,4 +1,4 @@
-import type { Delivery, Effect, RuleResult } from '../../engine/effect.ts';
+import type { Effect } from '../../engine/effect.ts';
 import {
   applyMembershipUpdate,
   isNewerMembershipOrGeometry,
@@ -9,6 +9,7 @@ import type { MembershipMessage } from '../messages/messages-membership.ts';
 import { note } from '../notes/note.ts';
 import { writeQuorumByIndex } from '../volume/membership.ts';
 import { remapGroupPoints } from '../volume/points.ts';
+import type { WriterRule } from './writer.ts';
 import { cloneWriter, cloneWriterGroup, type Writer, type WriterGroup } from './writer.ts';
 import { advanceDurability } from './writer-acks.ts';
 import { requestGeometry } from './writer-growth.ts';
@@ -23,10 +24,7 @@ import { sendConsistencyPoints } from './writer-points.ts';
  * suspect them for being silent (protocol choice). It ignores a membership from a newer volume
  * epoch, which was decided after this writer was replaced.
  */
-export function adoptMembership(
-  writer: Writer,
-  { message, atUs }: Delivery<MembershipMessage>,
-): RuleResult<Writer> {
+export const adoptMembership: WriterRule<MembershipMessage> = (writer, { message, atUs }) => {
   const group = findOutdatedGroup(writer, message);
   if (group === undefined) return [writer, []];
   const effects: Effect[] = [];
@@ -57,7 +55,7 @@ export function adoptMembership(
   effects.push(note({ type: 'pgcl', group: group.id, from: group.points.pgcl, to: pgcl }));
   advanceDurability(next, atUs, effects);
   return [next, effects];
-}
+};
 
 function findOutdatedGroup({ groups, epoch }: Writer, message: MembershipMessage) {
   const group = groups.at(message.membership.group);
@@ -87,25 +85,19 @@ function applyMembership(
 }
 
 /** Adopts a new membership during recovery. The current phase continues with the new members. */
-export function adoptMembershipInRecovery(
-  writer: Writer,
-  { message }: Delivery<MembershipMessage>,
-): RuleResult<Writer> {
+export const adoptMembershipInRecovery: WriterRule<MembershipMessage> = (writer, { message }) => {
   const group = findOutdatedGroup(writer, message);
   if (group === undefined) return [writer, []];
   const next = cloneWriter(writer);
   next.groups = writer.groups.with(group.id, applyMembership(writer, group, message));
   return [next, []];
-}
+};
 
 /**
  * Handles a write that a segment rejected for a stale epoch, by requesting the current membership
  * or geometry.
  */
-export function onWriteRefused(
-  writer: Writer,
-  { message }: Delivery<StaleEpochRefusal>,
-): RuleResult<Writer> {
+export const onWriteRefused: WriterRule<StaleEpochRefusal> = (writer, { message }) => {
   const group = writer.groups.at(message.group);
   if (group === undefined) return [writer, []];
   const requests = requestMembershipIfStale(group, message.segment, message.epochs);
@@ -113,4 +105,4 @@ export function onWriteRefused(
   // A newer geometry may include groups that this writer lacks, and only the control plane has the
   // full list.
   return [writer, [...requests, requestGeometry(writer, false)]];
-}
+};

@@ -1,9 +1,10 @@
-import { arm, type Delivery, type Effect, type RuleResult, send } from '../../engine/effect.ts';
+import { arm, type Effect, send } from '../../engine/effect.ts';
 import { type Signal, signal } from '../../engine/signal.ts';
 import type { ConsistencyPointsMessage } from '../messages/messages-maintenance.ts';
 import { engineHasRule } from '../settings/engine-version.ts';
 import type { SegmentId } from '../volume/topology.ts';
 import { minReadPoint } from './min-read-point.ts';
+import type { WriterRule } from './writer.ts';
 import { cloneWriter, type Writer, type WriterGroup } from './writer.ts';
 import { POINTS_UPDATE_DELAY_US } from './writer-wake.ts';
 
@@ -16,10 +17,7 @@ import { POINTS_UPDATE_DELAY_US } from './writer-wake.ts';
  * A group that must keep its log for an ongoing read is added to `pinnedGroups` and is updated
  * again when that read ends.
  */
-export function sendPointsToIdleGroups(
-  writer: Writer,
-  { atUs }: Delivery<Signal<'TELL_POINTS'>>,
-): RuleResult<Writer> {
+export const sendPointsToIdleGroups: WriterRule<Signal<'TELL_POINTS'>> = (writer, { atUs }) => {
   const effects: Effect[] = [];
   const next = cloneWriter(writer);
   const pinned = new Set(writer.pinnedGroups);
@@ -38,7 +36,7 @@ export function sendPointsToIdleGroups(
   if (next.groupsToNotify.length > 0)
     effects.push(arm('points', POINTS_UPDATE_DELAY_US, signal('TELL_POINTS')));
   return [next, effects];
-}
+};
 
 /**
  * Sends the current VDL, PGMRPL and epochs to the given segments. The message also identifies the

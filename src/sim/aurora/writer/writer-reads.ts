@@ -2,7 +2,7 @@ import type { PageNo, SessionId } from '../../database/ids.ts';
 import { groupOf } from '../../database/pages/layout.ts';
 import { scheduleSession } from '../../database/schedule-session.ts';
 import { appended, EMPTY, mapped } from '../../engine/containers/arrays.ts';
-import type { Delivery, Effect, RuleResult } from '../../engine/effect.ts';
+import type { Effect } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import type { Micros } from '../../engine/time.ts';
 import { latenciesAfterRead, refreshMembershipOnRefusal } from '../access/group-routing.ts';
@@ -18,6 +18,7 @@ import type { ReadPageResponse, ReadRefusedMessage } from '../messages/messages.
 import { engineHasRule } from '../settings/engine-version.ts';
 import { isFullSegment } from '../volume/membership.ts';
 import type { SegmentId } from '../volume/topology.ts';
+import type { WriterRule } from './writer.ts';
 import { cloneWriter, cloneWriterGroup, incrementCounter, type Writer } from './writer.ts';
 import { admitPage } from './writer-cache.ts';
 
@@ -102,10 +103,10 @@ function eligibleSegments(
 /**
  * Sends a page read to another segment after a timeout or a refusal. The first response is used.
  */
-export function retryPageRead(
-  writer: Writer,
-  { message, atUs }: Delivery<ReadOverdueMessage> | Delivery<ReadRefusedMessage>,
-): RuleResult<Writer> {
+export const retryPageRead: WriterRule<ReadOverdueMessage | ReadRefusedMessage> = (
+  writer,
+  { message, atUs },
+) => {
   const read = writer.reads.find(({ request }) => request === message.request);
   if (read === undefined) return [writer, []];
   const effects: Effect[] = [...refreshMembershipOnRefusal(writer.groups.at(read.group), message)];
@@ -114,13 +115,10 @@ export function retryPageRead(
     updateLatencyEstimate(next, segment, read, atUs);
   startPageRead(next, read, atUs, effects);
   return [next, effects];
-}
+};
 
 /** Adds a fetched page to the buffer cache and resumes the sessions that were waiting for it. */
-export function onPageResponse(
-  writer: Writer,
-  { message, atUs }: Delivery<ReadPageResponse>,
-): RuleResult<Writer> {
+export const onPageResponse: WriterRule<ReadPageResponse> = (writer, { message, atUs }) => {
   const read = writer.reads.find(({ request }) => request === message.request);
   if (read === undefined) return [writer, []];
   const next = cloneWriter(writer);
@@ -130,7 +128,7 @@ export function onPageResponse(
   admitPage(next, message.page, effects);
   for (const session of read.sessions) effects.push(scheduleSession(session));
   return [next, effects];
-}
+};
 
 /** Updates a segment's latency estimate after a read completes or times out. */
 function updateLatencyEstimate(

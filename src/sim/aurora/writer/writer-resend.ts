@@ -1,8 +1,9 @@
-import type { Delivery, Effect, RuleResult } from '../../engine/effect.ts';
+import type { Effect } from '../../engine/effect.ts';
 import type { Signal } from '../../engine/signal.ts';
 import { hasMutation } from '../settings/mutations.ts';
 import type { GroupId, LogRecord } from '../volume/record.ts';
 import { detectQuorumLoss } from './lost-quorum.ts';
+import type { WriterRule } from './writer.ts';
 import { cloneWriter, type Writer } from './writer.ts';
 import { requeueRecords } from './writer-issue.ts';
 import { scheduleResend } from './writer-wake.ts';
@@ -21,10 +22,7 @@ const MAX_RESEND_RECORDS = 512;
  * Writes are idempotent: a segment that already has a record just responds with its SCL (SIGMOD'18
  * §2.3).
  */
-export function resendOverdueRecords(
-  writer: Writer,
-  { atUs }: Delivery<Signal<'RESEND'>>,
-): RuleResult<Writer> {
+export const resendOverdueRecords: WriterRule<Signal<'RESEND'>> = (writer, { atUs }) => {
   const { pending } = writer.volume;
   const next = cloneWriter(writer);
   next.resendArmed = false;
@@ -36,7 +34,7 @@ export function resendOverdueRecords(
   for (const [id, records] of late) requeueRecords(next, id, records, atUs, effects);
   scheduleResend(next, effects);
   return [next, effects];
-}
+};
 
 /**
  * Returns, by group, the records that were issued at least one resend interval ago and still lack a

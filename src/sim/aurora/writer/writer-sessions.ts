@@ -23,7 +23,7 @@ import { FIRST_CONSOLE_SESSION } from '../../database/statements/connections.ts'
 import { isDdlStatement } from '../../database/statements/definition.ts';
 import type { ProgressOf } from '../../database/transactions/mini-transaction.ts';
 import { abortTransaction } from '../../database/transactions/outcome.ts';
-import { arm, type Delivery, type Effect, type RuleResult } from '../../engine/effect.ts';
+import { arm, type Effect, type RuleResult } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import { type Signal, signal } from '../../engine/signal.ts';
 import type { Micros } from '../../engine/time.ts';
@@ -41,6 +41,7 @@ import {
   relayRepliesToReplicas,
 } from './forwarded-sessions.ts';
 import { historyListLength, minReadPoint } from './min-read-point.ts';
+import type { WriterRule } from './writer.ts';
 import { cloneWriter, incrementCounter, maxAllocatableLsn, type Writer } from './writer.ts';
 import { commitReplyEffects } from './writer-acks.ts';
 import { evictionNotes } from './writer-cache.ts';
@@ -63,17 +64,14 @@ const ABANDONED_TXN_ERROR =
  * Handles a statement sent by a client. Rejects it if the session has a forwarded statement or
  * transaction in progress.
  */
-export function startStatement(writer: Writer, query: Delivery<QueryMessage>): RuleResult<Writer> {
+export const startStatement: WriterRule<QueryMessage> = (writer, query) => {
   const existing = findForwardedSession(writer, query.message.session);
   if (!existing || !isForwardingInUse(existing)) return startLocalStatement(writer, query);
   return [writer, [replyWithError(existing.id, openTransactionError(existing.replica))]];
-}
+};
 
 /** Starts a statement on the writer. A connection's first statement also opens its session. */
-export function startLocalStatement(
-  writer: Writer,
-  { message, atUs }: Delivery<QueryMessage>,
-): RuleResult<Writer> {
+export const startLocalStatement: WriterRule<QueryMessage> = (writer, { message, atUs }) => {
   const { session, statement, text, begins } = message;
   const existing = get(writer.db.sessions, session);
   if (!existing && !begins)
@@ -92,7 +90,7 @@ export function startLocalStatement(
   if (waitUs > 0) effects.push(scheduleSessionAfter(session, waitUs));
   else stepStatement(next, session, atUs, effects);
   return [next, effects];
-}
+};
 
 const bindsTxnsToConnections = ({ settings }: Writer): boolean =>
   engineHasRule(settings.engine, 'transactions belong to connections');
@@ -115,16 +113,13 @@ function rollBackAbandonedTxn(writer: Writer, session: SessionId): RuleResult<Wr
  * Resumes a statement after it waited for a vCPU, a mini-transaction, a page, a lock or LSN
  * allocation.
  */
-export function resumeStatement(
-  writer: Writer,
-  { message, atUs }: Delivery<RunSessionTimer>,
-): RuleResult<Writer> {
+export const resumeStatement: WriterRule<RunSessionTimer> = (writer, { message, atUs }) => {
   if (!hasActiveStatement(writer.db, message.session)) return [writer, []];
   const effects: Effect[] = [];
   const next = cloneWriter(writer);
   stepStatement(next, message.session, atUs, effects);
   return [next, effects];
-}
+};
 
 /**
  * Runs one step of a statement without blocking. The step issues a mini-transaction, starts a wait
@@ -313,10 +308,7 @@ function queueCommit(
  * it needs its pages in the cache. If a page is missing, this fetches the page and drops the
  * transaction.
  */
-export function issueRawTransaction(
-  writer: Writer,
-  { message, atUs }: Delivery<RawWriteMessage>,
-): RuleResult<Writer> {
+export const issueRawTransaction: WriterRule<RawWriteMessage> = (writer, { message, atUs }) => {
   const { pages } = message;
   if (!canAllocateLsns(writer, pages.length)) return [writer, []];
   const txn = writer.nextLsn + pages.length - 1;
@@ -334,7 +326,7 @@ export function issueRawTransaction(
   next.db = databaseWith(after, { nextTxn: Math.max(after.nextTxn, txn + 1) });
   queueCommit(next, { lsn: txn, txn, session: null, sinceUs: atUs, result: null }, atUs, effects);
   return [next, effects];
-}
+};
 
 function purgeNote(records: readonly LogRecord[]): readonly Effect[] {
   const pages = records.flatMap(({ page, delta }) =>
@@ -352,10 +344,7 @@ function purgeNote(records: readonly LogRecord[]): readonly Effect[] {
  * Runs one background purge step, which removes undo that no read view on any instance needs
  * (SIGMOD'18 §3.1).
  */
-export function runPurgeStep(
-  writer: Writer,
-  { atUs }: Delivery<Signal<'PURGE'>>,
-): RuleResult<Writer> {
+export const runPurgeStep: WriterRule<Signal<'PURGE'>> = (writer, { atUs }) => {
   const { vdl } = writer.volume;
   const ignoresReadViews = hasMutation(writer.settings.mutations, 'purge-ignores-views');
   const step = purgeStep(writer.db, ignoresReadViews ? vdl : minReadPoint(writer), vdl);
@@ -378,4 +367,4 @@ export function runPurgeStep(
   next.db = applyMtr(step.db, records);
   wakeSessions(next, effects);
   return [next, effects];
-}
+};

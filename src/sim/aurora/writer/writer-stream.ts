@@ -1,12 +1,5 @@
 import { EMPTY, mapped } from '../../engine/containers/arrays.ts';
-import {
-  type ActorId,
-  arm,
-  type Delivery,
-  type Effect,
-  type RuleResult,
-  send,
-} from '../../engine/effect.ts';
+import { type ActorId, arm, type Effect, type RuleResult, send } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import { type Signal, signal } from '../../engine/signal.ts';
 import type { Micros } from '../../engine/time.ts';
@@ -22,6 +15,7 @@ import { engineHasRule } from '../settings/engine-version.ts';
 import type { LogRecord } from '../volume/record.ts';
 import { compareInstanceIds } from '../volume/topology.ts';
 import { attachedLink, retainStreamMessage, tryResumeStream } from './stream-resume.ts';
+import type { WriterRule } from './writer.ts';
 import { cloneWriter, type ReplicaLink, type Writer } from './writer.ts';
 import { onReadViewClosed } from './writer-wake.ts';
 
@@ -54,17 +48,14 @@ export function scheduleStreamSend(writer: Mutable<Writer>, effects: Effect[]): 
  * Sends complete mini-transactions and the VDL to every attached replica. Commits do not wait for
  * the replicas (SIGMOD'18 §3.3).
  */
-export function sendStream(
-  writer: Writer,
-  { atUs }: Delivery<Signal<'SEND_STREAM'>>,
-): RuleResult<Writer> {
+export const sendStream: WriterRule<Signal<'SEND_STREAM'>> = (writer, { atUs }) => {
   const replicas = detachTimedOutLinks(writer.replicas, atUs);
   const recipients = replicas.filter(({ attached }) => attached);
   const next = cloneWriter(writer);
   next.replicas = replicas;
   next.streamArmed = false;
   return sendStreamMessage(next, recipients, atUs);
-}
+};
 
 /** Sends the next redo stream message to `recipients`, even if it contains no records. */
 function sendStreamMessage(
@@ -158,10 +149,7 @@ const detachTimedOutLinks = (links: readonly ReplicaLink[], atUs: Micros): reado
  * have missed its end. One more stream message, sent even to detached replicas, lets them detect
  * the gap (protocol choice).
  */
-export function probeReplicas(
-  writer: Writer,
-  { atUs }: Delivery<Signal<'PROBE'>>,
-): RuleResult<Writer> {
+export const probeReplicas: WriterRule<Signal<'PROBE'>> = (writer, { atUs }) => {
   const replicas = detachTimedOutLinks(writer.replicas, atUs);
   const next = cloneWriter(writer);
   next.probeArmed = false;
@@ -180,7 +168,7 @@ export function probeReplicas(
   }
   next.probeArmed = true;
   return [next, [arm('probe', PROBE_INTERVAL_US, signal('PROBE'))]];
-}
+};
 
 /**
  * Returns the link's next `silentSinceUs` after the replica acknowledges `sequence`, or null if the
@@ -205,10 +193,10 @@ function nextSilentSinceUs(
  * Handles a replica's feedback, which reports the oldest read point that the replica still needs
  * (SIGMOD'17 §4.2.3).
  */
-export function onReplicaFeedback(
-  writer: Writer,
-  { message, atUs }: Delivery<ReplicaFeedbackMessage>,
-): RuleResult<Writer> {
+export const onReplicaFeedback: WriterRule<ReplicaFeedbackMessage> = (
+  writer,
+  { message, atUs },
+) => {
   const { replica, readPoint, sequence, lagUs, cpu } = message;
   const next = cloneWriter(writer);
   const feedback = { lagUs, cpu, sequence, atUs };
@@ -231,26 +219,21 @@ export function onReplicaFeedback(
   const effects: Effect[] = [];
   onReadViewClosed(next, effects);
   return message.asks ? streamToAllReplicas(next, atUs, effects) : [next, effects];
-}
+};
 
 /**
  * Handles a replica's attach request. Resumes the redo stream where the replica left off if
  * possible, and otherwise attaches the replica at the VDL.
  */
-export const onReplicaAttach = (
-  writer: Writer,
-  delivery: Delivery<ReplicaAttachRequest>,
-): RuleResult<Writer> => tryResumeStream(writer, delivery) ?? attachAtVdl(writer, delivery);
+export const onReplicaAttach: WriterRule<ReplicaAttachRequest> = (writer, delivery) =>
+  tryResumeStream(writer, delivery) ?? attachAtVdl(writer, delivery);
 
 /**
  * Attaches a replica at the current VDL, without copying any pages. The writer registers the
  * replica's read point before it sends the VDL, so that no page version the replica may request is
  * garbage collected (the order is a protocol choice).
  */
-function attachAtVdl(
-  writer: Writer,
-  { message }: Delivery<ReplicaAttachRequest>,
-): RuleResult<Writer> {
+const attachAtVdl: WriterRule<ReplicaAttachRequest> = (writer, { message }) => {
   const { volume, groups, vdlAtUs, sequence, db, outbox, epoch, ranges } = writer;
   const link = attachedLink(message.replica, volume.vdl, sequence);
   const firstUnsentLsn = outbox[0]?.lsn ?? Number.MAX_SAFE_INTEGER;
@@ -275,7 +258,7 @@ function attachAtVdl(
   const next = cloneWriter(writer);
   next.replicas = [...others, link];
   return [next, [send(link.id, attached)]];
-}
+};
 
 /**
  * Returns the durable records that the writer still holds. A reattaching replica uses them to bring

@@ -1,12 +1,5 @@
 import type { Vector } from '../../engine/containers/vector.ts';
-import {
-  arm,
-  type Delivery,
-  type Effect,
-  NO_EFFECTS,
-  type RuleResult,
-  send,
-} from '../../engine/effect.ts';
+import { arm, type Effect, NO_EFFECTS, send } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import { type Signal, signal } from '../../engine/signal.ts';
 import type { Micros } from '../../engine/time.ts';
@@ -17,6 +10,7 @@ import type {
 import { engineHasRule } from '../settings/engine-version.ts';
 import type { GroupPoints } from '../volume/points.ts';
 import { CONTROL_PLANE_ID, type SegmentId } from '../volume/topology.ts';
+import type { WriterRule } from './writer.ts';
 import { cloneWriter, cloneWriterGroup, type Writer, type WriterGroup } from './writer.ts';
 import { sendConsistencyPoints } from './writer-points.ts';
 
@@ -46,10 +40,7 @@ export function scheduleSuspectCheck(writer: Mutable<Writer>, effects: Effect[])
  *
  * A false suspicion is safe, because the resulting membership change can be canceled.
  */
-export function reportSuspectSegments(
-  writer: Writer,
-  _: Delivery<Signal<'WATCH'>>,
-): RuleResult<Writer> {
+export const reportSuspectSegments: WriterRule<Signal<'WATCH'>> = (writer) => {
   const effects: Effect[] = [];
   const next = cloneWriter(writer);
   next.suspectCheckArmed = false;
@@ -70,17 +61,14 @@ export function reportSuspectSegments(
     effects.push(arm('ask silent', delayUs, signal('ASK_SILENT')));
   }
   return [next, effects];
-}
+};
 
 /**
  * Requests an ack from each segment that the coming check would suspect (protocol choice). In an idle
  * group, silence proves nothing: the segment's last ack may have been lost, or sent to a former writer.
  * This request or its reply can be lost too, so it is repeated while a slow node can still reply in time.
  */
-export function askSilentSegments(
-  writer: Writer,
-  { message }: Delivery<AskSilentTimer>,
-): RuleResult<Writer> {
+export const askSilentSegments: WriterRule<AskSilentTimer> = (writer, { message }) => {
   const requests = [...writer.groups].flatMap((group) =>
     sendConsistencyPoints(unresponsiveMembers(group), writer, group, { needsAck: true }),
   );
@@ -88,7 +76,7 @@ export function askSilentSegments(
   if (!repeats || message.isRepeat || requests.length === 0) return [writer, requests];
   const repeat: AskSilentTimer = { type: 'ASK_SILENT', isRepeat: true };
   return [writer, [...requests, arm('ask silent', Math.floor(replyTimeoutUs(writer) / 4), repeat)]];
-}
+};
 
 /**
  * Returns the members that are behind and have sent no ack in this period. Replacements are skipped

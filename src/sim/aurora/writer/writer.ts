@@ -16,7 +16,7 @@ import type { WaitingCommit } from '../../database/session.ts';
 import { AppendLog } from '../../engine/containers/append-log.ts';
 import { EMPTY, mapped } from '../../engine/containers/arrays.ts';
 import type { Vector } from '../../engine/containers/vector.ts';
-import type { ActorId } from '../../engine/effect.ts';
+import type { ActorId, Delivery, Message, Rule } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { GroupRouting } from '../access/group-routing.ts';
@@ -212,14 +212,11 @@ export interface Writer {
   readonly counters: WriterCounters;
 }
 
-export interface WriterInput {
-  readonly role: 'writer';
-  readonly id: ActorId;
+export type WriterRule<M extends Message = Message> = Rule<Writer, Delivery<M>>;
+
+export interface WriterInput extends Pick<Writer, 'role' | 'id' | 'settings' | 'groups' | 'db'> {
   readonly lsn: Lsn;
-  readonly settings: InstanceSettings;
-  readonly groups: Vector<WriterGroup>;
   readonly replicas: readonly ActorId[];
-  readonly db: Database;
 }
 
 /**

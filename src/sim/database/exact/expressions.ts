@@ -27,7 +27,6 @@ const LITERAL_FORMS: Partial<Record<StandIn, readonly [form: RegExp, example: st
   set: [/^'/, "'a,b'"],
 };
 
-/** True if the literal was written as a number. */
 export const isNumberLiteral = ({ value, isNumber }: ColumnComparison): boolean =>
   typeof value === 'number' || isNumber === true;
 

@@ -4,7 +4,6 @@ import type { Constraint } from '../statements/table.ts';
 import { type Column, type DroppedTree, isSameName, type Table } from '../statements/table.ts';
 import { type CatalogBody, NUMBER_BYTES } from './page.ts';
 
-/** A change to the catalog page. */
 export type CatalogDelta =
   | { readonly kind: 'open-group'; readonly group: number }
   | { readonly kind: 'add-database'; readonly name: string; readonly collation?: string }
@@ -29,7 +28,6 @@ export type CatalogDelta =
   /** Removes a dropped tree from the catalog once all its pages have been freed. */
   | { readonly kind: 'forget-tree'; readonly root: PageNo };
 
-/** Returns the catalog with `delta` applied. */
 export function applyCatalogDelta(body: CatalogBody, delta: CatalogDelta): CatalogBody {
   switch (delta.kind) {
     case 'open-group':

@@ -24,7 +24,6 @@ export interface PageCache {
   readonly asPrinted: boolean;
 }
 
-/** Returns an empty cache that holds up to `capacity` pages. */
 export const emptyCache = (capacity: number, asPrinted = false): PageCache => ({
   capacity,
   size: 0,

@@ -12,7 +12,6 @@ import { EMPTY_UNDO_BODY, type UndoBody, type UndoEntry, type UndoRecords } from
  */
 const PAGES_PER_CHUNK = 128;
 
-/** One page of an undo chain, with the slot number of its first entry. */
 export interface UndoChainPage extends UndoRecords {
   readonly firstSlot: number;
 }
@@ -21,7 +20,6 @@ export interface UndoChainPage extends UndoRecords {
 export const nextUndoSlot = ({ entries, overflow }: UndoBody): number =>
   (overflow?.endSlot ?? 0) + entries.length;
 
-/** Returns the number of entries in the chain's overflow pages. */
 export const overflowEntryCount = ({ overflow }: UndoBody): number =>
   overflow === undefined ? 0 : overflow.endSlot - overflow.firstSlot;
 
@@ -64,7 +62,6 @@ export function undoChainPages(body: UndoBody): readonly UndoChainPage[] {
   }));
 }
 
-/** Appends an empty page to the chain. */
 export function extendUndoChain(body: UndoBody): UndoBody {
   const { chunks = [], firstSlot = 0 } = body.overflow ?? {};
   const page = { entries: body.entries, ends: body.ends };

@@ -39,7 +39,6 @@ export interface ReadView {
   readonly isInTransaction?: boolean;
 }
 
-/** True if the writes of `txn` are visible in the read view. */
 export function isTxnVisible(view: ReadView, txn: TxnId): boolean {
   if (txn === view.ownTxn) return true;
   const outcome = commitLsnOf(view.history, txn);

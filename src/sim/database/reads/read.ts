@@ -104,7 +104,6 @@ export function startReplicaRead(
   return ok(startRead(statement, database, context));
 }
 
-/** Returns the initial state of a read-only statement. */
 export const startRead = (
   statement: ReadStatement,
   database: string | null,

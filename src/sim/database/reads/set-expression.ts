@@ -117,7 +117,6 @@ export function planColumnCopy(
   return err(`Only numbers can be added: ${column.name} and ${name} must be numeric columns.`);
 }
 
-/** Evaluates an assignment for one row. */
 export function evaluateSetter(
   table: Table,
   setter: PlannedAssignment,

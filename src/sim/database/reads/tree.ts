@@ -101,7 +101,6 @@ export const rangeOfKey = (key: Key | null): KeyRange => ({
   next: null,
 });
 
-/** Returns the part of the range above `key`. */
 export const rangeAfterKey = ({ to, toOpen, next }: KeyRange, key: Key): KeyRange => ({
   from: key,
   fromOpen: true,

@@ -24,7 +24,6 @@ export const APPLICATION_ID = 'application';
 export const isConsoleSession = (session: SessionId): boolean =>
   session >= FIRST_CONSOLE_SESSION && session < FIRST_POOL_SESSION;
 
-/** Returns the ID of the client actor that owns a session. */
 export function clientOfSession(session: SessionId): ActorId {
   if (session < FIRST_CONSOLE_SESSION) return `app${session}`;
   return isConsoleSession(session) ? `you${session - FIRST_CONSOLE_SESSION + 1}` : APPLICATION_ID;

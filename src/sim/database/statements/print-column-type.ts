@@ -2,7 +2,6 @@ import type { FloatType } from '../floats.ts';
 import type { ColumnType, IntegerKind } from './column-type.ts';
 import { printLiteral } from './print-tokens.ts';
 
-/** Formats a column type as SQL, for example "VARCHAR(40)". */
 export function printColumnType(type: ColumnType): string {
   switch (type.kind) {
     case 'varchar':

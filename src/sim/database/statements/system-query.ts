@@ -108,7 +108,6 @@ function withOperands(expr: SystemExpr): readonly SystemExpr[] {
   return 'args' in expr ? [expr, ...expr.args.flatMap(withOperands)] : [expr];
 }
 
-/** True if the query or one of its subqueries selects from `name`. */
 export const readsSystemTable = (query: SystemQuery, name: SystemTableName): boolean =>
   [
     query,

@@ -89,7 +89,6 @@ function findWaitCycle(
   return null;
 }
 
-/** Returns the session in the cycle whose transaction started last. */
 function youngestSession(db: Database, cycle: readonly SessionId[]): SessionId {
   const startOrder = (id: SessionId): number => get(db.sessions, id)?.txn?.age ?? 0;
   return cycle.reduce((youngest, each) =>
@@ -106,7 +105,6 @@ export const sessionLabel = (id: SessionId): string =>
     ? `session ${id - FIRST_CONSOLE_SESSION + 1}`
     : `application connection ${id}`;
 
-/** Lists what each session of a deadlock waits for. */
 function describeCycle(db: Database, cycle: readonly SessionId[], wait: SessionWait): string {
   const lines = cycle.map((id, i) => {
     const sessionWait = i === 0 ? wait : get(db.sessions, id)?.waiting?.wait;

@@ -89,7 +89,6 @@ export const continueStep = (db: Database): StatementStep => ({ kind: 'continue'
 export const enterPhase = (db: Database, session: Session, phase: StatementPhase): StatementStep =>
   continueStep(withSession(db, withPhase(session, phase)));
 
-/** Returns a step that requests an uncached page. */
 export const pageMissStep = (db: Database, page: PageNo): StatementStep => ({
   kind: 'miss',
   db,

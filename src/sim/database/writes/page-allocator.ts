@@ -82,7 +82,6 @@ export function onVolumeGrown(db: Database, groups: number): Database {
   return wakeFreePageWaiters(databaseWith(db, { layout }));
 }
 
-/** Wakes every session that is waiting for a free page. */
 const wakeFreePageWaiters = (db: Database): Database =>
   endWaits(db, (wait) => wait?.reason === 'volume-growth');
 

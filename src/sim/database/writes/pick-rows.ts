@@ -18,7 +18,6 @@ const isLimitReached = ({ order, limit }: CollectPhase, count: number): boolean 
 const stopAtLimit = (phase: CollectPhase): CollectPhase =>
   isLimitReached(phase, phase.found.length) ? { ...phase, rest: null } : phase;
 
-/** Returns a range for each selected row, in their sorted order. */
 export const pickedRanges = ({ nextPhase, order, limit, found }: CollectPhase): KeyRange[] =>
   sortRows(found, order)
     .slice(0, limit ?? undefined)

@@ -20,7 +20,6 @@ export function isArmed(timers: ArmedTimers, order: number): boolean {
   return timer !== null && timer.order === order;
 }
 
-/** Returns the list without the timer that has this `order`. */
 export function withoutOrder(timers: ArmedTimers, order: number): ArmedTimers {
   if (timers === null || timers.order === order) return timers?.older ?? null;
   // A loop, because an actor with thousands of timers would overflow the stack in a recursion.

@@ -3,8 +3,9 @@
  * Guide, "Failover process for Amazon RDS"). Its steps are a protocol choice. It is not an actor, but
  * part of the network's state: it never fails, and its messages take no time.
  */
+
 import type { ActorId } from '../../engine/effect.ts';
-import { deliverMessage, type InterventionResult } from '../../engine/model.ts';
+import { deliverMessage, type InterventionResult, resultWithMessages } from '../../engine/model.ts';
 import { signal } from '../../engine/signal.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { BaselineSystem } from '../baseline-event.ts';
@@ -26,20 +27,15 @@ import { withMonitor, withRestored } from './power.ts';
 
 type Result = InterventionResult<BaselineSystem>;
 
-const silently = (network: BaselineNetwork): Result => ({ network, messages: [], notes: [] });
-
 export function onMonitorReport(network: BaselineNetwork, report: MonitorReport): Result {
   switch (report.type) {
     case 'CLAIM':
       return onClaim(network, report.id, report.term);
     case 'RELEASE':
-      return silently(
-        report.id === network.monitor.primary
-          ? withMonitor(network, { isClaimed: false })
-          : network,
-      );
+      if (report.id !== network.monitor.primary) return resultWithMessages(network);
+      return resultWithMessages(withMonitor(network, { isClaimed: false }));
     case 'PEER_STATUS':
-      return silently(withMonitor(network, { isPeerCurrent: report.isCurrent }));
+      return resultWithMessages(withMonitor(network, { isPeerCurrent: report.isCurrent }));
     case 'ROLE_WANTED':
       return answerForDeadPeer(network, report.id);
     case 'STILL_DOWN':
@@ -55,7 +51,7 @@ function onClaim(network: BaselineNetwork, id: ActorId, term: number): Result {
   const { monitor } = network;
   const mayTakeOver = term > monitor.term && monitor.isPeerCurrent && !monitor.isClaimed;
   if (id === monitor.primary || mayTakeOver)
-    return silently(withMonitor(network, { primary: id, term, isClaimed: true }));
+    return resultWithMessages(withMonitor(network, { primary: id, term, isClaimed: true }));
   const demote: DemoteMessage = { type: 'DEMOTE', term: monitor.term };
   return deliverMessage(network, id, demote);
 }
@@ -66,14 +62,14 @@ function answerForDeadPeer(network: BaselineNetwork, id: ActorId): Result {
   const role: RoleReply = { type: 'ROLE', role: 'active' };
   return setup.config.healing && id === monitor.primary && downActors.includes(peerInstanceOf(id))
     ? deliverMessage(network, id, role)
-    : silently(network);
+    : resultWithMessages(network);
 }
 
 function onStillDown(network: BaselineNetwork, report: StillDownReport): Result {
   const { healing } = network.setup.config;
   const isDisk = locateActor(report.id).role === 'volume';
   const repair = isDisk ? repairDisk : repairHost;
-  const repaired = healing ? repair(network, report, healing) : silently(network);
+  const repaired = healing ? repair(network, report, healing) : resultWithMessages(network);
   if (isReplicaActor(report.id)) return repaired;
   const failover = isDisk
     ? reportFailedStorage(repaired.network)
@@ -110,23 +106,23 @@ function repairDisk(
   const { copies } = network.monitor;
   const others = copies.filter((each) => each.id !== id);
   if (atUs - sinceUs < diskTimeoutUs || !willBeReplaced(network, id))
-    return silently(withMonitor(network, { copies: others }));
+    return resultWithMessages(withMonitor(network, { copies: others }));
   if (isReplicaActor(id) && hasReplicaLostData(network)) {
     // Both disks must be overdue. If the other one returns first, this one is copied from it.
     const overdue = [...others, { id, doneUs: atUs + diskCopyUs }];
     return REPLICA_DISKS.every((disk) => overdue.some((each) => each.id === disk))
       ? copyReplicaAnew(network, atUs)
-      : silently(withMonitor(network, { copies: overdue }));
+      : resultWithMessages(withMonitor(network, { copies: overdue }));
   }
   const copy = copies.find((each) => each.id === id) ?? { id, doneUs: atUs + diskCopyUs };
   if (atUs >= copy.doneUs) return replace(network, [id], atUs);
-  return silently(withMonitor(network, { copies: [...others, copy] }));
+  return resultWithMessages(withMonitor(network, { copies: [...others, copy] }));
 }
 
 const repairHost: typeof repairDisk = (network, { id, sinceUs, atUs }, { hostUs }) =>
   atUs - sinceUs >= hostUs && willBeReplaced(network, id)
     ? replace(network, [id], atUs)
-    : silently(network);
+    : resultWithMessages(network);
 
 /**
  * The new machine is the old actor, restarted. A new disk thus has the old one's blocks, and gets

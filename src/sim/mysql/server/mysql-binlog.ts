@@ -1,15 +1,17 @@
 /** The primary's side of replication: it collects each transaction's changes, and sends them on. */
+
 import { sessionOf } from '../../database/database.ts';
 import { type Lsn, type Row, type SessionId, SYSTEM_TXN, type TxnId } from '../../database/ids.ts';
 import type { DraftRecord } from '../../database/pages/delta.ts';
 import { get, put, remove } from '../../database/sorted-map.ts';
 import type { TableName } from '../../database/statements/table.ts';
-import { type Delivery, type Effect, type RuleResult, send } from '../../engine/effect.ts';
+import { type Effect, type RuleResult, send } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import type { Micros } from '../../engine/time.ts';
 import { type BinlogEntry, entriesAfter, type RowChange, withEntries } from '../binlog/entry.ts';
 import type { BinlogMessage, BinlogRequest, SnapshotRequest } from '../messages.ts';
 import { REPLICA_IDS } from '../topology.ts';
+import type { MysqlRule } from './mysql.ts';
 import { cloneInstance, type MysqlInstance } from './mysql.ts';
 
 /**
@@ -87,15 +89,12 @@ function sendEntries(mysql: Mutable<MysqlInstance>, afterLsn: Lsn, effects: Effe
 }
 
 /** Resumes the stream at the replica's position. A crash often leaves commits that were never sent. */
-export function onBinlogRequest(
-  mysql: MysqlInstance,
-  { message }: Delivery<BinlogRequest>,
-): RuleResult<MysqlInstance> {
+export const onBinlogRequest: MysqlRule<BinlogRequest> = (mysql, { message }) => {
   const effects: Effect[] = [];
   const next = cloneInstance(mysql);
   sendEntries(next, message.afterLsn, effects);
   return [next, effects];
-}
+};
 
 /** Has the disk send its data, as of an LSN that a failover cannot take back. */
 export function onSnapshotRequest(mysql: MysqlInstance): RuleResult<MysqlInstance> {

@@ -304,7 +304,5 @@ const createInstanceMachine = (initial: 'open' | 'standing by') =>
     },
   });
 
-/** The state machine of the instance that is initially active. */
 export const activeInstanceMachine = createInstanceMachine('open');
-/** The state machine of the instance that is initially the standby. */
 export const standbyInstanceMachine = createInstanceMachine('standing by');

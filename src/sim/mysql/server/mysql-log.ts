@@ -6,7 +6,7 @@ import { deltaBytes } from '../../database/pages/describe-delta.ts';
 import { peekPage } from '../../database/pages/page-cache.ts';
 import type { WaitingCommit } from '../../database/session.ts';
 import { get, put } from '../../database/sorted-map.ts';
-import type { Delivery, Effect, RuleResult } from '../../engine/effect.ts';
+import type { Effect } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import type { Micros } from '../../engine/time.ts';
 import { type BinlogEntry, entriesOf, type LoggedRecord } from '../binlog/entry.ts';
@@ -16,7 +16,7 @@ import type { LogSizeMessage } from '../messages.ts';
 import { noteEffect } from '../notes.ts';
 import { sendResult } from '../reply.ts';
 import { isReplicaActor } from '../topology.ts';
-import type { CommitGroup, MysqlInstance } from './mysql.ts';
+import type { CommitGroup, MysqlInstance, MysqlRule } from './mysql.ts';
 import { publishEntries } from './mysql-binlog.ts';
 import { writeBlock } from './mysql-io.ts';
 
@@ -75,13 +75,10 @@ export const hasLogSpace = (
 ): boolean => nextLsn + records - 1 - checkpoint <= Math.max(records, config.logCapacity);
 
 /** Resizes the redo log while the server runs, as `innodb_redo_log_capacity` does. */
-export function setLogSize(
-  mysql: MysqlInstance,
-  { message }: Delivery<LogSizeMessage>,
-): RuleResult<MysqlInstance> {
+export const setLogSize: MysqlRule<LogSizeMessage> = (mysql, { message }) => {
   const logCapacity = redoLogCapacityFor(mysql.config, message.logMb);
   return [{ ...mysql, config: { ...mysql.config, logCapacity } }, []];
-}
+};
 
 /**
  * Adds a commit to the group that writes its record. If that is the next group, starts it

@@ -2,10 +2,11 @@ import { admitToCache } from '../../database/apply-mtr.ts';
 import type { PageNo, SessionId } from '../../database/ids.ts';
 import { peekPage } from '../../database/pages/page-cache.ts';
 import { scheduleSession } from '../../database/schedule-session.ts';
-import { type Delivery, type Effect, type RuleResult, send } from '../../engine/effect.ts';
+import { type Effect, send } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import { signal } from '../../engine/signal.ts';
 import type { PageReadReply, VolumeReadRequest, VolumeReadTarget } from '../messages.ts';
+import type { MysqlRule } from './mysql.ts';
 import { cloneInstance, type MysqlInstance, wakeSessions } from './mysql.ts';
 import { scheduleFlush } from './mysql-flush.ts';
 
@@ -39,10 +40,7 @@ export function fetchPage(
  * Caches a page that was read from the volume and resumes the sessions waiting for it. Only flushed
  * pages (page LSN at or below the checkpoint) can be evicted to make space.
  */
-export function onPageRead(
-  mysql: MysqlInstance,
-  { message }: Delivery<PageReadReply>,
-): RuleResult<MysqlInstance> {
+export const onPageRead: MysqlRule<PageReadReply> = (mysql, { message }) => {
   const { page } = message;
   const pending = mysql.pendingReads.find((each) => each.page === page.no);
   if (pending === undefined) return [mysql, []];
@@ -58,4 +56,4 @@ export function onPageRead(
   wakeSessions(next, effects);
   scheduleFlush(next, effects);
   return [next, effects];
-}
+};

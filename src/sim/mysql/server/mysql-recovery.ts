@@ -6,14 +6,7 @@ import type { Page } from '../../database/pages/page.ts';
 import { listUndoPages, recoverOpenTransactions } from '../../database/recovery.ts';
 import { scheduleSession } from '../../database/schedule-session.ts';
 import { forEachEntry, get, put, valuesOf } from '../../database/sorted-map.ts';
-import {
-  arm,
-  type Delivery,
-  disarm,
-  type Effect,
-  type RuleResult,
-  send,
-} from '../../engine/effect.ts';
+import { arm, disarm, type Effect, type RuleResult, send } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import { type Signal, signal } from '../../engine/signal.ts';
 import type { Micros } from '../../engine/time.ts';
@@ -24,6 +17,7 @@ import type { LogReadReply, PageReadReply, QueryMessage, WriteBlockAck } from '.
 import { noteEffect } from '../notes.ts';
 import { sendError, sendRefusal } from '../reply.ts';
 import { REPLICA_IDS } from '../topology.ts';
+import type { MysqlRule } from './mysql.ts';
 import {
   cloneInstance,
   createInstanceMemory,
@@ -66,21 +60,21 @@ const emptyDatabase = ({ config }: MysqlInstance, lsn: number, pages: readonly P
 /**
  * Rejects a query because this instance is not open, and directs the client to the other instance.
  */
-export const rejectQuery = (
-  mysql: MysqlInstance,
-  { message }: Delivery<QueryMessage>,
-): RuleResult<MysqlInstance> => [mysql, [sendRefusal(message.session)]];
+export const rejectQuery: MysqlRule<QueryMessage> = (mysql, { message }) => [
+  mysql,
+  [sendRefusal(message.session)],
+];
 
 /**
  * Starts crash recovery, after the server's start if it must start first. Unlike Aurora, MySQL serves
  * no queries until the log has been replayed (SIGMOD'17 §4.3).
  */
-export function startRecovery(mysql: MysqlInstance, delivery: Delivery): RuleResult<MysqlInstance> {
+export const startRecovery: MysqlRule = (mysql, delivery) => {
   const startUs = mysql.mustStart ? takeoverTimesOf(mysql.config).startUs : 0;
   const [next, effects] =
     startUs > 0 ? startServer(mysql, delivery.atUs, startUs) : startReplay(mysql, delivery);
   return [next, [...effects, ...heartbeatEffects(mysql)]];
-}
+};
 
 function withNewRecovery(mysql: MysqlInstance, atUs: Micros, isStarting: boolean): MysqlInstance {
   const next = cloneInstance(mysql);
@@ -112,11 +106,11 @@ const startServer = (
 ];
 
 /** Reads the redo log from the last checkpoint. */
-export function startReplay(mysql: MysqlInstance, { atUs }: Delivery): RuleResult<MysqlInstance> {
+export const startReplay: MysqlRule = (mysql, { atUs }) => {
   // Notes are hashed, so older engines must not emit this one.
   const notes = mysql.config.replayRecordUs === null ? [] : [phaseNote(mysql, 'replaying')];
   return [withNewRecovery(mysql, atUs, false), [requestLog(mysql), ...notes]];
-}
+};
 
 const requestLog = (mysql: MysqlInstance): Effect =>
   requestVolumeRead(mysql, { kind: 'log', nextIo: mysql.nextIo });
@@ -126,10 +120,7 @@ const requestLog = (mysql: MysqlInstance): Effect =>
  * a last group whose binlog is missing. That group's transactions are then unfinished, so undo
  * reverts their earlier changes.
  */
-export function onLogRead(
-  mysql: MysqlInstance,
-  { message }: Delivery<LogReadReply>,
-): RuleResult<MysqlInstance> {
+export const onLogRead: MysqlRule<LogReadReply> = (mysql, { message }) => {
   const { checkpoint, keptLsn } = message;
   const { recovery } = mysql;
   if (recovery === null || recovery.checkpoint > 0) return [mysql, []];
@@ -145,7 +136,7 @@ export function onLogRead(
   next.binlog = withEntries(message.binlog, entriesOf(records));
   continueReplay(next, effects);
   return [next, effects];
-}
+};
 
 /**
  * Requests the pages that the next batch of records needs. If they are all loaded, arms a timer for
@@ -187,10 +178,7 @@ function requiredUndoPages({ config }: MysqlInstance, { pages }: RecoveryState):
 }
 
 /** Stores a page read for replay, and continues once all pages of the batch have arrived. */
-export function onReplayPageRead(
-  mysql: MysqlInstance,
-  { message }: Delivery<PageReadReply>,
-): RuleResult<MysqlInstance> {
+export const onReplayPageRead: MysqlRule<PageReadReply> = (mysql, { message }) => {
   const { recovery } = mysql;
   const { page } = message;
   if (recovery === null || !recovery.pendingPages.includes(page.no)) return [mysql, []];
@@ -200,16 +188,13 @@ export function onReplayPageRead(
   next.recovery = { ...recovery, pendingPages, pages: put(recovery.pages, page.no, page) };
   if (pendingPages.length === 0) continueReplay(next, effects);
   return [next, effects];
-}
+};
 
 /**
  * Applies one batch of redo records, skipping those that a page already contains. After the last
  * batch, writes the pages back.
  */
-export function replayRedoBatch(
-  mysql: MysqlInstance,
-  { atUs }: Delivery<Signal<'REPLAY'>>,
-): RuleResult<MysqlInstance> {
+export const replayRedoBatch: MysqlRule<Signal<'REPLAY'>> = (mysql, { atUs }) => {
   const { recovery } = mysql;
   if (recovery === null) return [mysql, []];
   const batch = nextReplayBatch(mysql, recovery);
@@ -230,7 +215,7 @@ export function replayRedoBatch(
   next.recovery = { ...recovery, pages, appliedCount: recovery.appliedCount + batch.length };
   continueReplay(next, effects);
   return [next, effects];
-}
+};
 
 /**
  * Writes the replayed pages back to the volume, so that a later recovery does not repeat the replay
@@ -266,10 +251,7 @@ const finalCheckpoint = (recovery: RecoveryState): VolumeBlock => ({
  * Advances the last phase of recovery as each write completes: the double-write, the pages, then a
  * checkpoint at the end of the log. After the checkpoint, the instance opens.
  */
-export function onRecoveryWriteAck(
-  mysql: MysqlInstance,
-  { message, atUs }: Delivery<WriteBlockAck>,
-): RuleResult<MysqlInstance> {
+export const onRecoveryWriteAck: MysqlRule<WriteBlockAck> = (mysql, { message, atUs }) => {
   const effects: Effect[] = [];
   const next = cloneInstance(mysql);
   const io = completeLocalWrite(next, message, atUs, effects);
@@ -280,16 +262,13 @@ export function onRecoveryWriteAck(
     writeBlock(next, finalCheckpoint(recovery), atUs, effects);
   if (io.block.kind === 'checkpoint') effects.push(arm('open', 0, signal('OPEN')));
   return [next, effects];
-}
+};
 
 /**
  * Opens the instance after recovery. Transactions that the crash interrupted are rolled back
  * concurrently with new work.
  */
-export function finishRecovery(
-  mysql: MysqlInstance,
-  { atUs }: Delivery<Signal<'OPEN'>>,
-): RuleResult<MysqlInstance> {
+export const finishRecovery: MysqlRule<Signal<'OPEN'>> = (mysql, { atUs }) => {
   const { recovery, setup } = mysql;
   const effects: Effect[] = [];
   if (recovery === null) return [mysql, effects];
@@ -322,7 +301,7 @@ export function finishRecovery(
   );
   restartResync(next, atUs, effects);
   return [next, effects];
-}
+};
 
 /** Resends all outstanding reads and writes when the volume restarts during recovery. */
 export function retryRecoveryIo(mysql: MysqlInstance): RuleResult<MysqlInstance> {

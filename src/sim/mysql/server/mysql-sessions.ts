@@ -13,13 +13,14 @@ import { type RunSessionTimer, scheduleSession } from '../../database/schedule-s
 import { get, put } from '../../database/sorted-map.ts';
 import type { ProgressOf } from '../../database/transactions/mini-transaction.ts';
 import { RAW_RECORDS_PAGE } from '../../database/workload.ts';
-import { arm, type Delivery, type Effect, type RuleResult } from '../../engine/effect.ts';
+import { arm, type Effect, type RuleResult } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import { signal } from '../../engine/signal.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { QueryMessage } from '../messages.ts';
 import { noteEffect } from '../notes.ts';
 import { connectionOf, sendError, sendRefusal, sendResult } from '../reply.ts';
+import type { MysqlRule } from './mysql.ts';
 import { cloneInstance, isAwaitingReply, type MysqlInstance, wakeSessions } from './mysql.ts';
 import { trackChanges } from './mysql-binlog.ts';
 import { scheduleFlush } from './mysql-flush.ts';
@@ -29,10 +30,7 @@ import { fetchPage } from './mysql-reads.ts';
 const PURGE_DELAY_US = 500;
 
 /** Starts executing a client's statement. The first statement on a connection opens its session. */
-export function startStatement(
-  mysql: MysqlInstance,
-  { message, atUs }: Delivery<QueryMessage>,
-): RuleResult<MysqlInstance> {
+export const startStatement: MysqlRule<QueryMessage> = (mysql, { message, atUs }) => {
   const { session, statement, text, connection } = message;
   const { id } = mysql.setup;
   const firstDatabase = mysql.config.volume.databases[0]?.name;
@@ -48,7 +46,7 @@ export function startStatement(
   next.db = submitStatement(db, session, statement);
   stepStatement(next, session, atUs, effects);
   return [next, effects];
-}
+};
 
 /**
  * Refuses a session's new connection until the old one's statement has ended, and its transaction
@@ -70,16 +68,13 @@ function closeAbandonedConnection(
 /**
  * Resumes a statement after a mini-transaction, or after a wait for a page, a lock or log space.
  */
-export function resumeStatement(
-  mysql: MysqlInstance,
-  { message, atUs }: Delivery<RunSessionTimer>,
-): RuleResult<MysqlInstance> {
+export const resumeStatement: MysqlRule<RunSessionTimer> = (mysql, { message, atUs }) => {
   if (!hasActiveStatement(mysql.db, message.session)) return [mysql, []];
   const effects: Effect[] = [];
   const next = cloneInstance(mysql);
   stepStatement(next, message.session, atUs, effects);
   return [next, effects];
-}
+};
 
 /**
  * Executes one step of a statement, which produces a mini-transaction, blocks, or ends the
@@ -172,10 +167,7 @@ function finishStatement(
  * Commits a transaction that consists of one redo record, without running SQL. Used to measure the
  * latency of a mirrored write in isolation.
  */
-export function commitRawRecord(
-  mysql: MysqlInstance,
-  { message, atUs }: Delivery<RawWriteMessage>,
-): RuleResult<MysqlInstance> {
+export const commitRawRecord: MysqlRule<RawWriteMessage> = (mysql, { message, atUs }) => {
   const effects: Effect[] = [];
   const next = cloneInstance(mysql);
   const [page = RAW_RECORDS_PAGE] = message.pages;
@@ -192,7 +184,7 @@ export function commitRawRecord(
   enqueueCommit(next, { lsn: txn, txn, session: null, sinceUs: atUs, result: null }, atUs, effects);
   scheduleFlush(next, effects);
   return [next, effects];
-}
+};
 
 /** Schedules the purge of old row versions, which proceeds one mini-transaction at a time. */
 export function schedulePurge(mysql: Mutable<MysqlInstance>, effects: Effect[]): void {

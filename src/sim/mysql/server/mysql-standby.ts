@@ -1,7 +1,6 @@
 import { forEachEntry, get, remove } from '../../database/sorted-map.ts';
 import {
   arm,
-  type Delivery,
   disarm,
   type Effect,
   NO_EFFECTS,
@@ -23,6 +22,7 @@ import type {
   WriteBlockAck,
 } from '../messages.ts';
 import { reportToMonitor } from '../monitor-reports.ts';
+import type { MysqlRule } from './mysql.ts';
 import { cloneInstance, type MysqlInstance, type PendingBlockWrite } from './mysql.ts';
 import { sendBlockToVolume, writeBlock } from './mysql-io.ts';
 import { requestVolumeRead } from './mysql-reads.ts';
@@ -36,32 +36,26 @@ const COPY_PAGE_US = 500;
  * Writes a block from the active instance to the standby's own volume (step 4), which copies it to
  * its mirror (step 5).
  */
-export function onStandbyWriteRequest(
-  mysql: MysqlInstance,
-  { message, atUs }: Delivery<StandbyWriteRequest>,
-): RuleResult<MysqlInstance> {
+export const onStandbyWriteRequest: MysqlRule<StandbyWriteRequest> = (mysql, { message, atUs }) => {
   const { io, block } = message;
   // Like Aurora's control plane, the standby counts only heartbeats. Older engines count writes too.
   const effects = mysql.config.takeover ? [] : [armFailoverTimer(mysql)];
   const next = cloneInstance(mysql);
   writeBlock(next, block, atUs, effects, io);
   return [next, effects];
-}
+};
 
 /**
  * Acknowledges a block to the active instance once steps 4 and 5 are done. The mirrored write is
  * complete only when this ack arrives.
  */
-export function ackStandbyWrite(
-  mysql: MysqlInstance,
-  { message }: Delivery<WriteBlockAck>,
-): RuleResult<MysqlInstance> {
+export const ackStandbyWrite: MysqlRule<WriteBlockAck> = (mysql, { message }) => {
   const io = get(mysql.pendingWrites, message.io);
   if (io === undefined) return [mysql, NO_EFFECTS];
   const next = cloneInstance(mysql);
   next.pendingWrites = remove(mysql.pendingWrites, io.id);
   return [next, [send(mysql.setup.peer, standbyAckFor(io, message, mysql.resyncRound))]];
-}
+};
 
 function standbyAckFor(
   { block, activeIoId, startedUs }: PendingBlockWrite,
@@ -91,7 +85,6 @@ export const onHeartbeatDue = (mysql: MysqlInstance): RuleResult<MysqlInstance> 
   heartbeatEffects(mysql),
 ];
 
-/** Returns the effects that send a heartbeat and schedule the next one. */
 export const heartbeatEffects = ({ setup, config }: MysqlInstance): readonly Effect[] => [
   send(setup.peer, signal('HEARTBEAT')),
   arm('heartbeat', takeoverTimesOf(config).heartbeatUs, signal('BEAT')),
@@ -115,35 +108,26 @@ export const scheduleRoleRequest = (): Effect =>
  * instance is active and outranks it, meaning that the peer was already a standby or has an older
  * term.
  */
-export function replyToRoleRequest(
-  mysql: MysqlInstance,
-  { message }: Delivery<RoleRequest>,
-): RuleResult<MysqlInstance> {
+export const replyToRoleRequest: MysqlRule<RoleRequest> = (mysql, { message }) => {
   const outranksPeer = message.role === 'standby' || message.term < mysql.term;
   const staysActive = mysql.role === 'active' && outranksPeer;
   const role: RoleReply = { type: 'ROLE', role: staysActive ? 'standby' : 'active' };
   return [mysql, [send(mysql.setup.peer, role)]];
-}
+};
 
 /**
  * Handles a role request while this instance is open. The restarted peer may have missed writes, so
  * this also starts a full resync.
  */
-export function readmitStandby(
-  mysql: MysqlInstance,
-  delivery: Delivery<RoleRequest>,
-): RuleResult<MysqlInstance> {
+export const readmitStandby: MysqlRule<RoleRequest> = (mysql, delivery) => {
   const effects = [...replyToRoleRequest(mysql, delivery)[1]];
   const next = cloneInstance(mysql);
   restartResync(next, delivery.atUs, effects);
   return [next, effects];
-}
+};
 
 /** Prepares the standby for a resync by erasing its stale volume before any new blocks arrive. */
-export function prepareForResync(
-  mysql: MysqlInstance,
-  { message, atUs }: Delivery<PrepareMessage>,
-): RuleResult<MysqlInstance> {
+export const prepareForResync: MysqlRule<PrepareMessage> = (mysql, { message, atUs }) => {
   const effects: Effect[] = [disarm('*')];
   const next = cloneInstance(mysql);
   next.role = 'standby';
@@ -152,60 +136,51 @@ export function prepareForResync(
   next.pendingWrites = null;
   writeBlock(next, { kind: 'erase' }, atUs, effects, 0);
   return [next, effects];
-}
+};
 
 /**
  * Starts a resync once the standby has erased its volume. The active instance forwards every new
  * block from this point, and reads its own volume to send a full copy.
  */
-export function startResync(
-  mysql: MysqlInstance,
-  { atUs }: Delivery<ResyncStep<'READY'>>,
-): RuleResult<MysqlInstance> {
+export const startResync: MysqlRule<ResyncStep<'READY'>> = (mysql, { atUs }) => {
   const effects: Effect[] = [requestVolumeRead(mysql, { kind: 'all' })];
   const next = cloneInstance(mysql);
   stopWaitingForStandby(next, 'resyncing', atUs, effects);
   next.unconfirmed = [];
   next.isReadingCopy = true;
   return [next, effects];
-}
+};
 
 /** Sends the full copy of the active instance's volume to the standby. */
-export function sendResyncCopy(
-  mysql: MysqlInstance,
-  { message }: Delivery<FullReadReply>,
-): RuleResult<MysqlInstance> {
+export const sendResyncCopy: MysqlRule<FullReadReply> = (mysql, { message }) => {
   if (!mysql.isReadingCopy) return [mysql, NO_EFFECTS];
   const sync: ResyncMessage = { type: 'SYNC', round: mysql.resyncRound, store: message.store };
   return [{ ...mysql, isReadingCopy: false }, [send(mysql.setup.peer, sync)]];
-}
+};
 
 /**
  * Receives the full copy on the standby, and simulates the transfer time with a delay of
  * `COPY_PAGE_US` per page.
  */
-export function receiveResyncCopy(
-  mysql: MysqlInstance,
-  { message }: Delivery<ResyncMessage>,
-): RuleResult<MysqlInstance> {
+export const receiveResyncCopy: MysqlRule<ResyncMessage> = (mysql, { message }) => {
   const delayUs = Math.max(1, storedPageCount(message.store)) * COPY_PAGE_US;
   return [mysql, [arm('copy', delayUs, { ...message, type: 'COPIED' })]];
-}
+};
 
 /**
  * Writes the transferred copy to the standby's volume, which merges it with the blocks forwarded in
  * the meantime.
  */
-export function writeResyncCopy(
-  mysql: MysqlInstance,
-  { message, atUs }: Delivery<Omit<ResyncMessage, 'type'> & Signal<'COPIED'>>,
-): RuleResult<MysqlInstance> {
+export const writeResyncCopy: MysqlRule<Omit<ResyncMessage, 'type'> & Signal<'COPIED'>> = (
+  mysql,
+  { message, atUs },
+) => {
   const { store } = message;
   const effects: Effect[] = [];
   const next = cloneInstance(mysql);
   writeBlock(next, { kind: 'copy', store }, atUs, effects, 0);
   return [next, effects];
-}
+};
 
 /**
  * Marks the standby as in sync after it has stored the full copy. Subsequent writes wait for its
@@ -227,17 +202,14 @@ function confirmInSync({ setup, resyncRound: round }: MysqlInstance): readonly E
  * Handles the standby's ack for a block that was forwarded asynchronously during the resync. After
  * the last such ack, the standby has every acknowledged commit and becomes eligible for failover.
  */
-export function onResyncWriteAck(
-  mysql: MysqlInstance,
-  { message }: Delivery<StandbyWriteAck>,
-): RuleResult<MysqlInstance> {
+export const onResyncWriteAck: MysqlRule<StandbyWriteAck> = (mysql, { message }) => {
   const remaining = mysql.unconfirmed.filter((io) => io !== message.io);
   if (remaining.length === mysql.unconfirmed.length) return [mysql, NO_EFFECTS];
   const next = cloneInstance(mysql);
   next.unconfirmed = remaining;
   const isLast = remaining.length === 0 && mysql.standby === 'in sync';
   return [next, isLast ? confirmInSync(mysql) : NO_EFFECTS];
-}
+};
 
 /** Resends the unacknowledged reads and writes after the volume restarts. */
 export function resendPendingIo(mysql: MysqlInstance): RuleResult<MysqlInstance> {

@@ -1,15 +1,10 @@
-import {
-  type Delivery,
-  type Effect,
-  NO_EFFECTS,
-  type RuleResult,
-  send,
-} from '../../engine/effect.ts';
+import { type Effect, NO_EFFECTS, send } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import type { Signal } from '../../engine/signal.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { PrepareMessage, StandbyWriteAck, WriteBlockAck } from '../messages.ts';
 import { reportToMonitor } from '../monitor-reports.ts';
+import type { MysqlRule } from './mysql.ts';
 import {
   cloneInstance,
   type MysqlInstance,
@@ -35,43 +30,34 @@ import { schedulePurge } from './mysql-sessions.ts';
  * Handles the ack from the active instance's own volume, which completes steps 1 and 2 of a
  * mirrored write.
  */
-export function onLocalWriteAck(
-  mysql: MysqlInstance,
-  { message, atUs }: Delivery<WriteBlockAck>,
-): RuleResult<MysqlInstance> {
+export const onLocalWriteAck: MysqlRule<WriteBlockAck> = (mysql, { message, atUs }) => {
   const effects: Effect[] = [];
   const next = cloneInstance(mysql);
   const io = completeLocalWrite(next, message, atUs, effects);
   if (io !== null) onWriteComplete(next, io, atUs, effects);
   return [next, effects];
-}
+};
 
 /** Handles the standby's ack, which completes all five steps of a mirrored write. */
-export function onStandbyWriteAck(
-  mysql: MysqlInstance,
-  { message, atUs }: Delivery<StandbyWriteAck>,
-): RuleResult<MysqlInstance> {
+export const onStandbyWriteAck: MysqlRule<StandbyWriteAck> = (mysql, { message, atUs }) => {
   const effects: Effect[] = [];
   const next = cloneInstance(mysql);
   const io = completeStandbyWrite(next, message, atUs, effects);
   if (io === null) return [mysql, NO_EFFECTS];
   onWriteComplete(next, io, atUs, effects);
   return [next, effects];
-}
+};
 
 /**
  * Marks the standby as lost when its ack times out. Writes then complete in the active instance's
  * zone alone.
  */
-export function onStandbyTimeout(
-  mysql: MysqlInstance,
-  { atUs }: Delivery<Signal<'GIVE_UP'>>,
-): RuleResult<MysqlInstance> {
+export const onStandbyTimeout: MysqlRule<Signal<'GIVE_UP'>> = (mysql, { atUs }) => {
   const effects: Effect[] = [];
   const next = cloneInstance(mysql);
   restartResync(next, atUs, effects);
   return [next, effects];
-}
+};
 
 /** Goes on without the standby, which must resync before it may take over. */
 export function restartResync(
@@ -135,12 +121,9 @@ function onWriteComplete(
 }
 
 /** Starts a flush of dirty pages when the flush timer fires. */
-export function onFlushDue(
-  mysql: MysqlInstance,
-  { atUs }: Delivery<Signal<'FLUSH'>>,
-): RuleResult<MysqlInstance> {
+export const onFlushDue: MysqlRule<Signal<'FLUSH'>> = (mysql, { atUs }) => {
   const effects: Effect[] = [];
   const next = cloneInstance(mysql);
   startFlush(next, atUs, effects);
   return [next, effects];
-}
+};

@@ -17,14 +17,13 @@ import { scheduleSession } from '../../database/schedule-session.ts';
 import type { WaitingCommit } from '../../database/session.ts';
 import { forEachEntry, type SortedMap } from '../../database/sorted-map.ts';
 import { AppendLog } from '../../engine/containers/append-log.ts';
-import type { ActorId, Effect } from '../../engine/effect.ts';
+import type { ActorId, Delivery, Effect, Message, Rule } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { BinlogEntry, LoggedRecord, RowChange } from '../binlog/entry.ts';
 import type { VolumeBlock } from '../blocks.ts';
 import type { BaselineConfig } from '../config.ts';
 
-/** A mirrored block write that is in progress. */
 export interface PendingBlockWrite {
   readonly id: number;
   readonly block: VolumeBlock;
@@ -84,7 +83,6 @@ interface PageVersion {
   readonly page: Page;
 }
 
-/** An outstanding page read and the sessions waiting for it. */
 interface PendingPageRead {
   readonly page: PageNo;
   readonly sessions: readonly (SessionId | null)[];
@@ -142,6 +140,8 @@ export interface MysqlInstance extends InstanceMemory {
   /** When the instance last opened or stopped. */
   readonly sinceUs: Micros;
 }
+
+export type MysqlRule<M extends Message = Message> = Rule<MysqlInstance, Delivery<M>>;
 
 /** The in-memory state of an instance, which is lost in a crash. */
 export interface InstanceMemory {

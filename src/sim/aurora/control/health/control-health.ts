@@ -5,14 +5,8 @@
  * the health checks are a protocol choice). With `detection.checksNodes`, `node-checks.ts` takes
  * their place.
  */
-import {
-  arm,
-  type Delivery,
-  type Effect,
-  NO_EFFECTS,
-  type RuleResult,
-  send,
-} from '../../../engine/effect.ts';
+
+import { arm, type Effect, NO_EFFECTS, type RuleResult, send } from '../../../engine/effect.ts';
 import { signal } from '../../../engine/signal.ts';
 import type { HealthyMessage } from '../../messages/recovery-messages.ts';
 import { engineHasRule } from '../../settings/engine-version.ts';
@@ -22,6 +16,7 @@ import {
   hostOfSegment,
   type SegmentId,
 } from '../../volume/topology.ts';
+import type { ControlRule } from '../control-state.ts';
 import { type ControlPlaneState, isZoneAvailableFor } from '../control-state.ts';
 import { requestReplacements } from '../control-suspects.ts';
 import { recordAvailableSegments } from '../recovery-timeout.ts';
@@ -82,12 +77,10 @@ function sendHealthChecks(
 }
 
 /** Marks a storage node as having responded to the current health check. */
-export function onHealthCheckReply(
-  before: ControlPlaneState,
-  reply: Delivery<HealthyMessage>,
-): RuleResult<ControlPlaneState> {
-  return [recordNodeReply(recordAvailableSegments(before, reply), reply.from), NO_EFFECTS];
-}
+export const onHealthCheckReply: ControlRule<HealthyMessage> = (before, reply) => [
+  recordNodeReply(recordAvailableSegments(before, reply), reply.from),
+  NO_EFFECTS,
+];
 
 /**
  * Resends the check to nodes that have not responded. After the last attempt, starts replacing

@@ -4,7 +4,8 @@
  * control plane checks every node instead, and replaces all segments of a silent one together
  * (SIGMOD'17 §2.2; the checks are a protocol choice).
  */
-import { arm, type Delivery, NO_EFFECTS, type RuleResult, send } from '../../../engine/effect.ts';
+
+import { arm, NO_EFFECTS, type RuleResult, send } from '../../../engine/effect.ts';
 import { signal } from '../../../engine/signal.ts';
 import type { Micros } from '../../../engine/time.ts';
 import type {
@@ -21,7 +22,7 @@ import {
   zoneOfHost,
 } from '../../volume/topology.ts';
 import { onMembershipRecorded } from '../control-membership.ts';
-import type { ControlPlaneState } from '../control-state.ts';
+import type { ControlPlaneState, ControlRule } from '../control-state.ts';
 import { requestReplacements } from '../control-suspects.ts';
 import { currentMemberships } from '../repair-state.ts';
 
@@ -103,17 +104,14 @@ export function recordNodeReply(before: ControlPlaneState, host: HostId): Contro
 }
 
 /** A segment's report during a repair also shows that its node is back, sooner than the next check. */
-export function onSegmentReport(
-  control: ControlPlaneState,
-  report: Delivery<MembershipRecordedMessage>,
-): RuleResult<ControlPlaneState> {
+export const onSegmentReport: ControlRule<MembershipRecordedMessage> = (control, report) => {
   const { settings, missedChecks } = control.repair;
   const next =
     missedChecks.size === 0
       ? control
       : recordNodeReply(control, hostOfSegment(settings, report.message.segment));
   return onMembershipRecorded(next, report);
-}
+};
 
 function replaceNodes(
   control: ControlPlaneState,
@@ -131,10 +129,10 @@ function replaceNodes(
  * Starts replacing a member that the writer suspects has failed (SIGMOD'18 §4.1). If its node is
  * missing the checks too, they decide, so that all of the node's segments are replaced together.
  */
-export function onSegmentSuspected(
-  control: ControlPlaneState,
-  { message: { segment }, from }: Delivery<SuspectSegmentMessage>,
-): RuleResult<ControlPlaneState> {
+export const onSegmentSuspected: ControlRule<SuspectSegmentMessage> = (
+  control,
+  { message: { segment }, from },
+) => {
   const { repair, detection } = control;
   const host = hostOfSegment(repair.settings, segment);
   const isLeftToChecks =
@@ -143,4 +141,4 @@ export function onSegmentSuspected(
   return isLeftToChecks
     ? [control, NO_EFFECTS]
     : requestReplacements(control, [segment], 'suspected', from);
-}
+};

@@ -61,13 +61,8 @@ function describeRequest({
   }
 }
 
-/** Narrators for the application's requests, its connections and DNS. */
 export const APPLICATION_NARRATORS: NoteNarrators<ApplicationNote['type']> = {
-  request: (note) => ({
-    ...describeRequest(note),
-    rule: PUBLISHED_RULES.connectionPool,
-    refs: { instances: note.instance === null ? [] : [note.instance] },
-  }),
+  request: (note) => ({ ...describeRequest(note), rule: PUBLISHED_RULES.connectionPool }),
   connection: ({ endpoint, instance, state }) => ({
     glyph: state === 'opened' ? 'heal' : state === 'expired' ? 'setting' : 'fail',
     sentence: `Application ${state === 'opened' ? 'opens' : 'closes'} a connection to ${instance}`,

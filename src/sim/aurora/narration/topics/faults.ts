@@ -211,7 +211,7 @@ function describeInstanceState(
   const { instance: id, state, cachedPages, cause } = note;
   if (cause !== undefined) {
     const { phrase, ...text } = MANAGED_RESTART_TEXT[cause];
-    return { ...text, sentence: `${nameOf(id)} ${phrase}`, refs: { instances: [id] } };
+    return { ...text, sentence: `${nameOf(id)} ${phrase}` };
   }
   const survives = cachedPages !== undefined;
   const { glyph } = INSTANCE_STATE_TEXT[state];
@@ -219,7 +219,7 @@ function describeInstanceState(
     survives ? survivingCacheText(formatCount(cachedPages, 'page')) : INSTANCE_STATE_TEXT
   )[state];
   const rule = survives ? PUBLISHED_RULES.survivableCache : PUBLISHED_RULES.instanceFails;
-  return { glyph, sentence: `${nameOf(id)} ${phrase}`, why, rule, refs: { instances: [id] } };
+  return { glyph, sentence: `${nameOf(id)} ${phrase}`, why, rule };
 }
 
 type NodeState = NoteOf<'node'>['state'];

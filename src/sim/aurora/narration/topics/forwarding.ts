@@ -4,7 +4,6 @@ import type { NoteNarrators } from '../narration-line.ts';
 import { PUBLISHED_RULES } from '../rules.ts';
 import { sessionDisplayName } from './sql.ts';
 
-/** Narrators for write forwarding and for the read consistency of forwarding sessions. */
 export const FORWARDING_NARRATORS: NoteNarrators<ForwardingNote['type']> = {
   forwarded: ({ replica, session, writer }, { nameOf }) => ({
     glyph: 'sql',
@@ -18,7 +17,6 @@ export const FORWARDING_NARRATORS: NoteNarrators<ForwardingNote['type']> = {
     sentence: `${replica} receives the writer’s reply for ${sessionDisplayName(session)} after ${formatDuration(waitedUs)}`,
     why: 'The change itself arrives in the redo stream, and becomes visible once it is durable.',
     rule: PUBLISHED_RULES.forwarding,
-    refs: { instances: [replica] },
   }),
   'forward-cancelled': ({ replica, session, cause }, { nameOf, reporter }) => ({
     glyph: 'undo',
@@ -32,13 +30,11 @@ export const FORWARDING_NARRATORS: NoteNarrators<ForwardingNote['type']> = {
     sentence: `${replica} delays a read by ${sessionDisplayName(session)} ${needs === null ? 'to ask the writer for its latest commit' : `until it reaches LSN ${needs}`}`,
     why: `The replica has applied redo only up to LSN ${vdl}.`,
     rule: PUBLISHED_RULES.readConsistency,
-    refs: { instances: [replica] },
   }),
   'read-admitted': ({ replica, session, level, vdl, written, waitedUs }) => ({
     glyph: 'sql',
     sentence: `${replica} lets ${sessionDisplayName(session)} read ${waitedUs > 0 ? `after ${formatDuration(waitedUs)}` : 'immediately'}${written > vdl ? ', before that session’s write is visible' : ''}`,
     why: `The replica has reached LSN ${vdl}, which is enough for ${level} consistency.`,
     rule: PUBLISHED_RULES.readConsistency,
-    refs: { instances: [replica] },
   }),
 };

@@ -4,7 +4,6 @@ import { groupLabel } from '../format.ts';
 import type { NoteNarrators } from '../narration-line.ts';
 import { PUBLISHED_RULES } from '../rules.ts';
 
-/** Narrators for adding a protection group to the volume. */
 export const GROWTH_NARRATORS: NoteNarrators<VolumeGrowthNote['type']> = {
   'growth-asked': ({ group, by }, { nameOf }) => ({
     glyph: 'wait',

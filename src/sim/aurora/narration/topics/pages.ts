@@ -11,7 +11,6 @@ import {
 } from '../narration-line.ts';
 import { PUBLISHED_RULES, type PublishedRule } from '../rules.ts';
 
-/** Narrators for page reads from storage and for cache eviction. */
 export const PAGE_NARRATORS: NoteNarrators<PageReadNote['type']> = {
   'page-requested': describePageRequest,
   'page-base': describeBasePage,

@@ -12,7 +12,6 @@ import {
 import { PUBLISHED_RULES } from '../rules.ts';
 import { sessionDisplayName, txnDisplayName } from './sql.ts';
 
-/** Narrators for the redo stream from the writer to its replicas. */
 export const REPLICA_NARRATORS: NoteNarrators<ReplicaNote['type']> = {
   'stream-sent': describeStreamSent,
   'stream-received': ({ replica, records, last, vdl }, { nameOf }) => ({

@@ -22,7 +22,6 @@ export function sessionDisplayName(session: SessionId | null): string {
 export const txnDisplayName = (txn: TxnId): string =>
   txn === SYSTEM_TXN ? 'the engine' : `txn ${txn}`;
 
-/** Narrators for SQL statements and transactions. */
 export const SQL_NARRATORS: NoteNarrators<SqlNote['type']> = {
   statement: ({ instance, session, text }, { nameOf, notes }) => ({
     glyph: 'sql',

@@ -52,11 +52,5 @@ export function describeWriterPatch(
 ): NoteDescription {
   const [glyph, phrase, why] = patchStateText(patch);
   const sentence = `${nameOf(patch.instance)} ${phrase}`;
-  return {
-    glyph,
-    sentence,
-    why,
-    rule: PUBLISHED_RULES.zeroDowntime,
-    refs: { instances: [patch.instance] },
-  };
+  return { glyph, sentence, why, rule: PUBLISHED_RULES.zeroDowntime };
 }

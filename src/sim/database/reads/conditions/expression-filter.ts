@@ -102,7 +102,6 @@ function evaluateSide(
   return ok(as === 'text' ? comparisonKey(value, collation) : normalizeDateTime(String(value), 6));
 }
 
-/** True if evaluating the comparison for this row divides by zero. */
 export const comparisonDividesByZero = (row: readonly Value[], filter: ExpressionFilter): boolean =>
   [filter.left, filter.right].some((term) => !evaluateSide(filter, term, row).ok);
 

@@ -2,6 +2,7 @@ import { requireKnownDistinct, requireKnownOrder } from '../collation/doubts.ts'
 import { type Collation, comparisonKey } from '../collation/sort-keys.ts';
 import type { Key, Value } from '../ids.ts';
 import type { AggregateName } from '../statements/select.ts';
+import { formatDecimal } from '../statements/typed-value.ts';
 import { compareValues, distinctBy } from './order.ts';
 
 /** Computes an SQL aggregate over `all`, ignoring NULL values. */
@@ -68,7 +69,5 @@ function bigintToValue(sum: bigint): Value {
 function average(sum: bigint, count: bigint): Value {
   const magnitude = sum < 0n ? -sum : sum;
   const scaled = (magnitude * 20_000n + count) / (count * 2n);
-  const digits = String(scaled).padStart(5, '0');
-  const sign = sum < 0n && scaled > 0n ? '-' : '';
-  return `${sign}${digits.slice(0, -4)}.${digits.slice(-4)}`;
+  return formatDecimal(sum < 0n ? -scaled : scaled, 4);
 }

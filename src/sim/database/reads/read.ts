@@ -17,6 +17,7 @@ import { type CatalogBody, catalogBodyOf } from '../pages/page.ts';
 import { rejectionOf } from '../refusal.ts';
 import type { ShowStatement } from '../statements/definition.ts';
 import { padRowToSchema } from '../statements/pad-row.ts';
+import type { Select } from '../statements/select.ts';
 import { INSTANCE_ONLY_ERROR, type QueryResult, type Statement } from '../statements/statement.ts';
 import type { Table } from '../statements/table.ts';
 import { toDisplayValue } from '../statements/typed-value.ts';
@@ -38,7 +39,6 @@ import { evaluateSelectValues, selectValuesResult } from './values.ts';
 import { visibleTable } from './visible-table.ts';
 import { isRowSelected, planRowSelection } from './where.ts';
 
-type Select = Extract<Statement, { readonly kind: 'select' }>;
 export type ReadStatement =
   Extract<Statement, { readonly kind: 'select' | 'values' | 'explain' | 'use' }> | ShowStatement;
 

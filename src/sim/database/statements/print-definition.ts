@@ -89,17 +89,9 @@ function printTableOptions(statement: CreateTable): readonly string[] {
 const printIfNotExists = (ifMissing: boolean): string => (ifMissing ? 'IF NOT EXISTS ' : '');
 
 function printColumn(column: ColumnDefinition, printName: typeof printIdentifier): string {
-  const {
-    name: columnName,
-    type,
-    notNull,
-    default: defaultValue,
-    counts,
-    renews,
-    comment,
-  } = column;
+  const { name, type, notNull, default: defaultValue, counts, renews, comment } = column;
   const parts = [
-    printName(columnName),
+    printName(name),
     printColumnType(type),
     ...(column.collate ? [column.collate === '_bin' ? 'BINARY' : `COLLATE ${column.collate}`] : []),
     ...(notNull ? ['NOT NULL'] : []),
@@ -143,18 +135,9 @@ export function toCreateTable({
 }
 
 function toColumnDefinition(column: Column): ColumnDefinition {
-  const {
-    name: columnName,
-    type,
-    nullable,
-    default: value,
-    stamps,
-    counts,
-    renews,
-    comment,
-  } = column;
+  const { name, type, nullable, default: value, stamps, counts, renews, comment } = column;
   return {
-    name: columnName,
+    name,
     type,
     notNull: !nullable,
     ...(stamps

@@ -1,9 +1,14 @@
 import { mapped } from '../../engine/containers/arrays.ts';
 import { printDdl } from './print-definition.ts';
-import { printRowSelection, printSelect } from './print-select.ts';
+import { printArithmetic, printRowSelection, printSelect } from './print-select.ts';
 import { printSystemStatement } from './print-system.ts';
-import { printIdentifier, printTableName, printValueExpr } from './print-tokens.ts';
-import { printAssignedExpression, printUtilityStatement } from './print-utility.ts';
+import {
+  printAliasedValue,
+  printIdentifier,
+  printLiteral,
+  printTableName,
+  printValueExpr,
+} from './print-tokens.ts';
 import type { Assignment, IsolationLevel, Statement } from './statement.ts';
 
 /**
@@ -28,14 +33,21 @@ export function printStatement(statement: Statement): string {
     case 'savepoint':
     case 'rollback-to':
     case 'release-savepoint':
+      return `${statement.kind.replace('-', ' ').toUpperCase()} ${printIdentifier(statement.name)}`;
     case 'set-lock-wait':
+      return `SET innodb_lock_wait_timeout = ${statement.seconds}`;
     case 'set-foreign-key-checks':
+      return `SET foreign_key_checks = ${Number(statement.on)}`;
     case 'show-databases':
+      return `SHOW DATABASES${printLike(statement.like)}`;
     case 'show-tables':
+      return `SHOW TABLES${statement.database ? ` FROM ${printIdentifier(statement.database)}` : ''}${printLike(statement.like)}`;
     case 'describe':
+      return `SHOW COLUMNS FROM ${printTableName(statement.table)}`;
     case 'show-create-table':
+      return `SHOW CREATE TABLE ${printTableName(statement.table)}`;
     case 'values':
-      return printUtilityStatement(statement);
+      return `SELECT ${statement.columns.map(printAliasedValue).join(', ')}`;
     case 'use':
       return `USE ${printIdentifier(statement.database)}`;
     case 'create-database':
@@ -57,6 +69,9 @@ export function printStatement(statement: Statement): string {
       return `EXPLAIN ${printStatement(statement.of)}`;
   }
 }
+
+const printLike = (pattern: string | undefined): string =>
+  pattern === undefined ? '' : ` LIKE ${printLiteral(pattern)}`;
 
 function printBegin({ readOnly, snapshot }: StatementOfKind<'begin'>): string {
   const modes = [
@@ -84,10 +99,14 @@ function printInsert({ table, columns, rows, onDuplicate }: StatementOfKind<'ins
 }
 
 const printAssignments = (set: readonly Assignment[]): string =>
-  mapped(set, printAssignment).join(', ');
+  mapped(set, (each) => `${printIdentifier(each.column)} = ${printAssigned(each)}`).join(', ');
 
-function printAssignment(assignment: Assignment): string {
-  const column = printIdentifier(assignment.column);
-  if ('value' in assignment) return `${column} = ${printValueExpr(assignment.value)}`;
-  return `${column} = ${printAssignedExpression(assignment)}`;
+function printAssigned(assignment: Assignment): string {
+  if ('value' in assignment) return printValueExpr(assignment.value);
+  if ('inserted' in assignment) return `VALUES(${printIdentifier(assignment.inserted)})`;
+  if ('term' in assignment) return printArithmetic(assignment.term);
+  const { of, plus } = assignment;
+  if (plus === 0) return printIdentifier(of);
+  const amount = String(plus);
+  return `${printIdentifier(of)} ${amount.startsWith('-') ? '-' : '+'} ${amount.replace('-', '')}`;
 }

@@ -11,8 +11,9 @@ import { type SignalDelivery, signal } from '../../engine/signal.ts';
 import { upsertById } from '../access/forwarding.ts';
 import type { QueryMessage } from '../messages/messages.ts';
 import type { RestoreDataMessage, RestoredGroup } from '../messages/messages-maintenance.ts';
-import { failureEffects, replyWithError, resultEffects } from '../messages/reply.ts';
+import { replyWithError } from '../messages/reply.ts';
 import { note } from '../notes/note.ts';
+import { failureEffects, resultEffects } from '../notes/statement-effects.ts';
 import {
   getRestoredPage,
   newRestoredVolume,

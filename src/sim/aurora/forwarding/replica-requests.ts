@@ -18,8 +18,8 @@ import type { Micros } from '../../engine/time.ts';
 import { armForwardTimer, IDLE_TIMEOUT_ERROR } from '../access/forwarding.ts';
 import type { QueryMessage } from '../messages/messages.ts';
 import type { ForwardRequest } from '../messages/messages-forwarding.ts';
-import { failureEffects, resultEffects } from '../messages/reply.ts';
 import { note } from '../notes/note.ts';
+import { failureEffects, resultEffects } from '../notes/statement-effects.ts';
 import {
   abortForwardedTransaction,
   FORWARD_RETRY_US,

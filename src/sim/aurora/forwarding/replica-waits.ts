@@ -8,8 +8,8 @@ import type {
   ForwardResponse,
   ForwardTimerMessage,
 } from '../messages/messages-forwarding.ts';
-import { failureEffects } from '../messages/reply.ts';
 import { note } from '../notes/note.ts';
+import { failureEffects } from '../notes/statement-effects.ts';
 import {
   abortForwardedTransaction,
   FORWARD_RETRY_US,

@@ -1,9 +1,7 @@
 import type { SessionId } from '../../database/ids.ts';
 import { clientOfSession } from '../../database/statements/connections.ts';
 import type { ErrorCode, QueryResult } from '../../database/statements/statement.ts';
-import type { ActorId } from '../../engine/effect.ts';
 import { type Effect, send } from '../../engine/effect.ts';
-import { note } from '../notes/note.ts';
 import type { QueryReply } from './messages.ts';
 
 /** Default values for the fields of a `QueryReply`. */
@@ -74,29 +72,3 @@ export function replyWithError(
   const reply: QueryReply = { ...EMPTY_REPLY, session, problem, ...(code && { code }) };
   return send(clientOfSession(session), withTransactionStatus(reply, endsTransaction));
 }
-
-/** Logs that a statement has failed on an instance, and sends the error to its client. */
-export const failureEffects = (
-  { id: instance }: { readonly id: ActorId },
-  session: SessionId,
-  problem: string,
-  reply: (session: SessionId, problem: string) => Effect = replyWithError,
-): readonly Effect[] => [
-  note({ type: 'statement-failed', instance, session, problem }),
-  reply(session, problem),
-];
-
-/** Logs that a statement that wrote nothing has succeeded, and sends the result to its client. */
-export const resultEffects = (
-  { id: instance }: { readonly id: ActorId },
-  session: SessionId,
-  result: QueryResult,
-): readonly Effect[] => [
-  note({
-    type: 'replied',
-    instance,
-    session,
-    rows: result.kind === 'rows' ? result.rows.length : 0,
-  }),
-  replyWithResult(session, result),
-];

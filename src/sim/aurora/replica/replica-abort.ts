@@ -1,6 +1,6 @@
 import { disarm, type Effect, type RuleResult } from '../../engine/effect.ts';
 import { statusQueryTimerName } from '../access/status-query.ts';
-import { failureEffects } from '../messages/reply.ts';
+import { failureEffects } from '../notes/statement-effects.ts';
 import { abortAllForwarding } from './forwarding-session.ts';
 import { cloneReplica, type Replica } from './replica.ts';
 import { abortedSessions, type SnapshotLossCause } from './replica-transactions.ts';

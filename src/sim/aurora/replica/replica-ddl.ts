@@ -14,8 +14,9 @@ import { peekPage } from '../../database/pages/page-cache.ts';
 import { findTable } from '../../database/reads/catalog-lookup.ts';
 import type { Effect } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
-import { failureEffects, replyWithDisconnect } from '../messages/reply.ts';
+import { replyWithDisconnect } from '../messages/reply.ts';
 import { note } from '../notes/note.ts';
+import { failureEffects } from '../notes/statement-effects.ts';
 import { engineHasRule } from '../settings/engine-version.ts';
 import {
   abortForwardedTransaction,

@@ -22,14 +22,13 @@ import {
 import { reserveVcpu } from '../access/vcpus.ts';
 import type { QueryMessage, ReadPageResponse, ReadRefusedMessage } from '../messages/messages.ts';
 import {
-  failureEffects,
   replyWithDisconnect,
   replyWithError,
   replyWithRefusal,
   replyWithResult,
-  resultEffects,
 } from '../messages/reply.ts';
 import { note } from '../notes/note.ts';
+import { failureEffects, resultEffects } from '../notes/statement-effects.ts';
 import { engineHasRule } from '../settings/engine-version.ts';
 import { hasMutation } from '../settings/mutations.ts';
 import { isFullSegment } from '../volume/membership.ts';

@@ -2,7 +2,7 @@ import { ACTION_PROVIDERS } from '../../scenario/acts/acts.ts';
 import type { EntityRef } from '../store/app-store.ts';
 import { isSandboxScreen } from '../store/navigation/screen.ts';
 import { performActWithToast, selectedNodeOrInstance, selectedZone } from './acts.ts';
-import type { Command, CommandContext } from './command.ts';
+import type { CommandContext, CommandSpec } from './command.ts';
 
 /** Returns what a key acts on: the selection, or else the machine or zone that has the focus. */
 export function commandSubject({
@@ -21,7 +21,7 @@ export function commandSubject({
 export const entityActionCommands = (
   { player, store, shell }: CommandContext,
   group: 'Workload' | 'Fault',
-): readonly Command[] =>
+): readonly CommandSpec[] =>
   ACTION_PROVIDERS.flatMap((provider) => {
     if (provider.keys === undefined || provider.group !== group) return [];
     const { id, keys, synonyms, targets } = provider;
@@ -33,7 +33,6 @@ export const entityActionCommands = (
     const action = () => provider.action(player.view(), targetOf(subject(), player.view()));
     return {
       id,
-      group,
       keywords: synonyms,
       keys: [keys],
       title: () => action().title,

@@ -4,7 +4,6 @@ import { hasStartedOver, undoStartOver } from '../run/start-over.ts';
 import { undoAndReturn } from '../run/undo-and-return.ts';
 import { answerNow } from '../sql-console/answer-now.ts';
 import { isPausedOrWaiting, playUntilReply } from '../sql-console/play-until-reply.ts';
-import type { AppState } from '../store/app-store.ts';
 import { showView } from '../store/covered-view.ts';
 import type { CommandContext, CommandSpec } from './command.ts';
 import { commandSubject, entityActionCommands } from './entity-actions.ts';
@@ -41,8 +40,6 @@ const killPrompt = ({ store, director }: CommandContext): CommandSpec => ({
   },
 });
 
-const isOnSandbox = ({ screen }: AppState): boolean => screen.kind === 'first';
-
 const historyCommands = ({ player, store, stepper }: CommandContext): readonly CommandSpec[] => [
   {
     id: 'undo',
@@ -53,7 +50,8 @@ const historyCommands = ({ player, store, stepper }: CommandContext): readonly C
     run: () => {
       if (stepper.isActive()) void stepper.undo();
       else if (hasStartedOver(player)) player.keepPlayingAcross(() => undoStartOver(player));
-      else if (isOnSandbox(store.getState())) player.keepPlayingAcross(() => undoAndReturn(player));
+      else if (store.getState().screen.kind === 'first')
+        player.keepPlayingAcross(() => undoAndReturn(player));
       else player.undo();
       store.getState().dismissActions();
     },

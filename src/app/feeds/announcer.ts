@@ -46,11 +46,6 @@ export interface AnnouncerState {
   readonly state: PlayerState;
 }
 
-export interface AnnouncerResult {
-  readonly nextState: AnnouncerState;
-  readonly message: string | null;
-}
-
 const segmentAvailabilityText = ({ id, healthy, copies }: GroupView): string =>
   `Group ${id} has ${healthy} of ${copies} copies available`;
 
@@ -145,14 +140,13 @@ export function nextAnnouncement(
   previous: AnnouncerState,
   input: AnnouncerInput,
   verbosity: AnnouncementVerbosity,
-): AnnouncerResult {
+): { readonly nextState: AnnouncerState; readonly message: string | null } {
   const { nowMs, state, count } = input;
   // Wait until a step or seek has finished before announcing it.
-  if (state === 'stepping' || state === 'seeking')
-    return { nextState: { ...previous, state }, message: null };
+  const isMoving = state === 'stepping' || state === 'seeking';
   const playing = state === 'playing';
   const minGapMs = playing ? PLAYING_INTERVAL_MS : previous.state === 'playing' ? MIN_GAP_MS : 0;
-  if (nowMs - previous.lastAnnouncedMs < minGapMs)
+  if (isMoving || nowMs - previous.lastAnnouncedMs < minGapMs)
     return { nextState: { ...previous, state }, message: null };
   const sentence = playing
     ? playbackAnnouncement(previous, input)

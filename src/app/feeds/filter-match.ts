@@ -1,6 +1,5 @@
 import type { KeyEventKind } from '../../sim/aurora/narration/key-events.ts';
 import type { NarrationGlyph, NarrationLine } from '../../sim/aurora/narration/narration-line.ts';
-import type { LsnRange } from '../../sim/aurora/volume/record.ts';
 import type { InstancePlacement } from '../../sim/aurora/volume/topology.ts';
 import { zoneOfInstance } from '../../sim/aurora/volume/topology.ts';
 import { unreachable } from '../../sim/engine/assert.ts';
@@ -30,9 +29,6 @@ const CLUSTER_CHANGE_KINDS: readonly KeyEventKind[] = [
 ];
 const READ_GLYPHS: readonly NarrationGlyph[] = ['page', 'page-request'];
 
-const containsLsn = (range: LsnRange, lsn: number): boolean =>
-  range.first <= lsn && lsn <= range.last;
-
 export function refersToEntity(
   { refs }: NarrationLine,
   { kind, id }: EntityRef,
@@ -48,7 +44,7 @@ export function refersToEntity(
     case 'group':
       return refs.groups.includes(Number(id));
     case 'record':
-      return refs.lsns.some((range) => containsLsn(range, Number(id)));
+      return refs.lsns.some(({ first, last }) => first <= Number(id) && Number(id) <= last);
     case 'transaction':
       return refs.txns.includes(Number(id));
     case 'page':

@@ -11,11 +11,11 @@ import type { Act, SqlAct } from '../../sim/aurora/intervention.ts';
 import type { QueryReply } from '../../sim/aurora/messages/messages.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import { clientOfSession } from '../../sim/database/statements/connections.ts';
-import type { QueryResult, Statement } from '../../sim/database/statements/statement.ts';
+import type { Statement } from '../../sim/database/statements/statement.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 import { formatCount } from '../../text/format.ts';
-import type { ResultTable, SqlOutcome, SqlResponseInfo } from '../store/app-store.ts';
+import type { ResultTable, SqlOutcome } from '../store/app-store.ts';
 import type { ReplicaWait } from '../store/sql-sessions.ts';
 import {
   describeSqlFailure,
@@ -126,7 +126,7 @@ export class SqlOutcomeTracker {
     replies.push(inTransaction ? reply : explainNoOpCommit(statement, reply));
     if (replies.length < act.statements.length && reply.problem === null) return;
     const txn = reply.commit?.txn ?? null;
-    const replyInfo = {
+    const response = {
       from,
       latencyUs: timeUs - submittedUs,
       txn,
@@ -136,7 +136,7 @@ export class SqlOutcomeTracker {
     this.#outcomes.set(
       act,
       reply.problem === null
-        ? successOutcome(act, replies, replyInfo)
+        ? { kind: 'result', tables: resultTables(act, replies), response, pages: [] }
         : {
             kind: 'problem',
             message: describeSqlFailure(failure),
@@ -161,21 +161,15 @@ function explainNoOpCommit(statement: Statement | undefined, reply: QueryReply):
   };
 }
 
-function successOutcome(
+const resultTables = (
   { statements }: SqlAct,
   replies: readonly QueryReply[],
-  response: SqlResponseInfo,
-): FinalSqlOutcome {
-  const tables = replies.flatMap(({ result }, i) =>
-    result ? [toResultTable(result, statements[i]?.kind === 'explain')] : [],
-  );
-  return { kind: 'result', tables, response, pages: [] };
-}
-
-function toResultTable(result: QueryResult, isExplain: boolean): ResultTable {
-  if (result.kind === 'done')
-    return { columns: [], rows: [], message: result.says, warnings: result.warnings, isExplain };
-  const { columns, rows } = result;
-  const message = formatCount(rows.length, 'row');
-  return { columns, rows, message, isExplain };
-}
+): readonly ResultTable[] =>
+  replies.flatMap(({ result }, i): ResultTable | [] => {
+    if (!result) return [];
+    const isExplain = statements[i]?.kind === 'explain';
+    if (result.kind === 'done')
+      return { columns: [], rows: [], message: result.says, warnings: result.warnings, isExplain };
+    const { columns, rows } = result;
+    return { columns, rows, message: formatCount(rows.length, 'row'), isExplain };
+  });

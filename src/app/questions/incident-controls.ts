@@ -39,14 +39,10 @@ export class IncidentControls {
 
   /** The incident that the sandbox shows, or null if it shows something else. */
   get question(): IncidentQuestion | null {
-    const question = this.#loadedQuestion();
-    return question?.owns(this.#deps.player.run()) ? question : null;
-  }
-
-  #loadedQuestion(): IncidentQuestion | null {
-    const { question } = this.#deps.questions;
-    const { hidesTools } = this.#deps.store.getState();
-    return hidesTools && question instanceof IncidentQuestion ? question : null;
+    const { questions, store, player } = this.#deps;
+    const { question } = questions;
+    const isShown = store.getState().hidesTools && question instanceof IncidentQuestion;
+    return isShown && question.owns(player.run()) ? question : null;
   }
 
   attempts(): AttemptStack | null {

@@ -163,9 +163,6 @@ function parseSettings(text: string | null): UserSettings {
   }
 }
 
-const formatSettings = (settings: UserSettings): string =>
-  JSON.stringify({ ...settings, ...CURRENT_SETTINGS_MARK });
-
 /**
  * Creates the settings storage on top of `localStorage`. It takes a getter because even accessing
  * `localStorage` can throw.
@@ -193,9 +190,10 @@ export function createSettingsStorage(getStorage: () => KeyValueStorage | null):
       attempt((storage) => parseSettings(storage.getItem(SETTINGS_STORAGE_KEY)), DEFAULT_SETTINGS),
     update: (change) =>
       attempt((storage) => {
+        const settings = change(parseSettings(storage.getItem(SETTINGS_STORAGE_KEY)));
         storage.setItem(
           SETTINGS_STORAGE_KEY,
-          formatSettings(change(parseSettings(storage.getItem(SETTINGS_STORAGE_KEY)))),
+          JSON.stringify({ ...settings, ...CURRENT_SETTINGS_MARK }),
         );
         return true;
       }, false),

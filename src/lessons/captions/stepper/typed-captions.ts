@@ -31,11 +31,9 @@ import { progressInGroup } from './write-acks.ts';
 const MAX_SQL_LENGTH = 90;
 
 function sqlOf(moment: AnyMoment): string {
-  const { select } = isWriteMoment(moment) ? { select: null } : moment.request;
-  const text = isWriteMoment(moment)
-    ? moment.request.text
-    : select && printStatement(select.statement);
-  return shorten(text ?? '', MAX_SQL_LENGTH);
+  if (isWriteMoment(moment)) return shorten(moment.request.text, MAX_SQL_LENGTH);
+  const { select } = moment.request;
+  return select ? shorten(printStatement(select.statement), MAX_SQL_LENGTH) : '';
 }
 
 /** Each change of a row first logs the old row as undo. */

@@ -6,6 +6,7 @@ import { type Act, isDropAct } from '../../../../sim/aurora/intervention.ts';
 import { minQuorumSize } from '../../../../sim/aurora/volume/quorum.ts';
 import { blocksWrites, findCondition } from '../../../../status/cluster/condition.ts';
 import { hasManyNodes } from '../../../../status/components/nodes.ts';
+import type { Claim } from '../../../../text/caption.ts';
 import {
   capitalize,
   formatList,
@@ -102,21 +103,18 @@ function prospectsCaption(moment: WriteMoment, act: Act): StepCaption {
   const counts = early.length > 0 ? ` ${formatList(early)} acknowledged before failing.` : '';
   const supply = ({ length }: readonly unknown[]): string =>
     `${spellNumber(length)} ${plural(length, 'is', 'are')} possible${here}.${counts}`;
+  const stalls = (detail: string, claim: Claim): StepCaption =>
+    actResultCaption(moment, act, {
+      id: 'step.will-stall',
+      effect: 'this write will stall',
+      detail,
+      claim,
+    });
+  const few = possible.length === 0 ? `no node${here} can send one.` : `only ${supply(possible)}`;
   if (!formsWriteQuorum(moment, possible))
-    return actResultCaption(moment, act, {
-      id: 'step.will-stall',
-      effect: 'this write will stall',
-      detail: `${needs}, but ${possible.length === 0 ? `no node${here} can send one.` : `only ${supply(possible)}`}`,
-      claim: { missingSegments: { min: 1 } },
-    });
+    return stalls(`${needs}, but ${few}`, { missingSegments: { min: 1 } });
   const other = explainOtherGroup(moment);
-  if (other)
-    return actResultCaption(moment, act, {
-      id: 'step.will-stall',
-      effect: 'this write will stall',
-      detail: other,
-      claim: { isDurable: false },
-    });
+  if (other) return stalls(other, { isDurable: false });
   if (needsSecondTry(moment)) return delayedCaption(moment, act);
   const verdict = stepActKind(act) === 'fault' ? 'can still commit' : 'can continue';
   // A later act must not seem to give back a dropped ack.

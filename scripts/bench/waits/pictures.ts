@@ -1,4 +1,5 @@
 /** Benchmarks of the wait from opening a link until the picture of its moment is on screen. */
+import { COPIED_TALK_FRAGMENT } from '../../../src/app/tours/tour.testkit.ts';
 import { type BenchPage, withPage } from '../bench-page.ts';
 import type { Benchmark } from '../benchmark.ts';
 import { emulateNetwork, LATENCY_MS, waitForIdleBrowser } from '../page-loads.ts';
@@ -56,7 +57,10 @@ async function whenPictureShows(): Promise<number> {
   const { redoscope, benchPaints: paints = [] } = window;
   await redoscope.ready;
   const arrival = () => paints.find(({ simulatedUs }) => simulatedUs === redoscope.time());
-  const isBusy = () => !arrival() || document.querySelector('progress');
+  const isBusy = () =>
+    !arrival() ||
+    [...document.querySelectorAll('progress')].some((bar) => bar.checkVisibility()) ||
+    redoscope.displayList().some((shape) => /^Simulating/.test(Object(shape).text));
   for (let count = -1; count < paints.length || isBusy(); await delay(1_000)) count = paints.length;
   const firstPaintOf = (shape: unknown) =>
     paints.find(({ labels }) => labels.has(Object(shape).text));
@@ -74,17 +78,17 @@ const pictureBenchmark = (
   name: string,
   title: string,
   path: string,
-  maxRatio: number,
+  maxRatio?: number,
 ): Benchmark => ({
   id: `pictures/${name}`,
   measure: (build) =>
     withPage(build, { path, prepare }, async ({ page }) => {
       const value = await page.evaluate(whenPictureShows);
-      return [{ label: `${title}: picture`, unit: 'ms', value, maxRatio }];
+      return [{ label: `${title}: picture`, unit: 'ms', value, ...(maxRatio && { maxRatio }) }];
     }),
 });
 
-/** The budgets are ratios to release 2.0. */
+/** The budgets are ratios to release 2.0. The talk changes, so both builds open a copy of that release's. */
 export const PICTURE_BENCHMARKS: readonly Benchmark[] = [
   pictureBenchmark(
     'failover',
@@ -92,6 +96,13 @@ export const PICTURE_BENCHMARKS: readonly Benchmark[] = [
     sandboxLinkTo(LINKED_RUNS['10gb-failover']),
     0.85,
   ),
-  pictureBenchmark('compare', 'The talk’s failover beside MySQL', '#q=talk&m=14', 0.65),
-  pictureBenchmark('repair', 'The talk’s repair at 1 TB', '#q=talk&m=17', 0.75),
+  pictureBenchmark(
+    'compare',
+    'The talk’s failover beside MySQL',
+    `${COPIED_TALK_FRAGMENT}&m=12`,
+    0.65,
+  ),
+  pictureBenchmark('repair', 'The talk’s repair at 1 TB', `${COPIED_TALK_FRAGMENT}&m=14`, 0.75),
+  // Today's talk stops the workload before its repair, so this moment has fewer events.
+  { ...pictureBenchmark('todays-talk', 'Today’s talk at 1 TB', '#q=talk&m=17'), soloRounds: 7 },
 ];

@@ -9,6 +9,8 @@ it.each(SUBSET_FONT_NAMES)(
       readFile(subsetFontPath(name)),
       buildFontSubset(name),
     ]);
-    expect(checkedIn.equals(generated), 'run `npm run regenerate` to regenerate the subset').toBe(true);
+    expect(checkedIn.equals(generated), 'run `npm run regenerate` to regenerate the subset').toBe(
+      true,
+    );
   },
 );

@@ -36,6 +36,8 @@ if (stages.length === 0 || unknown) {
 const chosen = stages.filter(({ name }) => names.length === 0 || names.includes(name));
 const lanes = [...Map.groupBy(chosen, ({ name }) => name === 'fuzz').values()];
 const results = await Promise.allSettled(
-  lanes.map((lane) => concurrently(lane, { maxProcesses: 1, prefix: 'none', timings: true }).result),
+  lanes.map(
+    (lane) => concurrently(lane, { maxProcesses: 1, prefix: 'none', timings: true }).result,
+  ),
 );
 if (results.some(({ status }) => status === 'rejected')) process.exitCode = 1;

@@ -106,7 +106,7 @@ function parseNumber(value: unknown): number | string {
   );
 }
 
-export function parseFloatNode(node: AstNode): number {
+function parseFloatNode(node: AstNode): number {
   const value = Number(node['value']);
   return Number.isFinite(value) ? value : rejectSql(`${node['value']} is too large for a DOUBLE.`);
 }

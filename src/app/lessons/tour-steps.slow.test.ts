@@ -1,4 +1,5 @@
-import { describe, expect, it, vi } from 'vitest';
+import { setImmediate } from 'node:timers/promises';
+import { describe, expect, it } from 'vitest';
 import { QUESTION_NAMES } from '../../lessons/names.ts';
 import { tourFragment } from '../tours/tour.testkit.ts';
 import { openLesson } from './lesson.testkit.ts';
@@ -14,7 +15,7 @@ async function openTour(links: readonly string[], suffix = '&present', reducedMo
   const move = async (direction: 1 | -1): Promise<void> => {
     await press(() => app.director.remote(direction));
     // `quorum` opens without a link, so only its import shows that it is still loading.
-    await Promise.all([app.links.settled(), vi.dynamicImportSettled()]);
+    await Promise.all([app.links.settled(), setImmediate()]);
     await press(() => {});
   };
   const index = () => tours.state.getState()?.index;

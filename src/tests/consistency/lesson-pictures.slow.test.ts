@@ -1,5 +1,6 @@
 /** A lesson's picture draws the thing that its caption is about. */
-import { describe, expect, it, vi } from 'vitest';
+import { setImmediate } from 'node:timers/promises';
+import { describe, expect, it } from 'vitest';
 import { createTestApp } from '../../app/app.testkit.ts';
 import { IncidentControls } from '../../app/questions/incident-controls.ts';
 import { questionViewportInWindow } from '../../graphics/scene/lesson-diagrams/window.testkit.ts';
@@ -12,7 +13,7 @@ async function openLesson(hash: string) {
   const { player, questions } = app;
   async function settle(): Promise<void> {
     do {
-      await vi.dynamicImportSettled();
+      await setImmediate();
       frames.advance(500, 100);
     } while (player.state() !== 'paused');
   }

@@ -35,10 +35,7 @@ function namedColumn(statement: RowStatement, { columns }: Table): unknown {
   return statement.columns === 'count' ? null : statement.columns.at(-1);
 }
 
-export function tableOf(
-  getPage: ReturnType<typeof latestPages>,
-  statement: Statement,
-): Table | null {
+function tableOf(getPage: ReturnType<typeof latestPages>, statement: Statement): Table | null {
   const catalog = getPage(CATALOG_PAGE)?.body;
   if (catalog?.kind !== 'catalogue' || !isRowStatement(statement)) return null;
   // The session's database is not known here, so a bare name counts only if one database has it.

@@ -1,4 +1,5 @@
-import { describe, expect, it, vi } from 'vitest';
+import { setImmediate } from 'node:timers/promises';
+import { describe, expect, it } from 'vitest';
 import { HOME_START_POSITION } from '../../../scenario/home-run.ts';
 import { encodeLink } from '../../../scenario/links/link.ts';
 import { DEFAULT_RUN, findPreset } from '../../../scenario/presets.ts';
@@ -26,7 +27,7 @@ function operate(test: TestApp) {
   const entries = () => app.store.getState().sessions.flatMap(({ history }) => history);
   const settle = async (action?: unknown): Promise<void> => {
     for (let idle = 0; idle < 3; idle = app.player.state() === 'paused' ? idle + 1 : 0) {
-      await vi.dynamicImportSettled();
+      await setImmediate();
       frames.advance(500, 500);
     }
     await action;

@@ -1,5 +1,6 @@
 /** The checks of values and verdicts rely on IDs and wording, so they could go blind unnoticed. */
-import { expect, it, vi } from 'vitest';
+import { setImmediate } from 'node:timers/promises';
+import { expect, it } from 'vitest';
 import { createTimeline } from '../../../scenario/open.ts';
 import { openAppDriver } from './app-driver.testkit.ts';
 import { failOverOnOtherNodes, writeAndReadBack } from './compound-actions.testkit.ts';
@@ -8,7 +9,7 @@ import { checkValues } from './value-checks.testkit.ts';
 import { findFalseVerdicts } from './verdict-checks.testkit.ts';
 
 async function openSession(): Promise<Session> {
-  const driver = await openAppDriver(() => vi.dynamicImportSettled());
+  const driver = await openAppDriver(setImmediate);
   return new Session(driver, await driver.read(), ({ kind, message }) =>
     expect.fail(`${kind}: ${message}`),
   );

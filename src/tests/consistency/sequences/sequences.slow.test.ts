@@ -12,14 +12,16 @@
  * Add shrunk failures to `regressions.slow.test.ts`, new actions to `commands.testkit.ts` and new controls
  * to `app-screens.testkit.ts`.
  */
-import { expect, it, vi } from 'vitest';
+import { setImmediate } from 'node:timers/promises';
+import { expect, it } from 'vitest';
 import { openAppDriver } from './app-driver.testkit.ts';
 import { Survey } from './survey.testkit.ts';
 
 const SEQUENCE_COUNT = 60;
 
-const open = () => openAppDriver(() => vi.dynamicImportSettled());
-const replayCommand = (seed: number): string => `node scripts/test/fuzz.ts ui --seed ${seed} --count 1`;
+const open = () => openAppDriver(setImmediate);
+const replayCommand = (seed: number): string =>
+  `node scripts/test/fuzz.ts ui --seed ${seed} --count 1`;
 
 it('keeps every screen consistent under random user actions', { timeout: 300_000 }, async () => {
   const survey = new Survey(open);

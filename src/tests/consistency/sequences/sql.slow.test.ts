@@ -1,4 +1,5 @@
-import { expect, it, vi } from 'vitest';
+import { setImmediate } from 'node:timers/promises';
+import { expect, it } from 'vitest';
 import { openAppDriver } from './app-driver.testkit.ts';
 import { sqlSequence } from './sql-commands.testkit.ts';
 import { Survey } from './survey.testkit.ts';
@@ -10,7 +11,7 @@ const SHRINK_MS = 5_000;
 it('keeps typed statements, their steps and their results consistent', {
   timeout: 600_000,
 }, async () => {
-  const survey = new Survey(() => openAppDriver(() => vi.dynamicImportSettled()), sqlSequence);
+  const survey = new Survey(() => openAppDriver(setImmediate), sqlSequence);
   for (let seed = 1; seed <= SEED_COUNT; seed++) await survey.run(seed);
   const replayCommand = (seed: number) => `SEEDS=${seed} npx vitest run sequences/sql`;
   expect(await survey.report(replayCommand, SHRINK_MS)).toBe('');

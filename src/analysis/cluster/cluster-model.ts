@@ -44,7 +44,6 @@ function hasEarlierAcks({ write, group }: ClusterSource, { keeps }: ClusterOptio
 }
 
 /** A step of 2 ms and one of 7 s take equally long on screen, so a stopwatch times a followed write. */
-/** A step of 2 ms and one of 7 s take equally long on screen, so a stopwatch times a followed write. */
 function deriveElapsed(
   { write }: ClusterSource,
   { follows, hide }: ClusterOptions,

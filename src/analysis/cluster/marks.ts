@@ -56,6 +56,7 @@ function truncatedMark(
   return wasStored ? 'truncated' : 'none';
 }
 
+/** True if `lsn` is in `write.records` or, when a recovery is followed, above `oldWriter.vdl`. */
 function isFollowed({ options: { follows }, write, attempt, request }: Context, lsn: Lsn): boolean {
   if (follows === 'recovery' && lsn > (attempt()?.oldWriter.vdl ?? lsn)) return true;
   const isOtherRead = (follows === 'read' || request.read !== null) && !request.change;

@@ -50,7 +50,8 @@ export function commitPairAt(
   selectedTxn: TxnId | null,
 ): CommitPair | null {
   const { aurora, mysql } = histories;
-  const selected = aurora.all.find(({ txn }) => txn === selectedTxn);
+  const selected =
+    selectedTxn === null ? undefined : aurora.all.find(({ txn }) => txn === selectedTxn);
   if (selected && selected.returned.timeUs <= nowUs) {
     const key = aurora.keyOf(selected.txn);
     const mysqlCommit = key === null ? null : mysql.findByKey(key);

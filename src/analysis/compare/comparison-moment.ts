@@ -22,6 +22,7 @@ export interface ComparisonMoment {
   readonly emptyText: string;
 }
 
+/** The result for MySQL is null if its view is not available. */
 export const findStoppedSystems = (
   isAuroraStopped: boolean,
   mysql: BaselineView | null,

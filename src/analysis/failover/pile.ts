@@ -3,8 +3,6 @@
 import { getSegment, getStorageNode, type World } from '../../sim/aurora/view/view-actors.ts';
 import type { HostId } from '../../sim/aurora/volume/topology.ts';
 import type { RecoveryView } from '../../sim/mysql/recovery-view.ts';
-import type { MysqlInstance } from '../../sim/mysql/server/mysql.ts';
-import type { BaselineKernel } from '../../sim/mysql/view.ts';
 import type { Pile } from './model.ts';
 
 /** Returns the records on a storage node that none of its stored pages includes. */
@@ -23,7 +21,3 @@ export const mysqlPile = ({ pile, recordsLeft }: RecoveryView): Pile => ({
   records: recordsLeft,
   replayed: pile.length - recordsLeft,
 });
-
-/** An actor exists only once it has received a message. */
-export const instanceOf = (world: BaselineKernel, id: string) =>
-  world.actor(id)?.context as MysqlInstance | undefined;

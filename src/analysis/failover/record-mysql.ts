@@ -4,7 +4,7 @@ import { BYTES_PER_MB, DEFAULT_LOG_MB, redoBytesOf } from '../../sim/mysql/confi
 import type { BaselineNoteOf } from '../../sim/mysql/notes.ts';
 import { buildRecoveryView, type RecoveryView } from '../../sim/mysql/recovery-view.ts';
 import { INSTANCE_IDS } from '../../sim/mysql/topology.ts';
-import type { BaselineKernel } from '../../sim/mysql/view.ts';
+import { type BaselineKernel, instanceOf } from '../../sim/mysql/view.ts';
 import type {
   FailoverResult,
   InstanceState,
@@ -13,7 +13,7 @@ import type {
   Recorder,
 } from './model.ts';
 import { readMysqlPhases, START_MYSQL_PHASES } from './mysql-phases.ts';
-import { instanceOf, mysqlPile } from './pile.ts';
+import { mysqlPile } from './pile.ts';
 import { CommitTally, failoverTimes, sampleStates } from './sampler.ts';
 
 const STATUS_BY_CHART_STATE: Readonly<Record<string, InstanceState['status']>> = {

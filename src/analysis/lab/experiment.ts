@@ -1,3 +1,11 @@
+/**
+ * The Lab's experiments, each of which answers a question by aggregating many simulation runs. This
+ * file defines the `Experiment` interface and the protocol for worker threads.
+ * `experiment-runner.ts` distributes batches of jobs to the threads and merges their results,
+ * `experiments.ts` executes a batch inside a thread, and `experiment-query.ts` parses the settings
+ * used in links and on the command line. Most subfolders implement one experiment; `checks` holds
+ * the independent calculations that their results are compared with.
+ */
 import type { StallReport } from '../../scenario/links/stall-link.ts';
 
 /**

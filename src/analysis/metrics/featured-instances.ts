@@ -5,7 +5,7 @@ import type { Act } from '../../sim/aurora/intervention.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 import { MAX_FEW_INSTANCES } from '../../status/components/nodes.ts';
 import type { Account, AccountEntry } from '../account/account.ts';
-import { targetsOf } from '../account/actions/list-actions.ts';
+import { targetsOf } from '../account/actions/action.ts';
 
 const MAX_FEATURED = 3;
 

@@ -13,6 +13,10 @@ export interface BaselineView {
   readonly isReadable: boolean;
 }
 
+/** An actor exists only once it has received a message. */
+export const instanceOf = (world: BaselineKernel, id: string) =>
+  world.actor(id)?.context as MysqlInstance | undefined;
+
 /** Returns the instances that are serving clients, with their zones. */
 export const openInstances = (world: BaselineKernel): readonly (readonly [Zone, MysqlInstance])[] =>
   ZONES.flatMap((zone) => {

@@ -8,7 +8,6 @@ import { burstLengthUs, isBurst } from '../../../scenario/compare/burst.ts';
 import type { Run } from '../../../scenario/run.ts';
 import type { Act, Intervention } from '../../../sim/aurora/intervention.ts';
 import { printStatement } from '../../../sim/database/statements/print-statement.ts';
-import type { ActorId } from '../../../sim/engine/effect.ts';
 import { comparePositions } from '../../../sim/engine/time.ts';
 import type { RunAction } from './action.ts';
 
@@ -20,13 +19,6 @@ const MIN_FOLDED_TOGGLES = 6;
 /** True for an act that only sends a request, and leaves the machines as they are. */
 export const isRequest = ({ op }: Act): boolean =>
   op === 'sql' || op === 'write' || op === 'read' || op === 'records';
-
-/** Returns the machines and segments that an act names. */
-export function targetsOf(act: Act): readonly ActorId[] {
-  if (act.op === 'partition') return [...act.from, ...act.to];
-  if (act.op === 'sql') return [act.endpoint];
-  return 'target' in act && act.target !== null ? [act.target] : [];
-}
 
 /** True for a SELECT of one row in the form that the stepper generates. */
 function isGeneratedLookup(act: Act): boolean {

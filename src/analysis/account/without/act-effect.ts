@@ -25,7 +25,7 @@ import {
   type NodeOrInstanceView,
 } from '../../../status/components/nodes.ts';
 import { isControlPlaneUp } from '../../../status/components/services.ts';
-import { targetsOf } from '../actions/list-actions.ts';
+import { targetsOf } from '../actions/action.ts';
 
 export interface ClusterState {
   readonly view: ClusterView;

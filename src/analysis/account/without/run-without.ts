@@ -11,7 +11,7 @@ import type { World } from '../../../sim/aurora/view/view-actors.ts';
 import type { ActorId } from '../../../sim/engine/effect.ts';
 import type { Position } from '../../../sim/engine/time.ts';
 import { findInstanceView } from '../../../status/components/nodes.ts';
-import { targetsOf } from '../actions/list-actions.ts';
+import { targetsOf } from '../actions/action.ts';
 import { type ClusterState, EFFECT, effectOf, isOpposite } from './act-effect.ts';
 
 const EVENTS_PER_YIELD = 128;

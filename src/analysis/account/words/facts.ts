@@ -123,5 +123,6 @@ export function outageAt({ outages, history }: Facts, at: Position): Outage | un
   return isAhead ? undefined : outage;
 }
 
+/** Formats a number of repeats above one. */
 export const formatTimes = (count: number): string =>
   count === 2 ? 'twice' : spellCount(count, 'time');

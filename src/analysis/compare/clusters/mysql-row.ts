@@ -8,8 +8,7 @@ import type { Statement } from '../../../sim/database/statements/statement.ts';
 import type { BlockVolume } from '../../../sim/mysql/block-volume.ts';
 import type { VolumeBlock, VolumeContents } from '../../../sim/mysql/blocks.ts';
 import { INSTANCE_IDS, REPLICA_IDS, VOLUME_IDS, type Zone } from '../../../sim/mysql/topology.ts';
-import type { BaselineKernel } from '../../../sim/mysql/view.ts';
-import { instanceOf } from '../../failover/pile.ts';
+import { type BaselineKernel, instanceOf } from '../../../sim/mysql/view.ts';
 import { findLeafOf } from '../../requests/row/locate-row.ts';
 import {
   type RowAddress,

@@ -68,7 +68,7 @@ export function locateRow(
     : null;
 }
 
-/** Returns the page that now holds a key of the statement's table. */
+/** Returns the page that now holds a key of the statement's table, because a write can split a page. */
 export function findLeafOf(
   getPage: ReturnType<typeof latestPages>,
   statement: Statement,

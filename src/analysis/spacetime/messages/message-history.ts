@@ -68,6 +68,7 @@ export function groupOfActors(...actors: readonly ActorId[]): GroupId | null {
   return segment === undefined ? null : parseSegmentId(segment).group;
 }
 
+/** Records the messages between actors and each actor's local events, for the latest part of a run. */
 export class MessageHistory {
   #messages: Mutable<SentMessage>[] = [];
   #events: ActorLocalEvent[] = [];

@@ -45,7 +45,6 @@ export function buildComparisonPicture(
   if (!stopped.aurora)
     ground.text('measure', 'commit latency at the writer', layout.endX, layout.area.h * 0.2 + 20, {
       face: font(layout.face.size),
-
       align: 'right',
     });
   pen.alpha = moment.isBehind ? 0.5 : 1;

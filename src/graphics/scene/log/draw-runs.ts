@@ -103,13 +103,8 @@ export function drawRunLabels(pen: Pen, layout: LogLayout, row: number): void {
     if (!first || !last || run.isMixed || !fill) continue;
     const x = lsnX(layout, first.first - 1);
     if (x < freeX || x === lsnX(layout, last.last)) continue;
-    freeX =
-      x +
-      8 +
-      pen.text(`${run.state}-${first.first}-label`, wordingsOf(run, first), x + 4, y, {
-        face,
-        fill,
-        fitWidth: right(place.box) - x - 6,
-      });
+    const style = { face, fill, fitWidth: right(place.box) - x - 6 };
+    const name = `${run.state}-${first.first}-label`;
+    freeX = x + 8 + pen.text(name, wordingsOf(run, first), x + 4, y, style);
   }
 }

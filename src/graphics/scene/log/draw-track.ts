@@ -12,6 +12,7 @@ import { drawRecordMark, drawSclUnderLog } from '../cluster/marks.ts';
 import { drawNodeRow } from '../cluster/node-row.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { type LogLayout, visibleLsnX } from './log-layout.ts';
+import { drawAckBadge } from './record-marks.ts';
 
 export const restartAction = (host: HostView): ClickAction | null =>
   isDownOrDestroyed(host)
@@ -89,18 +90,4 @@ export function drawTrackRecords(
   });
   const sclX = track.segment && marks.length > 0 ? visibleLsnX(layout, track.segment.scl) : null;
   if (sclX !== null) drawSclUnderLog(pen, Math.max(left, sclX - columnPx / 2), place);
-}
-
-/** Returns the marks of the visible columns, for each row. */
-export const buildRecordMarks = ({ columns, from, to, tracks, cells }: LogLayout) =>
-  tracks.map(({ segmentOf }) =>
-    columns.slice(from, to).map((column): LogMark => {
-      const segment = column.kind === 'record' && segmentOf(column.entry.group);
-      return segment ? cells.markOf(segment, column.entry) : 'none';
-    }),
-  );
-
-/** Draws the dot on a record that is acknowledged, but not durable yet. */
-export function drawAckBadge(pen: Pen, name: string, x: number, y: number, r: number): void {
-  pen.circle(name, 'mark', x, y, r, { fill: pen.colors.ack, stroke: pen.colors.card, width: 1.25 });
 }

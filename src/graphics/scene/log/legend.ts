@@ -1,7 +1,7 @@
 import { recordEntry } from '../cluster/legend.ts';
 import { drawMtrEnd, drawRecordMark, drawSclMark } from '../cluster/marks.ts';
 import type { LegendEntry } from '../drawing/legend.ts';
-import { drawAckBadge } from './draw-track.ts';
+import { drawAckBadge } from './record-marks.ts';
 
 export const LOG_LEGEND: readonly LegendEntry[] = [
   recordEntry('pending', 'Stored', 'on this node’s disk, but not durable yet'),

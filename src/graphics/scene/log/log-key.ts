@@ -4,10 +4,10 @@ import type { LogMark } from '../../../analysis/log/model.ts';
 import { rect } from '../drawing/geometry.ts';
 import { type Block, drawBlock } from './blocks.ts';
 import { blockOf } from './draw-runs.ts';
-import { drawAckBadge } from './draw-track.ts';
 import type { LogLayout } from './log-layout.ts';
 import { stopFootnotes } from './log-text.ts';
 import { hatchKey, type KeyEntry, MTR_END_KEY, recordKey, sclKey } from './mark-legend.ts';
+import { drawAckBadge } from './record-marks.ts';
 
 const BLOCK_NAMES: readonly (readonly [Block, string, string?])[] = [
   ['older', 'older records: details gone', 'older: no details'],

@@ -14,12 +14,13 @@ import type { HitTarget, Picture, Viewport } from '../drawing/picture.ts';
 import { drawCrossings } from './crossings.ts';
 import { drawActions } from './draw-actions.ts';
 import { drawRunLabels, drawRuns } from './draw-runs.ts';
-import { buildRecordMarks, drawTrackCard, drawTrackRecords, restartAction } from './draw-track.ts';
+import { drawTrackCard, drawTrackRecords, restartAction } from './draw-track.ts';
 import { buildLogAxis, drawLogHeadings } from './log-axis.ts';
 import { fittedKey, footnoteKey, recordsKey } from './log-key.ts';
 import { findColumn, type LogDisplayOptions, type LogLayout, planLogLayout } from './log-layout.ts';
 import { describeLog, describeLogCursor, describeRecord } from './log-text.ts';
 import { drawKey } from './mark-legend.ts';
+import { buildRecordMarks } from './record-marks.ts';
 
 /** A click on a stretch opens the records from `opensLsn` on. */
 export interface LogTarget extends HitTarget {

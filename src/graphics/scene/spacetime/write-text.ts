@@ -6,6 +6,7 @@ import { isRoutineMark } from './emphasis.ts';
 import { messageKindLabel, spacetimeActorName } from './message-text.ts';
 import type { SpacetimeLayout } from './spacetime-types.ts';
 
+/** Describes the followed write, or else the selected mark, or else the last event that is not routine. */
 export function spacetimeCaption(layout: SpacetimeLayout): string {
   const { write, selectedMark, events, messages, history } = layout;
   if (layout.options.excerpt) return layout.options.excerpt.description;

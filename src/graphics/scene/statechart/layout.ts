@@ -234,19 +234,32 @@ class LayoutBuilder {
     const left = x + pad + gutterWidth(lanes, 'left');
     const right = x + w - pad - gutterWidth(lanes, 'right');
     this.gutters.set(node.path, { lanes, left, right });
-    let at = { x: left, y: y + headerHeight(node) };
-    // Parallel regions share the spare width equally, and all take the height of the tallest.
-    const requiredWidth = sum(children, ({ w }) => w) + GAP_PX * (children.length - 1);
-    const extraWidth = Math.max(0, right - left - requiredWidth) / Math.max(1, children.length);
-    const maxHeight = Math.max(0, ...children.map((child) => child.h));
+    const top = y + headerHeight(node);
+    if (node.isParallel) this.#placeHorizontally(children, { left, right, top, depth });
+    else this.#placeVertically(children, { left, right, top, depth });
+  }
+
+  #placeVertically(children: readonly MeasuredState[], at: ContentBounds): void {
+    let y = at.top;
     for (const child of children) {
-      const size = node.isParallel
-        ? { w: child.w + extraWidth, h: maxHeight }
-        : { w: right - left, h: child.h };
-      this.place({ ...child, ...size }, at.x, at.y, depth + 1);
-      at = node.isParallel
-        ? { ...at, x: at.x + (size.w + GAP_PX) }
-        : { ...at, y: at.y + (size.h + GAP_PX) };
+      this.place({ ...child, w: at.right - at.left }, at.left, y, at.depth + 1);
+      y += child.h + GAP_PX;
+    }
+  }
+
+  /**
+   * Places parallel regions side by side. They share the spare width equally and all take the
+   * height of the tallest.
+   */
+  #placeHorizontally(children: readonly MeasuredState[], at: ContentBounds): void {
+    const requiredWidth = sum(children.map(({ w }) => w)) + GAP_PX * (children.length - 1);
+    const extraWidth =
+      Math.max(0, at.right - at.left - requiredWidth) / Math.max(1, children.length);
+    const h = Math.max(0, ...children.map((child) => child.h));
+    let x = at.left;
+    for (const child of children) {
+      this.place({ ...child, w: child.w + extraWidth, h }, x, at.top, at.depth + 1);
+      x += child.w + extraWidth + GAP_PX;
     }
   }
 
@@ -279,6 +292,13 @@ class LayoutBuilder {
       top += transitionLabelHeight(transition);
     }
   }
+}
+
+interface ContentBounds {
+  readonly left: number;
+  readonly right: number;
+  readonly top: number;
+  readonly depth: number;
 }
 
 function routeArrow(

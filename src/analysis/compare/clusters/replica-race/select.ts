@@ -10,8 +10,7 @@ import { FIRST_CONSOLE_SESSION } from '../../../../sim/database/statements/conne
 import type { Statement } from '../../../../sim/database/statements/statement.ts';
 import { type Micros, millis, seconds } from '../../../../sim/engine/time.ts';
 import { REPLICA_IDS } from '../../../../sim/mysql/topology.ts';
-import type { BaselineKernel } from '../../../../sim/mysql/view.ts';
-import { instanceOf } from '../../../failover/pile.ts';
+import { type BaselineKernel, instanceOf } from '../../../../sim/mysql/view.ts';
 import { valueInReply } from '../../../requests/row/row-read.ts';
 import type { RowValue } from '../../../requests/row/row-value.ts';
 import { scaleToCluster } from '../../../requests/slowdown.ts';

@@ -231,7 +231,7 @@ export class SubjectPainter {
   }
 }
 
-const STYLES = {
+const RING_STYLES = {
   selected: ['selected', 3],
   hover: ['selected', 1.5],
   changed: ['text', 1.5],
@@ -242,7 +242,7 @@ const STYLES = {
 function drawRing(pen: Pen, { part, kind }: Ring, box: Rect | undefined, scale: number) {
   const isRound = kind === 'awaited';
   if (!box || (isRound && Math.abs(box.w - box.h) > 1)) return;
-  const [color, width] = STYLES[kind];
+  const [color, width] = RING_STYLES[kind];
   const radius = isRound ? box.h / 2 - 1 : Math.min(12 * scale, box.h / 4 + 1);
   const style = { stroke: pen.colors[color], width: width * scale };
   const name = `${kind}-${splitPart(part)[1] || part}`;

@@ -52,6 +52,7 @@ export function addBatchToTotals(totals: FuzzTotals, batch: FuzzBatchResult): Fu
   const counts: Record<string, number> = { ...totals.counts };
   for (const [name, count] of Object.entries(batch.counts))
     counts[name] = (counts[name] ?? 0) + count;
+  const failed = totals.first ? [totals.first, ...batch.failed] : batch.failed;
   return {
     runs: totals.runs + batch.runs,
     full: totals.full + batch.full,
@@ -59,7 +60,7 @@ export function addBatchToTotals(totals: FuzzTotals, batch: FuzzBatchResult): Fu
     commits: totals.commits + sum(batch.commits),
     thousands,
     violations: totals.violations + batch.failed.length,
-    first: least([totals.first ?? [], batch.failed].flat(), ({ seed }) => seed) ?? null,
+    first: least(failed, ({ seed }) => seed) ?? null,
     counts,
   };
 }

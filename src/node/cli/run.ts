@@ -1,23 +1,21 @@
-import { closeSync, openSync, writeFileSync } from 'node:fs';
 import { deepEqual } from '../../base/json-values.ts';
 import { billRun } from '../../scenario/cost/run-bill.ts';
 import { UsageMeter } from '../../scenario/cost/usage.ts';
-import { formatTraceHeader, formatTraceLine } from '../../scenario/files/trace.ts';
 import { OLDER_ENGINE_REMARK } from '../../scenario/links/load-warnings.ts';
 import { createStallReport } from '../../scenario/links/stall-link.ts';
 import { createWorld } from '../../scenario/open.ts';
 import { createRedactor } from '../../scenario/redaction/redactor.ts';
 import { type Run, withEngine } from '../../scenario/run.ts';
-import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
-import { err, ok, type Result } from '../../sim/engine/result.ts';
+import { ok } from '../../sim/engine/result.ts';
 import { StallError } from '../../sim/engine/stall.ts';
 import { InvariantChecker } from '../../verify/checker.ts';
 import { stallToViolation } from '../../verify/stall-violation.ts';
 import { loadScenarioInput } from './input.ts';
 import { createProgressReporter } from './long-running/progress.ts';
 import type { CommandNamed } from './program.ts';
+import { openTraceFile, type TraceFileWriter } from './trace-file.ts';
 import { describeRunFile, stallLinkOrReason } from './user-data/exported-link.ts';
 
 /** The JSON report that the `run` command prints. Its keys are public. */
@@ -116,40 +114,3 @@ const countCommits = (notes: readonly AuroraNote[]): number =>
   notes.filter(({ type }) => type === 'commit-returned').length;
 
 const roundToCents = (dollars: number): number => Math.round(dollars * 100) / 100;
-
-/**
- * The number of lines to buffer between writes. One system call per line would dominate the run
- * time.
- */
-const MAX_BUFFERED_LINES = 1_000;
-
-interface TraceFileWriter {
-  add(event: AuroraEvent): void;
-  close(): void;
-}
-
-/** Opens a trace file for writing, replacing any existing file. */
-function openTraceFile(path: string, run: Run): Result<TraceFileWriter> {
-  let file: number;
-  try {
-    file = openSync(path, 'w');
-  } catch {
-    return err(`The trace file "${path}" cannot be written.`);
-  }
-  let lines = [formatTraceHeader(run)];
-  const flush = (): void => {
-    // `writeFileSync` retries partial writes until the whole buffer is written.
-    if (lines.length > 0) writeFileSync(file, `${lines.join('\n')}\n`);
-    lines = [];
-  };
-  return ok({
-    add(event) {
-      lines.push(formatTraceLine(event));
-      if (lines.length >= MAX_BUFFERED_LINES) flush();
-    },
-    close() {
-      flush();
-      closeSync(file);
-    },
-  });
-}

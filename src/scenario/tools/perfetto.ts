@@ -5,7 +5,6 @@ import { compareNodeNames, isClient, zoneOfNode } from '../sequence/participants
 import type { NodeEvent } from './node-events.ts';
 import { type TrackSlice, toLagSamples, toTrackSlices } from './perfetto-slices.ts';
 
-/** An event on a Perfetto track, before serialization. */
 /**
  * Protobuf field numbers and enum values, as published in the protos/perfetto/trace directory of
  * Perfetto's repository.
@@ -35,6 +34,7 @@ const TRACK_EVENT_FIELD = {
 const TRACK_EVENT_TYPE = { begin: 1, end: 2, instant: 3, counter: 4 };
 const DEBUG_ANNOTATION_FIELD = { text: 6, name: 10 };
 
+/** An event on a Perfetto track, before serialization. */
 interface TrackEvent {
   readonly atNs: number;
   readonly type: number;

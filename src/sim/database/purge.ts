@@ -1,6 +1,6 @@
 import { type Database, databaseWith, type FullUndoPage } from './database.ts';
 import { isSameUndoPointer, type Lsn, type PageNo, type TxnId } from './ids.ts';
-import type { DraftRecord } from './pages/delta.ts';
+import { type DraftRecord, systemDraft } from './pages/delta.ts';
 import { type UndoEntry, undoBodyOf } from './pages/page.ts';
 import { peekPage } from './pages/page-cache.ts';
 import { oldestUndoPage } from './pages/undo-chain.ts';
@@ -8,7 +8,6 @@ import { commitLsnOf, pruneCommitHistory } from './reads/commit-history.ts';
 import { descendToLeaf, findRowInLeaf } from './reads/tree.ts';
 import { forEachEntry } from './sorted-map.ts';
 import { rememberRow } from './statements/stored-types.ts';
-import { systemDraft } from './writes/page-allocator.ts';
 import { reclaimDroppedTree } from './writes/reclaim.ts';
 
 export type PurgeProgress =

@@ -1,25 +1,17 @@
-import { isKeptByRecovery, isRecordAnnulled } from '../../../sim/aurora/view/record-state.ts';
+import { isRecordAnnulled } from '../../../sim/aurora/view/record-state.ts';
 import type { Lsn } from '../../../sim/database/ids.ts';
 import { formatList } from '../../../text/format.ts';
 import { quoteWord } from '../../../text/word.ts';
 import { WRITE_OUTCOME } from '../../captions/library/outcome.ts';
-import { notesOfType } from '../../kit/observations.ts';
 import type {
   CaptionText,
-  Prediction,
   QuestionCaption,
   QuestionMoment,
   QuestionOption,
 } from '../../kit/question.ts';
 import { valueRead } from '../../story/word-requests.ts';
 import { wordAt } from '../../story/word-run.ts';
-import {
-  CRASH_MOMENTS,
-  canChooseMoment,
-  KILL_WRITER,
-  PLANNED_CRASHES,
-  replayAt,
-} from './crash-moments.ts';
+import { CRASH_MOMENTS, replayAt } from './crash-moments.ts';
 import { lastCommit, type RecoveryProgress } from './recovery-progress.ts';
 
 /** Links store the indexes of the endings that the reader has seen, so the order must not change. */
@@ -89,42 +81,3 @@ export function endingCaption(
     isAnswered: true,
   };
 }
-
-const CHOICES = {
-  survives: 'It survives',
-  lost: 'It is discarded',
-  torn: 'Half of it is applied',
-  depends: 'It depends',
-};
-
-export const prediction: Prediction = {
-  prompt: {
-    id: 'writer.prompt',
-    claim: {},
-    headline: 'The writer crashes during this write. What happens to it?',
-    detail:
-      'Its redo records are sent, but no ack has arrived yet. A failover will make a read replica the writer.',
-    subject: {
-      parts: ['machine:W', 'messages:redo'],
-      label: 'about to crash',
-      phrase: 'The writer',
-    },
-  },
-  choices: Object.values(CHOICES),
-  depends: { choice: CHOICES.depends, results: [CHOICES.survives, CHOICES.lost] },
-  plannedActs: PLANNED_CRASHES,
-  test: (moment) => (canChooseMoment(moment) ? undefined : KILL_WRITER),
-  observe(notes, moment) {
-    if (awaitsReadBack(moment)) return null;
-    const [recovery] = notesOfType(notes, 'recovery-points');
-    if (!recovery) return null;
-    const commit = notesOfType(notes, 'commit-queued', 0, recovery.timeUs).at(-1);
-    const [opened] = notesOfType(notes, 'volume-opened', recovery.timeUs);
-    if (!commit || !opened) return null;
-    // If the first recovery was interrupted, a later one may have kept less.
-    const attempts = notesOfType(notes, 'recovery-points', 0, opened.timeUs);
-    return attempts.every((each) => isKeptByRecovery(each, commit.lsn))
-      ? CHOICES.survives
-      : CHOICES.lost;
-  },
-};

@@ -47,8 +47,9 @@ import {
   opening,
   pauseAfterKill,
 } from './crash-moments.ts';
-import { awaitsReadBack, endingCaption, prediction } from './endings.ts';
+import { awaitsReadBack, endingCaption } from './endings.ts';
 import { chooseFailoverPicture } from './picture.ts';
+import { prediction } from './prediction.ts';
 import { recoveryCaption, UNTIL_READ_QUORUM } from './recovery-captions.ts';
 import {
   failoverDurationUs,

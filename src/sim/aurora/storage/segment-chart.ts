@@ -259,6 +259,7 @@ const createSegmentMachine = (initial: 'complete' | 'absent') =>
         on: {
           ...commonTransitions,
           WRITE: { actions: ruleAction(refuseWrite) },
+          // Only an instance with a stale membership still reads from a retired segment.
           READ_PAGE: { actions: ruleAction(refuseReadsAs('stale-membership-epoch')) },
           GOSSIP: { actions: ruleAction(onGossipRequest) },
           RETIRE_AGAIN: { actions: ruleAction(retryEraseRequest) },

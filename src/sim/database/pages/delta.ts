@@ -1,5 +1,13 @@
 import { appended } from '../../engine/containers/arrays.ts';
-import { isKeyBefore, type Key, type Lsn, type PageNo, type Row, type TxnId } from '../ids.ts';
+import {
+  isKeyBefore,
+  type Key,
+  type Lsn,
+  type PageNo,
+  type Row,
+  SYSTEM_TXN,
+  type TxnId,
+} from '../ids.ts';
 import { padRowToSchema } from '../statements/pad-row.ts';
 import type { TableSchema } from '../statements/schema.ts';
 import { applyCatalogDelta, type CatalogDelta } from './catalog-delta.ts';
@@ -69,6 +77,14 @@ export interface DraftRecord {
   readonly txn: TxnId;
   readonly delta: PageDelta;
 }
+
+/** Returns a record that belongs to no transaction, and so is never rolled back. */
+export const systemDraft = (page: PageNo, delta: PageDelta): DraftRecord => ({
+  page,
+  kind: 'data',
+  txn: SYSTEM_TXN,
+  delta,
+});
 
 export interface RecordWithLsn extends DraftRecord {
   readonly lsn: Lsn;

@@ -6,6 +6,7 @@
 
 import { listTables } from '../constraints/requirements.ts';
 import { type Database, withPhase, withSession } from '../database.ts';
+import { systemDraft } from '../pages/delta.ts';
 import { CATALOG_PAGE } from '../pages/layout.ts';
 import { catalogBodyOf } from '../pages/page.ts';
 import type { GetPage } from '../reads/read-view.ts';
@@ -19,7 +20,6 @@ import {
 } from '../transactions/mini-transaction.ts';
 import { failStatement } from '../transactions/outcome.ts';
 import { refuseLockedGap } from '../transactions/refused-waits.ts';
-import { systemDraft } from './page-allocator.ts';
 
 type InsertPhase = PhaseOf<'insert'>;
 

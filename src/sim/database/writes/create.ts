@@ -9,7 +9,7 @@ import { type Database, databaseWith, withPhase, withSession } from '../database
 import { resolveColumn } from '../exact/inherit.ts';
 import type { PageNo } from '../ids.ts';
 import { refusesInexact, usesMysqlSemantics } from '../mysql-semantics.ts';
-import type { DraftRecord, PageDelta } from '../pages/delta.ts';
+import { type DraftRecord, type PageDelta, systemDraft } from '../pages/delta.ts';
 import { CATALOG_PAGE } from '../pages/layout.ts';
 import type { CatalogBody } from '../pages/page.ts';
 import { resolveDatabase } from '../reads/catalog-lookup.ts';
@@ -22,7 +22,7 @@ import type { QueryResult } from '../statements/statement.ts';
 import { CATALOG_LIMITS, collationOf, isSameName, type Table } from '../statements/table.ts';
 import { miniTransactionStep, type StatementStep } from '../transactions/mini-transaction.ts';
 import { failStatement, finishStatement, messageResult } from '../transactions/outcome.ts';
-import { allocatePages, systemDraft } from './page-allocator.ts';
+import { allocatePages } from './page-allocator.ts';
 import { planCreateTable, validateName } from './plan-table.ts';
 
 /** Returns the result of a CREATE or ALTER, which repeats the statement's warnings. */

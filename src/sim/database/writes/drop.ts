@@ -3,7 +3,7 @@ import { err, ok, type Result } from '../../engine/result.ts';
 import { findReferenceTo } from '../constraints/check-ddl.ts';
 import { listTables } from '../constraints/requirements.ts';
 import { type Database, ensureTransaction } from '../database.ts';
-import type { PageDelta } from '../pages/delta.ts';
+import { type PageDelta, systemDraft } from '../pages/delta.ts';
 import { CATALOG_PAGE } from '../pages/layout.ts';
 import type { CatalogBody } from '../pages/page.ts';
 import { findDatabase, findTable } from '../reads/catalog-lookup.ts';
@@ -16,7 +16,6 @@ import type { StatementStep } from '../transactions/mini-transaction.ts';
 import { failStatement, finishStatement, messageResult } from '../transactions/outcome.ts';
 import { refuseTableInUse } from '../transactions/refused-waits.ts';
 import { commitDdl, commitWithNewRoot } from './create.ts';
-import { systemDraft } from './page-allocator.ts';
 
 /** The objects that a DROP or TRUNCATE affects, and its result message. */
 interface RemovalPlan {

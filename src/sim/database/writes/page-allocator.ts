@@ -1,7 +1,7 @@
 import { formatCount } from '../../../text/format.ts';
 import { type Database, databaseWith } from '../database.ts';
-import { type PageNo, SYSTEM_TXN } from '../ids.ts';
-import type { DraftRecord, PageDelta } from '../pages/delta.ts';
+import type { PageNo } from '../ids.ts';
+import { type DraftRecord, systemDraft } from '../pages/delta.ts';
 import {
   CATALOG_PAGE,
   countFreePages,
@@ -29,14 +29,6 @@ import { failStatement } from '../transactions/outcome.ts';
  */
 const MIN_SPACE_MAPS_TO_READ = 16;
 const UNKNOWN = -1;
-
-/** Returns a record that belongs to no transaction, and so is never rolled back. */
-export const systemDraft = (page: PageNo, delta: PageDelta): DraftRecord => ({
-  page,
-  kind: 'data',
-  txn: SYSTEM_TXN,
-  delta,
-});
 
 /** A successful allocation: the pages, and the records that mark them as used. */
 export interface PageAllocation {

@@ -1,9 +1,9 @@
 import type { PageNo } from '../ids.ts';
-import type { DraftRecord } from '../pages/delta.ts';
+import { type DraftRecord, systemDraft } from '../pages/delta.ts';
 import { CATALOG_PAGE, groupOf, spaceMapPageOf, type VolumeLayout } from '../pages/layout.ts';
 import type { Page } from '../pages/page.ts';
 import { type GetPage, type PageMiss, pageMiss } from '../reads/read-view.ts';
-import { draftFreePages, systemDraft } from './page-allocator.ts';
+import { draftFreePages } from './page-allocator.ts';
 
 interface ReclaimStep {
   readonly kind: 'drafts';

@@ -1,13 +1,13 @@
 import { type Database, withSession } from '../database.ts';
 import { isKeyBefore, type Key, type Value } from '../ids.ts';
-import type { DraftRecord, PageDelta } from '../pages/delta.ts';
+import { type DraftRecord, type PageDelta, systemDraft } from '../pages/delta.ts';
 import { MAX_BRANCH_CHILDREN, MAX_LEAF_ROWS } from '../pages/page.ts';
 import type { GetPage } from '../reads/read-view.ts';
 import type { BranchPage, LeafPage, TreePath } from '../reads/tree.ts';
 import type { Session } from '../session.ts';
 import { rememberRow, rowOfKey } from '../statements/stored-types.ts';
 import { miniTransactionStep, type StatementStep } from '../transactions/mini-transaction.ts';
-import { allocatePages, type PageAllocation, systemDraft } from './page-allocator.ts';
+import { allocatePages, type PageAllocation } from './page-allocator.ts';
 
 type TreePage = BranchPage | LeafPage;
 

@@ -3,6 +3,7 @@ import { findImpliedViolation } from '../constraints/requirements.ts';
 import type { Database } from '../database.ts';
 import { isOddKey } from '../exact/keys.ts';
 import type { Value } from '../ids.ts';
+import { systemDraft } from '../pages/delta.ts';
 import { CATALOG_PAGE } from '../pages/layout.ts';
 import { planSetClause } from '../reads/plan-set.ts';
 import type { EvalContext } from '../reads/value-expr.ts';
@@ -16,7 +17,6 @@ import {
 } from '../transactions/mini-transaction.ts';
 import { failStatement } from '../transactions/outcome.ts';
 import { logCounter } from './auto-increment.ts';
-import { systemDraft } from './page-allocator.ts';
 import { planInsert } from './plan-insert.ts';
 
 type Insert = Extract<Statement, { readonly kind: 'insert' }>;
